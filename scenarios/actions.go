@@ -25,6 +25,7 @@ type (
 	FailDNS            = lang.FailDNS
 	Disk               = lang.Disk
 	DropTable          = lang.DropTable
+	Admin              = lang.Admin
 	Storage            = lang.Storage
 	LoseStorage        = lang.LoseStorage
 	ObjectStore        = lang.ObjectStore

@@ -53,8 +53,8 @@
 //	  - {always: 'pods.all(p, p.restarts < 3)'}
 //	  - {never: 'clients.exists(c, c.lost > 0)'}
 //
-// Conditions are CEL, https://cel.dev. They can use the lists pods, sets, nodes, claims, services, clients, peers, events, cronjobs, jobs and
-// failovers, the maps pod, set, node, claim, service, client, peer, cronjob and job by name, and now, in seconds. The types named …Fact have
+// Conditions are CEL, https://cel.dev. They can use the lists pods, sets, nodes, claims, services, clients, members, peers, events, cronjobs, jobs and
+// failovers, the maps pod, set, node, claim, service, client, member, peer, cronjob and job by name, and now, in seconds. The types named …Fact have
 // their fields; in an expression the fields begin with a lower-case letter.
 //
 // A target is "mysql-0", "pod mysql-0", "the primary of mysql", "a replica of mysql", "pods with role=replica", "node node-a", "the node of

@@ -19,17 +19,54 @@ import (
 	"statefulsim/scenarios/source"
 )
 
-const languagePage = "../docs/scenarios.md"
+const languagePage, databasesPage = "../docs/scenarios.md", "../docs/databases.md"
 
 // generated matches a generated block of the page with its markers, which are not visible when the page is rendered.
-var generated = regexp.MustCompile(`(?s)<!-- generated: ([a-z ]+) -->\n(.*?)<!-- end -->`)
+var generated = regexp.MustCompile(`(?s)<!-- generated: ([a-z -]+) -->\n(.*?)<!-- end -->`)
 
 // TestDocsTables compares the tables of docs/scenarios.md with the code; with the flag -update it rewrites them. The meanings of fact fields
 // exist only on the page, and are kept. A field without a meaning is an error.
-func TestDocsTables(t *testing.T) {
-	data, err := os.ReadFile(languagePage)
+func TestDocsTables(t *testing.T) { compareBlocks(t, languagePage, docsBlocks()) }
+
+// TestDatabaseTables does the same for docs/databases.md, which has the options of each kind that scenarios.md does not describe.
+func TestDatabaseTables(t *testing.T) {
+	blocks := map[string]func(string) string{"processes": func(string) string { return processTable() }}
+	for _, kind := range lang.ProcessKinds {
+		if kind.Name != lang.Raft && kind.Name != lang.Replicated && len(kind.Options) > 0 {
+			blocks["options of "+kind.Name] = func(string) string { return optionTable(kind.Options) }
+		}
+	}
+	compareBlocks(t, databasesPage, blocks)
+}
+
+func processTable() string {
+	var b strings.Builder
+	b.WriteString("| kind | family | stands for | has a primary | presets |\n| --- | --- | --- | --- | --- |\n")
+	for _, k := range lang.ProcessKinds {
+		var presets []string
+		for _, p := range k.Presets {
+			presets = append(presets, "`"+p.Name+"`")
+		}
+		if k.Stores {
+			fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", k.Name, k.Family, k.Software, map[bool]string{true: "yes", false: "no"}[k.Leads], strings.Join(presets, ", "))
+		}
+	}
+	return b.String()
+}
+
+func optionTable(options []lang.Option[lang.Process]) string {
+	var b strings.Builder
+	b.WriteString("| option | what it is |\n| --- | --- |\n")
+	for _, o := range options {
+		fmt.Fprintf(&b, "| `%s` | %s |\n", o.Name, strings.TrimSuffix(o.Doc(), "."))
+	}
+	return b.String()
+}
+
+func compareBlocks(t *testing.T, file string, wanted map[string]func(was string) string) {
+	t.Helper()
+	data, err := os.ReadFile(file)
 	require.NoError(t, err)
-	wanted := docsBlocks()
 	found := map[string]bool{}
 	page := generated.ReplaceAllStringFunc(string(data), func(block string) string {
 		m := generated.FindStringSubmatch(block)
@@ -43,7 +80,7 @@ func TestDocsTables(t *testing.T) {
 		require.True(t, found[name], "the page has no block %q", name)
 	}
 	if *update {
-		require.NoError(t, os.WriteFile(languagePage, []byte(page), 0o644))
+		require.NoError(t, os.WriteFile(file, []byte(page), 0o644))
 	} else {
 		require.Equal(t, strings.Split(page, "\n"), strings.Split(string(data), "\n"), "run the test with -update")
 	}

@@ -15,6 +15,7 @@ type (
 	SnapshotFact = condition.SnapshotFact
 	ServiceFact  = condition.ServiceFact
 	ClientFact   = condition.ClientFact
+	MemberFact   = condition.MemberFact
 	PeerFact     = condition.PeerFact
 	EventFact    = condition.EventFact
 	CronJobFact  = condition.CronJobFact

@@ -34,7 +34,7 @@ var mayImport = map[string][]string{
 	"sim/trace":         {},
 	"sim/core":          {"sim/engine", "sim/trace", "scenarios"},
 	"sim/workload":      {"sim/engine", "sim/trace", "scenarios", "controller/store", "volume"},
-	"sim/workload/…":    {"sim/core", "sim/engine", "sim/trace", "sim/workload", "sim/workload/release", "raftnode", "volume", "scenarios", "controller/store", "controller/condition", "controller/identity"},
+	"sim/workload/…":    {"sim/core", "sim/engine", "sim/trace", "sim/workload", "sim/workload/member", "sim/workload/release", "raftnode", "volume", "scenarios", "scenarios/lang", "controller/store", "controller/condition", "controller/identity"},
 	"sim/invariants":    {"controller/store", "controller/identity"},
 	"raftnode":          {},
 	"network":           {},
@@ -58,6 +58,7 @@ var mayImport = map[string][]string{
 	"sim/heavy":                 {}, // marks tests
 	"sim/report/junit":          {},
 	"sim/report/html/browser":   {}, // shared by the tests of pages
+	"sim/workload/member/lab":   {"sim/engine", "sim/invariants", "sim/trace", "sim/workload", "scenarios", "controller/store"},
 	"sim/workload/release":      {"sim/trace"},
 	"sim/workload/script":       {"sim/trace", "sim/workload", "sim/workload/release", "scenarios/shell", "scenarios/words", "controller/store", "volume", "raftnode"},
 	"controller/store":          {"scenarios/kinds", "controller/admission", "controller/store/validate"},

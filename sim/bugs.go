@@ -7,6 +7,7 @@ import (
 
 	"statefulsim/scenarios/words"
 	"statefulsim/sim/cluster"
+	"statefulsim/sim/workload"
 )
 
 // Bug is a deliberate bug in the simulator. It tests that the invariants and the search would find a real one.
@@ -16,6 +17,16 @@ type Bug struct {
 	CaughtBy string // the invariant that it usually breaks first
 
 	plant func(*world)
+}
+
+// Ground returns the name of the scenario in which a search finds the bug.
+func (b Bug) Ground() string {
+	for _, kind := range cluster.Databases {
+		if slices.ContainsFunc(kind.Bugs, func(own workload.Bug) bool { return own.Name == b.Name }) {
+			return "search-" + kind.Name
+		}
+	}
+	return "search-ground"
 }
 
 // Bugs lists the deliberate bugs, sorted by name.
@@ -42,7 +53,17 @@ func plantBug(name string) (func(*world), error) {
 	return b.plant, err
 }
 
-var bugs = sorted(slices.Concat(controllerBugs, kubeletBugs, storageBugs, raftBugs, networkBugs, watchBugs))
+var bugs = sorted(slices.Concat(controllerBugs, kubeletBugs, storageBugs, raftBugs, networkBugs, watchBugs, databaseBugs()))
+
+// databaseBugs returns the bugs that the kinds of databases bring along.
+func databaseBugs() (all []Bug) {
+	for _, kind := range cluster.Databases {
+		for _, b := range kind.Bugs {
+			all = append(all, Bug{b.Name, b.Doc, b.CaughtBy, func(w *world) { w.Bugs.Database = b.Name }})
+		}
+	}
+	return all
+}
 
 func sorted(all []Bug) []Bug {
 	slices.SortFunc(all, func(a, b Bug) int { return strings.Compare(a.Name, b.Name) })

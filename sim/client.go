@@ -95,6 +95,7 @@ type operation struct {
 	number    uint64 // the client's operations, counted from 1
 	begun     time.Duration
 	attempts  int
+	sent      int  // how many of them went to a member that another one had named
 	unknown   bool // an earlier attempt may have taken effect
 }
 
@@ -127,6 +128,18 @@ func (c *client) attempt(op operation) {
 		}
 		c.failed(op, err)
 	})
+}
+
+// mostRedirects is how often an operation goes to another member at once. Members with old news can name each other.
+const mostRedirects = 3
+
+// follow connects to the member that another one has named, and repeats an operation there. That does not use up a retry.
+func (c *client) follow(op operation, ip string) {
+	op.sent++
+	op.attempts++
+	c.connected++
+	c.latest, c.conn = ip, connection{ip: ip, number: c.connected}
+	c.exchange(op, c.conn)
 }
 
 // errNoPod is why the requests of a client fail whose own pods do not run.
@@ -191,14 +204,14 @@ func (w *world) serverEnded(p *cluster.Process) {
 func (c *client) exchange(op operation, conn connection) {
 	ip := conn.ip
 	w, record := c.w, invariants.Operation{Client: c.number, Key: c.register(ip, op.key), Write: c.spec.Writes, Call: c.w.Now()}
-	var body any = workload.Read{Key: op.key, Stale: c.spec.Stale}
+	var body any = workload.Read{Key: op.key, Level: c.spec.Consistency, Stale: c.spec.Stale}
 	kind := "read"
 	if c.spec.Watches {
 		body, kind = workload.Watch{After: c.cache.revision}, "watch"
 	}
 	if c.spec.Writes {
 		record.Value = op.name + "." + strconv.Itoa(op.attempts)
-		body, kind = workload.Write{Key: op.key, Value: record.Value}, "write"
+		body, kind = workload.Write{Key: op.key, Value: record.Value, Level: c.spec.Consistency}, "write"
 	}
 	if c.spec.Writes && record.Key != "" {
 		record.Outcome = invariants.Unknown
@@ -216,11 +229,15 @@ func (c *client) exchange(op operation, conn connection) {
 		}
 		c.disconnect(conn)
 		record.Outcome = invariants.Failed
-		if errors.Is(err, workload.ErrTimeout) || errors.Is(err, workload.ErrReset) || errors.Is(err, workload.ErrMaybe) {
+		if workload.Uncertain(err) {
 			record.Outcome = invariants.Unknown
 			op.unknown = c.spec.Writes
 		}
 		c.remember(record)
+		if to, named := errors.AsType[workload.Elsewhere](err); named && !c.spec.Direct && op.sent < mostRedirects {
+			c.follow(op, to.IP)
+			return
+		}
 		c.failed(op, err)
 	}
 	if conn.turned != nil {
@@ -274,7 +291,7 @@ func (c *client) longestOutage() time.Duration {
 func (c *client) failed(op operation, err error) {
 	w := c.w
 	w.Tell(Event{Verb: trace.VerbFail, Kind: trace.KindRequest, Name: op.name, Reason: trace.ReasonAttempt, Detail: err.Error(), Data: op.request(c), Level: Detail})
-	if op.attempts <= c.spec.Retries {
+	if op.attempts-op.sent <= c.spec.Retries {
 		w.After(clientRetry, func() { c.attempt(op) })
 		return
 	}
@@ -303,7 +320,7 @@ type register struct {
 // string for each use.
 func (c *client) register(ip, key string) string {
 	s := c.w.Sandboxes[ip]
-	if s == nil || !s.Runs.Leads() {
+	if s == nil || !s.Runs.Stores() {
 		return ""
 	}
 	r := register{s.Set, key}

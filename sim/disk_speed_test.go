@@ -34,7 +34,7 @@ func dump(t *testing.T, text string, at time.Duration, do func(w *world)) (rec *
 	rec, err = runWith(context.Background(), s, Options{Seed: 3}, func(w *world) {
 		w.Loop.Push(at, func() {
 			do(w)
-			p := w.failovers.primaries[w.setNamed("db")]
+			p := w.primaryOf(w.setNamed("db"))
 			read := workload.ReadCopy{Copy: workload.Copy{Process: p.Birth}, Bytes: 1 << 30}
 			w.Request(p.Sandbox.Place, p.Sandbox.IP(), "dump", read, time.Hour, func(_ any, err error) {
 				require.NoError(t, err)
@@ -69,7 +69,7 @@ func TestDumpSharesTheDisk(t *testing.T) {
 // A gp2 disk without credits is slow. The trace and the conditions say so.
 func TestCreditsRunOut(t *testing.T) {
 	rec, took := dump(t, onClass("replicated", "{type: gp2}"), 40*time.Second, func(w *world) {
-		for _, disk := range w.DisksOf(w.failovers.primaries[w.setNamed("db")].Sandbox.Pod) {
+		for _, disk := range w.DisksOf(w.primaryOf(w.setNamed("db")).Sandbox.Pod) {
 			w.Disks.Transfer(disk, w.Now()-30*time.Minute, 0, 5_400_000+30*60*100-10_000)
 		}
 	})

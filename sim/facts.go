@@ -69,11 +69,11 @@ func (f facts) Sets() (all []*scenarios.SetFact) {
 			AvailableReplicas: int64(s.AvailableReplicas), CurrentReplicas: int64(s.CurrentReplicas), UpdatedReplicas: int64(s.UpdatedReplicas),
 			CurrentRevision: s.CurrentRevision, UpdateRevision: s.UpdateRevision,
 		}
-		if p := f.w.failovers.primaries[store.KeyOf(set)]; p != nil {
+		if p := f.w.primaryOf(store.KeyOf(set)); p != nil {
 			fact.Primary = p.Sandbox.Pod.Name
 		}
 		fact.UpdateStrategy = string(set.Spec.UpdateStrategy.Type)
-		fact.Writable = int64(len(f.w.writers[store.KeyOf(set)]))
+		fact.Writable = int64(len(f.w.writers[workload.Part{Set: store.KeyOf(set)}]))
 		all = append(all, &fact)
 	}
 	return all
@@ -135,7 +135,7 @@ func (f facts) Services() (all []*scenarios.ServiceFact) {
 func (f facts) Clients() (all []*scenarios.ClientFact) {
 	for _, c := range f.w.clients {
 		r := c.result
-		all = append(all, &scenarios.ClientFact{Name: r.Name, Acknowledged: int64(r.Acknowledged), Failed: int64(r.Failed), Unknown: int64(r.Unknown), Lost: int64(r.Lost), Found: c.found, Outdated: c.outdated(),
+		all = append(all, &scenarios.ClientFact{Name: r.Name, Acknowledged: int64(r.Acknowledged), Failed: int64(r.Failed), Unknown: int64(r.Unknown), Lost: int64(r.Lost), Old: int64(r.Old), Found: c.found, Outdated: c.outdated(),
 			MaxOutageSeconds: c.longestOutage().Seconds()})
 	}
 	return all
@@ -145,6 +145,15 @@ func (f facts) Failovers() (all []*scenarios.FailoverFact) {
 	for _, r := range f.w.rec.Failovers {
 		all = append(all, &scenarios.FailoverFact{Set: r.Set, AtSeconds: r.At.Seconds(), RecoverySeconds: (r.end() - r.At).Seconds(), Recovered: r.Recovered,
 			OldPrimary: r.OldPrimary, NewPrimary: r.NewPrimary, LostWrites: int64(r.LostWrites)})
+	}
+	return all
+}
+
+func (f facts) Members() (all []*scenarios.MemberFact) {
+	for i, m := range f.w.members.states {
+		s := f.w.members.live[i].Sandbox
+		all = append(all, &scenarios.MemberFact{Pod: s.Pod.Name, Namespace: s.Pod.Namespace, Set: s.Set.Name, Role: m.Role, Leader: m.Leader, Trouble: m.Trouble.String(),
+			Owes: m.Owes, Term: int64(m.Term), LastIndex: int64(m.LastIndex), Voters: m.Voters, Missing: m.Missing})
 	}
 	return all
 }

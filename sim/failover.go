@@ -26,17 +26,17 @@ const (
 	firstWrite
 )
 
-// failovers tracks the primaries of all sets, and measures the phases after each loss.
+// failovers tracks the primaries of all parts of all sets, and measures the phases after each loss.
 type failovers struct {
-	primaries map[store.Key]*cluster.Process // the last primary, by set
-	members   map[store.Key]map[string]gone  // the last members that have ended, by set and pod
-	last      map[store.Key]int              // the place of the last failover in the recording, by set
+	primaries map[workload.Part]*cluster.Process // the last primary
+	members   map[store.Key]map[string]gone      // the last members that have ended, by set and pod
+	last      map[workload.Part]int              // the place of the last failover in the recording
 	open      []*failover
 }
 
 // failover is a failover in progress.
 type failover struct {
-	set    store.Key
+	part   workload.Part
 	record int // its place in the recording
 	phase  int // the present phase
 	since  time.Duration
@@ -44,43 +44,42 @@ type failover struct {
 }
 
 // lost begins a failover if the process was the primary.
-func (f *failovers) lost(c *watched, p *cluster.Process, lost trace.Lost) {
-	set := p.Sandbox.Set
-	if f.primaries[set] != p {
+func (f *failovers) lost(c *watched, p *cluster.Process, part workload.Part, lost trace.Lost) {
+	if f.primaries[part] != p {
 		return
 	}
 	lost.Pod = p.Sandbox.Name()
-	delete(f.primaries, set)
+	delete(f.primaries, part)
 	c.touch(failures | sets)
-	f.end(c, set, Overtaken)
+	f.end(c, part, Overtaken)
 	at, seq := f.blame(c, p)
-	name := DisplayName(set.Namespace, set.Name)
-	c.world.rec.Failovers = append(c.world.rec.Failovers, Failover{Set: name, At: at, Cause: lost.Why, CauseSeq: seq, OldPrimary: p.Sandbox.Name()})
-	f.last[set] = len(c.world.rec.Failovers) - 1
-	f.open = append(f.open, &failover{set: set, record: f.last[set], since: at})
+	name := DisplayName(part.Set.Namespace, part.Set.Name)
+	c.world.rec.Failovers = append(c.world.rec.Failovers, Failover{Set: name, Part: part.Name, At: at, Cause: lost.Why, CauseSeq: seq, OldPrimary: p.Sandbox.Name()})
+	f.last[part] = len(c.world.rec.Failovers) - 1
+	f.open = append(f.open, &failover{part: part, record: f.last[part], since: at})
 	c.Because(seq, p.Program.(workload.Member).Actor(), func() {
 		c.Tell(Event{Verb: trace.VerbLose, Kind: trace.KindPrimary, Name: name, Reason: trace.ReasonPrimaryLost, Data: lost, Level: Headline})
 	})
 }
 
-// noticed is called when a process reacts to the loss of a set's primary.
-func (f *failovers) noticed(c *watched, set store.Key, seq int) {
-	if open := f.of(set); open != nil && open.phase == noticed {
+// noticed is called when a process reacts to the loss of a part's primary.
+func (f *failovers) noticed(c *watched, part workload.Part, seq int) {
+	if open := f.of(part); open != nil && open.phase == noticed {
 		open.advance(c, seq)
 	}
 }
 
-// serves is called when a process is its set's primary because of event seq, even if it already was.
-func (f *failovers) serves(c *watched, p *cluster.Process, seq int) {
-	set, name := p.Sandbox.Set, p.Sandbox.Name()
-	if old := f.primaries[set]; old != p {
+// serves is called when a process is the primary of a part because of event seq, even if it already was.
+func (f *failovers) serves(c *watched, p *cluster.Process, part workload.Part, seq int) {
+	name := p.Sandbox.Name()
+	if old := f.primaries[part]; old != p {
 		if old != nil {
-			f.lost(c, old, trace.Lost{Why: name + " took over"})
+			f.lost(c, old, part, trace.Lost{Why: name + " took over"})
 		}
-		f.primaries[set] = p
+		f.primaries[part] = p
 		c.touch(sets)
 	}
-	open := f.of(set)
+	open := f.of(part)
 	if open == nil || open.winner == p {
 		return
 	}
@@ -108,9 +107,14 @@ func (f *Failover) end() time.Duration {
 	return at
 }
 
-func (f *failovers) of(set store.Key) *failover {
+// primaryOf returns the primary of a set that does not divide its data, or nil.
+func (c *watched) primaryOf(set store.Key) *cluster.Process {
+	return c.failovers.primaries[workload.Part{Set: set}]
+}
+
+func (f *failovers) of(part workload.Part) *failover {
 	for _, open := range f.open {
-		if open.set == set {
+		if open.part == part {
 			return open
 		}
 	}
@@ -145,23 +149,25 @@ func (f *failovers) settleAll(c *watched, seq int) {
 
 // deserted ends the failover of a set that shall have no pods, and has none: nobody waits for its next primary.
 func (f *failovers) deserted(c *watched, set store.Key) {
-	if f.of(set) == nil || len(c.MembersOf(set)) > 0 {
-		return
-	}
-	switch obj, is := c.Store.View().Object(set); {
-	case !is || obj.GetDeletionTimestamp() != nil:
-		f.end(c, set, "the StatefulSet was deleted")
-	case identity.Replicas(obj.(*appsv1.StatefulSet)) == 0:
-		f.end(c, set, "the StatefulSet was scaled to 0")
+	for _, open := range slices.Clone(f.open) {
+		if open.part.Set != set || len(c.MembersOf(set)) > 0 {
+			continue
+		}
+		switch obj, is := c.Store.View().Object(set); {
+		case !is || obj.GetDeletionTimestamp() != nil:
+			f.end(c, open.part, "the StatefulSet was deleted")
+		case identity.Replicas(obj.(*appsv1.StatefulSet)) == 0:
+			f.end(c, open.part, "the StatefulSet was scaled to 0")
+		}
 	}
 }
 
 // closeFailovers sets how failovers ended that only the end of the run decides: one of a set that was stopped has failed if the set was started again, but
 // has no primary.
 func (c *watched) closeFailovers() {
-	for set, last := range c.failovers.last {
-		obj, is := store.Get[*appsv1.StatefulSet](c.Store.View(), set.Namespace, set.Name)
-		if is && identity.Replicas(obj) > 0 && c.failovers.primaries[set] == nil {
+	for part, last := range c.failovers.last {
+		obj, is := store.Get[*appsv1.StatefulSet](c.Store.View(), part.Set.Namespace, part.Set.Name)
+		if is && identity.Replicas(obj) > 0 && c.failovers.primaries[part] == nil {
 			c.world.rec.Failovers[last].EndedBy = ""
 		}
 	}
@@ -256,9 +262,9 @@ func (f *failovers) acknowledged(c *watched, by *client, pod string, seq int) {
 	}
 }
 
-// end ends the set's open failover, if there is one, before clients could write again.
-func (f *failovers) end(c *watched, set store.Key, why string) {
-	if open := f.of(set); open != nil {
+// end ends the part's open failover, if there is one, before clients could write again.
+func (f *failovers) end(c *watched, part workload.Part, why string) {
+	if open := f.of(part); open != nil {
 		c.world.rec.Failovers[open.record].EndedBy = why
 		c.touch(failures)
 		f.close(open)

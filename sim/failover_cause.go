@@ -5,7 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/cluster"
+	"statefulsim/sim/workload"
 )
 
 // gone is a member of a set that no longer runs, and what ended it.
@@ -56,11 +58,11 @@ func (f *failovers) blame(c *watched, p *cluster.Process) (at time.Duration, seq
 // that died. Without such an event it returns own.
 func (f *failovers) silence(c *watched, p *cluster.Process, own int) int {
 	set := p.Sandbox.Set
-	if open := f.of(set); open != nil {
+	if open := f.of(p.Part(workload.Whole)); open != nil {
 		return c.world.rec.Failovers[open.record].CauseSeq
 	}
 	fault, parted := cluster.Fault{}, false
-	if primary := f.primaries[set]; primary == p {
+	if primary := c.primaryOf(set); primary == p {
 		fault, parted = f.isolated(c, p)
 	} else if primary != nil {
 		fault, parted = c.PartedBy(p.Sandbox.Place, primary.Sandbox.Place)
@@ -74,14 +76,13 @@ func (f *failovers) silence(c *watched, p *cluster.Process, own int) int {
 	return own
 }
 
-// isolated returns the fault that keeps a running primary from leading. A raft leader leads as long as it reaches a majority of the voters: if they
+// isolated returns the fault that keeps a running primary from leading. An elected leader leads as long as it reaches a majority of the voters: if they
 // were lost one after the other, it is the fault that took the majority. Another primary keeps its role as long as the control plane hears from it.
 func (f *failovers) isolated(c *watched, p *cluster.Process) (fault cluster.Fault, is bool) {
-	group, votes := p.Program.(interface{ Voters() []string })
-	if !votes {
+	if p.Sandbox.Runs.Is().Family != lang.Quorum {
 		return c.OutOfReachBy(p.Sandbox.Place)
 	}
-	voters := group.Voters()
+	voters := p.State().Voters
 	var lost []cluster.Fault
 	for _, name := range voters {
 		if fault, is := f.unreachable(c, p, name); is {

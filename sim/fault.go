@@ -85,6 +85,8 @@ func (w *world) doToPods(action scenarios.Action, step string, seq int) (undo fu
 		return nil, w.nodePressureEvict(a)
 	case scenarios.DropTable:
 		return nil, w.dropTable(a)
+	case scenarios.Admin:
+		return nil, w.administer(a, step)
 	case scenarios.TransferLeadership:
 		return nil, w.transferLeadership(a.Target)
 	case scenarios.Timers:

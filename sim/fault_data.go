@@ -24,3 +24,22 @@ func (w *world) dropTable(a scenarios.DropTable) error {
 	}
 	return err
 }
+
+// administer runs a command of the database on members. The step is over when all have ended.
+func (w *world) administer(a scenarios.Admin, step string) error {
+	pods, err := w.pods(a.Target)
+	for _, s := range pods {
+		e := w.errand(step)
+		s.Administer(a.Command, func(err error) {
+			w.After(1, func() { // the step has not quite begun if the answer comes at once
+				if s := w.stepNamed(step); s != nil && !e.off {
+					w.answered(s, err)
+				} else if err != nil {
+					w.failed(e, err)
+				}
+				w.done(e)
+			})
+		})
+	}
+	return err
+}

@@ -38,7 +38,7 @@ func (w *world) spoil(pod string, fault string, by, lasts time.Duration) {
 }
 
 // primary returns the name of the set's present primary.
-func (w *world) primary() string { return w.failovers.primaries[w.setNamed("db")].Sandbox.Pod.Name }
+func (w *world) primary() string { return w.primaryOf(w.setNamed("db")).Sandbox.Pod.Name }
 
 func (r *Recording) find(test func(e *Event) bool) (found []*Event) {
 	for i := range r.Events {

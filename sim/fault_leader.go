@@ -18,9 +18,11 @@ func (w *world) transferLeadership(t scenarios.Target) error {
 		return fmt.Errorf("%s is %d pods, but only one can lead", t.Text, len(processes))
 	}
 	p := processes[0]
-	heir, can := p.Program.(workload.Member)
-	primary := w.failovers.primaries[p.Sandbox.Set]
+	heir, can := p.Program.(workload.Heir)
+	primary := w.primaryOf(p.Sandbox.Set)
 	switch {
+	case !can && p.Sandbox.Runs.Leads():
+		return fmt.Errorf("pod %s runs %s, whose primary cannot be told to hand over", p.Sandbox.Name(), p.Sandbox.Runs.Name())
 	case !can:
 		return fmt.Errorf("pod %s does not belong to a set with a primary", p.Sandbox.Name())
 	case primary == nil:

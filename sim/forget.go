@@ -212,9 +212,7 @@ func (r *Recording) lively(dull interest, fresh int, now time.Duration) []Frame 
 	return slices.Delete(all, n, len(all))
 }
 
-// sameStandings reports whether two frames have the same raft peers in the same roles.
+// sameStandings reports whether two frames have the same members in the same roles.
 func (f *Frame) sameStandings(other *Frame) bool {
-	return f.SamePeers(other) || slices.EqualFunc(f.Raft, other.Raft, func(a, b PeerState) bool {
-		return a.Pod == b.Pod && a.Role == b.Role && a.Leader == b.Leader && a.Term == b.Term
-	})
+	return f.SamePeers(other) || sameStandings(f.Members, other.Members)
 }

@@ -43,6 +43,7 @@ const (
 	services
 	clients
 	peers
+	memberships
 	events
 	cronJobs
 	jobs
@@ -51,7 +52,7 @@ const (
 )
 
 var variablesByName = map[string]variables{
-	"pods": pods, "sets": sets, "nodes": nodes, "claims": claims, "snapshots": snapshots, "services": services, "clients": clients, "peers": peers, "events": events, "failovers": failures,
+	"pods": pods, "sets": sets, "nodes": nodes, "claims": claims, "snapshots": snapshots, "services": services, "clients": clients, "peers": peers, "members": memberships, "events": events, "failovers": failures,
 	"cronjobs": cronJobs, "jobs": jobs, "now": instant,
 }
 

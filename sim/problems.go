@@ -82,7 +82,7 @@ func podLacks(view *store.View, set *appsv1.StatefulSet, i int, name string) str
 	return ""
 }
 
-// memberLacks returns the problem of a raft peer whose pod is Ready, or "" if it is a member of a cluster or not a peer.
+// memberLacks returns the problem of a member of a database whose pod is Ready, or "".
 func (w *world) memberLacks(key store.Key) string {
 	pod, ok := store.Get[*corev1.Pod](w.Store.View(), key.Namespace, key.Name)
 	if !ok {
@@ -119,7 +119,7 @@ func (w *world) primaryLacks(set *appsv1.StatefulSet) string {
 	if !w.Scenario.Runs[set.Name].Leads() {
 		return ""
 	}
-	switch n := len(w.writers[store.KeyOf(set)]); n {
+	switch n := len(w.writers[workload.Part{Set: store.KeyOf(set)}]); n {
 	case 0:
 		return "has no primary"
 	case 1:

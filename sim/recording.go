@@ -7,6 +7,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/workload"
 )
 
 // Recording is the complete result of a run. Code that shows, checks or compares runs reads nothing else.
@@ -41,6 +42,7 @@ type Recording struct {
 	Requests     []Request              // the operations of clients, in the order in which they ended
 	History      []invariants.Operation // every attempt to write or read a register, by client, as checked by the invariants
 	Lost         []LostWrite            // acknowledged writes that are missing at the end, in the order of History
+	Old          []invariants.OldRead   // reads that missed an acknowledged write, in the order of History
 	Holders      []Holder               // who has some of these at the end all the same, or some of Options.Sought: those with the most first
 	Unserved     []LostWrite            // in a drill: acknowledged writes that no member can serve at the end, likewise
 	Destroyed    []LostWrite            // in a drill with such writes: those that are on no disk either
@@ -64,20 +66,27 @@ type Frame struct {
 	At      time.Duration
 	Seq     int // the number of the last event before it
 	Store   *store.View
-	Raft    []PeerState // sorted by pod name
+	Members []MemberState // the running members of all databases, sorted by pod name
+
+	// Raft has those of them that run hashicorp/raft.
+	//
+	// Deprecated: use Members.
+	Raft []PeerState
 }
 
-// SamePeers reports whether no raft peer has changed since an earlier frame: then both share the list.
+// SamePeers reports whether no member has changed since an earlier frame: then both share the list.
 func (f *Frame) SamePeers(before *Frame) bool {
-	return len(f.Raft) == len(before.Raft) && (len(f.Raft) == 0 || &f.Raft[0] == &before.Raft[0])
+	return len(f.Members) == len(before.Members) && (len(f.Members) == 0 || &f.Members[0] == &before.Members[0])
 }
 
-// PeerState is the state of a raft peer after its last step.
-type PeerState struct {
-	Pod, Role, Leader                string // Role: "Follower", "Candidate", "Leader"; Leader: the pod it follows, or ""
-	Term, LastIndex, Commit, Applied uint64
-	Voters                           []string // the voting pods in its configuration, including dead ones
-}
+type (
+	// MemberState is the state of a member of a database, in the words of its kind.
+	//
+	// To see its fields: go doc statefulsim/sim/workload.MemberState
+	MemberState = workload.MemberState
+	// PeerState is the MemberState of a raft peer. Its role is "Follower", "Candidate" or "Leader".
+	PeerState = MemberState
+)
 
 // StepResult is what became of a step of the scenario.
 type StepResult struct {
@@ -114,6 +123,7 @@ type Violation struct {
 // Failover is the loss of a primary, with the phases until its replacement serves.
 type Failover struct {
 	Set                    string
+	Part                   string        // of the data; "" is all of it
 	At                     time.Duration // when the old primary was lost
 	Cause                  string        // the detail of the event that caused it
 	CauseSeq               int           // … and the event's number
@@ -143,6 +153,7 @@ type Phase struct {
 type ClientResult struct {
 	Name                                string
 	Acknowledged, Failed, Unknown, Lost int // Unknown: sent but never answered
+	Old                                 int // reads that missed a write which was acknowledged before they began
 }
 
 // Request is one operation of a client, with all its attempts.

@@ -203,26 +203,22 @@ func (w *world) judgeEnd() {
 	w.judgeBreaks()
 }
 
-// survivors returns the values written to the registers of all sets, oldest first, according to the primary. Without a primary it uses the
-// peer that has applied the most. It asks only members that count: with Kept, those of which only the volume is left do too.
+// survivors returns the values written to the registers of all sets, oldest first, as the kind of each adds them up. It asks only members
+// that count: with Kept, those of which only the volume is left do too.
 func (w *world) survivors(counts func(*cluster.Process) bool) map[string][]string {
-	best := map[store.Key]*cluster.Process{}
+	counted := map[store.Key][]workload.Member{}
 	for _, p := range w.Members {
-		if !counts(p) {
-			continue
-		}
-		if b := best[p.Sandbox.Set]; b == nil || p.Program.(workload.Member).Beats(b.Program.(workload.Member)) {
-			best[p.Sandbox.Set] = p
-		}
-	}
-	for set, p := range w.failovers.primaries {
 		if counts(p) {
-			best[set] = p
+			counted[p.Sandbox.Set] = append(counted[p.Sandbox.Set], p.Program.(workload.Member))
 		}
 	}
 	applied := map[string][]string{}
-	for set, p := range best {
-		for key, values := range p.Program.(workload.Member).History() {
+	for set, members := range counted {
+		var primary workload.Member
+		if p := w.primaryOf(set); p != nil && counts(p) {
+			primary = p.Program.(workload.Member)
+		}
+		for key, values := range members[0].Survivors(members, primary) {
 			applied[registerOf(set, key)] = values
 		}
 	}
@@ -235,6 +231,11 @@ func (w *world) shutDown() {
 		for _, k := range c.Kinds {
 			if err := k.Close(); err != nil {
 				w.Fail("end of the run", err)
+			}
+		}
+		for _, p := range c.members.live {
+			if files, has := p.Program.(interface{ Close() }); has {
+				files.Close()
 			}
 		}
 	}

@@ -5,16 +5,16 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/controller/store"
 	"statefulsim/sim/cluster"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/workload"
 )
 
-// SplitBrain is a period in which several primaries of a set accepted writes. By itself it violates no invariant, since a database with
+// SplitBrain is a period in which several primaries of a part accepted writes. By itself it violates no invariant, since a database with
 // asynchronous replication does not rule it out.
 type SplitBrain struct {
 	Set         string
+	Part        string        // of the data; "" is all of it
 	Pods        []string      // the pods that accepted writes, in the order in which they began, with their nodes: "db-0 on node-a"
 	Names       []string      // the same pods without their nodes
 	From, Until time.Duration // Until is 0 if it lasted until the end of the run
@@ -23,33 +23,32 @@ type SplitBrain struct {
 }
 
 // takesWrites records whether a member accepts writes, because of event seq.
-func (c *watched) takesWrites(p *cluster.Process, takes bool, seq int) {
-	set := p.Sandbox.Set
-	at := slices.Index(c.writers[set], p)
+func (c *watched) takesWrites(p *cluster.Process, part workload.Part, takes bool, seq int) {
+	at := slices.Index(c.writers[part], p)
 	if takes == (at >= 0) {
 		return
 	}
 	c.touch(sets)
 	if takes {
-		c.beginPrimacy(p, seq)
-		c.writers[set] = append(c.writers[set], p)
-		if len(c.writers[set]) > 1 {
-			c.split(set, seq)
+		c.beginPrimacy(primacy{p, part.Name}, seq)
+		c.writers[part] = append(c.writers[part], p)
+		if len(c.writers[part]) > 1 {
+			c.split(part, seq)
 		}
 		return
 	}
-	c.endPrimacy(p)
-	c.writers[set] = slices.Delete(c.writers[set], at, at+1)
-	if len(c.writers[set]) == 1 {
-		c.united(set, seq)
+	c.endPrimacy(primacy{p, part.Name})
+	c.writers[part] = slices.Delete(c.writers[part], at, at+1)
+	if len(c.writers[part]) == 1 {
+		c.united(part, seq)
 	}
 }
 
-// splitOf returns the set's present split brain, or nil.
-func (c *watched) splitOf(set store.Key) *SplitBrain {
-	name := DisplayName(set.Namespace, set.Name)
+// splitOf returns the part's present split brain, or nil.
+func (c *watched) splitOf(part workload.Part) *SplitBrain {
+	name := DisplayName(part.Set.Namespace, part.Set.Name)
 	for i := range slices.Backward(c.world.rec.SplitBrains) {
-		if s := &c.world.rec.SplitBrains[i]; s.Set == name && s.Until == 0 {
+		if s := &c.world.rec.SplitBrains[i]; s.Set == name && s.Part == part.Name && s.Until == 0 {
 			return s
 		}
 	}
@@ -57,13 +56,13 @@ func (c *watched) splitOf(set store.Key) *SplitBrain {
 }
 
 // split records that another member accepts writes.
-func (c *watched) split(set store.Key, seq int) {
-	youngest := c.writers[set][len(c.writers[set])-1]
-	s := c.splitOf(set)
+func (c *watched) split(part workload.Part, seq int) {
+	youngest := c.writers[part][len(c.writers[part])-1]
+	s := c.splitOf(part)
 	if s == nil {
-		c.world.rec.SplitBrains = append(c.world.rec.SplitBrains, SplitBrain{Set: DisplayName(set.Namespace, set.Name), From: c.Now(), Because: seq})
+		c.world.rec.SplitBrains = append(c.world.rec.SplitBrains, SplitBrain{Set: DisplayName(part.Set.Namespace, part.Set.Name), Part: part.Name, From: c.Now(), Because: seq})
 		s = &c.world.rec.SplitBrains[len(c.world.rec.SplitBrains)-1]
-		s.Pods, s.Names = append(s.Pods, c.writers[set][0].Whereabouts()), append(s.Names, c.writers[set][0].Sandbox.Name())
+		s.Pods, s.Names = append(s.Pods, c.writers[part][0].Whereabouts()), append(s.Names, c.writers[part][0].Sandbox.Name())
 	}
 	s.Pods, s.Names = append(s.Pods, youngest.Whereabouts()), append(s.Names, youngest.Sandbox.Name())
 	c.Because(seq, youngest.Program.(workload.Member).Actor(), func() {
@@ -73,8 +72,8 @@ func (c *watched) split(set store.Key, seq int) {
 }
 
 // united records that only one member accepts writes again.
-func (c *watched) united(set store.Key, seq int) {
-	left, s := c.writers[set][0], c.splitOf(set)
+func (c *watched) united(part workload.Part, seq int) {
+	left, s := c.writers[part][0], c.splitOf(part)
 	s.Until = c.Now()
 	c.Because(seq, left.Program.(workload.Member).Actor(), func() {
 		c.Tell(Event{Verb: trace.VerbUnite, Kind: trace.KindPrimary, Name: s.Set, Reason: trace.ReasonOnePrimary, Data: trace.Writer(left.Sandbox.Name()), Level: Headline,
@@ -86,8 +85,8 @@ func (c *watched) united(set store.Key, seq int) {
 // counted returns a reply that counts writes acknowledged by a primary while there is a newer one.
 func (c *watched) counted(p *cluster.Process, answer workload.Reply) workload.Reply {
 	return func(a any, err error) {
-		if writers := c.writers[p.Sandbox.Set]; err == nil && len(writers) > 1 && writers[len(writers)-1] != p {
-			c.splitOf(p.Sandbox.Set).Writes++
+		if writers := c.writers[p.Part(workload.Whole)]; err == nil && len(writers) > 1 && writers[len(writers)-1] != p {
+			c.splitOf(p.Part(workload.Whole)).Writes++
 		}
 		answer(a, err)
 	}

@@ -76,12 +76,12 @@ func (w *world) somePods(t scenarios.Target) (found []*cluster.Sandbox, err erro
 		_, found, err = w.sidesOf(t.Set)
 		return found, err
 	case scenarios.TargetPrimary:
-		if p := w.failovers.primaries[w.setNamed(t.Set)]; p != nil {
+		if p := w.primaryOf(w.setNamed(t.Set)); p != nil {
 			found = append(found, p.Sandbox)
 		}
 	case scenarios.TargetReplica:
 		for _, p := range w.MembersOf(w.setNamed(t.Set)) {
-			if w.failovers.primaries[p.Sandbox.Set] != p {
+			if w.primaryOf(p.Sandbox.Set) != p {
 				found = append(found, p.Sandbox)
 			}
 		}

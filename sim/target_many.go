@@ -139,13 +139,11 @@ func (w *world) singles(m meant) (all []meant) {
 // there is one, and others chosen by the seed. Calls at the same time return the same choice.
 func (w *world) sidesOf(set string) (majority, minority []*cluster.Sandbox, err error) {
 	members := w.MembersOf(w.setNamed(set))
-	voters, primary := 0, w.failovers.primaries[w.setNamed(set)]
+	voters, primary := 0, w.primaryOf(w.setNamed(set))
 	drawn := map[*cluster.Process]uint64{}
 	for _, p := range members {
 		drawn[p] = w.Dice.At("side", p.Sandbox.Name(), uint64(w.Now()))
-		if votes, is := p.Program.(interface{ Voters() []string }); is {
-			voters = max(voters, len(votes.Voters()))
-		}
+		voters = max(voters, len(p.State().Voters))
 	}
 	if primary != nil {
 		drawn[primary] = 0

@@ -3,10 +3,11 @@ package sim
 import (
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"statefulsim/controller/store"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/cluster"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/trace"
@@ -19,6 +20,7 @@ func (w *world) judgeHistories(applied map[string][]string) {
 	if ok, message := invariants.Linearizable(w.promised(all)); !ok {
 		w.violate("linearizable", message)
 	}
+	w.judgeReads()
 	for _, lost := range invariants.Lost(all, w.asSeen(applied)) {
 		c := w.clients[lost.Client]
 		c.result.Lost++
@@ -29,7 +31,7 @@ func (w *world) judgeHistories(applied map[string][]string) {
 			continue
 		}
 		w.blameFailover(lost)
-		if w.Scenario.Runs[set.Name].MayLose() {
+		if !w.Scenario.Runs[set.Name].Promises(c.spec.Consistency, "").Durable {
 			continue
 		}
 		w.violate("no-acknowledged-write-lost", "client "+c.spec.Name+"'s write "+lost.Key+"="+lost.Value+" was acknowledged at "+
@@ -94,11 +96,59 @@ func (w *world) asSeen(applied map[string][]string) map[string][]string {
 	return seen
 }
 
-// promised omits the operations of databases that do not guarantee linearizability: all except raft.
+// use is a client of a set.
+type use struct {
+	set    string
+	client int
+}
+
+// promises returns what each set promises to each of its clients, given the consistency levels of all that write to it.
+func (w *world) promises() map[use]lang.Promise {
+	all := map[use]lang.Promise{}
+	for _, c := range w.clients {
+		for r := range c.keys {
+			all[use{r.set.Name, c.number}] = lang.Promise{Fresh: true, Linearizable: true}
+		}
+	}
+	for u, p := range all {
+		for _, writer := range w.clients {
+			if _, uses := all[use{u.set, writer.number}]; uses && (writer.spec.Writes || writer.number == u.client) {
+				reads := w.clients[u.client].spec.Consistency
+				is := w.Scenario.Runs[u.set].Promises(writer.spec.Consistency, reads)
+				p.Fresh, p.Linearizable = p.Fresh && is.Fresh, p.Linearizable && is.Linearizable
+			}
+		}
+		all[u] = p
+	}
+	return all
+}
+
+// promised omits the reads that are not promised to be linearizable, and the registers of sets that promise this to nobody.
 func (w *world) promised(all []invariants.Operation) []invariants.Operation {
+	promises, some := w.promises(), map[string]bool{}
+	for u, p := range promises {
+		some[u.set] = some[u.set] || p.Linearizable
+	}
 	return slices.DeleteFunc(slices.Clone(all), func(op invariants.Operation) bool {
-		return w.Scenario.Runs[setOf(op.Key).Name].Kind != scenarios.Raft
+		set := setOf(op.Key).Name
+		return !some[set] || !op.Write && !promises[use{set, op.Client}].Linearizable
 	})
+}
+
+// judgeReads records the reads that returned old values. The first one of each client that was promised better is a violation.
+func (w *world) judgeReads() {
+	promises := w.promises()
+	for _, old := range invariants.Old(w.rec.History) {
+		set, c := setOf(old.Key), w.clients[old.Client]
+		if w.Altered[set] {
+			continue
+		}
+		w.rec.Old = append(w.rec.Old, old)
+		if c.result.Old++; c.result.Old == 1 && promises[use{set.Name, old.Client}].Fresh {
+			w.violate("no-old-read", "client "+c.spec.Name+"'s read of "+old.Key+" at "+trace.Seconds(old.Call)+" returned "+strconv.Quote(old.Value)+
+				", although "+strconv.Quote(old.Missed.Value)+" was acknowledged at "+trace.Seconds(old.Missed.Return))
+		}
+	}
 }
 
 // setOf returns the set of a register.

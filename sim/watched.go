@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+
 	"statefulsim/controller/store"
 	"statefulsim/network"
 	"statefulsim/sim/cluster"
@@ -18,13 +20,14 @@ type watched struct {
 
 	invariants []invariant
 	step       invariants.Step // the changes since the last check
-	peers      bool            // whether any raft peer changed
-	raft       []PeerState
+	peers      bool            // whether a member changed whose log the invariants check
+	members    members
 
-	writers   map[store.Key][]*cluster.Process // the members that accept writes, by set, in the order in which they began
-	live      map[string][]*cluster.Process    // by identity: the names of pod and container
-	doubles   []openDouble                     // those that have not ended
-	primacies map[*cluster.Process]int         // the index in the recording of each process that accepts writes
+	writers   map[workload.Part][]*cluster.Process // the members that accept writes, in the order in which they began
+	live      map[string][]*cluster.Process        // by identity: the names of pod and container
+	doubles   []openDouble                         // those that have not ended
+	primacies map[primacy]int                      // the index in the recording of each that lasts
+	led       map[*cluster.Process][]string        // the parts that a process has ever led, in that order
 	failovers failovers
 }
 
@@ -32,8 +35,8 @@ type watched struct {
 func (w *world) addCluster(run *core.Run, net *network.Network, disks *volume.Disks) *watched {
 	c := &watched{
 		world: w, invariants: newInvariants(),
-		live: map[string][]*cluster.Process{}, writers: map[store.Key][]*cluster.Process{}, primacies: map[*cluster.Process]int{},
-		failovers: failovers{primaries: map[store.Key]*cluster.Process{}, members: map[store.Key]map[string]gone{}, last: map[store.Key]int{}},
+		live: map[string][]*cluster.Process{}, writers: map[workload.Part][]*cluster.Process{}, primacies: map[primacy]int{}, led: map[*cluster.Process][]string{},
+		failovers: failovers{primaries: map[workload.Part]*cluster.Process{}, members: map[store.Key]map[string]gone{}, last: map[workload.Part]int{}},
 	}
 	c.Cluster = cluster.New(run, w.rec.Scenario, net, disks, c)
 	c.step.Before = c.Store.View()
@@ -84,7 +87,7 @@ func (c *watched) DiskPaced(id string) {
 }
 
 func (c *watched) PeersChanged() {
-	c.peers = true
+	c.peers, c.members.changed = true, true
 	c.touch(sets | peers)
 }
 
@@ -122,28 +125,50 @@ func (c *watched) Kept(k trace.Kept) {
 	c.world.rec.Copies = append(c.world.rec.Copies, k)
 }
 
-func (c *watched) Serves(p *cluster.Process, cause int) { c.failovers.serves(c, p, cause) }
-func (c *watched) TakesWrites(p *cluster.Process, takes bool, cause int) {
-	c.takesWrites(p, takes, cause)
+func (c *watched) Opened(p *cluster.Process) { c.members.add(p) }
+func (c *watched) MembersChanged()           { c.members.changed = true }
+
+func (c *watched) Serves(p *cluster.Process, part string, cause int) {
+	c.leads(p, part)
+	c.failovers.serves(c, p, p.Part(part), cause)
 }
-func (c *watched) Lost(p *cluster.Process, why string) {
+
+func (c *watched) TakesWrites(p *cluster.Process, part string, takes bool, cause int) {
+	if takes {
+		c.leads(p, part)
+	}
+	c.takesWrites(p, p.Part(part), takes, cause)
+}
+
+// leads remembers a part that is lost when the process dies.
+func (c *watched) leads(p *cluster.Process, part string) {
+	if !slices.Contains(c.led[p], part) {
+		c.led[p] = append(c.led[p], part)
+	}
+}
+
+func (c *watched) Lost(p *cluster.Process, part, why string) {
 	if p.StoppedBy > 0 {
 		c.failovers.left(p, cluster.Fault{At: c.Now(), Seq: p.StoppedBy})
 	}
-	c.failovers.lost(c, p, trace.Lost{Why: why})
+	c.failovers.lost(c, p, p.Part(part), trace.Lost{Why: why})
 }
-func (c *watched) Missed(set store.Key, cause int)         { c.failovers.noticed(c, set, cause) }
+func (c *watched) Missed(part workload.Part, cause int)    { c.failovers.noticed(c, part, cause) }
 func (c *watched) Silence(p *cluster.Process, own int) int { return c.failovers.silence(c, p, own) }
 
 func (c *watched) Died(p *cluster.Process, why string) {
+	c.members.changed = true
 	c.failovers.left(p, cluster.Fault{At: c.Now(), Seq: c.Cause})
-	c.Lost(p, why)
-	c.takesWrites(p, false, c.Cause)
+	for _, part := range c.led[p] {
+		c.Lost(p, part, why)
+		c.takesWrites(p, p.Part(part), false, c.Cause)
+	}
+	delete(c.led, p)
 	c.failovers.deserted(c, p.Sandbox.Set)
 }
 
 func (c *watched) GaveUp(set store.Key, pod, why string) {
-	if p := c.failovers.primaries[set]; p != nil && p.Sandbox.Pod.Name == pod {
-		c.failovers.lost(c, p, trace.Lost{Why: "the operator replaced it: " + why, Operator: true})
+	if p := c.primaryOf(set); p != nil && p.Sandbox.Pod.Name == pod {
+		c.failovers.lost(c, p, p.Part(workload.Whole), trace.Lost{Why: "the operator replaced it: " + why, Operator: true})
 	}
 }

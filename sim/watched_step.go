@@ -25,8 +25,14 @@ func processFacts(p *cluster.Process) invariants.Process {
 
 // judge checks the invariants if the last step changed anything in the cluster, and adds a frame.
 func (c *watched) judge() {
+	moved := c.members.changed
+	if moved {
+		c.lookAtMembers()
+	}
 	if s := &c.step; len(s.Changes) > 0 || len(s.Started) > 0 || len(s.Stopped) > 0 || len(s.Disks) > 0 || c.peers || s.Peers != nil {
 		c.judgeStep()
+	} else if moved {
+		c.frame()
 	}
 	c.step.Actor = ""
 }
@@ -50,27 +56,8 @@ func (c *watched) judgeStep() {
 	c.peers = false
 }
 
-func (c *watched) peerFacts() []invariants.Peer {
-	live := c.Raft.Live()
-	all := make([]invariants.Peer, 0, len(live))
-	for _, r := range live {
-		s := r.Status()
-		all = append(all, invariants.Peer{Set: r.Set.Namespace + "/" + r.Set.Name, Pod: r.Pod.Namespace + "/" + r.Pod.Name, Started: r.Began,
-			State: s.State, Term: s.Term, LastIndex: s.LastIndex, Log: r.Chain(), Commit: s.Commit, Applied: s.Applied, Digest: s.Digest})
-	}
-	return all
-}
-
 // frame adds a frame of the cluster to the recording.
 func (c *watched) frame() {
-	if c.peers || c.raft == nil {
-		live := c.Raft.Live()
-		c.raft = make([]PeerState, 0, len(live))
-		for _, r := range live {
-			s := r.Status()
-			c.raft = append(c.raft, PeerState{Pod: r.ID, Role: s.State, Leader: s.LeaderID, Term: s.Term, LastIndex: s.LastIndex, Commit: s.Commit, Applied: s.Applied, Voters: s.Voters})
-		}
-	}
 	rec := c.world.rec
-	rec.Frames = append(rec.Frames, Frame{Cluster: c.ClusterName, At: c.Now(), Seq: rec.Total(), Store: c.step.After, Raft: c.raft})
+	rec.Frames = append(rec.Frames, Frame{Cluster: c.ClusterName, At: c.Now(), Seq: rec.Total(), Store: c.Store.View(), Members: c.members.states, Raft: c.members.raft})
 }

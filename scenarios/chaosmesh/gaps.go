@@ -45,6 +45,8 @@ func (x *export) inexpressible(p *placed) {
 		x.gap(p, "the object store is outside the cluster", "take the permission to write from the credentials, or use a NetworkChaos partition with its address as externalTargets")
 	case scenarios.DropTable:
 		x.gap(p, "this is a command of the database", "run DROP TABLE in "+a.Target.Text)
+	case scenarios.Admin:
+		x.gap(p, "this is a command of the database", "run "+a.Command+" in "+a.Target.Text)
 	case scenarios.Storage:
 		x.gap(p, "Chaos Mesh cannot make storage operations fail", "scale the CSI driver's controller to 0 replicas, which makes them hang")
 	case scenarios.Stop:

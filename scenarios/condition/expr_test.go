@@ -42,6 +42,11 @@ func (w *world) Clients() []*ClientFact {
 	w.ask("clients")
 	return []*ClientFact{{Name: "writer", Acknowledged: 5}}
 }
+func (w *world) Members() []*MemberFact {
+	w.ask("members")
+	return []*MemberFact{{Pod: "mysql-0", Set: "mysql", Role: "Leader", Term: 2, Voters: []string{"mysql-0"}}}
+}
+
 func (w *world) Peers() []*PeerFact {
 	w.ask("peers")
 	return []*PeerFact{{Pod: "mysql-0", Set: "mysql", State: "Leader", Term: 2, Voters: 3}}

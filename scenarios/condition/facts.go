@@ -14,6 +14,7 @@ type Facts interface {
 	Snapshots() []*SnapshotFact
 	Services() []*ServiceFact
 	Clients() []*ClientFact
+	Members() []*MemberFact
 	Peers() []*PeerFact
 	Events() []*EventFact
 	CronJobs() []*CronJobFact
@@ -89,9 +90,21 @@ type ServiceFact struct {
 type ClientFact struct {
 	Name                                string
 	Acknowledged, Failed, Unknown, Lost int64   // Unknown: sent but never answered; Lost: acknowledged writes that are missing
+	Old                                 int64   // reads that missed a write which was acknowledged before they began
 	Found                               int64   // reads that returned a value
 	Outdated                            int64   // for a client that watches: registers of which it keeps another value than the database has
 	MaxOutageSeconds                    float64 // the longest time without a success while the client ran
+}
+
+// MemberFact is a running member of any database as expressions see it.
+type MemberFact struct {
+	Pod, Namespace, Set string
+	Role                string // in the words of its kind
+	Leader              string // the pod that it follows, or ""
+	Trouble             string // why it does not serve, or ""
+	Owes                string
+	Term, LastIndex     int64
+	Voters, Missing     []string
 }
 
 // PeerFact is a running raft peer as expressions see it.

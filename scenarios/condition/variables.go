@@ -29,6 +29,7 @@ var variables = []variable{
 	variableOf("snapshots", "snapshot", snapshotKind, Facts.Snapshots, func(f *SnapshotFact) string { return f.Name }),
 	variableOf("services", "service", serviceKind, Facts.Services, func(f *ServiceFact) string { return f.Name }),
 	variableOf("clients", "client", clientKind, Facts.Clients, func(f *ClientFact) string { return f.Name }),
+	variableOf("members", "member", memberKind, Facts.Members, func(f *MemberFact) string { return f.Pod }),
 	variableOf("peers", "peer", peerKind, Facts.Peers, func(f *PeerFact) string { return f.Pod }),
 	variableOf("events", "", eventKind, Facts.Events, nil),
 	variableOf("cronjobs", "cronjob", cronJobKind, Facts.CronJobs, func(f *CronJobFact) string { return f.Name }),
@@ -56,7 +57,7 @@ func FactKinds() []*FactKind {
 	return all
 }
 
-const kinds = 12 // the number of kinds of facts, one for each variable
+const kinds = 13 // the number of kinds of facts, one for each variable
 
 const now = "now" // the variable that is not a fact: seconds since the start of the run
 

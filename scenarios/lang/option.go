@@ -21,6 +21,9 @@ type Option[T any] struct {
 	written func(is, usual *T) string // as YAML; "" if it has the default
 }
 
+// Doc returns what the key says.
+func (e *Entry) Doc() string { return e.doc }
+
 // value describes the value of a key, which becomes an F.
 type value[F comparable] struct {
 	is      *jsonschema.Schema

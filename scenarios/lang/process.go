@@ -7,46 +7,6 @@ import (
 	"statefulsim/scenarios/waits"
 )
 
-// ProcessKind is a kind of process that a set's pods can run.
-type ProcessKind struct {
-	Name     string
-	Leads    bool              // one of the set's pods leads the others, and the set stores registers
-	Options  []Option[Process] // its keys in a file
-	Defaults func(*Process)    // sets the defaults that are not zero; nil if there are none
-}
-
-// ProcessKinds lists all kinds. Each is implemented in its own package below sim/workload.
-var ProcessKinds = []ProcessKind{
-	{Name: Plain},
-	{Name: Raft, Leads: true, Options: raftOptions},
-	{Name: Replicated, Leads: true, Options: replicatedOptions, Defaults: func(p *Process) { p.Replication = usualReplication }},
-}
-
-// The names of the kinds.
-const (
-	Plain      = "plain"      // serves after its start-up time; has no peers
-	Raft       = "raft"       // a peer of hashicorp/raft with a replicated register map on the pod's volume
-	Replicated = "replicated" // an instance of a database with one primary, whose log the others stream
-)
-
-// ProcessNames returns the names of all kinds.
-func ProcessNames() (names []string) {
-	for _, k := range ProcessKinds {
-		names = append(names, k.Name)
-	}
-	return names
-}
-
-// kindOf returns the kind of that name, or an empty one if there is none.
-func kindOf(name string) *ProcessKind {
-	for i := range ProcessKinds {
-		if ProcessKinds[i].Name == name {
-			return &ProcessKinds[i]
-		}
-	}
-	return &ProcessKind{}
-}
-
 // DeploymentRuns is the prefix of Deployments under runs, where a name without a prefix is a StatefulSet. Their pods run Plain.
 const DeploymentRuns = "deployment/"
 
@@ -56,6 +16,7 @@ const DatabaseOperator = "database-operator"
 // Process describes what runs in each pod of a set.
 type Process struct {
 	Kind      string // the name of its kind
+	Preset    string // the preset of that kind with which it began; "" for none
 	Container string // which container runs it; default: the first
 	Memory    Memory // what it uses; default: none
 	Data      int64  // the bytes on its volume besides what clients write; 0: UsualData
@@ -77,6 +38,12 @@ type Process struct {
 
 	Replication Replication // of Replicated
 
+	// Of databases whose members are listed in their configuration.
+	Members int    // how many the list has; 0: those that the manifest names, or else the replicas with which the set began
+	Joins   string // the set to whose database its members belong, as arbiters do; "": they are a database of their own
+
+	Own any // the settings that only its kind has: see Settings
+
 	Waits map[string]waits.Wait // by container, what it waits for first; for containers not listed, the command decides
 }
 
@@ -85,12 +52,6 @@ const UsualData = 1 << 30
 
 // DataSize returns how many bytes a copy of the process's data has.
 func (p Process) DataSize() int64 { return cmp.Or(p.Data, UsualData) }
-
-// Leads reports whether one of the set's pods leads the others.
-func (p Process) Leads() bool { return kindOf(p.Kind).Leads }
-
-// MayLose reports whether the process may lose writes that it has acknowledged, as its settings say.
-func (p Process) MayLose() bool { return p.Kind == Replicated && p.Replication.Mode != Sync }
 
 // What the readiness probe of a raft peer checks.
 const (
@@ -169,15 +130,6 @@ const (
 	Rewind = "rewind" // it discards them and follows
 	Refuse = "refuse" // it does not follow, and never becomes Ready
 )
-
-// DefaultProcess returns a process of a kind with its defaults.
-func DefaultProcess(kind string) Process {
-	p := Process{Kind: kind}
-	if set := kindOf(kind).Defaults; set != nil {
-		set(&p)
-	}
-	return p
-}
 
 // usualReplication has the defaults of Replicated.
 var usualReplication = Replication{Mode: Async, SemiSyncTimeout: 10 * time.Second, Failover: FailoverAutomatic, Detects: DetectsPod, MaxLag: -1, Switchover: SwitchoverCordon, Fencing: FencingNone,

@@ -1,6 +1,9 @@
 package lang
 
 import (
+	"reflect"
+	"slices"
+	"strings"
 	"time"
 
 	"statefulsim/scenarios/source"
@@ -9,6 +12,7 @@ import (
 // ProcessForm has the keys of a process in its long form.
 var ProcessForm = Form{"a process", append([]Entry{
 	{"process", "The kind of process; plain by default.", aProcess},
+	{"preset", "For a family or a kind of process: which one of it.", aProcess},
 	{"container", "The container that runs it and serves the pod's address; by default the first.", aText},
 	{"waits", "For each container, what it waits for first: mysql:3306, or only a name. By default the command of an init container decides.",
 		mappingOf(either(aText, listOf(aText)))},
@@ -26,17 +30,38 @@ var AnyProcessOptions = []Option[Process]{
 		func(p *Process) *Ports { return &p.Listens }),
 }
 
-// processEntries returns the keys of all options, including those that apply to only one kind.
+// processEntries returns the keys of all options, including those that apply to only some kinds.
 func processEntries() (all []Entry) {
 	all = entries(AnyProcessOptions)
 	for _, kind := range ProcessKinds {
 		for _, e := range entries(kind.Options) {
-			e.doc = kind.Name + ": " + e.doc
-			all = append(all, e)
+			at := slices.IndexFunc(all, func(known Entry) bool { return known.Name == e.Name })
+			switch {
+			case at < 0:
+				e.doc = kind.Name + ": " + e.doc
+				all = append(all, e)
+			case !strings.Contains(all[at].doc, e.doc):
+				all[at].doc += " " + kind.Name + ": " + e.doc
+			default:
+				all[at].doc = strings.Replace(all[at].doc, ": "+e.doc, ", "+kind.Name+": "+e.doc, 1)
+			}
+			if at >= 0 && !reflect.DeepEqual(all[at].Schema, e.Schema) {
+				all[at].Schema = either(all[at].Schema, e.Schema)
+			}
 		}
 	}
 	return all
 }
+
+// Options that several kinds have.
+var (
+	readyOption = optional("ready", "what a readiness probe checks: that the member can serve clients (leader), or that its process listens (process); by default what the "+
+		"probe in the manifest asks.", oneWord(ReadyLeader, ReadyProcess), func(p *Process) *string { return &p.Ready })
+	membersOption = optional("members", "how many members its configuration lists; by default those that the manifest names, or else the replicas with which the set began.",
+		wholeNumber[int](1, maxPeers), func(p *Process) *int { return &p.Members })
+	joinsOption = optional("joins", "the StatefulSet to whose database its members belong; by default they are a database of their own.", nameOf("a StatefulSet"),
+		func(p *Process) *string { return &p.Joins })
+)
 
 // maxPeers is the most peers or replicas that a file can ask for.
 const maxPeers = 1000

@@ -108,6 +108,9 @@ type Client struct {
 	From       time.Duration // when it begins
 	Until      time.Duration // when it ends; 0: with the run
 	Pos        source.Pos
+
+	Consistency string // the level of its requests; "" is the default of the database
+	Direct      bool   // it does not go to a member that another one names
 }
 
 // Kubectl is a kubectl command. It is an Action.

@@ -43,6 +43,7 @@ func (r *reader) client(n *source.Node) lang.Client {
 	}
 	r.usedService(n, &c)
 	r.clientTimes(n, &c)
+	r.consistency(n.Get("consistency"), &c)
 	return c
 }
 
@@ -78,5 +79,20 @@ func (r *reader) clientTimes(n *source.Node, c *lang.Client) {
 	}
 	if c.Until <= c.From && c.Until > 0 {
 		r.Wrong(n.Get("until"), "the client ends before it begins", "until is a time from the start of the run, and must be after from")
+	}
+}
+
+// consistency checks that a database of the scenario knows the client's consistency level.
+func (r *reader) consistency(n *source.Node, c *lang.Client) {
+	var known []string
+	for _, set := range slices.Sorted(maps.Keys(r.scenario.Runs)) {
+		known = append(known, r.scenario.Runs[set].Is().Levels...)
+	}
+	switch {
+	case n == nil || slices.Contains(known, c.Consistency):
+	case len(known) == 0:
+		r.Wrong(n, "no database under runs has consistency levels", "remove it")
+	default:
+		r.Wrong(n, "unknown consistency level "+words.Quoted(c.Consistency), words.DidYouMean(c.Consistency, slices.Compact(known)))
 	}
 }

@@ -58,6 +58,8 @@ func (k *names) fact(of, name string) (problem, cure string) {
 		return k.pod(name)
 	case "peer":
 		return k.peerPod(name)
+	case "member":
+		return k.memberPod(name)
 	case "node":
 		return missing("node", name, k.nodes)
 	case "claim":

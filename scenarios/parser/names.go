@@ -184,9 +184,12 @@ func (k *names) set(name string) (problem, cure string) {
 
 // peers checks that a set has a primary and replicas.
 func (k *names) peers(set string) (problem, cure string) {
-	if problem, cure = k.set(set); problem == "" && !k.runs[set].Leads() {
-		return "the pods of " + words.Quoted(set) + " run neither raft nor replicated, so " +
-			"the set has no primary or replicas", "runs: {" + set + ": raft}"
+	switch problem, cure = k.set(set); {
+	case problem != "" || k.runs[set].Leads():
+	case k.runs[set].Stores():
+		return "the pods of " + words.Quoted(set) + " run " + k.runs[set].Name() + ", which has no primary or replicas", "name a pod, or write one of the pods of " + set
+	default:
+		return "the pods of " + words.Quoted(set) + " run no database, so the set has no primary or replicas", "runs: {" + set + ": raft}"
 	}
 	return problem, cure
 }
@@ -195,6 +198,15 @@ func (k *names) peers(set string) (problem, cure string) {
 func (k *names) raftSet(name string) (problem, cure string) {
 	if problem, cure = k.set(name); problem == "" && k.runs[name].Kind != lang.Raft {
 		return "the pods of " + words.Quoted(name) + " do not run raft, so they have no election timers", "runs: {" + name + ": raft}"
+	}
+	return problem, cure
+}
+
+// memberPod checks that a pod runs a database.
+func (k *names) memberPod(name string) (problem, cure string) {
+	set, _, _ := objects.CutOrdinal(name)
+	if problem, cure = k.pod(name); problem == "" && !k.runs[set].Stores() {
+		return "the pod " + words.Quoted(name) + " runs no database, so it is not a member", "say what it runs, as in runs: {" + set + ": raft}"
 	}
 	return problem, cure
 }

@@ -77,8 +77,8 @@ func (r *reader) deploymentRuns(k source.Key, n *source.Node, name string) {
 		return
 	}
 	runs := r.process(n, name, containersIn(template))
-	if runs.Leads() {
-		r.Wrong(n, "the pods of a Deployment cannot run "+runs.Kind, "use process: "+lang.Plain+", or a StatefulSet")
+	if runs.Stores() {
+		r.Wrong(n, "the pods of a Deployment cannot run "+runs.Name(), "use process: "+lang.Plain+", or a StatefulSet")
 	}
 	r.scenario.Runs[k.Name] = runs
 }
@@ -99,12 +99,11 @@ func (r *reader) process(n *source.Node, set string, containers []string) lang.P
 		return p
 	}
 	if n.Kind == source.Mapping {
+		r.preset(n.Get("preset"), kind, &p)
 		r.container(n.Get("container"), set, containers, &p)
 		lang.ReadOptions(&r.Decoder, n, lang.AnyProcessOptions, &p)
 		p.Waits = r.waits(n.Get("waits"), set)
-		for _, k := range lang.ProcessKinds {
-			r.processOptions(n, k.Name, k.Options, &p)
-		}
+		r.processOptions(n, &p)
 		r.raftTiming(n, &p)
 		r.leaseTiming(n, &p.Replication)
 	}
@@ -121,14 +120,44 @@ func (r *reader) container(n *source.Node, set string, known []string, p *lang.P
 	}
 }
 
-// processOptions reads the options that only one kind of process has.
-func (r *reader) processOptions(n *source.Node, owner string, options []lang.Option[lang.Process], p *lang.Process) {
-	for _, o := range options {
-		if v := n.Get(o.Name); v != nil && p.Kind != owner {
-			r.Wrong(v, o.Name+" applies only to the process "+owner, "process: "+owner)
+// preset reads which process of a family or a kind is meant.
+func (r *reader) preset(n, process *source.Node, p *lang.Process) {
+	if n == nil {
+		return
+	}
+	name, of := r.Text(n), lang.Plain
+	if process != nil {
+		of = r.Text(process)
+	}
+	switch known := lang.PresetsOf(of); {
+	case slices.Contains(known, name):
+		*p = lang.DefaultProcess(name)
+	case slices.Contains(lang.ProcessNames(), name):
+		r.Wrong(n, words.Quoted(name)+" is not a preset of the process "+of, "write process: "+name+", without preset")
+	case len(known) == 0:
+		r.Wrong(n, "the process "+of+" has no presets", "remove it")
+	default:
+		r.Wrong(n, "unknown preset "+words.Quoted(name), words.DidYouMean(name, known))
+	}
+}
+
+// processOptions reads the options of the process's kind, and rejects those that only other kinds have.
+func (r *reader) processOptions(n *source.Node, p *lang.Process) {
+	for i, key := range n.Keys {
+		var owners []string
+		for _, k := range lang.ProcessKinds {
+			if slices.ContainsFunc(k.Options, func(o lang.Option[lang.Process]) bool { return o.Name == key.Name }) {
+				owners = append(owners, k.Name)
+			}
+		}
+		if len(owners) > 0 && !slices.Contains(owners, p.Kind) {
+			r.Wrong(n.Values[i], key.Name+" applies only to the "+words.Plural(len(owners), "process ", "processes ")+words.And(owners), "process: "+owners[0])
 		}
 	}
-	lang.ReadOptions(&r.Decoder, n, options, p)
+	lang.ReadOptions(&r.Decoder, n, p.Is().Options, p)
+	if problem, cure := r.known.set(p.Joins); p.Joins != "" && problem != "" {
+		r.Wrong(n.Get("joins"), problem, cure)
+	}
 }
 
 // raftTiming checks raft's timeouts against each other, as hashicorp/raft's ValidateConfig does.

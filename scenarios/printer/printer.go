@@ -170,20 +170,18 @@ func (p *page) latencies(all map[string]lang.Distribution) {
 
 // writtenProcess returns a process with the settings that differ from their defaults.
 func writtenProcess(is lang.Process) string {
-	usual := lang.DefaultProcess(is.Kind)
+	usual := lang.DefaultProcess(is.Name())
 	var p source.Pairs
 	p.Text("container", is.Container)
 	lang.WriteOptions(&p, lang.AnyProcessOptions, &is, &usual)
 	if len(is.Waits) > 0 {
 		p.Add("waits", writtenWaits(is.Waits))
 	}
-	for _, k := range lang.ProcessKinds {
-		lang.WriteOptions(&p, k.Options, &is, &usual)
-	}
+	lang.WriteOptions(&p, is.Is().Options, &is, &usual)
 	if len(p) == 0 {
-		return is.Kind
+		return is.Name()
 	}
-	return append(source.Pairs{"process: " + is.Kind}, p...).String()
+	return append(source.Pairs{"process: " + is.Name()}, p...).String()
 }
 
 // writtenClient returns a client on one line.

@@ -59,16 +59,24 @@ func astray(pod *corev1.PodSpec, server string, templates []corev1.PersistentVol
 
 // saidTo returns the command and the variables of a container.
 func saidTo(c *corev1.Container, around waits.Surroundings) string {
+	return commandOf(c, around) + variablesOf(c, around)
+}
+
+func commandOf(c *corev1.Container, around waits.Surroundings) string {
+	return waits.Expanded(strings.Join(slices.Concat(c.Command, c.Args), " "), around.Variables(c)) + "\n"
+}
+
+func variablesOf(c *corev1.Container, around waits.Surroundings) (said string) {
 	vars := around.Variables(c)
-	said := waits.Expanded(strings.Join(slices.Concat(c.Command, c.Args), " "), vars) + "\n"
 	for _, v := range c.Env {
 		value, _ := vars(v.Name)
 		said += v.Name + "=" + value + "\n"
 	}
 	for _, from := range c.EnvFrom {
 		if from.ConfigMapRef != nil {
-			for name, value := range around.ConfigMap(from.ConfigMapRef.Name) {
-				said += from.Prefix + name + "=" + value + "\n"
+			data := around.ConfigMap(from.ConfigMapRef.Name)
+			for _, name := range slices.Sorted(maps.Keys(data)) {
+				said += from.Prefix + name + "=" + data[name] + "\n"
 			}
 		}
 	}
@@ -112,7 +120,7 @@ func warnOfStrays(s *scenarios.Scenario) (warnings scenarios.Problems) {
 	configs := settings(s)
 	for _, m := range s.Objects {
 		set, is := m.Object.(*appsv1.StatefulSet)
-		if !is || !s.Runs[set.Name].Leads() {
+		if !is || !s.Runs[set.Name].Stores() {
 			continue
 		}
 		pod := &set.Spec.Template.Spec

@@ -14,7 +14,7 @@ import (
 
 // backend returns the pod as the clients of a Service meet it.
 func (s *Sandbox) backend() *lang.Backend {
-	return &lang.Backend{Spec: &s.Pod.Spec, Database: s.Runs.Leads(), Ends: s.hasTask(s.Main)}
+	return &lang.Backend{Spec: &s.Pod.Spec, Database: s.Runs.Stores(), Ends: s.hasTask(s.Main)}
 }
 
 // setsBehind returns the templates of the StatefulSets, other than one, to which a Service leads. A set of the manifests counts even if it has been
@@ -26,7 +26,7 @@ func (c *Cluster) setsBehind(service *corev1.Service, except store.Key) (all []l
 			return
 		}
 		known[set.Name] = true
-		all = append(all, lang.Backend{Spec: &set.Spec.Template.Spec, Database: c.Scenario.Runs[set.Name].Leads()})
+		all = append(all, lang.Backend{Spec: &set.Spec.Template.Spec, Database: c.Scenario.Runs[set.Name].Stores()})
 	}
 	for set := range store.In[*appsv1.StatefulSet](c.Store.View(), service.Namespace) {
 		add(set)
@@ -42,7 +42,7 @@ func (c *Cluster) setsBehind(service *corev1.Service, except store.Key) (all []l
 // databasesBehind returns the sets that run a database and to which a Service leads.
 func (c *Cluster) databasesBehind(service *corev1.Service) (all []*appsv1.StatefulSet) {
 	for set := range store.In[*appsv1.StatefulSet](c.Store.View(), service.Namespace) {
-		if c.Scenario.Runs[set.Name].Leads() && lang.LeadsTo(service, set.Spec.Template.Labels) {
+		if c.Scenario.Runs[set.Name].Stores() && lang.LeadsTo(service, set.Spec.Template.Labels) {
 			all = append(all, set)
 		}
 	}
@@ -73,7 +73,7 @@ func (c *Cluster) Turned(service store.Key, ip string) error {
 			return c.turn(s, of, workload.ErrRefused, closed.Error())
 		}
 	}
-	if s.Runs.Leads() {
+	if s.Runs.Stores() {
 		if own := lang.DatabaseOf(of, c.databasesBehind(of)); own != nil && store.KeyOf(own) != s.Set {
 			return c.turn(s, of, workload.ErrForeign, "it is a member of another database than "+own.Name)
 		}

@@ -24,10 +24,11 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/tainteviction"
 	"statefulsim/controller/volumebinding"
-	"statefulsim/controller/workload"
+	replicas "statefulsim/controller/workload"
 	"statefulsim/network"
 	"statefulsim/scenarios"
 	"statefulsim/sim/core"
+	"statefulsim/sim/workload"
 	"statefulsim/sim/workload/raftdb"
 	"statefulsim/sim/workload/replicated"
 	"statefulsim/volume"
@@ -51,8 +52,12 @@ type Cluster struct {
 	replicated *replicated.Instances // … and another
 	Members    []*Process            // members of databases that ever opened their files
 	Altered    map[store.Key]bool    // sets whose data somebody has replaced or deleted
-	owners     map[string]int64      // the users whose scripts have made directories
-	scripts    map[string]bool       // what the user has been told about scripts
+	rosters    map[store.Key]workload.Roster
+	orders     map[string][]order // by pod
+	pulses     []*pulse
+	pulseOf    map[string]*pulse
+	owners     map[string]int64 // the users whose scripts have made directories
+	scripts    map[string]bool  // what the user has been told about scripts
 
 	Network       *network.Network
 	controlPlane  network.Place // the place of the API server, the controllers, the scheduler and CoreDNS
@@ -82,6 +87,7 @@ func New(run *core.Run, s *scenarios.Scenario, net *network.Network, disks *volu
 	c := &Cluster{
 		Run: run, Scenario: s, observer: observer, Network: net, controlPlane: network.Place{Cluster: run.ClusterName, ControlPlane: true}, Disks: disks,
 		Store: store.New(), MachineOf: map[string]*Machine{}, ordered: map[string]bool{}, Sandboxes: map[string]*Sandbox{}, Volumes: map[string]string{}, directories: map[string]string{}, Altered: map[store.Key]bool{}, scripts: map[string]bool{}, owners: map[string]int64{}, Spoilt: map[string]int{},
+		rosters: map[store.Key]workload.Roster{}, orders: map[string][]order{}, pulseOf: map[string]*pulse{},
 		copied: map[string]time.Duration{}, snapshots: map[string]diskSnapshot{},
 	}
 	c.Store.OnChange = c.changed
@@ -108,9 +114,9 @@ func (c *Cluster) addControlPlane() {
 	kcm.Add("job-controller", func() Reconciler { return job.New() })
 	kcm.Add("cronjob-controller", func() Reconciler { return cronjob.New() })
 	kcm.Add("ttl-after-finished-controller", func() Reconciler { return job.NewCleaner() })
-	kcm.Add("replicaset-controller", func() Reconciler { return workload.NewReplicaSets() })
-	kcm.Add("deployment-controller", func() Reconciler { return workload.NewDeployments() })
-	kcm.Add("daemonset-controller", func() Reconciler { return workload.NewDaemonSets() })
+	kcm.Add("replicaset-controller", func() Reconciler { return replicas.NewReplicaSets() })
+	kcm.Add("deployment-controller", func() Reconciler { return replicas.NewDeployments() })
+	kcm.Add("daemonset-controller", func() Reconciler { return replicas.NewDaemonSets() })
 	kcm.Add("horizontal-pod-autoscaler", func() Reconciler {
 		return podautoscaler.New(podMetrics{c}, podautoscaler.GatesOf(minor(c.Scenario.Kubernetes)))
 	})

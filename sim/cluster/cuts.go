@@ -23,7 +23,9 @@ type cut struct {
 // Blamed records a network fault as a possible cause of silence. undo heals it.
 func (c *Cluster) Blamed(name string, seq int) (undo func()) {
 	c.cuts = append(c.cuts, cut{name, Fault{c.Now(), seq}})
+	c.stirAll()
 	return func() {
+		c.stirAll()
 		c.cuts = slices.DeleteFunc(c.cuts, func(one cut) bool { return one.Seq == seq && one.name == name })
 		c.Network.Heal(name)
 		c.release(name)

@@ -31,10 +31,8 @@ func (p *Process) endpoints(kind kubelet.ProbeKind) (asked []string, all bool) {
 func (p *Process) missesMember(kind kubelet.ProbeKind) bool {
 	asked, all := p.endpoints(kind)
 	if all { // those that the leader knows
-		if group, votes := p.Program.(interface{ Voters() []string }); votes {
-			for _, name := range group.Voters() {
-				asked = append(asked, name[strings.LastIndexByte(name, '/')+1:])
-			}
+		for _, name := range p.State().Voters {
+			asked = append(asked, name[strings.LastIndexByte(name, '/')+1:])
 		}
 	}
 	if len(asked) < 2 {

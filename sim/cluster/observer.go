@@ -35,11 +35,13 @@ type Observer interface {
 	PeersChanged()
 
 	// Reports of database members about themselves: see workload.Standing.
-	Serves(p *Process, cause int)
-	TakesWrites(p *Process, takes bool, cause int)
-	Lost(p *Process, why string)
+	Opened(p *Process)
+	MembersChanged()
+	Serves(p *Process, part string, cause int)
+	TakesWrites(p *Process, part string, takes bool, cause int)
+	Lost(p *Process, part, why string)
 	Died(p *Process, why string)
-	Missed(set store.Key, cause int)
+	Missed(part workload.Part, cause int)
 	GaveUp(set store.Key, pod, why string)
 	Silence(p *Process, own int) int
 }

@@ -35,6 +35,7 @@ type Process struct {
 	overLimit *engine.Event // when it exceeds its memory limit, or nil
 	waits     *wait         // what it waits for before it continues, or nil
 	lock      *copyLock     // a copy that keeps it from accepting writes, or nil
+	beats     *pulse        // of its database, once it has ticks
 
 	deleted   string                    // the name of that of the simulated clients, while somebody has deleted it
 	databases map[string]*workload.Copy // those besides that of the simulated clients, which others have created or filled
@@ -100,6 +101,7 @@ func (p *Process) boot() {
 	p.whenRunning(func() {
 		if !p.Ended && !p.stopping {
 			p.booted = true
+			p.takeOrders()
 			p.Program.Boot()
 		}
 	})
@@ -141,10 +143,13 @@ func (p *Process) Alive(kind kubelet.ProbeKind) error {
 	if len(p.hangs) > 0 {
 		return p.hangs[0].alive
 	}
-	if p.booted && !p.recovers(kind) {
-		return nil
+	if !p.booted || p.recovers(kind) {
+		return p.early(kind)
 	}
-	return p.early(kind)
+	if prober, is := p.Program.(workload.Prober); is {
+		return prober.Probed(p.probe(kind))
+	}
+	return nil
 }
 
 // early returns the result of a probe while the program starts: some open their port or answer some questions before they have recovered their data.
@@ -206,6 +211,9 @@ func (p *Process) end(e trace.Event) {
 	c := p.cluster()
 	p.Ended = true
 	p.dropHangs()
+	if p.beats != nil {
+		p.beats.stir(c.Now())
+	}
 	delete(p.Sandbox.Processes, p.Container)
 	e.Kind, e.Name = trace.KindContainer, p.Name()
 	seq := c.Tell(e)

@@ -43,6 +43,9 @@ func (c *Cluster) addKinds() {
 		{scenarios.Raft, c.Raft},
 		{scenarios.Plain, alone(func(host workload.Host) workload.Program { return workload.Plain{Host: host} })},
 	}
+	for _, k := range Databases {
+		c.Kinds = append(c.Kinds, namedKind{k.Name, alone(k.New)})
+	}
 }
 
 // alone creates independent programs.
@@ -117,7 +120,7 @@ func (s *Sandbox) databaseOn(container string) string {
 			if v.Name != m.Name || v.PersistentVolumeClaim == nil {
 				continue
 			}
-			if kind := c.Scenario.Runs[c.setOf(v.PersistentVolumeClaim.ClaimName)].Kind; kind != "" && kind != scenarios.Plain {
+			if c.Scenario.Runs[c.setOf(v.PersistentVolumeClaim.ClaimName)].Stores() {
 				return v.PersistentVolumeClaim.ClaimName
 			}
 		}
@@ -168,7 +171,9 @@ func (o operatorPlane) Wake(set store.Key) {
 	o.Controllers[0].Dirty(set, o.cluster.Latency("apiCall", o.name), o.cluster.Cause)
 }
 
-func (o operatorPlane) Missed(set store.Key, cause int) { o.cluster.observer.Missed(set, cause) }
+func (o operatorPlane) Missed(set store.Key, cause int) {
+	o.cluster.observer.Missed(workload.Part{Set: set}, cause)
+}
 func (o operatorPlane) GaveUp(set store.Key, pod, why string) {
 	o.cluster.observer.GaveUp(set, pod, why)
 }

@@ -56,7 +56,7 @@ func (m *Machine) Sandbox(pod *corev1.Pod) *Sandbox {
 	if s.Runs.Container != "" {
 		s.Main = s.Runs.Container
 	}
-	s.strays = s.Runs.Leads() && astray(&pod.Spec, s.Main, nil, s.surroundings()) != ""
+	s.strays = s.Runs.Stores() && astray(&pod.Spec, s.Main, nil, s.surroundings()) != ""
 	m.Pods[pod.UID] = s
 	return s
 }

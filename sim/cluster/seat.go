@@ -30,6 +30,9 @@ func newSeat(p *Process) *seat {
 	self.Service, self.Headless = p.cluster().peerService(s.Pod)
 	self.Shared = self.Service != "" && p.cluster().shares(s.Set, self.Service)
 	self.BaseBackups = s.Runs.Replication.Recovers != "" && s.hasBaseBackups()
+	if s.Runs.Stores() {
+		self.Database, self.Bug = s.database(self.Service), p.cluster().Bugs.Database
+	}
 	return &seat{Run: p.cluster().Run, p: p, self: self, names: network.NewCache(CachedNames)}
 }
 
@@ -82,6 +85,10 @@ func (s *Sandbox) labels() map[string]string {
 	}
 	return s.Pod.Labels
 }
+
+func (s *seat) Choose(purpose, about string, n int) int { return s.Dice.Choose(purpose, about, n) }
+
+func (s *seat) Awake(f func()) { s.p.whenRunning(f) }
 
 func (s *seat) Complete() { s.p.complete() }
 
@@ -141,11 +148,15 @@ func (s *Sandbox) Name() string { return trace.Name(s.Pod.Namespace, s.Pod.Name)
 // Up reports whether the pod's machine is running.
 func (s *Sandbox) Up() bool { return s.Machine.Down == nil }
 
-// Deliver hands a message to the program that serves the pod's address.
+// Deliver hands a message to the program of the pod that listens for it.
 func (s *Sandbox) Deliver(message any) (taken bool) {
-	if p := s.Processes[s.Main]; p != nil {
-		if listener, is := p.Program.(workload.Listener); is {
-			return listener.Deliver(message)
+	for _, containers := range [][]corev1.Container{s.Pod.Spec.Containers, s.Pod.Spec.InitContainers} {
+		for i := range containers {
+			if p := s.Processes[containers[i].Name]; p != nil {
+				if listener, is := p.Program.(workload.Listener); is && listener.Deliver(message) {
+					return true
+				}
+			}
 		}
 	}
 	return false
@@ -153,17 +164,20 @@ func (s *Sandbox) Deliver(message any) (taken bool) {
 
 // The following methods report the state of a set's member, to track failovers.
 
-func (s *seat) Opened()          { s.p.cluster().Members = append(s.p.cluster().Members, s.p) }
-func (s *seat) Replaced()        { s.p.cluster().Altered[s.self.Set] = true }
-func (s *seat) Serves(cause int) { s.p.cluster().observer.Serves(s.p, cause) }
-func (s *seat) Lost(why string)  { s.p.cluster().observer.Lost(s.p, why) }
-func (s *seat) Missed(cause int) { s.p.cluster().observer.Missed(s.self.Set, cause) }
-func (s *seat) Silence(own int) int {
-	return s.p.cluster().observer.Silence(s.p, own)
+func (s *seat) Changed()                      { s.p.cluster().observer.MembersChanged() }
+func (s *seat) Replaced()                     { s.p.cluster().Altered[s.self.Set] = true }
+func (s *seat) Serves(part string, cause int) { s.p.cluster().observer.Serves(s.p, part, cause) }
+func (s *seat) Lost(part, why string)         { s.p.cluster().observer.Lost(s.p, part, why) }
+func (s *seat) Missed(part string, cause int) { s.p.cluster().observer.Missed(s.p.Part(part), cause) }
+func (s *seat) Silence(own int) int           { return s.p.cluster().observer.Silence(s.p, own) }
+
+func (s *seat) Opened() {
+	s.p.cluster().Members = append(s.p.cluster().Members, s.p)
+	s.p.cluster().observer.Opened(s.p)
 }
 
-func (s *seat) TakesWrites(takes bool, cause int) {
-	s.p.cluster().observer.TakesWrites(s.p, takes, cause)
+func (s *seat) TakesWrites(part string, takes bool, cause int) {
+	s.p.cluster().observer.TakesWrites(s.p, part, takes, cause)
 }
 
 func (s *seat) Died() (closed bool) {

@@ -73,6 +73,8 @@ func toPods(a scenarios.Action) string {
 		return "the primary hands over to " + a.Target.Text
 	case scenarios.DropTable:
 		return "somebody deletes " + cmp.Or(a.Table, "all tables") + " in " + a.Target.Text
+	case scenarios.Admin:
+		return "somebody runs " + a.Command + " in " + a.Target.Text
 	case scenarios.Disk:
 		return "the disk of " + a.Target.Text + " " + diskWords[a.Fault]
 	}

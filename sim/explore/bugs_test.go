@@ -27,13 +27,14 @@ const (
 	mostLeft  = 5
 )
 
-// ground is the base scenario of the search for a bug.
+// ground is the base scenario of the search for a bug of Kubernetes or of raft.
 const ground = "search-ground"
 
 // searchFor returns a search for a bug; "" means none.
 func searchFor(t *testing.T, bug string) *Search {
 	t.Helper()
-	s, err := scenarios.Single(scenarios.Load(ground, scenarios.Choice{}))
+	known, _ := sim.BugNamed(bug)
+	s, err := scenarios.Single(scenarios.Load(known.Ground(), scenarios.Choice{}))
 	require.NoError(t, err)
 	found, err := New(s, Options{Bug: bug})
 	require.NoError(t, err)
@@ -119,7 +120,7 @@ func (f find) good(t *testing.T) bool {
 	}
 	left := f.scenario(t)
 	flawed, sound := &trial{ctx: context.Background(), seed: f.seed, bug: f.bug.Name}, &trial{ctx: context.Background(), seed: f.seed}
-	for _, s := range []*scenarios.Scenario{searchFor(t, "").Draw(f.seed), left} {
+	for _, s := range []*scenarios.Scenario{searchFor(t, f.bug.Name).Draw(f.seed), left} {
 		if o := flawed.run(s); o.err != nil || o.violation == nil || o.violation.Invariant != f.bug.CaughtBy {
 			return false
 		}
@@ -141,7 +142,7 @@ func (f find) scenario(t *testing.T) *scenarios.Scenario {
 func (f find) row(t *testing.T) string {
 	t.Helper()
 	return fmt.Sprintf("| `%s` | %s | `%s` | %d of %d | %d | `sim explore %s --bug %s --seeds %d` |",
-		f.bug.Name, f.bug.Doc, f.bug.CaughtBy, f.seed, mostSeeds, len(f.scenario(t).Steps), ground, f.bug.Name, f.seed)
+		f.bug.Name, f.bug.Doc, f.bug.CaughtBy, f.seed, mostSeeds, len(f.scenario(t).Steps), f.bug.Ground(), f.bug.Name, f.seed)
 }
 
 // findAnew tries one seed after the other.

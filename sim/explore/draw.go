@@ -72,6 +72,8 @@ func (g *generator) collectTargets() {
 			pods = append(pods, "the primary of "+set.Name, "a replica of "+set.Name, "the pods of "+set.Name)
 			machines = append(machines, "the node of the primary of "+set.Name, "the nodes of "+set.Name)
 			places = append(places, "the primary of "+set.Name)
+		} else if runs.Stores() {
+			pods, machines = append(pods, "the pods of "+set.Name), append(machines, "the nodes of "+set.Name)
 		}
 	}
 	zones := map[string]bool{}

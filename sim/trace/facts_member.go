@@ -59,3 +59,29 @@ func (n Entries) String() string {
 
 // Number returns an unsigned number as text.
 func Number(n uint64) string { return strconv.FormatUint(n, 10) }
+
+// Trouble is why a member of a database serves no clients, or why its process gives up. It is immutable.
+type Trouble struct {
+	Says     string   // in a few words; those of the software, if it has any: "member has already been bootstrapped"
+	Rule     string   // the rule of the software behind it, in full sentences; "" if it is just that too few members answer
+	Source   string   // where the software has that rule
+	Remedies []Remedy // what a person has to do, the best first; none if it ends by itself once the faults are over
+}
+
+// Remedy is something that a person can do about a trouble.
+type Remedy struct {
+	Steps []Order // in this order; none if it cannot be done with commands
+	Note  string  // what it does, or what to check first
+	Loses bool    // it can lose acknowledged writes
+}
+
+// Order is a command of the database for the member in a pod or, without a pod, a kubectl command.
+type Order struct{ Pod, Command string }
+
+// String returns what it says, or "" for no trouble.
+func (t *Trouble) String() string {
+	if t == nil {
+		return ""
+	}
+	return t.Says
+}

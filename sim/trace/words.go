@@ -89,6 +89,7 @@ const (
 	KindInvariant   = "Invariant"
 	KindKubelet     = "Kubelet"
 	KindMachine     = "Machine"
+	KindMember      = "Member"
 	KindMessage     = "Message"
 	KindName        = "Name"
 	KindPeer        = "Peer"

@@ -3,7 +3,6 @@
 package workload
 
 import (
-	"errors"
 	"slices"
 	"strings"
 	"time"
@@ -33,23 +32,6 @@ type Program interface {
 
 // Reply answers a request. Only the first call counts.
 type Reply func(answer any, err error)
-
-// Member is a program that belongs to a set and can be its primary.
-type Member interface {
-	Program
-	// Actor returns the actor of the member's events.
-	Actor() string
-	// History returns all values that the member has applied to each register, oldest first.
-	History() map[string][]string
-	// Beats reports whether it has applied more than another member of its set.
-	Beats(other Member) bool
-	// TakeOver makes the primary, which is another member, hand over to this one; nil if there is none. It returns an error if that cannot begin.
-	TakeOver(primary Member) error
-	// Running reports whether it has opened its files and has not ended.
-	Running() bool
-	// Lacks returns why the member cannot serve although its process is running, or "" if it can, or if Ready reports it.
-	Lacks() string
-}
 
 // Recoverer is a program that may have to recover its data from an archive after it has booted.
 type Recoverer interface {
@@ -97,8 +79,18 @@ type Clock interface {
 	After(d time.Duration, f func()) *engine.Event
 	// Latency draws the duration of a hop. about distinguishes hops of one name.
 	Latency(hop, about string) time.Duration
+	// Choose draws a number from 0 to below n. about distinguishes choices for one purpose.
+	Choose(purpose, about string, n int) int
 	// Because runs f as an action of this actor, caused by an earlier event.
 	Because(cause int, actor string, f func())
+	// Ticks calls tick at a fixed period until the process ends, except while it hangs. To save work, the ticks of all members of a database
+	// pause together while nothing happens to them. They go on for at least patience after a process of theirs starts or ends, after a fault
+	// of the network, and after Stir.
+	Ticks(period, patience time.Duration, tick func())
+	// Stir keeps the ticks going.
+	Stir()
+	// Awake calls f now or, if the process hangs, when it continues.
+	Awake(f func())
 	// Causing returns the event that causes the present action.
 	Causing() int
 	// Tell adds an event to the trace and returns its number.
@@ -145,6 +137,8 @@ type Peer interface {
 type Container interface {
 	// Self returns what the program knows from its start.
 	Self() Self
+	// Configuration returns what its container is told.
+	Configuration() Configuration
 	// Mounted returns the disk behind a path in the container, and the path of the file on this computer.
 	Mounted(path string) (on Disk, file string)
 	// Labels returns the labels of its pod, as last written by the kubelet to a downward API volume.
@@ -177,38 +171,31 @@ type Self struct {
 	Options     scenarios.Process
 	BaseBackups bool // a Job is meant to put base backups into the bucket from which it recovers
 	Listens     bool // the readiness probe checks only that the process listens
+
+	Database []Roster // the sets whose pods are the members of its database, its own first
+	Bug      string   // the name of the run's deliberate bug; normally ""
+}
+
+// Roster is a StatefulSet as the configuration of a database lists it.
+type Roster struct {
+	Set, Service    string
+	Start, Replicas int // when its first member started
+	Options         scenarios.Process
+}
+
+// Spec returns the spec of the program's container.
+func (s *Self) Spec() *corev1.Container {
+	name := s.Container[strings.LastIndexByte(s.Container, '/')+1:]
+	for _, all := range [][]corev1.Container{s.Pod.Spec.InitContainers, s.Pod.Spec.Containers} {
+		if at := slices.IndexFunc(all, func(c corev1.Container) bool { return c.Name == name }); at >= 0 {
+			return &all[at]
+		}
+	}
+	return &corev1.Container{}
 }
 
 // Image returns the image of the program's container.
-func (s *Self) Image() string {
-	name := s.Container[strings.LastIndexByte(s.Container, '/')+1:]
-	for _, c := range slices.Concat(s.Pod.Spec.InitContainers, s.Pod.Spec.Containers) {
-		if c.Name == name {
-			return c.Image
-		}
-	}
-	return ""
-}
-
-// Standing receives reports of a program about its state as a member of its set, to track failovers.
-type Standing interface {
-	// Opened reports that the member has opened its files: from now on it may have data that no other member has.
-	Opened()
-	// Serves reports that it is the set's primary, because of an event.
-	Serves(cause int)
-	// TakesWrites reports whether it accepts writes.
-	TakesWrites(takes bool, cause int)
-	// Lost reports that it is no longer the primary, if it was.
-	Lost(why string)
-	// Replaced reports that somebody has replaced the data of the set.
-	Replaced()
-	// Died reports that it was killed. It returns whether its connections were closed: a machine without power closes none.
-	Died() (closed bool)
-	// Missed reports that it reacts to the loss of the primary.
-	Missed(cause int)
-	// Silence returns the event because of which it hears nothing from others; own is the last event that it caused itself.
-	Silence(own int) int
-}
+func (s *Self) Image() string { return s.Spec().Image }
 
 // Disk is where a program keeps its files: the pod's first claim, or a directory of its own.
 type Disk interface {
@@ -237,35 +224,3 @@ type Disk interface {
 	// Spoilt returns the event of the disk's latest fault, and whether files still cannot be written or opened because of it.
 	Spoilt() (event int, still bool)
 }
-
-// The requests of clients to a member of a database.
-type (
-	Write struct{ Key, Value string }
-	Read  struct {
-		Key   string
-		Stale bool // a follower may answer from its own state
-	}
-	// Watch asks for the registers that have changed after a revision, or with 0 for all. The answer is a raftnode.Changes.
-	Watch struct{ After uint64 }
-	// Value is the answer to a Read.
-	Value struct {
-		Value string
-		Found bool
-	}
-)
-
-// The errors that a caller can get instead of an answer.
-var (
-	ErrTimeout    = errors.New("no answer in time")
-	ErrRefused    = errors.New("connection refused")
-	ErrReset      = errors.New("connection reset by peer")
-	ErrNoSuchHost = errors.New("no such host")
-	ErrNoRoute    = errors.New("no route to host")
-	ErrNoBackend  = errors.New("no endpoints available for service")
-	ErrNotPrimary = errors.New("not the primary")
-	ErrNoData     = errors.New("its data is gone, and it does not start empty by itself")
-	ErrMaybe      = errors.New("leadership lost before the write was committed")
-	ErrNoCopies   = errors.New("the process has no data that can be copied")
-	ErrNoWatches  = errors.New("the process offers no watches")
-	ErrForeign    = errors.New("the process is no such database") // it speaks another protocol than a member of the caller's
-)

@@ -73,15 +73,15 @@ func (r *Peer) tellChange(was, is *raftnode.Status) {
 // stand reports the peer's state as a member of its set.
 func (r *Peer) stand(was, is *raftnode.Status) {
 	if was.Serving && !is.Serving {
-		r.host.Lost("it stepped down")
+		r.host.Lost(workload.Whole, "it stepped down")
 	}
 	if is.State == "Candidate" {
-		r.host.Missed(r.lastEvent)
+		r.host.Missed(workload.Whole, r.lastEvent)
 	}
 	if is.Serving {
-		r.host.Serves(r.lastEvent)
+		r.host.Serves(workload.Whole, r.lastEvent)
 	}
-	r.host.TakesWrites(is.Serving, r.lastEvent)
+	r.host.TakesWrites(workload.Whole, is.Serving, r.lastEvent)
 }
 
 // letGo removes a peer from the list that has stopped as requested. If a peer stopped unexpectedly, the reason follows when it has exited.
@@ -94,8 +94,8 @@ func (r *Peer) letGo() {
 	}
 	r.because(r.touched, func() {
 		r.lastEvent = r.host.Tell(trace.Event{Verb: trace.VerbStop, Kind: trace.KindPeer, Name: r.ID, Level: trace.Normal})
-		r.host.Lost("it received SIGTERM")
-		r.host.TakesWrites(false, r.lastEvent)
+		r.host.Lost(workload.Whole, "it received SIGTERM")
+		r.host.TakesWrites(workload.Whole, false, r.lastEvent)
 	})
 	r.host.Health(r.lastEvent)
 }

@@ -236,16 +236,19 @@ func (r *Peer) Kill() {
 // Running reports whether raft is running.
 func (r *Peer) Running() bool { return r.peer != nil && !r.stopped && !r.host.Ended() }
 
-// Voters returns the pods that vote, in the latest configuration that the peer knows.
-func (r *Peer) Voters() []string { return r.status.Voters }
+// State returns the peer's state after its last step.
+func (r *Peer) State() workload.MemberState {
+	s := &r.status
+	return workload.MemberState{Role: s.State, Leads: s.State == "Leader", Seeks: s.State == "Candidate", Leader: s.LeaderID, Term: s.Term,
+		LastIndex: s.LastIndex, Commit: s.Commit, Applied: s.Applied, Digest: s.Digest, Voters: s.Voters, Needs: len(s.Voters)/2 + 1}
+}
 
 // History returns all values that the peer has applied to each register.
 func (r *Peer) History() map[string][]string { return r.peer.History() }
 
-// Beats reports whether the peer has applied more than another.
-func (r *Peer) Beats(other workload.Member) bool {
-	o, ok := other.(*Peer)
-	return !ok || r.status.Applied > o.status.Applied
+// Survivors returns what the leader has applied or, without one, the peer that has applied the most.
+func (r *Peer) Survivors(members []workload.Member, primary workload.Member) map[string][]string {
+	return workload.Furthest(members, primary, func(a, b workload.Member) bool { return a.State().Applied > b.State().Applied })
 }
 
 // TakeOver makes the leader hand over its leadership to the peer.

@@ -88,6 +88,7 @@ func (i *Instance) Boot() {
 func (i *Instance) tell(e trace.Event) {
 	e.Kind, e.Name = trace.KindInstance, i.ID
 	i.cause = i.host.Tell(e)
+	i.host.Changed()
 }
 
 // die ends the process because it cannot use its disk.
@@ -114,6 +115,7 @@ func (i *Instance) synced(do func() error, then func()) {
 			i.die(err)
 			return
 		}
+		i.host.Changed()
 		then()
 	})
 }
@@ -248,16 +250,28 @@ func (i *Instance) Running() bool { return i.log != nil && !i.host.Ended() }
 // History returns all values written to each register, oldest first.
 func (i *Instance) History() map[string][]string { return i.log.values() }
 
-// Beats reports whether its log is more advanced than another instance's: by a later primary, or with more entries of the same one.
-func (i *Instance) Beats(other workload.Member) bool {
-	o, ok := other.(*Instance)
-	if !ok {
-		return true
+// Survivors returns the log of the primary or, without one, the most advanced log: by a later primary, or with more entries of the same one.
+func (i *Instance) Survivors(members []workload.Member, primary workload.Member) map[string][]string {
+	return workload.Furthest(members, primary, func(a, b workload.Member) bool {
+		x, y := a.(*Instance).log, b.(*Instance).log
+		return cmp.Or(cmp.Compare(x.last().Timeline, y.last().Timeline), cmp.Compare(len(x.entries), len(y.entries))) > 0
+	})
+}
+
+// State returns its role, and how long its log is.
+func (i *Instance) State() workload.MemberState {
+	n := uint64(len(i.log.entries))
+	s := workload.MemberState{Role: workload.ReplicaRole, Leads: i.opened, Term: i.told.timeline, LastIndex: n, Commit: n, Applied: n}
+	if i.primary {
+		s.Role = workload.PrimaryRole
 	}
-	if x, y := i.log.last().Timeline, o.log.last().Timeline; x != y {
-		return x > y
+	if i.told.holder != "" {
+		s.Leader = trace.Name(i.Pod.Namespace, i.told.holder)
 	}
-	return len(i.log.entries) > len(o.log.entries)
+	if err := i.Ready(); err != nil {
+		s.Trouble = &trace.Trouble{Says: err.Error()}
+	}
+	return s
 }
 
 // halt records why the instance cannot take its assigned role.

@@ -207,13 +207,14 @@ func (i *Instance) stand(what string) {
 		return
 	}
 	i.opened = opened
+	i.host.Changed()
 	if opened {
-		i.host.TakesWrites(true, i.cause)
-		i.host.Serves(i.cause)
+		i.host.TakesWrites(workload.Whole, true, i.cause)
+		i.host.Serves(workload.Whole, i.cause)
 	} else {
 		i.tell(trace.Event{Verb: trace.VerbClose, Reason: trace.ReasonReadOnly, Detail: what, Level: trace.Headline})
-		i.host.TakesWrites(false, i.cause)
-		i.host.Lost(what)
+		i.host.TakesWrites(workload.Whole, false, i.cause)
+		i.host.Lost(workload.Whole, what)
 	}
 	i.host.Health(i.cause)
 }

@@ -1,0 +1,52 @@
+package workload
+
+import "errors"
+
+// The requests of clients to a member of a database. Level is the client's consistency level; "" is the default.
+type (
+	Write struct{ Key, Value, Level string }
+	Read  struct {
+		Key, Level string
+		Stale      bool // a follower may answer from its own state
+	}
+	// Watch asks for the registers that have changed after a revision, or with 0 for all. The answer is a raftnode.Changes.
+	Watch struct{ After uint64 }
+	// Value is the answer to a Read.
+	Value struct {
+		Value string
+		Found bool
+	}
+)
+
+// The errors that a caller can get instead of an answer.
+var (
+	ErrTimeout    = errors.New("no answer in time")
+	ErrRefused    = errors.New("connection refused")
+	ErrReset      = errors.New("connection reset by peer")
+	ErrNoSuchHost = errors.New("no such host")
+	ErrNoRoute    = errors.New("no route to host")
+	ErrNoBackend  = errors.New("no endpoints available for service")
+	ErrNotPrimary = errors.New("not the primary")
+	ErrNoData     = errors.New("its data is gone, and it does not start empty by itself")
+	ErrMaybe      = errors.New("leadership lost before the write was committed")
+	ErrNoCopies   = errors.New("the process has no data that can be copied")
+	ErrNoWatches  = errors.New("the process offers no watches")
+	ErrForeign    = errors.New("the process is no such database") // it speaks another protocol than a member of the caller's
+)
+
+// Elsewhere is the answer of a member that does not serve a request, but knows the address of one that does.
+type Elsewhere struct{ IP string }
+
+func (Elsewhere) Error() string { return ErrNotPrimary.Error() }
+func (Elsewhere) Unwrap() error { return ErrNotPrimary }
+
+// Doubt is an error in the words of a database, after which a write may have taken effect all the same.
+type Doubt string
+
+func (d Doubt) Error() string { return string(d) }
+
+// Uncertain reports whether a write that ended with this error may have taken effect.
+func Uncertain(err error) bool {
+	var doubt Doubt
+	return errors.Is(err, ErrTimeout) || errors.Is(err, ErrReset) || errors.Is(err, ErrMaybe) || errors.As(err, &doubt)
+}
