@@ -135,7 +135,7 @@ func (b *Battery) forgets(r *Result) bool {
 		return false
 	}
 	if r.Lost == 0 { // nobody has counted it
-		hit := func(s rules.Set) bool { return s.Leads() && (r.Set == "" || r.Set == trace.Name(s.Namespace, s.Name)) }
+		hit := func(s rules.Set) bool { return s.Stores() && (r.Set == "" || r.Set == trace.Name(s.Namespace, s.Name)) }
 		return slices.ContainsFunc(b.base.Sets, hit) && !slices.ContainsFunc(b.base.Sets, func(s rules.Set) bool { return hit(s) && !b.base.Caches(&s) })
 	}
 	lost := map[string]bool{}

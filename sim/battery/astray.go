@@ -15,7 +15,7 @@ func (b *baseScenario) astray() (why string, drills bool) {
 			continue
 		}
 		ends := cmp.Or(b.Exits(s), b.OneRole(s))
-		if ends == "" && s.Leads() && s.Replicas > 1 {
+		if ends == "" && s.Stores() && s.Replicas > 1 {
 			ends = cmp.Or(b.Strangers(s), b.Deadlock(s))
 		}
 		drills = drills || ends == ""

@@ -107,7 +107,7 @@ func (b *Battery) doubt(ctx context.Context, drills []*Drill, manifests []string
 	var guesses, stuck []string
 	for i := range b.base.Sets {
 		s := &b.base.Sets[i]
-		if !s.Leads() || b.base.AsksAll(s) || b.base.Strangers(s) != "" || b.base.Deadlock(s) != "" || slices.ContainsFunc(o.Runs, func(said string) bool { return strings.HasPrefix(said, s.Name+"=") }) {
+		if !s.Stores() || b.base.AsksAll(s) || b.base.Strangers(s) != "" || b.base.Deadlock(s) != "" || slices.ContainsFunc(o.Runs, func(said string) bool { return strings.HasPrefix(said, s.Name+"=") }) {
 			continue
 		}
 		guesses = append(guesses, s.Name)

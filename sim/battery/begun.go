@@ -25,7 +25,7 @@ func (b *Battery) unproved() string {
 		if why := b.base.Addressed(s); why != "" && s.Replicas > 0 {
 			return trace.Name(s.Namespace, s.Name) + ": " + why
 		}
-		if why := cmp.Or(b.base.Shares(s), b.base.Unheard(s), b.base.Awaits(s), b.base.Unjoined(s)); why != "" && s.Leads() {
+		if why := cmp.Or(b.base.Shares(s), b.base.Unheard(s), b.base.Awaits(s), b.base.Unjoined(s)); why != "" && s.Stores() {
 			return trace.Name(s.Namespace, s.Name) + ": " + why
 		}
 	}

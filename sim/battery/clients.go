@@ -43,7 +43,7 @@ func (b *baseScenario) takeClients() {
 	}
 	for _, service := range headless {
 		for i := range b.Sets {
-			if s := &b.Sets[i]; s.Replicas > 0 && (!s.Served || s.Leads() && !s.Written) && rules.Selects(service, s, "") {
+			if s := &b.Sets[i]; s.Replicas > 0 && (!s.Served || s.Stores() && !s.Written) && rules.Selects(service, s, "") {
 				b.serve(service)
 				break
 			}
@@ -94,7 +94,7 @@ func (b *baseScenario) serve(service *corev1.Service) {
 			continue
 		}
 		all := rules.Selects(service, s, "")
-		leader := s.Leads() && (all || rules.Selects(service, s, rules.Primary))
+		leader := s.Stores() && all || s.Leads() && rules.Selects(service, s, rules.Primary) // it leads to a member that takes writes
 		writes := (leader || all && endsIn(service.Name, forWriters)) && !endsIn(service.Name, forReaders) && !s.OnlyReplica(service) && !(b.PassesOn(s) && s.Replicas > 1 && service.Spec.Selector[appsv1.StatefulSetPodNameLabel] != "")
 		if s.Replicas == 0 || !all && !leader && !(s.Leads() && s.Replicas > 1 && rules.Selects(service, s, rules.Replica)) {
 			continue

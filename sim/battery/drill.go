@@ -130,7 +130,7 @@ func eachPod(b *Battery) (targets []target) {
 func eachDisk(b *Battery) (targets []target) {
 	for _, t := range eachPod(b) {
 		used := b.base.Outlives(t.set) && (!b.base.Forgets(t.set) || b.base.Deletes(t.set))
-		if used && t.set.Leads() && (len(t.set.Spec.VolumeClaimTemplates) > 0 || t.set.Replicas == 1 && len(volumesOf(t.set)) > 0) {
+		if used && t.set.Stores() && (len(t.set.Spec.VolumeClaimTemplates) > 0 || t.set.Replicas == 1 && len(volumesOf(t.set)) > 0) {
 			targets = append(targets, t)
 		}
 	}

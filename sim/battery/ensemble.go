@@ -13,7 +13,7 @@ import (
 // assumeEnsembles says which sets are the members of one database. The simulation elects a leader in each of them.
 func (b *baseScenario) assumeEnsembles() {
 	for i := range b.Sets {
-		if all := b.Ensemble(&b.Sets[i]); len(all) > 1 && all[0] == &b.Sets[i] && b.Sets[i].Leads() {
+		if all := b.Ensemble(&b.Sets[i]); len(all) > 1 && all[0] == &b.Sets[i] && b.Sets[i].Stores() {
 			b.assume("%s are one database of %d members, as their lists of members say; they are simulated as one for each set. What fails only because one set has no majority of its own does not count, and outages may be shorter than the card says",
 				namesOf(all), membersOf(all))
 		}
@@ -38,14 +38,14 @@ func membersOf(sets []*rules.Set) (n int) {
 // hasMajority tells whether a set is a part of a database most of whose members run at the end of a run, and says so.
 func (b *Battery) hasMajority(s *rules.Set, rec *sim.Recording) (told string, has bool) {
 	all := b.base.Ensemble(s)
-	if len(all) < 2 || !s.Leads() || len(rec.Frames) == 0 {
+	if len(all) < 2 || !s.Stores() || len(rec.Frames) == 0 {
 		return "", false
 	}
 	up := 0
 	for _, part := range all {
 		for m := range part.Replicas {
 			id := trace.Name(part.Namespace, part.Pod(m))
-			if slices.ContainsFunc(rec.Frames[len(rec.Frames)-1].Raft, func(p sim.PeerState) bool { return p.Pod == id }) {
+			if slices.ContainsFunc(rec.Frames[len(rec.Frames)-1].Members, func(p sim.MemberState) bool { return p.Pod == id }) {
 				up++
 			}
 		}

@@ -182,8 +182,12 @@ func twoPrimaries(rec *sim.Recording) string {
 	if longest < time.Second { // who hands over in order may be a moment late: that explains no loss
 		return ""
 	}
-	return fmt.Sprintf(": %s both took writes for %s. A primary that must renew a lease stops in time (try --runs %s=replicated,fencing=lease)",
-		words.And(worst.Pods), inWords(tenths(longest)), worst.Set[strings.LastIndex(worst.Set, "/")+1:])
+	says := fmt.Sprintf(": %s both took writes for %s", words.And(worst.Pods), inWords(tenths(longest)))
+	set := worst.Set[strings.LastIndex(worst.Set, "/")+1:]
+	if rec.Scenario.Runs[set].Kind == scenarios.Replicated {
+		says += ". A primary that must renew a lease stops in time (try --runs " + set + "=replicated,fencing=lease)"
+	}
+	return says
 }
 
 // deserted names a set without clients, but for some sets, that lacks its majority at the end, or more than half of its pods if they know nothing of each other, or all if they follow a
@@ -202,9 +206,9 @@ func (b *Battery) deserted(rec *sim.Recording, but map[*rules.Set]bool) (set, la
 		}
 		few := s.Replicas / 2
 		switch {
-		case rules.KindOf(s.Runs) == scenarios.Replicated, b.base.Follows(s):
+		case s.Leads() && !s.Votes(), b.base.Follows(s):
 			few = 0 // a primary needs no majority, and neither do standbys
-		case rules.KindOf(s.Runs) == scenarios.Plain:
+		case !s.Peers():
 			few = (s.Replicas - 1) / 2 // and one of two goes on alone
 		}
 		if !but[s] && !s.Served && s.Replicas > 0 && n <= few {

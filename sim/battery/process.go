@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery/rules"
 	"statefulsim/sim/battery/software"
@@ -88,7 +89,7 @@ func (b *baseScenario) listens(s *rules.Set, ports []int32) {
 // where the peers find each other only when they are Ready, or else the set could never start.
 func (b *baseScenario) readiness(s *rules.Set) string {
 	c := rules.MainContainer(s)
-	if rules.KindOf(s.Runs) != scenarios.Raft || strings.Contains(s.Runs, ",ready=") || c == nil || c.ReadinessProbe != nil && c.ReadinessProbe.TCPSocket != nil {
+	if rules.ProcessOf(s.Runs).Kind != scenarios.Raft || strings.Contains(s.Runs, ",ready=") || c == nil || c.ReadinessProbe != nil && c.ReadinessProbe.TCPSocket != nil {
 		return ""
 	}
 	if b.AsksAll(s) {
@@ -115,11 +116,9 @@ func (b *baseScenario) known(text, name, runs string) error {
 	for i := range b.Sets {
 		names[i] = b.Sets[i].Name
 		if names[i] == name {
-			kinds := []string{scenarios.Plain, scenarios.Raft, scenarios.Replicated}
-			for _, kind := range kinds {
-				if rules.KindOf(runs) == kind {
-					return nil
-				}
+			kinds := lang.ProcessNames()
+			if slices.Contains(kinds, rules.KindOf(runs)) {
+				return nil
 			}
 			return fmt.Errorf("--runs %s: no process is called %q: %s", text, rules.KindOf(runs), words.DidYouMean(rules.KindOf(runs), kinds))
 		}

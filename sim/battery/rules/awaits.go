@@ -24,7 +24,7 @@ type awaited struct {
 // awaits finds that in the command of the server, and in the scripts of its ConfigMaps.
 func (s *subject) awaits() (is awaited) {
 	c := MainContainer(s.Set)
-	others, itself := s.looksForEach() || identity.Replicas(s.StatefulSet) > 1 && s.Leads() && software.LooksUpAll(c.Image, s.serverTold()), false
+	others, itself := s.looksForEach() || identity.Replicas(s.StatefulSet) > 1 && s.Stores() && software.LooksUpAll(c.Image, s.serverTold()), false
 	by, around := s.governing(), waits.Surroundings{Namespace: s.Namespace, Pod: s.Pod(0), ConfigMap: s.Manifests.ConfigMap(s.Namespace)}
 	for _, address := range waits.BeforeServing(c, around).For {
 		for _, at := range address.Services(s.Namespace) {

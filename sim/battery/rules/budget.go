@@ -129,7 +129,7 @@ func noBudget(s *subject) []Spot {
 	name := s.unused(s.Name, func(o scenarios.Object) bool { _, is := o.(*policyv1.PodDisruptionBudget); return is })
 	found := one("spec.template.metadata.labels", what, "apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: "+s.named(name)+"\nspec:\n"+
 		"  maxUnavailable: 1\n  selector: "+who)
-	if s.Manifests.OnMachines(s.Set) && s.Leads() { // pkg/registry/core/pod/storage/eviction.go: none is evicted while another one is missing
+	if s.Manifests.OnMachines(s.Set) && s.Stores() { // pkg/registry/core/pod/storage/eviction.go: none is evicted while another one is missing
 		found[0].Why = "The disks of these pods go with their machines. Where machines are replaced one after the other, a budget holds that up as soon as one pod does not come back, and the others keep their data."
 	}
 	return found
@@ -214,7 +214,7 @@ func (s *subject) oneTooMany(goes, stays covering) []Spot {
 
 func budgetLosesQuorum(s *subject) []Spot {
 	n := identity.Replicas(s.StatefulSet)
-	if KindOf(s.Runs) != scenarios.Raft || n < 3 {
+	if !s.Votes() || n < 3 {
 		return nil
 	}
 	for _, c := range s.covering() {

@@ -115,7 +115,7 @@ func (m *Manifests) Founders(s *Set) int {
 // Unfounded tells whether the members of a set would elect nobody in a new cluster.
 func (m *Manifests) Unfounded(s *Set) bool {
 	program, kind := m.Recognised(s)
-	return program != nil && KindOf(kind.Runs) == scenarios.Raft && !(&subject{s, m}).toldElsewhere() && program.Unfounded(MainContainer(s).Image, m.said(s))
+	return program != nil && peers(kind.Runs) && !(&subject{s, m}).toldElsewhere() && program.Unfounded(MainContainer(s).Image, m.said(s))
 }
 
 // Once is what someone has to do once so that the set's members become one cluster; "" if that is nothing, or a script of the pods does it.

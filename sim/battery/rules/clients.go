@@ -35,7 +35,7 @@ func (m *Manifests) ForClients(service *corev1.Service) bool {
 	}
 	s := &subject{&m.Sets[at], m}
 	if len(service.Spec.Ports) == 0 {
-		return s.Leads() && !looksUp.MatchString(service.Name)
+		return s.Stores() && !looksUp.MatchString(service.Name)
 	}
 	return slices.ContainsFunc(service.Spec.Ports, s.forClients)
 }

@@ -22,7 +22,7 @@ import (
 // keeps tells whether the set runs something that has data to lose.
 func (s *subject) keeps() bool {
 	program, kind := s.Manifests.Recognised(s.Set)
-	return s.Leads() || program != nil && program.Data != "" && !kind.Stateless
+	return s.Stores() || program != nil && program.Data != "" && !kind.Stateless
 }
 
 // Caches tells whether the set is a cache on purpose: Redis that is told to write neither snapshots nor a log

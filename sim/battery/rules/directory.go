@@ -25,7 +25,7 @@ const heedOneNode = "If your cluster has one node that is never replaced, this d
 // cannot be changed (pkg/apis/core/validation/validation.go:ValidatePersistentVolumeUpdate).
 func (s *subject) onDirectories() (spots []Spot) {
 	what, severity := "the data of "+s.Name+" are in", ""
-	if program, _ := s.Recognised(s.Set); program == nil && !s.Leads() {
+	if program, _ := s.Recognised(s.Set); program == nil && !s.Stores() {
 		what, severity = "files of "+s.Name+" are in", Should
 	} else if !s.keeps() {
 		return nil

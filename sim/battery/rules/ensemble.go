@@ -22,7 +22,7 @@ func (m *Manifests) Ensemble(s *Set) (all []*Set) {
 			all = append(all, other)
 			continue
 		}
-		if program == nil || KindOf(kind.Runs) != scenarios.Raft || other.Replicas == 0 || other.Namespace != s.Namespace {
+		if program == nil || !peers(kind.Runs) || other.Replicas == 0 || other.Namespace != s.Namespace {
 			continue
 		}
 		if same, _ := m.Recognised(other); same == program && m.lists(s, other) && m.lists(other, s) {

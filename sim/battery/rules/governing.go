@@ -90,7 +90,7 @@ func (s *subject) elsewhere() bool {
 // that may be why.
 func (s *subject) replicates() bool {
 	program, kind := s.Recognised(s.Set)
-	return s.Leads() || program != nil && !s.Said && KindOf(kind.Runs) != scenarios.Plain
+	return s.Stores() || program != nil && !s.Said && KindOf(kind.Runs) != scenarios.Plain
 }
 
 // namesake tells of a Service in another namespace that has the name which the set gives to its own; nil if there is none. A new one could take its place: files are often applied to one namespace.
@@ -136,7 +136,7 @@ func (s *subject) unpublished() *corev1.Service {
 	if _, kind := s.Recognised(s.Set); onePrimary(kind) { // which serves before anybody else is there
 		return nil
 	}
-	if !s.Leads() || s.members() < 2 && !s.typed() || service == nil || service.Spec.ClusterIP != corev1.ClusterIPNone || service.Spec.PublishNotReadyAddresses || s.asksDNS() || !s.Manifests.gatheredBy(s.Set, service.Name) && !s.onlyBy(service) && s.Manifests.lookedUp(s.Set) == "" && !s.typed() {
+	if !s.Stores() || s.members() < 2 && !s.typed() || service == nil || service.Spec.ClusterIP != corev1.ClusterIPNone || service.Spec.PublishNotReadyAddresses || s.asksDNS() || !s.Manifests.gatheredBy(s.Set, service.Name) && !s.onlyBy(service) && s.Manifests.lookedUp(s.Set) == "" && !s.typed() {
 		return nil
 	}
 	return service

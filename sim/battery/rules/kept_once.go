@@ -52,7 +52,7 @@ func (m *Manifests) classOf(claim *corev1.PersistentVolumeClaim) *storagev1.Stor
 // alone tells whether no other pod has the data of one that is lost, or has collected the same.
 func (m *Manifests) alone(s *Set) bool {
 	_, kind := m.Recognised(s)
-	return s.Replicas == 1 || !s.Leads() && !kind.Copies && !kind.Collects()
+	return s.Replicas == 1 || !s.Stores() && !kind.Copies && !kind.Collects()
 }
 
 // onOneNode finds databases whose only copy is on the disk of one node, which no setting of the storage changes: neither the data nor the pod are on any other.

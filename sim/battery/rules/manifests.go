@@ -73,9 +73,6 @@ type Set struct {
 	Fixed    bool   // its pods have the role that their template says, and the primary is another set
 }
 
-// Leads tells whether one of the set's pods leads the others.
-func (s *Set) Leads() bool { return KindOf(s.Runs) != scenarios.Plain }
-
 // Pod is the name of the i-th pod of the set.
 func (s *Set) Pod(i int) string {
 	return identity.PodName(s.StatefulSet, identity.Start(s.StatefulSet)+i)

@@ -172,7 +172,7 @@ func (m *Manifests) Unlike(s *Set, t software.Trouble, silent bool) (figures []s
 		figures = append(figures, "outage")
 	}
 	program, kind := m.Recognised(s)
-	if program != nil && kind == software.Alone && !s.Said && !s.Leads() && s.Replicas > 1 {
+	if program != nil && kind == software.Alone && !s.Said && !s.Stores() && s.Replicas > 1 {
 		return append(figures, "outage") // whoever has data on the one that is away waits for it
 	}
 	if program != nil && program.Slow && !s.Said && s.Replicas == 1 { // the simulated one starts at once
@@ -181,10 +181,10 @@ func (m *Manifests) Unlike(s *Set, t software.Trouble, silent bool) (figures []s
 	if program != nil && program.Unsynced(t, m.said(s)) {
 		figures = append(figures, "lost")
 	}
-	if s.Leads() && len(m.Ensemble(s)) > 1 { // a part of a database, which has a leader in the simulation, and none in truth
+	if s.Stores() && len(m.Ensemble(s)) > 1 { // a part of a database, which has a leader in the simulation, and none in truth
 		return append(figures, "outage", "recovery")
 	}
-	if program == nil || s.Said || s.Replicas < 2 || !s.Leads() {
+	if program == nil || s.Said || s.Replicas < 2 || !s.Stores() {
 		return figures
 	}
 	if kind.Operated() || KindOf(s.Runs) == scenarios.Raft && (!s.Timed || program.HearsEnds && !silent) {
@@ -207,7 +207,7 @@ func (m *Manifests) Unwritten(s *Set) bool {
 	if program, _ := m.Recognised(s); program == nil && !s.Said && !s.Written && s.Replicas > 0 {
 		return true // it may keep something in its container, which loses that
 	}
-	return !s.Written && s.Replicas > 0 && (s.Leads() || (m.Outlives(s) || m.Scratch(s) != "" || (&subject{s, m}).keeps() && !m.Caches(s) || (&subject{s, m}).buffers()) && !m.KeepsNothing(s))
+	return !s.Written && s.Replicas > 0 && (s.Stores() || (m.Outlives(s) || m.Scratch(s) != "" || (&subject{s, m}).keeps() && !m.Caches(s) || (&subject{s, m}).buffers()) && !m.KeepsNothing(s))
 }
 
 // Scratch is an emptyDir in which a server that is not recognised may have its data; "" if there is none.
@@ -229,7 +229,7 @@ var temporary = regexp.MustCompile(`^/(?:tmp|var/tmp|run|var/run|var/cache|cache
 
 // unclear tells whether the set keeps something, and is simulated as servers that know nothing of each other only because nothing better is known of it.
 func (m *Manifests) unclear(s *Set) bool {
-	if s.Said || s.Leads() || s.Replicas < 2 {
+	if s.Said || s.Stores() || s.Replicas < 2 {
 		return false
 	}
 	program, kind := m.Recognised(s)

@@ -88,7 +88,7 @@ func (m *Manifests) Strangers(s *Set) string {
 }
 
 func (m *Manifests) strangers(s *Set) (why string, found []Spot) {
-	if identity.Replicas(s.StatefulSet) < 2 && !s.Leads() {
+	if identity.Replicas(s.StatefulSet) < 2 && !s.Stores() {
 		return "", nil
 	}
 	if why, found := m.nodeNames(s); why != "" || m.looksForNobody(s) {

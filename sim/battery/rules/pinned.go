@@ -6,7 +6,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios"
 	"statefulsim/sim/battery/software"
 )
 
@@ -14,7 +13,7 @@ import (
 // databases pass on what they are asked: those of MongoDB, of a MySQL group and of Redis refuse it.
 func (m *Manifests) Pinned(s *Set, service *corev1.Service) string {
 	pod := service.Spec.Selector[appsv1.StatefulSetPodNameLabel]
-	if s.Replicas < 2 || KindOf(s.Runs) != scenarios.Raft || s.number(pod) < 0 || !Selects(service, s, "") || !s.Said && !m.refusesAtReplicas(s) {
+	if s.Replicas < 2 || !s.Votes() || s.number(pod) < 0 || !Selects(service, s, "") || !s.Said && !m.refusesAtReplicas(s) {
 		return ""
 	}
 	return pod
@@ -22,7 +21,7 @@ func (m *Manifests) Pinned(s *Set, service *corev1.Service) string {
 
 // PassesOn tells whether each member of a set takes writes, whoever leads.
 func (m *Manifests) PassesOn(s *Set) bool {
-	return !s.Said && KindOf(s.Runs) == scenarios.Raft && !m.refusesAtReplicas(s)
+	return s.Peers() && !s.Leads() || !s.Said && s.Votes() && !m.refusesAtReplicas(s)
 }
 
 func (m *Manifests) refusesAtReplicas(s *Set) bool {

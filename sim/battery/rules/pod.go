@@ -154,7 +154,7 @@ func graceZero(s *subject) []Spot {
 // relational tells whether the set runs a database that has much to write before it ends, however its members are simulated.
 func (s *subject) relational() bool {
 	program := ProgramOf(MainContainer(s.Set))
-	return s.Leads() || program != nil && slices.Contains(single, program.Name)
+	return s.Stores() || program != nil && slices.Contains(single, program.Name)
 }
 
 // endsAtOnce tells whether the server ends as soon as it is asked to, and reads its log at the next start whatever happens: ZooKeeper has nothing to do before (apache/zookeeper:

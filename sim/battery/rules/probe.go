@@ -13,7 +13,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"statefulsim/controller/identity"
-	"statefulsim/scenarios"
 	"statefulsim/sim/battery/software"
 )
 
@@ -96,7 +95,7 @@ func askedPort(p *corev1.Probe) (field string, port intstr.IntOrString) {
 // what makes them not Ready. An open port is their own affair, and so is a question that members answer before they find each other.
 func sameProbe(s *subject) []Spot {
 	c := MainContainer(s.Set)
-	if KindOf(s.Runs) != scenarios.Raft || c == nil || s.fails(c.LivenessProbe) != "" || !answers(c.LivenessProbe) || identity.Replicas(s.StatefulSet) < 2 {
+	if !s.Peers() || c == nil || s.fails(c.LivenessProbe) != "" || !answers(c.LivenessProbe) || identity.Replicas(s.StatefulSet) < 2 {
 		return nil
 	}
 	if software.AsksEach(c, c.LivenessProbe) { // which is worse

@@ -35,7 +35,7 @@ func (s *subject) alive() *corev1.Probe {
 	if program.Name == software.Patroni {
 		return s.patroni("/liveness")
 	}
-	if is := c.ReadinessProbe; answers(is) && is.Exec != nil && s.asksAnother(is) == "" && affords(c, is) && (!program.NeedsOthers && !s.Leads() || identity.Replicas(s.StatefulSet) == 1) && simple(is.Exec.Command) && !unread(is.Exec.Command) {
+	if is := c.ReadinessProbe; answers(is) && is.Exec != nil && s.asksAnother(is) == "" && affords(c, is) && (!program.NeedsOthers && !s.Stores() || identity.Replicas(s.StatefulSet) == 1) && simple(is.Exec.Command) && !unread(is.Exec.Command) {
 		return is
 	}
 	return s.certain(program, program.Alive(c))

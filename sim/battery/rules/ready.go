@@ -38,7 +38,7 @@ func noReadiness(s *subject) []Spot {
 	}
 	found := Spot{Path: s.container(), Into: s.container(), What: "container " + c.Name + " has no readinessProbe"}
 	ask, service := s.serving(), s.unpublished()
-	if _, kind := s.Recognised(s.Set); service == nil && s.Leads() && !onePrimary(kind) {
+	if _, kind := s.Recognised(s.Set); service == nil && s.Stores() && !onePrimary(kind) {
 		service = s.tolerates() // which was to publish them
 	}
 	if s.opensLate() && s.gathers() && s.Spec.PodManagementPolicy == appsv1.ParallelPodManagement {
@@ -143,7 +143,7 @@ func (s *subject) counted() string {
 // belongs is a probe that succeeds once a member has joined the others; nil if none is known, or it has no others.
 func (s *subject) belongs() *corev1.Probe {
 	program := ProgramOf(MainContainer(s.Set))
-	if program == nil || identity.Replicas(s.StatefulSet) < 2 || !s.Leads() {
+	if program == nil || identity.Replicas(s.StatefulSet) < 2 || !s.Stores() {
 		return nil
 	}
 	if ask := program.Belongs(MainContainer(s.Set), s.serverTold()); ask != nil {
@@ -210,7 +210,7 @@ func (s *subject) reachable() bool {
 // with a port that nobody opens (kubernetes-csi/csi-driver-host-path: the Service of csi-hostpath-attacher has one called dummy). A backup that is written to a disk takes none either.
 func (s *subject) silent() bool {
 	c := MainContainer(s.Set)
-	return ProgramOf(c) == nil && !s.Leads() && len(c.Ports) == 0 && c.LivenessProbe == nil && c.StartupProbe == nil && (helps(c) || !slices.ContainsFunc(s.Manifests.Objects, func(m scenarios.Manifest) bool {
+	return ProgramOf(c) == nil && !s.Stores() && len(c.Ports) == 0 && c.LivenessProbe == nil && c.StartupProbe == nil && (helps(c) || !slices.ContainsFunc(s.Manifests.Objects, func(m scenarios.Manifest) bool {
 		service, is := m.Object.(*corev1.Service)
 		return is && service.Spec.ClusterIP != corev1.ClusterIPNone && Selects(service, s.Set, "") && slices.ContainsFunc(service.Spec.Ports, func(p corev1.ServicePort) bool { return p.Name != "dummy" })
 	}))

@@ -40,7 +40,7 @@ func diskTooSmall(s *subject) []Spot {
 	found := []Spot{place}
 	if why := program.Own.Why; why != "" {
 		found[0].Why, found[0].heed = why, growing
-	} else if s.Leads() && identity.Replicas(s.StatefulSet) > 1 {
+	} else if s.Stores() && identity.Replicas(s.StatefulSet) > 1 {
 		found[0].Why = "The disk is full before the server heeds its own limit, and then nothing can be written. Members that hold the same data come to that at about the same time."
 	}
 	return found

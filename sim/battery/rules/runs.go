@@ -6,6 +6,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
+
+	"statefulsim/scenarios/lang"
 )
 
 // Roles of the pods of a simulated database, and the label by which it tells who has which.
@@ -19,6 +21,32 @@ const (
 func KindOf(runs string) string {
 	kind, _, _ := strings.Cut(runs, ",")
 	return kind
+}
+
+// ProcessOf returns the kind and the preset that the words of --runs name, with their defaults.
+func ProcessOf(runs string) lang.Process {
+	if _, preset, has := strings.Cut(runs, ",preset="); has {
+		runs = preset
+	}
+	return lang.DefaultProcess(KindOf(runs))
+}
+
+// Stores reports whether the set's pods are simulated as members of a database.
+func (s *Set) Stores() bool { return ProcessOf(s.Runs).Stores() }
+
+// Leads reports whether one of them takes the writes.
+func (s *Set) Leads() bool { return ProcessOf(s.Runs).Leads() }
+
+// Votes reports whether they serve only with a majority.
+func (s *Set) Votes() bool { return ProcessOf(s.Runs).Is().Family == lang.Quorum }
+
+// Peers reports whether they need each other to serve.
+func (s *Set) Peers() bool { return peers(s.Runs) }
+
+// peers reports whether members of a kind need each other: they vote, or several of them confirm each write.
+func peers(runs string) bool {
+	kind := ProcessOf(runs).Is()
+	return kind.Family == lang.Quorum || !kind.Leads && len(kind.Levels) > 0
 }
 
 // WantsPrimary names a Service that only the primary of the set can serve; "" if there is none.

@@ -19,7 +19,7 @@ func separateDatabases(s *subject) []Spot {
 		return found
 	}
 	program, kind := s.Manifests.Recognised(s.Set)
-	if program == nil || kind != software.Alone || s.Leads() || identity.Replicas(s.StatefulSet) < 2 || s.toldElsewhere() || oneClaim(s) != nil {
+	if program == nil || kind != software.Alone || s.Stores() || identity.Replicas(s.StatefulSet) < 2 || s.toldElsewhere() || oneClaim(s) != nil {
 		return nil
 	}
 	if program.Name == "Elasticsearch" && s.Manifests.Exits(s.Set) != "" { // what lets it start makes them one

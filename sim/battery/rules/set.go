@@ -22,7 +22,7 @@ func oneReplica(s *subject) []Spot {
 	if twin := noTwin(s); twin != nil {
 		return twin
 	}
-	if !s.Leads() || identity.Replicas(s.StatefulSet) != 1 {
+	if !s.Stores() || identity.Replicas(s.StatefulSet) != 1 {
 		return nil
 	}
 	// More of what does not replicate would be separate databases, and more followers do not take over.
@@ -165,7 +165,7 @@ func evenReplicas(s *subject) []Spot {
 	oneDecides := n == 2 && program != nil && !kind.Votes && !s.toldElsewhere() && program.OneDecides(MainContainer(s.Set).Image, s.Manifests.said(s.Set))
 	controllers := n == 2 && program != nil && program.Name == "Kafka" && kind != software.Alone && s.opensLate() // which are the brokers themselves
 	queues := n == 2 && program != nil && program.Name == "RabbitMQ" && kind != software.Alone
-	if KindOf(s.Runs) != scenarios.Raft || n%2 != 0 || program != nil && !kind.Votes && !oneDecides && !controllers && !queues {
+	if !s.Votes() || n%2 != 0 || program != nil && !kind.Votes && !oneDecides && !controllers && !queues {
 		return nil
 	}
 	found := one("spec.replicas", fmt.Sprintf("there are %d replicas", n), fmt.Sprintf("replicas: %d", n+1))

@@ -10,7 +10,6 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"statefulsim/controller/identity"
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/surroundings"
 )
 
@@ -125,7 +124,7 @@ func (s *subject) onlyPrefers() []Spot {
 		pod.Affinity.PodAntiAffinity.PreferredDuringSchedulingIgnoredDuringExecution = nil
 	}
 	program, kind := s.Recognised(s.Set)
-	if KindOf(s.Runs) != scenarios.Raft || program != nil && !kind.Votes || identity.Replicas(s.StatefulSet) < 3 || (&subject{&strict, s.Manifests}).spreadBy(corev1.LabelHostname) {
+	if !s.Votes() || program != nil && !kind.Votes || identity.Replicas(s.StatefulSet) < 3 || (&subject{&strict, s.Manifests}).spreadBy(corev1.LabelHostname) {
 		return nil
 	}
 	found := one(PodSpec, "the pods only prefer different nodes", "")

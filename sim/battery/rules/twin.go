@@ -10,7 +10,7 @@ import (
 // Twin is the Deployment whose pods run the same image as the members of a database, and may be members, too, such as one that founds it; "" if there is none.
 func (m *Manifests) Twin(s *Set) string {
 	c := MainContainer(s)
-	if program, kind := m.Recognised(s); program == nil || !kind.Copies || !s.Leads() || s.Said {
+	if program, kind := m.Recognised(s); program == nil || !kind.Copies || !s.Stores() || s.Said {
 		return ""
 	}
 	for _, o := range m.Objects {
