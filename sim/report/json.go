@@ -98,8 +98,9 @@ type Client struct {
 	Name         string `json:"name"`
 	Acknowledged int    `json:"acknowledged"`
 	Failed       int    `json:"failed"`
-	Unknown      int    `json:"unknown"` // sent but not answered, so they may have taken effect
-	Lost         int    `json:"lost"`    // acknowledged, but missing at the end
+	Unknown      int    `json:"unknown"`       // sent but not answered, so they may have taken effect
+	Lost         int    `json:"lost"`          // acknowledged, but missing at the end
+	Old          int    `json:"old,omitempty"` // reads that missed an acknowledged write
 }
 
 // Pod is a pod at the end of the run.
