@@ -33,8 +33,8 @@ var controllerBugs = []Bug{
 		"budget-respected", plantGenerousBudget},
 }
 
-func plantRosyView(w *world) {
-	w.wrap(invariants.StatefulSetController, func(_ *cluster.Controller, r cluster.Reconciler) cluster.Reconciler { return rosy{r} })
+func plantRosyView(c *watched) {
+	c.wrap(invariants.StatefulSetController, func(_ *cluster.Controller, r cluster.Reconciler) cluster.Reconciler { return rosy{r} })
 }
 
 // rosy is a controller that sees every running pod as Ready.
@@ -72,10 +72,10 @@ func memberOf(w *store.Write, view *store.View) (pod *corev1.Pod, set *appsv1.St
 	return pod, set, ok
 }
 
-func plantNeighboursClaim(w *world) {
-	w.Bugs.Write = func(api *store.Client, write *store.Write) {
+func plantNeighboursClaim(c *watched) {
+	c.Bugs.Write = func(api *store.Client, write *store.Write) {
 		pod, ok := write.Object.(*corev1.Pod)
-		if !ok || write.Verb != "create" || w.Actor != invariants.StatefulSetController {
+		if !ok || write.Verb != "create" || c.Actor != invariants.StatefulSetController {
 			return
 		}
 		own, ordinal := cluster.FirstClaim(pod), identity.Ordinal(pod)
@@ -91,14 +91,14 @@ func plantNeighboursClaim(w *world) {
 	}
 }
 
-func plantShrinkingFromBelow(w *world) {
-	w.Bugs.Write = func(api *store.Client, write *store.Write) {
+func plantShrinkingFromBelow(c *watched) {
+	c.Bugs.Write = func(api *store.Client, write *store.Write) {
 		pod, set, ok := memberOf(write, api.View())
 		end := 0
 		if ok {
 			end = identity.Start(set) + identity.Replicas(set)
 		}
-		if !ok || w.Actor != invariants.StatefulSetController || identity.Ordinal(pod) < end {
+		if !ok || c.Actor != invariants.StatefulSetController || identity.Ordinal(pod) < end {
 			return
 		}
 		for i := end; i < identity.Ordinal(pod); i++ {
@@ -110,32 +110,32 @@ func plantShrinkingFromBelow(w *world) {
 	}
 }
 
-func plantUpdateOfTwo(w *world) {
+func plantUpdateOfTwo(c *watched) {
 	second := false
-	w.Bugs.Write = func(api *store.Client, write *store.Write) {
+	c.Bugs.Write = func(api *store.Client, write *store.Write) {
 		pod, set, ok := memberOf(write, api.View())
-		if second || !ok || w.Actor != invariants.StatefulSetController || cluster.RevisionOf(pod) == set.Status.UpdateRevision || identity.Ordinal(pod) == identity.Start(set) {
+		if second || !ok || c.Actor != invariants.StatefulSetController || cluster.RevisionOf(pod) == set.Status.UpdateRevision || identity.Ordinal(pod) == identity.Start(set) {
 			return
 		}
 		second = true
 		if err := api.Delete(write.Key, write.Options); err != nil {
-			w.Fail("delete pod "+pod.Name, err)
+			c.Fail("delete pod "+pod.Name, err)
 		}
 		second = false
 		write.Key.Name = statefulset.PodName(set.Name, identity.Ordinal(pod)-1)
 	}
 }
 
-func plantGenerousBudget(w *world) {
-	w.Bugs.Write = func(_ *store.Client, write *store.Write) {
-		if budget, ok := write.Object.(*policyv1.PodDisruptionBudget); ok && w.Actor == invariants.DisruptionController {
+func plantGenerousBudget(c *watched) {
+	c.Bugs.Write = func(_ *store.Client, write *store.Write) {
+		if budget, ok := write.Object.(*policyv1.PodDisruptionBudget); ok && c.Actor == invariants.DisruptionController {
 			budget.Status.DisruptionsAllowed = max(budget.Status.DisruptionsAllowed, 1)
 		}
 	}
 }
 
-func plantForce(w *world) {
-	w.wrap(invariants.StatefulSetController, func(_ *cluster.Controller, r cluster.Reconciler) cluster.Reconciler { return impatient{r} })
+func plantForce(c *watched) {
+	c.wrap(invariants.StatefulSetController, func(_ *cluster.Controller, r cluster.Reconciler) cluster.Reconciler { return impatient{r} })
 }
 
 // impatient is a StatefulSet controller that force-deletes pods.

@@ -20,9 +20,9 @@ var kubeletBugs = []Bug{
 }
 
 // onMachines puts a wrapper between each kubelet and its machine.
-func onMachines(around func(*cluster.Machine) kubelet.Node) func(*world) {
-	return func(w *world) {
-		for _, m := range w.Machines {
+func onMachines(around func(*cluster.Machine) kubelet.Node) func(*watched) {
+	return func(c *watched) {
+		for _, m := range c.Machines {
 			m.Kubelet = kubelet.New(m.Config(), around(m))
 		}
 	}

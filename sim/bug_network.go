@@ -24,10 +24,10 @@ var networkBugs = []Bug{
 		"recovers", plantDeadWatch},
 }
 
-func plantLastingLabel(w *world) {
-	w.Bugs.Write = func(api *store.Client, write *store.Write) {
+func plantLastingLabel(c *watched) {
+	c.Bugs.Write = func(api *store.Client, write *store.Write) {
 		pod, ok := write.Object.(*corev1.Pod)
-		if !ok || write.Verb != "update" || !strings.HasPrefix(w.Actor, "agent/") {
+		if !ok || write.Verb != "update" || !strings.HasPrefix(c.Actor, "agent/") {
 			return
 		}
 		if live, known := store.Get[*corev1.Pod](api.View(), pod.Namespace, pod.Name); known && live.Labels[workload.RoleLabel] != "" {
@@ -36,15 +36,15 @@ func plantLastingLabel(w *world) {
 	}
 }
 
-func plantLastingDenials(w *world) {
-	s := *w.Scenario
+func plantLastingDenials(c *watched) {
+	s := *c.Scenario
 	s.Cluster.DNS.Negative = 1000 * time.Hour // longer than any run
-	w.Scenario = &s
+	c.Scenario = &s
 }
 
-func plantFirstAddresses(w *world) {
+func plantFirstAddresses(c *watched) {
 	first := map[types.NamespacedName]corev1.PodStatus{}
-	w.wrap(invariants.EndpointSliceController, func(_ *cluster.Controller, r cluster.Reconciler) cluster.Reconciler { return nostalgic{r, first} })
+	c.wrap(invariants.EndpointSliceController, func(_ *cluster.Controller, r cluster.Reconciler) cluster.Reconciler { return nostalgic{r, first} })
 }
 
 // nostalgic is a controller that sees each pod with the address of the first pod of its name.
@@ -70,6 +70,6 @@ func (n nostalgic) Reconcile(key store.Key, cache *store.View, api *store.Client
 	return n.Reconciler.Reconcile(key, cache, api)
 }
 
-func plantDeadWatch(w *world) {
-	w.Loop.Push(30*time.Second, func() { w.DNS.Unwatched[store.EndpointSlice] = true })
+func plantDeadWatch(c *watched) {
+	c.Loop.Push(30*time.Second, func() { c.DNS.Unwatched[store.EndpointSlice] = true })
 }

@@ -11,11 +11,11 @@ var storageBugs = []Bug{
 }
 
 // withDriver replaces the storage system of the attacher.
-func withDriver(driver func(*cluster.Cluster) attachdetach.Driver) func(*world) {
-	return func(w *world) {
-		d := driver(w.Cluster)
-		w.wrap("csi-attacher", func(*cluster.Controller, cluster.Reconciler) cluster.Reconciler {
-			return attachdetach.NewAttacher(d, w.Latency)
+func withDriver(driver func(*cluster.Cluster) attachdetach.Driver) func(*watched) {
+	return func(c *watched) {
+		d := driver(c.Cluster)
+		c.wrap("csi-attacher", func(*cluster.Controller, cluster.Reconciler) cluster.Reconciler {
+			return attachdetach.NewAttacher(d, c.Latency)
 		})
 	}
 }

@@ -10,26 +10,26 @@ var watchBugs = []Bug{
 }
 
 // everywhere wraps all components of the controller manager.
-func (w *world) everywhere(around func(*cluster.Controller, cluster.Reconciler) cluster.Reconciler) {
-	for _, c := range w.ComponentOf("kube-controller-manager").Controllers {
-		w.wrap(c.Name, around)
+func (c *watched) everywhere(around func(*cluster.Controller, cluster.Reconciler) cluster.Reconciler) {
+	for _, controller := range c.ComponentOf("kube-controller-manager").Controllers {
+		c.wrap(controller.Name, around)
 	}
 }
 
-func plantDrops(w *world) {
-	w.everywhere(func(c *cluster.Controller, r cluster.Reconciler) cluster.Reconciler { return deaf{r, w, c.Name} })
+func plantDrops(c *watched) {
+	c.everywhere(func(of *cluster.Controller, r cluster.Reconciler) cluster.Reconciler { return deaf{r, c, of.Name} })
 }
 
 // deaf is a reconciler that misses changes.
 type deaf struct {
 	cluster.Reconciler
-	w    *world
+	in   *watched
 	name string
 }
 
 func (d deaf) Keys(change store.Change, cache *store.View) []store.Key {
 	keys := d.Reconciler.Keys(change, cache)
-	if len(keys) > 0 && d.w.Dice.Choose("missed change", d.name, 50) == 0 {
+	if len(keys) > 0 && d.in.Dice.Choose("missed change", d.name, 50) == 0 {
 		return nil
 	}
 	return keys

@@ -16,7 +16,7 @@ type Bug struct {
 	Doc      string // a description, in a full sentence
 	CaughtBy string // the invariant that it usually breaks first
 
-	plant func(*world)
+	plant func(*watched)
 }
 
 // Ground returns the name of the scenario in which a search finds the bug.
@@ -45,9 +45,9 @@ func BugNamed(name string) (Bug, error) {
 }
 
 // plantBug returns a function that adds a bug to a new world. The name "" means no bug.
-func plantBug(name string) (func(*world), error) {
+func plantBug(name string) (func(*watched), error) {
 	if name == "" {
-		return func(*world) {}, nil
+		return func(*watched) {}, nil
 	}
 	b, err := BugNamed(name)
 	return b.plant, err
@@ -59,7 +59,7 @@ var bugs = sorted(slices.Concat(controllerBugs, kubeletBugs, storageBugs, raftBu
 func databaseBugs() (all []Bug) {
 	for _, kind := range cluster.Databases {
 		for _, b := range kind.Bugs {
-			all = append(all, Bug{b.Name, b.Doc, b.CaughtBy, func(w *world) { w.Bugs.Database = b.Name }})
+			all = append(all, Bug{b.Name, b.Doc, b.CaughtBy, func(c *watched) { c.Bugs.Database = b.Name }})
 		}
 	}
 	return all
@@ -71,13 +71,13 @@ func sorted(all []Bug) []Bug {
 }
 
 // wrap wraps the reconciler of a control plane component, also after its restarts.
-func (w *world) wrap(name string, around func(*cluster.Controller, cluster.Reconciler) cluster.Reconciler) {
-	for _, i := range w.Components {
-		for _, c := range i.Controllers {
-			if c.Name == name {
-				fresh := c.Fresh
-				c.Fresh = func() cluster.Reconciler { return around(c, fresh()) }
-				c.Use(around(c, c.Reconciler))
+func (c *watched) wrap(name string, around func(*cluster.Controller, cluster.Reconciler) cluster.Reconciler) {
+	for _, i := range c.Components {
+		for _, controller := range i.Controllers {
+			if controller.Name == name {
+				fresh := controller.Fresh
+				controller.Fresh = func() cluster.Reconciler { return around(controller, fresh()) }
+				controller.Use(around(controller, controller.Reconciler))
 			}
 		}
 	}

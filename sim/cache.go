@@ -39,7 +39,7 @@ func (c *client) outdated() (n int64) {
 	}
 	var newest map[string]string
 	most := uint64(0)
-	for _, p := range c.w.Raft.Live() {
+	for _, p := range c.in.Raft.Live() {
 		if s := p.Status(); p.Set == c.cache.set && (s.Serving || s.Applied > most) {
 			newest, most = p.Changes(0).Values, s.Applied
 			if s.Serving {

@@ -23,7 +23,7 @@ import (
 
 // client is a program that uses a Service. It begins operations at a steady rate, each with several attempts.
 type client struct {
-	w         *world
+	in        *watched // the cluster whose Service it uses
 	number    int
 	spec      scenarios.Client
 	place     network.Place
@@ -46,19 +46,19 @@ type client struct {
 // clientRetry is the delay between two attempts, and the time until a connection to a Service without endpoints fails.
 const clientRetry = 100 * time.Millisecond
 
-func (w *world) addClient(spec scenarios.Client) {
-	c := &client{w: w, number: len(w.clients), spec: spec, place: w.placeOf(spec), proxy: w.NewProxy(spec.Name, ""),
+func (c *watched) addClient(spec scenarios.Client) {
+	cl := &client{in: c, number: len(c.world.clients), spec: spec, place: c.placeOf(spec), proxy: c.NewProxy(spec.Name, ""),
 		names: network.NewCache(cluster.CachedNames), result: ClientResult{Name: spec.Name}, served: spec.From, open: map[string]invariants.Operation{}, keys: map[register]string{}}
-	w.clients = append(w.clients, c)
-	w.Loop.Push(spec.From+1, c.tick)
+	c.clients, c.world.clients = append(c.clients, cl), append(c.world.clients, cl)
+	c.Loop.Push(spec.From+1, cl.tick)
 }
 
 // placeOf returns the place of a client: a zone of the cluster, or outside.
-func (w *world) placeOf(spec scenarios.Client) network.Place {
+func (c *watched) placeOf(spec scenarios.Client) network.Place {
 	if spec.Zone == "" {
 		return network.Place{Client: spec.Name}
 	}
-	return network.Place{Cluster: w.ClusterName, Client: spec.Name, Zone: spec.Zone}
+	return network.Place{Cluster: c.ClusterName, Client: spec.Name, Zone: spec.Zone}
 }
 
 func (c *client) actor() string { return "client/" + c.spec.Name }
@@ -68,23 +68,23 @@ func (c *client) watch(change store.Change, cause int) {
 	if change.Kind != store.EndpointSlice && change.Kind != store.Service {
 		return
 	}
-	c.w.Because(cause, c.actor(), func() { c.proxy.Watch(change) })
+	c.in.Because(cause, c.actor(), func() { c.proxy.Watch(change) })
 }
 
 // tick begins an operation, and schedules the next one. The interval varies at random around the rate, so that clients do not run in step.
 func (c *client) tick() {
-	w := c.w
+	in := c.in
 	if !c.active() {
-		w.failovers.settleAll(w.watched, w.Cause) // a failover no longer waits for its writes
+		in.failovers.settleAll(in, in.Cause) // a failover no longer waits for its writes
 		return
 	}
 	pace := time.Duration(float64(time.Second) / c.spec.Rate)
-	spread := time.Duration(w.Dice.Throw("pace", c.spec.Name) % uint64(pace/2+1))
-	w.Loop.Push(w.Now()+pace*3/4+spread, c.tick)
+	spread := time.Duration(in.Dice.Throw("pace", c.spec.Name) % uint64(pace/2+1))
+	in.Loop.Push(in.Now()+pace*3/4+spread, c.tick)
 	c.begun++
-	key := "k" + trace.Number(w.Dice.Throw("key", c.spec.Name)%uint64(c.spec.Keys))
-	w.Because(0, c.actor(), func() {
-		c.attempt(operation{key: key, number: c.begun, name: c.spec.Name + "-" + trace.Number(c.begun), begun: w.Now()})
+	key := "k" + trace.Number(in.Dice.Throw("key", c.spec.Name)%uint64(c.spec.Keys))
+	in.Because(0, c.actor(), func() {
+		c.attempt(operation{key: key, number: c.begun, name: c.spec.Name + "-" + trace.Number(c.begun), begun: in.Now()})
 	})
 }
 
@@ -115,13 +115,13 @@ func (c *client) attempt(op operation) {
 		c.exchange(op, c.conn)
 		return
 	}
-	c.w.Resolve(c.place, c.names, c.host(), func(ips []string, err error) {
+	c.in.Resolve(c.place, c.names, c.host(), func(ips []string, err error) {
 		if err == nil {
 			var ip string
 			if ip, err = c.connect(ips); err == nil {
 				c.connected++
 				c.latest = ip
-				c.conn = connection{ip, c.connected, c.w.Turned(c.service(), ip)}
+				c.conn = connection{ip, c.connected, c.in.Turned(c.service(), ip)}
 				c.exchange(op, c.conn)
 				return
 			}
@@ -150,7 +150,7 @@ func (c *client) runs() bool {
 	if c.spec.Deployment == "" {
 		return true
 	}
-	own, there := store.Get[*appsv1.Deployment](c.w.Store.View(), c.spec.Namespace, c.spec.Deployment)
+	own, there := store.Get[*appsv1.Deployment](c.in.Store.View(), c.spec.Namespace, c.spec.Deployment)
 	return there && own.Status.ReadyReplicas > 0
 }
 
@@ -163,14 +163,14 @@ func (c *client) service() store.Key {
 
 // connect returns the pod for an address. For the address of a Service it picks an endpoint, as kube-proxy does for each new connection.
 func (c *client) connect(ips []string) (string, error) {
-	ip := ips[c.w.Dice.Choose("address", c.spec.Name, len(ips))]
+	ip := ips[c.in.Dice.Choose("address", c.spec.Name, len(ips))]
 	if service := c.proxy.Service(ip); service != nil {
 		var err error
-		if ip, err = c.proxy.Endpoint(service, c.w.ClientPort(service), c.spec.Name); err != nil {
+		if ip, err = c.proxy.Endpoint(service, c.in.ClientPort(service), c.spec.Name); err != nil {
 			return "", err
 		}
 	}
-	return c.w.Behind(c.service(), ip), nil
+	return c.in.Behind(c.service(), ip), nil
 }
 
 // connection is a connection to a pod.
@@ -189,13 +189,13 @@ func (c *client) disconnect(conn connection) {
 
 // serverEnded closes the connections to a process that has ended, as the kernel of its machine does. A client then reconnects for its next
 // request, and loses no request. A machine without power closes no connections.
-func (w *world) serverEnded(p *cluster.Process) {
+func (c *watched) serverEnded(p *cluster.Process) {
 	if !p.ServesAddress() || p.Sandbox.Machine.Down != nil {
 		return
 	}
-	for _, c := range w.clients {
-		if conn := c.conn; w.Sandboxes[conn.ip] == p.Sandbox {
-			w.Carry(p.Sandbox.Place, c.place, "close", 100, func() { c.disconnect(conn) })
+	for _, cl := range c.clients {
+		if conn := cl.conn; c.Sandboxes[conn.ip] == p.Sandbox {
+			c.Carry(p.Sandbox.Place, cl.place, "close", 100, func() { cl.disconnect(conn) })
 		}
 	}
 }
@@ -203,7 +203,7 @@ func (w *world) serverEnded(p *cluster.Process) {
 // exchange sends an attempt to a pod and handles the result.
 func (c *client) exchange(op operation, conn connection) {
 	ip := conn.ip
-	w, record := c.w, invariants.Operation{Client: c.number, Key: c.register(ip, op.key), Write: c.spec.Writes, Call: c.w.Now()}
+	in, record := c.in, invariants.Operation{Client: c.number, Key: c.register(ip, op.key), Write: c.spec.Writes, Call: c.in.Now()}
 	var body any = workload.Read{Key: op.key, Level: c.spec.Consistency, Stale: c.spec.Stale}
 	kind := "read"
 	if c.spec.Watches {
@@ -219,7 +219,7 @@ func (c *client) exchange(op operation, conn connection) {
 	}
 	done := func(answer any, err error) {
 		delete(c.open, record.Value)
-		record.Return, record.Outcome = w.Now(), invariants.Acknowledged
+		record.Return, record.Outcome = in.Now(), invariants.Acknowledged
 		if c.spec.Reconnects {
 			c.disconnect(conn)
 		}
@@ -241,19 +241,19 @@ func (c *client) exchange(op operation, conn connection) {
 		c.failed(op, err)
 	}
 	if conn.turned != nil {
-		w.Refuse(c.place, ip, kind, conn.turned, c.spec.Timeout, done)
+		in.Refuse(c.place, ip, kind, conn.turned, c.spec.Timeout, done)
 		return
 	}
-	w.Request(c.place, ip, kind, body, c.spec.Timeout, done)
+	in.Request(c.place, ip, kind, body, c.spec.Timeout, done)
 }
 
 func (c *client) succeeded(op operation, ip, kind string, record invariants.Operation, answer any) {
-	w := c.w
+	in := c.in
 	if a, ok := answer.(raftnode.Changes); ok {
-		c.cache.take(a, c.w.Sandboxes[ip])
+		c.cache.take(a, c.in.Sandboxes[ip])
 		if a.Compacted {
-			w.Because(w.Causing(), c.actor(), func() {
-				w.Tell(Event{Verb: trace.VerbRetry, Kind: trace.KindRequest, Name: op.name, Detail: "its revision is compacted, so the client reads everything again", Level: Headline})
+			in.Because(in.Causing(), c.actor(), func() {
+				in.Tell(Event{Verb: trace.VerbRetry, Kind: trace.KindRequest, Name: op.name, Detail: "its revision is compacted, so the client reads everything again", Level: Headline})
 			})
 		}
 	}
@@ -265,22 +265,22 @@ func (c *client) succeeded(op operation, ip, kind string, record invariants.Oper
 	}
 	c.remember(record)
 	c.result.Acknowledged++
-	c.outage, c.served = c.longestOutage(), w.Now()
-	w.judge.touch(clients)
+	c.outage, c.served = c.longestOutage(), in.Now()
+	in.touch(clients)
 	pod := ip
-	if s := w.Sandboxes[ip]; s != nil {
+	if s := in.Sandboxes[ip]; s != nil {
 		pod = s.Name()
 	}
-	seq := w.Tell(Event{Verb: trace.VerbAck, Kind: trace.KindRequest, Name: op.name, Reason: kind, Data: trace.Ack{Request: op.request(c), Key: op.key, Pod: pod}, Level: Detail})
+	seq := in.Tell(Event{Verb: trace.VerbAck, Kind: trace.KindRequest, Name: op.name, Reason: kind, Data: trace.Ack{Request: op.request(c), Key: op.key, Pod: pod}, Level: Detail})
 	c.over(op, invariants.Acknowledged)
 	if c.spec.Writes {
-		w.Because(seq, c.actor(), func() { w.failovers.acknowledged(w.watched, c, pod, seq) })
+		in.Because(seq, c.actor(), func() { in.failovers.acknowledged(in, c, pod, seq) })
 	}
 }
 
 // longestOutage returns the longest time without a success so far, including the present one.
 func (c *client) longestOutage() time.Duration {
-	now := c.w.Now()
+	now := c.in.Now()
 	if until := c.spec.Until; until > 0 && now > until {
 		now = until
 	}
@@ -289,13 +289,13 @@ func (c *client) longestOutage() time.Duration {
 
 // failed retries an operation or gives it up.
 func (c *client) failed(op operation, err error) {
-	w := c.w
-	w.Tell(Event{Verb: trace.VerbFail, Kind: trace.KindRequest, Name: op.name, Reason: trace.ReasonAttempt, Detail: err.Error(), Data: op.request(c), Level: Detail})
+	in := c.in
+	in.Tell(Event{Verb: trace.VerbFail, Kind: trace.KindRequest, Name: op.name, Reason: trace.ReasonAttempt, Detail: err.Error(), Data: op.request(c), Level: Detail})
 	if op.attempts-op.sent <= c.spec.Retries {
-		w.After(clientRetry, func() { c.attempt(op) })
+		in.After(clientRetry, func() { c.attempt(op) })
 		return
 	}
-	w.judge.touch(clients)
+	in.touch(clients)
 	if op.unknown {
 		c.result.Unknown++
 		c.over(op, invariants.Unknown)
@@ -307,7 +307,7 @@ func (c *client) failed(op operation, err error) {
 
 // over adds a finished operation to the recording.
 func (c *client) over(op operation, outcome invariants.Outcome) {
-	c.w.rec.Requests = append(c.w.rec.Requests, Request{Client: c.number, From: op.begun, Until: c.w.Now(), Outcome: outcome})
+	c.in.world.rec.Requests = append(c.in.world.rec.Requests, Request{Client: c.number, From: op.begun, Until: c.in.Now(), Outcome: outcome})
 }
 
 // register identifies a register of a set.
@@ -319,7 +319,7 @@ type register struct {
 // register returns the name of a register of the set whose pod has this address, or "" if the pod has no registers. It returns the same
 // string for each use.
 func (c *client) register(ip, key string) string {
-	s := c.w.Sandboxes[ip]
+	s := c.in.Sandboxes[ip]
 	if s == nil || !s.Runs.Stores() {
 		return ""
 	}

@@ -57,7 +57,7 @@ func TestProxySyncs(t *testing.T) {
 	s := load(t, "ordered-start")
 	var routed []time.Duration
 	require.NoError(t, engine.Bubble(context.Background(), 1, func() {
-		w := newWorld(s, 1, nil, nil)
+		_, w := newWorld(s, 1, nil, nil)
 		w.addClient(scenarios.Client{Name: "app", From: time.Hour})
 		p := w.clients[0].proxy
 		for _, at := range []time.Duration{10 * time.Second, 10*time.Second + 200*time.Millisecond, 20 * time.Second} {

@@ -26,8 +26,8 @@ func withWest(t *testing.T, s *scenarios.Scenario, trace io.Writer, do func(west
 	disks, err := volume.Open(t.TempDir(), true)
 	require.NoError(t, err)
 	defer disks.Close()
-	rec, err := runWith(context.Background(), s, Options{Seed: 3, Trace: trace}, func(w *world) {
-		west := w.addCluster(w.Run.In("west"), w.Network, disks)
+	rec, err := runWith(context.Background(), s, Options{Seed: 3, Trace: trace}, func(w *watched) {
+		west := w.world.addCluster(w.Run.In("west"), disks)
 		west.addNodes()
 		west.apply()
 		do(west)
@@ -53,8 +53,12 @@ func TestTwoClusters(t *testing.T) {
 	for _, name := range []string{"", "west"} {
 		at := slices.IndexFunc(rec.Frames, func(f Frame) bool { return f.Cluster == name && f.At > 80*time.Second })
 		require.Len(t, slices.Collect(store.In[*corev1.Pod](rec.Frames[at].Store, "default")), 3, "cluster %q", name)
-		require.Len(t, rec.Frames[at].Raft, 3, "cluster %q", name)
+		require.Len(t, rec.Frames[at].Members, 3, "cluster %q", name)
 	}
+	require.Len(t, rec.Of("west").Failovers, 1)
+	require.Empty(t, rec.Of("").Failovers)
+	require.Len(t, rec.Of("west").Events, len(story(rec, "west")))
+	require.Len(t, rec.Of("").Processes, len(rec.Processes)/2)
 }
 
 // The events of one cluster do not depend on another. (Only hashicorp/raft uses the random numbers of the process.)

@@ -17,7 +17,7 @@ import (
 // refusing is a reconciler that fails until it is told to succeed.
 type refusing struct {
 	at   []time.Duration
-	w    *world
+	w    *watched
 	stop int
 }
 
@@ -33,7 +33,7 @@ func (r *refusing) Reconcile(store.Key, *store.View, *store.Client) (time.Durati
 
 // play runs the reconciler until it succeeds.
 func (r *refusing) play(s *scenarios.Scenario) {
-	r.w = newWorld(s, 1, nil, nil)
+	_, r.w = newWorld(s, 1, nil, nil)
 	i := r.w.AddComponent("test")
 	i.Add("failing", func() cluster.Reconciler { return r })
 	c := i.Controllers[0]

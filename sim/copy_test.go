@@ -14,7 +14,7 @@ import (
 func TestCopyOfADatabase(t *testing.T) {
 	var taken workload.Copy
 	from := network.Place{Client: "backup"}
-	rec, err := runWith(t.Context(), replicatedWorld(t, "replication: sync", "90s"), Options{Seed: 1}, func(w *world) {
+	rec, err := runWith(t.Context(), replicatedWorld(t, "replication: sync", "90s"), Options{Seed: 1}, func(w *watched) {
 		ask := func(pod string, request any, done func(any)) {
 			i := w.Members[0]
 			for _, p := range w.Members {

@@ -26,12 +26,12 @@ func onClass(process, parameters string) string {
 }
 
 // dump copies the primary's data from a time on, and returns how long that took. do is called before.
-func dump(t *testing.T, text string, at time.Duration, do func(w *world)) (rec *Recording, took time.Duration) {
+func dump(t *testing.T, text string, at time.Duration, do func(w *watched)) (rec *Recording, took time.Duration) {
 	t.Helper()
 	text = "for: 120s\n" + text + "- {name: start, at: 1s, heal: all}\nexpect:\n- {name: credits, eventually: 'claims.exists(c, c.throttled)', after: start, within: 118s}\n"
 	s, err := scenarios.Parse("dump.yaml", []byte(text), fstest.MapFS{})
 	require.NoError(t, err)
-	rec, err = runWith(context.Background(), s, Options{Seed: 3}, func(w *world) {
+	rec, err = runWith(context.Background(), s, Options{Seed: 3}, func(w *watched) {
 		w.Loop.Push(at, func() {
 			do(w)
 			p := w.primaryOf(w.setNamed("db"))
@@ -58,17 +58,17 @@ func slowestWrite(rec *Recording, from, until time.Duration) (slowest time.Durat
 
 // A dump reads a database page by page, and its clients wait for the same disk.
 func TestDumpSharesTheDisk(t *testing.T) {
-	rec, took := dump(t, onClass("replicated", "{type: gp3}"), 40*time.Second, func(*world) {})
+	rec, took := dump(t, onClass("replicated", "{type: gp3}"), 40*time.Second, func(*watched) {})
 	require.InDelta(t, 65536/3000., took.Seconds(), 1)
 	require.Greater(t, slowestWrite(rec, 41*time.Second, 60*time.Second), 15*time.Millisecond)
 	require.Less(t, slowestWrite(rec, 65*time.Second, 110*time.Second), 15*time.Millisecond)
-	again, _ := dump(t, onClass("replicated", "{type: gp3}"), 40*time.Second, func(*world) {})
+	again, _ := dump(t, onClass("replicated", "{type: gp3}"), 40*time.Second, func(*watched) {})
 	requireSameTrace(t, rec, again)
 }
 
 // A gp2 disk without credits is slow. The trace and the conditions say so.
 func TestCreditsRunOut(t *testing.T) {
-	rec, took := dump(t, onClass("replicated", "{type: gp2}"), 40*time.Second, func(w *world) {
+	rec, took := dump(t, onClass("replicated", "{type: gp2}"), 40*time.Second, func(w *watched) {
 		for _, disk := range w.DisksOf(w.primaryOf(w.setNamed("db")).Sandbox.Pod) {
 			w.Disks.Transfer(disk, w.Now()-30*time.Minute, 0, 5_400_000+30*60*100-10_000)
 		}
@@ -100,7 +100,7 @@ func TestGrownVolumesAreFaster(t *testing.T) {
 	s, err := scenarios.Parse("grows.yaml", []byte("for: 90s\n"+text+`- {at: 40s, kubectl: "patch pvc data-db-0 -p '{\"spec\": {\"resources\": {\"requests\": {\"storage\": \"100Gi\"}}}}'"}`+"\n"), fstest.MapFS{})
 	require.NoError(t, err)
 	var speeds []int64
-	_, err = runWith(context.Background(), s, Options{Seed: 3}, func(w *world) {
+	_, err = runWith(context.Background(), s, Options{Seed: 3}, func(w *watched) {
 		for _, at := range []time.Duration{39 * time.Second, 89 * time.Second} {
 			w.Loop.Push(at, func() {
 				pod, _ := store.Get[*corev1.Pod](w.Store.View(), "default", "db-0")

@@ -10,6 +10,7 @@ import (
 
 // Double is a member of a set that ran twice: two processes of one identity at the same time.
 type Double struct {
+	Cluster        string        // "" in a run with only one
 	Pod, Container string        // the pod's name, prefixed by its namespace unless that is "default"
 	Nodes          [2]string     // of the first process, and of the second one
 	From, Until    time.Duration // Until is the end of the run if both were still running
@@ -36,7 +37,7 @@ type openDouble struct {
 func (c *watched) startedBeside(p *cluster.Process) {
 	name := p.Name()
 	for _, other := range c.live[name] {
-		double := Double{Pod: p.Sandbox.Name(), Container: p.Container, From: c.Now(), Began: p.Birth,
+		double := Double{Cluster: c.ClusterName, Pod: p.Sandbox.Name(), Container: p.Container, From: c.Now(), Began: p.Birth,
 			Nodes: [2]string{other.Sandbox.Place.Node, p.Sandbox.Place.Node}, Apart: other.Sandbox.Machine.SilencedBy()}
 		c.doubles = append(c.doubles, openDouble{other, p, len(c.world.rec.Doubles)})
 		c.world.rec.Doubles = append(c.world.rec.Doubles, double)

@@ -41,10 +41,8 @@ func (w *world) breakOff(step string) {
 	if !w.works(step) {
 		return
 	}
-	for _, t := range slices.Clone(w.terminals) {
-		if t.step == step {
-			t.close()
-		}
+	for _, t := range w.terminalsOf(step) {
+		t.close()
 	}
 	for _, e := range slices.Clone(w.errands) {
 		if e.step == step {

@@ -11,7 +11,7 @@ type tally struct {
 
 // Events counts the Events since its last call, and returns all.
 func (f facts) Events() []*scenarios.EventFact {
-	t, rec := &f.w.judge.told, f.w.rec
+	t, rec := &f.in.told, f.in.world.rec
 	for i := rec.Place(t.upTo + 1); i < len(rec.Events); i++ {
 		if e := &rec.Events[i]; e.Verb == "event" {
 			t.count(e)

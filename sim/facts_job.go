@@ -11,24 +11,24 @@ import (
 )
 
 func (f facts) CronJobs() (all []*scenarios.CronJobFact) {
-	for job := range store.All[*batchv1.CronJob](f.w.Store.View()) {
+	for job := range store.All[*batchv1.CronJob](f.in.Store.View()) {
 		all = append(all, &scenarios.CronJobFact{Name: job.Name, Namespace: job.Namespace, Active: int64(len(job.Status.Active)),
-			LastScheduleSeconds: f.w.secondsAt(job.Status.LastScheduleTime), LastSuccessSeconds: f.w.secondsAt(job.Status.LastSuccessfulTime),
+			LastScheduleSeconds: f.in.secondsAt(job.Status.LastScheduleTime), LastSuccessSeconds: f.in.secondsAt(job.Status.LastSuccessfulTime),
 			Suspended: job.Spec.Suspend != nil && *job.Spec.Suspend})
 	}
 	return all
 }
 
 // secondsAt returns a time in seconds since the start of the run, or -1 if it is nil.
-func (w *world) secondsAt(at *metav1.Time) float64 {
+func (c *watched) secondsAt(at *metav1.Time) float64 {
 	if at == nil {
 		return -1
 	}
-	return at.Sub(w.Loop.Time(0)).Seconds()
+	return at.Sub(c.Loop.Time(0)).Seconds()
 }
 
 func (f facts) Jobs() (all []*scenarios.JobFact) {
-	for job := range store.All[*batchv1.Job](f.w.Store.View()) {
+	for job := range store.All[*batchv1.Job](f.in.Store.View()) {
 		all = append(all, &scenarios.JobFact{Name: job.Name, Namespace: job.Namespace,
 			Active: int64(job.Status.Active), Succeeded: int64(job.Status.Succeeded), Failed: int64(job.Status.Failed),
 			Complete:      condition.Job(&job.Status, batchv1.JobComplete) != nil,

@@ -9,14 +9,14 @@ import (
 )
 
 func (f facts) Snapshots() (all []*scenarios.SnapshotFact) {
-	for s := range store.All[*volumesnapshotv1.VolumeSnapshot](f.w.Store.View()) {
+	for s := range store.All[*volumesnapshotv1.VolumeSnapshot](f.in.Store.View()) {
 		fact := scenarios.SnapshotFact{Name: s.Name, Namespace: s.Namespace, Content: snapshot.BoundTo(s), Ready: snapshot.Ready(s), CutSeconds: -1,
 			Terminating: s.DeletionTimestamp != nil}
 		if claim := s.Spec.Source.PersistentVolumeClaimName; claim != nil {
 			fact.Claim = *claim
 		}
 		if status := s.Status; status != nil {
-			fact.CutSeconds = f.w.secondsAt(status.CreationTime)
+			fact.CutSeconds = f.in.secondsAt(status.CreationTime)
 			if status.RestoreSize != nil {
 				fact.RestoreSize = status.RestoreSize.String()
 			}

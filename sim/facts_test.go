@@ -20,7 +20,7 @@ func TestKeptFactsAreTrue(t *testing.T) {
 		require.NoError(t, err)
 		for _, s := range runs {
 			seen := 0
-			_, err := runWith(context.Background(), s, Options{Seed: 1}, func(w *world) {
+			_, err := runWith(context.Background(), s, Options{Seed: 1}, func(w *watched) {
 				changed := w.Store.OnChange
 				w.Store.OnChange = func(c store.Change) {
 					changed(c)
@@ -37,7 +37,7 @@ func TestKeptFactsAreTrue(t *testing.T) {
 
 func requireTrueFacts(t *testing.T, f facts) {
 	t.Helper()
-	view := f.w.Store.View()
+	view := f.in.Store.View()
 	pods := []*scenarios.PodFact{}
 	users := map[string]string{}
 	for pod := range store.All[*corev1.Pod](view) {

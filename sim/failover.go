@@ -54,7 +54,7 @@ func (f *failovers) lost(c *watched, p *cluster.Process, part workload.Part, los
 	f.end(c, part, Overtaken)
 	at, seq := f.blame(c, p)
 	name := DisplayName(part.Set.Namespace, part.Set.Name)
-	c.world.rec.Failovers = append(c.world.rec.Failovers, Failover{Set: name, Part: part.Name, At: at, Cause: lost.Why, CauseSeq: seq, OldPrimary: p.Sandbox.Name()})
+	c.world.rec.Failovers = append(c.world.rec.Failovers, Failover{Cluster: c.ClusterName, Set: name, Part: part.Name, At: at, Cause: lost.Why, CauseSeq: seq, OldPrimary: p.Sandbox.Name()})
 	f.last[part] = len(c.world.rec.Failovers) - 1
 	f.open = append(f.open, &failover{part: part, record: f.last[part], since: at})
 	c.Because(seq, p.Program.(workload.Member).Actor(), func() {
@@ -204,7 +204,7 @@ func (f *failovers) recovered(c *watched, o *failover, how string) {
 
 // isWritten reports whether a client writes to the process's set at present, which shows when writes succeed again.
 func (c *watched) isWritten(p *cluster.Process) bool {
-	return slices.ContainsFunc(c.world.clients, func(client *client) bool {
+	return slices.ContainsFunc(c.clients, func(client *client) bool {
 		service, there := store.Get[*corev1.Service](c.Store.View(), client.spec.Namespace, client.spec.Service)
 		return client.spec.Writes && client.active() && there && isFor(service, p)
 	})

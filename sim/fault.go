@@ -15,82 +15,82 @@ type fault struct {
 }
 
 // inject carries out the action of a step, and records how to undo it if it lasts.
-func (w *world) inject(action scenarios.Action, step string, seq int) error {
-	undo, err := w.do(action, step, seq)
+func (c *watched) inject(action scenarios.Action, step string, seq int) error {
+	undo, err := c.do(action, step, seq)
 	if err == nil && undo != nil {
-		w.faults = append(w.faults, fault{step, undo})
+		c.world.faults = append(c.world.faults, fault{step, undo})
 	}
 	return err
 }
 
 // do carries out an action now. undo ends a lasting effect, and is nil if there is none. seq is the event of the step.
-func (w *world) do(action scenarios.Action, step string, seq int) (undo func(), err error) {
+func (c *watched) do(action scenarios.Action, step string, seq int) (undo func(), err error) {
 	switch a := action.(type) {
 	case scenarios.Crash, scenarios.Reboot, scenarios.PowerOff, scenarios.RestartKubelet:
-		return w.doToMachines(a, step)
+		return c.doToMachines(a, step)
 	case scenarios.Autoscale:
-		return w.Autoscale(a, step)
+		return c.Autoscale(a, step)
 	case scenarios.DeleteMachine, scenarios.Reclaim, scenarios.JoinNode, scenarios.ReplaceNodes:
-		return nil, w.doToFleet(a, step)
+		return nil, c.doToFleet(a, step)
 	case scenarios.FailPull:
-		return w.failPull(a)
+		return c.failPull(a)
 	case scenarios.Partition, scenarios.Hold, scenarios.Degrade, scenarios.FailDNS:
-		return w.doToLinks(a, step, seq)
+		return c.doToLinks(a, step, seq)
 	case scenarios.Disk:
-		return w.spoilDisks(a, step)
+		return c.spoilDisks(a, step)
 	case scenarios.Storage:
-		return w.spoilStorage(a)
+		return c.spoilStorage(a)
 	case scenarios.LoseStorage:
-		return nil, w.loseStorage(a.Driver, step)
+		return nil, c.loseStorage(a.Driver, step)
 	case scenarios.ObjectStore:
-		w.Disks.Objects().Spoil(volume.StoreFault{Name: step, Is: a.Fault, Bucket: a.Bucket, By: a.By})
-		return func() { w.Disks.Objects().Mend(step) }, nil
+		c.Disks.Objects().Spoil(volume.StoreFault{Name: step, Is: a.Fault, Bucket: a.Bucket, By: a.By})
+		return func() { c.Disks.Objects().Mend(step) }, nil
 	case scenarios.Stop:
-		return w.StopComponent(a.Component)
+		return c.StopComponent(a.Component)
 	case scenarios.Slow:
-		return w.SlowComponent(a.Component, a.By)
+		return c.SlowComponent(a.Component, a.By)
 	case scenarios.Stale:
-		return w.StaleComponent(a.Component)
+		return c.StaleComponent(a.Component)
 	case scenarios.People:
-		e := w.errand(step)
-		w.After(a.Need, func() { w.done(e) })
+		e := c.world.errand(step)
+		c.After(a.Need, func() { c.world.done(e) })
 		return nil, nil
 	case scenarios.Heal:
-		w.healSteps(a.Step)
+		c.world.healSteps(a.Step)
 		return nil, nil
 	}
-	return w.doToPods(action, step, seq)
+	return c.doToPods(action, step, seq)
 }
 
 // doToPods carries out an action on pods and their containers.
-func (w *world) doToPods(action scenarios.Action, step string, seq int) (undo func(), err error) {
+func (c *watched) doToPods(action scenarios.Action, step string, seq int) (undo func(), err error) {
 	switch a := action.(type) {
 	case scenarios.Kill:
-		return nil, w.kill(a.Target, a.Container, "Error")
+		return nil, c.kill(a.Target, a.Container, "Error")
 	case scenarios.OOMKill:
-		return nil, w.kill(a.Target, a.Container, "OOMKilled")
+		return nil, c.kill(a.Target, a.Container, "OOMKilled")
 	case scenarios.CrashLoop:
-		return w.crashLoop(a)
+		return c.crashLoop(a)
 	case scenarios.Hang:
-		return w.hang(a, step, seq)
+		return c.hang(a, step, seq)
 	case scenarios.SlowStart:
-		return w.slowStart(a)
+		return c.slowStart(a)
 	case scenarios.FailProbe:
-		return w.failProbe(a)
+		return c.failProbe(a)
 	case scenarios.SlowProbe:
-		return w.slowProbe(a)
+		return c.slowProbe(a)
 	case scenarios.Evict:
-		return nil, w.evict(a.Target)
+		return nil, c.evict(a.Target)
 	case scenarios.NodePressureEvict:
-		return nil, w.nodePressureEvict(a)
+		return nil, c.nodePressureEvict(a)
 	case scenarios.DropTable:
-		return nil, w.dropTable(a)
+		return nil, c.dropTable(a)
 	case scenarios.Admin:
-		return nil, w.administer(a, step)
+		return nil, c.administer(a, step)
 	case scenarios.TransferLeadership:
-		return nil, w.transferLeadership(a.Target)
+		return nil, c.transferLeadership(a.Target)
 	case scenarios.Timers:
-		return w.Raft.SetTimers(w.setNamed(a.Set), a.How)
+		return c.Raft.SetTimers(c.setNamed(a.Set), a.How)
 	}
 	panic(fmt.Sprintf("sim: unknown action %T", action))
 }
@@ -110,12 +110,10 @@ func (w *world) healSteps(name string) {
 // heal ends a step's faults: it restores cut links, delivers held messages, powers machines on, and cancels running commands.
 func (w *world) heal(step string) {
 	w.breakOff(step)
-	for _, t := range w.terminals {
-		if t.step == step {
-			t.close()
-			w.ended(step)
-			return
-		}
+	if running := w.terminalsOf(step); len(running) > 0 {
+		running[0].close()
+		w.ended(step)
+		return
 	}
 	var over, rest []fault
 	for _, f := range w.faults {
@@ -130,7 +128,10 @@ func (w *world) heal(step string) {
 	}
 	w.faults = rest
 	seq := w.Tell(Event{Verb: trace.VerbHeal, Kind: trace.KindStep, Name: step, Reason: trace.ReasonHealed, Level: Headline})
-	w.Healed = seq
+	w.healed = seq
+	for _, c := range w.clusters {
+		c.Healed = seq
+	}
 	w.liveness.disturbed()
 	w.Because(seq, "step", func() {
 		for _, f := range over {

@@ -8,14 +8,14 @@ import (
 )
 
 // dropTable sends a statement to the primary that deletes a table, or all. It returns an error if the primary refuses it at once.
-func (w *world) dropTable(a scenarios.DropTable) error {
-	processes, err := w.processes(a.Target, "")
+func (c *watched) dropTable(a scenarios.DropTable) error {
+	processes, err := c.processes(a.Target, "")
 	for _, p := range processes {
 		database, can := p.Program.(workload.Dropper)
 		if !can {
 			return fmt.Errorf("pod %s runs no database with tables: set runs.%s.process to replicated", p.Sandbox.Name(), p.Sandbox.Set.Name)
 		}
-		w.Altered[p.Sandbox.Set] = true
+		c.Altered[p.Sandbox.Set] = true
 		database.Drop(a.Table, func(_ any, refused error) {
 			if refused != nil {
 				err = fmt.Errorf("pod %s: %w", p.Sandbox.Name(), refused)
@@ -26,18 +26,18 @@ func (w *world) dropTable(a scenarios.DropTable) error {
 }
 
 // administer runs a command of the database on members. The step is over when all have ended.
-func (w *world) administer(a scenarios.Admin, step string) error {
-	pods, err := w.pods(a.Target)
+func (c *watched) administer(a scenarios.Admin, step string) error {
+	pods, err := c.pods(a.Target)
 	for _, s := range pods {
-		e := w.errand(step)
+		e := c.world.errand(step)
 		s.Administer(a.Command, func(err error) {
-			w.After(1, func() { // the step has not quite begun if the answer comes at once
-				if s := w.stepNamed(step); s != nil && !e.off {
-					w.answered(s, err)
+			c.After(1, func() { // the step has not quite begun if the answer comes at once
+				if s := c.world.stepNamed(step); s != nil && !e.off {
+					c.world.answered(s, err)
 				} else if err != nil {
-					w.failed(e, err)
+					c.world.failed(e, err)
 				}
-				w.done(e)
+				c.world.done(e)
 			})
 		})
 	}

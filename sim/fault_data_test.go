@@ -31,7 +31,7 @@ func TestObjectStore(t *testing.T) {
 	answers := map[string]error{}
 	took := map[string]time.Duration{}
 	_, err := runWith(t.Context(), replicatedWorld(t, "replication: async", "5m", "- {at: 60s, for: 30s, objectStore: {fault: away, bucket: b}}",
-		"- {at: 160s, for: 30s, objectStore: {fault: denied}}", "- {at: 200s, for: 30s, objectStore: {fault: slow, by: 20s}}"), Options{Seed: 1}, func(w *world) {
+		"- {at: 160s, for: 30s, objectStore: {fault: denied}}", "- {at: 200s, for: 30s, objectStore: {fault: slow, by: 20s}}"), Options{Seed: 1}, func(w *watched) {
 		put := func(name string, store workload.ObjectStore, at time.Duration) {
 			w.Loop.Push(at, func() {
 				store.Put(volume.Object{Bucket: "b", Key: name, Size: 500 << 20}, []byte(name), func(err error) {

@@ -19,11 +19,11 @@ import (
 )
 
 // spoilt runs three peers, and calls do at a time.
-func spoilt(t *testing.T, lasts string, at time.Duration, do func(w *world)) *Recording {
+func spoilt(t *testing.T, lasts string, at time.Duration, do func(w *watched)) *Recording {
 	t.Helper()
 	s, err := scenarios.Parse("spoilt.yaml", []byte("for: "+lasts+"\n"+head("OrderedReady", 3)+"- {at: 1s, heal: all}\n"), fstest.MapFS{})
 	require.NoError(t, err)
-	rec, err := runWith(context.Background(), s, Options{Seed: 5}, func(w *world) {
+	rec, err := runWith(context.Background(), s, Options{Seed: 5}, func(w *watched) {
 		w.Loop.Push(at, func() { w.Because(0, "spoiler", func() { do(w) }) })
 	})
 	require.NoError(t, err)
@@ -31,14 +31,14 @@ func spoilt(t *testing.T, lasts string, at time.Duration, do func(w *world)) *Re
 }
 
 // spoil begins a fault of a pod's disks, and undoes it after a time.
-func (w *world) spoil(pod string, fault string, by, lasts time.Duration) {
+func (w *watched) spoil(pod string, fault string, by, lasts time.Duration) {
 	undo, err := w.spoilDisks(scenarios.Disk{Target: scenarios.Target{Kind: scenarios.TargetPod, Name: pod, Text: pod}, Fault: fault, By: by}, "spoil "+fault)
 	w.must(nil, err)
 	w.Loop.Push(w.Now()+lasts, undo)
 }
 
 // primary returns the name of the set's present primary.
-func (w *world) primary() string { return w.primaryOf(w.setNamed("db")).Sandbox.Pod.Name }
+func (w *watched) primary() string { return w.primaryOf(w.setNamed("db")).Sandbox.Pod.Name }
 
 func (r *Recording) find(test func(e *Event) bool) (found []*Event) {
 	for i := range r.Events {
@@ -78,7 +78,7 @@ func TestDisksFailAndHeal(t *testing.T) {
 	} {
 		t.Run(fault, func(t *testing.T) {
 			var primary string
-			do := func(w *world) {
+			do := func(w *watched) {
 				primary = w.primary()
 				w.spoil(primary, fault, 30*time.Millisecond, 20*time.Second)
 			}
@@ -98,7 +98,7 @@ func TestDisksFailAndHeal(t *testing.T) {
 
 // TestReadOnlyDiskCrashLoops checks that a process that cannot open its log exits repeatedly with code 2.
 func TestReadOnlyDiskCrashLoops(t *testing.T) {
-	rec := spoilt(t, "100s", 40*time.Second, func(w *world) {
+	rec := spoilt(t, "100s", 40*time.Second, func(w *watched) {
 		w.spoil("db-2", "readOnly", 0, time.Hour)
 		w.podNamed("db-2").Processes["db"].Crash("Error")
 	})
@@ -111,7 +111,7 @@ func TestReadOnlyDiskCrashLoops(t *testing.T) {
 
 // TestCorruptDiskIsFoundAtTheNextStart checks that a process that already has its log open continues.
 func TestCorruptDiskIsFoundAtTheNextStart(t *testing.T) {
-	rec := spoilt(t, "120s", 40*time.Second, func(w *world) {
+	rec := spoilt(t, "120s", 40*time.Second, func(w *watched) {
 		w.spoil("db-2", "corrupt", 0, time.Second)
 		w.Loop.Push(60*time.Second, func() { w.podNamed("db-2").Processes["db"].Crash("Error") })
 	})
@@ -126,7 +126,7 @@ func TestCorruptDiskIsFoundAtTheNextStart(t *testing.T) {
 func TestPowerLossUnderALie(t *testing.T) {
 	for _, reboot := range []bool{false, true} {
 		var began, found uint64
-		spoilt(t, "160s", 40*time.Second, func(w *world) {
+		spoilt(t, "160s", 40*time.Second, func(w *watched) {
 			victim := w.podNamed("db-2")
 			began = w.lastIndex("db-2")
 			w.spoil("db-2", "lyingFsync", 0, time.Hour)
@@ -147,7 +147,7 @@ func TestPowerLossUnderALie(t *testing.T) {
 }
 
 // lastIndex returns the last index in the log of a pod's peer.
-func (w *world) lastIndex(pod string) uint64 {
+func (w *watched) lastIndex(pod string) uint64 {
 	for _, r := range w.Raft.Live() {
 		if r.ID == pod {
 			return r.Status().LastIndex
@@ -166,7 +166,7 @@ func TestStorageFailsAndHeals(t *testing.T) {
 				if operation == "provision" {
 					at = time.Millisecond
 				}
-				do := func(w *world) {
+				do := func(w *watched) {
 					undo, err := w.spoilStorage(scenarios.Storage{Operation: operation, How: how})
 					w.must(nil, err)
 					w.Loop.Push(at+30*time.Second, undo)
@@ -194,7 +194,7 @@ func TestStorageFailsAndHeals(t *testing.T) {
 }
 
 // cordon makes a node unschedulable.
-func (w *world) cordon(name string) {
+func (w *watched) cordon(name string) {
 	node, _ := store.Get[*corev1.Node](w.Store.View(), "", name)
 	next := node.DeepCopy()
 	next.Spec.Unschedulable = true
@@ -240,7 +240,7 @@ expect:
 
 // Raft answers heartbeats outside its main goroutine, so slow disks of followers do not make them silent for the leader.
 func TestSlowFollowersAreHeardOf(t *testing.T) {
-	rec := spoilt(t, "3m", 90*time.Second, func(w *world) {
+	rec := spoilt(t, "3m", 90*time.Second, func(w *watched) {
 		for _, p := range w.MembersOf(w.setNamed("db")) {
 			if pod := p.Sandbox.Pod.Name; pod != w.primary() {
 				w.spoil(pod, "slow", 900*time.Millisecond, time.Minute)

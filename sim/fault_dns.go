@@ -7,12 +7,12 @@ import (
 )
 
 // failDNS makes CoreDNS fail for the clients and pods in a.From.
-func (w *world) failDNS(a scenarios.FailDNS) (undo func(), err error) {
+func (c *watched) failDNS(a scenarios.FailDNS) (undo func(), err error) {
 	from := network.Side{}.Rest() // everything
 	if a.From.Kind != "" {
-		if from, err = w.side(a.From); err != nil {
+		if from, err = c.side(a.From); err != nil {
 			return nil, err
 		}
 	}
-	return w.Faults.Names.Begin(cluster.DNSFault{Names: a.Names, Answer: a.Answer, From: from}), nil
+	return c.Faults.Names.Begin(cluster.DNSFault{Names: a.Names, Answer: a.Answer, From: from}), nil
 }

@@ -6,8 +6,8 @@ import (
 )
 
 // hang suspends the processes of a container until the fault is healed or they are killed.
-func (w *world) hang(a scenarios.Hang, step string, seq int) (undo func(), err error) {
-	processes, err := w.processes(a.Target, a.Container)
+func (c *watched) hang(a scenarios.Hang, step string, seq int) (undo func(), err error) {
+	processes, err := c.processes(a.Target, a.Container)
 	if err != nil {
 		return nil, err
 	}

@@ -9,8 +9,8 @@ import (
 )
 
 // transferLeadership makes the primary of a pod's set hand over to the pod. If there is none, the pod is promoted.
-func (w *world) transferLeadership(t scenarios.Target) error {
-	processes, err := w.processes(t, "")
+func (c *watched) transferLeadership(t scenarios.Target) error {
+	processes, err := c.processes(t, "")
 	switch {
 	case err != nil:
 		return err
@@ -19,7 +19,7 @@ func (w *world) transferLeadership(t scenarios.Target) error {
 	}
 	p := processes[0]
 	heir, can := p.Program.(workload.Heir)
-	primary := w.primaryOf(p.Sandbox.Set)
+	primary := c.primaryOf(p.Sandbox.Set)
 	switch {
 	case !can && p.Sandbox.Runs.Leads():
 		return fmt.Errorf("pod %s runs %s, whose primary cannot be told to hand over", p.Sandbox.Name(), p.Sandbox.Runs.Name())

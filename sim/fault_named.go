@@ -9,24 +9,24 @@ import (
 
 // named resolves a target to the names of its present pods, which also apply to their replacements. A pod given by name does not have to
 // exist yet.
-func (w *world) named(t scenarios.Target, name string) (cluster.Containers, error) {
-	c := cluster.Containers{Name: name}
-	pods, err := w.pods(t)
+func (c *watched) named(t scenarios.Target, name string) (cluster.Containers, error) {
+	containers := cluster.Containers{Name: name}
+	pods, err := c.pods(t)
 	for _, s := range pods {
 		if err := s.Has(name); err != nil {
-			return c, err
+			return containers, err
 		}
-		c.Pods = append(c.Pods, s.Place.Pod)
+		containers.Pods = append(containers.Pods, s.Place.Pod)
 	}
 	if t.Kind == scenarios.TargetPod {
-		c.Pods, err = []string{t.Name}, nil
+		containers.Pods, err = []string{t.Name}, nil
 	}
-	return c, err
+	return containers, err
 }
 
 // processes returns the processes of a container in the pods that a target means now.
-func (w *world) processes(t scenarios.Target, name string) (found []*cluster.Process, err error) {
-	pods, err := w.pods(t)
+func (c *watched) processes(t scenarios.Target, name string) (found []*cluster.Process, err error) {
+	pods, err := c.pods(t)
 	if err != nil {
 		return nil, err
 	}

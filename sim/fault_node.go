@@ -12,20 +12,20 @@ import (
 )
 
 // failPull makes machines fail to pull images.
-func (w *world) failPull(a scenarios.FailPull) (undo func(), err error) {
-	nodes, err := w.affected(a.Target)
+func (c *watched) failPull(a scenarios.FailPull) (undo func(), err error) {
+	nodes, err := c.affected(a.Target)
 	if err != nil {
 		return nil, err
 	}
-	return w.Faults.Pulls.Begin(cluster.PullFault{Image: a.Image, Nodes: nodes}), nil
+	return c.Faults.Pulls.Begin(cluster.PullFault{Image: a.Image, Nodes: nodes}), nil
 }
 
 // affected returns the nodes of a target, or nil for all nodes, which includes those that join later.
-func (w *world) affected(t scenarios.Target) (nodes []string, err error) {
+func (c *watched) affected(t scenarios.Target) (nodes []string, err error) {
 	if t.Kind == "" || t.Kind == scenarios.TargetEveryNode {
 		return nil, nil
 	}
-	machines, err := w.machinesOf(t)
+	machines, err := c.machinesOf(t)
 	for _, m := range machines {
 		nodes = append(nodes, m.Place.Node)
 	}
@@ -33,21 +33,21 @@ func (w *world) affected(t scenarios.Target) (nodes []string, err error) {
 }
 
 // evict asks the API server to evict pods. If it refuses, evict returns its error.
-func (w *world) evict(t scenarios.Target) error {
-	pods, err := w.pods(t)
+func (c *watched) evict(t scenarios.Target) error {
+	pods, err := c.pods(t)
 	if err != nil {
 		return err
 	}
 	var refused []error
 	for _, s := range pods {
-		refused = append(refused, w.API().Evict(s.Pod.Namespace, s.Pod.Name, store.DeleteOptions{}))
+		refused = append(refused, c.API().Evict(s.Pod.Namespace, s.Pod.Name, store.DeleteOptions{}))
 	}
 	return errors.Join(refused...)
 }
 
 // nodePressureEvict makes kubelets evict pods. The message is that of pkg/kubelet/eviction/helpers.go:evictionMessage, without the usage.
-func (w *world) nodePressureEvict(a scenarios.NodePressureEvict) error {
-	pods, err := w.pods(a.Target)
+func (c *watched) nodePressureEvict(a scenarios.NodePressureEvict) error {
+	pods, err := c.pods(a.Target)
 	if err != nil {
 		return err
 	}
@@ -56,7 +56,7 @@ func (w *world) nodePressureEvict(a scenarios.NodePressureEvict) error {
 		if !m.Works() {
 			return fmt.Errorf("the kubelet of node %s is not running", m.Place.Node)
 		}
-		w.Because(w.Cause, m.Actor(), func() {
+		c.Because(c.Cause, m.Actor(), func() {
 			m.Kubelet.Evict(s.Pod.UID, kubelet.Eviction{Reason: trace.ReasonEvicted, Grace: kubelet.ImmediateEviction,
 				Message: "The node was low on resource: " + a.Resource + ". "})
 			m.Sync(store.KeyOf(s.Pod))
@@ -66,8 +66,8 @@ func (w *world) nodePressureEvict(a scenarios.NodePressureEvict) error {
 }
 
 // restartKubelets restarts the kubelets of machines. Their containers keep running.
-func (w *world) restartKubelets(t scenarios.Target) error {
-	machines, err := w.machinesOf(t)
+func (c *watched) restartKubelets(t scenarios.Target) error {
+	machines, err := c.machinesOf(t)
 	if err != nil {
 		return err
 	}

@@ -16,17 +16,17 @@ import (
 )
 
 // doToFleet adds or removes machines.
-func (w *world) doToFleet(action scenarios.Action, step string) error {
+func (c *watched) doToFleet(action scenarios.Action, step string) error {
 	switch a := action.(type) {
 	case scenarios.JoinNode:
-		return w.joinNode(a, step)
+		return c.joinNode(a, step)
 	case scenarios.ReplaceNodes:
-		return w.replaceNodes(a, step)
+		return c.replaceNodes(a, step)
 	case scenarios.Reclaim:
-		return w.reclaim(a, step)
+		return c.reclaim(a, step)
 	}
 	a := action.(scenarios.DeleteMachine)
-	machines, err := w.present(a.Target)
+	machines, err := c.present(a.Target)
 	for _, m := range machines {
 		m.Delete(step, a.KeepsNode)
 	}
@@ -34,8 +34,8 @@ func (w *world) doToFleet(action scenarios.Action, step string) error {
 }
 
 // present returns the machines of a target that were not deleted.
-func (w *world) present(t scenarios.Target) ([]*cluster.Machine, error) {
-	machines, err := w.machinesOf(t)
+func (c *watched) present(t scenarios.Target) ([]*cluster.Machine, error) {
+	machines, err := c.machinesOf(t)
 	if err == nil && len(machines) == 0 {
 		err = fmt.Errorf("%s was already deleted", t.Text)
 	}
@@ -43,76 +43,76 @@ func (w *world) present(t scenarios.Target) ([]*cluster.Machine, error) {
 }
 
 // joinNode requests a new machine.
-func (w *world) joinNode(a scenarios.JoinNode, step string) error {
-	if w.HasNode(a.Name) {
+func (c *watched) joinNode(a scenarios.JoinNode, step string) error {
+	if c.HasNode(a.Name) {
 		return fmt.Errorf("node %s already exists", a.Name)
 	}
-	n := w.Scenario.Cluster.Nodes[0]
+	n := c.Scenario.Cluster.Nodes[0]
 	n.Name, n.Zone, n.Labels, n.Taints = a.Name, a.Zone, a.NodeLabels(), a.NodeTaints()
-	e := w.errand(step)
-	w.Join(n, a.Ready, func(*cluster.Machine) { w.done(e) })
+	e := c.world.errand(step)
+	c.Join(n, a.Ready, func(*cluster.Machine) { c.world.done(e) })
 	return nil
 }
 
 // reclaim removes spot machines. First it sends the notice, with its consequences.
-func (w *world) reclaim(a scenarios.Reclaim, step string) error {
-	machines, err := w.present(a.Target)
+func (c *watched) reclaim(a scenarios.Reclaim, step string) error {
+	machines, err := c.present(a.Target)
 	if err != nil {
 		return err
 	}
-	e := w.errand(step)
+	e := c.world.errand(step)
 	for _, m := range machines {
 		switch a.Answer {
 		case "drain":
-			w.drain(m.Place.Node, a.Notice, step, func(error) {})
+			c.drain(m.Place.Node, a.Notice, step, func(error) {})
 		case "shutDown":
 			m.Delete(step, false)
 		}
 	}
-	w.After(a.Notice, func() {
+	c.After(a.Notice, func() {
 		for _, m := range machines {
 			m.Vanish(step)
 		}
-		w.done(e)
+		c.world.done(e)
 	})
 	return nil
 }
 
 // drain runs kubectl drain on a node. ended gets the result.
-func (w *world) drain(node string, timeout time.Duration, step string, ended func(error)) {
+func (c *watched) drain(node string, timeout time.Duration, step string, ended func(error)) {
 	line := fmt.Sprintf("drain %s --ignore-daemonsets --delete-emptydir-data --force --timeout=%v", node, timeout)
 	do, err := kubectl.Parse(line)
 	if err != nil {
-		w.Fail(line, err)
+		c.Fail(line, err)
 	}
-	w.kubectl(scenarios.Kubectl{Line: line, Do: do}, step, ended)
+	c.kubectl(scenarios.Kubectl{Line: line, Do: do}, step, ended)
 }
 
 // replacement is an upgrade of nodes in progress.
 type replacement struct {
 	*errand
-	w    *world
+	in   *watched
 	how  scenarios.ReplaceNodes
 	left []*cluster.Machine
 }
 
 // replaceNodes starts to replace nodes, beginning with the first. As in any cloud, there can be only one upgrade at a time.
-func (w *world) replaceNodes(a scenarios.ReplaceNodes, step string) error {
-	machines, err := w.present(a.Target)
+func (c *watched) replaceNodes(a scenarios.ReplaceNodes, step string) error {
+	machines, err := c.present(a.Target)
 	switch {
 	case err != nil:
 		return err
-	case w.upgrade != nil && !w.upgrade.off:
-		return fmt.Errorf("nodes are already being replaced by %s", w.upgrade.step)
+	case c.upgrade != nil && !c.upgrade.off:
+		return fmt.Errorf("nodes are already being replaced by %s", c.upgrade.step)
 	}
-	w.upgrade = &replacement{errand: w.errand(step), w: w, how: a, left: machines}
-	w.upgrade.next()
+	c.upgrade = &replacement{errand: c.world.errand(step), in: c, how: a, left: machines}
+	c.upgrade.next()
 	return nil
 }
 
 // next adds a new machine for the next node to be replaced.
 func (r *replacement) next() {
-	r.w.Because(r.w.Cause, "step", r.order)
+	r.in.Because(r.in.Cause, "step", r.order)
 }
 
 func (r *replacement) order() {
@@ -120,7 +120,7 @@ func (r *replacement) order() {
 	case r.off:
 		return
 	case len(r.left) == 0:
-		r.w.done(r.errand)
+		r.in.world.done(r.errand)
 		return
 	}
 	old := r.left[0]
@@ -129,8 +129,8 @@ func (r *replacement) order() {
 		return
 	}
 	n := old.Spec()
-	n.Name = r.w.successor(n.Name)
-	r.w.Join(n, 0, func(m *cluster.Machine) { r.whenReady(m.Place.Node, func() { r.retire(old) }) })
+	n.Name = r.in.successor(n.Name)
+	r.in.Join(n, 0, func(m *cluster.Machine) { r.whenReady(m.Place.Node, func() { r.retire(old) }) })
 }
 
 // readyLook is how often an upgrade checks whether a new node is Ready.
@@ -138,13 +138,13 @@ const readyLook = time.Second
 
 // whenReady waits until a node is Ready according to the API server.
 func (r *replacement) whenReady(name string, then func()) {
-	node, ok := store.Get[*corev1.Node](r.w.Store.View(), "", name)
+	node, ok := store.Get[*corev1.Node](r.in.Store.View(), "", name)
 	switch {
 	case r.off:
 	case ok && condition.NodeReady(node) && !slices.ContainsFunc(node.Spec.Taints, notReady):
 		then()
 	default:
-		r.w.After(readyLook, func() { r.whenReady(name, then) })
+		r.in.After(readyLook, func() { r.whenReady(name, then) })
 	}
 }
 
@@ -152,8 +152,8 @@ func notReady(t corev1.Taint) bool { return t.Key == corev1.TaintNodeNotReady }
 
 // retire drains an old node and deletes its machine. If the drain fails, the upgrade stops, or the remaining pods end with the machine.
 func (r *replacement) retire(old *cluster.Machine) {
-	r.w.drain(old.Place.Node, r.how.Timeout, r.step, func(err error) {
-		r.w.Because(r.w.Cause, "step", func() { r.drained(old, err) })
+	r.in.drain(old.Place.Node, r.how.Timeout, r.step, func(err error) {
+		r.in.Because(r.in.Cause, "step", func() { r.drained(old, err) })
 	})
 }
 
@@ -161,7 +161,7 @@ func (r *replacement) drained(old *cluster.Machine, err error) {
 	switch {
 	case r.off:
 	case err != nil && r.how.Then == "stop":
-		r.w.failed(r.errand, fmt.Errorf("node %s could not be drained: %w", old.Place.Node, err))
+		r.in.world.failed(r.errand, fmt.Errorf("node %s could not be drained: %w", old.Place.Node, err))
 	default:
 		old.Delete(r.step, false)
 		r.next()
@@ -169,11 +169,11 @@ func (r *replacement) drained(old *cluster.Machine, err error) {
 }
 
 // successor returns the name of the node that replaces another: node-a-v2 for node-a, and node-a-v3 for that.
-func (w *world) successor(name string) string {
+func (c *watched) successor(name string) string {
 	if m := versioned.FindStringSubmatch(name); m != nil {
 		name = m[1]
 	}
-	return w.FreeName(name+"-v", 2)
+	return c.FreeName(name+"-v", 2)
 }
 
 var versioned = regexp.MustCompile(`^(.+)-v[0-9]+$`)

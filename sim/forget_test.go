@@ -22,7 +22,7 @@ func remembering(t *testing.T, name string, m retention) (rec *Recording, trace 
 	var out bytes.Buffer
 	s := load(t, name)
 	s.For = 10 * time.Minute
-	rec, err := runWith(context.Background(), s, Options{Seed: 1, Trace: &out}, func(w *world) { w.retention = m })
+	rec, err := runWith(context.Background(), s, Options{Seed: 1, Trace: &out}, func(w *watched) { w.world.retention = m })
 	require.NoError(t, err)
 	return rec, out.String()
 }

@@ -22,9 +22,9 @@ func Ready() error {
 }
 
 // heed stops the run on an error of the host computer, since the result of the simulation would be wrong.
-func (w *world) heed(what string, err error) {
-	if w.Disks.Refused(err) != nil {
-		w.Fail(what, err)
+func (c *watched) heed(what string, err error) {
+	if c.Disks.Refused(err) != nil {
+		c.Fail(what, err)
 	}
 }
 

@@ -8,11 +8,10 @@ import (
 // judge checks the scenario's expectations after every step of the loop.
 type judge struct {
 	w       *world
+	in      *watched  // the cluster that the expectations are about
 	dirty   variables // variables that may have changed since the previous step
 	watches map[*scenarios.Expr]*scenarios.Watch
 	pending []*pending
-	facts   keptFacts
-	told    tally // the Kubernetes Events, for expressions that read them
 	waiting []*waiting
 }
 
@@ -62,17 +61,6 @@ func readsOf(e *scenarios.Expr) (reads variables) {
 		reads |= variablesByName[name]
 	}
 	return reads
-}
-
-func (j *judge) changed(c store.Change) {
-	j.facts.changed(c)
-	j.touch(readBy[c.Kind])
-}
-
-// diskPaced marks what depends on the speed of a volume's disk as changed.
-func (j *judge) diskPaced(volume string) {
-	j.facts.claims.touch(j.facts.claimed[volumeKey(volume)]...)
-	j.touch(claims)
 }
 
 // touch marks variables of expressions as changed.

@@ -16,7 +16,7 @@ import (
 
 // terminal is a running kubectl command with its output.
 type terminal struct {
-	w       *world
+	in      *watched
 	step    string
 	cause   int
 	process kubectl.Process
@@ -26,13 +26,13 @@ type terminal struct {
 }
 
 // kubectl runs a command. It calls ended with the result, at once or later.
-func (w *world) kubectl(a scenarios.Kubectl, step string, ended func(err error)) {
-	t := &terminal{w: w, step: step, cause: w.Cause, ended: ended}
+func (c *watched) kubectl(a scenarios.Kubectl, step string, ended func(err error)) {
+	t := &terminal{in: c, step: step, cause: c.Cause, ended: ended}
 	t.process = kubectl.Start(a.Do, kubectl.Terminal{Namespace: corev1.NamespaceDefault, Files: filesOf(a), Print: t.print})
-	w.terminals = append(w.terminals, t)
+	c.terminals = append(c.terminals, t)
 	t.tell("type", "kubectl "+strings.TrimPrefix(a.Line, "kubectl "))
-	if by := w.Slowness(cluster.APIServer); by > 0 {
-		t.next = w.Loop.Push(w.Now()+by, t.proceed)
+	if by := c.Slowness(cluster.APIServer); by > 0 {
+		t.next = c.Loop.Push(c.Now()+by, t.proceed)
 		return
 	}
 	t.proceed()
@@ -55,7 +55,7 @@ func (t *terminal) tell(verb, line string, says ...any) {
 	if len(says) > 0 {
 		e.Data = says[0]
 	}
-	t.w.Tell(e)
+	t.in.Tell(e)
 }
 
 // proceed lets the command continue.
@@ -64,8 +64,8 @@ func (t *terminal) proceed() {
 		t.next.Cancel()
 		t.next = nil
 	}
-	t.w.Because(t.cause, "kubectl", func() {
-		api := t.w.API()
+	t.in.Because(t.cause, "kubectl", func() {
+		api := t.in.API()
 		again, done, err := time.Duration(0), true, kubectl.Unreachable(cluster.APIServerAddress)
 		if api.Down == nil {
 			again, done, err = t.process.Proceed(api)
@@ -80,15 +80,15 @@ func (t *terminal) proceed() {
 			t.close()
 			t.ended(err)
 		case again > 0:
-			t.next = t.w.Loop.Push(t.w.Now()+again, t.proceed)
+			t.next = t.in.Loop.Push(t.in.Now()+again, t.proceed)
 		}
 	})
 }
 
 // watch sends a change to the command.
 func (t *terminal) watch(c store.Change) {
-	at := max(t.w.Now()+t.w.Latency("watch", "kubectl")+t.w.Slowness(cluster.APIServer), t.last+1)
-	t.last = t.w.Loop.Push(at, func() {
+	at := max(t.in.Now()+t.in.Latency("watch", "kubectl")+t.in.Slowness(cluster.APIServer), t.last+1)
+	t.last = t.in.Loop.Push(at, func() {
 		if t.process == nil {
 			return
 		}
@@ -103,11 +103,23 @@ func (t *terminal) close() {
 		t.next.Cancel()
 	}
 	t.process = nil
-	w := t.w
-	for i := range w.terminals {
-		if w.terminals[i] == t {
-			w.terminals = append(w.terminals[:i:i], w.terminals[i+1:]...)
+	c := t.in
+	for i := range c.terminals {
+		if c.terminals[i] == t {
+			c.terminals = append(c.terminals[:i:i], c.terminals[i+1:]...)
 			return
 		}
 	}
+}
+
+// terminalsOf returns the running commands of a step.
+func (w *world) terminalsOf(step string) (all []*terminal) {
+	for _, c := range w.clusters {
+		for _, t := range c.terminals {
+			if t.step == step {
+				all = append(all, t)
+			}
+		}
+	}
+	return all
 }

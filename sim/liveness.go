@@ -52,10 +52,14 @@ const (
 
 // trial returns how long the cluster must stay healthy at present.
 func (l *liveness) trial() time.Duration {
-	if len(l.w.faults) > 0 || slices.ContainsFunc(l.w.Machines, func(m *cluster.Machine) bool { return m.Down != nil && !m.Gone }) {
+	if len(l.w.faults) > 0 || slices.ContainsFunc(l.w.clusters, (*watched).hasMachineDown) {
 		return steady
 	}
 	return steadyOnce
+}
+
+func (c *watched) hasMachineDown() bool {
+	return slices.ContainsFunc(c.Machines, func(m *cluster.Machine) bool { return m.Down != nil && !m.Gone })
 }
 
 // newLiveness returns nil for a scenario without recovers. Its methods do nothing on nil.
@@ -101,7 +105,7 @@ func (l *liveness) look(changed variables) {
 func (l *liveness) measure() {
 	now := l.w.Now()
 	switch {
-	case !l.w.allPresent():
+	case slices.ContainsFunc(l.w.clusters, func(c *watched) bool { return !c.allPresent() }):
 		l.whole, l.reached = never, never
 		return
 	case l.whole == never:
@@ -121,7 +125,7 @@ func (l *liveness) recovered() {
 	l.decided = true
 	w := l.w
 	w.rec.RecoveredAt = l.reached
-	w.Because(w.Healed, "liveness", func() {
+	w.Because(w.healed, "liveness", func() {
 		told := "everything is healthy since " + trace.Seconds(l.reached)
 		if l.disrupted() {
 			told += ", " + trace.Seconds(l.reached-l.calm) + " after the last fault was over"
@@ -153,7 +157,7 @@ func (l *liveness) lost() bool { return l != nil && l.late != lateness{} && !l.w
 func (l *liveness) stuck(late lateness) {
 	w := l.w
 	w.breach(Violation{Invariant: recovers, Why: whyRecovers, At: late.at, Message: late.when + late.missing, Missing: late.missing})
-	w.Because(w.Healed, "invariant", func() {
+	w.Because(w.healed, "invariant", func() {
 		w.Tell(Event{Verb: trace.VerbViolate, Kind: trace.KindInvariant, Name: recovers, Reason: trace.ReasonViolated, Detail: late.when + late.missing, Level: Headline})
 	})
 }
@@ -189,7 +193,7 @@ func (l *liveness) mayStop() bool {
 
 // active reports whether a client should succeed now.
 func (c *client) active() bool {
-	now := c.w.Now()
+	now := c.in.Now()
 	return c.spec.From <= now && (c.spec.Until == 0 || now < c.spec.Until)
 }
 
@@ -223,7 +227,11 @@ func (w *world) goesOn(s *stepState) bool {
 func (l *liveness) lacking() string {
 	const most = 5 // enough to understand the problem
 	var told []string
-	for _, all := range []iter.Seq[problem]{l.w.absent(), l.unserved()} {
+	var lists []iter.Seq[problem]
+	for _, c := range l.w.clusters {
+		lists = append(lists, c.absent())
+	}
+	for _, all := range append(lists, l.unserved()) {
 		for p := range all {
 			if len(told) == most {
 				return strings.Join(told, "; ") + "; and more"

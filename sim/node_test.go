@@ -39,7 +39,7 @@ manifests:
 func TestNodeAddress(t *testing.T) {
 	s, err := scenarios.Parse("address.yaml", []byte("for: 30s\nmanifests:\n- {apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: \"web:1\"}]}}\n"), fstest.MapFS{})
 	require.NoError(t, err)
-	_, err = runWith(t.Context(), s, Options{Seed: 1}, func(w *world) {
+	_, err = runWith(t.Context(), s, Options{Seed: 1}, func(w *watched) {
 		w.Loop.Push(20*time.Second, func() {
 			pod, _ := store.Get[*corev1.Pod](w.Store.View(), "default", "web")
 			node, _ := store.Get[*corev1.Node](w.Store.View(), "", pod.Spec.NodeName)

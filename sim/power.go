@@ -9,21 +9,21 @@ import (
 )
 
 // doToMachines carries out an action on machines: a power failure, a shutdown, a reboot, or a restart of the kubelet.
-func (w *world) doToMachines(action scenarios.Action, step string) (undo func(), err error) {
+func (c *watched) doToMachines(action scenarios.Action, step string) (undo func(), err error) {
 	switch a := action.(type) {
 	case scenarios.Crash:
-		return w.down(a.Target, cluster.Outage{Step: step})
+		return c.down(a.Target, cluster.Outage{Step: step})
 	case scenarios.Reboot:
-		return w.down(a.Target, cluster.Outage{Step: step, Reboot: true})
+		return c.down(a.Target, cluster.Outage{Step: step, Reboot: true})
 	case scenarios.PowerOff:
-		return w.down(a.Target, cluster.Outage{Step: step, Off: true})
+		return c.down(a.Target, cluster.Outage{Step: step, Off: true})
 	}
-	return nil, w.restartKubelets(action.(scenarios.RestartKubelet).Target)
+	return nil, c.restartKubelets(action.(scenarios.RestartKubelet).Target)
 }
 
 // down takes the machines of a target down. undo boots those that are still down because of this.
-func (w *world) down(t scenarios.Target, why cluster.Outage) (undo func(), err error) {
-	machines, err := w.machinesOf(t)
+func (c *watched) down(t scenarios.Target, why cluster.Outage) (undo func(), err error) {
+	machines, err := c.machinesOf(t)
 	if err != nil {
 		return nil, err
 	}

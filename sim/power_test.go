@@ -161,7 +161,7 @@ func TestNothingReachesTheNextLife(t *testing.T) {
 	text, _, _ := strings.Cut(head("OrderedReady", 3), "runs:")
 	s, err := scenarios.Parse("life.yaml", []byte("for: 60s\n"+text), fstest.MapFS{})
 	require.NoError(t, err)
-	_, err = runWith(t.Context(), s, Options{Seed: 1}, func(w *world) {
+	_, err = runWith(t.Context(), s, Options{Seed: 1}, func(w *watched) {
 		w.Loop.Push(40*time.Second, func() {
 			m := w.podNamed("db-1").Machine
 			node, _ := store.Get[*corev1.Node](w.Store.View(), "", m.Place.Node)

@@ -9,6 +9,7 @@ import (
 // Primary is a period in which a pod was the primary of its database, that is, accepted writes. It applies to every kind of database. Two
 // primaries of one part with overlapping periods are a split brain. A primary that is cut off stays one until it notices.
 type Primary struct {
+	Cluster     string // "" in a run with only one
 	Set, Pod    string // prefixed by their namespace unless that is "default"
 	Part        string // of the data; "" is all of it
 	Node        string
@@ -26,7 +27,7 @@ type primacy struct {
 func (c *watched) beginPrimacy(p primacy, seq int) {
 	s, rec := p.Sandbox, c.world.rec
 	c.primacies[p] = len(rec.Primaries)
-	rec.Primaries = append(rec.Primaries, Primary{Set: DisplayName(s.Set.Namespace, s.Set.Name), Part: p.part, Pod: s.Name(), Node: s.Place.Node, From: c.Now(), Because: seq})
+	rec.Primaries = append(rec.Primaries, Primary{Cluster: c.ClusterName, Set: DisplayName(s.Set.Namespace, s.Set.Name), Part: p.part, Pod: s.Name(), Node: s.Place.Node, From: c.Now(), Because: seq})
 }
 
 // endPrimacy records that a process no longer accepts writes.

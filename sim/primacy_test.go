@@ -34,7 +34,7 @@ func TestPrimaries(t *testing.T) {
 // An error about a missing file contains the directory of the run, which differs between runs. The trace omits it.
 func TestErrorsAboutFilesRepeat(t *testing.T) {
 	s := replicatedWorld(t, "replication: async", "10s")
-	look := func(w *world) {
+	look := func(w *watched) {
 		w.Loop.Push(5*time.Second, func() {
 			_, err := os.ReadFile(filepath.Join(w.Disks.Path("data"), "file"))
 			w.Tell(Event{Verb: "fail", Kind: "Program", Reason: "Missing", Detail: err.Error()})

@@ -26,19 +26,19 @@ func some(problems iter.Seq[problem]) bool {
 }
 
 // allPresent reports whether absent would return nothing. It checks the sets' status first, which is cheaper.
-func (w *world) allPresent() bool {
-	for set := range store.All[*appsv1.StatefulSet](w.Store.View()) {
+func (c *watched) allPresent() bool {
+	for set := range store.All[*appsv1.StatefulSet](c.Store.View()) {
 		if set.DeletionTimestamp == nil && int(set.Status.ReadyReplicas) != identity.Replicas(set) {
 			return false
 		}
 	}
-	return !some(w.absent())
+	return !some(c.absent())
 }
 
 // absent returns the problems of pods and primaries.
-func (w *world) absent() iter.Seq[problem] {
+func (c *watched) absent() iter.Seq[problem] {
 	return func(yield func(problem) bool) {
-		view := w.Store.View()
+		view := c.Store.View()
 		for set := range store.All[*appsv1.StatefulSet](view) {
 			if set.DeletionTimestamp != nil || identity.Replicas(set) == 0 {
 				continue
@@ -48,7 +48,7 @@ func (w *world) absent() iter.Seq[problem] {
 				pod := statefulset.PodName(set.Name, identity.Start(set)+i)
 				state := podLacks(view, set, i, pod)
 				if state == "" {
-					state = w.memberLacks(store.Key{Kind: store.Pod, Namespace: set.Namespace, Name: pod})
+					state = c.memberLacks(store.Key{Kind: store.Pod, Namespace: set.Namespace, Name: pod})
 				}
 				if state != "" && !yield(problem{"pod", DisplayName(set.Namespace, pod), state}) {
 					return
@@ -57,7 +57,7 @@ func (w *world) absent() iter.Seq[problem] {
 			if set.Status.ObservedGeneration < set.Generation && !yield(problem{"set", name, "has a spec that its controller has not seen"}) {
 				return
 			}
-			if state := w.primaryLacks(set); state != "" && !yield(problem{"set", name, state}) {
+			if state := c.primaryLacks(set); state != "" && !yield(problem{"set", name, state}) {
 				return
 			}
 		}
@@ -83,12 +83,12 @@ func podLacks(view *store.View, set *appsv1.StatefulSet, i int, name string) str
 }
 
 // memberLacks returns the problem of a member of a database whose pod is Ready, or "".
-func (w *world) memberLacks(key store.Key) string {
-	pod, ok := store.Get[*corev1.Pod](w.Store.View(), key.Namespace, key.Name)
+func (c *watched) memberLacks(key store.Key) string {
+	pod, ok := store.Get[*corev1.Pod](c.Store.View(), key.Namespace, key.Name)
 	if !ok {
 		return ""
 	}
-	s := w.Sandboxes[w.AddressOf(pod)]
+	s := c.Sandboxes[c.AddressOf(pod)]
 	if s == nil || s.Pod.UID != pod.UID {
 		return ""
 	}
@@ -115,11 +115,11 @@ func updatedFrom(set *appsv1.StatefulSet) int {
 }
 
 // primaryLacks returns the problem of a set's primary, if the set needs one.
-func (w *world) primaryLacks(set *appsv1.StatefulSet) string {
-	if !w.Scenario.Runs[set.Name].Leads() {
+func (c *watched) primaryLacks(set *appsv1.StatefulSet) string {
+	if !c.Scenario.Runs[set.Name].Leads() {
 		return ""
 	}
-	switch n := len(w.writers[workload.Part{Set: store.KeyOf(set)}]); n {
+	switch n := len(c.writers[workload.Part{Set: store.KeyOf(set)}]); n {
 	case 0:
 		return "has no primary"
 	case 1:

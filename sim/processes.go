@@ -12,6 +12,7 @@ import (
 // Process is a container's process, from its start to its end. It may outlive its pod, since a kubelet that is cut off does not know that the
 // pod was deleted.
 type Process struct {
+	Cluster        string // "" in a run with only one
 	Pod, Container string // the pod's name, prefixed by its namespace unless that is "default"
 	UID            types.UID
 	Node           string
@@ -21,7 +22,7 @@ type Process struct {
 
 // noteStart records the start of a process.
 func (r *Recording) noteStart(p *cluster.Process) {
-	r.Processes = append(r.Processes, Process{Pod: p.Sandbox.Name(), Container: p.Container, UID: p.Sandbox.Pod.UID, Node: p.Sandbox.Place.Node,
+	r.Processes = append(r.Processes, Process{Cluster: p.Sandbox.Place.Cluster, Pod: p.Sandbox.Name(), Container: p.Container, UID: p.Sandbox.Pod.UID, Node: p.Sandbox.Place.Node,
 		From: p.Started, Began: p.Birth})
 }
 

@@ -122,6 +122,7 @@ type Violation struct {
 
 // Failover is the loss of a primary, with the phases until its replacement serves.
 type Failover struct {
+	Cluster                string // "" in a run with only one
 	Set                    string
 	Part                   string        // of the data; "" is all of it
 	At                     time.Duration // when the old primary was lost

@@ -33,7 +33,7 @@ func TestAGroupSnapshotRestoresRaft(t *testing.T) {
 		s, err := scenarios.Parse("group.yaml", []byte(groupWorld), files)
 		require.NoError(t, err)
 		claims := ""
-		_, err = runWith(context.Background(), s, Options{Seed: seed}, func(w *world) {
+		_, err = runWith(context.Background(), s, Options{Seed: seed}, func(w *watched) {
 			w.Loop.Push(84*time.Second, func() {
 				for member := range store.All[*volumesnapshotv1.VolumeSnapshot](w.Store.View()) {
 					claims += fmt.Sprintf("---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s}, spec: {accessModes: [ReadWriteOnce], storageClassName: disks, "+

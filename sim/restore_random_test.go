@@ -65,8 +65,8 @@ func TestRandomRestores(t *testing.T) {
 				"resources: {requests: {storage: 1Gi}}, dataSource: {apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: s}}}")},
 		})
 		require.NoError(t, err, "%s", drawn.text)
-		var w *world
-		_, err = runWith(context.Background(), s, Options{Seed: uint64(seed)}, func(began *world) { w = began })
+		var w *watched
+		_, err = runWith(context.Background(), s, Options{Seed: uint64(seed)}, func(began *watched) { w = began })
 		require.NoError(t, err, "%s", drawn.text)
 		snapshot, there := store.Get[*volumesnapshotv1.VolumeSnapshot](w.Store.View(), "default", "s")
 		require.True(t, there && snapshot.Status != nil && snapshot.Status.CreationTime != nil, "%s", drawn.text)

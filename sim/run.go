@@ -55,8 +55,8 @@ func Run(ctx context.Context, s *scenarios.Scenario, o Options) (*Recording, err
 // mostTries is how often a run is attempted if the host disturbs it: see engine.ErrDisturbed.
 const mostTries = 3
 
-// runWith is Run with a function that can change the world before it begins, which tests use to add faults.
-func runWith(ctx context.Context, s *scenarios.Scenario, o Options, prepare func(*world)) (rec *Recording, err error) {
+// runWith is Run with a function that can change the cluster before it begins, which tests use to add faults.
+func runWith(ctx context.Context, s *scenarios.Scenario, o Options, prepare func(*watched)) (rec *Recording, err error) {
 	if problems := cluster.Validate(s); len(problems) > 0 {
 		return nil, problems
 	}
@@ -86,14 +86,14 @@ func runWith(ctx context.Context, s *scenarios.Scenario, o Options, prepare func
 	return rec, nil
 }
 
-func runOnce(ctx context.Context, s *scenarios.Scenario, o Options, disks *volume.Disks, prepare func(*world)) (*Recording, error) {
+func runOnce(ctx context.Context, s *scenarios.Scenario, o Options, disks *volume.Disks, prepare func(*watched)) (*Recording, error) {
 	var rec *Recording
 	var tape *trace.Tape
 	err := engine.Bubble(ctx, o.Seed, func() {
-		w := newWorld(s, o.Seed, disks, o.Trace)
+		w, c := newWorld(s, o.Seed, disks, o.Trace)
 		tape = w.tape
-		w.setUp()
-		prepare(w)
+		c.setUp()
+		prepare(c)
 		w.run(ctx, o)
 		w.finish()
 		if w.rec.Holders = w.holders(w.rec.Lost); len(o.Sought) > 0 {
@@ -182,7 +182,7 @@ func (w *world) finish() {
 	for _, c := range w.clients {
 		w.rec.Clients = append(w.rec.Clients, c.result)
 	}
-	for _, fact := range (facts{w}).Pods() {
+	for _, fact := range (facts{w.judge.in}).Pods() {
 		w.rec.Pods = append(w.rec.Pods, PodState{Namespace: fact.Namespace, Name: fact.Name, Node: fact.Node, Zone: fact.Zone, Phase: fact.Phase,
 			Revision: fact.Revision, Volume: fact.Volume, Role: fact.Role, Ready: fact.Ready, Restarts: int32(fact.Restarts)})
 	}
@@ -190,9 +190,8 @@ func (w *world) finish() {
 
 // judgeEnd sets the remaining verdicts.
 func (w *world) judgeEnd() {
-	w.judgeHistories(w.survivors((*cluster.Process).Kept))
-	if w.Scenario.Drill != nil {
-		w.judgeServed()
+	for _, c := range w.clusters {
+		c.judgeData()
 	}
 	if w.rec.Interrupted {
 		w.judge.leave()
@@ -205,9 +204,9 @@ func (w *world) judgeEnd() {
 
 // survivors returns the values written to the registers of all sets, oldest first, as the kind of each adds them up. It asks only members
 // that count: with Kept, those of which only the volume is left do too.
-func (w *world) survivors(counts func(*cluster.Process) bool) map[string][]string {
+func (c *watched) survivors(counts func(*cluster.Process) bool) map[string][]string {
 	counted := map[store.Key][]workload.Member{}
-	for _, p := range w.Members {
+	for _, p := range c.Members {
 		if counts(p) {
 			counted[p.Sandbox.Set] = append(counted[p.Sandbox.Set], p.Program.(workload.Member))
 		}
@@ -215,7 +214,7 @@ func (w *world) survivors(counts func(*cluster.Process) bool) map[string][]strin
 	applied := map[string][]string{}
 	for set, members := range counted {
 		var primary workload.Member
-		if p := w.primaryOf(set); p != nil && counts(p) {
+		if p := c.primaryOf(set); p != nil && counts(p) {
 			primary = p.Program.(workload.Member)
 		}
 		for key, values := range members[0].Survivors(members, primary) {
@@ -230,7 +229,7 @@ func (w *world) shutDown() {
 	for _, c := range w.clusters {
 		for _, k := range c.Kinds {
 			if err := k.Close(); err != nil {
-				w.Fail("end of the run", err)
+				c.Fail("end of the run", err)
 			}
 		}
 		for _, p := range c.members.live {

@@ -27,16 +27,16 @@ import (
 type sabotage struct {
 	caughtBy string
 	at       time.Duration // zero: before the set is created
-	do       func(w *world)
+	do       func(w *watched)
 }
 
 // Each of these violates one rule in an otherwise healthy world. An invariant that catches nothing here is useless.
 var sabotages = map[string]sabotage{
-	"a node starts a pod's container a second time": {"one-process-per-identity", 40 * time.Second, func(w *world) {
+	"a node starts a pod's container a second time": {"one-process-per-identity", 40 * time.Second, func(w *watched) {
 		s := w.podNamed("db-0")
 		s.Start(s.Main, 1)
 	}},
-	"a node runs a pod that is bound elsewhere": {"process-of-bound-pod", 40 * time.Second, func(w *world) {
+	"a node runs a pod that is bound elsewhere": {"process-of-bound-pod", 40 * time.Second, func(w *watched) {
 		s := w.podNamed("db-0")
 		for _, m := range w.Machines {
 			if m != s.Machine {
@@ -45,12 +45,12 @@ var sabotages = map[string]sabotage{
 			}
 		}
 	}},
-	"the controller creates the last ordinal first": {"ordered-creation", time.Second, func(w *world) {
+	"the controller creates the last ordinal first": {"ordered-creation", time.Second, func(w *watched) {
 		pod := w.copyOf("db-0")
 		pod.Name, pod.Labels[appsv1.PodIndexLabel] = "db-2", "2"
 		w.must(w.API().Create(pod))
 	}},
-	"the controller takes the lowest ordinal away when it scales down": {"ordered-scale-down", 40 * time.Second, func(w *world) {
+	"the controller takes the lowest ordinal away when it scales down": {"ordered-scale-down", 40 * time.Second, func(w *watched) {
 		set, _ := store.Get[*appsv1.StatefulSet](w.Store.View(), "default", "db")
 		scaled := set.DeepCopy()
 		scaled.Spec.Replicas = new(int32(1))
@@ -64,11 +64,11 @@ var sabotages = map[string]sabotage{
 			w.must(nil, w.API().Delete(store.Key{Kind: store.Pod, Namespace: "default", Name: "db-1"}, store.DeleteOptions{}))
 		})
 	}},
-	"the controller updates the lowest ordinal first": {"ordered-update", 40 * time.Second, func(w *world) {
+	"the controller updates the lowest ordinal first": {"ordered-update", 40 * time.Second, func(w *watched) {
 		w.step.Actor = invariants.StatefulSetController
 		w.must(nil, w.API().Delete(store.Key{Kind: store.Pod, Namespace: "default", Name: "db-0"}, store.DeleteOptions{}))
 	}},
-	"an endpoint has the address of another pod": {"identity-in-dns", 40 * time.Second, func(w *world) {
+	"an endpoint has the address of another pod": {"identity-in-dns", 40 * time.Second, func(w *watched) {
 		w.step.Actor = invariants.EndpointSliceController
 		for slice := range store.In[*discoveryv1.EndpointSlice](w.Store.View(), "default") {
 			if len(slice.Endpoints) < 2 {
@@ -79,7 +79,7 @@ var sabotages = map[string]sabotage{
 			w.must(w.API().Update(swapped))
 		}
 	}},
-	"an eviction ignores the budget": {"budget-respected", 40 * time.Second, func(w *world) {
+	"an eviction ignores the budget": {"budget-respected", 40 * time.Second, func(w *watched) {
 		w.must(w.API().Create(&policyv1.PodDisruptionBudget{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "db"},
 			Spec:       policyv1.PodDisruptionBudgetSpec{MinAvailable: new(intstr.FromInt32(3)), Selector: &metav1.LabelSelector{}},
@@ -93,7 +93,7 @@ var sabotages = map[string]sabotage{
 			w.must(nil, w.API().Delete(store.KeyOf(live), store.DeleteOptions{}))
 		})
 	}},
-	"the storage attaches a volume to a second node": {"exclusive-volume", 40 * time.Second, func(w *world) {
+	"the storage attaches a volume to a second node": {"exclusive-volume", 40 * time.Second, func(w *watched) {
 		s := w.podNamed("db-0")
 		for _, m := range w.Machines {
 			if m != s.Machine {
@@ -102,30 +102,30 @@ var sabotages = map[string]sabotage{
 			}
 		}
 	}},
-	"a claim is bound to another volume": {"claim-keeps-volume", 40 * time.Second, func(w *world) {
+	"a claim is bound to another volume": {"claim-keeps-volume", 40 * time.Second, func(w *watched) {
 		was, _ := store.Get[*corev1.PersistentVolumeClaim](w.Store.View(), "default", "data-db-0")
 		is := was.DeepCopy()
 		is.Spec.VolumeName = "somebody-elses"
 		w.Changed(store.Change{Kind: store.PersistentVolumeClaim, Old: was, New: is, After: w.Store.View()}, 0)
 	}},
-	"a pod comes back with another ordinal's claim": {"pod-keeps-claims", 40 * time.Second, func(w *world) {
+	"a pod comes back with another ordinal's claim": {"pod-keeps-claims", 40 * time.Second, func(w *watched) {
 		pod := w.copyOf("db-0")
 		pod.Name, pod.Labels[appsv1.PodIndexLabel] = "db-9", "9"
 		w.must(w.API().Create(pod))
 	}},
-	"a peer that lost its log founds the cluster again": {"one-leader-per-term", 40 * time.Second, func(w *world) {
+	"a peer that lost its log founds the cluster again": {"one-leader-per-term", 40 * time.Second, func(w *watched) {
 		for _, p := range w.MembersOf(w.setNamed("db")) {
 			if p.Sandbox.Name() != "db-0" {
 				w.startEmpty(p, true)
 			}
 		}
 	}},
-	"a follower keeps something else than it was sent": {"log-matching", 40 * time.Second, func(w *world) {
+	"a follower keeps something else than it was sent": {"log-matching", 40 * time.Second, func(w *watched) {
 		w.step.Peers = w.peerFacts()
 		w.step.Peers[1].Log = forged{w.step.Peers[1].Log}
 		w.peers = false
 	}},
-	"a leader has forgotten what was committed": {"leader-completeness", 40 * time.Second, func(w *world) {
+	"a leader has forgotten what was committed": {"leader-completeness", 40 * time.Second, func(w *watched) {
 		w.step.Peers = w.peerFacts()
 		for i := range w.step.Peers {
 			if p := &w.step.Peers[i]; p.State == "Leader" {
@@ -134,12 +134,12 @@ var sabotages = map[string]sabotage{
 		}
 		w.peers = false
 	}},
-	"a peer's commit index goes back": {"commit-never-falls", 40 * time.Second, func(w *world) {
+	"a peer's commit index goes back": {"commit-never-falls", 40 * time.Second, func(w *watched) {
 		w.step.Peers = w.peerFacts()
 		w.step.Peers[0].Commit -= 2
 		w.peers = false
 	}},
-	"a state machine takes in something else": {"state-machines-agree", 40 * time.Second, func(w *world) {
+	"a state machine takes in something else": {"state-machines-agree", 40 * time.Second, func(w *watched) {
 		w.step.Peers = w.peerFacts()
 		for i := range w.step.Peers {
 			w.step.Peers[i].Applied += 1000
@@ -147,12 +147,12 @@ var sabotages = map[string]sabotage{
 		}
 		w.peers = false
 	}},
-	"a majority of volumes is emptied": {"no-acknowledged-write-lost", 40 * time.Second, func(w *world) {
+	"a majority of volumes is emptied": {"no-acknowledged-write-lost", 40 * time.Second, func(w *watched) {
 		for _, p := range w.MembersOf(w.setNamed("db")) {
 			w.startEmpty(p, p.Sandbox.Name() == "db-0")
 		}
 	}},
-	"a replica answers as if it were the primary": {"linearizable", 40 * time.Second, func(w *world) {
+	"a replica answers as if it were the primary": {"linearizable", 40 * time.Second, func(w *watched) {
 		w.clients[1].spec.Service = "db"
 		w.clients[1].conn = connection{}
 		for _, p := range w.MembersOf(w.setNamed("db")) {
@@ -204,7 +204,7 @@ func TestSabotage(t *testing.T) {
 			s, err := scenarios.Parse("sabotage.yaml", []byte(text), fstest.MapFS{})
 			require.NoError(t, err)
 			s.Clients = s.Clients[:2]
-			rec, err := runWith(context.Background(), s, Options{Seed: 3}, func(w *world) {
+			rec, err := runWith(context.Background(), s, Options{Seed: 3}, func(w *watched) {
 				w.Loop.Push(sabotage.at, func() { w.Because(0, "saboteur", func() { sabotage.do(w) }) })
 			})
 			require.NoError(t, err)
@@ -237,12 +237,12 @@ func TestEveryInvariantIsSabotaged(t *testing.T) {
 	}
 }
 
-func (w *world) podNamed(name string) *cluster.Sandbox {
+func (w *watched) podNamed(name string) *cluster.Sandbox {
 	return w.sandboxesWhere(func(pod *corev1.Pod) bool { return pod.Name == name })[0]
 }
 
 // copyOf returns a new pod like an existing one.
-func (w *world) copyOf(name string) *corev1.Pod {
+func (w *watched) copyOf(name string) *corev1.Pod {
 	live, _ := store.Get[*corev1.Pod](w.Store.View(), "default", name)
 	pod := live.DeepCopy()
 	pod.UID, pod.ResourceVersion, pod.Spec.NodeName = "", "", ""
@@ -256,7 +256,7 @@ func (w *watched) must(_ store.Object, err error) {
 }
 
 // startEmpty kills a raft peer and restarts it without its data, either as the founder of a cluster or waiting for others.
-func (w *world) startEmpty(p *cluster.Process, founds bool) {
+func (w *watched) startEmpty(p *cluster.Process, founds bool) {
 	p.End("kill", "Killed", Normal)
 	for _, disk := range p.Sandbox.Volumes {
 		w.must(nil, os.RemoveAll(w.Disks.Path(disk)))

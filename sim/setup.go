@@ -13,14 +13,14 @@ import (
 // heartbeatSpread is the period in which the kubelets of a cluster start.
 const heartbeatSpread = 10 * time.Second
 
-// setUp fills the empty world: first the nodes, then the manifests, the clients and the steps.
-func (w *world) setUp() {
-	w.addNodes()
-	for _, c := range w.Scenario.Clients {
-		w.addClient(c)
+// setUp fills the empty cluster of a scenario: first the nodes, then the manifests, the clients and the steps.
+func (c *watched) setUp() {
+	c.addNodes()
+	for _, spec := range c.Scenario.Clients {
+		c.addClient(spec)
 	}
-	w.apply()
-	w.schedule()
+	c.apply()
+	c.world.schedule(c)
 }
 
 // addNodes adds the cluster's machines, and the namespaces that every cluster has.

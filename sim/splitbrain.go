@@ -13,6 +13,7 @@ import (
 // SplitBrain is a period in which several primaries of a part accepted writes. By itself it violates no invariant, since a database with
 // asynchronous replication does not rule it out.
 type SplitBrain struct {
+	Cluster     string // "" in a run with only one
 	Set         string
 	Part        string        // of the data; "" is all of it
 	Pods        []string      // the pods that accepted writes, in the order in which they began, with their nodes: "db-0 on node-a"
@@ -48,7 +49,7 @@ func (c *watched) takesWrites(p *cluster.Process, part workload.Part, takes bool
 func (c *watched) splitOf(part workload.Part) *SplitBrain {
 	name := DisplayName(part.Set.Namespace, part.Set.Name)
 	for i := range slices.Backward(c.world.rec.SplitBrains) {
-		if s := &c.world.rec.SplitBrains[i]; s.Set == name && s.Part == part.Name && s.Until == 0 {
+		if s := &c.world.rec.SplitBrains[i]; s.Cluster == c.ClusterName && s.Set == name && s.Part == part.Name && s.Until == 0 {
 			return s
 		}
 	}
@@ -60,7 +61,7 @@ func (c *watched) split(part workload.Part, seq int) {
 	youngest := c.writers[part][len(c.writers[part])-1]
 	s := c.splitOf(part)
 	if s == nil {
-		c.world.rec.SplitBrains = append(c.world.rec.SplitBrains, SplitBrain{Set: DisplayName(part.Set.Namespace, part.Set.Name), Part: part.Name, From: c.Now(), Because: seq})
+		c.world.rec.SplitBrains = append(c.world.rec.SplitBrains, SplitBrain{Cluster: c.ClusterName, Set: DisplayName(part.Set.Namespace, part.Set.Name), Part: part.Name, From: c.Now(), Because: seq})
 		s = &c.world.rec.SplitBrains[len(c.world.rec.SplitBrains)-1]
 		s.Pods, s.Names = append(s.Pods, c.writers[part][0].Whereabouts()), append(s.Names, c.writers[part][0].Sandbox.Name())
 	}

@@ -15,7 +15,7 @@ import (
 func TestSplitRaft(t *testing.T) {
 	s, err := scenarios.Parse("split.yaml", []byte("for: 70s\n"+head("OrderedReady", 3)+"- {at: 1s, heal: all}\n"), fstest.MapFS{})
 	require.NoError(t, err)
-	rec, err := runWith(context.Background(), s, Options{Seed: 3}, func(w *world) {
+	rec, err := runWith(context.Background(), s, Options{Seed: 3}, func(w *watched) {
 		w.Loop.Push(40*time.Second, func() {
 			for _, p := range w.MembersOf(w.setNamed("db")) {
 				if p.Sandbox.Name() != "db-0" {

@@ -21,6 +21,7 @@ const stepRefused = "every-step-happens"
 type stepState struct {
 	*scenarios.Step
 	name      string
+	in        *watched      // the cluster that it is done to
 	due       bool          // its condition has held, and it begins after a delay
 	begun     bool          // it has begun at least once
 	over      bool          // its fault is healed or its command has ended, and it is not repeated
@@ -31,14 +32,14 @@ type stepState struct {
 }
 
 // schedule queues the scenario's steps: those at a fixed time, those that wait for a condition, and those that follow others.
-func (w *world) schedule() {
+func (w *world) schedule(in *watched) {
 	for i := range w.Scenario.Steps {
 		step := &w.Scenario.Steps[i]
 		name := step.Name
 		if name == "" {
 			name = fmt.Sprintf("step %d", i+1)
 		}
-		w.steps = append(w.steps, &stepState{Step: step, name: name})
+		w.steps = append(w.steps, &stepState{Step: step, name: name, in: in})
 	}
 	for _, s := range w.steps {
 		begin := func() { w.Because(0, "step", func() { w.begin(s) }) }
@@ -78,11 +79,11 @@ func (w *world) begin(s *stepState) {
 	w.repeat(s)
 	w.judge.stepBegan(s.name)
 	w.liveness.disturbed()
-	seq := w.Tell(Event{Verb: trace.VerbBegin, Kind: trace.KindStep, Name: s.name, Reason: trace.ReasonStep, Detail: s.Do.String(), Level: Headline})
+	seq := s.in.Tell(Event{Verb: trace.VerbBegin, Kind: trace.KindStep, Name: s.name, Reason: trace.ReasonStep, Detail: s.Do.String(), Level: Headline})
 	w.Because(seq, "step", func() {
 		if command, ok := s.Do.(scenarios.Kubectl); ok {
-			w.kubectl(command, s.name, func(err error) { w.Because(seq, "step", func() { w.answered(s, err) }) })
-		} else if err := w.inject(s.Do, s.name, seq); err != nil {
+			s.in.kubectl(command, s.name, func(err error) { w.Because(seq, "step", func() { w.answered(s, err) }) })
+		} else if err := s.in.inject(s.Do, s.name, seq); err != nil {
 			w.refused(s, err, again)
 			return
 		}
@@ -134,7 +135,7 @@ func (s *stepState) stopsRunbook() bool { return s.Phase != "" && !s.Optional &&
 // underWay reports whether a fault of the step is still active, or its command is still running.
 func (w *world) underWay(step string) bool {
 	return slices.ContainsFunc(w.faults, func(f fault) bool { return f.step == step }) ||
-		slices.ContainsFunc(w.terminals, func(t *terminal) bool { return t.step == step }) || w.works(step)
+		len(w.terminalsOf(step)) > 0 || w.works(step)
 }
 
 // ended is called when an effect of a step has ended.

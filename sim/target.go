@@ -22,26 +22,26 @@ type meant struct {
 }
 
 // meaning resolves a target at the present time.
-func (w *world) meaning(t scenarios.Target) (meant, error) {
+func (c *watched) meaning(t scenarios.Target) (meant, error) {
 	switch t.Kind {
 	case scenarios.TargetUnion:
-		return w.together(t)
+		return c.together(t)
 	case scenarios.TargetOneOf:
-		return w.chosen(t)
+		return c.chosen(t)
 	case scenarios.TargetNode:
 		return meant{nodes: []string{t.Name}}, nil
 	case scenarios.TargetEveryNode, scenarios.TargetNodesWith, scenarios.TargetNodesOf, scenarios.TargetNodeOf:
-		return w.someNodes(t)
+		return c.someNodes(t)
 	case scenarios.TargetZone:
 		return meant{zones: []string{t.Name}}, nil
 	case scenarios.TargetEveryZone, scenarios.TargetZoneOf:
-		return w.someZones(t)
+		return c.someZones(t)
 	case scenarios.TargetClient:
 		return meant{clients: []string{t.Name}}, nil
 	case scenarios.TargetControlPlane:
 		return meant{controlPlane: true}, nil
 	}
-	pods, err := w.somePods(t)
+	pods, err := c.somePods(t)
 	if err == nil && len(pods) == 0 {
 		err = fmt.Errorf("%s: there is no such running pod at present", t.Text)
 	}
@@ -49,8 +49,8 @@ func (w *world) meaning(t scenarios.Target) (meant, error) {
 }
 
 // pods returns the pods that a target means now.
-func (w *world) pods(t scenarios.Target) ([]*cluster.Sandbox, error) {
-	m, err := w.meaning(t)
+func (c *watched) pods(t scenarios.Target) ([]*cluster.Sandbox, error) {
+	m, err := c.meaning(t)
 	if err == nil && len(m.pods) == 0 {
 		err = fmt.Errorf("%s is not a pod", t.Text)
 	}
@@ -58,35 +58,35 @@ func (w *world) pods(t scenarios.Target) ([]*cluster.Sandbox, error) {
 }
 
 // somePods returns the pods of a target that is neither a combination nor a place.
-func (w *world) somePods(t scenarios.Target) (found []*cluster.Sandbox, err error) {
+func (c *watched) somePods(t scenarios.Target) (found []*cluster.Sandbox, err error) {
 	switch t.Kind {
 	case scenarios.TargetPod:
-		return w.sandboxesWhere(func(pod *corev1.Pod) bool { return pod.Name == t.Name }), nil
+		return c.sandboxesWhere(func(pod *corev1.Pod) bool { return pod.Name == t.Name }), nil
 	case scenarios.TargetForgotten:
-		return w.forgotten(t.Name), nil
+		return c.forgotten(t.Name), nil
 	case scenarios.TargetLabelled:
 		selector := labels.SelectorFromSet(t.Labels)
-		return w.sandboxesWhere(func(pod *corev1.Pod) bool { return selector.Matches(labels.Set(pod.Labels)) }), nil
+		return c.sandboxesWhere(func(pod *corev1.Pod) bool { return selector.Matches(labels.Set(pod.Labels)) }), nil
 	case scenarios.TargetPodsOf:
-		return w.podsOf(t.Set), nil
+		return c.podsOf(t.Set), nil
 	case scenarios.TargetMajority:
-		found, _, err = w.sidesOf(t.Set)
+		found, _, err = c.sidesOf(t.Set)
 		return found, err
 	case scenarios.TargetMinority:
-		_, found, err = w.sidesOf(t.Set)
+		_, found, err = c.sidesOf(t.Set)
 		return found, err
 	case scenarios.TargetPrimary:
-		if p := w.primaryOf(w.setNamed(t.Set)); p != nil {
+		if p := c.primaryOf(c.setNamed(t.Set)); p != nil {
 			found = append(found, p.Sandbox)
 		}
 	case scenarios.TargetReplica:
-		for _, p := range w.MembersOf(w.setNamed(t.Set)) {
-			if w.primaryOf(p.Sandbox.Set) != p {
+		for _, p := range c.MembersOf(c.setNamed(t.Set)) {
+			if c.primaryOf(p.Sandbox.Set) != p {
 				found = append(found, p.Sandbox)
 			}
 		}
 		if len(found) > 0 {
-			i := w.Dice.Choose("target", t.Text, len(found))
+			i := c.Dice.Choose("target", t.Text, len(found))
 			found = found[i : i+1]
 		}
 	}
@@ -94,11 +94,11 @@ func (w *world) somePods(t scenarios.Target) (found []*cluster.Sandbox, err erro
 }
 
 // forgotten lists the sandboxes of a name that still run although the API server no longer has their pods, in the order of the machines.
-func (w *world) forgotten(name string) (found []*cluster.Sandbox) {
-	for _, m := range w.Machines {
+func (c *watched) forgotten(name string) (found []*cluster.Sandbox) {
+	for _, m := range c.Machines {
 		for _, uid := range slices.Sorted(maps.Keys(m.Pods)) {
 			s := m.Pods[uid]
-			pod, there := store.Get[*corev1.Pod](w.Store.View(), s.Pod.Namespace, s.Pod.Name)
+			pod, there := store.Get[*corev1.Pod](c.Store.View(), s.Pod.Namespace, s.Pod.Name)
 			if s.Pod.Name == name && len(s.Processes) > 0 && !(there && pod.UID == uid) {
 				found = append(found, s)
 			}
@@ -108,13 +108,13 @@ func (w *world) forgotten(name string) (found []*cluster.Sandbox) {
 }
 
 // podsOf lists the running pods of a set.
-func (w *world) podsOf(set string) []*cluster.Sandbox {
-	return w.sandboxesWhere(func(pod *corev1.Pod) bool { return cluster.OwnerOf(pod, store.StatefulSet) == set })
+func (c *watched) podsOf(set string) []*cluster.Sandbox {
+	return c.sandboxesWhere(func(pod *corev1.Pod) bool { return cluster.OwnerOf(pod, store.StatefulSet) == set })
 }
 
 // setNamed returns the key of the set of this name that had members last. Names of sets are unique across namespaces.
-func (w *world) setNamed(name string) (key store.Key) {
-	for _, p := range w.Members {
+func (c *watched) setNamed(name string) (key store.Key) {
+	for _, p := range c.Members {
 		if p.Sandbox.Set.Name == name {
 			key = p.Sandbox.Set
 		}
@@ -123,12 +123,12 @@ func (w *world) setNamed(name string) (key store.Key) {
 }
 
 // sandboxesWhere returns the running pods that pass the test, sorted by name.
-func (w *world) sandboxesWhere(test func(*corev1.Pod) bool) (found []*cluster.Sandbox) {
-	for pod := range store.All[*corev1.Pod](w.Store.View()) {
+func (c *watched) sandboxesWhere(test func(*corev1.Pod) bool) (found []*cluster.Sandbox) {
+	for pod := range store.All[*corev1.Pod](c.Store.View()) {
 		if !test(pod) {
 			continue
 		}
-		for _, m := range w.Machines {
+		for _, m := range c.Machines {
 			if s := m.Pods[pod.UID]; s != nil {
 				found = append(found, s)
 			}
@@ -138,25 +138,25 @@ func (w *world) sandboxesWhere(test func(*corev1.Pod) bool) (found []*cluster.Sa
 }
 
 // sides resolves two targets as the sides of a link. "everything else" is the complement of the other side.
-func (w *world) sides(a, b scenarios.Target) (from, to network.Side, err error) {
+func (c *watched) sides(a, b scenarios.Target) (from, to network.Side, err error) {
 	if a.Kind == scenarios.TargetRest {
-		to, from, err = w.sides(b, a)
+		to, from, err = c.sides(b, a)
 		return from, to, err
 	}
-	if from, err = w.side(a); err != nil {
+	if from, err = c.side(a); err != nil {
 		return from, to, err
 	}
 	if b.Kind == scenarios.TargetRest {
 		return from, from.Rest(), nil
 	}
-	to, err = w.side(b)
+	to, err = c.side(b)
 	return from, to, err
 }
 
 // machinesOf returns the machines that a target means now.
-func (w *world) machinesOf(t scenarios.Target) (found []*cluster.Machine, err error) {
-	side, err := w.side(t)
-	for _, m := range w.Machines {
+func (c *watched) machinesOf(t scenarios.Target) (found []*cluster.Machine, err error) {
+	side, err := c.side(t)
+	for _, m := range c.Machines {
 		if err == nil && !m.Gone && side.Has(m.Place) {
 			found = append(found, m)
 		}
@@ -165,9 +165,9 @@ func (w *world) machinesOf(t scenarios.Target) (found []*cluster.Machine, err er
 }
 
 // side resolves a target as a side of a link.
-func (w *world) side(t scenarios.Target) (network.Side, error) {
-	m, err := w.meaning(t)
-	side := network.Side{Cluster: w.ClusterName, Nodes: m.nodes, Zones: m.zones, Clients: m.clients, ControlPlane: m.controlPlane}
+func (c *watched) side(t scenarios.Target) (network.Side, error) {
+	m, err := c.meaning(t)
+	side := network.Side{Cluster: c.ClusterName, Nodes: m.nodes, Zones: m.zones, Clients: m.clients, ControlPlane: m.controlPlane}
 	for _, s := range m.pods {
 		side.Pods = append(side.Pods, s.Place.Pod)
 	}

@@ -14,25 +14,25 @@ import (
 )
 
 // someNodes returns the nodes of a target that can have several. It looks up labels in the API server.
-func (w *world) someNodes(t scenarios.Target) (m meant, err error) {
+func (c *watched) someNodes(t scenarios.Target) (m meant, err error) {
 	switch t.Kind {
 	case scenarios.TargetEveryNode:
-		for _, machine := range w.Machines {
+		for _, machine := range c.Machines {
 			if !machine.Gone {
 				m.nodes = append(m.nodes, machine.Place.Node)
 			}
 		}
 	case scenarios.TargetNodesWith:
 		selector := labels.SelectorFromSet(t.Labels)
-		for node := range store.All[*corev1.Node](w.Store.View()) {
+		for node := range store.All[*corev1.Node](c.Store.View()) {
 			if selector.Matches(labels.Set(node.Labels)) {
 				m.nodes = append(m.nodes, node.Name)
 			}
 		}
 	case scenarios.TargetNodesOf:
-		m.nodes = placesOf(w.podsOf(t.Set), func(s *cluster.Sandbox) string { return s.Place.Node })
+		m.nodes = placesOf(c.podsOf(t.Set), func(s *cluster.Sandbox) string { return s.Place.Node })
 	case scenarios.TargetNodeOf:
-		of, err := w.pods(*t.Of)
+		of, err := c.pods(*t.Of)
 		if err != nil {
 			return m, err
 		}
@@ -45,15 +45,15 @@ func (w *world) someNodes(t scenarios.Target) (m meant, err error) {
 }
 
 // someZones returns the zones of a target that can have several.
-func (w *world) someZones(t scenarios.Target) (m meant, err error) {
+func (c *watched) someZones(t scenarios.Target) (m meant, err error) {
 	if t.Kind == scenarios.TargetZoneOf {
-		of, err := w.pods(*t.Of)
+		of, err := c.pods(*t.Of)
 		if err != nil {
 			return m, err
 		}
 		m.zones = placesOf(of, func(s *cluster.Sandbox) string { return s.Place.Zone })
 	} else {
-		for _, machine := range w.Machines {
+		for _, machine := range c.Machines {
 			if machine.Gone {
 				continue
 			}
@@ -80,9 +80,9 @@ func placesOf(pods []*cluster.Sandbox, place func(*cluster.Sandbox) string) (nam
 }
 
 // together resolves all parts of a target. Each must exist.
-func (w *world) together(t scenarios.Target) (all meant, err error) {
+func (c *watched) together(t scenarios.Target) (all meant, err error) {
 	for _, of := range t.Among {
-		m, err := w.meaning(of)
+		m, err := c.meaning(of)
 		if err != nil {
 			return all, err
 		}
@@ -98,31 +98,31 @@ func (w *world) together(t scenarios.Target) (all meant, err error) {
 }
 
 // chosen returns one of the existing parts of a target or, if it has only one part, one of the items that this part means.
-func (w *world) chosen(t scenarios.Target) (meant, error) {
+func (c *watched) chosen(t scenarios.Target) (meant, error) {
 	var there []meant
 	var missing error
 	for _, of := range t.Among {
-		if m, err := w.meaning(of); err != nil {
+		if m, err := c.meaning(of); err != nil {
 			missing = cmp.Or(missing, err)
 		} else {
 			there = append(there, m)
 		}
 	}
 	if len(t.Among) == 1 && len(there) == 1 {
-		there = w.singles(there[0])
+		there = c.singles(there[0])
 	}
 	if len(there) == 0 {
 		return meant{}, missing
 	}
-	return there[w.Dice.Choose("target", t.Text, len(there))], nil
+	return there[c.Dice.Choose("target", t.Text, len(there))], nil
 }
 
 // singles splits a resolved target into single items. It omits machines without power, unless there are no others.
-func (w *world) singles(m meant) (all []meant) {
+func (c *watched) singles(m meant) (all []meant) {
 	for _, s := range m.pods {
 		all = append(all, meant{pods: []*cluster.Sandbox{s}})
 	}
-	up := slices.DeleteFunc(slices.Clone(m.nodes), func(name string) bool { return w.MachineOf[name] != nil && w.MachineOf[name].Down != nil })
+	up := slices.DeleteFunc(slices.Clone(m.nodes), func(name string) bool { return c.MachineOf[name] != nil && c.MachineOf[name].Down != nil })
 	if len(up) == 0 {
 		up = m.nodes
 	}
@@ -137,12 +137,12 @@ func (w *world) singles(m meant) (all []meant) {
 
 // sidesOf divides the running members of a set into a majority and a minority. The majority has just over half of the voters: the primary, if
 // there is one, and others chosen by the seed. Calls at the same time return the same choice.
-func (w *world) sidesOf(set string) (majority, minority []*cluster.Sandbox, err error) {
-	members := w.MembersOf(w.setNamed(set))
-	voters, primary := 0, w.primaryOf(w.setNamed(set))
+func (c *watched) sidesOf(set string) (majority, minority []*cluster.Sandbox, err error) {
+	members := c.MembersOf(c.setNamed(set))
+	voters, primary := 0, c.primaryOf(c.setNamed(set))
 	drawn := map[*cluster.Process]uint64{}
 	for _, p := range members {
-		drawn[p] = w.Dice.At("side", p.Sandbox.Name(), uint64(w.Now()))
+		drawn[p] = c.Dice.At("side", p.Sandbox.Name(), uint64(c.Now()))
 		voters = max(voters, len(p.State().Voters))
 	}
 	if primary != nil {

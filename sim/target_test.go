@@ -23,7 +23,7 @@ func meantAt(t *testing.T, steps string, texts ...string) map[string][]string {
 	s, err := scenarios.Parse("targets.yaml", []byte(file), fstest.MapFS{})
 	require.NoError(t, err)
 	found := map[string][]string{}
-	_, err = runWith(context.Background(), s, Options{Seed: 1}, func(w *world) {
+	_, err = runWith(context.Background(), s, Options{Seed: 1}, func(w *watched) {
 		w.Loop.Push(asked, func() {
 			for _, step := range s.Steps[len(s.Steps)-len(texts):] {
 				target := step.Do.(scenarios.Hold).From
@@ -71,7 +71,7 @@ func TestMajorityHasThePrimary(t *testing.T) {
 	s, err := scenarios.Parse("sides.yaml", []byte("for: 50s\n"+head("Parallel", 3)+"- {at: 1s, heal: all}\n"), fstest.MapFS{})
 	require.NoError(t, err)
 	sides := map[string]bool{}
-	_, err = runWith(context.Background(), s, Options{Seed: 1}, func(w *world) {
+	_, err = runWith(context.Background(), s, Options{Seed: 1}, func(w *watched) {
 		for at := 40 * time.Second; at < 49*time.Second; at += time.Second / 2 {
 			w.Loop.Push(at, func() {
 				majority, minority, err := w.sidesOf("db")

@@ -13,44 +13,64 @@ import (
 	"statefulsim/sim/trace"
 )
 
+// judgeData checks at the end of the run what the databases of a cluster have done with the requests of its clients.
+func (c *watched) judgeData() {
+	if len(c.clients) == 0 {
+		return
+	}
+	c.judgeHistories(c.survivors((*cluster.Process).Kept))
+	if c.Scenario.Drill != nil {
+		c.judgeServed()
+	}
+}
+
+// history returns the operations of the cluster's clients.
+func (c *watched) history() []invariants.Operation {
+	all := c.world.rec.History
+	if len(c.clients) == len(c.world.clients) {
+		return all
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(op invariants.Operation) bool { return c.world.clients[op.Client].in != c })
+}
+
 // judgeHistories checks the clients' histories at the end of the run: that each register is linearizable, and that no acknowledged write is
 // missing from applied, which has the values written to each register, oldest first.
-func (w *world) judgeHistories(applied map[string][]string) {
-	all := w.rec.History
-	if ok, message := invariants.Linearizable(w.promised(all)); !ok {
-		w.violate("linearizable", message)
+func (c *watched) judgeHistories(applied map[string][]string) {
+	all := c.history()
+	if ok, message := invariants.Linearizable(c.promised(all)); !ok {
+		c.world.violate("linearizable", message)
 	}
-	w.judgeReads()
-	for _, lost := range invariants.Lost(all, w.asSeen(applied)) {
-		c := w.clients[lost.Client]
-		c.result.Lost++
-		w.rec.Lost = append(w.rec.Lost, LostWrite{Client: lost.Client, Key: lost.Key, Value: lost.Value, At: lost.Return})
+	c.judgeReads()
+	for _, lost := range invariants.Lost(all, c.asSeen(applied)) {
+		cl := c.world.clients[lost.Client]
+		cl.result.Lost++
+		c.world.rec.Lost = append(c.world.rec.Lost, LostWrite{Client: lost.Client, Key: lost.Key, Value: lost.Value, At: lost.Return})
 		set := setOf(lost.Key)
-		if w.Altered[set] { // somebody has deleted or replaced its data
-			w.blameNobody(set)
+		if c.Altered[set] { // somebody has deleted or replaced its data
+			c.blameNobody(set)
 			continue
 		}
-		w.blameFailover(lost)
-		if !w.Scenario.Runs[set.Name].Promises(c.spec.Consistency, "").Durable {
+		c.blameFailover(lost)
+		if !c.Scenario.Runs[set.Name].Promises(cl.spec.Consistency, "").Durable {
 			continue
 		}
-		w.violate("no-acknowledged-write-lost", "client "+c.spec.Name+"'s write "+lost.Key+"="+lost.Value+" was acknowledged at "+
+		c.world.violate("no-acknowledged-write-lost", "client "+cl.spec.Name+"'s write "+lost.Key+"="+lost.Value+" was acknowledged at "+
 			""+trace.Seconds(lost.Return)+", but is missing at the end")
 	}
 }
 
 // judgeServed records the acknowledged writes that no member can serve at the end. People who recover a database need a member with the data:
 // a volume that no process can open, or files of a lost disk that are still open, bring nothing back.
-func (w *world) judgeServed() {
-	w.rec.Unserved = w.missing((*cluster.Process).Holds)
-	if len(w.rec.Unserved) > 0 {
-		w.rec.Destroyed = w.missing((*cluster.Process).Stored)
+func (c *watched) judgeServed() {
+	c.world.rec.Unserved = c.missing((*cluster.Process).Holds)
+	if len(c.world.rec.Unserved) > 0 {
+		c.world.rec.Destroyed = c.missing((*cluster.Process).Stored)
 	}
 }
 
 // missing returns the acknowledged writes that no member has, of those that count.
-func (w *world) missing(counts func(*cluster.Process) bool) (all []LostWrite) {
-	for _, op := range invariants.Lost(w.rec.History, w.asSeen(w.survivors(counts))) {
+func (c *watched) missing(counts func(*cluster.Process) bool) (all []LostWrite) {
+	for _, op := range invariants.Lost(c.history(), c.asSeen(c.survivors(counts))) {
 		all = append(all, LostWrite{Client: op.Client, Key: op.Key, Value: op.Value, At: op.Return})
 	}
 	return all
@@ -58,24 +78,24 @@ func (w *world) missing(counts func(*cluster.Process) bool) (all []LostWrite) {
 
 // asSeen returns the surviving values of each register as its clients see them: if their Service has led them to another set, as after a restore
 // beside the old one, those of the other set.
-func (w *world) asSeen(applied map[string][]string) map[string][]string {
+func (c *watched) asSeen(applied map[string][]string) map[string][]string {
 	latest := map[store.Key]*invariants.Operation{} // through each Service
-	for _, c := range w.clients {
-		if n := len(c.history); n > 0 {
-			if last := latest[c.service()]; last == nil || last.Call < c.history[n-1].Call {
-				latest[c.service()] = &c.history[n-1]
+	for _, cl := range c.clients {
+		if n := len(cl.history); n > 0 {
+			if last := latest[cl.service()]; last == nil || last.Call < cl.history[n-1].Call {
+				latest[cl.service()] = &cl.history[n-1]
 			}
 		}
 	}
 	homes := map[string][]string{} // for each register, those that its clients use now
 	moved := false
-	for _, c := range w.clients {
-		last := latest[c.service()]
+	for _, cl := range c.clients {
+		last := latest[cl.service()]
 		if last == nil {
 			continue
 		}
 		home := setOf(last.Key)
-		for r, name := range c.keys {
+		for r, name := range cl.keys {
 			now := registerOf(home, r.key)
 			moved = moved || now != name
 			if !slices.Contains(homes[name], now) {
@@ -103,18 +123,18 @@ type use struct {
 }
 
 // promises returns what each set promises to each of its clients, given the consistency levels of all that write to it.
-func (w *world) promises() map[use]lang.Promise {
+func (c *watched) promises() map[use]lang.Promise {
 	all := map[use]lang.Promise{}
-	for _, c := range w.clients {
-		for r := range c.keys {
-			all[use{r.set.Name, c.number}] = lang.Promise{Fresh: true, Linearizable: true}
+	for _, cl := range c.clients {
+		for r := range cl.keys {
+			all[use{r.set.Name, cl.number}] = lang.Promise{Fresh: true, Linearizable: true}
 		}
 	}
 	for u, p := range all {
-		for _, writer := range w.clients {
+		for _, writer := range c.clients {
 			if _, uses := all[use{u.set, writer.number}]; uses && (writer.spec.Writes || writer.number == u.client) {
-				reads := w.clients[u.client].spec.Consistency
-				is := w.Scenario.Runs[u.set].Promises(writer.spec.Consistency, reads)
+				reads := c.world.clients[u.client].spec.Consistency
+				is := c.Scenario.Runs[u.set].Promises(writer.spec.Consistency, reads)
 				p.Fresh, p.Linearizable = p.Fresh && is.Fresh, p.Linearizable && is.Linearizable
 			}
 		}
@@ -124,8 +144,8 @@ func (w *world) promises() map[use]lang.Promise {
 }
 
 // promised omits the reads that are not promised to be linearizable, and the registers of sets that promise this to nobody.
-func (w *world) promised(all []invariants.Operation) []invariants.Operation {
-	promises, some := w.promises(), map[string]bool{}
+func (c *watched) promised(all []invariants.Operation) []invariants.Operation {
+	promises, some := c.promises(), map[string]bool{}
 	for u, p := range promises {
 		some[u.set] = some[u.set] || p.Linearizable
 	}
@@ -136,16 +156,16 @@ func (w *world) promised(all []invariants.Operation) []invariants.Operation {
 }
 
 // judgeReads records the reads that returned old values. The first one of each client that was promised better is a violation.
-func (w *world) judgeReads() {
-	promises := w.promises()
-	for _, old := range invariants.Old(w.rec.History) {
-		set, c := setOf(old.Key), w.clients[old.Client]
-		if w.Altered[set] {
+func (c *watched) judgeReads() {
+	promises := c.promises()
+	for _, old := range invariants.Old(c.history()) {
+		set, cl := setOf(old.Key), c.world.clients[old.Client]
+		if c.Altered[set] {
 			continue
 		}
-		w.rec.Old = append(w.rec.Old, old)
-		if c.result.Old++; c.result.Old == 1 && promises[use{set.Name, old.Client}].Fresh {
-			w.violate("no-old-read", "client "+c.spec.Name+"'s read of "+old.Key+" at "+trace.Seconds(old.Call)+" returned "+strconv.Quote(old.Value)+
+		c.world.rec.Old = append(c.world.rec.Old, old)
+		if cl.result.Old++; cl.result.Old == 1 && promises[use{set.Name, old.Client}].Fresh {
+			c.world.violate("no-old-read", "client "+cl.spec.Name+"'s read of "+old.Key+" at "+trace.Seconds(old.Call)+" returned "+strconv.Quote(old.Value)+
 				", although "+strconv.Quote(old.Missed.Value)+" was acknowledged at "+trace.Seconds(old.Missed.Return))
 		}
 	}
@@ -185,9 +205,9 @@ func (w *world) judgeBreaks() {
 }
 
 // blameNobody records that it is not known how many writes the failovers of a set have lost.
-func (w *world) blameNobody(set store.Key) {
-	for i := range w.rec.Failovers {
-		if f := &w.rec.Failovers[i]; f.Set == DisplayName(set.Namespace, set.Name) {
+func (c *watched) blameNobody(set store.Key) {
+	for i := range c.world.rec.Failovers {
+		if f := &c.world.rec.Failovers[i]; f.Cluster == c.ClusterName && f.Set == DisplayName(set.Namespace, set.Name) {
 			f.Altered = true
 		}
 	}
@@ -195,12 +215,12 @@ func (w *world) blameNobody(set store.Key) {
 
 // blameFailover attributes a lost write to the first failover of its set that ended after the write was acknowledged. If there is none,
 // because an old primary acknowledged the write later, it uses the last failover.
-func (w *world) blameFailover(lost invariants.Operation) {
+func (c *watched) blameFailover(lost invariants.Operation) {
 	set := setOf(lost.Key)
 	var last *Failover
-	for i := range w.rec.Failovers {
-		f := &w.rec.Failovers[i]
-		if f.Set != DisplayName(set.Namespace, set.Name) {
+	for i := range c.world.rec.Failovers {
+		f := &c.world.rec.Failovers[i]
+		if f.Cluster != c.ClusterName || f.Set != DisplayName(set.Namespace, set.Name) {
 			continue
 		}
 		if last = f; f.end() >= lost.Return {

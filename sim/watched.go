@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"statefulsim/controller/store"
-	"statefulsim/network"
 	"statefulsim/sim/cluster"
 	"statefulsim/sim/core"
 	"statefulsim/sim/invariants"
@@ -17,6 +16,12 @@ import (
 type watched struct {
 	*cluster.Cluster
 	world *world
+
+	clients   []*client    // those that use its Services
+	terminals []*terminal  // running kubectl commands
+	upgrade   *replacement // the latest upgrade of nodes, or nil
+	facts     keptFacts
+	told      tally // the Kubernetes Events, for expressions that read them
 
 	invariants []invariant
 	step       invariants.Step // the changes since the last check
@@ -32,39 +37,32 @@ type watched struct {
 }
 
 // addCluster adds an empty cluster with a running control plane.
-func (w *world) addCluster(run *core.Run, net *network.Network, disks *volume.Disks) *watched {
+func (w *world) addCluster(run *core.Run, disks *volume.Disks) *watched {
 	c := &watched{
-		world: w, invariants: newInvariants(),
+		world: w, invariants: newInvariants(), facts: newKeptFacts(),
 		live: map[string][]*cluster.Process{}, writers: map[workload.Part][]*cluster.Process{}, primacies: map[primacy]int{}, led: map[*cluster.Process][]string{},
 		failovers: failovers{primaries: map[workload.Part]*cluster.Process{}, members: map[store.Key]map[string]gone{}, last: map[workload.Part]int{}},
 	}
-	c.Cluster = cluster.New(run, w.rec.Scenario, net, disks, c)
+	c.Cluster = cluster.New(run, w.Scenario, w.network, disks, c)
 	c.step.Before = c.Store.View()
 	w.clusters = append(w.clusters, c)
 	return c
 }
 
-// isFirst reports whether this is the cluster of the clients, steps and expectations.
-func (c *watched) isFirst() bool { return c.world.clusters[0] == c }
-
 // The following methods implement cluster.Observer.
 
 func (c *watched) Changed(change store.Change, seq int) {
 	c.step.Changes = append(c.step.Changes, change)
-	if c.isFirst() {
-		c.world.judge.changed(change)
-	}
+	c.facts.changed(change)
+	c.touch(readBy[change.Kind])
 	c.failovers.changed(c, change, seq)
 }
 
 func (c *watched) Announced(change store.Change, seq int) {
-	if !c.isFirst() {
-		return
-	}
-	for _, cl := range c.world.clients {
+	for _, cl := range c.clients {
 		cl.watch(change, seq)
 	}
-	for _, t := range c.world.terminals {
+	for _, t := range c.terminals {
 		t.watch(change)
 	}
 }
@@ -81,9 +79,8 @@ func (c *watched) DiskMoved(id string) {
 }
 
 func (c *watched) DiskPaced(id string) {
-	if c.isFirst() {
-		c.world.judge.diskPaced(c.Volumes[id])
-	}
+	c.facts.claims.touch(c.facts.claimed[volumeKey(c.Volumes[id])]...)
+	c.touch(claims)
 }
 
 func (c *watched) PeersChanged() {
@@ -101,7 +98,7 @@ func (c *watched) Ended(p *cluster.Process, seq int) {
 	c.step.Stopped = append(c.step.Stopped, processFacts(p))
 	c.world.rec.noteEnd(p, c.Now(), seq)
 	c.endedBeside(p, seq)
-	c.world.serverEnded(p)
+	c.serverEnded(p)
 }
 
 func (c *watched) Serving(p *cluster.Process, request any, answer workload.Reply) workload.Reply {
@@ -112,7 +109,7 @@ func (c *watched) Serving(p *cluster.Process, request any, answer workload.Reply
 }
 
 func (c *watched) Connected(p *cluster.Process) (n int) {
-	for _, cl := range c.world.clients {
+	for _, cl := range c.clients {
 		if c.Sandboxes[cl.latest] == p.Sandbox && cl.active() && cl.runs() {
 			n++
 		}

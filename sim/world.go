@@ -14,16 +14,17 @@ import (
 
 // world has the complete state of a run. Only the loop's goroutine uses it.
 type world struct {
-	*watched            // the cluster of the clients, steps and expectations
-	clusters []*watched // all clusters, this one first
+	*core.Run // the present
+	Scenario  *scenarios.Scenario
+	network   *network.Network
+	clusters  []*watched
 
-	clients   []*client
-	terminals []*terminal  // running kubectl commands
-	steps     []*stepState // the scenario's steps
-	faults    []fault      // active faults of steps, oldest first
-	errands   []*errand    // running operations of steps that end by themselves
-	upgrade   *replacement // the latest upgrade of nodes, or nil
-	broken    bool         // an invariant or an expectation has failed
+	clients []*client    // of all clusters
+	steps   []*stepState // the scenario's steps
+	faults  []fault      // active faults of steps, oldest first
+	errands []*errand    // running operations of steps that end by themselves
+	healed  int          // the event that last healed a fault
+	broken  bool         // an invariant or an expectation has failed
 
 	judge     *judge
 	liveness  *liveness // nil: not checked
@@ -36,18 +37,20 @@ type world struct {
 // usualEvents is the capacity for the events of a run of two minutes.
 const usualEvents = 1 << 14
 
-// newWorld returns a world whose only content is a running control plane.
-func newWorld(s *scenarios.Scenario, seed uint64, disks *volume.Disks, out io.Writer) *world {
+// newWorld returns a world, and the cluster that the scenario is about. Its only content is a running control plane.
+func newWorld(s *scenarios.Scenario, seed uint64, disks *volume.Disks, out io.Writer) (*world, *watched) {
 	w := &world{
-		rec:     &Recording{Scenario: s, Seed: seed, Events: make([]Event, 0, usualEvents), Frames: make([]Frame, 0, usualEvents/8)},
-		volumes: disks, tape: trace.NewTape(out), retention: retentionFor(s.For),
+		Scenario: s,
+		rec:      &Recording{Scenario: s, Seed: seed, Events: make([]Event, 0, usualEvents), Frames: make([]Frame, 0, usualEvents/8)},
+		volumes:  disks, tape: trace.NewTape(out), retention: retentionFor(s.For),
 	}
-	run := core.New(s, seed, w.record)
-	w.judge = &judge{w: w, watches: map[*scenarios.Expr]*scenarios.Watch{}, facts: newKeptFacts()}
-	w.watched = w.addCluster(run, network.New(func(purpose string, n uint64) uint64 { return run.Dice.At("network", purpose, n) }, run.Draw), disks)
+	w.Run = core.New(s, seed, w.record)
+	w.network = network.New(func(purpose string, n uint64) uint64 { return w.Dice.At("network", purpose, n) }, w.Draw)
+	w.judge = &judge{w: w, watches: map[*scenarios.Expr]*scenarios.Watch{}}
+	w.judge.in = w.addCluster(w.Run, disks)
 	w.judge.expectAll()
 	w.liveness = newLiveness(w)
-	return w
+	return w, w.judge.in
 }
 
 // record adds an event to the recording and to the trace, and returns its number. It removes the directory of the volumes from errors, since
