@@ -283,5 +283,5 @@ func TestBreakable(t *testing.T) {
 	for _, i := range invariants.Invariants() {
 		names = append(names, i.Name)
 	}
-	require.Equal(t, append(names, "linearizable", "no-acknowledged-write-lost", recovers), scenarios.Breakable)
+	require.Equal(t, append(names, "linearizable", "no-old-read", "no-acknowledged-write-lost", recovers), scenarios.Breakable)
 }

@@ -141,7 +141,7 @@ func transcript(rec *Recording) string {
 		}
 	}
 	for _, c := range rec.Clients {
-		fmt.Fprintf(&b, "client %+v\n", c)
+		fmt.Fprintln(&b, "client", strings.Replace(fmt.Sprintf("%+v", c), " Old:0}", "}", 1))
 	}
 	for _, p := range rec.Pods {
 		fmt.Fprintf(&b, "pod %+v\n", p)

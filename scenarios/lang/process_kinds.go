@@ -13,6 +13,7 @@ var ProcessKinds = []ProcessKind{
 	{Name: Raft, Family: Quorum, Software: "hashicorp/raft", Stores: true, Leads: true, Turn: "term", Promises: Consensus, Options: raftOptions},
 	{Name: Replicated, Family: Primary, Stores: true, Leads: true, Turn: "timeline", Promises: replicatedPromises, Options: replicatedOptions,
 		Defaults: func(p *Process) { p.Replication = usualReplication }},
+	gossipKind,
 }
 
 // The names of kinds that other packages tell apart.

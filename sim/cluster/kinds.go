@@ -2,7 +2,10 @@ package cluster
 
 import (
 	"statefulsim/sim/workload"
+	"statefulsim/sim/workload/gossip"
 )
 
 // Databases lists the kinds whose programs share nothing and have no goroutines.
-var Databases = []workload.Kind{}
+var Databases = []workload.Kind{
+	gossip.Kind,
+}
