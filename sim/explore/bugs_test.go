@@ -61,6 +61,7 @@ func TestBugsAreFound(t *testing.T) {
 	page, seeds := table(t)
 	var lines []string
 	for _, bug := range sim.Bugs() {
+		row := regexp.MustCompile("(?m)^\\| `" + bug.Name + "` .*$").FindString(page) // it stays if -run leaves the bug out
 		t.Run(bug.Name, func(t *testing.T) {
 			f := find{bug: bug, seed: seeds[bug.Name]}
 			if text, err := os.ReadFile(f.file()); err == nil {
@@ -71,8 +72,11 @@ func TestBugsAreFound(t *testing.T) {
 				require.NoError(t, os.WriteFile(f.file(), []byte(f.left), 0o644))
 			}
 			require.True(t, f.good(t), "no longer found at seed %d: run the test with -update", f.seed)
-			lines = append(lines, f.row(t))
+			row = f.row(t)
 		})
+		if row != "" {
+			lines = append(lines, row)
+		}
 	}
 	text := tablePattern.ReplaceAllString(page, "${1}"+strings.Join(lines, "\n")+"\n${3}")
 	if *update {
