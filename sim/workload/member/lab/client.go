@@ -19,6 +19,7 @@ type Client struct {
 	Waits   bool          // it begins no request while one is unanswered
 	At      int           // the member that it uses
 	Stays   bool          // it knows no other
+	Spreads bool          // it uses the members in turn, as gRPC does
 
 	Errors map[string]int // how often it has got each
 
@@ -76,6 +77,9 @@ func (c *Client) tick() {
 		request = workload.Write{Key: key, Value: strconv.Itoa(c.number) + "." + strconv.Itoa(c.begun), Level: c.Level}
 	}
 	at := c.At
+	if c.Spreads {
+		at = c.begun % c.lab.Members
+	}
 	c.lab.send(c.number, at, request, c.Timeout, func(_ any, err error) { c.answered(at, err) })
 }
 

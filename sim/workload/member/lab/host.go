@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -132,6 +133,7 @@ func (p *process) Awake(f func()) {
 
 func (p *process) Self() workload.Self                   { return p.self }
 func (p *process) Configuration() workload.Configuration { return workload.Configuration(p.lab.Told) }
+func (p *process) Set() *appsv1.StatefulSet              { return nil }
 func (p *process) Ended() bool                           { return p.ended }
 func (p *process) Stopping() bool                        { return p.stopping }
 func (p *process) Health(int)                            {}
