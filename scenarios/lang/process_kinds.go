@@ -14,6 +14,7 @@ var ProcessKinds = []ProcessKind{
 	{Name: Replicated, Family: Primary, Stores: true, Leads: true, Turn: "timeline", Promises: replicatedPromises, Options: replicatedOptions,
 		Defaults: func(p *Process) { p.Replication = usualReplication }},
 	gossipKind,
+	etcdKind,
 }
 
 // The names of kinds that other packages tell apart.

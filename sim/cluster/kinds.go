@@ -2,10 +2,12 @@ package cluster
 
 import (
 	"statefulsim/sim/workload"
+	"statefulsim/sim/workload/etcd"
 	"statefulsim/sim/workload/gossip"
 )
 
 // Databases lists the kinds whose programs share nothing and have no goroutines.
 var Databases = []workload.Kind{
+	etcd.Kind,
 	gossip.Kind,
 }

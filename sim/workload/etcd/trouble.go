@@ -1,0 +1,93 @@
+package etcd
+
+import (
+	"fmt"
+
+	"statefulsim/controller/identity"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/trace"
+)
+
+const reconfiguration = "etcd.io/docs/v3.6/op-guide/runtime-configuration"
+
+// The troubles that are the same for all members.
+var (
+	noLeader   = &trace.Trouble{Says: "etcdserver: no leader"}
+	asking     = &trace.Trouble{Says: "it asks the others whether there is a cluster"}
+	waiting    = &trace.Trouble{Says: "its start script waits for a healthy cluster to add the member to"}
+	publishing = &trace.Trouble{Says: "it has not published itself to the cluster yet"}
+	hasty      = &trace.Trouble{
+		Says: "--election-timeout should be at least as 5 times as --heartbeat-interval", Source: "etcd-io/etcd: server/embed/config.go",
+		Rule:     "etcd does not start unless an election timeout has room for five heartbeats.",
+		Remedies: []trace.Remedy{{Note: "Raise --election-timeout to ten times --heartbeat-interval."}},
+	}
+)
+
+// enrol returns the remedy that adds the member through another one, after these commands of etcdctl member.
+func (s *Server) enrol(other, note string, verbs ...string) []trace.Remedy {
+	var steps []trace.Order
+	for _, verb := range verbs {
+		steps = append(steps, trace.Order{Pod: other, Command: "etcdctl member " + verb + " " + s.Pod.Name})
+	}
+	return []trace.Remedy{{Steps: append(steps, trace.Order{Pod: s.ID, Command: rejoin}), Note: note}}
+}
+
+func (s *Server) lostData(other, says, rule string) *trace.Trouble {
+	return &trace.Trouble{Says: says, Rule: rule, Source: reconfiguration + ", \"Replace a failed machine\"",
+		Remedies: s.enrol(other, "Replace the member: it gets a new ID, and the leader sends it the data. The others must have a quorum.", removes, adds)}
+}
+
+func (s *Server) bootstrapped(other string) *trace.Trouble {
+	return s.lostData(other, "member has already been bootstrapped",
+		"The cluster remembers that this member has started before, but its data directory is empty. It has forgotten its votes and its entries, so etcd does not let it start under its old ID.")
+}
+
+func (s *Server) outOfRange() *trace.Trouble {
+	return s.lostData(s.leader.Name, "panic: tocommit is out of range. Was the raft log corrupted, truncated, or lost?",
+		"The leader remembers which entries this member has acknowledged. A member that no longer has them panics at the first heartbeat.")
+}
+
+func (s *Server) wasRemoved(other string) *trace.Trouble {
+	t := &trace.Trouble{Says: "the member has been permanently removed from the cluster", Source: reconfiguration + ", \"Remove a member\"",
+		Rule: "The cluster never accepts the ID of a removed member again. The pod can only join as a new member, with an empty data directory."}
+	if s.onStart == lang.EtcdNothing {
+		t.Remedies = s.enrol(other, "Add it as a new member, unless that is done, and start it without its old data.", adds)
+	}
+	return t
+}
+
+func (s *Server) unlisted(other, says string) *trace.Trouble {
+	return &trace.Trouble{Says: says, Source: reconfiguration + ", \"Add a new member\"",
+		Rule:     "A new pod is not a member until somebody adds it to the cluster, and starts it with the new list of members.",
+		Remedies: s.enrol(other, "Add one member at a time.", adds)}
+}
+
+func (s *Server) noCluster() *trace.Trouble {
+	return &trace.Trouble{Says: "cannot fetch cluster info from peer urls", Source: "etcd-io/etcd: server/etcdserver/bootstrap.go",
+		Rule: "With --initial-cluster-state=existing a member without data starts only if another member answers. A first start needs the state new."}
+}
+
+// leaderless returns why it has no leader. That needs a person if the set was scaled below the quorum.
+func (s *Server) leaderless() *trace.Trouble {
+	set := s.Host.Set()
+	if set == nil {
+		return noLeader
+	}
+	ordinal := func(name string) int { _, n := identity.OfName(name); return n - identity.Start(set) }
+	if s.members.majority(func(m seat) bool { return ordinal(m.Name) < identity.Replicas(set) }) {
+		return noLeader
+	}
+	replicas := 0
+	for _, name := range s.members.names {
+		replicas = max(replicas, ordinal(name)+1)
+	}
+	return &trace.Trouble{
+		Says: noLeader.Says + ", and the StatefulSet has too few replicas for a quorum", Source: reconfiguration + ", \"Change the cluster size\"",
+		Rule: "Scaling down removes pods, not members. The members without a pod still count, and only a quorum can remove them.",
+		Remedies: []trace.Remedy{
+			{Steps: []trace.Order{{Command: fmt.Sprintf("kubectl scale statefulset %s --replicas=%d -n %s", set.Name, replicas, set.Namespace)}},
+				Note: "Bring the members back. Then remove each with etcdctl before its pod goes."},
+			{Steps: []trace.Order{{Pod: s.ID, Command: forceNew}}, Note: "Continue with this member alone, and with what it knows to be committed.", Loses: true},
+		},
+	}
+}
