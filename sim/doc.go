@@ -12,7 +12,8 @@
 //	sim                                      one run: steps, faults, clients, expectations, the Recording
 //	sim/cluster                              one cluster: API server, control plane, machines, DNS, storage
 //	sim/workload/…                           what runs in pods, each behind its Host
-//	sim/invariants                                the invariants
+//	sim/workload/member                      what all protocols of databases share; its lab runs them without Kubernetes
+//	sim/invariants                           the invariants
 //	sim/core, sim/trace, sim/engine          virtual time, chance, causes; events; the loop
 //	controller/…, network, volume, raftnode  the rules of Kubernetes, of links and of disks, and real raft peers
 //	controller/store                         the API server in memory
@@ -44,6 +45,12 @@
 //
 // Kubelets have such caches too, but their watches, reports and leases cross the network, as do raft's calls, DNS and the
 // clients' requests. A kubelet drives processes. What a process runs is a workload.Program: a raft peer is one.
+//
+// # Databases
+//
+// A kind of database says in the scenario language whether it stores, whether it has leaders, and what it promises (lang.ProcessKind). Its
+// program reports a workload.MemberState in its own words, and adds up what its members have at the end. Judges and viewers know nothing else
+// about it.
 //
 // # Causes
 //

@@ -134,6 +134,9 @@ func (k *names) target(t lang.Target) (problem, cure string) {
 	case lang.TargetPod:
 		return k.podTarget(t.Name)
 	case lang.TargetPrimary, lang.TargetReplica, lang.TargetMajority, lang.TargetMinority:
+		if (t.Kind == lang.TargetMajority || t.Kind == lang.TargetMinority) && k.runs[t.Set].Stores() {
+			return "", ""
+		}
 		return k.peers(t.Set)
 	case lang.TargetPodsOf, lang.TargetNodesOf:
 		return k.set(t.Set)
