@@ -35,6 +35,7 @@ type Process struct {
 	BootstrapExpect int    // how many peers must see each other before they found the cluster; 0: the first ordinal founds it alone
 	Stays           bool   // a peer that is scaled down does not leave the cluster
 	PeersJSON       bool   // a peer that finds no leader when it starts recovers with the peers in DNS
+	Sealed          bool   // a peer that starts again does nothing until somebody unseals it
 
 	Replication Replication // of Replicated
 

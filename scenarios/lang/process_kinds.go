@@ -10,9 +10,12 @@ import (
 // ProcessKinds lists all kinds. Each is implemented in its own package below sim/workload.
 var ProcessKinds = []ProcessKind{
 	{Name: Plain},
-	{Name: Raft, Family: Quorum, Software: "hashicorp/raft", Stores: true, Leads: true, Turn: "term", Promises: Consensus, Options: raftOptions},
+	{Name: Raft, Family: Quorum, Software: "hashicorp/raft", Stores: true, Leads: true, Turn: "term", Promises: Consensus, Options: raftOptions,
+		Presets: raftPresets},
 	{Name: Replicated, Family: Primary, Stores: true, Leads: true, Turn: "timeline", Promises: replicatedPromises, Options: replicatedOptions,
 		Defaults: func(p *Process) { p.Replication = usualReplication }},
+	zabKind,
+	paxosKind,
 	gossipKind,
 	etcdKind,
 }

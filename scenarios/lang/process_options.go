@@ -94,10 +94,12 @@ var raftOptions = []Option[Process]{
 		func(p *Process) *bool { return &p.Stays }),
 	optional("peersJSON", "whether a peer that finds no leader when it starts recovers with the peers that DNS lists.", trueOrFalse,
 		func(p *Process) *bool { return &p.PeersJSON }),
+	optional("autoUnseal", "whether a peer that starts again goes to work without the command vault operator unseal; true by default, and false "+
+		"for vault unless its configuration has a seal stanza.", opposite, func(p *Process) *bool { return &p.Sealed }),
 }
 
-// timeout returns an option for a duration that hashicorp/raft's ValidateConfig requires to be at least least.
-func timeout(name, doc string, least time.Duration, field func(*Process) *time.Duration) Option[Process] {
+// timeout returns an option for a duration that must be at least least. For raft that is what its ValidateConfig requires.
+func timeout[T any](name, doc string, least time.Duration, field func(*T) *time.Duration) Option[T] {
 	read := func(d *source.Decoder, n *source.Node) time.Duration {
 		length := d.PositiveDuration(n)
 		if length < least && length > 0 {
