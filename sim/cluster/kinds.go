@@ -4,10 +4,14 @@ import (
 	"statefulsim/sim/workload"
 	"statefulsim/sim/workload/etcd"
 	"statefulsim/sim/workload/gossip"
+	"statefulsim/sim/workload/paxos"
+	"statefulsim/sim/workload/zab"
 )
 
 // Databases lists the kinds whose programs share nothing and have no goroutines.
 var Databases = []workload.Kind{
 	etcd.Kind,
 	gossip.Kind,
+	paxos.Kind,
+	zab.Kind,
 }

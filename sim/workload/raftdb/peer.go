@@ -27,6 +27,9 @@ type Peer struct {
 	waiting           map[uint64]workload.Reply // pending requests to raft
 	asked             uint64
 
+	sealed   bool // it waits to be unsealed: see startsSealed
+	unsealed bool // somebody has done that, perhaps before it booted
+
 	named     bool // DNS has resolved its name: see awaitName
 	hopes     bool // it is running although it may not belong to a cluster yet: see askToJoin
 	touched   int  // the event that reached it since the last look, or 0
@@ -59,8 +62,15 @@ func (r *Peer) Status() *raftnode.Status { return &r.status }
 // Chain returns the peer's log in the form that the invariants compare.
 func (r *Peer) Chain() *raftnode.Chain { return r.peer.Chain() }
 
-// Boot opens the log. If it is empty, the peer looks for a cluster to join. The first ordinal founds one if there is none.
+// Boot begins to work, unless the peer is sealed.
 func (r *Peer) Boot() {
+	if !r.startsSealed() {
+		r.begin()
+	}
+}
+
+// begin opens the log. If it is empty, the peer looks for a cluster to join. The first ordinal founds one if there is none.
+func (r *Peer) begin() {
 	if dir := r.host.Disk().Dir(); raftnode.Exists(dir) {
 		if raftnode.Restored(dir) {
 			r.host.Replaced()
@@ -138,6 +148,8 @@ func (r *Peer) Ready() error {
 	switch {
 	case r.Listens:
 		return nil
+	case r.sealed:
+		return errSealed
 	case r.peer == nil:
 		return errors.New("does not belong to a cluster yet")
 	case r.status.LeaderID == "":
@@ -156,6 +168,9 @@ func (r *Peer) Lacks() string {
 	if r.joined() {
 		return ""
 	}
+	if r.sealed {
+		return "is sealed"
+	}
 	return "does not belong to a cluster"
 }
 
@@ -172,6 +187,9 @@ func (r *Peer) Serve(request any, answer workload.Reply) {
 		return
 	}
 	switch {
+	case r.sealed:
+		answer(nil, errSealed)
+		return
 	case !r.joined():
 		answer(nil, errNoCluster)
 		return
