@@ -204,14 +204,14 @@ func (c *watched) serverEnded(p *cluster.Process) {
 func (c *client) exchange(op operation, conn connection) {
 	ip := conn.ip
 	in, record := c.in, invariants.Operation{Client: c.number, Key: c.register(ip, op.key), Write: c.spec.Writes, Call: c.in.Now()}
-	var body any = workload.Read{Key: op.key, Level: c.spec.Consistency, Stale: c.spec.Stale}
+	var body any = workload.Read{Key: op.key, Level: c.spec.Consistency, Stale: c.spec.Stale, Direct: c.spec.Direct}
 	kind := "read"
 	if c.spec.Watches {
 		body, kind = workload.Watch{After: c.cache.revision}, "watch"
 	}
 	if c.spec.Writes {
 		record.Value = op.name + "." + strconv.Itoa(op.attempts)
-		body, kind = workload.Write{Key: op.key, Value: record.Value, Level: c.spec.Consistency}, "write"
+		body, kind = workload.Write{Key: op.key, Value: record.Value, Level: c.spec.Consistency, Direct: c.spec.Direct}, "write"
 	}
 	if c.spec.Writes && record.Key != "" {
 		record.Outcome = invariants.Unknown

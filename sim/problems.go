@@ -116,7 +116,7 @@ func updatedFrom(set *appsv1.StatefulSet) int {
 
 // primaryLacks returns the problem of a set's primary, if the set needs one.
 func (c *watched) primaryLacks(set *appsv1.StatefulSet) string {
-	if !c.Scenario.Runs[set.Name].Leads() {
+	if runs := c.Scenario.Runs[set.Name]; !runs.Leads() || runs.Joins != "" { // the primary may be in the set that it joins
 		return ""
 	}
 	switch n := len(c.writers[workload.Part{Set: store.KeyOf(set)}]); n {

@@ -64,13 +64,20 @@ type namedKind struct {
 }
 
 // newProgram returns the program of a container. The container that serves the pod's address runs the process that the scenario sets for the
-// pod's set.
+// pod's set, and its kind may run more in the others.
 func (p *Process) newProgram() workload.Program {
 	s, seat := p.Sandbox, newSeat(p)
 	if p.Container == s.Main {
 		for _, k := range p.cluster().Kinds {
 			if k.name == s.Runs.Kind {
 				return k.Program(seat)
+			}
+		}
+	}
+	for _, k := range Databases {
+		if k.Name == s.Runs.Kind && k.Beside != nil {
+			if program := k.Beside(seat); program != nil {
+				return program
 			}
 		}
 	}

@@ -34,9 +34,10 @@ type MemberState struct {
 	Kind string // of its process
 	Role string // "Leader", "Synced", "Up/Normal"
 
-	Leads  bool   // it considers itself the leader
-	Seeks  bool   // it has missed the leader, and takes part in choosing another
-	Leader string // the pod that it follows, or itself if it leads; "" if there is none
+	Leads    bool   // it considers itself the leader
+	Unchosen bool   // … but those who choose the leader have not named it, so its writes end no failover
+	Seeks    bool   // it has missed the leader, and takes part in choosing another
+	Leader   string // the pod that it follows, or itself if it leads; "" if there is none
 
 	Term                       uint64 // the term, epoch, timeline or view; 0 if its kind counts none
 	LastIndex, Commit, Applied uint64 // how many entries it has, knows to be committed, and has applied
@@ -62,8 +63,8 @@ type PartState struct {
 
 // SameStanding reports whether two states differ at most in positions and in what is owed.
 func (m *MemberState) SameStanding(o *MemberState) bool {
-	return m.Pod == o.Pod && m.Role == o.Role && m.Leads == o.Leads && m.Leader == o.Leader && m.Term == o.Term && m.Trouble.String() == o.Trouble.String() &&
-		slices.Equal(m.Voters, o.Voters) && slices.Equal(m.Missing, o.Missing) && (m.Owes == "") == (o.Owes == "") &&
+	return m.Pod == o.Pod && m.Role == o.Role && m.Leads == o.Leads && m.Unchosen == o.Unchosen && m.Leader == o.Leader && m.Term == o.Term &&
+		m.Trouble.String() == o.Trouble.String() && slices.Equal(m.Voters, o.Voters) && slices.Equal(m.Missing, o.Missing) && (m.Owes == "") == (o.Owes == "") &&
 		slices.EqualFunc(m.Parts, o.Parts, func(a, b PartState) bool {
 			return a.Name == b.Name && a.Leader == b.Leader && slices.Equal(a.Copies, b.Copies) && slices.Equal(a.Missing, b.Missing)
 		})
@@ -174,4 +175,6 @@ type Kind struct {
 	Name string             // as in the table of the scenario language
 	New  func(Host) Program // returns a program that has not booted
 	Bugs []Bug
+	// Beside returns the program of another container of the pod, or nil if that runs no part of the database. It may be nil.
+	Beside func(Host) Program
 }

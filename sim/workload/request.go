@@ -4,10 +4,14 @@ import "errors"
 
 // The requests of clients to a member of a database. Level is the client's consistency level; "" is the default.
 type (
-	Write struct{ Key, Value, Level string }
-	Read  struct {
+	Write struct {
+		Key, Value, Level string
+		Direct            bool // the client asks nobody where the primary is
+	}
+	Read struct {
 		Key, Level string
 		Stale      bool // a follower may answer from its own state
+		Direct     bool
 	}
 	// Watch asks for the registers that have changed after a revision, or with 0 for all. The answer is a raftnode.Changes.
 	Watch struct{ After uint64 }

@@ -184,7 +184,7 @@ func (n *Node) hangUp() {
 // Deliver takes a message of another member.
 func (n *Node) Deliver(message any) (taken bool) {
 	e, is := message.(*envelope)
-	if !is || !n.Running() || e.kind != n.Options.Kind || e.to != "" && e.to != n.ID {
+	if !is || !n.Running() || e.kind != n.Options.Kind || e.to != "" && e.to != n.ID || !n.protocol.Takes(e.message) {
 		return false
 	}
 	n.Later(func() {

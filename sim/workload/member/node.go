@@ -25,6 +25,8 @@ type Protocol interface {
 	Command(command string, done func(error))
 	// Start begins to work.
 	Start()
+	// Takes reports whether a message is for this process, and not for another one in its pod. nil is the end of the sender.
+	Takes(message any) bool
 	// Receive handles a message of another member. Messages can be lost, late, out of order or doubled.
 	Receive(from string, message any)
 	// Closed says that the process of another member has ended, or refuses connections. A silent machine causes no such call.
@@ -51,6 +53,7 @@ type Node struct {
 	protocol Protocol
 	actor    string
 	opened   bool
+	sidecar  bool
 	early    []func() // commands that came before it booted
 	acting   bool     // an event is being handled
 	cause    int      // of what it does next; 0: a tick, whose cause is looked for when that matters
@@ -69,9 +72,20 @@ func New(host workload.Host, protocol Protocol) *Node {
 	return &Node{Self: self, Host: host, protocol: protocol, actor: self.Options.Kind + "/" + self.ID, last: self.Birth}
 }
 
+// Sidecar returns the node as a program that runs beside the member of its pod, and is no member itself. Its Status must be empty, and
+// others do not learn of its end.
+func (n *Node) Sidecar() workload.Program {
+	n.sidecar = true
+	return struct {
+		workload.Program
+		workload.Listener
+	}{n, n}
+}
+
 // The defaults of a Protocol.
 
 func (n *Node) Start()                  {}
+func (n *Node) Takes(any) bool          { return true }
 func (n *Node) Receive(string, any)     {}
 func (n *Node) Closed(string)           {}
 func (n *Node) Busy() bool              { return false }
@@ -180,8 +194,10 @@ func (n *Node) Boot() {
 		n.opened = true
 		n.protocol.Open()
 		n.state.Term, n.state.LastIndex = n.protocol.Status().Term, n.protocol.Status().LastIndex // it may end before it reports
-		n.Host.Opened()
-		n.Tell(trace.Normal, trace.VerbOpen, "", trace.Entries(n.state.LastIndex).String())
+		if !n.sidecar {
+			n.Host.Opened()
+			n.Tell(trace.Normal, trace.VerbOpen, "", trace.Entries(n.state.LastIndex).String())
+		}
 		for _, f := range append(n.early, n.protocol.Start) {
 			if !n.Host.Ended() {
 				f()
@@ -236,7 +252,7 @@ func (n *Node) Stop(ended func()) {
 
 // Kill closes the files and the connections.
 func (n *Node) Kill() {
-	closed := !n.opened || n.Host.Died()
+	closed := !n.opened || n.sidecar || n.Host.Died()
 	for _, end := range n.endings {
 		end(!closed)
 	}
@@ -244,7 +260,7 @@ func (n *Node) Kill() {
 	if !n.opened {
 		return
 	}
-	if closed {
+	if closed && !n.sidecar {
 		n.hangUp()
 	}
 	n.must(n.Host.Disk().Close())

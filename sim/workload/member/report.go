@@ -70,7 +70,7 @@ func (n *Node) stand(was, is *workload.MemberState) {
 	if is.Seeks && !was.Seeks {
 		n.Host.Missed(workload.Whole, n.last)
 	}
-	if primary && (!n.primary || is.Term != was.Term) {
+	if primary && !is.Unchosen && (!n.primary || was.Unchosen || is.Term != was.Term) {
 		n.Host.Serves(workload.Whole, n.last)
 	}
 	n.primary = primary

@@ -72,9 +72,9 @@ func (c *Client) tick() {
 	c.begun++
 	c.open++
 	key := "k" + strconv.Itoa(c.lab.dice.Choose("key", strconv.Itoa(c.number), 8))
-	var request any = workload.Read{Key: key, Level: c.Level}
+	var request any = workload.Read{Key: key, Level: c.Level, Direct: c.Stays}
 	if !c.Reads {
-		request = workload.Write{Key: key, Value: strconv.Itoa(c.number) + "." + strconv.Itoa(c.begun), Level: c.Level}
+		request = workload.Write{Key: key, Value: strconv.Itoa(c.number) + "." + strconv.Itoa(c.begun), Level: c.Level, Direct: c.Stays}
 	}
 	at := c.At
 	if c.Spreads {
