@@ -14,6 +14,8 @@ var ProcessKinds = []ProcessKind{
 		Presets: raftPresets},
 	{Name: Replicated, Family: Primary, Stores: true, Leads: true, Turn: "timeline", Promises: replicatedPromises, Options: replicatedOptions,
 		Defaults: func(p *Process) { p.Replication = usualReplication }},
+	sentinelKind,
+	singleKind,
 	zabKind,
 	paxosKind,
 	gossipKind,

@@ -5,6 +5,8 @@ import (
 	"statefulsim/sim/workload/etcd"
 	"statefulsim/sim/workload/gossip"
 	"statefulsim/sim/workload/paxos"
+	"statefulsim/sim/workload/sentinel"
+	"statefulsim/sim/workload/single"
 	"statefulsim/sim/workload/zab"
 )
 
@@ -13,5 +15,7 @@ var Databases = []workload.Kind{
 	etcd.Kind,
 	gossip.Kind,
 	paxos.Kind,
+	sentinel.Kind,
+	single.Kind,
 	zab.Kind,
 }

@@ -34,6 +34,7 @@ type system struct {
 	client   lab.Client
 	arbiters int           // the last members have no data
 	away     time.Duration // how long a killed member stayed away
+	settles  time.Duration // how long after all serve it takes until they know each other
 
 	own     map[string]func(p *play)    // the faults that only this system met
 	variant map[string]func(*lab.Setup) // the options of faults that had others
@@ -122,6 +123,7 @@ func (s *system) play(t *testing.T, name string) (f fault, story string) {
 		setup.Seed, setup.Dir = seed+1, t.TempDir()
 		p := &play{Lab: lab.New(setup), system: s}
 		require.True(t, p.Until(5*time.Minute, p.Whole), "it does not start\n%s", p.Story(trace.Normal))
+		p.Run(s.settles)
 		p.client = p.Add(s.client)
 		require.True(t, p.writesAgain(time.Minute), "it takes no writes\n%s", p.Story(trace.Normal))
 		p.Run(2*time.Second + time.Duration(seed)*3300*time.Millisecond) // so that the fault meets the timers in other phases
