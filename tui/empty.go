@@ -1,6 +1,10 @@
 package tui
 
-import tea "charm.land/bubbletea/v2"
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"statefulsim/sim/story"
+)
 
 // emptyPanes reports which panes have nothing to show at any instant of the scenario.
 func (m *model) emptyPanes() (empty [panes]bool) {
@@ -10,11 +14,25 @@ func (m *model) emptyPanes() (empty [panes]bool) {
 	empty[clientsPane] = len(m.session.base.Clients) == 0
 	empty[raftPane] = true
 	for _, runs := range m.session.base.Runs {
-		if runs.Leads() {
+		if runs.Stores() {
 			empty[raftPane] = false
 		}
 	}
 	return empty
+}
+
+// paneNames returns the names of the panes. That of the databases is named after raft, unless the scenario has another kind.
+func (m *model) paneNames() [panes]string {
+	names := paneNames
+	if m.session == nil {
+		return names
+	}
+	for _, runs := range m.session.base.Runs {
+		if story.Reports(runs) {
+			names[raftPane] = "members"
+		}
+	}
+	return names
 }
 
 // whyEmpty has the note for a user who asks for an empty pane.

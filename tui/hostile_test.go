@@ -108,7 +108,7 @@ func drawnGroup(t *rapid.T) story.Group {
 	g := story.Group{Set: texts.Draw(t, "set"), Leader: texts.Draw(t, "leader"), Term: logs.Draw(t, "term"), Last: logs.Draw(t, "last"), Commit: logs.Draw(t, "commit")}
 	for range rapid.IntRange(0, 4).Draw(t, "peers") {
 		g.Peers = append(g.Peers, story.Peer{
-			PeerState: sim.PeerState{
+			MemberState: sim.MemberState{
 				Pod: texts.Draw(t, "peer"), Role: rapid.SampledFrom([]string{"Leader", "Follower", "Candidate"}).Draw(t, "role"), Term: logs.Draw(t, "term"),
 				LastIndex: logs.Draw(t, "last"), Commit: logs.Draw(t, "commit"), Applied: logs.Draw(t, "applied"),
 			}, Runs: rapid.Bool().Draw(t, "runs"), Behind: logs.Draw(t, "behind"),

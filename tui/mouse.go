@@ -42,7 +42,7 @@ func (m *model) click(at tea.Mouse) tea.Cmd {
 		return m.clickChooser(at)
 	case m.story == nil:
 	case m.layout.tabs && at.Y == 1:
-		if p, ok := m.layout.tabAt(at.X); ok {
+		if p, ok := m.tabAt(at.X); ok {
 			m.focus = p
 		}
 	default:

@@ -53,7 +53,7 @@ func (m *model) telling() string {
 	empty := m.emptyPanes()
 	var names []string
 	if !empty[raftPane] {
-		names = append(names, "the raft pane")
+		names = append(names, "the "+m.paneNames()[raftPane]+" pane")
 	} else {
 		names = append(names, "the pods")
 	}

@@ -10,15 +10,22 @@ import (
 	"statefulsim/sim/trace"
 )
 
-// drawRaft shows each raft group: its leader and term, its votes, the lengths of its logs, and which peers are behind.
+// drawRaft shows each raft group: its leader and term, its votes, the lengths of its logs, and which peers are behind. It shows any other database by its
+// members.
 func drawRaft(v *view, width, height int) drawing {
 	var rows []row
+	raft := false
 	for i := range v.scene.Groups {
 		g := &v.scene.Groups[i]
+		if story.Reports(g.Runs) {
+			rows = append(append(rows, v.members(g, width)...), nil)
+			continue
+		}
+		raft = true
 		rows = append(append(rows, v.leads(g)), v.peers(g, width)...)
 		rows = append(append(rows, v.votes(g, width, max(2, height-len(rows)))...), nil)
 	}
-	if wide := width >= roomForLogs; wide && len(v.scene.Groups) > 0 && len(rows) < height {
+	if wide := width >= roomForLogs; wide && raft && len(rows) < height {
 		rows = append(rows, v.logLegend(), nil)
 	}
 	for i := range v.scene.Sets {
@@ -79,7 +86,7 @@ func (v *view) peers(g *story.Group, width int) []row {
 		switch {
 		case !p.Runs:
 			role, look = "down", styles.faint
-		case p.Role == "Leader":
+		case p.Leads:
 			look = styles.states[story.Primary]
 		}
 		log := row{say(styles.plain, heading+count(p.LastIndex))}
@@ -110,10 +117,12 @@ func peerSign(p *story.Peer) string {
 	switch {
 	case !p.Runs:
 		return "✗"
-	case p.Role == "Leader":
+	case p.Leads:
 		return "★"
-	case p.Role == "Candidate":
+	case p.Seeks:
 		return "?"
+	case p.Trouble != nil:
+		return "!"
 	}
 	return "●"
 }
@@ -122,10 +131,10 @@ func peerState(p *story.Peer) story.State {
 	switch {
 	case !p.Runs:
 		return story.Failed
-	case p.Role == "Leader":
-		return story.Primary
-	case p.Role == "Candidate":
+	case p.Seeks || p.Trouble != nil:
 		return story.Unready
+	case p.Leads:
+		return story.Primary
 	}
 	return story.Serving
 }
@@ -232,7 +241,7 @@ func (v *view) answer(vote *story.Vote, decided bool) row {
 	return row{say(styles.plain, vote.To).of(explain.Thing{Kind: "pod", Name: vote.To}), said}
 }
 
-// withoutRaft describes a set whose pods are not raft peers. If they replicate, it says which pod leads and since when.
+// withoutRaft describes a set that has no group. If they replicate, it says which pod leads and since when.
 func (v *view) withoutRaft(set string, p scenarios.Process, width int) (rows []row) {
 	styles := &v.theme.styles
 	title := say(styles.title, set+"  ").of(explain.Thing{Kind: "statefulset", Name: set})

@@ -89,7 +89,7 @@ func (m *model) tabLine() string {
 	if m.chooser != nil {
 		return append(r, say(styles.faint, "Choose what to look at: the arrows, or a part of its name")).paint(m.width)
 	}
-	for p, name := range paneNames {
+	for p, name := range m.paneNames() {
 		if m.layout.empty[p] {
 			continue
 		}
@@ -103,10 +103,10 @@ func (m *model) tabLine() string {
 }
 
 // tabAt returns the pane whose tab is in a column.
-func (l *layout) tabAt(x int) (p pane, ok bool) {
+func (m *model) tabAt(x int) (p pane, ok bool) {
 	at := 1
-	for p, name := range paneNames {
-		if l.empty[p] {
+	for p, name := range m.paneNames() {
+		if m.layout.empty[p] {
 			continue
 		}
 		if at += len(name) + 4; x < at {
@@ -117,7 +117,7 @@ func (l *layout) tabAt(x int) (p pane, ok bool) {
 }
 
 func (m *model) paneTitle(p pane) string {
-	title := strconv.Itoa(int(p)+1) + " " + paneNames[p]
+	title := strconv.Itoa(int(p)+1) + " " + m.paneNames()[p]
 	if p == eventsPane {
 		title += ": " + levelNames[m.level]
 		if m.level == sim.Detail && m.story != nil && m.story.Rec.Whole > 0 {

@@ -14,6 +14,7 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/snapshot"
+	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
@@ -42,7 +43,19 @@ func Object(rec *sim.Recording, at time.Duration, t explain.Thing) []string {
 	}
 	born := now.Since(obj.GetCreationTimestamp().Time)
 	lines, _ := kubectl.Describe(now.View, obj, eventsOf(now, t, born), epochOf(now).Add(now.At))
-	return append(lines, speedOf(now, obj)...)
+	return slices.Concat(lines, speedOf(now, obj), membersOf(now, t))
+}
+
+// membersOf returns a line for each member of a database in a pod or a set. kubectl does not know that either: only the tools of the database show it.
+func membersOf(now *snapshot.Snapshot, t explain.Thing) (lines []string) {
+	for i := range now.Frame.Members {
+		m := &now.Frame.Members[i]
+		_, set := trace.SplitName(m.Set)
+		if runs := now.Rec.Scenario.Runs[set]; story.Reports(runs) && (t.Kind == "pod" && t.Name == m.Pod || t.Kind == "statefulset" && t.Name == m.Set) {
+			lines = append(lines, "Member "+m.Pod+" of "+runs.Software()+":  "+story.Standing(m, runs.Is().Turn))
+		}
+	}
+	return lines
 }
 
 // speedOf returns a line about a claim whose disk has slowed down. kubectl does not know that: clouds only show it among a disk's metrics.

@@ -6,6 +6,7 @@ import (
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/story"
+	"statefulsim/sim/trace"
 )
 
 // Logs returns what the run recorded about the containers of a pod up to an instant: when they started and ended, and what their processes did. The
@@ -17,7 +18,7 @@ func Logs(rec *sim.Recording, at time.Duration, pod string) []string {
 		if e.At > at {
 			break
 		}
-		if e.Kind != "Pod" && e.Pod() == pod {
+		if e.Kind != "Pod" && e.Pod() == pod || e.Kind == trace.KindMember && e.Name == pod {
 			lines = append(lines, padded(words.Millis(e.At))+"  "+story.Sentence(e, sim.Detail))
 		}
 	}

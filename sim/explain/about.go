@@ -33,6 +33,8 @@ func isAbout(e *sim.Event, t Thing) bool {
 	switch e.Kind {
 	case "Pod", trace.KindPeer, trace.KindInstance, trace.KindContainer:
 		return t.Kind == "pod" && e.Pod() == t.Name
+	case trace.KindMember:
+		return t.Kind == "pod" && e.Name == t.Name
 	case "Node", trace.KindMachine:
 		return t.Kind == "node" && e.Name == t.Name
 	case "PersistentVolumeClaim":

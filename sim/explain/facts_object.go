@@ -92,5 +92,6 @@ func (a *asked) setFacts() *Facts {
 	if s.Current != s.Update {
 		f.Lines = append(f.Lines, Fact{"update", "from " + s.Current + " to " + s.Update + ", partition " + fmt.Sprint(s.Partition)})
 	}
+	f.Lines = append(f.Lines, Database(a.scene, a.Thing)...)
 	return adding(f, "image", []string{s.Image})
 }

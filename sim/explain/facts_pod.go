@@ -27,6 +27,7 @@ func (a *asked) podFacts() *Facts {
 		where = p.Node + after(NodeTrouble(node))
 	}
 	f := &Facts{State: p.State, Lines: []Fact{{"is", is}, {"on", where}}}
+	f.Lines = append(f.Lines, Database(a.scene, a.Thing)...)
 	if p.Restarts > 0 {
 		f.Lines = append(f.Lines, Fact{"restarts", fmt.Sprint(p.Restarts)})
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
@@ -40,7 +41,20 @@ func (a *asked) clientFacts() *Facts {
 		f.State = story.Failed
 		f.Lines = append(f.Lines, Fact{"lost", words.Count(soFar.Lost, "acknowledged write")})
 	}
+	if old := oldBy(rec, i, a.scene.At); old > 0 {
+		f.Lines = append(f.Lines, Fact{"old", words.Count(old, "read") + " missed an acknowledged write"})
+	}
 	return f
+}
+
+// oldBy counts the old reads of a client up to an instant.
+func oldBy(rec *sim.Recording, client int, at time.Duration) (n int) {
+	for i := range rec.Old {
+		if read := &rec.Old[i]; read.Client == client && read.Return <= at {
+			n++
+		}
+	}
+	return n
 }
 
 func (a *asked) faultFacts() *Facts {

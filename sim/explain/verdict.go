@@ -2,6 +2,7 @@ package explain
 
 import (
 	"cmp"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/requests"
+	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
@@ -75,6 +77,9 @@ func trouble(rec *sim.Recording) string {
 	if lost := requests.Lost(rec); lost > 0 {
 		parts = append(parts, words.Count(lost, "acknowledged write")+" lost")
 	}
+	if old := surprisinglyOld(rec); old > 0 {
+		parts = append(parts, words.Count(old, "old read"))
+	}
 	if names := InvariantsOf(rec.Broken); len(parts) == 0 && len(names) > 0 {
 		parts = append(parts, words.And(names)+" broken")
 	}
@@ -87,6 +92,18 @@ func trouble(rec *sim.Recording) string {
 		parts = append(parts, words.OneOf(away)+words.Plural(len(away), " is", " are")+" not Ready at the end")
 	}
 	return strings.Join(parts, ", ")
+}
+
+// surprisinglyOld counts the old reads of clients that did not ask for stale data, from databases in which the client or the settings choose how fresh a read
+// is. Elsewhere an old read is a broken invariant, or part of a split brain.
+func surprisinglyOld(rec *sim.Recording) (n int) {
+	for i := range rec.Old {
+		read := &rec.Old[i]
+		if !rec.Scenario.Clients[read.Client].Stale && story.Reports(rec.Scenario.Runs[path.Base(path.Dir(read.Key))]) {
+			n++
+		}
+	}
+	return n
 }
 
 // notReady returns the pods that are not Ready at the end of a run, except completed ones.
@@ -133,12 +150,12 @@ func recovery(rec *sim.Recording) string {
 	lost := map[string]time.Duration{} // when a set lost its primary, if the next ones were lost before they served
 	for i := range rec.Failovers {
 		f := &rec.Failovers[i]
-		since, goesOn := lost[f.Set]
+		since, goesOn := lost[f.Set+"/"+f.Part]
 		if !goesOn {
 			since = f.At
 		}
-		if delete(lost, f.Set); f.EndedBy == sim.Overtaken {
-			lost[f.Set] = since
+		if delete(lost, f.Set+"/"+f.Part); f.EndedBy == sim.Overtaken {
+			lost[f.Set+"/"+f.Part] = since
 		}
 		if f.Recovered {
 			longest = max(longest, f.At+f.Recovery-since)

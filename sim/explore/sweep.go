@@ -11,6 +11,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/requests"
@@ -141,13 +142,22 @@ func (p *Point) judge(rec *sim.Recording) {
 	}
 }
 
-// leaderless reports whether there were raft peers at the end, but no leader.
+// leaderless reports whether members that need a quorum ran at the end, but none of them served: as the leader, if they have one.
 func leaderless(rec *sim.Recording) bool {
 	if len(rec.Frames) == 0 {
 		return false
 	}
-	peers := rec.Frames[len(rec.Frames)-1].Raft
-	return len(peers) > 0 && !slices.ContainsFunc(peers, func(p sim.PeerState) bool { return p.Role == "Leader" })
+	voters := false
+	for _, m := range rec.Frames[len(rec.Frames)-1].Members {
+		kind := scenarios.Process{Kind: m.Kind}.Is()
+		if kind.Family != lang.Quorum {
+			continue
+		}
+		if voters = true; m.Trouble == nil && (m.Leads || !kind.Leads) {
+			return false
+		}
+	}
+	return voters
 }
 
 // scenario returns the base with an additional step, which must recover.

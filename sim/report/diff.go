@@ -65,7 +65,7 @@ func Compare(first, second *sim.Recording, level sim.Level, reproduce [2]string)
 	a, b := document(first, Context{Reproduce: reproduce[0]}), document(second, Context{Reproduce: reproduce[1]})
 	c := &Comparison{
 		SchemaVersion: SchemaVersion, Runs: [2]Compared{compared(first, a), compared(second, b)},
-		Failovers:    paired(a.Failovers, b.Failovers, func(f *Failover) string { return f.Set }),
+		Failovers:    paired(a.Failovers, b.Failovers, func(f *Failover) string { return Subject(f.Set, f.Part) }),
 		Clients:      paired(served(first, a), served(second, b), func(c *Served) string { return c.Name }),
 		NotReady:     [2][]string{notReady(first), notReady(second)},
 		Expectations: paired(a.Expectations, b.Expectations, func(e *Expectation) string { return e.Name }),

@@ -11,7 +11,7 @@ import (
 
 // failoverPair writes the phases of a failover in both runs next to each other.
 func (p *page) failoverPair(f Pair[Failover]) {
-	set := f.either().Set
+	set := Subject(f.either().Set, f.either().Part)
 	switch {
 	case !f.both():
 		p.heading("Failover of " + set + ", in " + sides[which(f)] + " only")

@@ -15,7 +15,7 @@ const barWidth = 40
 
 // failover writes a failover: its cause, the new primary, the length of each phase, and the lost writes.
 func (p *page) failover(rec *sim.Recording, f *sim.Failover) {
-	p.heading("Failover of " + f.Set + " at " + words.Seconds(f.At))
+	p.heading("Failover of " + Subject(f.Set, f.Part) + " at " + words.Seconds(f.At))
 	p.put(plain("  "), plain("cause  "), plain(f.Cause))
 	if e := headlineOf(rec, f.CauseSeq); e != nil {
 		p.put(plain("         "), faint(clock(e.At)+"  "), faint(e.Actor+"  "), faint(story.Sentence(e, sim.Headline)))
@@ -35,6 +35,14 @@ func (p *page) failover(rec *sim.Recording, f *sim.Failover) {
 	default:
 		p.put(plain("  "), good(NoneLost(f)))
 	}
+}
+
+// Subject names what has a primary: a set, or a part of its data.
+func Subject(set, part string) string {
+	if part == "" {
+		return set
+	}
+	return part + " of " + set
 }
 
 // NoneLost says that a failover has lost no writes, or that nobody can tell.

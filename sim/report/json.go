@@ -36,6 +36,9 @@ type Document struct {
 	Pods           []Pod         `json:"pods"`               // those that exist at the end, by namespace and name
 	Reproduce      string        `json:"reproduce"`          // a command for a shell
 
+	// OldReads is present if clients read old values.
+	OldReads []OldReads `json:"oldReads,omitempty"`
+
 	// Forgotten is the number of trace lines that the recording of a long run omits: see sim.Recording.
 	Forgotten int `json:"forgotten,omitempty"`
 
@@ -73,7 +76,8 @@ type Double struct {
 
 // Failover is the loss of a primary.
 type Failover struct {
-	Set             string  `json:"set"` // name of the StatefulSet
+	Set             string  `json:"set"`            // name of the StatefulSet
+	Part            string  `json:"part,omitempty"` // of its data, if its kind divides that
 	AtSeconds       float64 `json:"atSeconds"`
 	Cause           string  `json:"cause"`
 	CauseSeq        int     `json:"causeSeq"`        // the number of that event in the trace
@@ -134,7 +138,7 @@ func document(rec *sim.Recording, c Context) *Document {
 		Expectations: each(rec.Expectations, expectation), Violations: each(rec.Violations, violation),
 		Broken: each(rec.Broken, violation), Doubles: each(rec.Doubles, double), SplitBrains: each(rec.SplitBrains, splitBrain),
 		Failovers: each(rec.Failovers, failover), Clients: each(rec.Clients, client), Pods: each(rec.Pods, func(p sim.PodState) Pod { return pod(rec, &p) }),
-		Reproduce: c.Reproduce, Runs: c.Runs, DistinctTraces: c.DistinctTraces,
+		OldReads: oldReads(rec), Reproduce: c.Reproduce, Runs: c.Runs, DistinctTraces: c.DistinctTraces,
 	}
 }
 
@@ -172,7 +176,7 @@ func failover(f sim.Failover) Failover {
 		recovery = f.Recovery
 	}
 	return Failover{
-		Set: f.Set, AtSeconds: f.At.Seconds(), Cause: f.Cause, CauseSeq: f.CauseSeq, OldPrimary: f.OldPrimary, NewPrimary: f.NewPrimary,
+		Set: f.Set, Part: f.Part, AtSeconds: f.At.Seconds(), Cause: f.Cause, CauseSeq: f.CauseSeq, OldPrimary: f.OldPrimary, NewPrimary: f.NewPrimary,
 		Phases: each(f.Phases, phase), Recovered: f.Recovered, RecoverySeconds: recovery.Seconds(), EndedBy: f.EndedBy, LostWrites: f.LostWrites,
 	}
 }

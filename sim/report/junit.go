@@ -74,6 +74,21 @@ func properties(rec *sim.Recording, c Context) *junit.Properties {
 	return &junit.Properties{All: all}
 }
 
+// promisesFresh reports whether a database promises fresh reads at the consistency levels of a writer and a reader.
+func promisesFresh(s *scenarios.Scenario) bool {
+	for _, runs := range s.Runs {
+		for _, writer := range s.Clients {
+			fresh := func(reader scenarios.Client) bool {
+				return !reader.Writes && runs.Promises(writer.Consistency, reader.Consistency).Fresh
+			}
+			if writer.Writes && slices.ContainsFunc(s.Clients, fresh) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // judged returns the invariants that were checked in a run: the general ones, those of histories if there is one, the recovery if the
 // scenario has recovers, and any others that were violated.
 func judged(rec *sim.Recording) []string {
@@ -82,6 +97,10 @@ func judged(rec *sim.Recording) []string {
 		switch name {
 		case "linearizable", "no-acknowledged-write-lost":
 			if len(rec.History) == 0 {
+				continue
+			}
+		case "no-old-read":
+			if !promisesFresh(rec.Scenario) {
 				continue
 			}
 		case "recovers":

@@ -34,6 +34,7 @@ func (m *Markdown) Add(rec *sim.Recording, c Context) {
 	for i := range rec.Failovers {
 		s.failover(&rec.Failovers[i])
 	}
+	s.oldReads(rec)
 	s.expectations(rec)
 	s.invariants(rec)
 	s.timeline(rec)
@@ -116,7 +117,7 @@ func (s *section) failover(f *sim.Failover) {
 	if f.LostWrites > 0 {
 		lost = "**" + words.Count(f.LostWrites, "acknowledged write") + " lost**"
 	}
-	s.line("**Failover of ", escaped(f.Set), " at ", words.Seconds(f.At), "** ", escaped(f.OldPrimary+" → "+successor), ", ", escaped(f.Cause), "; ", lost)
+	s.line("**Failover of ", escaped(Subject(f.Set, f.Part)), " at ", words.Seconds(f.At), "** ", escaped(f.OldPrimary+" → "+successor), ", ", escaped(f.Cause), "; ", lost)
 	s.line("")
 	s.row("phase", "took")
 	s.row("---", "---:")

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"statefulsim/scenarios"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/story"
@@ -117,7 +118,7 @@ func (d *diagram) write(w io.Writer, title, reproduce string) error {
 // sequence draws events, and the ends of the phases of a failover.
 func (d *diagram) sequence(t *sequence) {
 	if f := t.failover; f != nil {
-		d.across("Failover of " + f.Set + " at " + words.Seconds(f.At))
+		d.across("Failover of " + Subject(f.Set, f.Part) + " at " + words.Seconds(f.At))
 	}
 	for _, e := range t.events {
 		d.event(e)
@@ -159,7 +160,7 @@ func (d *diagram) event(e *sim.Event) {
 			d.arrow(actor, "->>", pod, at+story.Sentence(e, sim.Headline))
 			return
 		}
-	case trace.KindMachine, trace.KindPrimary, trace.KindPeer, trace.KindInstance, trace.KindStep, trace.KindExpectation, trace.KindInvariant, trace.KindWorld, trace.KindName, trace.KindTerminal:
+	case trace.KindMachine, trace.KindPrimary, trace.KindPeer, trace.KindInstance, trace.KindMember, trace.KindStep, trace.KindExpectation, trace.KindInvariant, trace.KindWorld, trace.KindName, trace.KindTerminal:
 		d.note(actor, at+story.Sentence(e, sim.Headline))
 		return
 	case "EndpointSlice":
@@ -178,6 +179,9 @@ func (d *diagram) event(e *sim.Event) {
 func (d *diagram) message(e *sim.Event, at string) {
 	m, _ := e.Data.(trace.Message)
 	from, to := m.From, cmp.Or(d.pods[m.To], m.To)
+	if e.Data == nil { // between members, which the name of the event has
+		from, to, _ = strings.Cut(e.Name, "→")
+	}
 	sign := map[string]string{"answer": "-->>", "lose": "-x"}[e.Verb]
 	switch {
 	case from == "" || to == "":
@@ -217,6 +221,9 @@ func participant(e *sim.Event) string {
 	case trace.ActorPeer, trace.ActorAgent, trace.ActorInstance:
 		return name
 	default:
+		if (scenarios.Process{Kind: kind}).Stores() { // a member
+			return name
+		}
 		return kind + " " + name
 	}
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // Perfetto writes the run in the format of ui.perfetto.dev and chrome://tracing: a JSON object with trace events. Each kind of lane is a
-// process and each lane a thread, with a slice for each of its states. Marks are instants, and clients and raft logs are counters. Each
+// process and each lane a thread, with a slice for each of its states. Marks are instants, and clients and the logs of members are counters. Each
 // failover has its phases and the events from the loss to the recovery, with arrows from cause to effect. Times are virtual, in whole
 // microseconds. The error is that of w.
 func Perfetto(w io.Writer, rec *sim.Recording, c Context) error {

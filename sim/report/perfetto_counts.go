@@ -3,6 +3,7 @@ package report
 import (
 	"time"
 
+	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/story"
@@ -34,7 +35,7 @@ func (t *tracing) clients(s *story.Story) {
 	}
 }
 
-// logs writes the length of each raft peer's log and its commit index, whenever one of these changes.
+// logs writes the length of each member's log and its commit index, whenever one of these changes.
 func (t *tracing) logs(rec *sim.Recording) {
 	last := map[string]sim.PeerState{}
 	for i := range rec.Frames {
@@ -42,7 +43,10 @@ func (t *tracing) logs(rec *sim.Recording) {
 		if i > 0 && frame.SamePeers(&rec.Frames[i-1]) {
 			continue
 		}
-		for _, peer := range frame.Raft {
+		for _, peer := range frame.Members {
+			if peer.Kind == scenarios.Replicated { // its log has no part that is not committed
+				continue
+			}
 			was, known := last[peer.Pod]
 			if known && was.LastIndex == peer.LastIndex && was.Commit == peer.Commit {
 				continue

@@ -14,7 +14,7 @@ const longestEvent = time.Millisecond
 func (t *tracing) failovers(s *story.Story) {
 	for i := range s.Rec.Failovers {
 		f := &s.Rec.Failovers[i]
-		tid := t.thread(failoverProcess, "failover of "+f.Set)
+		tid := t.thread(failoverProcess, "failover of "+Subject(f.Set, f.Part))
 		t.phases(tid, f)
 		t.chain(causalChain(s, f))
 	}

@@ -46,6 +46,7 @@ func Text(w io.Writer, rec *sim.Recording, o Options) error {
 	}
 	p.terminal(rec)
 	p.clients(rec.Clients)
+	p.oldReads(rec)
 	p.pods(rec)
 	p.expectations(rec)
 	p.doubles(rec)

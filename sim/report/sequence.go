@@ -101,7 +101,7 @@ func rankOf(e *sim.Event, f *sim.Failover) int {
 		return 0
 	case e.Kind == trace.KindMessage && e.Reason == "RequestVote" && ofSet(sender(e), f.Set):
 		return 1
-	case (e.Kind == trace.KindPeer || e.Kind == trace.KindInstance) && e.Level == sim.Headline && ofSet(e.Name, f.Set):
+	case (e.Kind == trace.KindPeer || e.Kind == trace.KindInstance || e.Kind == trace.KindMember) && e.Level == sim.Headline && ofSet(e.Name, f.Set):
 		return 1
 	case e.Kind == "Pod" && (e.Reason == trace.ReasonNotReady || e.Reason == trace.ReasonRole) && ofSet(e.Name, f.Set),
 		e.Kind == "EndpointSlice" && e.Verb == trace.VerbUpdate && e.Detail != "":

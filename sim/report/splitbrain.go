@@ -7,8 +7,9 @@ import (
 
 // SplitBrain is a period in which several primaries of a set accepted writes.
 type SplitBrain struct {
-	Set          string   `json:"set"`  // name of the StatefulSet
-	Pods         []string `json:"pods"` // the pods that accepted writes, in the order in which they began: "db-0 on node-a"
+	Set          string   `json:"set"`            // name of the StatefulSet
+	Part         string   `json:"part,omitempty"` // of its data, if its kind divides that
+	Pods         []string `json:"pods"`           // the pods that accepted writes, in the order in which they began: "db-0 on node-a"
 	FromSeconds  float64  `json:"fromSeconds"`
 	UntilSeconds float64  `json:"untilSeconds"` // 0 if it lasted until the end of the run
 	Writes       int      `json:"writes"`       // acknowledged in that period by others than the newest primary
@@ -16,7 +17,7 @@ type SplitBrain struct {
 }
 
 func splitBrain(s sim.SplitBrain) SplitBrain {
-	return SplitBrain{Set: s.Set, Pods: each(s.Pods, func(pod string) string { return pod }), FromSeconds: s.From.Seconds(),
+	return SplitBrain{Set: s.Set, Part: s.Part, Pods: each(s.Pods, func(pod string) string { return pod }), FromSeconds: s.From.Seconds(),
 		UntilSeconds: s.Until.Seconds(), Writes: s.Writes, BecauseSeq: s.Because}
 }
 
@@ -32,7 +33,7 @@ func (p *page) splitBrains(rec *sim.Recording) {
 		if s.Until > 0 {
 			lasted = "to " + words.Seconds(s.Until) + ", " + words.Seconds(s.Until-s.From) + " long"
 		}
-		p.put(plain("  "), bad(s.Set), plain(": "+words.And(s.Pods)+" accepted writes from "+words.Seconds(s.From)+" "+lasted))
+		p.put(plain("  "), bad(Subject(s.Set, s.Part)), plain(": "+words.And(s.Pods)+" accepted writes from "+words.Seconds(s.From)+" "+lasted))
 		p.put(plain("    "), plain(words.Count(s.Writes, "write")+" acknowledged by the old one in that time"))
 		p.chain(rec, "why there was a second one:", s.Because)
 	}

@@ -56,7 +56,7 @@ func entriesOf(events []sim.Event, level sim.Level) []*entry {
 	var all []*entry
 	for i := range events {
 		e := &events[i]
-		if e.Level > level || level == sim.Headline && told(e) {
+		if e.Level > level || level == sim.Headline && (told(e) || i > 0 && endsAfter(e, &events[i-1])) {
 			continue
 		}
 		text := story.Sentence(e, level)
@@ -74,8 +74,8 @@ func entriesOf(events []sim.Event, level sim.Level) []*entry {
 }
 
 // again finds the line that an event repeats; nil if there is none. That is the last one, or else one of the last ones of the same actor that are about
-// the same object for the same reason: a controller tries again and again to create one pod after the other, whatever happens elsewhere, and two logs
-// that differ do so in every later entry.
+// the same object for the same reason: a controller tries again and again to create one pod after the other, whatever happens elsewhere, two logs
+// that differ do so in every later entry, and a member gives up at each start.
 func again(all []*entry, e *sim.Event, text string, level sim.Level) *entry {
 	if len(all) == 0 {
 		return nil
@@ -83,7 +83,7 @@ func again(all []*entry, e *sim.Event, text string, level sim.Level) *entry {
 	if last := all[len(all)-1]; last.text == text && last.event.Actor == e.Actor {
 		return last
 	}
-	if e.Verb != trace.VerbEvent && e.Verb != trace.VerbViolate || level > sim.Headline {
+	if e.Verb != trace.VerbEvent && e.Verb != trace.VerbViolate && (e.Kind != trace.KindMember || e.Verb != trace.VerbHalt) || level > sim.Headline {
 		return nil
 	}
 	for _, line := range slices.Backward(all) {
@@ -105,6 +105,11 @@ var particular = regexp.MustCompile(`\S*[0-9]\S*`)
 // told reports whether a later part of the report repeats the event, as for an expectation that held.
 func told(e *sim.Event) bool { return e.Verb == trace.VerbJudge && e.Reason == trace.ReasonPassed }
 
+// endsAfter reports whether an event is the end of a container whose member has just said that it gives up.
+func endsAfter(e, before *sim.Event) bool {
+	return e.Verb == trace.VerbExit && e.Cause == before.Seq && before.Kind == trace.KindMember && before.Verb == trace.VerbHalt
+}
+
 func (e *entry) piece(level sim.Level) piece {
 	text := e.text
 	if e.times > 1 {
@@ -120,7 +125,7 @@ func (e *entry) piece(level sim.Level) piece {
 	switch {
 	case e.event.Level != sim.Headline:
 		return faintIfDetail(text, e.event.Level)
-	case slices.Contains([]string{"violate", "lose"}, e.event.Verb), e.event.Verb == trace.VerbJudge && e.event.Reason == trace.ReasonFailed:
+	case slices.Contains([]string{"violate", "lose"}, e.event.Verb), e.event.Kind == trace.KindMember && e.event.Verb == trace.VerbHalt, e.event.Verb == trace.VerbJudge && e.event.Reason == trace.ReasonFailed:
 		return bad(text)
 	case e.event.Verb == trace.VerbRecover, e.event.Verb == trace.VerbRestore:
 		return good(text)

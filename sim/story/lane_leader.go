@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"statefulsim/controller/identity"
+	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/trace"
 )
@@ -12,7 +13,7 @@ import (
 // lead is one pod's period as leader.
 type lead struct {
 	pod  string // "" for none
-	turn string // "term 2", or "timeline 2" for a replicated database
+	turn string // "term 2", in the word of its kind; "" if that counts none
 	term uint64 // the number of the term or timeline
 }
 
@@ -42,11 +43,11 @@ func (b *laneBuilder) led(set string, at time.Duration) {
 	case s.pod == "":
 		b.leaders[set].end(at)
 	default:
-		b.leaders[set].become(Span{From: at, State: Serving, Text: s.pod + " leads in " + s.turn, Seq: s.seq, Leader: s.pod, Term: s.term})
+		b.leaders[set].become(Span{From: at, State: Serving, Text: s.pod + " leads" + after(" in ", s.turn, ""), Seq: s.seq, Leader: s.pod, Term: s.term})
 	}
 }
 
-// peers looks at the raft peers of a frame, if they have changed since the previous frame.
+// peers looks at the members of a frame, if they have changed since the previous frame.
 func (b *laneBuilder) peers(frame int) {
 	f, before := &b.rec.Frames[frame], &sim.Frame{}
 	if frame > 0 {
@@ -55,8 +56,8 @@ func (b *laneBuilder) peers(frame int) {
 	if f.SamePeers(before) {
 		return
 	}
-	is := ledBy(f.Raft)
-	for set := range ledBy(before.Raft) {
+	is := ledBy(b.rec, f.Members)
+	for set := range ledBy(b.rec, before.Members) {
 		if _, there := is[set]; !there {
 			is[set] = nil
 		}
@@ -66,7 +67,7 @@ func (b *laneBuilder) peers(frame int) {
 		if leader == nil {
 			s.lead = lead{}
 		} else if s.pod != leader.Pod || s.term != leader.Term {
-			s.lead = lead{leader.Pod, "term " + strconv.FormatUint(leader.Term, 10), leader.Term}
+			s.lead = lead{leader.Pod, Turn(runsOf(b.rec, set).Is().Turn, leader.Term), leader.Term}
 			s.seq = b.election(leader.Pod, before.Seq, f.Seq)
 		}
 		b.led(set, f.At)
@@ -74,17 +75,19 @@ func (b *laneBuilder) peers(frame int) {
 }
 
 // ledBy returns the leader of each set that the peers belong to, or nil for a set without one. For a while two peers may both consider themselves the
-// leader; then the one with the later term counts.
-func ledBy(peers []sim.PeerState) map[string]*sim.PeerState {
+// leader; then the one with the later term counts. It leaves out replicated databases, and those that need no leader.
+func ledBy(rec *sim.Recording, peers []sim.PeerState) map[string]*sim.PeerState {
 	leaders := map[string]*sim.PeerState{}
 	for i := range peers {
 		p := &peers[i]
-		set, _ := identity.OfName(p.Pod)
-		leader := leaders[set]
-		if p.Role == "Leader" && (leader == nil || leader.Term < p.Term) {
+		if p.Kind == scenarios.Replicated || !runsOf(rec, p.Set).Leads() {
+			continue
+		}
+		leader := leaders[p.Set]
+		if p.Leads && (leader == nil || leader.Term < p.Term) {
 			leader = p
 		}
-		leaders[set] = leader
+		leaders[p.Set] = leader
 	}
 	return leaders
 }
@@ -92,14 +95,14 @@ func ledBy(peers []sim.PeerState) map[string]*sim.PeerState {
 // election returns the event that made a peer what it is. The event is later than after, and no later than until.
 func (b *laneBuilder) election(pod string, after, until int) int {
 	for i := b.rec.Place(until+1) - 1; i >= 0 && b.rec.Events[i].Seq > after; i-- {
-		if e := &b.rec.Events[i]; e.Kind == trace.KindPeer && e.Name == pod {
+		if e := &b.rec.Events[i]; (e.Kind == trace.KindPeer || e.Kind == trace.KindMember) && e.Name == pod {
 			return e.Seq
 		}
 	}
 	return until
 }
 
-// leader handles an event about an instance of a replicated database, or about the primary of a set. The leaders of raft peers are found only in
+// leader handles an event about an instance of a replicated database, or about the primary of a set. The leaders of other kinds are found only in
 // frames. An instance that the operator has given up on keeps leading for as long as it accepts writes.
 func (b *laneBuilder) leader(e *sim.Event) {
 	set := e.Name

@@ -118,7 +118,7 @@ func TestLeadersAreThoseOfTheFrames(t *testing.T) {
 			}
 			for f := range s.Rec.Frames {
 				frame := &s.Rec.Frames[f]
-				leader := ledBy(frame.Raft)[s.Lanes[i].Name]
+				leader := ledBy(s.Rec, frame.Members)[s.Lanes[i].Name]
 				span := s.at(&s.Lanes[i], frame.At)
 				if leader == nil {
 					require.Nil(t, span, "%s at %s", name, frame.At)

@@ -35,22 +35,28 @@ type Mark struct {
 }
 
 func marksOf(rec *sim.Recording) (marks []Mark) {
-	quiet := quietSteps(rec.Scenario)
+	quiet, crowned := quietSteps(rec.Scenario), map[int]bool{}
+	for i := range rec.Primaries {
+		crowned[rec.Primaries[i].Because] = true
+	}
 	for i := range rec.Events {
 		e := &rec.Events[i]
 		kind := markOf(e)
+		if e.Kind == trace.KindMember && crowned[e.Seq] {
+			kind = ElectionMark
+		}
 		if kind == "" || kind == FaultMark && quiet[e.Name] {
 			continue
 		}
-		marks = append(marks, Mark{Kind: kind, At: e.At, Seq: e.Seq, Text: markText(e)})
+		marks = append(marks, Mark{Kind: kind, At: e.At, Seq: e.Seq, Text: Alone(e)})
 	}
 	return marks
 }
 
-// markText returns the sentence for an event. The sentence for a peer leaves out the actor, which a mark does not show, so markText adds it.
-func markText(e *sim.Event) string {
+// Alone returns the sentence for an event where its actor is not shown: it adds the name of a peer or a member, which Sentence leaves out.
+func Alone(e *sim.Event) string {
 	text := Sentence(e, sim.Headline)
-	if e.Kind == trace.KindPeer && e.ActorIs(trace.ActorPeer, e.Name) {
+	if e.Kind == trace.KindMember || e.Kind == trace.KindPeer && e.ActorIs(trace.ActorPeer, e.Name) {
 		return e.Name + " " + text
 	}
 	return text

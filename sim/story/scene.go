@@ -22,7 +22,7 @@ type Scene struct {
 	Claims   []Volume  // by namespace and name, including claims that no pod uses
 	Links    []Link    // network faults in force
 	Faults   []Fault   // all faults in force, including network faults
-	Groups   []Group   // raft groups, by the name of their set
+	Groups   []Group   // databases, by the name of their set
 	Absent   []string  // control plane components that are stopped, slow or stale: "kube-scheduler stopped"
 }
 
@@ -118,7 +118,7 @@ func (s *Story) At(at time.Duration) *Scene {
 	at = max(0, min(at, s.Rec.Virtual))
 	now := &instant{story: s, scene: &Scene{At: at, Seq: s.lastBy(at)}, frame: s.frameBy(at), view: &store.View{}}
 	if now.frame >= 0 {
-		now.view, now.peers = s.Rec.Frames[now.frame].Store, s.Rec.Frames[now.frame].Raft
+		now.view, now.peers = s.Rec.Frames[now.frame].Store, s.Rec.Frames[now.frame].Members
 	}
 	now.findFaults()
 	now.findServices()

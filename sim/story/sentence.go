@@ -19,6 +19,8 @@ func Sentence(e *sim.Event, level sim.Level) string {
 		return peer(e)
 	case trace.KindInstance:
 		return instance(e)
+	case trace.KindMember:
+		return member(e, level)
 	case trace.KindTerminal:
 		return map[string]string{"type": "$ ", "print": ""}[e.Verb] + e.Detail
 	case trace.KindMessage, trace.KindRequest, trace.KindName:

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"statefulsim/controller/identity"
+	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/trace"
 )
@@ -157,7 +158,10 @@ func followingsOf(frames []sim.Frame) map[string][]following {
 		if i > 0 && frames[i].SamePeers(&frames[i-1]) {
 			continue
 		}
-		for _, p := range frames[i].Raft {
+		for _, p := range frames[i].Members {
+			if p.Kind != scenarios.Raft {
+				continue
+			}
 			now, all := following{frames[i].Seq, p.Term, p.Leader != ""}, follows[p.Pod]
 			if n := len(all); n == 0 || all[n-1].leader != now.leader || all[n-1].term != now.term {
 				follows[p.Pod] = append(all, now)

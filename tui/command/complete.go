@@ -31,6 +31,9 @@ func (t *parser) leadsOn(line string, tries *int) bool {
 	if v, rest := verbOf(strings.Fields(strings.TrimPrefix(line, "kubectl "))); v != nil && len(rest) == 0 {
 		return true
 	}
+	if words := strings.Fields(line); len(words) == 2 && words[0] == "admin" { // any command can follow
+		return slices.Contains(t.members(), words[1])
+	}
 	if *tries--; *tries < 0 {
 		return false
 	}
@@ -128,6 +131,9 @@ func also(options ...string) slot {
 
 // slotsOf returns the slots after a verb.
 func (t *parser) slotsOf(v *verb) []slot {
+	if v.key == "admin" {
+		return []slot{of(t.members()...), {options: func(said []string) []string { return t.advised(strings.Join(said, "")) }, free: true}}
+	}
 	if v.key != "" {
 		return t.faultSlots(kindOf(v.key))
 	}

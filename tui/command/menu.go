@@ -91,7 +91,7 @@ func (m *menu) forPod() {
 	if pod == nil {
 		return
 	}
-	leads := m.scenario.Runs[pod.Set].Leads()
+	runs := m.scenario.Runs[pod.Set]
 	if pod.Node != "" {
 		m.can("kill its process", "kill %s", m.name)
 	}
@@ -104,10 +104,13 @@ func (m *menu) forPod() {
 	m.can("cut it off from everything else", "cut %s", m.name)
 	m.can("hang its process", "hang %s", m.name)
 	m.can("let it crash in a loop", "crash-loop %s", m.name)
-	if leads && pod.Role == "replica" {
+	if runs.Leads() && pod.Role == "replica" {
 		m.can("let it lead", "transfer leadership to %s", m.name)
 	}
-	if leads && len(pod.Volumes) > 0 {
+	for _, command := range m.advised(m.name) {
+		m.can("run what its database advises", "admin %s %s", m.name, command)
+	}
+	if runs.Stores() && len(pod.Volumes) > 0 {
 		m.disks(m.name)
 	}
 	m.can("let its readiness probe fail", "fail-probe %s readiness", m.name)
@@ -166,7 +169,7 @@ func (m *menu) forVolume() {
 	}
 	claim := m.scene.Claims[i]
 	for _, pod := range podsOf(m.scene) {
-		if pod.Name == claim.Pod && pod.Namespace == m.namespace && pod.Node != "" && m.scenario.Runs[pod.Set].Leads() {
+		if pod.Name == claim.Pod && pod.Namespace == m.namespace && pod.Node != "" && m.scenario.Runs[pod.Set].Stores() {
 			m.disks(pod.Name)
 		}
 	}

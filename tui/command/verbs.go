@@ -37,6 +37,7 @@ func init() {
 		{Word: "disk", key: "disk", Doc: "fill, slow or spoil the volumes of a pod"},
 		{Word: "restart", Doc: "restart a leader, a pod, a node, a kubelet, or all pods of a set", read: (*parser).restart},
 		{Word: "transfer", key: "transferLeadership", Doc: "have the primary hand over to a pod"},
+		{Word: "admin", key: "admin", Doc: "run a command of the database on a member", read: (*parser).admin},
 		{Word: "timers", key: "timers", Doc: "line up the election timers of raft, or spread them"},
 		{Word: "stop", key: "stop", Doc: "stop a component of the control plane"},
 		{Word: "start", Doc: "start a component that was stopped", read: (*parser).start},

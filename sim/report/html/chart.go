@@ -8,6 +8,7 @@ import (
 
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
+	"statefulsim/sim/report"
 	"statefulsim/sim/story"
 )
 
@@ -212,11 +213,12 @@ func (c *chart) shade(s *story.Story, top, high int) {
 	y, height := strconv.Itoa(top), strconv.Itoa(high)
 	for i := range s.Rec.Failovers {
 		f := &s.Rec.Failovers[i]
-		until, text := s.Rec.Virtual, "no primary for "+f.Set+" to the end"
-		if next := nextFailover(s.Rec.Failovers[i+1:], f.Set); f.Recovered {
-			until, text = f.At+f.Recovery, f.Set+" without a primary for "+words.Seconds(f.Recovery)
+		of := report.Subject(f.Set, f.Part)
+		until, text := s.Rec.Virtual, "no primary for "+of+" to the end"
+		if next := nextFailover(s.Rec.Failovers[i+1:], f); f.Recovered {
+			until, text = f.At+f.Recovery, of+" without a primary for "+words.Seconds(f.Recovery)
 		} else if next != nil && f.EndedBy == sim.Overtaken {
-			until, text = max(next.At, f.At), f.Set+" loses its next primary before clients wrote again"
+			until, text = max(next.At, f.At), of+" loses its next primary before clients wrote again"
 		} else if !f.Failed() {
 			continue // it was stopped
 		}
@@ -229,9 +231,9 @@ func (c *chart) shade(s *story.Story, top, high int) {
 	}
 }
 
-// nextFailover returns the first failover of a set, or nil.
-func nextFailover(all []sim.Failover, set string) *sim.Failover {
-	i := slices.IndexFunc(all, func(f sim.Failover) bool { return f.Set == set })
+// nextFailover returns the first failover of the same part of a set as another, or nil.
+func nextFailover(all []sim.Failover, like *sim.Failover) *sim.Failover {
+	i := slices.IndexFunc(all, func(f sim.Failover) bool { return f.Set == like.Set && f.Part == like.Part })
 	if i < 0 {
 		return nil
 	}

@@ -60,7 +60,7 @@ func (p *page) compare(c *report.Comparison) {
 	}
 	d.table("Runs", runRows(c))
 	for _, f := range c.Failovers {
-		d.table("Failover of "+words.Printable(either(f).Set), failoverRows(f))
+		d.table("Failover of "+words.Printable(report.Subject(either(f).Set, either(f).Part)), failoverRows(f))
 	}
 	for _, s := range c.Clients {
 		d.table("Client "+words.Printable(either(s).Name), servedRows(s))

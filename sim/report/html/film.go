@@ -106,7 +106,8 @@ func changes(s *story.Story) []time.Duration {
 		}
 	}
 	for i := range s.Rec.Events {
-		if e := &s.Rec.Events[i]; e.Kind == "EndpointSlice" || e.Kind == "VolumeAttachment" || e.Kind == trace.KindStep || e.Kind == trace.KindPeer && e.Verb == trace.VerbBecome {
+		if e := &s.Rec.Events[i]; e.Kind == "EndpointSlice" || e.Kind == "VolumeAttachment" || e.Kind == trace.KindStep || e.Kind == trace.KindPeer && e.Verb == trace.VerbBecome ||
+			e.Kind == trace.KindMember && slices.Contains([]string{trace.VerbBecome, trace.VerbRefuse, trace.VerbServe}, e.Verb) {
 			all = append(all, e.At)
 		}
 	}
@@ -183,7 +184,7 @@ func rowsOf(scene *story.Scene) (rows []filmRow) {
 	return rows
 }
 
-// podNotes returns what distinguishes a pod: its state or role, what it is in its raft group if that is something else, and its revision while
+// podNotes returns what distinguishes a pod: its state or role, what it is in its database if that is something else, and its revision while
 // its set is being updated.
 func podNotes(scene *story.Scene, p *story.Pod) (notes []string) {
 	if note := podNote(p); note != "" {
@@ -193,6 +194,11 @@ func podNotes(scene *story.Scene, p *story.Pod) (notes []string) {
 		for _, peer := range scene.Groups[i].Peers {
 			switch {
 			case !peer.Runs || peer.Pod != trace.Name(p.Namespace, p.Name):
+			case story.Reports(scene.Groups[i].Runs):
+				notes = append(slices.DeleteFunc(notes, func(note string) bool { return note == p.Role }), peer.Role) // its own word instead of its label
+				if peer.Trouble != nil {
+					notes = append(notes, "does not serve")
+				}
 			case peer.Role == "Candidate":
 				notes = append(notes, "candidate")
 			case peer.Role == "Leader" && p.Role != "primary":

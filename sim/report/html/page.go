@@ -151,6 +151,9 @@ func figures(rec *sim.Recording) (all []figure) {
 	if len(rec.Clients) > 0 {
 		all = append(all, lostFigure(rec, row.LostWrites))
 	}
+	if len(rec.Old) > 0 {
+		all = append(all, figure{"Old reads", words.Thousands(len(rec.Old)), "missed an acknowledged write", "bad"})
+	}
 	held := 0
 	for _, o := range rec.Expectations {
 		if o.Passed {
@@ -273,7 +276,7 @@ type phase struct {
 
 func waterfalls(run int, rec *sim.Recording) (all []waterfall) {
 	for _, f := range rec.Failovers {
-		w := waterfall{Run: run, Set: words.Printable(f.Set), Cause: words.Printable(f.Cause), CauseSeq: f.CauseSeq, At: f.At, Recovered: f.Recovered,
+		w := waterfall{Run: run, Set: words.Printable(report.Subject(f.Set, f.Part)), Cause: words.Printable(f.Cause), CauseSeq: f.CauseSeq, At: f.At, Recovered: f.Recovered,
 			Recovery: f.Recovery, Failed: f.Failed(), End: words.Printable(report.Unrecovered(&f)), Lost: f.LostWrites, NoneLost: report.NoneLost(&f)}
 		next := f.NewPrimary
 		if next == "" {

@@ -3,6 +3,7 @@ package handbook
 import (
 	"strings"
 
+	"statefulsim/scenarios"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/story"
 )
@@ -44,7 +45,7 @@ func (s *stage) podNote(p *story.Pod) string {
 func (s *stage) raftRole(p *story.Pod) string {
 	for i := range s.scene.Groups {
 		for _, peer := range s.scene.Groups[i].Peers {
-			if peer.Runs && peer.Pod == full(p.Namespace, p.Name) && peer.Role != "Follower" {
+			if peer.Kind == scenarios.Raft && peer.Runs && peer.Pod == full(p.Namespace, p.Name) && peer.Role != "Follower" {
 				return s.phrase(strings.ToLower(peer.Role))
 			}
 		}

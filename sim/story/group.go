@@ -17,9 +17,10 @@ import (
 	"statefulsim/sim/trace"
 )
 
-// Group is the raft group of a set at one instant.
+// Group is the database of a set at one instant. A replicated one has none: its lane says who leads.
 type Group struct {
 	Set    string
+	Runs   scenarios.Process
 	Leader string // the leader with the highest term; "" if there is none
 	Term   uint64 // the highest term known to any peer
 	Last   uint64 // the highest index in any log
@@ -28,9 +29,9 @@ type Group struct {
 	Votes  []Vote // requested in the election of the highest term, including pre-votes, the oldest first; without abandoned attempts
 }
 
-// Peer is a peer of a group.
+// Peer is a member of a group.
 type Peer struct {
-	sim.PeerState
+	sim.MemberState
 	Runs   bool   // its process is running
 	Behind uint64 // how many entries its log is behind the leader's, or behind the longest log if there is no leader
 	Lag    uint64 // how many committed entries it has not applied
@@ -48,16 +49,17 @@ type Vote struct {
 	Seq      int  // the latest event about it
 }
 
-// findGroups finds the raft groups, including those of deleted sets whose peers are still running.
+// findGroups finds the groups, including those of deleted sets whose peers are still running.
 func (now *instant) findGroups() {
 	running := map[string][]Peer{}
 	for _, p := range now.peers {
-		set, _ := identity.OfName(p.Pod)
-		running[set] = append(running[set], Peer{PeerState: p, Runs: true})
+		if p.Kind != scenarios.Replicated {
+			running[p.Set] = append(running[p.Set], Peer{MemberState: p, Runs: true})
+		}
 	}
 	for set := range store.All[*appsv1.StatefulSet](now.view) {
 		name := trace.Name(set.Namespace, set.Name)
-		if now.story.Rec.Scenario.Runs[set.Name].Kind == scenarios.Raft {
+		if runs := now.story.Rec.Scenario.Runs[set.Name]; runs.Stores() && runs.Kind != scenarios.Replicated {
 			peers := append(running[name], now.ended(name, set)...)
 			now.scene.Groups = append(now.scene.Groups, now.group(name, peers))
 		}
@@ -76,9 +78,9 @@ func (now *instant) ended(name string, set *appsv1.StatefulSet) (peers []Peer) {
 			continue
 		}
 		if i := sort.SearchInts(frames, now.frame+1); i > 0 {
-			last := now.story.Rec.Frames[frames[i-1]].Raft
+			last := now.story.Rec.Frames[frames[i-1]].Members
 			at := slices.IndexFunc(last, func(p sim.PeerState) bool { return p.Pod == pod })
-			peers = append(peers, Peer{PeerState: last[at]})
+			peers = append(peers, Peer{MemberState: last[at]})
 		}
 	}
 	return peers
@@ -86,7 +88,7 @@ func (now *instant) ended(name string, set *appsv1.StatefulSet) (peers []Peer) {
 
 // group sums up what the peers of a set know.
 func (now *instant) group(set string, peers []Peer) Group {
-	g := Group{Set: set, Peers: peers, Votes: now.story.index.votes(set, now.scene.Seq)}
+	g := Group{Set: set, Runs: runsOf(now.story.Rec, set), Peers: peers, Votes: now.story.index.votes(set, now.scene.Seq)}
 	slices.SortStableFunc(peers, func(a, b Peer) int {
 		_, first := identity.OfName(a.Pod)
 		_, second := identity.OfName(b.Pod)
@@ -96,7 +98,7 @@ func (now *instant) group(set string, peers []Peer) Group {
 	for i := range peers {
 		p := &peers[i]
 		g.Term, g.Last, g.Commit = max(g.Term, p.Term), max(g.Last, p.LastIndex), max(g.Commit, p.Commit)
-		if p.Runs && p.Role == "Leader" && (leads == nil || leads.Term < p.Term) {
+		if p.Runs && p.Leads && (leads == nil || leads.Term < p.Term) {
 			leads = p
 		}
 	}
@@ -111,6 +113,12 @@ func (now *instant) group(set string, peers []Peer) Group {
 	return g
 }
 
+// runsOf returns what the pods of a set run. The name of the set may have its namespace.
+func runsOf(rec *sim.Recording, set string) scenarios.Process {
+	_, name := trace.SplitName(set)
+	return rec.Scenario.Runs[name]
+}
+
 // above returns a - b, or 0 if b is larger.
 func above(a, b uint64) uint64 { return a - min(a, b) }
 
@@ -121,15 +129,14 @@ func endsOf(frames []sim.Frame) map[string]map[string][]int {
 		if frames[i].SamePeers(&frames[i-1]) {
 			continue
 		}
-		for _, p := range frames[i-1].Raft {
-			if slices.ContainsFunc(frames[i].Raft, func(q sim.PeerState) bool { return q.Pod == p.Pod }) {
+		for _, p := range frames[i-1].Members {
+			if slices.ContainsFunc(frames[i].Members, func(q sim.PeerState) bool { return q.Pod == p.Pod }) {
 				continue
 			}
-			set, _ := identity.OfName(p.Pod)
-			if ends[set] == nil {
-				ends[set] = map[string][]int{}
+			if ends[p.Set] == nil {
+				ends[p.Set] = map[string][]int{}
 			}
-			ends[set][p.Pod] = append(ends[set][p.Pod], i-1)
+			ends[p.Set][p.Pod] = append(ends[p.Set][p.Pod], i-1)
 		}
 	}
 	return ends

@@ -1,0 +1,76 @@
+package tui
+
+import (
+	"statefulsim/scenarios/words"
+	"statefulsim/sim/explain"
+	"statefulsim/sim/story"
+)
+
+// mostParts is how many parts of the data the pane lists.
+const mostParts = 4
+
+// members shows a database in the words of its kind: a headline, a line for each member with what worries it below, and the parts of its data.
+func (v *view) members(g *story.Group, width int) []row {
+	styles := &v.theme.styles
+	look := styles.plain
+	switch {
+	case !g.Serves() || v.splitOf(g.Set) != "":
+		look = styles.bad
+	case g.Leader != "":
+		look = styles.states[story.Primary]
+	}
+	rows := wrap(say(styles.title, g.Set+"  ").of(explain.Thing{Kind: "statefulset", Name: g.Set}), look, v.splitOf(g.Set)+g.Headline(), width)
+	lines := make([][]row, len(g.Peers))
+	for i := range g.Peers {
+		lines[i] = v.member(&g.Peers[i], g, width)
+	}
+	for i, line := range table(lines) {
+		rows = append(rows, line)
+		if p := &g.Peers[i]; p.Runs {
+			for _, worry := range story.Worries(&p.MemberState) {
+				rows = append(rows, wrap(gap(5), styles.warn, worry, width)...)
+			}
+		}
+	}
+	parts := g.PartLines()
+	for _, part := range parts[:min(len(parts), mostParts)] {
+		rows = append(rows, wrap(gap(1), styles.faint, part, width)...)
+	}
+	if more := len(parts) - mostParts; more > 0 {
+		rows = append(rows, row{say(styles.faint, " … and "+words.Count(more, "more part"))})
+	}
+	return rows
+}
+
+// splitOf returns the warning with which the headline of a set begins while it has two primaries, or "".
+func (v *view) splitOf(set string) string {
+	if span := v.span(explain.Thing{Kind: string(story.LeaderLane), Name: set}); span != nil && span.State == story.Broken {
+		return "TWO PRIMARIES: " + span.Text + "; "
+	}
+	return ""
+}
+
+// member returns the cells of a member's line: its name, its role, its turn and its position.
+func (v *view) member(p *story.Peer, g *story.Group, width int) []row {
+	styles := &v.theme.styles
+	name := row{say(styles.states[peerState(p)], " "+peerSign(p)+" "), say(styles.plain, short(p.Pod, max(8, width/4))).of(explain.Thing{Kind: "pod", Name: p.Pod})}
+	if !p.Runs {
+		return []row{name, {say(styles.faint, "down")}}
+	}
+	look := styles.plain
+	if p.Leads {
+		look = styles.states[story.Primary]
+	}
+	line := []row{name, {say(look, p.Role)}}
+	if kind := g.Runs.Is(); kind.Turn != "" && g.Term > 0 {
+		line = append(line, row{say(styles.term(p.Term, g.Term), story.Turn(kind.Turn, p.Term))})
+	}
+	if g.Last == 0 {
+		return line
+	}
+	position := row{say(styles.plain, count(p.LastIndex)+words.Plural(int(p.LastIndex), " entry", " entries"))}
+	if p.Behind > 0 && g.Leader != "" { // without a leader, members need not have the same entries
+		position = append(position, say(styles.warn, ", behind "+count(p.Behind)))
+	}
+	return append(line, position)
+}
