@@ -17,6 +17,7 @@ import (
 	"statefulsim/controller/kubectl"
 	csi "statefulsim/controller/snapshot"
 	"statefulsim/controller/store"
+	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
@@ -111,6 +112,9 @@ func (s *origin) goalOf(f *why.Finding) goal {
 		g.empty, g.spell, g.takes = f.Vacant, max(g.spell, f.Spell), f.Spell+f.Takes
 		if f.Spell > 0 {
 			g.still = "is still restarted again and again"
+		}
+		if f.Member {
+			g = memberGoal(g)
 		}
 		if f.Resized {
 			runs := g.holds
@@ -325,6 +329,17 @@ func (s *origin) podGoal(name, namespace, short string) goal {
 	}}
 }
 
+// memberGoal adds to the goal of a pod that its member serves: the pod may be Ready without that.
+func memberGoal(g goal) goal {
+	ready := g.holds
+	g.words, g.still = "serves", "still does not serve"
+	g.holds = func(now *sim.Frame) bool {
+		m := why.MemberIn(now, g.name)
+		return g.gone(now) || ready(now) && m != nil && m.Trouble == nil
+	}
+	return g
+}
+
 // wantedIn reports whether a pod of that name is to be there: its set wants it.
 func wantedIn(view *store.View, pod *corev1.Pod) bool {
 	if by := metav1.GetControllerOfNoCopy(pod); by != nil && by.Kind == store.Job.String() {
@@ -348,6 +363,9 @@ func wantedIn(view *store.View, pod *corev1.Pod) bool {
 
 // setGoal is that a set has all of its pods, as its template has them, or that its members have a leader who commits.
 func (s *origin) setGoal(f *why.Finding, name, namespace, short string) goal {
+	if runs := s.Rec.Scenario.Runs[short]; f.Group && runs.Kind != scenarios.Raft {
+		return goal{name: name, words: "serves", still: "still does not serve", holds: func(now *sim.Frame) bool { return why.Sufficing(now, name, runs.Leads()) }}
+	}
 	if f.Group {
 		before := committed(s.Frame, name)
 		return goal{name: name, words: "has a leader that commits", still: "still has no leader that commits", holds: func(now *sim.Frame) bool { return committed(now, name) > before }}
@@ -368,8 +386,8 @@ func (s *origin) setGoal(f *why.Finding, name, namespace, short string) goal {
 
 // committed is how far the leader of a set's members has committed; 0 without one.
 func committed(now *sim.Frame, set string) uint64 {
-	for _, p := range now.Raft {
-		if of, _ := identity.OfName(p.Pod); of == set && p.Role == "Leader" {
+	for _, p := range now.Members {
+		if p.Set == set && p.Leads {
 			return p.Commit
 		}
 	}

@@ -244,6 +244,9 @@ func compare(a, b bool) int {
 // feared is the harm that a cure may do though none was seen when it was tried, or that nobody has tried it: it deletes data, or relies on a
 // machine to be off.
 func feared(c *why.Cure) (worst harm) {
+	if c.Loses {
+		return dataLost
+	}
 	for _, do := range c.Do {
 		switch do := do.(type) {
 		case scenarios.Kill:

@@ -19,7 +19,7 @@ import (
 // asksAbsent explains a member of etcd whose probes fail because they ask all members, and one of them is away.
 func asksAbsent(s *scan, pod *corev1.Pod) *Finding {
 	set, since := s.SetOf(pod), s.Unready(pod)
-	if set == nil || since == nil || !s.runsRaft(set) || condition.PodReady(pod) || pod.DeletionTimestamp != nil || pod.Status.Phase != corev1.PodRunning || !s.heard(pod) {
+	if set == nil || since == nil || !s.votes(set) || condition.PodReady(pod) || pod.DeletionTimestamp != nil || pod.Status.Phase != corev1.PodRunning || !s.heard(pod) {
 		return nil
 	}
 	began := since.At

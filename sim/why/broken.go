@@ -11,6 +11,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
+	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
@@ -50,6 +51,12 @@ func twoPrimaries(s *scan) {
 			Rule: fmt.Sprintf("%s accept writes at the same time, and do not replicate each other. Only the writes of one of them will be kept. The other one goes on acknowledging writes, and these are lost.",
 				words.And(b.Pods)),
 			Source: "postgresql.org/docs/current/warm-standby-failover.html",
+		}
+		if b.Part != "" {
+			f.Details = []string{"the writes are those to " + b.Part}
+		}
+		if _, set := trace.SplitName(b.Set); story.Reports(s.Rec.Scenario.Runs[set]) {
+			f.Source = "en.wikipedia.org/wiki/Split-brain_(computing)"
 		}
 		for _, name := range b.Names {
 			f.parts = append(f.parts, store.Pod.String()+" "+name)

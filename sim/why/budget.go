@@ -18,7 +18,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/kubectl"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/snapshot"
@@ -121,7 +121,7 @@ func (s *scan) refused(d *drain) {
 // secondMember gives the only member of a database that replicates another one, which takes over when the first is evicted.
 func (s *scan) secondMember(pod *corev1.Pod) []Cure {
 	set := s.SetOf(pod)
-	if set == nil || identity.Replicas(set) != 1 || s.Rec.Scenario.Runs[set.Name].Kind != scenarios.Replicated {
+	if set == nil || identity.Replicas(set) != 1 || s.Rec.Scenario.Runs[set.Name].Is().Family != lang.Primary {
 		return nil
 	}
 	return []Cure{typed("kubectl scale statefulset "+flagged(set)+" --replicas=2", "the second member copies the data, and takes over; if an operator manages the set, change the number in its own resource")}

@@ -270,7 +270,7 @@ func (s *scan) crashing(pod *corev1.Pod) *corev1.ContainerStatus {
 // crashLoop explains a pod whose container ends by itself again and again.
 func crashLoop(s *scan, pod *corev1.Pod) *Finding {
 	status, since := s.crashing(pod), s.Unready(pod)
-	if status == nil || since == nil || pod.DeletionTimestamp != nil || s.well(pod) {
+	if status == nil || since == nil || pod.DeletionTimestamp != nil || s.well(pod) || s.outlives(pod, status) {
 		return nil
 	}
 	f := &Finding{
@@ -302,7 +302,7 @@ func crashLoop(s *scan, pod *corev1.Pod) *Finding {
 		f.Details, f.Cure = append([]string{detail}, f.Details...), []Cure{other}
 		return f
 	}
-	if s.otherRelease(pod, status, f) {
+	if s.quits(pod, f) || s.otherRelease(pod, status, f) {
 		return f
 	}
 	if log := (Finding{}); s.fullOfLog(pod, &log) {

@@ -16,6 +16,7 @@ type Cure struct {
 	Note  string             // what to know before; with what came of it, once it was tried
 	Tried bool               // it was tried, and helps
 	First bool               // it keeps data from being lost meanwhile, and so comes before all others
+	Loses bool               // its database warns that it can lose acknowledged writes
 	Stays bool               // it is told even if others help that were tried: they may be in nobody's power
 
 	Fallback bool `json:"-"` // it gives up what somebody wanted, such as a node that is kept for others: it is for the case that no other helps without harm
@@ -69,9 +70,14 @@ func (c Cure) after(first ...Cure) Cure {
 		}
 	}
 	joined := typed(strings.Join(lines, and), notes...)
+	joined.Loses = slices.ContainsFunc(all, func(one Cure) bool { return one.Loses })
 	joined.Fallback = slices.ContainsFunc(all, func(one Cure) bool { return one.Fallback })
 	if joined.Stays = c.Stays; c.Do == nil {
 		joined.Do = nil // nobody can try it
+	} else if joined.Do == nil && !slices.ContainsFunc(all, func(one Cure) bool { return one.Do == nil }) { // a line does not parse into a command of a database
+		for _, one := range all {
+			joined.Do = append(joined.Do, one.Do...)
+		}
 	}
 	return joined
 }

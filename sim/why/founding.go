@@ -87,7 +87,7 @@ func (s *scan) apartAtFirst(set *appsv1.StatefulSet, f *Finding) {
 func unselectedPeer(s *scan, pod *corev1.Pod) *Finding {
 	set := s.SetOf(pod)
 	f, says := s.notReady(pod)
-	if f == nil || set == nil || !s.Rec.Scenario.Runs[set.Name].Leads() || says.Late() || errors.Is(says.Err, trace.ErrStarting) {
+	if f == nil || set == nil || !s.Rec.Scenario.Runs[set.Name].Stores() || says.Late() || errors.Is(says.Err, trace.ErrStarting) {
 		return nil
 	}
 	names, named := store.Get[*corev1.Service](s.View, set.Namespace, set.Spec.ServiceName)

@@ -12,7 +12,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/condition"
-	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/words"
@@ -21,95 +20,13 @@ import (
 	"statefulsim/sim/trace"
 )
 
-// group is the raft group in a set's pods.
-type group struct {
-	set    *appsv1.StatefulSet
-	voters []string        // the pods that raft's own configuration counts; if nobody runs who knows it, those that belonged to it and are wanted
-	live   []sim.PeerState // those of them whose process runs
-	leader string          // "" for none
-	since  time.Duration   // for how long there has been no leader
-	seq    int             // the event that tells of that
-}
-
-func (s *scan) runsRaft(set *appsv1.StatefulSet) bool {
-	return s.Rec.Scenario.Runs[set.Name].Kind == scenarios.Raft
-}
-
-// group is nil for a set that runs no raft, or whose group was never founded.
-func (s *scan) group(set *appsv1.StatefulSet) *group {
-	if set == nil || !s.runsRaft(set) {
-		return nil
-	}
-	g := &group{set: set}
-	opened := map[string]bool{}
-	for i := range s.Events {
-		e := &s.Events[i]
-		switch {
-		case e.Kind == trace.KindPeer && (e.Verb == trace.VerbBootstrap || e.Verb == trace.VerbOpen):
-			opened[e.Name] = true
-		case e.Kind == trace.KindPrimary && e.Verb == trace.VerbLose && e.Name == snapshot.NameOf(set):
-			g.since, g.seq = e.At, e.Seq
-		}
-	}
-	if g.voters = s.configured(set); len(g.voters) == 0 {
-		for i := range identity.Replicas(set) {
-			if name := trace.Name(set.Namespace, identity.PodName(set, identity.Start(set)+i)); opened[name] {
-				g.voters = append(g.voters, name)
-			}
-		}
-	}
-	for _, p := range s.Frame.Raft {
-		if slices.Contains(g.voters, p.Pod) {
-			g.live = append(g.live, p)
-		}
-		if slices.Contains(g.voters, p.Pod) && p.Role == "Leader" {
-			g.leader = p.Pod
-		}
-	}
-	if len(g.voters) == 0 {
-		return nil
-	}
-	return g
-}
-
-// configured are the voters as the member of a set knows them that has most of the log.
-func (s *scan) configured(set *appsv1.StatefulSet) (voters []string) {
-	most := uint64(0)
-	for _, p := range s.Frame.Raft {
-		if of, _ := identity.OfName(p.Pod); of == snapshot.NameOf(set) && len(p.Voters) > 0 && p.LastIndex >= most {
-			voters, most = p.Voters, p.LastIndex
-		}
-	}
-	return voters
-}
-
-// dismissed are the voters that are missing because their set does not want their pods any more.
-func (g *group) dismissed() (names []string) {
-	for _, name := range g.missing() {
-		if _, n := identity.OfName(name); !identity.Wants(g.set, n) {
-			names = append(names, name)
-		}
-	}
-	return names
-}
-
-func (g *group) quorum() int { return len(g.voters)/2 + 1 }
-
-// missing are the voters whose processes do not run.
-func (g *group) missing() []string {
-	return slices.DeleteFunc(slices.Clone(g.voters), func(name string) bool {
-		return slices.ContainsFunc(g.live, func(p sim.PeerState) bool { return p.Pod == name })
-	})
-}
-
 // trouble words why there is no leader.
 func (s *scan) trouble(g *group) string {
 	have := fmt.Sprintf("%d of %d members run, and %d are needed", len(g.live), len(g.voters), g.quorum())
 	if gone := g.missing(); len(g.live) < g.quorum() {
 		lost := have + "; missing: " + strings.Join(gone, ", ")
-		if dismissed := g.dismissed(); len(dismissed) > 0 {
-			lost += fmt.Sprintf(". With replicas: %d the set no longer creates %s, but the others still count them as members: they were not removed from the database before the scale-down",
-				identity.Replicas(g.set), strings.Join(dismissed, ", "))
+		if len(g.dismissed()) > 0 {
+			lost += ". " + g.dismissal()
 		}
 		return lost
 	}
@@ -128,7 +45,7 @@ const quorumSource = "github.com/hashicorp/raft raft.go:runCandidate, quorumSize
 func noLeader(s *scan) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
 		g := s.group(set)
-		if g == nil || g.leader != "" || g.seq == 0 || !s.impatient(g.since) || len(g.voters) == 1 && s.about("Pod "+g.voters[0]) != nil { // what holds up the only member says it all
+		if g == nil || !s.runsRaft(set) || g.leader != "" || g.seq == 0 || !s.impatient(g.since) || len(g.voters) == 1 && s.about("Pod "+g.voters[0]) != nil { // what holds up the only member says it all
 			continue
 		}
 		f := Finding{
@@ -172,6 +89,9 @@ func noLeader(s *scan) {
 // needsLeader reports whether a member is Ready only with a leader. A probe that opens a connection asks only whether its process listens.
 func (s *scan) needsLeader(pod *corev1.Pod) bool {
 	runs := s.Rec.Scenario.Runs[s.SetOf(pod).Name]
+	if s.reports(s.SetOf(pod)) {
+		return s.probedTrouble(pod)
+	}
 	server, _ := s.listener(s.SetOf(pod), &pod.Spec)
 	return runs.Ready == scenarios.ReadyLeader || runs.Ready == "" && (server.ReadinessProbe == nil || server.ReadinessProbe.TCPSocket == nil)
 }
@@ -203,16 +123,22 @@ func deadlocked(s *scan, pod *corev1.Pod) *Finding {
 		return nil
 	}
 	g := s.group(set)
-	if g == nil || g.leader != "" || len(g.live) >= g.quorum() {
+	if g == nil || g.serves || g.enough() || !s.votes(set) {
 		return nil
 	}
 	absent := s.unmade(g)
 	if len(absent) == 0 || len(g.dismissed()) > 0 || s.LowestUnready(set) != pod {
 		return nil
 	}
-	f.Rule = fmt.Sprintf("A deadlock: they wait in a circle. %s is Ready only with a leader. A leader needs %d of %d members. Under OrderedReady the set creates %s only when %s is Ready.",
-		pod.Name, g.quorum(), len(g.voters), words.And(absent), pod.Name)
-	f.Source = "pkg/controller/statefulset/stateful_set_control.go:processReplica; " + quorumSource
+	needs := "with a leader. A leader needs"
+	if !g.runs.Leads() {
+		needs = "while it serves. For that it needs"
+	}
+	f.Rule = fmt.Sprintf("A deadlock: they wait in a circle. %s is Ready only %s %d of %d members. Under OrderedReady the set creates %s only when %s is Ready.",
+		pod.Name, needs, g.quorum(), len(g.voters), words.And(absent), pod.Name)
+	if f.Source = "pkg/controller/statefulset/stateful_set_control.go:processReplica"; s.runsRaft(set) {
+		f.Source += "; " + quorumSource
+	}
 	f.Links = []string{"https://github.com/bitnami/charts/pull/25931", "https://github.com/cockroachdb/cockroach-operator/issues/470", "https://github.com/kubernetes/kubernetes/issues/38418"}
 	for _, name := range absent {
 		f.from = append(f.from, s.lostWith(name))
@@ -229,7 +155,7 @@ func deadlocked(s *scan, pod *corev1.Pod) *Finding {
 func leaderless(s *scan, pod *corev1.Pod) *Finding {
 	f, _ := s.notReady(pod)
 	g := s.group(s.SetOf(pod))
-	if f == nil || g == nil {
+	if f == nil || g == nil || !s.runsRaft(g.set) {
 		return nil
 	}
 	i := slices.IndexFunc(g.live, func(p sim.PeerState) bool { return p.Pod == snapshot.NameOf(pod) })
@@ -299,14 +225,14 @@ func (s *scan) machineOf(deletion int) int {
 	return 0
 }
 
-// unheardPeers explains raft peers that do not find each other in DNS.
+// unheardPeers explains members of a quorum that do not find each other in DNS.
 func unheardPeers(s *scan, pod *corev1.Pod) *Finding {
 	f, _ := s.notReady(pod)
 	set := s.SetOf(pod)
-	if f == nil || set == nil || !s.runsRaft(set) {
+	if f == nil || set == nil || !s.runsRaft(set) && !(s.votes(set) && s.probedTrouble(pod)) {
 		return nil
 	}
-	if g := s.group(set); g != nil && (g.leader != "" && slices.ContainsFunc(g.live, func(p sim.PeerState) bool { return p.Pod == snapshot.NameOf(pod) }) || g.leader == "" && len(g.live) < g.quorum()) {
+	if g := s.group(set); g != nil && (g.serves && slices.ContainsFunc(g.live, func(p sim.PeerState) bool { return p.Pod == snapshot.NameOf(pod) }) || !g.serves && !g.enough()) {
 		return nil
 	}
 	service, there := store.Get[*corev1.Service](s.View, set.Namespace, set.Spec.ServiceName)

@@ -84,12 +84,12 @@ func (s *scan) newDisks(f *Finding, pod *corev1.Pod) {
 	f.Cure = []Cure{c}
 }
 
-// stranded are the pods that have to begin empty together with one whose disk is gone: all of a raft group that have lost theirs, if it has no majority. But if a member
+// stranded are the pods that have to begin empty together with one whose disk is gone: all of a quorum that have lost theirs, if it has no majority. But if a member
 // still has its volumes, kept, it is that pod alone: several empty ones could be a majority, and begin without the data (apache/kafka: docs/ops.html, "Provisioning Nodes").
 func (s *scan) stranded(pod *corev1.Pod) (pods []*corev1.Pod, kept *corev1.Pod) {
 	set := s.SetOf(pod)
 	g := s.group(set)
-	if g == nil || len(g.live) >= g.quorum() {
+	if g == nil || !s.votes(set) || len(g.live) >= g.quorum() {
 		return []*corev1.Pod{pod}, nil
 	}
 	runs := func(pod *corev1.Pod) bool {

@@ -65,6 +65,7 @@ func Missing(rec *sim.Recording, about *About) (lines []string) {
 			}
 		}
 		lines = append(lines, line)
+		lines = append(lines, s.unpromised(set)...)
 		lines = append(lines, s.stillHave(set, n)...)
 		lines = append(lines, s.copiesOf(set)...)
 		if len(s.overruled(set, first)) > 0 {
@@ -72,6 +73,40 @@ func Missing(rec *sim.Recording, about *About) (lines []string) {
 		}
 	}
 	return lines
+}
+
+// unpromised says so if a database does not promise to keep the writes that it has lost.
+func (s *scan) unpromised(set *appsv1.StatefulSet) []string {
+	runs := s.Rec.Scenario.Runs[set.Name]
+	for _, w := range s.Rec.Lost {
+		level := s.Rec.Scenario.Clients[w.Client].Consistency
+		if !s.reports(set) || path.Dir(w.Key) != set.Namespace+"/"+set.Name || runs.Promises(level, "").Durable {
+			continue
+		}
+		with := "these settings"
+		if level != "" {
+			with += " and the consistency level " + level
+		}
+		return []string{"with " + with + ", " + runs.Software() + " does not promise that an acknowledged write survives every failure"}
+	}
+	return nil
+}
+
+// endsAbruptly reports whether an event ends a member of a set without giving it time to write: its machine loses power, or its container is killed.
+func (s *scan) endsAbruptly(e *sim.Event, set *appsv1.StatefulSet) bool {
+	if e.Kind == store.Pod.String() && e.Verb == trace.VerbKill {
+		of, _ := identity.OfName(e.Name)
+		return of == snapshot.NameOf(set)
+	}
+	if e.Kind != trace.KindMachine || e.Verb != trace.VerbCrash && e.Verb != trace.VerbTerminate {
+		return false
+	}
+	for pod := range store.PodsOn(snapshot.At(s.Rec, e.At).View, e.Name) {
+		if pod.Namespace == set.Namespace && identity.SetOf(pod) == set.Name {
+			return true
+		}
+	}
+	return false
 }
 
 // stillHave words who has writes of a set that are missing, and what would destroy these, too.
@@ -93,6 +128,10 @@ func (s *scan) stillHave(set *appsv1.StatefulSet, missing int) (lines []string) 
 			lines = append(lines, h.Pod+" still has "+has+": save its data before it ends")
 		case !there || claim.Spec.VolumeName != h.Volume:
 			lines = append(lines, fmt.Sprintf("the volume %s of the former claim %s still has %s: copy its data before you delete or bind it", h.Volume, h.Claim, has))
+		case !s.Rec.Scenario.Runs[set.Name].Leads() && !identity.Wants(set, ordinal):
+			lines = append(lines, fmt.Sprintf("the claim %s of %s, which was scaled away, still has %s: keep it until the other members have that data", h.Claim, h.Pod, has))
+		case !s.Rec.Scenario.Runs[set.Name].Leads():
+			lines = append(lines, fmt.Sprintf("the claim %s of %s still has %s: keep it until the other members have that data", h.Claim, h.Pod, has))
 		case !identity.Wants(set, ordinal):
 			lines = append(lines, fmt.Sprintf("the claim %s of %s, which was scaled away, still has %s. Do not scale %s up before you have copied the data: %s would then drop what its primary lacks",
 				h.Claim, h.Pod, has, snapshot.NameOf(set), h.Pod))
@@ -163,12 +202,15 @@ func (s *scan) since(set *appsv1.StatefulSet, at time.Duration) (all []happened)
 			continue
 		}
 		_, pod := trace.SplitName(e.Name)
-		member := (e.Kind == trace.KindInstance || e.Kind == trace.KindPeer) && strings.HasPrefix(pod, set.Name+"-") &&
+		member := (e.Kind == trace.KindInstance || e.Kind == trace.KindPeer || e.Kind == trace.KindMember) && strings.HasPrefix(pod, set.Name+"-") &&
 			slices.Contains([]string{trace.VerbDrop, trace.VerbRewind, trace.VerbRecover}, e.Verb)
 		if e.Kind == trace.KindInstance && e.Verb == trace.VerbBootstrap && strings.HasPrefix(pod, set.Name+"-") && len(again) == 0 { // else its claim says it
 			all = append(all, happened{e.At, pod + " began with an empty database"})
 		}
-		if member || loadsInto(e, set.Name) {
+		switch {
+		case member && e.Kind == trace.KindMember:
+			all = append(all, happened{e.At, story.Alone(e)})
+		case member || loadsInto(e, set.Name) || s.reports(set) && s.endsAbruptly(e, set):
 			all = append(all, happened{e.At, story.Sentence(e, sim.Headline)})
 		}
 	}

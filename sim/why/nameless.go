@@ -72,7 +72,7 @@ func (s *scan) nameless(service *corev1.Service, set *appsv1.StatefulSet, f *Fin
 		}
 	}
 	g, told, fault := s.group(set), s.about(objectOf(set)), s.noNames()
-	if fault == nil || len(well) == 0 || g != nil && g.leader == "" || told != nil && len(told.Clients) > 0 {
+	if fault == nil || len(well) == 0 || g != nil && !g.serves || told != nil && len(told.Clients) > 0 {
 		return false
 	}
 	f.Rule = fmt.Sprintf("The clients of %s do not get its address from DNS: %s lasts. %s, to which it leads, %s Ready.",

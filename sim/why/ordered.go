@@ -70,7 +70,7 @@ func orderedCreation(s *scan) {
 			blocker.Name, snapshot.StateOf(blocker), strings.Join(later, ", "))
 		f.Links = []string{"https://github.com/kubernetes/kubernetes/issues/67250"}
 		var names *corev1.Service
-		if s.runsRaft(set) {
+		if s.runsRaft(set) || s.reports(set) {
 			names, _ = store.Get[*corev1.Service](s.View, set.Namespace, set.Spec.ServiceName)
 		}
 		f.Later, f.parts = later, []string{objectOf(blocker)}

@@ -55,7 +55,7 @@ func (s *scan) answer(service *corev1.Service, f *Finding) bool {
 	}
 	if set := s.setBehind(service); set != nil {
 		f.parts = append(s.around(set), objectOf(set))
-		if !s.Rec.Scenario.Runs[set.Name].Leads() {
+		if !s.Rec.Scenario.Runs[set.Name].Stores() {
 			f.Cure = []Cure{hand("see in the logs of its pods why they do not answer")}
 		}
 		pods := s.PodsOf(set)
@@ -89,15 +89,7 @@ const noTable = "the table does not exist"
 
 // turnedDown returns the clients of a set that ask in vain, by their indices, and since when the last of them does.
 func (s *scan) turnedDown(set *appsv1.StatefulSet) (clients []int, since time.Duration) {
-	for i := range s.Rec.Scenario.Clients {
-		c := &s.Rec.Scenario.Clients[i]
-		service, there := store.Get[*corev1.Service](s.View, c.Namespace, c.Service)
-		if !there || c.From > s.At || c.Until > 0 && c.Until <= s.At {
-			continue
-		}
-		if behind := s.setBehind(service); behind == nil || behind.UID != set.UID {
-			continue
-		}
+	for _, i := range s.clientsOf(set) {
 		if last, vain := requests.Unserved(s.Rec, i, s.At); vain {
 			clients, since = append(clients, i), max(since, last)
 		}

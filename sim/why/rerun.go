@@ -185,7 +185,7 @@ func (l *lastJob) cures(f *Finding) {
 	case l.noService() != "":
 		host := l.noService()
 		for service := range store.In[*corev1.Service](l.View, l.namespace()) {
-			if set := l.setBehind(service); set != nil && l.Rec.Scenario.Runs[set.Name].Leads() {
+			if set := l.setBehind(service); set != nil && l.Rec.Scenario.Runs[set.Name].Stores() {
 				add(rerun{change: l.inScript(host, service.Name), with: "the host " + service.Name, notes: []string{"if the database behind the Service " + service.Name + " is meant"}})
 				break
 			}

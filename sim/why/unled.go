@@ -24,7 +24,7 @@ import (
 func unled(s *scan) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
 		lost, _ := s.lostPrimary(set)
-		if lost == nil || !s.impatient(lost.At) || s.unfounded(set) == nil && (s.refusedPrimary(set) == nil || identity.Replicas(set) < 2 || s.idle("database-operator") != nil) {
+		if lost == nil || s.reports(set) || !s.impatient(lost.At) || s.unfounded(set) == nil && (s.refusedPrimary(set) == nil || identity.Replicas(set) < 2 || s.idle("database-operator") != nil) {
 			continue
 		}
 		f := Finding{State: "has no primary", Since: lost.At, Forever: true, Unled: set}

@@ -15,6 +15,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/snapshot"
@@ -24,7 +25,7 @@ import (
 // unprotected offers a budget for a database of which an upgrade of the nodes may take another member while one is away.
 func (s *scan) unprotected(pod *corev1.Pod, f *Finding) {
 	set, upgrade := s.SetOf(pod), s.upgrade()
-	if upgrade == nil || set == nil || !s.Rec.Scenario.Runs[set.Name].Leads() || identity.Replicas(set) < 2 || len(s.budgetsOf(pod)) > 0 {
+	if upgrade == nil || set == nil || !s.Rec.Scenario.Runs[set.Name].Stores() || identity.Replicas(set) < 2 || len(s.budgetsOf(pod)) > 0 {
 		return
 	}
 	budget := &policyv1.PodDisruptionBudget{TypeMeta: metav1.TypeMeta{APIVersion: "policy/v1", Kind: store.PodDisruptionBudget.String()}}
@@ -70,7 +71,7 @@ func Unprotected(rec *sim.Recording, about *About) (lines []string) {
 			continue
 		}
 		namespace, name := trace.SplitName(e.Name)
-		if of, _ := identity.OfName(name); rec.Scenario.Runs[of].Kind != scenarios.Raft {
+		if of, _ := identity.OfName(name); rec.Scenario.Runs[of].Is().Family != lang.Quorum {
 			continue
 		}
 		drain := drainBehind(rec, e)
@@ -115,7 +116,7 @@ func drainBehind(rec *sim.Recording, deleted *sim.Event) string {
 	return ""
 }
 
-// leavesNoMajority returns the members of a raft that are not Ready, if the deletion of another one leaves no majority although there was one; else nil.
+// leavesNoMajority returns the members of a quorum that are not Ready, if the deletion of another one leaves no majority although there was one; else nil.
 func (s *scan) leavesNoMajority(set *appsv1.StatefulSet, pod *corev1.Pod) (away []string) {
 	ready := 0
 	for _, other := range s.PodsOf(set) {

@@ -286,6 +286,7 @@ func (s *scan) restoreAgain(restore *velerov1.Restore, claim *corev1.PersistentV
 func (s *scan) torn(pod *corev1.Pod) (detail string, cure Cure, is bool) {
 	damaged := s.Last(trace.KindInstance, snapshot.NameOf(pod), func(e *sim.Event) bool { return e.Verb == trace.VerbFail || e.Verb == trace.VerbOpen })
 	damaged = cmp.Or(damaged, s.Last(trace.KindPeer, snapshot.NameOf(pod), func(e *sim.Event) bool { return e.Verb == trace.VerbPanic || e.Verb == trace.VerbOpen }))
+	damaged = cmp.Or(damaged, s.Last(trace.KindMember, snapshot.NameOf(pod), func(e *sim.Event) bool { return e.Verb == trace.VerbFail || e.Verb == trace.VerbOpen }))
 	if bad, _ := s.spoilt(pod); bad != nil || damaged == nil || !strings.Contains(damaged.Detail, volume.ErrCorrupt.Error()) {
 		return "", Cure{}, false
 	}

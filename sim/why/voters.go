@@ -21,14 +21,14 @@ import (
 // votersCure are the commands that may bring back voters without which there is no majority and whose pods nobody makes, and the files that they apply.
 func (s *scan) votersCure(g *group) (cure []Cure, files map[string][]scenarios.Manifest) {
 	set, wanted := g.set, max(identity.Replicas(g.set), len(g.voters))
-	if len(g.live) >= g.quorum() || len(s.unmade(g)) == 0 {
+	if g.enough() || len(s.unmade(g)) == 0 {
 		return nil, nil
 	}
 	if dismissed := g.dismissed(); len(dismissed) > 0 {
 		cure = append(cure, typed(fmt.Sprintf("kubectl scale statefulset %s --replicas=%d", flagged(set), wanted),
 			"brings back "+strings.Join(dismissed, ", ")+" with their volumes", "before the next scale-down, remove them from the group"))
 	}
-	if parallel(set) {
+	if parallel(set) || s.reports(set) && len(s.unmade(g)) == len(g.dismissed()) {
 		return cure, nil
 	}
 	names, _ := store.Get[*corev1.Service](s.View, set.Namespace, set.Spec.ServiceName)
@@ -96,7 +96,7 @@ func (s *scan) sharedNode(g *group) string {
 
 // renumbered reports the members of a group that still know each other by addresses which have changed.
 func (s *scan) renumbered(g *group) (changes []string) {
-	if s.Rec.Scenario.Runs[g.set.Name].Addresses != scenarios.AddressesIP && g.set.Spec.ServiceName != "" {
+	if s.Rec.Scenario.Runs[g.set.Name].Addresses != scenarios.AddressesIP && (g.set.Spec.ServiceName != "" || s.reports(g.set)) {
 		return nil
 	}
 	before := slices.IndexFunc(s.Rec.Frames, func(frame sim.Frame) bool { return frame.At >= g.since })

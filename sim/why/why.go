@@ -1,5 +1,5 @@
 // Package why answers "why is it stuck?": it looks at one instant of a recorded run and finds what waits for something that
-// will not come by itself, or only after long, which rule of Kubernetes or of raft holds it back, what led to that, and which
+// will not come by itself, or only after long, which rule of Kubernetes or of its database holds it back, what led to that, and which
 // command cures it. In a world that is well, or on its way, it finds nothing.
 package why
 
@@ -51,6 +51,7 @@ type Finding struct {
 	Hoped   bool                `json:"-"` // Until is what is to be expected, and no more
 	Newest  bool                `json:"-"` // it is about pods that have an old template
 	Group   bool                `json:"-"` // it is about a set's members, not its pods
+	Member  bool                `json:"-"` // it is about the member of a database in a pod, which is to serve
 	Evicts  *corev1.Pod         `json:"-"` // the pod that is to be evicted
 	Resized bool                `json:"-"` // it is about a resize, not about whether the pod runs or the claim is Bound
 	Serves  bool                `json:"-"` // it is about the database in a pod, which is Ready
@@ -114,7 +115,7 @@ var aboutPods = []func(*scan, *corev1.Pod) *Finding{
 	awaitsVolume, volumeElsewhere, noNode, notLookedAt,
 	awaitsClaim, attachedElsewhere, unconfigured, notAttached,
 	noImage, awaitsServer, givenUp, asksAbsent, asksClosedPort, asksUnknownPort, answersTooLate, killedByProbe, crashLoop,
-	onSilentNode, beyondItsArchive, deadlocked, unselectedPeer, unheardPeers, leaderless, awaitsFounding, outlasts, dataless, neverReady, initRuns, notStarted, notResized, servesNobody,
+	onSilentNode, beyondItsArchive, deadlocked, unselectedPeer, unheardPeers, leaderless, awaitsFounding, troubled, outlasts, dataless, neverReady, initRuns, notStarted, notResized, servesNobody,
 }
 
 // aboutTheRest are the rules that hold up anything else. They may build upon what was found before them.
@@ -122,7 +123,7 @@ var aboutTheRest = []func(*scan){
 	noVolume, notExpanded, claimInUse, notTaken, emptied, awaitsPod, markedVolumes, keptObjects, fullNamespaces,
 	orderedCreation, unadopted, brokenRollout, parallelRollout, unavailableYet, scaleDown, notCreated, turnedAway, unattended, heldByPartition, onDelete,
 	unchangeable,
-	noLeader, neverLed, hungDisk, refusing, outOfCredits, unserved, strangers, unarchived,
+	noLeader, neverLed, tooFew, hungDisk, refusing, outOfCredits, unserved, strangers, partlyServed, unarchived,
 	refusedJobs, failedJobs, refusedEvictions, rivalBudgets,
 	silentNodes,
 	waitingCommands,
@@ -261,6 +262,7 @@ func (s *scan) explain(pod *corev1.Pod) bool {
 		f.from = append(f.from, s.Before(pod), s.machineOf(s.Before(pod)))
 		s.unprotected(pod, f)
 		s.betweenEnds(pod, f)
+		s.withTrouble(pod, f)
 		if bad, claim := s.spoilt(pod); bad != nil && pod.Spec.NodeName != "" {
 			f.from = append(f.from, bad.Seq)
 			f.Details = append(f.Details, "the disk behind its claim "+claim+" has been failing since "+words.Instant(bad.At)+": "+bad.Detail)

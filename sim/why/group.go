@@ -1,0 +1,137 @@
+package why
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+
+	"statefulsim/controller/identity"
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim"
+	"statefulsim/sim/snapshot"
+	"statefulsim/sim/trace"
+)
+
+// group is the database in a set's pods, if its members know each other.
+type group struct {
+	set     *appsv1.StatefulSet
+	runs    scenarios.Process
+	voters  []string          // the pods that its own configuration counts; if nobody runs who knows it, those that belonged to it and are wanted
+	needs   int               // how many of them must answer; 0 if no member says
+	live    []sim.MemberState // those of them whose process runs
+	members []sim.MemberState // those that run in the set, whether they count or not
+	leader  string            // "" for none
+	serves  bool              // it has a member that serves, and a leader if it needs one
+	since   time.Duration     // since when there has been no leader
+	seq     int               // the event that tells of that
+}
+
+// runsRaft reports whether a set runs hashicorp/raft, whose peers report no troubles: rules of its own explain it.
+func (s *scan) runsRaft(set *appsv1.StatefulSet) bool {
+	return s.Rec.Scenario.Runs[set.Name].Kind == scenarios.Raft
+}
+
+// votes reports whether the members of a set need a quorum of themselves.
+func (s *scan) votes(set *appsv1.StatefulSet) bool {
+	return s.Rec.Scenario.Runs[set.Name].Is().Family == lang.Quorum
+}
+
+// group is nil for a set without such a database, or if that was never founded.
+func (s *scan) group(set *appsv1.StatefulSet) *group {
+	if set == nil || !s.runsRaft(set) && !s.reports(set) {
+		return nil
+	}
+	name := snapshot.NameOf(set)
+	g := &group{set: set, runs: s.Rec.Scenario.Runs[set.Name]}
+	if lost := s.LastAbout(trace.KindPrimary, name, trace.VerbLose, ""); lost != nil {
+		g.since, g.seq = lost.At, lost.Seq
+	}
+	if g.voters, g.needs = s.configured(set); len(g.voters) == 0 {
+		g.voters = s.opened(set)
+	}
+	for _, m := range s.Frame.Members {
+		if m.Set == name {
+			g.members = append(g.members, m)
+		}
+		if slices.Contains(g.voters, m.Pod) {
+			g.live = append(g.live, m)
+		}
+		if slices.Contains(g.voters, m.Pod) && m.Leads {
+			g.leader = m.Pod
+		}
+	}
+	if len(g.voters) == 0 {
+		return nil
+	}
+	g.serves = g.leader != ""
+	if s.reports(set) {
+		g.serves = Serving(s.Frame, name, g.runs.Leads())
+	}
+	return g
+}
+
+// configured returns the voters, and how many of them are needed, as the member of a set knows them that has most of the log.
+func (s *scan) configured(set *appsv1.StatefulSet) (voters []string, needs int) {
+	most := uint64(0)
+	for _, m := range s.Frame.Members {
+		if m.Set == snapshot.NameOf(set) && len(m.Voters) > 0 && m.LastIndex >= most {
+			voters, needs, most = m.Voters, m.Needs, m.LastIndex
+		}
+	}
+	return voters, needs
+}
+
+// opened returns the pods that a set wants, and in which a member has ever run.
+func (s *scan) opened(set *appsv1.StatefulSet) (names []string) {
+	opens := func(e *sim.Event) bool {
+		return e.Verb == trace.VerbBootstrap || e.Verb == trace.VerbOpen || e.Kind == trace.KindMember
+	}
+	for i := range identity.Replicas(set) {
+		name := trace.Name(set.Namespace, identity.PodName(set, identity.Start(set)+i))
+		if s.Last(trace.KindPeer, name, opens) != nil || s.Last(trace.KindMember, name, opens) != nil {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// dismissed are the voters that are missing because their set does not want their pods any more.
+func (g *group) dismissed() (names []string) {
+	for _, name := range g.missing() {
+		if of, n := identity.OfName(name); of == snapshot.NameOf(g.set) && !identity.Wants(g.set, n) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// dismissal words that there are such voters.
+func (g *group) dismissal() string {
+	return fmt.Sprintf("With replicas: %d the set no longer creates %s, but the others still count them as members: they were not removed from the database before the scale-down",
+		identity.Replicas(g.set), strings.Join(g.dismissed(), ", "))
+}
+
+// quorum is how many voters have to run. If no member says so, it is a majority where they vote, and all of them elsewhere.
+func (g *group) quorum() int {
+	switch {
+	case g.needs > 0:
+		return g.needs
+	case g.runs.Is().Family == lang.Quorum:
+		return len(g.voters)/2 + 1
+	}
+	return len(g.voters)
+}
+
+// enough reports whether so many run.
+func (g *group) enough() bool { return len(g.live) >= g.quorum() }
+
+// missing are the voters whose processes do not run.
+func (g *group) missing() []string {
+	return slices.DeleteFunc(slices.Clone(g.voters), func(name string) bool {
+		return slices.ContainsFunc(g.live, func(p sim.PeerState) bool { return p.Pod == name })
+	})
+}

@@ -1,0 +1,58 @@
+package why_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/story"
+	"statefulsim/sim/why"
+)
+
+// Nothing is stuck in a database of any kind that is well. One without members is explained, and so is the way back.
+func TestEveryKindIsExplained(t *testing.T) {
+	for _, kind := range lang.ProcessKinds {
+		if !story.Reports(lang.DefaultProcess(kind.Name)) {
+			continue
+		}
+		t.Run(kind.Name, func(t *testing.T) {
+			rec := setting{process: kind.Name, policy: "Parallel", class: "-", length: "170s", steps: "{at: 120s, crashLoop: web-0 and web-1 and web-2}"}.run(t)
+			require.Empty(t, said(why.At(rec, seconds(119))))
+			requireFinding(t, why.At(rec, rec.Virtual), expected{object: "StatefulSet web", rule: "web", because: "crashLoop", cure: "cure Pod web-"})
+		})
+	}
+}
+
+func TestMembersAreExplained(t *testing.T) {
+	const loseVolume = "{at: 30s, kubectl: delete pvc data-web-2 --wait=false}, {at: 31s, kubectl: delete pod web-2}"
+	for _, c := range []struct {
+		name, about string
+		setting     setting
+		says        []string
+	}{
+		{"a member that exits", "web-2", setting{process: "etcd", policy: "Parallel", length: "70s", steps: loseVolume},
+			[]string{"The member in web-2 exits each time it starts: member has already been bootstrapped. The cluster remembers", "rule: etcd.io/",
+				"-- etcdctl member remove web-2 && kubectl exec", "# tried: web-2 serves"}},
+		{"voters that a scale-down took", "sts/web", setting{process: "etcd", policy: "Parallel", length: "90s", steps: "{at: 30s, kubectl: scale sts web --replicas=1}"},
+			[]string{"1 of 3 members answers, and 2 are needed; missing: web-1, web-2. With replicas: 1 the set no longer creates web-1, web-2",
+				"kubectl scale statefulset web --replicas=3   # tried", "--force-new-cluster   # tried", "DANGER: it can lose acknowledged writes"}},
+		{"a deadlock under OrderedReady", "web-0", setting{process: "{process: etcd, ready: leader}", length: "60s"},
+			[]string{"A deadlock", "A leader needs 2 of 3 members", "kubectl apply -f web.yaml   # tried: web-0 is Ready"}},
+		{"names that are hidden", "web-0", setting{process: "{process: etcd, ready: leader}", policy: "Parallel", publish: "false", length: "60s"},
+			[]string{"lead only to Ready pods", `"publishNotReadyAddresses":true}}'   # tried: web-0 is Ready`}},
+		{"a Ready pod that serves nobody", "web-2", setting{process: "etcd", policy: "Parallel", length: "90s", steps: "{at: 30s, partition: {from: web-2, to: web-0 and web-1}}"},
+			[]string{"Pod web-2: serves nobody", "etcdserver: no leader. No readiness probe reports that", "and the other members   # tried: web-2 serves"}},
+		{"Ready pods without a leader", "sts/web", setting{process: "etcd", policy: "Parallel", length: "90s",
+			steps: "{at: 30s, partition: {from: web-2, to: web-0 and web-1}}, {at: 30s, partition: {from: web-0, to: web-1}}"},
+			[]string{"StatefulSet web: no leader", "1 of 3 members answers web-0, and 2 are needed", "between the members   # tried: web serves"}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			c.setting.class = "-"
+			answer := answered(t, c.setting.run(t), c.about)
+			for _, says := range c.says {
+				require.Contains(t, answer, says)
+			}
+		})
+	}
+}

@@ -1,0 +1,71 @@
+package why
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/words"
+	"statefulsim/sim/trace"
+)
+
+// program matches the commands that a shell runs: they begin with the name of a program, and not with a statement in capitals or a call.
+var program = regexp.MustCompile(`^[a-z/][\w./-]*( |$)`)
+
+// remedy returns what a member recommends as a cure. It is a line for a shell if each of its commands is one.
+func (s *scan) remedy(r trace.Remedy) Cure {
+	danger := ""
+	if r.Loses {
+		danger = "DANGER: it can lose acknowledged writes"
+	}
+	if len(r.Steps) == 0 {
+		return Cure{hand: r.Note, Note: danger, Loses: r.Loses}
+	}
+	var lines, stopped []string
+	c, shell, doable := Cure{Loses: r.Loses}, true, true
+	for _, order := range r.Steps {
+		one := ordered(order)
+		lines, c.Do = append(lines, one.What()), append(c.Do, one.Do...)
+		shell, doable = shell && one.Typed(), doable && one.Do != nil
+		if order.Pod != "" && MemberIn(s.Frame, order.Pod) == nil && !slices.Contains(stopped, order.Pod) {
+			stopped = append(stopped, order.Pod)
+		}
+	}
+	if shell {
+		c.line = strings.Join(lines, and)
+	} else {
+		c.hand = strings.Join(lines, "; then ")
+	}
+	if !doable {
+		c.Do = nil
+	}
+	notes := []string{danger}
+	if stopped != nil {
+		notes = append(notes, "while the container of "+words.And(stopped)+" does not run, the command has to be part of its next start")
+	}
+	c.Note = strings.Join(slices.DeleteFunc(append(notes, r.Note), func(note string) bool { return note == "" }), "; ")
+	return c
+}
+
+// ordered returns one command of a remedy as a cure.
+func ordered(order trace.Order) Cure {
+	if order.Pod == "" {
+		line := strings.Replace(order.Command+" ", " -n default ", " ", 1) // as all other cures are written
+		return typed("kubectl " + strings.TrimSpace(strings.TrimPrefix(line, "kubectl ")))
+	}
+	namespace, name := trace.SplitName(order.Pod)
+	c := Cure{Do: []scenarios.Action{scenarios.Admin{Target: scenarios.Target{Kind: scenarios.TargetPod, Name: name, Text: name}, Command: order.Command}}}
+	if name != order.Pod {
+		name += " -n " + namespace
+	}
+	switch {
+	case !program.MatchString(order.Command):
+		c.hand = "on " + order.Pod + ": " + order.Command
+	case strings.ContainsAny(order.Command, "|;&<>") && !strings.ContainsAny(order.Command, `'"`): // which the shell of the person would act on
+		c.line = "kubectl exec " + name + " -- sh -c '" + order.Command + "'"
+	default:
+		c.line = "kubectl exec " + name + " -- " + order.Command
+	}
+	return c
+}

@@ -1,0 +1,160 @@
+package why
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/condition"
+	"statefulsim/sim"
+	"statefulsim/sim/explain"
+	"statefulsim/sim/snapshot"
+	"statefulsim/sim/story"
+	"statefulsim/sim/trace"
+)
+
+// troubling reports whether a member tells of a trouble in an event.
+func troubling(e *sim.Event) bool {
+	trouble, _ := e.Data.(*trace.Trouble)
+	return trouble != nil
+}
+
+// troubled explains a pod whose member runs and serves no clients, whether the pod is Ready or not.
+func troubled(s *scan, pod *corev1.Pod) *Finding {
+	set, name := s.SetOf(pod), snapshot.NameOf(pod)
+	m, g := MemberIn(s.Frame, name), s.group(set)
+	if !s.reports(set) || g == nil || m == nil || m.Trouble == nil || pod.DeletionTimestamp != nil || !s.heard(pod) {
+		return nil
+	}
+	f, _ := s.notReady(pod)
+	says := "The member in " + pod.Name + " serves no clients: " + m.Trouble.Says + "."
+	switch {
+	case f != nil:
+		f.Rule = says + " Its readiness probe reports that."
+	case !condition.PodReady(pod), !g.serves && len(g.voters) > 1: // the finding about its set speaks for all members
+		return nil
+	default:
+		f = &Finding{State: "serves nobody", Forever: true, Source: "pkg/kubelet/prober/prober_manager.go:UpdatePodStatus",
+			Rule: says + " No readiness probe reports that. So the pod counts as Ready, and clients are sent to it."}
+		f.Since = s.unmetSince(m.Set, func(then *sim.Frame) bool { was := MemberIn(then, name); return was == nil || was.Trouble == nil })
+		if !s.impatient(f.Since) || s.At < f.Since+reportsWithin(pod) {
+			return nil
+		}
+	}
+	untroubled := *m // the rule has the trouble
+	untroubled.Trouble = nil
+	f.Details = append(f.Details, "its state: "+story.Standing(&untroubled, g.runs.Is().Turn))
+	s.keptApart(g, m, f)
+	s.heed(m.Trouble, f)
+	if f.Member = true; len(f.Cure) == 0 {
+		f.Forever, f.Hoped, f.Until = false, true, "the member in "+pod.Name+" serves"
+		f.Cure = []Cure{hand("see in the log of " + pod.Name + " what it waits for")}
+	}
+	return f
+}
+
+// keptApart adds what keeps a member from the others, and how they meet again.
+func (s *scan) keptApart(g *group, m *sim.MemberState, f *Finding) {
+	if e := s.Last(trace.KindMember, m.Pod, troubling); e != nil {
+		f.from = append(f.from, e.Seq)
+	}
+	if !g.serves {
+		if m.Trouble.Rule == "" {
+			f.Rule += " " + s.lack(g)
+		}
+		s.bringTogether(g, f)
+		return
+	}
+	if len(m.Trouble.Remedies) == 0 { // it may wait for one that is away
+		f.Cure = s.returnCure(g.missing())
+	}
+	if faults := s.between(); len(faults) > 0 {
+		f.Details, f.from = append(f.Details, lasting(faults)), append(f.from, begins(faults)...)
+		f.Cure = append(f.Cure, repair("repair the network or the names between "+m.Pod+" and the other members"))
+	}
+}
+
+// heed adds the rule and the remedies of a trouble to a finding, unless it has them. The trouble may be nil.
+func (s *scan) heed(trouble *trace.Trouble, f *Finding) {
+	if trouble == nil {
+		return
+	}
+	if trouble.Rule != "" && !strings.Contains(f.Rule, trouble.Rule) {
+		f.Rule, f.Source = f.Rule+" "+trouble.Rule, cmp.Or(trouble.Source, f.Source)
+	}
+	for _, remedy := range trouble.Remedies {
+		f.Cure = append(f.Cure, s.remedy(remedy))
+	}
+	if len(trouble.Remedies) > 0 && len(f.Cure) == len(trouble.Remedies) {
+		f.Forever, f.Hoped, f.Until = true, false, ""
+	}
+}
+
+// quit returns the event with which the last process of a pod's member gave up; nil if it ended otherwise.
+func (s *scan) quit(pod *corev1.Pod) *sim.Event {
+	name, ended := snapshot.NameOf(pod), 0 // the processes that have opened their files and ended since
+	if MemberIn(s.Frame, name) != nil {
+		ended = -1
+	}
+	halt := s.Last(trace.KindMember, name, func(e *sim.Event) bool {
+		if e.Verb == trace.VerbOpen {
+			ended++
+		}
+		return e.Verb == trace.VerbHalt && troubling(e)
+	})
+	if life := s.Life(pod); halt == nil || ended > 0 || len(life) > 0 && halt.Seq < life[0].Seq {
+		return nil
+	}
+	return halt
+}
+
+// outlives reports whether the member of a pod has been running for much longer than before its last end, so that the crash loop is over.
+func (s *scan) outlives(pod *corev1.Pod, c *corev1.ContainerStatus) bool {
+	return s.reports(s.SetOf(pod)) && MemberIn(s.Frame, snapshot.NameOf(pod)) != nil && c.State.Running != nil && c.LastTerminationState.Terminated != nil &&
+		s.At-s.Since(c.State.Running.StartedAt.Time) > 2*lastRun(c)+usualPatience
+}
+
+// quits completes the finding about a crash loop if the member itself gives up each time, and reports whether it does.
+func (s *scan) quits(pod *corev1.Pod, f *Finding) bool {
+	halt, g := s.quit(pod), s.group(s.SetOf(pod))
+	if halt == nil || g == nil {
+		return false
+	}
+	trouble := halt.Data.(*trace.Trouble)
+	f.Rule, f.from, f.Member = "The member in "+pod.Name+" exits each time it starts: "+trouble.Says+".", append(f.from, halt.Seq), true
+	f.Details, f.Cure = append(f.Details, explain.BackOff.Text), s.renewal(pod)
+	s.emptiedWith(pod, f)
+	s.heed(trouble, f)
+	if len(trouble.Remedies) == 0 { // it needs the others
+		others := slices.DeleteFunc(g.missing(), func(name string) bool { return name == halt.Name })
+		cures, files := s.votersCure(g)
+		f.Cure = slices.Concat(f.Cure, cures, s.returnCure(others))
+		f.needs(files)
+		if faults := s.between(); len(faults) > 0 {
+			f.from, f.Cure = append(f.from, begins(faults)...), append(f.Cure, repair("repair the network or the names between the members"))
+		}
+		f.Cure = append(f.Cure, typed("kubectl delete pod "+flagged(pod), "resets the back-off"))
+	}
+	return true
+}
+
+// withTrouble adds what the member of a pod says to a finding from a rule of Kubernetes.
+func (s *scan) withTrouble(pod *corev1.Pod, f *Finding) {
+	m := MemberIn(s.Frame, snapshot.NameOf(pod))
+	if f.Member || !s.reports(s.SetOf(pod)) || m == nil || m.Trouble == nil || pod.DeletionTimestamp != nil || !s.heard(pod) {
+		return
+	}
+	f.Details = append(f.Details, strings.TrimSuffix("its member serves no clients: "+m.Trouble.Says+". "+m.Trouble.Rule, ". "))
+	for _, remedy := range m.Trouble.Remedies {
+		f.Cure = append(f.Cure, s.remedy(remedy))
+	}
+}
+
+// probedTrouble reports whether the last probe of a pod failed while its member had a trouble, and not because it came late.
+func (s *scan) probedTrouble(pod *corev1.Pod) bool {
+	m := MemberIn(s.Frame, snapshot.NameOf(pod))
+	_, says := s.notReady(pod)
+	return m != nil && m.Trouble != nil && !says.Late()
+}
