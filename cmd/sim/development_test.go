@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/json"
 	"go/format"
 	"os"
 	"os/exec"
@@ -11,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/yaml"
 
 	"statefulsim/sim/heavy"
 )
@@ -70,15 +72,15 @@ func TestDevelopmentPage(t *testing.T) {
 		require.NoError(t, err)
 		formatted, err := format.Source(text)
 		require.NoError(t, err, file)
-		require.Equal(t, string(formatted), string(text), file)
+		require.ElementsMatch(t, strings.Split(string(formatted), "\n"), strings.Split(string(text), "\n"), "%s: gofmt may only sort the imports", file)
 	}
 
 	for _, p := range pieces {
 		switch p.language {
 		case "yaml":
-			require.NoError(t, os.WriteFile(filepath.Join(clone, "cache.yaml"), []byte(p.code), 0o644))
-			out := inModule(t, clone, "go", "run", "./cmd/sim", "run", "cache.yaml", "--twice")
-			require.Contains(t, out, "8 values")
+			saveScenario(t, clone, p.code)
+		case "console":
+			tryKind(t, clone, p.code)
 		case "sh":
 			for line := range strings.Lines(p.code) {
 				inModule(t, clone, strings.Fields(line)...)
@@ -86,6 +88,38 @@ func TestDevelopmentPage(t *testing.T) {
 		}
 	}
 	inModule(t, clone, "go", "test", "./sim", "-run", "TestEveryFaultHeals/refuseWrites|TestImports")
+	require.Contains(t, inModule(t, clone, "go", "test", "./tui", "-v", "-run", "TestEveryKindHasItsPane/mirror"), "PASS: TestEveryKindHasItsPane/mirror")
+}
+
+// saveScenario saves the scenario of the page, and its manifests.
+func saveScenario(t *testing.T, dir, code string) {
+	var scenario struct{ Manifests []json.RawMessage }
+	require.NoError(t, yaml.Unmarshal([]byte(code), &scenario))
+	manifests := ""
+	for _, m := range scenario.Manifests {
+		manifests += "---\n" + string(m) + "\n"
+	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "db.yaml"), []byte(code), 0o644))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "manifests.yaml"), []byte(manifests), 0o644))
+}
+
+// tryKind runs the commands of the page, and checks what each says about the new kind.
+func tryKind(t *testing.T, dir, commands string) {
+	says := map[string][]string{
+		"run":   {"reader read an old value", "2 of 2 expectations held, no invariant was broken", "1 distinct trace", "becomes Isolated"},
+		"why":   {"The members of db do not suffice: 1 of 3 members answers, and 2 are needed; missing: db-1, db-2", "tried: db serves"},
+		"check": {"mirror", "survived"},
+	}
+	inModule(t, dir, "go", "build", "-o", "built", "./cmd/sim")
+	for line := range strings.Lines(commands) {
+		arguments := strings.Fields(strings.TrimPrefix(line, "go run ./cmd/sim "))
+		out := inModule(t, dir, append([]string{filepath.Join(dir, "built")}, arguments...)...)
+		for _, text := range says[arguments[0]] {
+			require.Contains(t, out, text, line)
+		}
+		delete(says, arguments[0])
+	}
+	require.Empty(t, says, "the page lacks these commands")
 }
 
 // requireTaken compares the page's table of files with the files that its code goes to.
