@@ -42,6 +42,7 @@ type Process struct {
 	// Of databases whose members are listed in their configuration.
 	Members int    // how many the list has; 0: those that the manifest names, or else the replicas with which the set began
 	Joins   string // the set to whose database its members belong, as arbiters do; "": they are a database of their own
+	Joined  bool   // another set joins this one
 
 	Own any // the settings that only its kind has: see Settings
 

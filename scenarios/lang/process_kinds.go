@@ -20,6 +20,7 @@ var ProcessKinds = []ProcessKind{
 	paxosKind,
 	gossipKind,
 	etcdKind,
+	mongoKind,
 }
 
 // The names of kinds that other packages tell apart.

@@ -52,6 +52,13 @@ func (r *reader) readRuns(n *source.Node) {
 				"add serviceName: "+words.Printable(k.Name)+" and a headless Service of that name")
 		}
 	}
+	for _, k := range n.Keys {
+		joins := r.scenario.Runs[k.Name].Joins
+		if p, known := r.scenario.Runs[joins]; known {
+			p.Joined = true
+			r.scenario.Runs[joins] = p
+		}
+	}
 }
 
 // warnOfFullVolume warns of data that does not fit the claims of a set. Nothing fills up in a simulation, so that the run would be better than

@@ -4,6 +4,7 @@ import (
 	"statefulsim/sim/workload"
 	"statefulsim/sim/workload/etcd"
 	"statefulsim/sim/workload/gossip"
+	"statefulsim/sim/workload/mongo"
 	"statefulsim/sim/workload/paxos"
 	"statefulsim/sim/workload/sentinel"
 	"statefulsim/sim/workload/single"
@@ -13,6 +14,7 @@ import (
 // Databases lists the kinds whose programs share nothing and have no goroutines.
 var Databases = []workload.Kind{
 	etcd.Kind,
+	mongo.Kind,
 	gossip.Kind,
 	paxos.Kind,
 	sentinel.Kind,

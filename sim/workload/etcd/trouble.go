@@ -1,9 +1,6 @@
 package etcd
 
 import (
-	"fmt"
-
-	"statefulsim/controller/identity"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/trace"
 )
@@ -69,24 +66,15 @@ func (s *Server) noCluster() *trace.Trouble {
 
 // leaderless returns why it has no leader. That needs a person if the set was scaled below the quorum.
 func (s *Server) leaderless() *trace.Trouble {
-	set := s.Host.Set()
-	if set == nil {
+	gone, back := s.ScaledAway(s.members.names)
+	if len(s.members.names)-len(gone) >= s.members.quorum() {
 		return noLeader
-	}
-	ordinal := func(name string) int { _, n := identity.OfName(name); return n - identity.Start(set) }
-	if s.members.majority(func(m seat) bool { return ordinal(m.Name) < identity.Replicas(set) }) {
-		return noLeader
-	}
-	replicas := 0
-	for _, name := range s.members.names {
-		replicas = max(replicas, ordinal(name)+1)
 	}
 	return &trace.Trouble{
 		Says: noLeader.Says + ", and the StatefulSet has too few replicas for a quorum", Source: reconfiguration + ", \"Change the cluster size\"",
 		Rule: "Scaling down removes pods, not members. The members without a pod still count, and only a quorum can remove them.",
 		Remedies: []trace.Remedy{
-			{Steps: []trace.Order{{Command: fmt.Sprintf("kubectl scale statefulset %s --replicas=%d -n %s", set.Name, replicas, set.Namespace)}},
-				Note: "Bring the members back. Then remove each with etcdctl before its pod goes."},
+			{Steps: []trace.Order{back}, Note: "Bring the members back. Then remove each with etcdctl before its pod goes."},
 			{Steps: []trace.Order{{Pod: s.ID, Command: forceNew}}, Note: "Continue with this member alone, and with what it knows to be committed.", Loses: true},
 		},
 	}

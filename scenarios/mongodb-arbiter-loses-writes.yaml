@@ -1,0 +1,44 @@
+title: With an arbiter, MongoDB rolls back writes that it has acknowledged
+teaches: failover
+why: |
+  MongoDB's default write concern is majority, except in a set of two members with data and an arbiter. There a majority
+  write would wait whenever either of the two is down, so the default is w:1: the primary acknowledges alone.
+
+  Here the primary is cut off from the other members, but not from its client. It takes writes for 10 s, until it misses
+  its majority and steps down. The secondary is elected with the arbiter's vote. When the old primary is back, it rolls
+  back what the new one does not have.
+
+  The cure is a third member with data in place of the arbiter.
+links:
+  - https://www.mongodb.com/docs/manual/reference/write-concern/
+for: 2m
+
+manifests:
+  - manifests/mongodb.yaml
+
+runs:
+  mongo: {process: mongodb, arbiters: 1, prefers: first}
+
+clients:
+  - {name: writer, writes: mongo, rate: 2, from: 60s}
+
+steps:
+  - {name: cut, at: 70s, for: 30s, partition: {between: mongo-0, and: [mongo-1, mongo-2]}}
+
+expect:
+  - name: another member takes over
+    at: 95s
+    that: set.mongo.primary != "" && set.mongo.primary != "mongo-0"
+
+variants:
+  bug:
+    expect:
+      - name: ten seconds of acknowledged writes are lost
+        finally: client.writer.lost >= 15
+  cure:
+    title: With three members that have data, MongoDB keeps what it has acknowledged
+    runs:
+      mongo: {arbiters: 0}
+    expect:
+      - name: no acknowledged write is lost
+        finally: client.writer.lost == 0

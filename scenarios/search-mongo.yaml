@@ -1,0 +1,92 @@
+title: A small MongoDB replica set for sim explore to break
+teaches: failover
+why: |
+  Three members in three zones, with quick starts and quick elections, and clients that follow the primary and write with
+  the write concern majority. The scenario itself injects no faults: "sim explore search-mongo" generates them.
+for: 70s
+
+cluster:
+  zones: [zone-a, zone-b, zone-c]
+  nodesPerZone: 2
+  dns: {ttl: 2s, negative: 2s}
+
+latencies:
+  provision: 200ms
+  attach: {min: 200ms, max: 500ms}
+  detach: {min: 200ms, max: 500ms}
+  mount: 100ms
+  imagePull: {min: 200ms, max: 1s}
+  processStart: {min: 1s, max: 3s}
+  processStop: {min: 500ms, max: 3s}
+  nodeBoot: {min: 2s, max: 10s}
+  # The zones are far apart, so that writes wait for their majority.
+  networkZones: {min: 50ms, max: 400ms}
+
+manifests:
+  - |
+    apiVersion: v1
+    kind: Service
+    metadata: {name: db}
+    spec:
+      clusterIP: None
+      publishNotReadyAddresses: true
+      selector: {app: db}
+      ports: [{name: db, port: 5000}]
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata: {name: db-client}
+    spec:
+      selector: {app: db}
+      ports: [{name: db, port: 5000}]
+    ---
+    apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata: {name: db}
+    spec:
+      maxUnavailable: 1
+      selector: {matchLabels: {app: db}}
+    ---
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: db}
+    spec:
+      serviceName: db
+      replicas: 3
+      selector: {matchLabels: {app: db}}
+      template:
+        metadata: {labels: {app: db}}
+        spec:
+          terminationGracePeriodSeconds: 5
+          affinity:
+            podAntiAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                - labelSelector: {matchLabels: {app: db}}
+                  topologyKey: kubernetes.io/hostname
+          tolerations:
+            - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 5}
+            - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 5}
+          containers:
+            - name: db
+              image: db:1
+              startupProbe: {exec: {command: [db, ping]}, periodSeconds: 1, failureThreshold: 60}
+              livenessProbe: {exec: {command: [db, ping]}, periodSeconds: 3, failureThreshold: 2}
+              volumeMounts: [{name: data, mountPath: /data}]
+      volumeClaimTemplates:
+        - metadata: {name: data}
+          spec:
+            accessModes: [ReadWriteOnce]
+            resources: {requests: {storage: 1Gi}}
+
+runs:
+  db: {process: mongo, electionTimeout: 4s, data: 10Mi}
+
+clients:
+  - {name: writer, writes: db-client, zone: zone-a, rate: 2, keys: 2, timeout: 5s}
+  - {name: reader, reads: db-client, zone: zone-b, rate: 2, keys: 2, timeout: 3s}
+
+expect:
+  - name: all three are ready
+    finally: set.db.readyReplicas == 3
+  - name: clients were served
+    finally: clients.all(c, c.acknowledged > 20)
