@@ -23,7 +23,7 @@ clients:
   - {name: writer, writes: mongo, rate: 2, from: 60s}
 
 steps:
-  - {name: cut, at: 70s, for: 30s, partition: {from: mongo-0, to: [mongo-1, mongo-2]}}
+  - {name: cut, at: 70s, for: 30s, partition: {from: mongo-0, except: client writer}}
 
 expect:
   - name: another member takes over

@@ -96,7 +96,7 @@ func TestAnArbiterInASetOfItsOwn(t *testing.T) {
 for: 3m
 runs: {mongo: {process: mongodb, adds: script, prefers: first}, arbiter: {process: mongodb, joins: mongo}}
 clients: [{name: w, writes: mongo, rate: 2, from: 60s, until: 100s}]
-steps: [{at: 70s, for: 30s, partition: {from: mongo-0, to: [mongo-1, arbiter-0]}}]
+steps: [{at: 70s, for: 30s, partition: {from: mongo-0, except: client w}}]
 expect:
   - {at: 95s, that: 'member["arbiter-0"].role == "ARBITER" && set.mongo.primary == "mongo-1"'}
   - {finally: 'client.w.lost > 0 && set.mongo.primary == "mongo-0"'}`, "replicas: 3", "replicas: 2")
