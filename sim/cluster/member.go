@@ -63,6 +63,18 @@ func (s *seat) Configuration() workload.Configuration {
 	return workload.Configuration(text + variablesOf(s.self.Spec(), around) + commandOf(s.self.Spec(), around))
 }
 
+func (s *seat) Fellows() (all []workload.Member) {
+	seen := map[string]bool{}
+	for _, p := range slices.Backward(s.p.cluster().Members) {
+		if name := p.Sandbox.Name(); p.Sandbox.Set == s.self.Set && !seen[name] {
+			if seen[name] = true; p.Stored() {
+				all = append(all, p.Program.(workload.Member))
+			}
+		}
+	}
+	return all
+}
+
 // order is a command for the next process of a pod.
 type order struct {
 	command string

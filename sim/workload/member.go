@@ -83,6 +83,9 @@ const Whole = ""
 type Standing interface {
 	// Opened reports that the member has opened its files: from now on it may have data that no other member has.
 	Opened()
+	// Fellows returns the last member of each pod of its set whose files still exist, including itself. That is what a person or an
+	// operator finds by looking at every pod and volume, so only advice and their actions may use it, never the protocol.
+	Fellows() []Member
 	// Changed reports that its State may have changed.
 	Changed()
 	// Serves reports that it is the primary of a part, because of an event.

@@ -110,6 +110,9 @@ func (n *Node) Pin(name, ip string) {
 	l.ip, l.fixed = ip, true
 }
 
+// Introduce tells it the address of a member, which DNS may not have yet.
+func (n *Node) Introduce(name, ip string) { n.links.to(name).ip = ip }
+
 func (n *Node) lookUp(l *link) {
 	l.asking, l.asked = true, n.Host.Now()
 	n.Resolve(n.HostOf(l.name), func(ips []string) {

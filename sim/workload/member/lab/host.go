@@ -162,6 +162,13 @@ func (p *process) Replaced()                     {}
 func (p *process) Died() bool                    { return !p.at.dark }
 func (p *process) Silence(own int) int           { return own }
 
+func (p *process) Fellows() (all []workload.Member) {
+	for _, other := range p.lab.started {
+		all = append(all, other.program.(workload.Member))
+	}
+	return workload.Latest(all)
+}
+
 // The network.
 
 func (p *process) Forget(string) {}
