@@ -18,6 +18,8 @@ var ProcessKinds = []ProcessKind{
 	singleKind,
 	zabKind,
 	paxosKind,
+	galeraKind,
+	groupKind,
 	gossipKind,
 	etcdKind,
 	mongoKind,

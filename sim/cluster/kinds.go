@@ -3,7 +3,9 @@ package cluster
 import (
 	"statefulsim/sim/workload"
 	"statefulsim/sim/workload/etcd"
+	"statefulsim/sim/workload/galera"
 	"statefulsim/sim/workload/gossip"
+	"statefulsim/sim/workload/group"
 	"statefulsim/sim/workload/mongo"
 	"statefulsim/sim/workload/paxos"
 	"statefulsim/sim/workload/sentinel"
@@ -14,8 +16,10 @@ import (
 // Databases lists the kinds whose programs share nothing and have no goroutines.
 var Databases = []workload.Kind{
 	etcd.Kind,
-	mongo.Kind,
+	galera.Kind,
 	gossip.Kind,
+	group.Kind,
+	mongo.Kind,
 	paxos.Kind,
 	sentinel.Kind,
 	single.Kind,
