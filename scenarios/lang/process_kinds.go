@@ -13,7 +13,7 @@ var ProcessKinds = []ProcessKind{
 	{Name: Raft, Family: Quorum, Software: "hashicorp/raft", Stores: true, Leads: true, Turn: "term", Promises: Consensus, Options: raftOptions,
 		Presets: raftPresets},
 	{Name: Replicated, Family: Primary, Stores: true, Leads: true, Turn: "timeline", Promises: replicatedPromises, Options: replicatedOptions,
-		Defaults: func(p *Process) { p.Replication = usualReplication }},
+		Defaults: func(p *Process) { p.Replication = usualReplication }, Presets: replicatedPresets},
 	sentinelKind,
 	singleKind,
 	zabKind,
@@ -23,6 +23,7 @@ var ProcessKinds = []ProcessKind{
 	gossipKind,
 	etcdKind,
 	mongoKind,
+	patroniKind,
 }
 
 // The names of kinds that other packages tell apart.

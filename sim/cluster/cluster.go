@@ -56,6 +56,7 @@ type Cluster struct {
 	orders     map[string][]order // by pod
 	pulses     []*pulse
 	pulseOf    map[string]*pulse
+	locks      locks
 	owners     map[string]int64 // the users whose scripts have made directories
 	scripts    map[string]bool  // what the user has been told about scripts
 
@@ -177,6 +178,7 @@ func (c *Cluster) changed(change store.Change) {
 	} else {
 		c.announce(change, seq)
 	}
+	c.locks.notify(c.controlPlane, change, seq)
 	c.provision(change)
 	c.enlarge(change)
 	c.observer.Changed(change, seq)

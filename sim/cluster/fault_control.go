@@ -39,6 +39,7 @@ func (c *Cluster) StopComponent(name string) (undo func(), err error) {
 	case !ran:
 	case name == APIServer:
 		c.loseLeases()
+		c.locks.hangUp(c.controlPlane)
 	default:
 		c.ComponentOf(name).exit("Stopped")
 	}

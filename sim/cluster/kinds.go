@@ -7,6 +7,7 @@ import (
 	"statefulsim/sim/workload/gossip"
 	"statefulsim/sim/workload/group"
 	"statefulsim/sim/workload/mongo"
+	"statefulsim/sim/workload/patroni"
 	"statefulsim/sim/workload/paxos"
 	"statefulsim/sim/workload/sentinel"
 	"statefulsim/sim/workload/single"
@@ -24,4 +25,5 @@ var Databases = []workload.Kind{
 	sentinel.Kind,
 	single.Kind,
 	zab.Kind,
+	patroni.Kind,
 }

@@ -110,6 +110,11 @@ type Network interface {
 	// Call sends a call to the API server. The function that apply returns is called when the answer arrives; with nil no answer is sent.
 	// There is no error for a lost call, so the caller must retry if it needs the effect.
 	Call(kind string, apply func(api *store.Client) (answered func()))
+	// CallOutside is Call to a store outside the cluster, such as an etcd of the database's own. It does not fail with the control plane.
+	CallOutside(kind string, apply func(api *store.Client) (answered func()))
+	// WatchLease calls changed whenever a Lease in the pod's namespace changes in either store, and with nil when the API server stops.
+	// Like any message, that news can be lost.
+	WatchLease(name string, changed func(store.Object))
 	// Ask sends a question to a control plane component other than the API server. reply sends the answer back.
 	Ask(kind string, arrive func(reply func(answered func())))
 	// Find returns the peer that has an address now, or nil.

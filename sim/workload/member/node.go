@@ -173,6 +173,9 @@ func (n *Node) tell(e trace.Event) {
 	n.cause = n.last
 }
 
+// Blame makes an earlier event the cause of what the member does next. 0 stands for the fault because of which it hears nothing.
+func (n *Node) Blame(cause int) { n.cause = cause }
+
 // Quit ends the process with an error.
 func (n *Node) Quit(why *trace.Trouble) {
 	if !n.Host.Ended() {

@@ -84,8 +84,11 @@ func (p *process) Choose(purpose, about string, n int) int {
 	return p.lab.dice.Choose(purpose, about, n)
 }
 
-// Latency is from 0.2 to 1 ms, and a hundred times that for the end of a process.
+// Latency is from 0.2 to 1 ms, and a hundred times that for the end of a process. The start of a process takes Boots.
 func (p *process) Latency(hop, _ string) time.Duration {
+	if hop == "processStart" {
+		return p.lab.Boots
+	}
 	d := time.Duration(200_000 + p.Choose(hop, p.at.name, 800_000))
 	if hop == "processStop" {
 		return 100 * d
@@ -224,6 +227,23 @@ func (p *process) Call(_ string, apply func(api *store.Client) (answered func())
 			p.After(p.Latency("network", ""), answered)
 		}
 	})
+}
+
+// CallOutside reaches the same store as Call, since a lab has no control plane.
+func (p *process) CallOutside(kind string, apply func(api *store.Client) (answered func())) {
+	p.Call(kind, apply)
+}
+
+func (p *process) WatchLease(name string, changed func(store.Object)) {
+	others := p.lab.API.OnChange
+	p.lab.API.OnChange = func(change store.Change) {
+		if others != nil {
+			others(change)
+		}
+		if !p.ended && p.at.side == 0 && change.Key().Name == name {
+			p.After(p.Latency("network", ""), func() { changed(change.Object()) })
+		}
+	}
 }
 
 func (at *place) Name() string { return at.name }
