@@ -211,6 +211,9 @@ func (c *client) exchange(op operation, conn connection) {
 	}
 	if c.spec.Writes {
 		record.Value = op.name + "." + strconv.Itoa(op.attempts)
+		if c.spec.Deletes {
+			record.Value, record.Deletes = workload.Deletion+record.Value, true
+		}
 		body, kind = workload.Write{Key: op.key, Value: record.Value, Level: c.spec.Consistency, Direct: c.spec.Direct}, "write"
 	}
 	if c.spec.Writes && record.Key != "" {
@@ -259,7 +262,7 @@ func (c *client) succeeded(op operation, ip, kind string, record invariants.Oper
 	}
 	if a, ok := answer.(workload.Value); ok && !c.spec.Writes {
 		record.Value = a.Value
-		if a.Found {
+		if a.Found && !workload.Deletes(a.Value) {
 			c.found++
 		}
 	}

@@ -13,6 +13,7 @@ var DefaultClient = Client{Namespace: "default", Rate: 1, Timeout: time.Second, 
 var ClientOptions = []Option[Client]{
 	optional("stale", "For reads: whether it accepts the data of a replica, however old.", trueOrFalse, func(c *Client) *bool { return &c.Stale }),
 	optional("watches", "For reads: whether it reads everything once and then only what changes, like a controller.", trueOrFalse, func(c *Client) *bool { return &c.Watches }),
+	optional("deletes", "For writes: whether it deletes rows. A read that finds a deleted row again counts as old.", trueOrFalse, func(c *Client) *bool { return &c.Deletes }),
 	optional("consistency", "The consistency level of its requests, if the database has any, such as QUORUM; by default that of the usual driver.",
 		value[string]{aText, (*source.Decoder).Text, source.Scalar}, func(c *Client) *string { return &c.Consistency }),
 	optional("direct", "Whether it stays with the pods behind its Service; by default it goes to the member that another one names, as drivers do.", trueOrFalse,

@@ -44,6 +44,8 @@ type Process struct {
 	Joins   string // the set to whose database its members belong, as arbiters do; "": they are a database of their own
 	Joined  bool   // another set joins this one
 
+	Needs string // the set without whose quorum it takes no writes; "" for none
+
 	Own any // the settings that only its kind has: see Settings
 
 	Waits map[string]waits.Wait // by container, what it waits for first; for containers not listed, the command decides

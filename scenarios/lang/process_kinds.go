@@ -24,6 +24,7 @@ var ProcessKinds = []ProcessKind{
 	etcdKind,
 	mongoKind,
 	patroniKind,
+	ringKind,
 }
 
 // The names of kinds that other packages tell apart.

@@ -28,6 +28,8 @@ var AnyProcessOptions = []Option[Process]{
 		func(p *Process) *bool { return &p.OpensEarly }),
 	optional("listens", "The ports at which it takes connections: a probe of another port fails; any port by default.", somePorts,
 		func(p *Process) *Ports { return &p.Listens }),
+	optional("needs", "The StatefulSet that it asks before each write, such as its keeper: writes fail while that set has no quorum; none by default.",
+		nameOf("a StatefulSet"), func(p *Process) *string { return &p.Needs }),
 }
 
 // processEntries returns the keys of all options, including those that apply to only some kinds.

@@ -110,6 +110,7 @@ type Client struct {
 	Pos        source.Pos
 
 	Consistency string // the level of its requests; "" is the default of the database
+	Deletes     bool   // a writer that deletes rows
 	Direct      bool   // it does not go to a member that another one names
 }
 

@@ -64,6 +64,9 @@ func (r *reader) usedService(n *source.Node, c *lang.Client) {
 	if c.Stale && c.Writes {
 		r.Wrong(n.Get("stale"), "stale has no effect on a client that writes", "remove it")
 	}
+	if c.Deletes && !c.Writes {
+		r.Wrong(n.Get("deletes"), "deletes has no effect on a client that reads", "use writes: SERVICE")
+	}
 	if c.Watches && (c.Writes || c.Stale) {
 		r.Wrong(n.Get("watches"), "watches goes only with reads, without stale", "define a client of its own for it")
 	}

@@ -110,6 +110,7 @@ func (r *reader) process(n *source.Node, set string, containers []string) lang.P
 		r.container(n.Get("container"), set, containers, &p)
 		lang.ReadOptions(&r.Decoder, n, lang.AnyProcessOptions, &p)
 		p.Waits = r.waits(n.Get("waits"), set)
+		r.needs(n.Get("needs"), set, &p)
 		r.processOptions(n, &p)
 		r.raftTiming(n, &p)
 		r.leaseTiming(n, &p.Replication)
@@ -123,6 +124,17 @@ func (r *reader) container(n *source.Node, set string, known []string, p *lang.P
 	}
 	p.Container = r.Text(n)
 	if problem, cure := r.known.absent("container of "+set, p.Container, known); problem != "" {
+		r.Wrong(n, problem, cure)
+	}
+}
+
+// needs checks the set that a process needs.
+func (r *reader) needs(n *source.Node, set string, p *lang.Process) {
+	switch problem, cure := r.known.set(p.Needs); {
+	case p.Needs == "":
+	case p.Needs == set:
+		r.Wrong(n, set+" cannot need itself", "name the StatefulSet of its keeper")
+	case problem != "":
 		r.Wrong(n, problem, cure)
 	}
 }

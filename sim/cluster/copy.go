@@ -74,10 +74,10 @@ func (p *Process) handle(request any, answer workload.Reply) {
 		p.Program.Serve(request, answer)
 	case workload.Write:
 		if p.lock != nil {
-			p.lock.waiting = append(p.lock.waiting, func() { p.Program.Serve(request, answer) })
+			p.lock.waiting = append(p.lock.waiting, func() { p.write(request, answer) })
 			return
 		}
-		p.Program.Serve(request, answer)
+		p.write(request, answer)
 	default:
 		p.Program.Serve(request, answer)
 	}

@@ -9,6 +9,7 @@ import (
 	"statefulsim/sim/workload/mongo"
 	"statefulsim/sim/workload/patroni"
 	"statefulsim/sim/workload/paxos"
+	"statefulsim/sim/workload/ring"
 	"statefulsim/sim/workload/sentinel"
 	"statefulsim/sim/workload/single"
 	"statefulsim/sim/workload/zab"
@@ -26,4 +27,5 @@ var Databases = []workload.Kind{
 	single.Kind,
 	zab.Kind,
 	patroni.Kind,
+	ring.Kind,
 }

@@ -36,6 +36,7 @@ type Process struct {
 	waits     *wait         // what it waits for before it continues, or nil
 	lock      *copyLock     // a copy that keeps it from accepting writes, or nil
 	beats     *pulse        // of its database, once it has ticks
+	need      need
 
 	deleted   string                    // the name of that of the simulated clients, while somebody has deleted it
 	databases map[string]*workload.Copy // those besides that of the simulated clients, which others have created or filled

@@ -22,6 +22,7 @@ type Operation struct {
 	Value        string        // written or read; "" means that the register was never written
 	Call, Return time.Duration // since the start of the run; Return is meaningless if Outcome is Unknown
 	Write        bool
+	Deletes      bool // the write deletes the row, so that a read may find nothing
 	Outcome      Outcome
 }
 

@@ -14,13 +14,18 @@ type OldRead struct {
 
 // Old returns the reads that missed a write, in the order of ops: one that began after the write of their value had ended, and that was
 // acknowledged before they began. A value whose write got no answer is never old, since that write may have taken effect at any later time.
+// A deletion is a write, so a row that is back after one is old.
 func Old(ops []Operation) (old []OldRead) {
 	if !slices.ContainsFunc(ops, func(op Operation) bool { return !op.Write }) {
 		return nil
 	}
 	type write struct{ key, value string }
 	acknowledged, byValue := map[string][]*Operation{}, map[write]*Operation{}
+	deletions := map[string][]*Operation{}
 	for i := range ops {
+		if op := &ops[i]; op.Deletes && op.Outcome != Failed {
+			deletions[op.Key] = append(deletions[op.Key], op)
+		}
 		if op := &ops[i]; op.Write && op.Outcome == Acknowledged {
 			acknowledged[op.Key], byValue[write{op.Key, op.Value}] = append(acknowledged[op.Key], op), op
 		}
@@ -43,9 +48,16 @@ func Old(ops []Operation) (old []OldRead) {
 			continue
 		}
 		missed, own := newest[read.Key][before-1], byValue[write{read.Key, read.Value}]
-		if read.Value == "" || own != nil && own.Return < missed.Call {
+		if read.Value == "" && !explains(deletions[read.Key], &read, missed) || own != nil && own.Return < missed.Call {
 			old = append(old, OldRead{read, *missed})
 		}
 	}
 	return old
+}
+
+// explains reports whether a deletion explains that a read found nothing: one that may have taken effect between the newest write and the read.
+func explains(deletions []*Operation, read, newest *Operation) bool {
+	return slices.ContainsFunc(deletions, func(d *Operation) bool {
+		return d.Call <= read.Return && (d.Outcome == Unknown || d.Return >= newest.Call)
+	})
 }

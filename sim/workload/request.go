@@ -1,6 +1,9 @@
 package workload
 
-import "errors"
+import (
+	"errors"
+	"strings"
+)
 
 // The requests of clients to a member of a database. Level is the client's consistency level; "" is the default.
 type (
@@ -21,6 +24,13 @@ type (
 		Found bool
 	}
 )
+
+// Deletion begins the value of a write that deletes its row. The rest tells it from other deletions. A database with one log may keep it
+// like any other value.
+const Deletion = "deleted by "
+
+// Deletes reports whether a written value is a deletion.
+func Deletes(value string) bool { return strings.HasPrefix(value, Deletion) }
 
 // The errors that a caller can get instead of an answer.
 var (

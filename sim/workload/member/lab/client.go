@@ -117,7 +117,7 @@ func (l *Lab) send(client, i int, request any, timeout time.Duration, done workl
 	op := invariants.Operation{Client: client, Call: l.now, Outcome: invariants.Unknown}
 	switch r := request.(type) {
 	case workload.Write:
-		op.Write, op.Key, op.Value = true, r.Key, r.Value
+		op.Write, op.Key, op.Value, op.Deletes = true, r.Key, r.Value, workload.Deletes(r.Value)
 	case workload.Read:
 		op.Key = r.Key
 	}
