@@ -21,16 +21,16 @@ import (
 
 // The deliberate bugs.
 const (
-	bugCommitsAtOnce = "galera-commits-at-once"
-	bugNoQuorum      = "galera-ignores-quorum"
-	bugFirstIsSource = "galera-recovers-from-first"
+	bugAnswersEarly = "galera-answers-early"
+	bugNoQuorum     = "galera-ignores-quorum"
+	bugShortIST     = "galera-ist-one-short"
 )
 
 // Kind is the program of the kind galera.
 var Kind = workload.Kind{Name: "galera", New: New, Bugs: []workload.Bug{
-	{Name: bugCommitsAtOnce, Doc: "A Galera member commits a write before the other members have received it.", CaughtBy: "no-acknowledged-write-lost"},
+	{Name: bugAnswersEarly, Doc: "A Galera member acknowledges a write when it sends it, before the other members have received it.", CaughtBy: "no-acknowledged-write-lost"},
 	{Name: bugNoQuorum, Doc: "A Galera member stays Primary although it has lost the majority of its view.", CaughtBy: "no-acknowledged-write-lost"},
-	{Name: bugFirstIsSource, Doc: "A new Galera view takes its state from its first member, not from the most advanced one.", CaughtBy: "recovers"},
+	{Name: bugShortIST, Doc: "A Galera donor leaves the last write out of an incremental state transfer.", CaughtBy: "recovers"},
 }}
 
 // stamp is an instant. It stands for the UUID of what was made then, and also tells which of two is newer.

@@ -39,7 +39,7 @@ func decide(v view, answers []*exchange, bug string) *install {
 		last := before[len(before)-1]
 		next := &install{View: v, Primary: true, Before: before}
 		next.View.Cluster, next.View.Origin = last.Cluster, last.Origin
-		if next.takeOver(insiders(answers, before), last.Cluster, before[0].ID, bug) {
+		if next.takeOver(insiders(answers, before), last.Cluster, before[0].ID) {
 			return next
 		}
 	}
@@ -106,10 +106,10 @@ func insiders(answers []*exchange, views []view) []*exchange {
 
 // takeOver finds the most advanced member, and the writes after its position that anybody has received in the latest view. It reports
 // whether the two fit: if they do not, no member has the complete state.
-func (m *install) takeOver(answers []*exchange, cluster, since stamp, bug string) (complete bool) {
+func (m *install) takeOver(answers []*exchange, cluster, since stamp) (complete bool) {
 	var latest queue
 	for _, e := range answers {
-		if e.State.Cluster == cluster && e.Applied.Count >= m.Queue.After.Count && (bug != bugFirstIsSource || m.Source == "") {
+		if e.State.Cluster == cluster && e.Applied.Count >= m.Queue.After.Count {
 			m.Source, m.Queue.After = e.Name, e.Applied
 		}
 		if q := e.Queue; q.View >= since && cmp.Or(cmp.Compare(q.View, latest.View), q.end().Count-latest.end().Count) > 0 {
@@ -130,6 +130,6 @@ func force(v view, answers []*exchange) *install {
 	})
 	v.Cluster, v.Origin = cmp.Or(best.State.Cluster, v.ID), v.ID
 	next := &install{View: v, Primary: true}
-	next.takeOver(answers, best.State.Cluster, best.State.Origin, "")
+	next.takeOver(answers, best.State.Cluster, best.State.Origin)
 	return next
 }

@@ -101,7 +101,9 @@ type replication struct {
 func (s *Server) works(view stamp) bool { return s.primary && !s.halted && view == s.view.ID }
 
 func (s *Server) write(w workload.Write, answer workload.Reply) {
-	s.written++
+	if s.written++; s.Bug == bugAnswersEarly {
+		answer(nil, nil)
+	}
 	s.clients = append(s.clients, waiting{writeSet{ID: writeID{s.ID, s.born, s.written}, Key: w.Key, Value: w.Value}, answer})
 	s.submit(s.clients[len(s.clients)-1].writeSet)
 }
@@ -192,9 +194,7 @@ func (s *Server) onReceived(from string, m received) {
 	}
 	safe := s.queue.end().Count
 	for _, name := range s.voters {
-		if s.Bug != bugCommitsAtOnce {
-			safe = min(safe, s.has[name].Count)
-		}
+		safe = min(safe, s.has[name].Count)
 	}
 	if safe > s.safe {
 		s.safe = safe

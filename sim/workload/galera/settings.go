@@ -108,7 +108,7 @@ func size(text string, usual int) int {
 // Asks reports whether a probe needs a Synced member of the Primary component. Percona's liveness-check.sh does not, and neither does a ping.
 func (s *Server) Asks(probe *corev1.Probe) bool {
 	return mysqld.ProbeText(probe).Mentions("galera_online", "wsrep_ready", "wsrep_local_state", "wsrep_cluster_status", "clustercheck", "readiness-check",
-		"/readiness", "select 1 from", "show databases")
+		"/readiness")
 }
 
 // Ready also fails while the port is closed.

@@ -38,6 +38,7 @@ type catchUp struct {
 	behind    bool // its rows end before its queue begins
 	listening bool // it has had the cluster's state once, and has opened its port
 	donor     string
+	requestAt int             // the tick at which it asks again
 	joiners   map[string]bool // those for which it makes a full copy
 }
 
@@ -68,9 +69,10 @@ func (s *Server) adopt(next queue) bool {
 
 // requestState asks a donor until the state has come. It stays with its donor while that is in the view.
 func (s *Server) requestState() {
-	if !s.primary || !s.behind {
+	if !s.primary || !s.behind || s.ticks < s.requestAt {
 		return
 	}
+	s.requestAt = s.ticks + installTicks
 	if !slices.Contains(s.voters, s.donor) {
 		s.donor = s.installed.Source
 	}
@@ -85,7 +87,10 @@ func (s *Server) onStateRequest(from string, m stateRequest) {
 	}
 	rows := s.table.Entries[:m.Needs.Count]
 	if m.Cluster == s.state.Cluster && s.table.Has(m.Has) && m.Has.Count <= len(rows) && (len(rows)-m.Has.Count)*writeSetSize <= s.gcacheSize {
-		s.Send(from, transfer{m, false, rows[m.Has.Count:]})
+		if rows = rows[m.Has.Count:]; s.Bug == bugShortIST && len(rows) > 0 {
+			rows = rows[:len(rows)-1]
+		}
+		s.Send(from, transfer{m, false, rows})
 		return
 	}
 	if s.joiners == nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 )
 
 // node is a member as a view lists it.
@@ -73,7 +74,7 @@ func (s *Server) considerView() {
 	}
 	slices.SortFunc(members, func(a, b node) int { return cmp.Compare(a.Name, b.Name) })
 	switch {
-	case s.round != nil && slices.Equal(members, s.round.Members) && s.round.ID == s.asked.ID:
+	case s.round != nil && slices.Equal(members, s.round.Members) && s.round.ID == s.asked.ID && s.Host.Now() < s.round.ID+installTimeout:
 	case settled && slices.Equal(members, s.view.Members):
 	default:
 		s.round = &round{gather: gather{max(s.Host.Now(), s.asked.ID+1), members}}
@@ -81,8 +82,12 @@ func (s *Server) considerView() {
 	}
 }
 
-// installTicks is how long the keepalives of members may still name their old view.
-const installTicks = 3 * keepaliveTicks
+const (
+	// A proposal ends after evs.install_timeout, since a member that has answered a later one ignores it.
+	installTimeout = 7500 * time.Millisecond
+	// For so long the keepalives of members may still name their old view.
+	installTicks = 3 * keepaliveTicks
+)
 
 func (s *Server) askForExchanges() {
 	proposal := s.round.gather
@@ -150,6 +155,7 @@ func (s *Server) enterPrimary(m *install) {
 	s.state.Safe = len(m.View.Members) == 1
 	s.save()
 	s.beginOrdering()
+	s.requestAt = 0
 	s.requestState()
 }
 

@@ -29,7 +29,7 @@ const (
 
 // Kind is the program of the kind group-replication.
 var Kind = workload.Kind{Name: "group-replication", New: New, Bugs: []workload.Bug{
-	{Name: bugDecidesAlone, Doc: "The primary of a MySQL group commits a write before a majority has accepted it.", CaughtBy: "no-acknowledged-write-lost"},
+	{Name: bugDecidesAlone, Doc: "The primary of a MySQL group commits a write before a majority has accepted it.", CaughtBy: "recovers"},
 	{Name: bugRebootsFirst, Doc: "The operator reboots a MySQL group from a member that is not the most advanced one.", CaughtBy: "recovers"},
 	{Name: bugNeverExpels, Doc: "A MySQL group takes a restarted server for its old process, and so never expels that.", CaughtBy: "recovers"},
 }}

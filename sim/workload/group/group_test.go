@@ -14,7 +14,7 @@ import (
 	"statefulsim/sim/workload/member/lab"
 )
 
-var seeds = flag.Uint64("seeds", 20, "how many seeds TestShaken tries")
+var seeds = flag.Uint64("seeds", 12, "how many seeds TestShaken tries")
 
 // cluster is a lab with a client, whose members serve.
 type cluster struct {

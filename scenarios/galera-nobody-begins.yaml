@@ -1,0 +1,33 @@
+title: After a power failure, no member of a Galera cluster may begin
+teaches: failover
+why: |
+  The start script lets the first pod begin a new cluster if no other member answers. That works at the first start. Galera
+  allows it later only on the member that was the last one in the cluster, and after a crash of all members none was. So
+  ledger-0 exits at every start. The other two wait for every member of their last view, since a majority is not enough.
+  All data is there, but a person has to find the most advanced member and set safe_to_bootstrap: 1 on it.
+for: 10m
+
+manifests:
+  - manifests/galera.yaml
+
+runs:
+  ledger: galera
+
+clients:
+  - {name: writer, writes: ledger, zone: zone-a, rate: 1, from: 90s, until: 115s}
+  - {name: reader, reads: ledger, zone: zone-a, rate: 1, from: 90s}
+
+steps:
+  - {name: power, at: 120s, for: 30s, crash: every node}
+
+variants:
+  bug:
+    expect:
+      - {name: no pod becomes Ready again, always: set.ledger.readyReplicas == 0, from: 300s}
+  cure:
+    title: A person lets the first member begin, and the others join it
+    steps:
+      - {name: allow, at: 300s, admin: {target: ledger-0, command: "sed -i 's/safe_to_bootstrap: 0/safe_to_bootstrap: 1/' grastate.dat"}}
+    expect:
+      - {name: all three are Ready again, finally: set.ledger.readyReplicas == 3}
+      - {name: no write is lost, finally: client.writer.acknowledged > 20 && client.writer.lost == 0}
