@@ -252,7 +252,7 @@ func (c *watched) published(p *cluster.Process) bool {
 // acknowledged is called for every acknowledged write.
 func (f *failovers) acknowledged(c *watched, by *client, pod string, seq int) {
 	for _, o := range f.open {
-		if o.phase < elected+1 || o.winner.Sandbox.Name() != pod {
+		if o.phase < elected+1 || o.winner.Sandbox.Name() != pod && !c.relays(pod, o.winner) {
 			continue
 		}
 		o.phase = firstWrite // clients that use neither the label nor the endpoints do not have to wait for them
@@ -260,6 +260,14 @@ func (f *failovers) acknowledged(c *watched, by *client, pod string, seq int) {
 		f.recovered(c, o, "serves writes again")
 		return
 	}
+}
+
+// relays reports whether the member in a pod passes writes on to a primary.
+func (c *watched) relays(pod string, primary *cluster.Process) bool {
+	return slices.ContainsFunc(c.members.live, func(p *cluster.Process) bool {
+		s := p.State()
+		return s.Pod == pod && s.Relays && s.Leader == primary.Sandbox.Name()
+	})
 }
 
 // end ends the part's open failover, if there is one, before clients could write again.
