@@ -20,6 +20,7 @@ type Client struct {
 	At      int           // the member that it uses
 	Stays   bool          // it knows no other
 	Spreads bool          // it uses the members in turn, as gRPC does
+	Pauses  time.Duration // for so long it sends nothing when all members have failed it, one after the other
 
 	Errors map[string]int // how often it has got each
 
@@ -27,6 +28,8 @@ type Client struct {
 	number int
 	begun  int
 	open   int
+	failed int           // how many members in a row
+	paused time.Duration // until when
 	ended  bool
 	served []time.Duration
 }
@@ -66,7 +69,7 @@ func (c *Client) tick() {
 		return
 	}
 	c.lab.After(c.Every, c.tick)
-	if c.Waits && c.open > 0 {
+	if c.Waits && c.open > 0 || c.lab.now < c.paused {
 		return
 	}
 	c.begun++
@@ -86,12 +89,15 @@ func (c *Client) tick() {
 func (c *Client) answered(at int, err error) {
 	c.open--
 	if err == nil {
-		c.served = append(c.served, c.lab.now)
+		c.served, c.failed = append(c.served, c.lab.now), 0
 		return
 	}
 	c.Errors[err.Error()]++
 	if c.Stays || c.At != at {
 		return
+	}
+	if c.failed++; c.failed%c.lab.Members == 0 {
+		c.paused = c.lab.now + c.Pauses
 	}
 	c.At = (at + 1) % c.lab.Members
 	if to, named := errors.AsType[workload.Elsewhere](err); named {
