@@ -133,7 +133,7 @@ func (p *proposer) write(c command, answer workload.Reply) {
 
 func (p *proposer) accepted(from string, a accepted) {
 	m, before := p.m, p.m.chosen
-	for at := max(a.first, m.chosen); at < a.first+a.count; at++ {
+	for at := max(a.first, m.chosen); at < min(a.first+a.count, p.next()); at++ {
 		if o := p.open[at-m.chosen]; !slices.Contains(o.by, from) {
 			o.by = append(o.by, from)
 		}
@@ -165,10 +165,10 @@ func (p *proposer) beat() {
 func (p *proposer) alive(from string, a alive) {
 	m, peer := p.m, p.peers[from]
 	peer.round = max(peer.round, a.round)
-	if a.chosen < a.due && peer.repaired < p.ticks {
+	if due := min(a.due, p.next()); a.chosen < due && peer.repaired < p.ticks {
 		peer.repaired = p.ticks
 		var commands []command
-		for _, s := range m.slots[a.chosen:min(a.due, a.chosen+mostCommands)] {
+		for _, s := range m.slots[a.chosen:min(due, a.chosen+mostCommands)] {
 			commands = append(commands, s.command)
 		}
 		m.send(from, accept{p.ballot, a.chosen, commands})

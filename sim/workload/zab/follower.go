@@ -20,7 +20,10 @@ type follower struct {
 	age    time.Duration // in beats
 	tries  int           // how many it has left, with this one
 	logged zxid          // the last transaction that it may acknowledge
-	acks   bool          // it has acknowledged the leader
+
+	refused bool // it waits for its next try
+	loading bool // a snapshot is on its way
+	acks    bool // it has acknowledged the leader
 }
 
 // follow connects to the server that it has elected.
@@ -53,11 +56,11 @@ func (f *follower) tick() {
 			}))
 		}
 	case f.age > beats(s.initLimit):
-		if f.phase == synchronisation && f.silent <= 2 && !f.acks {
+		if f.loading && f.silent <= 2 {
 			s.stuck = tooSlow
 		}
 		s.look("waiting for " + f.peer + " after initLimit")
-	case f.id.accepted == 0:
+	case f.id.accepted == 0 && !f.refused:
 		f.resend()
 	}
 }
@@ -69,6 +72,7 @@ func (f *follower) closed() {
 		s.look("following " + f.peer + ", which has closed the connection")
 		return
 	}
+	f.refused = true
 	s.After(connectDelay, f.still(func() { s.follow(f.tries - 1) }))
 }
 
@@ -78,7 +82,7 @@ func (f *follower) take(from string, p packet) bool {
 	if f.id.accepted == 0 && from == f.peer && id.dialed == f.id.dialed {
 		f.id = id
 	}
-	if id != f.id {
+	if id != f.id || f.refused {
 		return false
 	}
 	if _, ends := p.(*hangUp); ends {
@@ -100,7 +104,10 @@ func (f *follower) handle(p packet) {
 	switch p := p.(type) {
 	case *leaderInfo:
 		f.acceptEpoch(p.epoch)
+	case *snap:
+		f.loading = true
 	case *newLeader:
+		f.loading = false
 		f.synchronise(p)
 	case *upToDate:
 		s.commit(p.committed, f.id)

@@ -32,6 +32,8 @@ type (
 		last    zxid
 		again   bool // it had accepted this epoch before, perhaps from another leader, so it does not count
 	}
+	// snap announces a snapshot.
+	snap struct{ header }
 	// newLeader is NEWLEADER with the DIFF, TRUNC or SNAP before it.
 	newLeader struct {
 		header

@@ -76,6 +76,7 @@ func (l *leader) synchronise(f *learner) {
 	}
 	switch behind := int64(len(txns) - shared); {
 	case f.has.last == noData || shared == 0 && behind > 0 || behind > commitLogCount && behind*txnBytes > s.Options.Data/3:
+		f.send(&snap{})
 		s.Host.Disk().Transfer(s.Options.Data, s.Later(l.still(func() {
 			if l.learner(f.peer) == f {
 				send(&newLeader{how: "SNAP", txns: l.history(f), bytes: s.Options.Data})

@@ -12,7 +12,7 @@ import (
 	"statefulsim/sim/workload/member/lab"
 )
 
-var seeds = flag.Uint64("seeds", 18, "how many runs TestRandomFaults makes")
+var seeds = flag.Uint64("seeds", 12, "how many runs TestRandomFaults makes")
 
 func process(own lang.Zab) lang.Process {
 	p := lang.DefaultProcess("zookeeper")

@@ -9,22 +9,15 @@ import (
 const guide = "ZooKeeper Administrator's Guide, "
 
 var (
-	noQuorum = &trace.Trouble{Says: "not currently serving requests: it has no leader with a quorum"}
-	tooSlow  = &trace.Trouble{
+	noQuorum  = &trace.Trouble{Says: "not currently serving requests: it has no leader"}
+	notSynced = &trace.Trouble{Says: "not currently serving requests: the elected leader and its followers are not in step yet"}
+	tooSlow   = &trace.Trouble{
 		Says:     "not currently serving requests: it did not catch up within initLimit",
 		Rule:     "A follower has initLimit ticks to connect to the leader and to fetch what it lacks. If that takes longer, it starts over.",
 		Source:   guide + `"Cluster Options"`,
 		Remedies: []trace.Remedy{{Note: "Raise initLimit until the leader can send a whole snapshot in that time."}},
 	}
 )
-
-// trouble returns why it does not serve.
-func (s *Server) trouble() *trace.Trouble {
-	if s.stuck != nil {
-		return s.stuck
-	}
-	return noQuorum
-}
 
 // invalid returns why a server cannot start with this list, or nil.
 func (e *ensemble) invalid(name string) *trace.Trouble {

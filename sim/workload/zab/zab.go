@@ -175,20 +175,17 @@ func (s *Server) Asks(probe *corev1.Probe) bool {
 
 // Status returns its state.
 func (s *Server) Status() workload.MemberState {
-	state := workload.MemberState{Role: "Looking", Seeks: s.election != nil, Term: s.epochs.Current, Voters: s.voters, Needs: s.needs,
+	state := workload.MemberState{Role: "Follower", Leader: s.vote.leader, Relays: true, Seeks: s.election != nil, Term: s.epochs.Current, Voters: s.voters, Needs: s.needs,
 		LastIndex: uint64(s.log.Len()), Commit: uint64(s.applied), Applied: uint64(s.applied), Digest: s.digest}
 	switch {
+	case s.leader == nil && s.follower == nil:
+		state.Role, state.Leader, state.Trouble = "Looking", "", cmp.Or(s.stuck, noQuorum)
+	case !s.serves():
+		state.Role, state.Leader, state.Trouble = "Synchronising", "", cmp.Or(s.stuck, notSynced)
 	case s.leader != nil:
-		state.Role, state.Leads, state.Missing = "Leader", s.serves(), s.leader.missing
-	case s.follower != nil && s.isVoter(s.ID):
-		state.Role = "Follower"
-	case s.follower != nil:
+		state.Role, state.Leads, state.Missing = "Leader", true, s.leader.missing
+	case !s.isVoter(s.ID):
 		state.Role = "Observer"
-	}
-	if s.serves() {
-		state.Leader = s.vote.leader
-	} else {
-		state.Trouble = s.trouble()
 	}
 	return state
 }

@@ -1,0 +1,70 @@
+//go:debug randseednop=0
+package raftdb_test
+
+import (
+	"context"
+	"fmt"
+	"testing"
+	"testing/fstest"
+
+	"github.com/stretchr/testify/require"
+
+	"statefulsim/scenarios"
+	"statefulsim/sim"
+)
+
+const world = `
+for: 90s
+latencies: {provision: 200ms, attach: 200ms, imagePull: 200ms}
+manifests:
+  - {apiVersion: v1, kind: Service, metadata: {name: db}, spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: db}, ports: [{port: 8200}]}}
+  - apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: db}
+    spec:
+      serviceName: db
+      replicas: 3
+      podManagementPolicy: Parallel
+      selector: {matchLabels: {app: db}}
+      template:
+        metadata: {labels: {app: db}}
+        spec:
+          containers:
+            - name: db
+              image: db:1
+              env: [%s]
+              readinessProbe: {exec: {command: [vault, status]}, periodSeconds: 2}
+              volumeMounts: [{name: data, mountPath: /data}]
+      volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]
+runs: {db: {commitTimeout: 1s, process: %s}}
+`
+
+func TestConsulAndVault(t *testing.T) {
+	const comesBack = "steps: [{at: 40s, kill: the pods of db}]\nexpect: [{finally: set.db.readyReplicas == 3}]"
+	for name, c := range map[string]struct{ env, process, rest string }{
+		"a leader is missed after five seconds": {"", "consul", `
+steps: [{name: hang, at: 40s, hang: the primary of db}]
+expect:
+  - {never: "peers.exists(p, p.state == 'Candidate')", after: hang, within: 4s}
+  - {eventually: "peers.exists(p, p.state == 'Candidate')", after: hang, within: 15s}`},
+		"sealed pods neither vote nor serve": {"", "vault", `
+steps:
+  - {at: 40s, kill: the pods of db}
+  - {at: 55s, admin: {target: db-0, command: vault operator unseal}}
+  - {at: 65s, admin: {target: db-1, command: vault operator unseal}}
+expect:
+  - {at: 39s, that: set.db.readyReplicas == 3}
+  - {always: "set.db.readyReplicas == 0 && pods.all(p, p.phase == 'Running')", from: 50s, until: 65s}
+  - {finally: "set.db.readyReplicas == 2 && !pod['db-2'].ready"}`},
+		"the option unseals":        {"", "vault, autoUnseal: true", comesBack},
+		"the configuration unseals": {`{name: VAULT_LOCAL_CONFIG, value: 'seal "awskms" {}'}`, "vault", comesBack},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s, err := scenarios.Parse("vault.yaml", []byte(fmt.Sprintf(world, c.env, c.process)+c.rest), fstest.MapFS{})
+			require.NoError(t, err)
+			rec, err := sim.Run(context.Background(), s, sim.Options{Seed: 1})
+			require.NoError(t, err)
+			require.True(t, rec.Passed(), "%+v %+v", rec.Expectations, rec.Violations)
+		})
+	}
+}
