@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"io"
+	"slices"
 	"strconv"
 	"time"
 
@@ -23,6 +24,11 @@ type Row struct {
 	LostWrites    int
 	Wall          time.Duration
 	Parting       string // where it diverges from the first run of its file, and the consequences; "" for the first run
+
+	Writes  bool          // it has clients that write
+	Outage  time.Duration // the longest time for which one of them had no success
+	Median  time.Duration // of the times that their acknowledged writes took
+	Changed bool          // another member became the primary
 }
 
 // RowBeside summarizes a run, and compares it with the first run of its file, which is nil for the first run itself.
@@ -52,6 +58,10 @@ func RowOf(rec *sim.Recording) Row {
 		}
 	}
 	row.LostWrites = requests.Lost(rec)
+	if row.Outage, row.Writes = longestOutage(rec); row.Writes {
+		row.Median = medianWrite(rec)
+	}
+	row.Changed = slices.ContainsFunc(rec.Failovers, func(f sim.Failover) bool { return f.NewPrimary != "" && f.NewPrimary != f.OldPrimary })
 	return row
 }
 
@@ -69,6 +79,18 @@ func Table(w io.Writer, rows []Row, o Options) error {
 		t.row(row.Name, row.Variant, row.Verdict, row.recovery(), strconv.Itoa(row.LostWrites), words.Seconds(row.Wall.Round(time.Millisecond)))
 	}
 	p.table(t)
+	if g := gridOf(rows); g != nil {
+		p.grid(g)
+	} else {
+		p.divergences(rows)
+	}
+	p.gap()
+	p.put(plain(strconv.Itoa(passed) + " of " + words.Count(len(rows), "run") + " passed"))
+	return p.out.Flush()
+}
+
+// divergences writes where each run diverges from the first of its file.
+func (p *page) divergences(rows []Row) {
 	for i, row := range rows {
 		if row.Parting == "" {
 			continue
@@ -79,9 +101,6 @@ func Table(w io.Writer, rows []Row, o Options) error {
 		}
 		p.put(plain("    "), bold(row.name()+"  "), plain(row.Parting))
 	}
-	p.gap()
-	p.put(plain(strconv.Itoa(passed) + " of " + words.Count(len(rows), "run") + " passed"))
-	return p.out.Flush()
 }
 
 // name returns the name of a run among those of its file.

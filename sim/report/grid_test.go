@@ -1,0 +1,33 @@
+package report
+
+import (
+	"bytes"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"statefulsim/scenarios"
+	"statefulsim/sim"
+	"statefulsim/sim/invariants"
+)
+
+func TestVariantsByMatrix(t *testing.T) {
+	var rows []Row
+	for i, variant := range []string{"killed, protocol=raft", "killed, protocol=zab", "slow, protocol=raft", "slow, protocol=zab"} {
+		rec := crash()
+		rec.Scenario = &scenarios.Scenario{Name: "faults", Variant: variant, Clients: []scenarios.Client{{Writes: true, From: time.Second, Until: 5 * time.Second}}}
+		rec.Requests = []sim.Request{{From: 1900 * time.Millisecond, Until: time.Duration(2+i) * time.Second, Outcome: invariants.Acknowledged}}
+		if rec.Clients[0].Lost = i / 3; i >= 2 {
+			rec.Failovers = nil
+		}
+		rows = append(rows, RowOf(rec))
+	}
+	var b bytes.Buffer
+	require.NoError(t, Table(&b, rows, Options{Width: 100}))
+	golden(t, "grid.txt", b.Bytes())
+	require.Nil(t, gridOf(rows[:3]), "a run is missing")
+	require.Nil(t, gridOf(rows[:2]), "one variant")
+	rows[1].Writes = false
+	require.Nil(t, gridOf(rows), "nobody writes")
+}
