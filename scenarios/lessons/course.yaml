@@ -19,7 +19,7 @@
   lessons: [where-the-seconds-go, cut-off-primary]
 - name: elections
   title: {en: "Elections: split votes and quorum", zh: 选举：分票与法定人数}
-  lessons: [a-fourth-peer, two-candidates]
+  lessons: [a-fourth-peer, two-candidates, three-ways-to-agree]
 - name: replication
   title: {en: Replication modes and lost writes, zh: 复制模式与丢失的写入}
   lessons: [acknowledged-and-lost, disks-that-lie]
@@ -35,4 +35,4 @@
 - name: own
   title: {en: Your own manifest, zh: 你自己的清单}
   lessons: [find-the-weak-spots, rehearse-the-disaster, your-turn]
-# Later chapters: sharding, other consensus protocols, operators, several clusters.
+# Later chapters: sharding, operators, several clusters.
