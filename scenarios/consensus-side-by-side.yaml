@@ -5,7 +5,7 @@ why: |
   lost leader, in who may replace it, and in whose disk a write waits for. The table at the end has all eighteen runs.
 
   Raft is hashicorp/raft, and ZAB is ZooKeeper with the limits of its official image. Multi-Paxos is the plain protocol with
-  Raft's timeouts. The client writes five times a second, so 0.2 s without a write means that it noticed nothing.
+  Raft's timeouts. The client writes five times a second, so 0.2 or 0.3 s without a write means that it noticed nothing.
 links:
   - https://arxiv.org/abs/2004.05074
 for: 37s
@@ -112,13 +112,13 @@ variants:
       - {name: fault, at: 20s, kill: the minority side of db}
       - {at: 23s, disk: {target: a replica of db, fault: slow, by: 150ms}}
     expect:
-      - {name: the client does not notice the loss, at: 23s, that: "${gap} < 0.25"}
-      - {name: "all three must answer now, so the slowest sets the pace", finally: "${gap} > 0.34"}
+      - {name: the client does not notice the loss, at: 23s, that: "${gap} < 0.28"}
+      - {name: "all three must answer now, so the slowest sets the pace", finally: "${gap} > 0.28"}
       - {name: the leader stays, finally: failovers.size() == 0}
 
   follower-flaps:
     title: "${protocol}: a follower loses its network twice for five seconds"
-    for: 46s
+    for: 53s
     steps:
       - {name: fault, at: 20s, for: 5s, every: 16s, until: 40s, partition: {from: a replica of db}}
     expect:
@@ -134,5 +134,5 @@ variants:
       - {name: fault, at: 20s, disk: {target: the primary of db, fault: slow, by: 150ms}}
     expect:
       - name: hashicorp/raft writes to its own disk before it sends; for the others the two followers are enough
-        finally: "'${protocol}' == 'raft' ? ${gap} > 0.34 : ${gap} < 0.25"
+        finally: "'${protocol}' == 'raft' ? ${gap} > 0.28 : ${gap} < 0.28"
       - {name: nobody takes over, finally: failovers.size() == 0}

@@ -31,16 +31,18 @@ manifests:
           containers:
             - name: db
               image: db:1
+              readinessProbe: {exec: {command: [db, status]}, periodSeconds: 2}
               volumeMounts: [{name: data, mountPath: /data}]
       volumeClaimTemplates:
         - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
 
 runs:
-  db: paxos
+  db: {process: paxos, ready: leader}
 
 clients:
   - {name: writer, writes: db, zone: zone-a, rate: 2, keys: 2, timeout: 3s}
-  - {name: other-writer, writes: db, zone: zone-c, keys: 2, timeout: 3s}
+  - {name: other-writer, writes: db, zone: zone-c, rate: 2, keys: 2, timeout: 3s}
+  - {name: third-writer, writes: db, zone: zone-b, rate: 2, keys: 2, timeout: 3s}
   - {name: reader, reads: db, zone: zone-b, rate: 2, keys: 2, timeout: 3s}
 
 expect:

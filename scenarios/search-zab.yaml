@@ -31,6 +31,7 @@ manifests:
           containers:
             - name: zk
               image: zookeeper:3.9
+              readinessProbe: {exec: {command: [zkServer.sh, status]}, periodSeconds: 2}
               volumeMounts: [{name: data, mountPath: /data}]
       volumeClaimTemplates:
         - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}

@@ -22,7 +22,7 @@ const (
 
 // Kind is Multi-Paxos.
 var Kind = workload.Kind{Name: "paxos", New: New, Bugs: []workload.Bug{
-	{Name: bugOwnValues, Doc: "A new Paxos leader proposes what it has accepted itself, and ignores what the others report.", CaughtBy: "state-machines-agree"},
+	{Name: bugOwnValues, Doc: "A new Paxos leader proposes what it has accepted itself, and ignores what the others report.", CaughtBy: "leader-completeness"},
 	{Name: bugLocalRead, Doc: "A Paxos leader answers reads without asking whether it still leads.", CaughtBy: "linearizable"},
 	{Name: bugLearnsAny, Doc: "A Paxos member takes what it has accepted in an earlier ballot for the chosen value.", CaughtBy: "state-machines-agree"},
 }}
