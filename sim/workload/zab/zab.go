@@ -27,7 +27,7 @@ const (
 var Kind = workload.Kind{Name: "zab", New: New, Bugs: []workload.Bug{
 	{Name: bugAckEarly, Doc: "A ZooKeeper server acknowledges a proposal without syncing its log.", CaughtBy: "no-acknowledged-write-lost"},
 	{Name: bugNoTrunc, Doc: "A ZooKeeper follower keeps the transactions that its new leader has never seen.", CaughtBy: "state-machines-agree"},
-	{Name: bugHighestID, Doc: "ZooKeeper servers elect the highest id, whatever transactions that server has.", CaughtBy: "leader-completeness"},
+	{Name: bugHighestID, Doc: "ZooKeeper servers elect the highest id, whatever transactions that server has.", CaughtBy: "commit-never-falls"},
 }}
 
 // Server is a ZooKeeper server. At most one of election, leader and follower is set.
