@@ -181,6 +181,9 @@ func (r *reader) processOptions(n *source.Node, p *lang.Process) {
 
 // raftTiming checks raft's timeouts against each other, as hashicorp/raft's ValidateConfig does.
 func (r *reader) raftTiming(n *source.Node, p *lang.Process) {
+	if p.Kind != lang.Raft {
+		return
+	}
 	heartbeat := cmp.Or(p.HeartbeatTimeout, defaultHeartbeat)
 	if cmp.Or(p.ElectionTimeout, defaultElection) < heartbeat {
 		r.Wrong(n, "electionTimeout is below heartbeatTimeout", "it must be at least "+heartbeat.String())
