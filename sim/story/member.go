@@ -146,13 +146,24 @@ func member(e *sim.Event, level sim.Level) string {
 	case trace.VerbHalt:
 		return "gives up" + because(e.Detail)
 	case trace.VerbType:
-		return "runs the command " + e.Detail
+		return "gets a command" + because(e.Detail)
 	case trace.VerbFail:
 		return "reports an error" + because(e.Detail)
 	case trace.VerbCatchUp:
 		return "has caught up" + because(e.Detail)
 	case trace.VerbLog:
 		return e.Detail
+	}
+	return deed(e)
+}
+
+// deed describes an event of a member that only its kind knows.
+func deed(e *sim.Event) string {
+	switch first, rest, _ := strings.Cut(e.Detail, " "); {
+	case first == "it": // the detail is a sentence of its own
+		return rest
+	case first == "a", first == "the", e.Verb == trace.VerbMiss: // the object of the verb
+		return thirdPerson(inWords(e.Verb)) + " " + e.Detail
 	}
 	return thirdPerson(inWords(e.Verb)) + because(e.Detail)
 }

@@ -60,7 +60,7 @@ func (s *scan) group(set *appsv1.StatefulSet) *group {
 		if slices.Contains(g.voters, m.Pod) {
 			g.live = append(g.live, m)
 		}
-		if slices.Contains(g.voters, m.Pod) && m.Leads {
+		if m.Leads && (slices.Contains(g.voters, m.Pod) || m.Set == name && s.reports(set)) {
 			g.leader = m.Pod
 		}
 	}
@@ -129,9 +129,9 @@ func (g *group) quorum() int {
 // enough reports whether so many run.
 func (g *group) enough() bool { return len(g.live) >= g.quorum() }
 
-// missing are the voters whose processes do not run.
+// missing are the voters whose processes do not run. It leaves out those that are no pods, such as "the former db-2".
 func (g *group) missing() []string {
 	return slices.DeleteFunc(slices.Clone(g.voters), func(name string) bool {
-		return slices.ContainsFunc(g.live, func(p sim.PeerState) bool { return p.Pod == name })
+		return strings.Contains(name, " ") || slices.ContainsFunc(g.live, func(p sim.PeerState) bool { return p.Pod == name })
 	})
 }

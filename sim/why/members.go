@@ -144,16 +144,15 @@ func (g *group) absentFor(m *sim.MemberState) []string {
 	})
 }
 
-// witness returns the member whose view explains the shortage. If none serves, that is the one that hears from the most. Otherwise clients fail where they
-// meet the one that hears from the fewest.
+// witness returns the member whose view explains the shortage: of those that cannot serve everything, the one that hears from the most. If all can, it is
+// the one that hears from the fewest.
 func (g *group) witness() *sim.MemberState {
-	best := &g.members[0]
-	for i := range g.members {
-		if more := len(g.absentFor(&g.members[i])) - len(g.absentFor(best)); g.serves && more > 0 || !g.serves && more < 0 {
-			best = &g.members[i]
-		}
+	byAbsent := func(a, b sim.MemberState) int { return cmp.Compare(len(g.absentFor(&a)), len(g.absentFor(&b))) }
+	short := slices.DeleteFunc(slices.Clone(g.members), func(m sim.MemberState) bool { return g.serves && len(shortParts(&m, g.runs.Leads())) == 0 })
+	if len(short) == 0 {
+		return new(slices.MaxFunc(g.members, byAbsent))
 	}
-	return best
+	return new(slices.MinFunc(short, byAbsent))
 }
 
 // lack says in what way the members do not suffice: for which part, how many answer, and how many are needed.
@@ -172,7 +171,7 @@ func (s *scan) lack(g *group) string {
 	case len(short) > 0:
 		rule += " for " + short[0].Name + ": " + answering(len(short[0].Copies), short[0].Missing, short[0].Needs, "copies", whom) + "."
 		if len(short) > 1 {
-			rule += " The same holds for " + words.Count(len(short)-1, "more part") + " of " + count(len(m.Parts)) + "."
+			rule += " The same holds for " + words.Count(len(short)-1, "more part") + " of the data."
 		}
 	case len(absent) > 0 && (m.Needs == 0 || len(g.voters)-len(absent) < m.Needs):
 		rule += ": " + answering(len(g.voters), absent, m.Needs, "members", whom) + "."
@@ -180,7 +179,7 @@ func (s *scan) lack(g *group) string {
 		rule = "Clients of " + name + " get errors while " + answering(len(g.voters), absent, 0, "members", whom) + "."
 	default:
 		rule = fmt.Sprintf("%s %s, although %d of its %d members %s.", name, map[bool]string{true: "has no leader that serves", false: "serves no clients"}[g.runs.Leads()],
-			len(g.live), len(g.voters), words.Plural(len(g.live), "runs", "run"))
+			len(g.voters)-len(g.missing()), len(g.voters), words.Plural(len(g.voters)-len(g.missing()), "runs", "run"))
 	}
 	return rule + s.separation(g)
 }

@@ -5,7 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim"
 	"statefulsim/sim/story"
 	"statefulsim/sim/why"
 )
@@ -46,6 +48,8 @@ func TestMembersAreExplained(t *testing.T) {
 		{"Ready pods without a leader", "sts/web", setting{process: "etcd", policy: "Parallel", length: "90s",
 			steps: "{at: 30s, partition: {from: web-2, to: web-0 and web-1}}, {at: 30s, partition: {from: web-0, to: web-1}}"},
 			[]string{"StatefulSet web: no leader", "1 of 3 members answers web-0, and 2 are needed", "between the members   # tried: web serves"}},
+		{"statements for several pods", "sts/web", setting{process: "sentinel", length: "260s", steps: "{at: 60s, for: 10s, crash: every node}"},
+			[]string{"the addresses have changed", "; then on web-0, web-1 and web-2: SENTINEL REMOVE", "# tried: web serves"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			c.setting.class = "-"
@@ -55,4 +59,20 @@ func TestMembersAreExplained(t *testing.T) {
 			}
 		})
 	}
+}
+
+// A ring has no leader, and its pods stay Ready while clients fail. Whether it is stuck depends on what they ask for.
+func TestRingThatLacksCopies(t *testing.T) {
+	ring := func(level string) *sim.Recording {
+		text := setting{process: "cassandra", class: "-", length: "260s", steps: "{at: 200s, partition: {from: web-2, to: web-0 and web-1}}"}.yaml()
+		scenario, err := scenarios.Parse("test.yaml", []byte(text+"clients: [{name: app, writes: web, from: 190s, rate: 1, consistency: "+level+"}]"), nil)
+		require.NoError(t, err)
+		return play(t, scenario)
+	}
+	answer := answered(t, ring("ALL"), "svc/web")
+	for _, says := range []string{"StatefulSet web: fails requests", "do not suffice for the ranges of web-0, web-1, web-2", "2 of 3 copies answer web-0, and 3 are needed; missing: web-2",
+		"# tried: web serves its clients"} {
+		require.Contains(t, answer, says)
+	}
+	require.Empty(t, said(why.At(ring("ONE"), seconds(260))))
 }

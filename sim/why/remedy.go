@@ -26,7 +26,7 @@ func (s *scan) remedy(r trace.Remedy) Cure {
 	c, shell, doable := Cure{Loses: r.Loses}, true, true
 	for _, order := range r.Steps {
 		one := ordered(order)
-		lines, c.Do = append(lines, one.What()), append(c.Do, one.Do...)
+		lines, c.Do = append(lines, one.line), append(c.Do, one.Do...)
 		shell, doable = shell && one.Typed(), doable && one.Do != nil
 		if order.Pod != "" && MemberIn(s.Frame, order.Pod) == nil && !slices.Contains(stopped, order.Pod) {
 			stopped = append(stopped, order.Pod)
@@ -35,7 +35,7 @@ func (s *scan) remedy(r trace.Remedy) Cure {
 	if shell {
 		c.line = strings.Join(lines, and)
 	} else {
-		c.hand = strings.Join(lines, "; then ")
+		c.hand = told(r.Steps)
 	}
 	if !doable {
 		c.Do = nil
@@ -46,6 +46,22 @@ func (s *scan) remedy(r trace.Remedy) Cure {
 	}
 	c.Note = strings.Join(slices.DeleteFunc(append(notes, r.Note), func(note string) bool { return note == "" }), "; ")
 	return c
+}
+
+// told words the commands of a remedy that is no line for a shell. It names a command once for all pods that get it in a row.
+func told(orders []trace.Order) string {
+	var steps, pods []string
+	for i, order := range orders {
+		one := ordered(order)
+		if one.Typed() {
+			steps = append(steps, one.line)
+			continue
+		}
+		if pods = append(pods, order.Pod); i+1 == len(orders) || orders[i+1].Command != order.Command {
+			steps, pods = append(steps, "on "+words.And(pods)+": "+order.Command), nil
+		}
+	}
+	return strings.Join(steps, "; then ")
 }
 
 // ordered returns one command of a remedy as a cure.
@@ -61,7 +77,7 @@ func ordered(order trace.Order) Cure {
 	}
 	switch {
 	case !program.MatchString(order.Command):
-		c.hand = "on " + order.Pod + ": " + order.Command
+		// a statement for the database's own client
 	case strings.ContainsAny(order.Command, "|;&<>") && !strings.ContainsAny(order.Command, `'"`): // which the shell of the person would act on
 		c.line = "kubectl exec " + name + " -- sh -c '" + order.Command + "'"
 	default:
