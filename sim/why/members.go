@@ -253,6 +253,9 @@ func (s *scan) bringTogether(g *group, f *Finding) {
 		f.needs(files)
 	}
 	f.Cure = append(f.Cure, s.returnCure(g.missing())...)
+	if down := s.idle(apiServer); down != nil && len(g.missing()) == 0 { // some databases keep their lock there
+		f.from, f.Cure = append(f.from, down.Begun.Seq), append(f.Cure, repair("bring the API server back"))
+	}
 	if faults := s.dividing(g); len(faults) > 0 {
 		f.from, f.Cure = append(f.from, begins(faults)...), append(f.Cure, repair("repair the network or the names between the members"))
 	} else if len(g.missing()) > 0 && len(g.dismissed()) == 0 && s.comes(g) {

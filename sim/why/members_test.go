@@ -48,6 +48,8 @@ func TestMembersAreExplained(t *testing.T) {
 		{"Ready pods without a leader", "sts/web", setting{process: "etcd", policy: "Parallel", length: "90s",
 			steps: "{at: 30s, partition: {from: web-2, to: web-0 and web-1}}, {at: 30s, partition: {from: web-0, to: web-1}}"},
 			[]string{"StatefulSet web: no leader", "1 of 3 members answers web-0, and 2 are needed", "between the members   # tried: web serves"}},
+		{"a lock in the API server", "sts/web", setting{process: "patroni", length: "130s", steps: "{at: 60s, stop: kube-apiserver}"},
+			[]string{"cannot renew the leader lock", "# bring the API server back   # tried: web serves"}},
 		{"statements for several pods", "sts/web", setting{process: "sentinel", length: "260s", steps: "{at: 60s, for: 10s, crash: every node}"},
 			[]string{"the addresses have changed", "; then on web-0, web-1 and web-2: SENTINEL REMOVE", "# tried: web serves"}},
 	} {
