@@ -2,8 +2,7 @@ title: A small etcd cluster for sim explore to break
 teaches: failover
 why: |
   Three members in three zones, with quick starts, and clients that write and read through any of them. The scenario
-  itself injects no faults: "sim explore search-etcd" generates them. A pod is Ready as soon as it runs, so that an
-  ordered set never waits for a quorum that it would have to restore itself.
+  itself injects no faults: "sim explore search-etcd" generates them.
 for: 60s
 
 cluster:
@@ -54,6 +53,7 @@ manifests:
     spec:
       serviceName: db
       replicas: 3
+      podManagementPolicy: Parallel
       selector: {matchLabels: {app: db}}
       template:
         metadata: {labels: {app: db}}
@@ -80,7 +80,7 @@ manifests:
             resources: {requests: {storage: 1Gi}}
 
 runs:
-  db: {process: etcd, heartbeatInterval: 200ms, electionTimeout: 2s}
+  db: {process: etcd, heartbeatInterval: 500ms, electionTimeout: 2500ms}
 
 clients:
   - {name: writer, writes: db-client, zone: zone-a, rate: 2, keys: 2, timeout: 3s}

@@ -3,7 +3,7 @@ teaches: failover
 why: |
   Three members in three zones, with quick starts and quick elections, and clients that follow the primary and write with
   the write concern majority. The scenario itself injects no faults: "sim explore search-mongo" generates them.
-for: 70s
+for: 60s
 
 cluster:
   zones: [zone-a, zone-b, zone-c]
@@ -53,6 +53,7 @@ manifests:
     spec:
       serviceName: db
       replicas: 3
+      podManagementPolicy: Parallel
       selector: {matchLabels: {app: db}}
       template:
         metadata: {labels: {app: db}}

@@ -14,9 +14,9 @@ import (
 
 // Kind is etcd.
 var Kind = workload.Kind{Name: "etcd", New: New, Bugs: []workload.Bug{
-	{Name: bugCommit, Doc: "An etcd leader commits an entry when half of the members, rounded down, have it.", CaughtBy: "state-machines-agree"},
+	{Name: bugCommit, Doc: "An etcd leader commits an entry when half of the members, rounded down, have it.", CaughtBy: "leader-completeness"},
 	{Name: bugRead, Doc: "An etcd follower answers a read before it has applied the entries up to the read index.", CaughtBy: "linearizable"},
-	{Name: bugVote, Doc: "An etcd member votes for a candidate without comparing their logs.", CaughtBy: "state-machines-agree"},
+	{Name: bugVote, Doc: "An etcd member votes for a candidate without comparing their logs.", CaughtBy: "leader-completeness"},
 }}
 
 const (
@@ -53,11 +53,12 @@ type Server struct {
 	back    map[string]time.Duration // when each stopped being missing
 	leading *leadership              // nil unless it leads
 
-	applied  int
-	digest   uint64
-	values   map[string]string
-	requests []*request
-	lastRef  uint64
+	applied   int
+	digest    uint64
+	values    map[string]string
+	requests  []*request
+	lastRef   uint64            // its upper half stands for the process
+	forwarded map[string]uint64 // the last proposal of each follower
 
 	flags   flags
 	listing *listing // an answer to its question for the members, while it starts
@@ -67,6 +68,7 @@ type Server struct {
 // New returns a member that has not booted.
 func New(host workload.Host) workload.Program {
 	s := &Server{role: starting, trouble: asking, heard: map[string]bool{}, back: map[string]time.Duration{}, values: map[string]string{}}
+	s.forwarded = map[string]uint64{}
 	s.Node = member.New(host, s)
 	return s
 }

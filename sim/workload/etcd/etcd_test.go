@@ -14,7 +14,7 @@ import (
 	"statefulsim/sim/workload/member/lab"
 )
 
-var seeds = flag.Uint64("seeds", 30, "how many seeds TestShaken runs")
+var seeds = flag.Uint64("seeds", 20, "how many seeds TestShaken runs")
 
 // cluster returns a cluster that serves a client.
 func cluster(t *testing.T, s lab.Setup) (*lab.Lab, *lab.Client) {

@@ -87,7 +87,10 @@ func (s *Server) Receive(from string, m any) {
 	case message:
 		s.step(seat{Name: from, ID: m.head().From}, m)
 	case proposal:
-		s.proposed(from, m.Entry)
+		if ref, last := m.Entry.Ref, s.forwarded[from]; ref > last || ref>>32 != last>>32 { // TCP delivers nothing twice
+			s.forwarded[from] = ref
+			s.proposed(from, m.Entry)
+		}
 	case readIndex:
 		s.confirm(from, m.Ref)
 	case verdict:

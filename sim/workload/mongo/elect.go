@@ -51,7 +51,7 @@ func (s *Server) watch() {
 	}
 	s.rearm()
 	s.outranks, s.election = 0, nil
-	if s.electable() && s.votes(func(p *peer) bool { return p.up }) >= s.enough() {
+	if s.electable() && s.votes(func(p *peer) bool { return p.up }) >= s.majority() {
 		s.stand(true)
 	}
 }
@@ -89,8 +89,12 @@ func (s *Server) count(from string, m vote) {
 	if e == nil || m.Term != s.Term || m.Dry != e.dry || !m.Granted {
 		return
 	}
+	needs := s.majority()
+	if s.Bug == bugElect {
+		needs--
+	}
 	switch e.votes[from] = true; {
-	case len(e.votes) < s.enough():
+	case len(e.votes) < needs:
 	case e.dry:
 		s.stand(false)
 	default:

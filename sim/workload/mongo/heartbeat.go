@@ -81,7 +81,7 @@ func (s *Server) tick() {
 	}
 	if s.leader != s.ID {
 		s.watch()
-	} else if s.votes(func(p *peer) bool { return p.silent < s.electionTicks }) < s.enough() {
+	} else if s.votes(func(p *peer) bool { return p.silent < s.electionTicks }) < s.majority() {
 		s.stepDown()
 	}
 }
@@ -164,11 +164,3 @@ func (s *Server) votes(meets func(*peer) bool) (count int) {
 }
 
 func (s *Server) majority() int { return len(s.voters)/2 + 1 }
-
-// enough is how many votes a primary needs.
-func (s *Server) enough() int {
-	if s.Bug == bugElect {
-		return len(s.voters) / 2
-	}
-	return s.majority()
-}

@@ -16,7 +16,7 @@ import (
 var Kind = workload.Kind{Name: "mongo", New: New, Bugs: []workload.Bug{
 	{Name: bugCommit, Doc: "A MongoDB primary acknowledges a majority write when one member too few has it.", CaughtBy: "no-acknowledged-write-lost"},
 	{Name: bugStepDown, Doc: "A MongoDB primary that steps down acknowledges the writes that still wait for a majority.", CaughtBy: "no-acknowledged-write-lost"},
-	{Name: bugElect, Doc: "A MongoDB secondary takes half of the votes, rounded down, for a majority.", CaughtBy: "no-acknowledged-write-lost"},
+	{Name: bugElect, Doc: "A MongoDB secondary wins an election with one vote too few.", CaughtBy: "no-acknowledged-write-lost"},
 }}
 
 const (

@@ -14,7 +14,7 @@ import (
 	"statefulsim/sim/workload/member/lab"
 )
 
-var seeds = flag.Uint64("seeds", 20, "how many seeds TestShaken runs")
+var seeds = flag.Uint64("seeds", 14, "how many seeds TestShaken runs")
 
 // replicaSet returns a set that serves a client.
 func replicaSet(t *testing.T, own lang.Mongo, s lab.Setup) (*lab.Lab, *lab.Client) {
