@@ -112,7 +112,9 @@ func (r *reader) process(n *source.Node, set string, containers []string) lang.P
 		p.Waits = r.waits(n.Get("waits"), set)
 		r.needs(n.Get("needs"), set, &p)
 		r.processOptions(n, &p)
-		r.raftTiming(n, &p)
+		if p.Kind == lang.Raft {
+			r.raftTiming(n, &p)
+		}
 		r.leaseTiming(n, &p.Replication)
 	}
 	return p
