@@ -11,8 +11,11 @@ import (
 	"statefulsim/sim/workload"
 )
 
-// needTimeout is how long a program waits for the set that it needs. It is an assumption.
-const needTimeout = 3 * time.Second
+// How long a program waits for the set that it needs: at first, and once it is read-only. Both are assumptions.
+const (
+	needTimeout      = 3 * time.Second
+	needTimeoutAgain = 500 * time.Millisecond
+)
 
 // need is what a process knows about the set without which it takes no writes.
 type need struct {
@@ -48,7 +51,10 @@ func (p *Process) askNeeded(set string, done func(error)) {
 		p.need.names = network.NewCache(CachedNames)
 	}
 	roster := c.roster(store.Key{Kind: store.StatefulSet, Namespace: s.Pod.Namespace, Name: set})
-	open, over := roster.Replicas, false
+	open, over, timeout := roster.Replicas, false, needTimeout
+	if p.need.unmet {
+		timeout = needTimeoutAgain
+	}
 	answered := func(_ any, err error) {
 		if open--; !over && (err == nil || open <= 0) {
 			over = true
@@ -65,7 +71,7 @@ func (p *Process) askNeeded(set string, done func(error)) {
 				answered(nil, err)
 				return
 			}
-			c.Request(s.Place, ips[0], "session", workload.Read{Key: "session"}, needTimeout, answered)
+			c.Request(s.Place, ips[0], "session", workload.Read{Key: "session"}, timeout, answered)
 		})
 	}
 }
