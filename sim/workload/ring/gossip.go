@@ -91,10 +91,12 @@ func (r *Ring) tick() {
 		r.SendAll(r.seeds, shadowRound{})
 		return
 	}
-	if r.phase == drained || r.self().Status == left {
+	if r.phase == drained {
 		return
 	}
-	r.spread()
+	if r.spread(); r.self().Status == left {
+		return // nobody sends it heartbeats any longer
+	}
 	for _, e := range r.Table {
 		if p := r.peer(e.HostID); p.up {
 			if p.silent++; p.silent > r.silence {

@@ -2,8 +2,9 @@ package ring
 
 import (
 	"slices"
-	"strconv"
 	"strings"
+
+	"statefulsim/scenarios/words"
 )
 
 // hint is a write that a coordinator keeps for an owner that did not take it.
@@ -44,7 +45,7 @@ func (r *Ring) sendHints() {
 		p.sending = true
 		r.store(id, cells, false, func(ok bool) {
 			if p.sending = false; ok {
-				r.note("has delivered " + hintsFor(len(cells), r.name(id)))
+				r.note("has delivered " + r.hintsFor(len(cells), id))
 				r.dropHints(id, sent)
 			}
 		})
@@ -82,15 +83,16 @@ func (r *Ring) tellHints() {
 	var all []string
 	for _, id := range r.now.members {
 		if count := r.peer(id).hints; count > 0 {
-			all = append(all, hintsFor(count, r.name(id)))
+			all = append(all, r.hintsFor(count, id))
 		}
 	}
 	r.owed = strings.Join(all, ", ")
 }
 
-func hintsFor(count int, name string) string {
-	if count == 1 {
-		return "1 hint for " + name
+func (r *Ring) hintsFor(count int, id string) string {
+	what := "hint"
+	if r.listed {
+		what = "write"
 	}
-	return strconv.Itoa(count) + " hints for " + name
+	return words.Count(count, what) + " for " + r.name(id)
 }

@@ -212,3 +212,16 @@ func TestMinIOReadsWithHalfOfItsDrivesAndWritesWithMore(t *testing.T) {
 	require.Len(t, l.Member(3).History(), rows)
 	require.Contains(t, l.Story(trace.Headline), unlisted.Says)
 }
+
+func TestAReplicaOfClickHouseCatchesUpByItself(t *testing.T) {
+	l := start(t, lang.ClickHouse, nil, lab.Setup{})
+	l.Stop(1)
+	l.Cut(2) // for too short a time to be missed
+	require.Zero(t, fill(l, 0, "a", ""))
+	require.Zero(t, count(l, 2, "a", ""))
+	l.Heal()
+	l.Start(1)
+	l.Run(20 * time.Second)
+	require.Equal(t, rows, count(l, 1, "a", ""))
+	require.Equal(t, rows, count(l, 2, "a", ""))
+}

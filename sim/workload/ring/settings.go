@@ -17,8 +17,8 @@ import (
 
 // relative is how a piece of software differs from Cassandra.
 type relative struct {
-	listed     bool // its members are listed, and have no tokens to take over. They store no hints, but fetch what they missed by themselves
-	everywhere bool // each member keeps each row
+	listed     bool // its members are listed, and have no tokens to take over. They never forget a deletion
+	everywhere bool // each member keeps each row, and fetches what it has missed by itself
 	anywhere   bool // a write goes to the first members that are up
 	erasure    bool // the number of members decides the quorums
 	queues     bool // members that join wait for their turn, and only the first seed joins without data
@@ -69,6 +69,9 @@ func (r *Ring) configured() settings {
 	s.silence = cmp.Or(s.silence, int(float64(max(told.Number(8, "phi_convict_threshold"), 5))*math.Ln10))
 	if s.listed || o.HintWindow == 0 && !told.On(true, "hinted_handoff_enabled") {
 		s.hintWindow = 0
+	}
+	if s.everywhere {
+		s.hintWindow = time.Nanosecond // only for a write that timed out: a member that was down fetches the rest
 	}
 	if s.listed {
 		s.gcGrace = math.MaxInt64
