@@ -146,7 +146,7 @@ func (s *server) handle(request any, answer workload.Reply) {
 	}
 	switch r := request.(type) {
 	case workload.Read:
-		if err := s.referral(); err != nil && !r.Direct && !r.Stale {
+		if err := s.referral(); err != nil && !r.Direct && !r.Stale && r.Key != "" { // a script pings without a key
 			answer(nil, err)
 			return
 		}
@@ -169,6 +169,8 @@ func (s *server) referral() error {
 	switch {
 	case s.passedOver():
 		return s.named.referral()
+	case s.named == nil && s.clock < viewLasts:
+		return workload.ErrRefused // it does not know yet whether they would come
 	case s.upstream != nil && s.named == nil && s.upstream.online:
 		return workload.Elsewhere{IP: s.AddressOf(s.upstream.peer)} // no Sentinel runs, and clients stay with the primary that they have
 	}

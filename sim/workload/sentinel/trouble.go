@@ -31,26 +31,35 @@ func (s *server) trouble() *trace.Trouble {
 		return asksForPrimary
 	case s.named != nil && s.named.trouble != nil && (s.passedOver() || u != nil):
 		return s.named.trouble
+	case s.isForgotten():
+		return s.forgotten()
 	case u == nil && s.lacksReplicas():
 		return noReplicas
 	case u == nil || u.online:
 		return nil
 	case u.peer != "":
 		return syncing
-	case s.named != nil && !s.named.down && !u.is(s.named.primary) && s.isStale(u.address):
-		return s.astray()
 	}
 	return linkDown
 }
 
-// astray is the trouble of a replica that missed a failover and a change of address.
-func (s *server) astray() *trace.Trouble {
+// isForgotten reports whether the server neither is nor follows the primary, and has an address that no Sentinel knows.
+func (s *server) isForgotten() bool {
+	return s.passedOver() && (s.upstream == nil || !s.upstream.online && !s.upstream.is(s.named.primary)) &&
+		!slices.ContainsFunc(s.heard, func(h heard) bool { return h.published })
+}
+
+func (s *server) forgotten() *trace.Trouble {
+	primary := s.named.primary
+	if s.isStale(primary) {
+		return &trace.Trouble{Says: "the Sentinels name " + primary.IP + " as the primary, which " + primary.Pod + " no longer has"}
+	}
 	return &trace.Trouble{
-		Says:   "it is a replica of " + s.upstream.IP + ", which " + s.upstream.Pod + " no longer has",
-		Rule:   "Sentinels find replicas only in the INFO of the primary. They never correct a replica with a new address that has not connected to it.",
+		Says:   "no Sentinel knows its address, and it does not follow the primary " + primary.Pod,
+		Rule:   "Sentinels find servers only in the INFO of the primary. They never correct one that has a new address and does not connect to the primary.",
 		Source: sentinelSource,
-		Remedies: []trace.Remedy{{Steps: []trace.Order{{Pod: s.ID, Command: "REPLICAOF " + podName(s.named.primary.Pod) + " 6379"}},
-			Note: "The replica then copies the primary, and the Sentinels find it."}},
+		Remedies: []trace.Remedy{{Steps: []trace.Order{{Pod: s.ID, Command: "REPLICAOF " + podName(primary.Pod) + " 6379"}}, Loses: s.upstream == nil,
+			Note: "It then copies the primary, and the Sentinels find it."}},
 	}
 }
 
@@ -95,7 +104,7 @@ func (s *sentinel) look() *view {
 
 // obstacle returns why a primary that is down is not replaced, or nil if nothing stands in the way.
 func (s *sentinel) obstacle(usable int) *trace.Trouble {
-	switch best := s.bestReplica(); {
+	switch best, wait := s.bestReplica(), s.notBefore-s.Host.Now(); {
 	case best == nil && s.isStale(s.primary.address):
 		return s.addressesChanged()
 	case best == nil:
@@ -103,7 +112,7 @@ func (s *sentinel) obstacle(usable int) *trace.Trouble {
 			Rule: "A Sentinel promotes only a replica that it has seen in the primary's INFO, that answers, and that has not been without its primary for over ten times down-after-milliseconds."}
 	case usable < s.needs():
 		return s.noMajority(usable)
-	case s.failover == nil && s.vote.Epoch > s.since && s.notBefore-s.Host.Now() > 0 && s.notBefore-s.Host.Now() < 2*s.failoverTimeout-electionTimeout:
+	case s.failover == nil && s.vote.Epoch > s.since && 0 < wait && wait < 2*s.failoverTimeout-electionTimeout:
 		return retriesLater
 	}
 	return nil
