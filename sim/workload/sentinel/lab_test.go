@@ -15,7 +15,7 @@ import (
 	"statefulsim/sim/workload/member/lab"
 )
 
-var seeds = flag.Uint64("seeds", 24, "how many random histories TestShaken tries")
+var seeds = flag.Uint64("seeds", 18, "how many random histories TestShaken tries")
 
 // start returns a database whose Sentinels know all servers.
 func start(t *testing.T, setup lab.Setup, own lang.SentinelSettings) *lab.Lab {

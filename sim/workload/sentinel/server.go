@@ -14,7 +14,7 @@ const (
 	usualPriority = 100
 	// shutdownTimeout is how long a primary waits for its replicas before it stops (redis.conf).
 	shutdownTimeout = 10 * time.Second
-	// A view counts for this long, and a server that has started waits at most that long to hear of a Sentinel in another pod.
+	// viewLasts is how long a Sentinel's view counts, and how long a server that has started waits for one.
 	viewLasts = 3 * time.Second
 )
 
@@ -104,10 +104,10 @@ func (s *server) info(to address) pong {
 }
 
 func (s *server) hear(h heard) {
-	if at := slices.IndexFunc(s.heard, func(old heard) bool { return old.pod == h.pod }); at >= 0 {
-		s.heard[at] = h
-	} else {
+	if at := slices.IndexFunc(s.heard, func(old heard) bool { return old.pod == h.pod }); at < 0 {
 		s.heard = append(s.heard, h)
+	} else if h.published || !s.heard[at].published {
+		s.heard[at] = h
 	}
 	s.chooseView()
 }

@@ -74,6 +74,11 @@ runs: {db: redis}
 steps: [{at: 2m, kill: db-0}]
 expect: [{finally: client.app.lost > 25}]`,
 
+		"a power failure loses what the kernel has not synced": `for: 5m
+runs: {db: {process: single, persistence: lazily}}
+steps: [{at: 110s, for: 10s, crash: the node of db-0}]
+expect: [{finally: client.app.lost > 0 && client.app.lost <= 16}]`,
+
 		"a table stays deleted": `for: 3m
 runs: {db: single}
 steps: [{at: 2m, dropTable: {target: db-0}}, {at: 130s, kill: db-0}]
