@@ -7,7 +7,7 @@ why: |
 for: 60s
 
 cluster:
-  zones: [zone-a, zone-b, zone-c]
+  zones: [zone-a]
   nodesPerZone: 2
   dns: {ttl: 2s, negative: 2s}
 
@@ -70,7 +70,7 @@ runs:
 
 clients:
   - {name: writer, writes: db-clients, zone: zone-a, rate: 2, keys: 2, timeout: 3s}
-  - {name: reader, reads: db-clients, zone: zone-b, rate: 2, keys: 2, timeout: 3s}
+  - {name: reader, reads: db-clients, zone: zone-a, rate: 2, keys: 2, timeout: 3s}
 
 expect:
   - name: it is ready

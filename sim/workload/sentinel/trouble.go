@@ -96,7 +96,11 @@ func (s *sentinel) look() *view {
 	}
 	slices.Sort(v.voters)
 	slices.Sort(v.missing)
-	if v.down {
+	switch {
+	case !v.down:
+	case s.isStale(s.primary.address) && s.bestReplica() == nil:
+		v.trouble, v.voters, v.missing, v.needs = s.addressesChanged(), nil, nil, 0 // no number of votes would help
+	default:
 		v.trouble = s.obstacle(len(v.voters) - len(v.missing))
 	}
 	return v
@@ -104,10 +108,8 @@ func (s *sentinel) look() *view {
 
 // obstacle returns why a primary that is down is not replaced, or nil if nothing stands in the way.
 func (s *sentinel) obstacle(usable int) *trace.Trouble {
-	switch best, wait := s.bestReplica(), s.notBefore-s.Host.Now(); {
-	case best == nil && s.isStale(s.primary.address):
-		return s.addressesChanged()
-	case best == nil:
+	switch wait := s.notBefore - s.Host.Now(); {
+	case s.bestReplica() == nil:
 		return &trace.Trouble{Says: "the primary " + s.primary.Pod + " is down, and the Sentinels know no replica that they can promote", Source: sentinelSource,
 			Rule: "A Sentinel promotes only a replica that it has seen in the primary's INFO, that answers, and that has not been without its primary for over ten times down-after-milliseconds."}
 	case usable < s.needs():
@@ -145,7 +147,7 @@ func (s *sentinel) addressesChanged() *trace.Trouble {
 	}
 	return &trace.Trouble{
 		Says: "the addresses have changed: the Sentinels still look for the primary at " + s.primary.IP + ", which " + s.primary.Pod + " no longer has",
-		Rule: "Sentinels write the IP addresses of the primary, the replicas and each other to their file, and learn new ones only through those. " +
+		Rule: "The pods have new IP addresses. Sentinels write those of the primary, the replicas and each other to their file, and learn new ones only through the old. " +
 			"They keep host names instead with resolve-hostnames yes and announce-hostnames yes, if each pod announces its name.",
 		Source: sentinelSource,
 		Remedies: []trace.Remedy{{Steps: steps, Loses: true,

@@ -2,11 +2,11 @@
 name: search-single-seed-1
 title: Breaks no-acknowledged-write-lost
 teaches: failover
-why: "client writer's write default/db/k1=writer-40.1 was acknowledged at 38.616 s, but is missing at the end"
+why: "client writer's write default/db/k1=writer-40.1 was acknowledged at 38.617 s, but is missing at the end"
 for: 45m0s
 recovers: 15m0s
 cluster:
-  zones: [zone-a, zone-b, zone-c]
+  zones: [zone-a]
   nodesPerZone: 2
   dns: {ttl: 2s, negative: 2s}
 manifests:
@@ -100,4 +100,4 @@ latencies:
   processStop: {min: 500ms, max: 3s}
   provision: 200ms
 steps:
-  - {name: f4, when: "sets.all(s, s.readyReplicas == s.replicas)", for: 6s, optional: true, hang: db-0}
+  - {name: f3, when: "sets.all(s, s.readyReplicas == s.replicas)", after: 24s, for: 1s, optional: true, crash: node node-a-1}
