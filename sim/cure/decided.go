@@ -27,7 +27,7 @@ func (w *watch) inVain(now time.Duration, newest *sim.Frame) bool {
 		if w.reached[i] != never {
 			continue
 		}
-		if g.set == nil {
+		if g.set == nil || g.member {
 			return false
 		}
 		waits = true

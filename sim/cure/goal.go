@@ -36,6 +36,7 @@ type goal struct {
 	gone   func(*sim.Frame) bool  // tells whether it is reached because the thing is no longer there; nil if that cannot be
 	holds  func(*sim.Frame) bool  // tells whether it is so
 	pod    bool                   // it is about a pod
+	member bool                   // it is about the member of a database, which can be busy while no object changes
 	later  bool                   // it is about pods that are to be created
 	starts func(*sim.Frame) int32 // how often the containers of its pod were started again; nil if it is not about one
 	spell  time.Duration          // how long it held the last time, if it does so again and again
@@ -332,7 +333,7 @@ func (s *origin) podGoal(name, namespace, short string) goal {
 // memberGoal adds to the goal of a pod that its member serves: the pod may be Ready without that.
 func memberGoal(g goal) goal {
 	ready := g.holds
-	g.words, g.still = "serves", "still does not serve"
+	g.words, g.still, g.member = "serves", "still does not serve", true
 	g.holds = func(now *sim.Frame) bool {
 		m := why.MemberIn(now, g.name)
 		return g.gone(now) || ready(now) && m != nil && m.Trouble == nil

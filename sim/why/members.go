@@ -178,10 +178,23 @@ func (s *scan) lack(g *group) string {
 	case g.serves:
 		rule = "Clients of " + name + " get errors while " + answering(len(g.voters), absent, 0, "members", whom) + "."
 	default:
-		rule = fmt.Sprintf("%s %s, although %d of its %d members %s.", name, map[bool]string{true: "has no leader that serves", false: "serves no clients"}[g.runs.Leads()],
-			len(g.voters)-len(g.missing()), len(g.voters), words.Plural(len(g.voters)-len(g.missing()), "runs", "run"))
+		rule = g.idleness()
 	}
 	return rule + s.separation(g)
+}
+
+// idleness words that no member serves although enough of them answer.
+func (g *group) idleness() string {
+	gone, does := g.missing(), "serves no clients"
+	if g.runs.Leads() {
+		does = "has no leader that serves"
+	}
+	run := len(g.voters) - len(gone)
+	text := fmt.Sprintf("%s %s, although %d of its %d members %s", g.set.Name, does, run, len(g.voters), words.Plural(run, "runs", "run"))
+	if len(gone) > 0 {
+		text += "; missing: " + strings.Join(gone, ", ")
+	}
+	return text + "."
 }
 
 // answering words how many of some members answer: "1 of 3 members answers, and 2 are needed; missing: db-1, db-2". needs is 0 if that is not known.
@@ -258,9 +271,14 @@ func (s *scan) bringTogether(g *group, f *Finding) {
 	}
 	if faults := s.dividing(g); len(faults) > 0 {
 		f.from, f.Cure = append(f.from, begins(faults)...), append(f.Cure, repair("repair the network or the names between the members"))
-	} else if len(g.missing()) > 0 && len(g.dismissed()) == 0 && s.comes(g) {
+	} else if len(g.missing()) > 0 && len(g.dismissed()) == 0 && !g.needsPerson() && s.comes(g) {
 		f.Forever, f.Hoped, f.Until = false, true, "enough of its members have started"
 	}
+}
+
+// needsPerson reports whether a member names a remedy: then it does not expect its trouble to end by itself.
+func (g *group) needsPerson() bool {
+	return slices.ContainsFunc(g.members, func(m sim.MemberState) bool { return m.Trouble != nil && len(m.Trouble.Remedies) > 0 })
 }
 
 // heedMembers adds the rules and the remedies that the members name. Those of a member whose pod has a finding stay there.

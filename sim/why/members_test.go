@@ -1,6 +1,7 @@
 package why_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -77,4 +78,16 @@ func TestRingThatLacksCopies(t *testing.T) {
 		require.Contains(t, answer, says)
 	}
 	require.Empty(t, said(why.At(ring("ONE"), seconds(260))))
+}
+
+// Members that wait for a person are not on their way, even if a majority of them runs.
+func TestMembersThatNeedAPerson(t *testing.T) {
+	runs, err := scenarios.Load("galera-nobody-begins", scenarios.Choice{Variants: []string{"bug"}})
+	require.NoError(t, err)
+	rec := play(t, runs[0])
+	findings := why.At(rec, rec.Virtual)
+	require.Contains(t, strings.Join(said(findings), "\n"), "although 2 of its 3 members run; missing: ledger-0")
+	for _, f := range findings {
+		require.True(t, f.Forever, "%s: until %s", f.Object, f.Until)
+	}
 }

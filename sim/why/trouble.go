@@ -87,9 +87,6 @@ func (s *scan) heed(trouble *trace.Trouble, f *Finding) {
 	for _, remedy := range trouble.Remedies {
 		f.Cure = append(f.Cure, s.remedy(remedy))
 	}
-	if len(trouble.Remedies) > 0 && len(f.Cure) == len(trouble.Remedies) {
-		f.Forever, f.Hoped, f.Until = true, false, ""
-	}
 }
 
 // quit returns the event with which the last process of a pod's member gave up; nil if it ended otherwise.
