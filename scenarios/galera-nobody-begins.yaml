@@ -25,7 +25,7 @@ variants:
     expect:
       - {name: no pod becomes Ready again, always: set.ledger.readyReplicas == 0, from: 300s}
   cure:
-    title: A person lets the first member begin, and the others join it
+    title: No member is ahead of the first, so a person lets it begin, and the others join it
     steps:
       - {name: allow, at: 300s, admin: {target: ledger-0, command: "sed -i 's/safe_to_bootstrap: 0/safe_to_bootstrap: 1/' grastate.dat"}}
     expect:

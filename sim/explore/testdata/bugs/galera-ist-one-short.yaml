@@ -1,0 +1,127 @@
+# Found by a search. To reproduce: sim run FILE --seed 1 --bug galera-ist-one-short
+name: search-galera-seed-1
+title: Breaks recovers
+teaches: failover
+why: "900.000 s after the last fault was over, pod db-2 is not Ready"
+for: 45m0s
+recovers: 15m0s
+cluster:
+  zones: [zone-a, zone-b, zone-c]
+  nodesPerZone: 2
+  dns: {ttl: 2s, negative: 2s}
+manifests:
+  - apiVersion: v1
+    kind: Service
+    metadata:
+      name: db
+    spec:
+      clusterIP: None
+      ports:
+        - name: db
+          port: 3306
+      publishNotReadyAddresses: true
+      selector:
+        app: db
+  - apiVersion: v1
+    kind: Service
+    metadata:
+      name: db-any
+    spec:
+      ports:
+        - name: db
+          port: 3306
+      selector:
+        app: db
+  - apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata:
+      name: db
+    spec:
+      maxUnavailable: 1
+      selector:
+        matchLabels:
+          app: db
+  - apiVersion: apps/v1
+    kind: StatefulSet
+    metadata:
+      name: db
+    spec:
+      podManagementPolicy: Parallel
+      replicas: 3
+      selector:
+        matchLabels:
+          app: db
+      serviceName: db
+      template:
+        metadata:
+          labels:
+            app: db
+        spec:
+          affinity:
+            podAntiAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                - labelSelector:
+                    matchLabels:
+                      app: db
+                  topologyKey: kubernetes.io/hostname
+          containers:
+            - name: db
+              image: "db:1"
+              livenessProbe:
+                exec:
+                  command:
+                    - pidof
+                    - mysqld
+                failureThreshold: 2
+                periodSeconds: 3
+              readinessProbe:
+                exec:
+                  command:
+                    - healthcheck.sh
+                    - "--galera_online"
+                periodSeconds: 2
+              startupProbe:
+                exec:
+                  command:
+                    - pidof
+                    - mysqld
+                failureThreshold: 60
+                periodSeconds: 1
+              volumeMounts:
+                - name: data
+                  mountPath: /data
+          terminationGracePeriodSeconds: 10
+          tolerations:
+            - effect: NoExecute
+              key: node.kubernetes.io/unreachable
+              operator: Exists
+              tolerationSeconds: 5
+            - effect: NoExecute
+              key: node.kubernetes.io/not-ready
+              operator: Exists
+              tolerationSeconds: 5
+      volumeClaimTemplates:
+        - metadata:
+            name: data
+          spec:
+            accessModes:
+              - ReadWriteOnce
+            resources:
+              requests:
+                storage: "1Gi"
+runs:
+  db: {process: galera, data: 10Mi, begins: operator, flushLog: commit}
+clients:
+  - {name: other, writes: db-any, zone: zone-b, timeout: 3s, keys: 2}
+latencies:
+  attach: {min: 200ms, max: 500ms}
+  detach: {min: 200ms, max: 500ms}
+  imagePull: {min: 200ms, max: 1s}
+  mount: 100ms
+  networkZones: {min: 50ms, max: 200ms}
+  nodeBoot: {min: 2s, max: 10s}
+  processStart: {min: 1s, max: 3s}
+  processStop: {min: 500ms, max: 3s}
+  provision: 200ms
+steps:
+  - {name: f4, when: "sets.all(s, s.readyReplicas == s.replicas)", for: 12s, optional: true, hang: db-2}
