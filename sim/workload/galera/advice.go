@@ -19,16 +19,22 @@ var (
 		Rule: "With wsrep_sst_method=rsync the donor holds a read lock until the copy is complete.", Source: "MariaDB: Introduction to State Snapshot Transfers"}
 )
 
-// survey returns the most advanced member, which is this one if no other is ahead, and whether a Primary component runs anywhere.
+// survey returns the most advanced member, and whether a Primary component runs anywhere. All members must name the same one, or their
+// remedies would begin several clusters: among equals it is one that takes commands, and then the first.
 func (s *Server) survey() (best *Server, running bool) {
 	best = s
 	for _, f := range mysqld.Fellows[*Server](s.Node) {
-		if running = running || f.Running() && f.primary; f.compare(best) > 0 {
+		running = running || f.Running() && f.primary
+		switch ahead := f.compare(best); {
+		case ahead > 0, ahead == 0 && f.answers() && !best.answers(), ahead == 0 && f.answers() == best.answers() && f.ID < best.ID:
 			best = f
 		}
 	}
 	return best, running
 }
+
+// answers reports whether the server takes SQL.
+func (s *Server) answers() bool { return s.Running() && s.listening && s.connected }
 
 // advise finds out why a member is outside the Primary component.
 func (s *Server) advise() {
@@ -56,15 +62,15 @@ func (s *Server) advise() {
 func (s *Server) beginFrom(best *Server) []trace.Remedy {
 	all := []trace.Remedy{{Steps: best.stepsToBegin(), Note: best.ID + " has the highest position (mariadbd --wsrep-recover shows it), so it begins and the others join it."}}
 	if best != s {
-		all = append(all, trace.Remedy{Steps: s.stepsToBegin(), Loses: true,
-			Note: "If " + best.ID + " cannot start, " + s.ID + " can begin instead. The writes that it lacks are lost."})
+		all = append(all, trace.Remedy{Steps: s.stepsToBegin(), Loses: best.compare(s) > 0,
+			Note: "If " + best.ID + " cannot start, " + s.ID + " can begin instead. Only one may begin, and any writes that it lacks are lost."})
 	}
 	return all
 }
 
 func (s *Server) stepsToBegin() []trace.Order {
 	switch {
-	case s.Running() && s.listening && s.connected:
+	case s.answers():
 		return []trace.Order{{Pod: s.ID, Command: pcBootstrap}}
 	case s.state.Safe:
 		return []trace.Order{{Pod: s.ID, Command: newCluster}}

@@ -129,7 +129,7 @@ func (s *Server) Command(command string, done func(error)) {
 		err = s.discard()
 	case !strings.Contains(command, "pc.bootstrap"):
 		err = s.Unknown(command, newCluster, plainStart, setSafe, pcBootstrap, discardState)
-	case !s.listening || !s.connected:
+	case !s.answers():
 		err = errors.New("cannot connect: the server of " + s.ID + " has not opened its port, as it has not been in a Primary component since it started")
 	case !s.primary: // a Primary member ignores it
 		s.forces, s.halted = true, true

@@ -139,6 +139,7 @@ func TestRecoveryNeedsEveryMember(t *testing.T) {
 	c.Start(0, 1)
 	c.Run(2 * time.Minute)
 	require.Equal(t, "non-Primary", c.State(0).Role)
+	require.Equal(t, c.State(0).Trouble.Remedies[0], c.State(1).Trouble.Remedies[0], "both name the same member")
 	require.ErrorContains(t, c.Admin(0, pcBootstrap), "has not opened its port")
 	c.Start(2)
 	c.recovers()

@@ -62,7 +62,8 @@ func (s *Server) withoutGroup() *trace.Trouble {
 		t.Says = "no group is left, and " + found.best.ID + " is the most advanced server"
 		t.Rule = "A group exists only in the memory of its members. When all have stopped, they only try to join, and somebody has to begin a new one."
 		t.Remedies = []trace.Remedy{{Steps: []trace.Order{{Pod: found.best.ID, Command: reboot}}, Note: "MySQL Shell begins the group there, and lets the others join. All servers must run."},
-			{Steps: []trace.Order{{Pod: s.ID, Command: bootstrap}}, Loses: found.best != s, Note: "If the others cannot start, " + s.ID + " can begin alone."}}
+			{Steps: []trace.Order{{Pod: s.ID, Command: bootstrap}}, Loses: found.best.compare(s) > 0,
+				Note: "If the others cannot start, " + s.ID + " can begin alone. Do that on one server only."}}
 	case s.attempt != 0 || s.pause > 0:
 		return &trace.Trouble{Says: outside.Says}
 	default:

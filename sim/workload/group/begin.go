@@ -1,6 +1,7 @@
 package group
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -71,7 +72,7 @@ func (s *Server) bootstrap() {
 
 // survey is what MySQL Shell or an operator finds when it connects to every server.
 type survey struct {
-	best    *Server // the most advanced one; the one that asks if no other is ahead
+	best    *Server // the most advanced one; among equals the first, so that all name the same
 	running int
 	grouped bool // some server is in a group
 	works   bool // the processes of a majority of some view still run
@@ -80,7 +81,7 @@ type survey struct {
 func (s *Server) survey() survey {
 	all, found := s.fellows(), survey{best: s}
 	for _, f := range all {
-		if f.compare(found.best) > 0 {
+		if cmp.Or(f.compare(found.best), cmp.Compare(found.best.ID, f.ID)) > 0 {
 			found.best = f
 		}
 		if !f.Running() {
@@ -117,7 +118,7 @@ func (s *Server) operate() {
 	case found.works && s.inGroup() && s.orphaned(), !found.works && s.inGroup() && found.running >= mysqld.Replicas(s.Node):
 		s.exit(offline)
 	case s.inGroup():
-	case !found.grouped && found.running >= mysqld.Replicas(s.Node) && (found.best == s || s.Bug == bugRebootsFirst):
+	case !found.grouped && found.running >= mysqld.Replicas(s.Node) && (found.best.compare(s) == 0 || s.Bug == bugRebootsFirst):
 		s.Tell(trace.Headline, trace.VerbType, "", "the operator runs "+reboot)
 		s.rebootHere()
 	case found.works && s.attempt == 0 && !s.diverged:
@@ -195,7 +196,7 @@ func (s *Server) rebootCluster(force bool) error {
 		return errors.New("the cluster is not in a complete outage: a member is still in a group")
 	case !force && found.running < mysqld.Replicas(s.Node):
 		return errors.New("could not determine whether the cluster is completely OFFLINE: not all members are reachable; {force: true} overrides that")
-	case !force && found.best != s:
+	case !force && found.best.compare(s) > 0:
 		return errors.New(found.best.ID + " has transactions that " + s.ID + " lacks: reboot the cluster from there")
 	}
 	s.rebootHere()
