@@ -99,7 +99,15 @@ func (p *Patroni) strike(i *inquiry, name string) {
 	}
 }
 
-// reply answers a question (patroni/api.py).
+// asked answers a question. If Postgres is starting, Patroni tries it once more after a second (patroni/api.py, get_postgresql_status).
+func (p *Patroni) asked(from string, q question) {
+	if q.Path == statusPath && (p.task == starting || p.task == restarting) {
+		p.After(time.Second, func() { p.Send(from, p.reply(from, q)) })
+		return
+	}
+	p.Send(from, p.reply(from, q))
+}
+
 func (p *Patroni) reply(from string, q question) answer {
 	a := answer{Round: q.Round, Running: p.up(), Primary: p.state == asPrimary, Length: p.wal.Len()}
 	switch q.Path {

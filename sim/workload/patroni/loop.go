@@ -128,14 +128,15 @@ func (p *Patroni) lead() {
 
 // claim promotes Postgres, once the store says that no other member counts as synchronous (process_sync_replication_prepromote).
 func (p *Patroni) claim() {
-	id, timeline := p.systemID(), max(p.seen.Timeline, p.timeline())+1
+	id, timeline := p.systemID(), p.timeline()+1
 	forced := p.synchronous && p.seen.SyncLeader != "" && !p.seen.inSync(p.ID) && p.Bug != bugAnyStandby
 	p.swap(func(c *cluster) {
 		if c.Initialize, c.Timeline = id, timeline; p.synchronous {
 			c.SyncLeader, c.SyncStandby = p.ID, ""
 		}
 	}, func(answered bool) {
-		if !answered || !p.holds() || p.seen.Timeline != timeline || p.state != asStandby {
+		c := p.seen
+		if !answered || !p.holds() || p.state != asStandby || c.Initialize != id || c.Timeline != timeline || p.synchronous && (c.SyncLeader != p.ID || c.SyncStandby != "") {
 			return
 		}
 		if forced {

@@ -77,7 +77,7 @@ func (p *Patroni) Start() {
 func (p *Patroni) Receive(from string, message any) {
 	switch m := message.(type) {
 	case question:
-		p.Send(from, p.reply(from, m))
+		p.asked(from, m)
 	case answer:
 		p.answered(from, m)
 	case poll:

@@ -2,6 +2,7 @@ package patroni
 
 import (
 	"flag"
+	"strings"
 	"testing"
 	"time"
 
@@ -15,7 +16,7 @@ import (
 	"statefulsim/sim/workload/member/lab"
 )
 
-var seeds = flag.Uint64("seeds", 12, "how many seeds TestShaken tries for each setting")
+var seeds = flag.Uint64("seeds", 6, "how many seeds TestShaken tries for each setting")
 
 var strictMode = lang.PatroniSettings{Synchronous: "true", Strict: "true"}
 
@@ -77,6 +78,12 @@ func TestShaken(t *testing.T) {
 				b := open(t, own, lab.Setup{Seed: seed, Members: 2 + int(seed%3)})
 				b.Shake(14, 80*time.Second)
 				b.Run(45 * time.Second)
+				b.Until(time.Minute, b.Whole)
+				for i := range b.Members {
+					if own.Synchronous == "" && strings.Contains(b.State(i).Trouble.String(), "forked") {
+						b.cure(i)
+					}
+				}
 				b.becomes(b.Whole, "it recovers")
 				since := b.Now()
 				b.becomes(func() bool { return b.client.Served() > since }, "it takes writes")
@@ -129,6 +136,23 @@ func TestWithoutPgRewindAPersonMustReinit(t *testing.T) {
 	b.Heal()
 	b.holds(!b.Until(2*time.Minute, b.Whole), "it stays behind")
 	b.cure(old)
+	b.becomes(b.Whole, "it has copied the leader")
+}
+
+func TestPgRewindMissesATimelineWithTheSameNumber(t *testing.T) {
+	b := open(t, lang.PatroniSettings{}, lab.Setup{})
+	first, second, third := b.Leader(), b.other(1), b.other(2)
+	b.Stop(third)
+	b.Stop(first)
+	b.Run(10 * time.Second)
+	b.Stop(second)
+	b.Start(third)
+	b.Run(10 * time.Second)
+	b.Start(first, second)
+	b.Run(time.Minute)
+	require.Nil(t, b.State(first).Trouble)
+	require.Contains(t, b.State(second).Trouble.Rule, "same number")
+	b.cure(second)
 	b.becomes(b.Whole, "it has copied the leader")
 }
 

@@ -1,7 +1,8 @@
 package patroni
 
 import (
-	"statefulsim/sim/trace"
+	"time"
+
 	"statefulsim/sim/workload"
 	"statefulsim/sim/workload/member"
 )
@@ -50,8 +51,8 @@ type postgres struct {
 	// As a standby.
 	upstream  string
 	streaming bool
-	silence   int  // ticks since it heard from there
-	diverged  bool // it has WAL that the leader lacks, and may not discard it
+	silence   int    // ticks since it heard from there
+	diverged  string // why it keeps WAL that the leader lacks; "" if it has none
 }
 
 // commit is a write that waits for its acknowledgement.
@@ -91,16 +92,19 @@ func (p *Patroni) begin(task string, then func()) func() {
 	}
 }
 
-// start starts Postgres. wakes says whether the next cycle follows at once.
+// start starts Postgres. If it wakes the loop, it does so at the next full second, when Patroni looks (wait_for_startup).
 func (p *Patroni) start(as state, wakes bool) {
-	task := starting
+	task, began := starting, p.Host.Now()
 	if as == asPrimary {
 		task = restarting
 	}
 	started := p.begin(task, func() {
 		p.state, p.rows, p.applied = as, map[string]string{}, 0
-		if p.replay(p.wal.Len()); wakes {
-			p.wake()
+		if p.replay(p.wal.Len()); as == asStandby && !p.holds() {
+			p.connect(p.leader)
+		}
+		if wakes {
+			p.After(time.Second-(p.Host.Now()-began)%time.Second, p.wake)
 		}
 	})
 	p.After(p.Host.Latency("processStart", p.Container+"/postgres"), func() { p.wal.Sync(started) })
@@ -142,7 +146,7 @@ func (p *Patroni) shutDown(then func()) {
 func (p *Patroni) promote(timeline uint64) {
 	p.connect("")
 	p.wal.Append(p.next(timeline, "", ""))
-	p.state, p.syncStandby, p.diverged = asPrimary, "", false
+	p.state, p.syncStandby, p.diverged = asPrimary, "", ""
 	p.replay(p.wal.Len())
 	p.wal.Sync(p.flushedOwn)
 }
@@ -194,74 +198,6 @@ func (p *Patroni) replay(length int) {
 			p.rows[r.Key] = r.Value
 		}
 	}
-}
-
-// fetch asks the leader for its WAL, and calls got if that is a primary and nothing has happened to Postgres meanwhile.
-func (p *Patroni) fetch(path string, got func(theirs []record)) {
-	leader, tasks := p.leader, p.tasks
-	p.ask([]string{leader}, path, func(answers map[string]answer) {
-		if a := answers[leader]; a.Accepted && tasks == p.tasks && leader == p.leader {
-			got(a.WAL)
-		}
-	})
-}
-
-// clone copies the leader's data. It fails if the leader does not serve until the end; then a later cycle tries again.
-func (p *Patroni) clone() {
-	p.fetch(historyPath, func([]record) {
-		p.Tell(trace.Normal, trace.VerbFetch, "", "pg_basebackup from "+p.leader)
-		p.Host.Disk().Transfer(p.Options.DataSize(), p.Later(p.begin(cloning, func() {
-			if p.leader == "" || p.holds() {
-				return
-			}
-			p.fetch(backupPath, func(theirs []record) {
-				p.wal.Append(theirs...)
-				p.start(asStandby, true)
-			})
-		})))
-	})
-}
-
-// checkTimeline deals with WAL that the leader lacks, which keeps a standby from streaming (_handle_rewind_or_reinitialize).
-func (p *Patroni) checkTimeline() {
-	p.fetch(historyPath, func(theirs []record) {
-		common := 0
-		for common < min(len(theirs), p.wal.Len()) && theirs[common] == p.wal.Entries[common] {
-			common++
-		}
-		switch {
-		case p.state != asStandby || common == p.wal.Len() || p.streaming || common == 0:
-		case theirs[len(theirs)-1].Timeline <= p.timeline(): // the answer is old, or that primary was replaced
-		case p.rewinds:
-			p.rewind(common)
-		case p.removesDiverged:
-			p.reinitialize()
-		default:
-			p.diverged = true
-		}
-	})
-}
-
-func (p *Patroni) rewind(keep int) {
-	p.halt()
-	p.Tell(trace.Headline, trace.VerbRewind, "", "pg_rewind discards "+trace.Entries(p.wal.Len()-keep).String())
-	p.wal.Cut(keep)
-	p.After(p.Host.Latency("processStop", p.Container), p.begin(rewinding, func() { p.start(asStandby, true) }))
-}
-
-// reinitialize removes the data of a member that has a leader to copy from, and reports whether it has one.
-func (p *Patroni) reinitialize() bool {
-	if p.leader == "" || p.holds() || p.leaving {
-		return false
-	}
-	if p.wal.Len() > 0 {
-		p.halt()
-		p.Tell(trace.Headline, trace.VerbDrop, "", "it removes its data directory")
-		p.wal.Cut(0)
-		p.applied, p.diverged = 0, false
-		p.wake()
-	}
-	return true
 }
 
 // History returns the writes in its WAL.

@@ -28,14 +28,11 @@ var (
 		Rule: "A member that starts while it has the lock starts Postgres as a standby, and promotes it in a later cycle."}
 	noStandby = &trace.Trouble{Says: "commits wait for a synchronous standby", Source: "patroni/patroni: docs/replication_modes.rst",
 		Rule: "With synchronous_mode_strict the primary acknowledges no write while no standby streams from it."}
-	notRunning = map[string]*trace.Trouble{}
 )
 
-func init() {
-	for _, task := range []string{"", starting, restarting, stopping, cloning, rewinding} {
-		notRunning[task] = &trace.Trouble{Says: strings.TrimSuffix("PostgreSQL is not running: "+task, ": "), Source: source + "_run_cycle",
-			Rule: "Patroni looks at Postgres every loop_wait, and starts it in place if it does not run. It keeps the leader lock meanwhile."}
-	}
+func notRunning(task string) *trace.Trouble {
+	return &trace.Trouble{Says: strings.TrimSuffix("PostgreSQL is not running: "+task, ": "), Source: source + "_run_cycle",
+		Rule: "Patroni looks at Postgres every loop_wait, and starts it in place if it does not run. A leader keeps its lock meanwhile."}
 }
 
 // Status returns the state in the words of patronictl list.
@@ -69,12 +66,12 @@ func (p *Patroni) trouble() *trace.Trouble {
 	case p.wal.Len() == 0 && p.leader == "" && p.seen.Initialize != "":
 		return p.orphaned()
 	case !p.up():
-		return notRunning[p.task]
+		return notRunning(p.task)
 	case p.holds():
 		return readOnly
 	case p.leader == "":
 		return cmp.Or(p.barred, noLeader)
-	case p.diverged:
+	case p.diverged != "":
 		return p.forked()
 	}
 	return notStreaming
@@ -98,7 +95,7 @@ func (p *Patroni) orphaned() *trace.Trouble {
 
 func (p *Patroni) forked() *trace.Trouble {
 	return &trace.Trouble{Says: "the leader's timeline forked off before the end of its WAL", Source: source + "_handle_rewind_or_reinitialize",
-		Rule:     "A member with WAL that the leader lacks cannot stream. Without use_pg_rewind Patroni leaves it as it is.",
+		Rule:     "A member with WAL that the leader lacks cannot stream. " + p.diverged,
 		Remedies: p.remedy("patronictl reinit "+p.Set.Name+" "+p.Pod.Name+" --force", "It copies the leader's data. Save the writes that only this member has first.")}
 }
 

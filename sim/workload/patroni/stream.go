@@ -70,7 +70,7 @@ func (p *Patroni) connect(upstream string) {
 	if p.upstream != "" {
 		p.Send(p.upstream, disconnect{})
 	}
-	p.upstream, p.streaming, p.diverged = upstream, false, false
+	p.upstream, p.streaming, p.diverged = upstream, false, ""
 	p.poll()
 }
 
@@ -143,7 +143,7 @@ func (p *Patroni) receive(from string, m wal) {
 	if known > 0 && m.Records[known-1] != p.wal.Entries[m.After.Length+known-1] {
 		return
 	}
-	if p.streaming, p.silence, p.diverged = true, 0, false; known == len(m.Records) {
+	if p.streaming, p.silence, p.diverged = true, 0, ""; known == len(m.Records) {
 		return
 	}
 	p.wal.Append(m.Records[known:]...)

@@ -4,6 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/require"
+
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/workload/member/lab"
 	"statefulsim/sim/workload/patroni"
@@ -18,12 +20,26 @@ func TestPatroni(t *testing.T) {
 		setup:  lab.Setup{New: patroni.New, Process: process, Boots: 4200 * time.Millisecond},
 		client: lab.Client{Waits: true},
 		own: map[string]func(p *play){
-			"only postgres killed": func(p *play) {
-				if err := p.Admin(p.primary(), "pkill -9 postgres"); err != nil {
-					panic(err)
-				}
+			"primary silent for 60 s": func(p *play) {
+				patient := p.Add(lab.Client{Waits: true, Timeout: time.Hour, At: p.primary()}) // the recorded client without a time limit
+				p.silent(p.primary())
+				patient.End()
 			},
+			"only postgres killed":     func(p *play) { require.NoError(t, p.Admin(p.primary(), "pkill -9 postgres")) },
 			"lock store away for 60 s": func(p *play) { p.APIDown = true; p.Run(time.Minute); p.APIDown = false },
+		},
+		rescue: func(p *play) {
+			for _, i := range p.All() {
+				if p.State(i).Trouble != nil {
+					require.NoError(t, p.Admin(p.Leader(), "patronictl reinit db "+lab.Name(i)))
+				}
+			}
+		},
+		differs: map[string]string{
+			"only postgres killed": "Both wait for Patroni's next loop, and then for Postgres to start. The model gives that start the 4 s of a replica's. " +
+				"The real one took at least 6 to 9 s, with its crash recovery on a busy machine.",
+			"primary stopped in order": "The model has the second that Patroni waits before it gives the lock back, but gives the shutdown and the promotion " +
+				"almost no time. The real servers needed 1.7 s more.",
 		},
 	})
 }

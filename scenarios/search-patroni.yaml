@@ -1,0 +1,93 @@
+title: A small Patroni cluster for sim explore to break
+teaches: failover
+why: |
+  Three members in three zones, in strict synchronous mode, so that no failover may lose a write. The scenario itself
+  injects no faults: "sim explore search-patroni" generates them. The lock lasts 20 s, the least that Patroni allows. A
+  pod is Ready as soon as it runs, so that an ordered set never waits for a leader that it has yet to start.
+for: 90s
+
+cluster:
+  zones: [zone-a, zone-b, zone-c]
+  nodesPerZone: 2
+  dns: {ttl: 2s, negative: 2s}
+
+latencies:
+  provision: 200ms
+  attach: {min: 200ms, max: 500ms}
+  detach: {min: 200ms, max: 500ms}
+  mount: 100ms
+  imagePull: {min: 200ms, max: 1s}
+  processStart: {min: 1s, max: 3s}
+  processStop: {min: 500ms, max: 3s}
+  nodeBoot: {min: 2s, max: 10s}
+  # The zones are far apart, so that standbys lag behind the primary.
+  networkZones: {min: 50ms, max: 400ms}
+
+manifests:
+  - |
+    apiVersion: v1
+    kind: Service
+    metadata: {name: db}
+    spec:
+      clusterIP: None
+      publishNotReadyAddresses: true
+      selector: {app: db}
+      ports: [{name: db, port: 5000}]
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata: {name: db-primary}
+    spec:
+      selector: {app: db, role: primary}
+      ports: [{name: db, port: 5000}]
+    ---
+    apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata: {name: db}
+    spec:
+      maxUnavailable: 1
+      selector: {matchLabels: {app: db}}
+    ---
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: db}
+    spec:
+      serviceName: db
+      replicas: 3
+      selector: {matchLabels: {app: db}}
+      template:
+        metadata: {labels: {app: db}}
+        spec:
+          terminationGracePeriodSeconds: 5
+          affinity:
+            podAntiAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                - labelSelector: {matchLabels: {app: db}}
+                  topologyKey: kubernetes.io/hostname
+          tolerations:
+            - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 5}
+            - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 5}
+          containers:
+            - name: db
+              image: db:1
+              startupProbe: {exec: {command: [db, ping]}, periodSeconds: 1, failureThreshold: 60}
+              livenessProbe: {exec: {command: [db, ping]}, periodSeconds: 3, failureThreshold: 2}
+              volumeMounts: [{name: data, mountPath: /data}]
+      volumeClaimTemplates:
+        - metadata: {name: data}
+          spec:
+            accessModes: [ReadWriteOnce]
+            resources: {requests: {storage: 1Gi}}
+
+runs:
+  db: {process: patroni, synchronousMode: true, synchronousModeStrict: true, ttl: 20s, loopWait: 4s, retryTimeout: 5s, data: 10Mi}
+
+clients:
+  - {name: writer, writes: db-primary, zone: zone-a, rate: 2, keys: 2, timeout: 3s}
+  - {name: reader, reads: db-primary, zone: zone-b, rate: 2, keys: 2, timeout: 3s}
+
+expect:
+  - name: all three are ready
+    finally: set.db.readyReplicas == 3
+  - name: clients were served
+    finally: clients.all(c, c.acknowledged > 20)
