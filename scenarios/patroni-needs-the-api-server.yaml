@@ -3,7 +3,8 @@ teaches: failover
 why: |
   Patroni keeps its leader lock in the API server. A primary that cannot renew the lock cannot know whether another
   member has taken it. So it restarts read-only, at most 20 s after the API server has stopped. Nobody else can take the
-  lock either. Every pod is well, and nobody can write until the API server is back.
+  lock either. Every pod is well, and nobody can write until the API server is back. By then the lock has expired, and
+  any member can win it.
 
   With failsafe_mode the primary asks the other members instead, and goes on while all of them answer. It is off by default.
 links:

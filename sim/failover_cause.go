@@ -50,6 +50,8 @@ func (f *failovers) blame(c *watched, p *cluster.Process) (at time.Duration, seq
 		return c.Now(), p.StoppedBy // it hands over because it has to stop, and not because of the votes for the next one
 	case isolated:
 		return fault.At, fault.Seq
+	case p.LockAwayBy() > 0:
+		return c.Now(), p.LockAwayBy()
 	}
 	return c.Now(), c.Cause
 }

@@ -39,7 +39,7 @@ func (c *Cluster) StopComponent(name string) (undo func(), err error) {
 	case !ran:
 	case name == APIServer:
 		c.loseLeases()
-		c.locks.hangUp(c.controlPlane)
+		c.locks.hangUp(c.controlPlane, c.Cause)
 	default:
 		c.ComponentOf(name).exit("Stopped")
 	}

@@ -11,6 +11,7 @@ import (
 type locks struct {
 	watches []leaseWatch
 	outside *store.Store // nil until it is used
+	stopped int          // the event that last stopped the API server
 }
 
 // leaseWatch is a process's watch of one Lease.
@@ -25,6 +26,7 @@ var outsideStore = network.Place{Client: "lock store"}
 
 func (s *seat) CallOutside(kind string, apply func(api *store.Client) (answered func())) {
 	c := s.p.cluster()
+	s.locksOutside = true
 	if c.locks.outside == nil {
 		c.locks.outside = store.New()
 		c.locks.outside.OnChange = func(change store.Change) { c.locks.notify(outsideStore, change, c.Cause) }
@@ -52,10 +54,20 @@ func (l *locks) notify(from network.Place, change store.Change, cause int) {
 }
 
 // hangUp tells all who watch that the API server has stopped.
-func (l *locks) hangUp(from network.Place) {
+func (l *locks) hangUp(from network.Place, cause int) {
+	l.stopped = cause
 	for _, w := range l.watches {
 		w.send(from, nil)
 	}
+}
+
+// LockAwayBy returns the event that has stopped the API server, if that is still down and the process keeps a lock there, or else 0.
+func (p *Process) LockAwayBy() int {
+	c := p.cluster()
+	if c.stopped(APIServer) && slices.ContainsFunc(c.locks.watches, func(w leaseWatch) bool { return w.seat.p == p && !w.seat.locksOutside }) {
+		return c.locks.stopped
+	}
+	return 0
 }
 
 func (w leaseWatch) send(from network.Place, lease store.Object) {

@@ -22,6 +22,8 @@ type seat struct {
 	p     *Process
 	self  workload.Self
 	names *network.Cache // the process's DNS cache
+
+	locksOutside bool // it has called the store outside the cluster
 }
 
 func newSeat(p *Process) *seat {

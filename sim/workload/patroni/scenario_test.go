@@ -3,6 +3,7 @@ package patroni_test
 import (
 	"context"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -41,11 +42,8 @@ func ends(also string) string {
 func TestTheAPIServerIsAway(t *testing.T) {
 	rec := play(t, patroni+apiAway+ends("client.w.maxOutageSeconds > 40.0 && client.w.lost == 0"))
 	require.Len(t, rec.Failovers, 1)
-	for _, e := range rec.Events {
-		if e.Seq == rec.Failovers[0].CauseSeq {
-			require.Equal(t, 150*time.Second, e.At.Truncate(time.Second), "the cause is the step, not %+v", e)
-		}
-	}
+	cause := rec.Events[slices.IndexFunc(rec.Events, func(e sim.Event) bool { return e.Seq == rec.Failovers[0].CauseSeq })]
+	require.Equal(t, 150*time.Second, cause.At.Truncate(time.Second), "the cause is the step, not %+v", cause)
 	for _, told := range []string{"{name: PATRONI_ETCD3_HOSTS, value: 'etcd:2379'}", "{name: SPILO_CONFIGURATION, value: 'bootstrap: {dcs: {failsafe_mode: true}}'}"} {
 		play(t, patroni+apiAway+ends("client.w.failed == 0"), "image:", "env: ["+told+"]\n          image:")
 	}
