@@ -2,7 +2,6 @@ package patroni
 
 import (
 	"flag"
-	"strings"
 	"testing"
 	"time"
 
@@ -78,10 +77,10 @@ func TestShaken(t *testing.T) {
 				b := open(t, own, lab.Setup{Seed: seed, Members: 2 + int(seed%3)})
 				b.Shake(14, 80*time.Second)
 				b.Run(45 * time.Second)
-				b.Until(time.Minute, b.Whole)
-				for i := range b.Members {
-					if own.Synchronous == "" && strings.Contains(b.State(i).Trouble.String(), "forked") {
-						b.cure(i)
+				// Without synchronous mode WALs can fork, and then a person may be needed.
+				for i := 0; i < 2*b.Members && own.Synchronous == "" && !b.Until(time.Minute, b.Whole); i++ {
+					if trouble := b.State(i % b.Members).Trouble; trouble != nil && trouble.Remedies != nil {
+						b.cure(i % b.Members)
 					}
 				}
 				b.becomes(b.Whole, "it recovers")

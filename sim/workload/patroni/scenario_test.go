@@ -65,19 +65,18 @@ func TestItStartsInParallelInStrictMode(t *testing.T) {
 		"replicas: 3", "replicas: 3\n  podManagementPolicy: Parallel")
 }
 
-// The presets of replicated differ from Patroni, and from each other, in who decides.
+// The presets of replicated meet the same faults. pg-0 runs on node-a.
+const isolated = "steps: [{at: 150s, for: 70s, partition: {from: the node of pg-0, except: client w}}]\n"
 
 func TestCloudNativePG(t *testing.T) {
 	const runs = "runs: {pg: cloudnative-pg}\n"
 	play(t, runs+apiAway+ends("client.w.failed == 0"))
-	play(t, runs+"steps: [{at: 150s, kubectl: cordon the node of pg-0}]\n"+ends(`set.pg.primary != "pg-0" && client.w.lost == 0`))
+	play(t, runs+"steps: [{at: 150s, kubectl: cordon node-a}]\n"+ends(`set.pg.primary != "pg-0" && client.w.lost == 0`))
 	play(t, runs+isolated+ends("client.w.lost > 0"))
 }
 
-const isolated = "steps: [{at: 150s, for: 70s, partition: {from: the node of pg-0, except: client w}}]\n"
-
 func TestSemiSynchronousMySQL(t *testing.T) {
 	const runs = "runs: {pg: mysql-semisync}\n"
-	play(t, runs+"steps: [{at: 150s, kubectl: cordon the node of pg-0}]\n"+ends(`set.pg.primary == "pg-0"`))
+	play(t, runs+"steps: [{at: 150s, kubectl: cordon node-a}]\n"+ends(`set.pg.primary == "pg-0"`))
 	play(t, runs+isolated+"expect: [{finally: client.w.maxOutageSeconds > 8.0}, {finally: client.w.lost > 0}, {finally: set.pg.readyReplicas == 2}]")
 }
