@@ -129,7 +129,7 @@ func (p *Patroni) lead() {
 // claim promotes Postgres, once the store says that no other member counts as synchronous (process_sync_replication_prepromote).
 func (p *Patroni) claim() {
 	id, timeline := p.systemID(), p.timeline()+1
-	forced := p.synchronous && p.seen.SyncLeader != "" && !p.seen.inSync(p.ID) && p.Bug != bugAnyStandby
+	forced := p.synchronous && p.seen.SyncLeader != "" && !p.seen.inSync(p.ID)
 	p.swap(func(c *cluster) {
 		if c.Initialize, c.Timeline = id, timeline; p.synchronous {
 			c.SyncLeader, c.SyncStandby = p.ID, ""

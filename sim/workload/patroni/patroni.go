@@ -16,14 +16,14 @@ import (
 // Kind is the kind of process.
 var Kind = workload.Kind{Name: lang.Patroni, New: New, Bugs: []workload.Bug{
 	{Name: bugEarlyCommit, Doc: "A Patroni primary in synchronous mode acknowledges a write before its standby has it.", CaughtBy: "no-acknowledged-write-lost"},
-	{Name: bugAnyStandby, Doc: "Patroni in synchronous mode lets any member race for the lock, and compares it only with those that answer.", CaughtBy: "no-acknowledged-write-lost"},
-	{Name: bugLaxStrict, Doc: "A Patroni primary that has just been promoted in strict mode waits for no standby until it has chosen one.", CaughtBy: "no-acknowledged-write-lost"},
+	{Name: bugEarlyPromotion, Doc: "A Patroni standby is promoted at the position that the old leader last reported, and drops the WAL after it.", CaughtBy: "no-acknowledged-write-lost"},
+	{Name: bugSentIsFlushed, Doc: "A Patroni primary counts the WAL that it has sent to its synchronous standby as flushed there.", CaughtBy: "no-acknowledged-write-lost"},
 }}
 
 const (
-	bugEarlyCommit = "patroni-early-commit"
-	bugAnyStandby  = "patroni-any-standby"
-	bugLaxStrict   = "patroni-lax-strict"
+	bugEarlyCommit    = "patroni-early-commit"
+	bugEarlyPromotion = "patroni-early-promotion"
+	bugSentIsFlushed  = "patroni-sent-is-flushed"
 )
 
 // Patroni is one member: Patroni and its Postgres.

@@ -145,6 +145,10 @@ func (p *Patroni) shutDown(then func()) {
 // promote makes a standby the primary of a new timeline.
 func (p *Patroni) promote(timeline uint64) {
 	p.connect("")
+	if p.Bug == bugEarlyPromotion {
+		p.wal.Cut(max(1, p.seen.Optime))
+		p.applied = 0
+	}
 	p.wal.Append(p.next(timeline, "", ""))
 	p.state, p.syncStandby, p.diverged = asPrimary, "", ""
 	p.replay(p.wal.Len())
@@ -174,7 +178,7 @@ func (p *Patroni) waitFor(standby string) {
 // acknowledge answers the commits that are on enough disks. A commit waits for a synchronous standby without a time limit.
 func (p *Patroni) acknowledge() {
 	safe := p.wal.Durable()
-	if (p.syncStandby != "" || p.strict && p.Bug != bugLaxStrict) && p.Bug != bugEarlyCommit {
+	if (p.syncStandby != "" || p.strict) && p.Bug != bugEarlyCommit {
 		confirmed := 0
 		for _, s := range p.senders {
 			if p.syncStandby == "" || s.name == p.syncStandby {

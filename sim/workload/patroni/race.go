@@ -50,7 +50,7 @@ func (p *Patroni) bar() *trace.Trouble {
 }
 
 func (p *Patroni) onlyInSync() bool {
-	return p.synchronous && p.seen.SyncLeader != "" && p.Bug != bugAnyStandby
+	return p.synchronous && p.seen.SyncLeader != ""
 }
 
 func (p *Patroni) lags(length int) bool { return int64(p.seen.Optime-length)*walBytes > p.maximumLag }

@@ -57,7 +57,7 @@ func (p *Patroni) Status() workload.MemberState {
 
 func (p *Patroni) trouble() *trace.Trouble {
 	switch {
-	case p.state == asPrimary && p.strict && len(p.senders) == 0 && p.Bug != bugLaxStrict:
+	case p.state == asPrimary && p.strict && len(p.senders) == 0:
 		return noStandby
 	case p.state == asPrimary, p.streaming:
 		return nil

@@ -123,7 +123,9 @@ func (p *Patroni) ship(s *sender) bool {
 		return false
 	}
 	p.Send(s.name, wal{p.at(s.sent), p.wal.Entries[s.sent:end]})
-	s.sent = end
+	if s.sent = end; p.Bug == bugSentIsFlushed {
+		s.flushed = end
+	}
 	return true
 }
 
