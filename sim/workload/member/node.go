@@ -296,8 +296,11 @@ func (n *Node) Actor() string               { return n.actor }
 func (n *Node) State() workload.MemberState { return n.state }
 func (n *Node) Running() bool               { return n.opened && !n.Host.Ended() }
 
-// Lacks returns the member's trouble.
+// Lacks returns the member's trouble. Without a readiness probe its pod is Ready before it has opened its files.
 func (n *Node) Lacks() string {
+	if !n.opened {
+		return "is still starting"
+	}
 	if n.state.Trouble == nil {
 		return ""
 	}
