@@ -41,8 +41,8 @@ type seat struct {
 
 var (
 	officialImage = regexp.MustCompile(`(^|^docker\.io/|library/)zookeeper([:@]|$)`)
-	groupLine     = regexp.MustCompile(`(?:^|[\s"'])group\.(\d+) *= *([\d:]+)`)
-	weightLine    = regexp.MustCompile(`(?:^|[\s"'])weight\.(\d+) *= *(\d+)`)
+	groupLine     = regexp.MustCompile(`(?:^|[\s"'=])group\.(\d+) *= *([\d:]+)`)
+	weightLine    = regexp.MustCompile(`(?:^|[\s"'=])weight\.(\d+) *= *(\d+)`)
 	serverLine    = regexp.MustCompile(`(?:server\.(\d+) *= *)?([a-z0-9-]+)[^\s,;=:"']*:\d+:\d+(:observer)?`)
 )
 
