@@ -86,7 +86,7 @@ func readBase(fsys fs.FS, file string, manifests []string, o Options, refused []
 		return nil, err
 	}
 	b.ByHand = b.Unprovisioned()
-	processes, err := b.processes(o.Runs)
+	processes, err := b.processes(o)
 	if err != nil {
 		return nil, err
 	}
@@ -160,14 +160,17 @@ func (b *baseScenario) assumeInits() {
 // assumeHooks says what the simulation leaves out of the hooks of containers.
 func (b *baseScenario) assumeHooks() {
 	var names []string
+	heeded := false
 	for i := range b.Sets {
 		for _, c := range b.Sets[i].Spec.Template.Spec.Containers {
 			if c.Lifecycle != nil && (c.Lifecycle.PreStop != nil || c.Lifecycle.PostStart != nil) && !slices.Contains(names, c.Name) {
-				names = append(names, c.Name)
+				names, heeded = append(names, c.Name), heeded || b.Sets[i].Modelled()
 			}
 		}
 	}
-	if names != nil {
+	if heeded {
+		b.assume("of the lifecycle hooks, only commands that the model of the database knows are simulated: the rest is assumed to succeed, and to take no time (%s)", strings.Join(names, ", "))
+	} else if names != nil {
 		b.assume("the lifecycle hooks are not run: they are assumed to succeed, and to take no time (%s)", strings.Join(names, ", "))
 	}
 }
@@ -283,6 +286,7 @@ func (b *baseScenario) scenario(r *run) (*scenarios.Scenario, error) {
 	rules.MeanProbes(s.Objects)
 	b.ByHand.Bind(s.Objects)
 	b.lead(s.Objects)
+	b.Unmount(s.Objects)
 	for set, runs := range s.Runs {
 		s.Runs[set] = runs.Unhurried()
 	}

@@ -30,6 +30,8 @@ type Options struct {
 	Runs         []string // what runs in the sets: "mysql=raft", "mysql=replicated,replication=async"; a set that is not named is guessed at
 	Drills       []string // the drills to run, by their ids; nil: all
 	Accept       []string // what is accepted, and why: "node-lost=there is a spare site"; the ids are those of drills and of advice
+
+	restores bool // the backups of the manifests are to be restored, so that a set runs what has the files for that
 }
 
 // Battery is what is run for some manifests.
@@ -249,7 +251,7 @@ func held(stuck []Stuck) string {
 	for _, kind := range []string{"Pod ", "StatefulSet "} {
 		for _, s := range stuck {
 			if strings.HasPrefix(s.Object, kind) {
-				return s.Object + " is " + s.State + ": " + strings.TrimSuffix(s.Rule, ".")
+				return s.Object + strings.Replace(" is "+s.State, " is serves ", " serves ", 1) + ": " + strings.TrimSuffix(s.Rule, ".")
 			}
 		}
 	}

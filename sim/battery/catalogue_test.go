@@ -16,7 +16,7 @@ import (
 )
 
 // timers are settings of a process that programs have in common.
-var timers = regexp.MustCompile(`,(bootstrapExpect|heartbeatTimeout|electionTimeout|leaseDuration|leaseRenew)=[^,]*`)
+var timers = regexp.MustCompile(`,(bootstrapExpect|heartbeatTimeout|electionTimeout|leaderLeaseTimeout|autoUnseal)=[^,]*`)
 
 // What runs in a set is recognised by its image, and by what it is told; the container that serves need not be the first.
 func TestRecognised(t *testing.T) {
@@ -45,45 +45,49 @@ spec:
 `
 	for _, c := range []struct{ main, runs, program string }{
 		{`{name: m, image: "registry.example.com:5000/bitnami/etcd@sha256:0123"}`, "plain", "etcd"}, // each begins a cluster of its own
-		{`{name: m, image: "registry.example.com:5000/bitnami/etcd@sha256:0123", envFrom: [{configMapRef: {name: missing}}]}`, "raft", "etcd"},
-		{`{name: m, image: "hashicorp/consul:1.20", args: [agent, -server, -bootstrap-expect=3]}`, "raft", "Consul"},
+		{`{name: m, image: "registry.example.com:5000/bitnami/etcd@sha256:0123", envFrom: [{configMapRef: {name: missing}}]}`, "etcd", "etcd"},
+		{`{name: m, image: "hashicorp/consul:1.20", args: [agent, -server, -bootstrap-expect=3]}`, "consul", "Consul"},
 		{`{name: m, image: "hashicorp/consul:1.20", args: [agent, -server, -bootstrap-expect=1]}`, "plain", "Consul"},
 		{`{name: m, image: "hashicorp/vault:1.20", env: [{name: VAULT_LOCAL_CONFIG, value: 'storage "file" { path = "/vault/file" }'}]}`, "plain", "Vault"},
-		{`{name: m, image: "hashicorp/vault:1.20", env: [{name: VAULT_LOCAL_CONFIG, value: 'storage "raft" { path = "/vault/data" }'}]}`, "raft", "Vault"},
-		{`{name: m, image: "example.com/vault-dev/vault:1.20"}`, "raft", "Vault"},
+		{`{name: m, image: "hashicorp/vault:1.20", env: [{name: VAULT_LOCAL_CONFIG, value: 'storage "raft" { path = "/vault/data" }'}]}`, "vault", "Vault"},
+		{`{name: m, image: "example.com/vault-dev/vault:1.20"}`, "vault", "Vault"},
 		{`{name: m, image: "chrislusf/seaweedfs:4.15", args: [master, "-peers=s-0.s:9333,s-1.s:9333,s-2.s:9333"]}`, "raft", "SeaweedFS's master"},
 		{`{name: m, image: "chrislusf/seaweedfs:4.15", command: [weed, master]}`, "plain", "SeaweedFS's master"},
 		{`{name: m, image: "chrislusf/seaweedfs:4.15", command: [sh, -ec, "exec /usr/bin/weed -v=1 volume -dir=/data"]}`, "raft", "SeaweedFS's volume server"},
 		{`{name: m, image: "chrislusf/seaweedfs:4.15", args: [filer, -master=m]}`, "raft", "SeaweedFS's filer"},
 		{`{name: m, image: "chrislusf/seaweedfs:4.15", args: [filer, -master=m], env: [{name: WEED_MYSQL2_ENABLED, value: "true"}]}`, "plain", "SeaweedFS's filer"},
 		{`{name: m, image: "mongo:7"}`, "plain", "MongoDB"},
-		{`{name: m, image: "mongo:7", command: [mongod, --replSet, rs0]}`, "raft", "MongoDB"},
-		{`{name: m, image: "mysql:8", env: [{name: X, value: group_replication}]}`, "raft", "MySQL"},
+		{`{name: m, image: "mongo:7", command: [mongod, --replSet, rs0]}`, "mongodb", "MongoDB"},
+		{`{name: m, image: "mysql:8", env: [{name: X, value: group_replication}]}`, "group-replication", "MySQL"},
+		{`{name: m, image: "mongo:4.4", command: [mongod, --replSet, rs0]}`, "mongodb,writeConcern=1", "MongoDB"},
+		{`{name: m, image: "mariadb:11", command: [sh, -c, "if [ $HOSTNAME = s-0 ]; then exec mariadbd --wsrep-new-cluster; fi; exec mariadbd"]}`, "galera,begins=first", "MariaDB"},
+		{`{name: m, image: "mariadb:11", command: [sh, -c, "if [ ! -d /d/mysql ]; then exec mariadbd --wsrep-new-cluster; fi; exec mariadbd"]}`, "galera,begins=person", "MariaDB"},
+		{`{name: m, image: "prom/alertmanager:v0.28.0", args: [--cluster.peer=s-0.s:9094]}`, "alertmanager", software.Alertmanager},
 		{`{name: m, image: "mysql:8", args: ["# CHANGE MASTER TO is not for us\n--x"]}`, "plain", "MySQL"},
 		{`{name: m, image: "postgres:17", command: [sh, -c, "pg_basebackup -h s-0.s -R"]}`, software.Unrelieved.Runs, "PostgreSQL"},
 		{`{name: m, image: "redis:7", volumeMounts: [{name: c, mountPath: /conf}]}`, "raft", "Redis"},
 		{`{name: m, image: "pingcap/pd:v8"}`, "raft", "PD"},
 		// Redis Sentinel makes no replicas, and its name alone is no Sentinel.
 		{`{name: m, image: "redis:7"}` + "\n        - " + `{name: w, image: "redis:7", command: [redis-sentinel, /data/s.conf]}`, "plain", "Redis"},
-		{`{name: m, image: "redis:7", args: [--replicaof, s-0.s, "6379"]}` + "\n        - " + `{name: w, image: "redis:7", command: [redis-sentinel, /data/s.conf]}`, "raft", "Redis"},
+		{`{name: m, image: "redis:7", args: [--replicaof, s-0.s, "6379"]}` + "\n        - " + `{name: w, image: "redis:7", command: [redis-sentinel, /data/s.conf]}`, "sentinel", "Redis"},
 		{`{name: m, image: "redis:7", args: [--replicaof, s-0.s, "6379"], env: [{name: A, value: redis-sentinel}]}`, software.Unrelieved.Runs, "Redis"},
 		{`{name: m, image: "scylladb/scylla:5.4"}`, "plain", "ScyllaDB"},
-		{`{name: m, image: "scylladb/scylla:5.4", args: [--seeds, s-0.s]}`, "raft", "ScyllaDB"},
+		{`{name: m, image: "scylladb/scylla:5.4", args: [--seeds, s-0.s]}`, "scylla", "ScyllaDB"},
 		{`{name: m, image: "solr:9"}`, "plain", "Solr"},
 		{`{name: m, image: "solr:9", env: [{name: ZK_HOST, value: zk}]}`, "raft", "Solr"},
 		{`{name: m, image: "opensearch:2", env: [{name: discovery.type, value: single-node}]}`, "plain", "OpenSearch"},
 		{`{name: m, image: "minio:2", args: [server, /data]}`, "plain", "MinIO"},
-		{`{name: m, image: "minio:2", args: [server, "http://s-{0...2}.s/data"]}`, "raft", "MinIO"},
+		{`{name: m, image: "minio:2", args: [server, "http://s-{0...2}.s/data"]}`, "minio", "MinIO"},
 		{`{name: m, image: "example.com/pd:8", ports: [{containerPort: 5000}]}`, "plain", ""},
 		{`{name: m, image: "example.com/ours:8", env: [{name: PATRONI_SCOPE, value: ours}]}`, software.Leased.Runs, software.Patroni},
-		{`{name: m, image: "example.com/ours:8", command: [sh, -c, "prepare\nexec /usr/bin/etcd --name $HOSTNAME"]}`, "raft", "etcd"},
+		{`{name: m, image: "example.com/ours:8", command: [sh, -c, "prepare\nexec /usr/bin/etcd --name $HOSTNAME"]}`, "etcd", "etcd"},
 		// An image may hold several programs, and the command says which.
-		{`{name: m, image: "example.com/kafka:3", command: [./bin/zookeeper-server-start.sh, zoo.properties]}`, "raft", "ZooKeeper"},
-		{`{name: m, image: "example.com/kafka:3", command: [sh, -c, "prepare && JVM=x bin/zookeeper-server-start.sh zoo.properties"]}`, "raft", "ZooKeeper"},
+		{`{name: m, image: "example.com/kafka:3", command: [./bin/zookeeper-server-start.sh, zoo.properties]}`, "zookeeper", "ZooKeeper"},
+		{`{name: m, image: "example.com/kafka:3", command: [sh, -c, "prepare && JVM=x bin/zookeeper-server-start.sh zoo.properties"]}`, "zookeeper", "ZooKeeper"},
 		{`{name: m, image: "example.com/kafka:3", command: [tini, --, connect-distributed.sh]}`, "plain", "Kafka Connect"},
 		{`{name: m, image: "mongo:7", command: [gosu, mongodb, mongos, --configdb, rs0/c-0.c]}`, "plain", "mongos"},
 		{`{name: m, image: "example.com/kafka:3", command: [sh, -c, "./run.sh"]}`, "raft", "Kafka"},
-		{`{name: m, image: "example.com/mariadb-galera:11", command: [mysqld]}`, "raft", "MariaDB Galera"},
+		{`{name: m, image: "example.com/mariadb-galera:11", command: [mysqld]}`, "galera", "MariaDB Galera"},
 		{`{name: m, image: "neo4j:5"}`, "plain", "Neo4j"},
 		{`{name: m, image: "neo4j:4-enterprise", env: [{name: NEO4J_causal__clustering_discovery__type, value: DNS}]}`, "raft", "Neo4j"},
 		{`{name: m, image: "dgraph/dgraph:v24", command: [bash, -c, "dgraph alpha --zero z-0.z:5080"]}`, "raft", "Dgraph"},
@@ -91,22 +95,22 @@ spec:
 		// Members that know nobody but themselves are a cluster each.
 		{`{name: m, image: "etcd:3", command: [etcd, --initial-cluster, "$(POD)=http://$(POD).s:2380"]}`, "plain", "etcd"},
 		{`{name: m, image: "etcd:3", env: [{name: ETCD_INITIAL_CLUSTER, value: "$(POD)=http://$(POD).s:2380"}]}`, "plain", "etcd"},
-		{`{name: m, image: "etcd:3", command: [etcd, "--initial-cluster=s-0=http://s-0.s:2380,s-1=http://s-1.s:2380"]}`, "raft", "etcd"},
-		{`{name: m, image: "etcd:3", command: [etcd, "--initial-cluster=$(PEERS)"]}`, "raft", "etcd"},
+		{`{name: m, image: "etcd:3", command: [etcd, "--initial-cluster=s-0=http://s-0.s:2380,s-1=http://s-1.s:2380"]}`, "etcd", "etcd"},
+		{`{name: m, image: "etcd:3", command: [etcd, "--initial-cluster=$(PEERS)"]}`, "etcd", "etcd"},
 		{`{name: m, image: "cockroach:25", args: [start-single-node, --insecure]}`, "plain", "CockroachDB"},
 		{`{name: m, image: "elasticsearch:9"}`, "plain", "Elasticsearch"},
 		{`{name: m, image: "cassandra:5"}`, "plain", "Cassandra"},
-		{`{name: m, image: "cassandra:5", envFrom: [{configMapRef: {name: missing}}]}`, "raft", "Cassandra"}, // which may name them
+		{`{name: m, image: "cassandra:5", envFrom: [{configMapRef: {name: missing}}]}`, "cassandra", "Cassandra"}, // which may name them
 		{`{name: m, image: "rabbitmq:4"}`, "plain", "RabbitMQ"},
 		{`{name: m, image: "rabbitmq:4", command: [sh, -c, "rabbitmqctl join_cluster rabbit@s-0"]}`, "raft", "RabbitMQ"},
 		{`{name: m, image: "nats-streaming:0.25", args: [-clustered, -cluster_peers, "s-0,s-1,s-2"]}`, "raft", "NATS Streaming"},
 		{`{name: m, image: "nats-streaming:0.25", args: [-store, file]}`, "plain", "NATS Streaming"},
-		{`{name: m, image: "mariadb:11", args: [--wsrep-on=ON, "--wsrep-cluster-address=gcomm://s-0.s,s-1.s"]}`, "raft", "MariaDB"},
+		{`{name: m, image: "mariadb:11", args: [--wsrep-on=ON, "--wsrep-cluster-address=gcomm://s-0.s,s-1.s"]}`, "galera", "MariaDB"},
 		// Some programs are several, behind whatever starts them.
-		{`{name: m, image: "apachepulsar/pulsar:4", command: [sh, -c], args: ["bin/apply-config-from-env.py conf/bookkeeper.conf && exec bin/pulsar bookie"]}`, "raft", "Pulsar's BookKeeper"},
+		{`{name: m, image: "apachepulsar/pulsar:4", command: [sh, -c], args: ["bin/apply-config-from-env.py conf/bookkeeper.conf && exec bin/pulsar bookie"]}`, "bookkeeper", "Pulsar's BookKeeper"},
 		{`{name: m, image: "redis:7", command: [redis-server, /etc/sentinel.conf, --sentinel]}`, "plain", "Redis Sentinel"},
-		{`{name: m, image: "example.com/ours:1", command: [numactl, --interleave=all, mongod, --replSet, rs0]}`, "raft", "MongoDB"},
-		{`{name: m, image: "example.com/ours:1", command: [java, -Xmx1g, -cp, "/lib/*", org.apache.zookeeper.server.quorum.QuorumPeerMain, zoo.cfg]}`, "raft", "ZooKeeper"},
+		{`{name: m, image: "example.com/ours:8", command: [numactl, --interleave=all, mongod, --replSet, rs0]}`, "mongodb", "MongoDB"},
+		{`{name: m, image: "example.com/ours:1", command: [java, -Xmx1g, -cp, "/lib/*", org.apache.zookeeper.server.quorum.QuorumPeerMain, zoo.cfg]}`, "zookeeper", "ZooKeeper"},
 		// A name tells only together with the port: others stand beside a server.
 		{`{name: m, image: "example.com/infra/postgres13-hardened:2", ports: [{containerPort: 5432}]}`, "plain", "PostgreSQL"},
 		{`{name: m, image: "example.com/docker-elasticsearch-kubernetes:6", ports: [{containerPort: 9300}, {containerPort: 5000}]}`, "raft", "Elasticsearch"},
@@ -160,7 +164,7 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: first, image:
 	}{
 		{"--replicas=3", alpha, "echo", "a copy of all data each", "otherwise each part has one copy"},
 		{"--my=x", alpha, "echo", "otherwise each part has one copy", "a copy of all data each"},
-		{"x", `{name: r, image: "redis:7", args: [--replicaof, s-0.s, "6379"]}`, `redis-sentinel, "sentinel monitor main s-0.s 6379 2", "sentinel down-after-milliseconds main 5000"`, "missed after 5s, as down-after-milliseconds says", "nothing in the manifests takes over"},
+		{"x", `{name: r, image: "redis:7", args: [--replicaof, s-0.s, "6379"]}`, `redis-sentinel, "sentinel monitor main s-0.s 6379 2", "sentinel down-after-milliseconds main 5000"`, "it is simulated as sentinel", "nothing in the manifests takes over"},
 		{"x", `{name: r, image: "redis:7", args: [--replicaof, s-0.s, "6379"]}`, "echo", "nothing in the manifests takes over", "Dgraph, whose"},
 		{"x", mongo, "echo", begins, "Dgraph, whose"},
 		{"x", mongo, `mongosh, --eval, "rs.initiate()"`, "MongoDB", begins},

@@ -34,7 +34,7 @@ func (b *baseScenario) takeClients() {
 	for _, m := range b.Objects {
 		service, is := m.Object.(*corev1.Service)
 		switch {
-		case !is, !b.ForClients(service):
+		case !is, !b.ForClients(service), b.Announces(service):
 		case service.Spec.ClusterIP == corev1.ClusterIPNone:
 			headless = append(headless, service)
 		default:

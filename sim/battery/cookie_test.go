@@ -70,11 +70,13 @@ func TestMovedFromItsDirectory(t *testing.T) {
 	for _, r := range c.Results {
 		verdicts[r.Drill] = r.Verdict
 		switch r.Drill {
-		case "drain", "node-upgrade":
-			require.Contains(t, r.Reason, "does not take back a member whose data are gone")
+		case "node-upgrade": // with all members empty it begins a new cluster
+			require.Contains(t, r.Reason, "may have begun an empty database")
+		case "drain":
+			require.Contains(t, r.Reason, "member has already been bootstrapped")
 		case "node-lost":
 			require.Contains(t, strings.Join(r.Stuck[0].Cure, "\n"), "the new pod has none of its data on another node")
 		}
 	}
-	require.Equal(t, map[string]string{"start": Yes, "drain": ByHand, "node-upgrade": No, "node-lost": ByHand}, verdicts)
+	require.Equal(t, map[string]string{"start": Yes, "drain": ByHand, "node-upgrade": NotSimulated, "node-lost": ByHand}, verdicts)
 }

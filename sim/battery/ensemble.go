@@ -10,10 +10,14 @@ import (
 	"statefulsim/sim/trace"
 )
 
-// assumeEnsembles says which sets are the members of one database. The simulation elects a leader in each of them.
+// assumeEnsembles says which sets are the members of one database. Without a model, the simulation elects a leader in each of them.
 func (b *baseScenario) assumeEnsembles() {
 	for i := range b.Sets {
-		if all := b.Ensemble(&b.Sets[i]); len(all) > 1 && all[0] == &b.Sets[i] && b.Sets[i].Stores() {
+		switch all := b.Ensemble(&b.Sets[i]); {
+		case len(all) < 2 || all[0] != &b.Sets[i] || !all[0].Stores():
+		case all[0].Modelled():
+			b.assume("%s are one database of %d members, as their lists of members say", namesOf(all), membersOf(all))
+		default:
 			b.assume("%s are one database of %d members, as their lists of members say; they are simulated as one for each set. What fails only because one set has no majority of its own does not count, and outages may be shorter than the card says",
 				namesOf(all), membersOf(all))
 		}

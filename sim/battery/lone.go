@@ -20,6 +20,10 @@ const behind = ": replicas copy them a moment later, and one that begins first m
 
 // bereaved tells of a database of one member that has lost its data: it begins a new one, which nobody notices, or waits until someone does. where says what became of the data, if that is known.
 func (b *Battery) bereaved(r *run, result *Result, s *rules.Set, where string) {
+	inPlace := slices.Contains([]software.Trouble{software.Killed, software.AllKilled, software.AllDark, software.Cut}, r.drill.does) && r.drill.ID != "out-of-service"
+	if where == "" && inPlace && s.Modelled() && !b.base.Outlives(s) { // its pods have stayed, and so has what their volumes hold
+		return
+	}
 	if where == "" {
 		where = b.base.Left(s)
 	}
@@ -77,7 +81,7 @@ func (b *Battery) hurried(r *run, result *Result, rec *sim.Recording) {
 		return
 	}
 	s := b.base.set(r.set)
-	if b.base.StartsSealed(s) { // which is why it does not serve
+	if t := lastTroubles(rec)[r.target]; b.base.StartsSealed(s) || t != nil && len(t.Remedies) > 0 { // which is why it does not serve
 		return
 	}
 	program, _ := b.base.Recognised(s)

@@ -61,6 +61,7 @@ func (b *Battery) measure(r *run, rec *sim.Recording) Result {
 		result.Deserted, lacking = b.deserted(rec, nil)
 	}
 	result.judge(rec, refusal, lacking)
+	judged := result.Reason
 	result.Accepted = b.spared(&result, rec, refusal)
 	if result.Verdict == No {
 		gone := b.withMachines(&result)
@@ -81,6 +82,10 @@ func (b *Battery) measure(r *run, rec *sim.Recording) Result {
 		b.lasted(r, &result)
 	}
 	b.unreplaced(r, &result)
+	if refusal == nil && result.Reason == judged {
+		b.blame(&result, rec)
+		b.explainLoss(r, &result, rec)
+	}
 	return result
 }
 

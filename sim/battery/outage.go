@@ -25,6 +25,7 @@ func (b *Battery) services(r *run, rec *sim.Recording) []Service {
 		which := slices.IndexFunc(rec.Clients, func(client sim.ClientResult) bool { return client.Name == c.name })
 		seconds, down := outage(r.at, rec, which)
 		all[i].Lost += rec.Clients[which].Lost
+		all[i].Old += rec.Clients[which].Old
 		all[i].Outage, all[i].Down = max(all[i].Outage, seconds), all[i].Down || down
 	}
 	return all

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/battery/rules"
 	"statefulsim/sim/battery/software"
@@ -118,10 +119,6 @@ func (b *Battery) correct(r *run, result *Result, rec *sim.Recording, refusal *s
 		if why := b.base.Outgrown(s); r.drill.ID == starting.ID && result.Verdict == Yes && why != "" {
 			result.Verdict, result.Reason = ByHand, trace.Name(s.Namespace, s.Name)+": "+why+": unless its image has a newer one, someone has to initiate the replica set (rs.initiate())"
 		}
-		if store := b.base.LeasedIn(s); store != "" && r.drill.ID == "control-plane" && result.Verdict == Yes {
-			result.Reason = trace.Name(s.Namespace, s.Name) + " keeps the lease of its primary in " + store + ", which does not need the API server"
-			result.doubt([]string{outageFigure, recoveryFigure})
-		}
 		trouble, hits := b.trouble(r, s, rec)
 		if trouble == software.Untouched {
 			continue
@@ -131,10 +128,10 @@ func (b *Battery) correct(r *run, result *Result, rec *sim.Recording, refusal *s
 			takes = software.AllDark
 		}
 		result.doubt(b.base.Unlike(s, takes, silent(r.drill)))
-		if program, kind := b.base.Recognised(s); !s.Said && (kind.Unsynced() || program != nil && !program.Syncs() && !kind.Stateless) && slices.Contains([]string{"node-power", "node-lost", "out-of-service", "zone-outage", "blackout"}, r.drill.ID) {
+		if program, kind := b.base.Recognised(s); !s.Said && !s.Modelled() && (kind.Unsynced() || program != nil && !program.Syncs() && !kind.Stateless) && slices.Contains([]string{"node-power", "node-lost", "out-of-service", "zone-outage", "blackout"}, r.drill.ID) {
 			result.doubt([]string{lossFigure})
 		}
-		if _, kind := b.base.Recognised(s); r.drill.ID == "scale" && s.Replicas == 2 && kind.Votes && !s.Said { // nobody takes the member that goes out of the list
+		if _, kind := b.base.Recognised(s); r.drill.ID == "scale" && s.Replicas == 2 && kind.Votes && !s.Said && rules.ProcessOf(s.Runs).Kind == scenarios.Raft { // nobody takes the member that goes out of the list
 			result.doubt([]string{outageFigure, recoveryFigure})
 		}
 		if s.Replicas == 1 && slices.Contains([]string{"node-lost", "out-of-service", "node-upgrade"}, r.drill.ID) && (b.base.OnMachines(s) || b.base.StaysBehind(s)) {
@@ -145,7 +142,7 @@ func (b *Battery) correct(r *run, result *Result, rec *sim.Recording, refusal *s
 			away = 1 // the last pod alone ends
 		}
 		is := b.base.Sealed(s, trouble, away, r.set != "" || len(rules.BudgetsOf(s.Namespace, s.Spec.Template.Labels, b.base.Objects)) > 0)
-		if is.Ends != software.AsSimulated && trouble == software.AllStopped && !b.base.Outlives(s) && b.base.Left(s) != "" { // there is nothing left that could be unsealed
+		if b.base.StartsSealed(s) && trouble == software.AllStopped && !b.base.Outlives(s) && b.base.Left(s) != "" { // there is nothing left that could be unsealed
 			result.Verdict, result.Reason, result.Stuck = No, trace.Name(s.Namespace, s.Name)+": no member has any data when all come back"+b.base.Left(s), nil
 			result.doubt([]string{lossFigure})
 			continue
@@ -155,9 +152,6 @@ func (b *Battery) correct(r *run, result *Result, rec *sim.Recording, refusal *s
 		}
 		if is.Each && b.outvoted(r, s, len(hits)) {
 			is.Ends, is.Says = software.Down, fmt.Sprintf("%s. That comes to %d of %d members, and nobody is served", is.Says, len(hits), s.Replicas)
-		}
-		if is.Ends == software.AsSimulated && away == len(hits) {
-			is = b.base.Refused(s, trouble, hits)
 		}
 		if is.Ends == software.AsSimulated && r.drill.rolls {
 			is = b.base.Rolled(s, r.drill.ID == "update")
@@ -170,6 +164,9 @@ func (b *Battery) correct(r *run, result *Result, rec *sim.Recording, refusal *s
 		}
 		if images := unpulled(s); is.Ends == software.AsSimulated && images != "" && r.drill.ID == "node-upgrade" && result.Verdict == Yes {
 			is = software.Outcome{Ends: software.NotSimulated, Says: "a new node does not pull " + images + " (imagePullPolicy: Never): unless something puts that there, the pod stays in ErrImageNeverPull"}
+		}
+		if is.Ends == software.AsSimulated && result.Verdict == Yes && trouble == software.Emptied && len(hits) == s.Replicas && s.Modelled() && !s.Written && !b.base.Caches(s) {
+			is = software.Outcome{Ends: software.NotSimulated, Says: "each member comes back without its data, and they may have begun an empty database: no client writes to it that could tell"}
 		}
 		if is.Ends == software.AsSimulated {
 			if is = b.base.OneDisk(s, r.drill.ID); is.Ends != software.AsSimulated {
@@ -200,6 +197,9 @@ func (b *Battery) correct(r *run, result *Result, rec *sim.Recording, refusal *s
 			return is.State != "serves nobody" && is.Object == "Pod "+trace.Name(s.Namespace, s.Pod(0))
 		}) {
 			b.anew(result, s)
+		}
+		if is.Ends == software.Loses && s.Modelled() && result.Verdict == Lost && strings.HasSuffix(result.Reason, missing) {
+			result.Reason += ": " + is.Says
 		}
 		verdict := map[software.Ends]string{software.NotSimulated: NotSimulated, software.Loses: Lost, software.ByHand: ByHand, software.Down: No}[is.Ends]
 		if is.Ends == software.NotSimulated && (result.Verdict == No && slices.ContainsFunc(result.Stuck, unplaced) || result.Verdict == Lost) || is.Ends != software.NotSimulated && (rank(result.Verdict) > rank(verdict) || result.Verdict == verdict && verdict != ByHand) {
@@ -275,7 +275,7 @@ func (b *Battery) divided(result *Result) bool {
 	for i := range result.Services {
 		lost := result.Services[i].Lost > 0
 		if lost && !slices.ContainsFunc(b.base.Sets, func(s rules.Set) bool {
-			return len(b.base.Ensemble(&s)) > 1 && b.servedBy(map[*rules.Set]bool{&s: true}, result.Services[i].Name)
+			return b.base.Split(&s) && b.servedBy(map[*rules.Set]bool{&s: true}, result.Services[i].Name)
 		}) {
 			return false
 		}

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -60,10 +61,10 @@ func TestEndsAsTheProgramDoes(t *testing.T) {
 		{"1", "image: 'bitnami/valkey:8'", "delete", Lost, "its data are in /bitnami/valkey"},
 		{"1", "image: 'redis:7', args: [--appendonly, 'yes'], lifecycle: {preStop: {exec: {command: [sh, -c, 'rm -rf /data/*']}}}", "delete", Lost, "it deletes its data"},
 		{"1", "image: 'zookeeper:3.9'", "kill", Lost, "/datalog, is on no disk"},
-		{"3", "image: 'mariadb:11', " + galera, "all-deleted", No, "after an orderly stop of all members none begins"},
+		{"3", "image: 'mariadb:11', " + galera, "all-deleted", No, "after an orderly stop of all members somebody has to begin"},
 		{"3", "image: 'example.com/mariadb-cluster:1', env: [{name: MYSQL_ROOT_PASSWORD, value: x}], " + galera, "all-deleted", NotSimulated, "depends on the scripts in the image example.com/mariadb-cluster:1"},
-		{"3", "image: 'example.com/mariadb-cluster:1', command: [mysqld], " + galera, "all-deleted", No, "after an orderly stop of all members none begins"},
-		{"3", "image: 'mariadb:11', " + galera, "all-killed", NotSimulated, "every member of the last one is back"},
+		{"3", "image: 'example.com/mariadb-cluster:1', command: [mysqld], " + galera, "all-deleted", No, "after an orderly stop of all members somebody has to begin"},
+		{"3", "image: 'mariadb:11', " + galera, "all-killed", Yes, ""}, // pc.recovery,
 		{"3", "image: 'mariadb:11', " + galera, "kill", Yes, ""},
 		// Addresses change when pods are replaced, and not when their processes restart.
 		{"3", "image: 'redis:7', args: [--cluster-enabled, 'yes', --appendonly, 'yes']", "all-killed", Yes, ""},
@@ -72,7 +73,7 @@ func TestEndsAsTheProgramDoes(t *testing.T) {
 		{"3", "image: 'consul:1', args: [agent, -server, -data-dir=/data], lifecycle: {preStop: {exec: {command: [consul, leave]}}}", "all-deleted", NotSimulated, "two that restart at a time"},
 		{"3", "image: 'consul:1', args: [agent, -server, -data-dir=/data], lifecycle: {preStop: {exec: {command: [consul, leave]}}}", "kill", Yes, ""},
 		{"3", "image: 'consul:1', args: [agent, -server, -data-dir=/data], lifecycle: {preStop: {exec: {command: [consul, leave]}}}", "restart", Yes, ""},
-		{"3", "image: 'bitnami/etcd:3.5', env: [{name: ETCD_INITIAL_CLUSTER, value: $(ALL)}, {name: ETCD_DATA_DIR, value: /data}], lifecycle: {preStop: {exec: {command: [/opt/bitnami/scripts/etcd/prestop.sh]}}}", "all-deleted", NotSimulated, "only while most of the others run"},
+		{"3", "image: 'bitnami/etcd:3.5', env: [{name: ETCD_INITIAL_CLUSTER, value: $(ALL)}, {name: ETCD_DATA_DIR, value: /data}], lifecycle: {preStop: {exec: {command: [/opt/bitnami/scripts/etcd/prestop.sh]}}}", "restart", Yes, ""},
 		// The probes of all members fail with any of them.
 		{"3", "image: 'bitnami/etcd:3.5', env: [{name: ETCD_INITIAL_CLUSTER, value: $(ALL)}, {name: ETCD_DATA_DIR, value: /data}], livenessProbe: {exec: {command: [etcdctl, endpoint, health, --cluster]}}", "node-lost", NotSimulated, "ask all of them"},
 		// MinIO writes to its disks at once, and does not serve beside another version.
@@ -85,15 +86,15 @@ func TestEndsAsTheProgramDoes(t *testing.T) {
 		{"3", "image: 'example.com/ours:1'", "node-lost", NotSimulated, "--runs db=plain"},
 		{"3", "image: 'example.com/ours:1'", "delete", Yes, ""},
 		{"1", "image: 'example.com/ours:1'", "all-deleted", Yes, ""},
-		{"3", "image: 'zookeeper:3.9', env: [{name: ZOO_MY_ID, valueFrom: {fieldRef: {fieldPath: metadata.name}}}, {name: ZOO_SERVERS, value: 'db-0.db db-1.db db-2.db'}, {name: ZOO_CFG_EXTRA, value: 'weight.1=3'}]", "node-lost", No, "db-0 has 3 of 5 votes"},
+		{"3", "image: 'zookeeper:3.9', env: [{name: ZOO_MY_ID, valueFrom: {fieldRef: {fieldPath: metadata.name}}}, {name: ZOO_SERVERS, value: 'db-0.db db-1.db db-2.db'}, {name: ZOO_CFG_EXTRA, value: 'group.1=1:2:3 weight.1=3'}]", "node-lost", No, "does not come back"},
 	} {
 		manifest := strings.NewReplacer("REPLICAS", c.replicas, "MAIN", c.main).Replace(keeping)
 		b, err := New(context.Background(), fstest.MapFS{"m.yaml": {Data: []byte(manifest)}}, ".", []string{"m.yaml"}, usual(Options{Drills: []string{c.drill}}))
 		require.NoError(t, err)
 		result, err := b.Run(context.Background(), 0)
 		require.NoError(t, err)
-		require.Equal(t, c.verdict, result.Verdict, "%+v: %s", c, result.Reason)
-		require.Contains(t, result.Reason, c.because)
+		assert.Equal(t, c.verdict, result.Verdict, "%+v: %s", c, result.Reason)
+		assert.Contains(t, result.Reason, c.because)
 	}
 }
 
@@ -115,16 +116,20 @@ func TestNotSimulated(t *testing.T) {
 	require.True(t, c.Passed, "nothing speaks against the manifests")
 }
 
-// ZooKeeper notices at once that a process has ended, and a machine that is gone only after syncLimit ticks: the times of the simulated process are those of the second.
+// ZooKeeper notices at once that a process has ended, and a machine that is gone only after syncLimit ticks.
 func TestTimesOfEnds(t *testing.T) {
 	manifest := strings.NewReplacer("REPLICAS", "3", "MAIN", "image: 'zookeeper:3.9', env: [{name: ZOO_MY_ID, valueFrom: {fieldRef: {fieldPath: metadata.name}}}, {name: ZOO_SERVERS, value: 'db-0.db db-1.db db-2.db'}]").Replace(keeping)
 	b, err := New(context.Background(), fstest.MapFS{"m.yaml": {Data: []byte(manifest)}}, ".", []string{"m.yaml"}, usual(Options{Drills: []string{"kill", "node-power"}}))
 	require.NoError(t, err)
+	longest := map[string]float64{}
 	for i := range b.runs {
 		result, err := b.Run(context.Background(), i)
 		require.NoError(t, err)
-		require.Equal(t, result.Drill == "kill", len(result.Doubtful) > 0, result.Drill)
+		require.Empty(t, result.Doubtful, result.Drill)
+		longest[result.Drill] = max(longest[result.Drill], result.Recovery)
 	}
+	require.Less(t, longest["kill"], 3.0)
+	require.Greater(t, longest["node-power"], 3.0)
 }
 
 // A figure that nobody measured, or that another program decides, is not told as one.
@@ -132,8 +137,8 @@ func TestFiguresNotKnown(t *testing.T) {
 	const metrics = "{name: metrics, port: 1000}"
 	for _, c := range []struct{ main, port, figures string }{
 		{"image: 'mongo:7', args: [--replSet, rs]", "{port: 1000}", "- -"},
-		{"image: 'mongo:4.4', args: [--replSet, rs]", "{port: 1000}", "- ?"}, // the leader alone acknowledges
-		{"image: 'mongo:7', args: [--replSet, rs]", metrics, "? ?"},          // no client comes to a port for metrics
+		{"image: 'mongo:4.4', args: [--replSet, rs]", "{port: 1000}", "- -"},
+		{"image: 'mongo:7', args: [--replSet, rs]", metrics, "? ?"}, // no client comes to a port for metrics
 		{"image: 'example.com/stolon:1', command: [stolon-keeper]", "{port: 1000}", "? ?"},
 		{"image: 'example.com/ours:1'", "{port: 1000}", "? ?"},
 	} {

@@ -89,9 +89,10 @@ func TestSetsCalledAsPods(t *testing.T) {
 
 // Patroni needs the API server only if it keeps the lease of its primary there.
 func TestStoreOfPatroni(t *testing.T) {
-	for env, store := range map[string]string{"ETCD3_HOSTS": "etcd", "PATRONI_CONSUL_HOST": "consul", "KUBERNETES_LABELS": ""} {
-		base := baseOf(t, reachedBy("image: 'ghcr.io/zalando/spilo-16:3.2-p3', env: [{name: SCOPE, value: db}, {name: "+env+", value: x}]", serviceOf("db", anyPod)))
-		require.Equal(t, store, base.LeasedIn(&base.Sets[0]), env)
+	for env, needs := range map[string]bool{"ETCD3_HOSTS": false, "KUBERNETES_LABELS": true} {
+		c := cardOf(t, reachedBy("image: 'ghcr.io/zalando/spilo-16:3.2-p3', env: [{name: SCOPE, value: db}, {name: "+env+", value: x}]", serviceOf("db", anyPod)), "control-plane")
+		down, _ := c.Results[1].down()
+		require.Equal(t, needs, down > 60, env)
 	}
 }
 

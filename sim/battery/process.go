@@ -1,7 +1,6 @@
 package battery
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -15,9 +14,9 @@ import (
 )
 
 // processes finds out what runs in the sets: what was said, or else what their Services suggest. It returns lines of a scenario.
-func (b *baseScenario) processes(said []string) (lines []string, err error) {
+func (b *baseScenario) processes(o Options) ([]string, error) {
 	bySet := map[string]string{}
-	for _, text := range said {
+	for _, text := range o.Runs {
 		name, runs, _ := strings.Cut(text, "=")
 		if err := b.known(text, name, runs); err != nil {
 			return nil, err
@@ -31,7 +30,7 @@ func (b *baseScenario) processes(said []string) (lines []string, err error) {
 		case is:
 			s.Runs, s.Said = runs, true
 		case b.leading(s):
-			s.Runs = b.guess(s)
+			s.Runs = b.guess(s, o.restores)
 		case b.WantsPrimary(s) != "" && b.LabelsOnce(s):
 			s.Runs = software.Unrelieved.Runs
 			b.assume("%s runs a database with asynchronous replicas, because the Service %s asks for %s; its pods get that label when they start, and none takes over from another (--runs %s=… says otherwise)",
@@ -41,16 +40,13 @@ func (b *baseScenario) processes(said []string) (lines []string, err error) {
 			b.assume("%s runs a database with asynchronous replicas, because the Service %s asks for %s; how soon another takes over is that of the simulated operator (if it is another: --runs %s=raft)",
 				s.Name, b.WantsPrimary(s), b.PrimaryLabel(s), s.Name)
 		case rules.ProgramOf(rules.MainContainer(s)) != nil:
-			s.Runs = b.guess(s)
+			s.Runs = b.guess(s, o.restores)
 		default:
 			unknown = append(unknown, s.Name)
 		}
 		if s.Replicas == 0 { // what would run there is no matter
 			b.assumed, empty = b.assumed[:assumed], append(empty, s.Name)
 			unknown = slices.DeleteFunc(unknown, func(name string) bool { return name == s.Name })
-		}
-		if runs := s.InServer() + b.readiness(s) + b.earliness(s); runs != scenarios.Plain {
-			lines = append(lines, fmt.Sprintf("%q: %s", s.Name, process(runs)))
 		}
 	}
 	b.assumeEnsembles()
@@ -61,7 +57,22 @@ func (b *baseScenario) processes(said []string) (lines []string, err error) {
 		b.assume("what runs in %s is not recognised, and is simulated as servers that know nothing of each other; what they keep is not looked at (--runs %s=raft, =replicated or =plain says what they are)",
 			strings.Join(unknown, ", "), unknown[0])
 	}
-	return lines, nil
+	return b.lines(), nil
+}
+
+// lines returns what runs in the sets, in lines of a scenario.
+func (b *baseScenario) lines() (lines []string) {
+	for i := range b.Sets {
+		s := &b.Sets[i]
+		runs := s.InServer() + b.readiness(s) + b.earliness(s)
+		if redis := b.Watching(s); redis != nil {
+			runs = software.Watched.Runs + strings.TrimPrefix(runs, scenarios.Plain) + ",joins=" + redis.Name
+		}
+		if runs != scenarios.Plain {
+			lines = append(lines, fmt.Sprintf("%q: %s", s.Name, process(runs)))
+		}
+	}
+	return lines
 }
 
 // earliness is a setting of processes whose port is open while they start.
@@ -144,71 +155,4 @@ func process(runs string) string {
 func (b *baseScenario) leading(s *rules.Set) bool {
 	p, kind := b.Recognised(s)
 	return p != nil && rules.KindOf(kind.Runs) != scenarios.Plain
-}
-
-// untimed are settings of raft peers that stand for members of which nobody knows how soon they miss each other. No card shows how long that takes, and half
-// of the work of a run is the heartbeats of idle leaders.
-const untimed = ",heartbeatTimeout=5s,electionTimeout=5s"
-
-// guess takes the nearest process for what the set is recognised to run, and says so; "" is something unknown.
-func (b *baseScenario) guess(s *rules.Set) string {
-	p, kind := b.Recognised(s)
-	if p == nil {
-		return ""
-	}
-	called := p.Called(rules.MainContainer(s).Image)
-	switch {
-	case s.Replicas == 1 && kind.BeginsAnew(): // whose scripts may only make backups
-		b.assume("%s runs %s: it is simulated as a database of one member (--runs %s=… says otherwise)", s.Name, called, s.Name)
-		return software.Unrelieved.Runs
-	}
-	runs, but := kind.Runs, ""
-	if kind.But != "" {
-		but = "; " + kind.But
-	}
-	if once := b.Once(s); once != "" && b.Scripted(s) {
-		but += "; that the scripts of its image make them one cluster is assumed"
-	} else if once != "" {
-		but += "; that someone makes them one cluster after the first start is assumed (" + once + ")"
-	}
-	if host, is := b.AsksNobody(s); is && kind != software.Standbys { // the primary is in another set
-		but += "; its pods ask " + cmp.Or(host, "a Redis Sentinel") + " for the primary, which is not in these files: nobody is taken to make another pod the primary"
-	}
-	if b.Unfounded(s) {
-		but += "; that they have elected a master before is assumed: a new cluster does only with cluster.initial_master_nodes"
-	}
-	if first := b.Founders(s); first > 0 && rules.KindOf(runs) == scenarios.Raft {
-		runs += fmt.Sprintf(",bootstrapExpect=%d", first)
-	}
-	if timers := b.Timers(s); timers != nil {
-		but += "; a member that falls silent is missed after " + timers.Says
-		if timers.Settings != "" {
-			runs, s.Timed = runs+","+timers.Settings, true
-		} else {
-			but += ", which is not simulated"
-		}
-	}
-	if rules.KindOf(runs) == scenarios.Raft && !s.Timed {
-		runs += untimed
-	}
-	if s.Replicas == 1 && kind != software.Standbys { // how members stand to each other is no matter
-		once := b.Initiated(s)
-		if once != "" {
-			once = "; that someone has initialised it is assumed (" + once + ")"
-		}
-		stands := "a database of one member"
-		if b.Follows(s) {
-			stands = "a standby, which copies the primary of another set and takes no writes"
-		} else if rules.KindOf(runs) == scenarios.Plain {
-			stands = "a server that stands alone"
-		}
-		b.assume("%s runs %s: it is simulated as %s (--runs %s=… says otherwise)%s", s.Name, called, stands, s.Name, once)
-		return runs
-	}
-	if kind == software.Alone && b.ToldElsewhere(s) {
-		b.assume("%s runs %s: whether its members replicate is told by what is not in these files, and they are simulated as if each kept its data for itself (--runs %s=… says otherwise)", s.Name, called, s.Name)
-		return runs
-	}
-	b.assume("%s runs %s, whose members %s: it is simulated as %s (--runs %s=… says otherwise)%s", s.Name, cmp.Or(kind.Name, called), kind.What, rules.KindOf(runs), s.Name, but)
-	return runs
 }

@@ -68,8 +68,8 @@ func TestSentinelThatIsOnlyAsked(t *testing.T) {
 		"---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: conf}\ndata: {s.conf: sentinel monitor main db-0.db 6379 2}\n":                        true,
 	} {
 		base := baseOf(t, redis+more)
-		runs := timers.ReplaceAllString(base.Sets[0].Runs, "")
-		require.Equal(t, map[bool]string{true: "raft", false: software.Unrelieved.Runs}[watched], runs, more)
+		runs, _, _ := strings.Cut(base.Sets[0].Runs, ",start=")
+		require.Equal(t, map[bool]string{true: "sentinel", false: software.Unrelieved.Runs}[watched], runs, more)
 		require.Equal(t, !watched, strings.Contains(strings.Join(base.assumed, "\n"), "its pods ask watch for the primary, which is not in these files"), more)
 	}
 }

@@ -23,7 +23,8 @@ type Result struct {
 	Target  string `json:"target,omitempty"`
 	Set     string `json:"set,omitempty"` // that was hit, if it was one
 	Verdict string `json:"verdict"`
-	Reason  string `json:"reason,omitempty"` // of a verdict other than Yes, or why a Service was down for as long as the fault lasted
+	Reason  string `json:"reason,omitempty"`  // of a verdict other than Yes, or why a Service was down for as long as the fault lasted
+	Trouble string `json:"trouble,omitempty"` // the message of the member that the reason is about
 
 	Accepted string `json:"accepted,omitempty"` // why that verdict is accepted; "" if it is not
 
@@ -47,7 +48,8 @@ type Service struct {
 	Outage      float64 `json:"outageSeconds"` // the longest time for which its client had no success; 0 if it noticed nothing
 	Down        bool    `json:"down"`          // and that goes on when the run ends
 	NoEndpoints float64 `json:"noEndpointsSeconds"`
-	Lost        int     `json:"lostWrites"` // that it had acknowledged
+	Lost        int     `json:"lostWrites"`         // that it had acknowledged
+	Old         int     `json:"oldReads,omitempty"` // reads that missed a write which was acknowledged before they began
 }
 
 // Stuck is something that waits at the end of a run, or at the end of a command that gave up.

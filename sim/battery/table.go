@@ -15,6 +15,9 @@ func (p page) table(c *Card) {
 	if slices.ContainsFunc(rows, func(r row) bool { return r.down() == unsure || r.lost() == unsure }) {
 		p.prose("  ", unsure+" is not known: no client measures it, or it depends on what the programs in the pods do otherwise than the simulated ones")
 	}
+	if old := c.oldReads(); old != "" {
+		p.prose("  ", old)
+	}
 	p.notRun(c)
 }
 

@@ -246,7 +246,7 @@ func (b *baseScenario) leaderless(object string) bool {
 	for i := range b.Sets {
 		s := &b.Sets[i]
 		if program, kind := b.Recognised(s); object == "StatefulSet "+trace.Name(s.Namespace, s.Name) && program != nil && !s.Said {
-			return kind.Leaderless() || len(b.Ensemble(s)) > 1
+			return kind.Leaderless() || b.Split(s)
 		}
 	}
 	return false

@@ -185,7 +185,7 @@ func (r *Result) because(told map[string]string) string {
 
 // tells is whether the reason of the worst run says more than its row and what is stuck.
 func (r *row) tells(detailed bool) bool {
-	byHand := r.worst.Verdict == ByHand && len(r.worst.Stuck) > 0
+	byHand := r.worst.Verdict == ByHand && len(r.worst.Stuck) > 0 && r.worst.Trouble == ""
 	merely := r.worst.Verdict == Lost && strings.HasSuffix(r.worst.Reason, missing)
 	return r.worst.Reason != "" && (detailed || !byHand && !merely)
 }

@@ -215,6 +215,9 @@ func (c *Card) uncured() string {
 		if stuck := worst.worst.Stuck; len(stuck) > 0 && stuck[0].Rule != "" && !strings.Contains(why, ": ") { // which says why itself
 			why, _, _ = strings.Cut(stuck[0].Rule, ". ")
 		}
+		if worst.worst.Trouble != "" { // the rule of the database follows, and stands in the table
+			why, _, _ = strings.Cut(why, ". ")
+		}
 		return "no change of the manifests is known with which " + failing[0] + " is survived: " + strings.TrimSuffix(withoutTimes(why), ".")
 	}
 	if !worst.tells(c.Detailed) {

@@ -28,6 +28,7 @@ func TestSealedAfterDrills(t *testing.T) {
 		result, err := b.Run(context.Background(), 0)
 		require.NoError(t, err)
 		require.Equal(t, c.verdict, result.Verdict, "%+v: %s", c, result.Reason)
+		require.Equal(t, c.verdict != Yes, strings.Contains(result.Reason, "sealed"), "%+v: %s", c, result.Reason)
 		require.Equal(t, strings.Contains(c.main, "SEAL_TYPE"), b.baseline.Verdict == Yes)
 	}
 }

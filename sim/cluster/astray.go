@@ -23,7 +23,7 @@ func astray(pod *corev1.PodSpec, server string, templates []corev1.PersistentVol
 		return ""
 	}
 	c := &pod.Containers[at]
-	if len(c.Command)+len(c.Args)+len(c.Env)+len(c.EnvFrom) == 0 {
+	if isSketch(c) {
 		return ""
 	}
 	var disks []string
@@ -55,6 +55,16 @@ func astray(pod *corev1.PodSpec, server string, templates []corev1.PersistentVol
 		settings += saidTo(&pod.InitContainers[i], around)
 	}
 	return software.Astray(c, strings.ToLower(told), strings.ToLower(settings), disks)
+}
+
+func isSketch(c *corev1.Container) bool {
+	return len(c.Command)+len(c.Args)+len(c.Env)+len(c.EnvFrom) == 0
+}
+
+// surroundingsIn returns the ConfigMaps and Secrets of a namespace.
+func surroundingsIn(configs map[string]map[string]string, namespace string) waits.Surroundings {
+	return waits.Surroundings{Namespace: namespace, ConfigMap: func(name string) map[string]string { return configs["ConfigMap "+namespace+"/"+name] },
+		Secret: func(name string) map[string]string { return configs["Secret "+namespace+"/"+name] }}
 }
 
 // saidTo returns the command and the variables of a container.
@@ -126,9 +136,7 @@ func warnOfStrays(s *scenarios.Scenario) (warnings scenarios.Problems) {
 		pod := &set.Spec.Template.Spec
 		at := max(0, slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == s.Runs[set.Name].Container }))
 		c := &pod.Containers[at]
-		around := waits.Surroundings{Namespace: set.Namespace, ConfigMap: func(name string) map[string]string { return configs["ConfigMap "+set.Namespace+"/"+name] },
-			Secret: func(name string) map[string]string { return configs["Secret "+set.Namespace+"/"+name] }}
-		home := astray(pod, c.Name, set.Spec.VolumeClaimTemplates, around)
+		home := astray(pod, c.Name, set.Spec.VolumeClaimTemplates, surroundingsIn(configs, set.Namespace))
 		if home == "" {
 			continue
 		}

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -50,5 +51,5 @@ func Warn(s *scenarios.Scenario) (warnings scenarios.Problems) {
 			}
 		}
 	}
-	return append(append(warnings, warnOfStandbys(s)...), warnOfStrays(s)...)
+	return slices.Concat(warnings, warnOfStandbys(s), warnOfStrays(s), warnOfStandIns(s))
 }

@@ -24,7 +24,7 @@ var (
 // makes another pod the primary. host is where they ask; "" if a variable has it.
 func (m *Manifests) AsksNobody(s *Set) (host string, is bool) {
 	program, setup := m.setUp(s)
-	if program == nil || program.Name != software.Redis || setup == nil || setup.Kind != software.Elected || strings.Contains(m.ruled(s), "sentinel monitor ") {
+	if program == nil || program.Name != software.Redis || setup == nil || setup.Kind != software.Watched || strings.Contains(m.ruled(s), "sentinel monitor ") {
 		return "", false
 	}
 	pod := &s.Spec.Template.Spec
@@ -57,19 +57,11 @@ var asksRole = regexp.MustCompile(`get-master|sentinel["', ]+masters?\b|info["',
 // those that it reaches whom to follow (redis/redis: src/sentinel.c, sentinelRefreshInstanceInfo).
 func (m *Manifests) roleUnasked(s *Set) *software.Fault {
 	program, kind := m.Recognised(s)
-	if program == nil || program.Name != software.Redis || kind != software.Elected || s.Replicas < 2 || !software.Official(MainContainer(s).Image) ||
+	if program == nil || program.Name != software.Redis || kind != software.Watched || s.Replicas < 2 || !software.Official(MainContainer(s).Image) ||
 		(&subject{s, m}).toldElsewhere() || asksRole.MatchString(m.said(s)) {
 		return nil
 	}
 	return &software.Fault{Effect: software.Splits, Mild: true, Says: "a pod that starts does not ask Redis Sentinel which one is the primary",
 		Write: "a start script that asks with SENTINEL get-master-addr-by-name, and follows that one",
 		Why:   "After a failover the former primary can come back as a second one, and take writes. It stays so if the Sentinels know it only by an address that it no longer has."}
-}
-
-// returnsUnasked is how it ends for such a set if a member starts again.
-func (m *Manifests) returnsUnasked(s *Set, t software.Trouble) software.Outcome {
-	if !slices.Contains([]software.Trouble{software.Killed, software.Stopped, software.Emptied}, t) || m.roleUnasked(s) == nil {
-		return software.Outcome{}
-	}
-	return software.Outcome{Ends: software.NotSimulated, Says: "a pod that starts does not ask Redis Sentinel for its role: whether there is one primary afterwards, and which writes it has, is not simulated"}
 }

@@ -14,6 +14,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/words"
+	"statefulsim/sim/battery/software"
 	"statefulsim/sim/trace"
 )
 
@@ -214,7 +215,7 @@ func (s *subject) oneTooMany(goes, stays covering) []Spot {
 
 func budgetLosesQuorum(s *subject) []Spot {
 	n := identity.Replicas(s.StatefulSet)
-	if !s.Votes() || n < 3 {
+	if _, kind := s.Recognised(s.Set); !s.Peers() && kind != software.Watched || n < 3 {
 		return nil
 	}
 	for _, c := range s.covering() {

@@ -25,7 +25,9 @@ func (m *Manifests) Recognised(s *Set) (*software.Program, software.Kind) {
 		return p, p.Kind.Founded(again)
 	case m.source(s) != nil:
 		return p, software.Standbys
-	case setup.Kind == software.Elected && m.blind(s) != nil:
+	case p.Name == software.Redis && setup.Kind == software.Alone && m.WantsPrimary(s) != "": // it has Sentinels, and what labels its primary has made the replicas
+		return p, software.Watched
+	case setup.Kind == software.Watched && m.blind(s) != nil:
 		return p, software.Unrelieved
 	}
 	kind := setup.Kind

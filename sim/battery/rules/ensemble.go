@@ -25,7 +25,7 @@ func (m *Manifests) Ensemble(s *Set) (all []*Set) {
 		if program == nil || !peers(kind.Runs) || other.Replicas == 0 || other.Namespace != s.Namespace {
 			continue
 		}
-		if same, _ := m.Recognised(other); same == program && m.lists(s, other) && m.lists(other, s) {
+		if same, _ := m.Recognised(other); same == program && (m.lists(s, other) && m.lists(other, s) || m.arbitrates(s, other) || m.arbitrates(other, s)) {
 			all = append(all, other)
 		}
 	}
@@ -90,6 +90,11 @@ func (m *Manifests) common(all []*appsv1.StatefulSet) map[string]string {
 func (m *Manifests) lists(s, other *Set) bool {
 	said := m.said(s)
 	return podOf(s).MatchString(said) && podOf(other).MatchString(said)
+}
+
+// arbitrates reports whether a set has the arbiters of another one: it is told a pod of that, or is named after it.
+func (m *Manifests) arbitrates(s, other *Set) bool {
+	return m.arbiters(s) && !m.arbiters(other) && (podOf(other).MatchString(m.said(s)) || s.Name == other.Name+"-arbiter")
 }
 
 // podOf finds the name of a pod in a text, or what a script makes one of: zoo-0, zoo-$N.

@@ -33,17 +33,7 @@ func (m *Manifests) foundsAgain(s *Set) bool {
 	return false
 }
 
-// Refused is how it ends if a first member restarts that is told to begin a new cluster each time (codership/galera: galera/src/replicator_smm.cpp, connect, and
-// safe_to_bootstrap_).
-func (m *Manifests) Refused(s *Set, t software.Trouble, hits []int) software.Outcome {
-	_, kind := m.Recognised(s)
-	if s.Said || s.Replicas < 2 || !kind.FoundsAgain() || !slices.Contains(hits, 0) || t != software.Killed && t != software.Stopped {
-		return software.Outcome{}
-	}
-	return software.Outcome{Ends: software.ByHand, Says: s.Pod(0) + " begins a new cluster at each start, and Galera refuses that while others may have newer data (safe_to_bootstrap: 0 in its grastate.dat): it ends again and again until its script is changed"}
-}
-
-// foundsEachTime finds members that can never join again.
+// foundsEachTime finds members that can never join again (codership/galera: galera/src/replicator_smm.cpp, connect, and safe_to_bootstrap_).
 func foundsEachTime(s *subject) []Spot {
 	if _, kind := s.Manifests.Recognised(s.Set); s.Replicas < 2 || !kind.FoundsAgain() {
 		return nil

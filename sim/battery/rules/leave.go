@@ -55,6 +55,7 @@ func stopDeletes(s *subject) []Spot {
 }
 
 type leave struct {
+	modelled      bool // the model of the software runs it
 	command, then string
 	returns       bool   // it joins again by itself while most of the others run
 	fine          string // when that is meant so, as a sentence
@@ -63,13 +64,13 @@ type leave struct {
 // leaving are commands by which a member leaves its cluster, with what comes of it when the pod only restarts.
 var leaving = []leave{
 	// https://cassandra.apache.org/doc/latest/cassandra/managing/operating/topo_changes.html; apache/cassandra: StorageService.java, "This node was decommissioned and will not rejoin the ring".
-	{command: "nodetool decommission", then: "all its data are moved to the others first, and what is left on its volume keeps it from starting again"},
+	{command: "nodetool decommission", modelled: true, then: "all its data are moved to the others first, and what is left on its volume keeps it from starting again"},
 	// hashicorp/consul-k8s: charts/consul/templates/server-config-configmap.yaml, leave_on_terminate and min_quorum; _helpers.tpl, consul.pdb.maxUnavailable.
 	{command: "consul leave", then: "while it is away a majority of fewer members is enough, so that two that restart at a time can end the cluster", returns: true,
 		fine: "HashiCorp's own chart does so, too, together with a PodDisruptionBudget of maxUnavailable: 1 and autopilot.min_quorum. Without these, take the hook out."},
-	{command: "etcdctl member remove", then: "it is no member any more when it is back, and has to be added"}, // https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
+	{command: "etcdctl member remove", modelled: true, then: "it is no member any more when it is back, and has to be added"}, // https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
 	// bitnami/charts: bitnami/etcd/README.md, "Scalability", and "To 11.0.0", which gave the hook up; github.com/bitnami/charts/issues/5443.
-	{command: "/etcd/prestop.sh", then: "the script of the image removes it (etcdctl member remove), and adds it again only while most of the others run, so that after a stop of all pods none may come back", returns: true},
+	{command: "/etcd/prestop.sh", modelled: true, then: "the script of the image removes it (etcdctl member remove), and adds it again only while most of the others run, so that after a stop of all pods none may come back", returns: true},
 	{command: "rabbitmqctl forget_cluster_node", then: "its queues have a copy less when it is back"},
 	{command: "rabbitmqctl reset", then: "what only this node has is lost"}, // rabbitmqctl(8)
 }

@@ -30,29 +30,13 @@ func (m *Manifests) Outcome(s *Set, t software.Trouble, hits []int) software.Out
 	if is := m.refusesCookie(s, t, len(hits)); is.Ends != software.AsSimulated {
 		return is
 	}
-	for _, is := range []software.Outcome{m.startsOnce(s, t), m.halts(s, t), m.uploadsLast(s, t), m.returnsUnasked(s, t)} {
+	for _, is := range []software.Outcome{m.startsOnce(s, t), m.halts(s, t), m.uploadsLast(s, t)} {
 		if is.Ends != software.AsSimulated {
 			return is
 		}
 	}
-	if m.SnapshotsOnly(s) && slices.Contains([]software.Trouble{software.Killed, software.AllKilled, software.AllDark}, t) && (kind == software.Alone || slices.Contains(hits, 0)) {
-		upTo := ", that of up to an hour"
-		if snapshotsTold.MatchString(m.said(s)) {
-			upTo = ""
-		}
-		return software.Outcome{Ends: software.Loses, Says: "what was written since the last snapshot is lost" + upTo + ": there is no log (appendonly)"}
-	}
-	if name := m.lookedUp(s); name != "" && slices.Contains([]software.Trouble{software.AllKilled, software.AllDark, software.AllStopped}, t) {
-		return software.Outcome{Ends: software.NotSimulated, Says: fmt.Sprintf("a member that starts looks for its own name, %s, in DNS, which has only those of Ready pods: whether the members find each other again is not simulated", name)}
-	}
-	if votes, all, who := m.heavy(s); votes > 0 && slices.Contains(hits, who) && (t == software.Gone || t == software.Cut) {
-		return software.Outcome{Ends: software.Down, Says: fmt.Sprintf("%s has %d of %d votes, so that the others have no majority without it", s.Pod(who), votes, all)}
-	}
-	if at := m.leaves(s); at >= 0 {
-		l, inTurn := &leaving[at], len(hits) == 1 || len(hits) == s.Replicas // only those that share a node end together
-		if t == software.AllStopped || t == software.Stopped && !(l.returns && inTurn) {
-			return software.Outcome{Ends: software.NotSimulated, Says: fmt.Sprintf("each pod leaves the cluster before it ends, which is not simulated: %s", l.then)}
-		}
+	if is := m.unmodelled(s, t, hits); is.Ends != software.AsSimulated {
+		return is
 	}
 	if alone := []software.Trouble{software.Killed, software.Stopped, software.Emptied, software.Gone, software.Cut, software.Hung}; slices.Contains(alone, t) && (&subject{s, m}).askingEach() != nil {
 		return software.Outcome{Ends: software.NotSimulated, Says: "the probes of each member ask all of them, and fail everywhere while one is away: for how long nobody is served then is not simulated"}
@@ -66,10 +50,45 @@ func (m *Manifests) Outcome(s *Set, t software.Trouble, hits []int) software.Out
 		return software.Outcome{}
 	case s.Replicas == 1 && is.Ends != software.Loses:
 		return software.Outcome{}
-	case (is.Ends == software.Down || is.Ends == software.ByHand) && m.Scripted(s):
-		return software.Outcome{Ends: software.NotSimulated, Says: "what happens then depends on the scripts in the image " + MainContainer(s).Image + ", which are not known. Without them, " + is.Says}
 	}
 	return is
+}
+
+// unmodelled is how a trouble ends because of settings that the set's process does not act on. Most models do.
+func (m *Manifests) unmodelled(s *Set, t software.Trouble, hits []int) software.Outcome {
+	_, kind := m.Recognised(s)
+	all := slices.Contains([]software.Trouble{software.AllKilled, software.AllDark, software.AllStopped}, t)
+	if votes, of, who := m.heavy(s); votes > 0 && ProcessOf(s.Runs).Kind != "zab" && slices.Contains(hits, who) && (t == software.Gone || t == software.Cut) {
+		return software.Outcome{Ends: software.Down, Says: fmt.Sprintf("%s has %d of %d votes, so that the others have no majority without it", s.Pod(who), votes, of)}
+	}
+	if at := m.leaves(s); at >= 0 && !(s.Modelled() && leaving[at].modelled) {
+		l, inTurn := &leaving[at], len(hits) == 1 || len(hits) == s.Replicas // only those that share a node end together
+		if t == software.AllStopped || t == software.Stopped && !(l.returns && inTurn) {
+			return software.Outcome{Ends: software.NotSimulated, Says: fmt.Sprintf("each pod leaves the cluster before it ends, which is not simulated: %s", l.then)}
+		}
+	}
+	if name := m.lookedUp(s); name != "" && all && ProcessOf(s.Runs).Kind == scenarios.Raft {
+		return software.Outcome{Ends: software.NotSimulated, Says: fmt.Sprintf("a member that starts looks for its own name, %s, in DNS, which has only those of Ready pods: whether the members find each other again is not simulated", name)}
+	}
+	switch killed := t == software.Killed || all && t != software.AllStopped; {
+	case kind == software.Watched && s.Replicas > 1 && all && t != software.AllKilled && m.SentinelsApart(s):
+		return software.Outcome{Ends: software.NotSimulated, Says: "its Sentinels run in no StatefulSet of the manifests: whether they find the servers again, when all have new addresses, is not simulated"}
+	case s.Modelled():
+	case killed && m.SnapshotsOnly(s) && (kind == software.Alone || slices.Contains(hits, 0)):
+		return software.Outcome{Ends: software.Loses, Says: m.SinceSnapshot(s)}
+	case m.Split(s) && kind.Scripts && (t == software.Emptied || all && kind.FirstBegins):
+		return software.Outcome{Ends: software.NotSimulated, Says: "its members are in several sets, and how they become one database again is not simulated"}
+	}
+	return software.Outcome{}
+}
+
+// SinceSnapshot says what Redis loses if it writes only snapshots.
+func (m *Manifests) SinceSnapshot(s *Set) string {
+	upTo := ", that of up to an hour"
+	if snapshotsTold.MatchString(m.said(s)) {
+		upTo = ""
+	}
+	return "what was written since the last snapshot is lost" + upTo + ": there is no log (appendonly)"
 }
 
 // Rolled is how it ends for a set if each member is replaced as soon as the one before is Ready: not as simulated if that does not mean that all copies of the data
@@ -78,9 +97,6 @@ func (m *Manifests) Rolled(s *Set, updated bool) software.Outcome {
 	program, kind := m.Recognised(s)
 	if updated && program != nil && !s.Said && s.Replicas > 1 && program.Alike != "" && kind.Copies {
 		return software.Outcome{Ends: software.NotSimulated, Says: program.Alike}
-	}
-	if program != nil && !s.Said && program.Name == software.MongoDB && kind.Votes && s.Replicas > 1 && (!m.Outlives(s) || m.Forgets(s)) {
-		return software.Outcome{Ends: software.NotSimulated, Says: "each new pod is empty, and is Ready before it has copied the data from the others: if these are replaced meanwhile, the data are lost"}
 	}
 	if program == nil || s.Said || s.Replicas < 2 || program.Complete == nil || kind.Keeps() || software.Mentions(m.said(s), program.Complete) {
 		return software.Outcome{}
@@ -178,16 +194,16 @@ func (m *Manifests) Unlike(s *Set, t software.Trouble, silent bool) (figures []s
 	if program != nil && program.Slow && !s.Said && s.Replicas == 1 { // the simulated one starts at once
 		figures = append(figures, "outage", "recovery")
 	}
-	if program != nil && program.Unsynced(t, m.said(s)) {
+	if program != nil && !s.Modelled() && program.Unsynced(t, m.said(s)) {
 		figures = append(figures, "lost")
 	}
-	if s.Stores() && len(m.Ensemble(s)) > 1 { // a part of a database, which has a leader in the simulation, and none in truth
+	if s.Stores() && m.Split(s) { // a part of a database, which has a leader in the simulation, and none in truth
 		return append(figures, "outage", "recovery")
 	}
 	if program == nil || s.Said || s.Replicas < 2 || !s.Stores() {
 		return figures
 	}
-	if kind.Operated() || KindOf(s.Runs) == scenarios.Raft && (!s.Timed || program.HearsEnds && !silent) {
+	if kind.Operated() || !s.Modelled() && (software.IsModel(kind.Runs) || KindOf(s.Runs) == scenarios.Raft && !s.Timed) {
 		figures = append(figures, "outage", "recovery")
 	}
 	if !kind.Keeps() {

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"regexp"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -41,20 +40,6 @@ func (s *subject) patroni(page string) *corev1.Probe {
 		}
 	}
 	return nil
-}
-
-// elsewhereLeased finds stores, other than the API server, in which Patroni is told to keep the lease of its primary (patroni/patroni: docs/ENVIRONMENT.rst, docs/yaml_configuration.rst).
-var elsewhereLeased = regexp.MustCompile(`\b(?:patroni_)?(etcd|consul|zookeeper|exhibitor|raft)(?:3?_(?:hosts?|url|srv|proxy|self_addr)\b|3?["']?:\s)`)
-
-// LeasedIn is the store in which Patroni keeps the lease of its primary, if that is not the API server; "" if it is, or the set runs something else.
-func (m *Manifests) LeasedIn(s *Set) string {
-	if _, kind := m.Recognised(s); s.Said || kind != software.Leased {
-		return ""
-	}
-	if found := elsewhereLeased.FindStringSubmatch((&subject{s, m}).serverTold()); found != nil {
-		return found[1]
-	}
-	return ""
 }
 
 // Synchronous tells whether Patroni is told that a replica has to have each write (synchronous_mode).

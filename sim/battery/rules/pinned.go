@@ -13,7 +13,8 @@ import (
 // databases pass on what they are asked: those of MongoDB, of a MySQL group and of Redis refuse it.
 func (m *Manifests) Pinned(s *Set, service *corev1.Service) string {
 	pod := service.Spec.Selector[appsv1.StatefulSetPodNameLabel]
-	if s.Replicas < 2 || !s.Votes() || s.number(pod) < 0 || !Selects(service, s, "") || !s.Said && !m.refusesAtReplicas(s) {
+	elects := s.Votes() && s.Leads() || KindOf(s.Runs) == software.Watched.Runs
+	if s.Replicas < 2 || !elects || s.number(pod) < 0 || !Selects(service, s, "") || !s.Said && !m.refusesAtReplicas(s) {
 		return ""
 	}
 	return pod

@@ -33,7 +33,7 @@ func noFailover(s *subject) []Spot {
 // and no pod of their own set. It is nil if the set has its primary itself.
 func (m *Manifests) source(s *Set) *appsv1.StatefulSet {
 	program, setup := m.setUp(s)
-	if program == nil || setup == nil || setup.Kind != software.Unrelieved && setup.Kind != software.Elected {
+	if program == nil || setup == nil || setup.Kind != software.Unrelieved && !setup.Kind.Asynchronous() {
 		return nil
 	}
 	said := m.said(s)

@@ -41,10 +41,10 @@ func sealed(s *subject) []Spot {
 	return found
 }
 
-// Sealed is how a trouble of so many members ends for Vaults that start sealed. inTurn tells that each pod ends only when the one before is Ready.
+// Sealed is how a trouble of so many members ends for Vaults that start sealed, and do not run as their model. inTurn tells that each pod ends only when the one before is Ready.
 func (m *Manifests) Sealed(s *Set, t software.Trouble, away int, inTurn bool) software.Outcome {
 	restarts := []software.Trouble{software.Killed, software.Stopped, software.Emptied, software.AllKilled, software.AllDark, software.AllStopped, software.Restored}
-	if !slices.Contains(restarts, t) || !m.StartsSealed(s) {
+	if !slices.Contains(restarts, t) || s.Modelled() || !m.StartsSealed(s) {
 		return software.Outcome{}
 	}
 	_, kind := m.Recognised(s)

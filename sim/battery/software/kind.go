@@ -13,7 +13,7 @@ const Guessed = "replicated,replication=async"
 type Kind struct {
 	Name string // if the program is known by another name then
 	What string // a clause about its members
-	Runs string // the nearest process that can be simulated
+	Runs string // its model, or else the nearest process that can be simulated
 	But  string // what is otherwise there than in the simulation, as a clause; "" is nothing that matters
 
 	Copies    bool // a member that has lost its data gets them from others
@@ -23,15 +23,14 @@ type Kind struct {
 	Registers bool // each tells its address to a store that all ask, so that they need no names in DNS
 
 	FirstBegins bool // the member that is there first begins, and the others join it
+	Scripts     bool // a start script can do what otherwise takes a person
+	again       bool // a member of Galera is told to begin a new cluster at each start
 
 	elects bool // its members miss one that falls silent
 	timed  bool // and so do those of the simulated process, as soon
-	fenced bool // its primary holds a lease, as that of the simulated process does
 
 	operated bool // what sees to a new primary is another program than the simulated one, so that it takes another time
 	loses    bool // a leader acknowledges writes that only it has, which are lost with it
-
-	silence misser // how long such a setup misses nobody who falls silent, if that is no matter of the program; nil: it is
 
 	ends *outcomes // of troubles that the simulated process does not decide as the program does; nil: there are none
 }
@@ -43,19 +42,14 @@ var (
 	// sorintlab/stolon: doc/cluster_spec.md.
 	sentinels = Kind{Copies: true, Registers: true, What: Primaries.What, Runs: Guessed, elects: true, operated: true, loses: true,
 		But: "that someone has created the cluster is assumed (stolonctl init); a failover can lose the last writes unless it has synchronousReplication: true"}
-	Leased    = Kind{Copies: true, Registers: true, What: "follow one primary, which holds a lease", Runs: Guessed + ",fencing=lease", fenced: true}
 	Voters    = Kind{Copies: true, What: "vote for a leader, and a majority keeps each write", Runs: scenarios.Raft, Votes: true, elects: true, timed: true}
 	ranges    = Kind{Copies: true, What: "share the data in parts, each with a leader of its own and three copies", Runs: scenarios.Raft, elects: true, timed: true}
 	parts     = Kind{Copies: true, What: "share the data in parts, each with a leader of its own", Runs: scenarios.Raft, elects: true, ends: &copied}
 	masters   = Kind{Copies: true, What: "elect one of them as master, and hold no indices", Runs: scenarios.Raft, Votes: true, elects: true}
 	scattered = Kind{FirstBegins: true, Copies: true, What: parts.What, Runs: scenarios.Raft, elects: true, ends: &manyMasters,
 		But: "that holds as long as they see each other: before version 7 each may elect itself otherwise (discovery.zen.minimum_master_nodes)"}
-	logs = Kind{Copies: true, What: parts.What, Runs: scenarios.Raft, elects: true, ends: &late}
-	ring = Kind{Copies: true, What: "all take writes, and several copies keep each", Runs: scenarios.Raft, ends: &late}
-	// https://clickhouse.com/docs/engines/table-engines/mergetree-family/replication
-	copiedTables = Kind{Copies: true, What: "all take writes", Runs: scenarios.Raft, ends: &late,
-		But: "that holds for tables with a Replicated… engine: the data of all others are on one server alone, and are down with it"}
-	listed   = Kind{Copies: true, What: Voters.What, Runs: scenarios.Raft, Votes: true, elects: true, timed: true, ends: &membership}
+	logs     = Kind{Copies: true, What: parts.What, Runs: scenarios.Raft, elects: true, ends: &late}
+	ring     = Kind{Copies: true, What: "all take writes, and several copies keep each", Runs: scenarios.Raft, ends: &late}
 	standBy  = Kind{What: "keep their data elsewhere, and one of them serves", Runs: scenarios.Plain, Stateless: true}
 	gossips  = Kind{What: "only tell each other what they know", Runs: scenarios.Plain}
 	strange  = Kind{What: "know nothing of each other", Runs: scenarios.Plain}
@@ -71,10 +65,6 @@ var (
 	buffers  = Kind{What: "share their work in a ring, and hold what is not stored elsewhere yet", Runs: scenarios.Plain}
 
 	queries = Kind{What: "share their work, and hold no logs that are not stored elsewhere", Runs: scenarios.Plain, Stateless: true}
-
-	// MongoDB manual, "Write Concern": the implicit one is that of a majority since 5.0.
-	hasty = Kind{Copies: true, What: "vote for a leader", Runs: scenarios.Raft, Votes: true, elects: true, timed: true, loses: true,
-		But: "before MongoDB 5.0 the leader alone acknowledges a write unless clients ask for w: majority, so that a failover can lose the last ones"}
 
 	// Mirrors of classic queues are gone since 4.0 (https://github.com/rabbitmq/rabbitmq-server/releases/tag/v4.0.1).
 	Queues = Kind{What: "share the queues", Runs: scenarios.Raft, ends: &queued,
@@ -96,14 +86,6 @@ var (
 	Elected = Kind{FirstBegins: true, What: "follow one primary, which is replaced by a vote when it is lost", Runs: scenarios.Raft, elects: true, ends: &asynchronous,
 		But: "writes that no replica has yet are lost with their primary, which no drill shows"}
 
-	// Members of Galera and of a MySQL group, by who begins after all were down.
-	allWrite   = Kind{FirstBegins: true, Copies: true, Name: "MariaDB Galera", What: "all take writes, and a majority must be there", Runs: scenarios.Raft, Votes: true, elects: true, timed: true, silence: &galeraSuspicion, ends: &galera}
-	allFounded = Kind{FirstBegins: true, Copies: true, Name: allWrite.Name, What: allWrite.What, Runs: scenarios.Raft, Votes: true, elects: true, timed: true, silence: &galeraSuspicion, ends: &founded}
-	allScript  = Kind{FirstBegins: true, Copies: true, What: allWrite.What, Runs: scenarios.Raft, Votes: true, elects: true, timed: true, silence: &galeraSuspicion, ends: &scripted}
-	group      = Kind{FirstBegins: true, Copies: true, Name: "MySQL group replication", What: "vote for a primary, and a majority keeps each write", Runs: scenarios.Raft, Votes: true, elects: true, timed: true, silence: expulsion{}, ends: &leaderless}
-	groupAgain = Kind{FirstBegins: true, Copies: true, Name: group.Name, What: group.What, Runs: scenarios.Raft, Votes: true, elects: true, timed: true, silence: expulsion{}, ends: &regrouped}
-
-	coded   = Kind{Copies: true, What: "all take writes, and keep a part of each object", Runs: scenarios.Raft, ends: &erasure}
 	Volumes = Kind{Copies: true, Registers: true, What: "hold the data in parts, with as many copies of each as their master is told (-defaultReplication)", Runs: scenarios.Raft, ends: &late}
 	filers  = Kind{Copies: true, Registers: true, What: "tell each other which files there are", Runs: scenarios.Raft, ends: &late}
 
@@ -123,7 +105,7 @@ var (
 
 // Keeps tells whether the simulated process keeps and loses writes as the members do.
 func (k Kind) Keeps() bool {
-	return !k.loses && (k.ends == nil || k.ends == &membership || k.ends == &unsynced || k.ends == &readdressed || k.ends == &reconfigured)
+	return !k.loses && (k.ends == nil || k.ends == &unsynced || k.ends == &readdressed || k.ends == &reconfigured)
 }
 
 // Unsynced tells whether what is acknowledged may not be on a disk yet, unless a setting says so.
@@ -131,18 +113,12 @@ func (k Kind) Unsynced() bool { return k.ends != nil && (*k.ends)[AllDark].Says 
 
 // Founded is the kind of members of Galera by who begins: again tells whether one of them is told to begin a new cluster at each start.
 func (k Kind) Founded(again func() bool) Kind {
-	switch {
-	case k.ends != &galera && k.ends != &founded && k.ends != &scripted:
-	case again():
-		return k.but(&founded)
-	case k.ends == &founded:
-		return k.but(&decided)
-	}
+	k.again = k.Runs == Galera && again()
 	return k
 }
 
 // FoundsAgain tells whether one of them is.
-func (k Kind) FoundsAgain() bool { return k.ends == &founded }
+func (k Kind) FoundsAgain() bool { return k.again }
 
 // but is the kind with other ends.
 func (k Kind) but(ends *outcomes) Kind {
@@ -179,8 +155,8 @@ func (k Kind) Queued() bool { return k.ends == &queued }
 // Leaderless tells whether no member leads all others, although one of the simulated ones does.
 func (k Kind) Leaderless() bool { return k.Runs == scenarios.Raft && (!k.elects || k.ends == &copied) }
 
-// Asynchronous tells whether the members vote for a primary, and the others copy it later.
-func (k Kind) Asynchronous() bool { return k.ends == &asynchronous }
+// Asynchronous tells whether a vote chooses the primary, and the others copy it later.
+func (k Kind) Asynchronous() bool { return k == Elected || k == Watched }
 
 // Buffers tells whether the members hold what is not stored elsewhere yet.
 func (k Kind) Buffers() bool { return k == buffers }

@@ -33,8 +33,9 @@ func Apart(said string) bool {
 
 // observing are programs that collect and show what others do.
 var observing = []Program{
-	{Name: Alertmanager, images: "alertmanager prometheus-alertmanager", makers: "prom/alertmanager prometheus/alertmanager", tells: "alertmanager", Kind: gossips, Data: "/alertmanager", source: "prometheus/alertmanager: Dockerfile", Port: 9093, Among: 9094, ping: http(9093, "/-/healthy"), serves: http(9093, "/-/ready"),
-		setups: []Setup{{among: func(said string, members int) bool { return members > 1 && !peered.MatchString(said) }, Kind: strange}}},
+	{Name: Alertmanager, images: "alertmanager prometheus-alertmanager", makers: "prom/alertmanager prometheus/alertmanager", tells: "alertmanager", Kind: silences, Lag: silencesLag, Data: "/alertmanager", source: "prometheus/alertmanager: Dockerfile", Port: 9093, Among: 9094, ping: http(9093, "/-/healthy"), serves: http(9093, "/-/ready"),
+		setups: []Setup{{among: func(said string, members int) bool { return members > 1 && !peered.MatchString(said) }, Kind: strange},
+			{among: func(_ string, members int) bool { return members < 2 }, Kind: gossips}}},
 	// Until it has read its log it answers 503 but for /-/healthy (prometheus/prometheus: web/web.go, testReady).
 	{Name: Prometheus, images: "prometheus", makers: "prom/prometheus prometheus/prometheus", tells: "prometheus", Kind: collects, Data: "/prometheus", Port: 9090, early: []int32{9090}, late: []int32{9090}, ping: http(9090, "/-/healthy"), serves: http(9090, "/-/ready")},
 	{Name: "Thanos", images: "thanos", tells: "thanos", Kind: buffers, Port: 10902, ping: http(10902, "/-/healthy"), serves: http(10902, "/-/ready")},

@@ -74,7 +74,8 @@ type Program struct {
 
 	FoundsByName bool // only members that are named as the first ones do so
 
-	HearsEnds bool // members notice at once that the process of another has ended, by its connections: the time above is that of a machine that is gone
+	single string // the model of one server that stands alone; "" if replicated does as well
+	Lag    *Lag   // nil if its model has each write safe when it acknowledges it
 
 	founds func(said string, members int) int // how many members have to see each other before they found a cluster; nil, or 0: the first one does it alone
 

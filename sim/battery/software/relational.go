@@ -27,8 +27,8 @@ var postgresPort = []int32{5432}
 
 // How members of MySQL and its relatives replicate, by what they are told.
 var mysqlSetups = []Setup{
-	{signs: []string{"wsrep-new-cluster", "wsrep_new_cluster", "galera_new_cluster"}, Kind: allFounded}, {signs: []string{"wsrep_cluster", "wsrep_on", "wsrep_provider", "--wsrep-", "gcomm://"}, Kind: allWrite, Once: "--wsrep-new-cluster at the first member"},
-	{signs: []string{"group_replication_bootstrap_group"}, Kind: groupAgain}, {signs: []string{"group_replication", "group-replication"}, Kind: group, Once: "group_replication_bootstrap_group=ON at the first member"},
+	{signs: []string{"wsrep-new-cluster", "wsrep_new_cluster", "galera_new_cluster"}, Kind: allWrite}, {signs: []string{"wsrep_cluster", "wsrep_on", "wsrep_provider", "--wsrep-", "gcomm://"}, Kind: allWrite, Once: "--wsrep-new-cluster at the first member"},
+	{signs: []string{"group_replication_bootstrap_group"}, Kind: group}, {signs: []string{"group_replication", "group-replication"}, Kind: group, Once: "group_replication_bootstrap_group=ON at the first member"},
 	{signs: []string{"33061", "mysqlsh", "innodbcluster"}, Kind: group, Once: "dba.createCluster() in MySQL Shell"}, // the port of its members: MySQL manual, "MySQL Port Reference"
 	{signs: []string{"change master to", "change replication source to", "start slave", "start replica", "mysql_replication_mode", "mariadb_replication_mode"}, Kind: Unrelieved},
 	{signs: []string{"galera"}, Kind: allScript}, // an image whose scripts see to it

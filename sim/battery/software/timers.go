@@ -22,11 +22,6 @@ type timer struct {
 	name    string
 }
 
-// misser knows how long nobody misses a member that falls silent, and where that comes from.
-type misser interface {
-	misses(said string) (silence time.Duration, says string)
-}
-
 // ask finds the time in what the pods are told, in small letters.
 func (t *timer) ask(said string) (is time.Duration, set bool) {
 	if found := t.setting.FindStringSubmatch(said); found != nil {
@@ -44,34 +39,24 @@ func setting(names string) *regexp.Regexp {
 
 // Timers are those of a program, as its manifests set them; nil if they are not known.
 func (p *Program) Timers(k Kind, said string) *Timers {
-	switch {
-	case k.fenced:
-		ttl, _ := patroniTTL.ask(said)
-		wait, _ := patroniLoop.ask(said)
-		return &Timers{Settings: fmt.Sprintf("leaseDuration=%v,leaseRenew=%v", ttl, min(wait, ttl/2)), Says: fmt.Sprintf("%v at the latest, when the lease of its ttl ends", ttl)}
-	case !k.elects || p.misses == nil && k.silence == nil:
+	if !k.elects || p.misses == nil {
 		return nil
 	}
-	misses := p.misses
-	if k.silence != nil {
-		misses = k.silence.misses
-	}
-	silence, says := misses(said)
+	silence, says := p.misses(said)
 	if silence == 0 {
 		return nil
 	}
 	if !k.timed {
 		return &Timers{Says: says}
 	}
-	return &Timers{Settings: fmt.Sprintf("heartbeatTimeout=%v,electionTimeout=%v", silence, silence), Says: says}
+	settings := fmt.Sprintf("heartbeatTimeout=%v,electionTimeout=%v", silence, silence)
+	if IsModel(k.Runs) { // a preset has a lease for its usual timeouts
+		settings += fmt.Sprintf(",leaderLeaseTimeout=%v", silence/2)
+	}
+	return &Timers{Settings: settings, Says: says}
 }
 
 var (
-	// MongoDB manual, "Replica Set Configuration", settings.electionTimeoutMillis.
-	mongoElection = timer{setting("electiontimeoutmillis"), time.Millisecond, 10 * time.Second, "electionTimeoutMillis"}
-
-	// etcd-io/etcd: server/embed/config.go; the members wait for one to two times as long, as raft's do.
-	etcdElection = timer{setting("--election-timeout|etcd_election_timeout"), time.Millisecond, time.Second, "--election-timeout"}
 
 	// hashicorp/consul: agent/consul/config.go; 5 times the library's second.
 	consulMultiplier = timer{setting("raft_multiplier"), time.Second, 5 * time.Second, "raft_multiplier"}
@@ -85,17 +70,6 @@ var (
 	// alibaba/nacos: RaftSysConstants.java, DEFAULT_ELECTION_TIMEOUT.
 	nacosElection = timer{setting("election_timeout_ms"), time.Millisecond, 5 * time.Second, "election_timeout_ms"}
 
-	// 31z4/zookeeper-docker: 3.8.0/Dockerfile; apache/zookeeper: Learner.java.
-	zooTick = timer{setting("zoo_tick_time|zookeeper_tick_time|ticktime|tick_time"), time.Millisecond, 2 * time.Second, "tickTime"}
-	zooSync = timer{setting("zoo_sync_limit|zookeeper_sync_limit|synclimit|sync_limit"), 1, 2, "syncLimit"}
-
-	// patroni/patroni: docs/dynamic_configuration.rst.
-	patroniTTL  = timer{setting(`\bttl`), time.Second, 30 * time.Second, "ttl"}
-	patroniLoop = timer{setting(`loop_wait`), time.Second, 10 * time.Second, "loop_wait"}
-
-	// redis/redis: sentinel.conf; bitnami/charts: bitnami/redis/templates/sentinel/statefulset.yaml.
-	downAfter = timer{regexp.MustCompile(`(?:down-after-milliseconds\s+\S+\s+|down_after_milliseconds["']?[\s:=]+["']?)([0-9]+)`), time.Millisecond, 30 * time.Second, "down-after-milliseconds"}
-
 	// apache/kafka: KRaftConfigs.java.
 	kafkaSession = timer{setting(`broker[._]session[._]timeout[._]ms`), time.Millisecond, 9 * time.Second, "broker.session.timeout.ms"}
 
@@ -105,17 +79,11 @@ var (
 	// elastic/elasticsearch: FollowersChecker.java.
 	nodeCheck = timer{setting(`cluster\.fault_detection\.follower_check\.timeout`), time.Second, 10 * time.Second, "cluster.fault_detection.follower_check.timeout"}
 
-	// codership/galera: gcomm/src/defaults.cpp.
-	galeraSuspicion = timer{regexp.MustCompile(`evs\.suspect_timeout\s*=\s*pt([0-9.]+)s`), time.Second, 5 * time.Second, "evs.suspect_timeout"}
-
 	// nats-io/nats-streaming-server: server/clustering.go, defaultRaftHBTimeout.
 	stanHeartbeat = timer{regexp.MustCompile(`raft_heartbeat_timeout["']?[\s:=]+["']?([0-9.]+)s\b`), time.Second, 2 * time.Second, "raft_heartbeat_timeout"}
 
 	// sorintlab/stolon: doc/cluster_spec.md.
 	stolonFailure = timer{regexp.MustCompile(`failinterval["']?\s*:\s*["']?([0-9.]+)s\b`), time.Second, 20 * time.Second, "failInterval"}
-
-	// MySQL manual, "Expel Timeout": 5 s until a member is suspected, and this long until it is expelled.
-	groupExpel = timer{setting(`group[_-]replication[_-]member[_-]expel[_-]timeout`), time.Second, 5 * time.Second, "group_replication_member_expel_timeout"}
 
 	// cockroachdb/cockroach: pkg/base/config.go: a range waits until the lease of its holder ends.
 	cockroachLease = timer{setting("cockroach_range_lease_duration"), time.Second, 4 * time.Second, "its range leases (they last 6 s, of which a part has passed)"}
@@ -128,21 +96,6 @@ func (t *timer) misses(said string) (time.Duration, string) {
 		return is, fmt.Sprintf("%v, as %s says", is, t.name)
 	}
 	return is, fmt.Sprintf("%v, the default of %s", is, t.name)
-}
-
-// zooMisses multiplies the ticks.
-func zooMisses(said string) (time.Duration, string) {
-	tick, _ := zooTick.ask(said)
-	limit, _ := zooSync.ask(said)
-	return tick * limit, fmt.Sprintf("%v, %s × %s", tick*limit, zooSync.name, zooTick.name)
-}
-
-// expulsion is that of a member of a MySQL group: the time until it is suspected comes before the one that can be set.
-type expulsion struct{}
-
-func (expulsion) misses(said string) (time.Duration, string) {
-	expel, _ := groupExpel.ask(said)
-	return 5*time.Second + expel, fmt.Sprintf("%v, 5s until it is suspected and %s", 5*time.Second+expel, groupExpel.name)
 }
 
 // oldSearch finds images of Elasticsearch before 7.0.

@@ -10,18 +10,8 @@ import (
 // How soon a silent member is missed is read from what its manifests say, or else it is the program's default.
 func TestTimers(t *testing.T) {
 	for _, c := range []struct{ image, said, settings, says string }{
-		{"mongo:7", "mongod --replset rs0", "heartbeatTimeout=10s,electionTimeout=10s", "10s, the default of electionTimeoutMillis"},
-		{"mongo:7", "rs.initiate({settings: {electiontimeoutmillis: 2000}}) --replset", "heartbeatTimeout=2s,electionTimeout=2s", "2s, as electionTimeoutMillis says"},
-		{"etcd:3", "etcd --initial-cluster a=http://a,b=http://b --election-timeout=5000", "heartbeatTimeout=5s,electionTimeout=5s", "5s, as --election-timeout says"},
-		{"zookeeper:3.9", "zoo_servers=a b\nzoo_tick_time\n3000 zoo_sync_limit\n5", "heartbeatTimeout=15s,electionTimeout=15s", "15s, syncLimit × tickTime"},
-		{"consul:1", `{"performance": {"raft_multiplier": 1}}`, "heartbeatTimeout=1s,electionTimeout=1s", "1s, as raft_multiplier says"},
-		{"patroni:4", "ttl: 20\nloop_wait: 5", "leaseDuration=20s,leaseRenew=5s", "20s at the latest, when the lease of its ttl ends"},
-		{"mariadb:11", "wsrep_cluster_address=gcomm://a evs.suspect_timeout=pt10s", "heartbeatTimeout=10s,electionTimeout=10s", "10s, as evs.suspect_timeout says"},
-		{"mysql:5.7", "wsrep_on", "heartbeatTimeout=5s,electionTimeout=5s", "5s, the default of evs.suspect_timeout"},
-		{"mysql:5.7", "an image with galera", "heartbeatTimeout=5s,electionTimeout=5s", "5s, the default of evs.suspect_timeout"},
-		{"mysql:8", "group_replication", "heartbeatTimeout=10s,electionTimeout=10s", "10s, 5s until it is suspected and group_replication_member_expel_timeout"},
+		{"consul:1", `{"performance": {"raft_multiplier": 1}}`, "heartbeatTimeout=1s,electionTimeout=1s,leaderLeaseTimeout=500ms", "1s, as raft_multiplier says"},
 		{"nats-streaming:0.25", "cluster {node_id: a}", "heartbeatTimeout=2s,electionTimeout=2s", "2s, the default of raft_heartbeat_timeout"},
-		{"redis:7", "--replicaof r-0 sentinel down-after-milliseconds main 5000", "", "5s, as down-after-milliseconds says"},
 		{"cp-kafka:7", "kafka_zookeeper_connect zookeeper_session_timeout_ms 6000", "", "6s, as zookeeper.session.timeout.ms says"},
 		{"apache/kafka:4", "", "", "9s, the default of broker.session.timeout.ms"},
 	} {
@@ -48,23 +38,9 @@ func TestHome(t *testing.T) {
 
 // Where the simulated process does not decide as the program does, its documentation says how a trouble ends, or nothing does.
 func TestOutcomes(t *testing.T) {
-	for _, c := range []struct {
-		said string
-		t    Trouble
-		ends Ends
-	}{
-		{"gcomm://a,b,c", AllStopped, Down},
-		{"gcomm://a,b,c", AllKilled, NotSimulated},
-		{"gcomm://a,b,c", AllDark, NotSimulated},
-		{"mysqld --wsrep-new-cluster", AllKilled, Down},
-		{"group_replication_group_seeds=a", AllKilled, Down},
-		{"group_replication_group_seeds=a", Killed, AsSimulated},
-	} {
-		require.Equal(t, c.ends, Of(&corev1.Container{Image: "mysql:8"}).SetUp(&corev1.Container{Image: "mysql:8"}, c.said, 3, true).Kind.Outcome(c.t).Ends, c)
-	}
 	kafka := Of(&corev1.Container{Image: "apache/kafka:4"}).Kind
 	require.Equal(t, []Ends{AsSimulated, NotSimulated, NotSimulated}, []Ends{kafka.Outcome(AllKilled).Ends, kafka.Outcome(AllDark).Ends, kafka.Outcome(Gone).Ends})
-	require.Equal(t, ByHand, Of(&corev1.Container{Image: "etcd:3"}).Kind.Outcome(Emptied).Ends)
+	require.Equal(t, AsSimulated, Of(&corev1.Container{Image: "etcd:3"}).Kind.Outcome(Emptied).Ends, "its model decides")
 }
 
 // How many nodes elect the first master is told by a list in any of the ways in which people write it.

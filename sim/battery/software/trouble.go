@@ -78,46 +78,16 @@ var (
 	// elastic/elasticsearch, 6.x: ElectMasterService.java, hasEnoughCandidates.
 	manyMasters = unknown("members that do not see each other when they start may each elect themselves (discovery.zen.minimum_master_nodes): that is not simulated", Emptied, Gone, Cut, Full, Restored, AllKilled, AllDark, AllStopped)
 
-	// The same of those that acknowledge a write before it is on a disk (apache/kafka: ServerLogConfigs.java, log.flush.interval.messages; apache/cassandra:
-	// conf/cassandra.yaml, commitlog_sync; nats-io/nats-server: server/filestore.go, sync_interval).
+	// The same of those that acknowledge a write before it is on a disk (apache/kafka: ServerLogConfigs.java, log.flush.interval.messages;
+	// nats-io/nats-server: server/filestore.go, sync_interval).
 	late = unknown(placed, Emptied, Gone, Cut, Full, Restored).
 		with(AllDark, NotSimulated, unflushed)
-
-	// minio/minio syncs what it writes (cmd/xl-storage.go).
-	erasure = unknown("how many of its drives MinIO can miss depends on their number and its parity, and is not simulated", Emptied, Gone, Cut, Full, Restored)
 
 	minutesLate = unknown(placed, Emptied, Gone, Cut, Full, Restored).
 			with(AllDark, NotSimulated, "what was acknowledged in the last two minutes may not be on the disk of any copy yet, unless JetStream has sync_interval: always: that is not simulated")
 
-	// codership/galera: gcomm/src/pc.cpp and galera/src/replicator_smm.cpp; the 6 s are measured.
-	galera = unknown("how Galera's members find a common state again is not simulated", Emptied, Cut, Full, Restored).
-		with(AllKilled, NotSimulated, "Galera forms its cluster again only once every member of the last one is back (pc.recovery): that is not simulated").
-		with(AllStopped, Down, "after an orderly stop of all members none begins: someone has to start the one that stopped last as a new cluster (safe_to_bootstrap: 1 in its grastate.dat)")
-
-	founded = unknown("how Galera's members find a common state again is not simulated", Emptied, Cut, Full, Restored).
-		with(AllKilled, Down, "after a crash of all members grastate.dat says safe_to_bootstrap: 0 on each, and Galera refuses to begin a new cluster there: someone has to find the member with the newest data (wsrep_recover), and edit that file").
-		with(AllStopped, NotSimulated, "the member that is told to begin a new cluster does so only if it was the last to stop (safe_to_bootstrap in grastate.dat): that is not simulated")
-
-	decided = unknown("how Galera's members find a common state again is not simulated", Emptied, Cut, Full, Restored).
-		with(AllKilled, NotSimulated, galera[AllKilled].Says).
-		with(AllStopped, NotSimulated, "which member begins again after an orderly stop of all is decided by the scripts of the manifests: that is not simulated")
-
 	// What replicates is known, and not how.
 	elsewhere = unknown("which program makes the members replicate, and gives one that is empty its data, is not in the manifests: that is not simulated", Emptied, Gone, Cut, Full, Restored)
-
-	scripted = unknown("how Galera's members find a common state again is not simulated", Emptied, Cut, Full, Restored).
-			with(AllKilled, NotSimulated, "whether a member begins after a crash of all depends on the image's scripts and on grastate.dat, and may take a person who forces it: that is not simulated").
-			with(AllStopped, NotSimulated, "the first pod begins a new cluster only if it was the last to stop (safe_to_bootstrap in grastate.dat): that is not simulated")
-
-	// MySQL manual, "Restarting a Group"; measured: each member takes writes alone after a minute unless super_read_only is set.
-	leaderless = unknown("how a group's members join again is not simulated", Emptied, Cut, Full, Restored).
-			with(AllKilled, Down, "no member of a MySQL group begins by itself after all were down: someone has to start one with group_replication_bootstrap_group=ON").
-			with(AllStopped, Down, "no member of a MySQL group begins by itself after all were down: someone has to start one with group_replication_bootstrap_group=ON")
-
-	regrouped = unknown("which member begins the group again is decided by the scripts of the manifests: that is not simulated", Emptied, Cut, Full, Restored, AllKilled, AllStopped)
-
-	// etcd documentation, "Runtime reconfiguration": a member whose data directory is lost has to be removed and added.
-	membership = outcomes{Emptied: {Ends: ByHand, Says: "etcd does not take back a member whose data are gone: it exits until someone removes it (etcdctl member remove) and adds it again", Each: true}}
 
 	// nats-io/nats-streaming-server syncs its log after each write only with cluster_sync.
 	unsynced = unknown(unflushed, AllDark)
@@ -136,7 +106,7 @@ var (
 	// The same of members that look each other up by name.
 	named = unknown("Redis Cluster is not simulated", Emptied, Gone, Cut, Full, Restored, AllDark, AllStopped)
 
-	// docs/management/sentinel.md of redis/redis-doc; github.com/helm/charts/issues/19393.
+	// Standbys of repmgr copy their primary later.
 	asynchronous = unknown("replicas follow later, so that acknowledged writes can be lost with their primary: how many is not simulated", Emptied, Gone, Cut, Full, Restored).
 			with(AllKilled, NotSimulated, "another may lead after the restart, and acknowledged writes that it does not have are then lost: how many is not simulated").
 			with(AllDark, NotSimulated, met).with(AllStopped, NotSimulated, met)
