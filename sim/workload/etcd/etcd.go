@@ -80,7 +80,7 @@ func (s *Server) Status() workload.MemberState {
 	state := workload.MemberState{
 		Role: s.role, Leads: s.role == leader, Seeks: s.role == preCandidate || s.role == candidate, Leader: s.leader.Name,
 		Term: s.hard.Term, LastIndex: uint64(len(s.entries)), Commit: uint64(s.applied), Applied: uint64(s.applied), Digest: s.digest,
-		Voters: s.members.names, Missing: s.missing, Needs: s.members.quorum(),
+		Voters: s.members.names, Missing: s.missing, Needs: s.members.quorum(), Relays: true,
 	}
 	switch {
 	case s.leader.ID == 0:
