@@ -35,7 +35,7 @@ manifests:
         - metadata: {name: data}
           spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
 
-runs: {orders: raft}
+runs: {orders: mongodb}
 
 clients:
   - {name: shop, writes: orders, from: 60s}

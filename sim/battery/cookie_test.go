@@ -75,7 +75,7 @@ func TestMovedFromItsDirectory(t *testing.T) {
 		case "drain":
 			require.Contains(t, r.Reason, "member has already been bootstrapped")
 		case "node-lost":
-			require.Contains(t, strings.Join(r.Stuck[0].Cure, "\n"), "the new pod has none of its data on another node")
+			require.Empty(t, r.Stuck[0].Cure, "the out-of-service taint only moves it away from its data")
 		}
 	}
 	require.Equal(t, map[string]string{"start": Yes, "drain": ByHand, "node-upgrade": NotSimulated, "node-lost": ByHand}, verdicts)

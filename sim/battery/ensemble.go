@@ -16,7 +16,7 @@ func (b *baseScenario) assumeEnsembles() {
 		switch all := b.Ensemble(&b.Sets[i]); {
 		case len(all) < 2 || all[0] != &b.Sets[i] || !all[0].Stores():
 		case all[0].Modelled():
-			b.assume("%s are one database of %d members, as their lists of members say", namesOf(all), membersOf(all))
+			b.assume("%s are one database of %d members, with the arbiters", namesOf(all), membersOf(all))
 		default:
 			b.assume("%s are one database of %d members, as their lists of members say; they are simulated as one for each set. What fails only because one set has no majority of its own does not count, and outages may be shorter than the card says",
 				namesOf(all), membersOf(all))

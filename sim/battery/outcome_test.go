@@ -66,6 +66,7 @@ func TestEndsAsTheProgramDoes(t *testing.T) {
 		{"3", "image: 'example.com/mariadb-cluster:1', command: [mysqld], " + galera, "all-deleted", No, "after an orderly stop of all members somebody has to begin"},
 		{"3", "image: 'mariadb:11', " + galera, "all-killed", Yes, ""}, // pc.recovery,
 		{"3", "image: 'mariadb:11', " + galera, "kill", Yes, ""},
+		{"3", "image: 'mysql:8.4', args: [--datadir=/data, --loose-group_replication_group_seeds=db-0.db:33061]", "all-killed", No, "somebody has to begin a new one"},
 		// Addresses change when pods are replaced, and not when their processes restart.
 		{"3", "image: 'redis:7', args: [--cluster-enabled, 'yes', --appendonly, 'yes']", "all-killed", Yes, ""},
 		{"3", "image: 'redis:7', args: [--cluster-enabled, 'yes', --appendonly, 'yes']", "all-deleted", NotSimulated, "CLUSTER MEET"},

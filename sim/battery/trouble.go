@@ -27,10 +27,21 @@ func (b *Battery) blame(r *Result, rec *sim.Recording) {
 		says = r.Reason + ": " + says
 	}
 	r.Reason, r.Trouble = says, trouble.Says
-	if s := b.base.setOf("Pod " + pod); s != nil && len(trouble.Remedies) > 0 && b.base.HidesScripts(s) && r.Drill != starting.ID && !slices.ContainsFunc(r.Stuck, unplaced) {
+	s := b.base.setOf("Pod " + pod)
+	if s != nil && len(b.base.Ensemble(s)) == 1 && !anyServes(rec, s) { // clients may get answers all the same, from servers that are no database any more
+		r.Verdict = No
+	}
+	if s != nil && len(trouble.Remedies) > 0 && b.base.HidesScripts(s) && r.Drill != starting.ID && !slices.ContainsFunc(r.Stuck, unplaced) {
 		r.Verdict, r.Leaderless, r.Stuck = NotSimulated, false, []Stuck{}
 		r.Reason = fmt.Sprintf("what happens then depends on the scripts in the image %s, which are not known. Without them, %s: %s", rules.MainContainer(s).Image, pod, trouble.Says)
 	}
+}
+
+// anyServes reports whether a member of a set runs without a trouble at the end of a run.
+func anyServes(rec *sim.Recording, s *rules.Set) bool {
+	return slices.ContainsFunc(rec.Frames[len(rec.Frames)-1].Members, func(m sim.MemberState) bool {
+		return m.Set == trace.Name(s.Namespace, s.Name) && m.Trouble == nil
+	})
 }
 
 // explainLoss says why a model has lost writes. It accepts the loss of those that the software is not meant to have safe yet.
@@ -98,6 +109,7 @@ func lastTroubles(rec *sim.Recording) map[string]*trace.Trouble {
 
 // oldReads says in which drills a client read an old value; "" if none did.
 func (c *Card) oldReads() string {
+	const mostNamed = 6
 	var drills, services []string
 	for i := range c.Results {
 		r := &c.Results[i]
@@ -116,5 +128,9 @@ func (c *Card) oldReads() string {
 	if drills == nil {
 		return ""
 	}
-	return fmt.Sprintf("old reads: clients of %s read values older than a write that had been acknowledged, in %s", words.And(services), words.And(drills))
+	where := words.And(drills)
+	if len(drills) > mostNamed {
+		where = fmt.Sprintf("%d drills", len(drills))
+	}
+	return fmt.Sprintf("old reads: clients of %s read values older than a write that had been acknowledged, in %s", words.And(services), where)
 }

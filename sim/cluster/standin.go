@@ -29,7 +29,7 @@ func warnOfStandIns(s *scenarios.Scenario) (warnings scenarios.Problems) {
 		told, known := toldPod(pod, surroundingsIn(configs, set.Namespace))
 		called, model := modelOf(&pod.Containers[at], told, identity.Replicas(set))
 		own := lang.DefaultProcess(model)
-		if !known || model == "" || own.Kind == runs.Kind || software.NeedsFiles(model, told, jobCommands(s, configs)) || !software.Joins(model) && hasTwin(s, set, at) {
+		if !known || model == "" || own.Kind == runs.Kind || software.NeedsFiles(model, told, jobCommands(s, configs)) || hasTwin(s, set, at) {
 			continue
 		}
 		warnings = append(warnings, m.Problem(fmt.Sprintf("spec.template.spec.containers[%d].image", at),

@@ -26,20 +26,15 @@ func (m *Manifests) Model(s *Set) string {
 	if service := (&subject{s, m}).governing(); m.asksSeal(s) && s.Replicas > 1 && (service == nil || !service.Spec.PublishNotReadyAddresses) {
 		return "" // its model would be Ready only with a leader, which it could not find
 	}
-	if all := m.Ensemble(s); len(all) > 1 {
-		if !software.Joins(runs) {
-			return ""
-		}
-		if first := m.founder(all); first.StatefulSet != s.StatefulSet {
-			runs += ",joins=" + first.Name
-		}
+	// The judges of a run look for writes in one set, so only members without data can be in another.
+	keepers := slices.DeleteFunc(m.Ensemble(s), m.arbiters)
+	switch {
+	case len(keepers) > 1, len(keepers) == 0 && m.arbiters(s):
+		return ""
+	case m.arbiters(s):
+		runs += ",joins=" + keepers[0].Name
 	}
 	return runs + m.options(s, KindOf(runs))
-}
-
-// founder returns the set that the others of a database join.
-func (m *Manifests) founder(all []*Set) *Set {
-	return all[max(0, slices.IndexFunc(all, func(s *Set) bool { return !m.arbiters(s) }))]
 }
 
 // arbiters reports whether the pods of a set only vote in a replica set of MongoDB (bitnami/containers: bitnami/mongodb, MONGODB_REPLICA_SET_MODE).

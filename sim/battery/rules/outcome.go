@@ -76,8 +76,8 @@ func (m *Manifests) unmodelled(s *Set, t software.Trouble, hits []int) software.
 	case s.Modelled():
 	case killed && m.SnapshotsOnly(s) && (kind == software.Alone || slices.Contains(hits, 0)):
 		return software.Outcome{Ends: software.Loses, Says: m.SinceSnapshot(s)}
-	case m.Split(s) && kind.Scripts && (t == software.Emptied || all && kind.FirstBegins):
-		return software.Outcome{Ends: software.NotSimulated, Says: "its members are in several sets, and how they become one database again is not simulated"}
+	case s.Stores():
+		return kind.WithoutModel(t)
 	}
 	return software.Outcome{}
 }

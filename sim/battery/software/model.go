@@ -2,12 +2,10 @@ package software
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/lang"
 )
 
 // The kinds whose members run as a model of their own protocol. A model reads its timers and settings from the manifest.
@@ -60,10 +58,16 @@ func IsModel(runs string) bool {
 	return name != "" && name != scenarios.Plain && name != scenarios.Raft && name != scenarios.Replicated
 }
 
-// Joins reports whether the members of a model can be in several sets.
-func Joins(runs string) bool {
-	name, _, _ := strings.Cut(runs, ",")
-	return slices.ContainsFunc(lang.DefaultProcess(name).Is().Options, func(o lang.Option[lang.Process]) bool { return o.Name == "joins" })
+// WithoutModel returns how a trouble ends for members that have a model, and run as raft because it does not fit them.
+func (k Kind) WithoutModel(t Trouble) Outcome {
+	switch {
+	case !IsModel(k.Runs), k == Leased, k == Watched:
+	case !k.Votes:
+		return late[t]
+	case k.Scripts && (t == Emptied || k.FirstBegins && (t == AllKilled || t == AllDark || t == AllStopped)):
+		return Outcome{Ends: NotSimulated, Says: "its members do not run as their own model here, and how they become one database again is not simulated"}
+	}
+	return Outcome{}
 }
 
 // Model returns the process that models so many members of the program, in the words of --runs; "" if there is none.
@@ -90,7 +94,9 @@ var (
 	// apache/cassandra: conf/cassandra.yaml.
 	commitLogLag = &Lag{11 * time.Second, "the commit log is synced every 10 s unless commitlog_sync is batch"}
 	// prometheus/alertmanager: cmd/alertmanager/main.go, data.maintenance-interval.
-	silencesLag = &Lag{15*time.Minute + time.Second, "Alertmanager writes its silences to its disk every 15 minutes (--data.maintenance-interval), and when it stops in order"}
+	silencesLag = &Lag{15*time.Minute + time.Second, "Alertmanager acknowledges a silence before its peers have it, and writes it to its disk within 15 minutes (--data.maintenance-interval)"}
+	// ClickHouse documentation, "MergeTree tables settings". The model takes the kernel to write within 10 s.
+	insertLag = &Lag{11 * time.Second, "ClickHouse acknowledges an insert before its replicas have it, and does not sync it unless fsync_after_insert is on"}
 )
 
 // NeedsFiles reports whether the commands of a set's own pods, or of Jobs, back up or restore the database of a model in a way for which only

@@ -66,7 +66,7 @@ var relational = []Program{
 	{Name: "CrateDB", images: "crate", makers: "crate/crate", tells: "crate", Kind: parts, Data: "/data", source: "crate/docker-crate: Dockerfile.j2", Port: 4200},
 	{Name: "ClickHouse Keeper", images: "clickhouse-keeper", tells: "clickhouse-keeper clickhouse:keeper", Kind: Voters, Data: "/var/lib/clickhouse-keeper", Port: 9181},
 	{Name: "ClickHouse", images: "clickhouse-server clickhouse", makers: "clickhouse/clickhouse-server", tells: "clickhouse-server clickhouse:server", Kind: Alone, Data: "/var/lib/clickhouse", source: "ClickHouse/ClickHouse: docker/server/Dockerfile.ubuntu",
-		Port: 9000, ping: http(8123, "/ping"),
+		Lag: insertLag, Port: 9000, ping: http(8123, "/ping"),
 		setups: []Setup{{signs: []string{"zookeeper", "replicatedmergetree", "keeper"}, Kind: copiedTables}}},
 	{Name: "QuestDB", images: "questdb", makers: "questdb/questdb", Kind: Alone, Data: "/var/lib/questdb", source: "questdb/questdb: core/Dockerfile", Port: 8812},
 }
