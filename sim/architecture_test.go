@@ -34,7 +34,7 @@ var mayImport = map[string][]string{
 	"sim/trace":         {},
 	"sim/core":          {"sim/engine", "sim/trace", "scenarios"},
 	"sim/workload":      {"sim/engine", "sim/trace", "scenarios", "controller/store", "volume"},
-	"sim/workload/…":    {"sim/core", "sim/engine", "sim/trace", "sim/workload", "sim/workload/member", "sim/workload/mysqld", "sim/workload/release", "raftnode", "volume", "scenarios", "scenarios/lang", "controller/store", "controller/condition", "controller/identity"},
+	"sim/workload/…":    {"sim/core", "sim/engine", "sim/trace", "sim/workload", "sim/workload/member", "sim/workload/mysqld", "sim/workload/release", "raftnode", "volume", "scenarios", "scenarios/lang", "scenarios/words", "controller/store", "controller/condition", "controller/identity"},
 	"sim/invariants":    {"controller/store", "controller/identity"},
 	"raftnode":          {},
 	"network":           {},

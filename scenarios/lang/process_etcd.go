@@ -21,6 +21,7 @@ const (
 
 var etcdKind = ProcessKind{
 	Name: "etcd", Family: Quorum, Software: "etcd", Stores: true, Leads: true, Turn: "term", Promises: Consensus,
+	Source: `etcd.io/docs/v3.6/faq, "What is failure tolerance?"`,
 	Options: append(own(
 		optional("initialClusterState", "whether a member with an empty volume founds the cluster (new) or joins it (existing); by default what the manifest says, or new.",
 			oneWord(EtcdNew, EtcdExisting), func(e *Etcd) *string { return &e.ClusterState }),

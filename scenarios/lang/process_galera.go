@@ -28,6 +28,7 @@ type GaleraSettings struct {
 
 var galeraKind = ProcessKind{
 	Name: "galera", Family: Quorum, Software: "Galera", Stores: true, Turn: "view", Promises: galeraPromises,
+	Source: "codership/galera: gcomm/src/pc_proto.cpp",
 	Options: append(own(
 		optional("begins", "who begins a cluster: a person, only once (person); the first ordinal at every start (first), or if no other member serves "+
 			"(first-alone); a member that finds no other in DNS (alone); the one with safe_to_bootstrap: 1 (last); or an operator. By default what the "+

@@ -7,6 +7,7 @@ type Gossip struct{ Snapshots, PeerTimeout time.Duration }
 
 var gossipKind = ProcessKind{
 	Name: "gossip", Stores: true, Presets: []Preset{{Name: "alertmanager", Software: "Alertmanager"}},
+	Source: "prometheus/alertmanager: docs/high_availability.md",
 	Options: own(
 		optional("maintenanceInterval", "how often a member writes its silences and what was sent to its disk; 15m by default.", positiveTime,
 			func(g *Gossip) *time.Duration { return &g.Snapshots }),

@@ -11,6 +11,7 @@ type GroupSettings struct {
 
 var groupKind = ProcessKind{
 	Name: "group-replication", Family: Quorum, Software: "MySQL group replication", Stores: true, Leads: true, Turn: "view", Promises: groupPromises,
+	Source: `MySQL manual, Group Replication, "Fault-tolerance"`,
 	Options: append(own(
 		optional("begins", "who begins a group: a person, only once (person); the first ordinal at every start (first), or if it finds no group "+
 			"(first-alone); or an operator. By default what the manifest does, or else person.",

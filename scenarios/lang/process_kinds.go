@@ -14,17 +14,17 @@ var ProcessKinds = []ProcessKind{
 		Presets: raftPresets},
 	{Name: Replicated, Family: Primary, Stores: true, Leads: true, Turn: "timeline", Promises: replicatedPromises, Options: replicatedOptions,
 		Defaults: func(p *Process) { p.Replication = usualReplication }, Presets: replicatedPresets},
-	sentinelKind,
-	singleKind,
+	etcdKind,
 	zabKind,
 	paxosKind,
+	mongoKind,
 	galeraKind,
 	groupKind,
-	gossipKind,
-	etcdKind,
-	mongoKind,
 	patroniKind,
+	sentinelKind,
 	ringKind,
+	singleKind,
+	gossipKind,
 }
 
 // The names of kinds that other packages tell apart.
@@ -45,6 +45,7 @@ type ProcessKind struct {
 	Name     string
 	Family   string // "" if it is the only one of its shape
 	Software string // what people know it as: "ZooKeeper"; "" if it stands for no particular one
+	Source   string // where it says how many members it needs; "" if there is no such place
 
 	Stores bool   // its members keep registers, so the histories of clients are judged
 	Leads  bool   // each part of the data has one member that takes writes
@@ -56,6 +57,14 @@ type ProcessKind struct {
 	Options  []Option[Process] // its keys in a file
 	Defaults func(*Process)    // sets the defaults that are not zero; nil if there are none
 	Presets  []Preset
+}
+
+// OptionNames returns the keys of its options.
+func (k *ProcessKind) OptionNames() (names []string) {
+	for i := range k.Options {
+		names = append(names, k.Options[i].Name)
+	}
+	return names
 }
 
 // Preset is a kind with the settings of one piece of software.

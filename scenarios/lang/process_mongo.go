@@ -25,6 +25,7 @@ const (
 
 var mongoKind = ProcessKind{
 	Name: "mongo", Family: Quorum, Software: "MongoDB", Stores: true, Leads: true, Turn: "term",
+	Source: "mongodb.com/docs/manual/core/replica-set-elections",
 	Levels: []string{MongoOne, MongoMajority}, Promises: mongoPromises, Presets: []Preset{{Name: "mongodb", Software: "MongoDB"}},
 	Options: append(own(
 		optional("arbiters", "how many of the set's members, from the last one down, are arbiters; by default none, or all of a set that joins another and has arbiter in its name.",

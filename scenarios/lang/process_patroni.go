@@ -23,7 +23,7 @@ type PatroniSettings struct {
 // PatroniInKubernetes says that Patroni keeps its lock in the API server.
 const PatroniInKubernetes = "kubernetes"
 
-var patroniKind = ProcessKind{Name: Patroni, Family: Primary, Software: "Patroni", Stores: true, Leads: true, Turn: "timeline", Promises: patroniPromises,
+var patroniKind = ProcessKind{Name: Patroni, Family: Primary, Software: "Patroni", Source: "patroni/patroni: patroni/ha.py", Stores: true, Leads: true, Turn: "timeline", Promises: patroniPromises,
 	Options: append(own(
 		optional("dcs", "where the leader lock is: in the API server, or in a store outside that does not fail with it; by default what the manifest says, or else kubernetes.",
 			oneWord(PatroniInKubernetes, "etcd", "consul", "zookeeper"), func(s *PatroniSettings) *string { return &s.DCS }),

@@ -28,6 +28,7 @@ type Ring struct {
 
 var ringKind = ProcessKind{
 	Name: "ring", Software: "Cassandra", Stores: true, Promises: ringPromises,
+	Source:   "apache/cassandra: doc/modules/cassandra/pages/architecture/dynamo.adoc",
 	Levels:   []string{"LOCAL_ONE", "ONE", "TWO", "THREE", "LOCAL_QUORUM", "QUORUM", "ALL"},
 	Defaults: change(func(r *Ring) { r.Copies = 3 }),
 	Presets: []Preset{

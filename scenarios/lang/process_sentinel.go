@@ -38,6 +38,7 @@ const (
 // Replication is asynchronous, so it promises nothing.
 var sentinelKind = ProcessKind{
 	Name: "sentinel", Family: Primary, Software: "Redis with Sentinel", Stores: true, Leads: true, Turn: "epoch",
+	Source:   "redis/redis: src/sentinel.c",
 	Defaults: change(func(*SentinelSettings) {}),
 	Options: append(own(
 		persistenceOption(func(s *SentinelSettings) *string { return &s.Persistence }),

@@ -20,6 +20,7 @@ type Zab struct {
 
 var zabKind = ProcessKind{
 	Name: "zab", Family: Quorum, Software: "ZooKeeper", Stores: true, Leads: true, Turn: "epoch",
+	Source:  `apache/zookeeper: zookeeperInternals.md, "Quorums"`,
 	Presets: []Preset{{Name: "zookeeper", Software: "ZooKeeper"}},
 	// Each server answers reads from its own state, so they are not linearizable (ZooKeeper Internals, "Consistency Guarantees").
 	Promises: func(p *Process, _, _ string) Promise {

@@ -89,6 +89,9 @@ func (r *reader) clientTimes(n *source.Node, c *lang.Client) {
 func (r *reader) consistency(n *source.Node, c *lang.Client) {
 	var known []string
 	for _, set := range slices.Sorted(maps.Keys(r.scenario.Runs)) {
+		if r.scenario.Runs[set].Is().Name == "" {
+			return // that is reported, and it may be meant to have levels
+		}
 		known = append(known, r.scenario.Runs[set].Is().Levels...)
 	}
 	switch {

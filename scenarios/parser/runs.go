@@ -167,13 +167,18 @@ func (r *reader) processOptions(n *source.Node, p *lang.Process) {
 	for i, key := range n.Keys {
 		var owners []string
 		for _, k := range lang.ProcessKinds {
-			if slices.ContainsFunc(k.Options, func(o lang.Option[lang.Process]) bool { return o.Name == key.Name }) {
+			if slices.Contains(k.OptionNames(), key.Name) {
 				owners = append(owners, k.Name)
 			}
 		}
-		if len(owners) > 0 && !slices.Contains(owners, p.Kind) {
-			r.Wrong(n.Values[i], key.Name+" applies only to the "+words.Plural(len(owners), "process ", "processes ")+words.And(owners), "process: "+owners[0])
+		if len(owners) == 0 || slices.Contains(owners, p.Kind) {
+			continue
 		}
+		cure := "process: " + owners[0]
+		if p.Is().Software != "" && p.Kind != lang.Raft { // whoever names the software means it
+			cure = "remove it; " + p.Name() + " has " + words.And(p.Is().OptionNames())
+		}
+		r.Wrong(n.Values[i], key.Name+" applies only to the "+words.Plural(len(owners), "process ", "processes ")+words.And(owners), cure)
 	}
 	lang.ReadOptions(&r.Decoder, n, p.Is().Options, p)
 	if problem, cure := r.known.set(p.Joins); p.Joins != "" && problem != "" {

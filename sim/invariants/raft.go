@@ -45,7 +45,7 @@ func (c *clusters[T]) visit(peers []Peer, judge func(*T, *Peer)) {
 
 var oneLeaderPerTerm = Invariant{
 	Name: "one-leader-per-term",
-	Why: "Raft's safety rests on at most one leader being elected in a term: two leaders of one term can acknowledge " +
+	Why: "Consensus rests on at most one leader being elected in a term: two leaders of one term can acknowledge " +
 		"different entries at the same index.",
 	New: func() Judge {
 		var sets clusters[map[uint64]string]

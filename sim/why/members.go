@@ -93,7 +93,7 @@ func tooFew(s *scan) {
 		if f == nil || !s.impatient(f.Since) {
 			continue
 		}
-		f.Rule, f.Source = s.lack(g), "kubernetes.io/docs/tasks/run-application/configure-pdb/#think-about-how-your-application-reacts-to-disruptions"
+		f.Rule, f.Source = s.lack(g), cmp.Or(g.runs.Is().Source, "kubernetes.io/docs/tasks/run-application/configure-pdb/#think-about-how-your-application-reacts-to-disruptions")
 		f.parts, f.Details = s.around(set), s.views(g)
 		if clients, _ := s.failing(set); clients != nil && s.lastAnswer(clients[0]) != "" {
 			f.Details = append(f.Details, "the last error of the client "+s.Rec.Scenario.Clients[clients[0]].Name+": "+s.lastAnswer(clients[0]))
@@ -299,4 +299,20 @@ func (s *scan) heedMembers(g *group, f *Finding) {
 		}
 		s.heed(m.Trouble, f)
 	}
+	if !slices.ContainsFunc(g.members, func(m sim.MemberState) bool { return m.LastIndex > 0 }) {
+		f.accused = cmp.Or(f.accused, s.lastWiped(g))
+	}
+}
+
+// lastWiped returns the latest deletion of a claim of the members; 0 if there was none.
+func (s *scan) lastWiped(g *group) (seq int) {
+	for i := range g.members {
+		namespace, pod := trace.SplitName(g.members[i].Pod)
+		for _, claim := range g.set.Spec.VolumeClaimTemplates {
+			if e := s.LastAbout(store.PersistentVolumeClaim.String(), trace.Name(namespace, claim.Name+"-"+pod), trace.VerbDelete, ""); e != nil {
+				seq = max(seq, e.Seq)
+			}
+		}
+	}
+	return seq
 }

@@ -25,8 +25,12 @@ func (s *scan) votersCure(g *group) (cure []Cure, files map[string][]scenarios.M
 		return nil, nil
 	}
 	if dismissed := g.dismissed(); len(dismissed) > 0 {
+		from := "the group"
+		if s.reports(set) {
+			from = "the members that " + g.runs.Software() + " lists"
+		}
 		cure = append(cure, typed(fmt.Sprintf("kubectl scale statefulset %s --replicas=%d", flagged(set), wanted),
-			"brings back "+strings.Join(dismissed, ", ")+" with their volumes", "before the next scale-down, remove them from the group"))
+			"brings back "+strings.Join(dismissed, ", ")+" with their volumes", "before the next scale-down, remove them from "+from))
 	}
 	if parallel(set) || s.reports(set) && len(s.unmade(g)) == len(g.dismissed()) {
 		return cure, nil
