@@ -3,9 +3,11 @@ teaches: failover
 why: |
   Three members in three zones that sync each write, and clients that write, delete and read with QUORUM. The scenario
   injects no faults: "sim explore search-ring" generates them. No write may be lost, and no read may be old.
+  Each member needs a node of its own, and there are only three. So a scale-up adds no member that a scale-down
+  would leave dead in the ring.
 for: 90s
 
-cluster: {zones: [zone-a, zone-b, zone-c], nodesPerZone: 2}
+cluster: {zones: [zone-a, zone-b, zone-c], nodesPerZone: 1}
 
 latencies:
   # The zones are far apart, so that a read often meets a copy that a write has not reached yet.
@@ -25,6 +27,9 @@ manifests:
       template:
         metadata: {labels: {app: db}}
         spec:
+          affinity:
+            podAntiAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: {app: db}}, topologyKey: kubernetes.io/hostname}]
           containers:
             - name: cassandra
               image: cassandra:5.0

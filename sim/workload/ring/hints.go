@@ -2,9 +2,8 @@ package ring
 
 import (
 	"slices"
+	"strconv"
 	"strings"
-
-	"statefulsim/scenarios/words"
 )
 
 // hint is a write that a coordinator keeps for an owner that did not take it.
@@ -94,5 +93,8 @@ func (r *Ring) hintsFor(count int, id string) string {
 	if r.listed {
 		what = "write"
 	}
-	return words.Count(count, what) + " for " + r.name(id)
+	if count != 1 {
+		what += "s"
+	}
+	return strconv.Itoa(count) + " " + what + " for " + r.name(id)
 }

@@ -1,13 +1,10 @@
-# Found by a search. To reproduce: sim run FILE --seed 32 --bug ring-first-answer-wins
-name: search-ring-seed-32
+# Found by a search. To reproduce: sim run FILE --seed 28 --bug ring-first-answer-wins
+name: search-ring-seed-28
 title: Breaks no-old-read
 teaches: failover
-why: 'client reader''s read of default/db/k1 at 73.002 s returned "writer-32.1", although "writer-36.1" was acknowledged at 72.179 s'
+why: 'client reader''s read of default/db/k3 at 150.223 s returned "", although "writer-74.1" was acknowledged at 150.048 s'
 for: 45m0s
 recovers: 15m0s
-cluster:
-  zones: [zone-a, zone-b, zone-c]
-  nodesPerZone: 2
 manifests:
   - apiVersion: v1
     kind: Service
@@ -45,6 +42,13 @@ manifests:
           labels:
             app: db
         spec:
+          affinity:
+            podAntiAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                - labelSelector:
+                    matchLabels:
+                      app: db
+                  topologyKey: kubernetes.io/hostname
           containers:
             - name: cassandra
               image: "cassandra:5.0"
@@ -72,4 +76,5 @@ clients:
 latencies:
   networkZones: {min: 5ms, max: 300ms}
 steps:
-  - {name: f2, when: "sets.all(s, s.readyReplicas == s.replicas)", for: 4s, optional: true, degrade: {from: the nodes of db, to: zone zone-b, latency: 1.204s, jitter: 302ms}}
+  - {name: f1, when: "sets.all(s, s.readyReplicas == s.replicas)", optional: true, kubectl: delete pod db-0 --grace-period=1}
+  - {name: f3, when: "sets.all(s, s.readyReplicas == s.replicas)", for: 1m0s, optional: true, crash: zone zone-c}
