@@ -2,6 +2,7 @@ package member
 
 import (
 	"fmt"
+	"reflect"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -18,7 +19,8 @@ func (n *Node) report() {
 	if !stands || is.Trouble != nil || n.protocol.Busy() || n.Host.Disk().Delay() > 0 {
 		n.Host.Stir()
 	}
-	if stands && is.Seeks == was.Seeks && is.LastIndex == was.LastIndex && is.Commit == was.Commit && is.Applied == was.Applied && is.Owes == was.Owes {
+	if stands && is.Seeks == was.Seeks && is.LastIndex == was.LastIndex && is.Commit == was.Commit && is.Applied == was.Applied && is.Owes == was.Owes &&
+		reflect.DeepEqual(is.Trouble, was.Trouble) { // its remedies can change while its words stay
 		return
 	}
 	n.Host.Changed()
