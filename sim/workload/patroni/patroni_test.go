@@ -280,3 +280,21 @@ func TestSettings(t *testing.T) {
 		require.Equal(t, want, readSettings(&workload.Self{Pod: &corev1.Pod{}}, told), told)
 	}
 }
+
+func TestOnlyTheBestMemberWithDataIsOffered(t *testing.T) {
+	b := open(t, lang.PatroniSettings{}, lab.Setup{Told: "maximum_lag_on_failover: 1024"})
+	leader, better, worse := b.Leader(), b.other(1), b.other(2)
+	for _, i := range []int{worse, better, leader} {
+		b.Kill(i)
+		b.Run(25 * time.Second)
+	}
+	b.Empty(leader)
+	b.Start(b.All()...)
+	b.Run(2 * time.Minute)
+	require.Equal(t, "waiting for leader to bootstrap", b.State(leader).Trouble.Says)
+	require.Empty(t, b.State(leader).Trouble.Remedies, "others have data")
+	require.Empty(t, b.State(worse).Trouble.Remedies, "a better member runs")
+	b.cure(better)
+	b.becomes(b.Whole, "it recovers")
+	require.Equal(t, better, b.Leader())
+}

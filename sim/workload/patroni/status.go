@@ -82,27 +82,53 @@ func (p *Patroni) remedy(command, note string) []trace.Remedy {
 	return []trace.Remedy{{Steps: []trace.Order{{Pod: p.ID, Command: command}}, Note: note, Loses: true}}
 }
 
-func (p *Patroni) passedOver(why, rule string) *trace.Trouble {
-	return &trace.Trouble{Says: "the cluster has no leader, and " + why, Rule: rule, Source: source + "is_healthiest_node",
-		Remedies: p.remedy("patronictl failover --candidate "+p.Pod.Name+" --force", "Only if no better member can come back: the writes that this one lacks are lost.")}
+// holders returns the members that have data, whether they run or not.
+func (p *Patroni) holders() (all []*Patroni) {
+	for _, m := range p.Host.Fellows() {
+		if f, is := m.(*Patroni); is && f.wal != nil && f.wal.Len() > 0 {
+			all = append(all, f)
+		}
+	}
+	return all
 }
 
+// passedOver offers a failover to this member, unless a better one could take over now.
+func (p *Patroni) passedOver(why, rule string) *trace.Trouble {
+	t := &trace.Trouble{Says: "the cluster has no leader, and " + why, Rule: rule, Source: source + "is_healthiest_node"}
+	note := "no other member has more WAL, and the writes that this one lacks are lost"
+	for _, f := range p.holders() {
+		switch {
+		case cmp.Or(cmp.Compare(f.timeline(), p.timeline()), f.wal.Len()-p.wal.Len()) <= 0:
+		case f.Running() && f.up() && !f.unreachable:
+			return t
+		default:
+			note = "only if " + f.ID + " cannot come back: it has more WAL, and the writes that this one lacks are lost"
+		}
+	}
+	t.Remedies = p.remedy("patronictl failover --candidate "+p.Pod.Name+" --force", note)
+	return t
+}
+
+// orphaned offers an empty database only if there is no other left.
 func (p *Patroni) orphaned() *trace.Trouble {
-	return &trace.Trouble{Says: "waiting for leader to bootstrap", Source: source + "bootstrap",
-		Rule:     "A member without data copies it from the leader. While the store has the key initialize, no member begins an empty database.",
-		Remedies: p.remedy("patronictl remove "+p.Set.Name, "Only if no member has data any more: the database begins again, empty.")}
+	t := &trace.Trouble{Says: "waiting for leader to bootstrap", Source: source + "bootstrap",
+		Rule: "A member without data copies it from the leader. While the store has the key initialize, no member begins an empty database."}
+	if len(p.holders()) == 0 {
+		t.Remedies = p.remedy("patronictl remove "+p.Set.Name, "no member has data any more, so the database begins again, empty")
+	}
+	return t
 }
 
 func (p *Patroni) forked() *trace.Trouble {
 	return &trace.Trouble{Says: "the leader's timeline forked off before the end of its WAL", Source: source + "_handle_rewind_or_reinitialize",
 		Rule:     "A member with WAL that the leader lacks cannot stream. " + p.diverged,
-		Remedies: p.remedy("patronictl reinit "+p.Set.Name+" "+p.Pod.Name+" --force", "It copies the leader's data. Save the writes that only this member has first.")}
+		Remedies: p.remedy("patronictl reinit "+p.Set.Name+" "+p.Pod.Name+" --force", "it copies the leader's data, so first save the writes that only this member has")}
 }
 
 func (p *Patroni) foreign() *trace.Trouble {
 	return &trace.Trouble{Says: "system ID mismatch, node " + p.Pod.Name + " belongs to a different cluster", Source: source + "_run_cycle",
 		Rule:     "Patroni exits if its data is of another database than the key initialize names.",
-		Remedies: []trace.Remedy{{Note: "Save its data if that is the database that you need. Then delete its claim and its pod: it copies the leader's data.", Loses: true}}}
+		Remedies: []trace.Remedy{{Note: "save the data of " + p.ID + " if you need that database, then delete its claim and its pod: it copies the leader's data", Loses: true}}}
 }
 
 // What a probe asks for (patroni/patroni: docs/rest_api.rst).
