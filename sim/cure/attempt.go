@@ -70,6 +70,7 @@ func NewProof(rec *sim.Recording, at time.Duration, findings []why.Finding) *Pro
 	p.attempts = []attempt{{}} // how things go on without any cure
 	for i := range p.findings {
 		f := &p.findings[i]
+		p.origin.makePods(f)
 		p.goals = append(p.goals, p.origin.goalOf(f))
 		for j := range f.Cure {
 			if do := f.Cure[j].Do; len(do) > 0 {

@@ -1,0 +1,87 @@
+package cure
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/condition"
+	"statefulsim/controller/store"
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/kubectl"
+	"statefulsim/scenarios/words"
+	"statefulsim/sim/why"
+)
+
+// makePods completes the cures that have a command for a member without a pod. Under OrderedReady a set does not create that pod while a lower
+// one is stuck, so the cure that starts all pods at once has to come first.
+func (s *origin) makePods(f *why.Finding) {
+	f.Cure = slices.Clone(f.Cure)
+	for i, c := range f.Cure {
+		pods := s.unmade(c.Do)
+		if len(pods) == 0 {
+			continue
+		}
+		maker, set, files := s.maker(pods[0])
+		if set == nil {
+			continue
+		}
+		both := maker.With(c)
+		both.Do = slices.Concat(maker.Do, running(set.Namespace, pods), c.Do)
+		both.Note, both.Loses = maker.Note+"; wait for "+words.And(pods)+" after the apply; "+c.Note, c.Loses
+		maps.Copy(files, f.Files)
+		f.Cure[i], f.Files = both, files
+	}
+}
+
+// unmade returns the members that a cure has commands for, and whose pods are missing or have ended. What follows a kubectl command does not
+// count, as that may create the pod.
+func (s *origin) unmade(actions []scenarios.Action) (names []string) {
+	for _, do := range actions {
+		admin, is := do.(scenarios.Admin)
+		if !is {
+			break
+		}
+		there := slices.Contains(names, admin.Target.Name)
+		for pod := range store.All[*corev1.Pod](s.View) {
+			there = there || pod.Name == admin.Target.Name && !condition.PodTerminal(pod)
+		}
+		if !there {
+			names = append(names, admin.Target.Name)
+		}
+	}
+	return names
+}
+
+// maker returns the cure of any finding that makes the set of a pod Parallel, with that set and a copy of the files. The set is nil if there is none.
+func (s *origin) maker(pod string) (why.Cure, *appsv1.StatefulSet, map[string][]scenarios.Manifest) {
+	for _, f := range why.At(s.Rec, s.At) {
+		for _, c := range f.Cure {
+			file, _, _ := strings.Cut(c.Applies(), " ")
+			for _, m := range f.Files[file] {
+				set, is := m.Object.(*appsv1.StatefulSet)
+				if is && set.Spec.PodManagementPolicy == appsv1.ParallelPodManagement && pod[:strings.LastIndex(pod, "-")+1] == set.Name+"-" {
+					return c, set, maps.Clone(f.Files)
+				}
+			}
+		}
+	}
+	return why.Cure{}, nil, nil
+}
+
+// running waits until pods exist and run.
+func running(namespace string, pods []string) (waits []scenarios.Action) {
+	for _, pod := range pods {
+		line := "wait pod/" + pod + " --for=create --for=jsonpath={.status.phase}=Running --timeout=10m"
+		if namespace != "" {
+			line += " -n " + namespace
+		}
+		if do, err := kubectl.Parse("kubectl " + line); err == nil {
+			waits = append(waits, scenarios.Kubectl{Line: line, Do: do})
+		}
+	}
+	return waits
+}
