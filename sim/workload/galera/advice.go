@@ -1,6 +1,7 @@
 package galera
 
 import (
+	"cmp"
 	"strconv"
 
 	"statefulsim/scenarios/lang"
@@ -20,17 +21,27 @@ var (
 )
 
 // survey returns the most advanced member, and whether a Primary component runs anywhere. All members must name the same one, or their
-// remedies would begin several clusters: among equals it is one that takes commands, and then the first.
+// remedies would begin several clusters: among equals it is one that takes commands, then one that is safe to bootstrap, and then the first.
 func (s *Server) survey() (best *Server, running bool) {
 	best = s
 	for _, f := range mysqld.Fellows[*Server](s.Node) {
 		running = running || f.Running() && f.primary
-		switch ahead := f.compare(best); {
-		case ahead > 0, ahead == 0 && f.answers() && !best.answers(), ahead == 0 && f.answers() == best.answers() && f.ID < best.ID:
+		if cmp.Or(f.compare(best), f.ease()-best.ease(), cmp.Compare(best.ID, f.ID)) > 0 {
 			best = f
 		}
 	}
 	return best, running
+}
+
+// ease ranks how little it takes to begin from this member.
+func (s *Server) ease() int {
+	switch {
+	case s.answers():
+		return 2
+	case s.state.Safe:
+		return 1
+	}
+	return 0
 }
 
 // answers reports whether the server takes SQL.
@@ -44,9 +55,6 @@ func (s *Server) advise() {
 		return
 	}
 	says := "no Primary component is left, and " + best.ID + " is the most advanced member"
-	if s.trouble.String() == says {
-		return
-	}
 	s.trouble = &trace.Trouble{Says: says, Source: "codership/galera: gcomm/src/pc_proto.cpp",
 		Rule: "A component stays Primary only with more than half of its last view. After that, a majority is not enough: every member of that view " +
 			"must return with its gvwstate.dat, which an orderly stop deletes."}
@@ -57,39 +65,57 @@ func (s *Server) advise() {
 	s.trouble.Remedies = s.beginFrom(best)
 }
 
-// beginFrom returns the ways to a new Primary component. The most advanced member may be on a node that is gone, or in a pod that the set
-// creates only when this one is Ready, so this member is the second choice.
+// beginFrom returns the ways to a new Primary component. The most advanced member may be on a node that is gone, so while it does not run, this
+// member is the second choice.
 func (s *Server) beginFrom(best *Server) []trace.Remedy {
-	all := []trace.Remedy{{Steps: best.stepsToBegin(), Note: best.ID + " has the highest position (mariadbd --wsrep-recover shows it), so it begins and the others join it."}}
-	if best != s {
-		all = append(all, trace.Remedy{Steps: s.stepsToBegin(), Loses: best.compare(s) > 0,
-			Note: "If " + best.ID + " cannot start, " + s.ID + " can begin instead. Only one may begin, and any writes that it lacks are lost."})
+	why := best.ID + " has the highest position (mariadbd --wsrep-recover shows it)"
+	if best.state.Safe {
+		why = best.ID + " has safe_to_bootstrap: 1"
+	}
+	all := []trace.Remedy{best.toBegin(why + ", so it begins and the others join it")}
+	if best != s && !best.Running() {
+		second := s.toBegin("only if " + best.ID + " cannot start: only one member may begin, and any writes that " + s.ID + " lacks are lost")
+		second.Loses = best.compare(s) > 0
+		all = append(all, second)
 	}
 	return all
 }
 
-func (s *Server) stepsToBegin() []trace.Order {
-	switch {
-	case s.answers():
-		return []trace.Order{{Pod: s.ID, Command: pcBootstrap}}
-	case s.state.Safe:
-		return []trace.Order{{Pod: s.ID, Command: newCluster}}
+// toBegin returns the remedy by which this member begins.
+func (s *Server) toBegin(why string) trace.Remedy {
+	if s.answers() {
+		return trace.Remedy{Steps: []trace.Order{{Pod: s.ID, Command: pcBootstrap}}, Note: why}
 	}
-	return []trace.Order{{Pod: s.ID, Command: setSafe}, {Pod: s.ID, Command: newCluster}}
+	steps := []trace.Order{{Pod: s.ID, Command: setSafe}, {Pod: s.ID, Command: newCluster}}
+	if s.state.Safe {
+		steps = steps[1:]
+	}
+	return trace.Remedy{Steps: steps, Note: s.howToBegin(s.ID, s.state.Safe) + "; " + why}
+}
+
+// whoIsSafe says which member of a cluster that has stopped may begin it again.
+func (s *Server) whoIsSafe() string {
+	for _, f := range mysqld.Fellows[*Server](s.Node) {
+		if f.state.Safe && f.state.Cluster != 0 {
+			return f.ID + " has safe_to_bootstrap: 1."
+		}
+	}
+	return "No member with data has safe_to_bootstrap: 1."
 }
 
 func (s *Server) notSafe() *trace.Trouble {
 	t := &trace.Trouble{Says: unsafeToBootstrap, Source: "codership/galera: galera/src/replicator_smm.cpp",
-		Rule: "The start script of " + s.ID + " begins a new cluster. Galera allows that only with safe_to_bootstrap: 1 in grastate.dat, which a member has " +
-			"if it was the last one in the cluster. After a crash of all members, none has it."}
+		Rule: "The start script of " + s.ID + " begins a new cluster, as it does on " + s.beginner + ". Galera allows that only with " +
+			"safe_to_bootstrap: 1 in grastate.dat, which a member has if it was the last one in the cluster."}
 	join := trace.Order{Pod: s.ID, Command: plainStart}
 	best, running := s.survey()
 	if running {
-		t.Remedies = []trace.Remedy{{Steps: []trace.Order{join}, Note: "The cluster still runs. Start " + s.ID + " without --wsrep-new-cluster, so that it joins."}}
+		t.Remedies = []trace.Remedy{{Steps: []trace.Order{join}, Note: s.howToJoin() + "; the cluster still runs, and " + s.ID + " then joins it"}}
 		return t
 	}
-	if t.Remedies = s.beginFrom(best); best != s {
-		t.Remedies[0].Steps = append(t.Remedies[0].Steps, join)
+	t.Rule, t.Remedies = t.Rule+" "+s.whoIsSafe(), s.beginFrom(best)
+	if first := &t.Remedies[0]; best != s && s.begins == lang.BeginsFirst { // the other scripts find the new cluster
+		first.Steps, first.Note = append(first.Steps, join), first.Note+"; "+s.ID+" must no longer begin"
 	}
 	return t
 }
@@ -97,12 +123,12 @@ func (s *Server) notSafe() *trace.Trouble {
 func (s *Server) noPrimaryView() *trace.Trouble {
 	t := &trace.Trouble{Says: "failed to reach primary view", Source: "codership/galera: gcomm/src/pc.cpp",
 		Rule: "A member without gvwstate.dat only joins a Primary component, and exits if it finds none within pc.wait_prim_timeout. An orderly stop " +
-			"deletes that file, so after an orderly stop of all members somebody has to begin."}
+			"deletes that file, so after an orderly stop of all members somebody has to begin. Here that is " + s.beginner + "."}
 	if best, running := s.survey(); !running {
 		if best.state.Cluster == 0 {
-			t.Remedies = []trace.Remedy{{Steps: []trace.Order{{Pod: s.first, Command: newCluster}}, Note: "No member has begun the cluster yet."}}
+			t.Remedies = []trace.Remedy{{Steps: []trace.Order{{Pod: s.first, Command: newCluster}}, Note: s.howToBegin(s.first, true) + "; no member has begun the cluster yet"}}
 		} else {
-			t.Remedies = s.beginFrom(best)
+			t.Rule, t.Remedies = t.Rule+" "+s.whoIsSafe(), s.beginFrom(best)
 		}
 	}
 	return t
@@ -112,5 +138,5 @@ func (s *Server) reversedHistory(ahead int) *trace.Trouble {
 	return &trace.Trouble{Says: "reversing history: this member has applied more writes than the Primary component", Source: "codership/galera: gcs/src/gcs_group.cpp",
 		Rule: "A member aborts if it is ahead of the cluster that it joins. That happens when the cluster was begun from a member that was behind.",
 		Remedies: []trace.Remedy{{Steps: []trace.Order{{Pod: s.ID, Command: discardState}}, Loses: true,
-			Note: s.ID + " then takes a full copy. Save its data first: it is " + strconv.Itoa(ahead) + " writes ahead."}}}
+			Note: "remove the file " + fromDebugPod(s.ID) + "; " + s.ID + " then takes a full copy, so first save its data: it is " + strconv.Itoa(ahead) + " writes ahead"}}}
 }

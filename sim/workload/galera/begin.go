@@ -46,6 +46,9 @@ type beginning struct {
 // Start does what the container's start script does.
 func (s *Server) Start() {
 	first := s.ID == s.first
+	if first && s.state.Cluster == 0 {
+		s.Tell(trace.Headline, trace.VerbLog, "", "has this rule for who begins a cluster: "+s.beginner)
+	}
 	switch {
 	case s.started:
 	case s.begins == lang.BeginsAlone:

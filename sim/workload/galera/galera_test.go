@@ -264,3 +264,20 @@ func TestCommandsRefuse(t *testing.T) {
 	require.ErrorContains(t, c.Admin(1, newCluster), "already")
 	require.ErrorContains(t, c.Admin(1, discardState), "Primary")
 }
+
+func TestNotesFitTheSetup(t *testing.T) {
+	for told, how := range map[string]string{
+		"mariadbd --wsrep-new-cluster":         "debug pod that mounts the claim of db-0, then add --wsrep-new-cluster",
+		"MARIADB_GALERA_CLUSTER_BOOTSTRAP=yes": "bootstrapFromNode=0, forceSafeToBootstrap=true",
+	} {
+		c := start(t, lab.Setup{Told: told}, lang.GaleraSettings{})
+		require.Contains(t, c.Story(trace.Headline), "begins: first, inferred from the manifest")
+		c.client.End()
+		c.Run(time.Second)
+		c.Kill(c.All()...)
+		c.Start(0)
+		c.Run(5 * time.Second)
+		require.Contains(t, c.quit(0).Rule, "No member with data has safe_to_bootstrap: 1")
+		require.Contains(t, c.quit(0).Remedies[0].Note, how)
+	}
+}

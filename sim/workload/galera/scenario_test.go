@@ -10,7 +10,9 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/cure"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why"
 )
 
 // Pairs of texts that change the library's manifest.
@@ -92,4 +94,17 @@ func TestLivenessProbeKillsALongTransfer(t *testing.T) {
 steps: [{at: 120s, kubectl: delete pvc data-ledger-2 --wait=false}, {at: 121s, kubectl: delete pod ledger-2}]
 expect: [{finally: 'pod["ledger-2"].restarts > 1'}]`,
 		[]string{"readinessProbe:", "livenessProbe: {exec: {command: [healthcheck.sh, --connect]}, initialDelaySeconds: 10, periodSeconds: 3}\n          readinessProbe:"})
+}
+
+func TestTheLastMemberBeginsAlthoughItHasNoPod(t *testing.T) {
+	rec := play(t, strings.Replace(set, "until: 115s", "until: 150s", 1)+`steps:
+  - {at: 110s, for: 80s, powerOff: the node of ledger-0}
+  - {at: 125s, for: 65s, powerOff: the node of ledger-1}
+  - {at: 140s, for: 50s, powerOff: the node of ledger-2}
+`+down, bitnami)
+	f := cure.Prove(context.Background(), rec, rec.Virtual, why.At(rec, rec.Virtual, "Pod ledger-0"))[0]
+	require.Contains(t, f.Rule, "ledger-2 has safe_to_bootstrap: 1")
+	require.Contains(t, f.Rule, "begins: alone, inferred from the manifest")
+	require.Regexp(t, `apply -f ledger.yaml && kubectl exec ledger-2 -- galera_new_cluster .*nothing lost.*bootstrapFromNode=2`, f.Cure[0].Line())
+	require.Contains(t, f.Files, "ledger.yaml")
 }

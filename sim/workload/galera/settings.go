@@ -21,6 +21,8 @@ import (
 type settings struct {
 	listed   []string
 	begins   string
+	beginner string // begins, in words
+	bitnami  bool
 	first    string // the member that a start script prefers
 	unsafely bool   // the script sets safe_to_bootstrap itself
 
@@ -59,6 +61,8 @@ func readSettings(n *member.Node) settings {
 		donorBlocks: !strings.Contains(cmp.Or(told.Setting("sst_method"), n.Image()), "backup") &&
 			(told.Setting("sst_method") != "" || !workload.Configuration(n.Image()).Mentions("bitnami", "percona")),
 	}
+	s.beginner = mysqld.Beginner(s.begins, options.Begins)
+	s.bitnami = told.Mentions("mariadb_galera_") || strings.Contains(n.Image(), "bitnami")
 	ordinal := strconv.Itoa(n.Database[0].Start)
 	if named := bootstrapFrom.FindStringSubmatch(string(told)); named != nil {
 		ordinal = named[1]

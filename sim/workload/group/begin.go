@@ -24,6 +24,8 @@ const (
 	start        = "START GROUP_REPLICATION"
 	bootstrap    = "SET GLOBAL group_replication_bootstrap_group=ON; START GROUP_REPLICATION"
 	forceMembers = "SET GLOBAL group_replication_force_members="
+	unforce      = forceMembers + "''"
+	await        = "mysqladmin --wait ping"
 	reboot       = "dba.rebootClusterFromCompleteOutage()"
 	clone        = "CLONE INSTANCE"
 )
@@ -34,6 +36,9 @@ type rejoin struct{}
 // Start does what the configuration and the start script say. A person sets up each new server, but does not come back after a restart.
 func (s *Server) Start() {
 	first, fresh := s.ID == s.first, s.last.Group == 0
+	if first && fresh {
+		s.Tell(trace.Headline, trace.VerbLog, "", "has this rule for who begins a group: "+s.beginner)
+	}
 	switch {
 	case s.inGroup() || s.attempt != 0:
 	case first && s.begins == lang.BeginsFirst:
@@ -55,7 +60,9 @@ func (s *Server) Start() {
 	s.advise()
 }
 
-func (s *Server) fellows() []*Server { return mysqld.Fellows[*Server](s.Node) }
+func (s *Server) fellows() []*Server {
+	return slices.SortedFunc(slices.Values(mysqld.Fellows[*Server](s.Node)), func(a, b *Server) int { return cmp.Compare(a.ID, b.ID) })
+}
 
 // bootstrap begins a group of one. MySQL checks neither whether another one exists, nor whether another server has more.
 func (s *Server) bootstrap() {
@@ -147,12 +154,15 @@ func (s *Server) rebootHere() {
 func (s *Server) Command(command string, done func(error)) {
 	var err error
 	switch said := workload.Configuration(command); {
+	case command == await:
+	case said.Mentions("force_members") && (strings.Contains(command, "''") || strings.Contains(command, `""`)):
+		// The manual requires this after a forced view. The model keeps the list only until that view is installed.
 	case said.Mentions("force_members"):
 		err = s.force(said)
 	case said.Mentions("rebootClusterFromCompleteOutage"):
 		err = s.rebootCluster(said.Mentions("force"))
 	case !said.On(false, "bootstrap_group") && !strings.EqualFold(command, start) && !strings.EqualFold(command, clone):
-		err = s.Unknown(command, start, bootstrap, forceMembers+"'POD,POD'", reboot, clone)
+		err = s.Unknown(command, start, bootstrap, forceMembers+"'POD,POD'", unforce, reboot, clone, await)
 	case s.inGroup():
 		err = errors.New("group replication is already running on " + s.ID)
 	case said.On(false, "bootstrap_group"):

@@ -157,10 +157,8 @@ func TestServersTakeWritesAlone(t *testing.T) {
 	require.Contains(t, c.State(1).Trouble.Says, "takes writes alone")
 
 	require.ErrorContains(t, c.Admin(2, forceMembers+"'db-1.db:33061,db-2.db:33061'"), "not a member that db-2 can reach")
-	require.ErrorContains(t, c.Admin(2, forceMembers+"''"), "not a member")
 	c.follow(2)
 	require.Equal(t, 2, c.Leader())
-	c.follow(1)
 	require.Contains(t, c.State(1).Trouble.Says, "more executed transactions")
 	c.follow(1)
 	require.Equal(t, "SECONDARY", c.State(1).Role)
@@ -185,5 +183,29 @@ func TestWhoBegins(t *testing.T) {
 		"SELECT * FROM replication_group_members; SET GLOBAL group_replication_bootstrap_group=ON": lang.BeginsFirstAlone,
 	} {
 		require.Equal(t, begins, whoBegins(text, &corev1.Pod{}), text)
+	}
+}
+
+func TestForcingBringsAllBack(t *testing.T) {
+	c := told(t, "super_read_only=ON")
+	c.Kill(1, 2)
+	c.Run(20 * time.Second)
+	require.Equal(t, []trace.Order{{Pod: "db-0", Command: forceMembers + "'db-0'"}, {Pod: "db-0", Command: unforce}}, c.State(0).Trouble.Remedies[0].Steps)
+	c.Start(1, 2)
+	c.Run(2 * time.Minute)
+	c.follow(0)
+	require.True(t, c.Until(time.Minute, c.Whole), c.Story(trace.Normal))
+}
+
+func TestOneServerBeginsAloneOnlyIfOthersAreMissing(t *testing.T) {
+	c := told(t, "super_read_only=ON")
+	c.Kill(c.All()...)
+	c.Start(0, 1)
+	c.Run(10 * time.Second)
+	require.Equal(t, 3, len(c.State(0).Trouble.Remedies)+len(c.State(1).Trouble.Remedies), "both name the reboot, and one of them itself")
+	c.Start(2)
+	c.Run(10 * time.Second)
+	for i := range c.Members {
+		require.Len(t, c.State(i).Trouble.Remedies, 1)
 	}
 }

@@ -10,10 +10,12 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/cure"
+	"statefulsim/sim/why"
 )
 
 // play runs a scenario with the manifest of the search, in which pairs of texts are replaced, and requires that it passes.
-func play(t *testing.T, scenario string, changes ...string) {
+func play(t *testing.T, scenario string, changes ...string) *sim.Recording {
 	t.Helper()
 	data, err := os.ReadFile("../../../scenarios/search-group-replication.yaml")
 	require.NoError(t, err)
@@ -25,6 +27,7 @@ func play(t *testing.T, scenario string, changes ...string) {
 	rec, err := sim.Run(context.Background(), s, sim.Options{Seed: 1})
 	require.NoError(t, err)
 	require.True(t, rec.Passed(), "%v\n%+v\n%+v", changes, rec.Expectations, rec.Violations)
+	return rec
 }
 
 const (
@@ -55,4 +58,10 @@ func TestAllKilled(t *testing.T) {
 	play(t, bare+kill+"]\nexpect: [{finally: set.db.readyReplicas == 0}]")
 	play(t, bare+kill+", {at: 300s, admin: {target: db-0, command: dba.rebootClusterFromCompleteOutage()}}]\n"+whole)
 	play(t, "runs: {db: {process: group-replication, begins: operator}}\n"+kill+"]\n"+whole)
+}
+
+func TestTheRebootGetsItsPods(t *testing.T) {
+	rec := play(t, bare+"steps: [{at: 170s, kubectl: delete pod db-0 db-1 db-2}]\nexpect: [{finally: set.db.readyReplicas == 0}]", "Parallel", "OrderedReady")
+	f := cure.Prove(context.Background(), rec, rec.Virtual, why.At(rec, rec.Virtual, "Pod db-0"))[0]
+	require.Regexp(t, `apply -f db.yaml.*rebootClusterFromCompleteOutage.*tried: .*nothing lost`, strings.Join(why.Lines(f.Cure), "\n"))
 }

@@ -20,6 +20,7 @@ import (
 type settings struct {
 	listed        []string
 	begins, first string
+	beginner      string // begins, in words
 	weight        int
 
 	startsOnBoot, readOnly, aborts         bool
@@ -47,6 +48,7 @@ func readSettings(n *member.Node) settings {
 		majorityTicks: told.Number(0, "group_replication_unreachable_majority_timeout"),
 		rejoinTries:   told.Number(3, "group_replication_autorejoin_tries"),
 	}
+	s.beginner = mysqld.Beginner(s.begins, options.Begins)
 	if s.begins == lang.BeginsOperator {
 		s.startsOnBoot, s.readOnly = true, true
 	}
