@@ -55,13 +55,22 @@ func twoPrimaries(s *scan) {
 		if b.Part != "" {
 			f.Details = []string{"the writes are those to " + b.Part}
 		}
-		if _, set := trace.SplitName(b.Set); story.Reports(s.Rec.Scenario.Runs[set]) {
+		_, set := trace.SplitName(b.Set)
+		reports := story.Reports(s.Rec.Scenario.Runs[set])
+		if reports {
 			f.Source = "en.wikipedia.org/wiki/Split-brain_(computing)"
 		}
 		for _, name := range b.Names {
 			f.parts = append(f.parts, store.Pod.String()+" "+name)
 		}
-		s.fence(&f, b.Names[0])
+		switch founded := s.secondFounding(b); {
+		case founded != nil:
+			s.twoDatabases(b, founded, &f)
+		case reports && !s.replaced(b):
+			s.usurped(b, &f)
+		default:
+			s.fence(&f, b.Names[0])
+		}
 		s.add(store.StatefulSet.String()+" "+b.Set, f)
 	}
 }

@@ -1,0 +1,94 @@
+package why
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/store"
+	"statefulsim/scenarios/words"
+	"statefulsim/sim"
+	"statefulsim/sim/snapshot"
+	"statefulsim/sim/trace"
+)
+
+// wholes has what a kind calls its members together, unless that is "cluster".
+var wholes = map[string]string{"mongo": "replica set", "group-replication": "group"}
+
+// lastOfMember returns the last event of a verb about the database in a pod, of whatever kind, that passes a test; nil if there is none.
+func (s *scan) lastOfMember(pod, verb string, test func(*sim.Event) bool) *sim.Event {
+	is := func(e *sim.Event) bool { return e.Verb == verb && test(e) }
+	return cmp.Or(s.Last(trace.KindMember, pod, is), s.Last(trace.KindInstance, pod, is))
+}
+
+// secondFounding returns the last event with which one of several primaries founded a database beside the one that its set had; nil if none did.
+func (s *scan) secondFounding(b *sim.SplitBrain) (last *sim.Event) {
+	for _, name := range b.Names {
+		founded := s.lastOfMember(name, trace.VerbBootstrap, func(e *sim.Event) bool {
+			return slices.ContainsFunc(s.Rec.Primaries, func(p sim.Primary) bool { return p.Set == b.Set && p.From < e.At })
+		})
+		if founded == nil || last != nil && last.Seq > founded.Seq {
+			continue
+		}
+		joined := func(pod string) bool { // the founder has followed anybody since, or another primary has followed the founder
+			return s.lastOfMember(pod, trace.VerbFollow, func(e *sim.Event) bool {
+				return e.Seq > founded.Seq && (pod == name || strings.HasPrefix(e.Detail+" ", name+" "))
+			}) != nil
+		}
+		if !slices.ContainsFunc(b.Names, joined) && slices.ContainsFunc(b.Names, func(pod string) bool { return pod != name }) {
+			last = founded
+		}
+	}
+	return last
+}
+
+// twoDatabases explains primaries of which one has founded a database of its own. Nobody has replaced the other one, and so that must stay.
+func (s *scan) twoDatabases(b *sim.SplitBrain, founded *sim.Event, f *Finding) {
+	_, set := trace.SplitName(b.Set)
+	whole := cmp.Or(wholes[s.Rec.Scenario.Runs[set].Kind], "cluster")
+	others := words.And(slices.DeleteFunc(slices.Clone(b.Names), func(pod string) bool { return pod == founded.Name }))
+	f.Rule = fmt.Sprintf("%s accept writes at the same time, because %s founded a second %s at %s. The original %s goes on with %s. The two do not merge, and a restart does not change that. Only the writes of one of them can be kept.",
+		words.And(b.Pods), founded.Name, whole, words.Instant(founded.At), whole, others)
+	f.from, f.accused = append(f.from, founded.Seq), founded.Seq
+	namespace, name := trace.SplitName(founded.Name)
+	pod, there := store.Get[*corev1.Pod](s.View, namespace, name)
+	if !there {
+		return
+	}
+	line := "kubectl delete pod " + flagged(pod)
+	for _, claim := range snapshot.ClaimsOf(pod) {
+		line = "kubectl delete pvc " + claim + inNamespace(pod) + " --wait=false" + and + line
+		if deleted := s.predecessor(namespace, claim); deleted != nil && deleted.Seq < founded.Seq {
+			f.from, f.accused = append(f.from, deleted.Seq), deleted.Seq
+			f.Details = append(f.Details, pod.Name+" lost its data when its claim "+claim+" was deleted at "+words.Instant(deleted.At))
+		}
+	}
+	notes := []string{"ends the second " + whole + ", so that " + pod.Name + " can copy the original one", "first export what clients have written to " + pod.Name}
+	if faults := s.between(); len(faults) > 0 {
+		notes = append(notes, "wait until "+pod.Name+" reaches the others, or it may found another one: "+lasting(faults))
+	}
+	f.Cure = []Cure{typed(line, notes...)}
+}
+
+// replaced reports whether a primary has been replaced by a later one, as far as their states tell. A member can also start as a primary that nobody chose.
+func (s *scan) replaced(b *sim.SplitBrain) bool {
+	older, newer := MemberIn(s.Frame, b.Names[0]), MemberIn(s.Frame, b.Names[len(b.Names)-1])
+	switch {
+	case older == nil || newer == nil || older == newer:
+		return true
+	case older.Unchosen != newer.Unchosen:
+		return older.Unchosen
+	}
+	return older.Term < newer.Term
+}
+
+// usurped adds the cures for a primary that began beside the rightful one.
+func (s *scan) usurped(b *sim.SplitBrain, f *Finding) {
+	older, newer := b.Names[0], b.Names[len(b.Names)-1]
+	f.Details = append(f.Details, "nobody has replaced "+older+": "+newer+" became a primary beside it")
+	s.heed(MemberIn(s.Frame, newer).Trouble, f)
+	f.Cure = append(f.Cure, hand("keep clients away from "+newer+", and make it a replica of "+older, "first export what clients have written to "+newer))
+}
