@@ -73,6 +73,9 @@ type Remedy struct {
 	Steps []Order // in this order; none if it cannot be done with commands
 	Note  string  // what it does, or what to check first
 	Loses bool    // it can lose acknowledged writes
+
+	AtStart  string // if a step starts the process in another way, which kubectl exec cannot: how a person does that
+	Fallback bool   // it is for the case that none of the others helps
 }
 
 // Order is a command of the database for the member in a pod or, without a pod, a kubectl command.

@@ -29,6 +29,7 @@ func TestEveryKindIsExplained(t *testing.T) {
 
 func TestMembersAreExplained(t *testing.T) {
 	const loseVolume = "{at: 30s, kubectl: delete pvc data-web-2 --wait=false}, {at: 31s, kubectl: delete pod web-2}"
+	const readd = ", {at: 60s, admin: {target: web-1, command: etcdctl member remove web-2}}, {at: 70s, admin: {target: web-1, command: etcdctl member add web-2}}"
 	for _, c := range []struct {
 		name, about string
 		setting     setting
@@ -37,6 +38,10 @@ func TestMembersAreExplained(t *testing.T) {
 		{"a member that exits", "web-2", setting{process: "etcd", policy: "Parallel", length: "70s", steps: loseVolume},
 			[]string{"The member in web-2 exits each time it starts: member has already been bootstrapped. The cluster remembers", "rule: etcd.io/",
 				"-- etcdctl member remove web-2 && kubectl exec", "# tried: web-2 serves"}},
+		{"a member that was added again", "web-2", setting{process: "etcd", policy: "Parallel", length: "130s", steps: loseVolume + readd + ", {at: 75s, kubectl: delete pod web-2}"},
+			[]string{"cure:\n    kubectl exec web-2 -- sh -c 'rm -rf member", "# tried: web-2 serves", "set ETCD_INITIAL_CLUSTER_STATE=existing"}},
+		{"a member that was added again during its back-off", "web-2", setting{process: "etcd", policy: "Parallel", length: "200s", steps: loseVolume + strings.Replace(readd, "70s", "199s", 1)},
+			[]string{"cure:\n    kubectl exec web-2 -- sh -c 'rm -rf member", "# tried: web-2 serves"}},
 		{"voters that a scale-down took", "sts/web", setting{process: "etcd", policy: "Parallel", length: "90s", steps: "{at: 30s, kubectl: scale sts web --replicas=1}"},
 			[]string{"1 of 3 members answers, and 2 are needed; missing: web-1, web-2. With replicas: 1 the set no longer creates web-1, web-2",
 				"kubectl scale statefulset web --replicas=3   # tried", "--force-new-cluster   # tried", "DANGER: it can lose acknowledged writes"}},

@@ -23,7 +23,7 @@ func (s *scan) remedy(r trace.Remedy) Cure {
 		return Cure{hand: r.Note, Note: danger, Loses: r.Loses}
 	}
 	var lines, stopped []string
-	c, shell, doable := Cure{Loses: r.Loses}, true, true
+	c, shell, doable := Cure{Loses: r.Loses, Fallback: r.Fallback}, true, true
 	for _, order := range r.Steps {
 		one := ordered(order)
 		lines, c.Do = append(lines, one.line), append(c.Do, one.Do...)
@@ -40,8 +40,8 @@ func (s *scan) remedy(r trace.Remedy) Cure {
 	if !doable {
 		c.Do = nil
 	}
-	notes := []string{danger}
-	if stopped != nil {
+	notes := []string{danger, r.AtStart}
+	if stopped != nil && r.AtStart == "" {
 		notes = append(notes, "while the container of "+words.And(stopped)+" does not run, the command has to be part of its next start")
 	}
 	c.Note = strings.Join(slices.DeleteFunc(append(notes, r.Note), func(note string) bool { return note == "" }), "; ")

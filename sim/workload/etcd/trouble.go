@@ -20,18 +20,45 @@ var (
 	}
 )
 
-// enrol returns the remedy that adds the member through another one, after these commands of etcdctl member.
-func (s *Server) enrol(other, note string, verbs ...string) []trace.Remedy {
+// enrol returns the remedies that make it a new member through another one. The first has the steps that are left to do. The others are its later
+// parts, since a person may do some steps before the next start reports again.
+func (s *Server) enrol(other, note string) (remedies []trace.Remedy) {
 	var steps []trace.Order
-	for _, verb := range verbs {
+	for _, verb := range s.undone() {
 		steps = append(steps, trace.Order{Pod: other, Command: "etcdctl member " + verb + " " + s.Pod.Name})
 	}
-	return []trace.Remedy{{Steps: append(steps, trace.Order{Pod: s.ID, Command: rejoin}), Note: note}}
+	steps = append(steps, trace.Order{Pod: s.ID, Command: rejoin})
+	atStart := "kubectl exec cannot start " + s.Pod.Name + " that way: in the StatefulSet set ETCD_INITIAL_CLUSTER_STATE=existing and the ETCD_INITIAL_CLUSTER that member add prints " +
+		"(or their flags), then delete its claim and its pod. Members with data ignore both"
+	for i := range steps {
+		if i > 0 || len(steps) == 1 {
+			note = "The earlier steps of a replacement are done already."
+		}
+		remedies = append(remedies, trace.Remedy{Steps: steps[i:], Note: note, AtStart: atStart, Fallback: i > 0})
+	}
+	return remedies
+}
+
+// undone returns the commands of etcdctl member that it takes until the cluster awaits a new member of this name, as etcdctl member list shows.
+func (s *Server) undone() []string {
+	latest := s
+	for _, m := range s.Host.Fellows() {
+		if fellow, is := m.(*Server); is && fellow.ID != s.ID && (latest == s || fellow.applied > latest.applied) {
+			latest = fellow
+		}
+	}
+	switch own := latest.members.named(s.ID); {
+	case own.ID == 0:
+		return []string{adds}
+	case own.ID == s.hard.ID || latest.members.hasStarted(own):
+		return []string{removes, adds}
+	}
+	return nil
 }
 
 func (s *Server) lostData(other, says, rule string) *trace.Trouble {
 	return &trace.Trouble{Says: says, Rule: rule, Source: reconfiguration + ", \"Replace a failed machine\"",
-		Remedies: s.enrol(other, "Replace the member: it gets a new ID, and the leader sends it the data. The others must have a quorum.", removes, adds)}
+		Remedies: s.enrol(other, "Replace the member: it gets a new ID, and the leader sends it the data. The others must have a quorum.")}
 }
 
 func (s *Server) bootstrapped(other string) *trace.Trouble {
@@ -48,7 +75,7 @@ func (s *Server) wasRemoved(other string) *trace.Trouble {
 	t := &trace.Trouble{Says: "the member has been permanently removed from the cluster", Source: reconfiguration + ", \"Remove a member\"",
 		Rule: "The cluster never accepts the ID of a removed member again. The pod can only join as a new member, with an empty data directory."}
 	if s.onStart == lang.EtcdNothing {
-		t.Remedies = s.enrol(other, "Add it as a new member, unless that is done, and start it without its old data.", adds)
+		t.Remedies = s.enrol(other, "Add it as a new member, and start it without its old data.")
 	}
 	return t
 }
@@ -56,7 +83,7 @@ func (s *Server) wasRemoved(other string) *trace.Trouble {
 func (s *Server) unlisted(other, says string) *trace.Trouble {
 	return &trace.Trouble{Says: says, Source: reconfiguration + ", \"Add a new member\"",
 		Rule:     "A new pod is not a member until somebody adds it to the cluster, and starts it with the new list of members.",
-		Remedies: s.enrol(other, "Add one member at a time.", adds)}
+		Remedies: s.enrol(other, "Add one member at a time.")}
 }
 
 func (s *Server) noCluster() *trace.Trouble {
@@ -75,7 +102,8 @@ func (s *Server) leaderless() *trace.Trouble {
 		Rule: "Scaling down removes pods, not members. The members without a pod still count, and only a quorum can remove them.",
 		Remedies: []trace.Remedy{
 			{Steps: []trace.Order{back}, Note: "Bring the members back. Then remove each with etcdctl before its pod goes."},
-			{Steps: []trace.Order{{Pod: s.ID, Command: forceNew}}, Note: "Continue with this member alone, and with what it knows to be committed.", Loses: true},
+			{Steps: []trace.Order{{Pod: s.ID, Command: forceNew}}, Note: "Continue with this member alone, and with what it knows to be committed.", Loses: true,
+				AtStart: "kubectl exec cannot start " + s.Pod.Name + " that way: set ETCD_FORCE_NEW_CLUSTER=true in the StatefulSet for one start, and take it out before you scale up"},
 		},
 	}
 }
