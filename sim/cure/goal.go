@@ -84,6 +84,8 @@ func (s *origin) goalOf(f *why.Finding) goal {
 		})
 	}
 	switch {
+	case f.Stale:
+		return s.repairedGoal(name)
 	case f.Unled != nil:
 		return ledGoal(f.Unled)
 	case len(f.Later) > 0:
@@ -214,6 +216,23 @@ func (s *origin) servedGoal(f *why.Finding, name string) goal {
 				}
 			}
 			return at
+		}}
+}
+
+// repairedGoal is that a repair has brought the member in a pod up to date, and that clients read no old values from then on. That they read none
+// for a while is not enough: they may have asked for other rows.
+func (s *origin) repairedGoal(name string) goal {
+	return goal{name: name, words: "is up to date", still: "still lacks data", member: true,
+		holds: func(now *sim.Frame) bool {
+			m := why.MemberIn(now, name)
+			return now.At >= s.At+aftermath-steady && m != nil && m.Owes == ""
+		},
+		when: func(rec *sim.Recording) time.Duration {
+			at := slices.IndexFunc(rec.Events, func(e sim.Event) bool { return e.At > s.At && e.Name == name && why.Repaired(&e) })
+			if at < 0 || why.ReadsOld(rec, name, rec.Events[at].At) {
+				return never
+			}
+			return rec.Events[at].At
 		}}
 }
 

@@ -56,6 +56,7 @@ type Finding struct {
 	Resized bool                `json:"-"` // it is about a resize, not about whether the pod runs or the claim is Bound
 	Serves  bool                `json:"-"` // it is about the database in a pod, which is Ready
 	Emptied bool                `json:"-"` // it is about the data that the database in a pod lacks
+	Stale   bool                `json:"-"` // it is about old values that clients read, because the member in a pod has missed writes
 	Later   []string            `json:"-"` // it is about these pods of a set, which are to be created and Ready
 	Vacant  []string            `json:"-"` // claims whose volumes have nothing left to lose
 	Clients []int               `json:"-"` // it is about these clients of a Service, by their indices, which are to be served
@@ -123,7 +124,7 @@ var aboutTheRest = []func(*scan){
 	noVolume, notExpanded, claimInUse, notTaken, emptied, awaitsPod, markedVolumes, keptObjects, fullNamespaces,
 	orderedCreation, unadopted, brokenRollout, parallelRollout, unavailableYet, scaleDown, notCreated, turnedAway, unattended, heldByPartition, onDelete,
 	unchangeable,
-	noLeader, neverLed, tooFew, hungDisk, refusing, outOfCredits, unserved, strangers, partlyServed, unarchived,
+	noLeader, neverLed, tooFew, oldValues, hungDisk, refusing, outOfCredits, unserved, strangers, partlyServed, unarchived,
 	refusedJobs, failedJobs, refusedEvictions, rivalBudgets,
 	silentNodes,
 	waitingCommands,

@@ -87,7 +87,7 @@ func (r *Ring) repair(primary bool, done func(error)) {
 		owners := r.owners(r.now, place)
 		return slices.Contains(owners, id) && slices.Contains(owners, r.HostID) && (!primary || owners[0] == r.HostID)
 	}
-	r.stream("the differences that a repair found", shares, shares, done)
+	r.stream(differences, shares, shares, done)
 }
 
 // decommission hands the member's rows to their next owners, and leaves the ring (service/StorageService.java).

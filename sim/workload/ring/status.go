@@ -51,11 +51,13 @@ func (r *Ring) survey() {
 	r.parts = r.lacking()
 }
 
+const former = "the former "
+
 // name returns the pod of a member. That of a member whose pod has a new host ID is marked.
 func (r *Ring) name(id string) string {
 	e := r.entry(id)
 	if slices.ContainsFunc(r.Table, func(o entry) bool { return o.Pod == e.Pod && o.Born > e.Born }) {
-		return "the former " + e.Pod
+		return former + e.Pod
 	}
 	return e.Pod
 }

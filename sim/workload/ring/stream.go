@@ -9,6 +9,16 @@ import (
 // streamTimeout is after how long a stream without an answer is sent again. It fails only when its member is down.
 const streamTimeout = 10 * time.Second
 
+// What a member streams, and the lines that it logs at the end of a join and of a repair.
+const (
+	ownRanges   = "the data of its ranges"
+	differences = "the differences that a repair found"
+	streamed    = "has streamed "
+
+	Bootstrapped = streamed + ownRanges
+	Repaired     = streamed + differences
+)
+
 // filter says whether a member gives or gets the rows at a place of the ring.
 type filter func(id string, place uint32) bool
 
@@ -35,7 +45,7 @@ func (r *Ring) stream(what string, gives, gets filter, done func(error)) {
 			done(errors.New("the stream failed: " + r.name(failed) + " is down"))
 			return
 		}
-		r.note("has streamed " + what)
+		r.note(streamed + what)
 		done(nil)
 	}
 	r.streams = what

@@ -1,6 +1,12 @@
 package ring
 
-import "statefulsim/sim/trace"
+import (
+	"strings"
+
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/trace"
+	"statefulsim/sim/workload"
+)
 
 const storageService = "apache/cassandra: service/StorageService.java"
 
@@ -51,8 +57,34 @@ func (r *Ring) sourceDown(id string) *trace.Trouble {
 		Rule: "A new member streams each range from the owner that gives it up, and exits if that one is down."}
 	if r.entry(id).Pod == r.ID {
 		t.Rule += " This pod has lost its volume, and with it its host ID. The ring keeps the old ID as a dead member until somebody replaces or removes it."
-		t.Remedies = []trace.Remedy{{Steps: []trace.Order{{Pod: r.ID, Command: replaceCommand + r.Pod.Name}},
+		t.Remedies = []trace.Remedy{{Steps: []trace.Order{{Pod: r.ID, Command: replaceCommand + r.Pod.Name}}, AtStart: r.howToReplace(),
 			Note: "It takes the tokens of the dead member, and streams their data from the other copies."}}
 	}
 	return t
+}
+
+// howToReplace is from Cassandra's "Replacing a dead node", and ScyllaDB's "Replace a Dead Node in a ScyllaDB Cluster".
+func (r *Ring) howToReplace() string {
+	set := "add -Dcassandra.replace_address_first_boot=ADDRESS to JVM_OPTS in the StatefulSet, with the IP address"
+	if r.Options.Preset == lang.Scylla {
+		set = "set replace_node_first_boot in scylla.yaml to the host ID"
+	}
+	return "kubectl exec cannot start " + r.Pod.Name + " that way: " + set + " of the dead node (DN in nodetool status), and delete the pod. " +
+		"Members with data ignore the setting. Take it out afterwards"
+}
+
+// Repair returns the remedy for a member that lacks rows. A repair fails while an owner is down, so dead host IDs have to go first.
+func Repair(m *workload.MemberState) trace.Remedy {
+	remedy := trace.Remedy{Note: "The repair fetches the missing rows from the other copies."}
+	for _, name := range m.Voters {
+		if dead, is := strings.CutPrefix(name, former); is {
+			_, pod := trace.SplitName(dead)
+			remedy.Steps = append(remedy.Steps, trace.Order{Pod: m.Pod, Command: "nodetool removenode " + pod})
+		}
+	}
+	if remedy.Steps != nil {
+		remedy.Note = "Give removenode the old host ID (DN in nodetool status) in place of the pod's name: a repair fails while that is in the ring."
+	}
+	remedy.Steps = append(remedy.Steps, trace.Order{Pod: m.Pod, Command: "nodetool repair --full"})
+	return remedy
 }
