@@ -112,7 +112,7 @@ func (s *sentinel) run(words []string, done func(error)) {
 	case s.primary == nil:
 		done(errNoSuchMaster)
 	case verb == "reset":
-		s.monitor(s.primary.address)
+		s.reset()
 		done(nil)
 	default:
 		s.log(trace.Normal, "-monitor master "+s.primary.String())

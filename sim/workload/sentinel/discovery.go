@@ -27,7 +27,7 @@ func (s *sentinel) answered(m pong) {
 
 // readInfo is sentinelRefreshInstanceInfo. Only the primary's INFO shows which replicas there are.
 func (s *sentinel) readInfo(in *instance, m *pong) {
-	if in.read = s.clock; in.follows == nil || *in.follows != m.follows {
+	if in.read, in.forgot = s.clock, false; in.follows == nil || *in.follows != m.follows {
 		in.follows, in.changed = &m.follows, s.clock
 	}
 	switch {

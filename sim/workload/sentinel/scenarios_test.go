@@ -130,6 +130,19 @@ func TestHealthyPrimaryRefusesWritesWithoutReplicas(t *testing.T) {
 	require.Positive(t, rec.Clients[0].Failed)
 }
 
+// After SENTINEL RESET the replicas are unknown until the primary's next INFO.
+func TestThePrimaryDiesAfterAReset(t *testing.T) {
+	const reset = "{at: 2m, admin: {target: the pods of redis, command: SENTINEL RESET *}}, "
+	late := story{steps: reset + "{at: 135s, crash: the node of redis-0}"}.run(t)
+	require.NotEqual(t, "redis-0", primary(t, late))
+
+	soon := story{steps: reset + "{at: 120100ms, crash: the node of redis-0}"}
+	rec := soon.run(t)
+	require.Greater(t, outage(rec), 115.0)
+	require.Contains(t, members(rec)[0].Trouble.String(), "no-good-slave")
+	require.Equal(t, "redis-1", primary(t, soon.remedied(members(rec)[0].Trouble, 4*time.Minute).run(t)))
+}
+
 func TestAddressesChangeInABlackout(t *testing.T) {
 	night := story{length: "8m", steps: "{at: 2m, for: 2m, powerOff: every node}, {at: 7m, admin: {target: the pods of redis, command: SENTINEL RESET *}}"}
 	rec := night.run(t)

@@ -52,6 +52,7 @@ type instance struct {
 	follows *address      // … and the primary that it had then; nil before the first
 	changed time.Duration // … and since when
 	moves   bool          // it has yet to be pointed at the replica that this Sentinel has promoted
+	forgot  bool          // SENTINEL RESET came while it was up, and its INFO has not been read since
 }
 
 // peer is another Sentinel.
@@ -124,6 +125,18 @@ func (s *sentinel) watch(at address) *instance {
 func (s *sentinel) monitor(primary address) {
 	s.started, s.primary, s.replicas, s.peers, s.failover, s.notBefore = true, s.watch(primary), nil, nil, nil, 0
 	s.log(trace.Normal, "+monitor master "+s.primary.String()+" quorum "+strconv.Itoa(s.quorum))
+	s.save()
+	s.publish()
+}
+
+// reset is sentinelResetMaster. That leaves info_refresh as it is, so the Sentinel knows no replica until the primary's next INFO is due.
+func (s *sentinel) reset() {
+	was := s.primary
+	s.primary, s.replicas, s.peers, s.failover, s.notBefore = s.watch(was.address), nil, nil, nil, 0
+	if s.primary.forgot = was.forgot || !was.down; was.follows != nil {
+		s.primary.read, s.primary.follows, s.primary.changed = was.read, &address{}, s.clock
+	}
+	s.log(trace.Normal, "+reset-master master "+s.primary.String())
 	s.save()
 	s.publish()
 }
@@ -233,7 +246,7 @@ func (s *sentinel) busy() bool {
 	if s.primary == nil {
 		return false
 	}
-	return s.failover != nil || s.primary.down || s.primary.isReplica() || slices.ContainsFunc(s.replicas, func(r *instance) bool {
+	return s.failover != nil || s.primary.down || s.primary.forgot || s.primary.isReplica() || slices.ContainsFunc(s.replicas, func(r *instance) bool {
 		return !r.down && (!r.isReplica() || !r.follows.is(s.primary.address))
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"statefulsim/sim/trace"
+	"statefulsim/sim/workload"
 )
 
 const (
@@ -98,6 +99,8 @@ func (s *sentinel) look() *view {
 	slices.Sort(v.missing)
 	switch {
 	case !v.down:
+	case s.primary.forgot && len(s.heirs()) > 0:
+		v.trouble, v.voters, v.missing, v.needs = s.replicasForgotten(), nil, nil, 0
 	case s.isStale(s.primary.address) && s.bestReplica() == nil:
 		v.trouble, v.voters, v.missing, v.needs = s.addressesChanged(), nil, nil, 0 // no number of votes would help
 	default:
@@ -131,11 +134,27 @@ func (s *sentinel) noMajority(usable int) *trace.Trouble {
 	}
 }
 
-func (s *sentinel) addressesChanged() *trace.Trouble {
-	last, sentinels := podName(s.primary.Pod), s.pods(s.Options.Joins != "")
-	steps := []trace.Order{{Pod: s.primary.Pod, Command: "REPLICAOF NO ONE"}}
-	for _, pod := range s.servers() {
-		if pod != s.primary.Pod {
+// runs reports whether the process of a pod runs. Of the servers in another set it assumes that all do but the primary.
+func (s *sentinel) runs(pod string) bool {
+	if !slices.Contains(s.pods(s.Options.Joins != ""), pod) {
+		return pod != s.primary.Pod
+	}
+	return slices.ContainsFunc(s.Host.Fellows(), func(m workload.Member) bool {
+		p, is := m.(*Process)
+		return is && p.ID == pod && p.Running()
+	})
+}
+
+// heirs returns the servers that a person can promote in place of the primary.
+func (s *sentinel) heirs() []string {
+	return slices.DeleteFunc(s.servers(), func(pod string) bool { return pod == s.primary.Pod || !s.runs(pod) })
+}
+
+// beginAnew returns the commands that make a server the primary of some servers and Sentinels.
+func (s *sentinel) beginAnew(primary string, servers, sentinels []string) []trace.Order {
+	last, steps := podName(primary), []trace.Order{{Pod: primary, Command: "REPLICAOF NO ONE"}}
+	for _, pod := range servers {
+		if pod != primary {
 			steps = append(steps, trace.Order{Pod: pod, Command: "REPLICAOF " + last + " 6379"})
 		}
 	}
@@ -145,6 +164,24 @@ func (s *sentinel) addressesChanged() *trace.Trouble {
 			steps = append(steps, trace.Order{Pod: pod, Command: command})
 		}
 	}
+	return steps
+}
+
+func (s *sentinel) replicasForgotten() *trace.Trouble {
+	heir, down := s.heirs()[0], func(pod string) bool { return !s.runs(pod) }
+	steps := s.beginAnew(heir, slices.DeleteFunc(s.servers(), down), slices.DeleteFunc(s.pods(s.Options.Joins != ""), down))
+	return &trace.Trouble{
+		Says: "the primary " + s.primary.Pod + " is down, and the Sentinels know no replica since SENTINEL RESET (no-good-slave)",
+		Rule: "SENTINEL RESET makes a Sentinel forget all replicas. It finds them again in the primary's next INFO, up to 10 s later. " +
+			"If the primary is gone by then, every failover aborts. Reset one Sentinel at a time, at least 30 s apart.",
+		Source: sentinelSource,
+		Remedies: []trace.Remedy{{Steps: steps, Loses: true,
+			Note: "Write the present IP address of " + podName(heir) + " in place of its name. Check first that no server has a higher offset: the others copy it."}},
+	}
+}
+
+func (s *sentinel) addressesChanged() *trace.Trouble {
+	last, steps := podName(s.primary.Pod), s.beginAnew(s.primary.Pod, s.servers(), s.pods(s.Options.Joins != ""))
 	return &trace.Trouble{
 		Says: "the addresses have changed: the Sentinels still look for the primary at " + s.primary.IP + ", which " + s.primary.Pod + " no longer has",
 		Rule: "The pods have new IP addresses. Sentinels write those of the primary, the replicas and each other to their file, and learn new ones only through the old. " +
