@@ -85,6 +85,8 @@ type (
 	// To see its fields: go doc statefulsim/sim/workload.MemberState
 	MemberState = workload.MemberState
 	// PartState is a part of the data as one of its members sees it.
+	//
+	// To see its fields: go doc statefulsim/sim/workload.PartState
 	PartState = workload.PartState
 	// PeerState is the MemberState of a raft peer. Its role is "Follower", "Candidate" or "Leader".
 	PeerState = MemberState
