@@ -148,6 +148,11 @@ func TestSettings(t *testing.T) {
 	require.Equal(t, settings{persistence: s.persistence, maxLag: 10 * time.Second, group: "cache", quorum: 3, downAfter: time.Minute, failoverTimeout: 18 * time.Second,
 		byName: true, asks: true, handsOver: true, redisFile: lang.KeptByContainer, sentinelFile: lang.KeptByVolume}, s)
 
+	const names = "sentinel resolve-hostnames yes\nsentinel announce-hostnames yes\n"
+	require.False(t, read(names+"sentinel monitor main ${PRIMARY_IP} 6379 2\n", corev1.Container{}).byName, "nobody tells it a name")
+	require.True(t, read(names+"sentinel monitor main $PRIMARY 6379 2\n", corev1.Container{}).byName)
+	require.True(t, read(names+"sentinel monitor main $PRIMARY_IP 6379 2\nreplica-announce-ip $NAME\n", corev1.Container{}).byName)
+
 	s = read("REDIS_SENTINEL_QUORUM=1\nREDIS_SENTINEL_DOWN_AFTER_MILLISECONDS=5000\nsentinel resolve-hostnames yes\nredis-sentinel /etc/sentinel.conf\n", corev1.Container{})
 	require.Equal(t, settings{persistence: s.persistence, maxLag: 10 * time.Second, group: "mymaster", quorum: 1, downAfter: 5 * time.Second, failoverTimeout: 3 * time.Minute,
 		redisFile: lang.KeptByContainer, sentinelFile: lang.KeptByContainer}, s)

@@ -35,6 +35,7 @@ type settings struct {
 
 var (
 	monitorLine = regexp.MustCompile(`(?m)\bsentinel monitor ([\w.-]+)?.* (\d+)["' \t]*(?:$|>|\\n)`)
+	monitorsIP  = regexp.MustCompile(`(?i)\bsentinel monitor \S+ ["']?(?:[0-9.]+|\$[{(]?(?:\w+_)?ip(?:_\w+)?[})]?)["']? `)
 	downLine    = regexp.MustCompile(`\bdown-after-milliseconds \S+ (\d+)`)
 	timeoutLine = regexp.MustCompile(`\bfailover-timeout \S+ (\d+)`)
 
@@ -93,7 +94,9 @@ func commandText(words ...[]string) workload.Configuration {
 // announcesNames reports whether the addresses that Sentinels remember outlast a pod: host names, or those of a Service for each pod, as
 // in the chart redis-ha.
 func announcesNames(told workload.Configuration) bool {
-	return told.On(false, "resolve-hostnames") && told.On(false, "announce-hostnames") || strings.Contains(string(told), "-announce-$")
+	// A Sentinel never turns an IP address into a name (redis/redis: src/sentinel.c, createSentinelAddr).
+	onlyIPs := monitorsIP.MatchString(string(told)) && !told.Mentions("replica-announce-ip", "slave-announce-ip")
+	return told.On(false, "resolve-hostnames") && told.On(false, "announce-hostnames") && !onlyIPs || strings.Contains(string(told), "-announce-$")
 }
 
 // hasFailoverHook reports whether a preStop hook, or a script that it may call, forces a failover.
