@@ -283,7 +283,7 @@ func (b *Battery) Run(ctx context.Context, i int) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	return r.in.measure(r, rec), nil
+	return r.in.awaitDetach(ctx, *r, r.in.measure(r, rec))
 }
 
 // Warnings are what is worth telling about the manifests, such as objects that are not simulated.

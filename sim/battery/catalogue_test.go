@@ -329,14 +329,14 @@ spec:
   template:
     metadata: {labels: {app: s}}
     spec:
-      containers: [{name: c, image: "mongo:7", command: [mongod, --replSet, rs0], readinessProbe: {exec: {command: [primary]}}}]
+      containers: [{name: c, image: "mongo:7", command: [mongod, --replSet, rs0, --bind_ip_all], readinessProbe: {exec: {command: [primary]}}}]
 `
 	c := card(t, fstest.MapFS{"m.yaml": {Data: []byte(lonely)}}, "m.yaml", Options{Drills: []string{"kill"}})
 	require.Equal(t, NotSimulated, c.Results[0].Verdict)
 	require.Contains(t, c.Results[0].Reason, "as the database that the manifests suggest s does not start: ")
 
 	// The guess about another set stands.
-	db := strings.Replace(asking, "CONTAINER", `image: "mongo:7", command: [mongod, --replSet, rs0], volumeMounts: [{name: data, mountPath: /data/db}]`, 1)
+	db := strings.Replace(asking, "CONTAINER", `image: "mongo:7", command: [mongod, --replSet, rs0, --bind_ip_all], volumeMounts: [{name: data, mountPath: /data/db}]`, 1)
 	shared := strings.NewReplacer("name: db}", "name: s}", "app: db}", "app: s}", "serviceName: db", "serviceName: s").Replace(db[:strings.Index(db, "  volumeClaimTemplates")]) +
 		"      affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: s}}}]}}\n" +
 		"      volumes: [{name: data, persistentVolumeClaim: {claimName: shared}}]\n---\n"

@@ -35,6 +35,8 @@ func (p pair) differ() difference {
 	}
 	without, with := p.before.unserved(), p.after.unserved() // somebody
 	switch {
+	case p.before.Drill == "node-lost" && p.before.Verdict == Yes && p.after.Verdict == ByHand && !with:
+		return same // a pod that waits for a silent node is the safe way
 	case rank(p.after.Verdict) > rank(p.before.Verdict) || !without && with:
 		return worsened
 	case p.after.Verdict == p.before.Verdict && is > 2*was && is > was+chance:
@@ -78,6 +80,7 @@ func worst(pairs []pair) pair {
 // comparison gathers in what drills differ.
 type comparison struct {
 	tried, survived, alone, worse []string
+	lucky                         []string // of survived: the card shows them as survived, and another seed does not
 	longer                        []string // down for longer, and no worse
 	served                        []string // nobody is left without service, and they are not survived all the same
 	kept                          []string // only writes are lost, and no longer all data
@@ -97,6 +100,9 @@ func (c *comparison) add(drill string, pairs ...pair) {
 		c.longer = append(c.longer, drill)
 	case rescued:
 		c.survived = append(c.survived, drill)
+		if pairs[0].before.Survived() {
+			c.lucky = append(c.lucky, drill)
+		}
 	case freed:
 		c.alone = append(c.alone, drill)
 	case lessened:
@@ -129,12 +135,16 @@ func (c *comparison) gain(drill string) int {
 func (c *comparison) proof() proof {
 	var better []string
 	rest := ", and no drill is worse"
-	if n := len(c.survived); n > 0 {
+	more := slices.DeleteFunc(slices.Clone(c.survived), func(drill string) bool { return slices.Contains(c.lucky, drill) })
+	if n := len(more); n > 0 {
 		survived := words.Plural(n, "drill is", "drills are") + " survived"
 		if c.of != "" {
 			survived = words.Plural(n, "drill", "drills") + " of " + c.of + " " + words.Plural(n, "is", "are") + " survived"
 		}
-		better, rest = append(better, fmt.Sprintf("%d more %s (%s)", n, survived, strings.Join(c.survived, ", "))), ", and none fewer"
+		better, rest = append(better, fmt.Sprintf("%d more %s (%s)", n, survived, strings.Join(more, ", "))), ", and none fewer"
+	}
+	if n := len(c.lucky); n > 0 {
+		better = append(better, words.And(c.lucky)+words.Plural(n, " is", " are")+" survived with every seed that was tried (now only with some)")
 	}
 	if n := len(c.alone); n > 0 {
 		better = append(better, fmt.Sprintf("%s %s no manual intervention", words.And(c.alone), words.Plural(n, "needs", "need")))

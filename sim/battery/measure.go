@@ -86,6 +86,7 @@ func (b *Battery) measure(r *run, rec *sim.Recording) Result {
 		b.blame(&result, rec)
 		b.explainLoss(r, &result, rec)
 	}
+	b.broken(r, &result, rec)
 	return result
 }
 

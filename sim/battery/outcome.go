@@ -165,8 +165,12 @@ func (b *Battery) correct(r *run, result *Result, rec *sim.Recording, refusal *s
 		if images := unpulled(s); is.Ends == software.AsSimulated && images != "" && r.drill.ID == "node-upgrade" && result.Verdict == Yes {
 			is = software.Outcome{Ends: software.NotSimulated, Says: "a new node does not pull " + images + " (imagePullPolicy: Never): unless something puts that there, the pod stays in ErrImageNeverPull"}
 		}
-		if is.Ends == software.AsSimulated && result.Verdict == Yes && trouble == software.Emptied && len(hits) == s.Replicas && s.Modelled() && !s.Written && !b.base.Caches(s) {
+		if is.Ends == software.AsSimulated && result.Survived() && trouble == software.Emptied && len(hits) == s.Replicas && s.Modelled() && !s.Written && !b.base.Caches(s) {
 			is = software.Outcome{Ends: software.NotSimulated, Says: "each member comes back without its data, and they may have begun an empty database: no client writes to it that could tell"}
+		}
+		if init := b.base.DecidesOnce(s); is.Ends == software.AsSimulated && init != "" && result.Survived() && slices.Contains(hits, 0) && restartsContainers(r.drill, trouble) {
+			is = software.Outcome{Ends: software.NotSimulated, Says: "the init container " + init + " decides who begins the cluster, and does not run again when only the server restarts. If " + s.Pod(0) +
+				" began the cluster, it may try that again, and exit (safe_to_bootstrap: 0) until someone deletes the pod"}
 		}
 		if is.Ends == software.AsSimulated {
 			if is = b.base.OneDisk(s, r.drill.ID); is.Ends != software.AsSimulated {
@@ -268,6 +272,11 @@ func lacking(r *Result, s *rules.Set) (members []int) {
 // silent tells whether a drill leaves members without a word from others, rather than with a closed connection.
 func silent(d *Drill) bool {
 	return slices.Contains([]string{"hang", "node-power", "node-lost", "out-of-service", "zone-outage", "zone-cut", "node-cut", "blackout"}, d.ID)
+}
+
+// restartsContainers reports whether a drill restarts servers in their pods, so that no init container runs.
+func restartsContainers(d *Drill, t software.Trouble) bool {
+	return (t == software.Killed || t == software.AllKilled) && (d.ID == "hang" || !silent(d))
 }
 
 // divided tells whether all that a run has lost was written to databases whose members are in several sets.

@@ -95,7 +95,11 @@ func (b *Battery) Try(ctx context.Context, task int) ([]Result, error) {
 		if err != nil {
 			return nil, err
 		}
-		results = append(results, f.measure(&r, rec))
+		result, err := f.awaitDetach(ctx, r, f.measure(&r, rec))
+		if err != nil {
+			return nil, err
+		}
+		results = append(results, result)
 		if !everywhere(&b.tips[t.tip], r.drill.ID) {
 			break
 		}

@@ -66,6 +66,7 @@ func (b *Battery) temper(r *Result) {
 				}
 			}
 		}
+		b.base.readmit(s)
 		b.base.heedReplicas(s)
 		b.base.unlinked(s, r.Stuck)
 		if sealed := b.base.sealedPod(s.Object); sealed != nil {
@@ -90,6 +91,28 @@ func (b *Battery) temper(r *Result) {
 			if s.Cure = slices.DeleteFunc(s.Cure, deletes); len(s.Cure) == 0 {
 				s.Cure = []string{broughtBack}
 			}
+		}
+	}
+}
+
+// readmissions say, by process, what a member needs before it can start with a new volume (https://etcd.io/docs/v3.5/op-guide/runtime-configuration/, "Replace a
+// failed machine"; Cassandra documentation, "Replacing a dead node").
+var readmissions = map[string]string{
+	"etcd": "DANGER: etcd exits if a known member has an empty volume. Unless its start script does so, first run etcdctl member remove and etcdctl member add in " +
+		"another member, and start this one with --initial-cluster-state=existing; the others must have a quorum",
+	"ring": "DANGER: only if other members have copies. The manual of the database says how an empty member takes the place of the former one " +
+		"(Cassandra: replace_address_first_boot, or nodetool removenode)",
+}
+
+// readmit adds the database's own steps to a cure that gives a member a new volume.
+func (b *baseScenario) readmit(s *Stuck) {
+	set := b.setOf(s.Object)
+	if set == nil {
+		return
+	}
+	if steps := readmissions[rules.ProcessOf(set.Runs).Kind]; steps != "" {
+		for i := range s.Cure {
+			s.Cure[i] = strings.Replace(s.Cure[i], why.FromPeers, steps, 1)
 		}
 	}
 }

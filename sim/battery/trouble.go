@@ -62,6 +62,8 @@ func (b *Battery) explainLoss(r *run, result *Result, rec *sim.Recording) {
 	switch program, _ := b.base.Recognised(s); {
 	case b.base.PerNode(s) && len(b.moved(s, rec)) > 0:
 		result.Reason += ": the data stay on the nodes that the pods have left"
+	case b.base.ForcesBootstrap(s) && b.base.Outlives(s) && slices.ContainsFunc(rec.Events, func(e sim.Event) bool { return e.Verb == trace.VerbBootstrap && e.At > r.at }):
+		result.Reason += ": the start script forces the bootstrap (safe_to_bootstrap: 1), so a member that lacked the last writes began the new cluster, and the others copied it"
 	case b.base.SnapshotsOnly(s):
 		result.Reason += ": " + b.base.SinceSnapshot(s)
 	case program == nil || program.Lag == nil || !b.base.Outlives(s) || b.base.Forgets(s):

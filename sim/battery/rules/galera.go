@@ -6,6 +6,8 @@ import (
 
 	"statefulsim/scenarios/shell"
 	"statefulsim/sim/battery/software"
+	"statefulsim/sim/workload"
+	"statefulsim/sim/workload/galera"
 )
 
 // foundsAgain tells whether a script of the set lets a member of Galera begin a new cluster whenever it starts.
@@ -31,6 +33,31 @@ func (m *Manifests) foundsAgain(s *Set) bool {
 		}
 	}
 	return false
+}
+
+// DecidesOnce returns the init container that decides whether a member of Galera begins a new cluster; "" if there is none, or the server has a start script too.
+func (m *Manifests) DecidesOnce(s *Set) string {
+	if s.Replicas < 2 || ProcessOf(s.Runs).Kind != software.Galera || !ownWords(MainContainer(s)) {
+		return ""
+	}
+	inits := s.Spec.Template.Spec.InitContainers
+	for i := range inits {
+		c := &inits[i]
+		told := startedWith(inits[i : i+1])
+		if strings.Contains(told, ".sh") { // the script may be in a ConfigMap
+			told = m.given(s, inits[i:i+1])
+		}
+		if c.RestartPolicy == nil && software.Founds(told) {
+			return c.Name
+		}
+	}
+	return ""
+}
+
+// ForcesBootstrap reports whether the scripts of a set let a member of Galera begin a new cluster although it was not the last to leave the old one.
+func (m *Manifests) ForcesBootstrap(s *Set) bool {
+	spec := &s.Spec.Template.Spec
+	return ProcessOf(s.Runs).Kind == software.Galera && galera.Forces(workload.Configuration(m.given(s, slices.Concat(spec.InitContainers, spec.Containers))))
 }
 
 // foundsEachTime finds members that can never join again (codership/galera: galera/src/replicator_smm.cpp, connect, and safe_to_bootstrap_).

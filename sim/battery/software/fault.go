@@ -125,7 +125,7 @@ var faults = map[string][]Fault{
 		goneFromMySQL, flushLate, syncLate,
 		unreadSettings, unreadByBitnami,
 	},
-	MongoDB: append(goneFromMongo, unreadUsers),
+	MongoDB: append(goneFromMongo, unreadUsers, mongoAtHome),
 	"Elasticsearch": slices.Concat(bootstrapFaults, []Fault{rolesOfElastic,
 		{Effect: Splits, Says: "before version 7 each node that sees no other elects itself, unless discovery.zen.minimum_master_nodes is a majority", Env: "discovery.zen.minimum_master_nodes=MAJORITY",
 			until: "7", members: 2, wrong: func(_ *corev1.Container, told string, members int) bool { return scattersMasters(told, members) }},

@@ -20,6 +20,10 @@ var (
 	unreadUsers = Fault{Effect: Ignores, Mild: true, Says: "the command takes the place of the image's own script, which alone reads %s", Write: "db.createUser() in mongosh, once", Job: "createuser",
 		Why: "Unless someone has created them, the users that this is to make do not exist, and nobody can log in as one of them.", finds: unreadByMongo}
 
+	// MongoDB manual, "IP Binding"; docker-library/mongo: docker-entrypoint.sh adds --bind_ip_all.
+	mongoAtHome = Fault{Effect: Exits, image: "official percona-server-mongodb", since: "3.6", members: 2, finds: unbound, Option: "--bind_ip_all",
+		Says: "the command takes the place of the image's own script, and without %s mongod listens only on localhost", Why: "The members cannot reach each other, so no replica set forms."}
+
 	// docker-library/docs: postgres/content.md, "Database Configuration": the server reads PGDATA/postgresql.conf and PGDATA/pg_hba.conf unless it is told to read others.
 	unreadByPostgres = Fault{Effect: Ignores, Mild: true, Says: "nothing tells PostgreSQL to read %s: it reads the files beside its data", Write: "the arguments -c config_file=… or -c hba_file=… with that path", image: fromOfficial,
 		Why: "It runs without these settings.", lacks: []string{"config_file", "hba_file", "include", "cp ", "ln "}, finds: func(c *corev1.Container, _ string, _ int) string {
@@ -94,4 +98,16 @@ func unreadByMongo(c *corev1.Container, _ string, _ int) string {
 		return "MONGO_INITDB_ROOT_USERNAME"
 	}
 	return mountedIn(c, "/docker-entrypoint-initdb.d")
+}
+
+// mayBind finds what can give mongod an address: an option, a configuration file, or a variable that may hold either.
+var mayBind = regexp.MustCompile(`(?i)bind_?ip|--config[=\s]|\s-f|entrypoint|\s["']?\$[{(]?(?:@|\*|\w*(?:arg|opt|flag))`)
+
+// unbound returns the option that a member of a replica set lacks if its command starts mongod without any address.
+func unbound(c *corev1.Container, _ string, _ int) string {
+	command := strings.Join(slices.Concat(c.Command, c.Args), " ")
+	if len(c.Command) == 0 || !slices.Contains(started(c), "mongod") || !strings.Contains(command, "--replSet") || mayBind.MatchString(command) {
+		return ""
+	}
+	return "--bind_ip_all"
 }

@@ -16,6 +16,9 @@ var (
 	looks = regexp.MustCompile(`(?:\[|\btest|!|-a|-o|&&|\|\|)\s+-[a-hkprstuwxLNOS]\s|\b(?:nc|ncat|curl|wget|getent|nslookup|dig|resolveip|ping|ls|find|mysql|mysqladmin|mariadb|mariadb-admin|kubectl)\b|/dev/tcp|grastate|bootstrap`)
 )
 
+// Founds reports whether a script can let a member of Galera begin a new cluster.
+func Founds(script string) bool { return founds.MatchString(script) }
+
 // FoundsAgain tells whether a script lets a member of Galera begin a new cluster at each of its starts: at most the pod's name decides that.
 func FoundsAgain(script string) bool {
 	always, sometimes := false, false

@@ -23,9 +23,17 @@ const newest = math.MaxInt
 
 var numbers = regexp.MustCompile(`^v?([0-9]+(?:\.[0-9]+)*)`)
 
+// versionTag returns the tag that tells an image's version. The tag latest of quay.io/coreos/etcd stopped moving in 2018.
+func versionTag(image string) string {
+	if strings.TrimSuffix(image, ":latest") == "quay.io/coreos/etcd" {
+		return "v3.3.8"
+	}
+	return tagOf(image)
+}
+
 // before tells whether an image is older than a version. A tag with fewer numbers is that of the newest version which begins so; one without any may be old if it does not move.
 func before(image, version string) bool {
-	_, _, tag := nameOf(image)
+	tag := versionTag(image)
 	found := numbers.FindStringSubmatch(tag)
 	if found == nil {
 		return versionOf(image) != newest
@@ -45,18 +53,18 @@ func before(image, version string) bool {
 
 // Since tells whether an image is of a version or a newer one. One of which that is not known is not.
 func Since(image, version string) bool {
-	_, _, tag := nameOf(image)
+	tag := versionTag(image)
 	return (numbers.MatchString(tag) || versionOf(image) == newest) && !before(image, version)
 }
 
 // Older tells whether an image is known to be of an older version.
 func Older(image, version string) bool {
-	return numbers.MatchString(tagOf(image)) && before(image, version)
+	return numbers.MatchString(versionTag(image)) && before(image, version)
 }
 
 // versionOf is the major version of an image; 0 is unknown.
 func versionOf(image string) int {
-	_, _, tag := nameOf(image)
+	tag := versionTag(image)
 	if Moves(tag) || tag == "VERSION" || tag == "" && !strings.Contains(image, "@") { // VERSION is in advice for that which such an image has now
 		return newest
 	}

@@ -49,7 +49,7 @@ func readSettings(n *member.Node) settings {
 	s := settings{
 		listed:        n.Listed(),
 		begins:        cmp.Or(options.Begins, whoBegins(told, n.Pod)),
-		unsafely:      options.ForceBootstrap || told.On(false, "force_safetobootstrap") || setsSafe.MatchString(string(told)),
+		unsafely:      options.ForceBootstrap || Forces(told),
 		suspectTicks:  int(suspect / checkPeriod),
 		inactiveTicks: int(max(period(told, "evs.inactive_timeout", 15*time.Second), suspect+5*joinRetransTime) / checkPeriod),
 		waitTicks:     int(period(told, "pc.wait_prim_timeout", 30*time.Second) / checkPeriod),
@@ -69,6 +69,11 @@ func readSettings(n *member.Node) settings {
 	}
 	s.first = trace.Name(n.Pod.Namespace, n.Set.Name+"-"+ordinal)
 	return s
+}
+
+// Forces reports whether a start script sets safe_to_bootstrap itself.
+func Forces(told workload.Configuration) bool {
+	return told.On(false, "force_safetobootstrap") || setsSafe.MatchString(string(told))
 }
 
 // whoBegins reads a start script (bitnami/containers: libmariadbgalera.sh; kubernetes/contrib: peer-finder).
