@@ -116,7 +116,7 @@ func TestUserWithoutAKey(t *testing.T) {
 		`image: "mongo:7", args: [mongod, --replSet, rs]` + user:                                       true,
 		`image: "mongo:7", args: [--replSet, rs]`:                                                      false,
 		`image: "mongo:7"` + user:                                                                      false,
-		`image: "mongo:7", command: [mongod, --replSet, rs, --bind_ip_all]` + user:                                    false,
+		`image: "mongo:7", command: [mongod, --replSet, rs, --bind_ip_all]` + user:                     false,
 		`image: "mongo:7", args: [--replSet, rs, --keyFile, /data/db/key]` + user:                      false,
 		`image: "example.com/mongo:7", args: [--replSet, rs]` + user:                                   false,
 		`image: "mongo:7", args: [--replSet, rs], env: [{name: MONGO_INITDB_ROOT_USERNAME, value: a}]`: false,
