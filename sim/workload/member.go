@@ -38,7 +38,7 @@ type MemberState struct {
 	Unchosen bool   // … but those who choose the leader have not named it, so its writes end no failover
 	Seeks    bool   // it has missed the leader, and takes part in choosing another
 	Leader   string // the pod that it follows, or itself if it leads; "" if there is none
-	Relays bool   // it passes the writes of its clients on to the leader
+	Relays   bool   // it passes the writes of its clients on to the leader
 
 	Term                       uint64 // the term, epoch, timeline or view; 0 if its kind counts none
 	LastIndex, Commit, Applied uint64 // how many entries it has, knows to be committed, and has applied

@@ -21,11 +21,5 @@ func TestEtcd(t *testing.T) {
 				p.emptied(p.secondary(), 2*time.Second)
 			},
 		},
-		differs: map[string]string{
-			"leader silent for 60 s": "An election comes 1 to 2 s after the last heartbeat. The real servers ran under a load of 80 on two cores, " +
-				"and left gaps of 0.8 to 1 s before the fault, too.",
-			"empty data folder, old name": "The leader and one follower remain, so no timer of etcd is involved. The real gap is probably the " +
-				"machine's, which had a load of 70: the same kill cost 0.1 s in the first row.",
-		},
 	})
 }

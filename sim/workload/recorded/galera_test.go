@@ -24,8 +24,8 @@ func TestGalera(t *testing.T) {
 			},
 		},
 		differs: map[string]string{
-			"primary stopped in order": "The member says goodbye, so nobody waits for a timer. The model changes the view in one round trip; " +
-				"the real servers ran under a load of 20 to 80 on two cores.",
+			"primary stopped in order": "The model is too fast: it changes the view in one round trip. Real servers take 0.5 or 1.5 s on a quiet machine too, " +
+				"and it is not known what they wait for.",
 		},
 		rescue: func(p *play) {
 			if p.Admin(0, "galera_new_cluster") == nil {

@@ -51,24 +51,43 @@ type fault struct {
 	Person  bool      `json:"needs_person"`
 }
 
+// recording has the faults that were done to one system.
+type recording struct{ Faults []fault }
+
+func read[T any](t *testing.T, name string) (content T) {
+	t.Helper()
+	data, err := os.ReadFile("testdata/" + name + ".json")
+	require.NoError(t, err)
+	require.NoError(t, json.Unmarshal(data, &content))
+	return content
+}
+
+// limited returns the result for the client with a time limit, if there was one: the clients of scenarios have one, too.
+func (f fault) limited() fault {
+	if f.Limited != nil {
+		f.Failed = f.Limited
+	}
+	return f
+}
+
 // hold plays each recorded fault on the model, and compares the results and the system's table.
 func hold(t *testing.T, s system) {
 	t.Helper()
-	data, err := os.ReadFile("testdata/" + s.file + ".json")
-	require.NoError(t, err)
-	var recording struct{ Faults []fault }
-	require.NoError(t, json.Unmarshal(data, &recording))
+	first, quiet := read[recording](t, s.file), read[map[string]recording](t, "quiet")[s.file]
 	table, notes := "| fault | no writes, real | model | lost, real | model | a person, real | model | the same |\n"+strings.Repeat("| --- ", 8)+"|\n", ""
-	for _, real := range recording.Faults {
-		if real.Limited != nil { // the clients of scenarios have a time limit, too
-			real.Failed = real.Limited
+	for _, real := range first.Faults {
+		real = real.limited()
+		gap := real.gap()
+		if at := slices.IndexFunc(quiet.Faults, func(f fault) bool { return f.Name == real.Name }); at >= 0 {
+			real = quiet.Faults[at].limited()
+			gap = real.gap() + "; under load " + gap
 		}
 		model, story := s.play(t, real.Name)
 		same, why := real.matches(model), s.differs[real.Name]
 		if same != (why == "") {
 			t.Errorf("%s: recorded %+v, the model has %+v; the reason given for a difference is %q\n%s", real.Name, real, model, why, story)
 		}
-		table += fmt.Sprintf("| %s | %s | %s | %d | %d | %s | %s | %s |\n", real.Name, real.gap(), model.gap(), real.Lost, model.Lost, yes(real.Person), yes(model.Person), yes(same))
+		table += fmt.Sprintf("| %s | %s | %s | %d | %d | %s | %s | %s |\n", real.Name, gap, model.gap(), real.Lost, model.Lost, yes(real.Person), yes(model.Person), yes(same))
 		if why != "" {
 			notes += "\n**" + strings.ToUpper(real.Name[:1]) + real.Name[1:] + ".** " + why + "\n"
 		}

@@ -34,11 +34,6 @@ func TestRedisSentinel(t *testing.T) {
 				p.Start(i)
 			},
 		},
-		differs: map[string]string{
-			"all killed and started again": "The real client had also lost all Sentinels, and six processes started at once on two busy cores. The model has neither the pauses " +
-				"of that client nor a busy machine. A real primary that was restarted alone took writes again after 0.06 s.",
-			"all killed and started again, append-only file": "The same, on a machine that was busier still: the real runs differ by 8 s.",
-		},
 		variant: map[string]func(*lab.Setup){
 			"primary killed and started at once, no persistence":   told(`save ""`),
 			"primary killed and started at once, append-only file": told("appendonly yes"),

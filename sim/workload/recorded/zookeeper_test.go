@@ -21,10 +21,6 @@ func TestZooKeeper(t *testing.T) {
 			"all killed and started again": func(s *lab.Setup) { s.Boots = 2900 * time.Millisecond },
 		},
 		differs: map[string]string{
-			"leader killed": "The machine was overloaded in these runs, with a load of 50 on two cores. At that load, killing and starting all servers " +
-				"took 39 to 46 s, against 3.6 s at a load of 14. The model has only what the timers cost: 0.2 s for the election, which ends within the " +
-				"second for which the client pauses after it has tried all servers.",
-			"leader stopped in order": "ZooKeeper hands nothing over, so this is the same as a kill. The only run had the same overload.",
 			"leader silent for 60 s": "The real servers had a new leader after 10.9 s, and the model has one after 10.2 s. The rest is the client. The " +
 				"recorded one probably connected to the suspended server, whose kernel still accepts connections, and its library waits 67 s for a " +
 				"handshake. The model's client gives each server up after 6.7 s.",
