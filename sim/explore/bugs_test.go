@@ -27,9 +27,6 @@ const (
 	mostLeft  = 5
 )
 
-// ground is the base scenario of the search for a bug of Kubernetes or of raft.
-const ground = "search-ground"
-
 // searchFor returns a search for a bug; "" means none.
 func searchFor(t *testing.T, bug string) *Search {
 	t.Helper()
