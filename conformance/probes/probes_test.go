@@ -2,6 +2,7 @@
 package probes
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"net"
@@ -48,6 +49,9 @@ func TestProbes(t *testing.T) {
 				if _, err := exec.LookPath(program); err != nil {
 					t.Skipf("%s is not installed", program)
 				}
+			}
+			if version, _ := exec.Command(s.program, "--version").Output(); bytes.Contains(version, []byte("MariaDB")) {
+				t.Skipf("%s is MariaDB's, which is set up in another way", s.program)
 			}
 			if open(s.port) {
 				t.Skipf("another server has port %d", s.port)
