@@ -52,7 +52,7 @@ var mayImport = map[string][]string{
 	"sim/workshop":      {"sim", "sim/trace", "sim/battery", "sim/battery/rules", "sim/battery/software", "sim/explore", "sim/requests", "scenarios", "scenarios/…"},
 	"sim/workshop/…":    {"sim/workshop", "sim", "sim/report", "sim/report/html", "sim/story", "sim/explain", "sim/requests", "scenarios", "scenarios/…"},
 	"tui/learn":         {"tui", "sim/workshop", "sim", "sim/story", "scenarios", "scenarios/…"},
-	"sim/battery/rules": {"sim/battery/software", "sim/trace", "scenarios", "scenarios/…", "controller/identity", "controller/volumebinding/pv"},
+	"sim/battery/rules": {"sim/workload", "sim/workload/galera", "sim/battery/software", "sim/trace", "scenarios", "scenarios/…", "controller/identity", "controller/volumebinding/pv"},
 
 	"sim/battery/software":      {"scenarios", "scenarios/shell", "scenarios/words"},
 	"sim/heavy":                 {}, // marks tests
