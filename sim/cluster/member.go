@@ -39,7 +39,7 @@ func (s *Sandbox) database(service string) []workload.Roster {
 	return all
 }
 
-// roster returns a set as it was when it was first asked for. A list of members in a configuration does not change when the set is scaled.
+// roster returns a set as it was when it was first asked for with any replicas. A list of members in a configuration does not change when the set is scaled.
 func (c *Cluster) roster(key store.Key) workload.Roster {
 	r, known := c.rosters[key]
 	if known {
@@ -48,6 +48,8 @@ func (c *Cluster) roster(key store.Key) workload.Roster {
 	r = workload.Roster{Set: key.Name, Options: c.Scenario.Runs[key.Name]}
 	if set, there := store.Get[*appsv1.StatefulSet](c.Store.View(), key.Namespace, key.Name); there {
 		r.Service, r.Start, r.Replicas = set.Spec.ServiceName, identity.Start(set), identity.Replicas(set)
+	}
+	if r.Replicas > 0 {
 		c.rosters[key] = r
 	}
 	return r

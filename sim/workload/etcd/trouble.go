@@ -23,6 +23,9 @@ var (
 // enrol returns the remedies that make it a new member through another one. The first has the steps that are left to do. The others are its later
 // parts, since a person may do some steps before the next start reports again.
 func (s *Server) enrol(other, note string) (remedies []trace.Remedy) {
+	if other == "" {
+		return nil // an order without a pod would be shown as a command of kubectl
+	}
 	var steps []trace.Order
 	for _, verb := range s.undone() {
 		steps = append(steps, trace.Order{Pod: other, Command: "etcdctl member " + verb + " " + s.Pod.Name})
