@@ -247,7 +247,7 @@ func (n *Node) Serve(request any, answer workload.Reply) {
 	}
 }
 
-// Stop is SIGTERM. A process that ends in order has synced its files.
+// Stop is SIGTERM.
 func (n *Node) Stop(ended func()) {
 	n.Host.Stir()
 	n.act(n.Host.Causing(), func() { n.protocol.Leave(func() { n.because(ended) }) })
