@@ -28,7 +28,7 @@ var mayImport = map[string][]string{
 	"sim/explore":       {"sim/drill", "sim/invariants", "sim/requests", "sim", "sim/engine", "sim/trace", "scenarios", "scenarios/…", "controller/identity"},
 	"sim/report":        {"sim/why", "sim/narration", "sim/jobs", "sim/explain", "sim/requests", "controller/identity", "sim", "sim/invariants", "sim/trace", "sim/report/junit", "sim/story", "scenarios", "scenarios/…", "sim/report/markdown"},
 	"sim/report/html":   {"sim/narration", "sim/explain", "sim/requests", "sim", "sim/invariants", "sim/trace", "sim/report", "sim/story", "sim/why", "scenarios", "scenarios/…"},
-	"sim":               {"sim/cluster", "sim/engine", "sim/invariants", "sim/core", "sim/trace", "sim/workload", "sim/workload/…", "controller/…", "controller/…/…", "volume", "network", "raftnode", "scenarios", "scenarios/…"},
+	"sim":               {"sim/alerts/verdict", "sim/cluster", "sim/engine", "sim/invariants", "sim/core", "sim/trace", "sim/workload", "sim/workload/…", "controller/…", "controller/…/…", "volume", "network", "raftnode", "scenarios", "scenarios/…"},
 	"sim/cluster":       {"sim/battery/software", "sim/engine", "sim/core", "sim/trace", "sim/workload", "sim/workload/…", "controller/…", "controller/…/…", "volume", "network", "raftnode", "scenarios", "scenarios/…"},
 	"sim/engine":        {},
 	"sim/trace":         {},
@@ -58,6 +58,7 @@ var mayImport = map[string][]string{
 
 	"sim/battery/software":      {"scenarios", "scenarios/shell", "scenarios/words"},
 	"sim/against":               {"sim/battery", "sim/battery/origin", "sim/battery/rules", "sim/report/junit", "sim/report/markdown", "sim/report/sarif", "sim/trace", "controller/identity", "controller/store", "scenarios", "scenarios/…"},
+	"sim/alerts/verdict":        {},
 	"sim/heavy":                 {}, // marks tests
 	"sim/battery/origin":        {"sim/report/sarif", "scenarios", "scenarios/source"},
 	"sim/report/markdown":       {"scenarios/words"},

@@ -5,6 +5,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
+	"statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/workload"
@@ -51,6 +52,8 @@ type Recording struct {
 	Destroyed    []LostWrite            // in a drill with such writes: those that are on no disk either
 	Copies       []trace.Kept           // what became of the files in which Jobs keep copies of databases, in order
 	Pods         []PodState             // at the end, by cluster and name
+
+	Alerts *verdict.Verdict // what the alerting rules would have done, in all clusters; nil unless alerts.Run found rules to judge
 
 	All *Recording // in a result of Of: the recording of all clusters; otherwise nil
 }

@@ -43,6 +43,7 @@ type Scenario struct {
 	Latencies  map[string]Distribution // only those that the file sets
 	Steps      []Step
 	Expect     []Expectation
+	Alerts     Alerts           // besides the PrometheusRules among its objects
 	Moments    []Pause          // the author's own sentences for the story of the run
 	Notes      []Note           // what its moments and its lesson have to know about the run
 	Drill      *Drill           // nil if it is not a recovery drill

@@ -1,0 +1,39 @@
+package scenarios
+
+import (
+	"io"
+
+	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/objects"
+)
+
+// The alerting rules of a scenario, as texts.
+//
+// To see their fields: go doc statefulsim/scenarios/lang.Alerts
+type (
+	Alerts     = lang.Alerts
+	AlertsFile = lang.AlertsFile
+)
+
+// GiveAlerts reads files of alerting rules as GiveManifests reads manifests, and the file of an Alertmanager configuration unless that is "".
+// Add them to a scenario with s.Alerts = s.Alerts.With(given). The error has type Problems.
+func GiveAlerts(rules []string, alertmanager string, stdin io.Reader) (given Alerts, err error) {
+	read, err := objects.Read(rules, false, stdin, nil)
+	if err != nil {
+		return Alerts{}, err
+	}
+	for _, f := range read.Files {
+		given.Rules = append(given.Rules, AlertsFile{Name: f.Name, Data: f.Data, Found: f.Found})
+	}
+	if alertmanager == "" {
+		return given, nil
+	}
+	if read, err = objects.Read([]string{alertmanager}, false, stdin, nil); err != nil {
+		return Alerts{}, err
+	}
+	if read.Files[0].Found {
+		return Alerts{}, Problems{{Pos: Pos{File: alertmanager}, What: "this is a directory", Cure: "name the file with Alertmanager's configuration"}}
+	}
+	given.Alertmanager = &AlertsFile{Name: read.Files[0].Name, Data: read.Files[0].Data}
+	return given, nil
+}

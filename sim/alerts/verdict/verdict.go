@@ -1,0 +1,128 @@
+// Package verdict holds the answer to "would anybody have been told?" as plain data. Package alerts fills it in, and viewers read nothing else.
+//
+// Its texts come from users' rules, so a viewer has to escape them.
+package verdict
+
+import (
+	"slices"
+	"time"
+)
+
+// Threshold is how long a Service has to be down to count as a failure. Nobody needs to be woken for less.
+const Threshold = 10 * time.Second
+
+// Verdict says what the alerting rules would have done in a run. Its times count from the beginning of the run, and may lie after its end.
+type Verdict struct {
+	Sources    []string `json:"sources"`          // the files that have the rules
+	Rules      int      `json:"rules"`            // alerting rules; recording rules do not count
+	Judged     int      `json:"judged"`           // those of them that were evaluated
+	NotJudged  []Rule   `json:"notJudged"`        // they need metrics that are not simulated, so their silence means nothing
+	CannotFire []Rule   `json:"cannotFire"`       // they would be silent in a real cluster, too
+	Always     []string `json:"always,omitempty"` // alerts that fire before anything happens, such as Watchdog; they are in no other list
+
+	Fired    []Alert   `json:"fired"`    // by FiredAt
+	Pending  []Alert   `json:"pending"`  // those that were pending and never fired, by PendingAt
+	False    []Alert   `json:"false"`    // those of Fired that count, although nothing failed
+	Failures []Failure `json:"failures"` // by From
+	Pages    []Page    `json:"pages"`    // by At
+
+	Alertmanager string   `json:"alertmanager,omitempty"` // the file of its configuration; "": its defaults
+	From         Time     `json:"fromSeconds"`            // the world before this instant is taken to have been steady
+	Until        Time     `json:"untilSeconds"`           // the last instant that was judged
+	RanOn        bool     `json:"ranOn"`                  // the time after the run was simulated; otherwise its last state was held
+	Assumptions  []string `json:"assumptions"`            // sentences
+	Warnings     []string `json:"warnings,omitempty"`     // sentences: rules that could not be read or failed when they were evaluated
+}
+
+// Rule is an alerting rule about which there is something to say.
+type Rule struct {
+	Alert   string   `json:"alert"`
+	Metrics []string `json:"metrics,omitempty"` // those that are missing
+	Why     string   `json:"why,omitempty"`     // one clause
+}
+
+// Alert is one alert from the time at which it became pending until it went away.
+type Alert struct {
+	Alert    string            `json:"alert"`
+	Severity string            `json:"severity"`
+	Labels   map[string]string `json:"labels"`
+	Text     string            `json:"text"`              // the first line of its summary or description
+	Cluster  string            `json:"cluster,omitempty"` // whose Prometheus has it; "" in a run with only one
+	Object   string            `json:"object,omitempty"`  // the name of what its labels point at: "mysql-0", "node-2"
+	Counts   bool              `json:"counts"`            // its name and severity are meant for people: it is not Watchdog, info or none
+
+	For        Time  `json:"forSeconds"`
+	PendingAt  Time  `json:"pendingAtSeconds"`
+	PendingFor Time  `json:"pendingForSeconds"` // until it fired or went away
+	FiredAt    *Time `json:"firedAtSeconds"`
+	PagedAt    *Time `json:"pagedAtSeconds"`
+	ResolvedAt *Time `json:"resolvedAtSeconds"` // nil if it lasted as long as was judged
+
+	After    *Time  `json:"afterSeconds,omitempty"` // from the beginning of the failure before it until it fired; nil if there was none
+	Tells    bool   `json:"tells"`                  // it points at what failed
+	NotPaged string `json:"notPaged,omitempty"`     // why it fired and reached nobody, as one clause
+}
+
+// Kind is a kind of failure.
+type Kind string
+
+// The kinds of failures.
+const (
+	Outage     Kind = "outage"      // clients had no success for Threshold or longer
+	LostWrites Kind = "lost writes" // acknowledged writes are missing at the end
+	SplitBrain Kind = "split brain"
+	NoPrimary  Kind = "no primary" // a failover did not end
+	Gone       Kind = "gone"       // a set was scaled to zero or deleted, and stayed so
+	PodDown    Kind = "pod down"   // a pod stayed unwell or missing
+	NodeDown   Kind = "node down"  // likewise, a node
+	NoBackup   Kind = "no backup"  // a schedule has had no success for two of its periods
+	BadBackup  Kind = "bad backup" // a Job is Complete, and its copy is empty or incomplete
+)
+
+// Failure is something that went wrong, and who was told.
+type Failure struct {
+	Kind      Kind   `json:"kind"`
+	What      string `json:"what"`   // one clause: "mysql took no writes for 54.5 s"
+	Object    string `json:"object"` // the name of the set, the node or the schedule; for a pod that of its set
+	Namespace string `json:"namespace,omitempty"`
+	Cluster   string `json:"cluster,omitempty"`
+	Hurts     bool   `json:"hurtsClients"`
+	From      Time   `json:"fromSeconds"`
+	Until     *Time  `json:"untilSeconds"` // nil if it did not end
+
+	ToldBy     string `json:"toldBy"` // the first alert that counts, points at it and fired after it began; "" if there is none
+	ToldAfter  *Time  `json:"toldAfterSeconds"`
+	PagedBy    string `json:"pagedBy,omitempty"` // the first such alert that reached a person
+	PagedAfter *Time  `json:"pagedAfterSeconds"`
+	Late       bool   `json:"toldWhenOver"` // ToldBy fired only after Until
+	Unsaid     bool   `json:"unsaid"`       // no metric shows this kind of failure: ToldBy fired, but it did not say this
+
+	Elsewhere *Alert `json:"elsewhere,omitempty"` // the first alert that fired meanwhile and points elsewhere, if that was before ToldBy
+	Closest   *Alert `json:"closest,omitempty"`   // if nobody was told: the pending alert that came closest to firing
+	Note      string `json:"note"`                // all this as one clause: "KubePodNotReady: pending 1.5 of 15 min", "nothing was even pending"
+}
+
+// Told reports whether an alert pointed at the failure, however late. See also Unsaid.
+func (f *Failure) Told() bool { return f.ToldBy != "" }
+
+// Page is a notification that reaches a person.
+type Page struct {
+	At       Time     `json:"atSeconds"`
+	Receiver string   `json:"receiver"`
+	Alerts   []string `json:"alerts"` // the names of those that fire, sorted, each once
+	Cluster  string   `json:"cluster,omitempty"`
+}
+
+// Hurt returns the failures that hurt clients. A nil Verdict has none.
+func (v *Verdict) Hurt() []Failure {
+	if v == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(v.Failures), func(f Failure) bool { return !f.Hurts })
+}
+
+// Untold returns the failures that hurt clients and of which nobody was told: no alert pointed at them, or none that did reached a person. The flag
+// --alerts-must fails if there are any.
+func (v *Verdict) Untold() []Failure {
+	return slices.DeleteFunc(v.Hurt(), func(f Failure) bool { return f.PagedAfter != nil })
+}
