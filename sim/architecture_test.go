@@ -60,6 +60,8 @@ var mayImport = map[string][]string{
 	"sim/against":               {"sim/battery", "sim/battery/origin", "sim/battery/rules", "sim/report/junit", "sim/report/markdown", "sim/report/sarif", "sim/trace", "controller/identity", "controller/store", "scenarios", "scenarios/…"},
 	"sim/alerts/verdict":        {},
 	"sim/heavy":                 {}, // marks tests
+	"sim/alerts/series":         {},
+	"sim/alerts/rules":          {"sim/alerts/series", "scenarios/source", "scenarios/words"},
 	"sim/battery/origin":        {"sim/report/sarif", "scenarios", "scenarios/source"},
 	"sim/report/markdown":       {"scenarios/words"},
 	"sim/report/sarif":          {"sim/report/markdown", "scenarios/words"},
