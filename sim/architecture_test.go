@@ -59,6 +59,7 @@ var mayImport = map[string][]string{
 	"sim/battery/software":      {"scenarios", "scenarios/shell", "scenarios/words"},
 	"sim/against":               {"sim/battery", "sim/battery/origin", "sim/battery/rules", "sim/report/junit", "sim/report/markdown", "sim/report/sarif", "sim/trace", "controller/identity", "controller/store", "scenarios", "scenarios/…"},
 	"sim/alerts/verdict":        {},
+	"sim/alerts/paging":         {"scenarios/source", "scenarios/words"},
 	"sim/heavy":                 {}, // marks tests
 	"sim/alerts/series":         {},
 	"sim/alerts/rules":          {"sim/alerts/series", "scenarios/source", "scenarios/words"},
