@@ -20,7 +20,7 @@ const module = "statefulsim/"
 
 // mayImport lists the packages of this module that each package may import; "…" stands for any name.
 var mayImport = map[string][]string{
-	"cmd/sim":           {"sim/against", "sim/workshop", "sim/workshop/…", "tui/learn", "tui/film", "sim", "sim/battery", "sim/engine", "sim/explore", "sim/drill", "sim/report", "sim/report/html", "sim/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/battery/origin"},
+	"cmd/sim":           {"sim/alerts", "sim/alerts/…", "sim/against", "sim/workshop", "sim/workshop/…", "tui/learn", "tui/film", "sim", "sim/battery", "sim/engine", "sim/explore", "sim/drill", "sim/report", "sim/report/html", "sim/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/battery/origin"},
 	"tui":               {"sim/narration", "sim/session", "tui/film", "sim/requests", "sim", "sim/story", "sim/why", "scenarios", "scenarios/…", "sim/command", "sim/explain", "sim/trace"},
 	"sim/story":         {"sim", "sim/workload", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/kubectl", "controller/endpoints", "controller/identity"},
 	"sim/battery":       {"sim/workload", "controller/kubelet", "sim/requests", "sim", "sim/invariants", "sim/trace", "sim/report/junit", "sim/why", "scenarios", "scenarios/…", "controller/store", "sim/battery/rules", "sim/battery/software", "sim/cure", "controller/identity", "sim/report/markdown", "sim/report/sarif", "sim/battery/origin"},
