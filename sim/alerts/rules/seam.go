@@ -92,6 +92,6 @@ type Result struct {
 
 // Evaluate evaluates the rules from one instant until another, beginning with nothing pending. It does not change db. The seed
 // chooses the phase of each group. The only error is that of ctx.
-func Evaluate(ctx context.Context, set *Set, db *series.DB, from, until time.Duration, seed int64) (Result, error) {
+func Evaluate(ctx context.Context, set *Set, db *series.DB, from, until time.Duration, seed uint64) (Result, error) {
 	return Result{}, errors.ErrUnsupported
 }
