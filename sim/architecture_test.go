@@ -62,6 +62,7 @@ var mayImport = map[string][]string{
 	"sim/alerts/paging":         {"scenarios/source", "scenarios/words"},
 	"sim/heavy":                 {}, // marks tests
 	"sim/alerts/series":         {},
+	"sim/alerts/ksm":            {"controller/store", "controller/store/validate", "scenarios/words"},
 	"sim/alerts/scrape":         {"sim/alerts/ksm", "sim/alerts/series", "sim/alerts/exporter", "sim", "sim/engine", "sim/story", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity"},
 	"sim/alerts/exporter":       {"sim/battery/software", "sim/workload", "sim/trace", "scenarios/lang", "controller/identity"},
 	"sim/alerts/rules":          {"sim/alerts/series", "scenarios/source", "scenarios/words"},
