@@ -25,7 +25,7 @@ func newReader(d *source.Decoder, c *Config) *reader {
 	return &reader{Decoder: d, config: c, receivers: map[string]*receiver{}, periods: map[string]*period{}}
 }
 
-// integrations has the default of send_resolved for each, from Alertmanager's docs/configuration.md.
+// integrations has the default of send_resolved for each, from Alertmanager's Default…Config values.
 var integrations = map[string]Integration{
 	"discord_configs":    {"Discord", Chat, true},
 	"email_configs":      {"", Mail, false},
@@ -117,7 +117,10 @@ func (r *reader) readParts(n *source.Node, within matchers) {
 		if r.fields(item, "an inhibition", "name", "equal", "source_matchers", "source_match", "source_match_re",
 			"target_matchers", "target_match", "target_match_re") {
 			r.config.inhibitions = append(r.config.inhibitions, inhibition{
-				source: r.matchers(item, "source_", within), target: r.matchers(item, "target_", within), equal: r.texts(item, "equal")})
+				source: append(r.matchers(item, "source_"), within...),
+				target: append(r.matchers(item, "target_"), within...),
+				equal:  r.texts(item, "equal"),
+			})
 		}
 	}
 }
@@ -160,7 +163,7 @@ func (r *reader) route(n *source.Node, parent *route) *route {
 	if name := r.get(n, "receiver"); r.Text(name) != "" {
 		own.receiver = named(r, r.receivers, name, "receiver")
 	}
-	own.matchers, own.goesOn = r.matchers(n, "", nil), r.Bool(r.get(n, "continue"))
+	own.matchers, own.goesOn = r.matchers(n, ""), r.Bool(r.get(n, "continue"))
 	if by := r.get(n, "group_by"); by != nil {
 		own.groupBy = r.texts(n, "group_by")
 		if own.groupByAll = slices.Contains(own.groupBy, "..."); own.groupByAll && len(own.groupBy) > 1 {

@@ -3,7 +3,6 @@ package paging
 import (
 	"errors"
 	"regexp"
-	"slices"
 	"strings"
 
 	"statefulsim/scenarios/source"
@@ -27,14 +26,6 @@ func (all matchers) match(labels map[string]string) bool {
 		}
 	}
 	return true
-}
-
-// with adds matchers, and drops the others of the same labels.
-func (all matchers) with(forced matchers) matchers {
-	for _, f := range forced {
-		all = append(slices.DeleteFunc(all, func(m matcher) bool { return m.name == f.name }), f)
-	}
-	return all
 }
 
 func newMatcher(name, operator, value string) (matcher, error) {
@@ -80,9 +71,8 @@ func unquoted(s string) string {
 	return escapes.Replace(s)
 }
 
-// matchers reads the fields matchers, match and match_re, whose names begin with a prefix in inhibitions. The forced matchers replace
-// those of the same label.
-func (r *reader) matchers(n *source.Node, prefix string, forced matchers) (all matchers) {
+// matchers reads the fields matchers, match and match_re, whose names begin with a prefix in inhibitions.
+func (r *reader) matchers(n *source.Node, prefix string) (all matchers) {
 	for _, name := range []string{"matchers", "match", "match_re"} {
 		switch field := r.get(n, prefix+name); {
 		case field == nil:
@@ -98,7 +88,7 @@ func (r *reader) matchers(n *source.Node, prefix string, forced matchers) (all m
 			}
 		}
 	}
-	return all.with(forced)
+	return all
 }
 
 // listed reads an item of a list of matchers.

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	_ "time/tzdata" // a machine without time zones reads the same files
 
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/words"

@@ -102,7 +102,7 @@ func (f *finder) search(n *source.Node) {
 	case n.Get("alertmanager").Get("config") != nil:
 		f.files, f.helm = append(f.files, n.Get("alertmanager").Get("config")), true
 	case n.Get("config").Get("route") != nil: // the values of Alertmanager's own chart
-		f.files, f.helm = append(f.files, n.Get("config")), true
+		f.files, f.helm = append(f.files, n.Get("config").Without("enabled")), true
 	}
 }
 
