@@ -7,8 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/prometheus/prometheus/promql/parser"
-
 	"statefulsim/scenarios/source"
 )
 
@@ -40,8 +38,8 @@ type Rule struct {
 	Annotations        map[string]string
 	Pos                source.Pos
 
-	parsed parser.Expr
-	inputs []input
+	query  *query
+	asking []string // its templates that call query
 }
 
 // Name returns the name of the alert, or of the recorded metric.

@@ -44,6 +44,17 @@ func (s *Series) Points() []Point {
 	return points
 }
 
+// Interval returns the least distance between two samples in a row that have one value, or 0 if there are none.
+func (s *Series) Interval() time.Duration {
+	var least int64
+	for _, r := range s.runs {
+		if r.step > 0 && (least == 0 || r.step < least) {
+			least = r.step
+		}
+	}
+	return time.Duration(least) * time.Millisecond
+}
+
 func (r run) stale() bool { return r.bits == value.StaleNaN }
 
 // from returns the time of the first sample at or after t, which must not be after the last one.
