@@ -2,9 +2,11 @@ package scenarios
 
 import (
 	"io"
+	"regexp"
 
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
+	"statefulsim/scenarios/source"
 )
 
 // The alerting rules of a scenario, as texts.
@@ -15,6 +17,9 @@ type (
 	AlertsFile = lang.AlertsFile
 )
 
+// hasRules tells the files with rules from the others of a directory.
+var hasRules = regexp.MustCompile(`(?m)^groups:|^\{?\s*"groups"\s*:|kind"?:\s*["']?PrometheusRule(List)?["']?\s*(,|#|$)`)
+
 // GiveAlerts reads files of alerting rules as GiveManifests reads manifests, and the file of an Alertmanager configuration unless that is "".
 // Add them to a scenario with s.Alerts = s.Alerts.With(given). The error has type Problems.
 func GiveAlerts(rules []string, alertmanager string, stdin io.Reader) (given Alerts, err error) {
@@ -23,7 +28,12 @@ func GiveAlerts(rules []string, alertmanager string, stdin io.Reader) (given Ale
 		return Alerts{}, err
 	}
 	for _, f := range read.Files {
-		given.Rules = append(given.Rules, AlertsFile{Name: f.Name, Data: f.Data, Found: f.Found})
+		if !f.Found || hasRules.Match(source.ToUTF8(f.Data)) {
+			given.Rules = append(given.Rules, AlertsFile{Name: f.Name, Data: f.Data})
+		}
+	}
+	if len(rules) > 0 && len(given.Rules) == 0 {
+		return Alerts{}, Problems{{Pos: Pos{File: rules[0]}, What: "no file in this directory has alerting rules", Cure: "kubectl get prometheusrules -A -o yaml > rules.yaml"}}
 	}
 	if alertmanager == "" {
 		return given, nil

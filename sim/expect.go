@@ -53,6 +53,10 @@ func (j *judge) expectAll() {
 func (j *judge) expect(p *pending) {
 	w, e := j.w, p.Expectation
 	p.outcome.Name = e.Name
+	if e.That.AboutAlerts() { // it leaves no event, so that the trace is the same with and without it
+		p.outcome.Open, p.outcome.Message = true, "sim.Run does not judge alerts: use alerts.Run of package statefulsim/sim/alerts"
+		return
+	}
 	for _, condition := range e.Conditions() {
 		p.reads |= readsOf(condition)
 	}

@@ -47,7 +47,12 @@ func translate(text string, isCondition bool, named func(of, name string) (probl
 		}
 	}}
 	ast.PreOrderVisit(checked.Expr(), ast.NewExprVisitor(w.visit))
-	return &Expr{Text: text, uses: usesOf(checked), checked: checked, program: program}, is
+	e := &Expr{Text: text, uses: usesOf(checked), checked: checked, program: program}
+	if e.AboutAlerts() && len(e.uses) > 1 {
+		report(0, 0, "alerts are judged after the run, so an expression about them cannot also read "+e.uses[1], "write one for the alerts, and one for the rest")
+		return nil, nil
+	}
+	return e, is
 }
 
 // New compiles a condition that is not from a file. The error has type Problems.
@@ -73,8 +78,8 @@ func usesOf(checked *ast.AST) (uses []string) {
 		if x.Kind() != ast.IdentKind {
 			return
 		}
-		if x.AsIdent() == now {
-			uses = append(uses, now)
+		if x.AsIdent() == now || x.AsIdent() == alerting {
+			uses = append(uses, x.AsIdent())
 		} else if v, _ := variableNamed(x.AsIdent()); v != nil {
 			uses = append(uses, v.list)
 		}
@@ -100,6 +105,7 @@ func celProblems(text string, errors []*cel.Error, report func(line, column int,
 var (
 	undefinedField = regexp.MustCompile(`^undefined field '(.*)'$`)
 	undeclared     = regexp.MustCompile(`^undeclared reference to '(.*?)'`)
+	misused        = regexp.MustCompile(`^found no matching overload for '(\w+)' applied to 'alerting\.`)
 	noOverload     = regexp.MustCompile(`^found no matching overload for '(.*?)' applied to '\((.*)\)'$`)
 )
 
@@ -113,14 +119,26 @@ func celProblem(message string) (what, cure string) {
 				known = append(known, variables[i].named)
 			}
 		}
+		if f := alertFunctionNamed(m[1]); f != nil {
+			return m[1] + " is a function", "write " + f.usage()
+		}
+		if f := alertFunctionNamed(words.Nearest(m[1], append(alertFunctionNames(), known...))); f != nil {
+			return "unknown name " + words.Quoted(m[1]), "did you mean " + f.usage() + "?"
+		}
 		return "unknown name " + words.Quoted(m[1]), words.DidYouMean(m[1], known)
+	}
+	if m := misused.FindStringSubmatch(message); m != nil && alertFunctionNamed(m[1]) != nil {
+		return m[1] + " has the wrong arguments", "write " + alertFunctionNamed(m[1]).usage()
 	}
 	if m := noOverload.FindStringSubmatch(message); m != nil {
 		name := m[1]
+		if strings.Contains(m[2], "duration") && (strings.Contains(m[2], "int") || strings.Contains(m[2], "double") || strings.Contains(m[2], "string")) {
+			cure = `write a length of time as duration("5m")`
+		}
 		if operator, is := operators.FindReverse(name); is && operator != "" {
 			name = operator
 		}
-		return fmt.Sprintf("%s cannot be applied to %s", name, m[2]), ""
+		return fmt.Sprintf("%s cannot be applied to %s", name, m[2]), cure
 	}
 	message, _, _ = strings.Cut(strings.TrimPrefix(message, "Syntax error: "), " expecting ")
 	return "the expression is not valid CEL: " + strings.Replace(message, "mismatched input '<EOF>'", "it ends too early", 1), ""
@@ -137,6 +155,11 @@ func (w *exprWalk) visit(x ast.Expr) {
 		w.constant(x.ID(), x.AsSelect().Operand(), x.AsSelect().FieldName())
 	case ast.CallKind:
 		call := x.AsCall()
+		if f := alertFunctionNamed(call.FunctionName()); f != nil && f.of != "" {
+			if name, is := call.Args()[0].AsLiteral().(types.String); is {
+				w.named(call.Args()[0].ID(), f.of, string(name))
+			}
+		}
 		if call.FunctionName() == operators.Index && call.Args()[1].Kind() == ast.LiteralKind {
 			if name, is := call.Args()[1].AsLiteral().(types.String); is {
 				w.constant(call.Args()[1].ID(), call.Args()[0], string(name))

@@ -24,7 +24,7 @@ var environment = sync.OnceValue(func() *cel.Env {
 			options = append(options, cel.Variable(v.named, cel.MapType(cel.StringType, v.kind.typ)))
 		}
 	}
-	env, err := cel.NewEnv(options...)
+	env, err := cel.NewEnv(append(options, alertOptions()...)...)
 	if err != nil {
 		panic(err) // the declarations are constant
 	}

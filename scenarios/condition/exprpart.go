@@ -8,6 +8,7 @@ import (
 	"cel.dev/cel-go/cel"
 	"cel.dev/cel-go/common/ast"
 	"cel.dev/cel-go/common/operators"
+	"cel.dev/cel-go/common/overloads"
 	"cel.dev/cel-go/common/types"
 	"cel.dev/cel-go/common/types/ref"
 
@@ -30,7 +31,7 @@ type dissector struct{ info *ast.SourceInfo }
 
 func (d dissector) part(x ast.Expr) *exprPart {
 	p := &exprPart{}
-	if x.Kind() == ast.LiteralKind || x.Kind() == ast.ListKind {
+	if x.Kind() == ast.LiteralKind || x.Kind() == ast.ListKind || writtenDuration(x) {
 		return p
 	}
 	if x.Kind() == ast.CallKind {
@@ -51,6 +52,14 @@ func (d dissector) part(x ast.Expr) *exprPart {
 		p.against = d.counterexamples(call.Target(), call.Args())
 	}
 	return p
+}
+
+// writtenDuration reports whether x is duration("5m") or the constant never, which explain nothing.
+func writtenDuration(x ast.Expr) bool {
+	if x.Kind() == ast.CallKind {
+		return x.AsCall().FunctionName() == overloads.TypeConvertDuration && x.AsCall().Args()[0].Kind() == ast.LiteralKind
+	}
+	return x.Kind() == ast.IdentKind && x.AsIdent() == never
 }
 
 // compile returns a part as text and as a program, which is nil if the part is not valid by itself.

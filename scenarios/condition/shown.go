@@ -22,6 +22,8 @@ func shown(value ref.Val) string {
 		return fmt.Sprintf("a map of %d entries", len(v.facts))
 	case types.String:
 		return words.Quoted(string(v))
+	case types.Duration:
+		return shownDuration(v.Duration)
 	case types.Double:
 		return strconv.FormatFloat(float64(v), 'g', 6, 64)
 	case traits.Lister:

@@ -182,13 +182,17 @@ func (d *directory) Iterator() traits.Iterator {
 
 // activation provides the variables of an expression, and reads each kind of facts only once.
 type activation struct {
-	facts Facts
-	asked [kinds][]ref.Val // by index in variables
+	facts    Facts
+	alerting Alerting         // instead of facts, after the run
+	asked    [kinds][]ref.Val // by index in variables
 }
 
 func (a *activation) Parent() cel.Activation { return nil }
 
 func (a *activation) ResolveName(name string) (any, bool) {
+	if name == alerting {
+		return asked{a.alerting}, a.alerting != nil
+	}
 	if name == now {
 		return types.Double(a.facts.Now().Seconds()), true
 	}

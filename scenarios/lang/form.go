@@ -45,6 +45,8 @@ var ScenarioForm = Form{"a scenario", []Entry{
 	{"clients", "The clients that use the Services.", listOf(refTo("client"))},
 	{"latencies", "How long things take, where the defaults do not fit.", refTo("latencies")},
 	{"steps", "What happens during the run: commands and faults.", listOf(refTo("step"))},
+	{"alerts", "Prometheus' alerting rules, by which the run is judged: paths, groups of rules, PrometheusRules, or texts with these.", aListOfRules},
+	{"alertmanager", "Alertmanager's configuration: a path, the configuration itself, or a text with it.", aManifest},
 	{"expect", "What should be true.", listOf(refTo("expectation"))},
 	{"drill", "A disaster, the runbook for the recovery, and the goals that it has to meet.", refTo("drill")},
 	{"breaks", "The invariants that the scenario is meant to break.", listOf(oneOf(Breakable...))},
@@ -156,4 +158,4 @@ var Topics = []string{"first steps", "ordering", "updates", "storage", "nodes", 
 	"operators and budgets", "backups", "clusters"}
 
 // AppendedLists are the lists of a scenario that a variant extends instead of replacing.
-var AppendedLists = []string{"clients", "steps", "expect", "breaks"}
+var AppendedLists = []string{"clients", "steps", "expect", "breaks", "alerts"}

@@ -99,7 +99,7 @@ type Note struct {
 }
 
 // Changeable are the keys of a scenario that a task can let the learner change.
-var Changeable = []string{"manifests", "runs", "clients", "cluster", "steps", "kubernetes", "drill"}
+var Changeable = []string{"manifests", "runs", "clients", "cluster", "steps", "kubernetes", "drill", "alerts", "alertmanager"}
 
 // InBraces matches the expressions in the texts of lessons.
 var InBraces = regexp.MustCompile(`\{([^{}]+)\}`)

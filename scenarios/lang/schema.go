@@ -52,8 +52,9 @@ func (s *Form) schema() *JSONSchema {
 func variantSchema() *JSONSchema {
 	is := (&Form{Fields: without(ScenarioForm.Fields, "name", "matrix", "variants", "lesson")}).loose()
 	for _, list := range AppendedLists {
-		property := is.Properties.get(list)
-		property.Items = either(property.Items, refTo("dropped"))
+		if property := is.Properties.get(list); property.Items != nil { // alerts allows any mapping as it is
+			property.Items = either(property.Items, refTo("dropped"))
+		}
 	}
 	is.Properties.get("runs").Others = either(aProcess, refTo("processPart"))
 	drill := is.Properties.get("drill")
@@ -92,20 +93,21 @@ func latenciesForm() *Form {
 
 // The types of values. A variable is allowed in place of any value that is not a text.
 var (
-	anything   = &JSONSchema{}
-	aText      = &JSONSchema{Type: "string"}
-	aVariable  = &JSONSchema{Type: "string", Pattern: `\$\{`}
-	aStepName  = &JSONSchema{Type: "string", Pattern: `^([a-z0-9]([-a-z0-9]*[a-z0-9])?|step [0-9]+(\.[0-9]+)+)$|\$\{`}
-	aName      = &JSONSchema{Type: "string", Pattern: `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$|\$\{`}
-	aNodeName  = &JSONSchema{Type: "string", Pattern: `^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$|\$\{`}
-	aCondition = &JSONSchema{Type: "string"}
-	aDuration  = &JSONSchema{Type: "string", Pattern: `^([0-9]+(\.[0-9]*)?(ns|us|µs|ms|s|m|h))+$|\$\{`}
-	aBoolean   = either(&JSONSchema{Type: "boolean"}, aVariable)
-	aNumber    = either(&JSONSchema{Type: "number"}, aVariable)
-	aQuantity  = either(aText, &JSONSchema{Type: "number"})
-	aVersion   = oneOf(Versions...)
-	aManifest  = either(aText, &JSONSchema{Type: "object"})
-	aProcess   = oneOf(ProcessNames()...)
+	anything     = &JSONSchema{}
+	aText        = &JSONSchema{Type: "string"}
+	aVariable    = &JSONSchema{Type: "string", Pattern: `\$\{`}
+	aStepName    = &JSONSchema{Type: "string", Pattern: `^([a-z0-9]([-a-z0-9]*[a-z0-9])?|step [0-9]+(\.[0-9]+)+)$|\$\{`}
+	aName        = &JSONSchema{Type: "string", Pattern: `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$|\$\{`}
+	aNodeName    = &JSONSchema{Type: "string", Pattern: `^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$|\$\{`}
+	aCondition   = &JSONSchema{Type: "string"}
+	aDuration    = &JSONSchema{Type: "string", Pattern: `^([0-9]+(\.[0-9]*)?(ns|us|µs|ms|s|m|h))+$|\$\{`}
+	aBoolean     = either(&JSONSchema{Type: "boolean"}, aVariable)
+	aNumber      = either(&JSONSchema{Type: "number"}, aVariable)
+	aQuantity    = either(aText, &JSONSchema{Type: "number"})
+	aVersion     = oneOf(Versions...)
+	aManifest    = either(aText, &JSONSchema{Type: "object"})
+	aListOfRules = either(listOf(aManifest), aText, &JSONSchema{Type: "object"})
+	aProcess     = oneOf(ProcessNames()...)
 )
 
 func either(some ...*JSONSchema) *JSONSchema { return &JSONSchema{AnyOf: some} }

@@ -46,6 +46,11 @@ func (r *reader) expectation(n *source.Node) lang.Expectation {
 	} else {
 		e.That = r.expr(condition)
 	}
+	for _, that := range e.Conditions() {
+		if e.Mode != lang.Finally {
+			r.duringTheRun(condition, that, "only finally can ask about them", `write finally: CONDITION; for "never", as in finally: '!fired("KubePodNotReady")'`)
+		}
+	}
 	r.expectedWhen(n, &e)
 	if v := n.Get("name"); v != nil && v.Kind == source.Mapping {
 		e.Named = r.translated(v)

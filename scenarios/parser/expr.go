@@ -52,6 +52,8 @@ func inside(n *source.Node, line, column, lead int) (int, int) {
 // fact checks the name that an expression uses as the key of a map of facts, such as pod["mysql-0"]. problem is "" if the scenario has it.
 func (k *names) fact(of, name string) (problem, cure string) {
 	switch of {
+	case condition.OfFailure:
+		return k.failure(name)
 	case "set":
 		return k.set(name)
 	case "pod":

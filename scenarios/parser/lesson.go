@@ -178,7 +178,8 @@ func (r *reader) pauses(n *source.Node, key string) (all []lang.Pause) {
 				}
 			}
 		default:
-			note.That, note.Follows = r.expr(when), i > 0
+			note.That = r.duringTheRun(when, r.expr(when), "no caption can wait for them", `use at or step; the caption can show {told("mysql")}`)
+			note.Follows = i > 0
 		}
 		r.tooEarly(when, item.Get("says"))
 		p := lang.Pause{Says: r.translated(r.Required(item, "the caption", "says", "says: Three pods are running."))}

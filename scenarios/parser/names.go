@@ -30,6 +30,7 @@ type names struct {
 	homes      map[kubectl.Name][]string // the namespaces in which an object of the manifests ever exists
 	exports    []string                  // the ServiceExports, as namespace/name
 	cronJobs   []string
+	backups    []string                                      // Jobs, and Velero's Schedules
 	others     map[string]map[string]*corev1.PodTemplateSpec // the pod templates of Deployments and the like, by kind and name
 	clients    []string
 	nodes      []string
@@ -88,6 +89,8 @@ func (k *names) manifest(m lang.Manifest, namespace string) {
 		kind, k.claims = "PersistentVolumeClaim", append(k.claims, o.Name)
 	case *batchv1.CronJob:
 		kind, k.cronJobs = "CronJob", append(k.cronJobs, o.Name)
+	case *batchv1.Job, *velerov1.Schedule:
+		k.backups = append(k.backups, o.GetName())
 	case *velerov1.Restore:
 		k.restored(o.Spec.NamespaceMapping)
 	case *kinds.Other:

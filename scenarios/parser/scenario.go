@@ -36,6 +36,7 @@ func (r *reader) read(root *source.Node) {
 	r.readLatencies(root.Get("latencies"))
 	r.readSteps(steps)
 	r.readDrill(root.Get("drill"))
+	r.readAlerts(root)
 	r.readExpectations(root.Get("expect"))
 	r.readBreaks(root.Get("breaks"))
 	s.Moments = r.pauses(root.Get("moments"), "moments")

@@ -131,7 +131,8 @@ func (r *reader) moment(n *source.Node) (m moment) {
 	after := n.Get("after")
 	switch keys[0] {
 	case "when":
-		return moment{when: r.expr(given[0]), after: r.Duration(after)}
+		when := r.duringTheRun(given[0], r.expr(given[0]), "no step can wait for them", "give the step the time at which the alert fires, with at")
+		return moment{when: when, after: r.Duration(after)}
 	case "follows":
 		return moment{follows: r.stepsNamed(given[0]), after: r.Duration(after)}
 	}

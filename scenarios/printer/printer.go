@@ -51,6 +51,7 @@ func write(w io.Writer, s *lang.Scenario, step func(lang.Step) string, comment [
 	source.List(&p.Printer, "clients", s.Clients, func(c lang.Client) string { return writtenClient(c, s.In(c.In).ClientOf(c.Namespace, c.Service)) })
 	p.latencies(s.Latencies)
 	source.List(&p.Printer, "steps", s.Steps, step)
+	p.alerts(s.Alerts)
 	source.List(&p.Printer, "expect", s.Expect, writtenExpectation)
 	if s.Drill != nil {
 		p.Key("drill", writtenDrill(s.Drill))

@@ -138,6 +138,8 @@ func (p *Printer) Value(depth int, before string, v any) {
 		}
 	case string:
 		p.string(depth, inside, before, v)
+	case nil:
+		p.Line(depth, before+" null")
 	default:
 		p.Line(depth, before+" "+fmt.Sprint(v))
 	}
@@ -197,4 +199,17 @@ func blockable(lines []string) bool {
 	return !slices.ContainsFunc(lines, func(line string) bool {
 		return strings.ContainsFunc(line, words.Unprintable) || strings.HasSuffix(line, " ")
 	})
+}
+
+// YAMLOf returns a JSON object as a YAML document, or the data itself if it is anything else.
+func YAMLOf(data []byte) []byte {
+	var object map[string]any
+	numbers := json.NewDecoder(bytes.NewReader(data))
+	numbers.UseNumber()
+	if numbers.Decode(&object) != nil || len(object) == 0 {
+		return data
+	}
+	var p Printer
+	p.mapping(0, "", object)
+	return []byte(p.String())
 }

@@ -1,0 +1,27 @@
+package printer
+
+import (
+	"strings"
+
+	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/source"
+)
+
+// alerts writes the alerting rules and Alertmanager's configuration as texts, so that the file needs no others.
+func (p *page) alerts(a lang.Alerts) {
+	if len(a.Rules) > 0 {
+		p.Line(0, "alerts:")
+	}
+	for _, f := range a.Rules {
+		p.Value(1, "-", writtenText(f))
+	}
+	if a.Alertmanager != nil {
+		p.Value(0, "alertmanager:", writtenText(*a.Alertmanager))
+	}
+}
+
+// writtenText returns the content of a file. It ends in a newline, by which the parser tells it from a path.
+func writtenText(f lang.AlertsFile) string {
+	text := strings.ReplaceAll(string(source.ToUTF8(f.Data)), "\r\n", "\n")
+	return source.EscapeVariables(strings.Trim(text, "\n")) + "\n"
+}
