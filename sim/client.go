@@ -88,7 +88,7 @@ func (c *client) tick() {
 		in.failovers.settleAll(in, in.Cause) // a failover no longer waits for its writes
 		return
 	}
-	pace := time.Duration(float64(time.Second) / c.spec.Rate)
+	pace := in.world.paceOf(c)
 	spread := time.Duration(in.Dice.Throw("pace", c.spec.Name) % uint64(pace/2+1))
 	in.Loop.Push(in.Now()+pace*3/4+spread, c.tick)
 	key := c.drawKey()

@@ -35,6 +35,8 @@ type Options struct {
 	// Sought are writes about which the recording's Holders tell. Without any they tell about those that are missing at the end.
 	Sought []LostWrite
 
+	Sequel *Sequel // nil: the run ends with its scenario
+
 	Bug string // the deliberate bug to add to the simulator; "" means none
 
 	// Trace receives the whole trace during the run, one JSON object per line. It may be nil. After a write error it gets nothing more, but
@@ -96,6 +98,9 @@ func runOnce(ctx context.Context, s *scenarios.Scenario, o Options, disks *volum
 	err := engine.Bubble(ctx, o.Seed, func() {
 		w, c := newWorld(s, o.Seed, disks, o.Trace)
 		tape = w.tape
+		if w.sequel = o.Sequel; w.sequel != nil {
+			w.Beyond = w.sequel.Until
+		}
 		w.setUp()
 		prepare(c)
 		w.run(ctx, o)
@@ -117,7 +122,10 @@ func runOnce(ctx context.Context, s *scenarios.Scenario, o Options, disks *volum
 
 // run takes steps until the scenario's time is over, or until an option ends it.
 func (w *world) run(ctx context.Context, o Options) {
-	stopWhenDecided := o.StopWhenDecided
+	stopWhenDecided, end := o.StopWhenDecided, w.Scenario.For
+	if w.sequel != nil {
+		end = w.sequel.Until
+	}
 	for {
 		w.settle()
 		at, ok := w.Loop.Head()
@@ -132,16 +140,16 @@ func (w *world) run(ctx context.Context, o Options) {
 			w.liveness.end()
 			w.rec.Stopped = true
 			return
-		case stopWhenDecided && w.liveness.mayStop(), o.Enough != nil && len(w.rec.Frames) > 0 && o.Enough(w.Now(), w.newest(o.EnoughIn)):
+		case stopWhenDecided && w.liveness.mayStop(), w.rests(), o.Enough != nil && len(w.rec.Frames) > 0 && o.Enough(w.Now(), w.newest(o.EnoughIn)):
 			return
-		case ok && at <= w.Now() && at <= w.Scenario.For:
+		case ok && at <= w.Now() && at <= end:
 			w.Loop.Apply()
-		case w.Now() >= w.Scenario.For:
+		case w.Now() >= end:
 			return
-		case ok && at <= w.Scenario.For:
+		case ok && at <= end:
 			w.Loop.Sleep(at)
 		default:
-			w.Loop.Sleep(w.Scenario.For)
+			w.Loop.Sleep(end)
 		}
 	}
 }
@@ -171,7 +179,7 @@ func (w *world) finish() {
 		}
 		w.rec.History = all
 	}
-	if !w.rec.Stopped {
+	if !w.rec.Stopped && w.sequel == nil {
 		w.judgeEnd()
 	}
 	for _, c := range w.clusters {

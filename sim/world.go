@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"statefulsim/network"
 	"statefulsim/scenarios"
@@ -29,6 +30,9 @@ type world struct {
 	errands []*errand    // running operations of steps that end by themselves
 	healed  int          // the event that last healed a fault
 	broken  bool         // an invariant or an expectation has failed
+
+	sequel    *Sequel       // nil: the run ends with its scenario
+	askedRest time.Duration // when its AtRest was last called
 
 	judge     *judge
 	liveness  *liveness // nil: not checked

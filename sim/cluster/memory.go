@@ -127,7 +127,7 @@ func (m *Machine) lookAtMemory() {
 // exceeds returns when the machine's processes first use more than the given bytes. Their memory never shrinks, so it uses a binary search.
 func (m *Machine) exceeds(bytes int64) (at time.Duration, is bool) {
 	now := m.Cluster.Now()
-	left := m.Cluster.Scenario.For - now
+	left := max(m.Cluster.Scenario.For, m.Cluster.Beyond) - now
 	if len(m.memory.users) == 0 || left < 0 {
 		return 0, false
 	}

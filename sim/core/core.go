@@ -26,6 +26,8 @@ type Present struct {
 
 	hops   map[string]scenarios.Distribution
 	record func(trace.Event) (seq int)
+
+	Beyond time.Duration // when the run ends, if it goes on after its scenario; otherwise 0
 }
 
 // New returns a run that has not begun. record records each event and returns its number.
