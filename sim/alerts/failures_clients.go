@@ -1,0 +1,152 @@
+package alerts
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/store"
+	"statefulsim/sim"
+	"statefulsim/sim/alerts/verdict"
+	"statefulsim/sim/invariants"
+	"statefulsim/sim/trace"
+)
+
+// longestStart is how long a start may keep clients or pods waiting before that is a failure.
+const longestStart = 10 * time.Minute
+
+// gap is a period in which a client asked in vain, for all of the data or for one part.
+type gap struct {
+	client int
+	part   string
+	span
+	first bool // it had no success before
+	open  bool // nor after, although it went on asking
+}
+
+// gapsOf returns the gaps of all clients, however short.
+func gapsOf(rec *sim.Recording) (all []gap) {
+	type stream struct {
+		client int
+		part   string
+	}
+	served, current := map[stream]time.Duration{}, map[stream]int{}
+	note := func(s stream, r *sim.Request) {
+		last, ever := served[s]
+		at, inGap := current[s]
+		switch {
+		case r.Outcome == invariants.Acknowledged:
+			if served[s] = r.Until; inGap && s.part == "" { // a part is asked too seldom to say that it was down until now
+				all[at].until = r.Until
+			}
+			delete(current, s)
+		case inGap:
+			all[at].until = r.Until
+		default:
+			if !ever || r.From-last > time.Second {
+				last = r.From
+			}
+			current[s], all = len(all), append(all, gap{client: s.client, part: s.part, span: span{last, r.Until}, first: !ever})
+		}
+	}
+	for i := range rec.Requests {
+		r := &rec.Requests[i]
+		if note(stream{r.Client, ""}, r); r.Part != "" {
+			note(stream{r.Client, r.Part}, r)
+		}
+	}
+	for s, at := range current {
+		until := rec.Scenario.Clients[s.client].Until
+		all[at].open = (until == 0 || until >= rec.Virtual) && (s.part == "" || rec.Virtual-all[at].until < unnoticed)
+	}
+	return all
+}
+
+// outages returns the periods in which the clients of a set had no success for verdict.Threshold or longer. Those that follow each other
+// closely are one failure.
+func (o *Observation) outages() (all []*failure) {
+	gaps := slices.DeleteFunc(gapsOf(o.whole), func(g gap) bool {
+		return g.until-g.from < verdict.Threshold || g.first && !g.open && g.until-g.from < longestStart
+	})
+	slices.SortStableFunc(gaps, func(a, b gap) int { return cmp.Compare(a.from, b.from) })
+	parts := map[*failure][]gap{}
+	for _, g := range gaps {
+		if g.open {
+			g.until = forever
+		}
+		cluster, set := o.usedBy(g)
+		f := named(verdict.Outage, cluster, set, g.span)
+		if at := slices.IndexFunc(all, func(had *failure) bool { return had.sameObject(f) && had.until+unnoticed > f.from }); at >= 0 {
+			f = all[at]
+		} else {
+			all = append(all, f)
+		}
+		f.until, parts[f] = max(f.until, g.until), append(parts[f], g)
+	}
+	for _, f := range all {
+		f.hurts, f.what = true, f.object+" "+o.denied(parts[f])
+	}
+	return all
+}
+
+// denied words the gaps of an outage: "took no writes for 54s".
+func (o *Observation) denied(gaps []gap) string {
+	what := "served only a part of its data"
+	if whole := slices.DeleteFunc(slices.Clone(gaps), func(g gap) bool { return g.part != "" }); len(whole) > 0 {
+		gaps, what = whole, "served no reads"
+		if writers := slices.DeleteFunc(slices.Clone(whole), func(g gap) bool { return !o.rec.Scenario.Clients[g.client].Writes }); len(writers) > 0 {
+			gaps, what = writers, "took no writes"
+		}
+	}
+	var periods []span
+	for _, g := range gaps {
+		periods = append(periods, g.span)
+	}
+	periods = joined(periods)
+	longest := slices.MaxFunc(periods, func(a, b span) int { return cmp.Compare(a.until-a.from, b.until-b.from) })
+	if len(periods) > 1 {
+		return fmt.Sprintf("%s %d times, once %s", what, len(periods), lasting(longest))
+	}
+	return what + " " + lasting(longest)
+}
+
+// usedBy returns the set that a client used before a gap, as events name it. Without any it returns the client's Service.
+func (o *Observation) usedBy(g gap) (cluster, set string) {
+	client := &o.rec.Scenario.Clients[g.client]
+	cluster = o.rec.Scenario.ClusterOr(client.In)
+	for i := range o.whole.History {
+		if op := &o.whole.History[i]; op.Client == g.client && op.Outcome == invariants.Acknowledged && (op.Call <= g.from || set == "") {
+			cluster, set = cmp.Or(op.Cluster, cluster), setOfKey(op.Key)
+		}
+	}
+	if set != "" {
+		return cluster, set
+	}
+	for _, at := range []time.Duration{g.from - time.Second, g.until} {
+		view := viewAt(o.of(cluster), at)
+		service, found := store.Get[*corev1.Service](view, client.Namespace, client.Service)
+		for set := range store.In[*appsv1.StatefulSet](view, client.Namespace) {
+			if found && selects(service.Spec.Selector, set) {
+				return cluster, nameOf(set)
+			}
+		}
+	}
+	return cluster, trace.Name(client.Namespace, client.Service)
+}
+
+// selects reports whether a selector is meant for the pods of a set. Labels that they get only later, such as their role, do not count against it.
+func selects(selector map[string]string, set *appsv1.StatefulSet) bool {
+	some := false
+	for key, value := range selector {
+		has, set := set.Spec.Template.Labels[key]
+		if set && has != value && key != "role" {
+			return false
+		}
+		some = some || has == value && key != "role"
+	}
+	return some
+}

@@ -1,0 +1,187 @@
+package alerts
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/condition"
+	"statefulsim/controller/identity"
+	"statefulsim/controller/store"
+	"statefulsim/sim"
+	"statefulsim/sim/story"
+)
+
+const (
+	// aftermath is how long Kubernetes goes on reacting to a fault: it evicts after 5 minutes, and detaches by force 6 minutes later.
+	aftermath = 15 * time.Minute
+	// longestSequel limits the time after a run that is judged. A rule that waits longer stays pending.
+	longestSequel = 3 * time.Hour
+	// unnoticed is how long a fault can look like health: a silent node is marked after 50 s.
+	unnoticed = time.Minute
+	// stillness is longer than any wait of Kubernetes' own: the longest back-off is 5 minutes, the wait for a volume 6.
+	stillness = 10 * time.Minute
+)
+
+// goOn decides what follows the run, since an alert with for: 15m fires long after a short run is over. If all is well at its end, nothing would
+// change, and its last state is held. Otherwise that would be wrong: a node is about to be Ready again, or its pods are about to be evicted. Then the
+// same run is repeated, and goes on until the world is at rest.
+func (o *Observation) goOn(ctx context.Context, options sim.Options) error {
+	wait, fromObjects := aftermath, true
+	for _, p := range o.Clusters {
+		judged := p.Rules.Sort(p.fed(), nil).Judged
+		h := judged.Horizon()
+		wait = max(wait, h.For+aftermath, h.Settle+aftermath)
+		fromObjects = fromObjects && !slices.ContainsFunc(p.feed.Metrics, func(m string) bool { return !ofKubernetes(m) && judged.Wants(m) })
+	}
+	o.Until = o.rec.Virtual + min(wait, longestSequel)
+	if !slices.ContainsFunc(o.Clusters, func(p *Prometheus) bool { return !endsWell(p.story, o.Until) }) && !o.clientsWait() {
+		return nil
+	}
+	r := &rest{until: o.Until, fromObjects: fromObjects, wellSince: forever}
+	sequel := &sim.Sequel{From: o.rec.Virtual, Until: o.Until, AtRest: r.reached}
+	whole, err := sim.Run(ctx, o.rec.Scenario, sim.Options{Seed: o.rec.Seed, Bug: options.Bug, Sequel: sequel})
+	if err != nil {
+		return err
+	}
+	if whole.Interrupted {
+		return ctx.Err()
+	}
+	o.watch(whole)
+	return nil
+}
+
+// ofKubernetes reports whether a metric stays as it is while the objects and the machines do. Those of a database's exporter need not.
+func ofKubernetes(metric string) bool {
+	return metric == "up" || strings.HasPrefix(metric, "kube") || strings.HasPrefix(metric, "velero_")
+}
+
+// endsWell reports whether the last state of a cluster would last until an instant.
+func endsWell(s *story.Story, until time.Duration) bool {
+	rec := s.Rec
+	for i, result := range rec.Steps {
+		recent := rec.RecoveredAt == 0 && max(result.From, result.Until) > rec.Virtual-unnoticed
+		if !story.Looks(rec.Scenario.Steps[i].Do) && result.Began && (recent || !result.Over) {
+			return false
+		}
+	}
+	scene := s.At(rec.Virtual)
+	for node := range scene.Nodes() {
+		if node.Down != "" {
+			return false
+		}
+	}
+	view := viewAt(rec, rec.Virtual)
+	return len(scene.Faults) == 0 && !rec.Stopped && !leaks(rec) && allWell(view) && !due(view, rec.Virtual, until)
+}
+
+// leaks reports whether a container has run out of memory, which it will do again.
+func leaks(rec *sim.Recording) bool {
+	for pod := range store.All[*corev1.Pod](viewAt(rec, rec.Virtual)) {
+		for _, c := range pod.Status.ContainerStatuses {
+			if last := c.LastTerminationState.Terminated; last != nil && last.Reason == "OOMKilled" {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// clientsWait reports whether a client was asking in vain when the run ended.
+func (o *Observation) clientsWait() bool {
+	return slices.ContainsFunc(gapsOf(o.rec), func(g gap) bool { return g.open })
+}
+
+// rest finds the instant from which the last state of a sequel can be held.
+type rest struct {
+	until       time.Duration
+	fromObjects bool // the rules read nothing but the objects and whether targets answer
+
+	wellSince, sameSince time.Duration
+	state                string
+}
+
+func (r *rest) reached(now time.Duration, views []*store.View, calm bool) bool {
+	var state strings.Builder
+	waiting := false
+	for _, view := range views {
+		calm, waiting = calm && allWell(view), waiting || timed(view) || due(view, now, r.until)
+		for _, kind := range []store.Kind{store.Pod, store.StatefulSet, store.PersistentVolumeClaim, store.VolumeAttachment} {
+			for o := range view.Objects(kind) {
+				state.WriteString(o.GetResourceVersion() + " ")
+			}
+		}
+	}
+	if state.String() != r.state {
+		r.state, r.sameSince, r.wellSince = state.String(), now, forever
+	}
+	if r.wellSince = min(r.wellSince, now); !calm {
+		r.wellSince = forever
+	}
+	return !waiting && (now-r.wellSince >= unnoticed || r.fromObjects && now-r.sameSince >= stillness)
+}
+
+// timed reports whether a timer of the user's choice runs: that of a Job, a toleration, or a grace period.
+func timed(view *store.View) bool {
+	for job := range store.All[*batchv1.Job](view) {
+		if job.Spec.ActiveDeadlineSeconds != nil && condition.JobFinished(job) == nil || job.Spec.TTLSecondsAfterFinished != nil {
+			return true
+		}
+	}
+	for pod := range store.All[*corev1.Pod](view) {
+		node, placed := store.Get[*corev1.Node](view, "", pod.Spec.NodeName)
+		if !placed || condition.PodTerminal(pod) {
+			continue
+		}
+		expires := slices.ContainsFunc(pod.Spec.Tolerations, func(t corev1.Toleration) bool { return t.TolerationSeconds != nil })
+		if ready, ending := condition.NodeReady(node), pod.DeletionTimestamp != nil; ready && ending || !ready && !ending && expires {
+			return true
+		}
+	}
+	return false
+}
+
+// due reports whether a schedule has something to start in a period.
+func due(view *store.View, from, until time.Duration) bool {
+	return slices.ContainsFunc(schedulesIn(view), func(s schedule) bool { return !s.paused && s.next(from) <= until })
+}
+
+// allWell reports whether no controller of a cluster has anything left to do.
+func allWell(view *store.View) bool {
+	for node := range store.All[*corev1.Node](view) {
+		if !condition.NodeReady(node) || slices.ContainsFunc(node.Spec.Taints, passing) {
+			return false
+		}
+	}
+	for pod := range store.All[*corev1.Pod](view) {
+		if pod.DeletionTimestamp != nil || !condition.PodReady(pod) && !condition.PodTerminal(pod) {
+			return false
+		}
+	}
+	for job := range store.All[*batchv1.Job](view) {
+		if condition.JobFinished(job) == nil {
+			return false
+		}
+	}
+	return setsWell(view)
+}
+
+// passing reports whether Kubernetes removes a taint by itself.
+func passing(t corev1.Taint) bool {
+	return strings.HasPrefix(t.Key, "node.kubernetes.io/") && t.Key != corev1.TaintNodeUnschedulable
+}
+
+func setsWell(view *store.View) bool {
+	for set := range store.All[*appsv1.StatefulSet](view) {
+		wanted := int32(identity.Replicas(set))
+		if set.Status.ObservedGeneration != set.Generation || set.Status.ReadyReplicas != wanted || set.Status.Replicas != wanted {
+			return false
+		}
+	}
+	return true
+}
