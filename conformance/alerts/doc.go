@@ -1,0 +1,2 @@
+// Package alerts compares statefulsim/sim/alerts/rules with the package rules of Prometheus, evaluation by evaluation.
+package alerts
