@@ -42,6 +42,11 @@ func (o *Observation) findFailures() []*failure {
 	return all
 }
 
+// Hurt reports whether anything hurt clients, whatever the rules are.
+func (o *Observation) Hurt() bool {
+	return slices.ContainsFunc(o.failures, func(f *failure) bool { return f.hurts })
+}
+
 // of returns the recording of one cluster, with its sequel.
 func (o *Observation) of(cluster string) *sim.Recording {
 	at := slices.IndexFunc(o.Clusters, func(p *Prometheus) bool { return p.Cluster == cluster })

@@ -44,7 +44,7 @@ func versions(rec *sim.Recording) (all []*version) {
 	for _, m := range manifests {
 		files[m.Object.GetName()] = m.Pos.File
 	}
-	for _, m := range ruleObjects(rec.Scenario.Others) {
+	for _, m := range ruleObjects(rec.Scenario.Objects, rec.Scenario.Others) {
 		all = append(all, &version{fileOf(m), always})
 		current[nameOf(m.Object)] = all[len(all)-1]
 	}

@@ -101,7 +101,7 @@ func allFiles(s *scenarios.Scenario) []scenarios.AlertsFile {
 // allObjects returns the PrometheusRules of all clusters, and those in the files of commands.
 func allObjects(s *scenarios.Scenario) (all []scenarios.Manifest) {
 	for _, name := range s.ClusterNames() {
-		all = append(all, ruleObjects(s.In(name).Others)...)
+		all = append(all, ruleObjects(s.In(name).Objects, s.In(name).Others)...)
 	}
 	for _, step := range s.Steps {
 		if k, is := step.Do.(scenarios.Kubectl); is {
@@ -113,8 +113,8 @@ func allObjects(s *scenarios.Scenario) (all []scenarios.Manifest) {
 	return all
 }
 
-func ruleObjects(manifests []scenarios.Manifest) (found []scenarios.Manifest) {
-	for _, m := range manifests {
+func ruleObjects(lists ...[]scenarios.Manifest) (found []scenarios.Manifest) {
+	for _, m := range slices.Concat(lists...) {
 		if o, is := m.Object.(*kinds.Other); is && lang.IsRules(o.APIVersion, o.Kind) {
 			found = append(found, m)
 		}

@@ -24,6 +24,7 @@ type Options struct {
 	Faults        []string // the kinds of faults, as keys of steps; nil: Usual
 	Configuration bool     // also draw replicas, policies, nodes and latencies
 	Bug           string   // the deliberate bug to find; "" means none
+	AlertsMust    bool     // a seed fails if its clients are hurt and nobody is told; otherwise such seeds are only counted
 }
 
 // Usual returns the default kinds of faults: all that a correct system survives.
@@ -58,6 +59,7 @@ type Result struct {
 	Cause     string  `json:"cause,omitempty"`     // the kinds of these steps: "kill and partition"
 	Hash      string  `json:"hash"`                // of the trace of the first run
 	Scenario  string  `json:"scenario,omitempty"`  // the scenario that reproduces it
+	Alerts    *Told   `json:"alerts,omitempty"`    // nil if the scenario has no alerting rules
 }
 
 // Search draws and runs the seeds of one scenario.
@@ -86,6 +88,9 @@ func New(base *scenarios.Scenario, o Options) (*Search, error) {
 	case !generator.hasTargets():
 		return nil, fmt.Errorf("there are no targets: the manifests of scenario %s have no StatefulSet with pods", base.Name)
 	}
+	if err := checkAlerts(base, generator.calm(), o.AlertsMust); err != nil {
+		return nil, err
+	}
 	return &Search{generator, o}, nil
 }
 
@@ -112,21 +117,28 @@ func (s *Search) Draw(seed uint64) *scenarios.Scenario {
 // Seed runs a seed. A failure is run again to confirm it, and then shrunk. The error is that of ctx, or why this computer cannot run
 // scenarios.
 func (s *Search) Seed(ctx context.Context, seed uint64) (Result, error) {
-	t := &trial{ctx: ctx, seed: seed, bug: s.options.Bug}
+	t := &trial{ctx: ctx, seed: seed, bug: s.options.Bug, judges: true, must: s.options.AlertsMust}
 	began := time.Now()
 	drawn := s.Draw(seed)
 	first := t.run(drawn)
-	r := Result{Seed: seed, Verdict: Passed, Drawn: len(drawn.Steps), Hash: first.hash, Virtual: first.virtual.Seconds()}
+	r := Result{Seed: seed, Verdict: Passed, Drawn: len(drawn.Steps), Hash: first.hash, Virtual: first.virtual.Seconds(), Alerts: first.told}
 	switch {
 	case first.err != nil:
 		r.Verdict, r.Message = Broken, first.err.Error()
 	case first.violation != nil:
 		r.violated(first.violation)
+		t.judges = false // the traces are compared, and they do not depend on alerts
 		if second := t.run(drawn); second.hash != first.hash {
 			r.Verdict = Unstable
 			break
 		}
+		t.judges = r.Invariant == SomebodyTold
 		short := t.shrink(drawn, r.Invariant)
+		if t.judges { // which failure went untold depends on the steps that are left
+			if last := t.run(short); last.violation != nil {
+				r.violated(last.violation)
+			}
+		}
 		r.Verdict, r.Steps, r.Cause = Failed, len(short.Steps), causeOf(short.Steps)
 		r.Scenario = written(short, r, s.options.Bug)
 	}
@@ -175,6 +187,9 @@ func written(s *scenarios.Scenario, r Result, bug string) string {
 	if bug != "" {
 		command += " --bug " + bug
 	}
+	if r.Invariant == SomebodyTold {
+		command += " --alerts-must"
+	}
 	found := *s
 	found.Name = fmt.Sprintf("%s-seed-%d", s.Name, r.Seed)
 	found.Title = "Breaks " + r.Invariant
@@ -192,6 +207,9 @@ type trial struct {
 	bug  string
 	runs int
 
+	judges bool // its runs are judged by their alerting rules
+	must   bool // … and fail if nobody is told
+
 	host *sim.HostError // why this computer could not run a scenario, or nil
 }
 
@@ -201,23 +219,34 @@ type outcome struct {
 	violation *sim.Violation // the first one, or nil
 	hash      string
 	virtual   time.Duration
+	told      *Told
 }
 
 func (t *trial) run(s *scenarios.Scenario) outcome {
 	t.runs++
-	rec, err := sim.Run(t.ctx, s, sim.Options{Seed: t.seed, StopWhenDecided: true, Bug: t.bug})
+	options := sim.Options{Seed: t.seed, StopWhenDecided: true, Bug: t.bug}
+	rec, err := sim.Run(t.ctx, s, options)
+	var told *Told
+	var untold *sim.Violation
+	if err == nil && t.judges {
+		told, untold, err = t.told(rec, options)
+	}
 	if err != nil {
 		errors.As(err, &t.host)
 		return outcome{err: err}
 	}
-	return outcome{violation: firstFailure(rec), hash: rec.Hash, virtual: rec.Virtual}
+	o := outcome{violation: firstFailure(rec), hash: rec.Hash, virtual: rec.Virtual, told: told}
+	if o.violation == nil && t.must {
+		o.violation = untold
+	}
+	return o
 }
 
 // firstFailure returns the first violation of an invariant, or of an always or never expectation.
 func firstFailure(rec *sim.Recording) *sim.Violation {
 	all := slices.Clone(rec.Violations)
 	for _, o := range rec.Expectations {
-		if !o.Passed && o.Message != "" { // an undecided one has no message
+		if !o.Passed && !o.Open && o.Message != "" { // an undecided one has no message
 			all = append(all, sim.Violation{Invariant: o.Name, At: o.At, Message: o.Message})
 		}
 	}

@@ -61,6 +61,7 @@ type Summary struct {
 	Seeds, Runs int
 	Passed      int
 	Found       []Finding // Summarize puts the simplest first
+	Alerts      Alerting
 }
 
 // Finding is something that seeds have found in the same way. Its Result is that of the simplest schedule.
@@ -83,6 +84,7 @@ func (r *Result) Compare(other *Result) int {
 func (s *Summary) Add(r *Result) {
 	s.Seeds++
 	s.Runs += r.Runs
+	s.Alerts.add(r)
 	if r.Verdict == Passed {
 		s.Passed++
 		return

@@ -17,6 +17,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts"
 	"statefulsim/sim/heavy"
 	"statefulsim/sim/story"
 )
@@ -25,7 +26,7 @@ var update = flag.Bool("update", false, "write the golden files")
 
 func narrate(t testing.TB, s *scenarios.Scenario) (*Narration, *sim.Recording) {
 	t.Helper()
-	rec, err := sim.Run(context.Background(), s, sim.Options{Seed: 1})
+	rec, err := alerts.Run(context.Background(), s, sim.Options{Seed: 1})
 	require.NoError(t, err)
 	return Of(story.Of(rec)), rec
 }

@@ -11,6 +11,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts"
 )
 
 // TestTranscripts runs the walk-throughs and compares kubectl's output with testdata/transcripts, byte for byte. The transcripts can be
@@ -20,7 +21,7 @@ func TestTranscripts(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s, err := scenarios.Single(scenarios.Find(name))
 			require.NoError(t, err)
-			rec, err := sim.Run(context.Background(), s, sim.Options{Seed: 1})
+			rec, err := alerts.Run(context.Background(), s, sim.Options{Seed: 1})
 			require.NoError(t, err)
 			require.True(t, rec.Passed(), "%+v %+v", rec.Expectations, rec.Violations)
 			var got bytes.Buffer

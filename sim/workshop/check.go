@@ -7,6 +7,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts"
 	"statefulsim/sim/explore"
 )
 
@@ -80,7 +81,7 @@ func (v *Verdict) finish(ctx context.Context, solution *scenarios.Scenario) (err
 }
 
 func (v *Verdict) run(ctx context.Context, solution *scenarios.Scenario, seed uint64) error {
-	rec, err := sim.Run(ctx, solution, sim.Options{Seed: seed})
+	rec, err := alerts.Run(ctx, solution, sim.Options{Seed: seed})
 	if err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/requests"
 )
@@ -41,7 +42,7 @@ type Showing struct {
 
 // Show runs the world of a lesson.
 func Show(ctx context.Context, lesson *scenarios.Scenario, seed uint64) (*Showing, error) {
-	rec, err := sim.Run(ctx, lesson, sim.Options{Seed: seed})
+	rec, err := alerts.Run(ctx, lesson, sim.Options{Seed: seed})
 	if err != nil {
 		return nil, err
 	}

@@ -19,6 +19,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/report"
@@ -40,7 +41,7 @@ func playedAll(name string, variants ...string) []*sim.Recording {
 			if !slices.Contains(variants, s.Variant) {
 				continue
 			}
-			rec, err := sim.Run(context.Background(), s, sim.Options{Seed: 1})
+			rec, err := alerts.Run(context.Background(), s, sim.Options{Seed: 1})
 			if err != nil {
 				panic(err)
 			}
