@@ -23,7 +23,7 @@ var mayImport = map[string][]string{
 	"cmd/sim":           {"sim/alerts", "sim/alerts/…", "sim/against", "sim/workshop", "sim/workshop/…", "tui/learn", "tui/film", "sim", "sim/battery", "sim/engine", "sim/explore", "sim/drill", "sim/report", "sim/report/html", "sim/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/battery/origin"},
 	"tui":               {"sim/narration", "sim/session", "tui/film", "sim/requests", "sim", "sim/story", "sim/why", "scenarios", "scenarios/…", "sim/command", "sim/explain", "sim/trace"},
 	"sim/story":         {"sim", "sim/workload", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/kubectl", "controller/endpoints", "controller/identity"},
-	"sim/battery":       {"sim/workload", "controller/kubelet", "sim/requests", "sim", "sim/invariants", "sim/trace", "sim/report/junit", "sim/why", "scenarios", "scenarios/…", "controller/store", "sim/battery/rules", "sim/battery/software", "sim/cure", "controller/identity", "sim/report/markdown", "sim/report/sarif", "sim/battery/origin"},
+	"sim/battery":       {"sim/alerts", "sim/alerts/…", "sim/story", "sim/workload", "controller/kubelet", "sim/requests", "sim", "sim/invariants", "sim/trace", "sim/report/junit", "sim/why", "scenarios", "scenarios/…", "controller/store", "sim/battery/rules", "sim/battery/software", "sim/cure", "controller/identity", "sim/report/markdown", "sim/report/sarif", "sim/battery/origin"},
 	"sim/why":           {"controller/kro", "sim/workload/ring", "sim/workload/script", "controller/velero", "sim/jobs", "sim/workload", "sim/workload/release", "volume", "controller/scheduler", "sim/requests", "sim/explain", "sim/story", "controller/kubelet", "sim", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/kubectl", "controller/volumebinding/pv", "sim/snapshot", "controller/identity", "controller/snapshot"},
 	"sim/explore":       {"sim/alerts", "sim/alerts/verdict", "sim/drill", "sim/invariants", "sim/requests", "sim", "sim/engine", "sim/trace", "scenarios", "scenarios/…", "controller/identity"},
 	"sim/report":        {"sim/why", "sim/narration", "sim/jobs", "sim/explain", "sim/requests", "controller/identity", "sim", "sim/invariants", "sim/trace", "sim/report/junit", "sim/story", "scenarios", "scenarios/…", "sim/report/markdown"},
@@ -59,6 +59,7 @@ var mayImport = map[string][]string{
 	"sim/battery/software":      {"scenarios", "scenarios/shell", "scenarios/words"},
 	"sim/against":               {"sim/battery", "sim/battery/origin", "sim/battery/rules", "sim/report/junit", "sim/report/markdown", "sim/report/sarif", "sim/trace", "controller/identity", "controller/store", "scenarios", "scenarios/…"},
 	"sim/alerts":                {"sim/alerts/…", "sim", "sim/jobs", "sim/story", "sim/trace", "sim/invariants", "scenarios", "scenarios/…", "controller/store", "controller/store/validate", "controller/condition", "controller/identity"},
+	"sim/alerts/propose":        {"sim/alerts/verdict", "scenarios/source"},
 	"sim/alerts/verdict":        {},
 	"sim/alerts/paging":         {"scenarios/source", "scenarios/words"},
 	"sim/heavy":                 {}, // marks tests

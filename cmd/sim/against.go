@@ -32,6 +32,9 @@ func (c *checking) compare(cmd *cobra.Command, manifests []string) error {
 	if c.worker {
 		return compareAsWorker(cmd.Context())
 	}
+	if c.alerts.named() || c.alerts.must {
+		defer cmd.PrintErrln("warning: --against compares the drills and judges no alerts; run sim check without it to see who would be told")
+	}
 	comparison, err := c.comparison(cmd, manifests) // before signals are caught: nothing could interrupt a read
 	if err != nil {
 		return blamed(err, os.Args[1:])

@@ -32,6 +32,7 @@ type checking struct {
 	recursive bool
 	against   []string
 	survive   string
+	alerts    alerting
 	fixing
 }
 
@@ -57,6 +58,9 @@ With --against it reports only what has changed since a git revision, or since
 other manifests: what is worse, what is better, and which field is the cause.
 The exit code is then 1 only if something is worse.
 
+With --alerts, or with alerting rules among the manifests, it also shows who
+would have been told of each drill, and proposes rules that it has tried.
+
 With --survive region it shows what a lost region costs today, and what a
 second cluster would buy. The exit code is then 1 only if nothing starts.
 
@@ -70,6 +74,7 @@ with the changes.`,
   sim check k8s/mysql.yaml --format junit > report.xml
   sim check k8s/ --format markdown > comment.md
   sim check k8s/ --against origin/main
+  sim check k8s/ --alerts rules.yaml
   sim check k8s/ --survive region
   sim check k8s/mysql.yaml --fix
   sim check k8s/ --write
@@ -106,6 +111,8 @@ with the changes.`,
 	set.StringArrayVar(&c.against, "against", nil, "report only what has changed since the `old` manifests: a git revision, or files and directories, one for each use of the flag")
 	set.StringVar(&c.survive, "survive", "", "instead of the drills, compare the ways to get over the loss of a whole `region`; that word is the only value")
 	c.fixing.flags(cmd)
+	c.alerts.flags(set)
+	c.alerts.mustFlag(set)
 	set.BoolVar(&c.worker, "worker", false, "internal: run as a child process")
 	if err := set.MarkHidden("worker"); err != nil {
 		panic(err) // the flag exists: it was just defined
@@ -134,13 +141,16 @@ func (c *checking) run(cmd *cobra.Command, manifests []string) error {
 		c.options.Zones > mostNodes || c.options.NodesPerZone > mostNodes/max(c.options.Zones, 1):
 		return flagError(cmd, fmt.Errorf("--zones and --nodes-per-zone are at least 1, and make no more than %d nodes", mostNodes))
 	}
+	if err := c.alerts.check(cmd.Flags(), slices.Concat(manifests, c.against)...); err != nil {
+		return flagError(cmd, err)
+	}
 	if cmd.Flags().Changed("survive") {
 		return c.region(cmd, manifests)
 	}
 	if c.against != nil {
 		return c.compare(cmd, manifests)
 	}
-	files, err := given(manifests, c.recursive, c.worker) // before signals are caught: nothing could interrupt a read
+	files, err := c.read(manifests) // before signals are caught: nothing could interrupt a read
 	if err != nil {
 		return err
 	}
@@ -151,7 +161,7 @@ func (c *checking) run(cmd *cobra.Command, manifests []string) error {
 			return flagError(cmd, err)
 		}
 	}
-	b, err := battery.New(ctx, files, "", files.Names(), c.options)
+	b, err := c.battery(ctx, files)
 	switch {
 	case ctx.Err() != nil && c.worker:
 		return exit(wentBad) // the parent process reports it
@@ -207,6 +217,7 @@ func (c *checking) all(ctx context.Context, b *battery.Battery, manifests *objec
 	if err != nil {
 		return nil, err
 	}
+	first = append(first, framed(c.packedRules())...)
 	fleet := explore.Fleet{Command: workerCommand, Workers: max(min(c.workers, len(tasks)), 1), First: first}
 	next := func() []uint64 {
 		if done > 0 {

@@ -17,7 +17,7 @@ func (c *checking) checkSurvive(cmd *cobra.Command) error {
 	if c.format != "text" && c.format != "json" {
 		return fmt.Errorf("with --survive, --format is text or json, not %q", c.format)
 	}
-	for _, flag := range []string{"drills", "accept", "against", "fix", "write", "patch"} {
+	for _, flag := range []string{"drills", "accept", "against", "fix", "write", "patch", "alerts", "alertmanager", "alerts-must"} {
 		if cmd.Flags().Changed(flag) {
 			return fmt.Errorf("--survive makes its own runs instead of the drills; leave out --%s", flag)
 		}

@@ -130,7 +130,7 @@ const untried = "while trying changes: nothing was written"
 
 // again checks changed manifests.
 func (c *checking) again(ctx context.Context, files *objects.Given, drills []string) (*battery.Card, error) {
-	b, err := battery.New(ctx, files, "", files.Names(), c.options)
+	b, err := c.battery(ctx, files)
 	switch {
 	case ctx.Err() != nil:
 		return nil, interrupted("%s", untried)

@@ -58,6 +58,7 @@ type Battery struct {
 	trials      map[int][]Result // by their numbers
 	focus       *Focus           // nil: all sets
 	followed    *followed        // the last tip that was tried
+	watch       *watch           // nil without alerting rules
 }
 
 // place is where a pod runs.
@@ -310,7 +311,7 @@ func (b *Battery) play(ctx context.Context, r *run) (*sim.Recording, error) {
 	if err != nil {
 		return nil, err
 	}
-	rec, err := sim.Run(ctx, s, sim.Options{Seed: b.seed, StopWhenDecided: r.files == ""}) // while commands wait for a copy, all is well
+	rec, err := sim.Run(ctx, s, b.running(r))
 	if err == nil {
 		err = ctx.Err() // a recording that was broken off tells nothing
 	}

@@ -28,6 +28,8 @@ type Card struct {
 
 	Interrupted bool `json:"interrupted,omitempty"` // only some of the runs were made
 
+	Alerts *Alerts `json:"alerts,omitempty"` // if there are alerting rules
+
 	Fix *Fix `json:"fix,omitempty"` // if one was looked for
 
 	Detailed bool `json:"-"` // the text tells everything
@@ -47,6 +49,8 @@ type Card struct {
 
 	chosen  bool // only some drills were wanted: the text tells all of them
 	several bool // there are several databases
+
+	survived bool // it has passed, whoever was told
 }
 
 // Card makes the card of the results, which are those of all runs in their order.
@@ -67,6 +71,8 @@ func (b *Battery) Card(results []Result) *Card {
 	b.accept(c)
 	c.order()
 	c.judge()
+	c.Alerts = b.alerts(c)
+	c.heedAlerts()
 	return c
 }
 

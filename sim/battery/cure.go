@@ -36,7 +36,7 @@ func (b *Battery) cures(results []Result) (tasks []int) {
 	return tasks
 }
 
-// firstCure is the number of the task for the start; those for the runs follow. All other tasks come before.
+// firstCure is the number of the task for the start; those for the runs follow. Runs and trials come before.
 func (b *Battery) firstCure() int { return b.number(trial{seed: len(judging)}) }
 
 // cure makes a run again, 0 for the start, and tries the fixes of what is stuck there: once for all that is stuck in the same way. Only that is in

@@ -118,7 +118,7 @@ func (a *Advice) open() bool { return a.Severity == rules.Must && a.Accepted == 
 // judge says what the changes bring.
 func (f *Fix) judge() {
 	was, is, n := f.before.score(), f.after.score(), len(f.Changes)
-	f.Passed = f.after.Passed
+	f.Passed = f.after.survived
 	if n == 0 {
 		f.Verdict = "no change was shown to help"
 		switch left := len(f.Left); {

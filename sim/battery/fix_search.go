@@ -69,11 +69,13 @@ func (s *Search) Fix(ctx context.Context, files *scenarios.Given, card *Card) (*
 	if err != nil {
 		return nil, err
 	}
-	f := &Fix{before: card, after: is.card, given: is.given, Changes: []Change{}, Left: append([]LeftOut{}, s.left...), Files: changed(files, is.given), Results: is.card.Results}
+	given, alerts := s.alert(is)
+	f := &Fix{before: card, after: is.card, given: given, Changes: []Change{}, Left: append([]LeftOut{}, s.left...), Files: changed(files, given), Results: is.card.Results}
 	for _, c := range is.changes {
 		f.Changes = append(f.Changes, *c)
 	}
 	f.judge()
+	f.heedAlerts(alerts)
 	return f, nil
 }
 

@@ -13,7 +13,7 @@ const (
 	running  stage = iota // the drills
 	trying                // advice, each in the drills that it concerns
 	doubting              // what made a difference, with other seeds and in further drills
-	curing                // what is stuck
+	curing                // what is stuck, and who is told
 	finished
 )
 
@@ -29,7 +29,7 @@ func (b *Battery) Further(results []Result) (tasks []int) {
 		case doubting:
 			if tasks = b.doubts(results); tasks == nil {
 				b.stage++
-				tasks = b.cures(results)
+				tasks = append(b.watches(results), b.cures(results)...)
 			}
 		}
 	}

@@ -9,9 +9,13 @@ import (
 )
 
 // JUnit writes the card as JUnit XML: a suite with a test for each run, and one with a test for each rule, which fails if something
-// must be changed. The error is that of w.
+// must be changed. With alerting rules there is a third suite. The error is that of w.
 func (c *Card) JUnit(w io.Writer) error {
-	return junit.Write(w, []junit.Suite{c.drillSuite(), c.adviceSuite()})
+	suites := []junit.Suite{c.drillSuite(), c.adviceSuite()}
+	if c.Alerts != nil {
+		suites = append(suites, c.Alerts.suite())
+	}
+	return junit.Write(w, suites)
 }
 
 func (c *Card) drillSuite() junit.Suite {

@@ -28,6 +28,9 @@ func (c *Card) Markdown(w io.Writer) error {
 	m.Paragraph(markdown.Line(sentence(verdict)))
 	m.Table(c.worstDrills())
 	m.List(c.mostUrgent())
+	if c.Alerts != nil {
+		m.Paragraph("**Alerts:** " + markdown.Text(c.Alerts.Verdict+"."))
+	}
 	if c.Fix != nil {
 		var text strings.Builder
 		if err := c.Fix.Text(&text, commentWidth, false); err != nil {
@@ -35,7 +38,7 @@ func (c *Card) Markdown(w io.Writer) error {
 		}
 		m.FoldedBlock("Fix: "+c.Fix.Verdict, "text", text.String())
 	}
-	sections := []func(page, *Card){page.advice, page.table, page.copies}
+	sections := []func(page, *Card){page.advice, page.table, page.alerts, page.proposals, page.copies}
 	if c.Detailed {
 		sections = append(sections, page.services, page.thoughts)
 	}

@@ -92,6 +92,9 @@ func (b *Battery) Try(ctx context.Context, task int) ([]Result, error) {
 		result, err := b.Run(ctx, task)
 		return []Result{result}, err
 	}
+	if task >= b.firstWatch() {
+		return b.judgeAlerts(ctx, task-b.firstWatch())
+	}
 	if task >= b.firstCure() {
 		return b.cure(ctx, task-b.firstCure())
 	}
@@ -162,6 +165,8 @@ func (b *Battery) Take(results []Result, task int, found []Result) {
 	switch {
 	case task < len(b.runs):
 		results[task] = found[0]
+	case task >= b.firstWatch():
+		b.watch.seen[task-b.firstWatch()] = &found[0]
 	case task >= b.firstCure():
 		b.takeCures(results, task, found)
 	default:

@@ -45,6 +45,8 @@ type Result struct {
 	Deserted string     `json:"deserted,omitempty"` // a set without clients most of whose pods are not Ready at the end
 	Stuck    []Stuck    `json:"stuck"`
 	Together []Together `json:"together,omitempty"`
+
+	Watched *Watched `json:"watched,omitempty"` // never in a card
 }
 
 // Service is how one Service fared.

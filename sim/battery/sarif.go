@@ -33,6 +33,7 @@ func (c *Card) SARIF(version string, in origin.Repository) sarif.Log {
 			}
 		}
 	}
+	log.Findings = append(log.Findings, c.alertFindings(in)...)
 	return log
 }
 

@@ -105,10 +105,11 @@ func columns(rows [][]string) []int {
 	return widths
 }
 
-func (p page) row(widths []int, cells []string) {
-	line := ""
+func (p page) row(widths []int, cells []string) { p.line(padded(widths, cells)) }
+
+func padded(widths []int, cells []string) (line string) {
 	for i, cell := range cells {
 		line += "  " + cell + strings.Repeat(" ", widths[i]-utf8.RuneCountInString(cell))
 	}
-	p.line(line)
+	return line
 }

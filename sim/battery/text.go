@@ -21,6 +21,8 @@ func (c *Card) Text(w io.Writer, width int) error {
 	p.prose(mark+"  ", verdict)
 	p.advice(c)
 	p.table(c)
+	p.alerts(c)
+	p.proposals(c)
 	p.copies(c)
 	if c.Detailed {
 		p.services(c)

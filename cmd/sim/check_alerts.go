@@ -1,0 +1,50 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+
+	"statefulsim/scenarios/objects"
+	"statefulsim/sim/battery"
+)
+
+// read reads the manifests and the alerting rules: those that flags name, and the rules files among the manifests. A worker gets both from its parent.
+func (c *checking) read(manifests []string) (*objects.Given, error) {
+	files, err := given(manifests, c.recursive, c.worker)
+	if err != nil {
+		return nil, err
+	}
+	if c.worker {
+		data, err := fromParent()
+		if err != nil {
+			return nil, err
+		}
+		return files, json.Unmarshal(data, &c.alerts.given)
+	}
+	err = c.alerts.read(false)
+	c.alerts.given = c.alerts.given.With(battery.TakeRules(files))
+	return files, err
+}
+
+// packedRules returns the alerting rules in the form that read takes in a worker.
+func (c *checking) packedRules() []byte {
+	data, err := json.Marshal(c.alerts.given)
+	if err != nil {
+		panic(err) // it has only names and bytes
+	}
+	return data
+}
+
+// battery returns the drills for some manifests, with the alerting rules to hold against them.
+func (c *checking) battery(ctx context.Context, files *objects.Given) (*battery.Battery, error) {
+	b, err := battery.New(ctx, files, "", files.Names(), c.options)
+	if err != nil {
+		return nil, err
+	}
+	has, err := b.Watch(c.alerts.given, c.alerts.must)
+	if err == nil && !has && (c.alerts.must || c.alerts.named()) {
+		err = errors.New("there are no alerting rules to judge: name them with --alerts FILE, or put a PrometheusRule among the manifests")
+	}
+	return b, err
+}

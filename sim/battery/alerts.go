@@ -1,0 +1,178 @@
+package battery
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/words"
+	"statefulsim/sim/alerts/propose"
+	"statefulsim/sim/alerts/verdict"
+)
+
+// Alerts says whether the user's alerting rules would have told anybody of the drills.
+type Alerts struct {
+	Verdict string `json:"verdict"` // in one sentence
+	Must    bool   `json:"must"`    // a drill that hurts clients and pages nobody fails the card
+
+	Sources      []string       `json:"sources"`
+	Alertmanager string         `json:"alertmanager,omitempty"` // the file of its configuration; "": its defaults
+	Rules        int            `json:"rules"`
+	Judged       int            `json:"judged"`
+	NotJudged    []verdict.Rule `json:"notJudged"`
+	CannotFire   []verdict.Rule `json:"cannotFire"`
+	Always       []string       `json:"always,omitempty"` // alerts that fire before anything happens
+
+	Runs     []Told       `json:"runs"`    // those that hurt clients or leave something stuck
+	Healthy  []string     `json:"healthy"` // the drills of everyday work in which nothing failed
+	False    []FalseAlarm `json:"false"`
+	Blind    []BlindSpot  `json:"blindSpots"`
+	Proposed []Proposal   `json:"proposed"`
+
+	Assumptions []string `json:"assumptions"`
+	Warnings    []string `json:"warnings,omitempty"`
+
+	files   []scenarios.AlertsFile
+	objects []scenarios.Manifest // with the PrometheusRules among them
+}
+
+// Told says who was told of one run.
+type Told struct {
+	Drill    string          `json:"drill"`
+	Target   string          `json:"target,omitempty"`
+	Untold   bool            `json:"untold"`             // it hurt clients, and no alert about that reached a person
+	Unknown  bool            `json:"notSimulated"`       // the card does not know whether it hurt clients
+	Accepted string          `json:"accepted,omitempty"` // why the drill does not fail the card
+	Failure  verdict.Failure `json:"failure"`            // the one that was told last, or not at all
+	Lost     bool            `json:"lostWrites"`         // which no metric shows
+	Cured    bool            `json:"toldByProposed"`
+
+	result *Result
+}
+
+// FalseAlarm is an alert that fired although nothing failed.
+type FalseAlarm struct {
+	Alert    string   `json:"alert"`
+	Severity string   `json:"severity"`
+	Drills   []string `json:"drills"`
+}
+
+// BlindSpot is a failure that is no drill, and of which no rule of the user tells.
+type BlindSpot struct {
+	Object string `json:"object"` // "StatefulSet mysql"
+	What   string `json:"what"`   // one clause
+
+	name string // as a proposal has it
+	at   scenarios.Pos
+}
+
+// Proposal is a rule that fired where nobody was told, and in no healthy drill.
+type Proposal struct {
+	propose.Rule
+	Object   string  `json:"object"` // "StatefulSet mysql"
+	Tells    []Shown `json:"tells"`
+	Unrouted string  `json:"notPaged,omitempty"` // why the user's Alertmanager sends it to nobody
+	YAML     string  `json:"yaml"`               // an item of a group's rules
+
+	about *subject
+}
+
+// Shown is a drill or a blind spot in which a proposed rule fired.
+type Shown struct {
+	What  string       `json:"what"`
+	After verdict.Time `json:"afterSeconds"` // of the slowest run
+}
+
+// open reports whether the run fails a card on which alerts must tell.
+func (t *Told) open() bool { return t.Untold && t.Accepted == "" }
+
+// unheard reports whether the run hurt clients and no alert pointed at that. If one did and was not delivered, another rule would not help.
+func (t *Told) unheard() bool { return t.Untold && !t.Failure.Told() }
+
+// drills returns the ids of the drills with such a run, each once.
+func (a *Alerts) drills(such func(*Told) bool) (ids []string) {
+	for i := range a.Runs {
+		if t := &a.Runs[i]; such(t) && !slices.Contains(ids, t.Drill) {
+			ids = append(ids, t.Drill)
+		}
+	}
+	return ids
+}
+
+// worst returns the run of each drill that speaks most against the rules, the worst drills first.
+func (a *Alerts) worst() (all []*Told) {
+	for i := range a.Runs {
+		all = append(all, &a.Runs[i])
+	}
+	slices.SortStableFunc(all, func(x, y *Told) int {
+		one, _ := x.result.down()
+		other, _ := y.result.down()
+		return cmp.Or(y.weight()-x.weight(), cmp.Compare(other, one))
+	})
+	seen := map[string]bool{}
+	return slices.DeleteFunc(all, func(t *Told) bool {
+		defer func() { seen[t.Drill] = true }()
+		return seen[t.Drill]
+	})
+}
+
+func (t *Told) weight() int {
+	switch {
+	case t.Untold && t.Lost:
+		return 5
+	case t.Untold:
+		return 4
+	case t.Unknown:
+		return 1
+	case t.Failure.Hurts:
+		return 3
+	}
+	return 2
+}
+
+// judge says in one sentence what came of so many drills.
+func (a *Alerts) judge(drills int) {
+	untold := len(a.drills(func(t *Told) bool { return t.Untold }))
+	hurt := len(a.drills(func(t *Told) bool { return t.Failure.Hurts && !t.Unknown }))
+	late := len(a.drills(func(t *Told) bool { return t.Failure.Hurts && !t.Unknown && !t.Untold && t.Failure.Late }))
+	switch {
+	case untold > 0:
+		a.Verdict = fmt.Sprintf("%d of %d drills hurt clients and nobody was told", untold, drills)
+	case hurt == 0:
+		a.Verdict = "no drill is known to hurt clients"
+	default:
+		a.Verdict = "somebody was told of every drill that hurt clients"
+		if late > 0 {
+			a.Verdict += fmt.Sprintf(", of %d only when it was over", late)
+		}
+	}
+	if n := len(a.False); n > 0 {
+		a.Verdict += "; " + words.Count(n, "false alarm")
+	}
+	if n := len(a.NotJudged); n > 0 {
+		a.Verdict += fmt.Sprintf("; %d of %s not judged", n, words.Count(a.Rules, "rule"))
+	}
+}
+
+// heedAlerts lets the verdict of the card say that nobody was told, and fails the card if somebody must be.
+func (c *Card) heedAlerts() {
+	a := c.Alerts
+	c.survived = c.Passed
+	if a == nil {
+		return
+	}
+	a.judge(len(c.rows()))
+	c.Assumed = slices.Concat(c.Assumed, a.assumed())
+	mark, told, _ := strings.Cut(c.Verdict, "  ")
+	open, untold := a.drills((*Told).open), a.drills(func(t *Told) bool { return t.Untold })
+	switch {
+	case a.Must && open != nil:
+		mark, c.Passed = "FAIL", false
+		told = "nobody was told of " + strings.Join(open, ", ") + "; " + told
+	case untold != nil:
+		told += "; " + words.Count(len(untold), "drill") + words.Plural(len(untold), " hurts", " hurt") + " clients and nobody was told"
+	}
+	c.Verdict = mark + "  " + told
+}
