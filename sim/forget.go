@@ -205,12 +205,17 @@ func (r *Recording) livelyOfAll(dull interest, fresh int, now time.Duration) (ke
 }
 
 // lively returns the frames to keep: those after the event fresh, those with an event that is not dull, those in which a leader changes, and
-// one at regular intervals.
+// one at regular intervals. It also keeps the last of every 30 s, so that Prometheus' scrapes see no older state than that. In runs of
+// more than a day, those periods grow.
 func (r *Recording) lively(all []Frame, dull interest, fresh int, now time.Duration) []Frame {
 	const seen = 1000 // about how many frames are kept at regular intervals
 	stretch := time.Second
 	for now/stretch > seen {
 		stretch *= 2 // so that previously kept frames are kept again
+	}
+	scrape := 30 * time.Second
+	for now/scrape > 3*seen {
+		scrape *= 2
 	}
 	n, from := 0, 0
 	var before Frame
@@ -219,7 +224,8 @@ func (r *Recording) lively(all []Frame, dull interest, fresh int, now time.Durat
 		crowded := f.Store.Len(store.Pod) > crowd
 		matters := slices.ContainsFunc(r.Events[from:until], func(e Event) bool { return interestOf(&e) < dull && (!crowded || e.Kind == trace.KindStep) })
 		leads := !f.sameStandings(&before) || i+1 < len(all) && !f.sameStandings(&all[i+1])
-		if i == 0 || f.Seq >= fresh || matters || leads || f.At/stretch != before.At/stretch {
+		scraped := i+1 < len(all) && f.At/scrape != all[i+1].At/scrape
+		if i == 0 || f.Seq >= fresh || matters || leads || scraped || f.At/stretch != before.At/stretch {
 			all[n] = f
 			n++
 		}

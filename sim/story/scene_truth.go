@@ -152,3 +152,13 @@ func (now *instant) unseen(name string) bool {
 	node, ok := store.Get[*corev1.Node](now.view, "", name)
 	return ok && readiness(node) == string(corev1.ConditionUnknown)
 }
+
+// Running returns the process of a pod's container at an instant, or nil if none runs, and says whether it is frozen.
+func (s *Story) Running(pod types.UID, container string, at time.Duration) (p *sim.Process, frozen bool) {
+	for _, p := range slices.Backward(s.index.processes[pod]) {
+		if p.Container == container && p.From <= at && (at < p.Until || p.Ended == 0) {
+			return p, slices.ContainsFunc(s.index.frozen[p], func(cold period) bool { return cold.from <= at && (at < cold.until || cold.until == s.Rec.Virtual) })
+		}
+	}
+	return nil, false
+}
