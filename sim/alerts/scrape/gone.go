@@ -27,17 +27,6 @@ var former = map[string]successor{
 	"ark_backup_success_total":                     {"Velero", backupSuccesses},
 }
 
-// Renamed returns the present names of the metrics that exporters other than kube-state-metrics have renamed, by their former names.
-func Renamed() map[string]string {
-	names := map[string]string{}
-	for was, is := range former {
-		if is.name != "" {
-			names[was] = is.name
-		}
-	}
-	return names
-}
-
 // Gone reports whether the exporter of a metric has dropped or renamed it, so that a rule which needs it never fires. why is a sentence
 // without a full stop, and names the successor.
 func Gone(metric string) (why string, gone bool) {
