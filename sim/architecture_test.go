@@ -99,7 +99,8 @@ var mayImport = map[string][]string{
 	"scenarios/kinds":        {},
 	"scenarios/federation":   {"scenarios/kinds", "scenarios/words"},
 	"scenarios/words":        {},
-	"scenarios/kubectl":      {"scenarios/kinds", "scenarios/words"},
+	"scenarios/jsonpath":     {},
+	"scenarios/kubectl":      {"scenarios/jsonpath", "scenarios/kinds", "scenarios/words"},
 	"scenarios/source":       {"scenarios/words"},
 	"scenarios/condition":    {"scenarios/source", "scenarios/words"},
 	"scenarios/shell":        {},
@@ -128,11 +129,11 @@ var exceptions = map[string][]string{
 	"controller/resize":                {"controller/volumebinding/pv", "controller/internal/csi", "controller/store", "controller/condition"},
 	"controller/snapshot":              {"controller/volumebinding/pv", "controller/internal/csi", "controller/store"},
 	"controller/snapshot/sidecar":      {"controller/snapshot", "controller/volumebinding/pv", "controller/internal/csi", "controller/store"},
-	"controller/kubectl":               {"controller/printers", "controller/store", "controller/condition", "scenarios/kinds", "scenarios/kubectl"},
+	"controller/kubectl":               {"controller/printers", "controller/store", "controller/condition", "scenarios/jsonpath", "scenarios/kinds", "scenarios/kubectl"},
 	"controller/definitions":           {"controller/store", "scenarios/kinds"},
 	"controller/clusterset":            {"controller/endpoints", "controller/store", "scenarios/kinds"},
 	"controller/propagation":           {"controller/store", "scenarios/federation", "scenarios/kinds"},
-	"controller/printers":              {"controller/store", "scenarios/kinds"},
+	"controller/printers":              {"controller/store", "scenarios/jsonpath", "scenarios/kinds"},
 	"controller/velero":                {"controller/store", "controller/store/validate", "controller/condition", "controller/volumebinding/pv", "scenarios/kinds"},
 	"controller/internal/csi":          {},                   // shared by the sidecars of a CSI driver
 	"controller/internal/rig":          {"controller/store"}, // shared by the tests of controllers

@@ -3,10 +3,10 @@ package kubectl
 import (
 	"errors"
 	"fmt"
-	"strconv"
 	"strings"
 
 	"statefulsim/controller/store"
+	"statefulsim/scenarios/jsonpath"
 	"statefulsim/scenarios/kubectl"
 )
 
@@ -33,18 +33,18 @@ func meets(state store.Object, c kubectl.Condition) (bool, error) {
 // hasCondition reports whether the status has the expected condition, for the present generation.
 // Source: k8s.io/kubectl pkg/cmd/wait/condition.go:checkCondition.
 func hasCondition(tree any, c kubectl.Condition) bool {
-	conditions, _ := at(tree, "status", "conditions").([]any)
+	conditions, _ := jsonpath.First(tree, ".status.conditions").([]any)
 	for _, condition := range conditions {
-		name, _ := at(condition, "type").(string)
-		status, _ := at(condition, "status").(string)
+		name, _ := jsonpath.First(condition, ".type").(string)
+		status, _ := jsonpath.First(condition, ".status").(string)
 		if !strings.EqualFold(name, c.Name) {
 			continue
 		}
-		observed := at(condition, "observedGeneration")
+		observed := jsonpath.First(condition, ".observedGeneration")
 		if observed == nil {
-			observed = at(tree, "status", "observedGeneration")
+			observed = jsonpath.First(tree, ".status.observedGeneration")
 		}
-		return !older(observed, at(tree, "metadata", "generation")) && strings.EqualFold(status, c.Value)
+		return !older(observed, jsonpath.First(tree, ".metadata.generation")) && strings.EqualFold(status, c.Value)
 	}
 	return false
 }
@@ -57,37 +57,20 @@ func older(a, b any) bool {
 }
 
 // hasValue reports whether there is a value at the path and, if the command gives one, whether it is the same.
-// Source: k8s.io/kubectl pkg/cmd/wait/json.go:checkCondition.
+// Source: k8s.io/kubectl pkg/cmd/wait/json.go:checkCondition, verifyParsedJSONPath.
 func hasValue(tree any, c kubectl.Condition) (bool, error) {
-	found := at(tree, c.Path...)
+	found := jsonpath.All(tree, c.Path...)
 	switch {
-	case found == nil:
+	case len(found) == 0:
 		return false, nil
+	case len(found) > 1:
+		return false, errors.New("given jsonpath expression matches more than one value")
 	case c.Value == "":
 		return true, nil
 	}
-	switch found.(type) {
+	switch found[0].(type) {
 	case map[string]any, []any:
 		return false, errors.New("jsonpath leads to a nested object or list which is not supported")
 	}
-	return strings.TrimSpace(fmt.Sprint(found)) == strings.TrimSpace(c.Value), nil
-}
-
-// at returns the value at a path of fields and indexes, or nil.
-func at(tree any, path ...string) any {
-	for _, step := range path {
-		switch have := tree.(type) {
-		case map[string]any:
-			tree = have[step]
-		case []any:
-			i, err := strconv.Atoi(step)
-			if err != nil || i < 0 || i >= len(have) {
-				return nil
-			}
-			tree = have[i]
-		default:
-			return nil
-		}
-	}
-	return tree
+	return strings.TrimSpace(fmt.Sprint(found[0])) == strings.TrimSpace(c.Value), nil
 }

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"statefulsim/controller/store"
+	"statefulsim/scenarios/jsonpath"
 	"statefulsim/scenarios/kinds"
 )
 
@@ -38,7 +39,7 @@ func ColumnsIn(view *store.View, kind store.Kind, wide bool) Columns {
 		content, _ := store.Document(obj) // it came from JSON
 		cells := []string{obj.GetName()}
 		for _, column := range shown {
-			cells = append(cells, cell(first(content, fmt.Sprint(column["jsonPath"])), column["type"], now))
+			cells = append(cells, cell(jsonpath.First(content, fmt.Sprint(column["jsonPath"])), column["type"], now))
 		}
 		return cells
 	}}
@@ -92,7 +93,7 @@ func definitionCells(obj store.Object, _ time.Time) []string {
 		}
 	}
 	slices.Sort(versions)
-	scope, _ := first(content, ".spec.scope").(string)
+	scope, _ := jsonpath.First(content, ".spec.scope").(string)
 	return []string{obj.GetName(), scope, strings.Join(versions, ","), obj.GetCreationTimestamp().UTC().Format(time.RFC3339),
 		d.Group, d.Kind, strings.Join(d.Short, ","), strconv.FormatBool(d.Holds("Established"))}
 }

@@ -43,7 +43,7 @@ var commands = []command{
 	{"taint node NAME… KEY=VALUE:EFFECT… KEY[:EFFECT]-…", taintFlags, "Sets taints. `KEY-` and `KEY:EFFECT-` remove them.", parseTaint},
 	{"uncordon NODE…", nodeFlags, "", parseCordon(true)},
 	{"wait KIND NAME… --for=CONDITION…", waitFlags, "Waits for `condition=NAME[=STATUS]`, `delete`, `create` or " +
-		"`jsonpath={PATH}[=VALUE]`. The path can have fields and indexes, but no filters.", parseWait},
+		"`jsonpath={PATH}[=VALUE]`. The path can have fields, indexes, slices, wildcards and filters with `==`. It must lead to one value.", parseWait},
 }
 
 // verbs maps the first word of each command to its parser.

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/scenarios/jsonpath"
 	"statefulsim/scenarios/words"
 )
 
@@ -21,7 +22,7 @@ type Condition struct {
 	Kind  string   // "condition", "delete", "create" or "jsonpath"
 	Name  string   // condition: its type
 	Value string   // condition: its status; jsonpath: the expected text, or "" for any
-	Path  []string // jsonpath: the fields and indexes that lead there
+	Path  []string // jsonpath: the steps that lead there (jsonpath.Steps)
 }
 
 // kubectl waits for a week if the timeout is negative, and for 30 s if there is none.
@@ -81,11 +82,11 @@ func parseCondition(text string) (Condition, error) {
 		"unrecognized condition: %s", words.Quoted(text))
 }
 
-// parsePath parses {.status.phase} or {.status.phase}=Running. It supports the fields and indexes of JSONPath, but no filters.
+// parsePath parses {.status.phase} or {.status.phase}=Running.
 // Source: k8s.io/kubectl pkg/cmd/wait/wait.go:processJSONPathInput, pkg/cmd/get/customcolumn.go:RelaxedJSONPathExpression.
 func parsePath(text string) (Condition, error) {
 	const example = "--for=jsonpath='{.status.readyReplicas}'=3"
-	expression, want, has := strings.Cut(text, "=")
+	expression, want, has := cutValue(text)
 	want = strings.Trim(want, `'"`)
 	expression = strings.Trim(strings.TrimSuffix(strings.TrimPrefix(expression, "{"), "}"), ".")
 	switch {
@@ -93,13 +94,20 @@ func parsePath(text string) (Condition, error) {
 		return Condition{}, wrongf(example, "jsonpath wait has to have a value after equal sign")
 	case expression == "":
 		return Condition{}, wrongf(example, "jsonpath expression cannot be empty")
-	case strings.ContainsAny(expression, "?@*:,'\"{}()|"):
-		return Condition{}, wrongf(example, "only the fields and indexes of JSONPath are simulated, not %s", words.Quoted(expression))
 	}
-	const dot = "\x00" // one that belongs to a key: requests\.storage
-	path := strings.Split(strings.NewReplacer(`\.`, dot, "[", ".", "]", "").Replace(expression), ".")
-	for i := range path {
-		path[i] = strings.ReplaceAll(path[i], dot, ".")
+	path, ok := jsonpath.Steps("." + expression)
+	if !ok {
+		return Condition{}, wrongf(example, "only the fields, indexes, slices, wildcards and == filters of JSONPath are simulated, not %s", words.Quoted(expression))
 	}
 	return Condition{Kind: "jsonpath", Path: path, Value: want}, nil
+}
+
+// cutValue cuts at the first single =, since == belongs to a filter.
+// Source: k8s.io/kubectl pkg/cmd/wait/wait.go:splitJSONPathInput.
+func cutValue(text string) (expression, value string, found bool) {
+	i := strings.Index(strings.ReplaceAll(text, "==", "  "), "=")
+	if i < 0 {
+		return text, "", false
+	}
+	return text[:i], text[i+1:], true
 }

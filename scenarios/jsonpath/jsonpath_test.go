@@ -1,4 +1,4 @@
-package printers
+package jsonpath
 
 import (
 	"testing"
@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/json"
 )
 
-func TestPathsOfColumns(t *testing.T) {
+func TestFirst(t *testing.T) {
 	var object map[string]any
 	require.NoError(t, json.Unmarshal([]byte(`{"labels": {"a.b/c": "dotted"}, "conditions": [{"type": "Synced", "n": 1}, {"type": "Ready", "n": 2, "why": "up"}]}`), &object))
 	for path, want := range map[string]any{
@@ -18,6 +18,25 @@ func TestPathsOfColumns(t *testing.T) {
 		`.conditions[?(@.type!="Ready")].n`: int64(1), `.conditions[?(@.n==2)].type`: "Ready", `.conditions[?(@.why)].type`: "Ready",
 		`.conditions[?(@.type=="Gone")].n`: nil, `.conditions[`: nil, `labels`: nil,
 	} {
-		assert.Equal(t, want, first(object, path), path)
+		assert.Equal(t, want, First(object, path), path)
+	}
+}
+
+func TestAll(t *testing.T) {
+	list := map[string]any{"a": []any{"x", nil, "y", "z"}}
+	for path, want := range map[string][]any{
+		`.a[*]`: {"x", "y", "z"}, `.a[:]`: {"x", "y", "z"}, `.a[2:]`: {"y", "z"}, `.a[:-1]`: {"x", "y"}, `.a[3:9]`: {"z"}, `.a[?(@!="y")]`: {"x", "z"},
+		`.a[1]`: nil, `.a[3:1]`: nil, `.a[-9:]`: nil, `.a[9:]`: nil, `.a[99999999999999999999]`: nil, `.a.b`: nil,
+	} {
+		steps, ok := Steps(path)
+		require.True(t, ok, path)
+		assert.Equal(t, want, append([]any(nil), All(list, steps...)...), path)
+	}
+}
+
+func TestStepsRefusesWhatItCannotRead(t *testing.T) {
+	for _, path := range []string{`a`, `.a[`, `.a..b`, `.a[0,1]`, `.a[0:4:2]`, `.a[-:]`, `.a[?(@.n>1)]`, `.a[?(@.n<=1)]`, `.a}{.b`, `.a['']`} {
+		_, ok := Steps(path)
+		assert.False(t, ok, path)
 	}
 }
