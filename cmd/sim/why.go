@@ -144,13 +144,13 @@ func (f *whyFlags) run(cmd *cobra.Command, name []string, named string) error {
 		return serve(ctx, func(ctx context.Context, i uint64) (any, error) { return proof.Attempt(ctx, int(i)), nil })
 	}
 	found.findings = proof.Conclude(ctx, f.share(ctx, rec, proof))
-	if err := found.write(cmd.OutOrStdout(), f.format); err != nil {
-		return err
+	if f.format == "json" {
+		err = why.JSON(cmd.OutOrStdout(), found.findings)
+	} else {
+		err = found.write(cmd.OutOrStdout(), notes(rec, &found, name))
 	}
-	if f.format == "text" {
-		if err := notes(cmd.OutOrStdout(), rec, &found, name); err != nil {
-			return err
-		}
+	if err != nil {
+		return err
 	}
 	if ctx.Err() != nil {
 		return interrupted("while trying fixes: some were not tried")
@@ -158,29 +158,29 @@ func (f *whyFlags) run(cmd *cobra.Command, name []string, named string) error {
 	return nil
 }
 
-// notes writes what is wrong though nothing is stuck by it: volumes that began empty, and writes that are missing at the end, with what a drill says of their copies.
-func notes(out io.Writer, rec *sim.Recording, found *answer, name []string) error {
-	var lines []string
+// notes returns what is wrong though nothing is stuck by it, the worst first: writes that are missing at the end, volumes that began empty, what a drill says
+// of the copies, and when to look for what has passed.
+func notes(rec *sim.Recording, found *answer, name []string) []string {
+	var lines, earlier []string
 	atEnd := found.at == rec.Virtual
 	if atEnd && len(found.findings)+len(name) == 0 {
-		lines = why.Earlier(rec)
+		earlier = why.Earlier(rec)
 	}
 	for _, one := range why.Clusters(rec) {
 		lines = append(lines, notesOn(one, found.at, name)...)
 	}
 	if atEnd && rec.Scenario.Drill != nil && len(name) == 0 {
-		known := found.text() + strings.Join(lines, "\n")
+		known := found.text() + strings.Join(slices.Concat(lines, earlier), "\n")
 		lines = append(lines, slices.DeleteFunc(drill.Judge(cmp.Or(rec.All, rec)).Why, func(line string) bool {
 			_, fact, _ := strings.Cut(line, ": ")
 			return strings.Contains(known, fact)
 		})...)
 	}
-	for _, line := range slices.DeleteFunc(lines, func(line string) bool { return strings.Contains(found.text(), line) }) {
-		if err := prose(out, "note: ", why.Clocked(words.Short(line), rec.Virtual)); err != nil {
-			return err
-		}
+	lines = slices.DeleteFunc(append(lines, earlier...), func(line string) bool { return strings.Contains(found.text(), line) })
+	for i := range lines {
+		lines[i] = why.Clocked(words.Short(lines[i]), rec.Virtual)
 	}
-	return nil
+	return lines
 }
 
 // notesOn returns the notes about one cluster. There are none if it has nothing of that name.
@@ -194,7 +194,7 @@ func notesOn(rec *sim.Recording, at time.Duration, name []string) []string {
 	}
 	lines := why.LeftBehind(rec, at, about)
 	if at == rec.Virtual {
-		lines = slices.Concat(lines, why.Unprotected(rec, about), why.Missing(rec, about))
+		lines = slices.Concat(why.Missing(rec, about), lines, why.Unprotected(rec, about))
 	}
 	for i := range lines {
 		lines[i] = inCluster(rec, lines[i])
@@ -248,23 +248,42 @@ func (a *answer) lookBack(rec *sim.Recording, at time.Duration, name []string, i
 	}
 }
 
-// write writes the answer in a format.
-func (a *answer) write(out io.Writer, format string) error {
-	switch {
-	case format == "json":
-		return why.JSON(out, a.findings)
-	case len(a.findings) == 0:
+// write writes the answer as text. Notes follow the findings. If nothing is stuck, the notes are the answer and come first.
+func (a *answer) write(out io.Writer, notes []string) error {
+	if len(a.findings) == 0 {
+		if err := paragraphs(out, notes...); err != nil {
+			return err
+		}
 		_, err := fmt.Fprintln(out, a.fine)
 		return err
-	case a.earlier != "":
-		if err := prose(out, "", a.earlier); err != nil {
+	}
+	if a.earlier != "" {
+		if err := paragraphs(out, a.earlier); err != nil {
+			return err
+		}
+	}
+	if err := why.Text(out, a.findings, proseWidth(os.Stdout)); err != nil {
+		return err
+	}
+	for _, note := range notes {
+		if err := prose(out, "note: ", note); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// paragraphs writes each text as prose, with an empty line after it.
+func paragraphs(out io.Writer, texts ...string) error {
+	for _, text := range texts {
+		if err := prose(out, "", text); err != nil {
 			return err
 		}
 		if _, err := fmt.Fprintln(out); err != nil {
 			return err
 		}
 	}
-	return why.Text(out, a.findings, proseWidth(os.Stdout))
+	return nil
 }
 
 // stuckAt finds what is stuck at an instant, of everything or of what is named, and what to say if that is nothing.
