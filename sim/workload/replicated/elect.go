@@ -48,6 +48,9 @@ func (o *Operator) watchOver(v *view) (again time.Duration) {
 	if v.options.Fencing == scenarios.FencingLease {
 		due = max(due, v.sight+v.options.LeaseDuration)
 	}
+	if why == podNotReady {
+		due = max(due, v.settles)
+	}
 	if due > now {
 		return due - now
 	}
@@ -61,6 +64,13 @@ func (o *Operator) watchOver(v *view) (again time.Duration) {
 	return workload.Retry
 }
 
+const podNotReady = "its pod is not Ready"
+
+// settleTime is how long the pod of a new primary may take to become Ready, as long as its instance answers. CloudNativePG waits for a promotion
+// to complete, and then for the readiness probe of a primary that answers (internal/controller/cluster_controller.go:reconcile). The limit is an
+// assumption: it lets a primary whose probe never passes be replaced, like any other that is not Ready.
+const settleTime = 2 * time.Minute
+
 // loss returns why the primary is considered lost, according to the options, or "".
 func (o *Operator) loss(v *view) string {
 	pod := v.holder()
@@ -70,7 +80,7 @@ func (o *Operator) loss(v *view) string {
 	case v.options.Detects == scenarios.DetectsPod && pod == nil:
 		return "its pod is gone"
 	case v.options.Detects == scenarios.DetectsPod && !condition.PodReady(pod):
-		return "its pod is not Ready"
+		return podNotReady
 	case v.options.Detects == scenarios.DetectsNode && pod != nil && pod.Spec.NodeName != "":
 		if node, ok := store.Get[*corev1.Node](v.cache, "", pod.Spec.NodeName); !ok || !condition.NodeReady(node) {
 			return "its node is not Ready"
@@ -275,6 +285,7 @@ func (o *Operator) decide(set store.Key, was leadership, pod, why string) {
 			panic(fmt.Errorf("lease %s: %w", update.Name, err))
 		}
 		if pod != was.holder {
+			c.settles = o.run.Now() + settleTime
 			o.plane.GaveUp(set, was.holder, why)
 		}
 		o.plane.Missed(set, seq)

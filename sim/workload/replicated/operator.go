@@ -77,6 +77,7 @@ type memory struct {
 	empty    types.UID            // the pod that should be the primary but has no data
 	moves    time.Duration        // when the primary may be asked again to leave a cordoned node
 	leave    leave                // of the primary
+	settles  time.Duration        // until when a primary that was just promoted may be not Ready, or 0
 	position int                  // how many entries the primary reported last
 	asked    time.Duration        // when that was
 }
@@ -203,6 +204,9 @@ func (o *Operator) observe(v *view) {
 		}
 		v.of, v.restarts = pod.UID, restartsOf(pod)
 	}
+	if pod := v.holder(); pod == nil || pod.Status.PodIP == "" || condition.PodReady(pod) {
+		v.settles = 0
+	}
 	if !v.known {
 		v.known = true
 		v.founded = v.now.timeline > 1 || slices.ContainsFunc(v.pods, func(pod *corev1.Pod) bool {
@@ -230,6 +234,9 @@ func (o *Operator) instruct(v *view) (again time.Duration) {
 		uid, timeline := pod.UID, v.now.timeline
 		o.plane.Request(pod, "order", order{v.now, !v.founded, v.alone() && !v.waits()}, workload.Timeout, func(_ any, err error) {
 			delete(v.asking, uid)
+			if err != nil && err != errUntold && pod.Name == v.now.holder && timeline >= v.wrote {
+				v.settles = 0 // it has failed, so there is no probe to wait for
+			}
 			switch {
 			case o.gone():
 			case err == errStale:
