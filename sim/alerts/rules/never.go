@@ -80,8 +80,6 @@ func (w *world) whyNoSeries(e *parser.VectorSelector) (why string) {
 				break
 			}
 		}
-	case w.Renamed[name] != "":
-		return fmt.Sprintf("it reads %s, which the exporter now calls %s", name, w.Renamed[name])
 	case w.gone(name) != "":
 		return w.gone(name)
 	case optional(name):

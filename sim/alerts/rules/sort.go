@@ -14,10 +14,9 @@ import (
 
 // Fed is what a simulated world feeds to Prometheus.
 type Fed struct {
-	Metrics  []string          // those that have a series whenever a real cluster would
-	Jobs     []string          // the values of the label job, also of targets that are missing
-	Renamed  map[string]string // the present name of each metric that its exporter has renamed
-	Interval time.Duration     // between two scrapes, where the series do not show it; 0 is 30 s
+	Metrics  []string      // those that have a series whenever a real cluster would
+	Jobs     []string      // the values of the label job, also of targets that are missing
+	Interval time.Duration // between two scrapes, where the series do not show it; 0 is 30 s
 
 	Gone func(metric string) (why string, gone bool) // whether its exporter has dropped or renamed a metric; may be nil
 }
