@@ -44,6 +44,6 @@ func GiveAlerts(rules []string, alertmanager string, stdin io.Reader) (given Ale
 	if read.Files[0].Found {
 		return Alerts{}, Problems{{Pos: Pos{File: alertmanager}, What: "this is a directory", Cure: "name the file with Alertmanager's configuration"}}
 	}
-	given.Alertmanager = &AlertsFile{Name: read.Files[0].Name, Data: read.Files[0].Data}
+	given.Alertmanager = &AlertsFile{Name: read.Files[0].Name, Data: read.Files[0].Data, Private: true}
 	return given, nil
 }

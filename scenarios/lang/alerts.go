@@ -35,8 +35,9 @@ func IsRules(apiVersion, kind string) bool {
 
 // AlertsFile is a text in one of Prometheus' formats: a file, or a part of a scenario or a manifest.
 type AlertsFile struct {
-	Name string // of the file that has it, for messages
-	Data []byte
+	Name    string // of the file that has it, for messages
+	Data    []byte
+	Private bool // it can hold secrets and is no part of the scenario, so a saved scenario does not get it
 
 	within *source.Node // what it was made from, if that is only a part of the file
 }

@@ -15,7 +15,9 @@ func (p *page) alerts(a lang.Alerts) {
 	for _, f := range a.Rules {
 		p.Value(1, "-", writtenText(f))
 	}
-	if a.Alertmanager != nil {
+	if f := a.Alertmanager; f != nil && f.Private {
+		p.Line(0, "# Add --alertmanager "+source.Masked(f.Name)+": that file can hold secrets, so it is not copied here.")
+	} else if f != nil {
 		p.Value(0, "alertmanager:", writtenText(*a.Alertmanager))
 	}
 }

@@ -103,10 +103,12 @@ func (o *Observation) begin() {
 	var started time.Duration
 	for _, p := range o.Clusters {
 		at, ever := startedAt(p.story.Rec)
-		if !ever || at > steady {
-			return
+		if viewAt(p.story.Rec, steady).Len(store.StatefulSet) > 0 {
+			if !ever || at > steady {
+				return
+			}
+			started = max(started, at)
 		}
-		started = max(started, at)
 		for _, g := range p.Rules.Groups {
 			lead = max(lead, min(g.Interval, time.Hour))
 		}
@@ -115,11 +117,11 @@ func (o *Observation) begin() {
 	o.From = o.steady - lead
 }
 
-// startedAt returns when all sets of a cluster first had all their pods ready. A cluster that begins without sets waits for nothing.
+// startedAt returns when all sets of a cluster first had all their pods ready.
 func startedAt(rec *sim.Recording) (at time.Duration, ever bool) {
 	var seen *store.View
 	for i := range rec.Frames {
-		if f := &rec.Frames[i]; f.Store != seen && f.At > 0 {
+		if f := &rec.Frames[i]; f.Store != seen && f.Store.Len(store.StatefulSet) > 0 {
 			if seen = f.Store; setsWell(seen) {
 				return f.At, true
 			}
