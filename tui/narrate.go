@@ -96,7 +96,11 @@ func (m *model) captionLines() []string {
 func (t *theme) caption(s *indexedStory, at time.Duration, width, height int) []row {
 	if at >= s.end() {
 		figures := clipped(t.figures(&s.told.Outcome, width), max(height-1, 1))
-		return append(clipped(t.headline(&s.told.Outcome, width), max(height-len(figures), 1)), figures...)
+		rows := append(clipped(t.headline(&s.told.Outcome, width), max(height-len(figures), 1)), figures...)
+		if told := t.told(&s.told.Outcome, width); len(rows)+len(told) <= height { // cut short, it could lose how many rules were not judged
+			rows = append(rows, told...)
+		}
+		return rows
 	}
 	var now []row
 	for _, moment := range s.told.Current(at) {

@@ -11,13 +11,34 @@ func (m *model) showResult() {
 	m.read(&reader{title: "result", draw: func(m *model, width int) []row {
 		t, o := m.theme, &m.story.told.Outcome
 		rows := append(t.headline(o, width), t.figures(o, width)...)
+		rows = append(rows, t.told(o, width)...)
 		rows = append(append(rows, nil), m.checks(width)...)
 		rows = append(rows, nil)
 		for i := range m.story.told.Moments {
 			rows = append(rows, t.moment(m.story, &m.story.told.Moments[i], width)...)
 		}
-		return rows
+		return append(rows, t.later(m.story.told, width)...)
 	}})
+}
+
+// told shows whether anybody would have been told, if the run was judged by alerting rules.
+func (t *theme) told(o *narration.Outcome, width int) []row {
+	if o.Told.Text == "" {
+		return nil
+	}
+	return wrap(say(t.tone(o.Told.Tone), toneSigns[o.Told.Tone]+" "), t.tone(o.Told.Tone), o.Told.Text, width)
+}
+
+// later shows what monitoring does after the end of the run.
+func (t *theme) later(n *narration.Narration, width int) []row {
+	if len(n.Later) == 0 {
+		return nil
+	}
+	rows := append([]row{nil}, wrap(piece{}, t.styles.faint, n.LaterTitle(), width)...)
+	for _, m := range n.Later {
+		rows = append(rows, wrap(say(t.tone(m.Tone), momentSign(&m)+" "+n.LateClock(m.At)+"  "), t.tone(m.Tone), m.Text, width)...)
+	}
+	return rows
 }
 
 // checks shows the result of the scenario as a test, and names each expectation and invariant that failed.

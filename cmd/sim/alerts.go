@@ -3,13 +3,16 @@ package main
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"os"
 	"slices"
 
+	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
+	"statefulsim/sim/alerts"
 	"statefulsim/sim/alerts/verdict"
 )
 
@@ -79,6 +82,46 @@ func (a *alerting) handOver() []byte {
 		panic(err) // it has only names and bytes
 	}
 	return framed(data)
+}
+
+// addTo gives runs the files that read has read.
+func (a *alerting) addTo(runs []*scenarios.Scenario) {
+	for _, s := range runs {
+		s.Alerts, s.Sources = s.Alerts.With(a.given), slices.Clip(s.Sources)
+		for _, f := range a.given.Rules {
+			s.Sources = append(s.Sources, f.Name)
+		}
+		if a.alertmanager != "" {
+			s.Sources = append(s.Sources, a.alertmanager)
+		}
+	}
+}
+
+// load loads the runs of a file, with the files that read has read.
+func (a *alerting) load(cmd *cobra.Command, file string, c scenarios.Choice) ([]*scenarios.Scenario, error) {
+	runs, err := scenarios.Load(file, c)
+	if err != nil {
+		return nil, err
+	}
+	a.addTo(runs)
+	if err := vet(cmd, runs); err != nil {
+		return nil, err
+	}
+	for _, s := range runs {
+		switch {
+		case alerts.Wanted(s):
+		case a.must:
+			return nil, flagError(cmd, withoutRules("--alerts-must", s))
+		case a.alertmanager != "":
+			return nil, flagError(cmd, withoutRules("--alertmanager", s))
+		}
+	}
+	return runs, nil
+}
+
+// withoutRules returns the error for a flag that needs alerting rules.
+func withoutRules(flag string, s *scenarios.Scenario) error {
+	return fmt.Errorf("%s needs alerting rules, and %s has none; name them with --alerts", flag, s.Name)
 }
 
 // words returns the flags for a command that repeats a run.

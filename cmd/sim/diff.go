@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,6 +25,7 @@ type diffFlags struct {
 	events  string
 	format  string
 	choice  scenarios.Choice
+	alerts  alerting
 	with    []string
 	report  string
 }
@@ -56,6 +58,7 @@ The exit code is 0 even if the runs differ or fail: a difference is an answer.`,
 	set.StringVar(&f.events, "events", "writes", "add the details, comparing this `level` of events: short, writes (also API writes and kubelets), or whole (every event)")
 	set.StringVar(&f.format, "format", "text", "`form` of the answer: text, or json (one line per comparison if there are several)")
 	set.StringVar(&f.report, "report", "", "draw both runs on one axis of time as a page for a browser into this `file`")
+	f.alerts.flags(set)
 	choiceFlags(set, &f.choice)
 	set.StringArrayVar(&f.with, "with", nil, "add the same runs with the change `path=value`; repeat the flag to make several changes at once")
 	return cmd
@@ -69,7 +72,7 @@ func (f *diffFlags) run(cmd *cobra.Command, names []string) error {
 	case f.format != "text" && f.format != "json":
 		return flagError(cmd, fmt.Errorf("--format is text or json, not %q", f.format))
 	}
-	if err := checkNamed(cmd.Flags(), "report"); err != nil {
+	if err := cmp.Or(checkNamed(cmd.Flags(), "report"), f.alerts.check(cmd.Flags())); err != nil {
 		return flagError(cmd, err)
 	}
 	if err := engine.StartAgain(os.Environ()); err != nil {
@@ -125,6 +128,9 @@ type variation struct {
 
 // load reads the runs of all files. If --with changes something, it then reads them again with the change.
 func (f *diffFlags) load(cmd *cobra.Command, names []string) (all []variation, err error) {
+	if err := f.alerts.read(false); err != nil {
+		return nil, err
+	}
 	choices := []scenarios.Choice{f.choice}
 	if len(f.with) > 0 {
 		changed := f.choice
@@ -132,7 +138,7 @@ func (f *diffFlags) load(cmd *cobra.Command, names []string) (all []variation, e
 		choices = append(choices, changed)
 	}
 	for _, c := range choices {
-		flags := flags{seed: f.seed, choice: c}
+		flags := flags{seed: f.seed, choice: c, alerts: f.alerts}
 		runs, err := flags.load(cmd, names)
 		if err != nil {
 			return nil, err

@@ -17,6 +17,7 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/drill"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/report"
 	"statefulsim/sim/why"
 )
 
@@ -24,6 +25,8 @@ import (
 type drilling struct {
 	name    string
 	choice  scenarios.Choice
+	alerts  alerting
+	verbose bool
 	seed    uint64
 	format  string
 	explore bool // let the disaster strike at every event
@@ -53,6 +56,9 @@ every event of the run, and every ten minutes in quiet stretches. The report
 shows the worst data loss, the longest recovery and the moments at which the
 runbook fails. Each comes with a scenario file that reproduces it.
 
+With --alerts the report also says whether anybody would have been told of the
+disaster, and when.
+
 sim runs every variant in the file. The exit code is 0 if every drill recovered
 with correct data and met its goals, and 1 otherwise.`,
 		Example: `  sim drill my-drill.yaml
@@ -74,6 +80,9 @@ with correct data and met its goals, and 1 otherwise.`,
 	if err := set.MarkHidden("worker"); err != nil {
 		panic(err) // the flag exists: it was just defined
 	}
+	d.alerts.flags(set)
+	d.alerts.mustFlag(set)
+	set.BoolVarP(&d.verbose, "verbose", "v", false, "add the details about alerts: all of them, and the rules that were not judged")
 	choiceFlags(set, &d.choice)
 	return cmd
 }
@@ -88,10 +97,13 @@ func (d *drilling) run(cmd *cobra.Command) error {
 	case d.explore && d.format == "markdown":
 		return flagError(cmd, errors.New("--explore supports only --format text or json"))
 	}
+	if err := d.alerts.check(cmd.Flags()); err != nil {
+		return flagError(cmd, err)
+	}
 	if err := engine.StartAgain(os.Environ()); err != nil {
 		cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
 	}
-	all, err := loadDrills(cmd, d.name, d.choice)
+	all, err := d.load(cmd)
 	if err != nil {
 		return err
 	}
@@ -126,30 +138,52 @@ func (d *drilling) run(cmd *cobra.Command) error {
 // one runs and reports one drill.
 func (d *drilling) one(ctx context.Context, out io.Writer, s *scenarios.Scenario) (passed bool, err error) {
 	rec, err := simulate(ctx, s, sim.Options{Seed: d.seed})
+	f := flags{seed: d.seed, choice: d.choice, verbose: d.verbose}
+	if err == nil {
+		err = f.lookCloser(ctx, rec)
+	}
 	switch {
 	case err != nil:
 		return false, blamed(err, os.Args[1:])
 	case rec.Interrupted:
 		return false, interrupted("%s", reached(rec))
 	}
-	report := drill.Judge(rec)
-	if err := drillFormats[d.format](report, out); err != nil || report.Passed || d.format != "text" || len(why.At(rec, rec.Virtual)) == 0 {
-		return report.Passed, err
+	r := drill.Judge(rec)
+	if d.alerts.must {
+		r.MustTell()
 	}
-	f := flags{seed: d.seed, choice: d.choice}
+	if err := d.write(out, r, rec); err != nil || r.Passed || d.format != "text" || len(why.At(rec, rec.Virtual)) == 0 {
+		return r.Passed, err
+	}
 	_, err = fmt.Fprintf(out, "causes and fixes: sim why%s\n", strings.TrimPrefix(f.command(&chosen{Scenario: s, named: d.name}), "sim run"))
 	return false, err
 }
 
-// loadDrills loads the runs of a file that have a drill.
-func loadDrills(cmd *cobra.Command, name string, c scenarios.Choice) ([]*scenarios.Scenario, error) {
-	all, err := load(cmd, name, c)
+// write writes the report on a drill, and what its alerts did.
+func (d *drilling) write(out io.Writer, r *drill.Report, rec *sim.Recording) error {
+	if err := drillFormats[d.format](r, out); err != nil || d.format == "json" {
+		return err
+	}
+	if d.format == "markdown" {
+		return report.AlertsMarkdown(out, rec)
+	}
+	options := textOptions(os.Stdout, report.Context{}, sim.Headline)
+	options.Details = d.verbose
+	return report.AlertsText(out, rec, options)
+}
+
+// load loads the runs of the file that have a drill.
+func (d *drilling) load(cmd *cobra.Command) ([]*scenarios.Scenario, error) {
+	if err := d.alerts.read(d.worker); err != nil {
+		return nil, err
+	}
+	all, err := d.alerts.load(cmd, d.name, d.choice)
 	if err != nil {
 		return nil, err
 	}
 	drills := slices.DeleteFunc(all, func(s *scenarios.Scenario) bool { return s.Drill == nil })
 	if len(drills) == 0 {
-		return nil, errors.New(name + ` has no drill; say which disaster to rehearse, such as:
+		return nil, errors.New(d.name + ` has no drill; say which disaster to rehearse, such as:
   drill:
     disaster: {at: 30m, disk: {target: mysql-0, fault: lost}}
     runbook:

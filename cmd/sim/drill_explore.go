@@ -43,11 +43,14 @@ func (d *drilling) everywhere(cmd *cobra.Command, s *scenarios.Scenario) error {
 func (d *drilling) strikeAll(ctx context.Context, out io.Writer, s *scenarios.Scenario, strikes *explore.Strikes) error {
 	var found []explore.Strike
 	began := time.Now()
-	fleet := explore.Fleet{Command: workerCommand, Workers: max(d.workers, 1)}
+	fleet := explore.Fleet{Command: workerCommand, Workers: max(d.workers, 1), First: d.alerts.handOver()}
 	err := fleet.Run(ctx, slices.Values(strikes.Order()), func(_ uint64, answer []byte) error {
 		var strike explore.Strike
 		if err := json.Unmarshal(answer, &strike); err != nil {
 			return err
+		}
+		if d.alerts.must {
+			strike.Report.MustTell()
 		}
 		found = append(found, strike)
 		progressLine(fmt.Sprintf("%d of %d moments", len(found), strikes.Len()))
@@ -99,6 +102,10 @@ func (d *drilling) tell(out io.Writer, s *scenarios.Scenario, strikes *explore.S
 	if w.Missed > 0 {
 		line("%6d  had no disaster: the target did not exist", w.Missed)
 	}
+	if told := w.Alerts.Answer("drill"); told != "" {
+		line("")
+		_ = prose(&page, "Alerts: ", told) // a buffer takes every write
+	}
 	var failed error
 	show := func(of string, strike *explore.Strike) {
 		line("  the disaster at %.3f s, %s", time.Duration(strike.At).Seconds(), strike.When)
@@ -122,6 +129,10 @@ func (d *drilling) tell(out io.Writer, s *scenarios.Scenario, strikes *explore.S
 		line("  $ %s", stop.Does)
 		line("  %s", stop.Error)
 		show(fmt.Sprintf("runbook-%d", i+1), stop.Strikes[0])
+	}
+	if w.Untold != nil {
+		line("\nThe first disaster of which nobody is told")
+		show("untold", w.Untold)
 	}
 	if len(w.Unserved) > 0 {
 		line("\nThe runbook completes but leaves clients unserved after %s", words.Count(len(w.Unserved), "disaster"))

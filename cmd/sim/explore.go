@@ -21,6 +21,7 @@ import (
 type exploration struct {
 	name    string // of the scenario
 	choice  scenarios.Choice
+	alerts  alerting
 	options explore.Options
 	seeds   uint64
 	first   uint64
@@ -55,6 +56,9 @@ expectations must hold. Then sim heals every fault and the system must recover.
 sim shrinks a failing sequence to as few steps as it can. Seeds that fail in the
 same way count as one finding. The shortest sequence of each finding is saved as
 a scenario file that replays it.
+
+With --alerts, sim counts the seeds in which clients were hurt and nobody was
+told. With --alerts-must these are findings too.
 
 The exit code is 0 if nothing broke and 1 if something did. It is 3 if a run was
 not repeatable, which is a bug in sim.`,
@@ -91,6 +95,8 @@ not repeatable, which is a bug in sim.`,
 	if err := set.MarkHidden("worker"); err != nil {
 		panic(err) // the flag exists: it was just defined
 	}
+	e.alerts.flags(set)
+	e.alerts.mustFlag(set)
 	choiceFlags(cmd.Flags(), &e.choice)
 	cmd.AddCommand(mergeCommand())
 	return cmd
@@ -98,11 +104,17 @@ not repeatable, which is a bug in sim.`,
 
 // base loads the scenario.
 func (e *exploration) base(cmd *cobra.Command) (*explore.Search, error) {
-	s, err := loadOne(cmd, e.name, e.choice)
+	if err := e.alerts.check(cmd.Flags()); err != nil {
+		return nil, flagError(cmd, err)
+	}
+	if err := e.alerts.read(e.worker); err != nil {
+		return nil, err
+	}
+	s, err := scenarios.Single(e.alerts.load(cmd, e.name, e.choice))
 	if err != nil {
 		return nil, err
 	}
-	e.sources = s.Sources
+	e.sources, e.options.AlertsMust = s.Sources, e.alerts.must
 	return explore.New(s, e.options)
 }
 
@@ -145,7 +157,7 @@ func (e *exploration) run(cmd *cobra.Command) error {
 	if done, err := e.rehearse(ctx, cmd.OutOrStdout(), search); done || err != nil {
 		return err
 	}
-	fleet := explore.Fleet{Command: workerCommand, Workers: max(e.workers, 1), First: search.HandOver(),
+	fleet := explore.Fleet{Command: workerCommand, Workers: max(e.workers, 1), First: append(e.alerts.handOver(), search.HandOver()...),
 		Lost: func(seed uint64, err error) []byte { return explore.BrokenSeed(seed, err).Line() }}
 	err = fleet.Run(ctx, e.inTime(seeds), e.take)
 	clearLine()

@@ -97,5 +97,8 @@ func (e *exploration) replay(r *explore.Result) string {
 	if e.options.Bug != "" {
 		command = append(command, "--bug", e.options.Bug)
 	}
+	if k.Invariant == explore.SomebodyTold {
+		command = append(command, "--alerts-must")
+	}
 	return quoted(command)
 }

@@ -36,6 +36,13 @@ const mostTold = 10
 func tellFound(out io.Writer, head string, s explore.Summary, replay func(*explore.Result) string) error {
 	var page bytes.Buffer
 	fmt.Fprintf(&page, "%s: %d broke nothing, %d broke something\n", head, s.Passed, s.Seeds-s.Passed)
+	if told := s.Alerts.Answer("seed"); told != "" {
+		_ = prose(&page, "Alerts: ", told) // a buffer takes every write
+		if r := s.Alerts.First; r != nil && r.Verdict == explore.Passed {
+			_ = prose(&page, "  ", harmless(fmt.Sprintf("seed %d: %s", r.Seed, r.Alerts.Untold)))
+			fmt.Fprintln(&page, "  to shrink and save such seeds, add --alerts-must")
+		}
+	}
 	for _, f := range s.Found[:min(len(s.Found), mostTold)] {
 		if err := tellFinding(&page, f, replay); err != nil {
 			return err

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -8,6 +9,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"statefulsim/sim"
+	"statefulsim/sim/alerts/promtool"
 	"statefulsim/sim/report"
 	"statefulsim/sim/report/html"
 	"statefulsim/tui"
@@ -15,7 +17,9 @@ import (
 
 // pictures are the files that a run is written or drawn to. "" means none, and "-" means stdout for text formats.
 type pictures struct {
-	trace, report, cast, mermaid, perfetto, history string
+	trace, report, cast, mermaid, perfetto, history, promtool string
+
+	test *promtool.Test // what --promtool writes; nil until the run has been judged
 
 	shared *sharedPage // nil unless --report takes several runs
 }
@@ -34,6 +38,7 @@ func pictureFlags(set *pflag.FlagSet, p *pictures) {
 	set.StringVar(&p.mermaid, "mermaid", "", "draw the failover as a sequence diagram in Mermaid's language into this `file`; - is stdout, and the report then goes to stderr")
 	set.StringVar(&p.perfetto, "perfetto", "", "draw the run for ui.perfetto.dev into this `file`; - is stdout, likewise")
 	set.StringVar(&p.history, "history", "", "draw what the clients wrote and read, and whether an order explains it, as porcupine's page into this `file`")
+	set.StringVar(&p.promtool, "promtool", "", "write the run's metrics and alerts as a unit test for \"promtool test rules\" into this `file`")
 }
 
 // wanted returns the pictures that were requested.
@@ -45,6 +50,7 @@ func (p *pictures) wanted() (all []*picture) {
 		{flag: "mermaid", file: p.mermaid, draw: report.Mermaid},
 		{flag: "perfetto", file: p.perfetto, draw: report.Perfetto},
 		{flag: "history", file: p.history, draw: report.History},
+		{flag: "promtool", file: p.promtool, draw: p.writeTest},
 	} {
 		if one.file != "" && (one.flag != "report" || p.shared == nil) {
 			all = append(all, &one)
@@ -157,6 +163,8 @@ func (p *pictures) open(sources []string) (gallery, error) {
 func (p *picture) open(writes map[string]string, sources []string) (err error) {
 	file := p.file
 	switch {
+	case p.flag == "promtool" && p.isStdout():
+		return errors.New("--promtool writes a test that names its rules by their paths, so it cannot go to stdout; name a file")
 	case p.isStdout():
 		file = stdoutFile
 	case file == "-":
@@ -205,6 +213,10 @@ func (g gallery) draw(rec *sim.Recording, c report.Context) error {
 	for _, one := range g {
 		if rec.Interrupted && one.output.replaces {
 			fmt.Fprintf(os.Stderr, "%s stays as it was: the run was interrupted\n", harmless(one.file))
+			continue
+		}
+		if rec.Interrupted && one.flag == "promtool" {
+			fmt.Fprintf(os.Stderr, "%s was not written: the run was interrupted\n", harmless(one.file))
 			continue
 		}
 		if err := one.output.finish(func(w io.Writer) error { return one.draw(w, rec, c) }); err != nil {

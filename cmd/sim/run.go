@@ -14,6 +14,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/report"
 )
@@ -29,6 +30,7 @@ type flags struct {
 	twice    bool
 	repeat   int
 	choice   scenarios.Choice
+	alerts   alerting
 	pictures pictures
 	several  bool     // there are several runs
 	document document // collects all runs; nil for formats that are written run by run
@@ -49,6 +51,9 @@ story follows, and -v adds the timeline, the tables and the chains of causes.
 A file with variants or a matrix describes several runs. Several runs get a
 table and a sentence each; --variant chooses one.
 
+With --alerts, or with PrometheusRules among the manifests, the report also says
+whether anybody would have been told, and when.
+
 The report goes to stdout; warnings, progress and errors go to stderr. The exit
 code is the worst of all runs.
 
@@ -65,6 +70,7 @@ numbers, or into an object of the manifests, and a value in YAML:
   sim run scenarios/*.yaml --format junit > results.xml
   sim run primary-crash --report crash.html --perfetto crash.json
   sim run primary-crash --cast crash.svg
+  sim run primary-crash --alerts rules.yaml --promtool crash_test.yaml
   sim run primary-crash --repeat 100
   sim run scenarios/*.yaml
   sim run my-scenario.yaml --variant cure --kubernetes 1.34,1.37
@@ -79,6 +85,8 @@ numbers, or into an object of the manifests, and a value in YAML:
 	set.StringVar(&f.timeline, "timeline", "short", "add the details, with this `level` of the timeline: short, writes (also API writes and kubelets), or whole (every event, with identifiers in full)")
 	set.StringVar(&f.format, "format", "text", "`form` of the report: text, json (one line per run if there are several), junit (for CI), markdown (for a pull request), or kubectl (only the output of the scenario's commands)")
 	set.StringVar(&f.dataDir, "data-dir", "", "keep the volumes below this `directory`, which must be empty or missing")
+	f.alerts.flags(set)
+	f.alerts.mustFlag(set)
 	pictureFlags(set, &f.pictures)
 	choiceFlags(set, &f.choice)
 	set.StringVar(&f.bug, "bug", "", "put this deliberate `bug` into the simulator first: docs/search.md lists them")
@@ -98,7 +106,10 @@ func (f *flags) check(cmd *cobra.Command) error {
 	case cmd.Flags().Changed("repeat") && f.repeat < 1:
 		return fmt.Errorf("--repeat is at least 1, not %d", f.repeat)
 	}
-	if err := checkNamed(cmd.Flags(), "trace", "report", "cast", "mermaid", "perfetto", "history"); err != nil {
+	if err := checkNamed(cmd.Flags(), "trace", "report", "cast", "mermaid", "perfetto", "history", "promtool"); err != nil {
+		return err
+	}
+	if err := f.alerts.check(cmd.Flags()); err != nil {
 		return err
 	}
 	return f.checkStdout()
@@ -124,9 +135,15 @@ func (f *flags) runAll(cmd *cobra.Command, names []string) error {
 	if err := engine.StartAgain(os.Environ()); err != nil {
 		cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
 	}
+	if err := f.alerts.read(false); err != nil {
+		return err
+	}
 	all, err := f.load(cmd, names)
 	if err != nil {
 		return err
+	}
+	if f.pictures.promtool != "" && !alerts.Wanted(all[0].Scenario) {
+		return flagError(cmd, withoutRules("--promtool", all[0].Scenario))
 	}
 	if f.several = len(all) > 1; f.several {
 		if err := f.checkSeveral(); err != nil {
@@ -191,7 +208,7 @@ type chosen struct {
 func (f *flags) load(cmd *cobra.Command, names []string) (all []chosen, err error) {
 	var wrong []error
 	for _, name := range names {
-		runs, err := load(cmd, name, f.choice)
+		runs, err := f.alerts.load(cmd, name, f.choice)
 		wrong = append(wrong, err)
 		for _, s := range runs {
 			all = append(all, chosen{s, name})
@@ -222,6 +239,12 @@ func (f *flags) runOne(ctx context.Context, s *chosen) (*sim.Recording, error) {
 	again := repetition{scenario: s.Scenario, seed: f.seed, bug: f.bug, times: f.times(), dataDir: f.dataDir}
 	again.trace = drawn.trace()
 	if err := again.run(ctx); err != nil {
+		return nil, blamed(err, os.Args[1:])
+	}
+	if f.alerts.must {
+		alerts.Must(again.first)
+	}
+	if err := f.lookCloser(ctx, again.first); err != nil {
 		return nil, blamed(err, os.Args[1:])
 	}
 	c := report.Context{Reproduce: f.command(s)}
@@ -255,7 +278,7 @@ func (f *flags) command(s *chosen) string {
 	if f.bug != "" {
 		words = append(words, "--bug", f.bug)
 	}
-	return quoted(words)
+	return quoted(append(words, f.alerts.words()...))
 }
 
 // times returns how often to run each scenario.

@@ -12,6 +12,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts"
 )
 
 // patience is how long a run may take before its progress is shown.
@@ -20,7 +21,7 @@ const patience = 1500 * time.Millisecond
 // simulate runs a scenario, and shows on a terminal how far a long run is.
 func simulate(ctx context.Context, s *scenarios.Scenario, o sim.Options) (*sim.Recording, error) {
 	if !term.IsTerminal(int(os.Stderr.Fd())) || o.Enough != nil {
-		return sim.Run(ctx, s, o)
+		return alerts.Run(ctx, s, o)
 	}
 	var now atomic.Int64
 	o.Enough = func(at time.Duration, _ *sim.Frame) bool {
@@ -40,12 +41,12 @@ func simulate(ctx context.Context, s *scenarios.Scenario, o sim.Options) (*sim.R
 				}
 				return
 			case <-next.C:
-				progressLine(howFar(time.Duration(now.Load()), s.For))
+				progressLine(howFar(min(time.Duration(now.Load()), s.For), s.For))
 				next.Reset(250 * time.Millisecond)
 			}
 		}
 	})
-	rec, err := sim.Run(ctx, s, o)
+	rec, err := alerts.Run(ctx, s, o)
 	close(ended)
 	showing.Wait()
 	return rec, err

@@ -2,15 +2,19 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
+	"slices"
 
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/objects"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts"
 	"statefulsim/tui"
 )
 
@@ -18,6 +22,7 @@ import (
 type tuiFlags struct {
 	seed   uint64
 	choice scenarios.Choice
+	alerts alerting
 }
 
 func tuiCommand() *cobra.Command {
@@ -43,6 +48,7 @@ Without colours: NO_COLOR=1 sim tui SCENARIO`,
 	}
 	set := cmd.Flags()
 	set.Uint64Var(&f.seed, "seed", 1, "random seed: the same seed gives the same run")
+	f.alerts.flags(set)
 	choiceFlags(set, &f.choice)
 	return cmd
 }
@@ -61,6 +67,12 @@ func (f *tuiFlags) run(cmd *cobra.Command, names []string) error {
 	if os.Getenv(guarded) != "" {
 		return cleanly(f.show(cmd, names))
 	}
+	if slices.Contains(f.alerts.rules, objects.Stdin) || f.alerts.alertmanager == objects.Stdin {
+		return flagError(cmd, errors.New("tui reads the keyboard from stdin, so it cannot read rules from there; name a file"))
+	}
+	if err := f.alerts.check(cmd.Flags()); err != nil {
+		return flagError(cmd, err)
+	}
 	if _, err := f.runs(cmd, names); err != nil {
 		return err
 	}
@@ -76,6 +88,11 @@ func (f *tuiFlags) run(cmd *cobra.Command, names []string) error {
 // show runs in the guarded process.
 func (f *tuiFlags) show(cmd *cobra.Command, names []string) error {
 	cmd.SetErr(io.Discard) // the parent process has already shown the warnings
+
+	// Only this process reads the rules, since they may come from a pipe.
+	if err := f.alerts.read(false); err != nil {
+		return err
+	}
 	runs, err := f.runs(cmd, names)
 	if err != nil {
 		return err
@@ -117,15 +134,22 @@ func (f *tuiFlags) runs(cmd *cobra.Command, names []string) ([]*scenarios.Scenar
 	if len(names) == 0 {
 		return nil, nil
 	}
-	return load(cmd, names[0], f.choice)
+	if os.Getenv(guarded) == "" {
+		return load(cmd, names[0], f.choice)
+	}
+	return f.alerts.load(cmd, names[0], f.choice)
 }
 
 func (f *tuiFlags) options(runs []*scenarios.Scenario) tui.Options {
 	return tui.Options{
 		Runs: runs,
-		Open: func(name string) ([]*scenarios.Scenario, error) { return scenarios.Load(name, f.choice) },
+		Open: func(name string) ([]*scenarios.Scenario, error) {
+			runs, err := scenarios.Load(name, f.choice)
+			f.alerts.addTo(runs)
+			return runs, err
+		},
 		Run: func(ctx context.Context, s *scenarios.Scenario) (*sim.Recording, error) {
-			return sim.Run(ctx, s, sim.Options{Seed: f.seed})
+			return alerts.Run(ctx, s, sim.Options{Seed: f.seed})
 		},
 		Write: save, NoColour: os.Getenv("NO_COLOR") != "" || !understandsColours(),
 	}

@@ -12,6 +12,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/lessons"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts"
 	"statefulsim/sim/engine"
 )
 
@@ -96,9 +97,9 @@ func (v *validation) load(cmd *cobra.Command, file string) ([]*scenarios.Scenari
 		cmd.PrintErrf("warning: %v\n", advice)
 	}
 	if wrong := solutionsOf(&runs[0].Lesson.Task); len(wrong) > 0 {
-		return nil, wrong
+		return wrong
 	}
-	return runs, nil
+	return nil
 }
 
 // solutionsOf returns what the API server would reject of the solutions of a task.
@@ -127,20 +128,21 @@ func counted(n int, of string) string {
 
 // load reads the chosen runs of a file. It prints the warnings, and returns all errors together.
 func load(cmd *cobra.Command, file string, c scenarios.Choice) ([]*scenarios.Scenario, error) {
-	runs, err := scenarios.Load(file, c)
-	if err != nil {
-		return nil, err
-	}
+	return new(alerting).load(cmd, file, c)
+}
+
+// vet prints the warnings about runs, and returns all their errors together.
+func vet(cmd *cobra.Command, runs []*scenarios.Scenario) error {
 	var warned []scenarios.Problem
 	var wrong scenarios.Problems
 	for _, s := range runs {
-		for _, warning := range sim.Warnings(s) {
+		for _, warning := range slices.Concat(sim.Warnings(s), alerts.Warnings(s)) {
 			if !slices.Contains(warned, warning) {
 				warned = append(warned, warning)
 				cmd.PrintErrf("warning: %v\n", warning)
 			}
 		}
-		for _, p := range sim.Validate(s) {
+		for _, p := range slices.Concat(sim.Validate(s), alerts.Validate(s)) {
 			if !slices.Contains(wrong, p) {
 				wrong = append(wrong, p)
 			}

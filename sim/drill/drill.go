@@ -12,6 +12,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/jobs"
 	"statefulsim/sim/trace"
 )
@@ -36,6 +37,9 @@ type Report struct {
 	Took      Seconds  `json:"tookSeconds"`        // if it recovered: from the disaster until then
 	Unserved  []string `json:"unserved,omitempty"` // the clients that no request succeeded for until the end
 	Failure   *Failure `json:"failure,omitempty"`  // where the runbook could not be followed any further
+
+	Alerts *verdict.Verdict `json:"alerts,omitempty"` // if the run was judged by alerting rules
+	Untold bool             `json:"untold,omitempty"` // it fails because somebody had to be told, and nobody was
 
 	Goals        []Goal `json:"goals,omitempty"`
 	Undecided    bool   `json:"undecided,omitempty"`    // it would have passed, but something that is not simulated decides the result
@@ -93,7 +97,7 @@ func (s *Seconds) UnmarshalJSON(data []byte) error {
 
 // Judge evaluates the recording of a scenario that has a drill.
 func Judge(rec *sim.Recording) *Report {
-	r := &Report{Scenario: rec.Scenario.Name, Seed: rec.Seed}
+	r := &Report{Scenario: rec.Scenario.Name, Seed: rec.Seed, Alerts: rec.Alerts}
 	if rec.Scenario.Variant != "" {
 		r.Scenario += ", " + rec.Scenario.Variant
 	}
@@ -118,6 +122,13 @@ func Judge(rec *sim.Recording) *Report {
 	r.Passed = r.Passed && !r.Undecided
 	r.Provided = r.Passed && (len(r.Silent) > 0 || rests(rec, trace.ReasonAssumed))
 	return r
+}
+
+// MustTell makes the drill fail if clients were hurt and nobody was told.
+func (r *Report) MustTell() {
+	if r.Untold = len(r.Alerts.Untold()) > 0; r.Untold {
+		r.Passed, r.Provided = false, false
+	}
 }
 
 // explain adds what is not simulated, what is assumed, and why data is lost.

@@ -18,6 +18,22 @@ const SomebodyTold = "somebody-is-told"
 type Told struct {
 	Hurt   bool   `json:"hurtClients"`
 	Untold string `json:"untold,omitempty"` // the first failure that hurt them and of which nobody was told
+
+	// If clients were hurt: the number of alerting rules, and of those that could not be judged.
+	Rules     int `json:"rules,omitempty"`
+	NotJudged int `json:"notJudged,omitempty"`
+}
+
+// toldOf shortens a verdict. It returns nil for nil.
+func toldOf(v *verdict.Verdict) *Told {
+	if v == nil {
+		return nil
+	}
+	t := &Told{Hurt: len(v.Hurt()) > 0, Rules: v.Rules, NotJudged: len(v.NotJudged)}
+	if untold := v.Untold(); len(untold) > 0 {
+		t.Untold = sim.InCluster(untold[0].What, untold[0].Cluster) + ", and nobody was told: " + untold[0].Note
+	}
+	return t
 }
 
 // checkAlerts returns the mistakes in a scenario's rules, before any seed runs.
@@ -41,13 +57,12 @@ func (t *trial) told(rec *sim.Recording, o sim.Options) (*Told, *sim.Violation, 
 		return &Told{}, nil, err
 	}
 	v, err := seen.Judge(t.ctx, nil)
-	untold := v.Untold()
+	told, untold := toldOf(v), v.Untold()
 	if len(untold) == 0 {
-		return &Told{Hurt: true}, nil, err
+		return told, nil, err
 	}
 	f := untold[0]
-	message := sim.InCluster(f.What, f.Cluster) + ", and nobody was told: " + f.Note
-	return &Told{Hurt: true, Untold: message}, &sim.Violation{Invariant: SomebodyTold, At: f.From.Duration(), Message: message, Cluster: f.Cluster}, nil
+	return told, &sim.Violation{Invariant: SomebodyTold, At: f.From.Duration(), Message: told.Untold, Cluster: f.Cluster}, nil
 }
 
 // Alerting counts the seeds that were judged by alerting rules.
@@ -71,15 +86,16 @@ func (a *Alerting) add(r *Result) {
 	}
 }
 
-// String sums up the seeds in a sentence without a full stop. It is "" if there were no rules.
-func (a Alerting) String() string {
+// Answer sums up the runs, or returns "" if there were no rules. unit is what a run is called: "seed".
+func (a *Alerting) Answer(unit string) string {
+	hurt := fmt.Sprintf("Clients were hurt in %d of %s", a.Hurt, words.Count(a.Judged, unit))
 	switch {
 	case a.Judged == 0:
 		return ""
 	case a.Hurt == 0:
-		return fmt.Sprintf("no seed hurt clients (%s without service, or lost writes)", verdict.Time(verdict.Threshold))
+		return fmt.Sprintf("No %s hurt clients (%s without service, or lost writes).", unit, verdict.Time(verdict.Threshold))
 	case a.Untold == 0:
-		return words.Count(a.Hurt, "seed") + " hurt clients, and somebody was told each time"
+		return hurt + ", and somebody was told each time."
 	}
-	return fmt.Sprintf("%s hurt clients, and in %d of them nobody was told", words.Count(a.Hurt, "seed"), a.Untold)
+	return fmt.Sprintf("%s, and in %d of them nobody was told. %s", hurt, a.Untold, verdict.Doubt(a.First.Alerts.NotJudged, a.First.Alerts.Rules))
 }

@@ -8,6 +8,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts"
 	"statefulsim/sim/drill"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/trace"
@@ -108,7 +109,7 @@ func (s *Strikes) Order() []uint64 {
 // Strike runs the drill with the disaster at the i-th moment.
 func (s *Strikes) Strike(ctx context.Context, i int) (Strike, error) {
 	m := s.moments[i]
-	rec, err := sim.Run(ctx, s.Scenario(m.at), sim.Options{Seed: s.seed})
+	rec, err := alerts.Run(ctx, s.Scenario(m.at), sim.Options{Seed: s.seed})
 	if err == nil && rec.Interrupted {
 		err = ctx.Err()
 	}

@@ -30,12 +30,14 @@ type Moment struct {
 	Tone  Tone
 	Cause bool   // a fault or somebody's command, rather than a consequence
 	Own   bool   // the scenario's author wrote it
+	Alert bool   // monitoring did it
 	Text  string // one sentence, with its full stop
 }
 
 // Narration is the story of a run in words. It is immutable.
 type Narration struct {
 	Moments []Moment // in order of time; may be empty
+	Later   []Moment // what monitoring does after the end of the run
 	Outcome Outcome
 	Periods []Period // later ones cover earlier ones
 
@@ -45,10 +47,11 @@ type Narration struct {
 // Of narrates a run, with all its clusters.
 func Of(s *story.Story) *Narration {
 	if s.Rec.All != nil {
-		return ofClusters(s)
+		return ofClusters(s).withAlerts(s.Rec.All.Alerts)
 	}
 	t := newTeller(s, nil)
-	return &Narration{Moments: t.moments(), Outcome: t.outcome(), Periods: t.periods(), end: s.Rec.Virtual}
+	n := &Narration{Moments: t.moments(), Outcome: t.outcome(), Periods: t.periods(), end: s.Rec.Virtual}
+	return n.withAlerts(s.Rec.Alerts)
 }
 
 // Next returns the first moment after an instant, or with back the last one before it.
@@ -80,7 +83,7 @@ func (n *Narration) until(at time.Duration) int {
 // Start returns where a view begins: just before the first fault or sign of trouble, unless the story has begun by then.
 func (n *Narration) Start() time.Duration {
 	for i := range n.Moments {
-		if m := &n.Moments[i]; m.Cause || m.Tone == Warn || m.Tone == Bad {
+		if m := &n.Moments[i]; m.Cause || !m.Alert && (m.Tone == Warn || m.Tone == Bad) {
 			before, _ := n.Next(m.At, true)
 			return max(before.At, m.At-time.Second)
 		}

@@ -17,6 +17,7 @@ type Outcome struct {
 	Figures  []Figure // downtime, lost writes, and whether somebody had to step in
 	Word     string   // the result of the scenario as a test
 	Aside    string   // how the run compares with what the scenario expects; may be ""
+	Told     Told     // whether anybody would have been told; empty without alerting rules
 }
 
 // The results of a scenario as a test.

@@ -52,6 +52,7 @@ func (c *Comparison) length() time.Duration { return max(c.Runs[0].length, c.Run
 func (p *page) headlines(c *Comparison) {
 	for i, name := range c.names() {
 		p.hang(bold(name+": "), headline(&c.Runs[i].story.Outcome))
+		p.told(&c.Runs[i].story.Outcome)
 	}
 	p.gap()
 	d := c.FirstDifference

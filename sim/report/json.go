@@ -7,6 +7,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/story"
 )
@@ -42,6 +43,9 @@ type Document struct {
 	// Clusters and Links are present if the scenario has the key clusters. Pods, failovers and the like then have the key cluster.
 	Clusters []string `json:"clusters,omitempty"`
 	Links    []Link   `json:"links,omitempty"`
+
+	// Alerts is present if the run was judged by alerting rules.
+	Alerts *verdict.Verdict `json:"alerts,omitempty"`
 
 	// Cutovers is present if the writes of a database moved between sets that follow each other.
 	Cutovers []Cutover `json:"cutovers,omitempty"`
@@ -156,7 +160,7 @@ func document(rec *sim.Recording, n *narration.Narration, c Context) *Document {
 		Broken: each(rec.Broken, violation), Doubles: each(rec.Doubles, double), SplitBrains: each(rec.SplitBrains, splitBrain),
 		Failovers: each(rec.Failovers, failover), Clients: each(rec.Clients, client), Pods: each(rec.Pods, func(p sim.PodState) Pod { return pod(rec, &p) }),
 		Clusters: each(rec.Scenario.Clusters, func(c scenarios.Site) string { return c.Name }), Links: each(rec.Links, link),
-		Narrated: narratedOf(n), Cutovers: each(rec.Cutovers, cutover), OldReads: oldReads(rec), Databases: Databases(rec), Reproduce: c.Reproduce, Runs: c.Runs, DistinctTraces: c.DistinctTraces,
+		Narrated: narratedOf(n), Alerts: rec.Alerts, Cutovers: each(rec.Cutovers, cutover), OldReads: oldReads(rec), Databases: Databases(rec), Reproduce: c.Reproduce, Runs: c.Runs, DistinctTraces: c.DistinctTraces,
 	}
 }
 
@@ -172,11 +176,11 @@ func each[A, B any](all []A, f func(A) B) []B {
 func passOrFail(passed bool) string { return map[bool]string{true: "pass", false: "fail"}[passed] }
 
 func expectation(o sim.Outcome) Expectation {
-	verdict := passOrFail(o.Passed)
+	word := passOrFail(o.Passed)
 	if o.Open {
-		verdict = "open"
+		word = "open"
 	}
-	return Expectation{Name: o.Name, Verdict: verdict, AtSeconds: o.At.Seconds(), Message: o.Message}
+	return Expectation{Name: o.Name, Verdict: word, AtSeconds: o.At.Seconds(), Message: o.Message}
 }
 
 func violation(v sim.Violation) Violation {

@@ -60,6 +60,7 @@ func plainStory(rec *sim.Recording, n *narration.Narration) string {
 	var b strings.Builder
 	p := newPage(&b, Options{})
 	p.story(rec, n)
+	p.alerts(rec, false)
 	p.out.Flush()
 	return b.String()
 }
@@ -72,7 +73,11 @@ func properties(rec *sim.Recording, o *narration.Outcome, c Context) *junit.Prop
 		{Name: "trace-sha256", Value: rec.Hash},
 		{Name: "reproduce", Value: c.Reproduce},
 		{Name: "outcome", Value: o.Headline},
+		{Name: "told", Value: o.Told.Text},
 		{Name: "result", Value: o.Word},
+	}
+	if v := rec.Alerts; v != nil {
+		all = append(all, junit.Property{Name: "alerts-untold", Value: strconv.Itoa(len(v.Untold()))}, junit.Property{Name: "alerts-not-judged", Value: strconv.Itoa(len(v.NotJudged))})
 	}
 	if c.Runs > 0 {
 		all = append(all, junit.Property{Name: "runs", Value: strconv.Itoa(c.Runs)}, junit.Property{Name: "distinct-traces", Value: strconv.Itoa(c.DistinctTraces)})

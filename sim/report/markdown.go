@@ -32,6 +32,7 @@ func (m *Markdown) Add(rec *sim.Recording, c Context) {
 	n := narrated(rec)
 	row := rowOf(rec, n)
 	s.story(rec, n)
+	s.alerts(rec)
 	s.verdict(rec, c, &n.Outcome)
 	s.details(rec, &row)
 	s.fenced("sh", words.Printable(c.Reproduce))

@@ -22,13 +22,14 @@ func (s *section) story(rec *sim.Recording, n *narration.Narration) {
 	s.line(strings.Join(each(n.Outcome.Figures, func(f narration.Figure) string { return escaped(f.Label) + ": **" + escaped(f.Value) + "**" }), " · "))
 	s.line("")
 	s.line("Scenario ", escaped(titleOf(rec)+because(rec.Scenario.Title)))
-	if len(n.Moments) == 0 {
+	moments := withoutAlerts(n.Moments)
+	if len(moments) == 0 {
 		return
 	}
 	s.line("")
 	s.row("time", "what happened")
 	s.row("---:", "---")
-	for _, m := range n.Moments {
+	for _, m := range moments {
 		s.row(words.Clock(m.At, rec.Virtual), escaped(m.Text))
 	}
 }
@@ -61,6 +62,6 @@ func (s *section) summary(rows []Row) {
 	s.row("---", "---", "---")
 	for i := range rows {
 		o := &rows[i].Outcome
-		s.row(escaped(rows[i].Name+aside(rows[i].Variant)), lights[o.Tone]+" "+escaped(o.Headline), signs[o.Word]+" "+o.Word)
+		s.row(escaped(rows[i].Name+aside(rows[i].Variant)), lights[o.Tone]+" "+escaped(o.Headline)+joined("<br>", escaped(o.Told.Text), ""), signs[o.Word]+" "+o.Word)
 	}
 }

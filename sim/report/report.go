@@ -47,6 +47,7 @@ func Text(w io.Writer, rec *sim.Recording, o Options) error {
 		p.cutovers(rec)
 		p.links(rec)
 		p.answers(rec)
+		p.alerts(rec, false)
 		p.failures(rec)
 	}
 	p.stuck(rec, o.Context)
@@ -66,6 +67,7 @@ func (p *page) details(rec *sim.Recording, o Options) {
 		p.failover(rec, &rec.Failovers[i])
 	}
 	p.cutovers(rec)
+	p.alerts(rec, true)
 	p.terminal(rec)
 	p.clients(rec.Clients)
 	p.oldReads(rec)

@@ -194,10 +194,11 @@ func (p *page) sentences(rows []Row) {
 		name, sentence := bold(r.name(rows)+": "), toned(r.Outcome.Tone, r.Outcome.Headline)
 		if r.Title == "" || i > 0 && r.Title == rows[i-1].Title {
 			p.hang(name, sentence)
-			continue
+		} else {
+			p.hang(name, faint(r.Title))
+			p.put(plain("  → "), sentence)
 		}
-		p.hang(name, faint(r.Title))
-		p.put(plain("  → "), sentence)
+		p.told(&r.Outcome)
 	}
 }
 

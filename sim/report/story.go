@@ -39,7 +39,7 @@ func (p *page) story(rec *sim.Recording, n *narration.Narration) {
 	p.put(headline(&n.Outcome))
 	p.figures(n.Outcome.Figures)
 	p.heading(titleOf(rec) + because(rec.Scenario.Title))
-	p.moments(n.Moments, rec.Virtual)
+	p.moments(withoutAlerts(n.Moments), rec.Virtual)
 }
 
 // figures writes the numbers of an outcome on one line, or one below the other if they do not fit.

@@ -32,6 +32,8 @@ type Verdict struct {
 	RanOn        bool     `json:"ranOn"`                  // the time after the run was simulated; otherwise its last state was held
 	Assumptions  []string `json:"assumptions"`            // sentences
 	Warnings     []string `json:"warnings,omitempty"`     // sentences: rules that could not be read or failed when they were evaluated
+
+	Halved *Verdict `json:"halved,omitempty"` // the verdict with each for halved; nil unless that was asked for
 }
 
 // Rule is an alerting rule about which there is something to say.

@@ -68,7 +68,7 @@ type (
 func detailsOf(rec *sim.Recording, c report.Context) details {
 	d := details{
 		About: paragraphs(rec.Scenario.Why), Failovers: waterfalls(rec), Judged: judgedOf(rec), Figures: figures(rec, c), Headlines: headlines(rec),
-		Tables: slices.Concat([]table{clientsTable(rec)}, linkTables(rec), partTables(rec), []table{podsTable(rec)}), Reproduce: words.Printable(c.Reproduce), YAML: yamlOf(rec.Scenario), Hash: rec.Hash,
+		Tables: slices.Concat(alertTables(rec), []table{clientsTable(rec)}, linkTables(rec), partTables(rec), []table{podsTable(rec)}), Reproduce: words.Printable(c.Reproduce), YAML: yamlOf(rec.Scenario), Hash: rec.Hash,
 	}
 	for _, link := range rec.Scenario.Links {
 		d.Links = append(d.Links, words.Printable(link))
@@ -204,6 +204,26 @@ func clientsTable(rec *sim.Recording) table {
 		t.add(c.Name, words.Thousands(c.Acknowledged), words.Thousands(c.Failed), words.Thousands(c.Unknown), lost)
 	}
 	return t
+}
+
+// alertTables returns what the alerting rules did, and which of them say nothing about the run.
+func alertTables(rec *sim.Recording) []table {
+	v := rec.Alerts
+	if v == nil {
+		return nil
+	}
+	lines := table{"Alerts", [][]string{{"Time", "What", "Severity", "After", "Remark"}}}
+	for _, l := range report.AlertLines(rec, true) {
+		lines.add(l.Time, l.What, l.Severity, l.After, l.Remark)
+	}
+	silent := table{"Rules whose silence means nothing", [][]string{{"Alert", "Why"}}}
+	for _, r := range v.CannotFire {
+		silent.add(r.Alert, "cannot fire: "+r.Why)
+	}
+	for _, r := range v.NotJudged {
+		silent.add(r.Alert, "not judged: "+report.WhyNotJudged(r))
+	}
+	return []table{lines, silent}
 }
 
 // linkTables returns what the links between clusters have carried, if anything.

@@ -88,7 +88,16 @@ func (p *Page) plain() string {
 		for _, m := range r.Moments {
 			fmt.Fprintf(&b, "<li><time>%s</time> %s</li>", words.Clock(m.At.duration(), r.Length.duration()), html.EscapeString(m.Text))
 		}
-		b.WriteString("</ul></section>\n")
+		if r.Later != nil {
+			for _, m := range r.Later.Moments {
+				fmt.Fprintf(&b, "<li><time>%s</time> %s</li>", m.Label, html.EscapeString(m.Value))
+			}
+		}
+		b.WriteString("</ul>")
+		if told := r.Outcome.Told; told != nil {
+			fmt.Fprintf(&b, "<p>%s</p>", html.EscapeString(told.Value))
+		}
+		b.WriteString("</section>\n")
 	}
 	return b.String()
 }

@@ -29,6 +29,7 @@ type run struct {
 	Worst   micros   `json:"worst"` // the instant that one still picture should show
 	Outcome outcome  `json:"outcome"`
 	Moments []moment `json:"moments"`
+	Later   *later   `json:"later,omitempty"`
 	Periods []period `json:"periods"` // later ones cover earlier ones
 	Pace    []pace   `json:"pace"`
 	Film    *Film    `json:"film"`
@@ -47,6 +48,12 @@ type (
 		Figures  []figure       `json:"figures"`
 		Word     string         `json:"word"`
 		Aside    string         `json:"aside"`
+		Told     *figure        `json:"told,omitempty"` // without a label
+	}
+	// later is what monitoring does after the end of the run. Its times are labels, because the picture cannot go there.
+	later struct {
+		Title   string   `json:"title"`
+		Moments []figure `json:"moments"`
 	}
 	figure struct {
 		Label string         `json:"label"`
@@ -90,7 +97,7 @@ func runOf(s *story.Story, n *narration.Narration, c report.Context) *run {
 	for _, p := range n.Periods {
 		r.Periods = append(r.Periods, period{us(p.From), us(p.Until), p.Tone})
 	}
-	r.Film = filmOf(w, instants)
+	r.Later, r.Film = laterOf(n), filmOf(w, instants)
 	r.excuseStart(rec)
 	r.Worst, r.Events = r.worst(), tell(rec, r.asked())
 	return r
@@ -123,11 +130,25 @@ func (r *run) excuseStart(rec *sim.Recording) {
 }
 
 func outcomeOf(o *narration.Outcome) outcome {
-	told := outcome{o.Tone, words.Printable(o.Headline), []figure{}, o.Word, words.Printable(o.Aside)}
+	told := outcome{o.Tone, words.Printable(o.Headline), []figure{}, o.Word, words.Printable(o.Aside), nil}
+	if o.Told.Text != "" {
+		told.Told = &figure{Value: o.Told.Text, Tone: o.Told.Tone}
+	}
 	for _, f := range o.Figures {
 		told.Figures = append(told.Figures, figure{Label: words.Printable(f.Label), Value: words.Printable(f.Value), Tone: f.Tone})
 	}
 	return told
+}
+
+func laterOf(n *narration.Narration) *later {
+	if len(n.Later) == 0 {
+		return nil
+	}
+	l := &later{Title: n.LaterTitle()}
+	for _, m := range n.Later {
+		l.Moments = append(l.Moments, figure{Label: n.LateClock(m.At), Value: m.Text, Tone: m.Tone})
+	}
+	return l
 }
 
 func momentOf(m *narration.Moment) *moment {

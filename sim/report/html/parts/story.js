@@ -15,11 +15,20 @@ function drawStory() {
   for (const meta of all(`meta[name="description"], meta[property="og:description"]`)) meta.content = run.outcome.headline;
   byId("subject").replaceChildren(...subject(run));
   byId("outcome").replaceChildren(...outcome(run.outcome, "h1"));
-  byId("moments").hidden = !run.moments.length;
+  drawAlerts(run);
+  byId("moments").hidden = !run.moments.length && !run.later;
   byId("moments").querySelector("ol").replaceChildren(...run.moments.map((m) => tag("li", "is-" + signOf(m),
     button("", () => stage.visit(m.at), tag("time", "", clock(m.at)), sign(signOf(m)), tag("span", "", unbroken(m.text))))));
   byId("context").replaceChildren(...[allRuns(), !data.compared && about(run.details.about)].filter(Boolean));
   markKnobs();
+}
+
+// drawAlerts says whether anybody would have been told, and lists what monitoring does after the end. The picture cannot go there.
+function drawAlerts({ outcome: { told }, later }) {
+  byId("told").hidden = !told;
+  byId("told").replaceChildren(...told ? [sign(told.tone), tag("span", "", unbroken(told.value))] : []);
+  byId("later").replaceChildren(...later ? [tag("h3", "", later.title),
+    ...later.moments.map((m) => tag("p", "", tag("time", "", m.label), sign(m.tone), tag("span", "", unbroken(m.value))))] : []);
 }
 
 const about = (paragraphs) => paragraphs && tag("section", "about", tag("h2", "", "About this scenario"), paragraphs.map((text) => tag("p", "", text)));
