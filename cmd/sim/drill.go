@@ -137,7 +137,7 @@ func (d *drilling) run(cmd *cobra.Command) error {
 
 // one runs and reports one drill.
 func (d *drilling) one(ctx context.Context, out io.Writer, s *scenarios.Scenario) (passed bool, err error) {
-	rec, err := simulate(ctx, s, sim.Options{Seed: d.seed})
+	rec, err := judge(ctx, s, sim.Options{Seed: d.seed})
 	f := flags{seed: d.seed, choice: d.choice, verbose: d.verbose}
 	if err == nil {
 		err = f.lookCloser(ctx, rec)

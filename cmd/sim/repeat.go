@@ -32,10 +32,11 @@ func (r *repetition) run(ctx context.Context) error {
 	defer clearLine()
 	for r.done < r.times {
 		o := sim.Options{Seed: r.seed, Bug: r.bug}
+		run := simulate
 		if r.first == nil {
-			o.DataDir, o.Trace = r.dataDir, r.trace
+			o.DataDir, o.Trace, run = r.dataDir, r.trace, judge // of the others, only the traces count
 		}
-		rec, err := simulate(ctx, r.scenario, o)
+		rec, err := run(ctx, r.scenario, o)
 		if err != nil {
 			return err
 		}

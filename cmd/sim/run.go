@@ -247,7 +247,8 @@ func (f *flags) runOne(ctx context.Context, s *chosen) (*sim.Recording, error) {
 	if err := f.lookCloser(ctx, again.first); err != nil {
 		return nil, blamed(err, os.Args[1:])
 	}
-	c := report.Context{Reproduce: f.command(s)}
+	unjudged := flags{seed: f.seed, choice: f.choice, bug: f.bug}
+	c := report.Context{Reproduce: f.command(s), Unjudged: unjudged.command(s)}
 	if f.times() > 1 || f.repeat == 1 {
 		c.Runs, c.DistinctTraces, c.Interrupted = again.done, len(again.traces), again.interrupted
 	}

@@ -18,10 +18,19 @@ import (
 // patience is how long a run may take before its progress is shown.
 const patience = 1500 * time.Millisecond
 
+// judge is simulate for commands that show alerts. The rules were checked when the scenario was loaded.
+func judge(ctx context.Context, s *scenarios.Scenario, o sim.Options) (*sim.Recording, error) {
+	rec, err := simulate(ctx, s, o)
+	if err == nil {
+		err = alerts.Attach(ctx, rec, o)
+	}
+	return rec, err
+}
+
 // simulate runs a scenario, and shows on a terminal how far a long run is.
 func simulate(ctx context.Context, s *scenarios.Scenario, o sim.Options) (*sim.Recording, error) {
 	if !term.IsTerminal(int(os.Stderr.Fd())) || o.Enough != nil {
-		return alerts.Run(ctx, s, o)
+		return sim.Run(ctx, s, o)
 	}
 	var now atomic.Int64
 	o.Enough = func(at time.Duration, _ *sim.Frame) bool {
@@ -41,12 +50,12 @@ func simulate(ctx context.Context, s *scenarios.Scenario, o sim.Options) (*sim.R
 				}
 				return
 			case <-next.C:
-				progressLine(howFar(min(time.Duration(now.Load()), s.For), s.For))
+				progressLine(howFar(time.Duration(now.Load()), s.For))
 				next.Reset(250 * time.Millisecond)
 			}
 		}
 	})
-	rec, err := alerts.Run(ctx, s, o)
+	rec, err := sim.Run(ctx, s, o)
 	close(ended)
 	showing.Wait()
 	return rec, err

@@ -97,9 +97,9 @@ func (v *validation) load(cmd *cobra.Command, file string) ([]*scenarios.Scenari
 		cmd.PrintErrf("warning: %v\n", advice)
 	}
 	if wrong := solutionsOf(&runs[0].Lesson.Task); len(wrong) > 0 {
-		return wrong
+		return nil, wrong
 	}
-	return nil
+	return runs, nil
 }
 
 // solutionsOf returns what the API server would reject of the solutions of a task.
@@ -149,9 +149,9 @@ func vet(cmd *cobra.Command, runs []*scenarios.Scenario) error {
 		}
 	}
 	if len(wrong) > 0 {
-		return nil, wrong
+		return wrong
 	}
-	return runs, nil
+	return nil
 }
 
 // someScenario requires at least one argument, and no empty ones.

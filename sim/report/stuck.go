@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"strings"
 
 	"statefulsim/scenarios/words"
@@ -34,7 +35,7 @@ func (p *page) stuck(rec *sim.Recording, c Context) {
 		_ = why.Brief(&brief, findings, mostStuck, p.width) // a Builder never fails
 		p.out.WriteString(p.redialled(brief.String()))
 	}
-	p.whole(plain("causes and fixes: sim why" + strings.TrimPrefix(c.Reproduce, "sim run")))
+	p.whole(plain("causes and fixes: sim why" + strings.TrimPrefix(cmp.Or(c.Unjudged, c.Reproduce), "sim run")))
 }
 
 // stuckObjects names the first of the things that are stuck, and counts the others.
