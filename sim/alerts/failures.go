@@ -147,3 +147,11 @@ func lasting(s span) string {
 	}
 	return "for " + verdict.Time(s.until-s.from).String()
 }
+
+// orForever reads an end of a recording's period, where 0 means that there was none.
+func orForever(until time.Duration) time.Duration {
+	if until == 0 {
+		return forever
+	}
+	return until
+}

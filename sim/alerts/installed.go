@@ -130,29 +130,20 @@ func joined(all []span) (few []span) {
 	return few
 }
 
-// evaluated returns the periods within whole in which a rule is evaluated: it is loaded, and its cluster has power.
-func (p *Prometheus) evaluated(r *rules.Rule, whole span) (all []span) {
+// evaluated returns the periods within whole in which a rule is evaluated: it is loaded, and Prometheus runs. Before steady it always did.
+func (p *Prometheus) evaluated(r *rules.Rule, whole span, steady time.Duration) (all []span) {
 	loaded, own := p.loaded[identityOf(r)]
 	if !own {
 		loaded = []span{always}
 	}
 	for _, s := range loaded {
 		s = span{max(s.from, whole.from), min(s.until, whole.until)}
-		for _, b := range p.story.Rec.Blackouts {
-			dark := span{b.From, orForever(b.Until)}
-			if b.Cluster == p.Cluster && dark.from < s.until && s.from < dark.until {
+		for _, away := range p.feed.Away {
+			if dark := (span{away.From, min(away.Until, forever)}); dark.until > steady && dark.from < s.until && s.from < dark.until {
 				all, s.from = append(all, span{s.from, dark.from}), dark.until
 			}
 		}
 		all = append(all, s)
 	}
 	return slices.DeleteFunc(all, func(s span) bool { return s.from >= s.until })
-}
-
-// orForever reads an end of a recording's period, where 0 means that there was none.
-func orForever(until time.Duration) time.Duration {
-	if until == 0 {
-		return forever
-	}
-	return until
 }

@@ -57,10 +57,10 @@ func (o *Observation) Evaluate(ctx context.Context, p *Prometheus, set *rules.Se
 	whole := span{o.From, o.Until}
 	var periods []span // usually there is one, for all rules
 	for _, r := range sorted.Judged.Alerts() {
-		periods = append(periods, p.evaluated(r, whole)...)
+		periods = append(periods, p.evaluated(r, whole, o.steady)...)
 	}
 	for _, s := range once(periods) {
-		some := sorted.Judged.Map(func(r *rules.Rule) bool { return r.Alert == "" || slices.Contains(p.evaluated(r, whole), s) })
+		some := sorted.Judged.Map(func(r *rules.Rule) bool { return r.Alert == "" || slices.Contains(p.evaluated(r, whole, o.steady), s) })
 		result, err := rules.Evaluate(ctx, some, p.DB, s.from, s.until, o.rec.Seed)
 		if err != nil {
 			return sorted, all, err

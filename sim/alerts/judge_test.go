@@ -76,7 +76,7 @@ func TestAnAlertAfterTheEndOfTheRun(t *testing.T) {
 	assert.True(t, outage.Late)
 	assert.Contains(t, outage.Note, "after it was over")
 	assert.Nil(t, failureOf(t, v, verdict.PodDown).Until)
-	assert.False(t, failureOf(t, v, verdict.NodeDown).Told())
+	assert.Empty(t, failureOf(t, v, verdict.NodeDown).ToldBy)
 	assert.Empty(t, v.Untold())
 
 	bare, err := sim.Run(t.Context(), parsed(t, "for: 3m\n"+database+"steps: [{at: 100s, crash: the node of the primary of mysql}]\n"), sim.Options{Seed: 1})
