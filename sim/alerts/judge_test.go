@@ -183,7 +183,7 @@ func TestBackupsAndLostWrites(t *testing.T) {
 			rec, err := alerts.Run(t.Context(), s, sim.Options{Seed: 1})
 			require.NoError(t, err)
 			has := slices.ContainsFunc(rec.Alerts.Failures, func(f verdict.Failure) bool { return f.Kind == want && !f.Told() })
-			assert.Equal(t, s.Variant == "bug", has, "%s, %s: %+v", name, s.Variant, rec.Alerts.Failures)
+			assert.Equal(t, s.Variant != "cure", has, "%s, %s: %+v", name, s.Variant, rec.Alerts.Failures)
 			if want == verdict.BadBackup {
 				assert.InDelta(t, 80*60, failureOf(t, rec.Alerts, verdict.LostWrites).From.Duration().Seconds(), 1, "when the table was dropped")
 			}
