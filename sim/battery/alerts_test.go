@@ -1,0 +1,156 @@
+package battery
+
+import (
+	"bytes"
+	"context"
+	"os"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"github.com/stretchr/testify/require"
+
+	"statefulsim/scenarios"
+	"statefulsim/sim/alerts/verdict"
+	"statefulsim/sim/battery/origin"
+)
+
+// slowRules tell of a pod only after a quarter of an hour, and one of them needs a metric of the node exporter.
+const slowRules = `---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata: {name: ours, labels: {release: stack, app.kubernetes.io/managed-by: Helm}}
+spec:
+  groups:
+    - name: ours
+      rules:
+        - {alert: PodsMissing, expr: kube_statefulset_status_replicas_ready < kube_statefulset_replicas, for: 15m, labels: {severity: warning}}
+        - {alert: HighLoad, expr: node_load1 > 8, for: 5m}
+`
+
+func mysqlWith(t *testing.T, more string) *scenarios.Given {
+	data, err := os.ReadFile("../../scenarios/manifests/mysql.yaml")
+	require.NoError(t, err)
+	data = bytes.Replace(data, []byte("failureThreshold: 60\n"), []byte("failureThreshold: 600\n"), 1) // no advice to try
+	return &scenarios.Given{Files: []scenarios.GivenFile{{Name: "mysql.yaml", Data: append(data, more...)}}}
+}
+
+func watched(t *testing.T, files *scenarios.Given, given scenarios.Alerts, o Options) *Card {
+	t.Helper()
+	b, err := New(context.Background(), files, "", files.Names(), usual(o))
+	require.NoError(t, err)
+	has, err := b.Watch(given, true)
+	require.NoError(t, err)
+	require.True(t, has)
+	return b.Card(try(t, b, b.Tasks()))
+}
+
+func rulesFile(rules string) scenarios.Alerts {
+	return scenarios.Alerts{Rules: []scenarios.AlertsFile{{Name: "rules.yaml", Data: []byte("groups:\n- name: ours\n  rules:\n" + rules)}}}
+}
+
+// Nobody is told of a blackout, the card proposes rules, and with those that the fix writes somebody is.
+func TestUntoldUntilFixed(t *testing.T) {
+	files, o := mysqlWith(t, slowRules), Options{Drills: []string{"blackout"}}
+	c := watched(t, files, scenarios.Alerts{}, o)
+	require.False(t, c.Passed)
+	require.Equal(t, "FAIL  nobody was told of blackout; all 2 drills passed", c.Verdict)
+	require.Equal(t, everyday, c.Alerts.Healthy, "also those that were not chosen")
+	require.Equal(t, "PodsMissing", c.Alerts.Runs[0].Failure.Closest.Alert)
+	require.Equal(t, "HighLoad", c.Alerts.NotJudged[0].Alert)
+
+	c.Detailed = true
+	_, section, _ := strings.Cut(string(text(t, c, 80)), "\nAlerts\n")
+	section, _, _ = strings.Cut(section, "\nBackups\n")
+	golden(t, "alerts.txt", []byte(section))
+	for line := range strings.Lines(section) {
+		require.True(t, utf8.RuneCountInString(line) <= 81 || strings.HasPrefix(line, "        "), line) // an expression is not wrapped
+	}
+	var out bytes.Buffer
+	require.NoError(t, c.JUnit(&out))
+	require.Contains(t, out.String(), `<testsuite name="sim check: alerts" tests="2" failures="1"`)
+	findings := c.alertFindings(origin.Around("."))
+	require.Len(t, findings, 2)
+	require.Equal(t, "error", findings[0].Level)
+
+	fix, err := (&Search{}).Fix(context.Background(), files, c)
+	require.NoError(t, err)
+	require.True(t, fix.Passed, fix.Verdict)
+	require.Contains(t, fix.Files[0].Diff, "+  labels:\n+    release: stack\n+spec:")
+	again := watched(t, &scenarios.Given{Files: []scenarios.GivenFile{{Name: "mysql.yaml", Data: fix.Files[0].After}}}, scenarios.Alerts{}, o)
+	require.True(t, again.Passed, again.Verdict)
+	require.Empty(t, again.Alerts.Blind)
+	require.Empty(t, again.Alerts.False)
+	require.Empty(t, again.Alerts.Proposed)
+}
+
+// An alert that fires and reaches nobody leaves the drill untold, and another rule is no cure for that.
+func TestAlertsThatLeadNowhere(t *testing.T) {
+	given := rulesFile(`  - {alert: Jumpy, expr: 'changes(kube_statefulset_status_replicas_ready[5m]) > 0', labels: {severity: critical}}
+  - {alert: Gone, expr: 'absent(kube_statefulset_replicas{statefulset="mysql"} > 0)', labels: {statefulset: mysql}}
+`)
+	given.Alertmanager = &scenarios.AlertsFile{Name: "am.yaml", Data: []byte("route: {receiver: nobody}\nreceivers: [{name: nobody}]\n")}
+	c := watched(t, mysqlWith(t, ""), given, Options{Drills: []string{"blackout"}, Accept: []string{"blackout=we would notice"}})
+	run := c.Alerts.Runs[0]
+	require.True(t, run.Untold)
+	require.Equal(t, "Jumpy", run.Failure.ToldBy)
+	require.Contains(t, run.note(), "reached nobody")
+	require.True(t, c.Passed, "it is accepted")
+	require.Empty(t, c.Alerts.Proposed)
+	require.Empty(t, c.Alerts.Blind)
+	require.Equal(t, "Jumpy", c.Alerts.False[0].Alert)
+	require.Contains(t, c.Alerts.False[0].Drills, "node-upgrade")
+	require.Contains(t, string(text(t, c, 120)), "PAGED AFTER")
+}
+
+const twoCronJobs = `---
+apiVersion: batch/v1
+kind: CronJob
+metadata: {name: nightly}
+spec:
+  schedule: 0 3 * * *
+  jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: work, image: busybox, command: ["true"]}]}}}}
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata: {name: weekly}
+spec:
+  schedule: 0 4 * * 0
+  jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: work, image: busybox, command: ["true"]}]}}}}
+`
+
+// A rule that waits for days counts, and a CronJob without one gets a proposal.
+func TestStoppedCronJob(t *testing.T) {
+	given := rulesFile(`  - {alert: Late, expr: 'time() - kube_cronjob_status_last_successful_time{cronjob="weekly"} > 8 * 86400', for: 10m}` + "\n")
+	a := watched(t, mysqlWith(t, twoCronJobs), given, Options{Drills: []string{"start"}}).Alerts
+	var objects []string
+	for _, spot := range a.Blind {
+		objects = append(objects, spot.Object)
+	}
+	require.Equal(t, []string{"StatefulSet mysql", "CronJob nightly"}, objects)
+	last := a.Proposed[len(a.Proposed)-1]
+	require.Equal(t, "NightlyOverdue", last.Alert)
+	require.InDelta(t, 48.1, last.Tells[0].After.Duration().Hours(), 0.1)
+}
+
+func TestLostWritesHaveNoRule(t *testing.T) {
+	b := &Battery{base: &baseScenario{}}
+	told, is := b.toldOf(&Result{Drill: "node-cut", Verdict: Lost, Reason: "writes are lost"}, &verdict.Verdict{})
+	require.True(t, is && told.Untold)
+	a := Alerts{Runs: []Told{told}}
+	require.Equal(t, []string{"no rule can tell of the writes that node-cut loses: lost writes have no metric"}, a.beyondRules())
+
+	told, _ = b.toldOf(&Result{Drill: "node-cut", Verdict: NotSimulated, Lost: 3}, &verdict.Verdict{Failures: []verdict.Failure{{Kind: verdict.LostWrites, Hurts: true}}})
+	require.True(t, told.Unknown && !told.Untold, "the card does not know that this would happen")
+}
+
+func TestTakeRules(t *testing.T) {
+	files := mysqlWith(t, "")
+	files.Files = append(files.Files,
+		scenarios.GivenFile{Name: "rules.yaml", Data: rulesFile("  - {alert: Down, expr: up == 0}\n").Rules[0].Data},
+		scenarios.GivenFile{Name: "loki.yaml", Data: rulesFile(`  - {alert: Loud, expr: 'rate({app="db"} |= "error" [5m]) > 1'}` + "\n").Rules[0].Data},
+		scenarios.GivenFile{Name: "users.yaml", Data: []byte("groups: [admins]\n")})
+	found := TakeRules(files)
+	require.Len(t, found.Rules, 1)
+	require.Equal(t, []string{"mysql.yaml", "loki.yaml", "users.yaml"}, files.Names())
+}
