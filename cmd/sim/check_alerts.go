@@ -42,7 +42,7 @@ func (c *checking) battery(ctx context.Context, files *objects.Given) (*battery.
 	if err != nil {
 		return nil, err
 	}
-	has, err := b.Watch(c.alerts.given, c.alerts.must)
+	has, err := b.Watch(battery.Watching{Given: c.alerts.given, Must: c.alerts.must, Halved: c.verbose})
 	if err == nil && !has && (c.alerts.must || c.alerts.named()) {
 		err = errors.New("there are no alerting rules to judge: name them with --alerts FILE, or put a PrometheusRule among the manifests")
 	}

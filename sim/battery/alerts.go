@@ -30,6 +30,7 @@ type Alerts struct {
 	False    []FalseAlarm `json:"false"`
 	Blind    []BlindSpot  `json:"blindSpots"`
 	Proposed []Proposal   `json:"proposed"`
+	Halved   *Halved      `json:"halved,omitempty"` // if that was asked for
 
 	Assumptions []string `json:"assumptions"`
 	Warnings    []string `json:"warnings,omitempty"`
@@ -57,6 +58,12 @@ type FalseAlarm struct {
 	Alert    string   `json:"alert"`
 	Severity string   `json:"severity"`
 	Drills   []string `json:"drills"`
+}
+
+// Halved is what would change if the for of each rule were half as long.
+type Halved struct {
+	Sooner []Told       `json:"sooner"`
+	False  []FalseAlarm `json:"false"` // besides those that there are
 }
 
 // BlindSpot is a failure that is no drill, and of which no rule of the user tells.

@@ -35,11 +35,11 @@ func mysqlWith(t *testing.T, more string) *scenarios.Given {
 	return &scenarios.Given{Files: []scenarios.GivenFile{{Name: "mysql.yaml", Data: append(data, more...)}}}
 }
 
-func watched(t *testing.T, files *scenarios.Given, given scenarios.Alerts, o Options) *Card {
+func alerted(t *testing.T, files *scenarios.Given, given scenarios.Alerts, o Options) *Card {
 	t.Helper()
 	b, err := New(context.Background(), files, "", files.Names(), usual(o))
 	require.NoError(t, err)
-	has, err := b.Watch(given, true)
+	has, err := b.Watch(Watching{Given: given, Must: true, Halved: len(given.Rules) == 0})
 	require.NoError(t, err)
 	require.True(t, has)
 	return b.Card(try(t, b, b.Tasks()))
@@ -52,7 +52,7 @@ func rulesFile(rules string) scenarios.Alerts {
 // Nobody is told of a blackout, the card proposes rules, and with those that the fix writes somebody is.
 func TestUntoldUntilFixed(t *testing.T) {
 	files, o := mysqlWith(t, slowRules), Options{Drills: []string{"blackout"}}
-	c := watched(t, files, scenarios.Alerts{}, o)
+	c := alerted(t, files, scenarios.Alerts{}, o)
 	require.False(t, c.Passed)
 	require.Equal(t, "FAIL  nobody was told of blackout; all 2 drills passed", c.Verdict)
 	require.Equal(t, everyday, c.Alerts.Healthy, "also those that were not chosen")
@@ -77,7 +77,7 @@ func TestUntoldUntilFixed(t *testing.T) {
 	require.NoError(t, err)
 	require.True(t, fix.Passed, fix.Verdict)
 	require.Contains(t, fix.Files[0].Diff, "+  labels:\n+    release: stack\n+spec:")
-	again := watched(t, &scenarios.Given{Files: []scenarios.GivenFile{{Name: "mysql.yaml", Data: fix.Files[0].After}}}, scenarios.Alerts{}, o)
+	again := alerted(t, &scenarios.Given{Files: []scenarios.GivenFile{{Name: "mysql.yaml", Data: fix.Files[0].After}}}, scenarios.Alerts{}, o)
 	require.True(t, again.Passed, again.Verdict)
 	require.Empty(t, again.Alerts.Blind)
 	require.Empty(t, again.Alerts.False)
@@ -90,7 +90,7 @@ func TestAlertsThatLeadNowhere(t *testing.T) {
   - {alert: Gone, expr: 'absent(kube_statefulset_replicas{statefulset="mysql"} > 0)', labels: {statefulset: mysql}}
 `)
 	given.Alertmanager = &scenarios.AlertsFile{Name: "am.yaml", Data: []byte("route: {receiver: nobody}\nreceivers: [{name: nobody}]\n")}
-	c := watched(t, mysqlWith(t, ""), given, Options{Drills: []string{"blackout"}, Accept: []string{"blackout=we would notice"}})
+	c := alerted(t, mysqlWith(t, ""), given, Options{Drills: []string{"blackout"}, Accept: []string{"blackout=we would notice"}})
 	run := c.Alerts.Runs[0]
 	require.True(t, run.Untold)
 	require.Equal(t, "Jumpy", run.Failure.ToldBy)
@@ -122,7 +122,7 @@ spec:
 // A rule that waits for days counts, and a CronJob without one gets a proposal.
 func TestStoppedCronJob(t *testing.T) {
 	given := rulesFile(`  - {alert: Late, expr: 'time() - kube_cronjob_status_last_successful_time{cronjob="weekly"} > 8 * 86400', for: 10m}` + "\n")
-	a := watched(t, mysqlWith(t, twoCronJobs), given, Options{Drills: []string{"start"}}).Alerts
+	a := alerted(t, mysqlWith(t, twoCronJobs), given, Options{Drills: []string{"start"}}).Alerts
 	var objects []string
 	for _, spot := range a.Blind {
 		objects = append(objects, spot.Object)

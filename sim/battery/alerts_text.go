@@ -11,7 +11,7 @@ import (
 
 const (
 	noMetric    = "lost writes have no metric"
-	roomForNote = 36 // columns: with fewer, a note stands below its row
+	roomForNote = 33 // columns: with fewer, a note stands below its row
 )
 
 // alerts writes who was told of the drills, and what is wrong with the rules.
@@ -119,11 +119,32 @@ func (a *Alerts) findings(detailed bool) (lines []string) {
 	for _, rule := range a.CannotFire {
 		lines = append(lines, rule.Alert+" can never fire: "+rule.Why)
 	}
-	lines = append(lines, a.Warnings...)
+	lines = slices.Concat(lines, a.Warnings, a.Halved.findings())
 	if detailed && len(a.Always) > 0 {
 		lines = append(lines, "always firing, so they tell nothing: "+strings.Join(a.Always, ", "))
 	}
 	return append(lines, a.coverage(detailed))
+}
+
+func (h *Halved) findings() []string {
+	if h == nil {
+		return nil
+	}
+	var changes []string
+	for i := range h.Sooner {
+		t := &h.Sooner[i]
+		changes = append(changes, t.Failure.ToldBy+" tells of "+t.Drill+" after "+t.Failure.ToldAfter.String())
+	}
+	if changes == nil {
+		changes = []string{"no drill is told sooner"}
+	}
+	for _, alarm := range h.False {
+		changes = append(changes, alarm.String())
+	}
+	if len(h.False) == 0 {
+		changes = append(changes, "there is no new false alarm")
+	}
+	return []string{"with each for: halved, " + strings.Join(changes, "; ")}
 }
 
 func (a *Alerts) blindSpot(spot BlindSpot) string {

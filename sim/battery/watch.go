@@ -18,13 +18,19 @@ import (
 // everyday are the drills in which nothing fails. No alert should fire in them, as long as they harm no client.
 var everyday = []string{starting.ID, "drain", "update", "restart", "node-upgrade"}
 
+// Watching says how a card judges alerting rules.
+type Watching struct {
+	Given  scenarios.Alerts // besides the PrometheusRules among the manifests
+	Must   bool             // a drill that hurts clients and pages nobody fails the card
+	Halved bool             // also find out what the rules would do if each waited half as long
+}
+
 // watch holds alerting rules against runs. Judging a run costs more than making it, so the runs that the card speaks of are made again once all
 // results are known, and no trial of advice is judged.
 type watch struct {
-	given scenarios.Alerts
-	must  bool
+	Watching
 
-	runs       []run // those of the battery, then everyday drills that it lacks, then those of blind spots
+	runs       []run // those of the battery, then the start and the everyday drills that it lacks, then those of blind spots
 	spots      map[int]*spot
 	candidates []candidate
 	sets       map[*Battery]*alerting.Set // the candidates for each world, once they are read
@@ -43,14 +49,14 @@ type candidate struct {
 // Watched is what alerting rules did in a run. It only travels from Try to Take.
 type Watched struct {
 	Verdict *verdict.Verdict      // of the user's rules
+	Halved  *verdict.Verdict      // of those with half their for, if that is wanted
 	Tried   map[int]verdict.Alert // the first alert of each candidate that fired
 	Told    bool                  // of a CronJob that has stopped, which takes longer than a verdict looks
 }
 
-// Watch lets the card judge alerting rules: the given ones, and the PrometheusRules among the manifests. With must, a drill that hurts clients and pages
-// nobody fails the card. It reports whether there are any rules. The error is of type scenarios.Problems if the given files are at fault.
-func (b *Battery) Watch(given scenarios.Alerts, must bool) (bool, error) {
-	s := &scenarios.Scenario{Others: b.base.Others, Alerts: given}
+// Watch lets the card judge alerting rules. It reports whether there are any. The error is of type scenarios.Problems if the given files are at fault.
+func (b *Battery) Watch(o Watching) (bool, error) {
+	s := &scenarios.Scenario{Others: b.base.Others, Alerts: o.Given}
 	if problems := alerts.Validate(s); len(problems) > 0 {
 		return false, problems
 	}
@@ -58,7 +64,7 @@ func (b *Battery) Watch(given scenarios.Alerts, must bool) (bool, error) {
 	if !alerts.Wanted(s) || !b.starts() {
 		return alerts.Wanted(s), nil
 	}
-	b.watch = &watch{given: given, must: must, runs: slices.Clone(b.runs), spots: map[int]*spot{}, sets: map[*Battery]*alerting.Set{}, seen: map[int]*Result{}}
+	b.watch = &watch{Watching: o, runs: slices.Clone(b.runs), spots: map[int]*spot{}, sets: map[*Battery]*alerting.Set{}, seen: map[int]*Result{}}
 	b.watchEveryday()
 	b.watchSets()
 	b.watchCronJobs()
@@ -145,7 +151,7 @@ func (b *Battery) judgeAlerts(ctx context.Context, which int) ([]Result, error) 
 	if which >= len(b.runs) && spot == nil { // the card does not have it
 		result = r.in.measure(r, rec)
 	}
-	rec.Scenario.Alerts = w.given
+	rec.Scenario.Alerts = w.Given
 	seen, err := alerts.Observe(ctx, rec, b.running(r))
 	if err != nil {
 		return nil, err
@@ -168,6 +174,12 @@ func (w *watch) judge(ctx context.Context, r *run, seen *alerts.Observation) (*W
 	}
 	own.Pending = nil // long, and each failure has the closest
 	is := &Watched{Verdict: own, Tried: map[int]verdict.Alert{}}
+	if w.Halved && r.drill != &spotting {
+		halved := seen.Clusters[0].Rules.Map(func(rule *alerting.Rule) bool { rule.For /= 2; return true })
+		if is.Halved, err = seen.Judge(ctx, halved); err != nil {
+			return nil, err
+		}
+	}
 	if !slices.Contains(everyday, r.drill.ID) && len(own.Failures) > 0 && !slices.ContainsFunc(own.Failures, func(f verdict.Failure) bool { return !f.Told() }) {
 		return is, nil
 	}

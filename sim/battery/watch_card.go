@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
 
-	"statefulsim/sim/alerts/propose"
 	"statefulsim/sim/alerts/verdict"
 )
 
@@ -16,8 +14,8 @@ func (b *Battery) alerts(c *Card) *Alerts {
 	if w == nil || w.asked == nil || len(w.seen) < len(w.asked) {
 		return nil
 	}
-	a := &Alerts{Must: w.must, Runs: []Told{}, Healthy: []string{}, False: []FalseAlarm{}, Blind: []BlindSpot{}, Proposed: []Proposal{}, Assumptions: []string{},
-		files: w.given.Rules, objects: b.base.Others}
+	a := &Alerts{Must: w.Must, Runs: []Told{}, Healthy: []string{}, False: []FalseAlarm{}, Blind: []BlindSpot{}, Proposed: []Proposal{},
+		files: w.Given.Rules, objects: b.base.Others}
 	gaps, healthy := map[int]*Told{}, []int{} // by their numbers in the watch
 	var numbers []int
 	for _, i := range w.asked {
@@ -30,8 +28,9 @@ func (b *Battery) alerts(c *Card) *Alerts {
 		case s != nil && s.missed(w.seen[i].Watched):
 			a.takeSpot(s)
 			gaps[i] = nil
+		case s != nil:
 		case r.healthy():
-			a.takeHealthy(r.Drill, v)
+			a.Healthy, a.False = withNew(a.Healthy, r.Drill), withFalse(a.False, r.Drill, v.False)
 			healthy = append(healthy, i)
 		case i < len(b.runs):
 			if t, is := b.toldOf(r, v); is {
@@ -46,6 +45,10 @@ func (b *Battery) alerts(c *Card) *Alerts {
 	}
 	slices.SortStableFunc(a.Healthy, func(x, y string) int { return slices.Index(everyday, x) - slices.Index(everyday, y) })
 	a.propose(w, gaps, healthy)
+	a.takeAssumptions(w, w.seen[len(b.runs)].Watched.Verdict)
+	if w.Halved {
+		b.halve(a, numbers, healthy)
+	}
 	return a
 }
 
@@ -57,7 +60,6 @@ func (a *Alerts) takeRules(v *verdict.Verdict, start bool) {
 	a.Warnings = withNew(a.Warnings, v.Warnings...)
 	if start {
 		a.Sources, a.Alertmanager, a.Rules, a.Judged, a.NotJudged, a.CannotFire = v.Sources, v.Alertmanager, v.Rules, v.Judged, v.NotJudged, v.CannotFire
-		a.Assumptions = withNew(a.Assumptions, v.Assumptions...)
 	}
 	a.Always = withNew(a.Always, v.Always...)
 }
@@ -71,15 +73,50 @@ func withNew(all []string, more ...string) []string {
 	return all
 }
 
-func (a *Alerts) takeHealthy(drill string, v *verdict.Verdict) {
-	a.Healthy = withNew(a.Healthy, drill)
-	for _, alert := range v.False {
-		at := slices.IndexFunc(a.False, func(f FalseAlarm) bool { return f.Alert == alert.Alert })
-		if at < 0 {
-			at, a.False = len(a.False), append(a.False, FalseAlarm{Alert: alert.Alert, Severity: alert.Severity})
+// takeAssumptions keeps those that all runs share. The others are about the times of one run.
+func (a *Alerts) takeAssumptions(w *watch, start *verdict.Verdict) {
+	a.Assumptions = []string{"The cluster had long been healthy before a drill, and nobody helps after it."}
+	for _, sentence := range start.Assumptions {
+		lacks := func(i int) bool {
+			v := w.seen[i].Watched.Verdict
+			return v != nil && !slices.Contains(v.Assumptions, sentence)
 		}
-		a.False[at].Drills = withNew(a.False[at].Drills, drill)
+		if !slices.ContainsFunc(w.asked, lacks) {
+			a.Assumptions = append(a.Assumptions, sentence)
+		}
 	}
+}
+
+// withFalse adds the false alarms of a healthy drill to those of others.
+func withFalse(all []FalseAlarm, drill string, alerts []verdict.Alert) []FalseAlarm {
+	for _, alert := range alerts {
+		at := slices.IndexFunc(all, func(f FalseAlarm) bool { return f.Alert == alert.Alert })
+		if at < 0 {
+			at, all = len(all), append(all, FalseAlarm{Alert: alert.Alert, Severity: alert.Severity})
+		}
+		all[at].Drills = withNew(all[at].Drills, drill)
+	}
+	return all
+}
+
+// halve says what the rules would tell sooner, and where they would be noisy, if each waited half as long. numbers are those of a.Runs in the watch.
+func (b *Battery) halve(a *Alerts, numbers, healthy []int) {
+	h := &Halved{Sooner: []Told{}, False: []FalseAlarm{}}
+	worst := a.worst()
+	for n, i := range numbers {
+		was := &a.Runs[n]
+		is, _ := b.toldOf(was.result, b.watch.seen[i].Watched.Halved)
+		if after, before := is.Failure.ToldAfter, was.Failure.ToldAfter; slices.Contains(worst, was) && after != nil && (before == nil || *after < *before) {
+			h.Sooner = append(h.Sooner, is)
+		}
+	}
+	for _, i := range healthy {
+		seen := b.watch.seen[i]
+		h.False = withFalse(h.False, seen.Drill, slices.DeleteFunc(slices.Clone(seen.Watched.Halved.False), func(alert verdict.Alert) bool {
+			return slices.ContainsFunc(seen.Watched.Verdict.False, func(had verdict.Alert) bool { return had.Alert == alert.Alert })
+		}))
+	}
+	a.Halved = h
 }
 
 // missed reports whether the failure happened, and no rule of the user told of it.
@@ -137,60 +174,6 @@ func toldLater(x, y verdict.Failure) int {
 		return key
 	}
 	return slices.Compare(key(&x), key(&y))
-}
-
-// propose chooses among the candidates. gaps has the runs of which nobody was told, with nil for a blind spot.
-func (a *Alerts) propose(w *watch, gaps map[int]*Told, healthy []int) {
-	trials := make([]propose.Trial, len(w.candidates))
-	for n := range trials {
-		trials[n] = w.trial(n, gaps, healthy)
-	}
-	for _, n := range propose.Choose(trials) {
-		c := w.candidates[n]
-		p := Proposal{Rule: c.Rule, Object: c.about.title, YAML: c.YAML(), about: c.about}
-		for _, i := range w.asked {
-			after, tells := trials[n].Tells[i]
-			if !tells {
-				continue
-			}
-			if gaps[i] != nil {
-				gaps[i].Cured = true
-				p.show(gaps[i].Drill, after)
-			} else {
-				p.show(w.spots[i].name, after)
-			}
-			p.Unrouted = cmp.Or(p.Unrouted, w.seen[i].Watched.Tried[n].NotPaged)
-		}
-		slices.SortStableFunc(p.Tells, func(x, y Shown) int { return cmp.Compare(x.After, y.After) })
-		a.Proposed = append(a.Proposed, p)
-	}
-}
-
-// trial says what a candidate did. A blind spot is told only by the rule that is made for it: another one may fire while the pods end, and fall silent then.
-func (w *watch) trial(n int, gaps map[int]*Told, healthy []int) propose.Trial {
-	c := &w.candidates[n]
-	t := propose.Trial{Tells: map[int]time.Duration{}}
-	t.Noisy = slices.ContainsFunc(healthy, func(i int) bool { return w.seen[i].Watched.Tried[n].FiredAt != nil })
-	for i, told := range gaps {
-		alert, began := w.seen[i].Watched.Tried[n], w.runs[i].at
-		if told != nil {
-			began = told.Failure.From.Duration()
-		} else if w.spots[i].about != c.about || !c.forSpot {
-			continue
-		}
-		if alert.Tells && alert.FiredAt.Duration() >= began {
-			t.Tells[i] = (alert.FiredAt.Duration() - began).Round(time.Second)
-		}
-	}
-	return t
-}
-
-func (p *Proposal) show(what string, after time.Duration) {
-	at := slices.IndexFunc(p.Tells, func(s Shown) bool { return s.What == what })
-	if at < 0 {
-		at, p.Tells = len(p.Tells), append(p.Tells, Shown{What: what})
-	}
-	p.Tells[at].After = max(p.Tells[at].After, verdict.Time(after))
 }
 
 // assumed returns the assumptions in the form of the card's own.

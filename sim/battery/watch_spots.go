@@ -51,12 +51,12 @@ type spot struct {
 	gap   time.Duration // the longest between two Jobs of a CronJob; 0 for a set
 }
 
-// probing stands for the drill in the run of a spot.
-var probing = Drill{ID: "blind-spot"}
+// spotting stands for the drill in the run of a spot.
+var spotting = Drill{ID: "blind-spot"}
 
 func (w *watch) probe(in *Battery, s *spot, length time.Duration, steps ...string) {
 	w.spots[len(w.runs)] = s
-	w.runs = append(w.runs, run{in: in, drill: &probing, steps: steps, at: in.began, length: length, patience: time.Minute})
+	w.runs = append(w.runs, run{in: in, drill: &spotting, steps: steps, at: in.began, length: length, patience: time.Minute})
 }
 
 // watchSets adds the candidates for each set, and the runs in which it is scaled to zero or deleted. An operator would undo both.

@@ -41,7 +41,7 @@ type Set struct {
 var health = []string{"mysql_up", "pg_up", "cnpg_collector_up", "redis_up", "mongodb_up"}
 
 // ForSet returns the candidates for what happens to a set's pods, the most direct first. Several have the same name: they differ in how long they
-// wait, or in the exporter that they ask.
+// wait, or in the exporter that they ask. None fires on a single sample, since the phase of a scrape would decide what it tells.
 func ForSet(s Set) (all []Rule) {
 	add := func(suffix, severity, summary, expr string, waits ...time.Duration) {
 		for _, wait := range waits {
@@ -60,7 +60,7 @@ func ForSet(s Set) (all []Rule) {
 			"kubelet_volume_stats_available_bytes"+claims+"\n/ kubelet_volume_stats_capacity_bytes < 0.03", m)
 	}
 	ready := "kube_statefulset_status_replicas_ready" + set
-	add("NoPodReady", "critical", "No pod of "+s.Name+" is Ready.", ready+" == 0\nand kube_statefulset_replicas > 0", 0, m/2, m, 2*m, 5*m)
+	add("NoPodReady", "critical", "No pod of "+s.Name+" is Ready.", ready+" == 0\nand kube_statefulset_replicas > 0", m/2, m, 2*m, 5*m)
 	add("NodeDown", "critical", "The node of {{ $labels.pod }} does not answer.",
 		"kube_pod_info"+pods+"\nand on (node) up{job=\"kubelet\"} == 0", m, 2*m)
 	if s.Replicas > 1 {

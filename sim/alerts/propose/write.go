@@ -1,7 +1,6 @@
 package propose
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -15,9 +14,7 @@ const keepFiring = "6m"
 // YAML returns the rule as an item of a group's rules.
 func (r Rule) YAML() string {
 	text := "- alert: " + source.Scalar(r.Alert) + "\n  expr: |\n" + indented("    ", r.Expr+"\n")
-	if r.For > 0 {
-		text += fmt.Sprintf("  for: %v\n", r.For)
-	}
+	text += "  for: " + r.For.String() + "\n"
 	text += "  keep_firing_for: " + keepFiring + "\n  labels:\n    severity: " + r.Severity + "\n"
 	for _, label := range r.labels {
 		text += "    " + label[0] + ": " + source.Scalar(label[1]) + "\n"

@@ -1,0 +1,64 @@
+package battery
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"statefulsim/sim/alerts/propose"
+	"statefulsim/sim/alerts/verdict"
+)
+
+// propose chooses among the candidates. gaps has the runs of which nobody was told, with nil for a blind spot.
+func (a *Alerts) propose(w *watch, gaps map[int]*Told, healthy []int) {
+	trials := make([]propose.Trial, len(w.candidates))
+	for n := range trials {
+		trials[n] = w.trial(n, gaps, healthy)
+	}
+	for _, n := range propose.Choose(trials) {
+		c := w.candidates[n]
+		p := Proposal{Rule: c.Rule, Object: c.about.title, YAML: c.YAML(), about: c.about}
+		for _, i := range w.asked {
+			after, tells := trials[n].Tells[i]
+			if !tells {
+				continue
+			}
+			if gaps[i] != nil {
+				gaps[i].Cured = true
+				p.show(gaps[i].Drill, after)
+			} else {
+				p.show(w.spots[i].name, after)
+			}
+			p.Unrouted = cmp.Or(p.Unrouted, w.seen[i].Watched.Tried[n].NotPaged)
+		}
+		slices.SortStableFunc(p.Tells, func(x, y Shown) int { return cmp.Compare(x.After, y.After) })
+		a.Proposed = append(a.Proposed, p)
+	}
+}
+
+// trial says what a candidate did. A blind spot is told only by the rule that is made for it: another one may fire while the pods end, and fall silent then.
+func (w *watch) trial(n int, gaps map[int]*Told, healthy []int) propose.Trial {
+	c := &w.candidates[n]
+	t := propose.Trial{Tells: map[int]time.Duration{}}
+	t.Noisy = slices.ContainsFunc(healthy, func(i int) bool { return w.seen[i].Watched.Tried[n].FiredAt != nil })
+	for i, told := range gaps {
+		alert, began := w.seen[i].Watched.Tried[n], w.runs[i].at
+		if told != nil {
+			began = told.Failure.From.Duration()
+		} else if w.spots[i].about != c.about || !c.forSpot {
+			continue
+		}
+		if alert.Tells && alert.FiredAt.Duration() >= began {
+			t.Tells[i] = (alert.FiredAt.Duration() - began).Round(time.Second)
+		}
+	}
+	return t
+}
+
+func (p *Proposal) show(what string, after time.Duration) {
+	at := slices.IndexFunc(p.Tells, func(s Shown) bool { return s.What == what })
+	if at < 0 {
+		at, p.Tells = len(p.Tells), append(p.Tells, Shown{What: what})
+	}
+	p.Tells[at].After = max(p.Tells[at].After, verdict.Time(after))
+}
