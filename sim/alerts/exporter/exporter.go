@@ -47,7 +47,7 @@ type Setup struct {
 	Flags string       // the exporter's command, arguments and variables
 }
 
-// all has built-in exporters in the order in which they are tried.
+// all has the exporters in the order in which they are tried.
 var all = []*Exporter{mysqld, postgres, cloudNativePG, patroni, etcd, redis, mongodb, zookeeperExporter, zookeeper, cassandra,
 	kafka, kafkaJMX, elasticsearch, openSearch, cockroach, rabbitmq, nats}
 

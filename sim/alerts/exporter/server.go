@@ -27,7 +27,7 @@ type Server struct {
 type Past interface {
 	// Connected reports whether the server's connection to a pod's server is open. Silence ends it only after a timeout.
 	Connected(pod string, timeout time.Duration) bool
-	// Behind returns the age of the oldest write that another member has and the server has not applied.
+	// Behind returns the age of the oldest write that its leader has and the server has not applied.
 	Behind() time.Duration
 	// LeadersSeen returns how many leaders the server has learned of since it started.
 	LeadersSeen() int

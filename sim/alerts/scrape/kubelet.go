@@ -6,12 +6,10 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/types"
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/alerts/series"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
@@ -142,21 +140,17 @@ func (now *instant) evicted(node string, emit series.Emit) {
 }
 
 func (w *world) readEvictions() map[string][]eviction {
-	all, seen := map[string][]eviction{}, map[types.UID]bool{}
+	all := map[string][]eviction{}
 	for i := range w.rec.Events {
 		switch e := &w.rec.Events[i]; {
 		case e.Kind == trace.KindMachine, e.Kind == trace.KindKubelet && e.Verb == trace.VerbRestart:
 			all[e.Name] = append(all[e.Name], eviction{at: e.At})
-		case e.Kind == "Pod":
-			pod := podNamed(story.ViewAfter(w.rec, e), e.Name)
-			if pod == nil || seen[pod.UID] || pod.Status.Reason != trace.ReasonEvicted {
-				continue
-			}
-			signal := "nodefs.available"
-			if strings.Contains(pod.Status.Message, "memory") {
+		case e.Kind == "Pod" && e.Reason == trace.ReasonEvicted && strings.HasPrefix(e.Detail, "The node was low on"):
+			node, signal := strings.TrimPrefix(e.Actor, "kubelet/"), "nodefs.available"
+			if strings.Contains(e.Detail, "resource: memory") {
 				signal = "memory.available"
 			}
-			seen[pod.UID], all[pod.Spec.NodeName] = true, append(all[pod.Spec.NodeName], eviction{e.At, signal})
+			all[node] = append(all[node], eviction{e.At, signal})
 		}
 	}
 	return all

@@ -71,7 +71,7 @@ func (p *past) Connected(name string, timeout time.Duration) bool {
 	return silent && answers(p.at(max(p.state-timeout, p.started)))
 }
 
-// Behind assumes that the longest log of the set only grows.
+// Behind assumes that the log of the leader only grows.
 func (p *past) Behind() time.Duration {
 	frames, own := p.framesBy(p.state), &p.server.MemberState
 	ahead := func(m sim.MemberState) bool { return m.Pod == own.Leader && m.LastIndex > own.Applied }
