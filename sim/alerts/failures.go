@@ -8,6 +8,7 @@ import (
 
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts/scrape"
 	"statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/trace"
 )
@@ -19,8 +20,9 @@ type failure struct {
 	cluster, namespace, object string
 	hurts                      bool
 	span
-	last    time.Duration // for one that cannot end, such as lost writes: when it last grew
-	subject subject
+	last      time.Duration // for one that cannot end, such as lost writes: when it last grew
+	subject   subject
+	unwatched bool // Prometheus was down, too
 }
 
 // findFailures returns the failures of the run and its sequel, in order.
@@ -37,6 +39,9 @@ func (o *Observation) findFailures() []*failure {
 	}
 	for _, f := range all {
 		f.subject = subjectOf(o.of(f.cluster), f)
+		f.unwatched = slices.ContainsFunc(o.in(f.cluster).feed.Away, func(away scrape.Period) bool {
+			return away.From <= f.from+unnoticed && away.Until > f.from+verdict.Threshold && away.Until > o.steady
+		})
 	}
 	slices.SortStableFunc(all, func(a, b *failure) int { return cmp.Compare(a.from, b.from) })
 	return all
@@ -48,9 +53,11 @@ func (o *Observation) Hurt() bool {
 }
 
 // of returns the recording of one cluster, with its sequel.
-func (o *Observation) of(cluster string) *sim.Recording {
+func (o *Observation) of(cluster string) *sim.Recording { return o.in(cluster).story.Rec }
+
+func (o *Observation) in(cluster string) *Prometheus {
 	at := slices.IndexFunc(o.Clusters, func(p *Prometheus) bool { return p.Cluster == cluster })
-	return o.Clusters[max(at, 0)].story.Rec
+	return o.Clusters[max(at, 0)]
 }
 
 // intended reports whether a set is gone that the scenario's clients do not miss, as the old one after a move.

@@ -133,8 +133,8 @@ func (o *Observation) gone(rec *sim.Recording, wanted map[string]time.Duration) 
 	return all
 }
 
-// nodesDown returns the periods in which a node was off or not Ready for longer than it takes to notice that. Maintenance of a cordoned
-// node that comes back does not count.
+// nodesDown returns the periods in which a node was off or not Ready for longer than it takes to notice that. The first start of a node, and
+// maintenance of a cordoned one that comes back, do not count.
 func (o *Observation) nodesDown(s *story.Story) (all []*failure) {
 	for _, lane := range s.Lanes {
 		if lane.Kind != story.NodeLane {
@@ -151,7 +151,7 @@ func (o *Observation) nodesDown(s *story.Story) (all []*failure) {
 		}
 		for _, d := range joined(down) {
 			node, exists := store.Get[*corev1.Node](viewAt(s.Rec, d.from), "", lane.Name)
-			planned := exists && node.Spec.Unschedulable && d.until-d.from < aftermath
+			planned := (exists && node.Spec.Unschedulable || d.from == lane.Spans[0].From) && d.until-d.from < aftermath
 			if d.from = o.causeOf(d.from, noticedWithin); !planned && d.until-d.from > unnoticed {
 				all = append(all, &failure{kind: verdict.NodeDown, object: lane.Name, span: d, what: nodeWord(lane.Name) + " was down " + lasting(d)})
 			}

@@ -42,6 +42,11 @@ func (o *Observation) Judge(ctx context.Context, set *rules.Set) (*verdict.Verdi
 	}
 	o.listRules(v, sorted)
 	o.tell(v, all)
+	for _, a := range v.Pending {
+		if a.ResolvedAt == nil {
+			v.Assumptions = append(v.Assumptions, a.Alert+" is still pending at "+v.Until.String()+", and may fire later.")
+		}
+	}
 	v.Assumptions, v.Warnings = once(v.Assumptions), once(v.Warnings)
 	slices.SortStableFunc(v.Pages, func(a, b verdict.Page) int { return cmp.Compare(a.At, b.At) })
 	return v, nil

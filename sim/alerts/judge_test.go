@@ -172,6 +172,8 @@ expect:
 - {in: north, name: its Prometheus has no power either, finally: '!pending("Missing")'}
 `).Alerts
 	assert.Equal(t, 1, v.Rules)
+	at := slices.IndexFunc(v.Failures, func(f verdict.Failure) bool { return f.Cluster == "north" })
+	assert.Equal(t, "Prometheus was down, too", v.Failures[at].Note)
 }
 
 func TestBackupsAndLostWrites(t *testing.T) {

@@ -14,14 +14,15 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts/rules"
 	"statefulsim/sim/story"
 )
 
 const (
 	// aftermath is how long Kubernetes goes on reacting to a fault: it evicts after 5 minutes, and detaches by force 6 minutes later.
 	aftermath = 15 * time.Minute
-	// longestSequel limits the time after a run that is judged. A rule that waits longer stays pending.
-	longestSequel = 3 * time.Hour
+	// longestFor is the longest for that the time after a run makes room for. An alert that waits longer may stay pending.
+	longestFor = 2 * time.Hour
 	// unnoticed is how long a fault can look like health: a silent node is marked after 50 s.
 	unnoticed = time.Minute
 	// stillness is longer than any wait of Kubernetes' own: the longest back-off is 5 minutes, the wait for a volume 6.
@@ -35,11 +36,11 @@ func (o *Observation) goOn(ctx context.Context, options sim.Options) error {
 	wait, fromObjects := aftermath, true
 	for _, p := range o.Clusters {
 		judged := p.Rules.Sort(p.fed(), nil).Judged
-		h := judged.Horizon()
+		h := judged.Map(func(r *rules.Rule) bool { return r.For <= longestFor }).Horizon()
 		wait = max(wait, h.For+aftermath, h.Settle+aftermath)
 		fromObjects = fromObjects && !slices.ContainsFunc(p.feed.Metrics, func(m string) bool { return !ofKubernetes(m) && judged.Wants(m) })
 	}
-	o.Until = o.rec.Virtual + min(wait, longestSequel)
+	o.Until = o.rec.Virtual + min(wait, longestFor+2*aftermath)
 	if !slices.ContainsFunc(o.Clusters, func(p *Prometheus) bool { return !endsWell(p.story, o.Until) }) && !o.clientsWait() {
 		return nil
 	}

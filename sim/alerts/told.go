@@ -6,6 +6,10 @@ import (
 	"strings"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/store"
 	"statefulsim/sim/alerts/paging"
 	"statefulsim/sim/alerts/rules"
 	"statefulsim/sim/alerts/scrape"
@@ -117,13 +121,27 @@ func (o *Observation) tell(v *verdict.Verdict, all []*alert) {
 		explained := o.explain(a)
 		if a.FiredAt == nil {
 			v.Pending = append(v.Pending, a.Alert)
-		} else if v.Fired = append(v.Fired, a.Alert); a.Counts && !explained {
+		} else if v.Fired = append(v.Fired, a.Alert); a.Counts && !explained && !o.stuck(a) {
 			v.False = append(v.False, a.Alert)
 		}
 	}
 	for _, f := range o.failures {
 		v.Failures = append(v.Failures, f.toldBy(slices.DeleteFunc(slices.Clone(all), func(a *alert) bool { return !a.Counts || !o.during(a, f) })))
 	}
+}
+
+// stuck reports whether an alert lasts in a cluster in which something is left undone, such as a rollout or a drain.
+func (o *Observation) stuck(a *alert) bool {
+	rec := o.of(a.Cluster)
+	view := viewAt(rec, rec.Virtual)
+	undone := !allWell(view)
+	for node := range store.All[*corev1.Node](view) {
+		undone = undone || node.Spec.Unschedulable
+	}
+	for set := range store.All[*appsv1.StatefulSet](view) {
+		undone = undone || set.Status.UpdatedReplicas < set.Status.Replicas
+	}
+	return undone && a.ResolvedAt == nil
 }
 
 func (a *alert) order() verdict.Time { return *cmp.Or(a.FiredAt, &a.PendingAt) }
@@ -156,7 +174,7 @@ func (f *failure) toldBy(alerts []*alert) verdict.Failure {
 	for _, a := range alerts {
 		switch points := a.pointsAt(f); {
 		case a.FiredAt == nil:
-			if closest == nil || a.closerThan(closest, f) {
+			if related := points || !hasAny(a.Labels, objectLabels); related && (closest == nil || a.closerThan(closest, f)) {
 				closest = a
 			}
 		case !points && first == nil && is.Elsewhere == nil && a.firing.from >= f.from:
@@ -174,7 +192,7 @@ func (f *failure) toldBy(alerts []*alert) verdict.Failure {
 	} else if closest != nil {
 		is.Closest = &closest.Alert
 	}
-	is.Note = f.note(&is, first)
+	is.Note = f.note(&is, first, len(alerts) > 0)
 	return is
 }
 
@@ -195,8 +213,8 @@ func (f *failure) unmeasured() string {
 	return map[verdict.Kind]string{verdict.LostWrites: "lost writes have no metric", verdict.BadBackup: "the content of a backup has no metric"}[f.kind]
 }
 
-// note words what the alerts made of a failure. first is the alert that told of it, or nil.
-func (f *failure) note(is *verdict.Failure, first *alert) string {
+// note words what the alerts made of a failure. first is the alert that told of it, or nil. others says whether there were any at all.
+func (f *failure) note(is *verdict.Failure, first *alert, others bool) string {
 	var parts []string
 	switch {
 	case first != nil && is.Unsaid:
@@ -207,6 +225,10 @@ func (f *failure) note(is *verdict.Failure, first *alert) string {
 		parts = append(parts, is.ToldBy+", "+verdict.Time(first.firing.from-f.until).String()+" after it was over")
 	case first != nil:
 		parts = append(parts, is.ToldBy)
+	case f.unwatched:
+		parts = append(parts, "Prometheus was down, too")
+	case is.Elsewhere == nil && is.Closest == nil && others:
+		parts = append(parts, "nothing about it was even pending")
 	case is.Elsewhere == nil && is.Closest == nil:
 		parts = append(parts, "nothing was even pending")
 	}
