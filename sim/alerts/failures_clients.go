@@ -70,7 +70,11 @@ func gapsOf(rec *sim.Recording) (all []gap) {
 // closely are one failure.
 func (o *Observation) outages() (all []*failure) {
 	gaps := slices.DeleteFunc(gapsOf(o.whole), func(g gap) bool {
-		return g.until-g.from < verdict.Threshold || g.first && !g.open && g.until-g.from < longestStart
+		least := verdict.Threshold
+		if g.from > o.rec.Virtual { // clients ask so seldom in a sequel that a few unlucky requests would look like an outage
+			least = unnoticed
+		}
+		return g.until-g.from < least || g.first && !g.open && g.until-g.from < longestStart
 	})
 	slices.SortStableFunc(gaps, func(a, b gap) int { return cmp.Compare(a.from, b.from) })
 	parts := map[*failure][]gap{}
