@@ -33,6 +33,16 @@ func IsRules(apiVersion, kind string) bool {
 	return kind == "PrometheusRule" && apiVersion == "monitoring.coreos.com/v1"
 }
 
+// IsMonitor reports whether objects of a type are ServiceMonitors or PodMonitors.
+func IsMonitor(apiVersion, kind string) bool {
+	return (kind == "ServiceMonitor" || kind == "PodMonitor") && apiVersion == "monitoring.coreos.com/v1"
+}
+
+// ForPrometheus reports whether objects of a type decide what Prometheus scrapes or evaluates.
+func ForPrometheus(apiVersion, kind string) bool {
+	return IsRules(apiVersion, kind) || IsMonitor(apiVersion, kind)
+}
+
 // AlertsFile is a text in one of Prometheus' formats: a file, or a part of a scenario or a manifest.
 type AlertsFile struct {
 	Name    string // of the file that has it, for messages

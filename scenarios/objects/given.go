@@ -113,7 +113,7 @@ func (g *Given) Needed() {
 	for _, f := range g.Files {
 		r := &Reader{}
 		simulates := slices.ContainsFunc(g.objects(r, &f), func(n *source.Node) bool {
-			return typeOf(n) != nil || operated.Knows(n) || g.forKro(n) || toolOf(n) != "" || lang.IsRules(n.TextAt("apiVersion"), n.TextAt("kind"))
+			return typeOf(n) != nil || operated.Knows(n) || g.forKro(n) || toolOf(n) != "" || lang.ForPrometheus(n.TextAt("apiVersion"), n.TextAt("kind"))
 		})
 		if !f.Found || simulates || len(r.Problems) > 0 {
 			needed = append(needed, f)

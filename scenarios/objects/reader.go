@@ -286,7 +286,7 @@ func (r *Reader) object(n *source.Node, idle *tally) {
 		idle.add(n, "")
 		return
 	}
-	if !r.learn(n, other) && !lang.IsRules(apiVersion, kind) {
+	if !r.learn(n, other) && !lang.ForPrometheus(apiVersion, kind) {
 		idle.add(n, "")
 		r.idle = append(r.idle, n)
 	}

@@ -21,11 +21,11 @@ func (p *page) manifests(s *lang.Scenario) {
 	p.files(s)
 }
 
-// effective returns the manifests that have an effect: the simulated objects, PrometheusRules, the custom resources and their definitions.
+// effective returns the manifests that have an effect: the simulated objects, those for Prometheus, the custom resources and their definitions.
 func effective(s *lang.Scenario) []lang.Manifest {
 	return slices.Concat(lang.Applied(s.Objects), slices.DeleteFunc(slices.Clone(s.Others), func(m lang.Manifest) bool {
 		kind := kinds.Of(m.Object)
-		if o, is := m.Object.(*kinds.Other); is && lang.IsRules(o.APIVersion, o.Kind) {
+		if o, is := m.Object.(*kinds.Other); is && lang.ForPrometheus(o.APIVersion, o.Kind) {
 			return false
 		}
 		return kind.Custom() && !s.Defines(kind) || !kind.Custom() && kind != kinds.Definitions

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"statefulsim/controller/condition"
+	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/sim/alerts/exporter"
 )
@@ -158,7 +159,7 @@ func (w *world) annotated(pod *corev1.Pod) (all []finding) {
 func (w *world) unnamed(pod *corev1.Pod) (all []finding) {
 	for _, p := range w.exposed(pod) {
 		f := finding{port: p, by: byItself}
-		job, service := cmp.Or(setOf(pod), pod.Labels["app.kubernetes.io/name"], pod.Labels["app"], p.container), ""
+		job, service := cmp.Or(identity.SetOf(pod), pod.Labels["app.kubernetes.io/name"], pod.Labels["app"], p.container), ""
 		for _, svc := range w.services {
 			leads := func(own corev1.ServicePort) bool {
 				return own.TargetPort.IntVal == p.number || p.name != "" && own.TargetPort.StrVal == p.name
@@ -179,9 +180,8 @@ func (w *world) exposed(pod *corev1.Pod) (all []port) {
 		at := slices.IndexFunc(c.Ports, func(p corev1.ContainerPort) bool {
 			return strings.Contains(p.Name, "metrics") || strings.Contains(p.Name, "prometheus")
 		})
-		e := exporter.In(&c)
-		switch {
-		case at >= 0 && (e != nil || c.Name == w.serverOf(pod).Name && exporter.Of(&c, w.runsOf(pod)) != nil), e != nil && len(c.Ports) > 0:
+		switch e := exporter.In(&c); {
+		case len(c.Ports) > 0 && strings.Contains(imageName(&c), "exporter"), at >= 0 && c.Name == w.serverOf(pod).Name && exporter.Of(&c, w.runsOf(pod)) != nil:
 			all = append(all, port{c.Name, c.Ports[max(at, 0)].Name, c.Ports[max(at, 0)].ContainerPort})
 		case e != nil:
 			all = append(all, port{container: c.Name, number: e.Port})
@@ -199,7 +199,7 @@ func (f *finding) relabelled(pod *corev1.Pod) (pairs []string, keep bool) {
 		for name, value := range map[string]string{"namespace": pod.Namespace, "pod_node_name": pod.Spec.NodeName, "pod_ip": pod.Status.PodIP,
 			"pod_host_ip": pod.Status.HostIP, "pod_container_name": f.container, "pod_container_port_name": f.name, "endpoint_port_name": f.Port,
 			"pod_container_port_number": strconv.Itoa(int(f.number)), "pod_ready": strconv.FormatBool(condition.PodReady(pod)),
-			"pod_phase": string(pod.Status.Phase), "pod_controller_name": setOf(pod)} {
+			"pod_phase": string(pod.Status.Phase), "pod_controller_name": identity.SetOf(pod)} {
 			b.Set(meta+name, value)
 		}
 		describe := func(kind string, o metav1.Object) {

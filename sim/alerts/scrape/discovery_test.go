@@ -1,12 +1,15 @@
 package scrape
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"statefulsim/scenarios"
 )
 
 func monitorOf(kind, spec string) string {
@@ -53,6 +56,19 @@ func TestIntervalOfAMonitor(t *testing.T) {
 	s := watch(t, run(t, database(1, "web:1", metricsPort)+monitorOf("PodMonitor", "selector: {}, podMetricsEndpoints: [{port: metrics, interval: 10s}]")+calm), Plan{})
 	points := s.match(`up{job="default/watch"}`)[0].Points()
 	assert.Equal(t, 10*second, points[1].At-points[0].At)
+}
+
+func TestAnUnknownExporterHasOnlyUp(t *testing.T) {
+	s := watch(t, run(t, database(1, "memcached:1", sidecar("prom/memcached-exporter", ""))+calm), Plan{})
+	s.has(2*time.Minute, `{job="db"}`, 1)
+}
+
+func TestASavedScenarioKeepsItsMonitors(t *testing.T) {
+	rec := run(t, database(1, "web:1", metricsPort)+monitorOf("PodMonitor", "selector: {}, podMetricsEndpoints: [{port: metrics}]")+calm)
+	assert.NotContains(t, fmt.Sprint(rec.Scenario.Warnings), "PodMonitor")
+	var saved strings.Builder
+	require.NoError(t, scenarios.Write(&saved, rec.Scenario))
+	assert.Contains(t, watch(t, run(t, saved.String()), Plan{}).feed.Jobs, "default/watch")
 }
 
 // The exporter beside a server tells of a dead or hung process, and of nothing worse.

@@ -75,7 +75,9 @@ func (f *Feed) add(t *target) {
 	f.assume(t.found)
 	if t.setup != nil {
 		metrics, assumptions := t.setup.Feeds()
-		f.Metrics, f.exporters = append(f.Metrics, metrics...), append(f.exporters, t.setup.Exporter)
+		if f.Metrics = append(f.Metrics, metrics...); !slices.Contains(f.exporters, t.setup.Exporter) {
+			f.exporters = append(f.exporters, t.setup.Exporter)
+		}
 		f.assume(assumptions...)
 	}
 }

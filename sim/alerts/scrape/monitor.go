@@ -16,6 +16,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/kinds"
+	"statefulsim/scenarios/lang"
 )
 
 // monitor is the spec of a ServiceMonitor or a PodMonitor (prometheus-operator: pkg/apis/monitoring/v1).
@@ -92,7 +93,7 @@ func (r *relabelings) UnmarshalJSON(data []byte) error {
 func (w *world) readMonitors() {
 	for _, manifest := range w.rec.Scenario.Others {
 		o, is := manifest.Object.(*kinds.Other)
-		if !is || o.Kind != "ServiceMonitor" && o.Kind != "PodMonitor" || !strings.HasPrefix(o.APIVersion, "monitoring.coreos.com/") {
+		if !is || !lang.IsMonitor(o.APIVersion, o.Kind) {
 			continue
 		}
 		m := &monitor{namespace: cmp.Or(o.Namespace, corev1.NamespaceDefault), name: o.Name}

@@ -10,7 +10,6 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
-	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/sim/trace"
 )
@@ -23,9 +22,6 @@ func podNamed(view *store.View, name string) *corev1.Pod {
 }
 
 func nameOf(pod *corev1.Pod) string { return trace.Name(pod.Namespace, pod.Name) }
-
-// setOf returns the name of a pod's StatefulSet, or "".
-func setOf(pod *corev1.Pod) string { return identity.SetOf(pod) }
 
 // containersOf returns the containers of a pod, followed by its sidecars among the init containers.
 func containersOf(pod *corev1.Pod) []corev1.Container {

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/condition"
+	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
@@ -85,7 +86,7 @@ var hostNames = regexp.MustCompile(`[a-z0-9][a-z0-9-]*`)
 func (w *world) watchedBy(e *exporter.Exporter, namespace, flags string) (database *corev1.Pod, via *corev1.Service) {
 	hosts := hostNames.FindAllString(flags, -1)
 	for _, s := range w.pods {
-		if setOf(s.pod) == "" || !e.Watches(w.serverOf(s.pod), w.runsOf(s.pod)) {
+		if identity.SetOf(s.pod) == "" || !e.Watches(w.serverOf(s.pod), w.runsOf(s.pod)) {
 			continue
 		}
 		for _, svc := range w.services {
@@ -103,7 +104,7 @@ func (w *world) watchedBy(e *exporter.Exporter, namespace, flags string) (databa
 // remote returns the first server that answers an exporter among the Ready pods of a Service, or else of the set of a pod.
 func (now *instant) remote(e *exporter.Exporter, from, database *corev1.Pod, svc *corev1.Service) *exporter.Server {
 	for pod := range store.In[*corev1.Pod](now.frame.Store, database.Namespace) {
-		member := svc == nil && setOf(pod) == setOf(database) || svc != nil && selects(svc, pod)
+		member := svc == nil && identity.SetOf(pod) == identity.SetOf(database) || svc != nil && selects(svc, pod)
 		if !member || !condition.PodReady(pod) && (svc == nil || !svc.Spec.PublishNotReadyAddresses) {
 			continue
 		}
@@ -118,6 +119,6 @@ func (now *instant) remote(e *exporter.Exporter, from, database *corev1.Pod, svc
 func (w *world) operated(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(w.rec.Scenario.Objects, func(m scenarios.Manifest) bool {
 		set, is := m.Object.(*appsv1.StatefulSet)
-		return is && m.MadeFor != nil && trace.Name(set.Namespace, set.Name) == trace.Name(pod.Namespace, setOf(pod))
+		return is && m.MadeFor != nil && trace.Name(set.Namespace, set.Name) == trace.Name(pod.Namespace, identity.SetOf(pod))
 	})
 }

@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/identity"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/exporter"
 	"statefulsim/sim/trace"
@@ -16,7 +17,7 @@ import (
 // server returns the server in a pod, as an exporter finds it.
 func (now *instant) server(e *exporter.Exporter, pod *corev1.Pod) *exporter.Server {
 	c, runs := now.serverOf(pod), now.runsOf(pod)
-	s := &exporter.Server{MemberState: sim.MemberState{Pod: nameOf(pod)}, Database: cmp.Or(runs.Joins, setOf(pod)), Now: now.clock(now.shows)}
+	s := &exporter.Server{MemberState: sim.MemberState{Pod: nameOf(pod)}, Database: cmp.Or(runs.Joins, identity.SetOf(pod)), Now: now.clock(now.shows)}
 	_, s.Version = imageOf(c)
 	p := now.process(pod, c.Name)
 	if p == nil {

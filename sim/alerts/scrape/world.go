@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
@@ -159,4 +160,6 @@ func (w *world) readPods() {
 }
 
 // runsOf returns what the pods of a set run. A pod of anything else runs a plain process.
-func (w *world) runsOf(pod *corev1.Pod) scenarios.Process { return w.rec.Scenario.Runs[setOf(pod)] }
+func (w *world) runsOf(pod *corev1.Pod) scenarios.Process {
+	return w.rec.Scenario.Runs[identity.SetOf(pod)]
+}
