@@ -100,5 +100,8 @@ func (e *exploration) replay(r *explore.Result) string {
 	if k.Invariant == explore.SomebodyTold {
 		command = append(command, "--alerts-must")
 	}
+	if e.alerts.alertmanager != "" { // the file has the rules, but not this
+		command = append(command, "--alertmanager", e.alerts.alertmanager)
+	}
 	return quoted(command)
 }

@@ -84,6 +84,7 @@ func (o *Observation) outages() (all []*failure) {
 		}
 		cluster, set := o.usedBy(g)
 		f := named(verdict.Outage, cluster, set, g.span)
+		f.from = max(f.from, o.stepNear(g.from))
 		if at := slices.IndexFunc(all, func(had *failure) bool { return had.sameObject(f) && had.until+unnoticed > f.from }); at >= 0 {
 			f = all[at]
 		} else {
@@ -95,6 +96,14 @@ func (o *Observation) outages() (all []*failure) {
 		f.hurts, f.what = true, f.object+" "+o.denied(parts[f])
 	}
 	return all
+}
+
+// stepNear returns when a step began right after a client's last success, so that the failures of one fault begin together; otherwise 0.
+func (o *Observation) stepNear(success time.Duration) time.Duration {
+	if i, _ := slices.BinarySearch(o.causes, success); i < len(o.causes) && o.causes[i]-success <= 2*time.Second {
+		return o.causes[i]
+	}
+	return 0
 }
 
 // denied words the gaps of an outage: "took no writes for 54s".

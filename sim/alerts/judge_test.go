@@ -74,6 +74,7 @@ func TestAnAlertAfterTheEndOfTheRun(t *testing.T) {
 	assert.Equal(t, "Missing", outage.ToldBy, "info does not count, and a number of kubelets points elsewhere")
 	assert.Equal(t, "SomeKubelet", outage.Elsewhere.Alert)
 	assert.True(t, outage.Late)
+	assert.Equal(t, "1m40s", outage.From.String())
 	assert.Contains(t, outage.Note, "after it was over")
 	assert.Nil(t, failureOf(t, v, verdict.PodDown).Until)
 	assert.Empty(t, failureOf(t, v, verdict.NodeDown).ToldBy)

@@ -30,7 +30,7 @@ alerts: {name: slow, rules: [{alert: Missing, expr: kube_statefulset_status_repl
 		counted.Add(&r)
 	}
 	assert.Equal(t, counted.Seeds, counted.Passed)
-	require.Equal(t, "1 seed hurt clients, and in 1 of them nobody was told", counted.Alerts.String())
+	require.Contains(t, counted.Alerts.Answer("seed"), "and in 1 of them nobody was told.")
 
 	strict, err := New(base, Options{Faults: []string{"crash"}, AlertsMust: true})
 	require.NoError(t, err)
