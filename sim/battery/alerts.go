@@ -51,6 +51,7 @@ type Told struct {
 	Cured    bool            `json:"toldByProposed"`
 
 	result *Result
+	paged  bool // by a proposed rule
 }
 
 // FalseAlarm is an alert that fired although nothing failed.
@@ -95,7 +96,7 @@ type Shown struct {
 // open reports whether the run fails a card on which alerts must tell.
 func (t *Told) open() bool { return t.Untold && t.Accepted == "" }
 
-// unheard reports whether the run hurt clients and no alert pointed at that. If one did and was not delivered, another rule would not help.
+// unheard reports whether the run hurt clients and no alert pointed at that.
 func (t *Told) unheard() bool { return t.Untold && !t.Failure.Told() }
 
 // drills returns the ids of the drills with such a run, each once.

@@ -2,7 +2,6 @@ package battery
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"statefulsim/scenarios"
@@ -61,21 +60,23 @@ func (f *Fix) heedAlerts(added *Change) {
 	if a == nil {
 		return
 	}
-	routed := !slices.ContainsFunc(a.Proposed, func(r Proposal) bool { return r.Unrouted != "" })
-	stays := func(t *Told) bool { return t.Untold && !(added != nil && t.Cured && routed) }
+	stays := func(t *Told) bool { return t.Untold && !(added != nil && t.paged) }
 	was, is := a.drills(func(t *Told) bool { return t.Untold }), a.drills(stays)
 	f.Passed = f.Passed && !(a.Must && a.drills(func(t *Told) bool { return stays(t) && t.open() }) != nil)
 	if added != nil {
-		if len(f.Changes) == 0 {
-			f.Verdict = "no drill ends differently"
+		if f.Verdict += "; "; len(f.Changes) == 0 {
+			f.Verdict = ""
 		}
 		f.Changes = append(f.Changes, *added)
-		f.Verdict += "; with " + words.Count(len(a.Proposed), "new alert")
+		f.Verdict += "with " + words.Count(len(a.Proposed), "new alert")
 		if len(is) < len(was) {
 			f.Verdict += ", somebody is told of " + words.Count(len(was)-len(is), "more drill")
 		} else {
-			f.Verdict += ", fewer failures go unnoticed"
+			f.Verdict += ", an alert fires for more failures"
 		}
+	}
+	if added != nil && len(f.Changes) == 1 && !f.after.survived {
+		f.Verdict += "; the check still fails"
 	}
 	if is != nil {
 		f.Verdict += "; nobody is told of " + strings.Join(is, ", ")

@@ -12,6 +12,7 @@ import (
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/alerts/propose"
 	alerting "statefulsim/sim/alerts/rules"
+	"statefulsim/sim/alerts/scrape"
 	"statefulsim/sim/alerts/verdict"
 )
 
@@ -51,6 +52,7 @@ type Watched struct {
 	Verdict *verdict.Verdict      // of the user's rules
 	Halved  *verdict.Verdict      // of those with half their for, if that is wanted
 	Tried   map[int]verdict.Alert // the first alert of each candidate that fired
+	Close   []int                 // the candidates that one more scrape would have made fire
 	Told    bool                  // of a CronJob that has stopped, which takes longer than a verdict looks
 }
 
@@ -180,7 +182,7 @@ func (w *watch) judge(ctx context.Context, r *run, seen *alerts.Observation) (*W
 			return nil, err
 		}
 	}
-	if !slices.Contains(everyday, r.drill.ID) && len(own.Failures) > 0 && !slices.ContainsFunc(own.Failures, func(f verdict.Failure) bool { return !f.Told() }) {
+	if !slices.Contains(everyday, r.drill.ID) && len(own.Failures) > 0 && !slices.ContainsFunc(own.Failures, func(f verdict.Failure) bool { return f.PagedAfter == nil }) {
 		return is, nil
 	}
 	if w.sets[r.in] == nil {
@@ -189,6 +191,11 @@ func (w *watch) judge(ctx context.Context, r *run, seen *alerts.Observation) (*W
 	tried, err := seen.Judge(ctx, w.sets[r.in])
 	if err != nil {
 		return nil, err
+	}
+	for _, a := range tried.Pending {
+		if a.For-a.PendingFor <= verdict.Time(scrape.Interval) {
+			is.Close = append(is.Close, candidateOf(a.Alert))
+		}
 	}
 	for _, a := range slices.Backward(tried.Fired) {
 		if i := candidateOf(a.Alert); a.Tells || !is.Tried[i].Tells {

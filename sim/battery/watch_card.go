@@ -39,7 +39,7 @@ func (b *Battery) alerts(c *Card) *Alerts {
 		}
 	}
 	for n, i := range numbers {
-		if t := &a.Runs[n]; t.unheard() && t.Failure.Kind != verdict.LostWrites {
+		if t := &a.Runs[n]; t.Untold && t.Failure.Kind != verdict.LostWrites {
 			gaps[i] = t
 		}
 	}

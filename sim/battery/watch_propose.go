@@ -24,7 +24,7 @@ func (a *Alerts) propose(w *watch, gaps map[int]*Told, healthy []int) {
 				continue
 			}
 			if gaps[i] != nil {
-				gaps[i].Cured = true
+				gaps[i].Cured, gaps[i].paged = true, gaps[i].paged || w.seen[i].Watched.Tried[n].PagedAt != nil
 				p.show(gaps[i].Drill, after)
 			} else {
 				p.show(w.spots[i].name, after)
@@ -40,12 +40,18 @@ func (a *Alerts) propose(w *watch, gaps map[int]*Told, healthy []int) {
 func (w *watch) trial(n int, gaps map[int]*Told, healthy []int) propose.Trial {
 	c := &w.candidates[n]
 	t := propose.Trial{Tells: map[int]time.Duration{}}
-	t.Noisy = slices.ContainsFunc(healthy, func(i int) bool { return w.seen[i].Watched.Tried[n].FiredAt != nil })
+	t.Noisy = slices.ContainsFunc(healthy, func(i int) bool {
+		seen := w.seen[i].Watched
+		return seen.Tried[n].FiredAt != nil || slices.Contains(seen.Close, n) // with another phase of the scrapes it would fire
+	})
 	for i, told := range gaps {
 		alert, began := w.seen[i].Watched.Tried[n], w.runs[i].at
 		if told != nil {
 			began = told.Failure.From.Duration()
 		} else if w.spots[i].about != c.about || !c.forSpot {
+			continue
+		}
+		if told != nil && told.Failure.Told() && alert.PagedAt == nil { // an alert that reaches nobody is there already
 			continue
 		}
 		if alert.Tells && alert.FiredAt.Duration() >= began {
