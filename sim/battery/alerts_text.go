@@ -63,10 +63,11 @@ func (a *Alerts) table(runs []*Told) [][]string {
 		r := row{drill: &Drill{ID: t.Drill}, runs: []*Result{t.result}}
 		cells = append(cells, []string{t.Drill, r.down(), t.after(t.Failure.ToldAfter), t.after(t.Failure.PagedAfter), t.note()})
 	}
-	for i := range cells {
-		if a.Alertmanager == "" { // its defaults only add group_wait
-			cells[i] = slices.Delete(cells[i], 3, 4)
-		}
+	if a.Alertmanager != "" || slices.ContainsFunc(runs, func(t *Told) bool { return t.Untold && t.Failure.Told() }) {
+		return cells
+	}
+	for i := range cells { // Alertmanager's defaults have only added group_wait
+		cells[i] = slices.Delete(cells[i], 3, 4)
 	}
 	return cells
 }

@@ -136,9 +136,9 @@ func (r *Result) mayHurt() bool {
 
 func (r *Result) loses() bool { return r.Verdict == Lost || r.Lost > 0 && !r.doubts(lossFigure) }
 
-// healthy reports whether a run is everyday work in which nothing failed.
+// healthy reports whether a run is everyday work in which nothing is known to have failed.
 func (r *Result) healthy() bool {
-	return slices.Contains(everyday, r.Drill) && r.Verdict == Yes && !r.mayHurt() && r.Lost == 0
+	return slices.Contains(everyday, r.Drill) && r.Verdict == Yes && !r.hurts()
 }
 
 // judgeAlerts makes one of the watch's runs, and evaluates the user's rules and the candidates on it.

@@ -153,6 +153,9 @@ func (b *Battery) toldOf(r *Result, v *verdict.Verdict) (Told, bool) {
 	t.Unknown = t.Failure.Hurts && !r.hurts()
 	t.Untold = r.hurts() && t.Failure.PagedAfter == nil
 	t.Accepted = cmp.Or(b.accepted[r.Drill], b.annotated(r.Set, r.Drill))
+	if t.Failure.Kind == verdict.LostWrites { // also a loss by design: no rule could make it pass
+		t.Accepted = cmp.Or(t.Accepted, r.Accepted)
+	}
 	return t, true
 }
 
