@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"math"
+	"slices"
 	"strings"
 	"time"
 
@@ -47,6 +48,7 @@ func Read(name string, data []byte) (*Set, source.Problems) {
 		r.document(source.ParseManifest(&at, part.Text, r.Report), "")
 		r.set.Warnings = append(r.set.Warnings, at.Warnings...)
 	}
+	slices.SortStableFunc(r.Problems, func(a, b source.Problem) int { return a.Pos.Line - b.Pos.Line })
 	if more := len(r.Problems) - maxProblems; more > 0 {
 		r.Problems = append(r.Problems[:maxProblems], source.Problem{Pos: source.Pos{File: name}, What: "and " + words.Count(more, "more problem")})
 	}
