@@ -72,7 +72,7 @@ func (o *Observation) page(v *verdict.Verdict, p *Prometheus, all []*alert) {
 			}
 		}
 		if slices.Sort(names); len(names) > 0 {
-			v.Pages = append(v.Pages, verdict.Page{At: verdict.Time(n.At), Receiver: n.Receiver, Alerts: slices.Compact(names), Cluster: p.Cluster})
+			v.Pages = append(v.Pages, verdict.Page{At: verdict.Time(n.At), Receiver: n.Receiver, Via: n.By(), Alerts: slices.Compact(names), Cluster: p.Cluster})
 		}
 	}
 }

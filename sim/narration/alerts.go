@@ -85,7 +85,7 @@ func firstPage(v *verdict.Verdict) []Moment {
 	p := v.Pages[0]
 	text := "The first page goes out: " + list(p.Alerts)
 	if v.Alertmanager != "" {
-		text = "The first page goes to " + p.Receiver + ": " + list(p.Alerts)
+		text = "The first page goes to " + p.To() + ": " + list(p.Alerts)
 	}
 	return []Moment{{At: p.At.Duration(), Tone: Warn, Alert: true, Text: finished(text)}}
 }

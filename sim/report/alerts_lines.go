@@ -107,7 +107,7 @@ func pageLines(v *verdict.Verdict, details bool) (all []AlertLine) {
 	for i, page := range v.Pages {
 		line := AlertLine{at: page.At.Duration(), What: sim.InCluster("page", page.Cluster), Remark: some(page.Alerts, 2)}
 		if v.Alertmanager != "" {
-			line.Remark += " to " + page.Receiver
+			line.Remark += " to " + page.To()
 		}
 		if i == 0 {
 			line.What = "first " + line.What

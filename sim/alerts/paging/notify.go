@@ -110,9 +110,6 @@ func (d *dispatch) fates() []Fate {
 		n := &d.sent[i]
 		for _, alert := range n.Firing {
 			fates[alert].First = cmp.Or(fates[alert].First, n)
-			if n.Rings() {
-				fates[alert].Rang = cmp.Or(fates[alert].Rang, n)
-			}
 		}
 	}
 	for i := range fates {

@@ -98,7 +98,7 @@ func TestDefault(t *testing.T) {
 	alerts := []paging.Alert{alert("Down", "pod=a", 60, 0), alert("Down", "pod=b", 100, 0), alert("Full", "", 100, 0), alert("Late", "", 590, 0)}
 	out := paging.Default().Notify(alerts, saturday, 10*time.Minute)
 	assert.Equal(t, []string{"1m30s  [Down]", "2m10s  [Full]", "6m30s  [Down Down]"}, messages(out, alerts))
-	assert.Equal(t, []int{1}, out.Fates[1].Rang.New)
+	assert.Equal(t, []int{1}, out.Fates[1].First.New)
 	assert.Equal(t, "Alertmanager was still waiting to send it at the end", out.Fates[3].Why)
 
 	out = paging.Default().Notify(alerts[:1], saturday, 9*time.Hour)
@@ -113,9 +113,10 @@ route:
 receivers:
   - {name: team, slack_configs: [{channel: a}, {channel: b}], email_configs: [{to: a@example.com}]}
   - {name: duty, pagerduty_configs: [{routing_key: hush}]}`)
-	fate := c.Notify([]paging.Alert{alert("Down", "", 0, 0)}, saturday, time.Hour).Fates[0]
-	assert.Equal(t, "30s mail and Slack (chat)", fmt.Sprint(fate.First.At, " ", fate.First.By()))
-	assert.Equal(t, "10m0s PagerDuty (pager)", fmt.Sprint(fate.Rang.At, " ", fate.Rang.By()))
+	sent := c.Notify([]paging.Alert{alert("Down", "", 0, 0)}, saturday, time.Hour).Notifications
+	require.Len(t, sent, 2)
+	assert.Equal(t, "30s mail and Slack (chat)", fmt.Sprint(sent[0].At, " ", sent[0].By()))
+	assert.Equal(t, "10m0s PagerDuty (pager)", fmt.Sprint(sent[1].At, " ", sent[1].By()))
 }
 
 func TestInhibition(t *testing.T) {
@@ -174,5 +175,5 @@ mute_time_intervals: [{name: weekend, time_intervals: [{weekdays: [saturday, sun
 route: {receiver: duty, routes: [{mute_time_intervals: [weekend], routes: [{match: {team: db}}]}]}`)
 	out := c.Notify([]paging.Alert{alert("Down", "", 0, 0), alert("Down", "team=db", 0, 0)}, saturday, time.Hour)
 	assert.Equal(t, `its route is muted in the time interval "weekend"`, out.Fates[0].Why)
-	assert.NotNil(t, out.Fates[1].Rang)
+	assert.NotNil(t, out.Fates[1].First)
 }

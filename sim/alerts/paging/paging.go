@@ -76,11 +76,6 @@ type Notification struct {
 	New      []int // those that the last message did not list; none if it only repeats them
 }
 
-// Rings reports whether the message went to a pager.
-func (n Notification) Rings() bool {
-	return slices.ContainsFunc(n.Via, func(i Integration) bool { return i.Kind == Pager })
-}
-
 // By returns the integrations in words, such as "PagerDuty (pager) and mail".
 func (n Notification) By() string {
 	var names []string
@@ -95,7 +90,6 @@ func (n Notification) By() string {
 // Fate is what became of one alert.
 type Fate struct {
 	First *Notification // the first message that lists it, or nil
-	Rang  *Notification // the first one that went to a pager, or nil
 	Why   string        // a clause that says why it reached nobody, if First is nil
 }
 

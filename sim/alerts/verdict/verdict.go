@@ -111,8 +111,17 @@ func (f *Failure) Told() bool { return f.ToldBy != "" }
 type Page struct {
 	At       Time     `json:"atSeconds"`
 	Receiver string   `json:"receiver"`
+	Via      string   `json:"via"`    // the kinds of its integrations: "PagerDuty (pager) and mail"
 	Alerts   []string `json:"alerts"` // the names of those that fire, sorted, each once
 	Cluster  string   `json:"cluster,omitempty"`
+}
+
+// To names the receiver, and how it reaches people: "on-call via PagerDuty (pager)".
+func (p Page) To() string {
+	if p.Via == "" {
+		return p.Receiver
+	}
+	return p.Receiver + " via " + p.Via
 }
 
 // Hurt returns the failures that hurt clients. A nil Verdict has none.
