@@ -155,7 +155,7 @@ func (k *ActionKind) form() *Form {
 
 // Topics are what a scenario can teach, in learning order.
 var Topics = []string{"first steps", "ordering", "updates", "storage", "nodes", "network", "identity and DNS", "failover", "replication",
-	"operators and budgets", "backups", "clusters"}
+	"operators and budgets", "backups", "clusters", "alerts"}
 
 // AppendedLists are the lists of a scenario that a variant extends instead of replacing.
 var AppendedLists = []string{"clients", "steps", "expect", "breaks", "alerts"}

@@ -38,6 +38,9 @@
 - name: moves
   title: {en: "Moving a database, and a second cluster", zh: 迁移数据库与第二个集群}
   lessons: [blue-keeps-the-orders, a-region-goes-dark]
+- name: alerts
+  title: {en: "Would anybody have been told?", zh: 会有人收到通知吗}
+  lessons: [which-alert-comes-first]
 - name: own
   title: {en: Your own manifest, zh: 你自己的清单}
   lessons: [find-the-weak-spots, rehearse-the-disaster, your-turn]
