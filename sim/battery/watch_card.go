@@ -2,6 +2,7 @@ package battery
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -43,7 +44,7 @@ func (b *Battery) alerts(c *Card) *Alerts {
 			gaps[i] = t
 		}
 	}
-	slices.SortStableFunc(a.Healthy, func(x, y string) int { return slices.Index(everyday, x) - slices.Index(everyday, y) })
+	slices.SortFunc(a.Healthy, asEveryday)
 	a.propose(w, gaps, healthy)
 	a.takeAssumptions(w, w.seen[len(b.runs)].Watched.Verdict)
 	if w.Halved {
@@ -52,17 +53,24 @@ func (b *Battery) alerts(c *Card) *Alerts {
 	return a
 }
 
+// ofOneRun finds what a warning cannot keep on a card: the time in its run, and a line in the manifests as a worker has them.
+var ofOneRun = regexp.MustCompile(`( fails) at [0-9hms]+|(left out: \S+):[0-9]+:[0-9]+|\.$`)
+
 // takeRules notes what a verdict says about the rules themselves. The start has all sets, so it decides which rules can be judged.
 func (a *Alerts) takeRules(v *verdict.Verdict, start bool) {
 	if v == nil {
 		return
 	}
-	a.Warnings = withNew(a.Warnings, v.Warnings...)
+	for _, warning := range v.Warnings {
+		a.Warnings = withNew(a.Warnings, ofOneRun.ReplaceAllString(warning, "$1$2"))
+	}
 	if start {
 		a.Sources, a.Alertmanager, a.Rules, a.Judged, a.NotJudged, a.CannotFire = v.Sources, v.Alertmanager, v.Rules, v.Judged, v.NotJudged, v.CannotFire
 	}
 	a.Always = withNew(a.Always, v.Always...)
 }
+
+func asEveryday(x, y string) int { return slices.Index(everyday, x) - slices.Index(everyday, y) }
 
 func withNew(all []string, more ...string) []string {
 	for _, s := range more {
@@ -95,6 +103,7 @@ func withFalse(all []FalseAlarm, drill string, alerts []verdict.Alert) []FalseAl
 			at, all = len(all), append(all, FalseAlarm{Alert: alert.Alert, Severity: alert.Severity})
 		}
 		all[at].Drills = withNew(all[at].Drills, drill)
+		slices.SortFunc(all[at].Drills, asEveryday)
 	}
 	return all
 }
