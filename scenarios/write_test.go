@@ -32,6 +32,8 @@ func essence(v reflect.Value) any {
 		return string(data)
 	case kubectl.Command:
 		return nil // the line has it
+	case AlertsFile:
+		return string(x.Data) // its name and origin only serve messages
 	case Distribution:
 		return x.String()
 	}
