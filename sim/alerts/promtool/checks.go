@@ -31,7 +31,7 @@ func checksOf(names []string, episodes []rules.Episode, quiet time.Duration) []c
 			loud = append(loud, bursts(name, fired)...)
 		case len(own) > 0:
 			longest := slices.MaxFunc(own, func(a, b rules.Episode) int { return cmp.Compare(a.LastAt-a.PendingAt, b.LastAt-b.PendingAt) })
-			silent = append(silent, check{at: longest.LastAt, alert: name, note: "only pending, since " + clock(longest.PendingAt)})
+			silent = append(silent, check{at: longest.LastAt, alert: name, note: "only pending, for " + clock(longest.LastAt-longest.PendingAt)})
 		default:
 			silent = append(silent, check{at: max(quiet, 0), alert: name})
 		}

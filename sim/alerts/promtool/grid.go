@@ -40,7 +40,7 @@ func resample(db *series.DB, readBy *rules.Set, origin, until time.Duration) (al
 			continue
 		}
 		on, points, isTime, ever := &sampled{labels: s.Labels}, s.Points(), instants.MatchString(s.Name()), false
-		for at := origin; at <= until; at += step {
+		for at := origin; at <= until; at += spacing {
 			for len(points) > 1 && points[1].At <= at {
 				points = points[1:]
 			}
@@ -68,14 +68,14 @@ func evaluate(ctx context.Context, groups []*rules.Group, all []*sampled, length
 	}
 	phase := (&rules.Group{Interval: step}).Next(0, 0)
 	db := series.New(time.Unix(0, 0).Add(-phase))
-	for i := range int(length/step) + 1 {
+	for i := range int(length/spacing) + 1 {
 		var samples []series.Sample
 		for _, s := range all {
 			if s.cells[i].exists {
 				samples = append(samples, series.Sample{Labels: s.labels, Value: s.cells[i].value})
 			}
 		}
-		db.Record("", phase+time.Duration(i)*step, samples)
+		db.Record("", phase+time.Duration(i)*spacing, samples)
 	}
 	result, err := rules.Evaluate(ctx, set, db, phase, phase+length, 0)
 	for i := range result.Episodes {

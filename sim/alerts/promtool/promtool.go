@@ -15,8 +15,11 @@ import (
 	"statefulsim/sim/alerts/rules"
 )
 
-// step is the distance of the samples, and of the evaluations.
+// step is the distance of the evaluations.
 const step = rules.DefaultInterval
+
+// spacing is the distance of the samples. It keeps them off the start of a range, which Prometheus 2 includes and Prometheus 3 does not.
+const spacing = step - time.Millisecond
 
 // Place says where a test will be.
 type Place struct {
@@ -56,7 +59,7 @@ func New(ctx context.Context, seen *alerts.Observation, rec *sim.Recording, plac
 	}
 	needed := rules.Merge(judged...)
 	t.chooseRules(rec.Scenario.Alerts.Rules, rules.Merge(own...), needed)
-	t.origin = (seen.From - needed.Horizon().Range).Truncate(step) - step
+	t.origin = (seen.From - needed.Horizon().Range).Truncate(step)
 	for i, p := range seen.Clusters {
 		c := testCase{cluster: p.Cluster, series: resample(p.DB, needed, t.origin, seen.Until)}
 		result, err := evaluate(ctx, t.groups, c.series, seen.Until-t.origin)

@@ -14,6 +14,7 @@ import (
 
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts/verdict"
 )
 
 // text builds the file. It has comments and entries of one line, which an encoder would not give it.
@@ -48,21 +49,21 @@ func (t *Test) Write(w io.Writer, reproduce string) error {
 	}
 	b.line("tests:")
 	for i := range t.cases {
-		b.testCase(sim.InCluster(t.name, t.cases[i].cluster), &t.cases[i])
+		b.testCase(sim.InCluster(t.name, t.cases[i].cluster), &t.cases[i], t.origin)
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
 }
 
-func (b *text) testCase(name string, c *testCase) {
+func (b *text) testCase(name string, c *testCase, origin time.Duration) {
 	b.line("  - name: %s", quote(name))
 	for _, f := range c.failures {
 		b.line("    # promtool will stop at the rule %s, which fails: %s", words.Printable(f.Rule.Name()), words.Printable(f.What))
 	}
-	b.line("    interval: %s", clock(step))
+	b.line("    interval: %s # keeps samples off the edges of ranges, where Prometheus 2 and 3 differ", clock(spacing))
 	b.line("    alert_rule_test:")
 	for _, one := range c.checks {
-		b.check(one)
+		b.check(one, origin)
 	}
 	b.line("    input_series:")
 	for _, s := range c.series {
@@ -71,10 +72,10 @@ func (b *text) testCase(name string, c *testCase) {
 	}
 }
 
-func (b *text) check(c check) {
+func (b *text) check(c check, origin time.Duration) {
 	note := ""
 	if c.note != "" {
-		note = " # " + c.note
+		note = " # " + c.note + ", at " + verdict.Time(origin+c.at).String() + " of the run"
 	}
 	if len(c.firing) == 0 {
 		b.line("      - {eval_time: %s, alertname: %s, exp_alerts: []}%s", clock(c.at), quote(c.alert), note)

@@ -20,15 +20,18 @@ func (v *Verdict) Answer() string {
 	case !f.Told():
 		return "Nobody was told that " + f.What + ". " + v.Doubt()
 	case f.PagedAfter == nil:
-		return f.ToldBy + " fired after " + f.ToldAfter.String() + ", but nobody was paged that " + f.What + ". " + v.Doubt()
+		return fmt.Sprintf("Nobody was told that %s: %s fired after %v, but paged nobody. %s", f.What, f.ToldBy, f.ToldAfter, v.Doubt())
 	case f.Unsaid:
-		return f.ToldBy + " fired after " + f.ToldAfter.String() + ", but no alert said that " + f.What + ". " + v.Doubt()
+		return fmt.Sprintf("%s fired after %v, but no alert said that %s. %s", f.ToldBy, f.ToldAfter, f.What, v.Doubt())
 	}
-	late := ""
+	late, pager := "", "It"
 	if f.Late {
-		late = ", when it was over,"
+		late = " when it was over,"
 	}
-	return f.ToldBy + " told after " + f.ToldAfter.String() + late + " that " + f.What + ". The page came after " + f.PagedAfter.String() + "."
+	if f.PagedBy != f.ToldBy {
+		pager = f.PagedBy
+	}
+	return fmt.Sprintf("After %v,%s %s reported that %s. %s paged somebody after %v.", f.ToldAfter, late, f.ToldBy, f.What, pager, f.PagedAfter)
 }
 
 // Doubt says in a sentence how many rules could not be judged. One of them might have fired.
