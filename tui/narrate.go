@@ -97,10 +97,11 @@ func (t *theme) caption(s *indexedStory, at time.Duration, width, height int) []
 	if at >= s.end() {
 		figures := clipped(t.figures(&s.told.Outcome, width), max(height-1, 1))
 		rows := append(clipped(t.headline(&s.told.Outcome, width), max(height-len(figures), 1)), figures...)
-		if told := t.told(&s.told.Outcome, width); len(rows)+len(told) <= height { // cut short, it could lose how many rules were not judged
-			rows = append(rows, told...)
+		told := t.told(&s.told.Outcome, width)
+		if told != nil && len(rows)+len(told) > height { // cut short, it could lose how many rules were not judged
+			told = wrap(gap(2), t.styles.faint, "r shows whether anybody would have been told", width)
 		}
-		return rows
+		return append(rows, clipped(told, height-len(rows))...)
 	}
 	var now []row
 	for _, moment := range s.told.Current(at) {

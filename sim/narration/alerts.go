@@ -3,6 +3,7 @@ package narration
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"statefulsim/scenarios/words"
@@ -64,7 +65,7 @@ func firings(v *verdict.Verdict) (all []Moment) {
 		}
 		text := a.Alert + " fires"
 		if objects := verdict.Objects(slices.DeleteFunc(slices.Clone(same), func(b verdict.Alert) bool { return *b.FiredAt != *a.FiredAt })); len(objects) > 0 {
-			text += " for " + list(objects)
+			text += " for " + nodeWord(a, objects) + list(objects)
 		}
 		if a.Cluster != "" {
 			text = within(a.Cluster, text)
@@ -75,6 +76,14 @@ func firings(v *verdict.Verdict) (all []Moment) {
 		all = append(all, Moment{At: a.FiredAt.Duration(), Tone: Warn, Alert: true, Text: finished(text)})
 	}
 	return all
+}
+
+// nodeWord returns the word before the names of nodes that do not say what they are, such as "big". It is "" for other objects.
+func nodeWord(a *verdict.Alert, names []string) string {
+	if a.Labels["node"] != a.Object || strings.HasPrefix(a.Object, "node") {
+		return ""
+	}
+	return words.Plural(len(names), "node ", "nodes ")
 }
 
 // firstPage returns the moment at which a phone rings for the first time, if one does.

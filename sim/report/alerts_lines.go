@@ -47,12 +47,13 @@ func AlertLines(rec *sim.Recording, details bool) []AlertLine {
 
 func failureLines(v *verdict.Verdict, details bool) (all []AlertLine) {
 	gravest := v.Gravest()
-	for i, f := range v.Failures {
-		if !details && i >= mostFailures && f.What != gravest.What {
+	for _, f := range v.Failures {
+		minor := gravest.Hurts && (f.Kind == verdict.PodDown || f.Kind == verdict.NodeDown)
+		if !details && (minor || len(all) >= mostFailures) && f.What != gravest.What {
 			continue
 		}
 		line := AlertLine{at: f.From.Duration(), What: "✗ " + f.What, failure: true}
-		if !f.Told() || f.Unsaid {
+		if !f.Told() || f.Unsaid || f.Late {
 			line.Remark = f.Note
 		}
 		all = append(all, line)
