@@ -27,7 +27,9 @@ func TestAlertsAreTold(t *testing.T) {
 		return &judged, nil
 	}
 	s := opened(t, o, 120, 40)
-	s.press("]")
+	for s.view.at < s.story.end() {
+		s.press("m")
+	}
 	s.reads("Nobody was told that mysql took no writes. 1 of 3 rules could not be judged.")
 	s.press("M")
 	s.reads("Early fires for mysql-0.")

@@ -85,9 +85,7 @@ func firedLines(v *verdict.Verdict, details bool) (all []AlertLine) {
 func firedLine(v *verdict.Verdict, same []verdict.Alert) AlertLine {
 	a := &same[0]
 	line := AlertLine{at: a.FiredAt.Duration(), What: sim.InCluster(a.Alert, a.Cluster), Severity: a.Severity}
-	if a.After != nil {
-		line.After = a.After.String()
-	}
+	line.After = since(v, a, *a.FiredAt)
 	note := ""
 	switch {
 	case !a.Counts:
@@ -113,14 +111,27 @@ func pageLines(v *verdict.Verdict, details bool) (all []AlertLine) {
 		if i == 0 {
 			line.What = "first " + line.What
 		}
-		if len(v.Failures) > 0 && v.Failures[0].From <= page.At {
-			line.After = (page.At - v.Failures[0].From).String()
+		if at := slices.IndexFunc(v.Fired, func(a verdict.Alert) bool { return a.PagedAt != nil && *a.PagedAt == page.At }); at >= 0 {
+			line.After = since(v, &v.Fired[at], page.At)
 		}
 		if i == 0 || details {
 			all = append(all, line)
 		}
 	}
 	return all
+}
+
+// since returns how long after the failure of an alert an instant is, or "" if it has none. One fault starts several failures a few seconds apart.
+// They count from the gravest, as the answer does.
+func since(v *verdict.Verdict, a *verdict.Alert, at verdict.Time) string {
+	if a.After == nil {
+		return ""
+	}
+	from := *a.FiredAt - *a.After
+	if g := v.Gravest(); g != nil && g.From <= *a.FiredAt && (g.From-from).Duration().Abs() < time.Minute {
+		from = g.From
+	}
+	return (at - from).String()
 }
 
 // some names the first few things, and counts the others.

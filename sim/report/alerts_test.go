@@ -18,7 +18,8 @@ import (
 func alerted() *sim.Recording {
 	at := func(seconds time.Duration) *verdict.Time { return verdict.At(seconds * time.Second) }
 	fired := func(name, object string, seconds time.Duration, tells bool) verdict.Alert {
-		return verdict.Alert{Alert: name, Severity: "warning", Object: object, Counts: true, Tells: tells, FiredAt: at(seconds), After: at(seconds - 82), Text: name + " says so"}
+		return verdict.Alert{Alert: name, Severity: "warning", Object: object, Counts: true, Tells: tells, FiredAt: at(seconds), PagedAt: at(seconds + 30),
+			After: at(seconds - 82), Text: name + " says so"}
 	}
 	rec := crash()
 	rec.Alerts = &verdict.Verdict{Sources: []string{"rules.yaml"}, Rules: 5, Judged: 3,

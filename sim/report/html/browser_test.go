@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios/words"
+	alerts "statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/report"
 	"statefulsim/sim/report/html/browser"
 )
@@ -93,6 +94,21 @@ func TestInBrowser(t *testing.T) {
 		b := open(t, browser, write(t, &Page{}))
 		b.parts(3, 3)
 		b.parts(1000, 112)
+	})
+	t.Run("alerts", func(t *testing.T) {
+		rec := *crash()
+		rec.Alerts = &alerts.Verdict{Rules: 3, NotJudged: []alerts.Rule{{Alert: "Busy", Metrics: []string{"node_load1"}}},
+			Failures: []alerts.Failure{{What: "mysql took no writes", Hurts: true}},
+			Fired: []alerts.Alert{{Alert: "Early", Counts: true, FiredAt: alerts.At(100 * time.Second)},
+				{Alert: "<b>Late", Object: "mysql-0", Counts: true, FiredAt: alerts.At(15 * time.Minute)}}}
+		b := open(t, browser, write(t, pageWith(&rec, crash())))
+		require.Contains(t, b.text("#told"), "Nobody was told that mysql took no writes. 1 of 3 rules could not be judged.")
+		require.Contains(t, b.text("#moments ol"), "Early fires.")
+		require.Contains(t, b.text("#later"), "<b>Late fires for mysql-0.")
+		require.Contains(t, b.text("#details"), "not judged: needs node_load1")
+		b.Does(`choose(1)`)
+		require.True(t, js[bool](b, `byId("told").hidden && !byId("later").firstChild`))
+		b.Quiet()
 	})
 	t.Run("hostile", func(t *testing.T) {
 		b := open(t, browser, write(t, pageWith(hostile(), small())))
