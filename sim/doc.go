@@ -9,6 +9,7 @@
 //	tui, sim/report, sim/battery, …          user interfaces: terminal, reports, the drills of `sim check`
 //	sim/session, sim/command                 change a run from any interface: commands, menus, undo, saving
 //	sim/story, sim/why, sim/explain, …       evaluate a Recording: lanes, states, causes, problems
+//	sim/alerts/…                             who would have been told: scrapes a Recording, evaluates rules, plays Alertmanager
 //	sim/drill                                judges the recovery from a disaster
 //	sim/explore                              draws scenarios, runs them in worker processes, shrinks those that fail
 //	sim                                      one run: steps, faults, clients, expectations, the Recording
@@ -70,6 +71,11 @@
 //
 // sim/story prepares a recording for display: lanes, scenes and causes. sim/narration puts it into words about the database: the moments that
 // matter, and the outcome. Every view shows these sentences and writes none of its own about what happened.
+//
+// # Alerts
+//
+// Nothing in a run knows of monitoring. sim/alerts derives the series from the recording afterwards, so rules change no trace. Since a rule
+// can wait longer than a run lasts, it may let the run go on (Options.Sequel). Viewers read only the result, Recording.Alerts.
 //
 // # Causes
 //
