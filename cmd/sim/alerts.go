@@ -13,7 +13,6 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
 	"statefulsim/sim/alerts"
-	"statefulsim/sim/alerts/verdict"
 )
 
 // alerting holds the flags about alerts, and the content of the files that they name.
@@ -137,6 +136,3 @@ func (a *alerting) words() (all []string) {
 	}
 	return all
 }
-
-// fails reports whether --alerts-must is given and not met.
-func (a *alerting) fails(v *verdict.Verdict) bool { return a.must && len(v.Untold()) > 0 }

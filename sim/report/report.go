@@ -124,6 +124,9 @@ func (p *page) result(word, remark string) {
 
 // remark returns what follows the word of an outcome.
 func remark(rec *sim.Recording, o *narration.Outcome) string {
+	if rec.Interrupted && rec.Virtual >= rec.Scenario.For && len(rec.Scenario.Alerts.Rules) > 0 {
+		return "interrupted after the run, while its alerts were judged"
+	}
 	if rec.Interrupted {
 		return "interrupted at " + words.Seconds(rec.Virtual) + " of " + words.Seconds(rec.Scenario.For)
 	}
