@@ -29,10 +29,13 @@ func (c *checking) compare(cmd *cobra.Command, manifests []string) error {
 	if c.wanted() {
 		return flagError(cmd, errors.New("--against reports what your change does, and --fix, --write and --patch make another one; run them without --against"))
 	}
+	if c.alerts.must {
+		return flagError(cmd, errors.New("--against judges no alerts, so --alerts-must could never fail; run sim check twice, once with each of the two flags"))
+	}
 	if c.worker {
 		return compareAsWorker(cmd.Context())
 	}
-	if c.alerts.named() || c.alerts.must {
+	if c.alerts.named() {
 		defer cmd.PrintErrln("warning: --against compares the drills and judges no alerts; run sim check without it to see who would be told")
 	}
 	comparison, err := c.comparison(cmd, manifests) // before signals are caught: nothing could interrupt a read

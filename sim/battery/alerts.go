@@ -25,8 +25,12 @@ type Alerts struct {
 	CannotFire   []verdict.Rule `json:"cannotFire"`
 	Always       []string       `json:"always,omitempty"` // alerts that fire before anything happens
 
-	Runs     []Told       `json:"runs"`    // those that hurt clients or leave something stuck
-	Healthy  []string     `json:"healthy"` // the drills of everyday work in which nothing failed
+	Runs     []Told       `json:"runs"`               // those that hurt clients or leave something stuck
+	Healthy  []string     `json:"healthy"`            // the drills of everyday work in which nothing failed
+	Harmless []string     `json:"harmless"`           // the other drills that hurt no client
+	Unknown  []string     `json:"unknown"`            // the other drills: the card does not know whether they hurt clients
+	Silent   []string     `json:"proposedSilentIn"`   // the drills of everyday work in which the proposed rules were tried
+	NotTried []string     `json:"notTried,omitempty"` // clauses: the blind spots that were not looked for
 	False    []FalseAlarm `json:"false"`
 	Blind    []BlindSpot  `json:"blindSpots"`
 	Proposed []Proposal   `json:"proposed"`
@@ -35,8 +39,9 @@ type Alerts struct {
 	Assumptions []string `json:"assumptions"`
 	Warnings    []string `json:"warnings,omitempty"`
 
-	files   []scenarios.AlertsFile
-	objects []scenarios.Manifest // with the PrometheusRules among them
+	unproven []string // the sets whose slow rollout did not end
+	files    []scenarios.AlertsFile
+	objects  []scenarios.Manifest // with the PrometheusRules among them
 }
 
 // Told says who was told of one run.
@@ -76,13 +81,15 @@ type BlindSpot struct {
 	at   scenarios.Pos
 }
 
-// Proposal is a rule that fired where nobody was told, and in no healthy drill.
+// Proposal is a rule that fired where nobody was told, and in no ordinary start, rollout or drain.
 type Proposal struct {
 	propose.Rule
-	Object   string  `json:"object"` // "StatefulSet mysql"
-	Tells    []Shown `json:"tells"`
-	Unrouted string  `json:"notPaged,omitempty"` // why the user's Alertmanager sends it to nobody
-	YAML     string  `json:"yaml"`               // an item of a group's rules
+	Object   string       `json:"object"` // "StatefulSet mysql"
+	Tells    []Shown      `json:"tells"`
+	Unrouted string       `json:"notPaged,omitempty"`         // why the user's Alertmanager sends it to nobody
+	Delay    verdict.Time `json:"pageDelaySeconds,omitempty"` // the longest that the user's Alertmanager holds it back
+	Start    verdict.Time `json:"podStartSeconds,omitempty"`  // it is silent in a rollout of pods that take this long; 0: their start does not matter
+	YAML     string       `json:"yaml"`                       // an item of a group's rules
 
 	about *subject
 }
@@ -140,6 +147,25 @@ func (t *Told) weight() int {
 	return 2
 }
 
+// blank reports whether the silence of the rules means nothing: some might have fired, and none was judged.
+func (a *Alerts) blank() bool { return a.Judged == 0 && len(a.NotJudged) > 0 }
+
+// doubt is what has to follow "nobody was told".
+func (a *Alerts) doubt() string {
+	if len(a.NotJudged) == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" (%d of %s not judged)", len(a.NotJudged), words.Count(a.Rules, "rule"))
+}
+
+// nobody says that no alert reached a person, as far as that is known.
+func (a *Alerts) nobody() string {
+	if a.blank() {
+		return "it is unknown whether anybody was told"
+	}
+	return "nobody was told"
+}
+
 // judge says in one sentence what came of so many drills.
 func (a *Alerts) judge(drills int) {
 	untold := len(a.drills(func(t *Told) bool { return t.Untold }))
@@ -147,13 +173,13 @@ func (a *Alerts) judge(drills int) {
 	late := len(a.drills(func(t *Told) bool { return t.Failure.Hurts && !t.Unknown && !t.Untold && t.Failure.Late }))
 	switch {
 	case untold > 0:
-		a.Verdict = fmt.Sprintf("%d of %d drills hurt clients and nobody was told", untold, drills)
+		a.Verdict = fmt.Sprintf("%d of %d drills hurt clients and %s", untold, drills, a.nobody())
 	case hurt == 0:
 		a.Verdict = "no drill is known to hurt clients"
 	default:
 		a.Verdict = "somebody was told of every drill that hurt clients"
 		if late > 0 {
-			a.Verdict += fmt.Sprintf(", of %d only when it was over", late)
+			a.Verdict += fmt.Sprintf(", but in %d of them only after the outage", late)
 		}
 	}
 	if n := len(a.False); n > 0 {
@@ -178,9 +204,9 @@ func (c *Card) heedAlerts() {
 	switch {
 	case a.Must && open != nil:
 		mark, c.Passed = "FAIL", false
-		told = "nobody was told of " + strings.Join(open, ", ") + "; " + told
+		told = a.nobody() + " of " + strings.Join(open, ", ") + a.doubt() + "; " + told
 	case untold != nil:
-		told += "; " + words.Count(len(untold), "drill") + words.Plural(len(untold), " hurts", " hurt") + " clients and nobody was told"
+		told += "; " + words.Count(len(untold), "drill") + words.Plural(len(untold), " hurts", " hurt") + " clients and " + a.nobody() + a.doubt()
 	}
 	c.Verdict = mark + "  " + told
 }

@@ -20,9 +20,9 @@ func (a *Alerts) suite() junit.Suite {
 		t := &a.Runs[i]
 		test := junit.Case{Class: "alerts." + t.Drill, Name: strings.TrimSpace(t.Drill + " " + t.Target)}
 		if a.Must && t.open() {
-			test.Failure = &junit.Failure{Message: t.sentence(), Text: a.remedies(t.Drill)}
+			test.Failure = &junit.Failure{Message: a.sentence(t), Text: a.remedies(t.Drill)}
 		} else {
-			test.Out = t.sentence()
+			test.Out = a.sentence(t)
 		}
 		s.Add(test)
 	}
@@ -39,18 +39,21 @@ func (a *Alerts) suite() junit.Suite {
 }
 
 // sentence says what failed and who was told.
-func (t *Told) sentence() string {
-	told := "nobody was told"
+func (a *Alerts) sentence(t *Told) string {
+	told, doubt := a.nobody(), ""
+	if t.Untold {
+		doubt = a.doubt()
+	}
 	switch f := &t.Failure; {
 	case f.PagedAfter != nil:
 		told = "somebody was paged after " + f.PagedAfter.String()
 	case t.Unknown:
 		told = "who is told is not simulated"
 	}
-	return strings.TrimPrefix(t.Failure.What+": "+told+" ("+t.note()+")", ": ")
+	return strings.TrimPrefix(t.Failure.What+": "+told+" ("+t.note()+")", ": ") + doubt
 }
 
-// remedies returns the proposed rules that tell of a drill.
+// remedies returns the proposed rules that catch a drill.
 func (a *Alerts) remedies(drill string) (yaml string) {
 	for i := range a.Proposed {
 		if r := &a.Proposed[i]; slices.ContainsFunc(r.Tells, func(s Shown) bool { return s.What == drill }) {
@@ -64,7 +67,7 @@ func (a *Alerts) remedies(drill string) (yaml string) {
 var (
 	untoldRule = sarif.Rule{ID: "alerts/untold", Level: sarif.Warning, Title: "A drill hurts clients and nobody is told.",
 		When: "A Service is down or writes are lost, and no alert that points at the database reaches a person.", Why: "Your users notice the failure before you do."}
-	blindRule = sarif.Rule{ID: "alerts/blind-spot", Level: sarif.Warning, Title: "No alert tells that a set is gone or a CronJob has stopped.",
+	blindRule = sarif.Rule{ID: "alerts/blind-spot", Level: sarif.Warning, Title: "No alert reports that a set is gone or a CronJob has stopped.",
 		When: "No judged rule fires when the set is scaled to zero or deleted, or when the CronJob no longer runs.", Why: "A comparison of series that do not exist has no result, so the usual rules stay silent."}
 	falseRule = sarif.Rule{ID: "alerts/false-alarm", Level: sarif.Note, Title: "An alert fires although nothing fails.",
 		When: "The alert fires in a start, a drain, a rollout or a node upgrade that harms no client.", Why: "People learn to ignore it."}
@@ -82,14 +85,14 @@ func (c *Card) alertFindings(in origin.Repository) (all []sarif.Finding) {
 		where, note := in.Locate(at)
 		message := []sarif.Paragraph{{Text: says + "."}, {Text: note}}
 		if yaml != "" {
-			message = append(message, sarif.Paragraph{Text: "This rule was tried, and tells of it:", Code: strings.TrimSuffix(yaml, "\n")})
+			message = append(message, sarif.Paragraph{Text: "This rule was tried, and catches it:", Code: strings.TrimSuffix(yaml, "\n")})
 		}
 		all = append(all, sarif.Finding{Rule: rule, Level: rule.Level, Message: message, At: where, About: about})
 		return &all[len(all)-1]
 	}
 	for _, t := range slices.DeleteFunc(a.worst(), func(t *Told) bool { return !t.open() }) {
 		s := c.blamed(t.result)
-		found := add(untoldRule, origin.Of(c.files, s.Manifest.Pos), trace.Name(s.Namespace, s.Name)+" "+t.Drill, "In the drill "+t.Drill+", "+t.sentence(), a.remedies(t.Drill))
+		found := add(untoldRule, origin.Of(c.files, s.Manifest.Pos), trace.Name(s.Namespace, s.Name)+" "+t.Drill, "In the drill "+t.Drill+", "+a.sentence(t), a.remedies(t.Drill))
 		if a.Must {
 			found.Level = sarif.Error
 		}

@@ -6,6 +6,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 	"unicode/utf8"
 
 	"github.com/stretchr/testify/require"
@@ -54,7 +55,7 @@ func TestUntoldUntilFixed(t *testing.T) {
 	files, o := mysqlWith(t, slowRules), Options{Drills: []string{"blackout"}}
 	c := alerted(t, files, scenarios.Alerts{}, o)
 	require.False(t, c.Passed)
-	require.Equal(t, "FAIL  nobody was told of blackout; all 2 drills passed", c.Verdict)
+	require.Equal(t, "FAIL  nobody was told of blackout (1 of 2 rules not judged); all 2 drills passed", c.Verdict)
 	require.Equal(t, everyday, c.Alerts.Healthy, "also those that were not chosen")
 	require.Equal(t, "PodsMissing", c.Alerts.Runs[0].Failure.Closest.Alert)
 	require.Equal(t, "HighLoad", c.Alerts.NotJudged[0].Alert)
@@ -135,13 +136,86 @@ func TestStoppedCronJob(t *testing.T) {
 
 func TestLostWritesHaveNoRule(t *testing.T) {
 	b := &Battery{base: &baseScenario{}}
-	told, is := b.toldOf(&Result{Drill: "node-cut", Verdict: Lost, Reason: "writes are lost"}, &verdict.Verdict{})
+	told, is := b.toldOf(&Result{Drill: "node-cut", Verdict: Lost, Reason: "writes are lost"}, &verdict.Verdict{}, 0)
 	require.True(t, is && told.Untold)
 	a := Alerts{Runs: []Told{told}}
-	require.Equal(t, []string{"no rule can tell of the writes that node-cut loses: lost writes have no metric"}, a.beyondRules())
+	require.Equal(t, []string{"no rule can report the writes that node-cut loses: lost writes have no metric"}, a.beyondRules())
 
-	told, _ = b.toldOf(&Result{Drill: "node-cut", Verdict: NotSimulated, Lost: 3}, &verdict.Verdict{Failures: []verdict.Failure{{Kind: verdict.LostWrites, Hurts: true}}})
+	told, _ = b.toldOf(&Result{Drill: "node-cut", Verdict: NotSimulated, Lost: 3}, &verdict.Verdict{Failures: []verdict.Failure{{Kind: verdict.LostWrites, Hurts: true}}}, 0)
 	require.True(t, told.Unknown && !told.Untold, "the card does not know that this would happen")
+}
+
+// A restart takes a lone pod away. That hurts clients, and still no proposed rule may fire in it, even if the pod starts slowly.
+func TestProposalsAreSilentInRolloutsThatHurt(t *testing.T) {
+	const lone = `apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec: {selector: {app: web}, ports: [{port: 80}]}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+        - {name: web, image: "nginx:1.27", readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 70}}
+`
+	check := func(manifest string) *Alerts {
+		files := &scenarios.Given{Files: []scenarios.GivenFile{{Name: "web.yaml", Data: []byte(manifest)}}}
+		return alerted(t, files, rulesFile("  - {alert: Many, expr: kube_statefulset_replicas > 9}\n"), Options{Drills: []string{"restart", "bad-update"}}).Alerts
+	}
+	a := check(lone)
+	require.NotContains(t, a.Healthy, "restart")
+	require.Contains(t, a.Silent, "restart")
+	require.Empty(t, a.unproven)
+	require.Equal(t, "WebNoPodReady", a.Proposed[0].Alert)
+	require.Equal(t, 5*time.Minute, a.Proposed[0].For.Duration())
+	require.Greater(t, a.Proposed[0].Start.Duration(), slower)
+	require.Empty(t, a.remedies("restart"))
+
+	a = check(strings.Replace(lone, "readinessProbe:", "livenessProbe: {tcpSocket: {port: 80}}, readinessProbe:", 1)) // it kills a slow pod
+	require.Equal(t, []string{"web"}, a.unproven)
+	require.Empty(t, a.remedies("bad-update"))
+	require.Contains(t, strings.Join(a.beyondRules(), "\n"), "could not complete a rollout")
+}
+
+func TestOutageThatOnlyTheCardSaw(t *testing.T) {
+	b, r := &Battery{base: &baseScenario{}}, &Result{Drill: "update", Verdict: Yes, Services: []Service{{Outage: 30, Share: 33}}}
+	told, is := b.toldOf(r, &verdict.Verdict{}, time.Minute)
+	require.True(t, is && told.Untold)
+	fired := verdict.Alert{Alert: "Down", Counts: true, FiredAt: verdict.At(90 * time.Second), PagedAt: verdict.At(2 * time.Minute)}
+	told, _ = b.toldOf(r, &verdict.Verdict{Fired: []verdict.Alert{fired}}, time.Minute)
+	require.False(t, told.Untold)
+	require.Equal(t, "30s", told.Failure.ToldAfter.String())
+}
+
+func TestRowsExplainThemselves(t *testing.T) {
+	hurt := &Result{Verdict: Yes, Services: []Service{{Outage: 30}}}
+	late := &Told{Drill: "node-lost", result: hurt, Failure: verdict.Failure{Kind: verdict.Outage, Hurts: true, What: "db served only a part of its data for 1m",
+		Until: verdict.At(time.Minute), ToldBy: "Slow", ToldAfter: verdict.At(85 * time.Second), Note: "Slow"}}
+	silent := &Told{Drill: "hang", Untold: true, result: hurt, Failure: verdict.Failure{Kind: verdict.Outage, Hurts: true, Until: verdict.At(31 * time.Second)}}
+	unknown := &Told{Drill: "shutdown", Unknown: true, result: &Result{Verdict: NotSimulated}, Failure: verdict.Failure{Hurts: true}}
+	a := &Alerts{Rules: 2, Judged: 1, NotJudged: []verdict.Rule{{}}}
+	cells := a.table([]*Told{late, silent, unknown})
+	require.Equal(t, [][]string{{"node-lost", "1m", "(1m25s)", "db served only a part of its data for 1m; Slow"}, {"hang", "31s", notSeen, ""}, {"shutdown", "?", "?", ""}}, cells[1:])
+	require.Len(t, a.legend(cells), 4)
+
+	a = &Alerts{Rules: 1, NotJudged: []verdict.Rule{{}}, Runs: []Told{*silent}, Healthy: []string{"start"}, Halved: &Halved{}}
+	a.judge(2)
+	require.Equal(t, "1 of 2 drills hurt clients and it is unknown whether anybody was told; 1 of 1 rule not judged", a.Verdict)
+	require.Equal(t, []string{"healthy drills: start", a.coverage(true)}, a.findings(true))
+}
+
+func TestEveryDrillIsNamed(t *testing.T) {
+	asked := []Service{{}}
+	a := &Alerts{Healthy: []string{"start"}, Runs: []Told{{Drill: "hang"}}}
+	a.takeOthers(&Card{Results: []Result{{Drill: "start", Verdict: Yes}, {Drill: "hang", Verdict: No}, {Drill: "dns", Verdict: Yes, Services: asked},
+		{Drill: "node-cut", Verdict: NotSimulated, Services: asked}}})
+	require.Equal(t, []string{"dns"}, a.Harmless)
+	require.Equal(t, []string{"node-cut"}, a.Unknown)
 }
 
 func TestWarningsOfRunsAreToldOnce(t *testing.T) {

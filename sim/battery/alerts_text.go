@@ -2,7 +2,6 @@ package battery
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"statefulsim/scenarios/words"
@@ -53,78 +52,51 @@ func (p page) told(a *Alerts) {
 			p.prose("    ", row[last])
 		}
 	}
-	p.prose("  ", a.legend(runs))
-}
-
-// table has a row for each run, below its head. The last column is prose.
-func (a *Alerts) table(runs []*Told) [][]string {
-	cells := [][]string{{"DRILL", "DOWN FOR", "TOLD AFTER", "PAGED AFTER", "FIRST ALERT, OR WHAT CAME CLOSEST"}}
-	for _, t := range runs {
-		r := row{drill: &Drill{ID: t.Drill}, runs: []*Result{t.result}}
-		cells = append(cells, []string{t.Drill, r.down(), t.after(t.Failure.ToldAfter), t.after(t.Failure.PagedAfter), t.note()})
+	for _, line := range a.legend(cells) {
+		p.prose("  ", line)
 	}
-	if a.Alertmanager != "" || slices.ContainsFunc(runs, func(t *Told) bool { return t.Untold && t.Failure.Told() }) {
-		return cells
-	}
-	for i := range cells { // Alertmanager's defaults have only added group_wait
-		cells[i] = slices.Delete(cells[i], 3, 4)
-	}
-	return cells
-}
-
-func (a *Alerts) legend(runs []*Told) string {
-	legend := fmt.Sprintf("a drill hurts clients if it loses writes or a Service is down for %s or more", words.Length(verdict.Threshold))
-	if slices.ContainsFunc(runs, func(t *Told) bool { return strings.HasPrefix(t.after(t.Failure.ToldAfter), "(") }) {
-		legend += "; a time in brackets came when it was over"
-	}
-	return legend
-}
-
-// after writes how long after the failure began something happened.
-func (t *Told) after(d *verdict.Time) string {
-	f := &t.Failure
-	switch {
-	case d == nil && t.Unknown:
-		return unsure
-	case d == nil:
-		return "never"
-	case f.Until != nil && f.From+*d > *f.Until:
-		return "(" + d.String() + ")"
-	}
-	return d.String()
-}
-
-// note names the first alert, or what came closest.
-func (t *Told) note() string {
-	notes := []string{t.Failure.Note}
-	if t.Lost && !strings.Contains(t.Failure.Note, "no metric") {
-		notes = append(notes, noMetric)
-	}
-	if t.Accepted != "" && t.Untold {
-		notes = append(notes, "accepted: "+t.Accepted)
-	}
-	return strings.Join(slices.DeleteFunc(notes, func(note string) bool { return note == "" }), "; ")
 }
 
 // findings has a line for everything that the table does not say.
 func (a *Alerts) findings(detailed bool) (lines []string) {
+	lines = a.others()
 	for _, spot := range a.Blind {
 		lines = append(lines, a.blindSpot(spot))
 	}
+	lines = append(lines, a.NotTried...)
 	for _, alarm := range a.False {
 		lines = append(lines, "false alarm: "+alarm.String())
 	}
-	if len(a.False) == 0 && len(a.Healthy) > 0 {
+	if len(a.False) == 0 && len(a.Healthy) > 0 && a.Judged > 0 {
 		lines = append(lines, "no false alarm in "+strings.Join(a.Healthy, ", "))
+	} else if len(a.Healthy) > 0 {
+		lines = append(lines, "healthy drills: "+strings.Join(a.Healthy, ", "))
+	}
+	if rest := without(everyday, a.Healthy); len(rest) > 0 && a.Judged > 0 {
+		lines = append(lines, "not searched for false alarms, because they did not run or were not harmless: "+strings.Join(rest, ", "))
 	}
 	for _, rule := range a.CannotFire {
 		lines = append(lines, rule.Alert+" can never fire: "+rule.Why)
 	}
-	lines = slices.Concat(lines, a.Warnings, a.Halved.findings())
+	lines = append(lines, a.Warnings...)
+	if a.Judged > 0 {
+		lines = append(lines, a.Halved.findings()...)
+	}
 	if detailed && len(a.Always) > 0 {
-		lines = append(lines, "always firing, so they tell nothing: "+strings.Join(a.Always, ", "))
+		lines = append(lines, "always firing, so they report nothing: "+strings.Join(a.Always, ", "))
 	}
 	return append(lines, a.coverage(detailed))
+}
+
+// others names the drills that are neither in the table nor healthy.
+func (a *Alerts) others() (lines []string) {
+	if len(a.Harmless) > 0 {
+		lines = append(lines, "too brief or harmless to need an alert: "+strings.Join(a.Harmless, ", "))
+	}
+	if len(a.Unknown) > 0 {
+		lines = append(lines, "not known to hurt clients, nor to be harmless: "+strings.Join(a.Unknown, ", "))
+	}
+	return lines
 }
 
 func (h *Halved) findings() []string {
@@ -134,18 +106,18 @@ func (h *Halved) findings() []string {
 	var changes []string
 	for i := range h.Sooner {
 		t := &h.Sooner[i]
-		changes = append(changes, t.Failure.ToldBy+" tells of "+t.Drill+" after "+t.Failure.ToldAfter.String())
+		changes = append(changes, t.Failure.ToldBy+" would catch "+t.Drill+" after "+t.Failure.ToldAfter.String())
 	}
 	if changes == nil {
-		changes = []string{"no drill is told sooner"}
+		changes = []string{"no drill would be caught sooner"}
 	}
 	for _, alarm := range h.False {
 		changes = append(changes, alarm.String())
 	}
 	if len(h.False) == 0 {
-		changes = append(changes, "there is no new false alarm")
+		changes = append(changes, "there would be no new false alarm")
 	}
-	return []string{"with each for: halved, " + strings.Join(changes, "; ")}
+	return []string{`if every "for" were half as long: ` + strings.Join(changes, "; ")}
 }
 
 func (a *Alerts) blindSpot(spot BlindSpot) string {
@@ -194,7 +166,7 @@ func notJudged(rule verdict.Rule) string {
 	return rule.Alert + " needs " + strings.Join(rule.Metrics, ", ")
 }
 
-// proposals writes the rules that were tried, and names the drills that none of them tells.
+// proposals writes the rules that were tried, and names the drills that none of them catches.
 func (p page) proposals(c *Card) {
 	a := c.Alerts
 	if a == nil || len(a.Proposed)+len(a.beyondRules()) == 0 {
@@ -223,25 +195,32 @@ func (r *Proposal) proof() string {
 			all = append(all, shown.What+" after "+shown.After.String())
 		}
 	}
-	text := "tried: " + r.Alert + " tells of " + strings.Join(all, ", ")
+	text := "tried: " + r.Alert + " catches " + strings.Join(all, ", ")
+	if r.Delay > 0 {
+		text += ", and your Alertmanager pages up to " + r.Delay.String() + " later"
+	}
 	if r.Unrouted != "" {
-		text += ", but pages nobody: " + r.Unrouted
+		text += ", but pages nobody until you change Alertmanager's configuration: " + r.Unrouted
+	}
+	if r.Start > 0 {
+		text += "; it stays silent in a rollout of pods that take " + r.Start.String() + " to become Ready, so raise its \"for\" if yours take longer"
 	}
 	return text
 }
 
-// quiet says where the proposed rules did not fire.
-func (a *Alerts) quiet() string {
-	return words.Plural(len(a.Proposed), "it is", "each is") + " silent in " + strings.Join(a.Healthy, ", ")
-}
-
-// beyondRules says of which drills no proposed rule tells.
+// beyondRules says which drills no proposed rule catches.
 func (a *Alerts) beyondRules() (lines []string) {
 	if ids := a.drills(func(t *Told) bool { return t.unheard() && !t.Cured && t.Failure.Kind != verdict.LostWrites }); ids != nil {
-		lines = append(lines, "no rule that sim tried tells of "+words.And(ids)+" and is silent in the healthy drills; a probe of the Service from outside may")
+		lines = append(lines, "sim found no rule that catches "+words.And(ids)+" and stays silent in ordinary rollouts and drains; try probing the Service from outside")
+		if a.unproven != nil {
+			lines = append(lines, "sim proposes no rule about the readiness or the exporters of "+words.And(a.unproven)+": it could not complete a rollout of pods that start "+words.Length(slower)+" later")
+		}
+	}
+	if ids := a.drills(func(t *Told) bool { return t.Untold && t.Failure.Told() }); ids != nil {
+		lines = append(lines, "your own alerts fire in "+words.And(ids)+" but page nobody; look at their routes, group_wait and keep_firing_for before you add a rule")
 	}
 	if ids := a.drills(func(t *Told) bool { return t.Lost }); ids != nil {
-		lines = append(lines, "no rule can tell of the writes that "+words.And(ids)+words.Plural(len(ids), " loses: ", " lose: ")+noMetric)
+		lines = append(lines, "no rule can report the writes that "+words.And(ids)+words.Plural(len(ids), " loses: ", " lose: ")+noMetric)
 	}
 	return lines
 }

@@ -12,7 +12,6 @@ import (
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/alerts/propose"
 	alerting "statefulsim/sim/alerts/rules"
-	"statefulsim/sim/alerts/scrape"
 	"statefulsim/sim/alerts/verdict"
 )
 
@@ -31,9 +30,11 @@ type Watching struct {
 type watch struct {
 	Watching
 
-	runs       []run // those of the battery, then the start and the everyday drills that it lacks, then those of blind spots
+	runs       []run // those of the battery, then the start and the everyday drills that it lacks, then slow rollouts and those of blind spots
 	spots      map[int]*spot
+	slow       map[int]rollout
 	candidates []candidate
+	notTried   []string                   // clauses about the blind spots that have no run
 	sets       map[*Battery]*alerting.Set // the candidates for each world, once they are read
 
 	asked []int // the runs that are to be judged
@@ -52,7 +53,8 @@ type Watched struct {
 	Verdict *verdict.Verdict      // of the user's rules
 	Halved  *verdict.Verdict      // of those with half their for, if that is wanted
 	Tried   map[int]verdict.Alert // the first alert of each candidate that fired
-	Close   []int                 // the candidates that one more scrape would have made fire
+	Close   []int                 // the candidates that came within their margin of firing
+	Start   verdict.Time          // of the slowest pod in a slow rollout that ended
 	Told    bool                  // of a CronJob that has stopped, which takes longer than a verdict looks
 }
 
@@ -66,7 +68,7 @@ func (b *Battery) Watch(o Watching) (bool, error) {
 	if !alerts.Wanted(s) || !b.starts() {
 		return alerts.Wanted(s), nil
 	}
-	b.watch = &watch{Watching: o, runs: slices.Clone(b.runs), spots: map[int]*spot{}, sets: map[*Battery]*alerting.Set{}, seen: map[int]*Result{}}
+	b.watch = &watch{Watching: o, runs: slices.Clone(b.runs), spots: map[int]*spot{}, slow: map[int]rollout{}, sets: map[*Battery]*alerting.Set{}, seen: map[int]*Result{}}
 	b.watchEveryday()
 	b.watchSets()
 	b.watchCronJobs()
@@ -99,7 +101,7 @@ func (b *Battery) apart() bool { return len(b.runs) > 0 && b.runs[0].in != b }
 // firstWatch is the number of the first task that judges alerts. All other tasks come before.
 func (b *Battery) firstWatch() int { return b.firstCure() + 1 + len(b.runs) }
 
-// watches are the numbers of the tasks that judge alerts, once all runs are made. Of a drill that hurts no client for certain, only the run in the
+// watches are the numbers of the tasks that judge alerts, once all runs are made. Of a failure that hurts no client for certain, only the run in the
 // card's row is judged.
 func (b *Battery) watches(results []Result) (tasks []int) {
 	w := b.watch
@@ -113,7 +115,7 @@ func (b *Battery) watches(results []Result) (tasks []int) {
 		if !wanted {
 			r := &c.Results[i+1]
 			row := rows[slices.IndexFunc(rows, func(row row) bool { return row.drill.ID == r.Drill })]
-			wanted = r.hurts() || r.healthy() || row.worst == r && (r.Verdict != Yes || r.mayHurt()) && !slices.ContainsFunc(row.runs, (*Result).hurts)
+			wanted = r.hurts() || slices.Contains(everyday, r.Drill) || row.worst == r && (r.Verdict != Yes || r.mayHurt()) && !slices.ContainsFunc(row.runs, (*Result).hurts)
 		}
 		if wanted {
 			w.asked, tasks = append(w.asked, i), append(tasks, b.firstWatch()+i)
@@ -150,7 +152,8 @@ func (b *Battery) judgeAlerts(ctx context.Context, which int) ([]Result, error) 
 		return nil, err
 	}
 	result := Result{Drill: r.drill.ID}
-	if which >= len(b.runs) && spot == nil { // the card does not have it
+	rollout, slow := w.slow[which]
+	if which >= len(b.runs) && spot == nil && !slow { // the card does not have it
 		result = r.in.measure(r, rec)
 	}
 	rec.Scenario.Alerts = w.Given
@@ -158,9 +161,13 @@ func (b *Battery) judgeAlerts(ctx context.Context, which int) ([]Result, error) 
 	if err != nil {
 		return nil, err
 	}
-	if spot != nil && spot.gap > 0 {
+	switch {
+	case slow:
+		result.Watched = &Watched{Start: verdict.Time(rollout.start(r, rec))}
+		err = w.tryCandidates(ctx, r, seen, result.Watched)
+	case spot != nil && spot.gap > 0:
 		result.Watched, err = w.later(ctx, spot, r, rec, seen)
-	} else {
+	default:
 		result.Watched, err = w.judge(ctx, r, seen)
 	}
 	if err == nil {
@@ -175,7 +182,7 @@ func (w *watch) judge(ctx context.Context, r *run, seen *alerts.Observation) (*W
 		return nil, err
 	}
 	own.Pending = nil // long, and each failure has the closest
-	is := &Watched{Verdict: own, Tried: map[int]verdict.Alert{}}
+	is := &Watched{Verdict: own}
 	if w.Halved && r.drill != &spotting {
 		halved := seen.Clusters[0].Rules.Map(func(rule *alerting.Rule) bool { rule.For /= 2; return true })
 		if is.Halved, err = seen.Judge(ctx, halved); err != nil {
@@ -185,16 +192,22 @@ func (w *watch) judge(ctx context.Context, r *run, seen *alerts.Observation) (*W
 	if !slices.Contains(everyday, r.drill.ID) && len(own.Failures) > 0 && !slices.ContainsFunc(own.Failures, func(f verdict.Failure) bool { return f.PagedAfter == nil }) {
 		return is, nil
 	}
+	return is, w.tryCandidates(ctx, r, seen, is)
+}
+
+// tryCandidates notes which candidates fire in a run, and which come close.
+func (w *watch) tryCandidates(ctx context.Context, r *run, seen *alerts.Observation, is *Watched) error {
+	is.Tried = map[int]verdict.Alert{}
 	if w.sets[r.in] == nil {
 		w.sets[r.in] = w.read(func(c *candidate) bool { return c.about.set == "" || slices.Contains(r.in.base.keys(), c.about.set) })
 	}
 	tried, err := seen.Judge(ctx, w.sets[r.in])
 	if err != nil {
-		return nil, err
+		return err
 	}
 	for _, a := range tried.Pending {
-		if a.For-a.PendingFor <= verdict.Time(scrape.Interval) {
-			is.Close = append(is.Close, candidateOf(a.Alert))
+		if i := candidateOf(a.Alert); a.For-a.PendingFor <= w.candidates[i].margin(r) {
+			is.Close = append(is.Close, i)
 		}
 	}
 	for _, a := range slices.Backward(tried.Fired) {
@@ -202,7 +215,7 @@ func (w *watch) judge(ctx context.Context, r *run, seen *alerts.Observation) (*W
 			is.Tried[i] = a
 		}
 	}
-	return is, nil
+	return nil
 }
 
 // read returns some candidates as rules. Each has its number behind its name, since several share one.

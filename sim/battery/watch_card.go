@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"statefulsim/sim/alerts/verdict"
 )
@@ -16,7 +17,7 @@ func (b *Battery) alerts(c *Card) *Alerts {
 		return nil
 	}
 	a := &Alerts{Must: w.Must, Runs: []Told{}, Healthy: []string{}, False: []FalseAlarm{}, Blind: []BlindSpot{}, Proposed: []Proposal{},
-		files: w.Given.Rules, objects: b.base.Others}
+		Silent: []string{}, NotTried: w.notTried, files: w.Given.Rules, objects: b.base.Others}
 	gaps, healthy := map[int]*Told{}, []int{} // by their numbers in the watch
 	var numbers []int
 	for _, i := range w.asked {
@@ -29,12 +30,12 @@ func (b *Battery) alerts(c *Card) *Alerts {
 		case s != nil && s.missed(w.seen[i].Watched):
 			a.takeSpot(s)
 			gaps[i] = nil
-		case s != nil:
+		case s != nil, r.Drill == slowRestart.ID:
 		case r.healthy():
 			a.Healthy, a.False = withNew(a.Healthy, r.Drill), withFalse(a.False, r.Drill, v.False)
 			healthy = append(healthy, i)
 		case i < len(b.runs):
-			if t, is := b.toldOf(r, v); is {
+			if t, is := b.toldOf(r, v, w.runs[i].at); is {
 				a.Runs, numbers = append(a.Runs, t), append(numbers, i)
 			}
 		}
@@ -45,12 +46,28 @@ func (b *Battery) alerts(c *Card) *Alerts {
 		}
 	}
 	slices.SortFunc(a.Healthy, asEveryday)
-	a.propose(w, gaps, healthy)
+	a.takeOthers(c)
+	a.propose(w, gaps, a.quietRuns(w))
 	a.takeAssumptions(w, w.seen[len(b.runs)].Watched.Verdict)
 	if w.Halved {
 		b.halve(a, numbers, healthy)
 	}
 	return a
+}
+
+// takeOthers sorts the drills of the card that have no row and are not healthy.
+func (a *Alerts) takeOthers(c *Card) {
+	named := slices.Concat(a.Healthy, a.drills(func(*Told) bool { return true }))
+	a.Harmless, a.Unknown = []string{}, []string{}
+	for _, row := range c.rows() {
+		switch {
+		case slices.Contains(named, row.drill.ID):
+		case row.down() == unsure || row.lost() == unsure:
+			a.Unknown = append(a.Unknown, row.drill.ID)
+		default:
+			a.Harmless = append(a.Harmless, row.drill.ID)
+		}
+	}
 }
 
 // ofOneRun finds what a warning cannot keep on a card: the time in its run, and a line in the manifests as a worker has them.
@@ -114,7 +131,7 @@ func (b *Battery) halve(a *Alerts, numbers, healthy []int) {
 	worst := a.worst()
 	for n, i := range numbers {
 		was := &a.Runs[n]
-		is, _ := b.toldOf(was.result, b.watch.seen[i].Watched.Halved)
+		is, _ := b.toldOf(was.result, b.watch.seen[i].Watched.Halved, b.watch.runs[i].at)
 		if after, before := is.Failure.ToldAfter, was.Failure.ToldAfter; slices.Contains(worst, was) && after != nil && (before == nil || *after < *before) {
 			h.Sooner = append(h.Sooner, is)
 		}
@@ -146,13 +163,16 @@ func (a *Alerts) takeSpot(s *spot) {
 
 // toldOf says who was told of a run; false if nothing failed in it. The card decides whether clients were hurt, since it knows which of the simulated
 // figures hold for the user's software.
-func (b *Battery) toldOf(r *Result, v *verdict.Verdict) (Told, bool) {
+func (b *Battery) toldOf(r *Result, v *verdict.Verdict, began time.Duration) (Told, bool) {
 	failures := v.Hurt()
 	if len(failures) == 0 && r.loses() { // as the software's documentation says
 		failures = []verdict.Failure{{Kind: verdict.LostWrites, What: r.Reason, Hurts: true, Unsaid: true}}
 	}
 	if len(failures) == 0 {
 		failures = v.Failures
+	}
+	if len(failures) == 0 && r.hurts() {
+		failures = []verdict.Failure{scattered(r, v, verdict.Time(began))}
 	}
 	if len(failures) == 0 {
 		return Told{}, false
@@ -166,6 +186,25 @@ func (b *Battery) toldOf(r *Result, v *verdict.Verdict) (Told, bool) {
 		t.Accepted = cmp.Or(t.Accepted, r.Accepted)
 	}
 	return t, true
+}
+
+// scattered returns the outage of a run in which only the card saw one, as when one part of the data is away after another. Nothing else happens in
+// a drill, so any alert in it is about that.
+func scattered(r *Result, v *verdict.Verdict, began verdict.Time) verdict.Failure {
+	seconds, _ := r.down()
+	f := verdict.Failure{Kind: verdict.Outage, What: "requests failed for " + inWords(seconds), Hurts: true, From: began, Note: "no alert fired"}
+	for _, a := range v.Fired {
+		if !a.Counts || *a.FiredAt < began {
+			continue
+		}
+		if !f.Told() {
+			f.ToldBy, f.ToldAfter, f.Note = a.Alert, new(*a.FiredAt-began), a.Alert
+		}
+		if a.PagedAt != nil && (f.PagedAfter == nil || *a.PagedAt-began < *f.PagedAfter) {
+			f.PagedBy, f.PagedAfter = a.Alert, new(*a.PagedAt-began)
+		}
+	}
+	return f
 }
 
 // toldLater orders failures by how long nobody knew of them. Of two that stay unknown, the one that a rule could tell is last.
@@ -191,7 +230,11 @@ func toldLater(x, y verdict.Failure) int {
 // assumed returns the assumptions in the form of the card's own.
 func (a *Alerts) assumed() (clauses []string) {
 	for _, sentence := range a.Assumptions {
-		clauses = append(clauses, "alerts: "+strings.TrimSuffix(sentence, "."))
+		if first, rest, _ := strings.Cut(sentence, " "); slices.Contains([]string{"The", "A", "An", "Every", "Each", "All", "No"}, first) { // others are names
+			sentence = strings.ToLower(first) + " " + rest
+		}
+		sentence = strings.ReplaceAll(sentence, ". Only ", "; only ")
+		clauses = append(clauses, "for alerts, "+strings.TrimSuffix(sentence, "."))
 	}
 	return clauses
 }

@@ -10,14 +10,17 @@ import (
 )
 
 // propose chooses among the candidates. gaps has the runs of which nobody was told, with nil for a blind spot.
-func (a *Alerts) propose(w *watch, gaps map[int]*Told, healthy []int) {
+func (a *Alerts) propose(w *watch, gaps map[int]*Told, quiet []int) {
 	trials := make([]propose.Trial, len(w.candidates))
 	for n := range trials {
-		trials[n] = w.trial(n, gaps, healthy)
+		trials[n] = w.trial(n, gaps, quiet)
 	}
 	for _, n := range propose.Choose(trials) {
 		c := w.candidates[n]
 		p := Proposal{Rule: c.Rule, Object: c.about.title, YAML: c.YAML(), about: c.about}
+		if c.SeesStarts {
+			p.Start = w.startOf(c.about)
+		}
 		for _, i := range w.asked {
 			after, tells := trials[n].Tells[i]
 			if !tells {
@@ -29,7 +32,11 @@ func (a *Alerts) propose(w *watch, gaps map[int]*Told, healthy []int) {
 			} else {
 				p.show(w.spots[i].name, after)
 			}
-			p.Unrouted = cmp.Or(p.Unrouted, w.seen[i].Watched.Tried[n].NotPaged)
+			alert := w.seen[i].Watched.Tried[n]
+			p.Unrouted = cmp.Or(p.Unrouted, alert.NotPaged)
+			if a.Alertmanager != "" && alert.PagedAt != nil {
+				p.Delay = max(p.Delay, *alert.PagedAt-*alert.FiredAt)
+			}
 		}
 		slices.SortStableFunc(p.Tells, func(x, y Shown) int { return cmp.Compare(x.After, y.After) })
 		a.Proposed = append(a.Proposed, p)
@@ -37,12 +44,12 @@ func (a *Alerts) propose(w *watch, gaps map[int]*Told, healthy []int) {
 }
 
 // trial says what a candidate did. A blind spot is told only by the rule that is made for it: another one may fire while the pods end, and fall silent then.
-func (w *watch) trial(n int, gaps map[int]*Told, healthy []int) propose.Trial {
+func (w *watch) trial(n int, gaps map[int]*Told, quiet []int) propose.Trial {
 	c := &w.candidates[n]
 	t := propose.Trial{Tells: map[int]time.Duration{}}
-	t.Noisy = slices.ContainsFunc(healthy, func(i int) bool {
+	t.Noisy = c.SeesStarts && w.startOf(c.about) == 0 || slices.ContainsFunc(quiet, func(i int) bool {
 		seen := w.seen[i].Watched
-		return seen.Tried[n].FiredAt != nil || slices.Contains(seen.Close, n) // with another phase of the scrapes it would fire
+		return seen.Tried[n].FiredAt != nil || slices.Contains(seen.Close, n) // with another phase of the scrapes, or slower pods, it would fire
 	})
 	for i, told := range gaps {
 		alert, began := w.seen[i].Watched.Tried[n], w.runs[i].at

@@ -46,7 +46,7 @@ func namespaceAsWritten(m scenarios.Manifest) string {
 // spot is a failure that no manifest prevents, so it is no drill. Somebody should still be told.
 type spot struct {
 	about *subject
-	name  string        // behind "tells of": "scaling mysql to zero"
+	name  string        // behind "catches": "scaling mysql to zero"
 	state string        // behind the object's name: "scaled to zero"
 	gap   time.Duration // the longest between two Jobs of a CronJob; 0 for a set
 }
@@ -59,7 +59,7 @@ func (w *watch) probe(in *Battery, s *spot, length time.Duration, steps ...strin
 	w.runs = append(w.runs, run{in: in, drill: &spotting, steps: steps, at: in.began, length: length, patience: time.Minute})
 }
 
-// watchSets adds the candidates for each set, and the runs in which it is scaled to zero or deleted. An operator would undo both.
+// watchSets adds the candidates for each set, its slow rollout, and the runs in which it is scaled to zero or deleted. An operator would undo those two.
 func (b *Battery) watchSets() {
 	w := b.watch
 	for _, t := range eachSet(b) {
@@ -73,7 +73,17 @@ func (b *Battery) watchSets() {
 			w.candidates = append(w.candidates, candidate{rule, about, false})
 		}
 		w.candidates = append(w.candidates, candidate{propose.Gone(about.Object), about, true})
-		if in := b.worldOf(t.set); t.set.Operated() == nil && (in != b || !b.apart()) {
+		in := b.worldOf(t.set)
+		played := in != b || !b.apart()
+		if played {
+			w.rollSlowly(in, t, about)
+		}
+		switch {
+		case t.set.Operated() != nil:
+			w.notTried = append(w.notTried, "not tried: whether an alert fires when "+t.name+" is scaled to zero or deleted, because its operator manages the pods")
+		case !played:
+			w.notTried = append(w.notTried, "not tried: whether an alert fires when "+t.name+" is scaled to zero or deleted")
+		default:
 			w.probe(in, &spot{about: about, name: "scaling " + t.name + " to zero", state: "scaled to zero"}, blip, in.kubectl(0, t, scaleTo(t.set, 0)))
 			w.probe(in, &spot{about: about, name: "deleting " + t.name, state: "deleted"}, blip, in.kubectl(0, t, "delete statefulset "+t.what+" --wait=false"))
 		}

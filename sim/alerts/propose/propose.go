@@ -21,6 +21,9 @@ type Rule struct {
 	Severity string       `json:"severity"`
 	Summary  string       `json:"summary"`
 
+	// SeesStarts says that the expression can hold while a pod starts, so a slower start brings the rule closer to firing.
+	SeesStarts bool `json:"-"`
+
 	labels [][2]string // that the expression does not yield
 }
 
@@ -45,14 +48,15 @@ var health = []string{"mysql_up", "pg_up", "cnpg_collector_up", "redis_up", "mon
 func ForSet(s Set) (all []Rule) {
 	add := func(suffix, severity, summary, expr string, waits ...time.Duration) {
 		for _, wait := range waits {
-			all = append(all, Rule{Alert: s.title() + suffix, Expr: expr, For: verdict.Time(wait), Severity: severity, Summary: summary})
+			all = append(all, Rule{Alert: s.title() + suffix, Expr: expr, For: verdict.Time(wait), Severity: severity, Summary: summary,
+				SeesStarts: suffix != "VolumeFull" && suffix != "NodeDown"})
 		}
 	}
 	const m = time.Minute
 	set, pods := s.selector("statefulset", "=", s.Name), s.selector("pod", "=~", regexp.QuoteMeta(s.Name)+"-[0-9]+")
-	add("ExporterDown", "critical", "Prometheus cannot reach the exporter in {{ $labels.pod }}.", "up"+pods+" == 0", m, 2*m)
+	add("ExporterDown", "critical", "Prometheus cannot reach the exporter in {{ $labels.pod }}.", "up"+pods+" == 0", 2*m, 5*m)
 	for _, metric := range health {
-		add("NotAnswering", "critical", "The database in {{ $labels.pod }} does not answer its exporter.", metric+pods+" == 0", m, 2*m)
+		add("NotAnswering", "critical", "The database in {{ $labels.pod }} does not answer its exporter.", metric+pods+" == 0", 2*m, 5*m)
 	}
 	if len(s.Claims) > 0 {
 		claims := s.selector("persistentvolumeclaim", "=~", s.claims())
@@ -64,7 +68,7 @@ func ForSet(s Set) (all []Rule) {
 	add("NodeDown", "critical", "The node of {{ $labels.pod }} does not answer.",
 		"kube_pod_info"+pods+"\nand on (node) up{job=\"kubelet\"} == 0", m, 2*m)
 	if s.Replicas > 1 {
-		add("PodNotReady", "warning", "A pod of "+s.Name+" is missing or not Ready.", ready+"\n< kube_statefulset_replicas", m, 2*m, 5*m, 10*m)
+		add("PodNotReady", "warning", "A pod of "+s.Name+" is missing or not Ready.", ready+"\n< kube_statefulset_replicas", 5*m, 10*m, 15*m)
 	}
 	return all
 }
