@@ -49,7 +49,10 @@ func (t *Told) down() (cell, why string) {
 	}
 	length := *f.Until - f.From
 	if off := length.Duration().Seconds() - seconds; max(off, -off) >= verdict.Threshold.Seconds() {
-		return length.String(), f.What + "; "
+		if !strings.Contains(f.What, length.String()) { // several outages in a row
+			why = "on and off; "
+		}
+		return length.String(), why + f.What + "; "
 	}
 	return length.String() + t.result.shareInWords(), ""
 }
