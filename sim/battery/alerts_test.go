@@ -202,6 +202,7 @@ func TestRowsExplainThemselves(t *testing.T) {
 	cells := a.table([]*Told{late, silent, unknown})
 	require.Equal(t, [][]string{{"node-lost", "1m", "(1m25s)", "db served only a part of its data for 1m; Slow"}, {"hang", "31s", notSeen, ""}, {"shutdown", "?", "?", ""}}, cells[1:])
 	require.Len(t, a.legend(cells), 4)
+	require.Equal(t, "pending only for a moment, needs 15 min", (&verdict.Alert{For: verdict.Time(15 * time.Minute)}).Progress())
 
 	a = &Alerts{Rules: 1, NotJudged: []verdict.Rule{{}}, Runs: []Told{*silent}, Healthy: []string{"start"}, Halved: &Halved{}}
 	a.judge(2)

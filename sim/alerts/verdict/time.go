@@ -53,5 +53,8 @@ func (a *Alert) Progress() string {
 	in := func(t Time) string {
 		return strconv.FormatFloat(math.Floor(float64(t)*10/float64(unit))/10, 'f', -1, 64)
 	}
+	if in(a.PendingFor) == "0" { // one evaluation saw it
+		return "pending only for a moment, needs " + in(a.For) + name
+	}
 	return "pending " + in(a.PendingFor) + " of " + in(a.For) + name
 }
