@@ -150,7 +150,7 @@ func (d *drilling) one(ctx context.Context, out io.Writer, s *scenarios.Scenario
 	}
 	r := drill.Judge(rec)
 	if d.alerts.must {
-		r.MustTell()
+		r.MustPage()
 	}
 	if err := d.write(out, r, rec); err != nil || r.Passed || d.format != "text" || len(why.At(rec, rec.Virtual)) == 0 {
 		return r.Passed, err

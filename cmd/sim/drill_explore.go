@@ -50,7 +50,7 @@ func (d *drilling) strikeAll(ctx context.Context, out io.Writer, s *scenarios.Sc
 			return err
 		}
 		if d.alerts.must {
-			strike.Report.MustTell()
+			strike.Report.MustPage()
 		}
 		found = append(found, strike)
 		progressLine(fmt.Sprintf("%d of %d moments", len(found), strikes.Len()))
@@ -130,9 +130,9 @@ func (d *drilling) tell(out io.Writer, s *scenarios.Scenario, strikes *explore.S
 		line("  %s", stop.Error)
 		show(fmt.Sprintf("runbook-%d", i+1), stop.Strikes[0])
 	}
-	if w.Untold != nil {
-		line("\nThe first disaster of which nobody is told")
-		show("untold", w.Untold)
+	if w.Unpaged != nil {
+		line("\nThe first disaster that pages nobody")
+		show("unpaged", w.Unpaged)
 	}
 	if len(w.Unserved) > 0 {
 		line("\nThe runbook completes but leaves clients unserved after %s", words.Count(len(w.Unserved), "disaster"))

@@ -58,7 +58,7 @@ same way count as one finding. The shortest sequence of each finding is saved as
 a scenario file that replays it.
 
 With --alerts, sim counts the seeds in which clients were hurt and nobody was
-told. With --alerts-must these are findings too.
+paged. With --alerts-must these are findings too.
 
 The exit code is 0 if nothing broke and 1 if something did. It is 3 if a run was
 not repeatable, which is a bug in sim.`,

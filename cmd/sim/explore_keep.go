@@ -97,7 +97,7 @@ func (e *exploration) replay(r *explore.Result) string {
 	if e.options.Bug != "" {
 		command = append(command, "--bug", e.options.Bug)
 	}
-	if k.Invariant == explore.SomebodyTold {
+	if k.Invariant == explore.SomebodyPaged {
 		command = append(command, "--alerts-must")
 	}
 	if e.alerts.alertmanager != "" { // the file has the rules, but not this

@@ -39,7 +39,7 @@ func tellFound(out io.Writer, head string, s explore.Summary, replay func(*explo
 	if told := s.Alerts.Answer("seed"); told != "" {
 		_ = prose(&page, "Alerts: ", told) // a buffer takes every write
 		if r := s.Alerts.First; r != nil && r.Verdict == explore.Passed {
-			_ = prose(&page, "  ", harmless(fmt.Sprintf("seed %d: %s", r.Seed, r.Alerts.Untold)))
+			_ = prose(&page, "  ", harmless(fmt.Sprintf("seed %d: %s", r.Seed, r.Alerts.Unpaged)))
 			fmt.Fprintln(&page, "  to shrink and save such seeds, add --alerts-must")
 		}
 	}

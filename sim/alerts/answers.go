@@ -91,6 +91,9 @@ func (a *answers) Paged(object string) (time.Duration, error) {
 func (a *answers) longest(object string, wait func(verdict.Failure) *verdict.Time) (time.Duration, error) {
 	longest, reason := time.Duration(-1), ""
 	for _, f := range a.failuresOf(object) {
+		if f.Unknown {
+			return 0, fmt.Errorf("it is unknown whether anybody was told that %s: %s", f.What, f.Note)
+		}
 		took := condition.Never
 		if t := wait(f); t != nil {
 			took = t.Duration()
@@ -131,7 +134,7 @@ func (a *answers) Pending(name string) (bool, error) {
 func (a *answers) silent(name string) error {
 	is := func(r verdict.Rule) bool { return r.Alert == name }
 	if at := slices.IndexFunc(a.NotJudged, is); at >= 0 {
-		return fmt.Errorf("%s was not judged: it needs %s", name, strings.Join(a.NotJudged[at].Metrics, ", "))
+		return fmt.Errorf("%s was not judged: %s", name, a.NotJudged[at].Reason())
 	}
 	if at := slices.IndexFunc(a.CannotFire, is); at >= 0 {
 		a.reasons = append(a.reasons, name+" can never fire: "+a.CannotFire[at].Why)

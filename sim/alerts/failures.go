@@ -38,7 +38,7 @@ func (o *Observation) findFailures() []*failure {
 		all = append(all, slices.DeleteFunc(found, func(f *failure) bool { return o.intended(f, all) })...)
 	}
 	for _, f := range all {
-		f.subject = subjectOf(o.of(f.cluster), f)
+		f.subject = subjectOf(o.in(f.cluster), f)
 		f.unwatched = slices.ContainsFunc(o.in(f.cluster).feed.Away, func(away scrape.Period) bool {
 			return away.From <= f.from+unnoticed && away.Until > f.from+verdict.Threshold && away.Until > o.steady
 		})
@@ -147,12 +147,15 @@ func (o *Observation) withoutPrimary(outages []*failure) (all []*failure) {
 	return all
 }
 
-// lasting words how long a period lasts: "for 54s", "for good".
-func lasting(s span) string {
+// wentDown is said of a pod or a node whose failure does not end.
+const wentDown = "went down and did not come back"
+
+// lasting words a state with its length, "was down for 54s". For a period without an end it returns endless.
+func lasting(s span, state, endless string) string {
 	if s.until == forever {
-		return "for good"
+		return endless
 	}
-	return "for " + verdict.Time(s.until-s.from).String()
+	return state + " for " + verdict.Time(s.until-s.from).String()
 }
 
 // orForever reads an end of a recording's period, where 0 means that there was none.

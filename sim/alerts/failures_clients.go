@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
+	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/invariants"
@@ -93,7 +94,7 @@ func (o *Observation) outages() (all []*failure) {
 		f.until, parts[f] = max(f.until, g.until), append(parts[f], g)
 	}
 	for _, f := range all {
-		f.hurts, f.what = true, f.object+" "+o.denied(parts[f])
+		f.hurts, f.what = true, o.denied(f.object, parts[f])
 	}
 	return all
 }
@@ -106,25 +107,48 @@ func (o *Observation) stepNear(success time.Duration) time.Duration {
 	return 0
 }
 
-// denied words the gaps of an outage: "took no writes for 54s".
-func (o *Observation) denied(gaps []gap) string {
-	what := "served only a part of its data"
+// denied words the gaps of an outage of a set: "mysql took no writes for 54s".
+func (o *Observation) denied(set string, gaps []gap) string {
+	what, endless, cannot := "served only a part of its data", "stopped serving a part of its data", ""
 	if whole := slices.DeleteFunc(slices.Clone(gaps), func(g gap) bool { return g.part != "" }); len(whole) > 0 {
-		gaps, what = whole, "served no reads"
+		gaps, what, endless, cannot = whole, "served no reads", "stopped serving reads", "read from "
 		if writers := slices.DeleteFunc(slices.Clone(whole), func(g gap) bool { return !o.rec.Scenario.Clients[g.client].Writes }); len(writers) > 0 {
-			gaps, what = writers, "took no writes"
+			gaps, what, endless, cannot = writers, "took no writes", "stopped taking writes", "write to "
 		}
+	}
+	if g := slices.MaxFunc(gaps, func(a, b gap) int { return byLength(a.span, b.span) }); cannot != "" && o.othersServed(g) {
+		client := "the client " + words.Quoted(o.rec.Scenario.Clients[g.client].Name)
+		return client + " " + lasting(g.span, "could not "+cannot+set, "could no longer "+cannot+set)
 	}
 	var periods []span
 	for _, g := range gaps {
 		periods = append(periods, g.span)
 	}
-	periods = joined(periods)
-	longest := slices.MaxFunc(periods, func(a, b span) int { return cmp.Compare(a.until-a.from, b.until-b.from) })
-	if len(periods) > 1 {
-		return fmt.Sprintf("%s %d times, once %s", what, len(periods), lasting(longest))
+	if periods = joined(periods); len(periods) > 1 {
+		what = fmt.Sprintf("%s %d times, once", what, len(periods))
 	}
-	return what + " " + lasting(longest)
+	return set + " " + lasting(slices.MaxFunc(periods, byLength), what, endless+" and did not recover")
+}
+
+func byLength(a, b span) int { return cmp.Compare(a.until-a.from, b.until-b.from) }
+
+// othersServed reports whether the set of a gap did the same for another client meanwhile. Clients notice the ends of an outage a little apart.
+func (o *Observation) othersServed(g gap) bool {
+	const margin = verdict.Threshold / 3
+	clients := o.rec.Scenario.Clients
+	cluster, set := o.usedBy(g)
+	for other := range clients {
+		at := slices.IndexFunc(o.whole.Requests, func(r sim.Request) bool {
+			return r.Client == other && r.Outcome == invariants.Acknowledged && r.From > g.from+margin && r.Until < g.until-margin
+		})
+		if at < 0 || other == g.client || clients[other].Writes != clients[g.client].Writes {
+			continue
+		}
+		if c, s := o.usedBy(gap{client: other, span: span{o.whole.Requests[at].Until, g.until}}); c == cluster && s == set {
+			return true
+		}
+	}
+	return false
 }
 
 // usedBy returns the set that a client used before a gap, as events name it. Without any it returns the client's Service.

@@ -47,7 +47,7 @@ func (o *Observation) setsDown(rec *sim.Recording) (all []*failure) {
 	for at, view := range samples(rec) {
 		c.count(at, view)
 	}
-	pods := map[*failure][]string{}
+	pods, served := map[*failure][]string{}, map[*failure]bool{}
 	for _, a := range c.all {
 		if a.until-a.from-a.ending <= c.start[a.set]+unnoticed || a.first && a.until-a.from < longestStart {
 			continue
@@ -59,22 +59,28 @@ func (o *Observation) setsDown(rec *sim.Recording) (all []*failure) {
 			all = append(all, f)
 		}
 		_, pod := trace.SplitName(a.pod)
-		f.until, pods[f] = max(f.until, a.until), story.Union(pods[f], []string{pod})
+		if a.until == forever && f.until != forever { // those that came back are not named beside one that did not
+			pods[f], served[f] = nil, false
+		}
+		if f.until = max(f.until, a.until); f.until != forever || a.until == forever {
+			pods[f], served[f] = story.Union(pods[f], []string{pod}), served[f] || !a.first
+		}
 	}
 	for _, f := range all {
-		f.what = podsWere(pods[f], f.object) + " not Ready " + lasting(f.span)
+		endless := wentDown
+		if !served[f] {
+			endless = "never became Ready"
+		}
+		f.what = podsOf(pods[f], f.object) + " " + lasting(f.span, words.Plural(len(pods[f]), "was", "were")+" not Ready", endless)
 	}
 	return append(all, o.gone(rec, c.wanted)...)
 }
 
-func podsWere(pods []string, set string) string {
-	switch {
-	case len(pods) == 1:
-		return pods[0] + " was"
-	case len(pods) <= 3:
-		return words.And(pods) + " were"
+func podsOf(pods []string, set string) string {
+	if len(pods) <= 3 {
+		return words.And(pods)
 	}
-	return words.Count(len(pods), "pod") + " of " + set + " were"
+	return words.Count(len(pods), "pod") + " of " + set
 }
 
 func (c *census) count(at time.Duration, view *store.View) {
@@ -153,7 +159,7 @@ func (o *Observation) nodesDown(s *story.Story) (all []*failure) {
 			node, exists := store.Get[*corev1.Node](viewAt(s.Rec, d.from), "", lane.Name)
 			planned := (exists && node.Spec.Unschedulable || d.from == lane.Spans[0].From) && d.until-d.from < aftermath
 			if d.from = o.causeOf(d.from, noticedWithin); !planned && d.until-d.from > unnoticed {
-				all = append(all, &failure{kind: verdict.NodeDown, object: lane.Name, span: d, what: nodeWord(lane.Name) + " was down " + lasting(d)})
+				all = append(all, &failure{kind: verdict.NodeDown, object: lane.Name, span: d, what: nodeWord(lane.Name) + " " + lasting(d, "was down", wentDown)})
 			}
 		}
 	}

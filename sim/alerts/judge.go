@@ -32,7 +32,8 @@ func (o *Observation) Judge(ctx context.Context, set *rules.Set) (*verdict.Verdi
 		found := o.alertsOf(p, result.Episodes)
 		o.page(v, p, found)
 		all, sorted = append(all, found...), append(sorted, s)
-		v.Assumptions = append(v.Assumptions, p.feed.Assumptions...)
+		v.Assumptions = slices.Concat(v.Assumptions, p.feed.Assumptions, p.feed.Assumes(s.Judged.Wants))
+		v.Warnings = append(v.Warnings, p.feed.Warnings...)
 		for _, f := range result.Failures {
 			v.Warnings = append(v.Warnings, fmt.Sprintf("%s fails at %s, as it would in Prometheus: %s.", sim.InCluster(f.Rule.Name(), p.Cluster), verdict.Time(f.At), f.What))
 		}
@@ -42,6 +43,7 @@ func (o *Observation) Judge(ctx context.Context, set *rules.Set) (*verdict.Verdi
 	}
 	o.listRules(v, sorted)
 	o.tell(v, all)
+	o.doubt(v, sorted)
 	for _, a := range v.Pending {
 		if a.ResolvedAt == nil {
 			v.Assumptions = append(v.Assumptions, a.Alert+" is still pending at "+v.Until.String()+", and may fire later.")
@@ -50,6 +52,19 @@ func (o *Observation) Judge(ctx context.Context, set *rules.Set) (*verdict.Verdi
 	v.Assumptions, v.Warnings = once(v.Assumptions), once(v.Warnings)
 	slices.SortStableFunc(v.Pages, func(a, b verdict.Page) int { return cmp.Compare(a.At, b.At) })
 	return v, nil
+}
+
+// doubt marks the failures about which the silence of the judged rules says nothing, because none of them is about the failure.
+func (o *Observation) doubt(v *verdict.Verdict, sorted []rules.Sorted) {
+	for i, f := range o.failures {
+		is, p := &v.Failures[i], o.in(f.cluster)
+		if len(v.NotJudged) == 0 || is.Told() || is.Closest != nil && is.Closest.Tells || f.unwatched {
+			continue
+		}
+		if !f.subject.readBy(sorted[slices.Index(o.Clusters, p)].Judged, p.DB) {
+			is.Unknown, is.Note = true, "no rule about it could be judged"
+		}
+	}
 }
 
 // Evaluate returns those of the rules that one cluster can judge, and what they did there. With nil it takes the scenario's own.
@@ -115,7 +130,8 @@ func (o *Observation) listRules(v *verdict.Verdict, sorted []rules.Sorted) {
 		}
 		for _, n := range s.NotJudged {
 			if first(n.Rule) {
-				v.NotJudged = append(v.NotJudged, verdict.Rule{Alert: n.Rule.Alert, Metrics: n.Metrics, Why: whyMissing(n.Metrics, o.Clusters[i].feed)})
+				v.NotJudged = append(v.NotJudged, verdict.Rule{Alert: n.Rule.Alert, Metrics: n.Metrics, Unmatched: n.Unmatched != "",
+					Why: cmp.Or(n.Unmatched, whyMissing(n.Metrics, o.Clusters[i].feed))})
 			}
 		}
 	}

@@ -75,10 +75,11 @@ func TestAnAlertAfterTheEndOfTheRun(t *testing.T) {
 	assert.Equal(t, "SomeKubelet", outage.Elsewhere.Alert)
 	assert.True(t, outage.Late)
 	assert.Equal(t, "1m40s", outage.From.String())
-	assert.Contains(t, outage.Note, "after it was over")
+	assert.Contains(t, outage.Note, "after the outage ended")
 	assert.Nil(t, failureOf(t, v, verdict.PodDown).Until)
-	assert.Empty(t, failureOf(t, v, verdict.NodeDown).ToldBy)
-	assert.Empty(t, v.Untold())
+	assert.Equal(t, "Missing", failureOf(t, v, verdict.NodeDown).ToldBy, "an alert about a set tells of the node of its pod")
+	assert.Regexp(t, `^mysql-\d went down and did not come back$`, failureOf(t, v, verdict.PodDown).What)
+	assert.Empty(t, v.Unpaged())
 
 	bare, err := sim.Run(t.Context(), parsed(t, "for: 3m\n"+database+"steps: [{at: 100s, crash: the node of the primary of mysql}]\n"), sim.Options{Seed: 1})
 	require.NoError(t, err)
@@ -109,8 +110,8 @@ func TestWhatHealsAfterTheEndTellsNobody(t *testing.T) {
 expect: [{finally: 'told("mysql") == never && pending("Missing") && !fired("Missing")'}]
 `).Alerts
 	assert.True(t, v.RanOn)
-	require.NotEmpty(t, v.Untold())
-	assert.Regexp(t, `^Missing: pending [0-9.]+ of 5 min`, v.Untold()[0].Note)
+	require.NotEmpty(t, v.Unpaged())
+	assert.Regexp(t, `^Missing: pending [0-9.]+ of 5 min`, v.Unpaged()[0].Note)
 }
 
 func TestAFalseAlarmInAWorldThatIsWell(t *testing.T) {
@@ -131,8 +132,8 @@ func TestASetThatIsGone(t *testing.T) {
 		text := "for: 3m\n" + database + "steps: [{at: 100s, kubectl: " + command + "}]\n" + usualRules
 		v := judged(t, text).Alerts
 		assert.Equal(t, what, failureOf(t, v, verdict.Gone).What)
-		assert.Equal(t, "mysql took no writes for good", v.Untold()[0].What)
-		assert.Equal(t, "nothing was even pending", v.Untold()[0].Note)
+		assert.Equal(t, "mysql stopped taking writes and did not recover", v.Unpaged()[0].What)
+		assert.Equal(t, "nothing was even pending", v.Unpaged()[0].Note)
 		judged(t, text+absent+`expect: [{finally: 'told("mysql") < duration("3m")'}]`)
 	}
 }
@@ -142,7 +143,8 @@ func TestAReceiverThatLeadsNowhere(t *testing.T) {
 expect: [{finally: 'told("mysql") != never && paged("mysql") == never'}]
 `).Alerts
 	assert.Empty(t, v.Pages)
-	assert.Contains(t, v.Untold()[0].Note, `it reached nobody: the receiver "null" leads nowhere`)
+	assert.Contains(t, v.Unpaged()[0].Note, `it paged nobody: the receiver "null" leads nowhere`)
+	assert.Regexp(t, `^After .*, Missing reported that .*, but nobody was paged\.`, v.Answer())
 }
 
 const ruleObject = `{apiVersion: monitoring.coreos.com/v1, kind: PrometheusRule, metadata: {name: mine}, spec: {groups: [{name: g, rules: [
@@ -210,11 +212,11 @@ func TestFailedExpectationsSayWhy(t *testing.T) {
 - finally: told("mysql") < duration("1m")
 - finally: '!fired("Certificate")'
 - finally: '!fired("Missing")'
-- finally: told("node-a") == never && told("node-b") == never && told("node-c") == never
+- finally: told("node-a") != never && told("node-b") != never && told("node-c") != never
 `)
 	rec, err := alerts.Run(t.Context(), s, sim.Options{Seed: 1})
 	require.NoError(t, err)
-	for i, want := range []string{`^told\("mysql"\) is \dm[0-9.]+s; from 1m\d+s, mysql`, `Certificate was not judged: it needs apiserver_client`,
+	for i, want := range []string{`^told\("mysql"\) is \dm[0-9.]+s; from 1m\d+s, mysql`, `Certificate was not judged: needs apiserver_client`,
 		`is true; Missing fired at \dm\d*s? for mysql`, `had no failure to tell of`} {
 		assert.False(t, rec.Expectations[i].Passed)
 		assert.Regexp(t, want, rec.Expectations[i].Message)

@@ -7,14 +7,14 @@ import (
 	"statefulsim/sim/alerts/rules"
 )
 
-// mustTell is the name of the expectation that Must adds.
-const mustTell = "somebody is told if clients are hurt"
+// mustPage is the name of the expectation that Must adds.
+const mustPage = "somebody is paged if clients are hurt"
 
 // Must adds an expectation to a judged recording: of each failure that hurt clients, an alert has reached a person.
 func Must(rec *sim.Recording) {
-	o := sim.Outcome{Name: mustTell, Passed: !rec.Interrupted, Open: rec.Interrupted, At: rec.Virtual}
-	if untold := rec.Alerts.Untold(); len(untold) > 0 && !o.Open {
-		o.Passed, o.Message = false, "Nobody was told that "+untold[0].What+". "+rec.Alerts.Doubt()
+	o := sim.Outcome{Name: mustPage, Passed: !rec.Interrupted, Open: rec.Interrupted, At: rec.Virtual}
+	if unpaged := rec.Alerts.Unpaged(); len(unpaged) > 0 && !o.Open {
+		o.Passed, o.Message = false, rec.Alerts.AnswerFor(&unpaged[0])
 	}
 	rec.Expectations = append(rec.Expectations, o)
 }

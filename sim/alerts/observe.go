@@ -155,7 +155,7 @@ func (o *Observation) scrape(ctx context.Context, p *Prometheus, set *rules.Set)
 }
 
 func (p *Prometheus) fed() rules.Fed {
-	return rules.Fed{Metrics: p.feed.Metrics, Jobs: p.feed.Jobs, Interval: scrape.Interval, Gone: scrape.Gone}
+	return rules.Fed{Metrics: p.feed.Metrics, Jobs: p.feed.Jobs, Interval: scrape.Interval, Gone: scrape.Gone, Off: scrape.Off}
 }
 
 // viewAt returns the objects of a cluster at an instant.

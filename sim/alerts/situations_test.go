@@ -49,7 +49,7 @@ var beyondExpectations = map[string]func(*testing.T, *verdict.Verdict){
 		require.NotEmpty(t, v.Fired)
 		assert.Equal(t, `the receiver "null" leads nowhere`, v.Fired[0].NotPaged)
 		assert.Empty(t, v.Pages)
-		assert.NotEmpty(t, v.Untold())
+		assert.NotEmpty(t, v.Unpaged())
 	},
 }
 

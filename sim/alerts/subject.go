@@ -16,9 +16,10 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/sim"
+	"statefulsim/sim/alerts/rules"
 	"statefulsim/sim/alerts/series"
 	"statefulsim/sim/alerts/verdict"
+	"statefulsim/sim/trace"
 )
 
 // Labels that point at something, the most telling first. An alert with one of the first list is about that object, on whichever node it is.
@@ -34,15 +35,18 @@ type subject struct {
 	values    map[string][]string // by label
 	sets      []string            // whose pods count
 	owner     string              // the CronJob or Job whose Jobs and pods count
+	guests    []subject           // of a node: its pods, each with its set
 }
 
 // subjectOf collects what belongs to the object of a failure, when that began and when it ended.
-func subjectOf(rec *sim.Recording, f *failure) subject {
+func subjectOf(p *Prometheus, f *failure) subject {
+	rec := p.story.Rec
 	s := subject{namespace: f.namespace, values: map[string][]string{}}
 	before, after := viewAt(rec, f.from-time.Second), viewAt(rec, min(f.until, rec.Virtual))
 	switch f.kind {
 	case verdict.NodeDown:
 		s.addNode(before, f.object)
+		s.guests = guestsOf(before, f.object)
 	case verdict.NoBackup, verdict.BadBackup:
 		s.owner = f.object
 		s.add("cronjob", f.object)
@@ -55,11 +59,29 @@ func subjectOf(rec *sim.Recording, f *failure) subject {
 			}
 		}
 		for _, set := range s.sets {
-			s.addSet(before, set, true)
-			s.addSet(after, set, false)
+			s.addSet(before, set)
+			s.addSet(after, set)
+			s.addPods(before, set, true)
+			s.addPods(after, set, false)
+			s.add("pod", p.feed.Watchers[trace.Name(s.namespace, set)]...)
 		}
 	}
 	return s
+}
+
+// guestsOf returns the pods of a node. An alert about one of them tells of the node, just as an alert about the node tells of them.
+func guestsOf(view *store.View, node string) (all []subject) {
+	for pod := range store.All[*corev1.Pod](view) {
+		if pod.Spec.NodeName != node {
+			continue
+		}
+		guest := subject{namespace: pod.Namespace, values: map[string][]string{}}
+		if guest.addPod(view, pod); identity.SetOf(pod) != "" {
+			guest.addSet(view, identity.SetOf(pod))
+		}
+		all = append(all, guest)
+	}
+	return all
 }
 
 func (s *subject) add(label string, values ...string) {
@@ -76,10 +98,8 @@ func (s *subject) addNode(view *store.View, name string) {
 	}
 }
 
-// addSet adds a set with its claims, Services, budgets and autoscalers. Its nodes count only as they were at the fault.
-func (s *subject) addSet(view *store.View, name string, withNodes bool) {
-	s.add("statefulset", name)
-	s.add("job", name, s.namespace+"/"+name)
+// addPods adds the pods of a set with their claims. Their nodes count only as they were at the fault.
+func (s *subject) addPods(view *store.View, name string, withNodes bool) {
 	set, exists := store.Get[*appsv1.StatefulSet](view, s.namespace, name)
 	if !exists {
 		return
@@ -89,6 +109,16 @@ func (s *subject) addSet(view *store.View, name string, withNodes bool) {
 		if withNodes && pod.Spec.NodeName != "" {
 			s.addNode(view, pod.Spec.NodeName)
 		}
+	}
+}
+
+// addSet adds a set with its Services, budgets and autoscalers.
+func (s *subject) addSet(view *store.View, name string) {
+	s.add("statefulset", name)
+	s.add("job", name, s.namespace+"/"+name)
+	set, exists := store.Get[*appsv1.StatefulSet](view, s.namespace, name)
+	if !exists {
+		return
 	}
 	for service := range store.In[*corev1.Service](view, s.namespace) {
 		if selects(service.Spec.Selector, set) {
@@ -148,6 +178,9 @@ func madeBy(owner, name string, isPod bool) bool {
 
 // meantBy reports whether a set of labels points at the subject. A namespace alone does not.
 func (s *subject) meantBy(set map[string]string) bool {
+	if slices.ContainsFunc(s.guests, func(guest subject) bool { return guest.meantBy(set) }) {
+		return true
+	}
 	points := func(label string) bool { return s.has(label, set[label]) }
 	if namespace := set["namespace"]; s.namespace != "" && hasAny(set, objectLabels) {
 		return (namespace == "" || namespace == s.namespace || set["persistentvolume"] != "" || set["schedule"] != "") && slices.ContainsFunc(objectLabels, points)
@@ -202,4 +235,25 @@ func implied(expr string, own map[string]string, db *series.DB) (all []map[strin
 // agree reports whether a series is in the namespace and of the job that an alert names, if it names any.
 func agree(alert, series map[string]string) bool {
 	return !slices.ContainsFunc([]string{"namespace", "job"}, func(label string) bool { return alert[label] != "" && alert[label] != series[label] })
+}
+
+// readBy reports whether any of some rules is meant for people and reads a series about the subject. Recording rules count, since only those are
+// judged that an alert needs.
+func (s *subject) readBy(judged *rules.Set, db *series.DB) bool {
+	for _, g := range judged.Groups {
+		for _, r := range g.Rules {
+			parsed, err := promQL.ParseExpr(r.Expr)
+			if err != nil || !counts(map[string]string{"alertname": r.Alert, "severity": r.Labels["severity"]}) {
+				continue
+			}
+			for _, matchers := range parser.ExtractSelectors(parsed) {
+				for _, found := range db.Match(matchers...) {
+					if s.meantBy(found.Labels.Map()) {
+						return true
+					}
+				}
+			}
+		}
+	}
+	return false
 }

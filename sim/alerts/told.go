@@ -222,7 +222,7 @@ func (f *failure) note(is *verdict.Failure, first *alert, others bool) string {
 	case first != nil && first.firing.from < f.from:
 		parts = append(parts, is.ToldBy+" was firing already")
 	case first != nil && is.Late:
-		parts = append(parts, is.ToldBy+", "+verdict.Time(first.firing.from-f.until).String()+" after it was over")
+		parts = append(parts, is.ToldBy+", "+verdict.Time(first.firing.from-f.until).String()+" after "+is.End())
 	case first != nil:
 		parts = append(parts, is.ToldBy)
 	case f.unwatched:
@@ -239,7 +239,7 @@ func (f *failure) note(is *verdict.Failure, first *alert, others bool) string {
 		parts = append(parts, is.Closest.Alert+": "+is.Closest.Progress())
 	}
 	if first != nil && is.PagedAfter == nil {
-		parts = append(parts, "it reached nobody: "+first.NotPaged)
+		parts = append(parts, "it paged nobody: "+first.NotPaged)
 	}
 	if first == nil && f.unmeasured() != "" {
 		parts = append(parts, f.unmeasured())

@@ -38,8 +38,8 @@ type Report struct {
 	Unserved  []string `json:"unserved,omitempty"` // the clients that no request succeeded for until the end
 	Failure   *Failure `json:"failure,omitempty"`  // where the runbook could not be followed any further
 
-	Alerts *verdict.Verdict `json:"alerts,omitempty"` // if the run was judged by alerting rules
-	Untold bool             `json:"untold,omitempty"` // it fails because somebody had to be told, and nobody was
+	Alerts  *verdict.Verdict `json:"alerts,omitempty"`  // if the run was judged by alerting rules
+	Unpaged bool             `json:"unpaged,omitempty"` // it fails because somebody had to be paged, and nobody was
 
 	Goals        []Goal `json:"goals,omitempty"`
 	Undecided    bool   `json:"undecided,omitempty"`    // it would have passed, but something that is not simulated decides the result
@@ -124,9 +124,9 @@ func Judge(rec *sim.Recording) *Report {
 	return r
 }
 
-// MustTell makes the drill fail if clients were hurt and nobody was told.
-func (r *Report) MustTell() {
-	if r.Untold = len(r.Alerts.Untold()) > 0; r.Untold {
+// MustPage makes the drill fail if clients were hurt and nobody was paged.
+func (r *Report) MustPage() {
+	if r.Unpaged = len(r.Alerts.Unpaged()) > 0; r.Unpaged {
 		r.Passed, r.Provided = false, false
 	}
 }

@@ -131,8 +131,8 @@ func (r *Report) Reasons() (all []string) {
 	if len(r.Wrong) > 0 {
 		all = append(all, "clients read wrong data")
 	}
-	if r.Untold {
-		all = append(all, "nobody was told ("+strings.ToLower(strings.TrimSuffix(r.Alerts.Doubt(), "."))+")")
+	if r.Unpaged {
+		all = append(all, r.Alerts.Unpaged()[0].Silence()+" ("+strings.ToLower(strings.TrimSuffix(r.Alerts.Doubt(), "."))+")")
 	}
 	for _, g := range r.Goals {
 		all = append(all, g.String())

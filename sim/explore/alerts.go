@@ -11,13 +11,14 @@ import (
 	"statefulsim/sim/alerts/verdict"
 )
 
-// SomebodyTold is the invariant that Options.AlertsMust adds: whenever clients are hurt, an alert about it reaches a person.
-const SomebodyTold = "somebody-is-told"
+// SomebodyPaged is the invariant that Options.AlertsMust adds: whenever clients are hurt, an alert about it reaches a person.
+const SomebodyPaged = "somebody-is-paged"
 
 // Told is what the alerting rules made of the first run of a seed.
 type Told struct {
-	Hurt   bool   `json:"hurtClients"`
-	Untold string `json:"untold,omitempty"` // the first failure that hurt them and of which nobody was told
+	Hurt    bool   `json:"hurtClients"`
+	Unpaged string `json:"unpaged,omitempty"` // the first failure that hurt them and paged nobody
+	Unknown bool   `json:"unknown,omitempty"` // no rule about that failure could be judged
 
 	// If clients were hurt: the number of alerting rules, and of those that could not be judged.
 	Rules     int `json:"rules,omitempty"`
@@ -30,8 +31,9 @@ func toldOf(v *verdict.Verdict) *Told {
 		return nil
 	}
 	t := &Told{Hurt: len(v.Hurt()) > 0, Rules: v.Rules, NotJudged: len(v.NotJudged)}
-	if untold := v.Untold(); len(untold) > 0 {
-		t.Untold = sim.InCluster(untold[0].What, untold[0].Cluster) + ", and nobody was told: " + untold[0].Note
+	if unpaged := v.Unpaged(); len(unpaged) > 0 {
+		t.Unknown = unpaged[0].Unknown
+		t.Unpaged = sim.InCluster(unpaged[0].What, unpaged[0].Cluster) + ", and " + unpaged[0].Silence() + ": " + unpaged[0].Note
 	}
 	return t
 }
@@ -47,7 +49,7 @@ func checkAlerts(base, calm *scenarios.Scenario, must bool) error {
 	return nil
 }
 
-// told judges a run by its rules, and returns the first failure of which nobody was told as a violation. Both are nil without rules.
+// told judges a run by its rules, and returns the first failure that paged nobody as a violation. Both are nil without rules.
 func (t *trial) told(rec *sim.Recording, o sim.Options) (*Told, *sim.Violation, error) {
 	if rec.Interrupted || !alerts.Wanted(rec.Scenario) {
 		return nil, nil, nil
@@ -57,18 +59,19 @@ func (t *trial) told(rec *sim.Recording, o sim.Options) (*Told, *sim.Violation, 
 		return &Told{}, nil, err
 	}
 	v, err := seen.Judge(t.ctx, nil)
-	told, untold := toldOf(v), v.Untold()
-	if len(untold) == 0 {
+	told, unpaged := toldOf(v), v.Unpaged()
+	if len(unpaged) == 0 {
 		return told, nil, err
 	}
-	f := untold[0]
-	return told, &sim.Violation{Invariant: SomebodyTold, At: f.From.Duration(), Message: told.Untold, Cluster: f.Cluster}, nil
+	f := unpaged[0]
+	return told, &sim.Violation{Invariant: SomebodyPaged, At: f.From.Duration(), Message: told.Unpaged, Cluster: f.Cluster}, nil
 }
 
 // Alerting counts the seeds that were judged by alerting rules.
 type Alerting struct {
-	Judged, Hurt, Untold int
-	First                *Result // the lowest seed of which nobody was told, or nil
+	Judged, Hurt, Unpaged int
+	Unknown               int     // those of Unpaged in which no rule about the failure could be judged
+	First                 *Result // the lowest seed that paged nobody, or nil
 }
 
 func (a *Alerting) add(r *Result) {
@@ -78,10 +81,13 @@ func (a *Alerting) add(r *Result) {
 	if a.Judged++; r.Alerts.Hurt {
 		a.Hurt++
 	}
-	if r.Alerts.Untold == "" {
+	if r.Alerts.Unpaged == "" {
 		return
 	}
-	if a.Untold++; a.First == nil || r.Seed < a.First.Seed {
+	if r.Alerts.Unknown {
+		a.Unknown++
+	}
+	if a.Unpaged++; a.First == nil || r.Seed < a.First.Seed {
 		a.First = new(*r)
 	}
 }
@@ -94,8 +100,12 @@ func (a *Alerting) Answer(unit string) string {
 		return ""
 	case a.Hurt == 0:
 		return fmt.Sprintf("No %s hurt clients (%s without service, or lost writes).", unit, verdict.Time(verdict.Threshold))
-	case a.Untold == 0:
-		return hurt + ", and somebody was told each time."
+	case a.Unpaged == 0:
+		return hurt + ", and somebody was paged each time."
 	}
-	return fmt.Sprintf("%s, and in %d of them nobody was told. %s", hurt, a.Untold, verdict.Doubt(a.First.Alerts.NotJudged, a.First.Alerts.Rules))
+	silence := "nobody was paged"
+	if a.Unknown > 0 {
+		silence = "no page is known"
+	}
+	return fmt.Sprintf("%s, and in %d of them %s. %s", hurt, a.Unpaged, silence, verdict.Doubt(a.First.Alerts.NotJudged, a.First.Alerts.Rules))
 }

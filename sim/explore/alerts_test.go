@@ -24,26 +24,26 @@ alerts: {name: slow, rules: [{alert: Missing, expr: kube_statefulset_status_repl
 	counting, err := New(base, Options{Faults: []string{"crash"}})
 	require.NoError(t, err)
 	var counted Summary
-	for seed := uint64(1); seed <= 5 && counted.Alerts.Untold == 0; seed++ {
+	for seed := uint64(1); seed <= 5 && counted.Alerts.Unpaged == 0; seed++ {
 		r, err := counting.Seed(t.Context(), seed)
 		require.NoError(t, err)
 		counted.Add(&r)
 	}
 	assert.Equal(t, counted.Seeds, counted.Passed)
-	require.Contains(t, counted.Alerts.Answer("seed"), "and in 1 of them nobody was told.")
+	require.Contains(t, counted.Alerts.Answer("seed"), "and in 1 of them nobody was paged.")
 
 	strict, err := New(base, Options{Faults: []string{"crash"}, AlertsMust: true})
 	require.NoError(t, err)
 	r, err := strict.Seed(t.Context(), counted.Alerts.First.Seed)
 	require.NoError(t, err)
-	assert.Equal(t, []any{Failed, SomebodyTold, 1}, []any{r.Verdict, r.Invariant, r.Steps})
+	assert.Equal(t, []any{Failed, SomebodyPaged, 1}, []any{r.Verdict, r.Invariant, r.Steps})
 	assert.Contains(t, r.Scenario, "--alerts-must")
 	saved, err := scenarios.Parse("saved.yaml", []byte(r.Scenario), fstest.MapFS{})
 	require.NoError(t, err)
 	rec, err := alerts.Run(t.Context(), saved, sim.Options{Seed: r.Seed})
 	require.NoError(t, err)
-	require.NotEmpty(t, rec.Alerts.Untold())
-	assert.Contains(t, r.Message, rec.Alerts.Untold()[0].What)
+	require.NotEmpty(t, rec.Alerts.Unpaged())
+	assert.Contains(t, r.Message, rec.Alerts.Unpaged()[0].What)
 
 	base.Alerts = scenarios.Alerts{}
 	_, err = New(base, Options{AlertsMust: true})

@@ -24,7 +24,7 @@ type Options struct {
 	Faults        []string // the kinds of faults, as keys of steps; nil: Usual
 	Configuration bool     // also draw replicas, policies, nodes and latencies
 	Bug           string   // the deliberate bug to find; "" means none
-	AlertsMust    bool     // a seed fails if its clients are hurt and nobody is told; otherwise such seeds are only counted
+	AlertsMust    bool     // a seed fails if its clients are hurt and nobody is paged; otherwise such seeds are only counted
 }
 
 // Usual returns the default kinds of faults: all that a correct system survives.
@@ -132,9 +132,9 @@ func (s *Search) Seed(ctx context.Context, seed uint64) (Result, error) {
 			r.Verdict = Unstable
 			break
 		}
-		t.judges = r.Invariant == SomebodyTold
+		t.judges = r.Invariant == SomebodyPaged
 		short := t.shrink(drawn, r.Invariant)
-		if t.judges { // which failure went untold depends on the steps that are left
+		if t.judges { // which failure went unpaged depends on the steps that are left
 			if last := t.run(short); last.violation != nil {
 				r.violated(last.violation)
 			}
@@ -187,7 +187,7 @@ func written(s *scenarios.Scenario, r Result, bug string) string {
 	if bug != "" {
 		command += " --bug " + bug
 	}
-	if r.Invariant == SomebodyTold {
+	if r.Invariant == SomebodyPaged {
 		command += " --alerts-must"
 	}
 	found := *s
@@ -208,7 +208,7 @@ type trial struct {
 	runs int
 
 	judges bool // its runs are judged by their alerting rules
-	must   bool // … and fail if nobody is told
+	must   bool // … and fail if nobody is paged
 
 	host *sim.HostError // why this computer could not run a scenario, or nil
 }
@@ -227,9 +227,9 @@ func (t *trial) run(s *scenarios.Scenario) outcome {
 	options := sim.Options{Seed: t.seed, StopWhenDecided: true, Bug: t.bug}
 	rec, err := sim.Run(t.ctx, s, options)
 	var told *Told
-	var untold *sim.Violation
+	var unpaged *sim.Violation
 	if err == nil && t.judges {
-		told, untold, err = t.told(rec, options)
+		told, unpaged, err = t.told(rec, options)
 	}
 	if err != nil {
 		errors.As(err, &t.host)
@@ -237,7 +237,7 @@ func (t *trial) run(s *scenarios.Scenario) outcome {
 	}
 	o := outcome{violation: firstFailure(rec), hash: rec.Hash, virtual: rec.Virtual, told: told}
 	if o.violation == nil && t.must {
-		o.violation = untold
+		o.violation = unpaged
 	}
 	return o
 }

@@ -9,8 +9,8 @@ import (
 
 // Worst is the worst of several strikes.
 type Worst struct {
-	Alerts Alerting
-	Untold *Strike // the first in which clients were hurt and nobody was told, or nil
+	Alerts  Alerting
+	Unpaged *Strike // the first in which clients were hurt and nobody was paged, or nil
 
 	Data     *Strike   // with the greatest loss; nil if none lost anything
 	Time     *Strike   // with the longest recovery; nil if none recovered
@@ -39,8 +39,8 @@ func WorstOf(strikes []Strike) (w Worst) {
 		if r.Passed {
 			w.Passed++
 		}
-		if w.Alerts.add(&Result{Alerts: toldOf(r.Alerts)}); w.Untold == nil && w.Alerts.Untold > 0 {
-			w.Untold = s
+		if w.Alerts.add(&Result{Alerts: toldOf(r.Alerts)}); w.Unpaged == nil && w.Alerts.Unpaged > 0 {
+			w.Unpaged = s
 		}
 		if r.Loss.Writes > 0 && (w.Data == nil || compareLoss(r.Loss, w.Data.Report.Loss) > 0) {
 			w.Data = s

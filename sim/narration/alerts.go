@@ -25,7 +25,7 @@ func ToldOf(v *verdict.Verdict) Told {
 	switch f := v.Gravest(); {
 	case f == nil && len(v.False) == 0:
 		told.Tone = Plain
-	case f != nil && f.Hurts && (f.PagedAfter == nil || f.Unsaid):
+	case f != nil && f.Hurts && !f.Unknown && (f.PagedAfter == nil || f.Unsaid):
 		told.Tone = Bad
 	case f == nil || f.PagedAfter == nil || f.Unsaid || f.Late:
 		told.Tone = Warn

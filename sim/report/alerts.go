@@ -85,7 +85,7 @@ func (p *page) alertDetails(rec *sim.Recording) {
 		p.items("If each rule's \"for\" were half as long", halving(v))
 	}
 	p.items("Rules that cannot fire", each(v.CannotFire, func(r verdict.Rule) string { return r.Alert + because(r.Why) }))
-	p.items("Rules that were not judged", slices.Compact(each(v.NotJudged, func(r verdict.Rule) string { return r.Alert + because(WhyNotJudged(r)) })))
+	p.items("Rules that were not judged", slices.Compact(each(v.NotJudged, func(r verdict.Rule) string { return r.Alert + because(r.Reason()) })))
 	notes := []string{"The rules come from " + words.And(v.Sources) + "."}
 	if len(v.Always) > 0 {
 		notes = append(notes, "Left out, because they fire before anything happens: "+strings.Join(v.Always, ", ")+".")

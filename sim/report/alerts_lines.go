@@ -157,19 +157,11 @@ func unlisted(v *verdict.Verdict) string {
 
 // coverage says how many rules there are, and what became of them.
 func coverage(v *verdict.Verdict) string {
-	parts := []string{words.Thousands(v.Judged) + " judged"}
-	if n := len(v.NotJudged); n > 0 {
-		parts = append(parts, words.Thousands(n)+words.Plural(n, " needs", " need")+" metrics that are not simulated")
-	}
+	parts := append([]string{words.Thousands(v.Judged) + " judged"}, verdict.Lacks(v.NotJudged)...)
 	if n := len(v.CannotFire); n > 0 {
 		parts = append(parts, words.Thousands(n)+" cannot fire")
 	}
 	return words.Count(v.Rules, "rule") + ": " + strings.Join(parts, ", ")
-}
-
-// WhyNotJudged says what a rule lacks.
-func WhyNotJudged(r verdict.Rule) string {
-	return cmp.Or(joined("needs ", some(r.Metrics, 3), ""), r.Why)
 }
 
 // halving says what would change if each for were half as long.
@@ -179,13 +171,13 @@ func halving(v *verdict.Verdict) (all []string) {
 		switch {
 		case at < 0 || !f.Told() || f.Unsaid:
 		case !v.Failures[at].Told():
-			all = append(all, f.ToldBy+" would tell after "+f.ToldAfter.String()+" that "+f.What)
+			all = append(all, f.ToldBy+" would report after "+f.ToldAfter.String()+" that "+f.What)
 		case *f.ToldAfter < *v.Failures[at].ToldAfter:
-			all = append(all, f.ToldBy+" would tell after "+f.ToldAfter.String()+", not "+v.Failures[at].ToldAfter.String()+", that "+f.What)
+			all = append(all, f.ToldBy+" would report after "+f.ToldAfter.String()+", not "+v.Failures[at].ToldAfter.String()+", that "+f.What)
 		}
 	}
 	if len(all) == 0 && len(v.Failures) > 0 {
-		all = append(all, "no failure would be told sooner")
+		all = append(all, "no failure would be reported sooner")
 	}
 	noisy := false
 	for _, same := range v.Halved.FiredByName() {

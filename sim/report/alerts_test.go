@@ -62,6 +62,7 @@ func TestAlertsAreMoments(t *testing.T) {
 func TestSilenceComesWithDoubt(t *testing.T) {
 	for _, silence := range []func(*verdict.Failure){
 		func(f *verdict.Failure) { f.ToldBy, f.ToldAfter, f.PagedAfter = "", nil, nil },
+		func(f *verdict.Failure) { f.ToldBy, f.ToldAfter, f.PagedAfter, f.Unknown = "", nil, nil, true },
 		func(f *verdict.Failure) { f.PagedAfter = nil },
 		func(f *verdict.Failure) { f.Unsaid = true },
 	} {

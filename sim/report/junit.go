@@ -77,7 +77,7 @@ func properties(rec *sim.Recording, o *narration.Outcome, c Context) *junit.Prop
 		{Name: "result", Value: o.Word},
 	}
 	if v := rec.Alerts; v != nil {
-		all = append(all, junit.Property{Name: "alerts-untold", Value: strconv.Itoa(len(v.Untold()))}, junit.Property{Name: "alerts-not-judged", Value: strconv.Itoa(len(v.NotJudged))})
+		all = append(all, junit.Property{Name: "alerts-unpaged", Value: strconv.Itoa(len(v.Unpaged()))}, junit.Property{Name: "alerts-not-judged", Value: strconv.Itoa(len(v.NotJudged))})
 	}
 	if c.Runs > 0 {
 		all = append(all, junit.Property{Name: "runs", Value: strconv.Itoa(c.Runs)}, junit.Property{Name: "distinct-traces", Value: strconv.Itoa(c.DistinctTraces)})

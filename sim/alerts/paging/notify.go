@@ -131,6 +131,9 @@ func (d *dispatch) deadEnd(alert int) string {
 			names = append(names, name)
 		}
 	}
+	if why := d.config.outOfScope(d.alerts[alert].Labels); why != "" {
+		return why
+	}
 	if len(names) > 1 {
 		return "the receivers " + words.And(names) + " lead nowhere"
 	}

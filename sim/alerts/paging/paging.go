@@ -16,6 +16,7 @@ type Config struct {
 	root        *route
 	inhibitions []inhibition
 	assumed     []string
+	resources   []resource
 }
 
 // Default returns what is assumed without a file: Alertmanager's default timers, a group for each name of an alert, and one receiver

@@ -63,7 +63,7 @@ spec:
 	out := read(t, resource).Notify(alerts, saturday, time.Minute)
 	assert.Equal(t, []string{"30s shop/db/chat [Cause]"}, messages(out, alerts))
 	assert.Equal(t, "Cause inhibited it", out.Fates[1].Why)
-	assert.Equal(t, `the receiver "null" leads nowhere`, out.Fates[2].Why)
+	assert.Equal(t, "it has no namespace, and the AlertmanagerConfig shop/db takes only alerts of its own namespace", out.Fates[2].Why)
 
 	out = read(t, plain+"---"+resource).Notify(alerts, saturday, time.Minute)
 	assert.Equal(t, []string{"7s shop/db/chat [Cause]", "7s duty [Effect]"}, messages(out, alerts))

@@ -8,6 +8,25 @@ import (
 	"statefulsim/scenarios/words"
 )
 
+// resource is an AlertmanagerConfig with the matchers that its top route has as written.
+type resource struct {
+	name, namespace string
+	matchers        matchers
+}
+
+// outOfScope says that only its namespace keeps an alert from the AlertmanagerConfigs, or returns "".
+func (c *Config) outOfScope(labels map[string]string) string {
+	wanting := slices.DeleteFunc(slices.Clone(c.resources), func(r resource) bool { return !r.matchers.match(labels) })
+	if len(wanting) == 0 || slices.ContainsFunc(wanting, func(r resource) bool { return r.namespace == labels["namespace"] }) {
+		return ""
+	}
+	has := "no namespace"
+	if labels["namespace"] != "" {
+		has = "the namespace " + labels["namespace"]
+	}
+	return "it has " + has + ", and the AlertmanagerConfig " + wanting[0].name + " takes only alerts of its own namespace"
+}
+
 // addResources adds AlertmanagerConfigs to a configuration as the Prometheus Operator does by default (pkg/alertmanager/amcfg.go): each
 // takes only the alerts of its own namespace, stands before the other routes, and lets every alert go on to them.
 func addResources(d *source.Decoder, c *Config, resources []*source.Node) {
@@ -27,6 +46,7 @@ func addResources(d *source.Decoder, c *Config, resources []*source.Node) {
 		r.readParts(spec, within)
 		if top := r.get(spec, "route"); top != nil {
 			own := r.route(top, c.root)
+			c.resources = append(c.resources, resource{nameOf(n), namespaceOf(n), slices.Clone(own.matchers)})
 			own.matchers, own.goesOn = append(own.matchers, within...), true
 			routes = append(routes, own)
 		}

@@ -65,11 +65,6 @@ func (w *world) whyEmpty(r *Rule) string {
 	return w.empty[r]
 }
 
-// optional reports whether kube-state-metrics has a metric only if an allow-list asks for it (docs/developer/cli-arguments.md).
-func optional(name string) bool {
-	return strings.HasPrefix(name, "kube_") && strings.Count(name, "_") == 2 && (strings.HasSuffix(name, "_labels") || strings.HasSuffix(name, "_annotations"))
-}
-
 func (w *world) whyNoSeries(e *parser.VectorSelector) (why string) {
 	name := series.NameIn(e.LabelMatchers)
 	switch {
@@ -80,17 +75,15 @@ func (w *world) whyNoSeries(e *parser.VectorSelector) (why string) {
 				break
 			}
 		}
-	case w.gone(name) != "":
-		return w.gone(name)
-	case optional(name):
-		return fmt.Sprintf("it needs %s, which kube-state-metrics leaves out unless --metric-%s-allowlist is set", name, name[strings.LastIndexByte(name, '_')+1:])
+	default:
+		return cmp.Or(w.Gone.why(name), w.Off.why(name))
 	}
 	return why
 }
 
-func (w *world) gone(name string) string {
-	if w.Gone != nil {
-		if why, gone := w.Gone(name); gone {
+func (a Absence) why(name string) string {
+	if a != nil {
+		if why, absent := a(name); absent {
 			return why
 		}
 	}

@@ -18,8 +18,12 @@ type Fed struct {
 	Jobs     []string      // the values of the label job, also of targets that are missing
 	Interval time.Duration // between two scrapes, where the series do not show it; 0 is 30 s
 
-	Gone func(metric string) (why string, gone bool) // whether its exporter has dropped or renamed a metric; may be nil
+	Gone Absence // its exporter has dropped or renamed a metric
+	Off  Absence // its exporter leaves a metric out unless a flag asks for it
 }
+
+// Absence reports whether a real cluster lacks a metric for some reason, and words that as a clause. It may be nil.
+type Absence func(metric string) (why string, absent bool)
 
 // Sorted has each alerting rule of a set in one of three places.
 type Sorted struct {
@@ -32,6 +36,8 @@ type Sorted struct {
 type NotJudged struct {
 	Rule    *Rule
 	Metrics []string // what is missing, sorted: names, or selectors such as up{job="node-exporter"}
+
+	Unmatched string // if only labels are missing: which, and what the series have instead, as a clause
 }
 
 // CannotFire is an alert that would be silent in a real cluster, whatever happened.
@@ -47,12 +53,14 @@ type world struct {
 	fed     map[string]bool
 	writers writers
 	empty   map[*Rule]string
+
+	unmatched map[string]string // by selector: why it matches nothing
 }
 
 // Sort says which alerts can be judged. The series show which namespaces, sets and targets the world has. Without them (nil), only
 // names of metrics and jobs count, which is enough for a Horizon.
 func (s *Set) Sort(fed Fed, db *series.DB) Sorted {
-	w := &world{Fed: fed, db: db, fed: map[string]bool{}, writers: s.writers(), empty: map[*Rule]string{}}
+	w := &world{Fed: fed, db: db, fed: map[string]bool{}, writers: s.writers(), empty: map[*Rule]string{}, unmatched: map[string]string{}}
 	w.Interval = cmp.Or(w.Interval, DefaultInterval)
 	for _, name := range fed.Metrics {
 		w.fed[name] = true
@@ -67,7 +75,7 @@ func (s *Set) Sort(fed Fed, db *series.DB) Sorted {
 			sorted.CannotFire = append(sorted.CannotFire, CannotFire{r, why})
 		} else if missing := w.missing(r, map[*Rule]bool{}); len(missing) > 0 {
 			slices.Sort(missing)
-			sorted.NotJudged = append(sorted.NotJudged, NotJudged{r, slices.Compact(missing)})
+			sorted.NotJudged = append(sorted.NotJudged, NotJudged{r, slices.Compact(slices.Clone(missing)), w.onlyUnmatched(missing)})
 		} else {
 			w.need(r, needed)
 		}
@@ -135,13 +143,14 @@ func (w *world) missingIn(in input, name string, seen map[*Rule]bool) (missing [
 			return nil
 		}
 	case len(writers) == 0 && !w.fed[name]:
-		if in.excludes && optional(name) {
+		if in.excludes && w.Off.why(name) != "" {
 			return nil
 		}
 		return []string{name}
 	default:
 		if strangers := w.strangers(in, name, writers); len(strangers) > 0 {
 			missing = append(missing, selector(name, strangers))
+			w.unmatched[selector(name, strangers)] = w.whyUnmatched(name, strangers)
 		}
 	}
 	for _, p := range writers {

@@ -16,6 +16,7 @@ var fed = Fed{
 	Metrics: []string{"up", "kube_pod_info", "kube_pod_status_phase", "kube_pod_status_reason", "kube_statefulset_replicas", restarts, "mysql_up"},
 	Jobs:    []string{"ksm", "kubelet", "mysql", "lost"},
 	Gone:    func(metric string) (string, bool) { return "the exporter has renamed " + metric, metric == "old" },
+	Off:     func(metric string) (string, bool) { return metric + " is off", metric == "kube_pod_labels" },
 }
 
 func small() *series.DB {
@@ -91,7 +92,7 @@ func TestWhatIsMissingIsNotSilence(t *testing.T) {
 }
 
 func TestWhatCanNeverFire(t *testing.T) {
-	const labels = "it needs kube_pod_labels, which kube-state-metrics leaves out unless --metric-labels-allowlist is set"
+	const labels = "kube_pod_labels is off"
 	for _, c := range [][3]string{
 		{`sum(old) > 3600`, "0", "the exporter has renamed old"},
 		{`node_load1 and on (pod) kube_pod_labels`, "0", labels},
@@ -129,4 +130,15 @@ func TestOnlyWhatIsJudgedCounts(t *testing.T) {
 	assert.Equal(t, Horizon{Range: 10*minute + 30*sec, For: 15 * minute, Settle: 26*minute + 30*sec}, judged.Horizon())
 	assert.True(t, judged.Wants("mysql_up"))
 	assert.False(t, judged.Wants(restarts))
+}
+
+func TestALabelThatMatchesNothingIsNamed(t *testing.T) {
+	for expr, why := range map[string]string{
+		`mysql_up{job="db"} == 0`:         `mysql_up{job="db"} matches no series here: the label job is "mysql"`,
+		`up{job="db"} == 0`:               `up{job="db"} matches no series here: the label job is "ksm" or "kubelet"`,
+		`mysql_up{service="db"} == 0`:     `mysql_up{service="db"} matches no series here: the metric has no label service`,
+		`mysql_up{job="db"} + node_load1`: "",
+	} {
+		assert.Equal(t, why, group(t, "", "alert: A, expr: '"+expr+"'").Sort(fed, small()).NotJudged[0].Unmatched)
+	}
 }

@@ -48,6 +48,7 @@ func TestLabelsOfTargets(t *testing.T) {
 			}
 			assert.Equal(t, "{"+c.labels+"}", labels.String())
 			assert.Contains(t, strings.Join(s.feed.Assumptions, " "), c.assumes)
+			assert.Equal(t, name == "another namespace", len(s.feed.Warnings) == 1, "monitors that miss an exporter: %q", s.feed.Warnings)
 		})
 	}
 }

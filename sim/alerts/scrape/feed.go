@@ -19,9 +19,14 @@ type Feed struct {
 	Jobs        []string // the values of the label job, sorted: a rule that selects only other jobs cannot be judged
 	Assumptions []string // sentences
 	Away        []Period // in order: when Prometheus does not run, and so neither scrapes nor evaluates
+	Warnings    []string // sentences
+
+	Watchers map[string][]string // by set, as events name it: the pods of its exporters, if those are not its own
 
 	exporters  []*exporter.Exporter
 	fillsDisks bool
+	monitored  bool // the manifests have monitors
+	operated   bool // and a resource of an operator, which may add an exporter that is not simulated
 }
 
 // Fed returns what Fill feeds for a story.
@@ -29,6 +34,7 @@ func Fed(s *story.Story) *Feed {
 	w := worldOf(s, Plan{})
 	f := &Feed{Away: w.away(), fillsDisks: w.fillsDisks(), Jobs: []string{"kubelet", ksmJob},
 		Metrics: append([]string{"up", buildInfo, nodeName, runningPods, evictions, volumeCapacity}, ksm.Names()...)}
+	f.Watchers, f.monitored, f.operated = map[string][]string{}, len(w.monitors) > 0, w.mayAddExporters()
 	f.assume(w.whereMonitoringRuns())
 	f.assume(w.invalid...)
 	if !f.fillsDisks {
@@ -72,14 +78,35 @@ func (f *Feed) add(t *target) {
 	if job := t.label("job"); !slices.Contains(f.Jobs, job) {
 		f.Jobs = append(f.Jobs, job)
 	}
-	f.assume(t.found)
+	f.assume(t.found, t.assumes)
 	if t.setup != nil {
 		metrics, assumptions := t.setup.Feeds()
 		if f.Metrics = append(f.Metrics, metrics...); !slices.Contains(f.exporters, t.setup.Exporter) {
 			f.exporters = append(f.exporters, t.setup.Exporter)
 		}
 		f.assume(assumptions...)
+		f.addExporter(t)
 	}
+}
+
+func (f *Feed) addExporter(t *target) {
+	if t.watches != "" {
+		f.Watchers[t.watches] = story.Union(f.Watchers[t.watches], []string{t.label("pod")})
+	}
+	if t.found == byItself && f.monitored {
+		f.Warnings = story.Union(f.Warnings, []string{"No monitor or annotation in the manifests selects " + t.setup.Name + " of " + t.label("job") +
+			". The verdict assumes that Prometheus scrapes it anyway."})
+	}
+}
+
+// Assumes returns what must hold for a real cluster to have some of the metrics, as sentences.
+func (f *Feed) Assumes(wanted func(metric string) bool) (all []string) {
+	for _, metric := range f.Metrics {
+		if sentence := ksm.Assumes(metric); sentence != "" && !slices.Contains(all, sentence) && wanted(metric) {
+			all = append(all, sentence)
+		}
+	}
+	return all
 }
 
 func (f *Feed) assume(sentences ...string) {
@@ -152,6 +179,8 @@ func (f *Feed) unexported(metric string) string {
 		switch {
 		case !e.Knows(metric):
 			return "the simulated database does not have this value"
+		case !slices.Contains(f.exporters, e) && f.operated && !e.BuiltIn:
+			return "no container of the manifests runs " + e.Name + ", and one that the operator adds is not simulated"
 		case !slices.Contains(f.exporters, e):
 			return "the manifests do not show " + e.Name
 		}

@@ -42,3 +42,9 @@ func Gone(metric string) (why string, gone bool) {
 	}
 	return is.exporter + " has " + is.name + " instead of " + metric, true
 }
+
+// Off reports whether a metric has no series unless a flag of its exporter asks for them. why is as for Gone.
+func Off(metric string) (why string, off bool) {
+	absence, why := ksm.Absent(metric)
+	return why, absence == ksm.Off
+}

@@ -31,7 +31,7 @@ func (w *world) stateMetricsIn(pod *corev1.Pod) []finding {
 // podTarget returns the target of a finding. A later pod with the same name and address is the same target.
 func (w *world) podTarget(pod *corev1.Pod, f finding, labels []string) *target {
 	t, name := newTarget(labels...), nameOf(pod)
-	t.interval, t.renames, t.rewrites, t.found = f.interval(), !f.HonorLabels, f.MetricRelabelings, f.by
+	t.scrapeAs(f)
 	current := func(now *instant) *corev1.Pod { return podNamed(now.discovered(), name) }
 	t.listed = func(now *instant) bool {
 		pod := current(now)
@@ -45,11 +45,10 @@ func (w *world) podTarget(pod *corev1.Pod, f finding, labels []string) *target {
 	if imageName(c) == ksmJob {
 		return w.stateMetrics(t, func(now *instant) sim.Place { return now.placeOf(current(now)) })
 	}
-	setup, ask := w.setupOf(pod, c)
-	if t.setup = setup; setup != nil {
-		metrics, _ := setup.Feeds()
+	if ask := w.setUp(t, pod, c); ask != nil {
+		metrics, _ := t.setup.Feeds()
 		t.ticks = slices.ContainsFunc(metrics, func(metric string) bool { return exporter.Ticks(metric) && w.wanted(metric) })
-		t.samples = func(now *instant, emit series.Emit) { setup.Scrape(ask(now, current(now)), emit) }
+		t.samples = func(now *instant, emit series.Emit) { t.setup.Scrape(ask(now, current(now)), emit) }
 	}
 	return t
 }
@@ -57,8 +56,8 @@ func (w *world) podTarget(pod *corev1.Pod, f finding, labels []string) *target {
 // asker returns the server that the exporter in a pod asks.
 type asker func(now *instant, pod *corev1.Pod) *exporter.Server
 
-// setupOf returns the exporter in a container with its database, or nil if that is none of the simulated ones.
-func (w *world) setupOf(pod *corev1.Pod, c *corev1.Container) (*exporter.Setup, asker) {
+// setUp gives a target the exporter in a container, with its database. It returns nil if that is none of the simulated ones.
+func (w *world) setUp(t *target, pod *corev1.Pod, c *corev1.Container) asker {
 	server, runs, e := w.serverOf(pod), w.runsOf(pod), exporter.In(c)
 	builtIn := e == nil && c.Name == server.Name
 	if builtIn {
@@ -66,17 +65,25 @@ func (w *world) setupOf(pod *corev1.Pod, c *corev1.Container) (*exporter.Setup, 
 	}
 	switch {
 	case e == nil:
-		return nil, nil
+		return nil
 	case builtIn || c.Name != server.Name && e.Watches(server, runs):
-		return &exporter.Setup{Exporter: e, Runs: runs, Image: server.Image, Flags: flagsOf(c)},
-			func(now *instant, pod *corev1.Pod) *exporter.Server { return now.server(e, pod) }
+		t.setup = &exporter.Setup{Exporter: e, Runs: runs, Image: server.Image, Flags: flagsOf(c)}
+		return func(now *instant, pod *corev1.Pod) *exporter.Server { return now.server(e, pod) }
 	}
 	database, svc := w.watchedBy(e, pod.Namespace, flagsOf(c))
 	if database == nil {
-		return nil, nil
+		return nil
 	}
-	return &exporter.Setup{Exporter: e, Runs: w.runsOf(database), Image: w.serverOf(database).Image, Flags: flagsOf(c)},
-		func(now *instant, pod *corev1.Pod) *exporter.Server { return now.remote(e, pod, database, svc) }
+	w.watch(t, c, database)
+	return func(now *instant, pod *corev1.Pod) *exporter.Server {
+		return now.remote(e, now.placeOf(pod), database, svc)
+	}
+}
+
+// watch gives a target the exporter in a container, which asks the set of another pod.
+func (w *world) watch(t *target, c *corev1.Container, database *corev1.Pod) {
+	t.setup = &exporter.Setup{Exporter: exporter.In(c), Runs: w.runsOf(database), Image: w.serverOf(database).Image, Flags: flagsOf(c)}
+	t.watches = trace.Name(database.Namespace, identity.SetOf(database))
 }
 
 var hostNames = regexp.MustCompile(`[a-z0-9][a-z0-9-]*`)
@@ -102,13 +109,13 @@ func (w *world) watchedBy(e *exporter.Exporter, namespace, flags string) (databa
 }
 
 // remote returns the first server that answers an exporter among the Ready pods of a Service, or else of the set of a pod.
-func (now *instant) remote(e *exporter.Exporter, from, database *corev1.Pod, svc *corev1.Service) *exporter.Server {
+func (now *instant) remote(e *exporter.Exporter, from sim.Place, database *corev1.Pod, svc *corev1.Service) *exporter.Server {
 	for pod := range store.In[*corev1.Pod](now.frame.Store, database.Namespace) {
 		member := svc == nil && identity.SetOf(pod) == identity.SetOf(database) || svc != nil && selects(svc, pod)
 		if !member || !condition.PodReady(pod) && (svc == nil || !svc.Spec.PublishNotReadyAddresses) {
 			continue
 		}
-		if s := now.server(e, pod); s.Answers && now.partedSince(now.placeOf(from), now.placeOf(pod)) == Forever {
+		if s := now.server(e, pod); s.Answers && now.partedSince(from, now.placeOf(pod)) == Forever {
 			return s
 		}
 	}

@@ -28,12 +28,19 @@ type target struct {
 	samples func(*instant, series.Emit) // nil: it has only up
 	same    func(*instant) bool         // whether the samples are those of the last call of samples; may be nil
 
-	setup *exporter.Setup // nil unless it is the exporter of a database
-	found string          // the assumption by which Prometheus finds it; "" if there is none
+	setup   *exporter.Setup // nil unless it is the exporter of a database
+	watches string          // the set that this exporter asks from a pod of its own, as events name it
+	found   string          // the assumption by which Prometheus finds it; "" if there is none
+	assumes string          // any other assumption about it
 }
 
 func newTarget(labels ...string) *target {
 	return &target{labels: labels, key: strings.Join(labels, "\xff"), interval: Interval}
+}
+
+// scrapeAs takes the settings of a finding.
+func (t *target) scrapeAs(f finding) {
+	t.interval, t.renames, t.rewrites, t.found = f.interval(), !f.HonorLabels, f.MetricRelabelings, f.by
 }
 
 // label returns the value of one of its labels, or "".

@@ -81,7 +81,7 @@ func worldOf(s *story.Story, p Plan) *world {
 	w.readLanes()
 	w.readDisks()
 	w.readPods()
-	w.standing = w.controlPlane()
+	w.standing = append(w.controlPlane(), w.kafkaExporters()...)
 	return w
 }
 

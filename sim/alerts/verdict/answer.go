@@ -6,8 +6,8 @@ import (
 	"slices"
 )
 
-// Answer returns the verdict in one or two sentences, about the failure that matters most. If it says that nobody was told, it also says how many
-// rules could not be judged.
+// Answer returns the verdict in a few sentences, about the failure that matters most. If it says that nobody was told or paged, it also says
+// how many rules could not be judged.
 func (v *Verdict) Answer() string {
 	f := v.Gravest()
 	switch {
@@ -17,21 +17,44 @@ func (v *Verdict) Answer() string {
 		return "Nothing failed for " + Time(Threshold).String() + " or longer, but alerts fired."
 	case f == nil:
 		return "Nothing failed for " + Time(Threshold).String() + " or longer, so nobody had to be told."
+	}
+	return v.AnswerFor(f)
+}
+
+// AnswerFor is Answer for one failure.
+func (v *Verdict) AnswerFor(f *Failure) string {
+	switch {
+	case f.Unknown && v.Judged > 0:
+		return "It is unknown whether anybody was told that " + f.What + ". No judged rule is about it, and " + v.Doubt()
+	case f.Unknown:
+		return "It is unknown whether anybody was told that " + f.What + ". " + v.Doubt()
 	case !f.Told():
 		return "Nobody was told that " + f.What + ". " + v.Doubt()
-	case f.PagedAfter == nil:
-		return fmt.Sprintf("Nobody was told that %s: %s fired after %v, but paged nobody. %s", f.What, f.ToldBy, f.ToldAfter, v.Doubt())
+	case f.Unsaid && f.PagedAfter == nil:
+		return fmt.Sprintf("%s fired after %v, but no alert said that %s. Nobody was paged. %s", f.ToldBy, f.ToldAfter, f.What, v.Doubt())
 	case f.Unsaid:
 		return fmt.Sprintf("%s fired after %v, but no alert said that %s. %s", f.ToldBy, f.ToldAfter, f.What, v.Doubt())
+	case f.PagedAfter == nil:
+		return fmt.Sprintf("After %v, %s reported that %s, but nobody was paged. %s", f.ToldAfter, f.ToldBy, f.What, v.Doubt())
 	}
-	late, pager := "", "It"
-	if f.Late {
-		late = " when it was over,"
-	}
+	pager, late := "It", ""
 	if f.PagedBy != f.ToldBy {
 		pager = f.PagedBy
 	}
-	return fmt.Sprintf("After %v,%s %s reported that %s. %s paged somebody after %v.", f.ToldAfter, late, f.ToldBy, f.What, pager, f.PagedAfter)
+	if f.Late {
+		late = " Both came after " + f.End() + "."
+	} else if f.Until != nil && f.From+*f.PagedAfter > *f.Until {
+		late = " The page came after " + f.End() + "."
+	}
+	return fmt.Sprintf("After %v, %s reported that %s. %s paged somebody after %v.%s", f.ToldAfter, f.ToldBy, f.What, pager, f.PagedAfter, late)
+}
+
+// End words the end of a failure as a clause. That of an outage says nothing about its cause: a node may still be dead.
+func (f *Failure) End() string {
+	if f.Kind == Outage {
+		return "the outage ended"
+	}
+	return "it was over"
 }
 
 // Doubt says in a sentence how many rules could not be judged. One of them might have fired.
@@ -54,7 +77,7 @@ func (v *Verdict) Gravest() *Failure {
 		return nil
 	}
 	weight := func(f Failure) (w int) {
-		for _, is := range []bool{f.Hurts, f.PagedAfter == nil, f.Unsaid, f.Kind == LostWrites} {
+		for _, is := range []bool{f.Hurts, f.PagedAfter == nil, !f.Unknown, f.Unsaid, f.Kind == LostWrites} {
 			if w *= 2; is {
 				w++
 			}

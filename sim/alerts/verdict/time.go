@@ -16,11 +16,14 @@ func At(d time.Duration) *Time { return (*Time)(&d) }
 // Duration converts it.
 func (t Time) Duration() time.Duration { return time.Duration(t) }
 
-// String returns it in whole seconds, without parts that are zero: "45s", "10m15s", "15m", "1h".
+// String returns it in whole seconds, without parts that are zero: "45s", "10m15s", "15m". From an hour on it has whole minutes: "1h5m".
 func (t Time) String() string {
 	d, text := t.Duration().Round(time.Second), ""
 	if d < 0 {
 		return "-" + Time(-d).String()
+	}
+	if d >= time.Hour {
+		d = d.Round(time.Minute)
 	}
 	for i, unit := range []time.Duration{time.Hour, time.Minute, time.Second} {
 		if d >= unit {

@@ -16,7 +16,7 @@ type Verdict struct {
 	Sources    []string `json:"sources"`          // the files that have the rules
 	Rules      int      `json:"rules"`            // alerting rules; recording rules do not count
 	Judged     int      `json:"judged"`           // those of them that were evaluated
-	NotJudged  []Rule   `json:"notJudged"`        // they need metrics that are not simulated, so their silence means nothing
+	NotJudged  []Rule   `json:"notJudged"`        // they read series that this run does not have, so their silence means nothing
 	CannotFire []Rule   `json:"cannotFire"`       // they would be silent in a real cluster, too
 	Always     []string `json:"always,omitempty"` // alerts that fire before anything happens, such as Watchdog; they are in no other list
 
@@ -41,6 +41,8 @@ type Rule struct {
 	Alert   string   `json:"alert"`
 	Metrics []string `json:"metrics,omitempty"` // those that are missing
 	Why     string   `json:"why,omitempty"`     // one clause
+
+	Unmatched bool `json:"unmatched,omitempty"` // the run has all its metrics, but no series with the labels that it selects
 }
 
 // Alert is one alert from the time at which it became pending until it went away.
@@ -81,7 +83,7 @@ const (
 	BadBackup  Kind = "bad backup" // a Job is Complete, and its copy is empty or incomplete
 )
 
-// Failure is something that went wrong, and who was told.
+// Failure is something that went wrong. Somebody is told of it when an alert that points at it fires, and paged when such an alert reaches a person.
 type Failure struct {
 	Kind      Kind   `json:"kind"`
 	What      string `json:"what"`   // one clause: "mysql took no writes for 54.5 s"
@@ -98,6 +100,7 @@ type Failure struct {
 	PagedAfter *Time  `json:"pagedAfterSeconds"`
 	Late       bool   `json:"toldWhenOver"` // ToldBy fired only after Until
 	Unsaid     bool   `json:"unsaid"`       // no metric shows this kind of failure: ToldBy fired, but it did not say this
+	Unknown    bool   `json:"unknown"`      // no alert told of it, but no rule about it could be judged, and one of the others might have
 
 	Elsewhere *Alert `json:"elsewhere,omitempty"` // the first alert that fired meanwhile and points elsewhere, if that was before ToldBy
 	Closest   *Alert `json:"closest,omitempty"`   // if nobody was told: the pending alert that came closest to firing
@@ -106,6 +109,17 @@ type Failure struct {
 
 // Told reports whether an alert pointed at the failure, however late. See also Unsaid.
 func (f *Failure) Told() bool { return f.ToldBy != "" }
+
+// Silence says in a clause how far a failure got that paged nobody.
+func (f *Failure) Silence() string {
+	switch {
+	case f.Unknown:
+		return "it is unknown whether anybody was told"
+	case f.Told():
+		return "nobody was paged"
+	}
+	return "nobody was told"
+}
 
 // Page is a notification that reaches a person.
 type Page struct {
@@ -132,8 +146,8 @@ func (v *Verdict) Hurt() []Failure {
 	return slices.DeleteFunc(slices.Clone(v.Failures), func(f Failure) bool { return !f.Hurts })
 }
 
-// Untold returns the failures that hurt clients and of which nobody was told: no alert pointed at them, or none that did reached a person. The flag
-// --alerts-must fails if there are any.
-func (v *Verdict) Untold() []Failure {
+// Unpaged returns the failures that hurt clients, and for which no alert is known to have reached a person. The flag --alerts-must fails if there
+// are any.
+func (v *Verdict) Unpaged() []Failure {
 	return slices.DeleteFunc(v.Hurt(), func(f Failure) bool { return f.PagedAfter != nil })
 }

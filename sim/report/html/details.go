@@ -221,7 +221,7 @@ func alertTables(rec *sim.Recording) []table {
 		silent.add(r.Alert, "cannot fire: "+r.Why)
 	}
 	for _, r := range v.NotJudged {
-		silent.add(r.Alert, "not judged: "+report.WhyNotJudged(r))
+		silent.add(r.Alert, "not judged: "+r.Reason())
 	}
 	return []table{lines, silent}
 }
