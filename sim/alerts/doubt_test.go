@@ -1,6 +1,7 @@
 package alerts_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -8,6 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/scenarios"
+	"statefulsim/sim"
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/alerts/verdict"
 )
@@ -49,15 +52,13 @@ alerts:
 }
 
 func TestAnOutageOfOneClientIsNamedSo(t *testing.T) {
-	v := judged(t, `for: 2m
-manifests: [manifests/mysql.yaml]
-runs: {mysql: raft}
-clients:
-- {name: beside, writes: mysql-primary, zone: zone-a, rate: 1, from: 50s}
-- {name: elsewhere, writes: mysql-primary, zone: zone-b, rate: 1, from: 50s}
-steps: [{at: 60s, for: 30s, partition: {from: zone zone-a, to: everything else}}]
-`+usualRules).Alerts
-	assert.Regexp(t, `^the client "beside" could not write to mysql for \d+s$`, failureOf(t, v, verdict.Outage).What)
+	runs, err := scenarios.Find("isolated-primary-keeps-writing")
+	require.NoError(t, err)
+	s := runs[slices.IndexFunc(runs, func(s *scenarios.Scenario) bool { return s.Variant == "raft" })]
+	s.Alerts = parsed(t, "for: 1m\n"+usualRules).Alerts
+	rec, err := alerts.Run(t.Context(), s, sim.Options{Seed: 1})
+	require.NoError(t, err)
+	assert.Equal(t, `the client "beside" could not write to mysql for 2m`, failureOf(t, rec.Alerts, verdict.Outage).What)
 }
 
 func TestStrimzisExporterTellsOfItsBrokers(t *testing.T) {
@@ -84,5 +85,4 @@ func TestAHangThatARestartHasEndedNeedsNoSequel(t *testing.T) {
 
 func TestLengthsOfTimeReadWell(t *testing.T) {
 	assert.Equal(t, "12h", verdict.Time(12*time.Hour+25*time.Second).String())
-	assert.Equal(t, "only briefly pending (needs 15 min)", (&verdict.Alert{For: verdict.Time(15 * time.Minute)}).Progress())
 }

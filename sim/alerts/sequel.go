@@ -13,9 +13,11 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
+	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/rules"
 	"statefulsim/sim/story"
+	"statefulsim/sim/trace"
 )
 
 const (
@@ -65,9 +67,10 @@ func ofKubernetes(metric string) bool {
 // endsWell reports whether the last state of a cluster would last until an instant.
 func endsWell(s *story.Story, until time.Duration) bool {
 	rec := s.Rec
+	spent := spentHangs(rec)
 	for i, result := range rec.Steps {
 		recent := rec.RecoveredAt == 0 && max(result.From, result.Until) > rec.Virtual-unnoticed
-		if !story.Looks(rec.Scenario.Steps[i].Do) && result.Began && (recent || !result.Over) {
+		if !story.Looks(rec.Scenario.Steps[i].Do) && result.Began && (recent || !result.Over && !spent[story.StepName(rec.Scenario, i)]) {
 			return false
 		}
 	}
@@ -78,7 +81,24 @@ func endsWell(s *story.Story, until time.Duration) bool {
 		}
 	}
 	view := viewAt(rec, rec.Virtual)
-	return len(scene.Faults) == 0 && !rec.Stopped && !leaks(rec) && allWell(view) && !due(view, rec.Virtual, until)
+	inForce := slices.ContainsFunc(scene.Faults, func(f story.Fault) bool { return !spent[f.Step] })
+	return !inForce && !rec.Stopped && !leaks(rec) && allWell(view) && !due(view, rec.Virtual, until)
+}
+
+// spentHangs returns the names of the steps that hang a process, if every process that hung has ended since. Such a step has no more effect.
+func spentHangs(rec *sim.Recording) map[string]bool {
+	for i := range rec.Events {
+		e := &rec.Events[i]
+		hangs := func(p sim.Process) bool { return p.Pod+"/"+p.Container == e.Name && p.From <= e.At && p.Ended == 0 }
+		if e.Verb == trace.VerbHang && (e.Kind != trace.KindContainer || slices.ContainsFunc(rec.Processes, hangs)) {
+			return nil
+		}
+	}
+	spent := map[string]bool{}
+	for i := range rec.Scenario.Steps {
+		_, spent[story.StepName(rec.Scenario, i)] = rec.Scenario.Steps[i].Do.(scenarios.Hang)
+	}
+	return spent
 }
 
 // leaks reports whether a container has run out of memory, which it will do again.

@@ -145,7 +145,7 @@ func (a *Alerts) coverage(detailed bool) string {
 		text += " in " + words.And(a.Sources)
 	}
 	if n := len(a.NotJudged); n > 0 {
-		text += fmt.Sprintf("; %d %s metrics that are not simulated and may or may not fire", n, words.Plural(n, "needs", "need"))
+		text += "; " + strings.Join(verdict.Lacks(a.NotJudged), ", ") + " and may or may not fire"
 		if !detailed {
 			text += " (-v lists them)"
 		}
@@ -160,10 +160,7 @@ func (p page) notJudged(a *Alerts) {
 }
 
 func notJudged(rule verdict.Rule) string {
-	if len(rule.Metrics) == 0 {
-		return rule.Alert + ": " + rule.Why
-	}
-	return rule.Alert + " needs " + strings.Join(rule.Metrics, ", ")
+	return rule.Alert + ": " + rule.Reason()
 }
 
 // proposals writes the rules that were tried, and names the drills that none of them catches.

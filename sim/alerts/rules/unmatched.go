@@ -43,5 +43,5 @@ func (w *world) whyUnmatched(name string, matchers []*labels.Matcher) string {
 	case len(values) > most:
 		return why + ": the label " + label + " is " + strings.Join(values[:most-1], ", ") + " or one of " + words.Count(len(values)-most+1, "other")
 	}
-	return why + ": the label " + label + " is " + words.OneOf(values)
+	return why + ": the label " + label + " is " + strings.Join(values, " or ")
 }
