@@ -158,12 +158,20 @@ func (a *Alerts) doubt() string {
 	return fmt.Sprintf(" (%d of %s not judged)", len(a.NotJudged), words.Count(a.Rules, "rule"))
 }
 
-// nobody says that no alert reached a person, as far as that is known.
-func (a *Alerts) nobody() string {
-	if a.blank() {
-		return "it is unknown whether anybody was told"
+// nobody says how far such runs got, none of which paged anybody. of joins the names of their drills to the clause.
+func (a *Alerts) nobody(such func(*Told) bool) (clause, of string) {
+	some := func(is func(*verdict.Failure) bool) bool {
+		return a.drills(func(t *Told) bool { return such(t) && is(&t.Failure) }) != nil
 	}
-	return "nobody was told"
+	switch {
+	case a.blank() || !some(func(f *verdict.Failure) bool { return !f.Unknown }):
+		return "it is unknown whether anybody was told", " of "
+	case some(func(f *verdict.Failure) bool { return f.Unknown }):
+		return "nobody is known to have been paged", " for "
+	case some((*verdict.Failure).Told):
+		return "nobody was paged", " for "
+	}
+	return "nobody was told", " of "
 }
 
 // judge says in one sentence what came of so many drills.
@@ -173,7 +181,8 @@ func (a *Alerts) judge(drills int) {
 	late := len(a.drills(func(t *Told) bool { return t.Failure.Hurts && !t.Unknown && !t.Untold && t.Failure.Late }))
 	switch {
 	case untold > 0:
-		a.Verdict = fmt.Sprintf("%d of %d drills hurt clients and %s", untold, drills, a.nobody())
+		nobody, _ := a.nobody(func(t *Told) bool { return t.Untold })
+		a.Verdict = fmt.Sprintf("%d of %d drills hurt clients and %s", untold, drills, nobody)
 	case hurt == 0:
 		a.Verdict = "no drill is known to hurt clients"
 	default:
@@ -204,9 +213,11 @@ func (c *Card) heedAlerts() {
 	switch {
 	case a.Must && open != nil:
 		mark, c.Passed = "FAIL", false
-		told = a.nobody() + " of " + strings.Join(open, ", ") + a.doubt() + "; " + told
+		nobody, of := a.nobody((*Told).open)
+		told = nobody + of + strings.Join(open, ", ") + a.doubt() + "; " + told
 	case untold != nil:
-		told += "; " + words.Count(len(untold), "drill") + words.Plural(len(untold), " hurts", " hurt") + " clients and " + a.nobody() + a.doubt()
+		nobody, _ := a.nobody(func(t *Told) bool { return t.Untold })
+		told += "; " + words.Count(len(untold), "drill") + words.Plural(len(untold), " hurts", " hurt") + " clients and " + nobody + a.doubt()
 	}
 	c.Verdict = mark + "  " + told
 }

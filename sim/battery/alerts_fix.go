@@ -70,7 +70,7 @@ func (f *Fix) heedAlerts(added *Change) {
 		f.Changes = append(f.Changes, *added)
 		f.Verdict += "with " + words.Count(len(a.Proposed), "new alert")
 		if len(is) < len(was) {
-			f.Verdict += ", somebody is told of " + words.Count(len(was)-len(is), "more drill")
+			f.Verdict += ", somebody is paged for " + words.Count(len(was)-len(is), "more drill")
 		} else {
 			f.Verdict += ", an alert fires for more failures"
 		}
@@ -79,6 +79,6 @@ func (f *Fix) heedAlerts(added *Change) {
 		f.Verdict += "; the check still fails"
 	}
 	if is != nil {
-		f.Verdict += "; nobody is told of " + strings.Join(is, ", ")
+		f.Verdict += "; nobody is paged for " + strings.Join(is, ", ")
 	}
 }

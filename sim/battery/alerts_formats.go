@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/battery/origin"
 	"statefulsim/sim/report/junit"
 	"statefulsim/sim/report/sarif"
@@ -40,7 +41,10 @@ func (a *Alerts) suite() junit.Suite {
 
 // sentence says what failed and who was told.
 func (a *Alerts) sentence(t *Told) string {
-	told, doubt := a.nobody(), ""
+	told, doubt := t.Failure.Silence(), ""
+	if a.blank() {
+		told = (&verdict.Failure{Unknown: true}).Silence()
+	}
 	if t.Untold {
 		doubt = a.doubt()
 	}
@@ -65,7 +69,7 @@ func (a *Alerts) remedies(drill string) (yaml string) {
 
 // The kinds of findings about alerts.
 var (
-	untoldRule = sarif.Rule{ID: "alerts/untold", Level: sarif.Warning, Title: "A drill hurts clients and nobody is told.",
+	untoldRule = sarif.Rule{ID: "alerts/untold", Level: sarif.Warning, Title: "A drill hurts clients and nobody is paged.",
 		When: "A Service is down or writes are lost, and no alert that points at the database reaches a person.", Why: "Your users notice the failure before you do."}
 	blindRule = sarif.Rule{ID: "alerts/blind-spot", Level: sarif.Warning, Title: "No alert reports that a set is gone or a CronJob has stopped.",
 		When: "No judged rule fires when the set is scaled to zero or deleted, or when the CronJob no longer runs.", Why: "A comparison of series that do not exist has no result, so the usual rules stay silent."}

@@ -14,7 +14,7 @@ const notSeen = "not seen"
 
 // table has a row for each run, below its head. The last column is prose.
 func (a *Alerts) table(runs []*Told) [][]string {
-	cells := [][]string{{"DRILL", "DOWN FOR", "FIRED AFTER", "PAGED AFTER", "FIRST ALERT, OR WHAT CAME CLOSEST"}}
+	cells := [][]string{{"DRILL", "DOWN FOR", "TOLD AFTER", "PAGED AFTER", "FIRST ALERT, OR WHAT CAME CLOSEST"}}
 	for _, t := range runs {
 		down, why := t.down()
 		note := t.note()
@@ -29,7 +29,6 @@ func (a *Alerts) table(runs []*Told) [][]string {
 	for i := range cells { // Alertmanager's defaults have only added group_wait
 		cells[i] = slices.Delete(cells[i], 3, 4)
 	}
-	cells[0][2] = "TOLD AFTER"
 	return cells
 }
 

@@ -145,7 +145,7 @@ func (a *Alerts) coverage(detailed bool) string {
 		text += " in " + words.And(a.Sources)
 	}
 	if n := len(a.NotJudged); n > 0 {
-		text += "; " + strings.Join(verdict.Lacks(a.NotJudged), ", ") + " and may or may not fire"
+		text += "; " + strings.Join(verdict.Lacks(a.NotJudged), ", ") + ", so " + words.Plural(n, "it", "they") + " may or may not fire"
 		if !detailed {
 			text += " (-v lists them)"
 		}
