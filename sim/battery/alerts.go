@@ -48,7 +48,7 @@ type Alerts struct {
 type Told struct {
 	Drill    string          `json:"drill"`
 	Target   string          `json:"target,omitempty"`
-	Untold   bool            `json:"untold"`             // it hurt clients, and no alert about that reached a person
+	Unpaged  bool            `json:"unpaged"`            // it hurt clients, and no alert about that reached a person
 	Unknown  bool            `json:"notSimulated"`       // the card does not know whether it hurt clients
 	Accepted string          `json:"accepted,omitempty"` // why the drill does not fail the card
 	Failure  verdict.Failure `json:"failure"`            // the one that was told last, or not at all
@@ -101,10 +101,10 @@ type Shown struct {
 }
 
 // open reports whether the run fails a card on which alerts must tell.
-func (t *Told) open() bool { return t.Untold && t.Accepted == "" }
+func (t *Told) open() bool { return t.Unpaged && t.Accepted == "" }
 
 // unheard reports whether the run hurt clients and no alert pointed at that.
-func (t *Told) unheard() bool { return t.Untold && !t.Failure.Told() }
+func (t *Told) unheard() bool { return t.Unpaged && !t.Failure.Told() }
 
 // drills returns the ids of the drills with such a run, each once.
 func (a *Alerts) drills(such func(*Told) bool) (ids []string) {
@@ -135,9 +135,9 @@ func (a *Alerts) worst() (all []*Told) {
 
 func (t *Told) weight() int {
 	switch {
-	case t.Untold && t.Lost:
+	case t.Unpaged && t.Lost:
 		return 5
-	case t.Untold:
+	case t.Unpaged:
 		return 4
 	case t.Unknown:
 		return 1
@@ -176,13 +176,13 @@ func (a *Alerts) nobody(such func(*Told) bool) (clause, of string) {
 
 // judge says in one sentence what came of so many drills.
 func (a *Alerts) judge(drills int) {
-	untold := len(a.drills(func(t *Told) bool { return t.Untold }))
+	unpaged := len(a.drills(func(t *Told) bool { return t.Unpaged }))
 	hurt := len(a.drills(func(t *Told) bool { return t.Failure.Hurts && !t.Unknown }))
-	late := len(a.drills(func(t *Told) bool { return t.Failure.Hurts && !t.Unknown && !t.Untold && t.Failure.Late }))
+	late := len(a.drills(func(t *Told) bool { return t.Failure.Hurts && !t.Unknown && !t.Unpaged && t.Failure.Late }))
 	switch {
-	case untold > 0:
-		nobody, _ := a.nobody(func(t *Told) bool { return t.Untold })
-		a.Verdict = fmt.Sprintf("%d of %d drills hurt clients and %s", untold, drills, nobody)
+	case unpaged > 0:
+		nobody, _ := a.nobody(func(t *Told) bool { return t.Unpaged })
+		a.Verdict = fmt.Sprintf("%d of %d drills hurt clients and %s", unpaged, drills, nobody)
 	case hurt == 0:
 		a.Verdict = "no drill is known to hurt clients"
 	default:
@@ -209,15 +209,15 @@ func (c *Card) heedAlerts() {
 	a.judge(len(c.rows()))
 	c.Assumed = slices.Concat(c.Assumed, a.assumed())
 	mark, told, _ := strings.Cut(c.Verdict, "  ")
-	open, untold := a.drills((*Told).open), a.drills(func(t *Told) bool { return t.Untold })
+	open, unpaged := a.drills((*Told).open), a.drills(func(t *Told) bool { return t.Unpaged })
 	switch {
 	case a.Must && open != nil:
 		mark, c.Passed = "FAIL", false
 		nobody, of := a.nobody((*Told).open)
 		told = nobody + of + strings.Join(open, ", ") + a.doubt() + "; " + told
-	case untold != nil:
-		nobody, _ := a.nobody(func(t *Told) bool { return t.Untold })
-		told += "; " + words.Count(len(untold), "drill") + words.Plural(len(untold), " hurts", " hurt") + " clients and " + nobody + a.doubt()
+	case unpaged != nil:
+		nobody, _ := a.nobody(func(t *Told) bool { return t.Unpaged })
+		told += "; " + words.Count(len(unpaged), "drill") + words.Plural(len(unpaged), " hurts", " hurt") + " clients and " + nobody + a.doubt()
 	}
 	c.Verdict = mark + "  " + told
 }

@@ -60,8 +60,8 @@ func (f *Fix) heedAlerts(added *Change) {
 	if a == nil {
 		return
 	}
-	stays := func(t *Told) bool { return t.Untold && !(added != nil && t.paged) }
-	was, is := a.drills(func(t *Told) bool { return t.Untold }), a.drills(stays)
+	stays := func(t *Told) bool { return t.Unpaged && !(added != nil && t.paged) }
+	was, is := a.drills(func(t *Told) bool { return t.Unpaged }), a.drills(stays)
 	f.Passed = f.Passed && !(a.Must && a.drills(func(t *Told) bool { return stays(t) && t.open() }) != nil)
 	if added != nil {
 		if f.Verdict += "; "; len(f.Changes) == 0 {

@@ -45,7 +45,7 @@ func (a *Alerts) sentence(t *Told) string {
 	if a.blank() {
 		told = (&verdict.Failure{Unknown: true}).Silence()
 	}
-	if t.Untold {
+	if t.Unpaged {
 		doubt = a.doubt()
 	}
 	switch f := &t.Failure; {
@@ -69,7 +69,7 @@ func (a *Alerts) remedies(drill string) (yaml string) {
 
 // The kinds of findings about alerts.
 var (
-	untoldRule = sarif.Rule{ID: "alerts/untold", Level: sarif.Warning, Title: "A drill hurts clients and nobody is paged.",
+	untoldRule = sarif.Rule{ID: "alerts/unpaged", Level: sarif.Warning, Title: "A drill hurts clients and nobody is paged.",
 		When: "A Service is down or writes are lost, and no alert that points at the database reaches a person.", Why: "Your users notice the failure before you do."}
 	blindRule = sarif.Rule{ID: "alerts/blind-spot", Level: sarif.Warning, Title: "No alert reports that a set is gone or a CronJob has stopped.",
 		When: "No judged rule fires when the set is scaled to zero or deleted, or when the CronJob no longer runs.", Why: "A comparison of series that do not exist has no result, so the usual rules stay silent."}

@@ -23,7 +23,7 @@ func (a *Alerts) table(runs []*Told) [][]string {
 		}
 		cells = append(cells, []string{t.Drill, down, a.after(t, t.Failure.ToldAfter), a.after(t, t.Failure.PagedAfter), why + note})
 	}
-	if a.Alertmanager != "" || slices.ContainsFunc(runs, func(t *Told) bool { return t.Untold && t.Failure.Told() }) {
+	if a.Alertmanager != "" || slices.ContainsFunc(runs, func(t *Told) bool { return t.Unpaged && t.Failure.Told() }) {
 		return cells
 	}
 	for i := range cells { // Alertmanager's defaults have only added group_wait
@@ -101,7 +101,7 @@ func (t *Told) note() string {
 	if !t.Failure.Hurts {
 		notes = append(notes, "clients were not hurt")
 	}
-	if t.Accepted != "" && t.Untold {
+	if t.Accepted != "" && t.Unpaged {
 		notes = append(notes, "accepted: "+t.Accepted)
 	}
 	return strings.Join(slices.DeleteFunc(notes, func(note string) bool { return note == "" }), "; ")

@@ -85,7 +85,7 @@ func TestUntoldUntilFixed(t *testing.T) {
 	require.Empty(t, again.Alerts.Proposed)
 }
 
-// An alert that fires and reaches nobody leaves the drill untold, and another rule is no cure for that.
+// An alert that fires and reaches nobody leaves the drill unpaged, and another rule is no cure for that.
 func TestAlertsThatLeadNowhere(t *testing.T) {
 	given := rulesFile(`  - {alert: Jumpy, expr: 'changes(kube_statefulset_status_replicas_ready[5m]) > 0', labels: {severity: critical}}
   - {alert: Gone, expr: 'absent(kube_statefulset_replicas{statefulset="mysql"} > 0)', labels: {statefulset: mysql}}
@@ -93,7 +93,7 @@ func TestAlertsThatLeadNowhere(t *testing.T) {
 	given.Alertmanager = &scenarios.AlertsFile{Name: "am.yaml", Data: []byte("route: {receiver: nobody}\nreceivers: [{name: nobody}]\n")}
 	c := alerted(t, mysqlWith(t, ""), given, Options{Drills: []string{"blackout"}, Accept: []string{"blackout=we would notice"}})
 	run := c.Alerts.Runs[0]
-	require.True(t, run.Untold)
+	require.True(t, run.Unpaged)
 	require.Equal(t, "Jumpy", run.Failure.ToldBy)
 	require.Contains(t, run.note(), "paged nobody")
 	require.True(t, c.Passed, "it is accepted")
@@ -137,12 +137,12 @@ func TestStoppedCronJob(t *testing.T) {
 func TestLostWritesHaveNoRule(t *testing.T) {
 	b := &Battery{base: &baseScenario{}}
 	told, is := b.toldOf(&Result{Drill: "node-cut", Verdict: Lost, Reason: "writes are lost"}, &verdict.Verdict{}, 0)
-	require.True(t, is && told.Untold)
+	require.True(t, is && told.Unpaged)
 	a := Alerts{Runs: []Told{told}}
 	require.Equal(t, []string{"no rule can report the writes that node-cut loses: lost writes have no metric"}, a.beyondRules())
 
 	told, _ = b.toldOf(&Result{Drill: "node-cut", Verdict: NotSimulated, Lost: 3}, &verdict.Verdict{Failures: []verdict.Failure{{Kind: verdict.LostWrites, Hurts: true}}}, 0)
-	require.True(t, told.Unknown && !told.Untold, "the card does not know that this would happen")
+	require.True(t, told.Unknown && !told.Unpaged, "the card does not know that this would happen")
 }
 
 // A restart takes a lone pod away. That hurts clients, and still no proposed rule may fire in it, even if the pod starts slowly.
@@ -185,10 +185,10 @@ spec:
 func TestOutageThatOnlyTheCardSaw(t *testing.T) {
 	b, r := &Battery{base: &baseScenario{}}, &Result{Drill: "update", Verdict: Yes, Services: []Service{{Outage: 30, Share: 33}}}
 	told, is := b.toldOf(r, &verdict.Verdict{}, time.Minute)
-	require.True(t, is && told.Untold)
+	require.True(t, is && told.Unpaged)
 	fired := verdict.Alert{Alert: "Down", Counts: true, FiredAt: verdict.At(90 * time.Second), PagedAt: verdict.At(2 * time.Minute)}
 	told, _ = b.toldOf(r, &verdict.Verdict{Fired: []verdict.Alert{fired}}, time.Minute)
-	require.False(t, told.Untold)
+	require.False(t, told.Unpaged)
 	require.Equal(t, "30s", told.Failure.ToldAfter.String())
 }
 
@@ -196,7 +196,7 @@ func TestRowsExplainThemselves(t *testing.T) {
 	hurt := &Result{Verdict: Yes, Services: []Service{{Outage: 30}}}
 	late := &Told{Drill: "node-lost", result: hurt, Failure: verdict.Failure{Kind: verdict.Outage, Hurts: true, What: "db served only a part of its data for 1m",
 		Until: verdict.At(time.Minute), ToldBy: "Slow", ToldAfter: verdict.At(85 * time.Second), Note: "Slow"}}
-	silent := &Told{Drill: "hang", Untold: true, result: hurt, Failure: verdict.Failure{Kind: verdict.Outage, Hurts: true, Until: verdict.At(31 * time.Second)}}
+	silent := &Told{Drill: "hang", Unpaged: true, result: hurt, Failure: verdict.Failure{Kind: verdict.Outage, Hurts: true, Until: verdict.At(31 * time.Second)}}
 	unknown := &Told{Drill: "shutdown", Unknown: true, result: &Result{Verdict: NotSimulated}, Failure: verdict.Failure{Hurts: true}}
 	a := &Alerts{Rules: 2, Judged: 1, NotJudged: []verdict.Rule{{}}}
 	cells := a.table([]*Told{late, silent, unknown})

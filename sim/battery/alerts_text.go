@@ -213,7 +213,7 @@ func (a *Alerts) beyondRules() (lines []string) {
 			lines = append(lines, "sim proposes no rule about the readiness or the exporters of "+words.And(a.unproven)+": it could not complete a rollout of pods that start "+words.Length(slower)+" later")
 		}
 	}
-	if ids := a.drills(func(t *Told) bool { return t.Untold && t.Failure.Told() }); ids != nil {
+	if ids := a.drills(func(t *Told) bool { return t.Unpaged && t.Failure.Told() }); ids != nil {
 		lines = append(lines, "your own alerts fire in "+words.And(ids)+" but page nobody; look at their routes, group_wait and keep_firing_for before you add a rule")
 	}
 	if ids := a.drills(func(t *Told) bool { return t.Lost }); ids != nil {

@@ -41,7 +41,7 @@ func (b *Battery) alerts(c *Card) *Alerts {
 		}
 	}
 	for n, i := range numbers {
-		if t := &a.Runs[n]; t.Untold && t.Failure.Kind != verdict.LostWrites {
+		if t := &a.Runs[n]; t.Unpaged && t.Failure.Kind != verdict.LostWrites {
 			gaps[i] = t
 		}
 	}
@@ -180,7 +180,7 @@ func (b *Battery) toldOf(r *Result, v *verdict.Verdict, began time.Duration) (To
 	t := Told{Drill: r.Drill, Target: r.Target, Failure: slices.MaxFunc(failures, toldLater), Lost: r.hurts() && r.loses(), result: r}
 	t.Failure.Hurts = t.Failure.Hurts || r.hurts()
 	t.Unknown = t.Failure.Hurts && !r.hurts()
-	t.Untold = r.hurts() && t.Failure.PagedAfter == nil
+	t.Unpaged = r.hurts() && t.Failure.PagedAfter == nil
 	t.Accepted = cmp.Or(b.accepted[r.Drill], b.annotated(r.Set, r.Drill))
 	if t.Failure.Kind == verdict.LostWrites { // also a loss by design: no rule could make it pass
 		t.Accepted = cmp.Or(t.Accepted, r.Accepted)
