@@ -37,6 +37,7 @@ type (
 	// To see its fields: go doc statefulsim/scenarios/lang.Step
 	Step    = lang.Step
 	Kubectl = lang.Kubectl
+	Request = lang.Request
 	// Drill is what a scenario says about a disaster and the recovery from it. The steps of the disaster and of the runbook are among the
 	// scenario's steps.
 	//

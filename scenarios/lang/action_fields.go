@@ -32,7 +32,7 @@ type Field struct {
 	Index int // of the struct field
 }
 
-// Actions describes all actions except kubectl, which has its own grammar.
+// Actions describes all actions except kubectl and request, which have their own grammars.
 func Actions() []ActionKind { return actionKinds }
 
 // SnapshotController is the component that makes and binds the contents of snapshots. It does nothing in a cluster without snapshots.
@@ -81,7 +81,7 @@ func (k *ActionKind) Validate(a Action) (problem, cure string) {
 	return k.check(a)
 }
 
-// KindOf returns the kind of an action, or nil for a kubectl command.
+// KindOf returns the kind of an action, or nil for a kubectl command and a request.
 func KindOf(a Action) *ActionKind {
 	t := reflect.TypeOf(a)
 	for i := range actionKinds {

@@ -60,7 +60,7 @@ func ActionKindOfKey(name string) *ActionKind {
 
 // ActionKeys returns the keys of a step that say what it does. Each step has exactly one.
 func ActionKeys() []string {
-	names := []string{"kubectl"}
+	names := []string{"kubectl", "request"}
 	for i := range actionKinds {
 		names = append(names, actionKinds[i].Key)
 	}

@@ -31,6 +31,7 @@ var ScenarioForm = Form{"a scenario", []Entry{
 	{"why", "What the scenario teaches; several lines.", aText},
 	{"links", "Where people had the problem that it shows.", listOf(&JSONSchema{Type: "string", Pattern: "^https://"})},
 	{"for", "How long it runs in virtual time.", aDuration},
+	{"begins", "The date in the cluster when the run begins; 2000-01-01T00:00:00Z by default.", aText},
 	{"recovers", "How long after the last fault everything must be healthy again. Without it, that is not checked.", aDuration},
 	{"kubernetes", "The version of Kubernetes, and its feature gates.", either(aVersion, refTo("kubernetes"))},
 	{"vars", "Values that replace ${name} anywhere in the file.", mappingOf(anything)},
@@ -126,6 +127,7 @@ var StepForm = Form{"a step", append([]Entry{
 	{"sequence", "Steps, each of which begins when the one before it is over.", listOf(refTo("step"))},
 	{"parallel", "Steps that begin together.", listOf(refTo("step"))},
 	{"kubectl", "A kubectl command.", aText},
+	{"request", "A write to the API server, as sim serve records it.", refTo("request")},
 }, actionEntries()...), nil}
 
 // actionEntries returns the keys of a step that say what it does.

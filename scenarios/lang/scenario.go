@@ -31,6 +31,7 @@ type Scenario struct {
 	Sources []string // all files that Load read for it and its variants; none if it is embedded
 
 	For        time.Duration // virtual length of the run
+	Begins     time.Time     // the date of the world when the run begins, in whole seconds; zero: 2000-01-01
 	Kubernetes Kubernetes
 	Cluster    Cluster
 	Hub        Hub

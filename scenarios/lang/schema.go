@@ -23,7 +23,7 @@ func definitions() map[string]*JSONSchema {
 	all := map[string]*JSONSchema{
 		"kubernetes": KubernetesForm.schema(), "cluster": ClusterForm.schema(), "dnsCache": DNSForm.schema(), "machine": MachineForm.schema(),
 		"node": NodeForm.schema(), "client": ClientForm.schema(), "process": ProcessForm.schema(), "step": StepForm.schema(),
-		"site": SiteForm.schema(), "link": LinkForm.schema(),
+		"site": SiteForm.schema(), "link": LinkForm.schema(), "request": RequestForm.schema(),
 		"processPart": ProcessForm.loose(), "drillPart": DrillForm.loose(),
 		"expectation": ExpectationForm.schema(), "latencies": latenciesForm().schema(), "drill": DrillForm.schema(), "runbook": RunbookForm.schema(), "variant": variantSchema(),
 		"dropped": {Type: "object", Required: []string{"name", "drop"}, Description: "Removes the entry with this name."},

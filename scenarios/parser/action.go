@@ -16,6 +16,9 @@ func (r *reader) action(name string, step *source.Node) lang.Action {
 	if name == "kubectl" {
 		return r.kubectl(n, step.Get("fails") != nil)
 	}
+	if name == "request" {
+		return r.request(n)
+	}
 	kind := lang.ActionKindOfKey(name)
 	value := reflect.New(kind.Type).Elem()
 	if before := len(r.Problems); !r.fields(kind, n, value) || len(r.Problems) > before {

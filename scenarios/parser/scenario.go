@@ -24,6 +24,7 @@ func (r *reader) read(root *source.Node) {
 	s.Name = words.Printable(s.Name)
 	r.readAbout(root)
 	r.readFor(root)
+	r.readBegins(root.Get("begins"))
 	r.Files = root.Get("files")
 	r.readKubernetes(root.Get("kubernetes"))
 	r.readClusters(root)

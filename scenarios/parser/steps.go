@@ -187,7 +187,7 @@ func (r *reader) stepLength(n *source.Node, s *lang.Step) {
 		}
 		return
 	}
-	if kind := lang.KindOf(s.Do); kind != nil && !kind.Lasts {
+	if kind := lang.KindOf(s.Do); kind != nil && !kind.Lasts || n.Get("request") != nil {
 		r.Wrong(v, "the action takes no time, so it cannot have for", "use for only with kubectl and with lasting faults such as partition or crash")
 	}
 	s.For = r.PositiveDuration(v)

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
@@ -24,8 +25,9 @@ func Write(w io.Writer, s *lang.Scenario, comment ...string) error {
 // WriteExactly is Write for a file that must give the same trace. The names of steps decide random choices, so a step keeps its default name
 // even if it is written at another position.
 func WriteExactly(w io.Writer, s *lang.Scenario, comment ...string) error {
+	position := 0
 	return write(w, s, func(step lang.Step) string {
-		position := slices.IndexFunc(s.Steps, func(other lang.Step) bool { return other.Name == step.Name }) + 1
+		position++
 		if lang.StepNumber.MatchString(step.Name) && step.Name != "step "+strconv.Itoa(position) {
 			return "{name: " + step.Name + ", " + step.String()[1:]
 		}
@@ -74,6 +76,9 @@ func (p *page) about(s *lang.Scenario) {
 	p.Text("why", s.Why)
 	source.List(&p.Printer, "links", s.Links, source.Scalar)
 	p.Key("for", s.For.String())
+	if !s.Begins.IsZero() {
+		p.Key("begins", source.Scalar(s.Begins.UTC().Format(time.RFC3339)))
+	}
 	if s.Recovers > 0 {
 		p.Key("recovers", s.Recovers.String())
 	}
