@@ -1,0 +1,68 @@
+package serve
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strings"
+
+	"sigs.k8s.io/yaml"
+)
+
+// onlyContext names the context of a world whose only cluster has no name.
+const onlyContext = "sim"
+
+// ownUser marks a kubeconfig as one of ours, so that a command for a simulated cluster is never sent to a real one.
+const ownUser = "sim-serve"
+
+// ClusterURL returns the address of a cluster's API server, given that of the server. The first cluster also answers without a path.
+func ClusterURL(server, cluster string) string {
+	if cluster == "" {
+		return server
+	}
+	return server + clusterPrefix + cluster
+}
+
+// Kubeconfig returns a kubeconfig with a context for each cluster of the server at an address such as "http://127.0.0.1:6443". The first is the
+// current one.
+func Kubeconfig(server string, clusters []string) []byte {
+	if len(clusters) == 0 {
+		clusters = []string{""}
+	}
+	var servers, contexts strings.Builder
+	for _, c := range clusters {
+		name := cmp.Or(c, onlyContext)
+		fmt.Fprintf(&servers, "- name: %q\n  cluster:\n    server: %q\n", name, ClusterURL(server, c))
+		fmt.Fprintf(&contexts, "- name: %q\n  context:\n    cluster: %[1]q\n    namespace: default\n    user: %s\n", name, ownUser)
+	}
+	return fmt.Appendf(nil, "apiVersion: v1\nkind: Config\ncurrent-context: %q\nclusters:\n%scontexts:\n%susers:\n- name: %s\n  user: {}\n",
+		cmp.Or(clusters[0], onlyContext), &servers, &contexts, ownUser)
+}
+
+// ErrNotOurs is the error of ClientOf for a kubeconfig whose current context is not a simulated cluster.
+var ErrNotOurs = errors.New("its current context is not one that sim serve wrote")
+
+// ClientOf returns a client of the server that the current context of a kubeconfig leads to, and the name of that context's cluster.
+func ClientOf(kubeconfig []byte) (c Client, cluster string, err error) {
+	type entry struct {
+		Name    string
+		Cluster struct{ Server string }
+		Context struct{ Cluster, User string }
+	}
+	var config struct {
+		Current            string `json:"current-context"`
+		Clusters, Contexts []entry
+	}
+	if err := yaml.Unmarshal(kubeconfig, &config); err != nil {
+		return c, "", fmt.Errorf("it is not a kubeconfig: %w", err)
+	}
+	for _, context := range config.Contexts {
+		for _, e := range config.Clusters {
+			if context.Name == config.Current && context.Context.User == ownUser && context.Context.Cluster == e.Name {
+				c.URL, cluster, _ = strings.Cut(e.Cluster.Server, clusterPrefix)
+				return c, cluster, nil
+			}
+		}
+	}
+	return c, "", ErrNotOurs
+}
