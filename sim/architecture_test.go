@@ -87,6 +87,8 @@ var mayImport = map[string][]string{
 	"controller/store/validate": {"scenarios/kinds", "controller/admission"},
 	"controller/cronjob":        {"controller/store", "controller/store/validate", "controller/condition", "controller/identity"}, // the server and the controller read schedules alike
 	"controller/admission":      {},
+	"controller/api":            {"controller/store", "controller/store/validate", "controller/printers", "controller/condition", "controller/identity", "scenarios/kinds", "scenarios/jsonpath"},
+	"controller/api/discovery":  {"controller/api", "controller/store", "scenarios/kinds"},
 
 	"controller/resourcequota": {"controller/store", "controller/admission"},
 	"controller/condition":     {},
