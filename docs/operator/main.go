@@ -1,0 +1,73 @@
+// Command operator makes a StatefulSet and a Service for each MysqlCluster, and reports in status.ready how many of its pods are Ready. It
+// is the example for package statefulsim/sim/simtest: see README.md.
+//
+//	go run . --kubeconfig FILE [--leader-elect=false] [--bug]
+package main
+
+import (
+	"context"
+	"flag"
+	"log"
+	"os"
+	"time"
+
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+	"k8s.io/klog/v2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/config"
+	metrics "sigs.k8s.io/controller-runtime/pkg/metrics/server"
+)
+
+// Operator has the settings of the operator.
+type Operator struct {
+	LeaderElect bool
+	Resync      time.Duration // how often it checks a healthy MysqlCluster without a reason; 0: never
+	Bug         bool          // see watch
+}
+
+// Run runs the operator until ctx is cancelled or it loses its lease.
+func (o Operator) Run(ctx context.Context, cfg *rest.Config) error {
+	manager, err := ctrl.NewManager(cfg, ctrl.Options{
+		Scheme: scheme,
+		Logger: klog.FromContext(ctx),
+
+		LeaderElection:          o.LeaderElect,
+		LeaderElectionID:        "mysql-operator",
+		LeaderElectionNamespace: "default",
+
+		Metrics:    metrics.Options{BindAddress: "0"},                // virtual time cannot pass while a goroutine waits on a socket
+		Controller: config.Controller{SkipNameValidation: new(true)}, // tests start the same controller many times in one process
+	})
+	if err != nil {
+		return err
+	}
+	if err := (&reconciler{Client: manager.GetClient(), Operator: o}).watch(manager); err != nil {
+		return err
+	}
+	return manager.Start(ctx)
+}
+
+func main() {
+	log.SetFlags(0)
+	var o Operator
+	flags := flag.NewFlagSet("operator", flag.ExitOnError)
+	kubeconfig := flags.String("kubeconfig", os.Getenv("KUBECONFIG"), "the `file` that sim serve names")
+	flags.BoolVar(&o.LeaderElect, "leader-elect", true, "act only while holding the Lease default/mysql-operator")
+	flags.DurationVar(&o.Resync, "resync", 10*time.Minute, "how often to check a healthy MysqlCluster")
+	flags.BoolVar(&o.Bug, "bug", false, "turn on the bug that the tests find")
+	_ = flags.Parse(os.Args[1:]) // it exits on an error
+
+	// An example must not fall back to ~/.kube/config, which may name a real cluster.
+	if *kubeconfig == "" {
+		log.Fatal("no cluster is named: start `sim serve`, and pass its kubeconfig with --kubeconfig or KUBECONFIG")
+	}
+	cfg, err := clientcmd.BuildConfigFromFlags("", *kubeconfig)
+	if err != nil {
+		log.Fatal(err)
+	}
+	ctrl.SetLogger(klog.Background())
+	if err := o.Run(ctrl.SetupSignalHandler(), cfg); err != nil {
+		log.Fatal(err)
+	}
+}

@@ -1,0 +1,6 @@
+apiVersion: db.example.com/v1
+kind: MysqlCluster
+metadata:
+  name: shop
+spec:
+  size: 3
