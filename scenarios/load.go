@@ -26,7 +26,7 @@ var embedded embed.FS
 //
 // The file may be a symbolic link to anywhere, because the user named it. The files that it refers to must be in its directory.
 func Load(file string, c Choice) ([]*Scenario, error) {
-	data, err := source.ReadFile(file, source.MaxBytes)
+	data, err := source.ReadScenario(file)
 	isDir := errors.Is(err, source.ErrDirectory)
 	switch {
 	case err == nil:

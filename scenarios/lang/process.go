@@ -21,6 +21,8 @@ type Process struct {
 	Memory    Memory // what it uses; default: none
 	Data      int64  // the bytes on its volume besides what clients write; 0: UsualData
 
+	Annotated bool // the annotation of a set that a request creates says so; a run learns of it with that request
+
 	OpensEarly bool  // its port is open while it starts
 	Listens    Ports // where a probe can connect to it; "": at any port
 

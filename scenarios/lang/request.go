@@ -1,10 +1,11 @@
 package lang
 
 import (
-	"net/http"
+	"cmp"
 	"strings"
 
 	"statefulsim/scenarios/source"
+	"statefulsim/scenarios/words"
 )
 
 // Request is a write to the API server, as a client sends it over HTTP. It is an Action. It records the wish and not the result, so it keeps
@@ -18,7 +19,7 @@ type Request struct {
 }
 
 // RequestVerbs are the methods of HTTP that write.
-var RequestVerbs = []string{http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete}
+var RequestVerbs = []string{"POST", "PUT", "PATCH", "DELETE"}
 
 // RunsAnnotation on a StatefulSet that a request creates says what its pods run, as the key runs does.
 const RunsAnnotation = "statefulsim/runs"
@@ -49,3 +50,62 @@ var RequestForm = Form{"a request", []Entry{
 	{"type", "The Content-Type of the body; application/json by default.", aText},
 	{"body", "The body: a text, or a mapping or a list that is sent as JSON.", anything},
 }, []string{"verb", "path"}}
+
+// Resource is what the path of a request names. Each part may be "".
+type Resource struct{ Namespace, Resource, Name, Subresource string }
+
+// To returns what the path names. It does not check that the API server has such a resource.
+func (a Request) To() (to Resource) {
+	path, _, _ := strings.Cut(a.Path, "?")
+	parts := strings.Split(strings.Trim(path, "/"), "/")
+	prefix := 3 // apis/GROUP/VERSION
+	if parts[0] == "api" {
+		prefix = 2
+	}
+	parts = parts[min(prefix, len(parts)):]
+	if len(parts) > 2 && parts[0] == "namespaces" && parts[2] != "status" && parts[2] != "finalize" {
+		to.Namespace, parts = parts[1], parts[2:]
+	}
+	parts = append(parts, "", "", "")
+	to.Resource, to.Name, to.Subresource = parts[0], parts[1], parts[2]
+	return to
+}
+
+// Applies reports whether the request is a server-side apply.
+func (a Request) Applies() bool { return strings.HasPrefix(a.Type, "application/apply-patch") }
+
+// Client returns the name of the program that sends the request: "kubectl".
+func (a Request) Client() string {
+	name, _, _ := strings.Cut(a.As, "/")
+	return cmp.Or(name, "a client")
+}
+
+// Brief returns the request without its body, for the trace and for people: "kubectl: PATCH statefulsets/mysql/scale -n shop".
+func (a Request) Brief() string {
+	to := a.To()
+	text := a.Client() + ": " + a.Verb + " " + strings.TrimRight(to.Resource+"/"+to.Name+"/"+to.Subresource, "/")
+	if to.Namespace != "" && to.Namespace != "default" {
+		text += " -n " + to.Namespace
+	}
+	if a.DryRun() {
+		text += " (dry run)"
+	}
+	return words.Printable(text)
+}
+
+// DryRun reports whether the query asks for a dry run.
+func (a Request) DryRun() bool { return strings.Contains(a.Path, "dryRun=") }
+
+// Routine reports whether programs send such requests all the time, so that a story leaves them out: they renew leases and report status.
+func (a Request) Routine() bool {
+	to := a.To()
+	return to.Resource == "leases" || to.Resource == "events" || to.Subresource == "status" || a.DryRun()
+}
+
+// Brief returns an action as the trace shows it. That is its String, but for a request, whose body is long and may be secret.
+func Brief(a Action) string {
+	if request, is := a.(Request); is {
+		return "request: " + request.Brief()
+	}
+	return a.String()
+}

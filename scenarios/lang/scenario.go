@@ -32,6 +32,7 @@ type Scenario struct {
 
 	For        time.Duration // virtual length of the run
 	Begins     time.Time     // the date of the world when the run begins, in whole seconds; zero: 2000-01-01
+	Served     bool          // programs outside use the cluster, so it may name objects that no manifest has, and may end before its steps
 	Kubernetes Kubernetes
 	Cluster    Cluster
 	Hub        Hub

@@ -81,7 +81,7 @@ func (r *reader) usedService(n *source.Node, c *lang.Client) {
 
 // clientTimes rejects a client that would never run.
 func (r *reader) clientTimes(n *source.Node, c *lang.Client) {
-	if c.From >= r.scenario.For && c.From > 0 && r.scenario.For > 0 {
+	if c.From >= r.scenario.For && c.From > 0 && r.bounded() {
 		r.Wrong(n.Get("from"), "the client begins after the end of the run, which is at "+r.scenario.For.String(), "")
 	}
 	if c.Until <= c.From && c.Until > 0 {

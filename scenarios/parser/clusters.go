@@ -135,6 +135,7 @@ func (r *reader) readAllRuns(root *source.Node) {
 		}
 		r.inside(r.scenario.Here, func() { r.readRuns(r.withOperated(runs)) })
 		r.shippedRuns()
+		r.annotatedRuns()
 		r.known.kro = r.scenario.KroIfUsed()
 		r.known.runs = r.scenario.Runs
 	})

@@ -130,7 +130,7 @@ func (r *reader) stretch(n *source.Node, e *lang.Expectation) {
 // judgedAt reads a time at which an expectation is checked.
 func (r *reader) judgedAt(n *source.Node) time.Duration {
 	d := r.Duration(n)
-	if n != nil && d > r.scenario.For && r.scenario.For > 0 {
+	if n != nil && d > r.scenario.For && r.bounded() {
 		r.Wrong(n, "the time is after the end of the run, which is at "+r.scenario.For.String(), "")
 	}
 	return d

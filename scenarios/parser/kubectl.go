@@ -36,6 +36,9 @@ func (r *reader) foreseeStep(item *source.Node) {
 	r.foresee(item.Get("sequence"))
 	r.foresee(item.Get("parallel"))
 	r.known.joins(item)
+	if v := item.Get("request"); v != nil {
+		r.foreseeRequest(v)
+	}
 	v := item.Get("kubectl")
 	if v == nil {
 		return

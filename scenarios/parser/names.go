@@ -38,12 +38,13 @@ type names struct {
 	replaces   bool     // a step replaces or adds nodes
 	zones      []string
 	steps      []string
-	plans      map[string]*stepPlan // the steps by name
-	waits      []wait               // which steps follow others
-	custom     map[string]bool      // the kinds that are not registered, but that the scenario defines or of which it has an object
-	defined    []string             // the names of the custom kinds that have a definition
-	kro        []string             // that component, if the scenario has it
-	partial    bool                 // some manifests could not be read, so their objects are unknown
+	plans      map[string]*stepPlan  // the steps by name
+	waits      []wait                // which steps follow others
+	custom     map[string]bool       // the kinds that are not registered, but that the scenario defines or of which it has an object
+	defined    []string              // the names of the custom kinds that have a definition
+	kro        []string              // that component, if the scenario has it
+	annotated  []*appsv1.StatefulSet // those that requests create, and that say what they run
+	partial    bool                  // some manifests could not be read, so their objects are unknown
 }
 
 // collect records the names in the cluster and the manifests.

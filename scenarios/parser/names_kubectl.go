@@ -16,7 +16,7 @@ import (
 // kubectl checks a well-formed command against this scenario. problem is "" if it is valid.
 func (k *names) kubectl(do kubectl.Command) (problem, cure string) {
 	if about, is := do.(interface{ Custom() string }); is {
-		if kind := about.Custom(); kind != "" && !k.custom[kind] {
+		if kind := about.Custom(); kind != "" && !k.custom[kind] && !k.partial {
 			return "unknown kind " + words.Quoted(kind), "add an object of this kind to the manifests"
 		}
 	}
@@ -87,7 +87,7 @@ func (k *names) named(o kubectl.Objects) (problem, cure string) {
 		case "StatefulSet":
 			problem, cure = k.set(name.Name)
 		case "Deployment", "DaemonSet":
-			problem, cure = missing(name.Kind, name.Name, slices.Sorted(maps.Keys(k.others[name.Kind])))
+			problem, cure = k.absent(name.Kind, name.Name, slices.Sorted(maps.Keys(k.others[name.Kind])))
 		case "PersistentVolumeClaim":
 			problem, cure = k.claim(name.Name)
 		case "Node":

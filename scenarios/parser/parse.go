@@ -21,12 +21,12 @@ func Parse(name string, data []byte, fsys fs.FS) (*lang.Scenario, error) {
 
 // ParseRuns is Parse for the chosen runs of a file, in the file's order.
 func ParseRuns(name string, data []byte, fsys fs.FS, c variants.Choice) ([]*lang.Scenario, error) {
-	t, content, problem := source.ReadText(name, data, source.MaxBytes)
+	t, content, problem := source.ReadText(name, data, source.ScenarioLimit(data))
 	if problem != nil {
 		return nil, source.Problems{*problem}
 	}
 	found := findings{seen: map[source.Problem]bool{}, places: map[source.Pos]bool{}}
-	docs := source.ParseDocuments(t, string(content), found.add)
+	docs := source.ParseScenario(t, string(content), found.add)
 	if len(docs) > 0 && docs[0].Get("apiVersion") != nil && docs[0].Get("kind") != nil {
 		return nil, source.Problems{docs[0].Problem("this is a manifest, not a scenario",
 			"sim check "+name+" tests it; sim new "+name+" > scenario.yaml writes a scenario for it")}

@@ -72,7 +72,11 @@ func readerOfStep(in *source.Text, s *lang.Scenario) *reader {
 			}
 			r.known.grow(command.Do)
 		}
+		if request, is := step.Do.(lang.Request); is && !s.Served { // a session may have very many
+			r.known.request(request)
+		}
 		leave()
 	}
+	r.openIfServed(nil)
 	return r
 }

@@ -15,6 +15,9 @@ import (
 // stepTimes are the keys of a step that say when it begins.
 var stepTimes = []string{"at", "when", "follows"}
 
+// actionKeys are the keys of a step that say what it does.
+var actionKeys = lang.ActionKeys()
+
 // readSteps reads the list of steps, and splits those that contain others.
 func (r *reader) readSteps(n *source.Node) {
 	r.readPlans(planned(r.List(n, "steps"), "step "))
@@ -68,7 +71,7 @@ func (r *reader) plain(p *stepPlan, from moment) {
 	s := lang.Step{Name: p.name, At: from.at, When: from.when, After: from.after, Optional: p.optional, Phase: p.phase, In: p.in, Pos: n.Pos()}
 	var does []string
 	for _, k := range n.Keys {
-		if slices.Contains(lang.ActionKeys(), k.Name) {
+		if slices.Contains(actionKeys, k.Name) {
 			does = append(does, k.Name)
 		}
 	}
@@ -155,11 +158,14 @@ func (r *reader) instant(n *source.Node) time.Duration {
 
 // withinRun rejects a step that would begin after the run.
 func (r *reader) withinRun(n *source.Node, at time.Duration) {
-	if at >= r.scenario.For && r.scenario.For > 0 {
+	if at >= r.scenario.For && r.bounded() {
 		r.Wrong(n, "the step begins at "+at.String()+", but the run ends at "+r.scenario.For.String(), "let the step begin earlier, or "+
 			"raise the scenario's for")
 	}
 }
+
+// bounded reports whether all times must be within the run. A session ends when its user stops it.
+func (r *reader) bounded() bool { return r.scenario.For > 0 && !r.scenario.Served }
 
 // stepsNamed reads the name of a step, or a list of them.
 func (r *reader) stepsNamed(n *source.Node) (found []*stepPlan) {

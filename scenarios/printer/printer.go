@@ -79,6 +79,9 @@ func (p *page) about(s *lang.Scenario) {
 	if !s.Begins.IsZero() {
 		p.Key("begins", source.Scalar(s.Begins.UTC().Format(time.RFC3339)))
 	}
+	if s.Served {
+		p.Key("served", "true")
+	}
 	if s.Recovers > 0 {
 		p.Key("recovers", s.Recovers.String())
 	}
@@ -177,6 +180,8 @@ func writtenSize(n lang.Node) (p source.Pairs) {
 }
 
 func (p *page) processes(runs map[string]lang.Process) {
+	runs = maps.Clone(runs)
+	maps.DeleteFunc(runs, func(_ string, is lang.Process) bool { return is.Annotated })
 	if len(runs) == 0 {
 		return
 	}

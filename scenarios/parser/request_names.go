@@ -1,0 +1,110 @@
+package parser
+
+import (
+	"cmp"
+	"encoding/json"
+	"math"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"sigs.k8s.io/yaml"
+
+	"statefulsim/scenarios/kinds"
+	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/source"
+)
+
+// namedKinds are the kinds whose objects other parts of a scenario can name, by their resources.
+var namedKinds = map[string]string{
+	"statefulsets": "StatefulSet", "deployments": "Deployment", "replicasets": "ReplicaSet", "daemonsets": "DaemonSet", "pods": "Pod",
+	"services": "Service", "persistentvolumeclaims": "PersistentVolumeClaim", "cronjobs": "CronJob", "jobs": "Job",
+}
+
+// request records the object that a request may create, and returns it, or nil. Any set that it writes to may grow.
+func (k *names) request(a lang.Request) lang.Object {
+	to := a.To()
+	name, named := namedKinds[to.Resource]
+	if !named || a.Verb == "DELETE" {
+		return nil
+	}
+	if name == "StatefulSet" && k.sets[to.Name] != nil {
+		k.last[to.Name] = math.MaxInt
+	}
+	if to.Subresource != "" || a.Verb != "POST" && !a.Applies() {
+		return nil
+	}
+	kind, _ := kinds.Named(name)
+	obj := kind.New()
+	if json.Unmarshal([]byte(a.Body), obj) != nil && yaml.Unmarshal([]byte(a.Body), obj) != nil || obj.GetName() == "" {
+		return nil
+	}
+	if set, is := obj.(*appsv1.StatefulSet); is {
+		if k.last[set.Name] = math.MaxInt; k.sets[set.Name] != nil && len(set.Spec.Template.Spec.Containers) == 0 {
+			return obj // a partial apply
+		}
+	}
+	k.manifest(lang.Manifest{Object: obj}, cmp.Or(to.Namespace, "default"))
+	return obj
+}
+
+// foreseeRequest records what the request of a step creates, and what its annotation says that it runs.
+func (r *reader) foreseeRequest(n *source.Node) {
+	set, is := r.known.request(requestAt(n)).(*appsv1.StatefulSet)
+	if !is || set.Annotations[lang.RunsAnnotation] == "" {
+		return
+	}
+	if !slices.ContainsFunc(r.known.annotated, func(s *appsv1.StatefulSet) bool { return s.Name == set.Name }) {
+		r.known.annotated = append(r.known.annotated, set)
+	}
+}
+
+// annotatedRuns adds what the sets that requests create run, unless the key runs names them. The run warns of an annotation that is wrong.
+func (r *reader) annotatedRuns() {
+	for _, set := range r.known.annotated {
+		if _, has := r.scenario.Runs[set.Name]; has {
+			continue
+		}
+		if p, err := Runs(set); err == nil {
+			if r.scenario.Runs == nil {
+				r.scenario.Runs = map[string]lang.Process{}
+			}
+			r.scenario.Runs[set.Name] = p
+		}
+	}
+}
+
+// Runs parses the annotation that says what the pods of a set run. The error has type Problems.
+func Runs(set *appsv1.StatefulSet) (lang.Process, error) {
+	text := set.Annotations[lang.RunsAnnotation]
+	in := source.NewText(lang.RunsAnnotation, []byte(text))
+	r := readerOfStep(in, &lang.Scenario{Served: true})
+	docs := source.ParseDocuments(in, text, r.Report)
+	if len(r.Problems) == 0 && len(docs) != 1 {
+		r.Report(in.Problem(1, 1, "this is not one process", "use a value of the key runs, such as raft"))
+	}
+	var p lang.Process
+	if len(r.Problems) == 0 {
+		p = r.process(docs[0], set.Name, containers(set))
+	}
+	if len(r.Problems) == 0 && (p.Operator.Exists() || p.Joins != "" || p.Replication.Follows != (lang.Follows{})) {
+		r.Wrong(docs[0], "an annotation cannot have operator, joins or follows", "use the key runs of a scenario")
+	}
+	if len(r.Problems) > 0 {
+		return p, source.Problems(r.Problems)
+	}
+	p.Annotated = true
+	return p, nil
+}
+
+// openIfServed accepts the names of all objects if programs outside may create them.
+func (r *reader) openIfServed(root *source.Node) {
+	if !r.scenario.Served {
+		return
+	}
+	r.eachCluster(root, func(*source.Node) {
+		r.known.partial = true
+		for set := range r.known.sets {
+			r.known.last[set] = math.MaxInt
+		}
+	})
+}

@@ -1,0 +1,93 @@
+package source
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// MaxSessionBytes is the limit of a scenario with a long list of steps, as a recorded session has. The rest of it is limited to MaxBytes.
+const MaxSessionBytes = 256 << 20
+
+// The steps of a scenario are parsed in batches if there are more than longList. The parser's limits then hold for each batch.
+const (
+	longList = 1000
+	batch    = 100
+)
+
+// ScenarioLimit returns the most bytes that a scenario may have, judging by its beginning.
+func ScenarioLimit(data []byte) int {
+	if bytes.Contains(data[:min(len(data), MaxBytes)], []byte("\nsteps:\n  - {")) {
+		return MaxSessionBytes
+	}
+	return MaxBytes
+}
+
+// ParseScenario is ParseDocuments for a whole file that may have a long list of steps. Its time is linear in their number.
+func ParseScenario(t *Text, content string, report func(Problem)) []*Node {
+	starts := stepLines(t.Lines)
+	lines := t.Lines
+	if len(starts) > longList {
+		lines = slices.Clone(lines)
+		clear(lines[starts[0]:starts[len(starts)-1]])
+		content = strings.Join(lines, "\n")
+	}
+	if len(content) > MaxBytes {
+		if len(starts) == 0 || len(starts) > longList || len(content)-size(lines[starts[0]:starts[len(starts)-1]]) > MaxBytes {
+			report(Problem{Pos: Pos{File: t.File}, What: fmt.Sprintf("the file is larger than %d MiB", MaxBytes>>20), Cure: UsualSize})
+			return nil
+		}
+	}
+	docs := ParseDocuments(t, content, report)
+	if len(starts) > longList && len(docs) > 0 && docs[0].Get("steps") != nil {
+		steps := inBatches(t, starts, report)
+		if steps == nil {
+			return nil
+		}
+		docs[0] = docs[0].Replace("steps", steps)
+	}
+	return docs
+}
+
+func size(lines []string) (n int) {
+	for _, line := range lines {
+		n += len(line) + 1
+	}
+	return n
+}
+
+// stepLines returns the index of the first line of each step, and then that of the line after the last step. It knows only the layout in
+// which scenarios are written.
+func stepLines(lines []string) (starts []int) {
+	at := slices.Index(lines, "steps:") + 1
+	if at == 0 || at == len(lines) || !strings.HasPrefix(lines[at], "  - ") {
+		return nil
+	}
+	for ; at < len(lines) && (lines[at] == "" || lines[at][0] == ' ' || lines[at][0] == '#'); at++ {
+		if strings.HasPrefix(lines[at], "  - ") {
+			starts = append(starts, at)
+		}
+	}
+	return append(starts, at)
+}
+
+// inBatches parses the items that begin at these lines. It returns nil after a problem.
+func inBatches(t *Text, starts []int, report func(Problem)) *Node {
+	list := &Node{Place: Place{t, starts[0] + 1, 3}, Kind: Sequence, Size: 1}
+	for i := 0; i < len(starts)-1; i += batch {
+		from, to := starts[i], starts[min(i+batch, len(starts)-1)]
+		at, text := *t, strings.Join(t.Lines[from:to], "\n")
+		at.Line += from
+		part := document(&at, text, report)
+		if part == nil {
+			return nil
+		}
+		list.Values = append(list.Values, part.Items()...)
+		if list.Size += max(0, part.Size-len(text)); list.Size > MaxNodes { // only aliases make more values than there are bytes
+			report(part.Problem(fmt.Sprintf("the document has more than %d values when its aliases are expanded", MaxNodes), UsualSize))
+			return nil
+		}
+	}
+	return list
+}
