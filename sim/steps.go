@@ -89,10 +89,12 @@ func (w *world) begin(s *stepState) {
 	w.repeat(s)
 	w.judge.stepBegan(s.name)
 	w.liveness.disturbed()
-	seq := s.teller().Tell(Event{Verb: trace.VerbBegin, Kind: trace.KindStep, Name: s.name, Reason: trace.ReasonStep, Detail: s.Do.String(), Level: Headline})
+	seq := s.teller().Tell(Event{Verb: trace.VerbBegin, Kind: trace.KindStep, Name: s.name, Reason: trace.ReasonStep, Detail: lang.Brief(s.Do), Level: levelOf(s.Do)})
 	w.Because(seq, "step", func() {
 		if command, ok := s.Do.(scenarios.Kubectl); ok {
 			s.in.kubectl(command, s.name, func(err error) { w.Because(seq, "step", func() { w.answered(s, err) }) })
+		} else if request, ok := s.Do.(scenarios.Request); ok {
+			s.in.request(request, s.name)
 		} else if err := s.in.inject(s.Do, s.name, seq); err != nil {
 			w.refused(s, err, again)
 			return

@@ -47,15 +47,17 @@ const usualEvents = 1 << 14
 
 // newWorld returns a world, and its first cluster. The only content of each cluster is a running control plane.
 func newWorld(s *scenarios.Scenario, seed uint64, disks *volume.Disks, out io.Writer) (*world, *watched) {
+	alone := !s.Served && !slices.ContainsFunc(s.ClusterNames(), func(name string) bool {
+		return slices.ContainsFunc(slices.Collect(maps.Values(s.In(name).Runs)), func(p scenarios.Process) bool { return p.Kind == scenarios.Raft })
+	})
+	s = unannotated(s)
 	w := &world{
 		Scenario: s,
 		rec:      &Recording{Scenario: s, Seed: seed, Events: make([]Event, 0, usualEvents), Frames: make([]Frame, 0, usualEvents/8)},
 		volumes:  disks, tape: trace.NewTape(out), retention: retentionFor(s.For),
 	}
 	w.Run = core.New(s, seed, w.record)
-	w.Loop.Alone = !slices.ContainsFunc(s.ClusterNames(), func(name string) bool {
-		return slices.ContainsFunc(slices.Collect(maps.Values(s.In(name).Runs)), func(p scenarios.Process) bool { return p.Kind == scenarios.Raft })
-	})
+	w.Loop.Alone = alone
 	w.network = network.New(func(purpose string, n uint64) uint64 { return w.Dice.At("network", purpose, n) }, w.Draw)
 	w.judge = &judge{w: w, watches: map[*scenarios.Expr]*scenarios.Watch{}}
 	w.addClusters(disks)

@@ -2,6 +2,7 @@ package lang
 
 import (
 	"cmp"
+	"encoding/json"
 	"strings"
 
 	"statefulsim/scenarios/source"
@@ -71,6 +72,16 @@ func (a Request) To() (to Resource) {
 	return to
 }
 
+// Name returns the name of the object, from the path or else from a body in JSON. It may be "".
+func (a Request) Name() string {
+	if to := a.To(); to.Name != "" || a.Verb != "POST" {
+		return to.Name
+	}
+	var body struct{ Metadata struct{ Name string } }
+	_ = json.Unmarshal([]byte(a.Body), &body) // a wrong body has no name
+	return body.Metadata.Name
+}
+
 // Applies reports whether the request is a server-side apply.
 func (a Request) Applies() bool { return strings.HasPrefix(a.Type, "application/apply-patch") }
 
@@ -83,7 +94,7 @@ func (a Request) Client() string {
 // Brief returns the request without its body, for the trace and for people: "kubectl: PATCH statefulsets/mysql/scale -n shop".
 func (a Request) Brief() string {
 	to := a.To()
-	text := a.Client() + ": " + a.Verb + " " + strings.TrimRight(to.Resource+"/"+to.Name+"/"+to.Subresource, "/")
+	text := a.Client() + ": " + a.Verb + " " + strings.TrimRight(to.Resource+"/"+a.Name()+"/"+to.Subresource, "/")
 	if to.Namespace != "" && to.Namespace != "default" {
 		text += " -n " + to.Namespace
 	}

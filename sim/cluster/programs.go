@@ -164,6 +164,18 @@ func (c *Cluster) addOperator() {
 	}
 }
 
+// Learnt starts what a process needs of which the cluster has learnt during the run.
+func (c *Cluster) Learnt(runs scenarios.Process) {
+	if runs.Kind != scenarios.Replicated || c.component(replicated.OperatorName) != nil {
+		return
+	}
+	c.addOperator()
+	p := c.component(replicated.OperatorName)
+	if p.down, p.listed = c.stopped(p.name), c.revision; !p.down {
+		p.fill(c.Cause)
+	}
+}
+
 // operatorPlane is the control plane as the operator of replicated databases sees it. It implements replicated.ControlPlane.
 type operatorPlane struct{ *Component }
 

@@ -186,7 +186,7 @@ func does(s *scenarios.Step) string {
 	case scenarios.People:
 		return "people need " + words.Length(do.Need) + " to " + cmp.Or(s.Phase, "act")
 	}
-	return s.Do.String()
+	return lang.Brief(s.Do)
 }
 
 // judgeGoals compares the result with the goals of the drill.

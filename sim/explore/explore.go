@@ -164,7 +164,7 @@ func causeOf(steps []scenarios.Step) string {
 		if line, is := step.Do.(scenarios.Kubectl); is {
 			kind = "kubectl " + strings.Fields(line.Line)[0]
 		} else {
-			kind = lang.KindOf(step.Do).Key
+			kind, _, _ = strings.Cut(step.Do.String(), ":")
 		}
 		if len(step.Follows) == 0 && !slices.Contains(kinds, kind) {
 			kinds = append(kinds, kind)

@@ -59,6 +59,10 @@ func (t *teller) tellStep(e *sim.Event, step *scenarios.Step) (end string) {
 	switch do := step.Do.(type) {
 	case scenarios.Kubectl:
 		sentence = t.command(e, do)
+	case scenarios.Request:
+		if sentence = t.request(e, do); sentence == "" {
+			return ""
+		}
 	case scenarios.Admin:
 		sentence = admin + "runs “" + withoutLongBody(do.Command) + "” on " + t.target(e, do.Target)
 	case scenarios.CopyClaim:

@@ -1,6 +1,7 @@
 package snapshot
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -22,7 +23,12 @@ type Fault struct {
 
 // lasting returns the faults that have begun but were not healed, in all clusters.
 func (s *Snapshot) lasting() (faults []Fault) {
-	events := s.eventsOfAll()
+	events, steps := s.eventsOfAll(), map[string]*scenarios.Step{}
+	for i := range s.Rec.Scenario.Steps {
+		if step := &s.Rec.Scenario.Steps[i]; lasts(step) {
+			steps[cmp.Or(step.Name, fmt.Sprintf("step %d", i+1))] = step
+		}
+	}
 	for i := range events {
 		e := &events[i]
 		if e.Kind != trace.KindStep {
@@ -30,7 +36,7 @@ func (s *Snapshot) lasting() (faults []Fault) {
 		}
 		switch e.Verb {
 		case trace.VerbBegin:
-			if step := s.Step(e.Name); step != nil && lasts(step) {
+			if step := steps[e.Name]; step != nil {
 				faults = append(faults, Fault{e.Name, step, e, s.healing(step, e)})
 			}
 		case trace.VerbHeal:

@@ -71,6 +71,8 @@ func quietSteps(s *scenarios.Scenario) map[string]bool {
 			quiet[StepName(s, i)] = true
 		case scenarios.Kubectl:
 			quiet[StepName(s, i)] = Looks(do)
+		case scenarios.Request:
+			quiet[StepName(s, i)] = do.Routine()
 		}
 	}
 	return quiet

@@ -1,0 +1,105 @@
+package sim
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"statefulsim/controller/api"
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/parser"
+	"statefulsim/sim/trace"
+)
+
+// request carries out the request of a step. A refusal is an answer like any other, and does not fail the run.
+func (c *watched) request(a scenarios.Request, step string) (answer api.Answer) {
+	c.Because(c.Cause, "kubectl", func() {
+		client := c.API()
+		if client.Down != nil {
+			answer = api.Failure(apierrors.NewServiceUnavailable(client.Down.Error()))
+			return
+		}
+		before := client.View()
+		answer = api.Do(client, api.Request{Method: a.Verb, Path: a.Path, Agent: a.As, Type: cmp.Or(a.Type, "application/json"), Body: []byte(a.Body)})
+		c.Operate(before)
+		if set, is := answer.Object.(*appsv1.StatefulSet); is && a.Verb != http.MethodDelete && !a.DryRun() {
+			answer.Warnings = append(answer.Warnings, c.learnRuns(set)...)
+		}
+	})
+	if status, is := answer.Object.(*metav1.Status); is && answer.Err() != nil {
+		c.Tell(Event{Verb: trace.VerbSkip, Kind: trace.KindStep, Name: step, Reason: trace.ReasonSkipped, Detail: refusal(a, status), Level: levelOf(a)})
+	}
+	return answer
+}
+
+// refusal says why the API server refused a request. Its message may quote the body, so that of a Secret is left out.
+func refusal(a scenarios.Request, status *metav1.Status) string {
+	const longest = 300
+	text := fmt.Sprintf("the API server answers %d %s", status.Code, http.StatusText(int(status.Code)))
+	if message := []rune(status.Message); a.To().Resource != "secrets" {
+		text += ": " + string(message[:min(len(message), longest)])
+	}
+	return text
+}
+
+// levelOf returns the level of the events about a step.
+func levelOf(do scenarios.Action) Level {
+	if a, is := do.(scenarios.Request); is && a.Routine() {
+		return Detail
+	}
+	return Headline
+}
+
+// learnRuns takes from the annotation of a set what its pods run, unless that is known. It returns warnings for the client.
+func (c *watched) learnRuns(set *appsv1.StatefulSet) (warnings []string) {
+	if _, known := c.Scenario.Runs[set.Name]; known || set.Annotations[lang.RunsAnnotation] == "" || c.Scenario.Runs == nil {
+		return nil
+	}
+	runs, err := parser.Runs(set)
+	if problems, wrong := err.(scenarios.Problems); wrong {
+		warning := "the annotation " + lang.RunsAnnotation + " is ignored: " + problems[0].What
+		if problems[0].Cure != "" {
+			warning += "; " + problems[0].Cure
+		}
+		return []string{warning}
+	}
+	c.Scenario.Runs[set.Name] = runs
+	c.Learnt(runs)
+	return nil
+}
+
+// unannotated returns a scenario as its run knows it at the start: without what annotations say. The run adds that to the maps of the copy when
+// the request comes, as the session did that recorded it.
+func unannotated(s *scenarios.Scenario) *scenarios.Scenario {
+	if !s.Served && !slices.ContainsFunc(s.Steps, func(step scenarios.Step) bool { _, is := step.Do.(scenarios.Request); return is }) {
+		return s
+	}
+	return withRuns(s, func(p scenarios.Process) bool { return !p.Annotated })
+}
+
+// withRuns returns a copy of a scenario with its own maps of processes, which have those that keep accepts.
+func withRuns(s *scenarios.Scenario, keep func(scenarios.Process) bool) *scenarios.Scenario {
+	kept := func(all map[string]scenarios.Process) map[string]scenarios.Process {
+		own := map[string]scenarios.Process{}
+		maps.Copy(own, all)
+		maps.DeleteFunc(own, func(_ string, p scenarios.Process) bool { return !keep(p) })
+		return own
+	}
+	copied := *s
+	copied.Runs, copied.Clusters = kept(s.Runs), slices.Clone(s.Clusters)
+	for i := range copied.Clusters {
+		if site := &copied.Clusters[i]; site.Name == s.Here {
+			site.Runs = copied.Runs
+		} else {
+			site.Runs = kept(site.Runs)
+		}
+	}
+	return &copied
+}
