@@ -75,8 +75,8 @@ func (c *watched) endedBeside(p *cluster.Process, seq int) {
 }
 
 // closeDoubles sets the end of doubles that last until the end of the run.
-func (c *watched) closeDoubles() {
+func (c *watched) closeDoubles(rec *Recording) {
 	for _, t := range c.doubles {
-		c.world.rec.Doubles[t.record].Until = c.Now()
+		rec.Doubles[t.record].Until = c.Now()
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/raftnode"
+	"statefulsim/scenarios"
 	"statefulsim/sim/cluster"
 	"statefulsim/sim/trace"
 )
@@ -50,10 +51,10 @@ type retention struct {
 // usualRetention is enough to keep everything of more than an hour with three raft peers.
 var usualRetention = retention{room: 3 << 17, views: 1 << 15, fresh: 1 << 15}
 
-// retentionFor returns the retention for a run of this length. A run that will drop events anyway starts earlier, and uses less memory.
-func retentionFor(lasts time.Duration) retention {
+// retentionFor returns the retention for a run of a scenario. A run that will drop events anyway starts earlier, and uses less memory.
+func retentionFor(s *scenarios.Scenario) retention {
 	m := usualRetention
-	if lasts > cluster.LongRun {
+	if s.For > cluster.LongRun || s.Served {
 		m.room = 1 << 17
 	}
 	return m

@@ -127,21 +127,16 @@ func (l *liveness) recovered() {
 	w.rec.RecoveredAt = l.reached
 	w.Because(w.healed, "liveness", func() {
 		told := "everything is healthy since " + trace.Seconds(l.reached)
-		if l.disrupted() {
+		if l.w.disrupted {
 			told += ", " + trace.Seconds(l.reached-l.calm) + " after the last fault was over"
 		}
 		w.Tell(Event{Verb: trace.VerbRecover, Kind: trace.KindWorld, Name: w.Scenario.Name, Reason: trace.ReasonRecovered, Level: Headline, Detail: told})
 	})
 }
 
-// disrupted reports whether any step has begun.
-func (l *liveness) disrupted() bool {
-	return slices.ContainsFunc(l.w.steps, func(s *stepState) bool { return s.begun })
-}
-
 // since names the time from which the cluster had to recover.
 func (l *liveness) since() string {
-	if l.disrupted() {
+	if l.w.disrupted {
 		return " after the last fault was over, "
 	}
 	return " after the start, "

@@ -37,8 +37,8 @@ func (c *watched) endPrimacy(p primacy) {
 }
 
 // closePrimacies sets the end of periods that last until the end of the run.
-func (c *watched) closePrimacies() {
+func (c *watched) closePrimacies(rec *Recording) {
 	for _, at := range c.primacies {
-		c.world.rec.Primaries[at].Until = c.Now()
+		rec.Primaries[at].Until = c.Now()
 	}
 }

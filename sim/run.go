@@ -63,43 +63,70 @@ const mostTries = 3
 // runWith is Run with a function that can change the cluster before it begins, which tests use to add faults.
 func runWith(ctx context.Context, s *scenarios.Scenario, o Options, prepare func(*watched)) (rec *Recording, err error) {
 	s = s.In("")
-	if problems := Validate(s); len(problems) > 0 {
-		return nil, problems
-	}
-	disks, err := volume.Open(o.DataDir, o.DataDir != "")
+	err = withDisks(s, o.DataDir, func(disks *volume.Disks) (err error) {
+		began, tries := time.Now(), 1
+		rec, err = runOnce(ctx, s, o, disks, prepare)
+		for ; tries < mostTries && err == nil && rec.Disturbed && !rec.Interrupted && trace.Rewind(o.Trace); tries++ {
+			if err = disks.Clear(); err == nil {
+				rec, err = runOnce(ctx, s, o, disks, prepare)
+			}
+		}
+		if err != nil {
+			return failure(s, o.Seed, disks, err)
+		}
+		rec.Wall, rec.Tries = time.Since(began), tries
+		return nil
+	})
 	if err != nil {
 		return nil, err
 	}
+	return rec, nil
+}
+
+// withDisks validates a scenario, and calls run with the directory for its volumes.
+func withDisks(s *scenarios.Scenario, dir string, run func(*volume.Disks) error) (err error) {
+	if problems := Validate(s); len(problems) > 0 {
+		return problems
+	}
+	disks, err := volume.Open(dir, dir != "")
+	if err != nil {
+		return err
+	}
 	defer func() {
-		if closed := disks.Close(); err == nil && closed != nil {
-			rec, err = nil, closed
+		if closed := disks.Close(); err == nil {
+			err = closed
 		}
 	}()
-	began, tries := time.Now(), 1
-	rec, err = runOnce(ctx, s, o, disks, prepare)
-	for ; tries < mostTries && err == nil && rec.Disturbed && !rec.Interrupted && trace.Rewind(o.Trace); tries++ {
-		if err = disks.Clear(); err == nil {
-			rec, err = runOnce(ctx, s, o, disks, prepare)
-		}
-	}
+	return run(disks)
+}
+
+// failure returns the error of a run that has stopped with err.
+func failure(s *scenarios.Scenario, seed uint64, disks *volume.Disks, err error) error {
 	if fault := hostsFault(disks, err); fault != nil {
-		return nil, fault
+		return fault
 	}
-	if err != nil {
-		return nil, fmt.Errorf("scenario %s, seed %d: %w", s.Name, o.Seed, err)
+	return fmt.Errorf("scenario %s, seed %d: %w", s.Name, seed, err)
+}
+
+// reserveChance keeps raft's timeouts apart from whatever else draws from math/rand in a served cluster, so that they are the same with its
+// clients and in a replay without them.
+func reserveChance(s *scenarios.Scenario, seed uint64) (release func()) {
+	if !s.Served {
+		return func() {}
 	}
-	rec.Wall, rec.Tries = time.Since(began), tries
-	return rec, nil
+	release, _ = engine.Reserve("github.com/hashicorp/raft", seed) // without it a replay may differ, which its hash shows
+	return release
 }
 
 func runOnce(ctx context.Context, s *scenarios.Scenario, o Options, disks *volume.Disks, prepare func(*watched)) (*Recording, error) {
 	var rec *Recording
 	var tape *trace.Tape
 	err := engine.Bubble(ctx, o.Seed, func() {
+		defer reserveChance(s, o.Seed)()
 		w, c := newWorld(s, o.Seed, disks, o.Trace)
 		tape = w.tape
 		if w.sequel = o.Sequel; w.sequel != nil {
-			w.Beyond = w.sequel.Until
+			w.Beyond, w.end = max(w.Beyond, w.sequel.Until), w.sequel.Until
 		}
 		w.setUp()
 		prepare(c)
@@ -122,13 +149,11 @@ func runOnce(ctx context.Context, s *scenarios.Scenario, o Options, disks *volum
 
 // run takes steps until the scenario's time is over, or until an option ends it.
 func (w *world) run(ctx context.Context, o Options) {
-	stopWhenDecided, end := o.StopWhenDecided, w.Scenario.For
-	if w.sequel != nil {
-		end = w.sequel.Until
-	}
+	stopWhenDecided := o.StopWhenDecided
 	for {
 		w.settle()
 		at, ok := w.Loop.Head()
+		end := w.end
 		switch {
 		case ctx.Err() != nil:
 			w.rec.Interrupted = true
@@ -183,24 +208,29 @@ func (w *world) finish() {
 		w.judgeEnd()
 	}
 	for _, c := range w.clusters {
-		c.closeDoubles()
-		c.closePrimacies()
 		c.closeFailovers()
 	}
 	w.closeCutovers()
-	w.rec.closeProcesses()
 	for _, s := range w.steps {
 		w.rec.Steps = append(w.rec.Steps, s.result)
 	}
+	w.describeEnd(w.rec)
+}
+
+// describeEnd adds the present state to the recording, or to a copy of it.
+func (w *world) describeEnd(rec *Recording) {
+	rec.closeProcesses()
 	for _, c := range w.clients {
-		w.rec.Clients = append(w.rec.Clients, c.result)
+		rec.Clients = append(rec.Clients, c.result)
 	}
 	for _, l := range w.links {
-		w.rec.Links = append(w.rec.Links, w.carried(l))
+		rec.Links = append(rec.Links, w.carried(l))
 	}
 	for _, c := range w.clusters {
+		c.closeDoubles(rec)
+		c.closePrimacies(rec)
 		for _, fact := range (facts{c}).Pods() {
-			w.rec.Pods = append(w.rec.Pods, PodState{Cluster: c.ClusterName, Namespace: fact.Namespace, Name: fact.Name, Node: fact.Node, Zone: fact.Zone, Phase: fact.Phase,
+			rec.Pods = append(rec.Pods, PodState{Cluster: c.ClusterName, Namespace: fact.Namespace, Name: fact.Name, Node: fact.Node, Zone: fact.Zone, Phase: fact.Phase,
 				Revision: fact.Revision, Volume: fact.Volume, Role: fact.Role, Ready: fact.Ready && !c.Powerless(), Restarts: int32(fact.Restarts)})
 		}
 	}

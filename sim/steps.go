@@ -8,6 +8,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"statefulsim/controller/api"
 	"statefulsim/controller/kubectl"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
@@ -31,6 +32,7 @@ type stepState struct {
 	waits     int           // how many of the steps that it follows are not over
 	result    StepResult
 	followers []*stepState
+	reply     func(api.Answer) // gets the answer to its request; may be nil
 }
 
 // schedule queues the scenario's steps: those at a fixed time, those that wait for a condition, and those that follow others.
@@ -41,7 +43,7 @@ func (w *world) schedule() {
 		if name == "" {
 			name = fmt.Sprintf("step %d", i+1)
 		}
-		w.steps = append(w.steps, &stepState{Step: step, name: name, in: w.in(step.Cluster())})
+		w.addStep(step, name)
 	}
 	for _, s := range w.steps {
 		begin := func() { w.Because(0, "step", func() { w.begin(s) }) }
@@ -72,17 +74,20 @@ func (s *stepState) teller() *core.Run {
 	return s.in.Run
 }
 
-func (w *world) stepNamed(name string) *stepState {
-	if i := slices.IndexFunc(w.steps, func(s *stepState) bool { return s.name == name }); i >= 0 {
-		return w.steps[i]
+func (w *world) addStep(step *scenarios.Step, name string) *stepState {
+	s := &stepState{Step: step, name: name, in: w.in(step.Cluster())}
+	if w.steps = append(w.steps, s); w.named[name] == nil {
+		w.named[name] = s
 	}
-	return nil
+	return s
 }
+
+func (w *world) stepNamed(name string) *stepState { return w.named[name] }
 
 // begin carries out a step, and queues its end and its repetition.
 func (w *world) begin(s *stepState) {
 	again := s.begun
-	s.begun = true
+	s.begun, w.disrupted = true, true
 	if !again {
 		s.result.Began, s.result.From = true, w.Now()
 	}
@@ -94,7 +99,9 @@ func (w *world) begin(s *stepState) {
 		if command, ok := s.Do.(scenarios.Kubectl); ok {
 			s.in.kubectl(command, s.name, func(err error) { w.Because(seq, "step", func() { w.answered(s, err) }) })
 		} else if request, ok := s.Do.(scenarios.Request); ok {
-			s.in.request(request, s.name)
+			if answer := s.in.request(request, s.name); s.reply != nil {
+				s.reply(answer)
+			}
 		} else if err := s.in.inject(s.Do, s.name, seq); err != nil {
 			w.refused(s, err, again)
 			return
@@ -110,7 +117,7 @@ func (w *world) begin(s *stepState) {
 func (w *world) repeat(s *stepState) {
 	s.next = nil
 	at := w.Now() + s.Every
-	if s.Every > 0 && at < w.Scenario.For && (s.Until == 0 || at < s.Until) {
+	if s.Every > 0 && (at < w.Scenario.For || w.Scenario.Served) && (s.Until == 0 || at < s.Until) {
 		s.next = w.Loop.Push(at, func() { w.Because(0, "step", func() { w.begin(s) }) })
 	}
 }

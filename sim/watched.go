@@ -17,9 +17,10 @@ type watched struct {
 	*cluster.Cluster
 	world *world
 
-	clients   []*client    // those that use its Services
-	terminals []*terminal  // running kubectl commands
-	upgrade   *replacement // the latest upgrade of nodes, or nil
+	clients   []*client      // those that use its Services
+	terminals []*terminal    // running kubectl commands
+	upgrade   *replacement   // the latest upgrade of nodes, or nil
+	announced []store.Change // that the holder of the world has not been shown
 	facts     keptFacts
 	told      tally // the Kubernetes Events, for expressions that read them
 
@@ -66,6 +67,9 @@ func (c *watched) Announced(change store.Change, seq int) {
 	}
 	for _, t := range c.terminals {
 		t.watch(change)
+	}
+	if c.world.held {
+		c.announced = append(c.announced, change)
 	}
 }
 

@@ -31,6 +31,11 @@ type world struct {
 	healed  int          // the event that last healed a fault
 	broken  bool         // an invariant or an expectation has failed
 
+	named     map[string]*stepState // the first step of each name
+	disrupted bool                  // a step has begun
+	end       time.Duration         // when the run ends
+	held      bool                  // by a Live
+
 	sequel    *Sequel       // nil: the run ends with its scenario
 	askedRest time.Duration // when its AtRest was last called
 
@@ -54,7 +59,7 @@ func newWorld(s *scenarios.Scenario, seed uint64, disks *volume.Disks, out io.Wr
 	w := &world{
 		Scenario: s,
 		rec:      &Recording{Scenario: s, Seed: seed, Events: make([]Event, 0, usualEvents), Frames: make([]Frame, 0, usualEvents/8)},
-		volumes:  disks, tape: trace.NewTape(out), retention: retentionFor(s.For),
+		volumes:  disks, tape: trace.NewTape(out), retention: retentionFor(s), named: map[string]*stepState{}, end: s.For,
 	}
 	w.Run = core.New(s, seed, w.record)
 	w.Loop.Alone = alone

@@ -101,6 +101,9 @@ func (c *Cluster) StaleComponent(name string) (undo func(), err error) {
 	}, nil
 }
 
+// Withholds reports whether the API server has changes that it has not announced.
+func (c *Cluster) Withholds() bool { return len(c.unannounced) > 0 }
+
 // news is a change that has not been delivered yet, with its event.
 type news struct {
 	change store.Change

@@ -36,8 +36,9 @@ type kind interface {
 
 // addKinds registers the kinds of programs of the scenario language.
 func (c *Cluster) addKinds() {
-	c.Raft = raftdb.New(c.Run, c.Scenario.For > LongRun, c.observer.PeersChanged, c.Disks.Refused)
-	c.replicated = replicated.New(c.Run, c.Scenario.For > LongRun, c.Scenario.Runs, c.Disks.Refused)
+	long := c.Scenario.For > LongRun || c.Scenario.Served
+	c.Raft = raftdb.New(c.Run, long, c.observer.PeersChanged, c.Disks.Refused)
+	c.replicated = replicated.New(c.Run, long, c.Scenario.Runs, c.Disks.Refused)
 	c.replicated.Sides = &sides{cluster: c}
 	c.Kinds = []namedKind{
 		{scenarios.Replicated, c.replicated},

@@ -27,12 +27,19 @@ type Present struct {
 	hops   map[string]scenarios.Distribution
 	record func(trace.Event) (seq int)
 
-	Beyond time.Duration // when the run ends, if it goes on after its scenario; otherwise 0
+	Beyond time.Duration // when the run ends, if it may go on after its scenario; otherwise 0
 }
+
+// LongestSession is how long a cluster can be served. Nothing in such a run may depend on its length, which is known only at its end.
+const LongestSession = 10 * 365 * 24 * time.Hour
 
 // New returns a run that has not begun. record records each event and returns its number.
 func New(s *scenarios.Scenario, seed uint64, record func(trace.Event) (seq int)) *Run {
+	engine.SkipTo(s.Begins)
 	r := &Run{Dice: engine.NewDice(seed), Present: &Present{Loop: engine.NewLoop(), hops: map[string]scenarios.Distribution{}, record: record}}
+	if s.Served {
+		r.Beyond = LongestSession
+	}
 	for _, hop := range scenarios.Hops() {
 		r.hops[hop.Name] = s.Latency(hop.Name)
 	}

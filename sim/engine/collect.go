@@ -22,11 +22,15 @@ type Collector struct {
 
 // Collect must be called when the bubble has settled. Most calls cost nothing.
 func (c *Collector) Collect() {
-	if c.calls++; c.calls%collectEvery != 0 {
-		return
+	if c.calls++; c.calls%collectEvery == 0 {
+		c.collectNow()
 	}
+}
+
+// collectNow collects if the heap has grown enough.
+func (c *Collector) collectNow() {
 	heap := c.heap()
-	if heap < c.live+growth(c.live) {
+	if c.live = min(c.live, heap); heap < c.live+growth(c.live) {
 		return
 	}
 	rest(func() {

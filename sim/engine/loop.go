@@ -21,6 +21,20 @@ type Loop struct {
 	wake  chan struct{}
 
 	rested int64 // when the timers of the process last ran, in real time
+
+	pace    Pace // nil: time passes as fast as it can
+	called  chan struct{}
+	stirred time.Duration
+}
+
+// Epoch is the date at which the clock of a bubble starts.
+var Epoch = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
+
+// SkipTo moves the clock of the bubble forward to a date. It must be called before the bubble has another goroutine or a loop.
+func SkipTo(date time.Time) {
+	if date.After(time.Now()) {
+		time.Sleep(time.Until(date))
+	}
 }
 
 // NewLoop returns a loop whose time starts now. It must be called, and the loop used, inside a bubble.
@@ -99,6 +113,10 @@ func (l *Loop) Sleep(until time.Duration) {
 		l.now = max(l.now, until)
 		return
 	}
+	if l.pace != nil {
+		l.sleepPaced(until)
+		return
+	}
 	l.timer.Reset(until - l.now)
 	select {
 	case <-l.timer.C:
@@ -124,10 +142,7 @@ func (m *Mailbox[T]) Put(item T) {
 	m.mu.Lock()
 	m.items = append(m.items, item)
 	m.mu.Unlock()
-	select {
-	case m.loop.wake <- struct{}{}:
-	default:
-	}
+	signal(m.loop.wake)
 }
 
 // Take empties the mailbox. The caller must sort the items before their order can affect anything. The slice is valid until the next call.
@@ -136,5 +151,8 @@ func (m *Mailbox[T]) Take() []T {
 	defer m.mu.Unlock()
 	items := m.items
 	m.items, m.spare = m.spare[:0], items
+	if len(items) > 0 {
+		m.loop.stirred = m.loop.now
+	}
 	return items
 }

@@ -1,11 +1,17 @@
 package engine
 
-import "time"
+import (
+	"maps"
+	"time"
+)
 
 // Queue has the future events, ordered by time. No two events of a queue have the same time.
 type Queue struct {
 	heap  []*Event
 	taken map[time.Duration]bool
+
+	spent map[time.Duration]bool // the times of cancelled events, for Unused; nil if nobody asks
+	room  int                    // how many it may have before those of the past are dropped
 }
 
 // Event is a function to call at a time.
@@ -21,9 +27,32 @@ func (e *Event) Cancel() bool {
 	if e.do == nil {
 		return false
 	}
+	e.free()
+	if e.queue.spent != nil {
+		e.queue.spent[e.At] = true
+	}
+	return true
+}
+
+func (e *Event) free() {
 	e.do = nil
 	delete(e.queue.taken, e.At)
-	return true
+}
+
+// Unused returns the first time from at on that no event has or had. It needs a loop with a Pace.
+func (q *Queue) Unused(at time.Duration) time.Duration {
+	for q.taken[at] || q.spent[at] {
+		at++
+	}
+	return at
+}
+
+// forget drops the times of cancelled events up to now, once there are many.
+func (q *Queue) forget(now time.Duration) {
+	if len(q.spent) > q.room {
+		maps.DeleteFunc(q.spent, func(at time.Duration, _ bool) bool { return at <= now })
+		q.room = 2*len(q.spent) + 1024
+	}
 }
 
 // Hasten moves an event to an earlier time. It returns the new event, or nil if e has happened or was cancelled.
@@ -66,7 +95,8 @@ func (q *Queue) Head() (at time.Duration, ok bool) {
 func (q *Queue) Apply() {
 	e := q.pop()
 	do := e.do
-	e.Cancel()
+	e.free()
+	q.forget(e.At)
 	do()
 }
 

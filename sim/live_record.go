@@ -1,0 +1,113 @@
+package sim
+
+import (
+	"bytes"
+	"cmp"
+	"compress/flate"
+	"encoding/gob"
+	"regexp"
+	"slices"
+	"time"
+
+	"statefulsim/scenarios"
+)
+
+// orderName matches the names that orders get by themselves.
+var orderName = regexp.MustCompile(`^order \d+$`)
+
+// requestLog has the requests that are over, compressed. A client that renews a lease sends nearly the same bytes every two seconds.
+type requestLog struct {
+	packed bytes.Buffer
+	packer *flate.Writer
+	fresh  []logged // not packed yet
+	chunks []int    // how many bytes each packed list has
+}
+
+type logged struct {
+	Name, In string
+	At       time.Duration
+	Do       scenarios.Request
+	Result   StepResult
+}
+
+// packEvery is how many requests are packed together.
+const packEvery = 256
+
+func (l *requestLog) add(entry logged) {
+	if l.fresh = append(l.fresh, entry); len(l.fresh) < packEvery {
+		return
+	}
+	if l.packer == nil {
+		l.packer, _ = flate.NewWriter(nil, flate.BestSpeed) // the level is valid
+	}
+	before := l.packed.Len()
+	l.packer.Reset(&l.packed)
+	inMemory(gob.NewEncoder(l.packer).Encode(l.fresh))
+	inMemory(l.packer.Close())
+	l.chunks, l.fresh = append(l.chunks, l.packed.Len()-before), nil
+}
+
+func (l *requestLog) all() (all []logged) {
+	rest := l.packed.Bytes()
+	for _, size := range l.chunks {
+		var part []logged
+		inMemory(gob.NewDecoder(flate.NewReader(bytes.NewReader(rest[:size]))).Decode(&part))
+		all, rest = append(all, part...), rest[size:]
+	}
+	return append(all, l.fresh...)
+}
+
+// inMemory takes the error of an operation on a buffer, which has no way to fail.
+func inMemory(err error) {
+	if err != nil {
+		panic(err)
+	}
+}
+
+// shelve moves a request that is over from the world to the log. One that a holder has given more than an action stays.
+func (s *session) shelve(step *stepState) {
+	if !step.over || step.Optional {
+		return
+	}
+	s.log.add(logged{step.name, step.In, step.At, step.Do.(scenarios.Request), step.result})
+	delete(s.w.named, step.name)
+	for i, other := range slices.Backward(s.w.steps) {
+		if other == step {
+			s.w.steps = slices.Delete(s.w.steps, i, i+1)
+			return
+		}
+	}
+}
+
+// recorded returns the scenario with the steps of all orders so far, and what became of its steps.
+func (s *session) recorded() (*scenarios.Scenario, []StepResult) {
+	own := len(s.w.Scenario.Steps)
+	states := slices.Clone(s.w.steps)
+	for _, r := range s.log.all() {
+		states = append(states, &stepState{Step: &scenarios.Step{Name: r.Name, At: r.At, In: r.In, Do: r.Do}, result: r.Result})
+	}
+	slices.SortFunc(states[own:], func(a, b *stepState) int { return cmp.Compare(a.At, b.At) })
+	scenario := withRuns(s.w.Scenario, func(scenarios.Process) bool { return true })
+	scenario.For, scenario.Steps = max(s.w.Now(), s.last), nil
+	var results []StepResult
+	for _, step := range states {
+		scenario.Steps, results = append(scenario.Steps, *step.Step), append(results, step.result)
+	}
+	return scenario, results
+}
+
+// snapshot returns a copy of the recording that shares nothing which the world changes later.
+func (s *session) snapshot() *Recording {
+	r := *s.w.rec
+	r.Events, r.Frames, r.Expectations, r.Notes = slices.Clone(r.Events), slices.Clone(r.Frames), slices.Clone(r.Expectations), slices.Clone(r.Notes)
+	r.Processes, r.Doubles, r.SplitBrains, r.Primaries = slices.Clone(r.Processes), slices.Clone(r.Doubles), slices.Clone(r.SplitBrains), slices.Clone(r.Primaries)
+	r.Failovers, r.Cutovers, r.Cuts, r.Blackouts = slices.Clone(r.Failovers), slices.Clone(r.Cutovers), slices.Clone(r.Cuts), slices.Clone(r.Blackouts)
+	r.Violations, r.Broken, r.Requests, r.Copies = slices.Clone(r.Violations), slices.Clone(r.Broken), slices.Clone(r.Requests), slices.Clone(r.Copies)
+	for i := range r.Failovers {
+		r.Failovers[i].Phases = slices.Clone(r.Failovers[i].Phases)
+	}
+	r.Virtual = s.w.Now()
+	s.w.describeEnd(&r)
+	r.Scenario, r.Steps = s.recorded()
+	return &r
+}
