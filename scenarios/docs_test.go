@@ -218,6 +218,7 @@ func limitTable() string {
 		most any
 	}{
 		{"bytes of one file", source.MaxBytes},
+		{"bytes of a file whose steps are one to a line, as in a saved session", source.MaxSessionBytes},
 		{"YAML tokens in one document", source.MaxTokens},
 		{"nesting depth of mappings and lists", source.MaxDepth},
 		{"aliases in one document", source.MaxAliases},
@@ -225,6 +226,7 @@ func limitTable() string {
 		{"nodes of the cluster", lang.MaxClusterNodes},
 		{"replicas of one set", kubectl.MostReplicas},
 		{"any duration", source.MaxDuration},
+		{"any duration, with `served`", source.MaxSession},
 		{"a latency", lang.MaxLatency},
 	} {
 		fmt.Fprintf(&b, "| %s | %v |\n", l.what, l.most)

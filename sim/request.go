@@ -63,12 +63,8 @@ func (c *watched) learnRuns(set *appsv1.StatefulSet) (warnings []string) {
 		return nil
 	}
 	runs, err := parser.Runs(set)
-	if problems, wrong := err.(scenarios.Problems); wrong {
-		warning := "the annotation " + lang.RunsAnnotation + " is ignored: " + problems[0].What
-		if problems[0].Cure != "" {
-			warning += "; " + problems[0].Cure
-		}
-		return []string{warning}
+	if err != nil {
+		return []string{err.Error()}
 	}
 	c.Scenario.Runs[set.Name] = runs
 	c.Learnt(runs)

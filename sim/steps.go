@@ -210,7 +210,7 @@ func (w *world) unlessOptional(s *stepState, message string) {
 func (w *world) judgeSteps() {
 	for _, s := range w.steps {
 		switch {
-		case s.begun, w.notReached(s):
+		case s.begun, w.notReached(s), w.Scenario.Served: // a session ends when its user stops it
 		case s.When != nil:
 			w.unlessOptional(s, "never began: "+s.When.String()+" did not hold early enough")
 		default:

@@ -22,7 +22,7 @@ type Request struct {
 // RequestVerbs are the methods of HTTP that write.
 var RequestVerbs = []string{"POST", "PUT", "PATCH", "DELETE"}
 
-// RunsAnnotation on a StatefulSet that a request creates says what its pods run, as the key runs does.
+// RunsAnnotation on a StatefulSet says what its pods run, as the key runs does.
 const RunsAnnotation = "statefulsim/runs"
 
 // Valid returns the request as a file can hold it: bytes that are not UTF-8 are replaced.
@@ -36,11 +36,22 @@ func (a Request) Valid() Request {
 // String returns "request: {verb: DELETE, path: /api/v1/namespaces/default/pods/mysql-0}". The body may hold a Secret's data.
 func (a Request) String() string {
 	p := source.Pairs{"verb: " + a.Verb}
-	p.Text("path", a.Path)
-	p.Text("as", a.As)
-	p.Text("type", a.Type)
-	p.Text("body", a.Body)
+	for _, field := range [][2]string{{"path", a.Path}, {"as", a.As}, {"type", a.Type}, {"body", a.Body}} {
+		if field[1] != "" {
+			p.Add(field[0], anyText(field[1]))
+		}
+	}
 	return "request: " + p.String()
+}
+
+// anyText is source.Scalar for a text that may end in an open "${". With the brace that ends the step, that would look like a variable.
+func anyText(s string) string {
+	if !strings.Contains(s[strings.LastIndex(s, "}")+1:], "${") {
+		return source.Scalar(s)
+	}
+	quoted := source.JSONString(s)
+	closed := strings.LastIndex(quoted, "}") + 1
+	return quoted[:closed] + strings.ReplaceAll(quoted[closed:], "{", `\u007b`)
 }
 
 // RequestForm has the keys of a request.

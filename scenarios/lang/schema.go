@@ -96,7 +96,7 @@ var (
 	anything     = &JSONSchema{}
 	aText        = &JSONSchema{Type: "string"}
 	aVariable    = &JSONSchema{Type: "string", Pattern: `\$\{`}
-	aStepName    = &JSONSchema{Type: "string", Pattern: `^([a-z0-9]([-a-z0-9]*[a-z0-9])?|step [0-9]+(\.[0-9]+)+)$|\$\{`}
+	aStepName    = &JSONSchema{Type: "string", Pattern: `^([a-z0-9]([-a-z0-9]*[a-z0-9])?|step [0-9]+(\.[0-9]+)+|order [0-9]+)$|\$\{`}
 	aName        = &JSONSchema{Type: "string", Pattern: `^[a-z0-9]([-a-z0-9]*[a-z0-9])?$|\$\{`}
 	aNodeName    = &JSONSchema{Type: "string", Pattern: `^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$|\$\{`}
 	aCondition   = &JSONSchema{Type: "string"}

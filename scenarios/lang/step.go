@@ -70,6 +70,9 @@ func (s Step) String() string {
 // StepNumber matches the default name of a top-level step.
 var StepNumber = regexp.MustCompile(`^step [0-9]+$`)
 
+// OrderNumber matches the name of a step that was added to a served cluster while it ran.
+var OrderNumber = regexp.MustCompile(`^order [0-9]+$`)
+
 // NestedStepNumber matches the default name of a step within another.
 var NestedStepNumber = regexp.MustCompile(`^step [0-9]+(\.[0-9]+)+$`)
 

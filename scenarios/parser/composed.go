@@ -66,7 +66,7 @@ func (r *reader) nameStep(p *stepPlan) {
 
 // stepName reads the name of a step. It may have the form of a default name, since Write turns nested steps into plain ones, which moves the others.
 func (r *reader) stepName(n *source.Node) string {
-	if lang.NestedStepNumber.MatchString(n.Text) || lang.StepNumber.MatchString(n.Text) {
+	if lang.NestedStepNumber.MatchString(n.Text) || lang.StepNumber.MatchString(n.Text) || lang.OrderNumber.MatchString(n.Text) {
 		return n.Text
 	}
 	name := r.Name(n, "a step")

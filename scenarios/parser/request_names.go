@@ -3,8 +3,11 @@ package parser
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
+	"maps"
 	"math"
 	"slices"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"sigs.k8s.io/yaml"
@@ -58,22 +61,42 @@ func (r *reader) foreseeRequest(n *source.Node) {
 	}
 }
 
-// annotatedRuns adds what the sets that requests create run, unless the key runs names them. The run warns of an annotation that is wrong.
+// annotatedRuns adds what sets run by their annotations: those of the manifests, of the files that commands name, and of requests.
 func (r *reader) annotatedRuns() {
-	for _, set := range r.known.annotated {
-		if _, has := r.scenario.Runs[set.Name]; has {
-			continue
-		}
-		if p, err := Runs(set); err == nil {
-			if r.scenario.Runs == nil {
-				r.scenario.Runs = map[string]lang.Process{}
+	all := r.scenario.Objects
+	for _, file := range slices.Sorted(maps.Keys(r.named)) {
+		all = slices.Concat(all, r.named[file])
+	}
+	for _, m := range all {
+		if set, is := m.Object.(*appsv1.StatefulSet); is && r.known.sets[set.Name] != nil {
+			if err := r.addRuns(set, false); err != nil {
+				r.Warnings = append(r.Warnings, m.Problem("metadata.annotations", err.Error(), ""))
 			}
-			r.scenario.Runs[set.Name] = p
 		}
+	}
+	for _, set := range r.known.annotated {
+		_ = r.addRuns(set, true) // the client gets the warning
 	}
 }
 
-// Runs parses the annotation that says what the pods of a set run. The error has type Problems.
+// addRuns adds what the annotation of a set says, if it has one and the key runs does not name it.
+func (r *reader) addRuns(set *appsv1.StatefulSet, requested bool) error {
+	if _, has := r.scenario.Runs[set.Name]; has || set.Annotations[lang.RunsAnnotation] == "" {
+		return nil
+	}
+	p, err := Runs(set)
+	if err != nil {
+		return err
+	}
+	if r.scenario.Runs == nil {
+		r.scenario.Runs = map[string]lang.Process{}
+	}
+	p.Annotated = requested
+	r.scenario.Runs[set.Name] = p
+	return nil
+}
+
+// Runs parses the annotation that says what the pods of a set run. The error is a warning for the user.
 func Runs(set *appsv1.StatefulSet) (lang.Process, error) {
 	text := set.Annotations[lang.RunsAnnotation]
 	in := source.NewText(lang.RunsAnnotation, []byte(text))
@@ -90,7 +113,8 @@ func Runs(set *appsv1.StatefulSet) (lang.Process, error) {
 		r.Wrong(docs[0], "an annotation cannot have operator, joins or follows", "use the key runs of a scenario")
 	}
 	if len(r.Problems) > 0 {
-		return p, source.Problems(r.Problems)
+		first := r.Problems[0]
+		return p, errors.New("the annotation " + lang.RunsAnnotation + " is ignored: " + strings.TrimSuffix(first.What+"; "+first.Cure, "; "))
 	}
 	p.Annotated = true
 	return p, nil

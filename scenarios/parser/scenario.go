@@ -23,9 +23,10 @@ func (r *reader) read(root *source.Node) {
 	}
 	s.Name = words.Printable(s.Name)
 	r.readAbout(root)
+	s.Served = r.Bool(root.Get("served"))
+	r.Session = s.Served
 	r.readFor(root)
 	r.readBegins(root.Get("begins"))
-	s.Served = r.Bool(root.Get("served"))
 	r.Files = root.Get("files")
 	r.readKubernetes(root.Get("kubernetes"))
 	r.readClusters(root)

@@ -39,7 +39,7 @@ func readerOfStep(in *source.Text, s *lang.Scenario) *reader {
 	r := newReader(in, nil, &variants.Run{Variant: s.Variant})
 	has := *s.In("")
 	has.Steps = slices.Clone(s.Steps)
-	r.scenario = &has
+	r.scenario, r.Session = &has, s.Served
 	if len(s.Clusters) > 0 {
 		r.sites = map[string]*site{}
 	}

@@ -17,7 +17,10 @@ import (
 
 // Decoder converts the values of a tree to Go values and collects the problems that it finds. Its methods accept a nil node for a missing
 // key, and return the zero value for an invalid one, so that reading can continue.
-type Decoder struct{ Problems Problems }
+type Decoder struct {
+	Problems Problems
+	Session  bool // durations may be as long as MaxSession
+}
 
 // Report adds a problem.
 func (d *Decoder) Report(p Problem) { d.Problems = append(d.Problems, p) }
@@ -146,6 +149,9 @@ func (d *Decoder) Float(n *Node, least, most float64) float64 {
 // MaxDuration is the longest duration in a scenario.
 const MaxDuration = 30 * 24 * time.Hour
 
+// MaxSession is the longest duration in a served scenario, whose time can pass very fast.
+const MaxSession = 10 * 365 * 24 * time.Hour
+
 // Duration returns a duration that is not negative.
 func (d *Decoder) Duration(n *Node) time.Duration {
 	if n == nil {
@@ -161,7 +167,9 @@ func (d *Decoder) Duration(n *Node) time.Duration {
 		d.Wrong(n, words.Quoted(n.Text)+" is not a duration", "write it like 20s, 1m30s or 300ms")
 	case length < 0:
 		d.Wrong(n, "the duration "+length.String()+" is negative", "use a positive duration")
-	case length > MaxDuration:
+	case d.Session && length > MaxSession:
+		d.Wrong(n, "the duration "+length.String()+" is longer than ten years", "")
+	case !d.Session && length > MaxDuration:
 		d.Wrong(n, "the duration "+length.String()+" is longer than 30 days", "")
 	default:
 		return length

@@ -1,0 +1,95 @@
+package launch
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"statefulsim/scenarios/source"
+	"statefulsim/scenarios/words"
+	"statefulsim/sim/serve"
+)
+
+// Unused returns an error unless a new file of that name can be created. option is the flag that named it; "" is no name, and fine.
+func Unused(option, name string) error {
+	if name == "" {
+		return nil
+	}
+	if _, err := os.Lstat(name); err == nil {
+		return fmt.Errorf("%s never overwrites, and %s exists: name another file, or delete it", option, words.Quoted(name))
+	}
+	probe, err := os.CreateTemp(filepath.Dir(name), ".sim-*.part")
+	if err != nil {
+		return fmt.Errorf("%s cannot write %s: %w; name another file", option, words.Quoted(name), source.Cause(err))
+	}
+	return errors.Join(probe.Close(), os.Remove(probe.Name()))
+}
+
+// create writes a new file that only the user can read. Its error is fs.ErrExist if the name is taken, even by a link.
+func create(name string, content []byte) error {
+	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = file.Write(content)
+	if err = cmp.Or(err, file.Close()); err != nil {
+		os.Remove(name)
+	}
+	return err
+}
+
+// WriteKubeconfig writes the kubeconfig of a server to a new file, by default in a temporary directory. It returns the absolute path, and a
+// function that removes what it has created.
+func WriteKubeconfig(name, server string, clusters []string) (path string, remove func(), err error) {
+	dir := ""
+	if name == "" {
+		if dir, err = os.MkdirTemp("", "sim-serve-"); err != nil {
+			return "", nil, fmt.Errorf("cannot write the kubeconfig: %w; name a file with --kubeconfig", err)
+		}
+		name = filepath.Join(dir, "kubeconfig")
+	}
+	if path, err = filepath.Abs(name); err == nil {
+		err = create(path, serve.Kubeconfig(server, clusters))
+	}
+	if err != nil {
+		os.Remove(dir)
+		return "", nil, fmt.Errorf("cannot write the kubeconfig %s: %w", words.Quoted(name), source.Cause(err))
+	}
+	return path, func() {
+		os.Remove(path)
+		os.Remove(dir)
+	}, nil
+}
+
+const howToFind = "set KUBECONFIG as sim serve has printed it, or use --server"
+
+// Find returns a client of the server at a URL or, without one, of the server that a value of KUBECONFIG leads to, with the cluster of its current
+// context. It contacts nothing, and never reads the user's default kubeconfig.
+func Find(server, kubeconfig string) (c serve.Client, cluster string, err error) {
+	if server != "" {
+		if u, err := url.Parse(server); err != nil || u.Scheme != "http" || u.Host == "" {
+			return c, "", fmt.Errorf("--server takes the address that sim serve has printed, such as http://127.0.0.1:6443, not %s", words.Quoted(server))
+		}
+		return serve.Client{URL: server}, "", nil
+	}
+	files := slices.DeleteFunc(filepath.SplitList(kubeconfig), func(name string) bool { return name == "" })
+	if len(files) == 0 {
+		return c, "", errors.New("which server? KUBECONFIG is not set: " + howToFind)
+	}
+	text, err := source.ReadFile(files[0], source.MaxBytes) // kubectl takes the current context from the first file too
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return c, "", fmt.Errorf("the kubeconfig %s does not exist, so its server has probably ended: %s", words.Quoted(files[0]), howToFind)
+	case err != nil:
+		return c, "", fmt.Errorf("the kubeconfig %s cannot be read: %s", words.Quoted(files[0]), howToFind)
+	}
+	if c, cluster, err = serve.ClientOf(text); err != nil { // the parser's error may quote credentials
+		return c, "", fmt.Errorf("%s is not a kubeconfig of sim serve, so nothing was sent: %s", words.Quoted(files[0]), howToFind)
+	}
+	return c, cluster, nil
+}

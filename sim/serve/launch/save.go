@@ -1,0 +1,66 @@
+package launch
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/source"
+	"statefulsim/sim"
+)
+
+// MostWritten limits the bytes of all writes of a session, so that its file stays within what a scenario may have. Quotes and the other keys
+// of a step need the rest.
+const MostWritten = source.MaxSessionBytes / 2
+
+// Save writes a session as a scenario that only the user can read, and returns the name of the file. It overwrites nothing: if the name is taken,
+// it adds a number. The default name is the scenario's. A session cannot be made again, so if the file cannot be written, Save tries the directory
+// for temporary files.
+func Save(rec *sim.Recording, name string) (string, error) {
+	var text bytes.Buffer
+	if err := printer.WriteExactly(&text, rec.Scenario, origin(rec)); err != nil {
+		return "", err
+	}
+	stem := "cluster"
+	if source.IsName(rec.Scenario.Name) {
+		stem = strings.TrimSuffix(rec.Scenario.Name, "-session")
+	}
+	name = cmp.Or(name, stem+"-session.yaml")
+	saved, err := createNumbered(name, text.Bytes())
+	if err == nil {
+		return saved, nil
+	}
+	if saved, again := createNumbered(filepath.Join(os.TempDir(), filepath.Base(name)), text.Bytes()); again == nil {
+		return saved, nil
+	}
+	return "", fmt.Errorf("cannot save the session: %w", err)
+}
+
+func createNumbered(name string, content []byte) (string, error) {
+	ext := filepath.Ext(name)
+	free := name
+	for n := 2; ; n++ {
+		if err := create(free, content); !errors.Is(err, fs.ErrExist) {
+			return free, err
+		}
+		free = fmt.Sprintf("%s-%d%s", strings.TrimSuffix(name, ext), n, ext)
+	}
+}
+
+// origin says where a saved session comes from, and how to replay it.
+func origin(rec *sim.Recording) string {
+	return fmt.Sprintf("A session of sim serve. It has every write in full, including those of Secrets.\n"+
+		"To replay this file: sim run FILE --seed %d\nThe SHA-256 of its trace was %s", rec.Seed, rec.Hash)
+}
+
+// Saved loads a saved session, as sim run does.
+func Saved(name string) (*scenarios.Scenario, error) {
+	return scenarios.Single(scenarios.Load(name, scenarios.Choice{}))
+}

@@ -1,0 +1,90 @@
+// Package launch has what surrounds a served world on the user's computer: the scenario that it begins with, its socket, its kubeconfig, and the
+// file to which its session is saved.
+package launch
+
+import (
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/objects"
+	"statefulsim/scenarios/parser"
+	"statefulsim/scenarios/source"
+	"statefulsim/scenarios/surroundings"
+)
+
+// usualCluster is the scenario of a cluster that no file describes. Its length does not count.
+const usualCluster = "name: cluster\nfor: 1h\ncluster: {zones: [zone-a, zone-b, zone-c], nodesPerZone: 2}\n"
+
+// Source says what a world begins with.
+type Source struct {
+	Names     []string // one scenario, or files and directories of manifests; none for an empty cluster
+	Recursive bool
+	Stdin     io.Reader
+	Choice    scenarios.Choice
+
+	// Recognise returns what the sets of plain manifests run, as lines of the key runs. It may be nil.
+	Recognise func(*scenarios.Given) []string
+}
+
+// Load returns the scenario of a world. The error has type scenarios.Problems if a file is wrong.
+func (s Source) Load() (*scenarios.Scenario, error) {
+	choice := s.Choice
+	choice.Set = append(slices.Clone(choice.Set), "served=true")
+	if len(s.Names) == 0 {
+		return scenarios.Single(parser.ParseRuns("cluster", []byte(usualCluster), nil, choice))
+	}
+	if len(s.Names) == 1 && isScenario(s.Names[0]) {
+		return scenarios.Single(scenarios.Load(s.Names[0], choice))
+	}
+	given, err := scenarios.GiveManifests(s.Names, s.Recursive, s.Stdin)
+	if err != nil {
+		return nil, err
+	}
+	if first := given.Files[0]; len(s.Names) == 1 && first.Piped && looksLikeScenario(first.Data) {
+		return scenarios.Single(parser.ParseRuns(first.Name, first.Data, &scenarios.Given{}, choice))
+	}
+	return s.around(given, choice)
+}
+
+// around returns the usual cluster with manifests in it.
+func (s Source) around(given *scenarios.Given, choice scenarios.Choice) (*scenarios.Scenario, error) {
+	text := usualCluster + "manifests: " + source.FlowList(given.Names()) + "\n"
+	if s.Recognise != nil {
+		text += "runs: {" + strings.Join(s.Recognise(given), ", ") + "}\n"
+	}
+	world, err := scenarios.Single(parser.ParseRuns("cluster", []byte(text), given, choice))
+	if err != nil {
+		return nil, err
+	}
+	world.File = strings.Join(s.Names, ", ")
+	if stem := source.Stem(filepath.ToSlash(s.Names[0])); len(s.Names) == 1 && source.IsName(stem) {
+		world.Name = stem
+	}
+	surroundings.AssumeConfiguration(world)
+	return world, nil
+}
+
+// isScenario reports whether a name is that of a file with a scenario, or may be that of an embedded one. It does not read a pipe.
+func isScenario(name string) bool {
+	info, err := os.Stat(name)
+	if name == objects.Stdin || err != nil || !info.Mode().IsRegular() {
+		return name != objects.Stdin && err != nil
+	}
+	data, err := source.ReadFile(name, source.MaxBytes)
+	return err != nil || looksLikeScenario(data)
+}
+
+var (
+	scenarioKey = regexp.MustCompile(`(?m)^(for|manifests|steps|runs|clusters?):`)
+	manifestKey = regexp.MustCompile(`(?m)^apiVersion:`)
+)
+
+func looksLikeScenario(data []byte) bool {
+	data = source.ToUTF8(data)
+	return scenarioKey.Match(data) && !manifestKey.Match(data)
+}
