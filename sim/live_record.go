@@ -87,7 +87,7 @@ func (s *session) recorded() (*scenarios.Scenario, []StepResult) {
 		states = append(states, &stepState{Step: &scenarios.Step{Name: r.Name, At: r.At, In: r.In, Do: r.Do}, result: r.Result})
 	}
 	slices.SortFunc(states[own:], func(a, b *stepState) int { return cmp.Compare(a.At, b.At) })
-	scenario := withRuns(s.w.Scenario, func(scenarios.Process) bool { return true })
+	scenario := keepingRuns(s.w.Scenario, func(scenarios.Process) bool { return true })
 	scenario.For, scenario.Steps = max(s.w.Now(), s.last), nil
 	var results []StepResult
 	for _, step := range states {

@@ -73,12 +73,13 @@ func (s *session) live(scenario *scenarios.Scenario, disks *volume.Disks, plant 
 	w.rec.Holders = w.holders(w.rec.Lost)
 	w.rec.Scenario, w.rec.Steps = s.recorded()
 	s.show(w.Now(), w.Now())
+	s.release()
+	w.Loop.SetPace(nil) // peers need time to end
 	w.shutDown()
 	w.rec.Hash = w.tape.End()
 	if s.returned == nil {
 		return w.rec, nil
 	}
-	s.release()
 	close(s.done)
 	return w.rec, <-s.returned
 }

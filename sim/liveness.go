@@ -198,6 +198,9 @@ func (l *liveness) forsaken() bool {
 	now := l.w.Now()
 	return slices.ContainsFunc(l.w.clients, func(c *client) bool {
 		slow := time.Duration(3 / c.spec.Rate * float64(time.Second))
+		if l.w.Scenario.Served {
+			slow = 3 * l.w.paceOf(c)
+		}
 		return c.active() && !c.stranded() && now-c.served > max(l.trial()/2, slow)
 	})
 }

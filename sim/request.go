@@ -77,11 +77,11 @@ func unannotated(s *scenarios.Scenario) *scenarios.Scenario {
 	if !s.Served && !slices.ContainsFunc(s.Steps, func(step scenarios.Step) bool { _, is := step.Do.(scenarios.Request); return is }) {
 		return s
 	}
-	return withRuns(s, func(p scenarios.Process) bool { return !p.Annotated })
+	return keepingRuns(s, func(p scenarios.Process) bool { return !p.Annotated })
 }
 
-// withRuns returns a copy of a scenario with its own maps of processes, which have those that keep accepts.
-func withRuns(s *scenarios.Scenario, keep func(scenarios.Process) bool) *scenarios.Scenario {
+// keepingRuns returns a copy of a scenario with its own maps of processes, which have those that keep accepts.
+func keepingRuns(s *scenarios.Scenario, keep func(scenarios.Process) bool) *scenarios.Scenario {
 	kept := func(all map[string]scenarios.Process) map[string]scenarios.Process {
 		own := map[string]scenarios.Process{}
 		maps.Copy(own, all)

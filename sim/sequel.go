@@ -20,9 +20,16 @@ type Sequel struct {
 // SequelPace is how often a client asks in a sequel, at most. That shows when an outage ends, and costs little.
 const SequelPace = 2 * time.Second
 
+// tiresAfter is after how many operations a client of a served cluster halves its rate, again and again. The verdicts at the end need every
+// operation, and so do the databases' registers, so at a steady rate a session that nobody ends would fill the memory.
+const tiresAfter = 1 << 14
+
 // paceOf returns the usual time between two operations of a client.
 func (w *world) paceOf(c *client) time.Duration {
 	pace := time.Duration(float64(time.Second) / c.spec.Rate)
+	if w.Scenario.Served {
+		pace <<= c.begun / tiresAfter
+	}
 	if w.sequel != nil && w.Now() > w.sequel.From {
 		return max(pace, SequelPace)
 	}

@@ -40,7 +40,7 @@ const flowTimeout = 10 * time.Second
 // expectPolicies starts the plugin if the scenario has a policy, even for a later step: it has to know the connections that are open by then.
 func (c *Cluster) expectPolicies() {
 	isPolicy := func(m scenarios.Manifest) bool { return store.KindOf(m.Object) == store.NetworkPolicy }
-	has := slices.ContainsFunc(c.Scenario.Objects, isPolicy)
+	has := c.Scenario.Served || slices.ContainsFunc(c.Scenario.Objects, isPolicy) // nobody knows what a client will send
 	for i := range c.Scenario.Steps {
 		command, _ := c.Scenario.Steps[i].Do.(scenarios.Kubectl)
 		for _, file := range command.Files {

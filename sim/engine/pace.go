@@ -13,7 +13,7 @@ type Pace interface {
 	Allow(now, until time.Duration) (allowed, wakes time.Duration)
 }
 
-// SetPace makes the loop ask p before it sleeps. It must be called before the first event is queued. The loop must not be Alone.
+// SetPace makes the loop ask p before it sleeps, or nobody if p is nil. It must be called before any event is cancelled. The loop must not be Alone.
 func (l *Loop) SetPace(p Pace) {
 	l.pace, l.called, l.spent = p, make(chan struct{}, 1), map[time.Duration]bool{}
 }
