@@ -124,7 +124,7 @@ func (l *Live) notify() {
 // publish shows readers what has happened since the last call, and reports whether any listener was told. The caller has the lock.
 func (s *session) publish() (told bool) {
 	rec, news := s.w.rec, false
-	if s.seen == rec.Total() && s.seen > 0 { // every change has an event
+	if s.seen == rec.Total() && !slices.ContainsFunc(s.w.clusters, func(c *watched) bool { return len(c.announced) > 0 }) {
 		return false
 	}
 	for i, c := range s.w.clusters {

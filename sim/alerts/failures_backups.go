@@ -24,26 +24,27 @@ type schedule struct {
 	paused     bool
 	since      time.Duration // its last success, or its creation
 	succeeded  bool
+	zero       time.Time // the date at which the run began
 }
 
 // next returns its first start after an instant.
 func (s *schedule) next(after time.Duration) time.Duration {
-	at := s.times.Next(Start.Add(after))
+	at := s.times.Next(s.zero.Add(after))
 	if at.IsZero() { // such as on February 30
 		return forever
 	}
-	return at.Sub(Start)
+	return at.Sub(s.zero)
 }
 
-func schedulesIn(view *store.View) (all []schedule) {
+func schedulesIn(view *store.View, zero time.Time) (all []schedule) {
 	add := func(kind string, o store.Object, text string, paused bool, success *metav1.Time) {
 		times, err := validate.ParseSchedule(text)
 		if err != nil {
 			return
 		}
-		s := schedule{kind: kind, name: nameOf(o), times: times, paused: paused, since: o.GetCreationTimestamp().Sub(Start)}
+		s := schedule{kind: kind, name: nameOf(o), times: times, paused: paused, since: o.GetCreationTimestamp().Sub(zero), zero: zero}
 		if success != nil {
-			s.since, s.succeeded = success.Sub(Start), true
+			s.since, s.succeeded = success.Sub(zero), true
 		}
 		all = append(all, s)
 	}
@@ -87,7 +88,7 @@ func missedBackups(rec *sim.Recording) (all []*failure) {
 			continue
 		}
 		looked = at
-		for _, s := range schedulesIn(view) {
+		for _, s := range schedulesIn(view, startOf(rec)) {
 			key := s.kind + s.name
 			if had, known := latest[key]; known && had.since >= s.since { // Velero deletes old backups
 				s.since, s.succeeded = had.since, had.succeeded

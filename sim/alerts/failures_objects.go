@@ -39,11 +39,12 @@ type census struct {
 	start   map[string]time.Duration // by set: the longest first start of a pod
 	wanted  map[string]time.Duration // by set: when it last wanted pods
 	before  time.Duration
+	zero    time.Time // the date at which the run began
 }
 
 // setsDown returns the sets that are gone, and those with a pod that was away for longer than a restart takes.
 func (o *Observation) setsDown(rec *sim.Recording) (all []*failure) {
-	c := &census{current: map[string]*absence{}, ready: map[string]bool{}, start: map[string]time.Duration{}, wanted: map[string]time.Duration{}}
+	c := &census{zero: startOf(rec), current: map[string]*absence{}, ready: map[string]bool{}, start: map[string]time.Duration{}, wanted: map[string]time.Duration{}}
 	for at, view := range samples(rec) {
 		c.count(at, view)
 	}
@@ -101,7 +102,7 @@ func (c *census) count(at time.Duration, view *store.View) {
 			if absent[name] = true; c.current[name] == nil {
 				c.current[name] = &absence{set: nameOf(set), pod: name, span: span{at, forever}, first: !c.ready[name]}
 				c.all = append(c.all, c.current[name])
-			} else if exists && pod.DeletionTimestamp != nil && Start.Add(at).Before(pod.DeletionTimestamp.Time) {
+			} else if exists && pod.DeletionTimestamp != nil && c.zero.Add(at).Before(pod.DeletionTimestamp.Time) {
 				c.current[name].ending += at - c.before
 			}
 		}

@@ -17,8 +17,16 @@ import (
 	"statefulsim/sim/story"
 )
 
-// Start is what the clock shows when a run begins.
+// Start is what the clock shows when a run begins, unless its scenario has a date.
 var Start = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
+
+// startOf returns what the clock showed when a run began.
+func startOf(rec *sim.Recording) time.Time {
+	if rec.Scenario.Begins.IsZero() {
+		return Start
+	}
+	return rec.Scenario.Begins
+}
 
 // Observation is what monitoring would have seen of a run. It is not safe for concurrent use.
 type Observation struct {
@@ -145,7 +153,7 @@ func (o *Observation) scrape(ctx context.Context, p *Prometheus, set *rules.Set)
 	if enough {
 		return nil
 	}
-	p.DB, p.history = series.New(Start), max(history, p.history)
+	p.DB, p.history = series.New(startOf(o.rec)), max(history, p.history)
 	err := scrape.Fill(ctx, p.DB, p.story, scrape.Plan{Seed: o.rec.Seed, Steady: o.steady, History: p.history, Until: o.Until,
 		Wanted: func(metric string) bool { return p.scraped[metric] }})
 	if err != nil {

@@ -46,7 +46,7 @@ func (o *Observation) goOn(ctx context.Context, options sim.Options) error {
 	if !slices.ContainsFunc(o.Clusters, func(p *Prometheus) bool { return !endsWell(p.story, o.Until) }) && !o.clientsWait() {
 		return nil
 	}
-	r := &rest{until: o.Until, fromObjects: fromObjects, wellSince: forever}
+	r := &rest{zero: startOf(o.rec), until: o.Until, fromObjects: fromObjects, wellSince: forever}
 	sequel := &sim.Sequel{From: o.rec.Virtual, Until: o.Until, AtRest: r.reached}
 	whole, err := sim.Run(ctx, o.rec.Scenario, sim.Options{Seed: o.rec.Seed, Bug: options.Bug, Sequel: sequel})
 	if err != nil {
@@ -82,7 +82,7 @@ func endsWell(s *story.Story, until time.Duration) bool {
 	}
 	view := viewAt(rec, rec.Virtual)
 	inForce := slices.ContainsFunc(scene.Faults, func(f story.Fault) bool { return !spent[f.Step] })
-	return !inForce && !rec.Stopped && !leaks(rec) && allWell(view) && !due(view, rec.Virtual, until)
+	return !inForce && !rec.Stopped && !leaks(rec) && allWell(view) && !due(view, startOf(rec), rec.Virtual, until)
 }
 
 // spentHangs returns the names of the steps that hang a process, if every process that hung has ended since. Such a step has no more effect.
@@ -120,6 +120,7 @@ func (o *Observation) clientsWait() bool {
 
 // rest finds the instant from which the last state of a sequel can be held.
 type rest struct {
+	zero        time.Time // the date at which the run began
 	until       time.Duration
 	fromObjects bool // the rules read nothing but the objects and whether targets answer
 
@@ -131,7 +132,7 @@ func (r *rest) reached(now time.Duration, views []*store.View, calm bool) bool {
 	var state strings.Builder
 	waiting := false
 	for _, view := range views {
-		calm, waiting = calm && allWell(view), waiting || timed(view) || due(view, now, r.until)
+		calm, waiting = calm && allWell(view), waiting || timed(view) || due(view, r.zero, now, r.until)
 		for _, kind := range []store.Kind{store.Pod, store.StatefulSet, store.PersistentVolumeClaim, store.VolumeAttachment} {
 			for o := range view.Objects(kind) {
 				state.WriteString(o.GetResourceVersion() + " ")
@@ -168,8 +169,8 @@ func timed(view *store.View) bool {
 }
 
 // due reports whether a schedule has something to start in a period.
-func due(view *store.View, from, until time.Duration) bool {
-	return slices.ContainsFunc(schedulesIn(view), func(s schedule) bool { return !s.paused && s.next(from) <= until })
+func due(view *store.View, zero time.Time, from, until time.Duration) bool {
+	return slices.ContainsFunc(schedulesIn(view, zero), func(s schedule) bool { return !s.paused && s.next(from) <= until })
 }
 
 // allWell reports whether no controller of a cluster has anything left to do.

@@ -57,7 +57,7 @@ func (o *Observation) page(v *verdict.Verdict, p *Prometheus, all []*alert) {
 	for i, a := range fired {
 		sent[i] = paging.Alert{Labels: a.Labels, FiredAt: a.firing.from, Resolved: a.ResolvedAt != nil, ResolvedAt: a.firing.until}
 	}
-	outcome := o.paging.Notify(sent, Start, o.Until)
+	outcome := o.paging.Notify(sent, startOf(o.rec), o.Until)
 	v.Assumptions = append(v.Assumptions, outcome.Assumptions...)
 	for i, fate := range outcome.Fates {
 		if fired[i].NotPaged = fate.Why; fate.First != nil && fired[i].Counts {
