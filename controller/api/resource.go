@@ -2,13 +2,16 @@ package api
 
 import (
 	"cmp"
+	"fmt"
 	"reflect"
 	"slices"
 	"strings"
 
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/version"
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/kinds"
@@ -122,8 +125,60 @@ func defined(d store.Definition, v store.Version) *Resource {
 
 // sortResources sorts by group and name, and the subresources by name.
 func sortResources(all []*Resource) {
-	slices.SortFunc(all, func(a, b *Resource) int { return cmp.Or(cmp.Compare(a.GVK.Group, b.GVK.Group), cmp.Compare(a.Plural, b.Plural)) })
+	slices.SortFunc(all, func(a, b *Resource) int {
+		return cmp.Or(cmp.Compare(a.GVK.Group, b.GVK.Group), cmp.Compare(a.Plural, b.Plural))
+	})
 	for _, r := range all {
 		slices.SortFunc(r.Subresources, func(a, b Subresource) int { return cmp.Compare(a.Name, b.Name) })
 	}
+}
+
+// declared returns the resource's item of spec.versions in its definition, or nil.
+func (r *Resource) declared() map[string]any {
+	if r.Definition.Object == nil {
+		return nil
+	}
+	found, _, _ := unstructured.NestedFieldNoCopy(r.Definition.Object.Object, "spec", "versions")
+	versions, _ := found.([]any)
+	for _, v := range versions {
+		if version, _ := v.(map[string]any); version["name"] == r.GVK.Version {
+			return version
+		}
+	}
+	return nil
+}
+
+// ListKind returns the kind of a list of the resource's objects.
+func (r *Resource) ListKind() string {
+	if r.Definition.Object != nil {
+		if kind, _, _ := unstructured.NestedString(r.Definition.Object.Object, "spec", "names", "listKind"); kind != "" {
+			return kind
+		}
+	}
+	return r.GVK.Kind + "List"
+}
+
+// Warnings returns the warnings that every request for the resource gets: that it is deprecated.
+// Source: k8s.io/apiextensions-apiserver pkg/apiserver/customresource_handler.go:defaultDeprecationWarning.
+func (r *Resource) Warnings() []string {
+	switch version := r.declared(); {
+	case r.GVK.Group == "" && r.GVK.Kind == "Endpoints":
+		return []string{"v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice"}
+	case r.GVK.Group == "" && r.GVK.Kind == "ComponentStatus":
+		return []string{"v1 ComponentStatus is deprecated in v1.19+"}
+	case version["deprecated"] != true:
+		return nil
+	case version["deprecationWarning"] != nil:
+		return []string{fmt.Sprint(version["deprecationWarning"])}
+	}
+	text, best := fmt.Sprintf("%s %s is deprecated", r.GVK.GroupVersion(), r.GVK.Kind), r.GVK.Version
+	for _, v := range r.Definition.Versions() {
+		if v.Served && defined(r.Definition, v).declared()["deprecated"] != true && version.CompareKubeAwareVersionStrings(v.Name, best) > 0 {
+			best = v.Name
+		}
+	}
+	if best != r.GVK.Version {
+		text += fmt.Sprintf("; use %s/%s %s", r.GVK.Group, best, r.GVK.Kind)
+	}
+	return []string{text}
 }

@@ -25,7 +25,7 @@ var own [kinds.Count]Columns
 // register adds the columns for a kind, which is given by the type of cells' objects. Each file does so for its kinds.
 func register[T store.Object](cells func(obj T, now time.Time) []string, wide int, titles ...string) {
 	var zero T
-	own[store.KindOf(zero)] = Columns{titles, wide, func(obj store.Object, now time.Time) []string { return cells(obj.(T), now) }}
+	own[store.KindOf(zero)] = typed(cells, wide, titles...)
 }
 
 // ColumnsOf returns the columns of a kind: its own, or a name and an age.

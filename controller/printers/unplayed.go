@@ -1,0 +1,161 @@
+package printers
+
+import (
+	"cmp"
+	"fmt"
+	"net"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	admissionv1 "k8s.io/api/admissionregistration/v1"
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
+	nodev1 "k8s.io/api/node/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	storagev1 "k8s.io/api/storage/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/utils/ptr"
+
+	"statefulsim/controller/store"
+)
+
+// unplayedColumns returns the columns of a built-in kind that is not simulated, by its full name. Rare kinds have none.
+// Source: pkg/printers/internalversion/printers.go.
+func unplayedColumns(kind string) (Columns, bool) {
+	switch kind {
+	case "Event":
+		return typed(eventCells, 3, "LAST SEEN", "TYPE", "REASON", "OBJECT", "SUBOBJECT", "SOURCE", "MESSAGE", "FIRST SEEN", "COUNT", "NAME"), true
+	case "Endpoints":
+		return aged(endpointsCells, "ENDPOINTS"), true
+	case "ReplicationController":
+		return typed(replicationCells, 3, "NAME", "DESIRED", "CURRENT", "READY", "AGE", "CONTAINERS", "IMAGES", "SELECTOR"), true
+	case "PodTemplate":
+		return typed(templateCells, 0, "NAME", "CONTAINERS", "IMAGES", "POD LABELS"), true
+	case "Ingress.networking.k8s.io":
+		return aged(ingressCells, "CLASS", "HOSTS", "ADDRESS", "PORTS"), true
+	case "IngressClass.networking.k8s.io":
+		return aged(ingressClassCells, "CONTROLLER", "PARAMETERS"), true
+	case "Role.rbac.authorization.k8s.io", "ClusterRole.rbac.authorization.k8s.io":
+		return createdAt, true
+	case "RoleBinding.rbac.authorization.k8s.io", "ClusterRoleBinding.rbac.authorization.k8s.io":
+		return typed(bindingCells, 3, "NAME", "ROLE", "AGE", "USERS", "GROUPS", "SERVICEACCOUNTS"), true
+	case "MutatingWebhookConfiguration.admissionregistration.k8s.io":
+		return aged(func(c *admissionv1.MutatingWebhookConfiguration) []string {
+			return []string{strconv.Itoa(len(c.Webhooks))}
+		}, "WEBHOOKS"), true
+	case "ValidatingWebhookConfiguration.admissionregistration.k8s.io":
+		return aged(func(c *admissionv1.ValidatingWebhookConfiguration) []string {
+			return []string{strconv.Itoa(len(c.Webhooks))}
+		}, "WEBHOOKS"), true
+	case "RuntimeClass.node.k8s.io":
+		return aged(func(c *nodev1.RuntimeClass) []string { return []string{c.Handler} }, "HANDLER"), true
+	case "VolumeAttributesClass.storage.k8s.io":
+		return aged(func(c *storagev1.VolumeAttributesClass) []string { return []string{c.DriverName} }, "DRIVERNAME"), true
+	}
+	return Columns{}, false
+}
+
+// typed returns columns for objects of one Go type.
+func typed[T store.Object](cells func(obj T, now time.Time) []string, wide int, titles ...string) Columns {
+	return Columns{titles, wide, func(obj store.Object, now time.Time) []string { return cells(obj.(T), now) }}
+}
+
+// aged returns columns between a name and an age.
+func aged[T store.Object](cells func(obj T) []string, titles ...string) Columns {
+	return typed(func(obj T, now time.Time) []string {
+		return slices.Concat([]string{obj.GetName()}, cells(obj), []string{age(obj.GetCreationTimestamp(), now)})
+	}, 0, slices.Concat([]string{"NAME"}, titles, []string{"AGE"})...)
+}
+
+func eventCells(e *corev1.Event, now time.Time) []string {
+	first := cmp.Or(e.FirstTimestamp, metav1.Time(e.EventTime))
+	last, times := cmp.Or(e.LastTimestamp, first), max(e.Count, 1)
+	if e.Series != nil {
+		last, times = metav1.Time(e.Series.LastObservedTime), e.Series.Count
+	}
+	about := strings.TrimSuffix(strings.ToLower(e.InvolvedObject.Kind)+"/"+e.InvolvedObject.Name, "/")
+	source := strings.TrimSuffix(cmp.Or(e.Source.Component, e.ReportingController)+", "+cmp.Or(e.Source.Host, e.ReportingInstance), ", ")
+	return []string{age(last, now), e.Type, e.Reason, about, e.InvolvedObject.FieldPath, source, strings.TrimSpace(e.Message), age(first, now), count(times), e.Name}
+}
+
+func endpointsCells(e *corev1.Endpoints) []string {
+	if len(e.Subsets) == 0 {
+		return []string{"<none>"}
+	}
+	var all []string
+	for _, subset := range e.Subsets {
+		for _, port := range subset.Ports {
+			for _, address := range subset.Addresses {
+				all = append(all, net.JoinHostPort(address.IP, count(port.Port)))
+			}
+		}
+		if len(subset.Ports) == 0 {
+			for _, address := range subset.Addresses {
+				all = append(all, address.IP)
+			}
+		}
+	}
+	if len(all) == 0 {
+		return []string{""}
+	}
+	return []string{firstThree(all)}
+}
+
+func replicationCells(c *corev1.ReplicationController, now time.Time) []string {
+	names, images := namesAndImages(ptr.Deref(c.Spec.Template, corev1.PodTemplateSpec{}).Spec.Containers)
+	return []string{c.Name, count(ptr.Deref(c.Spec.Replicas, 1)), count(c.Status.Replicas), count(c.Status.ReadyReplicas), age(c.CreationTimestamp, now),
+		names, images, labels.FormatLabels(c.Spec.Selector)}
+}
+
+func templateCells(t *corev1.PodTemplate, _ time.Time) []string {
+	names, images := namesAndImages(t.Template.Spec.Containers)
+	return []string{t.Name, names, images, labels.FormatLabels(t.Template.Labels)}
+}
+
+func ingressCells(ingress *networkingv1.Ingress) []string {
+	var hosts, addresses []string
+	for _, rule := range ingress.Spec.Rules {
+		if rule.Host != "" {
+			hosts = append(hosts, rule.Host)
+		}
+	}
+	if len(hosts) == 0 {
+		hosts = []string{"*"}
+	}
+	for _, at := range ingress.Status.LoadBalancer.Ingress {
+		addresses = append(addresses, cmp.Or(at.IP, at.Hostname))
+	}
+	slices.Sort(addresses)
+	ports := "80"
+	if len(ingress.Spec.TLS) > 0 {
+		ports = "80, 443"
+	}
+	return []string{ptr.Deref(ingress.Spec.IngressClassName, "<none>"), firstThree(hosts), strings.Join(slices.Compact(addresses), ","), ports}
+}
+
+func ingressClassCells(class *networkingv1.IngressClass) []string {
+	parameters := "<none>"
+	if p := class.Spec.Parameters; p != nil {
+		parameters = strings.TrimSuffix(p.Kind+"."+ptr.Deref(p.APIGroup, ""), ".") + "/" + p.Name
+	}
+	return []string{class.Spec.Controller, parameters}
+}
+
+func bindingCells(obj store.Object, now time.Time) []string {
+	binding, is := obj.(*rbacv1.RoleBinding)
+	if !is {
+		binding = (*rbacv1.RoleBinding)(obj.(*rbacv1.ClusterRoleBinding))
+	}
+	names := map[string][]string{}
+	for _, subject := range binding.Subjects {
+		if subject.Kind == rbacv1.ServiceAccountKind {
+			subject.Name = fmt.Sprintf("%s/%s", subject.Namespace, subject.Name)
+		}
+		names[subject.Kind] = append(names[subject.Kind], subject.Name)
+	}
+	return []string{binding.Name, binding.RoleRef.Kind + "/" + binding.RoleRef.Name, age(binding.CreationTimestamp, now),
+		strings.Join(names[rbacv1.UserKind], ", "), strings.Join(names[rbacv1.GroupKind], ", "), strings.Join(names[rbacv1.ServiceAccountKind], ", ")}
+}
