@@ -1,0 +1,4 @@
+package discovery
+
+var listTypes = map[string]string{}
+var atomicStructs, atomicMaps, unlikeTheirTags []string
