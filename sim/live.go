@@ -31,6 +31,7 @@ type Live struct {
 	patience time.Duration // as it was asked for
 	orders   []*order      // that the loop has not taken
 	open     map[*order]bool
+	aside    *order // a call of Aside that waits
 	ending   bool
 	shown    // what readers see
 

@@ -60,10 +60,42 @@ func (s *session) allowInside(now, until time.Duration) (allowed, wakes time.Dur
 		if woke {
 			s.loop.Wait()
 		}
-		if allowed, until, woke = s.takeInside(now, until); !woke {
+		if allowed, until, woke = s.takeInside(now, until); woke {
+			continue
+		}
+		if woke = s.stepAside(); !woke {
 			return allowed, until
 		}
 	}
+}
+
+// Aside calls f when nothing else in a world of Hold can run, and keeps the world still until it returns. Unlike the holder, f may wait for
+// something outside the bubble for any length of real time. Only one goroutine may use Aside.
+func (l *Live) Aside(f func()) error {
+	o := &order{look: func(*session) { f() }, done: make(chan struct{})}
+	l.mu.Lock()
+	if l.ending {
+		l.mu.Unlock()
+		return ErrEnded
+	}
+	l.aside, l.open[o] = o, true
+	l.call()
+	l.mu.Unlock()
+	return o.wait()
+}
+
+// stepAside carries out a call of Aside, and reports whether there was one.
+func (s *session) stepAside() bool {
+	s.mu.Lock()
+	o := s.aside
+	s.aside = nil
+	delete(s.open, o)
+	s.mu.Unlock()
+	if o != nil {
+		s.loop.Aside(func() { o.look(s) })
+		close(o.done)
+	}
+	return o != nil
 }
 
 func (s *session) takeInside(now, until time.Duration) (allowed, wakes time.Duration, woke bool) {

@@ -51,6 +51,14 @@ func (l *Loop) Wait() {
 	beat()
 }
 
+// Aside calls f while the clock of the rest of the process runs, so f may wait for something outside. The bubble must have settled.
+func (l *Loop) Aside(f func()) {
+	rest(f)
+	l.collectNow()
+	l.rested = realTime()
+	l.Woken() // this may be another thread
+}
+
 // Call makes a sleeping loop ask its Pace again at this instant. Only goroutines of the bubble may call it.
 func (l *Loop) Call() { signal(l.called) }
 

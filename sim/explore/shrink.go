@@ -11,18 +11,27 @@ import (
 // mostShrinking is the most runs to shrink a failure.
 const mostShrinking = 120
 
-// shrink makes a scenario as short as possible while it still violates the same invariant: it removes steps and clients, and shortens the
-// rest, until nothing more can be simplified.
+// shrink makes a scenario as short as possible while it still violates the same invariant.
 func (t *trial) shrink(s *scenarios.Scenario, invariant string) *scenarios.Scenario {
-	until := t.runs + mostShrinking
-	for changed := true; changed && t.runs < until && !t.over(); {
+	return Shrink(s, func(smaller *scenarios.Scenario) bool {
+		if t.over() {
+			return false
+		}
+		o := t.run(smaller)
+		return o.err == nil && o.violation != nil && o.violation.Invariant == invariant
+	})
+}
+
+// Shrink makes a drawn scenario as short as possible while it still fails: it removes steps and clients, and shortens the rest, until nothing
+// more can be simplified. The result is the last scenario for which fails returned true, or s.
+func Shrink(s *scenarios.Scenario, fails func(*scenarios.Scenario) bool) *scenarios.Scenario {
+	for left, changed := mostShrinking, true; changed; {
 		changed = false
 		for _, smaller := range simpler(s) {
-			if t.runs >= until || t.over() {
-				break
+			if left--; left < 0 {
+				return s
 			}
-			o := t.run(smaller)
-			if o.err == nil && o.violation != nil && o.violation.Invariant == invariant {
+			if fails(smaller) {
 				s, changed = smaller, true
 				break
 			}
