@@ -17,9 +17,9 @@ func (c *watched) eventsAbout(obj store.Object) []kubectl.Event {
 	return KubernetesEvents(own, store.KindOf(obj).String(), trace.Name(obj.GetNamespace(), obj.GetName()), epoch, obj.GetCreationTimestamp().Sub(epoch), c.Now())
 }
 
-// eventTTL is how long the API server keeps an Event that does not recur.
+// EventTTL is how long the API server keeps an Event that does not recur.
 // Source: cmd/kube-apiserver/app/options/options.go:EventTTL.
-const eventTTL = time.Hour
+const EventTTL = time.Hour
 
 // KubernetesEvents returns the Kubernetes Events about an object that the API server has now, the oldest first, without those before since.
 // Repetitions are merged into one Event. The run began at epoch.
@@ -33,13 +33,13 @@ func KubernetesEvents(events []Event, kind, name string, epoch time.Time, since,
 		at := epoch.Add(e.At)
 		same := slices.IndexFunc(all, func(o kubectl.Event) bool { return o.Reason == e.Reason && o.Message == e.Detail && o.From == from })
 		if same < 0 {
-			all = append(all, kubectl.Event{Type: eventType(e.Reason), Reason: e.Reason, From: from, Message: e.Detail, First: at, Last: at, Count: 1})
+			all = append(all, kubectl.Event{Type: EventType(e.Reason), Reason: e.Reason, From: from, Message: e.Detail, First: at, Last: at, Count: 1})
 			continue
 		}
 		all[same].Last = at
 		all[same].Count++
 	}
-	return slices.DeleteFunc(all, func(e kubectl.Event) bool { return epoch.Add(now).Sub(e.Last) > eventTTL })
+	return slices.DeleteFunc(all, func(e kubectl.Event) bool { return epoch.Add(now).Sub(e.Last) > EventTTL })
 }
 
 // warningReasons are the reasons of Warning Events that do not begin with "Failed".
@@ -47,7 +47,8 @@ var warningReasons = map[string]bool{
 	"Unhealthy": true, "BackOff": true, "NodeNotReady": true, "Evicted": true, "EvictionThresholdMet": true, "Rebooted": true, "VolumeFailedDelete": true, "Forbidden": true, "JobAlreadyActive": true,
 }
 
-func eventType(reason string) string {
+// EventType returns the type of the Kubernetes Events with a reason.
+func EventType(reason string) string {
 	if warningReasons[reason] || strings.HasPrefix(reason, "Failed") {
 		return "Warning"
 	}

@@ -17,12 +17,18 @@ const (
 
 // Served is the API server of a cluster at one instant.
 type Served struct {
+	Version string // of Kubernetes: "1.37"
+
 	View     *store.View // as far as it has announced its changes: what watches and lists see
 	Revision int64       // the resource version of View
-	Stored   *store.View // all that it has stored, which is more than View only while it is stale
+	Oldest   int64       // the oldest resource version after which Changes has everything
 
-	Down error         // why it refuses connections; nil if it runs
-	Slow time.Duration // how much longer than usual it takes
+	Stored         *store.View // all that it has stored, which is more than View only while it is stale
+	StoredRevision int64
+
+	Down      error         // why it refuses connections; nil if it runs
+	Slow      time.Duration // how much longer than usual it takes
+	Powerless bool          // the whole cluster has no power, so it does not even refuse
 }
 
 // shown is what readers see of a world. Its lists only grow or are replaced, so readers can keep parts of them.
@@ -38,7 +44,6 @@ type shown struct {
 type feed struct {
 	Served
 	changes []store.Change
-	floor   int64 // the revision before the first of them
 }
 
 // feedOf returns the feed of a cluster, or of the first one if there is none of that name. The caller has the lock.
@@ -57,7 +62,7 @@ func (l *Live) Changes(cluster string, after int64) (changes []store.Change, kep
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	f := l.feedOf(cluster)
-	if after < f.floor {
+	if after < f.Oldest {
 		return nil, false
 	}
 	return slices.Clip(f.changes[f.after(after):]), true
@@ -150,6 +155,7 @@ func (s *session) publish() (told bool) {
 func (f *feed) update(c *watched) bool {
 	was, server := f.Served, c.API()
 	f.Stored, f.Down, f.Slow = server.View(), server.Down, c.Slowness(cluster.APIServer)
+	f.StoredRevision, f.Powerless, f.Version = server.Revision(), c.Powerless(), c.Scenario.Kubernetes.Number()
 	if n := len(c.announced); n > 0 {
 		f.View, f.Revision = c.announced[n-1].After, c.announced[n-1].Revision
 		f.changes = append(f.changes, c.announced...)
@@ -159,7 +165,7 @@ func (f *feed) update(c *watched) bool {
 		f.View, f.Revision = f.Stored, server.Revision()
 	}
 	if old := len(f.changes) - KeptChanges; old >= KeptChanges {
-		f.floor, f.changes = f.changes[old-1].Revision, slices.Clone(f.changes[old:])
+		f.Oldest, f.changes = f.changes[old-1].Revision, slices.Clone(f.changes[old:])
 	}
 	return f.Served != was
 }

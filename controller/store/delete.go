@@ -151,3 +151,10 @@ func deletionCompletes(meta, old *metav1.ObjectMeta) bool {
 	return old.DeletionTimestamp != nil && len(meta.Finalizers) == 0 &&
 		(old.DeletionGracePeriodSeconds == nil || *old.DeletionGracePeriodSeconds == 0)
 }
+
+// Expire removes an object whatever its finalizers say, as etcd does when the lease of an Event ends.
+func (s *Store) Expire(key Key) {
+	if old, exists := s.view.Object(key); exists {
+		s.commit(key.Kind, old, nil)
+	}
+}

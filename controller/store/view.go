@@ -159,3 +159,16 @@ func indexed[T Object](t *table, prefix []byte) iter.Seq[T] {
 func walk[T Object](t *table, prefix []byte) iter.Seq[T] {
 	return func(yield func(T) bool) { t.named(prefix, func(obj Object) bool { return yield(obj.(T)) }) }
 }
+
+// Size returns the number of objects of all kinds.
+func (v *View) Size() (n int) {
+	for _, t := range v.tables {
+		if t != nil {
+			n += t.len()
+		}
+	}
+	for _, t := range v.others {
+		n += t.len()
+	}
+	return n
+}

@@ -38,3 +38,6 @@ func (m *Machine) RestartKubelet() {
 
 // Works reports whether the kubelet manages its pods.
 func (m *Machine) Works() bool { return m.Down == nil && !m.listing }
+
+// Answers reports whether the API server can call the kubelet.
+func (m *Machine) Answers() bool { return m.Down == nil && m.connected() }

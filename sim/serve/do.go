@@ -1,0 +1,147 @@
+package serve
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/words"
+	"statefulsim/sim"
+	"statefulsim/sim/command"
+	"statefulsim/sim/explain"
+	"statefulsim/sim/session"
+	"statefulsim/sim/story"
+	"statefulsim/sim/trace"
+	"statefulsim/sim/why"
+)
+
+// Do carries out a line. The error says what is wrong with the line, or why the world refused it.
+func (s *Server) Do(ctx context.Context, line Line) (Reply, error) {
+	lines, is, err := s.ownWord(strings.Fields(line.Text))
+	if is {
+		return Reply{Seconds: s.live.Now().Seconds(), Lines: lines}, err
+	}
+	rec, err := s.live.Snapshot()
+	if err != nil {
+		return Reply{}, err
+	}
+	text, named, err := command.CutContext(line.Text, rec.Scenario)
+	if err != nil {
+		return Reply{}, err
+	}
+	if named = cmp.Or(named, line.Cluster); s.cluster(named) == nil {
+		return Reply{}, s.noCluster(named)
+	}
+	told := story.Of(rec.Of(named))
+	scene := told.At(rec.Virtual)
+	request, is, err := command.ParseRequest(text, explain.Thing{}, scene, told.Rec.Scenario)
+	if is && err == nil {
+		lines, err = answer(told, &request)
+	}
+	if is {
+		return Reply{Seconds: s.live.Now().Seconds(), Lines: lines}, err
+	}
+	parsed, err := command.Parse(text, scene, told.Rec.Scenario)
+	if err = cmp.Or(err, ctx.Err()); err != nil {
+		return Reply{}, err
+	}
+	return s.act(parsed.Step(rec.Scenario.Steps), rec.Total())
+}
+
+// ownWord carries out a line about the session rather than the cluster, and reports whether it is one.
+func (s *Server) ownWord(said []string) (lines []string, is bool, err error) {
+	if len(said) == 0 {
+		return nil, false, nil
+	}
+	switch word, rest := said[0], strings.Join(said[1:], " "); {
+	case word == "quit" && rest == "":
+		return []string{"The session ends."}, true, s.stop()
+	case word == "status" && rest == "":
+		status, err := s.Status()
+		return status.Lines(), true, err
+	case word == "pause" && rest == "":
+		err = s.Time(Time{Speed: "paused"})
+	case word == "resume" && rest == "":
+		err = s.Time(Time{Speed: "resume"})
+	case word == "speed" && rest != "":
+		err = s.Time(Time{Speed: rest})
+	case word == "step":
+		err = s.Time(Time{Step: cmp.Or(rest, "1s")})
+	case word != "speed":
+		return nil, false, nil
+	}
+	return []string{clock(s.live.Now(), SpeedText(s.live.Speed()))}, true, err
+}
+
+func clock(now time.Duration, speed string) string {
+	if speed != "paused" {
+		speed = "running at " + strings.Replace(speed, "full", "full speed", 1)
+	}
+	return fmt.Sprintf("The cluster is %v old, and %s.", now.Round(time.Millisecond), speed)
+}
+
+// Lines returns the status in words.
+func (s Status) Lines() []string {
+	lines := []string{clock(time.Duration(s.Seconds*float64(time.Second)), s.Speed)}
+	for _, c := range s.Clusters {
+		server := map[string]string{"running": "runs", "stopped": "is stopped", "no power": "has no power"}[c.APIServer]
+		lines = append(lines, fmt.Sprintf("The %s %s. Ready pods: %d of %d.", sim.InCluster("API server", c.Name), server, c.ReadyPods, c.Pods))
+	}
+	for _, f := range s.Faults {
+		lines = append(lines, words.Printable(fmt.Sprintf("Fault %s, since %.0f s: %s", f.Step, f.Seconds, f.Text)))
+	}
+	return lines
+}
+
+// answer answers a question about the end of a story.
+func answer(s *story.Story, r *command.Request) ([]string, error) {
+	now := s.Rec.Virtual
+	switch r.Word {
+	case "for":
+		return nil, errors.New("this cluster runs until you end it: to let time pass at once, write step " + r.Longer.String())
+	case "why":
+		trouble := session.Trouble{Story: s, At: now, About: r.About}
+		found := trouble.Among(why.At(s.Rec, now))
+		if len(found) == 0 {
+			return []string{trouble.Fine()}, nil
+		}
+		const width = 80
+		var text strings.Builder
+		err := why.Text(&text, found, width)
+		return strings.Split(strings.TrimSpace(text.String()), "\n"), err
+	}
+	return session.Answer(s.Rec, now, r), nil
+}
+
+// act adds a step to the world. The reply has what a command of kubectl has printed at once, after the event with the number seen.
+func (s *Server) act(step scenarios.Step, seen int) (Reply, error) {
+	if err := s.writes.spend(&s.limits, 0); err != nil {
+		return Reply{}, err
+	}
+	name, err := s.live.Do(step)
+	if err != nil {
+		return Reply{}, err
+	}
+	result, err := s.live.Result(name)
+	reply := Reply{Step: name, Seconds: result.From.Seconds()}
+	for _, e := range s.live.Events(seen) {
+		if e.Kind == trace.KindTerminal && e.Verb == trace.VerbPrint && e.Name == name {
+			e.Complete()
+			reply.Lines = append(reply.Lines, strings.Split(strings.TrimRight(e.Detail, "\n"), "\n")...)
+		}
+	}
+	switch at := result.From.Round(time.Millisecond); {
+	case result.Over && reply.Lines == nil:
+		reply.Lines = []string{fmt.Sprintf("Done at %v.", at)}
+	case result.Over:
+	case step.For > 0:
+		reply.Lines = append(reply.Lines, fmt.Sprintf("Began at %v, and lasts %v. To end it earlier: heal %s", at, step.For, name))
+	default:
+		reply.Lines = append(reply.Lines, fmt.Sprintf("Began at %v. To end it: heal %s", at, name))
+	}
+	return reply, err
+}
