@@ -62,7 +62,7 @@ func unplayed() map[string][]any {
 		authenticationv1.GroupName: {(*authenticationv1.SelfSubjectReview)(nil), (*authenticationv1.TokenReview)(nil)},
 		authorizationv1.GroupName: {(*authorizationv1.LocalSubjectAccessReview)(nil), (*authorizationv1.SelfSubjectAccessReview)(nil),
 			(*authorizationv1.SelfSubjectRulesReview)(nil), (*authorizationv1.SubjectAccessReview)(nil)},
-		certificatesv1.GroupName: {(*certificatesv1.CertificateSigningRequest)(nil)},
+		certificatesv1.GroupName: {(*certificatesv1.CertificateSigningRequest)(nil), (*certificatesv1.ClusterTrustBundle)(nil)},
 		eventsv1.GroupName:       {(*eventsv1.Event)(nil)},
 		networkingv1.GroupName:   {(*networkingv1.IPAddress)(nil), (*networkingv1.Ingress)(nil), (*networkingv1.IngressClass)(nil), (*networkingv1.ServiceCIDR)(nil)},
 		nodev1.GroupName:         {(*nodev1.RuntimeClass)(nil)},

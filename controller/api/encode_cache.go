@@ -17,11 +17,14 @@ type itemKey struct {
 type itemCache struct {
 	sync.Mutex
 	newer, older map[itemKey][]byte
-	size         int // of the bytes in newer
+	size         int // of the entries in newer
 }
 
 // itemCacheHalf is how many bytes each half of the cache holds. The cache also keeps the objects alive, which take about as much again.
 const itemCacheHalf = 4 << 20
+
+// emptyObject is about the size of an object without content, which a short encoding does not show.
+const emptyObject = 1 << 10
 
 var encodedItems itemCache
 
@@ -48,5 +51,5 @@ func (c *itemCache) add(key itemKey, raw []byte) {
 		c.newer, c.older, c.size = map[itemKey][]byte{}, c.newer, 0
 	}
 	c.newer[key] = raw
-	c.size += len(raw)
+	c.size += len(raw) + emptyObject
 }

@@ -81,6 +81,7 @@ var selectable = map[string]string{
 		"regarding.uid=involvedObject.uid regarding.apiVersion=involvedObject.apiVersion regarding.resourceVersion=involvedObject.resourceVersion " +
 		"regarding.fieldPath=involvedObject.fieldPath reason reportingController=reportingComponent type",
 	"CertificateSigningRequest.certificates.k8s.io": "spec.signerName",
+	"ClusterTrustBundle.certificates.k8s.io":        "spec.signerName",
 	"ResourceSlice.resource.k8s.io":                 "spec.nodeName spec.driver spec.pool.name",
 }
 

@@ -81,7 +81,7 @@ func (d *Documents) Get(view *store.View, req api.Request) (Document, error) {
 	if doc, known := d.cached[n]; known {
 		return doc, nil
 	}
-	body, err := d.build(n, groupsOf(api.Resources(view)))
+	body, err := d.build(n, groupsOf(slices.DeleteFunc(api.Resources(view), d.tooNew)))
 	if err != nil {
 		return Document{}, err
 	}
@@ -112,6 +112,11 @@ func negotiate(path, accept string) string {
 	}
 	return ""
 }
+
+// since has the minor versions in which kinds reached v1, for those that did after 1.34.
+var since = map[string]int{"MutatingAdmissionPolicy": 36, "MutatingAdmissionPolicyBinding": 36, "ClusterTrustBundle": 37}
+
+func (d *Documents) tooNew(r *api.Resource) bool { return !r.Custom && since[r.GVK.Kind] > d.minor }
 
 func (d *Documents) build(n name, all groups) ([]byte, error) {
 	content := d.content(n, all)

@@ -57,7 +57,7 @@ func (s spec) typeSchema(t reflect.Type) string {
 	if !s.describeScalar(described, t) {
 		s.addFields(described, t)
 	}
-	if slices.Contains(atomicStructs, t.Name()) && ofKubernetes(t) {
+	if atomic(markedName(t)) {
 		described["x-kubernetes-map-type"] = "atomic"
 	}
 	return name
@@ -115,8 +115,8 @@ func (s spec) addFields(described node, t reflect.Type) {
 			property["description"] = docs[name]
 		}
 		if ofKubernetes(t) {
-			mark(property, t.Name()+"."+name, field.Tag)
-			if required(t.Name()+"."+name, options) {
+			mark(property, markedName(t)+"."+name, field.Tag)
+			if required(markedName(t)+"."+name, options) {
 				names, _ := described["required"].([]string)
 				described["required"] = append(names, name)
 			}
@@ -167,7 +167,7 @@ func mark(property node, field string, tag reflect.StructTag) {
 	if key != "" {
 		property["x-kubernetes-patch-merge-key"] = key
 	}
-	if slices.Contains(atomicMaps, field) {
+	if atomic(field) {
 		property["x-kubernetes-map-type"] = "atomic"
 	}
 	if property["type"] != "array" {
@@ -186,5 +186,5 @@ func mark(property node, field string, tag reflect.StructTag) {
 
 // required reports whether a field must be set. That is so for those without omitempty, unless a marker says otherwise.
 func required(field, options string) bool {
-	return strings.Contains(options, "omitempty") == slices.Contains(unlikeTheirTags, field)
+	return strings.Contains(options, "omitempty") == unlikeItsTag(field)
 }
