@@ -23,10 +23,10 @@ import (
 
 const shopDefinition = `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: shops.example.com},
   spec: {group: example.com, scope: Namespaced, names: {kind: Shop, plural: shops}, versions: [
-    {name: v1, served: true, storage: true, selectableFields: [{jsonPath: .spec.color}],
+    {name: v1, served: true, storage: true, schema: &any {openAPIV3Schema: {type: object}}, selectableFields: [{jsonPath: .spec.color}],
       subresources: {scale: {specReplicasPath: .spec.size, statusReplicasPath: .status.size}},
       additionalPrinterColumns: [{name: Size, type: integer, jsonPath: .spec.size}, {name: Owner, type: string, jsonPath: .spec.owner, priority: 1}]},
-    {name: v1beta1, served: true, storage: false, deprecated: true}, {name: v1alpha1, served: false, storage: false}]}}`
+    {name: v1beta1, served: true, storage: false, schema: *any, deprecated: true}, {name: v1alpha1, served: false, storage: false, schema: *any}]}}`
 
 // readable is a store with some objects, and with all its changes.
 type readable struct {

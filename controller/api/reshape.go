@@ -11,6 +11,7 @@ import (
 
 	"statefulsim/controller/printers"
 	"statefulsim/controller/store"
+	"statefulsim/scenarios/kinds"
 )
 
 // reshape returns an object as a Table or as its metadata, if the client asked for that.
@@ -114,7 +115,7 @@ func (f Format) cells(objects []store.Object, list bool, now time.Time) *metav1.
 	}
 	presented := make([]store.Object, len(objects))
 	for i, obj := range objects {
-		if presented[i] = obj; !r.Kind.Registered() {
+		if presented[i] = obj; !r.Kind.Registered() && r.Kind != kinds.Definitions {
 			presented[i] = r.Present(obj)
 		}
 	}

@@ -20,7 +20,8 @@ import (
 func withShops(t *testing.T) *store.View {
 	s, definition := store.New(), &unstructured.Unstructured{}
 	require.NoError(t, yaml.Unmarshal([]byte(`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: shops.example.com},
-  spec: {group: example.com, scope: Namespaced, names: {kind: Shop, plural: shops, shortNames: [sh]}, versions: [{name: v1beta1, served: true, storage: false},
+  spec: {group: example.com, scope: Namespaced, names: {kind: Shop, plural: shops, shortNames: [sh]}, versions: [
+    {name: v1beta1, served: true, storage: false, schema: {openAPIV3Schema: {type: object}}},
     {name: v1, served: true, storage: true, subresources: {status: {}}, schema: {openAPIV3Schema: {type: object, required: [spec], properties: {
       spec: {type: object, nullable: true, properties: {size: {type: integer}}}, odd: {type: 5, anyOf: [], items: 1}}}}}]}}`), definition))
 	require.NoError(t, s.Define(time.Time{}, definition))
