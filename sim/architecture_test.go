@@ -88,7 +88,7 @@ var mayImport = map[string][]string{
 	"controller/store/validate": {"scenarios/kinds", "controller/admission"},
 	"controller/cronjob":        {"controller/store", "controller/store/validate", "controller/condition", "controller/identity"}, // the server and the controller read schedules alike
 	"controller/admission":      {},
-	"controller/api":            {"controller/store", "controller/store/validate", "controller/printers", "controller/condition", "controller/identity", "scenarios/kinds", "scenarios/jsonpath"},
+	"controller/api":            {"controller/api/managed", "controller/store", "controller/store/validate", "controller/printers", "controller/condition", "controller/identity", "scenarios/kinds", "scenarios/jsonpath"},
 	"controller/api/discovery":  {"controller/api", "controller/store", "scenarios/kinds"},
 
 	"controller/resourcequota": {"controller/store", "controller/admission"},
@@ -124,6 +124,7 @@ var mayImport = map[string][]string{
 // exceptions are imports within one entry of mayImport: an outer package may import an inner one.
 var exceptions = map[string][]string{
 	"controller/statefulset":           {},
+	"controller/api/managed":           {"controller/store", "scenarios/kinds"},
 	"controller/kro":                   {"controller/store", "scenarios/graph", "scenarios/kinds", "scenarios/words"},
 	"controller/statefulset/reconcile": {"controller/statefulset", "controller/store"},
 	"controller/attachdetach":          {"controller/volumebinding/pv", "controller/internal/csi", "controller/store", "controller/condition"},

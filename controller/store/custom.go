@@ -205,6 +205,22 @@ func (c *Client) UnknownFields(obj Object) []string {
 	return unknown
 }
 
+// Coerced returns a copy of a custom resource, pruned and with defaults, and the paths of the fields that it has pruned.
+func (c *Client) Coerced(obj *unstructured.Unstructured) (*unstructured.Unstructured, []string, error) {
+	e, _, err := c.store.route(obj)
+	if e == nil {
+		return obj, nil, err
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	o, unknown, err := e.decode(obj)
+	if err != nil {
+		return nil, nil, err
+	}
+	return AsResource(o), unknown, nil
+}
+
 // Undecodable returns the API server's error for a body that is not an object of its kind.
 // Source: k8s.io/apiserver pkg/endpoints/handlers/rest.go:transformDecodeError.
 func Undecodable(obj Object, why error) error {

@@ -57,7 +57,7 @@ func (s *Store) createCustom(now time.Time, e *endpoint, obj Object) (Object, er
 }
 
 // updateCustom replaces an object, or with status only its status.
-func (s *Store) updateCustom(e *endpoint, obj Object, status bool) (Object, error) {
+func (s *Store) updateCustom(e *endpoint, obj Object, status, outside bool) (Object, error) {
 	if status && !e.Status {
 		return nil, apierrors.NewGenericServerResponse(http.StatusNotFound, "put", e.resource, obj.GetName(), "", 0, true)
 	}
@@ -71,12 +71,17 @@ func (s *Store) updateCustom(e *endpoint, obj Object, status bool) (Object, erro
 	}
 	old := opened(stored)
 	old.APIVersion = o.APIVersion // without a webhook, a conversion changes nothing else
+	managers := o.ManagedFields
 	o = e.prepared(o, old, status)
-	if equal(o.Body, old.Body) && sameMetadata(&o.ObjectMeta, &old.ObjectMeta) {
+	o.ManagedFields = managers
+	if equal(o.Body, old.Body) && unchanged(&o.ObjectMeta, &old.ObjectMeta, outside) {
 		return stored, nil
 	}
 	if errs := s.validateCustom(e, o, old, status); len(errs) > 0 {
 		return nil, invalid(o, errs)
+	}
+	if !outside {
+		o.ManagedFields = s.customManagers(old, o, status)
 	}
 	next := AsResource(o)
 	if deletionCompletes(&o.ObjectMeta, &old.ObjectMeta) {

@@ -195,11 +195,17 @@ func (v *View) Definitions() iter.Seq[Definition] {
 	}
 }
 
-// Watchable lists the kinds whose objects a controller gets when it starts: the registered ones, the definitions, and what those define.
+// Watchable lists the kinds whose objects a controller gets when it starts: the registered ones, the definitions, what those define,
+// and the other built-in kinds that the view has had objects of.
 func (v *View) Watchable() []Kind {
 	all := append(kinds.All(), kinds.Definitions)
 	for d := range v.Definitions() {
 		all = append(all, d.Of())
+	}
+	for _, t := range v.others {
+		if v.unplayed(t.kind) {
+			all = append(all, t.kind)
+		}
 	}
 	return all
 }
@@ -220,14 +226,20 @@ func (v *View) GroupResource(kind Kind) schema.GroupResource {
 	return kind.GroupResource()
 }
 
-// KindFor is like the function KindFor, but also knows the kinds that the view's definitions serve.
+// KindFor is like the function KindFor, but also knows the kinds that the view's definitions serve, and the built-in ones that it has had
+// objects of.
 func (v *View) KindFor(apiVersion, name string) (Kind, bool) {
-	if kind, ok := KindFor(apiVersion, name); ok || v.Len(kinds.Definitions) == 0 {
+	if kind, ok := KindFor(apiVersion, name); ok || len(v.others) == 0 {
 		return kind, ok
 	}
 	named := schema.FromAPIVersionAndKind(apiVersion, name)
 	kind := kinds.InGroup(named.Group, name)
 	d, _ := v.Definition(kind)
 	_, served := d.Version(named.Version)
-	return kind, served || kind == kinds.Definitions
+	return kind, served || kind == kinds.Definitions && v.Len(kind) > 0 || v.unplayed(kind)
+}
+
+// unplayed reports whether a kind is built in but not simulated, like Role, and the view has had objects of it.
+func (v *View) unplayed(kind Kind) bool {
+	return !kind.Registered() && !kind.Custom() && kind != kinds.Definitions && v.table(kind) != &empty
 }

@@ -18,13 +18,12 @@ func (s *Store) restore(now time.Time, deleted Object) {
 		s.furnish(now, deleted.GetNamespace())
 	case Service:
 		if KeyOf(deleted) == APIServer {
-			s.Keep(now, shallow(deleted))
+			s.supply(now, shallow(deleted))
 		}
 	}
 }
 
-// furnish adds what every namespace has: controllers create it within milliseconds, and again if somebody deletes it. No watch
-// reports it, since nothing depends on it except quotas and listings.
+// furnish adds what every namespace has: controllers create it within milliseconds, and again if somebody deletes it. See supply.
 // Source: pkg/controller/serviceaccount/serviceaccounts_controller.go:syncNamespace,
 // pkg/controller/certificates/rootcacertpublisher/publisher.go:syncNamespace.
 func (s *Store) furnish(now time.Time, name string) {
@@ -40,9 +39,22 @@ func (s *Store) furnish(now time.Time, name string) {
 		},
 	} {
 		if _, there := s.view.Object(KeyOf(obj)); !there {
-			s.Keep(now, obj)
+			s.supply(now, obj)
 		}
 	}
+}
+
+// supply adds an object that the cluster provides. Within the cluster only quotas and listings depend on it, so a change is reported only
+// if programs outside may be watching.
+func (s *Store) supply(now time.Time, obj Object) {
+	if !s.served {
+		s.Keep(now, obj)
+		return
+	}
+	s.created++
+	obj.SetUID(s.uid(s.created, KeyOf(obj)))
+	obj.SetCreationTimestamp(wholeSeconds(now))
+	s.commit(KindOf(obj), nil, obj)
 }
 
 // NoCertificate stands for a certificate where a cluster has one: connections are not encrypted here.

@@ -61,12 +61,34 @@ func (c *Client) Finalize(name string) error {
 	}
 	next := old.DeepCopy()
 	next.Spec.Finalizers = slices.DeleteFunc(next.Spec.Finalizers, func(f corev1.FinalizerName) bool { return f == corev1.FinalizerKubernetes })
-	if old.DeletionTimestamp != nil && len(next.Spec.Finalizers) == 0 && len(next.Finalizers) == 0 {
-		c.store.commit(Namespace, old, nil)
-		return nil
-	}
-	c.store.commit(Namespace, old, next)
+	c.store.finalize(old, next)
 	return nil
+}
+
+// UpdateFinalizers replaces the spec.finalizers of a namespace, like a request to the subresource finalize.
+func (c *Client) UpdateFinalizers(asked *corev1.Namespace) (Object, error) {
+	stored, err := c.replaced(asked)
+	if err != nil || sameSpec(stored, asked) {
+		return stored, err
+	}
+	next := shallow(stored).(*corev1.Namespace)
+	next.Spec = asked.Spec
+	c.store.finalize(stored.(*corev1.Namespace), next)
+	return next, nil
+}
+
+func (s *Store) finalize(old, next *corev1.Namespace) {
+	if old.DeletionTimestamp != nil && !holdsContent(next) && len(next.Finalizers) == 0 {
+		s.commit(Namespace, old, nil)
+		return
+	}
+	s.commit(Namespace, old, next)
+}
+
+// holdsContent reports whether an object is a namespace that waits for the deletion of its content.
+func holdsContent(obj Object) bool {
+	namespace, is := obj.(*corev1.Namespace)
+	return is && len(namespace.Spec.Finalizers) > 0
 }
 
 // Content iterates over all objects of a kind in a namespace, in the order of their names.

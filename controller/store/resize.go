@@ -29,10 +29,19 @@ func (c *Client) Resize(key Key, kind types.PatchType, patch []byte) (Object, er
 	if err != nil {
 		return nil, err
 	}
-	return c.store.resize(c.Now, live, patched.(*corev1.Pod))
+	return c.store.resize(c.Now, live, patched.(*corev1.Pod), false)
 }
 
-func (s *Store) resize(now time.Time, old, asked *corev1.Pod) (Object, error) {
+// UpdateResources is Resize with a whole pod. Its UID and resource version are preconditions, as in Update.
+func (c *Client) UpdateResources(pod *corev1.Pod) (Object, error) {
+	old, err := c.replaced(pod)
+	if err != nil {
+		return nil, err
+	}
+	return c.store.resize(c.Now, old.(*corev1.Pod), pod, c.outside)
+}
+
+func (s *Store) resize(now time.Time, old, asked *corev1.Pod, outside bool) (Object, error) {
 	resized := shallow(old).(*corev1.Pod)
 	resized.Spec.Containers = defaultRequests(withResourcesOf(old.Spec.Containers, asked.Spec.Containers))
 	resized.Spec.InitContainers = defaultRequests(withResourcesOf(old.Spec.InitContainers, asked.Spec.InitContainers))
@@ -48,6 +57,9 @@ func (s *Store) resize(now time.Time, old, asked *corev1.Pod) (Object, error) {
 	}
 	if err := s.charge(now, resized, old); err != nil {
 		return nil, err
+	}
+	if resized.ManagedFields = asked.ManagedFields; !outside {
+		resized.ManagedFields = s.managers(old.ManagedFields, old, resized, "resize")
 	}
 	s.commit(Pod, old, resized)
 	return resized, nil

@@ -7,6 +7,7 @@ package store
 import (
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/validation/field"
@@ -32,6 +33,11 @@ type Store struct {
 	schemas map[schema.GroupVersionResource]compiled
 	// Webhook sees each creation, update, deletion and eviction first. It may change the object, or deny the call with an error. It may be nil.
 	Webhook func(*Client, Write) error
+	// Manage returns the managedFields of an object that a component of the cluster updates. It is called only for an object that has some. If
+	// it is nil, they stay as they are.
+	Manage func(old, obj Object, subresource string) []metav1.ManagedFieldsEntry
+
+	served bool // a program outside the cluster has used the store: see Client.Outside
 }
 
 // Change is what a watch delivers: one object that was created, changed or deleted. When a pod is deleted for good, there are
@@ -80,6 +86,8 @@ type Client struct {
 	Down   error                                                 // why every call fails; nil if the server is running. Views can be read
 	Alter  func(*Write)                                          // may change a write before it is made, as a proxy could; may be nil
 	record func(about Object, eventtype, reason, message string) // receives Kubernetes Events
+
+	outside bool // see Outside
 }
 
 // Write is a writing call before it is made.
@@ -142,7 +150,7 @@ func (c *Client) Update(obj Object) (Object, error) {
 	if err := c.refusal(Write{Verb: "update", Object: obj}); err != nil {
 		return nil, err
 	}
-	return c.store.update(c.Now, c.alter(Write{Verb: "update", Object: obj}).Object)
+	return c.store.update(c.Now, c.alter(Write{Verb: "update", Object: obj}).Object, c.outside)
 }
 
 // UpdateStatus replaces only an object's status, and a Deployment's annotations, in which its controller stores the revision
@@ -152,7 +160,7 @@ func (c *Client) UpdateStatus(obj Object) (Object, error) {
 	if c.Down != nil {
 		return nil, c.Down
 	}
-	return c.store.updateStatus(c.alter(Write{Verb: "updateStatus", Object: obj}).Object)
+	return c.store.updateStatus(c.alter(Write{Verb: "updateStatus", Object: obj}).Object, c.outside)
 }
 
 // Bind binds a pod to a node and sets its condition PodScheduled, like a Binding. The pod gets labels with the node's zone and

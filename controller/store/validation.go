@@ -52,11 +52,24 @@ func validateMetadata(obj Object) field.ErrorList {
 	switch kind {
 	case StatefulSet, Namespace, Service:
 		name = apivalidation.NameIsDNSLabel
-	case PodDisruptionBudget: // only what applies to every name
+	}
+	if anyName(kind) {
 		name = func(name string, _ bool) []string { return content.IsPathSegmentName(name) }
 	}
 	errs := validate.ByField(apivalidation.ValidateObjectMeta(metaOf(obj), kind.Namespaced(), name, field.NewPath("metadata")))
 	return append(errs, validateFinalizerNames(obj.GetFinalizers())...)
+}
+
+// anyName reports whether the names of a kind need only fit into a path, like "system:node".
+func anyName(kind Kind) bool {
+	if kind.Registered() {
+		return kind == PodDisruptionBudget
+	}
+	switch kind.FullName() {
+	case "Event", "CertificateSigningRequest.certificates.k8s.io", "IPAddress.networking.k8s.io", "APIService.apiregistration.k8s.io":
+		return true
+	}
+	return kind.GroupVersion().Group == "rbac.authorization.k8s.io"
 }
 
 // validateFinalizerNames rejects finalizers without a domain that are not Kubernetes' own.

@@ -60,6 +60,7 @@ func (s *Store) createNative(now time.Time, obj Object) (Object, error) {
 		return nil, apierrors.NewAlreadyExists(kind.GroupResource(), meta.Name)
 	}
 	clearOnCreate(obj)
+	s.countGeneration(obj, nil)
 	s.Gates.Default(obj)
 	meta.UID = s.uid(s.created+1, KeyOf(obj))
 	if job, ok := obj.(*batchv1.Job); ok {
@@ -123,18 +124,18 @@ func clearOnCreate(obj Object) {
 	}
 }
 
-func (s *Store) update(now time.Time, obj Object) (Object, error) {
+func (s *Store) update(now time.Time, obj Object, outside bool) (Object, error) {
 	e, obj, err := s.route(obj)
 	switch {
 	case err != nil:
 		return nil, err
 	case e != nil:
-		return s.updateCustom(e, obj, false)
+		return s.updateCustom(e, obj, false, outside)
 	}
-	return s.updateNative(now, obj)
+	return s.updateNative(now, obj, outside)
 }
 
-func (s *Store) updateNative(now time.Time, obj Object) (Object, error) {
+func (s *Store) updateNative(now time.Time, obj Object, outside bool) (Object, error) {
 	old, err := s.stored(obj)
 	if err != nil {
 		return nil, err
@@ -147,10 +148,16 @@ func (s *Store) updateNative(now time.Time, obj Object) (Object, error) {
 	s.Gates.Default(obj)
 	s.Gates.drop(obj, old)
 	admitUpdate(obj, old)
+	if service, is := obj.(*corev1.Service); is && outside {
+		if err := s.retype(service, old.(*corev1.Service)); err != nil {
+			return nil, err
+		}
+	}
 	respecified := !sameSpec(obj, old)
-	if !respecified && sameMetadata(meta, oldMeta) {
+	if !respecified && unchanged(meta, oldMeta, outside) {
 		return old, nil
 	}
+	s.countGeneration(obj, old)
 	if kind.HasGeneration() && (respecified || kind == Deployment && !maps.Equal(meta.Annotations, oldMeta.Annotations)) {
 		meta.Generation++
 	}
@@ -163,9 +170,12 @@ func (s *Store) updateNative(now time.Time, obj Object) (Object, error) {
 	if err := s.review(now, obj, old); err != nil {
 		return nil, err
 	}
-	if deletionCompletes(meta, oldMeta) {
+	if deletionCompletes(meta, oldMeta) && !(outside && holdsContent(obj)) {
 		s.commit(kind, old, nil)
 		return obj, nil
+	}
+	if !outside {
+		meta.ManagedFields = s.managers(oldMeta.ManagedFields, old, obj, "")
 	}
 	s.commit(kind, old, obj)
 	return obj, nil
@@ -178,13 +188,13 @@ func keepSystemMetadata(meta, old *metav1.ObjectMeta) {
 	meta.DeletionGracePeriodSeconds, meta.GenerateName = old.DeletionGracePeriodSeconds, old.GenerateName
 }
 
-func (s *Store) updateStatus(obj Object) (Object, error) {
+func (s *Store) updateStatus(obj Object, outside bool) (Object, error) {
 	e, obj, err := s.route(obj)
 	switch {
 	case err != nil:
 		return nil, err
 	case e != nil:
-		return s.updateCustom(e, obj, true)
+		return s.updateCustom(e, obj, true, outside)
 	}
 	kind := KindOf(obj)
 	if !hasStatus(kind) {
@@ -196,7 +206,7 @@ func (s *Store) updateStatus(obj Object) (Object, error) {
 	}
 	s.Gates.dropStatus(obj)
 	annotated := kind == Deployment && !maps.Equal(obj.GetAnnotations(), old.GetAnnotations())
-	if sameStatus(obj, old) && !annotated {
+	if sameStatus(obj, old) && !annotated && (!outside || unchanged(metaOf(obj), metaOf(old), true)) {
 		return old, nil
 	}
 	if errs := validateStatus(obj, old); len(errs) > 0 {
@@ -206,6 +216,11 @@ func (s *Store) updateStatus(obj Object) (Object, error) {
 	copyStatus(updated, obj)
 	if annotated {
 		updated.SetAnnotations(obj.GetAnnotations())
+	}
+	if !outside {
+		updated.SetManagedFields(s.managers(old.GetManagedFields(), old, updated, "status"))
+	} else if errs := s.takeMetadata(updated, obj, old); len(errs) > 0 {
+		return nil, invalid(obj, errs)
 	}
 	s.commit(kind, old, updated)
 	return updated, nil

@@ -107,6 +107,7 @@ func New(run *core.Run, s *scenarios.Scenario, net *network.Network, disks *volu
 	}
 	c.Store.OnChange, c.Store.Salt = c.changed, run.ClusterName
 	c.Store.Compile, c.Store.Install = customresource.Compile, c.Install
+	c.Store.Manage = c.manageFields
 	c.Store.Gates = storeGates(s.Kubernetes)
 	c.expectPolicies()
 	c.addKinds()

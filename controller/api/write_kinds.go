@@ -1,0 +1,107 @@
+package api
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+
+	admissionv1 "k8s.io/api/admissionregistration/v1"
+	corev1 "k8s.io/api/core/v1"
+	eventsv1 "k8s.io/api/events/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"statefulsim/controller/store"
+	"statefulsim/controller/store/validate"
+	"statefulsim/scenarios/kinds"
+)
+
+// What writes do differently for some kinds. Source: the strategies and stores in pkg/registry.
+
+// is reports whether the target is one of some built-in kinds.
+func (w *writing) is(names ...string) bool { return !w.Custom && slices.Contains(names, w.GVK.Kind) }
+
+// createsOnUpdate reports whether a PUT creates a missing object.
+func (w *writing) createsOnUpdate() bool {
+	return w.Subresource == "" &&
+		w.is("ClusterRole", "ClusterRoleBinding", "Endpoints", "Event", "Lease", "LimitRange", "Role", "RoleBinding", "RuntimeClass", "Service")
+}
+
+// needsVersion reports whether an update must name the resource version that it replaces.
+func (w *writing) needsVersion() bool {
+	return w.Subresource != "scale" && (w.Custom || w.GVK.Group == admissionv1.GroupName || w.is("APIService", "CSIDriver", "CSINode",
+		"CSIStorageCapacity", "CustomResourceDefinition", "Lease", "PodDisruptionBudget", "RuntimeClass", "VolumeAttachment"))
+}
+
+// returnsDeleted reports whether a deletion answers with the object, not with a Status, when the object is gone at once.
+func (w *writing) returnsDeleted() bool {
+	return w.is("CSIDriver", "CSINode", "DeviceClass", "Namespace", "PersistentVolume", "PersistentVolumeClaim", "Pod", "PodTemplate", "ResourceClaim",
+		"ResourceClaimTemplate", "ResourceQuota", "ResourceSlice", "Service", "ServiceAccount", "StorageClass", "VolumeAttachment", "VolumeAttributesClass")
+}
+
+// storedWhole reports whether the store knows nothing of the kind but its metadata.
+func (w *writing) storedWhole() bool {
+	return !w.Kind.Registered() && !w.Custom && w.Kind != kinds.Definitions
+}
+
+// setDefaults sets the defaults that decoding sets. The writer becomes their manager.
+func (w *writing) setDefaults(obj store.Object) {
+	switch o := obj.(type) {
+	case *corev1.Service: // the store chooses these later, and nobody manages them
+		asked := o.Spec
+		w.client.Default(o)
+		o.Spec.ClusterIPs, o.Spec.IPFamilies, o.Spec.IPFamilyPolicy = asked.ClusterIPs, asked.IPFamilies, asked.IPFamilyPolicy
+	case *apiextensionsv1.CustomResourceDefinition:
+		apiextensionsv1.SetObjectDefaults_CustomResourceDefinition(o)
+	case *rbacv1.RoleBinding:
+		validate.DefaultBinding(&o.RoleRef, o.Subjects)
+	case *rbacv1.ClusterRoleBinding:
+		validate.DefaultBinding(&o.RoleRef, o.Subjects)
+	case *corev1.ReplicationController:
+		o.Spec.Replicas = cmp.Or(o.Spec.Replicas, new(int32(1)))
+	default:
+		w.client.Default(obj)
+	}
+}
+
+// storable returns an object in the form that the store takes; live is nil for a new one. For a kind that is stored whole, it does what the
+// store does for the others.
+func (w *writing) storable(obj, live store.Object) (store.Object, error) {
+	if w.Kind.Registered() || w.Custom {
+		return obj, nil
+	}
+	if errs := validate.Unplayed(obj, live); len(errs) > 0 {
+		return nil, apierrors.NewInvalid(w.GVK.GroupKind(), obj.GetName(), errs)
+	}
+	u, err := asUnstructured(obj)
+	if err != nil || !w.storedWhole() || !w.separatesStatus() {
+		return u, err
+	}
+	old, err := asUnstructured(cmp.Or(live, w.empty()))
+	if err != nil {
+		return nil, err
+	}
+	if w.writesStatus() {
+		old.Object["metadata"] = u.Object["metadata"]
+		u, old = old, u
+	}
+	if u.Object["status"] = old.Object["status"]; u.Object["status"] == nil {
+		delete(u.Object, "status")
+	}
+	return u, nil
+}
+
+func asUnstructured(obj store.Object) (*unstructured.Unstructured, error) {
+	if event, is := obj.(*eventsv1.Event); is {
+		obj = CoreEvent(event)
+		obj.GetObjectKind().SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Event"))
+	}
+	text, err := json.Marshal(obj)
+	u := &unstructured.Unstructured{}
+	if err == nil {
+		err = u.UnmarshalJSON(text)
+	}
+	return u, err
+}

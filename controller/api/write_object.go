@@ -1,0 +1,223 @@
+package api
+
+import (
+	"fmt"
+	"net/http"
+	"reflect"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	apivalidation "k8s.io/apimachinery/pkg/api/validation"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"statefulsim/controller/store"
+)
+
+func (w *writing) post() (Answer, error) {
+	obj, err := w.body()
+	if err == nil {
+		err = w.checkNamespace(obj)
+	}
+	switch {
+	case err != nil:
+		return Answer{}, err
+	case w.reviews():
+		return answered(http.StatusCreated, obj, w.review(obj))
+	case w.Subresource == "eviction":
+		return w.evict(obj)
+	case w.Subresource == "binding" || w.GVK == corev1.SchemeGroupVersion.WithKind("Binding"):
+		return w.bind(obj.(*corev1.Binding))
+	}
+	w.dropDuplicateOwners(obj)
+	obj.SetUID("")
+	obj.SetDeletionTimestamp(nil)
+	obj.SetDeletionGracePeriodSeconds(nil)
+	obj.SetManagedFields(w.fields().Update(w.empty(), obj))
+	return w.create(obj)
+}
+
+// create stores a new object that has its managedFields.
+func (w *writing) create(obj store.Object) (Answer, error) {
+	if _, exists := store.Get[*corev1.Namespace](w.client.View(), "", w.Namespace); !exists && w.Namespaced && w.Kind.FullName() != "Event" {
+		return Answer{}, apierrors.NewNotFound(store.Namespace.GroupResource(), w.Namespace) // Events may have a store of their own
+	}
+	obj.SetSelfLink("")
+	next, err := w.storable(obj, nil)
+	if err == nil {
+		next, err = w.writer().Create(next)
+	}
+	if err != nil {
+		return Answer{}, err
+	}
+	created := w.Present(next)
+	if w.dryRun() {
+		created.SetResourceVersion("")
+	}
+	return Answer{Code: http.StatusCreated, Object: created}, nil
+}
+
+// createInstead stores the object of a PUT or an apply that has found none to change.
+func (w *writing) createInstead(obj store.Object) (Answer, error) {
+	if obj.GetUID() != "" {
+		return Answer{}, apierrors.NewConflict(w.GroupResource(), w.Name,
+			fmt.Errorf("uid mismatch: the provided object specified uid %s, and no existing object was found", obj.GetUID()))
+	}
+	obj.SetResourceVersion("")
+	return w.create(obj)
+}
+
+func (w *writing) put() (Answer, error) {
+	obj, err := w.body()
+	if err == nil {
+		err = w.checkIdentity(obj)
+	}
+	if err != nil {
+		return Answer{}, err
+	}
+	live, err := w.live()
+	if apierrors.IsNotFound(err) && w.createsOnUpdate() {
+		obj.SetManagedFields(w.fields().Update(w.empty(), obj))
+		return w.createInstead(obj)
+	}
+	if err != nil {
+		return Answer{}, err
+	}
+	return w.update(live, obj)
+}
+
+// live returns the object that the path names.
+func (w *writing) live() (store.Object, error) {
+	stored, exists := w.client.View().Object(w.Key())
+	if !exists {
+		return nil, apierrors.NewNotFound(w.GroupResource(), w.Name)
+	}
+	return w.Present(stored), nil
+}
+
+// update stores the result of a PUT, or of a patch that is not an apply.
+func (w *writing) update(live, obj store.Object) (_ Answer, err error) {
+	if w.Subresource == "scale" {
+		if obj, err = w.scaled(live, obj); err != nil {
+			return Answer{}, err
+		}
+	}
+	obj.SetManagedFields(w.fields().Update(live, obj))
+	return w.replace(live, obj)
+}
+
+// replace stores an object that has its managedFields.
+func (w *writing) replace(live, obj store.Object) (Answer, error) {
+	if err := w.checkUpdate(live, obj); err != nil {
+		return Answer{}, err
+	}
+	next, err := w.storable(obj, live)
+	if err == nil {
+		next, err = w.save(next)
+	}
+	if err != nil {
+		return Answer{}, err
+	}
+	if next = w.Present(next); w.dryRun() {
+		next.SetResourceVersion(live.GetResourceVersion())
+	}
+	if w.Subresource == "scale" {
+		next, err = w.Scale(next)
+	}
+	return answered(http.StatusOK, next, err)
+}
+
+func (w *writing) save(obj store.Object) (store.Object, error) {
+	switch {
+	case w.Subresource == "resize":
+		return w.writer().UpdateResources(obj.(*corev1.Pod))
+	case w.Subresource == "finalize":
+		return w.writer().UpdateFinalizers(obj.(*corev1.Namespace))
+	case w.writesStatus() && !w.storedWhole():
+		return w.writer().UpdateStatus(obj)
+	}
+	return w.writer().Update(obj)
+}
+
+// checkUpdate checks the metadata that the store would silently correct.
+// Source: k8s.io/apiserver pkg/registry/rest/update.go:BeforeUpdate.
+func (w *writing) checkUpdate(live, obj store.Object) error {
+	if obj.GetResourceVersion() == "0" {
+		obj.SetResourceVersion("")
+	}
+	at := field.NewPath("metadata")
+	if obj.GetResourceVersion() == "" && w.needsVersion() {
+		return apierrors.NewInvalid(schema.GroupKind{Group: w.GVK.Group, Kind: w.Plural}, w.Name,
+			field.ErrorList{field.Invalid(at.Child("resourceVersion"), uint64(0), "must be specified for an update")})
+	}
+	if version := obj.GetResourceVersion(); version != "" && version != live.GetResourceVersion() {
+		return nil // the store reports the conflict
+	}
+	var errs field.ErrorList
+	if w.req.Method == http.MethodPatch && obj.GetUID() != "" { // in a PUT it is a precondition
+		errs = apivalidation.ValidateImmutableField(obj.GetUID(), live.GetUID(), at.Child("uid"))
+	}
+	if live.GetDeletionTimestamp() == nil && obj.GetDeletionTimestamp() != nil && w.Subresource == "" {
+		errs = append(errs, field.Invalid(at.Child("deletionTimestamp"), obj.GetDeletionTimestamp(), apivalidation.FieldImmutableErrorMsg))
+	}
+	if len(errs) > 0 {
+		return apierrors.NewInvalid(w.GVK.GroupKind(), w.Name, errs)
+	}
+	return nil
+}
+
+// checkIdentity checks that an object is the one that the path names, and drops its duplicate owners.
+func (w *writing) checkIdentity(obj store.Object) error {
+	if err := w.checkNamespace(obj); err != nil {
+		return err
+	}
+	switch name := obj.GetName(); name {
+	case w.Name:
+		w.dropDuplicateOwners(obj)
+		return nil
+	case "":
+		return apierrors.NewBadRequest(fmt.Sprintf("the name of the object (%s based on URL) was undeterminable: name must be provided", w.Name))
+	default:
+		return apierrors.NewBadRequest(fmt.Sprintf("the name of the object (%s) does not match the name on the URL (%s)", name, w.Name))
+	}
+}
+
+// checkNamespace gives an object the namespace of the path, unless it has another.
+func (w *writing) checkNamespace(obj store.Object) error {
+	if has := obj.GetNamespace(); has != "" && w.Namespace != "" && has != w.Namespace {
+		return apierrors.NewBadRequest("the namespace of the provided object does not match the namespace sent on the request")
+	}
+	obj.SetNamespace(w.Namespace)
+	return nil
+}
+
+func (w *writing) dropDuplicateOwners(obj store.Object) {
+	var kept []metav1.OwnerReference
+	var dropped []string
+	for _, ref := range obj.GetOwnerReferences() {
+		if slices.ContainsFunc(kept, func(other metav1.OwnerReference) bool { return other.UID == ref.UID && reflect.DeepEqual(other, ref) }) {
+			dropped = append(dropped, string(ref.UID))
+		} else {
+			kept = append(kept, ref)
+		}
+	}
+	if len(dropped) > 0 {
+		obj.SetOwnerReferences(kept)
+		w.warn(".metadata.ownerReferences contains duplicate entries; API server dedups owner references in 1.20+, and may reject such requests " +
+			"as early as 1.24; please fix your requests; duplicate UID(s) observed: " + strings.Join(dropped, ", "))
+	}
+}
+
+// empty returns an object of the target's kind that has no fields.
+func (w *writing) empty() store.Object {
+	obj, _ := w.New().(store.Object)
+	if obj == nil {
+		obj = &unstructured.Unstructured{}
+	}
+	obj.GetObjectKind().SetGroupVersionKind(w.GVK)
+	return obj
+}
