@@ -25,7 +25,7 @@ func (s *Server) Do(ctx context.Context, line Line) (Reply, error) {
 	if is {
 		return Reply{Seconds: s.live.Now().Seconds(), Lines: lines}, err
 	}
-	rec, err := s.live.Snapshot()
+	rec, err := s.snapshot()
 	if err != nil {
 		return Reply{}, err
 	}

@@ -33,7 +33,7 @@ const (
 	pods       = "/api/v1/namespaces/default/pods"
 	events     = "/api/v1/namespaces/default/events"
 
-	twoClusters = "clusters: [{name: east}, {name: west}]\n"
+	twoClusters = "clusters: {east: {region: us-east}, west: {region: us-west}}\n"
 	database    = `
 runs: {db: raft}
 manifests:
