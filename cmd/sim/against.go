@@ -101,5 +101,5 @@ func compareAsWorker(parent context.Context) error {
 	}
 	ctx, stop := workerContext(parent)
 	defer stop()
-	return serve(ctx, worker.Do)
+	return serveTasks(ctx, worker.Do)
 }

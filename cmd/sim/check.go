@@ -171,7 +171,7 @@ func (c *checking) run(cmd *cobra.Command, manifests []string) error {
 		return blamed(err, os.Args[1:])
 	}
 	if c.worker {
-		return serve(ctx, func(ctx context.Context, i uint64) (any, error) { return b.Try(ctx, int(i)) })
+		return serveTasks(ctx, func(ctx context.Context, i uint64) (any, error) { return b.Try(ctx, int(i)) })
 	}
 	defer warnAfterVerdict(cmd, b.Warnings())
 	results, err := c.all(ctx, b, files, b.Tasks())

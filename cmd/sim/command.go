@@ -37,6 +37,7 @@ Exit codes:
 	cobra.EnableCommandSorting = false
 	addGroup(root, "Run and ask:", runCommand(), tuiCommand(), listCommand(), whyCommand(), diffCommand())
 	addGroup(root, "Your manifests and scenarios:", checkCommand(), newCommand(), validateCommand(), schemaCommand())
+	addGroup(root, "Use real programs:", serveCommand(), doCommand())
 	addGroup(root, "Search for trouble:", exploreCommand(), sweepCommand(), drillCommand())
 	addGroup(root, "Learn and teach:", learnCommand())
 	addGroup(root, "More:", exportCommand(), versionCommand(), manCommand())

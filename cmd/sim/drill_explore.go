@@ -32,7 +32,7 @@ func (d *drilling) everywhere(cmd *cobra.Command, s *scenarios.Scenario) error {
 	case err != nil:
 		return blamed(err, os.Args[1:])
 	case d.worker:
-		return serve(ctx, func(ctx context.Context, i uint64) (any, error) { return strikes.Strike(ctx, int(i)) })
+		return serveTasks(ctx, func(ctx context.Context, i uint64) (any, error) { return strikes.Strike(ctx, int(i)) })
 	case strikes.Len() == 0:
 		return fmt.Errorf("no client was served in %s, so there is nothing to lose; add a client or make the run longer", d.name)
 	}

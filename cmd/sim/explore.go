@@ -129,7 +129,7 @@ func (e *exploration) serve(cmd *cobra.Command) error {
 	if err := search.TakeOver(os.Stdin); err != nil {
 		return err
 	}
-	return serve(ctx, func(ctx context.Context, seed uint64) (any, error) { return search.Seed(ctx, seed) })
+	return serveTasks(ctx, func(ctx context.Context, seed uint64) (any, error) { return search.Seed(ctx, seed) })
 }
 
 func (e *exploration) run(cmd *cobra.Command) error {

@@ -89,7 +89,7 @@ func (l *learning) playForSite(cmd *cobra.Command, s *site.Site) error {
 	}
 	ctx, stop := workerContext(cmd.Context())
 	defer stop()
-	return serve(ctx, func(ctx context.Context, i uint64) (any, error) { return s.Lesson(ctx, int(i)) })
+	return serveTasks(ctx, func(ctx context.Context, i uint64) (any, error) { return s.Lesson(ctx, int(i)) })
 }
 
 // chaptersOf returns the named lessons, or the whole course. Lessons of the course stay in their chapters, and files follow in the given order.

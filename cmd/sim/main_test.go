@@ -26,6 +26,8 @@ func TestScripts(t *testing.T) {
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"code":    code,
 			"appears": appears,
+			"request": request,
+			"private": private,
 		},
 	})
 }

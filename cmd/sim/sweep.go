@@ -98,7 +98,7 @@ func (s *sweeping) run(cmd *cobra.Command) error {
 		return blamed(err, os.Args[1:])
 	}
 	if s.worker {
-		return serve(ctx, func(ctx context.Context, i uint64) (any, error) { return sweep.Point(ctx, int(i)) })
+		return serveTasks(ctx, func(ctx context.Context, i uint64) (any, error) { return sweep.Point(ctx, int(i)) })
 	}
 	return s.all(ctx, cmd.OutOrStdout(), sweep)
 }

@@ -141,7 +141,7 @@ func (f *whyFlags) run(cmd *cobra.Command, name []string, named string) error {
 	found.fine, found.earlier = why.Clocked(found.fine, rec.Virtual), why.Clocked(found.earlier, rec.Virtual)
 	proof := cure.NewProof(rec, found.at, found.findings)
 	if f.worker {
-		return serve(ctx, func(ctx context.Context, i uint64) (any, error) { return proof.Attempt(ctx, int(i)), nil })
+		return serveTasks(ctx, func(ctx context.Context, i uint64) (any, error) { return proof.Attempt(ctx, int(i)), nil })
 	}
 	found.findings = proof.Conclude(ctx, f.share(ctx, rec, proof))
 	if f.format == "json" {

@@ -45,8 +45,8 @@ func contextOf(worker bool, parent context.Context) (context.Context, context.Ca
 	return interruptible(parent)
 }
 
-// serve runs a worker's tasks. If the worker was asked to end, the parent process reports it.
-func serve(ctx context.Context, task func(context.Context, uint64) (any, error)) error {
+// serveTasks runs a worker's tasks. If the worker was asked to end, the parent process reports it.
+func serveTasks(ctx context.Context, task func(context.Context, uint64) (any, error)) error {
 	err := explore.Serve(ctx, os.Stdin, os.Stdout, task)
 	if ctx.Err() != nil {
 		return exit(wentBad)

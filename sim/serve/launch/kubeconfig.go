@@ -43,9 +43,9 @@ func create(name string, content []byte) error {
 	return err
 }
 
-// WriteKubeconfig writes the kubeconfig of a server to a new file, by default in a temporary directory. It returns the absolute path, and a
+// writeKubeconfig writes the kubeconfig of a server to a new file, by default in a temporary directory. It returns the absolute path, and a
 // function that removes what it has created.
-func WriteKubeconfig(name, server string, clusters []string) (path string, remove func(), err error) {
+func writeKubeconfig(name, server string, clusters []string) (path string, remove func(), err error) {
 	dir := ""
 	if name == "" {
 		if dir, err = os.MkdirTemp("", "sim-serve-"); err != nil {

@@ -10,10 +10,10 @@ import (
 	"statefulsim/sim/trace"
 )
 
-// News calls say with a line for each fault, failover, verdict and violation as it happens. It returns when the world has ended.
-func News(live *sim.Live, say func(line string)) {
-	news := make(chan struct{}, 1)
-	defer live.Notify(news)()
+// news calls say with a line for each fault, failover, verdict and violation as it happens. It returns when the world has ended.
+func news(live *sim.Live, say func(line string)) {
+	fresh := make(chan struct{}, 1)
+	defer live.Notify(fresh)()
 	seen, asked := 0, ""
 	for ended := false; ; {
 		for _, e := range live.Events(seen) {
@@ -28,7 +28,7 @@ func News(live *sim.Live, say func(line string)) {
 			return
 		}
 		select {
-		case <-news:
+		case <-fresh:
 		case <-live.Done():
 			ended = true
 		}
@@ -49,4 +49,21 @@ func line(e *sim.Event) string {
 		text = e.Cluster + ": " + text
 	}
 	return words.Printable(fmt.Sprintf("%9.1f s  %s", e.At.Seconds(), text))
+}
+
+// Summary says how long a session was, and what did not hold in it.
+func Summary(rec *sim.Recording) string {
+	lines := []string{"The session ended after " + words.Span(rec.Virtual) + " of virtual time."}
+	for _, v := range rec.Violations {
+		lines = append(lines, words.Printable("BROKEN: invariant "+v.Invariant+": "+v.Message))
+	}
+	for _, o := range rec.Expectations {
+		if !o.Passed {
+			lines = append(lines, words.Printable(strings.TrimSuffix("FAILED: "+o.Name+": "+o.Message, ": ")))
+		}
+	}
+	if len(lines) == 1 {
+		return lines[0] + " Every invariant held."
+	}
+	return strings.Join(lines, "\n")
 }

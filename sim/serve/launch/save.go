@@ -16,9 +16,9 @@ import (
 	"statefulsim/sim"
 )
 
-// MostWritten limits the bytes of all writes of a session, so that its file stays within what a scenario may have. Quotes and the other keys
+// mostWritten limits the bytes of all writes of a session, so that its file stays within what a scenario may have. Quotes and the other keys
 // of a step need the rest.
-const MostWritten = source.MaxSessionBytes / 2
+const mostWritten = source.MaxSessionBytes / 2
 
 // Save writes a session as a scenario that only the user can read, and returns the name of the file. It overwrites nothing: if the name is taken,
 // it adds a number. The default name is the scenario's. A session cannot be made again, so if the file cannot be written, Save tries the directory

@@ -1,0 +1,163 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+	"sync/atomic"
+
+	"github.com/spf13/cobra"
+	"golang.org/x/term"
+
+	"statefulsim/scenarios"
+	"statefulsim/sim"
+	"statefulsim/sim/battery"
+	"statefulsim/sim/engine"
+	"statefulsim/sim/serve"
+	"statefulsim/sim/serve/launch"
+)
+
+// serveFlags holds the flags of sim serve.
+type serveFlags struct {
+	source              launch.Source
+	world               launch.Options
+	speed, listen, save string
+	bugs                atomic.Int64 // panics in handlers
+}
+
+func serveCommand() *cobra.Command {
+	var f serveFlags
+	cmd := &cobra.Command{
+		Use:   "serve [SCENARIO | MANIFEST…]",
+		Short: "Run a cluster that kubectl, Helm and operators can use",
+		Long: `Run a simulated cluster, and answer as its API server. Without arguments it is
+empty, and has two nodes in each of three zones. With manifests, these are
+applied to it. With a scenario, it is the cluster of that scenario.
+
+sim serve writes a kubeconfig of its own and prints the line that selects it.
+It never touches yours. Cause faults and control time with sim do, or type the
+same commands here.
+
+Ctrl-C or "sim do stop" ends the session. sim then saves it as a scenario, and
+replays that to check that it gives the same trace. A second Ctrl-C skips the
+replay. The file has every write in full, including those of Secrets.
+
+The exit code is 1 if an invariant or an expectation did not hold.`,
+		Example: `  sim serve
+  sim serve my-statefulset.yaml --past 10m
+  sim serve primary-crash --speed paused
+  sim serve --speed 100x --kubeconfig sim.kubeconfig --save today.yaml`,
+		ValidArgsFunction: completeScenarios,
+		RunE:              func(cmd *cobra.Command, names []string) error { return f.run(cmd, names) },
+	}
+	set := cmd.Flags()
+	set.Uint64Var(&f.world.Seed, "seed", 1, "the seed for random choices")
+	set.StringVar(&f.speed, "speed", "1x", "how fast time passes: a `factor` such as 100x, full, or paused")
+	set.DurationVar(&f.world.Patience, "patience", 0, "how long time stands still after a request, so that clients can react (default 20ms above 1x)")
+	set.DurationVar(&f.world.Past, "past", 0, "begin so long ago, and catch up before the first request")
+	set.StringVar(&f.listen, "listen", "", "listen on this `address`: a port, or host:port (default a free port of 127.0.0.1)")
+	set.StringVar(&f.world.Kubeconfig, "kubeconfig", "", "write the kubeconfig to this new `file` (default a temporary one)")
+	set.StringVar(&f.save, "save", "", "save the session to this new `file` (default NAME-session.yaml)")
+	set.BoolVar(&f.world.Unsaved, "no-save", false, "neither save nor replay the session")
+	manifestFlags(set, &f.source.Recursive)
+	choiceFlags(set, &f.source.Choice)
+	return cmd
+}
+
+// check returns an error if a flag is wrong, and completes the options of the world.
+func (f *serveFlags) check(cmd *cobra.Command) (err error) {
+	if f.world.Speed, err = serve.ParseSpeed(f.speed); err != nil {
+		return err
+	}
+	f.world.Paused = f.world.Speed == 0
+	switch {
+	case f.world.Patience < 0:
+		return errors.New("--patience cannot be negative")
+	case f.world.Past < 0 || f.world.Past >= sim.LongestSession:
+		return errors.New("--past is a time from 0 to ten years")
+	case f.world.Unsaved && f.save != "":
+		return errors.New("--save and --no-save contradict each other")
+	case f.world.Patience == 0 && cmd.Flags().Changed("patience"):
+		f.world.Patience = sim.NoPatience
+	}
+	return checkNamed(cmd.Flags(), "kubeconfig", "save")
+}
+
+func (f *serveFlags) run(cmd *cobra.Command, names []string) error {
+	if err := f.check(cmd); err != nil {
+		return flagError(cmd, err)
+	}
+	if err := engine.StartAgain(os.Environ()); err != nil {
+		cmd.PrintErrf("warning: the session may not replay exactly: %v\n", err)
+	}
+	if err := errors.Join(launch.Unused("--kubeconfig", f.world.Kubeconfig), launch.Unused("--save", f.save)); err != nil {
+		return err
+	}
+	f.source.Names, f.source.Stdin = names, os.Stdin
+	f.source.Recognise = func(given *scenarios.Given) []string {
+		known, _ := battery.Recognise(given, given.Names()) // Load reports what is wrong with the manifests
+		return known.Runs
+	}
+	s, err := f.source.Load()
+	if err != nil {
+		return err
+	}
+	if err := vet(cmd, []*scenarios.Scenario{s}); err != nil {
+		return err
+	}
+	interrupts, release := newInterrupts()
+	defer release()
+	rec, err := f.serve(cmd, s, interrupts)
+	if err != nil {
+		return blamed(err, os.Args[1:])
+	}
+	return f.end(cmd, rec, interrupts)
+}
+
+// serve runs the session until the user ends it.
+func (f *serveFlags) serve(cmd *cobra.Command, s *scenarios.Scenario, interrupts interrupts) (*sim.Recording, error) {
+	ctx, stop := interrupts.next(cmd.Context())
+	defer stop()
+	socket, err := launch.Listen(f.listen)
+	if err != nil {
+		return nil, err
+	}
+	defer socket.Close()
+	if socket.Public {
+		tell("warning: other computers can reach " + socket.Addr().String() + ". The server has no authentication and no encryption: " +
+			"whoever connects can read and change everything, including Secrets")
+	}
+	f.world.Bugs = func(err error) {
+		if f.bugs.Add(1) == 1 {
+			exitCode(&bug{args: os.Args[1:], what: err.Error()})
+		}
+	}
+	server, err := launch.Start(ctx, s, socket, f.world)
+	if err != nil && ctx.Err() != nil {
+		return nil, interrupted("before the cluster was ready")
+	} else if err != nil {
+		return nil, err
+	}
+	cmd.PrintErrf("Serving %s at %s, speed %s. In another shell:\n", harmless(s.Name), socket.URL, f.speed)
+	fmt.Printf("export KUBECONFIG=%s\n", quoted([]string{server.Kubeconfig}))
+	cmd.PrintErrln(`Then try "kubectl get nodes" and "sim do status". Ctrl-C ends the session.`)
+	if term.IsTerminal(int(os.Stdin.Fd())) {
+		go typed(ctx, server.Client())
+	}
+	return server.Wait(func(line string) { fmt.Println(line) })
+}
+
+// typed carries out the lines that the user types.
+func typed(ctx context.Context, client serve.Client) {
+	readOnlyInForeground()
+	for lines := bufio.NewScanner(os.Stdin); lines.Scan() && ctx.Err() == nil; {
+		if line := strings.TrimPrefix(strings.TrimSpace(lines.Text()), "sim do "); line != "" {
+			if err := send(ctx, os.Stdout, client, serve.Line{Text: line}); err != nil && ctx.Err() == nil {
+				tell(harmless(err.Error()))
+			}
+		}
+	}
+}
