@@ -95,13 +95,15 @@ func TestLiveSessionsUnderLoadReplay(t *testing.T) {
 	}
 	for seed := range n {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			l := started(t, s, LiveOptions{Seed: uint64(seed), Past: 20 * time.Second, Speed: 200, Patience: NoPatience})
+			l := started(t, s, LiveOptions{Seed: uint64(seed), Past: 10 * time.Second, Speed: 200, Patience: NoPatience})
 			require.NoError(t, l.Request("", newMap("a")).Err())
 			wait := burden(t, l)
 			for i := range 3 {
 				fault := stepOf(t, s, "{at: 1s, "+faults[(seed+i*(1+seed/6))%len(faults)]+"}")
 				_, _ = l.Do(fault) // there may be no primary to kill
-				time.Sleep(25 * time.Millisecond)
+				for until := l.Now() + 4*time.Second; l.Now() < until; {
+					time.Sleep(2 * time.Millisecond)
+				}
 			}
 			rec, err := l.End()
 			wait()
