@@ -2,14 +2,13 @@ package api
 
 import (
 	"encoding/json"
-	"maps"
 	"reflect"
 
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	kjson "k8s.io/apimachinery/pkg/util/json"
 
+	"statefulsim/controller/api/managed"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/kinds"
 )
@@ -23,7 +22,7 @@ func (r *Resource) Present(obj store.Object) store.Object {
 	if r.Type != nil && reflect.TypeOf(obj).Elem() != r.Type {
 		obj = r.typed(obj)
 	}
-	obj = outerCopy(obj)
+	obj = managed.Copy(obj)
 	obj.GetObjectKind().SetGroupVersionKind(r.GVK)
 	return obj
 }
@@ -50,21 +49,6 @@ func decodedAs[T store.Object](obj store.Object, into T) T {
 		reflect.ValueOf(into).Elem().FieldByName("ObjectMeta").Set(reflect.ValueOf(metadataOf(obj)))
 	}
 	return into
-}
-
-// outerCopy returns a copy in which the kind and the fields of the metadata may be set. All else is shared.
-func outerCopy(obj store.Object) store.Object {
-	if u, is := obj.(*unstructured.Unstructured); is {
-		content := maps.Clone(u.Object)
-		if metadata, is := content["metadata"].(map[string]any); is {
-			content["metadata"] = maps.Clone(metadata)
-		}
-		return &unstructured.Unstructured{Object: content}
-	}
-	from := reflect.ValueOf(obj).Elem()
-	to := reflect.New(from.Type())
-	to.Elem().Set(from)
-	return to.Interface().(store.Object)
 }
 
 // newerEvent returns an Event of the core group as one of events.k8s.io. Source: pkg/apis/events/v1/conversion.go.

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/validation"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"statefulsim/controller/api/managed"
 	"statefulsim/controller/printers"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/kinds"
@@ -33,7 +34,7 @@ func (f Format) reshape(obj store.Object, now time.Time, headers bool) (runtime.
 		return nil, notAcceptable(fmt.Sprintf("you requested PartialObjectMetadataList, but the requested object is not a list (%s)", f.target.GVK.Kind))
 	}
 	if sub, is := f.subresource(); is && obj.GetObjectKind().GroupVersionKind().Empty() {
-		obj = outerCopy(obj)
+		obj = managed.Copy(obj)
 		obj.GetObjectKind().SetGroupVersionKind(sub.GVK)
 	}
 	return obj, nil

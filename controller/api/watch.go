@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/utils/ptr"
 
+	"statefulsim/controller/api/managed"
 	"statefulsim/controller/store"
 )
 
@@ -103,7 +104,7 @@ func (w *Watch) Event(c store.Change, now time.Time) []byte {
 	case w.selection.Matches(c.New):
 		return w.frame(watch.Modified, c.New, now)
 	}
-	last := outerCopy(c.Old)
+	last := managed.Copy(c.Old)
 	last.SetResourceVersion(strconv.FormatInt(c.Revision, 10))
 	return w.frame(watch.Deleted, last, now)
 }

@@ -146,7 +146,7 @@ func (w *writing) save(obj store.Object) (store.Object, error) {
 // checkUpdate checks the metadata that the store would silently correct.
 // Source: k8s.io/apiserver pkg/registry/rest/update.go:BeforeUpdate.
 func (w *writing) checkUpdate(live, obj store.Object) error {
-	if obj.GetResourceVersion() == "0" {
+	if obj.GetResourceVersion() == "0" && live.GetResourceVersion() != "0" {
 		obj.SetResourceVersion("")
 	}
 	at := field.NewPath("metadata")
