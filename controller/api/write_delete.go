@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"slices"
@@ -106,20 +107,20 @@ func (w *writing) deletion(key store.Key, asked *metav1.DeleteOptions) (store.De
 	case orphan != nil, w.is("Job", "ReplicationController") && obj.GetDeletionTimestamp() == nil: // by their DefaultGarbageCollectionPolicy
 		options.Propagation = string(metav1.DeletePropagationOrphan)
 	}
-	if asked.Preconditions == nil {
-		return options, nil
-	}
-	var err error
-	if uid := asked.Preconditions.UID; uid != nil && *uid != obj.GetUID() {
+	return options, w.checkPreconditions(obj, cmp.Or(asked.Preconditions, &metav1.Preconditions{}))
+}
+
+func (w *writing) checkPreconditions(obj store.Object, asked *metav1.Preconditions) (err error) {
+	if uid := asked.UID; uid != nil && *uid != obj.GetUID() {
 		err = fmt.Errorf("the UID in the precondition (%s) does not match the UID in record (%s). The object might have been deleted and then recreated",
 			*uid, obj.GetUID())
-	} else if version := asked.Preconditions.ResourceVersion; version != nil && *version != obj.GetResourceVersion() {
+	} else if version := asked.ResourceVersion; version != nil && *version != obj.GetResourceVersion() {
 		err = fmt.Errorf("the ResourceVersion in the precondition (%s) does not match the ResourceVersion in record (%s). The object might have been modified",
 			*version, obj.GetResourceVersion())
 	} else {
-		return options, nil
+		return nil
 	}
-	return options, apierrors.NewConflict(schema.GroupResource{Group: w.GVK.Group, Resource: w.GVK.Kind}, key.Name, err)
+	return apierrors.NewConflict(schema.GroupResource{Group: w.GVK.Group, Resource: w.GVK.Kind}, obj.GetName(), err)
 }
 
 // orphans returns the option that propagationPolicy has replaced.

@@ -4,7 +4,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
+	"slices"
 
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -127,7 +129,10 @@ func (w *writing) patchedJSON(obj store.Object, kind types.PatchType) (text []by
 	case err != nil:
 		err = apierrors.NewBadRequest(err.Error())
 	case kind == types.StrategicMergePatchType && t != nil:
-		text, err = mergeStrategically(text, change, obj)
+		before := text
+		if text, err = mergeStrategically(before, change, obj); err != nil {
+			err = w.firstFault(before, obj)
+		}
 	default:
 		if text, err = jsonpatch.MergePatch(text, w.req.Body); err != nil {
 			err = apierrors.NewBadRequest(err.Error())
@@ -183,6 +188,35 @@ func mergeStrategically(text []byte, change map[string]any, like runtime.Object)
 		return nil, apierrors.NewBadRequest(err.Error())
 	}
 	return nil, err
+}
+
+// firstFault returns the error of a strategic patch that fails. The library meets its faults in the order of a map, and the error becomes part
+// of the trace. So this drops fields from the patch, from the last to the first, for as long as it still fails.
+func (w *writing) firstFault(text []byte, like runtime.Object) error {
+	patch := touchedBy(w.req.Body, types.StrategicMergePatchType)
+	try := func() (err error) {
+		defer refusePanic(&err)
+		_, err = mergeStrategically(text, runtime.DeepCopyJSON(patch), like)
+		return err
+	}
+	const maxTries = 100
+	tries := 0
+	var shrink func(fields map[string]any)
+	shrink = func(fields map[string]any) {
+		for _, name := range slices.Backward(slices.Sorted(maps.Keys(fields))) {
+			value := fields[name]
+			if tries++; tries > maxTries {
+				return
+			}
+			if delete(fields, name); try() == nil {
+				fields[name] = value
+				below, _ := value.(map[string]any)
+				shrink(below)
+			}
+		}
+	}
+	shrink(patch)
+	return try()
 }
 
 func unprocessablePatch(err error) error {

@@ -302,6 +302,16 @@ func TestWritesDrawNoRandomNumber(t *testing.T) {
 	assert.Equal(t, want, rand.Int63())
 }
 
+func TestAPatchWithSeveralFaultsAlwaysReportsTheSame(t *testing.T) {
+	w := newWritable(t)
+	for range 20 {
+		assert.ErrorContains(t, w.send("PATCH", atSet+"?fieldManager=a", asApply,
+			"{apiVersion: apps/v1, kind: StatefulSet, spec: {template: {spec: {containers: [{name: c, a: 1, b: 1, c: 1}]}}}}").Err(), `[name="c"].a: field not`)
+		assert.ErrorContains(t, w.send("PATCH", atSet, asStrategic,
+			"spec: {template: {spec: {containers: [{image: a}], initContainers: [{image: b}], volumes: [{}]}}}").Err(), "map[image:a] does not contain")
+	}
+}
+
 func TestATokenHoldsUntilItExpires(t *testing.T) {
 	w := newWritable(t)
 	document, err := runtime.DefaultUnstructuredConverter.ToUnstructured(w.must("POST", inCore+"serviceaccounts/default/token", "", "{}"))

@@ -25,13 +25,13 @@ import (
 // Without force, it is a conflict to change a field that another manager owns.
 // Source: k8s.io/apimachinery pkg/util/managedfields/internal: structuredmerge.go, skipnonapplied.go, lastappliedmanager.go.
 func (w Write) Apply(live store.Object, config *unstructured.Unstructured, force bool) (*unstructured.Unstructured, []metav1.ManagedFieldsEntry, error) {
-	asked, err := w.Type.FromUnstructured(config.Object)
+	asked, err := w.fromDocument(config.Object)
 	if err != nil {
-		return nil, nil, fmt.Errorf("failed to create typed patch object (%s): %w", describe(config), inOrder(err))
+		return nil, nil, fmt.Errorf("failed to create typed patch object (%s): %w", describe(config), err)
 	}
 	before, err := w.typed(withoutManagers(live))
 	if err != nil {
-		return nil, nil, fmt.Errorf("failed to create typed live object (%s): %w", describe(live), inOrder(err))
+		return nil, nil, fmt.Errorf("failed to create typed live object (%s): %w", describe(live), err)
 	}
 	all := w.beforeApply(live)
 	self := all.find(w.entry(metav1.ManagedFieldsOperationApply))
@@ -179,12 +179,4 @@ func (m *manager) String() string {
 
 func describe(obj store.Object) string {
 	return fmt.Sprintf("%s/%s; %v", obj.GetNamespace(), obj.GetName(), obj.GetObjectKind().GroupVersionKind())
-}
-
-// inOrder sorts the errors of a value that does not fit its type. The library finds them in the order of a map.
-func inOrder(err error) error {
-	if list := (typed.ValidationErrors{}); errors.As(err, &list) {
-		slices.SortFunc(list, func(a, b typed.ValidationError) int { return cmp.Compare(a.Error(), b.Error()) })
-	}
-	return err
 }

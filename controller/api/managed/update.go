@@ -111,7 +111,7 @@ func (w Write) compare(live, obj store.Object) (changed, removed *fieldpath.Set)
 
 func (w Write) typed(obj store.Object) (*typed.TypedValue, error) {
 	if u, is := obj.(*unstructured.Unstructured); is {
-		return w.Type.FromUnstructured(u.Object, typed.AllowDuplicates)
+		return w.fromDocument(u.Object, typed.AllowDuplicates)
 	}
 	return w.Type.FromStructured(obj, typed.AllowDuplicates)
 }
