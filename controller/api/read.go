@@ -89,7 +89,7 @@ func invalidRevision(t Target, why *field.Error) error {
 	return apierrors.NewInvalid(schema.GroupKind{Group: t.GVK.Group, Kind: t.Plural}, t.Name, field.ErrorList{why})
 }
 
-// futureRevision is the error for a resource version that the store has not reached. A real server first waits three seconds for it.
+// futureRevision is the error for a resource version that the store has not reached. Waiting for it is up to the caller.
 // Source: k8s.io/apiserver pkg/storage/errors.go:NewTooLargeResourceVersionError.
 func futureRevision(wanted, present int64) error {
 	err := apierrors.NewTimeoutError(fmt.Sprintf("Too large resource version: %d, current: %d", wanted, present), 1)
