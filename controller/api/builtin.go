@@ -8,6 +8,7 @@ import (
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	authenticationv1 "k8s.io/api/authentication/v1"
 	authorizationv1 "k8s.io/api/authorization/v1"
+	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	certificatesv1 "k8s.io/api/certificates/v1"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
@@ -45,6 +46,7 @@ var builtIn = sync.OnceValue(func() *catalog {
 			c.add(schema.GroupVersionKind{Group: group, Version: "v1", Kind: name}, nil)
 		}
 	}
+	c.add(autoscalingv1.SchemeGroupVersion.WithKind("HorizontalPodAutoscaler"), reflect.TypeFor[autoscalingv1.HorizontalPodAutoscaler]())
 	c.addExceptions()
 	sortResources(c.all)
 	return c

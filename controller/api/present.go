@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"reflect"
 
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
 	kjson "k8s.io/apimachinery/pkg/util/json"
@@ -32,8 +33,11 @@ func (r *Resource) typed(obj store.Object) store.Object {
 	if r.GVK.Group == eventsv1.GroupName {
 		return newerEvent(decodedAs(obj, &corev1.Event{}))
 	}
-	if event, is := obj.(*eventsv1.Event); is {
-		return CoreEvent(event)
+	switch o := obj.(type) {
+	case *eventsv1.Event:
+		return CoreEvent(o)
+	case *autoscalingv2.HorizontalPodAutoscaler:
+		return autoscalerAsV1(o)
 	}
 	return decodedAs(obj, r.New().(store.Object))
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/validation"
@@ -116,6 +117,9 @@ func (f Format) cells(objects []store.Object, list bool, now time.Time) *metav1.
 	}
 	presented := make([]store.Object, len(objects))
 	for i, obj := range objects {
+		if v1, is := obj.(*autoscalingv1.HorizontalPodAutoscaler); is { // the answer to a write
+			obj = autoscalerAsV2(v1, nil)
+		}
 		if presented[i] = obj; !r.Kind.Registered() && r.Kind != kinds.Definitions {
 			presented[i] = r.Present(obj)
 		}

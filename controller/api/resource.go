@@ -125,7 +125,7 @@ func defined(d store.Definition, v store.Version) *Resource {
 
 // sortResources sorts by group and name, and the subresources by name.
 func sortResources(all []*Resource) {
-	slices.SortFunc(all, func(a, b *Resource) int {
+	slices.SortStableFunc(all, func(a, b *Resource) int {
 		return cmp.Or(cmp.Compare(a.GVK.Group, b.GVK.Group), cmp.Compare(a.Plural, b.Plural))
 	})
 	for _, r := range all {

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
+	autoscalingv1 "k8s.io/api/autoscaling/v1"
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -59,6 +61,8 @@ func (w *writing) setDefaults(obj store.Object) {
 		validate.DefaultBinding(&o.RoleRef, o.Subjects)
 	case *rbacv1.ClusterRoleBinding:
 		validate.DefaultBinding(&o.RoleRef, o.Subjects)
+	case *autoscalingv1.HorizontalPodAutoscaler:
+		o.Spec.MinReplicas = cmp.Or(o.Spec.MinReplicas, new(int32(1)))
 	case *corev1.ReplicationController:
 		o.Spec.Replicas = cmp.Or(o.Spec.Replicas, new(int32(1)))
 	default:
@@ -69,6 +73,10 @@ func (w *writing) setDefaults(obj store.Object) {
 // storable returns an object in the form that the store takes; live is nil for a new one. For a kind that is stored whole, it does what the
 // store does for the others.
 func (w *writing) storable(obj, live store.Object) (store.Object, error) {
+	if v1, is := obj.(*autoscalingv1.HorizontalPodAutoscaler); is {
+		stored, _ := store.Get[*autoscalingv2.HorizontalPodAutoscaler](w.client.View(), w.Namespace, w.Name)
+		return autoscalerAsV2(v1, stored), nil
+	}
 	if w.Kind.Registered() || w.Custom {
 		return obj, nil
 	}
