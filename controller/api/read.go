@@ -64,7 +64,9 @@ func readOne(state State, t Target) (runtime.Object, error) {
 	switch t.Subresource {
 	case "scale":
 		return t.Scale(obj)
-	case "log", "exec", "attach", "portforward", "proxy":
+	case "exec", "attach", "portforward", "proxy":
+		return nil, t.refusal(http.MethodGet)
+	case "log":
 		return nil, apierrors.NewBadRequest(fmt.Sprintf("%s/%s is not available: the cluster is simulated, so no real process runs behind %q",
 			t.Plural, t.Subresource, t.Name))
 	}

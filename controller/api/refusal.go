@@ -2,26 +2,16 @@ package api
 
 import (
 	"net/http"
-	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	"statefulsim/controller/store"
 )
 
-// Refusal returns why a simulated cluster cannot serve a path with any method: it needs real containers. It returns nil for other paths.
-func Refusal(path string) error {
-	if strings.HasPrefix(path, "/apis/metrics.k8s.io") {
-		return &apierrors.StatusError{ErrStatus: metav1.Status{Code: http.StatusNotFound, Reason: metav1.StatusReasonNotFound,
-			Message: "the cluster is simulated and has no metrics API; kubectl describe node shows what pods request"}}
-	}
-	if t, err := Parse(&store.View{}, path); err == nil {
-		return t.refusal(http.MethodGet)
-	}
-	return nil
-}
+// errNoMetrics is the error for the paths of the metrics API.
+var errNoMetrics error = &apierrors.StatusError{ErrStatus: metav1.Status{Code: http.StatusNotFound, Reason: metav1.StatusReasonNotFound,
+	Message: "the cluster is simulated and has no metrics API; kubectl describe node shows what pods request"}}
 
+// refusal returns why a request cannot be served without real containers, or nil.
 func (t Target) refusal(method string) error {
 	const simulated = "the cluster is simulated and its pods run no real containers, so "
 	switch {

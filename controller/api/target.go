@@ -43,6 +43,9 @@ func Parse(view *store.View, path string) (Target, error) {
 	}
 	parts = append(parts, "", "")
 	t.Resource, t.Name, t.Subresource = Find(view, group, version, parts[0]), parts[1], parts[2]
+	if t.Resource == nil && group == "metrics.k8s.io" {
+		return Target{}, errNoMetrics
+	}
 	if !t.served() {
 		return Target{}, ErrNoPath
 	}

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"cmp"
 	"net/http"
 	"slices"
 	"strings"
@@ -46,7 +45,7 @@ func (w *writing) do() (_ Answer, err error) {
 		return Answer{}, apierrors.NewServiceUnavailable(w.client.Down.Error())
 	}
 	if w.Target, err = Parse(w.client.View(), w.req.Path); err != nil {
-		return Answer{}, cmp.Or(Refusal(w.req.Path), err)
+		return Answer{}, err
 	}
 	if err := w.Target.refusal(w.req.Method); err != nil {
 		return Answer{}, err

@@ -209,6 +209,7 @@ func TestWriteAnswers(t *testing.T) {
 		{"POST", inCore + "pods/p/binding", "", "{metadata: {name: p}, target: {name: n1}}", 201, "Success"},
 		{"POST", inCore + "bindings", "", "{metadata: {name: p}, target: {name: n2}}", 409, "already assigned to node 'n1'"},
 		{"PATCH", inCore + "pods/p/resize", asStrategic, "spec: {containers: [{name: c, resources: {requests: {cpu: 1}}}]}", 422, "QOS"},
+		{"POST", "/apis/metrics.k8s.io/v1beta1/nodes", "", "", 404, "no metrics API"},
 		{"POST", inCore + "pods/p/exec", "", "", 400, "no command can run"},
 		{"POST", inCore + "pods/p/eviction", "", "metadata: {name: p}", 201, "Success"},
 		{"DELETE", inCore + "pods/p?gracePeriodSeconds=0", "", "", 200, "deletionGracePeriodSeconds:0"},
