@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	authorizationv1 "k8s.io/api/authorization/v1"
+
 	"statefulsim/controller/api"
 	"statefulsim/controller/api/discovery"
 	"statefulsim/controller/store"
@@ -160,23 +162,30 @@ func (c *cluster) write(call *call, served sim.Served, t api.Target, req api.Req
 	if req.Body, err = readBody(call, limit); err != nil {
 		return err
 	}
-	req = api.Recordable(req)
+	answer, err := c.carryOut(served, t, api.Recordable(req))
+	if err == nil {
+		call.answer(answer, c.live.Time())
+	}
+	return err
+}
+
+// carryOut passes a write to the store that it is for. Dry runs go to the world too, since its admission may take part in them.
+func (c *cluster) carryOut(served sim.Served, t api.Target, req api.Request) (api.Answer, error) {
+	if t.GVK.Group == authorizationv1.GroupName || t.GVK.Kind == "SelfSubjectReview" { // these depend on no object, and k9s asks for many
+		return api.Do(store.New().At(c.live.Time(), nil), req), nil
+	}
 	recorded := 0
-	if !isEvent(t) && api.Changes(req) && req.Method != http.MethodDelete {
-		if err := c.limits.room(served.Stored, t); err != nil {
-			return err
+	if !isEvent(t) && req.Method != http.MethodDelete {
+		if err := c.limits.room(served.Stored, t); err != nil && api.Changes(req) {
+			return api.Answer{}, err
 		}
 		recorded = len(req.Body) + len(req.Path)
 	}
 	if err := c.writes.spend(&c.limits, recorded); err != nil {
-		return err
+		return api.Answer{}, err
 	}
-	var answer api.Answer
 	if isEvent(t) {
-		answer = c.events.write(req)
-	} else {
-		answer = c.live.Request(c.name, req)
+		return c.events.write(req), nil
 	}
-	call.answer(answer, c.live.Time())
-	return nil
+	return c.live.Request(c.name, req), nil
 }

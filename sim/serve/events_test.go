@@ -32,6 +32,9 @@ func event(name string) string {
 
 func TestEventsOfClients(t *testing.T) {
 	rec := inBubble(t, "", Options{Limits: Limits{Events: 2}}, func(u user) {
+		review, _ := u.want(http.StatusCreated, http.MethodPost, "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews",
+			`{"apiVersion":"authorization.k8s.io/v1","kind":"SelfSubjectAccessReview","spec":{"resourceAttributes":{"verb":"get","resource":"pods"}}}`)
+		require.Contains(u, review, `"allowed":true`)
 		time.Sleep(2 * time.Hour)
 		w := u.open(events + "?watch=true&timeoutSeconds=9999")
 		defer w.Close()
@@ -48,7 +51,7 @@ func TestEventsOfClients(t *testing.T) {
 		time.Sleep(time.Hour + time.Second)
 		require.Empty(u, decoded[corev1.EventList](u, u.get(events)).Items)
 	})
-	require.Empty(t, rec.Scenario.Steps)
+	require.Empty(t, rec.Scenario.Steps, "neither Events nor reviews are recorded")
 }
 
 func TestCorrelator(t *testing.T) {
