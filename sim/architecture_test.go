@@ -88,7 +88,7 @@ var mayImport = map[string][]string{
 	"controller/store/validate": {"scenarios/kinds", "controller/admission"},
 	"controller/cronjob":        {"controller/store", "controller/store/validate", "controller/condition", "controller/identity"}, // the server and the controller read schedules alike
 	"controller/admission":      {},
-	"controller/api":            {"controller/api/managed", "controller/store", "controller/store/validate", "controller/printers", "controller/condition", "controller/identity", "scenarios/kinds", "scenarios/jsonpath"},
+	"controller/api":            {"controller/api/managed", "controller/store", "controller/store/validate", "controller/printers", "controller/condition", "controller/identity", "scenarios/kinds", "scenarios/kubectl", "scenarios/jsonpath"},
 	"controller/api/discovery":  {"controller/api", "controller/store", "scenarios/kinds"},
 
 	"controller/resourcequota": {"controller/store", "controller/admission"},

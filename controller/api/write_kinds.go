@@ -73,6 +73,9 @@ func (w *writing) setDefaults(obj store.Object) {
 // storable returns an object in the form that the store takes; live is nil for a new one. For a kind that is stored whole, it does what the
 // store does for the others.
 func (w *writing) storable(obj, live store.Object) (store.Object, error) {
+	if err := w.checkReplicas(obj); err != nil {
+		return nil, err
+	}
 	if v1, is := obj.(*autoscalingv1.HorizontalPodAutoscaler); is {
 		stored, _ := store.Get[*autoscalingv2.HorizontalPodAutoscaler](w.client.View(), w.Namespace, w.Name)
 		return autoscalerAsV2(v1, stored), nil

@@ -125,6 +125,15 @@ func TestLimitsOfStorage(t *testing.T) {
 	})
 }
 
+func TestLimitOfReplicas(t *testing.T) {
+	inBubble(t, database, Options{}, func(u user) {
+		for _, part := range []string{"", "/scale"} {
+			text, _ := u.want(http.StatusForbidden, http.MethodPatch, "/apis/apps/v1/namespaces/default/statefulsets/db"+part, `{"spec":{"replicas":100001}}`)
+			require.Contains(u, text, "use 0 to 100000")
+		}
+	})
+}
+
 func TestPanicIsOurBug(t *testing.T) {
 	var reported error
 	inBubble(t, "", Options{Stop: func() { panic("planted") }, Bug: func(err error) { reported = err }}, func(u user) {

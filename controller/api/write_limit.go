@@ -1,0 +1,29 @@
+package api
+
+import (
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"statefulsim/controller/store"
+	"statefulsim/scenarios/kubectl"
+)
+
+// checkReplicas refuses a workload with more pods than a scenario may have. Kubernetes would accept it.
+func (w *writing) checkReplicas(obj store.Object) error {
+	var replicas *int32
+	switch o := obj.(type) {
+	case *appsv1.StatefulSet:
+		replicas = o.Spec.Replicas
+	case *appsv1.Deployment:
+		replicas = o.Spec.Replicas
+	case *appsv1.ReplicaSet:
+		replicas = o.Spec.Replicas
+	}
+	if replicas == nil || *replicas <= kubectl.MostReplicas {
+		return nil
+	}
+	return apierrors.NewForbidden(w.GroupResource(), obj.GetName(),
+		fmt.Errorf("%d replicas are more than can be simulated: use 0 to %d", *replicas, kubectl.MostReplicas))
+}
