@@ -42,7 +42,7 @@ var mayImport = map[string][]string{
 	"scenarios":         {"scenarios/…"},
 	"controller/…":      {"controller/store", "controller/condition", "controller/identity"},
 	"sim/session":       {"sim", "sim/narration", "sim/command", "sim/cure", "sim/describe", "sim/explain", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…"},
-	"sim/serve":         {"sim", "sim/command", "sim/describe", "sim/explain", "sim/narration", "sim/session", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/api", "controller/api/…", "controller/store", "controller/condition"},
+	"sim/serve":         {"sim", "sim/command", "sim/explain", "sim/narration", "sim/session", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/api", "controller/api/…", "controller/store", "controller/condition"},
 	"sim/command":       {"sim/describe", "sim/trace", "sim/explain", "sim/story", "scenarios", "scenarios/…"},
 	"sim/explain":       {"sim/requests", "sim", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
 	"sim/narration":     {"sim/alerts/verdict", "controller/kro", "sim", "sim/workload", "sim/explain", "sim/invariants", "sim/jobs", "sim/requests", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl"},

@@ -17,7 +17,7 @@ type Status struct {
 	Speed    string          `json:"speed"`   // "1x", "100x", "full" or "paused"
 	Clusters []ClusterStatus `json:"clusters"`
 	Faults   []Fault         `json:"faults"`  // those in force
-	Watches  int             `json:"watches"` // open watches and followed logs
+	Watches  int             `json:"watches"` // open watches and other streams
 }
 
 // ClusterStatus is the state of one cluster.

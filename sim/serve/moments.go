@@ -71,7 +71,7 @@ func (t teller) fresh(rec *sim.Recording) (fresh []Moment) {
 
 // moments answers /sim/moments with one line of JSON for each moment.
 func (s *Server) moments(call *call, follow bool) error {
-	if err := call.stream(&s.controls, "application/x-ndjson"); err != nil {
+	if err := call.stream(&s.watches, "application/x-ndjson"); err != nil {
 		return err
 	}
 	return s.Moments(call.r.Context(), follow, func(moments []Moment) bool {
