@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"reflect"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -16,6 +17,9 @@ import (
 
 // essence returns a value without its positions, for comparison, as nested maps and slices.
 func essence(v reflect.Value) any {
+	if date, is := v.Interface().(time.Time); is {
+		return date.Unix()
+	}
 	switch x := v.Interface().(type) {
 	case Pos, []Problem:
 		return nil

@@ -47,7 +47,8 @@ func (all interrupts) next(parent context.Context) (context.Context, context.Can
 
 // end reports on a session that is over, saves it and replays it.
 func (f *serveFlags) end(cmd *cobra.Command, rec *sim.Recording, interrupts interrupts) error {
-	fmt.Println(launch.Summary(rec))
+	summary, held := launch.Summary(rec)
+	fmt.Println(summary)
 	if !f.world.Unsaved {
 		file, err := launch.Save(rec, f.save)
 		if err != nil {
@@ -65,7 +66,7 @@ func (f *serveFlags) end(cmd *cobra.Command, rec *sim.Recording, interrupts inte
 	if f.bugs.Load() > 0 {
 		return exit(ownFault)
 	}
-	if !rec.Passed() {
+	if !held {
 		return exit(wentBad)
 	}
 	return nil

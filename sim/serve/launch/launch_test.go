@@ -68,6 +68,18 @@ func TestSources(t *testing.T) {
 	assert.Len(t, smaller.Cluster.Nodes, 3)
 }
 
+func TestOpenExpectationDoesNotFailASession(t *testing.T) {
+	rec := &sim.Recording{Expectations: []sim.Outcome{{Name: "somebody is paged", Open: true}}}
+	text, held := Summary(rec)
+	assert.True(t, held)
+	assert.Contains(t, text, "only by sim run: somebody is paged")
+
+	rec.Violations = []sim.Violation{{Invariant: "one-writer", Message: "two pods write"}}
+	text, held = Summary(rec)
+	assert.False(t, held)
+	assert.Contains(t, text, "BROKEN: invariant one-writer: two pods write")
+}
+
 func TestSaveLosesNoSession(t *testing.T) {
 	s, err := Source{}.Load()
 	require.NoError(t, err)

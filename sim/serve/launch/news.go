@@ -2,6 +2,7 @@ package launch
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"statefulsim/scenarios/words"
@@ -45,25 +46,31 @@ func matters(e *sim.Event) bool {
 
 func line(e *sim.Event) string {
 	text := story.Alone(e)
+	if e.Kind == trace.KindPrimary && slices.Contains([]string{trace.VerbMiss, trace.VerbPromote, trace.VerbRefuse}, e.Verb) {
+		text = e.Actor + " " + text
+	}
 	if e.Cluster != "" {
 		text = e.Cluster + ": " + text
 	}
 	return words.Printable(fmt.Sprintf("%9.1f s  %s", e.At.Seconds(), text))
 }
 
-// Summary says how long a session was, and what did not hold in it.
-func Summary(rec *sim.Recording) string {
+// Summary says how long a session was, and what did not hold in it. held is false if there is such a thing.
+func Summary(rec *sim.Recording) (text string, held bool) {
 	lines := []string{"The session ended after " + words.Span(rec.Virtual) + " of virtual time."}
+	if held = len(rec.Violations) == 0; held {
+		lines[0] += " Every invariant held."
+	}
 	for _, v := range rec.Violations {
 		lines = append(lines, words.Printable("BROKEN: invariant "+v.Invariant+": "+v.Message))
 	}
 	for _, o := range rec.Expectations {
-		if !o.Passed {
-			lines = append(lines, words.Printable(strings.TrimSuffix("FAILED: "+o.Name+": "+o.Message, ": ")))
+		switch {
+		case o.Open: // such as one about alerts, which are worked out after a run
+			lines = append(lines, words.Printable("Not judged in a session, only by sim run: "+o.Name))
+		case !o.Passed:
+			held, lines = false, append(lines, words.Printable(strings.TrimSuffix("FAILED: "+o.Name+": "+o.Message, ": ")))
 		}
 	}
-	if len(lines) == 1 {
-		return lines[0] + " Every invariant held."
-	}
-	return strings.Join(lines, "\n")
+	return strings.Join(lines, "\n"), held
 }
