@@ -142,6 +142,9 @@ func (x *export) told(p *placed) ([]string, []experiment) {
 	}
 	at := fmt.Sprintf("%s, %s after the start of this Workflow:", p.Name, p.from)
 	told := []string{at, "  " + p.Step.String()}
+	if request, is := p.Do.(scenarios.Request); is { // its body may be a Secret
+		told[1] = "  " + request.Brief()
+	}
 	for _, g := range x.gaps[from:] {
 		told = append(told, "  "+g.text())
 	}
