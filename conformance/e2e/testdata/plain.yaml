@@ -1,0 +1,3 @@
+title: Three nodes and nothing on them
+for: 24h
+served: true
