@@ -88,6 +88,8 @@ func (c *catalog) add(gvk schema.GroupVersionKind, t reflect.Type) {
 	r := &Resource{GVK: gvk, Kind: kind, Plural: kind.GroupResource().Resource, Singular: strings.ToLower(gvk.Kind), Short: strings.Fields(kind.Short()),
 		Namespaced: kind.Namespaced(), Verbs: allVerbs, Type: t, Custom: kind.Registered() && kind.Custom()}
 	switch {
+	case strings.HasSuffix(gvk.Kind, "SnapshotClass"), strings.HasSuffix(gvk.Kind, "SnapshotContent"): // their short names have plurals
+		r.Short = append(r.Short, strings.Replace(kind.Short()+"s", "sss", "sses", 1))
 	case kind.InAll():
 		r.Categories = []string{"all"}
 	case gvk.Group == admissionv1.GroupName, gvk.Group == apiextensionsv1.GroupName, gvk.Kind == "APIService":

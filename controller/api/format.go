@@ -55,7 +55,7 @@ const tableKind, partialKind, partialListKind = "Table", "PartialObjectMetadata"
 func (f Format) possible() bool {
 	r := f.target.Resource
 	if f.as.Empty() {
-		return !f.binary() || r == nil || r.Type != nil && !r.Custom || f.target.Subresource == scale.Name
+		return !f.binary() || r == nil || r.Type != nil && !r.Custom
 	}
 	return r != nil && f.as.Group == metav1.GroupName && slices.Contains([]string{"v1", "v1beta1"}, f.as.Version) &&
 		(f.as.Kind == tableKind && !f.binary() || f.as.Kind == partialKind || f.as.Kind == partialListKind)

@@ -3,10 +3,13 @@ package api
 import (
 	"encoding/json"
 	"reflect"
+	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kjson "k8s.io/apimachinery/pkg/util/json"
 
 	"statefulsim/controller/api/managed"
@@ -25,7 +28,25 @@ func (r *Resource) Present(obj store.Object) store.Object {
 	}
 	obj = managed.Copy(obj)
 	obj.GetObjectKind().SetGroupVersionKind(r.GVK)
+	if set, is := obj.(*appsv1.StatefulSet); is {
+		nameClaimTemplates(set, nil)
+	}
 	return obj
+}
+
+// nameClaimTemplates gives a set's claim templates the apiVersion and kind that those of a stored set have. Without one they get those that
+// clients always see. Source: pkg/apis/apps/v1/conversion.go.
+func nameClaimTemplates(set, stored *appsv1.StatefulSet) {
+	claims := slices.Clone(set.Spec.VolumeClaimTemplates)
+	for i := range claims {
+		switch claims[i].TypeMeta = (metav1.TypeMeta{}); {
+		case stored == nil:
+			claims[i].SetGroupVersionKind(store.PersistentVolumeClaim.GroupVersionKind())
+		case i < len(stored.Spec.VolumeClaimTemplates):
+			claims[i].TypeMeta = stored.Spec.VolumeClaimTemplates[i].TypeMeta
+		}
+	}
+	set.Spec.VolumeClaimTemplates = claims
 }
 
 // typed converts an object to the resource's Go type.

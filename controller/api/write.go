@@ -133,8 +133,12 @@ func (w *writing) fields() managed.Write {
 	write := managed.Write{Type: managed.TypeOf(w.client.View(), w.Kind, w.GVK), APIVersion: w.GVK.GroupVersion().String(), Manager: w.manager(),
 		Subresource: w.Subresource, Now: w.client.Now}
 	switch {
-	case w.writesStatus() && w.Custom:
+	case w.writesStatus() && (w.Custom || w.statusKeepsMetadata()):
 		write.Ignored = managed.Fields("metadata", "spec")
+	case w.writesStatus() && w.is("Deployment"):
+		write.Ignored = managed.Fields("metadata.labels", "spec")
+	case w.writesStatus() && w.is("Pod"):
+		write.Ignored = managed.Fields("metadata.ownerReferences", "spec")
 	case w.writesStatus():
 		write.Ignored = managed.Fields("spec")
 	case w.separatesStatus():

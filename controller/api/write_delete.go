@@ -21,6 +21,10 @@ func (w *writing) delete() (Answer, error) {
 	if err != nil {
 		return Answer{}, err
 	}
+	if w.is("Job") && asked.PropagationPolicy == nil && orphans(asked) == nil { // pkg/registry/batch/job/storage/storage.go:Delete
+		w.warn("child pods are preserved by default when jobs are deleted; " +
+			"set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning")
+	}
 	before, _ := w.client.View().Object(w.Key())
 	last, gone, err := w.remove(w.Key(), asked)
 	switch {
@@ -33,6 +37,8 @@ func (w *writing) delete() (Answer, error) {
 	obj := w.Present(last)
 	if w.dryRun() {
 		obj.SetResourceVersion(before.GetResourceVersion())
+	} else if gone {
+		obj.SetResourceVersion(strconv.FormatInt(w.client.Revision(), 10))
 	}
 	if orphan := orphans(asked); !gone && orphan != nil && !*orphan {
 		return Answer{Code: http.StatusAccepted, Object: obj}, nil

@@ -6,14 +6,18 @@ import (
 	"slices"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
+	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	apivalidation "k8s.io/apimachinery/pkg/api/validation"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/store/validate"
@@ -43,6 +47,11 @@ func (w *writing) returnsDeleted() bool {
 		"ResourceClaimTemplate", "ResourceQuota", "ResourceSlice", "Service", "ServiceAccount", "StorageClass", "VolumeAttachment", "VolumeAttributesClass")
 }
 
+// statusKeepsMetadata reports whether an update of the status leaves labels, annotations, finalizers and owners as they are.
+func (w *writing) statusKeepsMetadata() bool {
+	return w.is("CSINode", "FlowSchema", "PriorityLevelConfiguration", "ResourceClaim", "ServiceCIDR", "ValidatingAdmissionPolicy", "VolumeAttachment")
+}
+
 // storedWhole reports whether the store knows nothing of the kind but its metadata.
 func (w *writing) storedWhole() bool {
 	return !w.Kind.Registered() && !w.Custom && w.Kind != kinds.Definitions
@@ -55,6 +64,14 @@ func (w *writing) setDefaults(obj store.Object) {
 		asked := o.Spec
 		w.client.Default(o)
 		o.Spec.ClusterIPs, o.Spec.IPFamilies, o.Spec.IPFamilyPolicy = asked.ClusterIPs, asked.IPFamilies, asked.IPFamilyPolicy
+	case *appsv1.StatefulSet:
+		w.client.Default(o)
+		nameClaimTemplates(o, nil)
+	case *corev1.Pod:
+		w.client.Default(o)
+		if ip := o.Status.PodIP; ip != "" && (len(o.Status.PodIPs) == 0 || o.Status.PodIPs[0].IP != ip) {
+			o.Status.PodIPs = []corev1.PodIP{{IP: ip}}
+		}
 	case *apiextensionsv1.CustomResourceDefinition:
 		apiextensionsv1.SetObjectDefaults_CustomResourceDefinition(o)
 	case *rbacv1.RoleBinding:
@@ -80,11 +97,15 @@ func (w *writing) storable(obj, live store.Object) (store.Object, error) {
 		stored, _ := store.Get[*autoscalingv2.HorizontalPodAutoscaler](w.client.View(), w.Namespace, w.Name)
 		return autoscalerAsV2(v1, stored), nil
 	}
+	if set, is := obj.(*appsv1.StatefulSet); is {
+		stored, _ := store.Get[*appsv1.StatefulSet](w.client.View(), w.Namespace, set.Name)
+		nameClaimTemplates(set, cmp.Or(stored, &appsv1.StatefulSet{}))
+	}
+	if errs := append(validate.Unplayed(obj, live), w.validateRare(obj)...); len(errs) > 0 {
+		return nil, apierrors.NewInvalid(w.GVK.GroupKind(), obj.GetName(), errs)
+	}
 	if w.Kind.Registered() || w.Custom {
 		return obj, nil
-	}
-	if errs := validate.Unplayed(obj, live); len(errs) > 0 {
-		return nil, apierrors.NewInvalid(w.GVK.GroupKind(), obj.GetName(), errs)
 	}
 	u, err := asUnstructured(obj)
 	if err != nil || !w.storedWhole() || !w.separatesStatus() {
@@ -102,6 +123,23 @@ func (w *writing) storable(obj, live store.Object) (store.Object, error) {
 		delete(u.Object, "status")
 	}
 	return u, nil
+}
+
+// validateRare checks what the store takes on trust, since the cluster's own components never get it wrong.
+func (w *writing) validateRare(obj store.Object) (errs field.ErrorList) {
+	switch o := obj.(type) {
+	case *coordinationv1.Lease:
+		if seconds := o.Spec.LeaseDurationSeconds; seconds != nil && *seconds <= 0 {
+			errs = append(errs, field.Invalid(field.NewPath("spec", "leaseDurationSeconds"), *seconds, "must be greater than 0"))
+		}
+	case *appsv1.ControllerRevision:
+		return apivalidation.ValidateNonnegativeField(o.Revision, field.NewPath("revision"))
+	case *corev1.Namespace:
+		if w.writesStatus() && o.DeletionTimestamp == nil && o.Status.Phase != corev1.NamespaceActive {
+			errs = append(errs, field.Invalid(field.NewPath("status", "Phase"), o.Status.Phase, "may only be 'Active' if `deletionTimestamp` is empty"))
+		}
+	}
+	return errs
 }
 
 func asUnstructured(obj store.Object) (*unstructured.Unstructured, error) {

@@ -47,9 +47,12 @@ func (w *writing) create(obj store.Object) (Answer, error) {
 		return Answer{}, apierrors.NewNotFound(store.Namespace.GroupResource(), w.Namespace) // Events may have a store of their own
 	}
 	obj.SetSelfLink("")
+	if w.dryRun() {
+		obj.SetResourceVersion("") // only the storage refuses one
+	}
 	next, err := w.storable(obj, nil)
 	if err == nil {
-		next, err = w.writer().Create(next)
+		next, err = w.insert(next)
 	}
 	if err != nil {
 		return Answer{}, err
@@ -59,6 +62,25 @@ func (w *writing) create(obj store.Object) (Answer, error) {
 		created.SetResourceVersion("")
 	}
 	return Answer{Code: http.StatusCreated, Object: created}, nil
+}
+
+// insert stores a new object. Admission and validation come before the storage, so their errors win over a name that is taken.
+func (w *writing) insert(obj store.Object) (store.Object, error) {
+	key := store.Key{Kind: w.Kind, Namespace: w.Namespace, Name: obj.GetName()}
+	old, taken := w.client.View().Object(key)
+	if !taken {
+		return w.writer().Create(obj)
+	}
+	trial := w.client.DryRun().Outside()
+	trial.Forget(key)
+	if _, err := trial.Create(obj); err != nil {
+		return nil, err
+	}
+	err := apierrors.NewAlreadyExists(w.GroupResource(), key.Name)
+	if old.GetDeletionTimestamp() != nil {
+		err.ErrStatus.Message = "object is being deleted: " + err.ErrStatus.Message
+	}
+	return nil, err
 }
 
 // createInstead stores the object of a PUT or an apply that has found none to change.
@@ -114,6 +136,9 @@ func (w *writing) update(live, obj store.Object) (_ Answer, err error) {
 func (w *writing) replace(live, obj store.Object) (Answer, error) {
 	if err := w.checkUpdate(live, obj); err != nil {
 		return Answer{}, err
+	}
+	if w.writesStatus() && w.statusKeepsMetadata() {
+		metav1.ResetObjectMetaForStatus(obj, live)
 	}
 	next, err := w.storable(obj, live)
 	if err == nil {

@@ -13,7 +13,6 @@ import (
 	apivalidation "k8s.io/apimachinery/pkg/api/validation"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"statefulsim/controller/api/managed"
@@ -89,7 +88,7 @@ func (w *writing) bind(binding *corev1.Binding) (Answer, error) {
 	case w.Name != "" && binding.Name != w.Name:
 		return Answer{}, apierrors.NewBadRequest("name in URL does not match name in Binding object")
 	case len(errs) > 0:
-		return Answer{}, apierrors.NewInvalid(schema.GroupKind{Kind: "Binding"}, binding.Name, errs)
+		return Answer{}, errs.ToAggregate() // without a Status, and so a 500, as in Kubernetes
 	}
 	client := w.writer()
 	bound, err := client.Bind(store.Key{Kind: store.Pod, Namespace: w.Namespace, Name: binding.Name}, binding.UID, binding.Target.Name)

@@ -86,10 +86,10 @@ func (w *writing) patched(live store.Object, kind types.PatchType) (store.Object
 	if err != nil {
 		return nil, err
 	}
-	if err := w.checkKind(text); err != nil {
-		return nil, err
-	}
 	obj, more, err := w.unmarshal(text, gvk, t)
+	if err == nil && kind != types.StrategicMergePatchType { // whose result always has the object's own kind
+		err = w.checkKind(text)
+	}
 	if err == nil {
 		err = w.validateFields(append(strict, more...))
 	}

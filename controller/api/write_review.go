@@ -85,6 +85,9 @@ func (w *writing) issueToken(request *authenticationv1.TokenRequest) error {
 		gvk, _ := w.takes()
 		return apierrors.NewInvalid(gvk.GroupKind(), "", field.ErrorList{field.Invalid(field.NewPath("spec", "expirationSeconds"), seconds, why)})
 	}
+	if err := w.checkBound(spec.BoundObjectRef); err != nil {
+		return err
+	}
 	if len(spec.Audiences) == 0 {
 		spec.Audiences = []string{tokenIssuer}
 	}
@@ -98,6 +101,22 @@ func (w *writing) issueToken(request *authenticationv1.TokenRequest) error {
 	request.Status = authenticationv1.TokenRequestStatus{Token: encode([]byte(`{"alg":"none"}`)) + "." + encode(text) + ".",
 		ExpirationTimestamp: metav1.NewTime(time.Unix(claims.Expires, 0))}
 	return err
+}
+
+// checkBound refuses a token for a pod, a Secret or a node that does not exist.
+func (w *writing) checkBound(ref *authenticationv1.BoundObjectReference) error {
+	if ref == nil {
+		return nil
+	}
+	kind, known := store.KindFor(ref.APIVersion, ref.Kind)
+	key := store.Key{Kind: kind, Name: ref.Name}
+	if kind != store.Node {
+		key.Namespace = w.Namespace
+	}
+	if _, exists := w.client.View().Object(key); known && !exists {
+		return apierrors.NewNotFound(kind.GroupResource(), ref.Name)
+	}
+	return nil
 }
 
 // reviewToken accepts a token of issueToken until it expires or its account is deleted.

@@ -27,6 +27,13 @@ func (c *Client) DryRun() *Client {
 	return &dry
 }
 
+// Forget removes an object at once, whatever holds it. It is meant for the client of a dry run.
+func (c *Client) Forget(key Key) {
+	if old, exists := c.View().Object(key); exists {
+		c.store.commit(key.Kind, old, nil)
+	}
+}
+
 // Default is [Default] with the gates of the client's store.
 func (c *Client) Default(obj Object) { c.store.Gates.Default(obj) }
 

@@ -80,8 +80,8 @@ func withResourcesOf(containers, asked []corev1.Container) []corev1.Container {
 // Source: pkg/apis/core/validation/validation.go:ValidatePodResize.
 func validateResize(pod, old *corev1.Pod) (errs field.ErrorList) {
 	path := field.NewPath("spec")
-	if now := QOSClass(&pod.Spec); now != QOSClass(&old.Spec) {
-		errs = append(errs, field.Invalid(path, now, "Pod QOS Class may not change as a result of resizing"))
+	if was := QOSClass(&old.Spec); was != QOSClass(&pod.Spec) {
+		errs = append(errs, field.Invalid(path, was, "Pod QOS Class may not change as a result of resizing"))
 	}
 	for i := range pod.Spec.Containers {
 		errs = append(errs, validateContainerResize(&pod.Spec.Containers[i], &old.Spec.Containers[i], path.Child("containers").Index(i), "only cpu and memory resources are mutable")...)
