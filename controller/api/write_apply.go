@@ -49,6 +49,7 @@ func (w *writing) applied(live store.Object) (_ store.Object, err error) {
 	}
 	merged, managers, err := w.fields().Apply(live, config, w.options.Force != nil && *w.options.Force)
 	if err != nil {
+		w.warnings = w.Warnings() // duplicate keys are reported only after a merge
 		return nil, err
 	}
 	text, err := json.Marshal(merged.Object)

@@ -3,7 +3,10 @@ package api
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
+	"net/http"
 	"slices"
+	"strings"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
@@ -16,6 +19,7 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	apivalidation "k8s.io/apimachinery/pkg/api/validation"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
@@ -134,12 +138,38 @@ func (w *writing) validateRare(obj store.Object) (errs field.ErrorList) {
 		}
 	case *appsv1.ControllerRevision:
 		return apivalidation.ValidateNonnegativeField(o.Revision, field.NewPath("revision"))
+	case *corev1.Pod:
+		if len(o.Spec.EphemeralContainers) > 0 && w.req.Method == http.MethodPost {
+			errs = append(errs, field.Forbidden(field.NewPath("spec", "ephemeralContainers"), "cannot be set on create"))
+		}
+	case *appsv1.Deployment:
+		return w.validateReady(o.Status.ReadyReplicas, o.Status.Replicas)
+	case *appsv1.ReplicaSet:
+		return w.validateReady(o.Status.ReadyReplicas, o.Status.Replicas)
 	case *corev1.Namespace:
 		if w.writesStatus() && o.DeletionTimestamp == nil && o.Status.Phase != corev1.NamespaceActive {
 			errs = append(errs, field.Invalid(field.NewPath("status", "Phase"), o.Status.Phase, "may only be 'Active' if `deletionTimestamp` is empty"))
 		}
 	}
 	return errs
+}
+
+func (w *writing) validateReady(ready, replicas int32) field.ErrorList {
+	if !w.writesStatus() || ready <= replicas {
+		return nil
+	}
+	return field.ErrorList{field.Invalid(field.NewPath("status", "readyReplicas"), ready, "cannot be greater than status.replicas")}
+}
+
+// warnOfFinalizers warns of the new finalizers of a custom resource that have no domain. Built-in kinds refuse those.
+// Source: k8s.io/apiextensions-apiserver pkg/registry/customresource/strategy.go:WarningsOnUpdate.
+func (w *writing) warnOfFinalizers(obj, live store.Object) {
+	for _, name := range obj.GetFinalizers() {
+		standard := name == metav1.FinalizerOrphanDependents || name == metav1.FinalizerDeleteDependents || name == string(corev1.FinalizerKubernetes)
+		if w.Custom && !standard && !strings.Contains(name, "/") && !slices.Contains(live.GetFinalizers(), name) {
+			w.warn(fmt.Sprintf("metadata.finalizers: %q: prefer a domain-qualified finalizer name to avoid accidental conflicts with other finalizer writers", name))
+		}
+	}
 }
 
 func asUnstructured(obj store.Object) (*unstructured.Unstructured, error) {

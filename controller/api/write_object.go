@@ -57,6 +57,7 @@ func (w *writing) create(obj store.Object) (Answer, error) {
 	if err != nil {
 		return Answer{}, err
 	}
+	w.warnOfFinalizers(next, w.empty())
 	created := w.Present(next)
 	if w.dryRun() {
 		created.SetResourceVersion("")
@@ -147,6 +148,7 @@ func (w *writing) replace(live, obj store.Object) (Answer, error) {
 	if err != nil {
 		return Answer{}, err
 	}
+	w.warnOfFinalizers(next, live)
 	if next = w.Present(next); w.dryRun() {
 		next.SetResourceVersion(live.GetResourceVersion())
 	}
@@ -163,9 +165,20 @@ func (w *writing) save(obj store.Object) (store.Object, error) {
 	case w.Subresource == "finalize":
 		return w.writer().UpdateFinalizers(obj.(*corev1.Namespace))
 	case w.writesStatus() && !w.storedWhole():
-		return w.writer().UpdateStatus(obj)
+		return w.saveStatus(obj)
 	}
 	return w.writer().Update(obj)
+}
+
+// saveStatus stores a status. Like any update, it completes a deletion that waited only for the finalizers that it removes.
+func (w *writing) saveStatus(obj store.Object) (store.Object, error) {
+	client := w.writer()
+	old, _ := client.View().Object(w.Key())
+	saved, err := client.UpdateStatus(obj)
+	if err == nil && saved.GetDeletionTimestamp() != nil && len(saved.GetFinalizers()) == 0 && len(old.GetFinalizers()) > 0 {
+		err = client.Delete(w.Key(), store.DeleteOptions{})
+	}
+	return saved, err
 }
 
 // checkUpdate checks the metadata that the store would silently correct.

@@ -1,6 +1,7 @@
 package managed
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 
@@ -22,6 +23,9 @@ type (
 	orderedList struct{ value.List }
 	orderedMap  struct{ value.Map }
 )
+
+// Format prints the value itself. An error would otherwise show its address, which differs in a replay.
+func (v ordered) Format(f fmt.State, verb rune) { fmt.Fprintf(f, fmt.FormatString(f, verb), v.Value) }
 
 func (v ordered) AsListUsing(value.Allocator) value.List { return orderedList{v.AsList()} }
 func (v ordered) AsMapUsing(value.Allocator) value.Map   { return orderedMap{v.AsMap()} }
