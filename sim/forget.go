@@ -159,7 +159,7 @@ func interestOf(e *Event) interest {
 	case e.Level == Normal:
 		return change
 	case e.Kind == "Message" && e.Verb != "lose" && (e.Reason == string(raftnode.AppendEntries) || e.Reason == string(raftnode.Heartbeat)),
-		e.Kind == "Lease" && e.Level == Detail, e.Kind == "Request" && e.Verb == "ack":
+		e.Kind == "Lease" && e.Level == Detail, e.Kind == "Request" && e.Verb == "ack", e.Kind == trace.KindStep: // a request that renews a lease
 		return routine
 	}
 	return detail

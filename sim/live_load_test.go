@@ -114,7 +114,7 @@ func TestLiveSessionsUnderLoadReplay(t *testing.T) {
 	}
 }
 
-// The memory of a session with three raft peers and a lease levels off. This takes a minute for each virtual day.
+// The memory of a session with three raft peers and a lease levels off. This takes minutes for each virtual day.
 func TestLiveMemory(t *testing.T) {
 	if *sessionLasts == 0 {
 		t.Skip("-session-lasts 24h has it done")
@@ -139,6 +139,7 @@ func TestLiveMemory(t *testing.T) {
 					runtime.GC()
 					runtime.ReadMemStats(&m)
 					peaks[i/12] = max(peaks[i/12], m.HeapAlloc>>20)
+					t.Log(l.Now().Round(time.Minute), m.HeapAlloc>>20, "MB")
 				}
 			})
 			t.Log("MB in use, at most, in each quarter:", peaks)
