@@ -23,7 +23,7 @@ func TestDocsLinks(t *testing.T) {
 	pages, err := filepath.Glob("../../docs/*.md")
 	require.NoError(t, err)
 	links := 0
-	for _, page := range append(pages, "../../README.md", "../../docs/example/README.md", "../../conformance/README.md") {
+	for _, page := range append(pages, "../../README.md", "../../docs/example/README.md", "../../docs/operator/README.md", "../../conformance/README.md") {
 		for _, link := range linkOfPage.FindAllStringSubmatch(proseOf(t, page), -1) {
 			links++
 			file, anchor := page, link[2]

@@ -1,0 +1,123 @@
+package simtest
+
+import (
+	"context"
+	"runtime/debug"
+	"sync/atomic"
+	"time"
+
+	"k8s.io/client-go/rest"
+	"k8s.io/klog/v2"
+)
+
+// Program is an operator or another client that runs inside the cluster's virtual time.
+type Program struct {
+	cluster *Cluster
+	name    string
+	run     func(context.Context, *rest.Config) error
+	stopped bool // by the test
+	killed  atomic.Bool
+
+	// Only goroutines inside use these.
+	cancel context.CancelFunc
+	ended  chan struct{}
+}
+
+const (
+	// restartAfter is the kubelet's first back-off (pkg/kubelet/kubelet.go:initialCrashLoopBackOff).
+	restartAfter = 10 * time.Second
+	// stopWithin leaves room for the 30 s in which a manager of controller-runtime may shut down.
+	stopWithin = time.Minute
+)
+
+// Go starts a program inside: run and the goroutines that it starts have virtual timers. It must return when ctx is cancelled, which happens at
+// the end of the test. The name is its User-Agent. ctx has a logger (klog.FromContext) whose last lines a failed test prints.
+//
+// If run panics, the test fails. If it returns an error before any fault or command, the test fails too. After one, it is started again in
+// ten seconds, as its container would be: an operator is right to exit when it loses its lease.
+func (c *Cluster) Go(name string, run func(ctx context.Context, cfg *rest.Config) error) *Program {
+	c.t.Helper()
+	p := &Program{cluster: c, name: name, run: run}
+	c.programs = append(c.programs, p)
+	c.call(func() error {
+		ctx, cancel := context.WithCancel(klog.NewContext(context.Background(), c.world.logger(name)))
+		p.cancel, p.ended = cancel, make(chan struct{})
+		c.world.programs = append(c.world.programs, p)
+		go p.live(ctx)
+		return nil
+	})
+	return p
+}
+
+// live runs the program until it ends for good.
+func (p *Program) live(ctx context.Context) {
+	w := p.cluster.world
+	defer close(p.ended)
+	defer func() {
+		if value := recover(); value != nil {
+			w.fail("%s panicked: %v\n%s", p.name, value, fromPanic(debug.Stack()))
+		}
+	}()
+	for {
+		err := p.once(ctx)
+		if err == nil || ctx.Err() != nil {
+			return
+		}
+		if !p.cluster.disturbed.Load() {
+			w.fail("%s failed: %v", p.name, err)
+			return
+		}
+		klog.FromContext(ctx).Error(err, "The program failed, and starts again in "+restartAfter.String())
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(restartAfter):
+		}
+	}
+}
+
+// once runs the program once. What it leaves behind loses its connection, as if its process had ended.
+func (p *Program) once(ctx context.Context) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	var exited atomic.Bool
+	defer func() {
+		time.Sleep(time.Millisecond) // the last Event of a manager is on its way, and client-go would log its loss
+		exited.Store(true)
+	}()
+	return p.run(ctx, config("", p.name, connection{p.cluster.world, func() bool { return exited.Load() || p.killed.Load() }}))
+}
+
+// Stop cancels the program's context, and lets time pass until it has returned.
+func (p *Program) Stop() {
+	p.cluster.t.Helper()
+	p.stopped = true
+	p.cluster.call(func() error {
+		p.cancel()
+		p.await()
+		return nil
+	})
+}
+
+// Kill ends the program as SIGKILL would: no further request of it arrives, so it cannot clean up or give up a lease. No time passes.
+func (p *Program) Kill() {
+	p.cluster.t.Helper()
+	p.stopped = true
+	p.cluster.call(func() error {
+		p.killed.Store(true)
+		p.cancel()
+		return nil
+	})
+}
+
+// await waits inside until a cancelled program has returned.
+func (p *Program) await() {
+	timer := time.NewTimer(stopWithin)
+	defer timer.Stop()
+	select {
+	case <-p.ended:
+	case <-p.cluster.world.live.Done():
+	case <-timer.C:
+		p.cluster.world.fail("%s has not returned %v after its context was cancelled", p.name, stopWithin)
+	}
+}
