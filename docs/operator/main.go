@@ -5,6 +5,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"log"
@@ -22,12 +23,14 @@ import (
 // Operator has the settings of the operator.
 type Operator struct {
 	LeaderElect bool
+	Renew       time.Duration // how often the leader renews its lease; 0: every two seconds
 	Resync      time.Duration // how often it checks a healthy MysqlCluster without a reason; 0: never
 	Bug         bool          // see watch
 }
 
 // Run runs the operator until ctx is cancelled or it loses its lease.
 func (o Operator) Run(ctx context.Context, cfg *rest.Config) error {
+	renew := cmp.Or(o.Renew, 2*time.Second)
 	manager, err := ctrl.NewManager(cfg, ctrl.Options{
 		Scheme: scheme,
 		Logger: klog.FromContext(ctx),
@@ -35,6 +38,9 @@ func (o Operator) Run(ctx context.Context, cfg *rest.Config) error {
 		LeaderElection:          o.LeaderElect,
 		LeaderElectionID:        "mysql-operator",
 		LeaderElectionNamespace: "default",
+		RetryPeriod:             &renew,
+		RenewDeadline:           new(5 * renew),
+		LeaseDuration:           new(15 * renew / 2),
 
 		Metrics:    metrics.Options{BindAddress: "0"},                // virtual time cannot pass while a goroutine waits on a socket
 		Controller: config.Controller{SkipNameValidation: new(true)}, // tests start the same controller many times in one process

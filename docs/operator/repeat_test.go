@@ -41,11 +41,11 @@ func TestRunsRepeatAndReplay(t *testing.T) {
 
 // BenchmarkHour measures a whole test in which the operator lives for an hour.
 func BenchmarkHour(b *testing.B) {
-	for _, elect := range []bool{false, true} {
-		b.Run(fmt.Sprint("leaderElect=", elect), func(b *testing.B) {
+	for _, renew := range []time.Duration{0, 30 * time.Second, 2 * time.Second} { // 0: without leader election
+		b.Run(fmt.Sprint("renew=", renew), func(b *testing.B) {
 			for b.Loop() {
 				c := simtest.Start(b, "manifests")
-				c.Go("operator", Operator{LeaderElect: elect, Resync: 30 * time.Second}.Run)
+				c.Go("operator", Operator{LeaderElect: renew > 0, Renew: renew, Resync: 30 * time.Second}.Run)
 				c.Run(time.Hour)
 				c.Eventually(0, reports(b, c, 3))
 				c.End()

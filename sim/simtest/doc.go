@@ -19,5 +19,6 @@
 //
 // A process runs one cluster at a time, on one processor. Parallel tests take turns. While a cluster runs, its seed also decides the results
 // of math/rand, k8s.io/apimachinery/pkg/util/rand and github.com/google/uuid, and a panic that Kubernetes' libraries catch fails the test
-// instead of ending the process.
+// instead of ending the process. So does klog.Fatal. Importing the package sets klog's global logger: lines from inside join the log that a
+// failed test prints.
 package simtest

@@ -81,10 +81,7 @@ func (p *Program) once(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var exited atomic.Bool
-	defer func() {
-		time.Sleep(time.Millisecond) // the last Event of a manager is on its way, and client-go would log its loss
-		exited.Store(true)
-	}()
+	defer exited.Store(true)
 	return p.run(ctx, config("", p.name, connection{p.cluster.world, func() bool { return exited.Load() || p.killed.Load() }}))
 }
 

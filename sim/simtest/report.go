@@ -126,12 +126,15 @@ func save(rec *sim.Recording, test string) (file string, err error) {
 
 // logger returns the logger of a program. It leaves out the values that every line of a controller has, since they fill a screen.
 func (w *world) logger(name string) logr.Logger {
-	return funcr.New(func(_, text string) {
-		line := fmt.Sprintf("%10s  %s: %s", seconds(w.live.Now()), name, strings.TrimPrefix(text, `"msg"=`))
-		w.mu.Lock()
-		defer w.mu.Unlock()
-		if !w.ending {
-			w.log = append(w.log[max(0, len(w.log)+1-mostLogLines):], line)
-		}
-	}, funcr.Options{LogInfoLevel: new(""), RenderValuesHook: func([]any) []any { return nil }})
+	return funcr.New(func(_, text string) { w.note(name, text) }, funcr.Options{LogInfoLevel: new(""), RenderValuesHook: func([]any) []any { return nil }})
+}
+
+// note adds a line to the log. It is called inside.
+func (w *world) note(name, text string) {
+	line := fmt.Sprintf("%10s  %s: %.300s", seconds(w.live.Now()), name, strings.TrimPrefix(text, `"msg"=`))
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if !w.ending {
+		w.log = append(w.log[max(0, len(w.log)+1-mostLogLines):], line)
+	}
 }

@@ -162,10 +162,11 @@ func TestFailures(t *testing.T) {
 		}
 	}
 	for want, test := range map[string]func(testing.TB){
-		"at 1.001 s: op panicked: boom":  program(func() error { panic("boom") }),
-		"at 1.001 s: op failed: refused": program(func() error { return errors.New("refused") }),
+		"at 1.000 s: op panicked: boom":  program(func() error { panic("boom") }),
+		"at 1.000 s: op failed: refused": program(func() error { return errors.New("refused") }),
 		"a program panicked: caught":     program(func() error { defer utilruntime.HandleCrash(); panic("caught") }),
 		"op has not returned 1m0s after": program(func() error { select {} }),
+		"a program called klog.Fatal":    program(func() error { klog.Exit("lost"); return nil }),
 		"nowhere.yaml":                   func(t testing.TB) { Start(t, "nowhere.yaml") },
 		"manifest-2.yaml:7:3":            func(t testing.TB) { Start(t, web, strings.Replace(web, "selector", "selecter", 1)) },
 		"Options.Scenario:1:1":           func(t testing.TB) { Options{Scenario: "clustr: {}"}.Start(t) },
@@ -255,4 +256,12 @@ func TestReadsDirectories(t *testing.T) {
 	require.Contains(t, c.Do("get mysqlclusters"), "shop")
 	c.Eventually(time.Minute, c.That(allReady))
 	require.Contains(t, c.Do("get pods"), "web-1")
+}
+
+func TestLargeDefinitionsAreServedWithoutAnObject(t *testing.T) {
+	definition, err := os.ReadFile("../../docs/operator/manifests/crd.yaml")
+	require.NoError(t, err)
+	c := Start(t, strings.Replace(string(definition), "The desired", strings.Repeat("long ", 10_000), 1))
+	_, err = send(t.Context(), c.Config(), http.MethodGet, "/apis/db.example.com/v1/mysqlclusters", "")
+	require.NoError(t, err)
 }
