@@ -7,6 +7,8 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/klog/v2"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"statefulsim/sim/simtest"
@@ -126,4 +128,9 @@ func TestSurvivesAnOutageOfTheAPIServer(t *testing.T) {
 	c.Run(61 * time.Second)
 	c.Do(`patch mysqlcluster shop --type=merge -p '{"spec":{"size":2}}'`)
 	c.Eventually(3*time.Minute, reports(t, c, 2))
+}
+
+func TestMain(m *testing.M) {
+	ctrl.SetLogger(klog.Background()) // controller-runtime complains without a logger
+	m.Run()
 }

@@ -48,7 +48,7 @@ func (r *Reader) expanded(n *source.Node) *source.Node {
 	switch {
 	case text == "" || r.checks():
 		return n
-	case r.definitionBytes+len(text) > mostUnused && !r.commanded && !r.Served:
+	case r.definitionBytes+len(text) > mostUnused && !r.commanded && !r.Session: // the clients of a served cluster may use any kind
 		r.unread = append(r.unread, n)
 		return nil
 	}

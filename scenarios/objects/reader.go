@@ -30,7 +30,6 @@ type Reader struct {
 	ScenarioFile string       // paths are relative to it
 	FS           fs.FS        // the scenario's directory; nil if it cannot be read
 	Files        *source.Node // the scenario's key files: contents of files that commands name; may be nil
-	Served       bool         // clients may use any kind, so all definitions are read
 	Several      bool         // the scenario has the key clusters
 
 	Objects    []lang.Manifest

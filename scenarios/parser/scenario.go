@@ -24,7 +24,6 @@ func (r *reader) read(root *source.Node) {
 	s.Name = words.Printable(s.Name)
 	r.readAbout(root)
 	s.Served = r.Bool(root.Get("served"))
-	r.Served = s.Served
 	r.Session = s.Served
 	r.readFor(root)
 	r.readBegins(root.Get("begins"))
