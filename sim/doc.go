@@ -5,6 +5,7 @@
 // Imports run only downward; TestImports holds the table.
 //
 //	cmd/sim                                  flags in, exit code out
+//	sim/serve, sim/simtest                   a running world for real programs: over HTTP, and for Go tests inside the bubble
 //	sim/against                              what a change to manifests does: `sim check --against`
 //	tui, sim/report, sim/battery, …          user interfaces: terminal, reports, the drills of `sim check`
 //	sim/session, sim/command                 change a run from any interface: commands, menus, undo, saving
@@ -21,13 +22,14 @@
 //	sim/invariants                           the invariants
 //	sim/core, sim/trace, sim/engine          virtual time, chance, causes; events; the loop
 //	controller/…, network, volume, raftnode  the rules of Kubernetes, of links and of disks, and real raft peers
+//	controller/api                           the requests of real clients, as plain functions over the store
 //	controller/store                         the API server in memory
 //	scenarios/graph, scenarios/operated      the objects that custom resources stand for: by kro's definitions, and by real operators
 //	scenarios/…                              the scenario language, manifests, kubectl's command lines
 //
 // Controllers, volumes and the network are plain functions of their arguments, including the present time. They start no goroutines and are
-// independent of each other. Only package raftnode has goroutines, because it runs hashicorp/raft unchanged. Code that shows, checks or
-// compares runs reads Recordings, never a running world.
+// independent of each other. In a run only package raftnode has goroutines, because it runs hashicorp/raft unchanged. Code that shows, checks
+// or compares runs reads Recordings, never a running world.
 //
 // # A step of the loop
 //
@@ -76,6 +78,11 @@
 //
 // Nothing in a run knows of monitoring. sim/alerts derives the series from the recording afterwards, so rules change no trace. Since a rule
 // can wait longer than a run lasts, it may let the run go on (Options.Sequel). Viewers read only the result, Recording.Alerts.
+//
+// # Served worlds
+//
+// Live holds a running world for real clients. It paces the loop's sleep, and adds each write or fault to the scenario as a step at an unused
+// instant. So the session is a scenario, and a replay needs none of the clients. Reads use immutable views, and never wait for the loop.
 //
 // # Causes
 //
