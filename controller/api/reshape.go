@@ -5,6 +5,7 @@ import (
 	"time"
 
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/validation"
@@ -119,6 +120,9 @@ func (f Format) cells(objects []store.Object, list bool, now time.Time) *metav1.
 	for i, obj := range objects {
 		if v1, is := obj.(*autoscalingv1.HorizontalPodAutoscaler); is { // the answer to a write
 			obj = autoscalerAsV2(v1, nil)
+		}
+		if definition, is := obj.(*apiextensionsv1.CustomResourceDefinition); is { // likewise
+			obj, _ = asUnstructured(definition) // it has its kind, and came from JSON
 		}
 		if presented[i] = obj; !r.Kind.Registered() && r.Kind != kinds.Definitions {
 			presented[i] = r.Present(obj)

@@ -23,7 +23,9 @@ func (w *writing) apply() (Answer, error) {
 	}
 	var obj store.Object
 	if err == nil {
-		obj, err = w.applied(live)
+		if obj, err = w.applied(live); err != nil {
+			w.warnings = w.Warnings() // duplicate keys are reported only after a merge
+		}
 	}
 	if err == nil {
 		err = w.checkIdentity(obj)
@@ -49,7 +51,6 @@ func (w *writing) applied(live store.Object) (_ store.Object, err error) {
 	}
 	merged, managers, err := w.fields().Apply(live, config, w.options.Force != nil && *w.options.Force)
 	if err != nil {
-		w.warnings = w.Warnings() // duplicate keys are reported only after a merge
 		return nil, err
 	}
 	text, err := json.Marshal(merged.Object)

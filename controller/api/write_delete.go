@@ -106,6 +106,7 @@ func (w *writing) deletion(key store.Key, asked *metav1.DeleteOptions) (store.De
 		return options, apierrors.NewNotFound(w.GroupResource(), key.Name)
 	}
 	switch orphan := orphans(asked); {
+	case w.is("Event"): // the garbage collector ignores them, so it would never remove its finalizer
 	case asked.PropagationPolicy != nil:
 		options.Propagation = string(*asked.PropagationPolicy)
 	case orphan != nil && !*orphan:

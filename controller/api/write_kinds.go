@@ -137,7 +137,9 @@ func (w *writing) validateRare(obj store.Object) (errs field.ErrorList) {
 			errs = append(errs, field.Invalid(field.NewPath("spec", "leaseDurationSeconds"), *seconds, "must be greater than 0"))
 		}
 	case *appsv1.ControllerRevision:
-		return apivalidation.ValidateNonnegativeField(o.Revision, field.NewPath("revision"))
+		if errs = apivalidation.ValidateNonnegativeField(o.Revision, field.NewPath("revision")); o.Data.Raw == nil && o.Data.Object == nil {
+			errs = append(errs, field.Required(field.NewPath("data"), "data is mandatory"))
+		}
 	case *corev1.Pod:
 		if len(o.Spec.EphemeralContainers) > 0 && w.req.Method == http.MethodPost {
 			errs = append(errs, field.Forbidden(field.NewPath("spec", "ephemeralContainers"), "cannot be set on create"))

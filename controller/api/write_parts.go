@@ -13,6 +13,7 @@ import (
 	apivalidation "k8s.io/apimachinery/pkg/api/validation"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	metavalidation "k8s.io/apimachinery/pkg/apis/meta/v1/validation"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"statefulsim/controller/api/managed"
@@ -64,6 +65,9 @@ func (w *writing) evict(obj store.Object) (Answer, error) {
 		return Answer{}, apierrors.NewBadRequest("name in URL does not match name in Eviction object")
 	}
 	asked := cmp.Or(obj.(*policyv1.Eviction).DeleteOptions, &metav1.DeleteOptions{})
+	if err := invalidOptions("DeleteOptions", metavalidation.ValidateDeleteOptions(asked)); err != nil {
+		return Answer{}, err
+	}
 	if !w.dryRun() {
 		w.options.DryRun = asked.DryRun
 	}

@@ -75,6 +75,11 @@ func (w *writing) issueToken(request *authenticationv1.TokenRequest) error {
 	if err != nil {
 		return err
 	}
+	if name := request.Name; name != "" && name != w.Name {
+		gvk, _ := w.takes()
+		return apierrors.NewInvalid(gvk.GroupKind(), w.Name,
+			field.ErrorList{field.Invalid(field.NewPath("metadata", "name"), name, "must match the service account name if specified")})
+	}
 	spec := &request.Spec
 	spec.ExpirationSeconds = cmp.Or(spec.ExpirationSeconds, new(int64(3600)))
 	if seconds := *spec.ExpirationSeconds; seconds < 600 || seconds > 1<<32 {
