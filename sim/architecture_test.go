@@ -149,7 +149,7 @@ var exceptions = map[string][]string{
 }
 
 // waits lists the packages that may start goroutines or wait on time.
-var waits = map[string]bool{"raftnode": true, "sim/engine": true, "sim/explore": true, "sim/serve": true, "cmd/sim": true}
+var waits = map[string]bool{"raftnode": true, "sim/engine": true, "sim/explore": true, "sim/serve": true, "sim/serve/launch": true, "sim/simtest": true, "cmd/sim": true}
 
 func TestImports(t *testing.T) {
 	eachFile(t, func(pkg, file string, parsed *ast.File) {
@@ -157,7 +157,7 @@ func TestImports(t *testing.T) {
 			name, err := strconv.Unquote(spec.Path.Value)
 			require.NoError(t, err)
 			if name == "testing" {
-				require.Equal(t, "sim/engine", pkg, "%s imports testing outside tests", file)
+				require.Contains(t, []string{"sim/engine", "sim/simtest"}, pkg, "%s imports testing outside tests", file)
 			}
 			if own, ok := strings.CutPrefix(name, module); ok {
 				assert.True(t, allowed(pkg, own), "%s imports %s", file, own)
