@@ -77,6 +77,6 @@ func (c *watched) endedBeside(p *cluster.Process, seq int) {
 // closeDoubles sets the end of doubles that last until the end of the run.
 func (c *watched) closeDoubles(rec *Recording) {
 	for _, t := range c.doubles {
-		rec.Doubles[t.record].Until = c.Now()
+		rec.Doubles[t.record].Until = rec.Virtual
 	}
 }

@@ -96,7 +96,7 @@ func (s *session) recorded() (*scenarios.Scenario, []StepResult) {
 	return scenario, results
 }
 
-// snapshot returns a copy of the recording that shares nothing which the world changes later.
+// snapshot returns a copy of the recording that shares nothing which the world changes later. The caller has the lock.
 func (s *session) snapshot() *Recording {
 	r := *s.w.rec
 	r.Events, r.Frames, r.Expectations, r.Notes = slices.Clone(r.Events), slices.Clone(r.Frames), slices.Clone(r.Expectations), slices.Clone(r.Notes)
@@ -106,7 +106,7 @@ func (s *session) snapshot() *Recording {
 	for i := range r.Failovers {
 		r.Failovers[i].Phases = slices.Clone(r.Failovers[i].Phases)
 	}
-	r.Virtual = s.w.Now()
+	r.Virtual = max(s.w.Now()+1, s.present()) // a story leaves out what begins at its very end
 	s.w.describeEnd(&r)
 	r.Scenario, r.Steps = s.recorded()
 	return &r

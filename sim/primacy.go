@@ -39,6 +39,6 @@ func (c *watched) endPrimacy(p primacy) {
 // closePrimacies sets the end of periods that last until the end of the run.
 func (c *watched) closePrimacies(rec *Recording) {
 	for _, at := range c.primacies {
-		rec.Primaries[at].Until = c.Now()
+		rec.Primaries[at].Until = rec.Virtual
 	}
 }

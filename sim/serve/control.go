@@ -107,18 +107,9 @@ func (s *Server) stop() error {
 	return nil
 }
 
-// snapshot returns the recording so far. It ends after its last event, since a story leaves out what begins at its very end.
-func (s *Server) snapshot() (*sim.Recording, error) {
-	rec, err := s.live.Snapshot()
-	if err == nil {
-		rec.Virtual++
-	}
-	return rec, err
-}
-
 // Status returns the state of the world.
 func (s *Server) Status() (Status, error) {
-	rec, err := s.snapshot()
+	rec, err := s.live.Snapshot()
 	if err != nil {
 		return Status{}, err
 	}

@@ -25,7 +25,7 @@ func (s *Server) Do(ctx context.Context, line Line) (Reply, error) {
 	if is {
 		return Reply{Seconds: s.live.Now().Seconds(), Lines: lines}, err
 	}
-	rec, err := s.snapshot()
+	rec, err := s.live.Snapshot()
 	if err != nil {
 		return Reply{}, err
 	}

@@ -24,7 +24,7 @@ const (
 func (s *Server) Moments(ctx context.Context, follow bool, f func([]Moment) bool) error {
 	told := teller{}
 	for news := true; ; {
-		rec, err := s.snapshot()
+		rec, err := s.live.Snapshot()
 		if errors.Is(err, sim.ErrEnded) && follow {
 			return nil
 		}
