@@ -41,6 +41,9 @@
 - name: alerts
   title: {en: "Would anybody have been told?", zh: 会有人收到通知吗}
   lessons: [which-alert-comes-first]
+- name: kubectl
+  title: {en: With a real kubectl, zh: 用真正的 kubectl}
+  lessons: [on-call-with-kubectl]
 - name: own
   title: {en: Your own manifest, zh: 你自己的清单}
   lessons: [find-the-weak-spots, rehearse-the-disaster, your-turn]

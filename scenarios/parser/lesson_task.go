@@ -226,6 +226,10 @@ func Attempt(l *lang.Scenario, name string, data []byte, fsys fs.FS) (*lang.Scen
 		}
 		whole = source.Put(whole, source.Key{Name: key, Place: value.Place}, value)
 	}
+	warnings := ignored(root, given, l.Lesson.Task.Change)
+	if isSession(given, l.Lesson.Task.Change) {
+		whole, warnings = asSession(whole, given), ignoredInSession(root, given)
+	}
 	runs := variants.NewSeries(variants.Choice{}, found.add).Runs(whole)
 	if len(runs) == 0 {
 		return nil, found.sorted(name)
@@ -235,7 +239,7 @@ func Attempt(l *lang.Scenario, name string, data []byte, fsys fs.FS) (*lang.Scen
 		return nil, found.sorted(name)
 	}
 	s.Survives = l.Lesson.Task.Drills
-	s.Warnings = append(ignored(root, given, l.Lesson.Task.Change), s.Warnings...)
+	s.Warnings = append(warnings, s.Warnings...)
 	return s, nil
 }
 
@@ -291,7 +295,7 @@ func withFaults(lesson, learner *source.Node) *source.Node {
 	return merged
 }
 
-// typedByAdmin reports whether a step is something that an admin types, and no fault: kubectl, or an action on sets that follow each other.
+// typedByAdmin reports whether a step is something that an admin types, and no fault: kubectl, its request, or an action on sets that follow each other.
 func typedByAdmin(step *source.Node) bool {
-	return step.Get("kubectl") != nil || slices.ContainsFunc(lang.SideKeys(), func(key string) bool { return step.Get(key) != nil })
+	return step.Get("kubectl") != nil || step.Get("request") != nil || slices.ContainsFunc(lang.SideKeys(), func(key string) bool { return step.Get(key) != nil })
 }

@@ -34,6 +34,9 @@ type Failure struct {
 // that. It stops at the first failure.
 // progress is called before each run, and may be nil.
 func Check(ctx context.Context, task *lang.Task, solution *scenarios.Scenario, seeds int, progress func(run, of int)) (*Verdict, error) {
+	if solution.Served {
+		seeds = 1 // a session answers what happened with the first seed, and its requests may name the UIDs and versions of that run
+	}
 	v, searches := &Verdict{}, 0
 	if len(task.Search) > 0 {
 		searches = seeds

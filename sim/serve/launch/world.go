@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lessons"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/parser"
 	"statefulsim/scenarios/source"
@@ -38,6 +39,9 @@ func (s Source) Load() (*scenarios.Scenario, error) {
 	if len(s.Names) == 0 {
 		return scenarios.Single(parser.ParseRuns("cluster", []byte(usualCluster), nil, choice))
 	}
+	if _, err := os.Stat(s.Names[0]); err != nil && len(s.Names) == 1 && slices.Contains(lessons.Names(), s.Names[0]) {
+		return task(s.Names[0], choice)
+	}
 	if len(s.Names) == 1 && isScenario(s.Names[0]) {
 		return scenarios.Single(scenarios.Load(s.Names[0], choice))
 	}
@@ -49,6 +53,15 @@ func (s Source) Load() (*scenarios.Scenario, error) {
 		return scenarios.Single(parser.ParseRuns(first.Name, first.Data, &scenarios.Given{}, choice))
 	}
 	return s.around(given, choice)
+}
+
+// task returns the world of a lesson, with the expectations of its task.
+func task(name string, choice scenarios.Choice) (*scenarios.Scenario, error) {
+	lesson, err := lessons.Load(name)
+	if err != nil {
+		return nil, err
+	}
+	return scenarios.Single(parser.ParseRuns(name, []byte(lesson.Lesson.Task.Starter), nil, choice))
 }
 
 // around returns the usual cluster with manifests in it.
