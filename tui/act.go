@@ -53,11 +53,17 @@ func (m *model) give(line string) (tea.Cmd, error) {
 		return nil, err
 	}
 	m.showCluster(cluster)
+	if m.live != nil && aboutSession(line) {
+		return m.tellWorld(line), nil
+	}
 	if r, is, err := command.ParseRequest(line, m.view.selected, m.view.scene, m.scenario()); is {
 		if err != nil {
 			return nil, err
 		}
 		return m.answer(&r), nil
+	}
+	if m.live != nil {
+		return m.actNow(line)
 	}
 	return m.act(line, m.view.scene, m.story.Here())
 }

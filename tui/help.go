@@ -46,10 +46,13 @@ func (m *model) scrollHelp(by int) {
 func (m *model) helpColumns() [][]row {
 	columns := make([][]row, max(min((m.layout.area.w-2)/columnWidth, 3), 1))
 	var blocks [][]row
-	for _, g := range bindings {
+	for _, g := range m.keys() {
 		blocks = append(blocks, m.helpOn(g))
 	}
 	blocks = append(blocks, m.helpOnQuestions())
+	if m.live != nil {
+		blocks = append(blocks, m.helpOnSession())
+	}
 	blocks = append(blocks, m.legend())
 	for _, block := range blocks {
 		shortest := 0
@@ -87,6 +90,9 @@ func (m *model) helpOn(g group) []row {
 func (m *model) helpOnQuestions() []row {
 	rows := []row{{say(m.theme.styles.title, "Questions: type : and one of these")}}
 	for _, r := range command.Requests {
+		if r.Word == "for" && m.live != nil {
+			continue
+		}
 		line := row{say(styleOf(m.theme.key), r.Word)}.pad(8)
 		rows = append(rows, append(line, say(m.theme.styles.plain, " "+r.Doc)))
 	}

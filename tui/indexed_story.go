@@ -21,6 +21,8 @@ type indexedStory struct {
 	world    *story.World
 	clusters []*indexedStory // the stories of all clusters of the run, among them this one
 
+	running bool // its world has not ended
+
 	longest struct{ width, lines int } // of its captions, at the width last asked for
 }
 

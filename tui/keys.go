@@ -28,7 +28,21 @@ type group struct {
 // bindings is the table of keys. It is filled in at program start, because the actions refer to it.
 var bindings []group
 
-func init() { bindings = []group{inStory, inTime, inWorld, acting, teaching, outside} }
+// whileLive is the table for a running world.
+var whileLive []group
+
+func init() {
+	bindings = []group{inStory, inTime, inWorld, acting, teaching, outside}
+	whileLive = liveBindings()
+}
+
+// keys returns the table that is in force.
+func (m *model) keys() []group {
+	if m.live != nil {
+		return whileLive
+	}
+	return bindings
+}
 
 var inStory = group{"Follow the story", []binding{
 	{keys: []string{"space"}, shown: "space", brief: "space play", rank: 1, what: "play or pause", do: (*model).togglePlay},
@@ -102,8 +116,10 @@ var outside = group{"The program", []binding{
 }}
 
 // bindingOf returns the binding of a key, or nil.
-func bindingOf(key string) *binding {
-	for _, g := range bindings {
+func bindingOf(key string) *binding { return bindingIn(bindings, key) }
+
+func bindingIn(table []group, key string) *binding {
+	for _, g := range table {
 		for i := range g.bindings {
 			if slices.Contains(g.bindings[i].keys, key) {
 				return &g.bindings[i]

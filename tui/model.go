@@ -25,6 +25,7 @@ type model struct {
 	layout        layout
 	scrubber      scrubber
 
+	live     *live            // nil unless the model is attached to a running world
 	chooser  *chooser         // while a scenario is being chosen
 	session  *session.Session // nil before a scenario is chosen
 	story    *indexedStory    // nil before the first run has ended
@@ -75,6 +76,9 @@ func newModel(ctx context.Context, o Options) *model {
 
 // Init opens the requested run, or the list to choose one from.
 func (m *model) Init() tea.Cmd {
+	if m.live != nil {
+		return tea.Batch(tea.RequestBackgroundColor, m.poll())
+	}
 	switch len(m.o.Runs) {
 	case 0:
 		return tea.Batch(tea.RequestBackgroundColor, m.browse())

@@ -28,6 +28,9 @@ func (m *model) toMoment(back bool) {
 		m.goTo(next.At)
 	case back:
 		m.say(hint, "this is where the story begins")
+	case m.live != nil:
+		m.goTo(m.story.end())
+		m.say(hint, thePresent)
 	default:
 		m.goTo(m.story.end())
 		m.say(hint, atTheEnd)
@@ -60,7 +63,7 @@ func (m *model) captionLength() int {
 	switch {
 	case m.session == nil || m.chooser != nil || m.beside.on:
 		return 0
-	case m.story == nil:
+	case m.story == nil || m.live != nil:
 		return least
 	}
 	known := &m.story.longest
@@ -78,7 +81,11 @@ func (m *model) captionLength() int {
 func (m *model) captionLines() []string {
 	r := m.layout.caption
 	var rows []row
-	if m.story != nil && r.h > 0 {
+	switch {
+	case m.story == nil || r.h == 0:
+	case m.atPresent():
+		rows = m.latest(r.w-2, r.h)
+	default:
 		rows = m.theme.caption(m.story, m.view.at, r.w-2, r.h)
 	}
 	lines := make([]string, r.h)
@@ -118,6 +125,9 @@ func (t *theme) caption(s *indexedStory, at time.Duration, width, height int) []
 func coming(s *indexedStory, at time.Duration) string {
 	if next, ok := s.told.Next(at, false); ok {
 		return "next, in " + words.Span(next.At-at) + ": " + next.Text
+	}
+	if s.running {
+		return "nothing more in the " + words.Span(s.end()-at) + " after this"
 	}
 	return "next, in " + words.Span(s.end()-at) + ": The run ends."
 }

@@ -129,12 +129,17 @@ func (m *model) changeSpeed(by int) {
 	if p.speed == 0 {
 		p.speed = m.pace()
 	}
-	i, exact := slices.BinarySearch(speeds, p.speed)
+	p.speed = nextSpeed(p.speed, by)
+	m.say(hint, "speed "+p.String()+"; press a for automatic speed")
+}
+
+// nextSpeed returns the one of speeds that is next above or below a speed.
+func nextSpeed(speed float64, by int) float64 {
+	i, exact := slices.BinarySearch(speeds, speed)
 	if exact || by < 0 {
 		i += by
 	}
-	p.speed = speeds[min(max(i, 0), len(speeds)-1)]
-	m.say(hint, "speed "+p.String()+"; press a for automatic speed")
+	return speeds[min(max(i, 0), len(speeds)-1)]
 }
 
 func (m *model) autoSpeed() {

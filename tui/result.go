@@ -14,11 +14,16 @@ func (m *model) showResult() {
 		rows = append(rows, t.told(o, width)...)
 		rows = append(append(rows, nil), m.checks(width)...)
 		rows = append(rows, nil)
-		for i := range m.story.told.Moments {
-			rows = append(rows, t.moment(m.story, &m.story.told.Moments[i], width)...)
-		}
+		rows = append(rows, m.allMoments(width)...)
 		return append(rows, t.later(m.story.told, width)...)
 	}})
+}
+
+func (m *model) allMoments(width int) (rows []row) {
+	for i := range m.story.told.Moments {
+		rows = append(rows, m.theme.moment(m.story, &m.story.told.Moments[i], width)...)
+	}
+	return rows
 }
 
 // told shows whether anybody would have been told, if the run was judged by alerting rules.
@@ -45,6 +50,16 @@ func (t *theme) later(n *narration.Narration, width int) []row {
 func (m *model) checks(width int) []row {
 	styles, o := &m.theme.styles, &m.story.told.Outcome
 	rows := wrap(say(styles.strong, o.Word+"  "), styles.faint, o.Aside, width)
+	rows = append(rows, m.failures(width)...)
+	if o.Word == narration.Fail && len(m.session.Commands()) > 0 {
+		rows = append(rows, wrap(piece{}, styles.faint, "The scenario's expectations were written for a run without your commands.", width)...)
+	}
+	return rows
+}
+
+// failures names each expectation and invariant that failed.
+func (m *model) failures(width int) (rows []row) {
+	styles := &m.theme.styles
 	failed := func(what, name, message string) {
 		rows = append(rows, wrap(say(styles.bad, "✗ "), styles.bad, what+": "+name, width)...)
 		for line := range strings.Lines(message) {
@@ -58,9 +73,6 @@ func (m *model) checks(width int) []row {
 	}
 	for _, v := range m.story.Rec.Violations {
 		failed("invariant violated", v.Invariant, v.Message)
-	}
-	if o.Word == narration.Fail && len(m.session.Commands()) > 0 {
-		rows = append(rows, wrap(piece{}, styles.faint, "The scenario's expectations were written for a run without your commands.", width)...)
 	}
 	return rows
 }

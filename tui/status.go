@@ -54,6 +54,8 @@ func (m *model) verdict(width int) row {
 		return row{say(styles.warn, "  running…")}
 	case m.story == nil:
 		return nil
+	case m.live != nil:
+		return m.liveVerdict()
 	}
 	o, r := &m.story.told.Outcome, row{gap(2)}
 	failed := o.Word == narration.Fail && len(m.session.Commands()) == 0 // the expectations were not written for the user's commands
@@ -125,12 +127,16 @@ func (m *model) scrubberLines() []string {
 		return slices.Repeat([]string{spaces(m.width)}, height)
 	}
 	state := say(styles.faint, " ⏸ ")
-	if m.player.on {
+	pace := m.player.String()
+	if m.live != nil {
+		pace = m.live.pace()
+	}
+	if m.player.on || m.atPresent() && m.live.speed > 0 {
 		state = say(styles.good, " ▶ ")
 	}
 	left := []row{{state, say(styles.strong, m.view.clock(m.view.at))}}
 	if height > 1 {
-		left = []row{nil, left[0], {gap(3), say(styles.faint, m.player.String())}}
+		left = []row{nil, left[0], {gap(3), say(styles.faint, pace)}}
 	}
 	lines := m.scrubber.lines(m.view.at, height)
 	for y := range lines {
@@ -228,7 +234,7 @@ func (m *model) keysNow() (keys []binding) {
 	case m.chooser != nil:
 		return m.chooserKeys()
 	}
-	for _, g := range bindings {
+	for _, g := range m.keys() {
 		for _, b := range g.bindings {
 			if b.brief != "" && (m.story != nil || b.always) {
 				keys = append(keys, b)

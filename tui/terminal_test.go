@@ -107,6 +107,8 @@ func (s *fakeTerminal) send(msg tea.Msg) {
 	case tea.QuitMsg:
 		s.gone = true
 		return
+	case pollMsg: // tests poll when they want to
+		return
 	case tickMsg:
 		s.ticks = append(s.ticks, msg)
 		return

@@ -47,6 +47,12 @@ func (m *model) take(msg tea.Msg) tea.Cmd {
 		}
 	case provedMsg:
 		m.proved(msg)
+	case pollMsg:
+		return m.poll()
+	case fetchedMsg:
+		return m.fetched(msg)
+	case repliedMsg:
+		m.replied(msg)
 	case wroteMsg:
 		m.wrote(msg)
 	}
@@ -70,6 +76,10 @@ func (m *model) press(key tea.KeyPressMsg) tea.Cmd {
 	case "ctrl+c":
 		return m.quit()
 	case "ctrl+z":
+		if m.live != nil {
+			m.say(wrong, "ctrl-z would freeze the server for its clients: space pauses the cluster")
+			return nil
+		}
 		return tea.Suspend // as in any program that runs in a shell
 	}
 	if key.String() != "q" && key.String() != "o" {
@@ -88,7 +98,7 @@ func (m *model) press(key tea.KeyPressMsg) tea.Cmd {
 	case m.chooser != nil:
 		return m.pressChooser(key)
 	default:
-		if b := bindingOf(key.String()); b != nil && (m.story != nil || b.always) {
+		if b := bindingIn(m.keys(), key.String()); b != nil && (m.story != nil || b.always) {
 			return b.do(m)
 		}
 	}

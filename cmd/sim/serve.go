@@ -18,6 +18,7 @@ import (
 	"statefulsim/sim/engine"
 	"statefulsim/sim/serve"
 	"statefulsim/sim/serve/launch"
+	"statefulsim/tui"
 )
 
 // serveFlags holds the flags of sim serve.
@@ -25,6 +26,7 @@ type serveFlags struct {
 	source              launch.Source
 	world               launch.Options
 	speed, listen, save string
+	tui                 bool
 	bugs                atomic.Int64 // panics in handlers
 }
 
@@ -35,7 +37,7 @@ func serveCommand() *cobra.Command {
 		Short: "Run a cluster that kubectl, Helm and operators can use",
 		Long: `Run a simulated cluster, and answer as its API server. Without arguments it is
 empty, and has two nodes in each of three zones. With manifests, these are
-applied to it. With a scenario, it is the cluster of that scenario.
+applied to it. With a scenario or a lesson, it is the cluster of that.
 
 sim serve writes a kubeconfig of its own and prints the line that selects it.
 It never touches yours. Cause faults and control time with sim do, or type the
@@ -49,9 +51,15 @@ The exit code is 1 if an invariant or an expectation did not hold.`,
 		Example: `  sim serve
   sim serve my-statefulset.yaml --past 10m
   sim serve primary-crash --speed paused
+  sim serve primary-crash --tui
   sim serve --speed 100x --kubeconfig sim.kubeconfig --save today.yaml`,
 		ValidArgsFunction: completeScenarios,
-		RunE:              func(cmd *cobra.Command, names []string) error { return f.run(cmd, names) },
+		RunE: func(cmd *cobra.Command, names []string) error {
+			if f.tui {
+				return f.runGuarded(cmd, names)
+			}
+			return f.run(cmd, names)
+		},
 	}
 	set := cmd.Flags()
 	set.Uint64Var(&f.world.Seed, "seed", 1, "the seed for random choices")
@@ -62,6 +70,7 @@ The exit code is 1 if an invariant or an expectation did not hold.`,
 	set.StringVar(&f.world.Kubeconfig, "kubeconfig", "", "write the kubeconfig to this new `file` (default a temporary one)")
 	set.StringVar(&f.save, "save", "", "save the session to this new `file` (default NAME-session.yaml)")
 	set.BoolVar(&f.world.Unsaved, "no-save", false, "neither save nor replay the session")
+	set.BoolVar(&f.tui, "tui", false, "show the cluster in this terminal, with the panes and menus of sim tui")
 	manifestFlags(set, &f.source.Recursive)
 	choiceFlags(set, &f.source.Choice)
 	return cmd
@@ -126,9 +135,11 @@ func (f *serveFlags) serve(cmd *cobra.Command, s *scenarios.Scenario, interrupts
 		return nil, err
 	}
 	defer socket.Close()
+	warning := ""
 	if socket.Public {
-		tell("warning: other computers can reach " + socket.Addr().String() + ". The server has no authentication and no encryption: " +
-			"whoever connects can read and change everything, including Secrets")
+		warning = "warning: other computers can reach " + socket.Addr().String() + ". The server has no authentication and no encryption: " +
+			"whoever connects can read and change everything, including Secrets"
+		tell(warning)
 	}
 	f.world.Bugs = func(err error) {
 		if f.bugs.Add(1) == 1 {
@@ -142,7 +153,11 @@ func (f *serveFlags) serve(cmd *cobra.Command, s *scenarios.Scenario, interrupts
 		return nil, err
 	}
 	cmd.PrintErrf("Serving %s at %s, speed %s. In another shell:\n", harmless(s.Name), socket.URL, f.speed)
-	fmt.Printf("export KUBECONFIG=%s\n", quoted([]string{server.Kubeconfig}))
+	connect := "export KUBECONFIG=" + quoted([]string{server.Kubeconfig})
+	fmt.Println(connect)
+	if f.tui {
+		return f.watch(ctx, server, tui.Attached{Connect: connect, Warning: warning})
+	}
 	cmd.PrintErrln(`Then try "kubectl get nodes" and "sim do status". Ctrl-C ends the session.`)
 	if term.IsTerminal(int(os.Stdin.Fd())) {
 		go typed(ctx, server.Client())

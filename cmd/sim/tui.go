@@ -35,7 +35,8 @@ at any instant to ask why, or to inject a fault of your own. You can save the
 result as a scenario that replays exactly.
 
 SCENARIO is a file or a name from sim list. Without it, you choose from the
-library. Press ? for the keys.
+library. Press ? for the keys. To watch a cluster that kubectl can use, run
+sim serve --tui.
 
 Without colours: NO_COLOR=1 sim tui SCENARIO`,
 		Example: `  sim tui
@@ -111,15 +112,8 @@ func (f *tuiFlags) show(cmd *cobra.Command, names []string) error {
 
 // terminalFor returns an error if there is no terminal to draw on, with alternatives.
 func terminalFor(names []string) error {
-	what := ""
-	switch {
-	case os.Getenv("TERM") == "dumb":
-		what = "tui cannot draw on this terminal: TERM is dumb"
-	case !term.IsTerminal(int(os.Stdin.Fd())):
-		what = "tui needs a keyboard: stdin is not a terminal"
-	case !term.IsTerminal(int(os.Stdout.Fd())):
-		what = "tui needs a screen: stdout is not a terminal"
-	default:
+	what := noTerminal()
+	if what == "" {
 		return nil
 	}
 	name := "SCENARIO"
@@ -128,6 +122,21 @@ func terminalFor(names []string) error {
 	}
 	return fmt.Errorf("%s\n\nUse instead:\n  sim run %s -v                  the story and the timeline as text\n  sim run %s --report FILE.html  a page for a browser", what, name, name)
 }
+
+// noTerminal says why there is no terminal to draw on, or returns "".
+func noTerminal() string {
+	switch {
+	case os.Getenv("TERM") == "dumb":
+		return "tui cannot draw on this terminal: TERM is dumb"
+	case !term.IsTerminal(int(os.Stdin.Fd())):
+		return "tui needs a keyboard: stdin is not a terminal"
+	case !term.IsTerminal(int(os.Stdout.Fd())):
+		return "tui needs a screen: stdout is not a terminal"
+	}
+	return ""
+}
+
+func noColour() bool { return os.Getenv("NO_COLOR") != "" || !understandsColours() }
 
 // runs returns the runs to choose from, or none if no scenario was named.
 func (f *tuiFlags) runs(cmd *cobra.Command, names []string) ([]*scenarios.Scenario, error) {
@@ -151,7 +160,7 @@ func (f *tuiFlags) options(runs []*scenarios.Scenario) tui.Options {
 		Run: func(ctx context.Context, s *scenarios.Scenario) (*sim.Recording, error) {
 			return alerts.Run(ctx, s, sim.Options{Seed: f.seed})
 		},
-		Write: save, NoColour: os.Getenv("NO_COLOR") != "" || !understandsColours(),
+		Write: save, NoColour: noColour(),
 	}
 }
 

@@ -61,6 +61,21 @@ func (s *Server) Client() serve.Client {
 	return serve.Client{URL: serve.InProcess, HTTP: &http.Client{Transport: serve.Transport(s.handler)}}
 }
 
+// Clock returns the virtual time and the speed.
+func (s *Server) Clock() (now time.Duration, speed float64) { return s.live.Now(), s.live.Speed() }
+
+// Snapshot returns the recording up to the present.
+func (s *Server) Snapshot() (*sim.Recording, error) { return s.live.Snapshot() }
+
+// Do carries out a line as sim do would, and returns the reply.
+func (s *Server) Do(ctx context.Context, line, cluster string) ([]string, error) {
+	reply, err := s.handler.Do(ctx, serve.Line{Text: line, Cluster: cluster})
+	return reply.Lines, err
+}
+
+// Stop ends the session, so that Wait returns.
+func (s *Server) Stop() { s.stop() }
+
 // lastAnswers is how long clients have to read their answers after the end.
 const lastAnswers = time.Second
 
