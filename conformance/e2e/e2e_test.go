@@ -65,5 +65,5 @@ func (p programs) run(t *testing.T, spec string, n need) {
 	if out, err := ginkgo.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s\nsim serve:\n%s", err, out, server.Output())
 	}
-	server.Stop(t)
+	server.Stop(t, n.mayBreak...)
 }

@@ -5,6 +5,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"testing"
 )
 
@@ -33,14 +34,21 @@ func (s *Server) Command(program string, args ...string) *exec.Cmd {
 	return cmd
 }
 
-var replayed = regexp.MustCompile(`The replay gave the same trace: ([0-9a-f]+)`)
+var (
+	replayed = regexp.MustCompile(`The replay gave the same trace: ([0-9a-f]+)`)
+	broken   = regexp.MustCompile(`BROKEN: invariant ([a-z-]+)`)
+)
 
-// Stop ends the session. The test fails unless the server then replays it to the same hash, which Stop returns.
-func (s *Server) Stop(t *testing.T) (hash string) {
+// Stop ends the session. The test fails unless the server then replays it to the same hash, which Stop returns. It also fails if an invariant
+// other than mayBreak did not hold.
+func (s *Server) Stop(t *testing.T, mayBreak ...string) (hash string) {
 	t.Helper()
 	err := s.Interrupt(t)
+	breaches := broken.FindAllStringSubmatch(s.Output(), -1)
+	excused := len(breaches) > 0 && s.cmd.ProcessState.ExitCode() == 1 &&
+		!slices.ContainsFunc(breaches, func(b []string) bool { return !slices.Contains(mayBreak, b[1]) })
 	found := replayed.FindStringSubmatch(s.Output())
-	if err != nil || found == nil {
+	if err != nil && !excused || found == nil {
 		t.Fatalf("sim serve did not end well (%v):\n%s", err, s.Output())
 	}
 	return found[1]
