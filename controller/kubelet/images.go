@@ -12,6 +12,16 @@ import (
 type images struct {
 	ready map[string]time.Time // when an image is, or will be, on the node
 	free  time.Time            // when the last requested pull ends
+
+	unsure map[string]bool // the pull that should bring the image may fail, so no other pod may rely on it yet
+}
+
+// doubt marks an image as unsure.
+func (i *images) doubt(image string) {
+	if i.unsure == nil {
+		i.unsure = map[string]bool{}
+	}
+	i.unsure[image] = true
 }
 
 // interrupt cancels all pulls.
@@ -40,6 +50,9 @@ func (w *worker) pull(now time.Time, c *container) {
 	case c.spec.ImagePullPolicy == corev1.PullNever:
 	case known && c.spec.ImagePullPolicy != corev1.PullAlways:
 		w.launch.until = ready
+		if ready.After(now) {
+			images.doubt(image)
+		}
 	case w.pullBackedOff(now, c):
 		w.launch = launch{}
 	default:
@@ -53,6 +66,9 @@ func (w *worker) pull(now time.Time, c *container) {
 		w.launch.until = images.free
 		if !known {
 			images.ready[image] = images.free
+			if w.kubelet.pullError(image) != nil {
+				images.doubt(image) // the pod may be gone before its pull fails
+			}
 		}
 	}
 }
@@ -79,6 +95,7 @@ func (w *worker) pulled(now time.Time, c *container) bool {
 			w.pullFailed(now, c, err)
 			return false
 		}
+		delete(w.kubelet.images.unsure, image)
 	}
 	message := "Container image " + strconv.Quote(image) + " already present on machine and can be accessed by the pod"
 	if !asked.IsZero() {
@@ -94,7 +111,7 @@ func (w *worker) pulled(now time.Time, c *container) bool {
 // pulling it, that may have failed.
 func (w *worker) here(c *container) bool {
 	_, ready := w.kubelet.images.ready[c.spec.Image]
-	return ready && w.launch.asked.IsZero() && c.spec.ImagePullPolicy != corev1.PullNever
+	return ready && !w.kubelet.images.unsure[c.spec.Image] && w.launch.asked.IsZero() && c.spec.ImagePullPolicy != corev1.PullNever
 }
 
 // pullFailed records why a container's image is missing: pkg/kubelet/images/image_manager.go:pullImage.

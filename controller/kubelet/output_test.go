@@ -75,3 +75,20 @@ func TestPullErrorOfAnImageThatIsThere(t *testing.T) {
 	require.Len(t, w.times("start app"), 3)
 	require.NotEmpty(t, w.times(`event Warning Failed: Failed to pull image "app:1": not found`))
 }
+
+// A pod does not get an image from another pod's pull that fails, even if that pod is gone by then.
+func TestPullErrorOfAnotherPod(t *testing.T) {
+	for _, gone := range []bool{false, true} {
+		w := newWorld(t)
+		w.kubelet.cfg.PullError = func(string) error { return errors.New("not found") }
+		w.create(pod("web-1"))
+		w.at(time.Second, func() {
+			w.create(pod("web-0"))
+			if gone {
+				w.delete("web-1", 0)
+			}
+		})
+		w.run(10 * time.Minute)
+		require.Empty(t, w.times("start app"), "gone: %t", gone)
+	}
+}
