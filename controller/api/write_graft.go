@@ -1,6 +1,7 @@
 package api
 
 import (
+	"maps"
 	"reflect"
 	"strings"
 
@@ -63,12 +64,44 @@ func graftFields(to, from reflect.Value, touched map[string]any) {
 			to.Set(from)
 			return
 		}
-		if below, partly := value.(map[string]any); partly && managed.HasFields(to.Field(i)) {
+		below, partly := value.(map[string]any)
+		texts, isMap := to.Field(i).Addr().Interface().(*map[string]string)
+		switch {
+		case partly && managed.HasFields(to.Field(i)):
 			graftFields(to.Field(i), from.Field(i), below)
-		} else {
+		case partly && isMap && plainKeys(below):
+			*texts = graftKeys(*texts, from.Field(i).Interface().(map[string]string), below)
+		default:
 			to.Field(i).Set(from.Field(i))
 		}
 	}
+}
+
+// graftKeys returns a copy of a map with the touched keys of another. Annotations often hold a whole manifest, which few patches touch.
+func graftKeys(to, from map[string]string, touched map[string]any) map[string]string {
+	grafted := map[string]string{}
+	maps.Copy(grafted, to)
+	for key := range touched {
+		if text, has := from[key]; has {
+			grafted[key] = text
+		} else {
+			delete(grafted, key)
+		}
+	}
+	if len(grafted) == 0 {
+		return nil
+	}
+	return grafted
+}
+
+// plainKeys reports whether no key is a directive of a strategic patch, or has an escape of a JSON pointer.
+func plainKeys(touched map[string]any) bool {
+	for key := range touched {
+		if strings.ContainsAny(key, "$~") {
+			return false
+		}
+	}
+	return true
 }
 
 // fieldInJSON returns the index of the field with a name in JSON, or -1.

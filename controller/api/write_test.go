@@ -3,6 +3,7 @@ package api_test
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"math/rand"
 	"os"
 	"strings"
@@ -367,9 +368,12 @@ func TestAPatchOfAPartEqualsThatOfTheWhole(t *testing.T) {
 		"spec: {replicas: null}", "spec: {updateStrategy: null}", "spec: {updateStrategy: {$retainKeys: [type], type: OnDelete}}",
 		"metadata: {labels: {a: b}}", "spec: {template: {metadata: {annotations: {a: b}}}}", "spec: {template: {spec: {$patch: replace}}}",
 		"spec: {template: {spec: {containers: [{name: more, image: i}]}}}", "spec: {template: {}}", "spec: null", "spec: {replicas: a}",
+		"metadata: {labels: {a: c}}", "metadata: {labels: {a: null}}", "metadata: {labels: {none: null}}", "metadata: {labels: {}}", "metadata: {labels: {a: 1}}",
+		"metadata: {labels: {$patch: replace, z: b}}", "metadata: {labels: {a: null, keep: null}}", "metadata: {annotations: {none: null, a: b}}",
 	} {
 		for _, format := range []string{asMerge, asStrategic} {
 			w := newWritable(t)
+			require.Equal(t, 200, w.send("PATCH", atSet, asMerge, "metadata: {labels: {a: old, keep: it}}").Code)
 			before := w.set().DeepCopy()
 			part, whole := w.send("PATCH", atSet+"?dryRun=All", format, patch), w.send("PATCH", atSet+"?dryRun=All", format, "kind: StatefulSet\n"+patch)
 			if assert.Equal(t, whole.Code, part.Code, patch); whole.Code == 200 {
@@ -378,6 +382,19 @@ func TestAPatchOfAPartEqualsThatOfTheWhole(t *testing.T) {
 			assert.Equal(t, before, w.set(), patch)
 		}
 	}
+}
+
+func TestOperationsOnAMapKeepItsOtherKeys(t *testing.T) {
+	w := newWritable(t)
+	require.Equal(t, 200, w.send("PATCH", atSet, asMerge, "metadata: {labels: {a: old, keep: it, x/y: z}}").Code)
+	want := maps.Clone(w.set().Labels)
+	for _, operation := range []string{"{op: add, path: /metadata/labels/b, value: new}", "{op: remove, path: /metadata/labels/a}", "{op: remove, path: /metadata/labels/x~1y}"} {
+		require.Equal(t, 200, w.send("PATCH", atSet, asJSONPatch, "["+operation+"]").Code, operation)
+	}
+	want["b"] = "new"
+	delete(want, "a")
+	delete(want, "x/y")
+	assert.Equal(t, want, w.set().Labels)
 }
 
 func BenchmarkPatchOfASet(b *testing.B) {
