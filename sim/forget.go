@@ -44,6 +44,8 @@ type retention struct {
 	views int // … and the most states of the API server, each with its changed objects
 	fresh int // how many of the latest events are always kept
 
+	recent time.Duration // if not 0, older frames are kept only for the plot and at regular intervals
+
 	latest *store.View // the last counted view
 	seen   int         // the number of views
 }
@@ -67,7 +69,7 @@ func (m *retention) limit(r *Recording) {
 	if len(r.Events) < m.room && m.seen < m.views {
 		return
 	}
-	r.Forget(m.fresh)
+	r.forget(m.fresh, m.recent)
 	m.latest, m.seen = nil, 0
 	m.count(r.Frames)
 	m.room, m.views = max(2*len(r.Events), 2*m.fresh), max(2*m.seen, m.views)
@@ -85,7 +87,9 @@ func (m *retention) count(frames []Frame) {
 // Forget drops routine events such as heartbeats from a recording, except for the latest ones (at least fresh events, and those of the last
 // minute). It keeps the causes of all kept events, and the events to which the recording refers. If there are many details of other kinds, it
 // drops them too. It also drops the frames between which nothing else happened.
-func (r *Recording) Forget(fresh int) {
+func (r *Recording) Forget(fresh int) { r.forget(fresh, 0) }
+
+func (r *Recording) forget(fresh int, recent time.Duration) {
 	if len(r.Events) <= fresh {
 		return
 	}
@@ -93,7 +97,7 @@ func (r *Recording) Forget(fresh int) {
 	old := sort.Search(len(r.Events)-fresh, func(i int) bool { return r.Events[i].At > now-time.Minute })
 	kept, dull := r.choose(old)
 	r.Whole = r.Events[old].At
-	r.Frames = roomy(r.livelyOfAll(dull, r.Events[old].Seq, now))
+	r.Frames = roomy(r.livelyOfAll(dull, r.Events[old].Seq, now, recent))
 	n := 0
 	for i := range old {
 		if kept[i] {
@@ -194,12 +198,12 @@ func (r *Recording) pointedTo(name func(seq int)) {
 const crowd = 1000
 
 // livelyOfAll is lively for each cluster, since a frame stands only for those of its own cluster that follow it.
-func (r *Recording) livelyOfAll(dull interest, fresh int, now time.Duration) (kept []Frame) {
+func (r *Recording) livelyOfAll(dull interest, fresh int, now, recent time.Duration) (kept []Frame) {
 	if r.Scenario == nil || len(r.Scenario.Clusters) < 2 {
-		return r.lively(r.Frames, dull, fresh, now)
+		return r.lively(r.Frames, dull, fresh, now, recent)
 	}
 	for _, name := range r.Scenario.ClusterNames() {
-		kept = append(kept, r.lively(only(r.Frames, func(f Frame) bool { return f.Cluster == name }), dull, fresh, now)...)
+		kept = append(kept, r.lively(only(r.Frames, func(f Frame) bool { return f.Cluster == name }), dull, fresh, now, recent)...)
 	}
 	slices.SortStableFunc(kept, func(a, b Frame) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Seq, b.Seq)) })
 	return kept
@@ -207,8 +211,8 @@ func (r *Recording) livelyOfAll(dull interest, fresh int, now time.Duration) (ke
 
 // lively returns the frames to keep: those after the event fresh, those with an event that is not dull, those in which a leader changes, and
 // one at regular intervals. It also keeps the last of every 30 s, so that Prometheus' scrapes see no older state than that. In runs of
-// more than a day, those periods grow.
-func (r *Recording) lively(all []Frame, dull interest, fresh int, now time.Duration) []Frame {
+// more than a day, those periods grow. For recent, see retention.
+func (r *Recording) lively(all []Frame, dull interest, fresh int, now, recent time.Duration) []Frame {
 	const seen = 1000 // about how many frames are kept at regular intervals
 	stretch := time.Second
 	for now/stretch > seen {
@@ -223,9 +227,12 @@ func (r *Recording) lively(all []Frame, dull interest, fresh int, now time.Durat
 	for i, f := range all {
 		until := r.Place(f.Seq + 1)
 		crowded := f.Store.Len(store.Pod) > crowd
-		matters := slices.ContainsFunc(r.Events[from:until], func(e Event) bool { return interestOf(&e) < dull && (!crowded || e.Kind == trace.KindStep) })
+		faded := recent > 0 && f.At < now-recent
+		matters := slices.ContainsFunc(r.Events[from:until], func(e Event) bool {
+			return interestOf(&e) < dull && (!crowded || e.Kind == trace.KindStep) && (!faded || interestOf(&e) == plot)
+		})
 		leads := !f.sameStandings(&before) || i+1 < len(all) && !f.sameStandings(&all[i+1])
-		scraped := i+1 < len(all) && f.At/scrape != all[i+1].At/scrape
+		scraped := !faded && i+1 < len(all) && f.At/scrape != all[i+1].At/scrape
 		if i == 0 || f.Seq >= fresh || matters || leads || scraped || f.At/stretch != before.At/stretch {
 			all[n] = f
 			n++

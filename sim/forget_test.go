@@ -82,3 +82,20 @@ steps: [{at: 80.5s, name: hit, kill: web-0}]`), nil)
 	require.Less(t, len(crowded), 200)
 	require.True(t, slices.ContainsFunc(crowded, func(f Frame) bool { return f.At == hit.At }))
 }
+
+// A session has no end, so its frames must not pile up while nothing happens.
+func TestOldFramesOfASessionDoNotPileUp(t *testing.T) {
+	kept := func(hours time.Duration) (all, recent int) {
+		rec, view := &Recording{}, store.New().View()
+		for at := time.Duration(0); at <= hours*time.Hour; at += 10 * time.Second {
+			rec.Events = append(rec.Events, Event{Seq: rec.Total() + 1, At: at, Kind: "Node", Level: Normal})
+			rec.Frames = append(rec.Frames, Frame{Seq: rec.Total(), At: at, Store: view})
+		}
+		rec.forget(1, time.Hour)
+		return len(rec.Frames), len(only(rec.Frames, func(f Frame) bool { return f.At >= (hours-1)*time.Hour }))
+	}
+	short, _ := kept(6)
+	long, recent := kept(24)
+	require.InDelta(t, short, long, 100)
+	require.Equal(t, 361, recent, "the last hour has every change")
+}

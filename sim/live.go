@@ -69,6 +69,9 @@ const (
 // ErrEnded is the error of an order to a world that has ended.
 var ErrEnded = errors.New("the simulated cluster has ended")
 
+// errBug is part of the error of the orders that were open when a world panicked.
+var errBug = errors.New("this is a bug in sim, not in your request")
+
 // Start runs a world in the background, paced by real time, until End is called or ctx is cancelled. The scenario's length does not count.
 // Unless the scenario says when it begins, the world's date is today's. The errors are those of Run. No other run can begin in this process
 // before the world has ended.
@@ -89,7 +92,7 @@ func Start(ctx context.Context, s *scenarios.Scenario, o LiveOptions) (*Live, er
 	caughtUp := l.add(&order{until: o.Past})
 	outside.Run(func() {
 		defer close(l.done)
-		defer l.release()
+		defer l.release(ErrEnded)
 		defer context.AfterFunc(ctx, l.stop)()
 		l.rec, l.err = (&session{Live: l, ctx: ctx, options: o}).run(s)
 	})
@@ -140,6 +143,8 @@ func newLive(s *scenarios.Scenario, begins time.Time) *Live {
 
 // End ends the world and returns its recording, whose Scenario has all orders as steps. It may be called again, and after the world has ended
 // by itself. In a function of Hold it returns nothing, and at once.
+//
+// If the world has panicked, the error is an *engine.Panic. The recording then has only the seed, the time, and the scenario that shows the bug again.
 func (l *Live) End() (*Recording, error) {
 	if l.stop(); l.outside == nil {
 		return nil, nil

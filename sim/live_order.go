@@ -51,11 +51,11 @@ func (o *order) wait() error {
 }
 
 // release fails the orders that are left when the world has ended.
-func (l *Live) release() {
+func (l *Live) release(why error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for o := range l.open {
-		o.err = ErrEnded
+		o.err = why
 		close(o.done)
 	}
 	l.ending, l.orders, l.open = true, nil, nil
@@ -74,7 +74,9 @@ func (l *Live) Request(cluster string, r api.Request) api.Answer {
 	do := scenarios.Request{Verb: r.Method, Path: r.Path, As: r.Agent, Type: r.Type, Body: string(r.Body)}.Valid()
 	l.Touch()
 	o := l.add(&order{step: &scenarios.Step{In: cluster, Do: do}})
-	if err := o.wait(); err != nil {
+	if err := o.wait(); errors.Is(err, errBug) {
+		return api.Failure(apierrors.NewInternalError(err))
+	} else if err != nil {
 		return api.Failure(apierrors.NewServiceUnavailable(err.Error()))
 	}
 	l.Touch()

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"statefulsim/controller/api"
@@ -56,24 +57,25 @@ func (s *session) run(scenario *scenarios.Scenario) (*Recording, error) {
 	return rec, failed
 }
 
-// live is the life of the world in its bubble. The error is the holder's panic.
+// live is the life of the world in its bubble. The error is a panic, of the world or of its holder.
 func (s *session) live(scenario *scenarios.Scenario, disks *volume.Disks, plant func(*watched)) (*Recording, error) {
 	defer reserveChance(scenario, s.options.Seed)()
 	w, first := newWorld(scenario, s.options.Seed, disks, s.options.Trace)
-	w.held = true
+	w.held, w.retention.recent = true, time.Hour // only a replay works out alerts, which need the older frames
 	w.Loop.SetPace(s)
 	s.mu.Lock()
 	s.w, s.loop, s.feeds = w, w.Loop, make([]feed, len(w.clusters))
 	s.mu.Unlock()
 	w.setUp()
 	plant(first)
-	w.run(context.Background(), Options{})
-	w.Scenario.For = w.Now()
-	w.finish()
-	w.rec.Holders = w.holders(w.rec.Lost)
+	if s.holder != nil { // which could not be stopped after a panic
+		s.runToEnd()
+	} else if err := engine.Try(s.runToEnd); err != nil {
+		return s.salvage(err), err
+	}
 	w.rec.Scenario, w.rec.Steps = s.recorded()
 	s.show(w.Now(), w.Now())
-	s.release()
+	s.release(ErrEnded)
 	w.Loop.SetPace(nil) // peers need time to end
 	w.shutDown()
 	w.rec.Hash = w.tape.End()
@@ -82,6 +84,25 @@ func (s *session) live(scenario *scenarios.Scenario, disks *volume.Disks, plant 
 	}
 	close(s.done)
 	return w.rec, <-s.returned
+}
+
+func (s *session) runToEnd() {
+	w := s.w
+	w.run(context.Background(), Options{})
+	w.Scenario.For = w.Now()
+	w.finish()
+	w.rec.Holders = w.holders(w.rec.Lost)
+}
+
+// salvage ends a world that has panicked, and returns a recording with little more than its scenario. The world may be half changed, so
+// nothing of it runs again.
+func (s *session) salvage(panicked error) *Recording {
+	what, _, _ := strings.Cut(panicked.Error(), "\n") // without the stack
+	s.release(fmt.Errorf("%w: %w: %s", ErrEnded, errBug, what))
+	rec := &Recording{Seed: s.options.Seed, Virtual: s.w.Now()}
+	rec.Scenario, rec.Steps = s.recorded()
+	rec.Scenario.For++ // so that a replay gets past the instant of the panic
+	return rec
 }
 
 // take takes the waiting orders of a loop that wants to sleep until a time, and is allowed to go so far. It returns these two times anew.

@@ -121,7 +121,7 @@ func (f *serveFlags) run(cmd *cobra.Command, names []string) error {
 	defer release()
 	rec, err := f.serve(cmd, s, interrupts)
 	if err != nil {
-		return blamed(err, os.Args[1:])
+		return f.rescue(rec, err)
 	}
 	return f.end(cmd, rec, interrupts)
 }

@@ -50,12 +50,10 @@ func (f *serveFlags) end(cmd *cobra.Command, rec *sim.Recording, interrupts inte
 	summary, held := launch.Summary(rec)
 	fmt.Println(summary)
 	if !f.world.Unsaved {
-		file, err := launch.Save(rec, f.save)
+		file, err := f.keep(rec)
 		if err != nil {
 			return err
 		}
-		fmt.Printf("Saved as %s. Only you can read it, since it may hold Secrets.\n", harmless(file))
-		fmt.Printf("To see it again: %s\n", quoted([]string{"sim", "run", file, "--seed", fmt.Sprint(rec.Seed)}))
 		ctx, stop := interrupts.next(cmd.Context())
 		defer stop()
 		context.AfterFunc(ctx, func() { signal.Stop(interrupts) }) // nothing can be lost any more
@@ -70,6 +68,25 @@ func (f *serveFlags) end(cmd *cobra.Command, rec *sim.Recording, interrupts inte
 		return exit(wentBad)
 	}
 	return nil
+}
+
+// rescue saves what there is of a session that an error has ended, and returns the error to report.
+func (f *serveFlags) rescue(rec *sim.Recording, cause error) error {
+	if rec != nil && !f.world.Unsaved {
+		if _, err := f.keep(rec); err != nil {
+			tell("sim: " + harmless(err.Error()))
+		}
+	}
+	return blamed(cause, os.Args[1:])
+}
+
+// keep saves a session, and says where.
+func (f *serveFlags) keep(rec *sim.Recording) (file string, err error) {
+	if file, err = launch.Save(rec, f.save); err == nil {
+		fmt.Printf("Saved as %s. Only you can read it, since it may hold Secrets.\n", harmless(file))
+		fmt.Printf("To see it again: %s\n", quoted([]string{"sim", "run", file, "--seed", fmt.Sprint(rec.Seed)}))
+	}
+	return file, err
 }
 
 // replay runs the file of a session, and compares the traces.

@@ -5,12 +5,18 @@ import (
 	"io"
 	"net/http"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
+	"statefulsim/scenarios"
+	"statefulsim/sim"
+	"statefulsim/sim/engine"
 	"statefulsim/sim/serve/launch"
 )
 
@@ -46,4 +52,16 @@ func private(ts *testscript.TestScript, _ bool, args []string) {
 func TestAsLine(t *testing.T) {
 	assert.Equal(t, "kill the primary of mysql", asLine([]string{"kill the primary of mysql"}))
 	assert.Equal(t, `patch sts db -p '{"a": 1}' "it's" ''`, asLine([]string{"patch", "sts", "db", "-p", `{"a": 1}`, "it's", ""}))
+}
+
+func TestServeSavesASessionThatPanicked(t *testing.T) {
+	s, err := scenarios.Parse("a.yaml", []byte("for: 1s\nserved: true\n"), fstest.MapFS{})
+	require.NoError(t, err)
+	f := serveFlags{save: filepath.Join(t.TempDir(), "saved.yaml")}
+	err = f.rescue(&sim.Recording{Scenario: s, Seed: 7}, &engine.Panic{Value: "planted"})
+	assert.ErrorContains(t, err, "panic: planted")
+	assert.Equal(t, ownFault, exitCode(err))
+	text, err := os.ReadFile(f.save)
+	require.NoError(t, err)
+	assert.Contains(t, string(text), "--seed 7\n# A bug in sim ended it.")
 }

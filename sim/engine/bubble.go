@@ -92,6 +92,13 @@ func inside(f func()) (err error) {
 	return err
 }
 
+// Try calls f, and returns a *Panic if it panics.
+func Try(f func()) (err error) {
+	defer func() { err = caught(recover()) }()
+	f()
+	return nil
+}
+
 func caught(v any) error {
 	if v == nil {
 		return nil

@@ -56,8 +56,12 @@ func createNumbered(name string, content []byte) (string, error) {
 
 // origin says where a saved session comes from, and how to replay it.
 func origin(rec *sim.Recording) string {
+	ending := "The SHA-256 of its trace was " + rec.Hash
+	if rec.Hash == "" {
+		ending = "A bug in sim ended it."
+	}
 	return fmt.Sprintf("A session of sim serve. It has every write in full, including those of Secrets.\n"+
-		"To replay this file: sim run FILE --seed %d\nThe SHA-256 of its trace was %s", rec.Seed, rec.Hash)
+		"To replay this file: sim run FILE --seed %d\n%s", rec.Seed, ending)
 }
 
 // Saved loads a saved session, as sim run does.

@@ -80,7 +80,7 @@ func (s *Server) Stop() { s.stop() }
 const lastAnswers = time.Second
 
 // Wait returns the recording when the session has ended. Until then it calls say with a line for each fault, failover, verdict and violation.
-// It removes the kubeconfig and closes all connections.
+// It removes the kubeconfig and closes all connections. There may be a recording with an error too: see sim.Live.End.
 func (s *Server) Wait(say func(line string)) (*sim.Recording, error) {
 	defer s.stop()
 	news(s.live, say)
