@@ -79,7 +79,10 @@ type iterator struct {
 
 func (it *iterator) Next() chunkenc.ValueType { return it.Seek(it.start + it.t + 1) }
 
-func (it *iterator) Seek(unix int64) chunkenc.ValueType {
+// unixMilli is a time as Prometheus counts it. chunkenc.Iterator prescribes Seek, and go vet takes one with a plain int64 for a wrong io.Seeker.
+type unixMilli = int64
+
+func (it *iterator) Seek(unix unixMilli) chunkenc.ValueType {
 	t := max(unix, it.start+it.t) - it.start
 	for len(it.runs) > 0 && it.runs[0].last < t {
 		it.runs = it.runs[1:]
