@@ -43,16 +43,20 @@ variants:
     expect:
       - {name: nobody is ever told, finally: told("orders") == never}
   cure:
-    title: A rule with absent() notices that the database is gone
+    title: A rule that looks back notices that the database is gone
     alerts:
       - name: orders
         rules:
           - alert: OrdersGone
-            expr: absent(kube_statefulset_status_replicas_ready{statefulset="orders"} > 0)
+            # A bare absent() would also fire whenever kube-state-metrics is down.
+            expr: |
+              max_over_time(kube_statefulset_replicas{statefulset="orders"}[1h]) > 0
+              unless on (namespace, statefulset) kube_statefulset_replicas > 0
+              and on (job, instance) kube_node_info
             for: 2m
-            labels: {severity: critical, statefulset: orders}
+            labels: {severity: critical}
     moments:
       - at: 4m
-        says: No series says that orders has a ready pod. That is what the rule OrdersGone looks for.
+        says: A moment ago orders wanted pods, and now it wants none. That is what the rule OrdersGone looks for.
     expect:
       - {name: an alert fires within three minutes, finally: told("orders") <= duration("3m")}

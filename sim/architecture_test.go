@@ -62,7 +62,7 @@ var mayImport = map[string][]string{
 	"sim/battery/software":      {"scenarios", "scenarios/shell", "scenarios/words"},
 	"sim/against":               {"sim/battery", "sim/battery/origin", "sim/battery/rules", "sim/report/junit", "sim/report/markdown", "sim/report/sarif", "sim/trace", "controller/identity", "controller/store", "scenarios", "scenarios/…"},
 	"sim/alerts":                {"sim/alerts/…", "sim", "sim/jobs", "sim/story", "sim/trace", "sim/invariants", "scenarios", "scenarios/…", "controller/store", "controller/store/validate", "controller/condition", "controller/identity"},
-	"sim/alerts/propose":        {"sim/alerts/verdict", "scenarios/source"},
+	"sim/alerts/propose":        {"sim/alerts/verdict", "scenarios/source", "scenarios/words"},
 	"sim/alerts/promtool":       {"sim/alerts/verdict", "sim", "sim/alerts", "sim/alerts/rules", "sim/alerts/series", "scenarios", "scenarios/words"},
 	"sim/alerts/verdict":        {},
 	"sim/alerts/paging":         {"scenarios/source", "scenarios/words"},

@@ -92,7 +92,7 @@ func (a *answers) longest(object string, wait func(verdict.Failure) *verdict.Tim
 	longest, reason := time.Duration(-1), ""
 	for _, f := range a.failuresOf(object) {
 		if f.Unknown {
-			return 0, fmt.Errorf("it is unknown whether anybody was told that %s: %s", f.What, f.Note)
+			return 0, fmt.Errorf("it is unknown whether anybody was told that %s: no judged rule reported it (%s), and some rules could not be judged", f.What, f.Note)
 		}
 		took := condition.Never
 		if t := wait(f); t != nil {

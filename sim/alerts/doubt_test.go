@@ -15,14 +15,14 @@ import (
 	"statefulsim/sim/alerts/verdict"
 )
 
-func TestWithoutARuleAboutItTheAnswerIsUnknown(t *testing.T) {
+func TestSilenceIsUnknownWhileARuleIsNotJudged(t *testing.T) {
 	const run = "for: 2m\n" + database + "steps: [{at: 100s, kubectl: scale sts/mysql --replicas=0}]\n"
 	const unjudged, other = "{alert: A, expr: node_load1 > 9}", `{alert: B, expr: 'up{job="apiserver"} == 0'}`
 	for rules, begins := range map[string]string{
 		unjudged:                "It is unknown whether anybody was told",
-		unjudged + ", " + other: "It is unknown whether anybody was told",
+		unjudged + ", " + other: "No judged rule reported that .*, so it is unknown whether anybody was told",
 		other:                   "Nobody was told",
-		unjudged + ", {alert: C, expr: kube_statefulset_replicas > 9}": "Nobody was told",
+		unjudged + ", {alert: C, expr: kube_statefulset_replicas > 9}": "No judged rule reported that .*, so it is unknown whether anybody was told",
 	} {
 		rec := judged(t, run+"alerts: {name: g, rules: ["+rules+"]}")
 		alerts.Must(rec)
@@ -43,11 +43,12 @@ alerts:
   - {alert: Labels, expr: kube_pod_labels}
   - {alert: Typo, expr: 'kube_statefulset_replicas{statefulset="mysq"} == 0'}
 `).Alerts
-	require.Len(t, v.NotJudged, 2)
+	require.Len(t, v.NotJudged, 3)
 	assert.Equal(t, "needs mysql_up (the manifests do not show mysqld_exporter)", v.NotJudged[0].Reason())
-	assert.Contains(t, v.NotJudged[1].Reason(), `matches no series here: the label statefulset is "mysql"`)
-	assert.Equal(t, []string{"1 needs metrics that are not simulated", "1 selects labels that no series here has"}, verdict.Lacks(v.NotJudged))
-	assert.Contains(t, v.CannotFire[0].Why, "--metric-labels-allowlist")
+	assert.Contains(t, v.NotJudged[2].Reason(), `matches no series here: the label statefulset is "mysql"`)
+	assert.Equal(t, []string{"2 need metrics that are not simulated", "1 selects labels that no series here has"}, verdict.Lacks(v.NotJudged))
+	assert.Contains(t, v.NotJudged[1].Reason(), "unless kube-state-metrics runs with --metric-labels-allowlist")
+	assert.Empty(t, v.CannotFire)
 	assert.Contains(t, strings.Join(v.Assumptions, " "), "--resources names endpoints")
 }
 

@@ -112,7 +112,7 @@ func missedBackups(rec *sim.Recording) (all []*failure) {
 func (s *schedule) missed(from time.Duration) *failure {
 	f := named(verdict.NoBackup, "", s.name, span{from, forever})
 	if f.what = "the " + s.kind + " " + f.object + " stopped succeeding"; !s.succeeded {
-		f.what = "the " + s.kind + " " + f.object + " did not succeed from the beginning"
+		f.what = "the " + s.kind + " " + f.object + " has never succeeded"
 	}
 	return f
 }

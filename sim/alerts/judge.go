@@ -43,7 +43,7 @@ func (o *Observation) Judge(ctx context.Context, set *rules.Set) (*verdict.Verdi
 	}
 	o.listRules(v, sorted)
 	o.tell(v, all)
-	o.doubt(v, sorted)
+	doubt(v)
 	for _, a := range v.Pending {
 		if a.ResolvedAt == nil {
 			v.Assumptions = append(v.Assumptions, a.Alert+" is still pending at "+v.Until.String()+", and may fire later.")
@@ -54,15 +54,12 @@ func (o *Observation) Judge(ctx context.Context, set *rules.Set) (*verdict.Verdi
 	return v, nil
 }
 
-// doubt marks the failures about which the silence of the judged rules says nothing, because none of them is about the failure.
-func (o *Observation) doubt(v *verdict.Verdict, sorted []rules.Sorted) {
-	for i, f := range o.failures {
-		is, p := &v.Failures[i], o.in(f.cluster)
-		if len(v.NotJudged) == 0 || is.Told() || is.Closest != nil && is.Closest.Tells || f.unwatched {
-			continue
-		}
-		if !f.subject.readBy(sorted[slices.Index(o.Clusters, p)].Judged, p.DB) {
-			is.Unknown, is.Note = true, "no rule about it could be judged"
+// doubt marks the failures of which no judged rule told, if there are other rules. What those are about plays no part: nothing tells it reliably.
+func doubt(v *verdict.Verdict) {
+	for i := range v.Failures {
+		f := &v.Failures[i]
+		if f.Unknown = !f.Told() && len(v.NotJudged) > 0; f.Unknown && v.Judged == 0 {
+			f.Note = "no rule could be judged"
 		}
 	}
 }

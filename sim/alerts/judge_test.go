@@ -23,15 +23,16 @@ runs: {mysql: replicated}
 clients: [{name: writer, writes: mysql-primary, rate: 1, from: 70s}]
 `
 
-const usualRules = `alerts:
+const judgedRules = `alerts:
 - name: usual
   rules:
   - {alert: Watchdog, expr: vector(1), labels: {severity: none}}
   - {alert: Missing, expr: kube_statefulset_status_replicas_ready < kube_statefulset_replicas, for: 5m}
   - {alert: Hint, expr: kube_statefulset_status_replicas_ready < kube_statefulset_replicas, labels: {severity: info}}
   - {alert: SomeKubelet, expr: 'count(up{job="kubelet"} == 0) > 0', for: 3m}
-  - {alert: Certificate, expr: apiserver_client_certificate_expiration_seconds_count > 0}
 `
+
+const usualRules = judgedRules + "  - {alert: Certificate, expr: apiserver_client_certificate_expiration_seconds_count > 0}\n"
 
 func parsed(t *testing.T, text string) *scenarios.Scenario {
 	t.Helper()
@@ -106,7 +107,7 @@ func TestASequelBeginsAsTheRun(t *testing.T) {
 
 // The node is back, but not yet Ready, when the run ends. Holding that state would make up an alert.
 func TestWhatHealsAfterTheEndTellsNobody(t *testing.T) {
-	v := judged(t, "for: 222s\n"+database+usualRules+`steps: [{at: 100s, for: 2m, crash: the node of the primary of mysql}]
+	v := judged(t, "for: 222s\n"+database+judgedRules+`steps: [{at: 100s, for: 2m, crash: the node of the primary of mysql}]
 expect: [{finally: 'told("mysql") == never && pending("Missing") && !fired("Missing")'}]
 `).Alerts
 	assert.True(t, v.RanOn)

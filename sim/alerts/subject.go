@@ -16,7 +16,6 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/sim/alerts/rules"
 	"statefulsim/sim/alerts/series"
 	"statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/trace"
@@ -237,23 +236,13 @@ func agree(alert, series map[string]string) bool {
 	return !slices.ContainsFunc([]string{"namespace", "job"}, func(label string) bool { return alert[label] != "" && alert[label] != series[label] })
 }
 
-// readBy reports whether any of some rules is meant for people and reads a series about the subject. Recording rules count, since only those are
-// judged that an alert needs.
-func (s *subject) readBy(judged *rules.Set, db *series.DB) bool {
-	for _, g := range judged.Groups {
-		for _, r := range g.Rules {
-			parsed, err := promQL.ParseExpr(r.Expr)
-			if err != nil || !counts(map[string]string{"alertname": r.Alert, "severity": r.Labels["severity"]}) {
-				continue
-			}
-			for _, matchers := range parser.ExtractSelectors(parsed) {
-				for _, found := range db.Match(matchers...) {
-					if s.meantBy(found.Labels.Map()) {
-						return true
-					}
-				}
-			}
+// unexported returns the labels of an alert as its exporter meant them. Without honorLabels, namespace and pod are those of the exporter.
+func unexported(set map[string]string) map[string]string {
+	set = maps.Clone(set)
+	for _, label := range []string{"namespace", "pod"} {
+		if own := set["exported_"+label]; own != "" {
+			set[label] = own
 		}
 	}
-	return false
+	return set
 }

@@ -32,8 +32,8 @@ func counts(labels map[string]string) bool {
 
 func (o *Observation) alertsOf(p *Prometheus, episodes []rules.Episode) (all []*alert) {
 	for _, e := range episodes {
-		a := &alert{about: append(implied(e.Rule.Expr, e.Labels, p.DB), e.Labels), Alert: verdict.Alert{Alert: e.Rule.Alert, Severity: e.Labels["severity"],
-			Labels: e.Labels, Text: e.Text, Cluster: p.Cluster, Object: objectOf(e.Labels), Counts: counts(e.Labels),
+		a := &alert{about: append(implied(e.Rule.Expr, e.Labels, p.DB), e.Labels, unexported(e.Labels)), Alert: verdict.Alert{Alert: e.Rule.Alert, Severity: e.Labels["severity"],
+			Labels: e.Labels, Text: e.Text, Cluster: p.Cluster, Object: objectOf(unexported(e.Labels)), Counts: counts(e.Labels),
 			For: verdict.Time(e.Rule.For), PendingAt: verdict.Time(e.PendingAt), PendingFor: verdict.Time(e.LastAt - e.PendingAt)}}
 		a.firing = span{e.FiredAt, forever}
 		if e.Resolved {

@@ -34,7 +34,9 @@ type Alerts struct {
 	False    []FalseAlarm `json:"false"`
 	Blind    []BlindSpot  `json:"blindSpots"`
 	Proposed []Proposal   `json:"proposed"`
-	Halved   *Halved      `json:"halved,omitempty"` // if that was asked for
+	Labels   string       `json:"proposedAssume,omitempty"` // a clause: the labels that the proposed rules depend on
+	Check    string       `json:"proposedCheck,omitempty"`  // a query that has a result if a cluster has them
+	Halved   *Halved      `json:"halved,omitempty"`         // if that was asked for
 
 	Assumptions []string `json:"assumptions"`
 	Warnings    []string `json:"warnings,omitempty"`
@@ -150,7 +152,7 @@ func (t *Told) weight() int {
 // blank reports whether the silence of the rules means nothing: some might have fired, and none was judged.
 func (a *Alerts) blank() bool { return a.Judged == 0 && len(a.NotJudged) > 0 }
 
-// doubt is what has to follow "nobody was told".
+// doubt is what has to follow the clause of nobody.
 func (a *Alerts) doubt() string {
 	if len(a.NotJudged) == 0 {
 		return ""
@@ -164,10 +166,12 @@ func (a *Alerts) nobody(such func(*Told) bool) (clause, of string) {
 		return a.drills(func(t *Told) bool { return such(t) && is(&t.Failure) }) != nil
 	}
 	switch {
-	case a.blank() || !some(func(f *verdict.Failure) bool { return !f.Unknown }):
+	case a.blank():
 		return "it is unknown whether anybody was told", " of "
-	case some(func(f *verdict.Failure) bool { return f.Unknown }):
-		return "nobody is known to have been paged", " for "
+	case len(a.NotJudged) > 0 && some((*verdict.Failure).Told):
+		return "no judged rule paged anybody", " for "
+	case len(a.NotJudged) > 0:
+		return "no judged rule told anybody", " of "
 	case some((*verdict.Failure).Told):
 		return "nobody was paged", " for "
 	}

@@ -2,6 +2,7 @@ package battery
 
 import (
 	"bytes"
+	"fmt"
 	"io/fs"
 	"slices"
 
@@ -85,6 +86,25 @@ func (a *Alerts) homes() (all []propose.Home) {
 		}
 	}
 	return all
+}
+
+// ruleTexts returns the expression of each rule of the user, followed by its templates.
+func ruleTexts(files []scenarios.AlertsFile, objects []scenarios.Manifest) (texts []string) {
+	files = slices.Clone(files)
+	for _, m := range objects {
+		if m.Object.GetObjectKind().GroupVersionKind().Kind == prometheusRule && m.Source() != nil {
+			files = append(files, scenarios.AlertsFile{Name: m.Pos.File, Data: m.Source().AppendJSON(nil)})
+		}
+	}
+	for _, f := range files {
+		set, _ := alerting.Read(f.Name, f.Data)
+		for _, group := range alerting.Merge(set).Groups {
+			for _, rule := range group.Rules {
+				texts = append(texts, fmt.Sprintln(rule.Expr, rule.Labels, rule.Annotations))
+			}
+		}
+	}
+	return texts
 }
 
 // places returns where the alerts are defined, by their names. One that is not in a text has the place of its PrometheusRule.

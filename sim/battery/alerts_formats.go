@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/battery/origin"
 	"statefulsim/sim/report/junit"
 	"statefulsim/sim/report/sarif"
@@ -42,9 +41,6 @@ func (a *Alerts) suite() junit.Suite {
 // sentence says what failed and who was told.
 func (a *Alerts) sentence(t *Told) string {
 	told, doubt := t.Failure.Silence(), ""
-	if a.blank() {
-		told = (&verdict.Failure{Unknown: true}).Silence()
-	}
 	if t.Unpaged {
 		doubt = a.doubt()
 	}
@@ -102,7 +98,7 @@ func (c *Card) alertFindings(in origin.Repository) (all []sarif.Finding) {
 		}
 	}
 	for _, spot := range a.Blind {
-		add(blindRule, origin.Of(c.files, spot.at), spot.Object, "N"+a.blindSpot(spot)[1:], a.remedies(spot.name))
+		add(blindRule, origin.Of(c.files, spot.at), spot.Object, strings.ToUpper(a.blindSpot(spot)[:1])+a.blindSpot(spot)[1:], a.remedies(spot.name))
 	}
 	places := a.places(c.files)
 	for _, alarm := range a.False {

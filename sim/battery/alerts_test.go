@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/alerts/propose"
 	"statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/battery/origin"
 )
@@ -55,7 +56,7 @@ func TestUntoldUntilFixed(t *testing.T) {
 	files, o := mysqlWith(t, slowRules), Options{Drills: []string{"blackout"}}
 	c := alerted(t, files, scenarios.Alerts{}, o)
 	require.False(t, c.Passed)
-	require.Equal(t, "FAIL  nobody was told of blackout (1 of 2 rules not judged); all 2 drills passed", c.Verdict)
+	require.Equal(t, "FAIL  no judged rule told anybody of blackout (1 of 2 rules not judged); all 2 drills passed", c.Verdict)
 	require.Equal(t, everyday, c.Alerts.Healthy, "also those that were not chosen")
 	require.Equal(t, "PodsMissing", c.Alerts.Runs[0].Failure.Closest.Alert)
 	require.Equal(t, "HighLoad", c.Alerts.NotJudged[0].Alert)
@@ -102,6 +103,25 @@ func TestAlertsThatLeadNowhere(t *testing.T) {
 	require.Equal(t, "Jumpy", c.Alerts.False[0].Alert)
 	require.Contains(t, c.Alerts.False[0].Drills, "node-upgrade")
 	require.Contains(t, string(text(t, c, 120)), "PAGED AFTER")
+}
+
+// Proposed rules have the labels of the user's, and the card says so. They do not make the silence of the other rules any more certain.
+func TestProposalsFollowTheUsersLabels(t *testing.T) {
+	given := rulesFile(`  - {alert: Pending, expr: 'kube_pod_status_phase{exported_namespace="shop", phase="Pending"} > 0'}` + "\n")
+	files, o := mysqlWith(t, ""), Options{Drills: []string{"blackout"}}
+	c := alerted(t, files, given, o)
+	a := c.Alerts
+	require.True(t, a.Runs[0].Failure.Unknown)
+	require.Contains(t, a.blindSpot(a.Blind[0]), "it is unknown")
+	gone := a.Proposed[len(a.Proposed)-1]
+	require.Contains(t, gone.YAML, "unless on (exported_namespace, statefulset)")
+	require.Contains(t, a.Labels, "following your own rules")
+
+	given.Rules = append(given.Rules, scenarios.AlertsFile{Name: "more.yaml", Data: []byte(propose.File([]propose.Rule{gone.Rule}))})
+	a = alerted(t, files, given, o).Alerts
+	require.True(t, a.Runs[0].Failure.Unknown)
+	require.NotContains(t, a.Verdict, "nobody was told")
+	require.Empty(t, a.remedies("scaling mysql to zero"), "a second --write must not add it again")
 }
 
 const twoCronJobs = `---
@@ -207,7 +227,7 @@ func TestRowsExplainThemselves(t *testing.T) {
 	a = &Alerts{Rules: 1, NotJudged: []verdict.Rule{{}}, Runs: []Told{*silent}, Healthy: []string{"start"}, Halved: &Halved{}}
 	a.judge(2)
 	require.Equal(t, "1 of 2 drills hurt clients and it is unknown whether anybody was told; 1 of 1 rule not judged", a.Verdict)
-	require.Equal(t, []string{"healthy drills: start", a.coverage(true)}, a.findings(true))
+	require.Equal(t, []string{"nothing fails, so no alert is needed, in start", a.coverage(true)}, a.findings(true))
 }
 
 func TestEveryDrillIsNamed(t *testing.T) {

@@ -70,13 +70,13 @@ func (a *Alerts) findings(detailed bool) (lines []string) {
 	if len(a.False) == 0 && len(a.Healthy) > 0 && a.Judged > 0 {
 		lines = append(lines, "no false alarm in "+strings.Join(a.Healthy, ", "))
 	} else if len(a.Healthy) > 0 {
-		lines = append(lines, "healthy drills: "+strings.Join(a.Healthy, ", "))
+		lines = append(lines, "nothing fails, so no alert is needed, in "+strings.Join(a.Healthy, ", "))
 	}
 	if rest := without(everyday, a.Healthy); len(rest) > 0 && a.Judged > 0 {
 		lines = append(lines, "not searched for false alarms, because they did not run or were not harmless: "+strings.Join(rest, ", "))
 	}
 	for _, rule := range a.CannotFire {
-		lines = append(lines, rule.Alert+" can never fire: "+rule.Why)
+		lines = withNew(lines, rule.Alert+" can never fire: "+rule.Why)
 	}
 	lines = append(lines, a.Warnings...)
 	if a.Judged > 0 {
@@ -121,6 +121,9 @@ func (h *Halved) findings() []string {
 }
 
 func (a *Alerts) blindSpot(spot BlindSpot) string {
+	if a.blank() {
+		return "it is unknown whether any rule would tell you that " + spot.What
+	}
 	if len(a.NotJudged) > 0 {
 		return "no judged rule would ever tell you that " + spot.What
 	}
@@ -176,6 +179,8 @@ func (p page) proposals(c *Card) {
 	}
 	if len(a.Proposed) > 0 {
 		p.prose("  ", a.quiet()+"; --fix writes "+words.Plural(len(a.Proposed), "it", "them")+" as a PrometheusRule")
+		p.prose("  ", a.Labels+":")
+		p.verbatim("        ", a.Check) // as deep as the expressions above
 	}
 	for _, line := range a.beyondRules() {
 		p.prose("  ", line)
@@ -189,7 +194,7 @@ func (r *Proposal) proof() string {
 		if i+1 < len(r.Tells) && r.Tells[i+1].After == shown.After {
 			all = append(all, shown.What)
 		} else {
-			all = append(all, shown.What+" after "+shown.After.String())
+			all = append(all, shown.What+" (after "+shown.After.String()+")")
 		}
 	}
 	text := "tried: " + r.Alert + " catches " + strings.Join(all, ", ")
@@ -202,6 +207,9 @@ func (r *Proposal) proof() string {
 	if r.Start > 0 {
 		text += "; it stays silent in a rollout of pods that take " + r.Start.String() + " to become Ready, so raise its \"for\" if yours take longer"
 	}
+	if r.Caveat != "" {
+		text += "; " + r.Caveat
+	}
 	return text
 }
 
@@ -210,7 +218,7 @@ func (a *Alerts) beyondRules() (lines []string) {
 	if ids := a.drills(func(t *Told) bool { return t.unheard() && !t.Cured && t.Failure.Kind != verdict.LostWrites }); ids != nil {
 		lines = append(lines, "sim found no rule that catches "+words.And(ids)+" and stays silent in ordinary rollouts and drains; try probing the Service from outside")
 		if a.unproven != nil {
-			lines = append(lines, "sim proposes no rule about the readiness or the exporters of "+words.And(a.unproven)+": it could not complete a rollout of pods that start "+words.Length(slower)+" later")
+			lines = append(lines, "sim proposes no rule about the readiness or the exporters of "+words.And(a.unproven)+": it could not complete a rollout of pods that start "+words.Length(slower)+" later, in which such a rule has to stay silent; the usual causes are a livenessProbe that kills a slow pod, and the strategy OnDelete")
 		}
 	}
 	if ids := a.drills(func(t *Told) bool { return t.Unpaged && t.Failure.Told() }); ids != nil {

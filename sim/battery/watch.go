@@ -33,6 +33,8 @@ type watch struct {
 	runs       []run // those of the battery, then the start and the everyday drills that it lacks, then slow rollouts and those of blind spots
 	spots      map[int]*spot
 	slow       map[int]rollout
+	labels     propose.Labels // that the user's rules show
+	own        []string       // the texts of those rules
 	candidates []candidate
 	notTried   []string                   // clauses about the blind spots that have no run
 	sets       map[*Battery]*alerting.Set // the candidates for each world, once they are read
@@ -43,9 +45,10 @@ type watch struct {
 
 // candidate is a rule that may be proposed.
 type candidate struct {
-	propose.Rule
-	about   *subject
-	forSpot bool // it is made for the blind spots of its subject
+	propose.Rule              // as it is tried
+	offered      propose.Rule // the same with the labels of the user's rules
+	about        *subject
+	forSpot      bool // it is made for the blind spots of its subject
 }
 
 // Watched is what alerting rules did in a run. It only travels from Try to Take.
@@ -69,6 +72,8 @@ func (b *Battery) Watch(o Watching) (bool, error) {
 		return alerts.Wanted(s), nil
 	}
 	b.watch = &watch{Watching: o, runs: slices.Clone(b.runs), spots: map[int]*spot{}, slow: map[int]rollout{}, sets: map[*Battery]*alerting.Set{}, seen: map[int]*Result{}}
+	b.watch.own = ruleTexts(o.Given.Rules, b.base.Others)
+	b.watch.labels = propose.LabelsIn(b.watch.own)
 	b.watchEveryday()
 	b.watchSets()
 	b.watchCronJobs()

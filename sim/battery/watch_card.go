@@ -41,7 +41,9 @@ func (b *Battery) alerts(c *Card) *Alerts {
 		}
 	}
 	for n, i := range numbers {
-		if t := &a.Runs[n]; t.Unpaged && t.Failure.Kind != verdict.LostWrites {
+		t := &a.Runs[n]
+		t.Failure.Unknown = !t.Failure.Told() && len(a.NotJudged) > 0 // by the card's count: a run may have only some of the sets
+		if t.Unpaged && t.Failure.Kind != verdict.LostWrites {
 			gaps[i] = t
 		}
 	}

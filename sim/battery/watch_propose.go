@@ -3,11 +3,44 @@ package battery
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"statefulsim/sim/alerts/propose"
 	"statefulsim/sim/alerts/verdict"
 )
+
+// consider adds candidates. The simulated series have the labels of kube-prometheus unless a monitor among the manifests changes them, so a rule with
+// other labels is tried in both spellings.
+func (w *watch) consider(about *subject, forSpot bool, with func(propose.Labels) []propose.Rule) {
+	usual := with(propose.Labels{})
+	for i, offered := range with(w.labels) {
+		if usual[i].Expr == offered.Expr {
+			w.candidates = append(w.candidates, candidate{offered, offered, about, forSpot})
+		} else if !slices.ContainsFunc(w.own, func(text string) bool { return strings.HasPrefix(text, offered.Expr) }) { // else it is installed, and only not judged
+			w.candidates = append(w.candidates, candidate{offered, offered, about, forSpot}, candidate{usual[i], offered, about, forSpot})
+		}
+	}
+}
+
+// assume says which labels the proposed rules depend on.
+func (a *Alerts) assume(w *watch, chosen []int) {
+	var offered []propose.Rule
+	how := "as kube-prometheus has them"
+	for _, n := range chosen {
+		c := &w.candidates[n]
+		if offered = append(offered, c.offered); c.Expr != c.offered.Expr {
+			how = "following your own rules (sim tried the same expressions with the labels of kube-prometheus)"
+		} else if w.labels != (propose.Labels{}) && !strings.HasPrefix(how, "following") {
+			how = "following your own rules"
+		}
+	}
+	if offered != nil {
+		var labels string
+		labels, a.Check = propose.Assumed(offered)
+		a.Labels = "assumed labels: " + labels + ", " + how + "; with other labels a rule stays silent, so check that this query has a result in your Prometheus"
+	}
+}
 
 // propose chooses among the candidates. gaps has the runs of which nobody was told, with nil for a blind spot.
 func (a *Alerts) propose(w *watch, gaps map[int]*Told, quiet []int) {
@@ -15,9 +48,11 @@ func (a *Alerts) propose(w *watch, gaps map[int]*Told, quiet []int) {
 	for n := range trials {
 		trials[n] = w.trial(n, gaps, quiet)
 	}
-	for _, n := range propose.Choose(trials) {
+	chosen := propose.Choose(trials)
+	a.assume(w, chosen)
+	for _, n := range chosen {
 		c := w.candidates[n]
-		p := Proposal{Rule: c.Rule, Object: c.about.title, YAML: c.YAML(), about: c.about}
+		p := Proposal{Rule: c.offered, Object: c.about.title, YAML: c.offered.YAML(), about: c.about}
 		if c.SeesStarts {
 			p.Start = w.startOf(c.about)
 		}

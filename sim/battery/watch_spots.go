@@ -69,10 +69,8 @@ func (b *Battery) watchSets() {
 		for i := range t.set.Spec.VolumeClaimTemplates {
 			set.Claims = append(set.Claims, t.set.Spec.VolumeClaimTemplates[i].Name)
 		}
-		for _, rule := range propose.ForSet(set) {
-			w.candidates = append(w.candidates, candidate{rule, about, false})
-		}
-		w.candidates = append(w.candidates, candidate{propose.Gone(about.Object), about, true})
+		w.consider(about, false, func(l propose.Labels) []propose.Rule { return propose.ForSet(set, l) })
+		w.consider(about, true, func(l propose.Labels) []propose.Rule { return []propose.Rule{propose.Gone(about.Object, l)} })
 		in := b.worldOf(t.set)
 		played := in != b || !b.apart()
 		if played {
@@ -102,7 +100,7 @@ func (b *Battery) watchCronJobs() {
 		schedule := func(later time.Duration, to string) string {
 			return b.step(later, fmt.Sprintf("kubectl: %q", fmt.Sprintf(`patch cronjob %s -n %s --type=merge -p '{"spec":{"schedule":%q}}'`, job.Name, job.Namespace, to)))
 		}
-		b.watch.candidates = append(b.watch.candidates, candidate{propose.Stopped(about.Object, gap), about, true})
+		b.watch.consider(about, true, func(l propose.Labels) []propose.Rule { return []propose.Rule{propose.Stopped(about.Object, gap, l)} })
 		b.watch.probe(b, &spot{about: about, name: "a stop of the " + about.title, state: "no longer making Jobs", gap: gap}, finishes,
 			schedule(0, "* * * * *"), schedule(61*time.Second, job.Spec.Schedule), schedule(finishes, job.Spec.Schedule))
 	}

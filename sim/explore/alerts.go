@@ -18,7 +18,7 @@ const SomebodyPaged = "somebody-is-paged"
 type Told struct {
 	Hurt    bool   `json:"hurtClients"`
 	Unpaged string `json:"unpaged,omitempty"` // the first failure that hurt them and paged nobody
-	Unknown bool   `json:"unknown,omitempty"` // no rule about that failure could be judged
+	Unknown bool   `json:"unknown,omitempty"` // no judged rule told of that failure, and some rules were not judged
 
 	// If clients were hurt: the number of alerting rules, and of those that could not be judged.
 	Rules     int `json:"rules,omitempty"`
@@ -70,7 +70,7 @@ func (t *trial) told(rec *sim.Recording, o sim.Options) (*Told, *sim.Violation, 
 // Alerting counts the seeds that were judged by alerting rules.
 type Alerting struct {
 	Judged, Hurt, Unpaged int
-	Unknown               int     // those of Unpaged in which no rule about the failure could be judged
+	Unknown               int     // those of Unpaged in which a rule that was not judged may have told
 	First                 *Result // the lowest seed that paged nobody, or nil
 }
 

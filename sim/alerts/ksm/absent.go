@@ -15,7 +15,7 @@ const (
 	// Withheld means that a real cluster has the metric, but the simulated one lacks the facts. A rule that reads it cannot be judged.
 	Withheld Absence = iota + 1
 	// Off means that kube-state-metrics exports the metric only if a flag asks for it. By default it has no series: a rule that needs
-	// them never fires, and one that reads them only after "unless" or "or" works without them.
+	// them is not judged, and one that reads them only after "unless" or "or" works without them.
 	Off
 	// Removed means that kube-state-metrics no longer has the metric. A rule that needs it can never fire.
 	Removed

@@ -24,7 +24,10 @@ type Rule struct {
 	// SeesStarts says that the expression can hold while a pod starts, so a slower start brings the rule closer to firing.
 	SeesStarts bool `json:"-"`
 
-	labels [][2]string // that the expression does not yield
+	// Caveat is what to know before one installs it, as a clause; usually "".
+	Caveat string `json:"caveat,omitempty"`
+
+	needs need
 }
 
 // Object is a StatefulSet or a CronJob.
@@ -45,66 +48,70 @@ var health = []string{"mysql_up", "pg_up", "cnpg_collector_up", "redis_up", "mon
 
 // ForSet returns the candidates for what happens to a set's pods, the most direct first. Several have the same name: they differ in how long they
 // wait, or in the exporter that they ask. None fires on a single sample, since the phase of a scrape would decide what it tells.
-func ForSet(s Set) (all []Rule) {
-	add := func(suffix, severity, summary, expr string, waits ...time.Duration) {
+func ForSet(s Set, l Labels) (all []Rule) {
+	add := func(suffix, severity, summary, expr string, needs need, waits ...time.Duration) {
 		for _, wait := range waits {
 			all = append(all, Rule{Alert: s.title() + suffix, Expr: expr, For: verdict.Time(wait), Severity: severity, Summary: summary,
-				SeesStarts: suffix != "VolumeFull" && suffix != "NodeDown"})
+				SeesStarts: suffix != "VolumeFull" && suffix != "NodeDown", needs: needs})
 		}
 	}
 	const m = time.Minute
-	set, pods := s.selector("statefulset", "=", s.Name), s.selector("pod", "=~", regexp.QuoteMeta(s.Name)+"-[0-9]+")
-	add("ExporterDown", "critical", "Prometheus cannot reach the exporter in {{ $labels.pod }}.", "up"+pods+" == 0", 2*m, 5*m)
+	names := regexp.QuoteMeta(s.Name) + "-[0-9]+"
+	up := s.series("up", "namespace", "pod", "=~", names)
+	add("ExporterDown", "critical", "Prometheus cannot reach the exporter in {{ $labels.pod }}.", up.query+" == 0", up, 2*m, 5*m)
 	for _, metric := range health {
-		add("NotAnswering", "critical", "The database in {{ $labels.pod }} does not answer its exporter.", metric+pods+" == 0", 2*m, 5*m)
+		answers := s.series(metric, "namespace", "pod", "=~", names)
+		add("NotAnswering", "critical", "The database in {{ $labels.pod }} does not answer its exporter.", answers.query+" == 0", answers, 2*m, 5*m)
 	}
 	if len(s.Claims) > 0 {
-		claims := s.selector("persistentvolumeclaim", "=~", s.claims())
+		free := s.series("kubelet_volume_stats_available_bytes", exportedIf(l.ExportedVolume, "namespace"), "persistentvolumeclaim", "=~", s.claims())
 		add("VolumeFull", "critical", "The volume {{ $labels.persistentvolumeclaim }} is almost full.",
-			"kubelet_volume_stats_available_bytes"+claims+"\n/ kubelet_volume_stats_capacity_bytes < 0.03", m)
+			free.query+"\n/ kubelet_volume_stats_capacity_bytes < 0.03", free, m)
 	}
-	ready := "kube_statefulset_status_replicas_ready" + set
-	add("NoPodReady", "critical", "No pod of "+s.Name+" is Ready.", ready+" == 0\nand kube_statefulset_replicas > 0", m/2, m, 2*m, 5*m)
-	add("NodeDown", "critical", "The node of {{ $labels.pod }} does not answer.",
-		"kube_pod_info"+pods+"\nand on (node) up{job=\"kubelet\"} == 0", m, 2*m)
+	ready := s.series("kube_statefulset_status_replicas_ready", l.namespace(), "statefulset", "=", s.Name)
+	add("NoPodReady", "critical", "No pod of "+s.Name+" is Ready.", ready.query+" == 0\nand kube_statefulset_replicas > 0", ready, m/2, m, 2*m, 5*m)
+	pod := exportedIf(l.ExportedPod, "pod")
+	pods, kubelet := s.series("kube_pod_info", l.namespace(), pod, "=~", names), "and on (node) up{"+l.kubelets()+"}"
+	add("NodeDown", "critical", "The node of {{ $labels."+pod+" }} does not answer.", pods.query+"\n"+kubelet+" == 0",
+		need{pods.query + " " + kubelet, append(pods.labels, "node", l.kubelets())}, m, 2*m)
 	if s.Replicas > 1 {
-		add("PodNotReady", "warning", "A pod of "+s.Name+" is missing or not Ready.", ready+"\n< kube_statefulset_replicas", 5*m, 10*m, 15*m)
+		add("PodNotReady", "warning", "A pod of "+s.Name+" is missing or not Ready.", ready.query+"\n< kube_statefulset_replicas", ready, 5*m, 10*m, 15*m)
 	}
 	return all
 }
 
-// Gone returns the candidate for a set that is scaled to zero or deleted. Its ready pods then equal those wanted, or it has no series at all, so only
-// absent can tell.
-func Gone(s Object) Rule {
-	return Rule{Alert: s.title() + "Gone", Expr: "absent(kube_statefulset_replicas" + s.selector("statefulset", "=", s.Name) + " > 0)",
-		For: verdict.Time(2 * time.Minute), Severity: "critical", Summary: "The StatefulSet " + s.Name + " is scaled to zero or deleted.", labels: s.labels("statefulset")}
+// Gone returns the candidate for a set that is scaled to zero or deleted. Its ready pods then equal those wanted, or it has no series at all. A bare
+// absent would also fire with other labels, and whenever kube-state-metrics is down. So the set must have had pods, and the very instance that said so
+// must still report: another one may be a different shard.
+func Gone(s Object, l Labels) Rule {
+	const reports = "and on (job, instance) kube_node_info"
+	wanted := s.series("kube_statefulset_replicas", l.namespace(), "statefulset", "=", s.Name)
+	return Rule{Alert: s.title() + "Gone", For: verdict.Time(2 * time.Minute), Severity: "critical",
+		Expr:    "max_over_time(" + wanted.query + "[1h]) > 0\nunless on (" + l.namespace() + ", statefulset) kube_statefulset_replicas > 0\n" + reports,
+		Summary: "The StatefulSet " + s.Name + " was scaled to zero or deleted in the last hour.",
+		Caveat:  "it is silent while kube-state-metrics is down, and resolves after about an hour, or when kube-state-metrics is replaced, even if the set is still gone",
+		needs:   need{wanted.query + " " + reports, append(wanted.labels, "job", "instance")}}
 }
 
 // Stopped returns the candidate for a CronJob that has had no success for twice the longest gap in its schedule. One that has never succeeded has no
 // time of its last success, so its creation stands in.
-func Stopped(job Object, gap time.Duration) Rule {
-	of := job.selector("cronjob", "=", job.Name)
-	limit := Overdue(gap)
-	return Rule{Alert: job.title() + "Overdue", For: verdict.Time(5 * time.Minute), Severity: "warning",
-		Expr:    fmt.Sprintf("time() - (\n  kube_cronjob_status_last_successful_time%s\n  or kube_cronjob_created%s\n) > %d", of, of, int(limit.Seconds())),
+func Stopped(job Object, gap time.Duration, l Labels) Rule {
+	of := func(metric string) need { return job.series(metric, l.namespace(), "cronjob", "=", job.Name) }
+	created, limit := of("kube_cronjob_created"), Overdue(gap)
+	return Rule{Alert: job.title() + "Overdue", For: verdict.Time(5 * time.Minute), Severity: "warning", needs: created,
+		Expr:    fmt.Sprintf("time() - (\n  %s\n  or %s\n) > %d", of("kube_cronjob_status_last_successful_time").query, created.query, int(limit.Seconds())),
 		Summary: fmt.Sprintf("The CronJob %s has not succeeded for %v.", job.Name, verdict.Time(limit))}
 }
 
 // Overdue is how long Stopped lets a CronJob go without success.
 func Overdue(gap time.Duration) time.Duration { return 2 * gap }
 
-func (o Object) selector(label, operator, value string) string {
+// series selects those of a metric by one label, and by the label for the namespace if the object has one.
+func (o Object) series(metric, namespace, label, operator, value string) need {
 	if o.Namespace == "" {
-		return fmt.Sprintf("{%s%s%q}", label, operator, value)
+		return need{fmt.Sprintf("%s{%s%s%q}", metric, label, operator, value), []string{label}}
 	}
-	return fmt.Sprintf("{namespace=%q, %s%s%q}", o.Namespace, label, operator, value)
-}
-
-func (o Object) labels(kind string) [][2]string {
-	if o.Namespace == "" {
-		return [][2]string{{kind, o.Name}}
-	}
-	return [][2]string{{"namespace", o.Namespace}, {kind, o.Name}}
+	return need{fmt.Sprintf("%s{%s=%q, %s%s%q}", metric, namespace, o.Namespace, label, operator, value), []string{namespace, label}}
 }
 
 // title returns the name as alerts are usually spelt: "OrdersDb" for orders-db.

@@ -16,9 +16,6 @@ func (r Rule) YAML() string {
 	text := "- alert: " + source.Scalar(r.Alert) + "\n  expr: |\n" + indented("    ", r.Expr+"\n")
 	text += "  for: " + r.For.String() + "\n"
 	text += "  keep_firing_for: " + keepFiring + "\n  labels:\n    severity: " + r.Severity + "\n"
-	for _, label := range r.labels {
-		text += "    " + label[0] + ": " + source.Scalar(label[1]) + "\n"
-	}
 	return text + "  annotations:\n    summary: " + source.Scalar(r.Summary) + "\n"
 }
 

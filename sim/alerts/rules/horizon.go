@@ -43,7 +43,7 @@ func (s *Set) Horizon() Horizon {
 
 // witnesses are the metrics from which Sort learns what objects and targets the world has.
 var witnesses = []string{"up", "kube_pod_info", "kube_pod_container_info", "kube_node_info", "kube_statefulset_replicas", "kube_cronjob_created",
-	"kube_persistentvolumeclaim_info", "kube_job_status_active", "kube_deployment_spec_replicas"}
+	"kube_persistentvolumeclaim_info", "kube_job_status_active", "kube_deployment_spec_replicas", "velero_backup_failure_total"}
 
 // Wants reports whether Sort or Evaluate needs the series of a metric.
 func (s *Set) Wants(metric string) bool { return slices.Contains(witnesses, metric) || s.reads(metric) }

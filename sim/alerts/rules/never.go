@@ -76,7 +76,7 @@ func (w *world) whyNoSeries(e *parser.VectorSelector) (why string) {
 			}
 		}
 	default:
-		return cmp.Or(w.Gone.why(name), w.Off.why(name))
+		return w.Gone.why(name) // not Off: the flags of the real exporter are unknown
 	}
 	return why
 }

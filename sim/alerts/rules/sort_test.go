@@ -92,11 +92,10 @@ func TestWhatIsMissingIsNotSilence(t *testing.T) {
 }
 
 func TestWhatCanNeverFire(t *testing.T) {
-	const labels = "kube_pod_labels is off"
 	for _, c := range [][3]string{
 		{`sum(old) > 3600`, "0", "the exporter has renamed old"},
-		{`node_load1 and on (pod) kube_pod_labels`, "0", labels},
-		{`joined or old`, "0", labels},
+		{`node_load1 and on (pod) kube_pod_labels`, "0", "kube_pod_labels node_load1"}, // a flag may turn it on, so it is only not judged
+		{`joined or old`, "0", "kube_pod_labels old"},
 		{`rate(up[30s]) > 0`, "0", "rate() needs two samples, and a range of 30 s has only one when scrapes are 30 s apart"},
 		{`changes(up[1m]) > 1`, "0", `a range of 60 s has only 2 samples when scrapes are 30 s apart, so "> 1" is never true`},
 		{`max by (pod) (kube_pod_status_phase) > 1`, "0", `kube_pod_status_phase is 0 or 1, so "> 1" is never true`},

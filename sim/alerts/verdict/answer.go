@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // Answer returns the verdict in a few sentences, about the failure that matters most. If it says that nobody was told or paged, it also says
@@ -25,7 +26,7 @@ func (v *Verdict) Answer() string {
 func (v *Verdict) AnswerFor(f *Failure) string {
 	switch {
 	case f.Unknown && v.Judged > 0:
-		return "It is unknown whether anybody was told that " + f.What + ". No judged rule is about it, and " + v.Doubt()
+		return "No judged rule reported that " + f.What + ". " + strings.TrimSuffix(v.Doubt(), ".") + ", so it is unknown whether anybody was told."
 	case f.Unknown:
 		return "It is unknown whether anybody was told that " + f.What + ". " + v.Doubt()
 	case !f.Told():
@@ -77,7 +78,7 @@ func (v *Verdict) Gravest() *Failure {
 		return nil
 	}
 	weight := func(f Failure) (w int) {
-		for _, is := range []bool{f.Hurts, f.PagedAfter == nil, !f.Unknown, f.Unsaid, f.Kind == LostWrites} {
+		for _, is := range []bool{f.Hurts, f.PagedAfter == nil, f.Unsaid, f.Kind == LostWrites} {
 			if w *= 2; is {
 				w++
 			}

@@ -100,7 +100,7 @@ type Failure struct {
 	PagedAfter *Time  `json:"pagedAfterSeconds"`
 	Late       bool   `json:"toldWhenOver"` // ToldBy fired only after Until
 	Unsaid     bool   `json:"unsaid"`       // no metric shows this kind of failure: ToldBy fired, but it did not say this
-	Unknown    bool   `json:"unknown"`      // no alert told of it, but no rule about it could be judged, and one of the others might have
+	Unknown    bool   `json:"unknown"`      // no judged rule told of it, and some rules were not judged
 
 	Elsewhere *Alert `json:"elsewhere,omitempty"` // the first alert that fired meanwhile and points elsewhere, if that was before ToldBy
 	Closest   *Alert `json:"closest,omitempty"`   // if nobody was told: the pending alert that came closest to firing
