@@ -22,7 +22,11 @@ func (p *page) manifests(s *lang.Scenario) {
 }
 
 // effective returns the manifests that have an effect: the simulated objects, those for Prometheus, the custom resources and their definitions.
+// The clients of a served cluster can read and change any object, so there all have an effect.
 func effective(s *lang.Scenario) []lang.Manifest {
+	if s.Served {
+		return underived(slices.Concat(lang.Applied(s.Objects), s.Others))
+	}
 	return slices.Concat(lang.Applied(s.Objects), slices.DeleteFunc(slices.Clone(s.Others), func(m lang.Manifest) bool {
 		kind := kinds.Of(m.Object)
 		if o, is := m.Object.(*kinds.Other); is && lang.ForPrometheus(o.APIVersion, o.Kind) {
@@ -32,11 +36,19 @@ func effective(s *lang.Scenario) []lang.Manifest {
 	}))
 }
 
+// underived leaves out the objects that stand for an operator's resource. The reader makes them again, and only then do they follow its changes.
+func underived(all []lang.Manifest) []lang.Manifest {
+	return slices.DeleteFunc(slices.Clone(all), func(m lang.Manifest) bool { return m.MadeFor != nil })
+}
+
 func (p *page) files(s *lang.Scenario) {
 	files := map[string][]lang.Manifest{}
 	for _, step := range s.Steps {
 		if k, is := step.Do.(lang.Kubectl); is {
 			for name, objects := range k.Files {
+				if s.Served {
+					objects = underived(objects)
+				}
 				files[name] = objects
 			}
 		}
@@ -99,7 +111,7 @@ func empty(v any) bool {
 	return v == nil
 }
 
-// plainly removes fields that are not set, and escapes references to variables.
+// plainly removes fields that are not set. A ${…} needs no escape: in a file without variables, the reader leaves those of manifests alone.
 func plainly(v any) any {
 	switch v := v.(type) {
 	case map[string]any:
@@ -113,10 +125,6 @@ func plainly(v any) any {
 	case []any:
 		for i := range v {
 			v[i] = plainly(v[i])
-		}
-	case string:
-		if source.OnlyVariable.MatchString(v) {
-			return "$" + v
 		}
 	}
 	return v

@@ -128,11 +128,20 @@ func AssumeConfiguration(s *lang.Scenario) {
 		if !a.configures() && !a.admits() || a.By.Pos.File == s.File || a.By.MadeBy != "" || given[a.Kind+" "+a.Namespace] {
 			continue
 		}
-		s.Objects = append(s.Objects, lang.Manifest{Object: a.object(), Pos: a.By.Pos})
+		s.Objects = slices.Insert(slices.Clip(s.Objects), endOfWritten(s), lang.Manifest{Object: a.object(), Pos: a.By.Pos})
 		s.Warnings = slices.DeleteFunc(s.Warnings, func(w source.Problem) bool { return a.admits() && w.Pos == a.By.At(a.Path) })
 		s.Warnings = append(s.Warnings, a.By.Problem(a.Path, "no manifest contains the "+a.String()+"; the run assumes that it "+
 			"exists", "add it to the manifests"))
 	}
+}
+
+// endOfWritten returns the place for a further object. In a served cluster it is before those that the reader derives: the file of the session
+// has the object but not these, and must give the same order.
+func endOfWritten(s *lang.Scenario) int {
+	if at := slices.IndexFunc(s.Objects, func(m lang.Manifest) bool { return m.MadeFor != nil || m.Propagated }); at >= 0 && s.Served {
+		return at
+	}
+	return len(s.Objects)
 }
 
 // FillSecrets gives the Secrets that the manifests have without any data the keys that pods need, and returns the names of these Secrets. Such a manifest only announces what something in
