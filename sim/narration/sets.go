@@ -142,7 +142,7 @@ func (t *teller) processes() map[string][]*sim.Process {
 func (t *teller) resize(s *set, e *sim.Event, ran map[string][]*sim.Process) {
 	was := s.object
 	s.object, _ = after[*appsv1.StatefulSet](t, e, s.name)
-	if s.object == nil && t.recreates(e, was) {
+	if s.object == nil && (t.recreates(e, was) || t.orphaned(e, was)) {
 		s.object = was // its pods run on
 	}
 	if s.object != nil {
@@ -160,6 +160,20 @@ func (t *teller) resize(s *set, e *sim.Event, ran map[string][]*sim.Process) {
 		}
 	}
 	t.tellWhole(s, e)
+}
+
+// orphaned reports whether a deleted StatefulSet, which may be nil, still has a pod that it has released.
+func (t *teller) orphaned(e *sim.Event, object *appsv1.StatefulSet) bool {
+	if object == nil {
+		return false
+	}
+	for i := range identity.Replicas(object) {
+		pod, exists := after[*corev1.Pod](t, e, trace.Name(object.Namespace, fmt.Sprintf("%s-%d", object.Name, identity.Start(object)+i)))
+		if exists && pod.DeletionTimestamp == nil && len(pod.OwnerReferences) == 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // follow notes the state of a pod after an event.
