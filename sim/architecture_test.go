@@ -48,7 +48,7 @@ var mayImport = map[string][]string{
 	"sim/explain":       {"sim/requests", "sim", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
 	"sim/narration":     {"sim/alerts/verdict", "controller/kro", "sim", "sim/workload", "sim/explain", "sim/invariants", "sim/jobs", "sim/requests", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl"},
 	"sim/requests":      {"sim", "sim/invariants"},
-	"sim/serve/launch":  {"controller/api", "sim", "sim/serve", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
+	"sim/serve/launch":  {"controller/api", "sim", "sim/jobs", "sim/serve", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
 	"sim/jobs":          {"sim", "sim/trace"},
 	"sim/describe":      {"sim", "sim/explain", "sim/snapshot", "sim/story", "sim/trace", "scenarios/words", "controller/kubectl", "controller/store"},
 	"sim/snapshot":      {"sim", "sim/trace", "scenarios", "scenarios/lang", "controller/store", "controller/condition", "controller/identity", "controller/kubectl"},

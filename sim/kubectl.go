@@ -10,6 +10,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	commands "statefulsim/scenarios/kubectl"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/cluster"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/trace"
@@ -38,6 +39,9 @@ func (c *watched) kubectl(a scenarios.Kubectl, step string, ended func(err error
 	if config, is := a.Do.(commands.Contexts); is {
 		t.end(kubectl.Contexts(config, shell, c.Scenario.ClusterNames(), c.ClusterName))
 		return
+	}
+	if l, is := a.Do.(commands.Label); is && l.Annotate && c.Scenario.Served && strings.Contains(a.Line, lang.RunsAnnotation+"=") {
+		t.print("Warning: the annotation " + lang.RunsAnnotation + " is ignored here: set it with a real kubectl, or in the manifest")
 	}
 	t.process = kubectl.Start(a.Do, shell)
 	c.terminals = append(c.terminals, t)

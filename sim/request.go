@@ -8,10 +8,13 @@ import (
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/api"
+	"statefulsim/controller/identity"
+	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/parser"
@@ -29,8 +32,12 @@ func (c *watched) request(a scenarios.Request, step string) (answer api.Answer) 
 		before := client.View()
 		answer = api.Do(client, api.Request{Method: a.Verb, Path: a.Path, Agent: a.As, Type: cmp.Or(a.Type, "application/json"), Body: []byte(a.Body)})
 		c.Operate(before)
-		if set, is := answer.Object.(*appsv1.StatefulSet); is && a.Verb != http.MethodDelete && !a.DryRun() {
-			answer.Warnings = append(answer.Warnings, c.learnRuns(set)...)
+		if a.Verb == http.MethodDelete || a.DryRun() {
+			return
+		}
+		if warning := c.takeNote(answer, before); warning != "" {
+			answer.Warnings = append(answer.Warnings, warning)
+			c.Tell(Event{Verb: trace.VerbSkip, Kind: trace.KindTerminal, Name: step, Detail: "Warning: " + warning, Level: Normal})
 		}
 	})
 	if status, is := answer.Object.(*metav1.Status); is && answer.Err() != nil {
@@ -57,18 +64,47 @@ func levelOf(do scenarios.Action) Level {
 	return Headline
 }
 
-// learnRuns takes from the annotation of a set what its pods run, unless that is known. It returns warnings for the client.
-func (c *watched) learnRuns(set *appsv1.StatefulSet) (warnings []string) {
-	if _, known := c.Scenario.Runs[set.Name]; known || set.Annotations[lang.RunsAnnotation] == "" || c.Scenario.Runs == nil {
-		return nil
+// takeNote looks at the object that a request has written. It returns a warning if that will do less than it does in a real cluster, or "".
+func (c *watched) takeNote(answer api.Answer, before *store.View) string {
+	if set, is := answer.Object.(*appsv1.StatefulSet); is {
+		was := ""
+		if old, there := store.Get[*appsv1.StatefulSet](before, set.Namespace, set.Name); there {
+			was = old.Annotations[lang.RunsAnnotation]
+		}
+		return c.learnRuns(set, was)
+	}
+	if created, is := answer.Object.(store.Object); is && answer.Code == http.StatusCreated {
+		return c.Unsimulated(created)
+	}
+	return ""
+}
+
+// learnRuns takes from the annotation of a set what its pods run, unless that is known. was is the annotation before the request. It returns a
+// warning for the client, or "".
+func (c *watched) learnRuns(set *appsv1.StatefulSet, was string) (warning string) {
+	text := set.Annotations[lang.RunsAnnotation]
+	has, known := c.Scenario.Runs[set.Name]
+	if text == "" || c.Scenario.Runs == nil || known && text == was {
+		return ""
 	}
 	runs, err := parser.Runs(set)
-	if err != nil {
-		return []string{err.Error()}
+	switch {
+	case err != nil:
+		return err.Error()
+	case known && (was != "" || runs.Name() != has.Name()):
+		return fmt.Sprintf("the annotation %s is ignored: sets named %s run %s with their first settings until the session ends", lang.RunsAnnotation, set.Name, has.Name())
+	case known:
+		return ""
 	}
 	c.Scenario.Runs[set.Name] = runs
 	c.Learnt(runs)
-	return nil
+	for pod := range store.All[*corev1.Pod](c.Store.View()) {
+		if of, _ := identity.OfName(pod.Name); of == set.Name && pod.Namespace == set.Namespace {
+			return fmt.Sprintf("the annotation %s comes late: the pods of %s that have started keep their plain process; delete them, and the new ones run %s",
+				lang.RunsAnnotation, set.Name, runs.Name())
+		}
+	}
+	return ""
 }
 
 // unannotated returns a scenario as its run knows it at the start: without what annotations say. The run adds that to the maps of the copy when

@@ -44,10 +44,18 @@ Flags of sim do come before the command.`,
 			if strings.TrimSpace(strings.Join(args, "")) == "" {
 				return flagError(cmd, errors.New("do what? For example: sim do status, or sim do kill mysql-0"))
 			}
+			for _, word := range args[1:] {
+				if flag, _, _ := strings.Cut(word, "="); args[0] != "kubectl" && (flag == "--kubeconfig" || flag == "--server") {
+					return flagError(cmd, fmt.Errorf("%s must come before the command: sim do %s … %s", flag, flag, harmless(args[0])))
+				}
+			}
 			return nil
 		},
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 1 && args[0] == "help" {
+				return cmd.Help()
+			}
 			client, current, err := launch.Find(server, cmp.Or(kubeconfig, os.Getenv("KUBECONFIG")))
 			if err != nil {
 				return err

@@ -73,6 +73,8 @@ The exit code is 1 if an invariant or an expectation did not hold.`,
 	set.BoolVar(&f.tui, "tui", false, "show the cluster in this terminal, with the panes and menus of sim tui")
 	manifestFlags(set, &f.source.Recursive)
 	choiceFlags(set, &f.source.Choice)
+	set.Lookup("kubernetes").Usage = "serve this Kubernetes `version` instead of the scenario's"
+	set.Lookup("variant").Usage = "serve the variant with this `name`, such as cure or policy=Parallel"
 	return cmd
 }
 
@@ -87,6 +89,8 @@ func (f *serveFlags) check(cmd *cobra.Command) (err error) {
 		return errors.New("--patience cannot be negative")
 	case f.world.Past < 0 || f.world.Past >= sim.LongestSession:
 		return errors.New("--past is a time from 0 to ten years")
+	case len(f.source.Choice.Kubernetes) > 1 || len(f.source.Choice.Variants) > 1:
+		return errors.New("a session has one version and one variant: give --kubernetes and --variant one value each")
 	case f.world.Unsaved && f.save != "":
 		return errors.New("--save and --no-save contradict each other")
 	case f.world.Patience == 0 && cmd.Flags().Changed("patience"):

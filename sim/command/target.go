@@ -103,6 +103,9 @@ func (t *parser) there(what scenarios.Target) error {
 		if runs := t.scenario.Runs[what.Set]; runs.Is().Divides {
 			return t.withoutPrimary(what, runs)
 		}
+		if len(t.leading()) == 0 && t.scenario.Served && slices.Contains(t.sets(), what.Set) && !t.scenario.Runs[what.Set].Stores() {
+			return mistake(what.Set+" runs a plain process, which has no primary", "name a pod, or say what it runs with the annotation "+lang.RunsAnnotation)
+		}
 		return refused("StatefulSet with a primary", what.Set, t.leading())
 	case scenarios.TargetPodsOf, scenarios.TargetNodesOf:
 		return refused("StatefulSet", what.Set, t.sets())

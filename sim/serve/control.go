@@ -21,6 +21,7 @@ import (
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/story"
+	"statefulsim/sim/trace"
 )
 
 // controlMethods has the method of each path below /sim/.
@@ -127,15 +128,20 @@ func (s *Server) Status() (Status, error) {
 
 func (c *cluster) status() ClusterStatus {
 	served := c.live.Served(c.name)
-	status := ClusterStatus{Name: c.name, APIServer: "running", Pods: served.Stored.Len(store.Pod)}
+	status := ClusterStatus{Name: c.name, APIServer: "running"}
 	if served.Powerless {
 		status.APIServer = "no power"
 	} else if served.Down != nil {
 		status.APIServer = "stopped"
 	}
 	for pod := range store.All[*corev1.Pod](served.Stored) {
-		if condition.PodReady(pod) {
+		if pod.Status.Phase == corev1.PodSucceeded { // such as that of a Job
+			continue
+		}
+		if status.Pods++; condition.PodReady(pod) {
 			status.ReadyPods++
+		} else {
+			status.NotReady = append(status.NotReady, trace.Name(pod.Namespace, pod.Name))
 		}
 	}
 	return status

@@ -70,11 +70,13 @@ func (s *Server) ownWord(said []string) (lines []string, is bool, err error) {
 	case word == "speed" && rest != "":
 		err = s.Time(Time{Speed: rest})
 	case word == "step":
-		err = s.Time(Time{Step: cmp.Or(rest, "1s")})
+		if err = s.Time(Time{Step: cmp.Or(rest, "1s")}); rest == "" {
+			lines = []string{"One second has passed. For more, write step 60s."}
+		}
 	case word != "speed":
 		return nil, false, nil
 	}
-	return []string{clock(s.live.Now(), SpeedText(s.live.Speed()))}, true, err
+	return append(lines, clock(s.live.Now(), SpeedText(s.live.Speed()))), true, err
 }
 
 func clock(now time.Duration, speed string) string {
@@ -90,6 +92,9 @@ func (s Status) Lines() []string {
 	for _, c := range s.Clusters {
 		server := map[string]string{"running": "runs", "stopped": "is stopped", "no power": "has no power"}[c.APIServer]
 		lines = append(lines, fmt.Sprintf("The %s %s. Ready pods: %d of %d.", sim.InCluster("API server", c.Name), server, c.ReadyPods, c.Pods))
+		if len(c.NotReady) > 0 {
+			lines = append(lines, "Not Ready: "+words.OneOf(c.NotReady))
+		}
 	}
 	for _, f := range s.Faults {
 		lines = append(lines, words.Printable(fmt.Sprintf("Fault %s, since %.0f s: %s", f.Step, f.Seconds, f.Text)))

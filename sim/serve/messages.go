@@ -26,6 +26,8 @@ type ClusterStatus struct {
 	APIServer string `json:"apiServer"` // "running", "stopped" or "no power"
 	Pods      int    `json:"pods"`
 	ReadyPods int    `json:"readyPods"`
+
+	NotReady []string `json:"notReady,omitempty"` // the names of the other pods. Those that have succeeded count nowhere
 }
 
 // Fault is a fault in force.

@@ -68,6 +68,13 @@ func TestSources(t *testing.T) {
 	assert.Len(t, smaller.Cluster.Nodes, 3)
 }
 
+func TestAdviceNamesServe(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "kustomization.yaml")
+	require.NoError(t, os.WriteFile(file, []byte("resources: [../base]\n"), 0o600))
+	_, err := Source{Names: []string{file}}.Load()
+	assert.ErrorContains(t, err, "then sim serve all.yaml")
+}
+
 func TestOpenExpectationDoesNotFailASession(t *testing.T) {
 	rec := &sim.Recording{Expectations: []sim.Outcome{{Name: "somebody is paged", Open: true}}}
 	text, held := Summary(rec)

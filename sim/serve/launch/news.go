@@ -7,11 +7,12 @@ import (
 
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
+	"statefulsim/sim/jobs"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
-// news calls say with a line for each fault, failover, verdict and violation as it happens. It returns when the world has ended.
+// news calls say with a line for each fault, failover, verdict, violation and warning as it happens. It returns when the world has ended.
 func news(live *sim.Live, say func(line string)) {
 	fresh := make(chan struct{}, 1)
 	defer live.Notify(fresh)()
@@ -23,6 +24,12 @@ func news(live *sim.Live, say func(line string)) {
 			}
 			if matters(&e) && (e.Kind != trace.KindStep || e.Name != asked) { // clients know what became of their requests
 				say(line(&e))
+			}
+			for _, gap := range jobs.Gaps([]sim.Event{e}) {
+				say(stamped(&e, "Warning: "+gap.String()))
+			}
+			if e.Kind == trace.KindTerminal && e.Verb == trace.VerbSkip { // clients may hide the warnings that they get
+				say(stamped(&e, e.Detail))
 			}
 		}
 		if ended {
@@ -49,6 +56,11 @@ func line(e *sim.Event) string {
 	if e.Kind == trace.KindPrimary && slices.Contains([]string{trace.VerbMiss, trace.VerbPromote, trace.VerbRefuse}, e.Verb) {
 		text = e.Actor + " " + text
 	}
+	return stamped(e, text)
+}
+
+// stamped puts the time and the cluster of an event before a text.
+func stamped(e *sim.Event, text string) string {
 	if e.Cluster != "" {
 		text = e.Cluster + ": " + text
 	}

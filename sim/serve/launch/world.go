@@ -3,6 +3,7 @@
 package launch
 
 import (
+	"errors"
 	"io"
 	"os"
 	"path/filepath"
@@ -34,6 +35,17 @@ type Source struct {
 
 // Load returns the scenario of a world. The error has type scenarios.Problems if a file is wrong.
 func (s Source) Load() (*scenarios.Scenario, error) {
+	world, err := s.load()
+	var problems scenarios.Problems
+	if errors.As(err, &problems) {
+		for i := range problems { // the reader of manifests has sim check in mind
+			problems[i].Cure = strings.NewReplacer("sim check all.yaml", "sim serve all.yaml", "| sim check -", "| sim serve -").Replace(problems[i].Cure)
+		}
+	}
+	return world, err
+}
+
+func (s Source) load() (*scenarios.Scenario, error) {
 	choice := s.Choice
 	choice.Set = append(slices.Clone(choice.Set), "served=true")
 	if len(s.Names) == 0 {
