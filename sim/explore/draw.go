@@ -42,7 +42,7 @@ type generator struct {
 // settled is the condition that starts a schedule of faults: all pods are ready.
 const settled = "sets.all(s, s.readyReplicas == s.replicas)"
 
-func newGenerator(base *scenarios.Scenario, faults []string) (*generator, error) {
+func newGenerator(base *scenarios.Scenario, faults []string, pods ...string) (*generator, error) {
 	several, text := len(base.Clusters) > 1, settled
 	if several {
 		text = settledEverywhere
@@ -51,22 +51,22 @@ func newGenerator(base *scenarios.Scenario, faults []string) (*generator, error)
 	if err != nil {
 		return nil, err
 	}
-	g := clusterGenerator(base, condition, faults)
+	g := clusterGenerator(base, condition, faults, pods...)
 	if several {
 		g.addClusters(faults)
 	}
 	return g, nil
 }
 
-// clusterGenerator returns the generator for the cluster that a scenario shows.
-func clusterGenerator(base *scenarios.Scenario, settled *scenarios.Expr, faults []string) *generator {
+// clusterGenerator returns the generator for the cluster that a scenario shows. pods are targets besides those of its StatefulSets.
+func clusterGenerator(base *scenarios.Scenario, settled *scenarios.Expr, faults []string, pods ...string) *generator {
 	g := &generator{base: base, settled: settled, targets: map[string][]string{}}
 	for _, kind := range scenarios.Actions() {
 		if slices.Contains(faults, kind.Key) && (kind.Key != "timers" || len(g.groups()) > 0) {
 			g.kinds = append(g.kinds, kind)
 		}
 	}
-	g.collectTargets()
+	g.collectTargets(slices.Clone(pods))
 	if slices.Contains(faults, kubectlSteps) {
 		g.choices = commands(base, g.named())
 	}
@@ -74,8 +74,8 @@ func clusterGenerator(base *scenarios.Scenario, settled *scenarios.Expr, faults 
 }
 
 // collectTargets collects the valid targets for the fields of faults in this scenario.
-func (g *generator) collectTargets() {
-	var pods, machines, places []string
+func (g *generator) collectTargets(pods []string) {
+	var machines, places []string
 	for _, m := range g.base.Objects {
 		set, is := m.Object.(*appsv1.StatefulSet)
 		if !is {
@@ -173,14 +173,14 @@ func unhurried(runs map[string]scenarios.Process) map[string]scenarios.Process {
 // manifest, not a bug to find.
 func (g *generator) step(dice *drawer, taken bool) scenarios.Step {
 	step := scenarios.Step{When: g.settled, Optional: true}
-	known := len(g.kinds)
-	if len(g.choices) > 0 {
-		known += len(forms)
-	}
+	possible := slices.DeleteFunc(slices.Clone(forms), func(form string) bool {
+		return !slices.ContainsFunc(g.choices, func(c command) bool { return c.form == form })
+	})
+	known := len(g.kinds) + len(possible)
 	for {
 		kind := dice.below("kind", known)
 		if kind >= len(g.kinds) {
-			step.Do, step.For = kubectlLine(g.command(dice, forms[kind-len(g.kinds)]).line), 0
+			step.Do, step.For = kubectlLine(g.command(dice, possible[kind-len(g.kinds)]).line), 0
 		} else {
 			step.Do, step.For = g.action(dice, g.kinds[kind]), 0
 			if g.kinds[kind].Lasts {

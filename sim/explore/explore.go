@@ -25,6 +25,8 @@ type Options struct {
 	Configuration bool     // also draw replicas, policies, nodes and latencies
 	Bug           string   // the deliberate bug to find; "" means none
 	AlertsMust    bool     // a seed fails if its clients are hurt and nobody is paged; otherwise such seeds are only counted
+
+	Pods []string // more targets: pods of a running cluster that belong to no StatefulSet
 }
 
 // Usual returns the default kinds of faults: all that a correct system survives.
@@ -81,7 +83,7 @@ func New(base *scenarios.Scenario, o Options) (*Search, error) {
 	if err := drawable(o.Faults); err != nil {
 		return nil, err
 	}
-	generator, err := newGenerator(applied(base), o.Faults)
+	generator, err := newGenerator(applied(base), o.Faults, o.Pods...)
 	switch {
 	case err != nil:
 		return nil, err

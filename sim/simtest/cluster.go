@@ -17,6 +17,7 @@ import (
 const (
 	SeedVariable = "SIMTEST_SEED" // the seed of all clusters, whatever the tests say. Explore tries only this one
 	DirVariable  = "SIMTEST_DIR"  // the directory for the scenarios of failed tests; by default a new temporary one, which is kept
+	LogVariable  = "SIMTEST_LOG"  // how many lines of the log a failed test prints; by default 8
 )
 
 // Options describe a cluster. The zero value is a cluster of three nodes in three zones.
@@ -47,6 +48,7 @@ type Cluster struct {
 }
 
 // Start starts a cluster with manifests, and ends it with the test. Each manifest is a file, a directory, or YAML of several lines.
+// Subdirectories are not read, and kustomize is not run. A custom resource needs its definition among the manifests.
 func Start(t testing.TB, manifests ...string) *Cluster {
 	t.Helper()
 	return Options{}.Start(t, manifests...)

@@ -1,6 +1,6 @@
 // Package simtest tests Kubernetes operators against a simulated cluster, in virtual time. docs/operator/README.md is its manual.
 //
-//	c := simtest.Start(t, "config/crd", "testdata/shop.yaml")
+//	c := simtest.Start(t, "config/crd/bases", "testdata/shop.yaml")
 //	c.Go("operator", run) // func(context.Context, *rest.Config) error
 //	c.Eventually(time.Minute, isReady)
 //	c.Kill("shop-0")
@@ -21,4 +21,7 @@
 // of math/rand, k8s.io/apimachinery/pkg/util/rand and github.com/google/uuid, and a panic that Kubernetes' libraries catch fails the test
 // instead of ending the process. So does klog.Fatal. Importing the package sets klog's global logger: lines from inside join the log that a
 // failed test prints.
+//
+// The seed does not decide the order of a program's maps, which is the order in which informers resync and caches list. With several objects
+// of a kind, the same test can therefore give another trace. The scenario that a failed test saves replays in any case.
 package simtest

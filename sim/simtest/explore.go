@@ -37,24 +37,41 @@ func (c *Cluster) Explore(seeds int, test func(t testing.TB, c *Cluster)) {
 	}
 }
 
+const whyUnsteady = `A program or the test depends on something besides the seed. Mostly that is the order of a map, in which informers resync and caches list.
+The failure did happen, and its scenario replays it, but it may not need the steps that Explore kept. It said:`
+
 // showSmallest shrinks the faults of a seed that has failed, and ends the test with the smallest case.
-func (c *Cluster) showSmallest(seed uint64, drawn []scenarios.Step, first *trial, test func(testing.TB, *Cluster)) {
+func (c *Cluster) showSmallest(seed uint64, drawn []scenarios.Step, failed *trial, test func(testing.TB, *Cluster)) {
 	c.t.Helper()
-	left := explore.Shrink(&scenarios.Scenario{Steps: drawn}, func(s *scenarios.Scenario) bool {
-		return c.try(seed, &shaking{steps: s.Steps, given: true}, test).Failed()
-	}).Steps
-	c.t.Logf("seed %d fails, %s", seed, needed(left, len(drawn)))
-	again := c.again(c.t, seed, &shaking{steps: left, given: true})
+	faults := &shaking{} // Shake draws again if it drew nothing, since its refusal may be the failure
+	if len(drawn) > 0 {
+		faults.given = true
+		faults.steps = explore.Shrink(&scenarios.Scenario{Steps: drawn}, func(s *scenarios.Scenario) bool {
+			smaller := c.try(seed, &shaking{steps: s.Steps, given: true}, test)
+			if smaller.Failed() {
+				failed = smaller
+			}
+			return smaller.Failed()
+		}).Steps
+	}
+	c.t.Logf("seed %d fails, %s", seed, needed(faults.steps, len(drawn)))
+	again := start(c.t, c.scenario, seed, faults).runLike(c)
 	test(c.t, again)
 	if again.End(); !c.t.Failed() {
-		c.t.Errorf("the same run has now passed, so it depends on something besides the seed. At first it said:\n%s", strings.Join(first.errors, "\n"))
+		again.explored = true
+		c.t.Errorf("seed %d passed when it was repeated.\n%s\n%s", seed, whyUnsteady, strings.Join(failed.errors, "\n"))
+		if failed.cluster != nil {
+			c.t.Log(failed.cluster.account())
+		}
 	}
 	c.t.FailNow()
 }
 
 // needed describes the faults that are left of so many.
 func needed(left []scenarios.Step, drawn int) string {
-	if len(left) == 0 {
+	if drawn == 0 {
+		return "before any fault was drawn"
+	} else if len(left) == 0 {
 		return "even without drawn faults"
 	}
 	text := fmt.Sprintf("and needs %d of the %d steps that Shake drew:", len(left), drawn)
@@ -65,28 +82,31 @@ func needed(left []scenarios.Step, drawn int) string {
 	return text
 }
 
-// again starts a cluster like c.
-func (c *Cluster) again(t testing.TB, seed uint64, faults *shaking) *Cluster {
-	t.Helper()
-	next := start(t, c.scenario, seed, faults)
-	for _, p := range c.programs {
+// runLike starts the programs that ran in another cluster, and returns c.
+func (c *Cluster) runLike(other *Cluster) *Cluster {
+	c.t.Helper()
+	for _, p := range other.programs {
 		if !p.stopped {
-			next.Go(p.name, p.run)
+			c.Go(p.name, p.run)
 		}
 	}
-	return next
+	return c
 }
 
 // try runs test without failing the real one.
 func (c *Cluster) try(seed uint64, faults *shaking, test func(testing.TB, *Cluster)) *trial {
 	t := &trial{TB: c.t}
-	t.whole(func() { test(t, c.again(t, seed, faults)) })
+	t.whole(func() {
+		t.cluster = start(t, c.scenario, seed, faults)
+		test(t, t.cluster.runLike(c))
+	})
 	return t
 }
 
 // trial is a test whose failure is only noted.
 type trial struct {
 	testing.TB
+	cluster *Cluster // nil if it did not start
 
 	mu       sync.Mutex
 	failed   bool

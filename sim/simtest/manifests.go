@@ -5,11 +5,15 @@ import (
 	"fmt"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 	"testing/fstest"
 
+	"statefulsim/controller/store"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/kinds"
 	"statefulsim/scenarios/source"
+	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 )
 
@@ -36,13 +40,25 @@ func (o Options) read(manifests []string) (*scenarios.Scenario, error) {
 		return nil, err
 	}
 	s.Name = "simtest"
-	return s, nil
+	return s, undefined(s)
+}
+
+// undefined returns an error for a custom resource without a definition. A scenario stores it anyway, but no program could read it.
+func undefined(s *scenarios.Scenario) error {
+	for _, m := range s.Others {
+		kind := store.KindOf(m.Object)
+		if !s.Kinds().Has(kind) && !kind.Registered() && !slices.Contains(kinds.Groups(), kind.GroupVersion().Group) {
+			return scenarios.Problems{m.Problem("kind", words.Printable("no manifest defines the kind "+kind.FullName()),
+				"add its CustomResourceDefinition to the manifests; kubebuilder writes it to config/crd/bases")}
+		}
+	}
+	return nil
 }
 
 // outward matches the part of a path that leaves the present directory, which the files of a scenario must not do.
 var outward = regexp.MustCompile(`^([A-Za-z]:)?(/|\.\./)*`)
 
-// filesOf reads manifests. Of a directory it leaves out the files of kustomize, and those without objects.
+// filesOf reads manifests.
 func filesOf(manifests []string) (files []scenarios.GivenFile, err error) {
 	for i, m := range manifests {
 		if strings.Contains(m, "\n") {
@@ -53,11 +69,26 @@ func filesOf(manifests []string) (files []scenarios.GivenFile, err error) {
 		if err != nil {
 			return nil, err
 		}
-		for _, f := range given.Files {
-			if !f.Found || bytes.Contains(f.Data, []byte("apiVersion")) && !strings.HasPrefix(path.Base(f.Name), "kustomiz") {
-				files = append(files, f)
-			}
+		found := slices.DeleteFunc(given.Files, isNoManifest)
+		if len(found) == 0 {
+			return nil, fmt.Errorf("the directory %s has no manifests. Subdirectories are not read and kustomize is not run: name %s", m, below(m))
 		}
+		files = append(files, found...)
 	}
 	return files, nil
+}
+
+// isNoManifest reports whether a file of a directory belongs to kustomize, or has no objects.
+func isNoManifest(f scenarios.GivenFile) bool {
+	return f.Found && (!bytes.Contains(f.Data, []byte("apiVersion")) || strings.HasPrefix(path.Base(f.Name), "kustomiz"))
+}
+
+// below suggests what to name instead of a directory. Reading all of it would take the patches of kustomize for whole objects.
+func below(dir string) string {
+	if given, err := scenarios.GiveManifests([]string{dir}, true, strings.NewReader("")); err == nil {
+		if found := slices.DeleteFunc(given.Files, isNoManifest); len(found) > 0 {
+			return "the one that has them, such as " + path.Dir(found[0].Name)
+		}
+	}
+	return "the files themselves"
 }

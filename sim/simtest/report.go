@@ -9,9 +9,6 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/go-logr/logr"
-	"github.com/go-logr/logr/funcr"
-
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/printer"
 	"statefulsim/scenarios/words"
@@ -20,32 +17,31 @@ import (
 	"statefulsim/sim/story"
 )
 
-// How many lines a failed test prints.
-const (
-	mostMoments  = 12
-	mostLogLines = 8
-)
+// mostMoments is how many lines of the story a failed test prints.
+const mostMoments = 12
 
-// report tells what happened in a cluster whose test has failed, and how to see it again.
+// report logs the account of a cluster whose test has failed.
 func (c *Cluster) report() {
 	c.t.Helper()
-	if _, quiet := c.t.(*trial); quiet || c.explored || !c.t.Failed() {
-		return
+	if _, quiet := c.t.(*trial); !quiet && !c.explored && c.t.Failed() {
+		c.t.Log(c.account())
 	}
+}
+
+// account tells what happened in a cluster that has ended, and how to see it again.
+func (c *Cluster) account() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "simtest: seed %d\n", c.seed)
 	rec := c.world.rec
 	if rec != nil {
 		section(&b, "What happened", moments(rec))
 	}
-	c.world.mu.Lock()
-	section(&b, "The last lines of the log", c.world.log)
-	c.world.mu.Unlock()
-	section(&b, "To repeat the test", []string{fmt.Sprintf("%s=%d go test -run '%s'", SeedVariable, c.seed, pattern(c.t.Name()))})
+	section(&b, "The last lines of the log", c.world.logLines())
+	section(&b, "To repeat the test", []string{repetition(c.t.Name(), c.seed)})
 	if rec != nil {
 		section(&b, "To replay the cluster, with the programs' writes as steps", replay(rec, c.t.Name()))
 	}
-	c.t.Log(strings.TrimSpace(b.String()))
+	return strings.TrimSpace(b.String())
 }
 
 func section(b *strings.Builder, title string, lines []string) {
@@ -55,6 +51,11 @@ func section(b *strings.Builder, title string, lines []string) {
 	for _, line := range lines {
 		b.WriteString("  " + words.Printable(line) + "\n")
 	}
+}
+
+// repetition returns the command that runs a test with a seed.
+func repetition(test string, seed uint64) string {
+	return fmt.Sprintf("%s=%d go test -run '%s'", SeedVariable, seed, pattern(test))
 }
 
 // pattern returns the argument of -run for one test, to be put between single quotes.
@@ -105,6 +106,12 @@ func replayed(s *scenarios.Scenario, seed uint64) (*sim.Recording, error) {
 
 var notInFileNames = regexp.MustCompile(`[^A-Za-z0-9_]+`)
 
+// head is the comment at the top of a saved scenario.
+const head = `The cluster of the failed test %[1]s, with seed %[2]d. Another seed gives another run, so replay it with:
+  sim run %[3]s --seed %[2]d
+The checks of the Go test are not in this file, so the replay can say PASS. To see them fail:
+  %[4]s`
+
 func save(rec *sim.Recording, test string) (file string, err error) {
 	dir := os.Getenv(DirVariable)
 	if dir == "" {
@@ -115,26 +122,11 @@ func save(rec *sim.Recording, test string) (file string, err error) {
 	if err != nil {
 		return "", err
 	}
+	name := fmt.Sprintf("%.100s-seed-%d.yaml", notInFileNames.ReplaceAllString(test, "-"), rec.Seed)
 	var text bytes.Buffer
-	if err := printer.WriteExactly(&text, rec.Scenario, fmt.Sprintf("The cluster of %s. To replay it: sim run FILE --seed %d", test, rec.Seed)); err != nil {
+	if err := printer.WriteExactly(&text, rec.Scenario, fmt.Sprintf(head, test, rec.Seed, name, repetition(test, rec.Seed))); err != nil {
 		return "", err
 	}
-	name := notInFileNames.ReplaceAllString(test, "-")
-	file = filepath.Join(dir, fmt.Sprintf("%.100s-seed-%d.yaml", name, rec.Seed))
+	file = filepath.Join(dir, name)
 	return file, os.WriteFile(file, text.Bytes(), 0o600) // it may have Secrets
-}
-
-// logger returns the logger of a program. It leaves out the values that every line of a controller has, since they fill a screen.
-func (w *world) logger(name string) logr.Logger {
-	return funcr.New(func(_, text string) { w.note(name, text) }, funcr.Options{LogInfoLevel: new(""), RenderValuesHook: func([]any) []any { return nil }})
-}
-
-// note adds a line to the log. It is called inside.
-func (w *world) note(name, text string) {
-	line := fmt.Sprintf("%10s  %s: %.300s", seconds(w.live.Now()), name, strings.TrimPrefix(text, `"msg"=`))
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if !w.ending {
-		w.log = append(w.log[max(0, len(w.log)+1-mostLogLines):], line)
-	}
 }

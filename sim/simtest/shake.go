@@ -6,7 +6,10 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim/explore"
@@ -22,9 +25,9 @@ type shaking struct {
 // longestFault is how long Shake waits for a command that does not end, such as the deletion of a pod with a finalizer.
 const longestFault = 10 * time.Minute
 
-// Shake causes one to six faults that the seed draws, against the StatefulSets that exist now, their nodes and the control plane. It returns
-// when all are healed, which the cluster may not have noticed yet. kinds are those of `sim explore --faults`, such as "kill", "crash" and
-// "partition"; without any it draws from all that a correct system survives. A cluster can be shaken once.
+// Shake causes one to six faults that the seed draws, against the pods of the StatefulSets and Deployments that exist now, the nodes and the
+// control plane. It returns when all are healed, which the cluster may not have noticed yet. kinds are those of `sim explore --faults`, such as
+// "kill", "crash" and "partition"; without any it draws from all that a correct system survives. A cluster can be shaken once.
 func (c *Cluster) Shake(kinds ...string) {
 	c.t.Helper()
 	c.call(func() error { return c.draw(kinds) })
@@ -58,16 +61,30 @@ func (c *Cluster) draw(kinds []string) error {
 	present := *c.scenario
 	present.Objects, present.Steps = nil, nil
 	for set := range store.All[*appsv1.StatefulSet](c.world.live.Served("").Stored) {
-		present.Objects = append(present.Objects, scenarios.Manifest{Object: set})
+		if identity.Replicas(set) > 0 {
+			present.Objects = append(present.Objects, scenarios.Manifest{Object: set})
+		}
 	}
-	if len(present.Objects) == 0 {
-		return errors.New("Shake has no targets, since there is no StatefulSet yet: wait for one with Eventually")
+	pods := c.podsOfDeployments()
+	if len(present.Objects)+len(pods) == 0 {
+		return errors.New("Shake has no targets, since no StatefulSet or Deployment has pods: wait for them with Eventually, or cause faults with Do")
 	}
-	search, err := explore.New(&present, explore.Options{Faults: kinds})
+	search, err := explore.New(&present, explore.Options{Faults: kinds, Pods: pods})
 	if err == nil {
 		c.shaking.steps = search.Draw(c.seed).Steps
 	}
 	return err
+}
+
+// podsOfDeployments returns the names of the pods that a ReplicaSet would replace. It is called inside.
+func (c *Cluster) podsOfDeployments() (names []string) {
+	for pod := range store.All[*corev1.Pod](c.world.live.Served("").Stored) {
+		if owner := metav1.GetControllerOf(pod); owner != nil && owner.Kind == "ReplicaSet" && pod.DeletionTimestamp == nil {
+			names = append(names, pod.Name)
+		}
+	}
+	slices.Sort(names)
+	return names
 }
 
 // begin begins a drawn step now, and returns its name unless it has no target at present.

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"math/rand"
 	"net"
@@ -173,6 +174,7 @@ func TestFailures(t *testing.T) {
 		"call its End first":             func(t testing.TB) { Start(t); Start(t) },
 		"time only goes forward":         func(t testing.TB) { Start(t).Run(-1) },
 		"kill web-7: ":                   func(t testing.TB) { Start(t, web).Kill("web-7") },
+		"no manifest defines the kind":   func(t testing.TB) { Start(t, "../../docs/operator/manifests/shop.yaml") },
 		"Shake has no targets":           func(t testing.TB) { Start(t).Shake() },
 		"after waiting for 5s: size(pods) == 3 does not hold": func(t testing.TB) {
 			c := Start(t, web)
@@ -264,4 +266,102 @@ func TestLargeDefinitionsAreServedWithoutAnObject(t *testing.T) {
 	c := Start(t, strings.Replace(string(definition), "The desired", strings.Repeat("long ", 10_000), 1))
 	_, err = send(t.Context(), c.Config(), http.MethodGet, "/apis/db.example.com/v1/mysqlclusters", "")
 	require.NoError(t, err)
+}
+
+func TestADirectoryWithoutManifestsIsRefused(t *testing.T) {
+	dir := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "kustomization.yaml"), []byte("resources: [bases/web.yaml]\n"), 0o600))
+	require.Contains(t, failure(t, func(t testing.TB) { Start(t, dir) }), "has no manifests")
+	require.NoError(t, os.Mkdir(filepath.Join(dir, "bases"), 0o700))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "bases", "web.yaml"), []byte(web), 0o600))
+	require.Contains(t, failure(t, func(t testing.TB) { Start(t, dir) }), "such as "+filepath.ToSlash(dir)+"/bases")
+}
+
+func TestKindsOfKubernetesNeedNoDefinition(t *testing.T) {
+	c := Start(t, "apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: reader}\n")
+	require.True(t, c.End().Passed())
+}
+
+func TestShakeReachesDeployments(t *testing.T) {
+	deployment := strings.Replace(web, "StatefulSet", "Deployment", 1)
+	for _, kinds := range [][]string{nil, {"kubectl"}} {
+		Start(t, deployment).Explore(4, func(t testing.TB, c *Cluster) {
+			c.Eventually(time.Minute, c.That(allReady))
+			c.Shake(kinds...)
+			require.NotEmpty(t, c.shaking.steps)
+			c.Eventually(15*time.Minute, c.That(allReady))
+			c.Kill("one of pods with app=web")
+		})
+	}
+	require.Contains(t, failure(t, func(t testing.TB) {
+		c := Start(t, deployment)
+		c.Eventually(time.Minute, c.That(allReady))
+		c.Always(0, c.That(allReady))
+		c.Shake("crashLoop")
+	}), "does not hold")
+}
+
+func TestExploreRepeatsARefusalOfShake(t *testing.T) {
+	for want, manifests := range map[string][]string{"Shake has no targets": nil, "is not a fault": {web}} {
+		said := failure(t, func(t testing.TB) {
+			Start(t, manifests...).Explore(2, func(_ testing.TB, c *Cluster) { c.Run(time.Second); c.Shake("kil") })
+		})
+		require.Contains(t, said, want)
+		require.NotContains(t, said, "besides the seed")
+	}
+}
+
+func TestExploreSavesAFailureThatDoesNotRepeat(t *testing.T) {
+	dir, runs := t.TempDir(), 0
+	t.Setenv(DirVariable, dir)
+	said := failure(t, func(t testing.TB) {
+		Options{Seed: 7}.Start(t, web).Explore(1, func(t testing.TB, c *Cluster) {
+			if runs++; runs == 1 {
+				c.Run(time.Minute)
+				c.Kill("web-1")
+				t.Error("only once")
+			}
+		})
+	})
+	require.Contains(t, said, "seed 7 passed when it was repeated")
+	require.Contains(t, said, "only once")
+	saved, err := os.ReadFile(filepath.Join(dir, t.Name()+"-seed-7.yaml"))
+	require.NoError(t, err)
+	for _, want := range []string{"kill: web-1", "sim run " + t.Name() + "-seed-7.yaml --seed 7\n", "checks of the Go test are not in this file", "SIMTEST_SEED=7 go test"} {
+		require.Contains(t, string(saved), want)
+	}
+}
+
+func TestTheLogNamesObjectsAndCountsRepeats(t *testing.T) {
+	t.Setenv(LogVariable, "20")
+	c := Start(t)
+	c.Go("op", func(ctx context.Context, _ *rest.Config) error {
+		for i := range 30 {
+			klog.FromContext(ctx).WithValues("reconcileID", i, "name", fmt.Sprint("db-", min(i, 25))).Info("Failed")
+		}
+		return nil
+	})
+	c.Run(time.Second)
+	lines := c.world.logLines()
+	require.Len(t, lines, 20)
+	require.Contains(t, lines[19], `op: "Failed" "name"="db-25" (5 times)`)
+
+	t.Setenv(LogVariable, "all")
+	require.Contains(t, failure(t, func(t testing.TB) { Start(t) }), "is not a number of lines")
+}
+
+func TestTheTestCanListEvents(t *testing.T) {
+	const events = "/api/v1/namespaces/default/events"
+	c := Start(t)
+	c.Go("op", func(ctx context.Context, cfg *rest.Config) error {
+		_, err := send(ctx, cfg, http.MethodPost, events,
+			`{"apiVersion":"v1","kind":"Event","metadata":{"name":"e"},"reason":"Synced","involvedObject":{"kind":"Pod","namespace":"default","name":"p"}}`)
+		return err
+	})
+	c.Run(time.Second)
+	body, err := send(t.Context(), c.Config(), http.MethodGet, events, "")
+	require.NoError(t, err)
+	list, err := io.ReadAll(body)
+	require.NoError(t, err)
+	require.Contains(t, string(list), "Synced")
 }

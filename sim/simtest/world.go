@@ -31,10 +31,11 @@ type world struct {
 	programs []*Program
 	troubled chan struct{} // has an item after a failure
 
-	mu       sync.Mutex
-	failures []string
-	log      []string // the latest lines of the programs
-	ending   bool     // what they log now is about their shutdown
+	mu        sync.Mutex
+	failures  []string
+	mostLines int       // of the log
+	log       []logLine // the latest lines of the programs
+	ending    bool      // what they log now is about their shutdown
 }
 
 // call is a function that runs inside for a goroutine outside.
@@ -50,7 +51,11 @@ func newWorld(test string, s *scenarios.Scenario, seed uint64) (*world, error) {
 	if inBubble() {
 		return nil, errors.New("a cluster cannot start in a bubble of testing/synctest, since it brings its own: call Start in the test itself")
 	}
-	w := &world{calls: make(chan *call), over: make(chan struct{})}
+	lines, err := chosenLogLines()
+	if err != nil {
+		return nil, err
+	}
+	w := &world{calls: make(chan *call), over: make(chan struct{}), mostLines: lines}
 	release, err := occupy(test, w, seed)
 	if err != nil {
 		return nil, err
