@@ -7,6 +7,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -25,6 +26,7 @@ import (
 var (
 	requests = flag.Int("requests", 2000, "the number of generated requests")
 	seed     = flag.Uint64("seed", 1, "the seed of the requests")
+	show     = flag.String("show", "", "print the known differences whose name matches this pattern")
 )
 
 // episode is the number of requests about one kind that build on each other. After them the objects are as at the beginning.
@@ -109,6 +111,10 @@ type exchange struct {
 	ours, theirs *reply
 }
 
+func (x exchange) describe(d difference) string {
+	return fmt.Sprintf("%s %s (%s, for %s) %.900q\n    %v", x.Method, x.Path, x.Type, x.Accept, x.Body, d)
+}
+
 // tally counts the requests by how their answers compare.
 type tally struct {
 	equal, unexplained int
@@ -140,9 +146,12 @@ func (c *tally) explain(x exchange, differences []difference) (reasons map[strin
 	for _, d := range differences {
 		if i := slices.IndexFunc(known, func(k reason) bool { return k.covers(x, d) }); i >= 0 {
 			reasons[known[i].name] = true
+			if *show != "" && regexp.MustCompile(*show).MatchString(known[i].name) {
+				fmt.Printf("%s: %s\n", known[i].name, x.describe(d))
+			}
 		} else {
 			all = false
-			c.surprises[d.path] = append(c.surprises[d.path], fmt.Sprintf("%s %s (%s, for %s) %.300q\n    %v", x.Method, x.Path, x.Type, x.Accept, x.Body, d))
+			c.surprises[d.path] = append(c.surprises[d.path], x.describe(d))
 		}
 	}
 	return reasons, all

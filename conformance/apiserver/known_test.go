@@ -49,7 +49,7 @@ func routing(x exchange, d difference) bool {
 	case ours < http.StatusBadRequest:
 		return false
 	case ours == theirs:
-		return routed || d.path == ".type" || x.Custom && strings.HasSuffix(x.Path, "/nothing")
+		return routed || d.path == ".type"
 	default: // two mistakes in one request, which the two find in another order
 		return routed || theirs == http.StatusNotAcceptable || x.Custom && ours == http.StatusMethodNotAllowed
 	}
@@ -109,12 +109,9 @@ func invalidFields(r *reply) (names []string) {
 // unread has, by kind, the fields that the store sets differently or not at all.
 var unread = map[string]func(string) bool{
 	"Pod":                      ends(`spec\.volumes|containers\[\]\.volumeMounts`), // the token of the service account
-	"Service":                  ends(`nodePort`),
-	"DaemonSet":                ends(`(f:)?annotations|(f:)?deprecated\.daemonset\.template\.generation`),
-	"PersistentVolume":         ends(`lastPhaseTransitionTime|resourceVersion`), // upstream sets it in an update that changes nothing else
-	"ResourceQuota":            ends(`status\.(hard|used)`),                     // the store does its controller's first step
+	"PersistentVolume":         ends(`lastPhaseTransitionTime|resourceVersion`),    // upstream sets it in an update that changes nothing else
+	"ResourceQuota":            ends(`status\.(hard|used)`),                        // the store does its controller's first step
 	"CSIDriver":                ends(`(f:)?preventPodSchedulingIfMissing|generation`),
-	"CSINode":                  ends(`spec\.drivers|f:spec|f:drivers|resourceVersion`), // empty, not null
 	"PriorityClass":            ends(`generation`),
 	"EndpointSlice":            ends(`generation`),
 	"CustomResourceDefinition": ends(`storedVersions|generation|deletionGracePeriodSeconds|status\.conditions`),
@@ -148,7 +145,7 @@ func storedKinds(x exchange, d difference) bool {
 }
 
 // ownMistakes are those that a built-in kind and a custom one treat differently.
-var ownMistakes = regexp.MustCompile(`Object 'Kind' is missing|Widget|standard finalizer name`)
+var ownMistakes = regexp.MustCompile(`standard finalizer name`)
 
 // addonKinds covers the kinds of snapshots and of Velero. They are served from their Go types, and upstream serves them from their definitions.
 func addonKinds(x exchange, d difference) bool {

@@ -76,7 +76,7 @@ func (s *state) normal(key string, value any) any {
 			slices.SortFunc(v, func(a, b any) int { return bytes.Compare(text(a), text(b)) })
 		}
 	case float64:
-		if key == "nodePort" {
+		if key == "nodePort" || key == "healthCheckNodePort" {
 			return "(chosen)"
 		}
 	case string:

@@ -24,9 +24,13 @@ type Format struct {
 
 var answerMedia = []string{runtime.ContentTypeJSON, runtime.ContentTypeYAML, runtime.ContentTypeProtobuf}
 
-// Negotiate picks the first format in a request's Accept that the target has. With an error it returns plain JSON. The target may be zero.
+// Negotiate picks the first format in a request's Accept that the target has. An error comes with a format that suits it. The target may be zero.
 // Source: k8s.io/apiserver pkg/endpoints/handlers/negotiation/negotiate.go, pkg/endpoints/handlers/rest.go:AllowsMediaTypeTransform.
 func Negotiate(t Target, req Request) (Format, error) {
+	if req.Method == http.MethodPatch && t.Resource != nil && !slices.Contains(t.patchTypes(), req.contentType()) {
+		f, _ := Negotiate(t, Request{Accept: req.Accept, Agent: req.Agent})
+		return f, unknownFormat(t.patchTypes()) // upstream looks at that first
+	}
 	for _, clause := range goautoneg.ParseAccept(cmp.Or(req.Accept, "*/*")) {
 		for _, media := range answerMedia {
 			f := Format{target: t, media: media, pretty: clause.Params["pretty"] == "1" || wantsPretty(t, req.Agent),
@@ -58,7 +62,12 @@ func (f Format) possible() bool {
 		return !f.binary() || r == nil || r.Type != nil && !r.Custom
 	}
 	return r != nil && f.as.Group == metav1.GroupName && slices.Contains([]string{"v1", "v1beta1"}, f.as.Version) &&
-		(f.as.Kind == tableKind && !f.binary() || f.as.Kind == partialKind || f.as.Kind == partialListKind)
+		(f.as.Kind == tableKind && !f.binary() && f.target.hasTable() || f.as.Kind == partialKind || f.as.Kind == partialListKind)
+}
+
+// hasTable reports whether the target can be shown as a Table. Source: the methods ConvertToTable in pkg/registry.
+func (t Target) hasTable() bool {
+	return t.Subresource == "" || t.Subresource == "scale" || t.Subresource == "status" && (t.Custom || t.GVK.Kind != "ResourceClaim")
 }
 
 func (f Format) binary() bool { return f.media == runtime.ContentTypeProtobuf }

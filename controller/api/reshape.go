@@ -2,8 +2,10 @@ package api
 
 import (
 	"fmt"
+	"maps"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -73,7 +75,12 @@ func (f Format) reshapeList(list *List, now time.Time) (runtime.Object, error) {
 }
 
 func (f Format) partial(obj store.Object) *metav1.PartialObjectMetadata {
-	return &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: f.as.GroupVersion().String(), Kind: partialKind}, ObjectMeta: metadataOf(obj)}
+	meta := metadataOf(obj)
+	if _, is := obj.(*appsv1.DaemonSet); is { // upstream adds this annotation only when it converts the whole object
+		meta.Annotations = maps.Clone(meta.Annotations)
+		delete(meta.Annotations, appsv1.DeprecatedTemplateGeneration)
+	}
+	return &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: f.as.GroupVersion().String(), Kind: partialKind}, ObjectMeta: meta}
 }
 
 // includeObject returns what each row of a Table has besides its cells.

@@ -46,6 +46,9 @@ func Parse(view *store.View, path string) (Target, error) {
 	if t.Resource == nil && group == "metrics.k8s.io" {
 		return Target{}, errNoMetrics
 	}
+	if t.lacksSubresource() {
+		return Target{}, apierrors.NewNotFound(t.GroupResource(), t.Name)
+	}
 	if !t.served() {
 		return Target{}, ErrNoPath
 	}
@@ -71,6 +74,14 @@ func (t Target) served() bool {
 	}
 	_, has := t.Sub(t.Subresource)
 	return has || t.Subresource == ""
+}
+
+// lacksSubresource reports whether the path names a subresource that a custom kind's definition lacks. Kubernetes then says that the object
+// is missing. Source: k8s.io/apiextensions-apiserver pkg/apiserver/customresource_handler.go:ServeHTTP.
+func (t Target) lacksSubresource() bool {
+	whole := t
+	whole.Subresource = ""
+	return whole.served() && t.Custom && !t.served()
 }
 
 // Key returns the key under which the store has the named object.

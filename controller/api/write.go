@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 	"strings"
@@ -95,6 +96,9 @@ func (w *writing) readOptions(verb string) error {
 			o.Force = new(isSet(w.Query, "force"))
 		}
 	case "create", "update":
+		if formats := bodyFormats(w.Custom); !slices.Contains(formats, cmp.Or(w.req.contentType(), runtime.ContentTypeJSON)) {
+			return unknownFormat(formats)
+		}
 	default:
 		return nil
 	}

@@ -3,6 +3,7 @@ package api
 import (
 	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"fmt"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -17,7 +18,7 @@ import (
 // apply is server-side apply. It creates a missing object.
 func (w *writing) apply() (Answer, error) {
 	live, err := w.live()
-	missing := apierrors.IsNotFound(err) && w.Subresource == ""
+	missing := apierrors.IsNotFound(err) && (w.Subresource == "" || w.createsOnUpdate())
 	if missing {
 		live, err = w.empty(), nil
 	}
@@ -57,7 +58,14 @@ func (w *writing) applied(live store.Object) (_ store.Object, err error) {
 	if err != nil {
 		return nil, err
 	}
-	obj, _, err := w.unmarshal(text, w.GVK, w.Type)
+	obj, unknown, err := w.unmarshal(text, w.GVK, w.Type)
+	if f := kjson.FieldError(nil); err == nil && len(unknown) > 0 && errors.As(unknown[0], &f) { // the merge knew no schema of the kind
+		return nil, fmt.Errorf("failed to create typed patch object (%s/%s; %v): .%s: field not declared in schema",
+			config.GetNamespace(), config.GetName(), w.GVK, f.FieldPath())
+	}
+	if errors.As(err, new(base64.CorruptInputError)) {
+		err = fmt.Errorf("unable to convert unstructured object to %v: error decoding from json: %w", w.GVK, err)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("failed to convert new object (%s/%s; %v) to proper version: %w", config.GetNamespace(), config.GetName(), w.GVK, err)
 	}

@@ -47,7 +47,7 @@ func protobufAsJSON(body []byte) ([]byte, error) {
 	var envelope runtime.Unknown
 	body, has := bytes.CutPrefix(body, []byte("k8s\x00"))
 	if !has || envelope.Unmarshal(body) != nil {
-		return nil, errors.New("provided data does not appear to be a protobuf message")
+		return nil, errors.New("provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]")
 	}
 	obj := newOf(bodyType(envelope.GroupVersionKind()))
 	message, is := obj.(interface{ Unmarshal([]byte) error })
@@ -87,12 +87,15 @@ func (w *writing) takes() (schema.GroupVersionKind, reflect.Type) {
 	return w.GVK, w.Type
 }
 
-// bodyAsJSON returns the body, and the keys that its YAML has twice.
-func (w *writing) bodyAsJSON() (text []byte, strict []error, err error) {
-	formats := []string{runtime.ContentTypeJSON, runtime.ContentTypeYAML, runtime.ContentTypeProtobuf}
-	if w.Custom {
-		formats = formats[:2]
+func bodyFormats(custom bool) []string {
+	if custom {
+		return answerMedia[:2]
 	}
+	return answerMedia
+}
+
+// bodyAsJSON returns the body, and the keys that its YAML has twice. The error for a body that is malformed has no Status.
+func (w *writing) bodyAsJSON(custom bool) (text []byte, strict []error, err error) {
 	switch format := w.req.contentType(); {
 	case format == "" || format == runtime.ContentTypeJSON:
 		return w.req.Body, nil, nil
@@ -101,23 +104,20 @@ func (w *writing) bodyAsJSON() (text []byte, strict []error, err error) {
 			strict = []error{err}
 			text, err = yaml.YAMLToJSON(w.req.Body)
 		}
-	case format == runtime.ContentTypeProtobuf && !w.Custom:
+	case format == runtime.ContentTypeProtobuf && !custom:
 		text, err = protobufAsJSON(w.req.Body)
 	default:
-		return nil, nil, unknownFormat(formats)
+		return nil, nil, unknownFormat(bodyFormats(custom))
 	}
-	if err != nil {
-		return nil, nil, w.unrecognized(err)
-	}
-	return text, strict, nil
+	return text, strict, err
 }
 
 // body returns the object that a POST or a PUT brings, with its defaults.
 // Source: k8s.io/apiserver pkg/endpoints/handlers/rest.go:transformDecodeError.
 func (w *writing) body() (store.Object, error) {
-	text, strict, err := w.bodyAsJSON()
+	text, strict, err := w.bodyAsJSON(w.Custom)
 	if err != nil {
-		return nil, err
+		return nil, w.unrecognized(err)
 	}
 	if err := w.checkKind(text); err != nil {
 		return nil, err
@@ -142,17 +142,24 @@ func (w *writing) checkKind(text []byte) error {
 	if err := json.Unmarshal(text, &named); err != nil {
 		return w.unrecognized(fmt.Errorf("couldn't get version/kind; json parse error: %w", err))
 	}
-	want, t := w.takes()
-	version := want.GroupVersion().String()
+	want, _ := w.takes()
+	version, custom := want.GroupVersion().String(), w.Custom && want == w.GVK
+	wrong := func(name, has, must string) error { // the error names the object as it names itself
+		var obj metav1.PartialObjectMetadata
+		_ = json.Unmarshal(text, &obj)
+		return apierrors.NewInvalid(obj.GroupVersionKind().GroupKind(), obj.Name, field.ErrorList{field.Invalid(field.NewPath(name), has, "must be "+must)})
+	}
 	switch {
-	case t == nil && named.Kind == "":
+	case custom && named.Kind == "":
 		return w.unrecognized(runtime.NewMissingKindErr(string(text)))
+	case custom && w.req.Method == http.MethodPatch && cmp.Or(named.APIVersion, version) != version:
+		return wrong("apiVersion", named.APIVersion, version)
 	case want.Kind == "Eviction" && named.APIVersion == "policy/v1beta1":
 	case cmp.Or(named.APIVersion, version) != version:
 		return apierrors.NewBadRequest(fmt.Sprintf("the API version in the data (%s) does not match the expected API version (%s)", named.APIVersion, version))
 	case cmp.Or(named.Kind, want.Kind) == want.Kind:
-	case t == nil:
-		return apierrors.NewInvalid(want.GroupKind(), w.Name, field.ErrorList{field.Invalid(field.NewPath("kind"), named.Kind, "must be "+want.Kind)})
+	case custom:
+		return wrong("kind", named.Kind, want.Kind)
 	default:
 		return apierrors.NewBadRequest(fmt.Sprintf("%s in version %q cannot be handled as a %s: the path is for another kind", named.Kind, want.Version, want.Kind))
 	}
@@ -184,11 +191,31 @@ func (w *writing) unmarshal(text []byte, gvk schema.GroupVersionKind, t reflect.
 		w.setDefaults(obj)
 		return obj, strict, nil
 	}
+	if !w.Custom {
+		return pruned(text, gvk)
+	}
 	u, unknown, err := w.client.Coerced(u)
 	for _, path := range unknown {
 		strict = append(strict, fmt.Errorf("unknown field %q", path))
 	}
 	return u, strict, err
+}
+
+// pruned decodes an object of a built-in kind without a Go struct. All of those have the same outline.
+func pruned(text []byte, gvk schema.GroupVersionKind) (store.Object, []error, error) {
+	var outline struct {
+		metav1.TypeMeta `json:",inline"`
+		Metadata        metav1.ObjectMeta `json:"metadata"`
+		Spec            any               `json:"spec,omitempty"`
+		Status          any               `json:"status,omitempty"`
+	}
+	strict, err := kjson.UnmarshalStrict(text, &outline)
+	if err != nil {
+		return nil, nil, err
+	}
+	text, _ = json.Marshal(outline) // it came from JSON
+	obj, _, err := unmarshalAs(text, gvk, nil)
+	return obj, strict, err
 }
 
 func unmarshalAs(text []byte, gvk schema.GroupVersionKind, t reflect.Type) (obj store.Object, strict []error, err error) {

@@ -10,6 +10,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	metavalidation "k8s.io/apimachinery/pkg/apis/meta/v1/validation"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	kjson "sigs.k8s.io/json"
 
@@ -81,13 +82,14 @@ func (w *writing) deleteOptions() (*metav1.DeleteOptions, error) {
 	if len(w.req.Body) == 0 {
 		err = metav1.Convert_url_Values_To_v1_DeleteOptions(&w.Query, asked, nil)
 	} else {
-		text, _, refused := w.bodyAsJSON()
-		if refused != nil {
-			return nil, refused
+		var text []byte
+		if text, _, err = w.bodyAsJSON(w.Custom && w.req.contentType() != runtime.ContentTypeProtobuf); err == nil { // the options are a built-in kind
+			err = kjson.UnmarshalCaseSensitivePreserveInts(text, asked)
 		}
-		err = kjson.UnmarshalCaseSensitivePreserveInts(text, asked)
 	}
 	switch {
+	case apierrors.IsUnsupportedMediaType(err):
+		return nil, err
 	case err != nil:
 		return nil, apierrors.NewBadRequest(err.Error())
 	case asked.Kind != "" && asked.Kind != "DeleteOptions":
@@ -118,6 +120,9 @@ func (w *writing) deletion(key store.Key, asked *metav1.DeleteOptions) (store.De
 }
 
 func (w *writing) checkPreconditions(obj store.Object, asked *metav1.Preconditions) (err error) {
+	if w.is("Namespace") {
+		return w.checkNamespacePreconditions(obj, asked)
+	}
 	if uid := asked.UID; uid != nil && *uid != obj.GetUID() {
 		err = fmt.Errorf("the UID in the precondition (%s) does not match the UID in record (%s). The object might have been deleted and then recreated",
 			*uid, obj.GetUID())
@@ -128,6 +133,21 @@ func (w *writing) checkPreconditions(obj store.Object, asked *metav1.Preconditio
 		return nil
 	}
 	return apierrors.NewConflict(schema.GroupResource{Group: w.GVK.Group, Resource: w.GVK.Kind}, obj.GetName(), err)
+}
+
+// Source: pkg/registry/core/namespace/storage/storage.go:Delete.
+func (w *writing) checkNamespacePreconditions(obj store.Object, asked *metav1.Preconditions) error {
+	failed := func(what string, asked, has any) error {
+		return apierrors.NewConflict(w.GroupResource(), obj.GetName(),
+			fmt.Errorf("%s: %s in precondition: %v, %[2]s in object meta: %[4]v", "Precondition failed", what, asked, has))
+	}
+	if uid := asked.UID; uid != nil && *uid != obj.GetUID() {
+		return failed("UID", *uid, obj.GetUID())
+	}
+	if version := asked.ResourceVersion; version != nil && *version != obj.GetResourceVersion() {
+		return failed("ResourceVersion", *version, obj.GetResourceVersion())
+	}
+	return nil
 }
 
 // orphans returns the option that propagationPolicy has replaced.

@@ -21,6 +21,7 @@ import (
 	apivalidation "k8s.io/apimachinery/pkg/api/validation"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"statefulsim/controller/store"
@@ -33,10 +34,10 @@ import (
 // is reports whether the target is one of some built-in kinds.
 func (w *writing) is(names ...string) bool { return !w.Custom && slices.Contains(names, w.GVK.Kind) }
 
-// createsOnUpdate reports whether a PUT creates a missing object.
+// createsOnUpdate reports whether a PUT creates a missing object. A write of the status of a Service does that too.
 func (w *writing) createsOnUpdate() bool {
-	return w.Subresource == "" &&
-		w.is("ClusterRole", "ClusterRoleBinding", "Endpoints", "Event", "Lease", "LimitRange", "Role", "RoleBinding", "RuntimeClass", "Service")
+	return w.is("Service") || w.Subresource == "" &&
+		w.is("ClusterRole", "ClusterRoleBinding", "Endpoints", "Event", "Lease", "LimitRange", "Role", "RoleBinding", "RuntimeClass")
 }
 
 // needsVersion reports whether an update must name the resource version that it replaces.
@@ -76,6 +77,11 @@ func (w *writing) setDefaults(obj store.Object) {
 		if ip := o.Status.PodIP; ip != "" && (len(o.Status.PodIPs) == 0 || o.Status.PodIPs[0].IP != ip) {
 			o.Status.PodIPs = []corev1.PodIP{{IP: ip}}
 		}
+	case *appsv1.DaemonSet:
+		w.client.Default(o)
+		if w.req.contentType() != string(types.ApplyYAMLPatchType) {
+			o.Annotations = overlaid(map[string]string{appsv1.DeprecatedTemplateGeneration: "0"}, o.Annotations)
+		}
 	case *apiextensionsv1.CustomResourceDefinition:
 		apiextensionsv1.SetObjectDefaults_CustomResourceDefinition(o)
 	case *rbacv1.RoleBinding:
@@ -105,7 +111,10 @@ func (w *writing) storable(obj, live store.Object) (store.Object, error) {
 		stored, _ := store.Get[*appsv1.StatefulSet](w.client.View(), w.Namespace, set.Name)
 		nameClaimTemplates(set, cmp.Or(stored, &appsv1.StatefulSet{}))
 	}
-	if errs := append(validate.Unplayed(obj, live), w.validateRare(obj)...); len(errs) > 0 {
+	if err := w.prepare(obj, cmp.Or(live, w.empty())); err != nil {
+		return nil, err
+	}
+	if errs := slices.Concat(validate.Unplayed(obj, live), w.validateRare(obj), validateAddresses(obj), validateFixed(obj, live)); len(errs) > 0 {
 		return nil, apierrors.NewInvalid(w.GVK.GroupKind(), obj.GetName(), errs)
 	}
 	if w.Kind.Registered() || w.Custom {

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"reflect"
@@ -17,6 +18,8 @@ import (
 
 	"statefulsim/controller/store"
 )
+
+var errModified = errors.New("the object has been modified; please apply your changes to the latest version and try again")
 
 func (w *writing) post() (Answer, error) {
 	obj, err := w.body()
@@ -47,6 +50,7 @@ func (w *writing) create(obj store.Object) (Answer, error) {
 		return Answer{}, apierrors.NewNotFound(store.Namespace.GroupResource(), w.Namespace) // Events may have a store of their own
 	}
 	obj.SetSelfLink("")
+	asked := obj.GetResourceVersion()
 	if w.dryRun() {
 		obj.SetResourceVersion("") // only the storage refuses one
 	}
@@ -60,7 +64,7 @@ func (w *writing) create(obj store.Object) (Answer, error) {
 	w.warnOfFinalizers(next, w.empty())
 	created := w.Present(next)
 	if w.dryRun() {
-		created.SetResourceVersion("")
+		created.SetResourceVersion(asked)
 	}
 	return Answer{Code: http.StatusCreated, Object: created}, nil
 }
@@ -161,9 +165,9 @@ func (w *writing) replace(live, obj store.Object) (Answer, error) {
 func (w *writing) save(obj store.Object) (store.Object, error) {
 	switch {
 	case w.Subresource == "resize":
-		return w.writer().UpdateResources(obj.(*corev1.Pod))
+		return w.saveResources(obj.(*corev1.Pod))
 	case w.Subresource == "finalize":
-		return w.writer().UpdateFinalizers(obj.(*corev1.Namespace))
+		return w.saveFinalizers(obj.(*corev1.Namespace))
 	case w.writesStatus() && !w.storedWhole():
 		return w.saveStatus(obj)
 	}
@@ -193,7 +197,10 @@ func (w *writing) checkUpdate(live, obj store.Object) error {
 			field.ErrorList{field.Invalid(at.Child("resourceVersion"), uint64(0), "must be specified for an update")})
 	}
 	if version := obj.GetResourceVersion(); version != "" && version != live.GetResourceVersion() {
-		return nil // the store reports the conflict
+		if uid := obj.GetUID(); uid != "" && uid != live.GetUID() && w.req.Method == http.MethodPut {
+			return nil // the store reports that first
+		}
+		return apierrors.NewConflict(w.GroupResource(), w.Name, errModified)
 	}
 	var errs field.ErrorList
 	if w.req.Method == http.MethodPatch && obj.GetUID() != "" { // in a PUT it is a precondition

@@ -20,7 +20,7 @@ import (
 	"statefulsim/controller/store"
 )
 
-// The subresources scale, eviction and binding.
+// The subresources scale, resize, finalize, eviction and binding.
 
 // scaled returns an object with the replicas and the preconditions of a Scale.
 // Source: pkg/registry/apps/statefulset/storage/storage.go:scaleUpdatedObjectInfo.
@@ -58,11 +58,38 @@ func (w *writing) scaleConfiguration(asked *unstructured.Unstructured) (*unstruc
 	return config, err
 }
 
+// saveResources resizes a pod. The writer becomes a manager of fields even if the resources stay as they are.
+func (w *writing) saveResources(pod *corev1.Pod) (store.Object, error) {
+	client := w.writer()
+	saved, err := client.UpdateResources(pod)
+	if err != nil || reflect.DeepEqual(saved.GetManagedFields(), pod.ManagedFields) {
+		return saved, err
+	}
+	saved = saved.DeepCopyObject().(store.Object)
+	saved.SetManagedFields(pod.ManagedFields)
+	return client.Update(saved)
+}
+
+// saveFinalizers stores the finalizers in a namespace's spec, and its metadata, which has finalizers too.
+func (w *writing) saveFinalizers(namespace *corev1.Namespace) (store.Object, error) {
+	client, spec := w.writer(), namespace.Spec
+	saved, err := client.Update(namespace)
+	if _, exists := client.View().Object(w.Key()); err != nil || !exists {
+		return saved, err
+	}
+	namespace = managed.Copy(saved).(*corev1.Namespace)
+	namespace.Spec = spec
+	return client.UpdateFinalizers(namespace)
+}
+
 // evict deletes a pod if its disruption budget allows that.
 // Source: pkg/registry/core/pod/storage/eviction.go:Create.
 func (w *writing) evict(obj store.Object) (Answer, error) {
 	if obj.GetName() != w.Name {
 		return Answer{}, apierrors.NewBadRequest("name in URL does not match name in Eviction object")
+	}
+	if _, err := w.live(); err != nil {
+		return Answer{}, err
 	}
 	asked := cmp.Or(obj.(*policyv1.Eviction).DeleteOptions, &metav1.DeleteOptions{})
 	if err := invalidOptions("DeleteOptions", metavalidation.ValidateDeleteOptions(asked)); err != nil {

@@ -10,6 +10,7 @@ import (
 
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -30,9 +31,9 @@ const (
 
 func init() { jsonpatch.AccumulatedCopySizeLimit = maxPatchCopyBytes }
 
-func (w *writing) patchTypes() []string {
+func (t Target) patchTypes() []string {
 	all := []string{string(types.JSONPatchType), string(types.MergePatchType), string(types.ApplyYAMLPatchType)}
-	if w.Custom {
+	if t.Custom {
 		return all
 	}
 	return append(all, string(types.StrategicMergePatchType))
@@ -88,7 +89,9 @@ func (w *writing) patched(live store.Object, kind types.PatchType) (store.Object
 	}
 	obj, more, err := w.unmarshal(text, gvk, t)
 	if err == nil && kind != types.StrategicMergePatchType { // whose result always has the object's own kind
-		err = w.checkKind(text)
+		if err = w.checkKind(text); apierrors.IsInvalid(err) {
+			return nil, err
+		}
 	}
 	if err == nil {
 		err = w.validateFields(append(strict, more...))
@@ -123,6 +126,9 @@ func (w *writing) patchedJSON(obj store.Object, kind types.PatchType) (text []by
 	var change map[string]any
 	strict, err = kjson.UnmarshalStrict(w.req.Body, &change)
 	_, t := w.takes()
+	if kind == types.MergePatchType && w.options.FieldValidation == metav1.FieldValidationIgnore {
+		err = nil // upstream then looks only at the result
+	}
 	switch {
 	case err != nil && kind == types.MergePatchType:
 		err = apierrors.NewBadRequest("error decoding patch: " + err.Error())

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/base64"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -13,6 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"statefulsim/controller/store"
@@ -80,6 +82,9 @@ func (w *writing) issueToken(request *authenticationv1.TokenRequest) error {
 		return apierrors.NewInvalid(gvk.GroupKind(), w.Name,
 			field.ErrorList{field.Invalid(field.NewPath("metadata", "name"), name, "must match the service account name if specified")})
 	}
+	if uid := request.UID; uid != "" && uid != account.GetUID() {
+		return w.tokenConflict(w.Name, fmt.Errorf("the UID in the token request (%s) does not match the UID of the service account (%s)", uid, account.GetUID()))
+	}
 	spec := &request.Spec
 	spec.ExpirationSeconds = cmp.Or(spec.ExpirationSeconds, new(int64(3600)))
 	if seconds := *spec.ExpirationSeconds; seconds < 600 || seconds > 1<<32 {
@@ -93,6 +98,7 @@ func (w *writing) issueToken(request *authenticationv1.TokenRequest) error {
 	if err := w.checkBound(spec.BoundObjectRef); err != nil {
 		return err
 	}
+	request.UID, request.ManagedFields = account.GetUID(), w.tokenManagers(request)
 	if len(spec.Audiences) == 0 {
 		spec.Audiences = []string{tokenIssuer}
 	}
@@ -108,7 +114,24 @@ func (w *writing) issueToken(request *authenticationv1.TokenRequest) error {
 	return err
 }
 
-// checkBound refuses a token for a pod, a Secret or a node that does not exist.
+func (w *writing) tokenConflict(name string, why error) error {
+	return apierrors.NewConflict(schema.GroupResource{Group: authenticationv1.GroupName, Resource: "TokenRequest"}, name, why)
+}
+
+// tokenManagers returns the managedFields of a request for a token. The kind is never merged, so it has no schema to derive them from.
+func (w *writing) tokenManagers(request *authenticationv1.TokenRequest) []metav1.ManagedFieldsEntry {
+	fields := `"f:expirationSeconds":{}`
+	if request.Spec.BoundObjectRef != nil {
+		fields = `"f:boundObjectRef":{},` + fields
+	}
+	if request.Spec.Audiences != nil {
+		fields = `"f:audiences":{},` + fields
+	}
+	return []metav1.ManagedFieldsEntry{{Manager: cmp.Or(w.manager(), "unknown"), Operation: metav1.ManagedFieldsOperationUpdate, APIVersion: request.APIVersion,
+		Time: new(metav1.NewTime(w.client.Now)), FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{` + fields + `}}`), Subresource: w.Subresource}}
+}
+
+// checkBound refuses a token for a pod, a Secret or a node that does not exist, or has been replaced.
 func (w *writing) checkBound(ref *authenticationv1.BoundObjectReference) error {
 	if ref == nil {
 		return nil
@@ -118,8 +141,12 @@ func (w *writing) checkBound(ref *authenticationv1.BoundObjectReference) error {
 	if kind != store.Node {
 		key.Namespace = w.Namespace
 	}
-	if _, exists := w.client.View().Object(key); known && !exists {
+	switch obj, exists := w.client.View().Object(key); {
+	case known && !exists:
 		return apierrors.NewNotFound(kind.GroupResource(), ref.Name)
+	case known && ref.UID != "" && ref.UID != obj.GetUID():
+		return w.tokenConflict(ref.Name, fmt.Errorf("the UID in the bound object reference (%s) does not match the UID in record. "+
+			"The object might have been deleted and then recreated", ref.UID))
 	}
 	return nil
 }

@@ -82,6 +82,7 @@ func (s *Server) allocate(objects []Stored) {
 		if address := netutils.ParseIPSloppy(spec.ClusterIP); address != nil {
 			_ = s.addresses.Allocate(address)
 		}
+		_ = s.ports.Allocate(int(spec.HealthCheckNodePort))
 		for _, port := range spec.Ports {
 			_ = s.ports.Allocate(int(port.NodePort))
 		}

@@ -4,12 +4,29 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"sync"
 
 	smd "sigs.k8s.io/structured-merge-diff/v6/schema"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 )
 
 var customTypes memo[any, typed.ParseableType]
+
+// definitionSchema describes a CustomResourceDefinition, which k8s.io/client-go does not. Its versions are merged as a whole.
+var definitionSchema = sync.OnceValue(func() map[string]any {
+	object := func(properties map[string]any, others ...string) map[string]any {
+		for _, name := range others {
+			properties[name] = nil
+		}
+		return map[string]any{"type": "object", "properties": properties, "x-kubernetes-preserve-unknown-fields": true}
+	}
+	names := object(map[string]any{}, "plural", "singular", "shortNames", "kind", "listKind", "categories")
+	conversion := object(map[string]any{}, "strategy", "webhook")
+	return object(map[string]any{
+		"spec":   object(map[string]any{"names": names, "conversion": conversion}, "group", "scope", "versions", "preserveUnknownFields"),
+		"status": object(map[string]any{"acceptedNames": names}, "conditions", "storedVersions", "observedGeneration"),
+	})
+})
 
 // customType returns the type for an openAPIV3Schema. Without one, only the metadata has a known structure.
 // Source: k8s.io/kube-openapi pkg/schemaconv/openapi.go, k8s.io/apiextensions-apiserver pkg/controller/openapi/builder/builder.go.

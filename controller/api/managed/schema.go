@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
 	"statefulsim/controller/store"
+	"statefulsim/scenarios/kinds"
 )
 
 // builtInTypes has a line for each type of the served kinds: its name, a tab, and its definition. A kind parses only the lines that it needs,
@@ -56,6 +57,9 @@ func TypeOf(view *store.View, kind store.Kind, gvk schema.GroupVersionKind) type
 		if name := typeName(gvk); definitions()[name] != "" {
 			return typed.ParseableType{Schema: schemaOf(name), TypeRef: named(name)}
 		}
+	}
+	if kind == kinds.Definitions {
+		return customType(definitionSchema())
 	}
 	d, _ := view.Definition(kind)
 	version, _ := d.Version(gvk.Version)
