@@ -95,7 +95,8 @@ func (w *writing) readOptions(verb string) error {
 		if w.Query.Has("force") {
 			o.Force = new(isSet(w.Query, "force"))
 		}
-	case "create", "update":
+	case "update":
+	case "create": // upstream looks at the format of a creation before its options, and at that of an update after them
 		if formats := bodyFormats(w.Custom); !slices.Contains(formats, cmp.Or(w.req.contentType(), runtime.ContentTypeJSON)) {
 			return unknownFormat(formats)
 		}

@@ -116,6 +116,9 @@ func (w *writing) bodyAsJSON(custom bool) (text []byte, strict []error, err erro
 // Source: k8s.io/apiserver pkg/endpoints/handlers/rest.go:transformDecodeError.
 func (w *writing) body() (store.Object, error) {
 	text, strict, err := w.bodyAsJSON(w.Custom)
+	if apierrors.IsUnsupportedMediaType(err) {
+		return nil, err
+	}
 	if err != nil {
 		return nil, w.unrecognized(err)
 	}

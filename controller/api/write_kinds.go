@@ -82,6 +82,13 @@ func (w *writing) setDefaults(obj store.Object) {
 		if w.req.contentType() != string(types.ApplyYAMLPatchType) {
 			o.Annotations = overlaid(map[string]string{appsv1.DeprecatedTemplateGeneration: "0"}, o.Annotations)
 		}
+	case *corev1.Endpoints:
+		o.Subsets = o.DeepCopy().Subsets
+		for _, subset := range o.Subsets {
+			for i, port := range subset.Ports {
+				subset.Ports[i].Protocol = cmp.Or(port.Protocol, corev1.ProtocolTCP)
+			}
+		}
 	case *apiextensionsv1.CustomResourceDefinition:
 		apiextensionsv1.SetObjectDefaults_CustomResourceDefinition(o)
 	case *rbacv1.RoleBinding:

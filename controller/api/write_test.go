@@ -203,7 +203,9 @@ func TestWriteAnswers(t *testing.T) {
 		{"POST", ingresses, "", "{metadata: {name: i}, status: {loadBalancer: {ingress: [{ip: 1.1.1.1}]}}}", 201, "status:{loadBalancer:{}}"},
 		{"PATCH", ingresses + "/i/status", asMerge, "{spec: {ingressClassName: a}, status: {loadBalancer: {ingress: [{ip: 1.1.1.1}]}}}", 200, "spec:{},status:{loadBalancer:{ingress"},
 		{"PATCH", ingresses + "/i", asMerge, "spec: {ingressClassName: a}", 200, "generation:2"},
-		{"POST", "/apis/events.k8s.io/v1/namespaces/default/events", "", "{metadata: {name: e}, note: hello}", 201, "note:hello"},
+		{"POST", "/apis/events.k8s.io/v1/namespaces/default/events", "", "{metadata: {name: e}, note: hello}", 422, "eventTime: Required value"},
+		{"POST", "/apis/events.k8s.io/v1/namespaces/default/events", "", "{metadata: {name: e}, note: hello, type: Normal, action: a, reason: r, " +
+			"eventTime: '2030-01-02T03:04:05.000000Z', reportingController: c, reportingInstance: i}", 201, "note:hello"},
 		{"PATCH", inCore + "events/e", asStrategic, "count: 2", 200, "message:hello"},
 		{"PATCH", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/shops.example.com?fieldManager=a", asApply, scalableShops, 200, "type:Established"},
 
