@@ -52,13 +52,48 @@ func (k *names) request(a lang.Request) lang.Object {
 
 // foreseeRequest records what the request of a step creates, and what its annotation says that it runs.
 func (r *reader) foreseeRequest(n *source.Node) {
-	set, is := r.known.request(requestAt(n)).(*appsv1.StatefulSet)
-	if !is || set.Annotations[lang.RunsAnnotation] == "" {
+	a := requestAt(n)
+	set, _ := r.known.request(a).(*appsv1.StatefulSet)
+	if to := a.To(); set == nil && to.Resource == "statefulsets" && r.known.sets[to.Name] != nil {
+		if text := patchedRuns(a.Body); text != "" {
+			set = r.known.sets[to.Name].DeepCopy()
+			set.Annotations = map[string]string{lang.RunsAnnotation: text}
+		}
+	}
+	if set == nil || set.Annotations[lang.RunsAnnotation] == "" {
 		return
 	}
-	if !slices.ContainsFunc(r.known.annotated, func(s *appsv1.StatefulSet) bool { return s.Name == set.Name }) {
+	if !slices.ContainsFunc(r.known.annotated, func(s *appsv1.StatefulSet) bool { // a wrong annotation may be followed by a right one
+		return s.Name == set.Name && s.Annotations[lang.RunsAnnotation] == set.Annotations[lang.RunsAnnotation]
+	}) {
 		r.known.annotated = append(r.known.annotated, set)
 	}
+}
+
+// patchedRuns returns the annotation about what a set runs that an update or a patch gives it, or "".
+func patchedRuns(body string) string {
+	var merged struct {
+		Metadata struct{ Annotations map[string]string }
+	}
+	if json.Unmarshal([]byte(body), &merged) == nil {
+		return merged.Metadata.Annotations[lang.RunsAnnotation]
+	}
+	var operations []struct {
+		Path  string
+		Value any
+	}
+	_ = json.Unmarshal([]byte(body), &operations) // the API server refuses any other body
+	for _, o := range operations {
+		if all, is := o.Value.(map[string]any); is && o.Path == "/metadata/annotations" {
+			o.Value = all[lang.RunsAnnotation]
+		} else if o.Path != "/metadata/annotations/"+strings.ReplaceAll(lang.RunsAnnotation, "/", "~1") {
+			continue
+		}
+		if text, is := o.Value.(string); is {
+			return text
+		}
+	}
+	return ""
 }
 
 // annotatedRuns adds what sets run by their annotations: those of the manifests, of the files that commands name, and of requests.
