@@ -55,6 +55,7 @@ var builtIn = sync.OnceValue(func() *catalog {
 // unplayed has the built-in kinds that nothing simulates, by group. All are served as v1.
 func unplayed() map[string][]any {
 	return map[string][]any{
+		//lint:ignore SA1019 Kubernetes still serves Endpoints.
 		"": {(*corev1.Binding)(nil), (*corev1.ComponentStatus)(nil), (*corev1.Endpoints)(nil), (*corev1.Event)(nil), (*corev1.PodTemplate)(nil),
 			(*corev1.ReplicationController)(nil)},
 		admissionv1.GroupName: {(*admissionv1.MutatingAdmissionPolicy)(nil), (*admissionv1.MutatingAdmissionPolicyBinding)(nil),

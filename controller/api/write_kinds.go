@@ -82,7 +82,7 @@ func (w *writing) setDefaults(obj store.Object) {
 		if w.req.contentType() != string(types.ApplyYAMLPatchType) {
 			o.Annotations = overlaid(map[string]string{appsv1.DeprecatedTemplateGeneration: "0"}, o.Annotations)
 		}
-	case *corev1.Endpoints:
+	case *corev1.Endpoints: //lint:ignore SA1019 Kubernetes still serves Endpoints.
 		o.Subsets = o.DeepCopy().Subsets
 		for _, subset := range o.Subsets {
 			for i, port := range subset.Ports {

@@ -76,11 +76,11 @@ func (w Write) merge(all managers, self *manager, live, config *typed.TypedValue
 	for _, m := range all {
 		owned[m.id()] = fieldpath.NewVersionedSet(m.set, version, m.applies())
 	}
-	updater := merge.Updater{Converter: sameFields{}}
+	updater := merge.UpdaterBuilder{Converter: sameFields{}}
 	if w.Ignored != nil {
 		updater.IgnoreFilter = map[fieldpath.APIVersion]fieldpath.Filter{version: fieldpath.NewExcludeSetFilter(w.Ignored)}
 	}
-	merged, owned, err := updater.Apply(live, config, version, owned, self.id(), force)
+	merged, owned, err := updater.BuildUpdater().Apply(live, config, version, owned, self.id(), force)
 	if err != nil {
 		return nil, err
 	}

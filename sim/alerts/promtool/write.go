@@ -67,7 +67,7 @@ func (b *text) testCase(name string, c *testCase, origin time.Duration) {
 	}
 	b.line("    input_series:")
 	for _, s := range c.series {
-		b.line("      - series: %s", quote(s.labels.Get(labels.MetricName)+s.labels.DropMetricName().String()))
+		b.line("      - series: %s", quote(s.labels.Get(model.MetricNameLabel)+labels.NewBuilder(s.labels).Del(model.MetricNameLabel).Labels().String()))
 		b.line("        values: %s", quote(notation(s.cells)))
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/prometheus/common/model"
 	"github.com/prometheus/prometheus/model/labels"
 )
 
@@ -50,7 +51,7 @@ func (s *Set) Wants(metric string) bool { return slices.Contains(witnesses, metr
 
 func (s *Set) reads(metric string) bool {
 	for _, r := range s.all {
-		if r.asks(metric) || slices.ContainsFunc(r.query.inputs, func(in input) bool { return accepts(in.LabelMatchers, labels.MetricName, metric) }) {
+		if r.asks(metric) || slices.ContainsFunc(r.query.inputs, func(in input) bool { return accepts(in.LabelMatchers, model.MetricNameLabel, metric) }) {
 			return true
 		}
 	}

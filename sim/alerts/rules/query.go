@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/prometheus/common/model"
 	"github.com/prometheus/prometheus/model/labels"
 	"github.com/prometheus/prometheus/promql"
 	"github.com/prometheus/prometheus/promql/parser"
@@ -138,7 +139,7 @@ func (in input) names() []string {
 		return []string{name}
 	}
 	for _, m := range in.LabelMatchers {
-		if m.Name == labels.MetricName && m.Type == labels.MatchRegexp && len(m.SetMatches()) > 0 {
+		if m.Name == model.MetricNameLabel && m.Type == labels.MatchRegexp && len(m.SetMatches()) > 0 {
 			return m.SetMatches()
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/prometheus/common/model"
 	"github.com/prometheus/prometheus/model/labels"
 	"github.com/prometheus/prometheus/promql/parser"
 
@@ -160,7 +161,7 @@ func (w *world) missingIn(in input, name string, seen map[*Rule]bool) (missing [
 }
 
 // stateLabels say how something is, not which one it is. A value that never occurs in a run is an honest silence.
-var stateLabels = []string{labels.MetricName, "reason", "phase", "condition", "status", "key", "value", "effect", "resource", "unit", "type",
+var stateLabels = []string{model.MetricNameLabel, "reason", "phase", "condition", "status", "key", "value", "effect", "resource", "unit", "type",
 	"access_mode", "volume_mode", "owner_kind", "owner_is_controller", "created_by_kind", "qos_class", "host_network", "ephemeral", "ready",
 	"when_deleted", "when_scaled", "concurrency_policy", "role", "state", "member_state"}
 
@@ -213,7 +214,7 @@ func (r *Rule) sets(label string) bool {
 }
 
 func metric(name string) []*labels.Matcher {
-	return []*labels.Matcher{labels.MustNewMatcher(labels.MatchEqual, labels.MetricName, name)}
+	return []*labels.Matcher{labels.MustNewMatcher(labels.MatchEqual, model.MetricNameLabel, name)}
 }
 
 func selector(name string, matchers []*labels.Matcher) string {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/prometheus/common/model"
 	"github.com/prometheus/prometheus/model/labels"
 	"github.com/prometheus/prometheus/promql"
 
@@ -66,7 +67,7 @@ func (e *evaluator) apply(s *state, at time.Duration) error {
 func (e *evaluator) label(s *state, at time.Duration) error {
 	results := make([]result, len(s.vector))
 	for i, sample := range s.vector {
-		b := labels.NewBuilder(sample.Metric).Set(labels.MetricName, s.Record)
+		b := labels.NewBuilder(sample.Metric).Set(model.MetricNameLabel, s.Record)
 		for name, value := range s.Labels {
 			if s.Alert != "" {
 				value = e.expand(s.Rule, value, sample, at)
@@ -154,8 +155,8 @@ func (e *evaluator) recordStates(s *state, at time.Duration) {
 				b.Set(name, value)
 			}
 		}
-		samples = append(samples, series.Sample{Labels: b.Set(labels.MetricName, forStateMetric).Labels(), Value: float64(e.db.Time(a.PendingAt).Unix())})
-		b.Set(labels.MetricName, alertsMetric).Set("alertstate", "pending")
+		samples = append(samples, series.Sample{Labels: b.Set(model.MetricNameLabel, forStateMetric).Labels(), Value: float64(e.db.Time(a.PendingAt).Unix())})
+		b.Set(model.MetricNameLabel, alertsMetric).Set("alertstate", "pending")
 		if a.Fired {
 			b.Set("alertstate", "firing")
 		}

@@ -175,18 +175,20 @@ func (f *Feed) WhyNot(metric string) string {
 
 // unexported returns "" for a metric that belongs to no database.
 func (f *Feed) unexported(metric string) string {
-	for _, e := range exporter.Owners(metric) {
-		switch {
-		case !e.Knows(metric):
-			return "the simulated database does not have this value"
-		case !slices.Contains(f.exporters, e) && f.operated && !e.BuiltIn:
-			return "no container of the manifests runs " + e.Name + ", and one that the operator adds is not simulated"
-		case !slices.Contains(f.exporters, e):
-			return "the manifests do not show " + e.Name
-		}
-		return "the flags of " + e.Name + ", the database's version or its simulated process do not give this metric"
+	owners := exporter.Owners(metric)
+	if len(owners) == 0 {
+		return ""
 	}
-	return ""
+	e := owners[0]
+	switch {
+	case !e.Knows(metric):
+		return "the simulated database does not have this value"
+	case !slices.Contains(f.exporters, e) && f.operated && !e.BuiltIn:
+		return "no container of the manifests runs " + e.Name + ", and one that the operator adds is not simulated"
+	case !slices.Contains(f.exporters, e):
+		return "the manifests do not show " + e.Name
+	}
+	return "the flags of " + e.Name + ", the database's version or its simulated process do not give this metric"
 }
 
 func (f *Feed) withheld(metric string) string {

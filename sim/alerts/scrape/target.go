@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/prometheus/common/model"
 	"github.com/prometheus/prometheus/model/labels"
 	"github.com/prometheus/prometheus/model/relabel"
 	corev1 "k8s.io/api/core/v1"
@@ -70,8 +71,8 @@ func (t *target) labelled(wanted func(string) bool, emit series.Emit) series.Emi
 			emit(name, value, all...)
 			return
 		}
-		if b := builderOf(append(all, labels.MetricName, name)); relabel.ProcessBuilder(b, t.rewrites...) && b.Get(labels.MetricName) != "" {
-			emit(b.Get(labels.MetricName), value, pairsOf(b)...)
+		if b := builderOf(append(all, model.MetricNameLabel, name)); relabel.ProcessBuilder(b, t.rewrites...) && b.Get(model.MetricNameLabel) != "" {
+			emit(b.Get(model.MetricNameLabel), value, pairsOf(b)...)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/prometheus/common/model"
 	"github.com/prometheus/prometheus/model/labels"
 	"github.com/prometheus/prometheus/model/value"
 )
@@ -114,7 +115,7 @@ func (db *DB) finish(name string, t int64, found []*Series) {
 }
 
 func labelsOf(name string, pairs []string) labels.Labels {
-	all := append(make([]labels.Label, 0, 1+len(pairs)/2), labels.Label{Name: labels.MetricName, Value: name})
+	all := append(make([]labels.Label, 0, 1+len(pairs)/2), labels.Label{Name: model.MetricNameLabel, Value: name})
 	for i := 0; i+1 < len(pairs); i += 2 {
 		if pairs[i+1] != "" && !slices.ContainsFunc(all, func(l labels.Label) bool { return l.Name == pairs[i] }) {
 			all = append(all, labels.Label{Name: pairs[i], Value: pairs[i+1]})
@@ -173,7 +174,7 @@ func (db *DB) Match(matchers ...*labels.Matcher) []*Series {
 // NameIn returns the one metric that matchers ask for, or "".
 func NameIn(matchers []*labels.Matcher) string {
 	for _, m := range matchers {
-		if m.Name == labels.MetricName && m.Type == labels.MatchEqual {
+		if m.Name == model.MetricNameLabel && m.Type == labels.MatchEqual {
 			return m.Value
 		}
 	}

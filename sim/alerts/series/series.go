@@ -5,6 +5,7 @@ import (
 	"sort"
 	"time"
 
+	"github.com/prometheus/common/model"
 	"github.com/prometheus/prometheus/model/labels"
 	"github.com/prometheus/prometheus/model/value"
 )
@@ -31,7 +32,7 @@ type Point struct {
 }
 
 // Name returns the name of the metric.
-func (s *Series) Name() string { return s.Labels.Get(labels.MetricName) }
+func (s *Series) Name() string { return s.Labels.Get(model.MetricNameLabel) }
 
 // Points returns all samples and staleness markers, in the order of time.
 func (s *Series) Points() []Point {

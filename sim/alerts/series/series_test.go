@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/prometheus/common/model"
 	"github.com/prometheus/prometheus/model/labels"
 	"github.com/prometheus/prometheus/tsdb/chunkenc"
 	"github.com/stretchr/testify/assert"
@@ -64,7 +65,7 @@ func TestALayerIsSortedIntoWhatIsBelow(t *testing.T) {
 	layer := db.Layer()
 	layer.Scrape("b", 0, one(1, "pod", "b"))
 	pods := ""
-	for _, found := range layer.Match(labels.MustNewMatcher(labels.MatchEqual, labels.MetricName, "x")) {
+	for _, found := range layer.Match(labels.MustNewMatcher(labels.MatchEqual, model.MetricNameLabel, "x")) {
 		pods += found.Labels.Get("pod")
 	}
 	assert.Equal(t, "abc", pods)
