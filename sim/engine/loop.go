@@ -142,7 +142,7 @@ func (m *Mailbox[T]) Put(item T) {
 	m.mu.Lock()
 	m.items = append(m.items, item)
 	m.mu.Unlock()
-	signal(m.loop.wake)
+	nudge(m.loop.wake)
 }
 
 // Take empties the mailbox. The caller must sort the items before their order can affect anything. The slice is valid until the next call.

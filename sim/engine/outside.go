@@ -56,7 +56,7 @@ func (o *Outside) ring() {
 			}
 			timer.Reset(after)
 		case <-timer.C:
-			signal(o.rang)
+			nudge(o.rang)
 		}
 	}
 }
@@ -75,7 +75,7 @@ func (o *Outside) echo(r *os.File) {
 func (o *Outside) Now() time.Duration { return time.Duration(realTime() - o.zero) }
 
 // Wake ends the loop's present or next Wait. Any goroutine may call it.
-func (o *Outside) Wake() { signal(o.woken) }
+func (o *Outside) Wake() { nudge(o.woken) }
 
 // Heed undoes the calls of Wake so far, for a loop that is about to look at their reasons.
 func (o *Outside) Heed() {

@@ -60,7 +60,7 @@ func (l *Loop) Aside(f func()) {
 }
 
 // Call makes a sleeping loop ask its Pace again at this instant. Only goroutines of the bubble may call it.
-func (l *Loop) Call() { signal(l.called) }
+func (l *Loop) Call() { nudge(l.called) }
 
 // Stirred returns when a mailbox last received an item. ok is false if none ever has.
 func (l *Loop) Stirred() (at time.Duration, ok bool) { return l.stirred, l.stirred > 0 }
@@ -73,8 +73,8 @@ func (l *Loop) Host(f func(), ended func(error)) {
 	}()
 }
 
-// signal sends to a channel unless that is full.
-func signal(c chan<- struct{}) {
+// nudge sends to a channel unless that is full.
+func nudge(c chan<- struct{}) {
 	select {
 	case c <- struct{}{}:
 	default:
