@@ -35,7 +35,8 @@ func validateFixed(obj, old store.Object) field.ErrorList {
 // validateAddresses refuses Endpoints with an address that is no IP address, such as the name of a host.
 // Source: pkg/apis/core/validation/validation.go:validateEndpointAddress.
 func validateAddresses(obj store.Object) (errs field.ErrorList) {
-	if endpoints, is := obj.(*corev1.Endpoints); is { //lint:ignore SA1019 Kubernetes still serves Endpoints.
+	//lint:ignore SA1019 Kubernetes still serves Endpoints.
+	if endpoints, is := obj.(*corev1.Endpoints); is {
 		for i, subset := range endpoints.Subsets {
 			for j, address := range subset.Addresses {
 				at := field.NewPath("subsets").Index(i).Child("addresses").Index(j).Child("ip")

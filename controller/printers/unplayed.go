@@ -81,7 +81,8 @@ func eventCells(e *corev1.Event, now time.Time) []string {
 	return []string{age(last, now), e.Type, e.Reason, about, e.InvolvedObject.FieldPath, source, strings.TrimSpace(e.Message), age(first, now), count(times), e.Name}
 }
 
-func endpointsCells(e *corev1.Endpoints) []string { //lint:ignore SA1019 Kubernetes still serves Endpoints.
+//lint:ignore SA1019 Kubernetes still serves Endpoints.
+func endpointsCells(e *corev1.Endpoints) []string {
 	if len(e.Subsets) == 0 {
 		return []string{"<none>"}
 	}
