@@ -43,6 +43,7 @@ var mayImport = map[string][]string{
 	"controller/…":      {"controller/store", "controller/condition", "controller/identity"},
 	"sim/session":       {"sim", "sim/narration", "sim/command", "sim/cure", "sim/describe", "sim/explain", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…"},
 	"sim/serve":         {"sim", "sim/command", "sim/explain", "sim/narration", "sim/session", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/api", "controller/api/…", "controller/store", "controller/condition"},
+	"sim/web/worker":    {"sim", "sim/…", "sim/…/…", "scenarios", "scenarios/…"},
 	"sim/simtest":       {"sim", "sim/engine", "sim/explore", "sim/narration", "sim/serve", "sim/story", "sim/trace", "scenarios", "scenarios/…", "controller/identity", "controller/store"},
 	"sim/command":       {"sim/describe", "sim/trace", "sim/explain", "sim/story", "scenarios", "scenarios/…"},
 	"sim/explain":       {"sim/requests", "sim", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
