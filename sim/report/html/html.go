@@ -40,6 +40,20 @@ func Picture() (style, script string) {
 	return joined("tokens.css", "stage.css", "clusters.css"), joined("tools.js", "grid.js", "picture.js", "clusters.js")
 }
 
+// whole returns the style sheet and the script of the report.
+func whole() (style, script string) {
+	return joined("tokens.css", "page.css", "stage.css", "story.css", "clusters.css", "chart.css", "print.css"),
+		joined("tools.js", "time.js", "data.js", "grid.js", "picture.js", "clusters.js", "story.js", "stage.js", "stills.js", "lanes.js", "chart.js", "brush.js", "causes.js",
+			"events.js", "details.js", "page.js")
+}
+
+// Hosted returns the style sheet and the script that put the report into another page, in its element with the id "report".
+// The report there waits for sim.show, and leaves the address to that page.
+func Hosted() (style, script string) {
+	style, script = whole()
+	return style, `"use strict";` + "\n" + `document.getElementById("report").innerHTML = ` + string(marshalled(joined("body.html"))) + ";\n" + script
+}
+
 // Policy returns the Content-Security-Policy of a page that has only this style sheet and this script.
 func Policy(style, script string) string {
 	return "default-src 'none'; img-src data:; base-uri 'none'; form-action 'none'; style-src " + hashOf(style) + "; script-src " + hashOf(script)
@@ -67,15 +81,13 @@ func Comparison(w io.Writer, first, second *sim.Recording, c *report.Comparison)
 //
 // It uses no template, because text/template makes the linker keep every exported method of the program.
 func (p *Page) Write(w io.Writer) error {
-	style := joined("tokens.css", "page.css", "stage.css", "story.css", "clusters.css", "chart.css", "print.css")
-	script := joined("tools.js", "time.js", "data.js", "grid.js", "picture.js", "clusters.js", "story.js", "stage.js", "stills.js", "lanes.js", "chart.js", "brush.js", "causes.js",
-		"events.js", "details.js", "page.js")
+	style, script := whole()
 	title, description := "sim", ""
 	if len(p.runs) > 0 {
 		title, description = p.title(), p.runs[0].Outcome.Headline
 	}
 	_, err := strings.NewReplacer("{{policy}}", Policy(style, script), "{{style}}", style, "{{script}}", script,
-		"{{title}}", html.EscapeString(title), "{{description}}", html.EscapeString(description), "{{plain}}", p.plain(),
+		"{{title}}", html.EscapeString(title), "{{description}}", html.EscapeString(description), "{{plain}}", p.plain(), "{{body}}", joined("body.html"),
 		"{{data}}", string(marshalled(p.within(MostBytes)))).WriteString(w, joined("shell.html"))
 	return err
 }

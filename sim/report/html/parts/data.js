@@ -3,6 +3,7 @@ const page = {
   data: null, // see Page in page.go
   chosen: 0, // the index of the run
   length: 1, // of the clock that all runs share
+  hosted: !byId("data"), // the report is a part of another page: see Hosted in html.go
   get run() { return this.data.runs[this.chosen]; },
 };
 

@@ -35,17 +35,18 @@ function drawRun() {
 
 // The address keeps the instant and, if there are several runs, the number of the chosen one: #t=78.3&run=2.
 function remember() {
+  if (page.hosted) return;
   const run = page.data.runs.length > 1 ? "&run=" + (page.chosen + 1) : "";
   try { history.replaceState(null, "", "#t=" + stage.at / second + run); } catch { /* some viewers do not allow this */ }
 }
 
 function addressed() {
-  const asked = new URLSearchParams(location.hash.slice(1)), at = parseFloat(asked.get("t")) * second, run = asked.get("run") - 1;
+  const asked = new URLSearchParams(page.hosted ? "" : location.hash.slice(1)), at = parseFloat(asked.get("t")) * second, run = asked.get("run") - 1;
   return { at: Number.isFinite(at) ? at : null, run: page.data.runs[run] ? run : null };
 }
 
 addEventListener("hashchange", () => {
-  if (!page.data) return;
+  if (!page.data || page.hosted) return;
   const { at, run } = addressed();
   choose(run ?? page.chosen);
   stage.jump(at ?? stage.at);
@@ -72,5 +73,5 @@ addEventListener("beforeprint", () => {
 });
 
 window.sim = { show };
-const delivered = JSON.parse(byId("data").textContent);
-if (delivered.runs.length) show(delivered);
+const delivered = !page.hosted && JSON.parse(byId("data").textContent);
+if (delivered.runs?.length) show(delivered);
