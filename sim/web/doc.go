@@ -1,0 +1,18 @@
+// Package web writes the simulator for the browser as a folder of static files. The folder works on any host, under any path, offline after the
+// first visit, and from a disk.
+//
+// The files of parts are copied as they are. They are classic scripts and style sheets, because a page from a disk can neither import nor fetch.
+// Each page gets its Content-Security-Policy here, after its <meta charset="utf-8">, so parts have none of their own. These files are made here:
+//
+//	simulator.js  parts/simulator.js, which documents its use, with the files of loader
+//	first.js      var firstRun = {spec: {…}, run: {…}}
+//	              The spec of the first run, and the value that the call "run" gives for it.
+//	library.js    var library = {topics: ["…"], picks: ["name"], scenarios: [{name, title, topic}], files: {"path": "text"}}
+//	              Topics and scenarios are in learning order. A scenario is the file NAME.yaml, and manifests are under "manifests/".
+//	report.js     the script of sim/report/html
+//	report.css    its style sheet. The report's elements take the place of <!--report--> in index.html
+//	sw.js         the service worker, with the list of all files
+//	licenses.txt  the licences of all that the site ships. Each file parts/*.LICENSE.txt goes in here
+//
+// Other pages, such as the course, join the site through Site.Add.
+package web
