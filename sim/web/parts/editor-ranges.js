@@ -1,0 +1,61 @@
+// Ranges in an editor: from lines and columns to offsets, lines that stand out, and text that cannot be changed.
+editor.ranges = () => {
+  const { Decoration, EditorState, EditorView, StateEffect, StateField } = codemirror;
+  const lineOf = (doc, number) => doc.line(Math.min(Math.max(number || 1, 1), doc.lines));
+
+  // offset counts columns in characters, as the simulator does. JavaScript counts some characters twice.
+  function offset(doc, line, column) {
+    if (line > doc.lines) return doc.length;
+    const { from, text } = lineOf(doc, line), before = Math.max(column - 1, 0);
+    return from + [...text.slice(0, 2 * before)].slice(0, before).join("").length;
+  }
+
+  function span(doc, { line, column, endLine, endColumn }) {
+    const from = offset(doc, line, column || 1), to = endColumn ? offset(doc, endLine || line, endColumn) : lineOf(doc, endLine || line).to;
+    return { from, to: Math.max(from, to) };
+  }
+
+  function range(doc, { from, to }) {
+    const first = doc.lineAt(from), last = doc.lineAt(to), column = (line, at) => [...line.text.slice(0, at - line.from)].length + 1;
+    return { line: first.number, column: column(first, from), endLine: last.number, endColumn: column(last, to) };
+  }
+
+  function decorations(doc, spans, name) {
+    const line = Decoration.line({ class: name }), all = [];
+    for (const { from, to } of spans ?? []) {
+      const first = doc.lineAt(from), last = doc.lineAt(to);
+      if (from > first.from && first.number === last.number && to > from) all.push(Decoration.mark({ class: name }).range(from, to));
+      else for (let n = first.number; n <= last.number; n++) all.push(line.range(doc.line(n).from));
+    }
+    return Decoration.set(all, true);
+  }
+
+  // tracked keeps spans that grow with what is typed at their edges, and gives their lines a class.
+  function tracked(name) {
+    const effect = StateEffect.define();
+    const field = StateField.define({
+      create: () => null,
+      update(spans, change) {
+        const given = change.effects.find((e) => e.is(effect));
+        if (given) return given.value?.map((r) => span(change.newDoc, r)) ?? null;
+        return spans && change.docChanged ? spans.map(({ from, to }) => ({ from: change.changes.mapPos(from, -1), to: change.changes.mapPos(to, 1) })) : spans;
+      },
+      provide: (self) => EditorView.decorations.compute([self, "doc"], (state) => decorations(state.doc, state.field(self), name)),
+    });
+    return { field, set: (ranges) => effect.of(ranges ?? null), get: (state) => state.field(field)?.map((s) => range(state.doc, s)) };
+  }
+
+  const marked = tracked("marked"), writable = tracked("writable");
+
+  // guard refuses a whole change if a part of it is outside the writable ranges.
+  const guard = (refused) => EditorState.transactionFilter.of((change) => {
+    const spans = change.startState.field(writable.field);
+    let inside = true;
+    if (spans) change.changes.iterChangedRanges((from, to) => { inside &&= spans.some((s) => s.from <= from && to <= s.to); });
+    if (inside) return change;
+    refused(spans.length > 0);
+    return [];
+  });
+
+  return { offset, span, marked, writable, extensions: (refused) => [marked.field, writable.field, guard(refused)] };
+};
