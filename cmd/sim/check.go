@@ -129,17 +129,13 @@ var cards = map[string]func(*battery.Card, io.Writer) error{
 	"sarif":    func(c *battery.Card, out io.Writer) error { return c.SARIF(version(), origin.Around(".")).Write(out) },
 }
 
-// mostNodes is the largest cluster that the flags allow.
-const mostNodes = 1000
-
 func (c *checking) run(cmd *cobra.Command, manifests []string) error {
 	write, known := cards[c.format]
 	switch {
 	case !known:
 		return flagError(cmd, fmt.Errorf("--format is text, markdown, json, junit or sarif, not %q", c.format))
-	case cmd.Flags().Changed("zones") && c.options.Zones < 1 || cmd.Flags().Changed("nodes-per-zone") && c.options.NodesPerZone < 1 ||
-		c.options.Zones > mostNodes || c.options.NodesPerZone > mostNodes/max(c.options.Zones, 1):
-		return flagError(cmd, fmt.Errorf("--zones and --nodes-per-zone are at least 1, and make no more than %d nodes", mostNodes))
+	case cmd.Flags().Changed("zones") && c.options.Zones < 1 || cmd.Flags().Changed("nodes-per-zone") && c.options.NodesPerZone < 1 || !c.options.Fits():
+		return flagError(cmd, battery.ErrClusterSize)
 	}
 	if err := c.alerts.check(cmd.Flags(), slices.Concat(manifests, c.against)...); err != nil {
 		return flagError(cmd, err)
@@ -174,17 +170,14 @@ func (c *checking) run(cmd *cobra.Command, manifests []string) error {
 		return serveTasks(ctx, func(ctx context.Context, i uint64) (any, error) { return b.Try(ctx, int(i)) })
 	}
 	defer warnAfterVerdict(cmd, b.Warnings())
-	results, err := c.all(ctx, b, files, b.Tasks())
-	if results != nil && err != nil { // somebody has seen enough
-		card := b.Unfinished(results)
-		card.Detailed = c.verbose
-		return cmp.Or(write(card, cmd.OutOrStdout()), err)
-	}
-	if err != nil {
+	card, err := c.all(ctx, b.Schedule(nil), files)
+	if card == nil {
 		return err
 	}
-	card := b.Card(results)
 	card.Detailed = c.verbose
+	if err != nil { // somebody has seen enough
+		return cmp.Or(write(card, cmd.OutOrStdout()), err)
+	}
 	if c.wanted() {
 		return c.fix(ctx, cmd, files, card)
 	}
@@ -204,50 +197,38 @@ func warnAfterVerdict(cmd *cobra.Command, warnings []scenarios.Problem) {
 	}
 }
 
-// all runs tasks of a battery: drills, and trials of advice and of cures. If somebody interrupts them, it returns what is known, and an error.
-func (c *checking) all(ctx context.Context, b *battery.Battery, manifests *objects.Given, tasks []int) ([]battery.Result, error) {
-	results, done, made := make([]battery.Result, b.Len()), 0, 0
-	if tasks == nil {
-		tasks = b.Further(results) // what does not start has no drills
-	}
-	if tasks == nil {
-		return results, nil
+// all does the work of a schedule in worker processes. If somebody interrupts it, it returns the card of what is known, if anything is, and an error.
+func (c *checking) all(ctx context.Context, work *battery.Schedule, manifests *objects.Given) (*battery.Card, error) {
+	if len(work.Open()) == 0 {
+		return work.Card(), nil
 	}
 	first, err := handedOver(manifests)
 	if err != nil {
 		return nil, err
 	}
 	first = append(first, framed(c.packedRules())...)
-	fleet := explore.Fleet{Command: workerCommand, Workers: max(min(c.workers, len(tasks)), 1), First: first}
-	next := func() []uint64 {
-		if done > 0 {
-			tasks = b.Further(results)
-		}
-		made += len(tasks)
-		return numbers(tasks)
-	}
-	err = fleet.Rounds(ctx, next, func(task uint64, answer []byte) error {
-		done++
-		progressLine(c.doing + fmt.Sprintf("%d of %d drills and trials", done, made))
+	fleet := explore.Fleet{Command: workerCommand, Workers: max(min(c.workers, len(work.Open())), 1), First: first}
+	err = fleet.Rounds(ctx, func() []uint64 { return numbers(work.Open()) }, func(task uint64, answer []byte) error {
 		var found []battery.Result
 		if err := json.Unmarshal(answer, &found); err != nil {
 			return err
 		}
-		b.Take(results, int(task), found)
-		return nil
+		done, known := work.Progress()
+		progressLine(c.doing + fmt.Sprintf("%d of %d drills and trials", done+1, known))
+		return work.Take(int(task), found)
 	})
 	clearLine()
-	switch {
+	switch done, known := work.Progress(); {
 	case ctx.Err() != nil && c.doing != "":
 		return nil, interrupted("%s", untried)
-	case ctx.Err() != nil && !slices.ContainsFunc(results, func(r battery.Result) bool { return r.Drill != "" }):
+	case ctx.Err() != nil && !work.Begun():
 		return nil, interrupted("before the first run ended")
 	case ctx.Err() != nil:
-		return results, interrupted("after %d of %d drills and trials: the card has what they came to", done, made)
+		return work.Card(), interrupted("after %d of %d drills and trials: the card has what they came to", done, known)
 	case err != nil:
 		return nil, blamed(err, os.Args[1:])
 	}
-	return results, nil
+	return work.Card(), nil
 }
 
 // numbers are tasks in the form that a fleet takes.

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"encoding/json"
-	"errors"
 
 	"statefulsim/scenarios/objects"
 	"statefulsim/sim/battery"
@@ -38,13 +37,6 @@ func (c *checking) packedRules() []byte {
 
 // battery returns the drills for some manifests, with the alerting rules to hold against them.
 func (c *checking) battery(ctx context.Context, files *objects.Given) (*battery.Battery, error) {
-	b, err := battery.New(ctx, files, "", files.Names(), c.options)
-	if err != nil {
-		return nil, err
-	}
-	has, err := b.Watch(battery.Watching{Given: c.alerts.given, Must: c.alerts.must, Halved: c.verbose})
-	if err == nil && !has && (c.alerts.must || c.alerts.named()) {
-		err = errors.New("there are no alerting rules to judge: name them with --alerts FILE, or put a PrometheusRule among the manifests")
-	}
-	return b, err
+	r := battery.Request{Options: c.options, Watching: battery.Watching{Given: c.alerts.given, Must: c.alerts.must, Halved: c.verbose}}
+	return r.Battery(ctx, files)
 }

@@ -137,20 +137,11 @@ func (c *checking) again(ctx context.Context, files *objects.Given, drills []str
 	case err != nil:
 		return nil, blamed(err, os.Args[1:])
 	}
-	if drills == nil {
-		c.doing = "with the changes made: "
-		results, err := c.all(ctx, b, files, b.Tasks())
-		if err != nil {
-			return nil, err
-		}
-		return b.Card(results), nil
+	c.doing = "with the changes made: "
+	if drills != nil {
+		c.doing = "without one of the changes: "
 	}
-	c.doing = "without one of the changes: "
-	results, err := c.all(ctx, b, files, b.Runs(drills))
-	if err != nil {
-		return nil, err
-	}
-	return b.Part(results), nil
+	return c.all(ctx, b.Schedule(drills), files)
 }
 
 // rewrite changes the manifest files. If one of them cannot be written, it changes none.

@@ -44,8 +44,7 @@ func manifestFiles(names []string, recursive bool, scenarios []string) (files []
 
 func filesOfDirectory(dir string, recursive bool) (files []string, err error) {
 	if _, err := os.Stat(filepath.Join(dir, "Chart.yaml")); err == nil {
-		return nil, source.Problems{{Pos: source.Pos{File: dir}, What: "this is a Helm " +
-			"chart, whose templates must be rendered first", Cure: helmCure(filepath.ToSlash(dir))}}
+		return nil, isChart(dir)
 	}
 	below := false
 	root := filepath.Clean(dir) + string(filepath.Separator) // dir may be a symbolic link
@@ -56,7 +55,7 @@ func filesOfDirectory(dir string, recursive bool) (files []string, err error) {
 		case entry.IsDir() && name != root && !recursive:
 			below = true
 			return filepath.SkipDir
-		case !entry.IsDir() && (isManifest(name) || filepath.Base(name) == "Kustomization"):
+		case !entry.IsDir() && isWanted(name):
 			files = append(files, name)
 		}
 		return nil
@@ -68,10 +67,42 @@ func filesOfDirectory(dir string, recursive bool) (files []string, err error) {
 		return nil, source.Problems{{Pos: source.Pos{File: dir}, What: "no file in this " +
 			"directory ends in .yaml, .yml or .json", Cure: "use -R to include its subdirectories"}}
 	case len(files) == 0:
-		return nil, source.Problems{{Pos: source.Pos{File: dir}, What: "no file in this directory ends in .yaml, .yml or .json"}}
+		return nil, hasNone(dir)
 	}
 	return files, nil
 }
+
+// Among is Read for files that are in memory. A file that is Found is in the directory with which its name begins, or below it.
+func Among(files []GivenFile) (*Given, error) {
+	g := &Given{}
+	for _, f := range files {
+		dir, below, _ := strings.Cut(f.Name, "/")
+		switch {
+		case f.Found && below == "Chart.yaml":
+			return nil, isChart(dir)
+		case g.file(f.Name) == nil && (!f.Found || isWanted(f.Name)):
+			g.Files = append(g.Files, f)
+		}
+	}
+	for _, f := range files {
+		dir, _, _ := strings.Cut(f.Name, "/")
+		if f.Found && !slices.ContainsFunc(g.Files, func(kept GivenFile) bool { return strings.HasPrefix(kept.Name, dir+"/") }) {
+			return nil, hasNone(dir)
+		}
+	}
+	return g, nil
+}
+
+func isChart(dir string) error {
+	return source.Problems{{Pos: source.Pos{File: dir}, What: "this is a Helm chart, whose templates must be rendered first", Cure: helmCure(filepath.ToSlash(dir))}}
+}
+
+func hasNone(dir string) error {
+	return source.Problems{{Pos: source.Pos{File: dir}, What: "no file in this directory ends in .yaml, .yml or .json"}}
+}
+
+// isWanted reports whether a file of a directory is read.
+func isWanted(name string) bool { return isManifest(name) || filepath.Base(name) == "Kustomization" }
 
 func isManifest(name string) bool {
 	return slices.Contains([]string{".yaml", ".yml", ".json"}, strings.ToLower(filepath.Ext(name)))

@@ -43,6 +43,8 @@ func (p page) told(a *Alerts) {
 	p.line("")
 	for i, row := range cells {
 		switch lead := padded(widths, row[:last]) + "  "; {
+		case p.sheet != nil:
+			p.sheet.row(row)
 		case p.width-len(lead) >= roomForNote:
 			p.prose(lead, row[last])
 		case i == 0:

@@ -47,18 +47,13 @@ func usual(o Options) Options {
 // try does tasks of a battery in this process, and what follows from them.
 func try(t testing.TB, b *Battery, tasks []int) (results []Result) {
 	t.Helper()
-	results = make([]Result, b.Len())
-	if tasks == nil {
-		tasks = b.Further(results) // what does not start has no drills
+	s := &Schedule{b: b, results: make([]Result, b.Len()), open: slices.Clone(tasks)}
+	for s.advance(); len(s.open) > 0; {
+		found, err := b.Try(context.Background(), s.open[0])
+		require.NoError(t, err)
+		require.NoError(t, s.Take(s.open[0], found))
 	}
-	for ; len(tasks) > 0; tasks = b.Further(results) {
-		for _, task := range tasks {
-			found, err := b.Try(context.Background(), task)
-			require.NoError(t, err)
-			b.Take(results, task, found)
-		}
-	}
-	return results
+	return s.results
 }
 
 // card runs a battery in this process.

@@ -87,6 +87,7 @@ func (b *Battery) Part(results []Result) *Card {
 // there was none.
 func (b *Battery) Unfinished(results []Result) *Card {
 	b.interrupted = true
+	defer func() { b.interrupted = false }()
 	c := b.Card(results)
 	c.Results = slices.DeleteFunc(c.Results, func(r Result) bool { return r.Drill == "" })
 	mark, told, _ := strings.Cut(c.Verdict, "  ")

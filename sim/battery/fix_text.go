@@ -17,8 +17,14 @@ import (
 // Text writes the fix for people, in lines of so many columns: what it brings, each change with what that buys, the differences in the files,
 // and what remains. The error is that of w.
 func (f *Fix) Text(w io.Writer, width int, colour bool) error {
-	p := page{bufio.NewWriter(w), width}
+	p := page{out: bufio.NewWriter(w), width: width}
 	p.prose("", f.Verdict)
+	p.fix(f, colour)
+	return p.out.Flush()
+}
+
+// fix writes all that follows the verdict.
+func (p page) fix(f *Fix, colour bool) {
 	for _, warning := range f.first() {
 		p.prose("", warning)
 	}
@@ -48,10 +54,9 @@ func (f *Fix) Text(w io.Writer, width int, colour bool) error {
 		}
 	}
 	if n := f.untouched(); n > 0 {
-		p.line("")
+		p.section("")
 		p.prose("", fmt.Sprintf("%d more %s %s left for you to do: sim check shows %s", n, words.Plural(n, "thing", "things"), words.Plural(n, "is", "are"), words.Plural(n, "it", "them")))
 	}
-	return p.out.Flush()
 }
 
 // first says of which sets the changes lose the data, unless one of them ends that: it then says itself how to save them.
@@ -130,6 +135,11 @@ func unified(name, before, after string) string {
 
 // diff writes differences as they are, so a program can take them.
 func (p page) diff(text string, colour bool) {
+	if p.sheet != nil {
+		p.sheet.add(Item{})
+		p.sheet.detail("diff", strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\r", ""))
+		return
+	}
 	colours := map[byte]string{'+': "\x1b[32m", '-': "\x1b[31m", '@': "\x1b[36m"}
 	for line := range strings.Lines(text) {
 		body, ends := strings.CutSuffix(line, "\n")

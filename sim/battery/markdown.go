@@ -80,7 +80,7 @@ func (c *Card) mostUrgent() (lines []string) {
 // fold adds a section of the text, under its title.
 func (c *Card) fold(m *markdown.Comment, section func(page, *Card)) {
 	var text strings.Builder
-	p := page{bufio.NewWriter(&text), commentWidth}
+	p := page{out: bufio.NewWriter(&text), width: commentWidth}
 	section(p, c)
 	p.out.Flush()
 	title, body, _ := strings.Cut(strings.TrimLeft(text.String(), "\n"), "\n")

@@ -84,7 +84,7 @@ func (p *Plan) traffic() string {
 
 // Text writes the comparison for people, in lines of so many columns. The error is that of w.
 func (r *Region) Text(w io.Writer, width int) error {
-	p := page{bufio.NewWriter(w), width}
+	p := page{out: bufio.NewWriter(w), width: width}
 	p.prose("", r.Verdict)
 	if !r.Starts {
 		return p.out.Flush()

@@ -53,14 +53,20 @@ func (r *row) tally() string {
 			n++
 		}
 	}
-	if verdict == ByHand {
-		verdict = "manually"
-	}
+	verdict = said(verdict)
 	if n < len(r.runs) {
 		verdict = fmt.Sprintf("%s %d/%d", verdict, n, len(r.runs))
 	}
 	if r.worst.Accepted != "" && !r.worst.Survived() {
 		return verdict + ", accepted"
+	}
+	return verdict
+}
+
+// said is a verdict as the table has it.
+func said(verdict string) string {
+	if verdict == ByHand {
+		return "manually"
 	}
 	return verdict
 }

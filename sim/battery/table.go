@@ -37,7 +37,9 @@ func (p page) drills(c *Card, rows []row, detailed bool, cure func(rule string) 
 	told := map[string]string{} // the drills that were the first to end for a reason
 	for i := range rows {
 		p.row(widths, cells[i+1])
-		if detailed {
+		if p.sheet != nil {
+			p.sheet.last().Drill = rows[i].ended()
+		} else if detailed {
 			p.prose("    ", rows[i].drill.What)
 		}
 		p.outcome(&rows[i], detailed, told)
@@ -64,7 +66,7 @@ func tableOf(rows []row) [][]string {
 // Outline returns how each drill ended, a row each, and what was assumed, in lines of this width.
 func (c *Card) Outline(width int) []string {
 	var b strings.Builder
-	p := page{bufio.NewWriter(&b), width}
+	p := page{out: bufio.NewWriter(&b), width: width}
 	cells := tableOf(c.rows())
 	for _, row := range cells {
 		p.row(columns(cells), row)
@@ -105,7 +107,13 @@ func columns(rows [][]string) []int {
 	return widths
 }
 
-func (p page) row(widths []int, cells []string) { p.line(padded(widths, cells)) }
+func (p page) row(widths []int, cells []string) {
+	if p.sheet != nil {
+		p.sheet.row(cells)
+		return
+	}
+	p.line(padded(widths, cells))
+}
 
 func padded(widths []int, cells []string) (line string) {
 	for i, cell := range cells {

@@ -16,9 +16,15 @@ import (
 // Text writes the card for people, in lines of so many columns: the verdict, what to do, and what came of the drills. No word is broken.
 // The error is that of w.
 func (c *Card) Text(w io.Writer, width int) error {
-	p := page{bufio.NewWriter(w), width}
+	p := page{out: bufio.NewWriter(w), width: width}
 	mark, verdict, _ := strings.Cut(c.Verdict, "  ")
 	p.prose(mark+"  ", verdict)
+	p.card(c)
+	return p.out.Flush()
+}
+
+// card writes all that follows the verdict.
+func (p page) card(c *Card) {
 	p.advice(c)
 	p.table(c)
 	p.alerts(c)
@@ -41,32 +47,47 @@ func (c *Card) Text(w io.Writer, width int) error {
 		}
 	}
 	p.missing(c)
-	return p.out.Flush()
 }
 
 // List writes which drills there are, and why. The error is that of w.
 func List(w io.Writer, width int) error {
-	p := page{bufio.NewWriter(w), width}
+	p := page{out: bufio.NewWriter(w), width: width}
 	for _, d := range drills {
 		p.prose(fmt.Sprintf("%-15s ", d.ID), d.What+". "+d.Why)
 	}
 	return p.out.Flush()
 }
 
+// page writes lines of text, or fills a sheet if it has one.
 type page struct {
 	out   *bufio.Writer
 	width int
+	sheet *Sheet
 }
 
-func (p page) line(s string) { p.out.WriteString(words.Printable(strings.TrimRight(s, " ")) + "\n") }
+func (p page) line(s string) {
+	if p.sheet == nil {
+		p.out.WriteString(words.Printable(strings.TrimRight(s, " ")) + "\n")
+	}
+}
 
+// section begins a part of the text. Its title may be empty.
 func (p page) section(title string) {
+	if p.sheet != nil {
+		p.sheet.section(title)
+	}
 	p.line("")
-	p.line(title)
+	if title != "" {
+		p.line(title)
+	}
 }
 
 // prose writes text in lines that fit, the first behind its mark and the others below where that ends.
 func (p page) prose(mark, text string) {
+	if p.sheet != nil {
+		p.sheet.prose(mark, text)
+		return
+	}
 	for _, line := range words.Lines(mark, text, p.width) {
 		p.line(line)
 	}
@@ -74,6 +95,10 @@ func (p page) prose(mark, text string) {
 
 // verbatim writes lines that somebody may copy.
 func (p page) verbatim(indent, text string) {
+	if p.sheet != nil {
+		p.sheet.detail("code", text)
+		return
+	}
 	for line := range strings.SplitSeq(text, "\n") {
 		p.line(indent + line)
 	}
@@ -88,6 +113,10 @@ func (p page) command(indent, text string) {
 	}
 	if what != "" {
 		p.prose(indent+"# ", what)
+	}
+	if p.sheet != nil {
+		p.sheet.detail("code", command)
+		return
 	}
 	for _, line := range words.Command(indent, command, p.width) {
 		p.line(line)

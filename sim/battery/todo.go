@@ -269,6 +269,8 @@ func (p page) piece(a *Advice, detailed bool) {
 func (p page) parts(a *Advice) {
 	for _, part := range a.Parts() {
 		switch at := "    " + part.Where + "  " + part.Place; {
+		case p.sheet != nil:
+			p.sheet.detail("place", strings.TrimSpace(at))
 		case utf8.RuneCountInString(at) <= p.width:
 			p.line(at)
 		case a.Template != "", rules.IsObject(strings.TrimPrefix(part.YAML, separator)): // where it goes is not to be seen there

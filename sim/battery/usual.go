@@ -32,7 +32,7 @@ func missingKinds(objects []scenarios.Manifest) []string {
 // missing names them in one line. It is no advice: many databases need only some.
 func (p page) missing(c *Card) {
 	if len(c.Missing) > 0 {
-		p.line("")
+		p.section("")
 		p.prose("", "Usual, but not in these files: "+words.And(c.Missing))
 	}
 }
