@@ -87,12 +87,17 @@ editor.Field = class {
 
   get #current() { return this.#checked === this.#view.state.doc; }
 
-  #mine(problem) { return problem.line > 0 && (!problem.file || !this.#options.path || problem.file === this.#options.path); }
+  #mine(problem) { return !!problem.start && (!problem.file || !this.#options.path || problem.file === this.#options.path); }
+
+  #span({ start, end }) {
+    const { length } = this.#view.state.doc;
+    return { from: Math.min(start.offset, length), to: Math.min(end.offset, length) };
+  }
 
   #diagnostic(problem) {
     const { node } = editor;
     return {
-      ...this.#ranges.span(this.#view.state.doc, problem), severity: problem.warning ? "warning" : "error", message: problem.what, problem,
+      ...this.#span(problem), severity: problem.warning ? "warning" : "error", message: problem.what, problem,
       renderMessage: () => node("span", "", problem.what, problem.cure && node("div", "cure", problem.cure)),
       actions: problem.fix ? [{ name: editor.fixLabel(problem.fix), apply: () => this.fix(problem) }] : [],
     };
@@ -100,7 +105,7 @@ editor.Field = class {
 
   #fixAtCursor() {
     const { state } = this.#view, line = state.doc.lineAt(state.selection.main.head).number;
-    const problem = this.#problems.find((p) => p.fix && this.#mine(p) && p.line === line);
+    const problem = this.#problems.find((p) => p.fix && this.#mine(p) && p.start.line === line);
     if (problem) this.fix(problem);
     return true;
   }
@@ -135,13 +140,13 @@ editor.Field = class {
     if (this.#options.list === false) return;
     this.#list.ariaLabel = editor.say("Mistakes");
     this.#list.replaceChildren(...editor.rows(problems, {
-      where: (p) => this.#mine(p) && editor.say("line $", p.line), go: (p) => this.go(p.line, p.column), fix: (p) => this.fix(p),
+      where: (p) => this.#mine(p) && editor.say("line $", p.start.line), go: (p) => this.go(p.start.line, p.start.column + 1), fix: (p) => this.fix(p),
     }));
   }
 
   fix(problem) {
     if (!this.#current) return; // its place is no longer known; the next check is on its way
-    const { from, to } = this.#ranges.span(this.#view.state.doc, problem.fix), insert = problem.fix.text ?? "";
+    const { from, to } = this.#span(problem.fix), insert = problem.fix.text ?? "";
     this.#view.dispatch({ changes: { from, to, insert }, selection: { anchor: from + insert.length }, scrollIntoView: true, annotations: codemirror.isolateHistory.of("full") });
     this.#view.focus();
   }

@@ -3,11 +3,9 @@ editor.ranges = () => {
   const { Decoration, EditorState, EditorView, StateEffect, StateField } = codemirror;
   const lineOf = (doc, number) => doc.line(Math.min(Math.max(number || 1, 1), doc.lines));
 
-  // offset counts columns in characters, as the simulator does. JavaScript counts some characters twice.
   function offset(doc, line, column) {
-    if (line > doc.lines) return doc.length;
-    const { from, text } = lineOf(doc, line), before = Math.max(column - 1, 0);
-    return from + [...text.slice(0, 2 * before)].slice(0, before).join("").length;
+    const { from, to } = lineOf(doc, line);
+    return Math.min(from + Math.max(column - 1, 0), to);
   }
 
   function span(doc, { line, column, endLine, endColumn }) {
@@ -16,8 +14,8 @@ editor.ranges = () => {
   }
 
   function range(doc, { from, to }) {
-    const first = doc.lineAt(from), last = doc.lineAt(to), column = (line, at) => [...line.text.slice(0, at - line.from)].length + 1;
-    return { line: first.number, column: column(first, from), endLine: last.number, endColumn: column(last, to) };
+    const first = doc.lineAt(from), last = doc.lineAt(to);
+    return { line: first.number, column: from - first.from + 1, endLine: last.number, endColumn: to - last.from + 1 };
   }
 
   function decorations(doc, spans, name) {
@@ -57,5 +55,5 @@ editor.ranges = () => {
     return [];
   });
 
-  return { offset, span, marked, writable, extensions: (refused) => [marked.field, writable.field, guard(refused)] };
+  return { offset, marked, writable, extensions: (refused) => [marked.field, writable.field, guard(refused)] };
 };

@@ -25,9 +25,9 @@
 //   field.check()                         checks again, for example when the simulator has arrived
 //   field.destroy()
 //
-// A Range is {line, endLine, column, endColumn}; only line is required. Lines and columns count from 1, columns in characters,
-// and endColumn is the first that is outside. A Problem is a Range with {file, what, cure, warning, fix}, as the call "open" gives it.
-// A fix is a Range with the text to put there. The style --editor-height of the element limits the height (28rem).
+// A Range is {line, endLine, column, endColumn}; only line is required. Lines and columns count from 1, and endColumn is the first
+// that is outside. A Problem is a PROBLEM of sim/web/worker/doc.go; add warning: true to a warning. editor.problems(answer) does that
+// for an answer of the call "open". The style --editor-height of the element limits the height (28rem).
 // editor.create fails if the editor cannot be fetched; a later call tries again.
 window.editor = (() => {
   const here = document.currentScript.src, loading = new Map();
@@ -99,7 +99,8 @@ window.editor = (() => {
   const say = (text, value) => (phrases()[text] ?? text).replace("$", () => value);
 
   // fixLabel says what a fix does.
-  function fixLabel({ text }) {
+  function fixLabel({ title, text }) {
+    if (title && phrases() !== chinese) return title;
     if (!text) return say("Remove it");
     return text.length > 40 || text.includes("\n") || !text.trim() ? say("Fix it") : say("Change to “$”", text);
   }
@@ -114,5 +115,7 @@ window.editor = (() => {
     return problems.length > shown.length ? [...shown, node("li", "", say("and $ more", problems.length - shown.length))] : shown;
   }
 
-  return { create, node, button, patient, phrases, say, fixLabel, rows };
+  const problems = (opened) => [...opened.problems, ...opened.warnings.map((warning) => ({ ...warning, warning: true }))];
+
+  return { create, problems, node, button, patient, phrases, say, fixLabel, rows };
 })();
