@@ -41,10 +41,12 @@ func (l *learning) checkFile(cmd *cobra.Command, names []string) error {
 	}
 	ctx, stop := interruptible(cmd.Context())
 	defer stop()
-	run, of := 0, 0
-	v, err := workshop.Check(ctx, &lesson.Lesson.Task, solution, workshop.Seeds, func(now, all int) {
-		run, of = now, all
-		progressLine(fmt.Sprintf("run %d of %d", now, all))
+	task, run, of := &lesson.Lesson.Task, 0, 0
+	j, err := workshop.Judge(ctx, task, solution, func(s workshop.Stage) {
+		if now, all := s.Run(task); all > 0 {
+			run, of = now, all
+			progressLine(fmt.Sprintf("run %d of %d", now, all))
+		}
 	})
 	clearLine()
 	switch {
@@ -53,55 +55,37 @@ func (l *learning) checkFile(cmd *cobra.Command, names []string) error {
 	case err != nil:
 		return blamed(err, os.Args[1:])
 	}
-	usual, err := workshop.Usual(ctx, &lesson.Lesson.Task, solution, v)
-	if err != nil {
-		return blamed(err, os.Args[1:])
-	}
-	if err := tellVerdict(cmd.OutOrStdout(), v, solution, l.check, l.language); err != nil || v.Solved {
+	if err := tellVerdict(cmd.OutOrStdout(), j, l.check, l.language); err != nil || j.Solved {
 		return err
-	}
-	if usual != nil {
-		if _, err := fmt.Fprintf(cmd.OutOrStdout(), "many people try this (%s):\n  %s\n", words.Printable(usual.Says.In(l.language)), harmless(usual.Reply.In(l.language))); err != nil {
-			return err
-		}
 	}
 	return exit(wentBad)
 }
 
 // tellVerdict prints what a solution achieves: everything, or what holds in the first run that went wrong, and what does not.
-func tellVerdict(w io.Writer, v *workshop.Verdict, solution *scenarios.Scenario, file, language string) error {
+func tellVerdict(w io.Writer, j *workshop.Judgement, file, language string) error {
 	var b strings.Builder
-	switch {
-	case v.Solved:
-		fmt.Fprintf(&b, "solved: everything held in %s\n", counted(v.Seeds, "run"))
-		for _, line := range v.Drills {
-			b.WriteString(words.Printable(line) + "\n")
-		}
-	case v.Found != "":
-		fmt.Fprintf(&b, "not yet: the task's expectations hold, but not when something else goes wrong too (run %d)\n", v.Seeds)
-	case v.Failed == nil:
-		b.WriteString("not yet: all runs went well, but the manifests have a mistake\n")
-	default:
-		fmt.Fprintf(&b, "not yet: something does not hold in run %d\n", v.Seeds)
+	b.WriteString(j.Headline().In("en") + "\n")
+	for _, line := range j.Drills {
+		b.WriteString(words.Printable(line) + "\n")
 	}
-	failed := map[string]bool{}
-	for _, f := range v.Why {
-		failed[f.What] = true
-		fmt.Fprintf(&b, "  ✗ %s\n", words.Printable(workshop.Named(solution, f.What, language)))
-		for _, line := range words.Lines("      ", f.Why, proseWidth(os.Stdout)) {
+	for _, p := range j.Points() {
+		if p.Holds {
+			fmt.Fprintf(&b, "  ✓ %s\n", words.Printable(p.Name.In(language)))
+			continue
+		}
+		fmt.Fprintf(&b, "  ✗ %s\n", words.Printable(p.Name.In(language)))
+		for _, line := range words.Lines("      ", p.Why, proseWidth(os.Stdout)) {
 			b.WriteString(words.Printable(line) + "\n")
 		}
-		for _, line := range f.Try {
+		for _, line := range p.Try {
 			b.WriteString("        " + words.Printable(line) + "\n")
 		}
 	}
-	for i := range solution.Expect {
-		if name := solution.Expect[i].Name; !failed[name] {
-			fmt.Fprintf(&b, "  ✓ %s\n", words.Printable(solution.Expect[i].In(language)))
-		}
+	if _, err := scenarios.Load(file, scenarios.Choice{}); err == nil && j.Failed != nil {
+		fmt.Fprintf(&b, "see what happens: %s\n", quoted([]string{"sim", "tui", file, "--seed", fmt.Sprint(j.Seeds)}))
 	}
-	if _, err := scenarios.Load(file, scenarios.Choice{}); err == nil && v.Failed != nil {
-		fmt.Fprintf(&b, "see what happens: %s\n", quoted([]string{"sim", "tui", file, "--seed", fmt.Sprint(v.Seeds)}))
+	if j.Usual != nil {
+		fmt.Fprintf(&b, "many people try this (%s):\n  %s\n", words.Printable(j.Usual.Says.In(language)), harmless(j.Usual.Reply.In(language)))
 	}
 	_, err := io.WriteString(w, b.String())
 	return err

@@ -22,6 +22,9 @@ type Verdict struct {
 	Why    []Failure      // what did not hold in it
 	Drills []string       // how the drills of the task ended, as lines; nil if it has none, or if they were not all survived
 	Found  string         // the scenario of random faults that broke the solution; "" if there is none
+
+	seed  uint64                                // of the run that failed
+	drill func(context.Context) (string, error) // writes the first drill that was not survived as a scenario; nil if there is none
 }
 
 // Failure is something that a solution does not achieve.
@@ -34,6 +37,14 @@ type Failure struct {
 // that. It stops at the first failure.
 // progress is called before each run, and may be nil.
 func Check(ctx context.Context, task *lang.Task, solution *scenarios.Scenario, seeds int, progress func(run, of int)) (*Verdict, error) {
+	return check(ctx, task, solution, seeds, func(s Stage) {
+		if run, of := s.Run(task); progress != nil && of > 0 {
+			progress(run, of)
+		}
+	})
+}
+
+func check(ctx context.Context, task *lang.Task, solution *scenarios.Scenario, seeds int, progress func(Stage)) (*Verdict, error) {
 	if solution.Served {
 		seeds = 1 // a session answers what happened with the first seed, and its requests may name the UIDs and versions of that run
 	}
@@ -41,28 +52,23 @@ func Check(ctx context.Context, task *lang.Task, solution *scenarios.Scenario, s
 	if len(task.Search) > 0 {
 		searches = seeds
 	}
-	for seed := 1; seed <= seeds+searches; seed++ {
-		if progress != nil {
-			progress(seed, seeds+searches)
-		}
-		v.Seeds = seed
-		var err error
-		if seed <= seeds {
-			err = v.run(ctx, solution, uint64(seed))
+	var err error
+	for err == nil && len(v.Why) == 0 && v.Seeds < seeds+searches {
+		if v.Seeds++; v.Seeds <= seeds {
+			progress(Stage{Seeded, v.Seeds, seeds})
+			err = v.run(ctx, solution, uint64(v.Seeds))
 		} else {
-			err = v.search(ctx, task, solution, uint64(seed-seeds))
-		}
-		if err != nil || len(v.Why) > 0 {
-			if found := misplaced(task, solution); len(found) > 0 { // which says more than what came of it
-				v.Why = found
-			}
-			return v, err
+			progress(Stage{Searched, v.Seeds - seeds, searches})
+			err = v.search(ctx, task, solution, uint64(v.Seeds-seeds))
 		}
 	}
-	if v.Why = misplaced(task, solution); len(v.Why) > 0 {
-		return v, nil
+	if found := misplaced(task, solution); len(found) > 0 { // which says more than what came of it
+		v.Why = found
 	}
-	return v, v.finish(ctx, solution)
+	if err != nil || len(v.Why) > 0 {
+		return v, err
+	}
+	return v, v.finish(ctx, solution, progress)
 }
 
 // CheckSeed runs a solution once, and its drills.
@@ -71,13 +77,13 @@ func CheckSeed(ctx context.Context, solution *scenarios.Scenario, seed uint64) (
 	if err := v.run(ctx, solution, seed); err != nil || len(v.Why) > 0 {
 		return v, err
 	}
-	return v, v.finish(ctx, solution)
+	return v, v.finish(ctx, solution, func(Stage) {})
 }
 
 // finish puts the manifests through the drills of the task. If they survive, the task is solved.
-func (v *Verdict) finish(ctx context.Context, solution *scenarios.Scenario) (err error) {
+func (v *Verdict) finish(ctx context.Context, solution *scenarios.Scenario, progress func(Stage)) (err error) {
 	if len(solution.Survives) > 0 {
-		v.Why, v.Drills, err = drill(ctx, solution)
+		err = v.survive(ctx, solution, progress)
 	}
 	v.Solved = err == nil && len(v.Why) == 0
 	return err
@@ -91,7 +97,7 @@ func (v *Verdict) run(ctx context.Context, solution *scenarios.Scenario, seed ui
 	if rec.Passed() {
 		return nil
 	}
-	v.Failed = rec
+	v.Failed, v.seed = rec, seed
 	for _, o := range rec.Expectations {
 		if !o.Passed {
 			v.Why = append(v.Why, Failure{What: o.Name, Why: o.Message})
@@ -113,7 +119,7 @@ func (v *Verdict) search(ctx context.Context, task *lang.Task, solution *scenari
 	}
 	r, err := search.Seed(ctx, seed)
 	if err == nil && r.Verdict == explore.Failed {
-		v.Found, v.Why = r.Scenario, []Failure{{What: r.Invariant, Why: r.Message}}
+		v.Found, v.seed, v.Why = r.Scenario, seed, []Failure{{What: r.Invariant, Why: r.Message}}
 	}
 	return err
 }

@@ -6,11 +6,13 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
+	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery"
 	"statefulsim/sim/battery/rules"
 	"statefulsim/sim/trace"
@@ -19,31 +21,56 @@ import (
 // drillWidth is that of the lines on how drills ended: they fit where lessons are read.
 const drillWidth = 76
 
-// drill puts the manifests of a solution through the drills that they have to survive, as "sim check" does, and returns what keeps them from passing, with what it advises, or else how they ended.
-func drill(ctx context.Context, solution *scenarios.Scenario) (why []Failure, ended []string, err error) {
+// drillSeed is the seed of all drills.
+const drillSeed = 1
+
+// survive puts the manifests of a solution through the drills that they have to survive, as "sim check" does. It records what keeps them from
+// passing, with what it advises, or else how the drills ended.
+func (v *Verdict) survive(ctx context.Context, solution *scenarios.Scenario, progress func(Stage)) error {
 	manifests, runs, err := manifestsOf(solution)
 	if err != nil {
-		return nil, nil, err
+		return err
 	}
-	b, err := battery.New(ctx, manifests, "", manifests.Names(), battery.Options{Seed: 1, Drills: solution.Survives, Runs: runs})
+	b, err := battery.New(ctx, manifests, "", manifests.Names(), battery.Options{Seed: drillSeed, Drills: solution.Survives, Runs: runs})
 	if err != nil {
-		return nil, nil, err
+		return err
 	}
 	results := make([]battery.Result, b.Len())
-	for _, tasks := range []func() []int{b.Tasks, func() []int { return b.Further(results) }} { // the drills, and one trial of each piece of advice
-		for _, task := range tasks() {
+	work := func(kind string, tasks []int) error {
+		for i, task := range tasks {
+			progress(Stage{kind, i + 1, len(tasks)})
 			found, err := b.Try(ctx, task)
 			if err != nil {
-				return nil, nil, err
+				return err
 			}
 			b.Take(results, task, found)
 		}
+		return nil
 	}
-	card := b.Card(results)
-	if card.Passed {
-		return nil, card.Outline(drillWidth), nil
+	if err := work(Drilled, b.Tasks()); err != nil {
+		return err
 	}
-	return append(broken(card), advised(card, solution.Objects)...), nil, nil
+	if err := work(Advised, b.Further(results)); err != nil { // one trial of each piece of advice
+		return err
+	}
+	if card := b.Card(results); card.Passed {
+		v.Drills = card.Outline(drillWidth)
+	} else {
+		v.Why, v.drill = append(broken(card), advised(card, solution.Objects)...), firstBroken(b, card)
+	}
+	return nil
+}
+
+// firstBroken returns what writes the first drill that was not survived as a scenario, or nil if all were.
+func firstBroken(b *battery.Battery, card *battery.Card) func(context.Context) (string, error) {
+	at := slices.IndexFunc(card.Results, func(r battery.Result) bool { return !r.Survived() })
+	if at < 0 {
+		return nil
+	}
+	return func(ctx context.Context) (string, error) {
+		text, _, err := b.Scenario(ctx, card.Results[at].Drill, words.Printable(card.Results[at].Target))
+		return text, err
+	}
 }
 
 // broken returns the drills that were not survived, each once.

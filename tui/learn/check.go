@@ -12,7 +12,6 @@ import (
 	"charm.land/lipgloss/v2"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim/workshop"
 )
@@ -27,8 +26,7 @@ type check struct {
 type result struct {
 	unchanged bool // the file is still as the program wrote it
 	solution  *scenarios.Scenario
-	verdict   *workshop.Verdict
-	usual     *lang.Attempt // the usual wrong solution that it is, or nil
+	verdict   *workshop.Judgement
 	err       error
 }
 
@@ -68,14 +66,15 @@ func (c *check) judge(ctx context.Context, lesson *scenarios.Scenario, read func
 	if r.solution, r.err = read(lesson, file); r.err != nil {
 		return r
 	}
-	r.verdict, r.err = workshop.Check(ctx, &lesson.Lesson.Task, r.solution, workshop.Seeds, func(run, of int) {
-		c.run.Store(int32(run))
-		c.of.Store(int32(of))
+	task := &lesson.Lesson.Task
+	r.verdict, r.err = workshop.Judge(ctx, task, r.solution, func(s workshop.Stage) {
+		if run, of := s.Run(task); of > 0 {
+			c.run.Store(int32(run))
+			c.of.Store(int32(of))
+		}
 	})
 	if r.err != nil {
 		r.verdict = nil // there is no run to watch
-	} else if !r.verdict.Solved {
-		r.usual, r.err = workshop.Usual(ctx, &lesson.Lesson.Task, r.solution, r.verdict)
 	}
 	return r
 }
@@ -132,22 +131,19 @@ func (m *model) failures(p *page, r *result) {
 		head = m.say(notYetManifests)
 	}
 	p.add(m.styles.Strong, "", head)
-	failed := map[string]bool{}
-	for _, f := range r.verdict.Why {
-		failed[f.What] = true
-		p.add(m.styles.Bad, "✗ ", workshop.Named(r.solution, f.What, m.language))
-		p.add(lipgloss.NewStyle(), "  ", m.plainly(f.Why))
-		if len(f.Try) > 0 {
-			p.excerpt(m.styles.Faint, "    "+strings.Join(f.Try, "\n    "))
+	for _, point := range r.verdict.Points() {
+		if point.Holds {
+			p.add(m.styles.Good, "✓ ", point.Name.In(m.language))
+			continue
+		}
+		p.add(m.styles.Bad, "✗ ", point.Name.In(m.language))
+		p.add(lipgloss.NewStyle(), "  ", m.plainly(point.Why))
+		if len(point.Try) > 0 {
+			p.excerpt(m.styles.Faint, "    "+strings.Join(point.Try, "\n    "))
 		}
 	}
-	for i := range r.solution.Expect {
-		if name := r.solution.Expect[i].Name; !failed[name] {
-			p.add(m.styles.Good, "✓ ", r.solution.Expect[i].In(m.language))
-		}
-	}
-	if r.usual != nil {
-		p.add(m.styles.Warn, "→ ", r.usual.Reply.In(m.language))
+	if usual := r.verdict.Usual; usual != nil {
+		p.add(m.styles.Warn, "→ ", usual.Reply.In(m.language))
 	}
 }
 

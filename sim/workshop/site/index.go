@@ -24,5 +24,5 @@ func (c *chapter) Minutes() (sum int) {
 func (s *Site) index(chapters []chapter) ([]byte, error) {
 	p := &indexPage{Chapters: chapters}
 	p.Heading = phrases["course"]
-	return s.write("index.html", &p.frame, p, "common.js", "index.js")
+	return s.write("index", &p.frame, p)
 }

@@ -58,7 +58,10 @@ func (s *Site) lesson(e *entry, r *recorded) ([]byte, error) {
 	p.Comment = each(func(language string) string {
 		return strings.TrimSuffix(workshop.File(e.Run, language), l.Task.Starter)
 	})
-	return s.write("lesson.html", &p.frame, p, "common.js", "theatre.js", "lesson.js", "present.js")
+	if s.Hosted {
+		p.Data.Task = &hostedTask{e.Name, l.Task.Starter, l.Task.Change}
+	}
+	return s.write("lesson", &p.frame, p)
 }
 
 // Stages returns the names of the lesson's parts.

@@ -80,6 +80,7 @@ type frame struct {
 	Style    template.CSS
 	Script   template.JS
 	Data     data
+	Hosted   *hosted // nil if the page stands alone
 }
 
 // data is what scripts need.
@@ -89,6 +90,7 @@ type data struct {
 	Key      string               `json:"key,omitempty"`
 	File     string               `json:"file,omitempty"`
 	Scenes   []*scene             `json:"scenes,omitempty"`
+	Task     *hostedTask          `json:"task,omitempty"`
 }
 
 // label returns the attributes of a control that has no text: scripts make its label of them.
@@ -104,19 +106,32 @@ func label(name string) (template.HTMLAttr, error) {
 	return template.HTMLAttr(b.String()), nil
 }
 
-// write writes a page with a template of its own, and its scripts.
-func (s *Site) write(name string, f *frame, page any, scripts ...string) ([]byte, error) {
-	style, script := html.Picture()
-	style += read("page.css") + read("lesson.css") + read("present.css") + read("paper.css")
-	for _, file := range scripts {
-		script += read(file)
+// scripts has the parts of the script of each kind of page.
+var scripts = map[string][]string{"index": {"common.js", "index.js"}, "lesson": {"common.js", "theatre.js", "lesson.js", "present.js"}}
+
+// assets returns the style sheet and the script of a kind of page.
+func (s *Site) assets(kind string) (style, script string) {
+	style, script = html.Picture()
+	style += read("page.css", "lesson.css", "present.css", "paper.css")
+	script += read(scripts[kind]...)
+	if s.Hosted {
+		style, script = style+read("solve.css"), script+read(hostedScripts[kind]...)
+	}
+	return style, script
+}
+
+// write writes a page of a kind.
+func (s *Site) write(kind string, f *frame, page any) ([]byte, error) {
+	style, script := s.assets(kind)
+	if s.Hosted {
+		f.Hosted = hostedOf(kind)
 	}
 	first := cmp.Or(s.Language, lang.Languages[0])
 	f.Language, f.Tab = tags[first], printable(f.Heading.In(first))
 	f.Policy, f.Style, f.Script = html.Policy(style, script), template.CSS(style), template.JS(script)
 	f.Data.Language, f.Data.Words = s.Language, wordsOf(script, f.Data.Scenes)
 	b := bytes.NewBufferString(Mark)
-	err := templates().ExecuteTemplate(b, name, page)
+	err := templates().ExecuteTemplate(b, kind+".html", page)
 	return b.Bytes(), err
 }
 
@@ -131,10 +146,15 @@ func wordsOf(script string, scenes []*scene) map[string]lang.Text {
 	return used
 }
 
-func read(name string) string {
-	text, err := parts.ReadFile("parts/" + name)
-	if err != nil {
-		panic(err) // the parts are embedded
+// read concatenates parts.
+func read(names ...string) string {
+	var b strings.Builder
+	for _, name := range names {
+		text, err := parts.ReadFile("parts/" + name)
+		if err != nil {
+			panic(err) // the parts are embedded
+		}
+		b.Write(text)
 	}
-	return string(text)
+	return b.String()
 }

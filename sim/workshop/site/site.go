@@ -24,6 +24,10 @@ type Site struct {
 	Chapters []Chapter
 	Language string // which one pages show first; "" leaves that to the browser
 	Seed     uint64
+
+	// Hosted says that the folder is in that of the simulator for the browser. Its pages then check the reader's own solutions, and share the files
+	// of Shared. They have no Content-Security-Policy, because they get that of the whole site. Only lessons of the course can be hosted.
+	Hosted bool
 }
 
 // Page is a file of the site.

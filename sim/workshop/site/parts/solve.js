@@ -1,0 +1,121 @@
+// The task in an editor, checked by the simulator. Where the editor or the simulator cannot be had, the page stays as it is without them.
+(() => {
+  if (!window.simulator || !window.editor || !window.WebAssembly) return;
+  const { lesson, starter, change } = data.task, draftKey = "sim-learn draft:" + lesson, largestFile = 1 << 20;
+  const worker = simulator.worker(), solver = byId("solver"), solve = byId("solve"), chosen = byId("chosen-file");
+  const prepared = document.querySelector(".tries").parentNode, own = document.querySelector(".own");
+  const draft = kept.get(draftKey);
+  let field = null, text = typeof draft === "string" ? draft : starter;
+
+  // arrange puts the editor first and folds the other ways away, or undoes that.
+  function arrange(live) {
+    if (live === !solver.hidden) return;
+    solver.hidden = byId("other-ways").hidden = !live;
+    if (live) {
+      byId("prepared-way").append(prepared);
+      byId("terminal-way").append(own);
+    } else {
+      solver.after(prepared);
+      byId("other-ways").before(own);
+    }
+  }
+
+  // counted returns the lines of the keys that count. In a file of manifests all do, so none stands out.
+  function counted() {
+    const ranges = [];
+    let range = null;
+    text.split("\n").forEach((line, i) => {
+      const key = /^["']?([\w.]+)["']?:/.exec(line)?.[1];
+      if (key) range = change.includes(key) ? ranges[ranges.push({ line: i + 1 }) - 1] : null;
+      if (range && line.trim() && !line.startsWith("#")) range.endLine = i + 1;
+    });
+    return ranges;
+  }
+
+  function changed(typed) {
+    text = typed;
+    if (text !== starter) kept.set(draftKey, text);
+    else try { localStorage.removeItem(draftKey); } catch { /* local files may have no storage */ }
+    queueMicrotask(() => field.mark(counted())); // the editor takes no change while it reports one
+    judged.show({ outdated: true, note: null, error: null });
+    offerDraft();
+  }
+
+  // The file that the page offers for the command line is the learner's own.
+  function offerDraft() {
+    const file = byId("file");
+    file.replaceChildren(...all("span[lang]", file), text);
+    offer();
+  }
+
+  async function mistakes(typed) {
+    if (!simulator.ready) return []; // typing must not start a download that the user has not asked for
+    try {
+      return editor.problems(await worker.call("attempt", { lesson, text: typed }));
+    } catch (error) {
+      if (!error.stopped) throw error;
+      field.check();
+      return [];
+    }
+  }
+
+  async function check() {
+    if (solve.classList.contains("moving")) return;
+    const checked = text, stages = [];
+    solve.classList.add("moving");
+    judged.anew({ running: true, stages });
+    try {
+      const answer = await worker.call("solve", { lesson, text: checked }, (stage) => {
+        stages[stages.length - (stages.at(-1)?.kind === stage.kind)] = stage;
+        judged.show();
+      });
+      if (answer.solved) {
+        state.solved = true;
+        keep();
+      }
+      judged.anew({ stages, answer, link: await linkTo(answer.replay), outdated: text !== checked });
+    } catch (error) {
+      judged.anew({ stages, error });
+    }
+    solve.classList.remove("moving");
+  }
+
+  const linkTo = (spec) => share.link(spec);
+
+  async function openFile(file) {
+    const content = file.size <= largestFile ? await file.text().catch(() => null) : null;
+    if (content === null || content.includes("\0")) judged.anew({ note: "solve-unread" });
+    else field.set(content);
+  }
+
+  async function begin() {
+    field = await editor.create(byId("solution"), {
+      text, path: lesson + ".yaml", marked: counted(), check: mistakes, onChange: changed, onRun: check,
+      schema: () => simulator.ready ? worker.call("schema") : null,
+    });
+    requestAnimationFrame(() => field.reveal(counted()[0]?.line ?? 1));
+    solve.onclick = () => solve.classList.contains("moving") ? worker.stop() : check();
+    byId("start-over").onclick = () => {
+      worker.stop();
+      field.set(starter);
+      setTimeout(() => judged.anew({ note: "solve-undo" })); // after the check that was stopped has said so
+    };
+    byId("open-file").onclick = () => chosen.click();
+    chosen.onchange = async () => {
+      if (chosen.files.length) await openFile(chosen.files[0]);
+      chosen.value = "";
+    };
+  }
+
+  // The editor is fetched when the learner gets to the task.
+  const reached = new ResizeObserver(() => {
+    if (!solver.offsetWidth) return;
+    reached.disconnect();
+    begin().catch(() => arrange(false));
+  });
+  reached.observe(solver);
+  simulator.addEventListener("ready", () => { arrange(true); field?.check(); judged.show(); });
+  simulator.addEventListener("failure", () => arrange(text !== starter)); // nobody loses the editor in the middle of their work
+  offerDraft();
+  arrange(true);
+})();
