@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -12,9 +11,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
-	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
-	"go.etcd.io/bbolt"
-	bolterrors "go.etcd.io/bbolt/errors"
+
+	"statefulsim/volume/files"
 )
 
 // disk is a peer's access to its volume. Each use first takes a drawn time, in which everything else in the peer settles, and
@@ -68,11 +66,17 @@ func (d *disk) real(err error) error {
 	return err
 }
 
-// mainLog is the log and the stable store of raft's main goroutine, kept in bolt. Bolt does not sync: what survives a crash is
-// up to the volume, and virtual. For the same reason entries are written to bolt's file in batches: nothing else reads it while
-// the peer runs, except after Flush.
+// logStore keeps a peer's log, term and vote in one file, which it locks: bolt, or in a browser a journal.
+type logStore interface {
+	raft.LogStore
+	raft.StableStore
+	Close() error
+}
+
+// mainLog is the log and the stable store of raft's main goroutine. What survives a crash is up to the volume, and virtual. So
+// entries are written to the store's file in batches: nothing else reads it while the peer runs, except after Flush.
 type mainLog struct {
-	*raftboltdb.BoltStore
+	logStore
 	disk    *disk
 	chain   *Chain
 	running atomic.Bool // raft was started on it
@@ -81,41 +85,33 @@ type mainLog struct {
 	batch []*raft.Log
 }
 
-// largestBatch is the maximum number of entries that are not yet in bolt's file.
+// largestBatch is the maximum number of entries that are not yet in the store's file.
 const largestBatch = 128
 
-// logFile is the name of bolt's file in a peer's directory.
+// logFile is the name of the store's file in a peer's directory.
 const logFile = "raft.db"
 
 // Exists reports whether a peer has ever run in that directory.
 func Exists(dir string) bool {
-	_, err := os.Stat(filepath.Join(dir, logFile))
+	_, err := files.Stat(filepath.Join(dir, logFile))
 	return err == nil
 }
 
 // ErrLocked ends a peer whose directory is still open in another process.
 var ErrLocked = errors.New("another process holds the lock of the log")
 
-func openBolt(dir string) (*raftboltdb.BoltStore, error) {
-	return raftboltdb.New(raftboltdb.Options{
-		Path:        filepath.Join(dir, logFile),
-		NoSync:      true,
-		BoltOptions: &bbolt.Options{NoSync: true, NoGrowSync: true, NoFreelistSync: true, Timeout: time.Second},
-	})
-}
+// lockPatience is how long a peer waits for the lock of its log.
+const lockPatience = time.Second
 
 func openLog(d *disk, chain *Chain) (*mainLog, error) {
-	bolt, err := openBolt(d.dir)
-	if errors.Is(err, bolterrors.ErrTimeout) {
-		err = ErrLocked
-	}
+	store, err := openStore(d.dir)
 	if err != nil {
 		return nil, fmt.Errorf("open the log in %s: %w", d.dir, err)
 	}
-	if err := chain.read(bolt); err != nil {
-		return nil, errors.Join(fmt.Errorf("read the log in %s: %w", d.dir, err), bolt.Close())
+	if err := chain.read(store); err != nil {
+		return nil, errors.Join(fmt.Errorf("read the log in %s: %w", d.dir, err), store.Close())
 	}
-	return &mainLog{BoltStore: bolt, disk: d, chain: chain}, nil
+	return &mainLog{logStore: store, disk: d, chain: chain}, nil
 }
 
 // write performs a write after the disk's latency, and keeps everything away from raft's main goroutine, which waits for it.
@@ -158,7 +154,7 @@ func (l *mainLog) append(entries []*raft.Log) error {
 	return l.flush()
 }
 
-// Flush writes all entries to bolt's file.
+// Flush writes all entries to the store's file.
 func (l *mainLog) Flush() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -171,7 +167,7 @@ func (l *mainLog) flush() error {
 	}
 	batch := l.batch
 	l.batch = l.batch[:0]
-	return l.disk.real(l.BoltStore.StoreLogs(batch))
+	return l.disk.real(l.logStore.StoreLogs(batch))
 }
 
 // GetLog reads an entry that is not in raft's cache. It may be called while other goroutines can run, so it writes nothing:
@@ -184,14 +180,14 @@ func (l *mainLog) GetLog(index uint64, entry *raft.Log) error {
 		*entry = *l.batch[at]
 		return nil
 	}
-	return l.BoltStore.GetLog(index, entry)
+	return l.logStore.GetLog(index, entry)
 }
 
 // FirstIndex returns the index of the oldest entry, or 0 if there is none.
 func (l *mainLog) FirstIndex() (uint64, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	first, err := l.BoltStore.FirstIndex()
+	first, err := l.logStore.FirstIndex()
 	if first == 0 && len(l.batch) > 0 {
 		first = l.batch[0].Index
 	}
@@ -208,17 +204,17 @@ func (l *mainLog) LastIndex() (uint64, error) {
 	if err := l.Flush(); err != nil {
 		return 0, err
 	}
-	return l.BoltStore.LastIndex()
+	return l.logStore.LastIndex()
 }
 
-// Close writes all entries to bolt's file and closes it.
-func (l *mainLog) Close() error { return errors.Join(l.Flush(), l.BoltStore.Close()) }
+// Close writes all entries to the store's file and closes it.
+func (l *mainLog) Close() error { return errors.Join(l.Flush(), l.logStore.Close()) }
 
 // DeleteRange removes the entries from first to last: those that a snapshot covers, or those that a new leader does not have.
 func (l *mainLog) DeleteRange(first, last uint64) error {
 	return l.write(func() error {
 		l.disk.configured.Add(1)
-		if err := cmp.Or(l.Flush(), l.BoltStore.DeleteRange(first, last)); err != nil {
+		if err := cmp.Or(l.Flush(), l.logStore.DeleteRange(first, last)); err != nil {
 			return err
 		}
 		l.chain.remove(first, last)
@@ -229,7 +225,7 @@ func (l *mainLog) DeleteRange(first, last uint64) error {
 // Set stores a vote: raft does not grant one that it cannot store. The vote of a dead peer is not written, and raft gets no
 // error: nothing that it does from now on can be seen.
 func (l *mainLog) Set(key, value []byte) error {
-	err := l.write(func() error { return l.BoltStore.Set(key, value) })
+	err := l.write(func() error { return l.logStore.Set(key, value) })
 	if errors.Is(err, errDead) {
 		return nil
 	}
@@ -239,7 +235,7 @@ func (l *mainLog) Set(key, value []byte) error {
 // SetUint64 stores a term, or the term of a vote. Raft panics when it cannot write its term, which would end the whole
 // simulation. Instead the process ends here, as a panic would end it, and raft gets no error.
 func (l *mainLog) SetUint64(key []byte, value uint64) error {
-	err := l.write(func() error { return l.BoltStore.SetUint64(key, value) })
+	err := l.write(func() error { return l.logStore.SetUint64(key, value) })
 	switch {
 	case errors.Is(err, errDead):
 		return nil
@@ -264,5 +260,5 @@ func (d *disk) makeDir() error {
 	if err := d.use(use); err != nil {
 		return fmt.Errorf("open the log: %w", err)
 	}
-	return os.MkdirAll(d.dir, 0o755)
+	return files.MkdirAll(d.dir, 0o755)
 }

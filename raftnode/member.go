@@ -3,10 +3,11 @@ package raftnode
 import (
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 
 	"github.com/hashicorp/raft"
+
+	"statefulsim/volume/files"
 )
 
 // restored is the ID of the snapshot that NewMember writes.
@@ -23,15 +24,15 @@ func NewMember(dir string, members []Server, values map[string][]string, raised 
 	if err := writeSnapshot(filepath.Join(dir, restored+snapshotSuffix), meta, imageOf(values, raised)); err != nil {
 		return fmt.Errorf("write the snapshot of a new member: %w", err)
 	}
-	bolt, err := openBolt(dir)
+	store, err := openStore(dir)
 	if err != nil {
 		return fmt.Errorf("write the log of a new member: %w", err)
 	}
-	return errors.Join(bolt.SetUint64([]byte("CurrentTerm"), meta.Term), bolt.Close())
+	return errors.Join(store.SetUint64([]byte("CurrentTerm"), meta.Term), store.Close())
 }
 
 // Restored reports whether NewMember has written a directory, and the peer has not replaced the data by later snapshots yet.
 func Restored(dir string) bool {
-	_, err := os.Stat(filepath.Join(dir, restored+snapshotSuffix))
+	_, err := files.Stat(filepath.Join(dir, restored+snapshotSuffix))
 	return err == nil
 }

@@ -7,12 +7,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
+	"io/fs"
 	"path/filepath"
 	"slices"
 	"sync"
 
 	"github.com/hashicorp/raft"
+
+	"statefulsim/volume/files"
 )
 
 const (
@@ -32,12 +34,12 @@ type snapshots struct {
 // openSnapshots finds the snapshots in the directory.
 func openSnapshots(d *disk) (*snapshots, error) {
 	s := &snapshots{disk: d}
-	files, err := filepath.Glob(filepath.Join(d.dir, "*"+snapshotSuffix))
+	names, err := fs.Glob(files.DirFS(d.dir), "*"+snapshotSuffix)
 	if err != nil {
 		return nil, fmt.Errorf("list snapshots: %w", err)
 	}
-	for _, file := range files {
-		meta, _, err := readSnapshot(file)
+	for _, name := range names {
+		meta, _, err := readSnapshot(filepath.Join(d.dir, name))
 		if err != nil {
 			return nil, err
 		}
@@ -48,7 +50,7 @@ func openSnapshots(d *disk) (*snapshots, error) {
 }
 
 func readSnapshot(file string) (*raft.SnapshotMeta, []byte, error) {
-	content, err := os.ReadFile(file)
+	content, err := files.ReadFile(file)
 	if err != nil {
 		return nil, nil, fmt.Errorf("read a snapshot: %w", err)
 	}
@@ -67,10 +69,10 @@ func writeSnapshot(file string, meta *raft.SnapshotMeta, state []byte) error {
 	if err != nil {
 		return err
 	}
-	if err := os.WriteFile(file+".tmp", append(append(head, '\n'), state...), 0o644); err != nil {
+	if err := files.WriteFile(file+".tmp", append(append(head, '\n'), state...), 0o644); err != nil {
 		return err
 	}
-	return os.Rename(file+".tmp", file)
+	return files.Rename(file+".tmp", file)
 }
 
 func (s *snapshots) sort() {
@@ -122,7 +124,7 @@ func (s *snapshots) keep(meta *raft.SnapshotMeta) error {
 	for len(s.kept) > retainedSnapshot {
 		oldest := s.kept[len(s.kept)-1]
 		s.kept = s.kept[:len(s.kept)-1]
-		if err := os.Remove(s.file(oldest.ID)); err != nil {
+		if err := files.Remove(s.file(oldest.ID)); err != nil {
 			return fmt.Errorf("remove an old snapshot: %w", err)
 		}
 	}

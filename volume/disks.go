@@ -7,10 +7,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"sync"
+
+	"statefulsim/volume/files"
 )
 
 // Errors that a caller may want to distinguish.
@@ -22,6 +23,9 @@ var (
 	ErrNotEmpty          = errors.New("the directory is not empty")
 	ErrInUse             = fmt.Errorf("%w: another run uses it, or has left its volumes there", ErrNotEmpty)
 )
+
+// temporaryPrefix begins the name of a temporary root.
+const temporaryPrefix = "statefulsim-"
 
 // The directories below the root.
 const (
@@ -35,7 +39,7 @@ const (
 // Disks are all the disks of one world, and the file systems of its containers, which end with the containers. They are not
 // safe for concurrent use.
 type Disks struct {
-	root      *os.Root
+	root      files.Root
 	temporary *temporary // removes the root; nil for a root that stays
 	disks     map[string]*disk
 	snapshots map[string]copied
@@ -66,7 +70,7 @@ func Open(root string, keep bool) (*Disks, error) {
 	d := &Disks{disks: map[string]*disk{}, snapshots: map[string]copied{}}
 	dir, err := d.makeRoot(root, keep)
 	if err == nil {
-		d.root, err = os.OpenRoot(dir)
+		d.root, err = files.OpenRoot(dir)
 	}
 	if err == nil && root != "" {
 		err = claim(d.root)
@@ -91,9 +95,9 @@ func (d *Disks) makeRoot(root string, keep bool) (dir string, err error) {
 		if dir, err = filepath.Abs(root); err != nil {
 			return root, err
 		}
-		return dir, os.MkdirAll(dir, 0o755)
+		return dir, files.MkdirAll(dir, 0o755)
 	case keep:
-		return os.MkdirTemp(temporaryParent(), temporaryPrefix)
+		return files.MkdirTemp(temporaryParent(), temporaryPrefix)
 	}
 	if d.temporary, err = makeTemporary(); err != nil {
 		return "", err
@@ -103,7 +107,7 @@ func (d *Disks) makeRoot(root string, keep bool) (dir string, err error) {
 
 // claim takes an empty directory for one run. If several runs find it empty, the one that creates the directory for volumes
 // wins.
-func claim(root *os.Root) error {
+func claim(root files.Root) error {
 	entries, err := fs.ReadDir(root.FS(), ".")
 	switch _, used := root.Stat(volumesDir); {
 	case err != nil:

@@ -5,10 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"time"
+
+	"statefulsim/volume/files"
 )
 
 // Errors with which the use of a disk fails.
@@ -229,8 +230,8 @@ func (d *Disks) copyFrom(from, id, to, as string) error {
 	if _, err := d.root.Stat(within(from, id)); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	source := os.DirFS(d.path(from, id))
-	if err := os.CopyFS(d.path(to, as), source); err != nil {
+	source := files.DirFS(d.path(from, id))
+	if err := files.CopyFS(d.path(to, as), source); err != nil {
 		return err
 	}
 	return fs.WalkDir(source, ".", func(name string, entry fs.DirEntry, err error) error { // the copy of a file is as old as the file
@@ -241,7 +242,7 @@ func (d *Disks) copyFrom(from, id, to, as string) error {
 		if err != nil {
 			return err
 		}
-		return os.Chtimes(filepath.Join(d.path(to, as), filepath.FromSlash(name)), file.ModTime(), file.ModTime())
+		return files.Chtimes(filepath.Join(d.path(to, as), filepath.FromSlash(name)), file.ModTime(), file.ModTime())
 	})
 }
 

@@ -3,11 +3,12 @@ package volume
 import (
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
+
+	"statefulsim/volume/files"
 )
 
 // Errors of an object store, in the words of S3.
@@ -26,7 +27,7 @@ type Object struct {
 
 // Objects is an object store: buckets of files below the root, outside all clusters. Any bucket that is named exists.
 type Objects struct {
-	root   *os.Root
+	root   files.Root
 	known  map[[2]string]Object
 	faults []StoreFault
 }

@@ -1,3 +1,5 @@
+//go:build !js
+
 package volume
 
 import (
@@ -11,10 +13,8 @@ import (
 	"github.com/gofrs/flock"
 )
 
-const (
-	temporaryPrefix = "statefulsim-"
-	lockFile        = "lock" // in a temporary root: the process that uses the root holds the lock until it ends, however that happens
-)
+// lockFile is in a temporary root. The process that uses the root holds its lock until it ends, however that happens.
+const lockFile = "lock"
 
 // temporary is a directory that only this process uses, and that another one removes if this one is killed.
 type temporary struct {

@@ -10,6 +10,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/shell"
 	"statefulsim/sim/trace"
+	"statefulsim/volume/files"
 )
 
 // chooseDirectory finds the directory of its volume in which a process keeps its data. etcd says it in --data-dir or ETCD_DATA_DIR, of which the option counts
@@ -69,7 +70,7 @@ func (p *Process) etcdDirectory(root string) (below string, known bool) {
 
 // memberIn returns the directory of a Raft peer on a disk, as a path below its uppermost one.
 func memberIn(root string) (below string, there bool) {
-	_ = filepath.WalkDir(root, func(file string, entry fs.DirEntry, err error) error { // without a directory there is no peer
+	_ = files.WalkDir(root, func(file string, entry fs.DirEntry, err error) error { // without a directory there is no peer
 		if err != nil || !entry.IsDir() || !raftnode.Exists(file) {
 			return err
 		}

@@ -2,11 +2,11 @@ package cluster
 
 import (
 	"encoding/json"
-	"os"
 	"path/filepath"
 
 	"statefulsim/sim/trace"
 	"statefulsim/sim/workload/release"
+	"statefulsim/volume/files"
 )
 
 // releaseFile has the release of the database that last wrote the files beside it. It goes where they go: into snapshots, clones and backups.
@@ -21,7 +21,7 @@ func (p *Process) refusesFiles() *trace.Incompatible {
 	}
 	file := filepath.Join(p.made(p.dir()), releaseFile)
 	var last release.Release
-	if text, err := os.ReadFile(file); err == nil && json.Unmarshal(text, &last) == nil {
+	if text, err := files.ReadFile(file); err == nil && json.Unmarshal(text, &last) == nil {
 		if last == own {
 			return nil
 		}
@@ -33,7 +33,7 @@ func (p *Process) refusesFiles() *trace.Incompatible {
 		return nil
 	}
 	text, _ := json.Marshal(own) // plain data
-	if err := os.WriteFile(file, text, 0o644); err != nil {
+	if err := files.WriteFile(file, text, 0o644); err != nil {
 		p.cluster().Fail("write the release of "+p.Name(), err)
 	}
 	return nil

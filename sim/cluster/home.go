@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"os"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -14,6 +13,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/workload"
+	"statefulsim/volume/files"
 )
 
 // home is the directory in which a container's process keeps its data if its pod has no claim.
@@ -150,7 +150,7 @@ func (p *Process) Stored() bool {
 	if m, is := p.Program.(workload.Member); p.disk == "" || is && m.Running() {
 		return true
 	}
-	_, err := os.Stat(p.cluster().Disks.Path(p.disk)) // a lost disk loses its directory once its files are closed
+	_, err := files.Stat(p.cluster().Disks.Path(p.disk)) // a lost disk loses its directory once its files are closed
 	return err == nil
 }
 

@@ -3,7 +3,6 @@ package cluster
 import (
 	"cmp"
 	"errors"
-	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -17,6 +16,7 @@ import (
 	"statefulsim/sim/trace"
 	"statefulsim/sim/workload"
 	"statefulsim/sim/workload/script"
+	"statefulsim/volume/files"
 )
 
 // mounted is the disk behind a directory of a container.
@@ -88,7 +88,7 @@ func (d *seatDisk) Capacity() int64 {
 
 // made creates a directory.
 func (p *Process) made(dir string) string {
-	if err := os.MkdirAll(dir, 0o755); err != nil && !errors.Is(err, syscall.ENOTDIR) { // a hostPath can be that of a file
+	if err := files.MkdirAll(dir, 0o755); err != nil && !errors.Is(err, syscall.ENOTDIR) { // a hostPath can be that of a file
 		p.cluster().Fail("create the directory of "+p.Name(), err)
 	}
 	return dir

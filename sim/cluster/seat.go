@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"cmp"
-	"os"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -14,6 +13,7 @@ import (
 	"statefulsim/sim/core"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/workload"
+	"statefulsim/volume/files"
 )
 
 // seat is a process as its program sees it. It implements workload.Host.
@@ -220,7 +220,7 @@ func (d *seatDisk) Fault(write bool) error     { return d.p.cluster().Disks.Faul
 // Dir creates the directory, because most volumes are never written to and have none.
 func (d *seatDisk) Dir() string {
 	dir := d.p.dir()
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := files.MkdirAll(dir, 0o755); err != nil {
 		d.p.cluster().Fail("create the directory of "+d.p.Name(), err)
 	}
 	return dir

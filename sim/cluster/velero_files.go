@@ -1,9 +1,9 @@
 package cluster
 
 import (
+	"errors"
 	"hash/fnv"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"time"
 
@@ -11,6 +11,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/velero"
+	"statefulsim/volume/files"
 )
 
 // transfer is a copy of files between a disk and a bucket.
@@ -92,10 +93,10 @@ const marksDir = ".velero"
 
 func leave(volume, mark string) error {
 	dir := filepath.Join(volume, marksDir)
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := files.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(dir, mark), nil, 0o644)
+	return files.WriteFile(filepath.Join(dir, mark), nil, 0o644)
 }
 
 // awaitRestored ends the init container that holds a pod back until its files are restored.
@@ -112,7 +113,7 @@ func (p *Process) awaitRestored() {
 				continue
 			}
 			mark := filepath.Join(p.volume(&mount).dir, marksDir, spec.Args[0])
-			if _, err := os.Stat(mark); err != nil {
+			if _, err := files.Stat(mark); err != nil {
 				p.cluster().After(markPoll, p.awaitRestored)
 				return
 			}
@@ -157,16 +158,16 @@ func (c *Cluster) read(disk string, bytes int64, f func()) {
 func (c *Cluster) digest(disk string) uint64 {
 	c.Flush(disk)
 	sum := fnv.New64a()
-	err := fs.WalkDir(os.DirFS(c.Disks.Path(disk)), ".", func(path string, d fs.DirEntry, err error) error {
+	err := fs.WalkDir(files.DirFS(c.Disks.Path(disk)), ".", func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
 		}
-		content, err := os.ReadFile(filepath.Join(c.Disks.Path(disk), path))
+		content, err := files.ReadFile(filepath.Join(c.Disks.Path(disk), path))
 		sum.Write([]byte(path))
 		sum.Write(content)
 		return err
 	})
-	if err != nil && !os.IsNotExist(err) {
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		c.Fail("read disk "+disk, err)
 	}
 	return sum.Sum64()

@@ -2,11 +2,11 @@ package cluster
 
 import (
 	"io/fs"
-	"path/filepath"
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/velero"
 	"statefulsim/sim/workload/script"
+	"statefulsim/volume/files"
 )
 
 // This file copies the files of volumes that last as long as their pod: those of the kind emptyDir.
@@ -68,7 +68,7 @@ func (b bucket) loadScratch(name string, to velero.Place, mark string) (ended bo
 
 // weightOf returns how many bytes the files in a directory stand for.
 func weightOf(dir string) (bytes int64) {
-	_ = filepath.WalkDir(dir, func(file string, entry fs.DirEntry, err error) error { // without a directory there are no files
+	_ = files.WalkDir(dir, func(file string, entry fs.DirEntry, err error) error { // without a directory there are no files
 		if err == nil && entry.Type().IsRegular() {
 			bytes += script.Weight(file)
 		}

@@ -55,7 +55,9 @@ func newChance(seed uint64) *chance {
 		c.usual.buf[i] = mix(c.seed + uint64(i))
 	}
 	copy(c.usual.seed[:], c.usual.buf[:])
-	c.findCheap()
+	if c.findCheap(); c.cheap == 0 {
+		c.findShifted()
+	}
 	c.findFull()
 	if c.full != 0 {
 		c.before = *at[chacha](getm() + c.full)
@@ -123,6 +125,22 @@ func (c *chance) findCheap() {
 				c.cheap = uintptr(i) * 4
 				return
 			}
+		}
+	}
+}
+
+// findShifted searches for the cheap generator of machines without a wide multiplication, such as WebAssembly: two words, whose sum is the
+// number that it has just returned (runtime/rand.go:cheaprand).
+//
+//go:norace
+func (c *chance) findShifted() {
+	m := at[[searched]uint32](getm())
+	before := *m
+	given := cheaprand()
+	for i := range len(m) - 1 {
+		if m[i] == before[i+1] && m[i]+m[i+1] == given {
+			c.cheap, c.wide = uintptr(i)*4, true
+			return
 		}
 	}
 }

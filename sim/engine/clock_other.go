@@ -1,4 +1,4 @@
-//go:build !linux || !(amd64 || arm64) || !go1.26 || go1.28
+//go:build !js && (!linux || !(amd64 || arm64) || !go1.26 || go1.28)
 
 package engine
 
@@ -34,9 +34,9 @@ func settling() {
 	begun = nanotime()
 }
 
-// beat counts a step of the bubble, at its end. WebAssembly has no sysmon, so runs cannot be disturbed.
+// beat counts a step of the bubble, at its end.
 func beat() uint64 {
-	if runtime.GOARCH != "wasm" && nanotime()-begun > int64(slice) {
+	if nanotime()-begun > int64(slice) {
 		ranOn.Store(1)
 	}
 	return beats.Add(1)

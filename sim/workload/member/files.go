@@ -6,11 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 
 	"statefulsim/sim/trace"
 	"statefulsim/volume"
+	"statefulsim/volume/files"
 )
 
 // must stops the run on an error of this computer, since the result of the simulation would be wrong.
@@ -62,7 +62,7 @@ func (n *Node) Synced(f func()) { n.because(func() { n.Host.Disk().Synced(n.Late
 
 // Read reads a small file into a value, and reports whether the file exists.
 func (n *Node) Read(name string, into any) bool {
-	data, err := os.ReadFile(n.path(name))
+	data, err := files.ReadFile(n.path(name))
 	if errors.Is(err, fs.ErrNotExist) {
 		return false
 	}
@@ -75,14 +75,14 @@ func (n *Node) Save(name string, value any) {
 	if n.writable() {
 		data, err := json.Marshal(value)
 		n.must(err)
-		n.must(os.WriteFile(n.path(name), data, 0o644))
+		n.must(files.WriteFile(n.path(name), data, 0o644))
 	}
 }
 
 // Remove deletes a file, if it exists.
 func (n *Node) Remove(name string) {
 	if n.writable() {
-		n.must(os.RemoveAll(n.path(name)))
+		n.must(files.RemoveAll(n.path(name)))
 	}
 }
 
@@ -93,7 +93,7 @@ type Log[T any] struct {
 
 	node   *Node
 	path   string
-	file   *os.File
+	file   files.File
 	ends   []int64 // where each entry ends in the file
 	synced int
 	cuts   int // how often entries were dropped
@@ -102,7 +102,7 @@ type Log[T any] struct {
 // OpenLog reads a log. It ignores everything from a damaged entry on.
 func OpenLog[T any](n *Node, name string) *Log[T] {
 	l := &Log[T]{node: n, path: n.path(name)}
-	data, err := os.ReadFile(l.path)
+	data, err := files.ReadFile(l.path)
 	if !errors.Is(err, fs.ErrNotExist) {
 		n.must(err)
 	}
@@ -125,9 +125,9 @@ func (l *Log[T]) size() int64 {
 	return l.ends[len(l.ends)-1]
 }
 
-func (l *Log[T]) open() *os.File {
+func (l *Log[T]) open() files.File {
 	if l.file == nil {
-		file, err := os.OpenFile(l.path, os.O_CREATE|os.O_WRONLY, 0o644)
+		file, err := files.OpenFile(l.path, files.Overwrite, 0o644)
 		l.node.must(err)
 		l.file = file
 	}

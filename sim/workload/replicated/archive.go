@@ -3,7 +3,6 @@ package replicated
 import (
 	"encoding/json"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 
@@ -11,6 +10,7 @@ import (
 	"statefulsim/sim/workload"
 	"statefulsim/sim/workload/release"
 	"statefulsim/volume"
+	"statefulsim/volume/files"
 )
 
 // segmentSize is the size of a log segment of PostgreSQL. One that archive_timeout ends early is as large as a full one.
@@ -37,7 +37,7 @@ type archived struct {
 func (i *Instance) keepArchive() {
 	text, err := json.Marshal(archived{i.archive.copied, i.archive.closed})
 	if err == nil {
-		err = os.WriteFile(filepath.Join(i.log.dir, archiveFile), text, 0o644)
+		err = files.WriteFile(filepath.Join(i.log.dir, archiveFile), text, 0o644)
 	}
 	if err != nil {
 		i.die(err)
@@ -47,7 +47,7 @@ func (i *Instance) keepArchive() {
 // readArchive reads what keepArchive has written. Without such a file nothing is archived.
 func (i *Instance) readArchive() {
 	var was archived
-	if text, err := os.ReadFile(filepath.Join(i.log.dir, archiveFile)); err == nil && json.Unmarshal(text, &was) == nil {
+	if text, err := files.ReadFile(filepath.Join(i.log.dir, archiveFile)); err == nil && json.Unmarshal(text, &was) == nil {
 		i.archive.copied, i.archive.closed = was.Copied, was.Closed
 	}
 }

@@ -70,7 +70,7 @@ type follower struct {
 	how   lang.Follows
 	state string        // the reason of its last event
 	due   time.Duration // of the next snapshot
-	files files
+	files shipped
 }
 
 func (f *follower) done() bool { return f.stopping || f.over(f.life) }

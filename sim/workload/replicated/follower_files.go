@@ -67,8 +67,8 @@ func (s *shipper) send() {
 	})
 }
 
-// files is what a head has read of its source's files.
-type files struct {
+// shipped is what a head has read of its source's files.
+type shipped struct {
 	last string // the key of the newest
 	log  []entry
 }
@@ -110,7 +110,7 @@ func (f *follower) readFiles(left []volume.Object) {
 }
 
 // add takes in a file. It leaves out one that does not continue the log: that is from a primary that was replaced, and does not know it.
-func (fs *files) add(key string, content []byte) error {
+func (fs *shipped) add(key string, content []byte) error {
 	var file logFile
 	if err := json.Unmarshal(content, &file); err != nil {
 		return fmt.Errorf("file %s: %w", key, err)

@@ -5,13 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"sort"
 	"strconv"
 	"strings"
 	"time"
+
+	"statefulsim/volume/files"
 )
 
 // entry is a write of a replicated database, or with the key "" the start of a timeline.
@@ -40,7 +41,7 @@ func (e *entry) writes() bool { return e.Key != "" && !e.Drops }
 // another instance.
 type journal struct {
 	dir     string
-	file    *os.File // the log file, opened by the first append; only the instance uses it
+	file    files.File // the log file, opened by the first append; only the instance uses it
 	entries []entry
 	state   hardState
 }
@@ -59,17 +60,17 @@ const (
 
 // Exists reports whether a directory has the log of an instance.
 func Exists(dir string) bool {
-	_, err := os.Stat(filepath.Join(dir, journalFile))
+	_, err := files.Stat(filepath.Join(dir, journalFile))
 	return err == nil
 }
 
 // openJournal opens the log in a directory, which it creates if necessary. It ignores everything after a damaged line.
 func openJournal(dir string) (*journal, error) {
 	j := &journal{dir: dir}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := files.MkdirAll(dir, 0o755); err != nil {
 		return nil, fmt.Errorf("open the log: %w", err)
 	}
-	log, err := os.ReadFile(filepath.Join(dir, journalFile))
+	log, err := files.ReadFile(filepath.Join(dir, journalFile))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("open the log: %w", err)
 	}
@@ -80,7 +81,7 @@ func openJournal(dir string) (*journal, error) {
 		}
 		j.entries = append(j.entries, e)
 	}
-	state, err := os.ReadFile(filepath.Join(dir, stateFile))
+	state, err := files.ReadFile(filepath.Join(dir, stateFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return j, nil
 	}
@@ -143,7 +144,7 @@ func (j *journal) add(more []entry) error {
 		return nil
 	}
 	if j.file == nil {
-		f, err := os.OpenFile(filepath.Join(j.dir, journalFile), os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o644)
+		f, err := files.OpenFile(filepath.Join(j.dir, journalFile), files.Append, 0o644)
 		if err != nil {
 			return fmt.Errorf("append to the log: %w", err)
 		}
@@ -168,7 +169,7 @@ func (j *journal) close() error {
 
 // cut drops all entries from an index on.
 func (j *journal) cut(from int) error {
-	if err := os.WriteFile(filepath.Join(j.dir, journalFile), lines(j.entries[:from]), 0o644); err != nil {
+	if err := files.WriteFile(filepath.Join(j.dir, journalFile), lines(j.entries[:from]), 0o644); err != nil {
 		return fmt.Errorf("rewind the log: %w", err)
 	}
 	j.entries = j.entries[:from:from]
@@ -193,7 +194,7 @@ func (j *journal) keep(now hardState) error {
 	}
 	state, err := json.Marshal(now)
 	if err == nil {
-		err = os.WriteFile(filepath.Join(j.dir, stateFile), state, 0o644)
+		err = files.WriteFile(filepath.Join(j.dir, stateFile), state, 0o644)
 	}
 	if err != nil {
 		return fmt.Errorf("write the state: %w", err)

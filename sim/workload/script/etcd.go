@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"net/url"
-	"os"
 	"path"
 	"regexp"
 	"strings"
@@ -14,6 +13,7 @@ import (
 
 	"statefulsim/raftnode"
 	"statefulsim/sim/trace"
+	"statefulsim/volume/files"
 )
 
 // newMember is the command line of `etcdutl snapshot restore`, which etcdctl had before version 3.6.
@@ -115,7 +115,7 @@ func restoreMember(c *call, args []string) {
 	on, dir := c.p.Mounted(m.dataDir)
 	refuse := func(why string) { c.fail(1, fmt.Sprintf("data-dir %q not empty or could not be read", m.dataDir)+why) }
 	mount := c.p.mountOf(c.p.absolute(m.dataDir))
-	if there, _ := os.ReadDir(dir); len(there) > 0 || raftnode.Exists(on.Dir()) {
+	if there, _ := files.ReadDir(dir); len(there) > 0 || raftnode.Exists(on.Dir()) {
 		refuse("")
 		return
 	}
@@ -139,7 +139,7 @@ func restoreMember(c *call, args []string) {
 				c.fail(1, err.Error())
 				return
 			}
-			if err := cmp.Or(os.MkdirAll(dir, 0o755), raftnode.NewMember(dir, members, d.Rows, d.Raised+m.bump)); err != nil {
+			if err := cmp.Or(files.MkdirAll(dir, 0o755), raftnode.NewMember(dir, members, d.Rows, d.Raised+m.bump)); err != nil {
 				panic(err) // this computer is at fault, not the simulated one
 			}
 			c.p.tell(trace.VerbLoad, trace.ReasonCompleted, "a copy of "+d.Of+" with writes up to "+trace.Seconds(d.Position.Until)+" as member "+m.name+" of a new cluster")

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"io"
 	"io/fs"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,6 +13,7 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 
 	"statefulsim/sim/trace"
+	"statefulsim/volume/files"
 )
 
 // expansion evaluates words. A command in $(…) takes time, so the words are evaluated again when it has ended. Variables that they set are
@@ -104,7 +104,7 @@ func (e *expansion) output(w io.Writer, c *syntax.CmdSubst) error {
 
 func (e *expansion) directory(dir string) ([]fs.DirEntry, error) {
 	_, real := e.p.Mounted(dir)
-	return os.ReadDir(real)
+	return files.ReadDir(real)
 }
 
 func text(value string) expand.Variable {

@@ -3,11 +3,12 @@ package script
 import (
 	"bytes"
 	"cmp"
-	"os"
 	"path"
 	"slices"
 	"strings"
 	"time"
+
+	"statefulsim/volume/files"
 )
 
 // operands returns the arguments that are not options.
@@ -177,7 +178,7 @@ func (p *Program) remove(file string) error {
 		return err
 	}
 	_, real := p.Mounted(file)
-	err := plain(os.RemoveAll(real))
+	err := plain(files.RemoveAll(real))
 	p.deleted(file)
 	return err
 }
@@ -256,7 +257,7 @@ func copyFile(c *call) {
 		case c.name == "mv" && on.Dir() == old.Dir():
 			err := cmp.Or(c.p.mayChange(file), c.p.mayChange(target))
 			if err == nil {
-				err = plain(os.Rename(real, place))
+				err = rename(real, place)
 			}
 			if err != nil {
 				c.complain(file + ": " + err.Error())

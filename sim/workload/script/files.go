@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"io/fs"
-	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -15,6 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/sim/workload"
+	"statefulsim/volume/files"
 )
 
 // usersErrors are the errors of files that a script can cause. Others come from this computer, and stop the run.
@@ -96,7 +96,7 @@ func (p *Program) Mounted(file string) (on workload.Disk, real string) {
 	for _, dir := range imageDirectories {
 		if file == dir || strings.HasPrefix(file, dir+"/") {
 			_, made := p.Host.Mounted(dir)
-			_ = os.MkdirAll(made, 0o755) // an error shows when the file is used
+			_ = files.MkdirAll(made, 0o755) // an error shows when the file is used
 		}
 	}
 	return p.Host.Mounted(file)
@@ -122,7 +122,7 @@ func (p *Program) mountPoints() {
 			at = path.Dir(at)
 		}
 		_, above := p.Host.Mounted(path.Dir(at))
-		_ = os.MkdirAll(filepath.Join(above, path.Base(at)), 0o755) // an error shows when the file is used
+		_ = files.MkdirAll(filepath.Join(above, path.Base(at)), 0o755) // an error shows when the file is used
 	}
 }
 
@@ -202,24 +202,27 @@ func (p *Program) write(file string, content stream, adds bool, done func(error)
 
 // save writes a file on this computer, which has the time of the run then.
 func (p *Program) save(real string, data []byte, adds bool) error {
-	if _, err := os.Stat(filepath.Dir(real)); errors.Is(err, fs.ErrNotExist) {
+	if _, err := files.Stat(filepath.Dir(real)); errors.Is(err, fs.ErrNotExist) {
 		return errNoDirectory
 	}
-	return plain(cmp.Or(writeFile(real, data, adds), os.Chtimes(real, p.Time(), p.Time())))
+	return plain(cmp.Or(writeFile(real, data, adds), files.Chtimes(real, p.Time(), p.Time())))
 }
 
 // date gives a file the time at which its content was written.
 func (p *Program) date(file string, at time.Time) {
 	_, real := p.Mounted(file)
-	_ = os.Chtimes(real, at, at) // there may be none, as with /dev/null
+	_ = files.Chtimes(real, at, at) // there may be none, as with /dev/null
 }
+
+// rename moves a file on this computer.
+func rename(real, to string) error { return plain(files.Rename(real, to)) }
 
 // writeFile replaces a file, or adds to it.
 func writeFile(name string, data []byte, adds bool) error {
 	if !adds {
-		return os.WriteFile(name, data, 0o644)
+		return files.WriteFile(name, data, 0o644)
 	}
-	file, err := os.OpenFile(name, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o644)
+	file, err := files.OpenFile(name, files.Append, 0o644)
 	if err != nil {
 		return err
 	}
@@ -250,20 +253,20 @@ func (p *Program) content(file string) (stream, error) {
 		return stream{}, plain(fs.ErrNotExist)
 	}
 	_, real := p.Mounted(file)
-	data, err := os.ReadFile(real)
+	data, err := files.ReadFile(real)
 	return stream{data: data}, plain(err)
 }
 
 func (p *Program) isDirectory(file string) bool {
 	_, real := p.Mounted(file)
-	info, err := os.Stat(real)
+	info, err := files.Stat(real)
 	return err == nil && info.IsDir() && file != ""
 }
 
 // list returns the paths of the files in a directory that match a pattern, sorted by name.
 func (p *Program) list(dir, pattern string) (found []string) {
 	_, real := p.Mounted(dir)
-	entries, _ := os.ReadDir(real)
+	entries, _ := files.ReadDir(real)
 	for _, e := range entries {
 		if is, _ := path.Match(pattern, e.Name()); is && !strings.HasPrefix(e.Name(), ".") {
 			found = append(found, path.Join(dir, e.Name()))
@@ -280,7 +283,7 @@ func (p *Program) modified(file string) (at time.Time) {
 		return began
 	}
 	_, real := p.Mounted(file)
-	info, err := os.Stat(real)
+	info, err := files.Stat(real)
 	if err != nil || file == "" {
 		return at
 	}

@@ -1,7 +1,6 @@
 package script
 
 import (
-	"os"
 	"path"
 	"slices"
 	"strconv"
@@ -9,6 +8,7 @@ import (
 	"time"
 
 	"statefulsim/sim/trace"
+	"statefulsim/volume/files"
 )
 
 // finder is a running find.
@@ -304,7 +304,7 @@ func (f *finder) command() condition {
 // entries returns the names of all that is in a directory, sorted.
 func (p *Program) entries(dir string) (names []string) {
 	_, real := p.Mounted(dir)
-	all, _ := os.ReadDir(real)
+	all, _ := files.ReadDir(real)
 	for _, e := range all {
 		names = append(names, e.Name())
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"os"
 	"path"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/sim/trace"
+	"statefulsim/volume/files"
 )
 
 // Why a container may not change a file, whatever its image has.
@@ -111,7 +111,7 @@ func (p *Program) makeDirectory(dir string) error {
 		}
 	}
 	_, real := p.Mounted(dir)
-	err := plain(os.MkdirAll(real, 0o755))
+	err := plain(files.MkdirAll(real, 0o755))
 	if user, known := p.user(); known && err == nil && p.env.Owners != nil {
 		for _, made := range missing {
 			_, real := p.Mounted(made)

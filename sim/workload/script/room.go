@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"math"
-	"os"
 	"slices"
 	"strings"
 
@@ -13,6 +12,7 @@ import (
 	"statefulsim/sim/trace"
 	"statefulsim/sim/workload"
 	"statefulsim/volume"
+	"statefulsim/volume/files"
 )
 
 // compressed is by how much compression makes a dump smaller. That depends on the data; this is an assumption.
@@ -44,7 +44,7 @@ func (s stream) room() (bytes int64) {
 
 // Weight returns how many bytes a file on this computer stands for.
 func Weight(file string) int64 {
-	data, err := os.ReadFile(file)
+	data, err := files.ReadFile(file)
 	if err != nil {
 		return 0
 	}

@@ -1,8 +1,9 @@
 package script
 
 import (
-	"os"
 	"strings"
+
+	"statefulsim/volume/files"
 )
 
 // share names the network share that may have had a file or a directory before the run, or returns "". What has the present year in its name is taken to be new.
@@ -20,7 +21,7 @@ func (p *Program) expect(dir string) {
 	if share == "" || p.isDirectory(dir) {
 		return
 	}
-	if _, real := p.Mounted(dir); os.MkdirAll(real, 0o755) == nil { // an error shows when the directory is used
+	if _, real := p.Mounted(dir); files.MkdirAll(real, 0o755) == nil { // an error shows when the directory is used
 		p.assumes("the directory " + dir + " is assumed to exist on " + share + ": no script has made it, and without it the command fails")
 	}
 }
