@@ -17,6 +17,7 @@
 //   app.fail(error, spec)        tells an error of a call; for a bug of ours it offers the scenario to copy
 //   app.download(name, text)     saves a file
 //   #bar-tools, #foot-tools      places for buttons: beside Run, and at the foot. button.primary is the one thing to do next
+//   data-keep="KEY"              on an element that is drawn again and again: its successor with that key gets its focus
 //   make, tag, button, byId, all, copy, clock, sign and the tokens of the style sheet come from the report: sim/report/html/parts
 //
 // Words. The English text is the key, and {name} in it stands for a value. Each view adds its own phrases, at the top of its script or in a script before it.
@@ -94,27 +95,46 @@ const app = (() => {
     },
   }; // play.js adds open, run, mark and fail
 
+  const attributes = ["aria-label", "placeholder"].flatMap((name) => all(`[${name}]`).map((element) => [element, name, element.getAttribute(name)]));
   function speak(language) {
     app.language = language;
-    document.documentElement.lang = language === "zh" ? "zh-CN" : "en";
-    Object.assign(byId("language"), language === "zh" ? { textContent: "English", lang: "en" } : { textContent: "中文", lang: "zh-CN" });
+    document.documentElement.lang = language === "zh" ? "zh-Hans" : "en";
+    Object.assign(byId("language"), language === "zh" ? { textContent: "English", lang: "en" } : { textContent: "中文", lang: "zh-Hans" });
     for (const element of all("[data-say]")) element.textContent = app.say(element.dataset.say ||= element.textContent, values.get(element));
+    for (const [element, name, text] of attributes) element.setAttribute(name, app.say(text));
     app.emit("language", { language });
   }
 
+  const languageKey = "sim-learn language"; // the course keeps it there too
   let kept = null;
-  try { kept = localStorage.getItem("language"); } catch { /* local files may have no storage */ }
-  app.language = (kept ?? navigator.language).startsWith("zh") ? "zh" : "en";
+  try { kept = JSON.parse(localStorage.getItem(languageKey)); } catch { /* local files may have no storage */ }
+  app.language = String(kept ?? navigator.language).startsWith("zh") ? "zh" : "en";
   byId("language").onclick = () => {
     speak(app.language === "zh" ? "en" : "zh");
-    try { localStorage.setItem("language", app.language); } catch { /* as above */ }
+    try { localStorage.setItem(languageKey, JSON.stringify(app.language)); } catch { /* as above */ }
   };
   for (const tab of byId("views").children) tab.onclick = () => app.view(tab.dataset.view);
   wide.addEventListener("change", () => app.view(app.view()));
+
+  // When the element with the focus goes, its successor gets the focus, or else the nearest thing around it that is still there.
+  let focused = []; // the element, and those around it
+  addEventListener("focusin", (e) => { focused = e.composedPath().filter((node) => node instanceof Element && node.getRootNode() === document); });
+  addEventListener("pointerdown", () => { focused = []; }, true);
+  new MutationObserver(() => {
+    const [gone] = focused, there = (element) => element.isConnected && element.checkVisibility();
+    if (!gone || ![document.body, gone].includes(document.activeElement) || there(gone)) return;
+    const twin = gone.dataset.keep && all("[data-keep]").find((element) => element.dataset.keep === gone.dataset.keep && there(element));
+    const around = focused.find(there), inside = around.closest("[role=dialog]") && all("button", around).find(there);
+    const next = twin || inside || (around.matches("body, #state") ? byId("views").querySelector("[aria-current]") : around);
+    if (next.tabIndex < 0) next.tabIndex = -1;
+    next.focus({ preventScroll: true });
+  }).observe(document.body, { subtree: true, childList: true, attributeFilter: ["hidden"] });
+
   addEventListener("DOMContentLoaded", () => {
     speak(app.language);
     app.view(app.view());
     app.emit("start");
+    document.body.classList.add("started");
   });
   return app;
 })();

@@ -1,31 +1,252 @@
-// Runs the scenario, and shows it.
+// The futures of a scenario: running it, changing it at an instant, and undo. The other play-*.js draw what the global `play` has.
+//
+// A future is {spec, result, before, at}: a run, the future that it replaced if there was one, and the instant from which to watch it.
+// The event "futures" follows each change of `play`.
 "use strict";
-{
-  let worker = null;
-  app.mark = (at) => chart.point(at);
-  app.fail = (error) => app.status(error.what ?? error.message, "bad");
+const play = (() => {
+  const worker = simulator.worker(); // it keeps the recent recordings, so all questions about a run go to this one
+  const done = [], undone = [];
+  const mostUndo = 30; // each future holds the data of a whole page
+  let working = null;
+
+  const play = {
+    shown: null, // now, or now.before
+    comparison: null, // the answer of "compare", while the report shows both
+    runs: [], // the variants of the scenario
+    get now() { return done.at(-1) ?? null; },
+    get canUndo() { return done.length > 1; },
+    get canRedo() { return undone.length > 0; },
+    get edited() { return app.spec.files !== play.now?.spec.files; }, // the editor has text that has not run yet
+    ask: (name, args) => worker.call(name, { spec: play.shown.spec, ...args }),
+    version: () => worker.call("version"),
+    job, act, look, compare, reseed, watch,
+    undo: () => play.canUndo && move(done, undone, "Undone."),
+    redo: () => play.canRedo && move(undone, done, "Redone."),
+  };
+
+  // job does work that takes time, with progress and Stop. It replaces the job before it, and gives null if it fails or is stopped.
+  async function job(title, spec, work, fail = (error) => app.fail(error, spec)) {
+    cancel();
+    const mine = working = { title, part: null };
+    const progress = ({ at, length, done, of }) => {
+      if (of || !mine.counts) Object.assign(mine, { part: of ? done / of : at / length, counts: Boolean(of) });
+      drawWork();
+    };
+    app.status(app.said(title.text, title));
+    drawWork();
+    try {
+      const value = await work((name, args) => worker.call(name, args, progress));
+      return working === mine ? value : null;
+    } catch (error) {
+      if (working === mine) error.stopped ? app.status(app.said("Stopped.")) : fail(error);
+      return null;
+    } finally {
+      if (working === mine) working = null;
+      drawWork();
+    }
+  }
+
+  function cancel() {
+    if (working) worker.stop();
+    working = null;
+  }
+
+  function drawWork() {
+    const part = simulator.ready ? working?.part : simulator.received / simulator.size;
+    byId("work").hidden = !working;
+    byId("work-text").textContent = simulator.ready ? "" : app.say("Waiting for the simulator: {n}%", { n: Math.floor(100 * part) || 0 });
+    Number.isFinite(part) ? byId("work-part").value = part : byId("work-part").removeAttribute("value");
+  }
+  simulator.addEventListener("change", drawWork);
+  byId("stop").onclick = () => worker.stop();
+
+  // futureOf keeps the files that the editor gave, so that `edited` can compare them by identity.
+  const futureOf = (spec, result, before = null) => ({ spec: { ...result.spec, files: spec.files }, result, before, at: result.from ?? parting(before, result) });
+
+  // parting returns an instant just before the story differs from that of an earlier future.
+  function parting(before, { page: { runs: [run] } }) {
+    const other = run.moments.find((m) => before && !play.tells(before, m));
+    return Math.max(run.start, (other?.at ?? 0) - second);
+  }
+  play.tells = (future, moment) => future.result.page.runs[0].moments.some((m) => m.at === moment.at && m.text === moment.text);
+
+  // commit makes a future the present one. Text in the editor that has not run yet stays there.
+  function commit(future, keepsText = play.now && play.edited) {
+    done.push(future);
+    done.splice(0, done.length - mostUndo);
+    undone.length = 0;
+    adopt(keepsText);
+  }
+
+  function adopt(keepsText) {
+    const { files, main } = app.spec;
+    app.spec = { ...play.now.spec, ...keepsText && { files, main } };
+    if (app.spec.files !== files) app.emit("spec", { spec: app.spec });
+    play.comparison = null;
+    look(play.now);
+  }
+
+  function move(from, to, word) {
+    const keepsText = play.edited, { at } = from.at(-1);
+    cancel();
+    to.push(from.pop());
+    adopt(keepsText);
+    stage.jump(at);
+    tell(word);
+  }
+
+  // look shows one of the two futures at the same instant.
+  function look(future) {
+    play.shown = future;
+    app.result = future.result;
+    byId("view-play").classList.add("played");
+    const data = play.comparison?.page ?? future.result.page;
+    if (page.data !== data) sim.show(data);
+    if (play.comparison) choose(future === play.now ? 1 : 0);
+    stage.go(stage.at);
+    app.emit("futures");
+    app.emit("result", { spec: future.spec, result: future.result });
+  }
+
+  // watch plays from an instant. For those who want no motion, it stands still at another one.
+  function watch(from, standing = from, until = Infinity) {
+    stage.jump(still.matches ? standing : from);
+    if (!still.matches && from < page.run.length) stage.play(until);
+  }
+
+  function tell(lead = "") {
+    const { headline, tone } = play.shown.result.summary;
+    app.status(tag("span", "", lead && [lead.nodeType ? lead : app.said(lead), " "], headline), tone === "plain" ? "" : tone);
+  }
+  play.tell = tell;
 
   app.open = (spec, { run = true, at } = {}) => {
-    app.spec = spec;
+    cancel();
+    if (page.data) stage.stop();
+    done.length = undone.length = 0;
+    Object.assign(play, { shown: null, comparison: null, runs: [] });
+    Object.assign(app, { spec, result: null });
+    byId("view-play").classList.remove("played");
     app.emit("spec", { spec });
-    return run ? app.run({ at }) : Promise.resolve(null);
+    app.emit("futures");
+    play.opensAt = at;
+    if (run) return app.run();
+    worker.call("open", { spec }).then((opened) => app.spec === spec && offer(opened), () => {}); // Run tells what is wrong
+    return Promise.resolve(null);
   };
+
+  function offer({ runs }) {
+    if (runs.length) play.runs = runs;
+    app.emit("futures");
+  }
+
+  const same = (a, b) => a.files === b.files && JSON.stringify({ ...a, files: null }) === JSON.stringify({ ...b, files: null });
 
   app.run = async ({ at } = {}) => {
-    const { spec } = app;
-    try {
-      worker ??= simulator.worker();
-      app.result = await worker.call("run", { spec });
-    } catch (error) {
-      app.fail(error, spec);
-      return null;
-    }
-    sim.show(app.result.page);
-    stage.go(at ?? page.run.start);
-    app.emit("result", { spec, result: app.result });
-    return app.result;
+    let { spec } = app;
+    const { now } = play, again = now && same(spec, now.spec);
+    if (now && !again && same({ ...spec, seed: now.spec.seed }, now.spec)) return reseed(spec.seed);
+    const result = await job({ text: "Running…" }, spec, async (call) => {
+      const opened = await call("open", { spec: { ...spec, variant: "" } });
+      offer(opened);
+      const gone = now && opened.runs.length && !opened.runs.some((run) => run.variant === spec.variant); // an edit has removed the variant
+      return call("run", { spec: spec = gone ? { ...spec, variant: "" } : spec });
+    });
+    if (!result) return null;
+    if (again) adopt(play.edited);
+    else commit(futureOf(spec, result, now), app.spec.files !== spec.files);
+    if (!now) chart.open();
+    at ??= now ? undefined : play.opensAt;
+    at === undefined ? watch(play.now.at, Math.max(play.now.at, page.run.worst)) : stage.jump(at);
+    tell();
+    return result;
   };
 
-  byId("run").onclick = () => app.run();
-  app.on("start", () => app.spec || app.open({ main: "primary-crash", seed: "1" }));
-}
+  // reseed plays both futures with another seed.
+  async function reseed(seed, shown = play.now) {
+    const { now } = play, other = async (call, { spec }, before) => futureOf(spec, await call("run", { spec: { ...spec, seed } }), before);
+    const future = await job({ text: "Running seed {seed}…", seed }, { ...now.spec, seed }, async (call) => other(call, now, now.before && await other(call, now.before)));
+    if (!future) return null;
+    commit(future);
+    if (shown !== now) look(future.before);
+    watch(play.shown.at, Math.max(play.shown.at, page.run.worst));
+    tell(app.said("Seed {seed}:", { seed }));
+    return future.result;
+  }
+
+  // act gives a line to the future that is shown. It returns what "fork" answers: a run, a refusal, or the answer to a question.
+  async function act({ line, at, cluster = "" }, title, fail) {
+    const from = play.shown, { spec } = from;
+    const answer = await job(title, spec, async (call) => {
+      const forked = await call("fork", { spec, at, cluster, line: await line });
+      return forked.page ? settled(call, forked, from.result) : forked;
+    }, fail);
+    if (!answer?.page) return answer;
+    const longerOnly = JSON.stringify(answer.spec.commands) === JSON.stringify(spec.commands);
+    commit(futureOf(spec, answer, longerOnly ? from.before : from));
+    watch(Math.max(answer.from - 1, 0), answer.differs ? Math.max(answer.parting, answer.from) : answer.from);
+    tell(longerOnly ? "The run is longer." : answer.dropped ? app.said("Your later commands are dropped ({n}).", { n: answer.dropped }) : answer.differs ? "Now:" : "That changes nothing in the story.");
+    return answer;
+  }
+
+  // settled lengthens a run that ends before its command has had its effect: by a minute, and then by the time that Kubernetes waits before it
+  // gives up a node and its volumes. The second is taken only if something happens in it.
+  async function settled(call, forked, before) {
+    const troubled = ({ summary }) => summary.stuck > 0 || summary.intervention.tone === "bad";
+    const longer = async (run, by) => ({ ...run, ...await call("run", { spec: { ...run.spec, longer: (run.spec.longer ?? 0) + by } }) });
+    const left = (run) => run.summary.length - forked.from;
+    let run = forked;
+    if (left(run) < 15 * second || troubled(run) && left(run) < 2 * minute) run = await longer(run, minute);
+    if (!troubled(run) || troubled(before) || left(run) > 7 * minute) return run;
+    const longest = await longer(run, 6 * minute);
+    return troubled(longest) ? run : longest;
+  }
+
+  // compare shows both futures in one report, or only one again.
+  async function compare() {
+    const { now } = play;
+    if (!play.comparison) {
+      const comparison = await job({ text: "Comparing…" }, now.spec, (call) => call("compare", { first: now.before.spec, second: now.spec }));
+      if (!comparison) return;
+      app.status((play.comparison = comparison).sentence);
+    } else {
+      play.comparison = null;
+    }
+    look(play.shown);
+  }
+
+  app.fail = (error, spec = app.spec) => {
+    if (error.stopped) return app.status(app.said("Stopped."));
+    const what = error.what ?? error.message;
+    if (error.problems?.length) app.emit("problems", { spec, problems: error.problems });
+    if (error.what !== undefined && !error.bug) return app.status(what, "bad");
+    const text = JSON.stringify({ what, version: simulator.version, browser: navigator.userAgent, spec, details: error.details ?? error.stack }, null, 2);
+    app.status(app.said("The simulator has a bug."), "bad");
+    byId("bug")?.remove();
+    app.notice("bad", tag("p", "", tag("b", "", app.said("The simulator has a bug.")), " ", app.said("Your scenario is not at fault. Please send us the text below. It has your files in it, so look for secrets first.")),
+      button("", (e) => copy(text, e.currentTarget), app.said("Copy")), make("pre", { className: "yaml", tabIndex: 0 }, text)).id = "bug";
+    byId("bug").scrollIntoView({ block: "nearest" });
+  };
+
+  // The first run was played when the site was made. Its recording is made again as soon as possible, so that the first menu is quick.
+  app.on("start", () => {
+    if (app.spec) return;
+    const first = futureOf(firstRun.spec, firstRun.run);
+    app.spec = first.spec;
+    app.emit("spec", { spec: app.spec });
+    commit(first, false);
+    app.emit("first");
+    const prepare = () => play.shown === first && !worker.busy && play.ask("actions", { at: stage.at, thing: { kind: "client", name: "" } }).catch(() => {});
+    simulator.ready ? prepare() : simulator.addEventListener("ready", prepare);
+  });
+
+  addEventListener("keydown", (e) => {
+    const key = e.key?.toLowerCase(), typing = e.target.closest("input:not([type=range], [type=radio]), textarea, [contenteditable], #view-edit");
+    if (!(e.ctrlKey || e.metaKey) || e.altKey || e.defaultPrevented || byId("view-play").hidden) return;
+    if (key === "enter") app.run();
+    else if (!typing && (key === "z" || key === "y")) key === "y" || e.shiftKey ? play.redo() : play.undo();
+    else return;
+    e.preventDefault();
+  });
+  return play;
+})();

@@ -4,7 +4,7 @@ class Clusters {
     Object.assign(this, { film, say, speed: 1, key: null });
     this.sites = film.clusters.map(({ name, region, film: own }) => {
       const note = make("small"), inner = make("div", { className: "picture" });
-      const header = make("header", {}, make("b", { textContent: name }), make("span", { textContent: region === name ? "" : region }), note);
+      const header = make("header", {}, stands(make("b", { textContent: name }), "cluster", name), make("span", { textContent: region === name ? "" : region }), note);
       const clients = film.clients.map((client, i) => ({ ...client, service: own.clients[i].service }));
       const asked = film.rows.some((row) => row.is === "cluster" && row.name === name && row.to);
       return { name, note, asked, inner, element: make("section", { className: "site" }, header, inner), film: { ...own, clients, requests: film.requests } };
@@ -33,7 +33,7 @@ class Clusters {
       picture.only(row.to ?? []);
     });
     this.links.replaceChildren(...links.filter((row) => links.length <= 6 || ["wait", "bad"].includes(tones[row.state])).map((row) =>
-      make("span", { className: "actor t-" + tones[row.state], textContent: (links.length > 1 ? row.name + " " : "") + (row.state === "failed" ? "✂ " : "⇄ ") + this.say(row.note) })));
+      stands(make("span", { className: "actor t-" + tones[row.state], textContent: (links.length > 1 ? row.name + " " : "") + (row.state === "failed" ? "✂ " : "⇄ ") + this.say(row.note) }), "link", row.name)));
   }
 
   refresh() { for (const { picture } of this.sites) picture.refresh(); }

@@ -4,6 +4,7 @@ const page = {
   chosen: 0, // the index of the run
   length: 1, // of the clock that all runs share
   hosted: !byId("data"), // the report is a part of another page: see Hosted in html.go
+  say: (text, named = {}) => text.replace(/\{(\w+)\}/g, (_, name) => named[name] ?? _), // such a page can put its translator here
   get run() { return this.data.runs[this.chosen]; },
 };
 

@@ -6,7 +6,7 @@ function eventList(run) {
   const sizes = [0, 1, 2].map((level) => story.events.filter((e) => e.level <= level).length + (level === 2 && story.packed ? story.more : 0));
   const input = make("input", { type: "search", placeholder: "mysql-0, lease…", autocomplete: "off", value: filter.words });
   const select = make("select", {}, ...["headlines", "with all writes", "everything"].map((name, level) => new Option(`${name} (${sizes[level].toLocaleString("en")})`, level, false, level === filter.level)));
-  const list = tag("ol", "lines"), note = Object.assign(tag("p", "note"), { role: "status" }), end = make("span", { tabIndex: -1 });
+  const list = tag("ol", "lines"), note = Object.assign(tag("p", "note"), page.hosted ? { ariaLive: "polite" } : { role: "status" }), end = make("span", { tabIndex: -1 });
   const textOf = (e) => (filter.level === 0 && headlines.get(e.seq)?.text) || e.text;
   let found = [];
 

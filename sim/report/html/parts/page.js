@@ -56,12 +56,14 @@ const themes = ["system", "light", "dark"];
 function theme(name) {
   document.documentElement.dataset.theme = name;
   byId("theme").title = byId("theme").ariaLabel = "Colours: " + (name === "system" ? "system setting" : name);
-  try { localStorage.setItem("theme", name); } catch { /* local files may have no storage */ }
 }
 let stored = null;
-try { stored = localStorage.getItem("theme"); } catch { /* as above */ }
+try { stored = localStorage.getItem("theme"); } catch { /* local files may have no storage */ }
 theme(themes.includes(stored) ? stored : "system");
-byId("theme").addEventListener("click", () => theme(themes[(themes.indexOf(document.documentElement.dataset.theme) + 1) % themes.length]));
+byId("theme").addEventListener("click", () => {
+  theme(themes[(themes.indexOf(document.documentElement.dataset.theme) + 1) % themes.length]);
+  try { localStorage.setItem("theme", document.documentElement.dataset.theme); } catch { /* as above */ }
+});
 
 // On paper the chart shows the whole run.
 addEventListener("beforeprint", () => {

@@ -2,6 +2,12 @@
 const tones = { serving: "good", primary: "good", starting: "wait", waiting: "wait", unready: "wait", ending: "wait", failed: "bad", broken: "bad", apart: "" };
 const still = matchMedia("(prefers-reduced-motion: reduce)");
 
+// stands notes on an element which thing of the cluster it stands for, so that a page can offer actions.
+function stands(element, is, name) {
+  Object.assign(element.dataset, { is, name });
+  return element;
+}
+
 class Picture {
   // say returns a text of the picture in the language of the page.
   constructor(picture, film, say) {
@@ -30,14 +36,14 @@ class Picture {
 
   // build creates the elements that never move: clients, Services, zones and their nodes.
   build() {
-    this.clients = this.film.clients.map((c) => make("span", { className: "actor" }));
+    this.clients = this.film.clients.map((c) => stands(make("span", { className: "actor" }), "client", c.name));
     this.clients.forEach((client, i) => { client.style.order = this.film.clients[i].service; }); // so that their links do not cross
-    this.services = this.film.services.map((name) => make("span", { className: "actor service", textContent: name }));
+    this.services = this.film.services.map((name) => stands(make("span", { className: "actor service", textContent: name }), "service", name));
     this.machines = new Map();
     const zones = this.film.zones.map((zone) => {
-      const machines = zone.nodes.map(() => make("div", { className: "machine" }));
+      const machines = zone.nodes.map((name) => stands(make("div", { className: "machine" }), "node", name));
       zone.nodes.forEach((name, i) => this.machines.set(name, machines[i]));
-      const element = make("div", { className: "zone" }, make("h3", { textContent: zone.name }), make("div", { className: "machines" }, ...machines));
+      const element = make("div", { className: "zone" }, stands(make("h3", { textContent: zone.name }), "zone", zone.name), make("div", { className: "machines" }, ...machines));
       element.style.setProperty("--nodes", machines.length); // for pages that give zones room by their nodes
       return element;
     });
@@ -76,11 +82,11 @@ class Picture {
       machine.className = "machine" + (!node ? " missing" : node.state === "serving" ? "" : " troubled");
       machine.replaceChildren(make("header", {}, make("b", { textContent: name }), make("small", { textContent: this.say(node?.note ?? "") })),
         ...rows.filter((row) => row.on === name && row.is !== "volume").sort((a, b) => (a.note === "Completed") - (b.note === "Completed")).map((row) => this.thing(row)),
-        ...rows.filter((row) => row.on === name && row.is === "volume").map((row) => make("div", { className: "thing disk t-" + tones[row.state], textContent: "▤ " + row.name + (row.state === "broken" ? this.say(" is still attached here") : "") })));
+        ...rows.filter((row) => row.on === name && row.is === "volume").map((row) => this.disk(row)));
     }
     this.pending.replaceChildren(...of("pod").filter((row) => !row.on).map((row) => this.thing(row)));
     this.grids.replaceChildren(...of("data").map((data) => partsGrid(data, rows.filter((row) => row.name === data.name), this.say)));
-    this.faults.replaceChildren(...of("fault").map((row) => make("span", { className: "actor nobody", textContent: row.name })),
+    this.faults.replaceChildren(...of("fault").map((row) => stands(make("span", { className: "actor nobody", textContent: row.name }), "fault", row.name)),
       ...of("rest").map((row) => make("span", { className: "actor unshown", textContent: row.name })));
     this.film.services.forEach((name, i) => {
       const service = of("service").find((row) => row.name === name);
@@ -123,7 +129,12 @@ class Picture {
       make("b", { textContent: (row.state === "primary" ? "★ " : "") + row.name + (row.truth ? ":" : "") }), " ", make("small", { textContent: this.say(row.truth ?? row.note ?? "") }));
     if (row.share) thing.append(make("small", { className: "keeps", textContent: this.say(row.share) }));
     if (row.is === "pod") this.places.set(row.name, thing);
-    return thing;
+    return stands(thing, row.is, row.name);
+  }
+
+  disk(row) {
+    const textContent = "▤ " + row.name + (row.state === "broken" ? this.say(" is still attached here") : "");
+    return stands(make("div", { className: "thing disk t-" + tones[row.state], textContent }), "volume", row.name);
   }
 
   // where returns the centre of an element within the picture.
@@ -142,15 +153,16 @@ class Picture {
   move() {
     this.anchors ??= { clients: this.clients.map((e) => this.where(e)), services: this.services.map((e) => this.where(e)), pods: new Map([...this.places].map(([name, e]) => [name, this.entrance(e)])) };
     const { clients, services, pods } = this.anchors, drawn = [];
-    const join = (from, to, more = "") => {
+    const join = (from, to, ends, more = "") => {
       const top = from.y + from.high, bottom = to.beside || to.y - to.high, middle = (top + bottom) / 2;
       const x = to.beside ? to.x - to.wide - 4.5 : to.x, turn = to.beside ? `V${to.y - 4}q0 4 4.5 4` : "";
       drawn.push(svgNode("path", { class: "link" + more, d: `M${from.x} ${top}C${from.x} ${middle} ${x} ${Math.min(middle, top + 12)} ${x} ${bottom}${turn}` }));
+      Object.assign(drawn.at(-1).dataset, ends);
     };
-    this.film.clients.forEach((client, i) => clients[i].high && services[client.service]?.high && join(clients[i], services[client.service]));
+    this.film.clients.forEach((client, i) => clients[i].high && services[client.service]?.high && join(clients[i], services[client.service], { client: client.name }));
     for (const service of this.reached) {
       const i = this.film.services.indexOf(service.name), used = this.film.clients.some((client, c) => client.service === i && clients[c].high);
-      for (const name of service.to ?? []) if (pods.has(name) && services[i]?.high) join(services[i], pods.get(name), used ? "" : " idle");
+      for (const name of service.to ?? []) if (pods.has(name) && services[i]?.high) join(services[i], pods.get(name), { service: service.name, pod: name }, used ? "" : " idle");
     }
     if (!still.matches && this.speed) drawn.push(...this.requests(clients, services), ...this.votes(pods));
     this.links.replaceChildren(...drawn);

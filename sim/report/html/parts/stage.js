@@ -1,5 +1,6 @@
 // The playback. All that it shows depends only on the run and the chosen instant, and only go changes that instant.
-class Stage {
+// The event "change" follows each drawing, start and stop.
+class Stage extends EventTarget {
   at = 0; // it can be beyond the end of a run that is shorter than the others
   playing = 0; // the handle of the next frame
   speed = byId("stage-speed");
@@ -7,7 +8,7 @@ class Stage {
   // load shows the chosen run at the same instant.
   load() {
     const { film } = page.run;
-    this.picture = pictureOf(byId("picture"), film);
+    this.picture = pictureOf(byId("picture"), film, page.say);
     byId("thinned").hidden = !film.thinned;
     byId("stage-at").max = page.length;
     drawStrip();
@@ -45,6 +46,7 @@ class Stage {
     this.picture.aim(next?.cause ? next.text : "");
     this.caption();
     chart.now();
+    this.dispatchEvent(new Event("change"));
   }
 
   pace() { return page.run.pace[Math.max(last(page.run.pace, this.at), 0)].speed * this.speed.value; }
@@ -55,15 +57,20 @@ class Stage {
     if (this.told === place + " " + ended) return;
     this.told = place + " " + ended;
     const now = momentsAt(page.run, this.at), next = moments[place + 1];
-    const why = (m) => m.seq > 0 && !m.cause && caused(button("linked", null, "Why?"), page.chosen, m.seq);
+    const why = (m) => m.seq > 0 && !m.cause && caused(button("linked", null, page.say("Why?")), page.chosen, m.seq);
     byId("stage-caption").replaceChildren(...now.map((m) => sentence(m, why(m))));
-    byId("stage-coming").replaceChildren(...next ? [tag("b", "", `Next, at ${clock(next.at)}: `), next.text] : [`The run ${ended ? "ended" : "ends"} at ${clock(length)}.`]);
+    byId("stage-coming").replaceChildren(...next ? [tag("b", "", page.say("Next, at {at}: ", { at: clock(next.at) })), next.text]
+      : [page.say(ended ? "The run ended at {at}." : "The run ends at {at}.", { at: clock(length) })]);
     all("#moments li").forEach((item, i) => { item.firstChild.ariaCurrent = now.includes(moments[i]) ? "step" : null; });
   }
 
-  label() { byId("stage-play").textContent = this.playing ? "❚❚ Pause" : "▶ Play"; }
+  label() {
+    byId("stage-play").textContent = page.say(this.playing ? "❚❚ Pause" : "▶ Play");
+    this.dispatchEvent(new Event("change"));
+  }
 
-  play() {
+  // play starts or pauses. It stops by itself at an instant, or at the end.
+  play(until = Infinity) {
     if (this.playing) return this.stop();
     if (this.at >= page.run.length) this.go(page.run.start);
     let before = null;
@@ -71,7 +78,7 @@ class Stage {
     const frame = (now) => {
       this.advance(Math.min(now - (before ?? now), 250)); // a hidden tab gets no frames, and must not miss the story
       before = now;
-      if (this.at >= page.run.length) this.stop();
+      if (this.at >= Math.min(until, page.run.length)) this.stop();
       else this.playing = requestAnimationFrame(frame);
     };
     this.playing = requestAnimationFrame(frame);

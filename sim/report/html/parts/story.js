@@ -4,7 +4,7 @@ const sign = (name) => svgNode("svg", { class: "sign", width: 16, height: 16, vi
 
 // unbroken keeps a number and its unit on one line.
 const unbroken = (text) => text.split(/(\d+(?:\.\d+)? (?:ms|s|min|h)\b(?: \d+ (?:s|min)\b)?)/).map((part, i) => i % 2 ? tag("span", "unbroken", part) : part);
-const figures = (list) => tag("dl", "figures", list.map((f) => tag("div", "", tag("dt", "", f.label), tag("dd", "", tag("b", f.tone, unbroken(f.value)), f.note && tag("small", "", f.note)))));
+const figures = (list) => tag("dl", "figures", list.map((f) => tag("div", "", tag("dt", "", page.say(f.label)), tag("dd", "", tag("b", f.tone, unbroken(page.say(f.value))), f.note && tag("small", "", f.note)))));
 const subject = (run) => [tag("b", "", run.title), " ", run.name !== run.title ? tag("span", "run-name", run.name) : ""];
 const outcome = ({ tone, headline, word, aside, figures: three }, level) => [tag(level, `headline ${tone} ${headline.length > 90 ? "long" : ""}`,
   (word === "FAIL" || word === "STOPPED") && tag("span", "failed-run", word + " "), unbroken(headline), " ", aside && tag("small", "", aside)), figures(three)];
@@ -31,7 +31,7 @@ function drawAlerts({ outcome: { told }, later }) {
     ...later.moments.map((m) => tag("p", "", tag("time", "", m.label), sign(m.tone), tag("span", "", unbroken(m.value))))] : []);
 }
 
-const about = (paragraphs) => paragraphs && tag("section", "about", tag("h2", "", "About this scenario"), paragraphs.map((text) => tag("p", "", text)));
+const about = (paragraphs) => paragraphs && tag("section", "about", tag("h2", "", page.say("About this scenario")), paragraphs.map((text) => tag("p", "", text)));
 
 // allRuns lists the outcomes of all runs, to be read side by side.
 function allRuns() {
