@@ -39,7 +39,7 @@ Exit codes:
 	addGroup(root, "Your manifests and scenarios:", checkCommand(), newCommand(), validateCommand(), schemaCommand())
 	addGroup(root, "Use real programs:", serveCommand(), doCommand())
 	addGroup(root, "Search for trouble:", exploreCommand(), sweepCommand(), drillCommand())
-	addGroup(root, "Learn and teach:", learnCommand())
+	addGroup(root, "Learn and teach:", learnCommand(), webCommand())
 	addGroup(root, "More:", exportCommand(), versionCommand(), manCommand())
 	root.SetHelpCommandGroupID("More:")
 	root.SetCompletionCommandGroupID("More:")

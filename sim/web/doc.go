@@ -10,8 +10,10 @@
 //	library.js    var library = {topics: ["…"], picks: ["name"], scenarios: [{name, title, topic}], files: {"path": "text"}}
 //	              Topics and scenarios are in learning order. A scenario is the file NAME.yaml, and manifests are under "manifests/".
 //	report.js     the script of sim/report/html
-//	report.css    its style sheet. The report's elements take the place of <!--report--> in index.html
+//	report.css    its style sheet
 //	sw.js         the service worker, with the list of all files
+//	brotli.js     the decoder for browsers that cannot unpack the simulator themselves
+//	simulator/    the simulator: see package wasm
 //	licenses.txt  the licences of all that the site ships. Each file parts/*.LICENSE.txt goes in here
 //
 // Other pages, such as the course, join the site through Site.Add.

@@ -5,10 +5,12 @@ import (
 	"context"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"sync"
 	"time"
 
+	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
@@ -54,11 +56,12 @@ func Start(t T, more ...chromedp.ExecAllocatorOption) context.Context {
 
 // Tab is a page in a browser.
 type Tab struct {
-	Ctx   context.Context
-	t     T
-	mu    sync.Mutex
-	said  []string // console messages and exceptions
-	asked []string // network requests
+	Ctx    context.Context
+	t      T
+	mu     sync.Mutex
+	said   []string // console messages and exceptions
+	asked  []string // network requests
+	logged []string // the warnings and errors of the browser itself
 }
 
 // Open opens an empty tab.
@@ -83,11 +86,26 @@ func (b *Tab) listen(event any) {
 		b.said = append(b.said, string(e.Type))
 	case *runtime.EventExceptionThrown:
 		b.said = append(b.said, e.ExceptionDetails.Text+" "+string(e.ExceptionDetails.Exception.Description))
+	case *log.EventEntryAdded:
+		if e.Entry.Level == "warning" || e.Entry.Level == "error" {
+			b.logged = append(b.logged, e.Entry.Text+" "+e.Entry.URL)
+		}
 	case *network.EventRequestWillBeSent:
 		if !strings.HasPrefix(e.Request.URL, "file:") && !strings.HasPrefix(e.Request.URL, "data:") && e.Request.URL != "about:blank" {
 			b.asked = append(b.asked, e.Request.URL)
 		}
 	}
+}
+
+// QuietBut is Quiet for a page that is served: it may request what is under an address. The browser's own complaints count too, such as those
+// about the Content-Security-Policy.
+func (b *Tab) QuietBut(address string) {
+	b.t.Helper()
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	require.Empty(b.t, b.said)
+	require.Empty(b.t, b.logged)
+	require.Empty(b.t, slices.DeleteFunc(slices.Clone(b.asked), func(url string) bool { return strings.HasPrefix(url, address) || strings.HasPrefix(url, "blob:") }))
 }
 
 // Quiet checks that the pages reported no errors and made no network requests.
@@ -116,4 +134,18 @@ func JS[V any](b *Tab, expression string) V {
 	value, err := chromedp.Run(b.Ctx, chromedp.Evaluate[V](expression))
 	require.NoError(b.t, err)
 	return value
+}
+
+// Await evaluates an expression in the page, and waits for it if it is a promise.
+func Await[V any](b *Tab, expression string) V {
+	b.t.Helper()
+	value, err := chromedp.Run(b.Ctx, chromedp.Evaluate[V](expression, chromedp.EvalAwaitPromise))
+	require.NoError(b.t, err, expression)
+	return value
+}
+
+// Until waits until a condition holds in the page. One that throws does not hold yet.
+func (b *Tab) Until(condition string) {
+	b.t.Helper()
+	Await[bool](b, `new Promise(done => { const look = () => { try { if (`+condition+`) return done(true) } catch {} setTimeout(look, 25) }; look() })`)
 }

@@ -1,0 +1,102 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+
+	"github.com/spf13/cobra"
+
+	"statefulsim/sim/engine"
+	"statefulsim/sim/web"
+	"statefulsim/sim/web/wasm"
+)
+
+// publishing has the flags of sim web.
+type publishing struct {
+	simulator string
+	smallest  bool
+}
+
+func webCommand() *cobra.Command {
+	var p publishing
+	cmd := &cobra.Command{
+		Use:   "web DIR",
+		Short: "Write the simulator for the browser, as a folder of static files",
+		Long: `Write the whole simulator as a web site. It works from a disk, on any static
+host, and offline after the first visit. Nothing is uploaded.
+
+DIR must be new, empty, or written by this command before.
+
+The simulator itself is WebAssembly, which this program does not contain. It is
+taken from --simulator, or else from the installed package. In a clone it is
+built with Go, which takes minutes the first time.`,
+		Example: `  sim web site
+  sim web site --smallest
+  sim web site --simulator sim_1.2.0_web`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) != 1 || args[0] == "" {
+				return flagError(cmd, errors.New("which directory? Name one for the site"))
+			}
+			return nil
+		},
+		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs),
+		RunE:              func(cmd *cobra.Command, args []string) error { return p.write(cmd, args[0]) },
+	}
+	cmd.Flags().StringVar(&p.simulator, "simulator", "", "take the simulator from this `path`: another site of this version, or the WebAssembly of cmd/web")
+	cmd.Flags().BoolVar(&p.smallest, "smallest", false, "compress a newly built simulator as the packages do, which takes minutes")
+	return cmd
+}
+
+// write writes nothing until the whole site is complete.
+func (p *publishing) write(cmd *cobra.Command, dir string) error {
+	if err := engine.StartAgain(os.Environ()); err != nil {
+		cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
+	}
+	if err := web.Vacant(dir); err != nil {
+		return err
+	}
+	ctx, stop := interruptible(cmd.Context())
+	defer stop()
+	site, err := p.site(ctx)
+	clearLine()
+	switch {
+	case ctx.Err() != nil:
+		return interrupted("before the site was complete; nothing was written")
+	case err != nil:
+		return blamed(err, os.Args[1:])
+	}
+	if err := site.Write(dir); err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(cmd.OutOrStdout(), "written; open %s in a browser\nto publish it, copy the folder to any static host: the simulator is a download of %.1f MB\n",
+		harmless(filepath.Join(dir, web.Index)), float64(site.Download())/1e6)
+	return err
+}
+
+// site makes all files of the site.
+func (p *publishing) site(ctx context.Context) (*web.Site, error) {
+	simulator, err := p.search().Find(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return web.New(simulator)
+}
+
+func (p *publishing) search() wasm.Search {
+	s := wasm.Search{Given: p.simulator, Within: ".", Level: wasm.Quick, Progress: progressLine, Note: func(note string) {
+		clearLine()
+		tell(harmless(note))
+	}}
+	s.Program, _ = os.Executable() // without it no package is found
+	if info, ok := debug.ReadBuildInfo(); ok {
+		s.For = wasm.StampOf(info)
+	}
+	if p.smallest {
+		s.Level = wasm.Smallest
+	}
+	return s
+}

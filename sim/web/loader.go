@@ -1,0 +1,56 @@
+package web
+
+import (
+	"bytes"
+	"compress/gzip"
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// serviceWorker has to be at the root of the site, to serve all of it.
+const serviceWorker = "sw.js"
+
+// loaderScript returns simulator.js. The scripts of its workers are texts in it, because they start from blobs.
+func (s *Site) loaderScript() []byte {
+	build := literal(map[string]any{
+		"version": s.simulator.Stamp.Version, "name": s.simulatorName(), "size": len(s.simulator.Packed),
+		"worker": string(s.simulator.Runtime) + text("loader/worker.js"), "unpacker": text("loader/unpacker.js"),
+	})
+	return []byte("(() => {\n\"use strict\";\nconst build = " + build + ";\n" +
+		text("parts/simulator.js", "loader/download.js", "loader/offline.js", "loader/notices.js") + "})();\n")
+}
+
+// decoderScript returns brotli.js, for browsers whose DecompressionStream does not know Brotli.
+//
+// The decoder is kept as it was published, which is as a module. A page from a disk cannot start a worker from one, so its exports become an object.
+func decoderScript() []byte {
+	script := text("loader/brotli/brotli_dec_wasm.js")
+	script = regexp.MustCompile(`export\{(\w+) as initSync.*`).ReplaceAllString(script, "return {initSync: $1, DecompressStream, BrotliStreamResultCode};")
+	script = strings.NewReplacer("export ", "", "import.meta.url", "location").Replace(script)
+	var program bytes.Buffer
+	w := must(gzip.NewWriterLevel(&program, gzip.BestCompression))
+	must(w.Write([]byte(text("loader/brotli/brotli_dec_wasm_bg.wasm"))))
+	must(0, w.Close())
+	return []byte("window.simulatorDecoder = " + literal(map[string]any{"script": "const brotli = (() => {" + script + "})();\n", "wasm": program.Bytes()}) + ";\n")
+}
+
+// diskScript returns the simulator as a script, for a page from a disk. It is in pieces, so that compiling begins while most is still packed.
+func diskScript(packed []byte) []byte {
+	return []byte("window.simulatorBytes = " + literal(slices.Collect(slices.Chunk(packed, 1<<17))) + ";\n")
+}
+
+// serviceScript returns sw.js. Its version is the hash of all files, so browsers see an update exactly if something has changed.
+func (s *Site) serviceScript() []byte {
+	names, script := slices.Sorted(maps.Keys(s.files)), text("loader/sw.js")
+	hash := sha256.New()
+	fmt.Fprintln(hash, script)
+	for _, name := range names {
+		fmt.Fprintf(hash, "%q %x\n", name, sha256.Sum256(s.files[name]))
+	}
+	site := map[string]any{"version": fmt.Sprintf("%.8x", hash.Sum(nil)), "files": names, "simulator": s.simulatorName()}
+	return []byte("\"use strict\";\nconst site = " + literal(site) + ";\n" + script)
+}

@@ -1,0 +1,102 @@
+package wasm
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"time"
+)
+
+const module = "statefulsim"
+
+// CloneAround returns the root of the clone that a directory is in, or "".
+func CloneAround(dir string) string {
+	dir, err := filepath.Abs(dir)
+	for ; err == nil; dir = filepath.Dir(dir) {
+		text, _ := os.ReadFile(filepath.Join(dir, "go.mod")) // most directories have none
+		if words := bytes.Fields(text); len(words) > 1 && string(words[0]) == "module" && string(words[1]) == module {
+			return dir
+		}
+		if dir == filepath.Dir(dir) {
+			break
+		}
+	}
+	return ""
+}
+
+// isTemporary reports whether "go run" has built a program. It leaves them in its cache, or in a temporary directory of a similar name.
+func isTemporary(program string) bool { return strings.Contains(program, "go-build") }
+
+var errNoGo = errors.New("the go command is not installed")
+
+// toolchain is what "go env" says.
+type toolchain struct{ GOROOT, GOVERSION, GOMODCACHE string }
+
+func toolchainIn(ctx context.Context, dir string) (t toolchain, err error) {
+	cmd := exec.CommandContext(ctx, "go", "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE")
+	var said strings.Builder
+	cmd.Dir, cmd.Stderr = dir, &said
+	out, err := cmd.Output()
+	switch {
+	case errors.Is(err, exec.ErrNotFound):
+		return t, errNoGo
+	case err != nil:
+		return t, fmt.Errorf("go env: %w\n%s", err, strings.TrimSpace(said.String()))
+	}
+	err = json.Unmarshal(out, &t)
+	return t, err
+}
+
+// foresee returns the Go and the commit that Build would use, so that nobody waits minutes for the wrong simulator.
+func foresee(ctx context.Context, clone string) (Stamp, error) {
+	t, err := toolchainIn(ctx, clone)
+	commit, _ := exec.CommandContext(ctx, "git", "--git-dir", filepath.Join(clone, ".git"), "rev-parse", "--verify", "--quiet", "HEAD").Output() // it may be no repository
+	return Stamp{Go: release(t.GOVERSION), Commit: strings.TrimSpace(string(commit))}, err
+}
+
+// Build compiles cmd/web in a clone, and returns the WebAssembly. It leaves nothing behind but Go's cache.
+func Build(ctx context.Context, clone string, progress Progress) ([]byte, error) {
+	work, err := os.MkdirTemp("", "sim-web-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(work)
+	program := filepath.Join(work, "sim.wasm")
+	cmd := exec.CommandContext(ctx, "go", "build", "-v", "-trimpath", "-tags=hashicorpmetrics", "-ldflags=-s -w", "-o", program, "./cmd/web")
+	cmd.Dir = clone
+	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "GOWASM=", "GOTMPDIR="+work)
+	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) } // go then waits for its compilers; on Windows WaitDelay ends it
+	cmd.WaitDelay = 3 * time.Second
+	if said, err := follow(cmd, progress); err != nil {
+		return nil, fmt.Errorf("go cannot build ./cmd/web in %s: %w%s", clone, err, said)
+	}
+	return os.ReadFile(program)
+}
+
+// follow runs "go build -v". It counts the lines that name a package, and returns the others.
+func follow(cmd *exec.Cmd, progress Progress) (said string, err error) {
+	out, err := cmd.StderrPipe()
+	if err != nil {
+		return "", err
+	}
+	if err := cmd.Start(); err != nil {
+		return "", err
+	}
+	progress("building the simulator")
+	for lines, packages := bufio.NewScanner(out), 0; lines.Scan(); {
+		if strings.ContainsAny(lines.Text(), " \t") {
+			said += "\n  " + lines.Text()
+			continue
+		}
+		packages++
+		progress(fmt.Sprintf("building the simulator: package %d", packages))
+	}
+	return said, cmd.Wait()
+}
