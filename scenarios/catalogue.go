@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"cmp"
+	"io/fs"
 	"slices"
 	"strings"
 
@@ -56,3 +57,6 @@ func lineOf(data []byte, key string) string {
 	}
 	return ""
 }
+
+// Library returns the files of the embedded scenarios: NAME.yaml, and their manifests.
+func Library() fs.FS { return embedded }
