@@ -1,0 +1,55 @@
+// app.files is the scenario's files. app.spec.files holds those that differ from the library; nothing else holds a copy.
+"use strict";
+{
+  const typed = new Map(); // the texts that exist only in this page, by path
+  const own = (table, path) => table && Object.hasOwn(table, path) ? table[path] : undefined;
+  let arriving = null;
+
+  app.files = {
+    most: 8 << 20, // bytes in one file, as on the command line
+    kept: false, // whether the browser stores each change
+
+    // library resolves when the global `library` is there. The first picture does not wait for it.
+    library: () => arriving ??= new Promise((resolve, reject) => document.head.append(make("script", {
+      src: "library.js",
+      onload: resolve,
+      onerror: () => { arriving = null; reject(new Error(app.say("The scenarios could not be loaded. Check the network, and try again."))); },
+    }))),
+
+    builtIn: (path) => own(window.library?.files, path),
+    text: (path) => own(app.spec.files, path) ?? app.files.builtIn(path),
+    differs: (path) => own(app.spec.files, path) !== undefined,
+
+    // main returns the path of a spec's scenario. A spec may leave out ".yaml" for the library.
+    main: ({ main, files } = app.spec) => own(files, main) !== undefined || main.endsWith(".yaml") ? main : main + ".yaml",
+
+    // validPath accepts what the worker does: a relative path that stays inside its folder.
+    validPath: (path) => path.length <= 200 && !/[\\\p{C}]/u.test(path) && path.split("/").every((part) => !["", ".", "..", "__proto__"].includes(part)),
+
+    // write changes a file; undefined removes it, or brings back the library's. A text that is safe exists elsewhere too.
+    write(path, text, { safe = false } = {}) {
+      const files = { ...app.spec.files, [path]: text };
+      if (text === undefined || text === app.files.builtIn(path)) delete files[path];
+      if (!safe) typed.set(path, text);
+      app.change({ main: app.files.main(), files });
+    },
+
+    download(path) {
+      app.download(path.split("/").pop(), app.files.text(path));
+      typed.delete(path);
+    },
+
+    unsaved: () => app.files.kept ? [] : [...typed.keys()].filter((path) => app.files.differs(path) && app.files.text(path) === typed.get(path)),
+    discard: () => typed.clear(),
+
+    // mayReplace asks before another scenario replaces unsaved edits.
+    mayReplace() {
+      const unsaved = app.files.unsaved();
+      if (unsaved.length && !confirm(app.say("Your edits of {files} are not saved. Discard them?", { files: unsaved.join(", ") }))) return false;
+      typed.clear();
+      return true;
+    },
+  };
+
+  addEventListener("beforeunload", (e) => { if (app.files.unsaved().length) e.preventDefault(); });
+}

@@ -1,0 +1,76 @@
+// Opening links, and keeping the address true. What a stranger wrote is shown, and runs only when the user asks.
+"use strict";
+{
+  const { files, link } = app;
+  let notices = [];
+  let arrived = null; // {fragment, written} of the link that is open
+  let asked = 0;
+
+  const tell = (tone, ...children) => notices.push(app.notice(tone, ...children));
+  function withdraw() {
+    for (const notice of notices.splice(0)) notice.remove();
+  }
+
+  function showForeign({ spec, at }) {
+    const paths = Object.keys(spec.files ?? {}), commands = (spec.commands?.length ?? 0) + (spec.set?.length ?? 0);
+    app.open(spec, { run: false, at });
+    app.view("edit");
+    const run = Object.assign(button("primary", () => { app.view(byId("view-play").hidden ? "play" : "edit"); app.run({ at }); }, app.said("Run it")), { id: "link-run" });
+    tell("warn", tag("p", "", tag("b", "", app.said("Someone shared this scenario. It has not been run.")), " ",
+      app.said("Files of theirs: {files}. Commands: {commands}. Read them first. A run stays inside this page, and cannot reach a real cluster.", { files: paths.length, commands })), run);
+    const notice = notices.at(-1);
+    shown = () => notice.remove();
+  }
+  let shown = null; // withdraws the notice that a run makes untrue
+
+  // receive opens what read gives: a link's contents, or those of the file that stands in for a long link. It returns whether it did.
+  app.receive = async (read, fragment = "") => {
+    const mine = ++asked;
+    try {
+      const given = { foreign: !fragment, ...await read() }, main = files.main(given.spec);
+      if (!Object.hasOwn(given.spec.files ?? {}, main)) {
+        await files.library();
+        if (!library.scenarios.some((s) => s.name + ".yaml" === main)) throw new Error("This link names a scenario that this version of sim does not have. Look under Scenarios.");
+      }
+      if (mine !== asked) return true;
+      if (!files.mayReplace()) return false;
+      if (given.foreign) showForeign(given);
+      else {
+        app.open(given.spec, { at: given.at });
+        app.view(app.view() === "edit" && !byId("view-play").hidden ? "edit" : "play");
+      }
+      arrived = { fragment, written: link.write(given.spec) };
+      if (given.version && given.version !== simulator.version) {
+        tell("plain", app.said("This link was made with sim {theirs}, and this is sim {ours}. The run may differ.", { theirs: given.version, ours: simulator.version }));
+      }
+      return true;
+    } catch (error) {
+      if (mine !== asked) return true;
+      if (!app.spec) app.openFirst();
+      withdraw();
+      tell("bad", make("span", { role: "alert" }, app.said(error.message)));
+      return false;
+    }
+  };
+
+  // The address names the run if it is the library's or the link's. The user's own text never gets there, since browsers store and sync addresses.
+  function address() {
+    if (!app.spec) return;
+    const fragment = arrived?.written === link.write(app.spec) ? arrived.fragment : link.plain(app.spec) ?? "";
+    const isFirst = fragment === "#scenario=primary-crash" && !location.hash;
+    if (!isFirst && fragment !== location.hash) history.replaceState(null, "", location.pathname + location.search + fragment);
+  }
+
+  async function follow() {
+    const fragment = location.hash;
+    if (!link.isLink(fragment)) return;
+    await app.receive(() => link.read(fragment), fragment);
+    address();
+  }
+
+  app.on("opening", () => { withdraw(); arrived = null; });
+  app.on("result", () => shown?.());
+  for (const event of ["spec", "change", "result"]) app.on(event, address);
+  app.on("start", follow);
+  addEventListener("hashchange", follow);
+}

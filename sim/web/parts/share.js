@@ -1,0 +1,58 @@
+// The button "Share": a link to this run at this instant, or a file if the link would be too long.
+"use strict";
+{
+  const longest = 8000; // chat programs cut longer links
+  const dialog = document.body.appendChild(make("dialog", { id: "share-dialog" }));
+  dialog.setAttribute("aria-labelledby", "share-title");
+  dialog.onkeydown = (e) => e.stopPropagation(); // the page's shortcuts are not for the dialog
+
+  function show(...children) {
+    dialog.replaceChildren(tag("div", "", tag("div", "head", make("h2", { id: "share-title" }, app.say("Share this run")), button("quiet", () => dialog.close(), app.say("Close"))), ...children));
+    if (!dialog.open) dialog.showModal();
+    (dialog.querySelector(".primary") ?? dialog.querySelector("button")).focus();
+  }
+
+  // sensitive names what may hold a password. It reads the plain text, so it also covers broken YAML and files that the scenario does not use.
+  function sensitive({ files = {}, commands = [], set = [] }) {
+    const texts = [...Object.entries(files), [app.say("Commands"), [...commands.map((c) => c.line + "\n" + c.step), ...set].join("\n")]];
+    const secret = (text) => /\bkind\\?["']?\s*:\s*\\?["']?Secret|\bcreate\s+secret\b|\bstringData\b/.test(text);
+    const env = (text) => /\benv\\?["']?\s*:/.test(text) && /\bvalue\\?["']?\s*:/.test(text) || /\bset\s+env\b|--env\b/.test(text);
+    return texts.flatMap(([name, text]) => [secret(text) && app.say("{name} has a Secret.", { name }), env(text) && app.say("{name} has values under env.", { name })]).filter(Boolean);
+  }
+
+  function linkPart(address) {
+    const field = make("input", { id: "share-address", readOnly: true, value: address, ariaLabel: app.say("Link"), onfocus: () => field.select() });
+    const done = make("p", { role: "status", className: "note" });
+    const copyIt = async () => {
+      try {
+        await navigator.clipboard.writeText(address);
+        done.textContent = app.say("Copied.");
+      } catch {
+        field.focus();
+        done.textContent = app.say("The browser did not allow copying. The link is selected: copy it by hand.");
+      }
+    };
+    return [tag("div", "row", field, button("primary", copyIt, app.say("Copy the link"))), done,
+      location.protocol === "file:" && tag("p", "note", app.say("This page is on your disk. Others must add the part from # on to the address of their own copy."))];
+  }
+
+  async function offer(spec, at) {
+    const text = app.link.write(spec, at), size = new Blob([text]).size;
+    if (size > app.files.most) return show(tag("p", "", app.say("These files are too large to share together. Download them one by one in the editor.")));
+    const fragment = size <= app.link.most ? await app.link.fragment(spec, at) : null, address = location.href.split("#")[0] + fragment;
+    const fits = fragment && address.length <= longest, name = app.files.main(spec).split("/").pop().replace(/\.\w+$/, "") + ".sim.json";
+    const file = Object.assign(button(fits ? "" : "primary", () => app.download(name, text), app.say("Save as a file")), { id: "share-file" });
+    show(tag("p", "", app.say(at === undefined ? "{main}, seed {seed}." : "{main}, seed {seed}, at {at}.", { main: app.files.main(spec), seed: spec.seed ?? 1, at: at === undefined ? "" : clock(at) }), " ",
+      app.say(fragment?.startsWith("#scenario=") ? "The link only names the scenario." : "Your files and commands travel inside it. Nothing is uploaded.")),
+      fits ? linkPart(address) : [tag("p", "", app.say("A link would be longer than 8 kB, and chat programs cut such links. Send this file instead. It opens with Edit, Open….")), file]);
+  }
+
+  function share() {
+    const spec = app.spec, at = app.result ? Math.round(app.at) : undefined, found = sensitive(JSON.parse(app.link.write(spec)).spec);
+    if (!found.length) return offer(spec, at);
+    show(tag("p", "warn", tag("b", "", app.say("Whoever gets the link can read your files. They may hold passwords:"))), tag("ul", "", found.map((text) => tag("li", "", text))),
+      Object.assign(button("", () => offer(spec, at), app.say("Share them anyway")), { id: "share-anyway" }));
+  }
+
+  byId("bar-tools").append(Object.assign(button("", () => app.spec && share(), app.said("Share")), { id: "share-link" }));
+}
