@@ -1,7 +1,7 @@
 // app.files is the scenario's files. app.spec.files holds those that differ from the library; nothing else holds a copy.
 "use strict";
 {
-  const typed = new Map(); // the texts that exist only in this page, by path
+  const safe = new Set(); // the texts that also exist outside this page: on the disk, or in a link
   const own = (table, path) => table && Object.hasOwn(table, path) ? table[path] : undefined;
   let arriving = null;
 
@@ -26,29 +26,39 @@
     // validPath accepts what the worker does: a relative path that stays inside its folder.
     validPath: (path) => path.length <= 200 && !/[\\\p{C}]/u.test(path) && path.split("/").every((part) => !["", ".", "..", "__proto__"].includes(part)),
 
-    // write changes a file; undefined removes it, or brings back the library's. A text that is safe exists elsewhere too.
-    write(path, text, { safe = false } = {}) {
+    // write changes a file; undefined removes it, or brings back the library's.
+    write(path, text, { fromDisk = false } = {}) {
       const files = { ...app.spec.files, [path]: text };
       if (text === undefined || text === app.files.builtIn(path)) delete files[path];
-      if (!safe) typed.set(path, text);
+      if (fromDisk) safe.add(text);
       app.change({ main: app.files.main(), files });
     },
 
     download(path) {
       app.download(path.split("/").pop(), app.files.text(path));
-      typed.delete(path);
+      safe.add(app.files.text(path));
     },
 
-    unsaved: () => app.files.kept ? [] : [...typed.keys()].filter((path) => app.files.differs(path) && app.files.text(path) === typed.get(path)),
-    discard: () => typed.clear(),
+    unsaved: () => app.files.kept ? [] : Object.entries(app.spec?.files ?? {}).filter(([, text]) => text && !safe.has(text)).map(([path]) => path),
+    discard: () => Object.values(app.spec?.files ?? {}).forEach((text) => safe.add(text)),
 
     // mayReplace asks before another scenario replaces unsaved edits.
     mayReplace() {
       const unsaved = app.files.unsaved();
       if (unsaved.length && !confirm(app.say("Your edits of {files} are not saved. Discard them?", { files: unsaved.join(", ") }))) return false;
-      typed.clear();
+      app.files.discard();
       return true;
     },
+  };
+
+  // Whichever view opens a scenario, the user is asked first. The event "opening" tells this apart from undo, which also emits "spec".
+  const { open } = app;
+  app.open = (spec, options) => {
+    if (!app.files.mayReplace()) return Promise.resolve(null);
+    app.emit("opening");
+    safe.clear();
+    Object.values(spec.files ?? {}).forEach((text) => safe.add(text));
+    return open(spec, options);
   };
 
   addEventListener("beforeunload", (e) => { if (app.files.unsaved().length) e.preventDefault(); });

@@ -22,7 +22,7 @@
     const path = prompt(app.say("Name of the new file"), "my-manifests.yaml")?.trim();
     if (!path) return;
     if (!files.validPath(path)) return refuse("{name} is not a relative path. Use a name such as db.yaml or manifests/db.yaml.", { name: path });
-    if (files.text(path) === undefined) files.write(path, "", { safe: true });
+    if (files.text(path) === undefined) files.write(path, "");
     (await app.editor.select(path))?.go(1);
   }
 
@@ -66,7 +66,7 @@
     }
     const lost = files.unsaved().filter((path) => placed.some(([other]) => other === path));
     if (lost.length && !confirm(app.say("Your edits of {files} are not saved. Discard them?", { files: lost.join(", ") }))) return;
-    for (const [path, text] of placed) files.write(path, text, { safe: true });
+    for (const [path, text] of placed) files.write(path, text, { fromDisk: true });
     app.editor.select(placed[0][0]);
   };
 

@@ -4,7 +4,8 @@
   const { files, link } = app;
   let notices = [];
   let arrived = null; // {fragment, written} of the link that is open
-  let asked = 0;
+  let asked = 0, reading = false;
+  let unrun = null; // the notice that a run makes untrue
 
   const tell = (tone, ...children) => notices.push(app.notice(tone, ...children));
   function withdraw() {
@@ -18,12 +19,10 @@
     const run = Object.assign(button("primary", () => { app.view(byId("view-play").hidden ? "play" : "edit"); app.run({ at }); }, app.said("Run it")), { id: "link-run" });
     tell("warn", tag("p", "", tag("b", "", app.said("Someone shared this scenario. It has not been run.")), " ",
       app.said("Files of theirs: {files}. Commands: {commands}. Read them first. A run stays inside this page, and cannot reach a real cluster.", { files: paths.length, commands })), run);
-    const notice = notices.at(-1);
-    shown = () => notice.remove();
+    unrun = notices.at(-1);
   }
-  let shown = null; // withdraws the notice that a run makes untrue
 
-  // receive opens what read gives: a link's contents, or those of the file that stands in for a long link. It returns whether it did.
+  // receive opens what read gives: a link's contents, or those of the file that stands in for a long link.
   app.receive = async (read, fragment = "") => {
     const mine = ++asked;
     try {
@@ -32,8 +31,8 @@
         await files.library();
         if (!library.scenarios.some((s) => s.name + ".yaml" === main)) throw new Error("This link names a scenario that this version of sim does not have. Look under Scenarios.");
       }
-      if (mine !== asked) return true;
-      if (!files.mayReplace()) return false;
+      if (mine !== asked) return;
+      if (!files.mayReplace()) return;
       if (given.foreign) showForeign(given);
       else {
         app.open(given.spec, { at: given.at });
@@ -43,19 +42,17 @@
       if (given.version && given.version !== simulator.version) {
         tell("plain", app.said("This link was made with sim {theirs}, and this is sim {ours}. The run may differ.", { theirs: given.version, ours: simulator.version }));
       }
-      return true;
     } catch (error) {
-      if (mine !== asked) return true;
-      if (!app.spec) app.openFirst();
+      if (mine !== asked) return;
+      if (!app.result && !Object.keys(app.spec.files ?? {}).length) app.view("library");
       withdraw();
       tell("bad", make("span", { role: "alert" }, app.said(error.message)));
-      return false;
     }
   };
 
   // The address names the run if it is the library's or the link's. The user's own text never gets there, since browsers store and sync addresses.
   function address() {
-    if (!app.spec) return;
+    if (!app.spec || reading) return;
     const fragment = arrived?.written === link.write(app.spec) ? arrived.fragment : link.plain(app.spec) ?? "";
     const isFirst = fragment === "#scenario=primary-crash" && !location.hash;
     if (!isFirst && fragment !== location.hash) history.replaceState(null, "", location.pathname + location.search + fragment);
@@ -64,12 +61,16 @@
   async function follow() {
     const fragment = location.hash;
     if (!link.isLink(fragment)) return;
+    reading = true;
     await app.receive(() => link.read(fragment), fragment);
+    reading = false;
     address();
   }
 
+  // A link takes a moment to read. The first run must not play meanwhile, or it would pass for the link's result.
+  if (link.isLink(location.hash)) app.open({ main: firstRun.spec.main, seed: "1" }, { run: false });
   app.on("opening", () => { withdraw(); arrived = null; });
-  app.on("result", () => shown?.());
+  app.on("result", () => unrun?.remove());
   for (const event of ["spec", "change", "result"]) app.on(event, address);
   app.on("start", follow);
   addEventListener("hashchange", follow);
