@@ -39,17 +39,28 @@ func Search(terms []string) (Found, error) {
 	return in.search(terms), nil
 }
 
+// Describe returns what a search elsewhere needs of a scenario: its essay on one line, and the words that Search looks at, sorted and each once.
+func Describe(s scenarios.Summary) (essay string, searched []string, err error) {
+	runs, err := scenarios.Find(s.Name)
+	if err != nil {
+		return "", nil, err
+	}
+	searched = wordsOf(textOf(s, runs))
+	slices.Sort(searched)
+	return strings.Join(strings.Fields(runs[0].Why), " "), slices.Compact(searched), nil
+}
+
 // index has the words of each scenario, by its name.
 type index map[string][]string
 
 func indexOf() (index, error) {
 	in := index{}
 	for _, s := range scenarios.All() {
-		text, err := textOf(s)
+		_, searched, err := Describe(s)
 		if err != nil {
 			return nil, err
 		}
-		in[s.Name] = wordsOf(text)
+		in[s.Name] = searched
 	}
 	return in, nil
 }
@@ -96,8 +107,7 @@ func (in index) corrected(wanted []string) (meant []string) {
 }
 
 // textOf returns all that a search looks at.
-func textOf(s scenarios.Summary) (string, error) {
-	runs, err := scenarios.Find(s.Name)
+func textOf(s scenarios.Summary, runs []*scenarios.Scenario) string {
 	parts := []string{s.Name, s.Title, s.Teaches}
 	for _, run := range runs {
 		parts = append(parts, run.Title, run.Why)
@@ -107,7 +117,7 @@ func textOf(s scenarios.Summary) (string, error) {
 			}
 		}
 	}
-	return strings.Join(parts, " "), err
+	return strings.Join(parts, " ")
 }
 
 func wordsOf(text string) []string {
