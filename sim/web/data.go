@@ -3,6 +3,7 @@ package web
 import (
 	"encoding/json"
 	"fmt"
+	"strings"
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/library"
@@ -32,13 +33,17 @@ func firstScript() ([]byte, error) {
 }
 
 // libraryScript returns library.js.
-func libraryScript() []byte {
+func libraryScript() ([]byte, error) {
 	var topics, picks []string
 	var listed []map[string]string
 	for _, topic := range scenarios.ByTopic() {
 		topics = append(topics, topic.Name)
 		for _, s := range topic.Scenarios {
-			listed = append(listed, map[string]string{"name": s.Name, "title": s.Title, "topic": topic.Name})
+			why, words, err := library.Describe(s)
+			if err != nil {
+				return nil, err
+			}
+			listed = append(listed, map[string]string{"name": s.Name, "title": s.Title, "topic": topic.Name, "why": why, "words": strings.Join(words, " ")})
 		}
 	}
 	for _, s := range library.Picks() {
@@ -48,5 +53,5 @@ func libraryScript() []byte {
 	for name, content := range filesOf(scenarios.Library()) {
 		files[name] = string(content)
 	}
-	return []byte("var library = " + literal(map[string]any{"topics": topics, "picks": picks, "scenarios": listed, "files": files}) + ";\n")
+	return []byte("var library = " + literal(map[string]any{"topics": topics, "picks": picks, "scenarios": listed, "files": files}) + ";\n"), nil
 }

@@ -42,7 +42,11 @@ func New(simulator *wasm.Simulator) (*Site, error) {
 	s.Add("report.css", []byte(style))
 	s.Add("report.js", []byte(script))
 	s.Add("first.js", first)
-	s.Add("library.js", libraryScript())
+	listed, err := libraryScript()
+	if err != nil {
+		return nil, err
+	}
+	s.Add("library.js", listed)
 	s.Add("simulator.js", s.loaderScript())
 	s.Add("brotli.js", decoderScript())
 	s.Add("licenses.txt", append([]byte(licenses), simulator.Licenses...))
