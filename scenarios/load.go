@@ -37,14 +37,42 @@ func Load(file string, c Choice) ([]*Scenario, error) {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, Problems{{Pos: Pos{File: file}, What: "the file does not exist", Cure: source.MissingFileCure(file, embeddedNames())}}
 	default:
-		return nil, Problems{{Pos: Pos{File: file}, What: "the file cannot be read: " + source.Cause(err).Error()}}
+		return nil, unreadable(file, err)
 	}
 	root, err := os.OpenRoot(filepath.Dir(file))
 	if err != nil {
 		return nil, err
 	}
 	defer root.Close()
-	beside := &sources{FS: root.FS(), dir: filepath.Dir(file), opened: []string{file}}
+	return parseBeside(file, data, root.FS(), c)
+}
+
+// LoadFS is Load for the file with this path in fsys. It reads nothing else: neither the disk nor the embedded scenarios.
+func LoadFS(fsys fs.FS, file string, c Choice) ([]*Scenario, error) {
+	data, err := fs.ReadFile(fsys, file)
+	if err != nil {
+		return nil, unreadable(file, err)
+	}
+	dir, err := fs.Sub(fsys, path.Dir(file))
+	if err != nil {
+		return nil, unreadable(file, err)
+	}
+	return parseBeside(file, data, dir, c)
+}
+
+// Library returns the files of the embedded scenarios and of their manifests.
+func Library() fs.FS { return embedded }
+
+func unreadable(file string, err error) Problems {
+	if errors.Is(err, fs.ErrNotExist) {
+		return Problems{{Pos: Pos{File: file}, What: "the file does not exist"}}
+	}
+	return Problems{{Pos: Pos{File: file}, What: "the file cannot be read: " + source.Cause(err).Error()}}
+}
+
+// parseBeside parses the content of a file. dir is its directory.
+func parseBeside(file string, data []byte, dir fs.FS, c Choice) ([]*Scenario, error) {
+	beside := &sources{FS: dir, dir: filepath.Dir(file), opened: []string{file}}
 	runs, err := parser.ParseRuns(filepath.ToSlash(file), data, beside, c)
 	for _, run := range runs {
 		run.Sources = beside.opened

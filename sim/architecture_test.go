@@ -20,7 +20,7 @@ const module = "statefulsim/"
 
 // mayImport lists the packages of this module that each package may import; "…" stands for any name.
 var mayImport = map[string][]string{
-	"cmd/sim":           {"sim/web", "sim/web/wasm", "sim/serve", "sim/serve/launch", "sim/alerts", "sim/alerts/…", "sim/against", "sim/workshop", "sim/workshop/…", "tui/learn", "tui/film", "sim", "sim/battery", "sim/engine", "sim/explore", "sim/drill", "sim/report", "sim/report/html", "sim/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/battery/origin"},
+	"cmd/sim":           {"sim/diagnose", "sim/reproduce", "sim/validate", "sim/web", "sim/web/wasm", "sim/serve", "sim/serve/launch", "sim/alerts", "sim/alerts/…", "sim/against", "sim/workshop", "sim/workshop/…", "tui/learn", "tui/film", "sim", "sim/battery", "sim/engine", "sim/explore", "sim/drill", "sim/report", "sim/report/html", "sim/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/battery/origin"},
 	"tui":               {"sim/narration", "sim/session", "tui/film", "sim/requests", "sim", "sim/story", "sim/why", "scenarios", "scenarios/…", "sim/command", "sim/explain", "sim/trace"},
 	"sim/story":         {"sim", "sim/workload", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/kubectl", "controller/endpoints", "controller/identity"},
 	"sim/battery":       {"sim/alerts", "sim/alerts/…", "sim/story", "sim/workload", "controller/kubelet", "sim/requests", "sim", "sim/invariants", "sim/trace", "sim/report/junit", "sim/why", "scenarios", "scenarios/…", "controller/condition", "controller/store", "sim/battery/rules", "sim/battery/software", "sim/cure", "controller/identity", "sim/report/markdown", "sim/report/sarif", "sim/battery/origin"},
@@ -52,6 +52,9 @@ var mayImport = map[string][]string{
 	"sim/command":       {"sim/describe", "sim/trace", "sim/explain", "sim/story", "scenarios", "scenarios/…"},
 	"sim/explain":       {"sim/requests", "sim", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
 	"sim/narration":     {"sim/alerts/verdict", "controller/kro", "sim", "sim/workload", "sim/explain", "sim/invariants", "sim/jobs", "sim/requests", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl"},
+	"sim/diagnose":      {"sim", "sim/drill", "sim/why", "scenarios/words"},
+	"sim/reproduce":     {"scenarios"},
+	"sim/validate":      {"sim", "sim/alerts", "scenarios", "scenarios/lang"},
 	"sim/requests":      {"sim", "sim/invariants"},
 	"sim/serve/launch":  {"controller/api", "sim", "sim/jobs", "sim/serve", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
 	"sim/jobs":          {"sim", "sim/trace"},

@@ -3,11 +3,9 @@ package main
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/words"
-	"statefulsim/sim"
 )
 
 // checkContext returns an error if the flag --context names no cluster of the scenario.
@@ -22,10 +20,3 @@ func checkContext(s *scenarios.Scenario, context string) error {
 	}
 }
 
-// inCluster puts the name of a recording's cluster before a clause, if the run has several and the clause does not name it.
-func inCluster(rec *sim.Recording, clause string) string {
-	if rec.Scenario.Here == "" || strings.Contains(clause, " in "+rec.Scenario.Here+" ") {
-		return clause
-	}
-	return "in " + rec.Scenario.Here + ", " + clause
-}

@@ -10,6 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"statefulsim/sim/reproduce"
 )
 
 func manCommand() *cobra.Command {
@@ -49,7 +51,7 @@ func oneDirectory(cmd *cobra.Command, args []string) error {
 func manPage(c *cobra.Command) []byte {
 	var b bytes.Buffer
 	name := strings.ReplaceAll(c.CommandPath(), " ", "-")
-	fmt.Fprintf(&b, ".TH %s 1 \"\" \"sim %s\" \"sim\"\n", strings.ToUpper(name), builtFrom().Version)
+	fmt.Fprintf(&b, ".TH %s 1 \"\" \"sim %s\" \"sim\"\n", strings.ToUpper(name), reproduce.BuiltFrom().Version)
 	fmt.Fprintf(&b, ".SH NAME\n%s \\- %s\n", roff(name), roff(c.Short))
 	fmt.Fprintf(&b, ".SH SYNOPSIS\n.nf\n%s\n.fi\n", roff(synopsis(c)))
 	manText(&b, "DESCRIPTION", c.Long)

@@ -17,6 +17,7 @@ import (
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/report"
+	"statefulsim/sim/reproduce"
 )
 
 // flags holds the flags of sim run.
@@ -266,16 +267,7 @@ func (f *flags) runOne(ctx context.Context, s *chosen) (*sim.Recording, error) {
 
 // command returns the command that reproduces a run.
 func (f *flags) command(s *chosen) string {
-	words := []string{"sim", "run", s.named, "--seed", fmt.Sprint(f.seed)}
-	for _, set := range f.choice.Set {
-		words = append(words, "--set", set)
-	}
-	if len(f.choice.Kubernetes) > 0 {
-		words = append(words, "--kubernetes", s.Kubernetes.Number())
-	}
-	if s.Variant != "" {
-		words = append(words, "--variant", s.Variant)
-	}
+	words := reproduce.Run(s.named, f.seed, f.choice, s.Scenario)
 	if f.bug != "" {
 		words = append(words, "--bug", f.bug)
 	}

@@ -9,11 +9,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/sim"
-	"statefulsim/sim/alerts"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/validate"
 )
 
 // validation holds the flags of sim validate.
@@ -93,29 +91,10 @@ func (v *validation) load(cmd *cobra.Command, file string) ([]*scenarios.Scenari
 	if err != nil || runs[0].Lesson == nil {
 		return runs, err
 	}
-	for _, advice := range runs[0].Lesson.Advice {
-		cmd.PrintErrf("warning: %v\n", advice)
-	}
-	if wrong := solutionsOf(&runs[0].Lesson.Task); len(wrong) > 0 {
-		return nil, wrong
+	if err := warnOf(cmd, validate.Lesson(runs[0].Lesson)); err != nil {
+		return nil, err
 	}
 	return runs, nil
-}
-
-// solutionsOf returns what the API server would reject of the solutions of a task.
-func solutionsOf(task *lang.Task) (wrong scenarios.Problems) {
-	runs := []*scenarios.Scenario{task.Solution}
-	for _, attempt := range task.Wrong {
-		runs = append(runs, attempt.Run)
-	}
-	for _, run := range runs {
-		for _, p := range sim.Validate(run) {
-			if !slices.Contains(wrong, p) {
-				wrong = append(wrong, p)
-			}
-		}
-	}
-	return wrong
 }
 
 // counted formats a number with its noun, whose plural ends in s.
@@ -132,26 +111,14 @@ func load(cmd *cobra.Command, file string, c scenarios.Choice) ([]*scenarios.Sce
 }
 
 // vet prints the warnings about runs, and returns all their errors together.
-func vet(cmd *cobra.Command, runs []*scenarios.Scenario) error {
-	var warned []scenarios.Problem
-	var wrong scenarios.Problems
-	for _, s := range runs {
-		for _, warning := range slices.Concat(sim.Warnings(s), alerts.Warnings(s)) {
-			if !slices.Contains(warned, warning) {
-				warned = append(warned, warning)
-				cmd.PrintErrf("warning: %v\n", warning)
-			}
-		}
-		for _, p := range slices.Concat(sim.Validate(s), alerts.Validate(s)) {
-			if !slices.Contains(wrong, p) {
-				wrong = append(wrong, p)
-			}
-		}
+func vet(cmd *cobra.Command, runs []*scenarios.Scenario) error { return warnOf(cmd, validate.Runs(runs)) }
+
+// warnOf prints the warnings, and returns all errors together.
+func warnOf(cmd *cobra.Command, found validate.Findings) error {
+	for _, warning := range found.Warnings {
+		cmd.PrintErrf("warning: %v\n", warning)
 	}
-	if len(wrong) > 0 {
-		return wrong
-	}
-	return nil
+	return found.Err()
 }
 
 // someScenario requires at least one argument, and no empty ones.

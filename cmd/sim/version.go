@@ -3,20 +3,11 @@ package main
 import (
 	"encoding/json"
 	"fmt"
-	"runtime"
-	"runtime/debug"
 
 	"github.com/spf13/cobra"
-)
 
-// build says what a program was built from. The same scenario and seed are sure to give the same run only if all of it is the same.
-type build struct {
-	Version  string `json:"version"`  // a release, or a pseudo-version of the commit; "(devel)" if unknown
-	Commit   string `json:"commit"`   // "" if unknown
-	Modified bool   `json:"modified"` // the files differed from the commit
-	Go       string `json:"go"`
-	Platform string `json:"platform"`
-}
+	"statefulsim/sim/reproduce"
+)
 
 func versionCommand() *cobra.Command {
 	var format string
@@ -31,7 +22,7 @@ func versionCommand() *cobra.Command {
 				_, err := fmt.Fprintln(out, version())
 				return err
 			case "json":
-				return json.NewEncoder(out).Encode(builtFrom())
+				return json.NewEncoder(out).Encode(reproduce.BuiltFrom())
 			}
 			return fmt.Errorf("--format is text or json, not %q", format)
 		},
@@ -41,35 +32,4 @@ func versionCommand() *cobra.Command {
 }
 
 // version describes the build in one line.
-func version() string {
-	b := builtFrom()
-	text := "sim " + b.Version
-	if b.Commit != "" {
-		text += ", commit " + b.Commit
-	}
-	if b.Modified {
-		text += " with changes"
-	}
-	return text + ", " + b.Go + ", " + b.Platform
-}
-
-// builtFrom reads the build information that the go command embedded.
-func builtFrom() build {
-	b := build{Version: "(devel)", Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
-	info, ok := debug.ReadBuildInfo()
-	if !ok {
-		return b
-	}
-	if info.Main.Version != "" {
-		b.Version = info.Main.Version
-	}
-	for _, s := range info.Settings {
-		switch s.Key {
-		case "vcs.revision":
-			b.Commit = s.Value
-		case "vcs.modified":
-			b.Modified = s.Value == "true"
-		}
-	}
-	return b
-}
+func version() string { return reproduce.BuiltFrom().String() }

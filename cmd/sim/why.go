@@ -1,15 +1,11 @@
 package main
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
 	"runtime"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -18,7 +14,7 @@ import (
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/cure"
-	"statefulsim/sim/drill"
+	"statefulsim/sim/diagnose"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/why"
 )
@@ -131,23 +127,22 @@ func (f *whyFlags) run(cmd *cobra.Command, name []string, named string) error {
 	if end {
 		at = rec.Virtual
 	}
-	var found answer
-	if !unlessInterrupted(ctx, func() { found, err = look(rec, at, name, end) }) {
+	var found diagnose.Answer
+	if !unlessInterrupted(ctx, func() { found, err = diagnose.Look(rec, at, name, end) }) {
 		return interrupted("while diagnosing what is stuck")
 	}
 	if err != nil {
 		return err
 	}
-	found.fine, found.earlier = why.Clocked(found.fine, rec.Virtual), why.Clocked(found.earlier, rec.Virtual)
-	proof := cure.NewProof(rec, found.at, found.findings)
+	proof := cure.NewProof(rec, found.At, found.Findings)
 	if f.worker {
 		return serveTasks(ctx, func(ctx context.Context, i uint64) (any, error) { return proof.Attempt(ctx, int(i)), nil })
 	}
-	found.findings = proof.Conclude(ctx, f.share(ctx, rec, proof))
+	found.Findings = proof.Conclude(ctx, f.share(ctx, rec, proof))
 	if f.format == "json" {
-		err = why.JSON(cmd.OutOrStdout(), found.findings)
+		err = why.JSON(cmd.OutOrStdout(), found.Findings)
 	} else {
-		err = found.write(cmd.OutOrStdout(), notes(rec, &found, name))
+		err = found.Write(cmd.OutOrStdout(), proseWidth(os.Stdout))
 	}
 	if err != nil {
 		return err
@@ -156,161 +151,6 @@ func (f *whyFlags) run(cmd *cobra.Command, name []string, named string) error {
 		return interrupted("while trying fixes: some were not tried")
 	}
 	return nil
-}
-
-// notes returns what is wrong though nothing is stuck by it, the worst first: writes that are missing at the end, volumes that began empty, what a drill says
-// of the copies, and when to look for what has passed.
-func notes(rec *sim.Recording, found *answer, name []string) []string {
-	var lines, earlier []string
-	atEnd := found.at == rec.Virtual
-	if atEnd && len(found.findings)+len(name) == 0 {
-		earlier = why.Earlier(rec)
-	}
-	for _, one := range why.Clusters(rec) {
-		lines = append(lines, notesOn(one, found.at, name)...)
-	}
-	if atEnd && rec.Scenario.Drill != nil && len(name) == 0 {
-		known := found.text() + strings.Join(slices.Concat(lines, earlier), "\n")
-		lines = append(lines, slices.DeleteFunc(drill.Judge(cmp.Or(rec.All, rec)).Why, func(line string) bool {
-			_, fact, _ := strings.Cut(line, ": ")
-			return strings.Contains(known, fact)
-		})...)
-	}
-	lines = slices.DeleteFunc(append(lines, earlier...), func(line string) bool { return strings.Contains(found.text(), line) })
-	for i := range lines {
-		lines[i] = why.Clocked(words.Short(lines[i]), rec.Virtual)
-	}
-	return lines
-}
-
-// notesOn returns the notes about one cluster. There are none if it has nothing of that name.
-func notesOn(rec *sim.Recording, at time.Duration, name []string) []string {
-	var about *why.About
-	if len(name) > 0 {
-		var err error
-		if about, err = why.Named(rec, at, name[0]); err != nil {
-			return nil
-		}
-	}
-	lines := why.LeftBehind(rec, at, about)
-	if at == rec.Virtual {
-		lines = slices.Concat(why.Missing(rec, about), lines, why.Unprotected(rec, about))
-	}
-	for i := range lines {
-		lines[i] = inCluster(rec, lines[i])
-	}
-	return lines
-}
-
-// text joins the rules and details of the findings.
-func (a *answer) text() string {
-	var b strings.Builder
-	for i := range a.findings {
-		b.WriteString(a.findings[i].Rule + "\n" + strings.Join(a.findings[i].Details, "\n") + "\n")
-	}
-	return b.String()
-}
-
-// answer is what is stuck at an instant of a run.
-type answer struct {
-	at       time.Duration
-	findings []why.Finding
-	fine     string // what to say if nothing is stuck
-	earlier  string // the introduction, if the answer is about an earlier instant than the end
-}
-
-// look finds what is stuck at an instant, of everything or of what is named. If nothing is stuck at the end of the run, it finds what made a step fail,
-// or what was stuck before a client lost its Service.
-func look(rec *sim.Recording, at time.Duration, name []string, end bool) (a answer, err error) {
-	a.at = at
-	if a.findings, a.fine, err = stuckAt(rec, at, name); err != nil || len(a.findings) > 0 {
-		return a, err
-	}
-	if !end {
-		if len(name) == 0 {
-			a.findings = why.Begun(rec, at)
-		}
-		return a, nil
-	}
-	if failure := why.FailedBy(rec); failure != nil {
-		a.lookBack(rec, failure.At, name, "At the end "+a.fine+". "+beforeFailure(failure))
-	}
-	if v := why.VanishedService(rec); v != nil && len(a.findings) == 0 {
-		a.lookBack(rec, v.Before, name, fmt.Sprintf("Client %s gets no answer: the Service %s was deleted at %s. Before that, this was stuck:", v.Client, v.Service, words.Instant(v.Deleted)))
-	}
-	return a, nil
-}
-
-// lookBack makes the answer one about an earlier instant, if something was stuck then.
-func (a *answer) lookBack(rec *sim.Recording, at time.Duration, name []string, introduction string) {
-	if found, _, err := stuckAt(rec, at, name); err == nil && len(found) > 0 {
-		a.at, a.findings, a.earlier = at, found, introduction
-	}
-}
-
-// write writes the answer as text. Notes follow the findings. If nothing is stuck, the notes are the answer and come first.
-func (a *answer) write(out io.Writer, notes []string) error {
-	if len(a.findings) == 0 {
-		if err := paragraphs(out, notes...); err != nil {
-			return err
-		}
-		_, err := fmt.Fprintln(out, a.fine)
-		return err
-	}
-	if a.earlier != "" {
-		if err := paragraphs(out, a.earlier); err != nil {
-			return err
-		}
-	}
-	if err := why.Text(out, a.findings, proseWidth(os.Stdout)); err != nil {
-		return err
-	}
-	for _, note := range notes {
-		if err := prose(out, "note: ", note); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// paragraphs writes each text as prose, with an empty line after it.
-func paragraphs(out io.Writer, texts ...string) error {
-	for _, text := range texts {
-		if err := prose(out, "", text); err != nil {
-			return err
-		}
-		if _, err := fmt.Fprintln(out); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// stuckAt finds what is stuck at an instant, of everything or of what is named, and what to say if that is nothing.
-func stuckAt(rec *sim.Recording, at time.Duration, name []string) (findings []why.Finding, fine string, err error) {
-	if len(name) == 0 {
-		return why.Together(why.At(rec, at)), "nothing is stuck", nil
-	}
-	var each [][]why.Finding
-	var fines []string
-	var unknown []error
-	for _, one := range why.Clusters(rec) {
-		about, err := why.Named(one, at, name[0])
-		if err != nil {
-			unknown = append(unknown, errors.New(inCluster(one, err.Error())))
-			continue
-		}
-		each, fines = append(each, why.Of(one, at, about)), append(fines, inCluster(one, about.Fine()))
-	}
-	if each == nil {
-		return nil, "", errors.Join(unknown...)
-	}
-	return why.Joined(each), strings.Join(fines, "; "), nil
-}
-
-// beforeFailure introduces what made a step fail.
-func beforeFailure(f *why.Failure) string {
-	return fmt.Sprintf("At %s, shortly before %s failed, this was stuck:", words.Instant(f.At), f.Step)
 }
 
 // prose writes text in lines that fit the terminal.

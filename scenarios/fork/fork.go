@@ -18,6 +18,8 @@ type Command struct {
 	Do   scenarios.Action
 	Last time.Duration // how long its fault lasts; 0: until it is healed
 	In   string        // the cluster that it is done to, unless it names one itself; "" means the first
+
+	Follows bool // it begins when the step before it is over, rather than at At
 }
 
 // JustAfter returns when a command given at a time is executed: at the next whole millisecond, so that earlier events do not change.
@@ -29,6 +31,9 @@ func JustAfter(at time.Duration) time.Duration {
 // fail.
 func (c *Command) Step(others []scenarios.Step) scenarios.Step {
 	step := scenarios.Step{Name: freeName(nameOf(c.Line), others), At: c.At, For: c.Last, Optional: true, Do: c.Do}
+	if c.Follows && len(others) > 0 {
+		step.At, step.Follows = 0, []string{others[len(others)-1].Name}
+	}
 	if step.Cluster() == "" && !scenarios.Global(c.Do) {
 		step.In = c.In
 	}

@@ -147,6 +147,18 @@ func pieces(line string) []string {
 	})
 }
 
+// Split returns the commands of a line that has && between them.
+func Split(line string) (commands []string) {
+	all := pieces(line)
+	if !slices.Contains(all, "&&") {
+		return []string{line}
+	}
+	for at := slices.Index(all, "&&"); at >= 0; at = slices.Index(all, "&&") {
+		commands, all = append(commands, strings.Join(all[:at], " ")), all[at+1:]
+	}
+	return append(commands, strings.Join(all, " "))
+}
+
 // quoteAfter returns the quote that is open after a character, given the one open before it; 0 means none.
 func quoteAfter(quote, c rune) rune {
 	switch {

@@ -21,6 +21,8 @@ type proof struct {
 	goals    []goal // of each finding
 	attempts []attempt
 	broken   bool // an invariant is: then nobody should wait
+
+	attempted func() // is called after each attempt; may be nil
 }
 
 // attempt is a cure that can be tried.
@@ -82,6 +84,9 @@ func newProof(rec *sim.Recording, at time.Duration, findings []why.Finding, most
 
 // attempt makes the run again and lets it go on, with a cure or, for number 0, without any.
 func (p *proof) attempt(ctx context.Context, number int) Result {
+	if p.attempted != nil {
+		defer p.attempted()
+	}
 	a := &p.attempts[number]
 	goals, most := p.goals, mostAlone
 	if a.do != nil {

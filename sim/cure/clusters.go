@@ -37,6 +37,15 @@ func NewProof(rec *sim.Recording, at time.Duration, findings []why.Finding) *Pro
 	return p
 }
 
+// Telling makes the proof call tell after each attempt, with how many were made and how many there are. Not all of them may be needed.
+func (p *Proof) Telling(tell func(done, of int)) *Proof {
+	done := 0
+	for _, c := range p.clusters {
+		c.attempted = func() { done++; tell(done, max(done, p.Len())) }
+	}
+	return p
+}
+
 // Len is how many attempts there are.
 func (p *Proof) Len() (n int) {
 	for _, c := range p.clusters {

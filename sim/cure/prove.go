@@ -253,6 +253,12 @@ func feared(c *why.Cure) (worst harm) {
 	return worst
 }
 
+// Risky reports whether a command deletes data, or relies on a machine to be off.
+func Risky(do scenarios.Action) bool {
+	command, is := do.(scenarios.Kubectl)
+	return is && fearedOf(command.Do) >= unsafe
+}
+
 func fearedOf(command kubectl.Command) harm {
 	switch do := command.(type) {
 	case kubectl.Delete:

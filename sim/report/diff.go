@@ -99,7 +99,7 @@ func ComparisonsJSON(w io.Writer, all []*Comparison) error {
 }
 
 func compared(rec *sim.Recording, n *narration.Narration, d *Document) Compared {
-	row := rowOf(rec, n)
+	row := RowTold(rec, n)
 	return Compared{Scenario: d.Scenario, Variant: d.Variant, Seed: d.Seed, Verdict: d.Verdict, Events: d.Events, TraceSHA256: d.TraceSHA256,
 		RecoverySeconds: row.Recovery.Seconds(), Stuck: row.Stuck, LostWrites: row.LostWrites, Reproduce: d.Reproduce, Narrated: d.Narrated, story: n, length: rec.Virtual}
 }

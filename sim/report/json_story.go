@@ -34,9 +34,12 @@ type StoryMoment struct {
 }
 
 func narratedOf(n *narration.Narration) Narrated {
-	o := &n.Outcome
-	figures := each(o.Figures, func(f narration.Figure) Figure { return Figure(f) })
-	return Narrated{Outcome{o.Headline, o.Tone, figures, o.Word, o.Aside}, each(n.Moments, storyMoment)}
+	return Narrated{OutcomeOf(&n.Outcome), each(n.Moments, storyMoment)}
+}
+
+// OutcomeOf returns an outcome for JSON.
+func OutcomeOf(o *narration.Outcome) Outcome {
+	return Outcome{o.Headline, o.Tone, each(o.Figures, func(f narration.Figure) Figure { return Figure(f) }), o.Word, o.Aside}
 }
 
 func storyMoment(m narration.Moment) StoryMoment {

@@ -30,7 +30,7 @@ func (m *Markdown) Add(rec *sim.Recording, c Context) {
 	var b bytes.Buffer
 	s := &section{out: bufio.NewWriter(&b)}
 	n := narrated(rec)
-	row := rowOf(rec, n)
+	row := RowTold(rec, n)
 	s.story(rec, n)
 	s.alerts(rec)
 	s.verdict(rec, c, &n.Outcome)

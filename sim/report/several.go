@@ -32,9 +32,10 @@ type Row struct {
 }
 
 // RowOf summarizes a run.
-func RowOf(rec *sim.Recording) Row { return rowOf(rec, narrated(rec)) }
+func RowOf(rec *sim.Recording) Row { return RowTold(rec, narrated(rec)) }
 
-func rowOf(rec *sim.Recording, n *narration.Narration) Row {
+// RowTold is RowOf for a run whose narration is at hand.
+func RowTold(rec *sim.Recording, n *narration.Narration) Row {
 	s := rec.Scenario
 	row := Row{Name: s.Name, Variant: s.Variant, Title: s.Title, Outcome: n.Outcome, Failovers: len(rec.Failovers)}
 	for i := range rec.Failovers {

@@ -18,9 +18,12 @@ type File struct {
 }
 
 // File returns the session as it is now. rec is its run.
-func (s *Session) File(rec *sim.Recording) (File, error) {
+func (s *Session) File(rec *sim.Recording) (File, error) { return s.FileBy("sim tui", rec) }
+
+// FileBy is File for another program than the terminal.
+func (s *Session) FileBy(writer string, rec *sim.Recording) (File, error) {
 	var text bytes.Buffer
-	err := printer.WriteExactly(&text, s.Scenario(), s.origin(rec))
+	err := printer.WriteExactly(&text, s.Scenario(), s.origin(writer, rec))
 	return File{text.Bytes(), rec.Seed, s.written()}, err
 }
 
@@ -47,9 +50,9 @@ func (s *Session) FileName() string {
 }
 
 // origin says where a written scenario comes from, and how to replay it.
-func (s *Session) origin(rec *sim.Recording) string {
+func (s *Session) origin(writer string, rec *sim.Recording) string {
 	var b strings.Builder
-	b.WriteString("Written by sim tui from " + s.Base.File)
+	b.WriteString("Written by " + writer + " from " + s.Base.File)
 	if s.Base.Variant != "" {
 		b.WriteString(", variant " + s.Base.Variant)
 	}

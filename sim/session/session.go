@@ -19,6 +19,10 @@ import (
 type Session struct {
 	Base *scenarios.Scenario // the original, with a name for every step
 
+	// Unexpecting leaves out what the original expects as soon as there is a command, since that was written for another story. The invariants
+	// still judge the run.
+	Unexpecting bool
+
 	done []change // the last one is in force
 	gone []change // undone changes; the last one is redone first
 
@@ -43,6 +47,9 @@ func (s *Session) Scenario() *scenarios.Scenario {
 	now.For += s.current().longer
 	for _, c := range s.Commands() {
 		now.Steps = append(now.Steps, c.Step(now.Steps))
+	}
+	if s.Unexpecting && len(s.Commands()) > 0 {
+		now.Expect, now.Breaks, now.Recovers = nil, nil, 0
 	}
 	return &now
 }
@@ -75,10 +82,14 @@ func (s *Session) Refusal(rec *sim.Recording) string {
 	if len(s.Commands()) == 0 {
 		return ""
 	}
-	steps := s.Scenario().Steps
+	steps, commands := s.Scenario().Steps, s.Commands()
+	last := []string{steps[len(steps)-1].Name} // with the commands that it follows
+	for i := len(commands) - 1; i > 0 && commands[i].Follows; i-- {
+		last = append(last, steps[len(steps)-1-len(last)].Name)
+	}
 	for i := range rec.Events {
 		e := &rec.Events[i]
-		if e.Kind == trace.KindStep && e.Name == steps[len(steps)-1].Name && (e.Verb == trace.VerbFail || e.Verb == trace.VerbSkip) {
+		if e.Kind == trace.KindStep && slices.Contains(last, e.Name) && (e.Verb == trace.VerbFail || e.Verb == trace.VerbSkip) {
 			return e.Detail
 		}
 	}
@@ -128,11 +139,11 @@ func (s *Session) Before() *Session {
 	}
 	now, longer := s.written(), s.current().longer
 	for _, c := range slices.Backward(s.done) {
-		if earlier := (&Session{Base: s.Base, done: []change{{c.at, c.commands, longer}}}); earlier.written() != now {
+		if earlier := (&Session{Base: s.Base, Unexpecting: s.Unexpecting, done: []change{{c.at, c.commands, longer}}}); earlier.written() != now {
 			return earlier
 		}
 	}
-	return &Session{Base: s.Base, done: []change{{longer: longer}}}
+	return &Session{Base: s.Base, Unexpecting: s.Unexpecting, done: []change{{longer: longer}}}
 }
 
 // Key distinguishes the states of a session that give different runs.

@@ -35,7 +35,7 @@ func Brief(w io.Writer, findings []Finding, most, width int) error {
 	for i := range findings[:min(most, len(findings))] {
 		f := &findings[i]
 		p.run = f.run
-		p.prose("  ", f.headline())
+		p.prose("  ", f.Headline())
 		p.prose("    ", words.Short(f.Rule))
 		if len(f.Cure) > 0 {
 			p.command("    fix (not tried): ", mildest(f.Cure).Line())
@@ -103,8 +103,8 @@ func (p printer) command(mark, text string) {
 	}
 }
 
-// headline is what is stuck, since when, and whether that ends.
-func (f *Finding) headline() string {
+// Headline is what is stuck, since when, and whether that ends.
+func (f *Finding) Headline() string {
 	object := f.Object
 	if n := len(f.Like); n > few {
 		object += " and " + words.Thousands(n) + " more"
@@ -137,7 +137,7 @@ func (f *Finding) outlook() string {
 }
 
 func (p printer) finding(f *Finding) {
-	p.prose("", f.headline())
+	p.prose("", f.Headline())
 	p.prose("  why: ", words.Short(f.Rule))
 	for _, detail := range f.Details {
 		p.prose("    - ", words.Short(detail))
@@ -148,10 +148,8 @@ func (p printer) finding(f *Finding) {
 	}
 	if len(f.Chain) > 0 {
 		p.line("  what led to it:")
-		for _, step := range f.Chain {
-			if !step.repeated {
-				p.step(&step)
-			}
+		for _, step := range f.Steps() {
+			p.step(&step)
 		}
 	}
 	p.list("  fix:", Lines(f.Cure))
@@ -162,8 +160,13 @@ func (p printer) finding(f *Finding) {
 		p.line("  fix: none of the fixes that were tried helped")
 	}
 	p.list("  only if you can afford to lose data:", Lines(f.Losing))
-	p.list("  tried without success:", f.inVain())
+	p.list("  tried without success:", f.InVain())
 	p.list("  see also:", f.Links)
+}
+
+// Steps is the chain without the events that the next one repeats in plain words.
+func (f *Finding) Steps() []Step {
+	return slices.DeleteFunc(slices.Clone(f.Chain), func(s Step) bool { return s.repeated })
 }
 
 // step writes one event of a chain.
@@ -178,8 +181,8 @@ func (p printer) step(step *Step) {
 	p.prose(strings.Repeat(" ", len(at)), what)
 }
 
-// inVain are the cures that were tried and do not help, with their outcomes.
-func (f *Finding) inVain() (lines []string) {
+// InVain are the cures that were tried and do not help, with their outcomes.
+func (f *Finding) InVain() (lines []string) {
 	for i := range f.Tried {
 		if t := &f.Tried[i]; !t.Helps && (!t.Refused || len(f.Cure) == 0) {
 			line := t.Cure + noteMark + t.Outcome

@@ -86,7 +86,7 @@ func TestInBrowser(t *testing.T) {
 	})
 	t.Run("two runs", func(t *testing.T) {
 		recs := playedAll("force-delete-split-brain", "bug", "cure")
-		b := open(t, browser, write(t, comparisonOf(recs[0], recs[1], report.Compare(recs[0], recs[1], 1, [2]string{"sim run a", "sim run b"}))))
+		b := open(t, browser, write(t, ComparisonOf(recs[0], recs[1], report.Compare(recs[0], recs[1], 1, [2]string{"sim run a", "sim run b"}))))
 		b.compared()
 		b.Quiet()
 	})

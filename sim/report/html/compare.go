@@ -52,7 +52,8 @@ type differs struct {
 	Alike bool      `json:"alike"`
 }
 
-func comparisonOf(first, second *sim.Recording, c *report.Comparison) *Page {
+// ComparisonOf returns the data of the page that Comparison writes.
+func ComparisonOf(first, second *sim.Recording, c *report.Comparison) *Page {
 	p := &Page{compared: &compared{Title: titleOfBoth(first.Scenario, second.Scenario), Sentence: words.Printable(c.Sentence())}}
 	var told [2]*narration.Narration
 	for i, rec := range []*sim.Recording{first, second} {

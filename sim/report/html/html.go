@@ -74,7 +74,7 @@ func Run(w io.Writer, rec *sim.Recording, c report.Context) error {
 
 // Comparison writes the page about two runs, on a common time axis. c is their comparison. It returns only errors of w.
 func Comparison(w io.Writer, first, second *sim.Recording, c *report.Comparison) error {
-	return comparisonOf(first, second, c).Write(w)
+	return ComparisonOf(first, second, c).Write(w)
 }
 
 // Write writes the shell with the data in it. A page without runs waits for sim.show. Write returns only errors of w.

@@ -42,7 +42,12 @@ type knob struct {
 // Add adds a run. The page does not keep the recording.
 func (p *Page) Add(rec *sim.Recording, c report.Context) {
 	s := story.Of(rec)
-	p.runs = append(p.runs, runOf(s, narration.Of(s), c))
+	p.AddTold(s, narration.Of(s), c)
+}
+
+// AddTold is Add for a run whose story and narration are at hand.
+func (p *Page) AddTold(s *story.Story, n *narration.Narration, c report.Context) {
+	p.runs = append(p.runs, runOf(s, n, c))
 }
 
 // MarshalJSON returns what sim.show takes in the browser.

@@ -66,7 +66,7 @@
 //
 // # Calls
 //
-//	version  {} → {"version", "commit", "modified", "go", "platform", "text", "kubernetes": ["1.30", …], "defaultKubernetes": "1.37"}
+//	version  {} → {"version", "commit", "modified", "go", "platform", "text", "kubernetes": ["1.34", …], "defaultKubernetes": "1.37"}
 //	schema   {} → the JSON schema of scenarios
 //	open     {"spec"} → {"main", "runs": [{"variant", "name", "title", "length", "kubernetes"}], "problems": [PROBLEM], "warnings": [PROBLEM],
 //	                     "files": [{"path", "text", "library": true, "secret": false, "env": false}], "secret": false, "env": false,
@@ -85,14 +85,15 @@
 //	report   {"spec", "format": "html"} → {"name", "text"}; the formats are html, json, markdown and text
 //
 // open answers with a value even if the scenario has problems, and checks all its runs. Its files are those that the scenario reads, main first.
-// library says that a file is as built in, so that a link can leave it out. The outer secret and env are about the other files: whether one has a
+// library says that a file is as built in, so that a link can leave it out. The outer secret and env are about the other files of the spec: whether one has a
 // Secret, or an env entry with a value. The steps are those of the spec's variant; at is -1 unless the file gives the time.
 //
 // The lines of actions, questions and complete go to fork, with the same at and cluster. danger marks what can destroy data. If fork cannot parse
 // the line, that is an error. Otherwise its answer is one of three:
 //
 //   - The new run. from is the instant of the command, and parting that of its first consequence, if the story differs. Commands after from are
-//     dropped. before is the run that fork was given. The line "for 5m" makes the run longer.
+//     dropped. before is the run that fork was given. The line "for 5m" makes the run longer, and so does a command at its end.
+//     Commands with && between them follow each other. A run with commands has none of the scenario's expectations: only invariants judge it.
 //   - Only {"refusal": "why"}, if the cluster refused the command. The spec stays as it was.
 //   - Only {"answer": ["line", …]}, if the line is a question: describe, logs, events or why.
 //
@@ -101,9 +102,9 @@
 //
 //	{"headline", "object": "Pod mysql-1", "cluster", "since", "rule", "source", "details": ["…"], "because", "links": ["…"],
 //	 "chain": [{"at", "actor", "what"}], "inVain": ["a cure that did not help, and its outcome"],
-//	 "cures": [{"line": "kubectl …", "note": "…", "tried": true, "loses": false, "runs": true}]}
+//	 "cures": [{"line": "kubectl …", "note": "…", "cluster": "", "tried": true, "loses": false, "runs": true}]}
 //
-// If runs is true, fork takes the cure's line at the answer's at.
+// If runs is true, fork takes the cure's line and cluster at the answer's at.
 //
 // # Progress
 //

@@ -1,0 +1,68 @@
+package diagnose
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"statefulsim/scenarios/words"
+	"statefulsim/sim"
+	"statefulsim/sim/drill"
+	"statefulsim/sim/why"
+)
+
+// Notes returns what is wrong though nothing is stuck by it, the worst first: writes that are missing at the end, volumes that began empty, what a drill says
+// of the copies, and when to look for what has passed.
+func (a *Answer) Notes() []string {
+	rec, name := a.rec, a.name
+	var lines, earlier []string
+	atEnd := a.At == rec.Virtual
+	if atEnd && len(a.Findings)+len(name) == 0 {
+		earlier = why.Earlier(rec)
+	}
+	for _, one := range why.Clusters(rec) {
+		lines = append(lines, notesOn(one, a.At, name)...)
+	}
+	if atEnd && rec.Scenario.Drill != nil && len(name) == 0 {
+		known := a.text() + strings.Join(slices.Concat(lines, earlier), "\n")
+		lines = append(lines, slices.DeleteFunc(drill.Judge(cmp.Or(rec.All, rec)).Why, func(line string) bool {
+			_, fact, _ := strings.Cut(line, ": ")
+			return strings.Contains(known, fact)
+		})...)
+	}
+	lines = slices.DeleteFunc(append(lines, earlier...), func(line string) bool { return strings.Contains(a.text(), line) })
+	for i := range lines {
+		lines[i] = why.Clocked(words.Short(lines[i]), rec.Virtual)
+	}
+	return lines
+}
+
+// notesOn returns the notes about one cluster. There are none if it has nothing of that name.
+func notesOn(rec *sim.Recording, at time.Duration, name []string) []string {
+	var about *why.About
+	if len(name) > 0 {
+		var err error
+		if about, err = why.Named(rec, at, name[0]); err != nil {
+			return nil
+		}
+	}
+	lines := why.LeftBehind(rec, at, about)
+	if at == rec.Virtual {
+		lines = slices.Concat(why.Missing(rec, about), lines, why.Unprotected(rec, about))
+	}
+	for i := range lines {
+		lines[i] = inCluster(rec, lines[i])
+	}
+	return lines
+}
+
+// text joins the rules and details of the findings.
+func (a *Answer) text() string {
+	var b strings.Builder
+	for i := range a.Findings {
+		b.WriteString(a.Findings[i].Rule + "\n" + strings.Join(a.Findings[i].Details, "\n") + "\n")
+	}
+	return b.String()
+}
+

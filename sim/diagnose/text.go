@@ -1,0 +1,59 @@
+package diagnose
+
+import (
+	"fmt"
+	"io"
+
+	"statefulsim/scenarios/words"
+	"statefulsim/sim/why"
+)
+
+// Write writes the answer as text, in lines of at most so many columns. Notes follow the findings. If nothing is stuck, the notes are the answer and come first.
+func (a *Answer) Write(out io.Writer, width int) error {
+	notes := a.Notes()
+	if len(a.Findings) == 0 {
+		if err := paragraphs(out, width, notes...); err != nil {
+			return err
+		}
+		_, err := fmt.Fprintln(out, a.Fine)
+		return err
+	}
+	if a.Earlier != "" {
+		if err := paragraphs(out, width, a.Earlier); err != nil {
+			return err
+		}
+	}
+	if err := why.Text(out, a.Findings, width); err != nil {
+		return err
+	}
+	for _, note := range notes {
+		if err := prose(out, width, "note: ", note); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// paragraphs writes each text as prose, with an empty line after it.
+func paragraphs(out io.Writer, width int, texts ...string) error {
+	for _, text := range texts {
+		if err := prose(out, width, "", text); err != nil {
+			return err
+		}
+		if _, err := fmt.Fprintln(out); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// prose writes text in lines that fit.
+func prose(out io.Writer, width int, mark, text string) error {
+	for _, line := range words.Lines(mark, text, width) {
+		if _, err := fmt.Fprintln(out, line); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+

@@ -1,0 +1,210 @@
+package worker
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/fork"
+	"statefulsim/scenarios/words"
+	"statefulsim/sim"
+	"statefulsim/sim/alerts"
+	"statefulsim/sim/narration"
+	"statefulsim/sim/session"
+	"statefulsim/sim/story"
+)
+
+// plan is a spec that was read: all that it takes to play a run.
+type plan struct {
+	*original
+	asked   spec
+	seed    uint64
+	session *session.Session
+}
+
+// plan reads a spec. It plays the run up to each command that has no step, since a line is understood in the light of its instant.
+func (s *spec) plan(tell func(any)) (*plan, error) {
+	if len(s.Commands) > mostCommands {
+		return nil, errTooManyCommands
+	}
+	o, err := s.load()
+	if err != nil {
+		return nil, err
+	}
+	p := &plan{original: o, asked: *s, seed: 1, session: session.New(o.Scenario)}
+	if p.session.Unexpecting = true; s.Seed != nil {
+		p.seed = uint64(*s.Seed)
+	}
+	if s.Longer > 0 {
+		p.session.Lengthen(s.Longer.duration())
+	}
+	for i, c := range s.Commands {
+		if i > 0 && c.At < s.Commands[i-1].At {
+			return nil, fmt.Errorf("the command %s is earlier than the one before it: sort them by time", words.Quoted(c.Line))
+		}
+		if err := p.add(c, tell); err != nil {
+			return nil, fmt.Errorf("the command %s at %s does not fit the scenario: %w", words.Quoted(c.Line), words.Instant(c.At.duration()), err)
+		}
+	}
+	return p, nil
+}
+
+var errTooManyCommands = fmt.Errorf("a run takes at most %d commands: save it as a scenario, and go on with that", mostCommands)
+
+// add adds a command of the spec.
+func (p *plan) add(c order, tell func(any)) error {
+	if c.At.duration() >= p.session.Scenario().For {
+		return errors.New("the run has ended by then")
+	}
+	if len(c.Line)+len(c.Step) > 3*longestLine {
+		return errLongLine
+	}
+	if c.Step == "" {
+		before, err := p.play(tell)
+		if err != nil {
+			return err
+		}
+		_, err = p.act(before, c.At.duration()-1, c.Line, c.Cluster)
+		return err
+	}
+	steps, err := scenarios.ParseStep(p.session.Scenario(), c.Step)
+	if problems, are := errors.AsType[scenarios.Problems](err); are { // their positions are in no file
+		return errors.New(problems[0].What)
+	} else if err != nil {
+		return err
+	}
+	if len(steps) != 1 {
+		return errors.New("it is not a single step")
+	}
+	s := &steps[0]
+	p.session.Act(fork.Command{At: c.At.duration(), Line: c.Line, Do: s.Do, Last: s.For, In: s.In, Follows: len(s.Follows) > 0})
+	return nil
+}
+
+// spec returns the spec of the plan as it is now, with everything filled in.
+func (p *plan) spec() spec {
+	s, now := p.asked, p.session.Scenario()
+	s.Main, s.Variant, s.Seed, s.Set, s.Commands, s.Longer = p.File, p.Variant, new(seed(p.seed)), list(s.Set), []order{}, us(now.For-p.For)
+	if s.Files == nil {
+		s.Files = map[string]string{}
+	}
+	for i, c := range p.session.Commands() {
+		s.Commands = append(s.Commands, order{us(c.At), c.Line, c.In, now.Steps[len(p.Steps)+i].String()})
+	}
+	return s
+}
+
+// name differs between plans that may give different runs.
+func (p *plan) name() string {
+	now := p.session.Scenario()
+	return fmt.Sprintf("%x %d %v %v", p.key, p.seed, now.For, now.Steps[len(p.Steps):])
+}
+
+// played is a run, with what was derived from it so far.
+type played struct {
+	name  string
+	rec   *sim.Recording
+	world *story.World
+	told  *narration.Narration
+}
+
+// stories returns the stories of the run's clusters.
+func (r *played) stories() *story.World {
+	if r.world == nil {
+		r.world = story.Of(r.rec).World()
+	}
+	return r.world
+}
+
+func (r *played) narration() *narration.Narration {
+	if r.told == nil {
+		r.told = narration.Of(r.stories().Stories[0])
+	}
+	return r.told
+}
+
+// in returns the story of a cluster; "" means the first.
+func (r *played) in(cluster string) (*story.Story, error) {
+	for _, s := range r.stories().Stories {
+		if cluster == "" || s.Here() == cluster {
+			return s, nil
+		}
+	}
+	return nil, fmt.Errorf("the scenario has no cluster named %s", words.Quoted(cluster))
+}
+
+// kept has the last runs, the one that was used last at the end.
+var kept []*played
+
+// The limits of what is kept. The memory of WebAssembly never shrinks.
+const (
+	mostKept       = 4
+	mostKeptEvents = 100_000 // of all runs together; the last one stays in any case
+)
+
+// play returns the run of the plan, and keeps it.
+func (p *plan) play(tell func(any)) (*played, error) {
+	r, err := p.playOnce(tell)
+	if err != nil {
+		return nil, err
+	}
+	kept = append(slices.DeleteFunc(kept, func(other *played) bool { return other == r }), r)
+	events := 0
+	for i, one := range slices.Backward(kept) {
+		if events += len(one.rec.Events); one != r && (events > mostKeptEvents || len(kept)-i > mostKept) {
+			kept = slices.Delete(kept, 0, i+1)
+			break
+		}
+	}
+	return r, nil
+}
+
+// playOnce is play for a run that should not push out the others.
+func (p *plan) playOnce(tell func(any)) (*played, error) {
+	name := p.name()
+	if at := slices.IndexFunc(kept, func(r *played) bool { return r.name == name }); at >= 0 {
+		return kept[at], nil
+	}
+	rec, err := p.simulate(nil, tell)
+	return &played{name: name, rec: rec}, err
+}
+
+// howFar is the progress of a run.
+type howFar struct {
+	At     micros `json:"at"`
+	Length micros `json:"length"`
+}
+
+// reports is how often a run tells its progress.
+const reports = 20
+
+// simulate plays the run. trace may be nil.
+func (p *plan) simulate(trace io.Writer, tell func(any)) (*sim.Recording, error) {
+	s, ctx := p.session.Scenario(), context.Background()
+	var next time.Duration
+	rec, err := sim.Run(ctx, s, sim.Options{Seed: p.seed, Trace: trace, Enough: func(now time.Duration, _ *sim.Frame) bool {
+		if now >= next {
+			next = now + s.For/reports
+			tell(howFar{us(now), us(s.For)})
+		}
+		return false
+	}})
+	if err != nil {
+		return nil, err
+	}
+	return rec, alerts.Attach(ctx, rec, sim.Options{Seed: p.seed})
+}
+
+// play reads a spec and returns its run.
+func (s *spec) play(tell func(any)) (*plan, *played, error) {
+	p, err := s.plan(tell)
+	if err != nil {
+		return nil, nil, err
+	}
+	r, err := p.play(tell)
+	return p, r, err
+}

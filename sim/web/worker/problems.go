@@ -1,0 +1,168 @@
+package worker
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+	"unicode/utf16"
+
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/words"
+)
+
+// problem is a mistake or a warning, with its place as an editor counts it.
+type problem struct {
+	File  string `json:"file"`
+	What  string `json:"what"`
+	Cure  string `json:"cure"`
+	Text  string `json:"text"`
+	Start *point `json:"start"`
+	End   *point `json:"end"`
+	Fix   *fix   `json:"fix"`
+}
+
+// point is a place in a file. Column and Offset count UTF-16 units.
+type point struct {
+	Line   int `json:"line"`
+	Column int `json:"column"`
+	Offset int `json:"offset"`
+}
+
+// fix is a replacement that cures a problem.
+type fix struct {
+	Title string `json:"title"`
+	Start *point `json:"start"`
+	End   *point `json:"end"`
+	Text  string `json:"text"`
+}
+
+// mistakes are problems as an error, with the files that they are in.
+type mistakes struct {
+	scenarios.Problems
+	folder *folder // may be nil
+}
+
+// mostProblems limits a list of problems.
+const mostProblems = 500
+
+// placed finds problems in the files. f may be nil.
+func (f *folder) placed(problems []scenarios.Problem) []problem {
+	all, texts := []problem{}, map[string][]line{}
+	for _, p := range problems[:min(len(problems), mostProblems)] {
+		one := problem{File: p.Pos.File, What: p.What, Cure: p.Cure, Text: p.String()}
+		if texts[one.File] == nil {
+			texts[one.File] = f.lines(one.File)
+		}
+		if lines := texts[one.File]; p.Pos.Line > 0 && len(lines) > 0 {
+			one.place(lines[min(p.Pos.Line, len(lines))-1], p.Pos.Column)
+		}
+		all = append(all, one)
+	}
+	return all
+}
+
+// line is a line of a file.
+type line struct {
+	text           string
+	number, offset int
+}
+
+// lines returns the lines of a file, or nil if it does not exist.
+func (f *folder) lines(name string) (all []line) {
+	text, exists := f.text(name)
+	if !exists {
+		return nil
+	}
+	offset := 0
+	for one := range strings.SplitSeq(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text), "\n") {
+		all = append(all, line{one, len(all) + 1, offset})
+		offset += units(one) + 1
+	}
+	return all
+}
+
+func units(text string) (n int) {
+	for _, c := range text {
+		n += utf16.RuneLen(c)
+	}
+	return n
+}
+
+// point returns the place of a byte of the line.
+func (l line) point(at int) *point {
+	column := units(l.text[:at])
+	return &point{l.number, column, l.offset + column}
+}
+
+// byteOf returns where the character in a column begins. Columns count from 1, and leave out a byte order mark.
+func (l line) byteOf(column int) int {
+	if column == 0 {
+		return len(l.text) - len(strings.TrimLeft(l.text, " "))
+	}
+	for at, c := range l.text {
+		if c != '\ufeff' || at > 0 {
+			column--
+		}
+		if column == 0 {
+			return at
+		}
+	}
+	return len(l.text)
+}
+
+// token matches the key or the value at the beginning of a text.
+var token = regexp.MustCompile(`^(?:"(?:[^"\\]|\\.)*"|'[^']*'|(.+?)(?::\s|:$|\s#|[,}\]]|\s*$))`)
+
+// place sets the range of a problem: the misspelt word if there is one, and otherwise the key or the value in the column.
+func (p *problem) place(l line, column int) {
+	from := l.byteOf(column)
+	until := from
+	if found := token.FindStringSubmatchIndex(l.text[from:]); found != nil && found[3] > 0 {
+		until += found[3]
+	} else if found != nil {
+		until += found[1]
+	}
+	p.Start, p.End = l.point(from), l.point(until)
+	meant := meantBy(p.Cure)
+	if at, wrong := misspelt(l.text[from:], p.What, meant); wrong != "" {
+		p.Start, p.End = l.point(from+at), l.point(from+at+len(wrong))
+		p.Fix = &fix{"Replace with " + meant, p.Start, p.End, meant}
+	}
+}
+
+var (
+	inQuotes   = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
+	didYouMean = regexp.MustCompile(`^did you mean (` + inQuotes.String() + `)\?$`)
+	bareWord   = regexp.MustCompile(`[\pL\pN_-]+`)
+)
+
+// meantBy returns the word that a cure suggests, or "".
+func meantBy(cure string) string {
+	found := didYouMean.FindStringSubmatch(cure)
+	if found == nil {
+		return ""
+	}
+	meant, _ := strconv.Unquote(found[1]) // words.Quoted wrote it
+	return meant
+}
+
+// misspelt finds in a text the word that should be meant: one that the message quotes, or else one that it has without quotes. It returns "" if
+// there is none.
+func misspelt(text, message, meant string) (at int, wrong string) {
+	var named []string
+	for _, quoted := range inQuotes.FindAllString(message, -1) {
+		if word, err := strconv.Unquote(quoted); err == nil {
+			named = append(named, word)
+		}
+	}
+	for _, word := range append(named, bareWord.FindAllString(message, -1)...) {
+		if meant == "" || word == meant || words.Nearest(word, []string{meant}) == "" {
+			continue
+		}
+		alone := regexp.MustCompile(`(?:^|[^\pL\pN_-])(` + regexp.QuoteMeta(strings.ToValidUTF8(word, "?")) + `)(?:$|[^\pL\pN_-])`)
+		if found := alone.FindStringSubmatchIndex(text); found != nil {
+			return found[2], word
+		}
+	}
+	return 0, ""
+}

@@ -1,0 +1,134 @@
+package worker
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"statefulsim/scenarios/words"
+	"statefulsim/sim"
+	"statefulsim/sim/cure"
+	"statefulsim/sim/diagnose"
+	"statefulsim/sim/explain"
+	"statefulsim/sim/session"
+	"statefulsim/sim/why"
+)
+
+type (
+	diagnosis struct {
+		At       micros    `json:"at"`
+		Intro    string    `json:"intro"`
+		Fine     string    `json:"fine"`
+		Findings []finding `json:"findings"`
+		Notes    []string  `json:"notes"`
+		Text     string    `json:"text"`
+	}
+	finding struct {
+		Headline string   `json:"headline"`
+		Object   string   `json:"object"`
+		Cluster  string   `json:"cluster"`
+		Since    micros   `json:"since"`
+		Rule     string   `json:"rule"`
+		Source   string   `json:"source"`
+		Details  []string `json:"details"`
+		Because  string   `json:"because"`
+		Links    []string `json:"links"`
+		Chain    []cause  `json:"chain"`
+		InVain   []string `json:"inVain"`
+		Cures    []remedy `json:"cures"`
+	}
+	cause struct {
+		At    micros `json:"at"`
+		Actor string `json:"actor"`
+		What  string `json:"what"`
+	}
+	remedy struct {
+		Line    string `json:"line"`
+		Note    string `json:"note"`
+		Cluster string `json:"cluster"`
+		Tried   bool   `json:"tried"`
+		Loses   bool   `json:"loses"`
+		Runs    bool   `json:"runs"`
+	}
+	// howMany is the progress of several runs.
+	howMany struct {
+		Done int `json:"done"`
+		Of   int `json:"of"`
+	}
+)
+
+func whyStuck(args clicked, tell func(any)) (*diagnosis, error) { return args.explain(false, tell) }
+
+func triedCures(args clicked, tell func(any)) (*diagnosis, error) { return args.explain(true, tell) }
+
+func (args *clicked) explain(try bool, tell func(any)) (*diagnosis, error) {
+	p, r, err := args.Spec.play(tell)
+	if err != nil {
+		return nil, err
+	}
+	found, rec, err := r.diagnose(args.At, args.Thing)
+	if err != nil {
+		return nil, err
+	}
+	if try {
+		found.Findings = cure.NewProof(rec, found.At, found.Findings).Telling(func(done, of int) { tell(howMany{done, of}) }).Conclude(context.Background(), nil)
+	}
+	d := &diagnosis{At: us(found.At), Intro: found.Earlier, Fine: found.Fine, Findings: []finding{}, Notes: list(found.Notes()), Text: textOf(&found)}
+	for i := range found.Findings {
+		d.Findings = append(d.Findings, findingOf(&found.Findings[i], rec, func(c *why.Cure) bool {
+			_, err := p.parse(r, d.At.instant(), c.What(), c.In)
+			return c.Typed() && err == nil
+		}))
+	}
+	return d, nil
+}
+
+// diagnose finds what is stuck at an instant as the terminal does, or without one as sim why does. It also returns the recording that it has
+// looked at, which is that of one cluster if the answer is about a thing in it.
+func (r *played) diagnose(at *micros, t thing) (diagnose.Answer, *sim.Recording, error) {
+	s, err := r.in(t.Cluster)
+	if err != nil {
+		return diagnose.Answer{}, nil, err
+	}
+	trouble := session.Trouble{At: r.rec.Virtual, About: explain.Thing{Kind: t.Kind, Name: t.Name}}
+	if at != nil && at.instant() < r.rec.Virtual {
+		trouble.At = session.Why(s, r.narration(), at.duration(), trouble.About).At
+	}
+	end := trouble.At == r.rec.Virtual
+	if t.Kind != "" {
+		if found, err := diagnose.Look(s.Rec, trouble.At, []string{t.object()}, end); err == nil && len(found.Findings) > 0 {
+			return found, s.Rec, nil
+		}
+	}
+	found, err := diagnose.Look(r.rec, trouble.At, nil, end)
+	return found, r.rec, err
+}
+
+// textWidth is the number of columns of text.
+const textWidth = 100
+
+func textOf(found *diagnose.Answer) string {
+	var b strings.Builder
+	_ = found.Write(&b, textWidth) // a strings.Builder takes every write
+	return b.String()
+}
+
+// findingOf returns a finding in the words of sim why. runs says whether fork takes a cure.
+func findingOf(f *why.Finding, rec *sim.Recording, runs func(*why.Cure) bool) finding {
+	said := func(text string) string { return why.Clocked(words.Short(text), rec.Virtual) }
+	told := finding{Headline: why.Clocked(f.Headline(), rec.Virtual), Object: f.Object, Cluster: f.Cluster, Since: us(f.Since), Rule: said(f.Rule), Source: f.Source,
+		Details: []string{}, Because: said(f.Because), Links: list(f.Links), Chain: []cause{}, InVain: []string{}, Cures: []remedy{}}
+	for _, detail := range f.Details {
+		told.Details = append(told.Details, said(detail))
+	}
+	for _, line := range f.InVain() {
+		told.InVain = append(told.InVain, said(line))
+	}
+	for _, step := range f.Steps() {
+		told.Chain = append(told.Chain, cause{us(step.At), sim.InCluster(step.Actor, step.Cluster), words.Short(step.What)})
+	}
+	for i, c := range slices.Concat(f.Cure, f.Losing) {
+		told.Cures = append(told.Cures, remedy{c.What(), said(c.Note), c.In, c.Tried, c.Loses || i >= len(f.Cure), runs(&c)})
+	}
+	return told
+}
