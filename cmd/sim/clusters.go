@@ -19,4 +19,3 @@ func checkContext(s *scenarios.Scenario, context string) error {
 		return fmt.Errorf("%s has no cluster %s: use --context with %s", s.Name, words.Quoted(context), words.OneOf(names))
 	}
 }
-

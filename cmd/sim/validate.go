@@ -111,7 +111,9 @@ func load(cmd *cobra.Command, file string, c scenarios.Choice) ([]*scenarios.Sce
 }
 
 // vet prints the warnings about runs, and returns all their errors together.
-func vet(cmd *cobra.Command, runs []*scenarios.Scenario) error { return warnOf(cmd, validate.Runs(runs)) }
+func vet(cmd *cobra.Command, runs []*scenarios.Scenario) error {
+	return warnOf(cmd, validate.Runs(runs))
+}
 
 // warnOf prints the warnings, and returns all errors together.
 func warnOf(cmd *cobra.Command, found validate.Findings) error {

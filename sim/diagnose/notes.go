@@ -65,4 +65,3 @@ func (a *Answer) text() string {
 	}
 	return b.String()
 }
-

@@ -56,4 +56,3 @@ func prose(out io.Writer, width int, mark, text string) error {
 	}
 	return nil
 }
-

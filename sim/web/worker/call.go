@@ -9,7 +9,6 @@ import (
 	"runtime/debug"
 	"slices"
 
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim/engine"
 )
@@ -19,7 +18,20 @@ type handler func(args []byte, tell func(any)) (any, error)
 
 // calls has all calls by name.
 var calls = map[string]handler{
-	"schema": taking(schema),
+	"schema":   taking(schema),
+	"version":  taking(version),
+	"open":     taking(open),
+	"run":      taking(run),
+	"summary":  taking(summary),
+	"actions":  taking(actions),
+	"complete": taking(complete),
+	"fork":     taking(forkAt),
+	"compare":  taking(compare),
+	"why":      taking(whyStuck),
+	"cures":    taking(triedCures),
+	"save":     taking(save),
+	"trace":    taking(wholeTrace),
+	"report":   taking(wholeReport),
 }
 
 // mostArguments limits the size of a call's arguments, in bytes.
@@ -77,12 +89,12 @@ type failure struct {
 
 func failureOf(err error) failure {
 	var crash *engine.Panic
-	var problems scenarios.Problems
+	var wrong mistakes
 	switch {
 	case errors.As(err, &crash), errors.Is(err, engine.ErrAbandoned):
 		return failure{What: "sim has a bug", Bug: true, Details: err.Error()}
-	case errors.As(err, &problems) && len(problems) > 0:
-		return failure{What: problems[0].What}
+	case (errors.As(err, &wrong) || errors.As(err, &wrong.Problems)) && len(wrong.Problems) > 0:
+		return failure{What: wrong.Problems[0].What, Problems: wrong.folder.placed(wrong.Problems)}
 	}
 	return failure{What: err.Error()}
 }

@@ -73,7 +73,9 @@ func (p *plan) show(r *played) *shown {
 }
 
 // changed reports whether only the saved file repeats the run.
-func (p *plan) changed() bool { return len(p.session.Commands()) > 0 || p.session.Scenario().For != p.For }
+func (p *plan) changed() bool {
+	return len(p.session.Commands()) > 0 || p.session.Scenario().For != p.For
+}
 
 // repeat returns the command that repeats the run.
 func (p *plan) repeat() string {
