@@ -40,7 +40,7 @@ func (t *parser) place(end string) sim.Place {
 	}
 	for _, pod := range podsOf(t.scene) {
 		if target.Kind == scenarios.TargetPod && pod.Name == target.Name {
-			place.Pod, place.Node = pod.Name, pod.Node
+			place.Pod, place.Node = pod.Namespace+"/"+pod.Name, pod.Node
 		}
 	}
 	for node := range t.scene.Nodes() {
