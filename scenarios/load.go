@@ -60,9 +60,6 @@ func LoadFS(fsys fs.FS, file string, c Choice) ([]*Scenario, error) {
 	return parseBeside(file, data, dir, c)
 }
 
-// Library returns the files of the embedded scenarios and of their manifests.
-func Library() fs.FS { return embedded }
-
 func unreadable(file string, err error) Problems {
 	if errors.Is(err, fs.ErrNotExist) {
 		return Problems{{Pos: Pos{File: file}, What: "the file does not exist"}}
