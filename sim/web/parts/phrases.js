@@ -56,7 +56,7 @@ app.phrases({
   "delete the claim": "删除存储卷声明", "scale up by one": "增加一个副本", "scale down by one": "减少一个副本", "set another image": "更换镜像", "roll out to all pods": "更新所有 Pod",
   "update only the highest ordinal": "只更新序号最大的 Pod", "restart all its pods": "重启所有 Pod", "undo its rollout": "回滚", "kill its primary": "杀死它的主库", "cut its primary off": "隔离它的主库",
   "line up its election timers": "让选举计时器同时到期", "spread its election timers": "错开选举计时器", "make DNS answer NXDOMAIN for it": "让 DNS 对它返回 NXDOMAIN",
-  "make DNS fail for it": "让它的 DNS 查询失败", "cut it off": "切断它的网络", "heal it": "修复", "describe it": "查看详情",
+  "make DNS fail for it": "让它的 DNS 查询失败", "cut it off": "切断它的网络", "heal it": "修复",
 
   // Why it is stuck.
   "Why is this stuck?": "为什么卡住了？", "Looking for what is stuck…": "正在查找卡住的原因…", "Trying the cures…": "正在试验各种解法…", "The cures were tried.": "各种解法已试验完毕。",

@@ -71,7 +71,7 @@
     try {
       const { actions, questions } = await offered;
       if (!current()) return;
-      const asks = questions.filter((q) => !q.line.startsWith("why")).map((q) => button("quiet", () => give(q.line), app.say(q.says)));
+      const asks = questions.filter((q) => !q.line.startsWith("why")).map((q) => button("quiet", () => give(q.line), q.line.split(" ")[0]));
       fill([...actions.map((a) => entry(app.say(a.says), a.line, () => give(a.line), a.danger)), !actions.length && tag("p", "note", app.said("Nothing can be done to it at this instant.")),
         tag("div", "asks", button("quiet", () => why(thing), app.said("Why is this stuck?")), asks)]);
     } catch (error) {

@@ -176,16 +176,15 @@ const play = (() => {
 
   // act gives a line to the future that is shown. It returns what "fork" answers: a run, a refusal, or the answer to a question.
   async function act({ line, at, cluster = "" }, title, fail) {
-    const from = play.shown, { spec } = from;
+    const from = play.shown, { spec } = from, longerOnly = (run) => JSON.stringify(run.spec.commands) === JSON.stringify(spec.commands);
     const answer = await job(title, spec, async (call) => {
       const forked = await call("fork", { spec, at, cluster, line: await line });
-      return forked.page ? settled(call, forked, from.result) : forked;
+      return forked.page && !longerOnly(forked) ? settled(call, forked, from.result) : forked;
     }, fail);
     if (!answer?.page) return answer;
-    const longerOnly = JSON.stringify(answer.spec.commands) === JSON.stringify(spec.commands);
-    commit(futureOf(spec, answer, longerOnly ? from.before : from));
+    commit(futureOf(spec, answer, longerOnly(answer) ? from.before : from));
     watch(Math.max(answer.from - 1, 0), answer.differs ? Math.max(answer.parting, answer.from) : answer.from);
-    tell(longerOnly ? "The run is longer." : answer.dropped ? app.said("Your later commands are dropped ({n}).", { n: answer.dropped }) : answer.differs ? "Now:" : "That changes nothing in the story.");
+    tell(longerOnly(answer) ? "The run is longer." : answer.dropped ? app.said("Your later commands are dropped ({n}).", { n: answer.dropped }) : answer.differs ? "Now:" : "That changes nothing in the story.");
     return answer;
   }
 

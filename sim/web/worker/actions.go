@@ -76,11 +76,26 @@ func actions(args clicked, tell func(any)) (*menu, error) {
 			m.Actions = append(m.Actions, action{question{line, choice.Title}, dangerous(&c)})
 		}
 	}
-	if at := slices.IndexFunc(m.Actions, func(a action) bool { return strings.HasPrefix(a.Line, "kill ") }); at > 0 && t.Kind == "pod" {
+	if at := slices.IndexFunc(m.Actions, func(a action) bool { return strings.HasPrefix(a.Line, "kill ") }); at >= 0 && t.Kind == "pod" {
 		kill := m.Actions[at]
+		kill.Line = cmp.Or(t.killByRole(scene, here), kill.Line)
 		m.Actions = slices.Insert(slices.Delete(m.Actions, at, at+1), 0, kill)
 	}
 	return m, nil
+}
+
+// killByRole returns the line that kills a pod as the primary of its set, or "" if it is not beyond doubt the primary. With another seed another
+// pod has that role, and the user who clicked on the primary means that one.
+func (t *thing) killByRole(scene *story.Scene, s *scenarios.Scenario) string {
+	pod := scene.Pod(t.Name)
+	if pod == nil || pod.State != story.Primary || pod.Truth != "" || pod.Rivals != nil || pod.OldLabel {
+		return ""
+	}
+	line := "kill the primary of " + pod.Set
+	if _, err := command.Parse(line, scene, s); err != nil {
+		return ""
+	}
+	return line
 }
 
 func (t *thing) title() string {
