@@ -64,8 +64,13 @@ func (b *Battery) Schedule(drills []string) *Schedule {
 }
 
 func (s *Schedule) advance() {
-	if len(s.open) == 0 {
-		s.open = s.b.Further(s.results)
+	if len(s.open) > 0 {
+		return
+	}
+	for _, task := range s.b.Further(s.results) {
+		if !slices.Contains(s.open, task) {
+			s.open = append(s.open, task)
+		}
 	}
 }
 

@@ -32,6 +32,12 @@ var calls = map[string]handler{
 	"save":     taking(save),
 	"trace":    taking(wholeTrace),
 	"report":   taking(wholeReport),
+
+	"check":        taking(check),
+	"checkTask":    taking(checkTask),
+	"checkSave":    taking(checkSave),
+	"checkWatch":   taking(checkWatch),
+	"checkDropped": taking(droppedScenario),
 }
 
 // mostArguments limits the size of a call's arguments, in bytes.

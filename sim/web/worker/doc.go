@@ -106,6 +106,26 @@
 //
 // If runs is true, fork takes the cure's line and cluster at the answer's at.
 //
+// # sim check
+//
+// The page spreads the tasks of a check over several workers, and keeps their answers. Any worker can then go on from the order and the answers.
+// ORDER has the files, as base64, and the flags of the command. A file that is found lies in a folder, with which its name begins:
+//
+//	{"files": [{"name": "k8s/db.yaml", "data": "…", "found": true}], "seed": "1", "zones": 0, "nodesPerZone": 0, "strict": false,
+//	 "runs": ["db=raft"], "drills": [], "accept": []}
+//
+//	checkDropped ORDER → the name of a file that is a scenario, or ""
+//	check        {"order", "answers": [[{"task", "found"}]], "detailed", "stop", "fix"} →
+//	             {"tasks": [0], "step": 0, "order": null, "stage": "drills", "done", "known", "card": SHEET, "pending": ["kill"],
+//	              "fix": SHEET, "fixed": [{"name", "data"}], "warnings": ["…"], "sets": [{"set", "process"}], "processes": ["raft"], "command"}
+//	checkTask    {"order", "task"} → found
+//	checkSave    the arguments of check and {"format": "markdown"} or "json" → {"name", "text"}
+//	checkWatch   {"order", "drill", "target"} → {"spec": SPEC, "at"}
+//
+// The page gives each of the tasks to checkTask, appends what it found to answers[step], and calls check again, until there are no tasks. Steps
+// after 0 check changed manifests for the fix, and their tasks take the order that check returned. SHEET is a battery.Sheet. It has no verdict and
+// no advice while tasks of step 0 are open, unless stop is true.
+//
 // # Progress
 //
 // A call that plays a run reports {"at": 30000000, "length": 120000000} about twenty times. cures also reports {"done": 1, "of": 4}.
