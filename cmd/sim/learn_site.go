@@ -29,7 +29,7 @@ func (l *learning) writeSite(cmd *cobra.Command, names []string) error {
 		return err
 	}
 	if l.worker {
-		return l.playForSite(cmd, &s)
+		return playForSite(cmd, &s)
 	}
 	into := folder{flag: "site", dir: l.site, holds: "a page of such a site", is: site.IsPage}
 	if err := into.look(); err != nil {
@@ -83,7 +83,7 @@ func playAll(ctx context.Context, s *site.Site) (pages []site.Page, err error) {
 }
 
 // playForSite is the work of a worker process.
-func (l *learning) playForSite(cmd *cobra.Command, s *site.Site) error {
+func playForSite(cmd *cobra.Command, s *site.Site) error {
 	if err := engine.StartAgain(os.Environ()); err != nil {
 		cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
 	}

@@ -19,6 +19,7 @@ import (
 type publishing struct {
 	simulator string
 	smallest  bool
+	worker    bool // play lessons for the process that writes the site
 }
 
 func webCommand() *cobra.Command {
@@ -26,8 +27,9 @@ func webCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "web DIR",
 		Short: "Write the simulator for the browser, as a folder of static files",
-		Long: `Write the whole simulator as a web site. It works from a disk, on any static
-host, and offline after the first visit. Nothing is uploaded.
+		Long: `Write the whole simulator as a web site, with the course and the manual. It
+works from a disk, on any static host, and offline after the first visit.
+Nothing is uploaded.
 
 DIR must be new, empty, or written by this command before.
 
@@ -48,11 +50,22 @@ built with Go, which takes minutes the first time.`,
 	}
 	cmd.Flags().StringVar(&p.simulator, "simulator", "", "take the simulator from this `path`: another site of this version, or the WebAssembly of cmd/web")
 	cmd.Flags().BoolVar(&p.smallest, "smallest", false, "compress a newly built simulator as the packages do, which takes minutes")
+	cmd.Flags().BoolVar(&p.worker, "worker", false, "internal: play lessons")
+	if err := cmd.Flags().MarkHidden("worker"); err != nil {
+		panic(err) // the flag exists: it was just defined
+	}
 	return cmd
 }
 
 // write writes nothing until the whole site is complete.
 func (p *publishing) write(cmd *cobra.Command, dir string) error {
+	if p.worker {
+		course, err := hostedCourse()
+		if err != nil {
+			return err
+		}
+		return playForSite(cmd, course)
+	}
 	if err := engine.StartAgain(os.Environ()); err != nil {
 		cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
 	}
@@ -83,7 +96,14 @@ func (p *publishing) site(ctx context.Context) (*web.Site, error) {
 	if err != nil {
 		return nil, err
 	}
-	return web.New(simulator)
+	site, err := web.New(simulator)
+	if err != nil {
+		return nil, err
+	}
+	if err := addCourse(ctx, site); err != nil {
+		return nil, err
+	}
+	return site, addManual(site)
 }
 
 func (p *publishing) search() wasm.Search {

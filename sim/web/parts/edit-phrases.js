@@ -46,6 +46,7 @@ app.phrases({
   "Files of theirs: {files}. Commands: {commands}. Read them first. A run stays inside this page, and cannot reach a real cluster.":
     "对方的文件：{files} 个；命令：{commands} 条。请先阅读。运行只在本页内进行，不会接触真实集群。",
   "This link was made with sim {theirs}, and this is sim {ours}. The run may differ.": "这个链接由 sim {theirs} 生成，而这里是 sim {ours}。运行结果可能不同。",
+  "This browser does not have the run of that task. Check your file in the course again.": "这个浏览器里没有那道题的运行记录。请回到课程，再检查一次你的文件。",
   "This link is damaged or was cut short. Ask the sender for the whole link, or for the file.": "这个链接已损坏或被截断。请向发送者索取完整的链接或文件。",
   "This link holds more than 2 MB, so it was not opened.": "这个链接的内容超过 2 MB，因此没有打开。",
   "This link names a scenario that this version of sim does not have. Look under Scenarios.": "这个版本的 sim 没有链接所指的场景。请到“场景”中查找。",

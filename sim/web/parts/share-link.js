@@ -2,6 +2,7 @@
 //
 //   #scenario=NAME&variant=…&seed=…&kubernetes=…&at=78.3&version=…   a scenario of the library. Only the name is required
 //   #s=…   anything else: {"sim": VERSION, "spec": SPEC, "at": MICROSECONDS}, with deflate-raw and base64url
+//   #task=LESSON   the run that the course has checked last for a lesson. It is in this browser's storage, as the same JSON
 //
 // Reading gives {spec, at, version}, or throws an Error whose message is a phrase for the user.
 "use strict";
@@ -80,6 +81,13 @@
     return { spec: trimmed({ main: app.files.main({ main: scenario }), variant, seed, kubernetes }), at: at ? instant(at) : undefined, version };
   }
 
+  function ofTask(lesson) {
+    let text = null;
+    try { text = localStorage.getItem("sim-learn run:" + lesson); } catch { /* local files may have no storage */ }
+    need(text, "This browser does not have the run of that task. Check your file in the course again.");
+    return parse(text);
+  }
+
   app.link = {
     most, write, parse,
 
@@ -96,11 +104,12 @@
       return app.link.plain(JSON.parse(text).spec, { at: at === undefined ? "" : String(at / second), version: simulator.version }) ?? "#s=" + await pack(text);
     },
 
-    isLink: (fragment) => /^#(.*&)?(s|scenario)=/.test(fragment),
+    isLink: (fragment) => /^#(.*&)?(s|scenario|task)=/.test(fragment),
 
     // read also says whether the link is foreign: whether it can hold anything of the sender's.
     async read(fragment) {
       const asked = new URLSearchParams(fragment.slice(1));
+      if (asked.has("task")) return ofTask(asked.get("task"));
       return asked.has("s") ? { ...parse(await unpack(asked.get("s"))), foreign: true } : readable(asked);
     },
   };

@@ -38,6 +38,9 @@ var calls = map[string]handler{
 	"checkSave":    taking(checkSave),
 	"checkWatch":   taking(checkWatch),
 	"checkDropped": taking(droppedScenario),
+
+	"attempt": taking(attempt),
+	"solve":   taking(solve),
 }
 
 // mostArguments limits the size of a call's arguments, in bytes.

@@ -126,6 +126,16 @@
 // after 0 check changed manifests for the fix, and their tasks take the order that check returned. SHEET is a battery.Sheet. It has no verdict and
 // no advice while tasks of step 0 are open, unless stop is true.
 //
+// # The course
+//
+//	attempt  {"lesson": "canary", "text"} → {"problems": [PROBLEM], "warnings": [PROBLEM]}
+//	solve    {"lesson", "text"} → {"solved", "runFailed", "headline": TEXT, "points": [{"name": TEXT, "holds", "why", "try": ["line"]}],
+//	                     "drills": ["line"], "usual": {"says": TEXT, "reply": TEXT}, "warnings": [PROBLEM], "replay": SPEC}
+//
+// text is the learner's file, which problems call solution.yaml. A TEXT is {"en", "zh"}. solve judges as sim learn --check does, and answers a text
+// with mistakes with an error. runFailed says that its last run failed. usual is null unless the mistake is a usual one. replay is the run or the
+// drill that failed, or else the first run; it is null if there is nothing to watch. Before each piece of work, solve reports a workshop.Stage.
+//
 // # Progress
 //
 // A call that plays a run reports {"at": 30000000, "length": 120000000} about twenty times. cures also reports {"done": 1, "of": 4}.

@@ -15,14 +15,14 @@ type hostedTask struct {
 
 const sharedStyle = "course.css"
 
-// hostedScripts has the parts that the script of each kind of page has in addition.
-var hostedScripts = map[string][]string{"index": {"hosted.js"}, "lesson": {"hosted.js", "verdict.js", "solve.js"}}
+// hostedScripts has the parts that the script of a kind of page has in addition.
+var hostedScripts = map[string][]string{"lesson": {"verdict.js", "solve.js"}}
 
 func hostedOf(kind string) *hosted {
 	if kind == "index" {
 		return &hosted{sharedStyle, []string{"index.js"}}
 	}
-	return &hosted{sharedStyle, []string{"../simulator.js", "../editor.js", "../share.js", "lesson.js"}}
+	return &hosted{sharedStyle, []string{"../simulator.js", "../editor.js", "lesson.js"}}
 }
 
 // Shared returns the files that the pages of a hosted site have in common.

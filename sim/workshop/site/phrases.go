@@ -71,7 +71,7 @@ var phrases = map[string]lang.Text{
 	"solve-stop":     {"en": "Stop", "zh": "停止"},
 	"solve-reset":    {"en": "Start over", "zh": "重新开始"},
 	"solve-open":     {"en": "Open a file", "zh": "打开文件"},
-	"solve-private":  {"en": "Nothing is uploaded. Your draft stays in this browser until you start over, or choose “Forget everything” in the simulator.", "zh": "不会上传任何内容。草稿保存在这个浏览器里，点“重新开始”或在模拟器中清除全部数据即可删除。"},
+	"solve-private":  {"en": "Nothing is uploaded. Your draft stays in this browser until you start over, or choose “Forget everything” in the simulator.", "zh": "不会上传任何内容。草稿保存在这个浏览器里，点“重新开始”或在模拟器中点“清除全部数据”即可删除。"},
 	"solve-undo":     {"en": "The file is as you got it. Ctrl+Z in the editor brings your text back.", "zh": "文件已恢复原样。在编辑器里按 Ctrl+Z 可以找回你的内容。"},
 	"solve-unread":   {"en": "This file cannot be opened here. Choose a YAML file of up to 1 MB.", "zh": "无法打开这个文件。请选择不超过 1 MB 的 YAML 文件。"},
 	"solve-waiting":  {"en": "Waiting for the simulator…", "zh": "正在等待模拟器…"},

@@ -1,7 +1,7 @@
 // The task in an editor, checked by the simulator. Where the editor or the simulator cannot be had, the page stays as it is without them.
 (() => {
   if (!window.simulator || !window.editor || !window.WebAssembly) return;
-  const { lesson, starter, change } = data.task, draftKey = "sim-learn draft:" + lesson, largestFile = 1 << 20;
+  const { lesson, starter, change } = data.task, draftKey = "sim-learn draft:" + lesson, runKey = "sim-learn run:" + lesson, largestFile = 1 << 20;
   const worker = simulator.worker(), solver = byId("solver"), solve = byId("solve"), chosen = byId("chosen-file");
   const prepared = document.querySelector(".tries").parentNode, own = document.querySelector(".own");
   const draft = kept.get(draftKey);
@@ -32,10 +32,14 @@
     return ranges;
   }
 
+  function forget(key) {
+    try { localStorage.removeItem(key); } catch { /* local files may have no storage */ }
+  }
+
   function changed(typed) {
     text = typed;
     if (text !== starter) kept.set(draftKey, text);
-    else try { localStorage.removeItem(draftKey); } catch { /* local files may have no storage */ }
+    else forget(draftKey);
     queueMicrotask(() => field.mark(counted())); // the editor takes no change while it reports one
     judged.show({ outdated: true, note: null, error: null });
     offerDraft();
@@ -73,14 +77,23 @@
         state.solved = true;
         keep();
       }
-      judged.anew({ stages, answer, link: await linkTo(answer.replay), outdated: text !== checked });
+      judged.anew({ stages, answer, link: answer.replay && await linkTo(answer.replay), outdated: text !== checked });
     } catch (error) {
       judged.anew({ stages, error });
     }
     solve.classList.remove("moving");
   }
 
-  const linkTo = (spec) => share.link(spec);
+  // linkTo returns the address at which the simulator's page plays a run; its share-link.js reads it. The run goes through the storage, because
+  // browsers keep and sync addresses. Files on a disk may have a storage each, so there the address has the run in itself.
+  async function linkTo(spec) {
+    const run = { sim: simulator.version, spec };
+    if (location.protocol !== "file:") kept.set(runKey, run);
+    if (JSON.stringify(kept.get(runKey)) === JSON.stringify(run)) return "../index.html#task=" + lesson;
+    const packed = await new Response(new Blob([JSON.stringify(run)]).stream().pipeThrough(new CompressionStream("deflate-raw"))).arrayBuffer();
+    const code = btoa(Array.from(new Uint8Array(packed), (byte) => String.fromCharCode(byte)).join(""));
+    return "../index.html#s=" + code.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  }
 
   async function openFile(file) {
     const content = file.size <= largestFile ? await file.text().catch(() => null) : null;
@@ -90,7 +103,7 @@
 
   async function begin() {
     field = await editor.create(byId("solution"), {
-      text, path: lesson + ".yaml", marked: counted(), check: mistakes, onChange: changed, onRun: check,
+      text, path: "solution.yaml", marked: counted(), check: mistakes, onChange: changed, onRun: check,
       schema: () => simulator.ready ? worker.call("schema") : null,
     });
     requestAnimationFrame(() => field.reveal(counted()[0]?.line ?? 1));
@@ -98,6 +111,7 @@
     byId("start-over").onclick = () => {
       worker.stop();
       field.set(starter);
+      forget(runKey);
       setTimeout(() => judged.anew({ note: "solve-undo" })); // after the check that was stopped has said so
     };
     byId("open-file").onclick = () => chosen.click();

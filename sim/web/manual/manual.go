@@ -1,0 +1,81 @@
+// Package manual writes the pages of docs as HTML, for a folder in the simulator's site. Their scenarios link to that simulator.
+//
+// The pages have no script and no inline style. They get their Content-Security-Policy from the site.
+package manual
+
+import (
+	_ "embed"
+	"fmt"
+	"io/fs"
+	"path"
+	"strings"
+
+	"statefulsim/docs"
+)
+
+var (
+	//go:embed index.md
+	index string
+	//go:embed manual.css
+	style string
+)
+
+// forDevelopers is the page that only makes sense together with the source.
+const forDevelopers = "development.md"
+
+// Files returns the index, and all that can be reached from it, by name.
+func Files() (map[string][]byte, error) { return filesOf(docs.Files, index) }
+
+// book is a manual that is being written.
+type book struct {
+	sources fs.FS
+	files   map[string][]byte
+	library *library
+	waiting []string // the sources that pages link to, and that are not written yet
+}
+
+func filesOf(sources fs.FS, index string) (map[string][]byte, error) {
+	b := &book{sources: sources, files: map[string][]byte{"manual.css": []byte(style)}, library: newLibrary()}
+	var err error
+	b.files["index.html"], err = b.page(index)
+	for ; err == nil && len(b.waiting) > 0; b.waiting = b.waiting[1:] {
+		source := b.waiting[0]
+		if b.files[nameOf(source)], err = b.convert(source); err != nil {
+			return nil, fmt.Errorf("docs/%s: %w", source, err)
+		}
+	}
+	return b.files, err
+}
+
+// include returns the name that a source has in the manual, and sees to it that it is written. It returns "" for one that the manual does not have.
+func (b *book) include(source string) string {
+	if info, err := fs.Stat(b.sources, source); err != nil || info.IsDir() || source == forDevelopers {
+		return ""
+	}
+	name := nameOf(source)
+	if _, known := b.files[name]; !known {
+		b.files[name], b.waiting = nil, append(b.waiting, source)
+	}
+	return name
+}
+
+func nameOf(source string) string {
+	flat := strings.ReplaceAll(source, "/", "-")
+	if path.Ext(source) == ".svg" {
+		return flat
+	}
+	return strings.TrimSuffix(flat, ".md") + ".html"
+}
+
+// convert returns a source as the manual has it. An example becomes a page too, because browsers would download it instead of showing it.
+func (b *book) convert(source string) ([]byte, error) {
+	content, err := fs.ReadFile(b.sources, source)
+	switch {
+	case err != nil || path.Ext(source) == ".svg":
+		return content, err
+	case path.Ext(source) == ".md":
+		return b.page(string(content))
+	}
+	const fence = "~~~~~~~~"
+	return b.page(fmt.Sprintf("# docs/%s\n\n%s\n%s%s\n", source, fence, content, fence))
+}
