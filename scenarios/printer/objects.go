@@ -21,19 +21,36 @@ func (p *page) manifests(s *lang.Scenario) {
 	p.files(s)
 }
 
-// effective returns the manifests that have an effect: the simulated objects, those for Prometheus, the custom resources and their definitions.
-// The clients of a served cluster can read and change any object, so there all have an effect.
+// effective returns the manifests to write. Objects of every kind can have an effect: commands get them, Velero saves them, operators and network
+// plugins read them.
 func effective(s *lang.Scenario) []lang.Manifest {
-	if s.Served {
-		return underived(slices.Concat(lang.Applied(s.Objects), s.Others))
+	objects := lang.Applied(s.Objects)
+	if s.Served || derivable(objects) {
+		objects = underived(objects)
 	}
-	return slices.Concat(lang.Applied(s.Objects), slices.DeleteFunc(slices.Clone(s.Others), func(m lang.Manifest) bool {
-		kind := kinds.Of(m.Object)
-		if o, is := m.Object.(*kinds.Other); is && lang.ForPrometheus(o.APIVersion, o.Kind) {
+	return slices.Concat(objects, s.Others)
+}
+
+// derivable reports whether the reader would make the same objects for operators' resources, in the same order: nobody has changed one, and they
+// come last. Otherwise they are written, and stand in place of the operator's.
+func derivable(all []lang.Manifest) bool {
+	first := slices.IndexFunc(all, func(m lang.Manifest) bool { return m.MadeFor != nil })
+	for _, m := range all[max(first, 0):] {
+		if first >= 0 && (m.MadeFor == nil || !madeAs(m)) {
 			return false
 		}
-		return kind.Custom() && !s.Defines(kind) || !kind.Custom() && kind != kinds.Definitions
-	}))
+	}
+	return true
+}
+
+// madeAs reports whether an object is the very one that was derived. Whoever changes a scenario replaces objects by copies.
+func madeAs(m lang.Manifest) bool {
+	for _, made := range m.MadeFor.Objects {
+		if made == m.Object {
+			return true
+		}
+	}
+	return false
 }
 
 // underived leaves out the objects that stand for an operator's resource. The reader makes them again, and only then do they follow its changes.
@@ -46,10 +63,7 @@ func (p *page) files(s *lang.Scenario) {
 	for _, step := range s.Steps {
 		if k, is := step.Do.(lang.Kubectl); is {
 			for name, objects := range k.Files {
-				if s.Served {
-					objects = underived(objects)
-				}
-				files[name] = objects
+				files[name] = underived(objects)
 			}
 		}
 	}

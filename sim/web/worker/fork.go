@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/scenarios"
 	"statefulsim/scenarios/fork"
 	"statefulsim/sim/command"
 	"statefulsim/sim/explain"
@@ -139,7 +140,7 @@ func (p *plan) parse(r *played, at time.Duration, line, cluster string) (command
 		if err != nil {
 			return nil, err
 		}
-		c, err := command.Parse(part, s.At(at), p.session.Scenario().In(s.Here()))
+		c, err := command.Parse(part, s.At(at), p.endless().In(s.Here()))
 		if err != nil {
 			return nil, err
 		}
@@ -147,6 +148,13 @@ func (p *plan) parse(r *played, at time.Duration, line, cluster string) (command
 		commands = append(commands, c)
 	}
 	return commands, nil
+}
+
+// endless returns the scenario by which lines are judged. It takes a command at its end too, which makes the run longer.
+func (p *plan) endless() *scenarios.Scenario {
+	s := p.session.Scenario()
+	s.For += aftermath
+	return s
 }
 
 // complete returns the ways to continue a line.

@@ -1,6 +1,7 @@
 package worker
 
 import (
+	"cmp"
 	"regexp"
 	"strconv"
 	"strings"
@@ -110,17 +111,15 @@ func (l line) byteOf(column int) int {
 	return len(l.text)
 }
 
-// token matches the key or the value at the beginning of a text.
-var token = regexp.MustCompile(`^(?:"(?:[^"\\]|\\.)*"|'[^']*'|(.+?)(?::\s|:$|\s#|[,}\]]|\s*$))`)
+// token matches the key or the value at the beginning of a text. A mapping or a list in brackets takes the rest of the line.
+var token = regexp.MustCompile(`^(?:"(?:[^"\\]|\\.)*"|'[^']*'|([{\[].*?)(?:\s#|\s*$)|(.+?)(?::\s|:$|\s#|[,}\]]|\s*$))`)
 
 // place sets the range of a problem: the misspelt word if there is one, and otherwise the key or the value in the column.
 func (p *problem) place(l line, column int) {
 	from := l.byteOf(column)
 	until := from
-	if found := token.FindStringSubmatchIndex(l.text[from:]); found != nil && found[3] > 0 {
-		until += found[3]
-	} else if found != nil {
-		until += found[1]
+	if found := token.FindStringSubmatch(l.text[from:]); found != nil {
+		until += len(cmp.Or(found[1], found[2], found[0]))
 	}
 	p.Start, p.End = l.point(from), l.point(until)
 	meant := meantBy(p.Cure)

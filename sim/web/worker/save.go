@@ -9,6 +9,7 @@ import (
 	"maps"
 	"slices"
 
+	"statefulsim/scenarios"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/report"
@@ -36,7 +37,29 @@ func save(args ofSpec, tell func(any)) (*saved, error) {
 		return nil, err
 	}
 	file, err := p.session.FileBy("sim in the browser", r.rec)
-	return &saved{download{p.session.FileName(), string(file.Text)}, p.repeatSaved(), seed(p.seed), r.rec.Hash}, err
+	if err != nil {
+		return nil, err
+	}
+	s := &saved{download{p.session.FileName(), string(file.Text)}, p.repeatSaved(), seed(p.seed), r.rec.Hash}
+	if slices.ContainsFunc(p.ClusterNames(), func(name string) bool { return assumesLast(p.In(name).Objects) }) {
+		return s, s.check(tell)
+	}
+	return s, nil
+}
+
+// assumesLast reports whether a run has assumed an object after those that an operator or a hub makes. No file gives that order.
+func assumesLast(objects []scenarios.Manifest) bool {
+	made := func(m scenarios.Manifest) bool { return m.MadeFor != nil || m.Propagated }
+	return slices.ContainsFunc(objects, made) && !made(objects[len(objects)-1])
+}
+
+// check plays the file, and returns an error if that is another run.
+func (s *saved) check(tell func(any)) error {
+	again, err := summary(ofSpec{spec{Main: "saved.yaml", Files: map[string]string{"saved.yaml": s.Text}, Seed: &s.Seed}}, tell)
+	if err == nil && again.Hash != s.Hash {
+		return errors.New("a single file would not repeat this run, because it assumes objects that no manifest has: add those that the warnings name to the manifests")
+	}
+	return err
 }
 
 // mostTraceBytes limits a trace, which is in memory several times on its way to the page.
