@@ -35,9 +35,6 @@ func TestSavedLibraryRepeats(t *testing.T) {
 	if heavy.All() {
 		every = 15
 	}
-	if os.Getenv("EVERY") != "" {
-		every = 1
-	}
 	for i, listed := range scenarios.All() {
 		if i%every != 0 {
 			continue
