@@ -1,5 +1,5 @@
-// Command packager builds the downloads for people without Go: archives, Debian and Red Hat packages, and a container image. It writes them to dist/,
-// with their checksums. The same commit and the same version of Go give identical files.
+// Command packager builds the downloads for people without Go: archives, Debian and Red Hat packages, a container image, and the site for the browser.
+// It writes them to dist/, with their checksums. The same commit and the same version of Go give identical files.
 //
 // Arguments such as linux/arm64 select the systems to build for. The default is all. --url says where the packages will be published: the manifest for
 // krew and the formula for Homebrew download them from there.
@@ -85,10 +85,24 @@ func run(ctx context.Context, repository string, chosen []string, published stri
 	if err != nil {
 		return err
 	}
+	log.Print("building the site for the browser; compressing its simulator takes minutes")
+	site, err := r.writeSite(own)
+	if err != nil {
+		return err
+	}
+	simulator, err := r.packSite(site)
+	if err != nil {
+		return err
+	}
+	return r.packAll(chosen, append(common, simulator...), published)
+}
+
+// packAll builds and packs the program for each system.
+func (r *release) packAll(chosen []string, common []file, published string) error {
 	var programs []program
 	for _, system := range chosen {
-		if ctx.Err() != nil {
-			return ctx.Err()
+		if r.ctx.Err() != nil {
+			return r.ctx.Err()
 		}
 		log.Printf("building sim for %s", system)
 		p, err := r.build(system)
@@ -195,11 +209,16 @@ func (r *release) build(system string) (program, error) {
 	p := program{os: goos, arch: arch, file: filepath.Join(r.work, goos+"-"+arch)}
 	cmd := r.command("go", "build", "-trimpath", "-buildvcs=true", "-ldflags=-s -w", "-o", p.file, "./cmd/sim")
 	cmd.Dir = r.source
-	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS="+goos, "GOARCH="+arch, "GOFLAGS=", "GOEXPERIMENT=", "GOAMD64=v1", "GOARM64=v8.0", "GOWORK=off", "GOTMPDIR="+r.work)
+	cmd.Env = append(r.environment(), "GOOS="+goos, "GOARCH="+arch)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return p, fmt.Errorf("build for %s: %w\n%s", system, err, out)
 	}
 	return p, nil
+}
+
+// environment returns the environment for builds, without the user's settings for Go.
+func (r *release) environment() []string {
+	return append(os.Environ(), "CGO_ENABLED=0", "GOFLAGS=", "GOEXPERIMENT=", "GOAMD64=v1", "GOARM64=v8.0", "GOWORK=off", "GOTMPDIR="+r.work)
 }
 
 // command returns a command that is interrupted when the build is stopped, along with the compilers that it started. The signal is the same as for

@@ -62,6 +62,7 @@ var formula = template.Must(template.New("sim.rb").Parse(`class Sim < Formula
     bin.install Dir["bin/*"]
     man1.install Dir["share/man/man1/*"]
     doc.install Dir["share/doc/sim/*"]
+    pkgshare.install Dir["share/sim/*"]
     bash_completion.install "` + completions["bash"] + `"
     fish_completion.install "` + completions["fish"] + `"
     zsh_completion.install "` + completions["zsh"] + `"

@@ -16,8 +16,8 @@ import (
 
 const module = "statefulsim"
 
-// CloneAround returns the root of the clone that a directory is in, or "".
-func CloneAround(dir string) string {
+// cloneAround returns the root of the clone that a directory is in, or "".
+func cloneAround(dir string) string {
 	dir, err := filepath.Abs(dir)
 	for ; err == nil; dir = filepath.Dir(dir) {
 		text, _ := os.ReadFile(filepath.Join(dir, "go.mod")) // most directories have none
@@ -54,15 +54,15 @@ func toolchainIn(ctx context.Context, dir string) (t toolchain, err error) {
 	return t, err
 }
 
-// foresee returns the Go and the commit that Build would use, so that nobody waits minutes for the wrong simulator.
+// foresee returns the Go and the commit that build would use, so that nobody waits minutes for the wrong simulator.
 func foresee(ctx context.Context, clone string) (Stamp, error) {
 	t, err := toolchainIn(ctx, clone)
 	commit, _ := exec.CommandContext(ctx, "git", "--git-dir", filepath.Join(clone, ".git"), "rev-parse", "--verify", "--quiet", "HEAD").Output() // it may be no repository
 	return Stamp{Go: release(t.GOVERSION), Commit: strings.TrimSpace(string(commit))}, err
 }
 
-// Build compiles cmd/web in a clone, and returns the WebAssembly. It leaves nothing behind but Go's cache.
-func Build(ctx context.Context, clone string, progress Progress) ([]byte, error) {
+// build compiles cmd/web in a clone, and returns the WebAssembly. It leaves nothing behind but Go's cache.
+func build(ctx context.Context, clone string, progress Progress) ([]byte, error) {
 	work, err := os.MkdirTemp("", "sim-web-")
 	if err != nil {
 		return nil, err

@@ -43,7 +43,7 @@ func (s Search) Find(ctx context.Context) (*Simulator, error) {
 		}
 		return found, nil
 	}
-	if clone := CloneAround(s.Within); clone != "" {
+	if clone := cloneAround(s.Within); clone != "" {
 		return s.build(ctx, clone)
 	}
 	return nil, ErrNone
@@ -53,7 +53,7 @@ func (s Search) Find(ctx context.Context) (*Simulator, error) {
 func installedWith(program string) string {
 	program, err := filepath.EvalSymlinks(program)
 	dir := filepath.Join(filepath.Dir(program), "..", "share", "sim", Dir)
-	if err != nil || !isIn(dir) {
+	if err != nil || filepath.Base(filepath.Dir(program)) != "bin" || !isIn(dir) {
 		return ""
 	}
 	return dir
@@ -119,7 +119,7 @@ func (s Search) build(ctx context.Context, clone string) (*Simulator, error) {
 		return nil, fmt.Errorf(`this clone would build the simulator from %s, but this program is from %s; run "go run ./cmd/sim web DIR" in the clone instead`, coming, s.For)
 	}
 	s.Note("building the simulator in " + words.Printable(clone) + "; the first time this takes minutes")
-	program, err := Build(ctx, clone, s.Progress)
+	program, err := build(ctx, clone, s.Progress)
 	if err != nil {
 		return nil, err
 	}

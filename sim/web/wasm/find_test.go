@@ -1,0 +1,120 @@
+//go:build unix
+
+package wasm
+
+import (
+	"bytes"
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/andybalholm/brotli"
+	"github.com/stretchr/testify/require"
+)
+
+// program has what infoOf reads, laid out as Go's linker does it. The tests of package web read a real one.
+const program = magic + "…path\tstatefulsim/cmd/web\nmod\tstatefulsim\tv1.2.0\t\ndep\texample.com/Lib\tv1.0.0\th1:x\nbuild\tvcs.revision=abc\n\xf92C1\x86\x18 r…" +
+	"producers\x02\x08language\x01\x02Go\x08go1.26.1\x0cprocessed-by"
+
+var ours = Stamp{Version: "v1.2.0", Commit: "abc", Go: "go1.26.1"}
+
+// withGo returns a search within a clone, and the notes that it makes. The go command is a script, which runs build for "go build".
+func withGo(t *testing.T, build string) (Search, *[]string) {
+	dir := t.TempDir()
+	for name, text := range map[string]string{
+		"clone/go.mod": "module statefulsim\n", "clone/docs/a.md": "", "tmp/.keep": "", "sim.wasm": program,
+		"go/lib/wasm/wasm_exec.js": "the runtime", "go/LICENSE": "Go's terms", "mod/example.com/!lib@v1.0.0/LICENSE.md": "Lib's terms",
+		"path/go": "#!/bin/sh\ncd " + dir + "\n" + `[ $1 = env ] && exec echo "{\"GOROOT\": \"$PWD/go\", \"GOVERSION\": \"go1.26.1\", \"GOMODCACHE\": \"$PWD/mod\"}"` + "\n" + build,
+	} {
+		put(t, filepath.Join(dir, name), []byte(text))
+	}
+	t.Setenv("PATH", filepath.Join(dir, "path")+":/usr/bin:/bin")
+	t.Setenv("TMPDIR", filepath.Join(dir, "tmp"))
+	t.Chdir(dir)
+	var notes []string
+	return Search{Within: "clone/docs", For: ours, Level: Quick, Progress: func(string) {}, Note: func(note string) { notes = append(notes, note) }}, &notes
+}
+
+func put(t *testing.T, file string, data []byte) {
+	require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o755))
+	require.NoError(t, os.WriteFile(file, data, 0o755))
+}
+
+func TestBuiltInACloneAndThenInstalled(t *testing.T) {
+	search, notes := withGo(t, `cp sim.wasm "$GOTMPDIR"`)
+	built, err := search.Find(t.Context())
+	require.NoError(t, err)
+	require.Len(t, *notes, 1)
+	require.Equal(t, ours, built.Stamp)
+	require.Equal(t, "the runtime", string(built.Runtime))
+	require.Contains(t, string(built.Licenses), "wasm_exec.js\n\nGo's terms")
+	require.Contains(t, string(built.Licenses), "example.com/Lib v1.0.0\n\nLib's terms")
+	unpacked, err := io.ReadAll(brotli.NewReader(bytes.NewReader(built.Packed)))
+	require.NoError(t, err)
+	require.Equal(t, program, string(unpacked))
+
+	for name, data := range built.Files() {
+		put(t, filepath.Join("usr/share/sim/simulator", name), data)
+	}
+	put(t, "usr/bin/sim", nil)
+	require.NoError(t, os.Symlink("usr/bin/sim", "link"))
+	search.Program, search.Within = "link", "."
+	installed, err := search.Find(t.Context())
+	require.NoError(t, err)
+	require.Equal(t, built, installed)
+
+	put(t, "usr/other/sim", nil)
+	search.Program = "usr/other/sim"
+	_, err = search.Find(t.Context())
+	require.ErrorIs(t, err, ErrNone, "only a program in bin belongs to a package")
+}
+
+func TestAnotherVersionIsNoticed(t *testing.T) {
+	search, notes := withGo(t, "exit 1")
+	search.Given, search.For.Commit = "sim.wasm", "def"
+	_, err := search.Find(t.Context())
+	require.ErrorContains(t, err, "it was built from commit abc and go1.26.1, but this program from commit def and go1.26.1")
+
+	search.For.Commit = ""
+	_, err = search.Find(t.Context())
+	require.NoError(t, err)
+	require.Equal(t, []string{"warning: the simulator may be of another version: it was built from commit abc and go1.26.1, and this program from an unknown commit and go1.26.1"}, *notes)
+
+	search.For.Go = "go1.26.2"
+	put(t, "sim.wasm", []byte(strings.Replace(program, "go1.26.1", "go1.26.2", 1)))
+	_, err = search.Find(t.Context())
+	require.ErrorContains(t, err, "it needs wasm_exec.js of go1.26.2, which compiled it, but the Go here is go1.26.1")
+
+	search.Given = ""
+	_, err = search.Find(t.Context())
+	require.ErrorContains(t, err, "this clone would build the simulator from an unknown commit and go1.26.1")
+}
+
+func TestABuildThatFails(t *testing.T) {
+	search, _ := withGo(t, "echo fmt >&2; echo 'a.go:1: undefined: b' >&2; exit 1")
+	_, err := search.Find(t.Context())
+	require.ErrorContains(t, err, "exit status 1\n  a.go:1: undefined: b")
+
+	t.Setenv("PATH", "")
+	_, err = search.Find(t.Context())
+	require.ErrorIs(t, err, ErrNone)
+	require.ErrorContains(t, err, "the go command is not installed")
+}
+
+func TestAnInterruptedBuildLeavesNothing(t *testing.T) {
+	search, _ := withGo(t, `cp sim.wasm "$GOTMPDIR"; echo fmt >&2; exec sleep 600`)
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	search.Progress = func(line string) {
+		if line == "building the simulator: package 1" {
+			interrupt()
+		}
+	}
+	_, err := search.Find(ctx)
+	require.Error(t, err)
+	left, _ := filepath.Glob("tmp/sim-*")
+	require.Empty(t, left)
+}
