@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
+	"sync"
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/library"
@@ -14,7 +15,7 @@ import (
 const firstSpec = `{"main":"primary-crash.yaml","seed":"1"}`
 
 // firstScript returns first.js. It makes the call that the page would make, so the page shows the same before and after the simulator arrives.
-func firstScript() ([]byte, error) {
+var firstScript = sync.OnceValues(func() ([]byte, error) {
 	var answer struct {
 		Value json.RawMessage
 		Error *struct{ What, Details string }
@@ -30,10 +31,10 @@ func firstScript() ([]byte, error) {
 		return nil, err
 	}
 	return fmt.Appendf(nil, "var firstRun = {\"spec\":%s,\"run\":%s};\n", run.Spec, answer.Value), nil
-}
+})
 
 // libraryScript returns library.js.
-func libraryScript() ([]byte, error) {
+var libraryScript = sync.OnceValues(func() ([]byte, error) {
 	var topics, picks []string
 	var listed []map[string]string
 	for _, topic := range scenarios.ByTopic() {
@@ -54,4 +55,4 @@ func libraryScript() ([]byte, error) {
 		files[name] = string(content)
 	}
 	return []byte("var library = " + literal(map[string]any{"topics": topics, "picks": picks, "scenarios": listed, "files": files}) + ";\n"), nil
-}
+})

@@ -85,7 +85,11 @@ func (b *Tab) listen(event any) {
 	case *runtime.EventConsoleAPICalled:
 		b.said = append(b.said, string(e.Type))
 	case *runtime.EventExceptionThrown:
-		b.said = append(b.said, e.ExceptionDetails.Text+" "+string(e.ExceptionDetails.Exception.Description))
+		text := e.ExceptionDetails.Text
+		if thrown := e.ExceptionDetails.Exception; thrown != nil { // a script from a disk does not reveal it
+			text += " " + string(thrown.Description)
+		}
+		b.said = append(b.said, text)
 	case *log.EventEntryAdded:
 		if e.Entry.Level == "warning" || e.Entry.Level == "error" {
 			b.logged = append(b.logged, e.Entry.Text+" "+e.Entry.URL)
