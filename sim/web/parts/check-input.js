@@ -5,6 +5,7 @@
   const list = make("ul", { id: "check-files" });
   let files = [], example = false, turn = 0;
 
+  const exampleOf = (name) => app.files.library().then(() => [checking.ofText(name, library.files["manifests/" + name])]);
   const rootOf = (file) => file.found ? file.name.split("/")[0] + "/" : file.name;
 
   // take adds files, in place of an example and of those with the same names. A scenario among them opens in the editor instead.
@@ -73,7 +74,7 @@
     tag("p", "tools", chooser, chosenFiles, picker("check-choose-folder", "Choose a folder", { webkitdirectory: true }), paster),
     pasting,
     tag("p", "tools check-examples", app.said("Or try an example:"),
-      examples.map(([title, name]) => button("quiet", () => take([checking.ofText(name, library.files["manifests/" + name])], true), title))),
+      examples.map(([title, name]) => button("quiet", () => take(exampleOf(name), true), title))),
     list,
     tag("p", "note", app.said("Manifests hold secrets, so yours never leave this page. The check runs in your browser, and nothing is uploaded or stored.")));
 
