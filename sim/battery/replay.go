@@ -16,7 +16,9 @@ import (
 const afterwards = 30 * time.Second
 
 // Scenario returns the run of a drill that hits a target, as a file that has all its objects, and the instant at which the drill begins. With
-// the battery's seed, the file plays what the card has measured. The error is that of ctx or of sim.Run, or says that there is no such run.
+// the battery's seed, the file plays what the card has measured, with one exception: no file can say that the manifests are only a part of a
+// cluster (Scenario.Partial), so it takes NetworkPolicies and missing values at their word. The error is that of ctx or of sim.Run, or says
+// that there is no such run.
 func (b *Battery) Scenario(ctx context.Context, drill, target string) (text string, begins time.Duration, err error) {
 	r := &run{in: b, drill: &starting, patience: b.base.patience()}
 	if drill != starting.ID {
@@ -36,7 +38,11 @@ func (b *Battery) Scenario(ctx context.Context, drill, target string) (text stri
 	s := *rec.Scenario
 	s.Name, s.Title = "check-"+drill, strings.TrimSuffix(strings.ToUpper(r.drill.What[:1])+r.drill.What[1:]+": "+r.target, ": ")
 	s.Why, s.Breaks, s.Recovers = r.drill.Why, nil, 0
-	s.For = max(rec.Virtual, r.at+r.length).Truncate(time.Second) + afterwards
+	s.For = rec.Virtual
+	for i := range s.Steps { // a broken invariant ends a run before its last step
+		s.For = max(s.For, s.Steps[i].At)
+	}
+	s.For = s.For.Truncate(time.Second) + afterwards
 	var file strings.Builder
 	err = printer.WriteExactly(&file, &s, "The drill "+drill+" of sim check, with the manifests and all that the card assumes.")
 	return file.String(), r.at, err
