@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"cel.dev/cel-go/cel"
+	"github.com/google/cel-go/cel"
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios/condition"

@@ -3,8 +3,8 @@ package condition
 import (
 	"sync"
 
-	"cel.dev/cel-go/cel"
-	"cel.dev/cel-go/common/types"
+	"github.com/google/cel-go/cel"
+	"github.com/google/cel-go/common/types"
 )
 
 // environment returns the CEL environment of all expressions. It is created on first use.

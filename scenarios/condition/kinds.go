@@ -1,9 +1,9 @@
 package condition
 
 import (
-	"cel.dev/cel-go/cel"
-	"cel.dev/cel-go/common/types"
-	"cel.dev/cel-go/common/types/ref"
+	"github.com/google/cel-go/cel"
+	"github.com/google/cel-go/common/types"
+	"github.com/google/cel-go/common/types/ref"
 )
 
 // FactKind is a CEL type whose values are facts. Its fields are in documentation order.

@@ -1,8 +1,8 @@
 package condition
 
 import (
-	"cel.dev/cel-go/cel"
-	"cel.dev/cel-go/common/types"
+	"github.com/google/cel-go/cel"
+	"github.com/google/cel-go/common/types"
 )
 
 // Value is an expression whose value is shown, not judged.

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"strings"
 
-	"cel.dev/cel-go/common/types"
+	"github.com/google/cel-go/common/types"
 	"k8s.io/apimachinery/pkg/runtime"
 )
 

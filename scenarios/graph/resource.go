@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"cel.dev/cel-go/cel"
-	"cel.dev/cel-go/common/types"
+	"github.com/google/cel-go/cel"
+	"github.com/google/cel-go/common/types"
 
 	"statefulsim/scenarios/kinds"
 	"statefulsim/scenarios/words"

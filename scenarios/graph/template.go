@@ -1,7 +1,7 @@
 package graph
 
 import (
-	"cel.dev/cel-go/cel"
+	"github.com/google/cel-go/cel"
 
 	"statefulsim/scenarios/words"
 )

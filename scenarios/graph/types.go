@@ -3,7 +3,7 @@ package graph
 import (
 	"maps"
 
-	"cel.dev/cel-go/common/types"
+	"github.com/google/cel-go/common/types"
 
 	"statefulsim/scenarios/words"
 )
