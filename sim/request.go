@@ -1,11 +1,11 @@
+//go:build !slim
+
 package sim
 
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"net/http"
-	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -20,6 +20,9 @@ import (
 	"statefulsim/scenarios/parser"
 	"statefulsim/sim/trace"
 )
+
+// apiAnswer is what a request gets. It has this name so that the slim program need not import package api.
+type apiAnswer = api.Answer
 
 // request carries out the request of a step. A refusal is an answer like any other, and does not fail the run.
 func (c *watched) request(a scenarios.Request, step string) (answer api.Answer) {
@@ -54,14 +57,6 @@ func refusal(a scenarios.Request, status *metav1.Status) string {
 		text += ": " + string(message[:min(len(message), longest)])
 	}
 	return text
-}
-
-// levelOf returns the level of the events about a step.
-func levelOf(do scenarios.Action) Level {
-	if a, is := do.(scenarios.Request); is && a.Routine() {
-		return Detail
-	}
-	return Headline
 }
 
 // takeNote looks at the object that a request has written. It returns a warning if that will do less than it does in a real cluster, or "".
@@ -105,33 +100,4 @@ func (c *watched) learnRuns(set *appsv1.StatefulSet, was string) (warning string
 		}
 	}
 	return ""
-}
-
-// unannotated returns a scenario as its run knows it at the start: without what annotations say. The run adds that to the maps of the copy when
-// the request comes, as the session did that recorded it.
-func unannotated(s *scenarios.Scenario) *scenarios.Scenario {
-	if !s.Served && !slices.ContainsFunc(s.Steps, func(step scenarios.Step) bool { _, is := step.Do.(scenarios.Request); return is }) {
-		return s
-	}
-	return keepingRuns(s, func(p scenarios.Process) bool { return !p.Annotated })
-}
-
-// keepingRuns returns a copy of a scenario with its own maps of processes, which have those that keep accepts.
-func keepingRuns(s *scenarios.Scenario, keep func(scenarios.Process) bool) *scenarios.Scenario {
-	kept := func(all map[string]scenarios.Process) map[string]scenarios.Process {
-		own := map[string]scenarios.Process{}
-		maps.Copy(own, all)
-		maps.DeleteFunc(own, func(_ string, p scenarios.Process) bool { return !keep(p) })
-		return own
-	}
-	copied := *s
-	copied.Runs, copied.Clusters = kept(s.Runs), slices.Clone(s.Clusters)
-	for i := range copied.Clusters {
-		if site := &copied.Clusters[i]; site.Name == s.Here {
-			site.Runs = copied.Runs
-		} else {
-			site.Runs = kept(site.Runs)
-		}
-	}
-	return &copied
 }

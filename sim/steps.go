@@ -8,7 +8,6 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"statefulsim/controller/api"
 	"statefulsim/controller/kubectl"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
@@ -32,7 +31,7 @@ type stepState struct {
 	waits     int           // how many of the steps that it follows are not over
 	result    StepResult
 	followers []*stepState
-	reply     func(api.Answer) // gets the answer to its request; may be nil
+	reply     func(apiAnswer) // gets the answer to its request; may be nil
 }
 
 // schedule queues the scenario's steps: those at a fixed time, those that wait for a condition, and those that follow others.

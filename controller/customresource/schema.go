@@ -1,3 +1,5 @@
+//go:build !slim
+
 // Package customresource prunes, defaults and validates custom resources with the API server's own packages. It stands apart from package
 // store because those are large: only sim/cluster imports it.
 //

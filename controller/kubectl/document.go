@@ -10,6 +10,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/kubectl"
+	"statefulsim/scenarios/slim"
 )
 
 // format formats one document: an object, or a List.
@@ -77,6 +78,9 @@ func asYAML(document map[string]any) (string, error) {
 // asTemplate executes a template. All numbers in it are floating-point, as in kubectl.
 // Source: k8s.io/cli-runtime pkg/printers/template.go:PrintObj.
 func asTemplate(t *template.Template, source string, document map[string]any) (string, error) {
+	if slim.Build {
+		panic(slim.Leave())
+	}
 	text, err := json.Marshal(document)
 	if err != nil {
 		return "", err

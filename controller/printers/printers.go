@@ -67,3 +67,8 @@ func age(since metav1.Time, now time.Time) string {
 	}
 	return duration.HumanDuration(now.Sub(since.Time))
 }
+
+// typed returns columns for objects of one Go type.
+func typed[T store.Object](cells func(obj T, now time.Time) []string, wide int, titles ...string) Columns {
+	return Columns{titles, wide, func(obj store.Object, now time.Time) []string { return cells(obj.(T), now) }}
+}

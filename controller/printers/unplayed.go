@@ -1,3 +1,5 @@
+//go:build !slim
+
 package printers
 
 import (
@@ -56,11 +58,6 @@ func unplayedColumns(kind string) (Columns, bool) {
 		return aged(func(c *storagev1.VolumeAttributesClass) []string { return []string{c.DriverName} }, "DRIVERNAME"), true
 	}
 	return Columns{}, false
-}
-
-// typed returns columns for objects of one Go type.
-func typed[T store.Object](cells func(obj T, now time.Time) []string, wide int, titles ...string) Columns {
-	return Columns{titles, wide, func(obj store.Object, now time.Time) []string { return cells(obj.(T), now) }}
 }
 
 // aged returns columns between a name and an age.

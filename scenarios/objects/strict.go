@@ -30,7 +30,7 @@ type checker struct {
 
 // level is an object with fields, and its path.
 type level struct {
-	reflect.Type
+	Type reflect.Type // not embedded: its MethodByName would make the linker keep every method of the program
 	path string
 }
 

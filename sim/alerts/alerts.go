@@ -6,8 +6,12 @@ package alerts
 
 import (
 	"context"
+	"maps"
+	"slices"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/kinds"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 )
 
@@ -26,23 +30,38 @@ func Run(ctx context.Context, s *scenarios.Scenario, o sim.Options) (*sim.Record
 	return rec, nil
 }
 
-// Attach judges a recording by the rules of its scenario. It sets Recording.Alerts, and decides the expectations and notes about alerts. It costs
-// nothing if the scenario has no rules. o are the options of the run. If ctx ends, the recording counts as interrupted.
-func Attach(ctx context.Context, rec *sim.Recording, o sim.Options) error {
-	if !Wanted(rec.Scenario) {
-		return nil
+// Wanted reports whether a scenario has rules: in Alerts, or as PrometheusRules among its manifests or those of its steps.
+func Wanted(s *scenarios.Scenario) bool { return len(s.Alerts.Rules) > 0 || len(allObjects(s)) > 0 }
+
+// allObjects returns the PrometheusRules of all clusters, and those in the files of commands.
+func allObjects(s *scenarios.Scenario) (all []scenarios.Manifest) {
+	for _, name := range s.ClusterNames() {
+		all = append(all, ruleObjects(s.In(name).Objects, s.In(name).Others)...)
 	}
-	var err error
-	if !rec.Interrupted {
-		var seen *Observation
-		if seen, err = Observe(ctx, rec, o); err == nil {
-			err = seen.Attach(ctx)
+	for _, step := range s.Steps {
+		if k, is := step.Do.(scenarios.Kubectl); is {
+			for _, name := range slices.Sorted(maps.Keys(k.Files)) {
+				all = append(all, ruleObjects(k.Files[name])...)
+			}
 		}
 	}
-	if rec.Interrupted || err != nil && ctx.Err() != nil {
-		rec.Interrupted = true
-		leaveOpen(rec)
-		return nil
+	return all
+}
+
+func ruleObjects(lists ...[]scenarios.Manifest) (found []scenarios.Manifest) {
+	for _, m := range slices.Concat(lists...) {
+		if o, is := m.Object.(*kinds.Other); is && lang.IsRules(o.APIVersion, o.Kind) {
+			found = append(found, m)
+		}
 	}
-	return err
+	return found
+}
+
+// questions returns the expectations and the conditions of notes that are about alerts.
+func questions(s *scenarios.Scenario) []scenarios.Expectation {
+	all := slices.Clone(s.Expect)
+	for _, note := range s.Notes {
+		all = append(all, note.Expectation)
+	}
+	return slices.DeleteFunc(all, func(e scenarios.Expectation) bool { return !e.That.AboutAlerts() })
 }

@@ -1,3 +1,5 @@
+//go:build !slim
+
 package alerts
 
 import (
@@ -13,6 +15,27 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/verdict"
 )
+
+// Attach judges a recording by the rules of its scenario. It sets Recording.Alerts, and decides the expectations and notes about alerts. It costs
+// nothing if the scenario has no rules. o are the options of the run. If ctx ends, the recording counts as interrupted.
+func Attach(ctx context.Context, rec *sim.Recording, o sim.Options) error {
+	if !Wanted(rec.Scenario) {
+		return nil
+	}
+	var err error
+	if !rec.Interrupted {
+		var seen *Observation
+		if seen, err = Observe(ctx, rec, o); err == nil {
+			err = seen.Attach(ctx)
+		}
+	}
+	if rec.Interrupted || err != nil && ctx.Err() != nil {
+		rec.Interrupted = true
+		leaveOpen(rec)
+		return nil
+	}
+	return err
+}
 
 // Attach is the function Attach for a recording that has been observed.
 func (o *Observation) Attach(ctx context.Context) error {

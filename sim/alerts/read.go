@@ -1,24 +1,21 @@
+//go:build !slim
+
 package alerts
 
 import (
 	"crypto/sha256"
 	"encoding/json"
-	"maps"
 	"slices"
 	"sync"
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/condition"
-	"statefulsim/scenarios/kinds"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim/alerts/paging"
 	"statefulsim/sim/alerts/rules"
 )
-
-// Wanted reports whether a scenario has rules: in Alerts, or as PrometheusRules among its manifests or those of its steps.
-func Wanted(s *scenarios.Scenario) bool { return len(s.Alerts.Rules) > 0 || len(allObjects(s)) > 0 }
 
 // Validate returns the mistakes in Scenario.Alerts and in the conditions about alerts.
 func Validate(s *scenarios.Scenario) (all scenarios.Problems) {
@@ -56,14 +53,7 @@ const addRules = "add alerts: [rules.yaml] to the scenario, or use --alerts rule
 
 // unanswerable returns the conditions about alerts that the scenario's rules cannot answer.
 func unanswerable(s *scenarios.Scenario) (all scenarios.Problems) {
-	asked := slices.Clone(s.Expect)
-	for _, note := range s.Notes {
-		asked = append(asked, note.Expectation)
-	}
-	for _, e := range asked {
-		if !e.That.AboutAlerts() {
-			continue
-		}
+	for _, e := range questions(s) {
 		if !Wanted(s) {
 			return scenarios.Problems{{Pos: e.That.Pos, What: "the condition asks about alerts, but the scenario has no alerting rules", Cure: addRules}}
 		}
@@ -96,30 +86,6 @@ func allFiles(s *scenarios.Scenario) []scenarios.AlertsFile {
 		files = append(files, fileOf(m))
 	}
 	return files
-}
-
-// allObjects returns the PrometheusRules of all clusters, and those in the files of commands.
-func allObjects(s *scenarios.Scenario) (all []scenarios.Manifest) {
-	for _, name := range s.ClusterNames() {
-		all = append(all, ruleObjects(s.In(name).Objects, s.In(name).Others)...)
-	}
-	for _, step := range s.Steps {
-		if k, is := step.Do.(scenarios.Kubectl); is {
-			for _, name := range slices.Sorted(maps.Keys(k.Files)) {
-				all = append(all, ruleObjects(k.Files[name])...)
-			}
-		}
-	}
-	return all
-}
-
-func ruleObjects(lists ...[]scenarios.Manifest) (found []scenarios.Manifest) {
-	for _, m := range slices.Concat(lists...) {
-		if o, is := m.Object.(*kinds.Other); is && lang.IsRules(o.APIVersion, o.Kind) {
-			found = append(found, m)
-		}
-	}
-	return found
 }
 
 // fileOf returns the text of a PrometheusRule among the manifests.

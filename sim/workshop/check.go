@@ -11,6 +11,9 @@ import (
 	"statefulsim/sim/explore"
 )
 
+// drillSeed is the seed of all drills.
+const drillSeed = 1
+
 // Seeds is how many seeds must hold for a learner.
 const Seeds = 5
 

@@ -1,3 +1,5 @@
+//go:build !slim
+
 package workshop
 
 import (
@@ -20,9 +22,6 @@ import (
 
 // drillWidth is that of the lines on how drills ended: they fit where lessons are read.
 const drillWidth = 76
-
-// drillSeed is the seed of all drills.
-const drillSeed = 1
 
 // survive puts the manifests of a solution through the drills that they have to survive, as "sim check" does. It records what keeps them from
 // passing, with what it advises, or else how the drills ended.

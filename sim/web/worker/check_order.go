@@ -1,3 +1,5 @@
+//go:build !slim
+
 package worker
 
 import (
@@ -5,14 +7,12 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery"
 )
@@ -27,34 +27,6 @@ type checkOrder struct {
 	Runs         []string      `json:"runs"`
 	Drills       []string      `json:"drills"`
 	Accept       []string      `json:"accept"`
-}
-
-// droppedFile is a file as bytes, so that one in another encoding, or one that is no text, is read as on the command line.
-type droppedFile struct {
-	Name  string `json:"name"`
-	Data  []byte `json:"data"`
-	Found bool   `json:"found"` // in a folder, with which its name begins
-}
-
-// Top-level keys that tell other files from manifests.
-var (
-	objectKeys   = regexp.MustCompile(`(?m)^(apiVersion|kind):`)
-	scenarioKeys = regexp.MustCompile(`(?m)^(for|manifests):`)
-	routingKeys  = regexp.MustCompile(`(?m)^(route|receivers):`)
-)
-
-// has reports whether the user chose the file itself, and it has some keys instead of objects.
-func (f *droppedFile) has(keys *regexp.Regexp) bool {
-	text := source.ToUTF8(f.Data)
-	return !f.Found && keys.Match(text) && !objectKeys.Match(text)
-}
-
-// droppedScenario returns the name of the first scenario among files, or "".
-func droppedScenario(o checkOrder, _ func(any)) (string, error) {
-	if at := slices.IndexFunc(o.Files, func(f droppedFile) bool { return f.has(scenarioKeys) }); at >= 0 {
-		return o.Files[at].Name, nil
-	}
-	return "", nil
 }
 
 // read returns the manifests, and the request with the alerting rules and the configuration of Alertmanager that were among them.

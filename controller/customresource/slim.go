@@ -1,0 +1,13 @@
+//go:build slim
+
+package customresource
+
+import (
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"statefulsim/controller/store"
+	"statefulsim/scenarios/slim"
+)
+
+// Compile needs the whole program. The API server's packages would take room and time to start even if nothing called them.
+func Compile(map[string]any, *field.Path) (store.Schema, field.ErrorList) { panic(slim.Leave()) }

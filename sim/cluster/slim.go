@@ -1,0 +1,15 @@
+//go:build slim
+
+package cluster
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"statefulsim/controller/store"
+	"statefulsim/scenarios/slim"
+)
+
+// manageFields needs the whole program. Only objects that have managedFields come here, and those are written by requests.
+func (*Cluster) manageFields(_, _ store.Object, _ string) []metav1.ManagedFieldsEntry {
+	panic(slim.Leave())
+}

@@ -1,0 +1,14 @@
+//go:build slim
+
+package worker
+
+import (
+	"encoding/json"
+
+	"statefulsim/scenarios/slim"
+)
+
+// Only the whole program has package battery.
+var check, checkTask, checkSave, checkWatch = leave, leave, leave, leave
+
+func leave(json.RawMessage, func(any)) (any, error) { panic(slim.Leave()) }
