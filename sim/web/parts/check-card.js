@@ -37,7 +37,7 @@
   }
 
   function watcher(id, run, on, ...label) {
-    const made = own(button("quiet", () => on.watch(id, run.target, made), ...label));
+    const made = own(button("quiet", () => on.watch(id, run, made), ...label));
     made.ariaLabel = app.say("Watch {drill}", { drill: `${id} ${run.target}`.trim() });
     return keyed(`${id} ${run.target} ${label.length}`, made);
   }
@@ -75,6 +75,6 @@
   checking.verdict = ({ mark, verdict }) => verdict ? make("p", { className: "check-verdict", lang: "en" }, mark ? tag("b", tones[mark], mark) : "", " ", verdict) : "";
   checking.tone = (sheet) => tones[sheet.mark] ?? "";
 
-  // sections returns the rest. on has detailed, and the listeners watch(drill, target, button), runs(value) and options().
+  // sections returns the rest. on has detailed, and the listeners watch(drill, run, button), runs(value) and options().
   checking.sections = (sheet, on, level = "h2") => (sheet.sections ?? []).map((s) => Object.assign(section(s, on, level), { lang: "en" }));
 }

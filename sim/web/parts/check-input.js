@@ -14,7 +14,8 @@
     try {
       const more = await reading;
       if (!more.length) return;
-      const kept = isExample || example ? [] : files.filter((file) => !more.some((other) => rootOf(other) === rootOf(file)));
+      const isReplaced = (file) => more.some((other) => rootOf(other) === rootOf(file));
+      const kept = isExample || example ? [] : files.filter((file) => !isReplaced(file));
       checking.fit([...kept, ...more].map(({ name, data }) => ({ name, size: data.length * 3 / 4 })));
       app.status(app.said("Reading the files…"));
       const main = await worker.call("checkDropped", { files: more.filter((file) => !file.found) });
@@ -22,7 +23,7 @@
       if (mine !== turn) return;
       if (main) return edit(main, more);
       example = isExample;
-      use([...kept, ...more], !kept.length, worker);
+      use([...kept, ...more], kept.length === 0 && !files.some(isReplaced), worker);
     } catch (error) {
       worker.stop();
       app.view("check");
@@ -35,12 +36,13 @@
     app.view("edit");
   }
 
+  // use checks the files. other says that they are no new version of those before, so that what was said of the sets no longer holds.
   function use(now, other, worker) {
     files = now;
     if (other) checking.options.forget();
     list.replaceChildren(...[...Map.groupBy(files, rootOf)].map(([root, some]) => {
-      const remove = button("quiet", () => { use(files.filter((file) => rootOf(file) !== root), true); chooser.focus(); }, "✕");
-      remove.ariaLabel = app.say("Remove {name}", { name: root });
+      const remove = button("quiet", () => { use(files.filter((file) => rootOf(file) !== root), true); chooser.focus(); },
+        make("span", { ariaHidden: "true" }, "✕"), tag("span", "unseen", app.said("Remove {name}", { name: root })));
       return tag("li", "", tag("code", "", root), some[0].found && tag("span", "soft", `(${some.length})`), remove);
     }));
     app.view("check");

@@ -52,6 +52,7 @@ app.phrases({
   "Watch": "观看",
   "Watch {drill}": "观看 {drill}",
   "Preparing the drill {drill}…": "正在准备演练 {drill}…",
+  "The card does not count this drill: your software may behave differently from the simulated process.": "报告卡不计入这项演练：你的软件的行为可能与模拟的进程不同。",
   "Copy": "复制",
   "Show everything": "显示全部",
   "Download as Markdown": "下载 Markdown",

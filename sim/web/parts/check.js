@@ -145,13 +145,17 @@
     draw();
   }
 
-  async function watch(drill, target, pressed) {
+  let caveat = null; // about the drill that is being watched
+  app.on("view", () => caveat?.remove());
+
+  async function watch(drill, { target, verdict: ended }, pressed) {
     app.status(app.said("Preparing the drill {drill}…", { drill }));
     const found = await ask(pressed, "checkWatch", { drill, target, answers: [] });
     if (!found) return;
     app.view("play");
     scrollTo(0, 0);
     app.open(found.spec, { at: found.at });
+    if (ended === "not simulated") caveat = app.notice("warn", app.said("The card does not count this drill: your software may behave differently from the simulated process."));
   }
 
   async function save(format, pressed) {
