@@ -71,9 +71,14 @@ func TestDroppedManifestsGetTheNativeCard(t *testing.T) {
 		[drills.value, workers.value] = ["slow-start", 2];
 		app.download = (name, text) => { window.saved = text; };
 		window.busy = new Set();
+		let tasks = 0;
 		simulator.worker = () => {
 			const worker = make(), call = worker.call.bind(worker);
-			worker.call = (name, args) => (name === "checkTask" && busy.add(worker), call(name, args));
+			worker.call = (name, args) => {
+				if (name === "checkTask") busy.add(worker);
+				if (name === "checkTask" && ++tasks === 4) queueMicrotask(() => all("#check-progress button")[0].click()); // Stop, in the middle of the work
+				return call(name, args);
+			};
 			return worker;
 		};
 	}`)
@@ -83,8 +88,6 @@ func TestDroppedManifestsGetTheNativeCard(t *testing.T) {
 	assert.Contains(t, browser.JS[string](tab, `byId("check-trouble").innerText`), name+":11:")
 
 	dropFile(tab, name, droppedSet)
-	tab.Until(`byId("check-progress").innerText.includes("Trying the advice")`)
-	press("Stop")
 	inPhase("stopped")
 	assert.Contains(t, browser.JS[string](tab, `byId("check-verdict").innerText`), "interrupted")
 	press("Go on")
