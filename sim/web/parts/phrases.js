@@ -70,7 +70,7 @@ app.phrases({
   // Seeds.
   "Luck or rule?": "是运气还是规律？", "{n} seeds": "{n} 个种子", "Running {n} seeds…": "正在运行 {n} 个种子…",
   "This was one run. Other seeds give other timing.": "这只是一次运行。换一个种子，时序就会不同。",
-  "A bar is a seed's downtime. Click one to watch it.": "每根柱子是一个种子的中断时间，点击即可观看。",
+  "A bar is a seed's longest outage. Click one to watch it.": "每根柱子是一个种子的最长中断，点击即可观看。",
   "A bar is a seed's recovery time. Click one to watch it.": "每根柱子是一个种子的恢复时间，点击即可观看。",
   "Your commands keep their instants and their words in every seed.": "在每个种子中，你的命令的时刻和内容都保持不变。",
   "Rule, in all {n}:": "规律（{n} 次都如此）：", "Luck:": "运气：", "Nothing that is measured here.": "这里测量的指标中没有。",
@@ -79,5 +79,6 @@ app.phrases({
   "It needs no help.": "无需人工干预。", "It does not recover by itself.": "无法自行恢复。", "It does not recover by itself in {k} of {n}.": "{n} 次中有 {k} 次无法自行恢复。",
   "An expectation or an invariant fails.": "有预期或不变量不成立。", "An expectation or an invariant fails in {k} of {n}.": "{n} 次中有 {k} 次预期或不变量不成立。",
   "Failovers: {n}.": "故障切换 {n} 次。", "Failovers: {least} to {most}.": "故障切换 {least} 到 {most} 次。",
-  "Downtime is {n}.": "中断 {n}。", "Downtime is {least} to {most}.": "中断 {least} 到 {most}。", "Recovery takes {n}.": "恢复需要 {n}。", "Recovery takes {least} to {most}.": "恢复需要 {least} 到 {most}。",
+  "The longest outage is {n}.": "最长中断 {n}。", "The longest outage is {least} to {most}.": "最长中断 {least} 到 {most}。",
+  "Recovery takes {n}.": "恢复需要 {n}。", "Recovery takes {least} to {most}.": "恢复需要 {least} 到 {most}。",
 });

@@ -20,7 +20,7 @@
     return [
       ...failover ? [["Failovers", (s) => ({ value: String(s.failovers) })], ["Recovery time", recovery, true]] : [],
       ...labels.map((label) => [label, figure(label), label === "Writes lost" || !failover]),
-      ["Expectations", (s) => ({ value: `${s.held} / ${s.expectations}` })],
+      ...both.every((s) => s.expectations) ? [["Expectations", (s) => ({ value: `${s.held} / ${s.expectations}` })]] : [], // a run with commands has none
     ].map(([label, of, always]) => ({ label, always, cells: both.map(of), differs: of(both[0]).value !== of(both[1]).value })).filter((row) => row.always || row.differs);
   }
 
@@ -77,7 +77,6 @@
       now.before && tableOf([now.before, now]),
       now.before && keep(button("linked", compare, app.said(play.comparison ? "Leave the comparison" : "Compare in full")), "compare"),
     ].filter(Boolean));
-    byId("view-play").classList.toggle("commanded", shown.spec.commands?.length > 0);
     markNew(now.before && (shown === now ? now.before : now));
   });
   // The report's comparison has buttons of its own that choose a run.

@@ -10,7 +10,7 @@
   play.menu = (thing, box, opener) => {
     stage.stop();
     const things = [thing, ...play.things().filter((other) => JSON.stringify(other) !== JSON.stringify(thing))];
-    open = { things, at: Math.min(stage.at, page.run.length), seen: stage.at, shown: play.shown, box: { x: box.left + box.width / 2, top: box.top + scrollY, bottom: box.bottom + scrollY, left: box.left, right: box.right }, opener };
+    open = { things, at: Math.min(stage.at, page.run.length), seen: stage.at, shown: play.shown, box: { top: box.top + scrollY, left: box.left, right: box.right }, opener };
     chooser.replaceChildren(...[...new Set(Object.values(kinds))].flatMap((label) => {
       const options = things.flatMap((t, i) => kinds[t.kind] === label ? [new Option(nameOf(t), i)] : []).sort((a, b) => a.text.localeCompare(b.text, "en", { numeric: true }));
       return options.length ? [make("optgroup", { label: app.say(label) }, ...options)] : [];
@@ -28,6 +28,7 @@
     if (!open) return;
     const { opener } = open;
     open = null;
+    play.outline(null);
     byId("status").after(byId("work"));
     menu.hidden = true;
     if (refocus) (opener.isConnected ? opener : all("#picture [data-keep]").find((e) => e.dataset.keep === opener.dataset.keep) ?? byId("picture")).focus({ preventScroll: true });
@@ -38,7 +39,8 @@
     const { box } = open, wide = menu.offsetWidth, width = document.documentElement.clientWidth;
     const left = box.right + 10 + wide < width || box.left - 10 < wide ? box.right + 10 : box.left - 10 - wide;
     menu.style.setProperty("--left", clamp(left, 8, width - wide - 8) + "px");
-    menu.style.setProperty("--top", Math.max(Math.min(box.top - 52, scrollY + innerHeight - menu.offsetHeight - 52), scrollY + 8) + "px");
+    const high = open.thing.kind === "pod" ? parseFloat(getComputedStyle(menu).maxHeight) : menu.offsetHeight; // "kill" stays under the pointer when the rest comes
+    menu.style.setProperty("--top", Math.max(Math.min(box.top - 52, scrollY + innerHeight - high - 44), scrollY + 8) + "px");
   }
 
   // fill replaces the contents. It returns a function that says whether they are still there.
@@ -59,14 +61,16 @@
 
   function pick(thing) {
     open.thing = thing;
+    play.outline(thing);
     open.offered = play.ask("actions", { at: open.at, thing });
     list();
   }
 
   // list shows the actions. "kill" is there before the simulator has answered, or has even arrived: the choice then waits for it.
   async function list() {
-    const { thing, offered } = open, killing = (answer) => answer.actions.find((action) => action.line.startsWith("kill "))?.line ?? "kill " + thing.name;
-    const early = thing.kind === "pod" && entry(app.say("kill its process"), "", () => give(offered.then(killing, () => "kill " + thing.name), "kill " + thing.name));
+    const { thing, at, offered, shown: { spec } } = open, byName = "kill " + thing.name;
+    const killing = async (call) => (await call("actions", { spec, at, thing })).actions.find((action) => action.line.startsWith("kill "))?.line ?? byName;
+    const early = thing.kind === "pod" && entry(app.say("kill its process"), "", () => give(killing, byName));
     const current = fill([early, tag("p", "note waiting", app.said(simulator.ready ? "Looking for what can be done…" : "More choices come with the simulator."))]);
     try {
       const { actions, questions } = await offered;
@@ -75,7 +79,7 @@
       fill([...actions.map((a) => entry(app.say(a.says), a.line, () => give(a.line), a.danger)), !actions.length && tag("p", "note", app.said("Nothing can be done to it at this instant.")),
         tag("div", "asks", button("quiet", () => why(thing), app.said("Why is this stuck?")), asks)]);
     } catch (error) {
-      if (current() && !error.stopped) refuse(error);
+      if (current()) error.stopped ? pick(thing) : refuse(error);
     }
   }
 
@@ -94,11 +98,14 @@
     return current;
   }
 
-  // give does what a line says. The line may be a promise.
+  // give does what a line says. The second half of a double click must not start it again.
   async function give(typed, shown = typed, { at, cluster } = { at: open.at, cluster: open.thing.cluster }) {
     const mine = open;
+    if (mine.giving === shown) return;
+    mine.giving = shown;
     problem.replaceChildren();
     const reply = await play.act({ line: typed, at, cluster }, { text: "{line} at {at}…", line: shown, at: clock(at) }, refuse);
+    if (mine.giving === shown) mine.giving = null;
     if (reply?.page) return byId("stage").scrollIntoView({ block: "nearest" });
     if (reply?.refusal) return refuse({ what: app.say("Refused: {why}", { why: reply.refusal }) });
     if (!reply) return;
@@ -159,8 +166,8 @@
   // A list of all things is the alternative to the picture.
   const act = button("quiet", () => {
     const things = play.things();
-    play.menu(things.find((t) => t.kind === "pod") ?? things[0], act.getBoundingClientRect(), act);
-    chooser.focus();
+    if (things.length) play.menu(things.find((t) => t.kind === "pod") ?? things[0], act.getBoundingClientRect(), act);
+    chooser.focus({ preventScroll: true });
   }, app.said("Do something here…"));
   document.querySelector(".extras").prepend(Object.assign(act, { id: "act", ariaHasPopup: "dialog" }));
 }

@@ -77,6 +77,11 @@
     return [...new Map([...drawn, ...sets, ...all(".link", picture).map(linkOf)].map((thing) => [JSON.stringify(thing), thing])).values()];
   };
 
+  // play.outline marks the thing that the menu is about.
+  play.outline = (thing) => {
+    for (const element of all("[data-is]", picture)) element.classList.toggle("chosen", JSON.stringify(thingOf(element)) === JSON.stringify(thing));
+  };
+
   function open(target) {
     const element = target?.closest("[data-is]");
     if (element) play.menu(thingOf(element), handleOf(element).getBoundingClientRect(), handleOf(element));
@@ -100,21 +105,22 @@
   });
 
   // The invitation hangs under the primary. It goes for good with the first change.
-  const invitation = Object.assign(button("", () => open(picture.querySelector(".leads") ?? picture.querySelector("[data-is=pod]"))), { id: "invitation", hidden: true, tabIndex: -1 });
+  const primaryNow = () => picture.querySelector(".leads") ?? all("[data-is=pod] small", picture).find((note) => note.textContent.startsWith(app.say("new primary")))?.parentNode;
+  const invitation = Object.assign(button("", () => open(primaryNow() ?? picture.querySelector("[data-is=pod]"))), { id: "invitation", hidden: true, tabIndex: -1 });
   picture.after(invitation);
   let invited = null; // the first future
 
   function invite() {
     invitation.hidden = !invited || play.shown !== invited;
-    const primary = !invitation.hidden && picture.querySelector(".leads");
+    const primary = !invitation.hidden && primaryNow();
     for (const thing of all(".thing", picture)) thing.classList.toggle("invited", thing === primary);
     if (invitation.hidden) return;
     const text = app.say(primary ? "Click the primary, and choose “kill”" : "Wait for the new primary. Then kill it.");
     if (invitation.textContent !== text) invitation.textContent = text;
-    const around = picture.getBoundingClientRect(), box = (primary || picture.querySelector(".thing") || picture).getBoundingClientRect();
+    const around = picture.getBoundingClientRect(), box = (primary || picture).getBoundingClientRect();
     const x = primary ? box.left + box.width / 2 - around.left : around.width / 2, left = clamp(x - invitation.offsetWidth / 2, 6, around.width - invitation.offsetWidth - 6);
     invitation.classList.toggle("points", Boolean(primary));
-    invitation.style.cssText = `left: ${left}px; top: ${Math.min(box.bottom - around.top + 12, around.height - 44)}px; --tip: ${x - left}px`;
+    invitation.style.cssText = `left: ${left}px; --tip: ${x - left}px; --stem: ${around.bottom - box.bottom - invitation.offsetHeight - 4}px`;
   }
 
   // The first visit begins inside the outage, and pauses when all is well again: the clients still write then, so a kill has something to show.

@@ -5,8 +5,8 @@
   const known = new Map(); // for each spec without its seed, the summaries by seed
   let workers = []; // they live only while they work, because each takes about 100 MB
 
-  const start = Object.assign(button("", () => workers.length ? stop("Stopped.") : fill()), { id: "seeds-start" }), rows = tag("div");
-  byId("side").append(make("section", { id: "seeds" }, tag("div", "head", tag("h2", "", app.said("Luck or rule?")), start), rows));
+  const start = Object.assign(button("", () => workers.length ? stop("Stopped.") : fill()), { id: "seeds-start" }), rows = tag("div", "futures"), hint = tag("p", "note");
+  byId("repeat").before(make("section", { id: "seeds" }, tag("div", "head", tag("h2", "", app.said("Luck or rule?")), start, hint), rows));
 
   const keys = new WeakMap();
   function summariesOf(future) {
@@ -50,7 +50,7 @@
     [(s) => s.lostWrites > 0, "No write is lost.", "Writes are lost.", "Writes are lost in {k} of {n}.", (s) => s.writes],
     [(s) => s.stuck > 0, "", "A failover never ends.", "A failover never ends in {k} of {n}."],
     [(s) => s.intervention.tone !== "good", "It needs no help.", "It does not recover by itself.", "It does not recover by itself in {k} of {n}."],
-    [(s) => !s.pass, "", "An expectation or an invariant fails.", "An expectation or an invariant fails in {k} of {n}.", (s, future) => !future.spec.commands?.length],
+    [(s) => !s.pass, "", "An expectation or an invariant fails.", "An expectation or an invariant fails in {k} of {n}."],
   ];
   const heightOf = (s) => s.writes ? s.downtime : s.recovery;
 
@@ -60,14 +60,14 @@
     if (n < 2) return [];
     for (const [happens, never, always, sometimes, applies = () => true] of questions) {
       const k = results.filter(happens).length;
-      if (applies(results[0], future)) (k % n ? luck : rule).push(app.say(k === 0 ? never : k === n ? always : sometimes, { k, n }));
+      if (applies(results[0])) (k % n ? luck : rule).push(app.say(k === 0 ? never : k === n ? always : sometimes, { k, n }));
     }
     const range = (of, say, one, several) => {
       const [least, most] = [Math.min, Math.max].map((end) => end(...results.map(of)));
       if (most) say(least) === say(most) ? rule.push(app.say(one, { n: say(most) })) : luck.push(app.say(several, { least: say(least), most: say(most) }));
     };
     range((s) => s.failovers, String, "Failovers: {n}.", "Failovers: {least} to {most}.");
-    if (results[0].writes) range(heightOf, play.lasting, "Downtime is {n}.", "Downtime is {least} to {most}.");
+    if (results[0].writes) range(heightOf, play.lasting, "The longest outage is {n}.", "The longest outage is {least} to {most}.");
     else range(heightOf, play.lasting, "Recovery takes {n}.", "Recovery takes {least} to {most}.");
     const line = (title, sentences) => tag("p", "", tag("b", "", app.say(title, { n })), " ", sentences.filter(Boolean).join(" ") || app.say("Nothing that is measured here."));
     return [line("Rule, in all {n}:", rule), line("Luck:", luck)];
@@ -83,14 +83,15 @@
   }
 
   function draw() {
+    if (!play.now) return;
     const both = futures(), results = both.flatMap((f) => [...summariesOf(f).values()]), most = Math.max(1, ...results.map(heightOf));
     start.textContent = workers.length ? app.say("Stop") : app.say("{n} seeds", { n: seeds.length });
     start.hidden = !workers.length && !missing().length;
-    const shown = both.filter((f) => workers.length || summariesOf(f).size), commanded = shown.some((f) => f.spec.commands?.length);
+    const shown = workers.length || summariesOf(play.now).size ? both : [], commanded = shown.some((f) => f.spec.commands?.length);
     rows.replaceChildren(...shown.map((future) => tag("div", "seeds", both.length > 1 && tag("h3", "", app.said(future === play.now ? "Now" : "Before")),
-      tag("div", "bars-of-seeds", seeds.map((seed) => barOf(future, seed, most))), verdictOf(future))),
-    tag("p", "note", app.said(!shown.length ? "This was one run. Other seeds give other timing." : results[0]?.writes === false ? "A bar is a seed's recovery time. Click one to watch it." : "A bar is a seed's downtime. Click one to watch it."),
-      commanded && [" ", app.said("Your commands keep their instants and their words in every seed.")]));
+      tag("div", "bars-of-seeds", seeds.map((seed) => barOf(future, seed, most))), verdictOf(future))));
+    hint.replaceChildren(app.say(!shown.length ? "This was one run. Other seeds give other timing." : results[0]?.writes === false ? "A bar is a seed's recovery time. Click one to watch it." : "A bar is a seed's longest outage. Click one to watch it."));
+    if (commanded) rows.append(tag("p", "note", app.said("Your commands keep their instants and their words in every seed.")));
   }
 
   rows.addEventListener("keydown", (e) => {

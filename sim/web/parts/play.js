@@ -54,7 +54,8 @@ const play = (() => {
   function drawWork() {
     const part = simulator.ready ? working?.part : simulator.received / simulator.size;
     byId("work").hidden = !working;
-    byId("work-text").textContent = simulator.ready ? "" : app.say("Waiting for the simulator: {n}%", { n: Math.floor(100 * part) || 0 });
+    byId("work").classList.toggle("waits", !simulator.ready);
+    byId("work-text").textContent = !working ? "" : simulator.ready ? app.say(working.title.text, working.title) : app.say("Waiting for the simulator: {n}%", { n: Math.floor(100 * part) || 0 });
     Number.isFinite(part) ? byId("work-part").value = part : byId("work-part").removeAttribute("value");
   }
   simulator.addEventListener("change", drawWork);
@@ -175,10 +176,11 @@ const play = (() => {
   }
 
   // act gives a line to the future that is shown. It returns what "fork" answers: a run, a refusal, or the answer to a question.
+  // The line may be a function that finds it with a call.
   async function act({ line, at, cluster = "" }, title, fail) {
     const from = play.shown, { spec } = from, longerOnly = (run) => JSON.stringify(run.spec.commands) === JSON.stringify(spec.commands);
     const answer = await job(title, spec, async (call) => {
-      const forked = await call("fork", { spec, at, cluster, line: await line });
+      const forked = await call("fork", { spec, at, cluster, line: typeof line === "string" ? line : await line(call) });
       return forked.page && !longerOnly(forked) ? settled(call, forked, from.result) : forked;
     }, fail);
     if (!answer?.page) return answer;

@@ -14,8 +14,8 @@ class Stage extends EventTarget {
     drawStrip();
     this.told = null;
     this.held = this.read = 0;
-    this.label();
     this.draw();
+    this.label();
   }
 
   go(at) {
