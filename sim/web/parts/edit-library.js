@@ -57,12 +57,22 @@
       { n: some.length, all: library.scenarios.length });
   }
 
+  // nearest returns the entry in the closest row below (way 1) or above (way -1).
+  function nearest(from, way) {
+    const here = from.getBoundingClientRect(), away = (entry) => {
+      const { top, left } = entry.getBoundingClientRect(), rows = (top - here.top) * way;
+      return rows > 1 ? rows * 100 + Math.abs(left - here.left) : Infinity;
+    };
+    return entries().filter((entry) => away(entry) < Infinity).sort((a, b) => away(a) - away(b))[0];
+  }
+
   field.oninput = draw;
   pane.onkeydown = (e) => {
     const all = entries(), at = all.indexOf(e.target);
     if (e.isComposing || e.ctrlKey || e.metaKey || e.altKey) return;
-    if (e.key === "ArrowDown") all[at + 1]?.focus();
-    else if (e.key === "ArrowUp") (all[at - 1] ?? field).focus();
+    if (e.key === "ArrowDown") nearest(e.target, 1)?.focus();
+    else if (e.key === "ArrowUp") (nearest(e.target, -1) ?? field).focus();
+    else if (at >= 0 && /^Arrow/.test(e.key)) all[at + (e.key === "ArrowRight" ? 1 : -1)]?.focus();
     else if (e.key === "Enter" && e.target === field) all[0]?.click();
     else return void (/^(\S|Backspace|Escape)$/u.test(e.key) && field.focus()); // typing goes on in the search
     e.preventDefault();

@@ -3,6 +3,7 @@
 app.phrases({
   "Files": "文件", "differs from the library": "与场景库不同", "has mistakes": "有错误", "Checking…": "正在检查…", "Loading…": "正在加载…",
   "✓ No mistakes": "✓ 没有错误", "✕ 1 mistake": "✕ 1 处错误", "✕ {n} mistakes": "✕ {n} 处错误",
+  "The picture is from before your edit. Press Run.": "图中是修改之前的运行。请点击“运行”。",
   "Mistakes are shown once the simulator has arrived.": "模拟器加载完成后才会显示错误。",
   "The scenario does not read this file. Add “- {path}” under “manifests:” in {main}.": "场景没有读取这个文件。请在 {main} 的“manifests:”下添加“- {path}”。",
   "The scenarios could not be loaded. Check the network, and try again.": "无法加载场景库。请检查网络后重试。",

@@ -6,6 +6,7 @@
   const checker = simulator.worker(); // its own, so that a run does not hold up the underlines
   const tabs = make("div", { id: "edit-tabs", role: "tablist" }), texts = make("div", { id: "edit-texts", role: "tabpanel" });
   const verdict = make("p", { id: "edit-verdict", role: "status" }), list = make("ul", { id: "edit-problems" }), hint = make("p", { id: "edit-hint", className: "note" });
+  const unrun = make("span", { id: "edit-unrun", hidden: true }, app.said("The picture is from before your edit. Press Run."));
   let active = null;
   let opened = null; // the last answer of "open"
   let problems = [];
@@ -13,7 +14,7 @@
   let mainPath = null;
 
   pane.append(make("div", { id: "edit-head" }, tabs, make("div", { id: "edit-tools" })), texts,
-    make("div", { id: "edit-below" }, verdict, hint, list, make("div", { id: "edit-commands" })), make("div", { id: "edit-foot" }));
+    make("div", { id: "edit-below" }, verdict, unrun, hint, list, make("div", { id: "edit-commands" })), make("div", { id: "edit-foot" }));
 
   // paths returns the files that get a tab. Before the simulator has read the scenario, the paths in its text stand in.
   function paths() {
@@ -165,6 +166,7 @@
 
   app.editor = { select, paths, get active() { return active; } };
   for (const event of ["spec", "change", "view"]) app.on(event, refresh);
+  for (const event of ["spec", "change", "result"]) app.on(event, () => { unrun.hidden = !app.result || !play.edited; });
   app.on("language", () => { if (active) { drawTabs(); drawProblems(); } });
   simulator.addEventListener("ready", refresh);
 }

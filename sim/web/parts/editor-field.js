@@ -40,7 +40,7 @@ editor.Field = class {
         { key: "Mod-.", run: () => this.#fixAtCursor() }, { key: "Escape", run: (view) => void view.dispatch({ effects: cm.closeHoverTooltips }) },
         ...cm.defaultKeymap, ...cm.searchKeymap, ...cm.historyKeymap]),
       cm.lineNumbers(), cm.lintGutter(), cm.highlightActiveLineGutter(), cm.highlightSpecialChars(), cm.history(), cm.search({ top: true }), cm.bracketMatching(),
-      cm.yaml(), cm.syntaxHighlighting(cm.classHighlighter), EditorView.lineWrapping,
+      cm.yaml(), cm.syntaxHighlighting(cm.classHighlighter), this.#ranges.wrapping,
       EditorView.contentAttributes.of({ "aria-label": path ?? "YAML", ...onRun && { "aria-keyshortcuts": "Control+Enter" } }),
       this.#ranges.extensions((partly) => { this.#note.textContent = editor.say(partly ? "This part is read-only. Change the highlighted lines." : "This text is read-only."); }),
       schema ? editor.assistance(async () => this.#schema ??= await Promise.resolve(schema()).catch(() => null)) : [],
@@ -48,6 +48,7 @@ editor.Field = class {
       EditorView.domEventObservers({
         mousemove: (e, view) => this.#point(view.lineBlockAtHeight(e.clientY - view.documentTop).from),
         mouseleave: () => this.#point(null),
+        focus: (_, view) => this.#point(view.state.selection.main.head),
         blur: () => this.#point(null),
       }),
       // A dropped file is the page's business. CodeMirror would paste it.

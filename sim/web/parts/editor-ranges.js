@@ -55,5 +55,15 @@ editor.ranges = () => {
     return [];
   });
 
-  return { offset, marked, writable, extensions: (refused) => [marked.field, writable.field, guard(refused)] };
+  // Indentation has a meaning in YAML, so the rest of a wrapped line starts to the right of its beginning.
+  const wrapping = [EditorView.lineWrapping, EditorView.decorations.of(({ state: { doc }, viewport }) => {
+    const all = [];
+    for (let n = doc.lineAt(viewport.from).number; n <= doc.lineAt(viewport.to).number; n++) {
+      const { from, text } = doc.line(n), indent = /^[ -]{0,16}/.exec(text)[0].length + 2;
+      all.push(Decoration.line({ attributes: { style: `padding-left: calc(6px + ${indent}ch); text-indent: -${indent}ch` } }).range(from));
+    }
+    return Decoration.set(all);
+  })];
+
+  return { offset, marked, writable, wrapping, extensions: (refused) => [marked.field, writable.field, guard(refused)] };
 };

@@ -48,7 +48,8 @@
   }
 
   function share() {
-    const spec = app.spec, at = app.result ? Math.round(app.at) : undefined, found = sensitive(JSON.parse(app.link.write(spec)).spec);
+    const spec = play.shown === play.now || play.edited ? app.spec : play.shown.spec; // the user may be looking at the earlier future
+    const at = app.result ? Math.round(app.at) : undefined, found = sensitive(JSON.parse(app.link.write(spec)).spec);
     if (!found.length) return offer(spec, at);
     show(tag("p", "warn", tag("b", "", app.say("Whoever gets the link can read your files. They may hold passwords:"))), tag("ul", "", found.map((text) => tag("li", "", text))),
       Object.assign(button("", () => offer(spec, at), app.say("Share them anyway")), { id: "share-anyway" }));
