@@ -95,6 +95,9 @@
   onFiles("dragover", (event) => { event.dataTransfer.dropEffect = "copy"; });
   onFiles("drop", (event) => {
     depth = 0;
-    take(checking.dropped(event.dataTransfer));
+    const dropped = [...event.dataTransfer.files];
+    // Files that land on the editor are for its scenario, and so is a shared run.
+    if (event.target.closest?.("#view-edit") || dropped[0]?.name.endsWith(".sim.json")) app.files.open(dropped);
+    else take(checking.dropped(event.dataTransfer));
   });
 }

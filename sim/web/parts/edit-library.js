@@ -41,7 +41,7 @@
   const entries = () => [...found.querySelectorAll("li > *")];
 
   function draw() {
-    field.placeholder = app.say("For example: kafka, backup, split brain");
+    field.placeholder = app.say("For example: kafka, backup, drain");
     if (!window.library || pane.hidden) return;
     const terms = wordsOf(field.value), some = library.scenarios.filter((s) => matches(s, terms));
     const kept = files.keptNames().filter((name) => matches({ words: wordsOf(name).join(" ") }, terms));

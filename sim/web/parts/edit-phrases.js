@@ -27,7 +27,7 @@ app.phrases({
   "Keys": "快捷键", "run": "运行", "complete": "补全", "explain this key": "解释这个字段", "next mistake": "下一处错误", "apply the fix": "应用修正",
   "find and replace": "查找和替换", "indent": "缩进", "leave the editor": "离开编辑器",
 
-  "Find a scenario": "查找场景", "For example: kafka, backup, split brain": "例如：kafka、备份、脑裂", "Start with these": "从这些开始", "In the title": "标题匹配",
+  "Find a scenario": "查找场景", "For example: kafka, backup, drain": "例如：kafka、备份、回滚", "Start with these": "从这些开始", "In the title": "标题匹配",
   "{n} of {all} scenarios. Use ↓ and Enter to open one.": "{all} 个场景中的 {n} 个（说明为英文）。按 ↓ 和 Enter 打开。",
   "No scenario has all these words. Try fewer or shorter ones.": "没有场景包含所有这些词。请减少关键词，或改用英文。",
   "first steps": "入门", "ordering": "顺序", "updates": "更新", "storage": "存储", "nodes": "节点", "network": "网络", "identity and DNS": "身份与 DNS",
@@ -44,8 +44,7 @@ app.phrases({
   "Whoever gets the link can read your files. They may hold passwords:": "拿到链接的人都能读取你的文件，其中可能含有密码：",
   "{name} has a Secret.": "{name} 含有 Secret。", "{name} has values under env.": "{name} 的 env 下有值。", "Share them anyway": "仍然分享",
   "Someone shared this scenario. It has not been run.": "这是别人分享的场景，尚未运行。", "Run it": "运行它",
-  "Files of theirs: {files}. Commands: {commands}. Read them first. A run stays inside this page, and cannot reach a real cluster.":
-    "对方的文件：{files} 个；命令：{commands} 条。请先阅读。运行只在本页内进行，不会接触真实集群。",
+  "A run stays inside this page, and cannot reach a real cluster.": "运行只在本页内进行，不会接触真实集群。", "Their files:": "对方的文件：", "Their commands:": "对方的命令：",
   "This link was made with sim {theirs}, and this is sim {ours}. The run may differ.": "这个链接由 sim {theirs} 生成，而这里是 sim {ours}。运行结果可能不同。",
   "This browser does not have the run of that task. Check your file in the course again.": "这个浏览器里没有那道题的运行记录。请回到课程，再检查一次你的文件。",
   "This link is damaged or was cut short. Ask the sender for the whole link, or for the file.": "这个链接已损坏或被截断。请向发送者索取完整的链接或文件。",

@@ -12,13 +12,18 @@
     for (const notice of notices.splice(0)) notice.remove();
   }
 
+  // some quotes the beginning of a list. The editor has all of it.
+  const some = (title, texts) => texts.length > 0 && tag("p", "quoted", app.said(title), " ",
+    texts.slice(0, 4).flatMap((text) => [tag("code", "", text.length > 60 ? text.slice(0, 60) + "…" : text), " "]), texts.length > 4 && "+" + (texts.length - 4));
+
   function showForeign({ spec, at }) {
-    const paths = Object.keys(spec.files ?? {}), commands = (spec.commands?.length ?? 0) + (spec.set?.length ?? 0);
+    const commands = [...spec.commands?.map((command) => command.line) ?? [], ...spec.set?.map((value) => "--set " + value) ?? []];
     app.open(spec, { run: false, at });
     app.view("edit");
     const run = Object.assign(button("primary", () => { app.view(byId("view-play").hidden ? "play" : "edit"); app.run({ at }); }, app.said("Run it")), { id: "link-run" });
     tell("warn", tag("p", "", tag("b", "", app.said("Someone shared this scenario. It has not been run.")), " ",
-      app.said("Files of theirs: {files}. Commands: {commands}. Read them first. A run stays inside this page, and cannot reach a real cluster.", { files: paths.length, commands })), run);
+      app.said("A run stays inside this page, and cannot reach a real cluster.")),
+      some("Their files:", Object.keys(spec.files ?? {})), some("Their commands:", commands), run);
     unrun = notices.at(-1);
   }
 

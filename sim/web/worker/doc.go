@@ -69,7 +69,7 @@
 //	version  {} → {"version", "commit", "modified", "go", "platform", "text", "kubernetes": ["1.34", …], "defaultKubernetes": "1.37"}
 //	schema   {} → the JSON schema of scenarios
 //	open     {"spec"} → {"main", "runs": [{"variant", "name", "title", "length", "kubernetes"}], "problems": [PROBLEM], "warnings": [PROBLEM],
-//	                     "files": [{"path", "text", "library": true, "secret": false, "env": false}], "secret": false, "env": false,
+//	                     "files": [{"path", "text", "library": true}],
 //	                     "steps": [{"name", "file", "line", "lastLine", "at", "own"}]}
 //	run      {"spec"} → RUN
 //	summary  {"spec"} → SUMMARY
@@ -85,8 +85,8 @@
 //	report   {"spec", "format": "html"} → {"name", "text"}; the formats are html, json, markdown and text
 //
 // open answers with a value even if the scenario has problems, and checks all its runs. Its files are those that the scenario reads, main first.
-// library says that a file is as built in, so that a link can leave it out. The outer secret and env are about the other files of the spec: whether one has a
-// Secret, or an env entry with a value. The steps are those of the spec's variant; at is -1 unless the file gives the time.
+// library says that a file is as built in, so that a link can leave it out.
+// The steps are those of the spec's variant; at is -1 unless the file gives the time.
 //
 // The lines of actions, questions and complete go to fork, with the same at and cluster. danger marks what can destroy data. If fork cannot parse
 // the line, that is an error. Otherwise its answer is one of three:

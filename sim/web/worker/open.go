@@ -2,7 +2,6 @@ package worker
 
 import (
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -24,7 +23,6 @@ type (
 		Warnings []problem  `json:"warnings"`
 		Files    []readFile `json:"files"`
 		Steps    []step     `json:"steps"`
-		private
 	}
 	listed struct {
 		Variant    string `json:"variant"`
@@ -37,12 +35,6 @@ type (
 		Path    string `json:"path"`
 		Text    string `json:"text"`
 		Library bool   `json:"library"`
-		private
-	}
-	// private says what a user may not want to share.
-	private struct {
-		Secret bool `json:"secret"`
-		Env    bool `json:"env"`
 	}
 	step struct {
 		Name     string `json:"name"`
@@ -75,13 +67,7 @@ func open(args ofSpec, _ func(any)) (*opened, error) {
 	o.Problems, o.Warnings = f.placed(found.Problems), f.placed(found.Warnings)
 	for _, name := range f.read {
 		text, _ := f.text(name)
-		o.Files = append(o.Files, readFile{name, text, f.builtIn(name), privateIn(text)})
-	}
-	for name, text := range args.Spec.Files {
-		if !f.builtIn(name) {
-			has := privateIn(text)
-			o.private = private{o.Secret || has.Secret, o.Env || has.Env}
-		}
+		o.Files = append(o.Files, readFile{name, text, f.builtIn(name)})
 	}
 	return o, nil
 }
@@ -93,22 +79,6 @@ func findingsOf(runs []*scenarios.Scenario) validate.Findings {
 		found.Problems, found.Warnings = more.Problems, slices.Concat(found.Warnings, more.Warnings)
 	}
 	return found
-}
-
-var (
-	secretKind = regexp.MustCompile(`kind["']?\s*:\s*["']?Secret(List)?\b`)
-	envKey     = regexp.MustCompile(`\benv["']?\s*:`)
-	valueKey   = regexp.MustCompile(`\bvalue["']?\s*:`)
-)
-
-// privateIn looks at the text, because a link also shares comments and files with mistakes. In doubt it says yes.
-func privateIn(text string) private {
-	p := private{Secret: strings.Contains(text, "Secret") && secretKind.MatchString(text)}
-	if strings.Contains(text, "env") {
-		at := envKey.FindStringIndex(text)
-		p.Env = at != nil && valueKey.MatchString(text[at[1]:])
-	}
-	return p
 }
 
 // steps returns the steps of a scenario with their lines, and with the times that the file gives.

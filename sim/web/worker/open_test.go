@@ -24,7 +24,6 @@ type checked struct {
 		Line, LastLine int
 		At             int64
 	}
-	Secret, Env bool
 }
 
 func opening(t *testing.T, files map[string]string) checked {
@@ -97,11 +96,6 @@ func TestOpenListsFilesAndSteps(t *testing.T) {
 	o := opening(t, map[string]string{"a.yaml": beginning + "steps:\n  - at: 20s\n    kill: mysql-0\n\n  - {when: 'true', kill: mysql-1}\nexpect: [finally: 'true']"})
 	assert.Equal(t, `[{"Path":"a.yaml","Library":false},{"Path":"manifests/mysql.yaml","Library":true}]`, string(marshalled(o.Files)))
 	assert.Equal(t, `[{"Line":6,"LastLine":7,"At":20000000},{"Line":9,"LastLine":9,"At":-1}]`, string(marshalled(o.Steps)))
-	assert.False(t, o.Secret || o.Env)
-
-	assert.True(t, opening(t, map[string]string{"a.yaml": beginning, "unread.json": `{"kind": "Secret"`}).Secret)
-	assert.True(t, opening(t, map[string]string{"a.yaml": "env:\n- name: PASSWORD\n  value: x"}).Env)
-	assert.False(t, opening(t, map[string]string{"a.yaml": "env: [{name: PASSWORD, valueFrom: {}}]"}).Env)
 }
 
 // The page names a built-in scenario in its command, so it must load the same.
