@@ -16,6 +16,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"path/filepath"
 	"runtime/debug"
 	"sync"
 	"testing"
@@ -30,6 +31,9 @@ import (
 )
 
 var theSimulator = sync.OnceValues(func() (*wasm.Simulator, error) {
+	for _, pattern := range []string{"../../*/*_js.go", "../../*/*/*_js.go"} {
+		_, _ = filepath.Glob(pattern) // "go test" repeats a cached result unless a directory that the test has read changes
+	}
 	info, _ := debug.ReadBuildInfo()
 	return wasm.Search{
 		Given: os.Getenv("SIM_WEB_SIMULATOR"), Within: ".", For: wasm.StampOf(info), Level: wasm.Quick, Progress: func(string) {}, Note: func(string) {},
