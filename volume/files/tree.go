@@ -72,6 +72,9 @@ func (t *Tree) locate(name string) (place, error) {
 		}
 		at = place{at.node, part, at.entries[part]}
 	}
+	if name == "." && at.node != nil && !at.isDir() { // DirFS of a file
+		return place{}, syscall.ENOTDIR
+	}
 	return at, nil
 }
 
@@ -235,7 +238,12 @@ func (t *Tree) Rename(from, to string) error {
 }
 
 func (t *Tree) rename(from, to string) error {
-	old, err := t.locate(from)
+	for _, name := range []string{from, to} { // Linux looks for both directories before it looks into them
+		if _, err := t.locate(path.Join(path.Dir(name), "any")); err != nil {
+			return err
+		}
+	}
+	old, err := t.find(from)
 	if err != nil {
 		return err
 	}
@@ -243,8 +251,6 @@ func (t *Tree) rename(from, to string) error {
 	switch {
 	case err != nil:
 		return err
-	case old.node == nil:
-		return syscall.ENOENT
 	case next.node != nil && next.isDir():
 		return syscall.EEXIST
 	case old.parent == nil || strings.HasPrefix(path.Clean(to), path.Clean(from)+"/"):
