@@ -37,7 +37,7 @@ type disk struct {
 
 // use waits for the duration of one use of the disk, and returns its error if it fails.
 func (d *disk) use(what DiskUse) error {
-	if err := d.wait(); err != nil {
+	if err := d.wait(what); err != nil {
 		return err
 	}
 	if d.fault == nil {

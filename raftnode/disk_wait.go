@@ -1,6 +1,7 @@
 package raftnode
 
 import (
+	"runtime"
 	"slices"
 	"sync"
 	"time"
@@ -13,16 +14,19 @@ type uses struct {
 }
 
 type use struct {
+	what  DiskUse
 	n     uint64 // counts the uses of the disk
+	began time.Time
 	until time.Time
 	timer *time.Timer
 }
 
 // wait waits for the duration of one use of the disk.
-func (d *disk) wait() error {
+func (d *disk) wait(what DiskUse) error {
 	n := d.used.Add(1) - 1
 	takes := max(d.latency(n), 1)
-	u := &use{n, time.Now().Add(takes), time.NewTimer(takes)}
+	now := time.Now()
+	u := &use{what, n, now, now.Add(takes), time.NewTimer(takes)}
 	d.uses.begin(u)
 	defer d.uses.end(u)
 	select {
@@ -39,6 +43,21 @@ func (a *uses) begin(u *use) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.all = append(a.all, u)
+	if runtime.GOARCH == "wasm" && u.what == ReadSnapshot {
+		a.overtake(u)
+	}
+}
+
+// overtake makes the newest use swap places with the first of its kind that began at the same instant. After a restore, a leader wakes its
+// goroutines for all followers at once, and each reads the snapshot. Go runs first the goroutine that was woken last, except in WebAssembly
+// (runtime/proc.go:runqput). Without the swap, the followers would get each other's latencies there.
+func (a *uses) overtake(u *use) {
+	at := slices.IndexFunc(a.all, func(other *use) bool { return other.what == u.what && other.began.Equal(u.began) })
+	first := a.all[at]
+	a.all[at], a.all[len(a.all)-1] = u, first
+	u.n, first.n, u.until, first.until = first.n, u.n, first.until, u.until
+	u.timer.Reset(time.Until(u.until))
+	first.timer.Reset(time.Until(first.until))
 }
 
 func (a *uses) end(u *use) {

@@ -1,4 +1,4 @@
-//go:build !js && (!linux || !(amd64 || arm64) || !go1.26 || go1.28)
+//go:build !linux || !(amd64 || arm64) || !go1.26 || go1.28
 
 package engine
 
@@ -10,6 +10,10 @@ import (
 
 // Here the runtime's clock cannot be stopped. Goroutines are reordered only after 10 ms without a switch (runtime/proc.go:forcePreemptNS),
 // which the loop detects instead.
+
+// preempts is false for WebAssembly, which has no sysmon. Goroutines run there in the order in which they were woken (runtime/proc.go:runqput),
+// so neither a long step nor a timer of the rest of the process can disturb a run.
+const preempts = runtime.GOARCH != "wasm"
 
 // slice is half the time after which sysmon marks a goroutine for preemption.
 const slice = 5 * time.Millisecond
@@ -30,13 +34,15 @@ func realTime() int64 { return nanotime() }
 
 // settling is called before the loop waits for the other goroutines. It gives them a new time slice.
 func settling() {
-	runtime.Gosched()
-	begun = nanotime()
+	if preempts {
+		runtime.Gosched()
+		begun = nanotime()
+	}
 }
 
 // beat counts a step of the bubble, at its end.
 func beat() uint64 {
-	if nanotime()-begun > int64(slice) {
+	if preempts && nanotime()-begun > int64(slice) {
 		ranOn.Store(1)
 	}
 	return beats.Add(1)
