@@ -7,9 +7,10 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"strings"
 )
 
-// mostDownload is the limit for the simulator on the wire, in bytes.
+// mostDownload is the limit for the simulator that every visitor gets, in bytes on the wire.
 const mostDownload = 12e6
 
 // writeSite lets the program write the site for the browser. It builds the simulator from the commit.
@@ -38,7 +39,7 @@ func (r *release) packSite(site fs.FS) (simulator []file, err error) {
 		return nil, err
 	}
 	for _, f := range all {
-		if path.Ext(f.name) == ".bin" && len(f.data) > mostDownload {
+		if path.Ext(f.name) == ".bin" && !strings.HasSuffix(f.name, "-whole.bin") && len(f.data) > mostDownload {
 			return nil, fmt.Errorf("the simulator for the browser has %.1f MB, and the limit is %.0f MB", float64(len(f.data))/1e6, mostDownload/1e6)
 		}
 		if forDisk, _ := path.Match("simulator/sim-*.js", f.name); path.Dir(f.name) == "simulator" && !forDisk { // sim web makes that of the others

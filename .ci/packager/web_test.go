@@ -34,6 +34,11 @@ func TestSite(t *testing.T) {
 		t.Errorf("the same site gives another archive: %v", err)
 	}
 
+	site["simulator/sim-1-whole.bin"] = &fstest.MapFile{Data: make([]byte, mostDownload+1)}
+	if simulator, err := r.packSite(site); err != nil || len(simulator) != len(names)+1 {
+		t.Errorf("the second download has no limit and is part of the packages, but there are %d files: %v", len(simulator), err)
+	}
+
 	site["simulator/sim-1.bin"].Data = make([]byte, mostDownload+1)
 	if _, err := r.packSite(site); err == nil || !strings.Contains(err.Error(), "the limit is 12 MB") {
 		t.Errorf("a simulator above the limit gives %v", err)

@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"bytes"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -25,6 +26,7 @@ globalThis.Go = class {
     globalThis.simCall = (name, args) => {
       calls++;
       if (name === "forever") for (simProgress("1");;);
+      if (name === "rare" && exports.mem.buffer.byteLength === 1 << 16) return void this.exit(75);
       if (name === "grow") exports.mem.grow(8200);
       if (name === "panic") return void fs.writeSync(2, new TextEncoder().encode("panic: boom\n"));
       return JSON.stringify(name === "bug" || name === "mistake" ? {error: {what: name, bug: name === "bug"}} : {value: calls});
@@ -34,14 +36,20 @@ globalThis.Go = class {
 };
 `
 
-// mockSite returns a site whose simulator only exports a memory. Each version has other bytes.
-func mockSite(t *testing.T, version byte) *web.Site {
+// mockProgram returns a packed program that only exports a memory. Each version has other bytes.
+func mockProgram(t *testing.T, pages, version byte) []byte {
 	var packed bytes.Buffer
 	w := brotli.NewWriter(&packed)
-	_, err := w.Write(append([]byte("\x00asm\x01\x00\x00\x00\x05\x03\x01\x00\x01\x07\x07\x01\x03mem\x02\x00\x00\x02\x01"), version))
+	_, err := w.Write(fmt.Appendf(nil, "\x00asm\x01\x00\x00\x00\x05\x03\x01\x00%c\x07\x07\x01\x03mem\x02\x00\x00\x02\x01%c", pages, version))
 	require.NoError(t, err)
 	require.NoError(t, w.Close())
-	site, err := web.New(&wasm.Simulator{Stamp: wasm.Stamp{Version: string(version)}, Packed: packed.Bytes(), Runtime: []byte(mockRuntime), Licenses: []byte("Go's terms")})
+	return packed.Bytes()
+}
+
+// mockSite returns a site with mock programs. The slim one has one page of memory, and lacks the call "rare".
+func mockSite(t *testing.T, version byte) *web.Site {
+	site, err := web.New(&wasm.Simulator{Stamp: wasm.Stamp{Version: string(version)}, Packed: mockProgram(t, 1, version), Whole: mockProgram(t, 2, version),
+		Runtime: []byte(mockRuntime), Licenses: []byte("Go's terms")})
 	require.NoError(t, err)
 	site.Add("docs/mock.html", []byte(`<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="data:,"><body><script src="../simulator.js"></script>`))
 	return site
@@ -55,7 +63,7 @@ func TestWritingAgain(t *testing.T) {
 	require.NoError(t, site.Write(dir))
 	require.NoDirExists(t, filepath.Join(dir, "gone"))
 	packed, _ := filepath.Glob(filepath.Join(dir, "simulator", "*.bin"))
-	require.Len(t, packed, 1)
+	require.Len(t, packed, 2)
 	simulator, err := wasm.Read(os.DirFS(filepath.Join(dir, wasm.Dir)))
 	require.NoError(t, err)
 	require.Equal(t, "b", simulator.Stamp.Version)

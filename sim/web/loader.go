@@ -9,6 +9,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"statefulsim/scenarios/slim"
+	"statefulsim/sim/web/wasm"
 )
 
 // serviceWorker has to be at the root of the site, to serve all of it.
@@ -18,10 +21,11 @@ const serviceWorker = "sw.js"
 func (s *Site) loaderScript() []byte {
 	build := literal(map[string]any{
 		"version": s.simulator.Stamp.Version, "name": s.simulatorName(), "size": len(s.simulator.Packed),
+		"wholeName": s.simulatorName() + wasm.WholeSuffix, "wholeSize": len(s.simulator.Whole), "lacks": slim.Status,
 		"worker": string(s.simulator.Runtime) + text("loader/worker.js"), "unpacker": text("loader/unpacker.js"),
 	})
 	return []byte("(() => {\n\"use strict\";\nconst build = " + build + ";\n" +
-		text("parts/simulator.js", "loader/download.js", "loader/offline.js", "loader/notices.js") + "})();\n")
+		text("parts/simulator.js", "loader/download.js", "loader/whole.js", "loader/offline.js", "loader/notices.js") + "})();\n")
 }
 
 // decoderScript returns brotli.js, for browsers whose DecompressionStream does not know Brotli.
@@ -51,6 +55,9 @@ func (s *Site) serviceScript() []byte {
 	for _, name := range names {
 		fmt.Fprintf(hash, "%q %x\n", name, sha256.Sum256(s.files[name]))
 	}
-	site := map[string]any{"version": fmt.Sprintf("%.8x", hash.Sum(nil)), "files": names, "simulator": s.simulatorName()}
+	site := map[string]any{"version": fmt.Sprintf("%.8x", hash.Sum(nil)), "files": names, "simulator": s.simulatorName(), "suffixes": []string{""}}
+	if s.simulator.Whole != nil {
+		site["suffixes"] = []string{"", wasm.WholeSuffix}
+	}
 	return []byte("\"use strict\";\nconst site = " + literal(site) + ";\n" + script)
 }

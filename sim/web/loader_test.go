@@ -46,7 +46,7 @@ func TestOnAHostAndThenOffline(t *testing.T) {
 	defer server.Close()
 	address := server.URL + "/a%20b/sim/"
 	tab := open(t, address)
-	tab.Until("simulator.offline && " + says("offline"))
+	tab.Until("simulator.offline && (" + says("offline") + " || " + says("mostlyOffline") + ")")
 	tab.QuietBut(address)
 
 	server.Close()
@@ -137,7 +137,8 @@ func TestANewVersionIsOffered(t *testing.T) {
 	dir := written(t, mockSite(t, 'a'))
 	server := serve(t, dir)
 	tab := open(t, server.URL+"/docs/mock.html")
-	tab.Until("simulator.offline")
+	press(tab, "mostlyOffline", "0")
+	tab.Until(says("offline"))
 	require.NoError(t, mockSite(t, 'b').Write(dir))
 	tab.Do(chromedp.Reload())
 	tab.Until(says("update") + " && simulator.ready")
@@ -147,5 +148,6 @@ func TestANewVersionIsOffered(t *testing.T) {
 	_, err := chromedp.RunResponse(tab.Ctx, chromedp.Evaluate[chromedp.Void](says("update")+`.querySelector("button").click()`))
 	require.NoError(t, err)
 	tab.Until(`simulator.version === "b" && simulator.ready && simulator.offline`)
+	require.Equal(t, 1, browser.Await[int](tab, `simulator.worker().call("rare")`), "and the whole one, which the user had")
 	require.Len(t, browser.Await[[]string](tab, "caches.keys()"), 2, "the pages of one version, and the simulator")
 }

@@ -72,7 +72,10 @@ func (s *Site) Add(name string, content []byte) {
 
 // Files returns all files of the folder by name.
 func (s *Site) Files() map[string][]byte {
-	all := map[string][]byte{serviceWorker: s.serviceScript(), s.simulatorName() + ".js": diskScript(s.simulator.Packed)}
+	all := map[string][]byte{serviceWorker: s.serviceScript()}
+	for name, packed := range s.simulator.Programs() {
+		all[path.Join(wasm.Dir, name+".js")] = diskScript(packed)
+	}
 	for name, content := range s.simulator.Files() {
 		all[path.Join(wasm.Dir, name)] = content
 	}
@@ -82,7 +85,7 @@ func (s *Site) Files() map[string][]byte {
 	return all
 }
 
-// Download returns the size of the simulator on the wire, in bytes.
+// Download returns the size of the simulator that every visitor gets, in bytes on the wire.
 func (s *Site) Download() int { return len(s.simulator.Packed) }
 
 func (s *Site) simulatorName() string { return path.Join(wasm.Dir, s.simulator.Name()) }

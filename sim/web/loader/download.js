@@ -1,25 +1,29 @@
 // How the simulator arrives. It travels as Brotli bytes, so that its size does not depend on what the host compresses.
 
-// compile returns the compiled simulator. An error has a "reason", which is the key of a phrase.
-async function compile() {
+// programOf describes a download. tell gets the number of bytes that have arrived.
+const programOf = (name, size, tell) => ({name, size, tell, storedAs: new URL(name + ".wasm", root), packedAs: new URL(name + ".bin", root)});
+const first = programOf(build.name, build.size, received => announce("progress", {received}));
+
+// compile returns a compiled program. An error has a "reason", which is the key of a phrase.
+async function compile(program) {
   if (!isModern()) throw because("old");
-  const stored = await compileStored();
+  const stored = await compileStored(program);
   if (stored) return stored;
   let trouble = null; // the compiler reports a broken stream in words of its own
-  let bytes = unpacked(fromDisk ? packedOnDisk() : packedOnHost(), error => { trouble = error; });
+  let bytes = unpacked(fromDisk ? packedOnDisk(program) : packedOnHost(program), error => { trouble = error; });
   let stores = null;
   const cache = await store();
   if (cache) {
     const [one, other] = bytes.tee();
     bytes = one;
-    stores = cache.put(storedAs, asWasm(other)).catch(() => {}); // a full disk only costs the next visit a download
+    stores = cache.put(program.storedAs, asWasm(other)).catch(() => {}); // a full disk only costs the next visit a download
   }
   try {
     const module = await WebAssembly.compileStreaming(asWasm(bytes));
-    stores?.then(tidy);
+    stores?.then(() => tidy(program));
     return module;
   } catch (error) {
-    stores?.then(() => cache.delete(storedAs));
+    stores?.then(() => cache.delete(program.storedAs));
     throw trouble ?? because("compile", error);
   }
 }
@@ -32,26 +36,26 @@ function isModern() {
 }
 
 // compileStored returns the simulator of an earlier visit, or null.
-async function compileStored() {
+async function compileStored({storedAs, size, tell}) {
   try {
     const stored = await (await store())?.match(storedAs);
     if (!stored) return null;
-    announce("progress", {received: build.size});
+    tell(size);
     return await WebAssembly.compileStreaming(stored);
   } catch {
     return null; // the download replaces what is damaged
   }
 }
 
-async function* packedOnHost() {
+async function* packedOnHost({packedAs, size, tell}) {
   const response = await fetch(packedAs).catch(error => { throw because("network", error); });
   if (!response.ok) throw because(response.status === 404 ? "missing" : "network");
   const reader = response.body.getReader();
   try {
-    for (;;) {
+    for (let received = 0; ;) {
       const {done, value} = await unlessStalled(reader.read()).catch(error => { throw because("network", error); });
       if (done) return;
-      announce("progress", {received: Math.min(simulator.received + value.length, build.size)});
+      tell(Math.min(received += value.length, size));
       yield value;
     }
   } finally {
@@ -66,9 +70,9 @@ function unlessStalled(promise) {
 }
 
 // A page from a disk can load scripts and nothing else, so the same bytes are there in base64 too.
-async function* packedOnDisk() {
-  const pieces = await dataOf(build.name + ".js", "simulatorBytes");
-  announce("progress", {received: build.size});
+async function* packedOnDisk({name, size, tell}) {
+  const pieces = await dataOf(name + ".js", "simulatorBytes");
+  tell(size);
   yield* pieces;
 }
 

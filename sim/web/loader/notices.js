@@ -7,6 +7,10 @@ const phrases = {
   received: ["{received} of {size} MB", "{received} / {size} MB"],
   starting: ["Starting the simulator", "正在启动模拟器"],
   offline: ["Works offline now.", "现在可以离线使用了。"],
+  mostlyOffline: ["Works offline now, except for checks, alerts and operators.", "现在可以离线使用了，但清单检查、告警和 Operator 除外。"],
+  storeWhole: ["Get those too ({whole} MB)", "一并下载（{whole} MB）"],
+  loadingWhole: ["Downloading the rest of the simulator", "正在下载模拟器的其余部分"],
+  needsWhole: ["This needs the rest of the simulator ({whole} MB).", "这需要模拟器的其余部分（{whole} MB）。"],
   old: ["This browser cannot run the simulator. Open the page in a current Chrome, Edge, Firefox or Safari, with WebAssembly turned on.",
     "此浏览器无法运行模拟器。请用较新的 Chrome、Edge、Firefox 或 Safari 打开，并启用 WebAssembly。"],
   network: ["The simulator could not be downloaded. Check your connection.", "模拟器下载失败，请检查网络连接。"],
@@ -24,9 +28,9 @@ const phrases = {
   died: ["The simulator crashed. That is a bug in sim, or the browser ran out of memory.", "模拟器崩溃了：这是 sim 的缺陷，或者浏览器内存不足。"],
 };
 
-function phrase(key) {
-  const megabytes = bytes => (bytes / 1e6).toFixed(1);
-  return phrases[key][document.documentElement.lang.startsWith("zh") ? 1 : 0].replace("{size}", megabytes(build.size)).replace("{received}", () => megabytes(simulator.received));
+function phrase(key, bytes = {}) {
+  bytes = {size: build.size, whole: build.wholeSize, ...bytes};
+  return phrases[key][document.documentElement.lang.startsWith("zh") ? 1 : 0].replace(/\{(\w+)\}/g, (_, name) => (bytes[name] / 1e6).toFixed(1));
 }
 
 const made = (tag, properties) => Object.assign(document.createElement(tag), properties);
@@ -58,12 +62,27 @@ function showState() {
   const {state, received, size, error} = simulator;
   if (state === "failed") return notice("state", error.reason, {retry: load});
   if (state === "absent") return notice("state", savesData && !waits ? "absent" : undefined, {download: load});
-  if (state === "ready") return notice("state", simulator.offline && news ? "offline" : undefined);
+  if (state === "loading") return showDownload("loading", received, size);
+  if (whole.received !== null) return showDownload("loadingWhole", whole.received, whole.size);
+  if (wholeFailed && !whole.module) return notice("state", wholeFailed.reason, {retry: storeWhole});
+  if (!simulator.offline || !news) return notice("state");
+  if (whole.absent) return notice("state", "mostlyOffline", {storeWhole});
+  notice("state", "offline");
+}
+
+let wholeFailed = null; // the error of a download that the user asked for
+
+function storeWhole() {
+  wholeFailed = null;
+  loadWhole().then(tellOffline, error => { wholeFailed = error; }).then(show);
+}
+
+function showDownload(key, received, size) {
   if (received >= size) return notice("state", "starting");
-  const line = notice("state", "loading");
-  if (line.children.length === 1) line.append(made("progress", {max: size, ariaLabel: phrase("loading")}), made("small"));
+  const line = notice("state", key);
+  if (line.children.length === 1) line.append(made("progress", {max: size, ariaLabel: phrase(key)}), made("small"));
   line.children[1].value = received;
-  line.children[2].textContent = phrase("received"); // outside the status, or screen readers would read out every figure
+  line.children[2].textContent = phrase("received", {received, size}); // outside the status, or screen readers would read out every figure
 }
 
 function show() {
@@ -71,6 +90,14 @@ function show() {
   showState();
   notice("update", offered && !declined ? "update" : undefined, {reload: update, later() { declined = true; show(); }});
   notice("question", asked.size > 0 ? "long" : undefined, {wait: () => answer("wait"), stop: () => answer("stop")});
+}
+
+let newsTimer;
+
+function tellOffline() {
+  news = true;
+  clearTimeout(newsTimer);
+  newsTimer = setTimeout(() => { news = false; show(); }, whole.absent ? 30_000 : 8000); // a button needs longer than a sentence
 }
 
 function offerUpdate() {
@@ -96,10 +123,7 @@ function answer(choice) {
 
 document.head.append(made("link", {rel: "stylesheet", href: new URL("simulator.css", root)}));
 simulator.addEventListener("change", show);
-simulator.addEventListener("offline", () => {
-  news = !wasServed;
-  setTimeout(() => { news = false; show(); }, 8000);
-});
+simulator.addEventListener("offline", () => wasServed || tellOffline());
 const wasServed = Boolean(service?.controller); // then the user has heard it on an earlier visit
 new MutationObserver(show).observe(document.documentElement, {attributeFilter: ["lang"]});
 afterLoad(show);

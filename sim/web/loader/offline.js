@@ -1,8 +1,6 @@
 // What keeps the site for later visits. The service worker stores the pages. This script stores the unpacked simulator, in a cache of its own.
 
 const storeName = `sim ${root.pathname} simulator`; // several sites may share an origin
-const storedAs = new URL(build.name + ".wasm", root);
-const packedAs = new URL(build.name + ".bin", root);
 
 // store returns the cache of the simulator. There is none from a disk, without HTTPS, or if the user blocks storage.
 async function store() {
@@ -13,13 +11,13 @@ async function store() {
   }
 }
 
-async function isStored() {
+async function isStored({storedAs, packedAs}) {
   const cache = await store();
   return Boolean(cache && (await cache.match(storedAs) ?? await cache.match(packedAs)));
 }
 
 // tidy drops the packed simulator that the service worker fetched for this version, once the unpacked one is stored.
-async function tidy() {
+async function tidy({storedAs, packedAs}) {
   const cache = await store();
   if (await cache?.match(storedAs)) await cache.delete(packedAs);
   checkOffline();
@@ -37,7 +35,9 @@ const service = serviceWorkers();
 let registration = null;
 
 async function checkOffline() {
-  if (!simulator.offline && registration?.active?.state === "activated" && await isStored() && !simulator.offline) announce("offline", {offline: true});
+  whole.absent = whole.size > 0 && !await isStored(whole);
+  if (!simulator.offline && registration?.active?.state === "activated" && await isStored(first) && !simulator.offline) announce("offline", {offline: true});
+  show();
 }
 
 function watch(found) {

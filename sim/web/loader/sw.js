@@ -1,5 +1,5 @@
 // The service worker. It answers from the files of one version, so that the site works offline and never mixes versions. Package web puts "site"
-// before this script: {version, files, simulator}.
+// before this script: {version, files, simulator, suffixes}. The name of the simulator with each suffix is a program.
 
 const root = new URL(".", location);
 const prefix = `sim ${root.pathname} `;
@@ -23,7 +23,10 @@ function guards(response) {
 async function keepSimulator() {
   const cache = await caches.open(simulators);
   const kept = (await cache.keys()).map(request => request.url);
-  if (kept.length > 0 && !kept.some(url => url.startsWith(addressOf(site.simulator)))) await keep(cache, site.simulator + ".bin");
+  for (const suffix of site.suffixes) {
+    const had = kept.filter(url => /sim-[0-9a-f]+([^/]*)\.\w+$/.exec(url)?.[1] === suffix);
+    if (had.length > 0 && !had.some(url => url.startsWith(addressOf(site.simulator)))) await keep(cache, site.simulator + suffix + ".bin");
+  }
 }
 
 async function install() {
@@ -53,7 +56,7 @@ function fileOf(address) {
   return [plain, plain + "index.html", plain + ".html"].find(file => known.has(file));
 }
 
-const known = new Map([...site.files.map(file => [addressOf(file), pages]), [addressOf(site.simulator + ".bin"), simulators]]);
+const known = new Map([...site.files.map(file => [addressOf(file), pages]), ...site.suffixes.map(suffix => [addressOf(site.simulator + suffix + ".bin"), simulators])]);
 
 addEventListener("install", event => event.waitUntil(install()));
 addEventListener("activate", event => event.waitUntil(activate()));

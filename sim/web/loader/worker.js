@@ -1,5 +1,5 @@
 // The worker that runs the simulator. Go's wasm_exec.js comes before this script. It gets {module}, and then {name, args} for each call. It answers
-// {progress} many times, and then {answer, memory} or {died}.
+// {progress} many times, and then {answer, memory} or {died, status}.
 
 let printed = ""; // Go prints a panic before it exits
 const text = new TextDecoder();
@@ -10,8 +10,8 @@ fs.writeSync = (_, bytes) => {
 globalThis.simProgress = progress => postMessage({progress});
 
 const go = new Go();
-go.exit = () => {};
-let started;
+let started, status;
+go.exit = code => { status = code; };
 
 async function start(module) {
   const instance = await WebAssembly.instantiate(module, go.importObject);
@@ -28,7 +28,7 @@ onmessage = async ({data: {module, name, args}}) => {
     if (typeof answer !== "string") throw new Error("the program has exited");
     postMessage({answer, memory: memory.buffer.byteLength});
   } catch (error) {
-    postMessage({died: printed + error});
+    postMessage({died: printed + error, status});
   }
   printed = "";
 };

@@ -21,6 +21,9 @@
 //   worker.stop()             rejects the running call and those that wait, and frees the memory. The next call starts afresh
 //   worker.busy               whether a call is running or waiting
 //
+// Some calls need a second download, the whole program: checks, alerting rules, custom resources. The worker fetches it and repeats the call, which
+// may then report its progress twice. If that download fails, the call rejects and says why, and the worker goes on with the next.
+//
 // A call rejects with an Error that also has {what, problems, bug, stopped}. "stopped" means that stop() or the user ended it. "bug" means that the
 // fault is ours, and "details" may then have Go's stack. A worker replaces itself after a bug and above 512 MB, so callers need not care.
 //
@@ -48,7 +51,7 @@ const compiled = new Promise(resolve => { arrive = resolve; });
 
 function load() {
   if (attempt) return attempt;
-  attempt = compile().then(module => {
+  attempt = compile(first).then(module => {
     arrive(module);
     announce("ready", {state: "ready", ready: true});
   }, error => {
@@ -74,6 +77,7 @@ class Runner {
   #calls = []; // the first is running, or waits for the simulator
   #running = null;
   #thread = null;
+  #module = null; // of the thread
   #timer = 0;
 
   get busy() { return this.#calls.length > 0; }
@@ -96,12 +100,13 @@ class Runner {
     const module = await compiled;
     if (this.#running || !this.busy) return;
     this.#running = this.#calls[0];
-    if (!this.#thread) this.#begin(module);
+    if (!this.#thread) this.#begin(whole.module ?? module);
     this.#thread.postMessage({name: this.#running.name, args: this.#running.args});
     this.#wait();
   }
 
   #begin(module) {
+    this.#module = module;
     const thread = this.#thread = workerOf(build.worker);
     thread.onmessage = ({data}) => thread === this.#thread && this.#hear(data);
     thread.onerror = event => {
@@ -111,14 +116,29 @@ class Runner {
     thread.postMessage({module});
   }
 
-  #hear({progress, answer, memory, died}) {
+  #hear({progress, answer, memory, died, status}) {
     const call = this.#running;
     if (progress !== undefined) return call?.onProgress?.(JSON.parse(progress));
-    const {value, error} = died === undefined ? JSON.parse(answer) : {error: {what: phrase("died"), bug: true, details: died}};
-    if (error?.bug || memory > mostMemory) this.#end();
-    if (!call) return;
+    if (call && status === build.lacks && whole.size > 0 && this.#module !== whole.module) return this.#repeatInWhole(call);
+    const said = died === undefined ? JSON.parse(answer) : {error: {what: phrase("died"), bug: true, details: died}};
+    if (said.error?.bug || memory > mostMemory) this.#end();
+    if (call) this.#finish(said);
+  }
+
+  async #repeatInWhole(call) {
+    this.#end();
     this.#settle();
-    this.#calls.shift();
+    this.#running = call; // the others wait, but nobody is asked about a long run
+    const error = await loadWhole().catch(error => error);
+    if (this.#running !== call) return; // it was stopped
+    if (error) return this.#finish({error: {what: `${phrase("needsWhole")} ${error.message}`}});
+    this.#settle();
+    this.#next();
+  }
+
+  #finish({value, error}) {
+    this.#settle();
+    const call = this.#calls.shift();
     if (error) call.reject(failure(error));
     else call.resolve(value);
     this.#next();
@@ -149,5 +169,5 @@ function afterLoad(f) {
 }
 
 afterLoad(async () => {
-  if (!waits && (!savesData || fromDisk || await isStored()) && simulator.state === "absent") load();
+  if (!waits && (!savesData || fromDisk || await isStored(first)) && simulator.state === "absent") load();
 });

@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 )
@@ -61,27 +62,38 @@ func foresee(ctx context.Context, clone string) (Stamp, error) {
 	return Stamp{Go: release(t.GOVERSION), Commit: strings.TrimSpace(string(commit))}, err
 }
 
+// Flags returns the flags of "go build" for the "slim" or the "whole" program.
+//
+// Inlining makes the download a fifth larger, so only the standard library has it. Both programs have the same flags, to share Go's cache.
+func Flags(which string) []string {
+	tags := "-tags=hashicorpmetrics"
+	if which == "slim" {
+		tags += ",slim"
+	}
+	return []string{"-trimpath", tags, "-gcflags=all=-l", "-gcflags=std=", "-ldflags=-s -w"}
+}
+
 // build compiles cmd/web in a clone, and returns the WebAssembly. It leaves nothing behind but Go's cache.
-func build(ctx context.Context, clone string, progress Progress) ([]byte, error) {
+func build(ctx context.Context, clone, which string, progress Progress) ([]byte, error) {
 	work, err := os.MkdirTemp("", "sim-web-")
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(work)
 	program := filepath.Join(work, "sim.wasm")
-	cmd := exec.CommandContext(ctx, "go", "build", "-v", "-trimpath", "-tags=hashicorpmetrics", "-ldflags=-s -w", "-o", program, "./cmd/web")
+	cmd := exec.CommandContext(ctx, "go", slices.Concat([]string{"build", "-v", "-o", program}, Flags(which), []string{"./cmd/web"})...)
 	cmd.Dir = clone
 	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "GOWASM=", "GOTMPDIR="+work)
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) } // go then waits for its compilers; on Windows WaitDelay ends it
 	cmd.WaitDelay = 3 * time.Second
-	if said, err := follow(cmd, progress); err != nil {
+	if said, err := follow(cmd, "building the "+which+" simulator", progress); err != nil {
 		return nil, fmt.Errorf("go cannot build ./cmd/web in %s: %w%s", clone, err, said)
 	}
 	return os.ReadFile(program)
 }
 
 // follow runs "go build -v". It counts the lines that name a package, and returns the others.
-func follow(cmd *exec.Cmd, progress Progress) (said string, err error) {
+func follow(cmd *exec.Cmd, doing string, progress Progress) (said string, err error) {
 	out, err := cmd.StderrPipe()
 	if err != nil {
 		return "", err
@@ -89,14 +101,14 @@ func follow(cmd *exec.Cmd, progress Progress) (said string, err error) {
 	if err := cmd.Start(); err != nil {
 		return "", err
 	}
-	progress("building the simulator")
+	progress(doing)
 	for lines, packages := bufio.NewScanner(out), 0; lines.Scan(); {
 		if strings.ContainsAny(lines.Text(), " \t") {
 			said += "\n  " + lines.Text()
 			continue
 		}
 		packages++
-		progress(fmt.Sprintf("building the simulator: package %d", packages))
+		progress(fmt.Sprintf("%s: package %d", doing, packages))
 	}
 	return said, cmd.Wait()
 }

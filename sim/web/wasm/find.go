@@ -69,7 +69,7 @@ func (s Search) take(ctx context.Context, from string) (*Simulator, error) {
 		if err != nil {
 			return nil, err
 		}
-		return s.pack(ctx, program, "", s.match)
+		return s.pack(ctx, program, nil, "", s.match)
 	}
 	if inner := filepath.Join(from, Dir); isIn(inner) {
 		from = inner
@@ -119,12 +119,16 @@ func (s Search) build(ctx context.Context, clone string) (*Simulator, error) {
 		return nil, fmt.Errorf(`this clone would build the simulator from %s, but this program is from %s; run "go run ./cmd/sim web DIR" in the clone instead`, coming, s.For)
 	}
 	s.Note("building the simulator in " + words.Printable(clone) + "; the first time this takes minutes")
-	program, err := build(ctx, clone, s.Progress)
+	slim, err := build(ctx, clone, "slim", s.Progress)
+	if err != nil {
+		return nil, err
+	}
+	whole, err := build(ctx, clone, "whole", s.Progress)
 	if err != nil {
 		return nil, err
 	}
 	if isTemporary(s.Program) { // "go run" stamps nothing, but has just built the program from this clone
-		return s.pack(ctx, program, clone, func(Stamp) error { return nil })
+		return s.pack(ctx, whole, slim, clone, func(Stamp) error { return nil })
 	}
-	return s.pack(ctx, program, clone, s.match)
+	return s.pack(ctx, whole, slim, clone, s.match)
 }

@@ -44,7 +44,7 @@ func put(t *testing.T, file string, data []byte) {
 }
 
 func TestBuiltInACloneAndThenInstalled(t *testing.T) {
-	search, notes := withGo(t, `cp sim.wasm "$GOTMPDIR"`)
+	search, notes := withGo(t, `cp sim.wasm "$GOTMPDIR"; case "$*" in *,slim*) echo slim >> "$GOTMPDIR/sim.wasm"; esac`)
 	built, err := search.Find(t.Context())
 	require.NoError(t, err)
 	require.Len(t, *notes, 1)
@@ -52,9 +52,11 @@ func TestBuiltInACloneAndThenInstalled(t *testing.T) {
 	require.Equal(t, "the runtime", string(built.Runtime))
 	require.Contains(t, string(built.Licenses), "wasm_exec.js\n\nGo's terms")
 	require.Contains(t, string(built.Licenses), "example.com/Lib v1.0.0\n\nLib's terms")
-	unpacked, err := io.ReadAll(brotli.NewReader(bytes.NewReader(built.Packed)))
-	require.NoError(t, err)
-	require.Equal(t, program, string(unpacked))
+	for want, packed := range map[string][]byte{program + "slim\n": built.Packed, program: built.Whole} {
+		unpacked, err := io.ReadAll(brotli.NewReader(bytes.NewReader(packed)))
+		require.NoError(t, err)
+		require.Equal(t, want, string(unpacked))
+	}
 
 	for name, data := range built.Files() {
 		put(t, filepath.Join("usr/share/sim/simulator", name), data)
@@ -93,6 +95,14 @@ func TestAnotherVersionIsNoticed(t *testing.T) {
 	require.ErrorContains(t, err, "this clone would build the simulator from an unknown commit and go1.26.1")
 }
 
+func TestASlimProgramAloneIsRefused(t *testing.T) {
+	search, _ := withGo(t, "exit 1")
+	search.Given = "sim.wasm"
+	put(t, "sim.wasm", []byte(strings.Replace(program, "build\t", "build\t-tags=hashicorpmetrics,slim\nbuild\t", 1)))
+	_, err := search.Find(t.Context())
+	require.ErrorContains(t, err, "sim.wasm cannot be the simulator: it was built with the tag slim")
+}
+
 func TestABuildThatFails(t *testing.T) {
 	search, _ := withGo(t, "echo fmt >&2; echo 'a.go:1: undefined: b' >&2; exit 1")
 	_, err := search.Find(t.Context())
@@ -109,7 +119,7 @@ func TestAnInterruptedBuildLeavesNothing(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 	search.Progress = func(line string) {
-		if line == "building the simulator: package 1" {
+		if line == "building the slim simulator: package 1" {
 			interrupt()
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"regexp"
 	"runtime/debug"
+	"slices"
 	"strings"
 )
 
@@ -28,6 +29,12 @@ func StampOf(info *debug.BuildInfo) Stamp {
 		}
 	}
 	return s
+}
+
+func isSlim(info *debug.BuildInfo) bool {
+	return slices.ContainsFunc(info.Settings, func(s debug.BuildSetting) bool {
+		return s.Key == "-tags" && slices.Contains(strings.Split(s.Value, ","), "slim")
+	})
 }
 
 // release returns a version of Go without the experiments that may follow it.

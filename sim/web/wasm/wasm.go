@@ -7,10 +7,12 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/andybalholm/brotli"
 
@@ -20,7 +22,8 @@ import (
 // Simulator is the program cmd/web, with all that has to travel with it.
 type Simulator struct {
 	Stamp    Stamp
-	Packed   []byte // the WebAssembly, compressed with Brotli
+	Packed   []byte // the WebAssembly that every visitor gets, compressed with Brotli
+	Whole    []byte // the same for the whole program, if Packed is the slim one: see package slim
 	Runtime  []byte // wasm_exec.js of the Go that compiled it
 	Licenses []byte // of that Go, and of the modules in it
 }
@@ -31,13 +34,20 @@ const (
 	Smallest = 11
 )
 
+// mostForWhole is the highest level for a second download. Few visitors need that, and the levels above take ten times as long.
+const mostForWhole = 9
+
+// WholeSuffix follows Simulator.Name in the names of the files that have Simulator.Whole.
+const WholeSuffix = "-whole"
+
 // Progress is told what is being done, as a line for a terminal.
 type Progress func(line string)
 
 // about is the file that describes a directory with a simulator.
 type about struct {
 	Stamp  Stamp  `json:"built"`
-	SHA256 string `json:"sha256"` // of the packed file
+	SHA256 string `json:"sha256"` // of the packed files, one after the other
+	Slim   bool   `json:"slim"`   // there are two
 }
 
 const (
@@ -46,22 +56,37 @@ const (
 	licensesFile = "licenses.txt"
 )
 
-func hashOf(data []byte) string { return fmt.Sprintf("%x", sha256.Sum256(data)) }
+func (s *Simulator) hash() string {
+	return fmt.Sprintf("%x", sha256.Sum256(slices.Concat(s.Packed, s.Whole)))
+}
 
 // Name returns the name of the packed file, without ".bin". It changes with the content.
 //
 // The file does not end in ".br", because some hosts would then have the browser unpack it.
-func (s *Simulator) Name() string { return nameOf(hashOf(s.Packed)) }
+func (s *Simulator) Name() string { return nameOf(s.hash()) }
 
 func nameOf(hash string) string { return fmt.Sprintf("sim-%.16s", hash) }
 
 // Files returns the files of a directory that Read can read.
 func (s *Simulator) Files() map[string][]byte {
-	described, err := json.MarshalIndent(about{s.Stamp, hashOf(s.Packed)}, "", "  ")
+	described, err := json.MarshalIndent(about{s.Stamp, s.hash(), s.Whole != nil}, "", "  ")
 	if err != nil {
-		panic(err) // it has only strings and a boolean
+		panic(err) // it has only strings and booleans
 	}
-	return map[string][]byte{aboutFile: append(described, '\n'), s.Name() + ".bin": s.Packed, runtimeFile: s.Runtime, licensesFile: s.Licenses}
+	all := map[string][]byte{aboutFile: append(described, '\n'), runtimeFile: s.Runtime, licensesFile: s.Licenses}
+	for name, packed := range s.Programs() {
+		all[name+".bin"] = packed
+	}
+	return all
+}
+
+// Programs returns the packed programs by name.
+func (s *Simulator) Programs() map[string][]byte {
+	name := s.Name()
+	if s.Whole == nil {
+		return map[string][]byte{name: s.Packed}
+	}
+	return map[string][]byte{name: s.Packed, name + WholeSuffix: s.Whole}
 }
 
 // isIn reports whether a directory says that it has a simulator.
@@ -85,18 +110,25 @@ func Read(dir fs.FS) (s *Simulator, err error) {
 	}
 	packed := nameOf(a.SHA256) + ".bin"
 	s = &Simulator{Stamp: a.Stamp, Packed: read(packed), Runtime: read(runtimeFile), Licenses: read(licensesFile)}
-	if err == nil && hashOf(s.Packed) != a.SHA256 {
+	if a.Slim {
+		whole := nameOf(a.SHA256) + WholeSuffix + ".bin"
+		s.Whole, packed = read(whole), packed+" or "+whole
+	}
+	if err == nil && s.hash() != a.SHA256 {
 		err = fmt.Errorf("its %s is damaged", packed)
 	}
 	return s, err
 }
 
 // pack makes a simulator of the WebAssembly that Go has built from cmd/web, if its stamp is accepted. That needs the same Go, as it is chosen in dir,
-// and the modules in its cache.
-func (s Search) pack(ctx context.Context, program []byte, dir string, accept func(Stamp) error) (*Simulator, error) {
-	info, err := infoOf(program)
+// and the modules in its cache. Without a slim program, every visitor gets the whole one.
+func (s Search) pack(ctx context.Context, whole, slim []byte, dir string, accept func(Stamp) error) (*Simulator, error) {
+	info, err := infoOf(whole)
 	if err != nil {
 		return nil, err
+	}
+	if isSlim(info) {
+		return nil, errors.New("it was built with the tag slim, so it lacks parts; build it without")
 	}
 	made := &Simulator{Stamp: StampOf(info)}
 	if err := accept(made.Stamp); err != nil {
@@ -105,19 +137,24 @@ func (s Search) pack(ctx context.Context, program []byte, dir string, accept fun
 	if made.Runtime, made.Licenses, err = companions(ctx, dir, info); err != nil {
 		return nil, err
 	}
-	made.Packed, err = compress(ctx, program, s.Level, s.Progress)
+	if slim == nil {
+		made.Packed, err = compress(ctx, "simulator", whole, s.Level, s.Progress)
+	} else if made.Packed, err = compress(ctx, "slim simulator", slim, s.Level, s.Progress); err == nil {
+		made.Whole, err = compress(ctx, "whole simulator", whole, min(s.Level, mostForWhole), s.Progress)
+	}
 	return made, err
 }
 
-func compress(ctx context.Context, data []byte, level int, progress Progress) ([]byte, error) {
+func compress(ctx context.Context, what string, program []byte, level int, progress Progress) ([]byte, error) {
 	const piece = 1 << 18
+	data := joined(program)
 	var packed bytes.Buffer
 	w := brotli.NewWriterOptions(&packed, brotli.WriterOptions{Quality: level, LGWin: 24})
 	for done := 0; done < len(data); done += piece {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
-		progress(fmt.Sprintf("compressing the simulator: %d%%", 100*int64(done)/int64(len(data))))
+		progress(fmt.Sprintf("compressing the %s: %d%%", what, 100*int64(done)/int64(len(data))))
 		if _, err := w.Write(data[done:min(done+piece, len(data))]); err != nil {
 			return nil, err
 		}

@@ -1,0 +1,63 @@
+package wasm
+
+import (
+	"bytes"
+	"encoding/binary"
+	"slices"
+)
+
+// joined returns a program whose data are one segment. Go's linker cuts them into 100,000 to leave out the zeros, but the addresses of those
+// segments compress far worse than the zeros do. The memory starts out the same. A program that is laid out otherwise is returned as it is.
+//
+// Source: WebAssembly Core Specification, 5.5 Modules.
+func joined(program []byte) []byte {
+	const header, dataSection = 8, 11
+	for r := bytes.NewBuffer(program[min(header, len(program)):]); r.Len() > 0; {
+		before := program[:len(program)-r.Len()]
+		id := r.Next(1)[0]
+		content, ok := sized(r)
+		if !ok {
+			break
+		}
+		if id != dataSection {
+			continue
+		}
+		if one, ok := oneSegment(bytes.NewBuffer(content)); ok {
+			return slices.Concat(before, []byte{dataSection}, binary.AppendUvarint(nil, uint64(len(one))), one, r.Bytes())
+		}
+	}
+	return program
+}
+
+// A segment for the first memory is: segmentBegin, its address, addressEnd, its length, and its bytes.
+const segmentBegin, addressEnd = "\x00\x41", "\x0b"
+
+// oneSegment returns the content of a data section as a single segment at the address 0.
+func oneSegment(r *bytes.Buffer) (section []byte, ok bool) {
+	const highest = 1 << 30
+	count, err := binary.ReadUvarint(r)
+	if err != nil {
+		return nil, false
+	}
+	var memory []byte
+	for range count {
+		begin := string(r.Next(len(segmentBegin)))
+		address, err := binary.ReadUvarint(r) // it is signed, but never negative
+		end := string(r.Next(len(addressEnd)))
+		data, ok := sized(r)
+		if begin != segmentBegin || end != addressEnd || err != nil || !ok || address < uint64(len(memory)) || address > highest {
+			return nil, false
+		}
+		memory = append(append(memory, make([]byte, int(address)-len(memory))...), data...)
+	}
+	return append(binary.AppendUvarint([]byte("\x01"+segmentBegin+"\x00"+addressEnd), uint64(len(memory))), memory...), true
+}
+
+// sized reads a length, and as many bytes.
+func sized(r *bytes.Buffer) (data []byte, ok bool) {
+	length, err := binary.ReadUvarint(r)
+	if err != nil || length > uint64(r.Len()) {
+		return nil, false
+	}
+	return r.Next(int(length)), true
+}
