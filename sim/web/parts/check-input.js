@@ -81,7 +81,8 @@
     tag("p", "note", app.said("Manifests hold secrets, so yours never leave this page. The check runs in your browser, and nothing is uploaded or stored.")));
 
   // The listeners capture, because the editor would insert a dropped file as text.
-  const veil = document.body.appendChild(make("div", { id: "check-veil", hidden: true }, app.said("Drop to check. The files stay in this browser.")));
+  const veil = document.body.appendChild(make("div", { id: "check-veil", hidden: true }));
+  const onEditor = (event) => event.target.closest?.("#view-edit");
   let depth = 0;
   const onFiles = (type, listener) => addEventListener(type, (event) => {
     if (!event.dataTransfer?.types.includes("Files")) return;
@@ -89,6 +90,7 @@
     event.stopPropagation();
     listener(event);
     veil.hidden = depth <= 0;
+    veil.textContent = app.say(onEditor(event) ? "Drop to open in the editor. The files stay in this browser." : "Drop to check. The files stay in this browser.");
   }, true);
   onFiles("dragenter", () => depth++);
   onFiles("dragleave", () => { depth = Math.max(depth - 1, 0); });
@@ -97,7 +99,7 @@
     depth = 0;
     const dropped = [...event.dataTransfer.files];
     // Files that land on the editor are for its scenario, and so is a shared run.
-    if (event.target.closest?.("#view-edit") || dropped[0]?.name.endsWith(".sim.json")) app.files.open(dropped);
+    if (onEditor(event) || dropped[0]?.name.endsWith(".sim.json")) app.files.open(dropped);
     else take(checking.dropped(event.dataTransfer));
   });
 }

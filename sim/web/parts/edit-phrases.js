@@ -14,6 +14,7 @@ app.phrases({
   "{name} is not a relative path. Use a name such as db.yaml or manifests/db.yaml.": "{name} 不是相对路径。请使用 db.yaml 或 manifests/db.yaml 这样的名称。",
   "{name} is larger than 8 MB, the limit for a file.": "{name} 超过了单个文件 8 MB 的上限。",
   "{name} cannot be read as text in UTF-8.": "{name} 不是可读取的 UTF-8 文本。",
+  "Drop to open in the editor. The files stay in this browser.": "松开即可在编辑器中打开。文件只留在此浏览器中。",
   "Open at most 100 files at once.": "一次最多打开 100 个文件。",
   "Commands": "命令", "Values that override the text": "覆盖文本的值",
   "They are not in the text, and they stay when you edit it. Run repeats them at the same instants.": "这些命令不在文本中，编辑文本时也会保留。运行时会在相同的时刻再次执行。",

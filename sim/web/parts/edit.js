@@ -164,6 +164,9 @@
     if (first && window.library) (await select(first.file))?.go(first.start.line, first.start.column + 1);
   });
 
+  // A narrow screen has no picture beside the editor, and whoever runs a scenario wants to see it.
+  app.on("result", () => { if (!pane.hidden && byId("view-play").hidden && !play.edited) app.view("play"); });
+
   app.editor = { select, paths, get active() { return active; } };
   for (const event of ["spec", "change", "view"]) app.on(event, refresh);
   for (const event of ["spec", "change", "result"]) app.on(event, () => { unrun.hidden = !app.result || !play.edited; });

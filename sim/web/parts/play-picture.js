@@ -10,7 +10,7 @@
 
   // The picture makes new elements whenever the cluster changes.
   function equip() {
-    const fresh = all("[data-is]", picture).filter((element) => !handleOf(element).role);
+    const fresh = all("[data-is]", picture).filter((element) => handleOf(element) && !handleOf(element).role); // a node is empty until its first frame
     if (!fresh.length) return;
     for (const element of fresh) {
       Object.assign(handleOf(element), { role: "button", ariaHasPopup: "dialog" }).dataset.keep = Object.values(thingOf(element)).join(" ");

@@ -20,7 +20,7 @@
     const commands = [...spec.commands?.map((command) => command.line) ?? [], ...spec.set?.map((value) => "--set " + value) ?? []];
     app.open(spec, { run: false, at });
     app.view("edit");
-    const run = Object.assign(button("primary", () => { app.view(byId("view-play").hidden ? "play" : "edit"); app.run({ at }); }, app.said("Run it")), { id: "link-run" });
+    const run = Object.assign(button("primary", () => app.run({ at }), app.said("Run it")), { id: "link-run" });
     tell("warn", tag("p", "", tag("b", "", app.said("Someone shared this scenario. It has not been run.")), " ",
       app.said("A run stays inside this page, and cannot reach a real cluster.")),
       some("Their files:", Object.keys(spec.files ?? {})), some("Their commands:", commands), run);
