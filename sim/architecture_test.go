@@ -50,7 +50,7 @@ var mayImport = map[string][]string{
 	"sim/web/wasm":      {"scenarios/source", "scenarios/words"},
 	"sim/web/worker":    {"sim", "sim/…", "sim/…/…", "scenarios", "scenarios/…"},
 	"sim/simtest":       {"sim", "sim/engine", "sim/explore", "sim/narration", "sim/serve", "sim/story", "sim/trace", "scenarios", "scenarios/…", "controller/identity", "controller/store"},
-	"sim/command":       {"sim/describe", "sim/trace", "sim/explain", "sim/story", "scenarios", "scenarios/…"},
+	"sim/command":       {"sim", "sim/describe", "sim/trace", "sim/explain", "sim/story", "scenarios", "scenarios/…"},
 	"sim/explain":       {"sim/requests", "sim", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
 	"sim/narration":     {"sim/alerts/verdict", "controller/kro", "sim", "sim/workload", "sim/explain", "sim/invariants", "sim/jobs", "sim/requests", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl"},
 	"sim/diagnose":      {"sim", "sim/drill", "sim/why", "scenarios/words"},

@@ -1,5 +1,5 @@
 // Package worker is the simulator as a page in a browser calls it: a name and JSON go in, JSON comes out. It is plain Go, so its tests need no
-// browser. It never touches the disk.
+// browser. It reads no scenario from the disk.
 //
 // Calls are stateless: the page may end a worker and start another at any time. A spec names a run, and the worker only keeps the last few
 // recordings so that it need not play them again. Undo is the page's list of earlier specs.

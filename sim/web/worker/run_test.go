@@ -110,7 +110,7 @@ func TestKillThePrimary(t *testing.T) {
 	require.NoError(t, err)
 	primary := r.rec.Failovers[0].NewPrimary
 	kill := valueOf[menu](t, "actions", clicked{first.Spec, new(100 * second), thing{Kind: "pod", Name: primary}}).Actions[0]
-	assert.Equal(t, action{question{"kill " + primary, "kill its process"}, false}, kill)
+	assert.Equal(t, action{question{"kill the primary of mysql", "kill its process"}, false}, kill)
 
 	asked := typed{Spec: first.Spec, At: 100 * second, Line: kill.Line}
 	assert.Equal(t, 1, runsIn("fork", asked), "the original is at hand")
