@@ -3,7 +3,7 @@
 {
   const { files } = app, pane = byId("view-library");
   const field = make("input", { id: "library-search", type: "search", autocomplete: "off", spellcheck: false, maxLength: 200 });
-  const counted = make("p", { id: "library-count", role: "status", className: "note" }), found = make("div", { id: "library-found" });
+  const counted = make("p", { id: "library-count", ariaLive: "polite", className: "note" }), found = make("div", { id: "library-found" });
   let cameFrom = "play";
   pane.append(make("label", {}, tag("h2", "", app.said("Find a scenario")), field), counted, found);
 

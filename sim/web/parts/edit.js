@@ -5,7 +5,7 @@
   const fields = new Map(); // by path: {holder, field, known}. Each file keeps its own undo
   const checker = simulator.worker(); // its own, so that a run does not hold up the underlines
   const tabs = make("div", { id: "edit-tabs", role: "tablist" }), texts = make("div", { id: "edit-texts", role: "tabpanel" });
-  const verdict = make("p", { id: "edit-verdict", role: "status" }), list = make("ul", { id: "edit-problems" }), hint = make("p", { id: "edit-hint", className: "note" });
+  const verdict = make("p", { id: "edit-verdict", ariaLive: "polite" }), list = make("ul", { id: "edit-problems" }), hint = make("p", { id: "edit-hint", className: "note" });
   const unrun = make("span", { id: "edit-unrun", hidden: true }, app.said("The picture is from before your edit. Press Run."));
   let active = null;
   let opened = null; // the last answer of "open"

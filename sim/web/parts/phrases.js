@@ -1,9 +1,9 @@
 // The Chinese for the frame of the page and for play*.js. What the simulator tells about a run stays in English.
 app.phrases({
   // The frame.
-  "Play": "演示", "Edit": "编辑", "Scenarios": "场景库", "Check yours": "检查清单", "Course": "课程", "Manual": "手册", "Licences": "许可证",
+  "Play": "演示", "Edit": "编辑", "Scenarios": "场景库", "Check yours": "检查配置", "Course": "课程", "Manual": "手册", "Licences": "许可证",
   "Views": "视图", "More": "更多", "Editor": "编辑器", "Check your manifests": "检查你的清单", "Close": "关闭", "Copy": "复制", "Copied": "已复制",
-  "Run": "运行", "Stop": "停止", "Seed": "种子", "Variant": "变体", "default": "默认", "Undo": "撤销", "Redo": "重做",
+  "Run": "运行", "Stop": "停止", "Seed": "种子", "Variant": "变体", "Undo": "撤销", "Redo": "重做",
   "Runs in your browser. Nothing is uploaded.": "在你的浏览器中运行，不上传任何内容。",
   "This scenario has not run yet.": "这个场景还没有运行。",
   "A seed is a whole number, such as 7.": "种子是一个整数，例如 7。",
@@ -36,7 +36,7 @@ app.phrases({
 
   // The picture.
   "Click the primary, and choose “kill”": "点击主库，选择“杀死”", "Wait for the new primary. Then kill it.": "等新主库出现，然后杀死它。",
-  "primary": "主库", "replica": "从库", "candidate": "候选者", "new primary": "新主库", "still labelled replica": "标签仍是从库", "old label": "标签已过时", "not Ready": "未就绪",
+  "primary": "主库", "replica": "从库", "candidate": "候选者", "new primary": "新主库", "still labelled replica": "标签仍是从库", "old label": "标签已过时", "takes no writes": "不接受写入", "not Ready": "未就绪",
   "process dead": "进程已退出", "process frozen": "进程已冻结", "Kubernetes has not noticed": "Kubernetes 尚未察觉", "its machine is off": "所在机器已关机",
   "no power": "断电", "cut off": "网络隔离", "cordoned": "停止调度", " is still attached here": " 仍挂在这里",
   ": no pod": "：没有可用的 Pod", ": writes fail": "：写入失败", ": reads fail": "：读取失败", "vote?": "投我？", "yes": "同意", "no": "拒绝", "no answer": "没有回音",
@@ -60,7 +60,7 @@ app.phrases({
 
   // Why it is stuck.
   "Why is this stuck?": "为什么卡住了？", "Looking for what is stuck…": "正在查找卡住的原因…", "Trying the cures…": "正在试验各种解法…", "The cures were tried.": "各种解法已试验完毕。",
-  "tried": "已试验", "tried: it loses data": "已试验：会丢失数据", "trying…": "试验中…", "not tried": "未试验", "tried in vain": "试过，无效", "Apply": "应用",
+  "tried": "已试验", "tried: it loses data": "已试验：会丢失数据", "trying…": "试验中…", "not tried": "未试验", "tried in vain": "试过，无效", "Apply": "应用", "Cause:": "起因：",
   "The rule, and how it came to this": "规则与来龙去脉",
 
   // The futures.

@@ -2,7 +2,7 @@
 "use strict";
 {
   const seed = byId("seed"), variant = byId("variant"), kubernetes = byId("kubernetes");
-  let versions = [];
+  let about = { kubernetes: [], defaultKubernetes: "…" };
 
   function offer(select, options, value) {
     const known = options.some(([, own]) => own === value);
@@ -15,14 +15,15 @@
     seed.value = spec.seed ?? "1";
     offer(variant, play.runs.map((one) => [one.variant, one.variant]), spec.variant || (run?.variant ?? ""));
     variant.parentNode.hidden = play.runs.length < 2;
-    offer(kubernetes, [[app.say("default"), ""], ...versions.map((version) => [version, version])], spec.kubernetes ?? "");
+    const own = run?.kubernetes || about.defaultKubernetes; // the scenario's version needs no flag
+    offer(kubernetes, [...new Set([...about.kubernetes, own])].map((version) => [version, version === own ? "" : version]), spec.kubernetes === own ? "" : spec.kubernetes ?? "");
     byId("undo").ariaDisabled = !play.canUndo; // unlike disabled, this keeps the focus
     byId("redo").ariaDisabled = !play.canRedo;
     byId("run").classList.toggle("primary", play.edited || !play.now);
   }
 
   // The versions take a call, so they wait for the simulator. That call is quick, but must not start the download.
-  const askVersions = () => play.version().then((about) => { versions = about.kubernetes; drawBar(); }, (error) => error.stopped && askVersions());
+  const askVersions = () => play.version().then((answer) => { about = answer; drawBar(); }, (error) => error.stopped && askVersions());
   simulator.ready ? askVersions() : simulator.addEventListener("ready", askVersions);
 
   const rerun = (keys) => { app.change(keys); app.run(); };
@@ -63,7 +64,7 @@
   app.on("change", () => seed.validity.valid && drawBar());
 
   // The report is a part of this page: it has no status line of its own, and its controls speak the language of the page.
-  page.say = (text, named) => named ? app.say(text, named) : text.split(", ").map((part) => app.say(part)).join(", ");
+  page.say = (text, named) => named ? app.say(text, named) : text.split(", ").map((part) => app.say(part)).join(app.language === "zh" ? "，" : ", ");
   byId("elsewhere").append(byId("theme"));
   byId("said").role = byId("stage-caption").role = null;
   new MutationObserver(() => app.status(app.said(byId("said").textContent))).observe(byId("said"), { childList: true });
@@ -71,6 +72,7 @@
   for (const element of all("#stage-back, #stage-next, #moments-title, #share, #chart-title, #zoom-all, #why-title, .strip .key span, #stage-speed [selected]")) element.dataset.say = "";
   stage.speed.previousSibling.replaceWith(app.said("Speed"), " ");
   byId("stage-keys").replaceChildren(app.said("Space plays. ← → go from moment to moment. In the picture, the arrows choose and Enter acts."));
+  app.on("view", () => byId("view-play").hidden && stage.playing && stage.stop());
   app.on("language", () => {
     if (!play.shown) return;
     drawRun();

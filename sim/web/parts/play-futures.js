@@ -30,13 +30,14 @@
     return svgNode("svg", { width: "100%", height: 10, "aria-hidden": "true" }, ...[bar(0, length, ""), ...periods.map((p) => bar(p.from, p.until, "is-" + p.tone))].filter(Boolean));
   }
 
+  const letter = (i) => tag("b", "side side-" + "AB"[i], "AB"[i]);
   const keep = (element, key) => { element.dataset.keep = key; return element; };
 
   function tableOf(both) {
     const runs = both.map((f) => f.result.page.runs[0]), until = Math.max(...runs.map((run) => run.length)), from = Math.max(Math.min(...runs.map((run) => run.start)) - until / 20, 0);
     const here = (i) => both[i] === play.shown ? "here " : "";
     const head = (future, i) => Object.assign(tag("th", here(i), Object.assign(keep(button("", () => { play.look(future); play.tell(i ? "Now:" : "Before:"); },
-      tag("span", "", play.comparison && tag("b", "side side-" + "AB"[i], "AB"[i]), app.said(i ? "Now" : "Before")), strip(runs[i], from, until)), "future " + i), { ariaPressed: future === play.shown })), { scope: "col" });
+      tag("span", "", play.comparison && letter(i), app.said(i ? "Now" : "Before")), strip(runs[i], from, until)), "future " + i), { ariaPressed: future === play.shown })), { scope: "col" });
     return tag("table", "", tag("thead", "", tag("tr", "", tag("td"), both.map(head))), tag("tbody", "", rowsOf(both.map((f) => f.result.summary)).map((row) =>
       tag("tr", row.differs ? "changed" : "", header("row", app.said(row.label)), row.cells.map((cell, i) =>
         tag("td", here(i) + (cell.tone === "bad" ? "bad" : ""), cell.tone === "bad" && "✗ ", app.say(cell.value)))))));
@@ -53,6 +54,11 @@
     if (!play.comparison) return;
     Object.assign(byId("compared"), { tabIndex: -1 }).focus({ preventScroll: true });
     byId("compared").scrollIntoView({ behavior: still.matches ? "auto" : "smooth" });
+  }
+
+  async function leave() {
+    await play.compare();
+    panel.querySelector("[data-keep=compare]").focus();
   }
 
   function runOn() {
@@ -77,6 +83,9 @@
       now.before && tableOf([now.before, now]),
       now.before && keep(button("linked", compare, app.said(play.comparison ? "Leave the comparison" : "Compare in full")), "compare"),
     ].filter(Boolean));
+    byId("view-play").classList.toggle("commanded", shown.spec.commands?.length > 0);
+    byId("compared-key")?.remove();
+    if (play.comparison) byId("compared").querySelector("h2").after(make("p", { id: "compared-key" }, letter(0), app.said("Before"), letter(1), app.said("Now"), button("quiet", leave, app.said("Leave the comparison"))));
     markNew(now.before && (shown === now ? now.before : now));
   });
   // The report's comparison has buttons of its own that choose a run.

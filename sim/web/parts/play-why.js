@@ -3,14 +3,15 @@
 {
   function cureOf(cure, trying, apply) {
     const [tone, word] = cure.loses ? ["warn", "tried: it loses data"] : cure.tried ? ["good", "tried"] : ["plain", trying && cure.runs ? "trying…" : "not tried"];
+    const note = cure.note.replace(/^(not )?tried[:;] /, ""); // the word before it says that
     const take = cure.runs && button("", apply, app.said("Apply"));
     if (take) take.dataset.keep = "cure " + cure.line;
-    return tag("li", "", sign(tone), tag("div", "", tag("code", "", cure.line), tag("p", "note", tag("b", tone, app.said(word)), " ", cure.note)), take);
+    return tag("li", "", sign(tone), tag("div", "", tag("code", "", cure.line), tag("p", "note", tag("b", tone, app.said(word)), note && " · " + note)), take);
   }
 
   function findingOf(finding, trying, apply) {
     const { headline, details, because, cures, inVain, chain, rule, source } = finding;
-    return tag("article", "finding", tag("h3", "", headline), details.map((text) => tag("p", "", text)), because && tag("p", "", because),
+    return tag("article", "finding", tag("h3", "", headline), details.map((text) => tag("p", "", text)), because && tag("p", "note", app.said("Cause:"), " ", because),
       tag("ul", "cures", cures.map((cure) => cureOf(cure, trying, () => apply(cure, finding))),
         inVain.map((text) => tag("li", "", sign("bad"), tag("p", "note", tag("b", "bad", app.said("tried in vain")), " ", text)))),
       (rule || chain.length > 0) && tag("details", "", tag("summary", "", app.said("The rule, and how it came to this")), rule && tag("p", "", rule), source && tag("p", "note", source),

@@ -6,7 +6,6 @@
 const play = (() => {
   const worker = simulator.worker(); // it keeps the recent recordings, so all questions about a run go to this one
   const done = [], undone = [];
-  const mostUndo = 30; // each future holds the data of a whole page
   let working = null;
 
   const play = {
@@ -74,7 +73,6 @@ const play = (() => {
   // commit makes a future the present one. Text in the editor that has not run yet stays there.
   function commit(future, keepsText = play.now && play.edited) {
     done.push(future);
-    done.splice(0, done.length - mostUndo);
     undone.length = 0;
     adopt(keepsText);
   }
@@ -132,10 +130,11 @@ const play = (() => {
     app.emit("futures");
     play.opensAt = at;
     if (run) return app.run();
-    worker.call("open", { spec }).then((opened) => app.spec === spec && offer(opened), () => {}); // Run tells what is wrong
+    worker.call("open", { spec: asWritten(spec) }).then((opened) => app.spec === spec && offer(opened), () => {}); // Run tells what is wrong
     return Promise.resolve(null);
   };
 
+  const asWritten = (spec) => ({ ...spec, variant: "", kubernetes: "" });
   function offer({ runs }) {
     if (runs.length) play.runs = runs;
     app.emit("futures");
@@ -148,12 +147,13 @@ const play = (() => {
     const { now } = play, again = now && same(spec, now.spec);
     if (now && !again && same({ ...spec, seed: now.spec.seed }, now.spec)) return reseed(spec.seed);
     const result = await job({ text: "Running…" }, spec, async (call) => {
-      const opened = await call("open", { spec: { ...spec, variant: "" } });
+      const opened = await call("open", { spec: asWritten(spec) });
       offer(opened);
       const gone = now && opened.runs.length && !opened.runs.some((run) => run.variant === spec.variant); // an edit has removed the variant
       return call("run", { spec: spec = gone ? { ...spec, variant: "" } : spec });
     });
     if (!result) return null;
+    if (app.view() === "edit" && byId("view-play").hidden) app.view("play"); // on a narrow screen the editor covers the picture
     if (again) adopt(play.edited);
     else commit(futureOf(spec, result, now), app.spec.files !== spec.files);
     if (!now) chart.open();

@@ -22,7 +22,7 @@
 
   function linkPart(address) {
     const field = make("input", { id: "share-address", readOnly: true, value: address, ariaLabel: app.say("Link"), onfocus: () => field.select() });
-    const done = make("p", { role: "status", className: "note" });
+    const done = make("p", { ariaLive: "polite", className: "note" });
     const copyIt = async () => {
       try {
         await navigator.clipboard.writeText(address);
