@@ -41,7 +41,9 @@ async function compileStored({storedAs, size, tell}) {
     const stored = await (await store())?.match(storedAs);
     if (!stored) return null;
     tell(size);
-    return await WebAssembly.compileStreaming(stored);
+    // Chromium keeps optimised code only for what it has fetched, so the same bytes take the way through the service worker if there is one.
+    const served = service?.controller?.scriptURL === new URL("sw.js", root).href;
+    return await WebAssembly.compileStreaming(served ? fetch(storedAs).then(response => response.ok ? response : stored, () => stored) : stored);
   } catch {
     return null; // the download replaces what is damaged
   }

@@ -21,6 +21,7 @@ function guards(response) {
 
 // An update takes over when the last tab closes. Whoever had a simulator must have the new one by then, or the site would stop working offline.
 async function keepSimulator() {
+  if (navigator.connection?.saveData) return; // the page asks first
   const cache = await caches.open(simulators);
   const kept = (await cache.keys()).map(request => request.url);
   for (const suffix of site.suffixes) {
@@ -56,7 +57,8 @@ function fileOf(address) {
   return [plain, plain + "index.html", plain + ".html"].find(file => known.has(file));
 }
 
-const known = new Map([...site.files.map(file => [addressOf(file), pages]), ...site.suffixes.map(suffix => [addressOf(site.simulator + suffix + ".bin"), simulators])]);
+const programs = site.suffixes.flatMap(suffix => [".bin", ".wasm"].map(extension => site.simulator + suffix + extension));
+const known = new Map([...site.files.map(file => [addressOf(file), pages]), ...programs.map(file => [addressOf(file), simulators])]);
 
 addEventListener("install", event => event.waitUntil(install()));
 addEventListener("activate", event => event.waitUntil(activate()));
