@@ -16,5 +16,7 @@
 //	simulator/    the simulator: see package wasm
 //	licenses.txt  the licences of all that the site ships. Each file parts/*.LICENSE.txt goes in here
 //
+// parts/codemirror.js is a bundle that codemirror/build makes with npm. It is committed, so nothing else needs npm.
+//
 // Other pages, such as the course, join the site through Site.Add.
 package web

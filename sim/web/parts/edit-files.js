@@ -40,6 +40,7 @@
     },
 
     unsaved: () => app.files.kept ? [] : Object.entries(app.spec?.files ?? {}).filter(([, text]) => text && !safe.has(text)).map(([path]) => path),
+    endanger: () => safe.clear(), // the kept copy is gone, and it may have been the only one
     discard: () => Object.values(app.spec?.files ?? {}).forEach((text) => safe.add(text)),
 
     // mayReplace asks before another scenario replaces unsaved edits.

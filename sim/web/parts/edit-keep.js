@@ -10,6 +10,7 @@
   }
 
   function keepAs(name) {
+    if (key && !name) files.endanger();
     key = name;
     files.kept = box.checked = name !== null;
   }
@@ -26,7 +27,7 @@
 
   box.onchange = () => {
     const name = prefix + files.main();
-    if (!box.checked) localStorage.removeItem(key);
+    if (key) localStorage.removeItem(key);
     const keeps = box.checked && (!keys().includes(name) || confirm(app.say("This browser already keeps a {name}. Replace it?", { name: files.main() })));
     keepAs(keeps ? name : null);
     store();

@@ -17,7 +17,7 @@ app.phrases({
   "Drop to open in the editor. The files stay in this browser.": "松开即可在编辑器中打开。文件只留在此浏览器中。",
   "Open at most 100 files at once.": "一次最多打开 100 个文件。",
   "Commands": "命令", "Values that override the text": "覆盖文本的值",
-  "They are not in the text, and they stay when you edit it. Run repeats them at the same instants.": "这些命令不在文本中，编辑文本时也会保留。运行时会在相同的时刻再次执行。",
+  "They are not in the text, and they stay when you edit it. Run repeats them at the same instants, and tells you if one no longer fits.": "这些命令不在文本中，编辑文本时也会保留。运行时会在相同的时刻再次执行；如果某条命令不再适用，会给出提示。",
 
   "Keep in this browser": "保存在此浏览器中", "Kept in this browser": "已保存在此浏览器中", "Forget everything": "清除全部数据",
   "Nothing that you type or open here leaves this page.": "你在这里输入或打开的内容都不会离开本页。",

@@ -81,7 +81,7 @@
       command.cluster && ` (${command.cluster})`, command.step && tag("code", "step", command.step)), without("commands", i));
     box.replaceChildren(tag("div", "",
       commands.length > 0 && [tag("h3", "", app.said("Commands")),
-        tag("p", "note", app.said("They are not in the text, and they stay when you edit it. Run repeats them at the same instants.")), tag("ul", "", commands.map(row))],
+        tag("p", "note", app.said("They are not in the text, and they stay when you edit it. Run repeats them at the same instants, and tells you if one no longer fits.")), tag("ul", "", commands.map(row))],
       set.length > 0 && [tag("h3", "", app.said("Values that override the text")),
         tag("ul", "", set.map((value, i) => tag("li", "", tag("code", "", value), without("set", i))))]));
   }
