@@ -1,7 +1,7 @@
 // Lays out a battery.Sheet. Every word of it comes from Go, in English, and is set as text.
 "use strict";
 {
-  const tones = { PASS: "good", OPEN: "warn", FAIL: "bad", must: "bad", first: "bad", should: "warn" };
+  const tones = { PASS: "good", OPEN: "warn", FAIL: "bad", must: "bad", first: "bad", should: "warn", could: "soft", then: "soft" };
   const grades = { passes: ["good", "✓"], manually: ["warn", "!"], accepted: ["soft", "✗"], unknown: ["soft", "?"], fails: ["bad", "✗"] };
 
   // own marks an element as in the language of the page. keyed names it, so that it keeps the focus when the card is drawn again.
@@ -29,10 +29,10 @@
   const below = (item) => (item.below ?? []).map(({ kind, text }) => details[kind](text));
 
   function entry(item, on) {
-    const mark = item.mark === "-" ? "•" : item.mark;
+    const mark = item.mark === "-" ? "•" : item.mark, advice = Object.hasOwn(tones, mark);
     const corrections = (item.runs ?? []).map((runs) => own(button("quiet", () => on.runs(runs), app.said("Check with {runs}", { runs }))));
     if (item.text?.includes("--runs")) corrections.push(own(button("quiet", on.options, app.said("Correct this…"))));
-    return tag("div", "check-item" + (item.mark in tones ? " check-advice" : ""), mark && tag("b", "check-mark " + (Object.hasOwn(tones, mark) ? tones[mark] : ""), mark),
+    return tag("div", "check-item" + (advice ? " check-advice" : ""), mark && tag("b", "check-mark " + (advice ? tones[mark] : ""), mark),
       tag("div", "", item.text && tag("p", "check-says", item.text), below(item), corrections.length > 0 && tag("p", "tools", corrections)));
   }
 

@@ -65,11 +65,7 @@
     paster.ariaExpanded = String(!(pasting.hidden = !pasting.hidden));
     if (!pasting.hidden) pasted.focus();
   }, app.said("Paste text")), { ariaExpanded: "false" });
-  pasted.onkeydown = (event) => {
-    if (event.key !== "Enter" || !event.ctrlKey && !event.metaKey) return;
-    event.stopPropagation(); // elsewhere these keys run the scenario
-    takePasted();
-  };
+  pasted.onkeydown = (event) => { if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) takePasted(); };
 
   checking.input = make("div", { id: "check-input" },
     tag("p", "check-invite", app.said("Drop manifests or a folder anywhere on this page. Add your alerting rules to see who would be told.")),
