@@ -158,7 +158,7 @@ func ignored(root, given *source.Node, change []string) (found []source.Problem)
 func faults(steps *source.Node) *source.Node {
 	left := &source.Node{Kind: source.Sequence}
 	for _, item := range steps.Items() {
-		if item.Get("kubectl") == nil && item.Get("request") == nil {
+		if !typedByAdmin(item) {
 			left.Values = append(left.Values, item)
 		}
 	}

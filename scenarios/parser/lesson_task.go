@@ -288,14 +288,23 @@ func withFaults(lesson, learner *source.Node) *source.Node {
 		return learner // the reader reports it
 	}
 	for _, item := range learner.Items() {
-		if typedByAdmin(item) {
+		if typedByAdmin(item) || misspeltCommand(item) { // the reader reports that
 			merged.Values = append(merged.Values, item)
 		}
 	}
 	return merged
 }
 
-// typedByAdmin reports whether a step is something that an admin types, and no fault: kubectl, its request, or an action on sets that follow each other.
+// commandKeys returns the keys of the steps that an admin types, and that are no faults: kubectl, its request, and actions on sets that follow each other.
+func commandKeys() []string { return append([]string{"kubectl", "request"}, lang.SideKeys()...) }
+
+// typedByAdmin reports whether a step is a command.
 func typedByAdmin(step *source.Node) bool {
-	return step.Get("kubectl") != nil || step.Get("request") != nil || slices.ContainsFunc(lang.SideKeys(), func(key string) bool { return step.Get(key) != nil })
+	return slices.ContainsFunc(commandKeys(), func(key string) bool { return step.Get(key) != nil })
+}
+
+// misspeltCommand reports whether a step has no action, but a key that resembles that of a command.
+func misspeltCommand(step *source.Node) bool {
+	return !slices.ContainsFunc(lang.Actions(), func(a lang.ActionKind) bool { return step.Get(a.Key) != nil }) &&
+		slices.ContainsFunc(step.Keys, func(k source.Key) bool { return words.Nearest(k.Name, commandKeys()) != "" })
 }
