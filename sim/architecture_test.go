@@ -20,7 +20,7 @@ const module = "statefulsim/"
 
 // mayImport lists the packages of this module that each package may import; "…" stands for any name.
 var mayImport = map[string][]string{
-	"cmd/sim":           {"sim/diagnose", "sim/reproduce", "sim/validate", "sim/web", "sim/web/wasm", "sim/web/manual", "sim/serve", "sim/serve/launch", "sim/alerts", "sim/alerts/…", "sim/against", "sim/workshop", "sim/workshop/…", "tui/learn", "tui/film", "sim", "sim/battery", "sim/engine", "sim/explore", "sim/drill", "sim/report", "sim/report/html", "sim/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/battery/origin"},
+	"cmd/sim":           {"sim/diagnose", "sim/reproduce", "sim/validate", "sim/web", "sim/web/wasm", "sim/serve", "sim/serve/launch", "sim/alerts", "sim/alerts/…", "sim/against", "sim/workshop", "sim/workshop/…", "tui/learn", "tui/film", "sim", "sim/battery", "sim/engine", "sim/explore", "sim/drill", "sim/report", "sim/report/html", "sim/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/battery/origin"},
 	"tui":               {"sim/narration", "sim/session", "tui/film", "sim/requests", "sim", "sim/story", "sim/why", "scenarios", "scenarios/…", "sim/command", "sim/explain", "sim/trace"},
 	"sim/story":         {"sim", "sim/workload", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/kubectl", "controller/endpoints", "controller/identity"},
 	"sim/battery":       {"sim/alerts", "sim/alerts/…", "sim/story", "sim/workload", "controller/kubelet", "sim/requests", "sim", "sim/invariants", "sim/trace", "sim/report/junit", "sim/why", "scenarios", "scenarios/…", "controller/condition", "controller/store", "sim/battery/rules", "sim/battery/software", "sim/cure", "controller/identity", "sim/report/markdown", "sim/report/sarif", "sim/battery/origin"},
@@ -45,7 +45,7 @@ var mayImport = map[string][]string{
 	"controller/…":      {"controller/store", "controller/condition", "controller/identity"},
 	"sim/session":       {"sim", "sim/narration", "sim/command", "sim/cure", "sim/describe", "sim/explain", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…"},
 	"sim/serve":         {"sim", "sim/command", "sim/explain", "sim/narration", "sim/session", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/api", "controller/api/…", "controller/store", "controller/condition"},
-	"sim/web":           {"sim/web/…", "sim/report/html", "scenarios", "scenarios/…"},
+	"sim/web":           {"sim/web/…", "sim/workshop/site", "sim/report/html", "scenarios", "scenarios/…"},
 	"sim/web/manual":    {"docs", "sim/battery", "sim/validate", "scenarios", "scenarios/parser"},
 	"sim/web/wasm":      {"scenarios/source", "scenarios/words"},
 	"sim/web/worker":    {"sim", "sim/…", "sim/…/…", "scenarios", "scenarios/…"},

@@ -103,7 +103,7 @@ func (p *publishing) site(ctx context.Context) (*web.Site, error) {
 	if err := addCourse(ctx, site); err != nil {
 		return nil, err
 	}
-	return site, addManual(site)
+	return site, site.AddManual()
 }
 
 func (p *publishing) search() wasm.Search {

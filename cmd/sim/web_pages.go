@@ -2,10 +2,8 @@ package main
 
 import (
 	"context"
-	"path"
 
 	"statefulsim/sim/web"
-	"statefulsim/sim/web/manual"
 	"statefulsim/sim/workshop/site"
 )
 
@@ -25,20 +23,5 @@ func addCourse(ctx context.Context, to *web.Site) error {
 	if err != nil {
 		return err
 	}
-	index, err := course.Contents()
-	if err != nil {
-		return err
-	}
-	for _, p := range append(append(pages, *index), course.Shared()...) {
-		to.Add(path.Join(web.CourseDir, p.Name), p.Content)
-	}
-	return nil
-}
-
-func addManual(to *web.Site) error {
-	files, err := manual.Files()
-	for name, content := range files {
-		to.Add(path.Join(web.ManualDir, name), content)
-	}
-	return err
+	return to.AddCourse(course, pages)
 }

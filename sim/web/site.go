@@ -17,12 +17,6 @@ var embedded embed.FS
 // Index is the page to open.
 const Index = "index.html"
 
-// The folders that the page links to.
-const (
-	CourseDir = "learn"
-	ManualDir = "docs"
-)
-
 // Site is the files of the folder.
 type Site struct {
 	simulator *wasm.Simulator

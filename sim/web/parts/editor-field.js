@@ -51,9 +51,17 @@ editor.Field = class {
         focus: (_, view) => this.#point(view.state.selection.main.head),
         blur: () => this.#point(null),
       }),
+      EditorView.domEventHandlers({ beforeinput: (e, view) => this.#insertLines(e, view) }),
       // A dropped file is the page's business. CodeMirror would paste it.
       EditorView.domEventHandlers({ drop: (e) => e.dataTransfer.files.length > 0 }),
     ];
+  }
+
+  // Keyboards of phones and dictation can insert several lines at once. Left to Chromium, that joins two other lines in a text that is scrolled.
+  #insertLines({ inputType, data }, view) {
+    if (inputType !== "insertText" || !data?.includes("\n")) return false;
+    view.dispatch(view.state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
+    return true;
   }
 
   #effects({ writable, marked }) { return [this.#ranges.writable.set(writable), this.#ranges.marked.set(marked)]; }

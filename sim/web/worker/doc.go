@@ -130,7 +130,7 @@
 //
 //	attempt  {"lesson": "canary", "text"} → {"problems": [PROBLEM], "warnings": [PROBLEM]}
 //	solve    {"lesson", "text"} → {"solved", "runFailed", "headline": TEXT, "points": [{"name": TEXT, "holds", "why", "try": ["line"]}],
-//	                     "drills": ["line"], "usual": {"says": TEXT, "reply": TEXT}, "warnings": [PROBLEM], "replay": SPEC}
+//	                     "drills": ["line"], "usual": {"says": TEXT, "reply": TEXT}, "replay": SPEC}
 //
 // text is the learner's file, which problems call solution.yaml. A TEXT is {"en", "zh"}. solve judges as sim learn --check does, and answers a text
 // with mistakes with an error. runFailed says that its last run failed. usual is null unless the mistake is a usual one. replay is the run or the

@@ -36,7 +36,6 @@ type (
 		Points    []workshop.Point `json:"points"`
 		Drills    []string         `json:"drills"`
 		Usual     *usual           `json:"usual"`
-		Warnings  []problem        `json:"warnings"`
 		Replay    *replay          `json:"replay"`
 	}
 	usual struct {
@@ -114,7 +113,6 @@ func solve(args ofTask, tell func(any)) (*judged, error) {
 	}
 	answer := &judged{
 		Solved: j.Solved, RunFailed: j.Failed != nil || j.Found != "", Headline: j.Headline(), Points: list(j.Points()), Drills: list(j.Drills),
-		Warnings: e.folder.placed(e.found.Warnings),
 	}
 	if j.Usual != nil {
 		answer.Usual = &usual{j.Usual.Says, j.Usual.Reply}

@@ -19,7 +19,7 @@ import (
 type solving struct {
 	Value struct {
 		judged
-		Problems []problem
+		attempted
 	}
 	Error  *failure
 	stages []workshop.Stage
@@ -100,12 +100,14 @@ func TestSolveKeepsTheFault(t *testing.T) {
 	const lesson = "disk-of-a-dead-node"
 	starter := taskOf(t, lesson).Starter
 	world, _, _ := strings.Cut(starter, "\nsteps:")
-	s := askOfTask(t, "solve", lesson, world+"\nsteps: []\n")
+	text := world + "\nsteps: []\n"
+	warnings := askOfTask(t, "attempt", lesson, text).Value.Warnings
+	require.Len(t, warnings, 1)
+	assert.Equal(t, "this change of steps does not count", warnings[0].What)
+	s := askOfTask(t, "solve", lesson, text)
 	assert.False(t, s.Value.Solved)
 	assert.True(t, s.Value.RunFailed)
 	assert.Equal(t, "not yet: something does not hold in run 1", s.Value.Headline["en"])
-	require.Len(t, s.Value.Warnings, 1)
-	assert.Equal(t, "this change of steps does not count", s.Value.Warnings[0].What)
 	assert.False(t, replayed(t, s.Value.Replay).Pass)
 }
 

@@ -85,7 +85,7 @@ var phrases = map[string]lang.Text{
 	"solve-search":   {"en": "Random faults", "zh": "随机故障"},
 	"solve-drill":    {"en": "Drills", "zh": "演练"},
 	"solve-advice":   {"en": "Trying advice", "zh": "验证建议"},
-	"solve-usual":    {"en": "Many people try this:", "zh": "很多人都会这样试："},
+	"solve-usual":    {"en": "Many people try this: ", "zh": "很多人都会这样试："},
 	"solve-watch":    {"en": "Watch your run", "zh": "观看你的这次运行"},
 	"solve-prepared": {"en": "Or choose among prepared changes", "zh": "也可以从准备好的改法中选择"},
 	"solve-terminal": {"en": "Or check your file with sim on your computer", "zh": "也可以在自己的电脑上用 sim 检查"},

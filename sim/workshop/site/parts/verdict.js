@@ -22,12 +22,12 @@ const judged = (() => {
     return element("li", holds ? "good" : "bad", (holds ? "✓ " : "✗ ") + name[language], why && [make("br"), english("small", why)], lines && english("pre", lines.join("\n")));
   }
 
-  function verdict({ solved, headline, points, drills, usual, warnings }, link) {
+  function verdict({ solved, headline, points, drills, usual }, link) {
     return [
       element("p", "verdict " + (solved ? "good" : "bad"), solved ? "✓ " : "✗ ", element("span", "", headline[language])),
-      usual && element("p", "usual", element("b", "", `${say("solve-usual")} ${usual.says[language]}`), make("br"), usual.reply[language]),
+      usual && element("p", "usual", element("b", "", say("solve-usual") + usual.says[language]), make("br"), usual.reply[language]),
       drills.length && english("pre", drills.join("\n")),
-      element("ul", "checks", points.map(point), warnings.map(({ what }) => element("li", "warning", "! ", english("small", what)))),
+      element("ul", "checks", points.map(point)),
       link && element("p", "", make("a", { id: "watch-run", className: "button", href: link, target: "_blank", textContent: say("solve-watch") })),
     ];
   }
