@@ -1,9 +1,8 @@
 package web_test
 
 import (
-	"net/http"
-	"net/http/httptest"
-	"strings"
+	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
@@ -13,6 +12,8 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/lessons"
 	"statefulsim/sim/report/html/browser"
+	"statefulsim/sim/web"
+	"statefulsim/sim/web/wasm"
 	"statefulsim/sim/workshop/site"
 )
 
@@ -21,17 +22,15 @@ const (
 	taskEditor = `document.querySelector("#solution .editor").shadowRoot`
 )
 
-// withOneLesson writes the site with the manual and one lesson. The whole course takes twenty seconds.
-func withOneLesson(t *testing.T) (dir string, task *lang.Task) {
-	all := newSite(t)
+// addLesson puts a course of one lesson into a site, and returns its task. The whole course takes twenty seconds.
+func addLesson(t *testing.T, all *web.Site) *lang.Task {
 	run, err := lessons.Load(theLesson)
 	require.NoError(t, err)
 	course := &site.Site{Seed: 1, Hosted: true, Chapters: []site.Chapter{{Lessons: []site.Lesson{{Name: theLesson, Command: "sim learn " + theLesson, Run: run}}}}}
 	page, err := course.Lesson(t.Context(), 0)
 	require.NoError(t, err)
 	require.NoError(t, all.AddCourse(course, []site.Page{*page}))
-	require.NoError(t, all.AddManual())
-	return written(t, all), &run.Lesson.Task
+	return &run.Lesson.Task
 }
 
 // learner is somebody who takes the lesson.
@@ -73,8 +72,10 @@ func (l learner) checks() string {
 }
 
 func TestTheCourse(t *testing.T) {
-	dir, task := withOneLesson(t)
-	address := serve(t, dir).URL + "/"
+	all := newSite(t)
+	task := addLesson(t, all)
+	require.NoError(t, all.AddManual())
+	address := serve(t, written(t, all)).URL + "/"
 	l := learner{t, open(t, address+"learn/index.html"), address}
 	l.Does(`localStorage.setItem("sim-learn:` + theLesson + `", '{"reached":3,"answer":0,"hints":1,"solved":false}')`) // as pages without the simulator keep it
 	l.opens("learn/"+theLesson+".html#task", "#solve")
@@ -104,36 +105,26 @@ func TestTheCourse(t *testing.T) {
 	l.Until(taskEditor + `.textContent.includes("at: 170s")`)
 	l.opens("learn/index.html", ".lessons .done")
 
-	l.opens("learn/"+watch, "#forget")
-	l.Until(`app.result.summary.pass === false && app.result.steps.some((step) => step.at >= 170e6)`)
+	l.opens("docs/scenarios.html", "p.open a")
+	l.click("p.open a")
+	l.Do(chromedp.WaitVisible(chromedp.CSS("#link-run")))
+	require.Contains(t, browser.JS[string](l.Tab, `app.spec.files[app.spec.main]`), "title: The leader of etcd is killed")
 	require.Equal(t, "zh", browser.JS[string](l.Tab, "app.language"))
-	l.Does(`window.confirm = () => true; byId("forget").click()`)
-	l.opens("learn/index.html", ".lessons a")
-	require.Empty(t, browser.JS[[]string](l.Tab, `Object.keys(localStorage).filter((key) => key.startsWith("sim-learn"))`))
 
-	t.Run("the manual opens its example in the editor", func(t *testing.T) {
-		l.opens("docs/scenarios.html", "p.open a")
-		l.click("p.open a")
-		l.Do(chromedp.WaitVisible(chromedp.CSS("#link-run")))
-		require.Contains(t, browser.JS[string](l.Tab, `app.spec.files[app.spec.main]`), "title: The leader of etcd is killed")
-	})
+	l.Does(`window.confirm = () => true; location.href = "learn/` + watch + `"`)
+	l.Until(`app.result.summary.pass === false && app.result.steps.some((step) => step.at >= 170e6)`)
 	l.QuietBut(address)
+	require.Empty(t, browser.JS[[]string](l.Tab, `byId("forget").click(); Object.keys(localStorage).filter((key) => key.startsWith("sim-learn"))`))
+}
 
-	t.Run("without the simulator", func(t *testing.T) {
-		files := http.FileServer(http.Dir(dir))
-		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			if strings.HasPrefix(r.URL.Path, "/simulator/") {
-				http.NotFound(w, r)
-			} else {
-				files.ServeHTTP(w, r)
-			}
-		}))
-		defer server.Close()
-		l := learner{t, l.Tab, server.URL + "/"}
-		l.opens("learn/"+theLesson+".html", ".choices")
-		l.Until(`simulator.state === "failed"`)
-		l.Does(`enter("task")`)
-		l.click(".tries [data-solves] .try")
-		require.True(t, browser.JS[bool](l.Tab, `byId("solver").hidden && byId("download").checkVisibility()`))
-	})
+func TestTheCourseWithoutTheSimulator(t *testing.T) {
+	all := mockSite(t, 1)
+	addLesson(t, all)
+	dir := written(t, all)
+	require.NoError(t, os.RemoveAll(filepath.Join(dir, wasm.Dir)))
+	l := learner{T: t, Tab: open(t, "file://"+filepath.ToSlash(dir)+"/learn/"+theLesson+".html")}
+	l.Until(`simulator.state === "failed"`)
+	l.Does(`enter("task")`)
+	l.click(".tries [data-solves] .try")
+	require.True(t, browser.JS[bool](l.Tab, `byId("solver").hidden && byId("download").checkVisibility()`))
 }

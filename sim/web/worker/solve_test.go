@@ -142,8 +142,9 @@ func TestAttemptPlacesMistakes(t *testing.T) {
 	const lesson = "disk-of-a-dead-node"
 	text := "# 数据库\nsteps:\n  - {at: 90s, kubctl: get pods}\n"
 	s := askOfTask(t, "attempt", lesson, text)
-	require.NotEmpty(t, s.Value.Problems)
-	p := s.Value.Problems[0]
+	require.Len(t, s.Value.Problems, 2) // the step has no action, and a key that does not exist
+	p := s.Value.Problems[1]
+	require.NotNil(t, p.Fix)
 	assert.Equal(t, solutionFile, p.File)
 	assert.Equal(t, "kubctl", string([]rune(text)[p.Start.Offset:p.End.Offset]))
 	assert.Equal(t, "kubectl", p.Fix.Text)
