@@ -45,13 +45,15 @@ func TestEditAndShare(t *testing.T) {
 	assert.Contains(t, browser.JS[string](reader, shownText), markup)
 	assert.True(t, browser.JS[bool](reader, `!app.result && !page.data && byId("work").hidden`), "a stranger's link is not run")
 	badLinksAreRefused(t, reader, link)
-	reader.Does(`location.hash = ` + fmt.Sprintf("%q", link[strings.Index(link, "#"):]))
-	reader.Until(`byId("link-run")`)
 	reader.Does(`byId("link-run").click()`)
 	reader.Until("app.result")
 	assert.Equal(t, hash, browser.JS[string](reader, "app.result.summary.hash"))
 	assert.Equal(t, 81_234_567, browser.JS[int](reader, "app.at"))
 	assert.True(t, browser.JS[bool](reader, `!byId("injected") && !byId("link-run")`))
+
+	reader.Does(`location.hash = "#scenario=replicated-mysql&seed=3&at=1m2.5s"`)
+	reader.Until(`app.result?.spec.main === "replicated-mysql.yaml"`)
+	assert.Equal(t, "3 62500000", browser.JS[string](reader, `app.result.summary.seed + " " + app.at`), "a link to the library runs at once")
 	reader.QuietBut(address)
 }
 
@@ -118,7 +120,7 @@ func badLinksAreRefused(t *testing.T, tab *browser.Tab, good string) {
 		{"#scenario=primary-crash&variant=words+of+the+sender", "damaged"},
 		{"#scenario=no-such-one", "does not have"},
 	} {
-		tab.Does(fmt.Sprintf(`byId("notices").replaceChildren(); location.hash = %q`, c.fragment))
+		tab.Does(fmt.Sprintf(`document.querySelector("#notices .is-bad")?.remove(); location.hash = %q`, c.fragment))
 		tab.Until(`document.querySelector("#notices [role=alert]")`)
 		assert.Contains(t, textOf(tab, "notices"), c.says)
 	}

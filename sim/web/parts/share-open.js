@@ -2,12 +2,14 @@
 "use strict";
 {
   const { files, link } = app;
-  let notices = [];
+  const notices = [];
   let arrived = null; // {fragment, written} of the link that is open
   let asked = 0, reading = false;
+  let refusal = null;
   let unrun = null; // the notice that a run makes untrue
 
-  const tell = (tone, ...children) => notices.push(app.notice(tone, ...children));
+  const tell = (tone, ...children) => notices[notices.push(app.notice(tone, ...children)) - 1];
+
   function withdraw() {
     for (const notice of notices.splice(0)) notice.remove();
   }
@@ -21,10 +23,9 @@
     app.open(spec, { run: false, at });
     app.view("edit");
     const run = Object.assign(button("primary", () => app.run({ at }), app.said("Run it")), { id: "link-run" });
-    tell("warn", tag("p", "", tag("b", "", app.said("Someone shared this scenario. It has not been run.")), " ",
+    unrun = tell("warn", tag("p", "", tag("b", "", app.said("Someone shared this scenario. It has not been run.")), " ",
       app.said("A run stays inside this page, and cannot reach a real cluster.")),
       some("Their files:", Object.keys(spec.files ?? {})), some("Their commands:", commands), run);
-    unrun = notices.at(-1);
   }
 
   // receive opens what read gives: a link's contents, or those of the file that stands in for a long link.
@@ -50,8 +51,8 @@
     } catch (error) {
       if (mine !== asked) return;
       if (!app.result && !Object.keys(app.spec.files ?? {}).length) app.view("library");
-      withdraw();
-      tell("bad", make("span", { role: "alert" }, app.said(error.message)));
+      refusal?.remove(); // the other notices stay, since what they are about stays open
+      refusal = tell("bad", make("span", { role: "alert" }, app.said(error.message)));
     }
   };
 
