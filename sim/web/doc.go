@@ -11,7 +11,7 @@
 //	              Topics and scenarios are in learning order. A scenario is the file NAME.yaml, and manifests are under "manifests/".
 //	report.js     the script of sim/report/html
 //	report.css    its style sheet
-//	sw.js         the service worker, with the list of all files
+//	sw.js         the service worker. It takes all files that work offline from offline-VERSION.pack
 //	brotli.js     the decoder for browsers that cannot unpack the simulator themselves
 //	simulator/    the simulator: see package wasm
 //	licenses.txt  the licences of all that the site ships. Each file parts/*.LICENSE.txt goes in here

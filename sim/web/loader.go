@@ -35,11 +35,8 @@ func decoderScript() []byte {
 	script := text("loader/brotli/brotli_dec_wasm.js")
 	script = regexp.MustCompile(`export\{(\w+) as initSync.*`).ReplaceAllString(script, "return {initSync: $1, DecompressStream, BrotliStreamResultCode};")
 	script = strings.NewReplacer("export ", "", "import.meta.url", "location").Replace(script)
-	var program bytes.Buffer
-	w := must(gzip.NewWriterLevel(&program, gzip.BestCompression))
-	must(w.Write([]byte(text("loader/brotli/brotli_dec_wasm_bg.wasm"))))
-	must(0, w.Close())
-	return []byte("window.simulatorDecoder = " + literal(map[string]any{"script": "const brotli = (() => {" + script + "})();\n", "wasm": program.Bytes()}) + ";\n")
+	program := gzipped([]byte(text("loader/brotli/brotli_dec_wasm_bg.wasm")))
+	return []byte("window.simulatorDecoder = " + literal(map[string]any{"script": "const brotli = (() => {" + script + "})();\n", "wasm": program}) + ";\n")
 }
 
 // diskScript returns the simulator as a script, for a page from a disk. It is in pieces, so that compiling begins while most is still packed.
@@ -47,17 +44,28 @@ func diskScript(packed []byte) []byte {
 	return []byte("window.simulatorBytes = " + literal(slices.Collect(slices.Chunk(packed, 1<<17))) + ";\n")
 }
 
-// serviceScript returns sw.js. Its version is the hash of all files, so browsers see an update exactly if something has changed.
-func (s *Site) serviceScript() []byte {
-	names, script := slices.Sorted(maps.Keys(s.files)), text("loader/sw.js")
-	hash := sha256.New()
-	fmt.Fprintln(hash, script)
-	for _, name := range names {
-		fmt.Fprintf(hash, "%q %x\n", name, sha256.Sum256(s.files[name]))
+// offlineFiles returns sw.js, and the one download that has all files which it stores. That is a quarter of their size on a host that does not
+// compress, and cannot mix two versions. The version is a hash, so browsers see an update exactly if something has changed.
+func (s *Site) offlineFiles() map[string][]byte {
+	var all []byte
+	var listed [][]any
+	for _, name := range slices.Sorted(maps.Keys(s.files)) {
+		all, listed = append(all, s.files[name]...), append(listed, []any{name, len(s.files[name])})
 	}
-	site := map[string]any{"version": fmt.Sprintf("%.8x", hash.Sum(nil)), "files": names, "simulator": s.simulatorName(), "suffixes": []string{""}}
+	script := text("loader/sw.js")
+	version := fmt.Sprintf("%.8x", sha256.Sum256(slices.Concat([]byte(script+literal(listed)), all)))
+	pack := "offline-" + version + ".pack"
+	site := map[string]any{"version": version, "pack": pack, "files": listed, "simulator": s.simulatorName(), "suffixes": []string{""}}
 	if s.simulator.Whole != nil {
 		site["suffixes"] = []string{"", wasm.WholeSuffix}
 	}
-	return []byte("\"use strict\";\nconst site = " + literal(site) + ";\n" + script)
+	return map[string][]byte{serviceWorker: []byte("\"use strict\";\nconst site = " + literal(site) + ";\n" + script), pack: gzipped(all)}
+}
+
+func gzipped(data []byte) []byte {
+	var packed bytes.Buffer
+	w := gzip.NewWriter(&packed)
+	must(w.Write(data))
+	must(0, w.Close())
+	return packed.Bytes()
 }

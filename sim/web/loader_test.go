@@ -41,6 +41,7 @@ func TestOnAHostAndThenOffline(t *testing.T) {
 		if strings.HasSuffix(r.URL.Path, ".bin") {
 			w.Header().Set("Content-Type", "text/plain")
 		}
+		w.Header().Set("X-Frame-Options", "DENY")
 		files.ServeHTTP(w, r)
 	}))
 	defer server.Close()
@@ -52,6 +53,7 @@ func TestOnAHostAndThenOffline(t *testing.T) {
 	server.Close()
 	tab.Do(chromedp.Navigate(address + "docs/a.html"))
 	require.Equal(t, "a page absent", browser.JS[string](tab, `document.title + " " + simulator.state`))
+	require.Equal(t, "DENY", browser.Await[string](tab, `fetch("a.html").then(r => r.headers.get("X-Frame-Options"))`), "the host's protection stays")
 	tab.Do(chromedp.Navigate(address + "index.html"))
 	nativeHashRepeats(t, tab)
 }

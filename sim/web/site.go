@@ -66,7 +66,7 @@ func (s *Site) Add(name string, content []byte) {
 
 // Files returns all files of the folder by name.
 func (s *Site) Files() map[string][]byte {
-	all := map[string][]byte{serviceWorker: s.serviceScript()}
+	all := s.offlineFiles()
 	for name, packed := range s.simulator.Programs() {
 		all[path.Join(wasm.Dir, name+".js")] = diskScript(packed)
 	}

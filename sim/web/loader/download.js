@@ -23,6 +23,7 @@ async function compile(program) {
     stores?.then(() => tidy(program));
     return module;
   } catch (error) {
+    if (trouble?.reason === "damaged") await cache?.delete(program.packedAs); // or each retry would get the same bytes from the service worker
     stores?.then(() => cache.delete(program.storedAs));
     throw trouble ?? because("compile", error);
   }

@@ -1,5 +1,6 @@
 // The service worker. It answers from the files of one version, so that the site works offline and never mixes versions. Package web puts "site"
-// before this script: {version, files, simulator, suffixes}. The name of the simulator with each suffix is a program.
+// before this script: {version, pack, files, simulator, suffixes}. The pack has the files one after the other, compressed with gzip, and each
+// entry of files is [name, size]. The name of the simulator with each suffix is a program.
 
 const root = new URL(".", location);
 const prefix = `sim ${root.pathname} `;
@@ -7,11 +8,22 @@ const pages = prefix + site.version;
 const simulators = prefix + "simulator";
 const addressOf = file => new URL(file, root).href;
 
-async function keep(cache, file) {
-  const response = await fetch(`${addressOf(file)}?${site.version}`, {cache: "no-store"}); // past every cache that has an older version
+const types = {html: "text/html", js: "text/javascript", css: "text/css", json: "application/json", svg: "image/svg+xml", png: "image/png"};
+
+async function fetched(file) {
+  const response = await fetch(addressOf(file), {cache: "no-store"});
   if (!response.ok) throw new Error(`${file}: ${response.status}`);
-  // A copy, because a navigation refuses a response that was redirected, and many hosts redirect "index.html".
-  await cache.put(addressOf(file), new Response(response.body, {headers: {"Content-Type": response.headers.get("Content-Type") ?? "", ...guards(response)}}));
+  return response;
+}
+
+async function keepPages() {
+  const pack = await new Response((await fetched(site.pack)).body.pipeThrough(new DecompressionStream("gzip"))).blob();
+  const cache = await caches.open(pages), headers = guards(await fetched("index.html"));
+  let at = 0;
+  await Promise.all(site.files.map(([name, size]) => {
+    const type = (types[name.split(".").pop()] ?? "text/plain") + "; charset=utf-8";
+    return cache.put(addressOf(name), new Response(pack.slice(at, at += size), {headers: {...headers, "Content-Type": type}}));
+  }));
 }
 
 // guards returns the headers with which the host protects a page.
@@ -25,18 +37,10 @@ async function keepSimulator() {
   const cache = await caches.open(simulators);
   const kept = (await cache.keys()).map(request => request.url);
   for (const suffix of site.suffixes) {
+    const file = site.simulator + suffix + ".bin";
     const had = kept.filter(url => /sim-[0-9a-f]+([^/]*)\.\w+$/.exec(url)?.[1] === suffix);
-    if (had.length > 0 && !had.some(url => url.startsWith(addressOf(site.simulator)))) await keep(cache, site.simulator + suffix + ".bin");
+    if (had.length > 0 && !had.some(url => url.startsWith(addressOf(site.simulator)))) await cache.put(addressOf(file), await fetched(file));
   }
-}
-
-async function install() {
-  const cache = await caches.open(pages);
-  const left = [...site.files];
-  await Promise.all(Array.from({length: 4}, async () => {
-    while (left.length > 0) await keep(cache, left.pop());
-  }));
-  await keepSimulator();
 }
 
 async function activate() {
@@ -58,9 +62,9 @@ function fileOf(address) {
 }
 
 const programs = site.suffixes.flatMap(suffix => [".bin", ".wasm"].map(extension => site.simulator + suffix + extension));
-const known = new Map([...site.files.map(file => [addressOf(file), pages]), ...programs.map(file => [addressOf(file), simulators])]);
+const known = new Map([...site.files.map(([file]) => [addressOf(file), pages]), ...programs.map(file => [addressOf(file), simulators])]);
 
-addEventListener("install", event => event.waitUntil(install()));
+addEventListener("install", event => event.waitUntil(keepPages().then(keepSimulator)));
 addEventListener("activate", event => event.waitUntil(activate()));
 addEventListener("message", event => event.data === "update" && skipWaiting());
 addEventListener("fetch", event => {
