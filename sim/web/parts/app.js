@@ -119,13 +119,13 @@ const app = (() => {
   // When the element with the focus goes, its successor gets the focus, or else the nearest thing around it that is still there.
   let focused = []; // the element, and those around it
   addEventListener("focusin", (e) => { focused = e.composedPath().filter((node) => node instanceof Element && node.getRootNode() === document); });
-  addEventListener("pointerdown", () => { focused = []; }, true);
+  addEventListener("pointerdown", (e) => { if (!focused[0]?.contains(e.target)) focused = []; }, true);
   new MutationObserver(() => {
     const [gone] = focused, there = (element) => element.isConnected && element.checkVisibility();
     if (!gone || ![document.body, gone].includes(document.activeElement) || there(gone)) return;
     const twin = gone.dataset.keep && all("[data-keep]").find((element) => element.dataset.keep === gone.dataset.keep && there(element));
-    const around = focused.find(there), inside = around.closest("[role=dialog]") && all("button", around).find(there);
-    const next = twin || inside || (around.matches("body, #state") ? byId("views").querySelector("[aria-current]") : around);
+    const around = focused.find(there);
+    const next = twin || around.closest("[role=dialog]") || (around.matches("body, #state") ? byId("views").querySelector("[aria-current]") : around);
     if (next.tabIndex < 0) next.tabIndex = -1;
     next.focus({ preventScroll: true });
   }).observe(document.body, { subtree: true, childList: true, attributeFilter: ["hidden"] });

@@ -14,12 +14,12 @@
   const recovery = (s) => s.stuck ? { value: "never", tone: "bad" } : { value: s.recovery ? play.lasting(s.recovery) : "–" };
   const figure = (label) => (s) => s.figures.find((f) => f.label === label) ?? { value: "–" };
 
-  // rowsOf returns the figures that say something about two summaries. Recovery time and lost writes always do, where they exist.
+  // rowsOf returns the figures that say something about two summaries. Times and lost writes always do, where they exist.
   function rowsOf(both) {
-    const labels = [...new Set(both.flatMap((s) => s.figures.map((f) => f.label)))], failover = both.some((s) => s.failovers);
+    const labels = [...new Set(both.flatMap((s) => s.figures.map((f) => f.label)))], failover = both.some((s) => s.recovery || s.stuck);
     return [
       ...failover ? [["Failovers", (s) => ({ value: String(s.failovers) })], ["Recovery time", recovery, true]] : [],
-      ...labels.map((label) => [label, figure(label), label === "Writes lost" || !failover]),
+      ...labels.map((label) => [label, figure(label), label !== "Intervention"]),
       ...both.every((s) => s.expectations) ? [["Expectations", (s) => ({ value: `${s.held} / ${s.expectations}` })]] : [], // a run with commands has none
     ].map(([label, of, always]) => ({ label, always, cells: both.map(of), differs: of(both[0]).value !== of(both[1]).value })).filter((row) => row.always || row.differs);
   }

@@ -78,6 +78,7 @@
       const asks = questions.filter((q) => !q.line.startsWith("why")).map((q) => button("quiet", () => give(q.line), q.line.split(" ")[0]));
       fill([...actions.map((a) => entry(app.say(a.says), a.line, () => give(a.line), a.danger)), !actions.length && tag("p", "note", app.said("Nothing can be done to it at this instant.")),
         tag("div", "asks", button("quiet", () => why(thing), app.said("Why is this stuck?")), asks)]);
+      if (document.activeElement === menu) body.querySelector("button").focus({ preventScroll: true });
     } catch (error) {
       if (current()) error.stopped ? pick(thing) : refuse(error);
     }
@@ -150,7 +151,7 @@
   menu.addEventListener("keydown", (e) => {
     const by = { ArrowDown: 1, ArrowUp: -1 }[e.key], stops = [...all(".entry, .asks button", body), line], place = stops.indexOf(e.target);
     if (e.key === "Escape") close(true);
-    else if (by && place >= 0) stops.at((place + by) % stops.length).focus();
+    else if (by && (place >= 0 || e.target === menu)) stops.at(Math.max(place + by, -1) % stops.length).focus();
     else return;
     e.preventDefault();
   });

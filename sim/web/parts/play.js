@@ -153,7 +153,6 @@ const play = (() => {
       return call("run", { spec: spec = gone ? { ...spec, variant: "" } : spec });
     });
     if (!result) return null;
-    if (app.view() === "edit" && byId("view-play").hidden) app.view("play"); // on a narrow screen the editor covers the picture
     if (again) adopt(play.edited);
     else commit(futureOf(spec, result, now), app.spec.files !== spec.files);
     if (!now) chart.open();
@@ -190,17 +189,23 @@ const play = (() => {
     return answer;
   }
 
+  // troubles counts what is still wrong at the end of a run.
+  function troubles({ summary, page: { runs: [{ film }] } }) {
+    const rows = (film.clusters?.map((cluster) => cluster.film) ?? [film]).flatMap((own) => own.keys.at(-1)?.rows.map((row) => own.rows[row]) ?? []);
+    const ailing = rows.filter((row) => row.is === "pod" && (row.truth || tones[row.state] !== "good" && row.note !== "Completed"));
+    return ailing.length + summary.stuck + (summary.intervention.tone === "bad");
+  }
+
   // settled lengthens a run that ends before its command has had its effect: by a minute, and then by the time that Kubernetes waits before it
-  // gives up a node and its volumes. The second is taken only if something happens in it.
+  // gives up a node and its volumes. It keeps the second only if something happens in it.
   async function settled(call, forked, before) {
-    const troubled = ({ summary }) => summary.stuck > 0 || summary.intervention.tone === "bad";
     const longer = async (run, by) => ({ ...run, ...await call("run", { spec: { ...run.spec, longer: (run.spec.longer ?? 0) + by } }) });
-    const left = (run) => run.summary.length - forked.from;
+    const left = (run) => run.summary.length - forked.from, worse = (run) => troubles(run) > troubles(before);
     let run = forked;
-    if (left(run) < 15 * second || troubled(run) && left(run) < 2 * minute) run = await longer(run, minute);
-    if (!troubled(run) || troubled(before) || left(run) > 7 * minute) return run;
+    if (left(run) < 15 * second || (worse(run) || troubles(run) && left(run) < 30 * second) && left(run) < 2 * minute) run = await longer(run, minute);
+    if (!worse(run) || left(run) > 7 * minute) return run;
     const longest = await longer(run, 6 * minute);
-    return troubled(longest) ? run : longest;
+    return longest.page.runs[0].moments.some((m) => m.at > run.summary.length) ? longest : run;
   }
 
   // compare shows both futures in one report, or only one again.

@@ -91,6 +91,9 @@ func (t *thing) killByRole(scene *story.Scene, s *scenarios.Scenario) string {
 	if pod == nil || pod.State != story.Primary || pod.Truth != "" || pod.Rivals != nil || pod.OldLabel {
 		return ""
 	}
+	if slices.ContainsFunc(scene.Sets, func(set story.Set) bool { return set.Name == pod.Set && set.Namespace != pod.Namespace }) {
+		return "" // a restored copy has the same name
+	}
 	line := "kill the primary of " + pod.Set
 	if _, err := command.Parse(line, scene, s); err != nil {
 		return ""
