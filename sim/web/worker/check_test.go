@@ -216,6 +216,10 @@ func TestCheckedDrillCanBeWatched(t *testing.T) {
 	}](t, "run", watched)
 	assert.Equal(t, "7", played.Summary.Seed)
 	assert.Equal(t, []step{{watched.At}}, played.Steps)
+
+	order.Drills = []string{"node-upgrade"} // which may take hours, and here takes minutes
+	watched = checkValue[watchedDrill](t, "checkWatch", checkWatchArgs{Order: order, Drill: "node-upgrade"})
+	assert.Regexp(t, `(?m)^for: \d+m\d+s$`, watched.Spec.Files[watched.Spec.Main])
 }
 
 func TestCheckRefusesAsTheCommandDoes(t *testing.T) {
