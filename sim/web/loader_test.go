@@ -124,8 +124,10 @@ func TestADownloadThatFails(t *testing.T) {
 	press(tab, "absent", "0")
 	tab.Until(says("old"))
 
-	tab.Do(chromedp.Navigate(server.URL + "/docs/mock.html"))
-	tab.Until(says("absent"))
+	for _, file := range []string{"/index.html", "/docs/mock.html"} {
+		tab.Do(chromedp.Navigate(server.URL + file))
+		tab.Until(says("absent"))
+	}
 	require.Zero(t, downloads.Load(), "the user saves data")
 	tab.Does(`var early = simulator.worker().call("count"); 0`)
 	for _, reason := range []string{"network", "missing", "damaged"} {

@@ -85,7 +85,7 @@ class Runner {
   call(name, args = {}, onProgress = null) {
     return new Promise((resolve, reject) => {
       this.#calls.push({name, args: JSON.stringify(args), onProgress, resolve, reject});
-      if (simulator.state === "absent") load();
+      load();
       this.#next();
     });
   }
