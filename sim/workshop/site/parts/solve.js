@@ -70,6 +70,7 @@
     judged.anew({ running: true, stages });
     try {
       const answer = await worker.call("solve", { lesson, text: checked }, (stage) => {
+        if (stage.kind === "seed") stages.length = 0; // a call begins again when it needs the second download
         stages[stages.length - (stages.at(-1)?.kind === stage.kind)] = stage;
         judged.show();
       });
