@@ -66,7 +66,7 @@ var phrases = map[string]lang.Text{
 	"site-home":      {"en": "Simulator", "zh": "模拟器"},
 	"solve-marked":   {"en": "Change the highlighted lines. Only these keys count:", "zh": "修改高亮的行，只有以下字段的改动有效："},
 	"solve-commands": {"en": "Among the steps only commands count: you cannot remove the fault.", "zh": "在 steps 中只有命令有效，故障是删不掉的。"},
-	"solve-yours":    {"en": "To check your own manifests here, paste them in place of the whole text, or open their file.", "zh": "想在这里检查自己的清单，可以用它替换全部文本，或者直接打开清单文件。"},
+	"solve-yours":    {"en": "In the browser you need no second file: paste your own manifests in place of the whole text, or open their file.", "zh": "在浏览器里不需要另存文件：用你自己的清单替换全部文本，或者直接打开清单文件。"},
 	"solve-check":    {"en": "Check", "zh": "检查"},
 	"solve-stop":     {"en": "Stop", "zh": "停止"},
 	"solve-reset":    {"en": "Start over", "zh": "重新开始"},
