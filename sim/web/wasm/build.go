@@ -62,15 +62,22 @@ func foresee(ctx context.Context, clone string) (Stamp, error) {
 	return Stamp{Go: release(t.GOVERSION), Commit: strings.TrimSpace(string(commit))}, err
 }
 
-// Flags returns the flags of "go build" for the "slim" or the "whole" program.
-//
-// Inlining makes the download a fifth larger, so only the standard library has it. Both programs have the same flags, to share Go's cache.
+// inlined are the packages in which the compiler inlines functions: those in which a run spends its time. To inline everywhere would make the download
+// a fifth larger.
+var inlined = []string{"std", "github.com/hashicorp/raft", module + "/raftnode", module + "/network", module + "/sim", module + "/sim/engine", module + "/sim/core",
+	module + "/sim/trace", module + "/sim/invariants", module + "/sim/workload/raftdb"}
+
+// Flags returns the flags of "go build" for the "slim" or the "whole" program. They differ only in a tag, to share Go's cache.
 func Flags(which string) []string {
 	tags := "-tags=hashicorpmetrics"
 	if which == "slim" {
 		tags += ",slim"
 	}
-	return []string{"-trimpath", tags, "-gcflags=all=-l", "-gcflags=std=", "-ldflags=-s -w"}
+	flags := []string{"-trimpath", tags, "-ldflags=-s -w", "-gcflags=all=-l"}
+	for _, pattern := range inlined {
+		flags = append(flags, "-gcflags="+pattern+"=")
+	}
+	return flags
 }
 
 // build compiles cmd/web in a clone, and returns the WebAssembly. It leaves nothing behind but Go's cache.

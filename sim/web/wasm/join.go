@@ -45,10 +45,11 @@ func oneSegment(r *bytes.Buffer) (section []byte, ok bool) {
 		address, err := binary.ReadUvarint(r) // it is signed, but never negative
 		end := string(r.Next(len(addressEnd)))
 		data, ok := sized(r)
-		if begin != segmentBegin || end != addressEnd || err != nil || !ok || address < uint64(len(memory)) || address > highest {
+		if begin != segmentBegin || end != addressEnd || err != nil || !ok || address > highest {
 			return nil, false
 		}
-		memory = append(append(memory, make([]byte, int(address)-len(memory))...), data...)
+		memory = append(memory, make([]byte, max(0, int(address)+len(data)-len(memory)))...)
+		copy(memory[address:], data) // the segments are not in order
 	}
 	return append(binary.AppendUvarint([]byte("\x01"+segmentBegin+"\x00"+addressEnd), uint64(len(memory))), memory...), true
 }
