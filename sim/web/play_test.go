@@ -58,29 +58,40 @@ func TestPlay(t *testing.T) {
 	}))
 	t.Cleanup(server.Close)
 	release := sync.OnceFunc(func() { close(arrives) })
+	defer release()
 
-	chromium := browser.Start(t)
-	t.Run("on a desktop", func(t *testing.T) {
-		defer release()
-		p := player{t, browser.Open(t, chromium)}
-		p.Do(chromedp.EmulateViewport(1280, 800), chromedp.Navigate(server.URL))
-		p.Until("app.result")
-		first := p.text("#hash")
-		p.firstKill(release)
-		killed := p.text("#hash")
-		require.NotEqual(t, first, killed)
-		p.futures(first, killed)
-		p.saves(killed)
-		p.seeds()
-		p.QuietBut(server.URL)
-	})
-	t.Run("on a phone, by keyboard, without motion", func(t *testing.T) {
-		release()
-		p := player{t, browser.Open(t, chromium)}
-		p.standsStill(server.URL)
-		p.byKeyboard()
-		p.QuietBut(server.URL)
-	})
+	p := player{t, browser.Open(t, browser.Start(t))}
+	p.onPhone()
+	p.Do(chromedp.Navigate(server.URL))
+	p.standsStill()
+
+	p.prefers("no-preference")
+	p.Do(chromedp.EmulateViewport(1280, 800), chromedp.Navigate(server.URL))
+	p.Until("app.result")
+	first := p.text("#hash")
+	p.firstKill(release)
+	killed := p.text("#hash")
+	require.NotEqual(t, first, killed)
+	p.futures(first, killed)
+	p.saves(killed)
+
+	p.onPhone()
+	p.byKeyboard(killed)
+	p.seeds()
+	p.click("#language")
+	require.Contains(p, p.text("#futures"), "恢复时间")
+	p.is(`document.documentElement.scrollWidth <= 390`)
+	p.QuietBut(server.URL)
+}
+
+func (p player) prefers(motion string) {
+	_, err := chromedp.Call(p.Ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: motion}}})
+	require.NoError(p, err)
+}
+
+func (p player) onPhone() {
+	p.prefers("reduce")
+	p.Do(chromedp.EmulateViewport(390, 700, chromedp.EmulateMobile, chromedp.EmulateTouch))
 }
 
 // The page plays, and takes the first choice, before the simulator is there.
@@ -146,34 +157,33 @@ func (p player) seeds() {
 	p.is(`byId("seed").value === "2" && play.now.before.spec.seed === "2" && app.result.summary.failovers === 2`)
 }
 
-func (p player) standsStill(address string) {
-	_, err := chromedp.Call(p.Ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}})
-	require.NoError(p, err)
-	p.Do(chromedp.EmulateViewport(390, 700, chromedp.EmulateMobile, chromedp.EmulateTouch), chromedp.Navigate(address))
+func (p player) standsStill() {
 	p.Until("app.result")
 	p.is(`!stage.playing && byId("stage-caption").textContent.includes("succeed again") && document.documentElement.scrollWidth <= 390`)
 	p.is(`byId("invitation").getBoundingClientRect().bottom < byId("state").getBoundingClientRect().top`)
 	p.is(`all("#runrow button, .controls button, #picture .invited").every((e) => e.getBoundingClientRect().height >= 44)`)
 }
 
-func (p player) byKeyboard() {
-	for tabs := 0; !browser.JS[bool](p.Tab, `document.activeElement.matches(".invited")`); tabs++ {
-		require.Less(p, tabs, 30, "Tab does not reach the primary")
+// Keys alone make the same kill. It is at the same instant, so the worker still has its recording.
+func (p player) byKeyboard(killed string) {
+	p.Do(chromedp.Focus(chromedp.CSS("#undo")), chromedp.KeyEvent(kb.Enter))
+	p.Does("stage.jump(was[1])")
+	for tabs := 0; !browser.JS[bool](p.Tab, `document.activeElement.matches("#picture .leads")`); tabs++ {
+		require.Less(p, tabs, 20, "Tab does not reach the primary")
 		p.Do(chromedp.KeyEvent(kb.Tab))
 	}
-	p.Do(chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.Enter))
+	p.Do(chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.Enter))
 	p.Until(`document.querySelector("#menu .asks")`)
-	p.Do(chromedp.KeyEvent(kb.ArrowUp), chromedp.KeyEvent("evict mysql-1"+kb.Enter))
+	p.Do(chromedp.KeyEvent(kb.ArrowUp), chromedp.KeyEvent("kil"+kb.Enter))
 	p.waits()
-	require.Contains(p, p.text("#menu-problem"), "Refused: Cannot evict pod")
+	require.Contains(p, p.text("#menu-problem"), `did you mean "kill"?`)
 	p.Do(chromedp.KeyEvent(kb.Escape))
-	p.is(`document.activeElement.dataset.name === "mysql-1" && !play.canUndo`)
+	p.is(`document.activeElement.dataset.name === "mysql-0" && !play.canUndo`)
 
-	p.Do(chromedp.KeyEvent(kb.ArrowLeft), chromedp.KeyEvent(kb.ArrowLeft), chromedp.KeyEvent(kb.Enter), chromedp.KeyEvent(kb.Enter))
+	p.Do(chromedp.KeyEvent(kb.ArrowLeft), chromedp.KeyEvent(kb.Enter), chromedp.KeyEvent(kb.Enter))
 	p.waits()
-	p.is(`app.result.summary.failovers === 2 && !stage.playing && document.activeElement.dataset.name === "mysql-2"`)
-	p.click("#language")
-	require.Contains(p, p.text("#futures"), "恢复时间")
+	require.Equal(p, killed, p.text("#hash"))
+	p.is(`!stage.playing && document.activeElement.dataset.name === "mysql-2"`)
 }
 
 func TestPlayHasChineseForItsPhrases(t *testing.T) {
