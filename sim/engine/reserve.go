@@ -31,10 +31,13 @@ func restore(global *rand.Rand, to rand.Rand) { *global = to }
 // globalGenerator returns the function math/rand.globalRand, or nil. The package offers no way to replace its source, so the function is
 // looked up in the runtime's table, where it lies next to Seed.
 var globalGenerator = sync.OnceValue(func() func() *rand.Rand {
-	const near = 1 << 14
+	near, step := uintptr(1<<14), uintptr(16)
+	if runtime.GOARCH == "wasm" { // there an address is the number of a function, shifted by 16 bits
+		near, step = 1<<24, 1<<16
+	}
 	//lint:ignore SA1019 only its address is used.
 	seed := reflect.ValueOf(rand.Seed).Pointer()
-	for pc := seed - near; pc < seed+near; pc += 16 {
+	for pc := seed - near; pc < seed+near; pc += step {
 		if f := runtime.FuncForPC(pc); f != nil && f.Name() == "math/rand.globalRand" && runtime.FuncForPC(f.Entry()).Name() == f.Name() {
 			code := new(f.Entry()) // a function value points to the address of its code
 			return *(*func() *rand.Rand)(unsafe.Pointer(&code))

@@ -10,6 +10,7 @@ fs.writeSync = (_, bytes) => {
 globalThis.simProgress = progress => postMessage({progress});
 
 const go = new Go();
+go.env = {GOGC: "400"}; // as in the sim command; set here, it also spares the collections while Go initialises its packages
 let started, status;
 go.exit = code => { status = code; };
 
