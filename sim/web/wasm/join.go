@@ -7,10 +7,10 @@ import (
 )
 
 // joined returns a program whose data are one segment. Go's linker cuts them into 100,000 to leave out the zeros, but the addresses of those
-// segments compress far worse than the zeros do. The memory starts out the same. A program that is laid out otherwise is returned as it is.
+// segments compress far worse than the zeros do. edit may change the memory that they fill. A program that is laid out otherwise is returned as it is.
 //
 // Source: WebAssembly Core Specification, 5.5 Modules.
-func joined(program []byte) []byte {
+func joined(program []byte, edit func(memory []byte)) []byte {
 	const header, dataSection = 8, 11
 	for r := bytes.NewBuffer(program[min(header, len(program)):]); r.Len() > 0; {
 		before := program[:len(program)-r.Len()]
@@ -22,7 +22,9 @@ func joined(program []byte) []byte {
 		if id != dataSection {
 			continue
 		}
-		if one, ok := oneSegment(bytes.NewBuffer(content)); ok {
+		if memory, ok := memoryOf(bytes.NewBuffer(content)); ok {
+			edit(memory)
+			one := append(binary.AppendUvarint([]byte("\x01"+segmentBegin+"\x00"+addressEnd), uint64(len(memory))), memory...)
 			return slices.Concat(before, []byte{dataSection}, binary.AppendUvarint(nil, uint64(len(one))), one, r.Bytes())
 		}
 	}
@@ -32,14 +34,13 @@ func joined(program []byte) []byte {
 // A segment for the first memory is: segmentBegin, its address, addressEnd, its length, and its bytes.
 const segmentBegin, addressEnd = "\x00\x41", "\x0b"
 
-// oneSegment returns the content of a data section as a single segment at the address 0.
-func oneSegment(r *bytes.Buffer) (section []byte, ok bool) {
+// memoryOf returns the memory that the segments of a data section fill.
+func memoryOf(r *bytes.Buffer) (memory []byte, ok bool) {
 	const highest = 1 << 30
 	count, err := binary.ReadUvarint(r)
 	if err != nil {
 		return nil, false
 	}
-	var memory []byte
 	for range count {
 		begin := string(r.Next(len(segmentBegin)))
 		address, err := binary.ReadUvarint(r) // it is signed, but never negative
@@ -51,7 +52,7 @@ func oneSegment(r *bytes.Buffer) (section []byte, ok bool) {
 		memory = append(memory, make([]byte, max(0, int(address)+len(data)-len(memory)))...)
 		copy(memory[address:], data) // the segments are not in order
 	}
-	return append(binary.AppendUvarint([]byte("\x01"+segmentBegin+"\x00"+addressEnd), uint64(len(memory))), memory...), true
+	return memory, true
 }
 
 // sized reads a length, and as many bytes.

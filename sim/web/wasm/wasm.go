@@ -137,17 +137,17 @@ func (s Search) pack(ctx context.Context, whole, slim []byte, dir string, accept
 	if made.Runtime, made.Licenses, err = companions(ctx, dir, info); err != nil {
 		return nil, err
 	}
+	whole = joined(whole, func([]byte) {})
 	if slim == nil {
 		made.Packed, err = compress(ctx, "simulator", whole, s.Level, s.Progress)
-	} else if made.Packed, err = compress(ctx, "slim simulator", slim, s.Level, s.Progress); err == nil {
+	} else if made.Packed, err = compress(ctx, "slim simulator", joined(slim, forgetLines), s.Level, s.Progress); err == nil {
 		made.Whole, err = compress(ctx, "whole simulator", whole, min(s.Level, mostForWhole), s.Progress)
 	}
 	return made, err
 }
 
-func compress(ctx context.Context, what string, program []byte, level int, progress Progress) ([]byte, error) {
+func compress(ctx context.Context, what string, data []byte, level int, progress Progress) ([]byte, error) {
 	const piece = 1 << 18
-	data := joined(program)
 	var packed bytes.Buffer
 	w := brotli.NewWriterOptions(&packed, brotli.WriterOptions{Quality: level, LGWin: 24})
 	for done := 0; done < len(data); done += piece {
