@@ -27,6 +27,7 @@
     text.split("\n").forEach((line, i) => {
       const key = /^["']?([\w.]+)["']?:/.exec(line)?.[1];
       if (key) range = change.includes(key) ? ranges[ranges.push({ line: i + 1 }) - 1] : null;
+      if (range && /^ +runbook:/.test(line)) range.line = i + 1; // the rest of a drill stays as the lesson has it
       if (range && line.trim() && !line.startsWith("#")) range.endLine = i + 1;
     });
     return ranges;
