@@ -17,7 +17,7 @@ app.phrases({
   "Your later commands are dropped ({n}).": "你在此之后的 {n} 条命令已被丢弃。",
   "Refused: {why}": "被拒绝：{why}",
   "The simulator has a bug.": "模拟器出现了缺陷。",
-  "Your scenario is not at fault. Please send us the text below. It has your files in it, so look for secrets first.": "这不是你的场景的问题。请把下面的文本发给我们。其中包含你的文件，发送前请先检查有无机密信息。",
+  "Your scenario is not at fault. The text below is for a bug report. It has your files in it, so look for secrets first.": "这不是你的场景的问题。下面的文本可用于报告缺陷。其中包含你的文件，发送前请先检查有无机密信息。",
 
   // Saving.
   "Take it with you": "带走这次运行", "Save as scenario": "保存为场景", "Report": "报告", "Trace": "事件轨迹", "Save as image": "保存为图片", "The image is saved": "图片已保存",
@@ -56,7 +56,7 @@ app.phrases({
   "delete the claim": "删除存储卷声明", "scale up by one": "增加一个副本", "scale down by one": "减少一个副本", "set another image": "更换镜像", "roll out to all pods": "更新所有 Pod",
   "update only the highest ordinal": "只更新序号最大的 Pod", "restart all its pods": "重启所有 Pod", "undo its rollout": "回滚", "kill its primary": "杀死它的主库", "cut its primary off": "隔离它的主库",
   "line up its election timers": "让选举计时器同时到期", "spread its election timers": "错开选举计时器", "make DNS answer NXDOMAIN for it": "让 DNS 对它返回 NXDOMAIN",
-  "make DNS fail for it": "让它的 DNS 查询失败", "cut it off": "切断它的网络", "heal it": "修复",
+  "make DNS fail for it": "让它的 DNS 查询失败", "cut it off": "切断它的网络", "heal it": "修复", "cut it": "切断", "make it slow": "让它变慢", "make it slow and lossy": "让它变慢并丢包",
 
   // Why it is stuck.
   "Why is this stuck?": "为什么卡住了？", "Looking for what is stuck…": "正在查找卡住的原因…", "Trying the cures…": "正在试验各种解法…", "The cures were tried.": "各种解法已试验完毕。",

@@ -11,9 +11,9 @@
   }
 
   function drawBar() {
-    const { spec } = app, run = play.runs.find((one) => one.variant === spec.variant) ?? play.runs[0];
+    const { spec } = app, run = play.runOf(spec) ?? play.runs[0];
     seed.value = spec.seed ?? "1";
-    offer(variant, play.runs.map((one) => [one.variant, one.variant]), spec.variant || (run?.variant ?? ""));
+    offer(variant, play.runs.map((one) => [one.variant, one.variant]), play.runOf(spec)?.variant ?? (spec.variant || (run?.variant ?? "")));
     variant.parentNode.hidden = play.runs.length < 2;
     const own = run?.kubernetes || about.defaultKubernetes; // the scenario's version needs no flag
     offer(kubernetes, [...new Set([...about.kubernetes, own])].map((version) => [version, version === own ? "" : version]), spec.kubernetes === own ? "" : spec.kubernetes ?? "");
@@ -27,7 +27,7 @@
   simulator.ready ? askVersions() : simulator.addEventListener("ready", askVersions);
 
   const rerun = (keys) => { app.change(keys); app.run(); };
-  variant.onchange = () => rerun({ variant: variant.value, commands: [], longer: 0 });
+  variant.onchange = () => rerun({ variant: variant.value, commands: [], longer: 0, ...variant.value.includes("kubernetes=") && { kubernetes: "" } });
   kubernetes.onchange = () => rerun({ kubernetes: kubernetes.value });
   seed.oninput = () => {
     const typed = seed.value.trim(), good = /^\d{1,20}$/.test(typed) && BigInt(typed) < 2n ** 64n;

@@ -60,8 +60,13 @@ const play = (() => {
   simulator.addEventListener("change", drawWork);
   byId("stop").onclick = () => worker.stop();
 
+  // The worker adds a chosen version of Kubernetes to the name of the variant. Here the two are apart, so that each can change alone.
+  const versionless = (variant = "") => variant.split(", ").filter((part) => !part.startsWith("kubernetes=")).join(", ");
+  const apart = (spec) => spec.kubernetes ? { ...spec, variant: versionless(spec.variant) } : spec;
+  play.runOf = ({ variant }) => play.runs.find((run) => run.variant === variant) ?? play.runs.find((run) => versionless(run.variant) === variant);
+
   // futureOf keeps the files that the editor gave, so that `edited` can compare them by identity.
-  const futureOf = (spec, result, before = null) => ({ spec: { ...result.spec, files: spec.files }, result, before, at: result.from ?? parting(before, result) });
+  const futureOf = (spec, result, before = null) => ({ spec: apart({ ...result.spec, files: spec.files }), result, before, at: result.from ?? parting(before, result) });
 
   // parting returns an instant just before the story differs from that of an earlier future.
   function parting(before, { page: { runs: [run] } }) {
@@ -143,13 +148,13 @@ const play = (() => {
   const same = (a, b) => a.files === b.files && JSON.stringify({ ...a, files: null }) === JSON.stringify({ ...b, files: null });
 
   app.run = async ({ at } = {}) => {
-    let { spec } = app;
+    let spec = apart(app.spec);
     const { now } = play, again = now && same(spec, now.spec);
     if (now && !again && same({ ...spec, seed: now.spec.seed }, now.spec)) return reseed(spec.seed);
     const result = await job({ text: "Running…" }, spec, async (call) => {
       const opened = await call("open", { spec: asWritten(spec) });
       offer(opened);
-      const gone = now && opened.runs.length && !opened.runs.some((run) => run.variant === spec.variant); // an edit has removed the variant
+      const gone = now && opened.runs.length && !play.runOf(spec); // an edit has removed the variant
       return call("run", { spec: spec = gone ? { ...spec, variant: "" } : spec });
     });
     if (!result) return null;
@@ -229,7 +234,7 @@ const play = (() => {
     const text = JSON.stringify({ what, version: simulator.version, browser: navigator.userAgent, spec, details: error.details ?? error.stack }, null, 2);
     app.status(app.said("The simulator has a bug."), "bad");
     byId("bug")?.remove();
-    app.notice("bad", tag("p", "", tag("b", "", app.said("The simulator has a bug.")), " ", app.said("Your scenario is not at fault. Please send us the text below. It has your files in it, so look for secrets first.")),
+    app.notice("bad", tag("p", "", tag("b", "", app.said("The simulator has a bug.")), " ", app.said("Your scenario is not at fault. The text below is for a bug report. It has your files in it, so look for secrets first.")),
       button("", (e) => copy(text, e.currentTarget), app.said("Copy")), make("pre", { className: "yaml", tabIndex: 0 }, text)).id = "bug";
     byId("bug").scrollIntoView({ block: "nearest" });
   };
