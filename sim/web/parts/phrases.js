@@ -73,6 +73,7 @@ app.phrases({
   "A bar is a seed's longest outage. Click one to watch it.": "每根柱子是一个种子的最长中断，点击即可观看。",
   "A bar is a seed's recovery time. Click one to watch it.": "每根柱子是一个种子的恢复时间，点击即可观看。",
   "Your commands keep their instants and their words in every seed.": "在每个种子中，你的命令的时刻和内容都保持不变。",
+  "Click a seed to watch it.": "点击一个种子即可观看。", "Downtime: {told}.": "中断时间：{told}。",
   "Rule, in all {n}:": "规律（{n} 次都如此）：", "Luck:": "运气：", "Nothing that is measured here.": "这里测量的指标中没有。",
   "No write is lost.": "没有写入丢失。", "Writes are lost.": "有写入丢失。", "Writes are lost in {k} of {n}.": "{n} 次中有 {k} 次丢失写入。",
   "A failover never ends.": "有故障切换始终没有完成。", "A failover never ends in {k} of {n}.": "{n} 次中有 {k} 次故障切换没有完成。",

@@ -68,7 +68,11 @@
     };
     range((s) => s.failovers, String, "Failovers: {n}.", "Failovers: {least} to {most}.");
     if (results[0].writes) range(heightOf, play.lasting, "The longest outage is {n}.", "The longest outage is {least} to {most}.");
-    else range(heightOf, play.lasting, "Recovery takes {n}.", "Recovery takes {least} to {most}.");
+    else if (results.some(heightOf)) range(heightOf, play.lasting, "Recovery takes {n}.", "Recovery takes {least} to {most}.");
+    else { // without writes and failovers, the summary has the downtime only in words
+      const told = [...new Set(results.map((s) => s.figures[0].value))];
+      (told.length > 1 ? luck : rule).push(app.say("Downtime: {told}.", { told: told.slice(0, 4).join(" / ") + (told.length > 4 ? " / …" : "") }));
+    }
     const line = (title, sentences) => tag("p", "", tag("b", "", app.say(title, { n })), " ", sentences.filter(Boolean).join(" ") || app.say("Nothing that is measured here."));
     return [line("Rule, in all {n}:", rule), line("Luck:", luck)];
   }
@@ -76,7 +80,7 @@
   function barOf(future, seed, most) {
     const s = summariesOf(future).get(seed), bad = s && (s.lostWrites > 0 || s.stuck > 0 || s.tone === "bad");
     const bar = button(s ? "is-" + (bad ? "bad" : s.tone) : "absent", () => play.reseed(seed, future), tag("i", "", bad && "✗"), tag("small", "", seed));
-    bar.style.setProperty("--part", s ? heightOf(s) / most : 0);
+    bar.style.setProperty("--part", !s ? 0 : most ? heightOf(s) / most : 0.4);
     bar.dataset.keep = `seed ${future === play.now} ${seed}`;
     bar.title = bar.ariaLabel = app.say("Seed {seed}:", { seed }) + " " + (s?.headline ?? "…");
     return Object.assign(bar, { tabIndex: seed === (seeds.includes(future.spec.seed) ? future.spec.seed : "1") ? 0 : -1, ariaCurrent: future === play.shown && seed === future.spec.seed ? "true" : null });
@@ -84,13 +88,14 @@
 
   function draw() {
     if (!play.now) return;
-    const both = futures(), results = both.flatMap((f) => [...summariesOf(f).values()]), most = Math.max(1, ...results.map(heightOf));
+    const both = futures(), results = both.flatMap((f) => [...summariesOf(f).values()]), most = Math.max(0, ...results.map(heightOf));
     start.textContent = workers.length ? app.say("Stop") : app.say("{n} seeds", { n: seeds.length });
     start.hidden = !workers.length && !missing().length;
     const shown = workers.length || summariesOf(play.now).size ? both : [], commanded = shown.some((f) => f.spec.commands?.length);
     rows.replaceChildren(...shown.map((future) => tag("div", "seeds", both.length > 1 && tag("h3", "", app.said(future === play.now ? "Now" : "Before")),
       tag("div", "bars-of-seeds", seeds.map((seed) => barOf(future, seed, most))), verdictOf(future))));
-    hint.replaceChildren(app.say(!shown.length ? "This was one run. Other seeds give other timing." : results[0]?.writes === false ? "A bar is a seed's recovery time. Click one to watch it." : "A bar is a seed's longest outage. Click one to watch it."));
+    hint.replaceChildren(app.say(!shown.length ? "This was one run. Other seeds give other timing." : !most ? "Click a seed to watch it."
+      : !results[0].writes ? "A bar is a seed's recovery time. Click one to watch it." : "A bar is a seed's longest outage. Click one to watch it."));
     if (commanded) rows.append(tag("p", "note", app.said("Your commands keep their instants and their words in every seed.")));
   }
 

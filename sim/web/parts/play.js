@@ -1,7 +1,7 @@
 // The futures of a scenario: running it, changing it at an instant, and undo. The other play-*.js draw what the global `play` has.
 //
 // A future is {spec, result, before, at}: a run, the future that it replaced if there was one, and the instant from which to watch it.
-// The event "futures" follows each change of `play`.
+// The event "futures" follows each change of `play`, and "first" says that the page has opened with the run of first.js.
 "use strict";
 const play = (() => {
   const worker = simulator.worker(); // it keeps the recent recordings, so all questions about a run go to this one
