@@ -5,10 +5,13 @@
 // Imports run only downward; TestImports holds the table.
 //
 //	cmd/sim                                  flags in, exit code out
+//	cmd/web, sim/web/worker                  the simulator in a browser: JSON in, JSON out
+//	sim/web, sim/web/…                       the static site around it, and the build of its WebAssembly
 //	sim/serve, sim/simtest                   a running world for real programs: over HTTP, and for Go tests inside the bubble
 //	sim/against                              what a change to manifests does: `sim check --against`
 //	tui, sim/report, sim/battery, …          user interfaces: terminal, reports, the drills of `sim check`
 //	sim/session, sim/command                 change a run from any interface: commands, menus, undo, saving
+//	sim/validate, sim/diagnose, …            what the command line and the page both decide: warnings, what to explain, how to repeat a run
 //	sim/story, sim/why, sim/explain, …       evaluate a Recording: lanes, states, causes, problems
 //	sim/alerts/…                             who would have been told: scrapes a Recording, evaluates rules, plays Alertmanager
 //	sim/drill                                judges the recovery from a disaster
@@ -22,6 +25,7 @@
 //	sim/invariants                           the invariants
 //	sim/core, sim/trace, sim/engine          virtual time, chance, causes; events; the loop
 //	controller/…, network, volume, raftnode  the rules of Kubernetes, of links and of disks, and real raft peers
+//	volume/files                             the files of volumes: on the disk, or in a browser in memory
 //	controller/api                           the requests of real clients, as plain functions over the store
 //	controller/store                         the API server in memory
 //	scenarios/graph, scenarios/operated      the objects that custom resources stand for: by kro's definitions, and by real operators
@@ -83,6 +87,12 @@
 //
 // Live holds a running world for real clients. It paces the loop's sleep, and adds each write or fault to the scenario as a step at an unused
 // instant. So the session is a scenario, and a replay needs none of the clients. Reads use immutable views, and never wait for the loop.
+//
+// # In a browser
+//
+// The same packages run as WebAssembly. A call into JavaScript for a file would enter the bubble a second time, so a run reaches files only
+// through volume/files. The page names a run by its files, seed and commands, and a worker only caches recordings. So the page can end a
+// worker at any time, which is the only way to stop a run there.
 //
 // # Causes
 //
