@@ -47,7 +47,7 @@ func TestTheSlimProgramImportsNothingLarge(t *testing.T) {
 	}
 }
 
-// Once anything can look a method up by a name that is not constant, as templates do, the linker keeps all exported methods. That adds 3 MB.
+// Once anything can look a method up by a name that is not constant, as templates do, the linker keeps all exported methods. That adds megabytes.
 func TestTheSlimProgramLooksUpNoMethods(t *testing.T) {
 	heavy.Test(t)
 	simulator, err := theSimulator()

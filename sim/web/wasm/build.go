@@ -63,7 +63,7 @@ func foresee(ctx context.Context, clone string) (Stamp, error) {
 }
 
 // inlined are the packages in which the compiler inlines functions: those in which a run spends its time. To inline everywhere would make the download
-// a fifth larger.
+// megabytes larger.
 var inlined = []string{"std", "github.com/hashicorp/raft", module + "/raftnode", module + "/network", module + "/sim", module + "/sim/engine", module + "/sim/core",
 	module + "/sim/trace", module + "/sim/invariants", module + "/sim/workload/raftdb"}
 
