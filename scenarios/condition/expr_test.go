@@ -94,6 +94,7 @@ func TestExpressions(t *testing.T) {
 		{"'mysql-1' in service.mysql.endpoints", false, `service.mysql.endpoints is ["mysql-0"]`},
 		{"client.writer.acknowledged > 4 && now == 30.0 && now > 29", true, ""},
 		{"pod.all(name, name.startsWith('mysql'))", true, ""},
+		{"!(0.0 / (now - 30.0) > 0.5)", true, ""}, // a share of nothing is not a number, which is neither more nor less than any
 		{"pods == pods && pods[0] != pods[1]", true, ""},
 		{"node['node-a'].ready ? set.mysql.primary == 'mysql-1' : false", false,
 			`node["node-a"].ready is true; set.mysql.primary is "mysql-0"`},

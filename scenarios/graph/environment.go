@@ -15,7 +15,7 @@ import (
 )
 
 // functions returns CEL with the extensions that kro has, except for those in unsimulated.
-// Source: cel/environment.go:BaseDeclarations.
+// Each version of cel-go adds functions to them, so go.mod has the version that kro has. Source: cel/environment.go:BaseDeclarations.
 var functions = sync.OnceValue(func() *cel.Env {
 	anything := cel.TypeParamType("T")
 	mapping := cel.MapType(cel.TypeParamType("K"), cel.TypeParamType("V"))

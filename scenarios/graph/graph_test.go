@@ -38,6 +38,7 @@ func TestMistakes(t *testing.T) {
 		mistake{"group: example.com", "scope: Cluster", "only instances in a namespace are simulated"},
 		mistake{"first: ${sets[0].metadata.name}", "conditions: []", "conditions of your own are not simulated"},
 		mistake{"${schema.spec.owner}", "${hash.md5(schema.spec.owner)}", `uses "hash", which is not simulated`},
+		mistake{"${schema.spec.owner}", "${string([1].hasAll([1]))}", `unknown name "hasAll"`}, // a later CEL than kro's has it
 		mistake{"readyWhen:", "readywhen:", `spec.resources[2] has no field "readywhen"`},
 		mistake{"    - id: report", "    - 7\n    - id: report", "spec.resources[0] must be a mapping"},
 	) {
