@@ -93,6 +93,16 @@ func (t *teller) worstOutages() (worst []outage) {
 	return worst
 }
 
+// longestOutage returns the length of the longest of the worst outages. A time of slow answers is none.
+func (t *teller) longestOutage() (longest time.Duration) {
+	for _, o := range t.worstOutages() {
+		if o.kind != slow {
+			longest = max(longest, o.until-o.from)
+		}
+	}
+	return longest
+}
+
 // total adds up the lengths of outages.
 func total(all []outage) (sum time.Duration) {
 	for i := range all {

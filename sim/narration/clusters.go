@@ -42,7 +42,8 @@ func ofClusters(s *story.Story) *Narration {
 		c.clusters, c.roaming = append(c.clusters, t), append(c.roaming, t.ofRoamers(roam))
 	}
 	facts, figures, main := c.findings()
-	return &Narration{Moments: c.moments(), Outcome: c.whole.outcomeOf(c.whole.worst(facts), figures), Periods: c.periods(main), end: rec.Virtual}
+	return &Narration{Moments: c.moments(), Outcome: c.whole.outcomeOf(c.whole.worst(facts), figures), Periods: c.periods(main),
+		LongestOutage: main.longestOutage(), end: rec.Virtual}
 }
 
 // roamers returns the clients that have used another cluster than their own, or may at any time.

@@ -41,6 +41,9 @@ type Narration struct {
 	Outcome Outcome
 	Periods []Period // later ones cover earlier ones
 
+	// LongestOutage is the longest of the clients' outages, measured as the figure for downtime measures them; 0 if they had none.
+	LongestOutage time.Duration
+
 	end time.Duration // of the run
 }
 
@@ -50,7 +53,7 @@ func Of(s *story.Story) *Narration {
 		return ofClusters(s).withAlerts(s.Rec.All.Alerts)
 	}
 	t := newTeller(s, nil)
-	n := &Narration{Moments: t.moments(), Outcome: t.outcome(), Periods: t.periods(), end: s.Rec.Virtual}
+	n := &Narration{Moments: t.moments(), Outcome: t.outcome(), Periods: t.periods(), LongestOutage: t.longestOutage(), end: s.Rec.Virtual}
 	return n.withAlerts(s.Rec.Alerts)
 }
 

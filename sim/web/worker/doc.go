@@ -50,7 +50,7 @@
 //	 "headline": "…", "tone": "good", "figures": [{"label": "…", "value": "…", "tone": "good"}],  // downtime, lost writes, intervention
 //	 "word": "PASS", "aside": "…", "pass": true, "held": 7, "expectations": 7,
 //	 "failovers": 1, "recovery": 2900000, "stuck": 0,   // the slowest failover that recovered, or 0; how many never did
-//	 "writes": true, "downtime": 2900000,               // whether a client writes; its longest time without a success
+//	 "writes": true, "downtime": 2900000,               // whether a client writes; the longest outage, measured as in the figures
 //	 "lostWrites": 0, "intervention": {"label": "…", "value": "…", "tone": "good"}}
 //
 // RUN is a run with its picture:

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 )
 
@@ -94,6 +95,7 @@ func TestRunIsThatOfTheCommandLine(t *testing.T) {
 	assert.Equal(t, rec.Hash, r.Summary.Hash)
 	assert.Equal(t, "sim run primary-crash --seed 18446744073709551615", r.Command)
 	assert.Equal(t, us(rec.Failovers[0].Recovery), r.Summary.Recovery)
+	assert.Equal(t, r.Summary.Figures[0].Value, words.Span(r.Summary.Downtime.duration()), "its one outage is the downtime")
 	assert.EqualValues(t, us(rec.Steps[0].From), r.Steps[0].At)
 	assert.Equal(t, "Intervention", r.Summary.Intervention.Label)
 	assert.Equal(t, 7, r.Summary.Held)
@@ -119,6 +121,8 @@ func TestKillThePrimary(t *testing.T) {
 	assert.True(t, now.Differs && now.Parting >= now.From && now.NeedsFile && now.Steps[1].Own)
 	assert.Equal(t, first.Summary, now.Before)
 	assert.Equal(t, 2, now.Summary.Failovers)
+	assert.Equal(t, first.Summary.Figures[0].Value, words.Span(first.Summary.Downtime.duration()))
+	assert.NotEqual(t, now.Summary.Figures[0].Value, words.Span(now.Summary.Downtime.duration()), "the figure adds up both outages")
 	assert.True(t, now.Summary.Pass, "the scenario expects one failover, but not of this run")
 
 	both := valueOf[struct{ Parting micros }](t, "compare", twoSpecs{first.Spec, now.Spec})
