@@ -47,7 +47,7 @@ var mayImport = map[string][]string{
 	"sim/serve":         {"sim", "sim/command", "sim/explain", "sim/narration", "sim/session", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/api", "controller/api/…", "controller/store", "controller/condition"},
 	"sim/web":           {"sim/web/…", "sim/workshop/site", "sim/report/html", "scenarios", "scenarios/…"},
 	"sim/web/manual":    {"docs", "sim/battery", "sim/validate", "scenarios", "scenarios/parser"},
-	"sim/web/wasm":      {"scenarios/source", "scenarios/words"},
+	"sim/web/wasm":      {"sim/reproduce", "scenarios/source", "scenarios/words"},
 	"sim/web/worker":    {"sim", "sim/…", "sim/…/…", "scenarios", "scenarios/…"},
 	"sim/simtest":       {"sim", "sim/engine", "sim/explore", "sim/narration", "sim/serve", "sim/story", "sim/trace", "scenarios", "scenarios/…", "controller/identity", "controller/store"},
 	"sim/command":       {"sim", "sim/describe", "sim/trace", "sim/explain", "sim/story", "scenarios", "scenarios/…"},

@@ -1,6 +1,7 @@
 package reproduce
 
 import (
+	"cmp"
 	"runtime"
 	"runtime/debug"
 )
@@ -28,14 +29,18 @@ func (b Build) String() string {
 
 // BuiltFrom reads the build information that the go command embedded.
 func BuiltFrom() Build {
-	b := Build{Version: "(devel)", Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
-		return b
+		info = &debug.BuildInfo{}
 	}
-	if info.Main.Version != "" {
-		b.Version = info.Main.Version
-	}
+	b := BuildOf(info)
+	b.Go, b.Platform = runtime.Version(), runtime.GOOS+"/"+runtime.GOARCH
+	return b
+}
+
+// BuildOf returns what the build information of any program says. It leaves the platform empty.
+func BuildOf(info *debug.BuildInfo) Build {
+	b := Build{Version: cmp.Or(info.Main.Version, "(devel)"), Go: info.GoVersion}
 	for _, s := range info.Settings {
 		switch s.Key {
 		case "vcs.revision":

@@ -3,6 +3,7 @@ package wasm
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -32,16 +33,24 @@ func cloneAround(dir string) string {
 	return ""
 }
 
-// isTemporary reports whether "go run" has built a program. It leaves them in its cache, or in a temporary directory of a similar name.
-func isTemporary(program string) bool { return strings.Contains(program, "go-build") }
+// isTemporary reports whether "go run" has built a program. It starts a new one in a temporary directory, and an unchanged one in its cache.
+func (t toolchain) isTemporary(program string) bool {
+	return strings.Contains(program, "go-build") || t.GOCACHE != "" && strings.HasPrefix(program, resolved(t.GOCACHE)+string(filepath.Separator))
+}
+
+// resolved returns a directory without symbolic links, as os.Executable does.
+func resolved(dir string) string {
+	real, _ := filepath.EvalSymlinks(dir) // it need not exist
+	return cmp.Or(real, dir)
+}
 
 var errNoGo = errors.New("the go command is not installed")
 
 // toolchain is what "go env" says.
-type toolchain struct{ GOROOT, GOVERSION, GOMODCACHE string }
+type toolchain struct{ GOROOT, GOVERSION, GOCACHE, GOMODCACHE string }
 
 func toolchainIn(ctx context.Context, dir string) (t toolchain, err error) {
-	cmd := exec.CommandContext(ctx, "go", "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE")
+	cmd := exec.CommandContext(ctx, "go", "env", "-json", "GOROOT", "GOVERSION", "GOCACHE", "GOMODCACHE")
 	var said strings.Builder
 	cmd.Dir, cmd.Stderr = dir, &said
 	out, err := cmd.Output()
@@ -56,10 +65,9 @@ func toolchainIn(ctx context.Context, dir string) (t toolchain, err error) {
 }
 
 // foresee returns the Go and the commit that build would use, so that nobody waits minutes for the wrong simulator.
-func foresee(ctx context.Context, clone string) (Stamp, error) {
-	t, err := toolchainIn(ctx, clone)
+func (t toolchain) foresee(ctx context.Context, clone string) Stamp {
 	commit, _ := exec.CommandContext(ctx, "git", "--git-dir", filepath.Join(clone, ".git"), "rev-parse", "--verify", "--quiet", "HEAD").Output() // it may be no repository
-	return Stamp{Go: release(t.GOVERSION), Commit: strings.TrimSpace(string(commit))}, err
+	return Stamp{Go: release(t.GOVERSION), Commit: strings.TrimSpace(string(commit))}
 }
 
 // inlined are the packages in which the compiler inlines functions: those in which a run spends its time. To inline everywhere would make the download

@@ -99,24 +99,25 @@ func programIn(file string) ([]byte, error) {
 }
 
 func (s Search) match(found Stamp) error {
-	switch {
-	case found.Contradicts(s.For):
-		return fmt.Errorf("it was built from %s, but this program from %s, so their runs would differ; use both from one release", found, s.For)
-	case !found.Certain() || !s.For.Certain():
-		s.Note(fmt.Sprintf("warning: the simulator may be of another version: it was built from %s, and this program from %s", found, s.For))
+	if differs := found.against(s.For); differs != "" {
+		return fmt.Errorf("it was built %s, so their runs would differ; use both from one release", differs)
+	}
+	if doubt := cmp.Or(s.For.doubt("this program"), found.doubt("the simulator")); doubt != "" {
+		s.Note("warning: the simulator and this program may be of different versions, and then their runs differ: " + doubt)
 	}
 	return nil
 }
 
 func (s Search) build(ctx context.Context, clone string) (*Simulator, error) {
-	coming, err := foresee(ctx, clone)
+	t, err := toolchainIn(ctx, clone)
 	switch {
 	case errors.Is(err, errNoGo):
 		return nil, fmt.Errorf("%w, so this clone cannot be built, and %w", err, ErrNone)
 	case err != nil:
 		return nil, err
-	case coming.Contradicts(s.For):
-		return nil, fmt.Errorf(`this clone would build the simulator from %s, but this program is from %s; run "go run ./cmd/sim web DIR" in the clone instead`, coming, s.For)
+	}
+	if differs := t.foresee(ctx, clone).against(s.For); differs != "" {
+		return nil, fmt.Errorf(`this clone would build the simulator %s; run "go run ./cmd/sim web DIR" in the clone instead`, differs)
 	}
 	s.Note("building the simulator in " + words.Printable(clone) + "; the first time this takes minutes")
 	slim, err := build(ctx, clone, "slim", s.Progress)
@@ -127,7 +128,7 @@ func (s Search) build(ctx context.Context, clone string) (*Simulator, error) {
 	if err != nil {
 		return nil, err
 	}
-	if isTemporary(s.Program) { // "go run" stamps nothing, but has just built the program from this clone
+	if t.isTemporary(s.Program) { // "go run" stamps nothing, but has just built the program from this clone
 		return s.pack(ctx, whole, slim, clone, func(Stamp) error { return nil })
 	}
 	return s.pack(ctx, whole, slim, clone, s.match)

@@ -27,7 +27,7 @@ func withGo(t *testing.T, build string) (Search, *[]string) {
 	for name, text := range map[string]string{
 		"clone/go.mod": "module statefulsim\n", "clone/docs/a.md": "", "tmp/.keep": "", "sim.wasm": program,
 		"go/lib/wasm/wasm_exec.js": "the runtime", "go/LICENSE": "Go's terms", "mod/example.com/!lib@v1.0.0/LICENSE.md": "Lib's terms",
-		"path/go": "#!/bin/sh\ncd " + dir + "\n" + `[ $1 = env ] && exec echo "{\"GOROOT\": \"$PWD/go\", \"GOVERSION\": \"go1.26.1\", \"GOMODCACHE\": \"$PWD/mod\"}"` + "\n" + build,
+		"path/go": "#!/bin/sh\ncd " + dir + "\n" + `[ $1 = env ] && exec echo "{\"GOROOT\": \"$PWD/go\", \"GOVERSION\": \"go1.26.1\", \"GOCACHE\": \"$PWD/cache\", \"GOMODCACHE\": \"$PWD/mod\"}"` + "\n" + build,
 	} {
 		put(t, filepath.Join(dir, name), []byte(text))
 	}
@@ -78,12 +78,12 @@ func TestAnotherVersionIsNoticed(t *testing.T) {
 	search, notes := withGo(t, "exit 1")
 	search.Given, search.For.Commit = "sim.wasm", "def"
 	_, err := search.Find(t.Context())
-	require.ErrorContains(t, err, "it was built from commit abc and go1.26.1, but this program from commit def and go1.26.1")
+	require.ErrorContains(t, err, "it was built from commit abc, but this program was built from commit def")
 
 	search.For.Commit = ""
 	_, err = search.Find(t.Context())
 	require.NoError(t, err)
-	require.Equal(t, []string{"warning: the simulator may be of another version: it was built from commit abc and go1.26.1, and this program from an unknown commit and go1.26.1"}, *notes)
+	require.Equal(t, []string{"warning: the simulator and this program may be of different versions, and then their runs differ: this program does not record its commit"}, *notes)
 
 	search.For.Go = "go1.26.2"
 	put(t, "sim.wasm", []byte(strings.Replace(program, "go1.26.1", "go1.26.2", 1)))
@@ -92,7 +92,22 @@ func TestAnotherVersionIsNoticed(t *testing.T) {
 
 	search.Given = ""
 	_, err = search.Find(t.Context())
-	require.ErrorContains(t, err, "this clone would build the simulator from an unknown commit and go1.26.1")
+	require.ErrorContains(t, err, "this clone would build the simulator with go1.26.1, but this program was built with go1.26.2")
+}
+
+// "go run" records no commit, but has built the program from the same files a moment ago.
+func TestGoRunIsNotWarnedOf(t *testing.T) {
+	search, notes := withGo(t, `cp sim.wasm "$GOTMPDIR"`)
+	here, err := os.Getwd()
+	require.NoError(t, err)
+	search.For.Commit = ""
+	put(t, "cache/.keep", nil)
+	for program, warned := range map[string]bool{"tmp/go-build12/b001/exe/sim": false, "cache/3f/3f2a-d/sim": false, "cached/sim": true} {
+		search.Program, *notes = filepath.Join(resolved(here), program), nil
+		_, err := search.Find(t.Context())
+		require.NoError(t, err)
+		require.Equal(t, warned, strings.Contains(strings.Join(*notes, "\n"), "warning"), program)
+	}
 }
 
 func TestASlimProgramAloneIsRefused(t *testing.T) {

@@ -3,13 +3,16 @@ package wasm
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"regexp"
 	"runtime/debug"
 	"slices"
 	"strings"
+
+	"statefulsim/sim/reproduce"
 )
 
-// Stamp says what a program was built from. Two programs are sure to give the same runs only if their stamps are equal and Certain.
+// Stamp says what a program was built from. Two programs are sure to give the same runs only if their stamps are equal, and name a commit without changes.
 type Stamp struct {
 	Version  string `json:"version"`
 	Commit   string `json:"commit"` // "" if unknown
@@ -19,16 +22,8 @@ type Stamp struct {
 
 // StampOf returns the stamp of a program.
 func StampOf(info *debug.BuildInfo) Stamp {
-	s := Stamp{Version: info.Main.Version, Go: release(info.GoVersion)}
-	for _, setting := range info.Settings {
-		switch setting.Key {
-		case "vcs.revision":
-			s.Commit = setting.Value
-		case "vcs.modified":
-			s.Modified = setting.Value == "true"
-		}
-	}
-	return s
+	b := reproduce.BuildOf(info)
+	return Stamp{b.Version, b.Commit, b.Modified, release(b.Go)}
 }
 
 func isSlim(info *debug.BuildInfo) bool {
@@ -44,23 +39,26 @@ func release(version string) string {
 	return version
 }
 
-// Certain reports whether the stamp names the source exactly.
-func (s Stamp) Certain() bool { return s.Commit != "" && !s.Modified }
-
-// Contradicts reports whether two programs are known to be of different versions.
-func (s Stamp) Contradicts(other Stamp) bool {
-	return s.Go != other.Go || s.Commit != "" && other.Commit != "" && s.Commit != other.Commit
+// doubt says why the stamp of a program does not name its source exactly, or returns "".
+func (s Stamp) doubt(program string) string {
+	switch {
+	case s.Commit == "":
+		return program + " does not record its commit"
+	case s.Modified:
+		return program + " was built with uncommitted changes"
+	}
+	return ""
 }
 
-func (s Stamp) String() string {
-	commit := "an unknown commit"
-	if s.Commit != "" {
-		commit = "commit " + s.Commit[:min(12, len(s.Commit))]
+// against says how a simulator is known to differ from the native program, or returns "".
+func (s Stamp) against(program Stamp) string {
+	switch {
+	case s.Commit != "" && program.Commit != "" && s.Commit != program.Commit:
+		return fmt.Sprintf("from commit %.12s, but this program was built from commit %.12s", s.Commit, program.Commit)
+	case s.Go != program.Go:
+		return fmt.Sprintf("with %s, but this program was built with %s", s.Go, program.Go)
 	}
-	if s.Modified {
-		commit += " with changes"
-	}
-	return commit + " and " + s.Go
+	return ""
 }
 
 // magic is how WebAssembly begins.
