@@ -85,9 +85,21 @@ func (p *publishing) write(cmd *cobra.Command, dir string) error {
 	if err := site.Write(dir); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(cmd.OutOrStdout(), "written; open %s in a browser\nto publish it, copy the folder to any static host: the simulator is a download of %.1f MB\n",
-		harmless(filepath.Join(dir, web.Index)), float64(site.Download())/1e6)
+	_, err = fmt.Fprintf(cmd.OutOrStdout(), "written; open %s in a browser\nto publish it, copy the folder to any static host\n%s\n",
+		harmless(filepath.Join(dir, web.Index)), p.download(site.Download()))
 	return err
+}
+
+// largeDownload is the size in bytes above which the user is told how to make the simulator smaller.
+const largeDownload = 10e6
+
+// download says how large the simulator is for a visitor.
+func (p *publishing) download(bytes int) string {
+	text := fmt.Sprintf("the simulator is a download of %.1f MB", float64(bytes)/1e6)
+	if bytes > largeDownload && !p.smallest {
+		text += "; a build with --smallest saves a fifth"
+	}
+	return text
 }
 
 // site makes all files of the site.
