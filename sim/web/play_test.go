@@ -51,7 +51,7 @@ func (p player) waits() { p.Helper(); p.Until(`byId("work").hidden`) }
 func TestPlay(t *testing.T) {
 	files, arrives := http.FileServer(http.Dir(written(t, newSite(t)))), make(chan struct{})
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if strings.Contains(r.URL.Path, ".wasm") {
+		if strings.HasSuffix(r.URL.Path, ".bin") {
 			<-arrives
 		}
 		files.ServeHTTP(w, r)
