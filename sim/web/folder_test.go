@@ -20,13 +20,22 @@ import (
 const mockRuntime = `
 globalThis.fs = {};
 globalThis.Go = class {
-  importObject = {};
+  ticks = 0n;
+  importObject = {gojs: {"runtime.nanotime1": sp => this.mem.setBigInt64(sp + 8, ++this.ticks * 3_000_000_000n, true)}};
   run({exports}) {
     let calls = 0;
+    this.mem = new DataView(new ArrayBuffer(256));
+    const clock = (_, i) => (this.importObject.gojs["runtime.nanotime1"](i), Number(this.mem.getBigInt64(i + 8, true)) / 3e9);
+    const readings = n => [...new Set(Array.from({length: n}, clock))].join();
+    let between = readings(2);
     globalThis.simCall = (name, args) => {
       calls++;
       if (name === "forever") for (simProgress("1");;);
       if (name === "rare" && exports.mem.buffer.byteLength === 1 << 16) return void this.exit(75);
+      if (name === "clock") {
+        queueMicrotask(() => between = readings(2));
+        return JSON.stringify({value: between + " then " + readings(130)});
+      }
       if (name === "grow") exports.mem.grow(8200);
       if (name === "panic") return void fs.writeSync(2, new TextEncoder().encode("panic: boom\n"));
       return JSON.stringify(name === "bug" || name === "mistake" ? {error: {what: name, bug: name === "bug"}} : {value: calls});

@@ -81,6 +81,7 @@ func TestWorkers(t *testing.T) {
 	require.Equal(t, []any{1.0, "mistake", 3.0, "bug ", 1.0, "bug panic: boom", 1.0, 2.0, 1.0},
 		outcomes(`["count", "mistake", "count", "bug", "count", "panic", "count", "grow", "count"].map(name => one.call(name))`), "each fresh worker counts from 1")
 	require.Equal(t, []any{"stopped", "stopped"}, outcomes(`[one.call("forever", {}, () => one.stop()), one.call("count")]`))
+	require.Equal(t, []any{"1,2 then 3,4,5", "6,7 then 8,9,10"}, outcomes(`[one.call("clock"), one.call("clock")]`), "only a call reuses readings of the clock")
 
 	tab.Does(`var minutes = [], later = setTimeout; setTimeout = (f, ms) => ms === 60000 ? minutes.push(f) * 0 : later(f, ms); var long = one.call("forever").catch(e => e.stopped); 0`)
 	tab.Until("minutes.length === 1")
