@@ -62,6 +62,42 @@ func TestFixesCureTheirProblems(t *testing.T) {
 	}
 }
 
+func TestFixesKeepValues(t *testing.T) {
+	for _, typed := range []string{"maxUnavailable;1", "maxUnavailable 1", "maxUnavailable=1", "maxUnavailable1", "maxUnavailable一"} {
+		text := "for: 1m\nmanifests:\n- {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: db}, spec: {" + typed + ", selector: {}}}\n"
+		found := opening(t, map[string]string{"a.yaml": text}).Problems
+		require.NotEmpty(t, found, typed)
+		for _, p := range found {
+			assert.Nil(t, p.Fix, typed)
+		}
+	}
+}
+
+func TestFullWidthPunctuationIsNamedAndFixed(t *testing.T) {
+	const budget = "for: 1m\nmanifests:\n- manifests/mysql.yaml\n- apiVersion: policy/v1\n  kind: PodDisruptionBudget\n  metadata: {name: db}\n  spec:"
+	for _, c := range []struct{ before, typed, meant, mark string }{
+		{budget, " {maxUnavailable： 1, selector: {}}", " {maxUnavailable: 1, selector: {}}", "："},
+		{budget, "\n    maxUnavailable：1\n    selector: {}", "\n    maxUnavailable: 1\n    selector: {}", "："},
+		{budget, "\n    selector: {}\n    maxUnavailable：1", "\n    selector: {}\n    maxUnavailable: 1", "："},
+		{beginning, "steps：\n- {at: 1s, kill: mysql-0}", "steps:\n- {at: 1s, kill: mysql-0}", "："},
+		{beginning, "steps: [{at：1s，kill：mysql-0}] # 注意：a，b", "steps: [{at: 1s, kill: mysql-0}] # 注意：a，b", "："},
+		{beginning, "steps: [{at: 1s, kill: “mysql-0”}]", `steps: [{at: 1s, kill: "mysql-0"}]`, "“"},
+		{beginning, "steps: 【{at: １s, kill: ‘mysql-0’}】", `steps: [{at: 1s, kill: 'mysql-0'}]`, "【"},
+		{beginning, "expect: [{name: 好，很好，finally: 'true'}]", "expect: [{name: 好，很好, finally: 'true'}]", "，"},
+	} {
+		found := opening(t, map[string]string{"a.yaml": c.before + c.typed}).Problems
+		found = slices.DeleteFunc(found, func(p problem) bool { return p.Fix == nil })
+		require.Len(t, found, 1, c.typed)
+		assert.Contains(t, found[0].What, "'"+c.mark+"' is a full-width character")
+		before, _, after := between(c.before+c.typed, found[0].Fix.Start, found[0].Fix.End)
+		assert.Equal(t, c.before+c.meant, before+found[0].Fix.Text+after)
+		assert.Empty(t, opening(t, map[string]string{"a.yaml": c.before + c.meant}).Problems)
+	}
+	for _, prose := range []string{"title: 主库崩溃：Pod（一个）没了，怎么办？", `{name: "a：b", why: it’s the “big” one}`, "at: 1s # a：b"} {
+		assert.Empty(t, fullWidth(prose), prose)
+	}
+}
+
 func TestProblemsHaveRanges(t *testing.T) {
 	mysql := string(library()["manifests/mysql.yaml"].Data)
 	for marked, files := range map[string]map[string]string{

@@ -3,6 +3,7 @@ package worker
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf16"
@@ -56,6 +57,9 @@ func (f *folder) placed(problems []scenarios.Problem) []problem {
 		}
 		if lines := texts[one.File]; p.Pos.Line > 0 && len(lines) > 0 {
 			one.place(lines[min(p.Pos.Line, len(lines))-1], p.Pos.Column)
+			if one.Fix == nil && one.blameFullWidth(lines) && slices.ContainsFunc(all, func(told problem) bool { return told.Text == one.Text }) {
+				continue
+			}
 		}
 		all = append(all, one)
 	}
@@ -132,6 +136,8 @@ func (p *problem) place(l line, column int) {
 var (
 	inQuotes   = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
 	didYouMean = regexp.MustCompile(`^did you mean (` + inQuotes.String() + `)\?$`)
+	spelling   = regexp.MustCompile(`[A-Za-z_.-]+`)
+	number     = regexp.MustCompile(`[0-9]+`)
 	bareWord   = regexp.MustCompile(`[\pL\pN_-]+`)
 )
 
@@ -145,6 +151,12 @@ func meantBy(cure string) string {
 	return meant
 }
 
+// unspelt returns what a word has besides its spelling, with 0 for each number. A fix must keep that: "replicas=3" is near to "replicas", but the
+// 3 is the user's value.
+func unspelt(word string) string {
+	return number.ReplaceAllString(spelling.ReplaceAllString(word, ""), "0")
+}
+
 // misspelt finds in a text the word that should be meant: one that the message quotes, or else one that it has without quotes. It returns "" if
 // there is none.
 func misspelt(text, message, meant string) (at int, wrong string) {
@@ -155,7 +167,7 @@ func misspelt(text, message, meant string) (at int, wrong string) {
 		}
 	}
 	for _, word := range append(named, bareWord.FindAllString(message, -1)...) {
-		if meant == "" || word == meant || words.Nearest(word, []string{meant}) == "" {
+		if meant == "" || word == meant || words.Nearest(word, []string{meant}) == "" || !strings.Contains(unspelt(meant), unspelt(word)) {
 			continue
 		}
 		alone := regexp.MustCompile(`(?:^|[^\pL\pN_-])(` + regexp.QuoteMeta(strings.ToValidUTF8(word, "?")) + `)(?:$|[^\pL\pN_-])`)
