@@ -122,6 +122,7 @@ lesson:
               labels: {severity: critical}
     wrong:
       - says: {en: Let the rule on mysql_up fire at once, zh: 让 mysql_up 的规则立即触发}
+        like: '^mysql_up\b.* for \d+s$'
         change:
           alerts:
             - {name: sooner, rules: [{alert: DatabaseDownNow, expr: mysql_up == 0, labels: {severity: critical}}]}
@@ -129,6 +130,7 @@ lesson:
           en: The wait is not the problem. Without the exporter there is no mysql_up at all.
           zh: 问题不在等待时间。没有 exporter，就根本没有 mysql_up。
       - says: {en: Fire as soon as a pod is not Ready, zh: Pod 一不 Ready 就告警}
+        like: '^kube_pod_status_ready\b.* for \d+s$'
         change:
           alerts:
             - {name: sooner, rules: [{alert: PodNotReadyNow, expr: 'kube_pod_status_ready{condition="true"} == 0', labels: {severity: critical}}]}

@@ -91,17 +91,17 @@ lesson:
   task:
     asks:
       en: >-
-        Save the manifests of a database that you run in production beside this file. Then delete everything in this file, and write one line: "manifests: [my-database.yaml]".
+        Replace everything in this file with the manifests of a database that you run in production, including its Services.
         Your database has to survive five drills of "sim check": a crash, a slow start, a drain, a power failure and an update. If you have no manifests at hand, correct the one that is here.
       zh: >-
-        找一个你在生产环境里跑的数据库，把它的清单存到本文件旁边，再清空本文件，只写一行：manifests: [my-database.yaml]。它要通过 sim check 的五项演练：崩溃、慢启动、腾空节点、断电和更新。手头没有的话，就把这里的这份改好。
+        找一个你在生产环境里跑的数据库，用它的清单（包括 Service）替换本文件的全部内容。它要通过 sim check 的五项演练：崩溃、慢启动、腾空节点、断电和更新。手头没有的话，就把这里的这份改好。
     change: [manifests, runs, clients, steps, cluster]
     drills: [kill, slow-start, drain, node-power, update]
     hints:
       - en: "\"kubectl get sts,svc,pdb -o yaml > my-database.yaml\" saves what you need. For a Helm chart it is \"helm template\"."
         zh: "用 kubectl get sts,svc,pdb -o yaml > my-database.yaml 就能导出需要的内容。如果是 Helm chart，就用 helm template。"
-      - en: The check names the drill that fails, what sim check advises, and where to paste it. Save your manifest, and check again.
-        zh: 检查会指出哪项演练没过、sim check 建议怎么改、贴到哪里。改好清单、保存，再检查一次。
+      - en: The check names the drill that fails, what sim check advises, and where to paste it. Change your manifest, and check again.
+        zh: 检查会指出哪项演练没过、sim check 建议怎么改、贴到哪里。改好清单，再检查一次。
       - en: The manifest here needs a readinessProbe, which says when clients may come, and a startupProbe, which gives the database time after a crash.
         zh: 这里的清单缺两个探针：readinessProbe 决定何时放客户端进来，startupProbe 给崩溃后的数据库留出恢复时间。
     solution:

@@ -14,9 +14,7 @@ func (p page) table(c *Card) {
 	p.section("Drills")
 	rows := c.rows()
 	p.drills(c, rows, c.Detailed || c.chosen, func(string) string { return ": see To do" })
-	if slices.ContainsFunc(rows, func(r row) bool { return r.down() == unsure || r.lost() == unsure }) {
-		p.prose("  ", unsure+" means unknown: no client measures it, or it depends on behaviour of your software that is not simulated")
-	}
+	p.unknown(rows)
 	if slices.ContainsFunc(rows, func(r row) bool { return strings.HasSuffix(r.down(), "%)") }) {
 		p.prose("  ", "a percentage is the share of the data that the outage hits")
 	}
@@ -27,6 +25,13 @@ func (p page) table(c *Card) {
 		p.prose("  ", old)
 	}
 	p.notRun(c)
+}
+
+// unknown explains the sign for an unknown figure, if a row has it.
+func (p page) unknown(rows []row) {
+	if slices.ContainsFunc(rows, func(r row) bool { return r.down() == unsure || r.lost() == unsure }) {
+		p.prose("  ", unsure+" means unknown: no client measures it, or it depends on behaviour of your software that is not simulated")
+	}
 }
 
 // drills writes a row for each drill. cure says where to find the advice that makes one pass.
@@ -71,6 +76,7 @@ func (c *Card) Outline(width int) []string {
 	for _, row := range cells {
 		p.row(columns(cells), row)
 	}
+	p.unknown(c.rows())
 	p.section("Assumed")
 	for _, a := range c.Assumed {
 		p.prose("  - ", a)

@@ -28,6 +28,8 @@ type Verdict struct {
 
 	seed  uint64                                // of the run that failed
 	drill func(context.Context) (string, error) // writes the first drill that was not survived as a scenario; nil if there is none
+
+	unmeasured bool // the drills were survived, but had no client
 }
 
 // Failure is something that a solution does not achieve.

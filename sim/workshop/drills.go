@@ -23,6 +23,9 @@ import (
 // drillWidth is that of the lines on how drills ended: they fit where lessons are read.
 const drillWidth = 76
 
+const noClients = "The drills had no clients, so they show only that the pods come back. To measure downtime and lost writes, " +
+	"add the Service that your clients use to the manifests."
+
 // survive puts the manifests of a solution through the drills that they have to survive, as "sim check" does. It records what keeps them from
 // passing, with what it advises, or else how the drills ended.
 func (v *Verdict) survive(ctx context.Context, solution *scenarios.Scenario, progress func(Stage)) error {
@@ -53,7 +56,11 @@ func (v *Verdict) survive(ctx context.Context, solution *scenarios.Scenario, pro
 		return err
 	}
 	if card := b.Card(results); card.Passed {
-		v.Drills = card.Outline(drillWidth)
+		v.unmeasured = !slices.ContainsFunc(card.Results, func(r battery.Result) bool { return len(r.Services) > 0 })
+		if v.unmeasured {
+			v.Drills = words.Lines("  ", noClients, drillWidth)
+		}
+		v.Drills = append(v.Drills, card.Outline(drillWidth)...)
 	} else {
 		v.Why, v.drill = append(broken(card), advised(card, solution.Objects)...), firstBroken(b, card)
 	}

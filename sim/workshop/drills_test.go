@@ -2,12 +2,15 @@ package workshop_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios/lessons"
+	"statefulsim/scenarios/parser"
 	"statefulsim/sim/workshop"
 )
 
@@ -30,4 +33,19 @@ func TestDrills(t *testing.T) {
 	trap.Survives = []string{"slowstart"}
 	_, err = workshop.CheckSeed(t.Context(), &trap, 1)
 	assert.ErrorContains(t, err, "slow-start")
+}
+
+func TestDrillsWithoutClientsSayWhatTheyDidNotMeasure(t *testing.T) {
+	lesson, err := lessons.Load("your-turn")
+	require.NoError(t, err)
+	text := []byte(`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {serviceName: db, selector: {matchLabels: {app: db}},
+  template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: "shop:1", readinessProbe: {tcpSocket: {port: 80}}}]}}}}`)
+	solution, err := parser.Attempt(lesson, "mine.yaml", text, fstest.MapFS{"mine.yaml": {Data: text}})
+	require.NoError(t, err)
+	solution.Survives = []string{"kill"}
+	j, err := workshop.Judge(t.Context(), &lesson.Lesson.Task, solution, func(workshop.Stage) {})
+	require.NoError(t, err)
+	require.True(t, j.Solved, j.Why)
+	assert.Contains(t, j.Headline().In("en"), "downtime and lost writes were not measured: no Service")
+	assert.Regexp(t, `(?s)had no clients.*add the Service.*\? means unknown`, strings.Join(strings.Fields(strings.Join(j.Drills, " ")), " "))
 }

@@ -63,6 +63,11 @@ func Judge(ctx context.Context, task *lang.Task, solution *scenarios.Scenario, p
 // Headline says in one line how the check ended.
 func (j *Judgement) Headline() lang.Text {
 	switch {
+	case j.Solved && j.unmeasured:
+		return lang.Text{
+			"en": "solved, but downtime and lost writes were not measured: no Service routes clients to the database",
+			"zh": "解决了，但没有测量中断时间和丢失的写入：没有 Service 把客户端引到数据库",
+		}
 	case j.Solved:
 		return lang.Text{"en": "solved: everything held in " + words.Count(j.Seeds, "run"), "zh": fmt.Sprintf("解决了：%d 次运行全部通过", j.Seeds)}
 	case j.Found != "":
@@ -70,8 +75,10 @@ func (j *Judgement) Headline() lang.Text {
 			"en": fmt.Sprintf("not yet: the task's expectations hold, but not when something else goes wrong too (run %d)", j.Seeds),
 			"zh": fmt.Sprintf("还没解决：题目的要求都满足了，但再出一个别的故障就不行（第 %d 次运行）", j.Seeds),
 		}
+	case j.drill != nil:
+		return lang.Text{"en": "not yet: the database does not survive every drill", "zh": "还没解决：数据库没有通过全部演练"}
 	case j.Failed == nil:
-		return lang.Text{"en": "not yet: all runs went well, but the manifests have a mistake", "zh": "还没解决：运行都通过了，但清单还有问题"}
+		return lang.Text{"en": "not yet: the manifests have a mistake", "zh": "还没解决：清单还有问题"}
 	}
 	return lang.Text{"en": fmt.Sprintf("not yet: something does not hold in run %d", j.Seeds), "zh": fmt.Sprintf("还没解决：第 %d 次运行没有通过", j.Seeds)}
 }

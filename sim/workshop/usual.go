@@ -1,11 +1,15 @@
 package workshop
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"regexp"
 	"slices"
 	"strings"
+	"time"
+
+	"sigs.k8s.io/yaml"
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
@@ -15,7 +19,7 @@ import (
 // Usual returns the usual wrong solution that a failed solution is an example of, or nil. It has the same changes or a line like them, and perhaps
 // others, and it fails in the same way. When its steps happen does not matter.
 func Usual(ctx context.Context, task *lang.Task, solution *scenarios.Scenario, failed *Verdict) (*lang.Attempt, error) {
-	if failed.Failed == nil {
+	if failed.Failed == nil && failed.drill == nil {
 		return nil, nil
 	}
 	theirs := changes(task.Trap, solution)
@@ -24,7 +28,7 @@ func Usual(ctx context.Context, task *lang.Task, solution *scenarios.Scenario, f
 		if usual := changes(task.Trap, wrong.Run); len(usual) == 0 || !contains(theirs, usual) && !adds(theirs, wrong.Like) {
 			continue
 		}
-		v, err := CheckSeed(ctx, wrong.Run, uint64(failed.Seeds))
+		v, err := CheckSeed(ctx, wrong.Run, max(failed.seed, 1))
 		if err != nil {
 			return nil, err
 		}
@@ -84,5 +88,28 @@ func lines(s *scenarios.Scenario) map[string]int {
 	for line := range strings.SplitSeq(b.String(), "\n") {
 		found[line]++
 	}
+	for _, line := range alertLines(s) {
+		found[line]++
+	}
 	return found
+}
+
+// alertLines returns each alerting rule as "EXPRESSION for DURATION". In a file the two are on different lines, and "for: 0s" alone does not say
+// which rule it is about.
+func alertLines(s *scenarios.Scenario) (all []string) {
+	for _, f := range s.Alerts.Rules {
+		var file struct {
+			Groups []struct{ Rules []struct{ Expr, For string } }
+		}
+		_ = yaml.Unmarshal(f.Data, &file) // rules of another shape are compared by their text alone
+		for _, group := range file.Groups {
+			for _, rule := range group.Rules {
+				wait, err := time.ParseDuration(cmp.Or(rule.For, "0s"))
+				if err == nil {
+					all = append(all, strings.Join(strings.Fields(rule.Expr), " ")+" for "+wait.String())
+				}
+			}
+		}
+	}
+	return all
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios/lessons"
@@ -55,5 +56,30 @@ func TestRecognisesAMistakeInOtherWords(t *testing.T) {
 		require.NoError(t, err)
 		require.NotNil(t, found, says)
 		require.Equal(t, says, found.Says.In("en"))
+	}
+}
+
+// The lesson writes its mistakes as additions, and a learner changes what is there.
+func TestRecognisesAMistakeMadeInPlace(t *testing.T) {
+	for _, c := range []struct{ lesson, old, typed, says string }{
+		{"which-alert-comes-first", "for: 1m", "for: 0s", "Let the rule on mysql_up fire at once"},
+		{"which-alert-comes-first", "        for: 1m\n", "", "Let the rule on mysql_up fire at once"},
+		{"which-alert-comes-first", "for: 10m", "for: 0s", "Fire as soon as a pod is not Ready"},
+		{"which-alert-comes-first", "for: 10m", "for: 6m", ""},
+		{"your-turn", "periodSeconds: 5", "periodSeconds: 10", "Let the livenessProbe ask half as often"},
+	} {
+		lesson, err := lessons.Load(c.lesson)
+		require.NoError(t, err)
+		task := &lesson.Lesson.Task
+		solution, err := parser.Attempt(lesson, "mine.yaml", []byte(strings.Replace(task.Starter, c.old, c.typed, 1)), fstest.MapFS{})
+		require.NoError(t, err)
+		j, err := workshop.Judge(t.Context(), task, solution, func(workshop.Stage) {})
+		require.NoError(t, err)
+		require.False(t, j.Solved, c)
+		says := ""
+		if j.Usual != nil {
+			says = j.Usual.Says.In("en")
+		}
+		assert.Equal(t, c.says, says, c)
 	}
 }

@@ -126,7 +126,7 @@ var inLanguages = [phrases][2]string{
 	unchanged:       {"The file is still as you got it. Change it first.", "文件还是原样，先动手改一改。"},
 	notYet:          {"Not solved yet. In run %d of the check:", "还没解决，第 %d 次运行没有通过："},
 	notYetFound:     {"Not solved yet. A random fault broke it in run %d of the check:", "还没解决，第 %d 次运行中，一个随机故障击垮了它："},
-	notYetManifests: {"Not solved yet. All runs went well, but the manifests have a mistake:", "还没解决。运行都通过了，但清单还有问题："},
+	notYetManifests: {"Not solved yet. The manifests have a mistake:", "还没解决。清单还有问题："},
 	lineColumn:      {"Line %d, column %d: %s", "第 %d 行第 %d 列：%s"},
 	cure:            {"Cure: %s", "改法：%s"},
 	solved:          {"Solved. Everything held in %d runs.", "解决了！%d 次运行全部通过。"},

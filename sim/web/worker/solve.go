@@ -65,6 +65,7 @@ func lessonNamed(name string) (lesson *scenarios.Scenario, err error) {
 
 // exercise is a learner's text as the scenario of a task.
 type exercise struct {
+	title    string // of the lesson
 	task     *lang.Task
 	solution *scenarios.Scenario // nil if the text cannot be read
 	found    validate.Findings
@@ -76,7 +77,7 @@ func (args ofTask) read() (*exercise, error) {
 	if err != nil {
 		return nil, err
 	}
-	e := &exercise{task: &lesson.Lesson.Task}
+	e := &exercise{title: lesson.Lesson.Title.In("en"), task: &lesson.Lesson.Task}
 	if e.folder, err = folderOf(map[string]string{solutionFile: args.Text}); err != nil {
 		return nil, err
 	}
@@ -117,6 +118,7 @@ func solve(args ofTask, tell func(any)) (*judged, error) {
 	if j.Usual != nil {
 		answer.Usual = &usual{j.Usual.Says, j.Usual.Reply}
 	}
+	e.solution.Title = e.title + " (your run)"
 	if text, with, err := j.Replay(ctx); err == nil { // manifests without a workload have a verdict, but no drill to watch
 		answer.Replay = &replay{map[string]string{solutionFile: text}, solutionFile, seed(with)}
 	}

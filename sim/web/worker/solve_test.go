@@ -109,6 +109,7 @@ func TestSolveKeepsTheFault(t *testing.T) {
 	assert.True(t, s.Value.RunFailed)
 	assert.Equal(t, "not yet: something does not hold in run 1", s.Value.Headline["en"])
 	assert.False(t, replayed(t, s.Value.Replay).Pass)
+	assert.Regexp(t, `(?m)^title: .+ \(your run\)`, s.Value.Replay.Files[solutionFile])
 }
 
 // A learner may paste their manifests in place of the task's file.
@@ -132,6 +133,7 @@ spec:
 	require.Nil(t, s.Error)
 	assert.False(t, s.Value.Solved)
 	assert.False(t, s.Value.RunFailed)
+	assert.Equal(t, "not yet: the database does not survive every drill", s.Value.Headline["en"])
 	drill, named := strings.CutPrefix(s.Value.Points[0].Name["en"], "sim check: the drill ")
 	require.True(t, named, s.Value.Points)
 	assert.Contains(t, s.Value.Replay.Files[solutionFile], "name: check-"+drill)
