@@ -184,7 +184,7 @@ func actionPage(k *ActionKind) string {
 	if k.Lasts {
 		length = "for: 30s, "
 	}
-	fmt.Fprintf(&b, "#### %s\n\n%s\n\n```yaml\nsteps:\n  - {at: 100s, %s%s: %s}\n```\n\n", k.Key, k.Models, length, k.Key, k.Example)
+	fmt.Fprintf(&b, "### %s\n\n%s\n\n```yaml\nsteps:\n  - {at: 100s, %s%s: %s}\n```\n\n", k.Key, k.Models, length, k.Key, k.Example)
 	b.WriteString("| field | type | default | what it is |\n| --- | --- | --- | --- |\n")
 	for _, f := range k.Fields {
 		typ, byDefault := f.Type, f.Default

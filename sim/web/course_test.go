@@ -103,6 +103,8 @@ func TestTheCourse(t *testing.T) {
 
 	l.Do(chromedp.Reload())
 	l.Until(taskEditor + `.textContent.includes("at: 170s")`)
+	require.Contains(t, l.reads("#judged"), "新的 Pod 等的还是同一块磁盘。", "the verdict outlives the page")
+	require.Equal(t, watch, browser.JS[string](l.Tab, `byId("watch-run").getAttribute("href")`))
 	l.opens("learn/index.html", ".lessons .done")
 
 	l.opens("docs/scenarios.html", "p.open a")
@@ -113,6 +115,7 @@ func TestTheCourse(t *testing.T) {
 
 	l.Does(`window.confirm = () => true; location.href = "learn/` + watch + `"`)
 	l.Until(`app.result.summary.pass === false && app.result.steps.some((step) => step.at >= 170e6)`)
+	require.Contains(t, l.reads("#notices"), "题目还没解决")
 	l.QuietBut(address)
 	require.Empty(t, browser.JS[[]string](l.Tab, `byId("forget").click(); Object.keys(localStorage).filter((key) => key.startsWith("sim-learn"))`))
 }

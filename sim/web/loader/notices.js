@@ -7,7 +7,7 @@ const phrases = {
   received: ["{received} of {size} MB", "{received} / {size} MB"],
   starting: ["Starting the simulator", "正在启动模拟器"],
   offline: ["Works offline now.", "现在可以离线使用了。"],
-  mostlyOffline: ["Works offline now, except for checks, alerts and operators.", "现在可以离线使用了，但清单检查、告警和 Operator 除外。"],
+  mostlyOffline: ["Works offline now, except for Check yours, drills, alerts and operators.", "现在可以离线使用了，但“检查配置”、演练、告警和 Operator 除外。"],
   storeWhole: ["Get those too ({whole} MB)", "一并下载（{whole} MB）"],
   loadingWhole: ["Downloading the rest of the simulator", "正在下载模拟器的其余部分"],
   needsWhole: ["This needs the rest of the simulator ({whole} MB).", "这需要模拟器的其余部分（{whole} MB）。"],

@@ -5,7 +5,7 @@
   const field = make("input", { id: "library-search", type: "search", autocomplete: "off", spellcheck: false, maxLength: 200 });
   const counted = make("p", { id: "library-count", ariaLive: "polite", className: "note" }), found = make("div", { id: "library-found" });
   let cameFrom = "play";
-  pane.append(make("label", {}, tag("h2", "", app.said("Find a scenario")), field), counted, found);
+  pane.append(tag("h1", "unseen", app.said("Scenarios")), make("label", {}, tag("h2", "", app.said("Find a scenario")), field), counted, found);
 
   // The scenarios are written in English. These words let a search in Chinese find them.
   const english = Object.entries({

@@ -25,6 +25,9 @@ app.phrases({
   "This browser already keeps a {name}. Replace it?": "此浏览器中已保存了 {name}。要替换吗？",
   "The kept copy of {name} cannot be read.": "无法读取已保存的 {name}。",
   "Forget the kept files, your work in the course, your settings, and what is open now?": "要清除已保存的文件、课程进度、设置以及当前打开的内容吗？",
+  "Your run in the lesson “{title}”. It solves the task.": "这是你在“{title}”一课中的运行，题目已解决。", "Back to the task": "回到题目",
+  "Your run in the lesson “{title}”. The task is not solved yet.": "这是你在“{title}”一课中的运行，题目还没解决。",
+  "Run options": "运行选项", "Status": "状态", "Notices": "通知",
   "Keys": "快捷键", "run": "运行", "complete": "补全", "explain this key": "解释这个字段", "next mistake": "下一处错误", "apply the fix": "应用修正",
   "find and replace": "查找和替换", "indent": "缩进", "leave the editor": "离开编辑器",
 

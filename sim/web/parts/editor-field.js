@@ -41,7 +41,7 @@ editor.Field = class {
         ...cm.defaultKeymap, ...cm.searchKeymap, ...cm.historyKeymap]),
       cm.lineNumbers(), cm.lintGutter(), cm.highlightActiveLineGutter(), cm.highlightSpecialChars(), cm.history(), cm.search({ top: true }), cm.bracketMatching(),
       cm.yaml(), cm.syntaxHighlighting(cm.classHighlighter), this.#ranges.wrapping,
-      EditorView.contentAttributes.of({ "aria-label": path ?? "YAML", ...onRun && { "aria-keyshortcuts": "Control+Enter" } }),
+      EditorView.contentAttributes.of({ tabindex: "0", "aria-label": path ?? "YAML", ...onRun && { "aria-keyshortcuts": "Control+Enter" } }),
       this.#ranges.extensions((partly) => { this.#note.textContent = editor.say(partly ? "This part is read-only. Change the highlighted lines." : "This text is read-only."); }),
       schema ? editor.assistance(async () => this.#schema ??= await Promise.resolve(schema()).catch(() => null)) : [],
       EditorView.updateListener.of((update) => this.#updated(update)),
@@ -51,15 +51,16 @@ editor.Field = class {
         focus: (_, view) => this.#point(view.state.selection.main.head),
         blur: () => this.#point(null),
       }),
-      EditorView.domEventHandlers({ beforeinput: (e, view) => this.#insertLines(e, view) }),
+      EditorView.domEventHandlers({ beforeinput: (e, view) => this.#insert(e, view) }),
       // A dropped file is the page's business. CodeMirror would paste it.
       EditorView.domEventHandlers({ drop: (e) => e.dataTransfer.files.length > 0 }),
     ];
   }
 
   // Keyboards of phones and dictation can insert several lines at once. Left to Chromium, that joins two other lines in a text that is scrolled.
-  #insertLines({ inputType, data }, view) {
-    if (inputType !== "insertText" || !data?.includes("\n")) return false;
+  // And where it replaces a selection itself, it keeps the colour of the old text in an inline style, which the page's policy forbids.
+  #insert({ inputType, data }, view) {
+    if (inputType !== "insertText" || !data || !data.includes("\n") && view.state.selection.main.empty) return false;
     view.dispatch(view.state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
     return true;
   }

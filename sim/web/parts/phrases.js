@@ -1,7 +1,7 @@
 // The Chinese for the frame of the page and for play*.js. What the simulator tells about a run stays in English.
 app.phrases({
   // The frame.
-  "Play": "演示", "Edit": "编辑", "Scenarios": "场景库", "Check yours": "检查配置", "Course": "课程", "Manual": "手册", "Licences": "许可证",
+  "Play": "模拟", "Edit": "编辑", "Scenarios": "场景库", "Check yours": "检查配置", "Course": "课程", "Manual": "手册", "Licences": "许可证",
   "Views": "视图", "More": "更多", "Editor": "编辑器", "Check your manifests": "检查你的清单", "Close": "关闭", "Copy": "复制", "Copied": "已复制",
   "Run": "运行", "Stop": "停止", "Seed": "种子", "Variant": "变体", "Undo": "撤销", "Redo": "重做",
   "Runs in your browser. Nothing is uploaded.": "在你的浏览器中运行，不上传任何内容。",

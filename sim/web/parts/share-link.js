@@ -4,7 +4,7 @@
 //   #s=…   anything else: {"sim": VERSION, "spec": SPEC, "at": MICROSECONDS}, with deflate-raw and base64url
 //   #task=LESSON   the run that the course has checked last for a lesson. It is in this browser's storage, as the same JSON
 //
-// Reading gives {spec, at, version}, or throws an Error whose message is a phrase for the user.
+// Reading gives {spec, at, version}, for a task also {task: {lesson, title, solved}}, or throws an Error whose message is a phrase for the user.
 "use strict";
 {
   const most = 2 << 20; // bytes after unpacking
@@ -82,10 +82,13 @@
   }
 
   function ofTask(lesson) {
-    let text = null;
-    try { text = localStorage.getItem("sim-learn run:" + lesson); } catch { /* local files may have no storage */ }
+    let text = null, checked = null;
+    try {
+      text = localStorage.getItem("sim-learn run:" + lesson);
+      checked = JSON.parse(localStorage.getItem("sim-learn verdict:" + lesson));
+    } catch { /* local files may have no storage */ }
     need(text, "This browser does not have the run of that task. Check your file in the course again.");
-    return parse(text);
+    return { ...parse(text), task: checked && { lesson, title: checked.title, solved: checked.verdict?.answer?.solved } };
   }
 
   app.link = {

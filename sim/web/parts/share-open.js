@@ -28,6 +28,12 @@
       some("Their files:", Object.keys(spec.files ?? {})), some("Their commands:", commands), run);
   }
 
+  // A run can end badly and still solve its task: the task may be to get an alert in time.
+  function tellOfTask({ lesson, title, solved }) {
+    const text = solved ? "Your run in the lesson “{title}”. It solves the task." : "Your run in the lesson “{title}”. The task is not solved yet.";
+    tell("plain", app.said(text, { title }), " ", make("a", { href: `learn/${encodeURIComponent(lesson)}.html#task` }, app.said("Back to the task")));
+  }
+
   // receive opens what read gives: a link's contents, or those of the file that stands in for a long link.
   app.receive = async (read, fragment = "") => {
     const mine = ++asked;
@@ -45,6 +51,7 @@
         app.view(app.view() === "edit" && !byId("view-play").hidden ? "edit" : "play");
       }
       arrived = { fragment, written: link.write(given.spec) };
+      if (given.task) tellOfTask(given.task);
       if (given.version && given.version !== simulator.version) {
         tell("plain", app.said("This link was made with sim {theirs}, and this is sim {ours}. The run may differ.", { theirs: given.version, ours: simulator.version }));
       }

@@ -22,7 +22,7 @@
 //   worker.busy               whether a call is running or waiting
 //
 // Some calls need a second download, the whole program: checks, alerting rules, custom resources. The worker fetches it and repeats the call, which
-// may then report its progress twice. If that download fails, the call rejects and says why, and the worker goes on with the next.
+// may then report its progress twice. If that download fails, the call rejects with {needsWhole: true} and says why, and the worker goes on with the next.
 //
 // A call rejects with an Error that also has {what, problems, bug, stopped}. "stopped" means that stop() or the user ended it. "bug" means that the
 // fault is ours, and "details" may then have Go's stack. A worker replaces itself after a bug and above 512 MB, so callers need not care.
@@ -131,7 +131,7 @@ class Runner {
     this.#running = call; // the others wait, but nobody is asked about a long run
     const error = await loadWhole().catch(error => error);
     if (this.#running !== call) return; // it was stopped
-    if (error) return this.#finish({error: {what: `${phrase("needsWhole")} ${error.message}`}});
+    if (error) return this.#finish({error: {what: `${phrase("needsWhole")} ${error.message}`, needsWhole: true}});
     this.#settle();
     this.#next();
   }

@@ -46,7 +46,7 @@ class Lanes {
   row(kind, row) {
     const { bands, moments } = page.data.runs[row.run];
     this.rows.push(svgNode("svg", { class: "lane k-" + kind, y: this.height, width: "100%", height: row.height },
-      ...bands.map((band) => this.period(svgNode("rect", { class: "band", height: row.height, "aria-label": band.text }), band)),
+      ...bands.map((band) => this.period(svgNode("rect", { class: "band", role: "img", height: row.height, "aria-label": band.text }), band)),
       svgNode("line", { class: "base", x2: "100%", y1: row.height, y2: row.height }),
       ...row.moments ? this.moments(row) : row.bars ? this.requests(row) : row.spans.map((span) => this.span(row, span))));
     this.name(Object.assign(tag("div", "name", tag("bdi", "", row.name), side(row.run)), { title: row.name }), row.height);
@@ -66,7 +66,8 @@ class Lanes {
 
   span(row, span) {
     const label = svgNode("text", { x: 6, y: 15 }, span.label ?? span.text), box = { y: 3, width: "100%", height: 16, rx: 2 };
-    const element = svgNode("svg", { class: "span " + span.look, height: rowHeight, tabindex: -1, role: "button", "aria-label": `${row.name}: ${span.text}, ${precise(span.from)} to ${precise(span.until)}` },
+    const shown = span.label && !span.text.includes(span.label) ? `, ${span.label}` : ""; // voice control goes by the visible words
+    const element = svgNode("svg", { class: "span " + span.look, height: rowHeight, tabindex: -1, role: "button", "aria-label": `${row.name}: ${span.text}, ${precise(span.from)} to ${precise(span.until)}${shown}` },
       svgNode("rect", box), svgNode("rect", { ...box, class: "sign" }), label);
     if (span.means) this.meanings.set(span.means, span.look);
     return this.period(caused(element, row.run, span.seq), span, label);

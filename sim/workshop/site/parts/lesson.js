@@ -3,10 +3,15 @@ const stages = all("main > .stage"), links = all("nav a");
 const state = Object.assign({ reached: 0, answer: null, hints: 0, solved: false }, kept.get(data.key));
 const keep = () => kept.set(data.key, state);
 
+// Only the first part shows the title. Screen readers get it in the others too.
+const unseenTitle = make("h1", { className: "unseen script" }, ...stages[0].querySelector("h1").cloneNode(true).childNodes);
+stages[0].after(unseenTitle);
+
 // go shows a part. Those after the present one open when it is done.
 function go(number, focus = true) {
   number = Math.min(number, state.reached);
   theatre.stop();
+  unseenTitle.hidden = number === 0;
   stages.forEach((stage, i) => stage.classList.toggle("now", i === number));
   links.forEach((a, i) => {
     a.classList.toggle("open", i <= state.reached);

@@ -1,7 +1,8 @@
 // The task in an editor, checked by the simulator. Where the editor or the simulator cannot be had, the page stays as it is without them.
 (() => {
   if (!window.simulator || !window.editor || !window.WebAssembly) return;
-  const { lesson, starter, change } = data.task, draftKey = "sim-learn draft:" + lesson, runKey = "sim-learn run:" + lesson, largestFile = 1 << 20;
+  const { lesson, starter, change } = data.task, draftKey = "sim-learn draft:" + lesson, runKey = "sim-learn run:" + lesson;
+  const verdictKey = "sim-learn verdict:" + lesson, largestFile = 1 << 20;
   const worker = simulator.worker(), solver = byId("solver"), solve = byId("solve"), chosen = byId("chosen-file");
   const prepared = document.querySelector(".tries").parentNode, own = document.querySelector(".own");
   const draft = kept.get(draftKey);
@@ -26,7 +27,7 @@
     let range = null;
     text.split("\n").forEach((line, i) => {
       const key = /^["']?([\w.]+)["']?:/.exec(line)?.[1];
-      if (key) range = change.includes(key) ? ranges[ranges.push({ line: i + 1 }) - 1] : null;
+      if (key) range = change.includes(key) ? ranges[ranges.push({ key, line: i + 1 }) - 1] : null;
       if (range && /^ +runbook:/.test(line)) range.line = i + 1; // the rest of a drill stays as the lesson has it
       if (range && line.trim() && !line.startsWith("#")) range.endLine = i + 1;
     });
@@ -53,11 +54,23 @@
     offer();
   }
 
+  // lacking unfolds what works without the second download, and returns what the verdict says about it.
+  function lacking(error) {
+    byId("prepared-way").open = true;
+    return { lack: error };
+  }
+
   async function mistakes(typed) {
     if (!simulator.ready) return []; // typing must not start a download that the user has not asked for
     try {
-      return editor.problems(await worker.call("attempt", { lesson, text: typed }));
+      const found = await worker.call("attempt", { lesson, text: typed });
+      if (document.querySelector("#judged .lack")) judged.show({ lack: null });
+      return editor.problems(found);
     } catch (error) {
+      if (error.needsWhole) {
+        judged.show(lacking(error));
+        return [];
+      }
       if (!error.stopped) throw error;
       field.check();
       return [];
@@ -79,9 +92,12 @@
         state.solved = true;
         keep();
       }
-      judged.anew({ stages, answer, link: answer.replay && await linkTo(answer.replay), outdated: text !== checked });
+      const { replay, ...told } = answer, verdict = { stages, answer: told, link: replay && await linkTo(replay) };
+      forget(verdictKey); // if the storage is full, an older verdict must not stay
+      kept.set(verdictKey, { sim: simulator.version, title: document.title, text: checked, verdict });
+      judged.anew({ ...verdict, outdated: text !== checked });
     } catch (error) {
-      judged.anew({ stages, error });
+      judged.anew(error.needsWhole ? lacking(error) : { stages, error });
     }
     solve.classList.remove("moving");
   }
@@ -108,12 +124,14 @@
       text, path: "solution.yaml", marked: counted(), check: mistakes, onChange: changed, onRun: check,
       schema: () => simulator.ready ? worker.call("schema") : null,
     });
-    requestAnimationFrame(() => field.reveal(counted()[0]?.line ?? 1));
+    const first = change.flatMap((key) => counted().filter((range) => range.key === key))[0]; // a task names its main key first
+    requestAnimationFrame(() => field.reveal(first?.line ?? 1));
     solve.onclick = () => solve.classList.contains("moving") ? worker.stop() : check();
     byId("start-over").onclick = () => {
       worker.stop();
       field.set(starter);
       forget(runKey);
+      forget(verdictKey);
       setTimeout(() => judged.anew({ note: "solve-undo" })); // after the check that was stopped has said so
     };
     byId("open-file").onclick = () => chosen.click();
@@ -132,6 +150,8 @@
   reached.observe(solver);
   simulator.addEventListener("ready", () => { arrange(true); field?.check(); judged.show(); });
   simulator.addEventListener("failure", () => arrange(text !== starter)); // nobody loses the editor in the middle of their work
+  const last = kept.get(verdictKey);
+  if (last?.sim === simulator.version) judged.show({ ...last.verdict, outdated: text !== last.text });
   offerDraft();
   arrange(true);
 })();

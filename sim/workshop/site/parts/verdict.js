@@ -1,18 +1,21 @@
 // How far the check of the learner's own file has got, and what it found. judged.show takes what is new, and draws all of it again.
 const judged = (() => {
-  let now = {}; // {stages, running, outdated, note, error, answer, link}: answer is that of the call "solve"
+  let now = {}; // {stages, running, outdated, note, error, lack, answer, link}: answer is that of the call "solve", lack the error of the second download
   const element = (name, className, ...children) => make(name, { className }, ...children.flat().filter(Boolean));
   const english = (name, text) => make(name, { lang: "en", textContent: text });
   const names = () => ({ seed: say("solve-seed"), search: say("solve-search"), drill: say("solve-drill"), advice: say("solve-advice") });
   const signs = { good: "✓ ", bad: "✗ ", running: "… ", "": "" };
   const chip = (tone, text) => element("li", tone, signs[tone] + text);
 
-  // chips shows each run, and the drills and their advice as a count. A check ends at its first failure, so all before the last stage went well.
+  // chips shows each run, and how far the drills and their advice have got. A drill runs once for each pod or node that it can hit.
+  // A check ends at its first failure, so all before the last stage went well.
   function chips({ stages = [], running, answer }) {
     return stages.flatMap(({ kind, number, of }, i) => {
       const last = i === stages.length - 1, name = names()[kind];
-      if (kind === "advice") return last && running ? chip("running", `${name} ${number}/${of}`) : [];
-      if (kind === "drill") return chip(answer ? (answer.solved ? "good" : "bad") : last && running ? "running" : "", `${name} ${number}/${of}`);
+      const drills = kind === "drill", advice = kind === "advice";
+      if ((drills || advice) && last && running) return chip("running", `${name} ${Math.floor(100 * (number - 1) / of)}%`);
+      if (advice) return [];
+      if (drills) return chip(!answer ? "" : answer.solved ? "good" : "bad", name);
       const present = !last ? "good" : running ? "running" : !answer ? "" : answer.runFailed ? "bad" : "good";
       return Array.from({ length: of }, (_, n) => chip(n + 1 < number ? "good" : n + 1 === number ? present : "", `${name} ${n + 1}`));
     });
@@ -47,7 +50,7 @@ const judged = (() => {
 
   function show(changes = {}) {
     Object.assign(now, changes);
-    const told = words(now).filter(Boolean);
+    const told = [...words(now), now.lack && element("p", "lack", now.lack.what, " ", say("solve-lacks"))].filter(Boolean);
     byId("judged").hidden = !told.length;
     byId("runs").replaceChildren(...chips(now));
     byId("verdict").replaceChildren(...told, ...now.outdated && now.answer ? [element("p", "soft", say("solve-outdated"))] : []);
