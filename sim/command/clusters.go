@@ -68,7 +68,7 @@ func (m *menu) forCluster() {
 	region := scenarios.Target{Kind: lang.TargetRegion, Name: m.scenario.Region()}
 	for _, f := range m.scene.Faults {
 		if region.Name != m.name && slices.Contains(namesIn(f.Text), region.Name) {
-			m.can("heal "+f.Text, "heal %s", quotedName(f.Step))
+			m.heal(f.Step)
 		}
 	}
 	m.can("cut its power", "crash cluster %s", m.name)

@@ -15,7 +15,7 @@ func LinkMenu(from, to string, scene *story.Scene, s *scenarios.Scenario) []Choi
 	a, b := m.place(from), m.place(to)
 	for _, link := range scene.Links {
 		if link.Cut.Hits(a, b) || link.Cut.Hits(b, a) {
-			m.can("heal "+link.Text, "heal %s", quotedName(link.Cut.Step))
+			m.heal(link.Cut.Step)
 		}
 	}
 	m.can("cut it", "cut %s from %s", from, to)

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -23,7 +24,7 @@ func Menu(t explain.Thing, scene *story.Scene, s *scenarios.Scenario) []Choice {
 		m.namespace, m.name = namespace, name
 	}
 	if t.Kind != "fault" {
-		m.heals(t)
+		m.heals()
 	}
 	if of := offers[t.Kind]; of != nil {
 		of(m)
@@ -58,12 +59,31 @@ func (m *menu) kubectlCan(title, line string, args ...any) {
 }
 
 // heals adds entries that end the faults affecting the thing.
-func (m *menu) heals(t explain.Thing) {
+func (m *menu) heals() {
 	for _, f := range m.scene.Faults {
 		if slices.Contains(namesIn(f.Text), m.name) {
-			m.can("heal "+f.Text, "heal %s", quotedName(f.Step))
+			m.heal(f.Step)
 		}
 	}
+}
+
+// endings says what it means to heal a fault, by the key of its step.
+var endings = map[string]string{
+	"crash": "power it on", "powerOff": "power it on", "reboot": "finish its reboot now", "hang": "let its process continue", "crashLoop": "end its crash loop",
+	"slowStart": "let it start at normal speed", "failProbe": "make its probe work again", "slowProbe": "make its probe fast again",
+	"partition": "restore the network", "hold": "deliver the held messages", "degrade": "make the network healthy again", "dns": "make DNS work again",
+	"disk": "repair its disk", "stop": "let it run again", "slow": "let it work at normal speed", "stale": "let its cache catch up",
+}
+
+// heal adds the entry that ends a step's fault. Its line names the step, which tells faults of one kind apart.
+func (m *menu) heal(step string) {
+	title := "end this fault"
+	if at := slices.IndexFunc(m.scene.Faults, func(f story.Fault) bool { return f.Step == step }); at >= 0 {
+		text := m.scene.Faults[at].Text
+		key, _, _ := strings.Cut(text, ":")
+		title = cmp.Or(endings[key], "end the fault "+text)
+	}
+	m.can(title, "heal %s", quotedName(step))
 }
 
 // namesIn returns the words of a fault's text.
@@ -230,7 +250,7 @@ func (m *menu) forClient() {
 	m.moves()
 }
 
-func (m *menu) forFault() { m.can("heal it", "heal %s", quotedName(m.name)) }
+func (m *menu) forFault() { m.heal(m.name) }
 
 func (m *menu) forComponent() {
 	if len(m.did("stop: ", []string{m.name})) > 0 {

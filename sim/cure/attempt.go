@@ -75,7 +75,7 @@ func newProof(rec *sim.Recording, at time.Duration, findings []why.Finding, most
 		p.goals = append(p.goals, p.origin.goalOf(f))
 		for j := range f.Cure {
 			if c := &f.Cure[j]; len(c.Do) > 0 {
-				p.attempts = append(p.attempts, attempt{i, j, commands(c)})
+				p.attempts = append(p.attempts, attempt{i, j, Commands(c)})
 			}
 		}
 	}

@@ -32,7 +32,7 @@ func (p *proof) both(ctx context.Context, finding int, alone *Result, spend func
 		if tried == mostFirst {
 			break
 		}
-		c := try(commands(&first))
+		c := try(Commands(&first))
 		if c == nil {
 			continue
 		}
@@ -43,9 +43,9 @@ func (p *proof) both(ctx context.Context, finding int, alone *Result, spend func
 			}
 			second := left.Cure[0]
 			for _, cure := range []why.Cure{second, first.With(second)} { // the first one may not be needed
-				do := commands(&second)
+				do := Commands(&second)
 				if cure.Includes(&first) {
-					do = append(commands(&first), do...)
+					do = append(Commands(&first), do...)
 				}
 				if c := try(do); c != nil {
 					r := p.origin.measure(c, &goals[0])

@@ -55,8 +55,8 @@ type course struct {
 	steps   []string        // the cure's
 }
 
-// commands are the actions of a cure as if somebody gave them.
-func commands(c *why.Cure) (all []fork.Command) {
+// Commands returns the actions of a cure as if somebody gave them, which is how they are tried.
+func Commands(c *why.Cure) (all []fork.Command) {
 	for _, do := range c.Do {
 		line := do.String()
 		switch do := do.(type) {

@@ -61,7 +61,7 @@ func (s *origin) foresee(ctx context.Context, alone *sim.Recording, r *Result) {
 		return
 	}
 	if stop := why.Stop(s.Rec, s.At, &r.Doomed[0]); stop != nil {
-		after := s.until(ctx, s.At+time.Minute, commands(stop), most) // by then its pods have ended
+		after := s.until(ctx, s.At+time.Minute, Commands(stop), most) // by then its pods have ended
 		r.Stops = after != nil && len(after.Holders) > 0 && len(after.Holders[0].Writes) == len(most)
 	}
 }

@@ -58,7 +58,7 @@
 //	{"spec": SPEC, "page": {…},        // the spec with main, variant, seed and steps filled in; page is the argument of sim.show
 //	 "summary": SUMMARY,
 //	 "command": "sim run primary-crash --seed 1",
-//	 "needsFile": false,               // the command is about the file that save gives, because the run has commands or is longer
+//	 "needsFile": false,               // the command is about the file that save gives, because the run is not as in the library
 //	 "further": 60000000,              // what to add to longer for "run on"
 //	 "steps": [{"name": "crash", "file": "a.yaml", "line": 12, "lastLine": 14, "at": 60000000, "own": false}]}
 //
@@ -76,7 +76,7 @@
 //	actions  {"spec", "at", "thing": THING} → {"title": "pod mysql-0", "actions": [{"line": "kill mysql-0", "says": "kill its process", "danger": false}],
 //	                     "questions": [{"line": "describe pod/mysql-0", "says": "describe it"}]}
 //	complete {"spec", "at", "line", "cluster"} → [{"line", "says"}]
-//	fork     {"spec", "at", "line", "cluster"} → RUN and {"from", "parting", "differs": true, "dropped": 0, "before": SUMMARY, "refusal": "", "answer": []}
+//	fork     {"spec", "at", "line", "cluster", "steps"} → RUN and {"from", "parting", "differs": true, "dropped": 0, "before": SUMMARY, "refusal": "", "answer": []}
 //	compare  {"first": SPEC, "second": SPEC} → {"page", "sentence", "summaries": [SUMMARY, SUMMARY], "parting", "differs"}
 //	why      {"spec", "at", "thing": THING} → {"at", "intro", "fine", "findings": [FINDING], "notes": ["…"], "text": "as sim why prints it"}
 //	cures    the same as why, after it has tried the cures, which takes a run for each
@@ -102,9 +102,10 @@
 //
 //	{"headline", "object": "Pod mysql-1", "cluster", "since", "rule", "source", "details": ["…"], "because", "links": ["…"],
 //	 "chain": [{"at", "actor", "what"}], "inVain": ["a cure that did not help, and its outcome"],
-//	 "cures": [{"line": "kubectl …", "note": "…", "cluster": "", "tried": true, "loses": false, "runs": true}]}
+//	 "cures": [{"line": "kubectl …", "note": "…", "cluster": "", "tried": true, "loses": false, "runs": true, "steps": [{"line", "step"}]}]}
 //
-// If runs is true, fork takes the cure's line and cluster at the answer's at.
+// If runs is true, fork takes the cure's line, cluster and steps at the answer's at. The steps are what was tried, and count instead of the line,
+// which may be a sentence such as "power on the machine".
 //
 // # sim check
 //

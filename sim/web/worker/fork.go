@@ -23,6 +23,12 @@ type typed struct {
 	Cluster string `json:"cluster"`
 }
 
+// doing is a line, or the steps of a cure that stand for it.
+type doing struct {
+	typed
+	Steps []order `json:"steps"`
+}
+
 // instant returns the end of a microsecond. The picture rounds instants down, so it shows all that has happened until then.
 func (m micros) instant() time.Duration { return (m + 1).duration() - 1 }
 
@@ -43,12 +49,15 @@ var errLongLine = fmt.Errorf("a command has at most %d characters", longestLine)
 const aftermath = 2 * time.Minute
 
 // forkAt executes a line as the terminal does: it answers a question, or changes the run.
-func forkAt(args typed, tell func(any)) (any, error) {
+func forkAt(args doing, tell func(any)) (any, error) {
 	p, was, err := args.Spec.play(tell)
 	if err != nil {
 		return nil, err
 	}
 	at := min(args.At.instant(), was.rec.Virtual)
+	if len(args.Steps) > 0 {
+		return p.change(was, at, &args, tell)
+	}
 	line, s, err := p.where(was, args.Line, args.Cluster)
 	if err != nil {
 		return nil, err
@@ -63,10 +72,15 @@ func forkAt(args typed, tell func(any)) (any, error) {
 		answer, err := was.answer(s, at, &request)
 		return map[string][]string{"answer": list(answer)}, err
 	}
+	return p.change(was, at, &args, tell)
+}
+
+// change plays the run with further commands right after an instant.
+func (p *plan) change(was *played, at time.Duration, args *doing, tell func(any)) (any, error) {
 	if fork.JustAfter(at) >= was.rec.Virtual {
 		p.session.Lengthen(max(p.session.Further(), aftermath))
 	}
-	dropped, err := p.act(was, at, args.Line, args.Cluster)
+	dropped, err := p.act(was, at, args.Line, args.Cluster, args.Steps)
 	if err != nil {
 		return nil, err
 	}
@@ -118,9 +132,12 @@ func (p *plan) where(r *played, line, cluster string) (rest string, s *story.Sto
 	return rest, s, err
 }
 
-// act adds the commands of a line right after an instant of the plan's run. It returns how many later commands it has dropped.
-func (p *plan) act(r *played, at time.Duration, line, cluster string) (dropped int, err error) {
-	commands, err := p.parse(r, at, line, cluster)
+// act adds the steps, or else the commands of a line, right after an instant of the plan's run. It returns how many later commands it has dropped.
+func (p *plan) act(r *played, at time.Duration, line, cluster string, steps []order) (dropped int, err error) {
+	commands, err := p.sequence(at, steps)
+	if len(steps) == 0 {
+		commands, err = p.parse(r, at, line, cluster)
+	}
 	if err != nil {
 		return 0, err
 	}
@@ -131,6 +148,22 @@ func (p *plan) act(r *played, at time.Duration, line, cluster string) (dropped i
 		return 0, errTooManyCommands
 	}
 	return dropped, nil
+}
+
+// sequence reads steps that follow each other from an instant on.
+func (p *plan) sequence(at time.Duration, steps []order) (commands []fork.Command, err error) {
+	if len(steps) > mostCommands {
+		return nil, errTooManyCommands
+	}
+	for i, step := range steps {
+		c, err := p.commandOf(step)
+		if err != nil {
+			return nil, err
+		}
+		c.At, c.Follows = fork.JustAfter(at), i > 0
+		commands = append(commands, c)
+	}
+	return commands, nil
 }
 
 // parse parses a line. As in a cure, && stands between commands that follow each other.

@@ -60,29 +60,37 @@ func (p *plan) add(c order, tell func(any)) error {
 	if c.At.duration() >= p.session.Scenario().For {
 		return errors.New("the run has ended by then")
 	}
-	if len(c.Line)+len(c.Step) > 3*longestLine {
-		return errLongLine
-	}
 	if c.Step == "" {
 		before, err := p.play(tell)
 		if err != nil {
 			return err
 		}
-		_, err = p.act(before, c.At.duration()-1, c.Line, c.Cluster)
+		_, err = p.act(before, c.At.duration()-1, c.Line, c.Cluster, nil)
 		return err
+	}
+	read, err := p.commandOf(c)
+	if err == nil {
+		p.session.Act(read)
+	}
+	return err
+}
+
+// commandOf reads the step of an order.
+func (p *plan) commandOf(c order) (fork.Command, error) {
+	if len(c.Line)+len(c.Step) > 3*longestLine {
+		return fork.Command{}, errLongLine
 	}
 	steps, err := scenarios.ParseStep(p.session.Scenario(), c.Step)
 	if problems, are := errors.AsType[scenarios.Problems](err); are { // their positions are in no file
-		return errors.New(problems[0].What)
+		return fork.Command{}, errors.New(problems[0].What)
 	} else if err != nil {
-		return err
+		return fork.Command{}, err
 	}
 	if len(steps) != 1 {
-		return errors.New("it is not a single step")
+		return fork.Command{}, errors.New("it is not a single step")
 	}
 	s := &steps[0]
-	p.session.Act(fork.Command{At: c.At.duration(), Line: c.Line, Do: s.Do, Last: s.For, In: s.In, Follows: len(s.Follows) > 0})
-	return nil
+	return fork.Command{At: c.At.duration(), Line: c.Line, Do: s.Do, Last: s.For, In: s.In, Follows: len(s.Follows) > 0}, nil
 }
 
 // spec returns the spec of the plan as it is now, with everything filled in.

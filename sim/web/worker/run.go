@@ -63,6 +63,9 @@ func summary(args ofSpec, tell func(any)) (*outcome, error) {
 func (p *plan) show(r *played) *shown {
 	s := &shown{Spec: p.spec(), Page: new(html.Page), Summary: r.outcome(), Command: p.repeat(), NeedsFile: p.changed(), Further: us(p.session.Further()),
 		Steps: p.folder.steps(r.rec.Scenario)}
+	if !p.builtIn() { // the user's files may exist only in the page
+		s.Command, s.NeedsFile = p.repeatSaved(), true
+	}
 	s.Page.AddTold(r.stories().Stories[0], r.narration(), report.Context{Reproduce: s.Command})
 	for i := range s.Steps {
 		if s.Steps[i].At, s.Steps[i].Own = -1, i >= len(p.Steps); r.rec.Steps[i].Began {

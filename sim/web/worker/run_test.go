@@ -212,8 +212,30 @@ func TestWhyAndItsCure(t *testing.T) {
 	require.True(t, best.Tried, best)
 	assert.True(t, best.Runs, best)
 	assert.Contains(t, tried.Text, tried.Findings[0].Object)
-	cured := valueOf[result](t, "fork", typed{s, tried.At, best.Line, best.Cluster})
+	cured := valueOf[result](t, "fork", doing{typed{s, tried.At, best.Line, best.Cluster}, best.Steps})
 	assert.Empty(t, valueOf[diagnosis](t, "why", clicked{Spec: cured.Spec}).Findings)
+}
+
+func TestCureWithoutCommandIsApplied(t *testing.T) {
+	dead := valueOf[result](t, "fork", typed{Spec: crash, At: 120e6, Line: "crash node-c"}).Spec
+	offered := valueOf[menu](t, "actions", clicked{dead, new(micros(200e6)), thing{Kind: "node", Name: "node-c"}})
+	assert.Equal(t, question{"heal crash-node-c", "power it on"}, offered.Actions[0].question)
+
+	told := valueOf[diagnosis](t, "why", clicked{Spec: dead})
+	require.NotEmpty(t, told.Findings)
+	cures := told.Findings[0].Cures
+	at := slices.IndexFunc(cures, func(c remedy) bool { return strings.HasPrefix(c.Line, "power on the machine") })
+	require.True(t, at >= 0 && cures[at].Runs, cures)
+	cured := valueOf[result](t, "fork", doing{typed{dead, told.At, cures[at].Line, ""}, cures[at].Steps})
+	assert.Equal(t, "heal crash-node-c", cured.Spec.Commands[1].Line)
+	assert.Empty(t, valueOf[diagnosis](t, "why", clicked{Spec: cured.Spec}).Findings)
+}
+
+func TestOwnScenarioHasToBeSavedFirst(t *testing.T) {
+	own := ofSpec{spec{Main: "a.yaml", Files: map[string]string{"a.yaml": beginning}, Set: []string{"for=1s"}}}
+	r := valueOf[result](t, "run", own)
+	assert.True(t, r.NeedsFile)
+	assert.Equal(t, valueOf[saved](t, "save", own).Command, r.Command)
 }
 
 func TestFewRunsAreKept(t *testing.T) {

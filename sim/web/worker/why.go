@@ -2,9 +2,11 @@ package worker
 
 import (
 	"context"
+	"reflect"
 	"slices"
 	"strings"
 
+	"statefulsim/scenarios"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/cure"
@@ -43,12 +45,13 @@ type (
 		What  string `json:"what"`
 	}
 	remedy struct {
-		Line    string `json:"line"`
-		Note    string `json:"note"`
-		Cluster string `json:"cluster"`
-		Tried   bool   `json:"tried"`
-		Loses   bool   `json:"loses"`
-		Runs    bool   `json:"runs"`
+		Line    string  `json:"line"`
+		Note    string  `json:"note"`
+		Cluster string  `json:"cluster"`
+		Tried   bool    `json:"tried"`
+		Loses   bool    `json:"loses"`
+		Runs    bool    `json:"runs"`
+		Steps   []order `json:"steps"`
 	}
 	// howMany is the progress of several runs.
 	howMany struct {
@@ -75,12 +78,42 @@ func (args *clicked) explain(try bool, tell func(any)) (*diagnosis, error) {
 	}
 	d := &diagnosis{At: us(found.At), Intro: found.Earlier, Fine: found.Fine, Findings: []finding{}, Notes: list(found.Notes()), Text: textOf(&found)}
 	for i := range found.Findings {
-		d.Findings = append(d.Findings, findingOf(&found.Findings[i], rec, func(c *why.Cure) bool {
+		d.Findings = append(d.Findings, findingOf(&found.Findings[i], rec, func(c *why.Cure) ([]order, bool) {
+			if len(c.Do) > 0 {
+				steps := p.stepsOf(c)
+				return steps, steps != nil
+			}
 			_, err := p.parse(r, d.At.instant(), c.What(), c.In)
-			return c.Typed() && err == nil
+			return nil, c.Typed() && err == nil
 		}))
 	}
 	return d, nil
+}
+
+// stepsOf returns what the trial of a cure does, also if that is nothing to type. It returns nil if a spec cannot say it: a step has no room for a
+// file that the cure brings along.
+func (p *plan) stepsOf(c *why.Cure) (steps []order) {
+	for _, given := range cure.Commands(c) {
+		step := order{Line: given.Line, Cluster: given.In, Step: given.Step(p.session.Scenario().Steps).String()}
+		read, err := p.commandOf(step)
+		if err != nil || !sameFiles(read.Do, given.Do) {
+			return nil
+		}
+		steps = append(steps, step)
+	}
+	return steps
+}
+
+// sameFiles reports whether the files that an action reads are those of another one.
+func sameFiles(read, given scenarios.Action) bool {
+	a, _ := read.(scenarios.Kubectl)
+	b, _ := given.(scenarios.Kubectl)
+	for name, objects := range a.Files {
+		if !reflect.DeepEqual(objects, b.Files[name]) {
+			return false
+		}
+	}
+	return true
 }
 
 // diagnose finds what is stuck at an instant as the terminal does, or without one as sim why does. It also returns the recording that it has
@@ -113,8 +146,8 @@ func textOf(found *diagnose.Answer) string {
 	return b.String()
 }
 
-// findingOf returns a finding in the words of sim why. runs says whether fork takes a cure.
-func findingOf(f *why.Finding, rec *sim.Recording, runs func(*why.Cure) bool) finding {
+// findingOf returns a finding in the words of sim why. doable returns the steps of a cure, and whether fork takes it.
+func findingOf(f *why.Finding, rec *sim.Recording, doable func(*why.Cure) ([]order, bool)) finding {
 	said := func(text string) string { return why.Clocked(words.Short(text), rec.Virtual) }
 	told := finding{Headline: why.Clocked(f.Headline(), rec.Virtual), Object: f.Object, Cluster: f.Cluster, Since: us(f.Since), Rule: said(f.Rule), Source: f.Source,
 		Details: []string{}, Because: said(f.Because), Links: list(f.Links), Chain: []cause{}, InVain: []string{}, Cures: []remedy{}}
@@ -128,7 +161,8 @@ func findingOf(f *why.Finding, rec *sim.Recording, runs func(*why.Cure) bool) fi
 		told.Chain = append(told.Chain, cause{us(step.At), sim.InCluster(step.Actor, step.Cluster), words.Short(step.What)})
 	}
 	for i, c := range slices.Concat(f.Cure, f.Losing) {
-		told.Cures = append(told.Cures, remedy{c.What(), said(c.Note), c.In, c.Tried, c.Loses || i >= len(f.Cure), runs(&c)})
+		steps, runs := doable(&c)
+		told.Cures = append(told.Cures, remedy{c.What(), said(c.Note), c.In, c.Tried, c.Loses || i >= len(f.Cure), runs, list(steps)})
 	}
 	return told
 }
