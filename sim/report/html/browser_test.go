@@ -180,6 +180,7 @@ func (b *tab) truths() {
 	b.Does(`stage.jump(80e6)`)
 	require.Contains(b, b.text("#picture"), "old label")
 	require.Equal(b, 1, strings.Count(b.text("#picture"), "★"))
+	require.Zero(b, js[int](b, `{ let votes = 0; for (let at = 85e6; at <= page.length; at += 1e6) { stage.jump(at); votes += all("#picture .vote").length } votes }`), "long after the election")
 	b.Does(`stage.jump(1e6)`)
 	require.NotContains(b, b.text("#picture"), "no pod")
 }

@@ -183,8 +183,9 @@ class Picture {
   }
 
   // votes shows each vote for one and a half seconds of the viewer's time: first the request on its way, then the answer on its way back.
+  // It shows none for more than two seconds of the run, or old votes would come back when playback speeds up.
   votes(pods) {
-    const while_ = 1.5e6 * this.speed, drawn = [];
+    const while_ = Math.min(1.5e6 * this.speed, 2e6), drawn = [];
     for (const vote of this.film.votes) {
       const part = (this.at - vote.at) / while_, from = pods.get(vote.from), to = pods.get(vote.to);
       if (part < 0 || part > 1 || !from || !to) continue;
