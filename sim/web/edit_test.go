@@ -54,7 +54,16 @@ func TestEditAndShare(t *testing.T) {
 	reader.Does(`location.hash = "#scenario=replicated-mysql&seed=3&at=1m2.5s"`)
 	reader.Until(`app.result?.spec.main === "replicated-mysql.yaml"`)
 	assert.Equal(t, "3 62500000", browser.JS[string](reader, `app.result.summary.seed + " " + app.at`), "a link to the library runs at once")
+	anotherTextIsAnotherScenario(t, reader)
 	reader.QuietBut(address)
+}
+
+func anotherTextIsAnotherScenario(t *testing.T, tab *browser.Tab) {
+	const text = `title: Only a Service\nfor: 1s\nmanifests:\n  - {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{port: 80}]}}\n`
+	browser.Await[bool](tab, `app.files.library().then(() => { app.files.write(app.files.main(), "`+text+`"); return app.run() }).then(Boolean)`)
+	assert.Equal(t, "only-a-service.yaml", browser.JS[string](tab, "app.result.spec.main"))
+	assert.True(t, browser.JS[bool](tab, `byId("futures").hidden && play.canUndo`))
+	assert.Contains(t, textOf(tab, "repeat"), "Press “Save as scenario” first")
 }
 
 const (

@@ -115,7 +115,7 @@ func (p player) firstKill(release func()) {
 
 func (p player) futures(first, killed string) {
 	require.Contains(p, p.text("#futures .commands"), "kill the primary of mysql")
-	require.Regexp(p, `^Failovers12Recovery time2.9 s\d.\d sDowntime2.9 s\d.\d sWrites lostnonenone$`, p.text("#futures tbody"))
+	require.Regexp(p, `^Failovers12Slowest recovery2.9 s\d.\d sDowntime2.9 s\d.\d sWrites lostnonenone$`, p.text("#futures tbody"))
 	require.Contains(p, p.text("#moments li:has(.fresh)"), "The primary mysql-2 crashes.")
 	p.click("#futures thead button")
 	require.Equal(p, first, p.text("#hash"))
@@ -152,6 +152,7 @@ func (p player) seeds() {
 	p.click("#seeds-start")
 	require.Equal(p, "20 seeds", p.text("#seeds-start"))
 	require.Regexp(p, `Rule, in all \d+: No write is lost.* Failovers: 1\.Luck: The longest outage is .*Rule, in all \d+: .*Failovers: 2\.`, p.text("#seeds"))
+	p.is(`/^Seed 1: The longest outage is \d\.\d s\. /.test(document.querySelector(".seeds:nth-child(2) button").title)`)
 	p.click(".seeds:nth-child(2) button:nth-child(2)")
 	p.waits()
 	p.is(`byId("seed").value === "2" && play.now.before.spec.seed === "2" && app.result.summary.failovers === 2`)

@@ -21,7 +21,12 @@ const phrases = {
   update: ["A new version is ready.", "新版本已就绪。"],
   reload: ["Reload", "刷新"],
   later: ["Later", "稍后"],
-  long: ["The simulator has been working on this for over a minute.", "模拟器已经运行了一分多钟。"],
+  long: ["A run of the scenario has taken over a minute.", "场景的一次运行已经超过一分钟。"],
+  longCheck: ["One step of the check of your manifests has taken over a minute.", "检查你的清单时，有一步已经超过一分钟。"],
+  longSeeds: ["The run with one of the 20 seeds has taken over a minute.", "20 个种子中，有一个的运行已经超过一分钟。"],
+  longCures: ["Trying the cures has taken over a minute.", "试验各种解法已经超过一分钟。"],
+  longSolve: ["Checking your solution has taken over a minute.", "检查你的解答已经超过一分钟。"],
+  longRead: ["Reading your files has taken over a minute.", "读取你的文件已经超过一分钟。"],
   wait: ["Keep waiting", "继续等待"],
   stop: ["Stop it", "停止"],
   stopped: ["The run was stopped.", "运行已停止。"],
@@ -56,7 +61,13 @@ function notice(topic, key, buttons = {}) {
 
 let news = false; // whether to say that the site works offline
 let offered = false, declined = false;
-const asked = new Map(); // the workers that have run for long, with {wait, stop}
+const asked = new Map(); // the workers that have run for long, with {name, wait, stop}; name is that of the call
+
+// jobs has the question for each call that is more than a run.
+const jobs = {
+  check: "longCheck", checkTask: "longCheck", checkSave: "longCheck", checkWatch: "longCheck", summary: "longSeeds", cures: "longCures", solve: "longSolve",
+  open: "longRead", attempt: "longRead", checkDropped: "longRead",
+};
 
 function showState() {
   const {state, received, size, error} = simulator;
@@ -89,7 +100,7 @@ function show() {
   if (!document.body) return;
   showState();
   notice("update", offered && !declined ? "update" : undefined, {reload: update, later() { declined = true; show(); }});
-  notice("question", asked.size > 0 ? "long" : undefined, {wait: () => answer("wait"), stop: () => answer("stop")});
+  notice("question", asked.size > 0 ? jobs[[...asked.values()][0].name] ?? "long" : undefined, {wait: () => answer("wait"), stop: () => answer("stop")});
 }
 
 let newsTimer;

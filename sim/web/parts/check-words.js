@@ -35,7 +35,9 @@ app.phrases({
   "Correct this…": "更正…",
 
   "Checking your manifests…": "正在检查你的清单…",
-  "Starting your manifests…": "正在启动你的清单…",
+  "Starting your manifests without any fault, to plan the drills…": "正在无故障地启动你的清单，以便安排演练…",
+  "{time} so far": "已用时 {time}",
+  "about {time} more for this part": "这一部分大约还需 {time}",
   "Running the drills": "正在演练",
   "Trying the advice": "正在验证建议",
   "Trying cures and alerts": "正在验证补救措施和告警",

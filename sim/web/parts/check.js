@@ -9,7 +9,8 @@
   let phase = "idle", fixing = false; // idle, running, stopping, stopped, done or failed
 
   const doing = tag("span", ""), bar = make("progress"), stopper = button("", stop, app.said("Stop"));
-  const progress = part("progress", tag("label", "", doing, bar), stopper);
+  const timing = make("span", { id: "check-timing", className: "soft" });
+  const progress = part("progress", tag("label", "", tag("span", "", doing, timing), bar), stopper);
   const trouble = part("trouble"), verdict = part("verdict"), tools = part("tools"), fix = part("fix"), card = part("card"), after = part("after");
   const detailed = make("input", { type: "checkbox", onchange: redraw });
   const flags = () => ({ detailed: detailed.checked, fix: fixing });
@@ -44,18 +45,36 @@
   async function run() {
     const mine = job, focused = view.contains(document.activeElement) && !checking.input.contains(document.activeElement);
     enter("running");
-    tell(app.said("Starting your manifests…"));
+    tell(app.said("Starting your manifests without any fault, to plan the drills…"));
+    const timer = time();
     app.status(app.said(fixing ? "Looking for the smallest fix…" : "Checking your manifests…"));
     for (const element of [trouble, tools]) element.replaceChildren();
     if (focused) stopper.focus();
     progress.scrollIntoView({ block: "nearest" });
     try {
-      const last = await mine.run(flags, (now) => mine === job && advance(now));
+      const last = await mine.run(flags, (now) => mine === job && advance(now, timer));
       if (mine === job) finish("done", last);
     } catch (error) {
       if (mine === job && error.stopped) conclude();
       else if (mine === job) fail(error);
+    } finally {
+      clearInterval(timer.ticks);
     }
+  }
+
+  // time shows how long the work has taken. Once each worker has done a task of the present round, it estimates the rest of that round.
+  function time() {
+    const began = performance.now(), timer = { round: null };
+    const draw = () => {
+      const now = performance.now(), { since, first, done, known, until } = timer.round ?? {};
+      const left = done - first >= Math.max(job?.size, 3) ? (until - since) / (done - first) * (known - done) - (now - until) : 0;
+      const rough = left > 90e3 ? Math.round(left / 60e3) * minute : Math.ceil(left / 10e3) * 10 * second;
+      const taken = Math.floor((now - began) / 1e3), words = [app.say("{time} so far", { time: `${Math.floor(taken / 60)}:${String(taken % 60).padStart(2, "0")}` })];
+      if (left > 0) words.push(app.say("about {time} more for this part", { time: play.lasting(rough) }));
+      timing.textContent = " · " + words.join(" · ");
+    };
+    draw();
+    return Object.assign(timer, { ticks: setInterval(draw, 1000) });
   }
 
   function tell(text, done, known) {
@@ -64,7 +83,10 @@
     else bar.removeAttribute("value");
   }
 
-  function advance(now) {
+  function advance(now, timer) {
+    const name = [now.step, now.stage, now.known].join(), at = performance.now();
+    if (timer.round?.name !== name) timer.round = { name, since: at, first: now.done, known: now.known };
+    if (timer.round.done !== now.done) Object.assign(timer.round, { done: now.done, until: at });
     const stage = app.said(now.step > 0 ? "Checking the changed manifests" : stages[now.stage]);
     tell(tag("span", "", stage, " · ", app.said("{done} of {known}", now), tag("span", "soft", " · ", app.said(job.size > 1 ? "{n} workers" : "1 worker", { n: job.size }))), now.done, now.known);
     const changed = JSON.stringify(now.card) !== JSON.stringify(state?.card);
@@ -82,6 +104,7 @@
     fixing = false;
     if (!state) return enter("stopped"), app.status(app.said("Stopped.")), drawTools();
     enter("stopping");
+    timing.textContent = "";
     tell(app.said("Writing the card of what is known…"));
     try {
       const last = await mine.ask("check", { ...flags(), stop: true });

@@ -5,6 +5,15 @@
   const own = (table, path) => table && Object.hasOwn(table, path) ? table[path] : undefined;
   let arriving = null;
 
+  const titleOf = (text) => text.match(/^title:(.*)/m)?.[1].trim() ?? "";
+
+  // isEdit guesses whether two texts are the same scenario. Manifests have many lines in common, so under another title it asks for nearly all.
+  function isEdit(...texts) {
+    const linesOf = (text) => new Set(text.split("\n").map((line) => line.trim()).filter((line) => line && !/^(#|title:)/.test(line)));
+    const [fewer, more] = texts.map(linesOf).sort((a, b) => a.size - b.size), [a, b] = texts.map(titleOf);
+    return a !== "" && a === b || [...fewer].filter((line) => more.has(line)).length >= fewer.size * (a === b ? 0.5 : 0.85);
+  }
+
   app.files = {
     most: 8 << 20, // bytes in one file, as on the command line
     kept: false, // whether the browser stores each change
@@ -17,7 +26,7 @@
     }))),
 
     builtIn: (path) => own(window.library?.files, path),
-    text: (path) => own(app.spec.files, path) ?? app.files.builtIn(path),
+    text: (path, spec = app.spec) => own(spec.files, path) ?? app.files.builtIn(path),
     differs: (path) => own(app.spec.files, path) !== undefined,
 
     // main returns the path of a spec's scenario. A spec may leave out ".yaml" for the library.
@@ -32,6 +41,18 @@
       if (text === undefined || text === app.files.builtIn(path)) delete files[path];
       if (fromDisk) safe.add(text);
       app.change({ main: app.files.main(), files });
+    },
+
+    // rename names the scenario after its title if its text is no longer an edit of an earlier spec's. What was meant for the old text goes.
+    rename(earlier) {
+      const main = app.files.main(), text = app.files.text(main), was = earlier && app.files.main(earlier) === main && app.files.text(main, earlier);
+      if (!was || !text?.trim() || isEdit(was, text)) return;
+      const stem = main.replace(/[^/]*$/, "") + (titleOf(text).toLowerCase().match(/[a-z0-9]{1,20}/g)?.slice(0, 4).join("-") ?? "my-scenario");
+      let name = stem + ".yaml";
+      for (let n = 2; app.files.text(name) !== undefined; n++) name = `${stem}-${n}.yaml`;
+      const { [main]: _, ...others } = app.spec.files ?? {};
+      app.spec = { main: name, files: { ...others, [name]: text }, seed: app.spec.seed };
+      app.emit("spec", { spec: app.spec });
     },
 
     download(path) {

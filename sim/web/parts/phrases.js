@@ -24,7 +24,7 @@ app.phrases({
   "Saved as {name}.": "已保存为 {name}。",
   "Saved. This repeats the run: {command}": "已保存。用这条命令可以重现：{command}",
   "This command gives the same trace.": "这条命令会得到相同的事件轨迹。",
-  "With the saved file, this command gives the same trace.": "配合保存的文件，这条命令会得到相同的事件轨迹。",
+  "Press “Save as scenario” first. With that file, this command gives the same trace.": "请先点击“保存为场景”。配合该文件，这条命令会得到相同的事件轨迹。",
 
   // The report.
   "▶ Play": "▶ 播放", "❚❚ Pause": "❚❚ 暂停", "‹ Back": "‹ 后退", "Next ›": "前进 ›", "Speed": "速度", "normal": "正常", "Why?": "为什么？",
@@ -45,6 +45,7 @@ app.phrases({
   "What to do": "可以做什么", "Act on": "操作对象", "Command": "命令", "or type a command: kubectl …": "或输入命令：kubectl …", "at {at}": "于 {at}",
   "Do something here…": "在此刻操作…", "Run longer": "延长运行",
   "Pods": "Pod", "Nodes": "节点", "Claims": "存储卷声明", "StatefulSets": "StatefulSet", "Links": "链路", "Faults": "故障", "Services": "Service", "Clients": "客户端", "Zones": "可用区", "Clusters": "集群",
+  "deleted": "已删除", "claim": "存储卷声明", "node": "节点", "client": "客户端", "zone": "可用区", "cluster": "集群",
   "Looking for what can be done…": "正在查找可做的操作…", "More choices come with the simulator.": "模拟器下载完成后会有更多选项。",
   "Nothing can be done to it at this instant.": "此刻无法对它做任何操作。", "Enter runs the line.": "按回车键执行。", "can destroy data": "可能损毁数据",
   "kill its process": "杀死它的进程", "delete it": "删除", "force delete it": "强制删除", "evict it, if its budget allows": "驱逐（如果中断预算允许）",
@@ -56,15 +57,19 @@ app.phrases({
   "delete the claim": "删除存储卷声明", "scale up by one": "增加一个副本", "scale down by one": "减少一个副本", "set another image": "更换镜像", "roll out to all pods": "更新所有 Pod",
   "update only the highest ordinal": "只更新序号最大的 Pod", "restart all its pods": "重启所有 Pod", "undo its rollout": "回滚", "kill its primary": "杀死它的主库", "cut its primary off": "隔离它的主库",
   "line up its election timers": "让选举计时器同时到期", "spread its election timers": "错开选举计时器", "make DNS answer NXDOMAIN for it": "让 DNS 对它返回 NXDOMAIN",
-  "make DNS fail for it": "让它的 DNS 查询失败", "cut it off": "切断它的网络", "heal it": "修复", "cut it": "切断", "make it slow": "让它变慢", "make it slow and lossy": "让它变慢并丢包",
+  "make DNS fail for it": "让它的 DNS 查询失败", "cut it off": "切断它的网络", "end this fault": "结束这个故障", "cut it": "切断", "make it slow": "让它变慢", "make it slow and lossy": "让它变慢并丢包",
+  "power it on": "恢复供电", "finish its reboot now": "立即完成重启", "let its process continue": "让进程继续运行", "end its crash loop": "结束反复崩溃",
+  "let it start at normal speed": "恢复正常的启动速度", "make its probe work again": "让探针恢复正常", "make its probe fast again": "让探针恢复速度", "restore the network": "恢复网络",
+  "deliver the held messages": "送达被扣留的消息", "make the network healthy again": "让网络恢复正常", "make DNS work again": "让 DNS 恢复正常", "repair its disk": "修复磁盘",
+  "let it run again": "让它重新运行", "let it work at normal speed": "恢复正常速度", "let its cache catch up": "让缓存追上最新状态",
 
   // Why it is stuck.
-  "Why is this stuck?": "为什么卡住了？", "Looking for what is stuck…": "正在查找卡住的原因…", "Trying the cures…": "正在试验各种解法…", "The cures were tried.": "各种解法已试验完毕。",
+  "Why is this stuck?": "为什么卡住了？", "Is anything stuck?": "有什么卡住了吗？", "Looking for what is stuck…": "正在查找卡住的原因…", "Trying the cures…": "正在试验各种解法…", "The cures were tried.": "各种解法已试验完毕。",
   "tried": "已试验", "tried: it loses data": "已试验：会丢失数据", "trying…": "试验中…", "not tried": "未试验", "tried in vain": "试过，无效", "Apply": "应用", "Cause:": "起因：",
   "The rule, and how it came to this": "规则与来龙去脉",
 
   // The futures.
-  "Before": "之前", "Now": "现在", "Failovers": "故障切换次数", "Recovery time": "恢复时间", "Expectations": "满足的预期", "never": "未恢复", "new": "新", "only before": "仅之前",
+  "Before": "之前", "Now": "现在", "Failovers": "故障切换次数", "Recovery time": "恢复时间", "Slowest recovery": "最长恢复时间", "Expectations": "满足的预期", "never": "未恢复", "new": "新", "only before": "仅之前",
   "Your commands": "你的命令", "Run without {line}": "去掉 {line} 再运行", "Compare in full": "完整对比", "Leave the comparison": "退出对比",
 
   // Seeds.

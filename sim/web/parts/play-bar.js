@@ -56,7 +56,7 @@
     if (!play.shown) return;
     const { summary, needsFile } = app.result;
     command.textContent = app.result.command;
-    proof.replaceChildren(app.say(needsFile ? "With the saved file, this command gives the same trace." : "This command gives the same trace."), " ",
+    proof.replaceChildren(app.say(needsFile ? "Press “Save as scenario” first. With that file, this command gives the same trace." : "This command gives the same trace."), " ",
       app.say("Seed {seed}", summary), ", SHA-256 ", make("code", { id: "hash" }, summary.hash));
   }
 

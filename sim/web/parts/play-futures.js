@@ -18,7 +18,7 @@
   function rowsOf(both) {
     const labels = [...new Set(both.flatMap((s) => s.figures.map((f) => f.label)))], failover = both.some((s) => s.recovery || s.stuck);
     return [
-      ...failover ? [["Failovers", (s) => ({ value: String(s.failovers) })], ["Recovery time", recovery, true]] : [],
+      ...failover ? [["Failovers", (s) => ({ value: String(s.failovers) })], [both.some((s) => s.failovers > 1) ? "Slowest recovery" : "Recovery time", recovery, true]] : [],
       ...labels.map((label) => [label, figure(label), label !== "Intervention"]),
       ...both.every((s) => s.expectations) ? [["Expectations", (s) => ({ value: `${s.held} / ${s.expectations}` })]] : [], // a run with commands has none
     ].map(([label, of, always]) => ({ label, always, cells: both.map(of), differs: of(both[0]).value !== of(both[1]).value })).filter((row) => row.always || row.differs);

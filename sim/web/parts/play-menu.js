@@ -4,6 +4,9 @@
   const menu = byId("menu"), body = byId("menu-body"), line = byId("menu-line"), chooser = byId("menu-thing"), problem = byId("menu-problem");
   const kinds = { pod: "Pods", stray: "Pods", node: "Nodes", volume: "Claims", statefulset: "StatefulSets", link: "Links", fault: "Faults", service: "Services", client: "Clients", zone: "Zones", cluster: "Clusters" };
   const nameOf = (t) => t.name + (t.to ? " → " + t.to : "") + (t.cluster && t.kind !== "cluster" ? ` (${t.cluster})` : "");
+  const sorts = { stray: "deleted", statefulset: "StatefulSet", service: "Service", volume: "claim", node: "node", client: "client", zone: "zone", cluster: "cluster" };
+  const labelOf = (t, things) => sorts[t.kind] && things.some((other) => other !== t && kinds[other.kind] && nameOf(other) === nameOf(t)) ? `${nameOf(t)} (${app.say(sorts[t.kind])})` : nameOf(t);
+  const ailing = () => byId("picture").querySelector(".chosen:is(.t-wait, .t-bad, .troubled, .nobody)");
   let open = null; // {thing, things, at, box, opener, offered}
   let drawn = 0; // counts the contents, so that a late answer does not replace a newer one
 
@@ -12,7 +15,7 @@
     const things = [thing, ...play.things().filter((other) => JSON.stringify(other) !== JSON.stringify(thing))];
     open = { things, at: Math.min(stage.at, page.run.length), seen: stage.at, shown: play.shown, box: { top: box.top + scrollY, left: box.left, right: box.right }, opener };
     chooser.replaceChildren(...[...new Set(Object.values(kinds))].flatMap((label) => {
-      const options = things.flatMap((t, i) => kinds[t.kind] === label ? [new Option(nameOf(t), i)] : []).sort((a, b) => a.text.localeCompare(b.text, "en", { numeric: true }));
+      const options = things.flatMap((t, i) => kinds[t.kind] === label ? [new Option(labelOf(t, things), i)] : []).sort((a, b) => a.text.localeCompare(b.text, "en", { numeric: true }));
       return options.length ? [make("optgroup", { label: app.say(label) }, ...options)] : [];
     }));
     chooser.value = 0;
@@ -77,7 +80,7 @@
       if (!current()) return;
       const asks = questions.filter((q) => !q.line.startsWith("why")).map((q) => button("quiet", () => give(q.line), q.line.split(" ")[0]));
       fill([...actions.map((a) => entry(app.say(a.says), a.line, () => give(a.line), a.danger)), !actions.length && tag("p", "note", app.said("Nothing can be done to it at this instant.")),
-        tag("div", "asks", button("quiet", () => why(thing), app.said("Why is this stuck?")), asks)]);
+        tag("div", "asks", button("quiet", () => why(thing), ailing() ? app.said("Why is this stuck?") : app.said("Is anything stuck?")), asks)]);
       if (document.activeElement === menu) body.querySelector("button").focus({ preventScroll: true });
     } catch (error) {
       if (current()) error.stopped ? pick(thing) : refuse(error);
@@ -100,12 +103,12 @@
   }
 
   // give does what a line says. The second half of a double click must not start it again.
-  async function give(typed, shown = typed, { at, cluster } = { at: open.at, cluster: open.thing.cluster }) {
+  async function give(typed, shown = typed, { at, cluster, steps } = { at: open.at, cluster: open.thing.cluster }) {
     const mine = open;
     if (mine.giving === shown) return;
     mine.giving = shown;
     problem.replaceChildren();
-    const reply = await play.act({ line: typed, at, cluster }, { text: "{line} at {at}…", line: shown, at: clock(at) }, refuse);
+    const reply = await play.act({ line: typed, at, cluster, steps }, { text: "{line} at {at}…", line: shown, at: clock(at) }, refuse);
     if (mine.giving === shown) mine.giving = null;
     if (reply?.page) return byId("stage").scrollIntoView({ block: "nearest" });
     if (reply?.refusal) return refuse({ what: app.say("Refused: {why}", { why: reply.refusal }) });
@@ -117,7 +120,7 @@
   // why first tells what is stuck, and then tries the cures, which takes a run for each.
   async function why(thing) {
     const mine = open, { spec } = play.shown, args = { spec, at: open.at, thing };
-    const show = (told, trying) => answer(...play.findings(told, trying, (cure, finding) => give(cure.line, cure.line, { at: told.at, cluster: finding.cluster })));
+    const show = (told, trying) => answer(...play.findings(told, trying, (cure, finding) => give(cure.line, cure.line, { at: told.at, cluster: cure.cluster || finding.cluster, steps: cure.steps })));
     const told = await play.job({ text: "Looking for what is stuck…" }, spec, (call) => call("why", args), refuse);
     if (!told || open !== mine) return;
     const trying = told.findings.some((finding) => finding.cures.length), current = show(told, trying);

@@ -82,7 +82,8 @@
     const bar = button(s ? "is-" + (bad ? "bad" : s.tone) : "absent", () => play.reseed(seed, future), tag("i", "", bad && "✗"), tag("small", "", seed));
     bar.style.setProperty("--part", !s ? 0 : most ? heightOf(s) / most : 0.4);
     bar.dataset.keep = `seed ${future === play.now} ${seed}`;
-    bar.title = bar.ariaLabel = app.say("Seed {seed}:", { seed }) + " " + (s?.headline ?? "…");
+    const height = s && heightOf(s) > 0 && app.say(s.writes ? "The longest outage is {n}." : "Recovery takes {n}.", { n: play.lasting(heightOf(s)) });
+    bar.title = bar.ariaLabel = [app.say("Seed {seed}:", { seed }), height, s?.headline ?? "…"].filter(Boolean).join(" ");
     return Object.assign(bar, { tabIndex: seed === (seeds.includes(future.spec.seed) ? future.spec.seed : "1") ? 0 : -1, ariaCurrent: future === play.shown && seed === future.spec.seed ? "true" : null });
   }
 

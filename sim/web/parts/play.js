@@ -7,6 +7,7 @@ const play = (() => {
   const worker = simulator.worker(); // it keeps the recent recordings, so all questions about a run go to this one
   const done = [], undone = [];
   let working = null;
+  let opened = null; // the spec that app.open was given
 
   const play = {
     shown: null, // now, or now.before
@@ -129,13 +130,13 @@ const play = (() => {
     if (page.data) stage.stop();
     done.length = undone.length = 0;
     Object.assign(play, { shown: null, comparison: null, runs: [] });
-    Object.assign(app, { spec, result: null });
+    Object.assign(app, { spec: opened = spec, result: null });
     byId("view-play").classList.remove("played");
     app.emit("spec", { spec });
     app.emit("futures");
     play.opensAt = at;
     if (run) return app.run();
-    worker.call("open", { spec: asWritten(spec) }).then((opened) => app.spec === spec && offer(opened), () => {}); // Run tells what is wrong
+    worker.call("open", { spec: asWritten(spec) }).then((read) => app.spec === spec && offer(read), () => {}); // Run tells what is wrong
     return Promise.resolve(null);
   };
 
@@ -148,24 +149,34 @@ const play = (() => {
   const same = (a, b) => a.files === b.files && JSON.stringify({ ...a, files: null }) === JSON.stringify({ ...b, files: null });
 
   app.run = async ({ at } = {}) => {
+    app.files.rename(play.now?.spec ?? opened);
     let spec = apart(app.spec);
-    const { now } = play, again = now && same(spec, now.spec);
+    const now = play.now && app.files.main(play.now.spec) === app.files.main(spec) ? play.now : null, again = now && same(spec, now.spec);
+    let before = now; // another scenario has nothing to be compared with
     if (now && !again && same({ ...spec, seed: now.spec.seed }, now.spec)) return reseed(spec.seed);
     const result = await job({ text: "Running…" }, spec, async (call) => {
-      const opened = await call("open", { spec: asWritten(spec) });
-      offer(opened);
-      const gone = now && opened.runs.length && !play.runOf(spec); // an edit has removed the variant
-      return call("run", { spec: spec = gone ? { ...spec, variant: "" } : spec });
+      const read = await call("open", { spec: asWritten(spec) });
+      offer(read);
+      const gone = now && read.runs.length && !play.runOf(spec); // an edit has removed the variant
+      const run = await call("run", { spec: spec = gone ? { ...spec, variant: "" } : spec });
+      if (!now && spec.commands?.length) before = await withoutLast(call, spec);
+      return run;
     });
     if (!result) return null;
     if (again) adopt(play.edited);
-    else commit(futureOf(spec, result, now), app.spec.files !== spec.files);
+    else commit(futureOf(spec, result, before), app.spec.files !== spec.files);
     if (!now) chart.open();
-    at ??= now ? undefined : play.opensAt;
+    at ??= play.canUndo || now ? undefined : play.opensAt;
     at === undefined ? watch(play.now.at, Math.max(play.now.at, page.run.worst)) : stage.jump(at);
     tell();
     return result;
   };
+
+  // withoutLast plays the future that the last command replaced. A link does not carry it.
+  async function withoutLast(call, spec) {
+    const earlier = { ...spec, commands: spec.commands.filter((command) => command.at < spec.commands.at(-1).at) };
+    return futureOf(earlier, await call("run", { spec: earlier }));
+  }
 
   // reseed plays both futures with another seed.
   async function reseed(seed, shown = play.now) {
@@ -180,11 +191,11 @@ const play = (() => {
   }
 
   // act gives a line to the future that is shown. It returns what "fork" answers: a run, a refusal, or the answer to a question.
-  // The line may be a function that finds it with a call.
-  async function act({ line, at, cluster = "" }, title, fail) {
+  // The line may be a function that finds it with a call. A cure has steps, which count instead of its line.
+  async function act({ line, at, cluster = "", steps }, title, fail) {
     const from = play.shown, { spec } = from, longerOnly = (run) => JSON.stringify(run.spec.commands) === JSON.stringify(spec.commands);
     const answer = await job(title, spec, async (call) => {
-      const forked = await call("fork", { spec, at, cluster, line: typeof line === "string" ? line : await line(call) });
+      const forked = await call("fork", { spec, at, cluster, ...steps?.length && { steps }, line: typeof line === "string" ? line : await line(call) });
       return forked.page && !longerOnly(forked) ? settled(call, forked, from.result) : forked;
     }, fail);
     if (!answer?.page) return answer;

@@ -145,7 +145,7 @@ class Runner {
   }
 
   #wait() {
-    this.#timer = setTimeout(() => ask(this, {wait: () => this.#wait(), stop: () => this.stop()}), patience);
+    this.#timer = setTimeout(() => ask(this, {name: this.#running.name, wait: () => this.#wait(), stop: () => this.stop()}), patience);
   }
 
   #settle() {
