@@ -42,8 +42,12 @@ func ofClusters(s *story.Story) *Narration {
 		c.clusters, c.roaming = append(c.clusters, t), append(c.roaming, t.ofRoamers(roam))
 	}
 	facts, figures, main := c.findings()
-	return &Narration{Moments: c.moments(), Outcome: c.whole.outcomeOf(c.whole.worst(facts), figures), Periods: c.periods(main),
+	n := &Narration{Moments: c.moments(), Outcome: c.whole.outcomeOf(c.whole.worst(facts), figures), Periods: c.periods(main),
 		LongestOutage: main.longestOutage(), end: rec.Virtual}
+	for _, t := range c.clusters {
+		n.Undecided = max(n.Undecided, t.undecided)
+	}
+	return n
 }
 
 // roamers returns the clients that have used another cluster than their own, or may at any time.

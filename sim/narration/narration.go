@@ -44,6 +44,9 @@ type Narration struct {
 	// LongestOutage is the longest of the clients' outages, measured as the figure for downtime measures them; 0 if they had none.
 	LongestOutage time.Duration
 
+	// Undecided is when the latest wait began that lasts until the end, but is too short to count as stuck; 0 if there is none. A longer run decides it.
+	Undecided time.Duration
+
 	end time.Duration // of the run
 }
 
@@ -53,7 +56,7 @@ func Of(s *story.Story) *Narration {
 		return ofClusters(s).withAlerts(s.Rec.All.Alerts)
 	}
 	t := newTeller(s, nil)
-	n := &Narration{Moments: t.moments(), Outcome: t.outcome(), Periods: t.periods(), LongestOutage: t.longestOutage(), end: s.Rec.Virtual}
+	n := &Narration{Moments: t.moments(), Outcome: t.outcome(), Periods: t.periods(), LongestOutage: t.longestOutage(), Undecided: t.undecided, end: s.Rec.Virtual}
 	return n.withAlerts(s.Rec.Alerts)
 }
 

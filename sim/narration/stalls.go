@@ -54,6 +54,11 @@ func (t *teller) tellStalls() {
 	for i := range t.Rec.Events {
 		f.see(&t.Rec.Events[i])
 	}
+	for _, s := range t.stalls {
+		if s.open && s.until-s.from <= s.usual {
+			t.undecided = max(t.undecided, s.from)
+		}
+	}
 	t.stalls = slices.DeleteFunc(t.stalls, func(s *stall) bool {
 		return s.until-s.from <= s.usual || !s.open && !t.begun(s.until) && (s.state == crashing || s.state == unready) // a rough start
 	})

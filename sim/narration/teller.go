@@ -32,6 +32,7 @@ type teller struct {
 	kills     []kill
 	shortages []*shortage
 	stalls    []*stall
+	undecided time.Duration // see Narration.Undecided
 	jobs      []*jobs.Run
 }
 

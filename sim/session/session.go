@@ -45,14 +45,18 @@ func (s *Session) Scenario() *scenarios.Scenario {
 	now := *s.Base
 	now.Steps = slices.Clone(s.Base.Steps)
 	now.For += s.current().longer
+	now.Clients = s.clients()
 	for _, c := range s.Commands() {
 		now.Steps = append(now.Steps, c.Step(now.Steps))
 	}
-	if s.Unexpecting && len(s.Commands()) > 0 {
+	if s.expectsNothing() {
 		now.Expect, now.Breaks, now.Recovers = nil, nil, 0
 	}
 	return &now
 }
+
+// expectsNothing reports whether the expectations of the original are left out.
+func (s *Session) expectsNothing() bool { return s.Unexpecting && len(s.Commands()) > 0 }
 
 // current returns the change in force, or the zero value if there is none.
 func (s *Session) current() change {

@@ -49,7 +49,7 @@
 //	{"seed": "1", "hash": "SHA-256 of the trace", "events": 7707, "length": 120000000,
 //	 "headline": "…", "tone": "good", "figures": [{"label": "…", "value": "…", "tone": "good"}],  // downtime, lost writes, intervention
 //	 "word": "PASS", "aside": "…", "pass": true, "held": 7, "expectations": 7,
-//	 "failovers": 1, "recovery": 2900000, "stuck": 0,   // the slowest failover that recovered, or 0; how many never did
+//	 "failovers": 1, "recovery": 2900000, "stuck": 0,   // the slowest failover that recovered, or 0; how many never did, which failovers leaves out
 //	 "writes": true, "downtime": 2900000,               // whether a client writes; the longest outage, measured as in the figures
 //	 "lostWrites": 0, "intervention": {"label": "…", "value": "…", "tone": "good"}}
 //
@@ -92,7 +92,8 @@
 // the line, that is an error. Otherwise its answer is one of three:
 //
 //   - The new run. from is the instant of the command, and parting that of its first consequence, if the story differs. Commands after from are
-//     dropped. before is the run that fork was given. The line "for 5m" makes the run longer, and so does a command at its end.
+//     dropped. before is the run that fork was given. The line "for 5m" makes the run longer, and so does a command at its end,
+//     or one after which something has waited too briefly to count as stuck. Clients that ran until nearly the scenario's end go on until the new one.
 //     Commands with && between them follow each other. A run with commands has none of the scenario's expectations: only invariants judge it.
 //   - Only {"refusal": "why"}, if the cluster refused the command. The spec stays as it was.
 //   - Only {"answer": ["line", …]}, if the line is a question: describe, logs, events or why.

@@ -91,6 +91,12 @@ func (p *plan) change(was *played, at time.Duration, args *doing, tell func(any)
 	if refusal := p.session.Refusal(now.rec); refusal != "" {
 		return map[string]string{"refusal": refusal}, nil
 	}
+	if now.narration().Undecided >= fork.JustAfter(at) { // or the next command that makes the run longer would get the blame
+		p.session.Lengthen(time.Minute)
+		if now, err = p.play(tell); err != nil {
+			return nil, err
+		}
+	}
 	parting, differs := p.session.Parting(was.narration(), now.narration())
 	return forked{p.show(now), us(fork.JustAfter(at)), us(parting), differs, dropped, was.outcome(), "", []string{}}, nil
 }

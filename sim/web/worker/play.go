@@ -118,6 +118,7 @@ type played struct {
 	rec   *sim.Recording
 	world *story.World
 	told  *narration.Narration
+	note  string // what the headline has to add; may be ""
 }
 
 // stories returns the stories of the run's clusters.
@@ -130,7 +131,9 @@ func (r *played) stories() *story.World {
 
 func (r *played) narration() *narration.Narration {
 	if r.told == nil {
-		r.told = narration.Of(r.stories().Stories[0])
+		if r.told = narration.Of(r.stories().Stories[0]); r.note != "" {
+			r.told.Outcome.Headline += " " + r.note
+		}
 	}
 	return r.told
 }
@@ -178,7 +181,7 @@ func (p *plan) playOnce(tell func(any)) (*played, error) {
 		return kept[at], nil
 	}
 	rec, err := p.simulate(nil, tell)
-	return &played{name: name, rec: rec}, err
+	return &played{name: name, rec: rec, note: p.session.Unmeasured()}, err
 }
 
 // howFar is the progress of a run.
