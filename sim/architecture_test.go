@@ -55,7 +55,7 @@ var mayImport = map[string][]string{
 	"sim/narration":     {"sim/alerts/verdict", "controller/kro", "sim", "sim/workload", "sim/explain", "sim/invariants", "sim/jobs", "sim/requests", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl"},
 	"sim/diagnose":      {"sim", "sim/drill", "sim/why", "scenarios/words"},
 	"sim/reproduce":     {"scenarios"},
-	"sim/validate":      {"sim", "sim/alerts", "scenarios", "scenarios/lang"},
+	"sim/validate":      {"sim", "sim/alerts", "sim/cluster", "scenarios", "scenarios/lang", "scenarios/printer", "scenarios/words"},
 	"sim/requests":      {"sim", "sim/invariants"},
 	"sim/serve/launch":  {"controller/api", "sim", "sim/jobs", "sim/serve", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
 	"sim/jobs":          {"sim", "sim/trace"},

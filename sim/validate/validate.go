@@ -21,10 +21,10 @@ func (f Findings) Err() error {
 	return f.Problems
 }
 
-// Runs checks the objects and the alerting rules of runs.
+// Runs checks the objects, the alerting rules and the patterns in the faults of runs.
 func Runs(runs []*scenarios.Scenario) (f Findings) {
 	for _, s := range runs {
-		f.Warnings = with(f.Warnings, slices.Concat(sim.Warnings(s), alerts.Warnings(s)))
+		f.Warnings = with(f.Warnings, slices.Concat(sim.Warnings(s), alerts.Warnings(s), idlePatterns(s)))
 		f.Problems = with(f.Problems, slices.Concat(sim.Validate(s), alerts.Validate(s)))
 	}
 	return f
