@@ -1,6 +1,7 @@
 package narration
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -25,10 +26,16 @@ func (t *teller) availability() availability {
 		if slices.ContainsFunc(outages, func(o outage) bool { return o.share > 0 }) {
 			return ofShares(outages)
 		}
+		if all := t.downtimes(outages[0].set, outages); len(all) > len(outages) && !slices.ContainsFunc(outages, partial) {
+			return addedUp(ofOutages(outages).fact.text, all)
+		}
 		return ofOutages(outages)
 	case short != nil && t.watched(short.from, short.until) < 0 && (down == nil || short.longer(&down.absence)):
 		return t.ofShortage(short)
 	case down != nil:
+		if all := t.downtimes(down.name, outages); len(all) > 1 && total(all) > down.until-down.from {
+			return addedUp(down.availability().fact.text, all)
+		}
 		return down.availability()
 	}
 	if c := t.watched(t.eventful()); c >= 0 {
@@ -218,6 +225,37 @@ func (t *teller) leaderless(set string) (all []lack) {
 	return all
 }
 
+// downtimes returns all periods in which a set was down, in order and without overlaps: the outages of its clients, and what it lacked while no
+// client watched.
+func (t *teller) downtimes(set string, outages []outage) (all []outage) {
+	each := slices.DeleteFunc(slices.Clone(outages), func(o outage) bool { return o.set != set || partial(o) })
+	for _, l := range t.lacks() {
+		if l.name == set && t.watched(l.from, l.until) < 0 {
+			each = append(each, outage{from: l.from, until: l.until, open: l.open})
+		}
+	}
+	slices.SortFunc(each, func(a, b outage) int { return cmp.Compare(a.from, b.from) })
+	for _, o := range each {
+		if n := len(all) - 1; n >= 0 && o.from <= all[n].until {
+			all[n].until, all[n].open = max(all[n].until, o.until), all[n].open || o.open
+		} else {
+			all = append(all, o)
+		}
+	}
+	return all
+}
+
+// partial reports whether some requests succeeded during an outage.
+func partial(o outage) bool { return o.kind != down || o.share > 0 }
+
+// addedUp completes a sentence about the worst of a set's downtimes. The figure has all of them.
+func addedUp(worst string, all []outage) availability {
+	sum, open := total(all), all[len(all)-1].open
+	tone := toneOf(sum, open)
+	text := fmt.Sprintf("%s; %d outages add up to %s", worst, len(all), words.Span(sum))
+	return availability{fact{tone, text}, Figure{downtime, lasting(sum, open), tone}}
+}
+
 func (l *lack) availability() availability {
 	lasted, had := l.until-l.from, " had no "
 	if l.open {
@@ -269,7 +307,10 @@ func (t *teller) ofSets() availability {
 		}
 		switch {
 		case len(s.ready) < wants:
-			if a.fact = (fact{Warn, fmt.Sprintf("%s has %d of %s Ready", s.name, len(s.ready), words.Count(wants, "pod"))}); s.served == 0 {
+			if a.fact = (fact{Warn, fmt.Sprintf("%s has %d of %d pods Ready", s.name, len(s.ready), wants)}); wants == 1 {
+				a.fact.text = "The only pod of " + s.name + " is not Ready"
+			}
+			if s.served == 0 {
 				a.figure = Figure{downtime, "never up", Bad}
 			}
 			return a

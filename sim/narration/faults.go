@@ -86,7 +86,7 @@ func (t *teller) hit(e *sim.Event, target scenarios.Target, one, many string) st
 func (t *teller) machineFault(e *sim.Event, do scenarios.Action) (begin, end string) {
 	switch a := do.(type) {
 	case scenarios.Crash:
-		return t.machines(e, a.Target, " loses power", " lose power"), "Power is restored"
+		return t.machines(e, a.Target, " loses power", " lose power"), t.powerRestored(e)
 	case scenarios.Reboot:
 		return t.machines(e, a.Target, " reboots", " reboot"), ""
 	case scenarios.PowerOff:
@@ -103,14 +103,33 @@ func (t *teller) machineFault(e *sim.Event, do scenarios.Action) (begin, end str
 	return "", ""
 }
 
-// machines words what happens to the machines that a step has hit, with the pods on them.
-func (t *teller) machines(e *sim.Event, target scenarios.Target, one, many string) string {
-	var names, named []string
+// powerRestored words the end of a power cut. It says where, unless all power cuts of the run hit the same machines or end together.
+func (t *teller) powerRestored(e *sim.Event) string {
+	targets, ends := map[string]bool{}, []time.Duration{}
+	for i := range t.Rec.Steps {
+		if cut, is := t.Rec.Scenario.Steps[i].Do.(scenarios.Crash); is && t.Rec.Steps[i].Began {
+			targets[cut.Target.Text], ends = true, append(ends, t.Rec.Steps[i].Until)
+		}
+	}
+	if _, named := t.struck(e); len(named) > 0 && len(targets) > 1 && slices.Max(ends)-slices.Min(ends) > time.Second {
+		return "Power is restored to " + list(named)
+	}
+	return "Power is restored"
+}
+
+// struck returns the nodes that a step has hit: their names, and what a sentence calls them.
+func (t *teller) struck(e *sim.Event) (names, named []string) {
 	for _, effect := range t.Effects(e.Seq) {
 		if (effect.Kind == trace.KindMachine || effect.Kind == trace.KindKubelet) && effect.At == e.At && !slices.Contains(names, effect.Name) {
 			names, named = append(names, effect.Name), append(named, node(effect.Name))
 		}
 	}
+	return names, named
+}
+
+// machines words what happens to the machines that a step has hit, with the pods on them.
+func (t *teller) machines(e *sim.Event, target scenarios.Target, one, many string) string {
+	names, named := t.struck(e)
 	switch {
 	case target.Kind == scenarios.TargetEveryNode:
 		return "all nodes" + many

@@ -34,7 +34,7 @@ func (t *teller) intervention() Figure {
 	const label = "Intervention"
 	unfinished, _ := t.refusals()
 	switch {
-	case unfinished.text != "", t.owed().text != "", t.failingCronJob() != "", slices.ContainsFunc(t.stalls, func(s *stall) bool { return s.open }),
+	case unfinished.text != "", t.owed().text != "", t.notUpdated().text != "", t.failingCronJob() != "", slices.ContainsFunc(t.stalls, func(s *stall) bool { return s.open }),
 		slices.ContainsFunc(t.outages, func(o outage) bool { return o.open && o.kind != slow }), t.worstShortage() != nil && t.worstShortage().open:
 		return Figure{label, "not fixed yet", Bad}
 	case slices.ContainsFunc(t.commands, t.mends):

@@ -3,6 +3,7 @@ package narration
 import (
 	"cmp"
 	"fmt"
+	"reflect"
 	"slices"
 	"time"
 
@@ -30,12 +31,13 @@ type set struct {
 	most     int           // how many of its pods were away at once
 	served   time.Duration // when its first pod was Ready; 0 if none was
 	whole    bool
-	told     *draft   // that it is whole
-	up       *draft   // that it is whole for the first time
-	first    int      // its size then
-	size     int      // when it was last whole; -1 if it never was
-	left     []string // the pods that have gone away since then
-	updated  bool     // an update has replaced pods since then
+	told     *draft     // that it is whole
+	up       *draft     // that it is whole for the first time
+	first    int        // its size then
+	size     int        // when it was last whole; -1 if it never was
+	left     []string   // the pods that have gone away since then
+	updated  bool       // an update has replaced pods since then
+	changed  *sim.Event // the last change of its template; nil if there was none
 	absences []*absence
 	dark     []*absence // when none of its pods was Ready any more, even if that was intended
 }
@@ -86,6 +88,7 @@ func (t *teller) tellSets() {
 		}
 	}
 	t.tellUnfinished()
+	t.tellOnDelete()
 	// Before the story begins, it is enough to hear that the largest set is up.
 	largest := 0
 	for _, s := range t.sets {
@@ -108,7 +111,9 @@ func (t *teller) tellUnfinished() {
 	for _, seen := range t.At(fault - 1).Sets {
 		name := trace.Name(seen.Namespace, seen.Name)
 		starting := slices.ContainsFunc(t.mattering(), func(s *set) bool { return s.name == name && (s.up == nil || s.up.At > fault) })
-		if starting && seen.Ready < seen.Replicas {
+		if starting && seen.Ready == 0 && seen.Replicas == 1 {
+			t.sayAt(fault, Plain, name+" has not finished starting: its pod is not Ready")
+		} else if starting && seen.Ready < seen.Replicas {
 			t.sayAt(fault, Plain, fmt.Sprintf("%s has not finished starting: %d of %s %s Ready", name, seen.Ready, words.Count(int(seen.Replicas), "pod"),
 				words.Plural(int(seen.Ready), "is", "are")))
 		}
@@ -153,6 +158,9 @@ func (t *teller) resize(s *set, e *sim.Event, ran map[string][]*sim.Process) {
 	}
 	if was == s.object || was != nil && s.object != nil && was.Generation == s.object.Generation {
 		return
+	}
+	if was != nil && s.object != nil && !reflect.DeepEqual(&was.Spec.Template, &s.object.Spec.Template) {
+		s.changed = e
 	}
 	for _, object := range []*appsv1.StatefulSet{was, s.object} {
 		for i := 0; object != nil && i < identity.Replicas(object); i++ {
