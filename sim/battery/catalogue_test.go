@@ -196,8 +196,8 @@ func TestVolumeTooSmall(t *testing.T) {
 		{"image: 'redis:7'", "64Mi", ""}, // which has no log
 		{"image: 'mongo:7', args: [--replSet, rs]", "1Gi", "MongoDB may use up to 1090Mi for the oplog and its journal (oplogSizeMB)"},
 		{"image: 'mongo:7', args: [--replSet, rs]", "2Gi", ""},
-		{"image: 'rabbitmq:3.13'", "50Mi", "RabbitMQ may use up to 50Mi for the required free space (disk_free_limit)"},
-		{"image: 'rabbitmq:3.13', env: [{name: CONF, value: 'disk_free_limit.absolute = 2GB'}]", "2Gi", "up to 2Gi"},
+		{"image: 'rabbitmq:3.13'", "50Mi", "RabbitMQ needs 50Mi to stay free (disk_free_limit)"},
+		{"image: 'rabbitmq:3.13', env: [{name: CONF, value: 'disk_free_limit.absolute = 2GB'}]", "2Gi", "needs 2Gi to stay free"},
 		{"image: 'rabbitmq:3.13', env: [{name: CONF, value: 'disk_free_limit.relative = 1.5'}]", "50Mi", ""},
 		{"image: 'mongo:7'", "512Mi", ""},
 		{"image: 'apache/kafka:4.1.0'", "500Mi", "Kafka may use up to 1Gi for one segment of a partition (log.segment.bytes)"},

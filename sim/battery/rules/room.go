@@ -37,6 +37,9 @@ func diskTooSmall(s *subject) []Spot {
 		return nil
 	}
 	place.What = fmt.Sprintf("the volume %s has %s, but %s may use up to %s for %s (%s)", claim.Name, size, program.Name, resource.NewQuantity(most, resource.BinarySI), what, setting)
+	if what == software.StaysFree {
+		place.What = fmt.Sprintf("the volume %s has only %s, and %s needs %s to stay free (%s)", claim.Name, size, program.Name, resource.NewQuantity(most, resource.BinarySI), setting)
+	}
 	found := []Spot{place}
 	if why := program.Own.Why; why != "" {
 		found[0].Why, found[0].heed = why, growing

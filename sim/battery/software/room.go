@@ -71,13 +71,16 @@ var (
 	segment = &Own{usual: 1 << 30, What: "one segment of a partition", Setting: "log.segment.bytes", told: regexp.MustCompile(`log[._]segment[._]bytes["']?[\s:=]+["']?([0-9]+)()\b`), unit: 1}
 
 	// redpanda-data/redpanda: src/v/config/configuration.cc, storage_min_free_bytes; in developer mode it is next to nothing (src/go/rpk/pkg/cli/redpanda/start.go, setContainerModeCfgFields).
-	keptFree = &Own{usual: 5 << 30, What: "the required free space", Setting: "storage_min_free_bytes", unit: 1, Why: "The volume never has that much free space: Redpanda refuses every write from the start.",
+	keptFree = &Own{usual: 5 << 30, What: StaysFree, Setting: "storage_min_free_bytes", unit: 1, Why: "The volume never has that much free space: Redpanda refuses every write from the start.",
 		told: regexp.MustCompile(`storage_min_free_bytes["']?[\s:=]+["']?([0-9]+)()\b|developer_mode["']?\s*[:=]\s*["']?true|dev-container`)}
 
 	// https://www.rabbitmq.com/docs/disk-alarms: 50 MB.
-	diskFree = &Own{usual: 50 << 20, What: "the required free space", Setting: "disk_free_limit", unit: 1, Why: "Unless the volume turns out larger than its claim, as in many clouds, RabbitMQ blocks all publishers from the start.",
+	diskFree = &Own{usual: 50 << 20, What: StaysFree, Setting: "disk_free_limit", unit: 1, Why: "Unless the volume turns out larger than its claim, as in many clouds, RabbitMQ blocks all publishers from the start.",
 		told: regexp.MustCompile(`disk_free_limit(?:[._]absolute)?["']?\s*[:=]\s*["']?([0-9]+)\s*([kmgt]?i?b?)\b`)}
 
 	// MongoDB manual, "Replica Set Oplog", the least default of WiredTiger, and "Journaling": its files have about 100 MB.
 	oplog = &Own{usual: 990 << 20, also: 100 << 20, What: "the oplog and its journal", Setting: "oplogSizeMB", told: regexp.MustCompile(`oplogsize(?:mb)?["']?[\s:=]+["']?([0-9]+)()\b`), unit: 1 << 20, only: regexp.MustCompile(`replset`)}
 )
+
+// StaysFree is the What of room that a program does not use, but requires to be free.
+const StaysFree = "the required free space"
