@@ -66,6 +66,7 @@ app.phrases({
   // Why it is stuck.
   "Why is this stuck?": "为什么卡住了？", "Is anything stuck?": "有什么卡住了吗？", "Looking for what is stuck…": "正在查找卡住的原因…", "Trying the cures…": "正在试验各种解法…", "The cures were tried.": "各种解法已试验完毕。",
   "tried": "已试验", "tried: it loses data": "已试验：会丢失数据", "trying…": "试验中…", "not tried": "未试验", "tried in vain": "试过，无效", "Apply": "应用", "Cause:": "起因：",
+  "The page cannot apply a cure that needs a new manifest. Make the change under Edit.": "需要新清单的解法无法在页面上直接应用。请在“编辑”中修改。",
   "The rule, and how it came to this": "规则与来龙去脉",
 
   // The futures.
