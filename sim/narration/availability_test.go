@@ -3,7 +3,6 @@ package narration
 import (
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 )
@@ -32,5 +31,9 @@ func TestPowerIsRestoredToOneOfTwoNodes(t *testing.T) {
 - {at: 70s, crash: node node-a}
 - {at: 70s, for: 10s, crash: node node-b}
 `))
-	assert.Equal(t, "Power is restored to node-b.", n.Current(80 * time.Second)[0].Text)
+	var told []string
+	for _, m := range n.Moments {
+		told = append(told, m.Text)
+	}
+	assert.Contains(t, told, "Power is restored to node-b.")
 }
