@@ -180,7 +180,7 @@ func TestLinksAreCutAndHealed(t *testing.T) {
 				assert.NotEmpty(t, valueOf[menu](t, "actions", clicked{cut.Spec, new(45 * second), one}).Actions, one)
 			}
 		}
-		healed := valueOf[result](t, "fork", offered(t, cut.Spec, 45*second, c.link, "heal"))
+		healed := valueOf[result](t, "fork", offered(t, cut.Spec, 45*second, c.link, "restore the network"))
 		assert.Equal(t, "cut it", valueOf[menu](t, "actions", clicked{healed.Spec, new(46 * second), c.link}).Actions[0].Says)
 	}
 }
