@@ -38,11 +38,19 @@ func (p player) text(selector string) string {
 	return browser.JS[string](p.Tab, fmt.Sprintf("document.querySelector(%q).textContent", selector))
 }
 
-// click clicks with the mouse, so that it misses what is covered.
+// click clicks with the mouse, so that it misses what is covered. It waits until the element stands still, since the page scrolls smoothly.
 func (p player) click(selector string) {
 	p.Helper()
-	at := browser.JS[[2]float64](p.Tab, fmt.Sprintf(`{ const e = document.querySelector(%q); e.scrollIntoView({block: "center"});
-		const box = e.getBoundingClientRect(); [box.left + box.width / 2, box.top + box.height / 2] }`, selector))
+	at := browser.Await[[2]float64](p.Tab, fmt.Sprintf(`(async () => {
+		for (let was, frames = 0; ; await new Promise(requestAnimationFrame)) {
+			const e = document.querySelector(%q);
+			e.scrollIntoView({block: "center"});
+			const box = e.getBoundingClientRect(), at = [box.left + box.width / 2, box.top + box.height / 2];
+			frames = String(at) === was ? frames + 1 : 0;
+			was = String(at);
+			if (frames === 5) return at;
+		}
+	})()`, selector))
 	p.Do(chromedp.MouseClickXY(at[0], at[1]))
 }
 
