@@ -177,7 +177,7 @@ var TaskForm = Form{"a task", []Entry{
 var AttemptForm = Form{"a wrong solution", []Entry{
 	{"says", "What people do.", aTranslation},
 	{"reply", "Why that does not solve the task.", aTranslation},
-	{"like", "A regular expression for a line that makes the same mistake in other words. Without it, a learner gets the reply only for the very same changes.", aText},
+	{"like", "A regular expression for a line that makes the same mistake in other words. Without it, a learner gets the reply only for the very same changes. An alerting rule also counts as the line `EXPR for 1m0s`.", aText},
 	{"change", "The changes, written as a variant.", refTo("variant")},
 }, []string{"says", "reply", "change"}}
 
