@@ -207,7 +207,7 @@ type program struct{ os, arch, file string }
 func (r *release) build(system string) (program, error) {
 	goos, arch, _ := strings.Cut(system, "/")
 	p := program{os: goos, arch: arch, file: filepath.Join(r.work, goos+"-"+arch)}
-	cmd := r.command("go", "build", "-trimpath", "-buildvcs=true", "-ldflags=-s -w", "-o", p.file, "./cmd/sim")
+	cmd := r.command("go", "build", "-trimpath", "-ldflags=-s -w", "-o", p.file, "./cmd/sim")
 	cmd.Dir = r.source
 	cmd.Env = append(r.environment(), "GOOS="+goos, "GOARCH="+arch)
 	if out, err := cmd.CombinedOutput(); err != nil {
@@ -216,9 +216,10 @@ func (r *release) build(system string) (program, error) {
 	return p, nil
 }
 
-// environment returns the environment for builds, without the user's settings for Go.
+// environment returns the environment for builds, without the user's settings for Go. Every program records its commit, including the simulator
+// that sim web builds. An empty GOFLAGS would let what "go env -w" has stored apply.
 func (r *release) environment() []string {
-	return append(os.Environ(), "CGO_ENABLED=0", "GOFLAGS=", "GOEXPERIMENT=", "GOAMD64=v1", "GOARM64=v8.0", "GOWORK=off", "GOTMPDIR="+r.work)
+	return append(os.Environ(), "CGO_ENABLED=0", "GOFLAGS=-buildvcs=true", "GOEXPERIMENT=", "GOAMD64=v1", "GOARM64=v8.0", "GOWORK=off", "GOTMPDIR="+r.work)
 }
 
 // command returns a command that is interrupted when the build is stopped, along with the compilers that it started. The signal is the same as for
