@@ -93,7 +93,7 @@ func cause(err error) error {
 
 // fix finds the changes, shows them, and writes them if requested.
 func (c *checking) fix(ctx context.Context, cmd *cobra.Command, files *objects.Given, card *battery.Card) error {
-	search := battery.Search{Check: c.again, Anywhere: c.asked}
+	search := battery.Search{Check: c.again, Anywhere: c.asked, Locate: locate}
 	fix, err := search.Fix(ctx, files, card)
 	if err != nil {
 		return err

@@ -20,6 +20,8 @@ type Fix struct {
 	Files   []FileChange `json:"files"`   // whose text changes
 	Results []Result     `json:"results"` // of all runs with the changes
 
+	ApplyIn string `json:"applyIn,omitempty"` // the directory in which the diffs apply, unless it is the current one
+
 	before, after *Card
 	given         *scenarios.Given // with the changes
 }

@@ -23,6 +23,9 @@ type Search struct {
 	// Anywhere takes changes that cannot be made in the text of the files, too.
 	Anywhere bool
 
+	// Locate returns the directory in which diffs of these files apply, "" for the current one, and their paths from there. It may be nil.
+	Locate func(files []string) (dir string, paths map[string]string)
+
 	left []LeftOut
 	seen map[string]bool
 	paid map[string]bool // drills that something which must be changed makes worse
@@ -70,7 +73,8 @@ func (s *Search) Fix(ctx context.Context, files *scenarios.Given, card *Card) (*
 		return nil, err
 	}
 	given, alerts := s.alert(is)
-	f := &Fix{before: card, after: is.card, given: given, Changes: []Change{}, Left: append([]LeftOut{}, s.left...), Files: changed(files, given), Results: is.card.Results}
+	f := &Fix{before: card, after: is.card, given: given, Changes: []Change{}, Left: append([]LeftOut{}, s.left...), Results: is.card.Results}
+	f.Files, f.ApplyIn = s.changed(files, given)
 	for _, c := range is.changes {
 		f.Changes = append(f.Changes, *c)
 	}
@@ -281,15 +285,4 @@ func (s *Search) needed(ctx context.Context, c *Change, with *Card, without *sce
 // asks reports whether something must still be changed although the change for it was made.
 func (c *Card) asks(made *Change) bool {
 	return slices.ContainsFunc(c.Advice, func(a Advice) bool { return a.open() && a.Rule == made.Rule && a.Object == made.Object })
-}
-
-// changed are the files whose text differs.
-func changed(before, after *scenarios.Given) []FileChange {
-	all := []FileChange{}
-	for i, f := range before.Files {
-		if now := after.Files[i]; string(now.Data) != string(f.Data) {
-			all = append(all, FileChange{Name: f.Name, Before: f.Data, After: now.Data, Piped: f.Piped, Diff: unified(f.Name, string(f.Data), string(now.Data))})
-		}
-	}
-	return all
 }

@@ -4,11 +4,8 @@ import (
 	"bufio"
 	"fmt"
 	"io"
-	"path"
 	"slices"
 	"strings"
-
-	"github.com/aymanbagabas/go-udiff"
 
 	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery/rules"
@@ -32,6 +29,10 @@ func (p page) fix(f *Fix, colour bool) {
 	for i := range f.Changes {
 		p.change(i+1, &f.Changes[i], f.before.Detailed)
 		p.anew("     ", &f.Changes[i].advice, anew)
+	}
+	if f.ApplyIn != "" {
+		p.line("")
+		p.line("The diff applies in the directory " + words.Printable(f.ApplyIn))
 	}
 	for i := range f.Files {
 		p.line("")
@@ -122,15 +123,6 @@ func (p page) before(indent, how, command string) {
 	if command != "" {
 		p.command(indent+"  ", command)
 	}
-}
-
-// unified are the differences between two texts as patch and "git apply" take them.
-func unified(name, before, after string) string {
-	was, is := path.Join("a", name), path.Join("b", name)
-	if strings.HasPrefix(path.Clean(name), "..") { // which no prefix can stand before
-		was, is = name, name
-	}
-	return udiff.Unified(was, is, before, after)
 }
 
 // diff writes differences as they are, so a program can take them.
