@@ -54,13 +54,25 @@ func parsePatch(args input) (Command, error) {
 	if p.Type == "json" {
 		begins, example = "[", `-p '[{"op": "replace", "path": "/spec/replicas", "value": 5}]'`
 	}
-	document, err := yaml.YAMLToJSON([]byte(c.text("patch")))
+	document, err := asJSON([]byte(c.text("patch")))
 	var line bytes.Buffer
 	if err != nil || json.Compact(&line, document) != nil || !bytes.HasPrefix(line.Bytes(), []byte(begins)) {
 		return nil, wrongf(example, "a %s patch must be one JSON or YAML document that begins with %s, after -p", p.Type, begins)
 	}
 	p.Document = line.Bytes()
 	return p, p.operations()
+}
+
+// asJSON returns a document as JSON. The library's YAMLToJSON would quote control characters as Go does.
+func asJSON(document []byte) ([]byte, error) {
+	if json.Valid(document) {
+		return document, nil
+	}
+	var value any
+	if err := yaml.Unmarshal(document, &value); err != nil {
+		return nil, err
+	}
+	return json.Marshal(value)
 }
 
 // operations checks the operations of a JSON patch.
