@@ -2,7 +2,6 @@ package battery
 
 import (
 	"cmp"
-	"encoding/json"
 	"maps"
 	"regexp"
 	"slices"
@@ -115,7 +114,7 @@ func (b *baseScenario) backsItselfUp(s *rules.Set) string {
 		case *corev1.ConfigMap:
 			text = strings.Join(slices.Collect(maps.Values(o.Data)), "\n")
 		case *batchv1.Job, *batchv1.CronJob:
-			text = strings.ReplaceAll(asJSON(o), `\n`, "\n")
+			text = strings.ReplaceAll(rules.Flow(o), `\n`, "\n")
 		}
 		if m.Object.GetNamespace() == s.Namespace && ownBackup.MatchString(text) {
 			return m.Object.GetObjectKind().GroupVersionKind().Kind + " " + trace.Name(s.Namespace, m.Object.GetName())
@@ -245,13 +244,4 @@ func (p page) copies(c *Card) {
 		}
 		p.prose("  ", strings.Join(sets, ", ")+": "+by+copied.Says)
 	}
-}
-
-// asJSON writes a part of an object for a scenario.
-func asJSON(v any) string {
-	data, err := json.Marshal(v)
-	if err != nil {
-		panic(err) // API objects can be written
-	}
-	return string(data)
 }

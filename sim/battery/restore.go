@@ -73,7 +73,7 @@ func (b *baseScenario) restoreByVelero(s *rules.Set, schedule *velerov1.Schedule
 		}
 		commands = append(commands, command("create -f location.yaml"))
 	}
-	files += fmt.Sprintf("  copy.yaml:\n    - {apiVersion: velero.io/v1, kind: Backup, metadata: {name: sim-check, namespace: %s}, spec: %s}\n", home, asJSON(schedule.Spec.Template))
+	files += fmt.Sprintf("  copy.yaml:\n    - {apiVersion: velero.io/v1, kind: Backup, metadata: {name: sim-check, namespace: %s}, spec: %s}\n", home, rules.Flow(schedule.Spec.Template))
 	files += fmt.Sprintf("  restored.yaml:\n    - {apiVersion: velero.io/v1, kind: Restore, metadata: {name: sim-check, namespace: %s}, spec: {backupName: sim-check}}\n", home)
 	commands = append(commands,
 		"{name: "+copying+", after: 90s, kubectl: create -f copy.yaml}",
@@ -96,8 +96,8 @@ func (b *baseScenario) restoreSnapshots(s *rules.Set) (files string, commands []
 	commands = append(commands, "{name: "+copying+", kubectl: create -f copy.yaml}")
 	for i, snapshot := range b.snapshotsOf(s) {
 		name, claim := fmt.Sprintf("sim-check-%d", i), *snapshot.Spec.Source.PersistentVolumeClaimName
-		files += fmt.Sprintf("    - {apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshot, metadata: {name: %s, namespace: %s}, spec: %s}\n", name, s.Namespace, asJSON(snapshot.Spec))
-		restored += fmt.Sprintf("    - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s, namespace: %s}, spec: %s}\n", claim, s.Namespace, asJSON(claimFrom(s, claim, name)))
+		files += fmt.Sprintf("    - {apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshot, metadata: {name: %s, namespace: %s}, spec: %s}\n", name, s.Namespace, rules.Flow(snapshot.Spec))
+		restored += fmt.Sprintf("    - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s, namespace: %s}, spec: %s}\n", claim, s.Namespace, rules.Flow(claimFrom(s, claim, name)))
 		commands = append(commands, command("wait volumesnapshot/%s -n %s --for=jsonpath={.status.readyToUse}=true --timeout=10m", name, s.Namespace))
 	}
 	commands = append(commands, command("scale statefulset/%s -n %s --replicas=0", s.Name, s.Namespace))

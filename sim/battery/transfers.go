@@ -56,7 +56,7 @@ func (b *baseScenario) operated(s *rules.Set) string {
 		if m.Object.GetNamespace() != s.Namespace || !slices.Contains(copiers, kind.GroupKind().String()) {
 			continue
 		}
-		text := asJSON(m.Object)
+		text := rules.Flow(m.Object)
 		if !strings.Contains(text, `"sourcePVC"`) || slices.ContainsFunc(volumesOf(s), func(claim string) bool { return strings.Contains(text, `"sourcePVC":"`+claim+`"`) }) {
 			return kind.Kind + " " + trace.Name(s.Namespace, m.Object.GetName())
 		}

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/goccy/go-yaml"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
@@ -71,7 +70,7 @@ func (t *Tip) Replaced(objects []scenarios.Manifest, text string) (there scenari
 		Kind     string
 		Metadata struct{ Name, Namespace string }
 	}
-	if err := yaml.Unmarshal([]byte(text), &object); err != nil {
+	if err := readAdvice(text, &object); err != nil {
 		return there, false
 	}
 	called := func(m scenarios.Manifest) bool {

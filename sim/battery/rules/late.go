@@ -2,13 +2,11 @@ package rules
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/goccy/go-yaml"
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
@@ -68,12 +66,8 @@ func (m *Manifests) Starting(s *Set) *corev1.Probe {
 		return nil
 	}
 	var with corev1.Container
-	fields, err := yaml.YAMLToJSON([]byte(found[0].YAML))
-	if err == nil {
-		err = json.Unmarshal(fields, &with)
-	}
-	if err != nil {
-		panic(err) // it was just written
+	if readAdvice(found[0].YAML, &with) != nil {
+		return nil
 	}
 	return with.StartupProbe
 }

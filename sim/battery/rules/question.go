@@ -1,17 +1,16 @@
 package rules
 
 import (
-	"encoding/json"
 	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/goccy/go-yaml"
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/source"
 	"statefulsim/sim/battery/software"
 )
 
@@ -133,14 +132,7 @@ func asked(p *corev1.Probe) string {
 	case p.TCPSocket != nil && p.TCPSocket.Host == "":
 		return "tcpSocket: {port: " + p.TCPSocket.Port.String() + "}"
 	}
-	data, err := json.Marshal(p.ProbeHandler)
-	if err == nil {
-		data, err = yaml.JSONToYAML(data)
-	}
-	if err != nil {
-		panic(err) // it was read from JSON
-	}
-	return strings.ReplaceAll(strings.TrimSpace(string(data)), "\n", "\n  ")
+	return strings.ReplaceAll(block(p.ProbeHandler), "\n", "\n  ")
 }
 
 // plain finds words that are texts in a list of YAML without quotes.
@@ -150,13 +142,7 @@ func yamlWord(word string) string {
 	if plain.MatchString(word) {
 		return quotedIfNeeded(word)
 	}
-	var quoted strings.Builder
-	out := json.NewEncoder(&quoted)
-	out.SetEscapeHTML(false) // people read it: && stays as it is
-	if err := out.Encode(word); err != nil {
-		panic(err) // it is a text
-	}
-	return strings.TrimSpace(quoted.String())
+	return source.JSONString(word)
 }
 
 // AsksItself reports whether a readinessProbe, or the one that is advised if there is none, asks only for the member that it is about.

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"encoding/json"
 	"fmt"
 	"regexp"
 	"slices"
@@ -131,12 +130,8 @@ func duplicateEnv(s *subject) (spots []Spot) {
 			if later < 0 {
 				continue
 			}
-			counts, err := json.Marshal(c.Env[j+1+later])
-			if err != nil {
-				panic(err) // it was read from JSON
-			}
 			spots = append(spots, Spot{Path: fmt.Sprintf("%s.containers[%d].env[%d]", PodSpec, i, j), What: fmt.Sprintf("container %s defines %s twice", c.Name, v.Name),
-				YAML: "env:\n  - " + string(counts) + "    # the one in effect now", Into: fmt.Sprintf("%s.containers[%d]", PodSpec, i)})
+				YAML: "env:\n  - " + Flow(c.Env[j+1+later]) + "    # the one in effect now", Into: fmt.Sprintf("%s.containers[%d]", PodSpec, i)})
 		}
 	}
 	return spots

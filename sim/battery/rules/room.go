@@ -1,14 +1,12 @@
 package rules
 
 import (
-	"encoding/json"
 	"fmt"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/goccy/go-yaml"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 
@@ -170,14 +168,7 @@ func (s *subject) templates(at int, change func(*corev1.PersistentVolumeClaim)) 
 		}
 		all[i].Metadata.Name, all[i].Metadata.Labels, all[i].Metadata.Annotations, all[i].Spec = claim.Name, claim.Labels, claim.Annotations, claim.Spec
 	}
-	data, err := json.Marshal(map[string]any{"volumeClaimTemplates": all})
-	if err == nil {
-		data, err = yaml.JSONToYAML(data)
-	}
-	if err != nil {
-		panic(err) // it was read from YAML
-	}
-	return string(data[:len(data)-1])
+	return block(map[string]any{"volumeClaimTemplates": all})
 }
 
 // neverCompacted finds etcd whose database only grows: it keeps each revision until someone compacts them, as the API server of Kubernetes does (etcd-io/website: content/en/docs/v3.5/op-guide/maintenance.md,

@@ -3,7 +3,6 @@ package rules
 import (
 	"strings"
 
-	"github.com/goccy/go-yaml"
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios"
@@ -46,7 +45,7 @@ func (run command) sound(c *corev1.Container) []string {
 			continue
 		}
 		var meant struct{ Command []string }
-		if err := yaml.Unmarshal([]byte(found.YAML), &meant); err != nil || len(meant.Command) == 0 {
+		if err := readAdvice(found.YAML, &meant); err != nil || len(meant.Command) == 0 {
 			return nil
 		}
 		run.words = meant.Command

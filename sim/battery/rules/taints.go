@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -36,11 +35,7 @@ func toleratesEmptying(s *subject) []Spot {
 	}
 	var others []string
 	for _, t := range slices.DeleteFunc(slices.Clone(all), spares) {
-		text, err := json.Marshal(t)
-		if err != nil {
-			panic(err) // it was read from JSON
-		}
-		others = append(others, string(text))
+		others = append(others, Flow(t))
 	}
 	yaml := "tolerations: null    # remove it"
 	if others != nil {
