@@ -18,7 +18,7 @@ const wholeShare = 3
 func (g *generator) addClusters(faults []string) {
 	var whole []string
 	for _, name := range g.base.ClusterNames() {
-		if own := clusterGenerator(g.base.In(name), g.settled, faults); len(own.targets["pods"]) > 0 {
+		if own := clusterGenerator(g.base.In(name), g.settled, faults); own.canDraw() {
 			g.clusters = append(g.clusters, own)
 		}
 		whole = append(whole, "cluster "+name)
@@ -40,7 +40,12 @@ func (g *generator) addClusters(faults []string) {
 
 // hasTargets reports whether there is anything to draw faults for.
 func (g *generator) hasTargets() bool {
-	return len(g.targets["pods"]) > 0 || len(g.clusters) > 0 || g.whole != nil
+	return g.canDraw() || len(g.clusters) > 0 || g.whole != nil
+}
+
+// canDraw reports whether a cluster has pods, and one of the wanted faults is possible in it.
+func (g *generator) canDraw() bool {
+	return len(g.targets["pods"]) > 0 && len(g.kinds)+len(g.choices) > 0
 }
 
 // anywhere draws a step. In a scenario with several clusters it first draws where the step is done.

@@ -55,3 +55,27 @@ func TestShrinksToTheCutLink(t *testing.T) {
 	}
 	t.Fatal("no seed cut the link")
 }
+
+func TestListsThatLeaveNothingToDraw(t *testing.T) {
+	for _, text := range []string{threeClusters, strings.Replace(threeClusters, "clusters:", "# clusters:", 1)} {
+		base, err := scenarios.Parse("three.yaml", []byte(text), nil)
+		require.NoError(t, err)
+		usual, err := New(base, Options{})
+		require.NoError(t, err)
+		empty, err := New(base, Options{Faults: []string{}})
+		require.NoError(t, err)
+		require.Equal(t, written(usual.Draw(1), Result{}, ""), written(empty.Draw(1), Result{}, ""))
+
+		for _, fault := range lang.Drawable() {
+			search, err := New(base, Options{Faults: []string{fault}})
+			if fault == "timers" {
+				require.Error(t, err)
+				continue
+			}
+			require.NoError(t, err)
+			for seed := range uint64(10) {
+				require.NotEmpty(t, search.Draw(seed).Steps, fault)
+			}
+		}
+	}
+}

@@ -195,7 +195,8 @@ func (g *generator) step(dice *drawer, taken bool) scenarios.Step {
 
 // harmsOtherwise reports whether any fault can be drawn that removes no pods.
 func (g *generator) harmsOtherwise() bool {
-	return slices.ContainsFunc(g.kinds, func(k scenarios.ActionKind) bool { return k.Key != "evict" })
+	return slices.ContainsFunc(g.kinds, func(k scenarios.ActionKind) bool { return k.Key != "evict" }) &&
+		!slices.ContainsFunc(g.clusters, func(own *generator) bool { return !own.harmsOtherwise() })
 }
 
 // takesPods reports whether an action removes pods, so that they must be recreated.

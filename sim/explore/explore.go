@@ -21,7 +21,7 @@ import (
 
 // Options configure a search.
 type Options struct {
-	Faults        []string // the kinds of faults, as keys of steps; nil: Usual
+	Faults        []string // the kinds of faults, as keys of steps; none: Usual
 	Configuration bool     // also draw replicas, policies, nodes and latencies
 	Bug           string   // the deliberate bug to find; "" means none
 	AlertsMust    bool     // a seed fails if its clients are hurt and nobody is paged; otherwise such seeds are only counted
@@ -77,7 +77,7 @@ func New(base *scenarios.Scenario, o Options) (*Search, error) {
 			return nil, err
 		}
 	}
-	if o.Faults == nil {
+	if len(o.Faults) == 0 {
 		o.Faults = Usual()
 	}
 	if err := drawable(o.Faults); err != nil {
@@ -87,6 +87,8 @@ func New(base *scenarios.Scenario, o Options) (*Search, error) {
 	switch {
 	case err != nil:
 		return nil, err
+	case !generator.hasTargets() && len(generator.targets["pods"]) > 0:
+		return nil, fmt.Errorf("%s needs a StatefulSet that runs raft, and there is none: name other faults too", words.Quoted(o.Faults[0]))
 	case !generator.hasTargets():
 		return nil, fmt.Errorf("there are no targets: the manifests of scenario %s have no StatefulSet with pods", base.Name)
 	}

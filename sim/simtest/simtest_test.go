@@ -284,7 +284,7 @@ func TestKindsOfKubernetesNeedNoDefinition(t *testing.T) {
 
 func TestShakeReachesDeployments(t *testing.T) {
 	deployment := strings.Replace(web, "StatefulSet", "Deployment", 1)
-	for _, kinds := range [][]string{nil, {"kubectl"}} {
+	for _, kinds := range [][]string{{}, {"kubectl"}} {
 		Start(t, deployment).Explore(4, func(t testing.TB, c *Cluster) {
 			c.Eventually(time.Minute, c.That(allReady))
 			c.Shake(kinds...)
