@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"io/fs"
 	"os"
 	"path"
@@ -178,6 +179,9 @@ func TestImports(t *testing.T) {
 }
 
 func allowed(pkg, imported string) bool {
+	if imported == "sim/jsonout" { // for all that write results
+		return strings.HasPrefix(pkg, "sim/") || pkg == "cmd/sim"
+	}
 	table, ok := exceptions[pkg]
 	if !ok {
 		table = mayImport[pkg]
@@ -228,6 +232,26 @@ func TestOnlyRaftAndEngineWait(t *testing.T) {
 			}
 			return true
 		})
+	})
+}
+
+// ownJSON lists the files that encode JSON which is no result for other programs, with what it is.
+var ownJSON = map[string]string{
+	"sim/jsonout/jsonout.go": "the results themselves", "sim/explore/fleet.go": "answers of workers", "sim/serve/client.go": "requests",
+	"sim/why/rerun.go": "a patch", "sim/workshop/drills.go": "manifests", "sim/web/manual/scenarios.go": "a link",
+}
+
+// Results are written by package jsonout, so that no list is null.
+func TestResultsAreWrittenInOnePlace(t *testing.T) {
+	eachFile(t, func(pkg, file string, parsed *ast.File) {
+		if !strings.HasPrefix(pkg, "sim") && pkg != "cmd/sim" || ownJSON[filepath.ToSlash(file)] != "" {
+			return
+		}
+		for n := range ast.Preorder(parsed) {
+			if call, ok := n.(*ast.SelectorExpr); ok && types.ExprString(call) == "json.NewEncoder" {
+				t.Errorf("%s encodes JSON by itself: use package jsonout", file)
+			}
+		}
 	})
 }
 

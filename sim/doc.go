@@ -14,6 +14,7 @@
 //	sim/validate, sim/diagnose, …            what the command line and the page both decide: warnings, what to explain, how to repeat a run
 //	sim/story, sim/why, sim/explain, …       evaluate a Recording: lanes, states, causes, problems
 //	sim/alerts/…                             who would have been told: scrapes a Recording, evaluates rules, plays Alertmanager
+//	sim/jsonout                              writes every result that is JSON
 //	sim/drill                                judges the recovery from a disaster
 //	sim/explore                              draws scenarios, runs them in worker processes, shrinks those that fail
 //	sim                                      one run: steps, faults, clients, expectations, the Recording

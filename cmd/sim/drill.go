@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -17,6 +16,7 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/drill"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/jsonout"
 	"statefulsim/sim/report"
 	"statefulsim/sim/why"
 )
@@ -39,7 +39,7 @@ type drilling struct {
 // drillFormats writes a report in each format.
 var drillFormats = map[string]func(*drill.Report, io.Writer) error{
 	"text": (*drill.Report).Text, "markdown": (*drill.Report).Markdown,
-	"json": func(r *drill.Report, w io.Writer) error { return json.NewEncoder(w).Encode(r) },
+	"json": func(r *drill.Report, w io.Writer) error { return jsonout.Line(w, r) },
 }
 
 func drillCommand() *cobra.Command {

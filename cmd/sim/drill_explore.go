@@ -17,6 +17,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim/explore"
+	"statefulsim/sim/jsonout"
 )
 
 // everywhere lets the disaster strike at every event.
@@ -82,9 +83,8 @@ func (d *drilling) strikeAll(ctx context.Context, out io.Writer, s *scenarios.Sc
 }
 
 func writeLines[T any](out io.Writer, all []T) error {
-	encoder := json.NewEncoder(out)
 	for i := range all {
-		if err := encoder.Encode(all[i]); err != nil {
+		if err := jsonout.Line(out, all[i]); err != nil {
 			return err
 		}
 	}

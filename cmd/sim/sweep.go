@@ -127,11 +127,8 @@ func (s *sweeping) all(ctx context.Context, out io.Writer, sweep *explore.Sweep)
 	}
 	slices.SortFunc(points, func(a, b explore.Point) int { return a.Seq - b.Seq })
 	if s.format == "json" {
-		encoder := json.NewEncoder(out)
-		for _, p := range points {
-			if err := encoder.Encode(p); err != nil {
-				return err
-			}
+		if err := writeLines(out, points); err != nil {
+			return err
 		}
 	} else {
 		var page bytes.Buffer

@@ -1,11 +1,11 @@
 package main
 
 import (
-	"encoding/json"
 	"fmt"
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/sim/jsonout"
 	"statefulsim/sim/reproduce"
 )
 
@@ -22,7 +22,7 @@ func versionCommand() *cobra.Command {
 				_, err := fmt.Fprintln(out, version())
 				return err
 			case "json":
-				return json.NewEncoder(out).Encode(reproduce.BuiltFrom())
+				return jsonout.Line(out, reproduce.BuiltFrom())
 			}
 			return fmt.Errorf("--format is text or json, not %q", format)
 		},

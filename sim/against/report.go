@@ -1,7 +1,6 @@
 package against
 
 import (
-	"encoding/json"
 	"fmt"
 	"io"
 	"slices"
@@ -11,6 +10,7 @@ import (
 	"statefulsim/sim/battery"
 	"statefulsim/sim/battery/origin"
 	"statefulsim/sim/battery/rules"
+	"statefulsim/sim/jsonout"
 )
 
 // Report is what a change does.
@@ -239,8 +239,5 @@ func (f *Finding) cause(text, code func(string) string) string {
 
 // JSON writes the report as one document. The error is that of w.
 func (r *Report) JSON(w io.Writer) error {
-	out := json.NewEncoder(w)
-	out.SetEscapeHTML(false)
-	out.SetIndent("", "  ")
-	return out.Encode(r)
+	return jsonout.Document(w, r)
 }

@@ -2,7 +2,6 @@ package battery
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"io"
 	"io/fs"
@@ -11,6 +10,7 @@ import (
 
 	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery/rules"
+	"statefulsim/sim/jsonout"
 )
 
 // Card is what the drills came to.
@@ -212,10 +212,7 @@ func (c *Card) curedBy(drill string) int {
 
 // JSON writes the card as one document. The error is that of w.
 func (c *Card) JSON(w io.Writer) error {
-	out := json.NewEncoder(w)
-	out.SetEscapeHTML(false)
-	out.SetIndent("", "  ")
-	return out.Encode(c)
+	return jsonout.Document(w, c)
 }
 
 // unsure stands for a figure that is not simulated.

@@ -2,7 +2,6 @@ package battery
 
 import (
 	"bufio"
-	"encoding/json"
 	"fmt"
 	"io"
 	"slices"
@@ -10,6 +9,7 @@ import (
 
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/words"
+	"statefulsim/sim/jsonout"
 )
 
 // planNames are the plans as the table shows them.
@@ -142,8 +142,5 @@ func (p page) items(title string, items []string) {
 
 // JSON writes the comparison as one document. The error is that of w.
 func (r *Region) JSON(w io.Writer) error {
-	out := json.NewEncoder(w)
-	out.SetEscapeHTML(false)
-	out.SetIndent("", "  ")
-	return out.Encode(r)
+	return jsonout.Document(w, r)
 }

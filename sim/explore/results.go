@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"io"
 	"slices"
+
+	"statefulsim/sim/jsonout"
 )
 
 // Read reads results, one per line. rest is an incomplete last line, such as after a crash. For any other invalid line it returns an error with its
@@ -112,7 +114,7 @@ func Summarize(results []Result) (s Summary) {
 // Line returns a result as one line of JSON.
 func (r Result) Line() []byte {
 	var b bytes.Buffer
-	if err := json.NewEncoder(&b).Encode(r); err != nil {
+	if err := jsonout.Line(&b, r); err != nil {
 		panic(err) // a result can always be marshalled
 	}
 	return b.Bytes()

@@ -1,12 +1,12 @@
 package report
 
 import (
-	"encoding/json"
 	"io"
 	"slices"
 	"time"
 
 	"statefulsim/sim"
+	"statefulsim/sim/jsonout"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
@@ -85,13 +85,11 @@ func Compare(first, second *sim.Recording, level sim.Level, reproduce [2]string)
 
 // ComparisonsJSON writes comparisons as JSON: a single one indented, several on one line each. The error is that of w.
 func ComparisonsJSON(w io.Writer, all []*Comparison) error {
-	out := json.NewEncoder(w)
-	out.SetEscapeHTML(false)
 	if len(all) == 1 {
-		out.SetIndent("", "  ")
+		return jsonout.Document(w, all[0])
 	}
 	for _, c := range all {
-		if err := out.Encode(c); err != nil {
+		if err := jsonout.Readable(w, c, ""); err != nil {
 			return err
 		}
 	}

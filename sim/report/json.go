@@ -1,13 +1,13 @@
 package report
 
 import (
-	"encoding/json"
 	"io"
 	"time"
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/verdict"
+	"statefulsim/sim/jsonout"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/story"
 )
@@ -145,10 +145,7 @@ type Pod struct {
 
 // JSON writes the report as JSON: one Document. The error is that of w.
 func JSON(w io.Writer, rec *sim.Recording, c Context) error {
-	out := json.NewEncoder(w)
-	out.SetEscapeHTML(false)
-	out.SetIndent("", "  ")
-	return out.Encode(document(rec, narrated(rec), c))
+	return jsonout.Document(w, document(rec, narrated(rec), c))
 }
 
 func document(rec *sim.Recording, n *narration.Narration, c Context) *Document {

@@ -20,6 +20,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
+	"statefulsim/sim/jsonout"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -51,7 +52,7 @@ func (c *cluster) control(call *call, word string) error {
 	case err != nil:
 		return badRequest("%v", err)
 	}
-	body, err := json.Marshal(answer)
+	body, err := jsonout.Marshal(answer)
 	if err == nil {
 		call.send(http.StatusOK, jsonType, append(body, '\n'))
 	}

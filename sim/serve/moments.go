@@ -3,11 +3,11 @@ package serve
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"time"
 
 	"statefulsim/sim"
+	"statefulsim/sim/jsonout"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/story"
 )
@@ -77,7 +77,7 @@ func (s *Server) moments(call *call, follow bool) error {
 	return s.Moments(call.r.Context(), follow, func(moments []Moment) bool {
 		var lines bytes.Buffer
 		for _, m := range moments {
-			_ = json.NewEncoder(&lines).Encode(m) // it has nothing that cannot be encoded
+			_ = jsonout.Line(&lines, m) // it has nothing that cannot be encoded
 		}
 		return call.flush(lines.Bytes())
 	})

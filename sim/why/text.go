@@ -2,7 +2,6 @@ package why
 
 import (
 	"bufio"
-	"encoding/json"
 	"fmt"
 	"io"
 	"slices"
@@ -12,6 +11,7 @@ import (
 
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
+	"statefulsim/sim/jsonout"
 )
 
 // Text writes findings for somebody whom they woke up: what, since when, why, the chain that led to it, commands to copy. The lines have at most so many
@@ -208,13 +208,7 @@ func (p printer) list(title string, lines []string) {
 // MarshalJSON adds the instant in seconds, and leaves no list null.
 func (f Finding) MarshalJSON() ([]byte, error) {
 	type plain Finding
-	for _, list := range []*[]string{&f.Details, &f.Links} {
-		*list = append([]string{}, *list...)
-	}
-	f.Cure = append([]Cure{}, f.Cure...)
-	f.Tried = append([]Trial{}, f.Tried...)
-	f.Chain = append([]Step{}, f.Chain...)
-	return json.Marshal(struct {
+	return jsonout.Marshal(struct {
 		plain
 		SinceSeconds float64 `json:"sinceSeconds"`
 	}{plain(f), f.Since.Seconds()})
@@ -223,7 +217,7 @@ func (f Finding) MarshalJSON() ([]byte, error) {
 // MarshalJSON adds the instant in seconds.
 func (s Step) MarshalJSON() ([]byte, error) {
 	type plain Step
-	return json.Marshal(struct {
+	return jsonout.Marshal(struct {
 		plain
 		AtSeconds float64 `json:"atSeconds"`
 	}{plain(s), s.At.Seconds()})
@@ -232,11 +226,5 @@ func (s Step) MarshalJSON() ([]byte, error) {
 // JSON writes findings for machines: a list, empty if there are none. Instants are seconds from the start of the run. The error is that
 // of w.
 func JSON(w io.Writer, findings []Finding) error {
-	if findings == nil {
-		findings = []Finding{}
-	}
-	out := json.NewEncoder(w)
-	out.SetEscapeHTML(false)
-	out.SetIndent("", "  ")
-	return out.Encode(findings)
+	return jsonout.Document(w, findings)
 }

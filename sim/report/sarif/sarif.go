@@ -4,11 +4,12 @@ package sarif
 
 import (
 	"crypto/sha256"
-	"encoding/json"
 	"fmt"
 	"io"
 	"net/url"
 	"slices"
+
+	"statefulsim/sim/jsonout"
 )
 
 // Levels of a finding.
@@ -70,10 +71,7 @@ func (l Log) Write(w io.Writer) error {
 			"partialFingerprints": object{"primaryLocationLineHash": fmt.Sprintf("%s:%d", hash, seen[hash])}, // the only key that GitHub reads
 		})
 	}
-	out := json.NewEncoder(w)
-	out.SetEscapeHTML(false)
-	out.SetIndent("", "  ")
-	return out.Encode(object{"$schema": schema, "version": "2.1.0", "runs": []object{{
+	return jsonout.Document(w, object{"$schema": schema, "version": "2.1.0", "runs": []object{{
 		"tool":        object{"driver": object{"name": "sim", "version": l.Version, "rules": rules}},
 		"invocations": []object{{"executionSuccessful": !l.Unfinished}},
 		"columnKind":  "unicodeCodePoints",
