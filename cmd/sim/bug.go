@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"statefulsim/sim/engine"
+	"statefulsim/sim/explore"
 )
 
 // bug is an error caused by this program itself.
@@ -23,11 +24,14 @@ This is a bug in sim, not in your scenario. Please report it with the scenario f
 %s`, b.what, quoted(append([]string{"sim"}, b.args...)), version(), b.stack)
 }
 
-// blamed turns a panic of the simulator, as returned by sim.Run, into a bug that names the command to reproduce it.
+// blamed turns a panic of the simulator, as returned by sim.Run, or the death of a worker into a bug that names the command to reproduce it.
 func blamed(err error, args []string) error {
 	var panicked *engine.Panic
 	if errors.As(err, &panicked) {
 		return &bug{args: args, what: fmt.Sprint("panic: ", panicked.Value), stack: panicked.Stack}
+	}
+	if ended, is := errors.AsType[*explore.WorkerEnded](err); is {
+		return lost(ended, args)
 	}
 	return err
 }

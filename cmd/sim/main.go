@@ -31,7 +31,16 @@ func main() {
 	if _, set := os.LookupEnv("GOGC"); !set {
 		debug.SetGCPercent(400)
 	}
-	os.Exit(run(os.Args[1:]))
+	args := os.Args[1:]
+	if len(args) > 0 && args[0] == asWorker {
+		os.Exit(work())
+	}
+	notice := ""
+	if os.Getenv(guarded) == "" { // else the parent process reports it
+		notice = "\n" + harmless((&bug{args: args, what: "the program crashed"}).Error())
+	}
+	ownFatalErrors(notice)
+	os.Exit(run(args))
 }
 
 // run executes the command line.
@@ -51,7 +60,7 @@ func exitCode(err error) int {
 	var failed exit
 	var ours *bug
 	var problems scenarios.Problems
-	switch {
+	switch err = blamed(err, os.Args[1:]); {
 	case err == nil:
 		return wentWell
 	case errors.Is(err, syscall.EPIPE): // the reader of the output has closed it

@@ -138,7 +138,11 @@ func (f *whyFlags) run(cmd *cobra.Command, name []string, named string) error {
 	if f.worker {
 		return serveTasks(ctx, func(ctx context.Context, i uint64) (any, error) { return proof.Attempt(ctx, int(i)), nil })
 	}
-	found.Findings = proof.Conclude(ctx, f.share(ctx, rec, proof))
+	shared, err := f.share(ctx, rec, proof)
+	if err != nil {
+		return err
+	}
+	found.Findings = proof.Conclude(ctx, shared)
 	if f.format == "json" {
 		err = why.JSON(cmd.OutOrStdout(), found.Findings)
 	} else {

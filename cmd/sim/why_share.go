@@ -3,6 +3,8 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
+	"os"
 
 	"statefulsim/sim"
 	"statefulsim/sim/cure"
@@ -13,16 +15,16 @@ import (
 const worthSharing = 10_000
 
 // share tries the cures in worker processes, and returns the results. The caller must try the cures that are missing, because sharing would not pay
-// off or a worker ended early. The results are the same either way.
-func (f *whyFlags) share(ctx context.Context, rec *sim.Recording, proof *cure.Proof) map[int]cure.Result {
+// off or a worker could not read the scenario again. The results are the same either way. The error is a bug.
+func (f *whyFlags) share(ctx context.Context, rec *sim.Recording, proof *cure.Proof) (map[int]cure.Result, error) {
 	count := proof.Affordable()
 	fleet := explore.Fleet{Command: workerCommand, Workers: min(f.workers, count)}
 	if fleet.Workers < 2 || rec.Total() < worthSharing {
-		return nil
+		return nil, nil
 	}
 	results := map[int]cure.Result{}
 	tasks := explore.Seeds{Count: uint64(count)}
-	_ = fleet.Run(ctx, tasks.All(), func(task uint64, answer []byte) error {
+	err := fleet.Run(ctx, tasks.All(), func(task uint64, answer []byte) error {
 		var r cure.Result
 		if err := json.Unmarshal(answer, &r); err != nil {
 			return err
@@ -30,5 +32,8 @@ func (f *whyFlags) share(ctx context.Context, rec *sim.Recording, proof *cure.Pr
 		results[int(task)] = r
 		return nil
 	})
-	return results
+	if ours, is := errors.AsType[*bug](blamed(err, os.Args[1:])); is && ctx.Err() == nil {
+		return nil, ours
+	}
+	return results, nil
 }

@@ -11,6 +11,37 @@ import (
 	"statefulsim/sim/explore"
 )
 
+// asWorker is the first argument of a worker.
+const asWorker = "--worker=true"
+
+// workerRefused is the exit code of a worker that has reported bad input. Plain 2 could come from the Go runtime.
+const workerRefused = orderly + badInput
+
+// work is the main function of a worker. A panic simply ends it, since the parent process reports the bug.
+func work() int {
+	ownFatalErrors("")
+	code := exitCode(command().Execute())
+	if code == badInput {
+		return workerRefused
+	}
+	return code
+}
+
+// lost returns what to report of a worker that has ended too soon.
+func lost(ended *explore.WorkerEnded, args []string) error {
+	status, _ := ended.State.Sys().(syscall.WaitStatus)
+	what := ended.Error()
+	switch {
+	case ended.State.ExitCode() == workerRefused:
+		return exit(badInput)
+	case status.Signal() == syscall.SIGINT, status.Signal() == syscall.SIGHUP: // from the terminal, while it was starting
+		return interrupted("while the workers started")
+	case status.Signal() == syscall.SIGKILL:
+		what += ". If this computer ran out of memory, fewer workers may help"
+	}
+	return &bug{args: args, what: what}
+}
+
 // workerCommand starts this program again as a worker, with the same command line. When ctx is cancelled, the worker is asked to end, so that it can
 // delete its volumes. If it does not end in time, it is killed.
 func workerCommand(ctx context.Context) *exec.Cmd {
@@ -18,7 +49,7 @@ func workerCommand(ctx context.Context) *exec.Cmd {
 	if err != nil {
 		program = os.Args[0]
 	}
-	cmd := exec.CommandContext(ctx, program, append([]string{"--worker=true"}, os.Args[1:]...)...) // first, since behind a "--" it would be a file
+	cmd := exec.CommandContext(ctx, program, append([]string{asWorker}, os.Args[1:]...)...) // first, since behind a "--" it would be a file
 	cmd.Stderr = os.Stderr
 	cmd.Cancel = func() error {
 		if err := cmd.Process.Signal(syscall.SIGTERM); err != nil {

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
 	"sync"
 )
@@ -18,8 +19,8 @@ type Fleet struct {
 	Workers int                             // at least 1
 	First   []byte                          // what each worker gets on its standard input before the tasks
 
-	// Lost returns the answer for a task whose worker ended before it answered. Another worker then replaces it. If Lost is nil, such an end
-	// is an error of Run.
+	// Lost returns the answer for a task whose worker ended before it answered. Another worker then replaces it. If Lost is nil, Run
+	// returns a *WorkerEnded.
 	Lost func(task uint64, err error) []byte
 }
 
@@ -99,9 +100,9 @@ func (f *Fleet) run(ctx context.Context, feed func(ctx context.Context, give fun
 func (f *Fleet) work(ctx context.Context, queue <-chan uint64, done func(uint64, []byte) error) error {
 	for barren := 0; ; {
 		answered, err := f.employ(ctx, queue, done)
-		var ended *lostTask
+		var ended *WorkerEnded
 		switch {
-		case !errors.As(err, &ended) || f.Lost == nil || ctx.Err() != nil:
+		case !errors.As(err, &ended) || ended.task == nil || f.Lost == nil || ctx.Err() != nil:
 			return err
 		case answered == 0:
 			barren++
@@ -111,21 +112,24 @@ func (f *Fleet) work(ctx context.Context, queue <-chan uint64, done func(uint64,
 		if barren > 1 {
 			return err
 		}
-		if err := done(ended.task, f.Lost(ended.task, ended.cause)); err != nil {
+		if err := done(*ended.task, f.Lost(*ended.task, ended)); err != nil {
 			return err
 		}
 	}
 }
 
-// lostTask is the error for a worker that ended before it answered.
-type lostTask struct {
-	task  uint64
-	cause error
+// lostTask is the error of a conversation that has broken off.
+type lostTask uint64
+
+func (l lostTask) Error() string { return fmt.Sprintf("task %d has no answer", uint64(l)) }
+
+// WorkerEnded is the error for a worker that ended before it answered, or that failed afterwards.
+type WorkerEnded struct {
+	State *os.ProcessState
+	task  *uint64 // nil if it had none
 }
 
-func (l *lostTask) Error() string {
-	return fmt.Sprintf("task %d: the worker exited before it answered: %v", l.task, l.cause)
-}
+func (w *WorkerEnded) Error() string { return "a worker process ended with " + w.State.String() }
 
 // employ starts a worker and passes it tasks until there are no more, or until it ends. It returns the number of answers.
 func (f *Fleet) employ(ctx context.Context, queue <-chan uint64, done func(uint64, []byte) error) (answered int, err error) {
@@ -141,13 +145,15 @@ func (f *Fleet) employ(ctx context.Context, queue <-chan uint64, done func(uint6
 	if err := worker.Start(); err != nil {
 		return 0, fmt.Errorf("start a worker: %w", err)
 	}
-	if _, err := in.Write(f.First); err != nil {
-		return 0, fmt.Errorf("start a worker: %w", err)
-	}
+	_, _ = in.Write(f.First) // if the worker has ended, its first task shows that
 	answered, err = converse(in, bufio.NewReader(out), queue, done)
 	in.Close()
-	if ended := worker.Wait(); err == nil && ctx.Err() == nil {
-		err = ended
+	failed := worker.Wait()
+	switch task, lost := err.(lostTask); {
+	case lost:
+		return answered, &WorkerEnded{worker.ProcessState, (*uint64)(&task)}
+	case err == nil && failed != nil && ctx.Err() == nil:
+		return answered, &WorkerEnded{State: worker.ProcessState}
 	}
 	return answered, err
 }
@@ -155,11 +161,11 @@ func (f *Fleet) employ(ctx context.Context, queue <-chan uint64, done func(uint6
 func converse(in io.Writer, out *bufio.Reader, queue <-chan uint64, done func(uint64, []byte) error) (answered int, err error) {
 	for task := range queue {
 		if _, err := fmt.Fprintln(in, task); err != nil {
-			return answered, &lostTask{task, err}
+			return answered, lostTask(task)
 		}
 		answer, err := out.ReadBytes('\n')
 		if err != nil {
-			return answered, &lostTask{task, err}
+			return answered, lostTask(task)
 		}
 		if err := refused(answer); err != nil {
 			return answered, err

@@ -42,8 +42,7 @@ func TestFleetSurvivesItsWorkers(t *testing.T) {
 		return nil
 	}
 	one := fleet(5)
-	require.ErrorContains(t, one.Run(context.Background(), slices.Values([]uint64{0, 1, 2, 3, 4, 5}), take), "task 4: the worker exited "+
-		"before it answered")
+	require.ErrorContains(t, one.Run(context.Background(), slices.Values([]uint64{0, 1, 2, 3, 4, 5}), take), "ended with exit status 2")
 
 	clear(answers)
 	one.Lost = func(task uint64, err error) []byte { return []byte("lost") }
@@ -80,5 +79,5 @@ func TestFleetSurvivesItsWorkers(t *testing.T) {
 
 	none := fleet(1)
 	none.Lost = one.Lost
-	require.ErrorContains(t, none.Run(context.Background(), Seeds{Count: 12}.All(), take), "before it answered", "every worker ends")
+	require.ErrorContains(t, none.Run(context.Background(), Seeds{Count: 12}.All(), take), "ended with exit status 2", "every worker ends")
 }
