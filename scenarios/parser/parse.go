@@ -21,7 +21,7 @@ func Parse(name string, data []byte, fsys fs.FS) (*lang.Scenario, error) {
 
 // ParseRuns is Parse for the chosen runs of a file, in the file's order.
 func ParseRuns(name string, data []byte, fsys fs.FS, c variants.Choice) ([]*lang.Scenario, error) {
-	t, content, problem := source.ReadText(name, data, source.ScenarioLimit(data))
+	t, content, problem := source.ReadText(name, source.WholeSteps(data), source.ScenarioLimit(data))
 	if problem != nil {
 		return nil, source.Problems{*problem}
 	}

@@ -28,11 +28,16 @@ func WriteExactly(w io.Writer, s *lang.Scenario, comment ...string) error {
 	position := 0
 	return write(w, s, func(step lang.Step) string {
 		position++
-		if lang.StepNumber.MatchString(step.Name) && step.Name != "step "+strconv.Itoa(position) {
-			return "{name: " + step.Name + ", " + step.String()[1:]
-		}
-		return step.String()
+		return ExactStep(step, position)
 	}, comment)
+}
+
+// ExactStep returns a step as WriteExactly writes it at a position, which counts from 1.
+func ExactStep(step lang.Step, position int) string {
+	if lang.StepNumber.MatchString(step.Name) && step.Name != "step "+strconv.Itoa(position) {
+		return "{name: " + step.Name + ", " + step.String()[1:]
+	}
+	return step.String()
 }
 
 func write(w io.Writer, s *lang.Scenario, step func(lang.Step) string, comment []string) error {

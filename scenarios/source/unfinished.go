@@ -1,0 +1,15 @@
+package source
+
+import "bytes"
+
+// Unfinished is the first line of a scenario that is written while it happens. Its steps come last, and grow by one line at a time.
+const Unfinished = "# An unfinished session of sim serve. A last line that does not end is ignored.\n"
+
+// WholeSteps returns a scenario without the step that its writer died in, if it is Unfinished.
+func WholeSteps(data []byte) []byte {
+	if !bytes.HasPrefix(data, []byte(Unfinished)) {
+		return data
+	}
+	data, _ = bytes.CutSuffix(data[:bytes.LastIndexByte(data, '\n')+1], []byte("\nsteps:\n"))
+	return data
+}
