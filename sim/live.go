@@ -54,6 +54,15 @@ type LiveOptions struct {
 	Past     time.Duration // how long the world has run already when Start returns
 
 	Longest time.Duration // the virtual time at which it ends by itself; 0 means LongestSession
+	Journal Journal       // may be nil
+}
+
+// Journal is told the scenario of a world piece by piece, each before it happens. So what it keeps replays all that was answered, and what
+// ended the process. The loop calls it, and waits.
+type Journal interface {
+	Begin(*scenarios.Scenario) // with its own steps
+	Add(*scenarios.Step)       // of an order
+	Reach(time.Duration)       // the world may get to this time
 }
 
 // FullSpeed is the speed of a world that runs as fast as it can.

@@ -70,6 +70,10 @@ func (s *session) live(scenario *scenarios.Scenario, disks *volume.Disks, plant 
 	s.mu.Unlock()
 	w.setUp()
 	plant(first)
+	if j := s.options.Journal; j != nil {
+		start, _ := s.recorded()
+		j.Begin(start)
+	}
 	if s.holder != nil { // which could not be stopped after a panic
 		s.runToEnd()
 	} else if err := engine.Try(s.runToEnd); err != nil {
@@ -134,6 +138,9 @@ func (s *session) take(now, allowed, until time.Duration) (time.Duration, time.D
 			allowed = min(allowed, o.until)
 		}
 	}
+	if j := s.options.Journal; j != nil {
+		j.Reach(max(allowed, s.last))
+	}
 	return allowed, until
 }
 
@@ -151,6 +158,10 @@ func (s *session) queue(o *order, at time.Duration) {
 		return
 	case step.Name == "":
 		step.Name = s.nextName()
+	}
+	if j := s.options.Journal; j != nil {
+		j.Reach(step.At)
+		j.Add(step)
 	}
 	o.state = w.addStep(step, step.Name)
 	o.state.reply = func(a api.Answer) { o.answer, o.answered = a, true }

@@ -23,11 +23,12 @@ import (
 
 // serveFlags holds the flags of sim serve.
 type serveFlags struct {
-	source              launch.Source
-	world               launch.Options
-	speed, listen, save string
-	tui                 bool
-	bugs                atomic.Int64 // panics in handlers
+	source        launch.Source
+	world         launch.Options
+	speed, listen string
+	tui           bool
+	journal       launch.Journal
+	bugs          atomic.Int64 // panics in handlers
 }
 
 func serveCommand() *cobra.Command {
@@ -43,9 +44,10 @@ sim serve writes a kubeconfig of its own and prints the line that selects it.
 It never touches yours. Cause faults and control time with sim do, or type the
 same commands here.
 
-Ctrl-C or "sim do stop" ends the session. sim then saves it as a scenario, and
-replays that to check that it gives the same trace. A second Ctrl-C skips the
-replay. The file has every write in full, including those of Secrets.
+The session is saved as a scenario while it runs, so a crash loses nothing. The
+file has every write in full, including those of Secrets. Ctrl-C or
+"sim do stop" ends the session. sim then replays the file to check that it gives
+the same trace. A second Ctrl-C skips the replay.
 
 The exit code is 1 if an invariant or an expectation did not hold.`,
 		Example: `  sim serve
@@ -68,7 +70,7 @@ The exit code is 1 if an invariant or an expectation did not hold.`,
 	set.DurationVar(&f.world.Past, "past", 0, "begin so long ago, and catch up before the first request")
 	set.StringVar(&f.listen, "listen", "", "listen on this `address`: a port, or host:port (default a free port of 127.0.0.1)")
 	set.StringVar(&f.world.Kubeconfig, "kubeconfig", "", "write the kubeconfig to this new `file` (default a temporary one)")
-	set.StringVar(&f.save, "save", "", "save the session to this new `file` (default NAME-session.yaml)")
+	set.StringVar(&f.journal.Name, "save", "", "save the session to this new `file` (default NAME-session.yaml)")
 	set.BoolVar(&f.world.Unsaved, "no-save", false, "neither save nor replay the session")
 	set.BoolVar(&f.tui, "tui", false, "show the cluster in this terminal, with the panes and menus of sim tui")
 	manifestFlags(set, &f.source.Recursive)
@@ -91,7 +93,7 @@ func (f *serveFlags) check(cmd *cobra.Command) (err error) {
 		return errors.New("--past is a time from 0 to ten years")
 	case len(f.source.Choice.Kubernetes) > 1 || len(f.source.Choice.Variants) > 1:
 		return errors.New("a session has one version and one variant: give --kubernetes and --variant one value each")
-	case f.world.Unsaved && f.save != "":
+	case f.world.Unsaved && f.journal.Name != "":
 		return errors.New("--save and --no-save contradict each other")
 	case f.world.Patience == 0 && cmd.Flags().Changed("patience"):
 		f.world.Patience = sim.NoPatience
@@ -106,7 +108,7 @@ func (f *serveFlags) run(cmd *cobra.Command, names []string) error {
 	if err := engine.StartAgain(os.Environ()); err != nil {
 		cmd.PrintErrf("warning: the session may not replay exactly: %v\n", err)
 	}
-	if err := errors.Join(launch.Unused("--kubeconfig", f.world.Kubeconfig), launch.Unused("--save", f.save)); err != nil {
+	if err := f.prepareFiles(); err != nil {
 		return err
 	}
 	f.source.Names, f.source.Stdin = names, os.Stdin
@@ -130,6 +132,22 @@ func (f *serveFlags) run(cmd *cobra.Command, names []string) error {
 	return f.end(cmd, rec, interrupts)
 }
 
+// prepareFiles returns an error if the kubeconfig or the session has no place. What a server that died has left behind is not in the way.
+func (f *serveFlags) prepareFiles() error {
+	launch.RemoveStale(f.world.Kubeconfig)
+	err := launch.Unused("--kubeconfig", f.world.Kubeconfig)
+	if !launch.IsLeftOver(f.journal.Name) { // that stays, and the new session gets a number
+		err = errors.Join(err, launch.Unused("--save", f.journal.Name))
+	}
+	f.journal.Seed, f.journal.Warn = f.world.Seed, func(err error) {
+		tell("warning: the session cannot be written while it runs, so a crash would lose the rest of it: " + harmless(err.Error()))
+	}
+	if !f.world.Unsaved {
+		f.world.Journal = &f.journal
+	}
+	return err
+}
+
 // serve runs the session until the user ends it.
 func (f *serveFlags) serve(cmd *cobra.Command, s *scenarios.Scenario, interrupts interrupts) (*sim.Recording, error) {
 	ctx, stop := interrupts.next(cmd.Context())
@@ -151,10 +169,14 @@ func (f *serveFlags) serve(cmd *cobra.Command, s *scenarios.Scenario, interrupts
 		}
 	}
 	server, err := launch.Start(ctx, s, socket, f.world)
-	if err != nil && ctx.Err() != nil {
-		return nil, interrupted("before the cluster was ready")
-	} else if err != nil {
+	if err != nil {
+		if f.journal.Discard(); ctx.Err() != nil {
+			return nil, interrupted("before the cluster was ready")
+		}
 		return nil, err
+	}
+	for _, file := range f.journal.LeftOver() {
+		cmd.PrintErrf("A server that died has left its session in %s. It may hold Secrets. Its first lines say how to replay it.\n", harmless(file))
 	}
 	cmd.PrintErrf("Serving %s at %s, speed %s. In another shell:\n", harmless(s.Name), socket.URL, f.speed)
 	connect := "export KUBECONFIG=" + quoted([]string{server.Kubeconfig})

@@ -82,7 +82,7 @@ func (f *serveFlags) rescue(rec *sim.Recording, cause error) error {
 
 // keep saves a session, and says where.
 func (f *serveFlags) keep(rec *sim.Recording) (file string, err error) {
-	if file, err = launch.Save(rec, f.save); err == nil {
+	if file, err = f.journal.Save(rec); err == nil {
 		fmt.Printf("Saved as %s. Only you can read it, since it may hold Secrets.\n", harmless(file))
 		fmt.Printf("To see it again: %s\n", quoted([]string{"sim", "run", file, "--seed", fmt.Sprint(rec.Seed)}))
 	}

@@ -57,11 +57,11 @@ func TestAsLine(t *testing.T) {
 func TestServeSavesASessionThatPanicked(t *testing.T) {
 	s, err := scenarios.Parse("a.yaml", []byte("for: 1s\nserved: true\n"), fstest.MapFS{})
 	require.NoError(t, err)
-	f := serveFlags{save: filepath.Join(t.TempDir(), "saved.yaml")}
+	f := serveFlags{journal: launch.Journal{Name: filepath.Join(t.TempDir(), "saved.yaml")}}
 	err = f.rescue(&sim.Recording{Scenario: s, Seed: 7}, &engine.Panic{Value: "planted"})
 	assert.ErrorContains(t, err, "panic: planted")
 	assert.Equal(t, ownFault, exitCode(err))
-	text, err := os.ReadFile(f.save)
+	text, err := os.ReadFile(f.journal.Name)
 	require.NoError(t, err)
 	assert.Contains(t, string(text), "--seed 7\n# A bug in sim ended it.")
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"net/netip"
 	"strings"
 
 	"sigs.k8s.io/yaml"
@@ -42,17 +43,39 @@ func Kubeconfig(server string, clusters []string) []byte {
 // ErrNotOurs is the error of ClientOf for a kubeconfig whose current context is not a simulated cluster.
 var ErrNotOurs = errors.New("its current context is not one that sim serve wrote")
 
-// ClientOf returns a client of the server that the current context of a kubeconfig leads to, and the name of that context's cluster.
-func ClientOf(kubeconfig []byte) (c Client, cluster string, err error) {
-	type entry struct {
+// config is what we read of a kubeconfig.
+type config struct {
+	Current                   string `json:"current-context"`
+	Clusters, Contexts, Users []struct {
 		Name    string
 		Cluster struct{ Server string }
 		Context struct{ Cluster, User string }
+		User    map[string]any
 	}
-	var config struct {
-		Current            string `json:"current-context"`
-		Clusters, Contexts []entry
+}
+
+// OnlyServer returns the address of the server if a kubeconfig has nothing but what Kubeconfig writes for one. kubectl may have changed it since,
+// for example its namespace.
+func OnlyServer(kubeconfig []byte) (address netip.AddrPort, ours bool) {
+	var config config
+	if yaml.Unmarshal(kubeconfig, &config) != nil || len(config.Clusters) == 0 || len(config.Users) != 1 {
+		return address, false
 	}
+	server, _, _ := strings.Cut(config.Clusters[0].Cluster.Server, clusterPrefix)
+	address, err := netip.ParseAddrPort(strings.TrimPrefix(server, "http://"))
+	ours = err == nil && config.Users[0].Name == ownUser && len(config.Users[0].User) == 0
+	for _, e := range config.Clusters {
+		ours = ours && (e.Cluster.Server == server || e.Cluster.Server == ClusterURL(server, e.Name))
+	}
+	for _, e := range config.Contexts {
+		ours = ours && e.Context.User == ownUser
+	}
+	return address, ours
+}
+
+// ClientOf returns a client of the server that the current context of a kubeconfig leads to, and the name of that context's cluster.
+func ClientOf(kubeconfig []byte) (c Client, cluster string, err error) {
+	var config config
 	if err := yaml.Unmarshal(kubeconfig, &config); err != nil {
 		return c, "", fmt.Errorf("it is not a kubeconfig: %w", err)
 	}

@@ -1,14 +1,16 @@
 package launch
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
+	"net"
 	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
+	"syscall"
+	"time"
 
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/words"
@@ -30,17 +32,40 @@ func Unused(option, name string) error {
 	return errors.Join(probe.Close(), os.Remove(probe.Name()))
 }
 
-// create writes a new file that only the user can read. Its error is fs.ErrExist if the name is taken, even by a link.
-func create(name string, content []byte) error {
-	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-	if err != nil {
-		return err
+// RemoveStale removes a kubeconfig that leads only to a server of ours which no longer listens. It leaves every other file alone.
+func RemoveStale(name string) {
+	if info, err := os.Lstat(name); err != nil || !info.Mode().IsRegular() {
+		return
 	}
-	_, err = file.Write(content)
-	if err = cmp.Or(err, file.Close()); err != nil {
+	text, err := source.ReadFile(name, source.MaxBytes)
+	address, ours := serve.OnlyServer(text)
+	if err != nil || !ours {
+		return
+	}
+	// The system accepts the connection for a server that is busy or suspended too.
+	conn, err := net.DialTimeout("tcp", address.String(), 5*time.Second)
+	if err == nil {
+		conn.Close()
+	} else if errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, refusedOnWindows) {
 		os.Remove(name)
 	}
-	return err
+}
+
+// refusedOnWindows is WSAECONNREFUSED.
+const refusedOnWindows = syscall.Errno(10061)
+
+// create writes a new file that only the user can read, and leaves it open. Its error is fs.ErrExist if the name is taken, even by a link.
+func create(name string, content []byte) (*os.File, error) {
+	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return nil, err
+	}
+	if _, err = file.Write(content); err != nil {
+		file.Close()
+		os.Remove(name)
+		return nil, err
+	}
+	return file, nil
 }
 
 // writeKubeconfig writes the kubeconfig of a server to a new file, by default in a temporary directory. It returns the absolute path, and a
@@ -53,8 +78,12 @@ func writeKubeconfig(name, server string, clusters []string) (path string, remov
 		}
 		name = filepath.Join(dir, "kubeconfig")
 	}
+	var file *os.File
 	if path, err = filepath.Abs(name); err == nil {
-		err = create(path, serve.Kubeconfig(server, clusters))
+		file, err = create(path, serve.Kubeconfig(server, clusters))
+	}
+	if err == nil {
+		err = file.Close()
 	}
 	if err != nil {
 		os.Remove(dir)

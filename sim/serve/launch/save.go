@@ -25,43 +25,54 @@ const mostWritten = source.MaxSessionBytes / 2
 // for temporary files.
 func Save(rec *sim.Recording, name string) (string, error) {
 	var text bytes.Buffer
-	if err := printer.WriteExactly(&text, rec.Scenario, origin(rec)); err != nil {
+	ending := "The SHA-256 of its trace was " + rec.Hash
+	if rec.Hash == "" {
+		ending = "A bug in sim ended it."
+	}
+	if err := printer.WriteExactly(&text, rec.Scenario, origin(rec.Seed), ending); err != nil {
 		return "", err
 	}
-	stem := "cluster"
-	if source.IsName(rec.Scenario.Name) {
-		stem = strings.TrimSuffix(rec.Scenario.Name, "-session")
-	}
-	name = cmp.Or(name, stem+"-session.yaml")
-	saved, err := createNumbered(name, text.Bytes())
+	file, err := createSession(rec.Scenario, name, text.Bytes())
 	if err == nil {
-		return saved, nil
+		err = file.Close()
 	}
-	if saved, again := createNumbered(filepath.Join(os.TempDir(), filepath.Base(name)), text.Bytes()); again == nil {
-		return saved, nil
+	if err != nil {
+		return "", fmt.Errorf("cannot save the session: %w", err)
 	}
-	return "", fmt.Errorf("cannot save the session: %w", err)
+	return file.Name(), nil
 }
 
-func createNumbered(name string, content []byte) (string, error) {
+// createSession creates the file of a session where Save says, and leaves it open.
+func createSession(s *scenarios.Scenario, name string, content []byte) (*os.File, error) {
+	stem := "cluster"
+	if source.IsName(s.Name) {
+		stem = strings.TrimSuffix(s.Name, "-session")
+	}
+	name = cmp.Or(name, stem+"-session.yaml")
+	file, err := createNumbered(name, content)
+	if err != nil {
+		if file, again := createNumbered(filepath.Join(os.TempDir(), filepath.Base(name)), content); again == nil {
+			return file, nil
+		}
+	}
+	return file, err
+}
+
+func createNumbered(name string, content []byte) (*os.File, error) {
 	ext := filepath.Ext(name)
 	free := name
 	for n := 2; ; n++ {
-		if err := create(free, content); !errors.Is(err, fs.ErrExist) {
-			return free, err
+		if file, err := create(free, content); !errors.Is(err, fs.ErrExist) {
+			return file, err
 		}
 		free = fmt.Sprintf("%s-%d%s", strings.TrimSuffix(name, ext), n, ext)
 	}
 }
 
 // origin says where a saved session comes from, and how to replay it.
-func origin(rec *sim.Recording) string {
-	ending := "The SHA-256 of its trace was " + rec.Hash
-	if rec.Hash == "" {
-		ending = "A bug in sim ended it."
-	}
+func origin(seed uint64) string {
 	return fmt.Sprintf("A session of sim serve. It has every write in full, including those of Secrets.\n"+
-		"To replay this file: sim run FILE --seed %d\n%s", rec.Seed, ending)
+		"To replay this file: sim run FILE --seed %d", seed)
 }
 
 // Saved loads a saved session, as sim run does.
