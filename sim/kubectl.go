@@ -31,6 +31,9 @@ type terminal struct {
 func (c *watched) kubectl(a scenarios.Kubectl, step string, ended func(err error)) {
 	t := &terminal{in: c, step: step, cause: c.Cause, ended: ended}
 	shell := kubectl.Terminal{Namespace: corev1.NamespaceDefault, Files: c.filesOf(a), Print: t.print, Defined: c.Scenario.Kinds(), Events: c.eventsAbout}
+	if c.Secrets != nil {
+		shell.Redact = func(document string) string { return c.Secrets.Document(document, false) }
+	}
 	t.tell("type", "kubectl "+strings.TrimPrefix(a.Line, "kubectl "))
 	if err := c.world.context(a.Context()); err != nil {
 		t.end(err)

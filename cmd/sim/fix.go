@@ -181,14 +181,19 @@ func (c *checking) component(fix *battery.Fix, files *objects.Given) (told strin
 	if err := os.MkdirAll(c.patch, 0o777); err != nil {
 		return "", fmt.Errorf("--patch cannot make %s: %w; name another directory", words.Quoted(c.patch), cause(err))
 	}
+	private := ""
 	for _, part := range parts {
-		err := write("--patch", filepath.Join(c.patch, part.Name), nil, func(w io.Writer) error {
-			_, err := io.WriteString(w, part.Text)
-			return err
-		})
+		file := filepath.Join(c.patch, part.Name)
+		fill := func(w io.Writer) error { _, err := io.WriteString(w, part.Text); return err }
+		if part.Private {
+			private += "\nOnly you can read " + harmless(file) + ": it repeats a secret of your manifests, so do not commit it as it is."
+			err = writePrivately("--patch", file, fill)
+		} else {
+			err = write("--patch", file, nil, fill)
+		}
 		if err != nil {
 			return "", err
 		}
 	}
-	return fmt.Sprintf("Written: %s. Add this to your kustomization.yaml: components: [%s]", harmless(c.patch), harmless(filepath.ToSlash(filepath.Clean(c.patch)))), nil
+	return fmt.Sprintf("Written: %s. Add this to your kustomization.yaml: components: [%s]", harmless(c.patch), harmless(filepath.ToSlash(filepath.Clean(c.patch)))) + private, nil
 }

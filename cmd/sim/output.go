@@ -200,6 +200,18 @@ func write(option, file string, sources []string, fill func(io.Writer) error) er
 	return o.finish(fill)
 }
 
+// writePrivately is write for a file with secrets, which only its owner may read.
+func writePrivately(option, file string, fill func(io.Writer) error) error {
+	o, err := newOutput(option, file)
+	if err != nil {
+		return err
+	}
+	if o.place != "" {
+		_ = o.part.Chmod(0o600) // Windows has no such permissions
+	}
+	return o.finish(fill)
+}
+
 // writeNew writes a page to a file that must not exist yet, unless force is set.
 func writeNew(file string, page []byte, force bool, sources []string) error {
 	if !force && isThere(file) {

@@ -164,10 +164,10 @@ func (f *tuiFlags) options(runs []*scenarios.Scenario) tui.Options {
 	}
 }
 
-// save writes a new file. It never overwrites an existing one.
+// save writes a new file. It never overwrites an existing one. Only its owner may read it, since a session of sim serve has Secrets.
 func save(name string, fill func(io.Writer) error) error {
 	if isThere(name) {
 		return fmt.Errorf("%s already exists: choose another name", name)
 	}
-	return write("sim", name, nil, fill)
+	return writePrivately("sim", name, fill)
 }

@@ -34,6 +34,16 @@ func formatOf(g kubectl.Get) (format, error) {
 	panic("kubectl: no way to print -o " + g.Output)
 }
 
+// shown returns a value as the terminal may print it.
+func shown[T any](t Terminal, value T) (safe T) {
+	if t.Redact == nil {
+		return value
+	}
+	text, _ := json.Marshal(value)                            // it is a part of an object of the API
+	_ = json.Unmarshal([]byte(t.Redact(string(text))), &safe) // only texts have changed
+	return safe
+}
+
 // list returns the List that kubectl prints for several objects, or for none.
 // Source: k8s.io/kubectl pkg/cmd/get/get.go:printGeneric.
 func list(objects []store.Object) (map[string]any, error) {

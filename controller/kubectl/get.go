@@ -189,7 +189,7 @@ func printDocument(t Terminal, g kubectl.Get, found []batch) error {
 	if err != nil {
 		return err
 	}
-	text, err := write(content)
+	text, err := write(shown(t, content))
 	printText(t, text)
 	return err
 }

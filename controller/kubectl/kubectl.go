@@ -19,6 +19,7 @@ type Terminal struct {
 	Print     func(line string, says ...any)   // a line of the command's output, and its meaning for programs: Refusals or Waits
 	Defined   kinds.Catalog                    // the custom kinds that need a definition
 	Events    func(about store.Object) []Event // for describe
+	Redact    func(document string) string     // replaces the secrets in JSON; nil if the objects have none
 }
 
 // Manifest is an object in a file.

@@ -163,7 +163,7 @@ func showRevision(t Terminal, obj store.Object, r *revision, number int64) error
 		return errors.New("unable to find the specified revision")
 	}
 	t.done(obj, fmt.Sprintf("with revision #%d", number))
-	for _, line := range describeTemplate(r.template) {
+	for _, line := range describeTemplate(shown(t, r.template)) {
 		t.Print(line)
 	}
 	t.Print("")

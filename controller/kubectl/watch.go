@@ -86,7 +86,7 @@ func (w *watching) documents() (func(batch, time.Time) error, error) {
 			if err != nil {
 				return err
 			}
-			text, err := write(content)
+			text, err := write(shown(w.terminal, content))
 			if err != nil {
 				return err
 			}

@@ -24,7 +24,7 @@ func parseConfig(args input) (Command, error) {
 
 // Context returns the value of a command line's flag --context, or "".
 func Context(line string) string {
-	args, _ := splitShell(line)
+	args, _ := Words(line)
 	context, _, _ := cutContext(args)
 	return context
 }

@@ -4,6 +4,7 @@ package kubectl
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -42,7 +43,7 @@ func Parse(line string) (Command, error) { return ParseIn(line, kinds.BuiltIn())
 
 // ParseIn is Parse for a scenario that has these custom kinds.
 func ParseIn(line string, defined kinds.Catalog) (Command, error) {
-	args, err := splitShell(line)
+	args, err := Words(line)
 	if err != nil {
 		return nil, err
 	}
@@ -67,8 +68,8 @@ func ParseIn(line string, defined kinds.Catalog) (Command, error) {
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
-// splitShell splits a line into words like a POSIX shell, but without expansion.
-func splitShell(line string) ([]string, error) {
+// Words splits a line into words like a POSIX shell, but without expansion.
+func Words(line string) ([]string, error) {
 	var args []string
 	var word strings.Builder
 	started, quote := false, rune(0)
@@ -109,4 +110,17 @@ func splitShell(line string) ([]string, error) {
 		args = append(args, word.String())
 	}
 	return args, nil
+}
+
+var needsNoQuotes = regexp.MustCompile(`^[-A-Za-z0-9_./:=@%+,]+$`)
+
+// Line joins words so that a shell, or Words, splits them again.
+func Line(words []string) string {
+	all := make([]string, len(words))
+	for i, word := range words {
+		if all[i] = word; !needsNoQuotes.MatchString(word) {
+			all[i] = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+		}
+	}
+	return strings.Join(all, " ")
 }

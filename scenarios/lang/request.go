@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"strings"
 
+	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/words"
 )
@@ -30,6 +31,12 @@ func (a Request) Valid() Request {
 	for _, text := range []*string{&a.Path, &a.As, &a.Type, &a.Body} {
 		*text = strings.ToValidUTF8(*text, "\uFFFD")
 	}
+	return a
+}
+
+// Redacted returns the request with stand-ins for the secrets in its body.
+func (a Request) Redacted(secrets *redact.Table) Request {
+	a.Body = secrets.Document(a.Body, a.To().Resource == "secrets")
 	return a
 }
 

@@ -15,6 +15,7 @@ import (
 	"statefulsim/scenarios/kinds"
 	"statefulsim/scenarios/kubectl"
 	"statefulsim/scenarios/operated"
+	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/words"
 )
@@ -55,6 +56,8 @@ type Scenario struct {
 	Breaks     []string         // the invariants that this scenario is meant to break: it fails if one is kept
 	Autoscaled []string         // the StatefulSets that an autoscaler of the manifests scales, as namespace/name
 	Warnings   []source.Problem // problems that do not prevent the run
+
+	Secrets *redact.Table // has replaced the secrets of its objects and steps; nil if it is Served, since real clients need the values
 
 	Partial bool // the manifests are all that somebody has shown of a real cluster, as for sim check. No file can say this
 

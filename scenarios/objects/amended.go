@@ -55,14 +55,14 @@ type amended struct {
 
 func (g *Given) amend(a Amendment, each func(*Given, *amended) error) (*Given, error) {
 	for _, p := range source.SplitDocuments(a.YAML) {
-		patch, err := draw(p.Text)
+		patch, err := draw(g.Restored(p.Text))
 		if err != nil {
 			return nil, err
 		}
 		if patch == nil {
 			continue
 		}
-		next := &Given{Files: slices.Clone(g.Files), read: maps.Clone(g.read)}
+		next := &Given{Files: slices.Clone(g.Files), read: maps.Clone(g.read), secrets: g.Secrets()}
 		change, err := next.lay(patch, a.Beside)
 		if err == nil {
 			err = each(next, change)

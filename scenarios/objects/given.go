@@ -12,6 +12,7 @@ import (
 
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/operated"
+	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/variants"
 )
@@ -23,8 +24,9 @@ const Stdin = "-"
 // under the name that the user gave. Each file is read only once, however many runs use it. A Given must not be used by several goroutines at
 // once.
 type Given struct {
-	Files []GivenFile
-	read  map[string]*reading
+	Files   []GivenFile
+	read    map[string]*reading
+	secrets *redact.Table // see Secrets
 }
 
 // GivenFile is a file of a Given.
@@ -129,7 +131,10 @@ func (g *Given) Entries() []string {
 	all := make([]string, len(g.Files))
 	for i, f := range g.Files {
 		all[i] = source.Scalar(f.Name)
-		if t, content, problem := source.ReadText(f.Name, f.Data, source.MaxManifestBytes); f.Piped && problem == nil {
+		if !f.Piped {
+			continue
+		}
+		if t, content, problem := source.ReadText(f.Name, g.withoutSecrets(&f), source.MaxManifestBytes); problem == nil {
 			all[i] = "|\n"
 			if source.Indentation(t.Lines, 0) > 0 {
 				all[i] = "|2\n"

@@ -25,7 +25,7 @@ func (g *Given) Pack() ([]byte, error) {
 		f := &g.Files[i]
 		files[i].Name = f.Name
 		g.objects(&Reader{}, f)
-		for _, n := range g.read[f.Name].created(f.Found) {
+		for _, n := range redacted(g.Secrets(), g.read[f.Name].created(f.Found)) {
 			if n.TextAt("kind") != "CustomResourceDefinition" { // long, and says nothing about what runs; others may, though they are not simulated
 				files[i].Objects = append(files[i].Objects, n.AppendJSON(nil))
 			}

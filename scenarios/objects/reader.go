@@ -18,6 +18,7 @@ import (
 	"statefulsim/scenarios/kubectl"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/operated"
+	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/variants"
 	"statefulsim/scenarios/words"
@@ -27,10 +28,11 @@ import (
 type Reader struct {
 	source.Decoder
 	*variants.Run
-	ScenarioFile string       // paths are relative to it
-	FS           fs.FS        // the scenario's directory; nil if it cannot be read
-	Files        *source.Node // the scenario's key files: contents of files that commands name; may be nil
-	Several      bool         // the scenario has the key clusters
+	ScenarioFile string        // paths are relative to it
+	FS           fs.FS         // the scenario's directory; nil if it cannot be read
+	Files        *source.Node  // the scenario's key files: contents of files that commands name; may be nil
+	Secrets      *redact.Table // replaces the secrets of all that is read; nil if real clients need the values
+	Several      bool          // the scenario has the key clusters
 
 	Objects    []lang.Manifest
 	Others     []lang.Manifest // objects of kinds that are not simulated, kept unchanged
@@ -57,7 +59,8 @@ type Reader struct {
 func (r *Reader) Read(n *source.Node) {
 	before := len(r.Problems)
 	objects := r.some(r.gather(r.List(n, "manifests")))
-	patches := r.gather(r.Patches)
+	all := redacted(r.Secrets, slices.Concat(objects, r.gather(r.Patches)))
+	objects, patches := all[:len(objects):len(objects)], all[len(objects):]
 	r.Partial = len(r.Problems) > before
 	objects = r.withMade(objects, patches)
 	r.take(r.inOneCluster(objects))
@@ -78,7 +81,7 @@ func (r *Reader) Read(n *source.Node) {
 func (r *Reader) ReadFile(n *source.Node, name string) []lang.Manifest {
 	objects, others, at := r.Objects, r.Others, r.objectsAt
 	r.Objects, r.Others, r.objectsAt, r.commanded = nil, nil, nil, true
-	r.take(r.inOneCluster(r.some(r.manifestFile(n, name))))
+	r.take(r.inOneCluster(redacted(r.Secrets, r.some(r.manifestFile(n, name)))))
 	for _, m := range r.Objects {
 		r.warnOfDataSource(m)
 	}
@@ -245,7 +248,11 @@ func (r *Reader) take(objects []*source.Node) {
 		if n = r.expanded(n); n == nil || r.warnOfRemoved(n) {
 			continue
 		}
-		if n = r.ApplySettings(withoutSealed(withoutServerFields(inServedVersion(n), volumes))); operated.Knows(n) {
+		n = withoutSealed(withoutServerFields(inServedVersion(n), volumes))
+		if set := r.ApplySettings(n); set != n {
+			n = r.Secrets.Object(set)
+		}
+		if operated.Knows(n) {
 			resources = append(resources, n)
 			continue
 		}

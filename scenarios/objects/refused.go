@@ -27,7 +27,7 @@ func (r *Reader) refuse(n *source.Node, what, cure string) { r.Report(n.Problem(
 // Admitted returns the manifests without what kubectl apply refuses. It creates all others (kubernetes/kubectl: pkg/cmd/apply/apply.go, Run). valid judges an object
 // that could be read, as the API server does.
 func (g *Given) Admitted(valid func(lang.Manifest) source.Problems) (rest *Given, refused []Refusal) {
-	rest = &Given{Files: g.Files, read: map[string]*reading{}}
+	rest = &Given{Files: g.Files, read: map[string]*reading{}, secrets: g.Secrets()}
 	for i := range g.Files {
 		f := &g.Files[i]
 		g.objects(&Reader{}, f)
@@ -35,7 +35,7 @@ func (g *Given) Admitted(valid func(lang.Manifest) source.Problems) (rest *Given
 		is := *was
 		is.objects = nil
 		for _, n := range was.created(f.Found) {
-			problems := refusals(n, valid)
+			problems := refusals(redacted(g.secrets, []*source.Node{n})[0], valid)
 			if problems == nil {
 				is.objects = append(is.objects, n)
 				continue

@@ -112,7 +112,9 @@ func (c *checker) is(n *source.Node, path string, kinds ...source.Kind) bool {
 	}
 	cure := ""
 	if kinds[0] == source.String && n.Kind != source.Mapping && n.Kind != source.Sequence {
-		cure = "put it in quotes: " + words.Quoted(cmp.Or(n.Raw, n.Text))
+		if cure = "put it in quotes"; !n.Hidden {
+			cure += ": " + words.Quoted(cmp.Or(n.Raw, n.Text))
+		}
 	}
 	if kinds[0] != source.String && source.OnlyVariable.MatchString(n.Text) {
 		cure = "variables are not replaced here: use the output of envsubst, or of the tool that defines the variable"
@@ -127,11 +129,11 @@ func (c *checker) is(n *source.Node, path string, kinds ...source.Kind) bool {
 // leaf checks a value whose type has its own decoder.
 func (c *checker) leaf(n *source.Node, t reflect.Type, path string) {
 	if err := json.Unmarshal(n.AppendJSON(nil), reflect.New(t).Interface()); err != nil {
-		cure := err.Error()
 		if t.Kind() == reflect.Slice { // bytes are written so
-			cure = "write it in base64; in a Secret it may stand as it is under stringData"
+			c.wrong(n, path+" is not base64", "write it in base64; in a Secret it may stand as it is under stringData")
+		} else {
+			c.wrong(n, path+" cannot be "+source.Describe(n), err.Error())
 		}
-		c.wrong(n, path+" cannot be "+source.Describe(n), cure)
 	}
 }
 

@@ -153,6 +153,7 @@ func (r *reader) kubectl(n *source.Node, fails bool) lang.Action {
 	if len(r.Problems) > before {
 		return lang.Kubectl{}
 	}
+	line = r.Secrets.Kubectl(line)
 	do, err := kubectl.ParseIn(line, r.scenario.Kinds())
 	var wrong *kubectl.Problem
 	if errors.As(err, &wrong) {

@@ -174,8 +174,7 @@ func below(lines []string, n *source.Node, key string) string {
 
 // run reads one run of a task.
 func (f *findings) run(text *source.Text, fsys fs.FS, run *variants.Run) *lang.Scenario {
-	r := newReader(text, fsys, run)
-	r.read(run.Root)
+	r := readRun(text, fsys, run)
 	for _, p := range r.Problems {
 		if !f.places[p.Pos] {
 			f.add(p)

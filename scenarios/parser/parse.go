@@ -82,8 +82,7 @@ func (f *findings) read(root *source.Node, fsys fs.FS, c variants.Choice) (all [
 	var seen []source.Problem
 	in := map[source.Problem][]*variants.Run{}
 	for _, run := range runs {
-		r := newReader(root.In, fsys, run)
-		r.read(run.Root)
+		r := readRun(root.In, fsys, run)
 		all = append(all, r.scenario)
 		for _, p := range r.Problems {
 			if f.places[p.Pos] {

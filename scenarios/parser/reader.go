@@ -6,6 +6,7 @@ import (
 	"statefulsim/scenarios/condition"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
+	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/variants"
 )
@@ -23,9 +24,26 @@ type reader struct {
 }
 
 // newReader returns a reader for one run of the scenario file t.
-func newReader(t *source.Text, fsys fs.FS, run *variants.Run) *reader {
-	return &reader{Reader: objects.Reader{ScenarioFile: t.File, FS: fsys, Run: run}, text: t,
-		scenario: &lang.Scenario{File: t.File, Variant: run.Variant}, named: map[string][]lang.Manifest{}, figures: map[string]*condition.Value{}}
+func newReader(t *source.Text, fsys fs.FS, run *variants.Run, secrets *redact.Table) *reader {
+	return &reader{Reader: objects.Reader{ScenarioFile: t.File, FS: fsys, Run: run, Secrets: secrets}, text: t,
+		scenario: &lang.Scenario{File: t.File, Variant: run.Variant, Secrets: secrets}, named: map[string][]lang.Manifest{}, figures: map[string]*condition.Value{}}
+}
+
+// readRun reads one run, with stand-ins for its secrets unless it is served.
+func readRun(t *source.Text, fsys fs.FS, run *variants.Run) *reader {
+	secrets := redact.New()
+	if given, is := fsys.(*objects.Given); is {
+		secrets = given.Secrets()
+	}
+	if run.Root.TextAt("served") == "true" {
+		secrets = nil
+	}
+	for {
+		r := newReader(t, fsys, run, secrets)
+		if r.read(run.Root); !secrets.OutOfDate() { // it has seen all files then, so this ends
+			return r
+		}
+	}
 }
 
 // fits returns whether n is a mapping, and reports each key that the form does not have as a problem.

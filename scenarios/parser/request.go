@@ -20,7 +20,7 @@ func (r *reader) request(n *source.Node) lang.Action {
 		r.Wrong(n, "a request needs a verb and a path", "request: {verb: DELETE, path: /api/v1/namespaces/default/pods/mysql-0}")
 		return lang.Request{}
 	}
-	a := requestAt(n)
+	a := requestAt(n).Redacted(r.Secrets)
 	if !slices.Contains(lang.RequestVerbs, a.Verb) {
 		r.Wrong(verb, words.Quoted(a.Verb)+" is not a method of HTTP that writes", "use "+words.OneOf(lang.RequestVerbs))
 	}

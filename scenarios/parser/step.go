@@ -36,7 +36,7 @@ func Step(s *lang.Scenario, text string) ([]lang.Step, error) {
 
 // readerOfStep returns a reader that knows the names in a scenario, including those that its steps add.
 func readerOfStep(in *source.Text, s *lang.Scenario) *reader {
-	r := newReader(in, nil, &variants.Run{Variant: s.Variant})
+	r := newReader(in, nil, &variants.Run{Variant: s.Variant}, s.Secrets)
 	has := *s.In("")
 	has.Steps = slices.Clone(s.Steps)
 	r.scenario, r.Session = &has, s.Served

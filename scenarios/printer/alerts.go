@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/source"
 )
 
@@ -18,7 +19,7 @@ func (p *page) alerts(a lang.Alerts) {
 	if f := a.Alertmanager; f != nil && f.Private {
 		p.Line(0, "# Add --alertmanager "+source.Masked(f.Name)+": that file can hold secrets, so it is not copied here.")
 	} else if f != nil {
-		p.Value(0, "alertmanager:", writtenText(*a.Alertmanager))
+		p.Value(0, "alertmanager:", writtenText(lang.AlertsFile{Data: redact.New().Alertmanager(source.ToUTF8(f.Data))}))
 	}
 }
 

@@ -1,11 +1,11 @@
 package printer
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"statefulsim/scenarios/kinds"
 	"statefulsim/scenarios/lang"
@@ -80,19 +80,19 @@ func (p *page) files(s *lang.Scenario) {
 func (p *page) objects(depth int, all []lang.Manifest) {
 	for _, m := range all {
 		if m.MadeBy == "" {
-			p.Value(depth, "-", written(m))
+			p.Value(depth, "-", p.written(m))
 		}
 	}
 }
 
 // written returns an object as in its manifest, without fields that the API server would set.
-func written(m lang.Manifest) any {
+func (p *page) written(m lang.Manifest) any {
 	data, err := json.Marshal(m.Object)
 	if err != nil {
 		panic(fmt.Sprintf("scenarios: an object cannot be marshalled: %v", err))
 	}
 	var object map[string]any
-	numbers := json.NewDecoder(bytes.NewReader(data))
+	numbers := json.NewDecoder(strings.NewReader(p.secrets.Document(string(data), false)))
 	numbers.UseNumber()
 	if err := numbers.Decode(&object); err != nil {
 		panic(fmt.Sprintf("scenarios: the JSON of an object cannot be parsed: %v", err))

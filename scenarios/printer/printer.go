@@ -12,21 +12,39 @@ import (
 	"time"
 
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/source"
 )
 
 // Write writes a scenario as a file that can be loaded again, including all its objects. It omits default values. It also omits the moments and
 // the lesson: callers write changed copies, of which the author's sentences need not be true. The lines of the comment, without "#", come first.
 // The error is that of w.
+//
+// The file has no secret. A served scenario still has its own, which get stand-ins here.
 func Write(w io.Writer, s *lang.Scenario, comment ...string) error {
-	return write(w, s, lang.Step.String, comment)
+	if !s.Served {
+		return write(w, s, nil, lang.Step.String, comment)
+	}
+	secrets := redact.New()
+	step := func(step lang.Step) string {
+		switch do := step.Do.(type) {
+		case lang.Request:
+			step.Do = do.Redacted(secrets)
+		case lang.Kubectl:
+			do.Line = secrets.Kubectl(do.Line)
+			step.Do = do
+		}
+		return step.String()
+	}
+	_ = write(io.Discard, s, secrets, step, nil) // the table judges a value by all objects
+	return write(w, s, secrets, step, comment)
 }
 
 // WriteExactly is Write for a file that must give the same trace. The names of steps decide random choices, so a step keeps its default name
-// even if it is written at another position.
+// even if it is written at another position. The file of a served scenario has its secrets.
 func WriteExactly(w io.Writer, s *lang.Scenario, comment ...string) error {
 	position := 0
-	return write(w, s, func(step lang.Step) string {
+	return write(w, s, nil, func(step lang.Step) string {
 		position++
 		return ExactStep(step, position)
 	}, comment)
@@ -40,8 +58,8 @@ func ExactStep(step lang.Step, position int) string {
 	return step.String()
 }
 
-func write(w io.Writer, s *lang.Scenario, step func(lang.Step) string, comment []string) error {
-	p := &page{}
+func write(w io.Writer, s *lang.Scenario, secrets *redact.Table, step func(lang.Step) string, comment []string) error {
+	p := &page{secrets: secrets}
 	for _, c := range comment {
 		for line := range strings.SplitSeq(strings.TrimRight(c, "\n"), "\n") {
 			p.Line(0, strings.TrimRight("# "+source.Masked(line), " "))
@@ -69,7 +87,10 @@ func write(w io.Writer, s *lang.Scenario, step func(lang.Step) string, comment [
 }
 
 // page is a scenario file that is being written.
-type page struct{ source.Printer }
+type page struct {
+	source.Printer
+	secrets *redact.Table // nil if there is nothing left to replace
+}
 
 // about writes the description of the scenario and its length.
 func (p *page) about(s *lang.Scenario) {

@@ -193,6 +193,9 @@ func Describe(n *Node) string {
 	case Mapping, Sequence, Null:
 		return string(n.Kind)
 	}
+	if n.Hidden {
+		return string(n.Kind)
+	}
 	written := words.Quoted(cmp.Or(n.Raw, n.Text))
 	if n.Kind != String {
 		written = strings.Trim(written, `"`)

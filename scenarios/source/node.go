@@ -15,6 +15,7 @@ type Node struct {
 	Text   string // of a scalar, as written, without quotes
 	Raw    string // a scalar as written, if that differs from its text; the document of an outline
 	Style  Style
+	Hidden bool  // Text has stand-ins for secrets, so it is not what the user wrote
 	Keys   []Key // of a mapping
 	Values []*Node
 	Size   int // the number of nodes with aliases expanded

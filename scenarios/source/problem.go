@@ -3,7 +3,9 @@ package source
 import (
 	"fmt"
 	"strings"
+	"unicode/utf8"
 
+	"statefulsim/scenarios/secret"
 	"statefulsim/scenarios/words"
 )
 
@@ -50,6 +52,28 @@ func (p Problems) Error() string {
 		lines[i] = p[i].String()
 	}
 	return strings.Join(lines, "\n")
+}
+
+// quote makes the line with an index the excerpt. The line may not parse, so its secrets have no stand-ins, and a parser's message may repeat them.
+func (p *Problem) quote(lines []string, i int) {
+	line := lines[i]
+	spans := secret.InLine(lines, i)
+	for _, s := range spans {
+		// YAML reads a value that begins with one of these as a tag, an alias or an anchor.
+		for word := range strings.FieldsSeq(strings.Trim(line[s.From:s.To], `"'`)) {
+			for _, quoted := range []string{words.Quoted(word), words.Quoted(strings.TrimLeft(word, "!*&")), "'" + word + "'"} {
+				p.What, p.Cure = strings.ReplaceAll(p.What, quoted, secret.Mask), strings.ReplaceAll(p.Cure, quoted, secret.Mask)
+			}
+		}
+	}
+	column := p.Pos.Column
+	if len(spans) > 0 {
+		runes := []rune(line)
+		var at int
+		line, at = secret.Masked(line, spans, len(string(runes[:min(max(column-1, 0), len(runes))])))
+		column = utf8.RuneCountInString(line[:at]) + 1
+	}
+	p.Excerpt = excerpt(line, column)
 }
 
 // excerptWidth is how many characters of a long line an excerpt shows.

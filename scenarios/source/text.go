@@ -24,11 +24,11 @@ func (t *Text) Pos(line, column int) Pos {
 	return Pos{File: t.File, Line: line + t.Line, Column: column + t.Column}
 }
 
-// Problem returns a problem at a position in the document, with the line as an excerpt.
+// Problem returns a problem at a position in the document, with the line as an excerpt. It shows no secret of that line.
 func (t *Text) Problem(line, column int, what, cure string) Problem {
 	p := Problem{Pos: t.Pos(line, column), What: what, Cure: cure}
 	if n := p.Pos.Line; n > 0 && n <= len(t.Lines) {
-		p.Excerpt = excerpt(t.Lines[n-1], p.Pos.Column)
+		p.quote(t.Lines, n-1)
 	}
 	return p
 }

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery"
 )
@@ -60,6 +61,7 @@ func (e BeforeError) Unwrap() error { return e.error }
 // New reads both versions, and finds what the change can touch. before may have no files. The error is a BeforeError, or one of battery.New.
 func New(before, after *scenarios.Given, o battery.Options) (*Comparison, error) {
 	c := &Comparison{options: o, report: Report{Seed: o.Seed}}
+	objects.ShareSecrets(after, before)
 	err := c.takeAcceptances()
 	if err == nil {
 		c.after, err = read(after, c.options)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/battery/origin"
@@ -88,7 +89,7 @@ func (e *edit) words() (says string, line int) {
 		was, is, line = differingLine(old, now)
 	}
 	from, to := short(was), short(is)
-	if e.confidential(from + " " + to) {
+	if e.after.kind == "Secret" || redact.StandIn.MatchString(from+" "+to) { // one stand-in for another would say nothing
 		from, to = "", ""
 	}
 	switch {
@@ -107,25 +108,6 @@ func (e *edit) usual(tree any) any {
 	var stored any
 	decode(e.after.stored(tree), &stored)
 	return valueAt(stored, e.path)
-}
-
-// secret finds names and values that may be or hold a password.
-var secret = regexp.MustCompile(`(?i)pass|pwd|secret|token|credential|auth|cookie|private|[_-]key\b|apikey|://\S*@`)
-
-// confidential tells whether the values of an edit must stay out of a report, which may become a comment that everybody reads.
-func (e *edit) confidential(values string) bool {
-	return e.after.kind == "Secret" || e.in("env", "args", "command", "data", "binaryData", "annotations", "httpHeaders") && secret.MatchString(e.field()+" "+values+" "+e.flag())
-}
-
-// flag returns the argument before the one that an edit changes, which may say what that is; "" if there is none.
-func (e *edit) flag() string {
-	last := len(e.path) - 1
-	list, _ := valueAt(e.after.tree, e.path[:last]).([]any)
-	if at := e.path[last].among(list); at > 0 {
-		text, _ := list[at-1].(string)
-		return text
-	}
-	return ""
 }
 
 // short writes a single value that fits into a sentence; "" for any other.

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/redact"
+	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery/origin"
 	"statefulsim/sim/battery/rules"
 	"statefulsim/sim/battery/software"
@@ -133,6 +135,9 @@ func adviceOf(t *rules.Tip) Advice {
 	a.saving, a.Save = t.Save()
 	a.how, a.Anew = t.Anew()
 	a.forMaker(t)
+	if standIns := slices.Compact(redact.StandIn.FindAllString(a.YAML+a.Command+a.Save, -1)); standIns != nil {
+		a.Why += " Keep your own value where it says " + words.And(standIns) + ": sim prints no secret."
+	}
 	return a
 }
 

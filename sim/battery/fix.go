@@ -58,8 +58,9 @@ type LeftOut struct {
 
 // FileChange is a file before and after the changes.
 type FileChange struct {
-	Name string `json:"name"`
-	Diff string `json:"diff"`
+	Name   string `json:"name"`
+	Diff   string `json:"diff"`
+	Masked bool   `json:"masked,omitempty"` // Diff hides a secret, so it does not apply
 
 	Before, After []byte `json:"-"`
 	Piped         bool   `json:"-"`

@@ -10,6 +10,7 @@ import (
 	"github.com/aymanbagabas/go-udiff"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/secret"
 )
 
 // changed returns the files whose text differs, and the directory in which their diffs apply unless it is the current one.
@@ -34,15 +35,49 @@ func (s *Search) changed(before, after *scenarios.Given) (all []FileChange, dir 
 		if !located {
 			name = f.Name
 		}
-		f.Diff = unified(name, string(f.Before), string(f.After))
+		f.Diff, f.Masked = unified(name, string(f.Before), string(f.After))
 	}
 	return all, dir
 }
 
-// unified are the differences between two texts as patch and "git apply" take them.
-func unified(name, before, after string) string {
+// unified are the differences between two texts as patch and "git apply" take them. They show no secret: with less context if that
+// is enough, and otherwise masked, in which case they do not apply.
+func unified(name, before, after string) (diff string, masked bool) {
 	name = path.Clean("/" + name)
-	return udiff.Unified(diffLabel("a"+name), diffLabel("b"+name), before, after)
+	edits := udiff.Lines(before, after)
+	for _, context := range []int{udiff.DefaultContextLines, 1} {
+		u, err := udiff.ToUnifiedDiff(diffLabel("a"+name), diffLabel("b"+name), before, edits, context)
+		if err != nil {
+			panic(err) // the edits were made from this text
+		}
+		masked = mask(u.Hunks, strings.Split(before, "\n"), strings.Split(after, "\n"))
+		if diff = u.String(); !masked {
+			break
+		}
+	}
+	return diff, masked
+}
+
+// mask hides the secrets in the lines of a diff, and reports whether there are any. A hunk does without a first line that has one.
+func mask(hunks []*udiff.Hunk, before, after []string) (masked bool) {
+	for _, h := range hunks {
+		if len(h.Lines) > 2 && h.Lines[0].Kind == udiff.Equal && h.Lines[1].Kind != udiff.Equal && secret.InLine(before, h.FromLine-1) != nil {
+			h.Lines, h.FromLine, h.ToLine = h.Lines[1:], h.FromLine+1, h.ToLine+1
+		}
+		from, to := h.FromLine-1, h.ToLine-1
+		for i, line := range h.Lines {
+			var spans []secret.Span
+			if line.Kind != udiff.Insert {
+				spans, from = secret.InLine(before, from), from+1
+			}
+			if line.Kind != udiff.Delete {
+				spans, to = secret.InLine(after, to), to+1
+			}
+			h.Lines[i].Content, _ = secret.Masked(line.Content, spans, 0)
+			masked = masked || spans != nil
+		}
+	}
+	return masked
 }
 
 // diffLabel writes a path for the head of a diff as git does without core.quotePath (quote.c, quote_c_style; diff.c, DIFF_SYMBOL_FILEPAIR_MINUS).

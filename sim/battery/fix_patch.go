@@ -10,8 +10,9 @@ import (
 
 // PatchFile is one file of a component of kustomize.
 type PatchFile struct {
-	Name string
-	Text string
+	Name    string
+	Text    string
+	Private bool // it repeats a secret of the manifests, since it replaces a list that has one
 }
 
 // Component writes the changes as a component of kustomize, for manifests that were files: patches, and objects that are new.
@@ -39,7 +40,8 @@ func (f *Fix) Component(files *scenarios.Given) ([]PatchFile, error) {
 			if files, err = files.Overlaid(scenarios.Amendment{YAML: part, Beside: c.beside}); err != nil {
 				return nil, err
 			}
-			all = append(all, PatchFile{name, told + strings.TrimRight(part, "\n") + "\n"})
+			restored := files.Restored(part)
+			all = append(all, PatchFile{name, told + strings.TrimRight(restored, "\n") + "\n", restored != part})
 		}
 	}
 	text := comment("", f.Verdict)
@@ -58,7 +60,7 @@ func (f *Fix) Component(files *scenarios.Given) ([]PatchFile, error) {
 	if patches.Len() > 0 {
 		text += "patches:\n" + patches.String()
 	}
-	return append([]PatchFile{{"kustomization.yaml", text}}, all...), nil
+	return append([]PatchFile{{Name: "kustomization.yaml", Text: text}}, all...), nil
 }
 
 // renewed is an entry of the list of patches.

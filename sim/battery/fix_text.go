@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/scenarios/secret"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery/rules"
 )
@@ -36,6 +37,9 @@ func (p page) fix(f *Fix, colour bool) {
 	}
 	for i := range f.Files {
 		p.line("")
+		if f.Files[i].Masked {
+			p.prose("", "This diff shows "+secret.Mask+" for a secret, so it does not apply as it is. --write makes the changes and keeps your values.")
+		}
 		p.diff(f.Files[i].Diff, colour)
 	}
 	remains := slices.DeleteFunc(f.after.rows(), func(r row) bool { return r.worst.Verdict == Yes })

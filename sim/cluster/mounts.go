@@ -105,14 +105,14 @@ func (s *Sandbox) surroundings() waits.Surroundings {
 			if config == nil {
 				return nil
 			}
-			return config.Data
+			return redacted(s, "ConfigMap", config).Data
 		},
 		Secret: func(name string) map[string]string {
 			secret, _ := store.Get[*corev1.Secret](view, namespace, name)
 			if secret == nil {
 				return nil
 			}
-			return textsOf(secret)
+			return textsOf(redacted(s, "Secret", secret))
 		},
 	}
 }

@@ -12,11 +12,14 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/network"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/redact"
 	"statefulsim/sim/workload"
 )
 
 // Sandbox is a pod on its machine: its address, its mounted volumes, and its processes.
 type Sandbox struct {
+	read map[any]any // the results of redacted
+
 	Machine   *Machine
 	Pod       *corev1.Pod
 	Place     network.Place
@@ -45,7 +48,7 @@ func (m *Machine) Sandbox(pod *corev1.Pod) *Sandbox {
 	}
 	place := m.Place
 	place.Pod = pod.Namespace + "/" + pod.Name
-	s := &Sandbox{Machine: m, Pod: pod, Place: place, Volumes: map[string]string{}, Processes: map[string]*Process{},
+	s := &Sandbox{Machine: m, Pod: redact.Typed(m.Cluster.Secrets, "Pod", pod), Place: place, Volumes: map[string]string{}, Processes: map[string]*Process{},
 		Main: pod.Spec.Containers[0].Name}
 	if set := setOf(pod); set != "" {
 		s.Set = store.Key{Kind: store.StatefulSet, Namespace: pod.Namespace, Name: set}

@@ -2,17 +2,21 @@
 package reproduce
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/kubectl"
+	"statefulsim/scenarios/secret"
 )
 
 // Run returns the words of the command that repeats a run. named is the file or the built-in scenario from which s was loaded with the choice.
 func Run(named string, seed uint64, c scenarios.Choice, s *scenarios.Scenario) []string {
 	words := []string{"sim", "run", named, "--seed", strconv.FormatUint(seed, 10)}
 	for _, set := range c.Set {
+		if path, value, _ := strings.Cut(set, "="); s.Secrets.Has(strings.Trim(value, `"' `)) || s.Secrets.Document(value, false) != value {
+			set = path + "=" + secret.Mask
+		}
 		words = append(words, "--set", set)
 	}
 	if len(c.Kubernetes) > 0 {
@@ -24,15 +28,5 @@ func Run(named string, seed uint64, c scenarios.Choice, s *scenarios.Scenario) [
 	return words
 }
 
-var needsNoQuotes = regexp.MustCompile(`^[-A-Za-z0-9_./:=@%+,]+$`)
-
 // Quoted joins words into a command line, quoted for a shell.
-func Quoted(words []string) string {
-	all := make([]string, len(words))
-	for i, word := range words {
-		if all[i] = word; !needsNoQuotes.MatchString(word) {
-			all[i] = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
-		}
-	}
-	return strings.Join(all, " ")
-}
+func Quoted(words []string) string { return kubectl.Line(words) }

@@ -65,6 +65,9 @@ func (s *Session) origin(writer string, rec *sim.Recording) string {
 	for _, d := range commands {
 		fmt.Fprintf(&b, "  %v %s\n", d.At, d.Text())
 	}
+	if s.Base.Served {
+		b.WriteString("It has every write in full, including those of Secrets.\n")
+	}
 	fmt.Fprintf(&b, "To replay this file: sim run FILE --seed %d\nThe SHA-256 of its trace was %s", rec.Seed, rec.Hash)
 	return b.String()
 }

@@ -71,6 +71,7 @@ func (s *Session) Commands() []fork.Command { return s.current().commands }
 
 // Act adds a command. Later commands belong to a story that no longer happens, so Act drops them and returns their number.
 func (s *Session) Act(c fork.Command) (dropped int) {
+	c.Line = s.Base.Secrets.Kubectl(c.Line) // it is shown and saved as it was typed
 	was := s.Commands()
 	kept := slices.IndexFunc(was, func(other fork.Command) bool { return other.At > c.At })
 	if kept < 0 {

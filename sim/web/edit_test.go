@@ -33,9 +33,8 @@ func TestEditAndShare(t *testing.T) {
 	assert.Empty(t, browser.JS[[]string](tab, "app.files.keptNames()"))
 
 	tab.Does(`byId("share-link").click()`)
-	assert.Contains(t, textOf(tab, "share-dialog"), "primary-crash.yaml has a Secret")
-	tab.Does(`byId("share-anyway").click()`)
 	tab.Until(`byId("share-address")`)
+	assert.Contains(t, textOf(tab, "share-dialog"), "Your files have secrets")
 	link := browser.JS[string](tab, `byId("share-address").value`)
 	assert.True(t, browser.JS[bool](tab, `!byId("injected")`))
 	tab.QuietBut(address)
@@ -98,7 +97,7 @@ func mistakeIsShownAndFixed(t *testing.T, tab *browser.Tab) {
 	tab.Does(`app.view("edit")`)
 	tab.Until(`app.editor.active`)
 	browser.Await[bool](tab, `app.editor.select("primary-crash.yaml").then((field) => {
-		field.set(field.text.replace("title: ", "title: 主库 😀 `+markup+` ").replace("after: 3s", "after: 4s") + "# kind: Secret\n");
+		field.set(field.text.replace("title: ", "title: 主库 😀 `+markup+` ").replace("after: 3s", "after: 4s") + "# password: in-a-comment\n");
 		field.go(2, 8);
 		return true;
 	})`)

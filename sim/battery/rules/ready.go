@@ -51,6 +51,9 @@ func noReadiness(s *subject) []Spot {
 		found.YAML = s.probe("readinessProbe", c.LivenessProbe)
 	case ask != nil:
 		found.YAML = s.probe("readinessProbe", ask)
+		if software.NoVariableHasPassword(c, s.serverTold()) {
+			found.heed = "put the password into the variable REDISCLI_AUTH, from a Secret: without it the probe also succeeds while the data is loading"
+		}
 	case s.clientPort() != 0 && len(probedPorts(c)) == 0 && s.mayListenNowhere():
 		if !s.reachable() {
 			return nil

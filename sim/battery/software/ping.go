@@ -113,10 +113,7 @@ var password = regexp.MustCompile(`^(?:REDIS|VALKEY|KEYDB)_PASSWORD$`)
 // passed finds the variable from which a command has it: --requirepass "$SECRET", or $(SECRET).
 var passed = regexp.MustCompile(`--requirepass[=\s"']+\$[({]?([A-Za-z_]\w*)`)
 
-// spelled finds one that stands there itself.
-var spelled = regexp.MustCompile(`--requirepass[=\s"']+([\w.-]+)`)
-
-// passwordIn is the password of a container's server as a shell has it, by its variable if there is one; "" if it is not known.
+// passwordIn refers to the variable with the password of a container's server, as a shell has it; "" if there is none.
 func passwordIn(c *corev1.Container) string {
 	if at := slices.IndexFunc(c.Env, func(v corev1.EnvVar) bool { return password.MatchString(v.Name) }); at >= 0 {
 		return `"$` + c.Env[at].Name + `"`
@@ -125,24 +122,29 @@ func passwordIn(c *corev1.Container) string {
 	if found := passed.FindStringSubmatch(words); found != nil {
 		return `"$` + found[1] + `"`
 	}
-	if found := spelled.FindStringSubmatch(words); found != nil {
-		return found[1]
-	}
 	return ""
 }
 
 // asksWho finds settings of Redis with which clients need a password: that of all, and users with theirs (redis.io/docs: ACL).
 var asksWho = regexp.MustCompile(`requirepass|aclfile|\buser +default\b`)
 
+func clientHasPassword(c *corev1.Container) bool {
+	return slices.ContainsFunc(c.Env, func(v corev1.EnvVar) bool { return v.Name == "REDISCLI_AUTH" })
+}
+
+// NoVariableHasPassword reports whether Redis wants a password to which a probe cannot refer.
+func NoVariableHasPassword(c *corev1.Container, told string) bool {
+	return asksWho.MatchString(told) && !clientHasPassword(c) && passwordIn(c) == ""
+}
+
 // compared is a script that succeeds only if the program prints what a member does that serves. A server that wants a password says NOAUTH before it looks whether it
 // still loads its data (redis/redis: src/server.c, processCommand; measured with 8.8.0): without the password that is the best answer there is.
 func (ask *ping) compared(c *corev1.Container, told string) string {
 	script, wants := strings.Join(ask.command, " "), "grep -q "+ask.says
-	known := slices.ContainsFunc(c.Env, func(v corev1.EnvVar) bool { return v.Name == "REDISCLI_AUTH" })
-	if secret := passwordIn(c); secret != "" && !known {
-		script, known = `REDISCLI_AUTH=`+secret+` `+script, true
+	if secret := passwordIn(c); secret != "" && !clientHasPassword(c) {
+		script = `REDISCLI_AUTH=` + secret + ` ` + script
 	}
-	if !known && asksWho.MatchString(told) {
+	if NoVariableHasPassword(c, told) {
 		wants = "grep -qE '" + ask.says + "|NOAUTH'"
 	}
 	return script + " | " + wants

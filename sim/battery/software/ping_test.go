@@ -79,7 +79,7 @@ func TestRedisPassword(t *testing.T) {
 		require.Equal(t, "sh -c "+c.script, questionOf(Of(container).Serves(container, c.told)))
 	}
 	plain := &corev1.Container{Image: "redis:8", Args: []string{"redis-server", "--appendonly", "yes", "--requirepass", "abc123"}}
-	require.Equal(t, "sh -c REDISCLI_AUTH=abc123 redis-cli ping | grep -q PONG", questionOf(Of(plain).Serves(plain, "requirepass abc123")))
+	require.Equal(t, "sh -c redis-cli ping | grep -qE 'PONG|NOAUTH'", questionOf(Of(plain).Serves(plain, "requirepass abc123")))
 	for _, command := range [][]string{{"sh", "-c", `exec redis-server --requirepass "$SECRET"`}, {"redis-server", "--requirepass", "$(SECRET)"}} {
 		container := &corev1.Container{Image: "redis:8", Command: command, EnvFrom: []corev1.EnvFromSource{{}}}
 		require.Equal(t, `sh -c REDISCLI_AUTH="$SECRET" redis-cli ping | grep -q PONG`, questionOf(Of(container).Serves(container, "requirepass")))

@@ -45,8 +45,8 @@ app.phrases({
   "This page is on your disk. Others must add the part from # on to the address of their own copy.": "本页在你的磁盘上。其他人需要把从 # 开始的部分加到他们自己那份页面的地址后面。",
   "A link would be longer than 8 kB, and chat programs cut such links. Send this file instead. It opens with Edit, Open….": "链接会超过 8 kB，聊天软件会把它截断。请改为发送这个文件，对方可以通过“编辑”中的“打开…”打开。",
   "These files are too large to share together. Download them one by one in the editor.": "这些文件太大，无法一起分享。请在编辑器中逐个下载。",
-  "Whoever gets the link can read your files. They may hold passwords:": "拿到链接的人都能读取你的文件，其中可能含有密码：",
-  "{name} has a Secret.": "{name} 含有 Secret。", "{name} has values under env.": "{name} 的 env 下有值。", "Share them anyway": "仍然分享",
+  "Your files have secrets. What you share is this run as one file, with stand-ins for them, and without comments and variants.":
+    "你的文件含有机密。分享出去的是这次运行的单个文件，机密已换成占位词，且不含注释和变体。",
   "Someone shared this scenario. It has not been run.": "这是别人分享的场景，尚未运行。", "Run it": "运行它",
   "A run stays inside this page, and cannot reach a real cluster.": "运行只在本页内进行，不会接触真实集群。", "Their files:": "对方的文件：", "Their commands:": "对方的命令：",
   "This link was made with sim {theirs}, and this is sim {ours}. The run may differ.": "这个链接由 sim {theirs} 生成，而这里是 sim {ours}。运行结果可能不同。",

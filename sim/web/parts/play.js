@@ -17,7 +17,7 @@ const play = (() => {
     get canUndo() { return done.length > 1; },
     get canRedo() { return undone.length > 0; },
     get edited() { return app.spec.files !== play.now?.spec.files; }, // the editor has text that has not run yet
-    ask: (name, args) => worker.call(name, { spec: play.shown.spec, ...args }),
+    ask: (name, args) => worker.call(name, { spec: play.shown?.spec, ...args }),
     version: () => worker.call("version"),
     job, act, look, compare, reseed, watch,
     undo: () => play.canUndo && move(done, undone, "Undone."),

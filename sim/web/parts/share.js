@@ -12,14 +12,6 @@
     (dialog.querySelector(".primary") ?? dialog.querySelector("button")).focus();
   }
 
-  // sensitive names what may hold a password. It reads the plain text, so it also covers broken YAML and files that the scenario does not use.
-  function sensitive({ files = {}, commands = [], set = [] }) {
-    const texts = [...Object.entries(files), [app.say("Commands"), [...commands.map((c) => c.line + "\n" + c.step), ...set].join("\n")]];
-    const secret = (text) => /\bkind\\?["']?\s*:\s*\\?["']?Secret|\bcreate\s+secret\b|\bstringData\b/.test(text);
-    const env = (text) => /\benv\\?["']?\s*:/.test(text) && /\bvalue\\?["']?\s*:/.test(text) || /\bset\s+env\b|--env\b/.test(text);
-    return texts.flatMap(([name, text]) => [secret(text) && app.say("{name} has a Secret.", { name }), env(text) && app.say("{name} has values under env.", { name })]).filter(Boolean);
-  }
-
   function linkPart(address) {
     const field = make("input", { id: "share-address", readOnly: true, value: address, ariaLabel: app.say("Link"), onfocus: () => field.select() });
     const done = make("p", { ariaLive: "polite", className: "note" });
@@ -36,7 +28,7 @@
       location.protocol === "file:" && tag("p", "note", app.say("This page is on your disk. Others must add the part from # on to the address of their own copy."))];
   }
 
-  async function offer(spec, at) {
+  async function offer(spec, at, rewritten = false) {
     const text = app.link.write(spec, at), size = new Blob([text]).size;
     if (size > app.files.most) return show(tag("p", "", app.say("These files are too large to share together. Download them one by one in the editor.")));
     const fragment = size <= app.link.most ? await app.link.fragment(spec, at) : null, address = location.href.split("#")[0] + fragment;
@@ -44,15 +36,20 @@
     const file = Object.assign(button(fits ? "" : "primary", () => app.download(name, text), app.say("Save as a file")), { id: "share-file" });
     show(tag("p", "", app.say(at === undefined ? "{main}, seed {seed}." : "{main}, seed {seed}, at {at}.", { main: app.files.main(spec), seed: spec.seed ?? 1, at: at === undefined ? "" : clock(at) }), " ",
       app.say(fragment?.startsWith("#scenario=") ? "The link only names the scenario." : "Your files and commands travel inside it. Nothing is uploaded.")),
+      rewritten && tag("p", "note", app.say("Your files have secrets. What you share is this run as one file, with stand-ins for them, and without comments and variants.")),
       fits ? linkPart(address) : [tag("p", "", app.say("A link would be longer than 8 kB, and chat programs cut such links. Send this file instead. It opens with Edit, Open….")), file]);
   }
 
-  function share() {
+  async function share() {
     const spec = play.shown === play.now || play.edited ? app.spec : play.shown.spec; // the user may be looking at the earlier future
-    const at = app.result ? Math.round(app.at) : undefined, found = sensitive(JSON.parse(app.link.write(spec)).spec);
-    if (!found.length) return offer(spec, at);
-    show(tag("p", "warn", tag("b", "", app.say("Whoever gets the link can read your files. They may hold passwords:"))), tag("ul", "", found.map((text) => tag("li", "", text))),
-      Object.assign(button("", () => offer(spec, at), app.say("Share them anyway")), { id: "share-anyway" }));
+    const at = app.result ? Math.round(app.at) : undefined, written = JSON.parse(app.link.write(spec)).spec;
+    if (app.link.plain(written)) return offer(spec, at);
+    try {
+      const safe = await play.ask("share", { spec });
+      return offer(safe.rewritten ? safe.spec : spec, at, safe.rewritten);
+    } catch (error) {
+      return show(tag("p", "warn", error.what ?? error.message));
+    }
   }
 
   byId("bar-tools").append(Object.assign(button("", () => app.spec && share(), app.said("Share")), { id: "share-link" }));

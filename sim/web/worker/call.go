@@ -30,6 +30,7 @@ var calls = map[string]handler{
 	"why":      taking(whyStuck),
 	"cures":    taking(triedCures),
 	"save":     taking(save),
+	"share":    taking(share),
 	"trace":    taking(wholeTrace),
 	"report":   taking(wholeReport),
 

@@ -81,6 +81,7 @@
 //	why      {"spec", "at", "thing": THING} → {"at", "intro", "fine", "findings": [FINDING], "notes": ["…"], "text": "as sim why prints it"}
 //	cures    the same as why, after it has tried the cures, which takes a run for each
 //	save     {"spec"} → {"name": "primary-crash-session.yaml", "text", "command", "seed", "hash"}
+//	share    {"spec"} → {"spec", "rewritten"}: the same run without secrets, for a link
 //	trace    {"spec"} → {"name", "text"}, as sim run --trace writes it
 //	report   {"spec", "format": "html"} → {"name", "text"}; the formats are html, json, markdown and text
 //

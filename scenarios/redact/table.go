@@ -1,0 +1,320 @@
+// Package redact replaces the secrets of manifests by stand-ins while they are read, so that no later part of the program can print one.
+//
+// A stand-in is a word such as redacted3. Equal values get the same one, so a wrong password is still wrong. Stand-ins are numbered in the order
+// of their values: a hash would let a reader try guesses. A stand-in stays as it is, so a scenario that was written replays the same.
+//
+// A password is replaced whole; package secret says where one stands. A Secret may also hold what a run depends on, such as the address of a
+// server or a configuration file. Of such a value only those words stay that say nothing new: see private.go.
+package redact
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+
+	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/source"
+)
+
+// StandIn matches a stand-in. It is valid as a word of a shell, a variable, a part of a URL and a DNS label.
+var StandIn = regexp.MustCompile(`redacted([0-9]{1,9})`)
+
+// Table has the secrets of one set of manifests. A nil Table replaces nothing. It is safe for concurrent use.
+type Table struct {
+	mu sync.Mutex
+
+	variables  map[string]bool // variables that are used as passwords, and the keys of Secrets that they come from
+	names      map[string]bool // of objects
+	public     map[string]bool // the terms that the manifests have in the clear
+	passwords  map[string]bool // those that are unlike anything else, and are replaced wherever they stand
+	standIns   map[string]int  // by value
+	values     map[int]string  // "" for a stand-in that the manifests had already
+	last       int
+	texts      map[string]string // texts with stand-ins, and what they were
+	written    map[string]string // a stand-in with the character before it, and how its value was written there
+	redacted   map[*source.Node]*source.Node
+	learnt     map[*source.Node]bool
+	outOfDate  bool
+	hasDecided bool
+}
+
+// New returns an empty Table.
+func New() *Table {
+	return &Table{variables: map[string]bool{}, names: map[string]bool{}, public: map[string]bool{}, passwords: map[string]bool{},
+		standIns: map[string]int{}, values: map[int]string{}, texts: map[string]string{}, written: map[string]string{},
+		redacted: map[*source.Node]*source.Node{}, learnt: map[*source.Node]bool{}}
+}
+
+// Learn notes what objects say about secrets, without replacing any. A value is judged by all objects that the table has seen.
+func (t *Table) Learn(objects []*source.Node) {
+	if t == nil {
+		return
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.learn(objects, (*walker).object)
+}
+
+// Objects returns the objects with stand-ins. They share all else with the given ones, which do not change.
+func (t *Table) Objects(objects []*source.Node) []*source.Node {
+	return t.all(objects, (*walker).object)
+}
+
+// Object is Objects for one.
+func (t *Table) Object(n *source.Node) *source.Node { return t.Objects([]*source.Node{n})[0] }
+
+func (t *Table) all(trees []*source.Node, walk func(*walker, *source.Node) *source.Node) []*source.Node {
+	if t == nil {
+		return trees
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.learn(trees, walk)
+	all := make([]*source.Node, len(trees))
+	for i, n := range trees {
+		if t.redacted[n] == nil {
+			done := walk(&walker{t, replacing}, n)
+			t.redacted[n], t.redacted[done], t.learnt[done], t.hasDecided = done, done, true, true
+		}
+		all[i] = t.redacted[n]
+	}
+	return all
+}
+
+func (t *Table) learn(trees []*source.Node, walk func(*walker, *source.Node) *source.Node) {
+	var fresh []*source.Node
+	for _, n := range trees {
+		if !t.learnt[n] {
+			fresh, t.learnt[n], t.names[n.TextAt("metadata", "name")] = append(fresh, n), true, true
+		}
+	}
+	for _, pass := range []pass{findingVariables, findingKeys, findingValues} {
+		for _, n := range fresh {
+			walk(&walker{t, pass}, n)
+		}
+	}
+}
+
+// OutOfDate reports whether later objects have changed the judgement of earlier ones, such as a Service whose name a Secret has. Then all must
+// be redacted again. It reports each change once.
+func (t *Table) OutOfDate() bool {
+	if t == nil {
+		return false
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	is := t.outOfDate
+	if is {
+		t.outOfDate, t.hasDecided = false, false
+		clear(t.redacted)
+	}
+	return is
+}
+
+// Any reports whether anything was replaced.
+func (t *Table) Any() bool {
+	if t == nil {
+		return false
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return len(t.standIns) > 0
+}
+
+// Has reports whether a text has a value that was replaced.
+func (t *Table) Has(text string) bool {
+	if t == nil {
+		return false
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for value := range t.standIns {
+		if text == value || len(value) >= shortestDistinct && strings.Contains(text, value) {
+			return true
+		}
+	}
+	return false
+}
+
+// Restored returns a text with the values in place of their stand-ins. It is only for what goes back into the user's own manifests.
+func (t *Table) Restored(text string) string {
+	if t == nil {
+		return text
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if was, is := t.texts[text]; is {
+		return was
+	}
+	for _, at := range slices.Backward(StandIn.FindAllStringIndex(text, -1)) {
+		word := text[at[0]:at[1]]
+		text = text[:at[0]] + cmp.Or(t.written[text[max(at[0]-1, 0):at[1]]], t.values[numberOf(word)], word) + text[at[1]:]
+	}
+	return text
+}
+
+func numberOf(standIn string) int {
+	n, _ := strconv.Atoi(strings.TrimPrefix(standIn, "redacted"))
+	return n
+}
+
+func isStandIn(value string) bool {
+	return strings.HasPrefix(value, "redacted") && StandIn.FindString(value) == value
+}
+
+func (t *Table) standIn(value string) string {
+	if isStandIn(value) {
+		return value
+	}
+	for t.standIns[value] == 0 {
+		t.last++
+		if _, taken := t.values[t.last]; !taken {
+			t.standIns[value], t.values[t.last] = t.last, value
+		}
+	}
+	return "redacted" + strconv.Itoa(t.standIns[value])
+}
+
+// pass is one of the walks through the objects. Each needs the result of the one before it, for all objects.
+type pass int
+
+const (
+	findingVariables pass = iota // those that scripts use as passwords
+	findingKeys                  // of the Secrets from which such variables come
+	findingValues                // the passwords, and the terms in the clear
+	replacing
+)
+
+// walker does one pass. Its methods return their argument with stand-ins in the last pass, and unchanged in the others.
+type walker struct {
+	*Table
+	pass pass
+}
+
+// text handles a text in which only some places are confidential.
+func (w *walker) text(text string) string {
+	if w.pass == findingKeys || w.pass == findingVariables && !strings.Contains(text, "$") {
+		return text
+	}
+	return w.spans(text, secret.Find(text, w.variables), w.clear)
+}
+
+// spans handles what was found in a text. rest handles the parts in between.
+func (w *walker) spans(text string, found secret.Found, rest func(string) string) string {
+	if w.pass < findingValues {
+		for _, name := range found.Variables {
+			w.isPassword(name)
+		}
+		return text
+	}
+	if len(found.Spans) == 0 {
+		return rest(text)
+	}
+	var b strings.Builder
+	at := 0
+	for _, s := range found.Spans {
+		b.WriteString(rest(text[at:s.From]))
+		if at = s.To; s.Grade == secret.Password {
+			standIn := w.password(s.Value)
+			if b.WriteString(standIn); w.pass == replacing && s.From > 0 { // the character before it says which escapes it needs
+				w.written[text[s.From-1:s.From]+standIn] = text[s.From:s.To]
+			}
+		} else {
+			b.WriteString(w.private(text[s.From:s.To]))
+		}
+	}
+	b.WriteString(rest(text[at:]))
+	if w.pass != replacing {
+		return text
+	}
+	return b.String()
+}
+
+// isPassword notes that a variable or a key holds a password.
+func (w *walker) isPassword(name string) {
+	if !w.variables[name] && secret.GradeOf(name) != secret.Password {
+		w.variables[name], w.outOfDate = true, w.outOfDate || w.hasDecided && w.public[name]
+	}
+}
+
+// shortestDistinct is the length below which a password may as well be something else.
+const shortestDistinct = 6
+
+func (w *walker) password(value string) string {
+	if w.pass == replacing {
+		return w.standIn(value)
+	}
+	w.reserve(value)
+	// People give a test server its own name as the password. Where that word stands for the user or the host, it must stay.
+	plain := strings.Trim(value, "abcdefghijklmnopqrstuvwxyz") == "" && len(value) < 2*shortestDistinct
+	if len(value) >= shortestDistinct && !plain && !isStandIn(value) && !w.names[value] && !inVocabulary(value) && !w.passwords[value] {
+		w.passwords[value], w.outOfDate = true, w.outOfDate || w.hasDecided && w.public[value]
+	}
+	return value
+}
+
+// reserve keeps the stand-ins that a text has already from being given to other values.
+func (w *walker) reserve(text string) {
+	if !strings.Contains(text, "redacted") {
+		return
+	}
+	for _, word := range StandIn.FindAllString(text, -1) {
+		if _, taken := w.values[numberOf(word)]; !taken {
+			w.values[numberOf(word)] = ""
+		}
+	}
+}
+
+// clear handles a text that is not confidential, but may repeat a password.
+func (w *walker) clear(text string) string {
+	if w.pass == findingValues {
+		w.reserve(text)
+		for term := range strings.FieldsFuncSeq(text, endsTerm) {
+			if !w.public[term] {
+				w.public[term], w.outOfDate = true, w.outOfDate || w.standIns[term] != 0 && !w.passwords[term]
+			}
+		}
+	}
+	if w.pass != replacing || len(w.passwords) == 0 {
+		return text
+	}
+	for _, ends := range []string{" \t\r\n\x00", " \t\r\n\x00\"'=:@,;/()<>"} { // a password may have punctuation of its own
+		text = mapFields(text, func(r rune) bool { return strings.ContainsRune(ends, r) }, func(field string, _, _ int) string {
+			if w.passwords[field] {
+				return w.standIn(field)
+			}
+			return field
+		})
+	}
+	return text
+}
+
+// mapFields replaces each run of characters between separators. change also gets its position.
+func mapFields(text string, separates func(rune) bool, change func(field string, from, to int) string) string {
+	var b strings.Builder
+	from, copied := -1, 0
+	end := func(to int) {
+		if now := change(text[from:to], from, to); now != text[from:to] {
+			b.WriteString(text[copied:from] + now)
+			copied = to
+		}
+		from = -1
+	}
+	for i, r := range text {
+		if is := separates(r); is && from >= 0 {
+			end(i)
+		} else if !is && from < 0 {
+			from = i
+		}
+	}
+	if from >= 0 {
+		end(len(text))
+	}
+	if copied == 0 {
+		return text
+	}
+	return b.String() + text[copied:]
+}

@@ -1,0 +1,321 @@
+package secret
+
+import (
+	"cmp"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Between separates the items of a list, such as a container's arguments, when they are searched as one text.
+const Between = "\x00"
+
+// Span is a confidential part of a text.
+type Span struct {
+	From, To int
+	Grade    Grade
+	Value    string // without the escapes of the place where it stands
+}
+
+// Found is what a text has.
+type Found struct {
+	Spans     []Span   // in order, without overlaps
+	Variables []string // those that it uses as passwords
+}
+
+// Find searches a text in linear time. passwords has the variables that are known to hold one, whatever their names are.
+func Find(text string, passwords map[string]bool) Found {
+	f := &finder{text: text, passwords: passwords, first: true}
+	f.names()
+	f.forms()
+	slices.SortStableFunc(f.Spans, func(a, b Span) int { return cmp.Or(a.From-b.From, int(b.Grade)-int(a.Grade)) })
+	var apart []Span
+	for _, s := range f.Spans {
+		if len(apart) == 0 || s.From >= apart[len(apart)-1].To {
+			apart = append(apart, s)
+		}
+	}
+	f.Spans = apart
+	return f.Found
+}
+
+// Value searches the whole value of a variable or a field with this grade.
+func Value(text string, grade Grade) Found {
+	f := &finder{text: text}
+	from := len(text) - len(strings.TrimLeft(text, blank))
+	f.literal(from, from+len(strings.TrimSpace(text)), grade, verbatim)
+	return f.Found
+}
+
+type finder struct {
+	Found
+	text      string
+	passwords map[string]bool
+
+	first  bool  // no name has come since the line began
+	inItem bool  // no blank has come since the item of a list began
+	tool   *tool // the latest one that this command names
+	done   int   // the end of the latest value
+}
+
+const blank = " \t\r\n" + Between
+
+func isName(c byte) bool { return isAlnum(c) || c == '_' || c == '-' || c == '.' }
+
+// names looks at what follows each name.
+func (f *finder) names() {
+	for i := 0; i < len(f.text); {
+		if !isName(f.text[i]) {
+			f.pass(i)
+			i++
+			continue
+		}
+		end := i
+		for end < len(f.text) && isName(f.text[end]) {
+			end++
+		}
+		if name := f.text[i:end]; name != "-" { // which begins an item in YAML
+			f.name(name, i, end)
+			f.first = false
+		}
+		i = max(end, f.done)
+	}
+}
+
+// pass notes the end of a line, a word or a command.
+func (f *finder) pass(i int) {
+	switch c := f.text[i]; {
+	case c == Between[0]:
+		f.first, f.inItem = true, true
+	case c == '\n' && !strings.HasSuffix(f.text[:i], `\`):
+		f.first, f.inItem, f.tool = true, false, nil
+	case c == ' ' || c == '\t':
+		f.inItem = false
+	case c == '|' || c == ';':
+		f.tool = nil
+	}
+}
+
+// assigns matches what stands between a name and its value in shells, INI, YAML, JSON, HCL and XML.
+var assigns = regexp.MustCompile(`^(?:(?:\\?["'])?[ \t]*(?:=>?|:[-=]?)[ \t]*|>)`)
+
+func (f *finder) name(name string, from, to int) {
+	if t := toolNamed(name); t != nil {
+		f.tool = t
+	}
+	if f.tool != nil && f.option(name, from, to) {
+		return
+	}
+	grade, before := GradeOf(name), f.text[:from]
+	if f.passwords[name] {
+		grade = Password
+	}
+	rest := f.text[to:min(to+64, len(f.text))]
+	if grade == Public {
+		return
+	}
+	switch operator := assigns.FindString(rest); {
+	case strings.HasSuffix(before, "$"), strings.HasSuffix(before, "${") && operator != ":-" && operator != ":=": // a use, not a definition
+	case operator == ">":
+		if end := strings.IndexAny(f.text[to:], "<\n"); strings.HasSuffix(before, "<") && end > 0 {
+			f.literal(to+1, to+end, grade, verbatim)
+		}
+	case strings.HasPrefix(operator, "=") && len(operator) > 1 && operator[1] == ' ': // the shell's empty assignment
+	case operator != "" && !strings.HasPrefix(rest[len(operator):], "=") && !strings.HasPrefix(rest, "://") && !f.isUser(before, operator):
+		f.value(to+len(operator), grade, f.endsAfter(before, name, operator))
+	case grade == Password && f.takesNextWord(name, to):
+		f.nextWord(to)
+	}
+}
+
+// isUser reports whether a name is the user or the host of a URL.
+func (f *finder) isUser(before, operator string) bool {
+	return operator == ":" && (strings.HasSuffix(before, "//") || strings.HasSuffix(before, "@"))
+}
+
+// The characters at which a value without quotes ends.
+const (
+	endOfItem = Between
+	endOfLine = "\r\n" + Between
+	endOfWord = blank + ";|&<>)`"
+)
+
+func (f *finder) endsAfter(before, name, operator string) string {
+	switch {
+	case strings.HasSuffix(before, "${"):
+		return endOfLine + "}"
+	case f.inItem && f.first && name[0] == '-':
+		return endOfItem
+	case f.first && strings.HasSuffix(operator, " ") && !strings.HasSuffix(strings.TrimRight(before, " "), "{"):
+		return endOfLine
+	case f.first && strings.ToUpper(name) != name && !strings.HasSuffix(before, "?"): // a setting, which may hold what a shell would not
+		return blank
+	case strings.HasSuffix(before, ",") || strings.Contains(operator, ":"):
+		return endOfWord + ",}"
+	}
+	return endOfWord
+}
+
+// takesNextWord reports whether the word after a name is its value: after a long option, in a line of two words as redis.conf has them, and in
+// quotes as SQL has it.
+func (f *finder) takesNextWord(name string, end int) bool {
+	at := f.skip(end)
+	if at == end || at == len(f.text) || f.text[at] == '-' && f.text[at-1] != Between[0] || strings.HasPrefix(f.text[at:], "--") {
+		return false
+	}
+	if name[0] == '-' {
+		return !strings.HasPrefix(name, "--no-") && !strings.HasPrefix(name, "--skip-") && (f.tool == nil || !f.tool.prompts || name != "--password")
+	}
+	line := f.text[at:min(at+1024, len(f.text))]
+	line = line[:indexOrEnd(line, endOfLine+"#")]
+	return f.first && !f.inItem && len(strings.Fields(line)) == 1 || strings.ContainsRune(`'"`, rune(f.text[at])) ||
+		name == "requirepass" || name == "masterauth"
+}
+
+// skip returns the beginning of the next word of the same command.
+func (f *finder) skip(at int) int {
+	for at < len(f.text) {
+		switch {
+		case strings.HasPrefix(f.text[at:], "\\\n"):
+			at += 2
+		case strings.IndexByte(" \t"+Between, f.text[at]) >= 0:
+			at++
+		default:
+			return at
+		}
+	}
+	return at
+}
+
+// nextWord takes the word after a position for a password.
+func (f *finder) nextWord(end int) {
+	at := f.skip(end)
+	switch {
+	case at == end:
+	case f.text[at-1] == Between[0]:
+		f.value(at, Password, endOfItem)
+	case f.first && f.tool == nil:
+		f.value(at, Password, blank)
+	default:
+		f.value(at, Password, endOfWord)
+	}
+}
+
+func indexOrEnd(text, chars string) int {
+	if at := strings.IndexAny(text, chars); at >= 0 {
+		return at
+	}
+	return len(text)
+}
+
+var (
+	// closes matches a quote that ends a string which began before the value.
+	closes = regexp.MustCompile(`\\?["'](?:$|[\s\x00,;)\]}|>])|\\n| #`)
+	// block matches the beginning of a value of YAML that stands in the next line.
+	block   = regexp.MustCompile(`^[|>][-+]?\n[ \t]+`)
+	scheme  = regexp.MustCompile(`^(?i:bearer|basic|token) +`)
+	escapes = regexp.MustCompile(`\\([^\w])`)
+)
+
+func verbatim(s string) string  { return s }
+func unescaped(s string) string { return escapes.ReplaceAllString(s, "$1") }
+func decoded(s string) string {
+	plain, _ := url.PathUnescape(s)
+	return cmp.Or(plain, s)
+}
+
+// value reads the value that begins at a position, with or without quotes.
+func (f *finder) value(at int, grade Grade, ends string) {
+	const longest = 8 << 10 // so that a text without any end is not read again for each name
+	at += len(block.FindString(f.text[at:min(at+200, len(f.text))]))
+	rest := f.text[at:min(at+longest, len(f.text))]
+	if ends == endOfItem {
+		f.literal(at, at+indexOrEnd(rest, ends), grade, verbatim)
+		return
+	}
+	for _, quote := range []string{`"`, `'`, `\"`, `\'`} {
+		if inside, is := strings.CutPrefix(rest, quote); is {
+			f.quoted(at+len(quote), inside[:indexOrEnd(inside, endOfLine)], quote, grade)
+			return
+		}
+	}
+	if word := scheme.FindString(rest); word != "" {
+		f.value(at+len(word), Password, endOfWord)
+		return
+	}
+	rest = rest[:indexOrEnd(rest, ends)]
+	if end := closes.FindStringIndex(rest); end != nil {
+		rest = rest[:end[0]]
+	}
+	rest = strings.TrimSuffix(strings.TrimSuffix(strings.TrimRight(rest, " \t"), ";"), ",")
+	if rest != "" && strings.Trim(rest, `{}[]\`) != "" && (rest[0] != '{' && rest[0] != '[' || !strings.Contains(rest, ":")) {
+		f.literal(at, at+len(rest), grade, unescaped)
+	}
+}
+
+// quoted reads a value up to its closing quote. line is what follows the opening one.
+func (f *finder) quoted(at int, line, quote string, grade Grade) {
+	if line == "" || strings.IndexByte(" \t", line[0]) >= 0 { // the quote closes a string, as in: echo "password: " "$X"
+		return
+	}
+	end := 0
+	for end < len(line) && !strings.HasPrefix(line[end:], quote) {
+		if line[end] == '\\' && quote == `"` {
+			end++
+		}
+		end++
+	}
+	word := scheme.FindString(line)
+	if end = min(end, len(line)); word != "" && len(word) <= end {
+		f.literal(at+len(word), at+end, Password, verbatim)
+	} else if quote == `'` {
+		f.literal(at, at+end, grade, verbatim)
+	} else {
+		f.literal(at, at+end, grade, unescaped)
+	}
+}
+
+var (
+	// variable matches a reference at the beginning of a value, as a shell, the kubelet or kro replaces it.
+	variable = regexp.MustCompile(`^["'\\]*\$(?:[({]([A-Za-z_]\w*)|([A-Za-z_]\w*)(?:$|[^\w$])|[({]|[0-9@*]$)`)
+	// computed matches the other values that something else puts in.
+	computed = regexp.MustCompile("^(?:`|\\{\\{|%[s(]|ENC\\[)")
+	// reference matches a reference within a value.
+	reference = regexp.MustCompile(`\$\(\w+\)|\$\{\w+\}`)
+	// location matches a value that says where a credential is.
+	location = regexp.MustCompile(`^(?:/[a-z0-9._-]+){2,}$|^[a-z]+://`)
+)
+
+// literal adds the part of a value that is written out.
+func (f *finder) literal(from, to int, grade Grade, plain func(string) string) {
+	text := f.text[from:to]
+	if name, is := f.refers(text); is {
+		if name != "" && grade == Password {
+			f.Variables = append(f.Variables, name)
+		}
+		return
+	}
+	if at := reference.FindStringIndex(text); at != nil {
+		text = text[:at[0]]
+	}
+	if grade == Password && location.MatchString(text) {
+		grade = Private
+	}
+	if grade == Private && strings.ContainsAny(text, "$`") && !strings.Contains(text, "://") && to-from < len(f.text) {
+		return // a script computes it
+	}
+	if !IsSwitch(text) {
+		f.Spans, f.done = append(f.Spans, Span{from, from + len(text), grade, plain(text)}), from+len(text)
+	}
+}
+
+// refers reports whether something else fills a value in, and from which variable. "$uperSecret" is a password unless the text also defines it.
+func (f *finder) refers(value string) (name string, is bool) {
+	m := variable.FindStringSubmatch(value)
+	if m == nil {
+		return "", computed.MatchString(value)
+	}
+	bare := m[2]
+	return m[1] + bare, strings.ToUpper(bare) == bare || strings.ToLower(bare) == bare && len(value) < len(f.text)
+}
