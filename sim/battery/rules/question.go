@@ -142,7 +142,7 @@ func yamlWord(word string) string {
 	if plain.MatchString(word) {
 		return quotedIfNeeded(word)
 	}
-	return source.JSONString(word)
+	return escaped(source.JSONString(word))
 }
 
 // AsksItself reports whether a readinessProbe, or the one that is advised if there is none, asks only for the member that it is about.

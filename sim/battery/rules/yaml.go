@@ -12,18 +12,26 @@ import (
 	"statefulsim/scenarios/words"
 )
 
-// Flow writes a part of an object as JSON that is YAML too, which allows fewer characters as they are.
+// Flow writes a part of an object as one line of YAML. That looks like JSON, but allows fewer characters as they are.
 func Flow(v any) string {
 	data, err := json.Marshal(v)
 	if err != nil {
 		panic(err) // API objects can be written
 	}
+	return escaped(string(data))
+}
+
+// escaped replaces the unprintable characters in JSON by YAML's escapes.
+func escaped(json string) string {
 	var text strings.Builder
-	for _, r := range string(data) {
-		if words.Unprintable(r) && r <= 0xffff {
-			fmt.Fprintf(&text, `\u%04x`, r)
-		} else {
+	for _, r := range json {
+		switch {
+		case !words.Unprintable(r):
 			text.WriteRune(r)
+		case r <= 0xffff:
+			fmt.Fprintf(&text, `\u%04x`, r)
+		default:
+			fmt.Fprintf(&text, `\U%08x`, r)
 		}
 	}
 	return text.String()
