@@ -10,9 +10,13 @@ import (
 )
 
 // lastWords is what aborted writes.
+//
+//lint:ignore U1000 only aborted reads it
 var lastWords string
 
 // aborted is a signal handler that writes lastWords to stderr and exits with ownFault. It is in assembly, since the runtime no longer works by then.
+//
+//lint:ignore U1000 the runtime calls it
 func aborted()
 
 func abortedAddress() uintptr
