@@ -21,8 +21,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// planted is the environment variable that makes the command die when it starts: "main" or "worker", a space, and one of deaths.
-const planted = "SIM_TEST_DEATH"
+// plantedDeath is the environment variable that makes the command die when it starts: "main" or "worker", a space, and one of deaths.
+const plantedDeath = "SIM_TEST_DEATH"
 
 var deaths = map[string]func(){
 	"panic":     func() { panic("planted") },
@@ -41,7 +41,7 @@ func deeper(n int) int {
 }
 
 func init() {
-	if who, how, _ := strings.Cut(os.Getenv(planted), " "); how != "" && (who == "worker") == slices.Contains(os.Args, asWorker) {
+	if who, how, _ := strings.Cut(os.Getenv(plantedDeath), " "); how != "" && (who == "worker") == slices.Contains(os.Args, asWorker) {
 		cobra.OnInitialize(deaths[how])
 	}
 }
@@ -50,7 +50,7 @@ func init() {
 func dies(t *testing.T, death, says string, args ...string) {
 	t.Helper()
 	cmd := exec.Command("sim", args...)
-	cmd.Dir, cmd.Env = t.TempDir(), append(os.Environ(), planted+"="+death)
+	cmd.Dir, cmd.Env = t.TempDir(), append(os.Environ(), plantedDeath+"="+death)
 	out, _ := cmd.CombinedOutput()
 	require.Equal(t, ownFault, cmd.ProcessState.ExitCode(), "%s: %s", death, out)
 	require.Contains(t, string(out), says)
