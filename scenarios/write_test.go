@@ -13,6 +13,7 @@ import (
 
 	"statefulsim/scenarios/kubectl"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/redact"
 )
 
 // essence returns a value without its positions, for comparison, as nested maps and slices.
@@ -21,7 +22,7 @@ func essence(v reflect.Value) any {
 		return date.Unix()
 	}
 	switch x := v.Interface().(type) {
-	case Pos, []Problem:
+	case Pos, []Problem, *redact.Table:
 		return nil
 	case *Expr:
 		if x == nil {

@@ -23,8 +23,8 @@ import (
 
 var marked = regexp.MustCompile(`(?i).{0,60}qzmark.{0,20}`)
 
-// planted returns a text with a value of its own for each @@. They take turns at looking like a word and like a password.
-func planted(text string, next *int) string {
+// withMarks returns a text with a value of its own for each @@. They take turns at looking like a word and like a password.
+func withMarks(text string, next *int) string {
 	text = regexp.MustCompile(`@@`).ReplaceAllStringFunc(strings.ReplaceAll(text, "SAME", "Qzmark0same"), func(string) string {
 		if *next++; *next%2 == 0 {
 			return fmt.Sprintf("qzmark%c%c", 'a'+*next/26%26, 'a'+*next%26)
@@ -108,7 +108,7 @@ func newSecretsIn(t *testing.T) *secretsIn {
 }
 
 func (s *secretsIn) plant(name, text string) {
-	require.NoError(s, os.WriteFile(filepath.Join(s.dir, name), []byte(planted(text, &s.next)), 0o644))
+	require.NoError(s, os.WriteFile(filepath.Join(s.dir, name), []byte(withMarks(text, &s.next)), 0o644))
 }
 
 func (s *secretsIn) read(name string) string {
@@ -136,7 +136,7 @@ func (s *secretsIn) sim(code int, line string) string {
 func TestTheSearchForSecretsFindsPackedOnes(t *testing.T) {
 	var zipped bytes.Buffer
 	w := gzip.NewWriter(&zipped)
-	fmt.Fprint(w, planted("a text of some length that is packed, with B64(password: @@) in it", new(int)))
+	fmt.Fprint(w, withMarks("a text of some length that is packed, with B64(password: @@) in it", new(int)))
 	require.NoError(t, w.Close())
 	require.NotEmpty(t, leaks([]byte(`<script>"`+base64.StdEncoding.EncodeToString(zipped.Bytes())+`"`), 2))
 }

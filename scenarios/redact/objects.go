@@ -336,8 +336,8 @@ func (w *walker) entry(key string, n *source.Node) *source.Node {
 	return w.with(n, now)
 }
 
-// placeholder matches a value that kro or envsubst fills in.
-var placeholder = regexp.MustCompile(`^\$\{.*\}$|^\$[A-Z_]+$`)
+// placeholder matches a value that kro or envsubst fills in, or that sops has encrypted.
+var placeholder = regexp.MustCompile(`^\$\{.*\}$|^\$[A-Z_]+$|^ENC\[.*\]$`)
 
 // encoded handles a value in base64.
 func (w *walker) encoded(n *source.Node, handle func(*source.Node) *source.Node) *source.Node {
@@ -345,10 +345,7 @@ func (w *walker) encoded(n *source.Node, handle func(*source.Node) *source.Node)
 	if n.Kind != source.String || placeholder.MatchString(n.Text) {
 		return handle(n)
 	}
-	if err != nil { // it stays invalid, or encrypted by sops
-		if strings.HasPrefix(n.Text, "ENC[") {
-			return w.with(n, "ENC["+w.password(strings.TrimSuffix(n.Text[len("ENC["):], "]"))+"]")
-		}
+	if err != nil { // it stays invalid
 		return w.with(n, w.password(strings.TrimSuffix(n.Text, "!"))+"!")
 	}
 	decoded := *n

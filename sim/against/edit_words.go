@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/battery/origin"
 )

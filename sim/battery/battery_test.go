@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"encoding/xml"
 	"flag"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -227,7 +228,7 @@ func TestFormats(t *testing.T) {
 	require.NoError(t, c.JSON(&b))
 	var back Card
 	require.NoError(t, json.Unmarshal(b.Bytes(), &back))
-	require.Equal(t, c, &back)
+	require.Equal(t, fmt.Sprintf("%+v", *c), fmt.Sprintf("%+v", back)) // in this form an empty list is the same as none
 }
 
 // A row describes the failovers that its drill brought, and not of those while everything was started.

@@ -60,7 +60,9 @@ func unified(name, before, after string) (diff string, masked bool) {
 
 // mask hides the secrets in the lines of a diff, and reports whether there are any. A hunk does without a first line that has one.
 func mask(hunks []*udiff.Hunk, before, after []string) (masked bool) {
+	grown := 0
 	for _, h := range hunks {
+		h.ToLine = h.FromLine + grown // udiff does not count the lines between the edits of a hunk
 		if len(h.Lines) > 2 && h.Lines[0].Kind == udiff.Equal && h.Lines[1].Kind != udiff.Equal && secret.InLine(before, h.FromLine-1) != nil {
 			h.Lines, h.FromLine, h.ToLine = h.Lines[1:], h.FromLine+1, h.ToLine+1
 		}
@@ -76,6 +78,7 @@ func mask(hunks []*udiff.Hunk, before, after []string) (masked bool) {
 			h.Lines[i].Content, _ = secret.Masked(line.Content, spans, 0)
 			masked = masked || spans != nil
 		}
+		grown = to - from
 	}
 	return masked
 }

@@ -20,6 +20,7 @@ func (t *parser) kubectl(line string) (scenarios.Action, error) {
 	if err != nil {
 		return nil, err
 	}
+	line = t.scenario.Secrets.Kubectl(line)
 	do, err := kubectl.ParseIn(line, t.scenario.Kinds())
 	var problem *kubectl.Problem
 	if errors.As(err, &problem) {
