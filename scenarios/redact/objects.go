@@ -150,6 +150,9 @@ func (w *walker) named(name string, n *source.Node) *source.Node {
 	if n.Kind == source.Mapping || n.Kind == source.Sequence {
 		return w.field(name, n)
 	}
+	if words := secret.Words(name); grade == secret.Public && len(words) > 0 && words[len(words)-1] == "id" && !strings.ContainsAny(n.Text, " :=\n") {
+		return w.identifier(n) // as random as a token, and no secret
+	}
 	if grade == secret.Private && strings.Contains(strings.TrimSpace(n.Text), "\n") { // a file such as auth.conf
 		grade = secret.Public
 	}

@@ -161,8 +161,11 @@ func numberOf(standIn string) int {
 	return n
 }
 
+// example is the stand-in that the manifests of the library were published with. Their revisions, and so their traces, depend on it.
+const example = "only-an-example"
+
 func isStandIn(value string) bool {
-	return strings.HasPrefix(value, "redacted") && StandIn.FindString(value) == value
+	return value == example || strings.HasPrefix(value, "redacted") && StandIn.FindString(value) == value
 }
 
 func (t *Table) standIn(value string) string {
