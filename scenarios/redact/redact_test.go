@@ -1,6 +1,7 @@
 package redact
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
 
@@ -87,4 +88,17 @@ func TestRestored(t *testing.T) {
 	require.Equal(t, script, table.Restored(got))
 	require.Equal(t, strings.Replace(script, "-e", "-eu", 1), table.Restored(strings.Replace(got, "-e", "-eu", 1)))
 	require.Equal(t, script+" --appendonly yes", table.Restored(got+" --appendonly yes"))
+}
+
+func FuzzDocument(f *testing.F) {
+	f.Add(secretWith("a.conf", "password: x\nb c"), true)
+	f.Add(`[{op: add, path: /data/a, value: YQ==}]`, true)
+	f.Add(`{kind: Pod, command: [mysql], args: [-pa, 1], env: [{name: PASSWORD, value: 12}], annotations: {a: '{"token":"b"}'}}`, false)
+	f.Fuzz(func(t *testing.T, text string, ofSecret bool) {
+		table := New()
+		if now := table.Document(text, ofSecret); parsed(text) != nil && now != text {
+			require.True(t, json.Valid([]byte(now)), now)
+			table.Restored(now)
+		}
+	})
 }

@@ -44,7 +44,7 @@ func Find(text string, passwords map[string]bool) Found {
 func Value(text string, grade Grade) Found {
 	f := &finder{text: text}
 	from := len(text) - len(strings.TrimLeft(text, blank))
-	f.literal(from, from+len(strings.TrimSpace(text)), grade, verbatim)
+	f.literal(from, from+len(strings.Trim(text, blank)), grade, verbatim)
 	return f.Found
 }
 
@@ -236,7 +236,7 @@ func (f *finder) value(at int, grade Grade, ends string) {
 	}
 	for _, quote := range []string{`"`, `'`, `\"`, `\'`} {
 		if inside, is := strings.CutPrefix(rest, quote); is {
-			f.quoted(at+len(quote), inside[:indexOrEnd(inside, endOfLine)], quote, grade)
+			f.quoted(at+len(quote), inside, quote, grade)
 			return
 		}
 	}
@@ -254,20 +254,20 @@ func (f *finder) value(at int, grade Grade, ends string) {
 	}
 }
 
-// quoted reads a value up to its closing quote. line is what follows the opening one.
+// quoted reads a value up to its closing quote. line begins after the opening one.
 func (f *finder) quoted(at int, line, quote string, grade Grade) {
-	if line == "" || strings.IndexByte(" \t", line[0]) >= 0 { // the quote closes a string, as in: echo "password: " "$X"
+	if line == "" || strings.IndexByte(blank, line[0]) >= 0 { // the quote closes a string, as in: echo "password: " "$X"
 		return
 	}
 	end := 0
-	for end < len(line) && !strings.HasPrefix(line[end:], quote) {
+	for end < len(line) && !strings.HasPrefix(line[end:], quote) && strings.IndexByte(endOfLine, line[end]) < 0 {
 		if line[end] == '\\' && quote == `"` {
 			end++
 		}
 		end++
 	}
-	word := scheme.FindString(line)
-	if end = min(end, len(line)); word != "" && len(word) <= end {
+	end = min(end, len(line))
+	if word := scheme.FindString(line[:end]); word != "" {
 		f.literal(at+len(word), at+end, Password, verbatim)
 	} else if quote == `'` {
 		f.literal(at, at+end, grade, verbatim)

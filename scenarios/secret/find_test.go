@@ -74,9 +74,11 @@ func TestEqualPasswordsHaveOneValue(t *testing.T) {
 
 func FuzzFind(f *testing.F) {
 	f.Add("kind: Secret\ndata: {a: b}\nmysql -p\"a\\\" --token=\x00x ://a:b@")
+	f.Add("\x00")
+	f.Add("kind:Secret data:\t")
 	f.Fuzz(func(t *testing.T, text string) {
 		end := 0
-		for _, s := range slices.Concat(Find(text, nil).Spans) {
+		for _, s := range Find(text, nil).Spans {
 			require.True(t, end <= s.From && s.From <= s.To && s.To <= len(text))
 			end = s.To
 		}

@@ -63,8 +63,7 @@ func (f *finder) option(name string, from, to int) bool {
 		f.value(from+len(t.attached), Password, ends)
 	case slices.Contains(t.login, name):
 		if m := loginName.FindStringSubmatch(f.text[to:min(to+200, len(f.text))]); m != nil && m[1] != "" {
-			rest := f.text[to+len(m[0]):]
-			f.quoted(to+len(m[0]), rest[:indexOrEnd(rest, endOfLine)], m[1], Password)
+			f.quoted(to+len(m[0]), f.text[to+len(m[0]):], m[1], Password)
 		} else if m != nil {
 			f.value(to+len(m[0]), Password, ends)
 		}
@@ -108,8 +107,10 @@ func (f *finder) forms() {
 		if !strings.Contains(lower, form.hint) {
 			continue
 		}
+		f.done = 0
 		for _, m := range form.pattern.FindAllStringSubmatchIndex(f.text, -1) {
 			switch {
+			case m[1] < f.done:
 			case len(m) > 2:
 				f.literal(m[2], m[3], Password, decoded)
 			case f.text[m[1]-1] == Between[0]:

@@ -91,8 +91,8 @@ func inSecret(lines []string, i int) (spans []Span) {
 	line := strings.TrimSuffix(lines[i], "\r")
 	if at := dataKey.FindStringIndex(line); at != nil && strings.Trim(line[at[1]:], " {") != "" && isOfSecret(lines, i) {
 		rest := line[at[1]:]
-		if strings.TrimSpace(rest)[0] != '{' {
-			return []Span{{From: at[1] + 1, To: len(line)}}
+		if !strings.HasPrefix(strings.TrimSpace(rest), "{") {
+			return []Span{{From: at[1], To: len(line)}}
 		}
 		for _, m := range pair.FindAllStringSubmatchIndex(rest, -1) {
 			spans = append(spans, Span{From: at[1] + m[2], To: at[1] + m[3]})
