@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"runtime/debug"
 
 	"github.com/spf13/pflag"
 
@@ -20,14 +21,31 @@ func manifestFlags(set *pflag.FlagSet, recursive *bool) {
 // given reads the manifests that the user named. A worker gets them from its parent process, because standard input and pipes can be read only once,
 // and a file may have changed in the meantime.
 func given(names []string, recursive, worker bool) (*objects.Given, error) {
-	if !worker {
-		return scenarios.GiveManifests(names, recursive, os.Stdin)
+	if worker {
+		data, err := fromParent()
+		if err != nil {
+			return nil, err
+		}
+		spareMemory(len(data))
+		return objects.Unpack(data)
 	}
-	data, err := fromParent()
+	g, err := scenarios.GiveManifests(names, recursive, os.Stdin)
 	if err != nil {
 		return nil, err
 	}
-	return objects.Unpack(data)
+	size := 0
+	for _, f := range g.Files {
+		size += len(f.Data)
+	}
+	spareMemory(size)
+	return g, nil
+}
+
+// spareMemory collects garbage sooner if the manifests have many bytes. They are kept to the end, and the heap would grow to five times that.
+func spareMemory(size int) {
+	if _, set := os.LookupEnv("GOGC"); !set && size > 2<<20 {
+		debug.SetGCPercent(50)
+	}
 }
 
 // fromParent reads what a worker gets before its tasks.

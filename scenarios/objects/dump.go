@@ -59,6 +59,29 @@ func isControlled(n *source.Node) bool {
 	})
 }
 
+// isPastEvent reports whether an object is an Event that a cluster has recorded.
+func isPastEvent(n *source.Node) bool {
+	version := n.TextAt("apiVersion")
+	return n.TextAt("kind") == "Event" && (version == "v1" || version == "events.k8s.io/v1") && n.Get("metadata").Get("resourceVersion") != nil
+}
+
+// isOnlyCounted reports whether no more is read of an object than what a warning needs. Most of a dump is of this sort.
+func isOnlyCounted(n *source.Node) bool {
+	return isPastEvent(n) || slices.Contains([]string{"Pod", "ReplicaSet", "Job", "ControllerRevision"}, n.TextAt("kind")) && isControlled(n)
+}
+
+// thinned returns an object without the bulk that nothing reads.
+func thinned(n *source.Node) *source.Node {
+	meta := n.Get("metadata")
+	switch {
+	case isOnlyCounted(n):
+		return n.Only("apiVersion", "kind", "metadata").Replace("metadata", meta.Only("resourceVersion", "ownerReferences"))
+	case meta.Get("managedFields") != nil:
+		return n.Replace("metadata", meta.Without("managedFields"))
+	}
+	return n
+}
+
 // owned warns of StatefulSets that an operator writes.
 func owned(objects []*source.Node) (all []source.Problem) {
 	for _, n := range objects {

@@ -26,7 +26,9 @@ const Stdin = "-"
 type Given struct {
 	Files   []GivenFile
 	read    map[string]*reading
-	secrets *redact.Table // see Secrets
+	secrets *redact.Table   // see Secrets
+	left    map[string]bool // the identities of objects that no scenario gets
+	index   []indexed       // made by the first call of Without
 }
 
 // GivenFile is a file of a Given.

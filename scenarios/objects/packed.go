@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"unicode/utf8"
 
+	"statefulsim/scenarios/kinds"
 	"statefulsim/scenarios/source"
 )
 
@@ -26,7 +27,7 @@ func (g *Given) Pack() ([]byte, error) {
 		files[i].Name = f.Name
 		g.objects(&Reader{}, f)
 		for _, n := range redacted(g.Secrets(), g.read[f.Name].created(f.Found)) {
-			if n.TextAt("kind") != "CustomResourceDefinition" { // long, and says nothing about what runs; others may, though they are not simulated
+			if matters(n) {
 				files[i].Objects = append(files[i].Objects, n.AppendJSON(nil))
 			}
 		}
@@ -36,6 +37,12 @@ func (g *Given) Pack() ([]byte, error) {
 		r, _ := utf8.DecodeRune(char)
 		return fmt.Appendf(nil, `\u%04x`, r)
 	}), err
+}
+
+// matters reports whether an object may say something about what runs. Kinds that are not simulated may, but for definitions.
+func matters(n *source.Node) bool {
+	kind, registered := kinds.For(n.TextAt("apiVersion"), n.TextAt("kind"))
+	return n.TextAt("kind") != "CustomResourceDefinition" && !isPastEvent(n) && !isControlled(n) && (!registered || kind.InManifests())
 }
 
 // Unpack returns manifests that another process packed.

@@ -160,7 +160,7 @@ func (r *Reader) objectsIn(t *source.Text, content string) (objects []*source.No
 	for _, part := range source.SplitManifest(content) {
 		at := *t
 		at.Line += part.Line
-		if doc := source.ParseManifest(&at, part.Text, r.Report); doc != nil {
+		if doc := source.ParseThinned(&at, part.Text, r.Report, thinned); doc != nil {
 			objects = r.flatten(objects, r.Vars.FillObject(doc, r.Report))
 		}
 		r.Warnings = append(r.Warnings, at.Warnings[len(t.Warnings):]...)
@@ -222,7 +222,7 @@ func (r *Reader) flatten(objects []*source.Node, n *source.Node) []*source.Node 
 	}
 	items, is := listed(n)
 	if !is {
-		return append(objects, n)
+		return append(objects, thinned(n))
 	}
 	for _, item := range items {
 		objects = r.flatten(objects, item)
@@ -240,9 +240,13 @@ func (r *Reader) take(objects []*source.Node) {
 	}
 	var idle tally
 	var resources []*source.Node
-	for _, n := range r.renameNamesakes(objects) {
+	for _, n := range r.wanted(r.renameNamesakes(objects)) {
 		if r.controlled(n) || operated.Recreates(n, objects) {
 			idle.add(n, "a controller creates them during the run")
+			continue
+		}
+		if isPastEvent(n) {
+			idle.add(n, "")
 			continue
 		}
 		if n = r.expanded(n); n == nil || r.warnOfRemoved(n) {

@@ -40,23 +40,22 @@ type Part struct {
 
 // SplitDocuments splits a text at its document markers. What follows a marker on its line keeps its position.
 func SplitDocuments(content string) []Part {
-	lines := strings.SplitAfter(content, "\n")
-	parts, from, at := []Part{}, 0, 0
-	end := func(to int) {
-		text := strings.Join(lines[from:to], "")
-		parts, at = append(parts, Part{from, at, text}), at+len(text)
-	}
-	for i, line := range lines {
-		rest, marker := strings.CutPrefix(line, "---")
-		if ends := strings.TrimRight(line, " \t\n") == "..."; ends {
-			end(i)
-			lines[i], from = strings.Replace(line, "...", "   ", 1), i
-		} else if marker && (rest == "" || strings.ContainsRune(" \t\n", rune(rest[0]))) {
-			end(i)
-			lines[i], from = "   "+rest, i
+	var parts []Part
+	part, lines, at := Part{}, 0, 0
+	end := func() {
+		if part.Text = content[part.Offset:at]; parts != nil {
+			part.Text = "   " + part.Text[len("---"):]
 		}
+		parts, part = append(parts, part), Part{Line: lines, Offset: at}
 	}
-	end(len(lines))
+	for line := range strings.Lines(content) {
+		rest, marker := strings.CutPrefix(line, "---")
+		if strings.TrimRight(line, " \t\n") == "..." || marker && (rest == "" || strings.ContainsRune(" \t\n", rune(rest[0]))) {
+			end()
+		}
+		lines, at = lines+1, at+len(line)
+	}
+	end()
 	return parts
 }
 
@@ -69,7 +68,7 @@ func SplitManifest(content string) []Part {
 		return SplitDocuments(content)
 	}
 	var parts []Part
-	from, decoder := 0, json.NewDecoder(strings.NewReader(content))
+	from, lines, decoder := 0, 0, json.NewDecoder(strings.NewReader(content))
 	for {
 		var value json.RawMessage
 		if err := decoder.Decode(&value); errors.Is(err, io.EOF) {
@@ -88,7 +87,7 @@ func SplitManifest(content string) []Part {
 			}
 			return char
 		})
-		parts, from = append(parts, Part{strings.Count(content[:from], "\n"), from, text}), to
+		parts, from, lines = append(parts, Part{lines, from, text}), to, lines+strings.Count(text, "\n")
 	}
 }
 

@@ -20,6 +20,8 @@ type kubectlReader struct {
 	aliases int
 	depth   int
 	gaveUp  bool // the document is too large
+
+	lines, columns int // what is parsed begins so many lines into the document, and so many characters into that line
 }
 
 // yaml11 has the booleans of YAML 1.1 that are texts in newer versions.
@@ -50,21 +52,35 @@ func AsKubectlReads(n *Node) *Node {
 
 // ParseManifest parses one document of a manifest and returns its root, or nil if it is empty or invalid.
 func ParseManifest(t *Text, content string, report func(Problem)) (root *Node) {
+	return ParseThinned(t, content, report, func(item *Node) *Node { return item })
+}
+
+// ParseThinned is ParseManifest for a document that may be a long List. To save memory, it may put in place of an item what keep returns for it.
+func ParseThinned(t *Text, content string, report func(Problem), keep func(item *Node) *Node) (root *Node) {
 	if DirectivesOnly(content) {
 		return nil
 	}
 	if root := outline(t, content); root != nil {
 		return root
 	}
-	return parseManifest(t, content, report)
+	root, suspect := itemByItem(t, content, keep)
+	if root != nil {
+		return root
+	}
+	if len(content) <= MaxTokens || suspect.Text == "" {
+		suspect = Part{Text: content}
+	}
+	return parseManifest(t, content, suspect, report)
 }
 
-func parseManifest(t *Text, content string, report func(Problem)) (root *Node) {
+// parseManifest parses a document as a whole. If it is not YAML, the mistake is in the suspect part.
+func parseManifest(t *Text, content string, suspect Part, report func(Problem)) (root *Node) {
 	var doc yaml.Node
 	if err := ParseYAML(content, &doc); err != nil {
 		// The other parser reports the position, and a clearer message.
-		before := false
-		document(t, content, func(p Problem) { before = true; report(p) })
+		before, at := false, *t
+		at.Line += suspect.Line
+		document(&at, suspect.Text, func(p Problem) { before = true; report(p) })
 		if !before {
 			report(yamlProblem(t, err))
 		}
@@ -102,8 +118,16 @@ func yamlProblem(t *Text, err error) Problem {
 	return t.Problem(line, 1, "this is not YAML: "+what, "").Refusal()
 }
 
+// place returns the position of a node in the document.
+func (k *kubectlReader) place(of *yaml.Node) Place {
+	if of.Line == 1 {
+		return Place{k.text, k.lines + 1, k.columns + of.Column}
+	}
+	return Place{k.text, k.lines + of.Line, of.Column}
+}
+
 func (k *kubectlReader) node(from *yaml.Node) *Node {
-	n := &Node{Place: Place{k.text, from.Line, from.Column}, Kind: Null, Text: "null", Size: 1}
+	n := &Node{Place: k.place(from), Kind: Null, Text: "null", Size: 1}
 	if k.gaveUp {
 		return n
 	}
@@ -165,11 +189,12 @@ func (k *kubectlReader) alias(n *Node, from *yaml.Node) *Node {
 // mapping fills in a mapping: its own keys, followed by those from merge keys.
 func (k *kubectlReader) mapping(n *Node, pairs []*yaml.Node) {
 	n.Kind, n.Text = Mapping, ""
+	n.Keys, n.Values = slices.Grow(n.Keys, len(pairs)/2), slices.Grow(n.Values, len(pairs)/2)
 	seen := make(map[string]int, len(pairs)/2)
 	var merged []*Node
 	for i := 0; i < len(pairs); i += 2 {
 		name, value := pairs[i], k.node(pairs[i+1])
-		at := Key{name.Value, Place{k.text, name.Line, name.Column}}
+		at := Key{name.Value, k.place(name)}
 		if name.Kind == yaml.AliasNode {
 			name = name.Alias
 			at.Name = name.Value

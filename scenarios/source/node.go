@@ -110,11 +110,16 @@ func (n *Node) With(k Key, value *Node) *Node {
 }
 
 // Without returns a copy of a mapping without some keys.
-func (n *Node) Without(names ...string) *Node {
+func (n *Node) Without(names ...string) *Node { return n.filtered(names, false) }
+
+// Only returns a copy of a mapping without all other keys.
+func (n *Node) Only(names ...string) *Node { return n.filtered(names, true) }
+
+func (n *Node) filtered(names []string, kept bool) *Node {
 	left := *n
-	left.Keys, left.Values = nil, nil
+	left.Keys, left.Values, left.Size = nil, nil, 1
 	for i, k := range n.Keys {
-		if !slices.Contains(names, k.Name) {
+		if slices.Contains(names, k.Name) == kept {
 			left.Add(k, n.Values[i])
 		}
 	}

@@ -8,10 +8,12 @@ import (
 // outline returns only the kind of a CustomResourceDefinition, or nil for another document. Some are megabytes long, so Whole parses them only
 // on demand.
 func outline(t *Text, content string) *Node {
-	const kind = "\nkind: CustomResourceDefinition\n"
-	at := strings.Index("\n"+content, kind)
-	if at < 0 {
-		return nil
+	const kind = "kind: CustomResourceDefinition\n"
+	at := 0
+	if !strings.HasPrefix(content, kind) {
+		if at = strings.Index(content, "\n"+kind) + 1; at == 0 {
+			return nil
+		}
 	}
 	root := &Node{Place: Place{t, 1, 1}, Kind: Mapping, Raw: content, Size: 1}
 	add := func(name, value string, line int) {
@@ -32,7 +34,7 @@ func Outlined(n *Node) string {
 
 // Whole parses the document of an outline, like ParseManifest.
 func Whole(outline *Node, report func(Problem)) *Node {
-	return parseManifest(outline.In, outline.Raw, report)
+	return parseManifest(outline.In, outline.Raw, Part{Text: outline.Raw}, report)
 }
 
 // endsWithKey matches the end of a text that is followed by the value of the key kind.

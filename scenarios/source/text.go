@@ -61,8 +61,10 @@ func ReadText(file string, data []byte, most int) (*Text, []byte, *Problem) {
 		return nil, nil, notUnicode(file, data)
 	}
 	clean, odd := copied(string(data))
-	data = []byte(clean)
-	t := NewText(file, data)
+	if clean != string(data) {
+		data = []byte(clean)
+	}
+	t := &Text{File: file, Lines: strings.Split(clean, "\n")}
 	if odd > 0 {
 		t.Warnings = append(t.Warnings, t.Problem(odd, 1, "the line has a no-break space where YAML needs a space; it is read as a space", ""))
 	}
