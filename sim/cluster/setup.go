@@ -85,10 +85,18 @@ func (c *Cluster) StandardClass() *storagev1.StorageClass {
 func Validate(s *scenarios.Scenario) scenarios.Problems {
 	gates := storeGates(s.Kubernetes)
 	var problems scenarios.Problems
+	addresses := map[string]store.Key{}
 	for _, m := range s.Objects {
 		obj := m.Object.DeepCopyObject().(store.Object)
 		gates.Default(obj)
 		first := len(problems)
+		if service, is := obj.(*corev1.Service); is && service.Spec.ClusterIP != "" && service.Spec.ClusterIP != corev1.ClusterIPNone {
+			if other, taken := addresses[service.Spec.ClusterIP]; taken {
+				what := fmt.Sprintf("%s: the address %s is already allocated to %s", store.KeyOf(obj), service.Spec.ClusterIP, other)
+				problems = append(problems, m.Problem("spec.clusterIP", what, "remove clusterIP and clusterIPs, so that the cluster chooses one"))
+			}
+			addresses[service.Spec.ClusterIP] = store.KeyOf(obj)
+		}
 		for _, err := range gates.Validate(obj, nil) {
 			problems = append(problems, m.Problem(err.Field, fmt.Sprintf("%s: %v", store.KeyOf(obj), err), cure(err)).Refusal())
 		}
