@@ -17,6 +17,7 @@ import (
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery"
+	"statefulsim/sim/battery/reach"
 )
 
 // Comparison is a change to manifests, ready to be tried.
@@ -130,17 +131,17 @@ func (c *Comparison) divide() {
 		c.report.Untouched = c.after.sets()
 		return
 	}
-	was, is := reachOf(c.before), reachOf(c.after)
+	was, is := c.before.reach(), c.after.reach()
 	for _, sets := range joined(slices.Concat(c.after.Groups(), c.before.Groups())) {
 		g := &group{sets: sets}
-		before, after := was.ties(sets), is.ties(sets)
+		before, after := was.Ties(sets), is.Ties(sets)
 		for _, e := range c.edits {
-			if o := e.object(); o.simulated && (was.touches(e, before[o.String()]) || is.touches(e, after[o.String()])) || c.feeds(e, sets) {
+			if o := e.object(); o.simulated && (c.before.touches(e, before[o.String()]) || c.after.touches(e, after[o.String()])) || c.feeds(e, sets) {
 				g.edits = append(g.edits, e)
 			}
 		}
-		for _, o := range slices.Concat(was.objects, is.objects) {
-			if name := o.String(); templateOf(o) != nil && before[name] == untied && after[name] == untied && !slices.Contains(g.absent, name) {
+		for _, name := range slices.Concat(was.Workloads(), is.Workloads()) {
+			if before[name] == reach.Untied && after[name] == reach.Untied && !slices.Contains(g.absent, name) {
 				g.absent = append(g.absent, name)
 			}
 		}

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/sim/battery/reach"
 )
 
 // The drills start from each version. This file finds what the way from one to the other does to the data of the sets that run.
@@ -33,7 +34,7 @@ func (c *Comparison) findVersions() {
 
 // mentions tells whether a value is a text or has it.
 func mentions(tree any, text string) (found bool) {
-	walk(tree, "", func(_ string, value any) bool {
+	reach.Walk(tree, "", func(_ string, value any) bool {
 		found = found || value == text
 		return true
 	})

@@ -117,22 +117,5 @@ func encode(value any) []byte {
 	})
 }
 
-// walk calls visit for each value below a tree, with the key under which it stands. If visit returns false, walk skips what is below the value.
-func walk(tree any, key string, visit func(key string, value any) bool) {
-	if !visit(key, tree) {
-		return
-	}
-	switch v := tree.(type) {
-	case map[string]any:
-		for _, key := range slices.Sorted(maps.Keys(v)) {
-			walk(v[key], key, visit)
-		}
-	case []any:
-		for _, entry := range v {
-			walk(entry, key, visit)
-		}
-	}
-}
-
 // decode reads a value into a type of the API, and tells whether it fits.
 func decode(value, into any) bool { return json.Unmarshal(encode(value), into) == nil }

@@ -9,6 +9,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim/battery"
+	"statefulsim/sim/battery/reach"
 	"statefulsim/sim/trace"
 )
 
@@ -124,4 +125,29 @@ func (o *object) stored(tree any) store.Object {
 	into.SetResourceVersion("1") // an update needs one
 	store.New().Gates.Default(into)
 	return into
+}
+
+// reach knows which of the version's objects bear on a set.
+func (v *version) reach() *reach.Reach {
+	var simulated []scenarios.Manifest
+	for _, o := range v.objects {
+		if o.simulated {
+			simulated = append(simulated, o.Manifest)
+		}
+	}
+	return reach.Of(simulated)
+}
+
+// touches tells whether an edit can change the drills of sets to which its object has a tie.
+func (v *version) touches(e *edit, t reach.Tie) bool {
+	o := e.object()
+	plain := slices.Contains([]string{statefulSet, "Deployment", "DaemonSet", "ConfigMap", "Secret", "ServiceAccount", "PodDisruptionBudget"}, o.kind)
+	described := e.below("metadata", "labels") && (plain || o.kind == "Service") || e.below("metadata", "annotations") && plain
+	switch {
+	case described && !slices.ContainsFunc(v.objects, func(o *object) bool { return o.simulated && o.kind == "Schedule" }): // Velero selects by these
+		return false
+	case t == reach.Neighbour:
+		return !e.in("image", "imagePullPolicy", "env", "envFrom", "command", "args", "annotations", "securityContext", "volumeMounts")
+	}
+	return t == reach.Needed
 }

@@ -25,8 +25,10 @@ import (
 type baseScenario struct {
 	rules.Manifests
 	fsys     fs.FS
+	used     fs.FS    // the part of it that its scenarios read
 	file     string   // the name under which the scenario is read; there is no such file
 	text     string   // the scenario without what runs in the sets, their clients, and what differs between the drills
+	parts    outline  // of which that is made
 	runs     []string // what runs in the sets, in lines of a scenario
 	clients  []client
 	assumed  []string
@@ -37,6 +39,9 @@ type baseScenario struct {
 	lacking  []string        // see Card.Missing
 	absent   []string        // as in a Focus
 	standBy  bool            // there are sets that are not in Sets: their pods only take up their room
+
+	crowd *crowd // nil unless the manifests are too large to have all in each run
+	near  bool   // its scenarios have only what bears on some of these
 }
 
 // mostReplicas is how many pods of a set or a Deployment take part in the drills. What can go wrong with more goes wrong with these.
@@ -60,7 +65,7 @@ func newBaseScenario(fsys fs.FS, file string, manifests []string, o Options) (*b
 
 // readBase reads manifests without what was refused of them.
 func readBase(fsys fs.FS, file string, manifests []string, o Options, refused []scenarios.Refusal) (*baseScenario, error) {
-	b := &baseScenario{fsys: fsys, file: file, refused: refused}
+	b := &baseScenario{fsys: fsys, used: fsys, file: file, refused: refused}
 	listed := make([]string, len(manifests))
 	for i, m := range manifests {
 		listed[i] = strconv.Quote(m)
@@ -122,7 +127,11 @@ func readBase(fsys fs.FS, file string, manifests []string, o Options, refused []
 	b.assumeMade()
 	b.assumeNamespaces()
 	b.assumeNodes()
-	b.text = b.written(listed, o)
+	b.parts = b.written(listed, o)
+	b.text = b.parts.String()
+	if o.focus == nil {
+		b.findCrowd()
+	}
 	return b, nil
 }
 
@@ -298,7 +307,7 @@ func (b *baseScenario) scenario(r *run) (*scenarios.Scenario, error) {
 	if len(r.steps) > 0 {
 		text += "steps:\n  - " + strings.Join(r.steps, "\n  - ") + "\n"
 	}
-	s, err := scenarios.Parse(b.file, []byte(text), b.fsys)
+	s, err := scenarios.Parse(b.file, []byte(text), b.used)
 	if err != nil {
 		return nil, fmt.Errorf("drill %s: %w", r.drill.ID, err)
 	}
@@ -392,16 +401,30 @@ func (b *baseScenario) untilAvailable() (longest time.Duration) {
 	return min(longest, 12*time.Hour)
 }
 
-// following is the base with the manifests as some tips want them. The error tells why they cannot be so.
+// following is the base with the manifests as some tips about one set want them. The error tells why they cannot be so.
 func (b *baseScenario) following(tips ...*rules.Tip) (*baseScenario, error) {
 	patches := make([]string, len(tips))
 	for i, t := range tips {
 		patches[i] = t.Patch()
 	}
-	changed, patch := *b, strings.Join(patches, "\n---\n")
+	patch := strings.Join(patches, "\n---\n")
+	if b.crowd == nil {
+		return b.patched(patch)
+	}
+	part := b.narrowed(b.crowd.groupOf(tips[0].Set), patch)
+	changed, err := part.patched(patch)
+	if err != nil {
+		return nil, err
+	}
+	return changed.inPlaceOf(part, b), nil
+}
+
+// patched is the base with a patch applied to its manifests.
+func (b *baseScenario) patched(patch string) (*baseScenario, error) {
+	changed := *b
 	block := "- |\n" + rules.Indented(patch)
 	changed.text += "variants:\n  advised:\n    manifests:\n" + rules.Indented(rules.Indented(rules.Indented(block))) + "\n"
-	s, err := scenarios.Parse(changed.file, []byte(changed.inhabited(0)), changed.fsys)
+	s, err := scenarios.Parse(changed.file, []byte(changed.inhabited(0)), changed.used)
 	if err != nil {
 		return nil, err
 	}

@@ -7,17 +7,33 @@ import (
 	"time"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/surroundings"
 	"statefulsim/scenarios/words"
 )
 
 // inCluster introduces objects that the manifests refer to but do not contain.
 const inCluster = "already in the cluster: "
 
-// written is the base scenario as text, without steps.
-func (b *baseScenario) written(manifests []string, o Options) string {
+// outline is the base scenario without steps.
+type outline struct {
+	cluster string
+	files   []string
+	assumed []surroundings.Assumed
+}
+
+func (p outline) String() string {
 	var text strings.Builder
+	text.WriteString("for: 1h\n" + p.cluster)
+	section(&text, "manifests", slices.Concat(p.files, (&surroundings.Surroundings{Assumed: p.assumed}).Texts()))
+	// A world that does not recover goes on to its end, because only there is counted what is lost.
+	section(&text, "breaks", []string{recovers})
+	return text.String()
+}
+
+// written is the outline for some files of manifests. It records what that assumes.
+func (b *baseScenario) written(manifests []string, o Options) outline {
 	around := b.around(o)
-	text.WriteString("for: 1h\n" + around.Text())
+	p := outline{cluster: around.Text(), files: manifests}
 	b.assume("%s", around)
 	b.OneNode, b.OneZone = len(around.Cluster.Nodes) == 1, around.Zones == 1
 	switch {
@@ -29,7 +45,7 @@ func (b *baseScenario) written(manifests []string, o Options) string {
 	if o.Strict {
 		b.forbids = around.Forbids()
 	} else {
-		manifests = append(manifests, around.Texts()...)
+		p.assumed = around.Assumed
 		if b.NamesClass("standard") { // which the simulated cluster has
 			b.assume(inCluster + "StorageClass standard")
 		}
@@ -49,10 +65,7 @@ func (b *baseScenario) written(manifests []string, o Options) string {
 			b.warnings = slices.DeleteFunc(b.warnings, func(w scenarios.Problem) bool { return w.Pos == a.By.At(a.Path) || strings.HasPrefix(w.What, lacks) })
 		}
 	}
-	section(&text, "manifests", manifests)
-	// A world that does not recover goes on to its end, because only there is counted what is lost.
-	section(&text, "breaks", []string{recovers})
-	return text.String()
+	return p
 }
 
 // inhabited is the text with what runs in the sets, and with their clients, who begin at a time.

@@ -134,13 +134,17 @@ func (b *Battery) follow(ctx context.Context, t trial) (*Battery, error) {
 		return b.followed.Battery, nil
 	}
 	b.followed = &followed{trial: t}
+	w := b.worldOf(b.tips[t.tip].Set)
 	base, err := b.base, error(nil)
+	if !w.base.near {
+		base = base.unnarrowed() // the trial is compared with the runs in that world
+	}
 	switch tip := &b.tips[t.tip]; {
 	case t.before:
 	case tip.Writes():
-		base, err = b.base.following(tip)
+		base, err = base.following(tip)
 	default:
-		base = b.base.supposing(tip)
+		base = base.supposing(tip)
 	}
 	var wrong scenarios.Problems
 	switch {
@@ -149,8 +153,8 @@ func (b *Battery) follow(ctx context.Context, t trial) (*Battery, error) {
 	case err != nil:
 		return nil, err
 	}
-	if w := b.worldOf(b.tips[t.tip].Set); w != b {
-		base = base.only(w.base.keys())
+	if w != b {
+		base = base.worldFor(w.base.keys())
 	}
 	changed := &Battery{base: base, seed: judging[t.seed]}
 	if err := changed.begin(ctx, nil); err != nil {

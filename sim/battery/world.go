@@ -14,8 +14,7 @@ import (
 	"statefulsim/sim/trace"
 )
 
-// worlds returns the worlds in which the drills take place. Each group of sets has a world of its own, in which the other sets stand by, so that
-// the work grows with the number of sets and not with its square.
+// worlds returns the worlds in which the drills take place. Each group of sets has a world of its own, in which the other sets stand by.
 func (b *Battery) worlds(ctx context.Context) ([]*Battery, error) {
 	groups := b.base.groups()
 	if len(groups) < 2 {
@@ -23,11 +22,15 @@ func (b *Battery) worlds(ctx context.Context) ([]*Battery, error) {
 	}
 	var all []*Battery
 	for _, group := range groups {
-		w := &Battery{base: b.base.only(group), seed: b.seed}
+		w := &Battery{base: b.base.worldFor(group), seed: b.seed}
 		if why, drills := w.base.astray(); why != "" && !drills {
 			continue // it never runs
 		}
 		rec, err := w.start(ctx)
+		if w.base.near && ctx.Err() == nil && (err != nil || !w.starts()) { // it needs something that it does not name
+			w = &Battery{base: b.base.only(group), seed: b.seed}
+			rec, err = w.start(ctx)
+		}
 		switch {
 		case err != nil:
 			return nil, err
@@ -37,21 +40,30 @@ func (b *Battery) worlds(ctx context.Context) ([]*Battery, error) {
 		w.settle(rec)
 		all = append(all, w)
 	}
-	b.base.assume("each set is tested in its own cluster, together with the sets it belongs to: the other sets' pods only use node capacity")
+	others := "the other sets' pods only use node capacity"
+	if b.base.crowd != nil {
+		others = "the manifests are large, so other pods are left out unless it needs them or has to keep away from them"
+	}
+	b.base.assume("each set is tested in its own cluster, together with the sets it belongs to: %s", others)
 	return all, nil
 }
 
 // groups divides the sets that have pods by what has to run together: the members of one database, and what one Service leads to. A group
 // has the names of its sets, with their namespaces.
 func (b *baseScenario) groups() (groups [][]string) {
+	if b.crowd != nil {
+		return b.crowd.groups
+	}
+	of := map[string]*bonds{}
 	for i := range b.Sets {
 		s := &b.Sets[i]
 		if s.Replicas == 0 {
 			continue
 		}
-		group := []string{trace.Name(s.Namespace, s.Name)}
+		group, own := []string{trace.Name(s.Namespace, s.Name)}, b.bondsOf(s)
+		of[group[0]] = own
 		groups = slices.DeleteFunc(groups, func(other []string) bool {
-			joined := slices.ContainsFunc(other, func(key string) bool { return b.belongTogether(s, b.set(key)) })
+			joined := slices.ContainsFunc(other, func(key string) bool { return own.belongsWith(of[key]) })
 			if joined {
 				group = append(other, group...)
 			}
@@ -67,17 +79,44 @@ func (b *baseScenario) set(key string) *rules.Set {
 	return &b.Sets[slices.IndexFunc(b.Sets, func(s rules.Set) bool { return trace.Name(s.Namespace, s.Name) == key })]
 }
 
-func (b *baseScenario) belongTogether(one, other *rules.Set) bool {
-	return slices.Contains(b.Ensemble(one), other) || b.Keeper(one) == other && one.Divides() || b.Keeper(other) == one && other.Divides() || b.Watching(one) == other || b.Watching(other) == one || slices.ContainsFunc(b.Objects, func(m scenarios.Manifest) bool {
-		service, is := m.Object.(*corev1.Service)
-		return is && one.Serves(service) && other.Serves(service)
-	})
+// bonds are the sets that belong to a set, and the Services that lead to it.
+type bonds struct {
+	set      *rules.Set
+	ensemble []*rules.Set
+	keeper   *rules.Set // nil unless the set divides its data
+	watched  *rules.Set
+	services []*corev1.Service
+}
+
+func (b *baseScenario) bondsOf(s *rules.Set) *bonds {
+	is := &bonds{set: s, ensemble: b.Ensemble(s), watched: b.Watching(s)}
+	if s.Divides() {
+		is.keeper = b.Keeper(s)
+	}
+	for _, m := range b.Objects {
+		if service, ok := m.Object.(*corev1.Service); ok && s.Serves(service) {
+			is.services = append(is.services, service)
+		}
+	}
+	return is
+}
+
+func (one *bonds) belongsWith(other *bonds) bool {
+	return slices.Contains(one.ensemble, other.set) || one.keeper == other.set || other.keeper == one.set || one.watched == other.set || other.watched == one.set ||
+		slices.ContainsFunc(one.services, func(service *corev1.Service) bool { return slices.Contains(other.services, service) })
 }
 
 // only returns the scenario in which a group of sets runs in full. Nobody uses the others, and they have no probes to pass.
 func (b *baseScenario) only(group []string) *baseScenario {
+	w := b.withSets(group)
+	w.standBy = true
+	return w
+}
+
+// withSets returns the base with only some sets, their processes and their clients.
+func (b *baseScenario) withSets(group []string) *baseScenario {
 	w := *b
-	w.runs, w.clients = nil, nil
+	w.runs, w.clients, w.crowd = nil, nil, nil
 	w.Sets = slices.DeleteFunc(slices.Clone(b.Sets), func(s rules.Set) bool { return !slices.Contains(group, trace.Name(s.Namespace, s.Name)) })
 	for i := range w.Sets {
 		s := &w.Sets[i]
@@ -92,7 +131,6 @@ func (b *baseScenario) only(group []string) *baseScenario {
 			w.clients = append(w.clients, c)
 		}
 	}
-	w.standBy = true
 	return &w
 }
 

@@ -27,9 +27,10 @@ func Of(files fs.FS, at source.Pos) Place {
 		return p
 	}
 	if given, is := files.(*scenarios.Given); is {
-		p.Piped = slices.ContainsFunc(given.Files, func(f scenarios.GivenFile) bool { return f.Name == at.File && f.Piped })
-	}
-	if data, err := fs.ReadFile(files, at.File); err == nil {
+		if i := slices.IndexFunc(given.Files, func(f scenarios.GivenFile) bool { return f.Name == at.File }); i >= 0 {
+			p.Piped, p.Template = given.Files[i].Piped, templateAt(source.ToUTF8(given.Files[i].Data), at.Line)
+		}
+	} else if data, err := fs.ReadFile(files, at.File); err == nil {
 		p.Template = templateAt(source.ToUTF8(data), at.Line)
 	}
 	return p
@@ -51,6 +52,9 @@ var sourceComment = regexp.MustCompile(`^# Source: ([^/:\s]+/(?:charts/[^/]+/)*(
 
 // templateAt returns the template of the document that has a line; "" if it names none.
 func templateAt(data []byte, line int) (template string) {
+	if !bytes.Contains(data, []byte("# Source: ")) { // a dump is long, and is asked for each piece of advice
+		return ""
+	}
 	first := true
 	for text := range bytes.Lines(data) {
 		if line--; line < 0 {

@@ -64,6 +64,11 @@ func Selects(service *corev1.Service, s *Set, role string) bool {
 	if len(service.Spec.Selector) == 0 || service.Namespace != s.Namespace {
 		return false
 	}
+	for key, value := range service.Spec.Selector { // most Services are those of other sets, and what follows is costly
+		if own, has := s.Spec.Template.Labels[key]; has && own != value && key != roleLabel && key != appsv1.StatefulSetPodNameLabel {
+			return false
+		}
+	}
 	has := s.podLabels(role)
 	if pod := service.Spec.Selector[appsv1.StatefulSetPodNameLabel]; s.number(pod) >= 0 {
 		has = labels.Merge(has, labels.Set{appsv1.StatefulSetPodNameLabel: pod}) // which the controller sets
