@@ -118,7 +118,7 @@ var mayImport = map[string][]string{
 	"scenarios/words":        {},
 	"scenarios/slim":         {},
 	"scenarios/jsonpath":     {},
-	"scenarios/kubectl":      {"scenarios/jsonpath", "scenarios/kinds", "scenarios/words"},
+	"scenarios/kubectl":      {"scenarios/jsonpath", "scenarios/kinds", "scenarios/source", "scenarios/words"},
 	"scenarios/secret":       {},
 	"scenarios/source":       {"scenarios/secret", "scenarios/words"},
 	"scenarios/redact":       {"scenarios/kubectl", "scenarios/secret", "scenarios/source"},

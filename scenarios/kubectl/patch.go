@@ -8,6 +8,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/words"
 )
 
@@ -67,6 +68,15 @@ func parsePatch(args input) (Command, error) {
 func asJSON(document []byte) ([]byte, error) {
 	if json.Valid(document) {
 		return document, nil
+	}
+	var excess error // the library has no limits of its own
+	source.ParseDocuments(source.NewText("", nil), string(document), func(p source.Problem) {
+		if p.Cure == source.UsualSize {
+			excess = source.Problems{p}
+		}
+	})
+	if excess != nil {
+		return nil, excess
 	}
 	var value any
 	if err := yaml.Unmarshal(document, &value); err != nil {

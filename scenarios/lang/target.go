@@ -114,6 +114,10 @@ func nearTarget(text string) string {
 
 // nearPod parses "the node of mysql-0" and "the zone of mysql-0", where rest is one pod.
 func nearPod(t Target, kind TargetKind, rest string) (Target, string, string) {
+	const longest = 1000 // a name has at most 253 characters; this ends "the node of the node of …" early
+	if len(rest) > longest {
+		return t, words.Quoted(rest) + " is too long to name a pod", `"the node of mysql-0" or "the zone of the primary of mysql"`
+	}
 	of, problem, cure := parseTarget(rest)
 	if problem != "" {
 		return t, problem, cure

@@ -46,6 +46,7 @@ type Reader struct {
 
 	unread          []*source.Node // the outlines of definitions that are read only if needed
 	definitionBytes int            // the size of those that were read
+	aliased         int            // by how many values aliases have made all documents larger than their texts
 	kro             foresight
 	objectsAt       map[string]int  // the index of each object, by kind, namespace and name
 	alike           map[string]int  // how many more objects have a warning, by its text
@@ -161,9 +162,18 @@ func (r *Reader) objectsIn(t *source.Text, content string) (objects []*source.No
 		at := *t
 		at.Line += part.Line
 		if doc := source.ParseThinned(&at, part.Text, r.Report, thinned); doc != nil {
+			if r.aliased += max(doc.Size-len(part.Text), 0); r.aliased > source.MaxNodes {
+				r.Wrong(doc, fmt.Sprintf("the manifests have more than %d values when their aliases are expanded", source.MaxNodes), source.UsualSize)
+				return nil
+			}
 			objects = r.flatten(objects, r.Vars.FillObject(doc, r.Report))
 		}
 		r.Warnings = append(r.Warnings, at.Warnings[len(t.Warnings):]...)
+		if len(r.Problems)-before >= source.MaxProblems {
+			r.Report(at.Problem(strings.Count(strings.TrimRight(part.Text, "\n"), "\n")+1, 1,
+				fmt.Sprintf("the file has %d mistakes or more, so the rest of it is not read", source.MaxProblems), "").Refusal())
+			break
+		}
 	}
 	braces := strings.Contains(content, "{{") || strings.Contains(content, "{%")
 	broken := len(r.Problems) > before && anAction.MatchString(content)
@@ -224,8 +234,8 @@ func (r *Reader) flatten(objects []*source.Node, n *source.Node) []*source.Node 
 	if !is {
 		return append(objects, thinned(n))
 	}
-	for _, item := range items {
-		objects = r.flatten(objects, item)
+	for before := len(r.Problems); len(items) > 0 && len(r.Problems)-before < source.MaxProblems; items = items[1:] {
+		objects = r.flatten(objects, items[0])
 	}
 	return objects
 }

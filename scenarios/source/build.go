@@ -18,6 +18,7 @@ type builder struct {
 	text    *Text
 	anchors map[string]*Node // nil while the anchored value is still being built
 	aliases int
+	aliased int // the size of what they stand for
 	depth   int
 	report  func(Problem)
 	gaveUp  bool // the document is too large
@@ -58,9 +59,10 @@ func (b *builder) build(from ast.Node) *Node {
 		return b.tagged(from)
 	default:
 		b.scalar(n, from)
+		n.Size += weight(n.Text)
 	}
 	if n.Size > MaxNodes {
-		b.giveUp(tk, fmt.Sprintf("the document has more than %d values when its aliases are expanded", MaxNodes))
+		b.giveUp(tk, tooManyValues)
 	}
 	return n
 }
@@ -119,7 +121,7 @@ func (b *builder) mapping(n *Node, pairs []*ast.MappingValueNode) {
 // Add appends a key with its value to a mapping.
 func (n *Node) Add(k Key, value *Node) {
 	n.Keys, n.Values = append(n.Keys, k), append(n.Values, value)
-	n.Size = min(n.Size+value.Size, MaxNodes+1)
+	n.Size = min(n.Size+weight(k.Name)+value.Size, MaxNodes+1)
 }
 
 // glued rejoins a text that the parser splits: in a flow list within a flow mapping it reads "a:b" as a mapping, although YAML requires a
@@ -196,7 +198,10 @@ func (b *builder) alias(from *ast.AliasNode, none *Node) *Node {
 		b.problem(from.Start, "there is no anchor "+words.Quoted(name)+" above this line", words.DidYouMean(name, slices.Sorted(maps.Keys(b.anchors))))
 	case n == nil:
 		b.problem(from.Start, "the alias "+words.Quoted(name)+" is inside its own anchor", "an alias cannot contain itself")
+	case b.aliased+n.Size > MaxNodes: // at once, since a merge key copies what it refers to
+		b.giveUp(from.Start, tooManyValues)
 	default:
+		b.aliased += n.Size
 		return n
 	}
 	return none

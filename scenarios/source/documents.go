@@ -102,10 +102,15 @@ func document(t *Text, content string, report func(Problem)) (root *Node) {
 			root = nil
 		}
 	}()
-	tokens := lexer.Tokenize(content)
-	if tk, what := excessive(tokens); tk != nil {
-		report(t.Problem(tk.Position.Line, tk.Position.Column, what, UsualSize))
-		return nil
+	// The lexer has no limit, and a token takes hundreds of bytes. So it gets longer and longer beginnings of the text.
+	var tokens token.Tokens
+	for end, marks := 0, 2*MaxTokens; end < len(content); marks *= 2 {
+		end = afterMarks(content, marks)
+		tokens = lexer.Tokenize(content[:end])
+		if tk, what := excessive(tokens); tk != nil {
+			report(t.Problem(tk.Position.Line, tk.Position.Column, what, UsualSize))
+			return nil
+		}
 	}
 	file, err := parser.Parse(tokens, 0, parser.AllowDuplicateMapKey())
 	if err != nil {
@@ -123,6 +128,18 @@ func document(t *Text, content string, report func(Problem)) (root *Node) {
 		}
 	}
 	return nil
+}
+
+// afterMarks returns the offset behind the first so many characters that may separate tokens, or the length of a text that has fewer.
+func afterMarks(content string, marks int) int {
+	for i := range len(content) {
+		if strings.IndexByte("\n[]{},:-?&*!#\"'", content[i]) >= 0 {
+			if marks--; marks == 0 {
+				return i + 1
+			}
+		}
+	}
+	return len(content)
 }
 
 // DirectivesOnly reports whether a text has only what is allowed before a document marker: comments and lines like %YAML.

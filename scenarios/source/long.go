@@ -85,7 +85,7 @@ func inBatches(t *Text, starts []int, report func(Problem)) *Node {
 		}
 		list.Values = append(list.Values, part.Items()...)
 		if list.Size += max(0, part.Size-len(text)); list.Size > MaxNodes { // only aliases make more values than there are bytes
-			report(part.Problem(fmt.Sprintf("the document has more than %d values when its aliases are expanded", MaxNodes), UsualSize))
+			report(part.Problem(tooManyValues, UsualSize))
 			return nil
 		}
 	}

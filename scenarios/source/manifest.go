@@ -18,6 +18,8 @@ type kubectlReader struct {
 	report  func(Problem)
 	made    map[*yaml.Node]*Node // the values of anchors; nil while a value is being built
 	aliases int
+	aliased int // the size of what they stand for
+	twice   int // how many keys are duplicates
 	depth   int
 	gaveUp  bool // the document is too large
 
@@ -152,9 +154,10 @@ func (k *kubectlReader) node(from *yaml.Node) *Node {
 		return k.alias(n, from)
 	default:
 		k.scalar(n, from)
+		n.Size += weight(n.Text)
 	}
 	if n.Size > MaxNodes {
-		k.giveUp(n, fmt.Sprintf("the document has more than %d values when its aliases are expanded", MaxNodes))
+		k.giveUp(n, tooManyValues)
 	}
 	return n
 }
@@ -183,6 +186,10 @@ func (k *kubectlReader) alias(n *Node, from *yaml.Node) *Node {
 		k.report(n.Problem("the alias "+words.Quoted(from.Value)+" is inside its own anchor", "an alias cannot contain itself"))
 		return n
 	}
+	if k.aliased += of.Size; k.aliased > MaxNodes { // at once, since a merge key copies what it refers to
+		k.giveUp(n, tooManyValues)
+		return n
+	}
 	return of
 }
 
@@ -199,7 +206,7 @@ func (k *kubectlReader) mapping(n *Node, pairs []*yaml.Node) {
 			name = name.Alias
 			at.Name = name.Value
 		}
-		line, twice := seen[at.Name]
+		first, twice := seen[at.Name]
 		switch {
 		case name.Kind != yaml.ScalarNode:
 			k.report(at.Problem("a key is a mapping or a list", "use a string as the key"))
@@ -212,17 +219,20 @@ func (k *kubectlReader) mapping(n *Node, pairs []*yaml.Node) {
 			return
 		case twice:
 			// sigs.k8s.io/yaml, Unmarshal: kubectl takes the last one (k8s.io/apimachinery: pkg/util/yaml/decoder.go).
-			k.text.Warnings = append(k.text.Warnings, at.Problem(fmt.Sprintf("duplicate key %s, first in line %d: the last one counts", words.Quoted(at.Name), line), "remove one"))
-			n.Values[slices.IndexFunc(n.Keys, func(key Key) bool { return key.Name == at.Name })] = value
+			if k.twice++; k.twice <= MaxProblems {
+				what := fmt.Sprintf("duplicate key %s, first in line %d: the last one counts", words.Quoted(at.Name), n.Keys[first].Pos().Line)
+				k.text.Warnings = append(k.text.Warnings, at.Problem(what, "remove one"))
+			}
+			n.Values[first], n.Size = value, min(n.Size+value.Size, MaxNodes+1)
 			continue
 		}
-		seen[at.Name] = at.Pos().Line
+		seen[at.Name] = len(n.Keys)
 		n.Add(at, value)
 	}
 	for _, from := range merged {
 		for i, name := range from.Keys {
 			if _, own := seen[name.Name]; !own {
-				seen[name.Name] = name.Pos().Line
+				seen[name.Name] = len(n.Keys)
 				n.Add(name, from.Values[i])
 			}
 		}

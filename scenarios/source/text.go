@@ -40,8 +40,14 @@ const (
 	MaxTokens        = 100_000   // YAML tokens in one document: the parser's time is quadratic in the number of a mapping's keys
 	MaxDepth         = 100       // nested mappings and sequences
 	MaxAliases       = 10_000    // in one document
-	MaxNodes         = 1_000_000 // in one document, with aliases expanded
+	MaxNodes         = 1_000_000 // in one document, with aliases expanded; a long text counts as several
+	MaxProblems      = 100       // of one sort in a file: each takes time to tell
 )
+
+// weight is how many nodes a text counts for besides its own, so that aliases cannot multiply a long one.
+func weight(text string) int { return len(text) / (2 * MaxManifestBytes / MaxNodes) }
+
+var tooManyValues = fmt.Sprintf("the document has more than %d values when its aliases are expanded", MaxNodes)
 
 const UsualSize = "a scenario or a manifest is a few hundred lines" // the cure for a file above the limits
 
