@@ -198,6 +198,7 @@ func TestAFixKeepsThePassword(t *testing.T) {
 	const check = "sim check redis.yaml --workers 1 --drills start,kill "
 
 	s.sim(0, check+"--fix --format json >out/fix.json; "+check+"--fix >out/fix.txt; "+check+"--patch patch >out/patch.txt; true")
+	require.NotContains(t, s.read("out/fix.txt"), "\n@@", "no program may apply a masked diff")
 	private := 0
 	require.NoError(t, fs.WalkDir(os.DirFS(s.dir), "patch", func(name string, d fs.DirEntry, err error) error {
 		if err == nil && !d.IsDir() && strings.Contains(s.read(name), password) {
@@ -237,6 +238,11 @@ func TestNoSecretLeavesAnError(t *testing.T) {
 		`{"apiVersion":"v1","data":{"a":"@@!"},"kind":"Secret","metadata":{"name":"s"}}`,
 		pod + "    env:\n    - name: PASSWORD\n      value: @@: x\n",
 		pod + "    env: [{name: PASSWORD, value: @@, wrong: 1}]\n",
+		secret + "stringData:\n  a: |@@\n",
+		secret + "stringData:\n  a: !!int @@\n",
+		pod + "    env:\n    - name: PASSWORD\n      vaule: @@\n",
+		pod + "    env:\n    - name: PASSWORD\n      valueFrom: @@\n",
+		pod + "    env:\n    - name: PASSWORD=@@\n",
 		pod + "    command: redis-server --requirepass @@\n",
 		pod + "    comand: [redis-cli, -a, @@]\n",
 		pod + "    args:\n    - --requirepass\n    - *@@\n",

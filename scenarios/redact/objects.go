@@ -66,7 +66,7 @@ var identifying = []string{"apiVersion", "kind", "name", "namespace", "serviceNa
 // field handles a field of an object by its name.
 func (w *walker) field(name string, n *source.Node) *source.Node {
 	switch {
-	case slices.Contains(identifying, name):
+	case slices.Contains(identifying, name) && (name != "name" || !strings.Contains(n.Text, "=")): // NAME=VALUE is a slip
 		return w.identifier(n)
 	case name == "annotations" && n.Kind == source.Mapping:
 		return mapValues(n, func(key string, v *source.Node) *source.Node { return w.annotation(key, v, secret.Public) })
@@ -87,13 +87,20 @@ var schemaType = regexp.MustCompile(`^(string|integer|boolean)( *\||$)`)
 
 func (w *walker) identifier(n *source.Node) *source.Node {
 	if w.pass == findingValues {
-		w.clear(n.Text)
-		w.names[n.Text] = true
+		w.identifies(n.Text)
 		for _, v := range n.Values {
 			w.identifier(v)
 		}
 	}
 	return n
+}
+
+func (w *walker) identifies(text string) {
+	w.clear(text)
+	for term := range strings.FieldsFuncSeq(text, endsTerm) {
+		w.names[term] = true
+	}
+	w.names[text] = true
 }
 
 func (w *walker) mapping(n *source.Node) *source.Node {
@@ -117,7 +124,7 @@ func (w *walker) mapping(n *source.Node) *source.Node {
 		switch {
 		case (key == "command" || key == "args") && isWords(n.Get("args")) && isWords(v):
 			return v
-		case key == "value" && n.Get("name") != nil: // a variable or a header
+		case key == "value" && n.Get("name") != nil, key == "valueFrom" && v.Kind != source.Mapping: // a variable or a header
 			return w.named(n.TextAt("name"), v)
 		case key == "value" && n.Get("op") != nil: // a JSON patch
 			return w.patched(n.TextAt("path"), v)
@@ -144,7 +151,7 @@ func (w *walker) gradeOf(name string) secret.Grade {
 // named handles a variable, or a key of a ConfigMap.
 func (w *walker) named(name string, n *source.Node) *source.Node {
 	if w.pass == findingValues {
-		w.clear(name)
+		w.identifies(name)
 	}
 	grade := w.gradeOf(name)
 	if n.Kind == source.Mapping || n.Kind == source.Sequence {
@@ -313,7 +320,7 @@ var fileName = regexp.MustCompile(`\.(conf|cnf|cfg|config|ini|properties|ya?ml|j
 // entry handles a value of a Secret.
 func (w *walker) entry(key string, n *source.Node) *source.Node {
 	if w.pass == findingValues {
-		w.clear(key)
+		w.identifies(key)
 	}
 	grade := max(secret.Private, w.gradeOf(key))
 	if n.Kind != source.String {

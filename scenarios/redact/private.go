@@ -49,14 +49,14 @@ var (
 func (w *walker) private(value string) string {
 	switch {
 	case w.pass < findingValues:
-	case w.passwords[value]:
+	case w.isDistinct(value):
 		return w.password(value)
 	case composite.MatchString(value) && utf8.ValidString(value):
 		return w.settings(value)
 	case w.pass == findingValues:
 		w.reserve(value)
 	case !w.known(value) && !quantity.MatchString(value):
-		return w.standIn(value)
+		return w.password(value)
 	}
 	return value
 }
@@ -70,7 +70,7 @@ func (w *walker) settings(text string) string {
 }
 
 func (w *walker) known(term string) bool {
-	return isStandIn(term) || secret.IsSwitch(term) || !w.passwords[term] && (w.public[term] || w.public[ordinal.ReplaceAllString(term, "")] || inVocabulary(term))
+	return isStandIn(term) || secret.IsSwitch(term) || !w.isDistinct(term) && (w.public[term] || w.public[ordinal.ReplaceAllString(term, "")] || inVocabulary(term))
 }
 
 // terms replaces those of a text that say something new.
@@ -88,6 +88,9 @@ func (w *walker) terms(text string, isFile bool) string {
 		isName := isFile && to+1 < len(text) && strings.IndexByte(" =:.\">(", text[to]) >= 0
 		if w.known(term) || quantity.MatchString(term) || letters.MatchString(term) || isFile && (number.MatchString(term) || w.isPhrase(term, isName)) {
 			return term
+		}
+		if len(term) > 2 && term[0] == '-' && term[1] != '-' && isFile { // a short option with its value
+			return term[:2] + w.terms(term[2:], false)
 		}
 		return w.standIn(term)
 	})

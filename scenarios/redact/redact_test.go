@@ -29,7 +29,8 @@ func TestWhatStaysOfASecret(t *testing.T) {
 		{"password", "orders-db", "redacted1"},
 		{"password", "abc\n", "redacted1\n"},
 		{"x", "my-secret-token", "redacted1"},
-		{"x", "correct horse battery", "redacted1"},
+		{"x", "correct horse battery", "redacted1 redacted1"},
+		{"options", "-h orders-db -ubilling -pTr0ub4dor", "-h orders-db -uredacted1 -predacted2"},
 		{"x", "Xy7+k/9Qw==", "redacted1"},
 		{"x", "123456789", "redacted1"},
 		{"host", "orders-db-0.orders-db.shop.svc.cluster.local:5432", ""},
@@ -67,8 +68,8 @@ func TestIdentityIsKept(t *testing.T) {
 }
 
 func TestAPasswordIsReplacedWhereverItStands(t *testing.T) {
-	all := New().Objects(objects(`{kind: Pod, args: [tool, -x, Tr0ub4dor, "a=Tr0ub4dor"]}`, secretWith("password", "Tr0ub4dor")))
-	require.JSONEq(t, `{"kind": "Pod", "args": ["tool", "-x", "redacted1", "a=redacted1"]}`, string(all[0].AppendJSON(nil)))
+	all := New().Objects(objects(`{kind: Pod, args: [tool, -x, Tr0ub4dor, "a=Tr0ub4dor", "f -pTr0ub4dor"]}`, secretWith("password", "Tr0ub4dor")))
+	require.JSONEq(t, `{"kind": "Pod", "args": ["tool", "-x", "redacted1", "a=redacted1", "f -predacted1"]}`, string(all[0].AppendJSON(nil)))
 }
 
 func TestALaterFileMakesANamePublic(t *testing.T) {
@@ -88,6 +89,14 @@ func TestRestored(t *testing.T) {
 	require.Equal(t, script, table.Restored(got))
 	require.Equal(t, strings.Replace(script, "-e", "-eu", 1), table.Restored(strings.Replace(got, "-e", "-eu", 1)))
 	require.Equal(t, script+" --appendonly yes", table.Restored(got+" --appendonly yes"))
+}
+
+func TestAPasswordWithABlankHasOne(t *testing.T) {
+	const script = `mysql -pa\ b; mysql -p'a b'; psql postgres://u:a%20b@db; mysql -pc d`
+	table := New()
+	got := table.Object(parsed(`{kind: Pod, args: [` + source.JSONString(script) + `]}`)).Get("args").Items()[0].Text
+	require.Equal(t, `mysql -predacted1\ redacted1; mysql -p'redacted1 redacted1'; psql postgres://u:redacted1%20redacted1@db; mysql -predacted2 d`, got)
+	require.Equal(t, script+" e", table.Restored(got+" e"))
 }
 
 func FuzzDocument(f *testing.F) {

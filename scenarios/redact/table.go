@@ -27,9 +27,9 @@ type Table struct {
 	mu sync.Mutex
 
 	variables  map[string]bool // variables that are used as passwords, and the keys of Secrets that they come from
-	names      map[string]bool // of objects
+	names      map[string]bool // the terms by which objects find each other
 	public     map[string]bool // the terms that the manifests have in the clear
-	passwords  map[string]bool // those that are unlike anything else, and are replaced wherever they stand
+	passwords  map[string]bool // the values that stand where a password does
 	standIns   map[string]int  // by value
 	values     map[int]string  // "" for a stand-in that the manifests had already
 	last       int
@@ -149,12 +149,20 @@ func (t *Table) Restored(text string) string {
 	if was, is := t.texts[text]; is {
 		return was
 	}
-	for _, at := range slices.Backward(StandIn.FindAllStringIndex(text, -1)) {
-		word := text[at[0]:at[1]]
-		text = text[:at[0]] + cmp.Or(t.written[text[max(at[0]-1, 0):at[1]]], t.values[numberOf(word)], word) + text[at[1]:]
+	for _, at := range slices.Backward(oneOrTwice.FindAllStringIndex(text, -1)) {
+		word := StandIn.FindString(text[at[0]:at[1]])
+		if !strings.HasSuffix(text[at[0]:at[1]], word) || !strings.Contains(t.values[numberOf(word)], " ") { // two secrets
+			second := at[0] + len(word)
+			text, at[1] = text[:second]+StandIn.ReplaceAllStringFunc(text[second:at[1]], t.valueOf)+text[at[1]:], second
+		}
+		text = text[:at[0]] + cmp.Or(t.written[text[max(at[0]-1, 0):at[1]]], t.valueOf(word)) + text[at[1]:]
 	}
 	return text
 }
+
+var oneOrTwice = regexp.MustCompile(StandIn.String() + `((\\? |%20)` + StandIn.String() + `)?`)
+
+func (t *Table) valueOf(standIn string) string { return cmp.Or(t.values[numberOf(standIn)], standIn) }
 
 func numberOf(standIn string) int {
 	n, _ := strconv.Atoi(strings.TrimPrefix(standIn, "redacted"))
@@ -221,7 +229,7 @@ func (w *walker) spans(text string, found secret.Found, rest func(string) string
 	for _, s := range found.Spans {
 		b.WriteString(rest(text[at:s.From]))
 		if at = s.To; s.Grade == secret.Password {
-			standIn := w.password(s.Value)
+			standIn := strings.Replace(w.password(s.Value), " ", blankIn(text[s.From:s.To]), 1)
 			if b.WriteString(standIn); w.pass == replacing && s.From > 0 { // the character before it says which escapes it needs
 				w.written[text[s.From-1:s.From]+standIn] = text[s.From:s.To]
 			}
@@ -236,6 +244,16 @@ func (w *walker) spans(text string, found secret.Found, rest func(string) string
 	return b.String()
 }
 
+// blankIn returns how a text writes a blank.
+func blankIn(text string) string {
+	if strings.Contains(text, `\ `) {
+		return `\ `
+	} else if strings.Contains(text, " ") {
+		return " "
+	}
+	return "%20"
+}
+
 // isPassword notes that a variable or a key holds a password.
 func (w *walker) isPassword(name string) {
 	if !w.variables[name] && secret.GradeOf(name) != secret.Password {
@@ -247,16 +265,24 @@ func (w *walker) isPassword(name string) {
 const shortestDistinct = 6
 
 func (w *walker) password(value string) string {
-	if w.pass == replacing {
+	first, second, twoWords := strings.Cut(value, " ")
+	switch {
+	case twoWords && first == second && isStandIn(first):
+	case w.pass == replacing && twoWords && !strings.Contains(value, "\n"): // a script without quotes must still split it
+		return w.standIn(value) + " " + w.standIn(value)
+	case w.pass == replacing:
 		return w.standIn(value)
+	case !isStandIn(value) && !w.passwords[value]:
+		w.passwords[value], w.outOfDate = true, w.outOfDate || w.hasDecided && w.public[value] && w.isDistinct(value)
 	}
 	w.reserve(value)
-	// People give a test server its own name as the password. Where that word stands for the user or the host, it must stay.
-	plain := strings.Trim(value, "abcdefghijklmnopqrstuvwxyz") == "" && len(value) < 2*shortestDistinct
-	if len(value) >= shortestDistinct && !plain && !isStandIn(value) && !w.names[value] && !inVocabulary(value) && !w.passwords[value] {
-		w.passwords[value], w.outOfDate = true, w.outOfDate || w.hasDecided && w.public[value]
-	}
 	return value
+}
+
+// isDistinct reports whether a word is a password wherever it stands. People give a test server its own name as the password: where that
+// word stands for a host or a program, it must stay.
+func (w *walker) isDistinct(word string) bool {
+	return w.passwords[word] && len(word) >= shortestDistinct && !w.names[word] && !inVocabulary(word)
 }
 
 // reserve keeps the stand-ins that a text has already from being given to other values.
@@ -277,7 +303,7 @@ func (w *walker) clear(text string) string {
 		w.reserve(text)
 		for term := range strings.FieldsFuncSeq(text, endsTerm) {
 			if !w.public[term] {
-				w.public[term], w.outOfDate = true, w.outOfDate || w.standIns[term] != 0 && !w.passwords[term]
+				w.public[term], w.outOfDate = true, w.outOfDate || w.standIns[term] != 0 && !w.isDistinct(term)
 			}
 		}
 	}
@@ -286,8 +312,11 @@ func (w *walker) clear(text string) string {
 	}
 	for _, ends := range []string{" \t\r\n\x00", " \t\r\n\x00\"'=:@,;/()<>"} { // a password may have punctuation of its own
 		text = mapFields(text, func(r rune) bool { return strings.ContainsRune(ends, r) }, func(field string, _, _ int) string {
-			if w.passwords[field] {
+			if w.isDistinct(field) {
 				return w.standIn(field)
+			}
+			if password, is := strings.CutPrefix(field, "-p"); is && w.passwords[password] && len(password) > 2 {
+				return "-p" + w.standIn(password)
 			}
 			return field
 		})

@@ -103,6 +103,8 @@ var assigns = regexp.MustCompile(`^(?:(?:\\?["'])?[ \t]*(?:=>?|:[-=]?)[ \t]*|>)`
 func (f *finder) name(name string, from, to int) {
 	if t := toolNamed(name); t != nil {
 		f.tool = t
+	} else if f.tool == nil && (strings.HasPrefix(name, "-u") || name == "--user") {
+		f.tool = &loggingIn
 	}
 	if f.tool != nil && f.option(name, from, to) {
 		return
@@ -215,11 +217,14 @@ var (
 	// block matches the beginning of a value of YAML that stands in the next line.
 	block   = regexp.MustCompile(`^[|>][-+]?\n[ \t]+`)
 	scheme  = regexp.MustCompile(`^(?i:bearer|basic|token) +`)
-	escapes = regexp.MustCompile(`\\([^\w])`)
+	escapes = regexp.MustCompile(`\\([^\w])|\$[A-Za-z_]\w*`)
 )
 
-func verbatim(s string) string  { return s }
+func verbatim(s string) string { return s }
+
+// unescaped returns what a shell makes of a word. It takes a part of a password such as a$b for a variable, which is not set.
 func unescaped(s string) string { return escapes.ReplaceAllString(s, "$1") }
+
 func decoded(s string) string {
 	plain, _ := url.PathUnescape(s)
 	return cmp.Or(plain, s)
@@ -244,7 +249,11 @@ func (f *finder) value(at int, grade Grade, ends string) {
 		f.value(at+len(word), Password, endOfWord)
 		return
 	}
-	rest = rest[:indexOrEnd(rest, ends)]
+	end := indexOrEnd(rest, ends)
+	for end > 0 && end < len(rest) && rest[end-1] == '\\' && strings.IndexByte(endOfLine, rest[end]) < 0 {
+		end += 1 + indexOrEnd(rest[end+1:], ends)
+	}
+	rest = rest[:end]
 	if end := closes.FindStringIndex(rest); end != nil {
 		rest = rest[:end[0]]
 	}

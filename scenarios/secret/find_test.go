@@ -25,6 +25,7 @@ func TestFind(t *testing.T) {
 		`mysqldump -uroot -p«a1»|gzip; mkdir -p /x`,
 		"mysqldump -h db \\\n  -p\"«a 1»\" app",
 		`sh -c 'mysql --password=«a1»' && x`,
+		`OPTS="-h db -uroot -p«abc1»"; cp -u -pr a b; 7z a -p«a1» x; zip -P «a1» x`,
 		`mongodump -u root -p «a1» --archive`,
 		`redis-cli -h db -a «a1» ping`,
 		`redis-cli config set requirepass «a1»`,
@@ -69,6 +70,7 @@ func TestEqualPasswordsHaveOneValue(t *testing.T) {
 	for _, text := range []string{`PGPASSWORD='a@b"c' x`, `mysql -p"a@b\"c"`, `x --password=a\@b\"c`, `postgres://u:a%40b%22c@db`} {
 		require.Equal(t, `a@b"c`, Find(text, nil).Spans[0].Value, text)
 	}
+	require.Equal(t, "a", Find(`mysql -p"a$b"`, nil).Spans[0].Value, "the shell expands it")
 	require.Equal(t, []string{"P", "Q"}, Find(`PGPASSWORD="$P" mysql -p${Q} -u $U`, nil).Variables)
 }
 

@@ -12,6 +12,7 @@ type tool struct {
 	password []string // the next word is one
 	attached string   // the rest of the word is one
 	login    []string // the next word is USER:PASSWORD
+	shortest int      // of an attached one, if the option may as well be something else
 	prompts  bool     // --password alone asks for it, so the next word is something else
 }
 
@@ -21,18 +22,22 @@ var tools = []tool{
 	{names: regexp.MustCompile(`^(psql|pg_\w+)$`), prompts: true},
 	{names: regexp.MustCompile(`^(mongo|cqlsh$|sshpass$|mydumper$|myloader$|cypher-shell$|rabbitmqadmin$)`), password: []string{"-p"}, attached: "-p"},
 	{names: regexp.MustCompile(`^(redis|valkey|keydb)-(cli|benchmark)$`), password: []string{"-a", "AUTH", "auth"}},
-	{names: regexp.MustCompile(`^(sqlcmd|mosquitto_\w+)$`), password: []string{"-P"}},
+	{names: regexp.MustCompile(`^(sqlcmd|mosquitto_\w+|zip|unzip)$`), password: []string{"-P"}},
+	{names: regexp.MustCompile(`^(7z[az]?|rar|unrar)$`), attached: "-p"},
 	{names: regexp.MustCompile(`^(ldap[a-z]+)$`), password: []string{"-w"}},
 	{names: regexp.MustCompile(`^(vault|bao)$`), password: []string{"login", "unseal"}},
 	{names: regexp.MustCompile(`^(openssl)$`), password: []string{"-k"}},
 	{names: regexp.MustCompile(`^(curl|etcdctl|lftp)$`), login: []string{"-u", "--user"}},
 }
 
+// loggingIn stands for a program that is not named, but is given a user: scripts collect the options of mysql in a variable.
+var loggingIn = tool{attached: "-p", shortest: 4}
+
 // toolBeginnings has the first two letters of the tools' names, by which most words are passed over at once.
-const toolBeginnings = "my ma xt in ps pg mo cq ss cy ra re va ke sq ld ba op cu et lf"
+const toolBeginnings = "my ma xt in ps pg mo cq ss cy ra re va ke sq ld ba op cu et lf zi un 7z"
 
 func toolNamed(name string) *tool {
-	if len(name) < 3 || !strings.Contains(toolBeginnings, name[:2]) || strings.ContainsAny(name, ".") {
+	if len(name) < 2 || !strings.Contains(toolBeginnings, name[:2]) || strings.ContainsAny(name, ".") {
 		return nil
 	}
 	for i := range tools {
@@ -41,6 +46,11 @@ func toolNamed(name string) *tool {
 		}
 	}
 	return nil
+}
+
+// isWordOf reports whether a text has some length, and is no port.
+func isWordOf(text string, length int) bool {
+	return len(text) >= length && strings.Trim(text, "0123456789") != ""
 }
 
 // loginName matches what precedes the password in USER:PASSWORD.
@@ -59,7 +69,7 @@ func (f *finder) option(name string, from, to int) bool {
 		if !strings.HasPrefix(f.text[f.skip(to):], "-") {
 			f.nextWord(to)
 		}
-	case t.attached != "" && strings.HasPrefix(name, t.attached) && name != "-port":
+	case t.attached != "" && strings.HasPrefix(name, t.attached) && name != "-port" && (t.shortest == 0 || isWordOf(name[len(t.attached):], t.shortest)):
 		f.value(from+len(t.attached), Password, ends)
 	case slices.Contains(t.login, name):
 		if m := loginName.FindStringSubmatch(f.text[to:min(to+200, len(f.text))]); m != nil && m[1] != "" {

@@ -35,10 +35,8 @@ func InLine(lines []string, i int) []Span {
 			spans = append(spans, s)
 		}
 	}
-	if name, is := strings.CutPrefix(strings.TrimSpace(lines[min(i+1, len(lines)-1)]), "name: "); is && GradeOf(name) != Public {
-		if k := key.FindString(line); strings.HasSuffix(k, "value: ") { // the value stands before its name
-			spans = append(spans, Span{From: len(k), To: len(line)})
-		}
+	if k := key.FindString(line); k != "" && len(k) < len(line) && !strings.HasSuffix(k, "name: ") && besidePassword(lines, i) {
+		spans = append(spans, Span{From: len(k), To: len(line)})
 	}
 	slices.SortFunc(spans, func(a, b Span) int { return a.From - b.From })
 	var joined []Span
@@ -50,6 +48,18 @@ func InLine(lines []string, i int) []Span {
 		}
 	}
 	return joined
+}
+
+// besidePassword reports whether a line is a field of a variable with the name of a password, whatever its key is and wherever the name stands.
+func besidePassword(lines []string, i int) bool {
+	names := func(j int) bool {
+		name, is := strings.CutPrefix(strings.TrimLeft(lines[j], " \t-"), "name: ")
+		return is && GradeOf(strings.TrimSpace(name)) == Password && strings.ToUpper(name) == name
+	}
+	if strings.HasPrefix(strings.TrimSpace(lines[i]), "- ") {
+		return i+1 < len(lines) && !strings.HasPrefix(strings.TrimSpace(lines[i+1]), "- ") && names(i+1)
+	}
+	return i > 0 && names(i-1)
 }
 
 // Mask is what stands for a confidential part of a line.

@@ -2,6 +2,7 @@ package source
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"unicode/utf8"
 
@@ -54,17 +55,21 @@ func (p Problems) Error() string {
 	return strings.Join(lines, "\n")
 }
 
+// quotation matches a piece of a file in a parser's message. A single character is one of YAML's own.
+var quotation = regexp.MustCompile(`"[^"]{2,}"|'[^' ]{2,}'|` + "`[^`]{2,}`")
+
 // quote makes the line with an index the excerpt. The line may not parse, so its secrets have no stand-ins, and a parser's message may repeat them.
 func (p *Problem) quote(lines []string, i int) {
 	line := lines[i]
 	spans := secret.InLine(lines, i)
 	for _, s := range spans {
-		// YAML reads a value that begins with one of these as a tag, an alias or an anchor.
-		for word := range strings.FieldsSeq(strings.Trim(line[s.From:s.To], `"'`)) {
-			for _, quoted := range []string{words.Quoted(word), words.Quoted(strings.TrimLeft(word, "!*&")), "'" + word + "'"} {
-				p.What, p.Cure = strings.ReplaceAll(p.What, quoted, secret.Mask), strings.ReplaceAll(p.Cure, quoted, secret.Mask)
+		hide := func(quoted string) string {
+			if strings.Contains(line[s.From:s.To], strings.TrimRight(quoted[1:len(quoted)-1], "….")) {
+				return secret.Mask
 			}
+			return quoted
 		}
+		p.What, p.Cure = quotation.ReplaceAllStringFunc(p.What, hide), quotation.ReplaceAllStringFunc(p.Cure, hide)
 	}
 	column := p.Pos.Column
 	if len(spans) > 0 {

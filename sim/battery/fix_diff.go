@@ -11,6 +11,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/words"
 )
 
 // changed returns the files whose text differs, and the directory in which their diffs apply unless it is the current one.
@@ -41,7 +42,7 @@ func (s *Search) changed(before, after *scenarios.Given) (all []FileChange, dir 
 }
 
 // unified are the differences between two texts as patch and "git apply" take them. They show no secret: with less context if that
-// is enough, and otherwise masked, in which case they do not apply.
+// is enough, and otherwise masked. Those lose their heads, so that no program writes the mask into a manifest.
 func unified(name, before, after string) (diff string, masked bool) {
 	name = path.Clean("/" + name)
 	edits := udiff.Lines(before, after)
@@ -52,10 +53,19 @@ func unified(name, before, after string) (diff string, masked bool) {
 		}
 		masked = mask(u.Hunks, strings.Split(before, "\n"), strings.Split(after, "\n"))
 		if diff = u.String(); !masked {
-			break
+			return diff, false
 		}
 	}
-	return diff, masked
+	lines := strings.SplitAfter(diff, "\n")
+	lines[1] = ""
+	for i, line := range lines {
+		if i == 0 {
+			lines[i] = " " + words.Printable(name[1:]) + "\n"
+		} else if strings.HasPrefix(line, "@@") {
+			lines[i] = " …\n"
+		}
+	}
+	return strings.Join(lines, ""), true
 }
 
 // mask hides the secrets in the lines of a diff, and reports whether there are any. A hunk does without a first line that has one.

@@ -38,7 +38,7 @@ func (p page) fix(f *Fix, colour bool) {
 	for i := range f.Files {
 		p.line("")
 		if f.Files[i].Masked {
-			p.prose("", "This diff shows "+secret.Mask+" for a secret, so it does not apply as it is. --write makes the changes and keeps your values.")
+			p.prose("", "These changes show "+secret.Mask+" for a secret, so git apply and patch pass over them. --write makes them and keeps your values.")
 		}
 		p.diff(f.Files[i].Diff, colour)
 	}
