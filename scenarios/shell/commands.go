@@ -18,8 +18,11 @@ type Command struct {
 }
 
 // Commands returns the commands of a script, those in functions and in $(…) included.
-func Commands(text string, vars Variables) (all []Command) {
-	file, _ := Parse(text)
+func Commands(text string, vars Variables) []Command { return Reading().Commands(text, vars) }
+
+// Commands does the same for one of several scripts.
+func (b *Budget) Commands(text string, vars Variables) (all []Command) {
+	file := b.Read(text)
 	fed := map[*syntax.Stmt]bool{}
 	syntax.Walk(file, func(n syntax.Node) bool {
 		switch n := n.(type) {
@@ -33,7 +36,7 @@ func Commands(text string, vars Variables) (all []Command) {
 				fed[n] = fed[n] || r.Op == syntax.RdrIn || r.Op == syntax.Hdoc || r.Op == syntax.DashHdoc || r.Op == syntax.WordHdoc
 			}
 			if c, is := n.Cmd.(*syntax.CallExpr); is {
-				all = append(all, Command{Words: Texts(c.Args, vars, nil), Fed: fed[n]})
+				all = append(all, Command{Words: b.Texts(c.Args, vars, nil), Fed: fed[n]})
 			}
 		}
 		return true
@@ -45,8 +48,8 @@ func Commands(text string, vars Variables) (all []Command) {
 type Output func(*syntax.CmdSubst) (output string, known bool)
 
 // Texts returns the texts of words, as far as they are known without running a command.
-func Texts(words []*syntax.Word, vars Variables, output Output) []string {
-	all, _ := Known(words, vars, output)
+func (b *Budget) Texts(words []*syntax.Word, vars Variables, output Output) []string {
+	all, _ := b.Known(words, vars, output)
 	return all
 }
 
@@ -64,10 +67,14 @@ func Defaults[N syntax.Node](part ...N) map[string]bool {
 	return all
 }
 
-// Known returns the texts of words. known is false if they depend on a variable or a command that is not known.
-func Known(words []*syntax.Word, vars Variables, output Output) (all []string, known bool) {
+// Known returns the texts of words. known is false if they depend on a variable or a command that is not known, or go beyond a limit.
+func (b *Budget) Known(words []*syntax.Word, vars Variables, output Output) (all []string, known bool) {
 	known = true
-	defaults := Defaults(words...)
+	defaults := map[string]bool{}
+	if b.Excess == "" {
+		defaults = Defaults(words...)
+	}
+	b.Output = 253 // what is known is the name of a pod or a namespace
 	config := &expand.Config{
 		Env: environment(func(name string) (string, bool) {
 			value, is := vars(name)
@@ -86,7 +93,11 @@ func Known(words []*syntax.Word, vars Variables, output Output) (all []string, k
 		ProcSubst: func(*syntax.ProcSubst) (string, error) { known = false; return "", nil },
 	}
 	for _, w := range words {
-		fields, err := expand.Fields(config, w)
+		before := b.Excess
+		fields, err := b.Fields(config, w)
+		if b.Left >= 0 { // the next word may be known again
+			b.Excess = before
+		}
 		if err != nil || len(fields) == 0 {
 			fields = []string{w.Lit()}
 		}

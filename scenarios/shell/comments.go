@@ -9,7 +9,17 @@ import (
 )
 
 // Uncommented is a script without its comments, but for the first line that names its shell. One that cannot be parsed stays as it is.
-func Uncommented(script string) string {
+func Uncommented(script string) string { return bare.of(script, uncommented) }
+
+var bare memo[string]
+
+func uncommented(script string) string {
+	if !strings.Contains(script, "#") && !strings.Contains(script, "\r") {
+		return script
+	}
+	if _, err := Parse(script); err != nil {
+		return script
+	}
 	text := strings.ReplaceAll(script, "\r\n", "\n")
 	file, err := syntax.NewParser(syntax.Variant(syntax.LangBash), syntax.KeepComments(true)).Parse(strings.NewReader(text), "")
 	if err != nil {
@@ -22,11 +32,16 @@ func Uncommented(script string) string {
 		}
 		return true
 	})
-	slices.SortFunc(comments, func(a, b *syntax.Comment) int { return cmp.Compare(b.Pos().Offset(), a.Pos().Offset()) })
-	for _, c := range comments { // the last first
-		text = text[:c.Pos().Offset()] + text[c.End().Offset():]
+	slices.SortFunc(comments, func(a, b *syntax.Comment) int { return cmp.Compare(a.Pos().Offset(), b.Pos().Offset()) })
+	var kept strings.Builder
+	from := 0
+	for _, c := range comments {
+		if at := int(c.Pos().Offset()); at >= from && at <= len(text) {
+			kept.WriteString(text[from:at])
+			from = min(int(c.End().Offset()), len(text))
+		}
 	}
-	return text
+	return kept.String() + text[from:]
 }
 
 // Unclosed is the last word of a condition [ … ] in which the ] has no space before it, as in [ "$said" != "PONG"]; "" if there is none. The shell takes that for an error, and an if for no. Only

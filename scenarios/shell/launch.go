@@ -22,7 +22,7 @@ var launchers = map[string]launcher{
 func Launched(words []string) (command []string, of bool) {
 	l, is := launchers[path.Base(words[0])]
 	left := words[1:]
-	if !is || len(left) == 0 || words[0] == "command" && (left[0] == "-v" || left[0] == "-V") {
+	if !is || len(left) == 0 || words[0] == "command" && asksWhere(left) {
 		return nil, false
 	}
 	for len(left) > 0 && len(left[0]) > 1 && left[0][0] == '-' {
@@ -39,6 +39,31 @@ func Launched(words []string) (command []string, of bool) {
 		left = left[1:]
 	}
 	return left[min(l.operands, len(left)):], true
+}
+
+// Innermost returns the command that runs in the end, behind all that only start it.
+func Innermost(words []string) []string {
+	for len(words) > 0 {
+		launched, of := Launched(words)
+		if !of {
+			break
+		}
+		words = launched
+	}
+	return words
+}
+
+// asksWhere reports whether the options of "command" have -v or -V: then it runs nothing.
+func asksWhere(args []string) bool {
+	for _, a := range args {
+		if a == "--" || !strings.HasPrefix(a, "-") {
+			break
+		}
+		if strings.ContainsAny(a, "vV") {
+			return true
+		}
+	}
+	return false
 }
 
 // programs are the shells.

@@ -1,22 +1,110 @@
-// Package shell reads the scripts of containers: it parses them, and lists the commands that they contain. Package sim/workload/script runs
-// them.
+// Package shell reads the scripts of containers: it parses them, expands their words, and lists the commands that they contain, all within
+// limits. Package sim/workload/script runs them.
 package shell
 
 import (
+	"errors"
+	"runtime"
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
 )
 
-// Parse parses a script as bash does, which also accepts what sh does. On an error it returns the statements before it.
+// Parse parses a script as bash does, which also accepts what sh does. On an error it returns the statements before it. The error is an Excess
+// if the script is too long or too deep. No tree that it returns is too deep to be walked. Callers share the tree, and must not change it.
 func Parse(text string) (*syntax.File, error) {
-	file := &syntax.File{}
-	text = strings.ReplaceAll(text, "\r\n", "\n")
-	for st, err := range syntax.NewParser(syntax.Variant(syntax.LangBash)).StmtsSeq(strings.NewReader(text)) {
-		if err != nil {
-			return file, err
-		}
-		file.Stmts = append(file.Stmts, st)
+	if len(text) > mostScript {
+		return &syntax.File{}, TooLong
 	}
-	return file, nil
+	t := trees.of(text, parse)
+	return t.file, t.err
+}
+
+type tree struct {
+	file *syntax.File
+	err  error
+}
+
+var trees memo[tree]
+
+func parse(text string) tree {
+	file := &syntax.File{}
+	from := &shallow{Reader: strings.NewReader(strings.ReplaceAll(text, "\r\n", "\n"))}
+	var first error
+	for st, err := range syntax.NewParser(syntax.Variant(syntax.LangBash)).StmtsSeq(from) {
+		if first != nil { // the loop must not be left: the parser may yield again, which is a panic
+			continue
+		}
+		if first = from.check(st, err); first == nil {
+			file.Stmts = append(file.Stmts, st)
+		}
+	}
+	return tree{file, first}
+}
+
+// Read returns the statements of a script that can be read within the budget.
+func (b *Budget) Read(text string) *syntax.File {
+	if !b.SpendEach(len(text)+Step/4, 4) {
+		b.Unread = true
+		return &syntax.File{}
+	}
+	file, err := Parse(text)
+	b.Unread = b.Unread || errors.Is(err, TooLong) || errors.Is(err, TooNested)
+	return file
+}
+
+// ParseArithm parses what may stand in $(( )).
+func ParseArithm(text string) (syntax.ArithmExpr, error) {
+	from := &shallow{Reader: strings.NewReader(text)}
+	x, err := syntax.NewParser().Arithmetic(from)
+	return x, from.check(x, err)
+}
+
+// shallow feeds the parser, which calls itself for each level of nesting, and would overflow Go's stack. It stops reading long before that, but
+// only far beyond mostNesting: so the tree decides, and not how the compiler lays out frames.
+type shallow struct {
+	*strings.Reader
+	tooDeep bool
+}
+
+func (s *shallow) Read(into []byte) (int, error) {
+	const mostFrames = 60 * mostNesting
+	if begun := int64(s.Len()) < s.Size(); begun && s.Len() > 0 && runtime.Callers(mostFrames, make([]uintptr, 1)) > 0 {
+		s.tooDeep = true
+		return 0, TooNested
+	}
+	return s.Reader.Read(into)
+}
+
+var errNameless = errors.New("a function or a variable has no name")
+
+// check returns what is wrong with a tree that the parser has made. That lets some forms of zsh pass, which lack a name.
+func (s *shallow) check(root syntax.Node, err error) error {
+	if s.tooDeep {
+		return TooNested
+	}
+	if err != nil || root == nil {
+		return err
+	}
+	depth := 0
+	syntax.Walk(root, func(n syntax.Node) bool {
+		switch n := n.(type) {
+		case nil:
+			depth--
+			return true
+		case *syntax.FuncDecl:
+			if n.Name == nil {
+				err = errNameless
+			}
+		case *syntax.ParamExp:
+			if n.Param == nil {
+				err = errNameless
+			}
+		}
+		if depth++; depth > mostNesting && err == nil {
+			err = TooNested
+		}
+		return err == nil
+	})
+	return err
 }

@@ -12,23 +12,30 @@ import (
 
 // Written returns the texts that a script writes to files with here-documents, echo and printf, one for each file. What only the run of the script tells stands there as
 // $(NAME), as Kubernetes writes variables. Where branches write the same file, the text has what they all write.
-func Written(script string) (texts []string) {
+func Written(script string) []string { return slices.Clone(writings.of(script, written)) }
+
+var writings memo[[]string]
+
+func written(script string) (texts []string) {
 	var names []string
-	file, _ := Parse(script)
+	b := Reading()
+	file := b.Read(script)
 	syntax.Walk(file, func(n syntax.Node) bool {
 		st, is := n.(*syntax.Stmt)
-		if !is {
-			return true
+		if !is || b.Excess != "" {
+			return b.Excess == ""
 		}
-		name := target(st)
+		name := b.target(st)
 		if name == "" {
 			return true
 		}
 		at := slices.Index(names, name)
+		b.SpendEach(len(names), Element)
 		if at < 0 {
 			at, names, texts = len(names), append(names, name), append(texts, "")
 		}
-		texts[at] += printed(st)
+		texts[at] += b.printed(st)
+		b.Spend(len(texts[at]) / Element)
 		return false
 	})
 	return slices.DeleteFunc(texts, func(text string) bool { return text == "" })
@@ -53,10 +60,10 @@ func unread() *expand.Config {
 }
 
 // target is the file to which a statement writes; "" if it writes none, or one of the kernel's.
-func target(st *syntax.Stmt) string {
+func (b *Budget) target(st *syntax.Stmt) string {
 	for _, r := range st.Redirs {
 		if (r.Op == syntax.RdrOut || r.Op == syntax.AppOut) && (r.N == nil || r.N.Value == "1") {
-			name, err := expand.Literal(unread(), r.Word)
+			name, err := b.Literal(unread(), r.Word)
 			if err == nil && !strings.HasPrefix(name, "/dev/") && !strings.HasPrefix(name, "/proc/") && !strings.HasPrefix(name, "/sys/") {
 				return name
 			}
@@ -66,7 +73,10 @@ func target(st *syntax.Stmt) string {
 }
 
 // printed is what a statement prints, as far as it does so itself.
-func printed(st *syntax.Stmt) (text string) {
+func (b *Budget) printed(st *syntax.Stmt) (text string) {
+	if st.Cmd == nil {
+		return ""
+	}
 	call, is := st.Cmd.(*syntax.CallExpr)
 	if !is {
 		syntax.Walk(st.Cmd, func(n syntax.Node) bool {
@@ -75,8 +85,9 @@ func printed(st *syntax.Stmt) (text string) {
 				return n.Op != syntax.Pipe && n.Op != syntax.PipeAll
 			case *syntax.Stmt:
 				if _, is := n.Cmd.(*syntax.CallExpr); is {
-					if target(n) == "" {
-						text += printed(n)
+					if b.target(n) == "" {
+						text += b.printed(n)
+						b.Spend(len(text) / Element)
 					}
 					return false
 				}
@@ -91,12 +102,12 @@ func printed(st *syntax.Stmt) (text string) {
 	if call.Args[0].Lit() == "cat" {
 		for _, r := range st.Redirs {
 			if r.Op == syntax.Hdoc || r.Op == syntax.DashHdoc {
-				text, _ = HereDocument(unread(), r)
+				text, _ = b.HereDocument(unread(), r)
 			}
 		}
 		return text
 	}
-	words, err := expand.Fields(unread(), call.Args...)
+	words, err := b.Fields(unread(), call.Args...)
 	switch {
 	case err != nil || len(words) < 2:
 	case words[0] == "echo":
@@ -106,36 +117,25 @@ func printed(st *syntax.Stmt) (text string) {
 		}
 		return strings.ReplaceAll(strings.Join(words, " "), `\n`, "\n") + "\n"
 	case words[0] == "printf":
-		text, _ = Format(words[1], words[2:])
+		text, _ = b.Format(words[1], words[2:])
 	}
 	return text
 }
 
 var echoOption = regexp.MustCompile(`^-[neE]+$`)
 
-// Format is what printf prints: it repeats its format until all arguments are used.
-func Format(format string, args []string) (all string, err error) {
-	for {
-		text, used, err := expand.Format(nil, format, args)
-		if err != nil {
-			return all, err
-		}
-		all += text
-		if args = args[used:]; used == 0 || len(args) == 0 {
-			return all, nil
-		}
-	}
-}
-
 // HereDocument returns the text of a here-document.
-func HereDocument(config *expand.Config, r *syntax.Redirect) (string, error) {
+func (b *Budget) HereDocument(config *expand.Config, r *syntax.Redirect) (string, error) {
 	if r.Hdoc == nil {
 		return "", nil
 	}
 	text := r.Hdoc.Lit()
+	if !b.Spend(len(text)) {
+		return "", b.Excess
+	}
 	if !slices.ContainsFunc(r.Word.Parts, func(p syntax.WordPart) bool { l, is := p.(*syntax.Lit); return !is || strings.Contains(l.Value, `\`) }) {
 		var err error
-		if text, err = expand.Document(config, r.Hdoc); err != nil {
+		if text, err = b.text(config, r.Hdoc, expand.Document); err != nil {
 			return "", err
 		}
 	}

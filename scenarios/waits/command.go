@@ -1,7 +1,6 @@
 package waits
 
 import (
-	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -40,7 +39,7 @@ func read(c *corev1.Container, around Surroundings, serves bool) *reader {
 	for _, argument := range slices.Concat(c.Command, c.Args) {
 		words = append(words, Expanded(argument, vars))
 	}
-	r := &reader{vars: vars, needed: map[*syntax.Stmt]need{}, serves: serves, pod: around.Pod, set: map[string]string{}, open: map[string]bool{}, named: map[string]bool{}, functions: map[string]*syntax.Stmt{}}
+	r := &reader{work: shell.Reading(), vars: vars, needed: map[*syntax.Stmt]need{}, serves: serves, pod: around.Pod, set: map[string]string{}, open: map[string]bool{}, named: map[string]bool{}, functions: map[string]*syntax.Stmt{}}
 	r.require(words, once)
 	r.command(words, false)
 	return r
@@ -48,10 +47,16 @@ func read(c *corev1.Container, around Surroundings, serves bool) *reader {
 
 var reference = regexp.MustCompile(`\$\(([A-Za-z_][A-Za-z0-9_.-]*)\)`)
 
-// Expanded replaces the variables that the kubelet replaces: $(NAME).
+// longestArgument is how long Linux lets an argument or a variable be (execve(2), MAX_ARG_STRLEN).
+const longestArgument = 128 << 10
+
+// Expanded replaces the variables that the kubelet replaces: $(NAME). Values can double from one variable to the next, so those stay as they are
+// written that no program could be given.
 func Expanded(text string, vars shell.Variables) string {
+	room := longestArgument
 	return reference.ReplaceAllStringFunc(text, func(written string) string {
-		if value, known := vars(written[2 : len(written)-1]); known {
+		if value, known := vars(written[2 : len(written)-1]); known && len(value) <= room {
+			room -= len(value)
 			return value
 		}
 		return written
@@ -117,6 +122,7 @@ func labelOf(field *corev1.ObjectFieldSelector) string {
 
 // reader collects what commands wait for.
 type reader struct {
+	work      *shell.Budget     // what is not read within it waits for nothing
 	vars      shell.Variables   // of the container
 	pod       string            // its name, if there is one
 	serves    bool              // what it starts in the background ends the waiting
@@ -161,7 +167,7 @@ func (r *reader) output(c *syntax.CmdSubst) (string, bool) {
 
 // script reads a script. asked is true if it is repeated until it succeeds.
 func (r *reader) script(text string, options []string, asked bool) {
-	file, _ := shell.Parse(text)
+	file := r.work.Read(text)
 	if r.depth == 1 {
 		r.decisive(file.Stmts, options)
 	}
@@ -186,7 +192,7 @@ func (r *reader) perhaps(list []*syntax.Stmt, asked bool) {
 }
 
 func (r *reader) statement(st *syntax.Stmt, asked bool) {
-	if r.serves && st.Background {
+	if length := max(int(st.End().Offset())-int(st.Pos().Offset()), 0); !r.work.Spend(shell.Step/4+length) || r.serves && st.Background {
 		r.over = "exit"
 		return
 	}
@@ -256,7 +262,7 @@ func (r *reader) each(c *syntax.ForClause) {
 		r.turn(c.Do, endless)
 		return
 	}
-	values, known := shell.Known(words.Items, r.value, r.output)
+	values, known := r.work.Known(words.Items, r.value, r.output)
 	if !known || len(values) == 0 || len(values) > mostWords {
 		r.open[words.Name.Value] = true
 		r.turn(c.Do, endless)
@@ -329,7 +335,7 @@ func (r *reader) assign(all []*syntax.Assign) {
 				quoted = a.Value
 			}
 			var words []string
-			words, known = shell.Known([]*syntax.Word{quoted}, r.value, r.output)
+			words, known = r.work.Known([]*syntax.Word{quoted}, r.value, r.output)
 			text = strings.Join(words, " ")
 		}
 		r.set[a.Name.Value], r.open[a.Name.Value] = text, !known || r.maybe > 0
@@ -360,7 +366,7 @@ func compares(st *syntax.Stmt) bool {
 
 // call reads a command, and the files that it reads or writes.
 func (r *reader) call(st *syntax.Stmt, c *syntax.CallExpr, asked bool) {
-	words := shell.Texts(c.Args, r.value, r.output)
+	words := r.work.Texts(c.Args, r.value, r.output)
 	if len(c.Args) == 0 {
 		r.assign(c.Assigns)
 	}
@@ -378,7 +384,7 @@ func (r *reader) call(st *syntax.Stmt, c *syntax.CallExpr, asked bool) {
 		return
 	}
 	for _, redirect := range st.Redirs {
-		if m := inBash.FindStringSubmatch(strings.Join(shell.Texts([]*syntax.Word{redirect.Word}, r.value, r.output), "")); m != nil {
+		if m := inBash.FindStringSubmatch(strings.Join(r.work.Texts([]*syntax.Word{redirect.Word}, r.value, r.output), "")); m != nil {
 			r.add(Wait{For: address(m[1], m[2])})
 			r.require([]string{"bash", m[0]}, r.needed[st])
 		}
@@ -387,15 +393,16 @@ func (r *reader) call(st *syntax.Stmt, c *syntax.CallExpr, asked bool) {
 
 // callFunction reads a function with its arguments.
 func (r *reader) callFunction(body *syntax.Stmt, arguments []string, asked bool) {
-	before := maps.Clone(r.set)
+	var before [9]string
 	for i := range 9 {
+		before[i] = r.set[strconv.Itoa(i+1)]
 		r.set[strconv.Itoa(i+1)] = strings.Join(arguments[min(i, len(arguments)):min(i+1, len(arguments))], "")
 	}
 	r.depth++
 	r.statement(body, asked)
 	r.depth--
 	for i := range 9 {
-		r.set[strconv.Itoa(i+1)] = before[strconv.Itoa(i+1)]
+		r.set[strconv.Itoa(i+1)] = before[i]
 	}
 	if r.over == "return" {
 		r.over = ""
@@ -458,7 +465,7 @@ func (r *reader) question(program string, arguments []string) {
 // add adds what another command waits for.
 func (r *reader) add(w Wait) {
 	for _, a := range w.For {
-		if a.Host != Local && !slices.Contains(r.found.For, a) {
+		if r.work.SpendEach(len(r.found.For), shell.Element) && a.Host != Local && !slices.Contains(r.found.For, a) {
 			r.found.For = append(r.found.For, a)
 			r.found.GivesUp = max(r.found.GivesUp, w.GivesUp)
 		}

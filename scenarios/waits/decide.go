@@ -14,7 +14,7 @@ import (
 func (r *reader) decided(st *syntax.Stmt) (is, known bool) {
 	switch c := st.Cmd.(type) {
 	case *syntax.CallExpr:
-		words, all := shell.Known(c.Args, r.value, r.output)
+		words, all := r.work.Known(c.Args, r.value, r.output)
 		switch {
 		case !all || len(words) == 0:
 			return false, false
@@ -72,7 +72,7 @@ func (r *reader) test(x syntax.TestExpr) (is, known bool) {
 			is, known = r.test(x.X)
 			return !is, known
 		}
-		words, all := shell.Known([]*syntax.Word{x.X.(*syntax.Word)}, r.value, r.output)
+		words, all := r.work.Known([]*syntax.Word{x.X.(*syntax.Word)}, r.value, r.output)
 		is, known = holds(append([]string{x.Op.String()}, words...))
 		return is, known && all
 	case *syntax.BinaryTest:
@@ -82,18 +82,21 @@ func (r *reader) test(x syntax.TestExpr) (is, known bool) {
 			}
 			return is, known
 		}
-		left, all := shell.Known([]*syntax.Word{x.X.(*syntax.Word)}, r.value, r.output)
-		right, all2 := shell.Known([]*syntax.Word{x.Y.(*syntax.Word)}, r.value, r.output)
+		left, all := r.work.Known([]*syntax.Word{x.X.(*syntax.Word)}, r.value, r.output)
+		right, all2 := r.work.Known([]*syntax.Word{x.Y.(*syntax.Word)}, r.value, r.output)
 		if !all || !all2 || len(left) != 1 || len(right) != 1 {
 			return false, false
 		}
 		switch x.Op {
 		case syntax.TsMatch, syntax.TsMatchShort, syntax.TsNoMatch:
-			is, known = matches(right[0], left[0])
+			is, known = r.matches(right[0], left[0])
 			return is != (x.Op == syntax.TsNoMatch), known
 		case syntax.TsReMatch:
 		default:
 			return holds([]string{left[0], x.Op.String(), right[0]})
+		}
+		if !r.work.Matching(right[0], len(left[0])) {
+			return false, false
 		}
 		expression, err := regexp.Compile(right[0])
 		if err != nil {

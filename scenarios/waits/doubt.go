@@ -5,15 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"mvdan.cc/sh/v3/pattern"
 	"mvdan.cc/sh/v3/syntax"
 
 	"statefulsim/scenarios/shell"
 )
 
 // matches reports whether a text matches a pattern of the shell.
-func matches(glob, text string) (is, known bool) {
-	expression, err := pattern.Regexp(glob, pattern.EntireString)
+func (r *reader) matches(glob, text string) (is, known bool) {
+	expression, err := r.work.Expression(glob, len(text))
 	if err != nil {
 		return false, false
 	}
@@ -23,11 +22,11 @@ func matches(glob, text string) (is, known bool) {
 
 // match reads the branch of a case that runs, or all of them if that is not known.
 func (r *reader) match(c *syntax.CaseClause) {
-	text, known := shell.Known([]*syntax.Word{c.Word}, r.value, r.output)
+	text, known := r.work.Known([]*syntax.Word{c.Word}, r.value, r.output)
 	for _, item := range c.Items {
 		is := false
-		for _, glob := range shell.Texts(item.Patterns, r.value, r.output) {
-			fits, sure := matches(glob, strings.Join(text, " "))
+		for _, glob := range r.work.Texts(item.Patterns, r.value, r.output) {
+			fits, sure := r.matches(glob, strings.Join(text, " "))
 			is, known = is || fits, known && sure
 		}
 		if known && is {
@@ -80,7 +79,7 @@ func (r *reader) mentionsPod(part syntax.Node) (is bool) {
 		switch n := n.(type) {
 		case *syntax.ParamExp:
 			value, _ := r.value(n.Param.Value)
-			is = is || r.named[n.Param.Value] || strings.Contains(value, r.pod)
+			is = is || r.named[n.Param.Value] || r.work.Spend(len(value)) && strings.Contains(value, r.pod)
 		case *syntax.Lit:
 			is = is || n.Value == "hostname" || n.Value == "/etc/hostname"
 		}

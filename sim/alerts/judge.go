@@ -37,6 +37,11 @@ func (o *Observation) Judge(ctx context.Context, set *rules.Set) (*verdict.Verdi
 		v.Assumptions = slices.Concat(v.Assumptions, p.feed.Assumptions, p.feed.Assumes(s.Judged.Wants))
 		v.Warnings = append(v.Warnings, p.feed.Warnings...)
 		for _, f := range result.Failures {
+			if f.Template != nil {
+				v.Warnings = append(v.Warnings, fmt.Sprintf("%s: a template of %s is not simulated: %s. The alert is judged without that text.",
+					placeOf(o.rec.Scenario, f.Rule, *f.Template), sim.InCluster(f.Rule.Name(), p.Cluster), f.What))
+				continue
+			}
 			v.Warnings = append(v.Warnings, fmt.Sprintf("%s fails at %s, as it would in Prometheus: %s.", sim.InCluster(f.Rule.Name(), p.Cluster), verdict.Time(f.At), f.What))
 		}
 		if set == nil {

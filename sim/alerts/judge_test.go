@@ -288,3 +288,9 @@ func TestLibrary(t *testing.T) {
 		}
 	}
 }
+
+// The warning about a template has its place in the file that the user wrote.
+func TestTemplateBeyondALimit(t *testing.T) {
+	rec := judged(t, database+"for: 2m\n"+judgedRules+"  - alert: Long\n    expr: vector(1)\n    annotations: {summary: '{{ range 999999999 }}{{ end }}'}\n")
+	assert.Contains(t, rec.Alerts.Warnings, "own.yaml:14:28: a template of Long is not simulated: it takes more than 100000 steps. The alert is judged without that text.")
+}

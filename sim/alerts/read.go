@@ -88,6 +88,17 @@ func allFiles(s *scenarios.Scenario) []scenarios.AlertsFile {
 	return files
 }
 
+// placeOf returns where the user has written a part of a rule. The rule knows only its place in its own text, which may be a part of a file.
+func placeOf(s *scenarios.Scenario, r *rules.Rule, at scenarios.Pos) scenarios.Pos {
+	for _, f := range allFiles(s) {
+		set, _ := readRules(f)
+		if slices.ContainsFunc(set.Alerts(), func(of *rules.Rule) bool { return of.Pos == r.Pos && of.Alert == r.Alert && of.Expr == r.Expr }) {
+			return f.Locate(scenarios.Problem{Pos: at}).Pos
+		}
+	}
+	return at
+}
+
 // fileOf returns the text of a PrometheusRule among the manifests.
 func fileOf(m scenarios.Manifest) scenarios.AlertsFile {
 	f := scenarios.AlertsFile{Name: m.Pos.File}

@@ -28,12 +28,12 @@ func guessed(rec *sim.Recording, object string) bool {
 		return false
 	}
 	return slices.ContainsFunc(rec.Events, func(e sim.Event) bool {
-		return e.Kind == trace.KindContainer && e.Verb == trace.VerbSkip && strings.HasPrefix(e.Name, name+"-") && strings.Contains(e.Detail, "assumed to succeed") && jobs(rec, name)
+		return e.Kind == trace.KindContainer && e.Verb == trace.VerbSkip && strings.HasPrefix(e.Name, name+"-") && strings.Contains(e.Detail, "assumed to succeed") && hasJob(rec, name)
 	})
 }
 
-// jobs reports whether there is a Job of that name.
-func jobs(rec *sim.Recording, name string) bool {
+// hasJob reports whether there is a Job of that name.
+func hasJob(rec *sim.Recording, name string) bool {
 	for job := range store.All[*batchv1.Job](rec.Frames[len(rec.Frames)-1].Store) {
 		if trace.Name(job.Namespace, job.Name) == name {
 			return true

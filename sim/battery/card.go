@@ -67,6 +67,7 @@ func (b *Battery) Card(results []Result) *Card {
 		advice[i].locate(b.base.fsys)
 	}
 	c := &Card{partly: b.partly, idle: b.base.idle() != "", Seed: b.seed, Assumed: b.base.assumed, Beyond: b.base.beyond(), Results: all, Advice: advice, NotRun: b.notRun, Copies: b.base.copies(), chosen: b.chosen, several: len(b.base.Sets) > 1, vain: vain, undone: b.undone, unjudged: b.base.Unjudged(), unseen: b.base.unseen(), strange: b.base.unrecognised(), unled: b.base.unled()}
+	c.tellAbandoned(b.base.Objects)
 	c.sets, c.files, c.Missing = b.base.Sets, b.base.fsys, b.base.lacking
 	b.accept(c)
 	c.order()

@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"statefulsim/scenarios"
 	"statefulsim/sim/battery/rules"
 	"statefulsim/sim/trace"
 )
@@ -63,6 +64,26 @@ func (b *baseScenario) copies() (all []Copy) {
 		}
 	}
 	return all
+}
+
+// tellAbandoned names the scripts that have ended at a limit. Nothing is known of a backup that such a script makes.
+func (c *Card) tellAbandoned(objects []scenarios.Manifest) {
+	var told []string
+	for i := range c.Results {
+		for _, g := range c.Results[i].Abandoned {
+			if slices.Contains(told, g.Of) {
+				continue
+			}
+			g.At.Where = (&scenarios.Scenario{Objects: objects}).LineOf(g.At.Namespace, g.At.Pod, g.At.Script, g.At.Line)
+			told, c.Beyond = append(told, g.Of), append(c.Beyond, g.String())
+			for n := range c.Copies {
+				if c.Copies[n].By == g.Of {
+					c.Copies[n].Says = "Whether it makes a backup is not known: its script is not simulated (" + cmp.Or(g.At.Where, "see Not checked") + ")."
+				}
+			}
+		}
+		c.Results[i].Abandoned = nil
+	}
 }
 
 // elsewhere says what the pods of a set show of copies that these files do not make; "" if that is nothing.

@@ -72,19 +72,22 @@ func (d *dump) read(b *baseScenario) {
 	around := waits.Surroundings{Namespace: d.home, ConfigMap: b.ConfigMap(d.home)}
 	for _, c := range slices.Concat(d.pod.InitContainers, d.pod.Containers) {
 		vars := around.Variables(&c)
+		var lines strings.Builder
 		for _, command := range d.commands(&c, around, vars) {
-			d.script += software.Uncommented(strings.Join(command, " ")) + "\n"
+			lines.WriteString(software.Uncommented(strings.Join(command, " ")) + "\n")
 			if tool := toolOf(command); tool != "" && d.tool == "" {
 				d.tool, d.image, d.from = tool, c.Image, hostOf(command, vars)
 			}
 		}
+		d.script += lines.String()
 		d.mounts = append(d.mounts, c.VolumeMounts...)
 		for _, e := range c.Env {
 			d.script += e.Value + "\n"
 		}
+		added := map[string]bool{}
 		for _, used := range variable.FindAllStringSubmatch(d.script, -1) {
-			if value, known := vars(used[1]); known {
-				d.script += value + "\n"
+			if value, known := vars(used[1]); known && !added[value] {
+				d.script, added[value] = d.script+value+"\n", true
 			}
 		}
 	}
@@ -92,6 +95,7 @@ func (d *dump) read(b *baseScenario) {
 
 // commands returns the words of all commands that a container runs, those of mounted scripts included.
 func (d *dump) commands(c *corev1.Container, around waits.Surroundings, vars shell.Variables) (all [][]string) {
+	work := shell.Reading()
 	scripts := []string{}
 	seen := map[string]bool{}
 	add := func(command []string) {
@@ -109,14 +113,14 @@ func (d *dump) commands(c *corev1.Container, around waits.Surroundings, vars she
 		first = append(first, waits.Expanded(argument, vars))
 	}
 	add(first)
-	for len(scripts) > 0 {
+	for len(scripts) > 0 && work.Excess == "" {
 		text := scripts[0]
 		if scripts = scripts[1:]; seen[text] {
 			continue
 		}
 		seen[text] = true
 		d.script += software.Uncommented(text) + "\n" // with the files to which it writes
-		for _, command := range shell.Commands(text, vars) {
+		for _, command := range work.Commands(text, vars) {
 			add(command.Words)
 		}
 	}

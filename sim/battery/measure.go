@@ -14,6 +14,7 @@ import (
 	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/battery/rules"
+	"statefulsim/sim/jobs"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why"
@@ -45,6 +46,11 @@ func (b *Battery) measure(r *run, rec *sim.Recording) Result {
 			result.Recovery = max(result.Recovery, tenths(f.Recovery))
 		} else if f.Failed() && rec.Virtual-f.At > unserved { // a run that a broken invariant has ended is no proof
 			result.Leaderless = true
+		}
+	}
+	for _, g := range jobs.Gaps(rec.Events) {
+		if g.Abandoned() {
+			result.Abandoned = append(result.Abandoned, g)
 		}
 	}
 	result.Lost = requests.Lost(rec)

@@ -3,6 +3,8 @@ package battery
 import (
 	"slices"
 	"strings"
+
+	"statefulsim/sim/jobs"
 )
 
 // Verdicts on a run.
@@ -45,6 +47,8 @@ type Result struct {
 	Deserted string     `json:"deserted,omitempty"` // a set without clients most of whose pods are not Ready at the end
 	Stuck    []Stuck    `json:"stuck"`
 	Together []Together `json:"together,omitempty"`
+
+	Abandoned []jobs.Gap `json:"abandoned,omitempty"` // scripts that have ended at a limit; a card tells them elsewhere
 
 	Watched *Watched `json:"watched,omitempty"` // never in a card
 }

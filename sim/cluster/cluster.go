@@ -34,6 +34,7 @@ import (
 	"statefulsim/sim/workload"
 	"statefulsim/sim/workload/raftdb"
 	"statefulsim/sim/workload/replicated"
+	"statefulsim/sim/workload/script"
 	"statefulsim/volume"
 )
 
@@ -68,6 +69,7 @@ type Cluster struct {
 	firstUsers map[store.Key]firstUsers // by set
 	owners     map[string]int64         // the users whose scripts have made directories
 	Secrets    *redact.Table            // see secretsOf
+	costs      script.Costs             // of scripts
 	scripts    map[string]bool          // what the user has been told about scripts
 
 	Network       *network.Network
@@ -103,7 +105,7 @@ type Cluster struct {
 func New(run *core.Run, s *scenarios.Scenario, net *network.Network, disks *volume.Disks, observer Observer) *Cluster {
 	c := &Cluster{
 		Run: run, Scenario: s, observer: observer, Network: net, controlPlane: network.Place{Cluster: run.ClusterName, ControlPlane: true}, Disks: disks,
-		Secrets: secretsOf(s), Store: store.New(), MachineOf: map[string]*Machine{}, ordered: map[string]bool{}, Sandboxes: map[string]*Sandbox{}, Volumes: map[string]string{}, directories: map[string]string{}, Altered: map[store.Key]bool{}, scripts: map[string]bool{}, owners: map[string]int64{}, Spoilt: map[string]int{},
+		Secrets: secretsOf(s), Store: store.New(), MachineOf: map[string]*Machine{}, ordered: map[string]bool{}, Sandboxes: map[string]*Sandbox{}, Volumes: map[string]string{}, directories: map[string]string{}, Altered: map[store.Key]bool{}, scripts: map[string]bool{}, costs: script.Costs{}, owners: map[string]int64{}, Spoilt: map[string]int{},
 		rosters: map[store.Key]workload.Roster{}, orders: map[string][]order{}, pulseOf: map[string]*pulse{},
 		copied: map[string]time.Duration{}, snapshots: map[string]diskSnapshot{},
 	}

@@ -5,6 +5,7 @@ package drill
 import (
 	"cmp"
 	"encoding/json"
+	"slices"
 	"strings"
 	"time"
 
@@ -42,7 +43,7 @@ type Report struct {
 	Unpaged bool             `json:"unpaged,omitempty"` // it fails because somebody had to be paged, and nobody was
 
 	Goals        []Goal `json:"goals,omitempty"`
-	Undecided    bool   `json:"undecided,omitempty"`    // it would have passed, but something that is not simulated decides the result
+	Undecided    bool   `json:"undecided,omitempty"`    // something that is not simulated decides the result
 	Inconclusive bool   `json:"inconclusive,omitempty"` // all data is lost, but something that copies or restores it is not simulated
 	Provided     bool   `json:"provided,omitempty"`     // it passes only if what is assumed or not simulated works
 	Passed       bool   `json:"passed"`                 // it recovered with right data, and met its goals
@@ -118,7 +119,8 @@ func Judge(rec *sim.Recording) *Report {
 	r.Wrong = wrongData(rec, at)
 	r.judgeGoals(rec.Scenario.Drill)
 	r.explain(rec, at)
-	r.Undecided = r.Passed && rests(rec, trace.ReasonUndecided)
+	abandoned := slices.ContainsFunc(jobs.Gaps(rec.Events), jobs.Gap.Abandoned) // the rest of it might have saved the data
+	r.Undecided = r.Passed && rests(rec, trace.ReasonUndecided) || abandoned && !r.Inconclusive
 	r.Passed = r.Passed && !r.Undecided
 	r.Provided = r.Passed && (len(r.Silent) > 0 || rests(rec, trace.ReasonAssumed))
 	return r

@@ -12,10 +12,19 @@ import (
 type Gap struct {
 	Of     string // the CronJob, the Job, the container, or Velero
 	What   string
-	Copies bool // it copies or restores data, or decides whether that works
+	At     trace.Abandoned // where its script has ended at a limit; else empty
+	Copies bool            // it copies or restores data, or decides whether that works
 }
 
-func (g Gap) String() string { return g.Of + ": " + g.What }
+// Abandoned reports whether a script has ended at a limit.
+func (g Gap) Abandoned() bool { return g.At.Pod != "" }
+
+func (g Gap) String() string {
+	if g.At.Where != "" {
+		return g.Of + " (" + g.At.Where + "): " + g.What
+	}
+	return g.Of + ": " + g.What
+}
 
 // Gaps returns all that containers and Velero say is not simulated, each once.
 func Gaps(events []sim.Event) (all []Gap) {
@@ -24,7 +33,8 @@ func Gaps(events []sim.Event) (all []Gap) {
 		if e.Reason != trace.ReasonUndecided && (e.Kind != trace.KindContainer || e.Reason != trace.ReasonSkipped || !strings.Contains(e.Detail, "not simulated")) {
 			continue
 		}
-		g := Gap{Of(e.Name), strings.TrimPrefix(e.Detail, "nothing: "), e.Verb != trace.VerbSkip || e.Reason == trace.ReasonUndecided}
+		at, _ := e.Data.(trace.Abandoned)
+		g := Gap{Of(e.Name), strings.TrimPrefix(e.Detail, "nothing: "), at, e.Verb != trace.VerbSkip || e.Reason == trace.ReasonUndecided}
 		if e.Kind != trace.KindContainer {
 			g.Of = "Velero"
 		}

@@ -99,7 +99,9 @@ func (r *Run) job(e *sim.Event) {
 }
 
 func (r *Run) container(e *sim.Event) {
-	switch {
+	switch _, abandoned := e.Data.(trace.Abandoned); {
+	case abandoned: // nobody knows what the rest of the script would have done
+		r.Copied, r.Failed, r.Vain = nil, nil, nil
 	case e.Verb == trace.VerbFail && (r.Failed == nil || podOf(r.Failed.Name) != podOf(e.Name)):
 		r.Copied, r.Failed, r.owned = nil, e, false
 	case e.Verb == trace.VerbFail && r.owned && r.Failed.Name == e.Name: // the container was restarted

@@ -193,6 +193,15 @@ const NoFile = "the file of this option is missing"
 // NoUser is what a client says that logs in at a server without users.
 const NoUser = "the server runs without authentication"
 
+// Abandoned is the Data of the event with which a script ends at a limit. The trace does not have it: a run is the same wherever its files are.
+type Abandoned struct {
+	Where string // the file and the line in the manifests; "" if no file has the script
+
+	// What that is found by. A worker knows the objects, but not their files.
+	Namespace, Pod, Script string
+	Line                   int
+}
+
 // NoScript is what a container says whose script is missing from its ConfigMap.
 const NoScript = "the script does not exist"
 

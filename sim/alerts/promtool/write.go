@@ -58,6 +58,10 @@ func (t *Test) Write(w io.Writer, reproduce string) error {
 func (b *text) testCase(name string, c *testCase, origin time.Duration) {
 	b.line("  - name: %s", quote(name))
 	for _, f := range c.failures {
+		if f.Template != nil {
+			b.line("    # promtool may not end: a template of the rule %s is not simulated, since %s", words.Printable(f.Rule.Name()), f.What)
+			continue
+		}
 		b.line("    # promtool will stop at the rule %s, which fails: %s", words.Printable(f.Rule.Name()), words.Printable(f.What))
 	}
 	b.line("    interval: %s # keeps samples off the edges of ranges, where Prometheus 2 and 3 differ", clock(spacing))

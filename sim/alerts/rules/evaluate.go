@@ -14,6 +14,7 @@ import (
 	"github.com/prometheus/prometheus/promql"
 	"github.com/prometheus/prometheus/promql/parser"
 
+	"statefulsim/scenarios/source"
 	"statefulsim/sim/alerts/series"
 )
 
@@ -39,6 +40,8 @@ type Failure struct {
 	At    time.Duration // the first time
 	Times int
 	What  string
+
+	Template *source.Pos // not nil: the rule has not failed, but this template of it is beyond a limit, and is not simulated
 }
 
 // Result is what the rules did.
@@ -57,6 +60,7 @@ type evaluator struct {
 	queries     int
 	episodes    []*Episode
 	failures    []*Failure
+	templates   map[templateOf]*prepared
 }
 
 // scheduled is a group with the time of its next evaluation.
@@ -73,6 +77,7 @@ func Evaluate(ctx context.Context, set *Set, db *series.DB, from, until time.Dur
 
 func (e *evaluator) run(set *Set, db *series.DB, from, until time.Duration, seed uint64) (Result, error) {
 	e.db, e.engine, e.keepsStates = db.Layer(), e.newEngine(set), e.plain || set.reads(alertsMetric) || set.reads(forStateMetric)
+	e.templates = map[templateOf]*prepared{}
 	groups := e.schedule(set, from, seed)
 	for len(groups) > 0 {
 		g := slices.MinFunc(groups, func(a, b *scheduled) int { return cmp.Compare(a.next, b.next) })

@@ -29,6 +29,7 @@ type query struct {
 	inputs []input
 	steps  []time.Duration // of its subqueries, which fall on multiples of them
 
+	times  float64  // how often its innermost subquery is evaluated
 	timed  bool     // it reads the clock
 	opaque bool     // it may depend on more than its inputs and the clock
 	quiet  bool     // it has no result while its inputs are empty
@@ -72,6 +73,7 @@ func parse(text string) (*query, error) {
 
 // walk collects the inputs of a node. in describes what is around it, and times is how often it is evaluated.
 func (q *query) walk(node parser.Node, in input, times float64) {
+	q.times = max(q.times, times)
 	switch n := node.(type) {
 	case *parser.VectorSelector:
 		in.VectorSelector, in.offset = n, in.offset+n.OriginalOffset

@@ -20,13 +20,14 @@ func (r *reader) rule(n *source.Node) *Rule {
 		Alert: r.text(n.Get("alert")), Record: r.text(n.Get("record")), Expr: r.text(n.Get("expr")),
 		For: r.duration(n.Get("for")), KeepFiringFor: r.duration(n.Get("keep_firing_for")),
 		Labels: r.labels(n.Get("labels"), "label"), Annotations: r.labels(n.Get("annotations"), "annotation"), Pos: n.Pos(),
+		places: map[string]source.Pos{},
 	}
 	switch {
 	case rule.Alert != "" && rule.Record != "":
 		r.Wrong(n.Get("record"), "the rule has both alert and record", "make two rules of it")
 	case rule.Alert != "":
-		r.templates(n.Get("labels"), "label")
-		r.templates(n.Get("annotations"), "annotation")
+		r.templates(rule, n.Get("labels"), "label")
+		r.templates(rule, n.Get("annotations"), "annotation")
 	case rule.Record != "":
 		r.recording(n, rule)
 	default:
@@ -94,12 +95,15 @@ func within(n *source.Node, text string, offset int) source.Place {
 // templatePlace matches how text/template begins an error.
 var templatePlace = regexp.MustCompile(`^template: [^:]*:\d+: `)
 
-func (r *reader) templates(n *source.Node, what string) {
+func (r *reader) templates(rule *Rule, n *source.Node, what string) {
 	if n == nil {
 		return
 	}
 	for i, key := range n.Keys {
 		if text := n.Values[i].Text; strings.Contains(text, "{{") {
+			if rule.places[text] = n.Values[i].Pos(); len(text) > maxExpr { // it will not be expanded
+				continue
+			}
 			if err := expander(context.Background(), "", text, promql.Sample{}, nil).ParseTest(); err != nil {
 				r.Wrong(n.Values[i], fmt.Sprintf("the %s %s is not a valid template: %s", what, words.Quoted(key.Name), templatePlace.ReplaceAllString(err.Error(), "")),
 					"write values as in {{ $labels.pod }} and {{ $value }}")

@@ -39,7 +39,8 @@ type Rule struct {
 	Pos                source.Pos
 
 	query  *query
-	asking []string // its templates that call query
+	asking []string              // its templates that call query
+	places map[string]source.Pos // of its templates
 }
 
 // Name returns the name of the alert, or of the recorded metric.

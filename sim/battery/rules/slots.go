@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
+
+	"statefulsim/scenarios/shell"
 )
 
 // needsSlots reports whether a member of Redis Cluster is Ready only once the cluster is created, which takes the others. One without slots says cluster_state:fail
@@ -17,8 +19,8 @@ func (s *subject) needsSlots() bool {
 		return false
 	}
 	text := s.Manifests.script(s.Set, c, c.ReadinessProbe.Exec.Command)
-	file, err := syntax.NewParser().Parse(strings.NewReader(text), "")
-	return err == nil && slotless(text).fails(file.Stmts)
+	file, err := shell.Parse(text)
+	return err == nil && slotless(strings.ReplaceAll(text, "\r\n", "\n")).fails(file.Stmts)
 }
 
 // slotless is the script of a probe, as it runs in one of several members that has no slots. Where it is not sure to fail, it is taken to succeed.

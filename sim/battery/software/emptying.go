@@ -28,6 +28,7 @@ func Emptyings(script string, vars shell.Variables) (all []Emptying) {
 		}
 		return vars(name)
 	}
+	work := shell.Reading()
 	eachCommand(script, func(st *syntax.Stmt, text string, conditions []string) {
 		call, is := st.Cmd.(*syntax.CallExpr)
 		if !is {
@@ -37,11 +38,11 @@ func Emptyings(script string, vars shell.Variables) (all []Emptying) {
 			if a.Value == nil || len(call.Args) > 0 {
 				continue
 			}
-			if value, sure := shell.Known([]*syntax.Word{a.Value}, known, nil); sure {
+			if value, sure := work.Known([]*syntax.Word{a.Value}, known, nil); sure {
 				set[a.Name.Value] = strings.Join(value, " ")
 			}
 		}
-		words, sure := shell.Known(call.Args, known, nil)
+		words, sure := work.Known(call.Args, known, nil)
 		if !sure || len(words) == 0 {
 			return
 		}
@@ -54,6 +55,9 @@ func Emptyings(script string, vars shell.Variables) (all []Emptying) {
 			c = os.Expand(c, func(name string) string {
 				name, _, _ = strings.Cut(name, ":") // ${DIR:?}
 				value, _ := known(name)
+				if !work.Spend(len(value)) {
+					return ""
+				}
 				return value
 			})
 			missing, always := asksFor(c, dirs[0])

@@ -10,6 +10,7 @@ import (
 
 // Filled are the files and directories that a script writes or makes each time it runs, whatever is there.
 func Filled(script string, vars shell.Variables) (names []string) {
+	work := shell.Reading()
 	eachCommand(script, func(st *syntax.Stmt, _ string, conditions []string) {
 		for _, c := range conditions {
 			if !succeeding.MatchString(c) {
@@ -17,7 +18,7 @@ func Filled(script string, vars shell.Variables) (names []string) {
 			}
 		}
 		for _, r := range st.Redirs {
-			if words, sure := shell.Known([]*syntax.Word{r.Word}, vars, nil); sure && len(words) == 1 && (r.Op == syntax.RdrOut || r.Op == syntax.AppOut) {
+			if words, sure := work.Known([]*syntax.Word{r.Word}, vars, nil); sure && len(words) == 1 && (r.Op == syntax.RdrOut || r.Op == syntax.AppOut) {
 				names = append(names, path.Clean(words[0]))
 			}
 		}
@@ -25,7 +26,7 @@ func Filled(script string, vars shell.Variables) (names []string) {
 		if !is {
 			return
 		}
-		if words, sure := shell.Known(call.Args, vars, nil); sure && len(words) > 1 && (words[0] == "touch" || words[0] == "mkdir") {
+		if words, sure := work.Known(call.Args, vars, nil); sure && len(words) > 1 && (words[0] == "touch" || words[0] == "mkdir") {
 			for _, word := range words[1:] {
 				if path.IsAbs(word) {
 					names = append(names, path.Clean(word))

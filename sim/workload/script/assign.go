@@ -40,16 +40,21 @@ func (e *expansion) assign(a *syntax.Assign) error {
 	if a.Array != nil {
 		return e.assignArray(a, before)
 	}
-	value, err := expand.Literal(e.config, a.Value)
+	value, err := e.work.Literal(e.config, a.Value)
 	if err != nil {
 		return err
 	}
 	switch {
 	case before.Kind == expand.Associative && a.Index != nil:
-		key, err := expand.Literal(e.config, a.Index.(*syntax.Word))
+		word, is := a.Index.(*syntax.Word) // the parser takes a key such as a-b for a difference
+		if !e.work.Holds(is, shell.Unevaluable) {
+			return e.work.Excess
+		}
+		key, err := e.work.Literal(e.config, word)
 		if err != nil {
 			return err
 		}
+		e.work.SpendEach(len(before.Map), 4*shell.Element)
 		before.Map = maps.Clone(before.Map)
 		if a.Append {
 			value = before.Map[key] + value
@@ -58,7 +63,7 @@ func (e *expansion) assign(a *syntax.Assign) error {
 	case before.Kind == expand.Indexed || a.Index != nil:
 		n := 0
 		if a.Index != nil {
-			if n, err = expand.Arithm(e.config, a.Index); err != nil {
+			if n, err = e.work.Arithm(e.config, a.Index); err != nil {
 				return err
 			}
 		}
@@ -68,9 +73,13 @@ func (e *expansion) assign(a *syntax.Assign) error {
 				before.List = []string{before.Str}
 			}
 		}
-		if n < 0 || n > 10_000 {
+		if n < 0 {
 			return errors.New(name + ": bad array subscript")
 		}
+		if !e.work.Holds(n < shell.MostText/shell.Element, shell.TooMuchText) {
+			return e.work.Excess
+		}
+		e.work.SpendEach(max(n, len(before.List)), shell.Element)
 		before.List = slices.Clone(before.List)
 		for len(before.List) <= n {
 			before.List = append(before.List, "")
@@ -86,23 +95,28 @@ func (e *expansion) assign(a *syntax.Assign) error {
 		before.Kind, before.Str = expand.String, value
 	}
 	before.Set = true
+	e.work.Holds(len(value) <= shell.MostText, shell.TooMuchText)
+	if a.Append {
+		e.work.Spend(len(value) / 4) // it was only copied
+	}
 	return e.Set(name, before)
 }
 
 // assignArray evaluates a=(…) and a+=(…).
 func (e *expansion) assignArray(a *syntax.Assign, before expand.Variable) error {
 	if before.Kind == expand.Associative {
+		e.work.SpendEach(len(before.Map), 4*shell.Element)
 		before.Map, before.Set = maps.Clone(before.Map), true
 		for _, element := range a.Array.Elems {
 			word, is := element.Index.(*syntax.Word)
 			if !is {
 				return errors.New(a.Name.Value + ": an element has no key")
 			}
-			key, err := expand.Literal(e.config, word)
+			key, err := e.work.Literal(e.config, word)
 			if err != nil {
 				return err
 			}
-			if before.Map[key], err = expand.Literal(e.config, element.Value); err != nil {
+			if before.Map[key], err = e.work.Literal(e.config, element.Value); err != nil {
 				return err
 			}
 		}
@@ -110,17 +124,20 @@ func (e *expansion) assignArray(a *syntax.Assign, before expand.Variable) error 
 	}
 	var all []string
 	if a.Append {
+		e.work.SpendEach(len(before.List), shell.Element)
 		all = slices.Clone(before.List)
 		if before.Kind == expand.String && before.Set {
 			all = []string{before.Str}
 		}
 	}
 	for _, element := range a.Array.Elems {
-		values, err := expand.Fields(e.config, element.Value)
+		values, err := e.work.Fields(e.config, element.Value)
 		if err != nil {
 			return err
 		}
-		all = append(all, values...)
+		if all = append(all, values...); !e.work.Holds(len(all) <= shell.MostText/shell.Element, shell.TooMuchText) {
+			return e.work.Excess
+		}
 	}
 	return e.Set(a.Name.Value, list(all))
 }

@@ -1,8 +1,10 @@
 package script
 
 import (
+	"bytes"
 	"cmp"
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -21,7 +23,7 @@ func builtins() map[string]func(*call) {
 		"true": succeeds, ":": succeeds, "false": func(c *call) { c.done(stream{}, 1) },
 		"umask": succeeds, "ulimit": succeeds, "shopt": shopt, "alias": succeeds, "hash": succeeds, "disown": succeeds,
 		"set": set, "unset": unset, "shift": shift, "exit": exit, "return": leave, "break": jump, "continue": jump,
-		"eval": eval, ".": include, "source": include, "trap": trap, "wait": wait, "exec": succeeds, "command": command,
+		"eval": eval, ".": include, "source": include, "trap": trap, "wait": wait, "exec": succeeds, "command": command, "builtin": succeeds,
 		"getopts": nextOption, "mapfile": readLines, "readarray": readLines, "type": command,
 		"pwd": func(c *call) { c.print(c.p.absolute(".") + "\n") },
 	}
@@ -76,10 +78,24 @@ func shopt(c *call) {
 	c.done(stream{}, 0)
 }
 
+// shellsOwn are the builtins of bash (bash(1), "Shell Builtin Commands").
+var shellsOwn = strings.Fields(`. : [ alias bg bind break builtin caller cd command compgen complete compopt continue declare dirs disown echo enable
+	eval exec exit export false fc fg getopts hash help history jobs kill let local logout mapfile popd printf pushd pwd read readarray readonly
+	return set shift shopt source suspend test times trap true type typeset ulimit umask unalias unset wait`)
+
+func isBuiltin(name string) bool { return slices.Contains(shellsOwn, name) }
+
 // command is command -v, which tells where a program is. Those that are simulated exist; images have others.
 func command(c *call) {
-	c.session.guess = tools[path.Base(c.args[len(c.args)-1])] == nil
-	c.print("/usr/bin/" + c.args[len(c.args)-1] + "\n")
+	var found strings.Builder
+	for _, name := range operands(c.args) {
+		if c.functions[name] == nil && !isBuiltin(name) {
+			c.session.guess = c.session.guess || tools[path.Base(name)] == nil
+			name = path.Join("/usr/bin", path.Base(name))
+		}
+		found.WriteString(name + "\n")
+	}
+	c.print(found.String())
 }
 
 // unsetVariable is a variable that is not set, for certain: the image has not set it either.
@@ -101,7 +117,7 @@ func shift(c *call) {
 	if len(c.args) > 0 {
 		n = atoi(c.args[0])
 	}
-	if n >= len(c.session.args) {
+	if c.p.spend(len(c.session.args), shell.Element/4); n < 0 || n >= len(c.session.args) {
 		if c.posix {
 			c.session.exit(2)
 		}
@@ -131,7 +147,7 @@ func (c *call) newStatus() int {
 
 func exit(c *call) {
 	status := c.newStatus()
-	guess := c.after && status == c.session.status || c.open || c.missed && len(c.args) > 0 && c.source != nil && c.source.Args[1].Lit() != ""
+	guess := c.after && status == c.session.status || c.open || c.missed && len(c.args) > 0 && c.source != nil && c.source.Args[len(c.source.Args)-1].Lit() != ""
 	c.session.exit(status)
 	c.session.guess = guess
 	c.done(stream{}, status)
@@ -165,7 +181,7 @@ func jump(c *call) {
 }
 
 // eval runs its arguments as a script in the same shell.
-func eval(c *call) { c.inline(strings.Join(c.args, " "), nil) }
+func eval(c *call) { c.inline(strings.Join(c.args, " "), "", nil) }
 
 // include is source: it runs a file in the same shell.
 func include(c *call) {
@@ -183,13 +199,16 @@ func include(c *call) {
 		}
 		text = string(content.data)
 	}
-	c.inline(text, c.args[1:])
+	c.inline(text, c.args[0], c.args[1:])
 }
 
-func (c *call) inline(text string, args []string) {
-	file, err := shell.Parse(text)
+func (c *call) inline(text, from string, args []string) {
+	file, err := c.parsed(text, from)
+	if c.over() {
+		return
+	}
 	c.p.unread = c.p.unread || c.open || err != nil
-	if err != nil || c.depth == deepestCall {
+	if err != nil {
 		c.session.guess = true
 		c.done(stream{}, 0)
 		return
@@ -223,9 +242,9 @@ func (c *call) inline(text string, args []string) {
 func trap(c *call) {
 	signals := operands(c.args)
 	if len(signals) > 1 {
-		file, _ := shell.Parse(signals[0])
+		file, _ := c.parsed(signals[0], "")
 		if signals[0] == "-" {
-			file.Stmts = nil
+			file = &syntax.File{}
 		}
 		for _, signal := range signals[1:] {
 			switch signal {
@@ -262,22 +281,26 @@ func sleep(c *call) {
 		if isForever(text) {
 			return
 		}
-		length += duration(text)
+		length = min(length+duration(text), longestTime)
 	}
-	c.p.After(length, func() { c.done(stream{}, 0) })
+	c.p.sleep(length, func() { c.done(stream{}, 0) })
 }
 
 // duration returns what sleep and timeout take "30", "0.5" or "5m" for.
 func duration(text string) time.Duration {
-	if n, err := strconv.ParseFloat(text, 64); err == nil {
-		return time.Duration(n * float64(time.Second))
+	unit := time.Second
+	if strings.HasSuffix(text, "d") {
+		unit = 24 * time.Hour
 	}
-	if n, err := strconv.ParseFloat(strings.TrimSuffix(text, "d"), 64); err == nil {
-		return time.Duration(n * float64(24*time.Hour))
+	if n, err := strconv.ParseFloat(strings.TrimSuffix(text, "d"), 64); err == nil && n > 0 {
+		return time.Duration(min(n*float64(unit), float64(longestTime)))
 	}
 	d, _ := time.ParseDuration(text)
-	return d
+	return min(max(d, 0), longestTime)
 }
+
+// longestTime is longer than any run, and does not overflow when it is added to the time.
+const longestTime = 100 * 365 * 24 * time.Hour
 
 func echo(c *call) {
 	args, end, escapes := c.args, "\n", false
@@ -290,7 +313,7 @@ func echo(c *call) {
 	}
 	text := strings.Join(args, " ")
 	if escapes {
-		text, _, _ = expand.Format(nil, strings.ReplaceAll(text, "%", "%%"), nil)
+		text, _, _ = expand.Format(&expand.Config{}, strings.ReplaceAll(text, "%", "%%"), nil)
 	}
 	c.say(text + end)
 }
@@ -308,7 +331,7 @@ func printf(c *call) {
 		c.done(stream{}, 2)
 		return
 	}
-	text, err := shell.Format(args[0], args[1:])
+	text, err := c.p.account().Format(args[0], args[1:])
 	if err != nil {
 		c.done(stream{data: []byte(text)}, 1)
 		return
@@ -329,8 +352,12 @@ func read(c *call) {
 	if by, has := given["d"]; has {
 		end = (by + "\x00")[:1]
 	}
-	line, rest, found := strings.Cut(string(in.data), end)
-	in.data = []byte(rest)
+	first, rest, found := bytes.Cut(in.data, []byte(end))
+	if !c.p.holds(len(first) <= shell.MostText, shell.TooMuchText) || !c.p.spend(len(first), 4+len(c.value("IFS"))/64) {
+		return
+	}
+	line := string(first)
+	in.data = rest
 	_, raw := given["r"]
 	config := &expand.Config{Env: expand.FuncEnviron(c.value)}
 	if array := given["a"]; array != "" {
@@ -357,6 +384,9 @@ func readLines(c *call) {
 	given, names := flags(c.args, "dnOsuCc")
 	if len(names) == 0 {
 		names = []string{"MAPFILE"}
+	}
+	if !c.p.holds(len(c.session.in.data) <= shell.MostText, shell.TooMuchText) || !c.p.spend(len(c.session.in.data), shell.Element) {
+		return
 	}
 	var lines []string
 	for line := range strings.Lines(string(c.session.in.data)) {
@@ -394,6 +424,9 @@ func nextOption(c *call) {
 		return
 	}
 	word := args[at-1]
+	if letter >= len(word) { // the arguments have changed since the last call
+		letter = 1
+	}
 	name, value := word[letter:letter+1], ""
 	known := strings.Index(c.args[0], name)
 	switch valued := known >= 0 && strings.HasPrefix(c.args[0][known+1:], ":"); {
@@ -431,10 +464,10 @@ func hostname(c *call) {
 // declare is export, local, readonly, declare and typeset.
 func (s *session) declare(d *syntax.DeclClause, then func()) {
 	s.expanded(d, func(e *expansion) error {
-		array := false
+		array, functions := false, false
 		for _, a := range d.Args {
 			if a.Name == nil { // an option
-				option, err := expand.Literal(e.config, a.Value)
+				option, err := e.work.Literal(e.config, a.Value)
 				if err != nil {
 					return err
 				}
@@ -443,9 +476,14 @@ func (s *session) declare(d *syntax.DeclClause, then func()) {
 					e.set[name] = text(value)
 				}
 				array = array || strings.HasPrefix(option, "-") && strings.Contains(option, "A")
+				functions = functions || option == "-f" && d.Variant.Value == "export" || option == "-fx" || option == "-xf"
 				continue
 			}
 			name := a.Name.Value
+			if functions {
+				e.set[exported(name)] = text("")
+				continue
+			}
 			if last := len(s.hidden) - 1; last >= 0 && d.Variant.Value != "export" && d.Variant.Value != "readonly" {
 				if _, is := s.hidden[last][name]; !is {
 					s.hidden[last][name] = s.vars[name]

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
 
 	"statefulsim/scenarios/shell"
@@ -23,6 +22,7 @@ type call struct {
 	of       *expansion        // has evaluated its words; nil if another command runs it
 	tested   bool              // a condition depends on its status
 	after    bool              // the status before it was a guess
+	started  bool              // another command starts it, and so its name is never that of a function
 	replaces bool              // the script ends with it, because of exec
 	in       stream            // its standard input
 	from     string            // the file that it comes from, or ""
@@ -102,7 +102,7 @@ func (s *session) evaluate(x *syntax.CallExpr, then func(*call, *expansion, erro
 	var words []string
 	env := map[string]string{}
 	s.expanded(x, func(e *expansion) (err error) {
-		if words, err = expand.Fields(e.config, x.Args...); err != nil {
+		if words, err = e.work.Fields(e.config, x.Args...); err != nil {
 			return err
 		}
 		for _, a := range x.Assigns {
@@ -141,7 +141,9 @@ func (c *call) begin(then func()) {
 		if s.over() {
 			return
 		}
-		s.out[1].add(out)
+		if s.out[1].add(s.p, out); s.over() {
+			return
+		}
 		s.status = status
 		if status != 0 && c.unsure() {
 			s.guess, s.out[1].unknown = true, true
@@ -186,6 +188,12 @@ var servers = map[string]bool{"mysqladmin": true, "mariadb-admin": true, "pg_isr
 
 // reads reports whether a command reads what its script reads, rather than only what is passed to it alone.
 func (c *call) reads() bool {
+	if c.function() != nil {
+		return true
+	}
+	if words := shell.Innermost(append([]string{c.name}, c.args...)); len(words) > 0 && len(words) <= len(c.args) {
+		return (&call{session: c.session, name: words[0], args: words[1:], env: c.env, started: true}).reads()
+	}
 	switch name := path.Base(c.name); {
 	case name == "tar":
 		return c.archiver().readsInput()
@@ -197,7 +205,7 @@ func (c *call) reads() bool {
 	default:
 		_, runs := shell.Invoked([]string{name})
 		e := executed(append([]string{name}, c.args...))
-		return name == "read" || c.functions[name] != nil || runs || e != nil && e.reads
+		return name == "read" || runs || e != nil && e.reads
 	}
 }
 
@@ -205,13 +213,24 @@ func (c *call) reads() bool {
 var filters = map[string]bool{"cat": true, "gzip": true, "gunzip": true, "zcat": true, "head": true, "tail": true, "sort": true, "wc": true, "xargs": true,
 	"grep": true, "egrep": true, "fgrep": true, "awk": true, "cut": true, "tr": true, "tee": true, "uniq": true, "tar": true}
 
+// function returns the function that the command calls, or nil.
+func (c *call) function() *syntax.Stmt {
+	if c.started {
+		return nil
+	}
+	return c.functions[c.name]
+}
+
 // run runs the command. One that is not in the table succeeds at once.
 func (c *call) run() {
-	if !c.launch() {
+	if c.over() {
 		return
 	}
-	if body, is := c.functions[c.name]; is {
+	if body := c.function(); body != nil {
 		c.callFunction(body)
+		return
+	}
+	if !c.launch() {
 		return
 	}
 	if text, is := c.p.scriptOf(append([]string{c.name}, c.args...), c.in); is {
@@ -257,18 +276,18 @@ func (c *call) turns(lines [][]string, done func(out stream, failed bool)) {
 			return
 		}
 		one := *c
-		one.name, one.args, one.in, one.from = left[0][0], left[0][1:], stream{}, ""
+		one.name, one.args, one.in, one.from, one.started = left[0][0], left[0][1:], stream{}, "", true
 		one.done = func(more stream, status int) {
 			if c.over() {
 				return
 			}
-			out.add(more)
+			out.add(c.p, more)
 			failed = failed || status != 0
 			guess = guess || c.session.guess || status != 0 && one.unsure()
 			c.session.guess = false
 			next(left[1:])
 		}
-		one.run()
+		c.step(one.run)
 	}
 	next(lines)
 }
@@ -281,8 +300,13 @@ func (c *call) unheard() {
 // assume takes for granted that a command succeeds, and says so.
 func (c *call) assume(what string) {
 	c.session.guess, c.session.out[1].unknown = true, c.session.out[1].unknown || c.name != "pv"
+	if c.p.made == nil {
+		c.p.made = map[string]bool{}
+	}
 	for _, name := range operands(c.args) {
-		c.p.made = append(c.p.made, c.p.absolute(name))
+		if file := c.p.absolute(name); !c.p.made[file] && c.p.stores(len(file)+4*shell.Element) {
+			c.p.made[file] = true
+		}
 	}
 	if !harmless[c.name] && !c.getsData() {
 		c.p.tellOnce(trace.VerbSkip, trace.ReasonSkipped, what)

@@ -3,7 +3,6 @@ package script
 import (
 	"strconv"
 
-	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
 )
 
@@ -136,7 +135,7 @@ func (s *session) repeat(c *syntax.WhileClause, tested bool, then func()) {
 					status, guess = 0, true
 					over()
 				default:
-					s.p.After(laps.pause, turn)
+					laps.next(turn)
 				}
 			})
 		})
@@ -171,7 +170,7 @@ func (s *session) each(c *syntax.ForClause, tested bool, then func()) {
 	s.expanded(words, func(e *expansion) (err error) {
 		values = s.args[1:]
 		if words.InPos.IsValid() {
-			values, err = expand.Fields(e.config, words.Items...)
+			values, err = e.work.Fields(e.config, words.Items...)
 		}
 		return err
 	}, func(e *expansion, err error) {
@@ -204,7 +203,7 @@ func (s *session) count(c *syntax.ForClause, loop *syntax.CStyleLoop, tested boo
 		}
 		n := otherwise
 		s.expanded(x, func(e *expansion) (err error) {
-			n, err = expand.Arithm(e.config, x)
+			n, err = e.work.Arithm(e.config, x)
 			return err
 		}, func(*expansion, error) {})
 		return n
@@ -250,7 +249,7 @@ func (s *session) turns(c *syntax.ForClause, tested bool, then func(), next, mor
 				s.status, s.guess = 0, true
 				over()
 			default:
-				s.p.After(laps.pause, turn)
+				laps.next(turn)
 			}
 		})
 	}
@@ -263,14 +262,14 @@ func (s *session) match(c *syntax.CaseClause, tested bool, then func()) {
 	before := s.status
 	s.expanded(c.Word, func(e *expansion) error {
 		body = nil
-		value, err := expand.Literal(e.config, c.Word)
+		value, err := e.work.Literal(e.config, c.Word)
 		falls := false
 		for _, item := range c.Items {
 			is := falls
 			for i := 0; i < len(item.Patterns) && !is && err == nil; i++ {
 				var pattern string
-				pattern, err = expand.Pattern(e.config, item.Patterns[i])
-				is = matches(pattern, value)
+				pattern, err = e.work.Pattern(e.config, item.Patterns[i])
+				is = e.p.matches(pattern, value)
 			}
 			if err != nil {
 				return err
@@ -304,7 +303,7 @@ func (s *session) calculate(c syntax.Node, all []syntax.ArithmExpr, then func())
 	n := 0
 	s.expanded(c, func(e *expansion) (err error) {
 		for _, x := range all {
-			if n, err = expand.Arithm(e.config, x); err != nil {
+			if n, err = e.work.Arithm(e.config, x); err != nil {
 				break
 			}
 		}

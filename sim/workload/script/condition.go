@@ -9,6 +9,8 @@ import (
 
 	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
+
+	"statefulsim/scenarios/shell"
 )
 
 // test is [ and test.
@@ -214,14 +216,14 @@ func (e *expansion) holds(t *tester, x syntax.TestExpr) (bool, error) {
 		return e.holds(t, x.X)
 	case *syntax.Word:
 		t.values = true
-		value, err := expand.Literal(e.config, x)
+		value, err := e.work.Literal(e.config, x)
 		return value != "", err
 	case *syntax.UnaryTest:
 		if x.Op == syntax.TsNot {
 			is, err := e.holds(t, x.X)
 			return !is, err
 		}
-		value, err := expand.Literal(e.config, x.X.(*syntax.Word))
+		value, err := e.work.Literal(e.config, x.X.(*syntax.Word))
 		if err != nil {
 			return false, err
 		}
@@ -242,15 +244,15 @@ func (e *expansion) compares(t *tester, x *syntax.BinaryTest) (bool, error) {
 		return e.holds(t, x.Y)
 	}
 	left, right := x.X.(*syntax.Word), x.Y.(*syntax.Word)
-	a, err := expand.Literal(e.config, left)
+	a, err := e.work.Literal(e.config, left)
 	if err != nil {
 		return false, err
 	}
 	t.values = t.values || x.Op != syntax.TsNewer && x.Op != syntax.TsOlder
 	switch x.Op {
 	case syntax.TsMatch, syntax.TsMatchShort, syntax.TsNoMatch:
-		pattern, err := expand.Pattern(e.config, right)
-		return matches(pattern, a) == (x.Op != syntax.TsNoMatch), err
+		pattern, err := e.work.Pattern(e.config, right)
+		return e.p.matches(pattern, a) == (x.Op != syntax.TsNoMatch), err
 	case syntax.TsReMatch:
 		return e.finds(a, right)
 	case syntax.TsEql, syntax.TsNeq, syntax.TsLeq, syntax.TsGeq, syntax.TsLss, syntax.TsGtr:
@@ -258,7 +260,7 @@ func (e *expansion) compares(t *tester, x *syntax.BinaryTest) (bool, error) {
 		n, err2 := e.number(right)
 		return ordered(m, x.Op.String(), n), errors.Join(err, err2)
 	}
-	b, err := expand.Literal(e.config, right)
+	b, err := e.work.Literal(e.config, right)
 	if err != nil {
 		return false, err
 	}
@@ -267,18 +269,22 @@ func (e *expansion) compares(t *tester, x *syntax.BinaryTest) (bool, error) {
 
 // number evaluates a word as an expression, as [[ n -eq 1 ]] does.
 func (e *expansion) number(w *syntax.Word) (int, error) {
-	value, err := expand.Literal(e.config, w)
+	value, err := e.work.Literal(e.config, w)
 	if err != nil || strings.TrimSpace(value) == "" {
 		return 0, err
 	}
 	if n, err := strconv.ParseInt(strings.TrimSpace(value), 0, 64); err == nil {
 		return int(n), nil
 	}
-	x, err := syntax.NewParser().Arithmetic(strings.NewReader(value))
+	if !e.work.SpendEach(len(value), parsing) {
+		return 0, e.work.Excess
+	}
+	x, err := shell.ParseArithm(value)
+	e.work.Holds(!errors.Is(err, shell.TooNested), shell.TooNested)
 	if err != nil {
 		return 0, err
 	}
-	return expand.Arithm(e.config, x)
+	return e.work.Arithm(e.config, x)
 }
 
 // finds evaluates [[ a =~ expression ]], and sets BASH_REMATCH. Quoted parts of the expression stand for themselves.
@@ -289,7 +295,7 @@ func (e *expansion) finds(value string, w *syntax.Word) (bool, error) {
 			b.WriteString(l.Value)
 			continue
 		}
-		text, err := expand.Literal(e.config, &syntax.Word{Parts: []syntax.WordPart{part}})
+		text, err := e.work.Literal(e.config, &syntax.Word{Parts: []syntax.WordPart{part}})
 		if err != nil {
 			return false, err
 		}
@@ -298,6 +304,9 @@ func (e *expansion) finds(value string, w *syntax.Word) (bool, error) {
 			text = regexp.QuoteMeta(text)
 		}
 		b.WriteString(text)
+	}
+	if !e.work.Matching(b.String(), len(value)) {
+		return false, e.work.Excess
 	}
 	r, err := regexp.CompilePOSIX(b.String())
 	if err != nil {

@@ -241,7 +241,7 @@ func (c *call) asks() (statement string, has bool) {
 		return statement, true
 	}
 	for i, a := range c.args[:max(len(c.args)-1, 0)] {
-		if grouped[family(path.Base(c.name))].MatchString(a) {
+		if letters := grouped[family(path.Base(c.name))]; letters != nil && letters.MatchString(a) {
 			return c.args[i+1], true
 		}
 	}

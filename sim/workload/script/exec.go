@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
+	"statefulsim/scenarios/shell"
 	"statefulsim/sim/trace"
 )
 
@@ -46,7 +47,7 @@ func (c *call) exec(e *execution) {
 	case len(e.command) == 0:
 		c.fail(1, "error: you must specify at least one command for the container")
 		return
-	case c.open && (e.target == "" || strings.HasSuffix(e.target, "/")) && c.p.uses(e.command, databaseTools, 0):
+	case c.open && (e.target == "" || strings.HasSuffix(e.target, "/")) && c.p.uses(e.command, databaseTools):
 		c.unseen(trace.VerbDump, "its script looks up the pod for kubectl exec, which is not simulated; write the pod's name")
 		return
 	}
@@ -66,11 +67,12 @@ func (c *call) exec(e *execution) {
 				c.session.within = before
 				done(out, status)
 			}
-			c.name, c.args = e.command[0], e.command[1:]
+			c.name, c.args, c.started = e.command[0], e.command[1:], true
 			if !e.reads {
 				c.in, c.from = stream{}, ""
 			}
-			c.run()
+			c.p.spend(len(c.args), shell.Element)
+			c.step(c.run)
 		}
 	})
 }

@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"mvdan.cc/sh/v3/expand"
-	"mvdan.cc/sh/v3/pattern"
 	"mvdan.cc/sh/v3/syntax"
 
+	"statefulsim/scenarios/shell"
 	"statefulsim/sim/trace"
 	"statefulsim/volume/files"
 )
@@ -20,6 +20,7 @@ import (
 // set only at the end.
 type expansion struct {
 	*session
+	work    *shell.Budget
 	config  *expand.Config
 	set     map[string]expand.Variable
 	outputs map[*syntax.CmdSubst]string
@@ -34,16 +35,21 @@ var errWaits = errors.New("a command has to run first")
 
 // expanded calls evaluate until the output of all commands in its words is there, and then calls then. part has the words.
 func (s *session) expanded(part syntax.Node, evaluate func(*expansion) error, then func(*expansion, error)) {
-	e := &expansion{session: s, outputs: map[*syntax.CmdSubst]string{}}
+	e := &expansion{session: s, work: &s.p.account().Budget, outputs: map[*syntax.CmdSubst]string{}}
 	e.config = &expand.Config{Env: e, NoUnset: s.nounset, NullGlob: s.nullglob, CmdSubst: e.output, ReadDir2: e.directory,
 		ProcSubst: func(*syntax.ProcSubst) (string, error) { e.dark = true; return "/dev/fd/63", nil }}
 	if s.noglob {
 		e.config.ReadDir2 = nil
 	}
 	var try func()
+	longest := 0
 	try = func() {
 		e.set, e.waits, e.unknown = map[string]expand.Variable{}, nil, nil
+		e.work.Output = longest
 		err := evaluate(e)
+		if s.over() {
+			return
+		}
 		if e.waits == nil {
 			var unset expand.UnsetParameterError
 			if errors.As(err, &unset) && e.config.NoUnset && slices.Contains(e.unknown, unset.Node.Param.Value) && s.mayBeSet(unset.Node.Param.Value) {
@@ -63,7 +69,7 @@ func (s *session) expanded(part syntax.Node, evaluate func(*expansion) error, th
 			in.vars[name] = variable{value, e.dark}
 		}
 		in.substitute(node, func() {
-			e.outputs[node] = string(in.out[1].data)
+			e.outputs[node], longest = string(in.out[1].data), max(longest, len(in.out[1].data))
 			e.ran, e.dark = true, e.dark || in.out[1].unknown
 			s.take(in)
 			try()
@@ -82,7 +88,7 @@ func (s *session) substitute(c *syntax.CmdSubst, then func()) {
 				s.out[1].stream = s.in.stream
 				s.ended(0)
 			}
-			then()
+			s.finish(then)
 		})
 		return
 	}
@@ -224,9 +230,9 @@ func (e *expansion) refuse(err error) {
 }
 
 // matches reports whether a text matches a pattern of the shell.
-func matches(glob, value string) bool {
-	expression, err := pattern.Regexp(glob, pattern.EntireString)
-	if err != nil {
+func (p *Program) matches(glob, value string) bool {
+	expression, err := p.account().Expression(glob, len(value))
+	if !p.affords(err == nil) {
 		return glob == value
 	}
 	r, err := regexp.Compile(expression)

@@ -27,7 +27,7 @@ func (c *call) inTurn(files []string, do func(file string, next func(status int)
 		}
 		do(left[0], func(status int) {
 			worst = max(worst, status)
-			turn(left[1:])
+			c.step(func() { turn(left[1:]) })
 		})
 	}
 	turn(files)
@@ -47,6 +47,9 @@ func cat(c *call) {
 		for _, more := range files[1:] {
 			next, _ := c.p.content(more)
 			content.data = append(unzipped(content.data), unzipped(next.data)...)
+			if !c.p.holds(len(content.data) <= mostMemory, tooMuchMemory) {
+				return
+			}
 		}
 		whole := true
 		if c.name != "cat" {
@@ -178,6 +181,9 @@ func (p *Program) remove(file string) error {
 		return err
 	}
 	_, real := p.Mounted(file)
+	if !p.stores(-p.taken(real)) {
+		return errGivenUp
+	}
 	err := plain(files.RemoveAll(real))
 	p.deleted(file)
 	return err
@@ -306,7 +312,7 @@ func (c *call) copyAll(files []string, from, to string, keeps bool, next func(st
 			if keeps || c.name == "mv" {
 				c.p.date(target, written)
 			}
-			c.copyAll(files[1:], from, to, keeps, next)
+			c.step(func() { c.copyAll(files[1:], from, to, keeps, next) })
 		})
 	})
 }

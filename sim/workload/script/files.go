@@ -13,6 +13,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/scenarios/shell"
 	"statefulsim/sim/workload"
 	"statefulsim/volume/files"
 )
@@ -46,7 +47,7 @@ var (
 // them in the claims of its set, and containers that are not simulated write files, too.
 func (p *Program) knows(file string) bool {
 	file = p.absolute(file)
-	if slices.Contains(p.made, file) || p.unwritten(file) {
+	if p.made[file] || p.unwritten(file) {
 		return false
 	}
 	if p.env.lacks(file) != "" {
@@ -54,7 +55,7 @@ func (p *Program) knows(file string) bool {
 	}
 	mount := p.mountOf(file)
 	if mount.Name != "" {
-		return p.Self().Set.Name == "" && p.share(file) == "" && p.knowsVolume(mount.Name)
+		return p.Self().Set.Name == "" && p.share(file) == "" && p.once("volume "+mount.Name, func() bool { return p.knowsVolume(mount.Name) })
 	}
 	return slices.ContainsFunc(emptyDirectories, func(dir string) bool { return within(dir, file) }) || strings.HasPrefix(file, "/dev/") || p.isPlain() && !topDirectories[strings.Split(file+"/", "/")[1]]
 }
@@ -83,7 +84,7 @@ func (p *Program) knowsVolume(name string) bool {
 		mounts := slices.ContainsFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return m.Name == name && !m.ReadOnly })
 		return mounts && slices.ContainsFunc(p.beside, func(e Environment) bool {
 			other := &Program{env: e}
-			return e.Container == c.Name && !other.uses(e.Command, databaseTools, 0) && !other.uses(e.Command, storeTools, 0)
+			return e.Container == c.Name && !other.uses(e.Command, databaseTools) && !other.uses(e.Command, storeTools)
 		})
 	})
 }
@@ -92,6 +93,7 @@ func (p *Program) knowsVolume(name string) bool {
 // that images have exist, and those in which volumes are mounted.
 func (p *Program) Mounted(file string) (on workload.Disk, real string) {
 	p.mountPoints()
+	p.spend(5*shell.Step+4*shell.Element*len(p.absolute(file)), 1)
 	file = p.absolute(file)
 	for _, dir := range imageDirectories {
 		if file == dir || strings.HasPrefix(file, dir+"/") {
@@ -186,10 +188,7 @@ func (p *Program) write(file string, content stream, adds bool, done func(error)
 			content, full := fitted(on, content)
 			err = cmp.Or(p.save(real, content.data, adds), full)
 			p.fillsNode(file, content)
-			if adds {
-				content, _ = p.content(file)
-			}
-			p.keeps(file, content.data)
+			p.keepsWritten(file, content, adds)
 		}
 		done(err)
 	}
@@ -204,6 +203,14 @@ func (p *Program) write(file string, content stream, adds bool, done func(error)
 func (p *Program) save(real string, data []byte, adds bool) error {
 	if _, err := files.Stat(filepath.Dir(real)); errors.Is(err, fs.ErrNotExist) {
 		return errNoDirectory
+	}
+	before, size := 0, block+len(data)
+	if info, err := files.Stat(real); err == nil {
+		before = block + int(info.Size())
+		size += int(info.Size()) * boolean(adds)
+	}
+	if !p.holds(size <= mostMemory, tooMuchMemory) || !p.stores(size-before) || !p.handles(data) {
+		return errGivenUp
 	}
 	return plain(cmp.Or(writeFile(real, data, adds), files.Chtimes(real, p.Time(), p.Time())))
 }
@@ -233,6 +240,9 @@ func writeFile(name string, data []byte, adds bool) error {
 // read reads a file, after the time that its size takes.
 func (p *Program) read(file string, done func(stream, error)) {
 	content, err := p.content(file)
+	if p.Ended() {
+		return
+	}
 	if err != nil || len(content.data) == 0 {
 		done(content, err)
 		return
@@ -246,7 +256,11 @@ func (p *Program) content(file string) (stream, error) {
 	if strings.HasPrefix(file, "/dev/") {
 		return stream{}, nil
 	}
+	if p.account().Excess != "" {
+		return stream{}, errGivenUp
+	}
 	if text, is := p.env.File(file); is {
+		p.spend(len(text), 1)
 		return stream{data: []byte(text)}, nil
 	}
 	if file == "" { // POSIX, Base Definitions, 4.16: an empty path names nothing
@@ -254,6 +268,9 @@ func (p *Program) content(file string) (stream, error) {
 	}
 	_, real := p.Mounted(file)
 	data, err := files.ReadFile(real)
+	if !p.handles(data) {
+		return stream{}, errGivenUp
+	}
 	return stream{data: data}, plain(err)
 }
 
@@ -265,11 +282,9 @@ func (p *Program) isDirectory(file string) bool {
 
 // list returns the paths of the files in a directory that match a pattern, sorted by name.
 func (p *Program) list(dir, pattern string) (found []string) {
-	_, real := p.Mounted(dir)
-	entries, _ := files.ReadDir(real)
-	for _, e := range entries {
-		if is, _ := path.Match(pattern, e.Name()); is && !strings.HasPrefix(e.Name(), ".") {
-			found = append(found, path.Join(dir, e.Name()))
+	for _, name := range p.entries(dir) {
+		if is, _ := path.Match(pattern, name); is && !strings.HasPrefix(name, ".") {
+			found = append(found, path.Join(dir, name))
 		}
 	}
 	return found

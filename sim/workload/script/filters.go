@@ -1,11 +1,14 @@
 package script
 
 import (
+	"bytes"
 	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"statefulsim/scenarios/shell"
 )
 
 var short = regexp.MustCompile(`^-(\d+)$`)
@@ -87,6 +90,9 @@ func sorted(c *call) {
 	if text == "" {
 		all = nil
 	}
+	if !c.p.spend(len(all), shell.Step) {
+		return
+	}
 	slices.SortStableFunc(all, func(a, b string) int {
 		order := compare(a, b)
 		if order == 0 && !has("u") {
@@ -159,7 +165,7 @@ func count(c *call) {
 			count  func() int64
 		}{
 			{"l", func() int64 { return int64(strings.Count(string(content.data), "\n")) }},
-			{"w", func() int64 { return int64(len(strings.Fields(string(content.data)))) }},
+			{"w", func() int64 { return wordsIn(content.data) }},
 			{"c", content.room},
 		} {
 			if len(given) == 0 || has(given, of.option) || of.option == "c" && has(given, "m") {
@@ -182,6 +188,13 @@ func count(c *call) {
 	c.print(strings.ReplaceAll(b.String(), " \n", "\n"))
 }
 
+func wordsIn(data []byte) (n int64) {
+	for range bytes.FieldsSeq(data) {
+		n++
+	}
+	return n
+}
+
 // each is xargs.
 func each(c *call) {
 	for i, a := range c.args {
@@ -194,7 +207,10 @@ func each(c *call) {
 	if len(command) == 0 {
 		command = []string{"echo"}
 	}
-	text := string(c.in.data)
+	text, is := c.textOf(nil)
+	if !is {
+		return
+	}
 	words := strings.Fields(text)
 	place, replaces := given["I"]
 	by := given["d"]
@@ -218,6 +234,9 @@ func each(c *call) {
 		for _, word := range words {
 			var line []string
 			for _, part := range command {
+				if !c.p.spend(1+strings.Count(part, place), len(word)+len(place)+shell.Element) || !c.p.spend(len(part), 1) {
+					return
+				}
 				line = append(line, strings.ReplaceAll(part, place, strings.TrimLeft(word, " \t")))
 			}
 			lines = append(lines, line)
@@ -226,7 +245,9 @@ func each(c *call) {
 		lines = [][]string{command}
 	case most > 0:
 		for some := range slices.Chunk(words, most) {
-			lines = append(lines, slices.Concat(command, some))
+			if lines = append(lines, slices.Concat(command, some)); !c.p.spend(size(command), 1) {
+				return
+			}
 		}
 	case len(words) > 0:
 		lines = [][]string{slices.Concat(command, words)}
@@ -262,6 +283,9 @@ func column(c *call) {
 			n := len(fields)
 			if name = strings.Trim(name, " $"); name != "NF" {
 				n = atoi(name)
+			}
+			if !c.p.spend(len(line), 1) {
+				return
 			}
 			switch {
 			case n == 0:

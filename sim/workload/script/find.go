@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/scenarios/shell"
 	"statefulsim/sim/trace"
 	"statefulsim/volume/files"
 )
@@ -67,7 +68,7 @@ func find(c *call) {
 			continue
 		}
 		f.look(candidate{top, c.p.isDirectory(top), true, top}, 0, func(one candidate) {
-			if matches(one) && !f.acts {
+			if c.p.spend(size(c.args), 1+len(one.name)) && matches(one) && !f.acts {
 				f.out.WriteString(one.name + "\n")
 			}
 		})
@@ -186,9 +187,9 @@ func (f *finder) matches(fold bool, part func(string) string) condition {
 	return func(one candidate) bool {
 		name := part(one.name)
 		if fold {
-			return matches(strings.ToLower(pattern), strings.ToLower(name))
+			return f.p.matches(strings.ToLower(pattern), strings.ToLower(name))
 		}
-		return matches(pattern, name)
+		return f.p.matches(pattern, name)
 	}
 }
 
@@ -305,6 +306,9 @@ func (f *finder) command() condition {
 func (p *Program) entries(dir string) (names []string) {
 	_, real := p.Mounted(dir)
 	all, _ := files.ReadDir(real)
+	if !p.spend(len(all), shell.Step/4) {
+		return nil
+	}
 	for _, e := range all {
 		names = append(names, e.Name())
 	}

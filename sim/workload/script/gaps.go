@@ -14,7 +14,7 @@ import (
 func (env Environment) First(pod *corev1.Pod, what string) bool {
 	key := env.Container + " " + strings.Join(env.Command, " ") + " " + what
 	if pod != nil {
-		key = pod.Namespace + "/" + strings.TrimRight(pod.GenerateName, "-0123456789") + "/" + key
+		key = owner(pod) + key
 	}
 	if env.Told == nil || env.Told[key] {
 		return false
@@ -23,9 +23,15 @@ func (env Environment) First(pod *corev1.Pod, what string) bool {
 	return true
 }
 
+// owner is the same for all pods of a CronJob.
+func owner(pod *corev1.Pod) string {
+	return pod.Namespace + "/" + strings.TrimRight(pod.GenerateName, "-0123456789") + "/"
+}
+
 // tellOnce records what is not simulated, the first time that the container gets there.
 func (p *Program) tellOnce(verb, reason, what string) {
-	if p.env.First(p.Self().Pod, what) {
+	command := size(p.env.Command) // First keeps it
+	if p.spend(command/shell.Element, 1) && p.env.First(p.Self().Pod, what) && p.stores(command) {
 		p.tell(verb, reason, what)
 	}
 }
@@ -36,7 +42,7 @@ var idlers = map[string]bool{"echo": true, "printf": true, "sleep": true, "date"
 // Gap says what is left out of a container whose command does not run here. It returns "" if the command only takes time.
 func (env Environment) Gap(spec *corev1.Container) string {
 	what := ""
-	(&Program{env: env}).each(env.Command, 0, func(words []string) {
+	(&Program{env: env}).each(func(words []string) {
 		if what == "" && !idlers[path.Base(words[0])] {
 			what = programOf(words)
 		}
@@ -63,7 +69,7 @@ func programOf(words []string) string {
 
 // LacksScript reports whether the container is to run a file that its ConfigMap does not have.
 func (env Environment) LacksScript() (is bool) {
-	(&Program{env: env}).each(env.Command, 0, func(words []string) { is = is || env.lacks(programOf(words)) != "" })
+	(&Program{env: env}).each(func(words []string) { is = is || env.lacks(programOf(words)) != "" })
 	return is
 }
 

@@ -24,7 +24,7 @@ func grep(c *call) {
 		return
 	}
 	text, is := c.textOf(files)
-	if !is {
+	if !is || !c.p.affords(c.p.account().Matching(r.String(), len(text))) {
 		return
 	}
 	copied := (stream{data: bare([]byte(text))}).documents()

@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/sim/trace"
+	"statefulsim/volume/files"
 )
 
 // keeps records which copies of databases a file has now. Files in the container or in an emptyDir end with their pod, and do not count.
@@ -15,6 +16,22 @@ func (p *Program) keeps(file string, data []byte) {
 	if on, place := p.shelf(file); place != "" {
 		p.record(trace.Kept{Volume: on, File: place, Seen: file}, data)
 	}
+}
+
+// keepsWritten does so after a write. A long log is not read again for each line that is added to it.
+func (p *Program) keepsWritten(file string, content stream, adds bool) {
+	const long = 16 << 10
+	if _, place := p.shelf(p.absolute(file)); place == "" {
+		return
+	}
+	if adds {
+		_, real := p.Mounted(file)
+		if info, err := files.Stat(real); err == nil && info.Size() > long && (stream{data: bare(content.data)}).dumps() == nil {
+			return
+		}
+		content, _ = p.content(file)
+	}
+	p.keeps(file, content.data)
 }
 
 // deleted records that there is no such file or directory any more.
@@ -57,6 +74,7 @@ func (p *Program) record(k trace.Kept, data []byte) {
 	if p.env.Keeps == nil {
 		return
 	}
+	p.stores(event + len(k.File))
 	k.At, k.By = p.Now(), p.Self().Container
 	for _, d := range (stream{data: bare(data)}).dumps() {
 		if d.Of != "" && d.Complete {

@@ -4,7 +4,6 @@ import (
 	"path"
 	"slices"
 
-	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
 )
 
@@ -64,7 +63,7 @@ func (d *dump) lookBehind() {
 		}
 		name := ""
 		d.expanded(next.Redirs[0], func(e *expansion) (err error) {
-			name, err = expand.Literal(e.config, next.Redirs[0].Word)
+			name, err = e.work.Literal(e.config, next.Redirs[0].Word)
 			return err
 		}, func(_ *expansion, err error) {
 			if err == nil && standard[name] == 0 && name != "/dev/null" {

@@ -62,7 +62,20 @@ func (l *laps) vain() bool {
 }
 
 // present returns the variables, and how much of the input is left.
-func (l *laps) present() string { return fmt.Sprint(l.vars, len(l.in.data)) }
+func (l *laps) present() string {
+	state := fmt.Sprint(l.vars, len(l.in.data))
+	l.p.spend(len(state), 1)
+	return state
+}
+
+// next takes another turn. Rare turns are as good as sleep.
+func (l *laps) next(turn func()) {
+	if l.pause > loopTime {
+		l.p.sleep(l.pause, turn)
+		return
+	}
+	l.p.After(l.pause, turn)
+}
 
 // text returns the beginning of the loop as people write it.
 func (l *laps) text() string {

@@ -36,7 +36,7 @@ func Lasts(pod *corev1.PodSpec, spec *corev1.Container, env Environment, beside 
 		return false
 	}
 	if len(spec.Command) > 0 {
-		return env.endless(env.Command, 0)
+		return (&Program{env: env}).reading().endless(env.Command, 0)
 	}
 	image, _, _ := strings.Cut(path.Base(spec.Image), "@")
 	image, _, _ = strings.Cut(image, ":")
@@ -46,7 +46,7 @@ func Lasts(pod *corev1.PodSpec, spec *corev1.Container, env Environment, beside 
 	case own:
 		return len(spec.Ports) > 0 || spec.ReadinessProbe != nil
 	default: // the entrypoints of official images run arguments that are a command
-		return env.endless(env.Command, 0)
+		return (&Program{env: env}).reading().endless(env.Command, 0)
 	}
 }
 
@@ -55,16 +55,19 @@ func Lasts(pod *corev1.PodSpec, spec *corev1.Container, env Environment, beside 
 var signals = regexp.MustCompile(`\b(pkill|killall|kill)\b`)
 
 // endless reports whether a command never ends by itself.
-func (env Environment) endless(words []string, depth int) bool {
+func (r *reading) endless(words []string, depth int) bool {
 	if len(words) == 0 || depth == deepest || path.Base(words[0]) == "timeout" {
 		return false
 	}
 	if launched, of := shell.Launched(words); of {
-		return env.endless(launched, depth+1)
+		return r.endless(launched, depth+1)
 	}
 	if script, is := shell.Invoked(words); is {
+		if !r.SpendEach(len(script.Text)+shell.Step/4, 4) {
+			return false
+		}
 		file, err := shell.Parse(script.Text)
-		return err == nil && env.anyEndless(file.Stmts, depth+1)
+		return err == nil && r.anyEndless(file.Stmts, depth+1)
 	}
 	switch name := path.Base(words[0]); name {
 	case "sleep":
@@ -86,22 +89,22 @@ func isForever(length string) bool {
 var following = regexp.MustCompile(`^(-[a-zA-Z]*[fF].*|--follow.*)$`)
 
 // anyEndless reports whether a script does not get beyond one of its statements. Those in the background do not hold it up.
-func (env Environment) anyEndless(all []*syntax.Stmt, depth int) bool {
+func (r *reading) anyEndless(all []*syntax.Stmt, depth int) bool {
 	return slices.ContainsFunc(all, func(st *syntax.Stmt) bool {
 		if st.Background {
 			return false
 		}
 		switch c := st.Cmd.(type) {
 		case *syntax.CallExpr:
-			return len(c.Args) > 0 && env.endless(shell.Texts(c.Args, env.Vars, nil), depth)
+			return len(c.Args) > 0 && r.endless(r.Texts(c.Args, r.p.env.Vars, nil), depth)
 		case *syntax.Block:
-			return env.anyEndless(c.Stmts, depth)
+			return r.anyEndless(c.Stmts, depth)
 		case *syntax.Subshell:
-			return env.anyEndless(c.Stmts, depth)
+			return r.anyEndless(c.Stmts, depth)
 		case *syntax.BinaryCmd:
-			return env.anyEndless([]*syntax.Stmt{c.X}, depth) || c.Op != syntax.OrStmt && env.anyEndless([]*syntax.Stmt{c.Y}, depth)
+			return r.anyEndless([]*syntax.Stmt{c.X}, depth) || c.Op != syntax.OrStmt && r.anyEndless([]*syntax.Stmt{c.Y}, depth)
 		case *syntax.WhileClause:
-			return isAlways(c) && !shell.Leaves(c.Do...) || env.anyEndless(c.Do, depth)
+			return isAlways(c) && !shell.Leaves(c.Do...) || r.anyEndless(c.Do, depth)
 		}
 		return false
 	})
@@ -122,5 +125,5 @@ func isAlways(c *syntax.WhileClause) bool {
 
 // Copies reports whether one of these containers copies or restores a database.
 func Copies(all []Environment) bool {
-	return slices.ContainsFunc(all, func(e Environment) bool { return (&Program{env: e}).uses(e.Command, databaseTools, 0) })
+	return slices.ContainsFunc(all, func(e Environment) bool { return (&Program{env: e}).uses(e.Command, databaseTools) })
 }

@@ -2,6 +2,7 @@ package script
 
 import (
 	"cmp"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -15,8 +16,8 @@ import (
 
 // launch replaces the command with the one that it runs: that of exec, env, timeout, sudo -u postgres. It returns false if there is none.
 func (c *call) launch() bool {
-	for {
-		command, of := shell.Launched(append([]string{c.name}, c.args...))
+	for words := append([]string{c.name}, c.args...); ; {
+		command, of := shell.Launched(words)
 		if !of {
 			return true
 		}
@@ -25,26 +26,51 @@ func (c *call) launch() bool {
 			c.done(stream{}, 0)
 			return false
 		}
+		if c.name == "builtin" && !isBuiltin(command[0]) {
+			c.murmur(command[0] + ": not a shell builtin")
+			c.done(stream{}, 1)
+			return false
+		}
 		own := len(c.args) - len(command)
+		if path.Base(c.name) == "env" {
+			c.setFor(c.args[:own])
+		}
 		limits := path.Base(c.name) == "timeout" && own > 0
 		limit := ""
 		if limits {
 			limit = c.args[own-1]
 		}
-		if c.name, c.args = command[0], command[1:]; limits {
+		if words, c.name, c.args, c.started = command, command[0], command[1:], true; limits {
 			c.runFor(duration(limit))
 			return false
 		}
 	}
 }
 
+// setFor sets the variables among the arguments of env.
+func (c *call) setFor(args []string) {
+	env := map[string]string{}
+	maps.Copy(env, c.env)
+	for _, a := range args {
+		if name, value, is := strings.Cut(a, "="); is && syntax.ValidName(name) {
+			env[name] = value
+		}
+	}
+	c.p.spend(len(env), shell.Step/8)
+	c.env = env
+}
+
 // runFor runs the command, and ends it with the status 124 if it takes longer. 0 is any length.
 func (c *call) runFor(limit time.Duration) {
 	in, ended, outer := c.inner(), false, c.over
 	in.over = func() bool { return ended || outer() }
+	if in.depth++; !c.p.holds(in.depth <= deepestCall, tooDeep) || !c.p.spend(len(c.args), shell.Element) {
+		return
+	}
 	finish := func(out stream, status int) {
 		if !ended {
 			ended = true
+			delete(c.p.shells, in)
 			c.session.guess = in.guess
 			c.done(out, status)
 		}
@@ -87,8 +113,11 @@ func isShell(text string) bool {
 
 // runScript runs a script in a shell of its own.
 func (c *call) runScript(of shell.Invocation) {
-	file, err := shell.Parse(of.Text)
-	if err != nil || c.depth == deepestCall { // bash may read what the parser cannot
+	file, err := c.parsed(of.Text, cmp.Or(of.File, c.name))
+	if c.over() {
+		return
+	}
+	if err != nil { // bash may read what the parser cannot
 		c.guess = true
 		c.p.tellOnce(trace.VerbDump, trace.ReasonSkipped, "nothing: a script that cannot be parsed, or is nested too deeply, is not simulated")
 		c.done(stream{}, 0)
@@ -97,9 +126,9 @@ func (c *call) runScript(of shell.Invocation) {
 	in := c.inner()
 	in.argsOpen = c.open
 	in.options, in.posix, in.args, in.loops, in.hidden, in.including, in.nested = options{}, of.Posix, of.Args, 0, nil, 0, false
-	in.depth++
+	in.depth, c.p.shells[in] = in.depth+1, 0
 	in.set(of.Options)
-	in.functions = map[string]*syntax.Stmt{}
+	maps.DeleteFunc(in.functions, func(name string, _ *syntax.Stmt) bool { return of.Posix || !in.vars[exported(name)].Set })
 	in.in = &input{stream: c.in, shared: true}
 	for name, value := range c.env {
 		in.assign(name, value, c.open)
@@ -112,14 +141,13 @@ func (c *call) runScript(of shell.Invocation) {
 	})
 }
 
-// deepestCall is how deep functions and scripts may call each other.
-const deepestCall = 50
+// exported returns the variable in which bash passes a function to another bash, after export -f (bash: variables.c, BASHFUNC_PREFIX).
+func exported(function string) string { return "BASH_FUNC_" + function + "%%" }
 
 // callFunction runs a function. It shares the variables of its caller, and has arguments of its own.
 func (c *call) callFunction(body *syntax.Stmt) {
 	s := c.session
-	if s.depth == deepestCall {
-		c.fail(1, "functions call each other too deeply")
+	if !c.p.holds(s.depth < deepestCall, tooDeep) || !c.p.spend(s.depth, shell.Element) {
 		return
 	}
 	args, open, loops := s.args, s.argsOpen, s.loops

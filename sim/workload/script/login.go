@@ -159,7 +159,10 @@ func (c *call) knowsLogin() bool {
 		return false
 	}
 	said := slices.Concat(c.p.env.Command, c.args)
-	c.p.each(c.p.env.Command, 0, func(words []string) { said = append(said, words...) })
+	c.p.each(func(words []string) { said = append(said, words...) })
+	for _, word := range said {
+		c.p.spend(len(word)+1, 1)
+	}
 	for _, m := range spec.VolumeMounts {
 		said = append(said, m.MountPath)
 	}

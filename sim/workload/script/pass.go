@@ -104,25 +104,42 @@ func closed(data []byte) bool {
 
 // bare returns data without all compression and encryption, and of an archive the files.
 func bare(data []byte) []byte {
-	for closed(data) {
-		if !bytes.HasPrefix(data, []byte(mark)) {
-			plain := unzipped(data)
-			if len(plain) == len(data) { // not even its header is whole
-				return plain
-			}
-			data = plain
+	var u unpacking
+	u.add(data)
+	return u.plain
+}
+
+// unpacking opens archives in archives. They can have far more than their length, or even themselves, so it stops beyond the memory of a script.
+type unpacking struct {
+	plain []byte
+	work  int // the bytes of all layers
+}
+
+func (u *unpacking) add(data []byte) {
+	const decoder = 8 << 10
+	for closed(data) && u.work <= mostMemory {
+		if bytes.HasPrefix(data, []byte(mark)) {
+			_, data, _ = bytes.Cut(data, []byte("\n"))
 			continue
 		}
-		_, data, _ = bytes.Cut(data, []byte("\n"))
+		packed := len(data)
+		data = unzipped(data)
+		if u.work += decoder + len(data); len(data) == packed { // not even its header is whole
+			break
+		}
 	}
-	if !isTar(data) {
-		return data
+	switch {
+	case u.work > mostMemory:
+	case isTar(data):
+		u.work += len(data)
+		for _, content := range packedFiles(data) {
+			u.add(content)
+		}
+	case u.plain == nil:
+		u.plain = slices.Clip(data)
+	default:
+		u.plain = append(u.plain, data...)
 	}
-	var all []byte
-	for _, content := range packedFiles(data) {
-		all = append(all, bare(content)...)
-	}
-	return all
 }
 
 // harmless are commands that leave the data in files as it is.

@@ -27,6 +27,8 @@ type Environment struct {
 	Keeps     func(trace.Kept)                         // records what becomes of files with copies; nil if nobody wants to know
 	Partial   bool                                     // it has more variables, whose values are not in the manifests
 	Owners    map[string]int64                         // the users who have made directories in this run, by the paths on this computer
+	Costs     Costs                                    // what the scripts of this run have cost so far; nil if each container is on its own
+	Where     func(text string, line int) string       // the file and the line in which the manifests have a line of a script, or ""; may be nil
 	Accounts  func(ip string) Accounts                 // those of the server at an address; nil if all servers let in everybody
 }
 
@@ -34,29 +36,33 @@ type Environment struct {
 type Program struct {
 	workload.Plain
 	env    Environment
-	beside []Environment // those of the pod's other containers
-	dir    string        // the working directory
-	dumps  []*dump       // those that are running
-	mounts bool          // the directories exist in which volumes are mounted
-	made   []string      // files that commands which are not simulated may have made
-	blurs  int           // how many commands have run whose words depend on something that is not simulated
-	unread bool          // a file or a text that is not known may have set variables
-	tends  bool          // it does not copy a database, but works on the files of backups
-	last   string        // what the latest command complained about, if it is told only when the script ends because of it
+	beside []Environment   // those of the pod's other containers
+	dir    string          // the working directory
+	dumps  []*dump         // those that are running
+	mounts bool            // the directories exist in which volumes are mounted
+	made   map[string]bool // files that commands which are not simulated may have made
+	blurs  int             // how many commands have run whose words depend on something that is not simulated
+	unread bool            // a file or a text that is not known may have set variables
+	tends  bool            // it does not copy a database, but works on the files of backups
+	last   string          // what the latest command complained about, if it is told only when the script ends because of it
+
+	usage
+	listed  [][]string      // the commands of its scripts, once they have been read
+	answers map[string]bool // what has been found out about them
 }
 
 // New returns the program of a container, or nil if its command neither copies a database nor restores a copy. A container that only moves files
 // to or from an object store counts if another container of its pod does one of these.
 func New(host workload.Host, env Environment, others ...Environment) workload.Program {
 	p := &Program{Plain: workload.Plain{Host: host}, env: env, beside: others}
-	if p.uses(env.Command, databaseTools, 0) {
+	if r := p.reading(); r.uses(env.Command, databaseTools, 0) || r.Unread && !p.serves() { // its run tells where it goes beyond a limit
 		return p
 	}
-	if !p.uses(env.Command, storeTools, 0) {
+	if !p.uses(env.Command, storeTools) {
 		return nil
 	}
 	for _, other := range others {
-		if (&Program{env: other}).uses(other.Command, databaseTools, 0) {
+		if (&Program{env: other}).uses(other.Command, databaseTools) {
 			return p
 		}
 	}
@@ -75,7 +81,7 @@ var fileTools = map[string]bool{"rm": true, "mv": true, "cp": true, "find": true
 // a bucket with a backup need it.
 func Tends(host workload.Host, env Environment, others ...Environment) workload.Program {
 	p := &Program{Plain: workload.Plain{Host: host}, env: env, beside: others, tends: true}
-	if !p.uses(env.Command, fileTools, 0) && !p.uses(env.Command, storeTools, 0) {
+	if !p.uses(env.Command, fileTools) && !p.uses(env.Command, storeTools) {
 		return nil
 	}
 	return p
@@ -83,7 +89,7 @@ func Tends(host workload.Host, env Environment, others ...Environment) workload.
 
 // Buckets returns those that the commands of a container name.
 func (env Environment) Buckets() (all []string) {
-	(&Program{env: env}).each(env.Command, 0, func(words []string) {
+	(&Program{env: env}).each(func(words []string) {
 		tool := &call{name: path.Base(words[0])}
 		for _, word := range words {
 			if bucket, _, is := tool.place(word); is && storeTools[tool.name] {
@@ -106,7 +112,7 @@ func (env Environment) AwaitsProxy() bool {
 
 // DumpedHosts returns the hosts from which the commands of a container dump databases of PostgreSQL.
 func (env Environment) DumpedHosts() (all []string) {
-	(&Program{env: env}).each(env.Command, 0, func(words []string) {
+	(&Program{env: env}).each(func(words []string) {
 		c := &call{name: path.Base(words[0]), args: words[1:]}
 		if c.name != "pg_dump" && c.name != "pg_dumpall" {
 			return
@@ -122,52 +128,6 @@ func (env Environment) DumpedHosts() (all []string) {
 	return all
 }
 
-// each visits a command, or those of the script that it runs.
-func (p *Program) each(words []string, depth int, visit func(words []string)) {
-	if depth == deepest || len(words) == 0 {
-		return
-	}
-	if launched, of := shell.Launched(words); of {
-		p.each(launched, depth+1, visit)
-		return
-	}
-	if inner, is := p.scriptOf(words, stream{}); is {
-		for _, c := range shell.Commands(inner.Text, p.env.Vars) {
-			p.each(c.Words, depth+1, visit)
-		}
-		return
-	}
-	visit(words)
-}
-
-// mentions reports whether a command of the container has a text, which is in lower case.
-func (p *Program) mentions(text string) (is bool) {
-	p.each(p.env.Command, 0, func(words []string) { is = is || strings.Contains(strings.ToLower(strings.Join(words, " ")), text) })
-	return is
-}
-
-// deepest is how deep scripts may be nested.
-const deepest = 8
-
-// uses reports whether a command, or a script that it runs, uses one of these programs.
-func (p *Program) uses(words []string, programs map[string]bool, depth int) bool {
-	if depth == deepest || len(words) == 0 {
-		return false
-	}
-	if launched, of := shell.Launched(words); of {
-		return p.uses(launched, programs, depth+1)
-	}
-	if e := executed(words); e != nil {
-		return p.uses(e.command, programs, depth+1)
-	}
-	if inner, is := p.scriptOf(words, stream{}); is {
-		return slices.ContainsFunc(shell.Commands(inner.Text, p.env.Vars), func(c shell.Command) bool {
-			return restoresText(c) || p.uses(c.Words, programs, depth+1)
-		})
-	}
-	return savesSnapshot(words) || isUnsimulated(words) || slices.ContainsFunc(words, func(w string) bool { return isProgram(w) && programs[path.Base(w)] })
-}
-
 // isProgram reports whether a word can be the name of a program, rather than of a directory such as /var/lib/mysql.
 func isProgram(word string) bool {
 	dir := path.Base(path.Dir(word))
@@ -176,14 +136,7 @@ func isProgram(word string) bool {
 
 // restoresText reports whether a command is a client, such as mysql, that reads a file or the output of another command.
 func restoresText(c shell.Command) bool {
-	words := c.Words
-	for len(words) > 0 {
-		launched, of := shell.Launched(words)
-		if !of {
-			break
-		}
-		words = launched
-	}
+	words := shell.Innermost(c.Words)
 	if len(words) > 0 {
 		if e := executed(words); e != nil {
 			words = e.command
@@ -197,6 +150,7 @@ func restoresText(c shell.Command) bool {
 
 // Boot runs the command. The container ends with it.
 func (p *Program) Boot() {
+	p.begin()
 	s := newSession(p)
 	c := &call{session: s, name: p.env.Command[0], args: p.env.Command[1:], env: map[string]string{}}
 	c.begin(func() {
@@ -249,7 +203,7 @@ func (p *Program) Serve(_ any, answer workload.Reply) { answer(nil, workload.Err
 // Stop ends the program early. A shell that does not handle SIGTERM exits with 128 plus the number of the signal.
 func (p *Program) Stop(func()) {
 	p.After(p.Latency("processStop", p.Self().Container), func() {
-		if !p.Ended() {
+		if !p.Host.Ended() {
 			p.Exit(trace.ReasonTerminated, 128+15, trace.Normal)
 		}
 	})
@@ -257,7 +211,7 @@ func (p *Program) Stop(func()) {
 
 // tell records what a command has done, or why it failed.
 func (p *Program) tell(verb, reason, what string) {
-	if p.Ended() {
+	if p.Ended() || !p.records(len(what)) {
 		return
 	}
 	p.Tell(trace.Event{Verb: verb, Kind: trace.KindContainer, Name: p.Self().Container, Reason: reason, Detail: what, Level: trace.Headline})

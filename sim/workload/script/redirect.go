@@ -2,13 +2,10 @@ package script
 
 import (
 	"errors"
-	"slices"
 	"strings"
 
-	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
 
-	"statefulsim/scenarios/shell"
 	"statefulsim/sim/trace"
 )
 
@@ -26,12 +23,16 @@ type output struct {
 	file    string // that it goes to, or ""
 	adds    bool   // … at the end of that file
 	unknown bool   // a command that is not simulated has written a part of it
+	drops   bool   // nobody reads it, so it keeps nothing
 }
 
 // add adds what a command has written.
-func (o *output) add(more stream) {
+func (o *output) add(p *Program, more stream) {
+	if !p.handles(more.data) || o.drops || !p.holds(len(o.data)+len(more.data) <= mostMemory, tooMuchMemory) {
+		return
+	}
 	o.paced = more.paced && (o.paced || len(o.data) == 0)
-	o.data = append(slices.Clip(o.data), more.data...)
+	o.data = append(o.data, more.data...)
 }
 
 // redirected opens the files of a command. opened is false if one of them cannot be opened. flush has to write the returned ones at the end.
@@ -52,7 +53,7 @@ func (s *session) redirected(all []*syntax.Redirect, then func(files []*output, 
 			if file != nil {
 				files = append(files, file)
 			}
-			next(left[1:])
+			s.step(func() { next(left[1:]) })
 		})
 	}
 	next(all)
@@ -85,10 +86,10 @@ func (s *session) redirect(r *syntax.Redirect, then func(file *output, err error
 	name := ""
 	s.expanded(r, func(e *expansion) (err error) {
 		if r.Op == syntax.Hdoc || r.Op == syntax.DashHdoc {
-			name, err = shell.HereDocument(e.config, r)
+			name, err = e.work.HereDocument(e.config, r)
 			return err
 		}
-		name, err = expand.Literal(e.config, r.Word)
+		name, err = e.work.Literal(e.config, r.Word)
 		return err
 	}, func(e *expansion, err error) {
 		if err != nil {
@@ -156,7 +157,7 @@ func (s *session) open(name string, r *syntax.Redirect) (file *output, err error
 				return nil, failure{name, err}
 			}
 		}
-		file = &output{file: name, adds: adds}
+		file = &output{file: name, adds: adds, drops: strings.HasPrefix(name, "/dev/")}
 		to = file
 	}
 	s.out[descriptor(r)] = to

@@ -78,8 +78,10 @@ func (p *Program) owns(dir string, mount corev1.VolumeMount) error {
 
 // changesRights reports whether a container of the pod may change who can write. How it does is not simulated.
 func (p *Program) changesRights() bool {
-	return slices.ContainsFunc(append([]Environment{p.env}, p.beside...), func(e Environment) bool {
-		return slices.ContainsFunc([]string{"chown", "chmod", "umask", "mkdir -m", "mkdir -p -m"}, (&Program{env: e}).mentions)
+	return p.once("rights", func() bool {
+		return slices.ContainsFunc(append([]Environment{p.env}, p.beside...), func(e Environment) bool {
+			return slices.ContainsFunc([]string{"chown", "chmod", "umask", "mkdir -m", "mkdir -p -m"}, (&Program{env: e}).mentions)
+		})
 	})
 }
 
@@ -102,10 +104,13 @@ func (p *Program) user() (id int64, known bool) {
 // makeDirectory makes a directory and those above it, which then belong to the container's user.
 func (p *Program) makeDirectory(dir string) error {
 	var missing []string
-	for at := p.absolute(dir); at != "/" && !p.isDirectory(at); at = path.Dir(at) {
+	for at := p.absolute(dir); at != "/" && !p.Ended() && !p.isDirectory(at); at = path.Dir(at) {
 		missing = append(missing, at)
 	}
 	if len(missing) > 0 {
+		if !p.stores(len(missing) * block) {
+			return errGivenUp
+		}
 		if err := p.mayChange(dir); err != nil {
 			return err
 		}

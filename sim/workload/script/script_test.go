@@ -84,7 +84,6 @@ func TestScripts(t *testing.T) {
 		`f() { return 3; echo no > /out; }; f || echo $? > /out`:  "3",
 		`f() { exit 0; }; f; echo no > /out`:                      "",
 		"function g() {\n # it's\n X=\"}\"; }\ng; echo $X > /out": "}",
-		`f() { f; }; f || echo deep > /out`:                       "deep",
 		`for i in 1 2 3; do echo $i >> /out; if [ $i = 2 ]; then break; else echo e >> /out; fi; echo s >> /out; done; echo z >> /out`: "1 e s 2 z",
 		`for i in 1 2 3; do [ $i = 2 ] && continue; echo $i >> /out; done`:                                                             "1 3",
 		`while true; do true && break; sleep 10; done; echo z > /out`:                                                                  "z",

@@ -74,8 +74,9 @@ const (
 // newSession returns the shell of a container.
 func newSession(p *Program) *session {
 	s := &session{p: p, vars: map[string]variable{}, functions: map[string]*syntax.Stmt{}, args: []string{"sh"}, in: &input{}, over: p.Ended}
+	p.opens(s)
 	for i := range s.out {
-		s.out[i] = &output{}
+		s.out[i] = &output{drops: true}
 	}
 	return s
 }
@@ -88,6 +89,7 @@ func (s *session) inner() *session {
 	if !s.errtrace {
 		in.onError = nil
 	}
+	s.p.opens(&in)
 	return &in
 }
 
@@ -112,10 +114,12 @@ func (s *session) run(list []*syntax.Stmt, tested bool, then func()) {
 
 // statement runs one statement.
 func (s *session) statement(st *syntax.Stmt, tested bool, then func()) {
-	switch {
-	case s.over():
-		return
-	case st.Background || st.Coprocess:
+	s.p.reaches(st)
+	s.step(func() { s.perform(st, tested, then) })
+}
+
+func (s *session) perform(st *syntax.Stmt, tested bool, then func()) {
+	if st.Background || st.Coprocess {
 		s.start(st)
 		s.ended(0)
 		then()
@@ -131,6 +135,7 @@ func (s *session) statement(st *syntax.Stmt, tested bool, then func()) {
 				return
 			}
 			s.in, s.out = in, out
+			s.p.spend(len(s.kept), shell.Element)
 			for _, file := range s.kept {
 				if len(file.data) > 0 {
 					files = append(files, file)
@@ -254,6 +259,9 @@ func (s *session) branch(part func(then func()), then func()) {
 
 // pass skips a part of the script that depends on the latest status.
 func (s *session) pass(part ...*syntax.Stmt) {
+	if s.guess && len(part) > 0 {
+		s.p.spend(length(part[0], part[len(part)-1]), 1)
+	}
 	s.missed = s.missed || s.guess && shell.Leaves(part...)
 }
 
@@ -271,6 +279,7 @@ func (s *session) finish(then func()) {
 		return
 	}
 	s.p.dir = s.dir
+	delete(s.p.shells, s)
 	s.flush(s.kept, then)
 }
 

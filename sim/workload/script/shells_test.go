@@ -88,6 +88,7 @@ func small(t testing.TB, name, text string) (out string, status int, guess bool)
 	none := func(string) (string, bool) { return "", false }
 	p := &Program{Plain: workload.Plain{Host: &host{dir: dir}}, env: Environment{Vars: none, File: none}, dir: "/tmp"}
 	s := newSession(p)
+	s.out[1] = &output{}
 	ended := false
 	c := &call{session: s, name: name, args: []string{"-c", text}}
 	c.begin(func() { ended = true })

@@ -122,7 +122,7 @@ func (c *call) chosen(given map[string]string) func(name string, written time.Du
 				c.strange(option + " " + pattern) // its patterns have a syntax of their own (rclone.org/filtering)
 				return true
 			}
-			if (option == "--include" || option == "--exclude") && (matches(pattern, name) || c.name == "rclone" && matches(pattern, path.Base(name))) {
+			if (option == "--include" || option == "--exclude") && (c.p.matches(pattern, name) || c.name == "rclone" && c.p.matches(pattern, path.Base(name))) {
 				is = option == "--include"
 			}
 		}
@@ -185,7 +185,7 @@ func (c *call) listObjects(verb, where string, many bool) {
 		dir := prefix[:strings.LastIndexByte(prefix, '/')+1]
 		before := ""
 		for _, f := range found {
-			if prefix != literal(prefix) && !matches(prefix, f.Key) {
+			if prefix != literal(prefix) && !c.p.matches(prefix, f.Key) {
 				continue
 			}
 			written, name := c.p.Time().Add(f.Written-c.p.Now()).UTC(), f.Key[len(dir):]

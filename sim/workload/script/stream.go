@@ -101,12 +101,15 @@ func unzipped(data []byte) []byte {
 	return plain
 }
 
+// readAll reads data that may be far longer than it was when packed. It stops where a script has gone beyond its limit.
+func readAll(r io.Reader) ([]byte, error) { return io.ReadAll(io.LimitReader(r, mostMemory+1)) }
+
 // unpacked is like unzipped, and also reports whether the data is whole.
 func unpacked(data []byte) (plain []byte, whole bool) {
 	r, err := gzip.NewReader(bytes.NewReader(data))
 	if err != nil {
 		return data, true
 	}
-	plain, err = io.ReadAll(r)
+	plain, err = readAll(r)
 	return plain, err == nil
 }

@@ -197,7 +197,7 @@ func (a *archiver) excluded(name string) bool {
 			pattern = a.args[i+1]
 		}
 		for rest, more := strings.TrimSuffix(name, "/"), true; more; _, rest, more = strings.Cut(rest, "/") {
-			if matches(pattern, rest) {
+			if a.p.matches(pattern, rest) {
 				return true
 			}
 		}
@@ -318,7 +318,7 @@ func (a *archiver) unpack(data []byte) {
 			a.failWith(stream{data: a.out.Bytes()}, 2, "Unexpected EOF in archive")
 			return
 		}
-		content, cut := io.ReadAll(from)
+		content, cut := readAll(from)
 		if !a.wants(h.Name, found) {
 			next()
 			return
@@ -404,7 +404,7 @@ func packedFiles(data []byte) (all [][]byte) {
 		if _, err := from.Next(); err != nil {
 			return all
 		}
-		content, _ := io.ReadAll(from) // of one that is cut, what is there
+		content, _ := readAll(from) // of one that is cut, what is there
 		all = append(all, content)
 	}
 }

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"statefulsim/scenarios/shell"
 )
 
 // flags takes the options from arguments as getopt does. valued are the letters of options that have a value. Long options keep their dashes.
@@ -40,9 +42,11 @@ func flags(args []string, valued string) (given map[string]string, rest []string
 }
 
 // textOf returns the text of files, or what the command reads if there are none. It is false if the command has failed.
+// The command may cut the text into its bytes, and compare each with its other arguments.
 func (c *call) textOf(files []string) (string, bool) {
+	each := shell.Element + (size(c.args)-size(files))/8
 	if len(files) == 0 || files[0] == "-" {
-		return string(c.in.data), true
+		return string(c.in.data), c.p.spend(len(c.in.data), each)
 	}
 	var b strings.Builder
 	for _, file := range files {
@@ -51,7 +55,9 @@ func (c *call) textOf(files []string) (string, bool) {
 			c.fail(1+boolean(path.Base(c.name) == "grep"), file+": "+err.Error())
 			return "", false
 		}
-		b.Write(content.data)
+		if b.Write(content.data); !c.p.spend(len(content.data), each) {
+			return "", false
+		}
 	}
 	return b.String(), true
 }
@@ -109,9 +115,12 @@ func translate(c *call) {
 		c.unheard()
 		return
 	}
-	from, to := characters(sets[0]), []rune{}
+	from, to := c.characters(sets[0]), []rune{}
 	if len(sets) > 1 {
-		to = characters(sets[1])
+		to = c.characters(sets[1])
+	}
+	if !c.p.spend(len(c.in.data), 1+(len(from)+len(to))/8) {
+		return
 	}
 	last := rune(-1)
 	c.print(strings.Map(func(r rune) rune {
@@ -131,13 +140,13 @@ func translate(c *call) {
 }
 
 // characters returns those that a set of tr stands for: a-z, [:upper:], \n.
-func characters(set string) (all []rune) {
+func (c *call) characters(set string) (all []rune) {
 	set = strings.NewReplacer("[:upper:]", "A-Z", "[:lower:]", "a-z", "[:digit:]", "0-9", "[:alnum:]", "A-Za-z0-9", "[:alpha:]", "A-Za-z",
 		"[:space:]", " \t\n\r", "[:blank:]", " \t", `\n`, "\n", `\t`, "\t", `\r`, "\r", `\\`, `\`).Replace(set)
 	runes := []rune(set)
 	for i := 0; i < len(runes); i++ {
 		if i+2 < len(runes) && runes[i+1] == '-' {
-			for r := runes[i]; r <= runes[i+2]; r++ {
+			for r := runes[i]; r <= runes[i+2] && c.p.spend(1, shell.Element); r++ {
 				all = append(all, r)
 			}
 			i += 2
@@ -202,14 +211,13 @@ func sequence(c *call) {
 	}
 	last := numbers[len(numbers)-1]
 	var b strings.Builder
-	for n, left := first, mostNumbers; left > 0 && (step > 0 && n <= last || step < 0 && n >= last); n, left = n+step, left-1 {
-		b.WriteString(number(n) + "\n")
+	for n := first; step > 0 && n <= last || step < 0 && n >= last; n += step {
+		if b.WriteString(number(n) + "\n"); !c.p.holds(b.Len() <= shell.MostText, shell.TooMuchText) || !c.p.spend(1, 2*shell.Element) {
+			return
+		}
 	}
 	c.say(b.String())
 }
-
-// mostNumbers is how many numbers seq prints at most, so that a mistake does not take all memory.
-const mostNumbers = 100_000
 
 // express is expr, for two numbers.
 func express(c *call) {

@@ -70,7 +70,7 @@ func (c *call) below(s spot, many bool, then func([]entry, error)) {
 			for _, f := range found {
 				name := strings.TrimPrefix(f.Key, dir)
 				if wild {
-					if !matches(dir, f.Key) {
+					if !c.p.matches(dir, f.Key) {
 						continue
 					}
 					name = path.Base(f.Key)
@@ -259,6 +259,9 @@ func (c *call) prune(target spot, kept []entry, next func(status int)) {
 
 // put writes a file to the object store.
 func (c *call) put(bucket, key string, content stream, then func(error)) {
+	if !c.p.handles(content.data) || !c.p.stores(len(key)+len(content.data)) {
+		return
+	}
 	c.p.ObjectStore().Put(volume.Object{Bucket: bucket, Key: key, Size: content.size()}, content.data, func(err error) {
 		if err == nil {
 			c.p.tell(trace.VerbDump, "Uploaded", bucket+"/"+key)

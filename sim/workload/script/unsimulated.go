@@ -108,7 +108,7 @@ func runImage(c *call) {
 	if restoring.MatchString(strings.Join(c.args, " ")) {
 		verb = trace.VerbLoad
 	}
-	c.unseen(verb, c.args[0])
+	c.unseen(verb, strings.Join(c.args[:min(1, len(c.args))], ""))
 }
 
 // skipped tells once that something has no effect here.

@@ -304,3 +304,17 @@ set -o errexit; set -o nounset; exec 3>&1; exec 1>/dev/null; echo no; echo yes 1
 ----
 #bash
 x=$(< missing); echo "$? [$x]"
+----
+cat() { echo mine; command cat "$@" || command -p cat "$@"; }; echo a > f; cat f; echo b | cat; echo c | { command cat; }
+----
+#bash
+cd() { builtin cd "$@" && echo there; }; mkdir d; cd d; echo() { builtin echo "[$*]"; }; echo a; builtin cat 2>/dev/null; echo $?
+----
+cat() { echo mine; }; echo a > f; env cat f; timeout 5 cat f; nice cat f; echo f | xargs cat; sh -c 'cat f'; find f -exec cat {} \; ; exec cat f
+----
+timeout() { shift; "$@"; }; f() { echo f; }; timeout 5 f; command -v f; command -v cd; command -pv echo; command eval f
+----
+env A=1 B=2 sh -c 'echo $A$B'
+----
+#bash
+f() { echo "f $1"; }; cat() { echo mine; }; export -f f; echo a | xargs bash -c 'f $0; echo b | cat'
