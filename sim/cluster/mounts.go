@@ -135,7 +135,9 @@ func (s *Sandbox) environment(container string) script.Environment {
 	vars := s.surroundings().Variables(spec)
 	e := script.Environment{Container: container, Vars: vars, Told: s.Machine.Cluster.scripts, Keeps: s.Machine.Cluster.observer.Kept, File: func(file string) (string, bool) { return s.configFile(container, file) }}
 	e.Lacks = func(file string) string { return s.lacksFile(container, file) }
-	e.Costs, e.Where = s.Machine.Cluster.costs, func(text string, line int) string { return s.Machine.Cluster.Scenario.LineOf(s.Pod.Namespace, s.Pod.Name, text, line) }
+	e.Costs, e.Where = s.Machine.Cluster.costs, func(text string, line int) string {
+		return s.Machine.Cluster.Scenario.LineOf(s.Pod.Namespace, s.Pod.Name, text, line)
+	}
 	e.Share = func(file string) string { return s.shareOf(container, file) }
 	e.Owners, e.Accounts, e.Partial = s.Machine.Cluster.owners, s.Machine.Cluster.accounts, s.lacksValues(spec)
 	for _, argument := range slices.Concat(spec.Command, spec.Args) {
