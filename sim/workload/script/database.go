@@ -83,7 +83,9 @@ func (c *call) server(of client) server {
 		host, has = c.option("-h", "--host") // -d is usually the name of a database
 	}
 	for _, a := range c.args {
-		if strings.Contains(a, "://") && !strings.HasPrefix(a, "-") {
+		// libpq also takes its keywords in place of the database's name (PostgreSQL manual: Connection Strings).
+		keywords := of.port == postgresClient.port && strings.Contains(" "+a, " host=")
+		if (strings.Contains(a, "://") || keywords) && !strings.HasPrefix(a, "-") {
 			host, has = a, true
 		}
 	}
