@@ -11,7 +11,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 var update = flag.Bool("update", false, "rewrite the expected results in testdata, and the generated parts of the pages in docs")

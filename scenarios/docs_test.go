@@ -12,9 +12,9 @@ import (
 	"github.com/google/cel-go/cel"
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios/condition"
-	"statefulsim/scenarios/kinds"
-	"statefulsim/scenarios/kubectl"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/parser"
 	"statefulsim/scenarios/source"
@@ -157,7 +157,7 @@ func kindTable() string {
 func commandTable() string {
 	var b strings.Builder
 	b.WriteString("| command | flags | what it does |\n| --- | --- | --- |\n")
-	for _, u := range kubectl.Usages() {
+	for _, u := range cmdline.Usages() {
 		fmt.Fprintf(&b, "| `%s` | `%s` | %s |\n", u.Line, strings.Join(u.Flags, " "), u.Doc)
 	}
 	return b.String()
@@ -224,7 +224,7 @@ func limitTable() string {
 		{"aliases in one document", source.MaxAliases},
 		{"values in one document, with aliases expanded", source.MaxNodes},
 		{"nodes of the cluster", lang.MaxClusterNodes},
-		{"replicas of one set", kubectl.MostReplicas},
+		{"replicas of one set", cmdline.MostReplicas},
 		{"any duration", source.MaxDuration},
 		{"any duration, with `served`", source.MaxSession},
 		{"a latency", lang.MaxLatency},

@@ -10,8 +10,8 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/parser"
-	"statefulsim/scenarios/words"
 )
 
 // longestSeed keeps the fuzzer fast, and the targets quick as plain tests.

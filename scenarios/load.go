@@ -11,11 +11,11 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/parser"
 	"statefulsim/scenarios/printer"
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/surroundings"
-	"statefulsim/scenarios/words"
 )
 
 //go:embed *.yaml manifests

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"statefulsim/scenarios/kubectl"
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/words"
 )
 
 var simpleTargets = []string{"mysql-0", "pod mysql-1", "the primary of mysql", "a replica of mysql", "pods with role=replica",
@@ -77,7 +77,7 @@ func drawAction(t *rapid.T) Action {
 		`patch sts mysql -p '{"spec": {"replicas": 4}}'`, "kubectl get pods -w", "rollout undo sts/mysql --to-revision=2", "evict mysql-1",
 		"label pod mysql-0 a=b c- --overwrite", "taint nodes node-a a=b:NoExecute", "drain node-a --timeout=1m", "uncordon node-a",
 		"apply -f manifests/mysql.yaml", "wait --for=jsonpath='{.status.readyReplicas}'=3 sts/mysql"}).Draw(t, "line")
-	do, err := kubectl.Parse(line)
+	do, err := cmdline.Parse(line)
 	require.NoError(t, err)
 	return Kubectl{Line: line, Do: do}
 }

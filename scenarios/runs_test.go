@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/parser"
-	"statefulsim/scenarios/words"
 )
 
 // TestRuns reads each archive of testdata/runs: a scenario with its manifests and, as "want", the output of Write for each run, or the

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"statefulsim/scenarios/kubectl"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/redact"
 )
@@ -35,7 +35,7 @@ func essence(v reflect.Value) any {
 			panic(err)
 		}
 		return string(data)
-	case kubectl.Command:
+	case cmdline.Command:
 		return nil // the line has it
 	case AlertsFile:
 		return string(x.Data) // its name and origin only serve messages

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/cluster"
 	"statefulsim/sim/workload"
 )

@@ -15,9 +15,9 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"statefulsim/controller/garbagecollector"
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kinds"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/printer"
 	"statefulsim/sim/trace"

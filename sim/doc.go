@@ -29,7 +29,7 @@
 //	volume/files                             the files of volumes: on the disk, or in a browser in memory
 //	controller/api                           the requests of real clients, as plain functions over the store
 //	controller/store                         the API server in memory
-//	scenarios/graph, scenarios/operated      the objects that custom resources stand for: by kro's definitions, and by real operators
+//	controller/kro/graph, scenarios/operated      the objects that custom resources stand for: by kro's definitions, and by real operators
 //	scenarios/…                              the scenario language, manifests, kubectl's command lines
 //
 // Controllers, volumes and the network are plain functions of their arguments, including the present time. They start no goroutines and are

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/cluster"
 	"statefulsim/sim/trace"
 	"statefulsim/volume"

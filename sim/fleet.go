@@ -9,9 +9,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/condition"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
 	"statefulsim/sim/cluster"
 )
 
@@ -81,7 +81,7 @@ func (c *watched) reclaim(a scenarios.Reclaim, step string) error {
 // drain runs kubectl drain on a node. ended gets the result.
 func (c *watched) drain(node string, timeout time.Duration, step string, ended func(error)) {
 	line := fmt.Sprintf("drain %s --ignore-daemonsets --delete-emptydir-data --force --timeout=%v", node, timeout)
-	do, err := kubectl.Parse(line)
+	do, err := cmdline.Parse(line)
 	if err != nil {
 		c.Fail(line, err)
 	}

@@ -7,9 +7,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/kubectl"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	commands "statefulsim/scenarios/kubectl"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/cluster"
 	"statefulsim/sim/engine"
@@ -39,11 +39,11 @@ func (c *watched) kubectl(a scenarios.Kubectl, step string, ended func(err error
 		t.end(err)
 		return
 	}
-	if config, is := a.Do.(commands.Contexts); is {
+	if config, is := a.Do.(cmdline.Contexts); is {
 		t.end(kubectl.Contexts(config, shell, c.Scenario.ClusterNames(), c.ClusterName))
 		return
 	}
-	if l, is := a.Do.(commands.Label); is && l.Annotate && c.Scenario.Served && strings.Contains(a.Line, lang.RunsAnnotation+"=") {
+	if l, is := a.Do.(cmdline.Label); is && l.Annotate && c.Scenario.Served && strings.Contains(a.Line, lang.RunsAnnotation+"=") {
 		t.print("Warning: the annotation " + lang.RunsAnnotation + " is ignored here: set it with a real kubectl, or in the manifest")
 	}
 	t.process = kubectl.Start(a.Do, shell)
@@ -57,7 +57,7 @@ func (c *watched) kubectl(a scenarios.Kubectl, step string, ended func(err error
 
 // filesOf returns a function that returns the objects in the files of a command, but for those that an operator looks after.
 func (c *watched) filesOf(a scenarios.Kubectl) func(name string) []kubectl.Manifest {
-	apply, applies := a.Do.(commands.Apply)
+	apply, applies := a.Do.(cmdline.Apply)
 	return func(name string) (objects []kubectl.Manifest) {
 		c.Foresee(a.Files[name], apply.Namespace)
 		for _, m := range a.Files[name] {

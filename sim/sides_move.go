@@ -13,8 +13,8 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/cluster"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/workload"

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/workload/replicated"
 )

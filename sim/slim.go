@@ -3,8 +3,8 @@
 package sim
 
 import (
+	"statefulsim/controller/slim"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/slim"
 )
 
 // The slim program has neither Live nor the requests that it records: package api brings many more of Kubernetes' types.

@@ -8,8 +8,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/fork"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/command"
 	"statefulsim/sim/session"
 	"statefulsim/sim/story"

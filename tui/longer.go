@@ -5,7 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // lengthen continues the world after the end of the run: it runs the scenario again, with all its commands, for longer.

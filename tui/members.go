@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/story"
 )

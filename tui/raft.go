@@ -3,8 +3,8 @@ package tui
 import (
 	"slices"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"

@@ -6,7 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // reader is a full-screen text that can be scrolled.

@@ -4,7 +4,7 @@ import (
 	"sort"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/story"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/story"

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 )
 
 // checkContext returns an error if the flag --context names no cluster of the scenario.

@@ -14,8 +14,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/explore"
 	"statefulsim/sim/jsonout"
 )

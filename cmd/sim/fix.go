@@ -14,8 +14,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery"
 	"statefulsim/sim/report"
 )

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"os"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/scenarios/words"
 )
 
 // learning holds the flags of sim learn.

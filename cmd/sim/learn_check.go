@@ -11,11 +11,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lessons"
 	"statefulsim/scenarios/parser"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/workshop"
 )

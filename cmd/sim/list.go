@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/library"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/report"
 )
 

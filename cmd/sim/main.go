@@ -13,8 +13,8 @@ import (
 	"strings"
 	"syscall"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/engine"
 )
 

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // flagError explains in plain words what is wrong with the flags or arguments of a command, what was probably meant, and where to find help.

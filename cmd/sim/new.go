@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/surroundings"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery"
 )
 

@@ -12,7 +12,7 @@ import (
 	"path/filepath"
 	"syscall"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // output is a file that the user wants to have written. It has a temporary name until it is complete, so that it is never seen half-written, and a

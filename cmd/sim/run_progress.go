@@ -9,8 +9,8 @@ import (
 
 	"golang.org/x/term"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
 )

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/serve/launch"
 )

@@ -13,8 +13,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/explore"
 )

@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/term"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/report"
 )

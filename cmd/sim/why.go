@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/cure"
 	"statefulsim/sim/diagnose"

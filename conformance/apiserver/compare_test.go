@@ -19,8 +19,8 @@ import (
 
 	"statefulsim/controller/api"
 	"statefulsim/controller/definitions"
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
 )
 
 var (

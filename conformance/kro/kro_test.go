@@ -9,7 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/yaml"
 
-	"statefulsim/scenarios/graph"
+	"statefulsim/controller/kro/graph"
 )
 
 var instances = flag.Int("instances", 1000, "how many random instances")

@@ -13,8 +13,8 @@ import (
 	kjson "k8s.io/apimachinery/pkg/util/json"
 
 	"statefulsim/controller/api/managed"
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
 )
 
 // Present returns a stored object as a client of the resource sees it: in the resource's Go type if it has one, and with its apiVersion and

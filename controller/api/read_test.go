@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"statefulsim/controller/api"
+	"statefulsim/controller/internal/jsonpath"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/jsonpath"
 )
 
 const shopDefinition = `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: shops.example.com},

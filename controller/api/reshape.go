@@ -14,9 +14,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"statefulsim/controller/api/managed"
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/printers"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
 )
 
 // reshape returns an object as a Table or as its metadata, if the client asked for that.

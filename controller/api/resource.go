@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/version"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
 )
 
 // Resource is one kind in one served version. It is shared and never changes.

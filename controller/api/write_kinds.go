@@ -24,9 +24,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 	"statefulsim/controller/store/validate"
-	"statefulsim/scenarios/kinds"
 )
 
 // What writes do differently for some kinds. Source: the strategies and stores in pkg/registry.

@@ -6,8 +6,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
 )
 
 // checkReplicas refuses a workload with more pods than a scenario may have. Kubernetes would accept it.
@@ -21,9 +21,9 @@ func (w *writing) checkReplicas(obj store.Object) error {
 	case *appsv1.ReplicaSet:
 		replicas = o.Spec.Replicas
 	}
-	if replicas == nil || *replicas <= kubectl.MostReplicas {
+	if replicas == nil || *replicas <= cmdline.MostReplicas {
 		return nil
 	}
 	return apierrors.NewForbidden(w.GroupResource(), obj.GetName(),
-		fmt.Errorf("%d replicas are more than can be simulated: use 0 to %d", *replicas, kubectl.MostReplicas))
+		fmt.Errorf("%d replicas are more than can be simulated: use 0 to %d", *replicas, cmdline.MostReplicas))
 }

@@ -12,8 +12,8 @@ import (
 	discoveryv1 "k8s.io/api/discovery/v1"
 
 	"statefulsim/controller/endpoints"
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
 )
 
 // The KEP recommends a lease for each cluster and names no times ("Endpoint TTL"). These are assumed, after those of a node's lease.

@@ -5,8 +5,8 @@ package customresource
 import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
+	"statefulsim/controller/slim"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/slim"
 )
 
 // Compile needs the whole program. The API server's packages would take room and time to start even if nothing called them.

@@ -16,8 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/jsonmergepatch"
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
 
+	"statefulsim/controller/kro/graph"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/graph"
 )
 
 // The labels and the annotation of an instance's objects. Source: pkg/metadata, instance/applyset/const.go.

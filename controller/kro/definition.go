@@ -3,8 +3,8 @@ package kro
 import (
 	"fmt"
 
+	"statefulsim/controller/kro/graph"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/graph"
 )
 
 // DefinitionOf returns the oldest definition of a kind, or nil.

@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"time"
 
+	"statefulsim/controller/kro/graph"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/graph"
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // owned returns the objects that the instance has applied and that still belong to it, and forgets the others.

@@ -10,8 +10,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/labels"
 
+	"statefulsim/controller/kro/graph"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/graph"
 )
 
 // Finalizer keeps an instance until its objects are gone.

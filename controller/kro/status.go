@@ -6,8 +6,8 @@ import (
 	"regexp"
 	"time"
 
+	"statefulsim/controller/kro/graph"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/graph"
 )
 
 // The states of an instance.

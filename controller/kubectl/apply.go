@@ -11,15 +11,15 @@ import (
 	"k8s.io/apimachinery/pkg/util/jsonmergepatch"
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
 
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
-	"statefulsim/scenarios/kubectl"
 )
 
 // applyFiles sends the objects in files to the API server: it creates new ones, and changes others to what the file says. It
 // continues after an error.
 // Source: k8s.io/kubectl pkg/cmd/apply/apply.go:Run, pkg/cmd/create/create.go:RunCreate, pkg/cmd/replace/replace.go:Run.
-func applyFiles(api *store.Client, t Terminal, c kubectl.Apply) error {
+func applyFiles(api *store.Client, t Terminal, c cmdline.Apply) error {
 	var all []error
 	for _, file := range c.Files {
 		for _, m := range t.Files(file) {

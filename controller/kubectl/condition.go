@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"strings"
 
+	"statefulsim/controller/internal/jsonpath"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/jsonpath"
-	"statefulsim/scenarios/kubectl"
 )
 
 // meets reports whether an object is in the state that a command waits for; state is nil if there is no object.
-func meets(state store.Object, c kubectl.Condition) (bool, error) {
+func meets(state store.Object, c cmdline.Condition) (bool, error) {
 	switch {
 	case c.Kind == "delete":
 		return state == nil, nil
@@ -32,7 +32,7 @@ func meets(state store.Object, c kubectl.Condition) (bool, error) {
 
 // hasCondition reports whether the status has the expected condition, for the present generation.
 // Source: k8s.io/kubectl pkg/cmd/wait/condition.go:checkCondition.
-func hasCondition(tree any, c kubectl.Condition) bool {
+func hasCondition(tree any, c cmdline.Condition) bool {
 	conditions, _ := jsonpath.First(tree, ".status.conditions").([]any)
 	for _, condition := range conditions {
 		name, _ := jsonpath.First(condition, ".type").(string)
@@ -58,7 +58,7 @@ func older(a, b any) bool {
 
 // hasValue reports whether there is a value at the path and, if the command gives one, whether it is the same.
 // Source: k8s.io/kubectl pkg/cmd/wait/json.go:checkCondition, verifyParsedJSONPath.
-func hasValue(tree any, c kubectl.Condition) (bool, error) {
+func hasValue(tree any, c cmdline.Condition) (bool, error) {
 	found := jsonpath.All(tree, c.Path...)
 	switch {
 	case len(found) == 0:

@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"slices"
 
-	"statefulsim/scenarios/kubectl"
+	"statefulsim/controller/kubectl/cmdline"
 )
 
 // Contexts prints the contexts of a kubeconfig that has one for each cluster. It asks no API server.
 // Source: k8s.io/kubectl pkg/cmd/config/get_contexts.go and current_context.go.
-func Contexts(c kubectl.Contexts, t Terminal, names []string, current string) error {
+func Contexts(c cmdline.Contexts, t Terminal, names []string, current string) error {
 	switch {
 	case c.Current && current == "":
 		return errors.New("error: current-context is not set")

@@ -7,14 +7,14 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
 )
 
 // createJob starts a CronJob's Job at once. The CronJob owns it, but does not control it, and so does not count it.
 // Source: k8s.io/kubectl pkg/cmd/create/create_job.go:createJobFromCronJob.
-func createJob(api *store.Client, t Terminal, c kubectl.CreateJob) error {
-	found, err := objects(api, t, kubectl.Objects{Namespace: c.Namespace, Names: []kubectl.Name{{Kind: "CronJob", Name: c.From}}})
+func createJob(api *store.Client, t Terminal, c cmdline.CreateJob) error {
+	found, err := objects(api, t, cmdline.Objects{Namespace: c.Namespace, Names: []cmdline.Name{{Kind: "CronJob", Name: c.From}}})
 	if err != nil {
 		return err
 	}

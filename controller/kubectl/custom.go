@@ -14,8 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
 )
 
 // ApplyResource applies a custom resource like kubectl apply, but prints nothing.
@@ -67,7 +67,7 @@ func patchStrictly(api *store.Client, live store.Object, kind types.PatchType, p
 }
 
 // patchLeniently sends a patch of kubectl patch. That is not strict: the API server prunes unknown fields, and warns of them.
-func patchLeniently(api *store.Client, t Terminal, live store.Object, c kubectl.Patch) (store.Object, error) {
+func patchLeniently(api *store.Client, t Terminal, live store.Object, c cmdline.Patch) (store.Object, error) {
 	patched, err := store.Patched(live, patchTypes[c.Type], c.Document)
 	if err != nil {
 		return nil, err
@@ -92,7 +92,7 @@ func unmapped(obj store.Object, file string, err error) error {
 
 // scaleResource scales a custom resource by its scale subresource, which writes the field that the definition names.
 // Source: k8s.io/apiextensions-apiserver pkg/registry/customresource/etcd.go:ScaleREST.
-func scaleResource(api *store.Client, obj store.Object, c kubectl.Scale) error {
+func scaleResource(api *store.Client, obj store.Object, c cmdline.Scale) error {
 	d, _ := api.View().Definition(store.KindOf(obj))
 	version, _ := d.Version(obj.GetObjectKind().GroupVersionKind().Version)
 	next, is := copyOf(obj).(*unstructured.Unstructured)

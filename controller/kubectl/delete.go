@@ -11,15 +11,15 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
 )
 
 // deletion is `delete`: it deletes the objects, and waits until one after the other is gone.
 // Source: k8s.io/kubectl pkg/cmd/delete/delete.go:DeleteResult, pkg/cmd/wait/delete.go:IsDeleted.
 type deletion struct {
 	terminal Terminal
-	command  kubectl.Delete
+	command  cmdline.Delete
 	asked    bool
 	watch    objectWatch
 	uids     map[store.Key]types.UID // of the deleted objects: kubectl does not wait for a new object with the same name
@@ -142,7 +142,7 @@ func (d *deletion) tell(key store.Key) {
 }
 
 // keyOf returns the key of an object that a command names.
-func keyOf(view *store.View, name kubectl.Name, namespace string) store.Key {
+func keyOf(view *store.View, name cmdline.Name, namespace string) store.Key {
 	kind := kindNamed(name.Kind)
 	if !view.Namespaced(kind) {
 		namespace = ""

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
-	"statefulsim/scenarios/kubectl"
 )
 
 // discovering is a command that names kinds. It first asks the API server whether that serves them.
@@ -33,9 +33,9 @@ func (d *discovering) Proceed(api *store.Client) (time.Duration, bool, error) {
 }
 
 // discovered returns a process that begins with the discovery of the command's kinds. A category has whatever is served.
-func discovered(p Process, command kubectl.Command, t Terminal) Process {
+func discovered(p Process, command cmdline.Command, t Terminal) Process {
 	about, names := command.(interface{ Named() []string })
-	if g, _ := command.(kubectl.Get); !names || g.Category {
+	if g, _ := command.(cmdline.Get); !names || g.Category {
 		return p
 	}
 	return &discovering{p, about.Named(), t.Defined}
@@ -68,7 +68,7 @@ func servedResources(view *store.View) []servedKind {
 
 // apiResources lists the kinds.
 // Source: k8s.io/kubectl pkg/cmd/apiresources/apiresources.go:RunAPIResources.
-func apiResources(api *store.Client, t Terminal, c kubectl.APIResources) error {
+func apiResources(api *store.Client, t Terminal, c cmdline.APIResources) error {
 	var rows [][]string
 	if !c.NoHeaders && !c.NamesOnly {
 		rows = append(rows, []string{"NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND"})

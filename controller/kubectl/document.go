@@ -8,9 +8,9 @@ import (
 
 	"go.yaml.in/yaml/v2" // used by kubectl as well, so that indentation and quotes are the same
 
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/slim"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
-	"statefulsim/scenarios/slim"
 )
 
 // format formats one document: an object, or a List.
@@ -18,7 +18,7 @@ type format func(document map[string]any) (string, error)
 
 // formatOf returns the function for an output format other than a table. The format name has none: it prints objects, not
 // documents.
-func formatOf(g kubectl.Get) (format, error) {
+func formatOf(g cmdline.Get) (format, error) {
 	switch g.Output {
 	case "json":
 		return asJSON, nil

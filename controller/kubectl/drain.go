@@ -9,8 +9,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
 )
 
 // The intervals of a drain: after a refused eviction, and between two checks whether a pod is gone.
@@ -24,7 +24,7 @@ const (
 // Source: k8s.io/kubectl pkg/cmd/drain/drain.go:RunDrain.
 type drain struct {
 	terminal Terminal
-	command  kubectl.Drain
+	command  cmdline.Drain
 	begun    bool
 	nodes    []store.Object // those that are not done yet
 	entered  bool           // the first of them is being emptied

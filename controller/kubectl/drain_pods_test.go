@@ -7,8 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
 )
 
 // If a DaemonSet no longer exists, nothing recreates its pods, so their eviction requires --force.
@@ -17,6 +17,6 @@ func TestPodOfADaemonSetThatIsGone(t *testing.T) {
 		{APIVersion: "apps/v1", Kind: "DaemonSet", Name: "agent", UID: "1", Controller: new(true)}}}}
 	api := store.New().At(metav1.Now().Time, nil)
 	const gone = `daemonsets.apps "agent" not found`
-	require.Equal(t, verdict{reason: gone, fatal: true}, (&drain{command: kubectl.Drain{IgnoreDaemonSets: true}}).judge(api, pod))
-	require.Equal(t, verdict{goes: true, reason: gone}, (&drain{command: kubectl.Drain{Force: true}}).judge(api, pod))
+	require.Equal(t, verdict{reason: gone, fatal: true}, (&drain{command: cmdline.Drain{IgnoreDaemonSets: true}}).judge(api, pod))
+	require.Equal(t, verdict{goes: true, reason: gone}, (&drain{command: cmdline.Drain{Force: true}}).judge(api, pod))
 }

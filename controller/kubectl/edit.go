@@ -7,13 +7,13 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
 )
 
 // objects returns the objects that a command names. A missing name is an error, but the others are still returned.
-func objects(api *store.Client, t Terminal, o kubectl.Objects) (found []store.Object, err error) {
-	q, err := queryOf(kubectl.Get{Objects: o}, t.Namespace)
+func objects(api *store.Client, t Terminal, o cmdline.Objects) (found []store.Object, err error) {
+	q, err := queryOf(cmdline.Get{Objects: o}, t.Namespace)
 	if err != nil {
 		return nil, err
 	}
@@ -25,7 +25,7 @@ func objects(api *store.Client, t Terminal, o kubectl.Objects) (found []store.Ob
 }
 
 // each calls do for every object that a command names, and continues after an error.
-func each(api *store.Client, t Terminal, o kubectl.Objects, do func(store.Object) error) error {
+func each(api *store.Client, t Terminal, o cmdline.Objects, do func(store.Object) error) error {
 	found, err := objects(api, t, o)
 	all := []error{err}
 	for _, obj := range found {
@@ -46,7 +46,7 @@ func copyOf(obj store.Object) store.Object { return obj.DeepCopyObject().(store.
 
 // scale sets the number of replicas. It stops at the first object that cannot be scaled.
 // Source: k8s.io/kubectl pkg/cmd/scale/scale.go:RunScale, pkg/scale/scale.go.
-func scale(api *store.Client, t Terminal, c kubectl.Scale) error {
+func scale(api *store.Client, t Terminal, c cmdline.Scale) error {
 	found, missing := objects(api, t, c.Objects)
 	if len(found) == 0 && missing == nil {
 		return errors.New("no objects passed to scale")
@@ -64,7 +64,7 @@ func scale(api *store.Client, t Terminal, c kubectl.Scale) error {
 	return missing
 }
 
-func scaleWorkload(api *store.Client, obj store.Object, c kubectl.Scale) error {
+func scaleWorkload(api *store.Client, obj store.Object, c cmdline.Scale) error {
 	set := copyOf(obj)
 	replicas := replicasOf(set)
 	if have := int64(*replicas); c.Current >= 0 && c.Current != have {
@@ -82,7 +82,7 @@ func otherReplicas(expected, have int64) error {
 
 // setImage sets the images of containers. It changes existing containers even if others do not exist.
 // Source: k8s.io/kubectl pkg/cmd/set/set_image.go:Run.
-func setImage(api *store.Client, t Terminal, c kubectl.SetImage) error {
+func setImage(api *store.Client, t Terminal, c cmdline.SetImage) error {
 	found, err := objects(api, t, c.Objects)
 	if err != nil {
 		return err
@@ -140,7 +140,7 @@ func podSpec(obj store.Object) *corev1.PodSpec {
 	return &templateOf(obj).Spec
 }
 
-func setIn(containers []corev1.Container, image kubectl.Pair) (found bool) {
+func setIn(containers []corev1.Container, image cmdline.Pair) (found bool) {
 	for i := range containers {
 		if image.Key == "*" || containers[i].Name == image.Key {
 			containers[i].Image, found = image.Value, true
@@ -151,7 +151,7 @@ func setIn(containers []corev1.Container, image kubectl.Pair) (found bool) {
 
 // cordon makes nodes unschedulable, or schedulable again. If a node cannot be changed, that is only printed.
 // Source: k8s.io/kubectl pkg/cmd/drain/drain.go:Complete, RunCordonOrUncordon.
-func cordon(api *store.Client, t Terminal, o kubectl.Objects, desired bool) error {
+func cordon(api *store.Client, t Terminal, o cmdline.Objects, desired bool) error {
 	verb, word := "cordon", "cordoned"
 	if !desired {
 		verb, word = "uncordon", "uncordoned"
@@ -177,7 +177,7 @@ func cordon(api *store.Client, t Terminal, o kubectl.Objects, desired bool) erro
 }
 
 // evict sends one request to the eviction subresource of each pod.
-func evict(api *store.Client, t Terminal, c kubectl.Evict) error {
+func evict(api *store.Client, t Terminal, c cmdline.Evict) error {
 	return each(api, t, c.Objects, func(obj store.Object) error {
 		if err := api.Evict(obj.GetNamespace(), obj.GetName(), store.DeleteOptions{GracePeriodSeconds: c.GracePeriod}); err != nil {
 			return err

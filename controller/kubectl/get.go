@@ -10,9 +10,9 @@ import (
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
-	"statefulsim/scenarios/kubectl"
 )
 
 // kindNamed returns the kind that a command names. It exists: commands with unknown kinds cannot be parsed.
@@ -23,7 +23,7 @@ func kindNamed(name string) store.Kind {
 
 // get prints objects once.
 // Source: k8s.io/kubectl pkg/cmd/get/get.go:Run.
-func get(api *store.Client, t Terminal, g kubectl.Get) error {
+func get(api *store.Client, t Terminal, g cmdline.Get) error {
 	q, err := queryOf(g, t.Namespace)
 	if err != nil {
 		return err
@@ -51,7 +51,7 @@ func get(api *store.Client, t Terminal, g kubectl.Get) error {
 }
 
 // nothing returns what kubectl prints to standard error instead of an empty table.
-func nothing(view *store.View, g kubectl.Get, namespace string) string {
+func nothing(view *store.View, g cmdline.Get, namespace string) string {
 	outside := func(kind string) bool { return !view.Namespaced(kindNamed(kind)) }
 	if g.AllNamespaces || len(g.Kinds) == 0 || slices.ContainsFunc(g.Kinds, outside) {
 		return "No resources found"
@@ -61,13 +61,13 @@ func nothing(view *store.View, g kubectl.Get, namespace string) string {
 
 // query asks the API server for objects.
 type query struct {
-	kubectl.Objects
+	cmdline.Objects
 	namespace string // "" for all namespaces
 	labels    labels.Selector
 	fields    fields.Selector
 }
 
-func queryOf(g kubectl.Get, namespace string) (query, error) {
+func queryOf(g cmdline.Get, namespace string) (query, error) {
 	byLabel, err := labels.Parse(g.Selector)
 	if err != nil {
 		return query{}, err
@@ -142,7 +142,7 @@ func fieldsOf(obj store.Object) fields.Set {
 }
 
 // printTables prints a table for each kind, separated by blank lines, and returns the number of lines.
-func printTables(api *store.Client, t Terminal, g kubectl.Get, found []batch) (printed int) {
+func printTables(api *store.Client, t Terminal, g cmdline.Get, found []batch) (printed int) {
 	several := slices.ContainsFunc(found, func(b batch) bool { return b.kind != found[0].kind })
 	for len(found) > 0 {
 		next := batch{kind: found[0].kind, list: found[0].list}
@@ -164,7 +164,7 @@ func printTables(api *store.Client, t Terminal, g kubectl.Get, found []batch) (p
 
 // printDocument prints formats other than tables: the one object that the command names, or a List.
 // Source: k8s.io/kubectl pkg/cmd/get/get.go:printGeneric.
-func printDocument(t Terminal, g kubectl.Get, found []batch) error {
+func printDocument(t Terminal, g cmdline.Get, found []batch) error {
 	var objects []store.Object
 	for _, b := range found {
 		objects = append(objects, b.objects...)

@@ -10,15 +10,15 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
 )
 
 var noon = time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
 
 // shownBy runs a command and returns what it prints.
 func shownBy(t *testing.T, api *store.Client, line string) (lines []string) {
-	command, err := kubectl.Parse(line)
+	command, err := cmdline.Parse(line)
 	require.NoError(t, err)
 	_, _, err = Start(command, Terminal{Namespace: "default", Print: func(line string, _ ...any) { lines = append(lines, line) }}).Proceed(api)
 	require.NoError(t, err)

@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"time"
 
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
-	"statefulsim/scenarios/kubectl"
 )
 
 // Terminal is where a command runs.
@@ -67,47 +67,47 @@ type Process interface {
 }
 
 // Start returns the process of a command. It does nothing before the first call of Proceed.
-func Start(command kubectl.Command, t Terminal) Process {
+func Start(command cmdline.Command, t Terminal) Process {
 	return discovered(process(command, t), command, t)
 }
 
-func process(command kubectl.Command, t Terminal) Process {
+func process(command cmdline.Command, t Terminal) Process {
 	switch c := command.(type) {
-	case kubectl.APIResources:
+	case cmdline.APIResources:
 		return once(func(api *store.Client) error { return apiResources(api, t, c) })
-	case kubectl.Apply:
+	case cmdline.Apply:
 		return once(func(api *store.Client) error { return applyFiles(api, t, c) })
-	case kubectl.Cordon:
+	case cmdline.Cordon:
 		return once(func(api *store.Client) error { return cordon(api, t, c.Objects, !c.Off) })
-	case kubectl.CreateJob:
+	case cmdline.CreateJob:
 		return once(func(api *store.Client) error { return createJob(api, t, c) })
-	case kubectl.Delete:
+	case cmdline.Delete:
 		return &deletion{terminal: t, command: c}
-	case kubectl.Drain:
+	case cmdline.Drain:
 		return &drain{terminal: t, command: c}
-	case kubectl.Evict:
+	case cmdline.Evict:
 		return once(func(api *store.Client) error { return evict(api, t, c) })
-	case kubectl.Get:
+	case cmdline.Get:
 		if c.Watch || c.WatchOnly {
 			return watch(c, t)
 		}
 		return once(func(api *store.Client) error { return get(api, t, c) })
-	case kubectl.Label:
+	case cmdline.Label:
 		return once(func(api *store.Client) error { return label(api, t, c) })
-	case kubectl.Patch:
+	case cmdline.Patch:
 		return once(func(api *store.Client) error { return patch(api, t, c) })
-	case kubectl.Rollout:
+	case cmdline.Rollout:
 		if c.Verb == "status" {
 			return &rolloutStatus{terminal: t, command: c}
 		}
 		return once(func(api *store.Client) error { return rollout(api, t, c) })
-	case kubectl.Scale:
+	case cmdline.Scale:
 		return once(func(api *store.Client) error { return scale(api, t, c) })
-	case kubectl.SetImage:
+	case cmdline.SetImage:
 		return once(func(api *store.Client) error { return setImage(api, t, c) })
-	case kubectl.Taint:
+	case cmdline.Taint:
 		return once(func(api *store.Client) error { return taint(api, t, c) })
-	case kubectl.Wait:
+	case cmdline.Wait:
 		return &waiting{terminal: t, command: c}
 	}
 	panic(fmt.Sprintf("kubectl: no process for %T", command))

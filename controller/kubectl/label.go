@@ -6,13 +6,13 @@ import (
 	"maps"
 	"strings"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
 )
 
 // label sets and removes labels, or annotations.
 // Source: k8s.io/kubectl pkg/cmd/label/label.go:RunLabel, pkg/cmd/annotate/annotate.go:RunAnnotate.
-func label(api *store.Client, t Terminal, c kubectl.Label) error {
+func label(api *store.Client, t Terminal, c cmdline.Label) error {
 	return each(api, t, c.Objects, func(obj store.Object) error {
 		update := copyOf(obj)
 		have, keep := update.GetLabels(), update.SetLabels
@@ -41,7 +41,7 @@ func label(api *store.Client, t Terminal, c kubectl.Label) error {
 const changeCause = "kubernetes.io/change-cause"
 
 // mayOverwrite returns an error if the command would change an existing value without --overwrite.
-func mayOverwrite(c kubectl.Label, have map[string]string) error {
+func mayOverwrite(c cmdline.Label, have map[string]string) error {
 	if c.Overwrite {
 		return nil
 	}
@@ -62,7 +62,7 @@ func mayOverwrite(c kubectl.Label, have map[string]string) error {
 }
 
 // changed applies the command to a copy of the present pairs.
-func changed(c kubectl.Label, have map[string]string) (pairs map[string]string, added, removed bool) {
+func changed(c cmdline.Label, have map[string]string) (pairs map[string]string, added, removed bool) {
 	pairs = map[string]string{}
 	maps.Copy(pairs, have)
 	for _, pair := range c.Set {

@@ -6,8 +6,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
 )
 
 // patchTypes maps kubectl's names for patch types to those of the API.
@@ -17,7 +17,7 @@ var patchTypes = map[string]types.PatchType{
 
 // patch changes objects by a patch, which the API server applies.
 // Source: k8s.io/kubectl pkg/cmd/patch/patch.go:RunPatch.
-func patch(api *store.Client, t Terminal, c kubectl.Patch) error {
+func patch(api *store.Client, t Terminal, c cmdline.Patch) error {
 	return each(api, t, c.Objects, func(obj store.Object) error {
 		var updated store.Object
 		var err error

@@ -8,13 +8,13 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
 )
 
 // rollout is `rollout`, except for `rollout status`.
 // Source: k8s.io/kubectl pkg/cmd/rollout, pkg/polymorphichelpers.
-func rollout(api *store.Client, t Terminal, c kubectl.Rollout) error {
+func rollout(api *store.Client, t Terminal, c cmdline.Rollout) error {
 	found, err := objects(api, t, c.Objects)
 	all := []error{err}
 	for _, obj := range found {
@@ -26,7 +26,7 @@ func rollout(api *store.Client, t Terminal, c kubectl.Rollout) error {
 	return errors.Join(all...)
 }
 
-func rollOne(api *store.Client, t Terminal, c kubectl.Rollout, obj store.Object) error {
+func rollOne(api *store.Client, t Terminal, c cmdline.Rollout, obj store.Object) error {
 	switch c.Verb {
 	case "restart":
 		return restart(api, t, obj)

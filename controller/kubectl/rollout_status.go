@@ -9,8 +9,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"statefulsim/controller/condition"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
 )
 
 // rolloutStatus is `rollout status`: it prints the progress of an object's rollout after each change until the rollout is
@@ -18,7 +18,7 @@ import (
 // Source: k8s.io/kubectl pkg/cmd/rollout/rollout_status.go:Run.
 type rolloutStatus struct {
 	terminal Terminal
-	command  kubectl.Rollout
+	command  cmdline.Rollout
 	begun    bool
 	watch    objectWatch
 	deadline deadline // for the current object

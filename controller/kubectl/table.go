@@ -8,9 +8,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/printers"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
 )
 
 // table prints objects of one kind, one row each, below one header. Its columns never become narrower: a later row is aligned
@@ -30,7 +30,7 @@ type look struct {
 	labelColumns                            []string
 }
 
-func newTable(view *store.View, of store.Kind, g kubectl.Get, namespace, kind bool) *table {
+func newTable(view *store.View, of store.Kind, g cmdline.Get, namespace, kind bool) *table {
 	return &table{Columns: printers.ColumnsIn(view, of, g.Output == "wide"), kind: of, look: look{
 		wide: g.Output == "wide", namespace: namespace, kind: kind, noHeader: g.NoHeaders, labels: g.ShowLabels, labelColumns: g.LabelColumns,
 	}}

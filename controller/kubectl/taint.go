@@ -8,13 +8,13 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
 )
 
 // taint adds and removes taints on nodes.
 // Source: k8s.io/kubectl pkg/cmd/taint/taint.go:updateTaints, utils.go:reorganizeTaints.
-func taint(api *store.Client, t Terminal, c kubectl.Taint) error {
+func taint(api *store.Client, t Terminal, c cmdline.Taint) error {
 	return each(api, t, c.Objects, func(obj store.Object) error {
 		node := copyOf(obj).(*corev1.Node)
 		if taken := alreadyTainted(node, c.Add); len(taken) > 0 && !c.Overwrite {
@@ -47,7 +47,7 @@ func tainted(overwrite, added, removed bool) string {
 	return "untainted"
 }
 
-func alreadyTainted(node *corev1.Node, add []kubectl.TaintSpec) (keys []string) {
+func alreadyTainted(node *corev1.Node, add []cmdline.TaintSpec) (keys []string) {
 	for _, spec := range add {
 		for _, have := range node.Spec.Taints {
 			if have.Key == spec.Key && string(have.Effect) == spec.Effect {
@@ -59,7 +59,7 @@ func alreadyTainted(node *corev1.Node, add []kubectl.TaintSpec) (keys []string) 
 }
 
 // removeTaints removes taints. removed reports whether the last of them existed: kubectl remembers no more.
-func removeTaints(node *corev1.Node, remove []kubectl.TaintSpec) (removed bool, err error) {
+func removeTaints(node *corev1.Node, remove []cmdline.TaintSpec) (removed bool, err error) {
 	var missing []error
 	for _, spec := range remove {
 		before := len(node.Spec.Taints)
@@ -75,7 +75,7 @@ func removeTaints(node *corev1.Node, remove []kubectl.TaintSpec) (removed bool, 
 }
 
 // addTaints puts new taints before the remaining ones, as kubectl does.
-func addTaints(node *corev1.Node, add []kubectl.TaintSpec) {
+func addTaints(node *corev1.Node, add []cmdline.TaintSpec) {
 	var taints []corev1.Taint
 	for _, spec := range add {
 		taints = append(taints, corev1.Taint{Key: spec.Key, Value: spec.Value, Effect: corev1.TaintEffect(spec.Effect)})

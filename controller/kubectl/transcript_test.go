@@ -20,10 +20,10 @@ import (
 	"statefulsim/controller/garbagecollector"
 	"statefulsim/controller/internal/rig"
 	"statefulsim/controller/kubectl"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/statefulset/reconcile"
 	"statefulsim/controller/store"
 	"statefulsim/controller/workload"
-	words "statefulsim/scenarios/kubectl"
 )
 
 // TestTranscripts runs the scripts in testdata. Each archive has manifests, a script, and everything that is printed, with its
@@ -152,7 +152,7 @@ func (s *session) duration(text string) time.Duration {
 
 // start starts a command. Its first call of Proceed is triggered by the change of an object.
 func (s *session) start(line string) *running {
-	command, err := words.Parse(line)
+	command, err := cmdline.Parse(line)
 	require.NoError(s.t, err, line)
 	s.rig.Note("$ kubectl " + line)
 	r := &running{print: func(line string, _ ...any) { s.rig.Note("  " + line) }}

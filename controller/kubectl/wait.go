@@ -7,20 +7,20 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
 )
 
 // waiting is `wait`: it waits for one condition after the other, on one object after the other.
 // Source: k8s.io/kubectl pkg/cmd/wait/wait.go:RunWaitContext.
 type waiting struct {
 	terminal   Terminal
-	command    kubectl.Wait
+	command    cmdline.Wait
 	begun      bool
 	found      bool
 	deadline   deadline
 	watch      objectWatch
-	conditions []kubectl.Condition // those that the first object has yet to meet
+	conditions []cmdline.Condition // those that the first object has yet to meet
 	failed     []error
 }
 
@@ -74,7 +74,7 @@ func (w *waiting) find(api *store.Client) error {
 }
 
 func (w *waiting) isFor(kind string) bool {
-	return slices.ContainsFunc(w.command.For, func(c kubectl.Condition) bool { return c.Kind == kind })
+	return slices.ContainsFunc(w.command.For, func(c cmdline.Condition) bool { return c.Kind == kind })
 }
 
 // late reports whether the timeout has passed. Without a timeout kubectl checks once.

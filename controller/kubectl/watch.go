@@ -5,21 +5,21 @@ import (
 	"strconv"
 	"time"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kubectl"
 )
 
 // watching is `get --watch`: it prints the present objects, and then each object after every change. It does not end by itself.
 // Source: k8s.io/kubectl pkg/cmd/get/get.go:watch.
 type watching struct {
 	terminal Terminal
-	get      kubectl.Get
+	get      cmdline.Get
 	query    query
 	print    func(b batch, now time.Time) error // nil until the first call
 	heard    []store.Object                     // changed, but not printed yet
 }
 
-func watch(g kubectl.Get, t Terminal) *watching { return &watching{terminal: t, get: g} }
+func watch(g cmdline.Get, t Terminal) *watching { return &watching{terminal: t, get: g} }
 
 // Proceed prints the present objects, and in later calls those that have changed. Ages are calculated at the time of the call.
 func (w *watching) Proceed(api *store.Client) (again time.Duration, done bool, err error) {

@@ -8,8 +8,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
 )
 
 // column is one of a CustomResourceDefinition's additionalPrinterColumns. A date is shown as the time since then.

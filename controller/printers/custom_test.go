@@ -15,8 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
 )
 
 var printColumn = regexp.MustCompile(`\+kubebuilder:printcolumn:name="([^"]+)",type="?\w+"?,JSONPath="?` + "`?" + `\.([\w.]+)`)

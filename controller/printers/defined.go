@@ -11,9 +11,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"statefulsim/controller/internal/jsonpath"
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/jsonpath"
-	"statefulsim/scenarios/kinds"
 )
 
 // ColumnsIn is ColumnsOf, but also knows definitions and the kinds that they define. Any of the columns of such a kind may be for -o wide, so

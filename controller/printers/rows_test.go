@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
 )
 
 // TestRowsAreTheServers compares the cells of generated objects with those of the API server's own printers. Recorded with: cd

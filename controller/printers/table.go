@@ -13,9 +13,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"statefulsim/controller/internal/jsonpath"
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/jsonpath"
-	"statefulsim/scenarios/kinds"
 )
 
 // Table returns objects as the API's Table, without the objects in the rows. Those of a built-in kind that is not simulated must have their Go

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"time"
 
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/propagation/federation"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/federation"
-	"statefulsim/scenarios/kinds"
 )
 
 // A hub asks each cluster this often, and takes it for not ready after three missed answers (kubefed pkg/apis/core/v1beta1/defaults/defaults.go).

@@ -10,8 +10,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"statefulsim/controller/propagation/federation"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/federation"
 )
 
 // Receipt is the answer to a delivery.

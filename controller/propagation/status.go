@@ -7,9 +7,9 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/propagation/federation"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/federation"
-	"statefulsim/scenarios/kinds"
 )
 
 // finalizer keeps a Federated object until all clusters have answered that its copies are gone (kubefed pkg/controller/sync/controller.go).

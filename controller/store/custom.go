@@ -29,7 +29,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
 )
 
 // Schema is the compiled openAPIV3Schema of one version of a custom kind. Package customresource implements it.

@@ -15,8 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store/validate"
-	"statefulsim/scenarios/kinds"
 )
 
 // The writes of custom resources and their definitions.

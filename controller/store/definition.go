@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/apimachinery/pkg/version"
 
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
 )
 
 // CleanupFinalizer keeps a definition until the objects of its kind are gone.

@@ -1,7 +1,7 @@
 package store
 
 import (
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
 )
 
 // Object is any API object that the store holds.

@@ -10,7 +10,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
 )
 
 // immortal are the namespaces that cannot be deleted.

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"statefulsim/controller/admission"
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
 )
 
 // review is the last check of a valid object; old is nil for a new one. Quotas that have room for the object are charged at

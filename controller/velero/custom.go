@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
 )
 
 // definitionTimeout is how long a restore waits for a definition to be Established (pkg/cmd/server/config/config.go:defaultResourceTimeout).

@@ -13,9 +13,9 @@ import (
 	discoveryv1 "k8s.io/api/discovery/v1"
 
 	"statefulsim/controller/condition"
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
-	"statefulsim/scenarios/kinds"
 )
 
 // completed reports whether an object has done its work: a finished Job or pod. The kubelet's own pods are not restored either.

@@ -8,9 +8,9 @@ import (
 	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 	"statefulsim/controller/store/validate"
-	"statefulsim/scenarios/kinds"
 )
 
 // schedulePeriod is how often the server looks whether a schedule is due (pkg/controller/schedule_controller.go).

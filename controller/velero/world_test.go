@@ -18,9 +18,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/internal/rig"
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
-	"statefulsim/scenarios/kinds"
 )
 
 var errAway = errors.New("RequestError: send request failed")

@@ -14,8 +14,8 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 )
 
 // Gap is a part of a scenario that cannot be exported, or only partly.

@@ -7,8 +7,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
 )
 
 // momentary is the deadline of an experiment that takes no time: long enough for Chaos Mesh to carry it out.
@@ -85,11 +85,11 @@ func (x *export) crashLoop(p *placed, a scenarios.CrashLoop) (all []experiment) 
 }
 
 // looksOnly reports whether a command is read-only, so that it does not have to be exported.
-func looksOnly(c kubectl.Command) bool {
+func looksOnly(c cmdline.Command) bool {
 	switch c := c.(type) {
-	case kubectl.APIResources, kubectl.Get, kubectl.Wait:
+	case cmdline.APIResources, cmdline.Get, cmdline.Wait:
 		return true
-	case kubectl.Rollout:
+	case cmdline.Rollout:
 		return c.Verb == "status" || c.Verb == "history"
 	}
 	return false
@@ -100,7 +100,7 @@ func (x *export) command(p *placed, a scenarios.Kubectl) (all []experiment) {
 	if looksOnly(a.Do) {
 		return nil
 	}
-	d, is := a.Do.(kubectl.Delete)
+	d, is := a.Do.(cmdline.Delete)
 	namespace := d.Namespace
 	if namespace == "" {
 		namespace = corev1.NamespaceDefault
@@ -121,7 +121,7 @@ func (x *export) command(p *placed, a scenarios.Kubectl) (all []experiment) {
 }
 
 // grace returns the grace period of a deleted pod in seconds.
-func (x *export) grace(d kubectl.Delete, pod string) any {
+func (x *export) grace(d cmdline.Delete, pod string) any {
 	switch of, _ := x.setOfPod(pod); {
 	case d.GracePeriod != nil:
 		return int(*d.GracePeriod)

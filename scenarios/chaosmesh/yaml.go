@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // object is a YAML mapping with ordered keys.

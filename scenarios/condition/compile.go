@@ -11,8 +11,8 @@ import (
 	"github.com/google/cel-go/common/operators"
 	"github.com/google/cel-go/common/types"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // Compile compiles a condition. If it is invalid, Compile reports each problem and returns nil. Lines count from 1 and columns from 0; line 0

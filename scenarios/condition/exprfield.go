@@ -8,7 +8,7 @@ import (
 	"github.com/google/cel-go/common/ast"
 	"github.com/google/cel-go/common/types"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // undefined reports an unknown field. CEL's checker names neither the type nor its fields.

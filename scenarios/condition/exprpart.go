@@ -12,7 +12,7 @@ import (
 	"github.com/google/cel-go/common/types"
 	"github.com/google/cel-go/common/types/ref"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // exprPart is a part of an expression whose value helps to explain why the whole does not hold.

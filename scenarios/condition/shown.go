@@ -9,7 +9,7 @@ import (
 	"github.com/google/cel-go/common/types/ref"
 	"github.com/google/cel-go/common/types/traits"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // shown formats a CEL value for messages: facts by name, and only the first few items of a list.

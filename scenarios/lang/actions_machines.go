@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // Actions on machines that are not faults: machines are switched off, added and removed.

@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"slices"
 
-	"statefulsim/scenarios/federation"
+	"statefulsim/controller/propagation/federation"
 )
 
 // Hub is the cluster from which KubeFed or Karmada copies objects to clusters. Its fields are empty if the scenario has none.

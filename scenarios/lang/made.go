@@ -3,7 +3,7 @@ package lang
 import (
 	"slices"
 
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
 )
 
 // Kro is the component that turns instances of ResourceGraphDefinitions into objects. It starts with the first definition.

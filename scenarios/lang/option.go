@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // Option is an optional key of a mapping that sets one field of a T. The reader, the writer and the JSON schema are derived from it, so that

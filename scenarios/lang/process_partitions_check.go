@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // dialect is what a protocol of the kind partitions does with the options. The reader refuses what it would ignore.

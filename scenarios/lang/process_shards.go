@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // Shards has the settings that only a service with a shard manager has.

@@ -5,9 +5,9 @@ import (
 	"encoding/json"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // Request is a write to the API server, as a client sends it over HTTP. It is an Action. It records the wish and not the result, so it keeps

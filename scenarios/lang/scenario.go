@@ -11,13 +11,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/condition"
-	"statefulsim/scenarios/kinds"
-	"statefulsim/scenarios/kubectl"
 	"statefulsim/scenarios/operated"
 	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // Scenario is a scenario file, read and checked.
@@ -169,12 +169,12 @@ type Client struct {
 // Kubectl is a kubectl command. It is an Action.
 type Kubectl struct {
 	Line  string // as written
-	Do    kubectl.Command
+	Do    cmdline.Command
 	Files map[string][]Manifest // the contents of the files that the command names, by name as written
 }
 
 // Context returns the cluster that the command names with --context, or "".
-func (k Kubectl) Context() string { return kubectl.Context(k.Line) }
+func (k Kubectl) Context() string { return cmdline.Context(k.Line) }
 
 // TargetKind is the kind of a target.
 type TargetKind string

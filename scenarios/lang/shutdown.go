@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // gracePeriod is zero, or at least a second (pkg/kubelet/apis/config/validation/validation.go:ValidateKubeletConfiguration).

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // ObjectName matches the names that most Kubernetes objects can have: DNS subdomains.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unicode"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 )
 
 // picks are for a newcomer: a failover that works, then four ways to lose time or data that need no knowledge of a particular database.

@@ -6,9 +6,9 @@ import (
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // newerAutoscaler converts a HorizontalPodAutoscaler of autoscaling/v1 to v2, as the API server does: the older version has a CPU utilization

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // mostUnused is how many bytes of the manifests' CustomResourceDefinitions are read in any case. The others are read only if something has their

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // Fields that the API server and controllers set. They appear in "kubectl get -o yaml", but do not belong in a new object.

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"statefulsim/scenarios/federation"
+	"statefulsim/controller/propagation/federation"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // hubObjects are manifests as KubeFed and Karmada read them.

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // manifestFiles returns the files for the given names, without duplicates. For a directory these are its files with the extension of a

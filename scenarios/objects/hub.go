@@ -5,10 +5,10 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 
-	"statefulsim/scenarios/federation"
+	"statefulsim/controller/propagation/federation"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // Copies returns the manifests that each cluster gets from a hub with these manifests, and reports the mistakes in them.

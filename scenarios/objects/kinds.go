@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // simulated returns an empty object of a manifest's kind, or nil if the kind is not simulated or not allowed in manifests.

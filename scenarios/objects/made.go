@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"statefulsim/scenarios/graph"
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/kro/graph"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // foresight is what the reader knows about ResourceGraphDefinitions and their instances.

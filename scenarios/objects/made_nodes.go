@@ -7,9 +7,9 @@ import (
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	"k8s.io/apimachinery/pkg/util/json"
 
-	"statefulsim/scenarios/graph"
-	"statefulsim/scenarios/kinds"
-	"statefulsim/scenarios/kubectl"
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/kro/graph"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios/source"
 )
 
@@ -48,7 +48,7 @@ func disown(v any) {
 }
 
 // Patched returns the instances that a command at n names, as a patch changes them. It leaves out those for which the patch fails.
-func (r *Reader) Patched(n *source.Node, of kubectl.Objects, patch []byte) (all []*source.Node) {
+func (r *Reader) Patched(n *source.Node, of cmdline.Objects, patch []byte) (all []*source.Node) {
 	for _, was := range r.kro.known {
 		if _, is := r.definitionOf(was); !is || r.latest(identity(was)) != was || !names(of, was) {
 			continue
@@ -66,8 +66,8 @@ func (r *Reader) Patched(n *source.Node, of kubectl.Objects, patch []byte) (all 
 }
 
 // names reports whether a command names a custom resource.
-func names(o kubectl.Objects, n *source.Node) bool {
-	name := kubectl.Name{Kind: kinds.InGroup(group(n.TextAt("apiVersion")), n.TextAt("kind")).FullName(), Name: n.TextAt("metadata", "name")}
+func names(o cmdline.Objects, n *source.Node) bool {
+	name := cmdline.Name{Kind: kinds.InGroup(group(n.TextAt("apiVersion")), n.TextAt("kind")).FullName(), Name: n.TextAt("metadata", "name")}
 	return slices.Contains(o.Names, name) && cmp.Or(o.Namespace, "default") == namespaceOf(n)
 }
 

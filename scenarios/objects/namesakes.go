@@ -8,8 +8,8 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // namesakes renames StatefulSets. A scenario refers to a set without its namespace, so if two namespaces have sets of the same name, the

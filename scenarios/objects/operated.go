@@ -3,7 +3,7 @@ package objects
 import (
 	"slices"
 
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/operated"
 	"statefulsim/scenarios/source"

@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"unicode/utf8"
 
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
 	"statefulsim/scenarios/source"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // patched applies a patch to the object with its kind, namespace and name, or adds the patch as a new object. If there are several such objects,

@@ -14,14 +14,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"statefulsim/scenarios/kinds"
-	"statefulsim/scenarios/kubectl"
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/operated"
 	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/variants"
-	"statefulsim/scenarios/words"
 )
 
 // Reader reads the manifests of one run of a scenario.
@@ -362,7 +362,7 @@ func (r *Reader) glimpse(n *source.Node, into lang.Object, kind string) {
 		into.SetNamespace("default")
 	}
 	if set, is := into.(*appsv1.StatefulSet); is {
-		set.Spec.Replicas = new(int32(kubectl.MostReplicas)) // so that any of its pods may exist
+		set.Spec.Replicas = new(int32(cmdline.MostReplicas)) // so that any of its pods may exist
 	}
 	r.Mistaken = append(r.Mistaken, lang.NewManifest(into, n))
 }
@@ -398,9 +398,9 @@ func fullName(m lang.Manifest) string {
 func kindOf(m lang.Manifest) string { return m.Object.GetObjectKind().GroupVersionKind().Kind }
 
 func (r *Reader) checkReplicas(m lang.Manifest) {
-	if n, _ := replicasOf(m.Object); n != nil && *n > kubectl.MostReplicas {
+	if n, _ := replicasOf(m.Object); n != nil && *n > cmdline.MostReplicas {
 		r.Report(m.Problem("spec.replicas", fmt.Sprintf("%d replicas are more than the %d that can be "+
-			"simulated", *n, kubectl.MostReplicas), fmt.Sprintf("use 0 to %d", kubectl.MostReplicas)))
+			"simulated", *n, cmdline.MostReplicas), fmt.Sprintf("use 0 to %d", cmdline.MostReplicas)))
 	}
 }
 

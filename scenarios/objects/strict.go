@@ -11,10 +11,10 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // checker compares a document with the Go type that it will be decoded into, and reports the differences. Decoders would stop at the first

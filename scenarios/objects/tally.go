@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // tally counts objects that have no effect, by kind, in the order in which the kinds occur.

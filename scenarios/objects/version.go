@@ -1,7 +1,7 @@
 package objects
 
 import (
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
 	"statefulsim/scenarios/source"
 )
 

@@ -3,7 +3,7 @@ package objects
 import (
 	"slices"
 
-	"statefulsim/scenarios/graph"
+	"statefulsim/controller/kro/graph"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/operated"
 	"statefulsim/scenarios/source"

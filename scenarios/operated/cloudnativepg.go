@@ -8,7 +8,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // cloudNativePG follows cloudnative-pg/cloudnative-pg: api/v1/cluster_types.go, pkg/specs/pods.go and pkg/specs/poddisruptionbudget.go.

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // field is a place in a resource, which may be empty. The database remembers which ones were read, so that it can name the others.

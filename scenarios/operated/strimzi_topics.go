@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // topic says how many copies the partitions of a topic have, and how many a write needs. The fields are where that comes from.

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/condition"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // readAlerts collects the texts of the alerting rules and of Alertmanager's configuration. Package sim/alerts checks what they say.

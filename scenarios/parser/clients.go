@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 func (r *reader) readClients(n *source.Node) {

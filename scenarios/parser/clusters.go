@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/variants"
-	"statefulsim/scenarios/words"
 )
 
 // site is what the reader knows of one cluster while it reads about another.

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // stepPlan is a step as written in a file. A step that contains others becomes several plain steps, and so does one that heals such a step.

@@ -3,9 +3,9 @@ package parser
 import (
 	"slices"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // disasterName is the name of the disaster if its step has none.

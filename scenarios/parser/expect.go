@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/condition"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 func (r *reader) readExpectations(n *source.Node) {

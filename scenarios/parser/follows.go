@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // checkFollows checks the sets that others follow, once the processes of all clusters are known.

@@ -7,13 +7,13 @@ import (
 
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 
-	"statefulsim/scenarios/federation"
-	"statefulsim/scenarios/kinds"
-	"statefulsim/scenarios/kubectl"
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/propagation/federation"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 func toolOf(m lang.Manifest) federation.Tool {
@@ -94,9 +94,9 @@ func (r *reader) propagate(begins bool) {
 
 // foreseeHub follows a command at the hub, so that later parts of the scenario can name the sets and pods that it brings about. Mistakes in a file are
 // reported. What a patch leads to is up to the run, since steps need not happen in the order of the file.
-func (r *reader) foreseeHub(do kubectl.Command) {
+func (r *reader) foreseeHub(do cmdline.Command) {
 	var applied []lang.Manifest
-	if a, is := do.(kubectl.Apply); is {
+	if a, is := do.(cmdline.Apply); is {
 		for _, file := range a.Files {
 			applied = append(applied, r.named[file]...)
 		}
@@ -105,20 +105,20 @@ func (r *reader) foreseeHub(do kubectl.Command) {
 		return
 	}
 	switch do := do.(type) {
-	case kubectl.Apply:
+	case cmdline.Apply:
 		for _, m := range applied {
 			r.hub = objects.Replaced(r.hub, m.Source(), do.Namespace)
 		}
 		r.propagate(false)
-	case kubectl.Scale:
+	case cmdline.Scale:
 		r.foreseePatch(do.Objects, "merge", fmt.Appendf(nil, `{"spec": {"replicas": %d}}`, do.Replicas))
-	case kubectl.Patch:
+	case cmdline.Patch:
 		r.foreseePatch(do.Objects, do.Type, do.Document)
 	}
 }
 
 // foreseePatch patches the hub's manifests. It takes a strategic patch for a merge patch, which is the same for replicas and placements.
-func (r *reader) foreseePatch(of kubectl.Objects, kind string, patch []byte) {
+func (r *reader) foreseePatch(of cmdline.Objects, kind string, patch []byte) {
 	for i, n := range r.hub {
 		o := &federation.Object{}
 		text := n.AppendJSON(nil)
@@ -141,10 +141,10 @@ func (r *reader) foreseePatch(of kubectl.Objects, kind string, patch []byte) {
 }
 
 // mayName reports whether a command may be about an object.
-func mayName(of kubectl.Objects, o *federation.Object) bool {
+func mayName(of cmdline.Objects, o *federation.Object) bool {
 	kind := kinds.Of(o).FullName()
 	return (o.GetNamespace() == "" || o.GetNamespace() == cmp.Or(of.Namespace, "default")) &&
-		(slices.Contains(of.Kinds, kind) || slices.Contains(of.Names, kubectl.Name{Kind: kind, Name: o.GetName()}))
+		(slices.Contains(of.Kinds, kind) || slices.Contains(of.Names, cmdline.Name{Kind: kind, Name: o.GetName()}))
 }
 
 // served checks that the present cluster has the Service of a client. In clusterset.local any cluster may export it.

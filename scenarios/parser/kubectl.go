@@ -12,11 +12,11 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 
-	"statefulsim/scenarios/kubectl"
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // foresee reads the files that the steps' commands name, and records the pods and sets that the commands will create, since other parts of
@@ -26,7 +26,7 @@ func (r *reader) foresee(n *source.Node) {
 		return
 	}
 	for _, item := range n.Values {
-		leave := r.enter(cmp.Or(kubectl.Context(item.TextAt("kubectl")), item.TextAt("in"), r.scenario.Here))
+		leave := r.enter(cmp.Or(cmdline.Context(item.TextAt("kubectl")), item.TextAt("in"), r.scenario.Here))
 		r.foreseeStep(item)
 		leave()
 	}
@@ -43,7 +43,7 @@ func (r *reader) foreseeStep(item *source.Node) {
 	if v == nil {
 		return
 	}
-	do, err := kubectl.ParseIn(v.Text, slices.Concat(r.Custom.Derived, r.Custom.Defined))
+	do, err := cmdline.ParseIn(v.Text, slices.Concat(r.Custom.Derived, r.Custom.Defined))
 	if err != nil {
 		return
 	}
@@ -80,12 +80,12 @@ func (k *names) node(name string) (problem, cure string) {
 }
 
 // foreseeFile records the objects of a file that a command names, in the command's namespace.
-func (r *reader) foreseeFile(n *source.Node, do kubectl.Command, file string) {
+func (r *reader) foreseeFile(n *source.Node, do cmdline.Command, file string) {
 	namespace := ""
 	switch do := do.(type) {
-	case kubectl.Apply:
+	case cmdline.Apply:
 		namespace = do.Namespace
-	case kubectl.Delete:
+	case cmdline.Delete:
 		namespace = do.Namespace
 	}
 	for _, m := range r.named[file] {
@@ -106,24 +106,24 @@ func (r *reader) foreseeFile(n *source.Node, do kubectl.Command, file string) {
 	}
 }
 
-func filesOf(do kubectl.Command) []string {
+func filesOf(do cmdline.Command) []string {
 	switch do := do.(type) {
-	case kubectl.Apply:
+	case cmdline.Apply:
 		return do.Files
-	case kubectl.Delete:
+	case cmdline.Delete:
 		return do.Files
 	}
 	return nil
 }
 
 // grow records that a step scales up a set. It does not know the number of replicas in a patch.
-func (k *names) grow(do kubectl.Command) {
+func (k *names) grow(do cmdline.Command) {
 	switch do := do.(type) {
-	case kubectl.Scale:
+	case cmdline.Scale:
 		for _, set := range k.setsOf(do.Objects) {
 			k.last[set] = max(k.last[set], objects.LastOrdinal(k.sets[set], &do.Replicas))
 		}
-	case kubectl.Patch:
+	case cmdline.Patch:
 		if !bytes.Contains(do.Document, []byte("replicas")) && !bytes.Contains(do.Document, []byte("ordinals")) {
 			return
 		}
@@ -134,7 +134,7 @@ func (k *names) grow(do kubectl.Command) {
 }
 
 // setsOf returns the sets that a command affects, or may affect.
-func (k *names) setsOf(o kubectl.Objects) (sets []string) {
+func (k *names) setsOf(o cmdline.Objects) (sets []string) {
 	for _, name := range o.Names {
 		if name.Kind == "StatefulSet" && k.sets[name.Name] != nil {
 			sets = append(sets, name.Name)
@@ -154,8 +154,8 @@ func (r *reader) kubectl(n *source.Node, fails bool) lang.Action {
 		return lang.Kubectl{}
 	}
 	line = r.Secrets.Kubectl(line)
-	do, err := kubectl.ParseIn(line, r.scenario.Kinds())
-	var wrong *kubectl.Problem
+	do, err := cmdline.ParseIn(line, r.scenario.Kinds())
+	var wrong *cmdline.Problem
 	if errors.As(err, &wrong) {
 		r.Wrong(n, wrong.What, wrong.Cure)
 		return lang.Kubectl{}

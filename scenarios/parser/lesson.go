@@ -5,10 +5,10 @@ import (
 	"regexp"
 	"slices"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/condition"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // readLesson reads what a scenario says about its lesson, once everything that conditions can name is known. The runs of its task are read

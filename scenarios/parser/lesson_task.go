@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/variants"
-	"statefulsim/scenarios/words"
 )
 
 // readTask reads the texts of the task. Its runs are read by tasks.

@@ -3,18 +3,18 @@ package parser
 import (
 	"fmt"
 
-	"statefulsim/scenarios/graph"
-	"statefulsim/scenarios/kinds"
-	"statefulsim/scenarios/kubectl"
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/kro/graph"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
 )
 
 // foreseeMade records the objects that kro will make because of a command.
-func (r *reader) foreseeMade(n *source.Node, do kubectl.Command) {
+func (r *reader) foreseeMade(n *source.Node, do cmdline.Command) {
 	var made []lang.Manifest
 	switch do := do.(type) {
-	case kubectl.Apply:
+	case cmdline.Apply:
 		var applied []*source.Node
 		for _, file := range do.Files {
 			for _, m := range r.named[file] {
@@ -22,9 +22,9 @@ func (r *reader) foreseeMade(n *source.Node, do kubectl.Command) {
 			}
 		}
 		made = r.Made(applied, do.Namespace)
-	case kubectl.Patch:
+	case cmdline.Patch:
 		made = r.Made(r.Patched(n, do.Objects, do.Document), "")
-	case kubectl.Scale: // the real CustomResourceDefinition of MysqlCluster allows it
+	case cmdline.Scale: // the real CustomResourceDefinition of MysqlCluster allows it
 		made = r.Made(r.Patched(n, do.Objects, fmt.Appendf(nil, `{"spec": {"replicas": %d}}`, do.Replicas)), "")
 	}
 	for _, m := range made {

@@ -12,11 +12,11 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/kinds"
-	"statefulsim/scenarios/kubectl"
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/words"
 )
 
 // names has the names that exist in a scenario, to check those that its steps, clients and expectations use.
@@ -27,7 +27,7 @@ type names struct {
 	pods       []string                  // those with their own manifest
 	claims     []string                  // likewise
 	services   map[string][]string       // by namespace
-	homes      map[kubectl.Name][]string // the namespaces in which an object of the manifests ever exists
+	homes      map[cmdline.Name][]string // the namespaces in which an object of the manifests ever exists
 	exports    []string                  // the ServiceExports, as namespace/name
 	cronJobs   []string
 	backups    []string                                      // Jobs, and Velero's Schedules
@@ -51,7 +51,7 @@ type names struct {
 func (k *names) collect(s *lang.Scenario) {
 	k.sets, k.last, k.services = map[string]*appsv1.StatefulSet{}, map[string]int{}, map[string][]string{}
 	k.others = map[string]map[string]*corev1.PodTemplateSpec{}
-	k.homes, k.plans = map[kubectl.Name][]string{}, map[string]*stepPlan{}
+	k.homes, k.plans = map[cmdline.Name][]string{}, map[string]*stepPlan{}
 	k.custom = map[string]bool{}
 	k.define(s)
 	for _, m := range slices.Concat(s.Objects, s.Others) {
@@ -103,7 +103,7 @@ func (k *names) manifest(m lang.Manifest, namespace string) {
 		kind, k.services[namespace] = "Service", append(k.services[namespace], o.Name)
 	}
 	if kind != "" {
-		name := kubectl.Name{Kind: kind, Name: m.Object.GetName()}
+		name := cmdline.Name{Kind: kind, Name: m.Object.GetName()}
 		k.homes[name] = append(k.homes[name], namespace)
 	}
 }
@@ -132,7 +132,7 @@ func (k *names) other(kind, name string, template *corev1.PodTemplateSpec) strin
 
 // homeOfSet returns the namespace of a set.
 func (k *names) homeOfSet(name string) (namespace string, known bool) {
-	homes := k.homes[kubectl.Name{Kind: "StatefulSet", Name: name}]
+	homes := k.homes[cmdline.Name{Kind: "StatefulSet", Name: name}]
 	if len(homes) == 0 {
 		return "", false
 	}

@@ -7,51 +7,51 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/kubectl"
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/words"
 )
 
 // kubectl checks a well-formed command against this scenario. problem is "" if it is valid.
-func (k *names) kubectl(do kubectl.Command) (problem, cure string) {
+func (k *names) kubectl(do cmdline.Command) (problem, cure string) {
 	if about, is := do.(interface{ Custom() string }); is {
 		if kind := about.Custom(); kind != "" && !k.custom[kind] && !k.partial {
 			return "unknown kind " + words.Quoted(kind), "add an object of this kind to the manifests"
 		}
 	}
 	switch do := do.(type) {
-	case kubectl.Scale:
+	case cmdline.Scale:
 		return k.named(do.Objects)
-	case kubectl.SetImage:
+	case cmdline.SetImage:
 		if problem, cure = k.named(do.Objects); problem != "" {
 			return problem, cure
 		}
 		return k.images(do)
-	case kubectl.Patch:
+	case cmdline.Patch:
 		if problem, cure = k.named(do.Objects); problem != "" || do.Type == "json" {
 			return problem, cure
 		}
 		return k.patch(do)
-	case kubectl.Delete:
+	case cmdline.Delete:
 		return k.named(do.Objects)
-	case kubectl.Rollout:
-		sets := slices.ContainsFunc(do.Names, func(n kubectl.Name) bool { return n.Kind == "StatefulSet" }) || slices.Contains(do.Kinds, "StatefulSet")
+	case cmdline.Rollout:
+		sets := slices.ContainsFunc(do.Names, func(n cmdline.Name) bool { return n.Kind == "StatefulSet" }) || slices.Contains(do.Kinds, "StatefulSet")
 		if problem, cure = k.named(do.Objects); problem == "" && sets && (do.Verb == "pause" || do.Verb == "resume") {
 			return pausing(do)
 		}
 		return problem, cure
-	case kubectl.Label:
+	case cmdline.Label:
 		return k.named(do.Objects)
-	case kubectl.Taint:
+	case cmdline.Taint:
 		return k.named(do.Objects)
-	case kubectl.Cordon:
+	case cmdline.Cordon:
 		return k.named(do.Objects)
-	case kubectl.Drain:
+	case cmdline.Drain:
 		return k.named(do.Objects)
-	case kubectl.Evict:
+	case cmdline.Evict:
 		return k.named(do.Objects)
-	case kubectl.Wait:
+	case cmdline.Wait:
 		if forCreation(do) {
 			return "", ""
 		}
@@ -62,7 +62,7 @@ func (k *names) kubectl(do kubectl.Command) (problem, cure string) {
 
 // pausing returns why a rollout cannot be paused, and what to do instead.
 // Source: k8s.io/kubectl pkg/cmd/rollout/rollout_pause.go:RunPause, rollout_resume.go:RunResume.
-func pausing(do kubectl.Rollout) (problem, cure string) {
+func pausing(do cmdline.Rollout) (problem, cure string) {
 	set := "SET"
 	if len(do.Names) > 0 {
 		set = do.Names[0].Name
@@ -74,12 +74,12 @@ func pausing(do kubectl.Rollout) (problem, cure string) {
 	return fmt.Sprintf("statefulsets.apps %q %s is not supported", set, map[string]string{"pause": "pausing", "resume": "resuming"}[do.Verb]), partition
 }
 
-func forCreation(do kubectl.Wait) bool {
-	return slices.ContainsFunc(do.For, func(c kubectl.Condition) bool { return c.Kind == "create" || c.Kind == "delete" })
+func forCreation(do cmdline.Wait) bool {
+	return slices.ContainsFunc(do.For, func(c cmdline.Condition) bool { return c.Kind == "create" || c.Kind == "delete" })
 }
 
 // named checks that objects exist in the namespace, for kinds whose names are known before the run.
-func (k *names) named(o kubectl.Objects) (problem, cure string) {
+func (k *names) named(o cmdline.Objects) (problem, cure string) {
 	for _, name := range o.Names {
 		switch name.Kind {
 		case "Pod":
@@ -104,10 +104,10 @@ func (k *names) named(o kubectl.Objects) (problem, cure string) {
 }
 
 // within checks that an object is in the namespace. It accepts an object whose namespace is unknown.
-func (k *names) within(name kubectl.Name, namespace string) (problem, cure string) {
+func (k *names) within(name cmdline.Name, namespace string) (problem, cure string) {
 	homes := k.homes[name]
 	if len(homes) == 0 && name.Kind != "StatefulSet" {
-		homes = k.homes[kubectl.Name{Kind: "StatefulSet", Name: k.ownerOf(name)}]
+		homes = k.homes[cmdline.Name{Kind: "StatefulSet", Name: k.ownerOf(name)}]
 	}
 	if len(homes) == 0 || slices.Contains(homes, namespace) {
 		return "", ""
@@ -117,7 +117,7 @@ func (k *names) within(name kubectl.Name, namespace string) (problem, cure strin
 		set = k.ownerOf(name)
 	}
 	called := objects.Namesake(set, namespace)
-	if at := strings.LastIndex(name.Name, set); set != "" && slices.Contains(k.homes[kubectl.Name{Kind: "StatefulSet", Name: called}], namespace) {
+	if at := strings.LastIndex(name.Name, set); set != "" && slices.Contains(k.homes[cmdline.Name{Kind: "StatefulSet", Name: called}], namespace) {
 		return fmt.Sprintf("the StatefulSet of the namespace %s is called %s here, and its pods and claims after that", words.Quoted(namespace), words.Quoted(called)),
 			name.Name[:at] + called + name.Name[at+len(set):]
 	}
@@ -125,7 +125,7 @@ func (k *names) within(name kubectl.Name, namespace string) (problem, cure strin
 }
 
 // ownerOf returns the set that a pod or a claim belongs to, judging by its name, or "".
-func (k *names) ownerOf(name kubectl.Name) string {
+func (k *names) ownerOf(name cmdline.Name) string {
 	set, _, _ := objects.CutOrdinal(name.Name)
 	if name.Kind == "Pod" {
 		return set
@@ -140,7 +140,7 @@ func (k *names) ownerOf(name kubectl.Name) string {
 	return ""
 }
 
-func (k *names) images(do kubectl.SetImage) (problem, cure string) {
+func (k *names) images(do cmdline.SetImage) (problem, cure string) {
 	for _, name := range do.Names {
 		for _, image := range do.Images {
 			if image.Key == "*" {
@@ -155,7 +155,7 @@ func (k *names) images(do kubectl.SetImage) (problem, cure string) {
 }
 
 // container checks the name of a container of a set's pods. Those of other pods are unknown.
-func (k *names) container(of kubectl.Name, container string) (problem, cure string) {
+func (k *names) container(of cmdline.Name, container string) (problem, cure string) {
 	if template := k.others[of.Kind][of.Name]; template != nil {
 		return missing("container of "+of.Name, container, withInits(template))
 	}
@@ -170,7 +170,7 @@ func (k *names) container(of kubectl.Name, container string) (problem, cure stri
 }
 
 // patch checks the fields of a merge patch against the kind of its first object.
-func (k *names) patch(do kubectl.Patch) (problem, cure string) {
+func (k *names) patch(do cmdline.Patch) (problem, cure string) {
 	if len(do.Names) == 0 {
 		return "", ""
 	}

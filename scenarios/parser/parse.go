@@ -7,10 +7,10 @@ import (
 	"io/fs"
 	"slices"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/variants"
-	"statefulsim/scenarios/words"
 )
 
 // Parse parses a scenario that describes one run. name is its file name, which messages use, and which gives the scenario its default name.

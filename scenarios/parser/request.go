@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // request reads a write to the API server. Whether the server takes it shows in the run.

@@ -12,7 +12,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"sigs.k8s.io/yaml"
 
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
 )

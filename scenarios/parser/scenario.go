@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // read fills in the scenario from the root of its file. It reads the parts in the order of their dependencies, not in that of the file.

@@ -3,9 +3,9 @@ package parser
 import (
 	"slices"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // checkSide refuses a step that needs sets which follow each other, if its set is none of them.

@@ -10,8 +10,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 )
 
 // warnOfSnapshots warns of snapshots that nobody will take: their class is missing, or the cluster has no volumes of its driver. Kubernetes accepts

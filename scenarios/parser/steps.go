@@ -5,11 +5,11 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/condition"
-	"statefulsim/scenarios/kubectl"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // stepTimes are the keys of a step that say when it begins.
@@ -40,7 +40,7 @@ func (r *reader) readPlans(plans []*stepPlan) {
 // bareCommand reports a step that has a kubectl command as a key.
 func (r *reader) bareCommand(n *source.Node) bool {
 	for i, k := range n.Keys {
-		if kubectl.Known(k.Name) && !slices.Contains(lang.StepForm.Names(), k.Name) {
+		if cmdline.Known(k.Name) && !slices.Contains(lang.StepForm.Names(), k.Name) {
 			r.WrongKey(k, "a step has no field "+words.Quoted(k.Name)+", which is a command of kubectl", strings.TrimSpace("kubectl: "+k.Name+" "+words.Printable(n.Values[i].Text)))
 			return true
 		}

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // The kinds of targets that can be used as pods, as machines, and as places in the network.

@@ -1,9 +1,9 @@
 package parser
 
 import (
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/waits"
-	"statefulsim/scenarios/words"
 )
 
 // waits reads what the containers of a set wait for. A container that waits for nothing has an empty Wait.

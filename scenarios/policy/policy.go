@@ -17,8 +17,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"statefulsim/scenarios/kinds"
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/words"
 )
 
 // Rules are the policies of a cluster. The zero value allows everything.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
 )

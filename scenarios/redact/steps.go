@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/kubectl"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios/source"
 )
 
@@ -53,7 +53,7 @@ func (t *Table) Kubectl(line string) string {
 	if t == nil {
 		return line
 	}
-	words, _ := kubectl.Words(line) // the error is reported when it is parsed
+	words, _ := cmdline.Words(line) // the error is reported when it is parsed
 	ofSecret := slices.ContainsFunc(words, func(word string) bool {
 		kind, _, _ := strings.Cut(strings.ToLower(word), "/")
 		return kind == "secret" || kind == "secrets"
@@ -78,7 +78,7 @@ func (t *Table) Kubectl(line string) string {
 	if slices.Equal(now, words) {
 		return line
 	}
-	return kubectl.Line(now)
+	return cmdline.Line(now)
 }
 
 // Alertmanager returns a configuration of Alertmanager with stand-ins for all that its receivers are told.

@@ -10,7 +10,7 @@ import (
 	"github.com/goccy/go-yaml/ast"
 	"github.com/goccy/go-yaml/token"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // builder builds nodes from a document's syntax tree.

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // Decoder converts the values of a tree to Go values and collects the problems that it finds. Its methods accept a nil node for a missing

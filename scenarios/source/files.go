@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // ErrDirectory is the error for a directory in place of a scenario file.

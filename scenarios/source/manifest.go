@@ -8,7 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // kubectlReader builds the nodes of a manifest as kubectl reads it: in YAML 1.1, where yes, no, on and off are booleans and 0644 is an octal

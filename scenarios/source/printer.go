@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // Printer writes YAML.

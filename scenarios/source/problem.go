@@ -6,8 +6,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/secret"
-	"statefulsim/scenarios/words"
 )
 
 // Problem is an error or a warning about a file.

@@ -6,9 +6,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // NoNodes reports volumes and pods that are bound to a node by a name which no node can have, such as a placeholder that somebody has to fill in.

@@ -13,11 +13,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/parser"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // Known is what the caller knows about the software in the manifests.

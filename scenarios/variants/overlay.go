@@ -3,9 +3,9 @@ package variants
 import (
 	"slices"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // overlay merges a variant into the rest of the file, except for its manifests: they change objects, which are known only when the files are

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // setting is a value that the user sets on the command line, such as "cluster.dns.ttl=5s".

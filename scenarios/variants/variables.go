@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // Variables has the variables of one run with their values. The zero value has none.

@@ -13,9 +13,9 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery"
 	"statefulsim/sim/battery/reach"
 )

@@ -14,10 +14,10 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // Before reads the old manifests. against names files, directories or standard input, or else one revision of git, in which the paths of the new

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/battery"
 	"statefulsim/sim/battery/origin"
 	"statefulsim/sim/battery/rules"

@@ -9,8 +9,8 @@ import (
 	"maps"
 	"slices"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kinds"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 )

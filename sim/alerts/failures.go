@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/scrape"
 	"statefulsim/sim/alerts/verdict"

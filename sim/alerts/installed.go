@@ -11,9 +11,9 @@ import (
 	"slices"
 	"time"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kinds"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/rules"
 	"statefulsim/sim/trace"

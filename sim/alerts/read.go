@@ -8,11 +8,11 @@ import (
 	"slices"
 	"sync"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/condition"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/alerts/paging"
 	"statefulsim/sim/alerts/rules"
 )

@@ -5,8 +5,8 @@ package alerts
 import (
 	"context"
 
+	"statefulsim/controller/slim"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/slim"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/verdict"
 )

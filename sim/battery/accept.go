@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/battery/rules"
 	"statefulsim/sim/trace"
 )

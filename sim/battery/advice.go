@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/redact"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery/origin"
 	"statefulsim/sim/battery/rules"
 	"statefulsim/sim/battery/software"

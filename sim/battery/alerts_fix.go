@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/alerts/propose"
 	"statefulsim/sim/battery/rules"
 )

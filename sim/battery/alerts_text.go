@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/alerts/verdict"
 )
 

@@ -3,7 +3,7 @@ package battery
 import (
 	"slices"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/battery/rules"
 )
 

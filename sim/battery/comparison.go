@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // difference is what a change does to a drill; more is better.

@@ -12,9 +12,9 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/shell"
 	"statefulsim/scenarios/waits"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery/rules"
 	"statefulsim/sim/battery/software"
 	"statefulsim/sim/trace"

@@ -6,8 +6,8 @@ import (
 	"regexp"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery/rules"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/aymanbagabas/go-udiff"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/secret"
-	"statefulsim/scenarios/words"
 )
 
 // changed returns the files whose text differs, and the directory in which their diffs apply unless it is the current one.

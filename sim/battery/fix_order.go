@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/battery/rules"
 	"statefulsim/sim/trace"
 )

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 )
 
 // PatchFile is one file of a component of kustomize.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/secret"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery/rules"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // assumeWaits says how long the preStop hooks may hold up a restart that wait for something, such as for a quorum: in the simulation they have nothing to wait for.

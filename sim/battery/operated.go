@@ -9,9 +9,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/operated"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery/rules"
 	"statefulsim/sim/trace"
 )

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/surroundings"
-	"statefulsim/scenarios/words"
 )
 
 // inCluster introduces objects that the manifests refer to but do not contain.

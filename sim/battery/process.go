@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery/rules"
 	"statefulsim/sim/battery/software"
 )

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery/rules"
 	"statefulsim/sim/battery/software"
 	"statefulsim/sim/trace"

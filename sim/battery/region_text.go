@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/jsonout"
 )
 

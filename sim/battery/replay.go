@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/printer"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery/rules"
 )
 

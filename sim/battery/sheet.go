@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // Sheet is the text of a card or a fix in parts, for a page that lays them out itself. The code that writes the text fills it, so both have the same words.

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // Text writes the card for people, in lines of so many columns: the verdict, what to do, and what came of the drills. No word is broken.

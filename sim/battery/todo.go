@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/battery/origin"
 	"statefulsim/sim/battery/rules"
 	"statefulsim/sim/trace"

@@ -6,8 +6,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 )
 
 // usualKinds are those with which a database is usually deployed.

@@ -6,12 +6,12 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"statefulsim/controller/definitions"
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
 )
 
 // addon is a controller of the simulator that brings custom kinds. A cluster installs it when it first needs one of them, so other runs do not
-// pay for it. To add one, list its kinds in builtIn of scenarios/kinds/defined.go, and add it to addons. controller/store/custom.go says how a
+// pay for it. To add one, list its kinds in builtIn of controller/kinds/defined.go, and add it to addons. controller/store/custom.go says how a
 // controller reads and writes custom resources.
 type addon struct {
 	groups []string // the API groups of its kinds

@@ -9,8 +9,8 @@ import (
 
 	"statefulsim/controller/clusterset"
 	"statefulsim/controller/endpoints"
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
 	"statefulsim/sim/trace"
 )
 

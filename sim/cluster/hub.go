@@ -6,9 +6,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/propagation"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
 	"statefulsim/sim/trace"
 )
 

@@ -3,10 +3,10 @@ package cluster
 import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/kro"
+	"statefulsim/controller/kro/graph"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/graph"
-	"statefulsim/scenarios/kinds"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/trace"
 )

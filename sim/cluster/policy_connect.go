@@ -12,12 +12,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/network"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/policy"
 	"statefulsim/scenarios/waits"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/workload"
 )

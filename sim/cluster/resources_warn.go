@@ -13,10 +13,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"statefulsim/controller/customresource"
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kinds"
-	"statefulsim/scenarios/words"
 )
 
 // rehearsal applies the custom resources of some manifests to an empty API server, to find out before the run which it refuses.

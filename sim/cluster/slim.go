@@ -5,8 +5,8 @@ package cluster
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"statefulsim/controller/slim"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/slim"
 )
 
 // manageFields needs the whole program. Only objects that have managedFields come here, and those are written by requests.

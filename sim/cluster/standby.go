@@ -8,9 +8,9 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/waits"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/workload"
 	"statefulsim/sim/workload/release"
 	"statefulsim/sim/workload/script"

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 )
 
 // CutContext removes the flag --context from a line of any kind. It returns the cluster that the flag names, or "" if the line has none.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
 	"statefulsim/sim/story"
 )
 
@@ -207,7 +207,7 @@ func (a *assignment) options(f *scenarios.Field) []string {
 
 // kubectlSlots returns the slots of a kubectl command.
 func (t *parser) kubectlSlots(word string) []slot {
-	kinds := kubectl.Kinds()
+	kinds := cmdline.Kinds()
 	for _, names := range slices.Concat(t.scenario.Derived, t.scenario.Defined) {
 		kinds = append(kinds, strings.ToLower(names.Kind))
 	}

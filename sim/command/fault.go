@@ -8,8 +8,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 )
 
 // fault reads the fields of an action of the scenario language from the words after its name. Fields are given in order, as far as they fit, or as

@@ -10,8 +10,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
 )
 
 // kubectl parses a kubectl command without the word kubectl. It adds words that users may omit because the names imply them.
@@ -21,8 +21,8 @@ func (t *parser) kubectl(line string) (scenarios.Action, error) {
 		return nil, err
 	}
 	line = t.scenario.Secrets.Kubectl(line)
-	do, err := kubectl.ParseIn(line, t.scenario.Kinds())
-	var problem *kubectl.Problem
+	do, err := cmdline.ParseIn(line, t.scenario.Kinds())
+	var problem *cmdline.Problem
 	if errors.As(err, &problem) {
 		return nil, mistake(problem.What, problem.Cure)
 	}
@@ -33,14 +33,14 @@ func (t *parser) kubectl(line string) (scenarios.Action, error) {
 }
 
 // known rejects a command about objects that do not exist now.
-func (t *parser) known(do kubectl.Command) error {
+func (t *parser) known(do cmdline.Command) error {
 	objects, ok := objectsOf(do)
 	if !ok {
 		return mistake("files cannot be read here", "use patch, set, scale or delete with names, or put the manifest into the scenario's file")
 	}
 	for _, o := range objects.Names {
 		home := ""
-		if kubectl.Namespaced(o.Kind) {
+		if cmdline.Namespaced(o.Kind) {
 			home = cmp.Or(objects.Namespace, corev1.NamespaceDefault)
 		}
 		var there []string
@@ -63,29 +63,29 @@ func (t *parser) known(do kubectl.Command) error {
 var simpleKinds = []string{"Pod", "StatefulSet", "Node", "Service", "PersistentVolumeClaim"}
 
 // objectsOf returns the objects that a command is about. ok is false for a command about files.
-func objectsOf(do kubectl.Command) (o kubectl.Objects, ok bool) {
+func objectsOf(do cmdline.Command) (o cmdline.Objects, ok bool) {
 	switch do := do.(type) {
-	case kubectl.Apply:
+	case cmdline.Apply:
 		return o, false
-	case kubectl.Delete:
+	case cmdline.Delete:
 		return do.Objects, len(do.Files) == 0
-	case kubectl.Scale:
+	case cmdline.Scale:
 		return do.Objects, true
-	case kubectl.SetImage:
+	case cmdline.SetImage:
 		return do.Objects, true
-	case kubectl.Patch:
+	case cmdline.Patch:
 		return do.Objects, true
-	case kubectl.Rollout:
+	case cmdline.Rollout:
 		return do.Objects, true
-	case kubectl.Label:
+	case cmdline.Label:
 		return do.Objects, true
-	case kubectl.Taint:
+	case cmdline.Taint:
 		return do.Objects, true
-	case kubectl.Cordon:
+	case cmdline.Cordon:
 		return do.Objects, true
-	case kubectl.Drain:
+	case cmdline.Drain:
 		return do.Objects, true
-	case kubectl.Evict:
+	case cmdline.Evict:
 		return do.Objects, true
 	}
 	return o, true // get and wait may name objects that do not exist

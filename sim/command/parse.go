@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/fork"
-	"statefulsim/scenarios/kubectl"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/story"
 )
 
@@ -107,7 +107,7 @@ func (t *parser) action(line string) (scenarios.Action, error) {
 	}
 	v, rest := verbOf(all)
 	switch {
-	case v == nil && (kubectl.Unsimulated(all[0]) || all[0] == "describe" || all[0] == "api-resources"):
+	case v == nil && (cmdline.Unsimulated(all[0]) || all[0] == "describe" || all[0] == "api-resources"):
 		return t.kubectl(line)
 	case v == nil:
 		return nil, mistake("no command is named "+words.Quoted(all[0]), words.DidYouMean(all[0], verbWords()))

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kinds"
-	"statefulsim/scenarios/kubectl"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/describe"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/story"
@@ -54,7 +54,7 @@ func ParseRequest(line string, selected explain.Thing, scene *story.Scene, s *sc
 	}
 	t := newParser(scene, s)
 	if r.About, err = t.thing(rest, selected); err != nil {
-		if _, wrong := kubectl.ParseIn(line, s.Kinds()); wrong == nil { // describe, for a custom resource: that is a command
+		if _, wrong := cmdline.ParseIn(line, s.Kinds()); wrong == nil { // describe, for a custom resource: that is a command
 			return Request{}, false, nil
 		}
 		return r, true, err

@@ -7,9 +7,9 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"

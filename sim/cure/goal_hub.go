@@ -1,8 +1,8 @@
 package cure
 
 import (
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
 	"statefulsim/sim"
 	"statefulsim/sim/why"
 )

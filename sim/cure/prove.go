@@ -9,10 +9,10 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/snapshot"
 	"statefulsim/sim/why"
@@ -259,11 +259,11 @@ func Risky(do scenarios.Action) bool {
 	return is && fearedOf(command.Do) >= unsafe
 }
 
-func fearedOf(command kubectl.Command) harm {
+func fearedOf(command cmdline.Command) harm {
 	switch do := command.(type) {
-	case kubectl.Delete:
+	case cmdline.Delete:
 		about := func(kinds ...string) bool {
-			return slices.ContainsFunc(do.Names, func(n kubectl.Name) bool { return slices.Contains(kinds, n.Kind) })
+			return slices.ContainsFunc(do.Names, func(n cmdline.Name) bool { return slices.Contains(kinds, n.Kind) })
 		}
 		switch {
 		case about("PersistentVolumeClaim", "PersistentVolume"):
@@ -271,8 +271,8 @@ func fearedOf(command kubectl.Command) harm {
 		case do.Force, about("Node"):
 			return unsafe
 		}
-	case kubectl.Taint:
-		if slices.ContainsFunc(do.Add, func(t kubectl.TaintSpec) bool { return t.Key == corev1.TaintNodeOutOfService }) {
+	case cmdline.Taint:
+		if slices.ContainsFunc(do.Add, func(t cmdline.TaintSpec) bool { return t.Key == corev1.TaintNodeOutOfService }) {
 			return unsafe
 		}
 	}

@@ -9,10 +9,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/condition"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/why"
 )
 
@@ -79,7 +79,7 @@ func running(namespace string, pods []string) (waits []scenarios.Action) {
 		if namespace != "" {
 			line += " -n " + namespace
 		}
-		if do, err := kubectl.Parse("kubectl " + line); err == nil {
+		if do, err := cmdline.Parse("kubectl " + line); err == nil {
 			waits = append(waits, scenarios.Kubectl{Line: line, Do: do})
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"io"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/why"
 )
 

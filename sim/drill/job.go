@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
 	"statefulsim/sim"
 	"statefulsim/sim/trace"
 )
@@ -14,7 +14,7 @@ import (
 // containerError returns the last error of a container of the Jobs that a step waited for, or "". kubectl only reports a timeout.
 func containerError(rec *sim.Recording, step *scenarios.Step, since time.Duration) string {
 	command, _ := step.Do.(scenarios.Kubectl)
-	wait, _ := command.Do.(kubectl.Wait)
+	wait, _ := command.Do.(cmdline.Wait)
 	for _, e := range slices.Backward(rec.Events) {
 		if e.At < since {
 			break
@@ -27,7 +27,7 @@ func containerError(rec *sim.Recording, step *scenarios.Step, since time.Duratio
 }
 
 // ofJob reports whether a container, written as POD/CONTAINER, belongs to one of the Jobs. A Job's pods have its name and five characters.
-func ofJob(container string, jobs kubectl.Objects) bool {
+func ofJob(container string, jobs cmdline.Objects) bool {
 	namespace, of := "default", strings.Split(container, "/")
 	if len(of) == 3 {
 		namespace, of = of[0], of[1:]
@@ -36,5 +36,5 @@ func ofJob(container string, jobs kubectl.Objects) bool {
 		return false
 	}
 	end := strings.LastIndexByte(of[0], '-')
-	return end > 0 && slices.Contains(jobs.Names, kubectl.Name{Kind: "Job", Name: of[0][:end]})
+	return end > 0 && slices.Contains(jobs.Names, cmdline.Name{Kind: "Job", Name: of[0][:end]})
 }

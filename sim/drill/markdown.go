@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // escapes keeps text from being read as Markdown.

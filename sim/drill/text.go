@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // Text writes the report for people. The error is that of w.

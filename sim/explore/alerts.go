@@ -4,8 +4,8 @@ import (
 	"errors"
 	"fmt"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/alerts/verdict"

@@ -8,8 +8,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
 )
 
 // command is a kubectl command that users may run at any time, with the command that undoes it; "" if there is nothing to undo.
@@ -48,7 +48,7 @@ func (g *generator) command(dice *drawer, form string) command {
 }
 
 func kubectlLine(line string) scenarios.Kubectl {
-	do, err := kubectl.Parse(line)
+	do, err := cmdline.Parse(line)
 	if err != nil {
 		panic(err) // the lines are constants
 	}

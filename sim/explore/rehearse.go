@@ -12,8 +12,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
 )
 
 // recess is the time between the events of the rehearsal: about as long as machines and pods need to start again.
@@ -161,7 +161,7 @@ func applied(base *scenarios.Scenario) *scenarios.Scenario {
 	whole.Objects = slices.Clone(base.Objects)
 	for _, step := range base.Steps {
 		line, _ := step.Do.(scenarios.Kubectl)
-		apply, is := line.Do.(kubectl.Apply)
+		apply, is := line.Do.(cmdline.Apply)
 		if !is || slices.ContainsFunc(whole.Objects, isSet) {
 			continue
 		}

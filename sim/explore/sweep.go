@@ -10,9 +10,9 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"statefulsim/controller/identity"
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // availability is how long a database was down, as a sentence and as a figure.

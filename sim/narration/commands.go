@@ -13,10 +13,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
@@ -42,18 +42,18 @@ func (t *teller) command(e *sim.Event, do scenarios.Kubectl) string {
 	if deed := t.deed(e, do.Do, changes); deed != "" {
 		return admin + deed
 	}
-	if patch, is := do.Do.(kubectl.Patch); is && len(patch.Names) == 1 && setting(patch.Document) != "" {
+	if patch, is := do.Do.(cmdline.Patch); is && len(patch.Names) == 1 && setting(patch.Document) != "" {
 		return admin + "tries to set " + setting(patch.Document) + " on " + patch.Names[0].Name
 	}
-	if _, scales := do.Do.(kubectl.Scale); scales && !t.missed(e) { // to the size that the set has
+	if _, scales := do.Do.(cmdline.Scale); scales && !t.missed(e) { // to the size that the set has
 		return ""
 	}
 	return admin + "runs “" + brief("kubectl "+strings.TrimPrefix(do.Line, "kubectl ")) + "”"
 }
 
 // prepares reports whether a command only asks for work whose result has a moment of its own, or supplies what that work needs.
-func prepares(c kubectl.Command, changes []*sim.Event) bool {
-	_, labels := c.(kubectl.Label)
+func prepares(c cmdline.Command, changes []*sim.Event) bool {
+	_, labels := c.(cmdline.Label)
 	job := slices.ContainsFunc(changes, func(change *sim.Event) bool { return change.Kind == "Job" && change.Verb == trace.VerbCreate })
 	return !slices.ContainsFunc(changes, func(change *sim.Event) bool {
 		switch change.Kind {
@@ -69,14 +69,14 @@ func prepares(c kubectl.Command, changes []*sim.Event) bool {
 }
 
 // deed words a command without who gave it, or returns "" if it has changed nothing.
-func (t *teller) deed(e *sim.Event, command kubectl.Command, changes []*sim.Event) string {
+func (t *teller) deed(e *sim.Event, command cmdline.Command, changes []*sim.Event) string {
 	switch c := command.(type) {
-	case kubectl.Drain:
+	case cmdline.Drain:
 		if len(c.Names) == 1 {
 			return "drains " + t.holding(e, node(c.Names[0].Name), c.Names[0].Name)
 		}
 		return "drains " + cmp.Or(t.objects(slices.DeleteFunc(changes, func(c *sim.Event) bool { return c.Kind != "Node" })), "nodes")
-	case kubectl.Evict:
+	case cmdline.Evict:
 		if len(c.Names) == 1 {
 			return "asks Kubernetes to evict " + t.pod(c.Names[0].Name, e.At)
 		}
@@ -85,16 +85,16 @@ func (t *teller) deed(e *sim.Event, command kubectl.Command, changes []*sim.Even
 		return ""
 	}
 	switch c := command.(type) {
-	case kubectl.Delete:
+	case cmdline.Delete:
 		return t.deletion(c, changes)
-	case kubectl.Cordon:
+	case cmdline.Cordon:
 		return map[bool]string{false: "cordons ", true: "uncordons "}[c.Off] + t.objects(changes)
-	case kubectl.Taint:
+	case cmdline.Taint:
 		if len(c.Add) > 0 {
 			return "taints " + t.objects(changes) + " with " + path.Base(c.Add[0].Key)
 		}
 		return "removes a taint from " + t.objects(changes)
-	case kubectl.Rollout:
+	case cmdline.Rollout:
 		if c.Verb == "undo" {
 			return "rolls " + changes[0].Name + " back to an earlier version"
 		}
@@ -105,7 +105,7 @@ func (t *teller) deed(e *sim.Event, command kubectl.Command, changes []*sim.Even
 	return t.alteration(command, changes)
 }
 
-func (t *teller) deletion(c kubectl.Delete, changes []*sim.Event) string {
+func (t *teller) deletion(c cmdline.Delete, changes []*sim.Event) string {
 	switch {
 	case c.Force:
 		return "force-deletes " + t.objects(changes)
@@ -116,7 +116,7 @@ func (t *teller) deletion(c kubectl.Delete, changes []*sim.Event) string {
 }
 
 // alteration words a command that creates or changes objects.
-func (t *teller) alteration(command kubectl.Command, changes []*sim.Event) string {
+func (t *teller) alteration(command cmdline.Command, changes []*sim.Event) string {
 	for _, change := range changes {
 		if text := t.setChange(change); text != "" {
 			return text
@@ -125,7 +125,7 @@ func (t *teller) alteration(command kubectl.Command, changes []*sim.Event) strin
 	if at := slices.IndexFunc(changes, func(c *sim.Event) bool { return c.Actor == lang.LifecycleOperator }); at > 0 {
 		changes = changes[:at] // the rest is what an operator makes of its resource
 	}
-	if patch, is := command.(kubectl.Patch); is && setting(patch.Document) != "" {
+	if patch, is := command.(cmdline.Patch); is && setting(patch.Document) != "" {
 		return "sets " + setting(patch.Document) + " on " + t.objects(changes)
 	}
 	created := slices.DeleteFunc(slices.Clone(changes), func(c *sim.Event) bool { return c.Verb != trace.VerbCreate })

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // moments edits the drafts into a story that one can read: without the same thing said twice, and with the author's own sentences.

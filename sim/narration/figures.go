@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/requests"
 )
 
@@ -47,8 +47,8 @@ func (t *teller) intervention() Figure {
 func (t *teller) mends(c command) bool {
 	during := func(from, until time.Duration) bool { return from+tolerable <= c.at && c.at <= until }
 	typed, is := c.step.Do.(scenarios.Kubectl)
-	_, deletes := typed.Do.(kubectl.Delete)
-	_, taints := typed.Do.(kubectl.Taint)
+	_, deletes := typed.Do.(cmdline.Delete)
+	_, taints := typed.Do.(cmdline.Taint)
 	follow, _ := c.step.Do.(scenarios.Follow)
 	return c.step.Phase != "" || follow.Clone || c.restores || t.destroyedBy(c.at) ||
 		slices.ContainsFunc(t.outages, func(o outage) bool { return during(o.from, o.until) }) ||

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/story"

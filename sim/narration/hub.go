@@ -1,8 +1,8 @@
 package narration
 
 import (
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why"

@@ -14,8 +14,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/heavy"

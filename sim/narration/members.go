@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/trace"

@@ -8,8 +8,8 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"

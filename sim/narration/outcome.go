@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/condition"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/requests"
 )
 

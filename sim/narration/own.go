@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/trace"
 )

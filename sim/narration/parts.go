@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/workload"

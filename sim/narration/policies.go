@@ -1,8 +1,8 @@
 package narration
 
 import (
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/policy"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/trace"
 )
 

@@ -3,9 +3,9 @@ package narration
 import (
 	"strings"
 
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kinds"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/workload"

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/jobs"
 	"statefulsim/sim/story"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/story"
 )

@@ -3,7 +3,7 @@ package report
 import (
 	"slices"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/why"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // TextOfComparison writes a comparison as text: both outcomes, the first difference, both stories on one clock, and the phases of failovers that

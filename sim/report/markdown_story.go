@@ -3,7 +3,7 @@ package report
 import (
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/jobs"
 	"statefulsim/sim/narration"

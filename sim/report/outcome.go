@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"

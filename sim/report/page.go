@@ -10,7 +10,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/jobs"

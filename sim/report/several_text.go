@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/jobs"
 	"statefulsim/sim/narration"

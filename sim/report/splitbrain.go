@@ -1,7 +1,7 @@
 package report
 
 import (
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 )
 

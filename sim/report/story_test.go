@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
 	"statefulsim/sim"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/trace"
@@ -95,17 +95,17 @@ func TestIdentifiersAreShortened(t *testing.T) {
 // A short report has what kubectl get answers, unchanged, but no watch and no mere confirmation.
 func TestAnswersOfKubectl(t *testing.T) {
 	rec := crash()
-	command := func(line string, do kubectl.Command, lines int) {
+	command := func(line string, do cmdline.Command, lines int) {
 		rec.Scenario.Steps = append(rec.Scenario.Steps, scenarios.Step{Name: line, Do: scenarios.Kubectl{Line: line, Do: do}})
 		happened(rec, rec.Virtual, 0, "kubectl", trace.VerbType, trace.KindTerminal, line, "", line, sim.Normal)
 		for i := range lines {
 			happened(rec, rec.Virtual, 0, "kubectl", trace.VerbPrint, trace.KindTerminal, line, "", fmt.Sprint("pvc-5e35c7b6-a2a5-42ce-a3be-e4799fb60375 ", i, " of ", line), sim.Normal)
 		}
 	}
-	command("get pods -w", kubectl.Get{Watch: true}, 12)
-	command("get pv", kubectl.Get{}, 12)
-	command("get pvc", kubectl.Get{}, 12)
-	command("uncordon node-a", kubectl.Cordon{}, 1)
+	command("get pods -w", cmdline.Get{Watch: true}, 12)
+	command("get pv", cmdline.Get{}, 12)
+	command("get pvc", cmdline.Get{}, 12)
+	command("uncordon node-a", cmdline.Cordon{}, 1)
 	short, details := string(text(t, rec, Options{})), string(text(t, rec, Options{Details: true}))
 	require.Contains(t, short, "  pvc-5e35c7b6-a2a5-42ce-a3be-e4799fb60375 11 of get pv\n")
 	require.Contains(t, short, "The output of 1 kubectl get command is left out")

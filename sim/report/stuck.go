@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/why"
 )

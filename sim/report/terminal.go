@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/trace"
 )
@@ -91,7 +91,7 @@ func (p *page) answers(rec *sim.Recording) {
 func asks(s *scenarios.Scenario, c *Command) bool {
 	return slices.ContainsFunc(s.Steps, func(step scenarios.Step) bool {
 		command, _ := step.Do.(scenarios.Kubectl)
-		get, is := command.Do.(kubectl.Get)
+		get, is := command.Do.(cmdline.Get)
 		return step.Name == c.Typed.Name && is && !get.Watch && !get.WatchOnly
 	})
 }

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
 	"statefulsim/scenarios/secret"
 )
 
@@ -29,4 +29,4 @@ func Run(named string, seed uint64, c scenarios.Choice, s *scenarios.Scenario) [
 }
 
 // Quoted joins words into a command line, quoted for a shell.
-func Quoted(words []string) string { return kubectl.Line(words) }
+func Quoted(words []string) string { return cmdline.Line(words) }

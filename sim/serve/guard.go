@@ -11,7 +11,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // refusal returns an error that reaches the client as a Status.

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"

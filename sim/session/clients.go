@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 )
 
 // clients returns the clients of the run. Those that the original keeps until nearly its end go on in a longer run, or nobody would measure the

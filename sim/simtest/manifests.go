@@ -9,11 +9,11 @@ import (
 	"strings"
 	"testing/fstest"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kinds"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 )
 

@@ -9,9 +9,9 @@ import (
 	"regexp"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/printer"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/story"

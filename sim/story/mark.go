@@ -5,8 +5,8 @@ import (
 	"sort"
 	"time"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
 	"statefulsim/sim"
 	"statefulsim/sim/trace"
 )
@@ -82,9 +82,9 @@ func quietSteps(s *scenarios.Scenario) map[string]bool {
 func Looks(do scenarios.Action) bool {
 	command, _ := do.(scenarios.Kubectl)
 	switch c := command.Do.(type) {
-	case kubectl.APIResources, kubectl.Get, kubectl.Wait, kubectl.Contexts:
+	case cmdline.APIResources, cmdline.Get, cmdline.Wait, cmdline.Contexts:
 		return true
-	case kubectl.Rollout:
+	case cmdline.Rollout:
 		return c.Verb == "status" || c.Verb == "history"
 	}
 	return false

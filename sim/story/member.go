@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/trace"
 )

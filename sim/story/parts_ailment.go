@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // Ailment is a group of parts that are not intact, for the same reason.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 )
 
 var partWords = map[string]struct{ part, leader string }{

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"statefulsim/controller/identity"
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/trace"
 )

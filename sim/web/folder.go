@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // listFile names the files of a site, so that the next writing can tell them from the user's. It begins with listMark.

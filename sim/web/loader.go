@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/slim"
+	"statefulsim/controller/slim"
 	"statefulsim/sim/web/wasm"
 )
 

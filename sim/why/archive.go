@@ -10,7 +10,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"
 	"statefulsim/volume"

@@ -8,9 +8,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"
@@ -41,9 +41,9 @@ func (s *scan) changesNothing(e *sim.Event) bool {
 	}
 	command, _ := step.Do.(scenarios.Kubectl)
 	switch do := command.Do.(type) {
-	case kubectl.APIResources, kubectl.Get, kubectl.Wait:
+	case cmdline.APIResources, cmdline.Get, cmdline.Wait:
 		return true
-	case kubectl.Rollout:
+	case cmdline.Rollout:
 		return do.Verb == "status" || do.Verb == "history"
 	}
 	return false

@@ -18,8 +18,8 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/kubectl"
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/snapshot"
 )

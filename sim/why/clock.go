@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // Findings give instants in exact seconds, which scripts read in their JSON. The word before a number tells an instant from a length.

@@ -12,8 +12,8 @@ import (
 
 	"statefulsim/controller/kubelet"
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"
 )

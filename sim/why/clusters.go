@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/scenarios/kubectl"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/sim"
 )
 
@@ -85,7 +85,7 @@ func (c *Cure) within(cluster string) {
 	}
 	commands := strings.Split(c.line, and)
 	for i, command := range commands {
-		if kubectl.Context(command) != "" {
+		if cmdline.Context(command) != "" {
 			continue
 		}
 		commands[i] = tool.ReplaceAllStringFunc(command, func(start string) string {

@@ -5,7 +5,7 @@ import (
 	"path"
 	"slices"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/trace"
 )

@@ -7,9 +7,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	printed "statefulsim/controller/kubectl"
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/trace"
 )
@@ -36,7 +36,7 @@ func waitingCommands(s *scan) {
 }
 
 // command is the one that a Terminal's event is about, or nil.
-func (s *scan) command(e *sim.Event) kubectl.Command {
+func (s *scan) command(e *sim.Event) cmdline.Command {
 	step := s.Step(e.Name)
 	if step == nil {
 		return nil
@@ -55,8 +55,8 @@ func (s *scan) beingDrained(node *corev1.Node) bool {
 		if e.Verb == trace.VerbPrint && e.Detail == "node/"+node.Name+" drained" {
 			return false
 		}
-		drain, is := s.command(e).(kubectl.Drain)
-		if is && e.Verb == trace.VerbType && slices.ContainsFunc(drain.Names, func(n kubectl.Name) bool { return n.Name == node.Name }) {
+		drain, is := s.command(e).(cmdline.Drain)
+		if is && e.Verb == trace.VerbType && slices.ContainsFunc(drain.Names, func(n cmdline.Name) bool { return n.Name == node.Name }) {
 			return true
 		}
 	}
@@ -71,9 +71,9 @@ func (s *scan) stillWaits(begun *sim.Event) bool {
 	}
 	last := s.LastAbout(trace.KindTerminal, begun.Name, trace.VerbPrint, "")
 	switch c := s.command(begun).(type) {
-	case kubectl.Wait:
+	case cmdline.Wait:
 		return last == nil && s.timeout(begun) > s.At
-	case kubectl.Rollout:
+	case cmdline.Rollout:
 		waits := last == nil
 		if last != nil {
 			_, waits = last.Data.(printed.Waits)
@@ -86,13 +86,13 @@ func (s *scan) stillWaits(begun *sim.Event) bool {
 // timeout is when a command gives up, 0 if it never does.
 func (s *scan) timeout(begun *sim.Event) time.Duration {
 	switch c := s.command(begun).(type) {
-	case kubectl.Wait:
+	case cmdline.Wait:
 		return begun.At + c.Timeout
-	case kubectl.Rollout:
+	case cmdline.Rollout:
 		if c.Timeout > 0 {
 			return begun.At + c.Timeout
 		}
-	case kubectl.Drain:
+	case cmdline.Drain:
 		if c.Timeout > 0 {
 			return begun.At + c.Timeout
 		}

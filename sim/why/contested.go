@@ -8,10 +8,10 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"
@@ -84,7 +84,7 @@ func (s *scan) oneWriter(set *appsv1.StatefulSet, reset *sim.Event) Cure {
 	}
 	c.Do = []scenarios.Action{scenarios.Heal{Step: begun.Name}}
 	command, _ := s.Step(begun.Name).Do.(scenarios.Kubectl)
-	if apply, is := command.Do.(kubectl.Apply); is && apply.Verb == "apply" {
+	if apply, is := command.Do.(cmdline.Apply); is && apply.Verb == "apply" {
 		command.Files = edited(command.Files, set, func(next *appsv1.StatefulSet) { next.Spec.Replicas = nil })
 		c.hand, c.Do = "remove replicas from the manifest of "+set.Name, append(c.Do, command)
 		c.Note = "the next apply then sets replicas to 1 once, unless you first also remove the field with kubectl apply edit-last-applied"

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
 )
 
 // Cure is a way out of what is stuck.
@@ -35,8 +35,8 @@ func typed(line string, notes ...string) Cure {
 	notes = slices.DeleteFunc(slices.Clone(notes), func(note string) bool { return note == "" })
 	c := Cure{line: line, Note: strings.Join(notes, "; ")}
 	for command := range strings.SplitSeq(line, and) {
-		do, err := kubectl.Parse(command)
-		if _, reads := do.(kubectl.Get); err != nil || reads {
+		do, err := cmdline.Parse(command)
+		if _, reads := do.(cmdline.Get); err != nil || reads {
 			c.Do = nil
 			return c
 		}
@@ -131,7 +131,7 @@ func (c *Cure) scales() bool {
 		return false
 	}
 	command, is := c.Do[0].(scenarios.Kubectl)
-	_, scales := command.Do.(kubectl.Scale)
+	_, scales := command.Do.(cmdline.Scale)
 	return is && scales
 }
 

@@ -6,8 +6,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kinds"
 )
 
 // inDefault adds -n default to the commands of a finding's cures if the manifests name that namespace: the reader's context may have another one.

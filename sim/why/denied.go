@@ -5,7 +5,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // unknownYet explains a container that waits only for a name that its own pods have. DNS has that as soon as one of them has an address. An earlier query may

@@ -10,10 +10,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/kubectl"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	commands "statefulsim/scenarios/kubectl"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"
@@ -142,7 +142,7 @@ func (s *scan) failedDrain(node *corev1.Node) (failed *sim.Event, line string) {
 		if e.Kind != trace.KindTerminal || e.Verb != trace.VerbType {
 			continue
 		}
-		if drain, is := s.command(e).(commands.Drain); is && slices.ContainsFunc(drain.Names, func(n commands.Name) bool { return n.Name == node.Name }) {
+		if drain, is := s.command(e).(cmdline.Drain); is && slices.ContainsFunc(drain.Names, func(n cmdline.Name) bool { return n.Name == node.Name }) {
 			if failed = s.LastAbout(trace.KindStep, e.Name, trace.VerbFail, ""); failed == nil || failed.Seq < e.Seq {
 				return nil, ""
 			}

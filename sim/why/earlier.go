@@ -5,7 +5,7 @@ import (
 	"math"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/requests"
 )

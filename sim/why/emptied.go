@@ -12,7 +12,7 @@ import (
 
 	csi "statefulsim/controller/snapshot"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"

@@ -10,8 +10,8 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/kubelet"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"

@@ -10,10 +10,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/kinds"
+	"statefulsim/controller/propagation/federation"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/federation"
-	"statefulsim/scenarios/kinds"
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"

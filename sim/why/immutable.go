@@ -10,10 +10,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kubectl"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"
@@ -45,7 +45,7 @@ func unchangeable(s *scan) {
 			command, _ = step.Do.(scenarios.Kubectl)
 		}
 		back := hand("restore the field's old value in the file and apply it")
-		if _, applies := command.Do.(kubectl.Apply); applies && s.reselected(set, command, &f) {
+		if _, applies := command.Do.(cmdline.Apply); applies && s.reselected(set, command, &f) {
 			back = hand("restore the old selector in the file, give the template the labels that it selects and apply the file")
 		} else if applies {
 			f.Files = command.Files

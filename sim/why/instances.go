@@ -13,9 +13,9 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/kro"
+	"statefulsim/controller/kro/graph"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/graph"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/snapshot"

@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // inTheWay are the Deployments that keep a pod off the node which is the easiest to free: by a required anti-affinity, theirs or its own, it does not share a place

@@ -8,7 +8,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/velero"
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"
 )

@@ -8,7 +8,7 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/kubelet"
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"

@@ -13,7 +13,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/snapshot"

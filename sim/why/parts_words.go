@@ -11,8 +11,8 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/snapshot"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"

@@ -3,7 +3,7 @@ package why
 import (
 	"regexp"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"

@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"

@@ -10,8 +10,8 @@ import (
 	csi "statefulsim/controller/snapshot"
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"
 )

@@ -9,7 +9,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/jsonout"
 )

@@ -11,10 +11,10 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery"
 	"statefulsim/sim/battery/rules"
 	"statefulsim/sim/trace"

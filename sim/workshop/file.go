@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 )
 
 // File returns the file in which the learner solves the task of a lesson: the world of the lesson, below the task as a comment.

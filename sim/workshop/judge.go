@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/printer"
-	"statefulsim/scenarios/words"
 )
 
 // The kinds of stages, in the order of a check.

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 )
 
 // Rehearse plays a lesson as a class would, with the seeds from 1, and returns what people would stumble over: an answer that never comes true, a

@@ -5,8 +5,8 @@ package workshop
 import (
 	"context"
 
+	"statefulsim/controller/slim"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/slim"
 )
 
 // survive needs the drills of the whole program.

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/workshop"
 )
 

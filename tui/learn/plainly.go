@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // What expectations of lessons are mostly about, as package sim reports it.

@@ -19,8 +19,8 @@ import (
 	"k8s.io/apimachinery/pkg/version"
 
 	"statefulsim/controller/api"
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
 )
 
 // Documents are those of one cluster. Its methods may be called from any goroutine.

@@ -11,8 +11,8 @@ import (
 	smd "sigs.k8s.io/structured-merge-diff/v6/schema"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
 )
 
 // builtInTypes has a line for each type of the served kinds: its name, a tab, and its definition. A kind parses only the lines that it needs,

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
 )
 
 // longestCronJobName leaves room for the eleven characters that a Job's name adds for the minute.

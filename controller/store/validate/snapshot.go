@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
-	"statefulsim/scenarios/kinds"
+	"statefulsim/controller/kinds"
 )
 
 // definition is what the CustomResourceDefinition of a snapshot's kind demands, by the paths of fields.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"sync"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // Absence is the reason why a metric of kube-state-metrics is not fed.

@@ -8,8 +8,8 @@ import (
 
 	"github.com/prometheus/common/model"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // reader reads one alertmanager.yml, or the spec of one AlertmanagerConfig: that has the same fields in camel case.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // group is the alerts of one route that agree in the labels of its group_by. Its first alert starts a timer: it is flushed after

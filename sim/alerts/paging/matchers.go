@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // matcher tests one label. A label that an alert lacks is empty.

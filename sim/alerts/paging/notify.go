@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // Notify plays the alerts of a run through Alertmanager, up to and including until. start is the date and time at which the run began; only

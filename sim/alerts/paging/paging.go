@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // Config is a configuration of Alertmanager. It does not change after it was read, so runs can share it.

@@ -7,8 +7,8 @@ import (
 	"time"
 	_ "time/tzdata" // a machine without time zones reads the same files
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // period is a named entry of time_intervals. It holds whenever one of its windows does.

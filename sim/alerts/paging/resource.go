@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // resource is an AlertmanagerConfig with the matchers that its top route has as written.

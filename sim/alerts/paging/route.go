@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // route is a node of the routing tree, with all that it inherits filled in.

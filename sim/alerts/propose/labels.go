@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // Labels are those that differ between installations of Prometheus. The zero value stands for kube-prometheus.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/prometheus/prometheus/promql/parser"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // mirrored has the operator that says the same with its sides swapped. != is missing, because NaN satisfies it.

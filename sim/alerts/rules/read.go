@@ -10,8 +10,8 @@ import (
 
 	"github.com/prometheus/common/model"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // The limits of a file, besides source.MaxManifestBytes.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/prometheus/prometheus/model/labels"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // onlyUnmatched explains the first of some missing inputs if each is a selector of a metric that is there. Otherwise it returns "".

@@ -7,8 +7,8 @@ import (
 	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/kinds"
 	"statefulsim/sim/alerts/series"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"

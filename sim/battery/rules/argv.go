@@ -8,8 +8,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/shell"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery/software"
 )
 

@@ -14,8 +14,8 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/volumebinding/pv"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery/software"
 )
 

@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"slices"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/kinds"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/operated"
 	"statefulsim/scenarios/source"

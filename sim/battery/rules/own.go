@@ -8,7 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // oneIdentity says what keeps more members from joining the only one, because the manifests give all pods the same: each needs its own; "" if nothing is known.

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/battery/software"
 	"statefulsim/sim/workload"
 	"statefulsim/sim/workload/partitions/slots"

@@ -12,11 +12,11 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/policy"
 	"statefulsim/scenarios/waits"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery/software"
 	"statefulsim/sim/trace"
 )

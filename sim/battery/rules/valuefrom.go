@@ -10,8 +10,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/shell"
-	"statefulsim/scenarios/words"
 )
 
 // reference finds variables that the kubelet is to fill in: $(NAME). $$(NAME) stays as it is.

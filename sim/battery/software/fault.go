@@ -10,7 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // Effect is what comes of a fault.

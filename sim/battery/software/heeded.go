@@ -7,7 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // inOwnFile says where settings go that Bitnami's Kafka does not take from its variables.

@@ -17,7 +17,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	alerts "statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/report"
 	"statefulsim/sim/report/html/browser"

@@ -3,7 +3,7 @@ package html
 import (
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/requests"

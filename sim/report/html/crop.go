@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/story"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/report"

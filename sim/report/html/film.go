@@ -5,8 +5,8 @@ import (
 	"sort"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"

@@ -3,7 +3,7 @@ package html
 import (
 	"slices"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/report"
 	"statefulsim/sim/story"

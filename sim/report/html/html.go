@@ -14,7 +14,7 @@ import (
 	"io"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/report"
 )

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 )
 
 // nameOf returns the name of a run: its scenario, and its variant.

@@ -5,7 +5,7 @@ import (
 	"sort"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // Limit is the most bytes of a Comment. GitHub takes 65,536 characters: the rest is room for what a job adds.

@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // split stands inside what a code host would read as a mention, an issue number, an address or an emoji. An entity would not help: the host

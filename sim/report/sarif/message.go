@@ -3,7 +3,7 @@ package sarif
 import (
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/report/markdown"
 )
 

@@ -12,8 +12,8 @@ import (
 	"syscall"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/serve"
 )
 

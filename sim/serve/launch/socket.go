@@ -9,7 +9,7 @@ import (
 	"strings"
 	"syscall"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // Socket is where a server listens.

@@ -9,8 +9,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/words"
 )
 
 // Dir is the name of the simulator's directory: in a site, and under share/sim of a package.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/fork"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/command"
 	"statefulsim/sim/cure"
 	"statefulsim/sim/explain"

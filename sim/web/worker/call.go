@@ -9,7 +9,7 @@ import (
 	"runtime/debug"
 	"slices"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/engine"
 )
 

@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery"
 	"statefulsim/sim/reproduce"
 )

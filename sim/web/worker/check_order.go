@@ -11,9 +11,9 @@ import (
 	"strconv"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/battery"
 )
 

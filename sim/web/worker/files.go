@@ -10,8 +10,8 @@ import (
 	"sync"
 	"testing/fstest"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 )
 
 // mostFiles limits the files of a spec.

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/fork"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/narration"

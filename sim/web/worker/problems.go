@@ -8,8 +8,8 @@ import (
 	"strings"
 	"unicode/utf16"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 )
 
 // problem is a mistake or a warning, with its place as an editor counts it.

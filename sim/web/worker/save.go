@@ -9,8 +9,8 @@ import (
 	"maps"
 	"slices"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim"
 	"statefulsim/sim/report"
 	"statefulsim/sim/report/html"

@@ -5,7 +5,7 @@ package worker
 import (
 	"encoding/json"
 
-	"statefulsim/scenarios/slim"
+	"statefulsim/controller/slim"
 )
 
 // Only the whole program has package battery.

@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"slices"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/lessons"
 	"statefulsim/scenarios/parser"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/validate"
 	"statefulsim/sim/workshop"
 )

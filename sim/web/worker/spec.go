@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/reproduce"
 	"statefulsim/sim/validate"
 )

@@ -12,8 +12,8 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/trace"
 )
 

@@ -8,7 +8,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"statefulsim/controller/identity"
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/trace"
 )
 

@@ -10,9 +10,9 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/operated"
-	"statefulsim/scenarios/words"
 )
 
 // Usable reports whether the resource of a real operator has given sets to the simulation.

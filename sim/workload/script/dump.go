@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/workload"
 	"statefulsim/sim/workload/release"

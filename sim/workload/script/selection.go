@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 )
 
 // valued are the options of each tool that take the next word as their value. Short ones are letters; long ones can also have it behind "=". Those that need no

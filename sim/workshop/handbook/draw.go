@@ -10,7 +10,7 @@ import (
 
 	"github.com/rivo/uniseg"
 
-	"statefulsim/scenarios/words"
+	"statefulsim/controller/words"
 	"statefulsim/sim/narration"
 )
 

@@ -8,8 +8,8 @@ import (
 	"fmt"
 	"html/template"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/workshop"
 )
 

@@ -6,8 +6,8 @@ import (
 	"html/template"
 	"strings"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/workshop"
 )

@@ -11,8 +11,8 @@ import (
 	"sync"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/report/html"
 )
 

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"unicode"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/words"
 	"statefulsim/sim/workshop"
 )
 

@@ -1,0 +1,108 @@
+package cmdline
+
+import (
+	"bytes"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"github.com/goccy/go-yaml"
+
+	"statefulsim/controller/words"
+	"statefulsim/scenarios/source"
+)
+
+// Patch is `patch KIND NAME -p PATCH [--type=…]`.
+type Patch struct {
+	Objects
+	Type     string // "strategic", "merge" or "json"
+	Resize   bool   // it patches the subresource resize of pods
+	Status   bool   // it patches the subresource status of custom resources
+	Document []byte // JSON, on one line
+}
+
+func (Patch) command() {}
+
+var patchFlags = flags{"namespace": value, "patch": value, "subresource": value, "type": value}
+
+var patchTypes = []string{"strategic", "merge", "json"}
+
+// parsePatch parses `patch`. The patch is JSON or YAML.
+// Source: k8s.io/kubectl pkg/cmd/patch/patch.go.
+func parsePatch(args input) (Command, error) {
+	c, err := cutFlags(args, patchFlags)
+	if err != nil {
+		return nil, err
+	}
+	p := Patch{Type: "strategic"}
+	if p.Objects, err = c.objects(c.args); err != nil {
+		return nil, err
+	}
+	if c.has("type") {
+		p.Type = c.text("type")
+	}
+	if !slices.Contains(patchTypes, p.Type) {
+		return nil, wrongf(words.DidYouMean(p.Type, patchTypes), "unknown patch type %s", words.Quoted(p.Type))
+	}
+	if c.has("subresource") {
+		p.Status = c.text("subresource") == "status" && p.allCustom()
+		if p.Resize = c.text("subresource") == "resize"; !p.Resize && !p.Status {
+			return nil, wrongf("only --subresource=resize for pods and --subresource=status for custom resources are "+
+				"simulated", "the subresource %s cannot be patched", words.Quoted(c.text("subresource")))
+		}
+	}
+	begins, example := "{", `-p '{"spec": {"replicas": 5}}'`
+	if p.Type == "json" {
+		begins, example = "[", `-p '[{"op": "replace", "path": "/spec/replicas", "value": 5}]'`
+	}
+	document, err := asJSON([]byte(c.text("patch")))
+	var line bytes.Buffer
+	if err != nil || json.Compact(&line, document) != nil || !bytes.HasPrefix(line.Bytes(), []byte(begins)) {
+		return nil, wrongf(example, "a %s patch must be one JSON or YAML document that begins with %s, after -p", p.Type, begins)
+	}
+	p.Document = line.Bytes()
+	return p, p.operations()
+}
+
+// asJSON returns a document as JSON. The library's YAMLToJSON would quote control characters as Go does.
+func asJSON(document []byte) ([]byte, error) {
+	if json.Valid(document) {
+		return document, nil
+	}
+	var excess error // the library has no limits of its own
+	source.ParseDocuments(source.NewText("", nil), string(document), func(p source.Problem) {
+		if p.Cure == source.UsualSize {
+			excess = source.Problems{p}
+		}
+	})
+	if excess != nil {
+		return nil, excess
+	}
+	var value any
+	if err := yaml.Unmarshal(document, &value); err != nil {
+		return nil, err
+	}
+	return json.Marshal(value)
+}
+
+// operations checks the operations of a JSON patch.
+// Source: RFC 6902.
+func (p Patch) operations() error {
+	if p.Type != "json" {
+		return nil
+	}
+	var all []struct{ Op, Path, From string }
+	if err := json.Unmarshal(p.Document, &all); err != nil {
+		return wrongf(`[{"op": "replace", "path": "/spec/replicas", "value": 5}]`, "error decoding patch: %v", err)
+	}
+	known := []string{"add", "remove", "replace", "test", "move", "copy"}
+	for _, o := range all {
+		switch {
+		case !slices.Contains(known, o.Op):
+			return wrongf(words.DidYouMean(o.Op, known), "unknown JSON patch operation %s", words.Quoted(o.Op))
+		case !strings.HasPrefix(o.Path, "/"), (o.Op == "move" || o.Op == "copy") && !strings.HasPrefix(o.From, "/"):
+			return wrongf("/spec/replicas", "the path of a JSON patch must begin with /")
+		}
+	}
+	return nil
+}
