@@ -8,8 +8,8 @@
 //	cmd/web, sim/web/worker                  the simulator in a browser: JSON in, JSON out
 //	sim/web, sim/web/…                       the static site around it, and the build of its WebAssembly
 //	sim/serve, sim/simtest                   a running world for real programs: over HTTP, and for Go tests inside the bubble
-//	sim/against                              what a change to manifests does: `sim check --against`
-//	tui, sim/report, sim/battery, …          user interfaces: terminal, reports, the drills of `sim check`
+//	sim/check/against                              what a change to manifests does: `sim check --against`
+//	tui, sim/report, sim/check, …          user interfaces: terminal, reports, the drills of `sim check`
 //	sim/session, sim/command                 change a run from any interface: commands, menus, undo, saving
 //	sim/validate, sim/diagnose, …            what the command line and the page both decide: warnings, what to explain, how to repeat a run
 //	sim/story, sim/why, sim/explain, …       evaluate a Recording: lanes, states, causes, problems

@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/against"
-	"statefulsim/sim/battery/origin"
+	"statefulsim/sim/check/against"
+	"statefulsim/sim/check/origin"
 	"statefulsim/sim/explore"
 )
 

@@ -14,15 +14,15 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
-	"statefulsim/sim/battery"
-	"statefulsim/sim/battery/origin"
+	"statefulsim/sim/check"
+	"statefulsim/sim/check/origin"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/explore"
 )
 
 // checking holds the options of sim check.
 type checking struct {
-	options battery.Options
+	options check.Options
 	format  string
 	list    bool
 	verbose bool
@@ -87,7 +87,7 @@ with the changes.`,
 		},
 		RunE: func(cmd *cobra.Command, manifests []string) error {
 			if c.list {
-				return battery.List(cmd.OutOrStdout(), pageWidth(os.Stdout))
+				return check.List(cmd.OutOrStdout(), pageWidth(os.Stdout))
 			}
 			if err := engine.StartAgain(os.Environ()); err != nil {
 				cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
@@ -121,12 +121,12 @@ with the changes.`,
 }
 
 // cards has the functions that write a card, by format.
-var cards = map[string]func(*battery.Card, io.Writer) error{
-	"text":     func(c *battery.Card, out io.Writer) error { return c.Text(out, pageWidth(os.Stdout)) },
-	"json":     (*battery.Card).JSON,
-	"junit":    (*battery.Card).JUnit,
-	"markdown": (*battery.Card).Markdown,
-	"sarif":    func(c *battery.Card, out io.Writer) error { return c.SARIF(version(), origin.Around(".")).Write(out) },
+var cards = map[string]func(*check.Card, io.Writer) error{
+	"text":     func(c *check.Card, out io.Writer) error { return c.Text(out, pageWidth(os.Stdout)) },
+	"json":     (*check.Card).JSON,
+	"junit":    (*check.Card).JUnit,
+	"markdown": (*check.Card).Markdown,
+	"sarif":    func(c *check.Card, out io.Writer) error { return c.SARIF(version(), origin.Around(".")).Write(out) },
 }
 
 func (c *checking) run(cmd *cobra.Command, manifests []string) error {
@@ -135,7 +135,7 @@ func (c *checking) run(cmd *cobra.Command, manifests []string) error {
 	case !known:
 		return flagError(cmd, fmt.Errorf("--format is text, markdown, json, junit or sarif, not %q", c.format))
 	case cmd.Flags().Changed("zones") && c.options.Zones < 1 || cmd.Flags().Changed("nodes-per-zone") && c.options.NodesPerZone < 1 || !c.options.Fits():
-		return flagError(cmd, battery.ErrClusterSize)
+		return flagError(cmd, check.ErrClusterSize)
 	}
 	if err := c.alerts.check(cmd.Flags(), slices.Concat(manifests, c.against)...); err != nil {
 		return flagError(cmd, err)
@@ -198,7 +198,7 @@ func warnAfterVerdict(cmd *cobra.Command, warnings []scenarios.Problem) {
 }
 
 // all does the work of a schedule in worker processes. If somebody interrupts it, it returns the card of what is known, if anything is, and an error.
-func (c *checking) all(ctx context.Context, work *battery.Schedule, manifests *objects.Given) (*battery.Card, error) {
+func (c *checking) all(ctx context.Context, work *check.Schedule, manifests *objects.Given) (*check.Card, error) {
 	if len(work.Open()) == 0 {
 		return work.Card(), nil
 	}
@@ -209,7 +209,7 @@ func (c *checking) all(ctx context.Context, work *battery.Schedule, manifests *o
 	first = append(first, framed(c.packedRules())...)
 	fleet := explore.Fleet{Command: workerCommand, Workers: max(min(c.workers, len(work.Open())), 1), First: first}
 	err = fleet.Rounds(ctx, func() []uint64 { return numbers(work.Open()) }, func(task uint64, answer []byte) error {
-		var found []battery.Result
+		var found []check.Result
 		if err := json.Unmarshal(answer, &found); err != nil {
 			return err
 		}

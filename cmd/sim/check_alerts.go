@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 
 	"statefulsim/scenarios/objects"
-	"statefulsim/sim/battery"
+	"statefulsim/sim/check"
 )
 
 // read reads the manifests and the alerting rules: those that flags name, and the rules files among the manifests. A worker gets both from its parent.
@@ -22,7 +22,7 @@ func (c *checking) read(manifests []string) (*objects.Given, error) {
 		return files, json.Unmarshal(data, &c.alerts.given)
 	}
 	err = c.alerts.read(false)
-	c.alerts.given = c.alerts.given.With(battery.TakeRules(files))
+	c.alerts.given = c.alerts.given.With(check.TakeRules(files))
 	return files, err
 }
 
@@ -36,7 +36,7 @@ func (c *checking) packedRules() []byte {
 }
 
 // battery returns the drills for some manifests, with the alerting rules to hold against them.
-func (c *checking) battery(ctx context.Context, files *objects.Given) (*battery.Battery, error) {
-	r := battery.Request{Options: c.options, Watching: battery.Watching{Given: c.alerts.given, Must: c.alerts.must, Halved: c.verbose}}
+func (c *checking) battery(ctx context.Context, files *objects.Given) (*check.Battery, error) {
+	r := check.Request{Options: c.options, Watching: check.Watching{Given: c.alerts.given, Must: c.alerts.must, Halved: c.verbose}}
 	return r.Battery(ctx, files)
 }

@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"statefulsim/sim/battery"
+	"statefulsim/sim/check"
 )
 
 // checkSurvive returns an error if the other flags do not go with --survive.
@@ -37,8 +37,8 @@ func (c *checking) region(cmd *cobra.Command, manifests []string) error {
 	ctx, stop := interruptible(cmd.Context())
 	defer stop()
 	c.options.Drills = []string{} // none
-	var region *battery.Region
-	b, err := battery.New(ctx, files, "", files.Names(), c.options)
+	var region *check.Region
+	b, err := check.New(ctx, files, "", files.Names(), c.options)
 	if err == nil {
 		defer warnAfterVerdict(cmd, b.Warnings())
 		region, err = b.Region(ctx)

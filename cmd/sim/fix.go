@@ -16,7 +16,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/objects"
-	"statefulsim/sim/battery"
+	"statefulsim/sim/check"
 	"statefulsim/sim/report"
 )
 
@@ -92,8 +92,8 @@ func cause(err error) error {
 }
 
 // fix finds the changes, shows them, and writes them if requested.
-func (c *checking) fix(ctx context.Context, cmd *cobra.Command, files *objects.Given, card *battery.Card) error {
-	search := battery.Search{Check: c.again, Anywhere: c.asked, Locate: locate}
+func (c *checking) fix(ctx context.Context, cmd *cobra.Command, files *objects.Given, card *check.Card) error {
+	search := check.Search{Check: c.again, Anywhere: c.asked, Locate: locate}
 	fix, err := search.Fix(ctx, files, card)
 	if err != nil {
 		return err
@@ -129,7 +129,7 @@ func (c *checking) fix(ctx context.Context, cmd *cobra.Command, files *objects.G
 const untried = "while trying changes: nothing was written"
 
 // again checks changed manifests.
-func (c *checking) again(ctx context.Context, files *objects.Given, drills []string) (*battery.Card, error) {
+func (c *checking) again(ctx context.Context, files *objects.Given, drills []string) (*check.Card, error) {
 	b, err := c.battery(ctx, files)
 	switch {
 	case ctx.Err() != nil:
@@ -145,7 +145,7 @@ func (c *checking) again(ctx context.Context, files *objects.Given, drills []str
 }
 
 // rewrite changes the manifest files. If one of them cannot be written, it changes none.
-func rewrite(files []battery.FileChange) (told string, err error) {
+func rewrite(files []check.FileChange) (told string, err error) {
 	outputs, names := make([]*output, len(files)), make([]string, len(files))
 	for i, f := range files {
 		now, err := os.ReadFile(f.Name)
@@ -173,7 +173,7 @@ func rewrite(files []battery.FileChange) (told string, err error) {
 }
 
 // component writes the changes as a kustomize component.
-func (c *checking) component(fix *battery.Fix, files *objects.Given) (told string, err error) {
+func (c *checking) component(fix *check.Fix, files *objects.Given) (told string, err error) {
 	parts, err := fix.Component(files)
 	if err != nil {
 		return "", err

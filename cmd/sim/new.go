@@ -13,7 +13,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/surroundings"
-	"statefulsim/sim/battery"
+	"statefulsim/sim/check"
 )
 
 func newCommand() *cobra.Command {
@@ -71,7 +71,7 @@ is the current directory and the scenario goes to stdout.`,
 }
 
 // starter returns the scenario for manifests, and what is known about them. It makes their paths relative to the directory in which the scenario will be.
-func starter(dir string, given *objects.Given) (scenario []byte, known battery.Recognition, err error) {
+func starter(dir string, given *objects.Given) (scenario []byte, known check.Recognition, err error) {
 	given.Needed()
 	for i := range given.Files {
 		f := &given.Files[i]
@@ -84,7 +84,7 @@ func starter(dir string, given *objects.Given) (scenario []byte, known battery.R
 		}
 		f.Name = path
 	}
-	known, _ = battery.Recognise(given, given.Names()) // errors in the manifests are reported below
+	known, _ = check.Recognise(given, given.Names()) // errors in the manifests are reported below
 	var page bytes.Buffer
 	err = surroundings.Starter(&page, given, surroundings.Known{Runs: known.Runs, StandIns: known.StandIns, Written: known.Written}, given.Names()...)
 	return page.Bytes(), known, err

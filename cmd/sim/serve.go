@@ -14,7 +14,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/battery"
+	"statefulsim/sim/check"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/serve"
 	"statefulsim/sim/serve/launch"
@@ -113,7 +113,7 @@ func (f *serveFlags) run(cmd *cobra.Command, names []string) error {
 	}
 	f.source.Names, f.source.Stdin = names, os.Stdin
 	f.source.Recognise = func(given *scenarios.Given) []string {
-		known, _ := battery.Recognise(given, given.Names()) // Load reports what is wrong with the manifests
+		known, _ := check.Recognise(given, given.Names()) // Load reports what is wrong with the manifests
 		return known.Runs
 	}
 	s, err := f.source.Load()

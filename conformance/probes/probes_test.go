@@ -14,7 +14,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/sim/battery/software"
+	"statefulsim/sim/check/software"
 )
 
 // servers are started in an empty directory, with the port at which their images serve.

@@ -16,7 +16,7 @@ import (
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/printer"
 	"statefulsim/sim"
-	"statefulsim/sim/battery"
+	"statefulsim/sim/check"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/why"
 )
@@ -80,13 +80,13 @@ func TestMysqlCluster(t *testing.T) {
 func TestCheck(t *testing.T) {
 	given := &scenarios.Given{Files: []objects.GivenFile{{Name: "cluster.yaml",
 		Data: []byte("{apiVersion: mysql.presslabs.org/v1alpha1, kind: MysqlCluster, metadata: {name: shop}, spec: {replicas: 2, secretName: root}}")}}}
-	b, err := battery.New(context.Background(), given, "", given.Names(), battery.Options{Drills: []string{"scale"}})
+	b, err := check.New(context.Background(), given, "", given.Names(), check.Options{Drills: []string{"scale"}})
 	require.NoError(t, err)
-	var results []battery.Result
+	var results []check.Result
 	for i := 0; i < b.Len(); i++ {
 		result, err := b.Run(context.Background(), i)
 		require.NoError(t, err)
-		assert.Equal(t, battery.Yes, result.Verdict, "kro must not set the drill's changes back")
+		assert.Equal(t, check.Yes, result.Verdict, "kro must not set the drill's changes back")
 		results = append(results, result)
 	}
 	require.NotEmpty(t, results)

@@ -19,7 +19,7 @@ var update = flag.Bool("update", false, "write vocabulary.txt")
 
 // readers are the packages that read the settings and scripts of containers.
 var readers = []string{
-	"scenarios/operated", "scenarios/policy", "scenarios/shell", "scenarios/waits", "sim/alerts/scrape", "sim/battery/rules", "sim/battery/software",
+	"scenarios/operated", "scenarios/policy", "scenarios/shell", "scenarios/waits", "sim/alerts/scrape", "sim/check/rules", "sim/check/software",
 	"sim/cluster", "sim/workload/script", "sim/workload/sentinel",
 }
 

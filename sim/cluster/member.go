@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/sim/battery/software"
+	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/workload"
 )

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/battery"
+	"statefulsim/sim/check"
 	"statefulsim/sim/report/html/browser"
 )
 
@@ -36,7 +36,7 @@ spec:
 // nativeCard returns the card of one file and one drill as JSON.
 func nativeCard(t *testing.T, name, text, drill string) string {
 	t.Helper()
-	request := battery.Request{Options: battery.Options{Seed: 1, Drills: []string{drill}}}
+	request := check.Request{Options: check.Options{Seed: 1, Drills: []string{drill}}}
 	b, err := request.Battery(t.Context(), &scenarios.Given{Files: []scenarios.GivenFile{{Name: name, Data: []byte(text)}}})
 	require.NoError(t, err)
 	work := b.Schedule(nil)

@@ -15,8 +15,8 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
-	"statefulsim/sim/battery"
-	"statefulsim/sim/battery/rules"
+	"statefulsim/sim/check"
+	"statefulsim/sim/check/rules"
 	"statefulsim/sim/trace"
 )
 
@@ -33,11 +33,11 @@ func (v *Verdict) survive(ctx context.Context, solution *scenarios.Scenario, pro
 	if err != nil {
 		return err
 	}
-	b, err := battery.New(ctx, manifests, "", manifests.Names(), battery.Options{Seed: drillSeed, Drills: solution.Survives, Runs: runs})
+	b, err := check.New(ctx, manifests, "", manifests.Names(), check.Options{Seed: drillSeed, Drills: solution.Survives, Runs: runs})
 	if err != nil {
 		return err
 	}
-	results := make([]battery.Result, b.Len())
+	results := make([]check.Result, b.Len())
 	work := func(kind string, tasks []int) error {
 		for i, task := range tasks {
 			progress(Stage{kind, i + 1, len(tasks)})
@@ -56,7 +56,7 @@ func (v *Verdict) survive(ctx context.Context, solution *scenarios.Scenario, pro
 		return err
 	}
 	if card := b.Card(results); card.Passed {
-		v.unmeasured = !slices.ContainsFunc(card.Results, func(r battery.Result) bool { return len(r.Services) > 0 })
+		v.unmeasured = !slices.ContainsFunc(card.Results, func(r check.Result) bool { return len(r.Services) > 0 })
 		if v.unmeasured {
 			v.Drills = words.Lines("  ", noClients, drillWidth)
 		}
@@ -68,8 +68,8 @@ func (v *Verdict) survive(ctx context.Context, solution *scenarios.Scenario, pro
 }
 
 // firstBroken returns what writes the first drill that was not survived as a scenario, or nil if all were.
-func firstBroken(b *battery.Battery, card *battery.Card) func(context.Context) (string, error) {
-	at := slices.IndexFunc(card.Results, func(r battery.Result) bool { return !r.Survived() })
+func firstBroken(b *check.Battery, card *check.Card) func(context.Context) (string, error) {
+	at := slices.IndexFunc(card.Results, func(r check.Result) bool { return !r.Survived() })
 	if at < 0 {
 		return nil
 	}
@@ -80,7 +80,7 @@ func firstBroken(b *battery.Battery, card *battery.Card) func(context.Context) (
 }
 
 // broken returns the drills that were not survived, each once.
-func broken(card *battery.Card) (failed []Failure) {
+func broken(card *check.Card) (failed []Failure) {
 	told := map[string]bool{}
 	for i := range card.Results {
 		if r := &card.Results[i]; !r.Survived() && !told[r.Drill] {
@@ -92,7 +92,7 @@ func broken(card *battery.Card) (failed []Failure) {
 }
 
 // advised returns what must be changed, and what is proved to help, with its place in the learner's files.
-func advised(card *battery.Card, objects []scenarios.Manifest) (advice []Failure) {
+func advised(card *check.Card, objects []scenarios.Manifest) (advice []Failure) {
 	for i := range card.Advice {
 		if a := &card.Advice[i]; a.Proved || a.Severity == rules.Must {
 			what := fmt.Sprintf("sim check advises: %s: %s", a.Object, a.What)

@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/battery/software"
+	"statefulsim/sim/check/software"
 )
 
 // OnDisk is what a solution fails that mounts the disk of a database where the database does not write.

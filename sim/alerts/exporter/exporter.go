@@ -12,7 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/battery/software"
+	"statefulsim/sim/check/software"
 )
 
 // Emit receives one sample. The labels are pairs of name and value.

@@ -12,7 +12,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/parser"
-	"statefulsim/sim/battery"
+	"statefulsim/sim/check"
 	"statefulsim/sim/validate"
 )
 
@@ -109,7 +109,7 @@ func (l *library) mentioned(code string) (choice, bool) {
 		return all[0], true
 	}
 	// Without a command, "zookeeper" means the preset and "zone-outage" the drill.
-	isDrill := slices.ContainsFunc(battery.Drills(), func(d battery.Drill) bool { return d.ID == code })
+	isDrill := slices.ContainsFunc(check.Drills(), func(d check.Drill) bool { return d.ID == code })
 	name := l.named(code)
 	return choice{name: name}, name != "" && strings.ContainsAny(code, "-/") && !isDrill
 }

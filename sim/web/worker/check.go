@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/battery"
+	"statefulsim/sim/check"
 	"statefulsim/sim/reproduce"
 )
 
@@ -34,15 +34,15 @@ type checkState struct {
 	Done  int         `json:"done"`
 	Known int         `json:"known"`
 
-	Card    *battery.Sheet `json:"card"`
-	Pending []string       `json:"pending"` // the drills that the card does not have yet
-	Fix     *battery.Sheet `json:"fix"`
-	Fixed   []droppedFile  `json:"fixed"` // the files that the fix changes, as they then are
+	Card    *check.Sheet  `json:"card"`
+	Pending []string      `json:"pending"` // the drills that the card does not have yet
+	Fix     *check.Sheet  `json:"fix"`
+	Fixed   []droppedFile `json:"fixed"` // the files that the fix changes, as they then are
 
-	Warnings  []string         `json:"warnings"`
-	Sets      []battery.Runner `json:"sets"`
-	Processes []string         `json:"processes"` // that a set can run
-	Command   string           `json:"command"`
+	Warnings  []string       `json:"warnings"`
+	Sets      []check.Runner `json:"sets"`
+	Processes []string       `json:"processes"` // that a set can run
+	Command   string         `json:"command"`
 }
 
 // answersTo returns the answers of the first step, and those of the others.
@@ -54,7 +54,7 @@ func (a *checkArgs) answersTo() (card []taskAnswer, fix [][]taskAnswer) {
 }
 
 // outcome returns the state of a check. The card is nil while it is still growing.
-func (a *checkArgs) outcome() (*checkState, *battery.Card, error) {
+func (a *checkArgs) outcome() (*checkState, *check.Card, error) {
 	answers, later := a.answersTo()
 	q, err := inquiryAfter(a.Order, nil, answers)
 	if err != nil {
@@ -77,7 +77,7 @@ func (a *checkArgs) outcome() (*checkState, *battery.Card, error) {
 }
 
 func (q *inquiry) state() *checkState {
-	state := &checkState{Pending: []string{}, Fixed: []droppedFile{}, Warnings: []string{}, Sets: append([]battery.Runner{}, q.battery.Runners()...),
+	state := &checkState{Pending: []string{}, Fixed: []droppedFile{}, Warnings: []string{}, Sets: append([]check.Runner{}, q.battery.Runners()...),
 		Processes: lang.ProcessNames(), Command: reproduce.Quoted(q.order.command(q.request))}
 	for _, warning := range q.battery.Warnings() {
 		state.Warnings = append(state.Warnings, warning.String())
@@ -86,13 +86,13 @@ func (q *inquiry) state() *checkState {
 	return state
 }
 
-func (s *checkState) takeWork(work *battery.Schedule) {
+func (s *checkState) takeWork(work *check.Schedule) {
 	s.Tasks, s.Stage = append([]int{}, work.Open()...), work.Stage()
 	s.Done, s.Known = work.Progress()
 }
 
 // takeFix adds the fix to the state and the card, or else the tasks that the search waits for.
-func (s *checkState) takeFix(q *inquiry, card *battery.Card, answers [][]taskAnswer) error {
+func (s *checkState) takeFix(q *inquiry, card *check.Card, answers [][]taskAnswer) error {
 	fix, open, step, err := q.fix(card, answers)
 	switch {
 	case err != nil:
@@ -119,7 +119,7 @@ type checkTaskArgs struct {
 	Task  int        `json:"task"`
 }
 
-func checkTask(a checkTaskArgs, _ func(any)) ([]battery.Result, error) {
+func checkTask(a checkTaskArgs, _ func(any)) ([]check.Result, error) {
 	q, err := inquiryOf(a.Order, anyInquiry)
 	if err != nil {
 		return nil, err

@@ -14,7 +14,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
-	"statefulsim/sim/battery"
+	"statefulsim/sim/check"
 )
 
 // checkOrder has the files and the flags of sim check.
@@ -30,12 +30,12 @@ type checkOrder struct {
 }
 
 // read returns the manifests, and the request with the alerting rules and the configuration of Alertmanager that were among them.
-func (o *checkOrder) read() (*scenarios.Given, *battery.Request, error) {
+func (o *checkOrder) read() (*scenarios.Given, *check.Request, error) {
 	seed, err := strconv.ParseUint(cmp.Or(o.Seed, "1"), 10, 64)
 	if err != nil {
 		return nil, nil, fmt.Errorf("the seed is a whole number from 0, not %s", words.Quoted(o.Seed))
 	}
-	r := &battery.Request{Options: battery.Options{Seed: seed, Zones: o.Zones, NodesPerZone: o.NodesPerZone, Strict: o.Strict, Runs: o.Runs, Accept: o.Accept}}
+	r := &check.Request{Options: check.Options{Seed: seed, Zones: o.Zones, NodesPerZone: o.NodesPerZone, Strict: o.Strict, Runs: o.Runs, Accept: o.Accept}}
 	if len(o.Drills) > 0 {
 		r.Options.Drills = o.Drills
 	}
@@ -54,7 +54,7 @@ func (o *checkOrder) read() (*scenarios.Given, *battery.Request, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	r.Watching.Given = r.Watching.Given.With(battery.TakeRules(manifests))
+	r.Watching.Given = r.Watching.Given.With(check.TakeRules(manifests))
 	return manifests, r, nil
 }
 
@@ -71,7 +71,7 @@ func (o checkOrder) with(changed *scenarios.Given) checkOrder {
 }
 
 // command returns the words of the command that prints the same card.
-func (o *checkOrder) command(r *battery.Request) []string {
+func (o *checkOrder) command(r *check.Request) []string {
 	all := append([]string{"sim", "check"}, o.paths(r)...)
 	flag := func(name, value, usual string) {
 		if value != usual {
@@ -95,7 +95,7 @@ func (o *checkOrder) command(r *battery.Request) []string {
 }
 
 // paths returns the files and folders as the command takes them.
-func (o *checkOrder) paths(r *battery.Request) (all []string) {
+func (o *checkOrder) paths(r *check.Request) (all []string) {
 	deep := false
 	for _, f := range o.Files {
 		folder, below, _ := strings.Cut(f.Name, "/")

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/battery"
+	"statefulsim/sim/check"
 )
 
 // checkedSet has a probe that kills a slow start, so that a check has advice to try, something stuck, and a fix.
@@ -89,7 +89,7 @@ func asThePage(t *testing.T, a *checkArgs) (last checkState, stages []string) {
 }
 
 // asTheCommand reads the files from a disk, and does the tasks in their order. It returns the card, and the search for its fix.
-func asTheCommand(t *testing.T, order checkOrder) (*battery.Card, func() *battery.Fix) {
+func asTheCommand(t *testing.T, order checkOrder) (*check.Card, func() *check.Fix) {
 	t.Helper()
 	t.Chdir(t.TempDir())
 	var names []string
@@ -100,8 +100,8 @@ func asTheCommand(t *testing.T, order checkOrder) (*battery.Card, func() *batter
 	}
 	files, err := scenarios.GiveManifests(names, true, nil)
 	require.NoError(t, err)
-	r := battery.Request{Options: battery.Options{Seed: 1, Drills: order.Drills}, Watching: battery.Watching{Given: battery.TakeRules(files)}}
-	search := battery.Search{Check: func(ctx context.Context, files *scenarios.Given, drills []string) (*battery.Card, error) {
+	r := check.Request{Options: check.Options{Seed: 1, Drills: order.Drills}, Watching: check.Watching{Given: check.TakeRules(files)}}
+	search := check.Search{Check: func(ctx context.Context, files *scenarios.Given, drills []string) (*check.Card, error) {
 		b, err := r.Battery(ctx, files)
 		require.NoError(t, err)
 		work := b.Schedule(drills)
@@ -114,14 +114,14 @@ func asTheCommand(t *testing.T, order checkOrder) (*battery.Card, func() *batter
 	}}
 	card, err := search.Check(t.Context(), files, nil)
 	require.NoError(t, err)
-	return card, func() *battery.Fix {
+	return card, func() *check.Fix {
 		fix, err := search.Fix(t.Context(), files, card)
 		require.NoError(t, err)
 		return fix
 	}
 }
 
-func cardAsJSON(t *testing.T, card *battery.Card) string {
+func cardAsJSON(t *testing.T, card *check.Card) string {
 	t.Helper()
 	var text strings.Builder
 	require.NoError(t, card.JSON(&text))
@@ -129,7 +129,7 @@ func cardAsJSON(t *testing.T, card *battery.Card) string {
 }
 
 // sheetWords returns the words of a sheet in their order, with the signs that the text has before notes.
-func sheetWords(s *battery.Sheet) []string {
+func sheetWords(s *check.Sheet) []string {
 	all := []string{s.Mark, s.Verdict}
 	for _, section := range s.Sections {
 		all = append(all, section.Title)
@@ -191,10 +191,10 @@ func TestCheckGrowsDrillByDrill(t *testing.T) {
 		state = checkValue[checkState](t, "check", a)
 		assert.Equal(t, pending, state.Pending)
 		assert.Empty(t, state.Card.Verdict)
-		rows := slices.DeleteFunc(state.Card.Sections[0].Items, func(item battery.Item) bool { return item.Drill == nil })
+		rows := slices.DeleteFunc(state.Card.Sections[0].Items, func(item check.Item) bool { return item.Drill == nil })
 		assert.Len(t, rows, 3-len(pending), "start and the finished drills")
 	}
-	assert.Equal(t, []battery.Runner{{Set: "db", Process: "plain"}}, state.Sets)
+	assert.Equal(t, []check.Runner{{Set: "db", Process: "plain"}}, state.Sets)
 	assert.Equal(t, []string{"db=raft", "db=replicated", "db=plain"}, state.Card.Sections[1].Items[0].Runs)
 
 	a.Stop = true

@@ -11,21 +11,21 @@ import (
 	"slices"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/battery"
+	"statefulsim/sim/check"
 )
 
 // inquiry is what a worker remembers of a check. All of it follows from the order and the answers, which the page keeps.
 type inquiry struct {
 	order     checkOrder
 	manifests *scenarios.Given
-	request   *battery.Request
-	battery   *battery.Battery
+	request   *check.Request
+	battery   *check.Battery
 
-	work   *battery.Schedule // nil in a worker that has only done tasks
-	drills []string          // with which work began
-	taken  []int             // the tasks whose answers work has, in their order
+	work   *check.Schedule // nil in a worker that has only done tasks
+	drills []string        // with which work began
+	taken  []int           // the tasks whose answers work has, in their order
 
-	changed []*battery.Card // of the checks that the search for a fix has finished
+	changed []*check.Card // of the checks that the search for a fix has finished
 }
 
 // taskAnswer is what the call checkTask gave for a task.
@@ -74,7 +74,7 @@ func inquiryAfter(order checkOrder, drills []string, answers []taskAnswer) (*inq
 		q.work, q.drills = q.battery.Schedule(drills), drills
 	}
 	for _, a := range answers[len(q.taken):] {
-		var found []battery.Result
+		var found []check.Result
 		if err := json.Unmarshal(a.Found, &found); err != nil {
 			return nil, fmt.Errorf("the answer to task %d cannot be read: %w", a.Task, err)
 		}
@@ -91,9 +91,9 @@ var errOpenTasks = errors.New("tasks are open")
 
 // fix searches for the changes that help, as far as the answers go: there is one list for each check that the search has asked for. It returns
 // either the fix, or the check that has open tasks. The search begins anew in each call, which is cheap because its cards are kept.
-func (q *inquiry) fix(card *battery.Card, answers [][]taskAnswer) (fix *battery.Fix, open *inquiry, step int, err error) {
+func (q *inquiry) fix(card *check.Card, answers [][]taskAnswer) (fix *check.Fix, open *inquiry, step int, err error) {
 	step = -1
-	search := battery.Search{Check: func(_ context.Context, files *scenarios.Given, drills []string) (*battery.Card, error) {
+	search := check.Search{Check: func(_ context.Context, files *scenarios.Given, drills []string) (*check.Card, error) {
 		if step++; step < len(q.changed) {
 			return q.changed[step], nil
 		}

@@ -1,0 +1,190 @@
+package check
+
+import (
+	"cmp"
+	"fmt"
+	"io/fs"
+	"slices"
+	"strings"
+
+	"statefulsim/controller/words"
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/redact"
+	"statefulsim/sim/check/origin"
+	"statefulsim/sim/check/rules"
+	"statefulsim/sim/check/software"
+	"statefulsim/sim/trace"
+)
+
+// Advice is what to change in a manifest.
+type Advice struct {
+	Rule     string `json:"rule"`
+	Severity string `json:"severity"`
+	Object   string `json:"object"`
+	Where    string `json:"where"`              // file, line and column
+	Template string `json:"template,omitempty"` // of a Helm chart, from which that was rendered
+	Path     string `json:"path"`
+	What     string `json:"what"`
+	Why      string `json:"why"`
+	YAML     string `json:"yaml"`
+	Save     string `json:"save,omitempty"`    // how to save the data first, if a running set would lose them
+	Anew     string `json:"anew,omitempty"`    // how to take away an object that exists, if the API server refuses to change this in it
+	Command  string `json:"command,omitempty"` // what to type, where no change of the manifests does it
+	Shown    string `json:"shown,omitempty"`   // where the drills show it
+	Proof    string `json:"proof,omitempty"`   // what came of trying it
+	Proved   bool   `json:"proved"`            // some drill fares better with it, and none of those that were compared fares worse
+	Accepted string `json:"accepted,omitempty"`
+
+	saving     string       // what to know about Save
+	how        string       // what to know about Anew
+	heed       string       // what to see to because of other advice on the card
+	annotated  string       // why the object accepts it
+	place      origin.Place // of Where
+	files      fs.FS        // of the manifests
+	tip        *rules.Tip
+	objects    []scenarios.Manifest // all of the manifests
+	tried      []string             // the drills that were run for it, those first in which something is better
+	rescues    []string             // those that are survived only with it
+	fleeting   bool                 // the set loses its data whenever its pods are replaced, and be it one after the other
+	ofInstance bool                 // Path and YAML are those of the instance that makes the object
+	later      bool                 // something else about the same set comes first, and changes what this is worth, or what to write
+}
+
+// advice is what is worth following: what helps some drill and harms none, and what is a good practice all the same. In vain are the rules whose advice does not
+// make a drill survived, by drills.
+func (b *Battery) advice(results []Result) (all []Advice, vain map[string][]string) {
+	all, vain = []Advice{}, map[string][]string{}
+	for i, t := range b.tips {
+		proof := b.prove(i, results)
+		for _, drill := range proof.tried {
+			about := drill == t.Rule.Drill || slices.Contains(t.Rule.Beside, drill)
+			if about && !slices.Contains(proof.survived, drill) && !slices.Contains(vain[drill], t.Rule.ID) {
+				vain[drill] = append(vain[drill], t.Rule.ID)
+			}
+		}
+		if t.Rule.Rescues && proof.survived == nil {
+			continue
+		}
+		place := slices.Contains(aboutPlace, t.Rule.ID)                     // that is so, whatever comes of the change
+		crowded := t.Rule.ID == "no-spread" && (proof.harms || proof.slows) // the nodes that are assumed do not suffice for a strict rule, and theirs may
+		if proof.helps || t.Rule.Practice && !t.MustHelp && !proof.harms || place || crowded || t.OfResource {
+			a := adviceOf(&t)
+			if proof.harms || crowded {
+				a.YAML = ""
+			}
+			if crowded {
+				proof.text = "no YAML is offered: with a strict rule and few nodes, a pod may stay Pending when a node is lost. Use a preferred rule, or run more nodes than pods in each zone."
+			}
+			a.Shown, a.Proof, a.Proved = shown(t.Rule, t.Set, b.resultsIn(b.worldOf(t.Set), results), &proof), proof.text, proof.helps
+			a.tip, a.objects, a.tried, a.rescues = &b.tips[i], b.base.Objects, proof.tried, proof.survived
+			if a.Severity == rules.Must && (t.MustHelp || t.Rule.Doubtful && !t.Undrilled && proof.survived == nil) {
+				a.Severity = rules.Should
+			}
+			if a.Severity == rules.Could && len(proof.survived) > 0 {
+				a.Severity = rules.Should
+			}
+			if t.Rule.Rescues || slices.Contains(proof.survived, starting.ID) { // without it nothing starts
+				a.Severity = rules.Must
+			}
+			if a.Severity == rules.Must {
+				a.Proof = ofMust.Replace(a.Proof)
+			}
+			a.later = b.later(&a)
+			a.fleeting = b.base.fleeting(&t)
+			all = append(all, a)
+		}
+	}
+	return all, vain
+}
+
+// fleeting reports whether a piece of advice is about data that is lost whenever the pods are replaced, and be it one after the other.
+func (b *baseScenario) fleeting(t *rules.Tip) bool {
+	if t.OfResource { // with several members, the others give each new pod the data
+		return t.Rule.ID == "no-data-volume" && (t.Set.Replicas == 1 && len(b.Ensemble(t.Set)) == 1 || t.Set.Divides() && b.Copies(t.Set).N == 1)
+	}
+	loses := func() bool { return b.Outcome(t.Set, software.Stopped, nil).Ends == software.Loses } // not only the log
+	return t.Rule.ID == "data-hidden" && t.Empties && loses() || t.Rule.ID == "no-data-volume" && (loses() || t.Empties && t.Set.Replicas == 1)
+}
+
+// aboutPlace are the rules about where a set has its data. Until that is right, the drills show where the scheduler has put the pods, and little of what other advice is worth.
+var aboutPlace = []string{"data-on-node", "one-claim"}
+
+// later reports whether something else has to be changed first. What several pods need is no matter if there is to be one, and where the data is says what volumes need. What one
+// container needs is the same whatever comes of that, and so is where it mounts its disk.
+func (b *Battery) later(a *Advice) bool {
+	before := append([]string{"separate-databases"}, aboutPlace...)
+	if slices.Contains(before, a.Rule) || slices.Contains([]string{"service-selects-nothing", "api-removed", "data-hidden", string(software.Exits)}, a.Rule) { // these are wrong whatever comes of that
+		return false
+	}
+	began := b.begun()
+	return !began.Survived() && !b.partly && began.Verdict != NotSimulated && a.Severity != rules.Must ||
+		!a.tip.Alone() && slices.ContainsFunc(b.tips, func(other rules.Tip) bool {
+			return slices.Contains(before, other.Rule.ID) && other.Set == a.tip.Set && (other.Severity == "" || other.Severity == rules.Must)
+		})
+}
+
+func adviceOf(t *rules.Tip) Advice {
+	reason := t.In.Object.GetAnnotations()[AcceptedBy+t.Rule.ID]
+	severity := cmp.Or(t.Severity, t.Rule.Severity)
+	if t.Slight {
+		severity = rules.Could
+	}
+	at, _ := t.Goes()
+	a := Advice{annotated: cmp.Or(reason, t.Set.Annotations[AcceptedBy+t.Rule.ID]), Rule: t.Rule.ID, Severity: severity, Object: t.Object,
+		Where: t.In.At(at).String(), place: origin.Place{Pos: t.In.At(at)}, Path: t.Path, What: t.What, Why: t.Reason(), YAML: t.Placed(), Command: t.Command}
+	a.saving, a.Save = t.Save()
+	a.how, a.Anew = t.Anew()
+	a.forMaker(t)
+	if standIns := slices.Compact(redact.StandIn.FindAllString(a.YAML+a.Command+a.Save, -1)); standIns != nil {
+		a.Why += " Keep your own value where it says " + words.And(standIns) + ": sim prints no secret."
+	}
+	return a
+}
+
+// locate finds out where the line of the advice comes from.
+func (a *Advice) locate(files fs.FS) {
+	a.files, a.place = files, origin.Of(files, a.place.Pos)
+	a.Template = a.place.Template
+}
+
+// Place is where the advice applies, with the template of a chart if Helm rendered that.
+func (a *Advice) Place() origin.Place { return a.place }
+
+// shown tells what of a rule the drills have shown of its set: what ends better with the advice. All else may have another reason.
+func shown(r *rules.Rule, s *rules.Set, results []Result, proof *proof) string {
+	if strings.HasPrefix(r.ID, "no-spread") {
+		return sharing(s, r.ID == "no-spread-zones", results)
+	}
+	if !slices.Contains(proof.better, r.Drill) {
+		return ""
+	}
+	for i := range results {
+		if is := &results[i]; is.Drill == r.Drill && is.Verdict != Yes && is.Verdict != NotSimulated && is.hits(s) {
+			return strings.TrimSpace("drill "+is.Drill+" "+is.Target) + ": " + is.Reason
+		}
+	}
+	return ""
+}
+
+// hits reports whether a run is about a pod of a set. Those on a node or in a zone that is hit stand behind its name.
+func (r *Result) hits(s *rules.Set) bool {
+	_, pods, placed := strings.Cut(strings.TrimSuffix(r.Target, ")"), " (")
+	if r.Set != "" || !placed {
+		return r.Set == "" || r.Set == trace.Name(s.Namespace, s.Name)
+	}
+	return slices.ContainsFunc(members(s), func(m int) bool {
+		return slices.Contains(strings.Split(pods, ", "), trace.Name(s.Namespace, s.Pod(m)))
+	})
+}
+
+// sharing tells where the drills have put two pods of a set into one place.
+func sharing(s *rules.Set, zone bool, results []Result) string {
+	for i := range results {
+		for _, t := range results[i].Together {
+			if t.Zone == zone && t.Set == trace.Name(s.Namespace, s.Name) {
+				return strings.TrimSpace(fmt.Sprintf("drill %s %s", results[i].Drill, results[i].Target)) + ": at its end " + t.Pods + " ran in one place, " + t.Place
+			}
+		}
+	}
+	return ""
+}

@@ -1,0 +1,94 @@
+package against
+
+import (
+	"slices"
+
+	"statefulsim/sim/check"
+)
+
+// difference is one cost of a drill in both versions.
+type difference struct{ was, is check.Cost }
+
+// Kinds of findings.
+const (
+	Worse  = "worse"
+	Better = "better"
+	News   = "new"
+)
+
+// margin is by how many seconds a time may grow by chance: through the retry of a client, the period of a probe, or the back-off of a container.
+func margin(seconds float64) float64 { return max(5, min(seconds, 10), seconds/4) }
+
+func (d difference) timed() bool {
+	return d.is.Aspect == check.Outage || d.is.Aspect == check.Refusal
+}
+
+// direction returns Worse or Better, or "" if the costs are alike. A cost that is not simulated in every run may be higher than it seems, so nothing exceeds it.
+func (d difference) direction() string {
+	exceeds := func(high, low check.Cost) bool {
+		if d.timed() {
+			low.Worst += margin(low.Worst)
+		}
+		return !low.Unsure && high.Worst > low.Worst
+	}
+	switch {
+	case exceeds(d.is, d.was):
+		return Worse
+	case exceeds(d.was, d.is):
+		return Better
+	}
+	return ""
+}
+
+// gravities are the aspects in the order in which they matter. An outage without an end comes right after a loss.
+var gravities = []string{check.Loss, "", check.Failure, check.Outage, check.Handwork, check.Refusal}
+
+// gravity is less for what matters more. Writes matter more than reads.
+func (d difference) gravity() int {
+	rank := slices.Index(gravities, d.is.Aspect)
+	if max(d.was.Worst, d.is.Worst) == check.Forever {
+		rank = 1
+	}
+	if d.timed() && !d.is.Writes {
+		return 2*rank + 1
+	}
+	return 2 * rank
+}
+
+// differences returns how a drill differs, the gravest first. That one decides: a drain that is now refused is not better because it stops no writes.
+func differences(costs [2][]check.Cost, drill string) (all []difference) {
+	for _, is := range costs[now] {
+		if was, found := counterpart(is, costs[old], costs[now]); is.Drill == drill && found && (difference{was, is}).direction() != "" {
+			all = append(all, difference{was, is})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b difference) int { return a.gravity() - b.gravity() })
+	return all
+}
+
+// counterpart finds a cost among those of another version: that of the same Service, or else of one that is used alike and that the own version lacks.
+func counterpart(c check.Cost, others, own []check.Cost) (found check.Cost, is bool) {
+	for _, other := range others {
+		if other.Drill != c.Drill || other.Aspect != c.Aspect || other.Writes != c.Writes {
+			continue
+		}
+		if other.Service == c.Service {
+			return other, true
+		}
+		if !is && !has(own, other.Service) && !has(others, c.Service) {
+			found, is = other, true
+		}
+	}
+	return found, is
+}
+
+func has(costs []check.Cost, service string) bool {
+	return slices.ContainsFunc(costs, func(c check.Cost) bool { return c.Service == service })
+}
+
+// among returns the same cost in other runs of both versions.
+func (d difference) among(before, after []check.Cost) (other difference, found bool) {
+	was, had := counterpart(d.was, before, []check.Cost{d.was})
+	is, has := counterpart(d.is, after, []check.Cost{d.is})
+	return difference{was, is}, had && has
+}

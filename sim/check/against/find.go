@@ -1,0 +1,240 @@
+package against
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+
+	"statefulsim/controller/identity"
+	"statefulsim/controller/words"
+	"statefulsim/sim/check"
+	"statefulsim/sim/check/rules"
+)
+
+// find adds the findings about a group to the report, and returns those that have a cause to look for.
+func (c *Comparison) find(g *group) []claim {
+	claims := slices.Concat(c.findDrills(g), c.findZones(g), c.findUnserved(g), c.findCopies(g), c.findAdvice(g))
+	for _, name := range g.sets {
+		c.findRollout(g, name)
+	}
+	if g.sides[old].Battery == nil && g.sides[now].Battery != nil {
+		c.findFirstCard(g)
+	}
+	return claims
+}
+
+// add puts a finding into the report. One without a kind is news.
+func (c *Comparison) add(f *Finding) *Finding {
+	f.Kind = cmp.Or(f.Kind, News)
+	if len(f.Sets) > 0 && f.File == "" {
+		if set := c.after.set(f.Sets[0]); set != nil {
+			f.Place = c.after.place(set.Pos)
+		}
+	}
+	c.report.Findings = append(c.report.Findings, f)
+	return f
+}
+
+// findDrills reports the drills that end otherwise.
+func (c *Comparison) findDrills(g *group) (claims []claim) {
+	c.noteLimits(g)
+	if !g.comparable() {
+		return nil
+	}
+	var found []difference
+	for _, drill := range check.Drills() {
+		d, is, chance := g.settled(drill.ID)
+		if is {
+			found = append(found, d)
+		} else if chance {
+			c.report.Chance = append(c.report.Chance, g.String()+": "+drill.ID)
+		}
+	}
+	slices.SortStableFunc(found, func(a, b difference) int {
+		return cmp.Or(a.gravity()-b.gravity(), rankOf(a.is.Drill)-rankOf(b.is.Drill))
+	})
+	for _, d := range found {
+		f := &Finding{Kind: d.direction(), ID: d.is.Drill, Sets: g.sets, Says: d.sentence(c.speaker(g)), Figures: d.figures(), drill: true}
+		if f.Kind == Worse {
+			f.Accepted = g.sides[now].Accepts(f.ID)
+		}
+		if _, why, has := strings.Cut(d.is.Reason, ": "); has && claims == nil && d.is.Worst == check.Forever {
+			f.Detail = "Why" + because(why)
+		}
+		if f.ID == "start" && f.Kind == Worse && d.is.Reason != "" {
+			f.Detail = "Why" + because(d.is.Reason)
+		}
+		claims = append(claims, claim{c.add(f), d.goneIn})
+	}
+	return claims
+}
+
+// noteLimits says what the drills cannot tell about a group.
+func (c *Comparison) noteLimits(g *group) {
+	was, is := g.sides[old], g.sides[now]
+	note := func(format string, args ...any) {
+		c.report.NotCompared = append(c.report.NotCompared, g.String()+": "+fmt.Sprintf(format, args...))
+	}
+	switch {
+	case was.Battery == nil || is.Battery == nil:
+		return
+	case !g.comparable():
+		note("only one version starts as a database, so the drills cannot be compared: %s.", cmp.Or(is.Doubted(), was.Doubted()))
+	case g.costs[0][old][0].Worst > 0 && g.costs[0][now][0].Worst > 0:
+		note("neither version starts, so no drill was run%s", because(g.costs[0][now][0].Reason))
+	case is.Doubted() != "":
+		note("neither version starts as a database, so the drills say nothing about the data.")
+	default:
+		c.report.Compared = append(c.report.Compared, g.sets...)
+		if drills := unsure(g.costs[0]); drills != nil {
+			note("%s may be worse now: in one version %s not simulated in full.", words.And(drills), words.Plural(len(drills), "that drill is", "these drills are"))
+		}
+	}
+}
+
+// unsure returns the drills without a finding that may be worse: their end is no longer simulated, or a cost has risen above one that was not.
+func unsure(costs [2][]check.Cost) (drills []string) {
+	for _, is := range costs[now] {
+		was, found := counterpart(is, costs[old], costs[now])
+		if !found || was.Unsure == is.Unsure || is.Aspect == check.Handwork || differences(costs, is.Drill) != nil || slices.Contains(drills, is.Drill) {
+			continue
+		}
+		veiled := is.Unsure && is.Aspect == check.Failure && was.Worst == 0
+		if was.Unsure = false; veiled || (difference{was, is}).direction() == Worse {
+			drills = append(drills, is.Drill)
+		}
+	}
+	return drills
+}
+
+// findUnserved reports the Services that are gone, and those through which only one version serves its clients.
+func (c *Comparison) findUnserved(g *group) (claims []claim) {
+	var told []string
+	for _, u := range slices.Concat(c.before.Uses(g.sets), c.after.Uses(g.sets)) {
+		service := &object{kind: "Service", name: u.Service, simulated: true}
+		was, is := c.before.Offers(u), c.after.Offers(u)
+		if was == is || slices.Contains(told, u.Service) || c.before.find(service) == nil || !c.before.runs(g.sets) {
+			continue
+		}
+		told = append(told, u.Service)
+		f, takes := &Finding{ID: unserved, Sets: g.sets, about: service.String()}, " a pod that takes "+verbOf(u)+"."
+		switch {
+		case c.after.find(service) == nil && c.after.runs(g.sets):
+			c.add(&Finding{ID: "service-removed", Sets: g.sets, Says: "The " + f.about + " is gone. Its clients need another address.", about: f.about})
+			continue
+		case c.after.find(service) == nil: // with its set
+			continue
+		case was:
+			f.Kind, f.Says, f.Accepted = Worse, "The "+f.about+" no longer leads to"+takes, c.accepts(unserved, c.after.find(service))
+			f.Place = c.after.place(c.after.find(service).Pos)
+		default:
+			f.Kind, f.Says = Better, "The "+f.about+" now leads to"+takes
+		}
+		claims = append(claims, claim{c.add(f), func(t *trial) bool { return t.Offers(u) == was }})
+	}
+	return claims
+}
+
+// findCopies reports the sets that lose or gain the only copy that outlives their volumes.
+func (c *Comparison) findCopies(g *group) (claims []claim) {
+	for _, set := range g.sets {
+		had, lacked := copied(c.before.Reading, set)
+		has, why := copied(c.after.Reading, set)
+		f := &Finding{ID: copyGone, Sets: []string{set}}
+		switch {
+		case had && why != "":
+			f.Kind, f.Says, f.Detail, f.Accepted = Worse, "The data of "+set+" no longer have a backup.", why, c.accepts(copyGone, c.after.set(set))
+		case has && lacked != "":
+			f.Kind, f.Says = Better, "The data of "+set+" now have a backup."
+		default:
+			continue
+		}
+		claims = append(claims, claim{c.add(f), func(t *trial) bool {
+			is, _ := copied(t.Reading, set)
+			return is == had
+		}})
+	}
+	return claims
+}
+
+// copied tells whether a copy outlives the volumes of a set, or else why none does. Neither is told of a set that needs none.
+func copied(r *check.Reading, set string) (is bool, why string) {
+	for _, c := range r.Copies() {
+		if c.Set == set && c.By == "" {
+			return false, c.Says
+		}
+		is = is || c.Set == set
+	}
+	return is, ""
+}
+
+// findAdvice reports the advice that only one version gets. What must change makes the manifests worse.
+func (c *Comparison) findAdvice(g *group) (claims []claim) {
+	var advice [2][]check.Advice
+	for i, s := range g.sides {
+		if s.Battery != nil && len(c.focus(g, i).Hints) > 0 {
+			advice[i] = s.Advised(s.results)
+		}
+	}
+	for _, a := range advice[now] {
+		f := c.addAdvice(&a, now, g.sets)
+		if lost := c.unprotected(g, a.Rule); lost != "" && f.Kind != Worse {
+			f.Kind, f.Says, f.Detail, f.Accepted, f.minor = Worse, a.Object+" loses "+lost+" ("+a.Rule+").", a.Why, a.Accepted, false
+		}
+		if !f.minor && g.sides[old].Battery != nil {
+			claims = append(claims, claim{f, func(t *trial) bool {
+				return !slices.ContainsFunc(t.Hints(g.sets), func(h check.Hint) bool { return h.Key == a.Key() })
+			}})
+		}
+	}
+	for _, a := range advice[old] {
+		if !slices.ContainsFunc(advice[now], func(is check.Advice) bool { return is.Rule == a.Rule && is.Object == a.Object }) {
+			c.addAdvice(&a, old, g.sets)
+		}
+	}
+	return claims
+}
+
+// protections are what sets can lose without a drill showing it. A set has one if none of its rules applies.
+var protections = []struct {
+	what  string
+	rules []string
+}{
+	{"the protection of its PodDisruptionBudget", []string{"no-budget", "budget-selects-nothing", "budget-blocks"}},
+	{"the rule that keeps its pods on different nodes", []string{"no-spread"}},
+}
+
+// unprotected returns the protection that a group had, and has lost if a rule applies to it now; "" if there is none. A single pod had none to lose.
+func (c *Comparison) unprotected(g *group, rule string) string {
+	several := slices.ContainsFunc(g.sets, func(name string) bool {
+		was := c.before.set(name)
+		return was != nil && identity.Replicas(was.Object.(*appsv1.StatefulSet)) > 1
+	})
+	for _, p := range protections {
+		if several && slices.Contains(p.rules, rule) && !slices.ContainsFunc(c.before.Hints(g.sets), func(h check.Hint) bool { return slices.Contains(p.rules, h.Rule()) }) {
+			return p.what
+		}
+	}
+	return ""
+}
+
+// addAdvice reports a piece of advice that only one side has.
+func (c *Comparison) addAdvice(a *check.Advice, side int, sets []string) *Finding {
+	f := &Finding{ID: a.Rule, Sets: sets, Advice: a, Place: placeOf(a.Place()), minor: a.Severity == rules.Could && !a.Proved}
+	told := a.Object + ": " + strings.TrimSuffix(a.What, ".") + " (" + a.Rule + ")"
+	switch {
+	case side == old:
+		f.Says, f.Before = a.Object+" no longer needs the advice "+a.Rule+", which said: "+strings.TrimSuffix(a.What, ".")+".", true
+		if a.Severity == rules.Must {
+			f.Kind, f.Says = Better, "Fixed: "+told+"."
+		}
+	case a.Severity == rules.Must:
+		f.Kind, f.Says, f.Detail, f.Accepted = Worse, "Must change: "+told+f.where(), a.Why, a.Accepted
+	default:
+		f.Says, f.Detail = "New advice ("+a.Severity+"): "+told+f.where(), a.Why
+	}
+	return c.add(f)
+}

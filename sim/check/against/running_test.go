@@ -1,0 +1,101 @@
+package against
+
+import (
+	"context"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"statefulsim/sim/check"
+)
+
+func TestForbiddenSteps(t *testing.T) {
+	for _, c := range [][3]string{
+		{"postgres:17.4", "postgres:18.1", "pg_upgrade"}, {"postgres:17-alpine", "postgres:16", "Dump and restore the data. "}, {"postgres:9.5", "postgres:9.6.1", "pg_upgrade"},
+		{"postgres:17.4", "postgres:17.2", ""}, {"postgres:17", "postgres:latest", ""}, {"postgres:17", "example.com:5000/postgres:18@sha256:ab", "pg_upgrade"},
+		{"mysql:5.7", "mysql:8.4", "to 8.0 first"}, {"mysql:8.0.33", "mysql:8.4", ""}, {"mysql:8.4", "mysql:8.0", "Dump"}, {"mysql:8.0", "mysql:8", ""},
+		{"mongo:5", "mongo:7", "to 6.0 first"}, {"mongo:6", "mongo:7.0", ""}, {"etcd:v3.4.1", "etcd:v3.6.0", "to 3.5 first"},
+		{"elasticsearch:8.17.0", "elasticsearch:8.19.0", ""}, {"elasticsearch:7.10.2", "elasticsearch:8.1.0", "to 7.17 first"},
+		{"rabbitmq:3.13", "rabbitmq:4.1", ""}, {"rabbitmq:3.12", "rabbitmq:4.0", "to 3.13 first"}, {"redis:6", "redis:8", ""},
+	} {
+		_, how := forbiddenStep(c[0], c[1], "db")
+		require.Equal(t, c[2] == "", how == "", c)
+		require.Contains(t, how, c[2], c)
+	}
+}
+
+func postgresOn(t *testing.T, version string) string {
+	return changed(t, database, "example.com/db:17.2", "postgres:"+version, "replicas: 3", "replicas: 1", "mountPath: /data", "mountPath: /var/lib/postgresql/data")
+}
+
+func TestMajorUpgrade(t *testing.T) {
+	c := comparison(t, postgresOn(t, "16.8"), postgresOn(t, "17.4"), check.Options{})
+	c.findVersions()
+	c.findWiped()
+	c.conclude()
+	require.Len(t, c.report.Findings, 1)
+	require.Equal(t, "WORSE  PostgreSQL 17 cannot use the data directory that PostgreSQL 16 wrote in db. Cause: image postgres:16.8 → postgres:17.4, deploy/db.yaml:15.", c.report.Verdict)
+}
+
+func TestFirstVolumeNeedsADump(t *testing.T) {
+	after := postgresOn(t, "17.4")
+	claims, _, _ := strings.Cut(after[strings.Index(after, "  volumeClaimTemplates:"):], "---")
+	c := comparison(t, changed(t, after, claims, "      volumes: [{name: data, emptyDir: {}}]\n"), after, check.Options{})
+	c.findWiped()
+	c.findImmutable()
+	require.True(t, finding(t, &c.report, wiped).fails())
+	require.Contains(t, finding(t, &c.report, immutable).Detail, "dump the data first")
+}
+
+func TestLargerVolume(t *testing.T) {
+	c := comparison(t, database, changed(t, database, "10Gi", "20Gi"), check.Options{})
+	c.findImmutable()
+	f := finding(t, &c.report, immutable)
+	require.Contains(t, f.Detail, "allowVolumeExpansion")
+	require.Equal(t, `for i in $(seq 0 2); do kubectl patch pvc data-db-$i -p '{"spec":{"resources":{"requests":{"storage":"20Gi"}}}}'; done
+kubectl delete statefulset db --cascade=orphan`, f.Command)
+}
+
+func TestMoreZones(t *testing.T) {
+	r := compare(t, server, changed(t, server, "replicas: 2", "replicas: 4", "    spec:\n", "    spec:\n      affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: "+
+		"[{topologyKey: topology.kubernetes.io/zone, labelSelector: {matchLabels: {app: web}}}]}}\n"))
+	require.Contains(t, r.Verdict, "WORSE  The pods of web now need 4 zones; before, 3 were enough. Cause: replicas 2 → 4")
+	require.Contains(t, finding(t, r, moreZones).Detail, "only together with: affinity added")
+}
+
+func TestBudgetRemoved(t *testing.T) {
+	r := compare(t, database, changed(t, database, "{apiVersion: policy/v1", "# "))
+	require.Equal(t, "WORSE  StatefulSet db loses the protection of its PodDisruptionBudget (no-budget). Cause: PodDisruptionBudget db removed, formerly at deploy/db.yaml:29.", r.Verdict)
+	var text, comment strings.Builder
+	require.NoError(t, r.Text(&text, 80))
+	require.NoError(t, r.Markdown(&comment))
+	require.Contains(t, text.String(), "kind: PodDisruptionBudget")
+	require.Contains(t, comment.String(), "kind: PodDisruptionBudget")
+}
+
+func TestNothingIsBetterByWhatIsBroken(t *testing.T) {
+	probe, other := []Cause{{Path: "livenessProbe"}}, []Cause{{Path: "replicas"}}
+	r := &Report{Findings: []*Finding{{Kind: Worse, Advice: &check.Advice{Severity: "must"}, Causes: probe}, {Kind: Better, ID: "hang", Causes: probe}, {Kind: Better, ID: "drain", Causes: other}}}
+	r.dropFalseGains()
+	require.Equal(t, []*Finding{finding(t, r, "drain")}, r.of(Better))
+}
+
+func TestRenamedFile(t *testing.T) {
+	root := repository(t, "old/db.yaml")
+	writeFile(t, filepath.Join(root, "old/db.yaml"), "old/db.yaml")
+	_, err := git(context.Background(), root, "", "mv", "old", "new")
+	require.NoError(t, err)
+	t.Chdir(root)
+	for _, name := range []string{"new/db.yaml", "new", "."} {
+		files, _, err := Before(context.Background(), []string{"main"}, []string{name}, true, nil)
+		require.NoError(t, err)
+		require.Equal(t, []string{"old/db.yaml"}, files.Names())
+	}
+}
+
+func TestResolvedAdviceIsNoComplaint(t *testing.T) {
+	r := compare(t, changed(t, database, "{apiVersion: policy/v1", "# "), database)
+	require.Equal(t, "StatefulSet db no longer needs the advice no-budget, which said: no PodDisruptionBudget selects the pods.", finding(t, r, "no-budget").Says)
+}

@@ -1,0 +1,108 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"statefulsim/controller/words"
+	"statefulsim/sim/alerts/verdict"
+)
+
+// notSeen stands in place of "never" if some rules were not judged.
+const notSeen = "not seen"
+
+// table has a row for each run, below its head. The last column is prose.
+func (a *Alerts) table(runs []*Told) [][]string {
+	cells := [][]string{{"DRILL", "DOWN FOR", "TOLD AFTER", "PAGED AFTER", "FIRST ALERT, OR WHAT CAME CLOSEST"}}
+	for _, t := range runs {
+		down, why := t.down()
+		note := t.note()
+		if a.blank() {
+			note = "no rule could be judged"
+		}
+		cells = append(cells, []string{t.Drill, down, a.after(t, t.Failure.ToldAfter), a.after(t, t.Failure.PagedAfter), why + note})
+	}
+	if a.Alertmanager != "" || slices.ContainsFunc(runs, func(t *Told) bool { return t.Unpaged && t.Failure.Told() }) {
+		return cells
+	}
+	for i := range cells { // Alertmanager's defaults have only added group_wait
+		cells[i] = slices.Delete(cells[i], 3, 4)
+	}
+	return cells
+}
+
+// down returns how long clients were down, to the second if the row's other times count from that outage. If they count from a failure that the table
+// of drills does not show, why says what it was, as the beginning of a note.
+func (t *Told) down() (cell, why string) {
+	f := &t.Failure
+	cell = (&row{drill: &Drill{ID: t.Drill}, runs: []*Result{t.result}}).down()
+	seconds, open := t.result.down()
+	switch {
+	case t.Unknown, f.Kind == verdict.LostWrites:
+		return cell, ""
+	case f.Kind != verdict.Outage:
+		return cell, f.What + "; "
+	case f.Until == nil || open || cell == unsure:
+		return cell, ""
+	}
+	length := *f.Until - f.From
+	if off := length.Duration().Seconds() - seconds; max(off, -off) >= verdict.Threshold.Seconds() {
+		if !strings.Contains(f.What, length.String()) { // several outages in a row
+			why = "on and off; "
+		}
+		return length.String(), why + f.What + "; "
+	}
+	return length.String() + t.result.shareInWords(), ""
+}
+
+// legend explains the signs that a table has.
+func (a *Alerts) legend(cells [][]string) []string {
+	has := func(prefix string) bool {
+		return slices.ContainsFunc(cells, func(row []string) bool {
+			return slices.ContainsFunc(row[1:len(row)-1], func(cell string) bool { return strings.HasPrefix(cell, prefix) })
+		})
+	}
+	lines := []string{fmt.Sprintf("a drill hurts clients if it loses writes or a Service is down for %s or more", words.Length(verdict.Threshold))}
+	if has("(") {
+		lines = append(lines, "a time in brackets is after the outage had ended")
+	}
+	if has(notSeen) {
+		lines = append(lines, `"`+notSeen+`" is about the judged rules only: `+words.Count(len(a.NotJudged), "rule")+" that sim cannot judge might have fired")
+	}
+	if has(unsure) {
+		lines = append(lines, unsure+" means that sim does not know whether your software would fail here, so the drill does not count; the last column is about the simulated run")
+	}
+	return lines
+}
+
+// after writes how long after the failure began something happened.
+func (a *Alerts) after(t *Told, d *verdict.Time) string {
+	f := &t.Failure
+	switch {
+	case d == nil && t.Unknown:
+		return unsure
+	case d == nil && len(a.NotJudged) > 0:
+		return notSeen
+	case d == nil:
+		return "never"
+	case f.Until != nil && f.From+*d > *f.Until:
+		return "(" + d.String() + ")"
+	}
+	return d.String()
+}
+
+// note names the first alert, or what came closest.
+func (t *Told) note() string {
+	notes := []string{t.Failure.Note}
+	if t.Lost && !strings.Contains(t.Failure.Note, "no metric") {
+		notes = append(notes, noMetric)
+	}
+	if !t.Failure.Hurts {
+		notes = append(notes, "clients were not hurt")
+	}
+	if t.Accepted != "" && t.Unpaged {
+		notes = append(notes, "accepted: "+t.Accepted)
+	}
+	return strings.Join(slices.DeleteFunc(notes, func(note string) bool { return note == "" }), "; ")
+}

@@ -1,0 +1,455 @@
+package check
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"statefulsim/controller/identity"
+	"statefulsim/scenarios"
+	"statefulsim/sim"
+	"statefulsim/sim/check/rules"
+	"statefulsim/sim/check/software"
+	"statefulsim/sim/trace"
+)
+
+// baseScenario is the scenario on which every drill takes place: a cluster, the manifests, what runs, and clients.
+type baseScenario struct {
+	rules.Manifests
+	fsys     fs.FS
+	used     fs.FS    // the part of it that its scenarios read
+	file     string   // the name under which the scenario is read; there is no such file
+	text     string   // the scenario without what runs in the sets, their clients, and what differs between the drills
+	parts    outline  // of which that is made
+	runs     []string // what runs in the sets, in lines of a scenario
+	clients  []client
+	assumed  []string
+	forbids  string // why the pods cannot start, for what the simulation does not look at: a Secret that is missing; "" if nothing does
+	warnings []scenarios.Problem
+	refused  []scenarios.Refusal
+	taken    map[string]bool // what the manifests do not have and the cluster is taken to have, as "Service default/db"
+	lacking  []string        // see Card.Missing
+	absent   []string        // as in a Focus
+	standBy  bool            // there are sets that are not in Sets: their pods only take up their room
+
+	crowd *crowd // nil unless the manifests are too large to have all in each run
+	near  bool   // its scenarios have only what bears on some of these
+}
+
+// mostReplicas is how many pods of a set or a Deployment take part in the drills. What can go wrong with more goes wrong with these.
+const mostReplicas = 9
+
+// newBaseScenario reads manifests. What kubectl apply refuses of them is no part of the scenario, unless nothing is left then that could be judged.
+func newBaseScenario(fsys fs.FS, file string, manifests []string, o Options) (*baseScenario, error) {
+	b, err := readBase(fsys, file, manifests, o, nil)
+	var wrong scenarios.Problems
+	given, is := fsys.(*scenarios.Given)
+	if !errors.As(err, &wrong) || !is {
+		return b, err
+	}
+	if rest, refused := given.Admitted(invalid); refused != nil {
+		if left, still := readBase(rest, file, manifests, o, refused); still == nil {
+			return left, nil
+		}
+	}
+	return nil, err
+}
+
+// readBase reads manifests without what was refused of them.
+func readBase(fsys fs.FS, file string, manifests []string, o Options, refused []scenarios.Refusal) (*baseScenario, error) {
+	b := &baseScenario{fsys: fsys, used: fsys, file: file, refused: refused}
+	listed := make([]string, len(manifests))
+	for i, m := range manifests {
+		listed[i] = strconv.Quote(m)
+	}
+	s, err := scenarios.Parse(file, []byte("for: 1m\nmanifests: ["+strings.Join(listed, ", ")+"]\n"), fsys)
+	if err != nil {
+		return nil, err
+	}
+	s.Objects = withoutTests(s.Objects)
+	if problems := sim.Validate(s); len(problems) > 0 {
+		return nil, problems
+	}
+	if problems := scenarios.NoNodes(s.Objects); len(problems) > 0 {
+		return nil, problems
+	}
+	rules.Replace(s.Objects)
+	for _, service := range rules.Pointed(s.Objects) {
+		b.assume("the Service %s has no selector because Patroni writes its endpoints: it routes to the primary", trace.Name(service.Namespace, service.Name))
+	}
+	b.Objects, b.warnings, b.Others, b.Autoscaled = s.Objects, s.Warnings, s.Others, s.Autoscaled
+	if given, is := fsys.(*scenarios.Given); is {
+		b.warnings = append(b.warnings, sim.ResourceWarnings(given.WithDefinitions(s.Others))...)
+	}
+	b.OpenShift = slices.ContainsFunc(b.Others, func(m scenarios.Manifest) bool {
+		return strings.HasSuffix(m.Object.GetObjectKind().GroupVersionKind().Group, ".openshift.io")
+	})
+	if err := b.takeSets(manifests[0]); err != nil && (o.focus == nil || slices.ContainsFunc(refused, mayBeSet)) {
+		return nil, err
+	}
+	if o.focus != nil {
+		b.absent = o.focus.Absent
+		b.Remember() // for good: a comparison asks again and again, and changes nothing in these manifests
+	}
+	b.ByHand, b.lacking = b.Unprovisioned(), missingKinds(b.Objects)
+	b.assumeResources()
+	b.assumeOneCluster()
+	processes, err := b.processes(o)
+	if err != nil {
+		return nil, err
+	}
+	if len(b.Sets) == 0 || b.idle() != "" {
+		b.assumed = []string{}
+		return b, nil
+	}
+	b.runs = processes
+	b.takeClients()
+	if o.focus != nil && o.focus.Nodes != nil {
+		b.shareClients(o.focus.Uses)
+	}
+	b.assumeInits()
+	b.assumeHooks()
+	b.assumeWaits()
+	b.assumeTwins()
+	b.assumeImages()
+	b.assumeMaps()
+	b.assumeOwners()
+	b.assumeSettings()
+	b.assumeOthers()
+	b.assumeMade()
+	b.assumeNamespaces()
+	b.assumeNodes()
+	b.parts = b.written(listed, o)
+	b.text = b.parts.String()
+	if o.focus == nil {
+		b.findCrowd()
+	}
+	return b, nil
+}
+
+// mayBeSet reports whether what is refused is a StatefulSet, or the rest of a file that may have one.
+func mayBeSet(r scenarios.Refusal) bool { return r.Kind == "StatefulSet" || r.Kind == "" || r.Operated }
+
+// takeSets finds the sets; the first manifest is where one is missed.
+func (b *baseScenario) takeSets(first string) error {
+	var others []string
+	for _, m := range b.Objects {
+		switch m.Object.(type) {
+		case *appsv1.Deployment, *appsv1.ReplicaSet, *appsv1.DaemonSet, *corev1.Pod:
+			pod, single := m.Object.(*corev1.Pod)
+			if _, n := scaled(m.Object); (n == nil || *n > 0) && !(single && pod.Spec.RestartPolicy == corev1.RestartPolicyNever) { // which ends
+				others = append(others, m.Object.GetName())
+			}
+		}
+		if _, n := scaled(m.Object); n != nil && *n > mostReplicas {
+			b.assume("%s has %d replicas; the drills use %d of them", m.Object.GetName(), *n, mostReplicas)
+		}
+		object, is := m.Object.(*appsv1.StatefulSet)
+		if !is {
+			continue
+		}
+		replicas := identity.Replicas(object)
+		b.Sets = append(b.Sets, rules.Set{StatefulSet: object, Manifest: m, Replicas: min(replicas, mostReplicas), Runs: scenarios.Plain})
+		b.Sets[len(b.Sets)-1].FindServer(b.Objects)
+	}
+	if others != nil {
+		b.assume("other workloads run too (%s): their pods use node capacity but are not judged", strings.Join(others, ", "))
+	}
+	if why := b.unmade(); len(b.Sets) == 0 && why != nil {
+		return why
+	}
+	if len(b.Sets) == 0 {
+		return scenarios.Problems{{Pos: scenarios.Pos{File: first}, What: "the given manifests contain no StatefulSet", Cure: "add the file that defines it"}}
+	}
+	return nil
+}
+
+// assumeInits says what the simulation leaves out of init containers.
+func (b *baseScenario) assumeInits() {
+	var names []string
+	for i := range b.Sets {
+		for _, c := range b.Sets[i].Spec.Template.Spec.InitContainers {
+			if len(c.Command)+len(c.Args) > 0 && c.RestartPolicy == nil && !slices.Contains(names, c.Name) {
+				names = append(names, c.Name)
+			}
+		}
+	}
+	if names != nil {
+		b.assume("init containers are simulated only where they wait for others or copy a database: everything else is assumed to succeed (%s)", strings.Join(names, ", "))
+	}
+}
+
+// assumeHooks says what the simulation leaves out of the hooks of containers.
+func (b *baseScenario) assumeHooks() {
+	var names []string
+	heeded := false
+	for i := range b.Sets {
+		for _, c := range b.Sets[i].Spec.Template.Spec.Containers {
+			if b.Sets[i].Operated() == nil && c.Lifecycle != nil && (c.Lifecycle.PreStop != nil || c.Lifecycle.PostStart != nil) && !slices.Contains(names, c.Name) {
+				names, heeded = append(names, c.Name), heeded || b.Sets[i].Modelled()
+			}
+		}
+	}
+	if heeded {
+		b.assume("lifecycle hooks are simulated only where the database model knows the command: everything else is assumed to succeed instantly (%s)", strings.Join(names, ", "))
+	} else if names != nil {
+		b.assume("lifecycle hooks are not run: they are assumed to succeed instantly (%s)", strings.Join(names, ", "))
+	}
+}
+
+// assumeTwins says which Deployments may be members of a database.
+func (b *baseScenario) assumeTwins() {
+	for i := range b.Sets {
+		if twin := b.Twin(&b.Sets[i]); twin != "" {
+			b.assume("the Deployment %s runs the image of %s: sim does not check whether its pods join that database or start a new one when they are replaced", twin, b.Sets[i].Name)
+		}
+	}
+}
+
+// assumeImages says which images are taken to be there although nobody pulls them, or can any more.
+func (b *baseScenario) assumeImages() {
+	var gone []string
+	for i := range b.Sets {
+		if images := unpulled(&b.Sets[i]); images != "" && b.Sets[i].Replicas > 0 {
+			b.assume("every node already has %s (imagePullPolicy: Never): on a node without it, a pod of %s does not start", images, b.Sets[i].Name)
+		}
+		pod := &b.Sets[i].Spec.Template.Spec
+		for _, c := range slices.Concat(pod.InitContainers, pod.Containers) {
+			if software.Moved(c.Image) != "" && !slices.Contains(gone, c.Image) {
+				gone = append(gone, c.Image)
+			}
+		}
+	}
+	if gone != nil {
+		b.assume("every node has cached the images that Docker Hub no longer serves under these names: %s", strings.Join(gone, ", "))
+	}
+}
+
+// unpulled names the images of a set that no kubelet pulls (pkg/kubelet/images/image_manager.go:EnsureImageExists); "" if there are none.
+func unpulled(s *rules.Set) string {
+	var images []string
+	for _, c := range slices.Concat(s.Spec.Template.Spec.InitContainers, s.Spec.Template.Spec.Containers) {
+		if c.ImagePullPolicy == corev1.PullNever && !slices.Contains(images, c.Image) {
+			images = append(images, c.Image)
+		}
+	}
+	return strings.Join(images, ", ")
+}
+
+// assumeMaps says what servers ask of their nodes that nothing in the manifests sees to.
+func (b *baseScenario) assumeMaps() {
+	for i := range b.Sets {
+		s := &b.Sets[i]
+		if s.Operated() != nil {
+			continue
+		}
+		if b.TakenAsJoined(s) {
+			b.assume("the members of %s find each other, although sim found no setting for that: if they do not, they are separate databases and the drill results do not apply", s.Name)
+		}
+		if b.MapsMuch(s) {
+			b.assume("vm.max_map_count is at least 262144 on each node: otherwise %s does not start", s.Name)
+		}
+		if asked := b.AsksForData(s); asked != "" {
+			b.assume("%s exists: the readinessProbe of %s checks for it, so no pod is Ready until someone creates it", asked, s.Name)
+		}
+		if b.StoredElsewhere(s) && s.Replicas > 0 {
+			b.assume("%s keeps its data in a database or store outside these files, which is always available", s.Name)
+		}
+		if needs := b.NeedsElsewhere(s); needs != "" && s.Replicas > 0 {
+			b.assume("%s is outside these files and always available: without it, %s cannot serve", needs, s.Name)
+		}
+		if why := b.CachesAs(s); why != "" && s.Replicas > 0 {
+			b.assume("%s is treated as a cache that may lose its data: %s", s.Name, why)
+		}
+	}
+}
+
+// assumeOwners says whose disks are taken to be open to their servers, and to have nothing that these refuse.
+func (b *baseScenario) assumeOwners() {
+	for i := range b.Sets {
+		s := &b.Sets[i]
+		if s.Operated() != nil {
+			continue
+		}
+		if is, sure := b.RootsVolume(s); sure {
+			b.assume("in the drills, %s can write to its new volumes, as it can once volume-of-root is fixed", s.Name)
+		} else if is {
+			b.assume("%s can write to its new volumes", s.Name)
+		}
+		if b.FindsFiles(s) {
+			b.assume("the new volumes of %s have no lost+found", s.Name)
+		}
+		if b.KeepsFree(s) {
+			b.assume("the volumes of %s are larger than their claims request: otherwise it accepts no writes", s.Name)
+		}
+	}
+}
+
+func (b *baseScenario) assume(format string, args ...any) {
+	b.assumed = append(b.assumed, fmt.Sprintf(format, args...))
+}
+
+// scenario is the one of a run.
+func (b *baseScenario) scenario(r *run) (*scenarios.Scenario, error) {
+	text := b.inhabited(max(r.at-calm, 0)) // until then nothing happens that a client could notice
+	text += r.clusters
+	if r.files != "" {
+		text += "files:\n" + r.files
+	}
+	if len(r.steps) > 0 {
+		text += "steps:\n  - " + strings.Join(r.steps, "\n  - ") + "\n"
+	}
+	s, err := scenarios.Parse(b.file, []byte(text), b.used)
+	if err != nil {
+		return nil, fmt.Errorf("drill %s: %w", r.drill.ID, err)
+	}
+	s.Name, s.Recovers, s.Partial = "check", r.patience, true
+	s.For = r.at + r.length + r.patience + time.Second
+	for _, cluster := range s.ClusterNames() {
+		s = s.In(cluster)
+		b.adapt(s)
+	}
+	return s.In(""), nil
+}
+
+// adapt changes the objects and processes of a cluster as the drills assume them to be.
+func (b *baseScenario) adapt(s *scenarios.Scenario) {
+	s.WithoutKro()
+	s.Objects = withoutTests(s.Objects)
+	b.unsaid(s)
+	cut(s.Objects)
+	scenarios.FillSecrets(s.Objects)
+	ungate(s.Objects)
+	rules.FitBeside(s.Objects)
+	if b.standBy {
+		s.Objects = slices.DeleteFunc(s.Objects, b.isAbsent)
+		b.standingBy(s.Objects)
+	}
+	rules.Pointed(s.Objects)
+	rules.MeanProbes(s.Objects)
+	b.ByHand.Bind(s.Objects)
+	b.lead(s.Objects)
+	b.Unmount(s.Objects)
+	for set, runs := range s.Runs {
+		s.Runs[set] = runs.Unhurried()
+	}
+}
+
+// withoutTests leaves out what only "helm test" creates: its pods often have the labels of the set, and would be asked as members of it.
+func withoutTests(objects []scenarios.Manifest) []scenarios.Manifest {
+	return slices.DeleteFunc(objects, func(m scenarios.Manifest) bool {
+		return strings.HasPrefix(m.Object.GetAnnotations()["helm.sh/hook"], "test")
+	})
+}
+
+// cut makes large sets smaller, and leaves the budgets of their pods as many disruptions as they allow the whole sets.
+func cut(objects []scenarios.Manifest) {
+	for _, m := range objects {
+		template, replicas := scaled(m.Object)
+		if replicas == nil || *replicas <= mostReplicas {
+			continue
+		}
+		for _, b := range rules.BudgetsOf(m.Object.GetNamespace(), template.Labels, objects) {
+			if least := b.Spec.MinAvailable; least != nil && least.Type == intstr.Int {
+				least.IntVal = max(mostReplicas-max(*replicas-least.IntVal, 0), 0)
+			}
+		}
+		*replicas = mostReplicas
+	}
+}
+
+// scaled returns the template and the number of replicas of what has both; the number is nil if it is not said.
+func scaled(object scenarios.Object) (template *corev1.PodTemplateSpec, replicas *int32) {
+	switch o := object.(type) {
+	case *appsv1.StatefulSet:
+		return &o.Spec.Template, o.Spec.Replicas
+	case *appsv1.Deployment:
+		return &o.Spec.Template, o.Spec.Replicas
+	case *appsv1.ReplicaSet:
+		return &o.Spec.Template, o.Spec.Replicas
+	}
+	return nil, nil
+}
+
+// patience is how long after its last fault a world may take until all is well. A rollout goes through all pods, one after the other.
+func (b *baseScenario) patience() time.Duration {
+	patience := 5 * time.Minute
+	for i := range b.Sets {
+		s := &b.Sets[i]
+		each := 30*time.Second + time.Duration(s.Spec.MinReadySeconds)*time.Second
+		if c := rules.MainContainer(s); c != nil && c.ReadinessProbe != nil {
+			each += time.Duration(c.ReadinessProbe.InitialDelaySeconds) * time.Second
+		}
+		patience += min(time.Duration(s.Replicas)*each, 12*time.Hour)
+	}
+	return patience
+}
+
+// untilAvailable is how long Ready pods take to count as available. Before that, a rollout under Parallel takes them for broken and replaces them all.
+func (b *baseScenario) untilAvailable() (longest time.Duration) {
+	for i := range b.Sets {
+		longest = max(longest, time.Duration(b.Sets[i].Spec.MinReadySeconds)*time.Second)
+	}
+	return min(longest, 12*time.Hour)
+}
+
+// following is the base with the manifests as some tips about one set want them. The error tells why they cannot be so.
+func (b *baseScenario) following(tips ...*rules.Tip) (*baseScenario, error) {
+	patches := make([]string, len(tips))
+	for i, t := range tips {
+		patches[i] = t.Patch()
+	}
+	patch := strings.Join(patches, "\n---\n")
+	if b.crowd == nil {
+		return b.patched(patch)
+	}
+	part := b.narrowed(b.crowd.groupOf(tips[0].Set), patch)
+	changed, err := part.patched(patch)
+	if err != nil {
+		return nil, err
+	}
+	return changed.inPlaceOf(part, b), nil
+}
+
+// patched is the base with a patch applied to its manifests.
+func (b *baseScenario) patched(patch string) (*baseScenario, error) {
+	changed := *b
+	block := "- |\n" + rules.Indented(patch)
+	changed.text += "variants:\n  advised:\n    manifests:\n" + rules.Indented(rules.Indented(rules.Indented(block))) + "\n"
+	s, err := scenarios.Parse(changed.file, []byte(changed.inhabited(0)), changed.used)
+	if err != nil {
+		return nil, err
+	}
+	s.Objects = withoutTests(s.Objects)
+	if problems := sim.Validate(s); len(problems) > 0 {
+		return nil, problems
+	}
+	s.Objects = b.withoutAssumed(s.Objects, patch)
+	rules.Replace(s.Objects)
+	changed.Objects, changed.Sets, changed.assumed = s.Objects, nil, nil
+	if err := changed.takeSets(""); err != nil {
+		return nil, err
+	}
+	for i := range changed.Sets {
+		is, was := &changed.Sets[i], &b.Sets[i]
+		is.Runs, is.Said, is.Timed, is.Served, is.Written = was.Runs, was.Said, was.Timed, was.Served, was.Written
+		is.Saved = was.Saved
+	}
+	changed.reread(b)
+	changed.recount()
+	for i := range changed.Sets {
+		is, was := &changed.Sets[i], &b.Sets[i]
+		if closed, open := b.Closed(was, is); closed != nil && len(open) > 0 {
+			changed.listens(is, open)
+		}
+	}
+	return &changed, nil
+}

@@ -1,0 +1,319 @@
+// Package check is the report card of somebody's own manifests: it builds a cluster around them, runs a standard battery of drills,
+// each of which breaks one thing, and tells what the sets survive, what it costs, what gets stuck, and what to change in the manifests.
+package check
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io/fs"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/store"
+	"statefulsim/scenarios"
+	"statefulsim/sim"
+	"statefulsim/sim/check/rules"
+	"statefulsim/sim/check/software"
+	"statefulsim/sim/trace"
+)
+
+// Options say in which cluster the drills take place, and which they are.
+type Options struct {
+	Seed         uint64
+	Zones        int      // how many; 0: as many as the pods need
+	NodesPerZone int      // likewise
+	Strict       bool     // what the manifests name and do not have is missing, as it would be in an empty cluster
+	Runs         []string // what runs in the sets: "mysql=raft", "mysql=replicated,replication=async"; a set that is not named is guessed at
+	Drills       []string // the drills to run, by their ids; nil: all
+	Accept       []string // what is accepted, and why: "node-lost=there is a spare site"; the ids are those of drills and of advice
+
+	restores bool // the backups of the manifests are to be restored, so a set runs what has the files for that
+
+	focus *Focus // nil: all sets, on a ground of their own
+}
+
+// Battery is what is run for some manifests.
+type Battery struct {
+	base        *baseScenario
+	seed        uint64
+	began       time.Duration // when the drills begin: all has been well for a while
+	baseline    Result
+	partly      bool             // some sets do not start, and the drills are about the others
+	places      map[string]place // where the pods run before anything happens, by namespace and name
+	layouts     []layout         // where each database in parts has its copies then
+	runs        []run
+	notRun      []NotRun
+	accepted    acceptances
+	chosen      bool     // the user has named drills
+	interrupted bool     // only some of the runs were made
+	undone      []string // the sets that did not start as what they seem to be
+	refuted     string   // and why; "" if there are none
+	tips        []rules.Tip
+	stage       stage
+	trials      map[int][]Result // by their numbers
+	focus       *Focus           // nil: all sets
+	followed    *followed        // the last tip that was tried
+	watch       *watch           // nil without alerting rules
+}
+
+// place is where a pod runs.
+type place struct{ node, zone string }
+
+// calm is how long all is well before a drill begins.
+const calm = 15 * time.Second
+
+// New reads manifests, files of the directory fsys, builds the cluster, starts everything once and finds out which drills there are. dir is
+// what messages put before the names of the files. The error is of type scenarios.Problems if the manifests or the options are at fault,
+// that of ctx, or one of sim.Run.
+func New(ctx context.Context, fsys fs.FS, dir string, manifests []string, o Options) (*Battery, error) {
+	drills, err := chosen(o.Drills)
+	if err != nil {
+		return nil, err
+	}
+	accepted, err := readAcceptances(o.Accept)
+	if err != nil {
+		return nil, err
+	}
+	base, err := newBaseScenario(fsys, path.Join(dir, "check"), manifests, o)
+	if err != nil {
+		return nil, err
+	}
+	b := &Battery{base: base, seed: o.Seed, accepted: accepted, notRun: []NotRun{}, focus: o.focus}
+	if why := base.idle(); why != "" {
+		b.baseline = Result{Drill: starting.ID, Verdict: No, Reason: why, Services: []Service{}, Stuck: []Stuck{}}
+		return b, nil
+	}
+	_, wrong := base.scenario(&run{drill: &starting, patience: base.patience()}) // all but --runs was read before
+	if wrong == nil {
+		if err := b.begin(ctx, drills); err != nil {
+			return nil, err
+		}
+	}
+	if wrong != nil || !b.starts() && (o.focus == nil || !o.focus.Trusting) {
+		plain, err := b.doubt(ctx, drills, manifests, o)
+		switch {
+		case err != nil:
+			return nil, err
+		case plain != nil:
+			b = plain
+		case wrong != nil:
+			return nil, fmt.Errorf("--runs: %w", wrong)
+		}
+	}
+	b.trials, b.chosen = map[int][]Result{}, o.Drills != nil
+	if b.focus == nil {
+		b.tips = b.base.judged()
+	} else {
+		b.tips = b.focusedTips()
+	}
+	return b, nil
+}
+
+// doubt takes back what was only guessed to run in the sets, if they start without it: a guess must not speak against the manifests. First it doubts those sets that
+// are stuck, and then all. Without guesses, or if they do not start all the same, it returns nil.
+func (b *Battery) doubt(ctx context.Context, drills []*Drill, manifests []string, o Options) (*Battery, error) {
+	var guesses, stuck []string
+	for i := range b.base.Sets {
+		s := &b.base.Sets[i]
+		if !b.focus.has(s) || !s.Stores() || s.Operated() != nil || b.base.AsksAll(s) || b.base.Strangers(s) != "" || b.base.Deadlock(s) != "" || b.base.CutOff(s) || slices.ContainsFunc(o.Runs, func(said string) bool { return strings.HasPrefix(said, s.Name+"=") }) {
+			continue
+		}
+		guesses = append(guesses, s.Name)
+		if len(lacking(&b.baseline, s)) > 0 {
+			stuck = append(stuck, s.Name)
+		}
+	}
+	if len(stuck) > 0 && len(stuck) < len(guesses) {
+		if plain, err := b.without(ctx, stuck, drills, manifests, o); plain != nil || err != nil {
+			return plain, err
+		}
+	}
+	if guesses == nil {
+		return nil, nil
+	}
+	return b.without(ctx, guesses, drills, manifests, o)
+}
+
+// without is the battery with some sets as servers that know nothing of each other; nil if they do not start so either.
+func (b *Battery) without(ctx context.Context, guesses []string, drills []*Drill, manifests []string, o Options) (*Battery, error) {
+	o.Runs = slices.Clone(o.Runs)
+	for _, name := range guesses {
+		o.Runs = append(o.Runs, name+"="+scenarios.Plain)
+	}
+	base, err := readBase(b.base.fsys, b.base.file, manifests, o, b.base.refused)
+	if err != nil {
+		return nil, err
+	}
+	for i := range base.Sets {
+		if slices.Contains(guesses, base.Sets[i].Name) {
+			base.Sets[i].Said = false // by nobody
+		}
+	}
+	plain := &Battery{base: base, seed: b.seed, accepted: b.accepted, notRun: []NotRun{}, focus: b.focus}
+	if err := plain.begin(ctx, drills); err != nil || !plain.starts() {
+		return nil, err
+	}
+	plain.undone, plain.refuted = guesses, b.refutes(guesses)
+	base.assume("%s did not start as the database that the manifests suggest, so it is simulated as independent servers (--runs SET=raft or =replicated shows why)",
+		strings.Join(guesses, ", "))
+	return plain, nil
+}
+
+// refutes says why sets do not start as the databases that they seem to be.
+func (b *Battery) refutes(guesses []string) string {
+	for i := range b.base.Sets {
+		if s := &b.base.Sets[i]; slices.Contains(guesses, s.Name) {
+			if shared := b.base.Shares(s); shared != "" {
+				return trace.Name(s.Namespace, s.Name) + ": " + shared
+			}
+		}
+	}
+	return strings.Join(guesses, ", ") + " does not start as the database that the manifests suggest: " + cmp.Or(b.baseline.Reason, "its software cannot be simulated")
+}
+
+// begin starts everything once, and then knows the runs of the drills; there are none if not all is well.
+func (b *Battery) begin(ctx context.Context, drills []*Drill) error {
+	if b.focus != nil {
+		return b.beginFocused(ctx, drills)
+	}
+	rec, err := b.start(ctx)
+	if err != nil {
+		return err
+	}
+	if b.starts() {
+		b.settle(rec)
+		if len(drills) == 0 {
+			return nil
+		}
+		worlds, err := b.worlds(ctx)
+		if err != nil {
+			return err
+		}
+		for _, d := range drills {
+			before := len(b.runs)
+			for _, w := range worlds {
+				b.runs = append(b.runs, d.runs(w)...)
+			}
+			if len(b.runs) == before && (d.ID != twoNodes.ID || b.base.databases() != nil || len(drills) == 1) { // nobody misses it for other software
+				b.notRun = append(b.notRun, NotRun{d.ID, b.base.lacks(d)})
+			}
+		}
+	}
+	return nil
+}
+
+// start runs the world without any drill.
+func (b *Battery) start(ctx context.Context) (*sim.Recording, error) {
+	r := run{drill: &starting, patience: b.base.patience()}
+	rec, err := b.play(ctx, &r)
+	if err == nil {
+		b.baseline = b.measure(&r, rec)
+		if !b.baseline.Survived() {
+			b.baseline.Reason = cmp.Or(unscheduled(rec), held(b.baseline.Stuck), b.baseline.Reason)
+		}
+		switch why, drills := b.base.astray(); {
+		case b.base.forbids != "":
+			b.baseline.Verdict, b.baseline.Reason = No, b.base.forbids
+		case why != "" && !drills:
+			b.baseline.Verdict, b.baseline.Reason = No, why
+		case why != "" && b.baseline.Survived():
+			b.baseline.Verdict, b.baseline.Reason, b.partly = No, why, true
+			b.baseline.Services = slices.DeleteFunc(b.baseline.Services, func(s Service) bool { return b.never(s.Name) })
+		}
+	}
+	return rec, err
+}
+
+// never reports whether a Service leads to a set that does not start: nothing that was measured of it is true.
+func (b *Battery) never(service string) bool {
+	return slices.ContainsFunc(b.base.Sets, func(s rules.Set) bool {
+		return s.Replicas > 0 && b.base.Exits(&s) != "" && slices.ContainsFunc(b.base.clients, func(c client) bool {
+			return s.Serves(c.service) && trace.Name(c.service.Namespace, c.service.Name) == service
+		})
+	})
+}
+
+// starts reports whether there are sets that start, so drills tell something.
+func (b *Battery) starts() bool { return b.baseline.Survived() || b.partly }
+
+// unscheduled is the scheduler's word about the first pod that has no node at the end and is missed; "" if there is none.
+func unscheduled(rec *sim.Recording) string {
+	if len(rec.Frames) == 0 {
+		return ""
+	}
+	for pod := range store.All[*corev1.Pod](rec.Frames[len(rec.Frames)-1].Store) {
+		if replaceable(pod) {
+			continue
+		}
+		for _, c := range pod.Status.Conditions {
+			if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
+				says, _, _ := strings.Cut(c.Message, " preemption: ")
+				return "no node can run the pod " + trace.Name(pod.Namespace, pod.Name) + ": " + says
+			}
+		}
+	}
+	return ""
+}
+
+// held is a NetworkPolicy that blocks something, or what holds up the first pod that is stuck, or else the first set, whose pods may not even be created; "" if none is.
+func held(stuck []Stuck) string {
+	for _, kind := range []string{"NetworkPolicy ", "Pod ", "StatefulSet "} {
+		for _, s := range stuck {
+			if strings.HasPrefix(s.Object, kind) {
+				return s.Object + strings.NewReplacer(" is serves ", " serves ", " is no ", " has no ").Replace(" is "+s.State) + ": " + strings.TrimSuffix(s.Rule, ".")
+			}
+		}
+	}
+	return ""
+}
+
+// settle remembers when all is well, and where, and what the scripts of containers have taken for granted.
+func (b *Battery) settle(rec *sim.Recording) {
+	for i := range rec.Events {
+		if e := &rec.Events[i]; e.Kind == trace.KindContainer && e.Verb == trace.VerbSkip {
+			b.base.assume("%s: %s", e.Name, software.Gap(e.Detail))
+		} else if what, is := strings.CutPrefix(e.Detail, trace.Assumed); is && e.Kind == trace.KindConnection && !slices.Contains(b.base.assumed, what) {
+			b.base.assume("%s", what)
+		}
+	}
+	b.began = (rec.RecoveredAt + b.base.untilAvailable() + calm).Truncate(time.Second)
+	b.places = map[string]place{}
+	for i := range rec.Pods {
+		p := &rec.Pods[i]
+		b.places[p.Namespace+"/"+p.Name] = place{p.Node, p.Zone}
+	}
+	b.layouts = b.layoutsOf(rec)
+}
+
+// Len is how many runs there are; none if the sets do not even start.
+func (b *Battery) Len() int { return len(b.runs) }
+
+// Run makes the i-th run. The error is that of ctx or of sim.Run.
+func (b *Battery) Run(ctx context.Context, i int) (Result, error) {
+	r := &b.runs[i]
+	rec, err := r.in.play(ctx, r)
+	if err != nil {
+		return Result{}, err
+	}
+	return r.in.awaitDetach(ctx, *r, r.in.measure(r, rec))
+}
+
+// Warnings are what is worth telling about the manifests, such as objects that are not simulated.
+func (b *Battery) Warnings() []scenarios.Problem { return b.base.warnings }
+
+func (b *Battery) play(ctx context.Context, r *run) (*sim.Recording, error) {
+	s, err := b.base.scenario(r)
+	if err != nil {
+		return nil, err
+	}
+	rec, err := sim.Run(ctx, s, b.running(r))
+	if err == nil {
+		err = ctx.Err() // a recording that was broken off tells nothing
+	}
+	return rec, err
+}

@@ -1,0 +1,193 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"statefulsim/controller/words"
+)
+
+// difference is what a change does to a drill; more is better.
+type difference int
+
+const (
+	worsened   difference = iota - 2
+	lengthened            // the outage
+	same
+	shortened // the outage
+	lessened  // the loss: the newest writes, and no longer all data
+	spared    // the clients are served, although it is not survived
+	freed     // nobody has to help any more
+	rescued   // it is survived
+)
+
+// chance is how many seconds an outage may last longer without meaning anything.
+const chance = 10
+
+// differ compares the runs of a pair. An outage differs if it is twice as long, or if only the end of the fault had ended it, and by so much that it is not chance.
+// One that is not that of the program in the pods tells nothing.
+func (p pair) differ() difference {
+	was, _ := p.before.down()
+	is, _ := p.after.down()
+	if p.doubtful() {
+		was, is = 0, 0
+	}
+	without, with := p.before.unserved(), p.after.unserved() // somebody
+	switch {
+	case p.before.Drill == "node-lost" && p.before.Verdict == Yes && p.after.Verdict == ByHand && !with:
+		return same // a pod that waits for a silent node is the safe way
+	case rank(p.after.Verdict) > rank(p.before.Verdict) || !without && with:
+		return worsened
+	case p.after.Verdict == p.before.Verdict && is > 2*was && is > was+chance:
+		return lengthened
+	case p.after.Survived() && !p.before.Survived():
+		return rescued
+	case rank(p.after.Verdict) < rank(p.before.Verdict):
+		return freed
+	case p.after.Verdict == Lost && p.before.emptied() && !p.after.emptied():
+		return lessened
+	case without && !with && !p.after.Survived():
+		return spared
+	case !without && !with && was > is+chance && (was > 2*is || p.endsItself()):
+		return shortened
+	}
+	return same
+}
+
+// doubtful reports whether nobody knows how long the outages would be.
+func (p pair) doubtful() bool { return p.before.doubts(outageFigure) || p.after.doubts(outageFigure) }
+
+// endsItself reports whether only the end of the fault had ended the outage, and something else does so now.
+func (p pair) endsItself() bool {
+	return p.before.Verdict == Yes && p.before.Reason != "" && p.after.Reason == ""
+}
+
+// worst compares the worst runs of all seeds: without a change, and with it.
+func worst(pairs []pair) pair {
+	is := pairs[0]
+	for _, p := range pairs[1:] {
+		if worse(p.before, is.before) {
+			is.before = p.before
+		}
+		if worse(p.after, is.after) {
+			is.after = p.after
+		}
+	}
+	return is
+}
+
+// comparison gathers in what drills differ.
+type comparison struct {
+	tried, survived, alone, worse []string
+	lucky                         []string // of survived: the card shows them as survived, and another seed does not
+	longer                        []string // down for longer, and no worse
+	served                        []string // nobody is left without service, and they are not survived all the same
+	kept                          []string // only writes are lost, and no longer all data
+	shorter                       []string // as sentences' parts
+	unclear                       []string // tried, and nobody knows whether they are longer
+	of                            string   // the set whose runs they are, if there are several
+}
+
+// add takes a drill, with the pairs of all seeds.
+func (c *comparison) add(drill string, pairs ...pair) {
+	c.tried = append(c.tried, drill)
+	is := worst(pairs)
+	switch is.differ() {
+	case worsened:
+		c.worse = append(c.worse, drill)
+	case lengthened:
+		c.longer = append(c.longer, drill)
+	case rescued:
+		c.survived = append(c.survived, drill)
+		if pairs[0].before.Survived() {
+			c.lucky = append(c.lucky, drill)
+		}
+	case freed:
+		c.alone = append(c.alone, drill)
+	case lessened:
+		c.kept = append(c.kept, drill)
+	case spared:
+		c.served = append(c.served, drill)
+	case shortened:
+		was, _ := is.before.down()
+		now, _ := is.after.down()
+		lasts := "for " + inWords(now)
+		if now == 0 {
+			lasts = "at no time"
+		}
+		c.shorter = append(c.shorter, fmt.Sprintf("%s is down %s instead of %s", drill, lasts, inWords(was)))
+	case same:
+		if is.doubtful() {
+			c.unclear = append(c.unclear, drill)
+		}
+	}
+}
+
+// gain orders drills, those first that are better.
+func (c *comparison) gain(drill string) int {
+	if slices.Contains(slices.Concat(c.survived, c.alone, c.served, c.kept), drill) || slices.ContainsFunc(c.shorter, func(text string) bool { return strings.HasPrefix(text, drill+" ") }) {
+		return 0
+	}
+	return 1
+}
+
+func (c *comparison) proof() proof {
+	var better []string
+	more := slices.DeleteFunc(slices.Clone(c.survived), func(drill string) bool { return slices.Contains(c.lucky, drill) })
+	if n := len(more); n > 0 {
+		which := words.Plural(n, "drill", "drills")
+		if c.of != "" {
+			which += " of " + c.of
+		}
+		better = append(better, fmt.Sprintf("%d more %s %s (%s)", n, which, words.Plural(n, "passes", "pass"), strings.Join(more, ", ")))
+	}
+	if n := len(c.lucky); n > 0 {
+		better = append(better, words.And(c.lucky)+words.Plural(n, " passes", " pass")+" with every seed that sim tried (now only with some)")
+	}
+	if n := len(c.alone); n > 0 {
+		better = append(better, fmt.Sprintf("%s %s no manual intervention", words.And(c.alone), words.Plural(n, "needs", "need")))
+	}
+	if c.served != nil {
+		better = append(better, "all clients are served again after "+words.And(c.served))
+	}
+	if n := len(c.kept); n > 0 {
+		better = append(better, words.And(c.kept)+words.Plural(n, " loses", " lose")+" some writes instead of all data")
+	}
+	ends := better != nil // in another way, and not only sooner
+	better = append(better, c.shorter...)
+	switch {
+	case len(c.worse) > 0:
+		return proof{harms: true}
+	case c.longer != nil && !ends:
+		longer := words.And(c.longer) + words.Plural(len(c.longer), " takes", " take") + " longer"
+		return proof{slows: true, text: practice + ", although " + longer}
+	case better != nil:
+		return proof{helps: true, survived: c.survived, text: "with this change, " + strings.Join(better, ", ") + c.rest()}
+	}
+	is := proof{text: practice + ": no drill can show it"}
+	if clear := slices.DeleteFunc(slices.Clone(c.tried), func(drill string) bool { return slices.Contains(c.unclear, drill) }); len(clear) > 0 {
+		is.text = practice + ": it makes no difference in the " + words.Plural(len(clear), "drill ", "drills ") + strings.Join(clear, ", ")
+	}
+	return is
+}
+
+// rest ends the sentence about a change that helps. It speaks only of the drills that were compared: the change may cost something in any other.
+func (c *comparison) rest() (text string) {
+	if n := len(c.longer); n > 0 {
+		text = ", but " + words.And(c.longer) + words.Plural(n, " takes", " take") + " longer"
+	}
+	alike := slices.DeleteFunc(slices.Clone(c.tried), func(drill string) bool { return c.gain(drill) == 0 || slices.Contains(c.longer, drill) })
+	if n := len(alike); n > 0 {
+		text += "; " + words.And(alike) + words.Plural(n, " ends", " end") + " no worse"
+	}
+	return text + uncompared
+}
+
+const uncompared = "; other drills were not compared"
+
+// practice is what advice is called that makes no drill end better.
+const practice = "best practice"
+
+// ofMust says the same of a must: it has its reason, whether or not a drill shows that.
+var ofMust = strings.NewReplacer(practice+", although ", "with this change, ", practice+": it makes no difference in ", "its benefit does not show in ", practice+": ", "")

@@ -1,0 +1,110 @@
+package check
+
+import (
+	"context"
+	"slices"
+
+	"statefulsim/sim/check/rules"
+)
+
+// Aspects of what a drill costs.
+const (
+	Loss     = "loss"     // 1 if writes are lost, and AllData if all data is
+	Failure  = "failure"  // 1 if the verdict is No
+	Outage   = "outage"   // the seconds for which a client has no success, or Forever
+	Handwork = "handwork" // 1 if someone has to step in
+	Refusal  = "refusal"  // the seconds for which a Service takes no new connections, or its outage if that is longer
+)
+
+// Figures that stand for more than a number.
+const (
+	AllData = 2
+	Forever = 1e9
+)
+
+// Cost is one aspect of a drill, in its worst run.
+type Cost struct {
+	Drill, Aspect string
+	Use           // for a time, of the Service; for a loss, whether any client writes
+	Worst         float64
+	Unsure        bool   // in some run the figure is not simulated: it may be worse than Worst
+	Reason        string // of the worst run
+}
+
+// Costs are those of the start, and of the drills that have results.
+func (b *Battery) Costs(results []Result) (all []Cost) {
+	all = []Cost{{Drill: starting.ID, Aspect: Failure}}
+	if !b.baseline.Survived() {
+		all[0].Worst, all[0].Reason = 1, withoutTimes(b.baseline.Reason)
+	}
+	for i := range results {
+		for _, c := range b.costsOf(&results[i]) {
+			at := slices.IndexFunc(all, func(o Cost) bool { return o.Drill == c.Drill && o.Aspect == c.Aspect && o.Use == c.Use })
+			switch {
+			case at < 0:
+				all = append(all, c)
+			case c.Worst > all[at].Worst:
+				c.Unsure = c.Unsure || all[at].Unsure
+				all[at] = c
+			default:
+				all[at].Unsure = c.Unsure || all[at].Unsure
+			}
+		}
+	}
+	return all
+}
+
+// Measure makes the runs of one drill, and returns their costs and that of the start. The error is that of ctx or of sim.Run.
+func (b *Battery) Measure(ctx context.Context, drill string) ([]Cost, error) {
+	var results []Result
+	for _, i := range b.Runs([]string{drill}) {
+		r, err := b.Run(ctx, i)
+		if err != nil {
+			return nil, err
+		}
+		results = append(results, r)
+	}
+	return b.Costs(results), nil
+}
+
+// costsOf returns the costs of one run.
+func (b *Battery) costsOf(r *Result) (all []Cost) {
+	add := func(aspect string, use Use, figure float64, unsure bool) {
+		if unsure = unsure || !r.telling(); unsure {
+			figure = 0
+		}
+		all = append(all, Cost{r.Drill, aspect, use, figure, unsure, withoutTimes(r.Reason)})
+	}
+	one := map[bool]float64{true: 1}
+	lost := one[r.Verdict == Lost || r.Lost > 0 && !r.doubts(lossFigure)]
+	if r.emptied() {
+		lost = AllData
+	}
+	written := slices.ContainsFunc(b.base.Sets, func(s rules.Set) bool { return s.Written && b.focus.has(&s) })
+	add(Loss, Use{Writes: written}, lost, lost == 0 && (r.doubts(lossFigure) || r.unserved())) // nobody can read what is left
+	add(Failure, Use{}, one[r.Verdict == No], false)
+	if r.Drill != "node-lost" { // a pod that waits for a silent node is the safe way
+		add(Handwork, Use{}, one[r.Verdict == ByHand], !r.Survived())
+	}
+	for _, s := range r.Services {
+		use, is := b.useOf(s.Name)
+		switch {
+		case is && s.Down:
+			add(Outage, use, Forever, false)
+		case is:
+			add(Outage, use, s.Outage, r.doubts(outageFigure))
+			add(Refusal, use, max(s.Outage, s.NoEndpoints), r.doubts(outageFigure))
+		}
+	}
+	return all
+}
+
+// useOf returns what the clients of a Service do that matters most, if it leads to a set in the focus.
+func (b *Battery) useOf(service string) (use Use, found bool) {
+	for _, c := range b.base.clients {
+		if u := c.use(); u.Service == service && slices.ContainsFunc(b.base.Sets, func(s rules.Set) bool { return b.focus.has(&s) && leadsTo(c.service, &s) }) {
+			use, found = Use{service, use.Writes || u.Writes}, true
+		}
+	}
+	return use, found
+}

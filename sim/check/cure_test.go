@@ -1,0 +1,131 @@
+package check
+
+import (
+	"bytes"
+	"os"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/stretchr/testify/require"
+
+	"statefulsim/sim"
+	"statefulsim/sim/heavy"
+)
+
+// The card tells fixes that were tried and helped, and each run of a drill has those of the one in which they were.
+func TestCures(t *testing.T) {
+	heavy.Test(t)
+	data, err := os.ReadFile("testdata/good.yaml")
+	require.NoError(t, err)
+	for _, c := range []struct {
+		drill, was, is string
+		cure           string // the first of the worst run
+	}{
+		{"node-lost", "", "", "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"},
+		{"drain", "maxUnavailable: 1", "maxUnavailable: 0", `{"spec":{"maxUnavailable":1}}`},
+		// Of the primary alone, one that may be unavailable is less than what the set lacks already. The operator does not move the primary by itself.
+		{"drain", "maxUnavailable: 1\n  selector: {matchLabels: {app: db}}", "minAvailable: 1\n  selector: {matchLabels: {app: db, role: primary}}", `"selector":{"matchLabels":{"role":null}}`},
+	} {
+		manifest := strings.Replace(string(data), c.was, c.is, 1)
+		all := card(t, fstest.MapFS{"m.yaml": {Data: []byte(manifest)}}, "m.yaml", Options{Drills: []string{c.drill}, Runs: []string{"db=replicated,switchover=never"}})
+		worst := all.rows()[0].worst
+		require.Contains(t, worst.Stuck[0].Cure[0], c.cure)
+		require.Contains(t, worst.Stuck[0].Cure[0], "   # tried: ")
+		for i := range all.Results {
+			for _, s := range all.Results[i].Stuck {
+				require.Contains(t, s.Cure[0], c.cure)
+				if &all.Results[i] != worst {
+					require.Contains(t, s.Cure[0], "   # tried in the same case: ")
+				}
+			}
+		}
+	}
+}
+
+// What is stuck in the same way has the fixes of the one with which they were tried, in their order and for its own names.
+func TestAlike(t *testing.T) {
+	was := []Stuck{{Object: "Pod a-0", State: "Pending", Rule: "a-0 waits for node-1", Cure: []string{"kubectl one a-0   # not tried; x", "kubectl two a-0   # not tried"}}}
+	is := []Stuck{{Object: "Pod a-0", State: "Pending", Rule: "a-0 waits for node-1", Cure: []string{"kubectl two a-0   # tried: a-0 is Ready"}}}
+	other := []Stuck{{Object: "Pod a-1", State: "Pending", Rule: "a-1 waits for node-7", Cure: []string{"kubectl one a-1   # not tried; x", "kubectl two a-1   # not tried"}},
+		{Object: "Pod a-2", State: "Pending", Rule: "a-2 has no volume", Cure: []string{"kubectl three a-2   # not tried"}}}
+	found := cured(other, was, is, false)
+	require.Equal(t, []string{"kubectl two a-1   # tried in the same case: a-0 is Ready"}, found[0].Cure)
+	require.Equal(t, []string{"kubectl three a-2   # not tried"}, found[1].Cure)
+	require.Equal(t, is, cured(was, was, is, true))
+}
+
+// What is stuck in the same way is explained once, and its fixes are told again only if they are others.
+func TestToldOnce(t *testing.T) {
+	first := Stuck{Object: "Pod a-0", State: "Terminating", Rule: "The kubelet of node-1 is silent.", Cure: []string{"kubectl one a-0"}}
+	other := Stuck{Object: "Pod a-1", State: "Terminating", Rule: "The kubelet of node-2 is silent.", Cure: []string{"kubectl one a-1"}}
+	set := Stuck{Object: "StatefulSet a", State: "1/2 ready", Rule: "It waits for a-1.", Cure: other.Cure}
+	c := &Card{Detailed: true, Results: []Result{{Drill: "kill", Verdict: ByHand, Stuck: []Stuck{first, other, set}}, {Drill: "delete", Verdict: ByHand, Stuck: []Stuck{first}}}}
+	var out bytes.Buffer
+	require.NoError(t, c.Text(&out, 80))
+	require.Equal(t, 1, strings.Count(out.String(), "kubelet"))
+	require.Contains(t, out.String(), "Pod a-1: Terminating, until someone intervenes: as above\n      kubectl one a-1\n")
+	require.Contains(t, out.String(), "It waits for a-1.\n      # the same fix works\n")
+	require.Contains(t, out.String(), "Pod a-0: Terminating, until someone intervenes: as in kill\n")
+	require.Equal(t, 1, strings.Count(out.String(), "kubectl one a-0"))
+}
+
+// A database whose members have different logs has lost writes, however the invariant is called.
+func TestLogsDiffer(t *testing.T) {
+	is := Result{Drill: "restart"}
+	is.judge(&sim.Recording{Violations: []sim.Violation{{Invariant: "leader-completeness", Message: "a-0 leads in term 2"}}}, nil, "")
+	require.Equal(t, Lost, is.Verdict)
+	require.Equal(t, "writes that were acknowledged are lost", is.Reason)
+	require.Equal(t, []string{lossFigure}, is.Doubtful)
+}
+
+// Whom the scheduler puts first is chance, and says nothing of what advice is worth.
+func TestBlockedTellsNothing(t *testing.T) {
+	require.True(t, (&Result{Verdict: No, Stuck: []Stuck{{Object: "Pod a-0"}}}).telling())
+	require.False(t, (&Result{Verdict: No, Stuck: []Stuck{{Object: "Pod a-0", Blockers: []string{"exporter"}}}}).telling())
+}
+
+// If no fix helps the card says so, and what is no command stays a comment in each of its lines.
+func TestNoCure(t *testing.T) {
+	for cure, want := range map[string]string{
+		"": "none of the fixes that sim tried helps",
+		"# mend the disk, or the volume that is behind it, or whatever else it is that fails": "# mend the disk, or the volume that is behind it, or whatever else it is\n      # that fails",
+	} {
+		stuck := Stuck{Object: "Pod a-0", State: "Pending"}
+		if cure != "" {
+			stuck.Cure = []string{cure}
+		}
+		c := &Card{Results: []Result{{Drill: "kill", Verdict: ByHand, Stuck: []Stuck{stuck}}}}
+		var out bytes.Buffer
+		require.NoError(t, c.Text(&out, 80))
+		require.Contains(t, out.String(), "Pod a-0: Pending, until someone intervenes\n      "+want+"\n")
+	}
+}
+
+// What deletes the only copy of the data is no fix. A class that keeps its volumes on nodes is known by its name.
+func TestNoHarmfulCure(t *testing.T) {
+	for _, class := range []string{"local-path", "local-storage"} {
+		manifest := strings.NewReplacer("REPLICAS", "1", "MAIN", "image: 'postgres:16', env: [{name: PGDATA, value: /data/db}]", "accessModes", "storageClassName: "+class+", accessModes").Replace(keeping)
+		worst := card(t, fstest.MapFS{"m.yaml": {Data: []byte(manifest)}}, "m.yaml", Options{Drills: []string{"node-upgrade"}}).rows()[0].worst
+		require.Equal(t, No, worst.Verdict, class)
+		require.Equal(t, "Pending", worst.Stuck[0].State)
+		require.Equal(t, []string{"# bring back the disk with the data or restore from a backup: no other pod has the data"}, worst.Stuck[0].Cure)
+	}
+}
+
+// The kubelet of a node that is well soon ends a process that had no time to end before its successor began: there is no network to repair.
+func TestNoRepairOfWhatIsWell(t *testing.T) {
+	manifest := strings.NewReplacer("REPLICAS", "5", "MAIN", "image: 'db:1'", "containers:", "terminationGracePeriodSeconds: 0\n      containers:", "serviceName", "podManagementPolicy: Parallel\n  serviceName").Replace(keeping)
+	worst := card(t, fstest.MapFS{"m.yaml": {Data: []byte(manifest)}}, "m.yaml", Options{Drills: []string{"all-deleted"}, Runs: []string{"db=raft"}}).rows()[0].worst
+	require.Equal(t, No, worst.Verdict)
+	require.Equal(t, "runs twice", worst.Stuck[0].State)
+	require.Contains(t, worst.Stuck[0].Until, "has stopped the old process")
+	require.Empty(t, worst.Stuck[0].Cure, "it is over before anybody can do anything")
+}
+
+// A run can end right after a leader was killed that was handing over.
+func TestNothingIsLeftOfALeader(t *testing.T) {
+	const search = "image: 'elasticsearch:8.15.0', env: [{name: discovery.seed_hosts, value: db}]"
+	manifest := strings.NewReplacer("REPLICAS", "3", "MAIN", search, "containers:", "terminationGracePeriodSeconds: 0\n      containers:", "serviceName", "podManagementPolicy: Parallel\n  serviceName", "mountPath: /data", "mountPath: /usr/share/elasticsearch/data").Replace(keeping)
+	require.Equal(t, No, card(t, fstest.MapFS{"m.yaml": {Data: []byte(manifest)}}, "m.yaml", Options{Drills: []string{"all-deleted"}}).rows()[0].worst.Verdict)
+}

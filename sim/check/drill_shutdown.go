@@ -1,0 +1,34 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"statefulsim/sim/check/software"
+)
+
+// shutdown is the drill of a cluster that is switched off to save money, or moved. Unlike after a loss of power, the kubelets end the pods, and their
+// sets have to create all of them again (pkg/controller/statefulset/stateful_set_control.go:processReplica).
+var shutdown = Drill{ID: "shutdown", What: "all nodes shut down cleanly, those of the first pods 5 s before the others, and come back after 2 minutes",
+	Why:  "Every pod is terminated and recreated, as after a nightly shutdown. With OrderedReady the first pod is alone until it is Ready: if that needs a quorum, it waits forever.",
+	does: software.AllStopped, hits: everything, length: blip, steps: shutDown}
+
+// shutDown ends the first pod of each set before the others. In that order an OrderedReady set has none of the others again when the nodes are back:
+// it creates them only when the first one is Ready.
+func shutDown(b *Battery, _ target) (steps []string) {
+	const ahead = 5 * time.Second
+	var nodes []string
+	for _, t := range eachSet(b) {
+		node := b.places[t.set.Namespace+"/"+t.set.Pod(0)].node
+		if node == "" || slices.Contains(nodes, node) {
+			continue
+		}
+		nodes = append(nodes, node)
+		steps = append(steps, b.step(0, fmt.Sprintf("for: %v, powerOff: node %s", blip, node)))
+	}
+	if b.base.OneNode { // no other is left
+		return steps
+	}
+	return append(steps, b.step(ahead, fmt.Sprintf("for: %v, powerOff: every node", blip-ahead)))
+}

@@ -1,0 +1,38 @@
+package check
+
+import (
+	"slices"
+	"strings"
+
+	"statefulsim/sim/check/software"
+)
+
+var twoNodes = Drill{ID: "two-nodes", does: software.Killed, What: "two nodes with copies of the same data lose power for 2 minutes",
+	Why:   "More members do not mean more copies: of five members with three copies of each part, any two hold the majority of some parts.",
+	lacks: "no database keeps its data in parts on three or more nodes", length: blip,
+	hits: worstPairs,
+	steps: func(b *Battery, t target) []string {
+		one, other, _ := strings.Cut(t.what, " and ")
+		return []string{b.step(0, "for: "+blip.String()+", crash: node "+one), b.step(0, "for: "+blip.String()+", crash: node "+other)}
+	}}
+
+// worstPairs returns, for each database in parts, the two nodes without which the most parts have too few copies.
+func worstPairs(b *Battery) (pairs []target) {
+	for i := range b.layouts {
+		l := &b.layouts[i]
+		all := slices.DeleteFunc(l.places(nodes), func(node string) bool { return l.touched(l.in(nodes, node)) == 0 })
+		if len(all) < 3 {
+			continue
+		}
+		most, pair := -1, ""
+		for i, one := range all {
+			for _, other := range all[i+1:] {
+				if n := l.stranded(l.in(nodes, one, other)); n > most {
+					most, pair = n, one+" and "+other
+				}
+			}
+		}
+		pairs = append(pairs, target{name: pair, what: pair})
+	}
+	return pairs
+}

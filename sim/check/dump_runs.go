@@ -1,0 +1,34 @@
+package check
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"statefulsim/sim/check/rules"
+)
+
+// clientless finds images that have no program of a database (GoogleCloudPlatform/cloud-sdk-docker: Dockerfile; aws/aws-cli: docker/Dockerfile; curl/curl-container: Dockerfile).
+var clientless = regexp.MustCompile(`^(?:docker\.io/)?(?:library/)?(?:(?:alpine|busybox|debian|ubuntu|google/cloud-sdk|amazon/aws-cli|curlimages/curl)(?:[:@]|$)|gcr\.io/google\.com/cloudsdktool/)`)
+
+// brings finds what may bring such a program into a container, or run it in another one.
+var brings = regexp.MustCompile(`\b(?:apk|apt|apt-get|yum|dnf|microdnf|pip3?|conda|curl|wget|kubectl|docker|ssh|chroot|nsenter|PATH=)\b`)
+
+// toolless reports whether the image in which the copy is to be made is known to lack the program for it, and nothing may bring that there.
+func (d *dump) toolless() bool {
+	return clientless.MatchString(d.image) && !brings.MatchString(d.script) && !strings.Contains(d.script, "/"+d.tool)
+}
+
+// tied is a claim that only one node can use at a time, and that both the Job's pod and those of the set mount; "" if there is none. The scheduler does not look at that
+// (https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes).
+func (d *dump) tied(b *baseScenario, s *rules.Set) string {
+	if d.home != s.Namespace {
+		return ""
+	}
+	for _, v := range d.pod.Volumes {
+		if of := v.PersistentVolumeClaim; of != nil && slices.Contains(volumesOf(s), of.ClaimName) && b.OnOneNode(s, of.ClaimName) {
+			return of.ClaimName
+		}
+	}
+	return ""
+}

@@ -1,0 +1,22 @@
+package check
+
+import (
+	"slices"
+
+	"statefulsim/scenarios/objects"
+)
+
+// assumeOneCluster says on the card which cluster's copy of a set is judged, if KubeFed or Karmada gives it to several.
+func (b *baseScenario) assumeOneCluster() {
+	at := slices.IndexFunc(b.warnings, objects.IsOneOfMany)
+	if at < 0 {
+		return
+	}
+	for _, w := range b.warnings[at:] {
+		if objects.IsOneOfMany(w) {
+			b.assume("%s", w.What)
+		}
+	}
+	b.assume("that cluster also gets all other objects, and any that a fix adds; the drills hit only that cluster")
+	b.warnings = slices.DeleteFunc(b.warnings, objects.IsOneOfMany)
+}

@@ -1,0 +1,166 @@
+package check
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"statefulsim/controller/words"
+	"statefulsim/scenarios"
+	"statefulsim/sim/check/rules"
+)
+
+// Fix is the smallest set of changes with which the manifests survive most, as far as advice goes.
+type Fix struct {
+	Verdict string       `json:"verdict"` // what the changes bring together, in one sentence
+	Passed  bool         `json:"passed"`  // with them all is survived and nothing must be changed, but for what is accepted
+	Changes []Change     `json:"changes"`
+	Left    []LeftOut    `json:"leftOut"` // advice that is not followed
+	Files   []FileChange `json:"files"`   // whose text changes
+	Results []Result     `json:"results"` // of all runs with the changes
+
+	ApplyIn string `json:"applyIn,omitempty"` // the directory in which the diffs apply, unless it is the current one
+
+	before, after *Card
+	given         *scenarios.Given // with the changes
+}
+
+// Change is one piece of advice that is followed.
+type Change struct {
+	Rule     string `json:"rule"`
+	Severity string `json:"severity"`
+	Object   string `json:"object"`
+	Where    string `json:"where"`              // file, line and column
+	Template string `json:"template,omitempty"` // of a Helm chart, from which that was rendered
+	What     string `json:"what"`
+	Why      string `json:"why"`
+	Heed     string `json:"heed,omitempty"`  // what to see to first
+	Buys     string `json:"buys"`            // what it brought when it was tried by itself
+	Costs    string `json:"costs,omitempty"` // the drills that are worse with it: what must be changed is changed at that price
+	Anew     string `json:"anew,omitempty"`  // how to apply it where the set runs already, if the API server refuses to change it
+	Patch    string `json:"patch"`           // strategic merge patches, and objects that are new
+
+	advice Advice
+	beside string
+	fails  bool // one of the drills that it costs is not survived with it
+}
+
+// LeftOut is advice that was not followed, and why.
+type LeftOut struct {
+	Rule     string `json:"rule"`
+	Object   string `json:"object"`
+	Where    string `json:"where"`
+	Template string `json:"template,omitempty"`
+	What     string `json:"what"`
+	Why      string `json:"why"`
+}
+
+// FileChange is a file before and after the changes.
+type FileChange struct {
+	Name   string `json:"name"`
+	Diff   string `json:"diff"`
+	Masked bool   `json:"masked,omitempty"` // Diff hides a secret, so it does not apply
+
+	Before, After []byte `json:"-"`
+	Piped         bool   `json:"-"`
+}
+
+// aside is what a comment of an example says about the lines that it replaces.
+var aside = regexp.MustCompile(` +# (in place of|and mount it|or set up) .*`)
+
+// change is what to do to follow a piece of advice.
+func (a *Advice) change() *Change {
+	c := &Change{Rule: a.Rule, Severity: a.Severity, Object: a.Object, Where: a.Where, Template: a.Template, What: a.What, Why: cmp.Or(a.tip.Why, a.tip.Rule.Why), Heed: strings.TrimSpace(a.tip.Heed() + " " + a.heed), Buys: a.Proof, Anew: a.Anew, Patch: aside.ReplaceAllString(a.tip.Patch(), ""),
+		advice: *a, beside: a.tip.Set.Manifest.Pos.File}
+	if len(a.tried) > 0 { // others may, and the verdict counts all
+		c.Buys = strings.Replace(c.Buys, "no drill can show it", "it made no difference in the drills where it was tried alone", 1)
+	}
+	if strings.HasPrefix(c.Buys, "not tried") { // by itself: it is now, with the others
+		c.Buys = "none of the drills that ran shows its benefit"
+	}
+	return c
+}
+
+// key tells advice from other advice, however the lines of a file have moved.
+func (a *Advice) key() string { return a.Rule + " " + a.Object + " " + a.Path }
+
+func (a *Advice) leftOut(why string) LeftOut {
+	return LeftOut{Rule: a.Rule, Object: a.Object, Where: a.Where, Template: a.Template, What: a.What, Why: why}
+}
+
+// score is what a card comes to.
+type score struct{ drills, survived, accepted, unknown, byHand, must int }
+
+func (c *Card) score() (s score) {
+	for _, r := range c.rows() {
+		s.drills++
+		switch {
+		case r.worst.Verdict == NotSimulated && r.worst.Accepted == "":
+			s.unknown++
+		case r.worst.Survived():
+			s.survived++
+		case !r.worst.fails():
+			s.accepted++
+		}
+		if r.worst.Verdict == ByHand {
+			s.byHand++
+		}
+	}
+	for i := range c.Advice {
+		if c.Advice[i].open() {
+			s.must++
+		}
+	}
+	return s
+}
+
+// open reports whether the advice fails the card.
+func (a *Advice) open() bool { return a.Severity == rules.Must && a.Accepted == "" }
+
+// judge says what the changes bring.
+func (f *Fix) judge() {
+	was, is, n := f.before.score(), f.after.score(), len(f.Changes)
+	f.Passed = f.after.survived
+	if n == 0 {
+		f.Verdict = "no change was shown to help"
+		switch left := len(f.Left); {
+		case left > 0:
+			f.Verdict = fmt.Sprintf("no changes made; %d %s left out", left, words.Plural(left, "recommendation", "recommendations"))
+		case f.Passed && f.untouched() == 0:
+			f.Verdict = "nothing needs to change"
+		case f.Passed:
+			f.Verdict = "no drill needs a change"
+		}
+		return
+	}
+	told := fmt.Sprintf("with %s, %d of %d drills pass", map[bool]string{true: "this change", false: fmt.Sprintf("these %d changes", n)}[n == 1], is.survived, is.drills)
+	switch {
+	case !f.before.started() && f.after.started():
+		told += "; before, the sets did not start"
+	case was.survived != is.survived:
+		told += fmt.Sprintf(" instead of %d", was.survived)
+	default:
+		told += ", as before"
+	}
+	switch started := f.before.started(); {
+	case !started || was.byHand == is.byHand:
+	case is.byHand == 0:
+		told += "; none needs manual intervention any more"
+	default:
+		told += fmt.Sprintf(", %d of them with manual intervention instead of %d", is.byHand, was.byHand)
+	}
+	if is.accepted > 0 {
+		told += fmt.Sprintf("; %d %s accepted", is.accepted, words.Plural(is.accepted, "is", "are"))
+	}
+	if is.unknown > 0 {
+		told += fmt.Sprintf("; %d %s not simulated", is.unknown, words.Plural(is.unknown, "is", "are"))
+	}
+	switch {
+	case is.must > 0:
+		told += fmt.Sprintf("; %d %s must still change", is.must, words.Plural(is.must, "thing", "things"))
+	case was.must > 0 && f.Passed:
+		told += "; nothing else needs to change"
+	}
+	f.Verdict = told
+}

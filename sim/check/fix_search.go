@@ -1,0 +1,288 @@
+package check
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"statefulsim/controller/words"
+	"statefulsim/scenarios"
+	"statefulsim/sim/check/rules"
+)
+
+// Search looks for the changes of a Fix.
+type Search struct {
+	// Check makes the card of some manifests, or if drills are named only the results of these. The error is of type scenarios.Problems if they
+	// cannot be used.
+	Check func(ctx context.Context, files *scenarios.Given, drills []string) (*Card, error)
+
+	// Anywhere takes changes that cannot be made in the text of the files, too.
+	Anywhere bool
+
+	// Locate returns the directory in which diffs of these files apply, "" for the current one, and their paths from there. It may be nil.
+	Locate func(files []string) (dir string, paths map[string]string)
+
+	left []LeftOut
+	seen map[string]bool
+	paid map[string]bool // drills that something which must be changed makes worse
+}
+
+// rounds are how often what was changed is looked at again: a second replica wants a budget.
+const rounds = 4
+
+// examples stand in advice for what the manifests do not tell.
+var examples = regexp.MustCompile(`\b(PORT|VERSION)\b`)
+
+// state is what was reached so far.
+type state struct {
+	changes []*Change
+	given   *scenarios.Given
+	card    *Card
+}
+
+// Fix finds the smallest set of changes with which most is survived. It begins with all advice that is proved to help, and all that must be
+// followed, and takes away what makes something worse, and then what nothing is lost without. card is that of the manifests as they are. What is returned was
+// run as a whole.
+func (s *Search) Fix(ctx context.Context, files *scenarios.Given, card *Card) (*Fix, error) {
+	s.seen, s.paid = map[string]bool{}, map[string]bool{}
+	first := state{given: files, card: card}
+	is := first
+	for range rounds {
+		wanted := s.wanted(is.card)
+		if len(wanted) == 0 {
+			break
+		}
+		next, err := s.follow(ctx, is, wanted)
+		if err != nil {
+			return nil, err
+		}
+		if len(next.changes) == len(is.changes) {
+			break
+		}
+		is = next
+	}
+	is, err := s.spare(ctx, first, is)
+	if err == nil {
+		is, err = s.lessen(ctx, first, is)
+	}
+	if err != nil {
+		return nil, err
+	}
+	given, alerts := s.alert(is)
+	f := &Fix{before: card, after: is.card, given: given, Changes: []Change{}, Left: append([]LeftOut{}, s.left...), Results: is.card.Results}
+	f.Files, f.ApplyIn = s.changed(files, given)
+	for _, c := range is.changes {
+		f.Changes = append(f.Changes, *c)
+	}
+	f.judge()
+	f.heedAlerts(alerts)
+	return f, nil
+}
+
+// wanted are the changes that a card asks for and that were not looked at yet, the most urgent first.
+func (s *Search) wanted(card *Card) (all []*Change) {
+	for i := range card.Advice {
+		a := &card.Advice[i]
+		if a.Accepted == "" && !a.later && (a.Proved || a.Severity == rules.Must) && !s.seen[a.key()] {
+			s.seen[a.key()] = true
+			if a.Rule == rules.Refused {
+				s.left = append(s.left, a.leftOut("only you know the right value"))
+				continue
+			}
+			all = append(all, a.change())
+		}
+	}
+	failing := card.failing()
+	slices.SortStableFunc(all, func(a, b *Change) int { return cmp.Compare(a.advice.urgency(failing), b.advice.urgency(failing)) })
+	return all
+}
+
+// follow makes all the changes that can be made, and leaves out those that make something worse together.
+func (s *Search) follow(ctx context.Context, is state, wanted []*Change) (state, error) {
+	next := s.add(is, wanted)
+	for len(next.changes) > len(is.changes) {
+		var err error
+		if next.card, err = s.Check(ctx, next.given, nil); err != nil {
+			return is, err
+		}
+		worse := s.harmed(is.card, next.card, nil)
+		if len(worse) == 0 {
+			return next, nil
+		}
+		fewer, err := s.parted(ctx, is, next.changes[len(is.changes):], worse)
+		if err != nil {
+			return is, err
+		}
+		if len(fewer.changes) == len(next.changes) && len(s.harmed(is.card, next.card, nil)) > 0 { // not even one by one does it show who does it
+			last := next.changes[len(next.changes)-1]
+			s.left = append(s.left, last.advice.leftOut("combined with the other changes, it makes "+words.And(worse)+" worse"))
+			fewer = s.add(is, next.changes[len(is.changes):len(next.changes)-1])
+		}
+		next = fewer
+	}
+	return is, nil
+}
+
+// add makes changes in the manifests, one after the other, and leaves out those that cannot be made.
+func (s *Search) add(is state, wanted []*Change) state {
+	next := state{changes: slices.Clone(is.changes), given: is.given}
+	for _, c := range wanted {
+		given, err := s.made(next.given, c)
+		if err != nil {
+			s.left = append(s.left, c.advice.leftOut(err.Error()))
+			continue
+		}
+		next.changes, next.given = append(next.changes, c), given
+	}
+	return next
+}
+
+// made makes one change. The error says why that is not possible.
+func (s *Search) made(files *scenarios.Given, c *Change) (*scenarios.Given, error) {
+	if example := examples.FindString(c.Patch); example != "" {
+		return nil, fmt.Errorf("only you know the %s", strings.ToLower(example))
+	}
+	if unknown := c.advice.tip.Unknown; unknown != "" {
+		return nil, fmt.Errorf("only you know %s", unknown)
+	}
+	if !c.advice.tip.Writes() {
+		return nil, errors.New("you have to decide what to write")
+	}
+	if maker := c.advice.maker(); maker != "" {
+		return nil, fmt.Errorf("%s makes this object, so you have to change that or its definition", maker)
+	}
+	amend := files.Amended
+	if s.Anywhere {
+		amend = files.Overlaid
+	}
+	given, err := amend(scenarios.Amendment{YAML: c.Patch, Beside: c.beside})
+	if err != nil {
+		if _, otherwise := files.Overlaid(scenarios.Amendment{YAML: c.Patch, Beside: c.beside}); otherwise == nil {
+			err = fmt.Errorf("%w; --patch DIR can change it", err)
+		}
+		return nil, err
+	}
+	var wrong scenarios.Problems
+	if _, err := newBaseScenario(given, "check", given.Names(), Options{}); errors.As(err, &wrong) {
+		return nil, fmt.Errorf("it makes the manifests unusable: %s", wrong[0].What)
+	}
+	return given, nil
+}
+
+// parted makes changes one by one, and keeps those with which no drill of some is worse.
+func (s *Search) parted(ctx context.Context, is state, wanted []*Change, drills []string) (state, error) {
+	kept := is
+	for _, c := range wanted {
+		next := s.add(kept, []*Change{c})
+		if len(next.changes) == len(kept.changes) {
+			continue
+		}
+		card, err := s.Check(ctx, next.given, drills)
+		if err != nil {
+			return is, err
+		}
+		worse := s.harmed(is.card, card, drills)
+		if c.Severity == rules.Must && !slices.Contains(worse, starting.ID) { // that is the price: what must be changed is worse still, or hides what comes next
+			for _, drill := range worse {
+				s.paid[drill], c.Costs, c.fails = true, words.And(worse), !card.survives(worse)
+			}
+			worse = nil
+		}
+		if len(worse) > 0 {
+			why := "it makes " + words.And(worse) + " worse"
+			if len(kept.changes) > 0 {
+				why = "combined with the other changes, " + why
+			}
+			s.left = append(s.left, c.advice.leftOut(why))
+			continue
+		}
+		kept = next
+	}
+	return kept, nil
+}
+
+// harmed are the drills, of some or nil for all, that are worse after a change than before.
+func (s *Search) harmed(before, after *Card, drills []string) []string {
+	was := map[string]*Result{}
+	for _, r := range before.rows() {
+		was[r.drill.ID] = r.worst
+	}
+	var all comparison
+	for _, r := range after.rows() {
+		if old := was[r.drill.ID]; old != nil && old.Verdict != NotSimulated && r.worst.Verdict != NotSimulated && (drills == nil || slices.Contains(drills, r.drill.ID) || r.drill.ID == starting.ID) {
+			all.add(r.drill.ID, pair{old, r.worst})
+		}
+	}
+	return slices.DeleteFunc(append(all.worse, all.longer...), func(drill string) bool { return s.paid[drill] })
+}
+
+// survives reports whether all of some drills are survived.
+func (c *Card) survives(drills []string) bool {
+	return !slices.ContainsFunc(c.Results, func(r Result) bool { return slices.Contains(drills, r.Drill) && r.fails() })
+}
+
+// lessen takes away the changes without which nothing is lost: none that must be made, and the least urgent first.
+func (s *Search) lessen(ctx context.Context, first, all state) (state, error) {
+	is := all
+	for i := len(all.changes) - 1; i >= 0 && len(is.changes) > 1; i-- {
+		c := all.changes[i]
+		if c.Severity == rules.Must && !all.card.asks(c) {
+			continue
+		}
+		fewer := slices.Clone(is.changes)
+		fewer = slices.Delete(fewer, slices.Index(fewer, c), slices.Index(fewer, c)+1)
+		left := len(s.left)
+		next := s.add(first, fewer)
+		s.left = s.left[:left]
+		if len(next.changes) < len(fewer) {
+			continue // another one builds on it
+		}
+		needed, err := s.needed(ctx, c, all.card, next.given)
+		if err != nil {
+			return is, err
+		}
+		if !needed {
+			is = next
+		}
+	}
+	if len(is.changes) == len(all.changes) {
+		return all, nil
+	}
+	var err error
+	if is.card, err = s.Check(ctx, is.given, nil); err != nil {
+		return is, err
+	}
+	if len(s.harmed(all.card, is.card, nil)) > 0 || is.card.score().must > all.card.score().must {
+		return all, nil // other drills need them
+	}
+	for _, c := range all.changes {
+		if !slices.Contains(is.changes, c) {
+			s.left = append(s.left, c.advice.leftOut("it adds nothing to the other changes"))
+		}
+	}
+	return is, nil
+}
+
+// needed reports whether something is worse without a change, in the drills that it concerns. The first of them is most likely to show it.
+func (s *Search) needed(ctx context.Context, c *Change, with *Card, without *scenarios.Given) (bool, error) {
+	tried := c.advice.tried
+	for _, drills := range [][]string{tried[:min(len(tried), 1)], tried[min(len(tried), 1):]} {
+		if len(drills) == 0 {
+			continue
+		}
+		card, err := s.Check(ctx, without, drills)
+		if err != nil || len(s.harmed(with, card, drills)) > 0 {
+			return true, err
+		}
+	}
+	return false, nil
+}
+
+// asks reports whether something must still be changed although the change for it was made.
+func (c *Card) asks(made *Change) bool {
+	return slices.ContainsFunc(c.Advice, func(a Advice) bool { return a.open() && a.Rule == made.Rule && a.Object == made.Object })
+}

@@ -1,0 +1,182 @@
+package check
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/identity"
+	"statefulsim/controller/words"
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/operated"
+	"statefulsim/sim/check/rules"
+	"statefulsim/sim/trace"
+)
+
+// This file has what is different for a set that stands for the resource of a real operator.
+
+// resources returns the databases of those resources.
+func (b *baseScenario) resources() (all []*operated.Database) {
+	for i := range b.Sets {
+		if d := b.Sets[i].Operated(); d != nil && !slices.Contains(all, d) {
+			all = append(all, d)
+		}
+	}
+	return all
+}
+
+// assumeResources says on the card what a scenario says in a warning.
+func (b *baseScenario) assumeResources() {
+	for _, d := range b.resources() {
+		b.warnings = slices.DeleteFunc(b.warnings, func(w scenarios.Problem) bool { return w.What == d.Summary() })
+		b.assume("%s; the drills update and restart %s as that operator would, and the operator's own pod survives them all", d.Summary(), words.Plural(len(d.Members), "it", "them"))
+		for _, clause := range d.Assumed {
+			if !slices.Contains(b.assumed, clause) {
+				b.assume("%s", clause)
+			}
+		}
+	}
+	for i := range b.Sets {
+		if s := &b.Sets[i]; s.Operated() != nil {
+			s.Saved = b.savedBeside(s)
+		}
+	}
+}
+
+// operatedRuns returns what an operator's set runs.
+func (b *baseScenario) operatedRuns(s *rules.Set) string {
+	runs := s.Operated().In(s.Name).Runs
+	if !rules.ProcessOf(runs).Is().Divides {
+		return runs
+	}
+	data, ingest := b.Load(s)
+	return runs + ",data=" + data + ",ingest=" + ingest
+}
+
+// reread gives the sets of operators what their changed resources run, unless the user has said something else of them.
+func (b *baseScenario) reread(before *baseScenario) {
+	for i := range b.Sets {
+		if s, was := &b.Sets[i], &before.Sets[i]; s.Operated() != nil && was.Runs == before.operatedRuns(was) {
+			s.Runs = b.operatedRuns(s)
+			b.runs = b.lines()
+		}
+	}
+}
+
+// unsaid takes away the processes that a scenario has from the resources alone: those of sets that stand by, or that the user calls plain.
+func (b *baseScenario) unsaid(s *scenarios.Scenario) {
+	for set := range s.Runs {
+		if !slices.ContainsFunc(b.runs, func(line string) bool { return strings.HasPrefix(line, strconv.Quote(set)+":") }) {
+			delete(s.Runs, set)
+		}
+	}
+}
+
+// unread returns the fields of the resources that have no effect on the card.
+func (b *baseScenario) unread() (all []string) {
+	for _, d := range b.resources() {
+		for _, n := range d.Sources {
+			if paths := d.Unread(n); paths != nil && (n == d.Sources[0] || n.TextAt("kind") == "KafkaNodePool") {
+				all = append(all, "these fields in the spec of "+operated.Title(n)+strings.ReplaceAll(": "+strings.Join(paths, ", "), " spec.", " "))
+			}
+		}
+	}
+	return all
+}
+
+// unmade returns why the resources in the manifests gave no set, if they say that.
+func (b *baseScenario) unmade() (why scenarios.Problems) {
+	for _, w := range b.warnings {
+		if strings.HasSuffix(w.What, ", so it is not simulated") {
+			why = append(why, w)
+		}
+	}
+	return why
+}
+
+// unused reports whether an operator's Service gets no client: one for the members, if there is another for clients, or one for a single replica.
+// That is down whenever the replica is, which would hide how the database fares.
+func (b *baseScenario) unused(m scenarios.Manifest) bool {
+	d, service := m.MadeFor, m.Object.(*corev1.Service)
+	switch {
+	case d == nil:
+		s := b.shippedSet(m)
+		return s != nil && s.Replicas == 2 && service.Spec.Selector["role"] == rules.Replica
+	case service.Spec.ClusterIP == corev1.ClusterIPNone:
+		return slices.ContainsFunc(d.Objects, func(o operated.Object) bool {
+			other, is := o.(*corev1.Service)
+			return is && other.Spec.ClusterIP != corev1.ClusterIPNone
+		})
+	}
+	return service.Spec.Selector["role"] == rules.Replica && identity.Replicas(d.Members[0].Set) == 2
+}
+
+// looksUp reports whether the simulated replicas of an operator's set hold up writes without DNS. Real ones keep their connections.
+func looksUp(s *rules.Set) bool {
+	return s.Operated() != nil && strings.Contains(s.Runs, ",replication=")
+}
+
+// savedBeside reports whether anything but its operator may back up a set.
+func (b *baseScenario) savedBeside(s *rules.Set) bool {
+	return b.scheduleOf(s) != nil || b.elsewhere(s) != "" || slices.ContainsFunc(b.dumps(), func(d dump) bool { return d.copies(b, s) })
+}
+
+// operatedCopy says what the operator does for the data of a set. is is false if it does nothing, and something else may.
+func operatedCopy(s *rules.Set) (c Copy, is bool) {
+	d := s.Operated()
+	if d == nil || d.Backup.By == "" && s.Saved {
+		return c, false
+	}
+	return Copy{trace.Name(s.Namespace, s.Name), d.Backup.By, d.Backup.Says}, true
+}
+
+// shrinks reports whether the drill scale applies to a set.
+func shrinks(s *rules.Set) bool { return s.Operated() == nil || s.Operated().In(s.Name).Shrinks }
+
+// lacks says why a drill hits nothing.
+func (b *baseScenario) lacks(d *Drill) string {
+	switch {
+	case d.ID == "scale" && slices.ContainsFunc(b.Sets, func(s rules.Set) bool { return s.Replicas > 1 && !shrinks(&s) }):
+		return "the operator does not simply remove a member when it is asked for one fewer"
+	case d.ID == restoring && b.resources() != nil:
+		return "sim does not restore the database of an operator"
+	}
+	return d.lacks
+}
+
+// edits finds commands that change an object, other than by deleting a pod or a claim or by touching a node.
+var edits = regexp.MustCompile(`kubectl (?:patch|edit|scale|set|apply|replace|rollout|annotate|label|debug|exec) |\b(?:statefulsets?|sts|pdb|poddisruptionbudgets?)\b[ /]`)
+
+// temperOperated takes out the fixes that an operator would undo, or whose objects it does not have, and calls claims by their real names.
+func (b *baseScenario) temperOperated(stuck *Stuck) {
+	set := b.setOf(stuck.Object)
+	for _, d := range b.resources() {
+		own, had := set != nil && set.Operated() == d, len(stuck.Cure)
+		stuck.Cure = slices.DeleteFunc(stuck.Cure, func(cure string) bool {
+			command, _, _ := strings.Cut(cure, before)
+			return edits.MatchString(command) && !strings.Contains(command, " patronictl ") && (own || namesObject(command, d))
+		})
+		switch {
+		case own && stuck.State == "Running, not Ready" && d.Operator.KeepsOut != "":
+			stuck.Cure = []string{"# " + d.Operator.KeepsOut}
+		case had > 0 && len(stuck.Cure) == 0:
+			stuck.Cure = []string{"# " + d.Operator.Name + " manages these objects: change " + d.String() + ", or follow the operator's manual"}
+		}
+		for _, m := range d.Members {
+			claims := strings.NewReplacer(m.Prefix+m.Set.Name+"-", m.Set.Name+"-")
+			stuck.Rule = claims.Replace(stuck.Rule)
+			for j := range stuck.Cure {
+				stuck.Cure[j] = claims.Replace(stuck.Cure[j])
+			}
+		}
+	}
+}
+
+// namesObject reports whether a command names an object that the operator of a database creates.
+func namesObject(command string, d *operated.Database) bool {
+	named := strings.Fields(strings.ReplaceAll(command, "/", " "))
+	return slices.ContainsFunc(d.Objects, func(o operated.Object) bool { return slices.Contains(named, o.GetName()) })
+}

@@ -1,0 +1,42 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim"
+	"statefulsim/sim/check/rules"
+	"statefulsim/sim/trace"
+)
+
+// heedOperator says what an operator adds to an outage that the database has survived.
+func (b *Battery) heedOperator(r *run, result *Result, rec *sim.Recording) {
+	if seconds, _ := result.down(); result.Verdict != Yes || result.Reason != "" || seconds == 0 {
+		return
+	}
+	for i := range b.base.Sets {
+		s := &b.base.Sets[i]
+		if r.set != "" && r.set != trace.Name(s.Namespace, s.Name) {
+			continue
+		}
+		switch d, operator := s.Operated(), rec.Scenario.Runs[s.Name].Operator; {
+		case r.drill.ID == "disk-full" && outlasts(r, result) && operator.KeepsFullPrimary():
+			result.Reason = "CloudNativePG does not fail over when the disk with the WAL is full: the primary stays down until its volume has room"
+		case d != nil && d.Lingers > 0 && stopsPrimary(r.drill, s, operator):
+			result.Reason = fmt.Sprintf("open sessions add up to %d s without new connections: see Assumed", d.Lingers)
+		}
+	}
+}
+
+// outlasts reports whether an outage was about as long as its fault, or longer.
+func outlasts(r *run, result *Result) bool {
+	seconds, _ := result.down()
+	return seconds >= 0.95*r.length.Seconds()
+}
+
+// stopsPrimary reports whether a drill deletes the pod of a primary that has not handed over.
+func stopsPrimary(d *Drill, s *rules.Set, operator lang.Operator) bool {
+	switchover := s.Replicas > 1 && operator.Updates == lang.UpdatesSwitchover
+	return slices.Contains([]string{"delete", "all-deleted"}, d.ID) || !switchover && slices.Contains([]string{"update", "restart"}, d.ID)
+}

@@ -1,0 +1,91 @@
+package check
+
+import (
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	discoveryv1 "k8s.io/api/discovery/v1"
+
+	"statefulsim/controller/store"
+	"statefulsim/sim"
+	"statefulsim/sim/requests"
+	"statefulsim/sim/trace"
+)
+
+// services measures how the Services that have clients fared from the beginning of the drill on: each as its worst client has it.
+func (b *Battery) services(r *run, rec *sim.Recording) []Service {
+	all, seen := []Service{}, map[*corev1.Service]int{}
+	for _, c := range b.base.clients {
+		i, is := seen[c.service]
+		if !is {
+			i, seen[c.service] = len(all), len(all)
+			all = append(all, Service{Name: trace.Name(c.service.Namespace, c.service.Name), NoEndpoints: tenths(withoutEndpoints(r.at, rec, c.service))})
+		}
+		which := slices.IndexFunc(rec.Clients, func(client sim.ClientResult) bool { return client.Name == c.name })
+		seconds, down := outage(r.at, rec, which)
+		all[i].Lost += rec.Clients[which].Lost
+		all[i].Old += rec.Clients[which].Old
+		share := 0
+		if part := partOutage(r.at, rec, which); !down && (part.open || part.seconds > seconds) {
+			if part.open || part.seconds > 2*seconds { // otherwise nothing was served for most of that time
+				share = part.share % 100
+			}
+			seconds, down = part.seconds, part.open
+		}
+		if down && !all[i].Down || down == all[i].Down && seconds > all[i].Outage {
+			all[i].Share = share
+		}
+		all[i].Outage, all[i].Down = max(all[i].Outage, seconds), all[i].Down || down
+	}
+	return all
+}
+
+// outage is the longest time without a success of a client that counts in a card, and whether it goes on at the end.
+func outage(from time.Duration, rec *sim.Recording, client int) (seconds float64, open bool) {
+	longest, last := requests.LongestOutage(rec, client, from, rec.Virtual)
+	if open = last > unserved; open {
+		longest = max(longest, last)
+	}
+	if longest <= unnoticed || from == 0 && !open {
+		return 0, open // a start is no outage
+	}
+	return tenths(longest), open
+}
+
+// withoutEndpoints is how long altogether a Service had no ready endpoint.
+func withoutEndpoints(from time.Duration, rec *sim.Recording, of *corev1.Service) (total time.Duration) {
+	if from == 0 {
+		return 0
+	}
+	since, down := from, false
+	var seen *store.View
+	for i := range rec.Frames {
+		f := &rec.Frames[i]
+		if f.Store == seen {
+			continue
+		}
+		seen = f.Store
+		if down {
+			total += max(f.At-max(since, from), 0)
+		}
+		since, down = f.At, !endpointReady(f.Store, of)
+	}
+	if down {
+		total += max(rec.Virtual-max(since, from), 0)
+	}
+	return total
+}
+
+func endpointReady(view *store.View, of *corev1.Service) bool {
+	service, ok := store.Get[*corev1.Service](view, of.Namespace, of.Name)
+	if !ok {
+		return false
+	}
+	for slice := range store.ControlledBy[*discoveryv1.EndpointSlice](view, service.UID) {
+		if slices.ContainsFunc(slice.Endpoints, func(e discoveryv1.Endpoint) bool { return e.Conditions.Ready != nil && *e.Conditions.Ready }) {
+			return true
+		}
+	}
+	return false
+}

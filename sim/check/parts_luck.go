@@ -1,0 +1,181 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/words"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim"
+	"statefulsim/sim/check/rules"
+	"statefulsim/sim/check/software"
+	"statefulsim/sim/trace"
+)
+
+// heedLuck says what another seed, or another day in the user's cluster, may change about a run of a database in parts.
+func (b *Battery) heedLuck(r *run, result *Result, rec *sim.Recording) {
+	for i := range b.layouts {
+		l, says := &b.layouts[i], []string(nil)
+		switch r.drill.ID {
+		case "node-lost":
+			says = b.placement(l, nodes)
+		case "zone-outage":
+			says = b.placement(l, zones)
+		case "node-upgrade":
+			says = []string{detained(rec, r.at)}
+		}
+		for _, line := range says {
+			if line != "" && !slices.Contains(result.Luck, line) {
+				result.Luck = append(result.Luck, line)
+			}
+		}
+		if lag := b.exposed(r, l); lag != nil && result.Survived() {
+			result.Exposed = lag.Says
+		}
+	}
+}
+
+// placement says that the scheduler decides what the loss of a node or zone costs; nil if it does not.
+func (b *Battery) placement(l *layout, d domain) (says []string) {
+	if !l.choice[d.label] || slices.ContainsFunc(l.pods(), func(pod string) bool { return l.stopped([]string{pod}) > 0 }) {
+		return nil
+	}
+	aware := d.word == zones.word && b.base.KnowsZones(l.head) // that spreads the copies, but not those that elect
+	strands := func(gone []string) bool { return !aware && l.stranded(gone) > 0 }
+	outvotes := func(gone []string) bool { return len(l.electors) > 2 && l.outvoted(gone) } // fewer can spare none, wherever they run
+	worst, _ := l.worst(d)
+	for _, at := range append([]string{worst}, l.places(d)...) {
+		if here := l.in(d, at); strands(here) || outvotes(here) {
+			return []string{fmt.Sprintf("placement decides this: %s share %s here, and its loss %s", words.And(here), at, l.effect(here))}
+		}
+	}
+	for _, harms := range []func([]string) bool{strands, outvotes} { // copies of the same data are the first thing to keep apart
+		if pair := b.mayShare(l, d, harms); pair != nil {
+			says = append(says, fmt.Sprintf("lucky placement: nothing keeps %s from sharing a %s, whose loss then %s", words.And(pair), d.word, l.effect(pair)))
+			if l.outvoted(pair) || l.stopped(pair) == len(l.parts) {
+				break
+			}
+		}
+	}
+	return says
+}
+
+// mayShare returns the first two pods whose loss harms, and that the scheduler may put in one place; nil if there are none.
+func (b *Battery) mayShare(l *layout, d domain, harms func(gone []string) bool) []string {
+	pods := l.pods()
+	for i, one := range pods {
+		for _, other := range pods[i+1:] {
+			if pair := []string{one, other}; harms(pair) && !b.keptApart(l, pair, d) {
+				return pair
+			}
+		}
+	}
+	return nil
+}
+
+// effect says what the loss of some pods does.
+func (l *layout) effect(gone []string) string {
+	stops := "stops writes to " + l.count(l.stopped(gone))
+	switch {
+	case !l.outvoted(gone):
+		return stops
+	case !l.carryOn:
+		return stops + ": the masters lose their majority"
+	case l.stopped(gone) == 0:
+		return "leaves the controllers without a majority: no partition can get a new leader"
+	}
+	return stops + ": the controllers lose their majority"
+}
+
+// count writes a number of the parts.
+func (l *layout) count(n int) string {
+	called := software.PartsOf(rules.KindOf(l.head.Runs))
+	if n == len(l.parts) {
+		return "all " + called
+	}
+	return fmt.Sprintf("%d of %d %s", n, len(l.parts), called)
+}
+
+// keptApart reports whether the sets of some pods have rules that the scheduler must obey, and that give each of their pods its own node or zone.
+func (b *Battery) keptApart(l *layout, pods []string, d domain) bool {
+	taken := map[string]bool{}
+	for pod, at := range l.holders {
+		if slices.ContainsFunc(pods, func(other string) bool { return b.base.setOf("Pod "+other) == b.base.setOf("Pod "+pod) }) {
+			if taken[d.of(at)] {
+				return false
+			}
+			taken[d.of(at)] = true
+		}
+	}
+	spreads := func(key string) bool { return key == d.label || key == zones.label } // other zones are other nodes
+	return !slices.ContainsFunc(pods, func(pod string) bool {
+		spec := &b.base.setOf("Pod " + pod).Spec.Template.Spec
+		if a := spec.Affinity; a != nil && a.PodAntiAffinity != nil &&
+			slices.ContainsFunc(a.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution, func(t corev1.PodAffinityTerm) bool { return spreads(t.TopologyKey) }) {
+			return false
+		}
+		return !slices.ContainsFunc(spec.TopologySpreadConstraints, func(c corev1.TopologySpreadConstraint) bool {
+			return spreads(c.TopologyKey) && c.WhenUnsatisfiable == corev1.DoNotSchedule
+		})
+	})
+}
+
+// exposed returns the lag of a database if a run cuts the power of all copies that a write waits for. Whether they had synced it is chance.
+func (b *Battery) exposed(r *run, l *layout) *software.Lag {
+	var gone []string
+	switch r.drill.ID {
+	case "node-power", twoNodes.ID:
+		gone = l.in(nodes, strings.Split(r.what, " and ")...)
+	case "zone-outage":
+		gone = l.in(zones, r.what)
+	case "blackout":
+		gone = l.pods()
+	}
+	program, _ := b.base.Recognised(l.head)
+	if gone == nil || program == nil || b.base.SyncsEachWrite(l.head) || b.base.Caches(l.head) {
+		return nil
+	}
+	process := rules.ProcessOf(l.head.Runs)
+	majority := lang.Settings[lang.Partitions](&process).Acknowledges == lang.AckMajority
+	for i := range l.parts {
+		if n := left(l.parts[i].Copies, gone); n == 0 || majority && n < l.parts[i].Needs {
+			return program.Lag
+		}
+	}
+	return nil
+}
+
+// detained says that a pod had to wait until its volume was detached by force; "" if none had to.
+func detained(rec *sim.Recording, from time.Duration) string {
+	since := map[string]time.Duration{}
+	for i := range rec.Events {
+		switch e := &rec.Events[i]; {
+		case e.At < from:
+		case strings.HasPrefix(e.Detail, "Waiting for detach") && since[e.Name] == 0:
+			since[e.Name] = e.At
+		case e.Kind == trace.KindContainer && e.Verb == trace.VerbStart:
+			pod := e.Name[:max(strings.LastIndex(e.Name, "/"), 0)]
+			if since[pod] > 0 && e.At-since[pod] > forceDetach-time.Minute {
+				return "a race decides this: the node of " + pod + " was deleted before it had released the volume, so the pod waited 6 minutes for the force detach"
+			}
+			delete(since, pod)
+		}
+	}
+	return ""
+}
+
+// luck returns what is chance about the runs of a drill.
+func (r *row) luck() (all []string) {
+	for _, run := range r.runs {
+		all = append(all, run.Luck...)
+		if run.Exposed != "" && r.lost() == "-" {
+			all = append(all, "nothing was lost this time, but writes can be: "+run.Exposed)
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}

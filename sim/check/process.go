@@ -1,0 +1,167 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"statefulsim/controller/words"
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/check/rules"
+	"statefulsim/sim/check/software"
+)
+
+// processes finds out what runs in the sets: what was said, or else what their Services suggest. It returns lines of a scenario.
+func (b *baseScenario) processes(o Options) ([]string, error) {
+	bySet := map[string]string{}
+	for _, text := range o.Runs {
+		name, runs, _ := strings.Cut(text, "=")
+		if o.focus != nil && !slices.ContainsFunc(b.Sets, func(s rules.Set) bool { return s.Name == name }) {
+			continue // the other version has that set
+		}
+		if err := b.known(text, name, runs); err != nil {
+			return nil, err
+		}
+		bySet[name] = runs
+	}
+	var unknown, empty []string
+	for i := range b.Sets {
+		s, assumed := &b.Sets[i], len(b.assumed)
+		switch runs, is := bySet[s.Name]; {
+		case is:
+			s.Runs, s.Said = b.completed(s, runs), true
+		case s.Operated() != nil:
+			s.Runs, s.Said = b.operatedRuns(s), true
+		case s.Shipped():
+			s.Runs, s.Said = software.Guessed, true
+			b.assume("%s is sim's model of what the Presslabs operator makes: its replicas are asynchronous, and the simulated operator fails over in place of Orchestrator", s.Name)
+		case b.leading(s):
+			s.Runs = b.guess(s, o.restores)
+		case b.WantsPrimary(s) != "" && b.LabelsOnce(s):
+			s.Runs = software.Unrelieved.Runs
+			b.assume("%s runs a database with asynchronous replicas, because the Service %s selects %s; its pods get that label at startup and never fail over (override with --runs %s=…)",
+				s.Name, b.WantsPrimary(s), b.PrimaryLabel(s), s.Name)
+		case b.WantsPrimary(s) != "":
+			s.Runs = software.Guessed
+			b.assume("%s runs a database with asynchronous replicas, because the Service %s selects %s; failover times are those of the simulated operator (if yours differs: --runs %s=raft)",
+				s.Name, b.WantsPrimary(s), b.PrimaryLabel(s), s.Name)
+		case rules.ProgramOf(rules.MainContainer(s)) != nil:
+			s.Runs = b.guess(s, o.restores)
+		default:
+			unknown = append(unknown, s.Name)
+		}
+		if s.Replicas == 0 { // what would run there is no matter
+			b.assumed, empty = b.assumed[:assumed], append(empty, s.Name)
+			unknown = slices.DeleteFunc(unknown, func(name string) bool { return name == s.Name })
+		}
+	}
+	b.assumeEnsembles()
+	b.assumeParts()
+	if empty != nil {
+		b.assume("%s %s no pods (replicas: 0): this card does not cover %s", words.And(empty), words.Plural(len(empty), "has", "have"), words.Plural(len(empty), "it", "them"))
+	}
+	if unknown != nil {
+		b.assume("sim does not recognise what runs in %s, so it simulates independent servers and does not check their data (set it with --runs %s=raft, =replicated or =plain)",
+			strings.Join(unknown, ", "), unknown[0])
+	}
+	return b.lines(), nil
+}
+
+// lines returns what runs in the sets, in lines of a scenario.
+func (b *baseScenario) lines() (lines []string) {
+	for i := range b.Sets {
+		s := &b.Sets[i]
+		runs := s.InServer() + b.readiness(s) + b.earliness(s)
+		if redis := b.Watching(s); redis != nil {
+			runs = software.Watched.Runs + strings.TrimPrefix(runs, scenarios.Plain) + ",joins=" + redis.Name
+		}
+		if runs != scenarios.Plain {
+			lines = append(lines, fmt.Sprintf("%q: %s", s.Name, process(runs)))
+		}
+	}
+	return lines
+}
+
+// earliness is a setting of processes whose port is open while they start.
+func (b *baseScenario) earliness(s *rules.Set) string {
+	if !b.OpensEarly(s) || strings.Contains(s.Runs, ",opensEarly=") {
+		return ""
+	}
+	return ",opensEarly=true"
+}
+
+// listens lets the processes of a set take connections at some ports alone, so a probe of another one fails.
+func (b *baseScenario) listens(s *rules.Set, ports []int32) {
+	key, setting := strconv.Quote(s.Name)+": ", fmt.Sprintf("listens: [%s]}", strings.Trim(strings.ReplaceAll(fmt.Sprint(ports), " ", ", "), "[]"))
+	b.runs = slices.Clone(b.runs)
+	for i, line := range b.runs {
+		if strings.HasPrefix(line, key) {
+			b.runs[i] = strings.TrimSuffix(line, "}") + ", " + setting
+			return
+		}
+	}
+	b.runs = append(b.runs, key+"{"+setting)
+}
+
+// readiness is a setting of raft peers whose readiness probe is taken to ask for no leader: that of many programs does not, and none can
+// where the peers find each other only when they are Ready, or else the set could never start.
+func (b *baseScenario) readiness(s *rules.Set) string {
+	c := rules.MainContainer(s)
+	if rules.ProcessOf(s.Runs).Kind != scenarios.Raft || strings.Contains(s.Runs, ",ready=") || c == nil || c.ReadinessProbe != nil && c.ReadinessProbe.TCPSocket != nil {
+		return ""
+	}
+	if b.AsksAll(s) {
+		return ",ready=" + scenarios.ReadyLeader
+	}
+	const process = ",ready=" + scenarios.ReadyProcess
+	if rules.AsksItself(c) {
+		return process
+	}
+	if service := scenarios.PeerService(s.StatefulSet, b.Objects); service != nil && !service.Spec.PublishNotReadyAddresses {
+		if s.Replicas == 1 {
+			return process
+		}
+		b.assume("the readinessProbe of %s does not need a leader: the Service %s publishes only Ready pods, so the members could not find each other otherwise",
+			s.Name, service.Name)
+		return process
+	}
+	return ""
+}
+
+// known finds what is wrong with a text of --runs.
+func (b *baseScenario) known(text, name, runs string) error {
+	names := make([]string, len(b.Sets))
+	for i := range b.Sets {
+		names[i] = b.Sets[i].Name
+		if names[i] == name {
+			kinds := lang.ProcessNames()
+			if slices.Contains(kinds, rules.KindOf(runs)) {
+				return nil
+			}
+			return fmt.Errorf("--runs %s: no process is called %q: %s", text, rules.KindOf(runs), words.DidYouMean(rules.KindOf(runs), kinds))
+		}
+	}
+	return fmt.Errorf("--runs %s: there is no StatefulSet %q: %s", text, name, words.DidYouMean(name, names))
+}
+
+// process writes "replicated,replication=async" as a scenario does.
+func process(runs string) string {
+	kind, settings, _ := strings.Cut(runs, ",")
+	written := "{process: " + kind
+	for setting := range strings.SplitSeq(settings, ",") {
+		if key, value, found := strings.Cut(setting, "="); found {
+			written += ", " + key + ": " + value
+		} else if setting != "" {
+			written += ", " + setting
+		}
+	}
+	return written + "}"
+}
+
+// leading reports whether the set is recognised to run something whose members follow one of them.
+func (b *baseScenario) leading(s *rules.Set) bool {
+	p, kind := b.Recognised(s)
+	return p != nil && rules.KindOf(kind.Runs) != scenarios.Plain
+}

@@ -1,0 +1,143 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	snapshotv1 "github.com/kubernetes-csi/external-snapshotter/client/v8/apis/volumesnapshot/v1"
+	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"statefulsim/scenarios"
+	"statefulsim/sim"
+	"statefulsim/sim/check/rules"
+	"statefulsim/sim/check/software"
+)
+
+// restoring is the drill that loses volumes. copying is its step that makes the copy: what is written later cannot come back.
+const (
+	restoring    = "volumes-lost"
+	copying      = "make-copy"
+	restoreLimit = 25 * time.Minute
+)
+
+// lostVolumes is the drill that shows what the newest copy of a set brings back.
+var lostVolumes = Drill{ID: restoring, does: software.Restored, What: "a set's volumes are lost right after a backup or snapshot, which is then restored",
+	Why:  "Replicas copy every mistake, so only a backup brings lost data back. Only a restore proves that the backup works.",
+	hits: eachCopied, lacks: "no set has a Velero Schedule or a VolumeSnapshot for its volumes", length: restoreLimit,
+	files: func(b *Battery, t target) string {
+		files, _ := b.base.restore(t.set)
+		return files
+	},
+	steps: func(b *Battery, t target) []string {
+		_, commands := b.base.restore(t.set)
+		return []string{b.step(0, "sequence: ["+strings.Join(commands, ", ")+"]")}
+	}}
+
+// eachCopied hits the sets that Velero or a snapshot copies.
+func eachCopied(b *Battery) []target {
+	return slices.DeleteFunc(eachSet(b), func(t target) bool {
+		return len(t.set.Spec.VolumeClaimTemplates) == 0 || t.set.Operated() != nil || b.base.scheduleOf(t.set) == nil && len(b.base.snapshotsOf(t.set)) == 0
+	})
+}
+
+// restore returns the files and the commands that copy a set, lose its volumes and restore them: with Velero if it backs up the set.
+func (b *baseScenario) restore(s *rules.Set) (files string, commands []string) {
+	if schedule := b.scheduleOf(s); schedule != nil {
+		return b.restoreByVelero(s, schedule)
+	}
+	return b.restoreSnapshots(s)
+}
+
+// command writes a step of a sequence.
+func command(format string, args ...any) string {
+	return fmt.Sprintf("{kubectl: %q}", fmt.Sprintf(format, args...))
+}
+
+// restoreByVelero backs up what the Schedule backs up, and restores that. Velero overwrites nothing, so the set and its claims go first.
+func (b *baseScenario) restoreByVelero(s *rules.Set, schedule *velerov1.Schedule) (files string, commands []string) {
+	home := schedule.Namespace
+	location := schedule.Spec.Template.StorageLocation
+	if location == "" {
+		location = "default"
+	}
+	if !slices.ContainsFunc(b.Objects, func(m scenarios.Manifest) bool { _, is := m.Object.(*velerov1.BackupStorageLocation); return is }) {
+		files += fmt.Sprintf("  location.yaml:\n    - {apiVersion: velero.io/v1, kind: BackupStorageLocation, metadata: {name: %s, namespace: %s}, "+
+			"spec: {provider: aws, default: true, objectStorage: {bucket: backups}}}\n", location, home)
+		if !b.hasSnapshotClass() {
+			files += "    - {apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshotClass, metadata: {name: sim-check, labels: {velero.io/csi-volumesnapshot-class: \"true\"}}, " +
+				"driver: disk.csi.statefulsim, deletionPolicy: Delete}\n"
+		}
+		commands = append(commands, command("create -f location.yaml"))
+	}
+	files += fmt.Sprintf("  copy.yaml:\n    - {apiVersion: velero.io/v1, kind: Backup, metadata: {name: sim-check, namespace: %s}, spec: %s}\n", home, rules.Flow(schedule.Spec.Template))
+	files += fmt.Sprintf("  restored.yaml:\n    - {apiVersion: velero.io/v1, kind: Restore, metadata: {name: sim-check, namespace: %s}, spec: {backupName: sim-check}}\n", home)
+	commands = append(commands,
+		"{name: "+copying+", after: 90s, kubectl: create -f copy.yaml}",
+		command("wait backup/sim-check -n %s --for=jsonpath={.status.phase}=Completed --timeout=10m", home),
+		command("delete statefulset %s -n %s", s.Name, s.Namespace), command("delete pvc %s -n %s", strings.Join(claimsOf(s), " "), s.Namespace),
+		command("create -f restored.yaml"),
+		command("wait restore/sim-check -n %s --for=jsonpath={.status.phase}=Completed --timeout=10m", home),
+		command("%s -n %s --timeout=10m", awaitReady(s), s.Namespace))
+	return files, commands
+}
+
+func (b *baseScenario) hasSnapshotClass() bool {
+	return slices.ContainsFunc(b.Objects, func(m scenarios.Manifest) bool { _, is := m.Object.(*snapshotv1.VolumeSnapshotClass); return is })
+}
+
+// restoreSnapshots takes the snapshots of the manifests once more, and makes the claims from them. Claims without a snapshot come back empty.
+func (b *baseScenario) restoreSnapshots(s *rules.Set) (files string, commands []string) {
+	files = "  copy.yaml:\n"
+	restored := "  restored.yaml:\n"
+	commands = append(commands, "{name: "+copying+", kubectl: create -f copy.yaml}")
+	for i, snapshot := range b.snapshotsOf(s) {
+		name, claim := fmt.Sprintf("sim-check-%d", i), *snapshot.Spec.Source.PersistentVolumeClaimName
+		files += fmt.Sprintf("    - {apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshot, metadata: {name: %s, namespace: %s}, spec: %s}\n", name, s.Namespace, rules.Flow(snapshot.Spec))
+		restored += fmt.Sprintf("    - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s, namespace: %s}, spec: %s}\n", claim, s.Namespace, rules.Flow(claimFrom(s, claim, name)))
+		commands = append(commands, command("wait volumesnapshot/%s -n %s --for=jsonpath={.status.readyToUse}=true --timeout=10m", name, s.Namespace))
+	}
+	commands = append(commands, command("scale statefulset/%s -n %s --replicas=0", s.Name, s.Namespace))
+	for m := range s.Replicas {
+		commands = append(commands, command("wait pod/%s -n %s --for=delete --timeout=5m", s.Pod(m), s.Namespace))
+	}
+	commands = append(commands, command("delete pvc %s -n %s --ignore-not-found", strings.Join(claimsOf(s), " "), s.Namespace), command("create -f restored.yaml"),
+		command("scale statefulset/%s -n %s --replicas=%d", s.Name, s.Namespace, s.Replicas), command("rollout status statefulset/%s -n %s --timeout=10m", s.Name, s.Namespace))
+	return files + restored, commands
+}
+
+// claimFrom returns what a claim of the set requests, filled from a snapshot. Storage rounds volumes up to whole GiB, and a copy must not be
+// smaller.
+func claimFrom(s *rules.Set, claim, snapshot string) corev1.PersistentVolumeClaimSpec {
+	var spec corev1.PersistentVolumeClaimSpec
+	for i := range s.Spec.VolumeClaimTemplates {
+		if t := &s.Spec.VolumeClaimTemplates[i]; strings.HasPrefix(claim, t.Name+"-"+s.Name+"-") {
+			spec = *t.Spec.DeepCopy()
+		}
+	}
+	size := spec.Resources.Requests[corev1.ResourceStorage]
+	const gib = 1 << 30
+	spec.Resources.Requests[corev1.ResourceStorage] = *resource.NewQuantity((size.Value()+gib-1)/gib*gib, resource.BinarySI)
+	group := snapshotv1.GroupName
+	spec.DataSource = &corev1.TypedLocalObjectReference{APIGroup: &group, Kind: "VolumeSnapshot", Name: snapshot}
+	return spec
+}
+
+// lostDespite counts the writes that were acknowledged before the copy was made, and are missing at the end.
+func lostDespite(rec *sim.Recording) (n int) {
+	at := rec.Virtual
+	for i := range rec.Scenario.Steps {
+		if rec.Scenario.Steps[i].Name == copying && rec.Steps[i].Began {
+			at = rec.Steps[i].From
+		}
+	}
+	for i := range rec.Lost {
+		if rec.Lost[i].At < at {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,28 @@
+package rules
+
+import (
+	"fmt"
+
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
+
+	"statefulsim/controller/identity"
+	"statefulsim/sim/check/software"
+	"statefulsim/sim/trace"
+)
+
+// scaledApart finds autoscalers that add pods to a database which does not replicate: each has data of its own.
+func scaledApart(s *subject) []Spot {
+	program, kind := s.Manifests.Recognised(s.Set)
+	if program == nil || kind != software.Alone || s.Said || program.Home(MainContainer(s.Set).Image) == "" || identity.Replicas(s.StatefulSet) != 1 || s.toldElsewhere() {
+		return nil
+	}
+	for _, o := range s.Manifests.Objects {
+		hpa, is := o.Object.(*autoscalingv2.HorizontalPodAutoscaler)
+		if !is || hpa.Namespace != s.Namespace || hpa.Spec.ScaleTargetRef.Kind != "StatefulSet" || hpa.Spec.ScaleTargetRef.Name != s.Name || hpa.Spec.MaxReplicas < 2 {
+			continue
+		}
+		return []Spot{{Path: "spec.maxReplicas", Object: "HorizontalPodAutoscaler " + trace.Name(hpa.Namespace, hpa.Name), In: o, gone: true, YAML: "# remove this object",
+			What: fmt.Sprintf("it scales up to %d pods of %s, each a separate database: nothing in the manifests sets up replication", hpa.Spec.MaxReplicas, s.Name)}}
+	}
+	return nil
+}

@@ -1,0 +1,378 @@
+package rules
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
+
+	"statefulsim/controller/words"
+	"statefulsim/scenarios"
+	"statefulsim/sim/check/software"
+)
+
+// Patch is what to write, as the strategic merge patch that puts it where it belongs, and as the objects that come with it.
+func (t *Tip) Patch() string {
+	fields, rest, _ := strings.Cut(t.YAML, "\n---\n")
+	if IsObject(fields) {
+		return t.YAML
+	}
+	for _, field := range t.drop {
+		fields += "\n" + field + ": null"
+	}
+	for _, field := range t.whole {
+		fields = strings.Replace(fields, field+": {", field+": {$patch: replace, ", 1)
+		fields = strings.Replace(fields, field+":\n", field+":\n  $patch: replace\n", 1)
+	}
+	into := t.place()
+	if t.gone {
+		fields, into = "$patch: delete", t.Into
+	}
+	kind := t.In.Object.GetObjectKind().GroupVersionKind()
+	namespace, name := t.In.Said()
+	meta := fmt.Sprintf("name: %q", name)
+	if namespace != "" {
+		meta += fmt.Sprintf(", namespace: %q", namespace)
+	}
+	head := fmt.Sprintf("apiVersion: %s\nkind: %s\nmetadata: {%s}\n", kind.GroupVersion(), kind.Kind, meta)
+	patch := strings.TrimSpace(head)
+	if fields != "" && t.Path != "apiVersion" { // else there is nothing to write, only to do, or the head says it
+		patch = head + t.nested(into, fields)
+	}
+	if t.elsewhere.into != "" {
+		patch += "\n---\n" + head + t.nested(t.elsewhere.into, t.elsewhere.fields)
+	}
+	if t.group != 0 {
+		patch += "\n---\n" + head + t.nested(PodSpec, owned(t.Set, t.group))
+	}
+	if rest != "" {
+		patch += "\n---\n" + rest
+	}
+	for i := range t.with {
+		patch += "\n---\n" + t.with[i].Patch()
+	}
+	return patch
+}
+
+// IsObject reports whether YAML is an object of its own, rather than fields of one.
+func IsObject(yaml string) bool {
+	return strings.HasPrefix(yaml, "apiVersion: ") && strings.Contains(yaml, "\nkind: ")
+}
+
+// Replaced is the object of the manifests in whose place one is to stand that is written as YAML; is reports whether there is one.
+func (t *Tip) Replaced(objects []scenarios.Manifest, text string) (there scenarios.Manifest, is bool) {
+	var object struct {
+		Kind     string
+		Metadata struct{ Name, Namespace string }
+	}
+	if err := readAdvice(text, &object); err != nil {
+		return there, false
+	}
+	called := func(m scenarios.Manifest) bool {
+		return m.Object.GetObjectKind().GroupVersionKind().Kind == object.Kind && m.Object.GetName() == object.Metadata.Name
+	}
+	if called(t.In) { // it may get another namespace
+		return t.In, true
+	}
+	at := slices.IndexFunc(objects, func(m scenarios.Manifest) bool {
+		space := m.Object.GetNamespace()
+		return called(m) && (space == "" || space == cmp.Or(object.Metadata.Namespace, t.Set.Namespace))
+	})
+	if at < 0 {
+		return there, false
+	}
+	return objects[at], true
+}
+
+// Writes reports whether there is something to write, rather than only something to know.
+func (t *Tip) Writes() bool { return t.YAML != "" || t.gone || t.elsewhere.into != "" }
+
+// Triable reports whether the drills can be run as if the advice were followed.
+func (t *Tip) Triable() bool { return t.Writes() || t.Supposes != "" }
+
+// Alone reports whether advice is about what runs beside the sets, or about one container of a pod and its time to end, without its volumes and other objects: it holds however many pods
+// there are, and wherever their data is.
+func (t *Tip) Alone() bool {
+	if _, is := t.In.Object.(*appsv1.StatefulSet); !is {
+		return templateOf(t.In.Object) != nil
+	}
+	own := strings.HasPrefix(t.Path, PodSpec+".containers[") || t.Path == PodSpec+".terminationGracePeriodSeconds"
+	return own && !t.mounts() && t.elsewhere.into == "" && t.with == nil && !strings.Contains(t.YAML, "\n---\n")
+}
+
+// remark finds what the YAML of a piece of advice says to its reader.
+var remark = regexp.MustCompile(` {4}# .*`)
+
+// beside is what else to write, as comments, because it belongs elsewhere.
+func (t *Tip) beside() (text string) {
+	for i := range t.with {
+		also := &t.with[i]
+		if also.YAML == "" && strings.Contains(t.What, also.What) {
+			continue
+		}
+		into := also.place()
+		if also.Object != t.Object {
+			into += " of " + also.Object
+		}
+		where := "in " + into
+		if IsObject(also.YAML) {
+			where = "as a separate object"
+		}
+		for _, line := range words.Lines("# ", "and "+where+", because "+also.What+":", 78) {
+			text += "\n" + line
+		}
+		fields := also.YAML
+		if also.drop == nil { // else a remark says what has to go
+			fields = unremarked(fields)
+		}
+		text += "\n#   " + strings.ReplaceAll(also.marked(also.place(), fields), "\n", "\n#   ")
+	}
+	return text
+}
+
+// owned are the fields of a pod whose volumes belong to a group, and so do its processes.
+func owned(s *Set, group int64) string {
+	return "securityContext:\n  " + strings.Join(ownership(s, group), "\n  ")
+}
+
+func ownership(s *Set, group int64) []string {
+	fields := []string{fmt.Sprintf("fsGroup: %d", group)}
+	if program := ProgramOf(MainContainer(s)); program != nil && program.Name == "RabbitMQ" {
+		fields = append(fields, keepsMode)
+	}
+	return fields
+}
+
+// lasting are the fields of a set that an update may not change (pkg/apis/apps/validation/validation.go:ValidateStatefulSetUpdate).
+var lasting = []string{"podManagementPolicy", "selector", "serviceName", "volumeClaimTemplates"}
+
+// Lasting returns the field that the API server does not let the advice change in a set that exists; "" if it changes none of them.
+func (t *Tip) Lasting() string {
+	if !strings.HasPrefix(t.Object, "StatefulSet ") || t.Path == "apiVersion" { // a set that exists has these fields already
+		return ""
+	}
+	fields, _, _ := strings.Cut(t.YAML, "\n---\n")
+	if t.place() != "spec" {
+		fields = ""
+	}
+	if t.elsewhere.into == "spec" {
+		fields += "\n" + t.elsewhere.fields
+	}
+	for line := range strings.SplitSeq(fields, "\n") {
+		key, value, _ := strings.Cut(line, ":")
+		if key == "serviceName" && strings.TrimSpace(value) == t.Set.Spec.ServiceName {
+			continue // only the Service is new
+		}
+		if slices.Contains(lasting, key) {
+			return key
+		}
+	}
+	return ""
+}
+
+// Anew says how to make a change that the API server refuses for an object that exists: the command that takes the object away, and around it what else to know,
+// as sentences. Both are "" if the change is made in place.
+func (t *Tip) Anew() (how, command string) {
+	if class, is := t.In.Object.(*storagev1.StorageClass); is { // pkg/apis/storage/validation/validation.go:ValidateStorageClassUpdate
+		return "An existing class cannot be changed in place: delete it and apply it again. Its volumes are not affected.", "kubectl delete storageclass " + class.Name
+	}
+	field := t.Lasting()
+	if field == "" {
+		return "", ""
+	}
+	how = "An existing set cannot be changed in place here: delete only the set and apply it again. Its pods keep running."
+	switch {
+	case field == "volumeClaimTemplates": // the controller would add the volume to a pod that runs, which the API server refuses (pkg/controller/statefulset/stateful_pod_control.go:UpdateStatefulPod)
+		how = strings.TrimSuffix(how, "Its pods keep running.") + t.deleting()
+	case field == "serviceName":
+		how += " They get their DNS names when they are replaced, for example by kubectl rollout restart."
+	}
+	namespace, name := t.Set.Manifest.Said()
+	command = "kubectl delete statefulset " + name + " --cascade=orphan"
+	if namespace != "" {
+		command += " -n " + namespace
+	}
+	return how, command
+}
+
+// Save says how to keep the data that a running set would lose by the advice, and with which command; both are "" if it loses none.
+func (t *Tip) Save() (how, command string) {
+	if !t.Empties {
+		return "", ""
+	}
+	c := MainContainer(t.Set)
+	command = "kubectl exec " + t.Set.Pod(0)
+	if namespace, _ := t.Set.Manifest.Said(); namespace != "" {
+		command += " -n " + namespace
+	}
+	if len(t.Set.Spec.Template.Spec.Containers) > 1 {
+		command += " -c " + c.Name
+	}
+	if t.rescue != "" {
+		return "If the set is already running, its data is inside the containers, which a new template replaces. First set updateStrategy.type to OnDelete. Then, one pod at a time, copy the data to the disk and delete the pod:",
+			command + " -- sh -c '" + t.rescue + "'"
+	}
+	switch {
+	case t.uploads:
+		return t.uploading(), ""
+	case t.refills && t.Lasting() == "volumeClaimTemplates": // which says how
+		return "", ""
+	case t.refills:
+		return "If the set is already running, its data is inside the containers, which a new template replaces. First set updateStrategy.type to OnDelete. Then delete the pods one at a time, each only once " + resynced + ".", ""
+	}
+	how = "If the set is already running, save its data before you apply this: the new volume is empty. Load the data again afterwards."
+	program := ProgramOf(c)
+	if t.sharded { // MongoDB manual, "Back Up a Self-Managed Sharded Cluster with a Database Dump"
+		return how + " That means the whole sharded cluster: run mongodump against a mongos with writes stopped, then mongorestore.", ""
+	}
+	if program != nil && program.Snapshot() != "" {
+		how += " With " + program.Called(c.Image) + " that is " + program.Snapshot() + "."
+	}
+	if program != nil && program.Name == software.Redis { // measured with Redis 8.8.0
+		how += " " + program.Called(c.Image) + " ignores a dump.rdb while appendonly is on, so leave that off at first. Copy the file to the new volume, run redis-cli shutdown nosave, and turn appendonly on once the data is back."
+	}
+	if program == nil || t.asked == 0 || program.Dump(c, t.asked) == "" {
+		return how, ""
+	}
+	if t.Set.Replicas > 1 {
+		how += " This saves the first pod's data:"
+	}
+	return how, command + " -- sh -c '" + program.Dump(c, t.asked) + "' > " + t.Set.Pod(0) + ".dump"
+}
+
+// place is the mapping that takes the fields.
+func (t *Tip) place() string {
+	if t.Into != "" {
+		return t.Into
+	}
+	return t.Path[:max(strings.LastIndex(t.Path, "."), 0)]
+}
+
+// Placed is what to write, with the mappings around it as far as they are no spec or container: a field such as terminationGracePeriodSeconds may stand
+// in several places.
+func (t *Tip) Placed() string {
+	fields, rest, more := strings.Cut(t.YAML, "\n---\n")
+	if t.gone || IsObject(fields) {
+		return t.YAML
+	}
+	if fields == "" { // nothing is to be written there
+		return strings.TrimPrefix(t.beside(), "\n")
+	}
+	fields = t.marked(t.wrapped(fields))
+	fields += t.andIn()
+	if t.group != 0 {
+		fields += "\n# and in the pod spec, so that the server can write there:\n#   securityContext: {" + strings.Join(ownership(t.Set, t.group), ", ") + "}"
+		if t.stands(PodSpec, "securityContext") {
+			fields += "    # edit the existing one"
+		}
+	}
+	fields += t.beside()
+	if more {
+		fields += "\n---\n" + rest
+	}
+	return fields
+}
+
+// andIn is what has to be written elsewhere in the object, as a comment; "" if the YAML says it.
+func (t *Tip) andIn() string {
+	if t.also == "" {
+		return ""
+	}
+	return "\n# and in " + t.also + ":\n#   " + strings.ReplaceAll(t.marked(t.elsewhere.into, t.elsewhere.fields), "\n", "\n#   ")
+}
+
+// Apart takes the field out of the comments of placed YAML without which the rest does harm. path is "" if there is none.
+func (t *Tip) Apart(placed string) (rest, path, field string) {
+	if !t.apart || t.also == "" {
+		return placed, "", ""
+	}
+	key, _, _ := strings.Cut(t.elsewhere.fields, ":")
+	return strings.Replace(placed, t.andIn(), "", 1), t.elsewhere.into + "." + key, t.elsewhere.fields
+}
+
+// wrapped are fields with the mappings around them, and the mapping that takes these.
+func (t *Tip) wrapped(fields string) (into, with string) {
+	around := strings.Split(t.place(), ".")
+	for last := len(around) - 1; last >= 0 && around[last] != "" && around[last] != "spec" && !strings.HasSuffix(around[last], "]"); last-- {
+		fields = around[last] + ":\n" + Indented(fields)
+		around = around[:last]
+	}
+	return strings.Join(around, "."), fields
+}
+
+// Goes is the field at whose position the first of what is to be written goes, and into is that which takes it, or else what the advice is about.
+func (t *Tip) Goes() (at, into string) {
+	fields, _, _ := strings.Cut(t.YAML, "\n---\n")
+	if fields == "" || t.gone || IsObject(fields) {
+		return t.Path, t.Path
+	}
+	around, text := t.wrapped(fields)
+	key, _, _ := strings.Cut(text, ":")
+	beside, is := strings.CutPrefix(t.Path, around+".")
+	switch own := around + "." + key; {
+	case strings.HasPrefix(t.Path, own):
+	case t.drop == nil && t.stands(around, key):
+		return own, own
+	case is && strings.ContainsAny(beside, ".["): // below another field of the same mapping
+		return around + "." + beside[:strings.IndexAny(beside, ".[")], around
+	}
+	return t.Path, t.Path
+}
+
+// marked says of each field that the file has already where it goes.
+func (t *Tip) marked(into, fields string) string {
+	lines := strings.Split(fields, "\n")
+	for i, line := range lines {
+		key, value, is := strings.Cut(line, ":")
+		if !is || strings.Trim(key, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ") != "" || strings.Contains(value, "#") || !t.stands(into, key) {
+			continue
+		}
+		below := lines[i+1:]
+		if end := slices.IndexFunc(below, func(line string) bool { return !strings.HasPrefix(line, " ") }); end >= 0 {
+			below = below[:end]
+		}
+		where := "edit the existing one"
+		switch entries := strings.Join(below, "\n"); {
+		case value != "" && (key != "args" && key != "command" || !strings.HasPrefix(value, " [")), value == "" && below == nil:
+			continue
+		case value != "" || slices.Contains(t.whole, key):
+			where = "in place of the existing one"
+		case strings.HasPrefix(strings.TrimLeft(entries, " "), "- "):
+			where = "in the existing list"
+			if name := t.given(entries); key == "env" && name != "" {
+				where = "in place of the " + name + " that you have now"
+			}
+		}
+		lines[i] += "    # " + where
+	}
+	return strings.Join(lines, "\n")
+}
+
+// stands reports whether the file has a field already, so a second one would be a mistake: the position of one that is missing is that of its parent.
+func (t *Tip) stands(parent, key string) bool {
+	return t.In.At(parent+"."+key) != t.In.At(parent)
+}
+
+// nested puts fields below a path: "spec.template.spec.containers[1]". A container is known by its name.
+func (t *Tip) nested(path, fields string) string {
+	if path == "" {
+		return fields
+	}
+	key, below, _ := strings.Cut(path, ".")
+	inner := t.nested(below, fields)
+	if list, index, is := strings.Cut(key, "["); is {
+		i := 0
+		fmt.Sscan(strings.TrimSuffix(index, "]"), &i)
+		pod := &templateOf(t.In.Object).Spec
+		name := map[string][]corev1.Container{"containers": pod.Containers, "initContainers": pod.InitContainers}[list][i].Name
+		return list + ":\n- " + strings.TrimPrefix(Indented(fmt.Sprintf("name: %q\n%s", name, inner)), "  ")
+	}
+	return key + ":\n" + Indented(inner)
+}
+
+func Indented(text string) string { return "  " + strings.ReplaceAll(text, "\n", "\n  ") }

@@ -1,0 +1,77 @@
+package rules
+
+import (
+	"fmt"
+	"regexp"
+
+	"statefulsim/scenarios"
+	"statefulsim/sim/check/software"
+)
+
+// deleting says in which order to delete the pods of a set that gets new disks. No order is right for all programs.
+func (t *Tip) deleting() string {
+	const stay = "Its pods do not change until you delete them. "
+	inTurn := stay + "Delete them one at a time, starting with " + t.Set.Pod(0) + ", each only once " // the controller goes on only when the first pods have their volumes
+	switch {
+	case t.refills:
+		return inTurn + resynced + "."
+	case t.Set.Replicas == 1:
+		return "Its pod does not change until you delete it. Save the data first."
+	case t.uploads:
+		return inTurn + "the previous one is Ready: the others take the new data in the meantime."
+	case t.members.Votes:
+		// One by one they would lose their majority: Vault takes a member without its data for another one, and still counts the old one, and etcd ends (openbao/openbao:
+		// internal/physical/raft/raft.go, NewRaftBackend; etcd-io/etcd: server/etcdserver/bootstrap.go, bootstrapNewClusterNoWAL). Where members do fill each other up, being Ready need not mean that they have.
+		return stay + "Save the data first, then delete all pods at once: voting members may not take back a member that has lost its data."
+	case t.members.Runs == scenarios.Plain && !t.members.Copies:
+		return stay + "Save each pod's data first."
+	}
+	return stay + "Save the data first. sim does not know whether the others refill an empty member: check the software's documentation before you delete the first pod."
+}
+
+// uploading says how a pod gets rid of what only it has (grafana/loki: docs/sources/reference/loki-http-api.md, "Flush in-memory chunks to backing store").
+func (t *Tip) uploading() string {
+	how := "If the set is already running, let each pod upload its data before it is replaced: the new volume is empty."
+	if ProgramOf(MainContainer(t.Set)).Name == software.Loki {
+		how += " A POST to /flush makes Loki start the upload."
+	}
+	return how
+}
+
+// stores reports whether the set's server puts its data into an object store.
+func (s *subject) stores() bool {
+	return s.Manifests.Uploads(s.Set) || s.runs(software.Loki) && software.Apart(s.Manifests.said(s.Set))
+}
+
+// buffers reports whether it has only the newest itself.
+func (s *subject) buffers() bool {
+	program, kind := s.Recognised(s.Set)
+	return kind.Buffers() && program.Data != "" && s.stores()
+}
+
+// mustUpload reports whether these go with the pod, unless it uploads them before it ends.
+func (s *subject) mustUpload() bool {
+	return s.buffers() && (!s.claims() || s.Manifests.logless(s.Set))
+}
+
+// flushes finds the setting with which Loki uploads all before it ends, although it has a log.
+var flushes = regexp.MustCompile(`flush[-_]on[-_]shutdown(?:["']?[:=][ \t]*["']?true|["'\s]|$)`)
+
+// flushCut finds a Loki that has no more than the usual time for that (grafana/helm-charts: charts/loki-distributed/values.yaml, ingester.terminationGracePeriodSeconds).
+func (s *subject) flushCut() []Spot {
+	if !s.runs(software.Loki) || s.grace() == 0 || s.grace() > 30 || !s.mustUpload() || !s.Manifests.logless(s.Set) && !flushes.MatchString(s.Manifests.said(s.Set)) {
+		return nil
+	}
+	found := one(PodSpec+".terminationGracePeriodSeconds", fmt.Sprintf("the pods have %d s to upload their data and shut down", s.grace()), "terminationGracePeriodSeconds: 300")
+	found[0].Why = "Anything not uploaded by then is lost with the pod. Loki's maintainers allow 300 s."
+	return found
+}
+
+// uploadsLast is how it ends for such a set if no pod is left that has a copy.
+func (m *Manifests) uploadsLast(s *Set, t software.Trouble) software.Outcome {
+	sub := &subject{s, m}
+	if (t == software.AllStopped || s.Replicas == 1 && (t == software.Stopped || t == software.Emptied)) && sub.mustUpload() {
+		return software.Outcome{Ends: software.NotSimulated, Says: fmt.Sprintf("the newest data is lost unless the pods upload it within their grace period of %d s: that is not simulated", sub.grace())}
+	}
+	return software.Outcome{}
+}

@@ -1,0 +1,173 @@
+package rules
+
+import (
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"mvdan.cc/sh/v3/syntax"
+
+	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/waits"
+	"statefulsim/sim/check/software"
+)
+
+// emptying is a command with which the pods of a set delete their data when they start.
+type emptying struct {
+	path, command string
+	who           string // "the init container prepare"
+	each          bool   // it runs whenever the container starts, and not only in a new pod
+	sure          bool   // it does so each time, and nothing brings the data back
+}
+
+// runs reports whether the command runs after a trouble. A process that ends without its node is restarted in the same pod.
+func (e *emptying) runs(t software.Trouble) bool {
+	return e.each || t != software.Killed && t != software.AllKilled
+}
+
+// refills finds programs that copy or restore a database.
+var refills = regexp.MustCompile(`pg_basebackup|pg_rewind|pg_restore|pgbackrest|wal-g|xtrabackup|mariabackup|mariadb-backup|xbstream|\brestore\b|\bclone\b|\brsync\b|\btar\b|replicaof`)
+
+// emptiedAtStart finds such a command. Init containers run for every new pod, and again when its node has restarted (https://kubernetes.io/docs/concepts/workloads/pods/init-containers/).
+func (m *Manifests) emptiedAtStart(s *Set) (found emptying, is bool) {
+	pod, sub := &s.Spec.Template.Spec, &subject{s, m}
+	look := func(c *corev1.Container, words []string, in emptying) {
+		around := waits.Surroundings{Namespace: s.Namespace, ConfigMap: m.ConfigMap(s.Namespace)}
+		for _, e := range software.Emptyings(m.script(s, c, words), around.Variables(c)) {
+			if found.sure || !slices.ContainsFunc(e.Dirs, func(dir string) bool { return sub.holdsData(c, dir) }) {
+				continue
+			}
+			in.command, in.sure = e.Command, e.Sure && !refills.MatchString(m.said(s))
+			found, is = in, true
+		}
+	}
+	for i := range pod.InitContainers {
+		c := &pod.InitContainers[i]
+		look(c, slices.Concat(c.Command, c.Args), emptying{path: fmt.Sprintf("%s.initContainers[%d]", PodSpec, i), who: "the init container " + c.Name})
+	}
+	for i := range pod.Containers {
+		c := &pod.Containers[i]
+		at := fmt.Sprintf("%s.containers[%d]", PodSpec, i)
+		look(c, slices.Concat(c.Command, c.Args), emptying{path: at, who: "the command of " + c.Name, each: true})
+		if c.Lifecycle != nil && c.Lifecycle.PostStart != nil && c.Lifecycle.PostStart.Exec != nil {
+			look(c, c.Lifecycle.PostStart.Exec.Command, emptying{path: at + ".lifecycle.postStart", who: "the postStart hook of " + c.Name, each: true})
+		}
+	}
+	return found, is
+}
+
+// ConfigMap returns the data of the ConfigMaps of a namespace by their names.
+func (m *Manifests) ConfigMap(namespace string) func(string) map[string]string {
+	return func(name string) map[string]string {
+		for _, o := range m.Objects {
+			if config, is := o.Object.(*corev1.ConfigMap); is && config.Namespace == namespace && config.Name == name {
+				return config.Data
+			}
+		}
+		return nil
+	}
+}
+
+// script is what a command runs: the text behind sh -c, a file that a ConfigMap mounts, or the command itself.
+func (m *Manifests) script(s *Set, c *corev1.Container, words []string) string {
+	if len(words) == 0 {
+		return ""
+	}
+	file := words[0]
+	if run, is := shell.Invoked(words); is {
+		if run.Text != "" {
+			return run.Text
+		}
+		file = run.File
+	}
+	if text := m.file(s, c, file); text != "" {
+		return text
+	}
+	quoted := make([]string, len(words))
+	for i, word := range words {
+		quoted[i], _ = syntax.Quote(word, syntax.LangBash) // a word that cannot be written is left out
+	}
+	return strings.Join(quoted, " ")
+}
+
+// file is the text of a file that a container has from a ConfigMap; "" if it has none.
+func (m *Manifests) file(s *Set, c *corev1.Container, name string) string {
+	for _, mount := range c.VolumeMounts {
+		rest, below := strings.CutPrefix(path.Clean(name)+"/", path.Clean(mount.MountPath)+"/")
+		at := slices.IndexFunc(s.Spec.Template.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })
+		if !below || at < 0 {
+			continue
+		}
+		for _, o := range m.Objects {
+			from, is := settingsOf(o.Object)
+			if !is || o.Object.GetNamespace() != s.Namespace {
+				continue
+			}
+			for key, text := range from.data {
+				if file := fileOf(&s.Spec.Template.Spec.Volumes[at], &from, key); file != "" && file == path.Join(mount.SubPath, rest) {
+					return text
+				}
+			}
+		}
+	}
+	return ""
+}
+
+// holdsData reports whether a directory that a container sees has all data of the set's server.
+func (s *subject) holdsData(c *corev1.Container, dir string) bool {
+	server := MainContainer(s.Set)
+	home := s.Manifests.home(s.Set)
+	for _, v := range server.Env {
+		if v.Name == "PGDATA" && v.Value != "" {
+			home = path.Clean(v.Value)
+		}
+	}
+	for _, own := range server.VolumeMounts {
+		if !s.onDisk(&own) && s.volume(&own).HostPath == nil || home != "" && !software.Around(own.MountPath, home) {
+			continue
+		}
+		data := partOf(&own, home)
+		for _, mount := range c.VolumeMounts {
+			if mount.Name == own.Name && software.Around(mount.MountPath, dir) && strings.HasPrefix(data+"/", strings.TrimSuffix(partOf(&mount, dir), "/")+"/") {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// partOf is the directory of a volume that a container sees as dir; the uppermost one that it sees of it if dir is above that.
+func partOf(mount *corev1.VolumeMount, dir string) string {
+	rest, below := strings.CutPrefix(dir, path.Clean(mount.MountPath)+"/")
+	if !below {
+		rest = ""
+	}
+	return path.Join("/", mount.SubPath, mount.SubPathExpr, rest)
+}
+
+// startDeletes finds pods that begin without their data.
+func startDeletes(s *subject) []Spot {
+	is, _ := s.Manifests.emptiedAtStart(s.Set)
+	if !is.sure {
+		return nil
+	}
+	when := "in every new pod"
+	if is.each {
+		when = "whenever the container starts"
+	}
+	found := one(is.path, fmt.Sprintf("%s deletes the data %s (%s): remove that command", is.who, when, is.command), "")
+	if is.each {
+		found[0].Why = "The database is empty after every crash, rollout and drain. Fix this before anything else on this card: anything that replaces a pod deletes the data."
+	}
+	return found
+}
+
+// Deletes reports whether the data of a set go whenever a pod is replaced, because a command deletes them.
+func (m *Manifests) Deletes(s *Set) bool {
+	_, command := m.deletesData(s)
+	is, _ := m.emptiedAtStart(s)
+	return command != "" || is.sure
+}

@@ -1,0 +1,145 @@
+package rules
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/check/software"
+)
+
+// Modelled reports whether the set runs as the model of a particular piece of software. Its runs then decide how troubles end.
+func (s *Set) Modelled() bool { return software.IsModel(s.Runs) }
+
+// Model returns the process that models what the set runs, with the options that the model cannot read by itself; "" if there is none, or it does not fit.
+func (m *Manifests) Model(s *Set) string {
+	if runs := m.Parted(s); runs != "" {
+		return runs
+	}
+	program, kind := m.Recognised(s)
+	runs := program.Model(kind, s.Replicas)
+	if runs == "" || m.Shares(s) != "" || kind == software.Alone && (&subject{s, m}).toldElsewhere() { // what a single server keeps depends on settings that nobody knows
+		return ""
+	}
+	if service := (&subject{s, m}).governing(); m.asksSeal(s) && s.Replicas > 1 && (service == nil || !service.Spec.PublishNotReadyAddresses) {
+		return "" // its model would be Ready only with a leader, which it could not find
+	}
+	// The judges of a run look for writes in one set, so only members without data can be in another.
+	keepers := slices.DeleteFunc(m.Ensemble(s), m.arbiters)
+	switch {
+	case len(keepers) > 1, len(keepers) == 0 && m.arbiters(s):
+		return ""
+	case m.arbiters(s):
+		runs += ",joins=" + keepers[0].Name
+	}
+	return runs + m.options(s, KindOf(runs))
+}
+
+// arbiters reports whether the pods of a set only vote in a replica set of MongoDB (bitnami/containers: bitnami/mongodb, MONGODB_REPLICA_SET_MODE).
+func (m *Manifests) arbiters(s *Set) bool {
+	c := MainContainer(s)
+	program := ProgramOf(c)
+	return program != nil && program.Name == software.MongoDB && (strings.Contains(s.Name, "arbiter") ||
+		slices.ContainsFunc(c.Env, func(v corev1.EnvVar) bool { return v.Name == "MONGODB_REPLICA_SET_MODE" && v.Value == "arbiter" }))
+}
+
+// options returns what takes more than the container's own settings to know: other containers, the logic of a script, or that of an image.
+func (m *Manifests) options(s *Set, model string) string {
+	_, kind := m.Recognised(s)
+	switch {
+	case kind.FoundsAgain():
+		return ",begins=" + lang.BeginsFirst
+	case model == software.Galera && software.FoundsOnce(m.said(s)):
+		return ",begins=" + lang.BeginsPerson
+	case model == "vault" && !m.StartsSealed(s):
+		return ",autoUnseal=true"
+	case m.asksSeal(s):
+		return ",ready=" + scenarios.ReadyLeader
+	case model == software.Watched.Runs:
+		return m.sentinelOptions(s)
+	case m.arbiters(s):
+		return ",arbiters=" + strconv.Itoa(s.Replicas)
+	case model == "mongodb" && podOf(s).MatchString(m.said(s)) && !strings.Contains(m.said(s), "initiate"): // the pods that it names are only seeds
+		return ",members=" + strconv.Itoa(s.Replicas)
+	}
+	return ""
+}
+
+// asksSeal reports whether the pods of a Vault are not Ready until someone has unsealed them.
+func (m *Manifests) asksSeal(s *Set) bool {
+	return m.StartsSealed(s) && excused(MainContainer(s).ReadinessProbe, 1) != ""
+}
+
+// sentinelOptions returns the options of Redis with Sentinel. Sentinels that run elsewhere keep nothing on the volumes of Redis.
+func (m *Manifests) sentinelOptions(s *Set) (options string) {
+	if m.Scripted(s) || asksRole.MatchString(m.said(s)) {
+		options = ",start=" + lang.StartAsk
+	}
+	if m.SentinelsApart(s) {
+		options += ",sentinelFile=" + lang.KeptByPod
+	}
+	return options
+}
+
+// Split reports whether the set is a part of a database, and is simulated as a database of its own.
+func (m *Manifests) Split(s *Set) bool { return !s.Modelled() && len(m.Ensemble(s)) > 1 }
+
+// Watching returns the set of Redis servers whose Sentinels the pods of a set run; nil if they do not, or those are not simulated with Sentinels.
+func (m *Manifests) Watching(s *Set) *Set {
+	for i := range m.Sets {
+		redis := &m.Sets[i]
+		if redis.StatefulSet != s.StatefulSet && KindOf(redis.Runs) == software.Watched.Runs && !s.Said && !s.Stores() && s.Replicas > 0 &&
+			slices.ContainsFunc(m.sentinels(redis), func(one sentinel) bool { return one.in.Object == scenarios.Object(s.StatefulSet) }) {
+			return redis
+		}
+	}
+	return nil
+}
+
+// SentinelsApart reports whether the Sentinels of a set run in no StatefulSet. The model then has one in each pod of Redis.
+func (m *Manifests) SentinelsApart(s *Set) bool {
+	return !slices.ContainsFunc(m.sentinels(s), func(one sentinel) bool { _, is := one.in.Object.(*appsv1.StatefulSet); return is })
+}
+
+// Announces reports whether a Service only gives one pod of Redis and its Sentinel a stable address, as in the chart redis-ha.
+func (m *Manifests) Announces(service *corev1.Service) bool {
+	return service.Spec.Selector[appsv1.StatefulSetPodNameLabel] != "" && slices.ContainsFunc(service.Spec.Ports, ofSentinel) &&
+		slices.ContainsFunc(m.Sets, func(s Set) bool { return KindOf(s.Runs) == software.Watched.Runs && Selects(service, &s, "") })
+}
+
+// HidesScripts reports whether scripts in the set's image may do what the model leaves to a person. The models know those of Bitnami.
+func (m *Manifests) HidesScripts(s *Set) bool {
+	_, kind := m.Recognised(s)
+	return !s.Said && kind.Scripts && m.Scripted(s) && !strings.Contains(MainContainer(s).Image, "bitnami")
+}
+
+// Unmount takes the volumes from models whose servers write beside them, so a container loses its data in the drills as the real one does.
+func (m *Manifests) Unmount(objects []scenarios.Manifest) {
+	const empty = "sim-check-unused"
+	for i := range m.Sets {
+		s := &m.Sets[i]
+		if disk, _ := m.beside(s); disk < 0 || !s.Modelled() || m.Caches(s) {
+			continue
+		}
+		for _, o := range objects {
+			set, is := o.Object.(*appsv1.StatefulSet)
+			if !is || set.Name != s.Name || set.Namespace != s.Namespace {
+				continue
+			}
+			pod := &set.Spec.Template.Spec
+			pod.Volumes = append(pod.Volumes, corev1.Volume{Name: empty, VolumeSource: corev1.VolumeSource{DownwardAPI: &corev1.DownwardAPIVolumeSource{}}})
+			for _, c := range pod.Containers {
+				for j := range c.VolumeMounts {
+					if mount := &c.VolumeMounts[j]; (&subject{s, m}).onDisk(mount) {
+						*mount = corev1.VolumeMount{Name: empty, MountPath: mount.MountPath}
+					}
+				}
+			}
+		}
+	}
+}

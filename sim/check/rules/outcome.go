@@ -1,0 +1,259 @@
+package rules
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+
+	"statefulsim/scenarios"
+	"statefulsim/sim/check/software"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// Outcome is how a trouble of some members, by their numbers, ends for a set, where its simulated process does not decide that as the program does. What the user
+// has said to run there is taken at its word. One member needs no others to go on.
+func (m *Manifests) Outcome(s *Set, t software.Trouble, hits []int) software.Outcome {
+	_, kind := m.Recognised(s)
+	if why, newest := m.forgets(s, t); why != "" {
+		if all := slices.Contains([]software.Trouble{software.AllKilled, software.AllDark, software.AllStopped}, t); all || !kind.Copies && !kind.Queued() || s.Replicas == 1 && len(m.Ensemble(s)) == 1 {
+			return software.Outcome{Ends: software.Loses, Says: why, All: !newest}
+		}
+		t = software.Emptied
+	}
+	if s.Said {
+		return software.Outcome{}
+	}
+	if all := []software.Trouble{software.AllKilled, software.AllDark}; (slices.Contains(all, t) || s.Replicas == 1 && t == software.Killed) && m.mayLoseLog(s) {
+		return software.Outcome{Ends: software.NotSimulated, Says: "whether its write-ahead log outlives its container depends on the image " + MainContainer(s).Image}
+	}
+	if is := m.refusesCookie(s, t, len(hits)); is.Ends != software.AsSimulated {
+		return is
+	}
+	for _, is := range []software.Outcome{m.startsOnce(s, t), m.halts(s, t), m.uploadsLast(s, t)} {
+		if is.Ends != software.AsSimulated {
+			return is
+		}
+	}
+	if is := m.unmodelled(s, t, hits); is.Ends != software.AsSimulated {
+		return is
+	}
+	if alone := []software.Trouble{software.Killed, software.Stopped, software.Emptied, software.Gone, software.Cut, software.Hung}; slices.Contains(alone, t) && (&subject{s, m}).askingEach() != nil {
+		return software.Outcome{Ends: software.NotSimulated, Says: "each member's probes check all members, so they fail everywhere while one is down: the length of that outage is not simulated"}
+	}
+	if m.unclear(s) && (len(hits) > 1 && t != software.Stopped || !slices.Contains([]software.Trouble{software.Killed, software.Hung, software.Stopped}, t)) {
+		return software.Outcome{Ends: software.NotSimulated, Says: "it is simulated as independent servers: sim does not know whether the pods need each other and reconnect (if they do not: --runs " + s.Name + "=plain)"}
+	}
+	if s.Divides() { // what is known of the kind is for its stand-in
+		return software.Outcome{}
+	}
+	is := kind.Outcome(t)
+	switch program, _ := m.Recognised(s); {
+	case is.Late() && program != nil && program.Syncs():
+		return software.Outcome{}
+	case s.Replicas == 1 && is.Ends != software.Loses:
+		return software.Outcome{}
+	}
+	return is
+}
+
+// unmodelled is how a trouble ends because of settings that the set's process does not act on. Most models do.
+func (m *Manifests) unmodelled(s *Set, t software.Trouble, hits []int) software.Outcome {
+	_, kind := m.Recognised(s)
+	all := slices.Contains([]software.Trouble{software.AllKilled, software.AllDark, software.AllStopped}, t)
+	if votes, of, who := m.heavy(s); votes > 0 && ProcessOf(s.Runs).Kind != "zab" && slices.Contains(hits, who) && (t == software.Gone || t == software.Cut) {
+		return software.Outcome{Ends: software.Down, Says: fmt.Sprintf("%s has %d of %d votes, so the others have no majority without it", s.Pod(who), votes, of)}
+	}
+	if at := m.leaves(s); at >= 0 && !(s.Modelled() && leaving[at].modelled) {
+		l, inTurn := &leaving[at], len(hits) == 1 || len(hits) == s.Replicas // only those that share a node end together
+		if t == software.AllStopped || t == software.Stopped && !(l.returns && inTurn) {
+			return software.Outcome{Ends: software.NotSimulated, Says: fmt.Sprintf("each pod leaves the cluster before it stops, which is not simulated: %s", l.then)}
+		}
+	}
+	if name := m.lookedUp(s); name != "" && all && ProcessOf(s.Runs).Kind == scenarios.Raft {
+		return software.Outcome{Ends: software.NotSimulated, Says: fmt.Sprintf("a starting member looks up its own name, %s, but DNS has only Ready pods: sim does not simulate whether the members find each other again", name)}
+	}
+	switch killed := t == software.Killed || all && t != software.AllStopped; {
+	case kind == software.Watched && s.Replicas > 1 && all && t != software.AllKilled && m.SentinelsApart(s):
+		return software.Outcome{Ends: software.NotSimulated, Says: "its Sentinels are not in a StatefulSet of these manifests: sim does not simulate whether they find the servers again after all addresses change"}
+	case s.Modelled():
+	case killed && m.SnapshotsOnly(s) && (kind == software.Alone || slices.Contains(hits, 0)):
+		return software.Outcome{Ends: software.Loses, Says: m.SinceSnapshot(s)}
+	case s.Stores():
+		return kind.WithoutModel(t)
+	}
+	return software.Outcome{}
+}
+
+// SinceSnapshot says what Redis loses if it writes only snapshots.
+func (m *Manifests) SinceSnapshot(s *Set) string {
+	upTo := ", up to an hour's worth"
+	if snapshotsTold.MatchString(m.said(s)) {
+		upTo = ""
+	}
+	return "all writes since the last snapshot are lost" + upTo + ": there is no log (appendonly)"
+}
+
+// Rolled is how it ends for a set if each member is replaced as soon as the one before is Ready: not as simulated if that does not mean that all copies of the data
+// are complete again, or, if they get another version, that they serve.
+func (m *Manifests) Rolled(s *Set, updated bool) software.Outcome {
+	program, kind := m.Recognised(s)
+	if updated && program != nil && !s.Said && s.Replicas > 1 && program.Alike != "" && kind.Copies {
+		return software.Outcome{Ends: software.NotSimulated, Says: program.Alike}
+	}
+	if program == nil || s.Said || s.Divides() || s.Replicas < 2 || program.Complete == nil || kind.Keeps() || software.Mentions(m.said(s), program.Complete) {
+		return software.Outcome{}
+	}
+	return software.Outcome{Ends: software.NotSimulated, Says: "a pod is Ready before the data is fully replicated again, so the next pod may stop too early: sim does not simulate which data stays available"}
+}
+
+// forgets says why members come back without their data after a trouble, although their pods or disks are still there, and whether only the newest are gone; "" if they have them.
+func (m *Manifests) forgets(s *Set, t software.Trouble) (why string, newest bool) {
+	stopped := []software.Trouble{software.Stopped, software.AllStopped, software.Emptied}
+	if !slices.Contains(append(stopped, software.Killed, software.AllKilled, software.AllDark), t) || m.Caches(s) || m.coordinates(s) {
+		return "", false
+	}
+	if option := (&subject{s, m}).inMemory(); option != "" {
+		return "all its data is in memory (" + option + ")", false
+	}
+	_, kind := m.Recognised(s)
+	apart := s.Replicas == 1 || !kind.Copies && !s.Shipped() && kind.Outcome(software.Emptied).Ends == software.AsSimulated
+	switch disk, home := m.beside(s); {
+	case home != "" && disk < 0 && !m.Outlives(s) && !m.KeepsNothing(s) && (apart || !slices.Contains(stopped, t)): // what several members do when pods are replaced is known of their kind
+		return fmt.Sprintf("its data is in %s, which the container loses whenever it restarts: no volume is mounted there", home), false
+	case disk >= 0:
+		mount := MainContainer(s).VolumeMounts[disk]
+		return fmt.Sprintf("its data is in %s, which the container loses whenever it restarts: %s is mounted at %s", home, mount.Name, mount.MountPath), false
+	}
+	if len(dataBelow(&subject{s, m})) > 0 {
+		return fmt.Sprintf("its data is in %s, where its image mounts a new empty directory for every container", software.DeclaredBy(MainContainer(s)).Path), false
+	}
+	if name := m.perishes(s); name != "" && apart && slices.Contains(stopped, t) {
+		return fmt.Sprintf("its data was in the emptyDir %s, which went with the pod", name), false
+	}
+	program, _ := m.Recognised(s)
+	// Who ends in order writes all to its data first, but for ZooKeeper (apache/zookeeper: ZooKeeperServer.java, shutdown).
+	if found := logBeside(&subject{s, m}); len(found) > 0 && found[0].Severity == "" && (program.Name == "ZooKeeper" || !slices.Contains(stopped, t)) {
+		log := program.LogAt(MainContainer(s).Image)
+		switch inPod := slices.ContainsFunc(MainContainer(s).VolumeMounts, func(m corev1.VolumeMount) bool { return holds(&m, log) }); {
+		case !inPod:
+			return fmt.Sprintf("its write-ahead log, %s, is not on a disk, so it is lost whenever the container restarts", log), true
+		case slices.Contains(stopped, t):
+			return fmt.Sprintf("its write-ahead log, %s, is in an emptyDir and is lost with the pod", log), true
+		}
+	}
+	if _, command := m.deletesData(s); command != "" && slices.Contains(stopped, t) {
+		return "it deletes its data before it stops: " + command, false
+	}
+	if is, _ := m.emptiedAtStart(s); is.sure && is.runs(t) {
+		return is.who + " deletes its data: " + is.command, false
+	}
+	return "", false
+}
+
+// perishes is the emptyDir that holds the data of a set which is meant to keep them; "" if there is none.
+func (m *Manifests) perishes(s *Set) string {
+	sub := &subject{s, m}
+	mount := sub.dataMount()
+	if mount == nil || sub.volume(mount).EmptyDir == nil {
+		return ""
+	}
+	if spots := noDataVolume(sub); len(spots) == 0 || spots[0].Severity != "" {
+		return ""
+	}
+	return mount.Name
+}
+
+// Forgets reports whether a pod that is replaced has none of its data, although its volumes are kept.
+func (m *Manifests) Forgets(s *Set) bool {
+	why, newest := m.forgets(s, software.Stopped)
+	return why != "" && !newest
+}
+
+// Outlives reports whether the set's data is there when a pod is replaced.
+func (m *Manifests) Outlives(s *Set) bool { return (&subject{s, m}).claims() }
+
+// Unlike are the figures of a drill that are not those of the program in the set: "outage", "recovery" and "lost". silent tells that machines are gone, or hang, and
+// not only processes.
+func (m *Manifests) Unlike(s *Set, t software.Trouble, silent bool) (figures []string) {
+	if m.unclear(s) {
+		return []string{"outage", "recovery", "lost"}
+	}
+	if slices.ContainsFunc(m.faults(s), func(f software.Fault) bool {
+		return f.Effect == software.Forgets && !(f.Powered && !silent && t != software.AllDark)
+	}) {
+		figures = append(figures, "lost")
+	}
+	if is, found := m.emptiedAtStart(s); found && is.runs(t) && s.Replicas == 1 { // only its author knows when
+		figures = append(figures, "lost")
+	}
+	if m.leans(s) {
+		figures = append(figures, "outage")
+	}
+	program, kind := m.Recognised(s)
+	if program != nil && kind == software.Alone && !s.Said && !s.Stores() && s.Replicas > 1 {
+		return append(figures, "outage") // whoever has data on the one that is away waits for it
+	}
+	if program != nil && program.Slow && !s.Said && s.Replicas == 1 { // the simulated one starts at once
+		figures = append(figures, "outage", "recovery")
+	}
+	if program != nil && !s.Modelled() && program.Unsynced(t, m.said(s)) {
+		figures = append(figures, "lost")
+	}
+	if s.Stores() && m.Split(s) { // a part of a database, which has a leader in the simulation, and none in truth
+		return append(figures, "outage", "recovery")
+	}
+	if program == nil || s.Said || s.Replicas < 2 || !s.Stores() || s.Divides() {
+		return figures
+	}
+	if kind.Operated() || !s.Modelled() && (software.IsModel(kind.Runs) || KindOf(s.Runs) == scenarios.Raft && !s.Timed) {
+		figures = append(figures, "outage", "recovery")
+	}
+	if !kind.Keeps() {
+		figures = append(figures, "lost")
+	}
+	return figures
+}
+
+// KeepsNothing reports whether the set is known to have nothing that anybody would miss, whatever its volumes are for.
+func (m *Manifests) KeepsNothing(s *Set) bool {
+	program, kind := m.Recognised(s)
+	return program != nil && kind.Stateless || m.coordinates(s)
+}
+
+// Unwritten reports whether the set keeps something, and no client writes to it: nobody could tell what it has lost.
+func (m *Manifests) Unwritten(s *Set) bool {
+	if d := s.Operated(); d != nil && d.In(s.Name).Keeper { // the clients of the others notice what it loses
+		return false
+	}
+	if program, _ := m.Recognised(s); program == nil && !s.Said && !s.Written && s.Replicas > 0 {
+		return true // it may keep something in its container, which loses that
+	}
+	return !s.Written && !m.WrittenElsewhere(s) && s.Replicas > 0 && (s.Stores() || (m.Outlives(s) || m.Scratch(s) != "" || (&subject{s, m}).keeps() && !m.Caches(s) || (&subject{s, m}).buffers()) && !m.KeepsNothing(s))
+}
+
+// Scratch is an emptyDir in which a server that is not recognised may have its data; "" if there is none.
+func (m *Manifests) Scratch(s *Set) string {
+	c := MainContainer(s)
+	if program, _ := m.Recognised(s); program != nil || c == nil {
+		return ""
+	}
+	for _, mount := range c.VolumeMounts {
+		if v := (&subject{s, m}).volume(&mount); v.EmptyDir != nil && v.EmptyDir.Medium == "" && !temporary.MatchString(mount.MountPath) {
+			return mount.Name
+		}
+	}
+	return ""
+}
+
+// temporary finds directories in which nobody keeps anything.
+var temporary = regexp.MustCompile(`^/(?:tmp|var/tmp|run|var/run|var/cache|cache|dev/shm)(?:/|$)`)
+
+// unclear reports whether the set keeps something, and is simulated as servers that know nothing of each other only because nothing better is known of it.
+func (m *Manifests) unclear(s *Set) bool {
+	if s.Said || s.Stores() || s.Replicas < 2 {
+		return false
+	}
+	program, kind := m.Recognised(s)
+	return program == nil && (&subject{s, m}).claims() || program != nil && KindOf(kind.Runs) != scenarios.Plain
+}

@@ -1,0 +1,151 @@
+package rules
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+
+	"statefulsim/controller/words"
+	"statefulsim/sim/check/software"
+)
+
+// budgetLosesCopies finds budgets that let more pods go at once than a part can spare. Each budget counts only the pods that it selects
+// (pkg/controller/disruption/disruption.go:getPodsForPdb), so those of several sets add up.
+func budgetLosesCopies(s *subject) []Spot {
+	if !s.speaks() || s.Copies(s.Set).N < 2 || budgetLosesQuorum(s) != nil {
+		return nil
+	}
+	holders, _ := s.holders(s.Set)
+	var budgets []covering
+	var names []string
+	may := 0
+	for _, set := range holders {
+		sub := &subject{set, s.Manifests}
+		for _, c := range sub.covering() {
+			if n := allowed(c.PodDisruptionBudget, sub.pods(c)); n > 0 && c.role == "" && !slices.Contains(names, c.Name) {
+				budgets, names, may = append(budgets, c), append(names, c.Name), may+min(n, sub.pods(c))
+			}
+		}
+	}
+	if may <= max(s.spare(), 1) || len(budgets) > 1 && len(holders) == 1 { // budget-blocks tells of two budgets for the same pods
+		return nil
+	}
+	spares := fmt.Sprintf("the %s have %s and can spare %d", software.PartsOf(s.preset(s.Set)), inCopies(s.Copies(s.Set).N), max(s.spare(), 0))
+	if len(budgets) == 1 {
+		return s.oneAtATime(budgets[0], fmt.Sprintf("it lets %d pods be evicted at once, but %s", may, spares))
+	}
+	return s.oneForAll(budgets[0], holders, fmt.Sprintf("the budgets %s together let %d pods be evicted at once, but %s", words.And(names), may, spares))
+}
+
+// oneForAll widens a budget to the pods of several sets. The other budgets have to go then, as budget-blocks adds.
+func (s *subject) oneForAll(c covering, sets []*Set, what string) []Spot {
+	found := s.oneAtATime(c, what)
+	objects := make([]*appsv1.StatefulSet, len(sets))
+	for i, set := range sets {
+		objects[i] = set.StatefulSet
+	}
+	common := s.common(objects)
+	if common == nil {
+		common = s.gathered()
+	}
+	if common == nil {
+		found[0].What, found[0].YAML = what+" (fix: a label that all these pods share, and one budget that selects it)", ""
+		return found
+	}
+	found[0].YAML, found[0].whole = found[0].YAML+"\nselector: {matchLabels: "+labelsOf(common)+"}", []string{"selector"}
+	return found
+}
+
+// catchUp is the minReadySeconds that is advised. How long a member needs depends on the load, which the manifests do not show.
+const catchUp = 60
+
+// updateOutruns finds sets whose rollout waits for nothing but the readinessProbe, although a member is Ready before its copies are in sync (apache/kafka:
+// docs/operations/monitoring.md, UnderReplicatedPartitions; Elasticsearch reference, "Full-cluster restart and rolling restart").
+func updateOutruns(s *subject) []Spot {
+	program, _ := s.Recognised(s.Set)
+	if !s.Divides() || s.preset(s.Set) == "" || program.Complete == nil || s.Replicas < 2 || !s.Duty(s.Set).Holds || s.Copies(s.Set).N < 2 ||
+		s.Spec.UpdateStrategy.Type == appsv1.OnDeleteStatefulSetStrategyType || s.Spec.MinReadySeconds > 0 || software.Mentions(s.said(s.Set), program.Complete) {
+		return nil
+	}
+	found := within("spec", "a pod is Ready before its copies are in sync, and nothing makes a rollout wait for them",
+		fmt.Sprintf("minReadySeconds: %d    # longer than a restarted member needs to catch up", catchUp))
+	found[0].heed = drainsIgnore + s.startsLater()
+	return found
+}
+
+const drainsIgnore = "Drains ignore minReadySeconds: only a preStop hook or an operator that waits for the copies covers them too."
+
+// startsLater is a further sentence about what the advised minReadySeconds costs; "" if the pods start in parallel. With OrderedReady the controller creates a pod
+// only when those before it are available (pkg/controller/statefulset/stateful_set_control.go:processReplica).
+func (s *subject) startsLater() string {
+	if s.Spec.PodManagementPolicy == appsv1.ParallelPodManagement {
+		return ""
+	}
+	return fmt.Sprintf(" With OrderedReady, minReadySeconds also delays each next pod when all must be recreated, as in all-deleted and shutdown: the last one starts %d s later, "+
+		"and such an outage can last that much longer. podManagementPolicy: Parallel avoids this.", (s.Replicas-1)*catchUp)
+}
+
+// zoneAware finds the settings by which a database keeps the copies of a part in different zones (apache/kafka: docs/ops.html, "Balancing replicas across
+// racks"; Elasticsearch reference, "Shard allocation awareness"; CockroachDB documentation, "cockroach start", Locality).
+var zoneAware = regexp.MustCompile(`broker[._]rack|allocation[._]awareness|awareness:|--locality`)
+
+var zoneSettings = map[string]string{
+	software.Kafka:         "broker.rack with each broker's zone",
+	software.Elasticsearch: awareness,
+	software.OpenSearch:    awareness,
+	software.CockroachDB:   "--locality=zone=… with each node's zone",
+}
+
+const awareness = "node.attr.zone with each node's zone, and cluster.routing.allocation.awareness.attributes: zone"
+
+// copiesShareZone finds databases that have several members in one of three zones, and do not know which.
+func copiesShareZone(s *subject) []Spot {
+	const zones = 3
+	setting := zoneSettings[s.preset(s.Set)]
+	if setting == "" || s.OneZone || !s.speaks() || s.settingsHidden() || zoneAware.MatchString(s.said(s.Set)) {
+		return nil
+	}
+	if _, pods := s.holders(s.Set); pods > zones && s.Copies(s.Set).N > 1 {
+		return one(s.container(), fmt.Sprintf("the %d members that hold data do not know their zones (fix: %s)", pods, setting), "")
+	}
+	return nil
+}
+
+// foundsAnew is what comes of masters that lose their volumes and may still found a cluster; "" for other sets (Elasticsearch reference, "Bootstrapping a
+// cluster": remove cluster.initial_master_nodes once it has formed; JoinValidationService.java).
+func (s *subject) foundsAnew() string {
+	if preset := s.preset(s.Set); preset != software.Elasticsearch && preset != software.OpenSearch || s.Duty(s.Set).Holds || !s.Duty(s.Set).Elects ||
+		!software.Mentions(s.said(s.Set), []string{"initial_master_nodes", "initial_cluster_manager_nodes"}) {
+		return ""
+	}
+	return "The masters keep the only record of the indices. When most of them are replaced at once, they found a new, empty cluster from their list of initial nodes. The data nodes refuse to join it."
+}
+
+// unkept finds databases without a volume for their data.
+func unkept(s *subject) []Spot {
+	spots := noDataVolume(s)
+	if why := s.foundsAnew(); why != "" && len(spots) > 0 {
+		spots[0].Why = why
+	}
+	return spots
+}
+
+// twoElect finds the masters or controllers of a database in several sets, if they are two.
+func (s *subject) twoElect() []Spot {
+	if !s.Divides() || s.Replicas != 2 || !s.Duty(s.Set).Elects || s.toldElsewhere() ||
+		slices.ContainsFunc(s.Ensemble(s.Set), func(other *Set) bool { return other.StatefulSet != s.StatefulSet && s.Duty(other).Elects }) {
+		return nil
+	}
+	found := one("spec.replicas", "only 2 members can be master", "replicas: 3")
+	found[0].Why = "Losing one of the two can leave the cluster without a master until it is back."
+	switch {
+	case s.preset(s.Set) == software.Kafka:
+		found[0].What, found[0].Unknown = "there are 2 controllers", "how one more controller joins the quorum"
+		found[0].Why = "A majority of two is two: while one is down, even for a restart, no partition gets a new leader."
+	case !s.searches():
+		return nil
+	}
+	return found
+}

@@ -1,0 +1,229 @@
+package rules
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"statefulsim/scenarios"
+	"statefulsim/sim/check/software"
+)
+
+// betweenMembers are words in the names of ports that members open for each other, or for tools, often long before they serve.
+var betweenMembers = []string{"admin", "advertised", "backup", "cluster", "controller", "debug", "discovery", "election", "exporter", "gossip", "int", "internal", "internode", "intra", "jmx", "metrics", "monitor", "monitoring", "p2p", "peer",
+	"pprof", "prometheus", "raft", "replication", "serf", "stats", "transport", "tx"}
+
+// serves reports whether a port may be there for clients, so a probe can connect to it.
+func serves(port corev1.ContainerPort) bool {
+	return cmp.Or(port.Protocol, corev1.ProtocolTCP) == corev1.ProtocolTCP &&
+		!forMembers(port.Name)
+}
+
+// forMembers reports whether a port or a setting is named after what members, or tools, connect to.
+func forMembers(name string) bool {
+	return slices.ContainsFunc(strings.FieldsFunc(name, func(r rune) bool { return strings.ContainsRune("-_.", r) }), func(word string) bool { return slices.Contains(betweenMembers, word) })
+}
+
+// clientPort is where a probe can connect to the server: a port that the manifests show to be open, if possible that for clients. The port that the software has by
+// default counts only if nothing speaks against it. 0 is nothing that is known.
+func (s *subject) clientPort() int32 {
+	c := MainContainer(s.Set)
+	var has, open []int32
+	for _, port := range c.Ports {
+		if cmp.Or(port.Protocol, corev1.ProtocolTCP) == corev1.ProtocolTCP && !measures.MatchString(port.Name) {
+			has = append(has, port.ContainerPort)
+		}
+		if serves(port) {
+			open = append(open, port.ContainerPort)
+		}
+	}
+	led, asked, usual, among := s.ledTo(c), probedPorts(c), int32(0), int32(0)
+	if program := ProgramOf(c); program != nil && program.Port != 0 {
+		usual, among = program.UsualPort(c.Image), program.Among
+		if told, sure := s.toldPort(usual); told != 0 {
+			if sure || len(has) == 0 || slices.Contains(slices.Concat(has, asked, []int32{led}), told) {
+				return told
+			}
+			return 0 // a file says so, and the container something else
+		}
+		if len(open) > 0 && len(asked) == 0 && s.asBuilt(c) && !slices.ContainsFunc(open, func(port int32) bool { return port == usual || port == among || program.Opens(port) != "" }) {
+			return usual // a containerPort opens nothing
+		}
+	}
+	if led == 443 || led == 8443 {
+		led = unencrypted(append([]int32{led}, open...))
+	}
+	for _, port := range []int32{usual, led} {
+		if port != 0 && slices.Contains(open, port) {
+			return port
+		}
+	}
+	switch {
+	case len(open) > 0:
+		return unencrypted(open)
+	case led != 0:
+		return led
+	case len(has) == 0, slices.Contains(asked, usual):
+		return usual
+	case slices.Contains(has, among):
+		return among // the server may take no clients at all
+	case len(asked) > 0:
+		return asked[0]
+	}
+	return 0
+}
+
+// asBuilt reports whether nothing but its official image says where a server listens.
+func (s *subject) asBuilt(c *corev1.Container) bool {
+	return software.Official(c.Image) && len(c.Command)+len(c.Args)+len(c.EnvFrom) == 0 && s.unseen() == "" &&
+		!slices.ContainsFunc(c.Env, func(e corev1.EnvVar) bool { return strings.Contains(strings.ToLower(e.Name), "port") })
+}
+
+// unencrypted is the first of some ports, but for those of TLS: a server may open these only once it has a certificate.
+func unencrypted(ports []int32) int32 {
+	if at := slices.IndexFunc(ports, func(port int32) bool { return port != 443 && port != 8443 }); at >= 0 {
+		return ports[at]
+	}
+	return ports[0]
+}
+
+// Closed are the ports that the probes of the set's server ask now although the manifests, as they were, do not show that they are open. open are those that they show.
+func (m *Manifests) Closed(was, is *Set) (closed, open []int32) {
+	c, sub := MainContainer(was), &subject{was, m}
+	open = append(probedPorts(c), sub.clientPort(), sub.ledTo(c))
+	for _, port := range c.Ports {
+		open = append(open, port.ContainerPort)
+	}
+	slices.Sort(open)
+	open = slices.DeleteFunc(slices.Compact(open), func(port int32) bool { return port == 0 })
+	for _, port := range probedPorts(MainContainer(is)) {
+		if !slices.Contains(open, port) {
+			closed = append(closed, port)
+		}
+	}
+	return closed, open
+}
+
+// probedPorts are the ports that the probes of a container ask: they are open.
+func probedPorts(c *corev1.Container) (all []int32) {
+	for _, name := range []string{"readinessProbe", "livenessProbe", "startupProbe"} {
+		if port := numberOf(c, probed(c)[name]); port != 0 {
+			all = append(all, port)
+		}
+	}
+	return all
+}
+
+// numberOf is the number of the port that a probe of a container asks; 0 if it asks none, or one that the container does not name.
+func numberOf(c *corev1.Container, p *corev1.Probe) int32 {
+	_, port := askedPort(p)
+	if at := slices.IndexFunc(c.Ports, func(has corev1.ContainerPort) bool { return port.StrVal != "" && has.Name == port.StrVal }); at >= 0 {
+		return c.Ports[at].ContainerPort
+	}
+	return port.IntVal
+}
+
+// ledTo is the first port of the container to which a Service leads; 0 if there is none. A port that another container names is of that one.
+func (s *subject) ledTo(c *corev1.Container) int32 {
+	for _, m := range s.Manifests.Objects {
+		service, is := m.Object.(*corev1.Service)
+		if !is || !Selects(service, s.Set, "") && !Selects(service, s.Set, Primary) {
+			continue
+		}
+		for _, p := range service.Spec.Ports {
+			if !serves(corev1.ContainerPort{Name: p.Name, Protocol: p.Protocol}) {
+				continue
+			}
+			target := cmp.Or(p.TargetPort, intstr.FromInt32(p.Port))
+			if i := slices.IndexFunc(c.Ports, func(has corev1.ContainerPort) bool { return target.StrVal != "" && has.Name == target.StrVal }); i >= 0 {
+				return c.Ports[i].ContainerPort
+			}
+			if target.IntVal > 0 && !s.besideServer(target.IntVal) {
+				return target.IntVal
+			}
+		}
+	}
+	return 0
+}
+
+// besideServer reports whether another container of the pod names the port.
+func (s *subject) besideServer(port int32) bool {
+	for i, c := range s.Spec.Template.Spec.Containers {
+		if i != s.Server && slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.ContainerPort == port }) {
+			return true
+		}
+	}
+	return false
+}
+
+// port is the client port as YAML has it. PORT stands for one that only the author knows.
+func (s *subject) port() string {
+	if port := s.clientPort(); port != 0 {
+		return fmt.Sprint(port)
+	}
+	return "PORT"
+}
+
+// succeeds is when a probe of the server succeeds as it starts; "" is not known.
+func (s *subject) succeeds(p *corev1.Probe) software.Moment {
+	c := MainContainer(s.Set)
+	program, port := ProgramOf(c), numberOf(c, p)
+	switch {
+	case scenarios.AnswersEarly(s.Manifests.asking(s.Set, c, p)):
+		return software.Early
+	case p.Exec != nil && program != nil && program.Name == "ZooKeeper" && s.Replicas == 1 && strings.Contains(strings.Join(p.Exec.Command, " "), "ruok"):
+		return software.Early // alone it listens before it reads its data (apache/zookeeper: NIOServerCnxnFactory.java, startup)
+	case p.HTTPGet != nil && program != nil && program.Name == software.Vault && strings.Contains(p.HTTPGet.Path, "/v1/sys/health") && excused(p, s.Replicas) == "":
+		return software.Early // it opens its data only when it is unsealed
+	case p.HTTPGet != nil && program != nil && program.Name == "CockroachDB" && p.HTTPGet.Path == "/health":
+		return software.Early // cockroachdb/cockroach: pkg/server/server.go, PreStart
+	case p.HTTPGet != nil && p.HTTPGet.Path == "/metrics":
+		return "" // many show them from the beginning
+	case s.asksAnother(p) != "":
+		return ""
+	case p.Exec != nil && refused.MatchString(strings.Join(p.Exec.Command, " ")):
+		return software.Late
+	case program == nil || port == 0:
+		return ""
+	case port == s.clientPort() && port != program.Among:
+		port = program.Port // though it is configured to have another number
+	}
+	if p.TCPSocket != nil {
+		return program.Opens(port)
+	}
+	return program.Answers(port)
+}
+
+// AnswersAlone reports whether the livenessProbe of a set asks a question that this program answers before it has read its data, and others only afterwards.
+func (m *Manifests) AnswersAlone(s *Set) bool {
+	c := MainContainer(s)
+	return c != nil && c.LivenessProbe != nil && c.LivenessProbe.TCPSocket == nil && !scenarios.AnswersEarly(m.asking(s, c, c.LivenessProbe)) && (&subject{s, m}).early(c.LivenessProbe)
+}
+
+// Unsure reports whether nobody knows if a probe of the set's server fails while that recovers its data.
+func (m *Manifests) Unsure(s *Set, p *corev1.Probe) bool {
+	program, sub := ProgramOf(MainContainer(s)), &subject{s, m}
+	return program != nil && program.Recovers() && !sub.builds() && sub.succeeds(p) != software.Late
+}
+
+// early reports whether a probe succeeds while the server still starts: it asks for a port that is open from the beginning, or for a page that is served then.
+func (s *subject) early(p *corev1.Probe) bool { return s.succeeds(p) == software.Early }
+
+// OpensEarly reports whether the ports that the probes of the set's server ask, or else that for its clients, are open while it still starts.
+func (m *Manifests) OpensEarly(s *Set) bool {
+	c, sub := MainContainer(s), &subject{s, m}
+	if c == nil {
+		return false
+	}
+	for _, p := range []*corev1.Probe{c.LivenessProbe, c.StartupProbe} {
+		if p != nil && p.TCPSocket != nil {
+			return sub.early(p)
+		}
+	}
+	program := ProgramOf(c)
+	return program != nil && program.Opens(program.Port) == software.Early
+}

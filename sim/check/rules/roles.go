@@ -1,0 +1,238 @@
+package rules
+
+import (
+	"cmp"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"statefulsim/controller/identity"
+	"statefulsim/scenarios"
+	"statefulsim/sim/check/software"
+)
+
+// roleKey finds the labels by which a program, or its operator, says which role a running pod has: role, spilo-role.
+var roleKey = regexp.MustCompile(`(?:^|[-./])role$|^cnpg\.io/instanceRole$`)
+
+// roleOf is the role for which such a label stands; "" if it is none. Vault and OpenBao label the active one of them (hashicorp/vault-helm: values.yaml;
+// openbao/openbao: internal/serviceregistration/kubernetes).
+func roleOf(key, value string) string {
+	switch {
+	case key == "vault-active" || key == "openbao-active":
+		return map[bool]string{true: Primary, false: Replica}[value == "true"]
+	case !roleKey.MatchString(key):
+		return ""
+	case slices.Contains(leaders, value):
+		return Primary
+	case slices.Contains(followers, value):
+		return Replica
+	}
+	return ""
+}
+
+// PrimaryLabel is the label by which the Service that WantsPrimary names finds the primary of the set.
+func (m *Manifests) PrimaryLabel(s *Set) string {
+	for key, value := range m.service(s.Namespace, m.WantsPrimary(s)).Spec.Selector {
+		if roleOf(key, value) == Primary {
+			return key + "=" + value
+		}
+	}
+	return roleLabel + "=" + Primary
+}
+
+// Simulated is a selector as the simulated databases need it, which label their roles role=primary and role=replica. What the template says stays.
+func (s *Set) Simulated(selector map[string]string) labels.Set {
+	all := labels.Set{}
+	for key, value := range selector {
+		if _, has := s.Spec.Template.Labels[key]; !has {
+			if role := roleOf(key, value); role != "" {
+				key, value = roleLabel, role
+			}
+		}
+		all[key] = value
+	}
+	return all
+}
+
+// labelling finds commands that give a pod its role.
+var labelling = regexp.MustCompile(`kubectl\s(?:\\\n|[^\n;|&])*\blabel\s(?:\\\n|[^\n;|&])*?([a-z0-9./-]*role)=`)
+
+// LabelsOnce reports whether the pods give themselves the role that a Service asks for when they start: nobody gives it to another when the primary is lost.
+func (m *Manifests) LabelsOnce(s *Set) bool {
+	told := (&subject{s, m}).prepared()
+	for _, c := range s.Spec.Template.Spec.Containers {
+		if c.Lifecycle != nil && c.Lifecycle.PostStart != nil && c.Lifecycle.PostStart.Exec != nil {
+			told += strings.ToLower(strings.Join(c.Lifecycle.PostStart.Exec.Command, " ")) + "\n"
+		}
+	}
+	found := labelling.FindStringSubmatch(told)
+	return found != nil && strings.HasPrefix(m.PrimaryLabel(s), found[1]+"=")
+}
+
+var (
+	labelTold  = regexp.MustCompile(`(?m)(?:^|\s|kubernetes_)role_label["']?\s*[:=]\s*["']?([\w./-]+)`)
+	leaderTold = regexp.MustCompile(`(?m)(?:^|\s|kubernetes_)leader_label_value["']?\s*[:=]\s*["']?([\w.-]+)`)
+)
+
+// labelled is the label that Patroni gives its primary, with what to know about it (patroni/patroni: docs/ENVIRONMENT.rst and docs/releases.rst, 4.0.0; zalando/spilo:
+// ENVIRONMENT.rst). It is "" where Patroni keeps its state elsewhere than in Kubernetes, and labels nothing.
+func (s *subject) labelled() (key, value, note string) {
+	spec, image := &s.Spec.Template.Spec, MainContainer(s.Set).Image
+	told := s.Manifests.given(s.Set, slices.Concat(spec.InitContainers, spec.Containers))
+	key, value, note = roleLabel, Primary, "    # role: master before Patroni 4"
+	switch {
+	case strings.Contains(image, "spilo"):
+		key, value, note = "spilo-role", "master", ""
+	case !strings.Contains(told, "kubernetes"):
+		return "", "", ""
+	}
+	if found := labelTold.FindStringSubmatch(told); found != nil {
+		key, note = found[1], strings.Replace(note, roleLabel, found[1], 1)
+	}
+	if found := leaderTold.FindStringSubmatch(told); found != nil {
+		value, note = found[1], ""
+	}
+	return key, value, note
+}
+
+// asksPrimary finds probes that succeed on the primary alone: the path of Patroni's API (patroni/patroni: patroni/api.py, do_GET), or what a script asks.
+var asksPrimary = regexp.MustCompile(`^/?$|master|primary|leader|read-write|pg_is_in_recovery|read_only|role:`)
+
+// primaryAlone reports whether only the primary of the set is ever Ready, so a Service leads to no other.
+func (s *subject) primaryAlone() bool {
+	p := MainContainer(s.Set).ReadinessProbe
+	switch {
+	case p == nil:
+		return false
+	case p.HTTPGet != nil:
+		return asksPrimary.MatchString(p.HTTPGet.Path)
+	}
+	return p.Exec != nil && asksPrimary.MatchString(strings.Join(p.Exec.Command, " "))
+}
+
+// proxies are images that find the primary of a database for its clients.
+var proxies = regexp.MustCompile(`pgpool|haproxy|proxysql|maxscale|mysql-?router|pgcat|stolon-proxy`)
+
+// Proxy is the name of what finds the primary of the set for its clients; "" if the manifests have nothing that does.
+func (m *Manifests) Proxy(s *Set) string {
+	if program, kind := m.Recognised(s); program == nil || !onePrimary(kind) {
+		return ""
+	}
+	for _, o := range m.Objects {
+		template := templateOf(o.Object)
+		if template != nil && o.Object != scenarios.Object(s.StatefulSet) && o.Object.GetNamespace() == s.Namespace &&
+			slices.ContainsFunc(template.Spec.Containers, func(c corev1.Container) bool { return proxies.MatchString(c.Image) }) {
+			return o.Object.GetName()
+		}
+	}
+	return ""
+}
+
+// guided reports whether clients of the set come to its primary without a Service that leads to all: by one for it alone, by a proxy, or by the names of pods.
+func (s *subject) guided() bool {
+	return s.Manifests.WantsPrimary(s.Set) != "" || s.Manifests.Proxy(s.Set) != "" || slices.ContainsFunc(s.Manifests.Objects, func(m scenarios.Manifest) bool {
+		switch o := m.Object.(type) {
+		case *corev1.Service:
+			return o.Namespace == s.Namespace && o.Spec.Selector[appsv1.StatefulSetPodNameLabel] == s.Pod(0)
+		case *appsv1.Deployment:
+			return podOf(s.Set).MatchString(strings.ToLower(saidIn(written(o.Spec.Template.Spec))))
+		}
+		return false
+	})
+}
+
+// onePrimary reports whether one member of such a kind takes all writes, and the others do not tell clients which one.
+func onePrimary(kind software.Kind) bool {
+	return kind == software.Unrelieved || kind == software.Leased || kind == software.Primaries || kind.Asynchronous()
+}
+
+// alike is what to change in a Service that leads to the primary of the set and to its replicas alike, so writes fail that reach a replica; nil if it does not.
+func (s *subject) alike(service *corev1.Service) *Spot {
+	program, kind := s.Manifests.Recognised(s.Set)
+	if program == nil || s.Said || !onePrimary(kind) || identity.Replicas(s.StatefulSet) < 2 || !Selects(service, s.Set, "") || service.Spec.Selector[appsv1.StatefulSetPodNameLabel] != "" ||
+		forReading.MatchString(service.Name) || !s.Manifests.ForClients(service) || s.primaryAlone() || s.guided() {
+		return nil
+	}
+	headless, guarded := service.Spec.ClusterIP == corev1.ClusterIPNone, s.guarded()
+	if headless && (s.clientPort() == 0 || s.hasOther(service) || guarded) {
+		return nil // it gives names
+	}
+	if slices.ContainsFunc(service.Spec.Ports, ofSentinel) {
+		return nil // clients ask Sentinel there
+	}
+	found, selector := Spot{Path: "spec.selector", Into: "spec", What: "it routes to both the primary of " + s.Name + " and its replicas"}, maps.Clone(service.Spec.Selector)
+	key, value, note := "", "", ""
+	said := s.Manifests.said(s.Set)
+	switch {
+	case guarded: // the primary moves once that Sentinel works
+	case kind == software.Unrelieved && !podOf(s.Set).MatchString(said) && !firstPod.MatchString(said):
+		return nil // its primary may be elsewhere
+	case kind == software.Unrelieved:
+		key, value = appsv1.StatefulSetPodNameLabel, s.Pod(0)
+		found.What = "it routes to the primary, " + s.Pod(0) + ", and to its replicas"
+		if (program.Name == "MySQL" || program.Name == "MariaDB") && !software.Mentions(said, []string{"read_only", "read-only"}) {
+			found.Why = "A connection can land on any of these pods. A replica without read_only accepts writes that the primary never gets, so their data diverges."
+		}
+	case kind == software.Leased:
+		key, value, note = s.labelled()
+	}
+	if key == "" {
+		by := map[bool]string{true: "Sentinel", false: "a proxy such as Pgpool-II or HAProxy"}[program.Name == software.Redis]
+		found.What, found.Severity = found.What+": clients find the primary only by "+by, Should
+		return &found
+	}
+	selector[key] = value
+	if headless { // clients may choose a pod by its name
+		found.What += ", unless clients name a pod"
+		if found.Severity = Should; s.namedAsHost(service) {
+			found.Severity = Must
+		}
+		found.YAML = s.beside(service, "-primary", "for writers"+strings.Replace(note, "    #", ";", 1), selector)
+		return &found
+	}
+	found.YAML = "selector: " + labelsOf(selector) + cmp.Or(note, "    # readers need their own Service")
+	return &found
+}
+
+// ofSentinel reports whether a port of a Service is that of Redis Sentinel.
+func ofSentinel(p corev1.ServicePort) bool {
+	return p.Port == sentinelPort || p.TargetPort.IntVal == sentinelPort || strings.Contains(p.Name+p.TargetPort.StrVal, "sentinel")
+}
+
+// guarded reports whether clients of the set are to ask Redis Sentinel for its primary, be it one that the manifests do not have, or that does not work yet.
+func (s *subject) guarded() bool {
+	if program := ProgramOf(MainContainer(s.Set)); program == nil || program.Name != software.Redis {
+		return false
+	}
+	_, asks := s.Manifests.AsksNobody(s.Set)
+	return asks || len(s.Manifests.sentinels(s.Set)) > 0 || slices.ContainsFunc(s.Manifests.Objects, func(m scenarios.Manifest) bool {
+		service, is := m.Object.(*corev1.Service)
+		return is && Selects(service, s.Set, "") && slices.ContainsFunc(service.Spec.Ports, ofSentinel)
+	})
+}
+
+// hasOther reports whether another Service leads clients to the set.
+func (s *subject) hasOther(service *corev1.Service) bool {
+	return slices.ContainsFunc(s.Manifests.Objects, func(m scenarios.Manifest) bool {
+		other, is := m.Object.(*corev1.Service)
+		return is && other != service && (s.Serves(other) || Selects(other, s.Set, Replica)) && s.Manifests.ForClients(other)
+	})
+}
+
+// namedAsHost reports whether a Deployment is configured to connect to the name of a Service.
+func (s *subject) namedAsHost(service *corev1.Service) bool {
+	return slices.ContainsFunc(s.Manifests.Objects, func(m scenarios.Manifest) bool {
+		o, is := m.Object.(*appsv1.Deployment)
+		return is && o.Namespace == s.Namespace && hostTold(service.Name).MatchString(strings.ToLower(saidIn(written(o.Spec.Template.Spec))))
+	})
+}
+
+// LeadsToReplicas reports whether some writes of a Service's clients fail because they reach a replica.
+func (m *Manifests) LeadsToReplicas(service *corev1.Service) bool {
+	return slices.ContainsFunc(m.Sets, func(s Set) bool { return (&subject{&s, m}).alike(service) != nil })
+}

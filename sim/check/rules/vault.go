@@ -1,0 +1,111 @@
+package rules
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"statefulsim/sim/check/software"
+)
+
+// unseals finds the configuration by which Vault unseals itself, and programs that do it: seal "awskms" {, VAULT_SEAL_TYPE, vault operator unseal
+// (https://developer.hashicorp.com/vault/docs/configuration/seal), or containers beside it (kelseyhightower/vault-init, bank-vaults/bank-vaults).
+var unseals = regexp.MustCompile(`\bseal"? *["{:=]|seal_type|unseal|vault-init|bank-vaults| -dev\b`)
+
+// StartsSealed reports whether the set runs Vaults that wait for a person whenever they start. One for development is unsealed when it starts.
+func (m *Manifests) StartsSealed(s *Set) bool {
+	program, _ := m.Recognised(s)
+	return program != nil && program.Name == software.Vault && !(&subject{s, m}).toldElsewhere() && !unseals.MatchString(m.said(s))
+}
+
+// Tool is the program of a Vault's image; OpenBao has another (https://openbao.org/docs/commands/operator/unseal).
+func Tool(s *Set) string {
+	if strings.Contains(MainContainer(s).Image, "bao") {
+		return "bao"
+	}
+	return "vault"
+}
+
+// sealed finds them. Another seal takes a migration (https://developer.hashicorp.com/vault/docs/concepts/seal#seal-migration).
+func sealed(s *subject) []Spot {
+	if !s.Manifests.StartsSealed(s.Set) {
+		return nil
+	}
+	tool := Tool(s.Set)
+	found := within(s.container(), "each restart leaves a pod sealed until someone runs "+tool+" operator unseal on it",
+		"env:\n  - name: "+strings.ToUpper(tool)+"_SEAL_TYPE    # or a seal stanza in its configuration\n    value: awskms    # or your key service, with its settings")
+	found[0].Unknown = "where its unseal key is kept"
+	return found
+}
+
+// Sealed is how a trouble of so many members ends for Vaults that start sealed, and do not run as their model. inTurn tells that each pod ends only when the one before is Ready.
+func (m *Manifests) Sealed(s *Set, t software.Trouble, away int, inTurn bool) software.Outcome {
+	restarts := []software.Trouble{software.Killed, software.Stopped, software.Emptied, software.AllKilled, software.AllDark, software.AllStopped, software.Restored}
+	if !slices.Contains(restarts, t) || s.Modelled() || !m.StartsSealed(s) {
+		return software.Outcome{}
+	}
+	_, kind := m.Recognised(s)
+	needed := 1
+	if inTurn && excused(MainContainer(s).ReadinessProbe, 1) != "" {
+		away = 1 // the next one waits for the person, too
+	}
+	if kind.Votes {
+		needed = s.Replicas/2 + 1
+	}
+	if s.Replicas-away < needed {
+		return software.Outcome{Ends: software.Down, Says: "restarted pods are sealed, so no client is served until someone runs " + Tool(s) + " operator unseal in them"}
+	}
+	return software.Outcome{Ends: software.ByHand, Says: "a restarted pod is sealed until someone runs " + Tool(s) + " operator unseal in it"}
+}
+
+// wellCode finds the parameters by which Vault answers a question about its health with success in some state.
+func wellCode(asks, state string) bool {
+	return regexp.MustCompile(state + `code=[23][0-9][0-9]`).MatchString(asks)
+}
+
+const standby = "a standby"
+
+// excused is a state in which a probe of one of so many Vaults fails although nothing is wrong with it; "" if there is none, or the probe is a script that may look at
+// the answer (https://developer.hashicorp.com/vault/docs/commands/status: 2 is sealed; https://developer.hashicorp.com/vault/api-docs/system/health).
+func excused(p *corev1.Probe, members int) string {
+	const waits = "sealed or not initialised"
+	switch {
+	case p == nil:
+		return ""
+	case p.Exec != nil:
+		asks := strings.Join(p.Exec.Command, " ")
+		if software.Mentions(asks, []string{"vault status", "bao status"}) && !strings.ContainsAny(asks, "|;?") && !strings.Contains(asks, "&&") {
+			return waits
+		}
+		return ""
+	case p.HTTPGet == nil || !strings.Contains(p.HTTPGet.Path, "/v1/sys/health"):
+		return ""
+	case members > 1 && !strings.Contains(p.HTTPGet.Path, "standbyok") && !wellCode(p.HTTPGet.Path, "standby"):
+		return standby
+	case !wellCode(p.HTTPGet.Path, "sealed") || !wellCode(p.HTTPGet.Path, "uninit"):
+		return waits
+	}
+	return ""
+}
+
+var (
+	plainly = regexp.MustCompile(`tls_disable"?\s*[:=]\s*"?(?:1|true)`)
+	withTLS = regexp.MustCompile(`tls_cert_file`)
+)
+
+// health is a probe that asks Vault how it is (hashicorp/vault-helm: values.yaml, livenessProbe and readinessProbe); nil if it is not known whether it wants TLS, or the
+// client's certificate.
+func (s *subject) health(path string) *corev1.Probe {
+	said := s.Manifests.said(s.Set)
+	get := &corev1.HTTPGetAction{Path: path, Port: intstr.FromInt32(s.clientPort())}
+	switch plain, tls := plainly.MatchString(said), withTLS.MatchString(said); {
+	case plain == tls, strings.Contains(said, "tls_require_and_verify"), s.clientPort() == 0, !s.listens(false):
+		return nil
+	case tls:
+		get.Scheme = corev1.URISchemeHTTPS
+	}
+	return &corev1.Probe{ProbeHandler: corev1.ProbeHandler{HTTPGet: get}}
+}

@@ -1,0 +1,143 @@
+package check
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"statefulsim/scenarios"
+)
+
+// MostNodes is the size of the largest cluster that Options may ask for.
+const MostNodes = 1000
+
+// ErrClusterSize is the error for Options whose cluster has no nodes, or too many.
+var ErrClusterSize = fmt.Errorf("--zones and --nodes-per-zone are at least 1, and make no more than %d nodes", MostNodes)
+
+// Fits reports whether the cluster has a size that can be simulated.
+func (o Options) Fits() bool {
+	return o.Zones >= 0 && o.NodesPerZone >= 0 && o.Zones <= MostNodes && o.NodesPerZone <= MostNodes/max(o.Zones, 1)
+}
+
+// Request says how manifests are checked.
+type Request struct {
+	Options  Options
+	Watching Watching
+}
+
+// Battery returns the drills for some manifests, with the alerting rules to hold against them. The errors are those of New and Watch.
+func (r *Request) Battery(ctx context.Context, files *scenarios.Given) (*Battery, error) {
+	if !r.Options.Fits() {
+		return nil, ErrClusterSize
+	}
+	b, err := New(ctx, files, "", files.Names(), r.Options)
+	if err != nil {
+		return nil, err
+	}
+	w := r.Watching
+	has, err := b.Watch(w)
+	if err == nil && !has && (w.Must || w.Given.Rules != nil || w.Given.Alertmanager != nil) {
+		err = errors.New("there are no alerting rules to judge: name them with --alerts FILE, or put a PrometheusRule among the manifests")
+	}
+	return b, err
+}
+
+// Schedule is the order of a battery's work. The work comes in rounds: the drills, the trials of advice, the trials that rule out chance, and
+// then cures and alerts. The tasks of a round can be done in any order, each by Try of any battery that was made of the same request and manifests.
+type Schedule struct {
+	b       *Battery
+	results []Result // of all runs; empty until they are made
+	open    []int    // what is left of the round
+	partial bool     // only the runs of some drills are wanted
+	done    int
+}
+
+// Schedule begins the work for a card. If drills are named, the work ends with their runs, as Search.Check wants it. A battery has one schedule.
+func (b *Battery) Schedule(drills []string) *Schedule {
+	s := &Schedule{b: b, results: make([]Result, b.Len()), open: b.Tasks(), partial: drills != nil}
+	if s.partial {
+		s.open = b.Runs(drills)
+	}
+	s.advance() // what does not start has no drills, but its advice is tried
+	return s
+}
+
+func (s *Schedule) advance() {
+	if len(s.open) > 0 {
+		return
+	}
+	for _, task := range s.b.Further(s.results) {
+		if !slices.Contains(s.open, task) {
+			s.open = append(s.open, task)
+		}
+	}
+}
+
+// Open returns the tasks of the present round that have no answer yet. There are none at the end.
+func (s *Schedule) Open() []int { return slices.Clone(s.open) }
+
+// Take records what Try has found for an open task. The last answer of a round opens the next one.
+func (s *Schedule) Take(task int, found []Result) error {
+	at := slices.Index(s.open, task)
+	if at < 0 {
+		return fmt.Errorf("task %d is not open", task)
+	}
+	if len(found) == 0 && (task < s.b.Len() || task >= s.b.firstCure()) { // only a trial can come to nothing
+		return fmt.Errorf("task %d has no result", task)
+	}
+	s.b.Take(s.results, task, found)
+	s.open = slices.Delete(s.open, at, at+1)
+	s.done++
+	s.advance()
+	return nil
+}
+
+// Progress returns how many tasks are done, and how many are known so far.
+func (s *Schedule) Progress() (done, known int) { return s.done, s.done + len(s.open) }
+
+// Stage names the work of the present round: "drills", "advice" or "cures". It is "" at the end.
+func (s *Schedule) Stage() string {
+	switch {
+	case len(s.open) == 0:
+		return ""
+	case s.open[0] < s.b.Len():
+		return "drills"
+	case s.open[0] < s.b.firstCure():
+		return "advice"
+	}
+	return "cures"
+}
+
+// Begun reports whether any run has ended, so that a card has something to tell.
+func (s *Schedule) Begun() bool {
+	return slices.ContainsFunc(s.results, func(r Result) bool { return r.Drill != "" })
+}
+
+// Card returns the card of the work. While tasks are open, the card says that it was interrupted; the work can still go on.
+func (s *Schedule) Card() *Card {
+	switch {
+	case s.partial:
+		return s.b.Part(s.results)
+	case len(s.open) > 0:
+		return s.b.Unfinished(s.results)
+	}
+	return s.b.Card(s.results)
+}
+
+// SoFar returns a card without advice and verdict, of the drills whose runs have all ended. pending are the other drills, in the order of the work.
+func (s *Schedule) SoFar() (c *Card, pending []string) {
+	for i := range s.results {
+		if id := s.b.runs[i].drill.ID; s.results[i].Drill == "" && !slices.Contains(pending, id) {
+			pending = append(pending, id)
+		}
+	}
+	defer s.b.base.Remember()()
+	c = &Card{Seed: s.b.seed, Assumed: s.b.base.assumed, Results: append([]Result{s.b.begun()}, s.results...)}
+	for i := range c.Results {
+		s.b.temper(&c.Results[i])
+	}
+	s.b.accept(c)
+	c.Results = slices.DeleteFunc(c.Results, func(r Result) bool { return r.Drill == "" || slices.Contains(pending, r.Drill) })
+	return c, pending
+}

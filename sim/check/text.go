@@ -1,0 +1,234 @@
+package check
+
+import (
+	"bufio"
+	"cmp"
+	"fmt"
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"statefulsim/controller/words"
+)
+
+// Text writes the card for people, in lines of so many columns: the verdict, what to do, and what came of the drills. No word is broken.
+// The error is that of w.
+func (c *Card) Text(w io.Writer, width int) error {
+	p := page{out: bufio.NewWriter(w), width: width}
+	mark, verdict, _ := strings.Cut(c.Verdict, "  ")
+	p.prose(mark+"  ", verdict)
+	p.card(c)
+	return p.out.Flush()
+}
+
+// card writes all that follows the verdict.
+func (p page) card(c *Card) {
+	p.advice(c)
+	p.table(c)
+	p.alerts(c)
+	p.proposals(c)
+	p.copies(c)
+	if c.Detailed {
+		p.services(c)
+		p.thoughts(c)
+	}
+	if len(c.Assumed) > 0 {
+		p.section("Assumed")
+	}
+	for _, a := range c.Assumed {
+		p.prose("  - ", a)
+	}
+	if len(c.Beyond) > 0 {
+		p.section("Not checked")
+		for _, what := range c.Beyond {
+			p.prose("  - ", what)
+		}
+	}
+	p.missing(c)
+}
+
+// List writes which drills there are, and why. The error is that of w.
+func List(w io.Writer, width int) error {
+	p := page{out: bufio.NewWriter(w), width: width}
+	for _, d := range drills {
+		p.prose(fmt.Sprintf("%-15s ", d.ID), d.What+". "+d.Why)
+	}
+	return p.out.Flush()
+}
+
+// page writes lines of text, or fills a sheet if it has one.
+type page struct {
+	out   *bufio.Writer
+	width int
+	sheet *Sheet
+}
+
+func (p page) line(s string) {
+	if p.sheet == nil {
+		p.out.WriteString(words.Printable(strings.TrimRight(s, " ")) + "\n")
+	}
+}
+
+// section begins a part of the text. Its title may be empty.
+func (p page) section(title string) {
+	if p.sheet != nil {
+		p.sheet.section(title)
+	}
+	p.line("")
+	if title != "" {
+		p.line(title)
+	}
+}
+
+// prose writes text in lines that fit, the first behind its mark and the others below where that ends.
+func (p page) prose(mark, text string) {
+	if p.sheet != nil {
+		p.sheet.prose(mark, text)
+		return
+	}
+	for _, line := range words.Lines(mark, text, p.width) {
+		p.line(line)
+	}
+}
+
+// verbatim writes lines that somebody may copy.
+func (p page) verbatim(indent, text string) {
+	if p.sheet != nil {
+		p.sheet.detail("code", text)
+		return
+	}
+	for line := range strings.SplitSeq(text, "\n") {
+		p.line(indent + line)
+	}
+}
+
+// command writes one that somebody may copy, over several lines if it is long, and before it what it does.
+func (p page) command(indent, text string) {
+	command, what, _ := strings.Cut(text, before)
+	if hint, is := strings.CutPrefix(command, "# "); is { // nothing to type: what it costs stands behind it
+		p.prose(indent+"# ", strings.TrimSuffix(hint+"; "+what, "; "))
+		return
+	}
+	if what != "" {
+		p.prose(indent+"# ", what)
+	}
+	if p.sheet != nil {
+		p.sheet.detail("code", command)
+		return
+	}
+	for _, line := range words.Command(indent, command, p.width) {
+		p.line(line)
+	}
+}
+
+// outcome describes the worst run of a drill that was not passed: why, what is stuck, and how to help. A reason that another drill has had already is not
+// repeated; told has those, with their drills.
+func (p page) outcome(r *row, detailed bool, told map[string]string) {
+	const indent = "    "
+	worst := r.worst
+	if r.tells(detailed) {
+		p.prose(indent, worst.because(told))
+	}
+	if worst.Accepted != "" {
+		p.prose(indent, "accepted: "+worst.Accepted)
+	}
+	for _, luck := range r.luck() {
+		if first := told[luck]; first != "" {
+			luck, _, _ = strings.Cut(luck, ": ")
+			luck += ", as in " + first
+		} else {
+			told[luck] = r.drill.ID
+		}
+		p.prose(indent, luck)
+	}
+	for i, s := range worst.Stuck {
+		accepted := worst.Accepted != ""
+		if i > 0 && (accepted || !detailed) || accepted && !detailed {
+			break
+		}
+		p.stuck(&s, worst, detailed && !accepted, told)
+	}
+}
+
+// instants finds times of the simulation, which mean nothing in a card.
+var instants = regexp.MustCompile(`,? (?:at|since|until) [0-9]+(?:\.[0-9]+)? s\b`)
+
+// goneSince finds how long something has been gone, which would be half a sentence without the time.
+var goneSince = regexp.MustCompile(`has been gone since [0-9]+(?:\.[0-9]+)? s\b`)
+
+// withoutTimes is a text without such times.
+func withoutTimes(text string) string {
+	return instants.ReplaceAllString(goneSince.ReplaceAllString(text, "is gone"), "")
+}
+
+// stuck describes something that waits at the end of a run, and how to help. What waits in the same way as something before it, and what the same commands help, refers
+// to that.
+func (p page) stuck(s *Stuck, in *Result, detailed bool, told map[string]string) {
+	const indent = "    "
+	waits := s.Object + ": " + s.State + ", until " + instants.ReplaceAllString(cmp.Or(s.Until, "someone intervenes"), "")
+	var commands string
+	for _, cure := range s.Cure {
+		command, _, _ := strings.Cut(cure, before)
+		commands += command + "\n"
+	}
+	foremost, _, _ := strings.Cut(commands, "\n")
+	like := wayOf(s.State, s.Rule)
+	switch first := told[like]; {
+	case !detailed, s.Rule != "" && strings.Contains(in.Reason, strings.TrimSuffix(s.Rule, ".")): // or it has just been told
+	case first != "":
+		waits += strings.Replace(": as in "+first, "in "+in.Drill, "above", 1)
+	default:
+		waits += ". " + withoutTimes(s.Rule)
+	}
+	p.prose(indent, waits)
+	switch {
+	case len(s.Cure) == 0:
+		p.prose(indent+"  ", "none of the fixes that sim tried helps")
+	case !detailed && in.Parts != nil && in.Trouble != "" && told[like+foremost] != "": // it was tried there
+		p.prose(indent+"  # ", "the fix is the same as in "+told[like+foremost])
+	case !detailed:
+		p.command(indent+"  ", s.Cure[0])
+	case told[like+commands] != "": // where the rule is
+	case told[commands] == in.Drill && slices.ContainsFunc(s.Cure, untyped): // nobody has tried it
+		p.prose(indent+"  # ", "as above")
+	case told[commands] == in.Drill:
+		p.prose(indent+"  # ", "the same fix works")
+	default:
+		for _, cure := range s.Cure {
+			p.command(indent+"  ", cure)
+		}
+	}
+	for _, key := range []string{like, like + commands, like + foremost} {
+		told[key] = cmp.Or(told[key], in.Drill)
+	}
+	told[commands] = in.Drill
+}
+
+// untyped reports whether a fix is something to do by hand, or a command that was not tried.
+func untyped(cure string) bool {
+	return strings.HasPrefix(cure, "# ") || strings.Contains(cure, before+"not tried")
+}
+
+// because is why the run ended as it did, with what it hit. A long reason is told once.
+func (r *Result) because(told map[string]string) string {
+	const short = 60
+	where, reason := strings.TrimPrefix(r.Target+": ", ": "), r.Reason
+	if strings.HasPrefix(reason, where) {
+		where = ""
+	}
+	switch first := told[reason]; {
+	case first != "" && utf8.RuneCountInString(reason) > short && !strings.HasSuffix(reason, notBack): // which may have any reason
+		return "for the same reason as " + first
+	case first == "":
+		told[reason] = r.Drill
+	}
+	return where + reason
+}
+
+// tells is whether the reason of the worst run says more than its row and what is stuck.
+func (r *row) tells(detailed bool) bool {
+	byHand := r.worst.Verdict == ByHand && len(r.worst.Stuck) > 0 && r.worst.Trouble == ""
+	return r.worst.Reason != "" && (detailed || !byHand && !r.worst.merelyLost())
+}
