@@ -1,9 +1,9 @@
 package scenarios
 
 import (
+	"statefulsim/scenarios/internal/variants"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/variants"
 )
 
 // The result of Load, and its parts. Each has the fields and methods of the type of that name in package lang. To see them, for example:
@@ -48,7 +48,7 @@ type (
 // Choice selects runs of a file, and changes to make to them. The zero value selects all runs, unchanged. Each field is a list of texts: Set
 // has changes such as "steps.0.at=10s", Kubernetes versions, and Variants the names of runs, such as "cure".
 //
-// To see its fields: go doc statefulsim/scenarios/variants.Choice
+// To see its fields: go doc statefulsim/scenarios/internal/variants.Choice
 type Choice = variants.Choice
 
 // Errors and warnings about a file, with their positions. Problems is an error with a list of them.

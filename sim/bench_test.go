@@ -15,7 +15,7 @@ import (
 	"statefulsim/raftnode"
 	"statefulsim/scenarios"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/workload"
+	"statefulsim/sim/internal/workload"
 )
 
 // A complete run of the first scenario. Compare with BenchmarkBarePeers, which has the same peers, writes, reads and elections without a

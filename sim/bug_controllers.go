@@ -14,7 +14,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/statefulset"
 	"statefulsim/controller/store"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/invariants"
 )
 

@@ -8,9 +8,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/invariants"
-	"statefulsim/sim/workload"
 )
 
 var networkBugs = []Bug{

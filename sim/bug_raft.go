@@ -1,6 +1,6 @@
 package sim
 
-import "statefulsim/sim/workload/raftdb"
+import "statefulsim/sim/internal/database/raftdb"
 
 var raftBugs = []Bug{
 	{"vote-not-persisted", "A raft peer does not persist its vote, so it may vote twice in one term.",

@@ -2,7 +2,7 @@ package sim
 
 import (
 	"statefulsim/controller/attachdetach"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 var storageBugs = []Bug{

@@ -2,7 +2,7 @@ package sim
 
 import (
 	"statefulsim/controller/store"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 var watchBugs = []Bug{

@@ -7,8 +7,8 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/cluster"
-	"statefulsim/sim/workload"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/workload"
 )
 
 // Bug is a deliberate bug in the simulator. It tests that the invariants and the search would find a real one.

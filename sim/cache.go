@@ -3,7 +3,7 @@ package sim
 import (
 	"statefulsim/controller/store"
 	"statefulsim/raftnode"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 // cache is what a client keeps that watches a database. Like a controller's, it is filled once, and then only with what changes.

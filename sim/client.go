@@ -15,10 +15,10 @@ import (
 	"statefulsim/network"
 	"statefulsim/raftnode"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload"
 )
 
 // client is a program that uses a Service. It begins operations at a steady rate, each with several attempts.

@@ -6,7 +6,7 @@ import (
 
 	"statefulsim/network"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/trace"
 )
 

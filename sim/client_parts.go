@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload"
 )
 
 // routes is a client's map of a database that cuts its data into parts.

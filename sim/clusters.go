@@ -7,7 +7,7 @@ import (
 
 	"statefulsim/network"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/trace"
 	"statefulsim/volume"
 )

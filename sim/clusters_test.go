@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 // twoClusters has the same database in east and in west, and an empty hub.

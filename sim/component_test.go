@@ -10,8 +10,8 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/internal/cluster"
 )
 
 // refusing is a reconciler that fails until it is told to succeed.

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/network"
-	"statefulsim/sim/workload"
+	"statefulsim/sim/internal/workload"
 )
 
 // A copy that is taken in again brings back the writes up to the copy. The later ones are lost, on all instances.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/invariants"
-	"statefulsim/sim/workload"
 )
 
 // Cutover is the move of a database's writes from one set to another that follows it: from blue to green, to another cluster, or back.

@@ -12,8 +12,8 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload"
 )
 
 // onClass returns a world of the process whose volumes have a StorageClass with these parameters.

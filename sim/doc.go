@@ -18,13 +18,13 @@
 //	sim/drill                                judges the recovery from a disaster
 //	sim/explore                              draws scenarios, runs them in worker processes, shrinks those that fail
 //	sim                                      one run: steps, faults, clients, expectations, the Recording
-//	sim/cluster                              one cluster: API server, control plane, machines, DNS, storage
-//	sim/workload/…                           what runs in pods, each behind its Host
-//	sim/workload/member                      what all protocols of databases share; its lab runs them without Kubernetes
-//	sim/workload/partitions/…                the protocols of databases that cut their data into parts
-//	sim/workload/lifecycle                   what a database's operator does besides failover
+//	sim/internal/cluster                              one cluster: API server, control plane, machines, DNS, storage
+//	sim/internal/workload/…                           what runs in pods, each behind its Host
+//	sim/internal/database/member                      what all protocols of databases share; its lab runs them without Kubernetes
+//	sim/internal/database/partitions/…                the protocols of databases that cut their data into parts
+//	sim/internal/database/lifecycle                   what a database's operator does besides failover
 //	sim/invariants                           the invariants
-//	sim/core, sim/trace, sim/engine          virtual time, chance, causes; events; the loop
+//	sim/internal/core, sim/trace, sim/engine          virtual time, chance, causes; events; the loop
 //	controller/…, network, volume, raftnode  the rules of Kubernetes, of links and of disks, and real raft peers
 //	volume/files                             the files of volumes: on the disk, or in a browser in memory
 //	controller/api                           the requests of real clients, as plain functions over the store
@@ -72,7 +72,7 @@
 // # Clusters and add-ons
 //
 // Clusters share the loop, the network and the storage. Scenario.In and Recording.Of give the view of one cluster to code that knows only one.
-// The controller of a custom kind starts when that kind first appears (sim/cluster/addons.go), so a run pays only for what it uses.
+// The controller of a custom kind starts when that kind first appears (sim/internal/cluster/addons.go), so a run pays only for what it uses.
 //
 // # The story
 //

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/trace"
 )
 

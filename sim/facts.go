@@ -12,8 +12,8 @@ import (
 	"statefulsim/controller/kubectl"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
-	"statefulsim/sim/workload"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/workload"
 )
 
 // facts is a cluster as expressions see it. It implements scenarios.Facts.

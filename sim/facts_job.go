@@ -7,7 +7,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 func (f facts) CronJobs() (all []*scenarios.CronJobFact) {

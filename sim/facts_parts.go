@@ -5,7 +5,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/sim/workload"
+	"statefulsim/sim/internal/workload"
 )
 
 // databaseOf returns the set after which the database of a set is named.

@@ -10,9 +10,9 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload"
 )
 
 // The phases of a failover, in order. Each begins when the previous one ends.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/cluster"
-	"statefulsim/sim/workload"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/workload"
 )
 
 // gone is a member of a set that no longer runs, and what ended it.

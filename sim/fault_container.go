@@ -2,7 +2,7 @@ package sim
 
 import (
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 // kill kills the processes of a container. reason is what their kubelets report.

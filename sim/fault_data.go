@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/workload"
+	"statefulsim/sim/internal/workload"
 )
 
 // dropTable sends a statement to the primary that deletes a table, or all. It returns an error if the primary refuses it at once.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/workload"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/volume"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/trace"
 	"statefulsim/volume"
 )

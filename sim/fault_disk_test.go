@@ -14,8 +14,8 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/network"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
 	"statefulsim/sim/heavy"
+	"statefulsim/sim/internal/cluster"
 )
 
 // spoilt runs three peers, and calls do at a time.

@@ -3,7 +3,7 @@ package sim
 import (
 	"statefulsim/network"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 // failDNS makes CoreDNS fail for the clients and pods in a.From.

@@ -2,7 +2,7 @@ package sim
 
 import (
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 // hang suspends the processes of a container until the fault is healed or they are killed.

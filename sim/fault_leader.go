@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/workload"
+	"statefulsim/sim/internal/workload"
 )
 
 // transferLeadership makes the primary of a pod's set hand over to the pod. If there is none, the pod is promoted.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 // named resolves a target to the names of its present pods, which also apply to their replacements. A pod given by name does not have to

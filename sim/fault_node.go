@@ -7,7 +7,7 @@ import (
 	"statefulsim/controller/kubelet"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/trace"
 )
 

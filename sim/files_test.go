@@ -8,8 +8,8 @@ import (
 )
 
 var (
-	inASimulation = regexp.MustCompile(`^(sim/cluster|sim/core|sim/workload|raftnode|network|volume$)`)
-	notInABrowser = regexp.MustCompile(`^(volume/temporary(_linux)?\.go|sim/workload/member/lab/.*)$`)
+	inASimulation = regexp.MustCompile(`^(sim/internal/cluster|sim/internal/core|sim/internal/workload|raftnode|network|volume$)`)
+	notInABrowser = regexp.MustCompile(`^(volume/temporary(_linux)?\.go|sim/internal/database/member/lab/.*)$`)
 	touchesDisk   = regexp.MustCompile(`^(os\.|filepath\.(Glob|Walk|EvalSymlinks))`)
 )
 

@@ -9,7 +9,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/raftnode"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/trace"
 )
 

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"statefulsim/sim/workload"
+	"statefulsim/sim/internal/workload"
 )
 
 // Holder is a member of a database, or what is left of one, that has some writes.

@@ -11,8 +11,8 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/cluster"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/trace"
 )
 

@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/core"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/internal/core"
 )
 
 // Live is the hold on a running world. Its methods may be called from any goroutine outside the bubble if it comes from Start, and from any

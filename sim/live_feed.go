@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 // How much a world remembers for its readers, at least. It drops the older half when it has twice as much.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/trace"
 )
 

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/database/raftdb"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/invariants"
-	"statefulsim/sim/workload"
-	"statefulsim/sim/workload/raftdb"
 )
 
 // members has the running members of all databases of a cluster.

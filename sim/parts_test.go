@@ -11,9 +11,9 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/cluster"
-	"statefulsim/sim/workload"
-	"statefulsim/sim/workload/member"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/database/member"
+	"statefulsim/sim/internal/workload"
 )
 
 // broker leads the part that is named like its pod.

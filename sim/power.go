@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 // doToMachines carries out an action on machines: a power failure, a shutdown, a reboot, or a restart of the kubelet.

@@ -13,8 +13,8 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/invariants"
-	"statefulsim/sim/workload"
 )
 
 // outages runs a set of three plain pods with these steps.

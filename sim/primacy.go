@@ -3,7 +3,7 @@ package sim
 import (
 	"time"
 
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 // Primary is a period in which a pod was the primary of its database, that is, accepted writes. It applies to every kind of database. Two

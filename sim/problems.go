@@ -10,8 +10,8 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/statefulset"
 	"statefulsim/controller/store"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload"
 )
 
 // problem is something that is not healthy.

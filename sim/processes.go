@@ -6,7 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 // Process is a container's process, from its start to its end. It may outlive its pod, since a kubelet that is cut off does not know that the

@@ -6,9 +6,9 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim/alerts/verdict"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload"
 )
 
 // Recording is the complete result of a run. Code that shows, checks or compares runs reads nothing else.
@@ -90,11 +90,11 @@ func (f *Frame) SamePeers(before *Frame) bool {
 type (
 	// MemberState is the state of a member of a database, in the words of its kind.
 	//
-	// To see its fields: go doc statefulsim/sim/workload.MemberState
+	// To see its fields: go doc statefulsim/sim/internal/workload.MemberState
 	MemberState = workload.MemberState
 	// PartState is a part of the data as one of its members sees it.
 	//
-	// To see its fields: go doc statefulsim/sim/workload.PartState
+	// To see its fields: go doc statefulsim/sim/internal/workload.PartState
 	PartState = workload.PartState
 	// PeerState is the MemberState of a raft peer. Its role is "Follower", "Candidate" or "Leader".
 	PeerState = MemberState

@@ -9,10 +9,10 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload"
 	"statefulsim/volume"
 )
 

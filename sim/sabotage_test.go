@@ -17,10 +17,10 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/database/raftdb"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/invariants"
-	"statefulsim/sim/workload"
-	"statefulsim/sim/workload/raftdb"
 )
 
 // sabotage is a deliberate fault in the simulator, with the invariant that must catch it.

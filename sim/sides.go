@@ -8,10 +8,10 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/database/replicated"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload"
-	"statefulsim/sim/workload/replicated"
 )
 
 // database is a replicated database whose sets follow each other, in one cluster or in several. The judges see it as one.

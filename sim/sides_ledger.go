@@ -7,9 +7,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/database/replicated"
 	"statefulsim/sim/invariants"
-	"statefulsim/sim/workload/replicated"
 )
 
 // ack is an acknowledged write to a database with several sets.

@@ -15,10 +15,10 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/database/replicated"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload"
-	"statefulsim/sim/workload/replicated"
 )
 
 // cutOver plans an operator's move to the set. The order, the check before it, the time limit and the undo are those of Amazon RDS

@@ -8,8 +8,8 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
+	"statefulsim/sim/internal/database/replicated"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload/replicated"
 )
 
 // A task is a part of what a person or an operator does to the sets of a database. It returns nil when it is done, a notYet while it has to

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 // While a set moves to another cluster pod by pod, its database has members in both. Each of the two then looks at all of them. Otherwise it would

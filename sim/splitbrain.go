@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload"
 )
 
 // SplitBrain is a period in which several primaries of a part accepted writes. By itself it violates no invariant, since a database with

@@ -14,7 +14,7 @@ import (
 	"statefulsim/controller/kubectl"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 // keepStandard adds what every cluster has from the start and nothing depends on: the last of its namespaces, the classes of system pods,

@@ -11,8 +11,8 @@ import (
 	"statefulsim/controller/kubectl"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/core"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/internal/core"
 	"statefulsim/sim/trace"
 )
 

@@ -11,7 +11,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/network"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 // meant is what a target means at one time.

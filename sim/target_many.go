@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 // someNodes returns the nodes of a target that can have several. It looks up labels in the API server.

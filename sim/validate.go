@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 // Validate checks the objects of a scenario against the API server's validation, which the parser does not do. It returns the errors with

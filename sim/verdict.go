@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/trace"
 )

@@ -4,11 +4,11 @@ import (
 	"slices"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim/cluster"
-	"statefulsim/sim/core"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/core"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload"
 	"statefulsim/volume"
 )
 

@@ -1,7 +1,7 @@
 package sim
 
 import (
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/trace"
 )

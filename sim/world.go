@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/network"
 	"statefulsim/scenarios"
-	"statefulsim/sim/core"
+	"statefulsim/sim/internal/core"
 	"statefulsim/sim/trace"
 	"statefulsim/volume"
 )

@@ -8,7 +8,7 @@ import (
 
 	"statefulsim/sim"
 	"statefulsim/sim/session"
-	"statefulsim/tui/film"
+	"statefulsim/tui/internal/film"
 )
 
 // Film films a run from just before its first fault to its outcome, and stays on each moment for long enough to read it. It needs no terminal, and

@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/story"
-	"statefulsim/tui/film"
+	"statefulsim/tui/internal/film"
 )
 
 // The film shows the failover from just before it to the outcome, with every moment. It is the same each time.

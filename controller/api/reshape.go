@@ -14,8 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"statefulsim/controller/api/managed"
+	"statefulsim/controller/internal/printers"
 	"statefulsim/controller/kinds"
-	"statefulsim/controller/printers"
 	"statefulsim/controller/store"
 )
 

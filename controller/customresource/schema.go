@@ -1,7 +1,7 @@
 //go:build !slim
 
 // Package customresource prunes, defaults and validates custom resources with the API server's own packages. It stands apart from package
-// store because those are large: only sim/cluster imports it.
+// store because those are large: only sim/internal/cluster imports it.
 //
 // Source: k8s.io/apiextensions-apiserver pkg/apiserver/customresource_handler.go:getOrCreateServingInfoFor, pkg/registry/customresource.
 package customresource

@@ -19,7 +19,7 @@ type Names struct {
 }
 
 // builtIn has the kinds that a controller of the simulator defines by itself when a cluster first gets an object of them. Each needs an
-// entry in addons of sim/cluster.
+// entry in addons of sim/internal/cluster.
 var builtIn = Catalog{
 	{Group: "kro.run", Kind: "ResourceGraphDefinition", Plural: "resourcegraphdefinitions", Short: []string{"rgd"}, Cluster: true},
 	{Group: "mysql.presslabs.org", Kind: "MysqlCluster", Plural: "mysqlclusters", Short: []string{"mysql"}},

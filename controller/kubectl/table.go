@@ -8,8 +8,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"statefulsim/controller/internal/printers"
 	"statefulsim/controller/kubectl/cmdline"
-	"statefulsim/controller/printers"
 	"statefulsim/controller/store"
 )
 

@@ -14,7 +14,7 @@ package store
 // A write takes an Unstructured of any kind, with any values that marshal to JSON. One of a registered kind, such as a StatefulSet, is stored
 // in its Go type. One of a custom kind that nothing defines fails with meta.IsNoMatchError. A *kinds.Other of such a kind is stored unchanged.
 //
-// For a controller of the simulator that brings kinds of its own, see addon in sim/cluster/addons.go.
+// For a controller of the simulator that brings kinds of its own, see addon in sim/internal/cluster/addons.go.
 
 import (
 	"cmp"

@@ -7,7 +7,7 @@ import (
 	"statefulsim/scenarios/source"
 )
 
-// ProcessKinds lists all kinds. Each is implemented in its own package below sim/workload.
+// ProcessKinds lists all kinds. Each is implemented in its own package below sim/internal/workload.
 var ProcessKinds = []ProcessKind{
 	{Name: Plain},
 	{Name: Raft, Family: Quorum, Software: "hashicorp/raft", Stores: true, Leads: true, Turn: "term", Promises: Consensus, Options: raftOptions,

@@ -9,7 +9,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"statefulsim/scenarios/edit"
+	"statefulsim/scenarios/internal/edit"
 	"statefulsim/scenarios/source"
 )
 

@@ -10,11 +10,11 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/scenarios/internal/variants"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/operated"
 	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/variants"
 )
 
 // Stdin is the name of standard input, as with kubectl.

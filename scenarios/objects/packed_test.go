@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/scenarios/variants"
+	"statefulsim/scenarios/internal/variants"
 )
 
 // Another process judges the same manifests, and has to know as much of them: kinds that are not simulated may tell on which cluster they run, or what copies their data.

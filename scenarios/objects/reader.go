@@ -17,11 +17,11 @@ import (
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
+	"statefulsim/scenarios/internal/variants"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/operated"
 	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/variants"
 )
 
 // Reader reads the manifests of one run of a scenario.

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/scenarios/internal/variants"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/operated"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/variants"
 )
 
 // Refusal is something that kubectl apply does not create, and why.

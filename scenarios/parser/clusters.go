@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
+	"statefulsim/scenarios/internal/variants"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/variants"
 )
 
 // site is what the reader knows of one cluster while it reads about another.

@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
+	"statefulsim/scenarios/internal/variants"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/variants"
 )
 
 // readTask reads the texts of the task. Its runs are read by tasks.

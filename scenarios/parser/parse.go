@@ -8,9 +8,9 @@ import (
 	"slices"
 
 	"statefulsim/controller/words"
+	"statefulsim/scenarios/internal/variants"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/variants"
 )
 
 // Parse parses a scenario that describes one run. name is its file name, which messages use, and which gives the scenario its default name.

@@ -4,11 +4,11 @@ import (
 	"io/fs"
 
 	"statefulsim/scenarios/condition"
+	"statefulsim/scenarios/internal/variants"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/variants"
 )
 
 // reader turns the tree of a scenario file into a Scenario and collects the problems that it finds.

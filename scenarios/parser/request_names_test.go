@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/scenarios/internal/variants"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/variants"
 )
 
 func TestPatchSaysWhatASetRuns(t *testing.T) {

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"statefulsim/scenarios/internal/variants"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/variants"
 )
 
 // Step parses a step to be added to a scenario. What it refers to must exist there. The text has the form of Step.String, or of an item in a

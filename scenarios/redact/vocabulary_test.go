@@ -20,7 +20,7 @@ var update = flag.Bool("update", false, "write vocabulary.txt")
 // readers are the packages that read the settings and scripts of containers.
 var readers = []string{
 	"scenarios/operated", "scenarios/policy", "scenarios/shell", "scenarios/waits", "sim/alerts/scrape", "sim/check/rules", "sim/check/software",
-	"sim/cluster", "sim/workload/script", "sim/workload/sentinel",
+	"sim/internal/cluster", "sim/internal/script", "sim/internal/database/sentinel",
 }
 
 // TestVocabulary keeps a rule from looking for a term that a Secret would lose. The list only grows, so that stand-ins keep their numbers.

@@ -1,5 +1,5 @@
 // Package shell reads the scripts of containers: it parses them, expands their words, and lists the commands that they contain, all within
-// limits. Package sim/workload/script runs them.
+// limits. Package sim/internal/script runs them.
 package shell
 
 import (

@@ -16,7 +16,7 @@ import (
 	"statefulsim/controller/store/validate"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/verdict"
-	"statefulsim/sim/jobs"
+	"statefulsim/sim/internal/jobs"
 )
 
 // schedule is a CronJob, or a Schedule of Velero.

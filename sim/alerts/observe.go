@@ -12,7 +12,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/alerts/paging"
+	"statefulsim/sim/alerts/internal/paging"
 	"statefulsim/sim/alerts/rules"
 	"statefulsim/sim/alerts/scrape"
 	"statefulsim/sim/alerts/series"

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/alerts/propose"
+	"statefulsim/sim/check/internal/propose"
 )
 
 // The rule for a set that is gone fires for that alone, and not for ever.

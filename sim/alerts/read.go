@@ -13,7 +13,7 @@ import (
 	"statefulsim/scenarios/condition"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
-	"statefulsim/sim/alerts/paging"
+	"statefulsim/sim/alerts/internal/paging"
 	"statefulsim/sim/alerts/rules"
 )
 

@@ -12,7 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim/alerts/paging"
+	"statefulsim/sim/alerts/internal/paging"
 	"statefulsim/sim/alerts/rules"
 	"statefulsim/sim/alerts/scrape"
 	"statefulsim/sim/alerts/verdict"

@@ -8,8 +8,8 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/sim/alerts/propose"
 	"statefulsim/sim/alerts/verdict"
+	"statefulsim/sim/check/internal/propose"
 )
 
 // Alerts says whether the user's alerting rules would have told anybody of the drills.

@@ -8,8 +8,8 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/source"
-	"statefulsim/sim/alerts/propose"
 	alerting "statefulsim/sim/alerts/rules"
+	"statefulsim/sim/check/internal/propose"
 )
 
 const prometheusRule = "PrometheusRule"

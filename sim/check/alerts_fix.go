@@ -6,7 +6,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/sim/alerts/propose"
+	"statefulsim/sim/check/internal/propose"
 	"statefulsim/sim/check/rules"
 )
 

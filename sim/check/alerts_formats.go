@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"statefulsim/sim/check/origin"
-	"statefulsim/sim/report/junit"
-	"statefulsim/sim/report/sarif"
+	"statefulsim/sim/internal/format/junit"
+	"statefulsim/sim/internal/format/sarif"
 	"statefulsim/sim/trace"
 )
 

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/alerts/propose"
 	"statefulsim/sim/alerts/verdict"
+	"statefulsim/sim/check/internal/propose"
 	"statefulsim/sim/check/origin"
 )
 

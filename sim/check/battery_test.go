@@ -24,8 +24,8 @@ import (
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/heavy"
+	"statefulsim/sim/internal/format/junit"
 	"statefulsim/sim/invariants"
-	"statefulsim/sim/report/junit"
 )
 
 var update = flag.Bool("update", false, "write the golden files and the tables of the documentation anew")

@@ -12,7 +12,7 @@ import (
 
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/report/sarif"
+	"statefulsim/sim/internal/format/sarif"
 )
 
 // blockedCard is the card of a database that cannot be drained, whose file begins with some lines and has others before each further object.

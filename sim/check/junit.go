@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/report/junit"
+	"statefulsim/sim/internal/format/junit"
 )
 
 // JUnit writes the card as JUnit XML: a suite with a test for each run, and one with a test for each rule, which fails if something

@@ -8,7 +8,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/report/markdown"
+	"statefulsim/sim/internal/format/markdown"
 )
 
 const (

@@ -14,7 +14,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/jobs"
+	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why"

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim/heavy"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/why"
-	"statefulsim/sim/workload"
 )
 
 // drilled returns the card of one drill, without trials of advice or fixes.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/sim/jobs"
+	"statefulsim/sim/internal/jobs"
 )
 
 // Verdicts on a run.

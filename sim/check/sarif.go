@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/report/sarif"
+	"statefulsim/sim/internal/format/sarif"
 	"statefulsim/sim/trace"
 )
 

@@ -10,9 +10,9 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
-	"statefulsim/sim/alerts/propose"
 	alerting "statefulsim/sim/alerts/rules"
 	"statefulsim/sim/alerts/verdict"
+	"statefulsim/sim/check/internal/propose"
 )
 
 // everyday are the drills in which nothing fails. No alert should fire in them, as long as they harm no client.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/sim/alerts/propose"
 	"statefulsim/sim/alerts/verdict"
+	"statefulsim/sim/check/internal/propose"
 )
 
 // consider adds candidates. The simulated series have the labels of kube-prometheus unless a monitor among the manifests changes them, so a rule with

@@ -12,11 +12,11 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
-	"statefulsim/sim/alerts/propose"
 	alerting "statefulsim/sim/alerts/rules"
 	"statefulsim/sim/alerts/scrape"
 	"statefulsim/sim/alerts/series"
 	"statefulsim/sim/alerts/verdict"
+	"statefulsim/sim/check/internal/propose"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )

@@ -11,7 +11,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/fork"
 	"statefulsim/sim"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why"
 )

@@ -10,7 +10,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 )
 
 // idle is for how long nothing may be under way before a trial counts as failed: longer than a queue or a probe lets anything wait.

@@ -21,9 +21,9 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/requests"
-	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why"
 )

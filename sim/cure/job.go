@@ -11,8 +11,8 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/sim"
-	"statefulsim/sim/jobs"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/internal/snapshot"
 )
 
 // jobGoal is that a Job is complete and has done its work, or another one of its CronJob. Then the first one must not wait any more, either.

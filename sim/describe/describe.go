@@ -12,7 +12,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/sim"
 	"statefulsim/sim/explain"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )

@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/jobs"
+	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/trace"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim"
-	"statefulsim/sim/jobs"
+	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why"
 )

@@ -8,7 +8,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/jobs"
+	"statefulsim/sim/internal/jobs"
 )
 
 // nightly is a Job with a script, which has the Secret keys at /keys, a share at /nas and the claim b at /b.

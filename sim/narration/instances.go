@@ -10,7 +10,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
-	"statefulsim/sim/jobs"
+	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/trace"
 )
 

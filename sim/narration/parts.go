@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"statefulsim/controller/words"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload"
 )
 
 // databaseOf returns the name of the database that a set belongs to.

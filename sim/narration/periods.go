@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/sim/workload"
+	"statefulsim/sim/internal/workload"
 )
 
 // Period is a time in which the databases were up (Good), degraded (Warn) or down (Bad). In the time that no period covers they had not started

@@ -11,8 +11,8 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/invariants"
-	"statefulsim/sim/workload"
 )
 
 // nearlyAll is the share of the keys from which an outage counts as that of the whole database. A client may not have tried the rest in time.

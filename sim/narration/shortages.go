@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"statefulsim/sim"
-	"statefulsim/sim/workload"
+	"statefulsim/sim/internal/workload"
 )
 
 // shortage is a period in which some parts of a database were at least as badly off as health says.

@@ -12,7 +12,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/sim"
-	"statefulsim/sim/jobs"
+	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )

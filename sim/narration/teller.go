@@ -10,7 +10,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/sim"
-	"statefulsim/sim/jobs"
+	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )

@@ -11,9 +11,9 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/explain"
-	"statefulsim/sim/jobs"
+	"statefulsim/sim/internal/format/junit"
+	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/narration"
-	"statefulsim/sim/report/junit"
 )
 
 // JUnit is a JUnit document for CI systems. Each added run is a suite, with a test for each expectation and each invariant that was checked.

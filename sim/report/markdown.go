@@ -11,8 +11,8 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/explain"
+	"statefulsim/sim/internal/format/markdown"
 	"statefulsim/sim/narration"
-	"statefulsim/sim/report/markdown"
 )
 
 // Markdown is a text for a comment on a change in GitHub or GitLab. It begins with a table of the added runs. Then it has, for each run,

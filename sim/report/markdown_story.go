@@ -5,7 +5,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim"
-	"statefulsim/sim/jobs"
+	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/narration"
 )
 

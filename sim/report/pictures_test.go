@@ -16,7 +16,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/report/junit"
+	"statefulsim/sim/internal/format/junit"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )

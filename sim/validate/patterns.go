@@ -11,7 +11,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/printer"
-	"statefulsim/sim/cluster"
+	"statefulsim/sim/internal/cluster"
 )
 
 // idlePatterns warns of faults whose pattern matches nothing. Such a fault does nothing, and the run passes.

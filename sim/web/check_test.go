@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim/check"
-	"statefulsim/sim/report/html/browser"
+	"statefulsim/sim/internal/browser"
 )
 
 // droppedSet has a probe that kills a slow start, so that its card has advice and a cure to try.

@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/sim/report/html/browser"
+	"statefulsim/sim/internal/browser"
 	"statefulsim/sim/web"
 	"statefulsim/sim/web/wasm"
 	"statefulsim/sim/workshop/site"

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios/library"
-	"statefulsim/sim/report/html/browser"
+	"statefulsim/sim/internal/browser"
 )
 
 const markup = "<img src=x id=injected>"

@@ -13,7 +13,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/report/html/browser"
+	"statefulsim/sim/internal/browser"
 	"statefulsim/sim/web/worker"
 )
 

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim/heavy"
-	"statefulsim/sim/report/html/browser"
+	"statefulsim/sim/internal/browser"
 )
 
 // says returns the condition that the page shows a notice.

@@ -25,7 +25,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim/heavy"
-	"statefulsim/sim/report/html/browser"
+	"statefulsim/sim/internal/browser"
 	"statefulsim/sim/web"
 	"statefulsim/sim/web/wasm"
 )

@@ -3,7 +3,7 @@ package web
 import (
 	"slices"
 
-	"statefulsim/sim/web/manual"
+	"statefulsim/sim/web/internal/manual"
 	"statefulsim/sim/workshop/site"
 )
 

@@ -19,7 +19,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/report/html/browser"
+	"statefulsim/sim/internal/browser"
 )
 
 // player is a visitor of the page.

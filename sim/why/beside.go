@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 )
 
 // guest reports whether a pod waits for a volume that belongs to another one: it is a claim of the other's set, and that set has not made the pod. The

@@ -21,7 +21,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 )
 
 // EvictionRetry is how long a drain waits before it asks for an eviction again (k8s.io/kubectl pkg/drain/drain.go:evictPods).

@@ -16,7 +16,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 )
 
 // rivalBudgets reports drains that failed because several budgets select one pod, while that is so and the pod's node is still cordoned.

@@ -14,7 +14,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )
 

@@ -11,8 +11,8 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/requests"
-	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"
 )
 

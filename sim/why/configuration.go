@@ -13,7 +13,7 @@ import (
 	"statefulsim/controller/kubelet"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 )
 
 // unconfigured explains a pod that waits for a Secret or a ConfigMap.

@@ -7,7 +7,7 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 
-	"statefulsim/sim/workload/release"
+	"statefulsim/sim/internal/database/release"
 )
 
 // correction is what to change in a script whose tool refuses to do it as it is written.

@@ -11,8 +11,8 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/invariants"
-	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"
 )
 

@@ -11,10 +11,10 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/sim"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/database/release"
+	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload"
-	"statefulsim/sim/workload/release"
 )
 
 // unfounded is the first deletion of a claim since which no member of a set with Patroni has data; nil if one has, or gets it from an archive. No member

@@ -13,8 +13,8 @@ import (
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/requests"
-	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"
 	"statefulsim/volume"
 )

@@ -11,8 +11,8 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim/jobs"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )
 

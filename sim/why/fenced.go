@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/workload"
+	"statefulsim/sim/internal/workload"
 )
 
 // fencedByHand explains a pod whose database an annotation keeps from running.

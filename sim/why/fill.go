@@ -12,7 +12,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )
 

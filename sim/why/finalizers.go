@@ -14,7 +14,7 @@ import (
 	"statefulsim/controller/kro"
 	csi "statefulsim/controller/snapshot"
 	"statefulsim/controller/store"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )
 

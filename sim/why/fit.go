@@ -17,7 +17,7 @@ import (
 	"statefulsim/controller/scheduler"
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 )
 
 // byNode says of each node why a pod cannot go there. Of many nodes those stand together of which the same is to be said.

@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 )
 
 // endHolders ends the pods that keep a volume from another one: all on other nodes, also those that wait for it there, since one of them could be the next to get

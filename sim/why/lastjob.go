@@ -15,8 +15,8 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/sim"
-	"statefulsim/sim/jobs"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )
 

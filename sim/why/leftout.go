@@ -9,7 +9,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/velero"
 	"statefulsim/controller/words"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )
 

@@ -14,7 +14,7 @@ import (
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 )
 
 // diskGone reports whether one of a pod's volumes is a disk of a machine that no longer exists: no new node brings it back.

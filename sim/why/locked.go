@@ -10,8 +10,8 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/sim"
-	"statefulsim/sim/jobs"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )
 

@@ -11,7 +11,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 )
 
 // resolverTimeout is how long a resolver waits for an answer (man7.org/linux/man-pages/man5/resolv.conf.5.html, timeout).

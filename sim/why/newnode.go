@@ -11,7 +11,7 @@ import (
 	"statefulsim/controller/scheduler"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 )
 
 // newNodeCure adds a node for a pod that finds none. The scheduler is asked whether the pod would go there: what keeps it off every

@@ -14,10 +14,10 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/database/ring"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/invariants"
-	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload/ring"
 )
 
 // stillOld is for how long after an old read clients count as still getting old values: only some of their reads ask for a row that a member lacks.

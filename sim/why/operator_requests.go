@@ -11,7 +11,7 @@ import (
 	"statefulsim/scenarios/lang"
 	resources "statefulsim/scenarios/operated"
 	"statefulsim/sim"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )

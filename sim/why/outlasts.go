@@ -8,8 +8,8 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/words"
-	"statefulsim/sim/snapshot"
-	"statefulsim/sim/workload/script"
+	"statefulsim/sim/internal/script"
+	"statefulsim/sim/internal/snapshot"
 )
 
 // outlasts explains a pod of a Job whose work is done, and that does not end because of a container which runs until it is stopped, such as a proxy.

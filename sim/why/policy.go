@@ -12,7 +12,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/policy"
 	"statefulsim/sim"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )
 

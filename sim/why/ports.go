@@ -11,7 +11,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/scheduler"
 	"statefulsim/controller/store"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 )
 
 // takenPorts are the ports of a node that a pod asks for and that others have there.

@@ -11,7 +11,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 )
 
 // pressed reports whether the taint of memory pressure keeps a pod off a node that it wants. To remove that taint does not help: the node controller

@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 )
 
 // highestUserPriority is the most that a PriorityClass of one's own may have (pkg/apis/scheduling/types.go:HighestUserDefinablePriority).

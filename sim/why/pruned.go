@@ -5,7 +5,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )
 

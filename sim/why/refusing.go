@@ -18,9 +18,9 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/jobs"
+	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/requests"
-	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"
 )
 

@@ -3,7 +3,7 @@ package why
 import (
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )
 

@@ -20,10 +20,10 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/scenarios"
-	"statefulsim/sim/jobs"
+	"statefulsim/sim/internal/database/release"
+	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload"
-	"statefulsim/sim/workload/release"
 	"statefulsim/volume"
 )
 

@@ -13,8 +13,8 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/requests"
-	"statefulsim/sim/workload"
 )
 
 // unserved reports Services whose clients' requests fail, although nothing is wrong with the pods behind them. If something is, the answer about the Service

@@ -14,10 +14,10 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/requests"
-	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload"
 )
 
 // The rules in this file are about sets that follow each other.

@@ -15,7 +15,7 @@ import (
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )
 

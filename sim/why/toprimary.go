@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/sim/workload"
+	"statefulsim/sim/internal/workload"
 )
 
 // hostOption matches how a script names the server of its tool.

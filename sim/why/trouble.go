@@ -10,7 +10,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/sim"
 	"statefulsim/sim/explain"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )

@@ -4,7 +4,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 )
 
 // twice says that another process of a pod's name runs at the instant, which the pod's own status cannot show; "" if there is none.

@@ -8,7 +8,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/words"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )
 

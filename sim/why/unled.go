@@ -15,9 +15,9 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workload"
 )
 
 // unled reports databases without a primary for which the operator finds no successor. What their clients see comes from that, and so it stands first.

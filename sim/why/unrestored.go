@@ -16,8 +16,8 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/invariants"
-	"statefulsim/sim/snapshot"
 	"statefulsim/sim/trace"
 	"statefulsim/volume"
 )

@@ -17,7 +17,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/waits"
 	"statefulsim/sim"
-	"statefulsim/sim/snapshot"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )
 

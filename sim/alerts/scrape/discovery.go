@@ -16,7 +16,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/sim/alerts/exporter"
+	"statefulsim/sim/alerts/internal/exporter"
 )
 
 // The assumptions by which Prometheus finds a target.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim/alerts/exporter"
+	"statefulsim/sim/alerts/internal/exporter"
 	"statefulsim/sim/alerts/ksm"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"

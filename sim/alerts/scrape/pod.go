@@ -13,7 +13,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/alerts/exporter"
+	"statefulsim/sim/alerts/internal/exporter"
 	"statefulsim/sim/alerts/series"
 	"statefulsim/sim/trace"
 )

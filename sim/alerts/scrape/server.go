@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/sim"
-	"statefulsim/sim/alerts/exporter"
+	"statefulsim/sim/alerts/internal/exporter"
 	"statefulsim/sim/trace"
 )
 

@@ -11,7 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim/alerts/exporter"
+	"statefulsim/sim/alerts/internal/exporter"
 	"statefulsim/sim/alerts/series"
 )
 

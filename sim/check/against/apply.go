@@ -13,7 +13,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/sim/check"
-	"statefulsim/sim/report/sarif"
+	"statefulsim/sim/internal/format/sarif"
 )
 
 // The findings that only a comparison has, and that can make it fail.

@@ -10,9 +10,9 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/origin"
-	"statefulsim/sim/report/junit"
-	"statefulsim/sim/report/markdown"
-	"statefulsim/sim/report/sarif"
+	"statefulsim/sim/internal/format/junit"
+	"statefulsim/sim/internal/format/markdown"
+	"statefulsim/sim/internal/format/sarif"
 )
 
 // signs stand before the first word of a verdict.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/report/sarif"
+	"statefulsim/sim/internal/format/sarif"
 )
 
 // block is findings of one kind with the same sets and causes, which a reader takes in as one.

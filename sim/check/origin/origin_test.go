@@ -12,7 +12,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/source"
-	"statefulsim/sim/report/sarif"
+	"statefulsim/sim/internal/format/sarif"
 )
 
 const rendered = `---

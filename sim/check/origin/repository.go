@@ -10,7 +10,7 @@ import (
 	"strings"
 	"sync"
 
-	"statefulsim/sim/report/sarif"
+	"statefulsim/sim/internal/format/sarif"
 )
 
 // Repository is the tree of files that a code host shows.

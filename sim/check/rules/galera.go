@@ -6,8 +6,8 @@ import (
 
 	"statefulsim/scenarios/shell"
 	"statefulsim/sim/check/software"
-	"statefulsim/sim/workload"
-	"statefulsim/sim/workload/galera"
+	"statefulsim/sim/internal/database/galera"
+	"statefulsim/sim/internal/workload"
 )
 
 // foundsAgain reports whether a script of the set lets a member of Galera begin a new cluster whenever it starts.

@@ -10,8 +10,8 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/check/software"
-	"statefulsim/sim/workload"
-	"statefulsim/sim/workload/partitions/slots"
+	"statefulsim/sim/internal/database/partitions/slots"
+	"statefulsim/sim/internal/workload"
 )
 
 // Copies says how many members keep each part of the data. Clients create most of it, so the manifests show at most a default.

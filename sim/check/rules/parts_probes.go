@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/sim/check/software"
-	"statefulsim/sim/workload"
+	"statefulsim/sim/internal/workload"
 )
 
 // searches reports whether the set runs as Elasticsearch or OpenSearch.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"statefulsim/sim/check/software"
-	"statefulsim/sim/workload"
+	"statefulsim/sim/internal/workload"
 )
 
 // KnowsZones reports whether a database in parts is told to keep the copies of a part in different zones.

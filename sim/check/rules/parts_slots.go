@@ -9,8 +9,8 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
-	"statefulsim/sim/workload"
-	"statefulsim/sim/workload/partitions/slots"
+	"statefulsim/sim/internal/database/partitions/slots"
+	"statefulsim/sim/internal/workload"
 )
 
 // slotted reports whether the set runs as Redis Cluster, and advice about that is told with it.

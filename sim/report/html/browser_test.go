@@ -19,8 +19,8 @@ import (
 
 	"statefulsim/controller/words"
 	alerts "statefulsim/sim/alerts/verdict"
+	"statefulsim/sim/internal/browser"
 	"statefulsim/sim/report"
-	"statefulsim/sim/report/html/browser"
 )
 
 // tab is a page in a browser.

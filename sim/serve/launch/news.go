@@ -7,7 +7,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim"
-	"statefulsim/sim/jobs"
+	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )

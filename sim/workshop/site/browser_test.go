@@ -10,7 +10,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/report/html/browser"
+	"statefulsim/sim/internal/browser"
 )
 
 // tab is a page in a browser.

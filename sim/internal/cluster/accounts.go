@@ -1,0 +1,112 @@
+package cluster
+
+import (
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/store"
+	"statefulsim/sim/internal/database/release"
+	"statefulsim/sim/internal/script"
+)
+
+// account names the variables with which an image creates a user.
+type account struct {
+	user     []string
+	usual    string // the user if none of these is set
+	password []string
+}
+
+// accountVariables are those of the entry points of Docker's and Bitnami's images, the administrator first (docker-library/postgres, docker-library/mysql,
+// MariaDB/mariadb-docker, docker-library/mongo: docker-entrypoint.sh; bitnami/containers: README.md of each).
+var accountVariables = map[string][]account{
+	"postgres": {{[]string{"POSTGRES_USER", "POSTGRESQL_USERNAME"}, "postgres", []string{"POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD"}}},
+	"mysql":    mysqlAccounts,
+	"mariadb":  mysqlAccounts,
+	"mongo":    {{[]string{"MONGO_INITDB_ROOT_USERNAME", "MONGODB_ROOT_USER"}, "root", []string{"MONGO_INITDB_ROOT_PASSWORD", "MONGODB_ROOT_PASSWORD"}}},
+}
+
+var mysqlAccounts = []account{
+	{[]string{"MARIADB_ROOT_USER", "MYSQL_ROOT_USER"}, "root", []string{"MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD"}},
+	{[]string{"MARIADB_USER", "MYSQL_USER"}, "", []string{"MARIADB_PASSWORD", "MYSQL_PASSWORD"}},
+}
+
+// ownRules matches settings with which a server may let in clients without a password.
+var ownRules = regexp.MustCompile(`(?i)\btrust\b|hba_file|skip[-_]grant[-_]tables|noauth`)
+
+// asksForUsers matches what makes MongoDB ask for a password. Its image adds --auth in its entry point, which a command replaces.
+var asksForUsers = regexp.MustCompile(`(?i)entrypoint|/scripts/|--auth\b|keyFile|authorization`)
+
+// accounts returns the users with passwords that the manifests give the server at an address.
+func (c *Cluster) accounts(ip string) (of script.Accounts) {
+	s := c.SandboxAt(ip)
+	if s == nil || s.Processes[s.Main] == nil {
+		return of
+	}
+	return s.withFirstUsers(s.toldAccounts())
+}
+
+// toldAccounts returns the users that the variables of a pod's server name.
+func (s *Sandbox) toldAccounts() (of script.Accounts) {
+	spec := s.spec(s.Main)
+	vars := s.surroundings().Variables(spec)
+	if method, _ := vars("POSTGRES_HOST_AUTH_METHOD"); ownRules.MatchString(method + " " + s.Processes[s.Main].said()) {
+		return of
+	}
+	first := func(names []string) (value string, set bool) { // a value that is set and empty is not in the manifests
+		for _, name := range names {
+			value, known := vars(name)
+			if value != "" || !known && slices.ContainsFunc(spec.Env, func(v corev1.EnvVar) bool { return v.Name == name || v.Name == name+"_FILE" }) {
+				return value, true
+			}
+		}
+		return "", false
+	}
+	of.Software = release.Of(spec.Image).Name
+	if empty, _ := vars("ALLOW_EMPTY_PASSWORD"); empty == "yes" || empty == "true" { // Bitnami's image then needs no user
+		of.Nobody = len(spec.EnvFrom) == 0 && !initializes(spec) && !slices.ContainsFunc(spec.Env, func(v corev1.EnvVar) bool {
+			return strings.HasPrefix(v.Name, "MONGO") && strings.Contains(v.Name, "PASSWORD")
+		})
+	}
+	if of.Software == "mongo" && len(spec.Command) > 0 && !asksForUsers.MatchString(strings.Join(spec.Command, " ")+" "+s.Processes[s.Main].said()) {
+		return of
+	}
+	for _, a := range accountVariables[of.Software] {
+		user, named := first(a.user)
+		if !named {
+			user = a.usual
+		}
+		if password, has := first(a.password); has {
+			of.Users = append(of.Users, script.User{Name: user, Password: password})
+		}
+	}
+	of.Alone = strings.HasPrefix(path.Base(spec.Image)+":", "postgres:") && !initializes(spec)
+	return of
+}
+
+// initializes reports whether scripts of its own may give a new server more databases and users.
+func initializes(server *corev1.Container) bool {
+	return slices.ContainsFunc(server.VolumeMounts, func(m corev1.VolumeMount) bool { return strings.HasPrefix(m.MountPath, "/docker-entrypoint-initdb.d") })
+}
+
+// usualPorts are those on which servers listen unless they are told otherwise.
+var usualPorts = map[string]int32{"postgres": 5432, "mysql": 3306, "mariadb": 3306, "mongo": 27017}
+
+// deafAt reports whether a database, alone in its pod, does not listen on a port: it is not the usual one, and neither its manifests nor its Services name it.
+func (s *Sandbox) deafAt(port int32) bool {
+	spec, server := s.spec(s.Main), s.Processes[s.Main]
+	usual := usualPorts[release.Of(spec.Image).Name]
+	if usual == 0 || port == usual || server == nil || len(s.Pod.Spec.Containers) > 1 || len(spec.EnvFrom) > 0 || strings.Contains(server.said(), strconv.Itoa(int(port))) {
+		return false
+	}
+	for service := range store.In[*corev1.Service](s.Machine.Cluster.Store.View(), s.Pod.Namespace) {
+		if slices.ContainsFunc(service.Spec.Ports, func(p corev1.ServicePort) bool { return p.Port == port || p.TargetPort.IntVal == port }) {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(spec.Ports, func(p corev1.ContainerPort) bool { return p.ContainerPort == port })
+}

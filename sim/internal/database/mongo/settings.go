@@ -1,0 +1,71 @@
+package mongo
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/database/member"
+	"statefulsim/sim/trace"
+)
+
+// settings come from the options, or else from the manifest, or else from the manual's "Replica Set Configuration".
+type settings struct {
+	electionTicks int
+	writeConcern  string
+	founder       bool // it is among the members with which the set begins
+	scripted      bool // a script adds new pods
+	grows         bool // the set begins with its first member alone
+	prefersFirst  bool
+}
+
+func settingsOf(n *member.Node) settings {
+	told, own := n.Host.Configuration(), lang.Settings[lang.Mongo](&n.Options)
+	if n.Options.Joins != "" { // a replica set has one configuration
+		own = lang.Settings[lang.Mongo](&n.SetOf(n.Options.Joins + "-0").Options)
+	}
+	timeout := cmp.Or(n.Options.ElectionTimeout, time.Duration(told.Number(0, "electionTimeoutMillis"))*time.Millisecond, 10*time.Second)
+	bitnami := told.Mentions("MONGODB_REPLICA_SET_MODE", "MONGODB_INITIAL_PRIMARY_HOST") // libmongodb.sh adds members, and gives the first priority 5
+	script := bitnami || told.Mentions("rs.add(") || slices.ContainsFunc(n.Pod.Spec.Containers, func(c corev1.Container) bool { return sidecar.MatchString(c.Image) })
+	s := settings{
+		electionTicks: max(ticksPerBeat+1, int(timeout/tick)), writeConcern: own.WriteConcern, founder: slices.Contains(n.Listed(), n.ID),
+		scripted:     own.Adds == lang.MongoByScript || own.Adds == "" && script,
+		prefersFirst: own.Prefers == lang.MongoFirst || own.Prefers == "" && bitnami,
+	}
+	// If the next pod waits for the first to be a member, nobody can list them all.
+	s.grows = s.scripted || n.Options.Ready == lang.ReadyLeader || asksState(n.Spec().ReadinessProbe)
+	return s
+}
+
+var (
+	sidecar = regexp.MustCompile(`mongo.*sidecar|mongodb-agent`)
+	state   = regexp.MustCompile(`isWritablePrimary|\.ismaster|\.secondary|myState|rs\.status|readiness-probe\.sh|startup-probe\.sh`)
+)
+
+// asksState reports whether a probe checks that the member is PRIMARY or SECONDARY, as those scripts of Bitnami's chart do.
+func asksState(probe *corev1.Probe) bool {
+	return probe != nil && probe.Exec != nil && state.MatchString(strings.Join(probe.Exec.Command, " "))
+}
+
+// Asks reports whether a probe fails. No usual one needs a primary: a secondary without one passes.
+func (s *Server) Asks(probe *corev1.Probe) bool {
+	role := s.role()
+	return asksState(probe) && (s.Host.Stopping() || role != primary && role != secondary && role != arbiter)
+}
+
+// seatOf returns a member as a configuration lists it.
+func (s *Server) seatOf(name string) seat {
+	set := s.SetOf(name)
+	arbiters := lang.Settings[lang.Mongo](&set.Options).Arbiters
+	if arbiters == 0 {
+		_, pod := trace.SplitName(name)
+		return seat{Name: name, Arbiter: set.Options.Joins != "" && strings.Contains(pod, "arbiter")}
+	}
+	listed := slices.DeleteFunc(s.Listed(), func(other string) bool { return s.SetOf(other) != set })
+	return seat{Name: name, Arbiter: arbiters >= len(listed) || slices.Contains(listed[len(listed)-arbiters:], name)}
+}

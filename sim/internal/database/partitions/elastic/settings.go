@@ -1,0 +1,228 @@
+package elastic
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"statefulsim/controller/identity"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/database/member"
+	"statefulsim/sim/internal/database/partitions/layout"
+	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/trace"
+)
+
+// The settings that can also be changed while the cluster runs.
+const (
+	enableKey   = "cluster.routing.allocation.enable"
+	excludeKey  = "cluster.routing.allocation.exclude._name"
+	hostKey     = "cluster.routing.allocation.exclude.k8s_node_name" // the attribute that Elastic's operator gives each node
+	rateKey     = "indices.recovery.max_bytes_per_sec"
+	pollKey     = "indices.lifecycle.poll_interval"
+	delayKey    = "index.unassigned.node_left.delayed_timeout"
+	replicasKey = "index.number_of_replicas"
+	shardsKey   = "index.number_of_shards"
+)
+
+var clusterKeys = []string{enableKey, excludeKey, hostKey, rateKey, pollKey}
+
+// usualRate limits recoveries and snapshots on each node.
+const usualRate = 40 << 20
+
+// settings come from the options, or else from the manifest, or else from the software's defaults.
+type settings struct {
+	layout.Options
+	roles   roles
+	release release
+	fork    bool // OpenSearch
+	alone   bool // discovery.type is single-node
+
+	founders []string // cluster.initial_master_nodes
+	seeds    []string
+	blocks   bool // it refuses documents without a master
+	async    bool // index.translog.durability
+	delay    time.Duration
+	static   map[string]string // the values of clusterKeys
+
+	zone   string
+	aware  bool // it spreads the copies of a shard over the zones
+	forced int  // how many zones it expects at least
+
+	readiness question
+	leaving   hook
+}
+
+func settingsOf(n *member.Node) settings {
+	c := settings{Options: layout.Of(n), fork: n.Options.Preset == "opensearch", release: releaseOf(n.Image()), static: map[string]string{}}
+	told := c.Told
+	c.roles, c.alone = rolesOf(c.Roles, told), told.Setting("discovery.type") == "single-node"
+	if c.founders = []string{n.ID}; !c.alone {
+		c.founders, c.seeds = foundersOf(n, told), seedsOf(n, told)
+	}
+	// NoMasterBlockService.java has write; opensearch-project/OpenSearch: NoClusterManagerBlockService.java has metadata_write.
+	block := told.Setting("no_master_block", "no_cluster_manager_block")
+	c.blocks = block != "metadata_write" && (block != "" || !c.fork)
+	for i := range n.Database { // only from the option, as the promise has it
+		c.async = c.async || lang.Settings[lang.Partitions](&n.Database[i].Options).Setting("index.translog.durability") == "async"
+	}
+	c.delay = duration(told.Setting(delayKey), time.Minute)
+	c.Parts, c.Copies = cmp.Or(c.Parts, told.Number(0, shardsKey)), cmp.Or(c.Copies, told.Number(-1, replicasKey)+1)
+	for _, key := range clusterKeys {
+		c.static[key] = told.Setting(key)
+	}
+	c.readAwareness(n)
+	c.readiness, c.leaving = questionOf(n.Spec().ReadinessProbe, told), hookOf(n.Spec(), told)
+	return c
+}
+
+// readAwareness knows the usual names of the attribute for a zone.
+func (c *settings) readAwareness(n *member.Node) {
+	attributes, _ := list(c.Told, "allocation.awareness.attributes")
+	for _, name := range []string{"zone", "availability_zone", "az", "rack", "rack_id"} {
+		c.zone = cmp.Or(c.zone, layout.Zone(n, c.Told, "node.attr."+name))
+		if slices.Contains(attributes, name) {
+			values, _ := list(c.Told, "awareness.force."+name+".values")
+			c.aware, c.forced = true, len(values)
+		}
+	}
+}
+
+func (s *Server) setting(st *state, key string) string {
+	return cmp.Or(st.Settings[key], s.static[key])
+}
+
+var variable = regexp.MustCompile(`\$\{(\w+)(?::([^}]*))?\}`)
+
+// list returns a setting that is a list: on one line, or as YAML on the next lines.
+func list(told workload.Configuration, names ...string) (items []string, set bool) {
+	line, set := told.Line(names...)
+	for _, name := range names {
+		if !set || line != "" {
+			break
+		}
+		if m := regexp.MustCompile(regexp.QuoteMeta(name) + `:((?:\s*\n\s*- .*)+)`).FindStringSubmatch(string(told)); m != nil {
+			line = strings.NewReplacer("- ", "", "\n", " ").Replace(m[1])
+		}
+	}
+	line = variable.ReplaceAllStringFunc(line, func(use string) string {
+		m := variable.FindStringSubmatch(use)
+		value, _ := told.Line(m[1])
+		return cmp.Or(value, m[2])
+	})
+	line, _, _ = strings.Cut(line, " -E") // further settings on a command line
+	return layout.Roles(line), set
+}
+
+// rolesOf knows node.roles, the older node.master and node.data, and Bitnami's variables, which count only for a dedicated node.
+func rolesOf(option string, told workload.Configuration) (r roles) {
+	names, set := layout.Roles(option), option != ""
+	if !set && told.On(true, "is_dedicated_node") {
+		if names, set = list(told, "node.roles"); !set && told.Mentions("is_dedicated_node") {
+			names, set = list(told, "node_type")
+		}
+	}
+	if !set {
+		on := func(name string) bool { value, _ := list(told, name); return len(value) == 0 || value[0] != "false" }
+		return roles{on("node.master"), on("node.data"), on("node.data")}
+	}
+	has := func(wanted ...string) bool {
+		return slices.ContainsFunc(names, func(name string) bool { return slices.Contains(wanted, name) })
+	}
+	return roles{has("master", "cluster_manager"), has("data", "data_hot", "data_content"), has("data", "data_warm", "data_cold")}
+}
+
+// foundersOf returns the nodes that may found a cluster. If the manifest names no pod, it assumes those with which the set of the masters began.
+func foundersOf(n *member.Node, told workload.Configuration) (names []string) {
+	keys := []string{"cluster.initial_master_nodes", "cluster.initial_cluster_manager_nodes", "cluster_master_hosts"}
+	if line, _ := told.Line(keys...); strings.HasPrefix(line, "[]") {
+		return nil
+	}
+	hosts, _ := list(told, keys...)
+	known := false
+	for _, host := range hosts {
+		pod, _, _ := strings.Cut(host, ".")
+		set, _ := identity.OfName(pod)
+		known = known || slices.ContainsFunc(n.Database, func(r workload.Roster) bool { return r.Set == set })
+		names = append(names, trace.Name(n.Pod.Namespace, pod))
+	}
+	if known {
+		return names
+	}
+	masters := find(n.Database, func(r *workload.Roster) bool {
+		return r.Set == n.Options.Joins && rolesOf(lang.Settings[lang.Partitions](&r.Options).Roles, "").Master
+	})
+	masters, names = cmp.Or(masters, &n.Database[0]), nil
+	for i := range size(masters) {
+		names = append(names, trace.Name(n.Pod.Namespace, masters.Set+"-"+strconv.Itoa(masters.Start+i)))
+	}
+	return names
+}
+
+func size(r *workload.Roster) int { return cmp.Or(r.Options.Members, r.Replicas) }
+
+// seedsOf returns the names under which it looks for other nodes. It adds the Services of the sets, since a manifest may hide its seed hosts.
+func seedsOf(n *member.Node, told workload.Configuration) (names []string) {
+	hosts, _ := list(told, "discovery.seed_hosts", "discovery.zen.ping.unicast.hosts", "cluster_hosts", "discovery_service")
+	for _, r := range n.Database {
+		hosts = append(hosts, r.Service)
+	}
+	for _, host := range hosts {
+		host, _, _ = strings.Cut(host, ":")
+		if host != "" && !strings.Contains(host, ".") {
+			host += "." + n.Pod.Namespace + ".svc.cluster.local"
+		}
+		if host != "" && !slices.Contains(names, host) {
+			names = append(names, host)
+		}
+	}
+	return names
+}
+
+// release is a version of the software: 81700 is 8.17.0. 0 is unknown.
+type release int
+
+var tagged = regexp.MustCompile(`search[^/:]*:v?(\d{1,2})\.(\d{1,2})\.(\d{1,2})`)
+
+func releaseOf(image string) (r release) {
+	if m := tagged.FindStringSubmatch(image); m != nil {
+		for _, number := range m[1:] {
+			n, _ := strconv.Atoi(number)
+			r = 100*r + release(n)
+		}
+	}
+	return r
+}
+
+// older is false if either release is unknown, as with the tag latest.
+func (r release) older(than release) bool { return r != 0 && r < than }
+
+func (r release) major() int { return int(r / 10000) }
+func (r release) String() string {
+	return fmt.Sprintf("%d.%d.%d", r.major(), int(r/100%100), int(r%100))
+}
+
+// duration reads a time such as 30s or 7d.
+func duration(text string, usual time.Duration) time.Duration {
+	if days, err := strconv.Atoi(strings.TrimSuffix(text, "d")); err == nil && days >= 0 && days < 100_000 && strings.HasSuffix(text, "d") {
+		return time.Duration(days) * 24 * time.Hour
+	}
+	if d, err := time.ParseDuration(text); err == nil && d >= 0 {
+		return d
+	}
+	return usual
+}
+
+// byteSize reads a size such as 40mb.
+func byteSize(text string, usual int64) int64 {
+	for i, unit := range []string{"kb", "mb", "gb"} {
+		if n, err := strconv.ParseInt(strings.TrimSuffix(strings.ToLower(text), unit), 10, 32); err == nil && n >= 0 {
+			return n << (10 * (i + 1))
+		}
+	}
+	return usual
+}

@@ -1,0 +1,227 @@
+package kafka
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/database/member"
+	"statefulsim/sim/internal/database/partitions/layout"
+	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/trace"
+)
+
+// settings has the defaults of KRaftConfigs.java, QuorumConfig.java, ReplicationConfigs.java, ServerLogConfigs.java and ZkConfigs.java.
+type settings struct {
+	isBroker        bool
+	zooKeeper       bool
+	voters, brokers []string // as the configuration lists them
+	strangers       []string // the hosts of its voters, if no set of its database has controllers
+	unlisted        bool     // it has the role of a controller, but is not among the voters
+	controllerPort  int32
+	rack            string
+
+	topic              topic
+	acks               string // of a producer that does not say
+	unclean, eligible  bool
+	strictMinimum      bool // 3.7 or later: the high watermark stops below min.insync.replicas, which counts at most as the number of replicas
+	flushes            bool // it syncs each record
+	controlledShutdown bool
+	hookWaits          bool // its preStop hook waits until no partition is under-replicated
+
+	data, ingest, throttle int64
+
+	heartbeatInterval, sessionTimeout, registrationTimeout, fetchTimeout, lagTime time.Duration
+	rebalanceInterval                                                             time.Duration // 0: never
+}
+
+// topic is what a broker's configuration says about the topic.
+type topic struct{ Partitions, Replicas, MinInSync int }
+
+// internalTopics matches the settings of Kafka's own topics, whose names end like those of the others.
+var internalTopics = regexp.MustCompile(`(?i)(topic|log)[._]num[._]partitions`)
+
+func readSettings(n *member.Node) settings {
+	o := layout.Of(n)
+	told := workload.Configuration(internalTopics.ReplaceAllString(string(o.Told), ""))
+	millis := func(usual int, name string) time.Duration {
+		return time.Duration(cmp.Or(told.Number(usual, name), usual)) * time.Millisecond
+	}
+	s := settings{
+		acks: "acks=all", unclean: told.On(false, "unclean.leader.election.enable"), flushes: told.Number(0, "log.flush.interval.messages") == 1,
+		controlledShutdown: told.On(true, "controlled.shutdown.enable"), hookWaits: hookWaits(n.Spec(), told), controllerPort: controllerPort(n.Spec(), told),
+		rack: layout.Zone(n, told, "broker.rack"), data: o.Data, ingest: o.Ingest, throttle: int64(told.Number(0, "follower.replication.throttled.rate")),
+		heartbeatInterval: millis(2000, "broker.heartbeat.interval.ms"), sessionTimeout: millis(9000, "broker.session.timeout.ms"),
+		registrationTimeout: millis(60000, "initial.broker.registration.timeout.ms"), fetchTimeout: millis(2000, "controller.quorum.fetch.timeout.ms"),
+		lagTime: millis(30000, "replica.lag.time.max.ms"),
+	}
+	if o.Acknowledges == lang.AckLeader {
+		s.acks = "acks=1"
+	}
+	if told.On(true, "auto.leader.rebalance.enable") {
+		s.rebalanceInterval = time.Duration(told.Number(300, "leader.imbalance.check.interval.seconds")) * time.Second
+	}
+	if s.readRoles(n, told); s.zooKeeper {
+		s.sessionTimeout = millis(18000, "zookeeper.session.timeout.ms")
+	}
+	version := newest
+	if n.Options.Preset != "" {
+		version = versionOf(n.Image())
+	}
+	s.strictMinimum = version >= 307
+	s.eligible = !s.zooKeeper && told.On(version >= 401, "eligible.leader.replicas.version", "eligible.leader.replicas.enable")
+	s.topic = readTopic(n, o, told, len(s.brokers))
+	return s
+}
+
+// readTopic takes one partition, Kafka's default, to mean that each application chooses a number of its own.
+func readTopic(n *member.Node, o layout.Options, told workload.Configuration, brokers int) topic {
+	count, replicas := told.Number(1, "num.partitions"), 1
+	if count <= 1 {
+		count = 4 * max(brokers, 1)
+	}
+	if n.Options.Preset == "" {
+		replicas = min(3, max(brokers, 1))
+	}
+	t := topic{
+		Partitions: cmp.Or(o.Parts, min(count, 1000)),
+		Replicas:   cmp.Or(o.Copies, told.Number(0, "default.replication.factor"), replicas),
+		MinInSync:  cmp.Or(o.MinInSync, told.Number(0, "min.insync.replicas"), 1),
+	}
+	if o.Acknowledges == lang.AckMajority {
+		t.MinInSync = max(t.MinInSync, t.Replicas/2+1)
+	}
+	return t
+}
+
+// readRoles finds out who the brokers and the controllers are.
+func (s *settings) readRoles(n *member.Node, told workload.Configuration) {
+	line, _ := told.Line("process.roles")
+	own := cmp.Or(known(optionRoles(&n.Database[0])), known(line))
+	s.zooKeeper = n.Options.Needs != "" || own == "" && told.Setting("zookeeper.connect") != ""
+	quorum, _ := told.Line("controller.quorum.voters", "controller.quorum.bootstrap.servers")
+	var controllers []string
+	for i := range n.Database {
+		set, roles := &n.Database[i], own
+		if i > 0 {
+			roles = cmp.Or(known(optionRoles(set)), guessRoles(set, own, quorum))
+		}
+		if s.zooKeeper || roles != "controller" {
+			s.brokers = append(s.brokers, podsOf(n, set)...)
+		}
+		if !s.zooKeeper && roles != "broker" {
+			controllers = append(controllers, podsOf(n, set)...)
+		}
+	}
+	slices.Sort(s.brokers)
+	slices.Sort(controllers)
+	s.isBroker, s.voters = s.zooKeeper || own != "controller", controllers
+	if len(controllers) == 0 {
+		for _, found := range voterHost.FindAllStringSubmatch(quorum, -1) {
+			s.strangers = append(s.strangers, found[1])
+		}
+	}
+	if named := slices.DeleteFunc(slices.Clone(controllers), func(pod string) bool { return !names(quorum, pod) }); len(named) > 0 && !strings.Contains(quorum, "$") {
+		_, fixed := told.Line("controller.quorum.voters")
+		if fixed {
+			s.voters = named
+		}
+		s.unlisted = fixed && strings.Contains(own, "controller") && !names(quorum, n.ID)
+	}
+}
+
+func optionRoles(set *workload.Roster) string {
+	return lang.Settings[lang.Partitions](&set.Options).Roles
+}
+
+// known returns "broker", "controller", "broker,controller", or "" for a list with neither.
+func known(roles string) string {
+	list := layout.Roles(roles)
+	return strings.Join(slices.DeleteFunc([]string{"broker", "controller"}, func(role string) bool { return !slices.Contains(list, role) }), ",")
+}
+
+// guessRoles returns the roles of another set, whose manifest a member cannot see: it complements its own, unless the voters say otherwise.
+func guessRoles(set *workload.Roster, own, quorum string) string {
+	named := strings.Contains(quorum, set.Set+"-"+strconv.Itoa(set.Start)+".")
+	switch {
+	case own == "broker" && (named || !strings.Contains(quorum, "-0.")):
+		return "controller"
+	case named || own == "":
+		return own
+	}
+	return "broker"
+}
+
+func names(quorum, pod string) bool {
+	_, name := trace.SplitName(pod)
+	return strings.Contains(quorum, name+".") || strings.Contains(quorum, name+":")
+}
+
+func podsOf(n *member.Node, set *workload.Roster) (pods []string) {
+	for i := range cmp.Or(set.Options.Members, set.Replicas) {
+		pods = append(pods, trace.Name(n.Pod.Namespace, set.Set+"-"+strconv.Itoa(set.Start+i)))
+	}
+	return pods
+}
+
+var (
+	release            = regexp.MustCompile(`^(?:.*-kafka-|2\.1\d-|v)?(\d+)\.(\d+)`)
+	controllerListener = regexp.MustCompile(`CONTROLLER://[^,\s]*:(\d+)`)
+	voterHost          = regexp.MustCompile(`(?:^|[@,])([a-z][a-z0-9-]*)[.:]`)
+	runsScript         = regexp.MustCompile(`\.sh\b`)
+)
+
+const newest = 401
+
+// versionOf returns 309 for Kafka 3.9. An image that does not say has the newest.
+func versionOf(image string) int {
+	image, _, _ = strings.Cut(image, "@")
+	found := release.FindStringSubmatch(image[strings.LastIndexByte(image, ':')+1:])
+	if found == nil {
+		return newest
+	}
+	major, _ := strconv.Atoi(found[1])
+	minor, _ := strconv.Atoi(found[2])
+	if strings.Contains(image, "confluentinc/") { // Confluent Platform 7.9 has Kafka 3.9
+		major -= 4
+	}
+	return major*100 + minor
+}
+
+func controllerPort(c *corev1.Container, told workload.Configuration) int32 {
+	if found := controllerListener.FindStringSubmatch(string(told)); found != nil {
+		port, _ := strconv.ParseInt(found[1], 10, 32)
+		return int32(port)
+	}
+	for _, port := range c.Ports {
+		if strings.Contains(port.Name, "controller") || strings.Contains(port.Name, "ctrl") {
+			return port.ContainerPort
+		}
+	}
+	if told.Setting("zookeeper.connect") != "" {
+		return -1
+	}
+	return 9093
+}
+
+func commandOf(exec *corev1.ExecAction) workload.Configuration {
+	return workload.Configuration(strings.Join(exec.Command, " "))
+}
+
+// hookWaits reports whether the preStop hook, or a mounted script that it may call, asks for under-replicated partitions.
+func hookWaits(c *corev1.Container, told workload.Configuration) bool {
+	if c.Lifecycle == nil || c.Lifecycle.PreStop == nil || c.Lifecycle.PreStop.Exec == nil {
+		return false
+	}
+	hook := commandOf(c.Lifecycle.PreStop.Exec)
+	if runsScript.MatchString(string(hook)) {
+		hook += told
+	}
+	return hook.Mentions("under-replicated", "UnderReplicated")
+}

@@ -1,0 +1,194 @@
+package voting
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strconv"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/trace"
+)
+
+// standing is what a member reports, as of its last review.
+type standing struct {
+	report  workload.MemberState
+	trouble *trace.Trouble
+	booted  bool
+	alarmed string // the member whose full disk holds all writes back
+	passes  depth  // the deepest probe that it passes
+}
+
+// Status returns the member's state.
+func (s *Server) Status() workload.MemberState { return s.report }
+
+// SetChanged reviews its trouble, since the remedy depends on the replicas of the set.
+func (s *Server) SetChanged() {
+	if s.Running() {
+		s.Later(s.changed)()
+	}
+}
+
+func (s *Server) assess() {
+	was, alarmed := s.mood(), s.alarmed
+	s.alarmed = s.whoseAlarm()
+	if s.trouble = cmp.Or(s.off, s.troubled(s)); s.expelled || slices.Contains(s.banned, seat{s.ID, s.store}) {
+		s.trouble = s.wasRemoved()
+	}
+	s.report = workload.MemberState{
+		Role: s.role(), Relays: true, Trouble: s.trouble, Parts: s.partStates(), LastIndex: uint64(s.meta.Last()),
+		Voters: s.meta.voters(), Missing: slices.DeleteFunc(slices.Clone(s.meta.voters()), s.present), Needs: s.meta.quorum(),
+	}
+	if fetching := len(slices.DeleteFunc(s.all(), func(g *group) bool { return !g.fetching })); fetching > 0 {
+		s.report.Owes = "data of " + s.several(fetching) + " to fetch"
+	}
+	if s.mood() != was {
+		s.changed()
+	}
+	if passes := s.health(); passes != s.passes || alarmed != s.alarmed {
+		s.passes = passes
+		s.After(0, func() { s.Host.Health(s.Host.Causing()) })
+	}
+}
+
+func (s *Server) role() string {
+	switch {
+	case s.expelled:
+		return "Removed"
+	case s.off != nil:
+		return "Disabled"
+	case s.leaving:
+		return "Draining"
+	case slices.Contains(s.retiring, s.ID):
+		return "Decommissioning"
+	case !s.joined() || s.bootLimit > 0 && !s.booted:
+		return "Starting"
+	case s.meta.leading != nil && s.chief != "":
+		return s.chief
+	}
+	return "Running"
+}
+
+// partStates returns the list that it has last reported, unless that has changed.
+func (s *Server) partStates() []workload.PartState {
+	next := workload.MemberState{Parts: make([]workload.PartState, len(s.parts))}
+	for i, g := range s.parts {
+		p := workload.PartState{Name: g.name, Leader: g.leader, Copies: g.copies, Missing: g.missing, Needs: len(g.copies)/2 + 1, Epoch: g.floor + g.epoch}
+		if g.leader == "" && slices.ContainsFunc(g.copies, s.isOff) { // no leader says so
+			p.Missing = slices.DeleteFunc(slices.Clone(g.copies), func(name string) bool { return !s.isOff(name) && !slices.Contains(g.missing, name) })
+		}
+		if s.options.Acknowledges == lang.AckLeader {
+			p.Needs = 1
+		}
+		if s.trouble != nil && g.leading != nil {
+			p.Blocked = s.trouble.Says
+		} else if s.alarmed != "" && g.leading != nil {
+			p.Blocked = "the disk alarm of " + s.alarmed + " blocks all publishers"
+		}
+		next.Parts[i] = p
+	}
+	if next.SameStanding(&workload.MemberState{Parts: s.report.Parts}) {
+		return s.report.Parts
+	}
+	return next.Parts
+}
+
+func (s *Server) several(parts int) string {
+	if parts == 1 {
+		return "1 " + s.noun
+	}
+	return strconv.Itoa(parts) + " " + s.noun + "s"
+}
+
+func (s *Server) health() depth {
+	switch {
+	case s.off != nil:
+		return listening
+	case s.trouble != nil:
+		return process
+	case s.meta.leader == "" || !s.joined():
+		return serving
+	case slices.ContainsFunc(s.parts, func(g *group) bool {
+		return slices.Contains(g.wanted, s.ID) && (g.leader == "" || g.fetching || !g.whole())
+	}):
+		return mapped
+	}
+	return current
+}
+
+// Ready answers the readiness probe. Unlike most members, it can fail a probe while it serves, and can keep its port closed.
+func (s *Server) Ready() error {
+	switch s.Options.Ready {
+	case scenarios.ReadyProcess:
+		return nil
+	case scenarios.ReadyLeader:
+		return s.fails(serving)
+	}
+	return s.Probed(s.Spec().ReadinessProbe)
+}
+
+// Probed answers any probe.
+func (s *Server) Probed(probe *corev1.Probe) error {
+	if probe == nil || s.asks == nil {
+		return nil
+	}
+	if s.alarmed != "" && askedBy(probe).Mentions("alarms") && (s.alarm || !askedBy(probe).Mentions("local_alarms", "local-alarms")) {
+		return errors.New("the disk alarm of " + s.alarmed + " is in effect")
+	}
+	return s.fails(s.asks(probe))
+}
+
+func (s *Server) fails(asked depth) error {
+	switch {
+	case asked <= s.passes:
+		return nil
+	case s.trouble != nil:
+		return errors.New(s.trouble.Says)
+	case s.passes == mapped:
+		return errors.New("a JetStream stream is not current")
+	}
+	return errors.New(noMetaLeader)
+}
+
+// minority returns the trouble of a member that misses the majority of the meta group. That needs a person if the others cannot come back.
+func (s *Server) minority(says, source string) *trace.Trouble {
+	voters := s.meta.voters()
+	gone, back := s.ScaledAway(voters)
+	emptied := count(voters, func(name string) bool {
+		return slices.Contains(s.peer(name).said.blanks, s.meta.id) && s.peer(name).said.store != s.stores[name]
+	})
+	switch {
+	case len(gone) > 0 && len(voters)-len(gone) < s.meta.quorum():
+		return &trace.Trouble{Says: says + ", and the StatefulSet has too few replicas for a majority", Source: source,
+			Rule:     "Scaling down removes pods, not members. The members without a pod still count, and only a majority can remove them.",
+			Remedies: []trace.Remedy{{Steps: []trace.Order{back}, Note: "Bring the members back. Then remove them from the cluster one at a time."}}}
+	case emptied > 0 && len(voters)-emptied < s.meta.quorum() && !s.votesEmpty:
+		return &trace.Trouble{Says: says + ", and too many of them have lost their data", Source: source,
+			Rule:     "A member with an empty volume has no vote until a leader has sent it the data, and the others are too few to elect one.",
+			Remedies: []trace.Remedy{{Note: "Bring the old volumes back, or restore a backup into a new cluster.", Loses: true}}}
+	}
+	return &trace.Trouble{Says: says}
+}
+
+func (s *Server) wasRemoved() *trace.Trouble {
+	t, remedy := s.removed, trace.Remedy{Note: "Scale the StatefulSet down, or delete the pod's claim and the pod, so that it joins as a new member."}
+	for _, v := range s.Pod.Spec.Volumes {
+		if claim := v.PersistentVolumeClaim; claim != nil {
+			remedy.Steps = append(remedy.Steps, s.kubectl("delete pvc "+claim.ClaimName+" --wait=false"))
+		}
+	}
+	remedy.Steps = append(remedy.Steps, s.kubectl("delete pod "+s.Pod.Name))
+	t.Remedies = []trace.Remedy{remedy}
+	return &t
+}
+
+func (s *Server) kubectl(command string) trace.Order {
+	if s.Pod.Namespace != "default" {
+		command += " -n " + s.Pod.Namespace
+	}
+	return trace.Order{Command: "kubectl " + command}
+}

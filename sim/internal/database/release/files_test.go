@@ -1,0 +1,42 @@
+package release_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"statefulsim/sim/internal/database/release"
+)
+
+func TestStarts(t *testing.T) {
+	for _, c := range []struct {
+		files, server string
+		way           string // what helps; "" if the server starts
+	}{
+		{"postgres:14.5", "postgres:14.9-alpine", ""},
+		{"bitnami/postgresql:14.5.0", "bitnami/postgresql:15.4.0-debian-11-r3", "dump the databases with 14"},
+		{"postgres:15", "postgres:14", "for PostgreSQL 14, dump the databases with 15"},
+		{"postgres:9.5", "postgres:9.6", "dump the databases with 9.5"},
+		{"timescale/timescaledb:2.13.0-pg15", "timescale/timescaledb:2.14.2-pg16", "dump the databases with 15"},
+		{"ghcr.io/zalando/spilo-15:3.0-p1", "ghcr.io/zalando/spilo-16:3.3-p1", ""},
+		{"postgres:16", "postgres", ""},
+		{"mysql:8.0.36", "mysql:8.4", ""},
+		{"mysql:8.4", "mysql:8.0.36", "for MySQL 8.0, dump the databases with 8.4"},
+		{"mysql:5.7", "mysql:8.4", "first update to 8.0"},
+		{"mysql:8.0", "mysql:9.1", "first update to 8.4"},
+		{"mysql:8.0", "mariadb:11", ""},
+		{"mongo:5.0.14", "mongo:6", ""},
+		{"mongo:6", "mongo:5.0", ""},
+		{"mongo:4.4", "bitnami/mongodb:6.0.4", "first change to 5.0"},
+		{"mongo:7", "mongo:5", "first change to 6.0"},
+		{"redis:6", "redis:7", ""},
+	} {
+		bad := release.Of(c.server).Starts(release.Of(c.files))
+		if c.way == "" {
+			require.Nil(t, bad, "%s on the files of %s", c.server, c.files)
+			continue
+		}
+		require.NotNil(t, bad, "%s on the files of %s", c.server, c.files)
+		require.Contains(t, bad.Way, c.way)
+	}
+}

@@ -1,0 +1,52 @@
+// Package replicated runs databases with one primary and replicas in pods, and the operator that handles their failover.
+package replicated
+
+import (
+	"fmt"
+
+	"statefulsim/scenarios"
+	"statefulsim/sim/internal/core"
+	"statefulsim/sim/internal/workload"
+)
+
+// Instances has all instances of replicated databases of a run, and their operator.
+type Instances struct {
+	run      *core.Run
+	runs     map[string]scenarios.Process // the processes of the sets, by name
+	long     bool                         // idle streams are answered less often
+	refused  func(error) error            // returns the host's error in an error, if there is one
+	started  []*Instance                  // all that ever ran
+	operator *Operator                    // nil if none was started
+
+	Sides Sides // set before the first instance boots
+}
+
+// New returns Instances without any instances. long is for runs of more than an hour. refused returns the host's error in an error, if there is one.
+func New(run *core.Run, long bool, runs map[string]scenarios.Process, refused func(error) error) *Instances {
+	return &Instances{run: run, long: long, runs: runs, refused: refused}
+}
+
+// Program returns an instance that has not booted.
+func (is *Instances) Program(host workload.Host) workload.Program {
+	self := host.Self()
+	return &Instance{Self: self, host: host, all: is, options: self.Options.Replication}
+}
+
+// Collect does nothing: instances have no goroutines.
+func (is *Instances) Collect() {}
+
+// Flush does nothing, since instances write directly to the directory.
+func (is *Instances) Flush(string) error { return nil }
+
+// DiskMended does nothing, since the hosts track the pending operations of instances.
+func (is *Instances) DiskMended(string) {}
+
+// Close closes the logs of all instances.
+func (is *Instances) Close() error {
+	for _, i := range is.started {
+		if err := i.log.close(); err != nil {
+			return fmt.Errorf("log of instance %s: %w", i.ID, err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,152 @@
+package ring
+
+import (
+	"cmp"
+	"math"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"statefulsim/controller/identity"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/trace"
+)
+
+// relative is how a piece of software differs from Cassandra.
+type relative struct {
+	listed     bool // its members are listed, and have no tokens to take over. They never forget a deletion
+	everywhere bool // each member keeps each row, and fetches what it has missed by itself
+	anywhere   bool // a write goes to the first members that are up
+	erasure    bool // the number of members decides the quorums
+	queues     bool // members that join wait for their turn, and only the first seed joins without data
+	silence    int  // after so many seconds without a heartbeat a member is down; 0: as the phi accrual failure detector says
+}
+
+var relatives = map[string]relative{
+	// ScyllaDB's documentation, "Raft Consensus Algorithm", "Seed Nodes"; scylladb/scylladb: db/config.cc, failure_detector_timeout_in_ms.
+	lang.Scylla: {queues: true, silence: 20},
+	// A writer replaces a bookie that fails (bookkeeper.apache.org/docs/development/protocol), or that is silent for addEntryTimeoutSec.
+	lang.BookKeeper: {listed: true, anywhere: true, silence: 5},
+	// MinIO's documentation, "Erasure Coding". The timeout is an assumption, as is that of ClickHouse.
+	lang.MinIO: {listed: true, everywhere: true, erasure: true, silence: 10},
+	// clickhouse.com/docs/engines/table-engines/mergetree-family/replication
+	lang.ClickHouse: {listed: true, everywhere: true, silence: 10},
+}
+
+// settings are those of the scenario, or else of the manifest, or else the defaults of apache/cassandra: conf/cassandra.yaml.
+type settings struct {
+	relative
+	copies, acks int
+	tokens       int
+	seeds        []string
+	batch        bool
+	replaces     bool // a member without data replaces the dead one of its pod
+
+	syncPeriod, hintWindow, gcGrace, ringDelay, writeTimeout, readTimeout time.Duration
+}
+
+// mostTokens limits num_tokens: more only cost time.
+const mostTokens = 32
+
+func (r *Ring) configured() settings {
+	o, told := lang.Settings[lang.Ring](&r.Options), r.Host.Configuration()
+	s := settings{
+		relative: relatives[r.Options.Preset], copies: o.Copies, acks: min(cmp.Or(o.Acks, 1), o.Copies), seeds: r.seedsOf(o.Seeds, told),
+		tokens:       min(max(told.Number(16, "num_tokens"), 1), mostTokens),
+		batch:        slices.Contains([]string{lang.SyncBatch, "group"}, cmp.Or(o.Sync, told.Setting("commitlog_sync"))),
+		replaces:     told.Mentions(replaceFlags...),
+		syncPeriod:   max(duration(told, "commitlog_sync_period", 10*time.Second), time.Millisecond),
+		hintWindow:   cmp.Or(o.HintWindow, duration(told, "max_hint_window", 3*time.Hour)),
+		gcGrace:      cmp.Or(o.GCGrace, 10*24*time.Hour),
+		ringDelay:    cmp.Or(o.RingDelay, duration(told, "ring_delay", 30*time.Second)),
+		writeTimeout: duration(told, "write_request_timeout", 2*time.Second),
+		readTimeout:  duration(told, "read_request_timeout", 5*time.Second),
+	}
+	// Phi is the silence divided by the mean gap between heartbeats, here 1 s, and by ln 10 (apache/cassandra: gms/FailureDetector.java).
+	s.silence = cmp.Or(s.silence, int(float64(max(told.Number(8, "phi_convict_threshold"), 5))*math.Ln10))
+	if s.listed || o.HintWindow == 0 && !told.On(true, "hinted_handoff_enabled") {
+		s.hintWindow = 0
+	}
+	if s.everywhere {
+		s.hintWindow = time.Nanosecond // only for a write that timed out: a member that was down fetches the rest
+	}
+	if s.listed {
+		s.gcGrace = math.MaxInt64
+	}
+	return s
+}
+
+// duration returns a setting with a unit, as since Cassandra 4.1, or in milliseconds, as before.
+func duration(told workload.Configuration, name string, usual time.Duration) time.Duration {
+	if d, err := time.ParseDuration(told.Setting(name)); err == nil && d >= 0 {
+		return d
+	}
+	return time.Duration(told.Number(int(usual.Milliseconds()), name+"_in_ms", name+"_ms", name)) * time.Millisecond
+}
+
+// seedsOf returns the seeds. Without any, the usual images name the pod itself (docker-library/cassandra: docker-entrypoint.sh). Where the
+// manifest names a Service, or an unknown image finds its seeds by itself, the first pod is assumed.
+func (r *Ring) seedsOf(count int, told workload.Configuration) (seeds []string) {
+	home := &r.Database[max(0, slices.IndexFunc(r.Database, func(s workload.Roster) bool { return s.Set == r.Options.Joins }))]
+	pod := func(i int) string { return trace.Name(r.Pod.Namespace, home.Set+"-"+strconv.Itoa(home.Start+i)) }
+	for i := range count {
+		seeds = append(seeds, pod(i))
+	}
+	if count > 0 {
+		return seeds
+	}
+	line, _ := told.Line("seeds")
+	for _, host := range strings.FieldsFunc(line, func(c rune) bool { return strings.ContainsRune(", \"'", c) }) {
+		name, _, _ := strings.Cut(host, ".")
+		if set, _ := identity.OfName(name); slices.ContainsFunc(r.Database, func(s workload.Roster) bool { return s.Set == set && s.Set != name }) {
+			seeds = append(seeds, trace.Name(r.Pod.Namespace, name))
+		}
+	}
+	image, _, _ := strings.Cut(path.Base(r.Image()), ":")
+	switch {
+	case len(seeds) > 0:
+		return seeds
+	case (image == "cassandra" || image == "scylla") && !told.Mentions("seed") && len(r.Spec().Command) == 0 && len(r.Spec().EnvFrom) == 0:
+		return []string{r.ID}
+	}
+	return []string{pod(0)}
+}
+
+// preStop returns the command of the container's preStop hook.
+func (r *Ring) preStop() workload.Configuration {
+	if hooks := r.Spec().Lifecycle; hooks != nil && hooks.PreStop != nil && hooks.PreStop.Exec != nil {
+		return workload.Configuration(strings.Join(hooks.PreStop.Exec.Command, " "))
+	}
+	return ""
+}
+
+// needs returns how many members must answer a request.
+func (r *Ring) needs(level string, writes bool) int {
+	members := len(r.now.members)
+	switch {
+	case r.erasure:
+		return erasureQuorum(members, writes)
+	case r.anywhere && writes:
+		return r.acks
+	case r.anywhere: // any of the bookies may be the only ones with the entry
+		return max(members-r.acks+1, 1)
+	case r.everywhere:
+		return lang.BlockFor(level, members)
+	case r.Bug == bugHalf && strings.HasSuffix(level, "QUORUM"):
+		return max(r.copies/2, 1)
+	}
+	return lang.BlockFor(level, r.copies)
+}
+
+// erasureQuorum returns how many drives MinIO needs: all but the parity, and for a write more than half (minio/minio:
+// internal/config/storageclass/storage-class.go, DefaultParityBlocks).
+func erasureQuorum(drives int, writes bool) int {
+	data := drives - min(drives/2, 4)
+	if writes && 2*data == drives {
+		return data + 1
+	}
+	return data
+}

@@ -1,0 +1,160 @@
+package ring
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/trace"
+)
+
+// view is what follows from the table and from who is up.
+type view struct {
+	now, next circle   // the owners, and those after all joins and leaves
+	contacts  []string // the pods that get its gossip
+	down      []string // host IDs
+
+	voters, missing []string
+	parts           []workload.PartState
+}
+
+// survey brings the view up to date. A member that died while it joined no longer counts.
+func (r *Ring) survey() {
+	v := view{}
+	var replaced []string
+	for _, e := range r.Table {
+		if e.Status == booting && r.up(e.HostID) {
+			replaced = append(replaced, e.Replaces)
+		}
+		if !r.up(e.HostID) {
+			v.down = append(v.down, e.HostID)
+		}
+		if e.Status != left && (e.Status != booting || r.up(e.HostID)) {
+			v.contacts = append(v.contacts, e.Pod)
+		}
+	}
+	v.contacts = slices.Compact(slices.Sorted(slices.Values(append(v.contacts, r.seeds...))))
+	v.now = r.circleOf(func(e entry) bool { return e.Status == normal || e.Status == leaving })
+	slices.SortStableFunc(v.now.members, func(a, b string) int { return strings.Compare(r.entry(a).Pod, r.entry(b).Pod) })
+	v.next = r.circleOf(func(e entry) bool {
+		return e.Status == normal && !slices.Contains(replaced, e.HostID) || e.Status == booting && r.up(e.HostID)
+	})
+	v.voters, v.missing = r.names(v.now.members), r.names(without(v.now.members, r.alive(v.now.members)))
+	if r.erasure && len(v.missing) != len(r.missing) {
+		r.After(1, func() { r.Host.Health(r.Host.Causing()) })
+	}
+	r.view = v
+	r.parts = r.lacking()
+}
+
+const former = "the former "
+
+// name returns the pod of a member. That of a member whose pod has a new host ID is marked.
+func (r *Ring) name(id string) string {
+	e := r.entry(id)
+	if slices.ContainsFunc(r.Table, func(o entry) bool { return o.Pod == e.Pod && o.Born > e.Born }) {
+		return former + e.Pod
+	}
+	return e.Pod
+}
+
+func (r *Ring) names(ids []string) (names []string) {
+	for _, id := range ids {
+		names = append(names, r.name(id))
+	}
+	slices.Sort(names)
+	return names
+}
+
+// lacking returns the ranges with too few copies for the strictest client that it has served. Ranges with the same owners are one part.
+func (r *Ring) lacking() (parts []workload.PartState) {
+	needs, tokens := max(r.strictest, r.needs("", true)), r.now.tokens
+	if len(r.missing) == 0 && min(len(r.voters), r.copies) >= needs {
+		return nil
+	}
+	var shares []float64
+	for i, t := range tokens {
+		owners := r.owners(r.now, t.at)
+		live := r.alive(owners)
+		if len(live) >= needs {
+			continue
+		}
+		copies := r.names(owners)
+		at := slices.IndexFunc(parts, func(p workload.PartState) bool { return slices.Equal(p.Copies, copies) })
+		if at < 0 {
+			at, shares = len(parts), append(shares, 0)
+			parts = append(parts, workload.PartState{Copies: copies, Missing: r.names(without(owners, live)), Needs: needs})
+		}
+		shares[at] += float64(t.at-tokens[(i+len(tokens)-1)%len(tokens)].at-1) / (1 << 32)
+	}
+	for i := range parts {
+		parts[i].Name = fmt.Sprintf("the ranges of %s (%.0f%% of the keys)", strings.Join(parts[i].Copies, ", "), 100*shares[i])
+	}
+	return parts
+}
+
+// Status returns its state. The roles are those of nodetool status and nodetool netstats.
+func (r *Ring) Status() workload.MemberState {
+	s := workload.MemberState{LastIndex: uint64(r.log.Len()), Voters: r.voters, Missing: r.missing, Owes: cmp.Or(r.streams, r.owed)}
+	s.Role, s.Trouble = r.standing()
+	if s.Trouble == nil {
+		s.Parts = r.parts
+	}
+	return s
+}
+
+func (r *Ring) standing() (role string, trouble *trace.Trouble) {
+	switch status := r.self().Status; {
+	case r.phase == drained && r.Host.Stopping():
+		return "Drained", stopping
+	case status == left:
+		return "Decommissioned", r.decommissioned()
+	case r.phase == drained:
+		return "Drained", r.drainedByHand()
+	case r.phase == asking:
+		return "Starting", seeking
+	case r.phase == joining:
+		return "Up/Joining", arriving
+	case r.phase == settling:
+		return "Starting", starting
+	case r.listed:
+		return "Online", nil
+	default:
+		return "Up/" + string(status), nil
+	}
+}
+
+// Asks reports whether a probe needs a member that takes clients: it looks for UN in nodetool status, or uses the port for CQL.
+func (r *Ring) Asks(probe *corev1.Probe) bool {
+	switch {
+	case probe.TCPSocket != nil:
+		return slices.Contains([]string{"9042", "cql", "native"}, probe.TCPSocket.Port.String())
+	case probe.HTTPGet != nil:
+		return strings.Contains(probe.HTTPGet.Path, "read") // the management API has /probes/readiness, ScyllaDB's sidecar /readyz
+	case probe.Exec != nil:
+		command := strings.Join(probe.Exec.Command, " ")
+		return strings.Contains(command, "UN") || workload.Configuration(command).Mentions("ready", "readiness", "cqlsh", "9042", "statusbinary", "native transport")
+	}
+	return false
+}
+
+// Ready knows two more probes: the port for CQL is closed until the member serves, and MinIO can be asked for its quorum
+// (minio/minio: docs/metrics/healthcheck/README.md).
+func (r *Ring) Ready() error {
+	probe, trouble := r.Spec().ReadinessProbe, r.State().Trouble
+	switch {
+	case probe == nil || r.Options.Ready != "":
+	case probe.TCPSocket != nil && trouble != nil && r.Asks(probe):
+		return workload.ErrRefused
+	case r.erasure && probe.HTTPGet != nil && strings.Contains(probe.HTTPGet.Path, "/health/cluster"):
+		needs, alive := r.needs("", !strings.HasSuffix(probe.HTTPGet.Path, "/read")), len(r.voters)-len(r.missing)
+		if alive < needs {
+			return unavailable(needs, alive)
+		}
+	}
+	return r.Node.Ready()
+}

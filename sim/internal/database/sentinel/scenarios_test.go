@@ -1,0 +1,199 @@
+package sentinel_test
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+	"testing/fstest"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"statefulsim/scenarios"
+	"statefulsim/sim"
+	"statefulsim/sim/trace"
+)
+
+// story is a scenario with the manifest of the library: three pods, each with a server and a Sentinel.
+type story struct {
+	length, options, client, steps string
+	more                           string   // a further manifest
+	runs                           string   // … and what it runs
+	edits                          []string // of the manifest: old, new, …
+}
+
+func (s story) run(t *testing.T) *sim.Recording {
+	t.Helper()
+	manifest, err := os.ReadFile("../../../../scenarios/manifests/redis.yaml")
+	require.NoError(t, err)
+	text := fmt.Sprintf("for: %s\ncluster: {zones: [zone-a, zone-b, zone-c], nodesPerZone: 2}\nmanifests: [redis.yaml]\nruns: {redis: {process: sentinel, data: 1Mi, %s}, %s}\n"+
+		"clients: [{name: app, writes: redis, from: 100s, %s}]\nsteps: [%s]\n", cmp.Or(s.length, "4m"), s.options, s.runs, s.client, s.steps)
+	files := fstest.MapFS{"redis.yaml": {Data: []byte(strings.NewReplacer(s.edits...).Replace(string(manifest)) + s.more)}}
+	scenario, err := scenarios.Parse("story.yaml", []byte(text), files)
+	require.NoError(t, err)
+	rec, err := sim.Run(t.Context(), scenario, sim.Options{Seed: 1})
+	require.NoError(t, err)
+	t.Cleanup(func() {
+		for _, e := range rec.Events {
+			if t.Failed() && e.Kind == trace.KindMember && e.Level <= trace.Normal {
+				t.Log(trace.Seconds(e.At), e.Name, e.Verb, e.Detail)
+			}
+		}
+	})
+	require.Empty(t, rec.Violations)
+	return rec
+}
+
+func members(rec *sim.Recording) []sim.MemberState { return rec.Frames[len(rec.Frames)-1].Members }
+
+// primary returns the only primary at the end, when all members must serve.
+func primary(t *testing.T, rec *sim.Recording) string {
+	t.Helper()
+	all := members(rec)
+	for _, m := range all {
+		require.Nil(t, m.Trouble, m.Pod)
+		require.Equal(t, all[0].Leader, m.Leader, m.Pod)
+		require.Equal(t, m.Pod == m.Leader, m.Leads, m.Pod)
+	}
+	return all[0].Leader
+}
+
+// outage returns the longest time without an acknowledged write, in seconds.
+func outage(rec *sim.Recording) float64 {
+	last, longest := 100*time.Second, time.Duration(0)
+	for _, e := range rec.Events {
+		if e.Verb == trace.VerbAck {
+			last, longest = e.At, max(longest, e.At-last)
+		}
+	}
+	return max(longest, rec.Virtual-last).Seconds()
+}
+
+// remedied returns the story with the first remedy for a trouble, from an instant on.
+func (s story) remedied(trouble *trace.Trouble, from time.Duration) story {
+	for i, order := range trouble.Remedies[0].Steps {
+		s.steps += fmt.Sprintf(", {at: %s, admin: {target: %s, command: %s}}", from+time.Duration(i)*time.Second, order.Pod, order.Command)
+	}
+	s.length = (from + time.Minute).String()
+	return s
+}
+
+// The Sentinel of a pod outlives its server, and votes: with a quorum of 3 there would be no failover without it.
+func TestSidecarOutlivesItsServer(t *testing.T) {
+	rec := story{options: "quorum: 3", steps: "{at: 2m, for: 50s, slowStart: {target: redis-0, container: redis, by: 1m}}, {at: 121s, kill: {target: redis-0, container: redis}}", length: "5m"}.run(t)
+	require.NotEqual(t, "redis-0", primary(t, rec))
+	require.InDelta(t, 32, outage(rec), 3)
+	require.Empty(t, rec.Lost)
+	require.Len(t, rec.Failovers, 1, "the old primary returns as one, but no Sentinel names it")
+	require.Len(t, rec.SplitBrains, 1)
+}
+
+func TestPrimaryIsCutOffWithAClient(t *testing.T) {
+	cut := story{client: "zone: zone-a", steps: "{at: 2m, for: 1m, partition: {from: redis-1 and redis-2, to: redis-0 and client app}}"}
+	rec := cut.run(t)
+	require.NotEqual(t, "redis-0", primary(t, rec))
+	require.InDelta(t, 60, len(rec.Lost), 4, "all that it wrote during the cut")
+
+	cut.options = "minReplicasToWrite: 1"
+	require.InDelta(t, 10, len(cut.run(t).Lost), 2, "the primary stops after min-replicas-max-lag")
+}
+
+// After a forced failover the old primary takes writes until a Sentinel has seen it as a primary for 8 s.
+func TestOnlyDirectClientsWriteToTheOldPrimary(t *testing.T) {
+	forced := story{length: "150s", steps: "{at: 2m, admin: {target: redis-1, command: redis-cli -p 26379 SENTINEL FAILOVER mymaster}}"}
+	rec := forced.run(t)
+	require.NotEqual(t, "redis-0", primary(t, rec))
+	require.Empty(t, rec.Lost)
+
+	forced.client = "direct: true"
+	require.InDelta(t, 10, len(forced.run(t).Lost), 2)
+}
+
+func TestTwoSentinelsAreNoMajorityWithoutOne(t *testing.T) {
+	two := story{length: "10m", options: "quorum: 1", edits: []string{"replicas: 3", "replicas: 2"}, steps: "{at: 2m, crash: the node of redis-0}"}
+	rec := two.run(t)
+	trouble := members(rec)[0].Trouble
+	require.Contains(t, trouble.String(), "a failover needs 2 Sentinels: only 1 of 2 answer")
+	require.Greater(t, outage(rec), 470.0)
+
+	rec = two.remedied(trouble, 3*time.Minute).run(t)
+	require.Equal(t, "redis-1", primary(t, rec))
+	require.Less(t, outage(rec), 65.0)
+}
+
+func TestHealthyPrimaryRefusesWritesWithoutReplicas(t *testing.T) {
+	rec := story{length: "150s", edits: []string{"--appendonly yes", "--min-replicas-to-write 1"}, steps: "{at: 2m, kubectl: scale statefulset/redis --replicas=1}"}.run(t)
+	require.Len(t, members(rec), 1)
+	require.Contains(t, members(rec)[0].Trouble.String(), "NOREPLICAS")
+	require.Positive(t, rec.Clients[0].Failed)
+}
+
+// After SENTINEL RESET the replicas are unknown until the primary's next INFO.
+func TestThePrimaryDiesAfterAReset(t *testing.T) {
+	const reset = "{at: 2m, admin: {target: the pods of redis, command: SENTINEL RESET *}}, "
+	late := story{steps: reset + "{at: 135s, crash: the node of redis-0}"}.run(t)
+	require.NotEqual(t, "redis-0", primary(t, late))
+
+	soon := story{steps: reset + "{at: 120100ms, crash: the node of redis-0}"}
+	rec := soon.run(t)
+	require.Greater(t, outage(rec), 115.0)
+	require.Contains(t, members(rec)[0].Trouble.String(), "no-good-slave")
+	require.Equal(t, "redis-1", primary(t, soon.remedied(members(rec)[0].Trouble, 4*time.Minute).run(t)))
+}
+
+func TestAddressesChangeInABlackout(t *testing.T) {
+	night := story{length: "8m", steps: "{at: 2m, for: 2m, powerOff: every node}, {at: 7m, admin: {target: the pods of redis, command: SENTINEL RESET *}}"}
+	rec := night.run(t)
+	require.Len(t, members(rec), 3)
+	for _, m := range members(rec) {
+		require.Contains(t, m.Trouble.String(), "the addresses have changed")
+	}
+	require.Greater(t, outage(rec), 350.0)
+
+	rec = night.remedied(members(rec)[0].Trouble, 8*time.Minute).run(t)
+	require.Equal(t, "redis-0", primary(t, rec))
+	require.Less(t, outage(rec), 375.0)
+	require.Empty(t, rec.Lost)
+}
+
+// The primary returns at a new address: as a primary by its ordinal, or as a replica of its old address if it asks. No Sentinel finds it.
+func TestPrimaryReturnsAtANewAddress(t *testing.T) {
+	for _, start := range []string{"first", "ask"} {
+		s := story{length: "170s", options: "start: " + start, steps: "{at: 2m, kubectl: delete pod redis-0}"}
+		trouble := members(s.run(t))[0].Trouble
+		require.Contains(t, trouble.String(), "no Sentinel knows its address", start)
+		require.NotEqual(t, "redis-0", primary(t, s.remedied(trouble, 170*time.Second).run(t)), start)
+	}
+}
+
+// As in Bitnami's chart, each pod asks for the primary when it starts, and the primary hands over before it stops.
+func TestRollingRestartWithAHook(t *testing.T) {
+	restart := story{length: "5m", options: "addresses: dns, start: ask, sentinelFile: container", steps: "{at: 2m, kubectl: rollout restart statefulset/redis}"}
+	rec := restart.run(t)
+	primary(t, rec)
+	require.Greater(t, outage(rec), 8.0)
+
+	restart.edits = []string{"- name: sentinel\n", "- name: sentinel\n          lifecycle: {preStop: {exec: {command: [redis-cli, -p, '26379', sentinel, failover, mymaster]}}}\n"}
+	rec = restart.run(t)
+	require.NotEqual(t, "redis-0", primary(t, rec))
+	require.Less(t, outage(rec), 3.0)
+	require.Empty(t, rec.Lost)
+}
+
+func TestSentinelsInASetOfTheirOwn(t *testing.T) {
+	const watchers = `---
+{apiVersion: v1, kind: Service, metadata: {name: watch}, spec: {clusterIP: None, selector: {app: watch}, ports: [{port: 26379}]}}
+---
+{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: watch}, spec: {serviceName: watch, replicas: 3, selector: {matchLabels: {app: watch}},
+  template: {metadata: {labels: {app: watch}}, spec: {containers: [{name: sentinel, image: "redis:7.4"}]}}}}
+`
+	rec := story{more: watchers, runs: "watch: {process: sentinel, joins: redis, downAfter: 5s}", edits: []string{"name: sentinel\n", "name: idle\n", "redis-sentinel", "sleep"},
+		steps: "{at: 2m, for: 30s, hang: redis-0}, {at: 200s, transferLeadership: redis-0}"}.run(t)
+	require.Len(t, members(rec), 6)
+	require.Equal(t, "redis-0", primary(t, rec))
+	require.Len(t, rec.Failovers, 2)
+	require.Equal(t, []string{"watch-0", "watch-1", "watch-2"}, members(rec)[0].Voters)
+	require.InDelta(t, 7, outage(rec), 2)
+}

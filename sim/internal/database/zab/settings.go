@@ -1,0 +1,157 @@
+package zab
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"statefulsim/controller/identity"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/trace"
+)
+
+// settings is zoo.cfg.
+type settings struct {
+	ensemble
+	beat                 time.Duration // half of tickTime: a leader pings twice in a tick
+	initLimit, syncLimit int           // in ticks
+	validates, unsynced  bool
+}
+
+// beats returns how many beats a limit has.
+func beats(ticks int) time.Duration { return 2 * time.Duration(ticks) }
+
+// ensemble is the list of servers.
+type ensemble struct {
+	servers map[string]*seat
+	voters  []string
+	needs   int // 0 if votes are not all alike
+}
+
+// seat is a server in the list.
+type seat struct {
+	id, weight int
+	group      int // -1: none, although the configuration has groups or weights
+	observes   bool
+}
+
+var (
+	officialImage = regexp.MustCompile(`(^|^docker\.io/|library/)zookeeper([:@]|$)`)
+	groupLine     = regexp.MustCompile(`(?:^|[\s"'=])group\.(\d+) *= *([\d:]+)`)
+	weightLine    = regexp.MustCompile(`(?:^|[\s"'=])weight\.(\d+) *= *(\d+)`)
+	serverLine    = regexp.MustCompile(`(?:server\.(\d+) *= *)?([a-z0-9-]+)[^\s,;=:"']*:\d+:\d+(:observer)?`)
+)
+
+// configure takes each setting from the options, the manifest or the defaults. Those are the ones of conf/zoo_sample.cfg, or of the official
+// image (31z4/zookeeper-docker: Dockerfile).
+func (s *Server) configure() {
+	own, told := lang.Settings[lang.Zab](&s.Options), s.Host.Configuration()
+	initLimit, syncLimit := 10, 5
+	if officialImage.MatchString(s.Image()) {
+		initLimit, syncLimit = 5, 2
+	}
+	tickTime := time.Duration(told.Number(0, "tickTime", "tick_time")) * time.Millisecond
+	s.beat = max(cmp.Or(own.TickTime, tickTime, 2*time.Second), 10*time.Millisecond) / 2
+	s.initLimit = cmp.Or(own.InitLimit, told.Number(0, "initLimit", "init_limit"), initLimit)
+	s.syncLimit = cmp.Or(own.SyncLimit, told.Number(0, "syncLimit", "sync_limit"), syncLimit)
+	s.validates = own.Validates || !told.On(true, "db.autocreate")
+	s.unsynced = own.Unsynced || !told.On(true, "forceSync", "force_sync") || s.Bug == bugAckEarly
+	s.list(told)
+}
+
+// list reads the list of servers. Without an id in the manifest, a server has the usual one: its ordinal plus one.
+func (s *Server) list(told workload.Configuration) {
+	names := s.Listed()
+	s.servers = map[string]*seat{}
+	for i, name := range names {
+		s.servers[name] = &seat{id: i + 1, weight: 1, group: 1}
+	}
+	for _, m := range serverLine.FindAllStringSubmatch(string(told), -1) {
+		if server := s.servers[trace.Name(s.Pod.Namespace, m[2])]; server != nil {
+			server.observes = m[3] != ""
+			if m[1] != "" {
+				server.id = number(m[1])
+			}
+		}
+	}
+	alike := true
+	for _, name := range names {
+		server := s.servers[name]
+		server.weigh(string(told))
+		if s.override(server, name, names); !server.observes {
+			s.voters = append(s.voters, name)
+			alike = alike && server.weight == 1 && server.group == s.servers[s.voters[0]].group
+		}
+	}
+	if alike {
+		s.needs = len(s.voters)/2 + 1
+	}
+}
+
+// weigh reads the server's weight and its group.
+func (server *seat) weigh(told string) {
+	weights, groups := weightLine.FindAllStringSubmatch(told, -1), groupLine.FindAllStringSubmatch(told, -1)
+	if len(weights)+len(groups) > 0 {
+		server.group = -1
+	}
+	for _, m := range weights {
+		if number(m[1]) == server.id {
+			server.weight = number(m[2])
+		}
+	}
+	for _, m := range groups {
+		if slices.Contains(strings.Split(m[2], ":"), strconv.Itoa(server.id)) {
+			server.group = number(m[1])
+		}
+	}
+}
+
+// override applies the options of the server's set.
+func (s *Server) override(server *seat, name string, all []string) {
+	set := s.SetOf(name)
+	_, pod := trace.SplitName(name)
+	_, ordinal := identity.OfName(pod)
+	own, at := lang.Settings[lang.Zab](&set.Options), ordinal-set.Start
+	server.weight = own.Weights.At(at, server.weight)
+	if own.Weights+own.Groups != "" {
+		server.group = own.Groups.At(at, max(server.group, 1))
+	}
+	if after := slices.Index(all, name) + own.Observers; own.Observers > 0 {
+		server.observes = after >= len(all) || s.SetOf(all[after]) != set
+	}
+}
+
+func number(digits string) int {
+	n, _ := strconv.ParseInt(digits, 10, 32)
+	return int(n)
+}
+
+func (e *ensemble) isVoter(name string) bool {
+	return e.servers[name] != nil && !e.servers[name].observes
+}
+
+// quorum reports whether the voters that agree have more than half of the weight in more than half of the groups. Groups without weight do
+// not count (QuorumHierarchical.containsQuorum).
+func (e *ensemble) quorum(agrees func(name string) bool) bool {
+	lead := map[int]int{} // for each group: the weight that agrees, less the weight that does not
+	for _, name := range e.voters {
+		switch server := e.servers[name]; {
+		case server.weight == 0:
+		case agrees(name):
+			lead[server.group] += server.weight
+		default:
+			lead[server.group] -= server.weight
+		}
+	}
+	won := 0
+	for _, by := range lead {
+		if by > 0 {
+			won++
+		}
+	}
+	return won > len(lead)/2
+}

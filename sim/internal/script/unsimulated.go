@@ -1,0 +1,115 @@
+package script
+
+import (
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/trace"
+)
+
+// unsimulated are programs that copy databases or restore them, and do nothing here. Those with a word copy only if it is among their arguments.
+var unsimulated = map[string]string{
+	"pgbackrest": "", "wal-g": "", "wal-e": "", "barman": "", "barman-cloud-backup": "", "barman-cloud-restore": "", "pg_probackup": "", "pgcopydb": "",
+	"xtrabackup": "", "innobackupex": "", "mariabackup": "", "mariadb-backup": "", "mydumper": "", "myloader": "", "mysqlpump": "", "mysqlsh": "dump",
+	"pbm": "", "redis-dump": "", "clickhouse-backup": "", "elasticdump": "", "arangodump": "", "arangorestore": "", "mongoexport": "", "mongoimport": "",
+	"k8up": "", "influx": "backup", "influxd": "backup", "neo4j-admin": "dump", "nodetool": "snapshot", "cockroach": "dump", "redis-cli": "rdb",
+}
+
+// isUnsimulated reports whether a command is one of them.
+func isUnsimulated(words []string) bool {
+	return slices.ContainsFunc(words, func(w string) bool {
+		with, is := unsimulated[path.Base(w)]
+		return is && isProgram(w) && strings.Contains(strings.ToLower(strings.Join(words, " ")), with)
+	})
+}
+
+// copiesNothing runs for a while, as a Job does whose data is not simulated.
+func copiesNothing(c *call) {
+	verb := trace.VerbDump
+	if restoring.MatchString(c.name + " " + strings.Join(c.args, " ")) {
+		verb = trace.VerbLoad
+	}
+	for _, word := range c.args {
+		if _, value, is := strings.Cut(word, "="); is {
+			word = value
+		}
+		if strings.Contains(word, "/") && !strings.Contains(word, "://") {
+			c.p.mayHave(word)
+		}
+	}
+	c.unseen(verb, c.name+" is not simulated")
+}
+
+// mayHave notes that a tool that is not simulated was to write a file, or files in a directory. On a claim that holds for other containers, too.
+func (p *Program) mayHave(file string) {
+	if _, real := p.Mounted(file); p.env.Told != nil {
+		p.env.Told["may have "+real] = true
+	}
+}
+
+// unwritten reports whether a file is missing only because the tool that writes it is not simulated.
+func (p *Program) unwritten(file string) bool {
+	on, real := p.Mounted(file)
+	for ; len(real) > 1 && within(on.Dir(), real); real = path.Dir(real) {
+		if p.env.Told["may have "+real] {
+			return true
+		}
+	}
+	return false
+}
+
+// restoring matches command lines that restore a copy.
+var restoring = regexp.MustCompile(`restore|tar -?x|tar .*--extract|unzip|copy-back|move-back|myloader|backup-fetch|recover|mongoimport|load-dump|loadDump`)
+
+// unseen tells, once for each script, that nothing is copied or restored, and runs for a while.
+func (c *call) unseen(verb, why string) {
+	c.p.tellOnce(verb, trace.ReasonSkipped, "nothing: "+why)
+	c.p.After(c.p.Latency("jobRun", c.p.Self().Container), func() { c.done(stream{}, 0) })
+}
+
+// backupImage matches images whose own program makes backups.
+var backupImage = regexp.MustCompile(`backup|bkup|bckup|dump|restore`)
+
+// copier matches commands that copy files.
+var copier = regexp.MustCompile(`\b(tar|rsync|cp|cpio|dd|zip|unzip|restic|borg|kopia|duplicity|rclone|gsutil|mc|aws s3|gcloud storage|azcopy|s3cmd)\b`)
+
+// Silent returns a program for a container of a Job that copies data in reality, and does nothing here. It says so. Either it copies the files of
+// a database on a claim, or its image, its command or its Job is named after backups. gap is what is left out of it.
+func Silent(host workload.Host, env Environment, claim, gap string) workload.Program {
+	self, script := host.Self(), strings.Join(env.Command, " ")
+	switch {
+	case claim != "" && copier.MatchString(script):
+		env.Command = []string{imageProgram, "copying the files of the database on " + claim + " is not simulated", script}
+	case gap != "" && !copier.MatchString(script) && backupImage.MatchString(self.Image()+" "+self.Container+" "+script):
+		env.Command = []string{imageProgram, gap, script}
+	default:
+		return nil
+	}
+	return &Program{Plain: workload.Plain{Host: host}, env: env}
+}
+
+// CopiesFiles says that a container copies files that belong to no database, which is not simulated. It returns "" if it copies none.
+func (env Environment) CopiesFiles() string {
+	with := copier.FindString(strings.Join(env.Command, " "))
+	if with == "" {
+		return ""
+	}
+	return "copying files with " + with + " is not simulated: it only takes the time jobRun, and no fault of a disk or of the object store reaches it"
+}
+
+// imageProgram stands for a program that is not simulated. Its arguments are what the user is told, and the real command.
+const imageProgram = "not simulated"
+
+func runImage(c *call) {
+	verb := trace.VerbDump
+	if restoring.MatchString(strings.Join(c.args, " ")) {
+		verb = trace.VerbLoad
+	}
+	c.unseen(verb, strings.Join(c.args[:min(1, len(c.args))], ""))
+}
+
+// skipped tells once that something has no effect here.
+func (c *call) skipped(what string) { c.p.tellOnce(trace.VerbDump, trace.ReasonSkipped, what) }
