@@ -3,7 +3,6 @@ package sim
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"statefulsim/network"
 	"statefulsim/scenarios"
@@ -11,14 +10,6 @@ import (
 	"statefulsim/sim/trace"
 	"statefulsim/volume"
 )
-
-// Link is what a link between two clusters has carried in a run.
-type Link struct {
-	Between      [2]string
-	Bytes        int64         // in both directions
-	Cost         float64       // in dollars
-	LongestQueue time.Duration // the longest time that a message had to wait for bandwidth
-}
 
 // link is a link of the scenario in the network.
 type link struct {

@@ -5,41 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/invariants"
-)
-
-// Cutover is the move of a database's writes from one set to another that follows it: from blue to green, to another cluster, or back.
-type Cutover struct {
-	From, To lang.Side
-	How      string        // how the new set was put in charge: one of the constants below
-	Back     bool          // the new set has been in charge before
-	Began    time.Duration // when the old set was demoted, or else when the new one was promoted
-	Ended    time.Duration // when the new set was promoted, or the move was undone; 0: neither happened
-	Because  int           // the event of its beginning
-
-	Paused  time.Duration // the longest time that a client had to wait for its first write after the move
-	Waiting int           // clients that were still waiting for that at the end
-	Refused int           // writes that clients gave up in that time
-
-	Lost     int           // writes that the old set acknowledged, and that are missing at the end
-	LostFrom time.Duration // the recovery point: when the first of them was acknowledged
-	LostSpan time.Duration // the time from then to the last
-
-	Stayed       int           // connections that went on using the old set after their Service had been switched
-	StayedFor    time.Duration // the longest time
-	StayedWrites int           // that the old set acknowledged over them
-}
-
-// The ways in which a cut-over ends.
-const (
-	WithToken    = "token"      // the new set had replayed every write of the demoted one
-	WithoutToken = "no token"   // the old set was demoted, but nobody waited
-	ByForce      = "force"      // the old set was not demoted
-	ByChoice     = "choice"     // both took writes, and the other one was made to follow
-	Undone       = "undone"     // the old set takes the writes again
-	Unfinished   = "unfinished" // the old set was demoted, and none was promoted
 )
 
 // cutover is a Cutover that is still measured.

@@ -65,7 +65,7 @@
 // program reports a workload.MemberState in its own words, and adds up what its members have at the end. Judges and viewers know nothing else
 // about it.
 //
-// A kind that divides its data also reports its parts, and workload.Survey judges them from all reports together. The kind partitions has one
+// A kind that divides its data also reports its parts, and record.Survey judges them from all reports together. The kind partitions has one
 // language, one report and one client, but four protocols. Kafka's high watermark, Elasticsearch's published states, Redis' gossip and a Raft
 // group for each part fail in different ways, and those ways are what people come to see.
 //

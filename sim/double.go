@@ -2,30 +2,10 @@ package sim
 
 import (
 	"slices"
-	"time"
 
 	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/trace"
 )
-
-// Double is a member of a set that ran twice: two processes of one identity at the same time.
-type Double struct {
-	Cluster        string        // "" in a run with only one
-	Pod, Container string        // the pod's name, prefixed by its namespace unless that is "default"
-	Nodes          [2]string     // of the first process, and of the second one
-	From, Until    time.Duration // Until is the end of the run if both were still running
-	Began          int           // the event that started the second process
-	Apart          int           // the event that cut off the first node, so that its process could not be stopped; 0 if there was none
-	Ended          int           // the event that ended one process; 0 if both were still running
-}
-
-// Where says on which nodes the two processes run: "on node-a and on node-b", or "both on node-a".
-func (d *Double) Where() string {
-	if d.Nodes[0] == d.Nodes[1] {
-		return "both on " + d.Nodes[0]
-	}
-	return "on " + d.Nodes[0] + " and on " + d.Nodes[1]
-}
 
 // openDouble has the two processes of a double that has not ended.
 type openDouble struct {

@@ -148,7 +148,7 @@ func (f facts) Failovers() (all []*scenarios.FailoverFact) {
 		if r.Cluster != f.in.ClusterName {
 			continue
 		}
-		all = append(all, &scenarios.FailoverFact{Set: r.Set, AtSeconds: r.At.Seconds(), RecoverySeconds: (r.end() - r.At).Seconds(), Recovered: r.Recovered,
+		all = append(all, &scenarios.FailoverFact{Set: r.Set, AtSeconds: r.At.Seconds(), RecoverySeconds: (r.End() - r.At).Seconds(), Recovered: r.Recovered,
 			OldPrimary: r.OldPrimary, NewPrimary: r.NewPrimary, LostWrites: int64(r.LostWrites)})
 	}
 	return all

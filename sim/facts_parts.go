@@ -6,6 +6,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 )
 
 // databaseOf returns the set after which the database of a set is named.
@@ -18,7 +19,7 @@ func (c *watched) databaseOf(set store.Key) store.Key {
 }
 
 // survey returns the parts of the database of a set.
-func (c *watched) survey(set store.Key) []workload.PartHealth {
+func (c *watched) survey(set store.Key) []record.PartHealth {
 	var running, ended []MemberState
 	seen := map[string]bool{}
 	for _, p := range slices.Backward(c.allMembers()) {
@@ -31,7 +32,7 @@ func (c *watched) survey(set store.Key) []workload.PartHealth {
 			seen[state.Pod], ended = true, append(ended, state)
 		}
 	}
-	return workload.Survey(running, ended)
+	return record.Survey(running, ended)
 }
 
 // countParts adds to the facts of a set how the parts of its database are.
@@ -41,7 +42,7 @@ func (c *watched) countParts(set store.Key, fact *scenarios.SetFact) {
 	}
 	for _, part := range c.survey(set) {
 		fact.Parts++
-		for health, count := range map[workload.Health]*int64{workload.Degraded: &fact.DegradedParts, workload.Unwritable: &fact.UnwritableParts, workload.Offline: &fact.OfflineParts} {
+		for health, count := range map[record.Health]*int64{record.Degraded: &fact.DegradedParts, record.Unwritable: &fact.UnwritableParts, record.Offline: &fact.OfflineParts} {
 			if part.Health >= health {
 				*count++
 			}
@@ -52,7 +53,7 @@ func (c *watched) countParts(set store.Key, fact *scenarios.SetFact) {
 // partsLack returns the problem of a set whose database has a part that takes no writes, or "".
 func (c *watched) partsLack(set store.Key) string {
 	for _, part := range c.survey(set) {
-		if part.Health >= workload.Unwritable {
+		if part.Health >= record.Unwritable {
 			return "has a part that is " + part.Health.String() + ": " + part.Name
 		}
 	}

@@ -93,18 +93,9 @@ func (f *failovers) serves(c *watched, p *cluster.Process, part workload.Part, s
 	if claim := f.renewed(p); claim != "" && record.OldPrimary == name {
 		record.Cause += ", and its claim " + claim + " was deleted"
 	}
-	open.since = record.end()
+	open.since = record.End()
 	open.advance(c, seq)
 	f.settle(c, open, seq)
-}
-
-// end returns when the last completed phase ended.
-func (f *Failover) end() time.Duration {
-	at := f.At
-	for _, p := range f.Phases {
-		at += p.Took
-	}
-	return at
 }
 
 // primaryOf returns the primary of a set that does not divide its data, or nil.
@@ -196,7 +187,7 @@ func (f *failovers) settle(c *watched, o *failover, seq int) {
 // recovered ends a failover.
 func (f *failovers) recovered(c *watched, o *failover, how string) {
 	record := &c.world.rec.Failovers[o.record]
-	record.Recovered, record.Recovery = true, record.end()-record.At
+	record.Recovered, record.Recovery = true, record.End()-record.At
 	c.Tell(Event{Verb: trace.VerbRecover, Kind: trace.KindPrimary, Name: record.Set, Reason: trace.ReasonRecovered,
 		Detail: o.winner.Sandbox.Name() + " " + how + ", " + trace.Seconds(record.Recovery) + " after " + record.OldPrimary + " was lost", Level: Headline})
 	f.close(o)

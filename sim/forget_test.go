@@ -14,6 +14,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim/heavy"
+	"statefulsim/sim/record"
 )
 
 // remembering runs a scenario with a small retention, so that details are dropped.
@@ -92,7 +93,7 @@ func TestOldFramesOfASessionDoNotPileUp(t *testing.T) {
 			rec.Frames = append(rec.Frames, Frame{Seq: rec.Total(), At: at, Store: view})
 		}
 		rec.forget(1, time.Hour)
-		return len(rec.Frames), len(only(rec.Frames, func(f Frame) bool { return f.At >= (hours-1)*time.Hour }))
+		return len(rec.Frames), len(record.Only(rec.Frames, func(f Frame) bool { return f.At >= (hours-1)*time.Hour }))
 	}
 	short, _ := kept(6)
 	long, recent := kept(24)

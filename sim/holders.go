@@ -7,15 +7,6 @@ import (
 	"statefulsim/sim/internal/workload"
 )
 
-// Holder is a member of a database, or what is left of one, that has some writes.
-type Holder struct {
-	Cluster       string // "" in a run with only one
-	Set, Pod      string // prefixed by their namespace unless that is "default"
-	Claim, Volume string // of its data: the claim's name and the PersistentVolume, or "" without a claim
-	Runs          bool   // its process does
-	Writes        []LostWrite
-}
-
 // holders returns who has some of the writes: running members, and volumes that were left behind.
 func (w *world) holders(writes []LostWrite) (all []Holder) {
 	if len(writes) == 0 {

@@ -10,6 +10,7 @@ import (
 	"statefulsim/sim/internal/database/raftdb"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 )
 
 // members has the running members of all databases of a cluster.
@@ -47,19 +48,10 @@ func (c *watched) lookAtMembers() {
 		}
 	}
 	c.touch(memberships)
-	if !sameStandings(was, m.states) {
+	if !record.SameStandings(was, m.states) {
 		c.touch(sets)
 		c.peers = true
 	}
-}
-
-func sameStandings(a, b []MemberState) bool {
-	for i := range min(len(a), len(b)) {
-		if !a[i].SameStanding(&b[i]) {
-			return false
-		}
-	}
-	return len(a) == len(b)
 }
 
 // peerFacts returns the members whose kind promises one log, as the invariants see them.

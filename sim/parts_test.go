@@ -14,6 +14,7 @@ import (
 	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 )
 
 // broker leads the part that is named like its pod.
@@ -79,7 +80,7 @@ func TestTicksPauseWhileNothingHappens(t *testing.T) {
 		return k
 	})
 	count := func(pod string, from, until time.Duration) int {
-		return len(only(ticks[pod], func(at time.Duration) bool { return from*time.Second <= at && at < until*time.Second }))
+		return len(record.Only(ticks[pod], func(at time.Duration) bool { return from*time.Second <= at && at < until*time.Second }))
 	}
 	require.Zero(t, count("db-0", 80, 100))
 	require.Equal(t, 40, count("db-0", 100, 140), "during a fault of the network, and for their patience after it")

@@ -1,21 +1,8 @@
 package sim
 
 import (
-	"time"
-
 	"statefulsim/sim/internal/cluster"
 )
-
-// Primary is a period in which a pod was the primary of its database, that is, accepted writes. It applies to every kind of database. Two
-// primaries of one part with overlapping periods are a split brain. A primary that is cut off stays one until it notices.
-type Primary struct {
-	Cluster     string // "" in a run with only one
-	Set, Pod    string // prefixed by their namespace unless that is "default"
-	Part        string // of the data; "" is all of it
-	Node        string
-	From, Until time.Duration // Until is the end of the run if it was still the primary
-	Because     int           // the event that made it the primary
-}
 
 // primacy is a process that accepts writes to a part.
 type primacy struct {

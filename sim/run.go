@@ -219,7 +219,7 @@ func (w *world) finish() {
 
 // describeEnd adds the present state to the recording, or to a copy of it.
 func (w *world) describeEnd(rec *Recording) {
-	rec.closeProcesses()
+	closeProcesses(rec)
 	for _, c := range w.clients {
 		rec.Clients = append(rec.Clients, c.result)
 	}

@@ -11,6 +11,7 @@ import (
 	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/internal/database/replicated"
 	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -171,7 +172,7 @@ func (s *side) describe(fact *scenarios.SetFact) {
 
 // writable returns the sets that take writes, with the one in charge last.
 func (db *database) writable() []*side {
-	all := only(db.sides, func(s *side) bool { return s != db.inCharge && len(s.writers()) > 0 })
+	all := record.Only(db.sides, func(s *side) bool { return s != db.inCharge && len(s.writers()) > 0 })
 	if len(db.inCharge.writers()) > 0 {
 		all = append(all, db.inCharge)
 	}

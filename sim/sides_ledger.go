@@ -10,6 +10,7 @@ import (
 	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/internal/database/replicated"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 )
 
 // ack is an acknowledged write to a database with several sets.
@@ -51,7 +52,7 @@ func (s *side) lag() []*ack {
 		return nil
 	}
 	lead.lacking()
-	return only(s.lacking(), func(a *ack) bool { return lead.has[a.value] })
+	return record.Only(s.lacking(), func(a *ack) bool { return lead.has[a.value] })
 }
 
 // stray is a connection to a set to which the client's Service no longer leads.

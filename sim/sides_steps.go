@@ -9,6 +9,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim/internal/database/replicated"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -85,8 +86,8 @@ func (p *procedure) proceed() {
 
 // other returns the set that a step names by its name, its cluster or both. Without a name it is the one in charge, or else the only other one.
 func (s *side) other(name, key string) (*side, error) {
-	others := only(s.db.sides, func(other *side) bool { return other != s })
-	found := only(others, func(other *side) bool {
+	others := record.Only(s.db.sides, func(other *side) bool { return other != s })
+	found := record.Only(others, func(other *side) bool {
 		return name == "" && (!s.replaced() || !other.replaced()) || name != "" && slices.Contains([]string{other.Set, other.Cluster, other.String()}, name)
 	})
 	if len(found) == 1 {

@@ -5,6 +5,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/record"
 )
 
 // While a set moves to another cluster pod by pod, its database has members in both. Each of the two then looks at all of them. Otherwise it would
@@ -60,7 +61,7 @@ func (c *watched) allMembers() []*cluster.Process {
 	}
 	all := slices.Clone(c.Members)
 	for _, other := range c.world.clusters {
-		all = append(all, only(other.Members, func(p *cluster.Process) bool { return slices.Contains(c.spans[p.Sandbox.Set], other) })...)
+		all = append(all, record.Only(other.Members, func(p *cluster.Process) bool { return slices.Contains(c.spans[p.Sandbox.Set], other) })...)
 	}
 	slices.SortStableFunc(all, func(a, b *cluster.Process) int { return a.Birth - b.Birth })
 	return all

@@ -3,27 +3,11 @@ package sim
 import (
 	"slices"
 	"strings"
-	"time"
 
-	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )
-
-// SplitBrain is a period in which several primaries of a part accepted writes. By itself it violates no invariant, since a database with
-// asynchronous replication does not rule it out.
-type SplitBrain struct {
-	Cluster     string // "" in a run with only one
-	Set         string
-	Part        string        // of the data; "" is all of it
-	Pods        []string      // the pods that accepted writes, in the order in which they began, with their nodes: "db-0 on node-a"
-	Names       []string      // the same pods without their nodes
-	From, Until time.Duration // Until is 0 if it lasted until the end of the run
-	Writes      int           // acknowledged in that period by others than the newest primary
-	Because     int           // the event that made the second one a primary
-	Sides       []lang.Side   // if the pods belong to different sets that follow each other: those, in the same order. Set and Cluster are of the newest
-}
 
 // takesWrites records whether a member accepts writes, because of event seq.
 func (c *watched) takesWrites(p *cluster.Process, part workload.Part, takes bool, seq int) {

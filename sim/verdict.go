@@ -11,6 +11,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -41,7 +42,7 @@ func (c *watched) history() []invariants.Operation {
 			foreign[all[i].Value] = true
 		}
 	}
-	return only(all, func(op invariants.Operation) bool { return op.Cluster == c.ClusterName && !foreign[op.Value] })
+	return record.Only(all, func(op invariants.Operation) bool { return op.Cluster == c.ClusterName && !foreign[op.Value] })
 }
 
 // owed returns the operations whose writes the cluster should have at the end: all of the clients that used it last, wherever they began.
@@ -49,7 +50,7 @@ func (c *watched) owed() []invariants.Operation {
 	if len(c.world.clusters) == 1 {
 		return c.world.rec.History
 	}
-	return only(c.world.rec.History, func(op invariants.Operation) bool { return c.world.clients[op.Client].lastIn() == c })
+	return record.Only(c.world.rec.History, func(op invariants.Operation) bool { return c.world.clients[op.Client].lastIn() == c })
 }
 
 // judgeHistories checks the clients' histories at the end of the run: that each register is linearizable, and that no acknowledged write is
@@ -100,7 +101,7 @@ func (c *watched) missing(counts func(*cluster.Process) bool) (all []LostWrite) 
 // beside the old one, those of the other set.
 func (c *watched) asSeen(applied map[string][]string) map[string][]string {
 	latest := map[store.Key]*invariants.Operation{} // through each Service
-	users := only(c.world.clients, func(cl *client) bool { return cl.lastIn() == c })
+	users := record.Only(c.world.clients, func(cl *client) bool { return cl.lastIn() == c })
 	for _, cl := range users {
 		if n := len(cl.history); n > 0 {
 			if last := latest[cl.service()]; last == nil || last.Call < cl.history[n-1].Call {
@@ -250,7 +251,7 @@ func (c *watched) blameFailover(lost invariants.Operation) {
 		if f.Cluster != c.ClusterName || f.Set != DisplayName(set.Namespace, set.Name) {
 			continue
 		}
-		if last = f; f.end() >= lost.Return {
+		if last = f; f.End() >= lost.Return {
 			break
 		}
 	}

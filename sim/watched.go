@@ -96,13 +96,13 @@ func (c *watched) PeersChanged() {
 
 func (c *watched) Started(p *cluster.Process) {
 	c.step.Started = append(c.step.Started, processFacts(p))
-	c.world.rec.noteStart(p)
+	noteStart(c.world.rec, p)
 	c.startedBeside(p)
 }
 
 func (c *watched) Ended(p *cluster.Process, seq int) {
 	c.step.Stopped = append(c.step.Stopped, processFacts(p))
-	c.world.rec.noteEnd(p, c.Now(), seq)
+	noteEnd(c.world.rec, p, c.Now(), seq)
 	c.endedBeside(p, seq)
 	c.serverEnded(p)
 }

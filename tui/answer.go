@@ -8,8 +8,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/command"
+	"statefulsim/sim/record"
 	"statefulsim/sim/session"
 	"statefulsim/sim/story"
 	"statefulsim/sim/why"
@@ -43,7 +43,7 @@ func (m *model) askWhy() {
 // causes lists the events that led to the current moment, without the messages between them.
 func (m *model) causes() (lines []string) {
 	for _, moment := range m.story.told.Current(m.view.at) {
-		chain := slices.DeleteFunc(m.story.Chain(moment.Seq), func(e *sim.Event) bool { return e.Level == sim.Detail && e.Seq != moment.Seq })
+		chain := slices.DeleteFunc(m.story.Chain(moment.Seq), func(e *record.Event) bool { return e.Level == record.Detail && e.Seq != moment.Seq })
 		if len(chain) < 2 {
 			continue
 		}
@@ -53,7 +53,7 @@ func (m *model) causes() (lines []string) {
 			lines, chain = append(lines, "  … "+counted(earlier, "earlier event", "earlier events")), chain[earlier:]
 		}
 		for _, e := range chain {
-			lines = append(lines, "  "+m.view.stamp(e.At)+"  "+e.Actor+" "+words.Short(story.Sentence(e, sim.Normal)))
+			lines = append(lines, "  "+m.view.stamp(e.At)+"  "+e.Actor+" "+words.Short(story.Sentence(e, record.Normal)))
 		}
 	}
 	return lines

@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 )
 
 // chooser is a list of scenarios, or of the runs of one scenario. Typing filters it.
@@ -24,7 +25,7 @@ type chooser struct {
 // entry is a line of the chooser.
 type entry struct {
 	topic, name, title string
-	run                *scenarios.Scenario // nil for a scenario that is not open yet
+	run                *lang.Scenario // nil for a scenario that is not open yet
 }
 
 // libraryMsg delivers the embedded scenarios.
@@ -33,7 +34,7 @@ type libraryMsg []scenarios.Topic
 // openedMsg delivers the runs of a scenario.
 type openedMsg struct {
 	name string
-	runs []*scenarios.Scenario
+	runs []*lang.Scenario
 	err  error
 }
 
@@ -77,7 +78,7 @@ func chooserOfLibrary(topics []scenarios.Topic) *chooser {
 	return chooserOf(count(len(entries))+" scenarios", entries)
 }
 
-func chooserOfRuns(runs []*scenarios.Scenario) *chooser {
+func chooserOfRuns(runs []*lang.Scenario) *chooser {
 	var entries []entry
 	for _, s := range runs {
 		name := s.Variant

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/explain"
+	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 )
 
@@ -214,7 +214,7 @@ func (c *chart) lost(n int) (rows []row) {
 	return most(rows, min(n, 4), c.theme.styles.faint)
 }
 
-func (c *chart) lostRow(lost *sim.LostWrite) row {
+func (c *chart) lostRow(lost *record.LostWrite) row {
 	return row{say(c.theme.styles.bad, lostSign+" lost: "+withoutDefault(lost.Key)+" = "+lost.Value), say(c.theme.styles.faint, "  acknowledged at "+c.clock(lost.At))}
 }
 

@@ -7,7 +7,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/command"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/story"
@@ -24,7 +24,7 @@ func (s *indexedStory) in(cluster string) *indexedStory {
 }
 
 // scenario returns the scenario of the session as the shown cluster sees it.
-func (m *model) scenario() *scenarios.Scenario { return m.session.Scenario().In(m.story.Here()) }
+func (m *model) scenario() *lang.Scenario { return m.session.Scenario().In(m.story.Here()) }
 
 // hasClusters reports whether the screen has the line of clusters.
 func (m *model) hasClusters() bool {

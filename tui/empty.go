@@ -6,7 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/story"
 )
 
@@ -32,7 +32,7 @@ func (m *model) paneNames() [panes]string {
 		return names
 	}
 	for _, runs := range m.shownRuns() {
-		if story.Reports(runs) || runs.Kind == scenarios.Replicated {
+		if story.Reports(runs) || runs.Kind == lang.Replicated {
 			names[raftPane] = "members"
 		}
 	}
@@ -100,7 +100,7 @@ func focusing(p pane) func(*model) tea.Cmd {
 }
 
 // shownRuns returns what runs in the cluster that the panes show.
-func (m *model) shownRuns() map[string]scenarios.Process {
+func (m *model) shownRuns() map[string]lang.Process {
 	if m.story == nil {
 		return m.session.Base.Runs
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
 
@@ -12,7 +12,7 @@ import (
 type window struct {
 	list     []int // the numbers of the events, from the first line on
 	selected int   // the index in list; -1 if the cursor is before the first event
-	cause    *sim.Event
+	cause    *record.Event
 }
 
 // window returns the part of the list around the selected event, which stays in the middle where possible.
@@ -47,7 +47,7 @@ func (w *window) at(y int) int {
 }
 
 // selected returns the event that the list highlights: the last listed one that has happened. It is nil before the first.
-func (m *model) selected() *sim.Event {
+func (m *model) selected() *record.Event {
 	row := m.story.row(m.level, m.view.seq)
 	if row < 0 {
 		return nil
@@ -76,7 +76,7 @@ func (m *model) drawEvents(width, height int) drawing {
 }
 
 // eventRow shows an event in one line. Future events are faint.
-func (m *model) eventRow(e *sim.Event, selected bool) row {
+func (m *model) eventRow(e *record.Event, selected bool) row {
 	styles := &m.theme.styles
 	text, lead := styles.plain, "  "
 	if e.At > m.view.at {
@@ -96,9 +96,9 @@ func (m *model) eventRow(e *sim.Event, selected bool) row {
 	return r
 }
 
-func (m *model) causeRow(cause *sim.Event) row {
+func (m *model) causeRow(cause *record.Event) row {
 	faint := m.theme.styles.faint
-	return row{say(faint, "          ╰ because at "+strings.TrimSpace(m.view.stamp(cause.At))+" "+cause.Actor+" "+story.Sentence(cause, sim.Headline))}
+	return row{say(faint, "          ╰ because at "+strings.TrimSpace(m.view.stamp(cause.At))+" "+cause.Actor+" "+story.Sentence(cause, record.Headline))}
 }
 
 // underCursor applies the selection style to a whole row.

@@ -4,8 +4,8 @@ import (
 	"sort"
 	"time"
 
-	"statefulsim/sim"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
 
@@ -15,8 +15,8 @@ const second = time.Second
 type indexedStory struct {
 	*story.Story
 	told   *narration.Narration
-	shown  [sim.Detail + 1][]int  // by level: the numbers of the events at this level or a more important one
-	marked map[int]story.MarkKind // by event number
+	shown  [record.Detail + 1][]int // by level: the numbers of the events at this level or a more important one
+	marked map[int]story.MarkKind   // by event number
 
 	world    *story.World
 	clusters []*indexedStory // the stories of all clusters of the run, among them this one
@@ -27,7 +27,7 @@ type indexedStory struct {
 }
 
 // indexStory prepares all clusters of a run, and returns the story of the first.
-func indexStory(rec *sim.Recording) *indexedStory {
+func indexStory(rec *record.Recording) *indexedStory {
 	first := story.Of(rec)
 	world, told := first.World(), narration.Of(first)
 	all := make([]*indexedStory, len(world.Stories))
@@ -44,7 +44,7 @@ func indexCluster(s *story.Story) *indexedStory {
 		t.marked[mark.Seq] = mark.Kind
 	}
 	for i := range rec.Events {
-		for level := rec.Events[i].Level; level <= sim.Detail; level++ {
+		for level := rec.Events[i].Level; level <= record.Detail; level++ {
 			t.shown[level] = append(t.shown[level], rec.Events[i].Seq)
 		}
 	}
@@ -70,6 +70,6 @@ func (s *indexedStory) last(at time.Duration) int {
 }
 
 // row returns the index, in the list of a level, of the last event up to a number, or -1 if there is none.
-func (s *indexedStory) row(level sim.Level, seq int) int {
+func (s *indexedStory) row(level record.Level, seq int) int {
 	return sort.SearchInts(s.shown[level], seq+1) - 1
 }

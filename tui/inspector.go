@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/explain"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/why"
 )
@@ -216,9 +216,9 @@ func (w *writer) latest() {
 }
 
 // happened writes an event in at most two lines.
-func (w *writer) happened(what string, e *sim.Event) {
+func (w *writer) happened(what string, e *record.Event) {
 	first := say(w.theme.styles.faint, padded(what)+w.stamp(e.At)+" ")
-	rows := wrap(first, w.theme.styles.plain, e.Actor+" "+words.Short(story.Sentence(e, sim.Normal)), w.width)
+	rows := wrap(first, w.theme.styles.plain, e.Actor+" "+words.Short(story.Sentence(e, record.Normal)), w.width)
 	if len(rows) > 2 {
 		rows[1][1] = say(w.theme.styles.plain, rows[1][1].text+" …")
 	}
@@ -233,7 +233,7 @@ func (w *writer) event(height int) {
 		return
 	}
 	e := chain[len(chain)-1]
-	w.rows = append(w.rows, wrap(say(w.theme.styles.strong, strings.TrimSpace(w.stamp(e.At))+" "), w.theme.styles.strong, e.Actor+" "+story.Sentence(e, sim.Detail), w.width)...)
+	w.rows = append(w.rows, wrap(say(w.theme.styles.strong, strings.TrimSpace(w.stamp(e.At))+" "), w.theme.styles.strong, e.Actor+" "+story.Sentence(e, record.Detail), w.width)...)
 	w.blank()
 	effects := w.story.Effects(w.seq)
 	w.because(chain[:len(chain)-1], max(2, height-len(w.rows)-min(len(effects), 3)-1))
@@ -252,7 +252,7 @@ func (w *writer) event(height int) {
 }
 
 // because lists the causes of an event, the nearest first. It omits the middle of a long chain, because the first cause matters most.
-func (w *writer) because(causes []*sim.Event, room int) {
+func (w *writer) because(causes []*record.Event, room int) {
 	for i := len(causes) - 1; i >= 0; i-- {
 		nearest := len(causes) - 1 - i
 		if skipped := i; nearest >= room-2 && skipped > 1 {

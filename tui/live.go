@@ -9,6 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/session"
 )
 
@@ -17,7 +18,7 @@ type World interface {
 	// Clock returns the virtual time, and the speed: 0 if the world is paused, or sim.FullSpeed. It does not wait.
 	Clock() (now time.Duration, speed float64)
 	// Snapshot returns the recording up to the present, or sim.ErrEnded.
-	Snapshot() (*sim.Recording, error)
+	Snapshot() (*record.Recording, error)
 	// Do carries out a line in a cluster now, and returns the reply. Besides faults and kubectl it takes sessionWords.
 	Do(ctx context.Context, line, cluster string) ([]string, error)
 }
@@ -65,7 +66,7 @@ const (
 	itemsPerStep = 10 // a request must be unpacked
 )
 
-func restAfter(rec *sim.Recording) time.Duration {
+func restAfter(rec *record.Recording) time.Duration {
 	items := len(rec.Events) + len(rec.Frames) + len(rec.Requests) + itemsPerStep*len(rec.Steps)
 	return shortestRest + time.Duration(items)*restPerItem
 }

@@ -3,8 +3,8 @@ package tui
 import (
 	"time"
 
-	"statefulsim/sim"
 	"statefulsim/sim/explain"
+	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/story"
 	"statefulsim/sim/why"
@@ -35,7 +35,7 @@ type memo struct {
 		story *story.Story
 		seq   int
 		about explain.Thing
-		found []*sim.Event
+		found []*record.Event
 	}
 }
 
@@ -84,7 +84,7 @@ func (v *view) stuck() []why.Finding {
 }
 
 // lately returns the latest events of the selected thing, the newest first.
-func (v *view) lately() []*sim.Event {
+func (v *view) lately() []*record.Event {
 	m := v.kept()
 	if known := &m.lately; known.story != v.story || known.seq != v.scene.Seq || known.about != v.selected {
 		known.story, known.seq, known.about = v.story, v.scene.Seq, v.selected

@@ -6,7 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/session"
 	"statefulsim/sim/why"
 )
@@ -32,7 +32,7 @@ type model struct {
 	view     view
 	focus    pane
 	zoomed   bool
-	level    sim.Level // of the events in the list
+	level    record.Level // of the events in the list
 	scrolled [panes]int
 	player   player
 	running  *running // the run under way

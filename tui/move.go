@@ -3,7 +3,7 @@ package tui
 import (
 	"time"
 
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
 
@@ -84,8 +84,8 @@ func (m *model) reach(seq int) {
 
 // cycleLevel lists more events, or after the last level only the headlines.
 func (m *model) cycleLevel() {
-	m.level = (m.level + 1) % (sim.Detail + 1)
+	m.level = (m.level + 1) % (record.Detail + 1)
 	m.say(hint, "← and → now step through "+levelNames[m.level])
 }
 
-var levelNames = [...]string{sim.Headline: "headlines", sim.Normal: "API writes", sim.Detail: "all events"}
+var levelNames = [...]string{record.Headline: "headlines", record.Normal: "API writes", record.Detail: "all events"}

@@ -6,7 +6,7 @@ import (
 
 	"charm.land/lipgloss/v2"
 
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // Look is how programs draw on a terminal.
@@ -31,7 +31,7 @@ type Picture struct {
 }
 
 // NewPicture prepares pictures of a recording.
-func NewPicture(rec *sim.Recording, look Look) *Picture {
+func NewPicture(rec *record.Recording, look Look) *Picture {
 	p := &Picture{story: indexStory(rec)}
 	p.view = view{story: p.story.Story, memo: &memo{}, picture: true}
 	p.Look(look)

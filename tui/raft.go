@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
@@ -244,10 +244,10 @@ func (v *view) answer(vote *story.Vote, decided bool) row {
 }
 
 // withoutRaft describes a set that has no group. If they replicate, it says which pod leads and since when.
-func (v *view) withoutRaft(set string, p scenarios.Process, width int) (rows []row) {
+func (v *view) withoutRaft(set string, p lang.Process, width int) (rows []row) {
 	styles := &v.theme.styles
 	title := say(styles.title, set+"  ").of(explain.Thing{Kind: "statefulset", Name: set})
-	if p.Kind != scenarios.Replicated {
+	if p.Kind != lang.Replicated {
 		return wrap(title, styles.faint, "no elections: its pods run a plain program", width)
 	}
 	look, leads := styles.bad, "no leader"
@@ -263,12 +263,12 @@ func (v *view) withoutRaft(set string, p scenarios.Process, width int) (rows []r
 }
 
 // replication says how the pods of a set without elections work together.
-func replication(p *scenarios.Process, set *story.Set) string {
+func replication(p *lang.Process, set *story.Set) string {
 	begins := "Replication is " + p.Replication.Mode + ", without elections. "
 	switch {
 	case set != nil && set.Replicas == 1:
 		return "A single server: there is no replica to take over."
-	case p.Replication.Failover == scenarios.FailoverNever:
+	case p.Replication.Failover == lang.FailoverNever:
 		return begins + "The replicas copy the primary's log. None takes over if it fails."
 	}
 	return begins + "An operator promotes one pod. The others copy its log."

@@ -6,14 +6,14 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/session"
 	"statefulsim/tui/internal/film"
 )
 
 // Film films a run from just before its first fault to its outcome, and stays on each moment for long enough to read it. It needs no terminal, and
 // does not wait in real time.
-func Film(rec *sim.Recording) *film.Film {
+func Film(rec *record.Recording) *film.Film {
 	const width, height = 110, 34
 	r := &recorder{newModel(context.Background(), Options{}), &film.Film{Width: width, Height: height, Title: rec.Scenario.Title}}
 	r.session = session.New(rec.Scenario)

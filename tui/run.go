@@ -6,7 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/session"
 )
 
@@ -30,7 +30,7 @@ type ranMsg struct {
 }
 
 // open starts a session with a scenario.
-func (m *model) open(s *scenarios.Scenario) tea.Cmd {
+func (m *model) open(s *lang.Scenario) tea.Cmd {
 	m.cancelRun()
 	m.proofs.stop()
 	m.proofs.forget(nil)

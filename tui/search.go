@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
 
@@ -23,7 +23,7 @@ func (m *model) find(direction int) {
 		m.say(hint, "press / to search first")
 		return
 	}
-	for level := m.level; level <= sim.Detail; level++ {
+	for level := m.level; level <= record.Detail; level++ {
 		if seq := m.findIn(m.story.shown[level], direction); seq > 0 {
 			m.reach(seq)
 			m.say(hint, words.Quoted(m.sought)+": n finds the next match, N the previous one")
@@ -43,7 +43,7 @@ func (m *model) findIn(list []int, direction int) int {
 	for i := range list {
 		seq := list[(from+direction*i+2*len(list))%len(list)]
 		e := m.story.Event(seq)
-		if strings.Contains(strings.ToLower(e.Actor+" "+story.Sentence(e, sim.Detail)), text) {
+		if strings.Contains(strings.ToLower(e.Actor+" "+story.Sentence(e, record.Detail)), text) {
 			return seq
 		}
 	}

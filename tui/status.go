@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"statefulsim/sim"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
 
@@ -110,7 +110,7 @@ func (m *model) paneTitle(p pane) string {
 	}
 	if p == eventsPane {
 		title += ": " + levelNames[m.level]
-		if m.level == sim.Detail && m.story != nil && m.story.Rec.Whole > 0 {
+		if m.level == record.Detail && m.story != nil && m.story.Rec.Whole > 0 {
 			title += " since " + m.view.clock(m.story.Rec.Whole) // older details were discarded
 		}
 	}
@@ -185,7 +185,7 @@ func (m *model) lastEvent() row {
 	}
 	r := m.eventRow(e, false)
 	if cause := m.story.Event(e.Cause); cause != nil {
-		r = append(r, say(faint, "  ← "+cause.Actor+" "+story.Sentence(cause, sim.Headline)))
+		r = append(r, say(faint, "  ← "+cause.Actor+" "+story.Sentence(cause, record.Headline)))
 	}
 	return r
 }

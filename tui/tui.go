@@ -8,19 +8,19 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/why"
 )
 
 // Options say what the program shows, and provide the functions that it needs from outside.
 type Options struct {
 	// Runs are the runs to choose from. A single run is opened at once. If there are none, the user chooses from the library.
-	Runs []*scenarios.Scenario
+	Runs []*lang.Scenario
 	// Open returns all runs of an embedded scenario.
-	Open func(name string) ([]*scenarios.Scenario, error)
+	Open func(name string) ([]*lang.Scenario, error)
 	// Run runs a scenario. It may take long, and ends soon after its context is cancelled.
-	Run func(ctx context.Context, s *scenarios.Scenario) (*sim.Recording, error)
+	Run func(ctx context.Context, s *lang.Scenario) (*record.Recording, error)
 	// Write creates a file and calls fill to write it. If the file exists already, Write returns an error and leaves it alone.
 	Write func(file string, fill func(io.Writer) error) error
 
@@ -36,7 +36,7 @@ func Run(ctx context.Context, o Options, in io.Reader, out io.Writer) error {
 	ctx, stop := context.WithCancel(ctx)
 	var underWay sync.RWMutex // read-locked by each run
 	start := o.Run
-	o.Run = func(ctx context.Context, s *scenarios.Scenario) (*sim.Recording, error) {
+	o.Run = func(ctx context.Context, s *lang.Scenario) (*record.Recording, error) {
 		underWay.RLock()
 		defer underWay.RUnlock()
 		return start(ctx, s)

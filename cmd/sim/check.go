@@ -41,7 +41,7 @@ func checkCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "check MANIFEST…",
 		Short: "Test your manifests against 25 failures",
-		Long: `Put your manifests through a battery of drills: crashes, lost nodes and
+		Long: `Put your manifests through a series of drills: crashes, lost nodes and
 zones, drains, rollouts, partitions, and so on, one run each. The card shows
 which drills passed, how long the Services were down, what was lost, what got
 stuck and how to fix it, and what to change in the manifests. No scenario is
@@ -157,7 +157,7 @@ func (c *checking) run(cmd *cobra.Command, manifests []string) error {
 			return flagError(cmd, err)
 		}
 	}
-	b, err := c.battery(ctx, files)
+	b, err := c.suite(ctx, files)
 	switch {
 	case ctx.Err() != nil && c.worker:
 		return exit(wentBad) // the parent process reports it

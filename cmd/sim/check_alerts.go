@@ -35,8 +35,8 @@ func (c *checking) packedRules() []byte {
 	return data
 }
 
-// battery returns the drills for some manifests, with the alerting rules to hold against them.
-func (c *checking) battery(ctx context.Context, files *objects.Given) (*check.Battery, error) {
+// suite returns the drills for some manifests, with the alerting rules to hold against them.
+func (c *checking) suite(ctx context.Context, files *objects.Given) (*check.Suite, error) {
 	r := check.Request{Options: c.options, Watching: check.Watching{Given: c.alerts.given, Must: c.alerts.must, Halved: c.verbose}}
-	return r.Battery(ctx, files)
+	return r.Suite(ctx, files)
 }

@@ -130,7 +130,7 @@ const untried = "while trying changes: nothing was written"
 
 // again checks changed manifests.
 func (c *checking) again(ctx context.Context, files *objects.Given, drills []string) (*check.Card, error) {
-	b, err := c.battery(ctx, files)
+	b, err := c.suite(ctx, files)
 	switch {
 	case ctx.Err() != nil:
 		return nil, interrupted("%s", untried)

@@ -42,7 +42,7 @@ func readAcceptances(said []string) (acceptances, error) {
 }
 
 // accept marks what the user has accepted, and what is as it must be.
-func (b *Battery) accept(c *Card) {
+func (b *Suite) accept(c *Card) {
 	for i := range c.Results {
 		r := &c.Results[i]
 		if r.Verdict == Yes {
@@ -70,7 +70,7 @@ func (b *Battery) accept(c *Card) {
 }
 
 // annotated is why the set accepts a drill. One that hits no set by itself has to be accepted by all.
-func (b *Battery) annotated(set, id string) (reason string) {
+func (b *Suite) annotated(set, id string) (reason string) {
 	for i := range b.base.Sets {
 		s := &b.base.Sets[i]
 		if s.Replicas == 0 || set != "" && set != trace.Name(s.Namespace, s.Name) {
@@ -90,7 +90,7 @@ var onlyPod = map[string]string{
 }
 
 // tied is the node without which nothing can run that is down; "" if there is another reason.
-func (b *Battery) tied(r *Result) (node string) {
+func (b *Suite) tied(r *Result) (node string) {
 	if r.Verdict != No {
 		return ""
 	}
@@ -105,7 +105,7 @@ func (b *Battery) tied(r *Result) (node string) {
 }
 
 // alone reports whether a drill took the only pod of a set, and all that is down waits for that.
-func (b *Battery) alone(r *Result) bool {
+func (b *Suite) alone(r *Result) bool {
 	if r.Verdict != No || !slices.ContainsFunc(b.base.Sets, func(s rules.Set) bool { return s.Replicas == 1 }) {
 		return false
 	}
@@ -131,7 +131,7 @@ func (b *Battery) alone(r *Result) bool {
 }
 
 // forgets reports whether a run is bad for nothing but what caches have lost.
-func (b *Battery) forgets(r *Result) bool {
+func (b *Suite) forgets(r *Result) bool {
 	if r.Verdict != Lost {
 		return false
 	}

@@ -52,7 +52,7 @@ type Advice struct {
 
 // advice is what is worth following: what helps some drill and harms none, and what is a good practice all the same. In vain are the rules whose advice does not
 // make a drill survived, by drills.
-func (b *Battery) advice(results []Result) (all []Advice, vain map[string][]string) {
+func (b *Suite) advice(results []Result) (all []Advice, vain map[string][]string) {
 	all, vain = []Advice{}, map[string][]string{}
 	for i, t := range b.tips {
 		proof := b.prove(i, results)
@@ -111,7 +111,7 @@ var aboutPlace = []string{"data-on-node", "one-claim"}
 
 // later reports whether something else has to be changed first. What several pods need is no matter if there is to be one, and where the data is says what volumes need. What one
 // container needs is the same whatever comes of that, and so is where it mounts its disk.
-func (b *Battery) later(a *Advice) bool {
+func (b *Suite) later(a *Advice) bool {
 	before := append([]string{"separate-databases"}, aboutPlace...)
 	if slices.Contains(before, a.Rule) || slices.Contains([]string{"service-selects-nothing", "api-removed", "data-hidden", string(software.Exits)}, a.Rule) { // these are wrong whatever comes of that
 		return false

@@ -155,7 +155,7 @@ func TestStoppedCronJob(t *testing.T) {
 }
 
 func TestLostWritesHaveNoRule(t *testing.T) {
-	b := &Battery{base: &baseScenario{}}
+	b := &Suite{base: &baseScenario{}}
 	told, is := b.toldOf(&Result{Drill: "node-cut", Verdict: Lost, Reason: "writes are lost"}, &verdict.Verdict{}, 0)
 	require.True(t, is && told.Unpaged)
 	a := Alerts{Runs: []Told{told}}
@@ -203,7 +203,7 @@ spec:
 }
 
 func TestOutageThatOnlyTheCardSaw(t *testing.T) {
-	b, r := &Battery{base: &baseScenario{}}, &Result{Drill: "update", Verdict: Yes, Services: []Service{{Outage: 30, Share: 33}}}
+	b, r := &Suite{base: &baseScenario{}}, &Result{Drill: "update", Verdict: Yes, Services: []Service{{Outage: 30, Share: 33}}}
 	told, is := b.toldOf(r, &verdict.Verdict{}, time.Minute)
 	require.True(t, is && told.Unpaged)
 	fired := verdict.Alert{Alert: "Down", Counts: true, FiredAt: verdict.At(90 * time.Second), PagedAt: verdict.At(2 * time.Minute)}

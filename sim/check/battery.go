@@ -1,4 +1,4 @@
-// Package check is the report card of somebody's own manifests: it builds a cluster around them, runs a standard battery of drills,
+// Package check is the report card of somebody's own manifests: it builds a cluster around them, runs a standard suite of drills,
 // each of which breaks one thing, and tells what the sets survive, what it costs, what gets stuck, and what to change in the manifests.
 package check
 
@@ -37,8 +37,8 @@ type Options struct {
 	focus *Focus // nil: all sets, on a ground of their own
 }
 
-// Battery is what is run for some manifests.
-type Battery struct {
+// Suite is what is run for some manifests.
+type Suite struct {
 	base        *baseScenario
 	seed        uint64
 	began       time.Duration // when the drills begin: all has been well for a while
@@ -70,7 +70,7 @@ const calm = 15 * time.Second
 // New reads manifests, files of the directory fsys, builds the cluster, starts everything once and finds out which drills there are. dir is
 // what messages put before the names of the files. The error is of type scenarios.Problems if the manifests or the options are at fault,
 // that of ctx, or one of sim.Run.
-func New(ctx context.Context, fsys fs.FS, dir string, manifests []string, o Options) (*Battery, error) {
+func New(ctx context.Context, fsys fs.FS, dir string, manifests []string, o Options) (*Suite, error) {
 	drills, err := chosen(o.Drills)
 	if err != nil {
 		return nil, err
@@ -83,7 +83,7 @@ func New(ctx context.Context, fsys fs.FS, dir string, manifests []string, o Opti
 	if err != nil {
 		return nil, err
 	}
-	b := &Battery{base: base, seed: o.Seed, accepted: accepted, notRun: []NotRun{}, focus: o.focus}
+	b := &Suite{base: base, seed: o.Seed, accepted: accepted, notRun: []NotRun{}, focus: o.focus}
 	if why := base.idle(); why != "" {
 		b.baseline = Result{Drill: starting.ID, Verdict: No, Reason: why, Services: []Service{}, Stuck: []Stuck{}}
 		return b, nil
@@ -116,7 +116,7 @@ func New(ctx context.Context, fsys fs.FS, dir string, manifests []string, o Opti
 
 // doubt takes back what was only guessed to run in the sets, if they start without it: a guess must not speak against the manifests. First it doubts those sets that
 // are stuck, and then all. Without guesses, or if they do not start all the same, it returns nil.
-func (b *Battery) doubt(ctx context.Context, drills []*Drill, manifests []string, o Options) (*Battery, error) {
+func (b *Suite) doubt(ctx context.Context, drills []*Drill, manifests []string, o Options) (*Suite, error) {
 	var guesses, stuck []string
 	for i := range b.base.Sets {
 		s := &b.base.Sets[i]
@@ -139,8 +139,8 @@ func (b *Battery) doubt(ctx context.Context, drills []*Drill, manifests []string
 	return b.without(ctx, guesses, drills, manifests, o)
 }
 
-// without is the battery with some sets as servers that know nothing of each other; nil if they do not start so either.
-func (b *Battery) without(ctx context.Context, guesses []string, drills []*Drill, manifests []string, o Options) (*Battery, error) {
+// without is the suite with some sets as servers that know nothing of each other; nil if they do not start so either.
+func (b *Suite) without(ctx context.Context, guesses []string, drills []*Drill, manifests []string, o Options) (*Suite, error) {
 	o.Runs = slices.Clone(o.Runs)
 	for _, name := range guesses {
 		o.Runs = append(o.Runs, name+"="+scenarios.Plain)
@@ -154,7 +154,7 @@ func (b *Battery) without(ctx context.Context, guesses []string, drills []*Drill
 			base.Sets[i].Said = false // by nobody
 		}
 	}
-	plain := &Battery{base: base, seed: b.seed, accepted: b.accepted, notRun: []NotRun{}, focus: b.focus}
+	plain := &Suite{base: base, seed: b.seed, accepted: b.accepted, notRun: []NotRun{}, focus: b.focus}
 	if err := plain.begin(ctx, drills); err != nil || !plain.starts() {
 		return nil, err
 	}
@@ -165,7 +165,7 @@ func (b *Battery) without(ctx context.Context, guesses []string, drills []*Drill
 }
 
 // refutes says why sets do not start as the databases that they seem to be.
-func (b *Battery) refutes(guesses []string) string {
+func (b *Suite) refutes(guesses []string) string {
 	for i := range b.base.Sets {
 		if s := &b.base.Sets[i]; slices.Contains(guesses, s.Name) {
 			if shared := b.base.Shares(s); shared != "" {
@@ -177,7 +177,7 @@ func (b *Battery) refutes(guesses []string) string {
 }
 
 // begin starts everything once, and then knows the runs of the drills; there are none if not all is well.
-func (b *Battery) begin(ctx context.Context, drills []*Drill) error {
+func (b *Suite) begin(ctx context.Context, drills []*Drill) error {
 	if b.focus != nil {
 		return b.beginFocused(ctx, drills)
 	}
@@ -208,7 +208,7 @@ func (b *Battery) begin(ctx context.Context, drills []*Drill) error {
 }
 
 // start runs the world without any drill.
-func (b *Battery) start(ctx context.Context) (*sim.Recording, error) {
+func (b *Suite) start(ctx context.Context) (*sim.Recording, error) {
 	r := run{drill: &starting, patience: b.base.patience()}
 	rec, err := b.play(ctx, &r)
 	if err == nil {
@@ -230,7 +230,7 @@ func (b *Battery) start(ctx context.Context) (*sim.Recording, error) {
 }
 
 // never reports whether a Service leads to a set that does not start: nothing that was measured of it is true.
-func (b *Battery) never(service string) bool {
+func (b *Suite) never(service string) bool {
 	return slices.ContainsFunc(b.base.Sets, func(s rules.Set) bool {
 		return s.Replicas > 0 && b.base.Exits(&s) != "" && slices.ContainsFunc(b.base.clients, func(c client) bool {
 			return s.Serves(c.service) && trace.Name(c.service.Namespace, c.service.Name) == service
@@ -239,7 +239,7 @@ func (b *Battery) never(service string) bool {
 }
 
 // starts reports whether there are sets that start, so drills tell something.
-func (b *Battery) starts() bool { return b.baseline.Survived() || b.partly }
+func (b *Suite) starts() bool { return b.baseline.Survived() || b.partly }
 
 // unscheduled is the scheduler's word about the first pod that has no node at the end and is missed; "" if there is none.
 func unscheduled(rec *sim.Recording) string {
@@ -273,7 +273,7 @@ func held(stuck []Stuck) string {
 }
 
 // settle remembers when all is well, and where, and what the scripts of containers have taken for granted.
-func (b *Battery) settle(rec *sim.Recording) {
+func (b *Suite) settle(rec *sim.Recording) {
 	for i := range rec.Events {
 		if e := &rec.Events[i]; e.Kind == trace.KindContainer && e.Verb == trace.VerbSkip {
 			b.base.assume("%s: %s", e.Name, software.Gap(e.Detail))
@@ -291,10 +291,10 @@ func (b *Battery) settle(rec *sim.Recording) {
 }
 
 // Len is how many runs there are; none if the sets do not even start.
-func (b *Battery) Len() int { return len(b.runs) }
+func (b *Suite) Len() int { return len(b.runs) }
 
 // Run makes the i-th run. The error is that of ctx or of sim.Run.
-func (b *Battery) Run(ctx context.Context, i int) (Result, error) {
+func (b *Suite) Run(ctx context.Context, i int) (Result, error) {
 	r := &b.runs[i]
 	rec, err := r.in.play(ctx, r)
 	if err != nil {
@@ -304,9 +304,9 @@ func (b *Battery) Run(ctx context.Context, i int) (Result, error) {
 }
 
 // Warnings are what is worth telling about the manifests, such as objects that are not simulated.
-func (b *Battery) Warnings() []scenarios.Problem { return b.base.warnings }
+func (b *Suite) Warnings() []scenarios.Problem { return b.base.warnings }
 
-func (b *Battery) play(ctx context.Context, r *run) (*sim.Recording, error) {
+func (b *Suite) play(ctx context.Context, r *run) (*sim.Recording, error) {
 	s, err := b.base.scenario(r)
 	if err != nil {
 		return nil, err

@@ -45,8 +45,8 @@ func usual(o Options) Options {
 	return o
 }
 
-// try does tasks of a battery in this process, and what follows from them.
-func try(t testing.TB, b *Battery, tasks []int) (results []Result) {
+// try does tasks of a suite in this process, and what follows from them.
+func try(t testing.TB, b *Suite, tasks []int) (results []Result) {
 	t.Helper()
 	s := &Schedule{b: b, results: make([]Result, b.Len()), open: slices.Clone(tasks)}
 	for s.advance(); len(s.open) > 0; {
@@ -57,7 +57,7 @@ func try(t testing.TB, b *Battery, tasks []int) (results []Result) {
 	return s.results
 }
 
-// card runs a battery in this process.
+// card runs a suite in this process.
 func card(t testing.TB, fsys fs.FS, file string, o Options) *Card {
 	t.Helper()
 	b, err := New(context.Background(), fsys, ".", []string{file}, usual(o))
@@ -233,7 +233,7 @@ func TestFormats(t *testing.T) {
 
 // A row describes the failovers that its drill brought, and not of those while everything was started.
 func TestFailoversOfTheDrill(t *testing.T) {
-	b := &Battery{base: &baseScenario{}}
+	b := &Suite{base: &baseScenario{}}
 	rec := &sim.Recording{Failovers: []sim.Failover{{At: 5 * time.Second, Recovery: 30 * time.Second, Recovered: true}, {At: time.Minute, Recovery: 2 * time.Second, Recovered: true}}}
 	for _, c := range []struct {
 		r         run
@@ -254,7 +254,7 @@ func TestTwoProcesses(t *testing.T) {
 	rec := &sim.Recording{Doubles: []sim.Double{{Pod: "db-1", Nodes: [2]string{"a", "b"}}},
 		Violations: []sim.Violation{{Invariant: oneProcess, Message: "container db of pod default/db-0 started"}}}
 	r := run{drill: &drills[0]}
-	require.Equal(t, "the old process of db-1 was still running on a when the new one started on b", (&Battery{base: &baseScenario{}}).measure(&r, rec).Reason)
+	require.Equal(t, "the old process of db-1 was still running on a when the new one started on b", (&Suite{base: &baseScenario{}}).measure(&r, rec).Reason)
 }
 
 // Sets that are not recognised are listed in one line, which does not say that they keep nothing.

@@ -7,7 +7,7 @@ import (
 )
 
 // begun is how the start ended, as the card tells it. That the simulated processes start proves nothing where those of the manifests may not.
-func (b *Battery) begun() Result {
+func (b *Suite) begun() Result {
 	is := b.baseline
 	if why := b.unproved(); why != "" && is.Survived() {
 		is.Verdict, is.Reason = NotSimulated, why
@@ -16,7 +16,7 @@ func (b *Battery) begun() Result {
 }
 
 // unproved says why nobody knows whether the sets start; "" if there is no reason.
-func (b *Battery) unproved() string {
+func (b *Suite) unproved() string {
 	if b.refuted != "" {
 		return b.refuted
 	}

@@ -13,7 +13,7 @@ import (
 
 // broken corrects a run that counts as survived because clients get some answers, although the database itself stays broken: it has several primaries, or
 // fails a part of the requests. If each of its pods has lost its files too, nobody can bring that part back.
-func (b *Battery) broken(r *run, result *Result, rec *sim.Recording) {
+func (b *Suite) broken(r *run, result *Result, rec *sim.Recording) {
 	for i := range b.base.Sets {
 		s := &b.base.Sets[i]
 		if result.Verdict != ByHand || !s.Modelled() {
@@ -44,7 +44,7 @@ const forceDetach = 6 * time.Minute
 
 // awaitDetach makes a run again, and for longer, if it ended while a pod only waited for its volume to be detached by force, or while a database in parts
 // was still recovering. That needs no person.
-func (b *Battery) awaitDetach(ctx context.Context, r run, short Result) (Result, error) {
+func (b *Suite) awaitDetach(ctx context.Context, r run, short Result) (Result, error) {
 	detaches := slices.ContainsFunc(short.Stuck, func(is Stuck) bool { return strings.Contains(is.Until, "force detach") })
 	recovering := short.Parts != nil && short.WellAfter == 0 && (short.Verdict == ByHand || short.Verdict == No) && (detaches || len(short.Stuck) == 0)
 	if !recovering && (short.Verdict != ByHand || !detaches) {

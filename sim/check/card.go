@@ -54,7 +54,7 @@ type Card struct {
 }
 
 // Card makes the card of the results, which are those of all runs in their order.
-func (b *Battery) Card(results []Result) *Card {
+func (b *Suite) Card(results []Result) *Card {
 	defer b.base.Remember()()
 	all := append([]Result{b.begun()}, results...)
 	for i := range all {
@@ -78,7 +78,7 @@ func (b *Battery) Card(results []Result) *Card {
 }
 
 // Part makes a card of some of the runs, without advice. The results are those of all runs in their order, and empty where there was none.
-func (b *Battery) Part(results []Result) *Card {
+func (b *Suite) Part(results []Result) *Card {
 	c := &Card{Seed: b.seed, Results: append([]Result{b.begun()}, results...)}
 	b.accept(c)
 	return c
@@ -86,7 +86,7 @@ func (b *Battery) Part(results []Result) *Card {
 
 // Unfinished makes the card of the runs that were made until somebody interrupted them. The results are those of all runs in their order, and empty where
 // there was none.
-func (b *Battery) Unfinished(results []Result) *Card {
+func (b *Suite) Unfinished(results []Result) *Card {
 	b.interrupted = true
 	defer func() { b.interrupted = false }()
 	c := b.Card(results)

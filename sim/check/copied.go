@@ -13,7 +13,7 @@ import (
 
 // succeeded says what a run that hits a primary means where its replicas are in other sets, of which the simulation knows nothing: Redis Sentinel may promote one of them while the
 // primary is away, and otherwise they lose what it has lost.
-func (b *Battery) succeeded(r *run, result *Result, refusal *sim.Event) {
+func (b *Suite) succeeded(r *run, result *Result, refusal *sim.Event) {
 	if r.drill.ID == starting.ID || refusal != nil || slices.ContainsFunc(result.Stuck, unplaced) {
 		return
 	}

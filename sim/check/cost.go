@@ -32,7 +32,7 @@ type Cost struct {
 }
 
 // Costs are those of the start, and of the drills that have results.
-func (b *Battery) Costs(results []Result) (all []Cost) {
+func (b *Suite) Costs(results []Result) (all []Cost) {
 	all = []Cost{{Drill: starting.ID, Aspect: Failure}}
 	if !b.baseline.Survived() {
 		all[0].Worst, all[0].Reason = 1, withoutTimes(b.baseline.Reason)
@@ -55,7 +55,7 @@ func (b *Battery) Costs(results []Result) (all []Cost) {
 }
 
 // Measure makes the runs of one drill, and returns their costs and that of the start. The error is that of ctx or of sim.Run.
-func (b *Battery) Measure(ctx context.Context, drill string) ([]Cost, error) {
+func (b *Suite) Measure(ctx context.Context, drill string) ([]Cost, error) {
 	var results []Result
 	for _, i := range b.Runs([]string{drill}) {
 		r, err := b.Run(ctx, i)
@@ -68,7 +68,7 @@ func (b *Battery) Measure(ctx context.Context, drill string) ([]Cost, error) {
 }
 
 // costsOf returns the costs of one run.
-func (b *Battery) costsOf(r *Result) (all []Cost) {
+func (b *Suite) costsOf(r *Result) (all []Cost) {
 	add := func(aspect string, use Use, figure float64, unsure bool) {
 		if unsure = unsure || !r.telling(); unsure {
 			figure = 0
@@ -100,7 +100,7 @@ func (b *Battery) costsOf(r *Result) (all []Cost) {
 }
 
 // useOf returns what the clients of a Service do that matters most, if it leads to a set in the focus.
-func (b *Battery) useOf(service string) (use Use, found bool) {
+func (b *Suite) useOf(service string) (use Use, found bool) {
 	for _, c := range b.base.clients {
 		if u := c.use(); u.Service == service && slices.ContainsFunc(b.base.Sets, func(s rules.Set) bool { return b.focus.has(&s) && leadsTo(c.service, &s) }) {
 			use, found = Use{service, use.Writes || u.Writes}, true

@@ -12,7 +12,7 @@ import (
 )
 
 // crowdOf checks some manifests among so many servers that have nothing to do with them.
-func crowdOf(t *testing.T, servers int, manifests string) *Battery {
+func crowdOf(t *testing.T, servers int, manifests string) *Suite {
 	for i := range servers {
 		name := fmt.Sprintf("web%d", i)
 		manifests += strings.Replace(server(name, name), "image: nginx,", "image: nginx, envFrom: [{secretRef: {name: "+name+"-keys}}],", 1)
@@ -24,7 +24,7 @@ func crowdOf(t *testing.T, servers int, manifests string) *Battery {
 }
 
 // simulated lists the objects in the scenario of the first run that hits a set.
-func simulated(t *testing.T, b *Battery, set string) (all []string) {
+func simulated(t *testing.T, b *Suite, set string) (all []string) {
 	w := b.worldOf(b.base.set(set))
 	s, err := w.base.scenario(&run{drill: &starting})
 	require.NoError(t, err)

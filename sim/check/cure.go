@@ -20,7 +20,7 @@ const mostStuck = 4
 
 // cures are the numbers of the tasks that try the fixes of what is stuck, once all runs are made: one for the worst run of each drill, which
 // is the one that the card shows.
-func (b *Battery) cures(results []Result) (tasks []int) {
+func (b *Suite) cures(results []Result) (tasks []int) {
 	if b.focus != nil {
 		return nil
 	}
@@ -37,11 +37,11 @@ func (b *Battery) cures(results []Result) (tasks []int) {
 }
 
 // firstCure is the number of the task for the start; those for the runs follow. Runs and trials come before.
-func (b *Battery) firstCure() int { return b.number(trial{seed: len(judging)}) }
+func (b *Suite) firstCure() int { return b.number(trial{seed: len(judging)}) }
 
 // cure makes a run again, 0 for the start, and tries the fixes of what is stuck there: once for all that is stuck in the same way. Only that is in
 // the result.
-func (b *Battery) cure(ctx context.Context, which int) ([]Result, error) {
+func (b *Suite) cure(ctx context.Context, which int) ([]Result, error) {
 	r := &run{in: b, drill: &starting, patience: b.base.patience()}
 	if which > 0 {
 		r = &b.runs[which-1]
@@ -62,7 +62,7 @@ func (b *Battery) cure(ctx context.Context, which int) ([]Result, error) {
 
 // waiting finds what is stuck, and when: when a command gave up, or else at the end. In a world that is well a node that is gone, as the drill
 // wanted it, is nothing that waits, and neither is a pod that is replaced.
-func (b *Battery) waiting(rec *sim.Recording) (at time.Duration, found []why.Finding) {
+func (b *Suite) waiting(rec *sim.Recording) (at time.Duration, found []why.Finding) {
 	refusal := refused(rec)
 	at = rec.Virtual
 	if refusal != nil {
@@ -81,13 +81,13 @@ func (b *Battery) waiting(rec *sim.Recording) (at time.Duration, found []why.Fin
 
 // lingers reports whether a finding is only about the clients of a database in parts that has recovered. Their old requests still time out, or they have an
 // old map, and the outage counts that.
-func (b *Battery) lingers(rec *sim.Recording, f *why.Finding) bool {
+func (b *Suite) lingers(rec *sim.Recording, f *why.Finding) bool {
 	s := b.base.setOf(f.Object)
 	return rec.RecoveredAt > 0 && f.State == "fails requests" && s != nil && s.Divides()
 }
 
 // asAdvised lets the fixes of a pod that its livenessProbe ends while it starts write the startupProbe that the advice has.
-func (b *Battery) asAdvised(f *why.Finding) {
+func (b *Suite) asAdvised(f *why.Finding) {
 	set := b.base.setOf(f.Object)
 	if set == nil {
 		return
@@ -123,7 +123,7 @@ func untried(stuck []Stuck) []Stuck {
 
 // takeCures remembers what came of trying fixes: all that is stuck in the same way in the same drill has the same ones. results are those of all
 // runs.
-func (b *Battery) takeCures(results []Result, task int, tried []Result) {
+func (b *Suite) takeCures(results []Result, task int, tried []Result) {
 	where := &b.baseline
 	if i := task - b.firstCure(); i > 0 {
 		where = &results[i-1]

@@ -21,11 +21,11 @@ type Drill struct {
 
 	does   software.Trouble // to the members that it hits
 	rolls  bool             // the next member ends as soon as the one before is Ready, here or in what the drill stands for
-	hits   func(*Battery) []target
-	lacks  string                          // why it hits nothing, if that can be, as a clause
-	steps  func(*Battery, target) []string // as a scenario writes them
-	files  func(*Battery, target) string   // what its commands name, as a scenario writes it; nil: nothing
-	length time.Duration                   // from the first step until the last fault is over or the last command has ended, at most
+	hits   func(*Suite) []target
+	lacks  string                        // why it hits nothing, if that can be, as a clause
+	steps  func(*Suite, target) []string // as a scenario writes them
+	files  func(*Suite, target) string   // what its commands name, as a scenario writes it; nil: nothing
+	length time.Duration                 // from the first step until the last fault is over or the last command has ended, at most
 }
 
 // target is what a run of a drill hits.
@@ -37,7 +37,7 @@ type target struct {
 
 // run is one run of a drill.
 type run struct {
-	in               *Battery // the world in which it takes place
+	in               *Suite // the world in which it takes place
 	drill            *Drill
 	target, set      string // for people
 	what             string // the name of the target in a step
@@ -52,7 +52,7 @@ type run struct {
 var starting = Drill{ID: "start", What: "everything is created in an empty cluster, with no faults",
 	Why: "The other drills run only if all pods become Ready and all clients are served."}
 
-func (d *Drill) runs(b *Battery) []run {
+func (d *Drill) runs(b *Suite) []run {
 	var all []run
 	for _, t := range d.hits(b) {
 		r := run{in: b, drill: d, target: t.name, what: t.what, steps: d.steps(b, t), at: b.began, length: d.length, patience: b.base.patience()}
@@ -94,12 +94,12 @@ func chosen(ids []string) (found []*Drill, err error) {
 }
 
 // step writes one that begins so long after the drill does. what is its action, with other keys before it where it has any.
-func (b *Battery) step(later time.Duration, what string) string {
+func (b *Suite) step(later time.Duration, what string) string {
 	return fmt.Sprintf("{at: %v, optional: true, %s}", b.began+later, what)
 }
 
 // kubectl writes a command for the namespace of the target's set.
-func (b *Battery) kubectl(later time.Duration, t target, command string) string {
+func (b *Suite) kubectl(later time.Duration, t target, command string) string {
 	return b.step(later, fmt.Sprintf("kubectl: %q", command+" -n "+t.set.Namespace))
 }
 
@@ -117,7 +117,7 @@ func members(s *rules.Set) []int {
 }
 
 // eachPod hits the pods.
-func eachPod(b *Battery) (targets []target) {
+func eachPod(b *Suite) (targets []target) {
 	for i := range b.base.Sets {
 		s := &b.base.Sets[i]
 		for _, m := range members(s) {
@@ -128,7 +128,7 @@ func eachPod(b *Battery) (targets []target) {
 }
 
 // eachDisk hits the pods that keep their data on a volume. A server does not notice that one is full which it does not use.
-func eachDisk(b *Battery) (targets []target) {
+func eachDisk(b *Suite) (targets []target) {
 	for _, t := range eachPod(b) {
 		used := b.base.Outlives(t.set) && (!b.base.Forgets(t.set) || b.base.Deletes(t.set))
 		if used && t.set.Stores() && (len(t.set.Spec.VolumeClaimTemplates) > 0 || t.set.Replicas == 1 && len(volumesOf(t.set)) > 0) {
@@ -139,11 +139,11 @@ func eachDisk(b *Battery) (targets []target) {
 }
 
 // eachNode hits the nodes of those pods, and eachZone their zones.
-func eachNode(b *Battery) []target { return b.under(nodes) }
-func eachZone(b *Battery) []target { return b.under(zones) }
+func eachNode(b *Suite) []target { return b.under(nodes) }
+func eachZone(b *Suite) []target { return b.under(zones) }
 
 // under lists the places in which the pods run that drills hit, each once, with the pods there. It adds a place whose loss costs a database in parts more.
-func (b *Battery) under(d domain) (targets []target) {
+func (b *Suite) under(d domain) (targets []target) {
 	pods := map[string][]string{}
 	for _, t := range eachPod(b) {
 		at := d.of(b.places[t.set.Namespace+"/"+t.what])
@@ -166,12 +166,12 @@ func (b *Battery) under(d domain) (targets []target) {
 }
 
 // eachSet hits the sets that have pods, and eachLargeSet those that have several.
-func eachSet(b *Battery) []target { return b.setsOf(1) }
-func eachLargeSet(b *Battery) []target {
+func eachSet(b *Suite) []target { return b.setsOf(1) }
+func eachLargeSet(b *Suite) []target {
 	return slices.DeleteFunc(b.setsOf(2), func(t target) bool { return !shrinks(t.set) })
 }
 
-func (b *Battery) setsOf(least int) (targets []target) {
+func (b *Suite) setsOf(least int) (targets []target) {
 	for i := range b.base.Sets {
 		if s := &b.base.Sets[i]; s.Replicas >= least {
 			targets = append(targets, target{trace.Name(s.Namespace, s.Name), s.Name, s})
@@ -181,14 +181,14 @@ func (b *Battery) setsOf(least int) (targets []target) {
 }
 
 // everything is hit once.
-func everything(*Battery) []target { return []target{{}} }
+func everything(*Suite) []target { return []target{{}} }
 
 // noSpare is why withSpare hits nothing.
 const noSpare = "the cluster has only one node, so the pods have nowhere to move"
 
 // withSpare hits nothing in a cluster of one node.
-func withSpare(hits func(*Battery) []target) func(*Battery) []target {
-	return func(b *Battery) []target {
+func withSpare(hits func(*Suite) []target) func(*Suite) []target {
+	return func(b *Suite) []target {
 		if b.base.OneNode {
 			return nil
 		}
@@ -197,7 +197,7 @@ func withSpare(hits func(*Battery) []target) func(*Battery) []target {
 }
 
 // allPods names the pods of all sets, for a step.
-func (b *Battery) allPods() string {
+func (b *Suite) allPods() string {
 	var all []string
 	for i := range b.base.Sets {
 		s := &b.base.Sets[i]

@@ -16,7 +16,7 @@ var shutdown = Drill{ID: "shutdown", What: "all nodes shut down cleanly, those o
 
 // shutDown ends the first pod of each set before the others. In that order an OrderedReady set has none of the others again when the nodes are back:
 // it creates them only when the first one is Ready.
-func shutDown(b *Battery, _ target) (steps []string) {
+func shutDown(b *Suite, _ target) (steps []string) {
 	const ahead = 5 * time.Second
 	var nodes []string
 	for _, t := range eachSet(b) {

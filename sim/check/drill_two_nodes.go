@@ -11,13 +11,13 @@ var twoNodes = Drill{ID: "two-nodes", does: software.Killed, What: "two nodes wi
 	Why:   "More members do not mean more copies: of five members with three copies of each part, any two hold the majority of some parts.",
 	lacks: "no database keeps its data in parts on three or more nodes", length: blip,
 	hits: worstPairs,
-	steps: func(b *Battery, t target) []string {
+	steps: func(b *Suite, t target) []string {
 		one, other, _ := strings.Cut(t.what, " and ")
 		return []string{b.step(0, "for: "+blip.String()+", crash: node "+one), b.step(0, "for: "+blip.String()+", crash: node "+other)}
 	}}
 
 // worstPairs returns, for each database in parts, the two nodes without which the most parts have too few copies.
-func worstPairs(b *Battery) (pairs []target) {
+func worstPairs(b *Suite) (pairs []target) {
 	for i := range b.layouts {
 		l := &b.layouts[i]
 		all := slices.DeleteFunc(l.places(nodes), func(node string) bool { return l.touched(l.in(nodes, node)) == 0 })

@@ -30,7 +30,7 @@ var drills = []Drill{
 		hits: eachPod, steps: faultOn("kill: %s", 0)},
 	{ID: "delete", does: software.Stopped, What: "a pod is deleted",
 		Why:  "Evictions and rollouts do the same: the pod shuts down gracefully and the set recreates it.",
-		hits: eachPod, length: deleteLimit, steps: func(b *Battery, t target) []string {
+		hits: eachPod, length: deleteLimit, steps: func(b *Suite, t target) []string {
 			return []string{b.kubectl(0, t, "delete pod "+t.what+" --timeout="+deleteLimit.String())}
 		}},
 	{ID: "hang", does: software.Killed, What: "a pod's process hangs for 3 minutes",
@@ -38,7 +38,7 @@ var drills = []Drill{
 		hits: eachPod, length: 3 * time.Minute, steps: faultOn("hang: %s", 3*time.Minute)},
 	{ID: "slow-start", does: software.Killed, What: "a pod's process crashes and takes 2 minutes to start again",
 		Why:  "Replaying a large log takes minutes. A liveness or startup probe that does not wait that long keeps killing the process.",
-		hits: eachLoading, lacks: "none of this software is known to need a long recovery at startup", steps: func(b *Battery, t target) []string {
+		hits: eachLoading, lacks: "none of this software is known to need a long recovery at startup", steps: func(b *Suite, t target) []string {
 			return []string{b.step(0, fmt.Sprintf("slowStart: {target: %s, container: %q, by: %v}", t.what, rules.MainContainer(t.set).Name, rules.LongStart)), b.step(time.Millisecond, "kill: "+t.what)}
 		}},
 	{ID: "node-power", does: software.Killed, What: "a node loses power for 2 minutes",
@@ -49,7 +49,7 @@ var drills = []Drill{
 		hits: eachNode, length: 3 * time.Minute, steps: faultOn("crash: node %s", 0)},
 	{ID: "out-of-service", does: software.Killed, What: "a node dies for good and gets the out-of-service taint after 2 minutes",
 		Why:  "The supported fix for a dead node: Kubernetes removes its pods and detaches its volumes immediately.",
-		hits: withSpare(eachNode), lacks: noSpare, length: blip, steps: func(b *Battery, t target) []string {
+		hits: withSpare(eachNode), lacks: noSpare, length: blip, steps: func(b *Suite, t target) []string {
 			return []string{b.step(0, "crash: node "+t.what),
 				b.step(blip, fmt.Sprintf("kubectl: taint nodes %s node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", t.what))}
 		}},
@@ -59,33 +59,33 @@ var drills = []Drill{
 		hits: eachZone, length: 3 * time.Minute, steps: faultOn("crash: zone %s", 3*time.Minute)},
 	{ID: "drain", does: software.Stopped, rolls: true, What: "a node is drained, then uncordoned after 4 minutes",
 		Why:  "Every cluster upgrade drains every node. A budget that allows no disruption blocks the drain; without a budget, nothing protects the quorum.",
-		hits: eachNode, length: drainLimit + time.Minute, steps: func(b *Battery, t target) []string {
+		hits: eachNode, length: drainLimit + time.Minute, steps: func(b *Suite, t target) []string {
 			return []string{
 				b.step(0, fmt.Sprintf("kubectl: drain %s --ignore-daemonsets --delete-emptydir-data --force --timeout=%v", t.what, drainLimit)),
 				b.step(drainLimit+time.Minute, "kubectl: uncordon "+t.what)}
 		}},
 	{ID: "node-upgrade", does: software.Stopped, rolls: true, What: "every node is replaced in turn: a new one joins, the old one is drained and deleted",
 		Why:  "Clusters go through this every month. Every pod moves once and data stored on the nodes is lost.",
-		hits: withSpare(everything), lacks: noSpare, length: upgradeLimit, steps: func(b *Battery, _ target) []string {
+		hits: withSpare(everything), lacks: noSpare, length: upgradeLimit, steps: func(b *Suite, _ target) []string {
 			return []string{b.step(0, fmt.Sprintf("replaceNodes: {target: every node, timeout: %v, then: stop}", upgradeDrain))}
 		}},
 	{ID: "update", does: software.Stopped, rolls: true, What: "a new image is rolled out",
 		Why:  "The set replaces the pods in order and waits for each to become Ready.",
-		hits: eachSet, steps: func(b *Battery, t target) []string { return []string{b.setImage(0, t, nextTag(t.set))} }},
+		hits: eachSet, steps: func(b *Suite, t target) []string { return []string{b.setImage(0, t, nextTag(t.set))} }},
 	{ID: "restart", does: software.Stopped, rolls: true, What: "the pods are replaced (kubectl rollout restart)",
 		Why:  "This is how a changed Secret or setting reaches the pods: an update without a new image.",
-		hits: eachSet, steps: func(b *Battery, t target) []string {
+		hits: eachSet, steps: func(b *Suite, t target) []string {
 			return []string{b.kubectl(0, t, "rollout restart statefulset/"+t.what)}
 		}},
 	{ID: "bad-update", does: software.Stopped, What: "an image that cannot be pulled is rolled out, then rolled back after 3 minutes",
 		Why:  "With OrderedReady the controller waits for the broken pod before it looks at the restored template, so it waits indefinitely.",
-		hits: eachSet, length: 3 * time.Minute, steps: func(b *Battery, t target) []string {
+		hits: eachSet, length: 3 * time.Minute, steps: func(b *Suite, t target) []string {
 			return []string{b.step(0, fmt.Sprintf("failPull: %q", "*:"+tag+"missing")), b.setImage(time.Millisecond, t, tag+"missing"),
 				b.kubectl(3*time.Minute, t, "rollout undo statefulset/"+t.what)}
 		}},
 	{ID: "scale", does: software.Stopped, What: "the set is scaled down by one, then back up after 90 seconds",
 		Why:  "The last pod leaves, then returns to a volume with stale data.",
-		hits: eachLargeSet, lacks: "no set has more than one pod", length: 90 * time.Second, steps: func(b *Battery, t target) []string {
+		hits: eachLargeSet, lacks: "no set has more than one pod", length: 90 * time.Second, steps: func(b *Suite, t target) []string {
 			return []string{b.kubectl(0, t, scaleTo(t.set, t.set.Replicas-1)), b.kubectl(90*time.Second, t, scaleTo(t.set, t.set.Replicas))}
 		}},
 	{ID: "node-cut", What: "a node cannot reach the control plane for 2 minutes",
@@ -96,7 +96,7 @@ var drills = []Drill{
 		hits: eachZone, length: blip, steps: faultOn("partition: {from: zone %s, to: everything else}", blip)},
 	{ID: "all-killed", does: software.AllKilled, What: "the processes of all pods are killed at once",
 		Why:  "One bad request or one shared limit can do this. The database must recover when no pod is Ready.",
-		hits: everything, steps: func(b *Battery, _ target) []string { return []string{b.step(0, "kill: "+b.allPods())} }},
+		hits: everything, steps: func(b *Suite, _ target) []string { return []string{b.step(0, "kill: "+b.allPods())} }},
 	{ID: "all-deleted", does: software.AllStopped, What: "all pods are deleted at once",
 		Why:  "Scaling to 0 overnight or moving a cluster does the same: with OrderedReady the first pod is alone until it is Ready.",
 		hits: everything, steps: deleteAll},
@@ -117,15 +117,15 @@ var drills = []Drill{
 }
 
 // eachLoading hits the pods that may have something to load when they start: a cache that writes nothing has not, nor has a program that is known to recover nothing, or little.
-func eachLoading(b *Battery) []target {
+func eachLoading(b *Suite) []target {
 	return slices.DeleteFunc(eachPod(b), func(t target) bool {
 		return b.base.Caches(t.set) || !b.base.Loads(t.set) && !t.set.Said
 	})
 }
 
 // faultOn makes one step of a fault that has the target's name for a %s, and that is healed after lasts; 0: never, or it takes no time.
-func faultOn(action string, lasts time.Duration) func(*Battery, target) []string {
-	return func(b *Battery, t target) []string {
+func faultOn(action string, lasts time.Duration) func(*Suite, target) []string {
+	return func(b *Suite, t target) []string {
 		what := strings.ReplaceAll(action, "%s", t.what)
 		if lasts > 0 {
 			what = "for: " + lasts.String() + ", " + what
@@ -154,7 +154,7 @@ func nextTag(s *rules.Set) string {
 }
 
 // setImage rolls out another tag of the image in the main container of the target's set.
-func (b *Battery) setImage(later time.Duration, t target, to string) string {
+func (b *Suite) setImage(later time.Duration, t target, to string) string {
 	c := rules.MainContainer(t.set)
 	image, _, _ := strings.Cut(c.Image, "@")
 	if colon := strings.LastIndex(image, ":"); colon > strings.LastIndex(image, "/") {
@@ -164,7 +164,7 @@ func (b *Battery) setImage(later time.Duration, t target, to string) string {
 }
 
 // deleteAll deletes the pods of all sets.
-func deleteAll(b *Battery, _ target) (steps []string) {
+func deleteAll(b *Suite, _ target) (steps []string) {
 	for i := range b.base.Sets {
 		s := &b.base.Sets[i]
 		if s.Replicas == 0 {

@@ -42,7 +42,7 @@ func membersOf(sets []*rules.Set) (n int) {
 }
 
 // hasMajority reports whether a set is a part of a database most of whose members run at the end of a run, and says so.
-func (b *Battery) hasMajority(s *rules.Set, rec *sim.Recording) (told string, has bool) {
+func (b *Suite) hasMajority(s *rules.Set, rec *sim.Recording) (told string, has bool) {
 	all := b.base.Ensemble(s)
 	if len(all) < 2 || !s.Stores() || s.Divides() || len(rec.Frames) == 0 {
 		return "", false
@@ -61,7 +61,7 @@ func (b *Battery) hasMajority(s *rules.Set, rec *sim.Recording) (told string, ha
 
 // spared says why a run does not speak against the manifests although somebody is not served at its end: the sets behind that are parts of a database that has its
 // majority. It is "" if something else is wrong, too.
-func (b *Battery) spared(r *Result, rec *sim.Recording, refusal *sim.Event) (why string) {
+func (b *Suite) spared(r *Result, rec *sim.Recording, refusal *sim.Event) (why string) {
 	if r.Verdict != No {
 		return ""
 	}
@@ -90,7 +90,7 @@ func (b *Battery) spared(r *Result, rec *sim.Recording, refusal *sim.Event) (why
 }
 
 // servedBy reports whether one of some sets stands behind a Service that has clients.
-func (b *Battery) servedBy(sets map[*rules.Set]bool, service string) bool {
+func (b *Suite) servedBy(sets map[*rules.Set]bool, service string) bool {
 	for s := range sets {
 		if slices.ContainsFunc(b.base.clients, func(c client) bool {
 			return trace.Name(c.service.Namespace, c.service.Name) == service && s.Serves(c.service)

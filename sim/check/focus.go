@@ -9,7 +9,7 @@ import (
 	"statefulsim/sim/trace"
 )
 
-// Focus narrows a battery to what a comparison with another version of the manifests needs. No cure is tried in it.
+// Focus narrows a suite to what a comparison with another version of the manifests needs. No cure is tried in it.
 type Focus struct {
 	Ground
 	Sets     []string // that the drills hit, with their namespaces; the others stand by
@@ -19,7 +19,7 @@ type Focus struct {
 }
 
 // Focused is like New, for a part of one version of manifests.
-func Focused(ctx context.Context, files *scenarios.Given, o Options, f Focus) (*Battery, error) {
+func Focused(ctx context.Context, files *scenarios.Given, o Options, f Focus) (*Suite, error) {
 	o.focus, o.Runs = &f, slices.Concat(f.Runs, o.Runs)
 	return New(ctx, files, "", files.Names(), o)
 }
@@ -37,8 +37,8 @@ func (b *baseScenario) isAbsent(m scenarios.Manifest) bool {
 }
 
 // beginFocused is like begin. It starts the other sets in full only if those in the focus do not start without them.
-func (b *Battery) beginFocused(ctx context.Context, drills []*Drill) error {
-	w := &Battery{base: b.base.only(b.focus.Sets), seed: b.seed}
+func (b *Suite) beginFocused(ctx context.Context, drills []*Drill) error {
+	w := &Suite{base: b.base.only(b.focus.Sets), seed: b.seed}
 	if why := w.base.idle(); why != "" {
 		b.baseline = Result{Drill: starting.ID, Verdict: No, Reason: why}
 		return nil
@@ -63,7 +63,7 @@ func (b *Battery) beginFocused(ctx context.Context, drills []*Drill) error {
 }
 
 // focusedTips is like judged. Advice that is not to be tried is there all the same, since it may come before the other.
-func (b *Battery) focusedTips() []rules.Tip {
+func (b *Suite) focusedTips() []rules.Tip {
 	if len(b.focus.Hints) == 0 {
 		return nil
 	}
@@ -83,7 +83,7 @@ func (b *Battery) focusedTips() []rules.Tip {
 }
 
 // Advised is the advice that was tried, and is worth following. The results are those of all runs.
-func (b *Battery) Advised(results []Result) []Advice {
+func (b *Suite) Advised(results []Result) []Advice {
 	defer b.base.Remember()()
 	c := b.Part(results)
 	c.Advice, _ = b.advice(c.Results)
@@ -97,7 +97,7 @@ func (b *Battery) Advised(results []Result) []Advice {
 }
 
 // Failing returns the drills that are neither survived nor accepted, those whose end is not simulated, and how many drills were run.
-func (b *Battery) Failing(results []Result) (failing, unknown []string, of int) {
+func (b *Suite) Failing(results []Result) (failing, unknown []string, of int) {
 	c := b.Part(results)
 	c.Results[0].Verdict = b.baseline.Verdict // the card's is about all sets
 	rows := c.rows()
@@ -110,10 +110,10 @@ func (b *Battery) Failing(results []Result) (failing, unknown []string, of int) 
 }
 
 // Doubted says why a set does not run as the database that it seems to be; "" if all do.
-func (b *Battery) Doubted() string { return b.refuted }
+func (b *Suite) Doubted() string { return b.refuted }
 
 // Accepts returns why the user accepts a drill for the sets in the focus; "" if they do not.
-func (b *Battery) Accepts(drill string) string {
+func (b *Suite) Accepts(drill string) string {
 	reason := b.accepted[drill]
 	for i := range b.base.Sets {
 		if s := &b.base.Sets[i]; reason == "" && b.focus.has(s) {

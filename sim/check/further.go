@@ -18,7 +18,7 @@ const (
 )
 
 // Further are the numbers of the tasks that follow from what is known, once those before are done; none at the end. Results are those of all runs.
-func (b *Battery) Further(results []Result) (tasks []int) {
+func (b *Suite) Further(results []Result) (tasks []int) {
 	for tasks == nil && b.stage < finished {
 		if b.stage != doubting {
 			b.stage++
@@ -37,7 +37,7 @@ func (b *Battery) Further(results []Result) (tasks []int) {
 }
 
 // telling are the numbers of the trials of each piece of advice in the drills that it concerns, unless nobody could tell what it is worth there.
-func (b *Battery) telling(results []Result) (tasks []int) {
+func (b *Suite) telling(results []Result) (tasks []int) {
 	all := append([]Result{b.baseline}, results...)
 	for i := range b.tips {
 		for _, d := range b.concerned(i) {
@@ -50,7 +50,7 @@ func (b *Battery) telling(results []Result) (tasks []int) {
 }
 
 // untold reports whether what a drill comes to is not simulated, so advice can change nothing there. Results are those of all runs, after that of the start.
-func (b *Battery) untold(tip, drill int, results []Result) bool {
+func (b *Suite) untold(tip, drill int, results []Result) bool {
 	if drill == 0 {
 		return false
 	}
@@ -61,7 +61,7 @@ func (b *Battery) untold(tip, drill int, results []Result) bool {
 
 // doubts are the numbers of the trials that those before call for, until there are none: what makes a difference is tried with other seeds, and advice that
 // helps in each drill that was not survived, whatever the advice is about, so a card counts all that it rescues.
-func (b *Battery) doubts(results []Result) (tasks []int) {
+func (b *Suite) doubts(results []Result) (tasks []int) {
 	all := append([]Result{b.baseline}, results...)
 	for i := range b.tips {
 		tasks = append(tasks, b.doubted(i, all)...)
@@ -78,7 +78,7 @@ func (b *Battery) doubts(results []Result) (tasks []int) {
 }
 
 // tried are the drills that show what a tip is worth: those that it concerns, and those in which it was tried because it helps.
-func (b *Battery) tried(tip int) (which []int) {
+func (b *Suite) tried(tip int) (which []int) {
 	which = b.concerned(tip)
 	for d := range drills {
 		if _, is := b.trials[b.number(trial{tip: tip, drill: d + 1})]; is && !slices.Contains(which, d+1) {
@@ -89,7 +89,7 @@ func (b *Battery) tried(tip int) (which []int) {
 }
 
 // untried are the drills that a tip may change, and that were not run: only some were wanted.
-func (b *Battery) untried(tip int) (ids []string) {
+func (b *Suite) untried(tip int) (ids []string) {
 	r := b.tips[tip].Rule
 	for i := range drills {
 		id := drills[i].ID

@@ -93,7 +93,7 @@ func TestHiddenDataOfKafkaAndZooKeeper(t *testing.T) {
 // Only what depends on it waits for advice about where the data is, or how many pods there are.
 func TestWhatWaitsForOtherAdvice(t *testing.T) {
 	manifest := placed("2", "image: 'mysql:8.4'", "/var/lib/mysql", "hostPath: {path: /mnt}")
-	b := &Battery{base: baseOf(t, manifest), baseline: Result{Verdict: Yes}}
+	b := &Suite{base: baseOf(t, manifest), baseline: Result{Verdict: Yes}}
 	b.tips = b.base.judged()
 	waits := map[string]bool{}
 	for i := range b.tips {

@@ -16,7 +16,7 @@ import (
 )
 
 // lasted says why a Service was down for as long as the fault lasted, where a probe or another pod could have ended that sooner.
-func (b *Battery) lasted(r *run, result *Result) {
+func (b *Suite) lasted(r *run, result *Result) {
 	at := slices.IndexFunc(b.base.Sets, func(s rules.Set) bool { return trace.Name(s.Namespace, s.Name) == r.set })
 	if at < 0 {
 		return
@@ -91,7 +91,7 @@ func asksNothing(p *corev1.Probe) bool {
 var rollouts = []string{"update", "restart", "bad-update"}
 
 // unreplaced says which pods keep the old template after a rollout until somebody acts, as their set wants it.
-func (b *Battery) unreplaced(r *run, result *Result) {
+func (b *Suite) unreplaced(r *run, result *Result) {
 	if result.Verdict != Yes || r.drill.ID != "update" && r.drill.ID != "restart" {
 		return
 	}

@@ -10,8 +10,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// ran is a battery of some manifests, with the first run of each of its drills.
-func ran(t *testing.T, manifest string, drills ...string) (b *Battery, first map[string]Result) {
+// ran is a suite of some manifests, with the first run of each of its drills.
+func ran(t *testing.T, manifest string, drills ...string) (b *Suite, first map[string]Result) {
 	t.Helper()
 	b, err := New(context.Background(), fstest.MapFS{"m.yaml": {Data: []byte(manifest)}}, ".", []string{"m.yaml"}, usual(Options{Drills: drills}))
 	require.NoError(t, err)

@@ -19,7 +19,7 @@ const beginsEmpty = " starts as a new, empty database"
 const behind = ": replication is asynchronous, so a replica that starts first may become the primary without them. With synchronous_mode: true, Patroni waits for a member that has them"
 
 // bereaved describes a database of one member that has lost its data: it begins a new one, which nobody notices, or waits until someone does. where says what became of the data, if that is known.
-func (b *Battery) bereaved(r *run, result *Result, s *rules.Set, where string) {
+func (b *Suite) bereaved(r *run, result *Result, s *rules.Set, where string) {
 	inPlace := slices.Contains([]software.Trouble{software.Killed, software.AllKilled, software.AllDark, software.Cut}, r.drill.does) && r.drill.ID != "out-of-service"
 	if where == "" && inPlace && s.Modelled() && !b.base.Outlives(s) { // its pods have stayed, and so has what their volumes hold
 		return
@@ -43,7 +43,7 @@ func (b *Battery) bereaved(r *run, result *Result, s *rules.Set, where string) {
 }
 
 // awaited reports whether a database that has lost all its data waits for someone, and then says so.
-func (b *Battery) awaited(r *run, result *Result, s *rules.Set, where string) bool {
+func (b *Suite) awaited(r *run, result *Result, s *rules.Set, where string) bool {
 	once := b.base.Initiated(s)
 	if once != "" {
 		result.Verdict, result.Leaderless, result.Reason = No, true, fmt.Sprintf("%s starts empty and cannot serve until someone initialises it (%s)%s", r.called(s), once, where)
@@ -61,13 +61,13 @@ func (r *run) called(s *rules.Set) string {
 }
 
 // hasLost reports whether a run has lost what was written to a set.
-func (b *Battery) hasLost(result *Result, s *rules.Set) bool {
+func (b *Suite) hasLost(result *Result, s *rules.Set) bool {
 	return slices.ContainsFunc(result.Services, func(is Service) bool { return is.Lost > 0 && b.servedBy(map[*rules.Set]bool{s: true}, is.Name) })
 }
 
 // hurried tells why a member never starts, if that is a probe: the kubelet restarts it before it serves. Where nobody knows whether the probe fails meanwhile, the advice
 // about it says so, and no drill says more.
-func (b *Battery) hurried(r *run, result *Result, rec *sim.Recording) {
+func (b *Suite) hurried(r *run, result *Result, rec *sim.Recording) {
 	if result.Verdict != No && result.Verdict != ByHand || r.set == "" {
 		return
 	}

@@ -39,7 +39,7 @@ func TestMysqlClusterIsOperated(t *testing.T) {
 func TestOneOfSeveralIsNotTheOnlyPod(t *testing.T) {
 	base, err := newBaseScenario(fstest.MapFS{"m.yaml": {Data: []byte(mysqlCluster("replicas: 3"))}}, "check", []string{"m.yaml"}, usual(Options{}))
 	require.NoError(t, err)
-	assert.False(t, (&Battery{base: base}).alone(&Result{Verdict: No}))
+	assert.False(t, (&Suite{base: base}).alone(&Result{Verdict: No}))
 }
 
 // A rollout of a bad image stops at its first pod.

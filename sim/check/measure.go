@@ -33,7 +33,7 @@ const (
 )
 
 // measure reads a run's result from its recording.
-func (b *Battery) measure(r *run, rec *sim.Recording) Result {
+func (b *Suite) measure(r *run, rec *sim.Recording) Result {
 	defer b.base.Remember()()
 	result := Result{Drill: r.drill.ID, Target: r.target, Set: r.set, Services: b.services(r, rec), Together: b.together(rec), Parts: b.parts(r, rec)}
 	for i := range rec.Failovers {
@@ -214,7 +214,7 @@ func twoPrimaries(rec *sim.Recording) string {
 
 // deserted names a set without clients, but for some sets, that lacks its majority at the end, or more than half of its pods if they know nothing of each other, or all if they follow a
 // primary, and says how many: there is nobody who could tell that it works all the same.
-func (b *Battery) deserted(rec *sim.Recording, but map[*rules.Set]bool) (set, lacking string) {
+func (b *Suite) deserted(rec *sim.Recording, but map[*rules.Set]bool) (set, lacking string) {
 	ready := map[string]bool{}
 	for i := range rec.Pods {
 		ready[rec.Pods[i].Namespace+"/"+rec.Pods[i].Name] = rec.Pods[i].Ready
@@ -257,7 +257,7 @@ func refused(rec *sim.Recording) *sim.Event {
 }
 
 // together finds, for each set, two of its pods that share a node at the end although they need not, and likewise two that share a zone.
-func (b *Battery) together(rec *sim.Recording) (found []Together) {
+func (b *Suite) together(rec *sim.Recording) (found []Together) {
 	if len(rec.Frames) == 0 {
 		return nil
 	}

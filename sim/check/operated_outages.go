@@ -11,7 +11,7 @@ import (
 )
 
 // heedOperator says what an operator adds to an outage that the database has survived.
-func (b *Battery) heedOperator(r *run, result *Result, rec *sim.Recording) {
+func (b *Suite) heedOperator(r *run, result *Result, rec *sim.Recording) {
 	if seconds, _ := result.down(); result.Verdict != Yes || result.Reason != "" || seconds == 0 {
 		return
 	}

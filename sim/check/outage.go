@@ -14,7 +14,7 @@ import (
 )
 
 // services measures how the Services that have clients fared from the beginning of the drill on: each as its worst client has it.
-func (b *Battery) services(r *run, rec *sim.Recording) []Service {
+func (b *Suite) services(r *run, rec *sim.Recording) []Service {
 	all, seen := []Service{}, map[*corev1.Service]int{}
 	for _, c := range b.base.clients {
 		i, is := seen[c.service]

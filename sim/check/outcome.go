@@ -21,7 +21,7 @@ const (
 )
 
 // trouble is what a run does to the members of a set, and to which of them, by their numbers.
-func (b *Battery) trouble(r *run, s *rules.Set, rec *sim.Recording) (does software.Trouble, hits []int) {
+func (b *Suite) trouble(r *run, s *rules.Set, rec *sim.Recording) (does software.Trouble, hits []int) {
 	if s.Replicas == 0 || r.set != "" && r.set != trace.Name(s.Namespace, s.Name) {
 		return software.Untouched, nil
 	}
@@ -63,7 +63,7 @@ func (b *Battery) trouble(r *run, s *rules.Set, rec *sim.Recording) (does softwa
 }
 
 // everywhere reports whether a run hits all members that the set's database has in other sets.
-func (b *Battery) everywhere(r *run, s *rules.Set) bool {
+func (b *Suite) everywhere(r *run, s *rules.Set) bool {
 	for _, part := range b.base.Ensemble(s) {
 		if part.StatefulSet == s.StatefulSet {
 			continue
@@ -78,7 +78,7 @@ func (b *Battery) everywhere(r *run, s *rules.Set) bool {
 }
 
 // moved are the members that are on another node at the end than before the drill.
-func (b *Battery) moved(s *rules.Set, rec *sim.Recording) (members []int) {
+func (b *Suite) moved(s *rules.Set, rec *sim.Recording) (members []int) {
 	for m := range s.Replicas {
 		if slices.ContainsFunc(rec.Pods, func(p sim.PodState) bool {
 			return p.Namespace == s.Namespace && p.Name == s.Pod(m) && p.Node != "" && p.Node != b.places[p.Namespace+"/"+p.Name].node
@@ -90,14 +90,14 @@ func (b *Battery) moved(s *rules.Set, rec *sim.Recording) (members []int) {
 }
 
 // outvoted reports whether members that stay out are too many for the others to go on. A rollout stops at the first, and so does a drain that a budget holds up.
-func (b *Battery) outvoted(r *run, s *rules.Set, out int) bool {
+func (b *Suite) outvoted(r *run, s *rules.Set, out int) bool {
 	waits := r.what == s.Name || r.drill.rolls && len(rules.BudgetsOf(s.Namespace, s.Spec.Template.Labels, b.base.Objects)) > 0
 	return !waits && s.Replicas-out < s.Replicas/2+1
 }
 
 // correct replaces what a run came to by what is known of the programs in the sets, where the simulated processes do not decide as they do. What Kubernetes
 // refuses stands.
-func (b *Battery) correct(r *run, result *Result, rec *sim.Recording, refusal *sim.Event) {
+func (b *Suite) correct(r *run, result *Result, rec *sim.Recording, refusal *sim.Event) {
 	if result.Verdict == Lost && b.divided(result) {
 		result.Verdict, result.Lost, result.Reason = NotSimulated, 0, "several sets form one database, but sim runs one cluster per set: the other sets may have what this one lost"
 		result.doubt([]string{lossFigure})
@@ -234,7 +234,7 @@ func (b *Battery) correct(r *run, result *Result, rec *sim.Recording, refusal *s
 const ofNodes = " are node-local disks"
 
 // withMachines says that volumes went with the machines whose disks they were; "" if none did.
-func (b *Battery) withMachines(r *Result) string {
+func (b *Suite) withMachines(r *Result) string {
 	for i := range b.base.Sets {
 		s := &b.base.Sets[i]
 		for _, m := range lacking(r, s) {
@@ -251,7 +251,7 @@ func (b *Battery) withMachines(r *Result) string {
 
 // steered is the database that a run hits if only a Service tells that something labels its primary. The operator that is simulated for it is not what the manifests
 // are judged by.
-func (b *Battery) steered(r *run) *rules.Set {
+func (b *Suite) steered(r *run) *rules.Set {
 	at := slices.IndexFunc(b.base.Sets, func(s rules.Set) bool {
 		return (r.set == "" || r.set == trace.Name(s.Namespace, s.Name)) && !s.Said && !b.base.leading(&s) && b.base.WantsPrimary(&s) != ""
 	})
@@ -287,7 +287,7 @@ func restartsContainers(d *Drill, t software.Trouble) bool {
 }
 
 // divided reports whether all that a run has lost was written to databases whose members are in several sets.
-func (b *Battery) divided(result *Result) bool {
+func (b *Suite) divided(result *Result) bool {
 	for i := range result.Services {
 		lost := result.Services[i].Lost > 0
 		if lost && !slices.ContainsFunc(b.base.Sets, func(s rules.Set) bool {
@@ -306,7 +306,7 @@ func (b *Battery) divided(result *Result) bool {
 func unplaced(s Stuck) bool { return strings.HasPrefix(s.State, "Pending") }
 
 // close marks the Services of a set that serves nobody any more.
-func (b *Battery) close(result *Result, s *rules.Set) {
+func (b *Suite) close(result *Result, s *rules.Set) {
 	for _, c := range b.base.clients {
 		if !s.Serves(c.service) {
 			continue
@@ -320,7 +320,7 @@ func (b *Battery) close(result *Result, s *rules.Set) {
 }
 
 // anew takes back that a set of one member serves nobody after it has lost its data: a simulated one then waits for others, and a program starts over.
-func (b *Battery) anew(result *Result, s *rules.Set) {
+func (b *Suite) anew(result *Result, s *rules.Set) {
 	result.Leaderless = false
 	result.doubt([]string{outageFigure, recoveryFigure})
 	for _, c := range b.base.clients {

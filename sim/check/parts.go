@@ -10,7 +10,7 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
-	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -50,8 +50,8 @@ func (b *baseScenario) called(head *rules.Set) string {
 }
 
 // survey returns the parts of a database as its running members report them.
-func survey(rec *sim.Recording, head *rules.Set, running []sim.MemberState) []workload.PartHealth {
-	return workload.Survey(runningIn(rec, head, running), nil)
+func survey(rec *sim.Recording, head *rules.Set, running []sim.MemberState) []record.PartHealth {
+	return record.Survey(runningIn(rec, head, running), nil)
 }
 
 // runningIn returns those of the running members that belong to a database.
@@ -64,7 +64,7 @@ func runningIn(rec *sim.Recording, head *rules.Set, running []sim.MemberState) [
 }
 
 // parts measures the databases in parts from the beginning of a drill on.
-func (b *Battery) parts(r *run, rec *sim.Recording) (all []Parts) {
+func (b *Suite) parts(r *run, rec *sim.Recording) (all []Parts) {
 	for _, head := range b.base.databases() {
 		if p := partsOf(rec, head, r.at); r.drill.ID != starting.ID && p.Of > 0 {
 			p.Name = b.base.called(head)
@@ -85,7 +85,7 @@ func partsOf(rec *sim.Recording, head *rules.Set, from time.Duration) Parts {
 			continue
 		}
 		seen = f.Members
-		health := map[string]workload.Health{}
+		health := map[string]record.Health{}
 		for _, part := range survey(rec, head, f.Members) {
 			health[part.Name] = part.Health
 			if _, known := since[part.Name]; !known {
@@ -96,13 +96,13 @@ func partsOf(rec *sim.Recording, head *rules.Set, from time.Duration) Parts {
 		for name, began := range since {
 			is, reported := health[name]
 			switch {
-			case reported && is < workload.Unwritable && began > 0:
+			case reported && is < record.Unwritable && began > 0:
 				longest, since[name] = max(longest, f.At-began), 0
 				if f.At-began >= blip-time.Second {
 					p.Held++
 				}
-			case !reported || is >= workload.Unwritable:
-				if p.Left++; !reported || is == workload.Offline {
+			case !reported || is >= record.Unwritable:
+				if p.Left++; !reported || is == record.Offline {
 					p.Offline++
 				}
 				if began == 0 {

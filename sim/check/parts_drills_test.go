@@ -11,6 +11,7 @@ import (
 
 	"statefulsim/sim/heavy"
 	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 	"statefulsim/sim/why"
 )
 
@@ -98,8 +99,8 @@ func TestLuckOfPlacementIsTold(t *testing.T) {
 
 // Of six pods, drills hit the first, the middle and the last. Two others share a node here, and the only copies of a part.
 func TestTheWorstNodeIsHit(t *testing.T) {
-	b := &Battery{base: baseOf(t, slots), places: map[string]place{}}
-	l := layout{holders: map[string]place{}, parts: []workload.PartHealth{{PartState: workload.PartState{Copies: []string{"db-1", "db-2"}}}}}
+	b := &Suite{base: baseOf(t, slots), places: map[string]place{}}
+	l := layout{holders: map[string]place{}, parts: []record.PartHealth{{PartState: workload.PartState{Copies: []string{"db-1", "db-2"}}}}}
 	for i, node := range []string{"a", "b", "b", "c", "d", "e"} {
 		pod := fmt.Sprint("db-", i)
 		b.places["default/"+pod], l.holders[pod] = place{node: node}, place{node: node}

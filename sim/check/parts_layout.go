@@ -10,7 +10,7 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
-	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -29,7 +29,7 @@ var (
 // layout is where a database in parts has its copies before a drill.
 type layout struct {
 	head     *rules.Set
-	parts    []workload.PartHealth
+	parts    []record.PartHealth
 	holders  map[string]place // by the names of the pods that have copies or elect
 	electors []string         // the masters, controllers or primaries, most of which have to run
 	carryOn  bool             // without most of these, a part still takes writes while it has all its copies
@@ -38,7 +38,7 @@ type layout struct {
 }
 
 // layoutsOf returns those of the databases in parts at the end of a run.
-func (b *Battery) layoutsOf(rec *sim.Recording) (all []layout) {
+func (b *Suite) layoutsOf(rec *sim.Recording) (all []layout) {
 	for _, head := range b.base.databases() {
 		end := &rec.Frames[len(rec.Frames)-1]
 		l := layout{head: head, parts: survey(rec, head, end.Members), holders: map[string]place{}, whole: b.base.NeedsAllParts(head), choice: choiceIn(end.Store)}
@@ -67,7 +67,7 @@ func (b *Battery) layoutsOf(rec *sim.Recording) (all []layout) {
 }
 
 // locate notes where some pods of a database run.
-func (b *Battery) locate(l *layout, pods []string) {
+func (b *Suite) locate(l *layout, pods []string) {
 	for _, pod := range pods {
 		_, name := trace.SplitName(pod)
 		l.holders[pod] = b.places[l.head.Namespace+"/"+name]

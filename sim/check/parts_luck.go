@@ -17,7 +17,7 @@ import (
 )
 
 // heedLuck says what another seed, or another day in the user's cluster, may change about a run of a database in parts.
-func (b *Battery) heedLuck(r *run, result *Result, rec *sim.Recording) {
+func (b *Suite) heedLuck(r *run, result *Result, rec *sim.Recording) {
 	for i := range b.layouts {
 		l, says := &b.layouts[i], []string(nil)
 		switch r.drill.ID {
@@ -40,7 +40,7 @@ func (b *Battery) heedLuck(r *run, result *Result, rec *sim.Recording) {
 }
 
 // placement says that the scheduler decides what the loss of a node or zone costs; nil if it does not.
-func (b *Battery) placement(l *layout, d domain) (says []string) {
+func (b *Suite) placement(l *layout, d domain) (says []string) {
 	if !l.choice[d.label] || slices.ContainsFunc(l.pods(), func(pod string) bool { return l.stopped([]string{pod}) > 0 }) {
 		return nil
 	}
@@ -65,7 +65,7 @@ func (b *Battery) placement(l *layout, d domain) (says []string) {
 }
 
 // mayShare returns the first two pods whose loss harms, and that the scheduler may put in one place; nil if there are none.
-func (b *Battery) mayShare(l *layout, d domain, harms func(gone []string) bool) []string {
+func (b *Suite) mayShare(l *layout, d domain, harms func(gone []string) bool) []string {
 	pods := l.pods()
 	for i, one := range pods {
 		for _, other := range pods[i+1:] {
@@ -101,7 +101,7 @@ func (l *layout) count(n int) string {
 }
 
 // keptApart reports whether the sets of some pods have rules that the scheduler must obey, and that give each of their pods its own node or zone.
-func (b *Battery) keptApart(l *layout, pods []string, d domain) bool {
+func (b *Suite) keptApart(l *layout, pods []string, d domain) bool {
 	taken := map[string]bool{}
 	for pod, at := range l.holders {
 		if slices.ContainsFunc(pods, func(other string) bool { return b.base.setOf("Pod "+other) == b.base.setOf("Pod "+pod) }) {
@@ -125,7 +125,7 @@ func (b *Battery) keptApart(l *layout, pods []string, d domain) bool {
 }
 
 // exposed returns the lag of a database if a run cuts the power of all copies that a write waits for. Whether they had synced it is chance.
-func (b *Battery) exposed(r *run, l *layout) *software.Lag {
+func (b *Suite) exposed(r *run, l *layout) *software.Lag {
 	var gone []string
 	switch r.drill.ID {
 	case "node-power", twoNodes.ID:

@@ -12,7 +12,7 @@ import (
 
 // pinned describes clients that know one member of a database by its name, and are lost once another one leads. Which one that is after it was down is chance, and no verdict may
 // depend on it.
-func (b *Battery) pinned(r *run, result *Result, rec *sim.Recording) {
+func (b *Suite) pinned(r *run, result *Result, rec *sim.Recording) {
 	if r.drill.ID == starting.ID {
 		return
 	}

@@ -171,7 +171,7 @@ func TestClosedPortInTrial(t *testing.T) {
 			tip.YAML = "readinessProbe: {tcpSocket: {port: " + port + "}}"
 			changed, err := base.following(&tip)
 			require.NoError(t, err)
-			b := &Battery{base: changed, seed: 1}
+			b := &Suite{base: changed, seed: 1}
 			require.NoError(t, b.begin(t.Context(), nil))
 			require.Equal(t, survived, b.baseline.Survived(), port)
 		}

@@ -14,14 +14,14 @@ import (
 	"statefulsim/sim/trace"
 )
 
-// followed is the battery of the manifests as a trial needs them; it has none if they cannot be used.
+// followed is the suite of the manifests as a trial needs them; it has none if they cannot be used.
 type followed struct {
 	trial
-	*Battery
+	*Suite
 }
 
 // Tasks are the numbers of the runs, with which a card begins. What follows from them is Further.
-func (b *Battery) Tasks() (all []int) {
+func (b *Suite) Tasks() (all []int) {
 	for i := range b.runs {
 		all = append(all, i)
 	}
@@ -29,7 +29,7 @@ func (b *Battery) Tasks() (all []int) {
 }
 
 // Runs are the numbers of the runs of some drills. Nothing follows from them.
-func (b *Battery) Runs(drills []string) (some []int) {
+func (b *Suite) Runs(drills []string) (some []int) {
 	b.stage = finished
 	for i := range b.runs {
 		if slices.Contains(drills, b.runs[i].drill.ID) {
@@ -40,7 +40,7 @@ func (b *Battery) Runs(drills []string) (some []int) {
 }
 
 // concerned are the drills that a tip may change, of those that are run.
-func (b *Battery) concerned(tip int) (which []int) {
+func (b *Suite) concerned(tip int) (which []int) {
 	r := b.tips[tip].Rule
 	if !b.focus.tries(&b.tips[tip]) {
 		return nil
@@ -65,7 +65,7 @@ func (b *Battery) concerned(tip int) (which []int) {
 
 // adrift is the advice that comes before a tip because the members of its set have their data on the nodes, or in one claim: how a drill ends then depends on where the scheduler
 // puts them, and not on the tip. It is "" if there is none.
-func (b *Battery) adrift(t *rules.Tip) string {
+func (b *Suite) adrift(t *rules.Tip) string {
 	at := slices.IndexFunc(b.tips, func(other rules.Tip) bool { return b.decides(&other) && other.Set == t.Set })
 	if at < 0 || t.Set.Replicas < 2 || slices.Contains(aboutPlace, t.Rule.ID) || t.Rule == b.tips[at].Rule || t.Rule.Severity == rules.Must && t.Set.Divides() {
 		return ""
@@ -75,19 +75,19 @@ func (b *Battery) adrift(t *rules.Tip) string {
 
 // oneOfSeveral reports whether a tip gives volumes to a set while another set of its database in parts lacks them too. Alone it makes drills worse:
 // members that kept their data refuse those that did not.
-func (b *Battery) oneOfSeveral(t *rules.Tip) bool {
+func (b *Suite) oneOfSeveral(t *rules.Tip) bool {
 	return t.Rule.ID == "no-data-volume" && t.Set.Divides() && slices.ContainsFunc(b.tips, func(other rules.Tip) bool {
 		return other.Rule == t.Rule && other.Set != t.Set && slices.Contains(b.base.Ensemble(t.Set), other.Set)
 	})
 }
 
 // decides reports whether a tip is about where the data is, or gives copies to data that has none.
-func (b *Battery) decides(t *rules.Tip) bool {
+func (b *Suite) decides(t *rules.Tip) bool {
 	return slices.Contains(aboutPlace, t.Rule.ID) || t.Rule.ID == string(software.Single) && t.Set.Divides() && b.base.Copies(t.Set).N == 1
 }
 
 // Try does a task. The error is that of ctx or of sim.Run.
-func (b *Battery) Try(ctx context.Context, task int) ([]Result, error) {
+func (b *Suite) Try(ctx context.Context, task int) ([]Result, error) {
 	if task < len(b.runs) {
 		result, err := b.Run(ctx, task)
 		return []Result{result}, err
@@ -128,10 +128,10 @@ func (b *Battery) Try(ctx context.Context, task int) ([]Result, error) {
 }
 
 // follow starts everything as a trial needs it. It returns nil if the manifests can then not be used, as when the advice is only an example.
-func (b *Battery) follow(ctx context.Context, t trial) (*Battery, error) {
+func (b *Suite) follow(ctx context.Context, t trial) (*Suite, error) {
 	t.drill = 0
 	if b.followed != nil && b.followed.trial == t {
-		return b.followed.Battery, nil
+		return b.followed.Suite, nil
 	}
 	b.followed = &followed{trial: t}
 	w := b.worldOf(b.tips[t.tip].Set)
@@ -156,16 +156,16 @@ func (b *Battery) follow(ctx context.Context, t trial) (*Battery, error) {
 	if w != b {
 		base = base.worldFor(w.base.keys())
 	}
-	changed := &Battery{base: base, seed: judging[t.seed]}
+	changed := &Suite{base: base, seed: judging[t.seed]}
 	if err := changed.begin(ctx, nil); err != nil {
 		return nil, err
 	}
-	b.followed.Battery = changed
+	b.followed.Suite = changed
 	return changed, nil
 }
 
 // Take remembers what came of a task. results are those of all runs.
-func (b *Battery) Take(results []Result, task int, found []Result) {
+func (b *Suite) Take(results []Result, task int, found []Result) {
 	switch {
 	case task < len(b.runs):
 		results[task] = found[0]
@@ -190,7 +190,7 @@ type proof struct {
 }
 
 // prove compares the drills that a tip concerns with how they went without it.
-func (b *Battery) prove(tip int, results []Result) proof {
+func (b *Suite) prove(tip int, results []Result) proof {
 	var c comparison
 	for _, d := range b.tried(tip) {
 		if pairs := b.compared(tip, d, results); len(pairs) > 0 {
@@ -238,7 +238,7 @@ func (b *Battery) prove(tip int, results []Result) proof {
 }
 
 // besides says that a tip alone does not make the sets start, and which others have to be followed for that, too.
-func (b *Battery) besides(tip int) string {
+func (b *Suite) besides(tip int) string {
 	var others []string
 	for i := range b.tips {
 		other := &b.tips[i]
@@ -253,7 +253,7 @@ func (b *Battery) besides(tip int) string {
 }
 
 // veiled are the drills that a tip concerns, and that end without it or with it as is not simulated. With a tip that is only an example there were none.
-func (b *Battery) veiled(tip int, results []Result) (ids []string) {
+func (b *Suite) veiled(tip int, results []Result) (ids []string) {
 	for _, d := range b.concerned(tip) {
 		if d > 0 && (b.untold(tip, d, results) || len(b.trials[b.number(trial{tip: tip, drill: d})]) > 0) {
 			ids = append(ids, drills[d-1].ID)

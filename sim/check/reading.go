@@ -50,7 +50,7 @@ func (r *Reading) Refused() ([]scenarios.Refusal, []Advice) {
 	return r.base.refused, advice
 }
 
-// Warnings are as those of a Battery.
+// Warnings are as those of a Suite.
 func (r *Reading) Warnings() []scenarios.Problem { return r.base.warnings }
 
 // Groups divides the sets that have pods by what has to run together.

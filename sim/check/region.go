@@ -62,7 +62,7 @@ const (
 var lostRegion = Drill{ID: "region"}
 
 // Region runs the loss of the region with each plan. The error is that of ctx or of sim.Run.
-func (b *Battery) Region(ctx context.Context) (*Region, error) {
+func (b *Suite) Region(ctx context.Context) (*Region, error) {
 	r := &Region{Seed: b.seed, Starts: b.baseline.Survived(), Plans: []Plan{}, NotRun: []string{}, Assumed: b.base.assumed}
 	if !r.Starts {
 		r.Verdict = "Nothing was run, because the sets do not start: " + b.baseline.Reason + ". Run sim check without --survive first."
@@ -78,7 +78,7 @@ func (b *Battery) Region(ctx context.Context) (*Region, error) {
 }
 
 // waitForRegion adds the plan of doing nothing.
-func (b *Battery) waitForRegion(ctx context.Context, r *Region) error {
+func (b *Suite) waitForRegion(ctx context.Context, r *Region) error {
 	at := b.began + time.Minute
 	steps := []string{fmt.Sprintf("{name: %s, at: %v, for: %v, crash: region home}", losing, at, regionOutage)}
 	p, err := b.tryPlan(ctx, b.base, &run{clusters: oneCluster, steps: steps, length: time.Minute + regionOutage}, nil)
@@ -117,7 +117,7 @@ func (b *baseScenario) moves() (steps []string) {
 }
 
 // playRegions makes a run with named clusters. change, which may be nil, gets the scenario as the last of them sees it.
-func (b *Battery) playRegions(ctx context.Context, base *baseScenario, r *run, change func(*scenarios.Scenario)) (*sim.Recording, error) {
+func (b *Suite) playRegions(ctx context.Context, base *baseScenario, r *run, change func(*scenarios.Scenario)) (*sim.Recording, error) {
 	r.drill, r.at, r.patience = &lostRegion, b.began, base.patience()
 	s, err := base.scenario(r)
 	if err != nil {
@@ -135,7 +135,7 @@ func (b *Battery) playRegions(ctx context.Context, base *baseScenario, r *run, c
 }
 
 // tryPlan makes a run in which the region is lost, and measures it.
-func (b *Battery) tryPlan(ctx context.Context, base *baseScenario, r *run, change func(*scenarios.Scenario)) (p Plan, err error) {
+func (b *Suite) tryPlan(ctx context.Context, base *baseScenario, r *run, change func(*scenarios.Scenario)) (p Plan, err error) {
 	rec, err := b.playRegions(ctx, base, r, change)
 	if err != nil {
 		return p, err

@@ -14,7 +14,7 @@ import (
 )
 
 // followElsewhere adds a plan for each way in which a second cluster can follow, and says for which sets that cannot be simulated.
-func (b *Battery) followElsewhere(ctx context.Context, r *Region) error {
+func (b *Suite) followElsewhere(ctx context.Context, r *Region) error {
 	var sets []*rules.Set
 	for _, s := range b.base.storing() {
 		if why := cannotFollow(s); why != "" {
@@ -59,7 +59,7 @@ const eachGiB = 20 * time.Second
 
 // followBy runs the plan in which some sets of a second cluster follow in a way. The first run has no fault, and shows the traffic of the first copy. The
 // second lasts two intervals longer. It also shows when the copy is most behind, which is when the third one loses the region.
-func (b *Battery) followBy(ctx context.Context, sets []*rules.Set, by string) (Plan, error) {
+func (b *Suite) followBy(ctx context.Context, sets []*rules.Set, by string) (Plan, error) {
 	base, every := b.base.usedBy(sets), lang.Follows{}.Interval()
 	copied, clusters := b.began+every, oneCluster+"  second:\n    runs:\n"
 	for _, s := range sets {

@@ -17,7 +17,7 @@ import (
 )
 
 // restoreElsewhere adds the plan of restoring Velero's backup in an empty cluster, and says which sets have no such backup.
-func (b *Battery) restoreElsewhere(ctx context.Context, r *Region) error {
+func (b *Suite) restoreElsewhere(ctx context.Context, r *Region) error {
 	var schedule *velerov1.Schedule
 	var saved []*rules.Set
 	copies := b.base.copies()
@@ -47,7 +47,7 @@ func (b *Battery) restoreElsewhere(ctx context.Context, r *Region) error {
 }
 
 // restoreSteps back up, lose the region, and restore in the second cluster.
-func (b *Battery) restoreSteps(base *baseScenario, sets []*rules.Set, schedule *velerov1.Schedule, files string) []string {
+func (b *Suite) restoreSteps(base *baseScenario, sets []*rules.Set, schedule *velerov1.Schedule, files string) []string {
 	var all []string
 	await := func(context, what string) {
 		all = append(all, command("--context %s wait %s/sim-check -n %s --for=create --for=jsonpath={.status.phase}=Completed --timeout=10m", context, what, schedule.Namespace))

@@ -16,10 +16,10 @@ import (
 const afterwards = 30 * time.Second
 
 // Scenario returns the run of a drill that hits a target, as a file that has all its objects, and the instant at which the drill begins. With
-// the battery's seed, the file plays what the card has measured, with one exception: no file can say that the manifests are only a part of a
+// the suite's seed, the file plays what the card has measured, with one exception: no file can say that the manifests are only a part of a
 // cluster (Scenario.Partial), so it takes NetworkPolicies and missing values at their word. The error is that of ctx or of sim.Run, or says
 // that there is no such run.
-func (b *Battery) Scenario(ctx context.Context, drill, target string) (text string, begins time.Duration, err error) {
+func (b *Suite) Scenario(ctx context.Context, drill, target string) (text string, begins time.Duration, err error) {
 	r := &run{in: b, drill: &starting, patience: b.base.patience()}
 	if drill != starting.ID {
 		at := slices.IndexFunc(b.runs, func(r run) bool { return r.drill.ID == drill && words.Printable(r.target) == target })
@@ -48,14 +48,14 @@ func (b *Battery) Scenario(ctx context.Context, drill, target string) (text stri
 	return file.String(), r.at, err
 }
 
-// Runner is what a battery runs in the pods of a set.
+// Runner is what a suite runs in the pods of a set.
 type Runner struct {
 	Set     string `json:"set"`
 	Process string `json:"process"`
 }
 
 // Runners returns what runs in each set. Options.Runs does not tell sets of the same name apart, so they stand here once.
-func (b *Battery) Runners() (all []Runner) {
+func (b *Suite) Runners() (all []Runner) {
 	for i := range b.base.Sets {
 		if s := &b.base.Sets[i]; !slices.ContainsFunc(all, func(r Runner) bool { return r.Set == s.Name }) {
 			all = append(all, Runner{s.Name, rules.KindOf(s.Runs)})

@@ -28,17 +28,17 @@ const (
 var lostVolumes = Drill{ID: restoring, does: software.Restored, What: "a set's volumes are lost right after a backup or snapshot, which is then restored",
 	Why:  "Replicas copy every mistake, so only a backup brings lost data back. Only a restore proves that the backup works.",
 	hits: eachCopied, lacks: "no set has a Velero Schedule or a VolumeSnapshot for its volumes", length: restoreLimit,
-	files: func(b *Battery, t target) string {
+	files: func(b *Suite, t target) string {
 		files, _ := b.base.restore(t.set)
 		return files
 	},
-	steps: func(b *Battery, t target) []string {
+	steps: func(b *Suite, t target) []string {
 		_, commands := b.base.restore(t.set)
 		return []string{b.step(0, "sequence: ["+strings.Join(commands, ", ")+"]")}
 	}}
 
 // eachCopied hits the sets that Velero or a snapshot copies.
-func eachCopied(b *Battery) []target {
+func eachCopied(b *Suite) []target {
 	return slices.DeleteFunc(eachSet(b), func(t target) bool {
 		return len(t.set.Spec.VolumeClaimTemplates) == 0 || t.set.Operated() != nil || b.base.scheduleOf(t.set) == nil && len(b.base.snapshotsOf(t.set)) == 0
 	})

@@ -26,8 +26,8 @@ type Request struct {
 	Watching Watching
 }
 
-// Battery returns the drills for some manifests, with the alerting rules to hold against them. The errors are those of New and Watch.
-func (r *Request) Battery(ctx context.Context, files *scenarios.Given) (*Battery, error) {
+// Suite returns the drills for some manifests, with the alerting rules to hold against them. The errors are those of New and Watch.
+func (r *Request) Suite(ctx context.Context, files *scenarios.Given) (*Suite, error) {
 	if !r.Options.Fits() {
 		return nil, ErrClusterSize
 	}
@@ -43,18 +43,18 @@ func (r *Request) Battery(ctx context.Context, files *scenarios.Given) (*Battery
 	return b, err
 }
 
-// Schedule is the order of a battery's work. The work comes in rounds: the drills, the trials of advice, the trials that rule out chance, and
-// then cures and alerts. The tasks of a round can be done in any order, each by Try of any battery that was made of the same request and manifests.
+// Schedule is the order of a suite's work. The work comes in rounds: the drills, the trials of advice, the trials that rule out chance, and
+// then cures and alerts. The tasks of a round can be done in any order, each by Try of any suite that was made of the same request and manifests.
 type Schedule struct {
-	b       *Battery
+	b       *Suite
 	results []Result // of all runs; empty until they are made
 	open    []int    // what is left of the round
 	partial bool     // only the runs of some drills are wanted
 	done    int
 }
 
-// Schedule begins the work for a card. If drills are named, the work ends with their runs, as Search.Check wants it. A battery has one schedule.
-func (b *Battery) Schedule(drills []string) *Schedule {
+// Schedule begins the work for a card. If drills are named, the work ends with their runs, as Search.Check wants it. A suite has one schedule.
+func (b *Suite) Schedule(drills []string) *Schedule {
 	s := &Schedule{b: b, results: make([]Result, b.Len()), open: b.Tasks(), partial: drills != nil}
 	if s.partial {
 		s.open = b.Runs(drills)

@@ -44,7 +44,7 @@ type Ended struct {
 	Runs  []Hit  `json:"runs"`  // the worst first
 }
 
-// Hit is one run of a drill. Battery.Scenario takes its target.
+// Hit is one run of a drill. Suite.Scenario takes its target.
 type Hit struct {
 	Target  string `json:"target"`
 	Verdict string `json:"verdict"`

@@ -33,12 +33,12 @@ spec:
 `
 
 // started is what comes of a set's start; with gives what is to stand for the words.
-func started(t *testing.T, runs string, with ...string) *Battery {
+func started(t *testing.T, runs string, with ...string) *Suite {
 	t.Helper()
 	return startedWith(t, Options{Seed: 1, Drills: []string{}}, runs, with...)
 }
 
-func startedWith(t *testing.T, o Options, runs string, with ...string) *Battery {
+func startedWith(t *testing.T, o Options, runs string, with ...string) *Suite {
 	t.Helper()
 	manifest := strings.NewReplacer(append(with, "SERVICE", "clusterIP: None,", "POD", "", "CONTAINER", "", "CLAIMS", "")...).Replace(app)
 	if runs != "" {

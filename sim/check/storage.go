@@ -12,7 +12,7 @@ import (
 
 // heedStorage takes back that a run is survived where the manifests say otherwise of the data. The run may have had no client that misses them, luck with the scheduler,
 // or other volumes than are meant.
-func (b *Battery) heedStorage(r *run, result *Result, rec *sim.Recording) {
+func (b *Suite) heedStorage(r *run, result *Result, rec *sim.Recording) {
 	for i := range b.base.Sets {
 		s := &b.base.Sets[i]
 		trouble, _ := b.trouble(r, s, rec)

@@ -13,7 +13,7 @@ import (
 )
 
 // temper removes from a run's fixes what is true only of the simulated process: that nothing was lost, and files that the program does not read.
-func (b *Battery) temper(r *Result) {
+func (b *Suite) temper(r *Result) {
 	stuck := r.Stuck
 	r.Stuck = slices.DeleteFunc(slices.Clone(stuck), func(s Stuck) bool {
 		return s.State == "no leader" && (b.base.leaderless(s.Object) || slices.ContainsFunc(stuck, func(pod Stuck) bool { return b.base.onlyPod(s.Object, pod.Object) }))

@@ -14,7 +14,7 @@ type trial struct {
 }
 
 // number is that of the task. The runs come before all trials.
-func (b *Battery) number(t trial) int {
+func (b *Suite) number(t trial) int {
 	world := 2 * t.seed
 	if t.before {
 		world++
@@ -23,7 +23,7 @@ func (b *Battery) number(t trial) int {
 }
 
 // trialOf is the trial with a number.
-func (b *Battery) trialOf(task int) trial {
+func (b *Suite) trialOf(task int) trial {
 	task -= len(b.runs)
 	tip, world := task/(len(drills)+1), 0
 	tip, world = tip%len(b.tips), tip/len(b.tips)
@@ -31,7 +31,7 @@ func (b *Battery) trialOf(task int) trial {
 }
 
 // missing are the numbers of the trials that still have to be made so that a drill can be compared by one of the seeds.
-func (b *Battery) missing(tip, drill, seed int) (tasks []int) {
+func (b *Suite) missing(tip, drill, seed int) (tasks []int) {
 	for _, before := range []bool{false, true} {
 		task := b.number(trial{tip, drill, seed, before})
 		if _, is := b.trials[task]; !is && (!before || judging[seed] != b.seed) { // the runs themselves show how it is before
@@ -45,7 +45,7 @@ func (b *Battery) missing(tip, drill, seed int) (tasks []int) {
 type pair struct{ before, after *Result }
 
 // compared are the pairs of all seeds with which a drill was made both times. results are those of all runs.
-func (b *Battery) compared(tip, drill int, results []Result) (all []pair) {
+func (b *Suite) compared(tip, drill int, results []Result) (all []pair) {
 	id := starting.ID
 	if drill > 0 {
 		id = drills[drill-1].ID
@@ -65,7 +65,7 @@ func (b *Battery) compared(tip, drill int, results []Result) (all []pair) {
 }
 
 // doubted are the numbers of the trials that show whether a difference is chance: the worst run of all seeds counts.
-func (b *Battery) doubted(tip int, results []Result) (tasks []int) {
+func (b *Suite) doubted(tip int, results []Result) (tasks []int) {
 	if t := &b.tips[tip]; t.Set.Divides() && (t.Rule.ID == "one-copy" || t.Rule.ID == "min-in-sync") { // a count of copies is no matter of chance
 		return nil
 	}

@@ -15,7 +15,7 @@ import (
 )
 
 // blame adds the rule of the database to the reason of a run that needs a person.
-func (b *Battery) blame(r *Result, rec *sim.Recording) {
+func (b *Suite) blame(r *Result, rec *sim.Recording) {
 	if r.Verdict != ByHand && (r.Verdict != No || !r.unserved()) {
 		return
 	}
@@ -46,7 +46,7 @@ func anyServes(rec *sim.Recording, s *rules.Set) bool {
 }
 
 // explainLoss says why a model has lost writes. It accepts the loss of those that the software is not meant to have safe yet.
-func (b *Battery) explainLoss(r *run, result *Result, rec *sim.Recording) {
+func (b *Suite) explainLoss(r *run, result *Result, rec *sim.Recording) {
 	if !result.merelyLost() {
 		return
 	}
@@ -76,7 +76,7 @@ func (b *Battery) explainLoss(r *run, result *Result, rec *sim.Recording) {
 }
 
 // uncopied reports whether a database in parts has one copy of its data, although a run has spared members that could have had another.
-func (b *Battery) uncopied(r *run, s *rules.Set, rec *sim.Recording) bool {
+func (b *Suite) uncopied(r *run, s *rules.Set, rec *sim.Recording) bool {
 	single := func(l layout) bool {
 		return slices.Contains(b.base.Ensemble(l.head), s) && len(l.holders) > 1 && len(l.parts[0].Copies) == 1
 	}

@@ -66,7 +66,7 @@ func TestClaimSelects(t *testing.T) {
 				yaml = tip.YAML
 				changed, err := b.base.following(&tip)
 				require.NoError(t, err)
-				after := &Battery{base: changed, seed: 1}
+				after := &Suite{base: changed, seed: 1}
 				_, err = after.start(context.Background())
 				require.NoError(t, err)
 				require.Equal(t, Yes, after.baseline.Verdict, after.baseline.Reason)

@@ -30,14 +30,14 @@ type Watching struct {
 type watch struct {
 	Watching
 
-	runs       []run // those of the battery, then the start and the everyday drills that it lacks, then slow rollouts and those of blind spots
+	runs       []run // those of the suite, then the start and the everyday drills that it lacks, then slow rollouts and those of blind spots
 	spots      map[int]*spot
 	slow       map[int]rollout
 	labels     propose.Labels // that the user's rules show
 	own        []string       // the texts of those rules
 	candidates []candidate
-	notTried   []string                   // clauses about the blind spots that have no run
-	sets       map[*Battery]*alerting.Set // the candidates for each world, once they are read
+	notTried   []string                 // clauses about the blind spots that have no run
+	sets       map[*Suite]*alerting.Set // the candidates for each world, once they are read
 
 	asked []int // the runs that are to be judged
 	seen  map[int]*Result
@@ -62,7 +62,7 @@ type Watched struct {
 }
 
 // Watch lets the card judge alerting rules. It reports whether there are any. The error is of type scenarios.Problems if the given files are at fault.
-func (b *Battery) Watch(o Watching) (bool, error) {
+func (b *Suite) Watch(o Watching) (bool, error) {
 	s := &scenarios.Scenario{Others: b.base.Others, Alerts: o.Given}
 	if problems := alerts.Validate(s); len(problems) > 0 {
 		return false, problems
@@ -71,7 +71,7 @@ func (b *Battery) Watch(o Watching) (bool, error) {
 	if !alerts.Wanted(s) || !b.starts() {
 		return alerts.Wanted(s), nil
 	}
-	b.watch = &watch{Watching: o, runs: slices.Clone(b.runs), spots: map[int]*spot{}, slow: map[int]rollout{}, sets: map[*Battery]*alerting.Set{}, seen: map[int]*Result{}}
+	b.watch = &watch{Watching: o, runs: slices.Clone(b.runs), spots: map[int]*spot{}, slow: map[int]rollout{}, sets: map[*Suite]*alerting.Set{}, seen: map[int]*Result{}}
 	b.watch.own = ruleTexts(o.Given.Rules, b.base.Others)
 	b.watch.labels = propose.LabelsIn(b.watch.own)
 	b.watchEveryday()
@@ -81,10 +81,10 @@ func (b *Battery) Watch(o Watching) (bool, error) {
 }
 
 // watchEveryday adds the everyday drills that the user did not choose: a rule is proposed only if it is silent in all of them.
-func (b *Battery) watchEveryday() {
+func (b *Suite) watchEveryday() {
 	w := b.watch
 	w.runs = append(w.runs, run{in: b, drill: &starting, patience: b.base.patience()})
-	var worlds []*Battery
+	var worlds []*Suite
 	for i := range b.base.Sets {
 		if world := b.worldOf(&b.base.Sets[i]); !slices.Contains(worlds, world) && (world != b || !b.apart()) {
 			worlds = append(worlds, world)
@@ -101,14 +101,14 @@ func (b *Battery) watchEveryday() {
 }
 
 // apart reports whether groups of sets have worlds of their own.
-func (b *Battery) apart() bool { return len(b.runs) > 0 && b.runs[0].in != b }
+func (b *Suite) apart() bool { return len(b.runs) > 0 && b.runs[0].in != b }
 
 // firstWatch is the number of the first task that judges alerts. All other tasks come before.
-func (b *Battery) firstWatch() int { return b.firstCure() + 1 + len(b.runs) }
+func (b *Suite) firstWatch() int { return b.firstCure() + 1 + len(b.runs) }
 
 // watches are the numbers of the tasks that judge alerts, once all runs are made. Of a failure that hurts no client for certain, only the run in the
 // card's row is judged.
-func (b *Battery) watches(results []Result) (tasks []int) {
+func (b *Suite) watches(results []Result) (tasks []int) {
 	w := b.watch
 	if w == nil {
 		return nil
@@ -149,7 +149,7 @@ func (r *Result) healthy() bool {
 }
 
 // judgeAlerts makes one of the watch's runs, and evaluates the user's rules and the candidates on it.
-func (b *Battery) judgeAlerts(ctx context.Context, which int) ([]Result, error) {
+func (b *Suite) judgeAlerts(ctx context.Context, which int) ([]Result, error) {
 	w := b.watch
 	r, spot := &w.runs[which], w.spots[which]
 	rec, err := r.in.play(ctx, r)
@@ -237,7 +237,7 @@ func (w *watch) read(wanted func(*candidate) bool) *alerting.Set {
 	}
 	set, problems := alerting.Read("proposed", []byte(propose.File(some)))
 	if len(problems) > 0 {
-		panic(fmt.Sprintf("battery: a proposed rule is invalid: %v", problems))
+		panic(fmt.Sprintf("check: a proposed rule is invalid: %v", problems))
 	}
 	return set
 }
@@ -248,6 +248,6 @@ func candidateOf(alert string) int {
 }
 
 // running returns the options with which a run is made.
-func (b *Battery) running(r *run) sim.Options {
+func (b *Suite) running(r *run) sim.Options {
 	return sim.Options{Seed: b.seed, StopWhenDecided: r.files == ""} // while commands wait for a copy, all is well
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // alerts gathers what the rules did in the runs of a card. It returns nil without rules, and until all runs are judged.
-func (b *Battery) alerts(c *Card) *Alerts {
+func (b *Suite) alerts(c *Card) *Alerts {
 	w := b.watch
 	if w == nil || w.asked == nil || len(w.seen) < len(w.asked) {
 		return nil
@@ -128,7 +128,7 @@ func withFalse(all []FalseAlarm, drill string, alerts []verdict.Alert) []FalseAl
 }
 
 // halve says what the rules would tell sooner, and where they would be noisy, if each waited half as long. numbers are those of a.Runs in the watch.
-func (b *Battery) halve(a *Alerts, numbers, healthy []int) {
+func (b *Suite) halve(a *Alerts, numbers, healthy []int) {
 	h := &Halved{Sooner: []Told{}, False: []FalseAlarm{}}
 	worst := a.worst()
 	for n, i := range numbers {
@@ -165,7 +165,7 @@ func (a *Alerts) takeSpot(s *spot) {
 
 // toldOf says who was told of a run; false if nothing failed in it. The card decides whether clients were hurt, since it knows which of the simulated
 // figures hold for the user's software.
-func (b *Battery) toldOf(r *Result, v *verdict.Verdict, began time.Duration) (Told, bool) {
+func (b *Suite) toldOf(r *Result, v *verdict.Verdict, began time.Duration) (Told, bool) {
 	failures := v.Hurt()
 	if len(failures) == 0 && r.loses() { // as the software's documentation says
 		failures = []verdict.Failure{{Kind: verdict.LostWrites, What: r.Reason, Hurts: true, Unsaid: true}}

@@ -24,7 +24,7 @@ const slower = time.Minute
 var slowRestart = Drill{ID: "slow-restart"}
 
 // rollSlowly adds the slow rollout of a set.
-func (w *watch) rollSlowly(in *Battery, t target, about *subject) {
+func (w *watch) rollSlowly(in *Suite, t target, about *subject) {
 	r := run{in: in, drill: &slowRestart, at: in.began, patience: in.base.patience() + time.Duration(t.set.Replicas)*slower}
 	for m := range t.set.Replicas {
 		r.steps = append(r.steps, in.step(0, fmt.Sprintf("slowStart: {target: %s, container: %q, by: %v}", t.set.Pod(m), rules.MainContainer(t.set).Name, slower)))

@@ -54,13 +54,13 @@ type spot struct {
 // spotting stands for the drill in the run of a spot.
 var spotting = Drill{ID: "blind-spot"}
 
-func (w *watch) probe(in *Battery, s *spot, length time.Duration, steps ...string) {
+func (w *watch) probe(in *Suite, s *spot, length time.Duration, steps ...string) {
 	w.spots[len(w.runs)] = s
 	w.runs = append(w.runs, run{in: in, drill: &spotting, steps: steps, at: in.began, length: length, patience: time.Minute})
 }
 
 // watchSets adds the candidates for each set, its slow rollout, and the runs in which it is scaled to zero or deleted. An operator would undo those two.
-func (b *Battery) watchSets() {
+func (b *Suite) watchSets() {
 	w := b.watch
 	for _, t := range eachSet(b) {
 		about := subjectOf("StatefulSet", t.set.Manifest)
@@ -89,7 +89,7 @@ func (b *Battery) watchSets() {
 }
 
 // watchCronJobs adds a candidate and a run for each CronJob. In the run it makes a Job at the next full minute, so that it has had a success when it stops.
-func (b *Battery) watchCronJobs() {
+func (b *Suite) watchCronJobs() {
 	const finishes = 5 * time.Minute
 	for _, m := range b.base.Objects {
 		job, is := m.Object.(*batchv1.CronJob)

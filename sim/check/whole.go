@@ -11,7 +11,7 @@ import (
 
 // reconcile makes the advice of a card sound as a whole: whoever pastes all of it gets no must that the card did not have. Only the drills decide what a card offers,
 // so this comes after them. It looks at what the short card shows, and then at all.
-func (b *Battery) reconcile(advice []Advice) {
+func (b *Suite) reconcile(advice []Advice) {
 	for set := range b.base.Sets {
 		var short, all []*Advice
 		for i := range advice {
@@ -31,7 +31,7 @@ func (b *Battery) reconcile(advice []Advice) {
 }
 
 // mend lets some advice about a set meet the musts that it brings about together.
-func (b *Battery) mend(set int, offered []*Advice) {
+func (b *Suite) mend(set int, offered []*Advice) {
 	for range mended {
 		musts := b.musts(set, offered)
 		if len(musts) == 0 {
@@ -52,7 +52,7 @@ func (b *Battery) mend(set int, offered []*Advice) {
 }
 
 // musts are those that the rules find in a set once some advice is followed, and that they did not find before.
-func (b *Battery) musts(set int, followed []*Advice) []rules.Tip {
+func (b *Suite) musts(set int, followed []*Advice) []rules.Tip {
 	var tips []*rules.Tip
 	for _, a := range followed {
 		if a.YAML != "" {
@@ -90,7 +90,7 @@ func meet(causes []*Advice, must rules.Tip) {
 
 // take writes the answer to a must into the advice. Objects become parts of their own, so they can be pasted.
 func (a *Advice) take(must rules.Tip) {
-	tip := *a.tip // the battery keeps the tip as it was tried
+	tip := *a.tip // the suite keeps the tip as it was tried
 	if tip.Meets(must.Rule) {
 		return
 	}

@@ -15,27 +15,27 @@ import (
 )
 
 // worlds returns the worlds in which the drills take place. Each group of sets has a world of its own, in which the other sets stand by.
-func (b *Battery) worlds(ctx context.Context) ([]*Battery, error) {
+func (b *Suite) worlds(ctx context.Context) ([]*Suite, error) {
 	groups := b.base.groups()
 	if len(groups) < 2 {
-		return []*Battery{b}, nil
+		return []*Suite{b}, nil
 	}
-	var all []*Battery
+	var all []*Suite
 	for _, group := range groups {
-		w := &Battery{base: b.base.worldFor(group), seed: b.seed}
+		w := &Suite{base: b.base.worldFor(group), seed: b.seed}
 		if why, drills := w.base.astray(); why != "" && !drills {
 			continue // it never runs
 		}
 		rec, err := w.start(ctx)
 		if w.base.near && ctx.Err() == nil && (err != nil || !w.starts()) { // it needs something that it does not name
-			w = &Battery{base: b.base.only(group), seed: b.seed}
+			w = &Suite{base: b.base.only(group), seed: b.seed}
 			rec, err = w.start(ctx)
 		}
 		switch {
 		case err != nil:
 			return nil, err
 		case !w.starts(): // the group needs another one that runs in full
-			return []*Battery{b}, nil
+			return []*Suite{b}, nil
 		}
 		w.settle(rec)
 		all = append(all, w)
@@ -144,7 +144,7 @@ func (b *baseScenario) keys() []string {
 }
 
 // worldOf returns the world in which the drills hit a set.
-func (b *Battery) worldOf(s *rules.Set) *Battery {
+func (b *Suite) worldOf(s *rules.Set) *Suite {
 	for i := range b.runs {
 		if w := b.runs[i].in; slices.Contains(w.base.keys(), trace.Name(s.Namespace, s.Name)) {
 			return w
@@ -154,7 +154,7 @@ func (b *Battery) worldOf(s *rules.Set) *Battery {
 }
 
 // resultsIn returns the results of what took place in a world. results are those of all runs, perhaps after that of the start.
-func (b *Battery) resultsIn(w *Battery, results []Result) (some []Result) {
+func (b *Suite) resultsIn(w *Suite, results []Result) (some []Result) {
 	start := len(results) - len(b.runs)
 	for i := range results {
 		if i < start || b.runs[i-start].in == w {

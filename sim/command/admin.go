@@ -4,13 +4,13 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
 // admin parses "admin db-0 nodetool repair". A command with quotes of its own goes into the other kind of quotes.
-func (t *parser) admin(rest []string) (scenarios.Action, error) {
+func (t *parser) admin(rest []string) (lang.Action, error) {
 	if len(rest) < 2 {
 		return nil, mistake("admin needs a pod and a command of its database", "admin db-0 nodetool repair")
 	}
@@ -18,7 +18,7 @@ func (t *parser) admin(rest []string) (scenarios.Action, error) {
 	if err := refused("pod", pod, t.pods()); err != nil {
 		return nil, err
 	}
-	return scenarios.Admin{Target: scenarios.Target{Kind: scenarios.TargetPod, Name: pod, Text: pod}, Command: strings.Join(rest[1:], " ")}, nil
+	return lang.Admin{Target: lang.Target{Kind: lang.TargetPod, Name: pod, Text: pod}, Command: strings.Join(rest[1:], " ")}, nil
 }
 
 // members returns the pods whose databases can have commands.

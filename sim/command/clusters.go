@@ -5,12 +5,11 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 )
 
 // CutContext removes the flag --context from a line of any kind. It returns the cluster that the flag names, or "" if the line has none.
-func CutContext(line string, s *scenarios.Scenario) (rest, cluster string, err error) {
+func CutContext(line string, s *lang.Scenario) (rest, cluster string, err error) {
 	all := pieces(line)
 	at := slices.IndexFunc(all, func(word string) bool { return word == "--context" || strings.HasPrefix(word, "--context=") })
 	if at < 0 {
@@ -65,7 +64,7 @@ func (t *parser) offered(v *verb) bool {
 
 // forCluster offers the faults of the cluster that is shown, and of its links.
 func (m *menu) forCluster() {
-	region := scenarios.Target{Kind: lang.TargetRegion, Name: m.scenario.Region()}
+	region := lang.Target{Kind: lang.TargetRegion, Name: m.scenario.Region()}
 	for _, f := range m.scene.Faults {
 		if region.Name != m.name && slices.Contains(namesIn(f.Text), region.Name) {
 			m.heal(f.Step)

@@ -6,12 +6,12 @@ import (
 	"strings"
 
 	"statefulsim/controller/kubectl/cmdline"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/story"
 )
 
 // Complete returns the ways to continue a command line, as whole lines, the most likely first. Each is a command, or can be continued to one.
-func Complete(line string, scene *story.Scene, s *scenarios.Scenario) []string {
+func Complete(line string, scene *story.Scene, s *lang.Scenario) []string {
 	t := newParser(scene, s)
 	line = strings.TrimLeft(line, " ")
 	if words := strings.Fields(line); len(words) > 0 {
@@ -162,7 +162,7 @@ func (t *parser) did(what string, names []string) []string {
 }
 
 // faultSlots returns the slots of an action: first its required fields, then the optional ones.
-func (t *parser) faultSlots(kind *scenarios.ActionKind) (slots []slot) {
+func (t *parser) faultSlots(kind *lang.ActionKind) (slots []slot) {
 	var more, places []string
 	if kind.Lasts {
 		more = append(more, "for 30s")
@@ -193,12 +193,12 @@ func (t *parser) faultSlots(kind *scenarios.ActionKind) (slots []slot) {
 var examples = map[string]string{"duration": "100ms", "probability": "0.1", "bytes": "125k", "number": "3"}
 
 // options returns the possible values of a field.
-func (a *assignment) options(f *scenarios.Field) []string {
+func (a *assignment) options(f *lang.Field) []string {
 	switch {
 	case f.Type == "pods" || f.Type == "machines" || f.Type == "places":
 		return a.targets(f.Type)
 	case f.Type == "set":
-		return slices.DeleteFunc(a.leading(), func(set string) bool { return a.scenario.Runs[set].Kind != scenarios.Raft })
+		return slices.DeleteFunc(a.leading(), func(set string) bool { return a.scenario.Runs[set].Kind != lang.Raft })
 	case examples[f.Type] != "":
 		return []string{f.Key + "=" + examples[f.Type]}
 	}

@@ -10,11 +10,12 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 )
 
 // fault reads the fields of an action of the scenario language from the words after its name. Fields are given in order, as far as they fit, or as
 // key=value.
-func (t *parser) fault(key string, rest []string) (scenarios.Action, error) {
+func (t *parser) fault(key string, rest []string) (lang.Action, error) {
 	kind := kindOf(key)
 	if kind.NeedsClusters() && t.clusters() == nil {
 		return nil, mistake(key+" needs several clusters", "add the key clusters to the scenario")
@@ -47,9 +48,9 @@ func (t *parser) bare(all []string) []string {
 	return all
 }
 
-func kindOf(key string) *scenarios.ActionKind {
-	kinds := scenarios.Actions()
-	if i := slices.IndexFunc(kinds, func(k scenarios.ActionKind) bool { return k.Key == key }); i >= 0 {
+func kindOf(key string) *lang.ActionKind {
+	kinds := lang.Actions()
+	if i := slices.IndexFunc(kinds, func(k lang.ActionKind) bool { return k.Key == key }); i >= 0 {
 		return &kinds[i]
 	}
 	return nil
@@ -58,19 +59,19 @@ func kindOf(key string) *scenarios.ActionKind {
 // assignment assigns words to the fields of an action.
 type assignment struct {
 	*parser
-	kind  *scenarios.ActionKind
+	kind  *lang.ActionKind
 	words []string
 	texts map[string]string // by field key
 
-	furthest int              // the first word that fits nowhere
-	wanted   *scenarios.Field // the field that it was last tried for
+	furthest int         // the first word that fits nowhere
+	wanted   *lang.Field // the field that it was last tried for
 }
 
 // keyed handles the words of the form key=value, and keeps the others in words.
 func (a *assignment) keyed(rest []string) error {
 	for _, word := range rest {
 		key, value, pair := strings.Cut(word, "=")
-		i := slices.IndexFunc(a.kind.Fields, func(f scenarios.Field) bool { return strings.EqualFold(f.Key, key) })
+		i := slices.IndexFunc(a.kind.Fields, func(f lang.Field) bool { return strings.EqualFold(f.Key, key) })
 		if !pair || i < 0 {
 			a.words = append(a.words, word)
 			continue
@@ -122,7 +123,7 @@ func (a *assignment) from(word, field int) bool {
 }
 
 // leads reports whether a word only introduces a field: "to" in "to node-b", "by" in "by 2s".
-func leads(word string, f *scenarios.Field) bool {
+func leads(word string, f *lang.Field) bool {
 	switch {
 	case f.Type == "boolean":
 		return false
@@ -133,14 +134,14 @@ func leads(word string, f *scenarios.Field) bool {
 }
 
 // failed remembers the furthest word that could not be assigned.
-func (a *assignment) failed(word int, f *scenarios.Field) {
+func (a *assignment) failed(word int, f *lang.Field) {
 	if a.wanted == nil || word > a.furthest || word == a.furthest && f != nil && f.Required && !a.wanted.Required {
 		a.furthest, a.wanted = word, f
 	}
 }
 
 // fits returns the value that the words stand for in a field, if they are valid there.
-func (a *assignment) fits(f *scenarios.Field, some []string) (text string, fits bool) {
+func (a *assignment) fits(f *lang.Field, some []string) (text string, fits bool) {
 	text = strings.Join(some, " ")
 	switch f.Type {
 	case "pods", "machines", "places":
@@ -175,7 +176,7 @@ func (a *assignment) fits(f *scenarios.Field, some []string) (text string, fits 
 }
 
 // known returns the valid values of a text field, or nil if any text is valid.
-func (a *assignment) known(f *scenarios.Field) []string {
+func (a *assignment) known(f *lang.Field) []string {
 	switch {
 	case len(f.OneOf) > 0:
 		return f.OneOf
@@ -215,7 +216,7 @@ func (a *assignment) absent(text string) error {
 	if first := a.kind.Fields[0]; first.Type != "pods" && first.Type != "machines" && first.Type != "places" || !strings.Contains(text, " ") {
 		return nil
 	}
-	meant, err := scenarios.ParseTarget(a.longName(text))
+	meant, err := lang.ParseTarget(a.longName(text))
 	if err != nil {
 		return nil
 	}
@@ -223,7 +224,7 @@ func (a *assignment) absent(text string) error {
 }
 
 // misfit explains why a text is not valid for a field.
-func (a *assignment) misfit(f *scenarios.Field, text string) error {
+func (a *assignment) misfit(f *lang.Field, text string) error {
 	text = strings.TrimPrefix(text, f.Key+" ")
 	switch f.Type {
 	case "pods", "machines", "places":
@@ -243,7 +244,7 @@ func (a *assignment) misfit(f *scenarios.Field, text string) error {
 }
 
 // usageOf shows how to type an action, with its required and optional fields.
-func usageOf(kind *scenarios.ActionKind) string {
+func usageOf(kind *lang.ActionKind) string {
 	parts := []string{kind.Key}
 	for _, f := range kind.Fields {
 		switch {

@@ -11,11 +11,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/kubectl/cmdline"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 )
 
 // kubectl parses a kubectl command without the word kubectl. It adds words that users may omit because the names imply them.
-func (t *parser) kubectl(line string) (scenarios.Action, error) {
+func (t *parser) kubectl(line string) (lang.Action, error) {
 	line, err := t.spelledOut(line)
 	if err != nil {
 		return nil, err
@@ -29,7 +29,7 @@ func (t *parser) kubectl(line string) (scenarios.Action, error) {
 	if err != nil {
 		return nil, err
 	}
-	return scenarios.Kubectl{Line: line, Do: do}, t.known(do)
+	return lang.Kubectl{Line: line, Do: do}, t.known(do)
 }
 
 // known rejects a command about objects that do not exist now.

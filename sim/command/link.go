@@ -3,14 +3,13 @@ package command
 import (
 	"slices"
 
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
 
 // LinkMenu lists what can be done with the network between two places. Each is a pod, a node, "zone NAME", "client NAME" or "cluster NAME".
-func LinkMenu(from, to string, scene *story.Scene, s *scenarios.Scenario) []Choice {
+func LinkMenu(from, to string, scene *story.Scene, s *lang.Scenario) []Choice {
 	m := &menu{parser: newParser(scene, s)}
 	a, b := m.place(from), m.place(to)
 	for _, link := range scene.Links {
@@ -25,21 +24,21 @@ func LinkMenu(from, to string, scene *story.Scene, s *scenarios.Scenario) []Choi
 }
 
 // place returns where the end of a link is.
-func (t *parser) place(end string) sim.Place {
-	place := sim.Place{Cluster: t.scenario.Here}
-	target, _ := scenarios.ParseTarget(t.longName(t.bare([]string{end})[0])) // nothing affects what is not a target
+func (t *parser) place(end string) record.Place {
+	place := record.Place{Cluster: t.scenario.Here}
+	target, _ := lang.ParseTarget(t.longName(t.bare([]string{end})[0])) // nothing affects what is not a target
 	switch target.Kind {
 	case lang.TargetCluster:
 		place.Cluster = target.Name
-	case scenarios.TargetClient:
+	case lang.TargetClient:
 		place.Client = target.Name
-	case scenarios.TargetZone:
+	case lang.TargetZone:
 		place.Zone = target.Name
-	case scenarios.TargetNode:
+	case lang.TargetNode:
 		place.Node = target.Name
 	}
 	for _, pod := range podsOf(t.scene) {
-		if target.Kind == scenarios.TargetPod && pod.Name == target.Name {
+		if target.Kind == lang.TargetPod && pod.Name == target.Name {
 			place.Pod, place.Node = pod.Namespace+"/"+pod.Name, pod.Node
 		}
 	}

@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/story"
 )
@@ -17,7 +17,7 @@ import (
 type Choice struct{ Title, Line string }
 
 // Menu lists what can be done with a thing.
-func Menu(t explain.Thing, scene *story.Scene, s *scenarios.Scenario) []Choice {
+func Menu(t explain.Thing, scene *story.Scene, s *lang.Scenario) []Choice {
 	m := &menu{parser: newParser(scene, s)}
 	m.namespace, m.name = "default", t.Name
 	if namespace, name, has := strings.Cut(t.Name, "/"); has {
@@ -233,7 +233,7 @@ func (m *menu) forSet() {
 	m.sides()
 	m.can("kill its primary", "kill the primary of %s", m.name)
 	m.can("cut its primary off", "cut the primary of %s", m.name)
-	if runs.Kind == scenarios.Raft && kindOf("timers") != nil {
+	if runs.Kind == lang.Raft && kindOf("timers") != nil {
 		m.can("line up its election timers", "timers %s together", m.name)
 		m.can("spread its election timers", "timers %s apart", m.name)
 	}

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/story"
 )
@@ -64,7 +63,7 @@ func (t *parser) leading() (sets []string) {
 
 // components returns the components of the control plane.
 func (t *parser) components() []string {
-	return slices.Concat(scenarios.Components(), lang.Operators(t.scenario.Runs), t.scenario.KroIfUsed())
+	return slices.Concat(lang.Components(), lang.Operators(t.scenario.Runs), t.scenario.KroIfUsed())
 }
 
 // containers returns the names of all containers, according to the sets.
@@ -86,7 +85,7 @@ func (t *parser) healable() []string {
 		names = append(names, f.Step)
 	}
 	for _, step := range t.scenario.Steps {
-		_, command := step.Do.(scenarios.Kubectl)
+		_, command := step.Do.(lang.Kubectl)
 		if (command || step.Every > 0) && step.Name != "" && !slices.Contains(names, step.Name) {
 			names = append(names, step.Name)
 		}

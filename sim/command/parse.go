@@ -13,12 +13,13 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/fork"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/story"
 )
 
 // Parse parses a command line typed at an instant: a kubectl command, with or without the word kubectl, or a fault in the words of the scenario
 // language. The error says what is wrong, and what to type instead. The command is for the cluster that s shows.
-func Parse(line string, scene *story.Scene, s *scenarios.Scenario) (fork.Command, error) {
+func Parse(line string, scene *story.Scene, s *lang.Scenario) (fork.Command, error) {
 	d := fork.Command{At: fork.JustAfter(scene.At), Line: strings.TrimSpace(line), In: s.Here}
 	rest, last, err := cutLength(d.Line)
 	if err != nil {
@@ -37,12 +38,12 @@ func Parse(line string, scene *story.Scene, s *scenarios.Scenario) (fork.Command
 // parser knows the world at the instant at which a line is typed.
 type parser struct {
 	scene    *story.Scene
-	scenario *scenarios.Scenario
+	scenario *lang.Scenario
 	objects  []object            // the objects that commands can refer to
 	names    map[string][]string // the names of objects by kind, in all namespaces
 }
 
-func newParser(scene *story.Scene, s *scenarios.Scenario) *parser {
+func newParser(scene *story.Scene, s *lang.Scenario) *parser {
 	t := &parser{scene: scene, scenario: s, objects: objectsIn(scene), names: map[string][]string{}}
 	for _, o := range t.objects {
 		if names := t.names[o.kind]; !slices.Contains(names, o.name) {
@@ -78,8 +79,8 @@ func cutLength(line string) (rest string, last time.Duration, err error) {
 }
 
 // usually returns how long an action lasts if the line does not say; 0 means until it is healed. The language gives a reboot a minute.
-func usually(do scenarios.Action) time.Duration {
-	if _, is := do.(scenarios.Reboot); is {
+func usually(do lang.Action) time.Duration {
+	if _, is := do.(lang.Reboot); is {
 		return time.Minute
 	}
 	return 0
@@ -94,7 +95,7 @@ func mistake(what, cure string) error {
 }
 
 // action parses a line without the duration at its end.
-func (t *parser) action(line string) (scenarios.Action, error) {
+func (t *parser) action(line string) (lang.Action, error) {
 	all, err := divided(line)
 	if err != nil {
 		return nil, err

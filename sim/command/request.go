@@ -8,7 +8,7 @@ import (
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/describe"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/story"
@@ -32,7 +32,7 @@ var Requests = []struct{ Word, Doc string }{
 }
 
 // ParseRequest parses a request. is is false for any other line. A question without a name is about the selected thing.
-func ParseRequest(line string, selected explain.Thing, scene *story.Scene, s *scenarios.Scenario) (r Request, is bool, err error) {
+func ParseRequest(line string, selected explain.Thing, scene *story.Scene, s *lang.Scenario) (r Request, is bool, err error) {
 	all := strings.Fields(line)
 	if len(all) > 0 && all[0] == "kubectl" {
 		all = all[1:]
@@ -124,7 +124,7 @@ func (t *parser) things() (names []string) {
 }
 
 // Suggest returns the ways to continue a line: first requests, which do no harm, then commands.
-func Suggest(line string, scene *story.Scene, s *scenarios.Scenario) (all []string) {
+func Suggest(line string, scene *story.Scene, s *lang.Scenario) (all []string) {
 	said := strings.TrimLeft(line, " ")
 	var t *parser
 	for _, r := range Requests {

@@ -8,7 +8,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/story"
@@ -30,7 +29,7 @@ func (t *parser) target(text, typ string) (target string, fits bool) {
 		return strings.Join(parts, " and "), true
 	}
 	text = t.longName(text)
-	meant, err := scenarios.ParseTarget(text)
+	meant, err := lang.ParseTarget(text)
 	if err != nil {
 		return "", false
 	}
@@ -71,35 +70,35 @@ func (t *parser) longName(text string) string {
 }
 
 // suits reports whether a kind of target is valid for a type of field.
-func suits(kind scenarios.TargetKind, typ string) bool {
+func suits(kind lang.TargetKind, typ string) bool {
 	switch kind {
-	case scenarios.TargetOneOf, scenarios.TargetUnion:
+	case lang.TargetOneOf, lang.TargetUnion:
 		return true
-	case scenarios.TargetClient, scenarios.TargetControlPlane, scenarios.TargetRest:
+	case lang.TargetClient, lang.TargetControlPlane, lang.TargetRest:
 		return typ == "places"
-	case scenarios.TargetNode, scenarios.TargetNodeOf, scenarios.TargetZone, scenarios.TargetZoneOf, scenarios.TargetEveryNode,
-		scenarios.TargetEveryZone, scenarios.TargetNodesWith, scenarios.TargetNodesOf, lang.TargetCluster, lang.TargetRegion:
+	case lang.TargetNode, lang.TargetNodeOf, lang.TargetZone, lang.TargetZoneOf, lang.TargetEveryNode,
+		lang.TargetEveryZone, lang.TargetNodesWith, lang.TargetNodesOf, lang.TargetCluster, lang.TargetRegion:
 		return typ != "pods"
 	}
 	return typ != "machines"
 }
 
 // there returns an error if a target names something that does not exist now.
-func (t *parser) there(what scenarios.Target) error {
+func (t *parser) there(what lang.Target) error {
 	switch what.Kind {
-	case scenarios.TargetPod:
+	case lang.TargetPod:
 		return refused("pod", what.Name, t.pods())
-	case scenarios.TargetNode:
+	case lang.TargetNode:
 		return refused("node", what.Name, t.nodes())
-	case scenarios.TargetZone:
+	case lang.TargetZone:
 		return refused("zone", what.Name, t.zones())
 	case lang.TargetCluster:
 		return refused("cluster", what.Name, t.clusters())
 	case lang.TargetRegion:
 		return refused("region", what.Name, t.regions())
-	case scenarios.TargetClient:
+	case lang.TargetClient:
 		return refused("client", what.Name, t.clients())
-	case scenarios.TargetPrimary, scenarios.TargetReplica, scenarios.TargetMajority, scenarios.TargetMinority:
+	case lang.TargetPrimary, lang.TargetReplica, lang.TargetMajority, lang.TargetMinority:
 		if runs := t.scenario.Runs[what.Set]; runs.Is().Divides {
 			return t.withoutPrimary(what, runs)
 		}
@@ -107,17 +106,17 @@ func (t *parser) there(what scenarios.Target) error {
 			return mistake(what.Set+" runs a plain process, which has no primary", "name a pod, or say what it runs with the annotation "+lang.RunsAnnotation)
 		}
 		return refused("StatefulSet with a primary", what.Set, t.leading())
-	case scenarios.TargetPodsOf, scenarios.TargetNodesOf:
+	case lang.TargetPodsOf, lang.TargetNodesOf:
 		return refused("StatefulSet", what.Set, t.sets())
-	case scenarios.TargetNodeOf, scenarios.TargetZoneOf:
+	case lang.TargetNodeOf, lang.TargetZoneOf:
 		return t.there(*what.Of)
 	}
 	return nil
 }
 
 // withoutPrimary is there for a target in a set whose database cuts its data into parts.
-func (t *parser) withoutPrimary(what scenarios.Target, runs scenarios.Process) error {
-	if err := refused("StatefulSet", what.Set, t.sets()); err != nil || what.Kind == scenarios.TargetMajority || what.Kind == scenarios.TargetMinority {
+func (t *parser) withoutPrimary(what lang.Target, runs lang.Process) error {
+	if err := refused("StatefulSet", what.Set, t.sets()); err != nil || what.Kind == lang.TargetMajority || what.Kind == lang.TargetMinority {
 		return err
 	}
 	return mistake(what.Set+" runs "+runs.Software()+", where each "+story.PartWord(runs)+" has a leader of its own", "name a pod, or write one of the pods of "+what.Set)
@@ -127,7 +126,7 @@ func (t *parser) withoutPrimary(what scenarios.Target, runs scenarios.Process) e
 func (t *parser) noTarget(text, typ string) error {
 	kinds := map[string]string{"pods": "a pod", "machines": "a node or a zone", "places": "a pod, a node, a zone or a client"}
 	full := t.longName(text)
-	meant, err := scenarios.ParseTarget(full)
+	meant, err := lang.ParseTarget(full)
 	if err != nil {
 		return mistake(words.Quoted(text)+" is not "+kinds[typ], words.DidYouMean(text, t.targets(typ)))
 	}
@@ -136,7 +135,7 @@ func (t *parser) noTarget(text, typ string) error {
 		return mistake(text+" is a pod, not "+kinds[typ], "the node of "+text)
 	case t.there(meant) == nil:
 		return mistake(full+" is not "+kinds[typ], "use one of: "+words.OneOf(t.targets(typ)))
-	case meant.Kind == scenarios.TargetPod:
+	case meant.Kind == lang.TargetPod:
 		return refusedTarget(text, kinds[typ], t.targets(typ))
 	}
 	return t.there(meant)
@@ -177,10 +176,10 @@ func prefixed(prefix string, names []string) []string {
 }
 
 // setsOf returns the StatefulSets in a scenario's manifests, and those that its steps apply.
-func setsOf(s *scenarios.Scenario) (sets []*appsv1.StatefulSet) {
+func setsOf(s *lang.Scenario) (sets []*appsv1.StatefulSet) {
 	all := slices.Clone(s.Objects)
 	for _, step := range s.Steps {
-		if command, is := step.Do.(scenarios.Kubectl); is {
+		if command, is := step.Do.(lang.Kubectl); is {
 			for _, file := range slices.Sorted(maps.Keys(command.Files)) {
 				all = append(all, command.Files[file]...)
 			}

@@ -5,15 +5,15 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 )
 
 // verb is the first word of a command line, or the first two.
 type verb struct {
 	Word string
-	Doc  string                                                   // a one-line description
-	key  string                                                   // the matching action of the scenario language; "" for a kubectl command
-	read func(t *parser, rest []string) (scenarios.Action, error) // parses a verb that is neither; may be nil
+	Doc  string                                              // a one-line description
+	key  string                                              // the matching action of the scenario language; "" for a kubectl command
+	read func(t *parser, rest []string) (lang.Action, error) // parses a verb that is neither; may be nil
 }
 
 // Verbs are all verbs, the most likely first.
@@ -91,7 +91,7 @@ func init() {
 
 // otherKinds returns verbs for the remaining actions, with the names of the actions.
 func otherKinds() (more []verb) {
-	for _, kind := range scenarios.Actions() {
+	for _, kind := range lang.Actions() {
 		if !slices.ContainsFunc(Verbs, func(v verb) bool { return v.key == kind.Key }) {
 			first, _, _ := strings.Cut(kind.Models, ":")
 			more = append(more, verb{Word: kind.Key, key: kind.Key, Doc: first})
@@ -135,12 +135,12 @@ func described(word string) string {
 }
 
 // forceDelete parses "force-delete mysql-0".
-func (t *parser) forceDelete(rest []string) (scenarios.Action, error) {
+func (t *parser) forceDelete(rest []string) (lang.Action, error) {
 	return t.kubectl("delete pod " + strings.Join(rest, " ") + " --grace-period=0 --force")
 }
 
 // restart parses "restart leader", or "restart" with a name: pods are killed, nodes reboot, sets are rolled out.
-func (t *parser) restart(rest []string) (scenarios.Action, error) {
+func (t *parser) restart(rest []string) (lang.Action, error) {
 	what := strings.Join(rest, " ")
 	switch {
 	case what == "":
@@ -159,23 +159,23 @@ func (t *parser) restart(rest []string) (scenarios.Action, error) {
 }
 
 // start parses "start kube-scheduler": it heals the step that stopped the component.
-func (t *parser) start(rest []string) (scenarios.Action, error) {
+func (t *parser) start(rest []string) (lang.Action, error) {
 	return t.healWhat("stop: ", strings.Join(rest, " "), "stopped", t.components())
 }
 
 // boot parses "boot node-a": it heals the step that cut the node's power.
-func (t *parser) boot(rest []string) (scenarios.Action, error) {
+func (t *parser) boot(rest []string) (lang.Action, error) {
 	return t.healWhat("crash: node ", strings.Join(rest, " "), "crashed by a command", t.nodes())
 }
 
 // healWhat heals the fault that affects a thing in the given way.
-func (t *parser) healWhat(did, name, done string, known []string) (scenarios.Action, error) {
+func (t *parser) healWhat(did, name, done string, known []string) (lang.Action, error) {
 	if !slices.Contains(known, name) {
 		return nil, mistake("nothing is named "+words.Quoted(name), words.DidYouMean(name, known))
 	}
 	for _, f := range t.scene.Faults {
 		if f.Text == did+name {
-			return scenarios.Heal{Step: f.Step}, nil
+			return lang.Heal{Step: f.Step}, nil
 		}
 	}
 	return nil, mistake(name+" was not "+done, "heal NAME, with one of "+words.OneOf(t.healable()))

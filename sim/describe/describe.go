@@ -10,9 +10,10 @@ import (
 
 	"statefulsim/controller/kubectl"
 	"statefulsim/controller/store"
-	"statefulsim/sim"
 	"statefulsim/sim/explain"
+	"statefulsim/sim/internal/kubeevents"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -26,7 +27,7 @@ var kindsOf = map[string]store.Kind{
 func Known(kind string) bool { _, known := kindsOf[kind]; return known }
 
 // Object returns what kubectl describe would print for a thing at an instant, or nil if the thing does not exist then.
-func Object(rec *sim.Recording, at time.Duration, t explain.Thing) []string {
+func Object(rec *record.Recording, at time.Duration, t explain.Thing) []string {
 	now := snapshot.At(rec, at)
 	if now == nil {
 		return nil
@@ -80,7 +81,7 @@ func epochOf(now *snapshot.Snapshot) time.Time {
 
 // Events returns the Kubernetes Events about a thing up to an instant, as kubectl lists them. They include those of earlier objects with the same
 // name.
-func Events(rec *sim.Recording, at time.Duration, t explain.Thing) []string {
+func Events(rec *record.Recording, at time.Duration, t explain.Thing) []string {
 	now := snapshot.At(rec, at)
 	if now == nil {
 		return nil
@@ -90,5 +91,5 @@ func Events(rec *sim.Recording, at time.Duration, t explain.Thing) []string {
 
 // eventsOf returns the Kubernetes Events about a thing since an instant.
 func eventsOf(now *snapshot.Snapshot, t explain.Thing, since time.Duration) []kubectl.Event {
-	return sim.KubernetesEvents(now.Events, kindsOf[t.Kind].String(), t.Name, epochOf(now), since, now.At)
+	return kubeevents.About(now.Events, kindsOf[t.Kind].String(), t.Name, epochOf(now), since, now.At)
 }

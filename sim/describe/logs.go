@@ -4,14 +4,14 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
 // Logs returns what the run recorded about the containers of a pod up to an instant: when they started and ended, and what their processes did. The
 // first line says that this is not a log.
-func Logs(rec *sim.Recording, at time.Duration, pod string) []string {
+func Logs(rec *record.Recording, at time.Duration, pod string) []string {
 	lines := []string{"# This is the simulator's record of " + pod + ", not a log: no real container runs.", ""}
 	for i := range rec.Events {
 		e := &rec.Events[i]
@@ -19,7 +19,7 @@ func Logs(rec *sim.Recording, at time.Duration, pod string) []string {
 			break
 		}
 		if e.Kind != "Pod" && e.Pod() == pod || e.Kind == trace.KindMember && e.Name == pod {
-			lines = append(lines, padded(words.Millis(e.At))+"  "+story.Sentence(e, sim.Detail))
+			lines = append(lines, padded(words.Millis(e.At))+"  "+story.Sentence(e, record.Detail))
 		}
 	}
 	if len(lines) == 2 {

@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // LastEvents returns the last events about a thing up to the one with a number, the newest first. It leaves out minor ones.
-func LastEvents(rec *sim.Recording, seq int, t Thing) (found []*sim.Event) {
+func LastEvents(rec *record.Recording, seq int, t Thing) (found []*record.Event) {
 	const enough = 6
 	events := rec.Events
 	for i := range slices.Backward(events[:rec.Place(seq+1)]) {
@@ -23,11 +23,11 @@ func LastEvents(rec *sim.Recording, seq int, t Thing) (found []*sim.Event) {
 }
 
 // isAbout reports whether an event is about a thing.
-func isAbout(e *sim.Event, t Thing) bool {
+func isAbout(e *record.Event, t Thing) bool {
 	if t.Kind == "client" {
-		return e.ActorIs(trace.ActorClient, t.Name) && (e.Level < sim.Detail || e.Verb == trace.VerbFail)
+		return e.ActorIs(trace.ActorClient, t.Name) && (e.Level < record.Detail || e.Verb == trace.VerbFail)
 	}
-	if e.Level >= sim.Detail {
+	if e.Level >= record.Detail {
 		return false
 	}
 	switch e.Kind {

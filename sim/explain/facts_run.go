@@ -8,14 +8,14 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
 func (a *asked) clientFacts() *Facts {
-	i := slices.IndexFunc(a.story.Rec.Clients, func(c sim.ClientResult) bool { return c.Name == a.Name })
+	i := slices.IndexFunc(a.story.Rec.Clients, func(c record.ClientResult) bool { return c.Name == a.Name })
 	if i < 0 {
 		return nil
 	}
@@ -48,7 +48,7 @@ func (a *asked) clientFacts() *Facts {
 }
 
 // oldBy counts the old reads of a client up to an instant.
-func oldBy(rec *sim.Recording, client int, at time.Duration) (n int) {
+func oldBy(rec *record.Recording, client int, at time.Duration) (n int) {
 	for i := range rec.Old {
 		if read := &rec.Old[i]; read.Client == client && read.Return <= at {
 			n++

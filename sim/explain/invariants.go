@@ -3,11 +3,11 @@ package explain
 import (
 	"slices"
 
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // InvariantsOf names the invariants that were broken, each once, in the order of their first breach.
-func InvariantsOf(violations []sim.Violation) (names []string) {
+func InvariantsOf(violations []record.Violation) (names []string) {
 	for i := range violations {
 		if !slices.Contains(names, violations[i].Invariant) {
 			names = append(names, violations[i].Invariant)

@@ -7,9 +7,8 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -51,7 +50,7 @@ func ofClusters(s *story.Story) *Narration {
 }
 
 // roamers returns the clients that have used another cluster than their own, or may at any time.
-func roamers(rec *sim.Recording) map[int]bool {
+func roamers(rec *record.Recording) map[int]bool {
 	roams, clients := map[int]bool{}, rec.Scenario.Clients
 	for i := range clients {
 		roams[i] = clients[i].Domain == lang.ClusterSetDomain
@@ -63,7 +62,7 @@ func roamers(rec *sim.Recording) map[int]bool {
 	}
 	for i := range rec.Events {
 		if e := &rec.Events[i]; e.Kind == trace.KindClient {
-			roams[slices.IndexFunc(clients, func(c scenarios.Client) bool { return c.Name == e.Name })] = true
+			roams[slices.IndexFunc(clients, func(c lang.Client) bool { return c.Name == e.Name })] = true
 		}
 	}
 	return roams
@@ -166,7 +165,7 @@ func (c *chorus) findings() (all []fact, figures []Figure, main *teller) {
 // service returns the worst availability that clients had. Without clients it returns the worst of any cluster.
 func (c *chorus) service() (main *teller, worst availability) {
 	tellers := slices.DeleteFunc(slices.Concat(c.roaming, c.clusters), func(t *teller) bool {
-		return !slices.ContainsFunc(t.Rec.Requests, func(r sim.Request) bool { return t.has(r.Client) }) || t.availability().fact.text == ""
+		return !slices.ContainsFunc(t.Rec.Requests, func(r record.Request) bool { return t.has(r.Client) }) || t.availability().fact.text == ""
 	})
 	if len(tellers) == 0 {
 		tellers = c.clusters
@@ -214,22 +213,22 @@ func (c *chorus) periods(main *teller) (all []Period) {
 }
 
 // globalFault words a fault of whole clusters, or of the links between them.
-func (t *teller) globalFault(e *sim.Event, do scenarios.Action) (begin, end string) {
-	whole := func(target scenarios.Target) bool { return len(t.Rec.Scenario.ClustersOf(target)) > 0 }
-	link := func(from, to scenarios.Target) string { return "The link between " + from.Name + " and " + to.Name }
+func (t *teller) globalFault(e *record.Event, do lang.Action) (begin, end string) {
+	whole := func(target lang.Target) bool { return len(t.Rec.Scenario.ClustersOf(target)) > 0 }
+	link := func(from, to lang.Target) string { return "The link between " + from.Name + " and " + to.Name }
 	switch a := do.(type) {
-	case scenarios.Crash:
+	case lang.Crash:
 		if whole(a.Target) {
 			return t.target(e, a.Target) + " loses power, control plane included", "Power is restored in " + a.Target.Name
 		}
-		if a.Target.Kind == scenarios.TargetUnion && slices.ContainsFunc(a.Target.Among, whole) {
+		if a.Target.Kind == lang.TargetUnion && slices.ContainsFunc(a.Target.Among, whole) {
 			return t.target(e, a.Target) + " lose power", "Power is restored"
 		}
-	case scenarios.Partition:
+	case lang.Partition:
 		if whole(a.From) && whole(a.To) && !a.OneWay && a.Except.Text == "" {
 			return link(a.From, a.To) + " is cut", link(a.From, a.To) + " is restored"
 		}
-	case scenarios.Degrade:
+	case lang.Degrade:
 		if whole(a.From) && whole(a.To) && a.From.Text != a.To.Text {
 			return link(a.From, a.To) + " " + degraded(a), link(a.From, a.To) + " is back to normal"
 		}

@@ -15,9 +15,8 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -26,11 +25,11 @@ import (
 const admin = "An admin "
 
 // command words a kubectl command by what it did. It returns "" for one that only reads or prepares.
-func (t *teller) command(e *sim.Event, do scenarios.Kubectl) string {
+func (t *teller) command(e *record.Event, do lang.Kubectl) string {
 	if story.Looks(do) {
 		return ""
 	}
-	var changes []*sim.Event
+	var changes []*record.Event
 	for _, effect := range t.Effects(e.Seq) {
 		if effect.At == e.At && slices.Contains([]string{trace.VerbCreate, trace.VerbUpdate, trace.VerbDelete, trace.VerbRemove}, effect.Verb) {
 			changes = append(changes, effect)
@@ -52,10 +51,10 @@ func (t *teller) command(e *sim.Event, do scenarios.Kubectl) string {
 }
 
 // prepares reports whether a command only asks for work whose result has a moment of its own, or supplies what that work needs.
-func prepares(c cmdline.Command, changes []*sim.Event) bool {
+func prepares(c cmdline.Command, changes []*record.Event) bool {
 	_, labels := c.(cmdline.Label)
-	job := slices.ContainsFunc(changes, func(change *sim.Event) bool { return change.Kind == "Job" && change.Verb == trace.VerbCreate })
-	return !slices.ContainsFunc(changes, func(change *sim.Event) bool {
+	job := slices.ContainsFunc(changes, func(change *record.Event) bool { return change.Kind == "Job" && change.Verb == trace.VerbCreate })
+	return !slices.ContainsFunc(changes, func(change *record.Event) bool {
 		switch change.Kind {
 		case "Job":
 			return change.Verb != trace.VerbCreate && change.Verb != trace.VerbUpdate
@@ -69,13 +68,13 @@ func prepares(c cmdline.Command, changes []*sim.Event) bool {
 }
 
 // deed words a command without who gave it, or returns "" if it has changed nothing.
-func (t *teller) deed(e *sim.Event, command cmdline.Command, changes []*sim.Event) string {
+func (t *teller) deed(e *record.Event, command cmdline.Command, changes []*record.Event) string {
 	switch c := command.(type) {
 	case cmdline.Drain:
 		if len(c.Names) == 1 {
 			return "drains " + t.holding(e, node(c.Names[0].Name), c.Names[0].Name)
 		}
-		return "drains " + cmp.Or(t.objects(slices.DeleteFunc(changes, func(c *sim.Event) bool { return c.Kind != "Node" })), "nodes")
+		return "drains " + cmp.Or(t.objects(slices.DeleteFunc(changes, func(c *record.Event) bool { return c.Kind != "Node" })), "nodes")
 	case cmdline.Evict:
 		if len(c.Names) == 1 {
 			return "asks Kubernetes to evict " + t.pod(c.Names[0].Name, e.At)
@@ -105,7 +104,7 @@ func (t *teller) deed(e *sim.Event, command cmdline.Command, changes []*sim.Even
 	return t.alteration(command, changes)
 }
 
-func (t *teller) deletion(c cmdline.Delete, changes []*sim.Event) string {
+func (t *teller) deletion(c cmdline.Delete, changes []*record.Event) string {
 	switch {
 	case c.Force:
 		return "force-deletes " + t.objects(changes)
@@ -116,19 +115,19 @@ func (t *teller) deletion(c cmdline.Delete, changes []*sim.Event) string {
 }
 
 // alteration words a command that creates or changes objects.
-func (t *teller) alteration(command cmdline.Command, changes []*sim.Event) string {
+func (t *teller) alteration(command cmdline.Command, changes []*record.Event) string {
 	for _, change := range changes {
 		if text := t.setChange(change); text != "" {
 			return text
 		}
 	}
-	if at := slices.IndexFunc(changes, func(c *sim.Event) bool { return c.Actor == lang.LifecycleOperator }); at > 0 {
+	if at := slices.IndexFunc(changes, func(c *record.Event) bool { return c.Actor == lang.LifecycleOperator }); at > 0 {
 		changes = changes[:at] // the rest is what an operator makes of its resource
 	}
 	if patch, is := command.(cmdline.Patch); is && setting(patch.Document) != "" {
 		return "sets " + setting(patch.Document) + " on " + t.objects(changes)
 	}
-	created := slices.DeleteFunc(slices.Clone(changes), func(c *sim.Event) bool { return c.Verb != trace.VerbCreate })
+	created := slices.DeleteFunc(slices.Clone(changes), func(c *record.Event) bool { return c.Verb != trace.VerbCreate })
 	if len(created) == 0 {
 		return "changes " + t.objects(changes)
 	}
@@ -146,9 +145,9 @@ func (t *teller) alteration(command cmdline.Command, changes []*sim.Event) strin
 }
 
 // weightiest returns those of several objects that say most about a manifest.
-func weightiest(created []*sim.Event) []*sim.Event {
+func weightiest(created []*record.Event) []*record.Event {
 	for _, kind := range []string{"StatefulSet", "Restore", "CronJob", "PersistentVolumeClaim"} {
-		if some := slices.DeleteFunc(slices.Clone(created), func(c *sim.Event) bool { return c.Kind != kind }); len(some) > 0 {
+		if some := slices.DeleteFunc(slices.Clone(created), func(c *record.Event) bool { return c.Kind != kind }); len(some) > 0 {
 			return some
 		}
 	}
@@ -156,7 +155,7 @@ func weightiest(created []*sim.Event) []*sim.Event {
 }
 
 // setChange words a change of the size or the image of a StatefulSet, or returns "".
-func (t *teller) setChange(e *sim.Event) string {
+func (t *teller) setChange(e *record.Event) string {
 	was, existed := before[*appsv1.StatefulSet](t, e, e.Name)
 	is, exists := after[*appsv1.StatefulSet](t, e, e.Name)
 	if e.Kind != "StatefulSet" || !existed || !exists {
@@ -177,7 +176,7 @@ func (t *teller) setChange(e *sim.Event) string {
 }
 
 // objects names the objects of some events, each once. Each kind is named once, too.
-func (t *teller) objects(events []*sim.Event) string {
+func (t *teller) objects(events []*record.Event) string {
 	var kinds, parts []string
 	names, seen := map[string][]string{}, map[[2]string]bool{}
 	for _, e := range events {

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // noticeable is how long two processes or two primaries must overlap before anybody would notice.
@@ -49,7 +49,7 @@ func (t *teller) tellDoubles() {
 }
 
 // doubles returns the times when a pod ran twice, one for all its containers.
-func (t *teller) doubles() (all []*sim.Double) {
+func (t *teller) doubles() (all []*record.Double) {
 	until := map[string]time.Duration{}
 	for i := range t.Rec.Doubles {
 		if d := &t.Rec.Doubles[i]; d.Until-d.From >= noticeable && d.From >= until[d.Pod] {
@@ -60,7 +60,7 @@ func (t *teller) doubles() (all []*sim.Double) {
 }
 
 // splitBrains returns the times when two primaries took writes. A deposed leader that does not know it yet, and confirms nothing, does no harm.
-func (t *teller) splitBrains() (all []*sim.SplitBrain) {
+func (t *teller) splitBrains() (all []*record.SplitBrain) {
 	for i := range t.Rec.SplitBrains {
 		if s := &t.Rec.SplitBrains[i]; s.Writes > 0 || t.lasted(s) >= 5*noticeable {
 			all = append(all, s)
@@ -69,7 +69,7 @@ func (t *teller) splitBrains() (all []*sim.SplitBrain) {
 	return all
 }
 
-func (t *teller) lasted(s *sim.SplitBrain) time.Duration {
+func (t *teller) lasted(s *record.SplitBrain) time.Duration {
 	if s.Until == 0 {
 		return t.Rec.Virtual - s.From
 	}

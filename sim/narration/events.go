@@ -10,7 +10,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -21,7 +21,7 @@ type kill struct{ pod, cause string }
 // tellEvents tells the consequences that a single event shows.
 func (t *teller) tellEvents() {
 	claims, silent, untaken := map[string]bool{}, map[string]bool{}, map[string]bool{}
-	halts, blocked := map[string]*draft{}, map[string]*sim.Event{}
+	halts, blocked := map[string]*draft{}, map[string]*record.Event{}
 	for i := range t.Rec.Events {
 		switch e := &t.Rec.Events[i]; e.Kind {
 		case "Node":
@@ -53,7 +53,7 @@ func (t *teller) tellEvents() {
 }
 
 // tellNode tells what Kubernetes learns about nodes that have pods of StatefulSets.
-func (t *teller) tellNode(e *sim.Event, silent map[string]bool) {
+func (t *teller) tellNode(e *record.Event, silent map[string]bool) {
 	switch {
 	case e.Verb == trace.VerbEvent && e.Reason == "EvictionThresholdMet" && !t.byStep(e):
 		resource := strings.TrimPrefix(e.Detail, "Attempting to reclaim ")
@@ -72,7 +72,7 @@ func (t *teller) tellNode(e *sim.Event, silent map[string]bool) {
 }
 
 // tellPod tells who ends the pod of a StatefulSet, other than its own controller.
-func (t *teller) tellPod(e *sim.Event, blocked map[string]*sim.Event) {
+func (t *teller) tellPod(e *record.Event, blocked map[string]*record.Event) {
 	deleted := e.Verb == trace.VerbDelete
 	if !deleted && e.Verb != "ProbeFailed" && e.Reason != trace.ReasonEvicted {
 		return
@@ -103,7 +103,7 @@ func (t *teller) tellPod(e *sim.Event, blocked map[string]*sim.Event) {
 }
 
 // silent reports whether the API server has lost contact with a node by an event.
-func (t *teller) silent(e *sim.Event, name string) bool {
+func (t *teller) silent(e *record.Event, name string) bool {
 	n, ok := store.Get[*corev1.Node](story.ViewBefore(t.Rec, e), "", name)
 	if !ok {
 		return false
@@ -112,7 +112,7 @@ func (t *teller) silent(e *sim.Event, name string) bool {
 	return ready != nil && ready.Status == corev1.ConditionUnknown
 }
 
-func (t *teller) tellContainer(e *sim.Event) {
+func (t *teller) tellContainer(e *record.Event) {
 	if e.Verb == trace.VerbKill && e.Reason == trace.ReasonKilled && !t.byStep(e) {
 		if pod, ok := before[*corev1.Pod](t, e, e.Pod()); ok && pod.DeletionTimestamp != nil && identity.SetOf(pod) != "" {
 			t.sayOf(e, Warn, e.Pod(), phrase{before: "The grace period is over, so the kubelet kills ", one: t.stillWaits(e)})
@@ -132,7 +132,7 @@ func (t *teller) tellContainer(e *sim.Event) {
 var refusedEviction = regexp.MustCompile(`evicting pods/"([^"]+)" -n "([^"]+)".*disruption budget`)
 
 // tellBlockedEviction tells once for each pod that a drain keeps asking in vain.
-func (t *teller) tellBlockedEviction(e *sim.Event, blocked map[string]*sim.Event) {
+func (t *teller) tellBlockedEviction(e *record.Event, blocked map[string]*record.Event) {
 	found := refusedEviction.FindStringSubmatch(e.Detail)
 	if found == nil {
 		return
@@ -144,7 +144,7 @@ func (t *teller) tellBlockedEviction(e *sim.Event, blocked map[string]*sim.Event
 }
 
 // tellClaim tells that a StatefulSet replaces a claim that existed before, or that Kubernetes deletes one.
-func (t *teller) tellClaim(e *sim.Event, existed map[string]bool) {
+func (t *teller) tellClaim(e *record.Event, existed map[string]bool) {
 	switch e.Verb {
 	case trace.VerbCreate:
 		claim, ok := after[*corev1.PersistentVolumeClaim](t, e, e.Name)
@@ -163,7 +163,7 @@ func (t *teller) tellClaim(e *sim.Event, existed map[string]bool) {
 	}
 }
 
-func (t *teller) tellVolume(e *sim.Event) {
+func (t *teller) tellVolume(e *record.Event) {
 	switch {
 	case e.Kind == "PersistentVolume" && e.Verb == trace.VerbRemove:
 		pv, ok := store.Get[*corev1.PersistentVolume](story.ViewBefore(t.Rec, e), "", e.Name)
@@ -185,7 +185,7 @@ func (t *teller) tellVolume(e *sim.Event) {
 }
 
 // tellForcedDetach tells that a volume is taken from a node that cannot have unmounted it.
-func (t *teller) tellForcedDetach(e *sim.Event) {
+func (t *teller) tellForcedDetach(e *record.Event) {
 	view := story.ViewBefore(t.Rec, e)
 	attachment, ok := store.Get[*storagev1.VolumeAttachment](view, "", e.Name)
 	if !ok || attachment.Spec.Source.PersistentVolumeName == nil {
@@ -197,7 +197,7 @@ func (t *teller) tellForcedDetach(e *sim.Event) {
 }
 
 // tellVelero tells how a backup or a restore of Velero ends.
-func (t *teller) tellVelero(e *sim.Event) {
+func (t *teller) tellVelero(e *record.Event) {
 	_, name := trace.SplitName(e.Name)
 	switch {
 	case e.Verb != trace.VerbUpdate || e.Reason == "":
@@ -210,7 +210,7 @@ func (t *teller) tellVelero(e *sim.Event) {
 	}
 }
 
-func (t *teller) tellSnapshot(e *sim.Event, untaken map[string]bool) {
+func (t *teller) tellSnapshot(e *record.Event, untaken map[string]bool) {
 	const generated = 40 // Velero's own snapshots have long names, and its reports cover them
 	_, name := trace.SplitName(e.Name)
 	switch {
@@ -226,7 +226,7 @@ func (t *teller) tellSnapshot(e *sim.Event, untaken map[string]bool) {
 }
 
 // stillWaits returns a clause about what the member in a deleted pod waits for before it exits, or "".
-func (t *teller) stillWaits(kill *sim.Event) (clause string) {
+func (t *teller) stillWaits(kill *record.Event) (clause string) {
 	for i := range t.Rec.Events {
 		switch e := &t.Rec.Events[i]; {
 		case e.Seq > kill.Seq || e.Kind != trace.KindMember || e.Name != kill.Pod():

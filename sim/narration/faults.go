@@ -12,47 +12,46 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
 // fault words the beginning and the end of a fault. There is no end for one that does not last, or whose end has moments of its own. There is no
 // beginning either for one that only prepares.
-func (t *teller) fault(e *sim.Event, do scenarios.Action) (begin, end string) {
-	for _, kind := range []func(*sim.Event, scenarios.Action) (string, string){t.globalFault, t.processFault, t.machineFault, t.networkFault, t.storageFault, t.clusterFault} {
+func (t *teller) fault(e *record.Event, do lang.Action) (begin, end string) {
+	for _, kind := range []func(*record.Event, lang.Action) (string, string){t.globalFault, t.processFault, t.machineFault, t.networkFault, t.storageFault, t.clusterFault} {
 		if begin, end = kind(e, do); begin != "" {
 			return begin, end
 		}
 	}
 	switch do.(type) {
-	case scenarios.Heal, scenarios.Timers, scenarios.SlowStart, scenarios.Autoscale, scenarios.JoinNode:
+	case lang.Heal, lang.Timers, lang.SlowStart, lang.Autoscale, lang.JoinNode:
 		return "", ""
 	}
 	return "A fault begins (" + do.String() + ")", "The fault ends (" + do.String() + ")" // of a kind that has no words yet
 }
 
-func (t *teller) processFault(e *sim.Event, do scenarios.Action) (begin, end string) {
+func (t *teller) processFault(e *record.Event, do lang.Action) (begin, end string) {
 	switch a := do.(type) {
-	case scenarios.Kill:
+	case lang.Kill:
 		return t.hit(e, a.Target, " crashes", " crash"), ""
-	case scenarios.OOMKill:
+	case lang.OOMKill:
 		return t.hit(e, a.Target, " runs out of memory and is killed", " run out of memory and are killed"), ""
-	case scenarios.Hang:
+	case lang.Hang:
 		return t.hit(e, a.Target, " freezes", " freeze"), "The frozen process continues"
-	case scenarios.CrashLoop:
+	case lang.CrashLoop:
 		return "Something now crashes " + t.target(e, a.Target) + " at every start", "Whatever crashed " + t.target(e, a.Target) + " is fixed"
-	case scenarios.FailProbe:
+	case lang.FailProbe:
 		return probe(a.Probe) + " of " + t.target(e, a.Target) + " starts to fail, although the process is healthy", probe(a.Probe) + " works again"
-	case scenarios.SlowProbe:
+	case lang.SlowProbe:
 		return probe(a.Probe) + " of " + t.target(e, a.Target) + " now takes " + words.Span(a.By) + " longer", probe(a.Probe) + " is fast again"
-	case scenarios.Evict:
+	case lang.Evict:
 		return "Someone asks Kubernetes to evict " + t.target(e, a.Target), ""
-	case scenarios.NodePressureEvict:
+	case lang.NodePressureEvict:
 		return "The node of " + t.target(e, a.Target) + " runs out of " + a.Resource, ""
-	case scenarios.DropTable:
+	case lang.DropTable:
 		what := "all tables"
 		if a.Table != "" {
 			what = "the table " + a.Table
@@ -70,7 +69,7 @@ func probe(kind string) string {
 }
 
 // hit words what happens to the pods whose containers a step has hit.
-func (t *teller) hit(e *sim.Event, target scenarios.Target, one, many string) string {
+func (t *teller) hit(e *record.Event, target lang.Target, one, many string) string {
 	var names []string
 	for _, effect := range t.Effects(e.Seq) {
 		if effect.Kind == trace.KindContainer && effect.At == e.At {
@@ -83,31 +82,31 @@ func (t *teller) hit(e *sim.Event, target scenarios.Target, one, many string) st
 	return t.target(e, target) + one
 }
 
-func (t *teller) machineFault(e *sim.Event, do scenarios.Action) (begin, end string) {
+func (t *teller) machineFault(e *record.Event, do lang.Action) (begin, end string) {
 	switch a := do.(type) {
-	case scenarios.Crash:
+	case lang.Crash:
 		return t.machines(e, a.Target, " loses power", " lose power"), t.powerRestored(e)
-	case scenarios.Reboot:
+	case lang.Reboot:
 		return t.machines(e, a.Target, " reboots", " reboot"), ""
-	case scenarios.PowerOff:
+	case lang.PowerOff:
 		return t.machines(e, a.Target, " is shut down", " are shut down"), "The machine is switched on again"
-	case scenarios.DeleteMachine:
+	case lang.DeleteMachine:
 		return t.machines(e, a.Target, " is deleted for good", " are deleted for good"), ""
-	case scenarios.Reclaim:
+	case lang.Reclaim:
 		return "The cloud gives " + words.Span(a.Notice) + " of notice that it takes back " + t.target(e, a.Target), ""
-	case scenarios.RestartKubelet:
+	case lang.RestartKubelet:
 		return "The kubelet restarts on " + t.machines(e, a.Target, "", ""), ""
-	case scenarios.ReplaceNodes:
+	case lang.ReplaceNodes:
 		return "An upgrade starts to replace " + t.target(e, a.Target) + ", one at a time", ""
 	}
 	return "", ""
 }
 
 // powerRestored words the end of a power cut. It says where, unless all power cuts of the run hit the same machines or end together.
-func (t *teller) powerRestored(e *sim.Event) string {
+func (t *teller) powerRestored(e *record.Event) string {
 	targets, ends := map[string]bool{}, []time.Duration{}
 	for i := range t.Rec.Steps {
-		if cut, is := t.Rec.Scenario.Steps[i].Do.(scenarios.Crash); is && t.Rec.Steps[i].Began {
+		if cut, is := t.Rec.Scenario.Steps[i].Do.(lang.Crash); is && t.Rec.Steps[i].Began {
 			targets[cut.Target.Text], ends = true, append(ends, t.Rec.Steps[i].Until)
 		}
 	}
@@ -118,7 +117,7 @@ func (t *teller) powerRestored(e *sim.Event) string {
 }
 
 // struck returns the nodes that a step has hit: their names, and what a sentence calls them.
-func (t *teller) struck(e *sim.Event) (names, named []string) {
+func (t *teller) struck(e *record.Event) (names, named []string) {
 	for _, effect := range t.Effects(e.Seq) {
 		if (effect.Kind == trace.KindMachine || effect.Kind == trace.KindKubelet) && effect.At == e.At && !slices.Contains(names, effect.Name) {
 			names, named = append(names, effect.Name), append(named, node(effect.Name))
@@ -128,21 +127,21 @@ func (t *teller) struck(e *sim.Event) (names, named []string) {
 }
 
 // machines words what happens to the machines that a step has hit, with the pods on them.
-func (t *teller) machines(e *sim.Event, target scenarios.Target, one, many string) string {
+func (t *teller) machines(e *record.Event, target lang.Target, one, many string) string {
 	names, named := t.struck(e)
 	switch {
-	case target.Kind == scenarios.TargetEveryNode:
+	case target.Kind == lang.TargetEveryNode:
 		return "all nodes" + many
-	case len(names) == 0 || target.Kind == scenarios.TargetZone:
+	case len(names) == 0 || target.Kind == lang.TargetZone:
 		return t.target(e, target) + one
 	}
 	return t.holding(e, list(named), names...) + words.Plural(len(names), one, many)
 }
 
-func (t *teller) networkFault(e *sim.Event, do scenarios.Action) (begin, end string) {
+func (t *teller) networkFault(e *record.Event, do lang.Action) (begin, end string) {
 	const restored = "The network is restored"
 	switch a := do.(type) {
-	case scenarios.Partition:
+	case lang.Partition:
 		from, to := t.target(e, a.From), t.target(e, a.To)
 		if a.Except.Text != "" {
 			to += ", but not from " + t.target(e, a.Except)
@@ -151,11 +150,11 @@ func (t *teller) networkFault(e *sim.Event, do scenarios.Action) (begin, end str
 			return "The network fails in one direction: from " + from + " to " + t.target(e, a.To), restored
 		}
 		return "The network cuts " + from + " off from " + to, restored
-	case scenarios.Hold:
+	case lang.Hold:
 		return "The network holds back all traffic " + t.between(e, a.From, a.To), "The network delivers what it held back"
-	case scenarios.Degrade:
+	case lang.Degrade:
 		return "The network " + t.between(e, a.From, a.To) + " " + degraded(a), restored
-	case scenarios.FailDNS:
+	case lang.FailDNS:
 		how := map[string]string{"error": "starts to answer with errors", "nxdomain": "starts to deny that names exist", "timeout": "stops answering"}[a.Answer]
 		if a.Names != "*" {
 			how += " for " + a.Names
@@ -165,7 +164,7 @@ func (t *teller) networkFault(e *sim.Event, do scenarios.Action) (begin, end str
 	return "", ""
 }
 
-func (t *teller) between(e *sim.Event, from, to scenarios.Target) string {
+func (t *teller) between(e *record.Event, from, to lang.Target) string {
 	if from.Text == to.Text {
 		return "between " + t.target(e, from)
 	}
@@ -173,7 +172,7 @@ func (t *teller) between(e *sim.Event, from, to scenarios.Target) string {
 }
 
 // degraded says how links become worse.
-func degraded(a scenarios.Degrade) string {
+func degraded(a lang.Degrade) string {
 	var does []string
 	add := func(is bool, what string) {
 		if is {
@@ -207,20 +206,20 @@ var diskFaults = map[string][3]string{
 	"lost":       {"loses all its data", "lose all their data", ""},
 }
 
-func (t *teller) storageFault(e *sim.Event, do scenarios.Action) (begin, end string) {
+func (t *teller) storageFault(e *record.Event, do lang.Action) (begin, end string) {
 	switch a := do.(type) {
-	case scenarios.Disk:
+	case lang.Disk:
 		says, pods := diskFaults[a.Fault], t.spoilt(e)
 		if len(pods) > 1 {
 			return "The disks of " + list(t.pods(pods, e)) + " " + says[1], says[2]
 		}
 		return "The disk of " + cmp.Or(list(t.pods(pods, e)), t.target(e, a.Target)) + " " + says[0], says[2]
-	case scenarios.Storage:
+	case lang.Storage:
 		return "The storage system " + map[string]string{"fails": "starts to fail", "hangs": "stops answering"}[a.How] + " requests to " + a.Operation + " volumes",
 			"The storage system works again"
-	case scenarios.LoseStorage:
+	case lang.LoseStorage:
 		return "The storage system loses all its volumes and snapshots", ""
-	case scenarios.ObjectStore:
+	case lang.ObjectStore:
 		how := map[string]string{"away": "stops answering", "denied": "starts to refuse the credentials", "full": "is full", "slow": "becomes slow"}[a.Fault]
 		return "The object store " + how, "The object store works again"
 	}
@@ -228,7 +227,7 @@ func (t *teller) storageFault(e *sim.Event, do scenarios.Action) (begin, end str
 }
 
 // spoilt returns the pods whose disks a step has hit.
-func (t *teller) spoilt(e *sim.Event) []string {
+func (t *teller) spoilt(e *record.Event) []string {
 	claims := map[string]bool{}
 	for _, effect := range t.Effects(e.Seq) {
 		if effect.Verb == trace.VerbSpoil {
@@ -247,22 +246,22 @@ func (t *teller) spoilt(e *sim.Event) []string {
 }
 
 // claimOf returns the claim that a PersistentVolume belongs to until an event, or "".
-func (t *teller) claimOf(e *sim.Event, volume string) string {
+func (t *teller) claimOf(e *record.Event, volume string) string {
 	if pv, ok := store.Get[*corev1.PersistentVolume](story.ViewBefore(t.Rec, e), "", volume); ok && pv.Spec.ClaimRef != nil {
 		return trace.Name(pv.Spec.ClaimRef.Namespace, pv.Spec.ClaimRef.Name)
 	}
 	return ""
 }
 
-func (t *teller) clusterFault(e *sim.Event, do scenarios.Action) (begin, end string) {
+func (t *teller) clusterFault(e *record.Event, do lang.Action) (begin, end string) {
 	switch a := do.(type) {
-	case scenarios.FailPull:
+	case lang.FailPull:
 		return "The registry stops serving the image " + a.Image, "The registry serves the image again"
-	case scenarios.Stop:
+	case lang.Stop:
 		return component(a.Component) + " goes down", component(a.Component) + " is back"
-	case scenarios.Slow:
+	case lang.Slow:
 		return component(a.Component) + " now needs " + words.Span(a.By) + " longer for everything", component(a.Component) + " is fast again"
-	case scenarios.Stale:
+	case lang.Stale:
 		return component(a.Component) + " stops seeing changes in the cluster", component(a.Component) + " sees changes again"
 	}
 	return "", ""

@@ -6,7 +6,7 @@ import (
 
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/requests"
 )
 
@@ -46,10 +46,10 @@ func (t *teller) intervention() Figure {
 // mends reports whether a command answers a trouble, rather than being routine work or the trouble's cause.
 func (t *teller) mends(c command) bool {
 	during := func(from, until time.Duration) bool { return from+tolerable <= c.at && c.at <= until }
-	typed, is := c.step.Do.(scenarios.Kubectl)
+	typed, is := c.step.Do.(lang.Kubectl)
 	_, deletes := typed.Do.(cmdline.Delete)
 	_, taints := typed.Do.(cmdline.Taint)
-	follow, _ := c.step.Do.(scenarios.Follow)
+	follow, _ := c.step.Do.(lang.Follow)
 	return c.step.Phase != "" || follow.Clone || c.restores || t.destroyedBy(c.at) ||
 		slices.ContainsFunc(t.outages, func(o outage) bool { return during(o.from, o.until) }) ||
 		slices.ContainsFunc(t.stalls, func(s *stall) bool { return s.state != unready && during(s.from, s.until) }) ||
@@ -62,8 +62,8 @@ func (t *teller) mends(c command) bool {
 func (t *teller) destroyedBy(at time.Duration) bool {
 	for i := range t.Rec.Steps {
 		switch do := t.Rec.Scenario.Steps[i].Do.(type) {
-		case scenarios.DropTable, scenarios.LoseStorage:
-		case scenarios.Disk:
+		case lang.DropTable, lang.LoseStorage:
+		case lang.Disk:
 			if do.Fault != "corrupt" && do.Fault != "lost" {
 				continue
 			}

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/story"
 )
@@ -107,7 +107,7 @@ func (t *teller) leftBehind() string {
 		return t.lostIn()
 	}
 	for _, h := range t.Rec.All.Holders {
-		if len(h.Writes) == len(t.Rec.Lost) && !slices.ContainsFunc(t.Rec.All.Holders, func(o sim.Holder) bool { return o.Cluster != h.Cluster }) {
+		if len(h.Writes) == len(t.Rec.Lost) && !slices.ContainsFunc(t.Rec.All.Holders, func(o record.Holder) bool { return o.Cluster != h.Cluster }) {
 			return ": only " + h.Cluster + words.Plural(len(h.Writes), " has it", " has them")
 		}
 	}
@@ -120,7 +120,7 @@ func (t *teller) splitBrain() fact {
 	}
 	all := t.splitBrains()
 	if t.countsWrites() { // then it is known whether the second primary did harm
-		all = slices.DeleteFunc(all, func(s *sim.SplitBrain) bool { return s.Writes == 0 })
+		all = slices.DeleteFunc(all, func(s *record.SplitBrain) bool { return s.Writes == 0 })
 	}
 	if len(all) == 0 {
 		return fact{}
@@ -233,7 +233,7 @@ func (t *teller) refusals() (unfinished, refused fact) {
 	}
 	for i := range t.Rec.Steps {
 		step, failed := &t.Rec.Scenario.Steps[i], t.Rec.Steps[i].Failed
-		switch _, typed := step.Do.(scenarios.Kubectl); {
+		switch _, typed := step.Do.(lang.Kubectl); {
 		case failed == "":
 		case step.Phase != "":
 			unfinished = fact{Bad, "The runbook could not be followed to its end"}

@@ -2,14 +2,14 @@ package narration
 
 import (
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why"
 )
 
 // tellOtherCluster tells that another cluster has gone out of reach of an add-on, or is back.
-func (t *teller) tellOtherCluster(e *sim.Event) {
+func (t *teller) tellOtherCluster(e *record.Event) {
 	tool := string(t.Rec.Scenario.Hub.Tool)
 	switch e.Reason {
 	case trace.ReasonLeaseEnded:
@@ -24,7 +24,7 @@ func (t *teller) tellOtherCluster(e *sim.Event) {
 }
 
 // copying words a step that copies a claim, without who takes it.
-func copying(a scenarios.CopyClaim) string {
+func copying(a lang.CopyClaim) string {
 	if a.Retain {
 		return "copies the claim " + a.Claim + " and its volume to " + a.To + ", and sets the original to Retain"
 	}

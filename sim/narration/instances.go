@@ -9,8 +9,8 @@ import (
 	"statefulsim/controller/kro"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -20,7 +20,7 @@ var kroTones = map[string]Tone{
 	kro.ReasonReverted: Warn, kro.ReasonPruned: Plain, kro.ReasonRemoved: Plain, kro.ReasonAbandons: Warn,
 }
 
-func byKro(e *sim.Event) bool { return e.Actor == lang.Kro && e.Verb == trace.VerbLog }
+func byKro(e *record.Event) bool { return e.Actor == lang.Kro && e.Verb == trace.VerbLog }
 
 // tellInstances tells what kro does for the instances of its definitions. That one is ACTIVE is news only after it was held up.
 func (t *teller) tellInstances() {
@@ -85,7 +85,7 @@ func (t *teller) unfinished() fact {
 // cutOff says that kro has deleted a CronJob, and with it a Job that was running.
 func (t *teller) cutOff() fact {
 	for _, r := range t.jobs {
-		if r.End == jobs.Unfinished && strings.HasPrefix(r.Of, "CronJob ") && slices.ContainsFunc(t.Rec.Events, func(e sim.Event) bool {
+		if r.End == jobs.Unfinished && strings.HasPrefix(r.Of, "CronJob ") && slices.ContainsFunc(t.Rec.Events, func(e record.Event) bool {
 			return byKro(&e) && e.Reason == kro.ReasonPruned && e.At > r.Began && strings.Contains(e.Detail, r.Of+",")
 		}) {
 			return fact{Warn, "kro deleted " + r.Of + ", which cut off its running Job"}
@@ -95,7 +95,7 @@ func (t *teller) cutOff() fact {
 }
 
 // collectedFor says why the garbage collector deletes a claim.
-func (t *teller) collectedFor(e *sim.Event) string {
+func (t *teller) collectedFor(e *record.Event) string {
 	if claim, ok := before[*corev1.PersistentVolumeClaim](t, e, e.Name); ok {
 		for _, owner := range claim.OwnerReferences {
 			if owner.Kind != store.StatefulSet.String() && owner.Kind != store.Pod.String() {

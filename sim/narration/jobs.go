@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -57,7 +57,7 @@ var (
 )
 
 // tellTransfer tells that a container has copied a database, or restored one.
-func (t *teller) tellTransfer(e *sim.Event) {
+func (t *teller) tellTransfer(e *record.Event) {
 	who := jobs.Of(e.Name)
 	if jobs.Name(e.Name) == "" {
 		who = e.Pod()
@@ -84,15 +84,15 @@ func (t *teller) tellTransfer(e *sim.Event) {
 }
 
 // emptyCopy reports whether the dump that a container has made lacks all the tables that clients have written to.
-func (t *teller) emptyCopy(e *sim.Event) bool {
-	if !slices.ContainsFunc(t.Rec.Lost, func(w sim.LostWrite) bool { return w.At < e.At }) {
+func (t *teller) emptyCopy(e *record.Event) bool {
+	if !slices.ContainsFunc(t.Rec.Lost, func(w record.LostWrite) bool { return w.At < e.At }) {
 		return false
 	}
 	return slices.ContainsFunc(t.Rec.Copies, func(k trace.Kept) bool { return k.By == e.Name && len(k.Copies) > 0 && k.Copies[0].Tables == 0 })
 }
 
 // started returns when the container of an event started. A dump has the data of that time, however long it takes.
-func (t *teller) started(e *sim.Event) time.Duration {
+func (t *teller) started(e *record.Event) time.Duration {
 	for i := range slices.Backward(t.Rec.Processes) {
 		if p := &t.Rec.Processes[i]; p.From <= e.At && p.Pod+"/"+p.Container == e.Name {
 			return p.From
@@ -102,7 +102,7 @@ func (t *teller) started(e *sim.Event) time.Duration {
 }
 
 // age says how old the data that an event copies or restores was at an instant, unless it was fresh.
-func (t *teller) age(e *sim.Event, now time.Duration) string {
+func (t *teller) age(e *record.Event, now time.Duration) string {
 	const fresh = 2 * time.Minute
 	found := newest.FindStringSubmatch(e.Detail)
 	if found == nil {

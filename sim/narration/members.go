@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -16,7 +16,7 @@ import (
 var discarded = regexp.MustCompile(`(?:^|discards |ROLLBACK of )(\d+) entr(?:y|ies) (?:discarded|that)`)
 
 // tellMember tells what a member of a database does to its data, or why it gives up.
-func (t *teller) tellMember(e *sim.Event, halts map[string]*draft) {
+func (t *teller) tellMember(e *record.Event, halts map[string]*draft) {
 	switch e.Verb {
 	case trace.VerbPanic:
 		t.sayOf(e, Warn, e.Name, phrase{one: " crashes: " + brief(e.Detail), many: " crash: " + brief(e.Detail)})
@@ -84,7 +84,7 @@ func (t *teller) staged(at time.Duration) bool {
 }
 
 // tellPrimary tells that a set has lost its primary, unless an earlier sentence has just said what happened to that pod.
-func (t *teller) tellPrimary(e *sim.Event) {
+func (t *teller) tellPrimary(e *record.Event) {
 	lost, _ := e.Data.(trace.Lost)
 	who := "the " + t.office(e.Name) + " " + lost.Pod
 	switch e.Verb {
@@ -111,10 +111,10 @@ func (t *teller) tellPrimary(e *sim.Event) {
 }
 
 // failoverAt returns the failover that the set of an event is in, or nil.
-func (t *teller) failoverAt(e *sim.Event) *sim.Failover {
+func (t *teller) failoverAt(e *record.Event) *record.Failover {
 	for i := range slices.Backward(t.Rec.Failovers) {
 		if f := &t.Rec.Failovers[i]; f.Set == e.Name && f.At <= e.At+noticeable {
-			if f.Failed() || f.EndedBy == sim.Overtaken || f.Recovered && e.At <= f.At+f.Recovery {
+			if f.Failed() || f.EndedBy == record.Overtaken || f.Recovered && e.At <= f.At+f.Recovery {
 				return f
 			}
 			break
@@ -124,7 +124,7 @@ func (t *teller) failoverAt(e *sim.Event) *sim.Failover {
 }
 
 // tellSuccessor tells that a pod becomes the primary after another, and what it lacks.
-func (t *teller) tellSuccessor(p *sim.Primary, old string) {
+func (t *teller) tellSuccessor(p *record.Primary, old string) {
 	text, tone := p.Pod+" takes over as the "+t.office(p.Set), Good
 	if p.Pod == old {
 		text = p.Pod + " is the " + t.office(p.Set) + " again"

@@ -9,14 +9,14 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
 // runs returns what the pods of a set run.
-func (t *teller) runs(set string) scenarios.Process {
+func (t *teller) runs(set string) lang.Process {
 	_, name := trace.SplitName(set)
 	return t.Rec.Scenario.Runs[name]
 }
@@ -51,7 +51,7 @@ func (t *teller) pod(name string, at time.Duration) string {
 }
 
 // pods names several pods, each once. A primary comes last, so that its title does not seem to apply to the others.
-func (t *teller) pods(names []string, e *sim.Event) (named []string) {
+func (t *teller) pods(names []string, e *record.Event) (named []string) {
 	names = slices.Compact(slices.SortedFunc(slices.Values(names), story.CompareNames))
 	if n := len(names); n > 2 && setOf(names[0]) == setOf(names[n-1]) && n == t.size(e, setOf(names[0])) {
 		return []string{"all " + words.Thousands(n) + " pods of " + setOf(names[0])}
@@ -68,7 +68,7 @@ func (t *teller) pods(names []string, e *sim.Event) (named []string) {
 }
 
 // podsOn names the pods of StatefulSets that are on some nodes when an event happens.
-func (t *teller) podsOn(e *sim.Event, nodes ...string) []string {
+func (t *teller) podsOn(e *record.Event, nodes ...string) []string {
 	var names []string
 	view := story.ViewBefore(t.Rec, e)
 	for _, node := range nodes {
@@ -82,7 +82,7 @@ func (t *teller) podsOn(e *sim.Event, nodes ...string) []string {
 }
 
 // holding names a place with the pods in it: "node-a (with the primary mysql-0)".
-func (t *teller) holding(e *sim.Event, place string, nodes ...string) string {
+func (t *teller) holding(e *record.Event, place string, nodes ...string) string {
 	if pods := t.podsOn(e, nodes...); len(pods) > 0 {
 		return place + " (with " + list(pods) + ")"
 	}
@@ -103,37 +103,37 @@ func called(kind, name string) string {
 }
 
 // target says what a target of a step meant when the step began. What the seed has chosen keeps the words of the scenario.
-func (t *teller) target(e *sim.Event, target scenarios.Target) string {
+func (t *teller) target(e *record.Event, target lang.Target) string {
 	switch target.Kind {
-	case scenarios.TargetPod, scenarios.TargetPrimary:
+	case lang.TargetPod, lang.TargetPrimary:
 		if pod := t.onePod(e, target); pod != "" {
 			return t.pod(pod, e.At)
 		}
-	case scenarios.TargetNode:
+	case lang.TargetNode:
 		return t.holding(e, node(target.Name), target.Name)
-	case scenarios.TargetNodeOf:
+	case lang.TargetNodeOf:
 		if pod, ok := before[*corev1.Pod](t, e, t.onePod(e, *target.Of)); ok && pod.Spec.NodeName != "" {
 			return t.holding(e, node(pod.Spec.NodeName), pod.Spec.NodeName)
 		}
-	case scenarios.TargetZoneOf:
+	case lang.TargetZoneOf:
 		if pod, ok := before[*corev1.Pod](t, e, t.onePod(e, *target.Of)); ok {
 			if n, ok := store.Get[*corev1.Node](story.ViewBefore(t.Rec, e), "", pod.Spec.NodeName); ok {
-				return t.target(e, scenarios.Target{Kind: scenarios.TargetZone, Name: n.Labels[corev1.LabelTopologyZone]})
+				return t.target(e, lang.Target{Kind: lang.TargetZone, Name: n.Labels[corev1.LabelTopologyZone]})
 			}
 		}
-	case scenarios.TargetZone:
+	case lang.TargetZone:
 		return t.holding(e, called("zone", target.Name), t.nodesIn(target.Name)...)
-	case scenarios.TargetCluster:
+	case lang.TargetCluster:
 		return "the cluster " + target.Name
-	case scenarios.TargetRegion:
+	case lang.TargetRegion:
 		return "the region " + target.Name + " (with " + list(t.Rec.Scenario.ClustersOf(target)) + ")"
-	case scenarios.TargetClient:
+	case lang.TargetClient:
 		return client(target.Name)
-	case scenarios.TargetLabelled:
+	case lang.TargetLabelled:
 		if len(target.Labels) == 1 && target.Labels["role"] == "replica" {
 			return "the replicas"
 		}
-	case scenarios.TargetUnion:
+	case lang.TargetUnion:
 		var names []string
 		for _, part := range target.Among {
 			names = append(names, t.target(e, part))
@@ -144,11 +144,11 @@ func (t *teller) target(e *sim.Event, target scenarios.Target) string {
 }
 
 // onePod returns the pod that a target means, or "" if it may mean several.
-func (t *teller) onePod(e *sim.Event, target scenarios.Target) string {
+func (t *teller) onePod(e *record.Event, target lang.Target) string {
 	switch target.Kind {
-	case scenarios.TargetPod:
+	case lang.TargetPod:
 		return target.Name
-	case scenarios.TargetPrimary:
+	case lang.TargetPrimary:
 		return t.primaryOf(target.Set, e.At)
 	}
 	return ""

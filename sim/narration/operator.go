@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why"
@@ -46,7 +46,7 @@ func (t *teller) tellOperators() {
 }
 
 // waitsLong reports whether a wait lasts for some time: the run goes on, and the operator has no news sooner.
-func (t *teller) waitsLong(wait *sim.Event, long time.Duration) bool {
+func (t *teller) waitsLong(wait *record.Event, long time.Duration) bool {
 	for i := t.Rec.Place(wait.Seq) + 1; i < len(t.Rec.Events) && t.Rec.Events[i].At < wait.At+long; i++ {
 		if e := &t.Rec.Events[i]; e.Kind == trace.KindOperator && e.Name == wait.Name && (e.Verb == trace.VerbAct || e.Reason == wait.Reason) {
 			return false
@@ -59,7 +59,7 @@ func (t *teller) waitsLong(wait *sim.Event, long time.Duration) bool {
 const deniedByOperator = `"` + lang.LifecycleOperator + `" denied the request: `
 
 // recreates reports whether the operator of a set is between its deletion and its new creation after an event.
-func (t *teller) recreates(e *sim.Event, object *appsv1.StatefulSet) bool {
+func (t *teller) recreates(e *record.Event, object *appsv1.StatefulSet) bool {
 	if object == nil || !t.Rec.Scenario.Runs[object.Name].Operator.Exists() {
 		return false
 	}

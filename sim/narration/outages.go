@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/sim"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
 
@@ -45,7 +45,7 @@ const (
 // findOutages returns the outages of all clients, in order of time. One that all clients of an audience share is returned once.
 func (t *teller) findOutages() (all []outage) {
 	clients := t.Rec.Scenario.Clients
-	requests := make([][]sim.Request, len(clients))
+	requests := make([][]record.Request, len(clients))
 	for _, r := range t.Rec.Requests {
 		requests[r.Client] = append(requests[r.Client], r)
 	}
@@ -109,7 +109,7 @@ func (t *teller) lastRequest(client int) time.Duration {
 }
 
 // gaps returns the periods in which a client asked and got no success. The time that a database needs for its first start is not one.
-func (t *teller) gaps(who audience, client int, requests []sim.Request) (all []outage) {
+func (t *teller) gaps(who audience, client int, requests []record.Request) (all []outage) {
 	const long = 2 * time.Second // a wait without an error that people notice
 	interval := time.Duration(float64(time.Second) / t.Rec.Scenario.Clients[client].Rate)
 	var last, over time.Duration // the latest success, and the end of the latest gap
@@ -212,7 +212,7 @@ func patches(gaps []outage) (all []outage) {
 }
 
 // slowdowns returns the long periods in which the requests of a client succeed, but take ten times as long as its first ones did.
-func slowdowns(requests []sim.Request) (all []outage) {
+func slowdowns(requests []record.Request) (all []outage) {
 	const least, long, felt = 10, 20 * time.Second, 100 * time.Millisecond
 	var took []time.Duration
 	for i := 0; i < len(requests) && len(took) < least; i++ {

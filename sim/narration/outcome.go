@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/condition"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/requests"
 )
 
@@ -94,7 +94,7 @@ func (t *teller) unmet() string {
 
 // expectsLoss reports whether an expectation is about lost writes.
 func (t *teller) expectsLoss() bool {
-	return slices.ContainsFunc(t.Rec.Scenario.Expect, func(e scenarios.Expectation) bool {
+	return slices.ContainsFunc(t.Rec.Scenario.Expect, func(e lang.Expectation) bool {
 		return slices.ContainsFunc(e.Conditions(), func(that *condition.Expr) bool { return that != nil && strings.Contains(that.Text, "lost") })
 	})
 }

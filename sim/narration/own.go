@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -71,7 +71,7 @@ func (t *teller) changedAt() time.Duration {
 }
 
 // Fill replaces the expressions in an author's text by their values at a note of the run.
-func Fill(rec *sim.Recording, text string, note int) string {
+func Fill(rec *record.Recording, text string, note int) string {
 	return lang.InBraces.ReplaceAllStringFunc(text, func(found string) string {
 		for i, v := range rec.Scenario.Notes[note].Shows {
 			if shown := rec.Notes[note].Shown; v.Text == strings.Trim(found, "{}") && i < len(shown) {

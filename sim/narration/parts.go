@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -43,14 +43,14 @@ func (t *teller) tellParts() {
 			t.tellShortage(s)
 		}
 		for _, l := range s.levels[1:] {
-			if s.health > workload.Degraded && t.beside(s, func(other *shortage) bool {
+			if s.health > record.Degraded && t.beside(s, func(other *shortage) bool {
 				return other.health > s.health && other.at(l.at+3*noticeable).parts >= l.parts
 			}) == nil {
 				t.add(Moment{At: l.at, Seq: l.seq, Tone: s.tone()}, phrase{before: "Now " + t.shortOf(s, l)})
 			}
 		}
 		endsWithWrites := func(other *shortage) bool { // that writes are taken again is the news, if it comes at about the same time
-			return other != s && other.health == workload.Unwritable && !other.open && (other.until-s.until).Abs() < 3*noticeable
+			return other != s && other.health == record.Unwritable && !other.open && (other.until-s.until).Abs() < 3*noticeable
 		}
 		if !s.open && t.beside(s, endsWithWrites) == nil && !t.downAfter(s) {
 			t.sayAt(s.until, Good, "All "+t.noun(s.name)+" of "+t.called(s.name)+" "+t.wordsOf(s).over+", after "+words.Span(s.until-s.from))
@@ -62,7 +62,7 @@ func (t *teller) tellParts() {
 func (t *teller) tellShortage(s *shortage) {
 	told := s.levels[0].parts
 	text := t.shortOf(s, s.levels[0])
-	for health := s.health - 1; health >= workload.Degraded; health-- {
+	for health := s.health - 1; health >= record.Degraded; health-- {
 		lesser := t.beside(s, func(other *shortage) bool { return other.health == health && (other.from-s.from).Abs() < noticeable })
 		if lesser != nil && lesser.levels[0].parts > told {
 			more, says := lesser.levels[0].parts-told, t.wordsOf(lesser)
@@ -76,7 +76,7 @@ func (t *teller) tellShortage(s *shortage) {
 // downAfter reports whether the database is short again so soon after a shortage that no client got through. Then its end is no good news.
 func (t *teller) downAfter(s *shortage) bool {
 	return slices.ContainsFunc(t.shortages, func(next *shortage) bool {
-		return next.name == s.name && next.health > workload.Degraded && next.from >= s.until && slices.ContainsFunc(t.outages, func(o outage) bool {
+		return next.name == s.name && next.health > record.Degraded && next.from >= s.until && slices.ContainsFunc(t.outages, func(o outage) bool {
 			return o.set == s.name && o.kind == down && o.share == 0 && o.from < s.until && next.from < o.until
 		})
 	})
@@ -103,9 +103,9 @@ type ailing struct{ one, many, over string }
 
 func (t *teller) wordsOf(s *shortage) ailing {
 	switch office := t.office(s.name); {
-	case s.health == workload.Offline:
+	case s.health == record.Offline:
 		return ailing{"has no " + office, "have no " + office, "have " + map[bool]string{true: "an ", false: "a "}[office == "owner"] + office + " again"}
-	case s.health == workload.Unwritable:
+	case s.health == record.Unwritable:
 		return ailing{"takes no writes", "take no writes", "take writes again"}
 	}
 	return ailing{"is under-replicated", "are under-replicated", "are fully replicated again"}
@@ -122,7 +122,7 @@ func some(n, of int, noun string) string {
 // worstShortage returns the shortage that is worst for clients, or nil if all parts always took writes. A database that is shut down lacks nothing.
 func (t *teller) worstShortage() (worst *shortage) {
 	for _, s := range t.shortages {
-		if s.health > workload.Degraded && (!s.open || t.runsAtEnd(s.name)) && (worst == nil || s.longer(&worst.absence)) {
+		if s.health > record.Degraded && (!s.open || t.runsAtEnd(s.name)) && (worst == nil || s.longer(&worst.absence)) {
 			worst = s
 		}
 	}
@@ -149,7 +149,7 @@ func (t *teller) underReplicated() (f fact) {
 	for _, s := range t.shortages {
 		switch {
 		case !s.open || !t.runsAtEnd(s.name):
-		case s.health > workload.Degraded:
+		case s.health > record.Degraded:
 			return fact{}
 		default:
 			f = fact{Warn, t.called(s.name) + " has had under-replicated " + t.noun(s.name) + " for " + words.Span(s.until-s.from)}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 )
 
 // Period is a time in which the databases were up (Good), degraded (Warn) or down (Bad). In the time that no period covers they had not started
@@ -38,7 +38,7 @@ func (t *teller) periods() []Period {
 		}
 	}
 	for _, s := range t.shortages {
-		if s.health > workload.Degraded {
+		if s.health > record.Degraded {
 			degraded = append(degraded, Period{s.from, s.until, Warn})
 		}
 	}

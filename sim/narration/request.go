@@ -5,12 +5,12 @@ import (
 
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 )
 
 // request words a program's write to the API server: "An admin scales the StatefulSet mysql". It is "" for routine, and for a refused one.
-func (t *teller) request(e *sim.Event, a scenarios.Request) string {
+func (t *teller) request(e *record.Event, a lang.Request) string {
 	if a.Routine() || t.missed(e) {
 		return ""
 	}

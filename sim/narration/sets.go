@@ -14,7 +14,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -31,13 +31,13 @@ type set struct {
 	most     int           // how many of its pods were away at once
 	served   time.Duration // when its first pod was Ready; 0 if none was
 	whole    bool
-	told     *draft     // that it is whole
-	up       *draft     // that it is whole for the first time
-	first    int        // its size then
-	size     int        // when it was last whole; -1 if it never was
-	left     []string   // the pods that have gone away since then
-	updated  bool       // an update has replaced pods since then
-	changed  *sim.Event // the last change of its template; nil if there was none
+	told     *draft        // that it is whole
+	up       *draft        // that it is whole for the first time
+	first    int           // its size then
+	size     int           // when it was last whole; -1 if it never was
+	left     []string      // the pods that have gone away since then
+	updated  bool          // an update has replaced pods since then
+	changed  *record.Event // the last change of its template; nil if there was none
 	absences []*absence
 	dark     []*absence // when none of its pods was Ready any more, even if that was intended
 }
@@ -53,7 +53,7 @@ type absence struct {
 }
 
 // size returns how many pods a StatefulSet wants after an event; 0 if it does not exist.
-func (t *teller) size(e *sim.Event, name string) int {
+func (t *teller) size(e *record.Event, name string) int {
 	if object, ok := after[*appsv1.StatefulSet](t, e, name); ok && object.DeletionTimestamp == nil {
 		return identity.Replicas(object)
 	}
@@ -126,7 +126,7 @@ func (t *teller) tellAbsences() {
 		for _, a := range s.absences {
 			from := a.from - 2*time.Second
 			if a.until-a.from > tolerable && !t.mentioned(a.name, from, a.until-1) && !t.mentioned(" of "+s.name, from, a.until-1) &&
-				!slices.ContainsFunc(t.causes, func(e *sim.Event) bool { return from <= e.At && e.At <= a.from }) {
+				!slices.ContainsFunc(t.causes, func(e *record.Event) bool { return from <= e.At && e.At <= a.from }) {
 				t.add(Moment{At: a.from, Tone: Warn}, phrase{one: " is no longer Ready", many: " are no longer Ready"}, a.name)
 			}
 		}
@@ -134,8 +134,8 @@ func (t *teller) tellAbsences() {
 }
 
 // processes returns the processes by pod, in the order in which they started.
-func (t *teller) processes() map[string][]*sim.Process {
-	all := map[string][]*sim.Process{}
+func (t *teller) processes() map[string][]*record.Process {
+	all := map[string][]*record.Process{}
 	for i := range t.Rec.Processes {
 		p := &t.Rec.Processes[i]
 		all[p.Pod] = append(all[p.Pod], p)
@@ -144,7 +144,7 @@ func (t *teller) processes() map[string][]*sim.Process {
 }
 
 // resize looks whether a StatefulSet wants other pods after an event.
-func (t *teller) resize(s *set, e *sim.Event, ran map[string][]*sim.Process) {
+func (t *teller) resize(s *set, e *record.Event, ran map[string][]*record.Process) {
 	was := s.object
 	s.object, _ = after[*appsv1.StatefulSet](t, e, s.name)
 	if s.object == nil && (t.recreates(e, was) || t.orphaned(e, was)) {
@@ -171,7 +171,7 @@ func (t *teller) resize(s *set, e *sim.Event, ran map[string][]*sim.Process) {
 }
 
 // orphaned reports whether a deleted StatefulSet, which may be nil, still has a pod that it has released.
-func (t *teller) orphaned(e *sim.Event, object *appsv1.StatefulSet) bool {
+func (t *teller) orphaned(e *record.Event, object *appsv1.StatefulSet) bool {
 	if object == nil {
 		return false
 	}
@@ -185,7 +185,7 @@ func (t *teller) orphaned(e *sim.Event, object *appsv1.StatefulSet) bool {
 }
 
 // follow notes the state of a pod after an event.
-func (t *teller) follow(s *set, e *sim.Event, name string, ran map[string][]*sim.Process) {
+func (t *teller) follow(s *set, e *record.Event, name string, ran map[string][]*record.Process) {
 	_, ordinal := identity.OfName(name)
 	wanted := s.object != nil && identity.Wants(s.object, ordinal)
 	pod, exists := after[*corev1.Pod](t, e, name)
@@ -197,7 +197,7 @@ func (t *teller) follow(s *set, e *sim.Event, name string, ran map[string][]*sim
 	if wanted && !ready && s.ready[name] {
 		a := &absence{name, e.At, t.Rec.Virtual, true}
 		// A dead node reports nothing, so its pods stay Ready for a while.
-		if at := slices.IndexFunc(ran[name], func(p *sim.Process) bool { return p.From > e.At || p.Until > e.At }); at < 0 && len(ran[name]) > 0 {
+		if at := slices.IndexFunc(ran[name], func(p *record.Process) bool { return p.From > e.At || p.Until > e.At }); at < 0 && len(ran[name]) > 0 {
 			a.from = ran[name][len(ran[name])-1].Until
 		} else if at > 0 && ran[name][at].From > e.At {
 			a.from = ran[name][at-1].Until
@@ -214,7 +214,7 @@ func (t *teller) follow(s *set, e *sim.Event, name string, ran map[string][]*sim
 }
 
 // tellReplacement tells that the controller deletes a pod for an update.
-func (t *teller) tellReplacement(s *set, e *sim.Event) {
+func (t *teller) tellReplacement(s *set, e *record.Event) {
 	if e.Verb != trace.VerbDelete || e.Actor != "statefulset-controller" || s.object == nil {
 		return
 	}
@@ -227,7 +227,7 @@ func (t *teller) tellReplacement(s *set, e *sim.Event) {
 }
 
 // tellWhole tells when a set has all its pods, or none.
-func (t *teller) tellWhole(s *set, e *sim.Event) {
+func (t *teller) tellWhole(s *set, e *record.Event) {
 	wants := 0
 	if s.object != nil {
 		wants = identity.Replicas(s.object)
@@ -254,13 +254,13 @@ func (t *teller) tellWhole(s *set, e *sim.Event) {
 }
 
 // shrunk reports whether the pod that a set had to remove last is gone.
-func (t *teller) shrunk(s *set, e *sim.Event) bool {
+func (t *teller) shrunk(s *set, e *record.Event) bool {
 	_, ordinal := identity.OfName(e.Name)
 	return e.Kind == "Pod" && e.Verb == trace.VerbRemove && ordinal == identity.Start(s.object)+identity.Replicas(s.object)
 }
 
 // tellDark tells when the last Ready pod of a set goes. For a set of one pod, what happened to that pod says it all.
-func (t *teller) tellDark(s *set, e *sim.Event, wants int) {
+func (t *teller) tellDark(s *set, e *record.Event, wants int) {
 	var open *absence
 	if n := len(s.dark); n > 0 && s.dark[n-1].open {
 		open = s.dark[n-1]
@@ -284,7 +284,7 @@ func (t *teller) tellDark(s *set, e *sim.Event, wants int) {
 }
 
 // wholeness words that a set has all its pods, by what it has been through.
-func (t *teller) wholeness(s *set, e *sim.Event, wants int) string {
+func (t *teller) wholeness(s *set, e *record.Event, wants int) string {
 	all := fmt.Sprintf("All %s pods of %s are", words.Thousands(wants), s.name)
 	switch wants {
 	case 1:
@@ -326,7 +326,7 @@ func (t *teller) moved(s *set, pod *corev1.Pod) bool {
 }
 
 // updateState words how far an update has come when all pods are Ready.
-func (t *teller) updateState(s *set, e *sim.Event, wants int) string {
+func (t *teller) updateState(s *set, e *record.Event, wants int) string {
 	updated := 0
 	for pod := range store.ControlledBy[*corev1.Pod](story.ViewAfter(t.Rec, e), s.object.UID) {
 		if pod.Labels[appsv1.ControllerRevisionHashLabelKey] == s.object.Status.UpdateRevision {

@@ -10,9 +10,8 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
-	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 )
 
 // nearlyAll is the share of the keys from which an outage counts as that of the whole database. A client may not have tried the rest in time.
@@ -20,9 +19,9 @@ const nearlyAll = 0.95
 
 // gapsByPart returns the outages of a client whose database cuts its data into parts. Parts that fail and return together are one outage, with the
 // share of the keys that they hold. It reports false for any other database.
-func (t *teller) gapsByPart(who audience, client int, requests []sim.Request) (all []outage, divided bool) {
+func (t *teller) gapsByPart(who audience, client int, requests []record.Request) (all []outage, divided bool) {
 	var names []string
-	byPart := map[string][]sim.Request{}
+	byPart := map[string][]record.Request{}
 	for _, r := range requests {
 		if byPart[r.Part] == nil {
 			names = append(names, r.Part)
@@ -78,7 +77,7 @@ func together(gaps []outage, between time.Duration) (all []outage) {
 
 // shareOf returns which share of the keys an outage has hit, among the parts that the client tried in that time. It returns 0 for nearly all, and if
 // no part served it meanwhile.
-func shareOf(o *outage, requests []sim.Request) float64 {
+func shareOf(o *outage, requests []record.Request) float64 {
 	const brief = 4 * time.Second
 	counts, tried, served := map[string]bool{}, map[string]bool{}, false
 	for _, r := range requests {
@@ -104,7 +103,7 @@ func shareOf(o *outage, requests []sim.Request) float64 {
 
 // lastWait returns when the last request ended that an outage has hit. If each of its parts failed only once, the time until the client asked for
 // that part again says nothing.
-func lastWait(o *outage, requests []sim.Request) (until time.Duration) {
+func lastWait(o *outage, requests []record.Request) (until time.Duration) {
 	for _, r := range requests {
 		hit := r.Outcome != invariants.Acknowledged || r.Until-r.From >= noticeable
 		if hit && o.from <= r.Until && r.Until <= o.until && slices.Contains(o.parts, r.Part) {
@@ -176,7 +175,7 @@ func flickering(all []outage) (kept []outage) {
 func (t *teller) outlast(all []outage, who audience) {
 	for i := range all {
 		for _, s := range t.shortages {
-			if o := &all[i]; o.open && s.name == who.set && s.health == workload.Unwritable && s.from < o.until && o.until <= s.until && o.until < t.Rec.Virtual {
+			if o := &all[i]; o.open && s.name == who.set && s.health == record.Unwritable && s.from < o.until && o.until <= s.until && o.until < t.Rec.Virtual {
 				o.until, o.open = s.until, s.open
 			}
 		}

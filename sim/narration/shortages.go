@@ -5,14 +5,13 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/sim"
-	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 )
 
 // shortage is a period in which some parts of a database were at least as badly off as health says.
 type shortage struct {
 	absence
-	health workload.Health
+	health record.Health
 	levels []level // at least one
 }
 
@@ -38,7 +37,7 @@ func (s *shortage) worst() level {
 }
 
 func (s *shortage) tone() Tone {
-	if s.health > workload.Degraded && s.until-s.from >= tolerable {
+	if s.health > record.Degraded && s.until-s.from >= tolerable {
 		return Bad
 	}
 	return Warn
@@ -64,18 +63,18 @@ func (s *shortage) settle() {
 func (t *teller) findShortages() (all []*shortage) {
 	type key struct {
 		database string
-		health   workload.Health
+		health   record.Health
 	}
 	open, up := map[key]*shortage{}, map[string]bool{}
 	for f, surveys := range t.surveys {
 		for _, database := range slices.Sorted(maps.Keys(surveys)) {
 			counts := atLeast(surveys[database])
-			whole, serves := counts[workload.Intact] > 0 && counts[workload.Degraded] == 0, counts[workload.Intact] > counts[workload.Unwritable]
+			whole, serves := counts[record.Intact] > 0 && counts[record.Degraded] == 0, counts[record.Intact] > counts[record.Unwritable]
 			if up[database] = up[database] || whole || serves && t.begun(f.At); !up[database] {
 				continue
 			}
-			for health := workload.Degraded; health <= workload.Offline; health++ {
-				k, now := key{database, health}, level{f.At, f.Seq, counts[health], counts[workload.Intact]}
+			for health := record.Degraded; health <= record.Offline; health++ {
+				k, now := key{database, health}, level{f.At, f.Seq, counts[health], counts[record.Intact]}
 				switch s := open[k]; {
 				case s == nil && now.parts > 0:
 					open[k] = &shortage{absence{database, f.At, t.Rec.Virtual, true}, health, []level{now}}
@@ -93,14 +92,14 @@ func (t *teller) findShortages() (all []*shortage) {
 		s.settle()
 	}
 	return slices.DeleteFunc(all, func(s *shortage) bool {
-		return s.until-s.from < map[bool]time.Duration{true: tolerable, false: 2 * noticeable}[s.health == workload.Degraded]
+		return s.until-s.from < map[bool]time.Duration{true: tolerable, false: 2 * noticeable}[s.health == record.Degraded]
 	})
 }
 
 // atLeast counts, for each health, the parts that are at least so badly off.
-func atLeast(parts []workload.PartHealth) (counts [workload.Offline + 1]int) {
+func atLeast(parts []record.PartHealth) (counts [record.Offline + 1]int) {
 	for i := range parts {
-		for health := workload.Intact; health <= parts[i].Health; health++ {
+		for health := record.Intact; health <= parts[i].Health; health++ {
 			counts[health]++
 		}
 	}
@@ -108,16 +107,16 @@ func atLeast(parts []workload.PartHealth) (counts [workload.Offline + 1]int) {
 }
 
 // surveys yields the parts of each database, for every frame in which they may have changed.
-func (t *teller) surveys(yield func(*sim.Frame, map[string][]workload.PartHealth) bool) {
-	last := map[string]sim.MemberState{} // by pod
-	var before []sim.MemberState
+func (t *teller) surveys(yield func(*record.Frame, map[string][]record.PartHealth) bool) {
+	last := map[string]record.MemberState{} // by pod
+	var before []record.MemberState
 	for i := range t.Rec.Frames {
 		f := &t.Rec.Frames[i]
-		if i > 0 && f.SamePeers(&t.Rec.Frames[i-1]) || slices.EqualFunc(before, f.Members, func(a, b sim.MemberState) bool { return a.SameStanding(&b) }) {
+		if i > 0 && f.SamePeers(&t.Rec.Frames[i-1]) || slices.EqualFunc(before, f.Members, func(a, b record.MemberState) bool { return a.SameStanding(&b) }) {
 			continue
 		}
 		before = f.Members
-		running, ended := map[string][]sim.MemberState{}, map[string][]sim.MemberState{}
+		running, ended := map[string][]record.MemberState{}, map[string][]record.MemberState{}
 		for _, m := range f.Members {
 			if t.runs(m.Set).Is().Divides {
 				running[t.databaseOf(m.Set)] = append(running[t.databaseOf(m.Set)], m)
@@ -129,9 +128,9 @@ func (t *teller) surveys(yield func(*sim.Frame, map[string][]workload.PartHealth
 		for _, pod := range slices.Sorted(maps.Keys(last)) {
 			ended[t.databaseOf(last[pod].Set)] = append(ended[t.databaseOf(last[pod].Set)], last[pod])
 		}
-		surveys := map[string][]workload.PartHealth{}
+		surveys := map[string][]record.PartHealth{}
 		for database := range ended {
-			surveys[database] = workload.Survey(running[database], ended[database])
+			surveys[database] = record.Survey(running[database], ended[database])
 		}
 		if len(surveys) > 0 && !yield(f, surveys) {
 			return

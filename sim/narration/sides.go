@@ -6,18 +6,17 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // sideStep words a step on sets that follow each other.
-func (t *teller) sideStep(e *sim.Event, do scenarios.Action) string {
+func (t *teller) sideStep(e *record.Event, do lang.Action) string {
 	switch a := do.(type) {
-	case scenarios.Demote:
+	case lang.Demote:
 		return admin + "demotes " + a.Set + ", which stops taking writes"
-	case scenarios.Promote:
+	case lang.Promote:
 		switch {
 		case a.Force:
 			return admin + "promotes " + a.Set + " by force"
@@ -25,14 +24,14 @@ func (t *teller) sideStep(e *sim.Event, do scenarios.Action) string {
 			return admin + "promotes " + a.Set + " without the token"
 		}
 		return admin + "promotes " + a.Set
-	case scenarios.Follow:
+	case lang.Follow:
 		if a.Clone {
 			return admin + "makes " + a.Set + " a follower, to be cloned anew"
 		}
 		return admin + "makes " + a.Set + " a follower"
-	case scenarios.CutOver:
+	case lang.CutOver:
 		return "The operator begins the cut-over to " + a.Set + ", with a limit of " + words.Span(a.Timeout)
-	case scenarios.EndConnections:
+	case lang.EndConnections:
 		return admin + "ends the connections to " + t.target(e, a.Target)
 	}
 	return ""
@@ -40,7 +39,7 @@ func (t *teller) sideStep(e *sim.Event, do scenarios.Action) string {
 
 // tellSides tells how sets follow each other, and how the writes move between them.
 func (t *teller) tellSides() {
-	last, told := map[string]*sim.Event{}, map[string]*draft{}
+	last, told := map[string]*record.Event{}, map[string]*draft{}
 	for i := range t.Rec.Events {
 		e := &t.Rec.Events[i]
 		if e.Kind != trace.KindSide {
@@ -64,7 +63,7 @@ func (t *teller) tellSides() {
 }
 
 // tellLink tells what the head of a set reports about its source. before is its last report, or nil.
-func (t *teller) tellLink(e, before *sim.Event) *draft {
+func (t *teller) tellLink(e, before *record.Event) *draft {
 	side, full := sideOf(e), string(e.Data.(trace.Source))
 	source := strings.TrimPrefix(full, side.Set+" in ")
 	c := t.cutoverAt(side, e.At)
@@ -79,7 +78,7 @@ func (t *teller) tellLink(e, before *sim.Event) *draft {
 	case e.Reason == trace.ReasonCloned:
 		return t.say(e, Warn, e.Name+" throws away its own data for the copy from "+source)
 	case e.Reason != trace.ReasonFollowing:
-	case early && c.How == sim.WithToken:
+	case early && c.How == record.WithToken:
 		return t.sayAt(c.Ended+1, Good, e.Name+" follows "+source)
 	case early:
 	case before != nil && before.Reason == trace.ReasonCopying:
@@ -93,7 +92,7 @@ func (t *teller) tellLink(e, before *sim.Event) *draft {
 }
 
 // tellMove tells what a person or an operator has done to a set.
-func (t *teller) tellMove(e *sim.Event) {
+func (t *teller) tellMove(e *record.Event) {
 	switch e.Reason {
 	case trace.ReasonInCharge:
 		t.tellPromotion(e)
@@ -106,15 +105,15 @@ func (t *teller) tellMove(e *sim.Event) {
 	}
 }
 
-func (t *teller) tellPromotion(e *sim.Event) {
+func (t *teller) tellPromotion(e *record.Event) {
 	c := t.cutoverAt(sideOf(e), e.At)
 	if c == nil {
 		return
 	}
 	switch old, lacks := strings.TrimPrefix(c.From.String(), c.To.Set+" in "), t.lackedAt(c); {
-	case c.How == sim.Undone:
+	case c.How == record.Undone:
 		t.say(e, Plain, e.Name+" takes the writes again")
-	case c.How == sim.WithToken:
+	case c.How == record.WithToken:
 		t.say(e, Good, e.Name+" has every write from "+old+", and takes over")
 	case lacks > 0:
 		t.say(e, Bad, e.Name+" takes over from "+old+", without "+words.Count(lacks, "confirmed write"))
@@ -124,7 +123,7 @@ func (t *teller) tellPromotion(e *sim.Event) {
 }
 
 // twoSides words that two sets of a database took writes at once.
-func twoSides(b *sim.SplitBrain, lasted time.Duration) string {
+func twoSides(b *record.SplitBrain, lasted time.Duration) string {
 	first, second := b.Sides[0], b.Sides[len(b.Sides)-1]
 	if first.Set == second.Set {
 		return first.Set + " had two primaries for " + words.Span(lasted) + ", in " + first.Cluster + " and in " + second.Cluster
@@ -133,15 +132,15 @@ func twoSides(b *sim.SplitBrain, lasted time.Duration) string {
 }
 
 // inClusters names the primaries of several sets, each with its cluster.
-func inClusters(b *sim.SplitBrain) (pods []string) {
+func inClusters(b *record.SplitBrain) (pods []string) {
 	for i, side := range b.Sides {
-		pods = append(pods, sim.InCluster(b.Names[i], side.Cluster))
+		pods = append(pods, record.InCluster(b.Names[i], side.Cluster))
 	}
 	return pods
 }
 
 // calledBy returns the name under which a story tells of the database of a client. One whose sets have different names goes by the client's Service.
-func (t *teller) calledBy(c *scenarios.Client, set string) string {
+func (t *teller) calledBy(c *lang.Client, set string) string {
 	own := lang.Side{Cluster: t.here(), Set: setName(set)}
 	for _, sides := range t.Rec.Scenario.Followed() {
 		if slices.Contains(sides, own) && slices.ContainsFunc(sides, func(s lang.Side) bool { return s.Set != own.Set }) {
@@ -151,10 +150,10 @@ func (t *teller) calledBy(c *scenarios.Client, set string) string {
 	return t.called(set)
 }
 
-func sideOf(e *sim.Event) lang.Side { return lang.Side{Cluster: e.Cluster, Set: setName(e.Name)} }
+func sideOf(e *record.Event) lang.Side { return lang.Side{Cluster: e.Cluster, Set: setName(e.Name)} }
 
 // lackedAt counts the writes that a cut-over has lost, and that were confirmed before the promotion.
-func (t *teller) lackedAt(c *sim.Cutover) (n int) {
+func (t *teller) lackedAt(c *record.Cutover) (n int) {
 	for _, w := range t.Rec.Lost {
 		if w.At <= c.Ended && w.At >= c.LostFrom && w.Cluster == c.From.Cluster {
 			n++
@@ -164,7 +163,7 @@ func (t *teller) lackedAt(c *sim.Cutover) (n int) {
 }
 
 // cutoverAt returns the last cut-over from or to a set that has begun by an instant, or nil.
-func (t *teller) cutoverAt(side lang.Side, at time.Duration) *sim.Cutover {
+func (t *teller) cutoverAt(side lang.Side, at time.Duration) *record.Cutover {
 	for i := range slices.Backward(t.Rec.Cutovers) {
 		if c := &t.Rec.Cutovers[i]; c.Began <= at && (c.From == side || c.To == side) {
 			return c
@@ -174,7 +173,7 @@ func (t *teller) cutoverAt(side lang.Side, at time.Duration) *sim.Cutover {
 }
 
 // promoted reports whether a pod becomes the primary because its set is put in charge, which has its own sentence.
-func (t *teller) promoted(p *sim.Primary) bool {
+func (t *teller) promoted(p *record.Primary) bool {
 	c := t.cutoverAt(lang.Side{Cluster: p.Cluster, Set: setName(p.Set)}, p.From)
 	return c != nil && c.Ended > 0 && c.Ended <= p.From && p.From < c.Ended+noticeable
 }

@@ -11,8 +11,8 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -100,7 +100,7 @@ func (s *stall) because() string {
 	return ": " + s.why
 }
 
-func (f *stallFinder) see(e *sim.Event) {
+func (f *stallFinder) see(e *record.Event) {
 	switch key := e.Kind + " " + e.Name; e.Kind {
 	case "Pod":
 		f.pod(e, key)
@@ -128,7 +128,7 @@ func (f *stallFinder) see(e *sim.Event) {
 	}
 }
 
-func (f *stallFinder) pod(e *sim.Event, key string) {
+func (f *stallFinder) pod(e *record.Event, key string) {
 	begin := func(state, why string) { f.begin(e, key, f.podName(e), state, why) }
 	switch {
 	case e.Verb == trace.VerbRemove:
@@ -167,7 +167,7 @@ func (f *stallFinder) pod(e *sim.Event, key string) {
 var quoted = regexp.MustCompile(`"([^"]*)"`)
 
 // deleted begins the time in which a pod is Terminating.
-func (f *stallFinder) deleted(e *sim.Event, key string) {
+func (f *stallFinder) deleted(e *record.Event, key string) {
 	pod, ok := after[*corev1.Pod](f.teller, e, e.Name)
 	if !ok || pod.DeletionGracePeriodSeconds == nil {
 		return
@@ -181,7 +181,7 @@ func (f *stallFinder) deleted(e *sim.Event, key string) {
 }
 
 // podName names a pod, or the Job that it works for.
-func (f *stallFinder) podName(e *sim.Event) string {
+func (f *stallFinder) podName(e *record.Event) string {
 	if pod, ok := after[*corev1.Pod](f.teller, e, e.Name); ok && len(pod.OwnerReferences) > 0 && pod.OwnerReferences[0].Kind == "Job" {
 		return "the pod of " + jobs.Of(e.Name+"/")
 	}
@@ -189,7 +189,7 @@ func (f *stallFinder) podName(e *sim.Event) string {
 }
 
 // begin begins a stall, unless the object is in it already.
-func (f *stallFinder) begin(e *sim.Event, key, who, state, why string) {
+func (f *stallFinder) begin(e *record.Event, key, who, state, why string) {
 	if s := f.open[key]; s != nil && s.state == state && s.why == why {
 		return
 	}
@@ -202,7 +202,7 @@ func (f *stallFinder) begin(e *sim.Event, key, who, state, why string) {
 }
 
 // end ends the stall of an object, if it is in one of some states, or with none given in any.
-func (f *stallFinder) end(e *sim.Event, key string, states ...string) {
+func (f *stallFinder) end(e *record.Event, key string, states ...string) {
 	if s := f.open[key]; s != nil && (len(states) == 0 || slices.Contains(states, s.state)) {
 		s.until, s.open = e.At, false
 		delete(f.open, key)

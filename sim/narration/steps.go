@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -16,20 +16,20 @@ import (
 // command is a step that a person takes.
 type command struct {
 	at       time.Duration
-	step     *scenarios.Step
+	step     *lang.Step
 	restores bool
 }
 
 // begins reports whether an event is the beginning of a step.
-func begins(e *sim.Event) bool { return e.Kind == trace.KindStep && e.Verb == trace.VerbBegin }
+func begins(e *record.Event) bool { return e.Kind == trace.KindStep && e.Verb == trace.VerbBegin }
 
 // tellSteps tells the faults and commands, how faults end, and which commands fail.
 func (t *teller) tellSteps() {
-	steps := map[string]*scenarios.Step{}
+	steps := map[string]*lang.Step{}
 	for i := range t.Rec.Scenario.Steps {
 		steps[story.StepName(t.Rec.Scenario, i)] = &t.Rec.Scenario.Steps[i]
 	}
-	began, ends := map[string]*sim.Event{}, map[string]string{}
+	began, ends := map[string]*record.Event{}, map[string]string{}
 	for i := range t.Rec.Events {
 		e := &t.Rec.Events[i]
 		if e.Kind != trace.KindStep || steps[e.Name] == nil {
@@ -49,29 +49,29 @@ func (t *teller) tellSteps() {
 }
 
 // tellStep tells the beginning of a step, and returns the sentence for its end, or "".
-func (t *teller) tellStep(e *sim.Event, step *scenarios.Step) (end string) {
-	if people, is := step.Do.(scenarios.People); is {
+func (t *teller) tellStep(e *record.Event, step *lang.Step) (end string) {
+	if people, is := step.Do.(lang.People); is {
 		t.say(e, Plain, waiting(people, step.Phase))
 		return ""
 	}
 	var sentence string
 	tone := Plain
 	switch do := step.Do.(type) {
-	case scenarios.Kubectl:
+	case lang.Kubectl:
 		sentence = t.command(e, do)
-	case scenarios.Request:
+	case lang.Request:
 		if sentence = t.request(e, do); sentence == "" {
 			return ""
 		}
-	case scenarios.Admin:
+	case lang.Admin:
 		sentence = admin + "runs “" + withoutLongBody(do.Command) + "” on " + t.target(e, do.Target)
-	case scenarios.CopyClaim:
+	case lang.CopyClaim:
 		sentence = admin + copying(do)
-	case scenarios.MoveClient:
+	case lang.MoveClient:
 		sentence = admin + "points " + client(do.Client) + " to " + do.To
-	case scenarios.Demote, scenarios.Promote, scenarios.Follow, scenarios.CutOver, scenarios.EndConnections:
+	case lang.Demote, lang.Promote, lang.Follow, lang.CutOver, lang.EndConnections:
 		sentence = t.sideStep(e, do)
-	case scenarios.TransferLeadership:
+	case lang.TransferLeadership:
 		sentence = admin + "hands the leadership to " + t.target(e, do.Target)
 	default:
 		if t.missed(e) {
@@ -96,7 +96,7 @@ func (t *teller) tellStep(e *sim.Event, step *scenarios.Step) (end string) {
 }
 
 // missed reports whether a fault found nothing to hit.
-func (t *teller) missed(e *sim.Event) bool {
+func (t *teller) missed(e *record.Event) bool {
 	for i := t.Rec.Place(e.Seq) + 1; i < len(t.Rec.Events) && t.Rec.Events[i].At == e.At; i++ {
 		if next := &t.Rec.Events[i]; next.Kind == trace.KindStep && next.Name == e.Name {
 			return next.Verb == trace.VerbSkip || next.Verb == trace.VerbFail
@@ -106,17 +106,17 @@ func (t *teller) missed(e *sim.Event) bool {
 }
 
 // stages reports whether a step only sets the stage: it puts the primary in place before anything has happened, and more is to come.
-func (t *teller) stages(step *scenarios.Step) bool {
-	_, moves := step.Do.(scenarios.TransferLeadership)
+func (t *teller) stages(step *lang.Step) bool {
+	_, moves := step.Do.(lang.TransferLeadership)
 	all := t.Rec.Scenario.Steps
-	return moves && len(t.causes) == 0 && slices.ContainsFunc(all, func(other scenarios.Step) bool {
-		_, alike := other.Do.(scenarios.TransferLeadership)
+	return moves && len(t.causes) == 0 && slices.ContainsFunc(all, func(other lang.Step) bool {
+		_, alike := other.Do.(lang.TransferLeadership)
 		return !alike && (other.At > step.At || other.When != nil || other.Follows != nil) && !story.Looks(other.Do)
 	})
 }
 
 // waiting words the time that people need in a phase of a recovery.
-func waiting(p scenarios.People, phase string) string {
+func waiting(p lang.People, phase string) string {
 	what := map[string]string{"notice": " to notice", "decide": " to decide what to do", "verify": " to check the data"}[phase]
 	if p.Assumed {
 		return "The team is assumed to take " + words.Span(p.Need) + what
@@ -134,8 +134,8 @@ var immutable = regexp.MustCompile(`StatefulSet "[^"]*" is invalid: (spec\.\w+):
 func drainFailed(message string) bool { return strings.Contains(message, "when evicting") }
 
 // tellRefusal tells that a step has failed. A command that only looks has nothing to tell, unless a runbook stops at it.
-func (t *teller) tellRefusal(e, began *sim.Event, step *scenarios.Step) {
-	_, typed := step.Do.(scenarios.Kubectl)
+func (t *teller) tellRefusal(e, began *record.Event, step *lang.Step) {
+	_, typed := step.Do.(lang.Kubectl)
 	reason := brief(aboutFile.ReplaceAllString(e.Detail, ""))
 	switch {
 	case began == nil || story.Looks(step.Do) && step.Phase == "":

@@ -9,8 +9,8 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -21,7 +21,7 @@ type teller struct {
 	drafts  []*draft
 	clients map[int]bool // those that it speaks for; nil: all
 
-	causes    []*sim.Event    // the steps that are moments
+	causes    []*record.Event // the steps that are moments
 	commands  []command       // what people did, including what only prepares
 	staging   []time.Duration // when steps put a primary in place before the story begins
 	outages   []outage
@@ -68,12 +68,12 @@ type phrase struct {
 }
 
 // say adds a moment at an event.
-func (t *teller) say(e *sim.Event, tone Tone, sentence string) *draft {
+func (t *teller) say(e *record.Event, tone Tone, sentence string) *draft {
 	return t.add(Moment{At: e.At, Seq: e.Seq, Tone: tone}, phrase{before: sentence})
 }
 
 // sayOf adds a moment about something of which there may be several at once.
-func (t *teller) sayOf(e *sim.Event, tone Tone, who string, p phrase) *draft {
+func (t *teller) sayOf(e *record.Event, tone Tone, who string, p phrase) *draft {
 	return t.add(Moment{At: e.At, Seq: e.Seq, Tone: tone}, p, who)
 }
 
@@ -158,22 +158,22 @@ func (t *teller) mentioned(text string, from, until time.Duration) bool {
 
 // justCaused reports whether a fault or a command came so shortly before an instant that its sentence covers what happens then.
 func (t *teller) justCaused(at time.Duration) bool {
-	return slices.ContainsFunc(t.causes, func(c *sim.Event) bool { return c.At <= at && at-c.At < 100*time.Millisecond })
+	return slices.ContainsFunc(t.causes, func(c *record.Event) bool { return c.At <= at && at-c.At < 100*time.Millisecond })
 }
 
 // byStep reports whether an event is the direct effect of a step, whose own moment tells it.
-func (t *teller) byStep(e *sim.Event) bool {
+func (t *teller) byStep(e *record.Event) bool {
 	cause := t.Event(e.Cause)
 	return cause != nil && cause.Kind == trace.KindStep && cause.At == e.At
 }
 
 // after returns an object as it is after an event, and before as it was until then. The name has its namespace unless that is "default".
-func after[T store.Object](t *teller, e *sim.Event, name string) (T, bool) {
+func after[T store.Object](t *teller, e *record.Event, name string) (T, bool) {
 	namespace, plain := trace.SplitName(name)
 	return store.Get[T](story.ViewAfter(t.Rec, e), namespace, plain)
 }
 
-func before[T store.Object](t *teller, e *sim.Event, name string) (T, bool) {
+func before[T store.Object](t *teller, e *record.Event, name string) (T, bool) {
 	namespace, plain := trace.SplitName(name)
 	return store.Get[T](story.ViewBefore(t.Rec, e), namespace, plain)
 }

@@ -7,27 +7,27 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 )
 
 // AlertsText writes only the section about alerts, after an empty line, or nothing if the run was not judged. The error is that of w.
-func AlertsText(w io.Writer, rec *sim.Recording, o Options) error {
+func AlertsText(w io.Writer, rec *record.Recording, o Options) error {
 	p := newPage(w, o)
 	p.alerts(rec, o.Details)
 	return p.out.Flush()
 }
 
 // AlertsMarkdown is AlertsText for a comment.
-func AlertsMarkdown(w io.Writer, rec *sim.Recording) error {
+func AlertsMarkdown(w io.Writer, rec *record.Recording) error {
 	s := &section{out: bufio.NewWriter(w)}
 	s.alerts(rec)
 	return s.out.Flush()
 }
 
 // alerts writes who would have been told: the answer, and then the failures and the alerts on one clock.
-func (p *page) alerts(rec *sim.Recording, details bool) {
+func (p *page) alerts(rec *record.Recording, details bool) {
 	v := rec.Alerts
 	if v == nil {
 		return
@@ -79,7 +79,7 @@ func (p *page) alertLines(all []AlertLine) {
 }
 
 // alertDetails writes what shorter waits would change, the rules whose silence means nothing, and what the verdict rests on.
-func (p *page) alertDetails(rec *sim.Recording) {
+func (p *page) alertDetails(rec *record.Recording) {
 	v := rec.Alerts
 	if v.Halved != nil {
 		p.items("If each rule's \"for\" were half as long", halving(v))
@@ -111,7 +111,7 @@ func (p *page) told(o *narration.Outcome) {
 }
 
 // alerts writes who would have been told.
-func (s *section) alerts(rec *sim.Recording) {
+func (s *section) alerts(rec *record.Recording) {
 	v := rec.Alerts
 	if v == nil {
 		return

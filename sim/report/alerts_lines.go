@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 )
 
 // AlertLine is a line of the table of alerts: a failure, an alert or a page. Its texts are not escaped.
@@ -30,12 +30,12 @@ const mostFailures, mostAlerts = 4, 8
 
 // AlertLines returns the table of a run's alerts, in order of time. The short one has each alert that is meant for people once, and the first
 // page. With details it has all that fired or were pending, and all pages.
-func AlertLines(rec *sim.Recording, details bool) []AlertLine {
+func AlertLines(rec *record.Recording, details bool) []AlertLine {
 	v := rec.Alerts
 	all := slices.Concat(failureLines(v, details), firedLines(v, details), pageLines(v, details))
 	if details {
 		for _, a := range v.Pending {
-			all = append(all, AlertLine{at: a.PendingAt.Duration(), What: sim.InCluster(a.Alert, a.Cluster), Severity: a.Severity, Remark: joinedBy(": ", a.Object, a.Progress())})
+			all = append(all, AlertLine{at: a.PendingAt.Duration(), What: record.InCluster(a.Alert, a.Cluster), Severity: a.Severity, Remark: joinedBy(": ", a.Object, a.Progress())})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b AlertLine) int { return cmp.Compare(a.at, b.at) })
@@ -84,7 +84,7 @@ func firedLines(v *verdict.Verdict, details bool) (all []AlertLine) {
 // firedLine returns the line of alerts of one name. It has the time of the first.
 func firedLine(v *verdict.Verdict, same []verdict.Alert) AlertLine {
 	a := &same[0]
-	line := AlertLine{at: a.FiredAt.Duration(), What: sim.InCluster(a.Alert, a.Cluster), Severity: a.Severity}
+	line := AlertLine{at: a.FiredAt.Duration(), What: record.InCluster(a.Alert, a.Cluster), Severity: a.Severity}
 	line.After = since(v, a, *a.FiredAt)
 	note := ""
 	switch {
@@ -104,7 +104,7 @@ func firedLine(v *verdict.Verdict, same []verdict.Alert) AlertLine {
 
 func pageLines(v *verdict.Verdict, details bool) (all []AlertLine) {
 	for i, page := range v.Pages {
-		line := AlertLine{at: page.At.Duration(), What: sim.InCluster("page", page.Cluster), Remark: some(page.Alerts, 2)}
+		line := AlertLine{at: page.At.Duration(), What: record.InCluster("page", page.Cluster), Remark: some(page.Alerts, 2)}
 		if v.Alertmanager != "" {
 			line.Remark += " to " + page.To()
 		}

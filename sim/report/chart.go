@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
 
@@ -55,7 +55,7 @@ type chart struct {
 }
 
 // chart draws the states over time, for each cluster that has any.
-func (p *page) chart(rec *sim.Recording) {
+func (p *page) chart(rec *record.Recording) {
 	for _, s := range story.Of(rec).World().Stories {
 		p.chartOf(s)
 	}
@@ -77,7 +77,7 @@ func (p *page) chartOf(s *story.Story) {
 	if c.cells < leastCells {
 		return
 	}
-	p.heading(sim.InCluster("Over time", rec.Scenario.Here))
+	p.heading(record.InCluster("Over time", rec.Scenario.Here))
 	for _, lane := range pods {
 		c.row(lane.Name, c.states(lane))
 	}

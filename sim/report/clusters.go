@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/why"
 )
 
@@ -16,10 +16,10 @@ type Link struct {
 	LongestQueueSeconds float64   `json:"longestQueueSeconds"` // the longest time that a message waited for bandwidth
 }
 
-func link(l sim.Link) Link { return Link{l.Between, l.Bytes, l.Cost, l.LongestQueue.Seconds()} }
+func link(l record.Link) Link { return Link{l.Between, l.Bytes, l.Cost, l.LongestQueue.Seconds()} }
 
 // LinkRows returns what each link between clusters has carried: its ends, the bytes, their cost, and the longest wait. It leaves out links without traffic.
-func LinkRows(rec *sim.Recording) (rows [][]string) {
+func LinkRows(rec *record.Recording) (rows [][]string) {
 	for _, l := range rec.Links {
 		if l.Bytes > 0 {
 			rows = append(rows, []string{words.And(l.Between[:]), words.Volume(l.Bytes), words.Dollars(l.Cost), words.Seconds(l.LongestQueue)})
@@ -29,7 +29,7 @@ func LinkRows(rec *sim.Recording) (rows [][]string) {
 }
 
 // links writes what the links between clusters have carried.
-func (p *page) links(rec *sim.Recording) {
+func (p *page) links(rec *record.Recording) {
 	rows := LinkRows(rec)
 	if len(rows) == 0 {
 		return
@@ -44,12 +44,12 @@ func (p *page) links(rec *sim.Recording) {
 }
 
 // actorOf returns who did something, after the name of its cluster if it has one.
-func actorOf(e *sim.Event) string { return joinedBy(": ", e.Cluster, e.Actor) }
+func actorOf(e *record.Event) string { return joinedBy(": ", e.Cluster, e.Actor) }
 
 // stuckAtEnd returns what is stuck at the end of a run. It leaves out clusters without power, which the story names.
-func stuckAtEnd(rec *sim.Recording) []why.Finding {
+func stuckAtEnd(rec *record.Recording) []why.Finding {
 	return slices.DeleteFunc(why.Together(why.At(rec, rec.Virtual)), func(f why.Finding) bool { return rec.Powerless(f.Cluster, rec.Virtual) })
 }
 
 // subjectOf names what has lost its primary.
-func subjectOf(f *sim.Failover) string { return sim.InCluster(Subject(f.Set, f.Part), f.Cluster) }
+func subjectOf(f *record.Failover) string { return record.InCluster(Subject(f.Set, f.Part), f.Cluster) }

@@ -2,7 +2,7 @@ package report
 
 import (
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // Cutover is the move of a database's writes from one set to another that follows it.
@@ -26,17 +26,17 @@ type Cutover struct {
 	StayedWrites  int     `json:"stayedWrites"` // acknowledged over them
 }
 
-func cutover(c sim.Cutover) Cutover {
+func cutover(c record.Cutover) Cutover {
 	return Cutover{From: c.From.Set, FromCluster: c.From.Cluster, To: c.To.Set, ToCluster: c.To.Cluster, How: c.How, Back: c.Back, BeganSeconds: c.Began.Seconds(),
 		EndedSeconds: c.Ended.Seconds(), BecauseSeq: c.Because, PausedSeconds: c.Paused.Seconds(), Waiting: c.Waiting, Refused: c.Refused, Lost: c.Lost,
 		LostSeconds: c.LostSpan.Seconds(), Stayed: c.Stayed, StayedSeconds: c.StayedFor.Seconds(), StayedWrites: c.StayedWrites}
 }
 
-var cutoverWays = map[string]string{sim.WithToken: "with the token", sim.WithoutToken: "without the token", sim.ByForce: "by force",
-	sim.ByChoice: "by giving up the other's writes", sim.Undone: "undone", sim.Unfinished: "not finished"}
+var cutoverWays = map[string]string{record.WithToken: "with the token", record.WithoutToken: "without the token", record.ByForce: "by force",
+	record.ByChoice: "by giving up the other's writes", record.Undone: "undone", record.Unfinished: "not finished"}
 
 // cutovers writes what each move of a database's writes has cost.
-func (p *page) cutovers(rec *sim.Recording) {
+func (p *page) cutovers(rec *record.Recording) {
 	for i := range rec.Cutovers {
 		c, name := &rec.Cutovers[i], "Cut-over"
 		if c.Back {
@@ -57,7 +57,7 @@ func countOrNone(n int) string {
 	return words.Thousands(n)
 }
 
-func paused(c *sim.Cutover) piece {
+func paused(c *record.Cutover) piece {
 	switch {
 	case c.Waiting > 0:
 		return bad(words.Span(c.Paused) + ", and " + words.Count(c.Waiting, "client") + " still cannot write")
@@ -67,7 +67,7 @@ func paused(c *sim.Cutover) piece {
 	return plain(words.Span(c.Paused))
 }
 
-func lostIn(c *sim.Cutover) piece {
+func lostIn(c *record.Cutover) piece {
 	switch c.Lost {
 	case 0:
 		return plain("none")
@@ -77,7 +77,7 @@ func lostIn(c *sim.Cutover) piece {
 	return bad(words.Thousands(c.Lost) + ", acknowledged within " + words.Span(c.LostSpan))
 }
 
-func stayed(c *sim.Cutover) piece {
+func stayed(c *record.Cutover) piece {
 	if c.Stayed == 0 {
 		return plain("none")
 	}

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/sim"
 	"statefulsim/sim/jsonout"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
 )
@@ -65,17 +65,17 @@ type Served struct {
 
 // Compare compares the second run with the first. It considers events of this level and more important ones. reproduce has the commands that
 // repeat the runs.
-func Compare(first, second *sim.Recording, level sim.Level, reproduce [2]string) *Comparison {
+func Compare(first, second *record.Recording, level record.Level, reproduce [2]string) *Comparison {
 	was, is := narrated(first), narrated(second)
 	a, b := document(first, was, Context{Reproduce: reproduce[0]}), document(second, is, Context{Reproduce: reproduce[1]})
 	c := &Comparison{
 		SchemaVersion: SchemaVersion, Runs: [2]Compared{compared(first, was, a), compared(second, is, b)}, FirstDifference: differenceOf(was, is),
-		Failovers:    paired(a.Failovers, b.Failovers, func(f *Failover) string { return sim.InCluster(Subject(f.Set, f.Part), f.Cluster) }),
+		Failovers:    paired(a.Failovers, b.Failovers, func(f *Failover) string { return record.InCluster(Subject(f.Set, f.Part), f.Cluster) }),
 		Clients:      paired(served(first, a), served(second, b), func(c *Served) string { return c.Name }),
 		NotReady:     [2][]string{notReady(first), notReady(second)},
 		Expectations: paired(a.Expectations, b.Expectations, func(e *Expectation) string { return e.Name }),
 		Invariants:   paired(firstBreaches(a), firstBreaches(b), func(v *Violation) string { return v.Invariant }),
-		SplitBrains:  paired(a.SplitBrains, b.SplitBrains, func(s *SplitBrain) string { return sim.InCluster(s.Set, s.Cluster) }),
+		SplitBrains:  paired(a.SplitBrains, b.SplitBrains, func(s *SplitBrain) string { return record.InCluster(s.Set, s.Cluster) }),
 	}
 	c.Expectations = slices.DeleteFunc(c.Expectations, func(p Pair[Expectation]) bool { return p.both() && p.First.Verdict == p.Second.Verdict })
 	c.Invariants = slices.DeleteFunc(c.Invariants, Pair[Violation].both)
@@ -96,7 +96,7 @@ func ComparisonsJSON(w io.Writer, all []*Comparison) error {
 	return nil
 }
 
-func compared(rec *sim.Recording, n *narration.Narration, d *Document) Compared {
+func compared(rec *record.Recording, n *narration.Narration, d *Document) Compared {
 	row := RowTold(rec, n)
 	return Compared{Scenario: d.Scenario, Variant: d.Variant, Seed: d.Seed, Verdict: d.Verdict, Events: d.Events, TraceSHA256: d.TraceSHA256,
 		RecoverySeconds: row.Recovery.Seconds(), Stuck: row.Stuck, LostWrites: row.LostWrites, Reproduce: d.Reproduce, Narrated: d.Narrated, story: n, length: rec.Virtual}
@@ -142,18 +142,18 @@ func firstBreaches(d *Document) (first []Violation) {
 	return first
 }
 
-func notReady(rec *sim.Recording) []string {
+func notReady(rec *record.Recording) []string {
 	names := []string{}
 	for i := range rec.Pods {
 		if s := &rec.Pods[i]; !s.Ready {
-			names = append(names, sim.InCluster(trace.Name(s.Namespace, s.Name), s.Cluster))
+			names = append(names, record.InCluster(trace.Name(s.Namespace, s.Name), s.Cluster))
 		}
 	}
 	return names
 }
 
 // served returns the results of each client with its longest outage while it ran.
-func served(rec *sim.Recording, d *Document) []Served {
+func served(rec *record.Recording, d *Document) []Served {
 	all := each(d.Clients, func(c Client) Served { return Served{Client: c} })
 	for i := range rec.Scenario.Clients {
 		spec, until := &rec.Scenario.Clients[i], rec.Virtual

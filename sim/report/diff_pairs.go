@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // failoverPair writes the phases of a failover in both runs next to each other.
 func (p *page) failoverPair(f Pair[Failover]) {
-	set := sim.InCluster(Subject(f.either().Set, f.either().Part), f.either().Cluster)
+	set := record.InCluster(Subject(f.either().Set, f.either().Part), f.either().Cluster)
 	switch {
 	case !f.both():
 		p.heading("Failover of " + set + ", in " + sides[which(f)] + " only")

@@ -1,7 +1,7 @@
 package report
 
 import (
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
 
@@ -22,7 +22,7 @@ type Moment struct {
 }
 
 // partings finds where two runs diverge: see Comparison.
-func partings(first, second *sim.Recording, level sim.Level) (drift, parting *Parting) {
+func partings(first, second *record.Recording, level record.Level) (drift, parting *Parting) {
 	at := partingOf(first, second, level, sameMoment)
 	if at == nil || at.event[0] == nil || at.event[1] == nil || !sameAction(at.event[0], at.event[1]) {
 		return nil, at.told(first, second, level)
@@ -33,16 +33,16 @@ func partings(first, second *sim.Recording, level sim.Level) (drift, parting *Pa
 // divergence has the data of a Parting.
 type divergence struct {
 	alike int
-	last  *sim.Event
-	event [2]*sim.Event
+	last  *record.Event
+	event [2]*record.Event
 }
 
 // partingOf finds the first events that differ between two runs. It returns nil if there are none.
-func partingOf(first, second *sim.Recording, level sim.Level, same func(a, b *sim.Event) bool) *divergence {
+func partingOf(first, second *record.Recording, level record.Level, same func(a, b *record.Event) bool) *divergence {
 	var at divergence
 	for i, j := 0, 0; ; i, j = i+1, j+1 {
 		i, j = shown(first.Events, i, level), shown(second.Events, j, level)
-		at.event = [2]*sim.Event{eventAt(first.Events, i), eventAt(second.Events, j)}
+		at.event = [2]*record.Event{eventAt(first.Events, i), eventAt(second.Events, j)}
 		switch a, b := at.event[0], at.event[1]; {
 		case a == nil && b == nil:
 			return nil
@@ -56,14 +56,14 @@ func partingOf(first, second *sim.Recording, level sim.Level, same func(a, b *si
 }
 
 // shown returns the index of the first event from i with this level or a more important one.
-func shown(events []sim.Event, i int, level sim.Level) int {
+func shown(events []record.Event, i int, level record.Level) int {
 	for i < len(events) && events[i].Level > level {
 		i++
 	}
 	return i
 }
 
-func eventAt(events []sim.Event, i int) *sim.Event {
+func eventAt(events []record.Event, i int) *record.Event {
 	if i < len(events) {
 		return &events[i]
 	}
@@ -71,19 +71,19 @@ func eventAt(events []sim.Event, i int) *sim.Event {
 }
 
 // sameAction reports whether two events are equal except for their times.
-func sameAction(a, b *sim.Event) bool {
+func sameAction(a, b *record.Event) bool {
 	return a.Cluster == b.Cluster && a.Actor == b.Actor && a.Verb == b.Verb && a.Kind == b.Kind && a.Name == b.Name && a.Reason == b.Reason && a.Detail == b.Detail
 }
 
-func sameMoment(a, b *sim.Event) bool { return a.At == b.At && sameAction(a, b) }
+func sameMoment(a, b *record.Event) bool { return a.At == b.At && sameAction(a, b) }
 
 // told converts a divergence to a Parting.
-func (d *divergence) told(first, second *sim.Recording, level sim.Level) *Parting {
+func (d *divergence) told(first, second *record.Recording, level record.Level) *Parting {
 	if d == nil {
 		return nil
 	}
 	p := &Parting{Alike: d.alike, Last: moment(d.last, level)}
-	for i, rec := range []*sim.Recording{first, second} {
+	for i, rec := range []*record.Recording{first, second} {
 		if p.Then[i] = moment(d.event[i], level); p.Then[i] != nil {
 			p.Then[i].Because = causes(rec, d.event[i], level)
 		}
@@ -91,7 +91,7 @@ func (d *divergence) told(first, second *sim.Recording, level sim.Level) *Partin
 	return p
 }
 
-func moment(e *sim.Event, level sim.Level) *Moment {
+func moment(e *record.Event, level record.Level) *Moment {
 	if e == nil {
 		return nil
 	}
@@ -102,7 +102,7 @@ func moment(e *sim.Event, level sim.Level) *Moment {
 const mostCauses = 3
 
 // causes returns the nearest causes of an event that have this level or a more important one.
-func causes(rec *sim.Recording, e *sim.Event, level sim.Level) (all []Moment) {
+func causes(rec *record.Recording, e *record.Event, level record.Level) (all []Moment) {
 	for cause := rec.Event(e.Cause); cause != nil && len(all) < mostCauses; cause = rec.Event(cause.Cause) {
 		if cause.Level <= level {
 			all = append(all, *moment(cause, level))

@@ -4,13 +4,13 @@ import (
 	"slices"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
 
 // doubles reports each pod that ran twice at the same time: where, how long, and why. Consecutive doubles of one pod on the same nodes are
 // combined.
-func (p *page) doubles(rec *sim.Recording) {
+func (p *page) doubles(rec *record.Recording) {
 	if len(rec.Doubles) == 0 {
 		return
 	}
@@ -28,12 +28,12 @@ func (p *page) doubles(rec *sim.Recording) {
 	}
 }
 
-func (p *page) double(rec *sim.Recording, d *sim.Double) {
+func (p *page) double(rec *record.Recording, d *record.Double) {
 	where, first := d.Where(), "the container on "+d.Nodes[0]
 	if d.Nodes[0] == d.Nodes[1] {
 		where, first = "twice on "+d.Nodes[0], "the first container"
 	}
-	p.put(plain("  "), bad(sim.InCluster(d.Pod, d.Cluster)), plain(": container "+d.Container+" ran "+where+" from "+words.Seconds(d.From)+
+	p.put(plain("  "), bad(record.InCluster(d.Pod, d.Cluster)), plain(": container "+d.Container+" ran "+where+" from "+words.Seconds(d.From)+
 		" to "+words.Seconds(d.Until)+" ("+words.Seconds(d.Until-d.From)+")"))
 	if d.Apart > 0 {
 		p.chain(rec, "why "+first+" was not stopped:", d.Apart)
@@ -47,15 +47,15 @@ func (p *page) double(rec *sim.Recording, d *sim.Double) {
 }
 
 // chain writes the causes of an event, the first cause first, under a title.
-func (p *page) chain(rec *sim.Recording, title string, seq int) {
+func (p *page) chain(rec *record.Recording, title string, seq int) {
 	p.put(plain("    "), plain(title))
-	var events []*sim.Event
+	var events []*record.Event
 	for e := rec.Event(seq); e != nil; e = rec.Event(e.Cause) {
-		if e.Level != sim.Detail {
+		if e.Level != record.Detail {
 			events = append(events, e)
 		}
 	}
 	for _, e := range slices.Backward(events) {
-		p.put(plain("      "), faint(clock(e.At)+"  "), faint(actorOf(e)+"  "), faint(story.Sentence(e, sim.Headline)))
+		p.put(plain("      "), faint(clock(e.At)+"  "), faint(actorOf(e)+"  "), faint(story.Sentence(e, record.Headline)))
 	}
 }

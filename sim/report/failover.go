@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
 
@@ -16,11 +16,11 @@ import (
 const barWidth = 40
 
 // failover writes a failover: its cause, the new primary, the length of each phase, and the lost writes.
-func (p *page) failover(rec *sim.Recording, f *sim.Failover) {
+func (p *page) failover(rec *record.Recording, f *record.Failover) {
 	p.heading("Failover of " + subjectOf(f) + " at " + words.Seconds(f.At))
 	p.put(plain("  "), plain("cause  "), plain(f.Cause))
 	if e := headlineOf(rec, f.CauseSeq); e != nil {
-		p.put(plain("         "), faint(clock(e.At)+"  "), faint(actorOf(e)+"  "), faint(story.Sentence(e, sim.Headline)))
+		p.put(plain("         "), faint(clock(e.At)+"  "), faint(actorOf(e)+"  "), faint(story.Sentence(e, record.Headline)))
 	}
 	p.put(plain("  "), plain(succession(f)))
 	p.gap()
@@ -37,9 +37,9 @@ func (p *page) failover(rec *sim.Recording, f *sim.Failover) {
 
 // worstFailover writes the phases of the failover that did not recover, or else of the one that lost most, or else of the slowest. A primary that
 // only came back has not failed over.
-func (p *page) worstFailover(rec *sim.Recording) {
-	var worst *sim.Failover
-	all := slices.DeleteFunc(slices.Clone(rec.Failovers), func(f sim.Failover) bool { return f.NewPrimary == f.OldPrimary })
+func (p *page) worstFailover(rec *record.Recording) {
+	var worst *record.Failover
+	all := slices.DeleteFunc(slices.Clone(rec.Failovers), func(f record.Failover) bool { return f.NewPrimary == f.OldPrimary })
 	for i := range all {
 		f := &all[i]
 		if len(f.Phases) > 0 && (f.Failed() || f.Recovered) && (worst == nil || worse(f, worst)) {
@@ -57,12 +57,14 @@ func (p *page) worstFailover(rec *sim.Recording) {
 	p.phases(worst)
 }
 
-func worse(a, b *sim.Failover) bool {
+func worse(a, b *record.Failover) bool {
 	return !b.Failed() && (a.Failed() || cmp.Or(cmp.Compare(a.LostWrites, b.LostWrites), cmp.Compare(a.Recovery, b.Recovery)) > 0)
 }
 
 // succession names the old primary and the new one.
-func succession(f *sim.Failover) string { return f.OldPrimary + " → " + cmp.Or(f.NewPrimary, "none") }
+func succession(f *record.Failover) string {
+	return f.OldPrimary + " → " + cmp.Or(f.NewPrimary, "none")
+}
 
 // Subject names what has a primary: a set, or a part of its data.
 func Subject(set, part string) string {
@@ -73,15 +75,15 @@ func Subject(set, part string) string {
 }
 
 // NoneLost says that a failover has lost no writes, or that nobody can tell.
-func NoneLost(f *sim.Failover) string {
+func NoneLost(f *record.Failover) string {
 	if f.Altered {
 		return "lost writes not counted: the data was deleted or restored meanwhile"
 	}
-	return sim.InCluster("no acknowledged write lost", f.Cluster)
+	return record.InCluster("no acknowledged write lost", f.Cluster)
 }
 
 // phases draws the phases one below the other, each starting where the previous one ended.
-func (p *page) phases(f *sim.Failover) {
+func (p *page) phases(f *record.Failover) {
 	sum := "recovery time"
 	if !f.Recovered {
 		sum = Unrecovered(f)
@@ -116,7 +118,7 @@ func (p *page) phases(f *sim.Failover) {
 }
 
 // Unrecovered says how a failover ended that did not recover the set.
-func Unrecovered(f *sim.Failover) string {
+func Unrecovered(f *record.Failover) string {
 	if f.Failed() {
 		return "not recovered"
 	}
@@ -135,9 +137,9 @@ func bar(from, long, whole time.Duration, width int) string {
 }
 
 // headlineOf returns the event with this number, or its nearest cause, that a short timeline shows, or nil.
-func headlineOf(rec *sim.Recording, seq int) *sim.Event {
+func headlineOf(rec *record.Recording, seq int) *record.Event {
 	e := rec.Event(seq)
-	for e != nil && e.Level != sim.Headline {
+	for e != nil && e.Level != record.Headline {
 		e = rec.Event(e.Cause)
 	}
 	return e

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/sim"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 )
 
@@ -81,7 +81,7 @@ func (p *page) grid(g *grid) {
 }
 
 // longestOutage returns the longest time for which a client that writes had no success, and whether there is such a client.
-func longestOutage(rec *sim.Recording) (longest time.Duration, writes bool) {
+func longestOutage(rec *record.Recording) (longest time.Duration, writes bool) {
 	for i, c := range rec.Scenario.Clients {
 		if c.Writes {
 			over, open := requests.LongestOutage(rec, i, c.From, min(cmp.Or(c.Until, rec.Virtual), rec.Virtual))
@@ -92,7 +92,7 @@ func longestOutage(rec *sim.Recording) (longest time.Duration, writes bool) {
 }
 
 // medianWrite returns how long the usual acknowledged write took, or 0 if there was none.
-func medianWrite(rec *sim.Recording) time.Duration {
+func medianWrite(rec *record.Recording) time.Duration {
 	var took []time.Duration
 	for _, r := range rec.Requests {
 		if r.Outcome == invariants.Acknowledged && rec.Scenario.Clients[r.Client].Writes {

@@ -4,11 +4,11 @@ import (
 	"io"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 )
 
 // History writes porcupine's page of the clients' reads and writes: see invariants.Picture, whose errors it returns.
-func History(w io.Writer, rec *sim.Recording, _ Context) error {
-	return invariants.Picture(w, rec.History, each(rec.Clients, func(c sim.ClientResult) string { return words.Printable(c.Name) }))
+func History(w io.Writer, rec *record.Recording, _ Context) error {
+	return invariants.Picture(w, rec.History, each(rec.Clients, func(c record.ClientResult) string { return words.Printable(c.Name) }))
 }

@@ -4,11 +4,11 @@ import (
 	"io"
 	"time"
 
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/jsonout"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
 
@@ -56,7 +56,7 @@ type Document struct {
 	// Databases is present if any cut their data into parts.
 	Databases []Database `json:"databases,omitempty"`
 
-	// Forgotten is the number of trace lines that the recording of a long run omits: see sim.Recording.
+	// Forgotten is the number of trace lines that the recording of a long run omits: see record.Recording.
 	Forgotten int `json:"forgotten,omitempty"`
 
 	// Runs and DistinctTraces are present if the scenario was run more than once with the seed. The rest is from the first run.
@@ -144,19 +144,19 @@ type Pod struct {
 }
 
 // JSON writes the report as JSON: one Document. The error is that of w.
-func JSON(w io.Writer, rec *sim.Recording, c Context) error {
+func JSON(w io.Writer, rec *record.Recording, c Context) error {
 	return jsonout.Document(w, document(rec, narrated(rec), c))
 }
 
-func document(rec *sim.Recording, n *narration.Narration, c Context) *Document {
+func document(rec *record.Recording, n *narration.Narration, c Context) *Document {
 	return &Document{
 		SchemaVersion: SchemaVersion, Scenario: rec.Scenario.Name, Variant: rec.Scenario.Variant, Seed: rec.Seed,
 		Verdict: passOrFail(rec.Passed() && !c.Interrupted), Interrupted: rec.Interrupted || c.Interrupted,
 		VirtualSeconds: rec.Virtual.Seconds(), RecoveredAt: rec.RecoveredAt.Seconds(), WallSeconds: rec.Wall.Seconds(), Events: rec.Total(), Forgotten: rec.Total() - len(rec.Events), TraceSHA256: rec.Hash,
 		Expectations: each(rec.Expectations, expectation), Violations: each(rec.Violations, violation),
 		Broken: each(rec.Broken, violation), Doubles: each(rec.Doubles, double), SplitBrains: each(rec.SplitBrains, splitBrain),
-		Failovers: each(rec.Failovers, failover), Clients: each(rec.Clients, client), Pods: each(rec.Pods, func(p sim.PodState) Pod { return pod(rec, &p) }),
-		Clusters: each(rec.Scenario.Clusters, func(c scenarios.Site) string { return c.Name }), Links: each(rec.Links, link),
+		Failovers: each(rec.Failovers, failover), Clients: each(rec.Clients, client), Pods: each(rec.Pods, func(p record.PodState) Pod { return pod(rec, &p) }),
+		Clusters: each(rec.Scenario.Clusters, func(c lang.Site) string { return c.Name }), Links: each(rec.Links, link),
 		Narrated: narratedOf(n), Alerts: rec.Alerts, Cutovers: each(rec.Cutovers, cutover), OldReads: oldReads(rec), Databases: Databases(rec), Reproduce: c.Reproduce, Runs: c.Runs, DistinctTraces: c.DistinctTraces,
 	}
 }
@@ -172,7 +172,7 @@ func each[A, B any](all []A, f func(A) B) []B {
 
 func passOrFail(passed bool) string { return map[bool]string{true: "pass", false: "fail"}[passed] }
 
-func expectation(o sim.Outcome) Expectation {
+func expectation(o record.Outcome) Expectation {
 	word := passOrFail(o.Passed)
 	if o.Open {
 		word = "open"
@@ -180,16 +180,16 @@ func expectation(o sim.Outcome) Expectation {
 	return Expectation{Name: o.Name, Verdict: word, AtSeconds: o.At.Seconds(), Message: o.Message}
 }
 
-func violation(v sim.Violation) Violation {
+func violation(v record.Violation) Violation {
 	return Violation{Cluster: v.Cluster, Invariant: v.Invariant, AtSeconds: v.At.Seconds(), Message: v.Message}
 }
 
-func double(d sim.Double) Double {
+func double(d record.Double) Double {
 	return Double{Cluster: d.Cluster, Pod: d.Pod, Container: d.Container, Nodes: d.Nodes, FromSeconds: d.From.Seconds(), UntilSeconds: d.Until.Seconds(),
 		BeganSeq: d.Began, ApartSeq: d.Apart, EndedSeq: d.Ended}
 }
 
-func failover(f sim.Failover) Failover {
+func failover(f record.Failover) Failover {
 	var recovery time.Duration
 	if f.Recovered {
 		recovery = f.Recovery
@@ -200,11 +200,11 @@ func failover(f sim.Failover) Failover {
 	}
 }
 
-func phase(p sim.Phase) Phase { return Phase{Name: p.Name, Seconds: p.Took.Seconds(), Seq: p.Seq} }
+func phase(p record.Phase) Phase { return Phase{Name: p.Name, Seconds: p.Took.Seconds(), Seq: p.Seq} }
 
-func client(c sim.ClientResult) Client { return Client(c) }
+func client(c record.ClientResult) Client { return Client(c) }
 
-func pod(rec *sim.Recording, p *sim.PodState) Pod {
+func pod(rec *record.Recording, p *record.PodState) Pod {
 	return Pod{Cluster: p.Cluster, Status: story.StatusAtEnd(rec, p), Namespace: p.Namespace, Name: p.Name, Node: p.Node, Zone: p.Zone, Phase: p.Phase, Ready: p.Ready, Restarts: p.Restarts,
 		Revision: p.Revision, Volume: p.Volume, Role: p.Role}
 }

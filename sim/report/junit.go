@@ -8,12 +8,12 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/format/junit"
 	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 )
 
 // JUnit is a JUnit document for CI systems. Each added run is a suite, with a test for each expectation and each invariant that was checked.
@@ -21,7 +21,7 @@ import (
 type JUnit struct{ suites []junit.Suite }
 
 // Add adds a run.
-func (j *JUnit) Add(rec *sim.Recording, c Context) {
+func (j *JUnit) Add(rec *record.Recording, c Context) {
 	n := narrated(rec)
 	suite := junit.Suite{Name: words.Printable(titleOf(rec)), Time: junit.Seconds(rec.Virtual), Properties: properties(rec, &n.Outcome, c), Out: plainStory(rec, n)}
 	class := words.Printable(cmp.Or(rec.Scenario.Name, "scenario"))
@@ -53,10 +53,10 @@ func (j *JUnit) Add(rec *sim.Recording, c Context) {
 func (j *JUnit) Write(w io.Writer) error { return junit.Write(w, j.suites) }
 
 // titleOf returns the name of a run: its scenario and its variant.
-func titleOf(rec *sim.Recording) string { return rec.Scenario.Name + aside(rec.Scenario.Variant) }
+func titleOf(rec *record.Recording) string { return rec.Scenario.Name + aside(rec.Scenario.Variant) }
 
 // plainStory returns the beginning of the text report.
-func plainStory(rec *sim.Recording, n *narration.Narration) string {
+func plainStory(rec *record.Recording, n *narration.Narration) string {
 	var b strings.Builder
 	p := newPage(&b, Options{})
 	p.story(rec, n)
@@ -65,7 +65,7 @@ func plainStory(rec *sim.Recording, n *narration.Narration) string {
 	return b.String()
 }
 
-func properties(rec *sim.Recording, o *narration.Outcome, c Context) *junit.Properties {
+func properties(rec *record.Recording, o *narration.Outcome, c Context) *junit.Properties {
 	all := []junit.Property{
 		{Name: "scenario", Value: rec.Scenario.Name},
 		{Name: "variant", Value: rec.Scenario.Variant},
@@ -93,10 +93,10 @@ func properties(rec *sim.Recording, o *narration.Outcome, c Context) *junit.Prop
 }
 
 // promisesFresh reports whether a database promises fresh reads at the consistency levels of a writer and a reader.
-func promisesFresh(s *scenarios.Scenario) bool {
+func promisesFresh(s *lang.Scenario) bool {
 	for _, runs := range s.Runs {
 		for _, writer := range s.Clients {
-			fresh := func(reader scenarios.Client) bool {
+			fresh := func(reader lang.Client) bool {
 				return !reader.Writes && runs.Promises(writer.Consistency, reader.Consistency).Fresh
 			}
 			if writer.Writes && slices.ContainsFunc(s.Clients, fresh) {
@@ -109,9 +109,9 @@ func promisesFresh(s *scenarios.Scenario) bool {
 
 // judged returns the invariants that were checked in a run: the general ones, those of histories if there is one, the recovery if the
 // scenario has recovers, and any others that were violated.
-func judged(rec *sim.Recording) []string {
+func judged(rec *record.Recording) []string {
 	var names []string
-	for _, name := range scenarios.Breakable {
+	for _, name := range lang.Breakable {
 		switch name {
 		case "linearizable", "no-acknowledged-write-lost":
 			if len(rec.History) == 0 {
@@ -137,7 +137,7 @@ func judged(rec *sim.Recording) []string {
 }
 
 // invariantCase returns the test of an invariant. One that the scenario declares in breaks passes, with the violations as output.
-func invariantCase(rec *sim.Recording, class, name string, c Context) junit.Case {
+func invariantCase(rec *record.Recording, class, name string, c Context) junit.Case {
 	test := junit.Case{Class: class, Name: words.Printable(name), Time: junit.Seconds(rec.Virtual)}
 	if first, told := breaches(rec.Violations, name); first != nil {
 		test.Time = junit.Seconds(first.At)
@@ -152,7 +152,7 @@ func invariantCase(rec *sim.Recording, class, name string, c Context) junit.Case
 }
 
 // breaches returns the violations of one invariant, one per line. first is nil if there are none.
-func breaches(all []sim.Violation, name string) (first *sim.Violation, told string) {
+func breaches(all []record.Violation, name string) (first *record.Violation, told string) {
 	var b strings.Builder
 	for i := range all {
 		if v := &all[i]; v.Invariant == name {

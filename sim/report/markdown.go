@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/format/markdown"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 )
 
 // Markdown is a text for a comment on a change in GitHub or GitLab. It begins with a table of the added runs. Then it has, for each run,
@@ -26,7 +26,7 @@ type Markdown struct {
 const mostLines = 80
 
 // Add adds a run.
-func (m *Markdown) Add(rec *sim.Recording, c Context) {
+func (m *Markdown) Add(rec *record.Recording, c Context) {
 	var b bytes.Buffer
 	s := &section{out: bufio.NewWriter(&b)}
 	n := narrated(rec)
@@ -69,7 +69,7 @@ func (s *section) line(parts ...string) {
 func (s *section) row(cells ...string) { s.line("| ", strings.Join(cells, " | "), " |") }
 
 // details writes what a reviewer unfolds.
-func (s *section) details(rec *sim.Recording, row *Row) {
+func (s *section) details(rec *record.Recording, row *Row) {
 	s.line("")
 	s.line("<details><summary>Details</summary>")
 	s.line("")
@@ -86,10 +86,10 @@ func (s *section) details(rec *sim.Recording, row *Row) {
 }
 
 // figures writes the figures by which runs are compared.
-func (s *section) figures(rec *sim.Recording, row *Row) {
+func (s *section) figures(rec *record.Recording, row *Row) {
 	s.row("seed", "virtual time", "failovers", "recovery", "acknowledged", "failed", "unknown", "lost writes", "events")
 	s.row("---:", "---:", "---:", "---:", "---:", "---:", "---:", "---:", "---:")
-	var all sim.ClientResult
+	var all record.ClientResult
 	for _, c := range rec.Clients {
 		all.Acknowledged += c.Acknowledged
 		all.Failed += c.Failed
@@ -99,7 +99,7 @@ func (s *section) figures(rec *sim.Recording, row *Row) {
 		words.Thousands(all.Acknowledged), words.Thousands(all.Failed), words.Thousands(all.Unknown), words.Thousands(row.LostWrites), words.Thousands(rec.Total()))
 }
 
-func (s *section) failover(f *sim.Failover) {
+func (s *section) failover(f *record.Failover) {
 	s.line("")
 	lost := NoneLost(f)
 	if f.LostWrites > 0 {
@@ -121,7 +121,7 @@ func (s *section) failover(f *sim.Failover) {
 	}
 }
 
-func (s *section) expectations(title string, all []sim.Outcome) {
+func (s *section) expectations(title string, all []record.Outcome) {
 	if len(all) == 0 {
 		return
 	}
@@ -143,7 +143,7 @@ func (s *section) expectations(title string, all []sim.Outcome) {
 }
 
 // invariants writes the first violation of each invariant.
-func (s *section) invariants(title, sign string, all []sim.Violation) {
+func (s *section) invariants(title, sign string, all []record.Violation) {
 	if len(all) == 0 {
 		return
 	}
@@ -151,7 +151,7 @@ func (s *section) invariants(title, sign string, all []sim.Violation) {
 	s.line("**", title, "**")
 	s.line("")
 	for _, name := range explain.InvariantsOf(all) {
-		var first *sim.Violation
+		var first *record.Violation
 		times := 0
 		for i := range all {
 			if all[i].Invariant == name {
@@ -169,14 +169,14 @@ func (s *section) invariants(title, sign string, all []sim.Violation) {
 }
 
 // timeline writes the main events.
-func (s *section) timeline(rec *sim.Recording) {
-	entries := entriesOf(rec.Events, sim.Headline)
+func (s *section) timeline(rec *record.Recording) {
+	entries := entriesOf(rec.Events, record.Headline)
 	if len(entries) == 0 {
 		return
 	}
 	var b bytes.Buffer
 	p := newPage(&b, Options{})
-	p.entries(entries[:min(len(entries), mostLines)], sim.Headline)
+	p.entries(entries[:min(len(entries), mostLines)], record.Headline)
 	if more := len(entries) - mostLines; more > 0 {
 		p.put(plain("  … and " + words.Count(more, "more line")))
 	}

@@ -4,9 +4,9 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 )
 
 // signs has the signs for the results of scenarios as tests.
@@ -16,7 +16,7 @@ var signs = map[string]string{narration.Pass: "✅", narration.Reproduced: "⚠�
 var lights = map[narration.Tone]string{narration.Plain: "⚪", narration.Good: "🟢", narration.Warn: "🟠", narration.Bad: "🔴"}
 
 // story writes the outcome of a run, and its moments.
-func (s *section) story(rec *sim.Recording, n *narration.Narration) {
+func (s *section) story(rec *record.Recording, n *narration.Narration) {
 	s.line("### ", lights[n.Outcome.Tone], " ", escaped(n.Outcome.Headline))
 	s.line("")
 	s.line(strings.Join(each(n.Outcome.Figures, func(f narration.Figure) string { return escaped(f.Label) + ": **" + escaped(f.Value) + "**" }), " · "))
@@ -35,7 +35,7 @@ func (s *section) story(rec *sim.Recording, n *narration.Narration) {
 }
 
 // verdict writes the result of the scenario as a test, and why it failed if it did.
-func (s *section) verdict(rec *sim.Recording, c Context, o *narration.Outcome) {
+func (s *section) verdict(rec *record.Recording, c Context, o *narration.Outcome) {
 	s.expectations("Failed expectations", unmet(rec))
 	s.invariants("Broken invariants", signs[narration.Fail], rec.Violations)
 	s.line("")

@@ -14,9 +14,9 @@ import (
 	"unicode/utf8"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -30,7 +30,7 @@ const (
 // Mermaid writes a sequence diagram in Mermaid's language. The outcome and the moments are notes across the diagram. For each failover it shows
 // the events from the loss of the primary to the first successful write, or without a failover the consequences of the first fault. The error is
 // that of w.
-func Mermaid(w io.Writer, rec *sim.Recording, c Context) error {
+func Mermaid(w io.Writer, rec *record.Recording, c Context) error {
 	s := story.Of(rec)
 	n := narration.Of(s)
 	d := &diagram{ids: map[string]string{}, pods: podsOfPeers(rec), untold: n.Moments, length: rec.Virtual}
@@ -39,7 +39,7 @@ func Mermaid(w io.Writer, rec *sim.Recording, c Context) error {
 	for i := range sequences {
 		d.sequence(&sequences[i])
 	}
-	d.moments(&sim.Event{At: rec.Virtual, Seq: math.MaxInt})
+	d.moments(&record.Event{At: rec.Virtual, Seq: math.MaxInt})
 	if more := len(rec.Failovers) - len(sequences); len(sequences) > 0 && more > 0 {
 		d.across("… and " + words.Count(more, "more failover"))
 	}
@@ -59,7 +59,7 @@ func sequencesOf(w *story.World) (sequences []sequence) {
 	if len(sequences) > 0 {
 		return sequences
 	}
-	var events []*sim.Event
+	var events []*record.Event
 	for _, s := range w.Stories {
 		if fault := faultSequence(s, mostArrows/len(w.Stories)); fault != nil {
 			events = append(events, fault.events...)
@@ -72,7 +72,7 @@ func sequencesOf(w *story.World) (sequences []sequence) {
 }
 
 // podsOfPeers maps the addresses of peers in messages to their pods.
-func podsOfPeers(rec *sim.Recording) map[string]string {
+func podsOfPeers(rec *record.Recording) map[string]string {
 	pods := map[string]string{}
 	for i := range rec.Events {
 		e := &rec.Events[i]
@@ -97,7 +97,7 @@ type diagram struct {
 // id declares a participant if it is new. All but the scenario and the clients belong to a cluster.
 func (d *diagram) id(name string) string {
 	if name != "scenario" && !strings.HasPrefix(name, "client ") {
-		name = sim.InCluster(name, d.cluster)
+		name = record.InCluster(name, d.cluster)
 	}
 	if d.ids[name] == "" {
 		d.participants = append(d.participants, name)
@@ -120,7 +120,7 @@ func (d *diagram) across(text string) {
 }
 
 // moments draws the moments that come before an event or belong to it. It reports whether one belongs to it.
-func (d *diagram) moments(e *sim.Event) (told bool) {
+func (d *diagram) moments(e *record.Event) (told bool) {
 	for ; len(d.untold) > 0; d.untold = d.untold[1:] {
 		m := &d.untold[0]
 		if m.At > e.At || m.At == e.At && m.Seq > e.Seq {
@@ -154,7 +154,7 @@ func (d *diagram) write(w io.Writer, title, reproduce string) error {
 // sequence draws events, and the ends of the phases of a failover.
 func (d *diagram) sequence(t *sequence) {
 	if f := t.failover; f != nil {
-		d.moments(&sim.Event{At: f.At})
+		d.moments(&record.Event{At: f.At})
 		d.across("Failover of " + subjectOf(f) + " at " + words.Seconds(f.At))
 	}
 	for _, e := range t.events {
@@ -171,7 +171,7 @@ func (d *diagram) sequence(t *sequence) {
 }
 
 // phases adds a note for the phases that an event ended.
-func (d *diagram) phases(f *sim.Failover, seq int) {
+func (d *diagram) phases(f *record.Failover, seq int) {
 	var over []string
 	for _, phase := range f.Phases {
 		if phase.Seq == seq {
@@ -184,7 +184,7 @@ func (d *diagram) phases(f *sim.Failover, seq int) {
 }
 
 // event draws an event: as an arrow from the actor to the object, or as a note.
-func (d *diagram) event(e *sim.Event) {
+func (d *diagram) event(e *record.Event) {
 	d.cluster = e.Cluster
 	at := words.Millis(e.At) + " "
 	actor := participant(e)
@@ -197,11 +197,11 @@ func (d *diagram) event(e *sim.Event) {
 		return
 	case trace.KindContainer:
 		if pod := e.Pod(); actor != pod {
-			d.arrow(actor, "->>", pod, at+story.Sentence(e, sim.Headline))
+			d.arrow(actor, "->>", pod, at+story.Sentence(e, record.Headline))
 			return
 		}
 	case trace.KindMachine, trace.KindPrimary, trace.KindPeer, trace.KindInstance, trace.KindMember, trace.KindStep, trace.KindExpectation, trace.KindInvariant, trace.KindWorld, trace.KindName, trace.KindTerminal:
-		d.note(actor, at+story.Sentence(e, sim.Headline))
+		d.note(actor, at+story.Sentence(e, record.Headline))
 		return
 	case "EndpointSlice":
 		d.arrow(actor, "->>", "Services", at+e.Name+because(e.Detail))
@@ -209,14 +209,14 @@ func (d *diagram) event(e *sim.Event) {
 	}
 	switch e.Verb {
 	case trace.VerbCreate, trace.VerbUpdate, trace.VerbDelete, trace.VerbRemove, trace.VerbEvent:
-		d.arrow(actor, "->>", "API server", at+story.Sentence(e, sim.Headline))
+		d.arrow(actor, "->>", "API server", at+story.Sentence(e, record.Headline))
 	default:
-		d.note(actor, at+story.Sentence(e, sim.Headline))
+		d.note(actor, at+story.Sentence(e, record.Headline))
 	}
 }
 
 // message draws a message between peers.
-func (d *diagram) message(e *sim.Event, at string) {
+func (d *diagram) message(e *record.Event, at string) {
 	m, _ := e.Data.(trace.Message)
 	from, to := m.From, cmp.Or(d.pods[m.To], m.To)
 	if e.Data == nil { // between members, which the name of the event has
@@ -225,7 +225,7 @@ func (d *diagram) message(e *sim.Event, at string) {
 	sign := map[string]string{"answer": "-->>", "lose": "-x"}[e.Verb]
 	switch {
 	case from == "" || to == "":
-		d.note(participant(e), at+story.Sentence(e, sim.Headline))
+		d.note(participant(e), at+story.Sentence(e, record.Headline))
 		return
 	case sign == "":
 		sign = "->>"
@@ -241,17 +241,17 @@ func (d *diagram) message(e *sim.Event, at string) {
 }
 
 // request draws the result of a client's attempt.
-func (d *diagram) request(e *sim.Event, at string) {
+func (d *diagram) request(e *record.Event, at string) {
 	if ack, done := e.Data.(trace.Ack); done {
-		d.arrow(participant(e), "-->>", "client "+ack.Client, at+story.Sentence(e, sim.Headline))
+		d.arrow(participant(e), "-->>", "client "+ack.Client, at+story.Sentence(e, record.Headline))
 		return
 	}
 	request, _ := e.Data.(trace.Request)
-	d.arrow("client "+request.Client, "-x", "Services", at+story.Sentence(e, sim.Headline))
+	d.arrow("client "+request.Client, "-x", "Services", at+story.Sentence(e, record.Headline))
 }
 
 // participant returns the name of an event's actor. For a process in a pod it is the pod.
-func participant(e *sim.Event) string {
+func participant(e *record.Event) string {
 	switch kind, name := e.ActorParts(); kind {
 	case "":
 		if name == "" || name == "step" {
@@ -261,7 +261,7 @@ func participant(e *sim.Event) string {
 	case trace.ActorPeer, trace.ActorAgent, trace.ActorInstance:
 		return name
 	default:
-		if (scenarios.Process{Kind: kind}).Stores() { // a member
+		if (lang.Process{Kind: kind}).Stores() { // a member
 			return name
 		}
 		return kind + " " + name

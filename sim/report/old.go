@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 )
 
 // OldReads are the reads of one client that missed a write which was acknowledged before they began.
@@ -18,7 +18,7 @@ type OldReads struct {
 }
 
 // oldReads sums up the old reads of each client that has any, in the order of the scenario.
-func oldReads(rec *sim.Recording) (all []OldReads) {
+func oldReads(rec *record.Recording) (all []OldReads) {
 	of := make([]OldReads, len(rec.Clients))
 	for i := range rec.Old {
 		of[rec.Old[i].Client].add(&rec.Old[i])
@@ -51,7 +51,7 @@ func (o OldReads) String() string {
 }
 
 // oldReads writes a line for each client that read old values.
-func (p *page) oldReads(rec *sim.Recording) {
+func (p *page) oldReads(rec *record.Recording) {
 	for i, o := range oldReads(rec) {
 		if i == 0 {
 			p.heading("Old reads")
@@ -60,7 +60,7 @@ func (p *page) oldReads(rec *sim.Recording) {
 	}
 }
 
-func (s *section) oldReads(rec *sim.Recording) {
+func (s *section) oldReads(rec *record.Recording) {
 	for _, o := range oldReads(rec) {
 		s.line("")
 		s.line("**Old reads** ", escaped(o.String()))

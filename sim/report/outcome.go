@@ -5,12 +5,12 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
-func (p *page) clients(all []sim.ClientResult) {
+func (p *page) clients(all []record.ClientResult) {
 	if len(all) == 0 {
 		return
 	}
@@ -23,7 +23,7 @@ func (p *page) clients(all []sim.ClientResult) {
 	p.table(t)
 }
 
-func (p *page) pods(rec *sim.Recording) {
+func (p *page) pods(rec *record.Recording) {
 	all := rec.Pods
 	if len(all) == 0 {
 		return
@@ -33,12 +33,12 @@ func (p *page) pods(rec *sim.Recording) {
 	t.row("NAME", "READY", "STATUS", "RESTARTS", "NODE", "ZONE", "ROLE", "VOLUME")
 	for i := range all {
 		s := &all[i]
-		t.row(sim.InCluster(trace.Name(s.Namespace, s.Name), s.Cluster), map[bool]string{true: "yes", false: "no"}[s.Ready], story.StatusAtEnd(rec, s), strconv.Itoa(int(s.Restarts)), s.Node, s.Zone, s.Role, s.Volume)
+		t.row(record.InCluster(trace.Name(s.Namespace, s.Name), s.Cluster), map[bool]string{true: "yes", false: "no"}[s.Ready], story.StatusAtEnd(rec, s), strconv.Itoa(int(s.Restarts)), s.Node, s.Zone, s.Role, s.Volume)
 	}
 	p.table(t)
 }
 
-func (p *page) expectations(title string, all []sim.Outcome) {
+func (p *page) expectations(title string, all []record.Outcome) {
 	if len(all) == 0 {
 		return
 	}
@@ -67,7 +67,7 @@ func seen(message string) string {
 	return "seen: " + message
 }
 
-func (p *page) violations(title string, all []sim.Violation) {
+func (p *page) violations(title string, all []record.Violation) {
 	if len(all) == 0 {
 		return
 	}
@@ -83,7 +83,7 @@ func (p *page) violations(title string, all []sim.Violation) {
 		if n-i > 1 {
 			again = " and " + words.Count(n-i-1, "more time") + " until " + p.instant(all[n-1].At)
 		}
-		p.put(plain("  "), bad(v.Invariant), plain(sim.InCluster("", v.Cluster)+" at "+p.instant(v.At)+again))
+		p.put(plain("  "), bad(v.Invariant), plain(record.InCluster("", v.Cluster)+" at "+p.instant(v.At)+again))
 		p.put(plain("    "), plain(p.redialled(v.Message)))
 		if v.Why != "" {
 			p.put(plain("    "), faint(v.Why))

@@ -11,7 +11,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // page writes a report. All text goes through put, which wraps it to the page's width and removes control characters.
@@ -25,7 +25,7 @@ type page struct {
 }
 
 func newPage(w io.Writer, o Options) *page {
-	p := &page{out: bufio.NewWriter(w), colour: o.Colour, exact: o.Details && o.Level == sim.Detail}
+	p := &page{out: bufio.NewWriter(w), colour: o.Colour, exact: o.Details && o.Level == record.Detail}
 	if o.Width > 0 {
 		p.width = max(o.Width, leastWidth)
 	}

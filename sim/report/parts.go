@@ -11,10 +11,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -47,17 +46,17 @@ type Part struct {
 }
 
 // Databases returns the databases of a run that cut their data into parts, by name.
-func Databases(rec *sim.Recording) (all []Database) {
+func Databases(rec *record.Recording) (all []Database) {
 	for _, name := range rec.Scenario.ClusterNames() {
 		for _, db := range databasesOf(rec.Of(name)) {
-			db.Name = sim.InCluster(db.Name, name)
+			db.Name = record.InCluster(db.Name, name)
 			all = append(all, db)
 		}
 	}
 	return all
 }
 
-func databasesOf(rec *sim.Recording) (all []Database) {
+func databasesOf(rec *record.Recording) (all []Database) {
 	placements := story.PlacementsOf(rec)
 	for _, name := range slices.Sorted(maps.Keys(placements)) {
 		d := placements[name].At(rec.Virtual)
@@ -68,7 +67,7 @@ func databasesOf(rec *sim.Recording) (all []Database) {
 		for i := range d.Parts {
 			db.Parts = append(db.Parts, partOf(d, i))
 		}
-		db.count(rec, each(rec.Scenario.Clients, func(c scenarios.Client) bool {
+		db.count(rec, each(rec.Scenario.Clients, func(c lang.Client) bool {
 			return rec.Scenario.ClusterOr(c.In) == rec.Scenario.Here && (len(placements) == 1 || uses(rec.Scenario, &c, name))
 		}))
 		all = append(all, db)
@@ -84,10 +83,10 @@ func partOf(d *story.Data, i int) Part {
 }
 
 // uses reports whether the Service of a client leads to a database.
-func uses(s *scenarios.Scenario, c *scenarios.Client, database string) bool {
-	return slices.ContainsFunc(s.Objects, func(m scenarios.Manifest) bool {
+func uses(s *lang.Scenario, c *lang.Client, database string) bool {
+	return slices.ContainsFunc(s.Objects, func(m lang.Manifest) bool {
 		service, is := m.Object.(*corev1.Service)
-		return is && service.Namespace == c.Namespace && service.Name == c.Service && slices.ContainsFunc(s.Objects, func(m scenarios.Manifest) bool {
+		return is && service.Namespace == c.Namespace && service.Name == c.Service && slices.ContainsFunc(s.Objects, func(m lang.Manifest) bool {
 			set, is := m.Object.(*appsv1.StatefulSet)
 			return is && set.Namespace == c.Namespace && story.DatabaseOf(s, trace.Name(set.Namespace, set.Name)) == database && lang.LeadsTo(service, set.Spec.Template.Labels)
 		})
@@ -95,7 +94,7 @@ func uses(s *scenarios.Scenario, c *scenarios.Client, database string) bool {
 }
 
 // count adds the operations of some clients, by their indexes, to the parts.
-func (db *Database) count(rec *sim.Recording, clients []bool) {
+func (db *Database) count(rec *record.Recording, clients []bool) {
 	places := map[string]int{}
 	for i := range db.Parts {
 		places[db.Parts[i].Name] = i
@@ -120,7 +119,7 @@ func (db *Database) count(rec *sim.Recording, clients []bool) {
 
 const gone = "gone"
 
-func (p *Part) add(r *sim.Request) {
+func (p *Part) add(r *record.Request) {
 	switch r.Outcome {
 	case invariants.Acknowledged:
 		p.Acknowledged++
@@ -168,7 +167,7 @@ func (db *Database) Requests(most int) PartsTable {
 const mostPartRows = 12
 
 // parts writes where the parts of each database are at the end, and how clients fared with them.
-func (p *page) parts(rec *sim.Recording) {
+func (p *page) parts(rec *record.Recording) {
 	for _, db := range Databases(rec) {
 		p.partsTable(db.Placement(mostPartRows), nil)
 		p.partsTable(db.Requests(mostPartRows), map[int]bool{1: true, 2: true, 3: true, 4: true, 5: true})

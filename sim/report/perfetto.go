@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
 
@@ -17,7 +17,7 @@ import (
 // process and each lane a thread, with a slice for each of its states. Moments are instants, and clients and the logs of members are counters. Each
 // failover has its phases and the events from the loss to the recovery, with arrows from cause to effect. Times are virtual, in whole
 // microseconds. The error is that of w.
-func Perfetto(w io.Writer, rec *sim.Recording, c Context) error {
+func Perfetto(w io.Writer, rec *record.Recording, c Context) error {
 	t := &tracing{out: bufio.NewWriter(w)}
 	s := story.Of(rec)
 	n := narration.Of(s)
@@ -81,7 +81,7 @@ type tracing struct {
 	flows   int
 }
 
-func (t *tracing) begin(rec *sim.Recording, o *narration.Outcome, c Context) {
+func (t *tracing) begin(rec *record.Recording, o *narration.Outcome, c Context) {
 	t.named = map[int]bool{}
 	about, err := json.Marshal(map[string]string{
 		"scenario": words.Printable(titleOf(rec)), "seed": strconv.FormatUint(rec.Seed, 10), "trace-sha256": rec.Hash, "reproduce": words.Printable(c.Reproduce),

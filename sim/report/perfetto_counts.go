@@ -3,8 +3,8 @@ package report
 import (
 	"time"
 
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/story"
 )
@@ -36,15 +36,15 @@ func (t *tracing) clients(s *story.Story) {
 }
 
 // logs writes the length of each member's log and its commit index, whenever one of these changes.
-func (t *tracing) logs(rec *sim.Recording) {
-	last := map[string]sim.PeerState{}
+func (t *tracing) logs(rec *record.Recording) {
+	last := map[string]record.PeerState{}
 	for i := range rec.Frames {
 		frame := &rec.Frames[i]
 		if i > 0 && frame.SamePeers(&rec.Frames[i-1]) {
 			continue
 		}
 		for _, peer := range frame.Members {
-			if peer.Kind == scenarios.Replicated { // its log has no part that is not committed
+			if peer.Kind == lang.Replicated { // its log has no part that is not committed
 				continue
 			}
 			was, known := last[peer.Pod]
@@ -52,7 +52,7 @@ func (t *tracing) logs(rec *sim.Recording) {
 				continue
 			}
 			last[peer.Pod] = peer
-			t.counter(leaderProcess, sim.InCluster(peer.Pod+" log", frame.Cluster), frame.At, map[string]any{"last index": peer.LastIndex, "commit index": peer.Commit})
+			t.counter(leaderProcess, record.InCluster(peer.Pod+" log", frame.Cluster), frame.At, map[string]any{"last index": peer.LastIndex, "commit index": peer.Commit})
 		}
 	}
 }

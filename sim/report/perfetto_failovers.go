@@ -3,7 +3,7 @@ package report
 import (
 	"time"
 
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
 
@@ -21,7 +21,7 @@ func (t *tracing) failovers(s *story.Story) {
 }
 
 // phases writes a slice for the whole failover, and one inside it for each phase.
-func (t *tracing) phases(tid int, f *sim.Failover) {
+func (t *tracing) phases(tid int, f *record.Failover) {
 	end := f.At
 	for _, phase := range f.Phases {
 		end += phase.Took
@@ -42,7 +42,7 @@ type place struct {
 }
 
 // chain draws events in the threads of their actors, with arrows from cause to effect.
-func (t *tracing) chain(events []*sim.Event) {
+func (t *tracing) chain(events []*record.Event) {
 	threads := map[string]int{}
 	drawn := map[int]place{}
 	for i, e := range events {
@@ -51,7 +51,7 @@ func (t *tracing) chain(events []*sim.Event) {
 			tid = t.thread(failoverProcess, actorOf(e))
 			threads[e.Actor] = tid
 		}
-		t.slice(failoverProcess, tid, story.Sentence(e, sim.Detail), "event", e.At, e.At+room(events[i:]), map[string]any{"event": e.Seq})
+		t.slice(failoverProcess, tid, story.Sentence(e, record.Detail), "event", e.At, e.At+room(events[i:]), map[string]any{"event": e.Seq})
 		drawn[e.Seq] = place{tid, e.At.Microseconds()}
 		if cause, known := drawn[e.Cause]; known {
 			t.flow(cause, drawn[e.Seq])
@@ -60,7 +60,7 @@ func (t *tracing) chain(events []*sim.Event) {
 }
 
 // room returns how long the first event can be drawn without overlapping the next one of its actor. Events in the same microsecond overlap.
-func room(events []*sim.Event) time.Duration {
+func room(events []*record.Event) time.Duration {
 	first := events[0]
 	for _, e := range events[1:] {
 		if e.Actor == first.Actor && e.At.Microseconds() > first.At.Microseconds() {

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 )
 
 // Context is what a report says of a run and its recording does not know.
@@ -28,16 +28,16 @@ type Context struct {
 // Options configure a text report.
 type Options struct {
 	Context
-	Details bool      // whether to add the timeline, the tables and the chains of causes
-	Level   sim.Level // the timeline shows events of this level and more important ones; at the last level, identifiers are not shortened
-	Width   int       // of the page, in columns; 0 means no limit
-	Colour  bool      // whether to use colours, as ANSI escape sequences
-	Chart   bool      // whether the details have a chart of pods and leaders over time
+	Details bool         // whether to add the timeline, the tables and the chains of causes
+	Level   record.Level // the timeline shows events of this level and more important ones; at the last level, identifiers are not shortened
+	Width   int          // of the page, in columns; 0 means no limit
+	Colour  bool         // whether to use colours, as ANSI escape sequences
+	Chart   bool         // whether the details have a chart of pods and leaders over time
 }
 
 // Text writes the report as text: the outcome, the story, and what a reader needs to act on. Except for colours and line ends it contains no
 // control characters, whatever is in the recording. The error is that of w.
-func Text(w io.Writer, rec *sim.Recording, o Options) error {
+func Text(w io.Writer, rec *record.Recording, o Options) error {
 	p, n := newPage(w, o), narrated(rec)
 	p.story(rec, n)
 	if o.Details {
@@ -57,7 +57,7 @@ func Text(w io.Writer, rec *sim.Recording, o Options) error {
 }
 
 // details writes everything else that is known of a run.
-func (p *page) details(rec *sim.Recording, o Options) {
+func (p *page) details(rec *record.Recording, o Options) {
 	p.timeline(rec, o.Level)
 	if o.Chart {
 		for _, name := range rec.Scenario.ClusterNames() {
@@ -83,18 +83,18 @@ func (p *page) details(rec *sim.Recording, o Options) {
 }
 
 // failures writes why a run failed: the expectations that did not hold, and the invariants that broke.
-func (p *page) failures(rec *sim.Recording) {
+func (p *page) failures(rec *record.Recording) {
 	p.expectations("Failed expectations", unmet(rec))
 	p.violations("Broken invariants", rec.Violations)
 }
 
 // unmet returns the expectations that failed.
-func unmet(rec *sim.Recording) []sim.Outcome {
-	return slices.DeleteFunc(slices.Clone(rec.Expectations), func(o sim.Outcome) bool { return o.Passed || o.Open })
+func unmet(rec *record.Recording) []record.Outcome {
+	return slices.DeleteFunc(slices.Clone(rec.Expectations), func(o record.Outcome) bool { return o.Passed || o.Open })
 }
 
 // verdict writes the end of the report: the result of the scenario as a test, and the command that repeats the run.
-func (p *page) verdict(rec *sim.Recording, outcome *narration.Outcome, o Options) {
+func (p *page) verdict(rec *record.Recording, outcome *narration.Outcome, o Options) {
 	p.gap()
 	p.result(outcome.Word, joinedBy("; ", remark(rec, outcome), p.gaps(rec)))
 	if o.Details {
@@ -123,7 +123,7 @@ func (p *page) result(word, remark string) {
 }
 
 // remark returns what follows the word of an outcome.
-func remark(rec *sim.Recording, o *narration.Outcome) string {
+func remark(rec *record.Recording, o *narration.Outcome) string {
 	if rec.Interrupted && rec.Virtual >= rec.Scenario.For && len(rec.Scenario.Alerts.Rules) > 0 {
 		return "interrupted after the run, while its alerts were judged"
 	}
@@ -143,7 +143,7 @@ func repeats(c Context) piece {
 }
 
 // gaps writes what is not simulated of containers, and returns how the verdict names them.
-func (p *page) gaps(rec *sim.Recording) string {
+func (p *page) gaps(rec *record.Recording) string {
 	var of []string
 	for _, g := range jobs.Gaps(rec.Events) {
 		p.put(plain("note: " + g.String()))
@@ -160,14 +160,14 @@ func joinedBy(separator string, parts ...string) string {
 }
 
 // forgotten returns what the recording of a long run omits, or "".
-func forgotten(rec *sim.Recording) string {
+func forgotten(rec *record.Recording) string {
 	if rec.Whole == 0 {
 		return ""
 	}
 	return words.Count(rec.Total()-len(rec.Events), "message") + " and other details from before " + words.Seconds(rec.Whole) + " are not kept; --trace writes them all"
 }
 
-func expected(all []sim.Outcome) string {
+func expected(all []record.Outcome) string {
 	failed, open := 0, 0
 	for i := range all {
 		switch {
@@ -188,7 +188,7 @@ func expected(all []sim.Outcome) string {
 	return strconv.Itoa(failed) + " of " + words.Count(len(all), "expectation") + " failed"
 }
 
-func brokenInvariants(rec *sim.Recording) string {
+func brokenInvariants(rec *record.Recording) string {
 	meant, others := explain.InvariantsOf(rec.Broken), explain.InvariantsOf(rec.Violations)
 	switch {
 	case len(meant)+len(others) == 0:
@@ -199,7 +199,7 @@ func brokenInvariants(rec *sim.Recording) string {
 	return words.Count(len(others), "invariant") + " broken: " + strings.Join(others, ", ")
 }
 
-func speed(rec *sim.Recording) string {
+func speed(rec *record.Recording) string {
 	if rec.Wall <= 0 {
 		return ""
 	}

@@ -6,15 +6,15 @@ import (
 	"time"
 
 	"statefulsim/controller/identity"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
 // sequence has the events to show for a failover or a fault, in order.
 type sequence struct {
-	failover *sim.Failover // nil: the events are the consequences of a fault
-	events   []*sim.Event
+	failover *record.Failover // nil: the events are the consequences of a fault
+	events   []*record.Event
 }
 
 // unrecovered is how much time to show after a loss without a recovery.
@@ -22,21 +22,21 @@ const unrecovered = 30 * time.Second
 
 // causesSince returns the events that led from a fault to an event. They begin with the step of the scenario, or with the event from if there
 // is no such step.
-func causesSince(s *story.Story, seq, from int) []*sim.Event {
+func causesSince(s *story.Story, seq, from int) []*record.Event {
 	chain := s.Chain(seq)
 	for i, e := range slices.Backward(chain) {
 		if isFault(e) {
 			return chain[i:]
 		}
 	}
-	return slices.DeleteFunc(chain, func(e *sim.Event) bool { return e.Seq < from })
+	return slices.DeleteFunc(chain, func(e *record.Event) bool { return e.Seq < from })
 }
 
 // isFault reports whether an event is the start of a step of the scenario.
-func isFault(e *sim.Event) bool { return e.Kind == trace.KindStep && e.Verb == trace.VerbBegin }
+func isFault(e *record.Event) bool { return e.Kind == trace.KindStep && e.Verb == trace.VerbBegin }
 
 // causalChain returns the causal chain of a failover: from the cause of the loss to the end of each phase.
-func causalChain(s *story.Story, f *sim.Failover) []*sim.Event {
+func causalChain(s *story.Story, f *record.Failover) []*record.Event {
 	told := causesSince(s, f.CauseSeq, f.CauseSeq)
 	for _, phase := range f.Phases {
 		told = append(told, causesSince(s, phase.Seq, f.CauseSeq)...)
@@ -45,21 +45,21 @@ func causalChain(s *story.Story, f *sim.Failover) []*sim.Event {
 }
 
 // inOrder sorts events by number and removes duplicates.
-func inOrder(events []*sim.Event) []*sim.Event {
-	slices.SortFunc(events, func(a, b *sim.Event) int { return cmp.Compare(a.Seq, b.Seq) })
-	return slices.CompactFunc(events, func(a, b *sim.Event) bool { return a.Seq == b.Seq })
+func inOrder(events []*record.Event) []*record.Event {
+	slices.SortFunc(events, func(a, b *record.Event) int { return cmp.Compare(a.Seq, b.Seq) })
+	return slices.CompactFunc(events, func(a, b *record.Event) bool { return a.Seq == b.Seq })
 }
 
 // failoverSequence selects the events to show for a failover: its complete causal chain, and then the most relevant other events during the
 // failover, up to most. It omits repetitions.
-func failoverSequence(s *story.Story, f *sim.Failover, most int) sequence {
+func failoverSequence(s *story.Story, f *record.Failover, most int) sequence {
 	told := causalChain(s, f)
 	known := map[said]bool{}
 	for _, e := range told {
 		known[saidOf(e)] = true
 	}
 	meanwhile := during(s, f)
-	if first := slices.IndexFunc(meanwhile, func(e *sim.Event) bool { return e.Kind == trace.KindRequest && e.Verb == trace.VerbFail }); first >= 0 {
+	if first := slices.IndexFunc(meanwhile, func(e *record.Event) bool { return e.Kind == trace.KindRequest && e.Verb == trace.VerbFail }); first >= 0 {
 		told = append(told, meanwhile[first])
 	}
 	for rank := range ranks {
@@ -75,15 +75,15 @@ func failoverSequence(s *story.Story, f *sim.Failover, most int) sequence {
 // said is what a picture shows of an event besides its time. Two events with the same values are repetitions.
 type said struct{ actor, text string }
 
-func saidOf(e *sim.Event) said { return said{e.Actor, story.Sentence(e, sim.Headline)} }
+func saidOf(e *record.Event) said { return said{e.Actor, story.Sentence(e, record.Headline)} }
 
 // during returns the events between the loss of a primary and the recovery.
-func during(s *story.Story, f *sim.Failover) []*sim.Event {
+func during(s *story.Story, f *record.Failover) []*record.Event {
 	end := f.At + unrecovered
 	if f.Recovered {
 		end = f.At + f.Recovery
 	}
-	var events []*sim.Event
+	var events []*record.Event
 	for i := s.Rec.Place(f.CauseSeq); i < len(s.Rec.Events) && s.Rec.Events[i].At <= end; i++ {
 		events = append(events, &s.Rec.Events[i])
 	}
@@ -95,13 +95,13 @@ const ranks = 4
 
 // rankOf returns how relevant an event is to a failover; ranks means not at all. Only events of the database's own pods and of endpoints
 // count.
-func rankOf(e *sim.Event, f *sim.Failover) int {
+func rankOf(e *record.Event, f *record.Failover) int {
 	switch {
 	case e.Kind == trace.KindPrimary && e.Name == f.Set:
 		return 0
 	case e.Kind == trace.KindMessage && e.Reason == "RequestVote" && ofSet(sender(e), f.Set):
 		return 1
-	case (e.Kind == trace.KindPeer || e.Kind == trace.KindInstance || e.Kind == trace.KindMember) && e.Level == sim.Headline && ofSet(e.Name, f.Set):
+	case (e.Kind == trace.KindPeer || e.Kind == trace.KindInstance || e.Kind == trace.KindMember) && e.Level == record.Headline && ofSet(e.Name, f.Set):
 		return 1
 	case e.Kind == "Pod" && (e.Reason == trace.ReasonNotReady || e.Reason == trace.ReasonRole) && ofSet(e.Name, f.Set),
 		e.Kind == "EndpointSlice" && e.Verb == trace.VerbUpdate && e.Detail != "":
@@ -119,7 +119,7 @@ func ofSet(pod, set string) bool {
 }
 
 // sender returns the pod that sent a message.
-func sender(e *sim.Event) string {
+func sender(e *record.Event) string {
 	m, _ := e.Data.(trace.Message)
 	return m.From
 }
@@ -133,7 +133,7 @@ func faultSequence(s *story.Story, most int) *sequence {
 	for i := range s.Rec.Events {
 		if e := &s.Rec.Events[i]; isFault(e) {
 			if led := effects(s, e); len(led) > 0 {
-				return &sequence{nil, inOrder(append([]*sim.Event{e}, mostImportant(led, most-1)...))}
+				return &sequence{nil, inOrder(append([]*record.Event{e}, mostImportant(led, most-1)...))}
 			}
 		}
 	}
@@ -142,13 +142,13 @@ func faultSequence(s *story.Story, most int) *sequence {
 
 // effects returns the direct and indirect consequences of an event, without messages and the output of commands. Of repetitions it returns
 // only the first.
-func effects(s *story.Story, of *sim.Event) []*sim.Event {
+func effects(s *story.Story, of *record.Event) []*record.Event {
 	known := map[said]bool{}
-	var told []*sim.Event
-	for next := []*sim.Event{of}; len(next) > 0 && len(told) < farthest; next = next[1:] {
+	var told []*record.Event
+	for next := []*record.Event{of}; len(next) > 0 && len(told) < farthest; next = next[1:] {
 		for _, e := range s.Effects(next[0].Seq) {
 			this := saidOf(e)
-			if e.Level == sim.Detail || e.Kind == trace.KindTerminal || known[this] {
+			if e.Level == record.Detail || e.Kind == trace.KindTerminal || known[this] {
 				continue
 			}
 			known[this] = true
@@ -159,7 +159,7 @@ func effects(s *story.Story, of *sim.Event) []*sim.Event {
 }
 
 // mostImportant selects up to most events, headlines first.
-func mostImportant(events []*sim.Event, most int) []*sim.Event {
-	slices.SortStableFunc(events, func(a, b *sim.Event) int { return cmp.Compare(a.Level, b.Level) })
+func mostImportant(events []*record.Event, most int) []*record.Event {
+	slices.SortStableFunc(events, func(a, b *record.Event) int { return cmp.Compare(a.Level, b.Level) })
 	return events[:min(len(events), most)]
 }

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 )
 
@@ -32,10 +32,10 @@ type Row struct {
 }
 
 // RowOf summarizes a run.
-func RowOf(rec *sim.Recording) Row { return RowTold(rec, narrated(rec)) }
+func RowOf(rec *record.Recording) Row { return RowTold(rec, narrated(rec)) }
 
 // RowTold is RowOf for a run whose narration is at hand.
-func RowTold(rec *sim.Recording, n *narration.Narration) Row {
+func RowTold(rec *record.Recording, n *narration.Narration) Row {
 	s := rec.Scenario
 	row := Row{Name: s.Name, Variant: s.Variant, Title: s.Title, Outcome: n.Outcome, Failovers: len(rec.Failovers)}
 	for i := range rec.Failovers {
@@ -50,7 +50,7 @@ func RowTold(rec *sim.Recording, n *narration.Narration) Row {
 	if row.Outage, row.Writes = longestOutage(rec); row.Writes {
 		row.Median = medianWrite(rec)
 	}
-	row.Changed = slices.ContainsFunc(rec.Failovers, func(f sim.Failover) bool { return f.NewPrimary != "" && f.NewPrimary != f.OldPrimary })
+	row.Changed = slices.ContainsFunc(rec.Failovers, func(f record.Failover) bool { return f.NewPrimary != "" && f.NewPrimary != f.OldPrimary })
 	return row
 }
 
@@ -66,7 +66,7 @@ func (r *Row) recovery() string {
 }
 
 // JSONLine writes the Document of one of several runs on one line. The error is that of w.
-func JSONLine(w io.Writer, rec *sim.Recording, c Context) error {
+func JSONLine(w io.Writer, rec *record.Recording, c Context) error {
 	var indented, line bytes.Buffer
 	if err := JSON(&indented, rec, c); err != nil {
 		return err

@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 )
 
 // Several is the text about several runs: the answer, a table, a sentence for each run, and why those failed that did. With Options.Details it
@@ -19,20 +19,20 @@ import (
 type Several struct {
 	Options
 	rows     []Row
-	notes    []string       // what is not simulated, each once
-	failures bytes.Buffer   // the text about the failed runs
-	first    *sim.Recording // of the current file; only with Details
+	notes    []string          // what is not simulated, each once
+	failures bytes.Buffer      // the text about the failed runs
+	first    *record.Recording // of the current file; only with Details
 }
 
 // Add adds a run.
-func (s *Several) Add(rec *sim.Recording, c Context) {
+func (s *Several) Add(rec *record.Recording, c Context) {
 	row := RowOf(rec)
 	row.Context = c
 	switch {
 	case !s.Details:
 		s.explain(rec, &row)
 	case s.first != nil && s.first.Scenario.File == rec.Scenario.File:
-		row.Parting = Compare(s.first, rec, sim.Normal, [2]string{}).Short()
+		row.Parting = Compare(s.first, rec, record.Normal, [2]string{}).Short()
 	default:
 		s.first = rec
 	}
@@ -40,7 +40,7 @@ func (s *Several) Add(rec *sim.Recording, c Context) {
 }
 
 // explain keeps what a reader must learn of a run even without its report.
-func (s *Several) explain(rec *sim.Recording, row *Row) {
+func (s *Several) explain(rec *record.Recording, row *Row) {
 	for _, g := range jobs.Gaps(rec.Events) {
 		if note := g.String(); !slices.Contains(s.notes, note) {
 			s.notes = append(s.notes, note)

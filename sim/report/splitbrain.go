@@ -2,7 +2,7 @@ package report
 
 import (
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // SplitBrain is a period in which several primaries of a set accepted writes.
@@ -17,13 +17,13 @@ type SplitBrain struct {
 	BecauseSeq   int      `json:"becauseSeq"`   // of the event that made the second one a primary
 }
 
-func splitBrain(s sim.SplitBrain) SplitBrain {
+func splitBrain(s record.SplitBrain) SplitBrain {
 	return SplitBrain{Cluster: s.Cluster, Set: s.Set, Part: s.Part, Pods: each(s.Pods, func(pod string) string { return pod }), FromSeconds: s.From.Seconds(),
 		UntilSeconds: s.Until.Seconds(), Writes: s.Writes, BecauseSeq: s.Because}
 }
 
 // splitBrains writes each period in which a set had several primaries: the pods, the time, the affected writes, and the cause.
-func (p *page) splitBrains(rec *sim.Recording) {
+func (p *page) splitBrains(rec *record.Recording) {
 	if len(rec.SplitBrains) == 0 {
 		return
 	}
@@ -34,7 +34,7 @@ func (p *page) splitBrains(rec *sim.Recording) {
 		if s.Until > 0 {
 			lasted = "to " + words.Seconds(s.Until) + ", " + words.Seconds(s.Until-s.From) + " long"
 		}
-		p.put(plain("  "), bad(sim.InCluster(Subject(s.Set, s.Part), s.Cluster)), plain(": "+words.And(s.Pods)+" accepted writes from "+words.Seconds(s.From)+" "+lasted))
+		p.put(plain("  "), bad(record.InCluster(Subject(s.Set, s.Part), s.Cluster)), plain(": "+words.And(s.Pods)+" accepted writes from "+words.Seconds(s.From)+" "+lasted))
 		p.put(plain("    "), plain("the old primary acknowledged "+words.Count(s.Writes, "write")+" in that time"))
 		p.chain(rec, "why there was a second primary:", s.Because)
 	}

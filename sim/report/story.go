@@ -5,13 +5,13 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
 
 // narrated tells a run in the sentences that all views share.
-func narrated(rec *sim.Recording) *narration.Narration { return narration.Of(story.Of(rec)) }
+func narrated(rec *record.Recording) *narration.Narration { return narration.Of(story.Of(rec)) }
 
 // toned returns a text in the colour of a tone.
 func toned(tone narration.Tone, s string) piece {
@@ -35,7 +35,7 @@ func result(word string) piece {
 }
 
 // story writes what happened to the database: the headline, the figures, and the moments below the title of the scenario.
-func (p *page) story(rec *sim.Recording, n *narration.Narration) {
+func (p *page) story(rec *record.Recording, n *narration.Narration) {
 	p.put(headline(&n.Outcome))
 	p.figures(n.Outcome.Figures)
 	p.heading(titleOf(rec) + because(rec.Scenario.Title))

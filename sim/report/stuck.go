@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/why"
 )
 
@@ -13,7 +13,7 @@ import (
 const mostStuck = 3
 
 // stuck writes what is stuck at the end of a run, and the command that explains it. A failed run gets the rule and a fix for each finding.
-func (p *page) stuck(rec *sim.Recording, c Context) {
+func (p *page) stuck(rec *record.Recording, c Context) {
 	if rec.Interrupted {
 		return
 	}

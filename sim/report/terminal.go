@@ -7,19 +7,19 @@ import (
 
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // Command is a kubectl command of a scenario, with what it printed.
 type Command struct {
-	Typed *sim.Event // its Detail is the line that was typed
-	Lines []string   // as printed, including tabs
+	Typed *record.Event // its Detail is the line that was typed
+	Lines []string      // as printed, including tabs
 }
 
 // Terminal writes the scenario's kubectl commands with their output, each as on a separate terminal. The error is that of w.
-func Terminal(w io.Writer, rec *sim.Recording, o Options) error {
+func Terminal(w io.Writer, rec *record.Recording, o Options) error {
 	p := newPage(w, o)
 	for i, c := range Commands(rec) {
 		if i > 0 {
@@ -37,7 +37,7 @@ func Terminal(w io.Writer, rec *sim.Recording, o Options) error {
 }
 
 // terminal writes the output of the scenario's commands.
-func (p *page) terminal(rec *sim.Recording) {
+func (p *page) terminal(rec *record.Recording) {
 	all := Commands(rec)
 	if len(all) == 0 {
 		return
@@ -67,7 +67,7 @@ func (p *page) printed(lines []string) {
 const mostAnswers = 20
 
 // answers writes the output of the scenario's kubectl get, as far as it fits into a short report.
-func (p *page) answers(rec *sim.Recording) {
+func (p *page) answers(rec *record.Recording) {
 	room, left := mostAnswers, 0
 	for _, c := range Commands(rec) {
 		switch {
@@ -88,9 +88,9 @@ func (p *page) answers(rec *sim.Recording) {
 }
 
 // asks reports whether a command is a kubectl get. A watch does not count, because the story tells the changes.
-func asks(s *scenarios.Scenario, c *Command) bool {
-	return slices.ContainsFunc(s.Steps, func(step scenarios.Step) bool {
-		command, _ := step.Do.(scenarios.Kubectl)
+func asks(s *lang.Scenario, c *Command) bool {
+	return slices.ContainsFunc(s.Steps, func(step lang.Step) bool {
+		command, _ := step.Do.(lang.Kubectl)
 		get, is := command.Do.(cmdline.Get)
 		return step.Name == c.Typed.Name && is && !get.Watch && !get.WatchOnly
 	})
@@ -130,7 +130,7 @@ func untabbed(line string) string {
 }
 
 // Commands returns the output of each command, even if several ran at the same time. It omits commands without output.
-func Commands(rec *sim.Recording) (all []*Command) {
+func Commands(rec *record.Recording) (all []*Command) {
 	steps := map[string]*Command{}
 	for i := range rec.Events {
 		e := &rec.Events[i]

@@ -8,14 +8,14 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
 // entry is a line of the timeline: one event, or several equal ones in a row.
 type entry struct {
-	event *sim.Event // the first one
+	event *record.Event // the first one
 	text  string
 	times int
 	until time.Duration
@@ -23,7 +23,7 @@ type entry struct {
 }
 
 // timeline writes the events with time, actor and cause. If it shows more than the headlines, each line has its number and that of its cause.
-func (p *page) timeline(rec *sim.Recording, level sim.Level) {
+func (p *page) timeline(rec *record.Recording, level record.Level) {
 	entries := entriesOf(rec.Events, level)
 	if len(entries) == 0 {
 		return
@@ -32,7 +32,7 @@ func (p *page) timeline(rec *sim.Recording, level sim.Level) {
 	p.entries(entries, level)
 }
 
-func (p *page) entries(entries []*entry, level sim.Level) {
+func (p *page) entries(entries []*entry, level record.Level) {
 	times, actors, numbers := 0, 0, 0
 	for _, e := range entries {
 		times = max(times, len(clock(e.event.At)))
@@ -42,7 +42,7 @@ func (p *page) entries(entries []*entry, level sim.Level) {
 	for _, e := range entries {
 		at := clock(e.event.At)
 		line := []piece{faint(strings.Repeat(" ", times-len(at)+2) + at + "  ")}
-		if level > sim.Headline {
+		if level > record.Headline {
 			number := strconv.Itoa(e.event.Seq)
 			line = append(line, faint("#"+padded(number, numbers)+"  "))
 		}
@@ -52,11 +52,11 @@ func (p *page) entries(entries []*entry, level sim.Level) {
 }
 
 // entriesOf converts the events of this level and more important ones to lines, and combines consecutive equal ones.
-func entriesOf(events []sim.Event, level sim.Level) []*entry {
+func entriesOf(events []record.Event, level record.Level) []*entry {
 	var all []*entry
 	for i := range events {
 		e := &events[i]
-		if e.Level > level || level == sim.Headline && (told(e) || i > 0 && endsAfter(e, &events[i-1])) {
+		if e.Level > level || level == record.Headline && (told(e) || i > 0 && endsAfter(e, &events[i-1])) {
 			continue
 		}
 		text := story.Sentence(e, level)
@@ -76,14 +76,14 @@ func entriesOf(events []sim.Event, level sim.Level) []*entry {
 // again finds the line that an event repeats; nil if there is none. That is the last one, or else one of the last ones of the same actor that are about
 // the same object for the same reason: a controller tries again and again to create one pod after the other, whatever happens elsewhere, two logs
 // that differ do so in every later entry, and a member gives up at each start.
-func again(all []*entry, e *sim.Event, text string, level sim.Level) *entry {
+func again(all []*entry, e *record.Event, text string, level record.Level) *entry {
 	if len(all) == 0 {
 		return nil
 	}
 	if last := all[len(all)-1]; last.text == text && actorOf(last.event) == actorOf(e) {
 		return last
 	}
-	if e.Verb != trace.VerbEvent && e.Verb != trace.VerbViolate && (e.Kind != trace.KindMember || e.Verb != trace.VerbHalt) || level > sim.Headline {
+	if e.Verb != trace.VerbEvent && e.Verb != trace.VerbViolate && (e.Kind != trace.KindMember || e.Verb != trace.VerbHalt) || level > record.Headline {
 		return nil
 	}
 	for _, line := range slices.Backward(all) {
@@ -103,14 +103,14 @@ func again(all []*entry, e *sim.Event, text string, level sim.Level) *entry {
 var particular = regexp.MustCompile(`\S*[0-9]\S*`)
 
 // told reports whether a later part of the report repeats the event, as for an expectation that held.
-func told(e *sim.Event) bool { return e.Verb == trace.VerbJudge && e.Reason == trace.ReasonPassed }
+func told(e *record.Event) bool { return e.Verb == trace.VerbJudge && e.Reason == trace.ReasonPassed }
 
 // endsAfter reports whether an event is the end of a container whose member has just said that it gives up.
-func endsAfter(e, before *sim.Event) bool {
+func endsAfter(e, before *record.Event) bool {
 	return e.Verb == trace.VerbExit && e.Cause == before.Seq && before.Kind == trace.KindMember && before.Verb == trace.VerbHalt
 }
 
-func (e *entry) piece(level sim.Level) piece {
+func (e *entry) piece(level record.Level) piece {
 	text := e.text
 	if e.times > 1 {
 		text += " (" + words.Thousands(e.times) + " times"
@@ -119,11 +119,11 @@ func (e *entry) piece(level sim.Level) piece {
 		}
 		text += ", until " + clock(e.until) + ")"
 	}
-	if level > sim.Headline && e.event.Cause > 0 {
+	if level > record.Headline && e.event.Cause > 0 {
 		text += "  ← #" + strconv.Itoa(e.event.Cause)
 	}
 	switch {
-	case e.event.Level != sim.Headline:
+	case e.event.Level != record.Headline:
 		return faintIfDetail(text, e.event.Level)
 	case slices.Contains([]string{"violate", "lose"}, e.event.Verb), e.event.Kind == trace.KindMember && e.event.Verb == trace.VerbHalt, e.event.Verb == trace.VerbJudge && e.event.Reason == trace.ReasonFailed:
 		return bad(text)
@@ -135,8 +135,8 @@ func (e *entry) piece(level sim.Level) piece {
 	return plain(text)
 }
 
-func faintIfDetail(text string, level sim.Level) piece {
-	if level == sim.Detail {
+func faintIfDetail(text string, level record.Level) piece {
+	if level == record.Detail {
 		return faint(text)
 	}
 	return plain(text)

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/sim"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 )
 
 // Bucket counts a client's requests that ended in one period. It is zero if there were none.
@@ -28,7 +28,7 @@ type Client struct {
 
 // InBuckets divides a period into n buckets, for each client in the order of the scenario. Its cost is proportional to the number of requests
 // that ended in the period.
-func InBuckets(rec *sim.Recording, from, until time.Duration, n int) []Client {
+func InBuckets(rec *record.Recording, from, until time.Duration, n int) []Client {
 	if n < 1 || until <= from {
 		return nil
 	}
@@ -64,8 +64,8 @@ func (w *window) bucket(at time.Duration) int {
 }
 
 // count adds the requests that ended in the window to the clients' buckets.
-func (w *window) count(rec *sim.Recording, clients []Client) {
-	first, _ := slices.BinarySearchFunc(rec.Requests, w.from, func(r sim.Request, at time.Duration) int { return cmp.Compare(r.Until, at) })
+func (w *window) count(rec *record.Recording, clients []Client) {
+	first, _ := slices.BinarySearchFunc(rec.Requests, w.from, func(r record.Request, at time.Duration) int { return cmp.Compare(r.Until, at) })
 	took := map[*Bucket][]time.Duration{}
 	for i := first; i < len(rec.Requests) && w.holds(rec.Requests[i].Until); i++ {
 		r := &rec.Requests[i]

@@ -3,13 +3,13 @@ package requests
 import (
 	"time"
 
-	"statefulsim/sim"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 )
 
 // LongestOutage returns how long a client, given by its index in the recording, went without a success in a period: over is the longest gap
 // that a success ended, and open the time since the last success.
-func LongestOutage(rec *sim.Recording, client int, from, until time.Duration) (over, open time.Duration) {
+func LongestOutage(rec *record.Recording, client int, from, until time.Duration) (over, open time.Duration) {
 	last := from
 	for i := range rec.Requests {
 		if r := &rec.Requests[i]; r.Client == client && r.Outcome == invariants.Acknowledged && r.Until > from {
@@ -21,7 +21,7 @@ func LongestOutage(rec *sim.Recording, client int, from, until time.Duration) (o
 }
 
 // Refused reports whether clients sent writes in a period, but none succeeded later than grace after the first.
-func Refused(rec *sim.Recording, from, until, grace time.Duration) bool {
+func Refused(rec *record.Recording, from, until, grace time.Duration) bool {
 	asked := false
 	for i := range rec.Requests {
 		r := &rec.Requests[i]
@@ -37,7 +37,7 @@ func Refused(rec *sim.Recording, from, until, grace time.Duration) bool {
 }
 
 // Lost returns the number of acknowledged writes that are missing at the end, for all clients.
-func Lost(rec *sim.Recording) (n int) {
+func Lost(rec *record.Recording) (n int) {
 	for i := range rec.Clients {
 		n += rec.Clients[i].Lost
 	}
@@ -46,7 +46,7 @@ func Lost(rec *sim.Recording) (n int) {
 
 // Unserved returns since when a client, given by its index in the recording, has been without a success at an instant. It reports false if the client
 // has not asked in vain since then.
-func Unserved(rec *sim.Recording, client int, at time.Duration) (since time.Duration, vain bool) {
+func Unserved(rec *record.Recording, client int, at time.Duration) (since time.Duration, vain bool) {
 	since = rec.Scenario.Clients[client].From
 	for i := range rec.Requests {
 		r := &rec.Requests[i]
@@ -64,7 +64,7 @@ func Unserved(rec *sim.Recording, client int, at time.Duration) (since time.Dura
 }
 
 // Served returns when a client, given by its index in the recording, had its first success after an instant. It reports false if there was none.
-func Served(rec *sim.Recording, client int, after time.Duration) (at time.Duration, served bool) {
+func Served(rec *record.Recording, client int, after time.Duration) (at time.Duration, served bool) {
 	for i := range rec.Requests {
 		if r := &rec.Requests[i]; r.Client == client && r.Outcome == invariants.Acknowledged && r.Until > after {
 			return r.Until, true
@@ -74,7 +74,7 @@ func Served(rec *sim.Recording, client int, after time.Duration) (at time.Durati
 }
 
 // Outage returns the longest period in which a client, given by its index in the recording, asked in vain between two successes. Both instants are 0 if there is none.
-func Outage(rec *sim.Recording, client int) (from, until time.Duration) {
+func Outage(rec *record.Recording, client int) (from, until time.Duration) {
 	last, vain := time.Duration(-1), false
 	for i := range rec.Requests {
 		r := &rec.Requests[i]

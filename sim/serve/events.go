@@ -17,6 +17,7 @@ import (
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/kubeevents"
 	"statefulsim/sim/trace"
 )
 
@@ -104,7 +105,7 @@ func (s *eventStore) expire() {
 	defer s.mu.Unlock()
 	for now := s.now(); s.byAge.Len() > 0; {
 		first := s.byAge.Front().Value.(aged)
-		if s.byAge.Len() <= s.limit && now.Sub(first.written) <= sim.EventTTL {
+		if s.byAge.Len() <= s.limit && now.Sub(first.written) <= kubeevents.TTL {
 			return
 		}
 		s.store.Expire(first.key)
@@ -145,7 +146,7 @@ func kubernetesEvent(e sim.Event, begins time.Time, view *store.View) *corev1.Ev
 	namespace, name := trace.SplitName(e.Name)
 	return &corev1.Event{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Event"},
 		ObjectMeta:     metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprintf("%.236s.%x", name, at.UnixNano()+int64(e.Seq))}, // one instant can have several
-		InvolvedObject: reference(view, e.Kind, namespace, name, at), Type: sim.EventType(e.Reason), Reason: e.Reason, Message: e.Detail,
+		InvolvedObject: reference(view, e.Kind, namespace, name, at), Type: kubeevents.Type(e.Reason), Reason: e.Reason, Message: e.Detail,
 		Source: source, ReportingController: source.Component, ReportingInstance: source.Host,
 		FirstTimestamp: metav1.NewTime(at), LastTimestamp: metav1.NewTime(at), Count: 1}
 }

@@ -3,14 +3,14 @@ package story
 import (
 	"slices"
 
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // Event returns the event with a number, or nil.
-func (s *Story) Event(seq int) *sim.Event { return s.Rec.Event(seq) }
+func (s *Story) Event(seq int) *record.Event { return s.Rec.Event(seq) }
 
 // Chain returns an event and everything that led to it, the first cause first.
-func (s *Story) Chain(seq int) (chain []*sim.Event) {
+func (s *Story) Chain(seq int) (chain []*record.Event) {
 	for e := s.Event(seq); e != nil; e = s.Event(e.Cause) {
 		chain = append(chain, e)
 	}
@@ -19,7 +19,7 @@ func (s *Story) Chain(seq int) (chain []*sim.Event) {
 }
 
 // Effects returns the direct effects of an event, in order.
-func (s *Story) Effects(seq int) (effects []*sim.Event) {
+func (s *Story) Effects(seq int) (effects []*record.Event) {
 	if s.Event(seq) == nil {
 		return nil
 	}
@@ -35,7 +35,7 @@ type effects struct {
 	next  []int32 // by index of an event: the index of the next event with the same cause
 }
 
-func effectsOf(rec *sim.Recording) effects {
+func effectsOf(rec *record.Recording) effects {
 	x := effects{make([]int32, len(rec.Events)), make([]int32, len(rec.Events))}
 	for i := range slices.Backward(rec.Events) {
 		if cause := rec.Events[i].Cause; rec.Event(cause) != nil {

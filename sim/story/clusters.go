@@ -10,18 +10,18 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // World has the story of each cluster of a run. Like a Story, it is immutable.
 type World struct {
-	Rec     *sim.Recording // of all clusters
-	Stories []*Story       // in the order of the scenario's file
+	Rec     *record.Recording // of all clusters
+	Stories []*Story          // in the order of the scenario's file
 
-	moves []*sim.Event // of clients between clusters
-	roles []*sim.Event // in which a set follows one in another cluster, or is put in charge
+	moves []*record.Event // of clients between clusters
+	roles []*record.Event // in which a set follows one in another cluster, or is put in charge
 }
 
 // World returns the stories of all clusters of the run, among them s itself.
@@ -62,7 +62,7 @@ func (w *World) Lanes() (all []Lane) {
 	for i, s := range w.Stories {
 		for _, lane := range s.Lanes {
 			if lane.Kind != FaultLane || !w.global(&lane) {
-				lane.Name = sim.InCluster(lane.Name, s.Here())
+				lane.Name = record.InCluster(lane.Name, s.Here())
 			} else if i > 0 {
 				continue
 			}
@@ -102,7 +102,7 @@ func (w *World) Clusters(at time.Duration) (all []Summary) {
 }
 
 // followsAnother reports whether an event is about a set whose source is in another cluster.
-func followsAnother(e *sim.Event) bool {
+func followsAnother(e *record.Event) bool {
 	source, follows := e.Data.(trace.Source)
 	return follows && !strings.HasSuffix(string(source), " in "+e.Cluster)
 }
@@ -117,7 +117,7 @@ func (w *World) isCopy(cluster string, at time.Duration) bool {
 	return false
 }
 
-func (w *World) clusterOf(c *scenarios.Client, at time.Duration) string {
+func (w *World) clusterOf(c *lang.Client, at time.Duration) string {
 	for _, e := range slices.Backward(w.moves) {
 		if e.At <= at && e.Name == c.Name {
 			return e.Data.(trace.Move).To
@@ -156,7 +156,7 @@ func (s *Story) summary(at time.Duration) Summary {
 func (w *World) Links(at time.Duration) (all []Summary) {
 	for _, l := range w.Rec.Scenario.AllLinks() {
 		sum := Summary{Name: l.Name(), State: Serving, Text: l.Latency.String()}
-		a, b := sim.Place{Cluster: l.Between[0]}, sim.Place{Cluster: l.Between[1]}
+		a, b := record.Place{Cluster: l.Between[0]}, record.Place{Cluster: l.Between[1]}
 		for i := range w.Rec.Cuts {
 			switch c := &w.Rec.Cuts[i]; {
 			case !c.Lasts(at) || !c.Hits(a, b) && !c.Hits(b, a) || sum.State == Failed:

@@ -12,7 +12,7 @@ import (
 func TestForgottenDetailsLeaveTheStory(t *testing.T) {
 	for _, name := range []string{"multi-attach-six-minutes bug", "isolated-primary-keeps-writing bug", "rolling-update-quorum-loss bug"} {
 		t.Run(name, func(t *testing.T) {
-			whole := record(t, name)
+			whole := recorded(t, name)
 			thin := *whole
 			thin.Events, thin.Frames = slices.Clone(whole.Events), slices.Clone(whole.Frames)
 			thin.Forget(10)

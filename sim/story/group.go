@@ -12,15 +12,15 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // Group is the database of a set at one instant. A replicated one has none: its lane says who leads.
 type Group struct {
 	Set    string
-	Runs   scenarios.Process
+	Runs   lang.Process
 	Leader string // the leader with the highest term; "" if there is none
 	Term   uint64 // the highest term known to any peer
 	Last   uint64 // the highest index in any log
@@ -32,7 +32,7 @@ type Group struct {
 
 // Peer is a member of a group.
 type Peer struct {
-	sim.MemberState
+	record.MemberState
 	Runs   bool   // its process is running
 	Behind uint64 // how many entries its log is behind the leader's, or behind the longest log if there is no leader
 	Lag    uint64 // how many committed entries it has not applied
@@ -54,13 +54,13 @@ type Vote struct {
 func (now *instant) findGroups() {
 	running := map[string][]Peer{}
 	for _, p := range now.peers {
-		if p.Kind != scenarios.Replicated {
+		if p.Kind != lang.Replicated {
 			running[p.Set] = append(running[p.Set], Peer{MemberState: p, Runs: true})
 		}
 	}
 	for set := range store.All[*appsv1.StatefulSet](now.view) {
 		name := trace.Name(set.Namespace, set.Name)
-		if runs := now.story.Rec.Scenario.Runs[set.Name]; runs.Stores() && runs.Kind != scenarios.Replicated {
+		if runs := now.story.Rec.Scenario.Runs[set.Name]; runs.Stores() && runs.Kind != lang.Replicated {
 			peers := append(running[name], now.ended(name, set)...)
 			now.scene.Groups = append(now.scene.Groups, now.group(name, peers))
 		}
@@ -75,12 +75,12 @@ func (now *instant) findGroups() {
 // ended returns the peers of a set that are not running now but are still wanted, in the state in which they last ran.
 func (now *instant) ended(name string, set *appsv1.StatefulSet) (peers []Peer) {
 	for pod, frames := range now.story.index.ends[name] {
-		if _, ordinal := identity.OfName(pod); !identity.Wants(set, ordinal) || slices.ContainsFunc(now.peers, func(p sim.PeerState) bool { return p.Pod == pod }) {
+		if _, ordinal := identity.OfName(pod); !identity.Wants(set, ordinal) || slices.ContainsFunc(now.peers, func(p record.PeerState) bool { return p.Pod == pod }) {
 			continue
 		}
 		if i := sort.SearchInts(frames, now.frame+1); i > 0 {
 			last := now.story.Rec.Frames[frames[i-1]].Members
-			at := slices.IndexFunc(last, func(p sim.PeerState) bool { return p.Pod == pod })
+			at := slices.IndexFunc(last, func(p record.PeerState) bool { return p.Pod == pod })
 			peers = append(peers, Peer{MemberState: last[at]})
 		}
 	}
@@ -115,7 +115,7 @@ func (now *instant) group(set string, peers []Peer) Group {
 }
 
 // runsOf returns what the pods of a set run. The name of the set may have its namespace.
-func runsOf(rec *sim.Recording, set string) scenarios.Process {
+func runsOf(rec *record.Recording, set string) lang.Process {
 	_, name := trace.SplitName(set)
 	return rec.Scenario.Runs[name]
 }
@@ -124,14 +124,14 @@ func runsOf(rec *sim.Recording, set string) scenarios.Process {
 func above(a, b uint64) uint64 { return a - min(a, b) }
 
 // endsOf returns, by set and pod, the last frames before a peer disappears.
-func endsOf(frames []sim.Frame) map[string]map[string][]int {
+func endsOf(frames []record.Frame) map[string]map[string][]int {
 	ends := map[string]map[string][]int{}
 	for i := 1; i < len(frames); i++ {
 		if frames[i].SamePeers(&frames[i-1]) {
 			continue
 		}
 		for _, p := range frames[i-1].Members {
-			if slices.ContainsFunc(frames[i].Members, func(q sim.PeerState) bool { return q.Pod == p.Pod }) {
+			if slices.ContainsFunc(frames[i].Members, func(q record.PeerState) bool { return q.Pod == p.Pod }) {
 				continue
 			}
 			if ends[p.Set] == nil {

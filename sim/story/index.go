@@ -4,7 +4,7 @@ import (
 	"sort"
 	"time"
 
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // index holds what a scene needs but no frame contains, so that building a scene reads no events.
@@ -19,7 +19,7 @@ type index struct {
 }
 
 // indexOf builds the index in a single pass over the frames and events.
-func indexOf(rec *sim.Recording, lanes []Lane) index {
+func indexOf(rec *record.Recording, lanes []Lane) index {
 	x := index{facts: factsOf(rec), lanes: map[LaneKind]map[string]*Lane{}, absent: absences(rec.Scenario), ends: endsOf(rec.Frames), requests: voteRequestsOf(rec)}
 	x.placements = PlacementsOf(rec)
 	for i := range lanes {

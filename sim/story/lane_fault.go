@@ -3,14 +3,13 @@ package story
 import (
 	"fmt"
 
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // lastingSteps returns the steps of a scenario with lasting effects, by the names that events use.
-func lastingSteps(s *scenarios.Scenario) map[string]bool {
+func lastingSteps(s *lang.Scenario) map[string]bool {
 	lasting := map[string]bool{}
 	for i := range s.Steps {
 		if kind := lang.KindOf(s.Steps[i].Do); kind != nil && kind.Lasts {
@@ -21,7 +20,7 @@ func lastingSteps(s *scenarios.Scenario) map[string]bool {
 }
 
 // StepName returns the name that events use for the step at index i. A step without a name is called by its number, counted from 1.
-func StepName(s *scenarios.Scenario, i int) string {
+func StepName(s *lang.Scenario, i int) string {
 	if name := s.Steps[i].Name; name != "" {
 		return name
 	}
@@ -29,7 +28,7 @@ func StepName(s *scenarios.Scenario, i int) string {
 }
 
 // step handles the beginning or end of a step. A step that failed had no effect. If it recurs, the effect of an earlier time may still last.
-func (b *laneBuilder) step(e *sim.Event) {
+func (b *laneBuilder) step(e *record.Event) {
 	if !b.lasting[e.Name] {
 		return
 	}

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"statefulsim/controller/identity"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -49,7 +49,7 @@ func (b *laneBuilder) led(set string, at time.Duration) {
 
 // peers looks at the members of a frame, if they have changed since the previous frame.
 func (b *laneBuilder) peers(frame int) {
-	f, before := &b.rec.Frames[frame], &sim.Frame{}
+	f, before := &b.rec.Frames[frame], &record.Frame{}
 	if frame > 0 {
 		before = &b.rec.Frames[frame-1]
 	}
@@ -76,11 +76,11 @@ func (b *laneBuilder) peers(frame int) {
 
 // ledBy returns the leader of each set that the peers belong to, or nil for a set without one. For a while two peers may both consider themselves the
 // leader; then the one with the later term counts. It leaves out replicated databases, and those that need no leader.
-func ledBy(rec *sim.Recording, peers []sim.PeerState) map[string]*sim.PeerState {
-	leaders := map[string]*sim.PeerState{}
+func ledBy(rec *record.Recording, peers []record.PeerState) map[string]*record.PeerState {
+	leaders := map[string]*record.PeerState{}
 	for i := range peers {
 		p := &peers[i]
-		if p.Kind == scenarios.Replicated || !runsOf(rec, p.Set).Leads() {
+		if p.Kind == lang.Replicated || !runsOf(rec, p.Set).Leads() {
 			continue
 		}
 		leader := leaders[p.Set]
@@ -104,7 +104,7 @@ func (b *laneBuilder) election(pod string, after, until int) int {
 
 // leader handles an event about an instance of a replicated database, or about the primary of a set. The leaders of other kinds are found only in
 // frames. An instance that the operator has given up on keeps leading for as long as it accepts writes.
-func (b *laneBuilder) leader(e *sim.Event) {
+func (b *laneBuilder) leader(e *record.Event) {
 	set := e.Name
 	if e.Kind == trace.KindInstance {
 		set, _ = identity.OfName(e.Name)

@@ -5,7 +5,7 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -16,7 +16,7 @@ var outages = map[string]string{trace.VerbCrash: "no power", trace.VerbReboot: "
 const gone = "is gone"
 
 // machine handles an event about a machine that went down or came back.
-func (b *laneBuilder) machine(e *sim.Event) {
+func (b *laneBuilder) machine(e *record.Event) {
 	b.down[e.Name] = outages[e.Verb]
 	b.node(e.Name)
 }

@@ -7,7 +7,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/kubectl"
 	"statefulsim/controller/store"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -37,7 +37,7 @@ func (b *laneBuilder) pod(name string) {
 }
 
 // container handles an event about a container of a pod.
-func (b *laneBuilder) container(e *sim.Event) {
+func (b *laneBuilder) container(e *record.Event) {
 	pod := e.Pod()
 	if e.Verb == trace.VerbStart {
 		delete(b.lives, pod)

@@ -22,7 +22,7 @@ var drawn = []string{"primary-crash", "force-delete-split-brain async", "multi-a
 // The spans of every lane are in order, within the run, and do not overlap. Each begins with its event and shows something new.
 func TestSpansAreInOrder(t *testing.T) {
 	for _, name := range drawn {
-		rec := record(t, name)
+		rec := recorded(t, name)
 		for _, lane := range Of(rec).Lanes {
 			var before *Span
 			for i := range lane.Spans {
@@ -45,7 +45,7 @@ func TestSpansAreInOrder(t *testing.T) {
 func TestLanesShowWhatIsThere(t *testing.T) {
 	stories := map[string]*Story{}
 	for _, name := range drawn {
-		stories[name] = Of(record(t, name))
+		stories[name] = Of(recorded(t, name))
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		s := stories[rapid.SampledFrom(drawn).Draw(t, "scenario")]
@@ -111,7 +111,7 @@ func seenAt(rec *sim.Recording, at time.Duration) map[string]string {
 // The pod in a leader lane was a leader at that time, according to the frames.
 func TestLeadersAreThoseOfTheFrames(t *testing.T) {
 	for _, name := range []string{"primary-crash", "isolated-primary-keeps-writing raft", "partial-partition flapping"} {
-		s := Of(record(t, name))
+		s := Of(recorded(t, name))
 		for i := range s.Lanes {
 			if s.Lanes[i].Kind != LeaderLane {
 				continue

@@ -21,7 +21,7 @@ var update = flag.Bool("update", false, "write what the tests saw into testdata"
 // recordings caches the recordings of the embedded scenarios with seed 1, by name and variant.
 var recordings sync.Map
 
-func record(t testing.TB, name string) *sim.Recording {
+func recorded(t testing.TB, name string) *sim.Recording {
 	t.Helper()
 	once, _ := recordings.LoadOrStore(name, sync.OnceValues(func() (*sim.Recording, error) {
 		name, variant, _ := strings.Cut(name, " ")
@@ -44,7 +44,7 @@ func record(t testing.TB, name string) *sim.Recording {
 func TestLanesAndMarks(t *testing.T) {
 	for _, name := range []string{"primary-crash", "partial-partition bridge", "isolated-primary-keeps-writing bug", "multi-attach-six-minutes bug"} {
 		t.Run(name, func(t *testing.T) {
-			golden(t, name, transcript(Of(record(t, name))))
+			golden(t, name, transcript(Of(recorded(t, name))))
 		})
 	}
 }

@@ -6,13 +6,13 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // lanesOf builds the lanes in one pass over the events. For each event it looks at the object after the step of that event: in the first frame at or
 // after the event or, if the step changed nothing, in the last frame before it.
-func lanesOf(rec *sim.Recording) ([]Lane, []stray) {
+func lanesOf(rec *record.Recording) ([]Lane, []stray) {
 	b, frame := newLaneBuilder(rec), -1
 	for i := range rec.Events {
 		e := &rec.Events[i]
@@ -32,7 +32,7 @@ func lanesOf(rec *sim.Recording) ([]Lane, []stray) {
 
 // laneBuilder builds the lanes, event by event.
 type laneBuilder struct {
-	rec  *sim.Recording
+	rec  *record.Recording
 	at   time.Duration
 	seq  int         // the current event
 	view *store.View // the objects after its step
@@ -50,7 +50,7 @@ type laneBuilder struct {
 	lasting     map[string]bool        // the names of the steps with lasting effects
 }
 
-func newLaneBuilder(rec *sim.Recording) *laneBuilder {
+func newLaneBuilder(rec *record.Recording) *laneBuilder {
 	return &laneBuilder{
 		rec: rec, view: &store.View{},
 		nodes: spanLists{}, pods: spanLists{}, claims: spanLists{}, leaders: spanLists{}, faults: spanLists{},
@@ -62,7 +62,7 @@ func newLaneBuilder(rec *sim.Recording) *laneBuilder {
 }
 
 // add handles an event.
-func (b *laneBuilder) add(e *sim.Event) {
+func (b *laneBuilder) add(e *record.Event) {
 	switch e.Kind {
 	case "Pod":
 		b.pod(e.Name)

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"statefulsim/controller/kubectl/cmdline"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -34,7 +34,7 @@ type Mark struct {
 	Text string // the event as a sentence, including its subject
 }
 
-func marksOf(rec *sim.Recording) (marks []Mark) {
+func marksOf(rec *record.Recording) (marks []Mark) {
 	quiet, crowned := quietSteps(rec.Scenario), map[int]bool{}
 	for i := range rec.Primaries {
 		crowned[rec.Primaries[i].Because] = true
@@ -54,8 +54,8 @@ func marksOf(rec *sim.Recording) (marks []Mark) {
 }
 
 // Alone returns the sentence for an event where its actor is not shown: it adds the name of a peer or a member, which Sentence leaves out.
-func Alone(e *sim.Event) string {
-	text := Sentence(e, sim.Headline)
+func Alone(e *record.Event) string {
+	text := Sentence(e, record.Headline)
 	if e.Kind == trace.KindMember || e.Kind == trace.KindPeer && e.ActorIs(trace.ActorPeer, e.Name) {
 		return e.Name + " " + text
 	}
@@ -63,15 +63,15 @@ func Alone(e *sim.Event) string {
 }
 
 // quietSteps returns the steps that get no fault mark: those that heal, whose effects have marks of their own, and commands that only read.
-func quietSteps(s *scenarios.Scenario) map[string]bool {
+func quietSteps(s *lang.Scenario) map[string]bool {
 	quiet := map[string]bool{}
 	for i := range s.Steps {
 		switch do := s.Steps[i].Do.(type) {
-		case scenarios.Heal:
+		case lang.Heal:
 			quiet[StepName(s, i)] = true
-		case scenarios.Kubectl:
+		case lang.Kubectl:
 			quiet[StepName(s, i)] = Looks(do)
-		case scenarios.Request:
+		case lang.Request:
 			quiet[StepName(s, i)] = do.Routine()
 		}
 	}
@@ -79,8 +79,8 @@ func quietSteps(s *scenarios.Scenario) map[string]bool {
 }
 
 // Looks reports whether an action is a command that only reads.
-func Looks(do scenarios.Action) bool {
-	command, _ := do.(scenarios.Kubectl)
+func Looks(do lang.Action) bool {
+	command, _ := do.(lang.Kubectl)
 	switch c := command.Do.(type) {
 	case cmdline.APIResources, cmdline.Get, cmdline.Wait, cmdline.Contexts:
 		return true
@@ -91,7 +91,7 @@ func Looks(do scenarios.Action) bool {
 }
 
 // markOf returns the kind of an event's mark, or "". A step that was expected to be refused, and was, is not a failure.
-func markOf(e *sim.Event) MarkKind {
+func markOf(e *record.Event) MarkKind {
 	switch e.Kind {
 	case trace.KindStep:
 		switch {

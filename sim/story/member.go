@@ -8,15 +8,15 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // Reports tells whether the members of a database report their whole state in the words of their kind. Peers of hashicorp/raft and instances of a replicated
 // database do not: each has events of its own.
-func Reports(p scenarios.Process) bool {
-	return p.Stores() && p.Kind != scenarios.Raft && p.Kind != scenarios.Replicated
+func Reports(p lang.Process) bool {
+	return p.Stores() && p.Kind != lang.Raft && p.Kind != lang.Replicated
 }
 
 // Turn words a term in the word of its kind: "epoch 3". It is "" if the kind counts none, or has not begun to.
@@ -28,7 +28,7 @@ func Turn(word string, term uint64) string {
 }
 
 // Standing words the state of a member: "Follower in term 3; follows db-0; does not hear from db-2". turn is its kind's word for a term.
-func Standing(m *sim.MemberState, turn string) string {
+func Standing(m *record.MemberState, turn string) string {
 	facts := []string{m.Role + after(" in ", Turn(turn, m.Term), "")}
 	if m.Leader != "" && !m.Leads {
 		facts = append(facts, "follows "+m.Leader)
@@ -37,7 +37,7 @@ func Standing(m *sim.MemberState, turn string) string {
 }
 
 // Worries lists what is not well with a member: its trouble, those that it does not hear from, and what it owes.
-func Worries(m *sim.MemberState) (all []string) {
+func Worries(m *record.MemberState) (all []string) {
 	if m.Trouble != nil {
 		all = append(all, "does not serve: "+m.Trouble.Says)
 	}
@@ -88,7 +88,7 @@ func (g *Group) Headline() string {
 }
 
 // parts returns the parts of the data as the running member sees them that hears from the most others.
-func (g *Group) parts() []sim.PartState {
+func (g *Group) parts() []record.PartState {
 	var best *Peer
 	for i := range g.Peers {
 		if p := &g.Peers[i]; p.Runs && len(p.Parts) > 0 && (best == nil || len(p.Missing) < len(best.Missing)) {
@@ -127,14 +127,14 @@ func (g *Group) PartLines() (lines []string) {
 }
 
 // member describes an event of a member of a database. The member is its actor, so its name is left out.
-func member(e *sim.Event, level sim.Level) string {
+func member(e *record.Event, level record.Level) string {
 	switch e.Verb {
 	case trace.VerbOpen:
 		return "opens its volume" + also(e.Detail)
 	case trace.VerbBecome:
 		trouble, _ := e.Data.(*trace.Trouble)
 		role := strings.TrimSuffix(e.Detail, because(trouble.String()))
-		if level == sim.Headline {
+		if level == record.Headline {
 			return "becomes " + role
 		}
 		return "becomes " + role + after(" but serves no clients: ", trouble.String(), "")
@@ -161,7 +161,7 @@ func member(e *sim.Event, level sim.Level) string {
 }
 
 // deed describes an event of a member that only its kind knows.
-func deed(e *sim.Event) string {
+func deed(e *record.Event) string {
 	switch first, rest, _ := strings.Cut(e.Detail, " "); {
 	case first == "it": // the detail is a sentence of its own
 		return rest

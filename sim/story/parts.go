@@ -4,24 +4,23 @@ import (
 	"cmp"
 	"slices"
 
-	"statefulsim/scenarios"
-	"statefulsim/sim"
-	"statefulsim/sim/internal/workload"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // Part is a part of the data, with its leader, its copies and its health.
-type Part = workload.PartHealth
+type Part = record.PartHealth
 
 // Health says how much a part can do.
-type Health = workload.Health
+type Health = record.Health
 
 // The states of a part, from the best to the worst.
 const (
-	Intact     = workload.Intact
-	Degraded   = workload.Degraded
-	Unwritable = workload.Unwritable
-	Offline    = workload.Offline
+	Intact     = record.Intact
+	Degraded   = record.Degraded
+	Unwritable = record.Unwritable
+	Offline    = record.Offline
 )
 
 // Copy is what a member has of a part.
@@ -39,7 +38,7 @@ const (
 // Data is the data of a database that cuts it into parts, at one instant. The database may consist of several sets. Scenes share it.
 type Data struct {
 	Name    string // of the set that the others join
-	Runs    scenarios.Process
+	Runs    lang.Process
 	Parts   []Part   // in the database's own order; never empty
 	Holders []Holder // by name
 	Counts  [Offline + 1]int
@@ -54,7 +53,7 @@ type Holder struct {
 }
 
 // DatabaseOf returns the name of the database that a set belongs to, or "" if that does not cut its data into parts. Both names have their namespace.
-func DatabaseOf(s *scenarios.Scenario, set string) string {
+func DatabaseOf(s *lang.Scenario, set string) string {
 	namespace, name := trace.SplitName(set)
 	if !s.Runs[name].Is().Divides {
 		return ""
@@ -63,12 +62,12 @@ func DatabaseOf(s *scenarios.Scenario, set string) string {
 }
 
 // Surveyed returns the data of a database as its members among those of a frame report it, or nil if none of them knows any part.
-func Surveyed(s *scenarios.Scenario, database string, members []sim.MemberState) *Data {
+func Surveyed(s *lang.Scenario, database string, members []record.MemberState) *Data {
 	return dataOf(s, database, within(s, database, members), nil)
 }
 
 // within returns the members of a database.
-func within(s *scenarios.Scenario, database string, members []sim.MemberState) (some []sim.MemberState) {
+func within(s *lang.Scenario, database string, members []record.MemberState) (some []record.MemberState) {
 	for i := range members {
 		if DatabaseOf(s, members[i].Set) == database {
 			some = append(some, members[i])
@@ -77,9 +76,9 @@ func within(s *scenarios.Scenario, database string, members []sim.MemberState) (
 	return some
 }
 
-func dataOf(s *scenarios.Scenario, database string, running, ended []sim.MemberState) *Data {
+func dataOf(s *lang.Scenario, database string, running, ended []record.MemberState) *Data {
 	_, set := trace.SplitName(database)
-	d := &Data{Name: database, Runs: s.Runs[set], Parts: workload.Survey(running, ended)}
+	d := &Data{Name: database, Runs: s.Runs[set], Parts: record.Survey(running, ended)}
 	if len(d.Parts) == 0 {
 		return nil
 	}
@@ -89,7 +88,7 @@ func dataOf(s *scenarios.Scenario, database string, running, ended []sim.MemberS
 		d.Counts[p.Health]++
 		for _, pod := range p.Copies {
 			if _, known := places[pod]; !known {
-				runs := slices.ContainsFunc(running, func(m sim.MemberState) bool { return m.Pod == pod })
+				runs := slices.ContainsFunc(running, func(m record.MemberState) bool { return m.Pod == pod })
 				places[pod], d.Holders = len(d.Holders), append(d.Holders, Holder{Pod: pod, Runs: runs, Copies: make([]Copy, len(d.Parts))})
 			}
 			h := &d.Holders[places[pod]]

@@ -7,13 +7,13 @@ import (
 	"sync/atomic"
 	"time"
 
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 )
 
 // Placements is where the parts of one database were during a run.
 type Placements struct {
-	scenario *scenarios.Scenario
+	scenario *lang.Scenario
 	database string
 	changes  []placement
 	last     atomic.Pointer[surveyed] // views ask for the same instant, or the next one, again and again
@@ -22,8 +22,8 @@ type Placements struct {
 // placement has the members of a database from an instant on.
 type placement struct {
 	at      time.Duration
-	running []sim.MemberState
-	ended   []sim.MemberState // while none that runs knows the parts: the last ones that did
+	running []record.MemberState
+	ended   []record.MemberState // while none that runs knows the parts: the last ones that did
 }
 
 type surveyed struct {
@@ -32,8 +32,8 @@ type surveyed struct {
 }
 
 // PlacementsOf returns the placements of each database that cuts its data into parts, by its name.
-func PlacementsOf(rec *sim.Recording) map[string]*Placements {
-	if !slices.ContainsFunc(slices.Collect(maps.Values(rec.Scenario.Runs)), func(p scenarios.Process) bool { return p.Is().Divides }) {
+func PlacementsOf(rec *record.Recording) map[string]*Placements {
+	if !slices.ContainsFunc(slices.Collect(maps.Values(rec.Scenario.Runs)), func(p lang.Process) bool { return p.Is().Divides }) {
 		return nil
 	}
 	all := map[string]*Placements{}
@@ -54,14 +54,14 @@ func PlacementsOf(rec *sim.Recording) map[string]*Placements {
 	return all
 }
 
-func sameStanding(a, b sim.MemberState) bool { return a.SameStanding(&b) }
+func sameStanding(a, b record.MemberState) bool { return a.SameStanding(&b) }
 
-func knowParts(members []sim.MemberState) bool {
-	return slices.ContainsFunc(members, func(m sim.MemberState) bool { return len(m.Parts) > 0 })
+func knowParts(members []record.MemberState) bool {
+	return slices.ContainsFunc(members, func(m record.MemberState) bool { return len(m.Parts) > 0 })
 }
 
 // note adds the members that run from an instant on. It ignores them until one knows the parts.
-func (p *Placements) note(at time.Duration, running []sim.MemberState) {
+func (p *Placements) note(at time.Duration, running []record.MemberState) {
 	var was placement
 	if n := len(p.changes); n > 0 {
 		was = p.changes[n-1]

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 )
 
 var partWords = map[string]struct{ part, leader string }{
@@ -14,10 +14,10 @@ var partWords = map[string]struct{ part, leader string }{
 }
 
 // PartWord returns what the users of a database call a part of its data: "partition".
-func PartWord(p scenarios.Process) string { return cmp.Or(partWords[p.Name()].part, "part") }
+func PartWord(p lang.Process) string { return cmp.Or(partWords[p.Name()].part, "part") }
 
 // LeaderWord returns what they call the copy of a part that takes the writes.
-func LeaderWord(p scenarios.Process) string { return cmp.Or(partWords[p.Name()].leader, "leader") }
+func LeaderWord(p lang.Process) string { return cmp.Or(partWords[p.Name()].leader, "leader") }
 
 // Count words a number of parts: "30 partitions".
 func (d *Data) Count(n int) string { return words.Count(n, PartWord(d.Runs)) }

@@ -8,7 +8,7 @@ import (
 	storagev1 "k8s.io/api/storage/v1"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // Scene is the world at one instant. Lists sorted by name compare trailing numbers by value: mysql-2 comes before mysql-10.
@@ -151,7 +151,7 @@ func (s *Story) frameBy(at time.Duration) int {
 }
 
 // ViewAfter returns the objects after the step of the loop in which an event happened.
-func ViewAfter(rec *sim.Recording, e *sim.Event) *store.View {
+func ViewAfter(rec *record.Recording, e *record.Event) *store.View {
 	i := sort.Search(len(rec.Frames), func(i int) bool { return rec.Frames[i].Seq >= e.Seq })
 	if i == len(rec.Frames) || rec.Frames[i].At > e.At { // the step changed nothing
 		i--
@@ -163,7 +163,7 @@ func ViewAfter(rec *sim.Recording, e *sim.Event) *store.View {
 }
 
 // ViewBefore returns the objects before that step.
-func ViewBefore(rec *sim.Recording, e *sim.Event) *store.View {
+func ViewBefore(rec *record.Recording, e *record.Event) *store.View {
 	i := sort.Search(len(rec.Frames), func(i int) bool { return rec.Frames[i].Seq >= e.Seq })
 	if i == 0 {
 		return &store.View{}
@@ -176,7 +176,7 @@ type instant struct {
 	story *Story
 	frame int
 	view  *store.View
-	peers []sim.PeerState
+	peers []record.PeerState
 	scene *Scene
 
 	attachments map[string][]*storagev1.VolumeAttachment // by name of the PersistentVolume

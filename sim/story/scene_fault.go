@@ -7,13 +7,13 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 )
 
 // Link is a network fault, with its description.
 type Link struct {
-	Cut  *sim.Cut
+	Cut  *record.Cut
 	Text string // "node-a ✂ node-b, node-c"; ‖ means that messages are held, ≈ that they are degraded
 }
 
@@ -41,15 +41,15 @@ func (now *instant) findFaults() {
 }
 
 // absences describes, by step, the effects on control plane components.
-func absences(s *scenarios.Scenario) map[string]string {
+func absences(s *lang.Scenario) map[string]string {
 	absent := map[string]string{}
 	for i := range s.Steps {
 		switch a := s.Steps[i].Do.(type) {
-		case scenarios.Stop:
+		case lang.Stop:
 			absent[StepName(s, i)] = a.Component + " stopped"
-		case scenarios.Slow:
+		case lang.Slow:
 			absent[StepName(s, i)] = a.Component + " slow by " + a.By.String()
-		case scenarios.Stale:
+		case lang.Stale:
 			absent[StepName(s, i)] = a.Component + " stale"
 		}
 	}
@@ -57,7 +57,7 @@ func absences(s *scenarios.Scenario) map[string]string {
 }
 
 // cut reports whether a network fault in force names a place on one of its sides. A side that is a whole cluster names nothing in it.
-func (now *instant) cut(p sim.Place) bool {
+func (now *instant) cut(p record.Place) bool {
 	p.Cluster = now.story.Here()
 	return slices.ContainsFunc(now.scene.Links, func(l Link) bool {
 		c := *l.Cut
@@ -67,14 +67,14 @@ func (now *instant) cut(p sim.Place) bool {
 }
 
 // isolated reports whether a network fault in force affects messages between a place and the control plane.
-func (now *instant) isolated(p sim.Place) bool {
+func (now *instant) isolated(p record.Place) bool {
 	p.Cluster = now.story.Here()
-	api := sim.Place{Cluster: p.Cluster, ControlPlane: true}
+	api := record.Place{Cluster: p.Cluster, ControlPlane: true}
 	return slices.ContainsFunc(now.scene.Links, func(l Link) bool { return l.Cut.Hits(p, api) || l.Cut.Hits(api, p) })
 }
 
 // cutInWords describes the two sides of a network fault, and its effect on messages between them.
-func cutInWords(cut *sim.Cut) string {
+func cutInWords(cut *record.Cut) string {
 	from, to := sideOf(cut.From), sideOf(cut.To)
 	switch {
 	case cut.To.Except && names(cut.To) == names(cut.From):
@@ -96,7 +96,7 @@ func cutInWords(cut *sim.Cut) string {
 }
 
 // sideOf describes one side.
-func sideOf(s sim.Side) string {
+func sideOf(s record.Side) string {
 	listed := names(s)
 	switch {
 	case s.Except && listed == "":
@@ -110,7 +110,7 @@ func sideOf(s sim.Side) string {
 }
 
 // names lists the members of a side.
-func names(s sim.Side) string {
+func names(s record.Side) string {
 	var all []string
 	for _, pod := range s.Pods {
 		all = append(all, strings.TrimPrefix(pod, corev1.NamespaceDefault+"/"))

@@ -8,7 +8,7 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // findNodes puts the scenario's machines into their zones, with the pods bound to them. It adds the other nodes: those with only a Node object, and
@@ -49,7 +49,7 @@ func (now *instant) findNodes(bound map[string][]Pod) {
 
 // node returns a node without its pods.
 func (now *instant) node(name, zone string) Node {
-	place := sim.Place{Node: name, Zone: zone}
+	place := record.Place{Node: name, Zone: zone}
 	n := Node{Name: name, Zone: zone, Down: now.down(name), Cut: now.cut(place) || now.isolated(place)}
 	if node, ok := store.Get[*corev1.Node](now.view, "", name); ok {
 		n.Ready, n.Cordoned = readiness(node), node.Spec.Unschedulable

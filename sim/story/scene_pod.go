@@ -12,7 +12,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/kubectl"
 	"statefulsim/controller/store"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -44,7 +44,7 @@ func (now *instant) pod(pod *corev1.Pod) Pod {
 		Status: kubectl.PodStatus(pod), State: now.state(pod), Ready: condition.PodReady(pod),
 		Role: pod.Labels[roleLabel], Revision: revision(pod), Restarts: restartsOf(pod), Deleting: pod.DeletionTimestamp != nil,
 		Volumes: now.volumesOf(pod), Services: now.senders[store.KeyOf(pod)], Ordinal: identity.Ordinal(pod),
-		Cut: now.cut(sim.Place{Pod: pod.Namespace + "/" + pod.Name}),
+		Cut: now.cut(record.Place{Pod: pod.Namespace + "/" + pod.Name}),
 	}
 	name := trace.Name(pod.Namespace, pod.Name)
 	if p.Twice, p.Rivals = now.twice(name), now.rivals(name); p.Twice != nil || p.Rivals != nil {

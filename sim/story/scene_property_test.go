@@ -28,7 +28,7 @@ var troubles = []string{
 func TestSceneAtAnyInstant(t *testing.T) {
 	stories := map[string]*Story{}
 	for _, name := range troubles {
-		stories[name] = Of(record(t, name))
+		stories[name] = Of(recorded(t, name))
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		story := stories[rapid.SampledFrom(troubles).Draw(t, "scenario")]
@@ -140,7 +140,7 @@ func checkGroups(t *rapid.T, scene *Scene) {
 }
 
 func BenchmarkAt(b *testing.B) {
-	for name, story := range map[string]*Story{"primary-crash": Of(record(b, "primary-crash")), "200 pods": Of(crowd(b, 200))} {
+	for name, story := range map[string]*Story{"primary-crash": Of(recorded(b, "primary-crash")), "200 pods": Of(crowd(b, 200))} {
 		b.Run(name, func(b *testing.B) {
 			b.ReportAllocs()
 			for b.Loop() {

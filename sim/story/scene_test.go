@@ -33,7 +33,7 @@ func TestScenes(t *testing.T) {
 	for name, instants := range shown {
 		t.Run(name, func(t *testing.T) {
 			var text bytes.Buffer
-			story := Of(record(t, name))
+			story := Of(recorded(t, name))
 			for _, at := range instants {
 				printScene(&text, story.At(at))
 			}

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -18,15 +18,15 @@ type period struct{ from, until time.Duration }
 
 // facts indexes what is true of pods and Services, whatever the API server says.
 type facts struct {
-	processes map[types.UID][]*sim.Process // by pod
-	frozen    map[*sim.Process][]period
-	primaries map[string][]*sim.Primary // by set
-	reached   map[string]time.Duration  // by Service: when it first had a ready pod
+	processes map[types.UID][]*record.Process // by pod
+	frozen    map[*record.Process][]period
+	primaries map[string][]*record.Primary // by set
+	reached   map[string]time.Duration     // by Service: when it first had a ready pod
 }
 
-func factsOf(rec *sim.Recording) facts {
-	f := facts{map[types.UID][]*sim.Process{}, map[*sim.Process][]period{}, map[string][]*sim.Primary{}, map[string]time.Duration{}}
-	named := map[string][]*sim.Process{}
+func factsOf(rec *record.Recording) facts {
+	f := facts{map[types.UID][]*record.Process{}, map[*record.Process][]period{}, map[string][]*record.Primary{}, map[string]time.Duration{}}
+	named := map[string][]*record.Process{}
 	for i := range rec.Processes {
 		p := &rec.Processes[i]
 		f.processes[p.UID] = append(f.processes[p.UID], p)
@@ -49,7 +49,7 @@ func factsOf(rec *sim.Recording) facts {
 }
 
 // freeze notes that the newest process of a container is frozen, until it ends or the fault does.
-func (f *facts) freeze(rec *sim.Recording, e *sim.Event, processes []*sim.Process) {
+func (f *facts) freeze(rec *record.Recording, e *record.Event, processes []*record.Process) {
 	for _, p := range slices.Backward(processes) {
 		if p.From > e.At {
 			continue
@@ -71,7 +71,7 @@ func (f *facts) freeze(rec *sim.Recording, e *sim.Event, processes []*sim.Proces
 }
 
 // reach notes the first time that the Service of an EndpointSlice has a ready pod.
-func (f *facts) reach(rec *sim.Recording, e *sim.Event) {
+func (f *facts) reach(rec *record.Recording, e *record.Event) {
 	view := ViewAfter(rec, e)
 	namespace, name := trace.SplitName(e.Name)
 	slice, ok := store.Get[*discoveryv1.EndpointSlice](view, namespace, name)
@@ -154,7 +154,7 @@ func (now *instant) unseen(name string) bool {
 }
 
 // Running returns the process of a pod's container at an instant, or nil if none runs, and says whether it is frozen.
-func (s *Story) Running(pod types.UID, container string, at time.Duration) (p *sim.Process, frozen bool) {
+func (s *Story) Running(pod types.UID, container string, at time.Duration) (p *record.Process, frozen bool) {
 	for _, p := range slices.Backward(s.index.processes[pod]) {
 		if p.Container == container && p.From <= at && (at < p.Until || p.Ended == 0) {
 			return p, slices.ContainsFunc(s.index.frozen[p], func(cold period) bool { return cold.from <= at && (at < cold.until || cold.until == s.Rec.Virtual) })

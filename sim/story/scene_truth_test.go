@@ -22,20 +22,20 @@ func podAt(s *Story, at time.Duration, name string) (found Pod) {
 
 // A scene says what is true of a pod although the API server says otherwise.
 func TestTwoTruths(t *testing.T) {
-	dead := Of(record(t, "failover-floor-40s bug"))
+	dead := Of(recorded(t, "failover-floor-40s bug"))
 	assert.Empty(t, podAt(dead, 59*time.Second, "mysql-0").Truth)
 	assert.Equal(t, "process dead, Kubernetes has not noticed", podAt(dead, 80*time.Second, "mysql-0").Truth)
 
-	frozen := Of(record(t, "hung-primary"))
+	frozen := Of(recorded(t, "hung-primary"))
 	assert.Equal(t, "process frozen, Kubernetes has not noticed", podAt(frozen, 70500*time.Millisecond, "mysql-0").Truth)
 
-	cut := Of(record(t, "force-delete-split-brain bug"))
+	cut := Of(recorded(t, "force-delete-split-brain bug"))
 	assert.Equal(t, "still running, Kubernetes cannot see it", podAt(cut, 150*time.Second, "mysql-0").Truth)
 	for _, service := range cut.At(150 * time.Second).Services {
 		assert.Equal(t, service.Name != "mysql", service.Unused, service.Name) // its pods have no roles
 	}
 
-	old := podAt(Of(record(t, "partial-partition deaf")), 75*time.Second, "mysql-0")
+	old := podAt(Of(recorded(t, "partial-partition deaf")), 75*time.Second, "mysql-0")
 	assert.True(t, old.OldLabel)
 	assert.Empty(t, old.Role)
 }

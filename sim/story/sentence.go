@@ -5,13 +5,13 @@ import (
 	"strings"
 	"unicode"
 
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // Sentence describes an event in words that either follow the name of its actor or stand alone: "pod mysql-0 is Ready". At level Headline it leaves
 // out minor details.
-func Sentence(e *sim.Event, level sim.Level) string {
+func Sentence(e *record.Event, level record.Level) string {
 	switch e.Kind {
 	case trace.KindStep, trace.KindExpectation, trace.KindInvariant, trace.KindPrimary, trace.KindWorld:
 		return scenarioEvent(e)
@@ -42,7 +42,7 @@ func Sentence(e *sim.Event, level sim.Level) string {
 	what := noun(e.Kind) + " " + e.Name
 	switch e.Verb {
 	case trace.VerbCreate:
-		if level == sim.Headline && e.Kind == "Pod" {
+		if level == record.Headline && e.Kind == "Pod" {
 			return "creates " + what // without its revision
 		}
 		return "creates " + what + also(e.Detail)
@@ -83,26 +83,26 @@ func Sentence(e *sim.Event, level sim.Level) string {
 }
 
 // changed describes the change of an API object. For a pod, becoming Ready or not Ready comes first, because that is what most users wait for.
-func changed(e *sim.Event, what string, level sim.Level) string {
+func changed(e *record.Event, what string, level record.Level) string {
 	pod, _ := e.Data.(trace.PodChange)
 	switch {
 	case e.Detail == "":
 		return what + " changes"
 	case e.Reason == trace.ReasonReady && pod.Changes != nil:
-		if level == sim.Headline {
+		if level == record.Headline {
 			return what + " is Ready"
 		}
 		return what + " is Ready" + because(without(pod.Changes, "is Ready"))
 	case e.Reason == trace.ReasonNotReady && pod.Changes != nil:
 		return what + " is not Ready" + because(without(pod.Changes, "is not Ready"))
-	case level == sim.Headline && pod.Node != "":
+	case level == record.Headline && pod.Node != "":
 		return what + ": bound to node " + pod.Node // without the labels that changed at the same time
 	}
 	return what + because(e.Detail)
 }
 
 // kill distinguishes a step of the scenario that kills a pod's container from the resulting end of the container.
-func kill(e *sim.Event, what string) string {
+func kill(e *record.Event, what string) string {
 	if e.Kind == "Pod" {
 		return "kills " + e.Detail + " of " + what
 	}
@@ -110,7 +110,7 @@ func kill(e *sim.Event, what string) string {
 }
 
 // power describes how a machine goes down and comes back.
-func power(e *sim.Event) string {
+func power(e *record.Event) string {
 	switch e.Verb {
 	case trace.VerbCrash:
 		return "the machine of " + e.Name + " loses power"
@@ -129,7 +129,7 @@ func power(e *sim.Event) string {
 }
 
 // scenarioEvent describes events that only a simulator has: steps, verdicts and failovers.
-func scenarioEvent(e *sim.Event) string {
+func scenarioEvent(e *record.Event) string {
 	switch e.Verb {
 	case trace.VerbBegin:
 		return e.Name + " begins" + aside(e.Detail)
@@ -163,7 +163,7 @@ func scenarioEvent(e *sim.Event) string {
 }
 
 // peer describes an action of a raft peer. The name is left out if the peer is the actor.
-func peer(e *sim.Event) string {
+func peer(e *record.Event) string {
 	who := ""
 	if !e.ActorIs(trace.ActorPeer, e.Name) {
 		who = "peer " + e.Name + " "
@@ -188,7 +188,7 @@ func peer(e *sim.Event) string {
 }
 
 // instance describes an action of an instance of a replicated database. The name is left out if the instance is the actor.
-func instance(e *sim.Event) string {
+func instance(e *record.Event) string {
 	who := ""
 	if !e.ActorIs(trace.ActorInstance, e.Name) {
 		who = "instance " + e.Name + " "
@@ -221,7 +221,7 @@ func instance(e *sim.Event) string {
 }
 
 // traffic describes network traffic.
-func traffic(e *sim.Event) string {
+func traffic(e *record.Event) string {
 	what := e.Reason + " " + e.Name
 	switch e.Verb + " " + e.Kind {
 	case "deliver Message":

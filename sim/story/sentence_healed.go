@@ -1,49 +1,50 @@
 package story
 
 import (
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // healed says what works again when a fault ends, in the words of that kind of fault.
-func healed(e *sim.Event) string {
+func healed(e *record.Event) string {
 	over, _ := e.Data.(sim.Healed)
 	switch a := over.Fault.(type) {
-	case scenarios.Partition, scenarios.Degrade:
+	case lang.Partition, lang.Degrade:
 		return "network restored"
-	case scenarios.Hold:
+	case lang.Hold:
 		return "held messages released"
-	case scenarios.FailDNS:
+	case lang.FailDNS:
 		return "DNS restored"
-	case scenarios.Crash, scenarios.PowerOff:
+	case lang.Crash, lang.PowerOff:
 		return "power restored"
-	case scenarios.Reboot:
+	case lang.Reboot:
 		return "reboot finished"
-	case scenarios.Autoscale:
+	case lang.Autoscale:
 		return "autoscaler stopped"
-	case scenarios.FailPull:
+	case lang.FailPull:
 		return "image available again"
-	case scenarios.Disk:
+	case lang.Disk:
 		return healedDisks[a.Fault]
-	case scenarios.Storage:
+	case lang.Storage:
 		return "storage restored"
-	case scenarios.ObjectStore:
+	case lang.ObjectStore:
 		return "object store restored"
-	case scenarios.Stop:
+	case lang.Stop:
 		return a.Component + " restarted"
-	case scenarios.Slow:
+	case lang.Slow:
 		return a.Component + " at full speed again"
-	case scenarios.Stale:
+	case lang.Stale:
 		return a.Component + " gets updates again"
-	case scenarios.CrashLoop:
+	case lang.CrashLoop:
 		return "cause of the crashes removed"
-	case scenarios.Hang:
+	case lang.Hang:
 		return "process resumed"
-	case scenarios.SlowStart:
+	case lang.SlowStart:
 		return "start-up time back to normal"
-	case scenarios.FailProbe, scenarios.SlowProbe:
+	case lang.FailProbe, lang.SlowProbe:
 		return "probes back to normal"
-	case scenarios.Timers:
+	case lang.Timers:
 		return "election timers random again"
 	}
 	return ""

@@ -8,13 +8,13 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // splitVotes returns a mark for each election in which several peers asked for votes in one term and none won: where the first of them tries
 // again. Pre-votes do not count, since nobody gives a vote away in them.
-func splitVotes(rec *sim.Recording, ballots []Ballot) (marks []Mark) {
+func splitVotes(rec *record.Recording, ballots []Ballot) (marks []Mark) {
 	type election struct {
 		set  string
 		term uint64
@@ -32,7 +32,7 @@ func splitVotes(rec *sim.Recording, ballots []Ballot) (marks []Mark) {
 		}
 		last[e] = b.At
 	}
-	tries, won := map[string][]*sim.Event{}, map[election]bool{} // by set, in the order of time
+	tries, won := map[string][]*record.Event{}, map[election]bool{} // by set, in the order of time
 	for i := range rec.Events {
 		e := &rec.Events[i]
 		if e.Kind != trace.KindPeer || e.Verb != trace.VerbBecome {
@@ -60,7 +60,7 @@ func splitVotes(rec *sim.Recording, ballots []Ballot) (marks []Mark) {
 }
 
 // SplitVotes returns, for each election without a winner, the event with which the next one begins.
-func (s *Story) SplitVotes() (all []*sim.Event) {
+func (s *Story) SplitVotes() (all []*record.Event) {
 	for _, m := range s.Marks {
 		if m.Kind == SplitMark {
 			all = append(all, s.Event(m.Seq))

@@ -5,12 +5,12 @@ import (
 
 	"statefulsim/controller/kubectl"
 	"statefulsim/controller/store"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // StatusAtEnd returns the status that kubectl shows for a pod at the end of the run. The phase alone does not say that a pod is being deleted, or why
 // it is waiting.
-func StatusAtEnd(rec *sim.Recording, s *sim.PodState) string {
+func StatusAtEnd(rec *record.Recording, s *record.PodState) string {
 	if len(rec.Frames) == 0 {
 		return s.Phase
 	}

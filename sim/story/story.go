@@ -3,11 +3,13 @@
 // agree.
 package story
 
-import "statefulsim/sim"
+import (
+	"statefulsim/sim/record"
+)
 
 // Story is a recording, prepared for display. It is immutable, and safe for concurrent use.
 type Story struct {
-	Rec   *sim.Recording
+	Rec   *record.Recording
 	Lanes []Lane // nodes, pods, volumes, leaders and faults, in this order; each kind sorted by name, "web-9" before "web-10"
 	Marks []Mark // in chronological order
 
@@ -17,7 +19,7 @@ type Story struct {
 }
 
 // Of prepares a recording. The time it takes is proportional to the number of events. A story is about one cluster: see Recording.Of.
-func Of(rec *sim.Recording) *Story {
+func Of(rec *record.Recording) *Story {
 	rec = rec.Of("")
 	lanes, strays := lanesOf(rec)
 	s := &Story{Rec: rec, strays: strays, Lanes: lanes, index: indexOf(rec, lanes), effects: effectsOf(rec)}

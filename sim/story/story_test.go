@@ -12,7 +12,7 @@ import (
 
 // Stepping from mark to mark, forwards and backwards, visits every distinct instant.
 func TestNextVisitsAllMarks(t *testing.T) {
-	s := Of(record(t, "isolated-primary-keeps-writing bug"))
+	s := Of(recorded(t, "isolated-primary-keeps-writing bug"))
 	var instants, there, back []time.Duration
 	for _, m := range s.Marks {
 		instants = append(instants, m.At)
@@ -41,7 +41,7 @@ func TestNextVisitsAllMarks(t *testing.T) {
 
 // A chain leads from a first cause to the event, and each event in it is an effect of the previous one. All effects name their cause.
 func TestChainsAreMadeOfEffects(t *testing.T) {
-	s := Of(record(t, "primary-crash"))
+	s := Of(recorded(t, "primary-crash"))
 	require.Nil(t, s.Chain(0))
 	require.Nil(t, s.Effects(0))
 	require.Nil(t, s.Effects(len(s.Rec.Events)+1))
@@ -73,7 +73,7 @@ func TestChainsAreMadeOfEffects(t *testing.T) {
 // A vote is split if several peers asked for votes in one term and none won. Pre-votes, which bind nobody, do not make one.
 func TestSplitVotes(t *testing.T) {
 	splits := func(name string) (texts []string) {
-		for _, m := range Of(record(t, name)).Marks {
+		for _, m := range Of(recorded(t, name)).Marks {
 			if m.Kind == SplitMark {
 				texts = append(texts, m.Text)
 			}

@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"statefulsim/controller/identity"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -27,7 +27,7 @@ type removal struct {
 }
 
 // straysOf finds the strays among all processes, in the order in which they began. It merges those of the same pod.
-func straysOf(processes []sim.Process, removed map[types.UID]removal) (all []stray) {
+func straysOf(processes []record.Process, removed map[types.UID]removal) (all []stray) {
 	places := map[types.UID]int{}
 	for i := range processes {
 		p := &processes[i]
@@ -101,7 +101,7 @@ type doubled struct {
 }
 
 // twiceOf returns the periods in which two processes of the same pod name ran at once, by pod. It merges adjacent ones.
-func twiceOf(doubles []sim.Double) map[string][]doubled {
+func twiceOf(doubles []record.Double) map[string][]doubled {
 	all := map[string][]doubled{}
 	for i := range doubles {
 		d := &doubles[i]

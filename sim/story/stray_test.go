@@ -10,7 +10,7 @@ import (
 // A process that a cut-off kubelet keeps running is drawn on its node from the moment its pod is deleted. When the pod's successor runs, too, both
 // are shown as running twice.
 func TestStraysAreDrawn(t *testing.T) {
-	s := Of(record(t, "force-delete-split-brain bug"))
+	s := Of(recorded(t, "force-delete-split-brain bug"))
 	pods := map[string][]string{}
 	for _, lane := range s.Lanes {
 		if lane.Kind == PodLane {

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"statefulsim/controller/identity"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -35,14 +35,14 @@ type requestLog []voteRequest
 
 // voteCollector collects the votes from the events, in order.
 type voteCollector struct {
-	rec      *sim.Recording
+	rec      *record.Recording
 	follows  map[string][]following
 	requests []voteRequest
 	names    map[string]string // the pods of peers, by address
 }
 
 // voteRequestsOf collects all votes, by the set of the candidate.
-func voteRequestsOf(rec *sim.Recording) map[string][]requestLog {
+func voteRequestsOf(rec *record.Recording) map[string][]requestLog {
 	p := voteCollector{rec: rec, follows: followingsOf(rec.Frames), names: map[string]string{}}
 	for i := range rec.Events {
 		switch e := &rec.Events[i]; e.Kind {
@@ -56,14 +56,14 @@ func voteRequestsOf(rec *sim.Recording) map[string][]requestLog {
 }
 
 // peer records the address of a peer.
-func (c *voteCollector) peer(e *sim.Event) {
+func (c *voteCollector) peer(e *record.Event) {
 	if address, opens := e.Data.(trace.Address); opens {
 		c.names[string(address)] = e.Name
 	}
 }
 
 // message records the fate of a request or its answer.
-func (c *voteCollector) message(e *sim.Event) {
+func (c *voteCollector) message(e *record.Event) {
 	m, _ := e.Data.(trace.Message)
 	if e.Reason != requestVote && e.Reason != requestPreVote {
 		return
@@ -85,13 +85,13 @@ func (c *voteCollector) message(e *sim.Event) {
 	}
 }
 
-func (c *voteCollector) ask(e *sim.Event, from, to string, term uint64) *voteRequest {
+func (c *voteCollector) ask(e *record.Event, from, to string, term uint64) *voteRequest {
 	c.requests = append(c.requests, voteRequest{term: term, from: from, to: to, pre: e.Reason == requestPreVote, at: e.At, asked: e.Seq})
 	return &c.requests[len(c.requests)-1]
 }
 
 // open returns the latest request of the same kind from one peer to another if it is still unanswered, or nil.
-func (c *voteCollector) open(e *sim.Event, from, to string) *voteRequest {
+func (c *voteCollector) open(e *record.Event, from, to string) *voteRequest {
 	for i := len(c.requests) - 1; i >= 0; i-- {
 		b := &c.requests[i]
 		if b.from == from && b.to == to && b.pre == (e.Reason == requestPreVote) {
@@ -152,14 +152,14 @@ type following struct {
 }
 
 // followingsOf finds in the frames when each peer had a leader.
-func followingsOf(frames []sim.Frame) map[string][]following {
+func followingsOf(frames []record.Frame) map[string][]following {
 	follows := map[string][]following{}
 	for i := range frames {
 		if i > 0 && frames[i].SamePeers(&frames[i-1]) {
 			continue
 		}
 		for _, p := range frames[i].Members {
-			if p.Kind != scenarios.Raft {
+			if p.Kind != lang.Raft {
 				continue
 			}
 			now, all := following{frames[i].Seq, p.Term, p.Leader != ""}, follows[p.Pod]

@@ -37,7 +37,7 @@ spec:
 func nativeCard(t *testing.T, name, text, drill string) string {
 	t.Helper()
 	request := check.Request{Options: check.Options{Seed: 1, Drills: []string{drill}}}
-	b, err := request.Battery(t.Context(), &scenarios.Given{Files: []scenarios.GivenFile{{Name: name, Data: []byte(text)}}})
+	b, err := request.Suite(t.Context(), &scenarios.Given{Files: []scenarios.GivenFile{{Name: name, Data: []byte(text)}}})
 	require.NoError(t, err)
 	work := b.Schedule(nil)
 	for open := work.Open(); len(open) > 0; open = work.Open() {

@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 )
 
 // byAccount explains a pod whose ServiceAccount does not exist.
@@ -48,7 +48,7 @@ func (r *refusal) create(f *Finding, kind store.Kind, how string, object store.O
 	}
 	file := strings.ToLower(kind.String()) + "-" + object.GetName() + ".yaml"
 	f.Cure = []Cure{typed("kubectl apply -f "+file+tryAgain(r.set, "again"), file+" is the "+kind.String()+how+"; "+atOnce)}
-	f.Files = map[string][]scenarios.Manifest{file: {{Object: object}}}
+	f.Files = map[string][]lang.Manifest{file: {{Object: object}}}
 }
 
 // notApplied adds that the manifest which was applied last has none of some fields of the pods' spec, one of which is why they are refused. kubectl apply removes

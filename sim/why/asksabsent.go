@@ -11,7 +11,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )
@@ -34,7 +34,7 @@ func asksAbsent(s *scan, pod *corev1.Pod) *Finding {
 	var names []string
 	absent := ""
 	for _, name := range []string{"livenessProbe", "readinessProbe", "startupProbe"} {
-		asked, all := scenarios.AsksEtcd(c, probes[name])
+		asked, all := lang.AsksEtcd(c, probes[name])
 		if !all && len(asked) < 2 {
 			continue
 		}

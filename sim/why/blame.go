@@ -10,14 +10,14 @@ import (
 
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // begunBy returns the step of the scenario that an event goes back to, or nil.
-func (s *scan) begunBy(seq int) *sim.Event {
+func (s *scan) begunBy(seq int) *record.Event {
 	for e := s.Event(seq); e != nil; e = s.Event(e.Cause) {
 		if e.Kind == trace.KindStep && e.Verb == trace.VerbBegin && !s.changesNothing(e) {
 			return e
@@ -28,7 +28,7 @@ func (s *scan) begunBy(seq int) *sim.Event {
 
 // changesNothing reports whether an event is the begin of a step that is only the time that people need, or a command that reads or waits: nothing is stuck
 // because of that.
-func (s *scan) changesNothing(e *sim.Event) bool {
+func (s *scan) changesNothing(e *record.Event) bool {
 	if e.Kind != trace.KindStep || e.Verb != trace.VerbBegin {
 		return false
 	}
@@ -36,10 +36,10 @@ func (s *scan) changesNothing(e *sim.Event) bool {
 	if step == nil {
 		return false
 	}
-	if _, is := step.Do.(scenarios.People); is {
+	if _, is := step.Do.(lang.People); is {
 		return true
 	}
-	command, _ := step.Do.(scenarios.Kubectl)
+	command, _ := step.Do.(lang.Kubectl)
 	switch do := command.Do.(type) {
 	case cmdline.APIResources, cmdline.Get, cmdline.Wait:
 		return true
@@ -51,7 +51,7 @@ func (s *scan) changesNothing(e *sim.Event) bool {
 
 // blame returns the step of the scenario that brought a finding about, or nil: the one behind the event that its rule accuses, or else the first of
 // its chain, and of these one whose effect lasts before any other.
-func (s *scan) blame(f *Finding) (first *sim.Event) {
+func (s *scan) blame(f *Finding) (first *record.Event) {
 	if step := s.begunBy(f.accused); step != nil {
 		return step
 	}
@@ -94,7 +94,7 @@ func (s *scan) backdate(f *Finding) {
 }
 
 // firstAfter is the first step after an instant to which one of some events goes back, or nil.
-func (s *scan) firstAfter(at time.Duration, events []int) (first *sim.Event) {
+func (s *scan) firstAfter(at time.Duration, events []int) (first *record.Event) {
 	for _, seq := range events {
 		if step := s.begunBy(seq); step != nil && step.At > at && (first == nil || step.Seq < first.Seq) {
 			first = step
@@ -110,7 +110,7 @@ func (f *Finding) replaces(was *Finding) bool {
 }
 
 // comesOnTop adds the trouble that a later step brought to the one before it, which lasts: to end one of them is not enough.
-func (f *Finding) comesOnTop(was *Finding, late *sim.Event) {
+func (f *Finding) comesOnTop(was *Finding, late *record.Event) {
 	f.from, f.accused = slices.Clone(was.from), was.accused
 	f.Details = append(slices.Clone(was.Details), fmt.Sprintf("since %s at %s there is another problem: %s", snapshot.TheStep(late.Name), words.Instant(late.At), f.Rule))
 	f.Rule, f.Source, f.Links = was.Rule, was.Source, was.Links
@@ -123,7 +123,7 @@ func (f *Finding) comesOnTop(was *Finding, late *sim.Event) {
 }
 
 // foundBefore is what was found about the same thing just before a step began; nil if it was not stuck then.
-func (s *scan) foundBefore(step *sim.Event, f *Finding) *Finding {
+func (s *scan) foundBefore(step *record.Event, f *Finding) *Finding {
 	at := step.At - time.Nanosecond
 	found, known := s.earlier[at]
 	if !known {

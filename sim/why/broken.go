@@ -9,20 +9,20 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
 // Broken reports whether something is so at an instant that does more harm the longer it lasts: two primaries of a set, two processes of one pod, or
 // data that is lost already. Waiting is then bad advice.
-func Broken(rec *sim.Recording, at time.Duration) bool {
-	lost := func(v sim.Violation) bool {
+func Broken(rec *record.Recording, at time.Duration) bool {
+	lost := func(v record.Violation) bool {
 		return v.At <= at && (slices.Contains([]string{"no-acknowledged-write-lost", "linearizable"}, v.Invariant) || LogsDiffer(v.Invariant))
 	}
-	return slices.ContainsFunc(rec.SplitBrains, func(b sim.SplitBrain) bool { return split(&b, at) }) ||
-		slices.ContainsFunc(rec.Doubles, func(d sim.Double) bool { return doubled(&d, at) }) ||
+	return slices.ContainsFunc(rec.SplitBrains, func(b record.SplitBrain) bool { return split(&b, at) }) ||
+		slices.ContainsFunc(rec.Doubles, func(d record.Double) bool { return doubled(&d, at) }) ||
 		slices.ContainsFunc(rec.Violations, lost) || slices.ContainsFunc(rec.Broken, lost)
 }
 
@@ -31,11 +31,11 @@ func LogsDiffer(invariant string) bool {
 	return slices.Contains([]string{"log-matching", "leader-completeness", "state-machines-agree"}, invariant)
 }
 
-func split(b *sim.SplitBrain, at time.Duration) bool {
+func split(b *record.SplitBrain, at time.Duration) bool {
 	return b.From <= at && (b.Until == 0 || at < b.Until)
 }
 
-func doubled(d *sim.Double, at time.Duration) bool {
+func doubled(d *record.Double, at time.Duration) bool {
 	return d.From <= at && (d.Ended == 0 || at < d.Until)
 }
 
@@ -103,8 +103,8 @@ func twoProcesses(s *scan) {
 
 // graceOfOld is when a process at the latest ends whose pod was deleted by force, if its kubelet had begun to end it before; 0 if it had not. The kubelet keeps to
 // the grace period that it began with (pkg/kubelet/kubelet.go:SyncTerminatingPod).
-func (s *scan) graceOfOld(d *sim.Double) time.Duration {
-	gone := s.Last(store.Pod.String(), d.Pod, func(e *sim.Event) bool { return e.Verb == trace.VerbRemove && e.Seq < d.Began })
+func (s *scan) graceOfOld(d *record.Double) time.Duration {
+	gone := s.Last(store.Pod.String(), d.Pod, func(e *record.Event) bool { return e.Verb == trace.VerbRemove && e.Seq < d.Began })
 	if gone == nil {
 		return 0
 	}
@@ -124,10 +124,10 @@ func (s *scan) graceOfOld(d *sim.Double) time.Duration {
 }
 
 // endForgotten ends the old one of two processes on its node: the API server has no pod for it any more.
-func endForgotten(d *sim.Double) Cure {
+func endForgotten(d *record.Double) Cure {
 	_, name := trace.SplitName(d.Pod)
 	end := hand(fmt.Sprintf("on node %s: crictl stop --timeout=0 with the ID of the older container %s of %s", d.Nodes[0], d.Container, d.Pod), "crictl ps shows both, with their ages")
-	end.Do = []scenarios.Action{scenarios.Kill{Target: scenarios.Target{Kind: scenarios.TargetForgotten, Name: name, Text: name}, Container: d.Container}}
+	end.Do = []lang.Action{lang.Kill{Target: lang.Target{Kind: lang.TargetForgotten, Name: name, Text: name}, Container: d.Container}}
 	return end
 }
 
@@ -148,7 +148,7 @@ func (s *scan) fence(f *Finding, primary string) {
 // fenceNode adds how to stop what runs on a node that does not answer: by its power, or by the network.
 func (s *scan) fenceNode(f *Finding, node, what string) {
 	off := hand("shut down the machine of "+node+", which stops "+what+" at once", "the API server cannot stop the process because it cannot reach that kubelet")
-	off.Do = []scenarios.Action{scenarios.Crash{Target: scenarios.Target{Kind: scenarios.TargetNode, Name: node, Text: "node " + node}}}
+	off.Do = []lang.Action{lang.Crash{Target: lang.Target{Kind: lang.TargetNode, Name: node, Text: "node " + node}}}
 	f.from = append(f.from, s.FaultEvents("partition")...)
 	f.Cure = append(f.Cure, off, repair("repair the network of "+node+": the old primary then learns that it was replaced"))
 }

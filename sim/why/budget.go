@@ -20,8 +20,8 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 )
 
 // EvictionRetry is how long a drain waits before it asks for an eviction again (k8s.io/kubectl pkg/drain/drain.go:evictPods).
@@ -199,7 +199,7 @@ func (s *scan) widened(pdb *policyv1.PodDisruptionBudget, pod *corev1.Pod) strin
 }
 
 // firstRefusal is the first of the refusals in a row that ends with this one.
-func (s *scan) firstRefusal(last *sim.Event) *sim.Event {
+func (s *scan) firstRefusal(last *record.Event) *record.Event {
 	first := last
 	for i := s.Rec.Place(last.Seq); i >= 0; i-- {
 		if e := &s.Events[i]; e.Kind == last.Kind && e.Name == last.Name && e.Detail == last.Detail {

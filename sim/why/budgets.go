@@ -14,9 +14,9 @@ import (
 
 	"statefulsim/controller/kubectl"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 )
 
 // rivalBudgets reports drains that failed because several budgets select one pod, while that is so and the pod's node is still cordoned.
@@ -39,7 +39,7 @@ func rivalBudgets(s *scan) {
 }
 
 // rivals reports the budgets of one pod. One of them is to stay: the strictest for the pods of its owner, and of equals the widest, which protects others, too.
-func (s *scan) rivals(pod *corev1.Pod, budgets []*policyv1.PodDisruptionBudget, refusal *sim.Event) {
+func (s *scan) rivals(pod *corev1.Pod, budgets []*policyv1.PodDisruptionBudget, refusal *record.Event) {
 	strict := func(pdb *policyv1.PodDisruptionBudget) int { return max(1, s.spares(pdb, pod)) } // one that spares none is to spare one: no drain ends otherwise
 	slices.SortStableFunc(budgets, func(a, b *policyv1.PodDisruptionBudget) int {
 		return cmp.Or(cmp.Compare(strict(a), strict(b)), len(s.selected(b))-len(s.selected(a)), conditions(a)-conditions(b))
@@ -51,7 +51,7 @@ func (s *scan) rivals(pod *corev1.Pod, budgets []*policyv1.PodDisruptionBudget, 
 	}
 	again := ""
 	if step := s.Step(refusal.Name); step != nil {
-		if c, typed := step.Do.(scenarios.Kubectl); typed {
+		if c, typed := step.Do.(lang.Kubectl); typed {
 			again = "kubectl " + strings.TrimPrefix(c.Line, "kubectl ")
 		}
 	}

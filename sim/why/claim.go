@@ -12,10 +12,10 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -73,7 +73,7 @@ func (s *scan) unbound(claim *corev1.PersistentVolumeClaim, f *Finding) bool {
 		if was, deleted := s.lost(store.StorageClass, "", name); deleted != nil {
 			f.Details, f.from, f.accused = append(f.Details, deleted.Actor+" deleted it at "+words.Instant(deleted.At)), append(f.from, deleted.Seq), deleted.Seq
 			if was != nil {
-				f.Files, how = map[string][]scenarios.Manifest{name + ".yaml": {{Object: was}}}, asItWas
+				f.Files, how = map[string][]lang.Manifest{name + ".yaml": {{Object: was}}}, asItWas
 			}
 		}
 		f.Cure = []Cure{typed("kubectl apply -f "+name+".yaml", "the StorageClass "+name+how+": the claim is then provisioned"), remake}
@@ -117,7 +117,7 @@ func (s *scan) unbound(claim *corev1.PersistentVolumeClaim, f *Finding) bool {
 // awaitsProvisioner explains a claim whose provisioner does not run.
 func (s *scan) awaitsProvisioner(claim *corev1.PersistentVolumeClaim, class *storagev1.StorageClass, f *Finding) bool {
 	waits := s.LastAbout("PersistentVolumeClaim", snapshot.NameOf(claim), trace.VerbEvent, "ExternalProvisioning")
-	if i := s.idle(csiDriver); waits == nil || i == nil || i.Step.Do != (scenarios.Stop{Component: csiDriver}) ||
+	if i := s.idle(csiDriver); waits == nil || i == nil || i.Step.Do != (lang.Stop{Component: csiDriver}) ||
 		!s.heldByIdle(f, csiDriver, "The provisioner "+class.Provisioner+" creates the volumes of the class "+class.Name) {
 		return false
 	}
@@ -126,11 +126,11 @@ func (s *scan) awaitsProvisioner(claim *corev1.PersistentVolumeClaim, class *sto
 }
 
 // classDeleted is the deletion of a StorageClass that does not exist any more; nil if it does, or never did.
-func (s *scan) classDeleted(name string) *sim.Event {
+func (s *scan) classDeleted(name string) *record.Event {
 	if _, there := store.Get[*storagev1.StorageClass](s.View, "", name); there {
 		return nil
 	}
-	return s.Last(store.StorageClass.String(), name, func(e *sim.Event) bool { return e.Verb == trace.VerbDelete || e.Verb == trace.VerbRemove })
+	return s.Last(store.StorageClass.String(), name, func(e *record.Event) bool { return e.Verb == trace.VerbDelete || e.Verb == trace.VerbRemove })
 }
 
 // defaultClassCure gives a class to a claim that leaves it open: the controller sees to such claims when there is a default
@@ -154,8 +154,8 @@ func (s *scan) defaultClassCure(claim *corev1.PersistentVolumeClaim, f *Finding)
 }
 
 // classFile is a file with a StorageClass, named after it.
-func classFile(name, provisioner string, annotations map[string]string) map[string][]scenarios.Manifest {
-	return map[string][]scenarios.Manifest{name + ".yaml": {{Object: &storagev1.StorageClass{TypeMeta: metav1.TypeMeta{APIVersion: "storage.k8s.io/v1", Kind: "StorageClass"},
+func classFile(name, provisioner string, annotations map[string]string) map[string][]lang.Manifest {
+	return map[string][]lang.Manifest{name + ".yaml": {{Object: &storagev1.StorageClass{TypeMeta: metav1.TypeMeta{APIVersion: "storage.k8s.io/v1", Kind: "StorageClass"},
 		ObjectMeta: metav1.ObjectMeta{Name: name, Annotations: annotations}, Provisioner: provisioner}}}}
 }
 

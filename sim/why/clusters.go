@@ -8,15 +8,15 @@ import (
 	"time"
 
 	"statefulsim/controller/kubectl/cmdline"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // The rules know one cluster. In a run with several they are applied to each, and the findings say where they are.
 
 // Clusters returns the recording of each cluster of a run. A recording that is of one cluster already is the only one.
-func Clusters(rec *sim.Recording) (each []*sim.Recording) {
+func Clusters(rec *record.Recording) (each []*record.Recording) {
 	if rec.All != nil || rec.Scenario == nil {
-		return []*sim.Recording{rec}
+		return []*record.Recording{rec}
 	}
 	for _, name := range rec.Scenario.ClusterNames() {
 		each = append(each, rec.Of(name))
@@ -25,7 +25,7 @@ func Clusters(rec *sim.Recording) (each []*sim.Recording) {
 }
 
 // findAll finds what is stuck in each cluster of a recording.
-func findAll(rec *sim.Recording, at, patience time.Duration, asked []string) []Finding {
+func findAll(rec *record.Recording, at, patience time.Duration, asked []string) []Finding {
 	var each [][]Finding
 	for _, one := range Clusters(rec) {
 		found := find(one, at, patience, asked)
@@ -102,5 +102,5 @@ func (f *Finding) placed(objects string) string {
 	if f.Whole {
 		return objects
 	}
-	return sim.InCluster(objects, f.Cluster)
+	return record.InCluster(objects, f.Cluster)
 }

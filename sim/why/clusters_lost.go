@@ -9,9 +9,9 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
 )
@@ -79,7 +79,7 @@ func (s *scan) clientNames(clients []int) string {
 func (s *scan) pointTo(cluster string, clients []int) Cure {
 	c := hand("point " + s.clientNames(clients) + " to " + cluster)
 	for _, i := range clients {
-		c.Do = append(c.Do, scenarios.MoveClient{Client: s.Rec.Scenario.Clients[i].Name, To: cluster})
+		c.Do = append(c.Do, lang.MoveClient{Client: s.Rec.Scenario.Clients[i].Name, To: cluster})
 	}
 	return c
 }
@@ -95,8 +95,8 @@ func (s *scan) offers(cluster string, clients []int) bool {
 }
 
 // severs reports whether a fault drops or holds all that one cluster sends to another at an instant, or all that it gets from there.
-func severs(c *sim.Cut, a, b string, at time.Duration) bool {
-	from, to := sim.Place{Cluster: a}, sim.Place{Cluster: b}
+func severs(c *record.Cut, a, b string, at time.Duration) bool {
+	from, to := record.Place{Cluster: a}, record.Place{Cluster: b}
 	return c.Action != "degrade" && c.Lasts(at) && (c.Hits(from, to) || c.Hits(to, from))
 }
 

@@ -6,23 +6,23 @@ import (
 	"slices"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // ownLosses returns the missing writes that this cluster has acknowledged and should still have.
-func (s *scan) ownLosses() []sim.LostWrite {
+func (s *scan) ownLosses() []record.LostWrite {
 	if s.Here() == "" {
 		return s.Rec.Lost
 	}
-	return slices.DeleteFunc(slices.Clone(s.Rec.Lost), func(w sim.LostWrite) bool { return w.Cluster != s.Here() || s.ClusterOf(w.Client) != s.Here() })
+	return slices.DeleteFunc(slices.Clone(s.Rec.Lost), func(w record.LostWrite) bool { return w.Cluster != s.Here() || s.ClusterOf(w.Client) != s.Here() })
 }
 
 // leftHere describes the writes that this cluster has acknowledged, and that are missing in the cluster to which their clients have moved.
 func (s *scan) leftHere(about *About) (lines []string) {
 	type move struct{ set, to string }
 	var moves []move
-	left := map[move][]sim.LostWrite{}
+	left := map[move][]record.LostWrite{}
 	for _, w := range s.Rec.Lost {
 		m := move{trace.Name(trace.SplitName(path.Dir(w.Key))), s.ClusterOf(w.Client)}
 		if w.Cluster != s.Here() || m.to == s.Here() || about != nil && !about.parts["StatefulSet "+m.set] {
@@ -34,8 +34,8 @@ func (s *scan) leftHere(about *About) (lines []string) {
 	}
 	for _, m := range moves {
 		writes := left[m]
-		last := slices.MaxFunc(writes, func(a, b sim.LostWrite) int { return int(a.At - b.At) })
-		if !slices.ContainsFunc(s.Rec.Cutovers, func(c sim.Cutover) bool { return c.From.Cluster == s.Here() && c.Lost >= len(writes) }) { // else leftBehind says it
+		last := slices.MaxFunc(writes, func(a, b record.LostWrite) int { return int(a.At - b.At) })
+		if !slices.ContainsFunc(s.Rec.Cutovers, func(c record.Cutover) bool { return c.From.Cluster == s.Here() && c.Lost >= len(writes) }) { // else leftBehind says it
 			lines = append(lines, fmt.Sprintf("%s acknowledged %s that %s missing in %s, where %s now; the last is from %s", m.set, words.Count(len(writes), "write"),
 				words.Plural(len(writes), "is", "are"), m.to, words.Plural(len(writes), "its client is", "their clients are"), words.Instant(last.At)))
 		}
@@ -45,14 +45,14 @@ func (s *scan) leftHere(about *About) (lines []string) {
 }
 
 // keptHere names the claim that has the most of some writes.
-func (s *scan) keptHere(set string, writes []sim.LostWrite) []string {
-	sought := make(map[sim.LostWrite]bool, len(writes))
+func (s *scan) keptHere(set string, writes []record.LostWrite) []string {
+	sought := make(map[record.LostWrite]bool, len(writes))
 	for _, w := range writes {
 		sought[w] = true
 	}
 	for i := range s.Rec.Holders {
 		h := &s.Rec.Holders[i]
-		n := len(slices.DeleteFunc(slices.Clone(h.Writes), func(w sim.LostWrite) bool { return !sought[w] }))
+		n := len(slices.DeleteFunc(slices.Clone(h.Writes), func(w record.LostWrite) bool { return !sought[w] }))
 		if h.Set != set || h.Claim == "" || n == 0 {
 			continue
 		}

@@ -9,8 +9,8 @@ import (
 	printed "statefulsim/controller/kubectl"
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -36,12 +36,12 @@ func waitingCommands(s *scan) {
 }
 
 // command is the one that a Terminal's event is about, or nil.
-func (s *scan) command(e *sim.Event) cmdline.Command {
+func (s *scan) command(e *record.Event) cmdline.Command {
 	step := s.Step(e.Name)
 	if step == nil {
 		return nil
 	}
-	c, _ := step.Do.(scenarios.Kubectl)
+	c, _ := step.Do.(lang.Kubectl)
 	return c.Do
 }
 
@@ -64,7 +64,7 @@ func (s *scan) beingDrained(node *corev1.Node) bool {
 }
 
 // stillWaits reports whether a wait or a rollout status that began with the event has not ended, as far as what it printed shows.
-func (s *scan) stillWaits(begun *sim.Event) bool {
+func (s *scan) stillWaits(begun *record.Event) bool {
 	step := s.Step(begun.Name)
 	if step == nil || step.For > 0 && begun.At+step.For <= s.At {
 		return false
@@ -84,7 +84,7 @@ func (s *scan) stillWaits(begun *sim.Event) bool {
 }
 
 // timeout is when a command gives up, 0 if it never does.
-func (s *scan) timeout(begun *sim.Event) time.Duration {
+func (s *scan) timeout(begun *record.Event) time.Duration {
 	switch c := s.command(begun).(type) {
 	case cmdline.Wait:
 		return begun.At + c.Timeout

@@ -8,9 +8,9 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -40,17 +40,17 @@ func (s *scan) idle(component string) *idleness {
 // idlenessOf returns the component that a fault keeps from its work, or "" if the fault only delays it a little.
 func idlenessOf(f snapshot.Fault) (component string, i *idleness) {
 	switch do := f.Step.Do.(type) {
-	case scenarios.Stop:
+	case lang.Stop:
 		if do.Component == csiDriver {
 			return csiDriver, &idleness{f, "the CSI driver is not running", "install the CSI driver or restart its controller pods"}
 		}
 		return do.Component, &idleness{f, do.Component + " is not running", "start " + do.Component + " again"}
-	case scenarios.Stale:
+	case lang.Stale:
 		if do.Component == apiServer {
 			return apiServer, &idleness{f, "the API server's watches deliver no changes", "restart " + apiServer}
 		}
 		return do.Component, &idleness{f, "the watches of " + do.Component + " deliver no changes", "restart " + do.Component + ": it then relists everything"}
-	case scenarios.Slow:
+	case lang.Slow:
 		if do.By >= usualPatience {
 			return do.Component, &idleness{f, do.Component + " is " + words.Length(do.By) + " behind with its work", "find out what slows " + do.Component + " down and fix that"}
 		}
@@ -109,8 +109,8 @@ func unattended(s *scan) {
 }
 
 // lastAsked is the last event that gave the controller of a set something to do: a change of the set, or the end of a pod that is missing now.
-func (s *scan) lastAsked(set *appsv1.StatefulSet) *sim.Event {
-	last := s.Last("StatefulSet", snapshot.NameOf(set), func(e *sim.Event) bool { return e.Verb == trace.VerbCreate || e.Verb == trace.VerbUpdate })
+func (s *scan) lastAsked(set *appsv1.StatefulSet) *record.Event {
+	last := s.Last("StatefulSet", snapshot.NameOf(set), func(e *record.Event) bool { return e.Verb == trace.VerbCreate || e.Verb == trace.VerbUpdate })
 	for _, name := range s.Absent(set) {
 		if gone := s.LastAbout("Pod", trace.Name(set.Namespace, name), trace.VerbRemove, ""); gone != nil && (last == nil || gone.Seq > last.Seq) {
 			last = gone

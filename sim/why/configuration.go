@@ -12,7 +12,7 @@ import (
 
 	"statefulsim/controller/kubelet"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
 )
 
@@ -31,7 +31,7 @@ func unconfigured(s *scan, pod *corev1.Pod) *Finding {
 	}
 	f := &Finding{
 		State: snapshot.StateOf(pod), Since: first.At, Forever: true, from: []int{last.Seq}, Source: source, Details: []string{"the kubelet says: " + last.Detail},
-		Files: map[string][]scenarios.Manifest{},
+		Files: map[string][]lang.Manifest{},
 	}
 	missing := s.missing(pod)
 	if len(missing) == 0 {
@@ -53,7 +53,7 @@ func unconfigured(s *scan, pod *corev1.Pod) *Finding {
 				object, how = was, asItWas
 			}
 		}
-		f.Files[file] = []scenarios.Manifest{{Object: object}}
+		f.Files[file] = []lang.Manifest{{Object: object}}
 		commands, notes = append(commands, "kubectl apply -f "+file), append(notes, file+" is the "+r.Kind.String()+how)
 	}
 	f.Rule += "A container starts only when the Secrets and ConfigMaps that it needs exist, with their keys."
@@ -86,7 +86,7 @@ func (s *scan) missing(pod *corev1.Pod) (all []kubelet.Reference) {
 }
 
 // completed is a Secret or a ConfigMap with all that a pod needs of it, and a sentence about what it lacks now.
-func (s *scan) completed(namespace string, r kubelet.Reference) (object scenarios.Object, lacks string) {
+func (s *scan) completed(namespace string, r kubelet.Reference) (object lang.Object, lacks string) {
 	const value = "VALUE"
 	meta := metav1.ObjectMeta{Name: r.Name, Namespace: namespace}
 	data, has := map[string]string{}, map[string]bool{}

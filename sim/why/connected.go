@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -18,7 +18,7 @@ const inUse = "is being accessed by other users"
 
 // Connected says which simulated clients have kept a database from being deleted since an instant although somebody had scaled a Deployment to 0: these do not
 // belong to any.
-func Connected(rec *sim.Recording, since time.Duration) (all []string) {
+func Connected(rec *record.Recording, since time.Duration) (all []string) {
 	for i := range rec.Events {
 		e := &rec.Events[i]
 		if e.At < since || e.Kind != trace.KindContainer || e.Verb != trace.VerbFail || !strings.Contains(e.Detail, inUse) {

@@ -14,9 +14,9 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/kubelet"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -126,7 +126,7 @@ func killedByProbe(s *scan, pod *corev1.Pod) *Finding {
 }
 
 // kills are the ends that probes brought to the pod's containers since it was Ready last.
-func (s *scan) kills(pod *corev1.Pod) (kills []*sim.Event) {
+func (s *scan) kills(pod *corev1.Pod) (kills []*record.Event) {
 	for _, e := range s.Life(pod) {
 		switch {
 		case e.Verb == trace.VerbUpdate && e.Reason == trace.ReasonReady:
@@ -141,7 +141,7 @@ func (s *scan) kills(pod *corev1.Pod) (kills []*sim.Event) {
 }
 
 // gaveUp reads which probe has given up which container in an event; the probe is nil if it is no such event.
-func gaveUp(pod *corev1.Pod, e *sim.Event) (name, kind string, probe *corev1.Probe) {
+func gaveUp(pod *corev1.Pod, e *record.Event) (name, kind string, probe *corev1.Probe) {
 	given, up := e.Data.(kubelet.GivenUp)
 	spec := container(pod, given.Container)
 	if !up || spec == nil || given.Init {
@@ -345,9 +345,9 @@ func (s *scan) undoOf(set *appsv1.StatefulSet, pod *corev1.Pod) []Cure {
 
 // firstEnd is the end with which a crash loop of a container began, or nil. The pod may have been Ready in between: the kubelet counts on unless the container has
 // run for twice the longest back-off (k8s.io/client-go util/flowcontrol/backoff.go:hasExpired).
-func (s *scan) firstEnd(pod *corev1.Pod, name string) (first *sim.Event) {
+func (s *scan) firstEnd(pod *corev1.Pod, name string) (first *record.Event) {
 	const forgotten = 15 * time.Minute // the longest back-off, and such a run
-	var last *sim.Event
+	var last *record.Event
 	for _, e := range s.Life(pod) {
 		ended, is := e.Data.(kubelet.Exited)
 		if !is || ended.Container != name {

@@ -11,9 +11,9 @@ import (
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -60,9 +60,9 @@ func (s *scan) scaledBy(hpa *autoscalingv2.HorizontalPodAutoscaler) *appsv1.Stat
 }
 
 // resets are the updates in which a command overwrote the replicas that an autoscaler had given a set, oldest first.
-func (s *scan) resets(set *appsv1.StatefulSet) (resets []*sim.Event) {
-	var later *sim.Event // the command's update after the one that is looked at
-	s.Last(store.StatefulSet.String(), snapshot.NameOf(set), func(e *sim.Event) bool {
+func (s *scan) resets(set *appsv1.StatefulSet) (resets []*record.Event) {
+	var later *record.Event // the command's update after the one that is looked at
+	s.Last(store.StatefulSet.String(), snapshot.NameOf(set), func(e *record.Event) bool {
 		switch {
 		case e.Verb != trace.VerbUpdate || !scaled.MatchString(e.Detail):
 		case e.Actor != "horizontal-pod-autoscaler":
@@ -77,13 +77,13 @@ func (s *scan) resets(set *appsv1.StatefulSet) (resets []*sim.Event) {
 }
 
 // oneWriter leaves the replicas of a set to its autoscaler. Its trial ends the step that resets them, and applies that step's files without them.
-func (s *scan) oneWriter(set *appsv1.StatefulSet, reset *sim.Event) Cure {
+func (s *scan) oneWriter(set *appsv1.StatefulSet, reset *record.Event) Cure {
 	c, begun := hand("stop scaling "+set.Name+" by hand: change minReplicas and maxReplicas in its autoscaler instead"), s.begunBy(reset.Seq)
 	if begun == nil || s.Step(begun.Name) == nil {
 		return c
 	}
-	c.Do = []scenarios.Action{scenarios.Heal{Step: begun.Name}}
-	command, _ := s.Step(begun.Name).Do.(scenarios.Kubectl)
+	c.Do = []lang.Action{lang.Heal{Step: begun.Name}}
+	command, _ := s.Step(begun.Name).Do.(lang.Kubectl)
 	if apply, is := command.Do.(cmdline.Apply); is && apply.Verb == "apply" {
 		command.Files = edited(command.Files, set, func(next *appsv1.StatefulSet) { next.Spec.Replicas = nil })
 		c.hand, c.Do = "remove replicas from the manifest of "+set.Name, append(c.Do, command)

@@ -14,8 +14,8 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -160,7 +160,7 @@ func (l *lastJob) risks(f *Finding) {
 var restoredUntil = regexp.MustCompile(`^a copy of (\S+) with writes up to ([\d.]+) s `)
 
 // Copies says which copies from before a disaster a restore could have used: that it took an older one than there was, or that none was left when it was tried.
-func Copies(rec *sim.Recording, disaster, tried time.Duration) (all []string) {
+func Copies(rec *record.Recording, disaster, tried time.Duration) (all []string) {
 	var sets []string
 	for i := range rec.Copies {
 		for _, held := range rec.Copies[i].Copies {
@@ -170,7 +170,7 @@ func Copies(rec *sim.Recording, disaster, tried time.Duration) (all []string) {
 		}
 	}
 	for _, set := range sets {
-		var loaded *sim.Event
+		var loaded *record.Event
 		until := time.Duration(0)
 		for i := range rec.Events {
 			e := &rec.Events[i]

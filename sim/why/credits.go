@@ -10,9 +10,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -43,7 +43,7 @@ func outOfCredits(s *scan) {
 }
 
 // spent returns the event with which a volume used up its I/O credits; nil if it has some.
-func (s *scan) spent(disk *corev1.PersistentVolume) *sim.Event {
+func (s *scan) spent(disk *corev1.PersistentVolume) *record.Event {
 	if disk == nil {
 		return nil
 	}

@@ -12,8 +12,8 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -100,7 +100,7 @@ func (s *scan) way(pod *corev1.Pod) string {
 	if since := s.Unready(pod); since != nil {
 		fmt.Fprint(&b, s.impatient(since.At), pod.Spec.NodeName != "" && s.At-since.At >= 4*s.patience)
 	}
-	if last := s.Last(store.Pod.String(), snapshot.NameOf(pod), func(e *sim.Event) bool { return e.Verb == trace.VerbEvent }); last != nil {
+	if last := s.Last(store.Pod.String(), snapshot.NameOf(pod), func(e *record.Event) bool { return e.Verb == trace.VerbEvent }); last != nil {
 		b.WriteString(last.Reason + numbered.ReplaceAllString(last.Detail, "…"))
 	}
 	for _, name := range snapshot.ClaimsOf(pod) {

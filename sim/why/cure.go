@@ -7,17 +7,17 @@ import (
 	"strings"
 
 	"statefulsim/controller/kubectl/cmdline"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 )
 
 // Cure is a way out of what is stuck.
 type Cure struct {
-	Do    []scenarios.Action // what it does, one after the other; nil if that cannot be simulated
-	Note  string             // what to know before; with its outcome, once it was tried
-	Tried bool               // it was tried, and helps
-	First bool               // it keeps data from being lost meanwhile, and so comes before all others
-	Loses bool               // its database warns that it can lose acknowledged writes
-	Stays bool               // it is listed even if other cures were tried and help: the reader may be unable to apply them
+	Do    []lang.Action // what it does, one after the other; nil if that cannot be simulated
+	Note  string        // what to know before; with its outcome, once it was tried
+	Tried bool          // it was tried, and helps
+	First bool          // it keeps data from being lost meanwhile, and so comes before all others
+	Loses bool          // its database warns that it can lose acknowledged writes
+	Stays bool          // it is listed even if other cures were tried and help: the reader may be unable to apply them
 
 	In string // the cluster in which it is done, unless a command names another; "" in a run with only one
 
@@ -40,7 +40,7 @@ func typed(line string, notes ...string) Cure {
 			c.Do = nil
 			return c
 		}
-		c.Do = append(c.Do, scenarios.Kubectl{Line: strings.TrimPrefix(command, "kubectl "), Do: do})
+		c.Do = append(c.Do, lang.Kubectl{Line: strings.TrimPrefix(command, "kubectl "), Do: do})
 	}
 	return c
 }
@@ -101,7 +101,7 @@ func (c Cure) With(other Cure) Cure {
 func (c *Cure) Includes(part *Cure) bool { return slices.Contains(c.parts, part.String()) }
 
 // needs adds files that the cures of a finding apply.
-func (f *Finding) needs(more map[string][]scenarios.Manifest) {
+func (f *Finding) needs(more map[string][]lang.Manifest) {
 	files := maps.Clone(more)
 	if files == nil {
 		return
@@ -130,7 +130,7 @@ func (c *Cure) scales() bool {
 	if len(c.Do) != 1 {
 		return false
 	}
-	command, is := c.Do[0].(scenarios.Kubectl)
+	command, is := c.Do[0].(lang.Kubectl)
 	_, scales := command.Do.(cmdline.Scale)
 	return is && scales
 }

@@ -10,16 +10,16 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/database/release"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // unfounded is the first deletion of a claim since which no member of a set with Patroni has data; nil if one has, or gets it from an archive. No member
 // becomes the primary then.
-func (s *scan) unfounded(set *appsv1.StatefulSet) *sim.Event {
+func (s *scan) unfounded(set *appsv1.StatefulSet) *record.Event {
 	if !release.Patroni(&set.Spec.Template.Spec) || s.Rec.Scenario.Runs[set.Name].Replication.Recovers != "" {
 		return nil
 	}
@@ -27,7 +27,7 @@ func (s *scan) unfounded(set *appsv1.StatefulSet) *sim.Event {
 }
 
 // notFounded explains a set with Patroni whose members all wait for one that has the data.
-func (s *scan) notFounded(set *appsv1.StatefulSet, gone *sim.Event, f *Finding) {
+func (s *scan) notFounded(set *appsv1.StatefulSet, gone *record.Event, f *Finding) {
 	f.Rule = fmt.Sprintf("The data of %s was lost with its claims: %s was deleted at %s and no volume has the earlier data. Patroni initializes an empty database only for a new cluster, and its state in Kubernetes says that this cluster already exists. So every member waits for a leader that does not exist.",
 		set.Name, gone.Name, words.Instant(gone.At))
 	f.Source = "patroni/patroni patroni/ha.py:bootstrap"
@@ -67,7 +67,7 @@ func dataless(s *scan, pod *corev1.Pod) *Finding {
 }
 
 // emptiedWith is the deletion of a claim of a pod, to which it puts a finding down; nil if none was deleted.
-func (s *scan) emptiedWith(pod *corev1.Pod, f *Finding) (deleted *sim.Event) {
+func (s *scan) emptiedWith(pod *corev1.Pod, f *Finding) (deleted *record.Event) {
 	for _, name := range snapshot.ClaimsOf(pod) {
 		if e := s.predecessor(pod.Namespace, name); e != nil {
 			deleted, f.from, f.accused = e, append(f.from, e.Seq), e.Seq

@@ -11,16 +11,16 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
 	"statefulsim/volume"
 )
 
 // spoilt returns the event since which the disk of one of a pod's volumes is not well, and which volume that is; nil if all are.
-func (s *scan) spoilt(pod *corev1.Pod) (e *sim.Event, claim string) {
+func (s *scan) spoilt(pod *corev1.Pod) (e *record.Event, claim string) {
 	for _, name := range snapshot.ClaimsOf(pod) {
 		volume := s.VolumeOf(pod.Namespace, name)
 		if volume == nil {
@@ -34,13 +34,13 @@ func (s *scan) spoilt(pod *corev1.Pod) (e *sim.Event, claim string) {
 }
 
 // outgrown reports whether a disk that became full has grown since.
-func (s *scan) outgrown(bad *sim.Event) bool {
+func (s *scan) outgrown(bad *record.Event) bool {
 	grown := s.LastAbout(trace.KindDisk, bad.Name, trace.VerbGrow, "")
 	return full(bad) && grown != nil && grown.Seq > bad.Seq
 }
 
 // stepBehind names the step that did something.
-func (s *scan) stepBehind(e *sim.Event) string {
+func (s *scan) stepBehind(e *record.Event) string {
 	if cause := s.Event(e.Cause); cause != nil && cause.Kind == trace.KindStep {
 		return cause.Name
 	}
@@ -85,7 +85,7 @@ func hungDisk(s *scan) {
 }
 
 // full reports whether a disk that is not well has no more room.
-func full(bad *sim.Event) bool { return bad.Detail == string(volume.Full) }
+func full(bad *record.Event) bool { return bad.Detail == string(volume.Full) }
 
 // largerClaims gives the full volumes of a pod more room, as far as their classes allow it (pkg/controller/volume/expand, and
 // plugin/pkg/admission/storage/persistentvolume/resize/admission.go:Validate).
@@ -131,7 +131,7 @@ func (s *scan) primaryOf(set *appsv1.StatefulSet) *corev1.Pod {
 		return primary
 	}
 	for _, pod := range s.PodsOf(set) {
-		if s.Rec.Scenario.Runs[set.Name].Kind == scenarios.Replicated && pod.Labels["role"] == "primary" {
+		if s.Rec.Scenario.Runs[set.Name].Kind == lang.Replicated && pod.Labels["role"] == "primary" {
 			return pod
 		}
 	}

@@ -9,19 +9,19 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // Doomed is a member of a database, or a volume that one has left behind, with acknowledged writes that are lost if nobody does anything.
 type Doomed struct {
-	sim.Holder
+	record.Holder
 	Count int // how many
 }
 
 // Stop stops the database of such a member, so that nothing overwrites its data. It is nil if that would do harm, or if the member does not run: one that
 // has a primary serves clients, and a set may delete the claims of the pods that it gives up.
-func Stop(rec *sim.Recording, at time.Duration, d *Doomed) *Cure {
+func Stop(rec *record.Recording, at time.Duration, d *Doomed) *Cure {
 	s := newScan(rec, at)
 	namespace, name := trace.SplitName(d.Set)
 	set, there := store.Get[*appsv1.StatefulSet](s.View, namespace, name)
@@ -40,8 +40,8 @@ func Stop(rec *sim.Recording, at time.Duration, d *Doomed) *Cure {
 }
 
 // besides tells the writes that are still to be lost from those that a cut-over has lost so far, which a note counts.
-func besides(rec *sim.Recording) string {
-	if slices.ContainsFunc(rec.Cutovers, func(c sim.Cutover) bool { return c.Lost > 0 }) {
+func besides(rec *record.Recording) string {
+	if slices.ContainsFunc(rec.Cutovers, func(c record.Cutover) bool { return c.Lost > 0 }) {
 		return ", besides those that are missing already"
 	}
 	return ""
@@ -49,7 +49,7 @@ func besides(rec *sim.Recording) string {
 
 // Save is what comes before any cure if acknowledged writes are lost meanwhile. Of the members that still have them, the first has the most; there is none if clients
 // are still to write them. stops means that stopping the database was tried and keeps them.
-func Save(rec *sim.Recording, at time.Duration, doomed []Doomed, lost int, stops bool) Cure {
+func Save(rec *record.Recording, at time.Duration, doomed []Doomed, lost int, stops bool) Cure {
 	if len(doomed) == 0 {
 		c := hand("stop all client writes until this is resolved", words.Count(lost, "acknowledged write")+words.Plural(lost, " is", " are")+" lost if you just wait"+besides(rec))
 		c.First = true

@@ -13,9 +13,9 @@ import (
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -25,11 +25,11 @@ type drain struct {
 	line  string // the command; "" if nobody typed one
 	node  string // from which the pod is to go
 	pod   *corev1.Pod
-	first *sim.Event // the first of the refusals
+	first *record.Event // the first of the refusals
 }
 
 // drainOf finds the drain behind a refusal. The node that it empties is the one that the pod of that name had at first.
-func (s *scan) drainOf(pod *corev1.Pod, refusal *sim.Event) *drain {
+func (s *scan) drainOf(pod *corev1.Pod, refusal *record.Event) *drain {
 	d := &drain{step: refusal.Name, pod: pod, first: s.firstRefusal(refusal), node: pod.Spec.NodeName}
 	if then := snapshot.At(s.Rec, d.first.At); then != nil {
 		if was, there := store.Get[*corev1.Pod](then.View, pod.Namespace, pod.Name); there {
@@ -37,7 +37,7 @@ func (s *scan) drainOf(pod *corev1.Pod, refusal *sim.Event) *drain {
 		}
 	}
 	if step := s.Step(refusal.Name); step != nil {
-		if c, is := step.Do.(scenarios.Kubectl); is {
+		if c, is := step.Do.(lang.Kubectl); is {
 			d.line = "kubectl " + strings.TrimPrefix(c.Line, "kubectl ")
 		}
 	}
@@ -71,7 +71,7 @@ func (d *drain) again(command string, notes ...string) Cure {
 	lines := slices.DeleteFunc([]string{command, d.line}, func(line string) bool { return line == "" })
 	c := typed(strings.Join(lines, and), append([]string{"first stop the waiting drain with Ctrl-C"}, notes...)...)
 	if c.Do != nil {
-		c.Do = append([]scenarios.Action{scenarios.Heal{Step: d.step}}, c.Do...)
+		c.Do = append([]lang.Action{lang.Heal{Step: d.step}}, c.Do...)
 	}
 	return c
 }
@@ -136,7 +136,7 @@ func (s *scan) leftCordoned(pod *corev1.Pod, f *Finding) {
 }
 
 // failedDrain is the failure of the last drain of a node, with its command; nil if there was no drain, or if it has not failed.
-func (s *scan) failedDrain(node *corev1.Node) (failed *sim.Event, line string) {
+func (s *scan) failedDrain(node *corev1.Node) (failed *record.Event, line string) {
 	for i := range slices.Backward(s.Events) {
 		e := &s.Events[i]
 		if e.Kind != trace.KindTerminal || e.Verb != trace.VerbType {
@@ -153,7 +153,7 @@ func (s *scan) failedDrain(node *corev1.Node) (failed *sim.Event, line string) {
 }
 
 // refusedUntil names the pods whose evictions were refused until a drain gave up.
-func (s *scan) refusedUntil(failed *sim.Event) (refused []string) {
+func (s *scan) refusedUntil(failed *record.Event) (refused []string) {
 	for i := s.Rec.Place(failed.Seq); i >= 0 && failed.At-s.Events[i].At <= EvictionRetry; i-- {
 		refusals, _ := s.Events[i].Data.(kubectl.Refusals)
 		for _, r := range refusals {

@@ -6,12 +6,12 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 )
 
 // Earlier describes when to look for what made an expectation fail, if nothing is stuck any more at the end of the run.
-func Earlier(rec *sim.Recording) (lines []string) {
+func Earlier(rec *record.Recording) (lines []string) {
 	look := func(at time.Duration) string {
 		return fmt.Sprintf("--at %.0fs shows what was stuck then", math.Ceil(at.Seconds()))
 	}

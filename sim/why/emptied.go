@@ -13,8 +13,8 @@ import (
 	csi "statefulsim/controller/snapshot"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -58,7 +58,7 @@ func (s *scan) switchedOff(set *appsv1.StatefulSet, f *Finding) {
 	f.Rule = "No pod is serving: StatefulSet " + set.Name + " is scaled to 0."
 	f.Source = "kubernetes.io/docs/tasks/run-application/scale-stateful-set"
 	replicas := 1
-	scaled := s.Last(store.StatefulSet.String(), snapshot.NameOf(set), func(e *sim.Event) bool {
+	scaled := s.Last(store.StatefulSet.String(), snapshot.NameOf(set), func(e *record.Event) bool {
 		return strings.Contains(e.Detail, "→ 0") && strings.Contains(e.Detail, "replicas ")
 	})
 	if scaled != nil {

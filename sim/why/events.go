@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -25,7 +25,7 @@ func (s *scan) chain(from []int) []Step {
 	var steps []Step
 	for _, seq := range slices.Sorted(maps.Keys(seen)) {
 		if e := s.Event(seq); tells(e) && !s.changesNothing(e) {
-			step := Step{Seq: e.Seq, At: e.At, Actor: e.Actor, What: story.Sentence(e, sim.Headline)}
+			step := Step{Seq: e.Seq, At: e.At, Actor: e.Actor, What: story.Sentence(e, record.Headline)}
 			if e.Cluster != s.Here() {
 				step.Cluster = e.Cluster
 			}
@@ -51,13 +51,13 @@ func (s *scan) shortened(steps []Step) (kept []Step) {
 }
 
 // tells reports false for what only a whole trace shows, and for what merely goes its usual way.
-func tells(e *sim.Event) bool {
+func tells(e *record.Event) bool {
 	switch {
 	case e.Verb == trace.VerbCreate && e.Kind == store.Node.String() && e.At == 0: // the cluster has nodes
 		return false
-	case e.Level == sim.Headline:
+	case e.Level == record.Headline:
 		return true
-	case e.Level == sim.Detail || e.Kind == "Lease":
+	case e.Level == record.Detail || e.Kind == "Lease":
 		return false
 	case e.Verb == trace.VerbUpdate && e.Kind == "Pod":
 		change, _ := e.Data.(trace.PodChange)

@@ -8,8 +8,8 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -25,7 +25,7 @@ func notExpanded(s *scan) {
 			condition.ResizeStatus(&claim.Status) == corev1.PersistentVolumeClaimNodeResizePending {
 			continue
 		}
-		asked := s.Last("PersistentVolumeClaim", snapshot.NameOf(claim), func(e *sim.Event) bool { return e.Verb == trace.VerbUpdate && e.Actor == "kubectl" })
+		asked := s.Last("PersistentVolumeClaim", snapshot.NameOf(claim), func(e *record.Event) bool { return e.Verb == trace.VerbUpdate && e.Actor == "kubectl" })
 		if asked == nil || !s.impatient(asked.At) {
 			continue
 		}
@@ -40,7 +40,7 @@ func notExpanded(s *scan) {
 }
 
 // expansionFailed explains a claim whose expansion the driver has refused since it was requested.
-func (s *scan) expansionFailed(claim *corev1.PersistentVolumeClaim, asked *sim.Event, f *Finding) bool {
+func (s *scan) expansionFailed(claim *corev1.PersistentVolumeClaim, asked *record.Event, f *Finding) bool {
 	failed := s.LastAbout("PersistentVolumeClaim", snapshot.NameOf(claim), trace.VerbEvent, "VolumeResizeFailed")
 	if failed == nil || failed.Seq < asked.Seq {
 		return false

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -21,7 +21,7 @@ type Failure struct {
 }
 
 // FailedBy returns the first such step, or nil. At the end of the run nothing may be stuck any more: a drain that has given up waits for nothing.
-func FailedBy(rec *sim.Recording) *Failure {
+func FailedBy(rec *record.Recording) *Failure {
 	for i := range rec.Events {
 		e := &rec.Events[i]
 		if e.Kind != trace.KindStep || e.Verb != trace.VerbFail || e.At < GivesUpSoon {
@@ -37,7 +37,7 @@ func FailedBy(rec *sim.Recording) *Failure {
 }
 
 // involves reports whether a step of the scenario is part of what led to a finding.
-func (f *Finding) involves(rec *sim.Recording, step string) bool {
+func (f *Finding) involves(rec *record.Recording, step string) bool {
 	return slices.ContainsFunc(f.Chain, func(s Step) bool {
 		e := cmp.Or(rec.All, rec).Event(s.Seq)
 		return e != nil && e.Kind == trace.KindStep && e.Name == step

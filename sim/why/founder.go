@@ -10,8 +10,8 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -19,22 +19,22 @@ import (
 var wholes = map[string]string{"mongo": "replica set", "group-replication": "group"}
 
 // lastOfMember returns the last event of a verb about the database in a pod, of whatever kind, that passes a test; nil if there is none.
-func (s *scan) lastOfMember(pod, verb string, test func(*sim.Event) bool) *sim.Event {
-	is := func(e *sim.Event) bool { return e.Verb == verb && test(e) }
+func (s *scan) lastOfMember(pod, verb string, test func(*record.Event) bool) *record.Event {
+	is := func(e *record.Event) bool { return e.Verb == verb && test(e) }
 	return cmp.Or(s.Last(trace.KindMember, pod, is), s.Last(trace.KindInstance, pod, is))
 }
 
 // secondFounding returns the last event with which one of several primaries founded a database beside the one that its set had; nil if none did.
-func (s *scan) secondFounding(b *sim.SplitBrain) (last *sim.Event) {
+func (s *scan) secondFounding(b *record.SplitBrain) (last *record.Event) {
 	for _, name := range b.Names {
-		founded := s.lastOfMember(name, trace.VerbBootstrap, func(e *sim.Event) bool {
-			return slices.ContainsFunc(s.Rec.Primaries, func(p sim.Primary) bool { return p.Set == b.Set && p.From < e.At })
+		founded := s.lastOfMember(name, trace.VerbBootstrap, func(e *record.Event) bool {
+			return slices.ContainsFunc(s.Rec.Primaries, func(p record.Primary) bool { return p.Set == b.Set && p.From < e.At })
 		})
 		if founded == nil || last != nil && last.Seq > founded.Seq {
 			continue
 		}
 		joined := func(pod string) bool { // the founder has followed anybody since, or another primary has followed the founder
-			return s.lastOfMember(pod, trace.VerbFollow, func(e *sim.Event) bool {
+			return s.lastOfMember(pod, trace.VerbFollow, func(e *record.Event) bool {
 				return e.Seq > founded.Seq && (pod == name || strings.HasPrefix(e.Detail+" ", name+" "))
 			}) != nil
 		}
@@ -46,7 +46,7 @@ func (s *scan) secondFounding(b *sim.SplitBrain) (last *sim.Event) {
 }
 
 // twoDatabases explains primaries of which one has founded a database of its own. Nobody has replaced the other one, and so that must stay.
-func (s *scan) twoDatabases(b *sim.SplitBrain, founded *sim.Event, f *Finding) {
+func (s *scan) twoDatabases(b *record.SplitBrain, founded *record.Event, f *Finding) {
 	_, set := trace.SplitName(b.Set)
 	whole := cmp.Or(wholes[s.Rec.Scenario.Runs[set].Kind], "cluster")
 	others := words.And(slices.DeleteFunc(slices.Clone(b.Names), func(pod string) bool { return pod == founded.Name }))
@@ -74,7 +74,7 @@ func (s *scan) twoDatabases(b *sim.SplitBrain, founded *sim.Event, f *Finding) {
 }
 
 // replaced reports whether a primary has been replaced by a later one, judging by their states. A member can also start as a primary that nobody chose.
-func (s *scan) replaced(b *sim.SplitBrain) bool {
+func (s *scan) replaced(b *record.SplitBrain) bool {
 	older, newer := MemberIn(s.Frame, b.Names[0]), MemberIn(s.Frame, b.Names[len(b.Names)-1])
 	switch {
 	case older == nil || newer == nil || older == newer:
@@ -86,7 +86,7 @@ func (s *scan) replaced(b *sim.SplitBrain) bool {
 }
 
 // usurped adds the cures for a primary that began beside the rightful one.
-func (s *scan) usurped(b *sim.SplitBrain, f *Finding) {
+func (s *scan) usurped(b *record.SplitBrain, f *Finding) {
 	older, newer := b.Names[0], b.Names[len(b.Names)-1]
 	f.Details = append(f.Details, "no failover replaced "+older+": "+newer+" became a second primary")
 	s.heed(MemberIn(s.Frame, newer).Trouble, f)

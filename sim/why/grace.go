@@ -11,9 +11,9 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/kubelet"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -64,14 +64,14 @@ func usesItsGrace(s *scan, pod *corev1.Pod) *Finding {
 
 // hookWaits reports whether the member in a pod has said, since an event, that its preStop hook waits for the copies of its data.
 func (s *scan) hookWaits(pod *corev1.Pod, seq int) bool {
-	return slices.ContainsFunc(s.Rec.Events, func(e sim.Event) bool {
+	return slices.ContainsFunc(s.Rec.Events, func(e record.Event) bool {
 		return e.Seq > seq && e.At <= s.At && e.Kind == trace.KindMember && e.Name == snapshot.NameOf(pod) && strings.Contains(e.Detail, "preStop hook")
 	})
 }
 
 // stopping is what made the kubelet begin to end a deleted pod's containers, and the grace period that it gives them: the deletion, or a probe that had
 // given one up before. It is nil if the kubelet has not begun.
-func (s *scan) stopping(pod *corev1.Pod) (begun *sim.Event, grace time.Duration) {
+func (s *scan) stopping(pod *corev1.Pod) (begun *record.Event, grace time.Duration) {
 	for _, e := range s.Life(pod) {
 		given, deletes := e.Data.(trace.Grace)
 		switch {
@@ -91,7 +91,7 @@ func (s *scan) stopping(pod *corev1.Pod) (begun *sim.Event, grace time.Duration)
 
 // givesUp returns the event by which a probe gives up a container, with the time that this has to end; nil if it is no such event, or if the container
 // has been started since.
-func (s *scan) givesUp(pod *corev1.Pod, kill *sim.Event) (*sim.Event, time.Duration) {
+func (s *scan) givesUp(pod *corev1.Pod, kill *record.Event) (*record.Event, time.Duration) {
 	name, _, probe := gaveUp(pod, kill)
 	if probe == nil || s.endedSince(pod, name, kill) {
 		return nil, 0
@@ -145,7 +145,7 @@ func (f *Finding) cureProcess(pod *corev1.Pod, running []*corev1.Container, inHo
 		if inHook {
 			end = hand(fmt.Sprintf("on node %s: crictl stop --timeout=30 with the ID of container %s", pod.Spec.NodeName, c.Name), "the container gets SIGTERM, then SIGKILL after 30 s; nothing waits for the hook")
 		}
-		end.Do = []scenarios.Action{scenarios.Kill{Target: scenarios.Target{Kind: scenarios.TargetPod, Name: pod.Name, Text: pod.Name}, Container: c.Name}}
+		end.Do = []lang.Action{lang.Kill{Target: lang.Target{Kind: lang.TargetPod, Name: pod.Name, Text: pod.Name}, Container: c.Name}}
 		f.Cure = append(f.Cure, end)
 	}
 }
@@ -180,7 +180,7 @@ func givenUp(s *scan, pod *corev1.Pod) *Finding {
 }
 
 // endedSince reports whether a container's process has ended after an event.
-func (s *scan) endedSince(pod *corev1.Pod, name string, e *sim.Event) bool {
+func (s *scan) endedSince(pod *corev1.Pod, name string, e *record.Event) bool {
 	started := s.LastAbout(trace.KindContainer, snapshot.NameOf(pod)+"/"+name, trace.VerbStart, "")
 	return started != nil && started.Seq > e.Seq
 }

@@ -9,30 +9,29 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"statefulsim/controller/identity"
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // group is the database in a set's pods, if its members know each other.
 type group struct {
 	set     *appsv1.StatefulSet
-	runs    scenarios.Process
-	voters  []string          // the pods that its own configuration counts; if no running member knows it, those that belonged to it and are wanted
-	needs   int               // how many of them must answer; 0 if no member says
-	live    []sim.MemberState // those of them whose process runs
-	members []sim.MemberState // those that run in the set, whether they count or not
-	leader  string            // "" for none
-	serves  bool              // it has a member that serves, and a leader if it needs one
-	since   time.Duration     // since when there has been no leader
-	seq     int               // the event that reports it
+	runs    lang.Process
+	voters  []string             // the pods that its own configuration counts; if no running member knows it, those that belonged to it and are wanted
+	needs   int                  // how many of them must answer; 0 if no member says
+	live    []record.MemberState // those of them whose process runs
+	members []record.MemberState // those that run in the set, whether they count or not
+	leader  string               // "" for none
+	serves  bool                 // it has a member that serves, and a leader if it needs one
+	since   time.Duration        // since when there has been no leader
+	seq     int                  // the event that reports it
 }
 
 // runsRaft reports whether a set runs hashicorp/raft, whose peers report no troubles: rules of its own explain it.
 func (s *scan) runsRaft(set *appsv1.StatefulSet) bool {
-	return s.Rec.Scenario.Runs[set.Name].Kind == scenarios.Raft
+	return s.Rec.Scenario.Runs[set.Name].Kind == lang.Raft
 }
 
 // votes reports whether the members of a set need a quorum of themselves.
@@ -87,7 +86,7 @@ func (s *scan) configured(set *appsv1.StatefulSet) (voters []string, needs int) 
 
 // opened returns the pods that a set wants, and in which a member has ever run.
 func (s *scan) opened(set *appsv1.StatefulSet) (names []string) {
-	opens := func(e *sim.Event) bool {
+	opens := func(e *record.Event) bool {
 		return e.Verb == trace.VerbBootstrap || e.Verb == trace.VerbOpen || e.Kind == trace.KindMember
 	}
 	for i := range identity.Replicas(set) {
@@ -132,6 +131,6 @@ func (g *group) enough() bool { return len(g.live) >= g.quorum() }
 // missing are the voters whose processes do not run. It leaves out those that are no pods, such as "the former db-2".
 func (g *group) missing() []string {
 	return slices.DeleteFunc(slices.Clone(g.voters), func(name string) bool {
-		return strings.Contains(name, " ") || slices.ContainsFunc(g.live, func(p sim.PeerState) bool { return p.Pod == name })
+		return strings.Contains(name, " ") || slices.ContainsFunc(g.live, func(p record.PeerState) bool { return p.Pod == name })
 	})
 }

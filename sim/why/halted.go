@@ -9,13 +9,13 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // LastOfDatabase returns the last event that the database in a pod caused, or nil if there has been none since the pod was created.
-func LastOfDatabase(events []sim.Event, pod string) *sim.Event {
+func LastOfDatabase(events []record.Event, pod string) *record.Event {
 	for i := range slices.Backward(events) {
 		switch e := &events[i]; {
 		case e.Name != pod:

@@ -12,7 +12,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 )
 
 // nameless explains a wait for the name of a pod behind a Service that will never be in DNS; false if it will, or if something else is the matter. A pod has a name
@@ -72,7 +72,7 @@ func (h *held) otherSubdomain(service *corev1.Service, pod *corev1.Pod) {
 	file := set.Name + ".yaml"
 	changed := written(set)
 	changed.Spec.ServiceName = service.Name
-	h.f.Files = map[string][]scenarios.Manifest{file: {{Object: changed}}}
+	h.f.Files = map[string][]lang.Manifest{file: {{Object: changed}}}
 	h.f.Cure = []Cure{
 		typed("kubectl delete statefulset "+flagged(set)+" --cascade=orphan && kubectl apply -f "+file+" && kubectl delete pod "+flagged(pod),
 			savedFirst(set, file)+", but with serviceName: "+service.Name+", which cannot be changed otherwise", "a pod gets the name when it is recreated"),

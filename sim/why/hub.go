@@ -14,8 +14,8 @@ import (
 	"statefulsim/controller/propagation/federation"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -36,7 +36,7 @@ type Division struct {
 }
 
 // Divided returns the databases of a cluster that are only a part of a set at Karmada's hub at the end of a run.
-func Divided(rec *sim.Recording) []Division {
+func Divided(rec *record.Recording) []Division {
 	if rec.Scenario.Hub.Tool != federation.Karmada {
 		return nil
 	}
@@ -105,7 +105,7 @@ func Unpropagated(o *unstructured.Unstructured) bool {
 }
 
 func (s *scan) notPropagated(o *unstructured.Unstructured) {
-	told := s.Last(o.GetKind(), snapshot.NameOf(o), func(e *sim.Event) bool { return e.Verb == trace.VerbEvent })
+	told := s.Last(o.GetKind(), snapshot.NameOf(o), func(e *record.Event) bool { return e.Verb == trace.VerbEvent })
 	if !Unpropagated(o) || told == nil {
 		return
 	}

@@ -11,9 +11,9 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -32,7 +32,7 @@ func (s *scan) boundTooEarly(pod *corev1.Pod, f *Finding) {
 	waiting.ObjectMeta = metav1.ObjectMeta{Name: class.Name, Labels: class.Labels, Annotations: class.Annotations}
 	waiting.VolumeBindingMode = new(storagev1.VolumeBindingWaitForFirstConsumer)
 	file := class.Name + ".yaml"
-	f.needs(map[string][]scenarios.Manifest{file: {{Object: waiting}}})
+	f.needs(map[string][]lang.Manifest{file: {{Object: waiting}}})
 	for _, claim := range claims {
 		f.Vacant = append(f.Vacant, trace.Name(pod.Namespace, claim))
 	}
@@ -68,7 +68,7 @@ func (s *scan) neverUsed(pod *corev1.Pod, claim *corev1.PersistentVolumeClaim, v
 	if born == nil || made == nil || made.Seq < born.Seq || made.At < s.Rec.Whole || len(s.Users(claim)) > 1 {
 		return false
 	}
-	return !slices.ContainsFunc(s.Events[s.Rec.Place(made.Seq):], func(e sim.Event) bool {
+	return !slices.ContainsFunc(s.Events[s.Rec.Place(made.Seq):], func(e record.Event) bool {
 		return e.Kind == "VolumeAttachment" && strings.Contains(e.Detail, volume.Name)
 	})
 }

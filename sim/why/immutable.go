@@ -13,16 +13,16 @@ import (
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // unchangeable reports sets that a command was to change in a field that is fixed once a set exists. The set goes on as it was.
 func unchangeable(s *scan) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
-		var failed *sim.Event
+		var failed *record.Event
 		for i := range s.Events {
 			e := &s.Events[i]
 			if e.Kind == trace.KindStep && e.Verb == trace.VerbFail && fixedField(e.Detail, set.Name) {
@@ -40,9 +40,9 @@ func unchangeable(s *scan) {
 				"updateStrategy. To change the others, such as serviceName, selector, podManagementPolicy and volumeClaimTemplates, you must recreate the StatefulSet.",
 			Source: "pkg/apis/apps/validation/validation.go:ValidateStatefulSetUpdate"}
 		const stay = "deletes the StatefulSet but keeps its pods; the new one adopts those that its selector matches"
-		var command scenarios.Kubectl
+		var command lang.Kubectl
 		if step := s.Step(failed.Name); step != nil {
-			command, _ = step.Do.(scenarios.Kubectl)
+			command, _ = step.Do.(lang.Kubectl)
 		}
 		back := hand("restore the field's old value in the file and apply it")
 		if _, applies := command.Do.(cmdline.Apply); applies && s.reselected(set, command, &f) {
@@ -62,8 +62,8 @@ func unchangeable(s *scan) {
 
 // settled reports whether a set was created again after a failure. One that the scenario expects counts only if no step has followed it for a while: the
 // steps after it are the way around it.
-func (s *scan) settled(set *appsv1.StatefulSet, failed *sim.Event) bool {
-	follows := func(e sim.Event) bool {
+func (s *scan) settled(set *appsv1.StatefulSet, failed *record.Event) bool {
+	follows := func(e record.Event) bool {
 		return e.Seq > failed.Seq && e.Kind == trace.KindStep && e.Verb == trace.VerbBegin && !s.changesNothing(&e)
 	}
 	if failed.Reason == trace.ReasonRefusedAsExpected && (!s.impatient(failed.At) || slices.ContainsFunc(s.Events, follows)) {
@@ -75,7 +75,7 @@ func (s *scan) settled(set *appsv1.StatefulSet, failed *sim.Event) bool {
 
 // reselected completes a finding about a file whose selector does not match the pods that run, so that a new set would not adopt them. It reports whether
 // the file has such a selector.
-func (s *scan) reselected(set *appsv1.StatefulSet, command scenarios.Kubectl, f *Finding) bool {
+func (s *scan) reselected(set *appsv1.StatefulSet, command lang.Kubectl, f *Finding) bool {
 	var changed []string
 	var rest map[string]string
 	narrower := edited(command.Files, set, func(next *appsv1.StatefulSet) {
@@ -117,7 +117,7 @@ func (s *scan) selectsOnly(set *appsv1.StatefulSet, selector map[string]string) 
 }
 
 // edited is a copy of the files of a command, with a change to the manifest of a set.
-func edited(files map[string][]scenarios.Manifest, set *appsv1.StatefulSet, change func(*appsv1.StatefulSet)) map[string][]scenarios.Manifest {
+func edited(files map[string][]lang.Manifest, set *appsv1.StatefulSet, change func(*appsv1.StatefulSet)) map[string][]lang.Manifest {
 	all := maps.Clone(files)
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		all[name] = slices.Clone(all[name])
@@ -125,7 +125,7 @@ func edited(files map[string][]scenarios.Manifest, set *appsv1.StatefulSet, chan
 			if was, is := m.Object.(*appsv1.StatefulSet); is && was.Name == set.Name && cmp.Or(was.Namespace, set.Namespace) == set.Namespace {
 				next := was.DeepCopy()
 				change(next)
-				all[name][i] = scenarios.Manifest{Object: next}
+				all[name][i] = lang.Manifest{Object: next}
 			}
 		}
 	}

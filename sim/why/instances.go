@@ -15,10 +15,9 @@ import (
 	"statefulsim/controller/kro"
 	"statefulsim/controller/kro/graph"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -48,7 +47,7 @@ func instances(s *scan) {
 }
 
 // changesInstance reports whether an event is somebody's change of an instance, or news from kro about it.
-func changesInstance(e *sim.Event) bool {
+func changesInstance(e *record.Event) bool {
 	return e.Verb == trace.VerbLog || e.Actor != lang.Kro && (e.Verb == trace.VerbCreate || e.Verb == trace.VerbUpdate || e.Verb == trace.VerbDelete)
 }
 
@@ -99,7 +98,7 @@ func (s *scan) undefined(instance *unstructured.Unstructured, f *Finding) {
 	f.Cure = []Cure{hand("apply the ResourceGraphDefinition " + name + " again")}
 	for _, m := range s.Rec.Scenario.Others {
 		if store.KindOf(m.Object) == kro.Definitions && m.Object.GetName() == name {
-			f.Files = map[string][]scenarios.Manifest{name + "-definition.yaml": {m}}
+			f.Files = map[string][]lang.Manifest{name + "-definition.yaml": {m}}
 			f.Cure = []Cure{typed("kubectl apply -f "+name+"-definition.yaml", "the file has the ResourceGraphDefinition as it was")}
 		}
 	}

@@ -13,9 +13,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"statefulsim/controller/store"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -102,8 +102,8 @@ func refusedJobs(s *scan) {
 }
 
 // failures are the first and the last time that a Job could not create a pod; nil if it always could.
-func (s *scan) failures(job *batchv1.Job) (first, last *sim.Event) {
-	s.Last(store.Job.String(), snapshot.NameOf(job), func(e *sim.Event) bool {
+func (s *scan) failures(job *batchv1.Job) (first, last *record.Event) {
+	s.Last(store.Job.String(), snapshot.NameOf(job), func(e *record.Event) bool {
 		if e.Verb == trace.VerbEvent && e.Reason == "FailedCreate" {
 			first, last = e, cmp.Or(last, e)
 		}
@@ -143,7 +143,7 @@ func (s *scan) claimed(pod *corev1.Pod, f *Finding) {
 		claim.Spec.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}
 		claim.Spec.Resources.Requests = corev1.ResourceList{corev1.ResourceStorage: resource.MustParse(size)}
 		file := name + ".yaml"
-		f.Files = map[string][]scenarios.Manifest{file: {{Object: claim}}}
+		f.Files = map[string][]lang.Manifest{file: {{Object: claim}}}
 		f.Cure = []Cure{typed("kubectl apply -f "+file, file+" is the PersistentVolumeClaim "+name+", here with "+size+": choose its size")}
 	}
 	if f.Cure == nil {

@@ -11,19 +11,19 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // loadsInto reports whether an event is a restore into a set.
-func loadsInto(e *sim.Event, set string) bool {
+func loadsInto(e *record.Event, set string) bool {
 	return e.Kind == trace.KindContainer && e.Verb == trace.VerbLoad && (strings.HasSuffix(e.Detail, " into "+set) || strings.Contains(e.Detail, " into "+set+","))
 }
 
 // lacking returns the event with which a set lost its data, if nothing has brought any back since; nil if it has data.
-func (s *scan) lacking(set *appsv1.StatefulSet) *sim.Event {
+func (s *scan) lacking(set *appsv1.StatefulSet) *record.Event {
 	lost := s.lossOf(set)
 	if lost == nil {
 		return nil

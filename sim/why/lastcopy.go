@@ -12,8 +12,8 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -35,7 +35,7 @@ func lastCopies(s *scan) {
 }
 
 // lastCopyOf reports the CronJob that endangers the last copy of a set from before its data was lost.
-func (s *scan) lastCopyOf(name string, gone *sim.Event) {
+func (s *scan) lastCopyOf(name string, gone *record.Event) {
 	last := s.copyBefore(name, gone.At)
 	if last == nil || last.gone != nil {
 		return
@@ -64,9 +64,9 @@ func sentence(clause string) string { return strings.ToUpper(clause[:1]) + claus
 
 // emptiedSince is the first deletion of a claim since which no member of a set has data from before; nil if one has. A member has none if its claim is gone
 // or was created again with an empty volume, or if it has dropped its log to follow such a one.
-func (s *scan) emptiedSince(set string) (first *sim.Event) {
+func (s *scan) emptiedSince(set string) (first *record.Event) {
 	namespace, name := trace.SplitName(set)
-	deleted := map[string]*sim.Event{} // the last deletion of each claim
+	deleted := map[string]*record.Event{} // the last deletion of each claim
 	for i := range s.Events {
 		e := &s.Events[i]
 		ns, claim := trace.SplitName(e.Name)
@@ -97,12 +97,12 @@ func (s *scan) emptiedSince(set string) (first *sim.Event) {
 }
 
 // renewedEmpty reports whether a claim was created again after its deletion, with an empty volume.
-func (s *scan) renewedEmpty(claim *corev1.PersistentVolumeClaim, deleted *sim.Event) bool {
+func (s *scan) renewedEmpty(claim *corev1.PersistentVolumeClaim, deleted *record.Event) bool {
 	born := s.LastAbout(store.PersistentVolumeClaim.String(), snapshot.NameOf(claim), trace.VerbCreate, "")
 	return deleted != nil && born != nil && born.Seq > deleted.Seq && slices.Contains([]string{beganEmpty, waitsEmpty}, s.beganWith(claim))
 }
 
 // droppedSince reports whether a member has discarded entries of its log since an instant.
 func (s *scan) droppedSince(pod string, since time.Duration) bool {
-	return s.Last(trace.KindInstance, pod, func(e *sim.Event) bool { return e.At >= since && e.Verb == trace.VerbRewind }) != nil
+	return s.Last(trace.KindInstance, pod, func(e *record.Event) bool { return e.At >= since && e.Verb == trace.VerbRewind }) != nil
 }

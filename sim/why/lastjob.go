@@ -14,9 +14,9 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -258,7 +258,7 @@ func (l *lastJob) withoutCopy(f *Finding) {
 }
 
 // lossOf is the event with which a set last lost its data: somebody deleted its tables, or its claims. It is nil if it has data.
-func (s *scan) lossOf(set *appsv1.StatefulSet) *sim.Event {
+func (s *scan) lossOf(set *appsv1.StatefulSet) *record.Event {
 	lost := s.emptiedSince(snapshot.NameOf(set))
 	for i := range slices.Backward(s.Events) {
 		e := &s.Events[i]

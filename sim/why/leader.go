@@ -14,9 +14,9 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -93,7 +93,7 @@ func (s *scan) needsLeader(pod *corev1.Pod) bool {
 		return s.probedTrouble(pod)
 	}
 	server, _ := s.listener(s.SetOf(pod), &pod.Spec)
-	return runs.Ready == scenarios.ReadyLeader || runs.Ready == "" && (server.ReadinessProbe == nil || server.ReadinessProbe.TCPSocket == nil)
+	return runs.Ready == lang.ReadyLeader || runs.Ready == "" && (server.ReadinessProbe == nil || server.ReadinessProbe.TCPSocket == nil)
 }
 
 // comes reports whether enough members for a leader are on their way: their pods start, or the set creates them then.
@@ -158,7 +158,7 @@ func leaderless(s *scan, pod *corev1.Pod) *Finding {
 	if f == nil || g == nil || !s.runsRaft(g.set) {
 		return nil
 	}
-	i := slices.IndexFunc(g.live, func(p sim.PeerState) bool { return p.Pod == snapshot.NameOf(pod) })
+	i := slices.IndexFunc(g.live, func(p record.PeerState) bool { return p.Pod == snapshot.NameOf(pod) })
 	if i < 0 || g.live[i].Leader != "" {
 		return nil
 	}
@@ -232,7 +232,7 @@ func unheardPeers(s *scan, pod *corev1.Pod) *Finding {
 	if f == nil || set == nil || !s.runsRaft(set) && !(s.votes(set) && s.probedTrouble(pod)) {
 		return nil
 	}
-	if g := s.group(set); g != nil && (g.serves && slices.ContainsFunc(g.live, func(p sim.PeerState) bool { return p.Pod == snapshot.NameOf(pod) }) || !g.serves && !g.enough()) {
+	if g := s.group(set); g != nil && (g.serves && slices.ContainsFunc(g.live, func(p record.PeerState) bool { return p.Pod == snapshot.NameOf(pod) }) || !g.serves && !g.enough()) {
 		return nil
 	}
 	service, there := store.Get[*corev1.Service](s.View, set.Namespace, set.Spec.ServiceName)
@@ -249,7 +249,7 @@ func unheardPeers(s *scan, pod *corev1.Pod) *Finding {
 		f.Rule = "The pods get their DNS names from the Service in the set's serviceName. There is no Service " + set.Spec.ServiceName + ", so the peers of " +
 			set.Name + " have no names and cannot find each other."
 		file := set.Spec.ServiceName + "-service.yaml"
-		f.Files = map[string][]scenarios.Manifest{file: {{Object: headless(set)}}}
+		f.Files = map[string][]lang.Manifest{file: {{Object: headless(set)}}}
 		f.Cure = []Cure{typed("kubectl apply -f "+file, "a headless Service (clusterIP: None) named "+set.Spec.ServiceName+" with publishNotReadyAddresses: true and the pods' selector")}
 	}
 	f.Source = "pkg/controller/endpointslice (ready or publishNotReadyAddresses); kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-network-id"

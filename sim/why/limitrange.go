@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"statefulsim/controller/store"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/trace"
 )
 
@@ -104,7 +104,7 @@ func (r *refusal) resizedClaims(f *Finding, allowed, asked string, next []lowDef
 		c.Resources.Limits[low.resource] = low.requests
 		note += fmt.Sprintf(", and with a %s limit of %s for %s", low.resource, low.requests.String(), c.Name)
 	}
-	f.Files = map[string][]scenarios.Manifest{file: {{Object: set}}}
+	f.Files = map[string][]lang.Manifest{file: {{Object: set}}}
 	f.Cure = append(f.Cure, typed("kubectl delete statefulset "+flagged(r.set)+" --cascade=orphan && kubectl apply -f "+file, savedFirst(r.set, file)+", but with claims of "+allowed+note+": volumeClaimTemplates cannot be changed in place; running pods are kept"))
 }
 

@@ -12,9 +12,9 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 )
 
 // diskGone reports whether one of a pod's volumes is a disk of a machine that no longer exists: no new node brings it back.
@@ -47,7 +47,7 @@ func (s *scan) newDisks(f *Finding, pod *corev1.Pod) {
 		f.Cure = []Cure{hand("fix Pod " + snapshot.NameOf(kept) + " first: it has the data; members that start empty before it runs would carry on without that data")}
 		return
 	}
-	var volumes []scenarios.Manifest
+	var volumes []lang.Manifest
 	var claims, names, nodes []string
 	for _, other := range stranded {
 		names = append(names, other.Name)
@@ -58,7 +58,7 @@ func (s *scan) newDisks(f *Finding, pod *corev1.Pod) {
 				continue
 			}
 			if node := s.nodeWithoutDisk(volume, nodes); node != nil {
-				volumes, nodes = append(volumes, scenarios.Manifest{Object: diskOn(node, volume)}), append(nodes, node.Name)
+				volumes, nodes = append(volumes, lang.Manifest{Object: diskOn(node, volume)}), append(nodes, node.Name)
 			}
 		}
 	}
@@ -73,7 +73,7 @@ func (s *scan) newDisks(f *Finding, pod *corev1.Pod) {
 	if volumes != nil {
 		file := pod.Name + "-volumes.yaml"
 		f.Rule += " Its StorageClass provisions no volumes and the current nodes have no free PersistentVolume. Without one, deleting the claim and the pod does not help."
-		f.Files = map[string][]scenarios.Manifest{file: volumes}
+		f.Files = map[string][]lang.Manifest{file: volumes}
 		command = "kubectl apply -f " + file + " && " + command
 		note = fmt.Sprintf("%s has local PersistentVolumes for %s, where the disks have to be mounted first; %s", file, strings.Join(nodes, ", "), note)
 	}
@@ -93,7 +93,7 @@ func (s *scan) stranded(pod *corev1.Pod) (pods []*corev1.Pod, kept *corev1.Pod) 
 		return []*corev1.Pod{pod}, nil
 	}
 	runs := func(pod *corev1.Pod) bool {
-		return slices.ContainsFunc(g.live, func(p sim.PeerState) bool { return p.Pod == snapshot.NameOf(pod) })
+		return slices.ContainsFunc(g.live, func(p record.PeerState) bool { return p.Pod == snapshot.NameOf(pod) })
 	}
 	for _, other := range s.PodsOf(set) {
 		if s.diskGone(other) {
@@ -125,7 +125,7 @@ func (s *scan) undrained(pod *corev1.Pod, c Cure) Cure {
 	if d.line == "" {
 		c.Do = nil // nobody typed it
 	} else {
-		c.Do = append([]scenarios.Action{scenarios.Heal{Step: d.step}}, c.Do...)
+		c.Do = append([]lang.Action{lang.Heal{Step: d.step}}, c.Do...)
 	}
 	return c
 }

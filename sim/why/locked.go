@@ -9,21 +9,21 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // lockOf returns the event with which a dump locked the tables of a set, if it still does, or nil.
-func (s *scan) lockOf(set *appsv1.StatefulSet) *sim.Event {
+func (s *scan) lockOf(set *appsv1.StatefulSet) *record.Event {
 	for i := range slices.Backward(s.Events) {
 		e := &s.Events[i]
 		if e.Kind != trace.KindContainer || e.Verb != trace.VerbLock || e.Detail != snapshot.NameOf(set) {
 			continue
 		}
 		over := []string{trace.VerbDump, trace.VerbFail, trace.VerbExit, trace.VerbKill}
-		if s.Last(trace.KindContainer, e.Name, func(later *sim.Event) bool { return later.Seq > e.Seq && slices.Contains(over, later.Verb) }) != nil {
+		if s.Last(trace.KindContainer, e.Name, func(later *record.Event) bool { return later.Seq > e.Seq && slices.Contains(over, later.Verb) }) != nil {
 			return nil
 		}
 		return e

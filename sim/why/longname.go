@@ -7,7 +7,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"statefulsim/controller/identity"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 )
 
 // byLength explains a pod that cannot be created because its set has a long name: each pod has a label with that name, a hyphen and a hash of up to 10
@@ -26,7 +26,7 @@ func (r *refusal) byLength(f *Finding) bool {
 	renamed.Name = short
 	file := short + ".yaml"
 	f.Later = []string{identity.PodName(renamed, identity.Start(renamed))}
-	f.Files = map[string][]scenarios.Manifest{file: {{Object: renamed}}}
+	f.Files = map[string][]lang.Manifest{file: {{Object: renamed}}}
 	f.Cure = []Cure{typed("kubectl delete statefulset "+flagged(r.set)+" && kubectl apply -f "+file,
 		fmt.Sprintf("%s is the same StatefulSet, but with a name of at most %d characters", file, longest), "nothing is lost: the set never had a pod")}
 	return true

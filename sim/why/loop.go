@@ -9,8 +9,8 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/kubelet"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -71,7 +71,7 @@ func (s *scan) betweenEnds(pod *corev1.Pod, f *Finding) {
 }
 
 // lastFailure is the last event in which a probe of a pod failed in a certain way, or nil.
-func (s *scan) lastFailure(pod *corev1.Pod, so func(kubelet.ProbeFailed) bool) *sim.Event {
+func (s *scan) lastFailure(pod *corev1.Pod, so func(kubelet.ProbeFailed) bool) *record.Event {
 	for _, e := range slices.Backward(s.Life(pod)) {
 		if says, is := e.Data.(kubelet.ProbeFailed); is && so(says) {
 			return e

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -12,8 +12,8 @@ import (
 const asItWas = " as it was before it was deleted"
 
 // lost is something that was deleted, as it was until then, ready to be applied again, and its deletion; nil if there was none of that name.
-func (s *scan) lost(kind store.Kind, namespace, name string) (store.Object, *sim.Event) {
-	gone := s.Last(kind.String(), trace.Name(namespace, name), func(e *sim.Event) bool { return e.Verb == trace.VerbDelete || e.Verb == trace.VerbRemove })
+func (s *scan) lost(kind store.Kind, namespace, name string) (store.Object, *record.Event) {
+	gone := s.Last(kind.String(), trace.Name(namespace, name), func(e *record.Event) bool { return e.Verb == trace.VerbDelete || e.Verb == trace.VerbRemove })
 	if gone == nil {
 		return nil, nil
 	}

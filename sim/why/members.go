@@ -12,8 +12,8 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -24,8 +24,8 @@ func (s *scan) reports(set *appsv1.StatefulSet) bool {
 }
 
 // Serving reports whether a member of a set serves clients in a frame. With leads, it has to be a leader that serves, or to follow one.
-func Serving(now *sim.Frame, set string, leads bool) bool {
-	return slices.ContainsFunc(now.Members, func(m sim.MemberState) bool {
+func Serving(now *record.Frame, set string, leads bool) bool {
+	return slices.ContainsFunc(now.Members, func(m record.MemberState) bool {
 		if m.Set != set || m.Trouble != nil {
 			return false
 		}
@@ -38,14 +38,14 @@ func Serving(now *sim.Frame, set string, leads bool) bool {
 }
 
 // Sufficing reports whether a set is Serving, and one of its members hears from enough copies of each part.
-func Sufficing(now *sim.Frame, set string, leads bool) bool {
-	return Serving(now, set, leads) && slices.ContainsFunc(now.Members, func(m sim.MemberState) bool {
+func Sufficing(now *record.Frame, set string, leads bool) bool {
+	return Serving(now, set, leads) && slices.ContainsFunc(now.Members, func(m record.MemberState) bool {
 		return m.Set == set && m.Trouble == nil && len(shortParts(&m, leads)) == 0
 	})
 }
 
 // MemberIn returns the member that runs in a pod, or nil. Of two it returns the newer.
-func MemberIn(now *sim.Frame, pod string) *sim.MemberState {
+func MemberIn(now *record.Frame, pod string) *record.MemberState {
 	for i := range slices.Backward(now.Members) {
 		if now.Members[i].Pod == pod {
 			return &now.Members[i]
@@ -55,7 +55,7 @@ func MemberIn(now *sim.Frame, pod string) *sim.MemberState {
 }
 
 // shortParts returns the parts for which a member hears from too few copies or, with leads, knows no leader.
-func shortParts(m *sim.MemberState, leads bool) (short []sim.PartState) {
+func shortParts(m *record.MemberState, leads bool) (short []record.PartState) {
 	for _, part := range m.Parts {
 		if len(part.Copies)-len(part.Missing) < max(part.Needs, 1) || leads && part.Leader == "" {
 			short = append(short, part)
@@ -65,8 +65,8 @@ func shortParts(m *sim.MemberState, leads bool) (short []sim.PartState) {
 }
 
 // unmetSince returns the time since which no frame has passed a test, or since which the set has had members if none ever did.
-func (s *scan) unmetSince(set string, test func(*sim.Frame) bool) (since time.Duration) {
-	var later *sim.Frame
+func (s *scan) unmetSince(set string, test func(*record.Frame) bool) (since time.Duration) {
+	var later *record.Frame
 	for i := range slices.Backward(s.Rec.Frames) {
 		frame := &s.Rec.Frames[i]
 		if frame.At > s.At {
@@ -75,7 +75,7 @@ func (s *scan) unmetSince(set string, test func(*sim.Frame) bool) (since time.Du
 		if (later == nil || !frame.SamePeers(later)) && test(frame) {
 			return cmp.Or(later, frame).At
 		}
-		if later = frame; slices.ContainsFunc(frame.Members, func(m sim.MemberState) bool { return m.Set == set }) {
+		if later = frame; slices.ContainsFunc(frame.Members, func(m record.MemberState) bool { return m.Set == set }) {
 			since = frame.At
 		}
 	}
@@ -112,7 +112,7 @@ func tooFew(s *scan) {
 func (s *scan) insufficient(g *group) *Finding {
 	name, leads := snapshot.NameOf(g.set), g.runs.Leads()
 	clients, since := s.failing(g.set)
-	serving, sufficing := func(now *sim.Frame) bool { return Serving(now, name, leads) }, func(now *sim.Frame) bool { return Sufficing(now, name, leads) }
+	serving, sufficing := func(now *record.Frame) bool { return Serving(now, name, leads) }, func(now *record.Frame) bool { return Sufficing(now, name, leads) }
 	switch {
 	case !g.serves && leads && g.leader == "":
 		return &Finding{State: "no leader", Group: true, Forever: true, Since: s.unmetSince(name, serving)}
@@ -137,7 +137,7 @@ func (g *group) unheard() []string {
 }
 
 // absentFor returns the voters that do not answer a member.
-func (g *group) absentFor(m *sim.MemberState) []string {
+func (g *group) absentFor(m *record.MemberState) []string {
 	gone := g.missing()
 	return slices.DeleteFunc(slices.Clone(g.voters), func(name string) bool {
 		return !slices.Contains(gone, name) && !slices.Contains(m.Missing, name)
@@ -146,9 +146,9 @@ func (g *group) absentFor(m *sim.MemberState) []string {
 
 // witness returns the member whose view explains the shortage: of those that cannot serve everything, the one that hears from the most. If all can, it is
 // the one that hears from the fewest.
-func (g *group) witness() *sim.MemberState {
-	byAbsent := func(a, b sim.MemberState) int { return cmp.Compare(len(g.absentFor(&a)), len(g.absentFor(&b))) }
-	short := slices.DeleteFunc(slices.Clone(g.members), func(m sim.MemberState) bool { return g.serves && len(shortParts(&m, g.runs.Leads())) == 0 })
+func (g *group) witness() *record.MemberState {
+	byAbsent := func(a, b record.MemberState) int { return cmp.Compare(len(g.absentFor(&a)), len(g.absentFor(&b))) }
+	short := slices.DeleteFunc(slices.Clone(g.members), func(m record.MemberState) bool { return g.serves && len(shortParts(&m, g.runs.Leads())) == 0 })
 	if len(short) == 0 {
 		return new(slices.MaxFunc(g.members, byAbsent))
 	}
@@ -281,7 +281,7 @@ func (s *scan) bringTogether(g *group, f *Finding) {
 
 // needsPerson reports whether a member names a remedy: then it does not expect its trouble to end by itself.
 func (g *group) needsPerson() bool {
-	return slices.ContainsFunc(g.members, func(m sim.MemberState) bool { return m.Trouble != nil && len(m.Trouble.Remedies) > 0 })
+	return slices.ContainsFunc(g.members, func(m record.MemberState) bool { return m.Trouble != nil && len(m.Trouble.Remedies) > 0 })
 }
 
 // heedMembers adds the rules and the remedies that the members name. Those of a member whose pod has a finding stay there.
@@ -302,7 +302,7 @@ func (s *scan) heedMembers(g *group, f *Finding) {
 		}
 		s.heed(m.Trouble, f)
 	}
-	if !slices.ContainsFunc(g.members, func(m sim.MemberState) bool { return m.LastIndex > 0 }) {
+	if !slices.ContainsFunc(g.members, func(m record.MemberState) bool { return m.LastIndex > 0 }) {
 		f.accused = cmp.Or(f.accused, s.lastWiped(g))
 	}
 }

@@ -10,8 +10,8 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -66,7 +66,7 @@ var defaultedMemory = regexp.MustCompile(`memory limit for container ([^;,\s]+)`
 
 // nodeIsFull explains a container that the kernel killed because its node had no memory left, whatever its own limit is.
 func (s *scan) nodeIsFull(pod *corev1.Pod, status *corev1.ContainerStatus, f *Finding) bool {
-	killed := s.Last(trace.KindContainer, snapshot.NameOf(pod)+"/"+status.Name, func(e *sim.Event) bool { return e.Verb == trace.VerbKill || e.Verb == trace.VerbExit })
+	killed := s.Last(trace.KindContainer, snapshot.NameOf(pod)+"/"+status.Name, func(e *record.Event) bool { return e.Verb == trace.VerbKill || e.Verb == trace.VerbExit })
 	if killed == nil || !strings.HasSuffix(killed.Detail, trace.NodeIsFull) {
 		return false
 	}

@@ -15,8 +15,8 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -32,7 +32,7 @@ const mostHappened = 4
 
 // Missing describes how many acknowledged writes each set lacks at the end of a run, and what has happened to its data since the first of them. Nothing is stuck
 // by that, and so no finding reports it. With a name it is only about what that stands for. rec is of one cluster.
-func Missing(rec *sim.Recording, about *About) (lines []string) {
+func Missing(rec *record.Recording, about *About) (lines []string) {
 	s := newScan(rec, rec.Virtual)
 	if s == nil {
 		return nil
@@ -98,7 +98,7 @@ func (s *scan) unpromised(set *appsv1.StatefulSet) []string {
 }
 
 // endsAbruptly reports whether an event ends a member of a set without giving it time to write: its machine loses power, or its container is killed.
-func (s *scan) endsAbruptly(e *sim.Event, set *appsv1.StatefulSet) bool {
+func (s *scan) endsAbruptly(e *record.Event, set *appsv1.StatefulSet) bool {
 	if e.Kind == store.Pod.String() && e.Verb == trace.VerbKill {
 		of, _ := identity.OfName(e.Name)
 		return of == snapshot.NameOf(set)
@@ -166,7 +166,7 @@ func (s *scan) copiesOf(set *appsv1.StatefulSet) (lines []string) {
 }
 
 // copiesSince counts the dumps of a set after an event.
-func (s *scan) copiesSince(set *appsv1.StatefulSet, after *sim.Event) (n int) {
+func (s *scan) copiesSince(set *appsv1.StatefulSet, after *record.Event) (n int) {
 	for i := range s.Events {
 		if e := &s.Events[i]; e.Seq > after.Seq && e.Verb == trace.VerbDump && e.Reason == trace.ReasonCompleted && strings.HasPrefix(e.Detail, snapshot.NameOf(set)+" as ") {
 			n++
@@ -216,7 +216,7 @@ func (s *scan) since(set *appsv1.StatefulSet, at time.Duration) (all []happened)
 		case member && e.Kind == trace.KindMember:
 			all = append(all, happened{e.At, story.Alone(e)})
 		case member || loadsInto(e, set.Name) || s.reports(set) && s.endsAbruptly(e, set):
-			all = append(all, happened{e.At, story.Sentence(e, sim.Headline)})
+			all = append(all, happened{e.At, story.Sentence(e, record.Headline)})
 		}
 	}
 	slices.SortFunc(all, func(a, b happened) int { return cmp.Or(cmp.Compare(a.at, b.at), strings.Compare(a.what, b.what)) })
@@ -250,7 +250,7 @@ const (
 )
 
 // tookOver is when a failover gave a set its next primary.
-func tookOver(f *sim.Failover) (at time.Duration) {
+func tookOver(f *record.Failover) (at time.Duration) {
 	at = f.At
 	for _, phase := range f.Phases[:min(len(f.Phases), 2)] { // noticed and elected
 		at += phase.Took

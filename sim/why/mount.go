@@ -6,16 +6,16 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // mounting explains a pod whose volumes are attached and not mounted yet, since it was bound; nil for one without volumes. The kubelet says
 // nothing meanwhile. With an fsGroup it first changes the owner of every file, unless the policy is OnRootMismatch and the root is right already.
-func (s *scan) mounting(pod *corev1.Pod, bound *sim.Event) *Finding {
+func (s *scan) mounting(pod *corev1.Pod, bound *record.Event) *Finding {
 	claims := snapshot.ClaimsOf(pod)
 	if len(claims) == 0 || len(pod.Status.ContainerStatuses) > 0 && pod.Status.ContainerStatuses[0].State.Running != nil {
 		return nil
@@ -29,7 +29,7 @@ func (s *scan) mounting(pod *corev1.Pod, bound *sim.Event) *Finding {
 		Source: explain.Mounting.Source,
 	}
 	for _, fault := range s.FaultsOf("storage") {
-		if do, is := fault.Step.Do.(scenarios.Storage); is && do.Operation == "mount" && do.How == "hangs" {
+		if do, is := fault.Step.Do.(lang.Storage); is && do.Operation == "mount" && do.How == "hangs" {
 			f.Hoped, f.Until = true, "its volumes are mounted"
 			f.Details = append(f.Details, "the kubelet reports a hung mount only after 2 minutes; mounts hang because of "+fault.Words())
 		}
@@ -45,7 +45,7 @@ func (s *scan) mounting(pod *corev1.Pod, bound *sim.Event) *Finding {
 }
 
 // pulledSince reports whether the kubelet has got to a pod's images since an event.
-func (s *scan) pulledSince(pod *corev1.Pod, e *sim.Event) bool {
+func (s *scan) pulledSince(pod *corev1.Pod, e *record.Event) bool {
 	_, pulling := s.Told(pod, "Pulling")
 	return pulling != nil && pulling.Seq > e.Seq
 }
@@ -53,7 +53,7 @@ func (s *scan) pulledSince(pod *corev1.Pod, e *sim.Event) bool {
 // storageFails completes a finding about a pod whose volume is not mounted because the storage system fails, or does not answer.
 func (s *scan) storageFails(pod *corev1.Pod, f *Finding) {
 	for _, fault := range s.FaultsOf("storage") {
-		if do, is := fault.Step.Do.(scenarios.Storage); !is || do.Operation != "mount" || !strings.Contains(f.Details[0], "MountDevice") || strings.Contains(f.Details[0], "wrong fs type") {
+		if do, is := fault.Step.Do.(lang.Storage); !is || do.Operation != "mount" || !strings.Contains(f.Details[0], "MountDevice") || strings.Contains(f.Details[0], "wrong fs type") {
 			continue
 		}
 		f.Rule += " The storage system does not mount the volume on " + pod.Spec.NodeName + "."

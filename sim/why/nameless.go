@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
 )
 
@@ -22,9 +22,9 @@ func (s *scan) unnamed() []snapshot.Fault {
 	return slices.Concat(s.FaultsOf("dns"), slices.DeleteFunc(s.FaultsOf("stop", "slow"), func(f snapshot.Fault) bool {
 		const dns = "coredns"
 		switch do := f.Step.Do.(type) {
-		case scenarios.Stop:
+		case lang.Stop:
 			return do.Component != dns
-		case scenarios.Slow:
+		case lang.Slow:
 			return do.Component != dns || do.By < resolverTimeout
 		}
 		return true
@@ -56,7 +56,7 @@ func begins(faults []snapshot.Fault) (from []int) {
 // noNames is the fault because of which no name is resolved, for anybody; nil if there is none.
 func (s *scan) noNames() *snapshot.Fault {
 	for _, fault := range s.unnamed() {
-		if do, is := fault.Step.Do.(scenarios.FailDNS); !is || do.Names == "*" && do.From.Kind == "" {
+		if do, is := fault.Step.Do.(lang.FailDNS); !is || do.Names == "*" && do.From.Kind == "" {
 			return &fault
 		}
 	}
@@ -78,7 +78,7 @@ func (s *scan) nameless(service *corev1.Service, set *appsv1.StatefulSet, f *Fin
 	f.Rule = fmt.Sprintf("The clients of %s cannot resolve its address: %s is still active. %s, to which it routes, %s Ready.",
 		service.Name, fault.Words(), words.And(well), words.Plural(len(well), "is", "are"))
 	f.Source, f.from, f.Cure = nameSource, []int{fault.Begun.Seq}, []Cure{repair(answerAgain)}
-	if _, stopped := fault.Step.Do.(scenarios.Stop); stopped {
+	if _, stopped := fault.Step.Do.(lang.Stop); stopped {
 		next := hand("for next time: run several CoreDNS pods on different nodes")
 		next.Stays = true
 		f.Cure = append(f.Cure, next)

@@ -16,8 +16,8 @@ import (
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -41,7 +41,7 @@ type About struct {
 
 // Named finds what a name stands for at an instant of a run: "web" alone, with its namespace as in "prod/web", or with its kind as in "sts/web" or "Node node-a".
 // A set and its Service may share a name, and are then taken together. The error says what there is. It looks at one cluster.
-func Named(rec *sim.Recording, at time.Duration, name string) (*About, error) {
+func Named(rec *record.Recording, at time.Duration, name string) (*About, error) {
 	s := newScan(rec.Of(""), at)
 	if s == nil {
 		return nil, fmt.Errorf("there is nothing at %v yet", at.Round(time.Millisecond))
@@ -119,9 +119,9 @@ func (s *scan) wants(pod string) *appsv1.StatefulSet {
 }
 
 // lastDeleted returns the deletion of something with this name, of a kind or of any if that is "", or nil.
-func (s *scan) lastDeleted(kind, name string) *sim.Event {
+func (s *scan) lastDeleted(kind, name string) *record.Event {
 	for _, k := range kindsOf(kind) {
-		if gone := s.Last(k.String(), name, func(e *sim.Event) bool { return e.Verb == trace.VerbDelete || e.Verb == trace.VerbRemove }); gone != nil {
+		if gone := s.Last(k.String(), name, func(e *record.Event) bool { return e.Verb == trace.VerbDelete || e.Verb == trace.VerbRemove }); gone != nil {
 			return gone
 		}
 	}

@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/controller/scheduler"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
 )
 
@@ -34,7 +34,7 @@ func (s *scan) newNodeCure(pod *corev1.Pod) []Cure {
 			if custom != "" {
 				c.hand += " with the labels " + custom
 			}
-			c.Do = []scenarios.Action{scenarios.JoinNode{Name: node.Name, Zone: zone, Labels: custom}}
+			c.Do = []lang.Action{lang.JoinNode{Name: node.Name, Zone: zone, Labels: custom}}
 			return []Cure{c}
 		}
 		small = small || !slices.ContainsFunc(refused, func(reason string) bool { return !strings.HasPrefix(reason, "Insufficient ") })

@@ -11,8 +11,8 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/explain"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -33,14 +33,14 @@ func (s *scan) silenceOf(name string) *silence {
 		return nil
 	}
 	q := &silence{node: name}
-	if e := s.Last("Node", name, func(e *sim.Event) bool { return e.Verb != trace.VerbEvent && e.Reason == trace.ReasonNodeReady }); e != nil {
+	if e := s.Last("Node", name, func(e *record.Event) bool { return e.Verb != trace.VerbEvent && e.Reason == trace.ReasonNodeReady }); e != nil {
 		q.since, q.seq = e.At, e.Seq
 	}
 	q.last = q.since
 	if lease, there := store.Get[*coordinationv1.Lease](s.View, corev1.NamespaceNodeLease, name); there && lease.Spec.RenewTime != nil {
 		q.last = min(q.since, s.Since(lease.Spec.RenewTime.Time))
 	}
-	if e := s.Last(trace.KindMachine, name, func(*sim.Event) bool { return true }); e != nil && e.Verb != trace.VerbBoot {
+	if e := s.Last(trace.KindMachine, name, func(*record.Event) bool { return true }); e != nil && e.Verb != trace.VerbBoot {
 		q.off = true
 		if begun := s.Event(e.Cause); begun != nil {
 			q.booting = s.lastHealed(begun.Name) > e.Seq

@@ -12,8 +12,8 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -109,8 +109,8 @@ func turnedAway(s *scan) {
 }
 
 // attempts returns the first creation of a pod since it was last Ready, and the last word of the kubelet that refuses it; nil if none does.
-func (s *scan) attempts(pod string) (first, says *sim.Event) {
-	s.Last("Pod", pod, func(e *sim.Event) bool {
+func (s *scan) attempts(pod string) (first, says *record.Event) {
+	s.Last("Pod", pod, func(e *record.Event) bool {
 		switch {
 		case e.Verb == trace.VerbCreate:
 			first = e

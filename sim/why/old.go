@@ -13,10 +13,10 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/database/ring"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -24,10 +24,10 @@ import (
 const stillOld = 2 * time.Minute
 
 // Repaired reports whether a member of a ring reports that it has finished a repair.
-func Repaired(e *sim.Event) bool { return e.Kind == trace.KindMember && e.Detail == ring.Repaired }
+func Repaired(e *record.Event) bool { return e.Kind == trace.KindMember && e.Detail == ring.Repaired }
 
 // ReadsOld reports whether a read after an instant misses a write that the member in a pod has missed.
-func ReadsOld(rec *sim.Recording, pod string, after time.Duration) bool {
+func ReadsOld(rec *record.Recording, pod string, after time.Duration) bool {
 	s := newScan(rec, rec.Virtual)
 	namespace, name := trace.SplitName(pod)
 	is, there := store.Get[*corev1.Pod](s.View, namespace, name)
@@ -70,7 +70,7 @@ func (s *scan) needsRepairs(pod *corev1.Pod) bool {
 	}
 	runs := s.Rec.Scenario.Runs[set.Name]
 	return runs.Kind == ring.Kind.Name && slices.Contains([]string{"", lang.Cassandra, lang.Scylla}, runs.Preset) &&
-		!slices.ContainsFunc(s.Frame.Members, func(m sim.MemberState) bool {
+		!slices.ContainsFunc(s.Frame.Members, func(m record.MemberState) bool {
 			return m.Set == own.Set && (slices.Contains(m.Missing, own.Pod) || strings.Contains(m.Owes+",", " for "+own.Pod+",") || m.Pod == own.Pod && m.Owes != "")
 		})
 }
@@ -94,7 +94,7 @@ func (s *scan) missedBy(pod *corev1.Pod) (reads []*invariants.OldRead) {
 }
 
 // emptySince returns the last event with which the member in a pod lost its files, if it then joined without streaming; else nil.
-func (s *scan) emptySince(pod *corev1.Pod) (lost *sim.Event) {
+func (s *scan) emptySince(pod *corev1.Pod) (lost *record.Event) {
 	claims := snapshot.ClaimsOf(pod)
 	if len(claims) == 0 {
 		lost = s.LastAbout(store.Pod.String(), snapshot.NameOf(pod), trace.VerbDelete, "")
@@ -104,7 +104,7 @@ func (s *scan) emptySince(pod *corev1.Pod) (lost *sim.Event) {
 			lost = deleted
 		}
 	}
-	if lost == nil || s.Last(trace.KindMember, snapshot.NameOf(pod), func(e *sim.Event) bool {
+	if lost == nil || s.Last(trace.KindMember, snapshot.NameOf(pod), func(e *record.Event) bool {
 		return e.Seq > lost.Seq && e.Detail == ring.Bootstrapped
 	}) != nil {
 		return nil
@@ -117,7 +117,7 @@ func (s *scan) away(pod string, at time.Duration) bool {
 	next := sort.Search(len(s.Rec.Frames), func(i int) bool { return s.Rec.Frames[i].At > at })
 	then := &s.Rec.Frames[max(next-1, 0)]
 	own := MemberIn(then, pod)
-	return slices.ContainsFunc(then.Members, func(m sim.MemberState) bool {
+	return slices.ContainsFunc(then.Members, func(m record.MemberState) bool {
 		return slices.Contains(m.Voters, pod) && (own == nil || slices.Contains(m.Missing, pod) && len(m.Missing) <= len(own.Missing))
 	})
 }

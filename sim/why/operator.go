@@ -15,8 +15,8 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -50,8 +50,8 @@ func OwedTo(view *store.View, set *appsv1.StatefulSet) (all []Owed) {
 }
 
 // lastWord returns what the operator of a set has said last about a topic, or nil.
-func (s *scan) lastWord(set *appsv1.StatefulSet, topic string) *sim.Event {
-	return s.Last(trace.KindOperator, snapshot.NameOf(set), func(e *sim.Event) bool { return e.Reason == topic })
+func (s *scan) lastWord(set *appsv1.StatefulSet, topic string) *record.Event {
+	return s.Last(trace.KindOperator, snapshot.NameOf(set), func(e *record.Event) bool { return e.Reason == topic })
 }
 
 // operated reports what operators have been asked for and do not do.
@@ -102,7 +102,7 @@ func (s *scan) undone(set *appsv1.StatefulSet, owed Owed) *Finding {
 	return f
 }
 
-func seqOf(e *sim.Event) int {
+func seqOf(e *record.Event) int {
 	if e == nil {
 		return 0
 	}
@@ -110,7 +110,7 @@ func seqOf(e *sim.Event) int {
 }
 
 // heldByOperator adds the rule and the cures to a finding about something that an operator refuses or waits with.
-func (s *scan) heldByOperator(set *appsv1.StatefulSet, owed Owed, said *sim.Event, f *Finding) {
+func (s *scan) heldByOperator(set *appsv1.StatefulSet, owed Owed, said *record.Event, f *Finding) {
 	options := s.Rec.Scenario.Runs[set.Name].Operator
 	withdraw := s.takeBack(set, owed.key, "withdraws the request")
 	withdraw.Fallback = true
@@ -180,8 +180,8 @@ func (s *scan) deletedByOperator() {
 // recreatedForever reports a set that its operator deletes again and again because of claims that it never grows, and whether there is one.
 func (s *scan) recreatedForever(set *appsv1.StatefulSet) bool {
 	const recent = 15 * time.Second
-	var first, last *sim.Event
-	s.Last(trace.KindOperator, snapshot.NameOf(set), func(e *sim.Event) bool {
+	var first, last *record.Event
+	s.Last(trace.KindOperator, snapshot.NameOf(set), func(e *record.Event) bool {
 		if e.Reason == trace.TopicRecreate && strings.Contains(e.Detail, "because") {
 			if first = e; last == nil {
 				last = e

@@ -10,8 +10,8 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
 	resources "statefulsim/scenarios/operated"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -66,14 +66,14 @@ func (s *scan) called(set *appsv1.StatefulSet, key string) string {
 }
 
 // lastAsk returns the latest event that changed an annotation of a set, or else the one that created the set.
-func (s *scan) lastAsk(set *appsv1.StatefulSet, key string) *sim.Event {
-	return s.Last(store.StatefulSet.String(), snapshot.NameOf(set), func(e *sim.Event) bool {
+func (s *scan) lastAsk(set *appsv1.StatefulSet, key string) *record.Event {
+	return s.Last(store.StatefulSet.String(), snapshot.NameOf(set), func(e *record.Event) bool {
 		return s.annotationAt(e, set, key, true) != s.annotationAt(e, set, key, false) && e.Verb == trace.VerbUpdate || e.Verb == trace.VerbCreate && e.Actor != lang.LifecycleOperator
 	})
 }
 
 // annotationAt returns an annotation of a set after an event, or before it.
-func (s *scan) annotationAt(e *sim.Event, set *appsv1.StatefulSet, key string, after bool) string {
+func (s *scan) annotationAt(e *record.Event, set *appsv1.StatefulSet, key string, after bool) string {
 	view := story.ViewBefore(s.Rec, e)
 	if after {
 		view = story.ViewAfter(s.Rec, e)

@@ -14,9 +14,9 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -29,7 +29,7 @@ func readyOf(set *appsv1.StatefulSet) string {
 
 // countedSince is since when a set has had as many Ready pods as now.
 func (s *scan) countedSince(set *appsv1.StatefulSet) time.Duration {
-	changed := s.Last(store.StatefulSet.String(), snapshot.NameOf(set), func(e *sim.Event) bool {
+	changed := s.Last(store.StatefulSet.String(), snapshot.NameOf(set), func(e *record.Event) bool {
 		return e.Verb == trace.VerbUpdate && strings.Contains(", "+e.Detail, ", ready ")
 	})
 	if changed == nil {

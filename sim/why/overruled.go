@@ -9,8 +9,8 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -18,7 +18,7 @@ import (
 const restoreAlone = "stop all members, restore a copy into the volume of one and give the others new volumes"
 
 // Overruled describes which restored copies were discarded: the member that opened one followed another member, which has none. Only a member that leads gives its data to the others.
-func Overruled(rec *sim.Recording) (lines []string) {
+func Overruled(rec *record.Recording) (lines []string) {
 	s := newScan(rec, rec.Virtual)
 	if s == nil {
 		return nil
@@ -38,8 +38,8 @@ func (s *scan) overruled(set *appsv1.StatefulSet, since time.Duration) (all []ha
 		if claim == nil {
 			continue
 		}
-		var follows *sim.Event
-		s.Last(trace.KindInstance, snapshot.NameOf(pod), func(e *sim.Event) bool {
+		var follows *record.Event
+		s.Last(trace.KindInstance, snapshot.NameOf(pod), func(e *record.Event) bool {
 			if e.Verb == trace.VerbFollow {
 				follows = e
 			}

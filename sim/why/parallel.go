@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 )
 
 func parallel(set *appsv1.StatefulSet) bool {
@@ -18,7 +18,7 @@ func parallel(set *appsv1.StatefulSet) bool {
 // allAtOnce lets a set create the pods that wait for another one, and returns the file for that. The policy of a set cannot be changed, but the set can be
 // created again around its pods. Three things would still stop it: names in DNS that lead only to Ready pods, if the pods need names to become Ready; and a
 // pod that hangs in Terminating, which the new set does not adopt, and after which it creates no others. names is the Service of the names, or nil.
-func (s *scan) allAtOnce(set *appsv1.StatefulSet, replicas int, names *corev1.Service) (Cure, map[string][]scenarios.Manifest) {
+func (s *scan) allAtOnce(set *appsv1.StatefulSet, replicas int, names *corev1.Service) (Cure, map[string][]lang.Manifest) {
 	file := set.Name + ".yaml"
 	var commands []string
 	if names != nil && !names.Spec.PublishNotReadyAddresses {
@@ -38,5 +38,5 @@ func (s *scan) allAtOnce(set *appsv1.StatefulSet, replicas int, names *corev1.Se
 	}
 	changed := written(set)
 	changed.Spec.PodManagementPolicy, changed.Spec.Replicas = appsv1.ParallelPodManagement, new(int32(replicas))
-	return typed(strings.Join(commands, and), notes...), map[string][]scenarios.Manifest{file: {{Object: changed}}}
+	return typed(strings.Join(commands, and), notes...), map[string][]lang.Manifest{file: {{Object: changed}}}
 }

@@ -9,13 +9,13 @@ import (
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // FailedCopies returns Velero's backups and restores that have failed, or are partial, with their errors. The latest stands for all with the same errors.
-func FailedCopies(rec *sim.Recording) (all []string) {
+func FailedCopies(rec *record.Recording) (all []string) {
 	s := newScan(rec, rec.Virtual)
 	if s == nil {
 		return nil
@@ -43,7 +43,7 @@ func (s *scan) resultOf(obj store.Object) (phase, errors string) {
 		return "", ""
 	}
 	var logged []string
-	s.Last(store.KindOf(obj).String(), snapshot.NameOf(obj), func(e *sim.Event) bool {
+	s.Last(store.KindOf(obj).String(), snapshot.NameOf(obj), func(e *record.Event) bool {
 		if e.Reason == "Error" {
 			logged = append(logged, s.explained(e))
 		}
@@ -60,7 +60,7 @@ func (s *scan) resultOf(obj store.Object) (phase, errors string) {
 
 // skipped returns the last line of a log that says, without an error, why the data of a claim is not copied; "" if there is none.
 func (s *scan) skipped(obj store.Object) string {
-	told := s.Last(store.KindOf(obj).String(), snapshot.NameOf(obj), func(e *sim.Event) bool {
+	told := s.Last(store.KindOf(obj).String(), snapshot.NameOf(obj), func(e *record.Event) bool {
 		_, lacks := e.Data.(trace.Without)
 		return lacks && e.Reason != "Error"
 	})

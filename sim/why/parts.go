@@ -9,9 +9,9 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
 
@@ -30,7 +30,7 @@ type PartsGoal struct {
 }
 
 // Reached reports whether the parts are so well in a frame.
-func (g *PartsGoal) Reached(s *scenarios.Scenario, now *sim.Frame) bool {
+func (g *PartsGoal) Reached(s *lang.Scenario, now *record.Frame) bool {
 	d := story.Surveyed(s, g.Database, now.Members)
 	return d != nil && (d.Worst() == story.Intact || !g.Intact && d.Worst() == story.Degraded)
 }

@@ -9,10 +9,10 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/policy"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -21,7 +21,7 @@ const policySource = "kubernetes.io/docs/concepts/services-networking/network-po
 // drop is a connection that policies have dropped, and still would.
 type drop struct {
 	policy.Verdict
-	event *sim.Event
+	event *record.Event
 }
 
 // blocked reports the NetworkPolicies that drop connections. It comes last, and puts each finding before those that follow from it.
@@ -69,7 +69,7 @@ func (s *scan) drops(rules *policy.Rules) (all []drop) {
 // refresh gives an end the labels that its pod has now, and reports whether it is still there.
 func (s *scan) refresh(e *policy.End) bool {
 	if e.Pod == "" {
-		return !slices.ContainsFunc(s.Rec.Scenario.Clients, func(c scenarios.Client) bool { return e.Name == "client "+c.Name && c.Until > 0 && c.Until <= s.At })
+		return !slices.ContainsFunc(s.Rec.Scenario.Clients, func(c lang.Client) bool { return e.Name == "client "+c.Name && c.Until > 0 && c.Until <= s.At })
 	}
 	pod, there := store.Get[*corev1.Pod](s.View, e.Namespace, e.Pod)
 	if there {
@@ -163,11 +163,11 @@ func (s *scan) allow(f *Finding, rules *policy.Rules) {
 		}
 	}
 	const file = "allow.yaml"
-	var objects []scenarios.Manifest
+	var objects []lang.Manifest
 	for _, p := range rules.Allowing(needed) {
-		objects = append(objects, scenarios.Manifest{Object: p})
+		objects = append(objects, lang.Manifest{Object: p})
 	}
-	f.Files = map[string][]scenarios.Manifest{file: objects}
+	f.Files = map[string][]lang.Manifest{file: objects}
 	f.Cure = []Cure{typed("kubectl apply -f "+file, file+" is a NetworkPolicy that allows "+rules.Lacking(needed))}
 }
 

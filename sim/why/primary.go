@@ -12,17 +12,17 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // lostPrimary is the event with which a set lost its primary, and that pod's name; nil if it has one, or needs none.
-func (s *scan) lostPrimary(set *appsv1.StatefulSet) (*sim.Event, trace.Lost) {
+func (s *scan) lostPrimary(set *appsv1.StatefulSet) (*record.Event, trace.Lost) {
 	lost := s.LastAbout(trace.KindPrimary, snapshot.NameOf(set), trace.VerbLose, "")
 	back := s.LastAbout(trace.KindPrimary, snapshot.NameOf(set), trace.VerbRecover, "")
-	leads := func(p sim.Primary) bool { // also one that restarted after somebody had stopped the whole set
+	leads := func(p record.Primary) bool { // also one that restarted after somebody had stopped the whole set
 		return p.Set == snapshot.NameOf(set) && p.From <= s.At && (s.At < p.Until || p.Until == s.Rec.Virtual)
 	}
 	if lost == nil || back != nil && back.Seq > lost.Seq || slices.ContainsFunc(s.Rec.Primaries, leads) || s.isCopy(set) {
@@ -80,7 +80,7 @@ func (s *scan) notPromoted(set *appsv1.StatefulSet, f *Finding) bool {
 	}
 	run, missing := s.instances(set)
 	needs := identity.Replicas(set) - s.copies(set) + 1
-	if s.Rec.Scenario.Runs[set.Name].Replication.Mode != scenarios.Sync || run >= needs {
+	if s.Rec.Scenario.Runs[set.Name].Replication.Mode != lang.Sync || run >= needs {
 		refused := s.refusedPrimary(set)
 		if refused != nil {
 			s.noSuccessor(set, refused, primary.Pod, f)
@@ -94,13 +94,13 @@ func (s *scan) notPromoted(set *appsv1.StatefulSet, f *Finding) bool {
 
 // managed reports whether an operator finds another primary for a set if it loses its own. One member alone has none.
 func (s *scan) managed(set *appsv1.StatefulSet) bool {
-	return wantedBy(set) > 1 && s.Rec.Scenario.Runs[set.Name].Replication.Failover != scenarios.FailoverNever
+	return wantedBy(set) > 1 && s.Rec.Scenario.Runs[set.Name].Replication.Failover != lang.FailoverNever
 }
 
 // lacksCopies explains a primary whose writes wait for more instances than run.
 func (s *scan) lacksCopies(set *appsv1.StatefulSet, f *Finding) bool {
 	run, missing := s.instances(set)
-	if s.Rec.Scenario.Runs[set.Name].Replication.Mode != scenarios.Sync || run >= s.copies(set) {
+	if s.Rec.Scenario.Runs[set.Name].Replication.Mode != lang.Sync || run >= s.copies(set) {
 		return false
 	}
 	f.Rule = fmt.Sprintf("With synchronous replication a write is acknowledged when %d instances have it. %d running; missing: %s.", s.copies(set), run, strings.Join(missing, ", "))

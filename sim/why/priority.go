@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/store"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
 )
 
@@ -49,7 +49,7 @@ func (s *scan) outrank(f *Finding, pod *corev1.Pod, fill *filler) {
 		class = &schedulingv1.PriorityClass{TypeMeta: metav1.TypeMeta{APIVersion: schedulingv1.SchemeGroupVersion.String(), Kind: "PriorityClass"}, Value: theirs + 1}
 		class.Name = set.Name + "-first"
 		file := "priorityclass-" + class.Name + ".yaml"
-		f.needs(map[string][]scenarios.Manifest{file: {{Object: class}}})
+		f.needs(map[string][]lang.Manifest{file: {{Object: class}}})
 		create, note = "kubectl apply -f "+file+" && ", fmt.Sprintf("; %s is a PriorityClass with the value %d", file, class.Value)
 	}
 	at := len(f.Cure)

@@ -11,9 +11,9 @@ import (
 
 	"statefulsim/controller/kubelet"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -22,7 +22,7 @@ type ending struct {
 	spec  *corev1.Container
 	probe *corev1.Probe
 	kind  string // liveness or startup
-	kills []*sim.Event
+	kills []*record.Event
 	says  kubelet.ProbeFailed // the probe's last word before that
 }
 
@@ -133,7 +133,7 @@ func (s *scan) startAllowed(spec *corev1.Container) int32 {
 // slowedBy is the longest delay of a start among the faults that last.
 func (s *scan) slowedBy() (by time.Duration) {
 	for _, f := range s.FaultsOf("slowStart") {
-		if slow, is := f.Step.Do.(scenarios.SlowStart); is {
+		if slow, is := f.Step.Do.(lang.SlowStart); is {
 			by = max(by, slow.By)
 		}
 	}

@@ -4,8 +4,8 @@ import (
 	"regexp"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -13,7 +13,7 @@ import (
 var missingSnapshot = regexp.MustCompile(`failed to get volumesnapshot ([^/]+)/([^:]+): .* not found`)
 
 // snapshotDeleted returns the deletion of the snapshot that a line of Velero's log misses, or nil.
-func (s *scan) snapshotDeleted(line *sim.Event) *sim.Event {
+func (s *scan) snapshotDeleted(line *record.Event) *record.Event {
 	m := missingSnapshot.FindStringSubmatch(line.Detail)
 	if m == nil {
 		return nil
@@ -22,7 +22,7 @@ func (s *scan) snapshotDeleted(line *sim.Event) *sim.Event {
 }
 
 // explained returns a line of Velero's log, with the actor that deleted the missing snapshot.
-func (s *scan) explained(line *sim.Event) string {
+func (s *scan) explained(line *record.Event) string {
 	deleted := s.snapshotDeleted(line)
 	if deleted == nil {
 		return line.Detail

@@ -12,9 +12,9 @@ import (
 	"statefulsim/controller/kubelet"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -86,8 +86,8 @@ func (s *scan) notReady(pod *corev1.Pod) (f *Finding, says kubelet.ProbeFailed) 
 }
 
 // started is the last start of one of a pod's containers, or nil.
-func (s *scan) started(pod *corev1.Pod) *sim.Event {
-	var latest *sim.Event
+func (s *scan) started(pod *corev1.Pod) *record.Event {
+	var latest *record.Event
 	for _, list := range [][]corev1.Container{pod.Spec.InitContainers, pod.Spec.Containers} {
 		for i := range list {
 			if e := s.LastAbout(trace.KindContainer, snapshot.NameOf(pod)+"/"+list[i].Name, trace.VerbStart, ""); e != nil && (latest == nil || e.Seq > latest.Seq) {
@@ -172,7 +172,7 @@ func (s *scan) notProbedYet(pod *corev1.Pod, f *Finding) bool {
 func (s *scan) hurried(pod *corev1.Pod) *corev1.Container {
 	at := slices.IndexFunc(pod.Spec.Containers, func(c corev1.Container) bool { return c.LivenessProbe != nil && c.StartupProbe == nil })
 	started := s.started(pod)
-	if at < 0 || !slices.ContainsFunc(s.Life(pod), func(e *sim.Event) bool {
+	if at < 0 || !slices.ContainsFunc(s.Life(pod), func(e *record.Event) bool {
 		fact, is := e.Data.(kubelet.ProbeFailed)
 		return is && e.Seq > started.Seq && fact.Kind == kubelet.LivenessProbe && errors.Is(fact.Err, trace.ErrStarting)
 	}) {

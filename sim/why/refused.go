@@ -12,8 +12,8 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -23,7 +23,7 @@ type refusal struct {
 	set         *appsv1.StatefulSet
 	pod         string        // its name
 	gone        time.Duration // since when it has been missing
-	first, last *sim.Event    // the controller's failures since then
+	first, last *record.Event // the controller's failures since then
 	says        string        // the reason, in the words of the API server or the controller
 
 	template *corev1.PodTemplateSpec // that the pod is created from
@@ -48,7 +48,7 @@ func notCreated(s *scan) {
 func (s *scan) refusalOf(set *appsv1.StatefulSet) *refusal {
 	for _, name := range s.Absent(set) {
 		r := &refusal{scan: s, set: set, pod: name, gone: s.missingSince(set, name)}
-		s.Last("StatefulSet", snapshot.NameOf(set), func(e *sim.Event) bool {
+		s.Last("StatefulSet", snapshot.NameOf(set), func(e *record.Event) bool {
 			if e.At >= r.gone && e.Verb == trace.VerbEvent && e.Reason == "FailedCreate" && strings.Contains(e.Detail, " Pod "+name+" in StatefulSet ") {
 				r.first, r.last = e, cmp.Or(r.last, e)
 			}
@@ -98,7 +98,7 @@ func (r *refusal) explain(f *Finding) {
 
 // accuse blames a change of the object that refuses the pod, if the pod existed before that change.
 func (r *refusal) accuse(f *Finding, kind store.Kind, name string) {
-	changed := r.Last(kind.String(), name, func(e *sim.Event) bool {
+	changed := r.Last(kind.String(), name, func(e *record.Event) bool {
 		cause := r.Event(e.Cause)
 		return (e.Verb == trace.VerbCreate || e.Verb == trace.VerbUpdate) && cause != nil && cause.Kind == trace.KindStep
 	})

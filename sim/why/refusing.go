@@ -16,10 +16,10 @@ import (
 	csi "statefulsim/controller/snapshot"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
 )
@@ -112,7 +112,7 @@ func (s *scan) lastAnswer(client int) string {
 
 // lacksTables explains a database whose tables somebody has deleted, and that nobody has restored.
 func (s *scan) lacksTables(set *appsv1.StatefulSet, f *Finding) bool {
-	var dropped *sim.Event
+	var dropped *record.Event
 	for _, pod := range s.PodsOf(set) {
 		if e := s.LastAbout(trace.KindInstance, snapshot.NameOf(pod), trace.VerbDrop, ""); e != nil && (dropped == nil || e.Seq > dropped.Seq) {
 			dropped = e
@@ -165,7 +165,7 @@ func (s *scan) restoreCures(set *appsv1.StatefulSet, before time.Duration, f *Fi
 	}
 	known := map[string]bool{}
 	for i := range s.Rec.Scenario.Steps {
-		command, _ := s.Rec.Scenario.Steps[i].Do.(scenarios.Kubectl)
+		command, _ := s.Rec.Scenario.Steps[i].Do.(lang.Kubectl)
 		for file, manifests := range command.Files {
 			job := restoring(manifests)
 			if job == nil || known[file] || never {
@@ -181,7 +181,7 @@ func (s *scan) restoreCures(set *appsv1.StatefulSet, before time.Duration, f *Fi
 			}
 			c := typed(first+"kubectl create -f "+file, why)
 			for j, do := range c.Do {
-				if do := do.(scenarios.Kubectl); strings.HasPrefix(do.Line, "create") {
+				if do := do.(lang.Kubectl); strings.HasPrefix(do.Line, "create") {
 					do.Files = command.Files
 					c.Do[j] = do
 				}
@@ -240,7 +240,7 @@ func elsewhere(last *keptCopy, before time.Duration) Cure {
 }
 
 // restoring returns the first Job that restores a database, or nil.
-func restoring(manifests []scenarios.Manifest) *batchv1.Job {
+func restoring(manifests []lang.Manifest) *batchv1.Job {
 	for i := range manifests {
 		job, is := manifests[i].Object.(*batchv1.Job)
 		if !is {

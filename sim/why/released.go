@@ -12,8 +12,8 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -33,7 +33,7 @@ func (s *scan) kept(claim *corev1.PersistentVolumeClaim) (own, others []*corev1.
 }
 
 // predecessor is the deletion of the last claim of that name, if the present one is another or there is none; nil if none was deleted.
-func (s *scan) predecessor(namespace, name string) *sim.Event {
+func (s *scan) predecessor(namespace, name string) *record.Event {
 	full := name
 	if namespace != corev1.NamespaceDefault {
 		full = namespace + "/" + name
@@ -73,7 +73,7 @@ func (s *scan) keptVolumes(claim *corev1.PersistentVolumeClaim, f *Finding) {
 
 // LeftBehind describes which claims began empty although a volume has what the last claim of that name had. Nothing is stuck by that, and so no finding
 // reports it. It is nil where there are none. With a name it is only about what that stands for.
-func LeftBehind(rec *sim.Recording, at time.Duration, about *About) (lines []string) {
+func LeftBehind(rec *record.Recording, at time.Duration, about *About) (lines []string) {
 	s := newScan(rec, at)
 	if s == nil {
 		return nil

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/trace"
 )
 
@@ -72,7 +72,7 @@ func ordered(order trace.Order) Cure {
 		return typed("kubectl " + strings.TrimSpace(strings.TrimPrefix(line, "kubectl ")))
 	}
 	namespace, name := trace.SplitName(order.Pod)
-	c := Cure{Do: []scenarios.Action{scenarios.Admin{Target: scenarios.Target{Kind: scenarios.TargetPod, Name: name, Text: name}, Command: order.Command}}}
+	c := Cure{Do: []lang.Action{lang.Admin{Target: lang.Target{Kind: lang.TargetPod, Name: name, Text: name}, Command: order.Command}}}
 	if name != order.Pod {
 		name += " -n " + namespace
 	}

@@ -19,7 +19,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/database/release"
 	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/internal/workload"
@@ -148,9 +148,9 @@ func filed(f *Finding, name string, obj store.Object) string {
 		file = name + "-" + count(n) + ".yaml"
 	}
 	if f.Files == nil {
-		f.Files = map[string][]scenarios.Manifest{}
+		f.Files = map[string][]lang.Manifest{}
 	}
-	f.Files[file] = []scenarios.Manifest{{Object: obj}}
+	f.Files[file] = []lang.Manifest{{Object: obj}}
 	return file
 }
 

@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/identity"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 )
 
 // released lets a volume whose claim is gone be bound by the next claim of that name: without the UID its claimRef names no single one
@@ -29,12 +29,12 @@ func retained(volume *corev1.PersistentVolume) string {
 // rescueCure ends the deletion of a claim that a pod still uses and gives its volume, with all that is on it, to the claim that the set makes next. The
 // pod has to stay away until the volume is free, or its new claim is given an empty one. The last pod of a set does if the set is scaled down; for any
 // other one the set itself is away meanwhile, so that no more pods have to go.
-func (s *scan) rescueCure(claim *corev1.PersistentVolumeClaim, pod *corev1.Pod) (cures []Cure, files map[string][]scenarios.Manifest) {
+func (s *scan) rescueCure(claim *corev1.PersistentVolumeClaim, pod *corev1.Pod) (cures []Cure, files map[string][]lang.Manifest) {
 	set, volume := s.SetOf(pod), s.VolumeOf(claim.Namespace, claim.Name)
 	if set == nil || volume == nil || identity.Ordinal(pod) < 0 {
 		return nil, nil
 	}
-	files = map[string][]scenarios.Manifest{}
+	files = map[string][]lang.Manifest{}
 	timeout := " --for=delete --timeout=" + patienceWith(pod).String() + " && "
 	gone, note := "kubectl wait pvc "+flagged(claim)+timeout, "keeps the volume and gives it to the new claim"
 	if claim.DeletionTimestamp == nil {
@@ -44,7 +44,7 @@ func (s *scan) rescueCure(claim *corev1.PersistentVolumeClaim, pod *corev1.Pod) 
 		gone += released(volume)
 	} else {
 		file := volume.Name + ".yaml"
-		files[file] = []scenarios.Manifest{{Object: described(volume)}}
+		files[file] = []lang.Manifest{{Object: described(volume)}}
 		gone += "kubectl wait pv " + volume.Name + timeout + "kubectl apply -f " + file
 		note += "; " + file + " is the same PersistentVolume without its claim's UID"
 	}
@@ -53,7 +53,7 @@ func (s *scan) rescueCure(claim *corev1.PersistentVolumeClaim, pod *corev1.Pod) 
 		return []Cure{typed(retained(volume)+scale+count(last)+and+gone+and+scale+count(last+1), note)}, files
 	}
 	file := set.Name + ".yaml"
-	files[file] = []scenarios.Manifest{{Object: written(set)}}
+	files[file] = []lang.Manifest{{Object: written(set)}}
 	return []Cure{typed(fmt.Sprintf("%skubectl delete statefulset %s --cascade=orphan && kubectl delete pod %s && %s && kubectl apply -f %s",
 		retained(volume), flagged(set), flagged(pod), gone, file), note, savedFirst(set, file)+"; its other pods are kept")}, files
 }

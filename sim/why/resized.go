@@ -11,8 +11,8 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -22,7 +22,7 @@ func (s *scan) asCreated(pod *corev1.Pod) *corev1.Pod {
 	if born == nil {
 		return nil
 	}
-	at, _ := slices.BinarySearchFunc(s.Rec.Frames, born.Seq, func(frame sim.Frame, seq int) int { return frame.Seq - seq })
+	at, _ := slices.BinarySearchFunc(s.Rec.Frames, born.Seq, func(frame record.Frame, seq int) int { return frame.Seq - seq })
 	for _, frame := range s.Rec.Frames[at:] {
 		if was, there := store.Get[*corev1.Pod](frame.Store, pod.Namespace, pod.Name); there && was.UID == pod.UID {
 			return was
@@ -65,7 +65,7 @@ func (s *scan) fitsWithout(pod *corev1.Pod, node *corev1.Node, other, was *corev
 // resizedBy is the first event about the last resize of a pod, 0 if there is none. A resize that had to wait was asked for long before it is granted.
 func (s *scan) resizedBy(pod *corev1.Pod) (first int) {
 	generation := ""
-	s.Last("Pod", snapshot.NameOf(pod), func(e *sim.Event) bool {
+	s.Last("Pod", snapshot.NameOf(pod), func(e *record.Event) bool {
 		if e.Verb != trace.VerbEvent || !strings.HasPrefix(e.Reason, "Resize") {
 			return e.Verb == trace.VerbCreate
 		}

@@ -11,9 +11,9 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -25,7 +25,7 @@ func (s *scan) notBackedUp(pod *corev1.Pod, f *Finding) {
 			continue
 		}
 		for _, claim := range snapshot.ClaimsOf(pod) {
-			failed := s.Last("Backup", snapshot.NameOf(backup), func(e *sim.Event) bool {
+			failed := s.Last("Backup", snapshot.NameOf(backup), func(e *record.Event) bool {
 				return e.Reason == "Error" && strings.Contains(e.Detail, " item "+claim+":")
 			})
 			if _, exists := store.Get[*corev1.PersistentVolumeClaim](s.View, pod.Namespace, claim); exists || failed == nil {
@@ -66,7 +66,7 @@ func (s *scan) backUpAgain(backup *velerov1.Backup, restore *velerov1.Restore, f
 	second.Name, second.Namespace = backup.Name+"-again", backup.Namespace
 	from := &velerov1.Restore{TypeMeta: meta("Restore"), Spec: *restore.Spec.DeepCopy()}
 	from.Name, from.Namespace, from.Spec.BackupName = restore.Name+"-again", restore.Namespace, second.Name
-	files := map[string][]scenarios.Manifest{second.Name + ".yaml": {{Object: second}}, "restore-" + second.Name + ".yaml": {{Object: from}}}
+	files := map[string][]lang.Manifest{second.Name + ".yaml": {{Object: second}}, "restore-" + second.Name + ".yaml": {{Object: from}}}
 	maps.Copy(files, f.Files)
 	f.Files = files
 	again := typed("kubectl apply -f "+second.Name+".yaml && kubectl wait backup/"+flagged(second)+" --for=jsonpath={.status.phase}=Completed --timeout=10m && kubectl apply -f restore-"+second.Name+".yaml",

@@ -11,9 +11,9 @@ import (
 	"statefulsim/controller/scheduler"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -41,7 +41,7 @@ type scan struct {
 }
 
 // newScan is nil for a recording that shows nothing yet at that instant.
-func newScan(rec *sim.Recording, at time.Duration) *scan {
+func newScan(rec *record.Recording, at time.Duration) *scan {
 	now := snapshot.At(rec, at)
 	if now == nil {
 		return nil
@@ -89,7 +89,7 @@ func (s *scan) furnish(f *Finding) {
 			c.Do = append(c.Do, s.healing(f)...)
 		}
 		for j, do := range c.Do {
-			if command, is := do.(scenarios.Kubectl); is && command.Files == nil {
+			if command, is := do.(lang.Kubectl); is && command.Files == nil {
 				command.Files = f.Files
 				c.Do[j] = command
 			}
@@ -98,13 +98,13 @@ func (s *scan) furnish(f *Finding) {
 }
 
 // healing ends the faults that last and are part of what led to a finding.
-func (s *scan) healing(f *Finding) (all []scenarios.Action) {
+func (s *scan) healing(f *Finding) (all []lang.Action) {
 	known := map[string]bool{}
 	for _, step := range f.Chain {
 		e := s.Event(step.Seq)
 		if e.Kind == trace.KindStep && e.Verb == trace.VerbBegin && s.StillLasts(e.Name) && !known[e.Name] {
 			known[e.Name] = true
-			all = append(all, scenarios.Heal{Step: e.Name})
+			all = append(all, lang.Heal{Step: e.Name})
 		}
 	}
 	return all

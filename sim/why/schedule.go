@@ -15,9 +15,9 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -210,12 +210,12 @@ func (s *scan) noLabelled(pod *corev1.Pod) string {
 }
 
 // lastNodeFor is the removal of the last node on which a volume could be used, or nil.
-func (s *scan) lastNodeFor(volume *corev1.PersistentVolume) *sim.Event {
+func (s *scan) lastNodeFor(volume *corev1.PersistentVolume) *record.Event {
 	return s.lastNode(func(node *corev1.Node) bool { return pv.MatchesNode(volume.Spec.NodeAffinity.Required, node) })
 }
 
 // lastNode is the removal of the last node that passes a test, or nil.
-func (s *scan) lastNode(test func(*corev1.Node) bool) *sim.Event {
+func (s *scan) lastNode(test func(*corev1.Node) bool) *record.Event {
 	for i := len(s.Events) - 1; i >= 0; i-- {
 		e := &s.Events[i]
 		if e.Kind != store.Node.String() || e.Verb != trace.VerbRemove {

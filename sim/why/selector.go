@@ -15,8 +15,8 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -96,7 +96,7 @@ func (s *scan) otherLabels(service *corev1.Service, set *appsv1.StatefulSet, f *
 }
 
 // lastSelected adds what became of the last pod that a Service selected, if it had one shortly before its clients failed and has not changed since.
-func (s *scan) lastSelected(service *corev1.Service, changed *sim.Event, f *Finding) {
+func (s *scan) lastSelected(service *corev1.Service, changed *record.Event, f *Finding) {
 	frames := s.Rec.Frames
 	frames = frames[:sort.Search(len(frames), func(i int) bool { return frames[i].At > s.At })]
 	frames = frames[sort.Search(len(frames), func(i int) bool { return frames[i].Seq >= changed.Seq && frames[i].At >= f.Since-usualPatience }):]

@@ -8,11 +8,11 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // selects explains a claim that is to take a volume which exists, and asks a provisioner for a new one.
-func (s *scan) selects(claim *corev1.PersistentVolumeClaim, failed *sim.Event, f *Finding) bool {
+func (s *scan) selects(claim *corev1.PersistentVolumeClaim, failed *record.Event, f *Finding) bool {
 	if claim.Spec.Selector == nil {
 		return false
 	}

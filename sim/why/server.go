@@ -9,8 +9,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -83,7 +83,7 @@ func (h *held) scaledDown(service *corev1.Service, server store.Object) {
 		if there {
 			replicas = wantedBy(was)
 			last := h.Rec.Frames[i+1].Seq
-			if e := h.Last(kind.String(), snapshot.NameOf(server), func(e *sim.Event) bool { return e.Seq <= last && e.Verb == trace.VerbUpdate }); e != nil {
+			if e := h.Last(kind.String(), snapshot.NameOf(server), func(e *record.Event) bool { return e.Seq <= last && e.Verb == trace.VerbUpdate }); e != nil {
 				h.f.accused = e.Seq
 			}
 		}

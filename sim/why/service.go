@@ -11,7 +11,6 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/requests"
@@ -70,7 +69,7 @@ func (s *scan) notServing(service *corev1.Service, f *Finding) bool {
 		return s.leadsNowhere(service, f)
 	}
 	for _, explains := range []func(*scan, *appsv1.StatefulSet, *Finding) bool{(*scan).fenced, (*scan).notPromoted, (*scan).lacksCopies} {
-		if s.Rec.Scenario.Runs[set.Name].Kind == scenarios.Replicated && explains(s, set, f) {
+		if s.Rec.Scenario.Runs[set.Name].Kind == lang.Replicated && explains(s, set, f) {
 			return true
 		}
 	}

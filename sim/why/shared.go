@@ -10,13 +10,13 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 )
 
 // unshared explains a claim for several nodes whose driver has only disks for one. Neither the access modes of a claim nor the volumeClaimTemplates of a set can be
 // changed (pkg/apis/core/validation/validation.go:ValidatePersistentVolumeClaimUpdate, pkg/apis/apps/validation/validation.go:ValidateStatefulSetUpdate).
-func (s *scan) unshared(claim *corev1.PersistentVolumeClaim, class *storagev1.StorageClass, failed *sim.Event, f *Finding) bool {
+func (s *scan) unshared(claim *corev1.PersistentVolumeClaim, class *storagev1.StorageClass, failed *record.Event, f *Finding) bool {
 	driver := pv.DriverOf(class.Provisioner)
 	if pv.Shares(driver, &claim.Spec) == nil {
 		return false
@@ -46,7 +46,7 @@ func (s *scan) unshared(claim *corev1.PersistentVolumeClaim, class *storagev1.St
 			}
 		}
 		next.Spec.VolumeClaimTemplates[at].Spec.AccessModes = once
-		f.Files = map[string][]scenarios.Manifest{file: {{Object: next}}}
+		f.Files = map[string][]lang.Manifest{file: {{Object: next}}}
 		f.Cure = []Cure{typed("kubectl delete statefulset "+flagged(set)+" --cascade=orphan && kubectl delete pod "+strings.Join(pods, " ")+inNamespace(set)+
 			" && kubectl delete pvc "+strings.Join(claims, " ")+inNamespace(set)+" && kubectl apply -f "+file,
 			savedFirst(set, file)+", but with ReadWriteOnce in its volumeClaimTemplates, which cannot be changed in place", "the deleted claims "+HadNoVolume)}
@@ -54,7 +54,7 @@ func (s *scan) unshared(claim *corev1.PersistentVolumeClaim, class *storagev1.St
 	}
 	next, file := &corev1.PersistentVolumeClaim{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "PersistentVolumeClaim"}, Spec: *claim.Spec.DeepCopy()}, claim.Name+".yaml"
 	next.Name, next.Namespace, next.Labels, next.Spec.AccessModes = claim.Name, claim.Namespace, claim.Labels, once
-	f.Files = map[string][]scenarios.Manifest{file: {{Object: next}}}
+	f.Files = map[string][]lang.Manifest{file: {{Object: next}}}
 	f.Cure = []Cure{typed("kubectl delete pvc "+flagged(claim)+" && kubectl apply -f "+file,
 		file+" is the same claim, but with ReadWriteOnce: all pods that use it then have to run on one node", "the deleted claim "+HadNoVolume)}
 	return true
@@ -81,7 +81,7 @@ func (s *scan) oneForAll(pod *corev1.Pod, claim string, f *Finding) bool {
 		Spec: corev1.PersistentVolumeClaimSpec{AccessModes: shared.Spec.AccessModes, Resources: shared.Spec.Resources, StorageClassName: shared.Spec.StorageClassName}}
 	next.Spec.VolumeClaimTemplates, next.Spec.Template.Spec.Volumes = append(next.Spec.VolumeClaimTemplates, own), slices.Delete(volumes, at, at+1)
 	f.Rule += " The template of " + set.Name + " gives this one claim to all of its pods. Only volumeClaimTemplates give each pod its own."
-	f.needs(map[string][]scenarios.Manifest{file: {{Object: next}}})
+	f.needs(map[string][]lang.Manifest{file: {{Object: next}}})
 	f.Cure = []Cure{
 		typed("kubectl delete statefulset "+flagged(set)+" && kubectl apply -f "+file, savedFirst(set, file)+", but with "+own.Name+" in its volumeClaimTemplates instead of its volumes",
 			"each pod starts with an empty volume: the data stays on the claim "+claim+", so copy it from there"),

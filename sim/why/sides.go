@@ -11,11 +11,10 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
 )
@@ -38,11 +37,11 @@ func (s *scan) sidesOf(set string) []lang.Side {
 }
 
 // inCharge returns the set whose data counts, and the last cut-over that has begun, or nil.
-func (s *scan) inCharge(sides []lang.Side) (lead lang.Side, last *sim.Cutover) {
+func (s *scan) inCharge(sides []lang.Side) (lead lang.Side, last *record.Cutover) {
 	lead = sides[0]
 	for i := range s.Rec.Cutovers {
 		if c := &s.Rec.Cutovers[i]; c.Began <= s.At && slices.Contains(sides, c.From) {
-			if last = c; c.Ended > 0 && c.Ended <= s.At && c.How != sim.Undone {
+			if last = c; c.Ended > 0 && c.Ended <= s.At && c.How != record.Undone {
 				lead = c.To
 			}
 		}
@@ -60,7 +59,7 @@ func (s *scan) onSide(side lang.Side, what, note, key string, fields map[string]
 		if side.Cluster != "" {
 			step = "in: " + side.Cluster + ", " + step
 		}
-		c.Do, c.Note = []scenarios.Action{do}, strings.TrimPrefix(note+"; as a step: {"+step+"}", "; ")
+		c.Do, c.Note = []lang.Action{do}, strings.TrimPrefix(note+"; as a step: {"+step+"}", "; ")
 	}
 	return c
 }
@@ -113,7 +112,7 @@ func notFollowing(s *scan) {
 		return
 	}
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
-		e := s.Last(trace.KindSide, snapshot.NameOf(set), func(e *sim.Event) bool {
+		e := s.Last(trace.KindSide, snapshot.NameOf(set), func(e *record.Event) bool {
 			_, own := e.Data.(trace.Source)
 			return own || e.Reason == trace.ReasonInCharge
 		})
@@ -183,7 +182,7 @@ func (s *scan) refusedAsReadOnly(service *corev1.Service) Finding {
 }
 
 // betweenSides explains a database of which one set is demoted, and no other is promoted yet.
-func (s *scan) betweenSides(c *sim.Cutover, f *Finding) {
+func (s *scan) betweenSides(c *record.Cutover, f *Finding) {
 	f.Rule = fmt.Sprintf("%s was demoted at %s, and %s has not been promoted. No set takes writes.", c.From, words.Instant(c.Began), c.To)
 	if s.Event(c.Because) != nil {
 		f.from = []int{c.Because}
@@ -193,14 +192,14 @@ func (s *scan) betweenSides(c *sim.Cutover, f *Finding) {
 	if c.Ended > 0 {
 		f.Forever, f.due = false, c.Ended
 		f.Until = c.To.String() + " is promoted at " + words.Instant(c.Ended)
-		if c.How == sim.Undone {
+		if c.How == record.Undone {
 			f.Until = "the move is undone at " + words.Instant(c.Ended)
 		}
 	}
 }
 
 // stayedWith explains clients that have kept their connections to the old set.
-func stayedWith(c *sim.Cutover, service *corev1.Service, f *Finding) {
+func stayedWith(c *record.Cutover, service *corev1.Service, f *Finding) {
 	f.State, f.Source, f.from = "has clients that stay with "+c.From.Set, "github.com/kubernetes/kubernetes/issues/100698", []int{c.Because}
 	f.Rule = fmt.Sprintf("%s leads to %s now, but a selector decides only where new connections go. Open ones stay with %s, which is read-only.", service.Name, c.To.Set, c.From.Set)
 	f.Cure = []Cure{endConnections(c.From.Set)}
@@ -208,7 +207,7 @@ func stayedWith(c *sim.Cutover, service *corev1.Service, f *Finding) {
 
 func endConnections(set string) Cure {
 	c := hand("end the connections to "+set, "KILL in MySQL, pg_terminate_backend in PostgreSQL")
-	c.Do = []scenarios.Action{scenarios.EndConnections{Target: scenarios.Target{Kind: scenarios.TargetPodsOf, Set: set, Text: "the pods of " + set}}}
+	c.Do = []lang.Action{lang.EndConnections{Target: lang.Target{Kind: lang.TargetPodsOf, Set: set, Text: "the pods of " + set}}}
 	return c
 }
 
@@ -237,7 +236,7 @@ func (s *scan) takeOver(other string, f *Finding) Cure {
 // returnsAsPrimary warns if a set of this cluster, which is lost, does not know that another one was promoted in its place.
 func (s *scan) returnsAsPrimary() string {
 	for i := range s.Rec.Cutovers {
-		if c := &s.Rec.Cutovers[i]; c.How == sim.ByForce && c.From.Cluster == s.Here() {
+		if c := &s.Rec.Cutovers[i]; c.How == record.ByForce && c.From.Cluster == s.Here() {
 			if lead, _ := s.inCharge(s.sidesOf(c.From.Set)); lead == c.To {
 				return c.From.Set + " comes back as a second primary: keep clients away until it follows " + lead.String()
 			}
@@ -254,7 +253,7 @@ func (s *scan) leftBehind() (lines []string, all bool) {
 		if lost += c.Lost; c.Lost == 0 || c.From.Cluster != s.Here() {
 			continue
 		}
-		how := map[string]string{sim.WithoutToken: "was promoted without the token", sim.ByForce: "was promoted by force"}[c.How]
+		how := map[string]string{record.WithoutToken: "was promoted without the token", record.ByForce: "was promoted by force"}[c.How]
 		lines = append(lines, fmt.Sprintf("%s that %s acknowledged from %s to %s %s missing at the end: %s %s at %s, and never got them", words.Count(c.Lost, "write"), c.From,
 			words.Instant(c.LostFrom), words.Instant(c.LostFrom+c.LostSpan), words.Plural(c.Lost, "is", "are"), c.To, cmp.Or(how, "was put in charge"), words.Instant(c.Ended)))
 	}

@@ -9,8 +9,8 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -19,7 +19,7 @@ func (s *scan) isCopy(set *appsv1.StatefulSet) bool {
 	if s.sidesOf(set.Name) == nil {
 		return false
 	}
-	e := s.Last(trace.KindSide, snapshot.NameOf(set), func(e *sim.Event) bool {
+	e := s.Last(trace.KindSide, snapshot.NameOf(set), func(e *record.Event) bool {
 		_, own := e.Data.(trace.Source)
 		return own || e.Reason == trace.ReasonInCharge
 	})
@@ -37,8 +37,8 @@ func (s *scan) writersTo(service *corev1.Service) (clients []int) {
 }
 
 // lastChange returns the event that gave a Service its present form, or nil.
-func (s *scan) lastChange(service *corev1.Service) *sim.Event {
-	return s.Last(store.Service.String(), snapshot.NameOf(service), func(e *sim.Event) bool { return e.Verb == trace.VerbCreate || e.Verb == trace.VerbUpdate })
+func (s *scan) lastChange(service *corev1.Service) *record.Event {
+	return s.Last(store.Service.String(), snapshot.NameOf(service), func(e *record.Event) bool { return e.Verb == trace.VerbCreate || e.Verb == trace.VerbUpdate })
 }
 
 // switchedToCopy reports a Service that was switched to a read-only set, while its writers are still connected to the one that takes writes.

@@ -11,7 +11,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )
@@ -89,7 +89,7 @@ func (s *scan) snapshotClass(f *Finding, name, driver, verb, mark string) {
 	case "annotate":
 		class.Annotations, with = marks, ", with the annotation "+mark+": \"true\""
 	}
-	f.Files = map[string][]scenarios.Manifest{name + ".yaml": {{Object: class}}}
+	f.Files = map[string][]lang.Manifest{name + ".yaml": {{Object: class}}}
 	f.Cure = []Cure{typed("kubectl apply -f "+name+".yaml", name+".yaml is a VolumeSnapshotClass for the driver "+driver+with)}
 }
 

@@ -13,9 +13,9 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -45,12 +45,12 @@ var obstacles = []obstacle{
 }
 
 // copying reports whether the storage has only not answered in time, which it does not while it copies much.
-func (s *scan) copying(claim *corev1.PersistentVolumeClaim, failed *sim.Event) bool {
+func (s *scan) copying(claim *corev1.PersistentVolumeClaim, failed *record.Event) bool {
 	return claim.Spec.DataSource != nil && failed != nil && strings.Contains(failed.Detail, "DeadlineExceeded") && len(s.FaultEvents("storage")) == 0
 }
 
 // notCopied explains a claim whose data source is not copied. failed is the last failure to provision it, or nil.
-func (s *scan) notCopied(claim *corev1.PersistentVolumeClaim, failed *sim.Event, f *Finding) bool {
+func (s *scan) notCopied(claim *corev1.PersistentVolumeClaim, failed *record.Event, f *Finding) bool {
 	source := claim.Spec.DataSource
 	if source == nil {
 		return false
@@ -92,7 +92,7 @@ func (s *scan) remade(claim *corev1.PersistentVolumeClaim, o obstacle, f *Findin
 		next.Spec.DataSourceRef = nil
 		if how := o.other(s, next); how != "" {
 			file, first := claim.Name+".yaml", ""
-			f.Files = map[string][]scenarios.Manifest{file: {{Object: next}}}
+			f.Files = map[string][]lang.Manifest{file: {{Object: next}}}
 			_, content := s.snapshotOf(claim)
 			if content == nil {
 				_, content = s.elsewhere(claim)
@@ -171,7 +171,7 @@ func saved(content *snapshotv1.VolumeSnapshotContent) string {
 }
 
 // savedAs returns a snapshot in a namespace and its content, with the data of another content.
-func savedAs(content *snapshotv1.VolumeSnapshotContent, namespace string) []scenarios.Manifest {
+func savedAs(content *snapshotv1.VolumeSnapshotContent, namespace string) []lang.Manifest {
 	name, version := saved(content), snapshotv1.SchemeGroupVersion.String()
 	other := &snapshotv1.VolumeSnapshotContent{TypeMeta: metav1.TypeMeta{APIVersion: version, Kind: "VolumeSnapshotContent"}, ObjectMeta: metav1.ObjectMeta{Name: name}}
 	other.Spec = snapshotv1.VolumeSnapshotContentSpec{
@@ -181,7 +181,7 @@ func savedAs(content *snapshotv1.VolumeSnapshotContent, namespace string) []scen
 	}
 	snapshot := &snapshotv1.VolumeSnapshot{TypeMeta: metav1.TypeMeta{APIVersion: version, Kind: "VolumeSnapshot"}, ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: namespace}}
 	snapshot.Spec.Source.VolumeSnapshotContentName = &name
-	return []scenarios.Manifest{{Object: other}, {Object: snapshot}}
+	return []lang.Manifest{{Object: other}, {Object: snapshot}}
 }
 
 func withSize(s *scan, claim *corev1.PersistentVolumeClaim) string {

@@ -14,8 +14,8 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -23,12 +23,12 @@ import (
 func strangers(s *scan) {
 	for service := range store.All[*corev1.Service](s.View) {
 		var strange, own []*corev1.Pod
-		var first *sim.Event
+		var first *record.Event
 		for pod := range store.In[*corev1.Pod](s.View, service.Namespace) {
 			if condition.PodTerminal(pod) || !leadsTo(service, pod) {
 				continue
 			}
-			e := s.Last(store.Pod.String(), snapshot.NameOf(pod), func(e *sim.Event) bool { return e.Verb == trace.VerbRefuse && e.Reason == service.Name })
+			e := s.Last(store.Pod.String(), snapshot.NameOf(pod), func(e *record.Event) bool { return e.Verb == trace.VerbRefuse && e.Reason == service.Name })
 			if e == nil && s.ofOtherDatabase(service, pod) {
 				e = s.LastAbout(store.Pod.String(), snapshot.NameOf(pod), trace.VerbUpdate, trace.ReasonReady)
 			}

@@ -11,8 +11,8 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -40,7 +40,7 @@ func (s *scan) introduced(pod *corev1.Pod, troubled func(older *corev1.Pod) bool
 
 // madeRevision is the event with which a template became a set's newest, at first or again.
 func (s *scan) madeRevision(r *appsv1.ControllerRevision) int {
-	if e := s.Last("ControllerRevision", snapshot.NameOf(r), func(e *sim.Event) bool { return e.Verb == trace.VerbCreate || e.Verb == trace.VerbUpdate }); e != nil {
+	if e := s.Last("ControllerRevision", snapshot.NameOf(r), func(e *record.Event) bool { return e.Verb == trace.VerbCreate || e.Verb == trace.VerbUpdate }); e != nil {
 		return e.Seq
 	}
 	return 0
@@ -96,11 +96,11 @@ func (s *scan) keptOld(pod *corev1.Pod, f *Finding) {
 }
 
 // firstDeletion is the first deletion of a pod of this name after an event; nil if there is none, or no event.
-func (s *scan) firstDeletion(pod *corev1.Pod, after *sim.Event) (deleted *sim.Event) {
+func (s *scan) firstDeletion(pod *corev1.Pod, after *record.Event) (deleted *record.Event) {
 	if after == nil {
 		return nil
 	}
-	s.Last(store.Pod.String(), snapshot.NameOf(pod), func(e *sim.Event) bool {
+	s.Last(store.Pod.String(), snapshot.NameOf(pod), func(e *record.Event) bool {
 		if e.Seq > after.Seq && e.Verb == trace.VerbDelete {
 			deleted = e
 		}

@@ -10,8 +10,8 @@ import (
 	"unicode/utf8"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/jsonout"
+	"statefulsim/sim/record"
 )
 
 // Text writes findings for somebody whom they woke up: what, since when, why, the chain that led to it, commands to copy. The lines have at most so many
@@ -172,7 +172,7 @@ func (f *Finding) Steps() []Step {
 // step writes one event of a chain.
 func (p printer) step(step *Step) {
 	at := fmt.Sprintf("    %12s  ", clock(step.At, p.run))
-	actor, what := sim.InCluster(step.Actor, step.Cluster), words.Short(step.What)
+	actor, what := record.InCluster(step.Actor, step.Cluster), words.Short(step.What)
 	if line := at + actor + "  " + what; p.width == 0 || utf8.RuneCountInString(line) <= p.width {
 		p.line(line)
 		return

@@ -8,15 +8,15 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/condition"
-	"statefulsim/sim"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
 // troubling reports whether an event reports a member's problem.
-func troubling(e *sim.Event) bool {
+func troubling(e *record.Event) bool {
 	trouble, _ := e.Data.(*trace.Trouble)
 	return trouble != nil
 }
@@ -38,7 +38,7 @@ func troubled(s *scan, pod *corev1.Pod) *Finding {
 	default:
 		f = &Finding{State: "serves nobody", Forever: true, Source: "pkg/kubelet/prober/prober_manager.go:UpdatePodStatus",
 			Rule: says + " No readiness probe reports that, so the pod counts as Ready and receives client traffic."}
-		f.Since = s.unmetSince(m.Set, func(then *sim.Frame) bool { was := MemberIn(then, name); return was == nil || was.Trouble == nil })
+		f.Since = s.unmetSince(m.Set, func(then *record.Frame) bool { was := MemberIn(then, name); return was == nil || was.Trouble == nil })
 		if !s.impatient(f.Since) || s.At < f.Since+reportsWithin(pod) {
 			return nil
 		}
@@ -56,7 +56,7 @@ func troubled(s *scan, pod *corev1.Pod) *Finding {
 }
 
 // keptApart adds what keeps a member from the others, and how they meet again.
-func (s *scan) keptApart(g *group, m *sim.MemberState, f *Finding) {
+func (s *scan) keptApart(g *group, m *record.MemberState, f *Finding) {
 	if e := s.Last(trace.KindMember, m.Pod, troubling); e != nil {
 		f.from = append(f.from, e.Seq)
 	}
@@ -90,12 +90,12 @@ func (s *scan) heed(trouble *trace.Trouble, f *Finding) {
 }
 
 // quit returns the event with which the last process of a pod's member gave up; nil if it ended otherwise.
-func (s *scan) quit(pod *corev1.Pod) *sim.Event {
+func (s *scan) quit(pod *corev1.Pod) *record.Event {
 	name, ended := snapshot.NameOf(pod), 0 // the processes that have opened their files and ended since
 	if MemberIn(s.Frame, name) != nil {
 		ended = -1
 	}
-	halt := s.Last(trace.KindMember, name, func(e *sim.Event) bool {
+	halt := s.Last(trace.KindMember, name, func(e *record.Event) bool {
 		if e.Verb == trace.VerbOpen {
 			ended++
 		}

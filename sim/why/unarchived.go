@@ -10,9 +10,9 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -50,14 +50,14 @@ func unarchived(s *scan) {
 }
 
 // archiveFault returns the begin of the fault of the object store because of which a segment was not archived; nil if there is none.
-func (s *scan) archiveFault(failed *sim.Event) (fault *sim.Event) {
+func (s *scan) archiveFault(failed *record.Event) (fault *record.Event) {
 	for i := range s.Events {
 		e := &s.Events[i]
 		if failed == nil || e.Seq > failed.Seq {
 			break
 		}
 		if step := s.Step(e.Name); e.Kind == trace.KindStep && e.Verb == trace.VerbBegin && step != nil {
-			if _, is := step.Do.(scenarios.ObjectStore); is {
+			if _, is := step.Do.(lang.ObjectStore); is {
 				fault = e
 			}
 		}
@@ -66,7 +66,7 @@ func (s *scan) archiveFault(failed *sim.Event) (fault *sim.Event) {
 }
 
 // untilFull is how long the volume of a primary has room for a segment each time that archive_timeout ends one; 0 if that is not known.
-func (s *scan) untilFull(pod *corev1.Pod, since time.Duration, runs scenarios.Process) time.Duration {
+func (s *scan) untilFull(pod *corev1.Pod, since time.Duration, runs lang.Process) time.Duration {
 	for _, name := range snapshot.ClaimsOf(pod) {
 		if volume := s.VolumeOf(pod.Namespace, name); volume != nil {
 			segments := (volume.Spec.Capacity.Storage().Value() - runs.DataSize()) / segment

@@ -13,10 +13,10 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -48,7 +48,7 @@ func MayLead(pod *corev1.Pod) bool {
 }
 
 // refusedPrimary is why the operator has promoted no replica of a set since the last primary was lost; nil if it has not refused.
-func (s *scan) refusedPrimary(set *appsv1.StatefulSet) *sim.Event {
+func (s *scan) refusedPrimary(set *appsv1.StatefulSet) *record.Event {
 	lost, _ := s.lostPrimary(set)
 	refused := s.LastAbout(trace.KindPrimary, snapshot.NameOf(set), trace.VerbRefuse, "")
 	if lost == nil || refused == nil || refused.Seq < lost.Seq {
@@ -61,7 +61,7 @@ func (s *scan) refusedPrimary(set *appsv1.StatefulSet) *sim.Event {
 var behindBy = regexp.MustCompile(`(\S+) is ([\d,]+) entr(?:y|ies) behind`)
 
 // noSuccessor explains a set for which the operator finds no replica to promote, in its own words.
-func (s *scan) noSuccessor(set *appsv1.StatefulSet, refused *sim.Event, primary string, f *Finding) {
+func (s *scan) noSuccessor(set *appsv1.StatefulSet, refused *record.Event, primary string, f *Finding) {
 	f.Rule += " but finds none: " + refused.Detail + "."
 	f.from = append(f.from, refused.Seq, s.lostWith(primary))
 	_, missing := s.instances(set)
@@ -98,7 +98,7 @@ func (s *scan) noSuccessor(set *appsv1.StatefulSet, refused *sim.Event, primary 
 }
 
 // beginsEmpty explains a set whose primary has lost its volume, and that nobody replaces: it begins with an empty database, and its replicas follow it.
-func (s *scan) beginsEmpty(set *appsv1.StatefulSet, lost *sim.Event, primary string, f *Finding) bool {
+func (s *scan) beginsEmpty(set *appsv1.StatefulSet, lost *record.Event, primary string, f *Finding) bool {
 	namespace, name := trace.SplitName(primary)
 	pod, there := store.Get[*corev1.Pod](s.View, namespace, name)
 	if !there {
@@ -138,9 +138,9 @@ func (s *scan) beginsEmpty(set *appsv1.StatefulSet, lost *sim.Event, primary str
 }
 
 // promotion makes a replica of a set without a primary its primary; it is nil where that cannot be simulated.
-func (s *scan) promotion(set *appsv1.StatefulSet, pod string) []scenarios.Action {
+func (s *scan) promotion(set *appsv1.StatefulSet, pod string) []lang.Action {
 	if !s.Rec.Scenario.Runs[set.Name].MayLose() {
 		return nil
 	}
-	return []scenarios.Action{scenarios.TransferLeadership{Target: scenarios.Target{Kind: scenarios.TargetPod, Name: pod, Text: pod}}}
+	return []lang.Action{lang.TransferLeadership{Target: lang.Target{Kind: lang.TargetPod, Name: pod, Text: pod}}}
 }

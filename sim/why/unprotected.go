@@ -15,10 +15,9 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -37,13 +36,13 @@ func (s *scan) unprotected(pod *corev1.Pod, f *Finding) {
 }
 
 // upgrade returns the begin of the step that replaces nodes at present, or nil.
-func (s *scan) upgrade() (begun *sim.Event) {
+func (s *scan) upgrade() (begun *record.Event) {
 	const pause = 5 * time.Minute // at least one machine has been ordered or deleted in this time
 	last := time.Duration(0)
 	for i := range s.Events {
 		e := &s.Events[i]
 		if step := s.Step(e.Name); e.Kind == trace.KindStep && e.Verb == trace.VerbBegin && step != nil {
-			if _, is := step.Do.(scenarios.ReplaceNodes); is {
+			if _, is := step.Do.(lang.ReplaceNodes); is {
 				begun, last = e, e.At
 			}
 		}
@@ -63,7 +62,7 @@ func (s *scan) upgrade() (begun *sim.Event) {
 }
 
 // Unprotected describes which drains took a member of a database while so many others were away that the rest was no majority, and no budget held the drain up.
-func Unprotected(rec *sim.Recording, about *About) (lines []string) {
+func Unprotected(rec *record.Recording, about *About) (lines []string) {
 	told := map[string]bool{}
 	for i := range rec.Events {
 		e := &rec.Events[i]
@@ -94,7 +93,7 @@ func Unprotected(rec *sim.Recording, about *About) (lines []string) {
 }
 
 // drainBehind names the drain that deleted a pod; "" if none did.
-func drainBehind(rec *sim.Recording, deleted *sim.Event) string {
+func drainBehind(rec *record.Recording, deleted *record.Event) string {
 	namespace, name := trace.SplitName(deleted.Name)
 	evicting := ""
 	for i := range slices.Backward(rec.Events[:rec.Place(deleted.Seq)+1]) {

@@ -14,10 +14,10 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/volume"
 )
@@ -65,7 +65,7 @@ func emptied(s *scan) {
 
 // nothingBack returns how many writes to a set were acknowledged before a time, if all of them are missing at the end of the run, else 0.
 func (s *scan) nothingBack(set string, before time.Duration) (written int) {
-	missing := map[sim.LostWrite]bool{}
+	missing := map[record.LostWrite]bool{}
 	for _, w := range slices.Concat(s.Rec.Lost, s.Rec.Unserved) {
 		if path.Dir(w.Key) == set && w.At < before {
 			missing[w] = true
@@ -144,7 +144,7 @@ func (s *scan) leftEmpty(restore *velerov1.Restore, pod *corev1.Pod, claim *core
 		return true
 	}
 	began := s.Since(restore.Status.StartTimestamp.Time)
-	made := s.Last("Pod", snapshot.NameOf(pod), func(e *sim.Event) bool {
+	made := s.Last("Pod", snapshot.NameOf(pod), func(e *record.Event) bool {
 		return e.Verb == trace.VerbCreate && e.Actor == velerosActor && e.At >= began
 	})
 	if born != nil {
@@ -188,8 +188,8 @@ var dumpHooks = regexp.MustCompile(`^running exec hook .*(dump|backup|export)`)
 
 // dumpFailed explains data that a hook of a backup was to copy, and has not; false says that there was none, or that it has.
 func (s *scan) dumpFailed(name, backup, pod string, f *Finding) bool {
-	last := func(test func(detail string) bool) *sim.Event {
-		return s.Last("Backup", backup, func(e *sim.Event) bool { return test(e.Detail) })
+	last := func(test func(detail string) bool) *record.Event {
+		return s.Last("Backup", backup, func(e *record.Event) bool { return test(e.Detail) })
 	}
 	failed := last(func(says string) bool { return strings.HasPrefix(says, "Error executing hook in pod "+pod+":") })
 	dump := last(func(says string) bool { return dumpHooks.MatchString(says) && strings.Contains(says, " in "+pod+"/") })
@@ -213,8 +213,8 @@ func (s *scan) dumpFailed(name, backup, pod string, f *Finding) bool {
 
 // without returns the line in the log of a backup or a restore that says why it has not copied the data of a claim, or nil. A warning says more than
 // a remark.
-func (s *scan) without(kind, name, namespace, claim string) (told *sim.Event) {
-	s.Last(kind, name, func(e *sim.Event) bool {
+func (s *scan) without(kind, name, namespace, claim string) (told *record.Event) {
+	s.Last(kind, name, func(e *record.Event) bool {
 		claims, _ := e.Data.(trace.Without)
 		if slices.Contains(claims, trace.Claim{Namespace: namespace, Name: claim}) && (told == nil || told.Reason == "") {
 			told = e
@@ -261,9 +261,9 @@ func (s *scan) restoreAgain(restore *velerov1.Restore, claim *corev1.PersistentV
 	}
 	file := next.Name + ".yaml"
 	if f.Files == nil {
-		f.Files = map[string][]scenarios.Manifest{}
+		f.Files = map[string][]lang.Manifest{}
 	}
-	f.Files[file] = []scenarios.Manifest{{Object: next}}
+	f.Files[file] = []lang.Manifest{{Object: next}}
 	var first []string
 	for _, pod := range s.Users(claim) {
 		set := s.SetOf(pod)
@@ -284,9 +284,9 @@ func (s *scan) restoreAgain(restore *velerov1.Restore, claim *corev1.PersistentV
 
 // torn explains a database that finds its files damaged because Velero copied them while it wrote; nil if that is not why.
 func (s *scan) torn(pod *corev1.Pod) (detail string, cure Cure, is bool) {
-	damaged := s.Last(trace.KindInstance, snapshot.NameOf(pod), func(e *sim.Event) bool { return e.Verb == trace.VerbFail || e.Verb == trace.VerbOpen })
-	damaged = cmp.Or(damaged, s.Last(trace.KindPeer, snapshot.NameOf(pod), func(e *sim.Event) bool { return e.Verb == trace.VerbPanic || e.Verb == trace.VerbOpen }))
-	damaged = cmp.Or(damaged, s.Last(trace.KindMember, snapshot.NameOf(pod), func(e *sim.Event) bool { return e.Verb == trace.VerbFail || e.Verb == trace.VerbOpen }))
+	damaged := s.Last(trace.KindInstance, snapshot.NameOf(pod), func(e *record.Event) bool { return e.Verb == trace.VerbFail || e.Verb == trace.VerbOpen })
+	damaged = cmp.Or(damaged, s.Last(trace.KindPeer, snapshot.NameOf(pod), func(e *record.Event) bool { return e.Verb == trace.VerbPanic || e.Verb == trace.VerbOpen }))
+	damaged = cmp.Or(damaged, s.Last(trace.KindMember, snapshot.NameOf(pod), func(e *record.Event) bool { return e.Verb == trace.VerbFail || e.Verb == trace.VerbOpen }))
 	if bad, _ := s.spoilt(pod); bad != nil || damaged == nil || !strings.Contains(damaged.Detail, volume.ErrCorrupt.Error()) {
 		return "", Cure{}, false
 	}
@@ -312,7 +312,7 @@ func (s *scan) torn(pod *corev1.Pod) (detail string, cure Cure, is bool) {
 }
 
 // Unrestored returns why data is missing at the end of a run although Velero has restored it.
-func Unrestored(rec *sim.Recording) (all []string) {
+func Unrestored(rec *record.Recording) (all []string) {
 	s := newScan(rec, rec.Virtual)
 	if s == nil {
 		return nil

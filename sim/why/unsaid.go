@@ -12,9 +12,9 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -30,7 +30,7 @@ func (r *refusal) byDefaults(f *Finding, unsaid string) {
 		return
 	}
 	const file = "defaults.yaml"
-	f.Files = map[string][]scenarios.Manifest{file: {{Object: r.defaults(names)}}}
+	f.Files = map[string][]lang.Manifest{file: {{Object: r.defaults(names)}}}
 	f.Cure = []Cure{typed("kubectl apply -f "+file+tryAgain(r.set, "again"), file+" is a LimitRange with defaults for containers that set none: choose the values; "+atOnce),
 		hand("add them to the template")}
 	f.Cure[1].Stays = true
@@ -100,8 +100,8 @@ func (r *refusal) defaults(names []string) *corev1.LimitRange {
 // nextTry is when the controller of a set tries again that has failed: each time it waits twice as long, up to 1000 s
 // (k8s.io/client-go util/workqueue/default_rate_limiters.go:DefaultTypedControllerRateLimiter).
 func (r *refusal) nextTry() time.Duration {
-	var before *sim.Event
-	r.Last("StatefulSet", snapshot.NameOf(r.set), func(e *sim.Event) bool {
+	var before *record.Event
+	r.Last("StatefulSet", snapshot.NameOf(r.set), func(e *record.Event) bool {
 		if e.Verb == trace.VerbEvent && e.Reason == "FailedCreate" && e.At < r.last.At {
 			before = e
 		}

@@ -6,7 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
 )
@@ -19,7 +19,7 @@ type Vanished struct {
 }
 
 // VanishedService returns the first such Service, or nil.
-func VanishedService(rec *sim.Recording) *Vanished {
+func VanishedService(rec *record.Recording) *Vanished {
 	for _, one := range Clusters(rec) {
 		if v := vanishedIn(one); v != nil {
 			return v
@@ -28,7 +28,7 @@ func VanishedService(rec *sim.Recording) *Vanished {
 	return nil
 }
 
-func vanishedIn(rec *sim.Recording) *Vanished {
+func vanishedIn(rec *record.Recording) *Vanished {
 	s := newScan(rec, rec.Virtual)
 	if s == nil {
 		return nil
@@ -37,7 +37,7 @@ func vanishedIn(rec *sim.Recording) *Vanished {
 		c := &rec.Scenario.Clients[i]
 		name := trace.Name(c.Namespace, c.Service)
 		_, there := store.Get[*corev1.Service](s.View, c.Namespace, c.Service)
-		gone := s.Last(store.Service.String(), name, func(e *sim.Event) bool { return e.Verb == trace.VerbRemove })
+		gone := s.Last(store.Service.String(), name, func(e *record.Event) bool { return e.Verb == trace.VerbRemove })
 		if _, vain := requests.Unserved(rec, i, s.At); there || gone == nil || !vain || s.ClusterOf(i) != s.Here() {
 			continue
 		}
@@ -45,7 +45,7 @@ func vanishedIn(rec *sim.Recording) *Vanished {
 		for e := gone; e != nil && first.Kind != trace.KindStep; e = s.Event(e.Cause) {
 			first = e
 		}
-		return &Vanished{Service: sim.InCluster(name, s.Here()), Client: c.Name, Deleted: gone.At, Before: max(first.At-time.Millisecond, 0)}
+		return &Vanished{Service: record.InCluster(name, s.Here()), Client: c.Name, Deleted: gone.At, Before: max(first.At-time.Millisecond, 0)}
 	}
 	return nil
 }

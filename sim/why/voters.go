@@ -13,13 +13,13 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // votersCure are the commands that may bring back voters without which there is no majority and whose pods nobody makes, and the files that they apply.
-func (s *scan) votersCure(g *group) (cure []Cure, files map[string][]scenarios.Manifest) {
+func (s *scan) votersCure(g *group) (cure []Cure, files map[string][]lang.Manifest) {
 	set, wanted := g.set, max(identity.Replicas(g.set), len(g.voters))
 	if g.enough() || len(s.unmade(g)) == 0 {
 		return nil, nil
@@ -108,10 +108,10 @@ func (s *scan) sharedNode(g *group) string {
 
 // renumbered reports the members of a group that still know each other by addresses which have changed.
 func (s *scan) renumbered(g *group) (changes []string) {
-	if s.Rec.Scenario.Runs[g.set.Name].Addresses != scenarios.AddressesIP && (g.set.Spec.ServiceName != "" || s.reports(g.set)) {
+	if s.Rec.Scenario.Runs[g.set.Name].Addresses != lang.AddressesIP && (g.set.Spec.ServiceName != "" || s.reports(g.set)) {
 		return nil
 	}
-	before := slices.IndexFunc(s.Rec.Frames, func(frame sim.Frame) bool { return frame.At >= g.since })
+	before := slices.IndexFunc(s.Rec.Frames, func(frame record.Frame) bool { return frame.At >= g.since })
 	for _, p := range g.live {
 		if before <= 0 {
 			break

@@ -14,10 +14,10 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/waits"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -48,9 +48,9 @@ func awaitsServer(s *scan, pod *corev1.Pod) *Finding {
 
 // awaits explains a container that waits for an address; nil if it does not, or not for long.
 func (s *scan) awaits(pod *corev1.Pod, name string) *Finding {
-	var first, last *sim.Event
+	var first, last *record.Event
 	created := s.LastAbout("Pod", snapshot.NameOf(pod), trace.VerbCreate, "")
-	s.Last(trace.KindContainer, snapshot.NameOf(pod)+"/"+name, func(e *sim.Event) bool {
+	s.Last(trace.KindContainer, snapshot.NameOf(pod)+"/"+name, func(e *record.Event) bool {
 		w, is := e.Data.(trace.Waiting)
 		if created != nil && e.Seq < created.Seq || is && w.Because == nil {
 			return true // it is about another pod, or the wait was over then
@@ -93,7 +93,7 @@ func (h *held) explain() {
 			hand("create Service "+missing.Name+" or correct the name in the command of "+h.name))
 		if was, deleted := h.lost(store.Service, missing.Namespace, missing.Name); was != nil {
 			file := "service-" + missing.Name + ".yaml"
-			h.f.Files, h.f.accused = map[string][]scenarios.Manifest{file: {{Object: was}}}, deleted.Seq
+			h.f.Files, h.f.accused = map[string][]lang.Manifest{file: {{Object: was}}}, deleted.Seq
 			h.f.Cure = []Cure{typed("kubectl apply -f "+file, file+" is the Service"+asItWas)}
 		}
 	case errors.Is(h.Because, trace.ErrNoPort):

@@ -15,9 +15,9 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/policy"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // Finding is one thing that is stuck.
@@ -49,7 +49,7 @@ type Finding struct {
 	run     time.Duration // the length of the run, which decides how its instants are shown
 	owner   types.UID     // the owner of the pod that it is about; "" for other objects
 
-	Files map[string][]scenarios.Manifest `json:"-"` // what the cures apply
+	Files map[string][]lang.Manifest `json:"-"` // what the cures apply
 
 	// What package cure needs to know, to tell whether a cure helps.
 	Hoped   bool                `json:"-"` // Until is what is to be expected, and no more
@@ -158,13 +158,13 @@ var aboutTheRest = []func(*scan){
 // an order in which the root of a trouble stands before what waits for it: pods, claims, StatefulSets, evictions, nodes, commands. Namespaces and names
 // order those of one kind. Of many pods that are stuck in the same way one is explained, and the others are named; each of those that are asked about,
 // like "Pod web-7", is explained for itself. It looks at all clusters of the recording.
-func At(rec *sim.Recording, at time.Duration, asked ...string) []Finding {
+func At(rec *record.Recording, at time.Duration, asked ...string) []Finding {
 	return findAll(rec, at, usualPatience, asked)
 }
 
 // Of finds what is stuck of the things that somebody asks about. If none of them is, or only something around a pod that is not Ready, it explains what they are
 // waiting for, even if they began a moment ago: the user asked about them.
-func Of(rec *sim.Recording, at time.Duration, a *About) (found []Finding) {
+func Of(rec *record.Recording, at time.Duration, a *About) (found []Finding) {
 	for _, patience := range []time.Duration{usualPatience, 0} {
 		all := findAll(rec.Of(a.cluster), at, patience, a.asked())
 		about := slices.DeleteFunc(slices.Clone(all), func(f Finding) bool { return !a.Has(&f) })
@@ -193,7 +193,7 @@ func Of(rec *sim.Recording, at time.Duration, a *About) (found []Finding) {
 }
 
 // Begun finds what is on its way at an instant, however briefly. It answers a question about an instant at which nothing has been stuck for long.
-func Begun(rec *sim.Recording, at time.Duration) []Finding {
+func Begun(rec *record.Recording, at time.Duration) []Finding {
 	return justBegun(Together(findAll(rec, at, 0, nil)), at)
 }
 
@@ -221,7 +221,7 @@ func withRoots(found, all []Finding) []Finding {
 	return found
 }
 
-func find(rec *sim.Recording, at, patience time.Duration, asked []string) []Finding {
+func find(rec *record.Recording, at, patience time.Duration, asked []string) []Finding {
 	s := newScan(rec, at)
 	if s == nil {
 		return nil

@@ -42,14 +42,14 @@ type Failure struct {
 // that. It stops at the first failure.
 // progress is called before each run, and may be nil.
 func Check(ctx context.Context, task *lang.Task, solution *scenarios.Scenario, seeds int, progress func(run, of int)) (*Verdict, error) {
-	return check(ctx, task, solution, seeds, func(s Stage) {
+	return assess(ctx, task, solution, seeds, func(s Stage) {
 		if run, of := s.Run(task); progress != nil && of > 0 {
 			progress(run, of)
 		}
 	})
 }
 
-func check(ctx context.Context, task *lang.Task, solution *scenarios.Scenario, seeds int, progress func(Stage)) (*Verdict, error) {
+func assess(ctx context.Context, task *lang.Task, solution *scenarios.Scenario, seeds int, progress func(Stage)) (*Verdict, error) {
 	if solution.Served {
 		seeds = 1 // a session answers what happened with the first seed, and its requests may name the UIDs and versions of that run
 	}

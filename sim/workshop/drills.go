@@ -68,7 +68,7 @@ func (v *Verdict) survive(ctx context.Context, solution *scenarios.Scenario, pro
 }
 
 // firstBroken returns what writes the first drill that was not survived as a scenario, or nil if all were.
-func firstBroken(b *check.Battery, card *check.Card) func(context.Context) (string, error) {
+func firstBroken(b *check.Suite, card *check.Card) func(context.Context) (string, error) {
 	at := slices.IndexFunc(card.Results, func(r check.Result) bool { return !r.Survived() })
 	if at < 0 {
 		return nil

@@ -49,7 +49,7 @@ type Judgement struct {
 // Judge checks a learner's solution, and finds out whether it makes a usual mistake. progress is called before each stage. If ctx ends, the error is
 // that of ctx.
 func Judge(ctx context.Context, task *lang.Task, solution *scenarios.Scenario, progress func(Stage)) (*Judgement, error) {
-	v, err := check(ctx, task, solution, Seeds, progress)
+	v, err := assess(ctx, task, solution, Seeds, progress)
 	j := &Judgement{Verdict: v, Solution: solution}
 	if err == nil {
 		j.Usual, err = Usual(ctx, task, solution, v)

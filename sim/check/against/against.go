@@ -2,7 +2,7 @@
 // new, and which changed field is the cause.
 //
 // New finds the edits, and the groups of sets that they can touch. Run puts both versions of each such group through the drills of package
-// battery, on one cluster and with the same clients and seeds. It repeats each drill that differs with further seeds, and then undoes edits until
+// suite, on one cluster and with the same clients and seeds. It repeats each drill that differs with further seeds, and then undoes edits until
 // the difference is gone.
 package against
 
@@ -46,9 +46,9 @@ type group struct {
 	costs       [seeds][2][]check.Cost
 }
 
-// side is a group in one version; it has no battery if its sets have no pods there.
+// side is a group in one version; it has no suite if its sets have no pods there.
 type side struct {
-	*check.Battery
+	*check.Suite
 	results []check.Result
 }
 
@@ -89,7 +89,7 @@ func New(before, after *scenarios.Given, o check.Options) (*Comparison, error) {
 // Warnings are those about the new manifests.
 func (c *Comparison) Warnings() []scenarios.Problem { return c.warnings }
 
-// takeAcceptances takes out of the options what a battery does not know.
+// takeAcceptances takes out of the options what a suite does not know.
 func (c *Comparison) takeAcceptances() error {
 	all := c.options.Accept
 	c.accepted, c.options.Accept = map[string]string{}, nil

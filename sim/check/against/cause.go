@@ -34,9 +34,9 @@ const mostTrials = 60
 type trial struct {
 	*search
 	*check.Reading
-	files   *scenarios.Given
-	battery *check.Battery
-	costs   map[string][]check.Cost
+	files *scenarios.Given
+	suite *check.Suite
+	costs map[string][]check.Cost
 }
 
 // explain gives the findings about a group their causes. Most have the same one, so each tries those that are known first.
@@ -155,13 +155,13 @@ func (t *trial) measure(drill string) []check.Cost {
 		return nil
 	}
 	var err error
-	if t.battery == nil {
+	if t.suite == nil {
 		focus := t.focus(t.group, now)
 		focus.Hints = nil
-		t.battery, err = check.Focused(t.ctx, t.files, t.options, focus)
+		t.suite, err = check.Focused(t.ctx, t.files, t.options, focus)
 	}
 	if t.costs[drill] = nil; err == nil {
-		t.costs[drill], err = t.battery.Measure(t.ctx, drill)
+		t.costs[drill], err = t.suite.Measure(t.ctx, drill)
 	}
 	if wrong := (scenarios.Problems{}); !errors.As(err, &wrong) {
 		t.err = err

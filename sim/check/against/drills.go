@@ -17,7 +17,7 @@ const (
 	now
 )
 
-// focus is that of the battery for one side of a group.
+// focus is that of the suite for one side of a group.
 func (c *Comparison) focus(g *group, side int) check.Focus {
 	if side == old {
 		return check.Focus{Ground: c.ground, Sets: g.sets, Absent: g.absent, Hints: g.gone}
@@ -93,7 +93,7 @@ func (c *Comparison) start(ctx context.Context) (data []byte, err error) {
 // tasks returns those of a round: first the drills, then what follows from them.
 func (g *group) tasks(round int) (all []task) {
 	for i, s := range g.sides {
-		if s.Battery == nil {
+		if s.Suite == nil {
 			continue
 		}
 		numbers := s.Tasks()
@@ -131,7 +131,7 @@ func (g *group) take(t task, data []byte) error {
 // comparable tells whether both versions of a group ran as the same kind of thing.
 func (g *group) comparable() bool {
 	was, is := g.sides[old], g.sides[now]
-	return was.Battery != nil && is.Battery != nil && (was.Doubted() == "") == (is.Doubted() == "")
+	return was.Suite != nil && is.Suite != nil && (was.Doubted() == "") == (is.Doubted() == "")
 }
 
 // confirms tells whether a difference is more than chance: a second seed shows it, too, and so do the worst runs of all seeds that were tried.

@@ -20,7 +20,7 @@ func (c *Comparison) find(g *group) []claim {
 	for _, name := range g.sets {
 		c.findRollout(g, name)
 	}
-	if g.sides[old].Battery == nil && g.sides[now].Battery != nil {
+	if g.sides[old].Suite == nil && g.sides[now].Suite != nil {
 		c.findFirstCard(g)
 	}
 	return claims
@@ -79,7 +79,7 @@ func (c *Comparison) noteLimits(g *group) {
 		c.report.NotCompared = append(c.report.NotCompared, g.String()+": "+fmt.Sprintf(format, args...))
 	}
 	switch {
-	case was.Battery == nil || is.Battery == nil:
+	case was.Suite == nil || is.Suite == nil:
 		return
 	case !g.comparable():
 		note("only one version starts as a database, so the drills cannot be compared: %s.", cmp.Or(is.Doubted(), was.Doubted()))
@@ -175,7 +175,7 @@ func copied(r *check.Reading, set string) (is bool, why string) {
 func (c *Comparison) findAdvice(g *group) (claims []claim) {
 	var advice [2][]check.Advice
 	for i, s := range g.sides {
-		if s.Battery != nil && len(c.focus(g, i).Hints) > 0 {
+		if s.Suite != nil && len(c.focus(g, i).Hints) > 0 {
 			advice[i] = s.Advised(s.results)
 		}
 	}
@@ -184,7 +184,7 @@ func (c *Comparison) findAdvice(g *group) (claims []claim) {
 		if lost := c.unprotected(g, a.Rule); lost != "" && f.Kind != Worse {
 			f.Kind, f.Says, f.Detail, f.Accepted, f.minor = Worse, a.Object+" loses "+lost+" ("+a.Rule+").", a.Why, a.Accepted, false
 		}
-		if !f.minor && g.sides[old].Battery != nil {
+		if !f.minor && g.sides[old].Suite != nil {
 			claims = append(claims, claim{f, func(t *trial) bool {
 				return !slices.ContainsFunc(t.Hints(g.sets), func(h check.Hint) bool { return h.Key == a.Key() })
 			}})

@@ -20,7 +20,7 @@ type order struct {
 	Groups   [][2]check.Focus
 }
 
-// task is work on one version of a group. With the first seed its number is that of a battery's task, and with the others that of a drill.
+// task is work on one version of a group. With the first seed its number is that of a suite's task, and with the others that of a drill.
 type task struct{ group, side, seed, number int }
 
 func (t task) encode(groups int) uint64 {
@@ -40,14 +40,14 @@ type answer struct {
 
 // Worker does the tasks of a comparison, one at a time.
 type Worker struct {
-	order     order
-	versions  [2]*objects.Given
-	batteries map[task]*check.Battery // by their tasks without a number
+	order    order
+	versions [2]*objects.Given
+	suites   map[task]*check.Suite // by their tasks without a number
 }
 
 // NewWorker reads the order that a Pool was given.
 func NewWorker(data []byte) (*Worker, error) {
-	w := &Worker{batteries: map[task]*check.Battery{}}
+	w := &Worker{suites: map[task]*check.Suite{}}
 	err := json.Unmarshal(data, &w.order)
 	for i := 0; i < len(w.versions) && err == nil; i++ {
 		w.versions[i], err = objects.Unpack(w.order.Versions[i])
@@ -61,7 +61,7 @@ func NewWorker(data []byte) (*Worker, error) {
 // Do does a task. The error is that of ctx or of sim.Run.
 func (w *Worker) Do(ctx context.Context, code uint64) (any, error) {
 	t := taskOf(code, len(w.order.Groups))
-	b, err := w.battery(ctx, task{t.group, t.side, t.seed, 0})
+	b, err := w.suite(ctx, task{t.group, t.side, t.seed, 0})
 	if err != nil {
 		return nil, err
 	}
@@ -74,14 +74,14 @@ func (w *Worker) Do(ctx context.Context, code uint64) (any, error) {
 	return a, err
 }
 
-func (w *Worker) battery(ctx context.Context, t task) (b *check.Battery, err error) {
-	if b = w.batteries[t]; b != nil {
+func (w *Worker) suite(ctx context.Context, t task) (b *check.Suite, err error) {
+	if b = w.suites[t]; b != nil {
 		return b, nil
 	}
 	o, focus := w.order.Options, w.order.Groups[t.group][t.side]
 	if o.Seed += uint64(t.seed); t.seed > 0 {
 		focus.Hints = nil
 	}
-	w.batteries[t], err = check.Focused(ctx, w.versions[t.side], o, focus)
-	return w.batteries[t], err
+	w.suites[t], err = check.Focused(ctx, w.versions[t.side], o, focus)
+	return w.suites[t], err
 }

@@ -1,10 +1,10 @@
 // Package rules judges the manifests of StatefulSets by what is written in them: which programs they run, and what is worth changing. Whether a change
-// helps is for the drills of package battery to show.
+// helps is for the drills of package suite to show.
 package rules
 
 import "statefulsim/sim/check/software"
 
-// Refused is the rule about objects that are no part of the manifests, because kubectl apply does not create them. Package battery finds them.
+// Refused is the rule about objects that are no part of the manifests, because kubectl apply does not create them. Package suite finds them.
 const Refused = "refused"
 
 // All stand by their severity, and within one as a manifest is read.

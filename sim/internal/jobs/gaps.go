@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -27,7 +27,7 @@ func (g Gap) String() string {
 }
 
 // Gaps returns all that containers and Velero say is not simulated, each once.
-func Gaps(events []sim.Event) (all []Gap) {
+func Gaps(events []record.Event) (all []Gap) {
 	for i := range events {
 		e := &events[i]
 		if e.Reason != trace.ReasonUndecided && (e.Kind != trace.KindContainer || e.Reason != trace.ReasonSkipped || !strings.Contains(e.Detail, "not simulated")) {

@@ -10,7 +10,7 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -29,19 +29,19 @@ type Run struct {
 	Job    string // its name
 	Of     string // the CronJob that created it, or itself: "CronJob backup"
 	End    End
-	Ended  *sim.Event // with which it ended, or nil
-	Copied *sim.Event // when it last copied a database, if nothing has failed since; else nil
-	Failed *sim.Event // the first error since then of the pod that failed last, or nil
-	Vain   *sim.Event // with which it restored nothing; nil if it has restored something since, or never tried to
-	Waits  *sim.Event // says why its pod does not start; nil if a container has started since, or nothing is wrong
-	Pods   int        // how many it created
+	Ended  *record.Event // with which it ended, or nil
+	Copied *record.Event // when it last copied a database, if nothing has failed since; else nil
+	Failed *record.Event // the first error since then of the pod that failed last, or nil
+	Vain   *record.Event // with which it restored nothing; nil if it has restored something since, or never tried to
+	Waits  *record.Event // says why its pod does not start; nil if a container has started since, or nothing is wrong
+	Pods   int           // how many it created
 	Began  time.Duration
 
 	owned bool // the container has ended with the error of Failed, and has not hidden it
 }
 
 // In returns what Jobs did, from the events of a run up to any instant, in the order in which they began.
-func In(events []sim.Event) (all []*Run) {
+func In(events []record.Event) (all []*Run) {
 	known := map[string]*Run{}
 	run := func(name string, at time.Duration) *Run {
 		if known[name] == nil {
@@ -71,7 +71,7 @@ func In(events []sim.Event) (all []*Run) {
 var hindrances = []string{"FailedCreate", "FailedScheduling", "FailedAttachVolume", "FailedMount", "Failed"}
 
 // start follows the events of the Job and its pods. Of those with one reason the first says most.
-func (r *Run) start(e *sim.Event) {
+func (r *Run) start(e *record.Event) {
 	switch {
 	case e.Verb != trace.VerbEvent:
 	case e.Reason == "Started" || e.Reason == "Scheduled" || e.Reason == "SuccessfulCreate":
@@ -81,7 +81,7 @@ func (r *Run) start(e *sim.Event) {
 	}
 }
 
-func (r *Run) job(e *sim.Event) {
+func (r *Run) job(e *record.Event) {
 	r.start(e)
 	switch {
 	case e.Verb == trace.VerbCreate: // there may have been another one of this name
@@ -98,7 +98,7 @@ func (r *Run) job(e *sim.Event) {
 	}
 }
 
-func (r *Run) container(e *sim.Event) {
+func (r *Run) container(e *record.Event) {
 	switch _, abandoned := e.Data.(trace.Abandoned); {
 	case abandoned: // nobody knows what the rest of the script would have done
 		r.Copied, r.Failed, r.Vain = nil, nil, nil

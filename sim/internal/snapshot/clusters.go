@@ -3,9 +3,8 @@ package snapshot
 import (
 	"slices"
 
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -13,7 +12,7 @@ import (
 func (s *Snapshot) Here() string { return s.Rec.Scenario.Here }
 
 // eventsOfAll returns the events of all clusters until then.
-func (s *Snapshot) eventsOfAll() []sim.Event {
+func (s *Snapshot) eventsOfAll() []record.Event {
 	if s.Rec.All == nil {
 		return s.Events
 	}
@@ -49,7 +48,7 @@ func (s *Snapshot) Asks(client int) bool {
 // Blackouts returns the active faults that keep a whole cluster without power.
 func (s *Snapshot) Blackouts(cluster string) (faults []Fault) {
 	for _, f := range s.faults {
-		if crash, is := f.Step.Do.(scenarios.Crash); is && s.names(crash.Target, cluster) {
+		if crash, is := f.Step.Do.(lang.Crash); is && s.names(crash.Target, cluster) {
 			faults = append(faults, f)
 		}
 	}
@@ -57,8 +56,8 @@ func (s *Snapshot) Blackouts(cluster string) (faults []Fault) {
 }
 
 // names reports whether a target, or a part of it, is a whole cluster or its region.
-func (s *Snapshot) names(t scenarios.Target, cluster string) bool {
-	return slices.Contains(s.Rec.Scenario.ClustersOf(t), cluster) || slices.ContainsFunc(t.Among, func(part scenarios.Target) bool { return s.names(part, cluster) })
+func (s *Snapshot) names(t lang.Target, cluster string) bool {
+	return slices.Contains(s.Rec.Scenario.ClustersOf(t), cluster) || slices.ContainsFunc(t.Among, func(part lang.Target) bool { return s.names(part, cluster) })
 }
 
 // inside reports whether a fault does something in this cluster, or to its clients. One of another cluster does not, nor does one of a link.
@@ -69,6 +68,6 @@ func (s *Snapshot) inside(f *Fault) bool {
 	if !lang.Global(f.Step.Do) {
 		return f.Begun.Cluster == s.Here()
 	}
-	whole := slices.DeleteFunc(lang.Targets(f.Step.Do), func(t scenarios.Target) bool { return !t.NamesClusters() })
+	whole := slices.DeleteFunc(lang.Targets(f.Step.Do), func(t lang.Target) bool { return !t.NamesClusters() })
 	return len(whole) == 0 || len(whole) == 1 && s.names(whole[0], s.Here())
 }

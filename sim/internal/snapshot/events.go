@@ -6,7 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -14,12 +14,12 @@ import (
 type subject struct{ kind, name string }
 
 // Event returns the event with this number, or nil if it does not exist or was dropped. It can be of another cluster, since causes cross links.
-func (s *Snapshot) Event(seq int) *sim.Event { return cmp.Or(s.Rec.All, s.Rec).Event(seq) }
+func (s *Snapshot) Event(seq int) *record.Event { return cmp.Or(s.Rec.All, s.Rec).Event(seq) }
 
 // history returns the events about an object, oldest first.
-func (s *Snapshot) history(kind, name string) []*sim.Event {
+func (s *Snapshot) history(kind, name string) []*record.Event {
 	if s.histories == nil {
-		s.histories = map[subject][]*sim.Event{}
+		s.histories = map[subject][]*record.Event{}
 		for i := range s.Events {
 			e := &s.Events[i]
 			about := subject{e.Kind, e.Name}
@@ -30,7 +30,7 @@ func (s *Snapshot) history(kind, name string) []*sim.Event {
 }
 
 // Last returns the newest event about an object for which the test holds, or nil.
-func (s *Snapshot) Last(kind, name string, test func(*sim.Event) bool) *sim.Event {
+func (s *Snapshot) Last(kind, name string, test func(*record.Event) bool) *record.Event {
 	for _, e := range slices.Backward(s.history(kind, name)) {
 		if test(e) {
 			return e
@@ -40,12 +40,12 @@ func (s *Snapshot) Last(kind, name string, test func(*sim.Event) bool) *sim.Even
 }
 
 // LastAbout returns the newest event about an object with this verb, or with the verb "event" and this reason, or nil.
-func (s *Snapshot) LastAbout(kind, name, verb, reason string) *sim.Event {
-	return s.Last(kind, name, func(e *sim.Event) bool { return e.Verb == verb && (reason == "" || e.Reason == reason) })
+func (s *Snapshot) LastAbout(kind, name, verb, reason string) *record.Event {
+	return s.Last(kind, name, func(e *record.Event) bool { return e.Verb == verb && (reason == "" || e.Reason == reason) })
 }
 
 // Life returns the events about a pod since its creation.
-func (s *Snapshot) Life(pod *corev1.Pod) []*sim.Event {
+func (s *Snapshot) Life(pod *corev1.Pod) []*record.Event {
 	all := s.history("Pod", NameOf(pod))
 	for i, e := range slices.Backward(all) {
 		if e.Verb == trace.VerbCreate {
@@ -57,7 +57,7 @@ func (s *Snapshot) Life(pod *corev1.Pod) []*sim.Event {
 
 // Told returns the first and the last Kubernetes Event with this reason about a pod since its creation, or since it was last Ready. They are
 // nil if there is none.
-func (s *Snapshot) Told(pod *corev1.Pod, reason string) (first, last *sim.Event) {
+func (s *Snapshot) Told(pod *corev1.Pod, reason string) (first, last *record.Event) {
 	for _, e := range s.Life(pod) {
 		switch {
 		case e.Verb == trace.VerbUpdate && e.Reason == trace.ReasonReady:
@@ -70,8 +70,8 @@ func (s *Snapshot) Told(pod *corev1.Pod, reason string) (first, last *sim.Event)
 }
 
 // Unready returns the event since which a pod is not Ready: when it became unready, or its creation.
-func (s *Snapshot) Unready(pod *corev1.Pod) *sim.Event {
-	return s.Last("Pod", NameOf(pod), func(e *sim.Event) bool {
+func (s *Snapshot) Unready(pod *corev1.Pod) *record.Event {
+	return s.Last("Pod", NameOf(pod), func(e *record.Event) bool {
 		return e.Verb == trace.VerbCreate || e.Verb == trace.VerbUpdate && e.Reason == trace.ReasonNotReady
 	})
 }

@@ -7,23 +7,22 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // Fault is a step of the scenario with a lasting effect.
 type Fault struct {
 	name  string
-	Step  *scenarios.Step
-	Begun *sim.Event
+	Step  *lang.Step
+	Begun *record.Event
 	End   time.Duration // when it is healed according to the scenario; 0: never
 }
 
 // lasting returns the faults that have begun but were not healed, in all clusters.
 func (s *Snapshot) lasting() (faults []Fault) {
-	events, steps := s.eventsOfAll(), map[string]*scenarios.Step{}
+	events, steps := s.eventsOfAll(), map[string]*lang.Step{}
 	for i := range s.Rec.Scenario.Steps {
 		if step := &s.Rec.Scenario.Steps[i]; lasts(step) {
 			steps[cmp.Or(step.Name, fmt.Sprintf("step %d", i+1))] = step
@@ -47,13 +46,13 @@ func (s *Snapshot) lasting() (faults []Fault) {
 }
 
 // lasts reports whether the effect of a step can be healed, unlike that of a kill.
-func lasts(step *scenarios.Step) bool {
+func lasts(step *lang.Step) bool {
 	kind := lang.KindOf(step.Do)
 	return kind != nil && kind.Lasts
 }
 
 // Step returns the step with this name in events.
-func (s *Snapshot) Step(name string) *scenarios.Step {
+func (s *Snapshot) Step(name string) *lang.Step {
 	for i := range s.Rec.Scenario.Steps {
 		step := &s.Rec.Scenario.Steps[i]
 		if step.Name == name || step.Name == "" && name == fmt.Sprintf("step %d", i+1) {
@@ -72,13 +71,13 @@ func TheStep(name string) string {
 }
 
 // healing returns when a step that has begun is healed: after its length, or by a later step with a fixed time.
-func (s *Snapshot) healing(step *scenarios.Step, begun *sim.Event) (end time.Duration) {
+func (s *Snapshot) healing(step *lang.Step, begun *record.Event) (end time.Duration) {
 	if step.For > 0 {
 		end = begun.At + step.For
 	}
 	for i := range s.Rec.Scenario.Steps {
 		later := &s.Rec.Scenario.Steps[i]
-		heal, ok := later.Do.(scenarios.Heal)
+		heal, ok := later.Do.(lang.Heal)
 		if ok && later.At > s.At && (heal.Step == "" || heal.Step == step.Name) && (end == 0 || later.At < end) {
 			end = later.At
 		}

@@ -9,26 +9,26 @@ import (
 	storagev1 "k8s.io/api/storage/v1"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 )
 
 // Snapshot is the state of a run at one time: its objects, the events until then, and the active faults.
 type Snapshot struct {
-	Rec    *sim.Recording
+	Rec    *record.Recording
 	At     time.Duration
-	Frame  *sim.Frame
+	Frame  *record.Frame
 	View   *store.View
-	Events []sim.Event // the events until then
-	epoch  time.Time   // the start of the run
-	faults []Fault     // the active ones, oldest first
+	Events []record.Event // the events until then
+	epoch  time.Time      // the start of the run
+	faults []Fault        // the active ones, oldest first
 
-	histories map[subject][]*sim.Event                 // the events by object; nil until first used
+	histories map[subject][]*record.Event              // the events by object; nil until first used
 	mounts    map[store.Key][]*corev1.Pod              // the pods that mount each claim; likewise
 	attached  map[string][]*storagev1.VolumeAttachment // the attachments of each volume; likewise
 }
 
 // At returns the Snapshot of a recording at a time, or nil if there are no objects yet.
-func At(rec *sim.Recording, at time.Duration) *Snapshot {
+func At(rec *record.Recording, at time.Duration) *Snapshot {
 	if at > rec.Virtual {
 		at = rec.Virtual
 	}
@@ -46,7 +46,7 @@ func At(rec *sim.Recording, at time.Duration) *Snapshot {
 }
 
 // until returns the events up to a time. There can be later ones than the last frame: no object changes while the API server is away.
-func until(events []sim.Event, at time.Duration) []sim.Event {
+func until(events []record.Event, at time.Duration) []record.Event {
 	return events[:sort.Search(len(events), func(i int) bool { return events[i].At > at })]
 }
 

@@ -6,7 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim/trace"
+	"statefulsim/sim/record"
 )
 
 // Member is a program that keeps data as one of a set.
@@ -27,59 +27,11 @@ type Member interface {
 	Lacks() string
 }
 
-// MemberState is the state of a member of a database, in the words of its kind. Pods are named as in Self.ID.
-type MemberState struct {
-	Pod  string
-	Set  string // prefixed by its namespace unless that is "default"
-	Kind string // of its process
-	Role string // "Leader", "Synced", "Up/Normal"
-
-	Leads    bool   // it considers itself the leader
-	Unchosen bool   // … but those who choose the leader have not named it, so its writes end no failover
-	Seeks    bool   // it has missed the leader, and takes part in choosing another
-	Directs  bool   // its kind has a leader for each part, and it keeps their map: the active controller, the elected master
-	Leader   string // the pod that it follows, or itself if it leads; "" if there is none
-	Relays   bool   // it passes the writes of its clients on to the leader
-
-	Term                       uint64 // the term, epoch, timeline or view; 0 if its kind counts none
-	LastIndex, Commit, Applied uint64 // how many entries it has, knows to be committed, and has applied
-	Digest                     uint64 // of the entries up to Applied; 0 if it is unknown
-
-	Voters  []string // the members that count, including dead ones
-	Missing []string // those that it does not hear from, if its kind keeps track
-	Needs   int      // how many of the voters must answer; 0 if that is not the same for all requests
-
-	Parts   []PartState    // if its kind divides the data; the fields above are about the whole set
-	Owes    string         // what it still has to deliver or fetch: "412 hints for db-2"
-	Trouble *trace.Trouble // why it serves no clients; nil if it does
-}
-
-// PartState is a part of the data as one of its members sees it.
-type PartState struct {
-	Name            string
-	Leader          string // "" if it has none, or needs none
-	Position        uint64
-	Copies, Missing []string // the members that keep it, and those of them that do not answer
-	Needs           int      // how many copies must answer
-	Wants           int      // how many copies it should have, if that is more than it has
-	Epoch           uint64   // grows with each change of its leader, so that the newest report can be told
-	Blocked         string   // why its leader takes no writes, if not for lack of copies
-	Replaces        []string // the parts from which it was split
-}
-
-// SameStanding reports whether two states differ at most in positions and in what is owed.
-func (m *MemberState) SameStanding(o *MemberState) bool {
-	return m.Pod == o.Pod && m.Role == o.Role && m.Leads == o.Leads && m.Unchosen == o.Unchosen && m.Leader == o.Leader && m.Term == o.Term &&
-		m.Trouble.String() == o.Trouble.String() && slices.Equal(m.Voters, o.Voters) && slices.Equal(m.Missing, o.Missing) && (m.Owes == "") == (o.Owes == "") &&
-		sameParts(m.Parts, o.Parts)
-}
-
-// sameParts is quick for a member that reports the same list until something changes.
-func sameParts(a, b []PartState) bool {
-	return len(a) == len(b) && len(a) > 0 && &a[0] == &b[0] || slices.EqualFunc(a, b, func(a, b PartState) bool {
-		return a.Name == b.Name && a.Leader == b.Leader && a.Blocked == b.Blocked && a.Epoch == b.Epoch && slices.Equal(a.Copies, b.Copies) && slices.Equal(a.Missing, b.Missing)
-	})
-}
+// What a member reports goes into the recording as it is.
+type (
+	MemberState = record.MemberState
+	PartState   = record.PartState
+)
 
 // Part is a part of the data of a set that has a leader of its own.
 type Part struct {

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 )
 
@@ -20,7 +20,7 @@ type client struct {
 	Bars   [][5]int64 `json:"bars"` // by bucket: succeeded, failed, unknown, lost, and the median latency in microseconds
 }
 
-func clientsOf(rec *sim.Recording) []client {
+func clientsOf(rec *record.Recording) []client {
 	all := []client{}
 	for _, c := range requests.InBuckets(rec, 0, rec.Virtual, buckets) {
 		does := " reads from "
@@ -38,7 +38,7 @@ func clientsOf(rec *sim.Recording) []client {
 
 // failing returns the periods in which a client got errors or no answer: from the request that failed until the next success. Periods with less
 // than a thousandth of the run between them are joined, which limits their number.
-func failing(rec *sim.Recording, client int) [][2]micros {
+func failing(rec *record.Recording, client int) [][2]micros {
 	all, open, served := [][2]micros{}, false, time.Duration(0)
 	for i := range rec.Requests {
 		r := &rec.Requests[i]
@@ -67,7 +67,7 @@ func failing(rec *sim.Recording, client int) [][2]micros {
 
 // requestsOf returns the requests of clients in the order in which they ended. For a long run it returns none, because there would be too many to
 // follow.
-func requestsOf(rec *sim.Recording) [][4]int64 {
+func requestsOf(rec *record.Recording) [][4]int64 {
 	all := [][4]int64{}
 	if len(rec.Requests) > mostMoving {
 		return all

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 	"statefulsim/sim/report"
 	"statefulsim/sim/story"
 )
@@ -53,10 +53,10 @@ type differs struct {
 }
 
 // ComparisonOf returns the data of the page that Comparison writes.
-func ComparisonOf(first, second *sim.Recording, c *report.Comparison) *Page {
+func ComparisonOf(first, second *record.Recording, c *report.Comparison) *Page {
 	p := &Page{compared: &compared{Title: titleOfBoth(first.Scenario, second.Scenario), Sentence: words.Printable(c.Sentence())}}
 	var told [2]*narration.Narration
-	for i, rec := range []*sim.Recording{first, second} {
+	for i, rec := range []*record.Recording{first, second} {
 		s := story.Of(rec)
 		told[i] = narration.Of(s)
 		p.runs = append(p.runs, runOf(s, told[i], report.Context{Reproduce: c.Runs[i].Reproduce}))
@@ -282,7 +282,7 @@ func at(seconds float64) string {
 func duration(seconds float64) time.Duration { return time.Duration(math.Round(seconds * 1e9)) }
 
 // titleOfBoth names two runs in one line. Only the variants are mentioned; the commands on the page show all other differences.
-func titleOfBoth(a, b *scenarios.Scenario) string {
+func titleOfBoth(a, b *lang.Scenario) string {
 	switch {
 	case nameOf(a) == nameOf(b):
 		return "Two runs of " + nameOf(a)

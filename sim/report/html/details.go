@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 	"statefulsim/sim/report"
 )
 
@@ -65,7 +65,7 @@ type (
 	}
 )
 
-func detailsOf(rec *sim.Recording, c report.Context) details {
+func detailsOf(rec *record.Recording, c report.Context) details {
 	d := details{
 		About: paragraphs(rec.Scenario.Why), Failovers: waterfalls(rec), Judged: judgedOf(rec), Figures: figures(rec, c), Headlines: headlines(rec),
 		Tables: slices.Concat(alertTables(rec), []table{clientsTable(rec)}, linkTables(rec), partTables(rec), []table{podsTable(rec)}), Reproduce: words.Printable(c.Reproduce), YAML: yamlOf(rec.Scenario), Hash: rec.Hash,
@@ -84,7 +84,7 @@ func detailsOf(rec *sim.Recording, c report.Context) details {
 }
 
 // figures returns the figures of a run as a test.
-func figures(rec *sim.Recording, c report.Context) (all []figure) {
+func figures(rec *record.Recording, c report.Context) (all []figure) {
 	held := 0
 	for _, o := range rec.Expectations {
 		if o.Passed {
@@ -107,7 +107,7 @@ func figures(rec *sim.Recording, c report.Context) (all []figure) {
 
 func badIf(bad bool) narration.Tone { return map[bool]narration.Tone{true: narration.Bad}[bad] }
 
-func eventsFigure(rec *sim.Recording) figure {
+func eventsFigure(rec *record.Recording) figure {
 	note := "in " + words.Span(rec.Virtual)
 	if rec.Interrupted {
 		note += " of " + words.Span(rec.Scenario.For)
@@ -120,8 +120,8 @@ func eventsFigure(rec *sim.Recording) figure {
 }
 
 // invariantsFigure counts the violated invariants. Violations that the scenario is about do not count as failures.
-func invariantsFigure(rec *sim.Recording) figure {
-	count := func(violations []sim.Violation) int {
+func invariantsFigure(rec *record.Recording) figure {
+	count := func(violations []record.Violation) int {
 		names := map[string]bool{}
 		for _, v := range violations {
 			names[v.Invariant] = true
@@ -139,7 +139,7 @@ func invariantsFigure(rec *sim.Recording) figure {
 }
 
 // judgedOf returns the verdicts on expectations, followed by the violations. Repeated violations are merged.
-func judgedOf(rec *sim.Recording) (all []judged) {
+func judgedOf(rec *record.Recording) (all []judged) {
 	for _, o := range rec.Expectations {
 		j := judged{Sign: "✓", Verdict: "holds", Tone: narration.Good, Name: words.Printable(o.Name), At: us(o.At)}
 		switch {
@@ -154,7 +154,7 @@ func judgedOf(rec *sim.Recording) (all []judged) {
 	return append(all, breaches(rec.Broken, "broken, as intended", narration.Plain)...)
 }
 
-func breaches(violations []sim.Violation, verdict string, tone narration.Tone) (all []judged) {
+func breaches(violations []record.Violation, verdict string, tone narration.Tone) (all []judged) {
 	first := map[string]int{}
 	times := map[string]int{}
 	for _, v := range violations {
@@ -173,11 +173,11 @@ func breaches(violations []sim.Violation, verdict string, tone narration.Tone) (
 	return all
 }
 
-func waterfalls(rec *sim.Recording) (all []waterfall) {
+func waterfalls(rec *record.Recording) (all []waterfall) {
 	for i := range rec.Failovers {
 		f := &rec.Failovers[i]
 		w := waterfall{
-			Set: words.Printable(sim.InCluster(report.Subject(f.Set, f.Part), f.Cluster)), Who: succession(f.OldPrimary, f.NewPrimary), Cause: words.Printable(f.Cause), CauseSeq: f.CauseSeq, At: us(f.At),
+			Set: words.Printable(record.InCluster(report.Subject(f.Set, f.Part), f.Cluster)), Who: succession(f.OldPrimary, f.NewPrimary), Cause: words.Printable(f.Cause), CauseSeq: f.CauseSeq, At: us(f.At),
 			Phases: []phase{}, End: figure{Label: "recovery time", Value: exact(f.Recovery)}, Lost: figure{Value: report.NoneLost(f)},
 		}
 		if !f.Recovered {
@@ -194,7 +194,7 @@ func waterfalls(rec *sim.Recording) (all []waterfall) {
 	return all
 }
 
-func clientsTable(rec *sim.Recording) table {
+func clientsTable(rec *record.Recording) table {
 	t := table{"Clients", [][]string{{"Name", "Confirmed", "Failed", "Unknown", "Lost"}}}
 	for _, c := range rec.Clients {
 		lost := words.Thousands(c.Lost)
@@ -207,7 +207,7 @@ func clientsTable(rec *sim.Recording) table {
 }
 
 // alertTables returns what the alerting rules did, and which of them say nothing about the run.
-func alertTables(rec *sim.Recording) []table {
+func alertTables(rec *record.Recording) []table {
 	v := rec.Alerts
 	if v == nil {
 		return nil
@@ -227,18 +227,18 @@ func alertTables(rec *sim.Recording) []table {
 }
 
 // linkTables returns what the links between clusters have carried, if anything.
-func linkTables(rec *sim.Recording) []table {
+func linkTables(rec *record.Recording) []table {
 	if rows := report.LinkRows(rec); len(rows) > 0 {
 		return []table{{"Links between clusters", append([][]string{{"Between", "Carried", "Cost", "Longest queue"}}, rows...)}}
 	}
 	return nil
 }
 
-func podsTable(rec *sim.Recording) table {
+func podsTable(rec *record.Recording) table {
 	t := table{"Pods at the end", [][]string{{"Name", "Ready", "Status", "Restarts", "Node", "Zone", "Role", "Volume"}}}
 	for _, p := range rec.Pods {
 		ready := map[bool]string{true: "✓ yes", false: "✗ no"}[p.Ready]
-		t.add(sim.InCluster(qualified(p.Namespace, p.Name), p.Cluster), ready, p.Phase, strconv.Itoa(int(p.Restarts)), p.Node, p.Zone, p.Role, words.Short(p.Volume))
+		t.add(record.InCluster(qualified(p.Namespace, p.Name), p.Cluster), ready, p.Phase, strconv.Itoa(int(p.Restarts)), p.Node, p.Zone, p.Role, words.Short(p.Volume))
 	}
 	return t
 }

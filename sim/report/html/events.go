@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -20,7 +20,7 @@ type columns struct {
 	Back   []int    `json:"back"`  // the distance to the number of its cause; 0 if it has none
 	Actor  []int    `json:"actor"` // index in Actors
 	Text   []int    `json:"text"`  // index in Texts
-	Level  string   `json:"level"` // one digit per event: sim.Level
+	Level  string   `json:"level"` // one digit per event: record.Level
 	Actors []string `json:"actors"`
 	Texts  []string `json:"texts"`
 }
@@ -34,9 +34,9 @@ type told struct {
 }
 
 // tell splits the events of a run into the two parts. asked are the numbers of further events that the page refers to.
-func tell(rec *sim.Recording, asked []int) told {
+func tell(rec *record.Recording, asked []int) told {
 	kept := keep(rec, asked)
-	var events, rest []*sim.Event
+	var events, rest []*record.Event
 	for i := range rec.Events {
 		if e := &rec.Events[i]; kept[i] {
 			events = append(events, e)
@@ -48,7 +48,7 @@ func tell(rec *sim.Recording, asked []int) told {
 }
 
 // keep marks, by index, the events that matter to most readers, those in asked, and the causes of both.
-func keep(rec *sim.Recording, asked []int) []bool {
+func keep(rec *record.Recording, asked []int) []bool {
 	kept := make([]bool, len(rec.Events))
 	mark := func(seq int) {
 		for e := rec.Event(seq); e != nil && !kept[rec.Place(e.Seq)]; e = rec.Event(e.Cause) {
@@ -56,7 +56,7 @@ func keep(rec *sim.Recording, asked []int) []bool {
 		}
 	}
 	for i := range rec.Events {
-		if e := &rec.Events[i]; e.Level < sim.Detail {
+		if e := &rec.Events[i]; e.Level < record.Detail {
 			mark(e.Seq)
 		}
 	}
@@ -66,7 +66,7 @@ func keep(rec *sim.Recording, asked []int) []bool {
 	return kept
 }
 
-func columnsOf(events []*sim.Event) columns {
+func columnsOf(events []*record.Event) columns {
 	c := columns{Actors: []string{}, Texts: []string{}}
 	actors, texts := map[string]int{}, map[string]int{}
 	var level strings.Builder
@@ -80,8 +80,8 @@ func columnsOf(events []*sim.Event) columns {
 			back = e.Seq - e.Cause
 		}
 		c.Back = append(c.Back, back)
-		c.Actor = append(c.Actor, place(&c.Actors, actors, sim.InCluster(e.Actor, e.Cluster)))
-		c.Text = append(c.Text, place(&c.Texts, texts, story.Sentence(e, sim.Detail)))
+		c.Actor = append(c.Actor, place(&c.Actors, actors, record.InCluster(e.Actor, e.Cluster)))
+		c.Text = append(c.Text, place(&c.Texts, texts, story.Sentence(e, record.Detail)))
 		level.WriteByte('0' + byte(e.Level))
 	}
 	c.Level = level.String()
@@ -119,17 +119,17 @@ type line struct {
 }
 
 // headlines returns the events that a reader sees first.
-func headlines(rec *sim.Recording) (lines []line) {
+func headlines(rec *record.Recording) (lines []line) {
 	for i := range rec.Events {
-		if e := &rec.Events[i]; e.Level <= sim.Headline {
-			lines = append(lines, line{e.Seq, words.Printable(story.Sentence(e, sim.Headline)), tone(e)})
+		if e := &rec.Events[i]; e.Level <= record.Headline {
+			lines = append(lines, line{e.Seq, words.Printable(story.Sentence(e, record.Headline)), tone(e)})
 		}
 	}
 	return lines
 }
 
 // tone classifies an event as good or bad news, so that both stand out in a long list.
-func tone(e *sim.Event) string {
+func tone(e *record.Event) string {
 	switch e.Verb {
 	case trace.VerbViolate, trace.VerbLose, trace.VerbSplit:
 		return "bad"

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
-	"statefulsim/sim"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -120,10 +120,10 @@ func inOrder(instants ...[]time.Duration) []time.Duration {
 }
 
 // visible reports whether an event may change the picture although no lane changes.
-func visible(e *sim.Event) bool {
+func visible(e *record.Event) bool {
 	switch e.Kind {
 	case "EndpointSlice", "VolumeAttachment", trace.KindStep, trace.KindContainer, trace.KindPrimary:
-		return e.Level < sim.Detail || e.Kind != trace.KindContainer
+		return e.Level < record.Detail || e.Kind != trace.KindContainer
 	case trace.KindPeer, trace.KindMember:
 		return e.Verb == trace.VerbBecome || e.Kind == trace.KindMember && (e.Verb == trace.VerbRefuse || e.Verb == trace.VerbServe)
 	}
@@ -163,7 +163,7 @@ func (f *Film) addNodes(scene *story.Scene, part crop) {
 func (f *Film) cast(s *story.Story) {
 	f.Services = []string{}
 	for _, r := range f.Rows {
-		asked := func(c scenarios.Client) bool { return serviceOf(&c) == r.Name }
+		asked := func(c lang.Client) bool { return serviceOf(&c) == r.Name }
 		if r.Is == "service" && !slices.Contains(f.Services, r.Name) && (len(f.Services) < mostServices || slices.ContainsFunc(s.Rec.Scenario.Clients, asked)) {
 			f.Services = append(f.Services, r.Name)
 		}
@@ -179,7 +179,7 @@ func (f *Film) cast(s *story.Story) {
 	f.Requests = requestsOf(s.Rec)
 }
 
-func serviceOf(c *scenarios.Client) string {
+func serviceOf(c *lang.Client) string {
 	return words.Printable(trace.Name(c.Namespace, c.Service))
 }
 

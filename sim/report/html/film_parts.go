@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/report"
 	"statefulsim/sim/story"
 )
@@ -43,7 +43,7 @@ func partRows(d *story.Data) []filmRow {
 }
 
 // partTables returns where the parts are at the end, and how clients fared with them.
-func partTables(rec *sim.Recording) (all []table) {
+func partTables(rec *record.Recording) (all []table) {
 	for _, db := range report.Databases(rec) {
 		for _, of := range []report.PartsTable{db.Requests(mostPartRows), db.Placement(mostPartRows)} {
 			t := table{Title: words.Printable(of.Title)}

@@ -7,14 +7,14 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/explain"
+	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
 // rowsOf returns the state of everything in a scene.
-func rowsOf(rec *sim.Recording, scene *story.Scene) (rows []filmRow) {
+func rowsOf(rec *record.Recording, scene *story.Scene) (rows []filmRow) {
 	add := func(r filmRow) {
 		r.Name, r.On, r.Note, r.Truth = words.Printable(r.Name), words.Printable(r.On), words.Printable(r.Note), words.Printable(r.Truth)
 		rows = append(rows, r)
@@ -67,7 +67,7 @@ func rowsOf(rec *sim.Recording, scene *story.Scene) (rows []filmRow) {
 
 // podNotes returns what distinguishes a pod: its state or role, what it is in its database if that is something else, and its revision while
 // its set is being updated.
-func podNotes(rec *sim.Recording, scene *story.Scene, p *story.Pod) (notes []string) {
+func podNotes(rec *record.Recording, scene *story.Scene, p *story.Pod) (notes []string) {
 	if podNote(p) == "replica" && tookOver(rec, scene.At, p) {
 		return []string{"new primary", "still labelled replica"}
 	}
@@ -97,8 +97,8 @@ func podNotes(rec *sim.Recording, scene *story.Scene, p *story.Pod) (notes []str
 }
 
 // tookOver reports whether the database itself has made a pod its primary, whatever the label says.
-func tookOver(rec *sim.Recording, at time.Duration, p *story.Pod) bool {
-	return slices.ContainsFunc(rec.Primaries, func(primary sim.Primary) bool {
+func tookOver(rec *record.Recording, at time.Duration, p *story.Pod) bool {
+	return slices.ContainsFunc(rec.Primaries, func(primary record.Primary) bool {
 		return primary.Part == "" && primary.Pod == trace.Name(p.Namespace, p.Name) && primary.From <= at && at < primary.Until
 	})
 }

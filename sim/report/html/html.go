@@ -15,7 +15,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/report"
 )
 
@@ -66,14 +66,14 @@ func hashOf(text string) string {
 }
 
 // Run writes the page about one run. It returns only errors of w.
-func Run(w io.Writer, rec *sim.Recording, c report.Context) error {
+func Run(w io.Writer, rec *record.Recording, c report.Context) error {
 	var p Page
 	p.Add(rec, c)
 	return p.Write(w)
 }
 
 // Comparison writes the page about two runs, on a common time axis. c is their comparison. It returns only errors of w.
-func Comparison(w io.Writer, first, second *sim.Recording, c *report.Comparison) error {
+func Comparison(w io.Writer, first, second *record.Recording, c *report.Comparison) error {
 	return ComparisonOf(first, second, c).Write(w)
 }
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
+	"statefulsim/sim/record"
 	"statefulsim/sim/report"
 	"statefulsim/sim/story"
 )
@@ -108,15 +108,15 @@ func labelOf(l *story.Lane, s *story.Span) string {
 	return ""
 }
 
-func bandsOf(rec *sim.Recording) []band {
+func bandsOf(rec *record.Recording) []band {
 	all := []band{}
 	for i := range rec.Failovers {
 		f := &rec.Failovers[i]
-		of := sim.InCluster(report.Subject(f.Set, f.Part), f.Cluster)
+		of := record.InCluster(report.Subject(f.Set, f.Part), f.Cluster)
 		until, text := rec.Virtual, "no primary for "+of+" to the end"
 		if next := nextFailover(rec.Failovers[i+1:], f); f.Recovered {
 			until, text = f.At+f.Recovery, of+" without a primary for "+words.Span(f.Recovery)
-		} else if next != nil && f.EndedBy == sim.Overtaken {
+		} else if next != nil && f.EndedBy == record.Overtaken {
 			until, text = max(next.At, f.At), of+" loses its next primary before clients wrote again"
 		} else if !f.Failed() {
 			continue // it was stopped
@@ -127,8 +127,8 @@ func bandsOf(rec *sim.Recording) []band {
 }
 
 // nextFailover returns the first failover of the same part of a set as another, or nil.
-func nextFailover(all []sim.Failover, like *sim.Failover) *sim.Failover {
-	i := slices.IndexFunc(all, func(f sim.Failover) bool {
+func nextFailover(all []record.Failover, like *record.Failover) *record.Failover {
+	i := slices.IndexFunc(all, func(f record.Failover) bool {
 		return f.Cluster == like.Cluster && f.Set == like.Set && f.Part == like.Part
 	})
 	if i < 0 {

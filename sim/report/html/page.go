@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 	"statefulsim/sim/report"
 	"statefulsim/sim/story"
 )
@@ -40,7 +40,7 @@ type knob struct {
 }
 
 // Add adds a run. The page does not keep the recording.
-func (p *Page) Add(rec *sim.Recording, c report.Context) {
+func (p *Page) Add(rec *record.Recording, c report.Context) {
 	s := story.Of(rec)
 	p.AddTold(s, narration.Of(s), c)
 }

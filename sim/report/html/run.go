@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim"
 	"statefulsim/sim/narration"
+	"statefulsim/sim/record"
 	"statefulsim/sim/report"
 	"statefulsim/sim/story"
 )
@@ -114,10 +114,10 @@ func opening(n *narration.Narration) time.Duration {
 }
 
 // excuseStart keeps the picture from marking a client as failing while it only waits for the database to start, which the story does not count.
-func (r *run) excuseStart(rec *sim.Recording) {
+func (r *run) excuseStart(rec *record.Recording) {
 	for i := range r.Film.Clients {
 		c := &r.Film.Clients[i]
-		first := slices.IndexFunc(rec.Requests, func(q sim.Request) bool { return q.Client == i })
+		first := slices.IndexFunc(rec.Requests, func(q record.Request) bool { return q.Client == i })
 		if len(c.Failing) == 0 || c.Failing[0][0] > us(rec.Requests[first].From) {
 			continue
 		}

@@ -8,17 +8,18 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 )
 
 // nameOf returns the name of a run: its scenario, and its variant.
-func nameOf(s *scenarios.Scenario) string {
+func nameOf(s *lang.Scenario) string {
 	if s.Variant != "" {
 		return words.Printable(s.Name + " (" + s.Variant + ")")
 	}
 	return words.Printable(s.Name)
 }
 
-func titleOf(s *scenarios.Scenario) string {
+func titleOf(s *lang.Scenario) string {
 	return cmp.Or(words.Printable(s.Title), nameOf(s))
 }
 
@@ -58,7 +59,7 @@ func qualified(namespace, name string) string {
 }
 
 // yamlOf returns the scenario as a file that reproduces the run.
-func yamlOf(s *scenarios.Scenario) string {
+func yamlOf(s *lang.Scenario) string {
 	var b strings.Builder
 	if err := scenarios.Write(&b, s); err != nil {
 		panic(err) // a strings.Builder never returns an error

@@ -34,7 +34,7 @@ var calls = map[string]handler{
 	"trace":    taking(wholeTrace),
 	"report":   taking(wholeReport),
 
-	"check":        taking(check),
+	"check":        taking(checkStep),
 	"checkTask":    taking(checkTask),
 	"checkSave":    taking(checkSave),
 	"checkWatch":   taking(checkWatch),

@@ -77,9 +77,9 @@ func (a *checkArgs) outcome() (*checkState, *check.Card, error) {
 }
 
 func (q *inquiry) state() *checkState {
-	state := &checkState{Pending: []string{}, Fixed: []droppedFile{}, Warnings: []string{}, Sets: append([]check.Runner{}, q.battery.Runners()...),
+	state := &checkState{Pending: []string{}, Fixed: []droppedFile{}, Warnings: []string{}, Sets: append([]check.Runner{}, q.suite.Runners()...),
 		Processes: lang.ProcessNames(), Command: reproduce.Quoted(q.order.command(q.request))}
-	for _, warning := range q.battery.Warnings() {
+	for _, warning := range q.suite.Warnings() {
 		state.Warnings = append(state.Warnings, warning.String())
 	}
 	state.takeWork(q.work)
@@ -109,7 +109,7 @@ func (s *checkState) takeFix(q *inquiry, card *check.Card, answers [][]taskAnswe
 	return nil
 }
 
-func check(a checkArgs, _ func(any)) (*checkState, error) {
+func checkStep(a checkArgs, _ func(any)) (*checkState, error) {
 	state, _, err := a.outcome()
 	return state, err
 }
@@ -124,7 +124,7 @@ func checkTask(a checkTaskArgs, _ func(any)) ([]check.Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	return q.battery.Try(context.Background(), a.Task)
+	return q.suite.Try(context.Background(), a.Task)
 }
 
 // checkDocument is a card to download.
@@ -173,7 +173,7 @@ func checkWatch(a checkWatchArgs, _ func(any)) (*watchedDrill, error) {
 	if err != nil {
 		return nil, err
 	}
-	text, begins, err := q.battery.Scenario(context.Background(), a.Drill, a.Target)
+	text, begins, err := q.suite.Scenario(context.Background(), a.Drill, a.Target)
 	if err != nil {
 		return nil, err
 	}

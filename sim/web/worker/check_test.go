@@ -102,7 +102,7 @@ func asTheCommand(t *testing.T, order checkOrder) (*check.Card, func() *check.Fi
 	require.NoError(t, err)
 	r := check.Request{Options: check.Options{Seed: 1, Drills: order.Drills}, Watching: check.Watching{Given: check.TakeRules(files)}}
 	search := check.Search{Check: func(ctx context.Context, files *scenarios.Given, drills []string) (*check.Card, error) {
-		b, err := r.Battery(ctx, files)
+		b, err := r.Suite(ctx, files)
 		require.NoError(t, err)
 		work := b.Schedule(drills)
 		for open := work.Open(); len(open) > 0; open = work.Open() {

@@ -19,7 +19,7 @@ type inquiry struct {
 	order     checkOrder
 	manifests *scenarios.Given
 	request   *check.Request
-	battery   *check.Battery
+	suite     *check.Suite
 
 	work   *check.Schedule // nil in a worker that has only done tasks
 	drills []string        // with which work began
@@ -49,7 +49,7 @@ func inquiryOf(order checkOrder, fits func(*inquiry) bool) (*inquiry, error) {
 			return nil, err
 		}
 		q = &inquiry{order: order, manifests: manifests, request: request}
-		if q.battery, err = request.Battery(context.Background(), manifests); err != nil {
+		if q.suite, err = request.Suite(context.Background(), manifests); err != nil {
 			return nil, err
 		}
 	}
@@ -71,7 +71,7 @@ func inquiryAfter(order checkOrder, drills []string, answers []taskAnswer) (*inq
 		return nil, err
 	}
 	if q.work == nil {
-		q.work, q.drills = q.battery.Schedule(drills), drills
+		q.work, q.drills = q.suite.Schedule(drills), drills
 	}
 	for _, a := range answers[len(q.taken):] {
 		var found []check.Result
@@ -101,15 +101,15 @@ func (q *inquiry) fix(card *check.Card, answers [][]taskAnswer) (fix *check.Fix,
 		if step < len(answers) {
 			known = answers[step]
 		}
-		check, err := inquiryAfter(q.order.with(files), drills, known)
+		next, err := inquiryAfter(q.order.with(files), drills, known)
 		if err != nil {
 			return nil, err
 		}
-		if len(check.work.Open()) > 0 {
-			open = check
+		if len(next.work.Open()) > 0 {
+			open = next
 			return nil, errOpenTasks
 		}
-		q.changed = append(q.changed, check.work.Card())
+		q.changed = append(q.changed, next.work.Card())
 		inquiries = []*inquiry{q} // the next check must not displace it
 		return q.changed[step], nil
 	}}

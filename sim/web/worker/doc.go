@@ -126,7 +126,7 @@
 //	checkWatch   {"order", "drill", "target"} → {"spec": SPEC, "at"}
 //
 // The page gives each of the tasks to checkTask, appends what it found to answers[step], and calls check again, until there are no tasks. Steps
-// after 0 check changed manifests for the fix, and their tasks take the order that check returned. SHEET is a battery.Sheet. It has no verdict and
+// after 0 check changed manifests for the fix, and their tasks take the order that check returned. SHEET is a suite.Sheet. It has no verdict and
 // no advice while tasks of step 0 are open, unless stop is true.
 //
 // # The course

@@ -8,7 +8,7 @@ import (
 	"statefulsim/controller/slim"
 )
 
-// Only the whole program has package battery.
-var check, checkTask, checkSave, checkWatch = leave, leave, leave, leave
+// Only the whole program has package suite.
+var checkStep, checkTask, checkSave, checkWatch = leave, leave, leave, leave
 
 func leave(json.RawMessage, func(any)) (any, error) { panic(slim.Leave()) }

@@ -9,6 +9,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -74,12 +75,12 @@ func (s *survey) primary(pods []*corev1.Pod) (found *corev1.Pod) {
 }
 
 // parts returns the parts of the data, if the database has any.
-func (s *survey) parts() []workload.PartHealth {
+func (s *survey) parts() []record.PartHealth {
 	var all []workload.MemberState
 	for _, pod := range slices.Sorted(maps.Keys(s.states)) {
 		all = append(all, s.states[pod])
 	}
-	return workload.Survey(all, nil)
+	return record.Survey(all, nil)
 }
 
 // votes reports whether the member in a pod counts itself among the voters.

@@ -13,6 +13,7 @@ import (
 	"statefulsim/sim/internal/database/member/lab"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -55,9 +56,9 @@ func settled(t *testing.T, l *lab.Lab) {
 			state.Pod = m.ID
 			states = append(states, state)
 		}
-		parts := workload.Survey(states, nil)
+		parts := record.Survey(states, nil)
 		for _, p := range parts {
-			if p.Health != workload.Intact {
+			if p.Health != record.Intact {
 				return false
 			}
 		}

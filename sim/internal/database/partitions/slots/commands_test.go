@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/database/member/lab"
-	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 )
 
 func TestRefusedCommands(t *testing.T) {
@@ -39,7 +39,7 @@ func TestManualFailover(t *testing.T) {
 	l := start(t, lab.Setup{}, lang.Partitions{})
 	l.Add(lab.Client{Key: "k0", Every: time.Millisecond})
 	require.NoError(t, l.Admin(4, "CLUSTER FAILOVER"))
-	awaits(t, l, 2*time.Second, func() bool { return worst(l) == workload.Intact })
+	awaits(t, l, 2*time.Second, func() bool { return worst(l) == record.Intact })
 	require.Equal(t, []string{"db-4", "db-0"}, survey(l)[0].InSync)
 	require.Empty(t, l.Lost())
 	require.Zero(t, count(l, "full resync"))
@@ -66,7 +66,7 @@ func TestScalingOutAndIn(t *testing.T) {
 	require.Zero(t, shares()["db-6"], "it leaves out empty primaries")
 	require.NoError(t, l.Admin(0, "redis-cli --cluster rebalance db-0:6379 --cluster-use-empty-masters"))
 	require.Equal(t, map[string]int{"db-0": 3, "db-1": 3, "db-2": 3, "db-6": 3}, shares())
-	awaits(t, l, 10*time.Second, func() bool { return worst(l) == workload.Intact })
+	awaits(t, l, 10*time.Second, func() bool { return worst(l) == record.Intact })
 	require.NoError(t, l.Admin(0, "redis-cli --cluster rebalance db-0:6379 --cluster-weight db-6=0"))
 	require.Equal(t, map[string]int{"db-0": 4, "db-1": 4, "db-2": 4}, shares())
 	l.Kill(6, 7)
@@ -74,7 +74,7 @@ func TestScalingOutAndIn(t *testing.T) {
 	require.NoError(t, l.Admin(0, "CLUSTER FORGET db-7"))
 	l.Run(70 * time.Second)
 	require.Len(t, l.Member(3).(*server).Nodes, 6)
-	require.Equal(t, workload.Intact, worst(l))
+	require.Equal(t, record.Intact, worst(l))
 	require.Empty(t, l.Lost())
 }
 
@@ -106,7 +106,7 @@ func TestRemedies(t *testing.T) {
 				l.Run(40 * time.Second)
 				apply(t, l, i)
 			}
-			awaits(t, l, time.Minute, func() bool { return l.Whole() && worst(l) == workload.Intact })
+			awaits(t, l, time.Minute, func() bool { return l.Whole() && worst(l) == record.Intact })
 			require.Equal(t, c.loses, len(l.Lost()) > 0)
 		})
 	}

@@ -13,6 +13,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/database/member/lab"
 	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -39,7 +40,7 @@ func begin(t *testing.T, setup lab.Setup, own lang.Partitions) *lab.Lab {
 func start(t *testing.T, setup lab.Setup, own lang.Partitions) *lab.Lab {
 	t.Helper()
 	l := begin(t, setup, own)
-	awaits(t, l, time.Minute, func() bool { return l.Whole() && worst(l) == workload.Intact })
+	awaits(t, l, time.Minute, func() bool { return l.Whole() && worst(l) == record.Intact })
 	return l
 }
 
@@ -54,7 +55,7 @@ func awaits(t *testing.T, l *lab.Lab, limit time.Duration, holds func() bool) (t
 	return l.Now() - began
 }
 
-func survey(l *lab.Lab) []workload.PartHealth {
+func survey(l *lab.Lab) []record.PartHealth {
 	var running []workload.MemberState
 	for i := range l.Members + 2 {
 		if state := l.State(i); state.Role != "" {
@@ -62,10 +63,10 @@ func survey(l *lab.Lab) []workload.PartHealth {
 			running = append(running, state)
 		}
 	}
-	return workload.Survey(running, nil)
+	return record.Survey(running, nil)
 }
 
-func worst(l *lab.Lab) (health workload.Health) {
+func worst(l *lab.Lab) (health record.Health) {
 	for _, part := range survey(l) {
 		health = max(health, part.Health)
 	}
@@ -101,7 +102,7 @@ func TestShaken(t *testing.T) {
 		l.Run(25 * time.Second)
 		client.End()
 		l.Run(3 * time.Second)
-		if !l.Whole() || worst(l) > workload.Degraded {
+		if !l.Whole() || worst(l) > record.Degraded {
 			t.Fatalf("seed %d: it does not recover\n%s", seed, l.Story(trace.Normal))
 		}
 		for _, i := range l.All() {
@@ -155,7 +156,7 @@ func TestFailover(t *testing.T) {
 			require.Greater(t, took, 15500*time.Millisecond)
 			require.Positive(t, other.Errors[errDown.Error()], "the other slots refuse until the election")
 			l.Start(0)
-			awaits(t, l, 10*time.Second, func() bool { return worst(l) == workload.Intact })
+			awaits(t, l, 10*time.Second, func() bool { return worst(l) == record.Intact })
 			require.Equal(t, "replica", l.State(0).Role)
 			require.Empty(t, l.Lost())
 		})
@@ -180,7 +181,7 @@ func TestAPrimaryInTheMinorityGoesOn(t *testing.T) {
 		l.Run(40 * time.Second)
 		require.Equal(t, noMajority.Says, l.State(0).Trouble.Says)
 		l.Heal()
-		awaits(t, l, 20*time.Second, func() bool { return l.Whole() && worst(l) == workload.Intact })
+		awaits(t, l, 20*time.Second, func() bool { return l.Whole() && worst(l) == record.Intact })
 		require.GreaterOrEqual(t, len(l.Lost()), seconds[0])
 		require.LessOrEqual(t, len(l.Lost()), seconds[1])
 	}
@@ -208,7 +209,7 @@ func TestAPrimaryThatIsBackAtOnce(t *testing.T) {
 		awaits(t, l, 2*time.Second, func() bool { return l.Member(0) != nil })
 		require.Equal(t, errDown, write(l, 0, "k3"))
 		require.InDelta(t, 2, awaits(t, l, 3*time.Second, l.Whole).Seconds(), 0.2)
-		awaits(t, l, 10*time.Second, func() bool { return worst(l) == workload.Intact })
+		awaits(t, l, 10*time.Second, func() bool { return worst(l) == record.Intact })
 		require.Len(t, l.Lost(), lost, told)
 		require.Len(t, l.Member(4).History(), 1-lost, "the replica copies it")
 	}
@@ -229,7 +230,7 @@ func TestFullCoverage(t *testing.T) {
 		l.PowerOff(0, 4)
 		l.Run(time.Minute)
 		require.Equal(t, want, write(l, 1, "k1"))
-		require.Equal(t, workload.Offline, survey(l)[0].Health)
+		require.Equal(t, record.Offline, survey(l)[0].Health)
 	}
 }
 
@@ -259,7 +260,7 @@ func TestResync(t *testing.T) {
 		require.NoError(t, write(l, 0, "k0"))
 		l.Run(10 * time.Second)
 		l.Start(4)
-		awaits(t, l, 10*time.Second, func() bool { return worst(l) == workload.Intact })
+		awaits(t, l, 10*time.Second, func() bool { return worst(l) == record.Intact })
 		require.Equal(t, c.full, count(l, "full resync"), name)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/database/member/lab"
 	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -44,7 +45,7 @@ func cluster(t *testing.T, preset string, p lang.Partitions, s lab.Setup) *bench
 	return b
 }
 
-func (b *bench) survey() []workload.PartHealth {
+func (b *bench) survey() []record.PartHealth {
 	var running []workload.MemberState
 	for i := range 7 {
 		if s := b.State(i); s.Role != "" {
@@ -52,16 +53,16 @@ func (b *bench) survey() []workload.PartHealth {
 			running = append(running, s)
 		}
 	}
-	return workload.Survey(running, nil)
+	return record.Survey(running, nil)
 }
 
 // atLeast counts the parts that are as bad as this, or worse.
-func (b *bench) atLeast(h workload.Health) int {
-	return len(slices.DeleteFunc(b.survey(), func(p workload.PartHealth) bool { return p.Health < h }))
+func (b *bench) atLeast(h record.Health) int {
+	return len(slices.DeleteFunc(b.survey(), func(p record.PartHealth) bool { return p.Health < h }))
 }
 
 func (b *bench) copiesOn(i int) int {
-	return len(slices.DeleteFunc(b.survey(), func(p workload.PartHealth) bool { return !slices.Contains(p.Copies, lab.Name(i)) }))
+	return len(slices.DeleteFunc(b.survey(), func(p record.PartHealth) bool { return !slices.Contains(p.Copies, lab.Name(i)) }))
 }
 
 // within returns how long it takes until something holds.
@@ -78,12 +79,12 @@ func (b *bench) within(limit time.Duration, holds func() bool) time.Duration {
 
 func (b *bench) heals(limit time.Duration) time.Duration {
 	b.t.Helper()
-	return b.within(limit, func() bool { return len(b.survey()) > 0 && b.atLeast(workload.Degraded) == 0 })
+	return b.within(limit, func() bool { return len(b.survey()) > 0 && b.atLeast(record.Degraded) == 0 })
 }
 
 func (b *bench) failsOver() time.Duration {
 	b.t.Helper()
-	return b.within(time.Minute, func() bool { return b.atLeast(workload.Unwritable) == 0 })
+	return b.within(time.Minute, func() bool { return b.atLeast(record.Unwritable) == 0 })
 }
 
 func (b *bench) admin(i int, command string) {
@@ -126,7 +127,7 @@ func TestHowLongADeathIsFelt(t *testing.T) {
 		b.Start(1)
 		b.heals(time.Minute)
 		b.Stop(2)
-		require.Zero(t, b.atLeast(workload.Unwritable), "%s hands over first", c.preset)
+		require.Zero(t, b.atLeast(record.Unwritable), "%s hands over first", c.preset)
 		require.Empty(t, b.Lost())
 	}
 }
@@ -172,7 +173,7 @@ func TestTwoOfFiveTakeThreeTenths(t *testing.T) {
 		b.PowerOff(1, 3)
 		b.Run(20 * time.Second)
 		require.Len(t, b.survey(), 20)
-		require.Equal(t, away, b.atLeast(workload.Unwritable))
+		require.Equal(t, away, b.atLeast(record.Unwritable))
 		require.Empty(t, b.Lost())
 	}
 }
@@ -190,7 +191,7 @@ func TestCockroachRebuildsAfterFiveMinutesAndSpreads(t *testing.T) {
 	b.client.End()
 	b.Kill(3)
 	b.Run(295 * time.Second)
-	require.Equal(t, 12, b.atLeast(workload.Degraded))
+	require.Equal(t, 12, b.atLeast(record.Degraded))
 	b.heals(time.Minute)
 	require.Zero(t, b.copiesOn(3))
 	b.Start(3, 4)
@@ -259,7 +260,7 @@ func TestAQueueThatHasLostItsMajorityMustBeDeleted(t *testing.T) {
 	b.Empty(1)
 	b.Start(0, 1)
 	b.Run(time.Minute)
-	require.Equal(t, 1, b.atLeast(workload.Offline))
+	require.Equal(t, 1, b.atLeast(record.Offline))
 	require.Empty(t, b.Lost())
 	b.admin(3, "rabbitmqctl delete_queue queue-1")
 	b.heals(5 * time.Second)

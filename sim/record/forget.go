@@ -1,4 +1,4 @@
-package sim
+package record
 
 import (
 	"cmp"
@@ -7,89 +7,16 @@ import (
 	"time"
 
 	"statefulsim/controller/store"
-	"statefulsim/raftnode"
-	"statefulsim/scenarios"
-	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/trace"
 )
-
-// Total returns how many events the run had. Events may have fewer, if details of a long run were dropped.
-func (r *Recording) Total() int {
-	if len(r.Events) == 0 {
-		return 0
-	}
-	return r.Events[len(r.Events)-1].Seq
-}
-
-// Event returns the event with this number, or nil if it does not exist or was dropped.
-func (r *Recording) Event(seq int) *Event {
-	if i := r.Place(seq); i < len(r.Events) && r.Events[i].Seq == seq {
-		return &r.Events[i]
-	}
-	return nil
-}
-
-// Place returns the index in Events of the first event with this number or a later one.
-func (r *Recording) Place(seq int) int {
-	i := len(r.Events) - 1 - (r.Total() - seq) // unless a later one was dropped
-	if i >= 0 && i < len(r.Events) && r.Events[i].Seq == seq {
-		return i
-	}
-	return sort.Search(len(r.Events), func(i int) bool { return r.Events[i].Seq >= seq })
-}
-
-// retention limits the size of a recording during its run. A short run keeps everything.
-type retention struct {
-	room  int // the most events before some are dropped …
-	views int // … and the most states of the API server, each with its changed objects
-	fresh int // how many of the latest events are always kept
-
-	recent time.Duration // if not 0, older frames are kept only for the plot and at regular intervals
-
-	latest *store.View // the last counted view
-	seen   int         // the number of views
-}
-
-// usualRetention is enough to keep everything of more than an hour with three raft peers.
-var usualRetention = retention{room: 3 << 17, views: 1 << 15, fresh: 1 << 15}
-
-// retentionFor returns the retention for a run of a scenario. A run that will drop events anyway starts earlier, and uses less memory.
-func retentionFor(s *scenarios.Scenario) retention {
-	m := usualRetention
-	if s.For > cluster.LongRun || s.Served {
-		m.room = 1 << 17
-	}
-	return m
-}
-
-// limit drops events of a recording that has become too long. It then leaves room for as many new events, so that the total cost is
-// proportional to the length of the run.
-func (m *retention) limit(r *Recording) {
-	m.count(r.Frames[max(len(r.Frames)-1, 0):])
-	if len(r.Events) < m.room && m.seen < m.views {
-		return
-	}
-	r.forget(m.fresh, m.recent)
-	m.latest, m.seen = nil, 0
-	m.count(r.Frames)
-	m.room, m.views = max(2*len(r.Events), 2*m.fresh), max(2*m.seen, m.views)
-}
-
-func (m *retention) count(frames []Frame) {
-	for i := range frames {
-		if frames[i].Store != m.latest {
-			m.latest = frames[i].Store
-			m.seen++
-		}
-	}
-}
 
 // Forget drops routine events such as heartbeats from a recording, except for the latest ones (at least fresh events, and those of the last
 // minute). It keeps the causes of all kept events, and the events to which the recording refers. If there are many details of other kinds, it
 // drops them too. It also drops the frames between which nothing else happened.
-func (r *Recording) Forget(fresh int) { r.forget(fresh, 0) }
+func (r *Recording) Forget(fresh int) { r.Thin(fresh, 0) }
 
-func (r *Recording) forget(fresh int, recent time.Duration) {
+// Thin is Forget for a run that goes on. If recent is not 0, older frames are kept only for the plot and at regular intervals.
+func (r *Recording) Thin(fresh int, recent time.Duration) {
 	if len(r.Events) <= fresh {
 		return
 	}
@@ -162,7 +89,7 @@ func interestOf(e *Event) interest {
 		return plot
 	case e.Level == Normal:
 		return change
-	case e.Kind == "Message" && e.Verb != "lose" && (e.Reason == string(raftnode.AppendEntries) || e.Reason == string(raftnode.Heartbeat)),
+	case e.Kind == "Message" && e.Verb != "lose" && (e.Reason == "AppendEntries" || e.Reason == "Heartbeat"),
 		e.Kind == "Lease" && e.Level == Detail, e.Kind == "Request" && e.Verb == "ack", e.Kind == trace.KindStep: // a request that renews a lease
 		return routine
 	}
@@ -203,7 +130,7 @@ func (r *Recording) livelyOfAll(dull interest, fresh int, now, recent time.Durat
 		return r.lively(r.Frames, dull, fresh, now, recent)
 	}
 	for _, name := range r.Scenario.ClusterNames() {
-		kept = append(kept, r.lively(only(r.Frames, func(f Frame) bool { return f.Cluster == name }), dull, fresh, now, recent)...)
+		kept = append(kept, r.lively(Only(r.Frames, func(f Frame) bool { return f.Cluster == name }), dull, fresh, now, recent)...)
 	}
 	slices.SortStableFunc(kept, func(a, b Frame) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Seq, b.Seq)) })
 	return kept
@@ -244,5 +171,5 @@ func (r *Recording) lively(all []Frame, dull interest, fresh int, now, recent ti
 
 // sameStandings reports whether two frames have the same members in the same roles.
 func (f *Frame) sameStandings(other *Frame) bool {
-	return f.SamePeers(other) || sameStandings(f.Members, other.Members)
+	return f.SamePeers(other) || SameStandings(f.Members, other.Members)
 }
