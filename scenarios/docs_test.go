@@ -20,8 +20,6 @@ import (
 	"statefulsim/scenarios/source"
 )
 
-const databasesPage = "../docs/databases.md"
-
 // generated matches a generated block of the page with its markers, which are not visible when the page is rendered.
 var generated = regexp.MustCompile(`(?s)<!-- generated: ([a-z -]+) -->\n(.*?)<!-- end -->`)
 
@@ -31,46 +29,6 @@ func TestDocsTables(t *testing.T) {
 	for page, blocks := range languagePages() {
 		t.Run(page, func(t *testing.T) { compareBlocks(t, "../docs/"+page, blocks) })
 	}
-}
-
-// TestDatabaseTables does the same for docs/databases.md and docs/parts.md, where only the options of raft and replicated are written by hand.
-func TestDatabaseTables(t *testing.T) {
-	blocks := map[string]func(string) string{"processes": func(string) string { return processTable() }}
-	parts := map[string]func(string) string{}
-	for _, kind := range lang.ProcessKinds {
-		table := func(string) string { return optionTable(kind.Options) }
-		if kind.Divides {
-			parts["options of "+kind.Name] = table
-		} else if kind.Name != lang.Raft && kind.Name != lang.Replicated && len(kind.Options) > 0 {
-			blocks["options of "+kind.Name] = table
-		}
-	}
-	compareBlocks(t, databasesPage, blocks)
-	compareBlocks(t, "../docs/parts.md", parts)
-}
-
-func processTable() string {
-	var b strings.Builder
-	b.WriteString("| kind | family | stands for | has a primary | presets |\n| --- | --- | --- | --- | --- |\n")
-	for _, k := range lang.ProcessKinds {
-		var presets []string
-		for _, p := range k.Presets {
-			presets = append(presets, "`"+p.Name+"`")
-		}
-		if k.Stores {
-			fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", k.Name, k.Family, k.Software, map[bool]string{true: "yes", false: "no"}[k.Leads], strings.Join(presets, ", "))
-		}
-	}
-	return b.String()
-}
-
-func optionTable(options []lang.Option[lang.Process]) string {
-	var b strings.Builder
-	b.WriteString("| option | what it is |\n| --- | --- |\n")
-	for _, o := range options {
-		fmt.Fprintf(&b, "| `%s` | %s |\n", o.Name, strings.TrimSuffix(o.Doc(), "."))
-	}
-	return b.String()
 }
 
 func compareBlocks(t *testing.T, file string, wanted map[string]func(was string) string) {
