@@ -38,7 +38,7 @@ Exit codes:
 	addGroup(root, "Run and ask:", runCommand(), tuiCommand(), listCommand(), whyCommand(), diffCommand())
 	addGroup(root, "Your manifests and scenarios:", checkCommand(), newCommand(), validateCommand(), schemaCommand())
 	addGroup(root, "Use real programs:", serveCommand(), doCommand())
-	addGroup(root, "Search for trouble:", exploreCommand(), sweepCommand(), drillCommand())
+	addGroup(root, "Search for trouble:", exploreCommand(), sweepCommand(), rehearseCommand())
 	addGroup(root, "Learn and teach:", learnCommand(), webCommand())
 	addGroup(root, "More:", exportCommand(), versionCommand(), manCommand())
 	root.SetHelpCommandGroupID("More:")

@@ -21,8 +21,8 @@ import (
 	"statefulsim/sim/why"
 )
 
-// drilling holds the options of sim drill.
-type drilling struct {
+// rehearsal holds the options of sim rehearse.
+type rehearsal struct {
 	name    string
 	choice  scenarios.Choice
 	alerts  alerting
@@ -36,35 +36,39 @@ type drilling struct {
 	worker  bool
 }
 
-// drillFormats writes a report in each format.
-var drillFormats = map[string]func(*drill.Report, io.Writer) error{
+// rehearsalFormats writes a report in each format.
+var rehearsalFormats = map[string]func(*drill.Report, io.Writer) error{
 	"text": (*drill.Report).Text, "markdown": (*drill.Report).Markdown,
 	"json": func(r *drill.Report, w io.Writer) error { return jsonout.Line(w, r) },
 }
 
-func drillCommand() *cobra.Command {
-	var d drilling
+func rehearseCommand() *cobra.Command {
+	var d rehearsal
 	cmd := &cobra.Command{
-		Use:   "drill SCENARIO",
-		Short: "Rehearse a disaster and the runbook that should recover from it",
-		Long: `Run a scenario that has a drill. The report says how much data was lost, how
-long the recovery took, where the runbook failed and whether the goals were met.
-sim judges the data by what clients wrote and read.
+		Use:     "rehearse SCENARIO",
+		Aliases: []string{"drill"},
+		Short:   "Rehearse a disaster and the runbook that should recover from it",
+		Long: `Run a rehearsal: a scenario whose key "drill" has a disaster and a runbook. The
+report says how much data was lost, how long the recovery took, where the
+runbook failed and whether the goals were met. sim judges the data by what
+clients wrote and read.
 
-With --explore, sim repeats the drill with the disaster just before and after
-every event of the run, and every ten minutes in quiet stretches. The report
-shows the worst data loss, the longest recovery and the moments at which the
-runbook fails. Each comes with a scenario file that reproduces it.
+With --explore, sim repeats the rehearsal with the disaster just before and
+after every event of the run, and every ten minutes in quiet stretches. The
+report shows the worst data loss, the longest recovery and the moments at which
+the runbook fails. Each comes with a scenario file that reproduces it.
 
 With --alerts the report also says whether anybody would have been told of the
 disaster, and when.
 
-sim runs every variant in the file. The exit code is 0 if every drill recovered
-with correct data and met its goals, and 1 otherwise.`,
-		Example: `  sim drill my-drill.yaml
-  sim drill my-drill.yaml --variant cure --format json
-  sim drill my-drill.yaml --set drill.runbook=runbooks/new.yaml
-  sim drill my-drill.yaml --explore --out worst`,
+sim runs every variant in the file. The exit code is 0 if every rehearsal
+recovered with correct data and met its goals, and 1 otherwise.
+
+"sim drill" is another name for this command.`,
+		Example: `  sim rehearse restore.yaml
+  sim rehearse restore.yaml --variant cure --format json
+  sim rehearse restore.yaml --set drill.runbook=runbooks/new.yaml
+  sim rehearse restore.yaml --explore --out worst`,
 		Args:              oneScenario,
 		ValidArgsFunction: completeScenarios,
 		RunE:              func(cmd *cobra.Command, names []string) error { d.name = names[0]; return d.run(cmd) },
@@ -72,7 +76,7 @@ with correct data and met its goals, and 1 otherwise.`,
 	set := cmd.Flags()
 	set.Uint64Var(&d.seed, "seed", 1, "random seed: the same seed gives the same run")
 	set.StringVar(&d.format, "format", "text", "output `format`: text, markdown or json (one line per run)")
-	set.BoolVar(&d.explore, "explore", false, "repeat the drill with the disaster at every event")
+	set.BoolVar(&d.explore, "explore", false, "repeat the rehearsal with the disaster at every event")
 	set.StringVar(&d.events, "events", "writes", "with --explore, `which` events to use: short, writes (API writes and kubelet actions) or whole")
 	set.StringVar(&d.out, "out", ".", "with --explore, the `directory` for the worst-case scenarios")
 	set.IntVar(&d.workers, "workers", runtime.NumCPU(), "with --explore, the `number` of parallel processes")
@@ -87,10 +91,10 @@ with correct data and met its goals, and 1 otherwise.`,
 	return cmd
 }
 
-func (d *drilling) run(cmd *cobra.Command) error {
+func (d *rehearsal) run(cmd *cobra.Command) error {
 	_, known := timelines[d.events]
 	switch {
-	case drillFormats[d.format] == nil:
+	case rehearsalFormats[d.format] == nil:
 		return flagError(cmd, fmt.Errorf("--format is text, markdown or json, not %q", d.format))
 	case !known:
 		return flagError(cmd, fmt.Errorf("--events is short, writes or whole, not %q", d.events))
@@ -135,8 +139,8 @@ func (d *drilling) run(cmd *cobra.Command) error {
 	return nil
 }
 
-// one runs and reports one drill.
-func (d *drilling) one(ctx context.Context, out io.Writer, s *scenarios.Scenario) (passed bool, err error) {
+// one runs and reports one rehearsal.
+func (d *rehearsal) one(ctx context.Context, out io.Writer, s *scenarios.Scenario) (passed bool, err error) {
 	rec, err := judge(ctx, s, sim.Options{Seed: d.seed})
 	f := flags{seed: d.seed, choice: d.choice, verbose: d.verbose}
 	if err == nil {
@@ -159,9 +163,9 @@ func (d *drilling) one(ctx context.Context, out io.Writer, s *scenarios.Scenario
 	return false, err
 }
 
-// write writes the report on a drill, and what its alerts did.
-func (d *drilling) write(out io.Writer, r *drill.Report, rec *sim.Recording) error {
-	if err := drillFormats[d.format](r, out); err != nil || d.format == "json" {
+// write writes the report on a rehearsal, and what its alerts did.
+func (d *rehearsal) write(out io.Writer, r *drill.Report, rec *sim.Recording) error {
+	if err := rehearsalFormats[d.format](r, out); err != nil || d.format == "json" {
 		return err
 	}
 	if d.format == "markdown" {
@@ -172,8 +176,8 @@ func (d *drilling) write(out io.Writer, r *drill.Report, rec *sim.Recording) err
 	return report.AlertsText(out, rec, options)
 }
 
-// load loads the runs of the file that have a drill.
-func (d *drilling) load(cmd *cobra.Command) ([]*scenarios.Scenario, error) {
+// load loads the runs of the file that are rehearsals.
+func (d *rehearsal) load(cmd *cobra.Command) ([]*scenarios.Scenario, error) {
 	if err := d.alerts.read(d.worker); err != nil {
 		return nil, err
 	}
@@ -181,13 +185,13 @@ func (d *drilling) load(cmd *cobra.Command) ([]*scenarios.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	drills := slices.DeleteFunc(all, func(s *scenarios.Scenario) bool { return s.Drill == nil })
-	if len(drills) == 0 {
-		return nil, errors.New(d.name + ` has no drill; say which disaster to rehearse, such as:
+	rehearsals := slices.DeleteFunc(all, func(s *scenarios.Scenario) bool { return s.Drill == nil })
+	if len(rehearsals) == 0 {
+		return nil, errors.New(d.name + ` has nothing to rehearse; name a disaster under the key "drill", such as:
   drill:
     disaster: {at: 30m, disk: {target: mysql-0, fault: lost}}
     runbook:
       provision: kubectl delete pvc data-mysql-0`)
 	}
-	return drills, nil
+	return rehearsals, nil
 }

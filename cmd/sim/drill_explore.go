@@ -21,7 +21,7 @@ import (
 )
 
 // everywhere lets the disaster strike at every event.
-func (d *drilling) everywhere(cmd *cobra.Command, s *scenarios.Scenario) error {
+func (d *rehearsal) everywhere(cmd *cobra.Command, s *scenarios.Scenario) error {
 	ctx, stop := contextOf(d.worker, cmd.Context())
 	defer stop()
 	strikes, err := explore.NewStrikes(ctx, s, d.seed, timelines[d.events])
@@ -40,8 +40,8 @@ func (d *drilling) everywhere(cmd *cobra.Command, s *scenarios.Scenario) error {
 	return d.strikeAll(ctx, cmd.OutOrStdout(), s, strikes)
 }
 
-// strikeAll runs every drill, and reports what was found, even if the user stops it.
-func (d *drilling) strikeAll(ctx context.Context, out io.Writer, s *scenarios.Scenario, strikes *explore.Strikes) error {
+// strikeAll runs every rehearsal, and reports what was found, even if the user stops it.
+func (d *rehearsal) strikeAll(ctx context.Context, out io.Writer, s *scenarios.Scenario, strikes *explore.Strikes) error {
 	var found []explore.Strike
 	began := time.Now()
 	fleet := explore.Fleet{Command: workerCommand, Workers: max(d.workers, 1), First: d.alerts.handOver()}
@@ -92,7 +92,7 @@ func writeLines[T any](out io.Writer, all []T) error {
 }
 
 // tell reports the worst cases, and writes a scenario for each.
-func (d *drilling) tell(out io.Writer, s *scenarios.Scenario, strikes *explore.Strikes, w explore.Worst, count int, took time.Duration) error {
+func (d *rehearsal) tell(out io.Writer, s *scenarios.Scenario, strikes *explore.Strikes, w explore.Worst, count int, took time.Duration) error {
 	var page bytes.Buffer
 	line := func(format string, args ...any) { page.WriteString(harmless(fmt.Sprintf(format, args...)) + "\n") }
 	line("%s: the disaster at %s, in %.1f s", d.name, words.Count(count, "moment"), took.Seconds())
@@ -102,7 +102,7 @@ func (d *drilling) tell(out io.Writer, s *scenarios.Scenario, strikes *explore.S
 	if w.Missed > 0 {
 		line("%6d  had no disaster: the target did not exist", w.Missed)
 	}
-	if told := w.Alerts.Answer("drill"); told != "" {
+	if told := w.Alerts.Answer("rehearsal"); told != "" {
 		line("")
 		_ = prose(&page, "Alerts: ", told) // a buffer takes every write
 	}
@@ -114,7 +114,7 @@ func (d *drilling) tell(out io.Writer, s *scenarios.Scenario, strikes *explore.S
 		if err := write("--out", file, s.Sources, func(w io.Writer) error { return scenarios.Write(w, moved) }); err != nil && failed == nil {
 			failed = err
 		}
-		line("  replay: %s", quoted([]string{"sim", "drill", file, "--seed", fmt.Sprint(d.seed)}))
+		line("  replay: %s", quoted([]string{"sim", "rehearse", file, "--seed", fmt.Sprint(d.seed)}))
 	}
 	if w.Data != nil {
 		line("\nThe worst loss: %s", w.Data.Report.Loss)

@@ -112,10 +112,10 @@ lesson:
   task:
     asks:
       en: >-
-        Correct the runbook under "drill". The orders from before the snapshot come back, and the shop is closed for less than 15 minutes. "sim drill" with your file shows
+        Correct the runbook under "drill". The orders from before the snapshot come back, and the shop is closed for less than 15 minutes. "sim rehearse" with your file shows
         each phase, and the line at which it fails.
       zh: >-
-        修改 drill 下的 runbook：找回快照之前的订单，并且网店关门不超过 15 分钟。对你的文件运行 sim drill，可以看到每个阶段的耗时，以及卡在哪一行。
+        修改 drill 下的 runbook：找回快照之前的订单，并且网店关门不超过 15 分钟。对你的文件运行 sim rehearse，可以看到每个阶段的耗时，以及卡在哪一行。
     change: [drill]
     expect:
       - {name: {en: the orders from before the snapshot are back, zh: 快照之前的订单都找回来了}, finally: client.shop.lost < 600}
@@ -160,9 +160,9 @@ lesson:
   debrief:
     en: >-
       Most of the time went to people: to notice, to decide, to check. No faster disk shortens that, but practice does. Rehearse your own runbook: "sim new my-database.yaml"
-      writes the beginning of such a file, to which you add "drill". "sim drill --explore" looks for the worst moment. Then do it once with real people, in a real cluster.
+      writes the beginning of such a file, to which you add "drill". "sim rehearse --explore" looks for the worst moment. Then do it once with real people, in a real cluster.
     zh: >-
-      大部分时间花在人身上：发现、决定、核对。换再快的磁盘也省不了，多练才行。也演练一下你们自己的手册：用 sim new my-database.yaml 生成这样一个文件的开头，再加上 drill 一节。sim drill --explore 会找出最糟的时刻。最后，找真人在真集群上练一次。
+      大部分时间花在人身上：发现、决定、核对。换再快的磁盘也省不了，多练才行。也演练一下你们自己的手册：用 sim new my-database.yaml 生成这样一个文件的开头，再加上 drill 一节。sim rehearse --explore 会找出最糟的时刻。最后，找真人在真集群上练一次。
   discuss:
     - en: "The shop could not take an order from the accident on, and for five minutes nobody knew. What would tell you within one?"
       zh: 出事那一刻起，网店就接不了单，而五分钟里没有人知道。怎样才能在一分钟内发现？

@@ -299,7 +299,7 @@ func TestReports(t *testing.T) {
 		Goals:   []Goal{{"loses", 0, false}, {"takes", minutes(60), false}}}
 	var text, markdown strings.Builder
 	require.NoError(t, r.Text(&text))
-	require.Equal(t, `Drill shop, trap, seed 3
+	require.Equal(t, `Rehearsal shop, trap, seed 3
 FAIL  the runbook cannot be completed; clients read wrong data; data-loss goal missed (zero); recovery-time goal missed (at most 60 min)
 
 Disaster

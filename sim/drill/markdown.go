@@ -18,7 +18,7 @@ func (r *Report) Markdown(w io.Writer) error {
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
 	text := func(s string) string { return escapes.Replace(words.Printable(s)) }
 	sign := map[bool]string{true: "✅", false: "❌"}[r.Passed]
-	line("### %s Drill %s", sign, text(r.Scenario))
+	line("### %s Rehearsal %s", sign, text(r.Scenario))
 	line("")
 	line("**%s** %s", r.verdict(), text(strings.Join(r.Reasons(), "; ")))
 	if r.Struck {

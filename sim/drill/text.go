@@ -13,7 +13,7 @@ import (
 func (r *Report) Text(w io.Writer) error {
 	var b strings.Builder
 	line := func(format string, args ...any) { b.WriteString(words.Printable(fmt.Sprintf(format, args...)) + "\n") }
-	line("Drill %s, seed %d", r.Scenario, r.Seed)
+	line("Rehearsal %s, seed %d", r.Scenario, r.Seed)
 	line("%s  %s", r.verdict(), strings.Join(r.Reasons(), "; "))
 	if !r.Struck {
 		_, err := io.WriteString(w, b.String())
@@ -138,7 +138,7 @@ func (r *Report) Reasons() (all []string) {
 		all = append(all, g.String())
 	}
 	if len(all) == 0 {
-		all = append(all, "recovered; the drill sets no goals")
+		all = append(all, "recovered; the rehearsal sets no goals")
 	}
 	if r.Provided {
 		all = append(all, "this holds only if the assumed and unsimulated parts work: check them")

@@ -100,7 +100,7 @@ func TestWhatOpensInTheBrowser(t *testing.T) {
 		"[it](../scenarios/primary-crash.yaml)":  {crash},
 		"`sim tui scenarios/primary-crash.yaml`": {crash},
 		"`sim run\nzookeeper`":                   {{Main: "zookeeper.yaml"}},
-		"```sh\nsim why mysql-0 split-vote --variant a=b --seed=7 # not primary-crash\ngo run ./cmd/sim run primary-crash | jq\nsim drill primary-crash\n```": {
+		"```sh\nsim why mysql-0 split-vote --variant a=b --seed=7 # not primary-crash\ngo run ./cmd/sim run primary-crash | jq\nsim rehearse primary-crash\n```": {
 			{Main: "split-vote.yaml", Variant: "a=b", Seed: "7"}, crash},
 		"`sim run primary-crash --set for=90s`": {{Main: "primary-crash.yaml", Set: []string{"for=90s"}}},
 		"```yaml\n" + whole + "```":             {{Main: "example.yaml", Files: map[string]string{"example.yaml": whole}}},

@@ -85,7 +85,7 @@ type library struct {
 }
 
 func newLibrary() *library {
-	l := &library{names: map[string]bool{}, command: regexp.MustCompile(`(?m)\bsim (?:run|why|tui|drill) ([^#|>;&\n]*)`)}
+	l := &library{names: map[string]bool{}, command: regexp.MustCompile(`(?m)\bsim (?:run|why|tui|rehearse|drill) ([^#|>;&\n]*)`)}
 	for _, s := range scenarios.All() {
 		l.names[s.Name] = true
 	}
