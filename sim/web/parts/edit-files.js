@@ -50,7 +50,8 @@
       const stem = main.replace(/[^/]*$/, "") + (titleOf(text).toLowerCase().match(/[a-z0-9]{1,20}/g)?.slice(0, 4).join("-") ?? "my-scenario");
       let name = stem + ".yaml";
       for (let n = 2; app.files.text(name) !== undefined; n++) name = `${stem}-${n}.yaml`;
-      const { [main]: _, ...others } = app.spec.files ?? {};
+      const others = { ...app.spec.files };
+      delete others[main];
       app.spec = { main: name, files: { ...others, [name]: text }, seed: app.spec.seed };
       app.emit("spec", { spec: app.spec });
     },

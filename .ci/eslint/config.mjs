@@ -1,0 +1,65 @@
+// ESLint's recommended rules for our scripts. They are no modules: a page loads several, or Go joins them, and they share their top-level names.
+import fs from "node:fs";
+import js from "@eslint/js";
+import * as espree from "espree";
+import globals from "globals";
+
+const within = (dir, ...names) => names.map((name) => `${dir}/${name}.js`);
+const allIn = (dir) => fs.readdirSync(dir).filter((name) => name.endsWith(".js")).map((name) => `${dir}/${name}`);
+
+const vendored = ["sim/web/parts/codemirror.js", "sim/web/loader/brotli/*.js"];
+const picture = within("sim/report/html/parts", "tools", "grid", "picture", "clusters");
+const report = allIn("sim/report/html/parts");
+const loader = ["sim/web/parts/simulator.js", ...within("sim/web/loader", "download", "whole", "offline", "notices")];
+const page = allIn("sim/web/parts").filter((file) => !vendored.includes(file) && !loader.includes(file));
+const course = (...names) => [...picture, ...within("sim/workshop/site/parts", "common", ...names)];
+
+// Each scope lists the scripts that see each other, and the names that they get from elsewhere: from Go, from a vendored script or through window.
+// A script in several scopes may use only what the first one has.
+const scopes = [
+  { files: picture },
+  { files: report },
+  { files: [...report, ...page], given: ["codemirror", "editor", "firstRun", "library", "sim", "simulator"] },
+  { files: loader, given: ["build"] },
+  { files: within("sim/web/loader", "worker"), host: globals.worker, given: ["Go", "fs", "simCall"] },
+  { files: within("sim/web/loader", "unpacker"), host: globals.worker, given: ["brotli"] },
+  { files: within("sim/web/loader", "sw"), host: globals.serviceworker, given: ["site"] },
+  { files: course("index") },
+  { files: course("theatre", "lesson", "present", "verdict", "solve"), given: ["editor", "simulator"] },
+];
+
+// read returns the names that a script declares at its top level, and all names that it mentions.
+function read(file) {
+  const tree = espree.parse(fs.readFileSync(file, "utf8"), { ecmaVersion: "latest", tokens: true });
+  const bound = (node) => node.name ?? (node.properties ?? node.elements ?? [node.value ?? node.left ?? node.argument]).filter(Boolean).flatMap(bound);
+  return {
+    declares: tree.body.flatMap((node) => node.declarations ?? [node]).flatMap((node) => (node.id ? bound(node.id) : [])),
+    mentions: tree.tokens.filter((token, i) => token.type === "Identifier" && tree.tokens[i - 1]?.value !== ".").map((token) => token.value),
+  };
+}
+const scripts = new Map([...new Set(scopes.flatMap((scope) => scope.files))].map((file) => [file, read(file)]));
+
+function configOf(file) {
+  const own = scopes.filter((scope) => scope.files.includes(file));
+  const others = (scope) => scope.files.filter((other) => other !== file).map((other) => scripts.get(other));
+  const { host = globals.browser, given = [] } = own[0];
+  const seen = [...given, ...others(own[0]).flatMap((script) => script.declares)];
+  return {
+    files: [file],
+    languageOptions: { sourceType: "script", globals: { ...host, ...Object.fromEntries(seen.map((name) => [name, "writable"])) } },
+    rules: { "shared/used": ["error", ...new Set(own.flatMap(others).flatMap((script) => script.mentions))] },
+  };
+}
+
+// This rule reports nothing. It tells no-unused-vars which top-level names other scripts use.
+const used = {
+  meta: { schema: false },
+  create: ({ options, sourceCode }) => ({ Program: () => options.forEach((name) => sourceCode.markVariableAsUsed(name)) }),
+};
+
+export default [
+  { ignores: [...vendored, "dist", "site"] },
+  js.configs.recommended,
+  { plugins: { shared: { rules: { used } } } },
+  ...[...scripts.keys()].map(configOf),
+];
