@@ -180,7 +180,7 @@ func (w *writer) cures(f *why.Finding, how progress) {
 		if how == trying && i == 0 {
 			w.prose("", styles.warn, "… trying this fix in the background")
 		}
-		w.prose("", styles.faint, cure.Note)
+		w.prose("", styles.faint, cure.Comment().String())
 	}
 	if how == tried || len(f.Cure) > mostCures {
 		w.prose("", styles.faint, "y tries every fix")

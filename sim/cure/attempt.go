@@ -40,6 +40,7 @@ type Result struct {
 	Refused bool            // a command was not done
 	Moved   bool            // the trouble is now another pod's
 	Outcome string
+	Untimed string        // the outcome without the time that a pod took to start; "" if it names none
 	Lost    int           // acknowledged writes
 	Silent  time.Duration // for how long a client that was served got no answer
 	Broken  []Broken

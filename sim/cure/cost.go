@@ -33,7 +33,7 @@ const (
 
 // judge says what a cure is worth for something that is over by itself at an instant, or never, beside how things go on without it.
 func judge(r, alone *Result, byItself time.Duration) trial {
-	t := trial{Trial: why.Trial{Costs: []string{}, Outcome: r.Outcome, Refused: r.Refused}, lost: r.Lost, before: alone.Before}
+	t := trial{Trial: why.Trial{Costs: []string{}, Outcome: r.Outcome, Refused: r.Refused}, untimed: r.Untimed, lost: r.Lost, before: alone.Before}
 	reached := r.Reached[0]
 	cured := !r.Refused && !r.Moved && reached != never
 	saves := len(alone.Doomed) > 0 && r.Lost < alone.Lost
@@ -44,10 +44,10 @@ func judge(r, alone *Result, byItself time.Duration) trial {
 		t.Outcome += ", " + beside(reached-byItself) + " than without it"
 	}
 	var grave []string
-	cost := func(how harm, words string) {
-		t.Costs, t.harm = append(t.Costs, words), max(t.harm, how)
+	cost := func(how harm, c why.Cost) {
+		t.Costs, t.costs, t.harm = append(t.Costs, c.String()), append(t.costs, c), max(t.harm, how)
 		if how >= fewerPods {
-			grave = append(grave, words)
+			grave = append(grave, c.String())
 		}
 	}
 	inevitable := alone.Lost
@@ -55,25 +55,25 @@ func judge(r, alone *Result, byItself time.Duration) trial {
 		inevitable = alone.Before
 	}
 	if lost := r.Lost - inevitable; lost > 0 {
-		cost(dataLost, fmt.Sprintf("%d acknowledged writes are lost", lost))
+		cost(dataLost, why.Cost{Writes: true, Count: lost})
 	}
 	for _, b := range r.Broken {
 		loses := b.Invariant == "no-acknowledged-write-lost" || why.LogsDiffer(b.Invariant)
 		switch {
 		case slices.ContainsFunc(alone.Broken, func(was Broken) bool { return was.Invariant == b.Invariant }), loses && t.harm == dataLost: // already listed
 		case loses:
-			cost(dataLost, "acknowledged writes are lost")
+			cost(dataLost, why.Cost{Writes: true})
 		default:
-			cost(unsafe, "it breaks "+b.Invariant+": "+b.Message)
+			cost(unsafe, why.Cost{Words: "it breaks " + b.Invariant + ": " + b.Message})
 		}
 	}
 	for _, c := range r.Costs {
 		if !slices.Contains(alone.Costs, c) { // else it comes to that anyway
-			cost(harm(c.Harm), c.Words)
+			cost(harm(c.Harm), why.Cost{Words: c.Words})
 		}
 	}
 	if r.Silent > noticed && r.Silent > 2*alone.Silent {
-		cost(disturbed, silent(r))
+		cost(disturbed, why.Cost{Words: silent(r)})
 	}
 	if !t.Helps && !r.Refused && !r.Moved && len(grave) > 0 { // nobody should find that out by trying
 		t.Outcome += ", and " + strings.Join(grave, ", ")
@@ -109,6 +109,8 @@ func (s *origin) measure(c *course, g *goal) Result {
 		r.Outcome = g.name + " " + g.words + " " + later(reached-s.At)
 		if g.gone != nil && g.gone(end) {
 			r.Outcome = g.name + " is gone " + later(reached-s.At)
+		} else if g.ready && reached-s.At >= atOnce {
+			r.Untimed = g.name + " is Ready again"
 		}
 		names := slices.DeleteFunc(g.moved(s, end.Store), func(name string) bool { return c.evictedMeanwhile(name, s.At) })
 		if len(names) > 0 {
@@ -212,9 +214,12 @@ func (s *origin) shrunk(view *store.View) (all []string) {
 	return all
 }
 
+// atOnce is a time too short to be told.
+const atOnce = 50 * time.Millisecond
+
 // later describes how long after the cure something is so.
 func later(d time.Duration) string {
-	if d < 50*time.Millisecond {
+	if d < atOnce {
 		return "at once"
 	}
 	return words.Length(d) + " later"

@@ -32,6 +32,7 @@ import (
 type goal struct {
 	name   string                 // of the thing that is stuck
 	words  string                 // what is so then: "is Ready"
+	ready  bool                   // that is that one pod is Ready
 	still  string                 // what is so until then; "" for the usual words
 	gone   func(*sim.Frame) bool  // reports whether it is reached because the thing is no longer there; nil if that cannot be
 	holds  func(*sim.Frame) bool  // reports whether it is so
@@ -117,7 +118,7 @@ func (s *origin) goalOf(f *why.Finding) goal {
 	case "Pod":
 		if f.Emptied {
 			g := s.servingGoal(name, namespace, short)
-			g.words, g.still = "has its data back", "still lacks its data"
+			g.words, g.still, g.ready = "has its data back", "still lacks its data", false
 			g.proven = func(rec *sim.Recording) bool { return len(rec.Lost) < len(s.Rec.Lost) }
 			return g
 		}
@@ -139,7 +140,7 @@ func (s *origin) goalOf(f *why.Finding) goal {
 		}
 		if f.Resized {
 			runs := g.holds
-			g.words, g.still = "has what its spec requests", "still does not have what its spec requests"
+			g.words, g.still, g.ready = "has what its spec requests", "still does not have what its spec requests", false
 			g.holds = func(now *sim.Frame) bool {
 				pod, there := store.Get[*corev1.Pod](now.Store, namespace, short)
 				return runs(now) && (!there || why.ResizeEnds(pod))
@@ -177,7 +178,7 @@ func (s *origin) goalOf(f *why.Finding) goal {
 			_, there := store.Get[*corev1.Node](now.Store, "", name)
 			return !there
 		}
-		return goal{name: name, words: "is Ready", gone: gone, holds: func(now *sim.Frame) bool {
+		return goal{name: name, words: "is Ready", ready: true, gone: gone, holds: func(now *sim.Frame) bool {
 			node, there := store.Get[*corev1.Node](now.Store, "", name)
 			return there && condition.NodeReady(node) || !there && s.moved(name, now.Store)
 		}}
@@ -274,7 +275,7 @@ func laterGoal(namespace string, pods []string) goal {
 	if len(names) > most {
 		names = append(slices.Clone(names[:most]), words.Count(len(pods)-most, "other"))
 	}
-	return goal{name: words.And(names), later: true, words: words.Plural(len(pods), "is", "are") + " Ready", still: words.Plural(len(pods), "is", "are") + " not Ready", holds: func(now *sim.Frame) bool {
+	return goal{name: words.And(names), later: true, ready: len(pods) == 1, words: words.Plural(len(pods), "is", "are") + " Ready", still: words.Plural(len(pods), "is", "are") + " not Ready", holds: func(now *sim.Frame) bool {
 		return !slices.ContainsFunc(pods, func(name string) bool {
 			pod, there := store.Get[*corev1.Pod](now.Store, namespace, name)
 			return !there || !snapshot.Settled(pod)
@@ -341,7 +342,7 @@ func (s *origin) podGoal(name, namespace, short string) goal {
 		}
 		return restarts(pod)
 	}
-	return goal{name: name, words: "is Ready", pod: true, spell: s.spell(name), set: s.SetOf(was), starts: starts, gone: gone, holds: func(now *sim.Frame) bool {
+	return goal{name: name, words: "is Ready", ready: true, pod: true, spell: s.spell(name), set: s.SetOf(was), starts: starts, gone: gone, holds: func(now *sim.Frame) bool {
 		pod, there := store.Get[*corev1.Pod](now.Store, namespace, short)
 		if !there {
 			return gone(now)

@@ -28,7 +28,7 @@ func (s *origin) repairedGoal(name string) goal {
 // memberGoal adds to the goal of a pod that its member serves: the pod may be Ready without that.
 func memberGoal(g goal) goal {
 	ready := g.holds
-	g.words, g.still, g.member = "serves", "still does not serve", true
+	g.words, g.still, g.member, g.ready = "serves", "still does not serve", true, false
 	g.holds = func(now *sim.Frame) bool {
 		m := why.MemberIn(now, g.name)
 		return g.gone(now) || ready(now) && m != nil && m.Trouble == nil

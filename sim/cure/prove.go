@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -21,11 +20,13 @@ import (
 // trial is a cure that was tried, and what it is worth.
 type trial struct {
 	why.Trial
-	cure   why.Cure
-	harm   harm // the worst of the costs
-	vain   bool // what was stuck still is
-	lost   int  // acknowledged writes that are missing afterwards, also those that would be without the cure
-	before int  // so many were missing already
+	cure    why.Cure
+	costs   []why.Cost
+	untimed string // see why.Proof
+	harm    harm   // the worst of the costs
+	vain    bool   // what was stuck still is
+	lost    int    // acknowledged writes that are missing afterwards, also those that would be without the cure
+	before  int    // so many were missing already
 }
 
 // How much work an answer may take, in events, so that the same question has the same answer on each machine. What came before the
@@ -97,7 +98,7 @@ func (p *proof) conclude(ctx context.Context, results map[int]Result, one bool) 
 				r = result(number)
 			}
 			if !r.Known {
-				c.Note = strings.TrimSuffix("not tried; "+c.Note, "; ")
+				c.Untried = true
 				untried = append(untried, c)
 				continue
 			}
@@ -116,7 +117,7 @@ func (p *proof) conclude(ctx context.Context, results map[int]Result, one bool) 
 			f.Healed, f.Forever, f.Until = false, true, "" // the damage outlasts the fault
 		}
 		if byItself > p.origin.At && !p.broken && !losing && !f.Urgent {
-			tried = append(tried, waiting(g.name+" "+g.words+" "+words.Length(byItself-p.origin.At)+" later on its own", &alone))
+			tried = append(tried, waiting(g, byItself-p.origin.At, &alone))
 		}
 		mild[i] = conclude(f, needed(tried), untried)
 		if losing && (i == 0 || byItself > p.origin.At) {
@@ -214,11 +215,14 @@ func conclude(f *why.Finding, tried []trial, untried []why.Cure) (mild bool) {
 }
 
 // waiting is the cure of what ends by itself. It asks nothing of anybody, and so it stands before what does harm if somebody is mistaken.
-func waiting(outcome string, alone *Result) trial {
-	c := why.Wait()
+func waiting(g *goal, takes time.Duration, alone *Result) trial {
+	c, outcome := why.Wait(), g.name+" "+g.words+" "+words.Length(takes)+" later on its own"
 	t := trial{Trial: why.Trial{Cure: c.String(), Helps: true, Outcome: outcome, Costs: []string{}}, cure: c, lost: alone.Lost, before: alone.Before}
+	if g.ready {
+		t.untimed = g.name + " is Ready again on its own"
+	}
 	if alone.Silent > noticed {
-		t.Costs, t.harm = []string{silent(alone)}, disturbed
+		t.Costs, t.costs, t.harm = []string{silent(alone)}, []why.Cost{{Words: silent(alone)}}, disturbed
 	}
 	return t
 }
@@ -281,26 +285,16 @@ func fearedOf(command cmdline.Command) harm {
 
 // proved is a cure that helps, with its outcome.
 func (t *trial) proved() why.Cure {
-	note := "tried: " + t.Outcome
-	costs := t.Costs
+	c := t.cure
+	c.Tried, c.Proof = true, why.Proof{Outcome: t.Outcome, Untimed: t.untimed, Costs: t.costs, Grave: t.harm == dataLost}
 	switch {
-	case t.harm == dataLost: // which comes first
-		note, costs = strings.Join(costs, ", ")+"; "+note, nil
 	case t.harm >= unsafe: // the costs say what
 	case t.lost > 0 && t.lost <= t.before:
-		note += ", nothing more lost"
+		c.Proof.Loss = why.NothingMoreLost
 	case t.lost > 0:
-		note += ", " + words.Count(t.lost, "acknowledged write") + " lost"
+		c.Proof.Loss, c.Proof.Lost = why.SomeLost, t.lost
 	default:
-		note += ", nothing lost"
+		c.Proof.Loss = why.NothingLost
 	}
-	if len(costs) > 0 {
-		note += ", but " + strings.Join(costs, ", ")
-	}
-	if t.cure.Note != "" {
-		note += "; " + t.cure.Note
-	}
-	c := t.cure
-	c.Note, c.Tried = note, true
 	return c
 }

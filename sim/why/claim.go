@@ -49,6 +49,7 @@ func (s *scan) unbound(claim *corev1.PersistentVolumeClaim, f *Finding) bool {
 	name, users := pv.ClassOf(claim), s.Users(claim)
 	class, known := store.Get[*storagev1.StorageClass](s.View, "", name)
 	remake := typed("kubectl delete pvc "+flagged(claim), "nothing is lost: the claim "+HadNoVolume+"; then delete its pod and let the set recreate both with a class that exists")
+	remake = remake.remarking(Remark{Topic: VacantClaims})
 	switch failed := s.LastAbout("PersistentVolumeClaim", snapshot.NameOf(claim), trace.VerbEvent, "ProvisioningFailed"); {
 	case claim.Status.Phase == corev1.ClaimLost:
 		f.Rule = "A claim whose volume is gone becomes Lost and never binds to another volume. Its data was on that volume."

@@ -77,8 +77,8 @@ func noImage(s *scan, pod *corev1.Pod) *Finding {
 	}
 	f.Cure = s.renewal(pod)
 	if set := s.SetOf(pod); set != nil && len(f.Cure) == 0 {
-		other := hand("kubectl set image statefulset/" + flagged(set) + " " + spec.Name + "=IMAGE, with an image that exists; then delete the pod too")
-		other.Stays = true
+		command := "kubectl set image statefulset/" + flagged(set) + " " + spec.Name + "=IMAGE"
+		other := Cure{hand: command + ", with an image that exists; then delete the pod too", uses: []string{command}, Stays: true}
 		f.Cure = append(s.undo(set, pod), other)
 	}
 	f.Cure = append(f.Cure, repair("restore the image in its registry if you control the registry: the kubelet then pulls the image"))
@@ -338,6 +338,7 @@ func (s *scan) undoOf(set *appsv1.StatefulSet, pod *corev1.Pod) []Cure {
 	}
 	for i := range all {
 		all[i].Do, all[i].Stays = nil, true
+		all[i].Remarks = nil
 		all[i].Note = "if the new template makes the container exit; not tried: " + faults[at].Words() + " applies to any template"
 	}
 	return all

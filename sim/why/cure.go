@@ -13,27 +13,31 @@ import (
 // Cure is a way out of what is stuck.
 type Cure struct {
 	Do    []lang.Action // what it does, one after the other; nil if that cannot be simulated
-	Note  string        // what to know before; with its outcome, once it was tried
+	Note  string        // what to know before; Comment has all that is said
 	Tried bool          // it was tried, and helps
 	First bool          // it keeps data from being lost meanwhile, and so comes before all others
 	Loses bool          // its database warns that it can lose acknowledged writes
 	Stays bool          // it is listed even if other cures were tried and help: the reader may be unable to apply them
 
+	Remarks []Remark // follow the note
+	Proof   Proof    // what came of it, if it was tried and helps
+	Untried bool     // there was no time to try it
+
 	In string // the cluster in which it is done, unless a command names another; "" in a run with only one
 
 	Fallback bool `json:"-"` // it gives up what somebody wanted, such as a node that is kept for others: it is for the case that no other helps without harm
 
-	line  string // the commands to type; "" if there are none
-	hand  string // a manual action, if there is no command
-	heals bool   // that ends the faults which led to what is stuck
+	line  string   // the commands to type; "" if there are none
+	hand  string   // a manual action, if there is no command
+	uses  []string // the commands that the manual action names
+	heals bool     // that ends the faults which led to what is stuck
 
 	parts []string // the two cures that With made it of
 }
 
 // typed is a cure of commands for kubectl, with && between them. Several notes follow each other; an empty one is none.
 func typed(line string, notes ...string) Cure {
-	notes = slices.DeleteFunc(slices.Clone(notes), func(note string) bool { return note == "" })
-	c := Cure{line: line, Note: strings.Join(notes, "; ")}
+	c := Cure{line: line, Note: clauses(notes...)}
 	for command := range strings.SplitSeq(line, and) {
 		do, err := cmdline.Parse(command)
 		if _, reads := do.(cmdline.Get); err != nil || reads {
@@ -65,13 +69,14 @@ const and = " && "
 // after is the cure with another one before it.
 func (c Cure) after(first ...Cure) Cure {
 	all := append(slices.Clone(first), c)
-	lines, notes := make([]string, len(all)), []string{}
+	lines := make([]string, len(all))
 	for i, one := range all {
-		if lines[i] = one.line; one.Note != "" {
-			notes = append(notes, one.Note)
-		}
+		lines[i] = one.line
 	}
-	joined := typed(strings.Join(lines, and), notes...)
+	joined := typed(strings.Join(lines, and))
+	for i := range all {
+		joined.follow(&all[i])
+	}
 	joined.Loses = slices.ContainsFunc(all, func(one Cure) bool { return one.Loses })
 	joined.Fallback = slices.ContainsFunc(all, func(one Cure) bool { return one.Fallback })
 	if joined.Stays = c.Stays; c.Do == nil {
@@ -92,7 +97,7 @@ func (c Cure) With(other Cure) Cure {
 	} else if doable := func(c *Cure) bool { return len(c.Do) > 0 || c.heals }; doable(&c) && doable(&other) {
 		both.Do, both.heals = slices.Concat(c.Do, other.Do), c.heals || other.heals
 	}
-	both.In = c.In
+	both.In, both.uses = c.In, slices.Concat(c.Commands(), other.Commands())
 	both.parts = []string{c.String(), other.String()}
 	return both
 }
@@ -137,7 +142,7 @@ func (c *Cure) scales() bool {
 
 // Applies says what is in the file that the cure applies, "" if it applies none.
 func (c *Cure) Applies() string {
-	for what := range strings.SplitSeq(c.Note, "; ") {
+	for what := range strings.SplitSeq(c.Comment().String(), "; ") {
 		file, _, is := strings.Cut(what, " is ")
 		if is && strings.Contains(c.line, " -f "+file) {
 			return what
@@ -170,10 +175,10 @@ func (c Cure) String() string {
 
 // Line is the cure with its note, as a line of a shell.
 func (c *Cure) Line() string {
-	if c.Note == "" {
-		return c.String()
+	if comment := c.Comment().String(); comment != "" {
+		return c.String() + noteMark + comment
 	}
-	return c.String() + noteMark + c.Note
+	return c.String()
 }
 
 // noteMark stands between a cure and its note.

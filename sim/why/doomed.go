@@ -47,26 +47,33 @@ func besides(rec *record.Recording) string {
 	return ""
 }
 
+// atRisk says, between two texts, that so many writes are lost by waiting.
+func atRisk(head string, writes int, tail string) Remark {
+	tail = words.Plural(writes, " is", " are") + " lost if you just wait" + tail
+	return Remark{Topic: WritesAtRisk, Text: head + words.Count(writes, "acknowledged write") + tail, Uncounted: head + "acknowledged writes" + tail}
+}
+
 // Save is what comes before any cure if acknowledged writes are lost meanwhile. Of the members that still have them, the first has the most; there is none if clients
 // are still to write them. stops means that stopping the database was tried and keeps them.
 func Save(rec *record.Recording, at time.Duration, doomed []Doomed, lost int, stops bool) Cure {
 	if len(doomed) == 0 {
-		c := hand("stop all client writes until this is resolved", words.Count(lost, "acknowledged write")+words.Plural(lost, " is", " are")+" lost if you just wait"+besides(rec))
+		c := hand("stop all client writes until this is resolved").remarking(atRisk("", lost, besides(rec)))
 		c.First = true
 		return c
 	}
 	d := &doomed[0]
-	danger := fmt.Sprintf("%s %s lost if you just wait, but %s still has %s", words.Count(d.Count, "acknowledged write"), words.Plural(d.Count, "is", "are"), d.Pod, words.Plural(d.Count, "it", "them"))
+	held := fmt.Sprintf(", but %s still has %s", d.Pod, words.Plural(d.Count, "it", "them"))
 	where := d.Pod
 	if d.Claim != "" {
 		where = "the claim " + d.Claim
 	}
 	if stop := Stop(rec, at, d); stops && stop != nil {
 		stop.First, stop.Tried = true, true
-		stop.Note = "right away: " + danger + "; tried: this stops " + d.Set + " and keeps the data on " + where + "; copy that volume before you start " + d.Set + " again"
-		return *stop
+		held += "; tried: this stops " + d.Set + " and keeps the data on " + where + "; copy that volume before you start " + d.Set + " again"
+		stop.Note = ""
+		return stop.remarking(atRisk("right away: ", d.Count, held))
 	}
-	c := hand("first save the data on "+where+", for example with a snapshot", danger)
+	c := hand("first save the data on " + where + ", for example with a snapshot").remarking(atRisk("", d.Count, held))
 	c.First = true
 	return c
 }

@@ -52,8 +52,9 @@ func unchangeable(s *scan) {
 			f.Cure = []Cure{typed("kubectl delete statefulset "+flagged(set)+" --cascade=orphan && kubectl "+command.Line, stay)}
 		} else {
 			file := set.Name + ".yaml"
-			f.Cure = []Cure{hand("kubectl get statefulset " + flagged(set) + " -o yaml > " + file + ", change the field there, then kubectl delete statefulset " + flagged(set) +
-				" --cascade=orphan && kubectl apply -f " + file + ": this " + stay)}
+			save := "kubectl get statefulset " + flagged(set) + " -o yaml > " + file
+			then := []string{"kubectl delete statefulset " + flagged(set) + " --cascade=orphan", "kubectl apply -f " + file}
+			f.Cure = []Cure{{hand: save + ", change the field there, then " + strings.Join(then, and) + ": this " + stay, uses: then}}
 		}
 		f.Cure = append(f.Cure, back)
 		s.add(objectOf(set), f)

@@ -49,7 +49,7 @@ func noLeader(s *scan) {
 			continue
 		}
 		f := Finding{
-			State: "no leader", Group: true, Since: g.since, Forever: true, from: append(begins(s.unnamed()), g.seq), Source: quorumSource,
+			State: NoLeader, Group: true, Since: g.since, Forever: true, from: append(begins(s.unnamed()), g.seq), Source: quorumSource,
 			Rule: "A database whose members elect a leader takes writes only while a majority of them is available: " + s.trouble(g) + ".",
 		}
 		if !slices.ContainsFunc(g.missing(), s.crowdedOut) { // else the others come by themselves once it has its place
@@ -73,7 +73,7 @@ func noLeader(s *scan) {
 			}
 		}
 		if len(g.live) < g.quorum() {
-			f.Cure = append(append(f.Cure, s.returnCure(g.missing())...), hand("only if a majority is lost for good: recover from one peer with peers.json; acknowledged writes may be lost"))
+			f.Cure = append(append(f.Cure, s.returnCure(g.missing())...), hand("only if a majority is lost for good: recover from one peer with peers.json; acknowledged writes may be lost").remarking(Remark{Topic: NeedsPeersFile}))
 		} else {
 			f.Cure = append(f.Cure, s.meetCure(g))
 			for _, p := range g.live {
@@ -188,7 +188,7 @@ func leaderless(s *scan, pod *corev1.Pod) *Finding {
 func (s *scan) meetCure(g *group) Cure {
 	if len(s.renumbered(g)) > 0 {
 		return hand("give each member the current addresses of the others and restart them all: hashicorp/raft reads them from peers.json, Redis Sentinel from its sentinel.conf",
-			"for next time: have the members use each other's DNS names, which are stable")
+			"for next time: have the members use each other's DNS names, which are stable").remarking(Remark{Topic: NeedsPeersFile})
 	}
 	if len(s.between()) == 0 {
 		return repair("check the members' logs to see why no election completes")

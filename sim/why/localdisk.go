@@ -63,21 +63,22 @@ func (s *scan) newDisks(f *Finding, pod *corev1.Pod) {
 		}
 	}
 	command := "kubectl delete pvc " + strings.Join(claims, " ") + inNamespace(pod) + " --wait=false && kubectl delete pod " + strings.Join(names, " ") + inNamespace(pod)
-	note := s.emptied(pod)
+	remarks := []Remark{s.emptied(pod)}
 	switch {
 	case kept != nil:
-		note = "not simulated: one member at a time, each only after the previous one has all the data. If they elect no leader, recover from " + snapshot.NameOf(kept) + ", which has the data, as the database's manual describes"
+		remarks[0] = Remark{Text: "not simulated: one member at a time, each only after the previous one has all the data. If they elect no leader, recover from " + snapshot.NameOf(kept) + ", which has the data, as the database's manual describes"}
 	case len(stranded) > 1:
-		note = "DANGER: all members start empty, so their data must come from a backup"
+		remarks[0] = Remark{Text: "DANGER: all members start empty, so their data must come from a backup"}
 	}
 	if volumes != nil {
 		file := pod.Name + "-volumes.yaml"
 		f.Rule += " Its StorageClass provisions no volumes and the current nodes have no free PersistentVolume. Without one, deleting the claim and the pod does not help."
 		f.Files = map[string][]lang.Manifest{file: volumes}
 		command = "kubectl apply -f " + file + " && " + command
-		note = fmt.Sprintf("%s has local PersistentVolumes for %s, where the disks have to be mounted first; %s", file, strings.Join(nodes, ", "), note)
+		has := fmt.Sprintf("%s has local PersistentVolumes for %s, where the disks have to be mounted first", file, strings.Join(nodes, ", "))
+		remarks = slices.Insert(remarks, 0, Remark{Topic: NeedsVolumes, Text: has, File: file})
 	}
-	c := s.undrained(pod, typed(command, note))
+	c := s.undrained(pod, typed(command).remarking(remarks...))
 	if kept != nil {
 		c.Do = nil // the simulated members need a leader that adds them
 	}

@@ -64,7 +64,7 @@ func TestOneEmptyMemberAtATime(t *testing.T) {
 	f := proved(t, upgrade, "Pod web-0")
 	require.Len(t, f.Cure, 1)
 	require.Regexp(t, `^kubectl uncordon node-\S+ && kubectl delete pvc data-web-0 --wait=false && kubectl delete pod web-0   # first stop whatever is draining node-`, f.Cure[0].Line())
-	require.Contains(t, f.Cure[0].Note, "not simulated: one member at a time")
+	require.Contains(t, f.Cure[0].Line(), "not simulated: one member at a time")
 
 	held := proved(t, upgrade, "PodDisruptionBudget web")
 	require.NotEmpty(t, held.Cure)

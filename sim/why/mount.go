@@ -61,7 +61,7 @@ func (s *scan) storageFails(pod *corev1.Pod, f *Finding) {
 		f.Cure = append([]Cure{repair("repair the volume's server or the network path to it from " + pod.Spec.NodeName + "; the kubelet then mounts the volume")}, s.otherNode(pod)...)
 		for _, c := range emptyCure(s, pod) {
 			c.Do, c.Stays = nil, true
-			c.Note += "; only if the server is gone for good; not tried: " + fault.Words() + " affects new volumes too"
+			c = c.remarking(Remark{Text: "only if the server is gone for good; not tried: " + fault.Words() + " affects new volumes too"})
 			f.Cure = append(f.Cure, c)
 		}
 		return

@@ -66,7 +66,8 @@ func (s *scan) keptVolumes(claim *corev1.PersistentVolumeClaim, f *Finding) {
 		cure = append(cure, typed(released(volume), "binds "+claim.Name+" to its former volume, with its data"))
 	}
 	if len(own) == 0 {
-		cure = append(cure, hand("if one of these has the claim's data, clear its claimRef: kubectl patch pv "+others[0].Name+` --type=json -p '[{"op":"remove","path":"/spec/claimRef"}]'`))
+		command := "kubectl patch pv " + others[0].Name + ` --type=json -p '[{"op":"remove","path":"/spec/claimRef"}]'`
+		cure = append(cure, Cure{hand: "if one of these has the claim's data, clear its claimRef: " + command, uses: []string{command}})
 	}
 	f.Cure = append(cure, f.Cure...)
 }

@@ -28,6 +28,7 @@ func (s *scan) remedy(r trace.Remedy) Cure {
 	for _, order := range r.Steps {
 		one := ordered(order)
 		lines, c.Do = append(lines, one.line), append(c.Do, one.Do...)
+		c.uses = append(c.uses, one.Commands()...)
 		shell, doable = shell && one.Typed(), doable && one.Do != nil
 		if order.Pod != "" && MemberIn(s.Frame, order.Pod) == nil && !slices.Contains(stopped, order.Pod) {
 			stopped = append(stopped, order.Pod)

@@ -30,10 +30,11 @@ func (s *scan) renewal(pod *corev1.Pod) []Cure {
 
 // recreateCure is the cure for a pod that only has to be recreated, with the reason why that helps.
 func recreateCure(pod *corev1.Pod, because string) Cure {
+	c := typed("kubectl delete pod "+flagged(pod), because)
 	if len(snapshot.ClaimsOf(pod)) > 0 {
-		because += "; its volume is kept"
+		return c.remarking(Remark{Topic: KeepsVolume, Text: "its volume is kept"})
 	}
-	return typed("kubectl delete pod "+flagged(pod), because)
+	return c
 }
 
 // undo is the cure for a pod that its set's newest template broke. A set whose template was never changed has nothing to go back to.

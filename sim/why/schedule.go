@@ -183,6 +183,7 @@ func (s *scan) nodesGone(f *Finding, pod *corev1.Pod) {
 	}
 	if s.diskGone(pod) {
 		f.Rule = facts + "It is a local disk of that machine, so " + WentWithMachine + ". " + f.Rule
+		f.DiskGone = true
 		s.newDisks(f, pod)
 		return
 	}
@@ -239,17 +240,17 @@ func pinnedCure(s *scan, pod *corev1.Pod) []Cure {
 // emptyCure lets a pod begin with new volumes.
 func emptyCure(s *scan, pod *corev1.Pod) (cure []Cure) {
 	for _, name := range snapshot.ClaimsOf(pod) {
-		cure = append(cure, typed("kubectl delete pvc "+name+inNamespace(pod)+" --wait=false && kubectl delete pod "+flagged(pod), s.emptied(pod)))
+		cure = append(cure, typed("kubectl delete pvc "+name+inNamespace(pod)+" --wait=false && kubectl delete pod "+flagged(pod)).remarking(s.emptied(pod)))
 	}
 	return cure
 }
 
 // emptied says when a pod may begin with a new volume.
-func (s *scan) emptied(pod *corev1.Pod) string {
+func (s *scan) emptied(pod *corev1.Pod) Remark {
 	if set := s.SetOf(pod); set == nil || identity.Replicas(set) < 2 {
-		return "DANGER: no other pod has the data, so it must come from a backup"
+		return Remark{Text: "DANGER: no other pod has the data, so it must come from a backup"}
 	}
-	return FromPeers
+	return Remark{Topic: FillsFromPeers, Text: FromPeers}
 }
 
 // FromPeers is said of a pod that begins with a new volume beside others.

@@ -49,14 +49,14 @@ func (s *scan) unshared(claim *corev1.PersistentVolumeClaim, class *storagev1.St
 		f.Files = map[string][]lang.Manifest{file: {{Object: next}}}
 		f.Cure = []Cure{typed("kubectl delete statefulset "+flagged(set)+" --cascade=orphan && kubectl delete pod "+strings.Join(pods, " ")+inNamespace(set)+
 			" && kubectl delete pvc "+strings.Join(claims, " ")+inNamespace(set)+" && kubectl apply -f "+file,
-			savedFirst(set, file)+", but with ReadWriteOnce in its volumeClaimTemplates, which cannot be changed in place", "the deleted claims "+HadNoVolume)}
+			savedFirst(set, file)+", but with ReadWriteOnce in its volumeClaimTemplates, which cannot be changed in place", "the deleted claims "+HadNoVolume).remarking(Remark{Topic: VacantClaims})}
 		return true
 	}
 	next, file := &corev1.PersistentVolumeClaim{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "PersistentVolumeClaim"}, Spec: *claim.Spec.DeepCopy()}, claim.Name+".yaml"
 	next.Name, next.Namespace, next.Labels, next.Spec.AccessModes = claim.Name, claim.Namespace, claim.Labels, once
 	f.Files = map[string][]lang.Manifest{file: {{Object: next}}}
 	f.Cure = []Cure{typed("kubectl delete pvc "+flagged(claim)+" && kubectl apply -f "+file,
-		file+" is the same claim, but with ReadWriteOnce: all pods that use it then have to run on one node", "the deleted claim "+HadNoVolume)}
+		file+" is the same claim, but with ReadWriteOnce: all pods that use it then have to run on one node", "the deleted claim "+HadNoVolume).remarking(Remark{Topic: VacantClaims})}
 	return true
 }
 

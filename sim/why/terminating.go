@@ -69,7 +69,7 @@ func keptBySilentNode(s *scan, pod *corev1.Pod) *Finding {
 	f.cureLostNode(s, pod, q)
 	if nodes := s.reachable(pod); q.off && len(nodes) == 1 && nodes[0].Name == q.node {
 		for _, claim := range snapshot.ClaimsOf(pod) {
-			f.Cure = append(f.Cure, typed("kubectl delete pvc "+claim+inNamespace(pod)+" --wait=false && kubectl delete pod "+flagged(pod)+" --grace-period=0 --force", "only if the machine is off for good, since no other node can use the volume", s.emptied(pod)))
+			f.Cure = append(f.Cure, typed("kubectl delete pvc "+claim+inNamespace(pod)+" --wait=false && kubectl delete pod "+flagged(pod)+" --grace-period=0 --force", "only if the machine is off for good, since no other node can use the volume").remarking(s.emptied(pod)))
 		}
 	}
 	return f

@@ -85,6 +85,8 @@ type Finding struct {
 	Whole bool   `json:"-"` // it is about a whole cluster, or a link between two
 	Cut   string `json:"-"` // it is about a link that this step has cut
 
+	DiskGone bool `json:"-"` // the pod's data went with the machine whose disk held it
+
 	InTheWay []string `json:"-"` // the Deployments whose pods have the place that it needs
 
 	Barred []policy.Connection `json:"-"` // it is about NetworkPolicies that are to allow these
@@ -94,6 +96,12 @@ type Finding struct {
 
 	Strangers []*corev1.Pod `json:"-"` // it is about a Service that is to lead to these pods no more
 }
+
+// States that other packages ask for.
+const (
+	NoLeader      = "no leader"
+	FailsRequests = "fails requests"
+)
 
 // ResizeEnds reports whether a pod has the resources that its spec requests.
 func ResizeEnds(pod *corev1.Pod) bool { return pendingResize(pod) == nil }

@@ -162,7 +162,7 @@ func findingOf(f *why.Finding, rec *sim.Recording, doable func(*why.Cure) ([]ord
 	}
 	for i, c := range slices.Concat(f.Cure, f.Losing) {
 		steps, runs := doable(&c)
-		told.Cures = append(told.Cures, remedy{c.What(), said(c.Note), c.In, c.Tried, c.Loses || i >= len(f.Cure), runs, list(steps)})
+		told.Cures = append(told.Cures, remedy{c.What(), said(c.Comment().String()), c.In, c.Tried, c.Loses || i >= len(f.Cure), runs, list(steps)})
 	}
 	return told
 }
