@@ -5,5 +5,5 @@ import "embed"
 
 // Files has this directory, without the modules in it.
 //
-//go:embed *.md *.svg *.yaml alerts ci
+//go:embed *.md *.svg *.yaml alerts ci databases
 var Files embed.FS

@@ -21,7 +21,8 @@ type file struct {
 
 // kept are the files of the repository that are packaged with the program, as its documentation and examples. See inSource for the pages that are
 // left out.
-var kept = []string{"LICENSE", "*.md", "docs/*.md", "docs/*.svg", "docs/*.yaml", "docs/ci/*", "scenarios/*.yaml", "scenarios/manifests/*.yaml", "scenarios/manifests/*/*.yaml"}
+var kept = []string{"LICENSE", "*.md", "docs/*.md", "docs/*.svg", "docs/*.yaml", "docs/ci/*", "docs/databases/*.md",
+	"scenarios/*.yaml", "scenarios/manifests/*.yaml", "scenarios/manifests/*/*.yaml"}
 
 // completions are the places where shells look for completions.
 var completions = map[string]string{

@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -22,8 +23,10 @@ var (
 func TestDocsLinks(t *testing.T) {
 	pages, err := filepath.Glob("../../docs/*.md")
 	require.NoError(t, err)
+	below, err := filepath.Glob("../../docs/*/*.md")
+	require.NoError(t, err)
 	links := 0
-	for _, page := range append(pages, "../../README.md", "../../docs/example/README.md", "../../docs/operator/README.md", "../../conformance/README.md") {
+	for _, page := range slices.Concat(pages, below, []string{"../../README.md", "../../conformance/README.md"}) {
 		for _, link := range linkOfPage.FindAllStringSubmatch(proseOf(t, page), -1) {
 			links++
 			file, anchor := page, link[2]

@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -18,10 +19,10 @@ import (
 	"statefulsim/sim/trace"
 )
 
-var update = flag.Bool("update", false, "rewrite the tables of docs/recorded.md")
+var update = flag.Bool("update", false, "rewrite the tables in docs/databases")
 
 const (
-	page  = "../../../../docs/recorded.md"
+	pages = "../../../../docs/databases/*.md"
 	seeds = 3
 	// noise is what a busy machine adds to any time without a write: recordings in which nobody noticed a thing have up to 0.9 s.
 	noise = 1.0
@@ -75,6 +76,7 @@ func hold(t *testing.T, s system) {
 	t.Helper()
 	first, quiet := read[recording](t, s.file), read[map[string]recording](t, "quiet")[s.file]
 	table, notes := "| fault | no writes, real | model | lost, real | model | a person, real | model | the same |\n"+strings.Repeat("| --- ", 8)+"|\n", ""
+	agree := 0
 	for _, real := range first.Faults {
 		real = real.limited()
 		gap := real.gap()
@@ -88,11 +90,13 @@ func hold(t *testing.T, s system) {
 			t.Errorf("%s: recorded %+v, the model has %+v; the reason given for a difference is %q\n%s", real.Name, real, model, why, story)
 		}
 		table += fmt.Sprintf("| %s | %s | %s | %d | %d | %s | %s | %s |\n", real.Name, gap, model.gap(), real.Lost, model.Lost, yes(real.Person), yes(model.Person), yes(same))
-		if why != "" {
+		if same {
+			agree++
+		} else if why != "" {
 			notes += "\n**" + strings.ToUpper(real.Name[:1]) + real.Name[1:] + ".** " + why + "\n"
 		}
 	}
-	compare(t, s.file, table+notes)
+	compare(t, s.file, fmt.Sprintf("The result is the same for %d of %d faults.\n\n", agree, len(first.Faults))+table+notes)
 }
 
 // matches reports whether a model's median is within the recorded spread, or within 25 % or the noise of the recorded median, and whether
@@ -169,16 +173,25 @@ func (s *system) play(t *testing.T, name string) (f fault, story string) {
 	return f, story
 }
 
-// compare compares a block of the page with its right content, or with -update replaces it.
+// compare compares a block with its right content, on whichever page it is, or with -update replaces it.
 func compare(t *testing.T, name, content string) {
 	t.Helper()
-	data, err := os.ReadFile(page)
+	all, err := filepath.Glob(pages)
 	require.NoError(t, err)
-	block := regexp.MustCompile(`(?s)<!-- generated: ` + name + ` -->\n(.*?)<!-- end -->`).FindSubmatchIndex(data)
-	require.NotNil(t, block, "the page has no block %q", name)
-	if *update {
-		require.NoError(t, os.WriteFile(page, []byte(string(data[:block[2]])+content+string(data[block[3]:])), 0o644))
+	marked := regexp.MustCompile(`(?s)<!-- generated: ` + name + ` -->\n(.*?)<!-- end -->`)
+	for _, page := range all {
+		data, err := os.ReadFile(page)
+		require.NoError(t, err)
+		block := marked.FindSubmatchIndex(data)
+		if block == nil {
+			continue
+		}
+		if *update {
+			require.NoError(t, os.WriteFile(page, []byte(string(data[:block[2]])+content+string(data[block[3]:])), 0o644))
+		} else {
+			require.Equal(t, content, string(data[block[2]:block[3]]), "%s: run the test with -update", page)
+		}
 		return
 	}
-	require.Equal(t, content, string(data[block[2]:block[3]]), "run the test with -update")
+	t.Errorf("no page has the block %q", name)
 }

@@ -37,7 +37,7 @@ type book struct {
 func filesOf(sources fs.FS, index string) (map[string][]byte, error) {
 	b := &book{sources: sources, files: map[string][]byte{"manual.css": []byte(style)}, library: newLibrary()}
 	var err error
-	b.files["index.html"], err = b.page(index)
+	b.files["index.html"], err = b.page(".", index)
 	for ; err == nil && len(b.waiting) > 0; b.waiting = b.waiting[1:] {
 		source := b.waiting[0]
 		if b.files[nameOf(source)], err = b.convert(source); err != nil {
@@ -74,8 +74,8 @@ func (b *book) convert(source string) ([]byte, error) {
 	case err != nil || path.Ext(source) == ".svg":
 		return content, err
 	case path.Ext(source) == ".md":
-		return b.page(string(content))
+		return b.page(path.Dir(source), string(content))
 	}
 	const fence = "~~~~~~~~"
-	return b.page(fmt.Sprintf("# docs/%s\n\n%s\n%s%s\n", source, fence, content, fence))
+	return b.page(".", fmt.Sprintf("# docs/%s\n\n%s\n%s%s\n", source, fence, content, fence))
 }

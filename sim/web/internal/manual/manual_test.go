@@ -90,6 +90,12 @@ func TestEveryLinkLeadsSomewhere(t *testing.T) {
 	for _, page := range pages {
 		assert.Equal(t, page != forDevelopers, strings.Contains(index, "("+page+")"), "whether index.md links to %s", page)
 	}
+	databases, err := fs.Glob(docs.Files, "databases/*.md")
+	require.NoError(t, err)
+	require.NotEmpty(t, databases)
+	for _, page := range databases {
+		assert.Contains(t, referencesOf(files["databases.html"]), nameOf(page))
+	}
 }
 
 func TestWhatOpensInTheBrowser(t *testing.T) {
@@ -120,6 +126,17 @@ func TestWhatOpensInTheBrowser(t *testing.T) {
 		}
 		assert.Equal(t, want, got, markdown)
 	}
+}
+
+func TestLinksAreRelativeToTheirPage(t *testing.T) {
+	files, err := filesOf(fstest.MapFS{
+		"a.md":     {Data: []byte("# A")},
+		"in/a.md":  {Data: []byte("# Another A")},
+		"in/b.md":  {Data: []byte("[up](../a.md#a) [beside](a.md) ![p](p.svg) [run](../../scenarios/primary-crash.yaml)")},
+		"in/p.svg": {Data: []byte("<svg/>")},
+	}, "[b](in/b.md)")
+	require.NoError(t, err)
+	assert.Subset(t, referencesOf(files["in-b.html"]), []string{"a.html#a", "in-a.html", "in-p.svg", choice{name: "primary-crash"}.address()})
 }
 
 func TestPages(t *testing.T) {

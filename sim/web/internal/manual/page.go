@@ -45,14 +45,15 @@ const (
 // page is a page that is being written.
 type page struct {
 	*book
+	dir      string
 	source   []byte
 	title    string
 	sections []string // as items of a list
 }
 
-// page returns Markdown as a page. Its links are relative to docs.
-func (b *book) page(markdown string) ([]byte, error) {
-	p := &page{book: b, source: []byte(markdown)}
+// page returns Markdown as a page. Its links are relative to dir, a folder of docs.
+func (b *book) page(dir, markdown string) ([]byte, error) {
+	p := &page{book: b, dir: dir, source: []byte(markdown)}
 	doc := parser.New(parser.WithExtensions(extension.NewTableParser())).Parse(p.source)
 	p.anchor(doc)
 	var body bytes.Buffer
@@ -153,10 +154,10 @@ func (p *page) link(n ast.Node) wrapping {
 	if file == "" || strings.Contains(file, ":") {
 		return wrapping{}
 	}
-	if name := p.library.named(path.Join("docs", file)); name != "" {
+	if name := p.library.named(path.Join("docs", p.dir, file)); name != "" {
 		return wrapping{opening(choice{name: name}.address()), "</a>", true}
 	}
-	if name := p.include(path.Clean(file)); name != "" {
+	if name := p.include(path.Join(p.dir, file)); name != "" {
 		return wrapping{anchorTag("", name+to[len(file):]), "</a>", true}
 	}
 	return wrapping{after: " (in the source)", instead: true}
@@ -164,7 +165,7 @@ func (p *page) link(n ast.Node) wrapping {
 
 func (p *page) image(n ast.Node) wrapping {
 	image := n.(*ast.Image)
-	name := p.include(path.Clean(image.Destination.Value(p.source)))
+	name := p.include(path.Join(p.dir, image.Destination.Value(p.source)))
 	image.Destination = text.NewSingleLineValue(name, text.IdentityDecoder)
 	return wrapping{instead: name == ""} // its description stays
 }
