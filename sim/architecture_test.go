@@ -9,6 +9,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -22,46 +23,46 @@ const module = "statefulsim/"
 // mayImport lists the packages of this module that each package may import; "…" stands for any name.
 var mayImport = map[string][]string{
 	"cmd/sim":                 {"sim/diagnose", "sim/reproduce", "sim/validate", "sim/web", "sim/web/wasm", "sim/serve", "sim/serve/launch", "sim/alerts", "sim/alerts/…", "sim/check/against", "sim/workshop", "sim/workshop/…", "tui/learn", "tui/internal/film", "sim", "sim/check", "sim/engine", "sim/explore", "sim/drill", "sim/report", "sim/report/html", "sim/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/check/origin"},
-	"tui":                     {"sim/narration", "sim/session", "tui/internal/film", "sim/requests", "sim", "sim/story", "sim/why", "scenarios", "scenarios/…", "sim/command", "sim/explain", "sim/trace"},
-	"sim/story":               {"sim", "sim/internal/workload", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/kubectl", "controller/endpoints", "controller/identity"},
-	"sim/check":               {"sim/internal/jobs", "sim/alerts", "sim/alerts/…", "sim/story", "sim/internal/workload", "controller/kubelet", "sim/requests", "sim", "sim/invariants", "sim/trace", "sim/internal/format/junit", "sim/why", "scenarios", "scenarios/…", "controller/condition", "controller/store", "sim/check/rules", "sim/check/software", "sim/cure", "controller/identity", "sim/internal/format/markdown", "sim/internal/format/sarif", "sim/check/origin", "sim/check/internal/reach"},
-	"sim/why":                 {"controller/kro", "sim/internal/database/ring", "sim/internal/script", "controller/velero", "sim/internal/jobs", "sim/internal/workload", "sim/internal/database/release", "volume", "controller/scheduler", "sim/requests", "sim/explain", "sim/story", "controller/kubelet", "sim", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/kubectl", "controller/volumebinding/pv", "sim/internal/snapshot", "controller/identity", "controller/snapshot"},
+	"tui":                     {"sim/narration", "sim/session", "tui/internal/film", "sim/requests", "sim", "sim/story", "sim/why", "scenarios", "scenarios/…", "sim/command", "sim/explain", "sim/trace", "sim/record"},
+	"sim/story":               {"sim/record", "sim/internal/workload", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/kubectl", "controller/endpoints", "controller/identity", "sim"},
+	"sim/check":               {"sim/internal/jobs", "sim/alerts", "sim/alerts/…", "sim/story", "sim/internal/workload", "controller/kubelet", "sim/requests", "sim", "sim/invariants", "sim/trace", "sim/internal/format/junit", "sim/why", "scenarios", "scenarios/…", "controller/condition", "controller/store", "sim/check/rules", "sim/check/software", "sim/cure", "controller/identity", "sim/internal/format/markdown", "sim/internal/format/sarif", "sim/check/origin", "sim/check/internal/reach", "sim/check/internal/propose", "sim/record"},
+	"sim/why":                 {"controller/kro", "sim/internal/database/ring", "sim/internal/script", "controller/velero", "sim/internal/jobs", "sim/internal/workload", "sim/internal/database/release", "volume", "controller/scheduler", "sim/requests", "sim/explain", "sim/story", "controller/kubelet", "sim/record", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/kubectl", "controller/volumebinding/pv", "sim/internal/snapshot", "controller/identity", "controller/snapshot"},
 	"sim/explore":             {"sim/alerts", "sim/alerts/verdict", "sim/drill", "sim/invariants", "sim/requests", "sim", "sim/engine", "sim/trace", "scenarios", "scenarios/…", "controller/identity"},
-	"sim/report":              {"sim/alerts/verdict", "sim/why", "sim/narration", "sim/internal/jobs", "sim/explain", "sim/requests", "controller/identity", "sim", "sim/invariants", "sim/trace", "sim/internal/format/junit", "sim/story", "scenarios", "scenarios/…", "sim/internal/format/markdown"},
-	"sim/report/html":         {"sim/narration", "sim/explain", "sim/requests", "sim", "sim/invariants", "sim/trace", "sim/report", "sim/story", "sim/why", "scenarios", "scenarios/…"},
-	"sim":                     {"sim/alerts/verdict", "sim/internal/cluster", "sim/engine", "sim/invariants", "sim/internal/core", "sim/trace", "sim/internal/workload", "sim/internal/workload/…", "controller/…", "controller/…/…", "volume", "network", "raftnode", "scenarios", "scenarios/…"},
-	"sim/internal/cluster":    {"sim/check/software", "sim/engine", "sim/internal/core", "sim/trace", "sim/internal/workload", "sim/internal/workload/…", "controller/…", "controller/…/…", "volume", "volume/files", "network", "raftnode", "scenarios", "scenarios/…"},
+	"sim/report":              {"sim/alerts/verdict", "sim/why", "sim/narration", "sim/internal/jobs", "sim/explain", "sim/requests", "controller/identity", "sim/record", "sim/invariants", "sim/trace", "sim/internal/format/junit", "sim/story", "scenarios", "scenarios/…", "sim/internal/format/markdown"},
+	"sim/report/html":         {"sim/narration", "sim/explain", "sim/requests", "sim/record", "sim/invariants", "sim/trace", "sim/report", "sim/story", "sim/why", "scenarios", "scenarios/…"},
+	"sim":                     {"sim/alerts/verdict", "sim/internal/cluster", "sim/engine", "sim/invariants", "sim/internal/core", "sim/trace", "sim/internal/workload", "sim/internal/database/…", "controller/…", "controller/…/…", "volume", "network", "raftnode", "scenarios", "scenarios/…", "sim/internal/kubeevents", "sim/record"},
+	"sim/internal/cluster":    {"sim/check/software", "sim/engine", "sim/internal/core", "sim/trace", "sim/internal/workload", "sim/internal/database/…", "controller/…", "controller/…/…", "volume", "volume/files", "network", "raftnode", "scenarios", "scenarios/…", "sim/internal/script"},
 	"sim/engine":              {},
 	"cmd/web":                 {"sim/web/worker"},
 	"sim/trace":               {},
 	"sim/internal/core":       {"sim/engine", "sim/trace", "scenarios"},
-	"sim/internal/workload":   {"sim/engine", "sim/trace", "scenarios", "controller/store", "volume"},
-	"sim/internal/workload/…": {"sim/internal/core", "sim/engine", "sim/trace", "sim/internal/workload", "sim/internal/database/member", "sim/internal/database/mysqld", "sim/internal/database/release", "raftnode", "volume", "volume/files", "scenarios", "scenarios/lang", "controller/words", "controller/store", "controller/condition", "controller/identity"},
+	"sim/internal/workload":   {"sim/engine", "sim/trace", "scenarios", "controller/store", "volume", "sim/record"},
+	"sim/internal/database/…": {"sim/internal/core", "sim/engine", "sim/trace", "sim/internal/workload", "sim/internal/database/member", "sim/internal/database/mysqld", "sim/internal/database/release", "raftnode", "volume", "volume/files", "scenarios", "scenarios/lang", "controller/words", "controller/store", "controller/condition", "controller/identity"},
 	"sim/invariants":          {"controller/store", "controller/identity"},
 	"raftnode":                {"volume/files"},
 	"network":                 {},
 	"volume":                  {"volume/files"},
 	"volume/files":            {},
-	"scenarios":               {"scenarios/…"},
+	"scenarios":               {"scenarios/…", "scenarios/internal/variants"},
 	"controller/…":            {"controller/store", "controller/condition", "controller/identity"},
 	"sim/session":             {"sim", "sim/narration", "sim/command", "sim/cure", "sim/describe", "sim/explain", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…"},
-	"sim/serve":               {"sim", "sim/command", "sim/explain", "sim/narration", "sim/session", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/api", "controller/api/…", "controller/store", "controller/condition"},
-	"sim/web":                 {"sim/web/…", "sim/workshop/site", "sim/report/html", "scenarios", "scenarios/…"},
+	"sim/serve":               {"sim", "sim/command", "sim/explain", "sim/narration", "sim/session", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/api", "controller/api/…", "controller/store", "controller/condition", "sim/internal/kubeevents"},
+	"sim/web":                 {"sim/web/…", "sim/workshop/site", "sim/report/html", "scenarios", "scenarios/…", "sim/web/internal/manual"},
 	"sim/web/internal/manual": {"docs", "sim/check", "sim/validate", "scenarios", "scenarios/parser"},
 	"sim/web/wasm":            {"sim/reproduce", "scenarios/source", "controller/words"},
 	"sim/web/worker":          {"sim", "sim/…", "sim/…/…", "scenarios", "scenarios/…"},
 	"sim/simtest":             {"sim", "sim/engine", "sim/explore", "sim/narration", "sim/serve", "sim/story", "sim/trace", "scenarios", "scenarios/…", "controller/identity", "controller/store"},
-	"sim/command":             {"sim", "sim/describe", "sim/trace", "sim/explain", "sim/story", "scenarios", "scenarios/…"},
-	"sim/explain":             {"sim/requests", "sim", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
-	"sim/narration":           {"sim/alerts/verdict", "controller/kro", "sim", "sim/internal/workload", "sim/explain", "sim/invariants", "sim/internal/jobs", "sim/requests", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl"},
+	"sim/command":             {"sim", "sim/describe", "sim/trace", "sim/explain", "sim/story", "scenarios", "scenarios/…", "sim/record"},
+	"sim/explain":             {"sim/requests", "sim/record", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
+	"sim/narration":           {"sim/alerts/verdict", "controller/kro", "sim/record", "sim/internal/workload", "sim/explain", "sim/invariants", "sim/internal/jobs", "sim/requests", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl"},
 	"sim/diagnose":            {"sim", "sim/drill", "sim/why", "controller/words"},
 	"sim/reproduce":           {"scenarios", "controller/kubectl/cmdline", "scenarios/secret"},
 	"sim/validate":            {"sim", "sim/alerts", "sim/internal/cluster", "scenarios", "scenarios/lang", "scenarios/printer", "controller/words"},
-	"sim/requests":            {"sim", "sim/invariants"},
+	"sim/requests":            {"sim/record", "sim/invariants"},
 	"sim/serve/launch":        {"controller/api", "sim", "sim/internal/jobs", "sim/serve", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
-	"sim/internal/jobs":       {"sim", "sim/trace"},
-	"sim/describe":            {"sim", "sim/explain", "sim/internal/snapshot", "sim/story", "sim/trace", "controller/words", "controller/kubectl", "controller/store"},
-	"sim/internal/snapshot":   {"sim", "sim/trace", "scenarios", "scenarios/lang", "controller/store", "controller/condition", "controller/identity", "controller/kubectl"},
+	"sim/internal/jobs":       {"sim/record", "sim/trace"},
+	"sim/describe":            {"sim", "sim/explain", "sim/internal/snapshot", "sim/story", "sim/trace", "controller/words", "controller/kubectl", "controller/store", "sim/internal/kubeevents", "sim/record"},
+	"sim/internal/snapshot":   {"sim/record", "sim/trace", "scenarios", "scenarios/lang", "controller/store", "controller/condition", "controller/identity", "controller/kubectl"},
 	"sim/drill":               {"sim/alerts/verdict", "sim", "sim/internal/jobs", "sim/why", "sim/invariants", "sim/trace", "scenarios", "scenarios/…"},
 	"sim/cure":                {"controller/kro", "sim", "sim/internal/jobs", "sim/invariants", "sim/requests", "sim/internal/snapshot", "sim/why", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl", "controller/snapshot"},
 	"sim/workshop":            {"sim/alerts", "sim", "sim/narration", "sim/trace", "sim/check", "sim/check/rules", "sim/check/software", "sim/explore", "sim/requests", "scenarios", "scenarios/…"},
@@ -71,7 +72,7 @@ var mayImport = map[string][]string{
 
 	"sim/check/software":                 {"scenarios", "scenarios/shell", "controller/words"},
 	"sim/check/against":                  {"sim/check", "sim/check/origin", "sim/check/internal/reach", "sim/check/rules", "sim/internal/format/junit", "sim/internal/format/markdown", "sim/internal/format/sarif", "sim/trace", "controller/identity", "controller/store", "scenarios", "scenarios/…"},
-	"sim/alerts":                         {"sim/alerts/…", "sim", "sim/internal/jobs", "sim/story", "sim/trace", "sim/invariants", "scenarios", "scenarios/…", "controller/store", "controller/store/validate", "controller/condition", "controller/identity"},
+	"sim/alerts":                         {"sim/alerts/…", "sim", "sim/internal/jobs", "sim/story", "sim/trace", "sim/invariants", "scenarios", "scenarios/…", "controller/store", "controller/store/validate", "controller/condition", "controller/identity", "sim/alerts/internal/paging"},
 	"sim/check/internal/propose":         {"sim/alerts/verdict", "scenarios/source", "controller/words"},
 	"sim/alerts/promtool":                {"sim/alerts/verdict", "sim", "sim/alerts", "sim/alerts/rules", "sim/alerts/series", "scenarios", "controller/words"},
 	"sim/alerts/verdict":                 {},
@@ -89,7 +90,7 @@ var mayImport = map[string][]string{
 	"sim/internal/format/junit":          {},
 	"sim/internal/browser":               {}, // shared by the tests of pages
 	"sim/internal/database/member/lab":   {"sim/engine", "sim/invariants", "sim/trace", "sim/internal/workload", "scenarios", "controller/store"},
-	"sim/internal/database/lifecycle":    {"sim/trace", "sim/internal/workload", "scenarios/lang", "scenarios/operated", "controller/words", "controller/store", "controller/condition", "controller/identity"},
+	"sim/internal/database/lifecycle":    {"sim/trace", "sim/internal/workload", "scenarios/lang", "scenarios/operated", "controller/words", "controller/store", "controller/condition", "controller/identity", "sim/record"},
 	"sim/internal/database/sentinel":     {"sim/trace", "sim/internal/workload", "sim/internal/database/member", "sim/internal/database/single", "scenarios/lang"}, // its servers keep their data as single ones do
 	"sim/internal/database/partitions":   {"sim/internal/workload", "sim/internal/database/partitions/…", "scenarios/lang"},
 	"sim/internal/database/partitions/…": {"sim/engine", "sim/trace", "sim/internal/workload", "sim/internal/database/member", "sim/internal/database/single", "sim/internal/database/partitions/…", "scenarios", "scenarios/lang", "controller/words", "controller/identity", "controller/store", "volume"},
@@ -111,6 +112,8 @@ var mayImport = map[string][]string{
 	"scenarios/fork":           {"scenarios"},
 	"scenarios/library":        {"scenarios", "controller/words"},
 	"scenarios/lessons":        {"scenarios", "scenarios/…"},
+	"sim/internal/kubeevents":  {"controller/kubectl", "sim/trace"},
+	"sim/record":               {"controller/store", "network", "scenarios/lang", "sim/alerts/verdict", "sim/invariants", "sim/trace"},
 
 	// The language, from the bottom up.
 	"controller/kinds":                  {},
@@ -163,6 +166,9 @@ var exceptions = map[string][]string{
 	"controller/scheduler":             {"controller/volumebinding/pv", "controller/store", "controller/condition"},
 }
 
+// belowTheLanguage are the packages of Kubernetes that the language is made of. Whoever may import all of the language may import these.
+var belowTheLanguage = []string{"controller/kinds", "controller/kubectl/cmdline", "controller/kro/graph", "controller/propagation/federation", "controller/words", "controller/slim"}
+
 // waits lists the packages that may start goroutines or wait on time.
 var waits = map[string]bool{"raftnode": true, "sim/engine": true, "sim/explore": true, "sim/serve": true, "sim/serve/launch": true, "sim/simtest": true, "cmd/sim": true}
 
@@ -181,6 +187,42 @@ func TestImports(t *testing.T) {
 	})
 }
 
+// The table says what a package may import by itself. These hold for all that it brings with it.
+func TestWhatPackagesDependOn(t *testing.T) {
+	imports := map[string][]string{}
+	eachFile(t, func(pkg, _ string, parsed *ast.File) {
+		for _, spec := range parsed.Imports {
+			if own, ok := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), module); ok {
+				imports[pkg] = append(imports[pkg], own)
+			}
+		}
+	})
+	dependencies := func(pkg string) []string {
+		all := []string{pkg}
+		for i := 0; i < len(all); i++ {
+			for _, next := range imports[all[i]] {
+				if !slices.Contains(all, next) {
+					all = append(all, next)
+				}
+			}
+		}
+		return all[1:]
+	}
+	for _, view := range []string{"sim/story", "sim/explain", "sim/describe", "sim/why", "sim/narration", "sim/report", "sim/report/html"} {
+		all := dependencies(view)
+		require.Contains(t, all, "sim/record", view)
+		assert.NotContains(t, all, "sim", view)
+		assert.NotContains(t, all, "sim/internal/cluster", view)
+	}
+	for pkg := range imports {
+		if strings.HasPrefix(pkg, "controller/") {
+			for _, other := range dependencies(pkg) {
+				assert.True(t, strings.HasPrefix(other, "controller/"), "%s depends on %s", pkg, other)
+			}
+		}
+	}
+}
+
 func allowed(pkg, imported string) bool {
 	if imported == "sim/jsonout" { // for all that write results
 		return strings.HasPrefix(pkg, "sim/") || pkg == "cmd/sim"
@@ -197,7 +239,7 @@ func allowed(pkg, imported string) bool {
 		}
 	}
 	for _, pattern := range table {
-		if matches(pattern, imported) {
+		if matches(pattern, imported) || pattern == "scenarios/…" && slices.Contains(belowTheLanguage, imported) {
 			return true
 		}
 	}
