@@ -8,9 +8,6 @@ import (
 	"statefulsim/volume"
 )
 
-// Healed is the data of the event with which a fault ends. It has no text, so the trace does not repeat the step.
-type Healed struct{ Fault scenarios.Action }
-
 // fault is a lasting effect of a step, until it is healed.
 type fault struct {
 	step string
@@ -143,7 +140,7 @@ func (w *world) heal(step string) {
 	if s := w.stepNamed(step); s != nil {
 		teller = s.teller()
 	}
-	seq := teller.Tell(Event{Verb: trace.VerbHeal, Kind: trace.KindStep, Name: step, Reason: trace.ReasonHealed, Data: Healed{over[0].does}, Level: Headline})
+	seq := teller.Tell(Event{Verb: trace.VerbHeal, Kind: trace.KindStep, Name: step, Reason: trace.ReasonHealed, Data: Healed{Fault: over[0].does}, Level: Headline})
 	w.healed = seq
 	for _, c := range w.clusters {
 		c.Healed = seq

@@ -79,7 +79,7 @@ steps: [{at: 80.5s, name: hit, kill: web-0}]`), nil)
 	rec := run(t, s, 1)
 	hit := rec.Events[slices.IndexFunc(rec.Events, func(e Event) bool { return e.Name == "hit" })]
 	rec.Forget(100)
-	crowded := slices.DeleteFunc(slices.Clone(rec.Frames), func(f Frame) bool { return f.At >= rec.Whole || f.Store.Len(store.Pod) <= crowd })
+	crowded := slices.DeleteFunc(slices.Clone(rec.Frames), func(f Frame) bool { return f.At >= rec.Whole || f.Store.Len(store.Pod) <= 1000 })
 	require.Less(t, len(crowded), 200)
 	require.True(t, slices.ContainsFunc(crowded, func(f Frame) bool { return f.At == hit.At }))
 }
@@ -92,7 +92,7 @@ func TestOldFramesOfASessionDoNotPileUp(t *testing.T) {
 			rec.Events = append(rec.Events, Event{Seq: rec.Total() + 1, At: at, Kind: "Node", Level: Normal})
 			rec.Frames = append(rec.Frames, Frame{Seq: rec.Total(), At: at, Store: view})
 		}
-		rec.forget(1, time.Hour)
+		rec.Thin(1, time.Hour)
 		return len(rec.Frames), len(record.Only(rec.Frames, func(f Frame) bool { return f.At >= (hours-1)*time.Hour }))
 	}
 	short, _ := kept(6)

@@ -14,6 +14,7 @@ type (
 	Double       = record.Double
 	Failover     = record.Failover
 	Frame        = record.Frame
+	Healed       = record.Healed
 	Holder       = record.Holder
 	Link         = record.Link
 	LostWrite    = record.LostWrite

@@ -115,7 +115,7 @@ func TestFencing(t *testing.T) {
 	require.Contains(t, reasonsOf(fenced), "ReadOnly")
 	f := fenced.Failovers[0]
 	require.Equal(t, 40*time.Second, f.At)
-	require.GreaterOrEqual(t, f.end(), 40*time.Second+13*time.Second)
+	require.GreaterOrEqual(t, f.End(), 40*time.Second+13*time.Second)
 	require.True(t, f.Recovered)
 }
 

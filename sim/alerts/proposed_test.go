@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/check/internal/propose"
+	"statefulsim/sim/internal/propose"
 )
 
 // The rule for a set that is gone fires for that alone, and not for ever.

@@ -9,7 +9,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim/alerts/verdict"
-	"statefulsim/sim/check/internal/propose"
+	"statefulsim/sim/internal/propose"
 )
 
 // Alerts says whether the user's alerting rules would have told anybody of the drills.

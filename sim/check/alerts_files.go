@@ -9,7 +9,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/source"
 	alerting "statefulsim/sim/alerts/rules"
-	"statefulsim/sim/check/internal/propose"
+	"statefulsim/sim/internal/propose"
 )
 
 const prometheusRule = "PrometheusRule"

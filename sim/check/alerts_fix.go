@@ -6,8 +6,8 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/sim/check/internal/propose"
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/internal/propose"
 )
 
 // addsAlerts stands for the rule of advice in a change that adds alerting rules.

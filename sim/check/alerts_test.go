@@ -13,8 +13,8 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim/alerts/verdict"
-	"statefulsim/sim/check/internal/propose"
 	"statefulsim/sim/check/origin"
+	"statefulsim/sim/internal/propose"
 )
 
 // slowRules tell of a pod only after a quarter of an hour, and one of them needs a metric of the node exporter.

@@ -12,7 +12,7 @@ import (
 	"statefulsim/sim/alerts"
 	alerting "statefulsim/sim/alerts/rules"
 	"statefulsim/sim/alerts/verdict"
-	"statefulsim/sim/check/internal/propose"
+	"statefulsim/sim/internal/propose"
 )
 
 // everyday are the drills in which nothing fails. No alert should fire in them, as long as they harm no client.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"statefulsim/sim/alerts/verdict"
-	"statefulsim/sim/check/internal/propose"
+	"statefulsim/sim/internal/propose"
 )
 
 // consider adds candidates. The simulated series have the labels of kube-prometheus unless a monitor among the manifests changes them, so a rule with

@@ -16,7 +16,7 @@ import (
 	"statefulsim/sim/alerts/scrape"
 	"statefulsim/sim/alerts/series"
 	"statefulsim/sim/alerts/verdict"
-	"statefulsim/sim/check/internal/propose"
+	"statefulsim/sim/internal/propose"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )

@@ -3,6 +3,7 @@ package record
 import (
 	"sort"
 
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/trace"
 )
 
@@ -47,3 +48,6 @@ func (r *Recording) Place(seq int) int {
 	}
 	return sort.Search(len(r.Events), func(i int) bool { return r.Events[i].Seq >= seq })
 }
+
+// Healed is the data of the event with which a fault ends. It has no text, so the trace does not repeat the step.
+type Healed struct{ Fault lang.Action }

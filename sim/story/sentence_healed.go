@@ -2,13 +2,12 @@ package story
 
 import (
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
 	"statefulsim/sim/record"
 )
 
 // healed says what works again when a fault ends, in the words of that kind of fault.
 func healed(e *record.Event) string {
-	over, _ := e.Data.(sim.Healed)
+	over, _ := e.Data.(record.Healed)
 	switch a := over.Fault.(type) {
 	case lang.Partition, lang.Degrade:
 		return "network restored"

@@ -15,7 +15,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/database/member/lab"
 	"statefulsim/sim/internal/workload"
-	"statefulsim/sim/record"
+	recording "statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -49,7 +49,7 @@ func version(tag string) lab.Setup {
 	return lab.Setup{Spec: corev1.Container{Image: "apache/kafka:" + tag}}
 }
 
-func (r rig) survey() []record.PartHealth {
+func (r rig) survey() []recording.PartHealth {
 	var running []workload.MemberState
 	for i := range r.Members + 1 {
 		if r.Member(i) != nil {
@@ -58,12 +58,12 @@ func (r rig) survey() []record.PartHealth {
 			running = append(running, state)
 		}
 	}
-	return record.Survey(running, nil)
+	return recording.Survey(running, nil)
 }
 
 // count returns how many partitions are in a state.
-func (r rig) count(health record.Health) int {
-	return len(slices.DeleteFunc(r.survey(), func(p record.PartHealth) bool { return p.Health != health }))
+func (r rig) count(health recording.Health) int {
+	return len(slices.DeleteFunc(r.survey(), func(p recording.PartHealth) bool { return p.Health != health }))
 }
 
 // within requires that something holds before a limit, and returns how long that took.
@@ -80,7 +80,7 @@ func (r rig) within(limit time.Duration, holds func() bool) time.Duration {
 
 func (r rig) heals() time.Duration {
 	r.t.Helper()
-	return r.within(10*time.Minute, func() bool { return r.Whole() && r.count(record.Intact) == max(1, len(r.survey())) })
+	return r.within(10*time.Minute, func() bool { return r.Whole() && r.count(recording.Intact) == max(1, len(r.survey())) })
 }
 
 func (r rig) leaderOf(partition int) int {
@@ -150,10 +150,10 @@ func TestAKilledBrokerStallsEveryPartitionUntilItsSessionEnds(t *testing.T) {
 	killed := r.Now()
 	r.Kill((r.controller() + 1) % 3)
 	r.Run(5 * time.Second)
-	require.Equal(t, []int{2, 4}, []int{r.count(record.Offline), r.count(record.Unwritable)})
+	require.Equal(t, []int{2, 4}, []int{r.count(recording.Offline), r.count(recording.Unwritable)})
 	r.Run(10 * time.Second)
 	require.InDelta(t, 8.3, c.Gap(killed).Seconds(), 1.3, "9 s after the last heartbeat")
-	require.Equal(t, 6, r.count(record.Degraded))
+	require.Equal(t, 6, r.count(recording.Degraded))
 	require.Empty(t, r.Lost())
 }
 
@@ -179,7 +179,7 @@ func TestAQuickRestartIsRefusedUntilTheOldSessionEnds(t *testing.T) {
 	r.Start(victim)
 	r.Run(5 * time.Second)
 	require.Equal(t, duplicate, r.State(victim).Trouble)
-	require.Zero(t, r.count(record.Degraded), "the stall goes on")
+	require.Zero(t, r.count(recording.Degraded), "the stall goes on")
 	require.InDelta(t, 1+12.7, 5+r.heals().Seconds(), 0.7, "its boot, and pauses of 0.1, 0.2 … 6.4 s")
 
 	r = cluster(t, lab.Setup{Told: withZooKeeper}, lang.Partitions{})
@@ -207,11 +207,11 @@ func TestWithoutControllersBrokersServeUntilOneDies(t *testing.T) {
 	r.Kill(5)
 	require.ErrorIs(t, r.write(0, "b", ""), workload.ErrTimeout)
 	r.Run(2 * time.Minute)
-	require.Equal(t, []int{2, 4}, []int{r.count(record.Offline), r.count(record.Unwritable)})
+	require.Equal(t, []int{2, 4}, []int{r.count(recording.Offline), r.count(recording.Unwritable)})
 	require.True(t, r.told("asks the controller to drop db-5"))
 	require.NoError(t, r.write(0, "c", "acks=1"))
 	r.Start(0)
-	r.within(15*time.Second, func() bool { return r.count(record.Degraded) == 6 })
+	r.within(15*time.Second, func() bool { return r.count(recording.Degraded) == 6 })
 	require.Equal(t, "c", r.read(0))
 }
 
@@ -265,7 +265,7 @@ func TestOnlyAnEligibleReplicaFollowsTheLastOneInSync(t *testing.T) {
 		r.PowerOff(3)
 		r.Start(c.back)
 		r.Run(20 * time.Second)
-		require.Equal(t, c.offline, r.count(record.Offline), "%+v", c)
+		require.Equal(t, c.offline, r.count(recording.Offline), "%+v", c)
 		require.Equal(t, c.offline > 0, strings.Contains(r.survey()[0].Blocked, "db-3"))
 	}
 }
@@ -292,7 +292,7 @@ func TestAnUncleanElectionLosesWrites(t *testing.T) {
 		r.Kill(3)
 		r.Start(4)
 		if r.Run(20 * time.Second); settings == "" {
-			require.Equal(t, 6, r.count(record.Offline))
+			require.Equal(t, 6, r.count(recording.Offline))
 			require.Empty(t, r.Lost(), "the disk of db-3 has it")
 			require.NoError(t, r.Admin(4, "kafka-leader-election.sh --election-type UNCLEAN --all-topic-partitions"))
 		}
@@ -329,7 +329,7 @@ func TestASlowFollowerLeavesTheListAfterTheLagTime(t *testing.T) {
 	r := cluster(t, lab.Setup{}, lang.Partitions{Settings: "log.flush.interval.messages=1\n"})
 	r.SlowDisk(1+r.controller()%2, time.Hour)
 	r.Add(lab.Client{Spreads: true, Every: 20 * time.Millisecond})
-	require.InDelta(t, 30.5, r.within(time.Minute, func() bool { return r.count(record.Degraded) >= 4 }).Seconds(), 1.5)
+	require.InDelta(t, 30.5, r.within(time.Minute, func() bool { return r.count(recording.Degraded) >= 4 }).Seconds(), 1.5)
 	require.False(t, r.told(" fences"))
 }
 
@@ -356,7 +356,7 @@ func TestANewBrokerGetsPartitionsOnlyByAReassignment(t *testing.T) {
 	r.Start(3)
 	r.Run(10 * time.Minute)
 	require.Equal(t, "Broker", r.State(3).Role)
-	require.False(t, slices.ContainsFunc(r.survey(), func(p record.PartHealth) bool { return slices.Contains(p.Copies, "db-3") }))
+	require.False(t, slices.ContainsFunc(r.survey(), func(p recording.PartHealth) bool { return slices.Contains(p.Copies, "db-3") }))
 	began := r.Now()
 	require.NoError(t, r.Admin(3, "kafka-reassign-partitions --execute --broker-list 0,1,2,3"))
 	require.NoError(t, r.Admin(3, "kafka-reassign-partitions --verify"))
@@ -377,7 +377,7 @@ func TestCatchingUpTakesLongerTheCloserIngestIsToTheBandwidth(t *testing.T) {
 		r.Start(2)
 		r.Run(time.Second)
 		r.within(2*time.Second, r.Whole)
-		require.Equal(t, 6, r.count(record.Degraded))
+		require.Equal(t, 6, r.count(recording.Degraded))
 		require.NoError(t, r.Admin(2, "kafka-topics --describe --under-replicated-partitions"))
 		require.InEpsilon(t, seconds, (r.Now() - began - time.Minute).Seconds(), 0.1)
 	}
@@ -407,7 +407,7 @@ func TestBrokersEndWhenTheControllersHaveLostTheMap(t *testing.T) {
 func TestAnotherBrokerBecomesTheControllerWhenItsZooKeeperSessionExpires(t *testing.T) {
 	r := cluster(t, lab.Setup{Told: withZooKeeper}, lang.Partitions{})
 	r.Kill(r.controller())
-	require.InDelta(t, 18.5, r.within(time.Minute, func() bool { return r.count(record.Degraded) == 6 }).Seconds(), 2.5)
+	require.InDelta(t, 18.5, r.within(time.Minute, func() bool { return r.count(recording.Degraded) == 6 }).Seconds(), 2.5)
 }
 
 func TestTheVersionComesFromTheImage(t *testing.T) {
@@ -429,8 +429,8 @@ func TestTheTopicIsOnlyOnTheListedBrokers(t *testing.T) {
 	r.Run(10 * time.Second)
 	r.Start(2)
 	r.Run(10 * time.Second)
-	require.Equal(t, 6, r.count(record.Intact))
-	require.False(t, slices.ContainsFunc(r.survey(), func(p record.PartHealth) bool { return slices.Contains(p.Copies, "db-3") }))
+	require.Equal(t, 6, r.count(recording.Intact))
+	require.False(t, slices.ContainsFunc(r.survey(), func(p recording.PartHealth) bool { return slices.Contains(p.Copies, "db-3") }))
 }
 
 // The ticks of a quiet cluster pause, so only the leader's being busy brings the fetch that corrects a late one.
