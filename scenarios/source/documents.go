@@ -96,6 +96,7 @@ func document(t *Text, content string, report func(Problem)) (root *Node) {
 	if strings.TrimSpace(content) == "" || DirectivesOnly(content) {
 		return nil
 	}
+	report = t.ofParser(report)
 	defer func() {
 		if r := recover(); r != nil { // a panic of the parser must not crash the command
 			report(t.Problem(1, 1, fmt.Sprintf("the YAML parser failed on this document: %v", r), ""))

@@ -77,6 +77,7 @@ func ParseThinned(t *Text, content string, report func(Problem), keep func(item 
 
 // parseManifest parses a document as a whole. If it is not YAML, the mistake is in the suspect part.
 func parseManifest(t *Text, content string, suspect Part, report func(Problem)) (root *Node) {
+	report = t.ofParser(report)
 	var doc yaml.Node
 	if err := ParseYAML(content, &doc); err != nil {
 		// The other parser reports the position, and a clearer message.

@@ -3,6 +3,7 @@ package source
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -61,15 +62,13 @@ var quotation = regexp.MustCompile(`"[^"]{2,}"|'[^' ]{2,}'|` + "`[^`]{2,}`")
 // quote makes the line with an index the excerpt. The line may not parse, so its secrets have no stand-ins, and a parser's message may repeat them.
 func (p *Problem) quote(lines []string, i int) {
 	line := lines[i]
+	if len(line) > longestQuoted {
+		p.hide(func(piece string) bool { return isSecretNear(line, p.Pos.Column, piece) })
+		return
+	}
 	spans := secret.InLine(lines, i)
 	for _, s := range spans {
-		hide := func(quoted string) string {
-			if strings.Contains(line[s.From:s.To], strings.TrimRight(quoted[1:len(quoted)-1], "….")) {
-				return secret.Mask
-			}
-			return quoted
-		}
-		p.What, p.Cure = quotation.ReplaceAllStringFunc(p.What, hide), quotation.ReplaceAllStringFunc(p.Cure, hide)
+		p.hide(func(piece string) bool { return strings.Contains(line[s.From:s.To], piece) })
 	}
 	column := p.Pos.Column
 	if len(spans) > 0 {
@@ -79,6 +78,44 @@ func (p *Problem) quote(lines []string, i int) {
 		column = utf8.RuneCountInString(line[:at]) + 1
 	}
 	p.Excerpt = excerpt(line, column)
+}
+
+// longestQuoted is the length of the longest line that is searched for secrets, and so can be shown. A dump of JSON may be one line.
+const longestQuoted = 64 << 10
+
+// hide masks some of the pieces that the problem quotes.
+func (p *Problem) hide(hidden func(piece string) bool) {
+	hide := func(quoted string) string {
+		if hidden(strings.TrimRight(quoted[1:len(quoted)-1], "….")) {
+			return secret.Mask
+		}
+		return quoted
+	}
+	p.What, p.Cure = quotation.ReplaceAllStringFunc(p.What, hide), quotation.ReplaceAllStringFunc(p.Cure, hide)
+}
+
+// isSecretNear reports whether a piece that stands around or behind a column of a long line is a secret, judging by the text next to it.
+func isSecretNear(line string, column int, piece string) bool {
+	const near = 1024
+	from := min(max(column-near, 0), len(line)) // a character has at least one byte
+	at := strings.Index(line[from:], piece)
+	if at < 0 {
+		return false
+	}
+	around := line[max(from+at-near, 0):min(from+at+len(piece)+near, len(line))]
+	isIn := func(s secret.Span) bool { return strings.Contains(around[s.From:s.To], piece) }
+	return slices.ContainsFunc(secret.InLine([]string{around}, 0), isIn)
+}
+
+// ofParser reports the problems of a parser. They come before secrets have stand-ins, and what says that a value is one may be anywhere in a
+// long line. So they quote nothing there.
+func (t *Text) ofParser(report func(Problem)) func(Problem) {
+	return func(p Problem) {
+		if n := p.Pos.Line; n > 0 && n <= len(t.Lines) && len(t.Lines[n-1]) > longestQuoted {
+			p.hide(func(string) bool { return true })
+		}
+		report(p)
+	}
 }
 
 // excerptWidth is how many characters of a long line an excerpt shows.
