@@ -145,7 +145,12 @@ func (w *walker) gradeOf(name string) secret.Grade {
 	if w.variables[name] {
 		return secret.Password
 	}
-	return secret.GradeOf(name)
+	grade, known := w.grades[name]
+	if !known {
+		grade = secret.GradeOf(name)
+		w.grades[name] = grade
+	}
+	return grade
 }
 
 // named handles a variable, or a key of a ConfigMap.

@@ -37,6 +37,7 @@ type Table struct {
 	written    map[string]string // a stand-in with the character before it, and how its value was written there
 	redacted   map[*source.Node]*source.Node
 	learnt     map[*source.Node]bool
+	grades     map[string]secret.Grade // of names: each pass asks again
 	outOfDate  bool
 	hasDecided bool
 }
@@ -45,7 +46,7 @@ type Table struct {
 func New() *Table {
 	return &Table{variables: map[string]bool{}, names: map[string]bool{}, public: map[string]bool{}, passwords: map[string]bool{},
 		standIns: map[string]int{}, values: map[int]string{}, texts: map[string]string{}, written: map[string]string{},
-		redacted: map[*source.Node]*source.Node{}, learnt: map[*source.Node]bool{}}
+		redacted: map[*source.Node]*source.Node{}, learnt: map[*source.Node]bool{}, grades: map[string]secret.Grade{}}
 }
 
 // Learn notes what objects say about secrets, without replacing any. A value is judged by all objects that the table has seen.
