@@ -206,7 +206,7 @@ func (c *checking) all(ctx context.Context, work *battery.Schedule, manifests *o
 	if err != nil {
 		return nil, err
 	}
-	first = append(first, framed(c.packedRules())...)
+	first = append(first, framed(c.briefing(work))...)
 	fleet := explore.Fleet{Command: workerCommand, Workers: max(min(c.workers, len(work.Open())), 1), First: first}
 	err = fleet.Rounds(ctx, func() []uint64 { return numbers(work.Open()) }, func(task uint64, answer []byte) error {
 		var found []battery.Result

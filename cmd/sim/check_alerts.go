@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 
+	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
 	"statefulsim/sim/battery"
 )
@@ -19,16 +20,22 @@ func (c *checking) read(manifests []string) (*objects.Given, error) {
 		if err != nil {
 			return nil, err
 		}
-		return files, json.Unmarshal(data, &c.alerts.given)
+		return files, json.Unmarshal(data, &briefing{&c.alerts.given, &c.options.Started})
 	}
 	err = c.alerts.read(false)
 	c.alerts.given = c.alerts.given.With(battery.TakeRules(files))
 	return files, err
 }
 
-// packedRules returns the alerting rules in the form that read takes in a worker.
-func (c *checking) packedRules() []byte {
-	data, err := json.Marshal(c.alerts.given)
+// briefing is what a worker is told besides the manifests.
+type briefing struct {
+	Rules   *scenarios.Alerts
+	Started *bool
+}
+
+// briefing returns that in the form that read takes in a worker.
+func (c *checking) briefing(work *battery.Schedule) []byte {
+	data, err := json.Marshal(briefing{&c.alerts.given, new(work.Started())})
 	if err != nil {
 		panic(err) // it has only names and bytes
 	}

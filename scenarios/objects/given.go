@@ -26,9 +26,9 @@ const Stdin = "-"
 type Given struct {
 	Files   []GivenFile
 	read    map[string]*reading
-	secrets *redact.Table   // see Secrets
-	left    map[string]bool // the identities of objects that no scenario gets
-	index   []indexed       // made by the first call of Without
+	secrets *redact.Table              // see Secrets
+	left    func(identity string) bool // whether no scenario gets an object; nil if they get all
+	index   *index                     // made by the first call of Without
 }
 
 // GivenFile is a file of a Given.

@@ -403,20 +403,25 @@ func (b *baseScenario) untilAvailable() (longest time.Duration) {
 
 // following is the base with the manifests as some tips about one set want them. The error tells why they cannot be so.
 func (b *baseScenario) following(tips ...*rules.Tip) (*baseScenario, error) {
+	part, changed, err := b.followingNear(tips)
+	if err != nil || part == b {
+		return changed, err
+	}
+	return changed.inPlaceOf(part, b), nil
+}
+
+// followingNear returns the part of the base that some tips about one set bear on, and that part as they want it. Only a crowd has parts.
+func (b *baseScenario) followingNear(tips []*rules.Tip) (part, changed *baseScenario, err error) {
 	patches := make([]string, len(tips))
 	for i, t := range tips {
 		patches[i] = t.Patch()
 	}
-	patch := strings.Join(patches, "\n---\n")
-	if b.crowd == nil {
-		return b.patched(patch)
+	part, patch := b, strings.Join(patches, "\n---\n")
+	if b.crowd != nil {
+		part = b.narrowed(b.crowd.groupOf(tips[0].Set), patch)
 	}
-	part := b.narrowed(b.crowd.groupOf(tips[0].Set), patch)
-	changed, err := part.patched(patch)
-	if err != nil {
-		return nil, err
-	}
-	return changed.inPlaceOf(part, b), nil
+	changed, err = part.patched(patch)
+	return part, changed, err
 }
 
 // patched is the base with a patch applied to its manifests.

@@ -32,6 +32,9 @@ type Options struct {
 	Drills       []string // the drills to run, by their ids; nil: all
 	Accept       []string // what is accepted, and why: "node-lost=there is a spare site"; the ids are those of drills and of advice
 
+	// Started is what Schedule.Started says of the same manifests and options. Such a battery is only for Try.
+	Started bool `json:"-"`
+
 	restores bool // the backups of the manifests are to be restored, so a set runs what has the files for that
 
 	focus *Focus // nil: all sets, on a ground of their own
@@ -87,6 +90,11 @@ func New(ctx context.Context, fsys fs.FS, dir string, manifests []string, o Opti
 	if why := base.idle(); why != "" {
 		b.baseline = Result{Drill: starting.ID, Verdict: No, Reason: why, Services: []Service{}, Stuck: []Stuck{}}
 		return b, nil
+	}
+	if o.Started {
+		err := b.plan(ctx, drills)
+		b.tips = base.judged()
+		return b, err
 	}
 	_, wrong := base.scenario(&run{drill: &starting, patience: base.patience()}) // all but --runs was read before
 	if wrong == nil {
@@ -185,23 +193,29 @@ func (b *Battery) begin(ctx context.Context, drills []*Drill) error {
 	if err != nil {
 		return err
 	}
-	if b.starts() {
-		b.settle(rec)
-		if len(drills) == 0 {
-			return nil
+	if !b.starts() {
+		return nil
+	}
+	b.settle(rec)
+	return b.plan(ctx, drills)
+}
+
+// plan finds the runs of the drills.
+func (b *Battery) plan(ctx context.Context, drills []*Drill) error {
+	if len(drills) == 0 {
+		return nil
+	}
+	worlds, err := b.worlds(ctx)
+	if err != nil {
+		return err
+	}
+	for _, d := range drills {
+		before := len(b.runs)
+		for _, w := range worlds {
+			b.runs = append(b.runs, d.runs(w)...)
 		}
-		worlds, err := b.worlds(ctx)
-		if err != nil {
-			return err
-		}
-		for _, d := range drills {
-			before := len(b.runs)
-			for _, w := range worlds {
-				b.runs = append(b.runs, d.runs(w)...)
-			}
-			if len(b.runs) == before && (d.ID != twoNodes.ID || b.base.databases() != nil || len(drills) == 1) { // nobody misses it for other software
-				b.notRun = append(b.notRun, NotRun{d.ID, b.base.lacks(d)})
-			}
+		if len(b.runs) == before && (d.ID != twoNodes.ID || b.base.databases() != nil || len(drills) == 1) { // nobody misses it for other software
+			b.notRun = append(b.notRun, NotRun{d.ID, b.base.lacks(d)})
 		}
 	}
 	return nil

@@ -88,3 +88,23 @@ func TestOneAddressForTwoServices(t *testing.T) {
 	require.ErrorContains(t, err, "m.yaml:21:19: ")
 	require.ErrorContains(t, err, "the address 10.96.1.1 is already allocated")
 }
+
+// A battery that is told of the start has the same tasks, with the same results.
+func TestStartedBatteryDoesSameTasks(t *testing.T) {
+	b := crowdOf(t, mostSets+1, "")
+	work := b.Schedule(nil)
+	require.True(t, work.Started())
+	given := b.base.fsys.(*scenarios.Given)
+	worker, err := New(context.Background(), given, "", given.Names(), usual(Options{Drills: []string{"delete"}, Started: true}))
+	require.NoError(t, err)
+	require.Empty(t, worker.baseline.Drill)
+	require.Equal(t, b.firstCure(), worker.firstCure())
+	for _, task := range []int{0, b.Len() - 1, b.number(trial{tip: len(b.tips) - 1}), b.firstCure()} {
+		want, err := b.Try(context.Background(), task)
+		require.NoError(t, err)
+		found, err := worker.Try(context.Background(), task)
+		require.NoError(t, err)
+		require.Equal(t, want, found)
+	}
+	require.False(t, crowdOf(t, 1, "").Schedule(nil).Started(), "its drills take place in the world of the start")
+}

@@ -21,7 +21,8 @@ const mostStuck = 4
 // cures are the numbers of the tasks that try the fixes of what is stuck, once all runs are made: one for the worst run of each drill, which
 // is the one that the card shows.
 func (b *Battery) cures(results []Result) (tasks []int) {
-	if b.focus != nil {
+	stuck := func(r Result) bool { return len(r.Stuck) > 0 }
+	if b.focus != nil || !stuck(b.begun()) && !slices.ContainsFunc(results, stuck) { // a card of many sets takes long
 		return nil
 	}
 	c := b.Card(results)

@@ -40,13 +40,26 @@ func (b *baseScenario) brought(t *rules.Tip, tips []rules.Tip) []rules.Tip {
 	if !t.Writes() || at < 0 {
 		return nil
 	}
-	changed, err := b.following(t)
-	if err != nil {
-		return nil // it is only an example
-	}
-	return slices.DeleteFunc(changed.JudgeSet(at), func(next rules.Tip) bool {
+	return b.foundAfter(at, []*rules.Tip{t}, func(next rules.Tip) bool {
 		return next.Minor() || slices.ContainsFunc(tips, func(is rules.Tip) bool { return is.Rule == next.Rule && is.Set.StatefulSet == t.Set.StatefulSet })
 	})
+}
+
+// foundAfter is what the rules say of a set once some tips are followed, without what is ignored. In a crowd, the objects that bear on the
+// set show whether there is anything. That is rare, and only then are all objects worth a look.
+func (b *baseScenario) foundAfter(set int, tips []*rules.Tip, ignored func(rules.Tip) bool) []rules.Tip {
+	part, changed, err := b.followingNear(tips)
+	if err != nil {
+		return nil // some of it is only an example
+	}
+	if part != b {
+		at := slices.IndexFunc(part.Sets, func(s rules.Set) bool { return s.StatefulSet == b.Sets[set].StatefulSet })
+		if len(slices.DeleteFunc(changed.JudgeSet(at), ignored)) == 0 {
+			return nil
+		}
+		changed = changed.inPlaceOf(part, b)
+	}
+	return slices.DeleteFunc(changed.JudgeSet(set), ignored)
 }
 
 // withoutAssumed leaves out what only the cluster is taken to have, unless a patch writes it: the rules do not look at that.

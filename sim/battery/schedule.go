@@ -74,6 +74,10 @@ func (s *Schedule) advance() {
 	}
 }
 
+// Started reports whether all sets have started together as what they seem to be, and the tasks need to know no more of that. It is the
+// largest run of all, so Options.Started spares other batteries from making it again.
+func (s *Schedule) Started() bool { return s.b.apart() && s.b.undone == nil && s.b.watch == nil }
+
 // Open returns the tasks of the present round that have no answer yet. There are none at the end.
 func (s *Schedule) Open() []int { return slices.Clone(s.open) }
 

@@ -62,11 +62,7 @@ func (b *Battery) musts(set int, followed []*Advice) []rules.Tip {
 	if tips == nil {
 		return nil
 	}
-	changed, err := b.base.following(tips...)
-	if err != nil {
-		return nil // some of it is only an example
-	}
-	return slices.DeleteFunc(changed.JudgeSet(set), func(next rules.Tip) bool {
+	return b.base.foundAfter(set, tips, func(next rules.Tip) bool {
 		return !next.Certain() || slices.ContainsFunc(b.tips, func(was rules.Tip) bool {
 			return was.Rule == next.Rule && was.Set.StatefulSet == b.base.Sets[set].StatefulSet && was.Certain()
 		})

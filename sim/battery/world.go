@@ -118,6 +118,7 @@ func (b *baseScenario) withSets(group []string) *baseScenario {
 	w := *b
 	w.runs, w.clients, w.crowd = nil, nil, nil
 	w.Sets = slices.DeleteFunc(slices.Clone(b.Sets), func(s rules.Set) bool { return !slices.Contains(group, trace.Name(s.Namespace, s.Name)) })
+	w.Sets = slices.Clone(w.Sets) // or each world keeps the room for all sets
 	for i := range w.Sets {
 		s := &w.Sets[i]
 		for _, line := range b.runs {

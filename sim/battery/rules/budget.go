@@ -266,10 +266,10 @@ func budgetSelectsNothing(s *subject) (spots []Spot) {
 		if !is || b.Namespace != s.Namespace || b.Spec.Selector == nil || len(b.Spec.Selector.MatchLabels) == 0 || len(b.Spec.Selector.MatchExpressions) > 0 {
 			continue
 		}
-		if _, covers := s.chosen(b.Spec.Selector); covers || len(s.others(b.Spec.Selector.MatchLabels)) > 0 {
+		if own := budgetFor(b.Name) == s.Name; !(own && s.allKnown(b.Spec.Selector.MatchLabels)) && s.nearly(b.Spec.Selector.MatchLabels, own) == "" {
 			continue
 		}
-		if own := budgetFor(b.Name) == s.Name; own && s.allKnown(b.Spec.Selector.MatchLabels) || s.nearly(b.Spec.Selector.MatchLabels, own) != "" {
+		if _, covers := s.chosen(b.Spec.Selector); !covers && len(s.others(b.Spec.Selector.MatchLabels)) == 0 {
 			spots = append(spots, Spot{Path: "spec.selector", What: "it selects " + s.lacks(b.Spec.Selector.MatchLabels) + ", which no pod of " + s.Name + " has", YAML: "selector: " + s.picks(), whole: []string{"selector"},
 				Object: "PodDisruptionBudget " + trace.Name(s.Namespace, b.Name), In: m})
 		}

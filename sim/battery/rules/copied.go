@@ -14,8 +14,17 @@ func (m *Manifests) copiers(s *appsv1.StatefulSet) (all []*appsv1.StatefulSet) {
 		if !is || other == s || other.Namespace != s.Namespace || identity.Replicas(other) == 0 {
 			continue
 		}
-		set := &Set{StatefulSet: other, Manifest: o, Replicas: identity.Replicas(other)}
-		if set.FindServer(m.Objects); MainContainer(set) != nil && m.source(set) == s {
+		from, known := m.sources[other]
+		if !known {
+			set := &Set{StatefulSet: other, Manifest: o, Replicas: identity.Replicas(other)}
+			if set.FindServer(m.Objects); MainContainer(set) != nil {
+				from = m.source(set)
+			}
+			if m.sources != nil {
+				m.sources[other] = from
+			}
+		}
+		if from == s {
 			all = append(all, other)
 		}
 	}

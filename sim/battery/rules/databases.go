@@ -54,7 +54,7 @@ func (m *Manifests) Databases(service *corev1.Service) (all []*Set, named bool) 
 func twoDatabases(s *subject) (spots []Spot) {
 	for _, m := range s.Manifests.Objects {
 		service, is := m.Object.(*corev1.Service)
-		if !is {
+		if !is || !Selects(service, s.Set, "") {
 			continue
 		}
 		all, named := s.Manifests.Databases(service)

@@ -25,7 +25,8 @@ type Manifests struct {
 	OneZone    bool     // likewise
 	OpenShift  bool     // that is where they are for
 
-	recognised map[running]setup // what runs in the sets, while the rules ask for it again and again; nil: nobody remembers
+	recognised map[running]setup                           // what runs in the sets, while the rules ask for it again and again; nil: nobody remembers
+	sources    map[*appsv1.StatefulSet]*appsv1.StatefulSet // whom each set copies, while one judgement lasts
 }
 
 // Replace empties the volumes in the templates of sets in whose place each pod has a claim of its own (pkg/controller/statefulset/stateful_set_utils.go:updateStorage).

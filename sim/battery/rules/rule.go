@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
@@ -122,6 +123,8 @@ func (m *Manifests) JudgeSet(which int) []Tip {
 
 func (m *Manifests) judge(chosen func(set int) bool) (all []Tip) {
 	defer m.Remember()()
+	m.sources = map[*appsv1.StatefulSet]*appsv1.StatefulSet{}
+	defer func() { m.sources = nil }()
 	for i := range All {
 		for j := range m.Sets {
 			s := &subject{&m.Sets[j], m}

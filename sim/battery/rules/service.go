@@ -27,19 +27,16 @@ func serviceSelectsNothing(s *subject) (spots []Spot) {
 	}
 	for _, m := range s.Manifests.Objects {
 		service, is := m.Object.(*corev1.Service)
-		if !is || len(service.Spec.Selector) == 0 || s.Manifests.leads(service) {
+		if !is || len(service.Spec.Selector) == 0 {
+			continue
+		}
+		if near := service.Namespace == s.Namespace; near && s.misspelt(service) == "" && !s.meant(service) || !near && !s.parted(m, service) || s.Manifests.leads(service) {
 			continue
 		}
 		found := Spot{Path: "spec.selector", YAML: "selector: " + s.labels(), whole: []string{"selector"}, Object: "Service " + trace.Name(service.Namespace, service.Name), In: m}
-		switch {
-		case service.Namespace != s.Namespace:
-			if !s.parted(m, service) {
-				continue
-			}
+		if service.Namespace != s.Namespace {
 			found = s.reunited(found, service)
-		case s.misspelt(service) == "" && !s.meant(service):
-			continue
-		default:
+		} else {
 			found.What = "it selects " + s.lacks(service.Spec.Selector) + ", which no pod of " + s.Name + " has"
 		}
 		if found.Severity == "" && !s.reachable() {

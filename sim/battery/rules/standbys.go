@@ -108,7 +108,7 @@ var forReading = regexp.MustCompile(`read|-(?:ro|replicas?|secondary|followers?|
 func standbysServe(s *subject) (spots []Spot) {
 	for _, m := range s.Manifests.Objects {
 		service, is := m.Object.(*corev1.Service)
-		if !is || forReading.MatchString(service.Name) {
+		if !is || !Selects(service, s.Set, "") || forReading.MatchString(service.Name) {
 			continue
 		}
 		if primary, standbys := s.Manifests.Mixed(service); primary != nil && standbys.StatefulSet == s.StatefulSet {
