@@ -29,7 +29,7 @@ var deaths = map[string]func(){
 	"goroutine": func() { go panic("planted"); time.Sleep(time.Hour) },
 	"fatal":     func() { new(sync.Mutex).Unlock() },
 	"memory":    func() { os.Stdout.Write(make([]byte, 1<<47)[:0]) },
-	"stack":     func() { debug.SetMaxStack(1 << 20); deeper(0) },
+	"stack":     func() { debug.SetMaxStack(1 << 20); os.Exit(deeper(0)) },
 	"killed":    func() { _ = syscall.Kill(os.Getpid(), syscall.SIGKILL); time.Sleep(time.Hour) },
 }
 
