@@ -34,7 +34,7 @@ steps:
 
 // exits returns how often containers have ended.
 func exits(rec *Recording) int {
-	return len(find(rec, func(e *Event) bool { return e.Kind == trace.KindContainer && e.Verb == trace.VerbExit }))
+	return len(matching(rec, func(e *Event) bool { return e.Kind == trace.KindContainer && e.Verb == trace.VerbExit }))
 }
 
 // Segments that cannot be archived fill the volume. MySQL then waits for room. PostgreSQL ends, and starts only on a larger volume.
@@ -47,7 +47,7 @@ func TestVolumeFullOfLog(t *testing.T) {
 			require.Greater(t, rec.Clients[0].Failed, 500, "until there is room")
 			require.Zero(t, rec.Clients[0].Lost)
 			require.Equal(t, ends, exits(rec) > 3, "it ends each time that it is started")
-			last := find(rec, func(e *Event) bool { return e.Verb == trace.VerbAck })
+			last := matching(rec, func(e *Event) bool { return e.Verb == trace.VerbAck })
 			require.Greater(t, last[len(last)-1].At, rec.Virtual*9/10, "the larger volume helps")
 		})
 	}

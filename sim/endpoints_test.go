@@ -25,7 +25,7 @@ runs: {db: raft}
 steps: [{at: 3m, crash: the node of db-2}]
 `), fstest.MapFS{})
 		require.NoError(t, err)
-		kills := find(run(t, s, 1), func(e *Event) bool { return e.Kind == "Pod" && e.Reason == "Killing" && e.Name != "db-2" })
+		kills := matching(run(t, s, 1), func(e *Event) bool { return e.Kind == "Pod" && e.Reason == "Killing" && e.Name != "db-2" })
 		require.Equal(t, restarts, len(kills) > 0, ask)
 	}
 }

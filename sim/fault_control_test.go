@@ -11,7 +11,7 @@ import (
 
 // attempts counts the failed attempts of clients with this text in a period.
 func attempts(rec *Recording, text string, from, until time.Duration) int {
-	return len(find(rec, func(e *Event) bool {
+	return len(matching(rec, func(e *Event) bool {
 		return strings.HasPrefix(e.Name, "writer-") && e.Verb == "fail" && strings.Contains(e.Detail, text) && e.At >= from && e.At < until
 	}))
 }
@@ -22,7 +22,7 @@ func TestFailDNS(t *testing.T) {
 		requireRecovered(t, rec)
 		require.Positive(t, attempts(rec, text, 20*time.Second, 40*time.Second), answer)
 		require.Zero(t, attempts(rec, text, 50*time.Second, 90*time.Second), "%s is not cached", answer)
-		acks := find(rec, func(e *Event) bool { return strings.HasPrefix(e.Name, "writer-") && e.Verb == "ack" })
+		acks := matching(rec, func(e *Event) bool { return strings.HasPrefix(e.Name, "writer-") && e.Verb == "ack" })
 		require.GreaterOrEqual(t, acks[0].At, 40*time.Second)
 	}
 }
@@ -30,7 +30,7 @@ func TestFailDNS(t *testing.T) {
 // first returns when a matching event first happened after a time.
 func first(t *testing.T, rec *Recording, after time.Duration, test func(e *Event) bool) time.Duration {
 	t.Helper()
-	found := find(rec, func(e *Event) bool { return e.At >= after && test(e) })
+	found := matching(rec, func(e *Event) bool { return e.At >= after && test(e) })
 	require.NotEmpty(t, found)
 	return found[0].At
 }
@@ -86,13 +86,13 @@ func TestNoAPIServer(t *testing.T) {
 		"{at: 60s, kubectl: delete pod db-2, fails: The connection to the server 10.0.0.1:6443 was refused - did you specify the right host or port?}",
 		"{at: 61s, kill: db-1}")
 	requireRecovered(t, rec)
-	require.Empty(t, find(rec, func(e *Event) bool {
+	require.Empty(t, matching(rec, func(e *Event) bool {
 		return e.At > 40*time.Second && e.At < 140*time.Second && slices.Contains([]string{"create", "update", "delete", "remove"}, e.Verb)
 	}), "nothing changes")
-	require.NotEmpty(t, find(rec, func(e *Event) bool { return e.Name == "kube-controller-manager" && e.Reason == "LeaderElectionLost" }))
-	require.Empty(t, find(rec, func(e *Event) bool { return strings.Contains(e.Detail, "Unknown") }), "no node becomes Unknown")
+	require.NotEmpty(t, matching(rec, func(e *Event) bool { return e.Name == "kube-controller-manager" && e.Reason == "LeaderElectionLost" }))
+	require.Empty(t, matching(rec, func(e *Event) bool { return strings.Contains(e.Detail, "Unknown") }), "no node becomes Unknown")
 	require.Positive(t, attempts(rec, "", 0, 250*time.Second))
-	require.Greater(t, len(find(rec, func(e *Event) bool { return e.Verb == "ack" && e.At > 70*time.Second && e.At < 140*time.Second })), 50)
+	require.Greater(t, len(matching(rec, func(e *Event) bool { return e.Verb == "ack" && e.At > 70*time.Second && e.At < 140*time.Second })), 50)
 	require.Equal(t, 1, restarted(rec, "db-1"), "its kubelet does not need the API server")
 }
 

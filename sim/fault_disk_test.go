@@ -40,7 +40,7 @@ func (w *watched) spoil(pod string, fault string, by, lasts time.Duration) {
 // primary returns the name of the set's present primary.
 func (w *watched) primary() string { return w.primaryOf(w.setNamed("db")).Sandbox.Pod.Name }
 
-func find(r *Recording, test func(e *Event) bool) (found []*Event) {
+func matching(r *Recording, test func(e *Event) bool) (found []*Event) {
 	for i := range r.Events {
 		if test(&r.Events[i]) {
 			found = append(found, &r.Events[i])
@@ -84,7 +84,7 @@ func TestDisksFailAndHeal(t *testing.T) {
 			}
 			rec := spoilt(t, "120s", 40*time.Second, do)
 			requireRecovered(t, rec)
-			died := find(rec, panics)
+			died := matching(rec, panics)
 			require.Equal(t, exits != "", len(died) > 0)
 			if exits != "" {
 				require.Equal(t, exits, died[0].Detail)
@@ -102,10 +102,10 @@ func TestReadOnlyDiskCrashLoops(t *testing.T) {
 		w.spoil("db-2", "readOnly", 0, time.Hour)
 		w.podNamed("db-2").Processes["db"].Crash("Error")
 	})
-	died := find(rec, panics)
+	died := matching(rec, panics)
 	require.Greater(t, len(died), 2)
 	require.Equal(t, "open the log: read-only file system", died[0].Detail)
-	require.NotEmpty(t, find(rec, func(e *Event) bool { return e.Reason == "BackOff" && e.Name == "db-2" }))
+	require.NotEmpty(t, matching(rec, func(e *Event) bool { return e.Reason == "BackOff" && e.Name == "db-2" }))
 	require.Empty(t, rec.Violations)
 }
 
@@ -115,7 +115,7 @@ func TestCorruptDiskIsFoundAtTheNextStart(t *testing.T) {
 		w.spoil("db-2", "corrupt", 0, time.Second)
 		w.Loop.Push(60*time.Second, func() { w.podNamed("db-2").Processes["db"].Crash("Error") })
 	})
-	died := find(rec, panics)
+	died := matching(rec, panics)
 	require.Greater(t, len(died), 1)
 	require.Greater(t, died[0].At, 60*time.Second)
 	require.Equal(t, "open the log: checksum error: file corrupt", died[0].Detail)
@@ -183,7 +183,7 @@ func TestStorageFailsAndHeals(t *testing.T) {
 					reason = "FailedAttachVolume"
 				}
 				if reason != "" {
-					require.NotEmpty(t, find(rec, func(e *Event) bool { return e.Reason == reason && strings.Contains(e.Detail, code) }))
+					require.NotEmpty(t, matching(rec, func(e *Event) bool { return e.Reason == reason && strings.Contains(e.Detail, code) }))
 				}
 				if how == "hangs" {
 					require.Equal(t, rec.Hash, spoilt(t, "130s", at, do).Hash)

@@ -87,7 +87,7 @@ func TestEveryFaultHeals(t *testing.T) {
 				rec := faulty(t, world, "170s", steps...)
 				requireRecovered(t, rec)
 				for _, c := range rec.Clients {
-					served := find(rec, func(e *Event) bool {
+					served := matching(rec, func(e *Event) bool {
 						return strings.HasPrefix(e.Name, c.Name+"-") && e.Verb == "ack" && e.At > 160*time.Second
 					})
 					require.NotEmpty(t, served, c.Name)
@@ -119,7 +119,7 @@ func TestFaultsCompose(t *testing.T) {
 
 // told counts the events of a name and a reason whose detail contains the text.
 func told(rec *Recording, name, reason, text string) int {
-	return len(find(rec, func(e *Event) bool {
+	return len(matching(rec, func(e *Event) bool {
 		return e.Name == name && e.Reason == reason && strings.Contains(e.Detail, text)
 	}))
 }

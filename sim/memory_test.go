@@ -49,7 +49,7 @@ runs: {db: {process: plain, memory: MEMORY}, quiet: {process: plain, memory: 1Gi
 // lives returns the run times of a container's processes that were killed for their memory.
 func lives(rec *Recording, container string) (all []time.Duration) {
 	var began time.Duration
-	for _, e := range find(rec, func(e *Event) bool { return e.Kind == "Container" && e.Name == container }) {
+	for _, e := range matching(rec, func(e *Event) bool { return e.Kind == "Container" && e.Name == container }) {
 		switch {
 		case e.Verb == "start":
 			began = e.At
@@ -86,7 +86,7 @@ func TestNodeOutOfMemory(t *testing.T) {
 func TestMemoryPressure(t *testing.T) {
 	for _, steps := range []string{"", "steps: [{at: 150s, restartKubelet: node one}]"} {
 		rec := using(t, "{start: 100Mi, grows: 10Mi, every: 1s}", "requests: {memory: 1Gi}", steps)
-		evicted := find(rec, func(e *Event) bool { return e.Verb == "event" && e.Reason == "Evicted" })
+		evicted := matching(rec, func(e *Event) bool { return e.Verb == "event" && e.Reason == "Evicted" })
 		require.NotEmpty(t, evicted)
 		require.Equal(t, "db-0", evicted[0].Name)
 		require.Contains(t, evicted[0].Detail, "The node was low on resource: memory. Threshold quantity: 100Mi, available: ")
@@ -130,7 +130,7 @@ func TestResizedMemoryLimit(t *testing.T) {
 - {at: 30s, kubectl: 'patch pod db-0 --subresource=resize -p ''{"spec":{"containers":[{"name":"db","resources":{"requests":{"memory":"` + limit + `"},"limits":{"memory":"` + limit + `"}}}]}}'''}`
 	}
 	said := func(rec *Recording, reason string) int {
-		return len(find(rec, func(e *Event) bool { return e.Kind == "Pod" && e.Name == "db-0" && e.Reason == reason }))
+		return len(matching(rec, func(e *Event) bool { return e.Kind == "Pod" && e.Name == "db-0" && e.Reason == reason }))
 	}
 	const grows, limit = "{start: 100Mi, grows: 100Mi, every: 20s, most: 500Mi}", "requests: {memory: 300Mi}, limits: {memory: 300Mi}"
 	require.Empty(t, lives(using(t, grows, limit, resize("600Mi")), "db-0/db"), "the higher limit is enough")
@@ -141,7 +141,7 @@ func TestResizedMemoryLimit(t *testing.T) {
 
 	rec = using(t, "500Mi", strings.ReplaceAll(limit, "300Mi", "1Gi"), resize("400Mi"), "- {at: 5m, kill: db-0}")
 	require.Equal(t, 1, said(rec, "ResizeError"))
-	killed := find(rec, func(e *Event) bool { return e.Reason == "OOMKilled" && e.Kind == "Container" })
+	killed := matching(rec, func(e *Event) bool { return e.Reason == "OOMKilled" && e.Kind == "Container" })
 	require.NotEmpty(t, killed)
 	require.Greater(t, killed[0].At, 5*time.Minute, "until then it keeps its old limit")
 }

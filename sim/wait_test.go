@@ -45,7 +45,7 @@ const untilConnected = "until nc -z db 5432; do sleep 2; done"
 
 // served returns when the pod web-0 first became Ready, in seconds, or 0 if it never did.
 func served(rec *Recording) float64 {
-	ready := find(rec, func(e *Event) bool {
+	ready := matching(rec, func(e *Event) bool {
 		return e.Name == "web-0" && e.Verb == trace.VerbUpdate && e.Reason == trace.ReasonReady
 	})
 	if len(ready) == 0 {
@@ -55,7 +55,7 @@ func served(rec *Recording) float64 {
 }
 
 func ends(rec *Recording, verb string) int {
-	return len(find(rec, func(e *Event) bool { return e.Name == "web-0/wait" && e.Verb == verb }))
+	return len(matching(rec, func(e *Event) bool { return e.Name == "web-0/wait" && e.Verb == verb }))
 }
 
 // An init container ends when what its command waits for is available. Targets that are not simulated are always available, and so is the
@@ -110,7 +110,7 @@ func TestFaultsOfAWait(t *testing.T) {
 // A shell that is the first process of its container ignores SIGTERM.
 func TestWaitIsKilled(t *testing.T) {
 	rec := awaited(t, untilConnected, "{at: 20s, kubectl: delete pod web-0 --wait=false}")
-	kill := find(rec, func(e *Event) bool { return e.Name == "web-0/wait" && e.Verb == trace.VerbKill })
+	kill := matching(rec, func(e *Event) bool { return e.Name == "web-0/wait" && e.Verb == trace.VerbKill })
 	require.Len(t, kill, 1)
 	require.InDelta(t, (50 * time.Second).Seconds(), kill[0].At.Seconds(), 1, "its grace period of 30 s")
 }
