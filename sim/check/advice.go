@@ -35,6 +35,8 @@ type Advice struct {
 	Proved   bool   `json:"proved"`            // some drill fares better with it, and none of those that were compared fares worse
 	Accepted string `json:"accepted,omitempty"`
 
+	proof      proof        // of Proof
+	ofMust     bool         // it was a must before it was weighed against other advice
 	saving     string       // what to know about Save
 	how        string       // what to know about Anew
 	heed       string       // what to see to because of other advice on the card
@@ -73,9 +75,10 @@ func (b *Suite) advice(results []Result) (all []Advice, vain map[string][]string
 				a.YAML = ""
 			}
 			if crowded {
-				proof.text = "no YAML is offered: with a strict rule and few nodes, a pod may stay Pending when a node is lost. Use a preferred rule, or run more nodes than pods in each zone."
+				proof.kind, proof.untried = plainProof, nil
+				proof.detail = "no YAML is offered: with a strict rule and few nodes, a pod may stay Pending when a node is lost. Use a preferred rule, or run more nodes than pods in each zone."
 			}
-			a.Shown, a.Proof, a.Proved = shown(t.Rule, t.Set, b.resultsIn(b.worldOf(t.Set), results), &proof), proof.text, proof.helps
+			a.Shown, a.Proved = shown(t.Rule, t.Set, b.resultsIn(b.worldOf(t.Set), results), &proof), proof.helps
 			a.tip, a.objects, a.tried, a.rescues = &b.tips[i], b.base.Objects, proof.tried, proof.survived
 			if a.Severity == rules.Must && (t.MustHelp || t.Rule.Doubtful && !t.Undrilled && proof.survived == nil) {
 				a.Severity = rules.Should
@@ -86,9 +89,8 @@ func (b *Suite) advice(results []Result) (all []Advice, vain map[string][]string
 			if t.Rule.Rescues || slices.Contains(proof.survived, starting.ID) { // without it nothing starts
 				a.Severity = rules.Must
 			}
-			if a.Severity == rules.Must {
-				a.Proof = ofMust.Replace(a.Proof)
-			}
+			a.proof, a.ofMust = proof, a.Severity == rules.Must
+			a.Proof = proof.text(a.ofMust, false)
 			a.later = b.later(&a)
 			a.fleeting = b.base.fleeting(&t)
 			all = append(all, a)

@@ -212,7 +212,7 @@ func (c *Card) heedAlerts() {
 	}
 	a.judge(len(c.rows()))
 	c.Assumed = slices.Concat(c.Assumed, a.assumed())
-	mark, told, _ := strings.Cut(c.Verdict, "  ")
+	mark, told := c.mark, c.summary
 	open, unpaged := a.drills((*Told).open), a.drills(func(t *Told) bool { return t.Unpaged })
 	switch {
 	case a.Must && open != nil:
@@ -223,5 +223,5 @@ func (c *Card) heedAlerts() {
 		nobody, _ := a.nobody(func(t *Told) bool { return t.Unpaged })
 		told += "; " + words.Count(len(unpaged), "drill") + words.Plural(len(unpaged), " hurts", " hurt") + " clients and " + nobody + a.doubt()
 	}
-	c.Verdict = mark + "  " + told
+	c.conclude(mark, told)
 }

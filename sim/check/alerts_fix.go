@@ -42,7 +42,7 @@ func (a *Alerts) change(name string, home propose.Home) *Change {
 	var proposed []propose.Rule
 	var proofs []string
 	for i := range a.Proposed {
-		proposed, proofs = append(proposed, a.Proposed[i].Rule), append(proofs, strings.TrimPrefix(a.Proposed[i].proof(), "tried: "))
+		proposed, proofs = append(proposed, a.Proposed[i].Rule), append(proofs, a.Proposed[i].proof())
 	}
 	at := a.Proposed[0].about.at
 	c := &Change{Rule: addsAlerts, Severity: rules.Should, Object: "PrometheusRule " + name, Where: at.String(), beside: at.File,

@@ -176,7 +176,7 @@ func (p page) proposals(c *Card) {
 	}
 	p.section("Alerts to add")
 	for i := range a.Proposed {
-		p.prose("  ", a.Proposed[i].proof())
+		p.prose("  ", "tried: "+a.Proposed[i].proof())
 		p.verbatim("    ", strings.TrimSuffix(a.Proposed[i].YAML, "\n"))
 	}
 	if len(a.Proposed) > 0 {
@@ -199,7 +199,7 @@ func (r *Proposal) proof() string {
 			all = append(all, shown.What+" (after "+shown.After.String()+")")
 		}
 	}
-	text := "tried: " + r.Alert + " catches " + strings.Join(all, ", ")
+	text := r.Alert + " catches " + strings.Join(all, ", ")
 	if r.Delay > 0 {
 		text += ", and your Alertmanager pages up to " + r.Delay.String() + " later"
 	}

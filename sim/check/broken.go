@@ -9,6 +9,7 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why"
 )
 
 // broken corrects a run that counts as survived because clients get some answers, although the database itself stays broken: it has several primaries, or
@@ -29,10 +30,10 @@ func (b *Suite) broken(r *run, result *Result, rec *sim.Recording) {
 		case stays("several primaries"):
 			result.Verdict, result.Reason = No, name+" keeps several primaries: clients of one do not see writes to another"
 			result.doubt([]string{lossFigure})
-		case stays("fails requests") && emptied:
+		case stays(why.FailsRequests) && emptied:
 			result.Verdict, result.Reason = Lost, name+": every pod came back empty, so no member has the requested data"+b.base.Left(s)
 			result.doubt([]string{lossFigure, outageFigure})
-		case stays("fails requests"):
+		case stays(why.FailsRequests):
 			result.Verdict, result.Reason = No, name+" keeps failing requests: "+result.Reason
 			result.doubt([]string{outageFigure})
 		}

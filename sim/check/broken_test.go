@@ -30,8 +30,10 @@ const threeOfEtcd = "image: 'etcd:3.6', command: [etcd, --data-dir=/data, '--ini
 
 func TestNewVolumeForEtcd(t *testing.T) {
 	b, _ := ran(t, kept("3", threeOfEtcd), "start")
-	is := Result{Stuck: []Stuck{{Object: "Pod db-2", State: "Pending", Cure: []string{"kubectl delete pvc data-db-2" + before + why.FromPeers}}}}
-	b.temper(&is)
+	empty := typed("kubectl delete pvc data-db-2")
+	empty.Remarks = []why.Remark{{Topic: why.FillsFromPeers, Text: "any words"}}
+	is := Result{Stuck: []Stuck{{Object: "Pod db-2", State: "Pending", Facts: Facts{Cures: []Cure{empty}}}}}
+	b.base.forReader(&is)
 	require.Contains(t, is.Stuck[0].Cure[0], "etcdctl member remove")
 }
 
@@ -47,7 +49,7 @@ func TestForceDetachNeedsNobody(t *testing.T) {
 func TestSurvivedWithSomeSeeds(t *testing.T) {
 	var c comparison
 	c.add("drain", pair{before: &Result{Verdict: ByHand}, after: &Result{Verdict: Yes}}, pair{before: &Result{Verdict: Lost}, after: &Result{Verdict: Yes}})
-	require.Equal(t, "with this change, drain passes with every seed that sim tried (now only with some); other drills were not compared", c.proof().text)
+	require.Equal(t, "with this change, drain passes with every seed that sim tried (now only with some); other drills were not compared", new(c.proof()).text(false, false))
 }
 
 func TestMongoOnLocalhost(t *testing.T) {

@@ -34,6 +34,8 @@ type Card struct {
 
 	Detailed bool `json:"-"` // the text tells everything
 
+	mark, summary string // the parts of Verdict: PASS, OPEN or FAIL, and the sentence
+
 	vain   map[string][]string // the rules whose advice was tried in a drill, and did not make it survived
 	undone []string            // the sets that did not start as what they seem to be
 	idle   bool                // no set has any pods
@@ -58,7 +60,7 @@ func (b *Suite) Card(results []Result) *Card {
 	defer b.base.Remember()()
 	all := append([]Result{b.begun()}, results...)
 	for i := range all {
-		b.temper(&all[i])
+		b.base.forReader(&all[i])
 	}
 	advice, vain := b.advice(all)
 	b.reconcile(advice)
@@ -80,6 +82,7 @@ func (b *Suite) Card(results []Result) *Card {
 // Part makes a card of some of the runs, without advice. The results are those of all runs in their order, and empty where there was none.
 func (b *Suite) Part(results []Result) *Card {
 	c := &Card{Seed: b.seed, Results: append([]Result{b.begun()}, results...)}
+	c.eachStuck((*Stuck).word)
 	b.accept(c)
 	return c
 }
@@ -91,12 +94,12 @@ func (b *Suite) Unfinished(results []Result) *Card {
 	defer func() { b.interrupted = false }()
 	c := b.Card(results)
 	c.Results = slices.DeleteFunc(c.Results, func(r Result) bool { return r.Drill == "" })
-	mark, told, _ := strings.Cut(c.Verdict, "  ")
+	mark := c.mark
 	if mark == "PASS" {
 		mark = "OPEN"
 	}
 	c.Passed, c.Interrupted = false, true
-	c.Verdict = fmt.Sprintf("%s  interrupted after %d of %d runs; so far %s", mark, len(c.Results)-1, len(results), told)
+	c.conclude(mark, fmt.Sprintf("interrupted after %d of %d runs; so far %s", len(c.Results)-1, len(results), c.summary))
 	return c
 }
 
@@ -179,7 +182,12 @@ func (c *Card) judge() {
 	if mark != "FAIL" && len(c.unjudged) > 0 {
 		told += "; not judged: " + words.And(c.unjudged)
 	}
-	c.Verdict = mark + "  " + told
+	c.conclude(mark, told)
+}
+
+// conclude sets the verdict.
+func (c *Card) conclude(mark, summary string) {
+	c.mark, c.summary, c.Verdict = mark, summary, mark+"  "+summary
 }
 
 // mustChange says how many pieces of advice fail the card, and by which rules.
@@ -213,7 +221,21 @@ func (c *Card) curedBy(drill string) int {
 
 // JSON writes the card as one document. The error is that of w.
 func (c *Card) JSON(w io.Writer) error {
-	return jsonout.Document(w, c)
+	public := *c
+	public.eachStuck(func(s *Stuck) { s.Facts = Facts{} })
+	return jsonout.Document(w, &public)
+}
+
+// eachStuck changes all that is stuck in copies of the results, which the card shares with its schedule.
+func (c *Card) eachStuck(change func(*Stuck)) {
+	c.Results = slices.Clone(c.Results)
+	for i := range c.Results {
+		r := &c.Results[i]
+		r.Stuck = slices.Clone(r.Stuck)
+		for j := range r.Stuck {
+			change(&r.Stuck[j])
+		}
+	}
 }
 
 // unsure stands for a figure that is not simulated.

@@ -175,10 +175,13 @@ func (b *baseScenario) list() string {
 	var all []string
 	for i, c := range b.clients {
 		if i > 0 && b.clients[i-1].service == c.service {
-			all[len(all)-1] = strings.Replace(all[len(all)-1], "(writes)", "(writes and reads)", 1)
 			continue
 		}
-		all = append(all, trace.Name(c.service.Namespace, c.service.Name)+" ("+c.verb+")")
+		does := c.verb
+		if does == "writes" && i+1 < len(b.clients) && b.clients[i+1].service == c.service {
+			does = "writes and reads"
+		}
+		all = append(all, trace.Name(c.service.Namespace, c.service.Name)+" ("+does+")")
 	}
 	return strings.Join(all, ", ")
 }

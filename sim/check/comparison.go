@@ -84,7 +84,8 @@ type comparison struct {
 	longer                        []string // down for longer, and no worse
 	served                        []string // nobody is left without service, and they are not survived all the same
 	kept                          []string // only writes are lost, and no longer all data
-	shorter                       []string // as sentences' parts
+	sooner                        []string // down for less long
+	shorter                       []string // by how much, as parts of a sentence
 	unclear                       []string // tried, and nobody knows whether they are longer
 	of                            string   // the set whose runs they are, if there are several
 }
@@ -116,6 +117,7 @@ func (c *comparison) add(drill string, pairs ...pair) {
 		if now == 0 {
 			lasts = "at no time"
 		}
+		c.sooner = append(c.sooner, drill)
 		c.shorter = append(c.shorter, fmt.Sprintf("%s is down %s instead of %s", drill, lasts, inWords(was)))
 	case same:
 		if is.doubtful() {
@@ -126,7 +128,7 @@ func (c *comparison) add(drill string, pairs ...pair) {
 
 // gain orders drills, those first that are better.
 func (c *comparison) gain(drill string) int {
-	if slices.Contains(slices.Concat(c.survived, c.alone, c.served, c.kept), drill) || slices.ContainsFunc(c.shorter, func(text string) bool { return strings.HasPrefix(text, drill+" ") }) {
+	if slices.Contains(slices.Concat(c.survived, c.alone, c.served, c.kept, c.sooner), drill) {
 		return 0
 	}
 	return 1
@@ -161,13 +163,13 @@ func (c *comparison) proof() proof {
 		return proof{harms: true}
 	case c.longer != nil && !ends:
 		longer := words.And(c.longer) + words.Plural(len(c.longer), " takes", " take") + " longer"
-		return proof{slows: true, text: practice + ", although " + longer}
+		return proof{slows: true, kind: onlySlower, detail: longer}
 	case better != nil:
-		return proof{helps: true, survived: c.survived, text: "with this change, " + strings.Join(better, ", ") + c.rest()}
+		return proof{helps: true, survived: c.survived, kind: someBetter, detail: strings.Join(better, ", ") + c.rest()}
 	}
-	is := proof{text: practice + ": no drill can show it"}
+	is := proof{kind: noDrill}
 	if clear := slices.DeleteFunc(slices.Clone(c.tried), func(drill string) bool { return slices.Contains(c.unclear, drill) }); len(clear) > 0 {
-		is.text = practice + ": it makes no difference in the " + words.Plural(len(clear), "drill ", "drills ") + strings.Join(clear, ", ")
+		is.kind, is.detail = noDifference, "the "+words.Plural(len(clear), "drill ", "drills ")+strings.Join(clear, ", ")
 	}
 	return is
 }
@@ -181,13 +183,5 @@ func (c *comparison) rest() (text string) {
 	if n := len(alike); n > 0 {
 		text += "; " + words.And(alike) + words.Plural(n, " ends", " end") + " no worse"
 	}
-	return text + uncompared
+	return text
 }
-
-const uncompared = "; other drills were not compared"
-
-// practice is what advice is called that makes no drill end better.
-const practice = "best practice"
-
-// ofMust says the same of a must: it has its reason, whether or not a drill shows that.
-var ofMust = strings.NewReplacer(practice+", although ", "with this change, ", practice+": it makes no difference in ", "its benefit does not show in ", practice+": ", "")

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"statefulsim/sim"
+	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
 )
@@ -70,21 +71,15 @@ func (b *baseScenario) unled() string {
 }
 
 // promoteFirst is what to do before a primary without its data comes back.
-const promoteFirst = "# if you still need the data, first save it from a replica (redis-cli --rdb FILE) or promote one (REPLICAOF NO ONE): the pod comes back empty and wipes the replicas that still follow it"
+const promoteFirst = "if you still need the data, first save it from a replica (redis-cli --rdb FILE) or promote one (REPLICAOF NO ONE): the pod comes back empty and wipes the replicas that still follow it"
 
 // heedReplicas takes out of the fixes of a primary what is known of that alone, and says what to do for its replicas first.
-func (b *baseScenario) heedReplicas(s *Stuck) {
-	set := b.setOf(s.Object)
-	if set == nil {
-		return
-	}
+func (b *baseScenario) heedReplicas(s *Stuck, set *rules.Set) {
 	if copied, _ := b.Copied(set); !copied {
 		return
 	}
-	for i := range s.Cure {
-		s.Cure[i] = unlost.Replace(s.Cure[i])
-	}
-	if b.emptied(s.Object) {
-		s.Cure = slices.Insert(s.Cure, 0, promoteFirst)
+	s.each((*Cure).doubtLoss)
+	if b.emptied(set) {
+		s.Cures = slices.Insert(s.Cures, 0, manual(promoteFirst))
 	}
 }

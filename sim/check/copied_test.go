@@ -109,7 +109,7 @@ func TestPrimaryWithReplicasElsewhere(t *testing.T) {
 	require.Equal(t, Lost, of(c, "kill", "first-0").Verdict)
 	require.Contains(t, of(c, "kill", "first-0").Reason, "its replicas resync from it and lose the same data")
 	stuck := of(c, "node-lost", "first-0").Stuck
-	require.Equal(t, promoteFirst, stuck[0].Cure[0])
+	require.Equal(t, "# "+promoteFirst, stuck[0].Cure[0])
 	require.Greater(t, len(stuck[0].Cure), 1)
 	require.NotContains(t, strings.Join(stuck[0].Cure, "\n"), "lost;")
 
@@ -117,7 +117,7 @@ func TestPrimaryWithReplicasElsewhere(t *testing.T) {
 	lost := of(c, "node-lost", "first-0")
 	require.Equal(t, NotSimulated, lost.Verdict, lost.Reason)
 	require.Contains(t, lost.Reason, "sim does not simulate whether Redis Sentinel promotes a replica")
-	require.Equal(t, promoteFirst, lost.Stuck[0].Cure[0])
+	require.Equal(t, "# "+promoteFirst, lost.Stuck[0].Cure[0])
 	require.Equal(t, NotSimulated, of(c, "kill", "first-0").Verdict)
 	require.Contains(t, of(c, "kill", "first-0").Reason, "lose the same data")
 	require.Equal(t, Yes, of(c, "control-plane", "").Verdict)

@@ -13,9 +13,6 @@ import (
 	"statefulsim/sim/why"
 )
 
-// before stands between a fix's commands and what is known of it.
-const before = "   # "
-
 const mostStuck = 4
 
 // cures are the numbers of the tasks that try the fixes of what is stuck, once all runs are made: one for the worst run of each drill, which
@@ -84,7 +81,7 @@ func (b *Suite) waiting(rec *sim.Recording) (at time.Duration, found []why.Findi
 // old map, and the outage counts that.
 func (b *Suite) lingers(rec *sim.Recording, f *why.Finding) bool {
 	s := b.base.setOf(f.Object)
-	return rec.RecoveredAt > 0 && f.State == "fails requests" && s != nil && s.Divides()
+	return rec.RecoveredAt > 0 && f.State == why.FailsRequests && s != nil && s.Divides()
 }
 
 // asAdvised lets the fixes of a pod that its livenessProbe ends while it starts write the startupProbe that the advice has.
@@ -104,20 +101,20 @@ func (b *Suite) asAdvised(f *why.Finding) {
 func told(findings []why.Finding) []Stuck {
 	all := []Stuck{}
 	for _, f := range findings {
-		all = append(all, Stuck{f.Object, f.State, f.Until, f.Rule, f.Source, why.Lines(f.Cure), f.Links, f.InTheWay})
+		s := Stuck{Object: f.Object, State: f.State, Until: f.Until, Rule: f.Rule, Source: f.Source, Links: f.Links, Blockers: f.InTheWay}
+		s.DiskGone = f.DiskGone
+		for i := range f.Cure {
+			s.Cures = append(s.Cures, cureOf(&f.Cure[i]))
+		}
+		all = append(all, s)
 	}
 	return all
 }
 
-// untried says of each command that nobody has tried it.
+// untried says of each command for kubectl that nobody has tried it.
 func untried(stuck []Stuck) []Stuck {
 	for i := range stuck {
-		stuck[i].Cure = slices.Clone(stuck[i].Cure)
-		for j, line := range stuck[i].Cure {
-			if command, known, _ := strings.Cut(line, before); strings.HasPrefix(command, "kubectl ") {
-				stuck[i].Cure[j] = strings.TrimSuffix(command+before+"not tried; "+known, "; ")
-			}
-		}
+		stuck[i].each(func(c *Cure) { c.Untried = c.Manual == "" && c.Commands[0].program() == "kubectl" })
 	}
 	return stuck
 }
@@ -148,8 +145,8 @@ func cured(stuck, was, is []Stuck, same bool) []Stuck {
 			switch {
 			case same && s.Object == is[j].Object && s.Rule == is[j].Rule:
 				*s = is[j]
-			case example >= 0 && wayOf(s.State, s.Rule) == wayOf(is[j].State, is[j].Rule) && len(s.Cure) == len(was[example].Cure):
-				s.Cure = alike(s.Cure, was[example].Cure, is[j].Cure)
+			case example >= 0 && wayOf(s.State, s.Rule) == wayOf(is[j].State, is[j].Rule) && len(s.Cures) == len(was[example].Cures):
+				s.Cures = alike(s.Cures, was[example].Cures, is[j].Cures)
 			default:
 				continue
 			}
@@ -160,17 +157,13 @@ func cured(stuck, was, is []Stuck, same bool) []Stuck {
 }
 
 // alike are the fixes of something, by what came of those of something like it.
-func alike(own, was, is []string) (cures []string) {
-	for _, line := range is {
-		command, known, _ := strings.Cut(line, before)
-		for i := range was {
-			if other, _, _ := strings.Cut(was[i], before); other == command {
-				command, _, _ = strings.Cut(own[i], before)
-				known = strings.Replace(known, "tried: ", "tried in the same case: ", 1)
-				break
-			}
+func alike(own, was, is []Cure) (cures []Cure) {
+	for _, c := range is {
+		if at := slices.IndexFunc(was, func(other Cure) bool { return other.equal(&c.Action) }); at >= 0 {
+			c.Action, c.Proof.Borrowed = own[at].Action, true
 		}
-		cures = append(cures, command+before+known)
+		c.Borrowed = true
+		cures = append(cures, c)
 	}
 	return cures
 }

@@ -2,6 +2,8 @@ package check
 
 import (
 	"bytes"
+	"encoding/json"
+	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -11,6 +13,7 @@ import (
 
 	"statefulsim/sim"
 	"statefulsim/sim/heavy"
+	"statefulsim/sim/why"
 )
 
 // The card tells fixes that were tried and helped, and each run of a drill has those of the one in which they were.
@@ -45,21 +48,50 @@ func TestCures(t *testing.T) {
 
 // What is stuck in the same way has the fixes of the one with which they were tried, in their order and for its own names.
 func TestAlike(t *testing.T) {
-	was := []Stuck{{Object: "Pod a-0", State: "Pending", Rule: "a-0 waits for node-1", Cure: []string{"kubectl one a-0   # not tried; x", "kubectl two a-0   # not tried"}}}
-	is := []Stuck{{Object: "Pod a-0", State: "Pending", Rule: "a-0 waits for node-1", Cure: []string{"kubectl two a-0   # tried: a-0 is Ready"}}}
-	other := []Stuck{{Object: "Pod a-1", State: "Pending", Rule: "a-1 waits for node-7", Cure: []string{"kubectl one a-1   # not tried; x", "kubectl two a-1   # not tried"}},
-		{Object: "Pod a-2", State: "Pending", Rule: "a-2 has no volume", Cure: []string{"kubectl three a-2   # not tried"}}}
+	pending := func(pod, rule string, cures ...Cure) Stuck {
+		return Stuck{Object: "Pod " + pod, State: "Pending", Rule: pod + rule, Facts: Facts{Cures: cures}}
+	}
+	helps := typed("kubectl two a-0")
+	helps.Proof.Outcome = "a-0 is Ready"
+	was := untried([]Stuck{pending("a-0", " waits for node-1", typed("kubectl one a-0"), typed("kubectl two a-0"))})
+	is := []Stuck{pending("a-0", " waits for node-1", helps)}
+	other := untried([]Stuck{pending("a-1", " waits for node-7", typed("kubectl one a-1"), typed("kubectl two a-1")),
+		pending("a-2", " has no volume", typed("kubectl three a-2"))})
 	found := cured(other, was, is, false)
-	require.Equal(t, []string{"kubectl two a-1   # tried in the same case: a-0 is Ready"}, found[0].Cure)
-	require.Equal(t, []string{"kubectl three a-2   # not tried"}, found[1].Cure)
+	require.Equal(t, "[kubectl two a-1   # tried in the same case: a-0 is Ready]", fmt.Sprint(found[0].Cures))
+	require.Equal(t, "[kubectl three a-2   # not tried]", fmt.Sprint(found[1].Cures))
 	require.Equal(t, is, cured(was, was, is, true))
+}
+
+func typed(commands ...commandLine) Cure { return Cure{Action: Action{Commands: commands}} }
+
+// A worker hands over cures as values. The card has only their lines.
+func TestCuresTravelAsValues(t *testing.T) {
+	c := typed("kubectl delete pod a-0")
+	c.Proof = why.Proof{Outcome: "a-0 is Ready 9 s later", Untimed: "a-0 is Ready again", Grave: true, Costs: []why.Cost{{Writes: true, Count: 7}}}
+	c.Remarks = []why.Remark{{Topic: why.KeepsVolume, Text: "its volume is kept"}}
+	sent := Stuck{Object: "Pod a-0", Facts: Facts{Cures: []Cure{c}, DiskGone: true}}
+	data, err := json.Marshal(sent)
+	require.NoError(t, err)
+	var got Stuck
+	require.NoError(t, json.Unmarshal(data, &got))
+	require.Equal(t, sent, got)
+
+	got.Cures[0] = got.Cures[0].general([]string{outageFigure})
+	got.word()
+	card := &Card{Results: []Result{{Stuck: []Stuck{got}}}}
+	var out bytes.Buffer
+	require.NoError(t, card.JSON(&out))
+	require.Contains(t, out.String(), `"kubectl delete pod a-0   # acknowledged writes are lost; tried: a-0 is Ready again; its volume is kept"`)
+	require.NotContains(t, out.String(), "facts")
+	require.Len(t, card.Results[0].Stuck[0].Cures, 1, "other forms can still be written")
 }
 
 // What is stuck in the same way is explained once, and its fixes are told again only if they are others.
 func TestToldOnce(t *testing.T) {
-	first := Stuck{Object: "Pod a-0", State: "Terminating", Rule: "The kubelet of node-1 is silent.", Cure: []string{"kubectl one a-0"}}
-	other := Stuck{Object: "Pod a-1", State: "Terminating", Rule: "The kubelet of node-2 is silent.", Cure: []string{"kubectl one a-1"}}
-	set := Stuck{Object: "StatefulSet a", State: "1/2 ready", Rule: "It waits for a-1.", Cure: other.Cure}
+	first := Stuck{Object: "Pod a-0", State: "Terminating", Rule: "The kubelet of node-1 is silent.", Facts: Facts{Cures: []Cure{typed("kubectl one a-0")}}}
+	other := Stuck{Object: "Pod a-1", State: "Terminating", Rule: "The kubelet of node-2 is silent.", Facts: Facts{Cures: []Cure{typed("kubectl one a-1")}}}
+	set := Stuck{Object: "StatefulSet a", State: "1/2 ready", Rule: "It waits for a-1.", Facts: other.Facts}
 	c := &Card{Detailed: true, Results: []Result{{Drill: "kill", Verdict: ByHand, Stuck: []Stuck{first, other, set}}, {Drill: "delete", Verdict: ByHand, Stuck: []Stuck{first}}}}
 	var out bytes.Buffer
 	require.NoError(t, c.Text(&out, 80))
@@ -89,11 +121,11 @@ func TestBlockedTellsNothing(t *testing.T) {
 func TestNoCure(t *testing.T) {
 	for cure, want := range map[string]string{
 		"": "none of the fixes that sim tried helps",
-		"# mend the disk, or the volume that is behind it, or whatever else it is that fails": "# mend the disk, or the volume that is behind it, or whatever else it is\n      # that fails",
+		"mend the disk, or the volume that is behind it, or whatever else it is that fails": "# mend the disk, or the volume that is behind it, or whatever else it is\n      # that fails",
 	} {
 		stuck := Stuck{Object: "Pod a-0", State: "Pending"}
 		if cure != "" {
-			stuck.Cure = []string{cure}
+			stuck.Cures = []Cure{manual(cure)}
 		}
 		c := &Card{Results: []Result{{Drill: "kill", Verdict: ByHand, Stuck: []Stuck{stuck}}}}
 		var out bytes.Buffer

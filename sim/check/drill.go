@@ -33,19 +33,29 @@ type target struct {
 	name string     // for people: "mysql-0", "node-a-1 (mysql-0)"; "" if there is only one
 	what string     // its name in a step
 	set  *rules.Set // that it is, or belongs to; nil for what belongs to none
+	pair []string   // the nodes, if it is two
 }
 
 // run is one run of a drill.
 type run struct {
 	in               *Suite // the world in which it takes place
 	drill            *Drill
-	target, set      string // for people
-	what             string // the name of the target in a step
+	target, set      string   // for people
+	what             string   // the name of the target in a step
+	pair             []string // see target
 	steps            []string
 	files            string
 	clusters         string        // the key of the scenario, if the run names any
 	at               time.Duration // when the drill begins
 	length, patience time.Duration
+}
+
+// nodes are the names of the nodes that a run hits, if its drill is one that hits nodes.
+func (r *run) nodes() []string {
+	if r.pair != nil {
+		return r.pair
+	}
+	return []string{r.what}
 }
 
 // starting is the drill in which nothing goes wrong. All others begin where it ends.
@@ -55,7 +65,7 @@ var starting = Drill{ID: "start", What: "everything is created in an empty clust
 func (d *Drill) runs(b *Suite) []run {
 	var all []run
 	for _, t := range d.hits(b) {
-		r := run{in: b, drill: d, target: t.name, what: t.what, steps: d.steps(b, t), at: b.began, length: d.length, patience: b.base.patience()}
+		r := run{in: b, drill: d, target: t.name, what: t.what, pair: t.pair, steps: d.steps(b, t), at: b.began, length: d.length, patience: b.base.patience()}
 		if d.files != nil {
 			r.files = d.files(b, t)
 		}
@@ -121,7 +131,7 @@ func eachPod(b *Suite) (targets []target) {
 	for i := range b.base.Sets {
 		s := &b.base.Sets[i]
 		for _, m := range members(s) {
-			targets = append(targets, target{trace.Name(s.Namespace, s.Pod(m)), s.Pod(m), s})
+			targets = append(targets, target{name: trace.Name(s.Namespace, s.Pod(m)), what: s.Pod(m), set: s})
 		}
 	}
 	return targets
@@ -174,7 +184,7 @@ func eachLargeSet(b *Suite) []target {
 func (b *Suite) setsOf(least int) (targets []target) {
 	for i := range b.base.Sets {
 		if s := &b.base.Sets[i]; s.Replicas >= least {
-			targets = append(targets, target{trace.Name(s.Namespace, s.Name), s.Name, s})
+			targets = append(targets, target{name: trace.Name(s.Namespace, s.Name), what: s.Name, set: s})
 		}
 	}
 	return targets

@@ -12,7 +12,7 @@ var twoNodes = Drill{ID: "two-nodes", does: software.Killed, What: "two nodes wi
 	lacks: "no database keeps its data in parts on three or more nodes", length: blip,
 	hits: worstPairs,
 	steps: func(b *Suite, t target) []string {
-		one, other, _ := strings.Cut(t.what, " and ")
+		one, other := t.pair[0], t.pair[1]
 		return []string{b.step(0, "for: "+blip.String()+", crash: node "+one), b.step(0, "for: "+blip.String()+", crash: node "+other)}
 	}}
 
@@ -24,15 +24,16 @@ func worstPairs(b *Suite) (pairs []target) {
 		if len(all) < 3 {
 			continue
 		}
-		most, pair := -1, ""
+		most, pair := -1, []string{}
 		for i, one := range all {
 			for _, other := range all[i+1:] {
 				if n := l.stranded(l.in(nodes, one, other)); n > most {
-					most, pair = n, one+" and "+other
+					most, pair = n, []string{one, other}
 				}
 			}
 		}
-		pairs = append(pairs, target{name: pair, what: pair})
+		both := strings.Join(pair, " and ")
+		pairs = append(pairs, target{name: both, what: both, pair: pair})
 	}
 	return pairs
 }

@@ -41,9 +41,10 @@ type Change struct {
 	Anew     string `json:"anew,omitempty"`  // how to apply it where the set runs already, if the API server refuses to change it
 	Patch    string `json:"patch"`           // strategic merge patches, and objects that are new
 
-	advice Advice
-	beside string
-	fails  bool // one of the drills that it costs is not survived with it
+	advice   Advice
+	beside   string
+	fails    bool // one of the drills that it costs is not survived with it
+	worsened int  // how many drills Costs names
 }
 
 // LeftOut is advice that was not followed, and why.
@@ -71,12 +72,10 @@ var aside = regexp.MustCompile(` +# (in place of|and mount it|or set up) .*`)
 
 // change is what to do to follow a piece of advice.
 func (a *Advice) change() *Change {
-	c := &Change{Rule: a.Rule, Severity: a.Severity, Object: a.Object, Where: a.Where, Template: a.Template, What: a.What, Why: cmp.Or(a.tip.Why, a.tip.Rule.Why), Heed: strings.TrimSpace(a.tip.Heed() + " " + a.heed), Buys: a.Proof, Anew: a.Anew, Patch: aside.ReplaceAllString(a.tip.Patch(), ""),
+	c := &Change{Rule: a.Rule, Severity: a.Severity, Object: a.Object, Where: a.Where, Template: a.Template, What: a.What, Why: cmp.Or(a.tip.Why, a.tip.Rule.Why), Heed: strings.TrimSpace(a.tip.Heed() + " " + a.heed), Anew: a.Anew, Patch: aside.ReplaceAllString(a.tip.Patch(), ""),
 		advice: *a, beside: a.tip.Set.Manifest.Pos.File}
-	if len(a.tried) > 0 { // others may, and the verdict counts all
-		c.Buys = strings.Replace(c.Buys, "no drill can show it", "it made no difference in the drills where it was tried alone", 1)
-	}
-	if strings.HasPrefix(c.Buys, "not tried") { // by itself: it is now, with the others
+	c.Buys = a.proof.text(a.ofMust, len(a.tried) > 0)
+	if a.proof.kind == notTried { // by itself: it is now, with the others
 		c.Buys = "none of the drills that ran shows its benefit"
 	}
 	return c

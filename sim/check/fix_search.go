@@ -188,7 +188,7 @@ func (s *Search) parted(ctx context.Context, is state, wanted []*Change, drills 
 		worse := s.harmed(is.card, card, drills)
 		if c.Severity == rules.Must && !slices.Contains(worse, starting.ID) { // that is the price: what must be changed is worse still, or hides what comes next
 			for _, drill := range worse {
-				s.paid[drill], c.Costs, c.fails = true, words.And(worse), !card.survives(worse)
+				s.paid[drill], c.Costs, c.worsened, c.fails = true, words.And(worse), len(worse), !card.survives(worse)
 			}
 			worse = nil
 		}

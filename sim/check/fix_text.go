@@ -105,7 +105,7 @@ func (p page) change(number int, c *Change, detailed bool) {
 	if c.Severity == rules.Must {
 		buys = strings.TrimPrefix(buys+"; the check fails without this change", "; ")
 	}
-	switch n := strings.Count(c.Costs, " and ") + 1; {
+	switch n := c.worsened; {
 	case c.Costs == "":
 	case c.fails:
 		buys += "; " + c.Costs + " then " + words.Plural(n, "ends", "end") + " worse: run the check again for the next step"

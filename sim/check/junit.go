@@ -63,8 +63,8 @@ func (r *Result) told() string {
 	b.WriteString(r.Verdict + ": " + r.Reason + "\n" + accepted(r.Accepted))
 	for _, s := range r.Stuck {
 		b.WriteString("\n" + s.Object + ": " + s.State + "\n" + s.Rule + "\n")
-		for _, cure := range s.Cure {
-			b.WriteString("fix: " + cure + "\n")
+		for _, cure := range s.Cures {
+			b.WriteString("fix: " + cure.String() + "\n")
 		}
 	}
 	return b.String()

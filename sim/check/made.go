@@ -69,26 +69,18 @@ func shippedYAML(field string, t *rules.Tip) string {
 
 var replicasLine = regexp.MustCompile(`(?m)^replicas: \d+`)
 
-// rewrites finds commands that change the fields of an object, or delete a set or a budget.
-var rewrites = regexp.MustCompile(`kubectl (?:patch|edit|scale|set|replace|rollout undo|delete (?:statefulsets?|sts|pdb|poddisruptionbudgets?))\b`)
-
-// temperMade takes out the fixes that change an object which an instance makes: its operator would undo them.
-func (b *baseScenario) temperMade(stuck *Stuck) {
+// heedMakers takes out the fixes that change an object which an instance makes: its operator would undo them.
+func (b *baseScenario) heedMakers(stuck *Stuck) {
 	for _, m := range b.Objects {
-		if m.MadeBy == "" || len(stuck.Cure) == 0 {
+		if m.MadeBy == "" || len(stuck.Cures) == 0 {
 			continue
 		}
-		stuck.Cure = slices.DeleteFunc(stuck.Cure, func(cure string) bool {
-			command, _, _ := strings.Cut(cure, before)
-			return rewrites.MatchString(command) && slices.Contains(strings.Fields(strings.ReplaceAll(command, "/", " ")), m.Object.GetName())
-		})
-		switch {
-		case len(stuck.Cure) > 0:
-		case b.shippedSet(m) != nil:
-			stuck.Cure = []string{"# the Presslabs operator manages these objects: change " + m.MadeBy + ", or follow the operator's manual"}
-		default:
-			stuck.Cure = []string{"# kro manages these objects: change " + m.MadeBy + " or its definition"}
+		instead := "kro manages these objects: change " + m.MadeBy + " or its definition"
+		if b.shippedSet(m) != nil {
+			instead = "the Presslabs operator manages these objects: change " + m.MadeBy + ", or follow the operator's manual"
 		}
+		names := func(line commandLine) bool { return line.names(m.Object.GetName()) }
+		stuck.drop(func(c Cure) bool { return c.runs(commandLine.rewrites) && c.runs(names) }, instead)
 	}
 }
 

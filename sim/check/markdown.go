@@ -23,9 +23,8 @@ var signs = map[string]string{"PASS": "✅", "OPEN": "❔", "FAIL": "❌"}
 // folded below, so that both forms give the same warnings. The error is that of w.
 func (c *Card) Markdown(w io.Writer) error {
 	var m markdown.Comment
-	mark, verdict, _ := strings.Cut(c.Verdict, "  ")
-	m.Heading(signs[mark] + " sim check: " + mark)
-	m.Paragraph(markdown.Line(sentence(verdict)))
+	m.Heading(signs[c.mark] + " sim check: " + c.mark)
+	m.Paragraph(markdown.Line(sentence(c.summary)))
 	m.Table(c.worstDrills())
 	m.List(c.mostUrgent())
 	if c.Alerts != nil {

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/why"
 )
 
 // A claim that no container mounts holds nothing.
@@ -105,10 +106,12 @@ func TestWhatStandsThere(t *testing.T) {
 
 // A card has no files that its commands could apply.
 func TestCuresWithoutFiles(t *testing.T) {
-	const cure = "kubectl apply -f db-0-volumes.yaml && kubectl delete pvc data-db-0 --wait=false" + before + "data-db-0 starts empty; db-0-volumes.yaml has local PersistentVolumes for node-a-1, where the disks have to be mounted first; the rest"
-	is := withoutFile(cure)
+	c := typed("kubectl apply -f db-0-volumes.yaml", "kubectl delete pvc data-db-0 --wait=false")
+	c.Volumes, c.Note = "db-0-volumes.yaml", "data-db-0 starts empty"
+	c.Remarks = []why.Remark{{Topic: why.NeedsVolumes, Text: "db-0-volumes.yaml has local PersistentVolumes"}, {Text: "the rest"}}
+	is := c.general(nil).String()
 	require.NotContains(t, is, "volumes.yaml")
-	require.Contains(t, is, "kubectl delete pvc data-db-0 --wait=false"+before+"data-db-0 starts empty; first create a PersistentVolume of the same class for each")
+	require.Contains(t, is, "kubectl delete pvc data-db-0 --wait=false   # data-db-0 starts empty; first create a PersistentVolume of the same class for each")
 	require.Contains(t, is, "; the rest")
 	require.Equal(t, "The volume is on node-a, which is gone. Then", withoutTimes("The volume is on node-a, which has been gone since 180.5 s. Then"))
 }

@@ -1,7 +1,6 @@
 package check
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -147,36 +146,24 @@ func (b *baseScenario) lacks(d *Drill) string {
 	return d.lacks
 }
 
-// edits finds commands that change an object, other than by deleting a pod or a claim or by touching a node.
-var edits = regexp.MustCompile(`kubectl (?:patch|edit|scale|set|apply|replace|rollout|annotate|label|debug|exec) |\b(?:statefulsets?|sts|pdb|poddisruptionbudgets?)\b[ /]`)
-
-// temperOperated takes out the fixes that an operator would undo, or whose objects it does not have, and calls claims by their real names.
-func (b *baseScenario) temperOperated(stuck *Stuck) {
+// heedOperators takes out the fixes that an operator would undo, or whose objects it does not have, and calls claims by their real names.
+func (b *baseScenario) heedOperators(stuck *Stuck) {
 	set := b.setOf(stuck.Object)
 	for _, d := range b.resources() {
-		own, had := set != nil && set.Operated() == d, len(stuck.Cure)
-		stuck.Cure = slices.DeleteFunc(stuck.Cure, func(cure string) bool {
-			command, _, _ := strings.Cut(cure, before)
-			return edits.MatchString(command) && !strings.Contains(command, " patronictl ") && (own || namesObject(command, d))
-		})
-		switch {
-		case own && stuck.State == "Running, not Ready" && d.Operator.KeepsOut != "":
-			stuck.Cure = []string{"# " + d.Operator.KeepsOut}
-		case had > 0 && len(stuck.Cure) == 0:
-			stuck.Cure = []string{"# " + d.Operator.Name + " manages these objects: change " + d.String() + ", or follow the operator's manual"}
+		own := set != nil && set.Operated() == d
+		patroni := func(line commandLine) bool { return line.names("patronictl") }
+		created := func(line commandLine) bool {
+			return slices.ContainsFunc(d.Objects, func(o operated.Object) bool { return line.names(o.GetName()) })
+		}
+		stuck.drop(func(c Cure) bool { return c.runs(commandLine.edits) && !c.runs(patroni) && (own || c.runs(created)) },
+			d.Operator.Name+" manages these objects: change "+d.String()+", or follow the operator's manual")
+		if own && stuck.State == "Running, not Ready" && d.Operator.KeepsOut != "" {
+			stuck.Cures = []Cure{manual(d.Operator.KeepsOut)}
 		}
 		for _, m := range d.Members {
-			claims := strings.NewReplacer(m.Prefix+m.Set.Name+"-", m.Set.Name+"-")
-			stuck.Rule = claims.Replace(stuck.Rule)
-			for j := range stuck.Cure {
-				stuck.Cure[j] = claims.Replace(stuck.Cure[j])
-			}
+			simulated, actual := m.Prefix+m.Set.Name+"-", m.Set.Name+"-"
+			stuck.Rule = strings.ReplaceAll(stuck.Rule, simulated, actual)
+			stuck.each(func(c *Cure) { c.renames = append(c.renames, simulated, actual) })
 		}
 	}
-}
-
-// namesObject reports whether a command names an object that the operator of a database creates.
-func namesObject(command string, d *operated.Database) bool {
-	named := strings.Fields(strings.ReplaceAll(command, "/", " "))
-	return slices.ContainsFunc(d.Objects, func(o operated.Object) bool { return slices.Contains(named, o.GetName()) })
 }

@@ -107,8 +107,10 @@ func TestAdviceAboutResources(t *testing.T) {
 func TestNoFixEditsWhatOperatorCreates(t *testing.T) {
 	base, err := newBaseScenario(fstest.MapFS{"m.yaml": {Data: []byte(kafkaPools + "---\n" + postgresCluster)}}, "check", []string{"m.yaml"}, Options{})
 	require.NoError(t, err)
-	stuck := Stuck{Object: "PodDisruptionBudget log-kafka", Cure: []string{"kubectl patch pdb log-kafka -p {}", "kubectl patch pdb web -p {}", "kubectl delete pvc pgdata-db-1"}}
-	base.temperOperated(&stuck)
+	stuck := Stuck{Object: "PodDisruptionBudget log-kafka"}
+	stuck.Cures = []Cure{typed("kubectl patch pdb log-kafka -p {}"), typed("kubectl patch pdb web -p {}"), typed("kubectl delete pvc pgdata-db-1")}
+	base.heedOperators(&stuck)
+	stuck.word()
 	assert.Equal(t, []string{"kubectl patch pdb web -p {}", "kubectl delete pvc db-1"}, stuck.Cure)
 }
 

@@ -10,7 +10,6 @@ import (
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/why"
 )
 
 // Figures of a result that can be those of another program than runs in the sets.
@@ -28,7 +27,7 @@ func (b *Suite) trouble(r *run, s *rules.Set, rec *sim.Recording) (does software
 	together := false // they share the node or the zone that is hit
 	for m := range s.Replicas {
 		at := b.places[s.Namespace+"/"+s.Pod(m)]
-		onNode := slices.Contains(strings.Split(r.what, " and "), at.node)
+		onNode := slices.Contains(r.nodes(), at.node)
 		together = together || r.what != "" && (onNode || r.what == at.zone)
 		if r.what == "" || onNode || slices.Contains([]string{s.Pod(m), s.Name, at.zone}, r.what) { // everything, or a pod, a set, a node or a zone
 			hits = append(hits, m)
@@ -239,7 +238,7 @@ func (b *Suite) withMachines(r *Result) string {
 		s := &b.base.Sets[i]
 		for _, m := range lacking(r, s) {
 			gone := func(is Stuck) bool {
-				return is.Object == "Pod "+trace.Name(s.Namespace, s.Pod(m)) && strings.Contains(is.Rule, why.WentWithMachine)
+				return is.Object == "Pod "+trace.Name(s.Namespace, s.Pod(m)) && is.DiskGone
 			}
 			if class := s.Spec.VolumeClaimTemplates; slices.ContainsFunc(r.Stuck, gone) && len(class) > 0 && class[0].Spec.StorageClassName != nil {
 				return fmt.Sprintf(": the volumes of %s%s (storageClassName: %s), and each is deleted with its machine", s.Name, ofNodes, *class[0].Spec.StorageClassName)

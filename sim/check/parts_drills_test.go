@@ -149,7 +149,8 @@ func TestRedisMeetsAddresses(t *testing.T) {
 func TestAClaimInsideAnEmptyDirKeepsTheData(t *testing.T) {
 	manifest := strings.NewReplacer("volumeMounts: [", "volumeMounts: [{name: home, mountPath: /var/lib}, ", "      containers:", "      volumes: [{name: home, emptyDir: {}}]\n      containers:").
 		Replace(partOf("db", "3", "/var/lib/rabbitmq", "image: 'rabbitmq:4.2'"))
-	require.Empty(t, baseOf(t, manifest).without("Pod db-0"))
+	base := baseOf(t, manifest)
+	require.Empty(t, base.movedPod(base.setOf("Pod db-0")))
 }
 
 func TestADatabaseOfSeveralSetsGoesByItsSoftware(t *testing.T) {

@@ -129,7 +129,7 @@ func (b *Suite) exposed(r *run, l *layout) *software.Lag {
 	var gone []string
 	switch r.drill.ID {
 	case "node-power", twoNodes.ID:
-		gone = l.in(nodes, strings.Split(r.what, " and ")...)
+		gone = l.in(nodes, r.nodes()...)
 	case "zone-outage":
 		gone = l.in(zones, r.what)
 	case "blackout":

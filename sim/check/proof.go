@@ -180,13 +180,75 @@ func (b *Suite) Take(results []Result, task int, found []Result) {
 
 // proof is what came of trying a tip.
 type proof struct {
-	text     string
+	kind     proofKind
+	detail   string   // what its kind leaves open
+	untried  []string // further drills that the change may affect
 	helps    bool     // something is better, and nothing is worse
 	survived []string // the drills that are survived, and were not
 	harms    bool     // something ends worse
 	slows    bool     // nothing does, but clients wait for longer: that is no reason against a good practice
 	tried    []string // the drills that were run for it, those first in which something is better
 	better   []string // those
+}
+
+// proofKind is what a proof says.
+type proofKind int
+
+const (
+	plainProof   proofKind = iota // only its detail, which may be empty
+	someBetter                    // the detail is what is better
+	onlySlower                    // the detail is what takes longer
+	noDifference                  // the detail names the drills
+	noDrill                       // no drill can show it
+	notTried                      // the detail is why
+	notShown                      // the detail names the drills that are not simulated
+	noStart                       // it was tried, and the sets still do not start
+)
+
+// inconclusive reports whether the drills could not judge the change.
+func (p *proof) inconclusive() bool {
+	return p.kind == notTried || p.kind == notShown || p.kind == noStart
+}
+
+// practice is what advice is called that makes no drill end better.
+const practice = "best practice"
+
+// text words the proof. A must is never called a practice: it has its reason, whether or not a drill shows that. together means that the
+// change was tried alone before, and now stands among others.
+func (p *proof) text(must, together bool) string {
+	text, label := p.detail, practice+": "
+	if must {
+		label = ""
+	}
+	switch {
+	case p.kind == someBetter:
+		text = "with this change, " + p.detail + "; other drills were not compared"
+	case p.kind == onlySlower && must:
+		text = "with this change, " + p.detail
+	case p.kind == onlySlower:
+		text = practice + ", although " + p.detail
+	case p.kind == noDifference && must:
+		text = "its benefit does not show in " + p.detail
+	case p.kind == noDifference:
+		text = label + "it makes no difference in " + p.detail
+	case p.kind == noDrill && together:
+		text = label + "it made no difference in the drills where it was tried alone"
+	case p.kind == noDrill:
+		text = label + "no drill can show it"
+	case p.kind == notTried:
+		text = "not tried" + p.detail
+	case p.kind == notShown:
+		text = "not shown: how " + p.detail + " is not simulated"
+	case p.kind == noStart:
+		text = "tried" + p.detail
+	}
+	switch {
+	case p.untried == nil:
+		return text
+	case p.kind == someBetter:
+		return text + ", such as " + words.And(p.untried) + ", which it may also affect"
+	}
+	return text + "; not tried in " + strings.Join(p.untried, ", ") + ", which it may also affect"
 }
 
 // prove compares the drills that a tip concerns with how they went without it.
@@ -206,33 +268,31 @@ func (b *Suite) prove(tip int, results []Result) proof {
 	is.better = slices.DeleteFunc(slices.Clone(is.tried), func(drill string) bool { return c.gain(drill) > 0 })
 	switch {
 	case !b.tips[tip].Triable():
-		is.text = ""
+		is.kind, is.detail = plainProof, ""
 	case len(c.tried) == 0 && b.oneOfSeveral(&b.tips[tip]):
-		is.text = "not tried alone: give volumes to all sets of this database together"
+		is.kind, is.detail = notTried, " alone: give volumes to all sets of this database together"
 	case b.starts() && len(c.tried) == 0 && needs+strings.Join(b.tips[tip].Rule.Beside, "") != "" && b.adrift(&b.tips[tip]) != "":
-		is.text = "not tried: the results depend on " + b.adrift(&b.tips[tip]) + "; fix that first"
+		is.kind, is.detail = notTried, ": the results depend on "+b.adrift(&b.tips[tip])+"; fix that first"
 	case b.interrupted && len(c.tried) == 0:
-		is.text = "not tried: the check was interrupted"
+		is.kind, is.detail = notTried, ": the check was interrupted"
 	case (!b.starts() || b.partly && b.base.Exits(b.tips[tip].Set) != "") && len(c.tried) > 0 && !is.helps && !is.harms:
-		is.text = "tried" + b.besides(tip)
+		is.kind, is.detail = noStart, b.besides(tip)
 	case !b.starts() && len(c.tried) == 0 && len(b.concerned(tip)) == 0:
-		is.text = "not tried: the sets do not start"
+		is.kind, is.detail = notTried, ": the sets do not start"
 	case len(c.tried) == 0 && b.tips[tip].Undrilled:
-		is.text = "not shown: how start ends is not simulated"
+		is.kind, is.detail = notShown, "start ends"
 	case len(c.tried) == 0 && b.veiled(tip, results) != nil:
 		veiled := b.veiled(tip, results)
-		is.text = "not shown: how " + words.And(veiled) + " " + words.Plural(len(veiled), "ends", "end") + " is not simulated"
+		is.kind, is.detail = notShown, words.And(veiled)+" "+words.Plural(len(veiled), "ends", "end")
 	case len(b.concerned(tip)) > 0 && len(c.tried) == 0:
-		is.text = "not tried: the YAML is only an example"
+		is.kind, is.detail = notTried, ": the YAML is only an example"
 	case needs != "" && len(c.tried) == 0 && slices.ContainsFunc(b.notRun, func(n NotRun) bool { return n.Drill == needs }): // nobody could run it
 	case needs != "" && len(c.tried) == 0:
-		is.text = "not tried: needs the drill " + needs
+		is.kind, is.detail = notTried, ": needs the drill "+needs
 	case len(c.tried) == 0 && untried != nil:
-		is.text = "not tried: needs " + words.Plural(len(untried), "the drill ", "the drills ") + strings.Join(untried, ", ")
-	case untried != nil && strings.HasSuffix(is.text, uncompared):
-		is.text += ", such as " + words.And(untried) + ", which it may also affect"
-	case untried != nil:
-		is.text += "; not tried in " + strings.Join(untried, ", ") + ", which it may also affect"
+		is.kind, is.detail = notTried, ": needs "+words.Plural(len(untried), "the drill ", "the drills ")+strings.Join(untried, ", ")
+	default:
+		is.untried = untried
 	}
 	return is
 }

@@ -71,10 +71,18 @@ type Stuck struct {
 	Until  string   `json:"until,omitempty"` // what ends it; "" if nothing does
 	Rule   string   `json:"rule"`
 	Source string   `json:"source"`
-	Cure   []string `json:"cure"`
+	Cure   []string `json:"cure"` // Cures as lines; only in a card
 	Links  []string `json:"links"`
 
 	Blockers []string `json:"blockers,omitempty"` // the Deployments whose pods have the place that a pod needs: whom the scheduler puts there first is chance
+
+	Facts `json:"facts,omitzero"` // for the way from a worker; Card.JSON leaves them out
+}
+
+// Facts are the values behind the words of what is stuck.
+type Facts struct {
+	Cures    []Cure
+	DiskGone bool // the pod's data went with its machine
 }
 
 // Together are two pods of a set in one place.

@@ -61,8 +61,11 @@ func (a *Advice) Steps() (all []sarif.Paragraph) {
 		if part.Where != a.place.String() {
 			where += ", at " + part.Where
 		}
+		if where != "" {
+			where = " (" + where + ")"
+		}
 		if part.YAML != "" {
-			all = append(all, sarif.Paragraph{Text: strings.Replace("What to write ("+where+"):", " ()", "", 1), Code: part.YAML})
+			all = append(all, sarif.Paragraph{Text: "What to write" + where + ":", Code: part.YAML})
 		}
 	}
 	if a.Command != "" {

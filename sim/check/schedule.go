@@ -139,7 +139,7 @@ func (s *Schedule) SoFar() (c *Card, pending []string) {
 	defer s.b.base.Remember()()
 	c = &Card{Seed: s.b.seed, Assumed: s.b.base.assumed, Results: append([]Result{s.b.begun()}, s.results...)}
 	for i := range c.Results {
-		s.b.temper(&c.Results[i])
+		s.b.base.forReader(&c.Results[i])
 	}
 	s.b.accept(c)
 	c.Results = slices.DeleteFunc(c.Results, func(r Result) bool { return r.Drill == "" || slices.Contains(pending, r.Drill) })

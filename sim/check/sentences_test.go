@@ -37,7 +37,7 @@ func TestComparisonOfWhatIsNotKnown(t *testing.T) {
 		all.add("drain", p)
 		proof := all.proof()
 		require.False(t, proof.helps || proof.harms)
-		require.Equal(t, "best practice: no drill can show it", proof.text)
+		require.Equal(t, "best practice: no drill can show it", proof.text(false, false))
 	}
 }
 

@@ -52,8 +52,7 @@ type Hit struct {
 
 // Sheet returns what Text writes.
 func (c *Card) Sheet() *Sheet {
-	s := &Sheet{}
-	s.Mark, s.Verdict, _ = strings.Cut(words.Printable(c.Verdict), "  ")
+	s := &Sheet{Mark: c.mark, Verdict: words.Printable(c.summary)}
 	page{sheet: s}.card(c)
 	return s
 }

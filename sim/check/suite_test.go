@@ -226,7 +226,7 @@ func TestFormats(t *testing.T) {
 
 	b.Reset()
 	require.NoError(t, c.JSON(&b))
-	var back Card
+	back := Card{mark: c.mark, summary: c.summary}
 	require.NoError(t, json.Unmarshal(b.Bytes(), &back))
 	require.Equal(t, fmt.Sprintf("%+v", *c), fmt.Sprintf("%+v", back)) // in this form an empty list is the same as none
 }

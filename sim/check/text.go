@@ -17,8 +17,7 @@ import (
 // The error is that of w.
 func (c *Card) Text(w io.Writer, width int) error {
 	p := page{out: bufio.NewWriter(w), width: width}
-	mark, verdict, _ := strings.Cut(c.Verdict, "  ")
-	p.prose(mark+"  ", verdict)
+	p.prose(c.mark+"  ", c.summary)
 	p.card(c)
 	return p.out.Flush()
 }
@@ -104,16 +103,23 @@ func (p page) verbatim(indent, text string) {
 	}
 }
 
-// command writes one that somebody may copy, over several lines if it is long, and before it what it does.
-func (p page) command(indent, text string) {
-	command, what, _ := strings.Cut(text, before)
-	if hint, is := strings.CutPrefix(command, "# "); is { // nothing to type: what it costs stands behind it
-		p.prose(indent+"# ", strings.TrimSuffix(hint+"; "+what, "; "))
-		return
+// cure writes a cure: its commands below what is known of them, or else what to do before that.
+func (p page) cure(indent string, c *Cure) {
+	switch comment := c.comment(); {
+	case c.Manual != "" && comment == "":
+		p.prose(indent+"# ", c.what())
+	case c.Manual != "":
+		p.prose(indent+"# ", c.what()+"; "+comment)
+	case comment != "":
+		p.prose(indent+"# ", comment)
+		fallthrough
+	default:
+		p.command(indent, c.what())
 	}
-	if what != "" {
-		p.prose(indent+"# ", what)
-	}
+}
+
+// command writes one that somebody may copy, over several lines if it is long.
+func (p page) command(indent, command string) {
 	if p.sheet != nil {
 		p.sheet.detail("code", command)
 		return
@@ -168,36 +174,38 @@ func withoutTimes(text string) string {
 func (p page) stuck(s *Stuck, in *Result, detailed bool, told map[string]string) {
 	const indent = "    "
 	waits := s.Object + ": " + s.State + ", until " + instants.ReplaceAllString(cmp.Or(s.Until, "someone intervenes"), "")
-	var commands string
-	for _, cure := range s.Cure {
-		command, _, _ := strings.Cut(cure, before)
-		commands += command + "\n"
+	var commands, foremost string
+	for i := range s.Cures {
+		if commands += s.Cures[i].what() + "\n"; i == 0 {
+			foremost = s.Cures[i].what()
+		}
 	}
-	foremost, _, _ := strings.Cut(commands, "\n")
 	like := wayOf(s.State, s.Rule)
 	switch first := told[like]; {
 	case !detailed, s.Rule != "" && strings.Contains(in.Reason, strings.TrimSuffix(s.Rule, ".")): // or it has just been told
+	case first != "" && first == in.Drill:
+		waits += ": as above"
 	case first != "":
-		waits += strings.Replace(": as in "+first, "in "+in.Drill, "above", 1)
+		waits += ": as in " + first
 	default:
 		waits += ". " + withoutTimes(s.Rule)
 	}
 	p.prose(indent, waits)
 	switch {
-	case len(s.Cure) == 0:
+	case len(s.Cures) == 0:
 		p.prose(indent+"  ", "none of the fixes that sim tried helps")
 	case !detailed && in.Parts != nil && in.Trouble != "" && told[like+foremost] != "": // it was tried there
 		p.prose(indent+"  # ", "the fix is the same as in "+told[like+foremost])
 	case !detailed:
-		p.command(indent+"  ", s.Cure[0])
+		p.cure(indent+"  ", &s.Cures[0])
 	case told[like+commands] != "": // where the rule is
-	case told[commands] == in.Drill && slices.ContainsFunc(s.Cure, untyped): // nobody has tried it
+	case told[commands] == in.Drill && slices.ContainsFunc(s.Cures, Cure.unproven): // nobody has tried it
 		p.prose(indent+"  # ", "as above")
 	case told[commands] == in.Drill:
 		p.prose(indent+"  # ", "the same fix works")
 	default:
-		for _, cure := range s.Cure {
-			p.command(indent+"  ", cure)
+		for i := range s.Cures {
+			p.cure(indent+"  ", &s.Cures[i])
 		}
 	}
 	for _, key := range []string{like, like + commands, like + foremost} {
@@ -206,16 +214,11 @@ func (p page) stuck(s *Stuck, in *Result, detailed bool, told map[string]string)
 	told[commands] = in.Drill
 }
 
-// untyped reports whether a fix is something to do by hand, or a command that was not tried.
-func untyped(cure string) bool {
-	return strings.HasPrefix(cure, "# ") || strings.Contains(cure, before+"not tried")
-}
-
 // because is why the run ended as it did, with what it hit. A long reason is told once.
 func (r *Result) because(told map[string]string) string {
 	const short = 60
-	where, reason := strings.TrimPrefix(r.Target+": ", ": "), r.Reason
-	if strings.HasPrefix(reason, where) {
+	where, reason := r.Target+": ", r.Reason
+	if r.Target == "" || strings.HasPrefix(reason, where) {
 		where = ""
 	}
 	switch first := told[reason]; {

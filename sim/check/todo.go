@@ -246,7 +246,7 @@ func (p page) piece(a *Advice, detailed bool) {
 			p.prose(indent, heed)
 		}
 	}
-	if a.Proved || strings.HasPrefix(a.Proof, "not ") || strings.HasPrefix(a.Proof, "tried") {
+	if a.Proved || a.proof.inconclusive() {
 		p.prose(indent, a.Proof)
 	}
 	if a.tip != nil && a.Accepted == "" && a.tip.Then() != "" {

@@ -26,12 +26,13 @@ func (w *watch) consider(about *subject, forSpot bool, with func(propose.Labels)
 // assume says which labels the proposed rules depend on.
 func (a *Alerts) assume(w *watch, chosen []int) {
 	var offered []propose.Rule
-	how := "as kube-prometheus has them"
+	how, respelled := "as kube-prometheus has them", false
 	for _, n := range chosen {
 		c := &w.candidates[n]
 		if offered = append(offered, c.offered); c.Expr != c.offered.Expr {
+			respelled = true
 			how = "following your own rules (sim tried the same expressions with the labels of kube-prometheus)"
-		} else if w.labels != (propose.Labels{}) && !strings.HasPrefix(how, "following") {
+		} else if w.labels != (propose.Labels{}) && !respelled {
 			how = "following your own rules"
 		}
 	}

@@ -165,14 +165,14 @@ func (c *Comparison) findUnsimulated() {
 func (c *Comparison) findFirstCard(g *group) {
 	s := g.sides[now]
 	failing, unknown, of := s.Failing(s.results)
-	says := fmt.Sprintf("Of %s, %s %s %d.", words.Count(of, "drill"), g, words.Plural(len(g.sets), "fails", "fail"), len(failing))
+	says := fmt.Sprintf("Of %s, %s %s ", words.Count(of, "drill"), g, words.Plural(len(g.sets), "fails", "fail"))
 	switch start := g.costs[0][now][0]; {
 	case start.Worst > 0:
 		says = fmt.Sprintf("The pods of %s do not start: %s.", g, start.Reason)
 	case failing == nil:
-		says = strings.TrimSuffix(says, "0.") + "none."
+		says += "none."
 	default:
-		says = strings.TrimSuffix(says, ".") + ": " + strings.Join(failing, ", ") + "."
+		says += fmt.Sprintf("%d: %s.", len(failing), strings.Join(failing, ", "))
 	}
 	if unknown != nil {
 		says += " Not simulated: " + strings.Join(unknown, ", ") + "."

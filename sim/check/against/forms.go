@@ -24,10 +24,10 @@ const mostInSight = 5
 // Markdown writes the report as a comment for a pull request: a sentence for each cause, and all others folded. The error is that of w.
 func (r *Report) Markdown(w io.Writer) error {
 	var m markdown.Comment
-	mark, told, _ := strings.Cut(r.Verdict, "  ")
+	mark, told := r.mark, r.summary
 	m.Heading(signs[mark] + " sim check: " + mark)
 	if len(r.Findings) > 0 && r.leads(r.Findings[0]) {
-		told = strings.TrimPrefix(told, r.Findings[0].withCause())
+		told = r.rest
 	}
 	if told != "" {
 		m.Paragraph(markdown.Line(told))

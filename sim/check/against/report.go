@@ -30,6 +30,12 @@ type Report struct {
 	Detailed bool `json:"-"` // the text tells everything
 
 	drilled bool // the change can touch some sets
+
+	// The parts of Verdict.
+	mark    string
+	lead    *Finding // whose sentence comes first; nil if none does
+	summary string   // all after the mark
+	rest    string   // all after the first sentence
 }
 
 // Finding is one thing that a change does.
@@ -153,31 +159,36 @@ func (c *Comparison) conclude() {
 	})
 	failing := slices.DeleteFunc(r.of(Worse), func(f *Finding) bool { return !f.fails() })
 	r.Passed, r.drilled = len(failing) == 0, len(c.groups) > 0
-	mark, told := c.verdict(failing)
+	r.mark, r.summary = c.verdict(failing)
+	r.rest = ""
 	if accepted := len(r.of(Worse)) - len(failing); accepted > 0 {
-		told += fmt.Sprintf(" %s worse and accepted.", words.Count(accepted, "finding")+words.Plural(accepted, " is", " are"))
+		r.rest += fmt.Sprintf(" %s worse and accepted.", words.Count(accepted, "finding")+words.Plural(accepted, " is", " are"))
 	}
 	if r.Interrupted {
-		told += " The search for causes was interrupted."
+		r.rest += " The search for causes was interrupted."
 	}
-	r.Verdict = mark + "  " + told
+	r.summary += r.rest
+	r.Verdict = r.mark + "  " + r.summary
 	r.Findings = append([]*Finding{}, r.Findings...)
 	for _, list := range []*[]string{&r.Compared, &r.Untouched, &r.NotCompared, &r.Chance} {
 		*list = append([]string{}, *list...) // programs get a list, not null
 	}
 }
 
-// verdict says the most important thing first.
+// verdict says the most important thing first. If that is a finding, it becomes the lead of the report.
 func (c *Comparison) verdict(failing []*Finding) (mark, told string) {
 	r := &c.report
+	r.lead = nil
 	switch better := r.of(Better); {
 	case len(failing) > 0:
+		r.lead = failing[0]
 		return "WORSE", failing[0].withCause()
 	case len(r.NotCompared) > 0:
 		return "OPEN", "Nothing is known to become worse, but not everything could be compared."
 	case len(r.of(Worse)) > 0:
 		return "ACCEPTED", "Nothing else becomes worse."
 	case len(better) > 0:
+		r.lead = better[0]
 		return "BETTER", better[0].withCause()
 	case len(c.edits) == 0 && len(r.Findings) == 0:
 		return "SAME", "The objects in the manifests have not changed."

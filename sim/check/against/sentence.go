@@ -127,14 +127,16 @@ func (d difference) failure(noun string, s speaker) string {
 }
 
 func (d difference) outage(subject, what string) string {
-	before := strings.TrimPrefix(lasting(d.was.Worst), "for ")
+	var before string
 	switch {
 	case d.is.Worst == 0:
 		return fmt.Sprintf("%s no longer stops %s; before, %s.", subject, what, lasting(d.was.Worst))
 	case d.was.Worst == 0:
 		before = "clients noticed nothing"
-	case d.is.Worst == check.Forever:
+	case d.is.Worst == check.Forever, d.was.Worst == check.Forever:
 		before = lasting(d.was.Worst)
+	default:
+		before = length(d.was.Worst)
 	}
 	return fmt.Sprintf("%s now stops %s %s; before, %s.", subject, what, lasting(d.is.Worst), before)
 }
@@ -154,7 +156,11 @@ func lasting(seconds float64) string {
 	if seconds == check.Forever {
 		return "until someone steps in"
 	}
-	return "for " + words.Length(time.Duration(seconds*float64(time.Second)))
+	return "for " + length(seconds)
+}
+
+func length(seconds float64) string {
+	return words.Length(time.Duration(seconds * float64(time.Second)))
 }
 
 // because ends a sentence with a reason, if there is one.

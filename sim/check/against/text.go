@@ -62,8 +62,7 @@ func (f *Finding) rest() string {
 
 // leads tells whether the verdict is the sentence of a finding.
 func (r *Report) leads(f *Finding) bool {
-	_, told, _ := strings.Cut(r.Verdict, "  ")
-	return f == r.Findings[0] && strings.HasPrefix(told, f.withCause())
+	return f == r.Findings[0] && f == r.lead
 }
 
 // page is a text in lines of so many columns.
@@ -93,8 +92,7 @@ func (p *page) list(title string, items []string) {
 // Text writes the report for people, in lines of so many columns. The error is that of w.
 func (r *Report) Text(w io.Writer, width int) error {
 	p := &page{width: width}
-	mark, told, _ := strings.Cut(r.Verdict, "  ")
-	p.prose(mark+"  ", told)
+	p.prose(r.mark+"  ", r.summary)
 	for _, section := range titles {
 		r.section(p, section.title, r.blocks(section.kind))
 	}

@@ -12,27 +12,35 @@ import (
 
 // Left says where the data stay that a pod does not find any more when it is replaced, as the end of a sentence; "" if that is not known.
 func (m *Manifests) Left(s *Set) string {
-	onNode, sub := ": its data is in %s on the node where it ran", &subject{s, m}
+	if says, _ := m.Whereabouts(s); says != "" {
+		return ": " + says
+	}
+	return ""
+}
+
+// Whereabouts is what Left says, as a clause. stays is whether the data is still on the node.
+func (m *Manifests) Whereabouts(s *Set) (says string, stays bool) {
+	onNode, sub := "its data is in %s on the node where it ran", &subject{s, m}
 	if s.Replicas > 1 {
-		onNode = ": each pod's data is in %s on the node where it ran"
+		onNode = "each pod's data is in %s on the node where it ran"
 	}
 	if volumes := sub.directories(); len(volumes) == 1 {
-		return fmt.Sprintf(onNode, directoryOf(volumes[0].Object.(*corev1.PersistentVolume)))
+		return fmt.Sprintf(onNode, directoryOf(volumes[0].Object.(*corev1.PersistentVolume))), true
 	}
 	mount := sub.dataMount()
 	if mount == nil {
 		if sub.unmounted() != nil {
-			return ": no container mounts its volume, so the data went with the container"
+			return "no container mounts its volume, so the data went with the container", false
 		}
-		return ""
+		return "", false
 	}
 	switch v := sub.volume(mount); {
 	case v.HostPath != nil:
-		return fmt.Sprintf(onNode, v.HostPath.Path)
+		return fmt.Sprintf(onNode, v.HostPath.Path), true
 	case v.EmptyDir != nil:
-		return fmt.Sprintf(": its data was in the emptyDir %s, which went with the pod", v.Name)
+		return fmt.Sprintf("its data was in the emptyDir %s, which went with the pod", v.Name), false
 	}
-	return ""
+	return "", false
 }
 
 // Initiated is what someone has to do so that the only member of a new database serves, such as rs.initiate(); "" if that is nothing, or a script of the manifests does it.
