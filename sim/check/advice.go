@@ -168,14 +168,13 @@ func shown(r *rules.Rule, s *rules.Set, results []Result, proof *proof) string {
 	return ""
 }
 
-// hits reports whether a run is about a pod of a set. Those on a node or in a zone that is hit stand behind its name.
+// hits reports whether a run is about a pod of a set.
 func (r *Result) hits(s *rules.Set) bool {
-	_, pods, placed := strings.Cut(strings.TrimSuffix(r.Target, ")"), " (")
-	if r.Set != "" || !placed {
+	if r.Set != "" || r.Pods == nil {
 		return r.Set == "" || r.Set == trace.Name(s.Namespace, s.Name)
 	}
 	return slices.ContainsFunc(members(s), func(m int) bool {
-		return slices.Contains(strings.Split(pods, ", "), trace.Name(s.Namespace, s.Pod(m)))
+		return slices.Contains(r.Pods, trace.Name(s.Namespace, s.Pod(m)))
 	})
 }
 

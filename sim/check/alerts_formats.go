@@ -12,7 +12,7 @@ import (
 
 // suite has a test for each run that was judged, which fails only if alerts must tell, and one for each other finding.
 func (a *Alerts) suite() junit.Suite {
-	s := junit.Suite{Name: "sim check: alerts", Out: a.Verdict + "\n" + a.coverage(true) + "\n"}
+	s := junit.Suite{Name: "sim check: alerts", Out: a.Verdict + "\n" + a.coverage(true, "") + "\n"}
 	for _, rule := range a.NotJudged {
 		s.Out += notJudged(rule) + "\n"
 	}

@@ -23,13 +23,18 @@ func (a *Alerts) table(runs []*Told) [][]string {
 		}
 		cells = append(cells, []string{t.Drill, down, a.after(t, t.Failure.ToldAfter), a.after(t, t.Failure.PagedAfter), why + note})
 	}
-	if a.Alertmanager != "" || slices.ContainsFunc(runs, func(t *Told) bool { return t.Unpaged && t.Failure.Told() }) {
+	if a.pages(runs) {
 		return cells
 	}
 	for i := range cells { // Alertmanager's defaults have only added group_wait
 		cells[i] = slices.Delete(cells[i], 3, 4)
 	}
 	return cells
+}
+
+// pages reports whether a table has a column for when somebody was paged.
+func (a *Alerts) pages(runs []*Told) bool {
+	return a.Alertmanager != "" || slices.ContainsFunc(runs, func(t *Told) bool { return t.Unpaged && t.Failure.Told() })
 }
 
 // down returns how long clients were down, to the second if the row's other times count from that outage. If they count from a failure that the table
@@ -57,28 +62,38 @@ func (t *Told) down() (cell, why string) {
 }
 
 // legend explains the signs that a table has.
-func (a *Alerts) legend(cells [][]string) []string {
-	has := func(prefix string) bool {
-		return slices.ContainsFunc(cells, func(row []string) bool {
-			return slices.ContainsFunc(row[1:len(row)-1], func(cell string) bool { return strings.HasPrefix(cell, prefix) })
-		})
+func (a *Alerts) legend(runs []*Told) []string {
+	var late, unseen, unknown bool
+	pages := a.pages(runs)
+	for _, t := range runs {
+		f := &t.Failure
+		never := f.ToldAfter == nil || pages && f.PagedAfter == nil
+		down, _ := t.down()
+		late = late || t.afterEnd(f.ToldAfter) || pages && t.afterEnd(f.PagedAfter)
+		unseen = unseen || never && !t.Unknown && len(a.NotJudged) > 0
+		unknown = unknown || never && t.Unknown || down == unsure
 	}
 	lines := []string{fmt.Sprintf("a drill hurts clients if it loses writes or a Service is down for %s or more", words.Length(verdict.Threshold))}
-	if has("(") {
+	if late {
 		lines = append(lines, "a time in brackets is after the outage had ended")
 	}
-	if has(notSeen) {
+	if unseen {
 		lines = append(lines, `"`+notSeen+`" is about the judged rules only: `+words.Count(len(a.NotJudged), "rule")+" that sim cannot judge might have fired")
 	}
-	if has(unsure) {
+	if unknown {
 		lines = append(lines, unsure+" means that sim does not know whether your software would fail here, so the drill does not count; the last column is about the simulated run")
 	}
 	return lines
 }
 
+// afterEnd reports whether something happened, and only when the failure was over.
+func (t *Told) afterEnd(d *verdict.Time) bool {
+	f := &t.Failure
+	return d != nil && f.Until != nil && f.From+*d > *f.Until
+}
+
 // after writes how long after the failure began something happened.
 func (a *Alerts) after(t *Told, d *verdict.Time) string {
-	f := &t.Failure
 	switch {
 	case d == nil && t.Unknown:
 		return unsure
@@ -86,7 +101,7 @@ func (a *Alerts) after(t *Told, d *verdict.Time) string {
 		return notSeen
 	case d == nil:
 		return "never"
-	case f.Until != nil && f.From+*d > *f.Until:
+	case t.afterEnd(d):
 		return "(" + d.String() + ")"
 	}
 	return d.String()

@@ -221,13 +221,13 @@ func TestRowsExplainThemselves(t *testing.T) {
 	a := &Alerts{Rules: 2, Judged: 1, NotJudged: []verdict.Rule{{}}}
 	cells := a.table([]*Told{late, silent, unknown})
 	require.Equal(t, [][]string{{"node-lost", "1m", "(1m25s)", "db served only a part of its data for 1m; Slow"}, {"hang", "31s", notSeen, ""}, {"shutdown", "?", "?", ""}}, cells[1:])
-	require.Len(t, a.legend(cells), 4)
+	require.Len(t, a.legend([]*Told{late, silent, unknown}), 4)
 	require.Equal(t, "pending only for a moment, needs 15 min", (&verdict.Alert{For: verdict.Time(15 * time.Minute)}).Progress())
 
 	a = &Alerts{Rules: 1, NotJudged: []verdict.Rule{{}}, Runs: []Told{*silent}, Healthy: []string{"start"}, Halved: &Halved{}}
 	a.judge(2)
 	require.Equal(t, "1 of 2 drills hurt clients and it is unknown whether anybody was told; 1 of 1 rule not judged", a.Verdict)
-	require.Equal(t, []string{"nothing fails, so no alert is needed, in start", a.coverage(true)}, a.findings(true))
+	require.Equal(t, []string{"nothing fails, so no alert is needed, in start", a.coverage(true, "")}, a.findings(true, "-v"))
 }
 
 func TestEveryDrillIsNamed(t *testing.T) {

@@ -23,7 +23,7 @@ func (p page) alerts(c *Card) {
 	p.prose("  ", a.Verdict)
 	p.told(a)
 	p.line("")
-	for _, line := range a.findings(c.Detailed) {
+	for _, line := range a.findings(c.Detailed, p.verbose()) {
 		p.prose("  - ", line)
 	}
 	if c.Detailed {
@@ -54,13 +54,13 @@ func (p page) told(a *Alerts) {
 			p.prose("    ", row[last])
 		}
 	}
-	for _, line := range a.legend(cells) {
+	for _, line := range a.legend(runs) {
 		p.prose("  ", line)
 	}
 }
 
 // findings has a line for everything that the table does not say.
-func (a *Alerts) findings(detailed bool) (lines []string) {
+func (a *Alerts) findings(detailed bool, verbose string) (lines []string) {
 	lines = a.others()
 	for _, spot := range a.Blind {
 		lines = append(lines, a.blindSpot(spot))
@@ -87,7 +87,7 @@ func (a *Alerts) findings(detailed bool) (lines []string) {
 	if detailed && len(a.Always) > 0 {
 		lines = append(lines, "always firing, so they report nothing: "+strings.Join(a.Always, ", "))
 	}
-	return append(lines, a.coverage(detailed))
+	return append(lines, a.coverage(detailed, verbose))
 }
 
 // others names the drills that are neither in the table nor healthy.
@@ -141,8 +141,8 @@ func (f FalseAlarm) String() string {
 	return f.Alert + severity + " fires in " + words.And(f.Drills) + ", where nothing fails"
 }
 
-// coverage says how many rules the card speaks of.
-func (a *Alerts) coverage(detailed bool) string {
+// coverage says how many rules the card speaks of. verbose names what makes it detailed.
+func (a *Alerts) coverage(detailed bool, verbose string) string {
 	text := fmt.Sprintf("judged: %d of %s", a.Judged, words.Count(a.Rules, "alerting rule"))
 	if n := len(a.Sources); n > 3 && !detailed {
 		text += " in " + words.Count(n, "file")
@@ -152,7 +152,7 @@ func (a *Alerts) coverage(detailed bool) string {
 	if n := len(a.NotJudged); n > 0 {
 		text += "; " + strings.Join(verdict.Lacks(a.NotJudged), ", ") + ", so " + words.Plural(n, "it", "they") + " may or may not fire"
 		if !detailed {
-			text += " (-v lists them)"
+			text += " (" + verbose + " lists them)"
 		}
 	}
 	return text

@@ -223,6 +223,9 @@ func (c *Card) curedBy(drill string) int {
 func (c *Card) JSON(w io.Writer) error {
 	public := *c
 	public.eachStuck(func(s *Stuck) { s.Facts = Facts{} })
+	for i := range public.Results {
+		public.Results[i].Pods = nil
+	}
 	return jsonout.Document(w, &public)
 }
 

@@ -33,6 +33,7 @@ type target struct {
 	name string     // for people: "mysql-0", "node-a-1 (mysql-0)"; "" if there is only one
 	what string     // its name in a step
 	set  *rules.Set // that it is, or belongs to; nil for what belongs to none
+	pods []string   // those on it, if it is a node or a zone
 	pair []string   // the nodes, if it is two
 }
 
@@ -42,7 +43,7 @@ type run struct {
 	drill            *Drill
 	target, set      string   // for people
 	what             string   // the name of the target in a step
-	pair             []string // see target
+	pair, pods       []string // see target
 	steps            []string
 	files            string
 	clusters         string        // the key of the scenario, if the run names any
@@ -65,7 +66,7 @@ var starting = Drill{ID: "start", What: "everything is created in an empty clust
 func (d *Drill) runs(b *Suite) []run {
 	var all []run
 	for _, t := range d.hits(b) {
-		r := run{in: b, drill: d, target: t.name, what: t.what, pair: t.pair, steps: d.steps(b, t), at: b.began, length: d.length, patience: b.base.patience()}
+		r := run{in: b, drill: d, target: t.name, what: t.what, pair: t.pair, pods: t.pods, steps: d.steps(b, t), at: b.began, length: d.length, patience: b.base.patience()}
 		if d.files != nil {
 			r.files = d.files(b, t)
 		}
@@ -170,7 +171,9 @@ func (b *Suite) under(d domain) (targets []target) {
 		}
 	}
 	for i := range targets {
-		targets[i].name = targets[i].what + " (" + strings.Join(pods[targets[i].what], ", ") + ")"
+		t := &targets[i]
+		t.pods = pods[t.what]
+		t.name = t.what + " (" + strings.Join(t.pods, ", ") + ")"
 	}
 	return targets
 }

@@ -35,7 +35,7 @@ const (
 // measure reads a run's result from its recording.
 func (b *Suite) measure(r *run, rec *sim.Recording) Result {
 	defer b.base.Remember()()
-	result := Result{Drill: r.drill.ID, Target: r.target, Set: r.set, Services: b.services(r, rec), Together: b.together(rec), Parts: b.parts(r, rec)}
+	result := Result{Drill: r.drill.ID, Target: r.target, Pods: r.pods, Set: r.set, Services: b.services(r, rec), Together: b.together(rec), Parts: b.parts(r, rec)}
 	for i := range rec.Failovers {
 		f := &rec.Failovers[i]
 		if f.Recovered && (f.At < r.at || r.drill.ID == starting.ID) {

@@ -26,7 +26,7 @@ func (p page) notRun(c *Card) {
 	}
 	end := ""
 	if !c.Detailed {
-		end = "; -v says why"
+		end = "; " + p.verbose() + " says why"
 	}
 	p.prose("  ", "not run: "+strings.Join(all, ", ")+end)
 }

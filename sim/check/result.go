@@ -51,6 +51,7 @@ type Result struct {
 	Abandoned []jobs.Gap `json:"abandoned,omitempty"` // scripts that have ended at a limit; a card tells them elsewhere
 
 	Watched *Watched `json:"watched,omitempty"` // never in a card
+	Pods    []string `json:"pods,omitempty"`    // on the node or in the zone that was hit; Card.JSON leaves them out
 }
 
 // Service is how one Service fared.

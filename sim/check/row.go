@@ -87,23 +87,29 @@ func (r *Result) shareInWords() string {
 
 // down is the longest outage of all runs, with the share of the data that it hit if that is not all.
 func (r *row) down() string {
+	cell, _ := r.outage()
+	return cell
+}
+
+// outage returns the cell of down, and whether it has a percentage.
+func (r *row) outage() (cell string, percentage bool) {
 	longest, open, share := 0.0, false, ""
 	for _, run := range r.runs {
 		seconds, goesOn := run.down()
 		if goesOn = goesOn && run.Verdict != NotSimulated; goesOn && !open || goesOn == open && seconds > longest {
-			share = run.shareInWords()
+			share, percentage = run.shareInWords(), run.share() > 0 && seconds >= max(chance, sampled)
 		}
 		longest, open = max(longest, seconds), open || goesOn
 	}
 	switch {
 	case open:
-		return "indefinitely" + share
+		return "indefinitely" + share, percentage
 	case r.doubtful(outageFigure), r.drill.ID != starting.ID && !slices.ContainsFunc(r.runs, func(run *Result) bool { return len(run.Services) > 0 }): // nobody asked
-		return unsure
+		return unsure, false
 	case longest == 0:
-		return "-"
+		return "-", false
 	}
-	return inWords(longest) + share
+	return inWords(longest) + share, percentage
 }
 
 // lost is what is gone for good. How many writes that are depends on the clients, and so it says nothing about anybody else's.

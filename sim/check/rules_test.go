@@ -462,7 +462,7 @@ func TestNoReadinessWithStartup(t *testing.T) {
 func TestShown(t *testing.T) {
 	s := &rules.Set{StatefulSet: &appsv1.StatefulSet{}}
 	s.Name, s.Namespace = "db", "default"
-	results := []Result{{Drill: "drain", Set: "other", Verdict: No, Reason: "elsewhere"}, {Drill: "drain", Target: "node-b (other-0)", Verdict: No, Reason: "elsewhere"}, {Drill: "drain", Target: "node-a (other-1, db-0)", Verdict: No, Reason: "refused"},
+	results := []Result{{Drill: "drain", Set: "other", Verdict: No, Reason: "elsewhere"}, {Drill: "drain", Target: "node-b (other-0)", Pods: []string{"other-0"}, Verdict: No, Reason: "elsewhere"}, {Drill: "drain", Target: "node-a (other-1, db-0)", Pods: []string{"other-1", "db-0"}, Verdict: No, Reason: "refused"},
 		{Drill: "kill", Together: []Together{{"db", "db-0 and db-1", "node-b", false}, {"db", "db-0 and db-2", "zone-a", true}}}}
 	s.Replicas = 1
 	blocks := &rules.Rule{ID: "budget-blocks", Drill: "drain"}

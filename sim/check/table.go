@@ -15,7 +15,7 @@ func (p page) table(c *Card) {
 	rows := c.rows()
 	p.drills(c, rows, c.Detailed || c.chosen, func(string) string { return ": see To do" })
 	p.unknown(rows)
-	if slices.ContainsFunc(rows, func(r row) bool { return strings.HasSuffix(r.down(), "%)") }) {
+	if slices.ContainsFunc(rows, func(r row) bool { _, percentage := r.outage(); return percentage }) {
 		p.prose("  ", "a percentage is the share of the data that the outage hits")
 	}
 	for _, line := range c.afterLoss() {

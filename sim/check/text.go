@@ -70,6 +70,14 @@ func (p page) line(s string) {
 	}
 }
 
+// verbose names what makes a card detailed: a flag, or the switch of the page that lays out a sheet.
+func (p page) verbose() string {
+	if p.sheet != nil {
+		return "“Show everything”"
+	}
+	return "-v"
+}
+
 // section begins a part of the text. Its title may be empty.
 func (p page) section(title string) {
 	if p.sheet != nil {

@@ -104,7 +104,11 @@ func (p page) advice(c *Card) {
 	p.later(c)
 	if left > 0 && !c.Detailed {
 		p.line("")
-		p.prose("", fmt.Sprintf("%d more %s to consider: add -v for the full list", left, words.Plural(left, "thing", "things")))
+		verb := "add"
+		if p.sheet != nil {
+			verb = "tick"
+		}
+		p.prose("", fmt.Sprintf("%d more %s to consider: %s %s for the full list", left, words.Plural(left, "thing", "things"), verb, p.verbose()))
 	}
 }
 

@@ -62,8 +62,8 @@ func (c *Comparison) explain(ctx context.Context, g *group, claims []claim) erro
 		if cl.Kind == Worse && (cl.ID == "start" || cl.ID == moreZones) { // trying these costs little
 			s.findAccomplices(cl, cause)
 		}
-		if says, ends := strings.CutSuffix(cl.Says, cl.where()); ends && len(cause) == 1 && cl.Causes[0].where() == cl.where() {
-			cl.Says = says + "." // the cause names the place
+		if cl.clause != "" && len(cause) == 1 && cl.Causes[0].where() == cl.where() {
+			cl.Says = cl.clause + "." // the cause names the place
 		}
 	}
 	return s.err

@@ -232,9 +232,11 @@ func (c *Comparison) addAdvice(a *check.Advice, side int, sets []string) *Findin
 			f.Kind, f.Says = Better, "Fixed: "+told+"."
 		}
 	case a.Severity == rules.Must:
-		f.Kind, f.Says, f.Detail, f.Accepted = Worse, "Must change: "+told+f.where(), a.Why, a.Accepted
+		f.Kind, f.Detail, f.Accepted = Worse, a.Why, a.Accepted
+		f.sayWhere("Must change: " + told)
 	default:
-		f.Says, f.Detail = "New advice ("+a.Severity+"): "+told+f.where(), a.Why
+		f.Detail = a.Why
+		f.sayWhere("New advice (" + a.Severity + "): " + told)
 	}
 	return c.add(f)
 }

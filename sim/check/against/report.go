@@ -55,9 +55,10 @@ type Finding struct {
 	Unsure   bool    `json:"causeUnsure,omitempty"` // the search gave up: some of them may have nothing to do with it
 	Accepted string  `json:"accepted,omitempty"`
 
-	drill bool   // the id is that of a drill
-	minor bool   // only a detailed text tells it
-	about string // the object, if the sets do not say it
+	drill  bool   // the id is that of a drill
+	minor  bool   // only a detailed text tells it
+	clause string // Says without its place; "" if it names none
+	about  string // the object, if the sets do not say it
 }
 
 // Figures are the worst runs of a drill in both versions. A figure is null for an outage that does not end.
@@ -111,6 +112,9 @@ func (p Place) String() string {
 
 // where ends a sentence with the place.
 func (p Place) where() string { return ", " + p.String() + "." }
+
+// sayWhere lets a finding say a clause, and its place.
+func (f *Finding) sayWhere(clause string) { f.Says, f.clause = clause+f.where(), clause }
 
 // fails tells whether a finding fails the comparison.
 func (f *Finding) fails() bool { return f.Kind == Worse && f.Accepted == "" }

@@ -116,7 +116,7 @@ func (c *Comparison) recreation(set *object, refused []*edit) (how, command stri
 func (c *Comparison) findRemoved() (gone []string) {
 	for _, name := range c.before.sets() {
 		was, is := c.before.set(name), c.after.set(name)
-		f := &Finding{ID: setRemoved, Sets: []string{name}, Says: "The StatefulSet " + name + " is gone."}
+		f := &Finding{ID: setRemoved, Sets: []string{name}, Says: isGone(name) + "."}
 		if (is == nil || c.before.runs(f.Sets) && !c.after.runs(f.Sets)) && c.removedResource(f, was, is) {
 			continue
 		}
@@ -143,6 +143,8 @@ func (c *Comparison) findRemoved() (gone []string) {
 	return gone
 }
 
+func isGone(set string) string { return "The StatefulSet " + set + " is gone" }
+
 // worsenRemoval makes a finding that of a database which stops. is is nil if the set is gone.
 func (c *Comparison) worsenRemoval(f *Finding, was, is *object) {
 	f.Kind = Worse
@@ -150,7 +152,7 @@ func (c *Comparison) worsenRemoval(f *Finding, was, is *object) {
 		f.Accepted = c.accepts(setRemoved, is)
 	} else {
 		f.Accepted, f.Place = c.accepts(setRemoved, was), c.before.formerPlace(was.Pos)
-		f.Says = strings.TrimSuffix(f.Says, ".") + f.where()
+		f.sayWhere(isGone(was.name))
 		if len(was.Object.(*appsv1.StatefulSet).Spec.VolumeClaimTemplates) > 0 {
 			f.Detail += " A set with another name gets new, empty claims."
 		}

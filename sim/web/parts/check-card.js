@@ -1,4 +1,4 @@
-// Lays out a battery.Sheet. Every word of it comes from Go, in English, and is set as text.
+// Lays out a check.Sheet. Every word of it comes from Go, in English, and is set as text.
 "use strict";
 {
   const tones = { PASS: "good", OPEN: "warn", FAIL: "bad", must: "bad", first: "bad", should: "warn", could: "soft", then: "soft" };
@@ -19,12 +19,9 @@
     return tag("div", "check-code check-diff", make("pre", { tabIndex: 0 }, ...lines));
   }
 
-  // The card names the flag -v, for which the page has a switch.
-  const onPage = (text) => text.replace(/\badd -v for\b/, "tick “Show everything” for").replace(/([ (])-v (says|lists)\b/, "$1“Show everything” $2");
-
   const details = {
-    prose: (text) => tag("p", "", onPage(text)),
-    note: (text) => tag("p", "check-note", onPage(text)),
+    prose: (text) => tag("p", "", text),
+    note: (text) => tag("p", "check-note", text),
     place: (text) => tag("p", "check-place", text),
     code,
     diff,
@@ -36,7 +33,7 @@
     const corrections = (item.runs ?? []).map((runs) => own(button("quiet", () => on.runs(runs), app.said("Check with {runs}", { runs }))));
     if (item.text?.includes("--runs")) corrections.push(own(button("quiet", on.options, app.said("Correct this…"))));
     return tag("div", "check-item" + (advice ? " check-advice" : ""), mark && tag("b", "check-mark " + (advice ? tones[mark] : ""), mark),
-      tag("div", "", item.text && tag("p", "check-says", onPage(item.text)), below(item), corrections.length > 0 && tag("p", "tools", corrections)));
+      tag("div", "", item.text && tag("p", "check-says", item.text), below(item), corrections.length > 0 && tag("p", "tools", corrections)));
   }
 
   function watcher(id, run, on, ...label) {

@@ -161,11 +161,12 @@ func TestCheckGivesTheWholeCardOfTheCommand(t *testing.T) {
 	}
 	assert.Equal(t, "sim check k8s/ -R --drills slow-start,node-lost", state.Command)
 
+	onPage := strings.NewReplacer("add -v for", "tick “Show everything” for", "-v says", "“Show everything” says", "-v lists", "“Show everything” lists")
 	for _, detailed := range []bool{false, true} {
 		var text strings.Builder
 		want.Detailed, a.Detailed = detailed, detailed
 		require.NoError(t, want.Text(&text, oneLine))
-		assert.Equal(t, strings.Fields(text.String()), sheetWords(checkValue[checkState](t, "check", a).Card))
+		assert.Equal(t, strings.Fields(onPage.Replace(text.String())), sheetWords(checkValue[checkState](t, "check", a).Card))
 	}
 }
 
