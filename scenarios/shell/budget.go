@@ -6,7 +6,7 @@ import (
 	"mvdan.cc/sh/v3/pattern"
 )
 
-// Excess says which limit a script goes beyond, as a clause. docs/backups.md states the limits.
+// Excess says which limit a script goes beyond, as a clause. docs/backup-jobs.md states the limits.
 type Excess string
 
 func (e Excess) Error() string { return string(e) }
