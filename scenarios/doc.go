@@ -58,5 +58,5 @@
 // their fields; in an expression the fields begin with a lower-case letter.
 //
 // A target is "mysql-0", "pod mysql-0", "the primary of mysql", "a replica of mysql", "pods with role=replica", "node node-a", "the node of
-// mysql-0", "zone zone-a", "client writer", "the control plane" or "everything else"; docs/faults.md lists all forms.
+// mysql-0", "zone zone-a", "client writer", "the control plane" or "everything else"; `sim explain targets` lists all forms.
 package scenarios

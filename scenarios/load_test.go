@@ -1,7 +1,6 @@
 package scenarios
 
 import (
-	"os"
 	"path/filepath"
 	"testing"
 
@@ -31,14 +30,6 @@ func TestEmbeddedScenariosAreRight(t *testing.T) {
 				require.NotEmpty(t, run.Expect)
 			}
 		})
-	}
-}
-
-func TestTopicsAreDocumented(t *testing.T) {
-	page, err := os.ReadFile("../docs/scenarios.md")
-	require.NoError(t, err)
-	for _, topic := range lang.Topics {
-		require.Contains(t, string(page), "`"+topic+"`")
 	}
 }
 

@@ -22,7 +22,7 @@ const module = "statefulsim/"
 
 // mayImport lists the packages of this module that each package may import; "…" stands for any name.
 var mayImport = map[string][]string{
-	"cmd/sim":                 {"sim/diagnose", "sim/reproduce", "sim/validate", "sim/web", "sim/web/wasm", "sim/serve", "sim/serve/launch", "sim/alerts", "sim/alerts/…", "sim/check/against", "sim/workshop", "sim/workshop/…", "tui/learn", "tui/internal/film", "sim", "sim/check", "sim/engine", "sim/explore", "sim/drill", "sim/report", "sim/report/html", "sim/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/check/origin"},
+	"cmd/sim":                 {"sim/reference", "sim/diagnose", "sim/reproduce", "sim/validate", "sim/web", "sim/web/wasm", "sim/serve", "sim/serve/launch", "sim/alerts", "sim/alerts/…", "sim/check/against", "sim/workshop", "sim/workshop/…", "tui/learn", "tui/internal/film", "sim", "sim/check", "sim/engine", "sim/explore", "sim/drill", "sim/report", "sim/report/html", "sim/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/check/origin"},
 	"tui":                     {"sim/narration", "sim/session", "tui/internal/film", "sim/requests", "sim", "sim/story", "sim/why", "scenarios", "scenarios/…", "sim/command", "sim/explain", "sim/trace", "sim/record"},
 	"sim/story":               {"sim/record", "sim/internal/workload", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/kubectl", "controller/endpoints", "controller/identity"},
 	"sim/check":               {"sim/internal/jobs", "sim/alerts", "sim/alerts/…", "sim/story", "sim/internal/workload", "controller/kubelet", "sim/requests", "sim", "sim/invariants", "sim/trace", "sim/internal/format/junit", "sim/why", "scenarios", "scenarios/…", "controller/condition", "controller/store", "sim/check/rules", "sim/check/software", "sim/cure", "controller/identity", "sim/internal/format/markdown", "sim/internal/format/sarif", "sim/check/origin", "sim/check/internal/reach", "sim/internal/propose", "sim/record"},
@@ -48,7 +48,7 @@ var mayImport = map[string][]string{
 	"sim/session":             {"sim", "sim/narration", "sim/command", "sim/cure", "sim/describe", "sim/explain", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…"},
 	"sim/serve":               {"sim", "sim/command", "sim/explain", "sim/narration", "sim/session", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/api", "controller/api/…", "controller/store", "controller/condition", "sim/internal/kubeevents"},
 	"sim/web":                 {"sim/web/…", "sim/workshop/site", "sim/report/html", "scenarios", "scenarios/…", "sim/web/internal/manual"},
-	"sim/web/internal/manual": {"docs", "sim/check", "sim/validate", "scenarios", "scenarios/parser"},
+	"sim/web/internal/manual": {"sim/reference", "docs", "sim/check", "sim/validate", "scenarios", "scenarios/parser"},
 	"sim/web/wasm":            {"sim/reproduce", "scenarios/source", "controller/words"},
 	"sim/web/worker":          {"sim", "sim/…", "sim/…/…", "scenarios", "scenarios/…"},
 	"sim/simtest":             {"sim", "sim/engine", "sim/explore", "sim/narration", "sim/serve", "sim/story", "sim/trace", "scenarios", "scenarios/…", "controller/identity", "controller/store"},
@@ -70,6 +70,7 @@ var mayImport = map[string][]string{
 	"tui/learn":               {"sim/narration", "tui", "sim/workshop", "sim", "sim/story", "scenarios", "scenarios/…"},
 	"sim/check/rules":         {"sim/internal/workload", "sim/internal/database/galera", "sim/internal/database/partitions/slots", "sim/check/software", "sim/trace", "scenarios", "scenarios/…", "controller/identity", "controller/volumebinding/pv"},
 
+	"sim/reference":                      {"sim/check", "sim/check/rules", "sim/alerts/ksm", "sim/alerts/scrape", "scenarios/…", "controller/kinds", "controller/kubectl/cmdline", "controller/words"},
 	"sim/check/software":                 {"scenarios", "scenarios/shell", "controller/words"},
 	"sim/check/against":                  {"sim/check", "sim/check/origin", "sim/check/internal/reach", "sim/check/rules", "sim/internal/format/junit", "sim/internal/format/markdown", "sim/internal/format/sarif", "sim/trace", "controller/identity", "controller/store", "scenarios", "scenarios/…"},
 	"sim/alerts":                         {"sim/alerts/…", "sim", "sim/internal/jobs", "sim/story", "sim/trace", "sim/invariants", "scenarios", "scenarios/…", "controller/store", "controller/store/validate", "controller/condition", "controller/identity", "sim/alerts/internal/paging"},

@@ -24,6 +24,7 @@ const scopes = [
   { files: within("sim/web/loader", "worker"), host: globals.worker, given: ["Go", "fs", "simCall"] },
   { files: within("sim/web/loader", "unpacker"), host: globals.worker, given: ["brotli"] },
   { files: within("sim/web/loader", "sw"), host: globals.serviceworker, given: ["site"] },
+  { files: within("sim/web/internal/manual", "reference") },
   { files: course("index") },
   { files: course("theatre", "lesson", "present", "verdict", "solve"), given: ["editor", "simulator"] },
 ];

@@ -39,7 +39,7 @@ Exit codes:
 	addGroup(root, "Your manifests and scenarios:", checkCommand(), newCommand(), validateCommand(), schemaCommand())
 	addGroup(root, "Use real programs:", serveCommand(), doCommand())
 	addGroup(root, "Search for trouble:", exploreCommand(), sweepCommand(), rehearseCommand())
-	addGroup(root, "Learn and teach:", learnCommand(), webCommand())
+	addGroup(root, "Learn and teach:", explainCommand(), learnCommand(), webCommand())
 	addGroup(root, "More:", exportCommand(), versionCommand(), manCommand())
 	root.SetHelpCommandGroupID("More:")
 	root.SetCompletionCommandGroupID("More:")

@@ -1,4 +1,4 @@
-package sim_test
+package reference
 
 import (
 	"fmt"
@@ -14,17 +14,12 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// rulesPage has the table of the simulated rules of Kubernetes, each with its test.
-const rulesPage = "../docs/rules.md"
-
 // rulesOf has the number of rules in each section of the table, so that none gets lost.
 var rulesOf = []int{9, 4, 8, 12, 4, 5, 10, 4, 6, 9, 12, 22, 13, 5, 21, 28, 11, 10, 15, 11, 9, 6, 7, 11, 15, 5, 4, 26, 11, 6, 8}
 
-const outOfModel = "out of the model: "
-
 // Every rule is in the table once, with its source, and with an existing test or the reason why it is not simulated.
 func TestRules(t *testing.T) {
-	rows := rules(t)
+	rows := rulesByNumber(t)
 	tests := map[string]map[string]bool{}
 	for section, many := range rulesOf {
 		for n := 1; n <= many; n++ {
@@ -35,14 +30,11 @@ func TestRules(t *testing.T) {
 				continue
 			}
 			delete(rows, number)
-			require.NotEmpty(t, row.rule, number)
-			require.NotEmpty(t, row.source, number)
-			if reason, out := strings.CutPrefix(row.heldBy, outOfModel); out {
-				require.NotEmpty(t, reason, number)
-				continue
-			}
-			for _, test := range strings.Split(row.heldBy, ", ") {
-				if !exists(t, strings.Trim(test, "`"), tests) {
+			require.NotEmpty(t, row.Says, number)
+			require.NotEmpty(t, row.Source, number)
+			require.True(t, (row.NotModelled == "") != (len(row.Tests) == 0), "rule %s needs either tests or notModelled", number)
+			for _, test := range row.Tests {
+				if !exists(t, test, tests) {
 					t.Errorf("rule %s refers to the test %s, which does not exist", number, test)
 				}
 			}
@@ -51,21 +43,14 @@ func TestRules(t *testing.T) {
 	require.Empty(t, rows, "rules outside of the sections")
 }
 
-type rule struct{ rule, source, heldBy string }
-
-// rules parses the rows of the table: | number | rule | source | held by |.
-func rules(t *testing.T) map[string]rule {
-	page, err := os.ReadFile(rulesPage)
-	require.NoError(t, err)
+func rulesByNumber(t *testing.T) map[string]rule {
 	rows := map[string]rule{}
-	for _, line := range strings.Split(string(page), "\n") {
-		cells := strings.Split(strings.Trim(line, "| "), " | ")
-		if _, err := strconv.ParseFloat(cells[0], 64); err != nil || !strings.HasPrefix(line, "|") {
-			continue
+	for _, s := range read[[]section]("rules.yaml") {
+		for _, r := range s.Rules {
+			require.NotContains(t, rows, r.Number)
+			require.True(t, strings.HasPrefix(r.Number, s.Number+"."), "rule %s is in section %s", r.Number, s.Number)
+			rows[r.Number] = r
 		}
-		require.Len(t, cells, 4, line)
-		require.NotContains(t, rows, cells[0])
-		rows[cells[0]] = rule{cells[1], cells[2], cells[3]}
 	}
 	return rows
 }
@@ -75,11 +60,11 @@ func rules(t *testing.T) map[string]rule {
 func exists(t *testing.T, test string, known map[string]map[string]bool) bool {
 	dir, name, isTest := strings.Cut(test, ":")
 	if !isTest {
-		_, err := os.Stat(filepath.Join("..", filepath.FromSlash(test)))
+		_, err := os.Stat(filepath.Join("../..", filepath.FromSlash(test)))
 		return err == nil
 	}
 	if known[dir] == nil {
-		known[dir] = testsIn(t, filepath.Join("..", filepath.FromSlash(dir)))
+		known[dir] = testsIn(t, filepath.Join("../..", filepath.FromSlash(dir)))
 	}
 	function, sub, nested := strings.Cut(name, "/")
 	return known[dir][function] && (!nested || known[dir]["/"+sub])

@@ -1,6 +1,6 @@
 // Package manual writes the pages of docs as HTML, for a folder in the simulator's site. Their scenarios link to that simulator.
 //
-// The pages have no script and no inline style. They get their Content-Security-Policy from the site.
+// Only the reference has a script, for its search, and no page has an inline style. They get their Content-Security-Policy from the site.
 package manual
 
 import (
@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"statefulsim/docs"
+	"statefulsim/sim/reference"
 )
 
 var (
@@ -28,15 +29,19 @@ func Files() (map[string][]byte, error) { return filesOf(docs.Files, index) }
 
 // book is a manual that is being written.
 type book struct {
-	sources fs.FS
-	files   map[string][]byte
-	library *library
-	waiting []string // the sources that pages link to, and that are not written yet
+	sources   fs.FS
+	files     map[string][]byte
+	library   *library
+	reference *reference.Book
+	waiting   []string // the sources that pages link to, and that are not written yet
 }
 
 func filesOf(sources fs.FS, index string) (map[string][]byte, error) {
-	b := &book{sources: sources, files: map[string][]byte{"manual.css": []byte(style)}, library: newLibrary()}
-	var err error
+	b := &book{sources: sources, files: map[string][]byte{"manual.css": []byte(style)}, library: newLibrary(), reference: reference.Load()}
+	err := b.addReference()
+	if err != nil {
+		return nil, err
+	}
 	b.files["index.html"], err = b.page(".", index)
 	for ; err == nil && len(b.waiting) > 0; b.waiting = b.waiting[1:] {
 		source := b.waiting[0]

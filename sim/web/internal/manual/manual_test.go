@@ -19,12 +19,13 @@ import (
 
 	"statefulsim/docs"
 	"statefulsim/scenarios"
+	"statefulsim/sim/reference"
 )
 
-var reference = regexp.MustCompile(` (?:href|src)="([^"]*)"`)
+var address = regexp.MustCompile(` (?:href|src)="([^"]*)"`)
 
 func referencesOf(page []byte) (all []string) {
-	for _, found := range reference.FindAllSubmatch(page, -1) {
+	for _, found := range address.FindAllSubmatch(page, -1) {
 		all = append(all, html.UnescapeString(string(found[1])))
 	}
 	return all
@@ -79,7 +80,8 @@ func TestEveryLinkLeadsSomewhere(t *testing.T) {
 			}
 		}
 		if strings.HasSuffix(name, ".html") {
-			assert.NotRegexp(t, `<script|<style|<[^>]* (style|on\w+)=`, string(page), "the policy would refuse a part of %s", name)
+			inline := strings.ReplaceAll(string(page), `<script src="reference.js">`, "")
+			assert.NotRegexp(t, `<script|<style|<[^>]* (style|on\w+)=`, inline, "the policy would refuse a part of %s", name)
 		}
 	}
 	assert.Greater(t, len(opened), 50)
@@ -152,4 +154,20 @@ func TestPages(t *testing.T) {
 	assert.NotContains(t, string(files["a.html"]), "<script")
 	assert.Contains(t, string(files["ci-x.yml.html"]), "<pre><code>a: &lt;b&gt;\n</code></pre>")
 	assert.Equal(t, "<svg/>", string(files["p.svg"]))
+}
+
+func TestReference(t *testing.T) {
+	files, err := filesOf(fstest.MapFS{}, "`sim explain faults`, `sim explain\nrate`, `sim explain NAME…`, `sim explain kube_pod_labels`")
+	require.NoError(t, err)
+	assert.Contains(t, string(files["index.html"]), `<a href="reference.html#fault"><code>`)
+	assert.Contains(t, string(files["index.html"]), `<a href="reference.html#key-clients.rate"><code>`)
+	assert.Equal(t, 2, bytes.Count(files["index.html"], []byte(`<a href="reference.html"><code>`)))
+
+	ids := map[string]int{}
+	for _, found := range regexp.MustCompile(` id="([^"]*)"`).FindAllSubmatch(files[referencePage], -1) {
+		ids[string(found[1])]++
+	}
+	for e := range reference.Load().All() {
+		assert.Equal(t, 1, ids[idOf(e.Ref())], e.Ref())
+	}
 }

@@ -30,7 +30,8 @@ const frame = `<!doctype html>
 <link rel="stylesheet" href="manual.css">
 </head>
 <body>
-<nav aria-label="Site"><a href="../index.html">Simulator</a><a href="../learn/index.html">Course</a><a href="index.html">Manual</a></nav>
+<nav aria-label="Site"><a href="../index.html">Simulator</a><a href="../learn/index.html">Course</a><a href="index.html">Manual</a>
+<a href="reference.html">Reference</a></nav>
 <main>
 %s</main>
 </body>
@@ -170,12 +171,15 @@ func (p *page) image(n ast.Node) wrapping {
 	return wrapping{instead: name == ""} // its description stays
 }
 
-// span lets a scenario's name, or a command about it, open it.
+// span lets a scenario's name, or a command about it, open it, and sim explain lead to the reference.
 func (p *page) span(n ast.Node) wrapping {
 	for above := n.Parent(); above != nil; above = above.Parent() {
 		if above.Kind() == ast.KindLink {
 			return wrapping{}
 		}
+	}
+	if address := p.explained(p.textOf(n)); address != "" {
+		return wrapping{before: anchorTag("", address), after: "</a>"}
 	}
 	if c, found := p.library.mentioned(p.textOf(n)); found {
 		return wrapping{before: opening(c.address()), after: "</a>"}
