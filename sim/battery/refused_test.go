@@ -29,7 +29,7 @@ func TestRefused(t *testing.T) {
 	const web = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec:\n  selector: {matchLabels: {app: web}}\n  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: 'web:1'}]}}\n"
 	for _, c := range []struct{ file, object, where, what, why string }{
 		{"apiVersion: v1\nkind: Secret\nmetadata: {name: tls}\ntype: kubernetes.io/tls\ndata: {tls.crt: <your certificate>, tls.key: aGk=}\n", "Secret tls", "a.yaml:5:17",
-			"kubectl apply rejects it: data[tls.crt] cannot be", "Fix: write it in base64"},
+			"kubectl apply rejects it: data[tls.crt] is not base64", "Fix: write it in base64"},
 		{"apiVersion: v1\nkind: Secret\nmetadata: {name: tls, namespace: shop}\ntype: kubernetes.io/tls\n", "Secret shop/tls", "a.yaml:1:1",
 			"kubectl apply rejects it: data[tls.crt]: Required value; data[tls.key]: Required value", "The other objects are still created. Fix: add data[tls.crt]; add data[tls.key]"},
 		{web + "  volumes: []\n", "Deployment web", "a.yaml:7:3", `kubectl apply rejects it: spec has no field "volumes"`, "it belongs to the pods: template.spec.volumes"},
