@@ -122,7 +122,7 @@ var mayImport = map[string][]string{
 	"controller/words":                  {},
 	"controller/slim":                   {},
 	"controller/internal/jsonpath":      {},
-	"controller/kubectl/cmdline":        {"controller/internal/jsonpath", "controller/kinds", "scenarios/source", "controller/words"},
+	"controller/kubectl/cmdline":        {"controller/internal/jsonpath", "controller/kinds", "controller/words"},
 	"scenarios/secret":                  {},
 	"scenarios/source":                  {"scenarios/secret", "controller/words"},
 	"scenarios/redact":                  {"controller/kubectl/cmdline", "scenarios/secret", "scenarios/source"},

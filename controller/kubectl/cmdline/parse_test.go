@@ -48,7 +48,7 @@ func meaning(t *testing.T, line string) string {
 	if p, is := command.(Patch); is {
 		return fmt.Sprintf("    Patch %s %s %s\n", shown(t, p.Objects), p.Type, p.Document)
 	}
-	return fmt.Sprintf("    %s %s\n", strings.TrimPrefix(fmt.Sprintf("%T", command), "kubectl."), shown(t, command))
+	return fmt.Sprintf("    %s %s\n", strings.TrimPrefix(fmt.Sprintf("%T", command), "cmdline."), shown(t, command))
 }
 
 // shown returns the non-zero fields as JSON.

@@ -6,10 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/goccy/go-yaml"
+	"sigs.k8s.io/yaml"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/source"
 )
 
 // Patch is `patch KIND NAME -p PATCH [--type=…]`.
@@ -64,25 +63,13 @@ func parsePatch(args input) (Command, error) {
 	return p, p.operations()
 }
 
-// asJSON returns a document as JSON. The library's YAMLToJSON would quote control characters as Go does.
+// asJSON returns a document as JSON, with the library of kubectl. That limits depth and aliases.
+// Source: k8s.io/apimachinery pkg/util/yaml/decoder.go:ToJSON.
 func asJSON(document []byte) ([]byte, error) {
 	if json.Valid(document) {
 		return document, nil
 	}
-	var excess error // the library has no limits of its own
-	source.ParseDocuments(source.NewText("", nil), string(document), func(p source.Problem) {
-		if p.Cure == source.UsualSize {
-			excess = source.Problems{p}
-		}
-	})
-	if excess != nil {
-		return nil, excess
-	}
-	var value any
-	if err := yaml.Unmarshal(document, &value); err != nil {
-		return nil, err
-	}
-	return json.Marshal(value)
+	return yaml.YAMLToJSON(document)
 }
 
 // operations checks the operations of a JSON patch.
