@@ -107,7 +107,7 @@ func TestTheWorstNodeIsHit(t *testing.T) {
 	}
 	require.Len(t, eachNode(b), 3)
 	b.layouts = []layout{l}
-	require.Equal(t, target{name: "b (db-1, db-2)", what: "b"}, eachNode(b)[3])
+	require.Equal(t, target{name: "b (db-1, db-2)", what: "b", pods: []string{"db-1", "db-2"}}, eachNode(b)[3])
 }
 
 func TestLuckWithUnsyncedWritesIsTold(t *testing.T) {
