@@ -351,7 +351,9 @@ func (c *client) longestOutage() time.Duration {
 func (c *client) failed(op operation, err error) {
 	in := c.in
 	c.failing = in.Now()
-	c.failure = in.Tell(Event{Verb: trace.VerbFail, Kind: trace.KindRequest, Name: op.name, Reason: trace.ReasonAttempt, Detail: err.Error(), Data: op.request(c), Level: Detail})
+	attempt := op.request(c)
+	attempt.Err = err
+	c.failure = in.Tell(Event{Verb: trace.VerbFail, Kind: trace.KindRequest, Name: op.name, Reason: trace.ReasonAttempt, Detail: err.Error(), Data: attempt, Level: Detail})
 	if delay, again := c.backoff(op); again {
 		if c.routes.divider != nil { // it may follow redirects again
 			op.followed = op.sent

@@ -59,7 +59,8 @@ func (w *world) failed(e *errand, err error) {
 	if s := w.stepNamed(e.step); s != nil {
 		w.notDone(s, err)
 	} else {
-		w.Tell(Event{Verb: trace.VerbFail, Kind: trace.KindStep, Name: e.step, Reason: trace.ReasonRefused, Detail: kubectl.InBrief(err), Level: Headline})
+		w.Tell(Event{Verb: trace.VerbFail, Kind: trace.KindStep, Name: e.step, Reason: trace.ReasonRefused, Level: Headline,
+			Detail: kubectl.InBrief(err), Data: trace.Failed{Err: err}})
 	}
 	w.done(e)
 }

@@ -74,7 +74,7 @@ func (f *failovers) serves(c *watched, p *cluster.Process, part workload.Part, s
 	name := p.Sandbox.Name()
 	if old := f.primaries[part]; old != p {
 		if old != nil {
-			f.lost(c, old, part, trace.Lost{Why: name + " took over"})
+			f.lost(c, old, part, trace.Lost{Why: name + " took over", Cause: trace.LossReplaced})
 		}
 		f.primaries[part] = p
 		c.touch(sets)

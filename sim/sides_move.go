@@ -64,7 +64,9 @@ func (s *side) undoMove(old *side, timeout time.Duration, why error) (tasks []ta
 	if old.stance().Follows() {
 		tasks = old.takeWrites(Undone)
 	}
-	return append(tasks, func() error { return fmt.Errorf("%s after %s: %s", trace.MoveUndone, words.Span(timeout), why.Error()) })
+	return append(tasks, func() error {
+		return fmt.Errorf("%w after %s: %s", trace.ErrMoveUndone, words.Span(timeout), why.Error())
+	})
 }
 
 // servicesOf returns the Services to switch from an old set to this one: the named one, or those of clients. Those of another cluster stay.

@@ -194,7 +194,8 @@ func (w *world) refused(s *stepState, err error, again bool) {
 // notDone reports that a step could not be carried out.
 func (w *world) notDone(s *stepState, err error) {
 	s.result.Failed = kubectl.InBrief(err)
-	s.teller().Tell(Event{Verb: trace.VerbFail, Kind: trace.KindStep, Name: s.name, Reason: trace.ReasonRefused, Detail: kubectl.InBrief(err), Level: Headline})
+	s.teller().Tell(Event{Verb: trace.VerbFail, Kind: trace.KindStep, Name: s.name, Reason: trace.ReasonRefused, Level: Headline,
+		Detail: kubectl.InBrief(err), Data: trace.Failed{Err: err}})
 	w.unlessOptional(s, "could not be carried out: "+kubectl.InBrief(err))
 }
 

@@ -155,14 +155,14 @@ func (c *watched) leads(p *cluster.Process, part string) {
 	}
 }
 
-func (c *watched) Lost(p *cluster.Process, part, why string) {
+func (c *watched) Lost(p *cluster.Process, part string, why trace.Lost) {
 	if c.demoted(p) {
 		return
 	}
 	if p.StoppedBy > 0 {
 		c.failovers.left(p, cluster.Fault{At: c.Now(), Seq: p.StoppedBy})
 	}
-	c.failovers.lost(c, p, p.Part(part), trace.Lost{Why: why})
+	c.failovers.lost(c, p, p.Part(part), why)
 }
 func (c *watched) Missed(part workload.Part, cause int)    { c.failovers.noticed(c, part, cause) }
 func (c *watched) Silence(p *cluster.Process, own int) int { return c.failovers.silence(c, p, own) }
@@ -171,7 +171,7 @@ func (c *watched) Died(p *cluster.Process, why string) {
 	c.membersChanged()
 	c.failovers.left(p, cluster.Fault{At: c.Now(), Seq: c.Cause})
 	for _, part := range c.led[p] {
-		c.Lost(p, part, why)
+		c.Lost(p, part, trace.Lost{Why: why})
 		c.takesWrites(p, p.Part(part), false, c.Cause)
 	}
 	delete(c.led, p)

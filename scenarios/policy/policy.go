@@ -143,6 +143,9 @@ func (v *Verdict) Isolated() *End {
 	return &v.To
 }
 
+// Lacks returns the labels with which a barred client would be let in, as a selector; "" if there are none.
+func (v *Verdict) Lacks() string { return v.lacks }
+
 // Policy names the policies that decide.
 func (v *Verdict) Policy() string { return Named(v.By) }
 

@@ -106,7 +106,7 @@ func (s *origin) measure(c *course, g *goal) Result {
 			r.Outcome += ", with nothing else in progress"
 		}
 	default:
-		r.Outcome = g.name + " " + g.words + " " + later(reached-s.At)
+		r.Outcome = g.reached() + " " + later(reached-s.At)
 		if g.gone != nil && g.gone(end) {
 			r.Outcome = g.name + " is gone " + later(reached-s.At)
 		} else if g.ready && reached-s.At >= atOnce {

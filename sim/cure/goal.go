@@ -31,9 +31,10 @@ import (
 // goal is what a cure has to bring about.
 type goal struct {
 	name   string                 // of the thing that is stuck
-	words  string                 // what is so then: "is Ready"
+	state  string                 // what it is then: "Ready"
+	words  string                 // what is so then, if no state says it: "has a primary"
 	ready  bool                   // that is that one pod is Ready
-	still  string                 // what is so until then; "" for the usual words
+	still  string                 // what is so until then, likewise
 	gone   func(*sim.Frame) bool  // reports whether it is reached because the thing is no longer there; nil if that cannot be
 	holds  func(*sim.Frame) bool  // reports whether it is so
 	pod    bool                   // it is about a pod
@@ -153,14 +154,14 @@ func (s *origin) goalOf(f *why.Finding) goal {
 		return s.setGoal(f, name, namespace, short)
 	case "PersistentVolumeClaim":
 		if f.Resized {
-			return goal{name: name, words: "is expanded", holds: func(now *sim.Frame) bool {
+			return goal{name: name, state: "expanded", holds: func(now *sim.Frame) bool {
 				claim, there := store.Get[*corev1.PersistentVolumeClaim](now.Store, namespace, short)
 				return there && why.Expanded(claim)
 			}}
 		}
 		return s.claimGoal(name, namespace, short)
 	case "VolumeSnapshot":
-		return goal{name: name, words: "is ready", holds: func(now *sim.Frame) bool {
+		return goal{name: name, state: "ready", holds: func(now *sim.Frame) bool {
 			taken, there := store.Get[*snapshotv1.VolumeSnapshot](now.Store, namespace, short)
 			return there && csi.Ready(taken)
 		}}
@@ -178,7 +179,7 @@ func (s *origin) goalOf(f *why.Finding) goal {
 			_, there := store.Get[*corev1.Node](now.Store, "", name)
 			return !there
 		}
-		return goal{name: name, words: "is Ready", ready: true, gone: gone, holds: func(now *sim.Frame) bool {
+		return goal{name: name, state: "Ready", ready: true, gone: gone, holds: func(now *sim.Frame) bool {
 			node, there := store.Get[*corev1.Node](now.Store, "", name)
 			return there && condition.NodeReady(node) || !there && s.moved(name, now.Store)
 		}}
@@ -314,7 +315,7 @@ func (s *origin) goneGoal(f *why.Finding, name string) goal {
 		return ""
 	}
 	was := find(s.View)
-	return goal{name: name, words: "is gone", holds: func(now *sim.Frame) bool { return find(now.Store) != was }}
+	return goal{name: name, state: "gone", holds: func(now *sim.Frame) bool { return find(now.Store) != was }}
 }
 
 // moved reports whether the pods that a node has at the instant that is looked at run elsewhere, or are not wanted any more.
@@ -342,7 +343,7 @@ func (s *origin) podGoal(name, namespace, short string) goal {
 		}
 		return restarts(pod)
 	}
-	return goal{name: name, words: "is Ready", ready: true, pod: true, spell: s.spell(name), set: s.SetOf(was), starts: starts, gone: gone, holds: func(now *sim.Frame) bool {
+	return goal{name: name, state: "Ready", ready: true, pod: true, spell: s.spell(name), set: s.SetOf(was), starts: starts, gone: gone, holds: func(now *sim.Frame) bool {
 		pod, there := store.Get[*corev1.Pod](now.Store, namespace, short)
 		if !there {
 			return gone(now)
@@ -382,7 +383,7 @@ func (s *origin) setGoal(f *why.Finding, name, namespace, short string) goal {
 		return goal{name: name, words: "has a leader that commits", still: "still has no leader that commits", holds: func(now *sim.Frame) bool { return committed(now, name) > before }}
 	}
 	set, _ := store.Get[*appsv1.StatefulSet](s.View, namespace, short)
-	return goal{name: name, words: "is fully rolled out", set: set, spell: f.Spell, takes: f.Spell, holds: func(now *sim.Frame) bool {
+	return goal{name: name, state: "fully rolled out", set: set, spell: f.Spell, takes: f.Spell, holds: func(now *sim.Frame) bool {
 		set, there := store.Get[*appsv1.StatefulSet](now.Store, namespace, short)
 		if !there {
 			return false
@@ -413,12 +414,12 @@ func (s *origin) claimGoal(name, namespace, short string) goal {
 			_, there := store.Get[*corev1.PersistentVolumeClaim](now.Store, namespace, short)
 			return !there
 		}
-		return goal{name: name, words: "is recreated and Bound", gone: gone, holds: func(now *sim.Frame) bool {
+		return goal{name: name, state: "recreated and Bound", gone: gone, holds: func(now *sim.Frame) bool {
 			claim, there := store.Get[*corev1.PersistentVolumeClaim](now.Store, namespace, short)
 			return !there || claim.UID != was.UID && claim.Status.Phase == corev1.ClaimBound
 		}}
 	}
-	return goal{name: name, words: "is Bound", holds: func(now *sim.Frame) bool {
+	return goal{name: name, state: "Bound", holds: func(now *sim.Frame) bool {
 		claim, there := store.Get[*corev1.PersistentVolumeClaim](now.Store, namespace, short)
 		return there && claim.Status.Phase == corev1.ClaimBound && claim.DeletionTimestamp == nil
 	}}
@@ -438,5 +439,8 @@ func (g *goal) stands(now *sim.Frame) string {
 	if g.still == "" && g.pod {
 		return g.name + " is not recreated"
 	}
-	return g.name + " " + cmp.Or(g.still, strings.Replace(g.words, "is ", "is still not ", 1))
+	return g.name + " " + cmp.Or(g.still, "is still not "+g.state)
 }
+
+// reached says what is so once the goal is reached.
+func (g *goal) reached() string { return g.name + " " + cmp.Or(g.words, "is "+g.state) }

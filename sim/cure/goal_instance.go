@@ -11,12 +11,12 @@ import (
 func instanceGoal(f *why.Finding, name string) goal {
 	key := store.KeyOf(f.Instance)
 	if f.Deleted {
-		return goal{name: name, words: "is gone", holds: func(now *sim.Frame) bool {
+		return goal{name: name, state: "gone", holds: func(now *sim.Frame) bool {
 			instance, there := now.Store.Object(key)
 			return !there || instance.GetUID() != f.Instance.GetUID()
 		}}
 	}
-	return goal{name: name, words: "is ACTIVE", holds: func(now *sim.Frame) bool {
+	return goal{name: name, state: "ACTIVE", holds: func(now *sim.Frame) bool {
 		instance, there := now.Store.Object(key)
 		if !there || kro.DefinitionOf(key.Kind, now.Store) == nil {
 			return false

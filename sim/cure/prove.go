@@ -216,7 +216,7 @@ func conclude(f *why.Finding, tried []trial, untried []why.Cure) (mild bool) {
 
 // waiting is the cure of what ends by itself. It asks nothing of anybody, and so it stands before what does harm if somebody is mistaken.
 func waiting(g *goal, takes time.Duration, alone *Result) trial {
-	c, outcome := why.Wait(), g.name+" "+g.words+" "+words.Length(takes)+" later on its own"
+	c, outcome := why.Wait(), g.reached()+" "+words.Length(takes)+" later on its own"
 	t := trial{Trial: why.Trial{Cure: c.String(), Helps: true, Outcome: outcome, Costs: []string{}}, cure: c, lost: alone.Lost, before: alone.Before}
 	if g.ready {
 		t.untimed = g.name + " is Ready again on its own"

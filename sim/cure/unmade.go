@@ -60,8 +60,7 @@ func (s *origin) unmade(actions []scenarios.Action) (names []string) {
 func (s *origin) maker(pod string) (why.Cure, *appsv1.StatefulSet, map[string][]scenarios.Manifest) {
 	for _, f := range why.At(s.Rec, s.At) {
 		for _, c := range f.Cure {
-			file, _, _ := strings.Cut(c.Applies(), " ")
-			for _, m := range f.Files[file] {
+			for _, m := range f.Files[c.File()] {
 				set, is := m.Object.(*appsv1.StatefulSet)
 				if is && set.Spec.PodManagementPolicy == appsv1.ParallelPodManagement && pod[:strings.LastIndex(pod, "-")+1] == set.Name+"-" {
 					return c, set, maps.Clone(f.Files)

@@ -71,11 +71,9 @@ func setback(name string, after []why.Finding) string {
 	}
 	f := &after[i]
 	words := name + " is " + f.State + " from then on"
-	for _, detail := range f.Details {
-		if says, is := strings.CutPrefix(detail, why.SchedulerSays); is {
-			reason, _, _ := strings.Cut(says, " preemption: ")
-			words += " (" + strings.TrimSuffix(reason, ".") + ")"
-		}
+	if f.Unschedulable != "" {
+		reason, _, _ := strings.Cut(f.Unschedulable, " preemption: ")
+		words += " (" + strings.TrimSuffix(reason, ".") + ")"
 	}
 	for i := range f.Cure {
 		if c := &f.Cure[i]; c.Typed() && feared(c) == noHarm {

@@ -81,6 +81,6 @@ steps: [{at: 4m, kubectl: scale statefulset new --replicas=1}]
 		require.NoError(t, err)
 		rec, err := sim.Run(t.Context(), s, sim.Options{Seed: 1})
 		require.NoError(t, err)
-		require.Equal(t, refuses, slices.ContainsFunc(rec.Events, func(e sim.Event) bool { return strings.Contains(e.Detail, trace.ArchiveNotEmpty) }), folder)
+		require.Equal(t, refuses, slices.ContainsFunc(rec.Events, func(e sim.Event) bool { return strings.Contains(e.Detail, "Expected empty archive") }), folder)
 	}
 }

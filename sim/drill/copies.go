@@ -2,6 +2,7 @@ package drill
 
 import (
 	"cmp"
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -46,9 +47,12 @@ func whyMissing(rec *sim.Recording, disaster time.Duration, known string) (all [
 	}
 	for i := range rec.Events {
 		e := &rec.Events[i]
+		load, _ := e.Data.(trace.Loaded)
+		recovered, _ := e.Data.(trace.Recovered)
+		_, unrecovered := errors.AsType[trace.RecoveryError](e.Err())
 		switch job := jobs.Of(e.Name); {
 		case e.At < disaster || e.Detail != "" && strings.Contains(known, strings.TrimPrefix(e.Detail, "nothing: ")):
-		case isNothing(e) && e.Verb == trace.VerbLoad, e.Kind == trace.KindContainer && e.Verb == trace.VerbLoad && partly.MatchString(e.Detail):
+		case isNothing(e) && e.Verb == trace.VerbLoad, load.Partial:
 			add(job + " restores " + e.Detail)
 		case e.Kind == trace.KindContainer && e.Verb == trace.VerbFail && !slices.Contains(mentioned, job):
 			run := runs[jobs.Name(e.Name)]
@@ -59,9 +63,9 @@ func whyMissing(rec *sim.Recording, disaster time.Duration, known string) (all [
 				job = "a Job of " + job
 			}
 			add(job + fails(run.End) + ": " + e.Detail)
-		case e.Verb == trace.VerbRecover && strings.Contains(e.Detail, trace.DeletesAgain):
+		case recovered.DeletesAgain:
 			add(e.Name + " is recovered from " + e.Detail)
-		case e.Verb == trace.VerbHalt && why.StopsRecovery(e.Detail):
+		case e.Verb == trace.VerbHalt && unrecovered:
 			add(e.Name + " cannot continue: " + e.Detail)
 		}
 	}
@@ -100,9 +104,6 @@ func tried(rec *sim.Recording) time.Duration {
 	return rec.Virtual
 }
 
-// partly matches what a restore says that has not restored all of a copy.
-var partly = regexp.MustCompile(", (but|without) ")
-
 // isNothing reports whether a container has copied or restored nothing, although real ones may.
 func isNothing(e *sim.Event) bool {
 	return e.Kind == trace.KindContainer && (e.Verb == trace.VerbDump || e.Verb == trace.VerbLoad) && e.Reason == trace.ReasonSkipped
@@ -119,7 +120,8 @@ func rests(rec *sim.Recording, reason string) bool {
 // (mongodb.com/docs/database-tools/mongorestore/behavior-access-usage).
 func assumed(rec *sim.Recording, disaster time.Duration) (all []string) {
 	for i := range rec.Events {
-		switch e := &rec.Events[i]; {
+		e := &rec.Events[i]
+		switch load, _ := e.Data.(trace.Loaded); {
 		case e.Kind != trace.KindContainer:
 		case e.Reason == trace.ReasonAssumed && e.Verb == trace.VerbSkip:
 			if says := jobs.Of(e.Name) + ": " + e.Detail; !slices.Contains(all, says) {
@@ -131,7 +133,7 @@ func assumed(rec *sim.Recording, disaster time.Duration) (all []string) {
 			}
 		case e.Reason == trace.ReasonAssumed:
 			all = append(all, jobs.Of(e.Name)+" restores "+e.Detail)
-		case e.At > disaster && e.Verb == trace.VerbLoad && strings.HasSuffix(e.Detail, trace.KeepsDocuments):
+		case e.At > disaster && load.Merged:
 			all = append(all, jobs.Of(e.Name)+" restores into collections that already have documents, and none of these has the same _id or unique index value "+
 				"as one in the copy: mongorestore skips such duplicates. With --drop it replaces the collections")
 		}

@@ -88,8 +88,9 @@ func TestRestoreBesideNewDocuments(t *testing.T) {
 		r := night{"mongo:7", "replicated", "mongo:7", "mongodump --host db:3306 --archive=/copies/a", "sleep 60; mongorestore " + drop + "--host db:3306 --archive=/copies/a", "copies", ""}
 		rec := r.play(t)
 		for i := range rec.Events { // as if clients had written again before
-			if e := &rec.Events[i]; e.Verb == trace.VerbLoad && drop == "" {
-				e.Detail += trace.KeepsDocuments
+			if load, is := rec.Events[i].Data.(trace.Loaded); is && drop == "" {
+				load.Merged = true
+				rec.Events[i].Data = load
 			}
 		}
 		require.Equal(t, assumed, strings.Contains(strings.Join(Judge(rec).Trust, "\n"), "mongorestore skips such duplicates"))

@@ -54,19 +54,21 @@ func (t *teller) tellEvents() {
 
 // tellNode tells what Kubernetes learns about nodes that have pods of StatefulSets.
 func (t *teller) tellNode(e *record.Event, silent map[string]bool) {
+	ready, changed := e.Data.(trace.NodeReady)
+	from, to := corev1.ConditionStatus(ready.From), corev1.ConditionStatus(ready.To)
 	switch {
 	case e.Verb == trace.VerbEvent && e.Reason == "EvictionThresholdMet" && !t.byStep(e):
 		resource := strings.TrimPrefix(e.Detail, "Attempting to reclaim ")
 		t.sayOf(e, Warn, node(e.Name), phrase{one: " runs short of " + resource, many: " run short of " + resource})
-	case e.Verb != trace.VerbUpdate || e.Reason != trace.ReasonNodeReady || !t.begun(e.At):
-	case strings.Contains(e.Detail, "→ True") && silent[e.Name]:
+	case !changed || !t.begun(e.At):
+	case to == corev1.ConditionTrue && silent[e.Name]:
 		delete(silent, e.Name)
 		t.sayOf(e, Good, node(e.Name), phrase{before: "Kubernetes hears from ", one: " again", waits: true})
 	case len(t.podsOn(e, e.Name)) == 0:
-	case strings.Contains(e.Detail, "True → Unknown"):
+	case from == corev1.ConditionTrue && to == corev1.ConditionUnknown:
 		silent[e.Name] = true
 		t.sayOf(e, Warn, node(e.Name), phrase{before: "Kubernetes notices that ", one: " has gone silent", many: " have gone silent"})
-	case strings.Contains(e.Detail, "True → False"):
+	case from == corev1.ConditionTrue && to == corev1.ConditionFalse:
 		t.sayOf(e, Warn, node(e.Name), phrase{one: " reports that it is not Ready", many: " report that they are not Ready"})
 	}
 }
@@ -120,7 +122,7 @@ func (t *teller) tellContainer(e *record.Event) {
 	}
 	if e.Verb == trace.VerbKill && e.Reason == trace.ReasonOOMKilled && !t.byStep(e) {
 		why := ", which exceeds its memory limit"
-		if strings.Contains(e.Detail, trace.NodeIsFull) {
+		if oom, is := e.Data.(trace.OutOfMemory); is && oom.Limit == "" {
 			why = ", because its node is out of memory"
 		}
 		t.kills = append(t.kills, kill{e.Pod(), "lack of memory"})
@@ -203,7 +205,7 @@ func (t *teller) tellVelero(e *record.Event) {
 	case e.Verb != trace.VerbUpdate || e.Reason == "":
 	case e.Reason != trace.ReasonCompleted:
 		t.say(e, Bad, "Velero reports the "+strings.ToLower(e.Kind)+" "+name+" as "+e.Reason)
-	case strings.Contains(e.Detail, "warnings"):
+	case trace.Has[trace.Warnings](e):
 		t.say(e, Warn, "Velero reports the "+strings.ToLower(e.Kind)+" "+name+" as Completed, with warnings")
 	default:
 		t.say(e, Plain, "Velero reports the "+strings.ToLower(e.Kind)+" "+name+" as Completed")

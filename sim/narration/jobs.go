@@ -1,10 +1,11 @@
 package narration
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/jobs"
@@ -38,7 +39,7 @@ func (t *teller) tellJobs() {
 		switch {
 		case r.End == jobs.Failed && r.Error() != "":
 			t.say(r.Ended, Bad, r.Of+" fails: "+brief(r.Error()))
-		case r.End == jobs.Failed && strings.Contains(r.Ended.Detail, "DeadlineExceeded"):
+		case r.End == jobs.Failed && r.EndedFor(batchv1.JobReasonDeadlineExceeded):
 			t.say(r.Ended, Bad, r.Of+" fails at its deadline")
 		case r.End == jobs.Failed:
 			t.say(r.Ended, Bad, r.Of+" fails")
@@ -50,12 +51,6 @@ func (t *teller) tellJobs() {
 	}
 }
 
-var (
-	dumped = regexp.MustCompile(`^(\S+) as `)
-	loaded = regexp.MustCompile(`^(a copy|the log) of (\S+).* into (\S+)`)
-	newest = regexp.MustCompile(`writes up to ([\d.]+) s`)
-)
-
 // tellTransfer tells that a container has copied a database, or restored one.
 func (t *teller) tellTransfer(e *record.Event) {
 	who := jobs.Of(e.Name)
@@ -64,20 +59,21 @@ func (t *teller) tellTransfer(e *record.Event) {
 	} else if strings.HasPrefix(who, "Job ") { // whose name is mostly the verb that follows
 		who = "a Job"
 	}
-	dump, load := dumped.FindStringSubmatch(e.Detail), loaded.FindStringSubmatch(e.Detail)
+	dump, dumped := e.Data.(trace.Dumped)
+	load, _ := e.Data.(trace.Loaded)
 	switch {
 	case e.Reason == trace.ReasonSkipped:
 		t.say(e, Bad, who+" restores "+e.Detail)
-	case e.Verb == trace.VerbDump && dump != nil && t.emptyCopy(e):
-		t.say(e, Bad, who+" finishes a backup of "+dump[1]+", which has no tables any more")
-	case e.Verb == trace.VerbDump && dump != nil:
-		t.say(e, Plain, who+" finishes a backup of "+dump[1]+t.age(e, t.started(e)))
+	case dumped && t.emptyCopy(e):
+		t.say(e, Bad, who+" finishes a backup of "+dump.Of+", which has no tables any more")
+	case dumped:
+		t.say(e, Plain, who+" finishes a backup of "+dump.Of+t.age(e, t.started(e)))
 	case e.Verb == trace.VerbDump:
 		t.say(e, Plain, who+" backs up "+brief(e.Detail))
-	case load != nil && load[1] == "the log":
-		t.say(e, Plain, who+" finishes replaying the log of "+load[2])
-	case load != nil:
-		t.say(e, Plain, who+" finishes restoring a backup of "+load[2]+t.age(e, e.At))
+	case load.Log:
+		t.say(e, Plain, who+" finishes replaying the log of "+load.Of)
+	case load.Into != "":
+		t.say(e, Plain, who+" finishes restoring a backup of "+load.Of+t.age(e, e.At))
 	default:
 		t.sayOf(e, Plain, who, phrase{one: " restores a backup" + t.age(e, e.At), many: " restore a backup" + t.age(e, e.At), waits: true})
 	}
@@ -104,12 +100,16 @@ func (t *teller) started(e *record.Event) time.Duration {
 // age says how old the data that an event copies or restores was at an instant, unless it was fresh.
 func (t *teller) age(e *record.Event, now time.Duration) string {
 	const fresh = 2 * time.Minute
-	found := newest.FindStringSubmatch(e.Detail)
-	if found == nil {
-		return ""
+	at := now
+	switch data := e.Data.(type) {
+	case trace.Dumped:
+		at = data.Until
+	case trace.Loaded:
+		at = data.Until
+	case trace.Recovered:
+		at = data.Until
 	}
-	at, err := time.ParseDuration(found[1] + "s")
-	if err != nil || now-at < fresh {
+	if now-at < fresh {
 		return ""
 	}
 	return ", with data that is " + words.Span((now - at).Round(time.Minute)) + " old"

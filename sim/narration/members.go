@@ -1,7 +1,6 @@
 package narration
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -11,9 +10,6 @@ import (
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
-
-// discarded matches how many entries a member gives up.
-var discarded = regexp.MustCompile(`(?:^|discards |ROLLBACK of )(\d+) entr(?:y|ies) (?:discarded|that)`)
 
 // tellMember tells what a member of a database does to its data, or why it gives up.
 func (t *teller) tellMember(e *record.Event, halts map[string]*draft) {
@@ -46,7 +42,7 @@ func (t *teller) tellMember(e *record.Event, halts map[string]*draft) {
 			t.say(e, Plain, e.Name+" bootstraps the cluster")
 		}
 	case trace.VerbRewind, trace.VerbLog:
-		if found := discarded.FindStringSubmatch(e.Detail); found != nil && found[1] != "0" {
+		if entries, _ := e.Data.(trace.Discarded); entries > 0 {
 			t.sayOf(e, Warn, e.Name, phrase{one: " throws away data that the " + t.office(setOf(e.Name)) + " does not have",
 				many: " throw away data that the " + t.office(setOf(e.Name)) + " does not have"})
 		}
@@ -90,11 +86,11 @@ func (t *teller) tellPrimary(e *record.Event) {
 	switch e.Verb {
 	case trace.VerbLose:
 		switch {
-		case lost.Operator, t.justCaused(e.At), strings.HasSuffix(lost.Why, "took over"), strings.HasSuffix(lost.Why, "became the primary"):
+		case lost.Operator, t.justCaused(e.At), lost.Cause == trace.LossReplaced:
 		case t.mentioned(lost.Pod, e.At-100*time.Millisecond, e.At), t.mentioned(lost.Pod+" freezes", e.At-noticeable, e.At):
-		case strings.Contains(lost.Why, "SIGTERM"):
+		case lost.Cause == trace.LossShutdown:
 			t.say(e, Plain, who+" shuts down")
-		case strings.HasSuffix(lost.Why, "stepped down"):
+		case lost.Cause == trace.LossStepDown:
 			t.say(e, Warn, who+" steps down")
 		default:
 			t.say(e, Warn, who+" stops taking writes: "+lost.Why)

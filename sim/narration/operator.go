@@ -3,7 +3,6 @@ package narration
 import (
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -34,7 +33,7 @@ func (t *teller) tellOperators() {
 			t.say(e, Warn, "The operator "+e.Detail)
 		case e.Level != trace.Headline:
 		case e.Reason == trace.TopicRecreate && told[deed] > 1:
-			if told[deed] == 2 && strings.Contains(e.Detail, "because") {
+			if told[deed] == 2 && trace.Has[trace.OldClaims](e) {
 				t.say(e, Bad, "The operator deletes and creates "+e.Name+" over and over, and does nothing else")
 			}
 		case e.Verb == trace.VerbAct:

@@ -2,7 +2,6 @@ package narration
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"statefulsim/controller/words"
@@ -64,8 +63,8 @@ func (t *teller) tellSides() {
 
 // tellLink tells what the head of a set reports about its source. before is its last report, or nil.
 func (t *teller) tellLink(e, before *record.Event) *draft {
-	side, full := sideOf(e), string(e.Data.(trace.Source))
-	source := strings.TrimPrefix(full, side.Set+" in ")
+	side, link := sideOf(e), e.Data.(trace.Source)
+	source := seenFrom(side, lang.Side{Set: link.Set, Cluster: link.Cluster})
 	c := t.cutoverAt(side, e.At)
 	early := c != nil && c.From == side && (c.Ended == 0 || e.At < c.Ended) // its source takes no writes yet
 	switch {
@@ -82,13 +81,21 @@ func (t *teller) tellLink(e, before *record.Event) *draft {
 		return t.sayAt(c.Ended+1, Good, e.Name+" follows "+source)
 	case early:
 	case before != nil && before.Reason == trace.ReasonCopying:
-		return t.say(e, Good, e.Name+" has a full copy, and follows "+source+strings.TrimPrefix(e.Detail, "follows "+full))
+		return t.say(e, Good, e.Name+" has a full copy, and follows "+source+" by "+link.By)
 	case before != nil && before.Reason == trace.ReasonCutOff:
 		return t.say(e, Good, e.Name+" gets the writes from "+source+" again")
 	default:
 		return t.say(e, Good, e.Name+" follows "+source)
 	}
 	return nil
+}
+
+// seenFrom names another set in a sentence about one: by its cluster alone, if both have the same name.
+func seenFrom(own, other lang.Side) string {
+	if other.Set == own.Set && other.Cluster != "" {
+		return other.Cluster
+	}
+	return other.String()
 }
 
 // tellMove tells what a person or an operator has done to a set.
@@ -110,7 +117,7 @@ func (t *teller) tellPromotion(e *record.Event) {
 	if c == nil {
 		return
 	}
-	switch old, lacks := strings.TrimPrefix(c.From.String(), c.To.Set+" in "), t.lackedAt(c); {
+	switch old, lacks := seenFrom(c.To, c.From), t.lackedAt(c); {
 	case c.How == record.Undone:
 		t.say(e, Plain, e.Name+" takes the writes again")
 	case c.How == record.WithToken:

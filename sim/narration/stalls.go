@@ -115,7 +115,7 @@ func (f *stallFinder) see(e *record.Event) {
 			f.begin(e, key, "the claim "+e.Name, terminating, "it goes as soon as no pod uses it")
 		} else if e.Reason == "ProvisioningFailed" {
 			f.begin(e, key, "the claim "+e.Name, pending, lastClause(e.Detail))
-		} else if e.Verb == trace.VerbUpdate && strings.Contains(e.Detail, "→ Bound") || e.Verb == trace.VerbRemove {
+		} else if e.Data == trace.Phase(corev1.ClaimBound) || e.Verb == trace.VerbRemove {
 			f.end(e, key)
 		}
 	case "StatefulSet":

@@ -1,6 +1,7 @@
 package narration
 
 import (
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -139,7 +140,7 @@ func (t *teller) tellRefusal(e, began *record.Event, step *lang.Step) {
 	reason := brief(aboutFile.ReplaceAllString(e.Detail, ""))
 	switch {
 	case began == nil || story.Looks(step.Do) && step.Phase == "":
-	case strings.HasPrefix(e.Detail, trace.MoveUndone): // which has its own sentence
+	case errors.Is(e.Err(), trace.ErrMoveUndone): // which has its own sentence
 	case drainFailed(e.Detail):
 		t.say(e, Bad, "The drain gives up")
 	case story.Looks(step.Do):

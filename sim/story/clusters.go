@@ -3,7 +3,6 @@ package story
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -104,7 +103,7 @@ func (w *World) Clusters(at time.Duration) (all []Summary) {
 // followsAnother reports whether an event is about a set whose source is in another cluster.
 func followsAnother(e *record.Event) bool {
 	source, follows := e.Data.(trace.Source)
-	return follows && !strings.HasSuffix(string(source), " in "+e.Cluster)
+	return follows && (source.Cluster == "" || source.Cluster != e.Cluster)
 }
 
 // isCopy reports whether the set of a cluster that has changed its role last follows one in another cluster.

@@ -23,6 +23,12 @@ type Event struct {
 	Level   Level         // the importance for a timeline; not part of the trace
 }
 
+// Has reports whether the data of an event is of a type.
+func Has[T any](e *Event) bool {
+	_, is := e.Data.(T)
+	return is
+}
+
 // Level ranks events by importance for a timeline.
 type Level uint8
 

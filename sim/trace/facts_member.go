@@ -33,16 +33,46 @@ type (
 	// Lost describes the loss of a set's primary, or that its operator cannot reach it.
 	Lost struct {
 		Pod, Why string
+		Cause    LossCause
 		Operator bool // the operator replaced the primary
+	}
+	// Discarded is the number of entries that a member gives up because its leader lacks them.
+	Discarded int
+	// HookWaits says that the preStop hook of a member waits for the copies of its data.
+	HookWaits struct{}
+	// MarkedDown is the pod that a member takes for dead.
+	MarkedDown string
+	// NoCandidate is why an operator promotes no replica. The zero value says that it does.
+	NoCandidate struct {
+		Why     string
+		Nearest string // of the replicas that are too far behind, the one that lacks least; "" if that is not the reason
 	}
 	// Promoted is the pod that becomes the primary.
 	Promoted string
 )
 
-func (a Address) String() string { return string(a) }
-func (t Term) String() string    { return "term " + Number(uint64(t)) }
-func (a Applied) String() string { return "applied " + Number(uint64(a)) }
-func (l Leader) String() string  { return l.Pod + " in term " + Number(l.Term) }
+// LossCause is how a primary came to take no more writes.
+type LossCause uint8
+
+// The causes that are told apart; 0 stands for all others.
+const (
+	LossReplaced LossCause = iota + 1 // another member became the primary
+	LossShutdown
+	LossStepDown
+	LossLease // it could not renew its lease
+)
+
+// The losses that several databases have in common.
+var (
+	LostToShutdown = Lost{Why: "it received SIGTERM", Cause: LossShutdown}
+	LostToStepDown = Lost{Why: "it stepped down", Cause: LossStepDown}
+)
+
+func (n NoCandidate) String() string { return n.Why }
+func (a Address) String() string     { return string(a) }
+func (t Term) String() string        { return "term " + Number(uint64(t)) }
+func (a Applied) String() string     { return "applied " + Number(uint64(a)) }
+func (l Leader) String() string      { return l.Pod + " in term " + Number(l.Term) }
 func (t Timeline) String() string {
 	return "timeline " + Number(t.Timeline) + ", " + Entries(t.Entries).String()
 }

@@ -13,6 +13,7 @@ type (
 	Request struct {
 		Client    string
 		Operation uint64 // the client's operations, counted from 1
+		Err       error  // why it has failed; nil if it has not
 	}
 	// Ack is a request that succeeded.
 	Ack struct {

@@ -1,5 +1,7 @@
 package trace
 
+import "errors"
+
 // KindSide is a set as one of several that hold the same database. The name of such an event is that of the set.
 const KindSide = "Side"
 
@@ -19,11 +21,15 @@ const (
 
 // The typed data of such events.
 type (
-	// Source is the set that a head follows, in words.
-	Source string
+	// Source is the set that a head follows.
+	Source struct {
+		Set     string
+		Cluster string // "" in a run with only one
+		By      string // how the writes get from there
+	}
 	// Switched is the Service that leads to the set now.
 	Switched string
 )
 
-// MoveUndone begins the error of an operator's move that took too long.
-const MoveUndone = "the move was undone"
+// ErrMoveUndone is in the error of an operator's move that took too long.
+var ErrMoveUndone = errors.New("the move was undone")

@@ -21,3 +21,7 @@ const (
 	TopicResource   = "Resource" // a change in the resource of a real operator
 	TopicRequest    = "Request"  // an annotation that it cannot follow
 )
+
+// OldClaims is the data of the event with which an operator deletes a set because some claims have not grown. Creating it again does not
+// make them grow.
+type OldClaims struct{}

@@ -162,36 +162,14 @@ const (
 	ReasonViolated           = "Violated"
 )
 
-// TargetNotReached is PostgreSQL's error when the archived log ends before the target of a recovery (xlogrecovery.c:PerformWalRecovery). The end
-// of the log follows.
-const TargetNotReached = "recovery ended before configured recovery target was reached"
-
-// DeletesAgain is what a recovery reports whose log has the mistake that it should undo. What was deleted follows.
-const DeletesAgain = "the log deletes"
-
-// KeepsDocuments is what a restore says that adds documents to those which exist.
-const KeepsDocuments = ", where documents that exist stay as they are"
-
 // Assumed begins the detail of an event about a connection that passes although the real one may not.
 const Assumed = "it is assumed that "
 
-// NodeIsFull is what an event says that ends a process because of others on its node.
-const NodeIsFull = "its node has none left"
-
-// Parts of the errors of scripts and recoveries, by which others know their cause.
+// Parts of the errors of scripts, by which others know their cause.
 const (
-	ByPolicy     = "by the NetworkPolic" // one or several
-	ReadOnly     = "read-only file system"
-	Forbidden    = "permission denied"
-	NoCommand    = "command not found"
-	NoBaseBackup = "there is no base backup"
+	ReadOnly  = "read-only file system"
+	Forbidden = "permission denied"
 )
-
-// NoFile is what a client says if an option names a file that is missing from its Secret or ConfigMap.
-const NoFile = "the file of this option is missing"
-
-// NoUser is what a client says that logs in at a server without users.
-const NoUser = "the server runs without authentication"
 
 // Abandoned is the Data of the event with which a script ends at a limit. The trace does not have it: a run is the same wherever its files are.
 type Abandoned struct {
@@ -204,6 +182,3 @@ type Abandoned struct {
 
 // NoScript is what a container says whose script is missing from its ConfigMap.
 const NoScript = "the script does not exist"
-
-// ArchiveNotEmpty is why CloudNativePG does not recover a cluster that is to archive where another one has.
-const ArchiveNotEmpty = "WAL archive check failed: Expected empty archive"

@@ -47,7 +47,7 @@ func (r *refusal) create(f *Finding, kind store.Kind, how string, object store.O
 		object, how, f.accused = was, asItWas, deleted.Seq
 	}
 	file := strings.ToLower(kind.String()) + "-" + object.GetName() + ".yaml"
-	f.Cure = []Cure{typed("kubectl apply -f "+file+tryAgain(r.set, "again"), file+" is the "+kind.String()+how+"; "+atOnce)}
+	f.Cure = []Cure{applying("kubectl apply -f "+file+tryAgain(r.set, "again"), file, "the "+kind.String()+how, atOnce)}
 	f.Files = map[string][]lang.Manifest{file: {{Object: object}}}
 }
 

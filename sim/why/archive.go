@@ -1,6 +1,7 @@
 package why
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -23,14 +24,14 @@ func (s *scan) fullOfLog(pod *corev1.Pod, f *Finding) bool {
 	}
 	name := snapshot.NameOf(pod)
 	full, failed := s.LastAbout(trace.KindInstance, name, trace.VerbClose, trace.ReasonDiskFailed), s.LastAbout(trace.KindInstance, name, trace.VerbFail, trace.ReasonArchiveFailed)
-	if full == nil || failed == nil || !strings.Contains(full.Detail, "archive") {
+	if full == nil || failed == nil {
 		return false
 	}
 	if serves := s.LastAbout(trace.KindInstance, name, trace.VerbServe, ""); serves != nil && serves.Seq > full.Seq {
 		return false
 	}
 	claim := strings.Join(snapshot.ClaimsOf(pod), ", ")
-	_, says, _ := strings.Cut(failed.Detail, ": ")
+	says := failed.Data.(trace.ArchiveFailed).Err
 	fault := s.archiveFault(failed)
 	lasts := fault == nil || s.StillLasts(fault.Name)
 	f.Rule = "A database keeps each log segment on its volume until the segment is archived. " + map[bool]string{
@@ -54,7 +55,7 @@ func (s *scan) fullOfLog(pod *corev1.Pod, f *Finding) bool {
 	mend := map[bool]string{
 		true:  "free up space in the archive's bucket",
 		false: "renew the archive's credentials or repair the archive",
-	}[strings.Contains(says, volume.ErrQuota.Error())]
+	}[errors.Is(says, volume.ErrQuota)]
 	if !condition.PodReady(pod) { // the repair alone does not start it
 		if f.Cure = append(f.Cure, s.moreRoom(pod, "lets the database start; also "+mend+", or the volume fills up again")...); len(f.Cure) == 0 {
 			f.Cure = []Cure{hand("move the data to a larger volume, since its class does not allow expansion, and " + mend)}

@@ -110,7 +110,7 @@ func (s *scan) refused(d *drain) {
 		}
 		f.from = append(f.from, b.from...)
 		if status.DesiredHealthy < status.ExpectedPods {
-			f.Cure = append(f.Cure, hand("fix Pod "+snapshot.NameOf(other)+" ("+b.State+")"))
+			f.Cure = append(f.Cure, fixOf(objectOf(other), " ("+b.State+")"))
 			others = append(others, f.borrowed(b)...)
 		}
 	}

@@ -191,7 +191,7 @@ func (s *scan) waitsForConsumer(claim *corev1.PersistentVolumeClaim, users []*co
 		}
 		f.Source = explain.FirstUser.Source
 		f.from = append(f.from, blocker.from...)
-		f.Cure = []Cure{hand("fix Pod " + snapshot.NameOf(pod) + " first: the claim is then bound")}
+		f.Cure = []Cure{fixFirst(objectOf(pod), ": the claim is then bound")}
 		return true
 	}
 	return false

@@ -37,7 +37,8 @@ func unconfigured(s *scan, pod *corev1.Pod) *Finding {
 	if len(missing) == 0 {
 		return nil
 	}
-	var commands, notes []string
+	var commands []string
+	var files []appliedFile
 	deleted := 0
 	for _, r := range missing {
 		file := strings.ToLower(r.Kind.String()) + "-" + r.Name + ".yaml"
@@ -54,14 +55,18 @@ func unconfigured(s *scan, pod *corev1.Pod) *Finding {
 			}
 		}
 		f.Files[file] = []lang.Manifest{{Object: object}}
-		commands, notes = append(commands, "kubectl apply -f "+file), append(notes, file+" is the "+r.Kind.String()+how)
+		commands, files = append(commands, "kubectl apply -f "+file), append(files, appliedFile{file, "the " + r.Kind.String() + how})
 	}
 	f.Rule += "A container starts only when the Secrets and ConfigMaps that it needs exist, with their keys."
 	f.accused = s.introduced(pod, func(older *corev1.Pod) bool {
 		return slices.ContainsFunc(kubelet.References(&older.Spec), func(r kubelet.Reference) bool { return r.Missing(pod.Namespace, s.View) })
 	})
 	f.accused = cmp.Or(f.accused, deleted)
-	f.Cure = append(s.renewal(pod), typed(strings.Join(commands, " && "), strings.Join(notes, ", ")+": the kubelet then retries"))
+	is := files[0].is
+	for _, further := range files[1:] {
+		is += ", " + further.String()
+	}
+	f.Cure = append(s.renewal(pod), applying(strings.Join(commands, and), files[0].name, is+": the kubelet then retries"))
 	return f
 }
 

@@ -237,7 +237,7 @@ func (c Cure) Starting(container string, probe *corev1.Probe) Cure {
 		text = inPlace + text[1:]
 	}
 	other := typed(head+begins+text+tail[patch.InputOffset():], c.Note)
-	other.First, other.Stays = c.First, c.Stays
+	other.First, other.Stays, other.Danger, other.file = c.First, c.Stays, c.Danger, c.file
 	return other
 }
 

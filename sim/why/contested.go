@@ -2,7 +2,6 @@ package why
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -16,9 +15,6 @@ import (
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
-
-// scaled matches the part of an update that changes spec.replicas.
-var scaled = regexp.MustCompile(`(?:^|, )replicas \d+ → (\d+)`)
 
 // contested reports sets whose replicas an autoscaler and a command keep taking from each other.
 func contested(s *scan) {
@@ -38,8 +34,8 @@ func contested(s *scan) {
 		}
 		f := Finding{
 			State: "scaled back and forth", Since: first.At, Forever: true, from: []int{first.Seq}, accused: first.Seq, Spell: every, parts: []string{objectOf(hpa)},
-			Rule: fmt.Sprintf("Two writers fight over spec.replicas: a command keeps setting it to %s and the HorizontalPodAutoscaler %s keeps changing it back. "+
-				"The set deletes and creates pods each time.", scaled.FindStringSubmatch(last.Detail)[1], hpa.Name),
+			Rule: fmt.Sprintf("Two writers fight over spec.replicas: a command keeps setting it to %d and the HorizontalPodAutoscaler %s keeps changing it back. "+
+				"The set deletes and creates pods each time.", last.Data.(trace.SetChange).To, hpa.Name),
 			Source:  "kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/#migrating-deployments-and-statefulsets-to-horizontal-autoscaling",
 			Details: []string{fmt.Sprintf("a command has overwritten the autoscaler's value %d times, most recently at %s", len(resets), words.Instant(last.At))},
 		}
@@ -63,8 +59,8 @@ func (s *scan) scaledBy(hpa *autoscalingv2.HorizontalPodAutoscaler) *appsv1.Stat
 func (s *scan) resets(set *appsv1.StatefulSet) (resets []*record.Event) {
 	var later *record.Event // the command's update after the one that is looked at
 	s.Last(store.StatefulSet.String(), snapshot.NameOf(set), func(e *record.Event) bool {
-		switch {
-		case e.Verb != trace.VerbUpdate || !scaled.MatchString(e.Detail):
+		switch change, _ := e.Data.(trace.SetChange); {
+		case !change.Scaled():
 		case e.Actor != "horizontal-pod-autoscaler":
 			later = e
 		case later != nil:

@@ -4,7 +4,6 @@ import (
 	"path"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -81,22 +80,28 @@ func (s *scan) where(c *keptCopy) string {
 	return c.Seen + " in the object store"
 }
 
-// tells says what is left of a set's copies from before an instant.
-func (c *keptCopy) tells(s *scan) string {
-	made := s.where(c) + ", which " + jobs.Of(c.By) + " made"
+// tells says what is left of a set's copies from before an instant, where both have been named.
+func (c *keptCopy) tells(s *scan) string { return c.tellsAs(s, "copy from before that") }
+
+// tellsOf is the same where the set and the instant have not been named.
+func (c *keptCopy) tellsOf(s *scan, set string, before time.Duration) string {
+	return c.tellsAs(s, "copy of "+set+" from before "+words.Instant(before))
+}
+
+func (c *keptCopy) tellsAs(s *scan, which string) string {
 	if c.gone == nil {
-		return "the last copy from before that was taken at " + words.Instant(c.taken) + ": " + made
+		return "the last " + which + " was taken at " + words.Instant(c.taken) + ": " + s.where(c) + ", which " + jobs.Of(c.By) + " made"
 	}
+	return "no " + which + " is left: " + c.howLost(s)
+}
+
+// howLost says what has become of a copy that is gone.
+func (c *keptCopy) howLost(s *scan) string {
 	how := "replaced"
 	if c.gone.Gone {
 		how = "deleted"
 	}
-	return "no copy from before that is left: at " + words.Instant(c.gone.At) + ", " + jobs.Of(c.gone.By) + " " + how + " the last one, " + s.where(c) + ", taken at " + words.Instant(c.taken)
-}
-
-// tellsOf is the same where the set and the instant have not been named.
-func (c *keptCopy) tellsOf(s *scan, set string, before time.Duration) string {
-	return strings.Replace(c.tells(s), "copy from before that", "copy of "+set+" from before "+words.Instant(before), 1)
+	return "at " + words.Instant(c.gone.At) + ", " + jobs.Of(c.gone.By) + " " + how + " the last one, " + s.where(c) + ", taken at " + words.Instant(c.taken)
 }
 
 // suspended is the command that keeps a CronJob from starting Jobs.
@@ -104,8 +109,8 @@ func suspended(cron *batchv1.CronJob) string {
 	return "kubectl patch cronjob " + flagged(cron) + ` -p '{"spec":{"suspend":true}}'`
 }
 
-// endangered returns the CronJob that is about to replace or delete a copy, and how; nil if none is.
-func (s *scan) endangered(c *keptCopy) (by *batchv1.CronJob, why string) {
+// endangered returns the CronJob that is about to replace or delete a copy, and how; nil if none is. deletes says that it would not replace it.
+func (s *scan) endangered(c *keptCopy) (by *batchv1.CronJob, why string, deletes bool) {
 	for cron := range store.All[*batchv1.CronJob](s.View) {
 		if objectOf(cron) != jobs.Of(c.By) || cron.Spec.Suspend != nil && *cron.Spec.Suspend {
 			continue
@@ -121,13 +126,13 @@ func (s *scan) endangered(c *keptCopy) (by *batchv1.CronJob, why string) {
 		case strings.Contains(text, path.Base(c.File)) || s.wroteTwice(c):
 			why = "its next Job" + s.nextStart(cron) + " replaces " + s.where(c) + ", the last good copy"
 		case prunes.MatchString(text):
-			why = "its Jobs delete old copies and " + s.where(c) + " is the last good one"
+			why, deletes = "its Jobs delete old copies and "+s.where(c)+" is the last good one", true
 		default:
 			continue
 		}
-		return cron, why
+		return cron, why, deletes
 	}
-	return nil, ""
+	return nil, "", false
 }
 
 // prunes matches scripts that delete old copies.
@@ -148,16 +153,13 @@ func (l *lastJob) risks(f *Finding) {
 			if last == nil || last.gone != nil {
 				continue
 			}
-			if by, why := l.endangered(last); by == l.cron && (l.run.End == jobs.Complete || !strings.Contains(why, "delete old copies")) { // a script that ends at the error deletes nothing
+			if by, why, deletes := l.endangered(last); by == l.cron && (l.run.End == jobs.Complete || !deletes) { // a script that ends at the error deletes nothing
 				f.Cure = append([]Cure{{line: suspended(by), Note: "at once: " + why, First: true}}, f.Cure...)
 				return
 			}
 		}
 	}
 }
-
-// restoredUntil matches what a restore says of its copy.
-var restoredUntil = regexp.MustCompile(`^a copy of (\S+) with writes up to ([\d.]+) s `)
 
 // Copies says which copies from before a disaster a restore could have used: that it took an older one than there was, or that none was left when it was tried.
 func Copies(rec *record.Recording, disaster, tried time.Duration) (all []string) {
@@ -177,9 +179,8 @@ func Copies(rec *record.Recording, disaster, tried time.Duration) (all []string)
 			if e.At < disaster || e.Kind != trace.KindContainer || e.Verb != trace.VerbLoad || e.Reason != trace.ReasonCompleted {
 				continue
 			}
-			if says := restoredUntil.FindStringSubmatch(e.Detail); says != nil && says[1] == set {
-				seconds, _ := strconv.ParseFloat(says[2], 64)
-				loaded, until = e, time.Duration(seconds*float64(time.Second))
+			if load, is := e.Data.(trace.Loaded); is && !load.Log && load.Of == set {
+				loaded, until = e, load.Until
 			}
 		}
 		at := tried
@@ -194,7 +195,7 @@ func Copies(rec *record.Recording, disaster, tried time.Duration) (all []string)
 		switch {
 		case best == nil:
 		case best.gone != nil && loaded == nil:
-			all = append(all, "no copy of "+set+" from before the disaster is left: "+strings.TrimPrefix(best.tells(s), "no copy from before that is left: "))
+			all = append(all, "no copy of "+set+" from before the disaster is left: "+best.howLost(s))
 		case best.gone == nil && loaded != nil:
 			if used := s.takenAfter(set, until); used >= 0 && used < best.taken {
 				all = append(all, jobs.Of(loaded.Name)+" restores the copy from "+words.Instant(used)+" although there is a newer one from "+words.Instant(best.taken)+": "+s.where(best))

@@ -1,6 +1,7 @@
 package why
 
 import (
+	"cmp"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -12,12 +13,13 @@ import (
 
 // Cure is a way out of what is stuck.
 type Cure struct {
-	Do    []lang.Action // what it does, one after the other; nil if that cannot be simulated
-	Note  string        // what to know before; Comment has all that is said
-	Tried bool          // it was tried, and helps
-	First bool          // it keeps data from being lost meanwhile, and so comes before all others
-	Loses bool          // its database warns that it can lose acknowledged writes
-	Stays bool          // it is listed even if other cures were tried and help: the reader may be unable to apply them
+	Do     []lang.Action // what it does, one after the other; nil if that cannot be simulated
+	Note   string        // what to know before; Comment has all that is said
+	Tried  bool          // it was tried, and helps
+	First  bool          // it keeps data from being lost meanwhile, and so comes before all others
+	Loses  bool          // its database warns that it can lose acknowledged writes
+	Danger bool          // its comment warns of harm that it may do
+	Stays  bool          // it is listed even if other cures were tried and help: the reader may be unable to apply them
 
 	Remarks []Remark // follow the note
 	Proof   Proof    // what came of it, if it was tried and helps
@@ -31,6 +33,10 @@ type Cure struct {
 	hand  string   // a manual action, if there is no command
 	uses  []string // the commands that the manual action names
 	heals bool     // that ends the faults which led to what is stuck
+
+	awaits string      // the object whose finding says what to do; "" if this cure does
+	root   bool        // that has to be cured before this, whatever else is done
+	file   appliedFile // the first file that it applies, of those that its note describes
 
 	parts []string // the two cures that With made it of
 }
@@ -49,6 +55,34 @@ func typed(line string, notes ...string) Cure {
 	return c
 }
 
+// appliedFile is a file that a cure applies.
+type appliedFile struct {
+	name string
+	is   string // what is in it: "the Job as it was"
+}
+
+func (a appliedFile) String() string { return a.name + " is " + a.is }
+
+// applying is typed for commands that apply a file. Its first note says what that is.
+func applying(line, file, is string, notes ...string) Cure {
+	applied := appliedFile{file, is}
+	c := typed(line, append([]string{applied.String()}, notes...)...)
+	c.file = applied
+	return c
+}
+
+// warned is the cure with a warning after its notes.
+func (c Cure) warned(of string) Cure {
+	if c.Note != "" {
+		c.Note += "; "
+	}
+	c.Note, c.Danger = c.Note+danger+of, true
+	return c
+}
+
+// danger begins a warning.
+const danger = "DANGER: "
+
 // hand is a cure without a command to type.
 func hand(what string, notes ...string) Cure {
 	return Cure{hand: what, Note: strings.Join(notes, "; ")}
@@ -57,8 +91,18 @@ func hand(what string, notes ...string) Cure {
 // repair is such a cure that ends the faults which led to what is stuck.
 func repair(what string) Cure { return Cure{hand: what, heals: true} }
 
+// fixOf is the cure that refers to the finding about another object. rest ends its sentence.
+func fixOf(object, rest string) Cure { return Cure{hand: "fix " + object + rest, awaits: object} }
+
+// fixFirst is such a cure where nothing helps before that object is cured.
+func fixFirst(object, rest string) Cure {
+	c := fixOf(object, " first"+rest)
+	c.root = true
+	return c
+}
+
 // Awaits reports whether the cure is to cure something else, which a finding about that explains.
-func (c *Cure) Awaits(f *Finding) bool { return strings.HasPrefix(c.hand+" ", "fix "+f.Object+" ") }
+func (c *Cure) Awaits(f *Finding) bool { return c.awaits != "" && c.awaits == f.Object }
 
 // Wait is the cure of what ends by itself.
 func Wait() Cure { return hand("wait") }
@@ -78,6 +122,10 @@ func (c Cure) after(first ...Cure) Cure {
 		joined.follow(&all[i])
 	}
 	joined.Loses = slices.ContainsFunc(all, func(one Cure) bool { return one.Loses })
+	joined.Danger = slices.ContainsFunc(all, func(one Cure) bool { return one.Danger })
+	for _, one := range all {
+		joined.file = cmp.Or(joined.file, one.file)
+	}
 	joined.Fallback = slices.ContainsFunc(all, func(one Cure) bool { return one.Fallback })
 	if joined.Stays = c.Stays; c.Do == nil {
 		joined.Do = nil // nobody can try it
@@ -140,15 +188,20 @@ func (c *Cure) scales() bool {
 	return is && scales
 }
 
-// Applies says what is in the file that the cure applies, "" if it applies none.
-func (c *Cure) Applies() string {
-	for what := range strings.SplitSeq(c.Comment().String(), "; ") {
-		file, _, is := strings.Cut(what, " is ")
-		if is && strings.Contains(c.line, " -f "+file) {
-			return what
-		}
+// File returns the name of the file that the cure applies, "" if it applies none.
+func (c *Cure) File() string {
+	if !c.Typed() {
+		return ""
 	}
-	return ""
+	return c.file.name
+}
+
+// Applies says what is in that file, "" if there is none.
+func (c *Cure) Applies() string {
+	if c.File() == "" {
+		return ""
+	}
+	return c.file.String()
 }
 
 // Repairs reports whether the cure only ends the faults that led to what is stuck.

@@ -67,6 +67,7 @@ type Remark struct {
 	Text      string
 	Uncounted string `json:",omitempty"` // the text without the number of writes, for WritesAtRisk
 	File      string `json:",omitempty"` // for NeedsVolumes
+	Danger    bool   `json:"-"`          // it is a warning
 }
 
 // Topic is what a remark is about.
@@ -91,6 +92,7 @@ func (c *Cure) Comment() Comment {
 // remarking is the cure with further remarks.
 func (c Cure) remarking(remarks ...Remark) Cure {
 	c.Remarks = slices.Concat(c.Remarks, remarks)
+	c.Danger = c.Danger || slices.ContainsFunc(remarks, func(r Remark) bool { return r.Danger })
 	return c
 }
 

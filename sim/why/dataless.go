@@ -1,6 +1,7 @@
 package why
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
@@ -42,7 +43,7 @@ func (s *scan) notFounded(set *appsv1.StatefulSet, gone *record.Event, f *Findin
 func dataless(s *scan, pod *corev1.Pod) *Finding {
 	f, _ := s.notReady(pod)
 	set, halted := s.SetOf(pod), LastOfDatabase(s.Events, snapshot.NameOf(pod))
-	if f == nil || set == nil || halted == nil || halted.Verb != trace.VerbHalt || halted.Detail != workload.ErrNoData.Error() {
+	if f == nil || set == nil || halted == nil || halted.Verb != trace.VerbHalt || !errors.Is(halted.Err(), workload.ErrNoData) {
 		return nil
 	}
 	f.Rule, f.from = "The data of "+pod.Name+" is gone", append(f.from, halted.Seq)
@@ -54,7 +55,7 @@ func dataless(s *scan, pod *corev1.Pod) *Finding {
 	switch held := s.heldBack(set); {
 	case s.unfounded(set) != nil:
 		f.Rule += ". No member has it."
-		f.Cure = []Cure{hand("fix StatefulSet " + snapshot.NameOf(set) + " first (has no primary)")}
+		f.Cure = []Cure{fixFirst(objectOf(set), " (has no primary)")}
 	case len(held) > 0:
 		f.Rule += ". " + words.And(held) + " may have it, but OrderedReady creates these pods only once " + pod.Name + " is Ready."
 		again, files := s.allAtOnce(set, identity.Replicas(set), nil)

@@ -33,7 +33,7 @@ func (l *lastJob) disrupted() (nodes []*corev1.Node) {
 	ended := 0
 	for i := range l.Events {
 		e := &l.Events[i]
-		if e.Kind != store.Pod.String() || !strings.HasPrefix(e.Name, l.run.Job+"-") || e.Verb != trace.VerbUpdate || !strings.Contains(e.Detail, "→ Failed, ") || !strings.Contains(e.Detail, "DisruptionTarget True") {
+		if change, _ := e.Data.(trace.PodChange); !change.Disrupted || !strings.HasPrefix(e.Name, l.run.Job+"-") {
 			continue
 		}
 		ended++

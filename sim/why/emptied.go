@@ -2,7 +2,6 @@ package why
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 
 	snapshotv1 "github.com/kubernetes-csi/external-snapshotter/client/v8/apis/volumesnapshot/v1"
@@ -36,7 +35,7 @@ func (s *scan) fromSnapshot(namespace, name string, f *Finding) *Cure {
 	again.Spec.VolumeName, again.Spec.DataSourceRef = "", nil
 	again.Spec.DataSource = &corev1.TypedLocalObjectReference{APIGroup: new("snapshot.storage.k8s.io"), Kind: "VolumeSnapshot", Name: newest.Name}
 	file := filed(f, name, again)
-	c := typed("kubectl apply -f "+file, file+" is the claim as it was before the deletion, but restored from snapshot "+newest.Name+", taken at "+words.Instant(s.Since(newest.Status.CreationTime.Time)))
+	c := applying("kubectl apply -f "+file, file, "the claim as it was before the deletion, but restored from snapshot "+newest.Name+", taken at "+words.Instant(s.Since(newest.Status.CreationTime.Time)))
 	return &c
 }
 
@@ -59,15 +58,12 @@ func (s *scan) switchedOff(set *appsv1.StatefulSet, f *Finding) {
 	f.Source = "kubernetes.io/docs/tasks/run-application/scale-stateful-set"
 	replicas := 1
 	scaled := s.Last(store.StatefulSet.String(), snapshot.NameOf(set), func(e *record.Event) bool {
-		return strings.Contains(e.Detail, "→ 0") && strings.Contains(e.Detail, "replicas ")
+		change, _ := e.Data.(trace.SetChange)
+		return change.Scaled() && change.To == 0
 	})
 	if scaled != nil {
 		f.from, f.accused = append(f.from, scaled.Seq), scaled.Seq
-		_, from, _ := strings.Cut(scaled.Detail, "replicas ")
-		from, _, _ = strings.Cut(from, " ")
-		if n, err := strconv.Atoi(from); err == nil {
-			replicas = n
-		}
+		replicas = scaled.Data.(trace.SetChange).From
 		f.Rule = fmt.Sprintf("No pod is serving: StatefulSet %s was scaled to 0 at %s.", set.Name, words.Instant(scaled.At))
 	}
 	up := typed("kubectl scale statefulset " + flagged(set) + " --replicas=" + count(replicas))

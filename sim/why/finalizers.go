@@ -80,7 +80,7 @@ func (s *scan) keeper(obj store.Object, f *Finding) {
 		for claim := range store.In[*corev1.PersistentVolumeClaim](s.View, obj.Namespace) {
 			if from := claim.Spec.DataSource; from != nil && from.Kind == "VolumeSnapshot" && from.Name == obj.Name && claim.Status.Phase == corev1.ClaimPending {
 				f.Rule += " A snapshot stays while a claim is waiting to be restored from it, here " + claim.Name + "."
-				f.Cure = []Cure{hand("fix PersistentVolumeClaim " + snapshot.NameOf(claim) + " first, or delete it")}
+				f.Cure = []Cure{fixFirst(objectOf(claim), ", or delete it")}
 			}
 		}
 	case *snapshotv1.VolumeSnapshotContent:
@@ -131,7 +131,7 @@ func fullNamespaces(s *scan) {
 		}
 		for i := range s.findings {
 			if kept := &s.findings[i]; kept.State == "Terminating" && strings.Contains(kept.Object, " "+namespace.Name+"/") {
-				f.Cure = append(f.Cure, hand("fix "+kept.Object+" first"))
+				f.Cure = append(f.Cure, fixFirst(kept.Object, ""))
 			}
 		}
 		if len(f.Cure) > 0 {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -24,6 +23,15 @@ func (s *scan) lastOfMember(pod, verb string, test func(*record.Event) bool) *re
 	return cmp.Or(s.Last(trace.KindMember, pod, is), s.Last(trace.KindInstance, pod, is))
 }
 
+// followed returns the pod that a member follows from an event on.
+func followed(e *record.Event) string {
+	if leader, is := e.Data.(trace.Leader); is {
+		return leader.Pod
+	}
+	primary, _ := e.Data.(trace.Primary)
+	return primary.Pod
+}
+
 // secondFounding returns the last event with which one of several primaries founded a database beside the one that its set had; nil if none did.
 func (s *scan) secondFounding(b *record.SplitBrain) (last *record.Event) {
 	for _, name := range b.Names {
@@ -35,7 +43,7 @@ func (s *scan) secondFounding(b *record.SplitBrain) (last *record.Event) {
 		}
 		joined := func(pod string) bool { // the founder has followed anybody since, or another primary has followed the founder
 			return s.lastOfMember(pod, trace.VerbFollow, func(e *record.Event) bool {
-				return e.Seq > founded.Seq && (pod == name || strings.HasPrefix(e.Detail+" ", name+" "))
+				return e.Seq > founded.Seq && (pod == name || followed(e) == name)
 			}) != nil
 		}
 		if !slices.ContainsFunc(b.Names, joined) && slices.ContainsFunc(b.Names, func(pod string) bool { return pod != name }) {

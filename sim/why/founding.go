@@ -71,7 +71,7 @@ func (s *scan) apartAtFirst(set *appsv1.StatefulSet, f *Finding) {
 	case !named && set.Spec.ServiceName != "":
 		f.Rule += " They find each other through the DNS names of Service " + set.Spec.ServiceName + " (serviceName), which does not exist."
 		file := set.Spec.ServiceName + "-service.yaml"
-		f.Cure, f.Files = []Cure{typed("kubectl apply -f "+file, file+" is a headless Service with the pods' selector")}, map[string][]lang.Manifest{file: {{Object: headless(set)}}}
+		f.Cure, f.Files = []Cure{applying("kubectl apply -f "+file, file, "a headless Service with the pods' selector")}, map[string][]lang.Manifest{file: {{Object: headless(set)}}}
 	case named && !lang.LeadsTo(names, set.Spec.Template.Labels):
 		s.unselected(names, set, f)
 	case len(faults) > 0:

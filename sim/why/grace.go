@@ -57,7 +57,7 @@ func usesItsGrace(s *scan, pod *corev1.Pod) *Finding {
 		return f
 	}
 	f.cureProcess(pod, running, inHook)
-	f.Cure = append(f.Cure, typed("kubectl delete pod "+flagged(pod)+" --grace-period=0 --force", "DANGER: the old process may keep running alongside its replacement"),
+	f.Cure = append(f.Cure, typed("kubectl delete pod "+flagged(pod)+" --grace-period=0 --force").warned("the old process may keep running alongside its replacement"),
 		hand("for next time: a shorter terminationGracePeriodSeconds, or a preStop hook that gives up when nothing answers"))
 	return f
 }
@@ -65,7 +65,7 @@ func usesItsGrace(s *scan, pod *corev1.Pod) *Finding {
 // hookWaits reports whether the member in a pod has said, since an event, that its preStop hook waits for the copies of its data.
 func (s *scan) hookWaits(pod *corev1.Pod, seq int) bool {
 	return slices.ContainsFunc(s.Rec.Events, func(e record.Event) bool {
-		return e.Seq > seq && e.At <= s.At && e.Kind == trace.KindMember && e.Name == snapshot.NameOf(pod) && strings.Contains(e.Detail, "preStop hook")
+		return e.Seq > seq && e.At <= s.At && e.Name == snapshot.NameOf(pod) && trace.Has[trace.HookWaits](&e)
 	})
 }
 
@@ -174,7 +174,7 @@ func givenUp(s *scan, pod *corev1.Pod) *Finding {
 	}
 	f.cureProcess(pod, running, false)
 	f.Cure = append(f.Cure, typed("kubectl delete pod "+flagged(pod), "does not shorten a grace period that has already started"),
-		typed("kubectl delete pod "+flagged(pod)+" --grace-period=0 --force", "DANGER: the old process may keep running alongside its replacement"),
+		typed("kubectl delete pod "+flagged(pod)+" --grace-period=0 --force").warned("the old process may keep running alongside its replacement"),
 		hand("for next time: give the "+kind+"Probe its own terminationGracePeriodSeconds of a few seconds"))
 	return f
 }

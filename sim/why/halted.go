@@ -2,7 +2,6 @@ package why
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -43,7 +42,7 @@ func servesNobody(s *scan, pod *corev1.Pod) *Finding {
 		Source: "pkg/kubelet/prober/prober_manager.go:UpdatePodStatus",
 	}
 	if set := s.SetOf(pod); set != nil && s.managed(set) {
-		f.Rule = strings.Replace(f.Rule, "and receives client traffic", "and receives client traffic. The operator does not replace it", 1)
+		f.Rule += " The operator does not replace it."
 		f.Cure = []Cure{typed("kubectl delete pod "+flagged(pod), "the operator then promotes an instance that has data")}
 	}
 	for _, name := range snapshot.ClaimsOf(pod) {

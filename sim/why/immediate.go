@@ -38,7 +38,7 @@ func (s *scan) boundTooEarly(pod *corev1.Pod, f *Finding) {
 	}
 	line := fmt.Sprintf("kubectl delete storageclass %s && kubectl apply -f %s && kubectl delete pvc %s%s --wait=false && kubectl delete pod %s",
 		class.Name, file, strings.Join(claims, " "), inNamespace(pod), flagged(pod))
-	f.Cure = slices.Insert(f.Cure, 0, typed(line, file+" is the same class with volumeBindingMode: WaitForFirstConsumer, which cannot be changed in place",
+	f.Cure = slices.Insert(f.Cure, 0, applying(line, file, "the same class with volumeBindingMode: WaitForFirstConsumer, which cannot be changed in place",
 		"the other volumes of the class stay as they are", "no pod has ever mounted "+strings.Join(claims, " or ")))
 }
 
@@ -69,7 +69,7 @@ func (s *scan) neverUsed(pod *corev1.Pod, claim *corev1.PersistentVolumeClaim, v
 		return false
 	}
 	return !slices.ContainsFunc(s.Events[s.Rec.Place(made.Seq):], func(e record.Event) bool {
-		return e.Kind == "VolumeAttachment" && strings.Contains(e.Detail, volume.Name)
+		return e.Data == trace.Attachment(volume.Name)
 	})
 }
 

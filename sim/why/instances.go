@@ -116,7 +116,7 @@ func (s *scan) terminatingChild(instance *unstructured.Unstructured, f *Finding)
 		for obj := range s.View.Objects(kind) {
 			if obj.GetDeletionTimestamp() != nil && kro.Owns(store.KeyOf(instance), obj) {
 				f.Details = append(f.Details, objectOf(obj)+" is deleted, but still has the finalizers "+strings.Join(obj.GetFinalizers(), ", "))
-				f.Cure = append(f.Cure, hand("fix "+objectOf(obj)+" first"))
+				f.Cure = append(f.Cure, fixFirst(objectOf(obj), ""))
 			}
 		}
 	}
@@ -228,7 +228,7 @@ func (s *scan) unmetCondition(n *graph.Node, f *Finding) bool {
 		live, _ := s.View.Object(kro.KeyOf(s.View, o))
 		for i := range s.findings {
 			if root := s.findings[i].Object; root == objectOf(live) || strings.HasPrefix(root, "Pod "+snapshot.NameOf(live)+"-") {
-				f.Cure, f.Forever, f.Until = []Cure{hand("fix " + root + " first")}, s.findings[i].Forever, s.findings[i].Until
+				f.Cure, f.Forever, f.Until = []Cure{fixFirst(root, "")}, s.findings[i].Forever, s.findings[i].Until
 				return true
 			}
 		}

@@ -144,7 +144,7 @@ func (s *scan) claimed(pod *corev1.Pod, f *Finding) {
 		claim.Spec.Resources.Requests = corev1.ResourceList{corev1.ResourceStorage: resource.MustParse(size)}
 		file := name + ".yaml"
 		f.Files = map[string][]lang.Manifest{file: {{Object: claim}}}
-		f.Cure = []Cure{typed("kubectl apply -f "+file, file+" is the PersistentVolumeClaim "+name+", here with "+size+": choose its size")}
+		f.Cure = []Cure{applying("kubectl apply -f "+file, file, "the PersistentVolumeClaim "+name+", here with "+size+": choose its size")}
 	}
 	if f.Cure == nil {
 		f.Cure = []Cure{hand("create " + strings.Join(snapshot.ClaimsOf(pod), ", "))}

@@ -2,7 +2,6 @@ package why
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -19,7 +18,8 @@ import (
 
 // loadsInto reports whether an event is a restore into a set.
 func loadsInto(e *record.Event, set string) bool {
-	return e.Kind == trace.KindContainer && e.Verb == trace.VerbLoad && (strings.HasSuffix(e.Detail, " into "+set) || strings.Contains(e.Detail, " into "+set+","))
+	load, is := e.Data.(trace.Loaded)
+	return is && load.Into == set && !load.Elsewhere
 }
 
 // lacking returns the event with which a set lost its data, if nothing has brought any back since; nil if it has data.

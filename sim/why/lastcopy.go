@@ -40,7 +40,7 @@ func (s *scan) lastCopyOf(name string, gone *record.Event) {
 	if last == nil || last.gone != nil {
 		return
 	}
-	cron, why := s.endangered(last)
+	cron, why, _ := s.endangered(last)
 	if cron == nil {
 		return
 	}

@@ -189,7 +189,7 @@ func (l *lastJob) finding() Finding {
 	if l.run.End == jobs.Complete {
 		f.State = "Complete, but did not work"
 		f.Rule = fmt.Sprintf("Job %s is Complete because its script exited with code 0. But its command failed: %s. With set -eo pipefail the script would stop there and the Job would fail.", name, l.says)
-		if strings.HasPrefix(l.says, "it restores ") {
+		if !l.run.CommandFailed() {
 			f.Rule = fmt.Sprintf("Job %s is Complete because its script exited with code 0. But %s.", name, l.says)
 		}
 	}
@@ -201,7 +201,7 @@ func (l *lastJob) finding() Finding {
 	if first := l.firstCause(); first != "" {
 		f.Details = append(f.Details, "the first of them, "+l.since.Job+", failed with a different error: "+first)
 	}
-	if strings.Contains(l.run.Ended.Detail, batchv1.JobReasonBackoffLimitExceeded) && l.job != nil && l.job.Spec.BackoffLimit != nil {
+	if l.run.EndedFor(batchv1.JobReasonBackoffLimitExceeded) && l.job != nil && l.job.Spec.BackoffLimit != nil {
 		f.Details = append(f.Details, fmt.Sprintf("%s failed (backoffLimit %d): the Job creates no more pods", words.Count(l.run.Pods, "pod"), *l.job.Spec.BackoffLimit))
 	}
 	if l.job != nil {
@@ -274,14 +274,14 @@ func (s *scan) lossOf(set *appsv1.StatefulSet) *record.Event {
 
 // neverRan explains a Job that was over before its pod ran, by what that waited for.
 func (l *lastJob) neverRan(f *Finding) bool {
-	if l.run.End != jobs.Failed || !strings.Contains(l.run.Ended.Detail, batchv1.JobReasonDeadlineExceeded) {
+	if l.run.End != jobs.Failed || !l.run.EndedFor(batchv1.JobReasonDeadlineExceeded) {
 		return false
 	}
 	for _, before := range l.look(l.run.Ended.At - 5*time.Second) {
 		pods := slices.Concat([]string{before.Object}, before.Like)
 		if at := slices.IndexFunc(pods, func(object string) bool { return strings.HasPrefix(object, "Pod "+l.run.Job+"-") }); at >= 0 {
 			f.Rule = fmt.Sprintf("Its last Job, %s, failed because it exceeded its deadline. Its pod was %s until then: %s", l.run.Job, before.State, before.Rule)
-			held := func(detail string) bool { return strings.HasPrefix(detail, "CronJob ") } // it is over
+			held := func(detail string) bool { return detail == before.holdsUp } // it is over
 			f.Details, f.Source, f.Links = append(f.Details, slices.DeleteFunc(before.Details, held)...), before.Source, before.Links
 			f.Cure, f.Files = before.Cure, before.Files
 			return true

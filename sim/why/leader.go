@@ -78,7 +78,7 @@ func noLeader(s *scan) {
 			f.Cure = append(f.Cure, s.meetCure(g))
 			for _, p := range g.live {
 				if b := s.about("Pod " + p.Pod); b != nil && len(b.Cure) > 0 && b.Cure[0].Typed() {
-					f.Cure = []Cure{hand("fix Pod " + p.Pod + " first (" + b.State + ")")}
+					f.Cure = []Cure{fixFirst("Pod "+p.Pod, " ("+b.State+")")}
 				}
 			}
 		}

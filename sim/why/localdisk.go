@@ -44,7 +44,7 @@ func onMachine(volume *corev1.PersistentVolume) bool {
 func (s *scan) newDisks(f *Finding, pod *corev1.Pod) {
 	stranded, kept := s.stranded(pod)
 	if kept != nil && len(s.group(s.SetOf(pod)).live) == 0 {
-		f.Cure = []Cure{hand("fix Pod " + snapshot.NameOf(kept) + " first: it has the data; members that start empty before it runs would carry on without that data")}
+		f.Cure = []Cure{fixFirst(objectOf(kept), ": it has the data; members that start empty before it runs would carry on without that data")}
 		return
 	}
 	var volumes []lang.Manifest
@@ -68,7 +68,7 @@ func (s *scan) newDisks(f *Finding, pod *corev1.Pod) {
 	case kept != nil:
 		remarks[0] = Remark{Text: "not simulated: one member at a time, each only after the previous one has all the data. If they elect no leader, recover from " + snapshot.NameOf(kept) + ", which has the data, as the database's manual describes"}
 	case len(stranded) > 1:
-		remarks[0] = Remark{Text: "DANGER: all members start empty, so their data must come from a backup"}
+		remarks[0] = Remark{Danger: true, Text: danger + "all members start empty, so their data must come from a backup"}
 	}
 	if volumes != nil {
 		file := pod.Name + "-volumes.yaml"

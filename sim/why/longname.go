@@ -27,7 +27,7 @@ func (r *refusal) byLength(f *Finding) bool {
 	file := short + ".yaml"
 	f.Later = []string{identity.PodName(renamed, identity.Start(renamed))}
 	f.Files = map[string][]lang.Manifest{file: {{Object: renamed}}}
-	f.Cure = []Cure{typed("kubectl delete statefulset "+flagged(r.set)+" && kubectl apply -f "+file,
-		fmt.Sprintf("%s is the same StatefulSet, but with a name of at most %d characters", file, longest), "nothing is lost: the set never had a pod")}
+	f.Cure = []Cure{applying("kubectl delete statefulset "+flagged(r.set)+" && kubectl apply -f "+file, file,
+		fmt.Sprintf("the same StatefulSet, but with a name of at most %d characters", longest), "nothing is lost: the set never had a pod")}
 	return true
 }

@@ -293,7 +293,7 @@ func (s *scan) heedMembers(g *group, f *Finding) {
 			f.from = append(f.from, told.from...)
 			if !referred && slices.ContainsFunc(told.Cure, func(c Cure) bool { return len(c.Do) > 0 && !c.heals }) {
 				referred = true
-				f.Cure = append(f.Cure, hand("fix Pod "+m.Pod+" first ("+told.State+")"))
+				f.Cure = append(f.Cure, fixFirst("Pod "+m.Pod, " ("+told.State+")"))
 			}
 			continue
 		}

@@ -3,7 +3,6 @@ package why
 import (
 	"fmt"
 	"regexp"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -67,13 +66,16 @@ var defaultedMemory = regexp.MustCompile(`memory limit for container ([^;,\s]+)`
 // nodeIsFull explains a container that the kernel killed because its node had no memory left, whatever its own limit is.
 func (s *scan) nodeIsFull(pod *corev1.Pod, status *corev1.ContainerStatus, f *Finding) bool {
 	killed := s.Last(trace.KindContainer, snapshot.NameOf(pod)+"/"+status.Name, func(e *record.Event) bool { return e.Verb == trace.VerbKill || e.Verb == trace.VerbExit })
-	if killed == nil || !strings.HasSuffix(killed.Detail, trace.NodeIsFull) {
+	if killed == nil {
+		return false
+	}
+	oom, is := killed.Data.(trace.OutOfMemory)
+	if !is || oom.Limit != "" {
 		return false
 	}
 	asks := requested(pod, corev1.ResourceMemory)
-	used, _, _ := strings.Cut(strings.TrimPrefix(killed.Detail, "because it uses "), " ")
 	f.Rule = fmt.Sprintf("Node %s ran out of memory and the kernel killed %s, which was using %s. The kernel first kills processes that use far more than they request. %s requests %s.",
-		pod.Spec.NodeName, status.Name, used, pod.Name, asks.String())
+		pod.Spec.NodeName, status.Name, oom.Used, pod.Name, asks.String())
 	f.Source = "kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/#node-out-of-memory-behavior"
 	f.from = append(f.from, killed.Seq)
 	f.accused = s.introduced(pod, func(older *corev1.Pod) bool {

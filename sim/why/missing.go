@@ -168,7 +168,7 @@ func (s *scan) copiesOf(set *appsv1.StatefulSet) (lines []string) {
 // copiesSince counts the dumps of a set after an event.
 func (s *scan) copiesSince(set *appsv1.StatefulSet, after *record.Event) (n int) {
 	for i := range s.Events {
-		if e := &s.Events[i]; e.Seq > after.Seq && e.Verb == trace.VerbDump && e.Reason == trace.ReasonCompleted && strings.HasPrefix(e.Detail, snapshot.NameOf(set)+" as ") {
+		if dump, is := s.Events[i].Data.(trace.Dumped); is && s.Events[i].Seq > after.Seq && dump.Of == snapshot.NameOf(set) {
 			n++
 		}
 	}

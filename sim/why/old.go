@@ -130,7 +130,7 @@ func (s *scan) gap(pod *corev1.Pod, written time.Duration, f *Finding) string {
 	}
 	name := snapshot.NameOf(pod)
 	for i := range s.Events {
-		if e := &s.Events[i]; e.At <= written && (e.Kind == trace.KindMember && strings.Contains(e.Detail, name+" down") || e.Name == name && e.Reason == trace.ReasonNotReady) {
+		if e := &s.Events[i]; e.At <= written && (e.Data == trace.MarkedDown(name) || e.Name == name && e.Reason == trace.ReasonNotReady) {
 			f.from = []int{e.Seq}
 		}
 	}

@@ -182,7 +182,7 @@ func (s *scan) recreatedForever(set *appsv1.StatefulSet) bool {
 	const recent = 15 * time.Second
 	var first, last *record.Event
 	s.Last(trace.KindOperator, snapshot.NameOf(set), func(e *record.Event) bool {
-		if e.Reason == trace.TopicRecreate && strings.Contains(e.Detail, "because") {
+		if trace.Has[trace.OldClaims](e) {
 			if first = e; last == nil {
 				last = e
 			}

@@ -30,7 +30,8 @@ func readyOf(set *appsv1.StatefulSet) string {
 // countedSince is since when a set has had as many Ready pods as now.
 func (s *scan) countedSince(set *appsv1.StatefulSet) time.Duration {
 	changed := s.Last(store.StatefulSet.String(), snapshot.NameOf(set), func(e *record.Event) bool {
-		return e.Verb == trace.VerbUpdate && strings.Contains(", "+e.Detail, ", ready ")
+		change, _ := e.Data.(trace.SetChange)
+		return change.Ready
 	})
 	if changed == nil {
 		return 0
@@ -50,7 +51,7 @@ func (s *scan) waitsFor(set *appsv1.StatefulSet, pod *corev1.Pod) *Finding {
 	until := strings.NewReplacer("its process has", "the process of "+pod.Name+" has", "it has", pod.Name+" has").Replace(blocker.Until)
 	return &Finding{
 		State: readyOf(set), Since: max(blocker.Since, s.countedSince(set)), Forever: blocker.Forever, Until: until, from: slices.Clone(blocker.from), accused: blocker.accused,
-		Source: explain.Ordered.Source, Cure: []Cure{hand("fix Pod " + snapshot.NameOf(pod) + " first (" + blocker.State + "): the set then continues")},
+		Source: explain.Ordered.Source, Cure: []Cure{fixFirst(objectOf(pod), " ("+blocker.State+"): the set then continues")},
 	}
 }
 
@@ -142,7 +143,7 @@ func scaleDown(s *scan) {
 			f.Rule = fmt.Sprintf("OrderedReady: a scale-down deletes the highest pod first. It deletes a pod that is not Ready only if no lower pod that is being removed is in the same state. %s and %s are both not Ready, so "+
 				"neither is ever deleted.", first.Name, highest.Name)
 			f.Cure = []Cure{typed("kubectl delete pod "+flagged(highest), "the pod is not recreated"), typed("kubectl delete pod " + flagged(first)),
-				hand("fix Pod " + snapshot.NameOf(first) + " and Pod " + snapshot.NameOf(highest) + " first: the set then continues")}
+				fixOf(objectOf(first), " and "+objectOf(highest)+" first: the set then continues")}
 		default:
 			if f = s.waitsFor(set, highest); f == nil || highest.DeletionTimestamp == nil {
 				continue

@@ -25,11 +25,11 @@ func (s *scan) allAtOnce(set *appsv1.StatefulSet, replicas int, names *corev1.Se
 		commands = append(commands, "kubectl patch service "+flagged(names)+` -p '{"spec":{"publishNotReadyAddresses":true}}'`)
 	}
 	commands = append(commands, "kubectl delete statefulset "+flagged(set)+" --cascade=orphan", "kubectl apply -f "+file)
-	note := file + " is the same StatefulSet, but with podManagementPolicy: Parallel"
+	is := "the same StatefulSet, but with podManagementPolicy: Parallel"
 	if replicas != identity.Replicas(set) {
-		note += fmt.Sprintf(" and replicas: %d", replicas)
+		is += fmt.Sprintf(" and replicas: %d", replicas)
 	}
-	notes := []string{note + ": all pods start at once", "running pods are kept"}
+	notes := []string{"running pods are kept"}
 	for _, pod := range s.PodsOf(set) {
 		if pod.DeletionTimestamp != nil && s.silenceOf(pod.Spec.NodeName) != nil {
 			commands = append(commands, "kubectl delete pod "+flagged(pod)+" --grace-period=0 --force")
@@ -38,5 +38,5 @@ func (s *scan) allAtOnce(set *appsv1.StatefulSet, replicas int, names *corev1.Se
 	}
 	changed := written(set)
 	changed.Spec.PodManagementPolicy, changed.Spec.Replicas = appsv1.ParallelPodManagement, new(int32(replicas))
-	return typed(strings.Join(commands, and), notes...), map[string][]lang.Manifest{file: {{Object: changed}}}
+	return applying(strings.Join(commands, and), file, is+": all pods start at once", notes...), map[string][]lang.Manifest{file: {{Object: changed}}}
 }

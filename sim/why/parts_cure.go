@@ -122,7 +122,7 @@ func (s *scan) awaitPlaces(d *parted, f *Finding, hope func(until string)) {
 	stuck := false
 	for _, pod := range s.PodsOf(d.keeper()) {
 		if told := s.about(objectOf(pod)); told != nil && !told.Hoped {
-			stuck, f.from, f.Cure = true, append(f.from, told.from...), append(f.Cure, hand("fix "+told.Object+" first ("+told.State+")"))
+			stuck, f.from, f.Cure = true, append(f.from, told.from...), append(f.Cure, fixFirst(told.Object, " ("+told.State+")"))
 		}
 	}
 	if !stuck && s.At-f.Since < placesWithin {

@@ -113,7 +113,7 @@ func (s *scan) subordinate(f *Finding, object string, drops []drop) (first int) 
 		}
 		own := max(0, slices.IndexFunc(drops, func(d drop) bool { return other.Object == "Pod "+d.From.Name }))
 		other.Details = append(other.Details, drops[own].String())
-		other.Cure = slices.Insert(slices.DeleteFunc(other.Cure, func(c Cure) bool { return !c.Typed() && !c.heals && !strings.HasPrefix(c.hand, "fix NetworkPolicy ") }), 0, hand("fix "+object+" first"))
+		other.Cure = slices.Insert(slices.DeleteFunc(other.Cure, func(c Cure) bool { return !c.Typed() && !c.heals && !strings.HasPrefix(c.awaits, "NetworkPolicy ") }), 0, fixFirst(object, ""))
 		if first, f.parts = min(first, i), append(f.parts, other.Object); f.Behind == nil || other.Group {
 			f.Behind, f.Clients = new(*other), other.Clients
 		}
@@ -168,7 +168,7 @@ func (s *scan) allow(f *Finding, rules *policy.Rules) {
 		objects = append(objects, lang.Manifest{Object: p})
 	}
 	f.Files = map[string][]lang.Manifest{file: objects}
-	f.Cure = []Cure{typed("kubectl apply -f "+file, file+" is a NetworkPolicy that allows "+rules.Lacking(needed))}
+	f.Cure = []Cure{applying("kubectl apply -f "+file, file, "a NetworkPolicy that allows "+rules.Lacking(needed))}
 }
 
 // needsOf returns the connections that the database in a pod needs.

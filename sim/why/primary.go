@@ -39,7 +39,7 @@ func (s *scan) fenced(set *appsv1.StatefulSet, f *Finding) bool {
 	if down := s.idle(apiServer); down != nil {
 		faults = append([]snapshot.Fault{down.Fault}, faults...)
 	}
-	if lost == nil || !strings.Contains(primary.Why, "lease") || len(faults) == 0 {
+	if lost == nil || primary.Cause != trace.LossLease || len(faults) == 0 {
 		return false
 	}
 	f.Rule = fmt.Sprintf("A primary that is fenced by a lease takes writes only while it keeps renewing the lease with the API server. %s could not renew it for %s and became read-only at %s, in case another member had replaced it. It takes writes again as soon as it reaches the API server.",

@@ -44,17 +44,21 @@ func (s *scan) outrank(f *Finding, pod *corev1.Pod, fill *filler) {
 			class = c
 		}
 	}
-	create, note := "", ""
+	create, note, applied := "", "", appliedFile{}
 	if class == nil {
 		class = &schedulingv1.PriorityClass{TypeMeta: metav1.TypeMeta{APIVersion: schedulingv1.SchemeGroupVersion.String(), Kind: "PriorityClass"}, Value: theirs + 1}
 		class.Name = set.Name + "-first"
 		file := "priorityclass-" + class.Name + ".yaml"
 		f.needs(map[string][]lang.Manifest{file: {{Object: class}}})
-		create, note = "kubectl apply -f "+file+" && ", fmt.Sprintf("; %s is a PriorityClass with the value %d", file, class.Value)
+		applied = appliedFile{file, fmt.Sprintf("a PriorityClass with the value %d", class.Value)}
+		create, note = "kubectl apply -f "+file+and, applied.String()
 	}
 	at := len(f.Cure)
 	if _, stateless := fill.owner.(*appsv1.Deployment); stateless && fill.places(s) != "" && f.accused == 0 {
 		at = 0 // nobody has to do without anything
 	}
-	f.Cure = slices.Insert(f.Cure, at, typed(create+loosened(set, pod, fmt.Sprintf(`{"op":"add","path":"/spec/template/spec/priorityClassName","value":"%s"}`, class.Name)), "the scheduler then evicts pods of lower priority to make room"+note, othersWait(set)))
+	c := typed(create+loosened(set, pod, fmt.Sprintf(`{"op":"add","path":"/spec/template/spec/priorityClassName","value":"%s"}`, class.Name)),
+		"the scheduler then evicts pods of lower priority to make room", note, othersWait(set))
+	c.file = applied
+	f.Cure = slices.Insert(f.Cure, at, c)
 }

@@ -1,6 +1,7 @@
 package why
 
 import (
+	"errors"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -12,7 +13,11 @@ import (
 // beyondItsArchive explains a database that does not open because the log that it recovers from ends before the target, or has no base backup.
 func beyondItsArchive(s *scan, pod *corev1.Pod) *Finding {
 	halted := LastOfDatabase(s.Events, snapshot.NameOf(pod))
-	if halted == nil || halted.Verb != trace.VerbHalt || !StopsRecovery(halted.Detail) {
+	if halted == nil || halted.Verb != trace.VerbHalt {
+		return nil
+	}
+	failed, is := errors.AsType[trace.RecoveryError](halted.Err())
+	if !is {
 		return nil
 	}
 	f, _ := s.notReady(pod)
@@ -23,27 +28,22 @@ func beyondItsArchive(s *scan, pod *corev1.Pod) *Finding {
 		return nil
 	}
 	f.from = append(f.from, halted.Seq)
-	if strings.Contains(halted.Detail, trace.ArchiveNotEmpty) {
+	if failed.Cause == trace.ArchiveNotEmpty {
 		f.Rule, f.Source = "The database does not open: "+halted.Detail+".", "cloudnative-pg.io/documentation/current/recovery; barman-cloud-check-wal-archive(1)"
 		f.Cure = []Cure{hand("make the new cluster archive to another folder (archive in the scenario, serverName in CloudNativePG), then recreate it")}
 		return f
 	}
-	if strings.Contains(halted.Detail, trace.NoBaseBackup) {
+	if failed.Cause == trace.NoBaseBackup {
 		f.Rule, f.Source = "The database does not open: "+halted.Detail+".", "postgresql.org/docs/current/continuous-archiving.html#BACKUP-PITR-RECOVERY"
 		f.Cure = []Cure{hand("restore another copy; for next time, make sure that the pg_basebackup Job succeeds")}
 		return f
 	}
-	_, end, _ := strings.Cut(halted.Detail, trace.TargetNotReached+": ")
+	end := failed.LogEnd
 	f.Rule = "PostgreSQL replays the archived log until it reaches the recovery target. If the log ends earlier, the database does not open. " +
 		strings.ToUpper(end[:min(1, len(end))]) + end[min(1, len(end)):] + "."
 	f.Source = "src/backend/access/transam/xlogrecovery.c:PerformWalRecovery of PostgreSQL"
 	f.Cure = []Cure{hand("recover into an empty volume, either without a target or to a time before that write (recoverUntil in the scenario, recovery_target_time in PostgreSQL)")}
 	return f
-}
-
-// StopsRecovery reports whether an error is one with which a recovery from an archive ends for good.
-func StopsRecovery(says string) bool {
-	return strings.Contains(says, trace.TargetNotReached) || strings.Contains(says, trace.NoBaseBackup) || strings.Contains(says, trace.ArchiveNotEmpty)
 }
 
 // recoversFrom returns the archive from which the database in a pod has yet to recover, or "".

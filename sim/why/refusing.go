@@ -1,6 +1,7 @@
 package why
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -19,6 +20,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
@@ -32,9 +34,9 @@ func refusing(s *scan) {
 			continue
 		}
 		f := Finding{State: "takes no writes", Since: since, Forever: true, Clients: clients}
-		says := s.lastAnswer(clients[0])
+		noTable := errors.Is(s.lastError(clients[0]), workload.ErrNoTable)
 		primary := s.primaryOf(set)
-		if strings.Contains(says, noTable) && s.lacksTables(set, &f) || s.locked(set, &f) || primary != nil && s.about(objectOf(primary)) == nil && s.fullOfLog(primary, &f) {
+		if noTable && s.lacksTables(set, &f) || s.locked(set, &f) || primary != nil && s.about(objectOf(primary)) == nil && s.fullOfLog(primary, &f) {
 			f.parts = append(f.parts, s.around(set)...)
 			s.add(objectOf(set), f)
 		}
@@ -84,9 +86,6 @@ func (s *scan) around(set *appsv1.StatefulSet) (parts []string) {
 	return parts
 }
 
-// noTable is what a database answers whose table was deleted.
-const noTable = "the table does not exist"
-
 // turnedDown returns the clients of a set whose requests fail, by their indices, and when the last of them began to fail.
 func (s *scan) turnedDown(set *appsv1.StatefulSet) (clients []int, since time.Duration) {
 	for _, i := range s.clientsOf(set) {
@@ -97,17 +96,25 @@ func (s *scan) turnedDown(set *appsv1.StatefulSet) (clients []int, since time.Du
 	return clients, since
 }
 
-// lastAnswer is the last error that a client got, or "".
+// lastAnswer is the text of lastError, or "".
 func (s *scan) lastAnswer(client int) string {
+	if err := s.lastError(client); err != nil {
+		return err.Error()
+	}
+	return ""
+}
+
+// lastError is the last error that a client got, or nil.
+func (s *scan) lastError(client int) error {
 	name := s.Rec.Scenario.Clients[client].Name
 	for i := range slices.Backward(s.Events) {
 		if e := &s.Events[i]; e.Kind == trace.KindRequest && e.Verb == trace.VerbFail {
 			if of, is := e.Data.(trace.Request); is && of.Client == name {
-				return e.Detail
+				return of.Err
 			}
 		}
 	}
-	return ""
+	return nil
 }
 
 // lacksTables explains a database whose tables somebody has deleted, and that nobody has restored.
@@ -124,7 +131,7 @@ func (s *scan) lacksTables(set *appsv1.StatefulSet, f *Finding) bool {
 	f.State, f.Since, f.from, f.accused = "lacks tables", dropped.At, []int{dropped.Seq}, dropped.Seq
 	f.Rule = fmt.Sprintf("Somebody deleted %s of %s at %s and nothing has restored them since. The pods are healthy, but clients get the error that the table does not exist.",
 		dropped.Detail, set.Name, words.Instant(dropped.At))
-	if dropped.Detail == "all tables" {
+	if dropped.Data == (trace.Dropped{}) {
 		for _, pod := range s.PodsOf(set) {
 			for _, claim := range snapshot.ClaimsOf(pod) {
 				f.Vacant = append(f.Vacant, trace.Name(pod.Namespace, claim))
@@ -154,7 +161,7 @@ func (s *scan) restoreCures(set *appsv1.StatefulSet, before time.Duration, f *Fi
 	if last != nil {
 		f.Details = append(f.Details, last.tells(s))
 		if last.gone == nil {
-			cron, how := s.endangered(last)
+			cron, how, _ := s.endangered(last)
 			if cron == nil {
 				cron, how = s.goesOn(last, snapshot.NameOf(set), before)
 			}

@@ -16,15 +16,15 @@ var program = regexp.MustCompile(`^[a-z/][\w./-]*( |$)`)
 
 // remedy returns what a member recommends as a cure. It is a line for a shell if each of its commands is one.
 func (s *scan) remedy(r trace.Remedy) Cure {
-	danger := ""
+	warning := ""
 	if r.Loses {
-		danger = "DANGER: this can lose acknowledged writes"
+		warning = danger + "this can lose acknowledged writes"
 	}
 	if len(r.Steps) == 0 {
-		return Cure{hand: r.Note, Note: danger, Loses: r.Loses}
+		return Cure{hand: r.Note, Note: warning, Loses: r.Loses, Danger: r.Loses}
 	}
 	var lines, stopped []string
-	c, shell, doable := Cure{Loses: r.Loses, Fallback: r.Fallback}, true, true
+	c, shell, doable := Cure{Loses: r.Loses, Danger: r.Loses, Fallback: r.Fallback}, true, true
 	for _, order := range r.Steps {
 		one := ordered(order)
 		lines, c.Do = append(lines, one.line), append(c.Do, one.Do...)
@@ -42,7 +42,7 @@ func (s *scan) remedy(r trace.Remedy) Cure {
 	if !doable {
 		c.Do = nil
 	}
-	notes := []string{danger, r.AtStart}
+	notes := []string{warning, r.AtStart}
 	if stopped != nil && r.AtStart == "" {
 		notes = append(notes, "while the container of "+words.And(stopped)+" is not running, the command has to be part of its next startup")
 	}

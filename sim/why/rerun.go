@@ -48,20 +48,23 @@ func (l *lastJob) again(f *Finding, r rerun) {
 	}
 	var c Cure
 	if l.cron != nil {
-		line, notes := r.first, []string{}
+		line, file := r.first, ""
 		if r.change != nil {
-			change, file := l.changed(f, spec)
+			var change string
+			change, file = l.changed(f, spec)
 			line += change + and
-			if file != "" {
-				notes = append(notes, file+" is the CronJob with "+r.with)
-			}
 		}
 		line += r.then
 		name := l.cron.Name + "-now"
 		for n := 2; l.exists(name); n++ {
 			name = l.cron.Name + "-now-" + count(n)
 		}
-		c = typed(line+"kubectl create job "+name+" --from=cronjob/"+l.cron.Name+inNamespace(l.cron), append(notes, r.notes...)...)
+		line += "kubectl create job " + name + " --from=cronjob/" + l.cron.Name + inNamespace(l.cron)
+		if file == "" {
+			c = typed(line, r.notes...)
+		} else {
+			c = applying(line, file, "the CronJob with "+r.with, r.notes...)
+		}
 	} else {
 		next := &batchv1.Job{TypeMeta: metav1.TypeMeta{APIVersion: "batch/v1", Kind: store.Job.String()}, Spec: *spec}
 		next.Name, next.Namespace, next.Spec.Selector = l.job.Name, l.job.Namespace, nil
@@ -69,11 +72,11 @@ func (l *lastJob) again(f *Finding, r rerun) {
 			delete(next.Spec.Template.Labels, set)
 		}
 		file := filed(f, l.job.Name, next)
-		is := file + " is the Job as it was"
+		is := "the Job as it was"
 		if r.change != nil {
-			is = file + " is the Job with " + r.with
+			is = "the Job with " + r.with
 		}
-		c = typed(r.first+"kubectl delete job "+flagged(l.job)+and+"kubectl create -f "+file, append([]string{is}, r.notes...)...)
+		c = applying(r.first+"kubectl delete job "+flagged(l.job)+and+"kubectl create -f "+file, file, is, r.notes...)
 	}
 	c.heals = r.heals
 	f.Cure = append(f.Cure, c)
@@ -159,6 +162,7 @@ func (l *lastJob) cures(f *Finding) {
 	says := func(parts ...string) bool {
 		return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(l.says, part) })
 	}
+	is := func(err error) bool { return errors.Is(l.run.Err(), err) }
 	add := func(r rerun) { l.again(f, r) }
 	switch {
 	case l.overDeadline():
@@ -201,17 +205,17 @@ func (l *lastJob) cures(f *Finding) {
 		f.Cure = append(f.Cure, hand("name the database in the pg_dump command and rerun the Job"))
 	case says("pg_restore --clean"):
 		add(rerun{change: l.inScript("pg_restore ", "pg_restore --clean --if-exists "), with: "pg_restore --clean --if-exists", notes: []string{"drops each table before restoring it"}})
-	case says(volume.ErrDenied.Error(), volume.ErrQuota.Error()) && len(l.FaultsOf("objectStore")) > 0:
+	case (is(volume.ErrDenied) || is(volume.ErrQuota)) && len(l.FaultsOf("objectStore")) > 0:
 		f.from = append(f.from, l.FaultEvents("objectStore")...)
-		add(rerun{heals: true, notes: []string{map[bool]string{true: "once the bucket has room again", false: "once the credentials are renewed"}[says(volume.ErrQuota.Error())]}})
+		add(rerun{heals: true, notes: []string{map[bool]string{true: "once the bucket has room again", false: "once the credentials are renewed"}[is(volume.ErrQuota)]}})
 	case says("its input is empty", "NoSuchKey", "had been deleted when the dump was made"):
 		f.Cure = append(f.Cure, hand("restore another copy that was made while the data was still there"))
-	case says(workload.ErrNotPrimary.Error()) && l.toPrimary(f):
+	case is(workload.ErrNotPrimary) && l.toPrimary(f):
 	case l.shutOut(f):
 	case l.corrected(f):
 	case l.disrupted() != nil:
 		l.undisturbed(f, l.disrupted())
-	case says(workload.ErrTimeout.Error()) && l.partition() != "":
+	case is(workload.ErrTimeout) && l.partition() != "":
 		f.Details, f.from = append(f.Details, "the network was partitioned when the Job failed: "+l.partition()), append(f.from, l.FaultEvents("partition")...)
 		add(rerun{heals: true, notes: []string{"once its node can reach the database again"}})
 		f.Cure = append(f.Cure, hand("heal the partition and rerun the Job"))
@@ -227,7 +231,7 @@ func (l *lastJob) cures(f *Finding) {
 
 // overDeadline reports whether the Job was ended because it took longer than its own limit (pkg/controller/job/job_controller.go:pastActiveDeadline).
 func (l *lastJob) overDeadline() bool {
-	return l.run.End == jobs.Failed && l.run.Failed == nil && l.spec().ActiveDeadlineSeconds != nil && strings.Contains(l.run.Ended.Detail, batchv1.JobReasonDeadlineExceeded)
+	return l.run.End == jobs.Failed && l.run.Failed == nil && l.spec().ActiveDeadlineSeconds != nil && l.run.EndedFor(batchv1.JobReasonDeadlineExceeded)
 }
 
 // container is the one that failed, in a template.

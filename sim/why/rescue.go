@@ -40,22 +40,28 @@ func (s *scan) rescueCure(claim *corev1.PersistentVolumeClaim, pod *corev1.Pod) 
 	if claim.DeletionTimestamp == nil {
 		gone = "kubectl delete pvc " + flagged(claim) + " --wait=false && " + gone
 	}
+	var applied appliedFile
 	if volume.DeletionTimestamp == nil {
 		gone += released(volume)
 	} else {
 		file := volume.Name + ".yaml"
 		files[file] = []lang.Manifest{{Object: described(volume)}}
 		gone += "kubectl wait pv " + volume.Name + timeout + "kubectl apply -f " + file
-		note += "; " + file + " is the same PersistentVolume without its claim's UID"
+		applied = appliedFile{file, "the same PersistentVolume without its claim's UID"}
+		note += "; " + applied.String()
 	}
 	if last := identity.Ordinal(pod) - identity.Start(set); last == identity.Replicas(set)-1 {
 		scale := "kubectl scale statefulset " + flagged(set) + " --replicas="
-		return []Cure{typed(retained(volume)+scale+count(last)+and+gone+and+scale+count(last+1), note)}, files
+		c := typed(retained(volume)+scale+count(last)+and+gone+and+scale+count(last+1), note)
+		c.file = applied
+		return []Cure{c}, files
 	}
 	file := set.Name + ".yaml"
 	files[file] = []lang.Manifest{{Object: written(set)}}
-	return []Cure{typed(fmt.Sprintf("%skubectl delete statefulset %s --cascade=orphan && kubectl delete pod %s && %s && kubectl apply -f %s",
-		retained(volume), flagged(set), flagged(pod), gone, file), note, savedFirst(set, file)+"; its other pods are kept")}, files
+	c := typed(fmt.Sprintf("%skubectl delete statefulset %s --cascade=orphan && kubectl delete pod %s && %s && kubectl apply -f %s",
+		retained(volume), flagged(set), flagged(pod), gone, file), note, savedFirst(set, file)+"; its other pods are kept")
+	c.file = applied
+	return []Cure{c}, files
 }
 
 // described is a volume as a file would have it, for a claim of the name that it has now: what it stands for outlives the object.

@@ -94,7 +94,7 @@ func brokenRollout(s *scan) {
 
 // blockerFirst is the cure of a rolling update that waits for a pod, if the pod needs a cure of its own.
 func (s *scan) blockerFirst(pod *corev1.Pod) Cure {
-	return hand("fix Pod " + snapshot.NameOf(pod) + " first: the rolling update then continues")
+	return fixFirst(objectOf(pod), ": the rolling update then continues")
 }
 
 // templateChange is the last event that gave a set another template.

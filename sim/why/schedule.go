@@ -32,11 +32,9 @@ func (s *scan) unscheduled(pod *corev1.Pod) (message string, f Finding) {
 	if first == nil || !s.impatient(first.At) {
 		return "", f
 	}
-	return c.Message, Finding{State: snapshot.StateOf(pod), Since: first.At, Forever: true, from: []int{first.Seq}, Details: []string{SchedulerSays + c.Message}}
+	return c.Message, Finding{State: snapshot.StateOf(pod), Since: first.At, Forever: true, from: []int{first.Seq},
+		Unschedulable: c.Message, Details: []string{"the scheduler says: " + c.Message}}
 }
-
-// SchedulerSays begins the detail that has the scheduler's own words.
-const SchedulerSays = "the scheduler says: "
 
 // storageRule is what a piece of the scheduler's message says about a pod's volumes.
 type storageRule struct {
@@ -248,17 +246,17 @@ func emptyCure(s *scan, pod *corev1.Pod) (cure []Cure) {
 // emptied says when a pod may begin with a new volume.
 func (s *scan) emptied(pod *corev1.Pod) Remark {
 	if set := s.SetOf(pod); set == nil || identity.Replicas(set) < 2 {
-		return Remark{Text: "DANGER: no other pod has the data, so it must come from a backup"}
+		return Remark{Danger: true, Text: danger + "no other pod has the data, so it must come from a backup"}
 	}
-	return Remark{Topic: FillsFromPeers, Text: FromPeers}
+	return Remark{Topic: FillsFromPeers, Danger: true, Text: FromPeers}
 }
 
 // FromPeers is said of a pod that begins with a new volume beside others.
-const FromPeers = "DANGER: only if the database can fill a new volume from its peers"
+const FromPeers = danger + "only if the database can fill a new volume from its peers"
 
 func claimCure(_ *scan, pod *corev1.Pod) (cure []Cure) {
 	for _, name := range snapshot.ClaimsOf(pod) {
-		cure = append(cure, hand("fix PersistentVolumeClaim "+name+" first: the pod is then scheduled"))
+		cure = append(cure, fixFirst("PersistentVolumeClaim "+name, ": the pod is then scheduled"))
 	}
 	return cure
 }

@@ -1,9 +1,9 @@
 package why
 
 import (
+	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -95,14 +95,14 @@ func (s *scan) clientPort(service *corev1.Service) int {
 // unreached explains a Service whose clients get no answer from any pod while a fault of the network or the names lasts. If a pod answers, even with an error,
 // they reach it.
 func (s *scan) unreached(service *corev1.Service, f *Finding) bool {
-	faults, says := s.between(), s.lastAnswer(f.Clients[0])
-	answered := func(err error) bool { return strings.Contains(says, err.Error()) }
+	faults, last := s.between(), s.lastError(f.Clients[0])
+	answered := func(err error) bool { return errors.Is(last, err) }
 	if len(faults) == 0 || slices.ContainsFunc([]error{workload.ErrNotPrimary, workload.ErrMaybe, workload.ErrForeign, workload.ErrNoData, workload.ErrRefused}, answered) {
 		return false
 	}
 	f.Rule = fmt.Sprintf("The clients of %s get no answer from the pods behind it while %s.", service.Name, lasting(faults))
-	if says != "" {
-		f.Details = append(f.Details, "their last error: "+says)
+	if last != nil {
+		f.Details = append(f.Details, "their last error: "+last.Error())
 	}
 	f.Source, f.from = "kubernetes.io/docs/tasks/debug/debug-application/debug-service", begins(faults)
 	f.Cure = []Cure{repair("repair the network or DNS")}

@@ -55,8 +55,8 @@ func (s *scan) unshared(claim *corev1.PersistentVolumeClaim, class *storagev1.St
 	next, file := &corev1.PersistentVolumeClaim{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "PersistentVolumeClaim"}, Spec: *claim.Spec.DeepCopy()}, claim.Name+".yaml"
 	next.Name, next.Namespace, next.Labels, next.Spec.AccessModes = claim.Name, claim.Namespace, claim.Labels, once
 	f.Files = map[string][]lang.Manifest{file: {{Object: next}}}
-	f.Cure = []Cure{typed("kubectl delete pvc "+flagged(claim)+" && kubectl apply -f "+file,
-		file+" is the same claim, but with ReadWriteOnce: all pods that use it then have to run on one node", "the deleted claim "+HadNoVolume).remarking(Remark{Topic: VacantClaims})}
+	f.Cure = []Cure{applying("kubectl delete pvc "+flagged(claim)+" && kubectl apply -f "+file, file,
+		"the same claim, but with ReadWriteOnce: all pods that use it then have to run on one node", "the deleted claim "+HadNoVolume).remarking(Remark{Topic: VacantClaims})}
 	return true
 }
 

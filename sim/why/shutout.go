@@ -1,6 +1,7 @@
 package why
 
 import (
+	"errors"
 	"regexp"
 	"strings"
 
@@ -8,22 +9,23 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/trace"
 )
 
-var (
-	lacksLabels = regexp.MustCompile(`which lacks the labels (\S+?):? `)
-	otherName   = regexp.MustCompile(`^(\S+): ` + trace.NoCommand + `.*; there it is (\S+)`)
-	loginFailed = regexp.MustCompile(`no password supplied|[aA]uthentication failed|Access denied for user|requires authentication`)
-)
+// loginFailed matches what the tools of PostgreSQL, MySQL and MongoDB say if the server does not let them in.
+var loginFailed = regexp.MustCompile(`no password supplied|[aA]uthentication failed|Access denied for user|requires authentication`)
 
 // shutOut proposes what gives a Job the access that it lacks: to the database, to a directory, or to a program. It reports whether that is why the Job failed.
 func (l *lastJob) shutOut(f *Finding) bool {
+	err := l.run.Err()
+	barred, isBarred := errors.AsType[trace.Barred](err)
+	missing, isMissing := errors.AsType[trace.NotInImage](err)
 	switch says := l.says; {
-	case strings.Contains(says, trace.ByPolicy):
-		if lacks := lacksLabels.FindStringSubmatch(says + " "); lacks != nil {
-			wanted, _ := labels.ConvertSelectorToLabelsMap(lacks[1])
-			l.again(f, rerun{change: func(spec *batchv1.JobSpec) { spec.Template.Labels = labels.Merge(spec.Template.Labels, wanted) }, with: "the labels " + lacks[1],
+	case isBarred:
+		if barred.Labels != "" {
+			wanted, _ := labels.ConvertSelectorToLabelsMap(barred.Labels)
+			l.again(f, rerun{change: func(spec *batchv1.JobSpec) { spec.Template.Labels = labels.Merge(spec.Template.Labels, wanted) }, with: "the labels " + barred.Labels,
 				notes: []string{"check first that no Service selects pods by these labels"}})
 		}
 		f.Cure = append(f.Cure, hand("add a rule for this connection to the NetworkPolicy and rerun the Job"))
@@ -32,22 +34,22 @@ func (l *lastJob) shutOut(f *Finding) bool {
 		f.Cure = append(f.Cure, hand("run all containers that write to the volume as the user who owns the directory (runAsUser) and rerun the Job"))
 	case strings.Contains(says, trace.ReadOnly):
 		f.Cure = append(f.Cure, hand("mount a writable volume there, such as an emptyDir or a claim, and rerun the Job"))
-	case strings.Contains(says, trace.NoScript):
+	case errors.Is(err, trace.ErrNoScript):
 		f.Cure = append(f.Cure, hand("add the key to that ConfigMap or Secret, or mount the one that has it, then rerun the Job"))
-	case strings.Contains(says, trace.NoFile):
+	case errors.Is(err, trace.ErrNoFile):
 		f.Cure = append(f.Cure, hand("correct the path in that option or add the key, then rerun the Job"))
-	case strings.Contains(says, trace.NoUser):
+	case errors.Is(err, trace.ErrNoUser):
 		f.Cure = append(f.Cure, hand("remove the user and the password from the command and rerun the Job"))
-	case strings.Contains(says, trace.NoCommand):
-		if name := otherName.FindStringSubmatch(says); name != nil {
-			l.again(f, rerun{change: l.inScript(name[1]+" ", name[2]+" "), with: name[2] + " instead of " + name[1]})
+	case isMissing:
+		if tool := l.program(); missing.Instead != "" {
+			l.again(f, rerun{change: l.inScript(tool+" ", missing.Instead+" "), with: missing.Instead + " instead of " + tool})
 		}
 		f.Cure = append(f.Cure, hand("use an image that has the program and rerun the Job"))
-	case strings.Contains(says, "add --authenticationDatabase"):
-		tool, _, _ := strings.Cut(says, ":")
+	case errors.Is(err, trace.ErrAuthDatabase):
+		tool := l.program()
 		l.again(f, rerun{change: l.inScript(tool+" ", tool+" --authenticationDatabase=admin "), with: "--authenticationDatabase=admin"})
 		f.Cure = append(f.Cure, hand("add --authenticationDatabase=admin and rerun the Job"))
-	case strings.Contains(says, "with the medium Memory"):
+	case errors.Is(err, trace.ErrMemoryMedium):
 		f.Cure = append(f.Cure, hand("write the copy to a claim or to an emptyDir without that medium, then rerun the Job"))
 	case loginFailed.MatchString(says):
 		f.Cure = append(f.Cure, hand("give the Job the server's user and password from the same Secret, then rerun the Job"))
@@ -56,6 +58,9 @@ func (l *lastJob) shutOut(f *Finding) bool {
 	}
 	return true
 }
+
+// program is the command of the Job's script that has failed with an error.
+func (l *lastJob) program() string { return l.run.Failed.Data.(trace.Failed).Program }
 
 // withGroup gives the volumes of a Job to a group. Any will do: the kubelet makes the processes members of it.
 func withGroup(spec *batchv1.JobSpec) {
@@ -73,7 +78,11 @@ func (l *lastJob) partition() (name string) {
 		if l.run.Failed == nil || e.Seq > l.run.Failed.Seq {
 			break
 		}
-		if step := l.Step(e.Name); e.Kind == trace.KindStep && step != nil && strings.HasPrefix(step.Do.String(), "partition") {
+		step := l.Step(e.Name)
+		if e.Kind != trace.KindStep || step == nil {
+			continue
+		}
+		if _, is := step.Do.(lang.Partition); is {
 			name = map[string]string{trace.VerbBegin: step.Do.String()}[e.Verb]
 		}
 	}

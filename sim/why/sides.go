@@ -2,6 +2,7 @@ package why
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -121,7 +122,8 @@ func notFollowing(s *scan) {
 		}
 		lead, _ := s.inCharge(s.sidesOf(set.Name))
 		f := Finding{Since: e.At, Forever: true, Follows: true, Source: replicaClusters, from: []int{e.Seq}}
-		switch source := fmt.Sprint(e.Data); {
+		link, _ := e.Data.(trace.Source)
+		switch source := (lang.Side{Set: link.Set, Cluster: link.Cluster}).String(); {
 		case lead == s.side(set.Name):
 			continue
 		case e.Reason == trace.ReasonDiverged:
@@ -174,7 +176,7 @@ func readOnly(s *scan) {
 func (s *scan) refusedAsReadOnly(service *corev1.Service) Finding {
 	f := Finding{State: "takes no writes", Forever: true, Source: replicaClusters, sides: true}
 	for _, i := range s.writersTo(service) {
-		if since, fails := requests.Unserved(s.Rec, i, s.At); fails && s.impatient(since) && s.lastAnswer(i) == workload.ErrReadOnly.Error() {
+		if since, fails := requests.Unserved(s.Rec, i, s.At); fails && s.impatient(since) && errors.Is(s.lastError(i), workload.ErrReadOnly) {
 			f.Clients, f.Since = append(f.Clients, i), max(f.Since, since)
 		}
 	}

@@ -90,7 +90,7 @@ func (s *scan) snapshotClass(f *Finding, name, driver, verb, mark string) {
 		class.Annotations, with = marks, ", with the annotation "+mark+": \"true\""
 	}
 	f.Files = map[string][]lang.Manifest{name + ".yaml": {{Object: class}}}
-	f.Cure = []Cure{typed("kubectl apply -f "+name+".yaml", name+".yaml is a VolumeSnapshotClass for the driver "+driver+with)}
+	f.Cure = []Cure{applying("kubectl apply -f "+name+".yaml", name+".yaml", "a VolumeSnapshotClass for the driver "+driver+with)}
 }
 
 // unreadySource explains a claim that is made from a snapshot that is not ready.

@@ -103,7 +103,7 @@ func (s *scan) remade(claim *corev1.PersistentVolumeClaim, o obstacle, f *Findin
 				how += ". The file also creates that snapshot: a VolumeSnapshotContent " + saved(content) + " with the driver " + content.Spec.Driver + ", the deletionPolicy Retain, the source.snapshotHandle " +
 					*content.Status.SnapshotHandle + " and a volumeSnapshotRef to it, and the VolumeSnapshot with that content as its source.volumeSnapshotContentName"
 			}
-			f.Cure = []Cure{typed(s.unused(claim, first+"kubectl delete pvc "+flagged(claim)+" --ignore-not-found && kubectl apply -f "+file), file+" is the same claim, but with "+how)}
+			f.Cure = []Cure{applying(s.unused(claim, first+"kubectl delete pvc "+flagged(claim)+" --ignore-not-found && kubectl apply -f "+file), file, "the same claim, but with "+how)}
 		}
 	}
 	if o.mend != "" {

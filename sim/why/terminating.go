@@ -110,9 +110,9 @@ func (f *Finding) cureLostNode(s *scan, pod *corev1.Pod, q *silence) {
 	}
 	f.Cure = []Cure{
 		repair("repair the network of " + q.node + ": its kubelet then stops the pod and confirms the deletion"),
-		typed(force, "DANGER: the old process may keep running alongside its replacement and both would write"),
-		typed(taint.line, "DANGER: shut the machine down first; it may still be running and writing to the volume being detached"),
-		typed(node, "DANGER: shut the machine down first, for the same reason"),
+		typed(force).warned("the old process may keep running alongside its replacement and both would write"),
+		typed(taint.line).warned("shut the machine down first; it may still be running and writing to the volume being detached"),
+		typed(node).warned("shut the machine down first, for the same reason"),
 	}
 }
 
@@ -131,7 +131,7 @@ func overdue(s *scan, pod *corev1.Pod) *Finding {
 			"but the kubelet of %s has not confirmed.", words.Instant(s.Since(pod.DeletionTimestamp.Time)), pod.Spec.NodeName),
 		Source: explain.DeletedPod.Source,
 		Cure: []Cure{hand("check the kubelet of " + pod.Spec.NodeName + ": its log and its connection to the API server"),
-			typed("kubectl delete pod "+flagged(pod)+" --grace-period=0 --force", "DANGER: the old process may keep running alongside its replacement")},
+			typed("kubectl delete pod " + flagged(pod) + " --grace-period=0 --force").warned("the old process may keep running alongside its replacement")},
 	}
 	s.heldByIdle(f, apiServer, "The kubelet learns of a deletion from the API server")
 	return f

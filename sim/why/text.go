@@ -49,7 +49,7 @@ func Brief(w io.Writer, findings []Finding, most, width int) error {
 
 // mildest is the first cure that nobody is warned of; the first of all if there is none.
 func mildest(cures []Cure) *Cure {
-	return &cures[max(0, slices.IndexFunc(cures, func(c Cure) bool { return !strings.Contains(c.Comment().String(), "DANGER") }))]
+	return &cures[max(0, slices.IndexFunc(cures, func(c Cure) bool { return !c.Danger }))]
 }
 
 type printer struct {

@@ -88,7 +88,7 @@ func TestTextWidth(t *testing.T) {
 // The one cure at the end of a report, which nobody has tried, is none that does harm if another one is there.
 func TestBriefWarnsOfNothing(t *testing.T) {
 	var out strings.Builder
-	found := []why.Finding{{Object: "Pod web-0", Cure: []why.Cure{why.Typed("kubectl delete pvc data-web-0", "DANGER: its data is deleted"), why.Typed("kubectl uncordon node-a")}}}
+	found := []why.Finding{{Object: "Pod web-0", Cure: []why.Cure{why.Warned(why.Typed("kubectl delete pvc data-web-0"), "its data is deleted"), why.Typed("kubectl uncordon node-a")}}}
 	require.NoError(t, why.Brief(&out, found, 1, 0))
 	require.Contains(t, out.String(), "fix (not tried): kubectl uncordon node-a")
 	require.NotContains(t, out.String(), "delete")

@@ -2,7 +2,6 @@ package why
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -34,7 +33,7 @@ func unarchived(s *scan) {
 		if fault == nil || !s.StillLasts(fault.Name) || !s.impatient(failed.At) {
 			continue
 		}
-		_, says, _ := strings.Cut(failed.Detail, ": ")
+		says := failed.Data.(trace.ArchiveFailed).Err
 		f := Finding{State: "archives nothing", Since: failed.At, Forever: true, from: []int{failed.Seq, fault.Seq}, accused: fault.Seq, parts: s.around(set),
 			Rule: fmt.Sprintf("A database keeps each log segment on its volume until the segment is archived. Archiving has been failing since %s: %s. Until it works again, the database cannot be recovered to any later point in time.",
 				words.Instant(failed.At), says),

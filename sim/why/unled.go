@@ -2,10 +2,7 @@ package why
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
-	"strconv"
-	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -57,20 +54,12 @@ func (s *scan) refusedPrimary(set *appsv1.StatefulSet) *record.Event {
 	return refused
 }
 
-// behindBy matches what the operator says of a replica that lacks too much.
-var behindBy = regexp.MustCompile(`(\S+) is ([\d,]+) entr(?:y|ies) behind`)
-
 // noSuccessor explains a set for which the operator finds no replica to promote, in its own words.
 func (s *scan) noSuccessor(set *appsv1.StatefulSet, refused *record.Event, primary string, f *Finding) {
 	f.Rule += " but finds none: " + refused.Detail + "."
 	f.from = append(f.from, refused.Seq, s.lostWith(primary))
 	_, missing := s.instances(set)
-	nearest, least := "", 0
-	for _, said := range behindBy.FindAllStringSubmatch(refused.Detail, -1) {
-		if lag, err := strconv.Atoi(strings.ReplaceAll(said[2], ",", "")); err == nil && (nearest == "" || lag < least) {
-			nearest, least = said[1], lag
-		}
-	}
+	nearest := refused.Data.(trace.NoCandidate).Nearest
 	if held := s.heldBack(set); nearest == "" && len(held) > 0 {
 		f.Rule += " " + words.And(held) + " may have data, but OrderedReady creates those pods only once all earlier ones are Ready."
 		again, files := s.allAtOnce(set, identity.Replicas(set), nil)

@@ -32,7 +32,7 @@ func (s *scan) unprotected(pod *corev1.Pod, f *Finding) {
 	budget.Spec = policyv1.PodDisruptionBudgetSpec{MaxUnavailable: new(intstr.FromInt32(1)), Selector: set.Spec.Selector.DeepCopy()}
 	file := filed(f, set.Name+"-budget", budget)
 	f.Details = append(f.Details, fmt.Sprintf("no PodDisruptionBudget selects the pods of %s: %s may evict another one before %s is Ready", set.Name, snapshot.TheStep(upgrade.Name), pod.Name))
-	f.Cure = slices.Insert(f.Cure, 0, typed("kubectl apply -f "+file, file+" is a PodDisruptionBudget with maxUnavailable: 1: a drain then waits until all pods of "+set.Name+" are Ready"))
+	f.Cure = slices.Insert(f.Cure, 0, applying("kubectl apply -f "+file, file, "a PodDisruptionBudget with maxUnavailable: 1: a drain then waits until all pods of "+set.Name+" are Ready"))
 }
 
 // upgrade returns the begin of the step that replaces nodes at present, or nil.

@@ -160,7 +160,7 @@ func (s *scan) leftEmpty(restore *velerov1.Restore, pod *corev1.Pod, claim *core
 	default:
 		f.Details = append(f.Details, "the pod that the restore "+restore.Name+" had created was deleted before Velero could restore its files")
 		if restore.Status.Phase == velerov1.RestorePhaseInProgress {
-			f.Cure = append(f.Cure, hand("fix "+objectOf(restore)+" first: no other restore starts until that one ends"))
+			f.Cure = append(f.Cure, fixFirst(objectOf(restore), ": no other restore starts until that one ends"))
 			return true
 		}
 	}
@@ -279,7 +279,7 @@ func (s *scan) restoreAgain(restore *velerov1.Restore, claim *corev1.PersistentV
 			}
 		}
 	}
-	f.Cure = append(f.Cure, typed(strings.Join(append(first, "kubectl delete pvc "+flagged(claim), "kubectl apply -f "+file), and), file+" is "+note))
+	f.Cure = append(f.Cure, applying(strings.Join(append(first, "kubectl delete pvc "+flagged(claim), "kubectl apply -f "+file), and), file, note))
 }
 
 // torn explains a database that finds its files damaged because Velero copied them while it wrote; nil if that is not why.

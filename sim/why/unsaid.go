@@ -31,7 +31,7 @@ func (r *refusal) byDefaults(f *Finding, unsaid string) {
 	}
 	const file = "defaults.yaml"
 	f.Files = map[string][]lang.Manifest{file: {{Object: r.defaults(names)}}}
-	f.Cure = []Cure{typed("kubectl apply -f "+file+tryAgain(r.set, "again"), file+" is a LimitRange with defaults for containers that set none: choose the values; "+atOnce),
+	f.Cure = []Cure{applying("kubectl apply -f "+file+tryAgain(r.set, "again"), file, "a LimitRange with defaults for containers that set none: choose the values", atOnce),
 		hand("add them to the template")}
 	f.Cure[1].Stays = true
 }

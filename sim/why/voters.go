@@ -63,7 +63,7 @@ func (s *scan) returnCure(missing []string) (cure []Cure) {
 		}
 		q := s.silenceOf(pod.Spec.NodeName)
 		if q == nil {
-			cure = append(cure, hand("fix Pod "+name+" first: the others need this member; "+inquiry(pod)))
+			cure = append(cure, fixFirst("Pod "+name, ": the others need this member; "+inquiry(pod)))
 			continue
 		}
 		off = off && q.off && !q.booting && !s.outOfService(q.node) && !stays(pod, corev1.TaintNodeOutOfService) && s.canMove(pod)

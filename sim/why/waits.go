@@ -94,7 +94,7 @@ func (h *held) explain() {
 		if was, deleted := h.lost(store.Service, missing.Namespace, missing.Name); was != nil {
 			file := "service-" + missing.Name + ".yaml"
 			h.f.Files, h.f.accused = map[string][]lang.Manifest{file: {{Object: was}}}, deleted.Seq
-			h.f.Cure = []Cure{typed("kubectl apply -f "+file, file+" is the Service"+asItWas)}
+			h.f.Cure = []Cure{applying("kubectl apply -f "+file, file, "the Service"+asItWas)}
 		}
 	case errors.Is(h.Because, trace.ErrNoPort):
 		h.forever(fmt.Sprintf("Service %s has no port %d, only %s.", service.Name, h.address.Port, portsOf(service)),

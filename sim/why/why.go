@@ -6,7 +6,6 @@ package why
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -48,8 +47,11 @@ type Finding struct {
 	rule    int           // which of the rules about pods found it; 0 for all others
 	run     time.Duration // the length of the run, which decides how its instants are shown
 	owner   types.UID     // the owner of the pod that it is about; "" for other objects
+	holdsUp string        // the one of its details that says which CronJob the pod holds up; "" if it holds up none
 
 	Files map[string][]lang.Manifest `json:"-"` // what the cures apply
+
+	Unschedulable string `json:"-"` // the scheduler's own message about the pod, if it finds no node
 
 	// What package cure needs to know, to tell whether a cure helps.
 	Hoped   bool                `json:"-"` // Until is what is to be expected, and no more
@@ -219,7 +221,7 @@ func justBegun(found []Finding, at time.Duration) []Finding {
 func withRoots(found, all []Finding) []Finding {
 	for i := 0; i < len(found); i++ {
 		for j := range all {
-			first := func(c Cure) bool { return strings.HasPrefix(c.hand, "fix "+all[j].Object+" first") }
+			first := func(c Cure) bool { return c.root && c.Awaits(&all[j]) }
 			known := func(f Finding) bool { return f.Object == all[j].Object }
 			if slices.ContainsFunc(found[i].Cure, first) && !slices.ContainsFunc(found, known) {
 				found = append(found, all[j])
@@ -314,8 +316,8 @@ func (s *scan) explain(pod *corev1.Pod) bool {
 		if past := s.pastItsBudget(pod); past != "" {
 			f.Details = append(f.Details, past)
 		}
-		if held := s.heldUp(pod); held != "" {
-			f.Details = append(f.Details, held)
+		if f.holdsUp = s.heldUp(pod); f.holdsUp != "" {
+			f.Details = append(f.Details, f.holdsUp)
 		}
 		s.add(objectOf(pod), *f)
 		return true

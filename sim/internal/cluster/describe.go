@@ -30,6 +30,9 @@ func describe(c store.Change) trace.Event {
 	switch {
 	case c.Old == nil:
 		e.Verb, e.Detail = "create", creation(c.New)
+		if a, is := c.New.(*storagev1.VolumeAttachment); is && a.Spec.Source.PersistentVolumeName != nil {
+			e.Data = trace.Attachment(*a.Spec.Source.PersistentVolumeName)
+		}
 		if key.Kind == store.Pod {
 			e.Level = trace.Headline
 		}
@@ -113,6 +116,9 @@ func (d *differences) compare(old, obj store.Object) {
 	case *corev1.PersistentVolumeClaim:
 		was := old.(*corev1.PersistentVolumeClaim)
 		d.changed("phase", was.Status.Phase, obj.Status.Phase)
+		if was.Status.Phase != obj.Status.Phase {
+			d.event.Data = trace.Phase(obj.Status.Phase)
+		}
 		if was.Spec.VolumeName != obj.Spec.VolumeName {
 			d.add("volume %s", obj.Spec.VolumeName)
 		}
@@ -187,7 +193,15 @@ func (d *differences) pod(was, is *corev1.Pod) {
 	if was.Spec.NodeName != is.Spec.NodeName {
 		change.Node = is.Spec.NodeName
 	}
+	if was.Status.Phase != corev1.PodFailed && is.Status.Phase == corev1.PodFailed {
+		change.Disrupted = isDisrupted(is) && !isDisrupted(was)
+	}
 	d.event.Data = change
+}
+
+func isDisrupted(pod *corev1.Pod) bool {
+	c := condition.Pod(&pod.Status, corev1.DisruptionTarget)
+	return c != nil && c.Status == corev1.ConditionTrue
 }
 
 // implied has the conditions that follow from a change of a pod's readiness, address or phase.
@@ -248,6 +262,7 @@ func containerState(s *corev1.ContainerStatus) string {
 }
 
 func (d *differences) set(was, is *appsv1.StatefulSet) {
+	d.event.Data = trace.SetChange{From: identity.Replicas(was), To: identity.Replicas(is), Ready: was.Status.ReadyReplicas != is.Status.ReadyReplicas}
 	d.changed("replicas", identity.Replicas(was), identity.Replicas(is))
 	d.changed("ready", was.Status.ReadyReplicas, is.Status.ReadyReplicas)
 	d.changed("current", was.Status.CurrentReplicas, is.Status.CurrentReplicas)
@@ -277,6 +292,7 @@ func (d *differences) node(was, is *corev1.Node) {
 	if a, b := status(was), status(is); a != b {
 		d.headline("NodeReady")
 		d.add("Ready %s → %s", a, b)
+		d.event.Data = trace.NodeReady{From: a, To: b}
 	}
 	pressure := func(n *corev1.Node) corev1.ConditionStatus {
 		if c := condition.Node(&n.Status, corev1.NodeMemoryPressure); c != nil && c.Status == corev1.ConditionTrue {

@@ -1,6 +1,10 @@
 package cluster
 
-import batchv1 "k8s.io/api/batch/v1"
+import (
+	batchv1 "k8s.io/api/batch/v1"
+
+	"statefulsim/sim/trace"
+)
 
 // job adds the progress of a Job. Its end is a headline.
 func (d *differences) job(was, is *batchv1.JobStatus) {
@@ -10,6 +14,7 @@ func (d *differences) job(was, is *batchv1.JobStatus) {
 	for _, c := range is.Conditions[min(len(was.Conditions), len(is.Conditions)):] { // conditions are never removed
 		if c.Type == batchv1.JobComplete || c.Type == batchv1.JobFailed {
 			d.headline(string(c.Type))
+			d.event.Data = trace.JobEnded(c.Reason)
 		}
 		d.add("%s %s: %s", c.Type, c.Status, c.Reason)
 	}

@@ -3,6 +3,8 @@ package cluster
 import (
 	"slices"
 
+	"statefulsim/sim/trace"
+
 	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 )
 
@@ -41,6 +43,7 @@ func (d *differences) progress(was, is outcome) {
 	d.headline(is.phase)
 	if is.warnings > 0 {
 		d.add("warnings %d", is.warnings)
+		d.event.Data = trace.Warnings(is.warnings)
 	}
 	if is.errors > 0 {
 		d.add("errors %d", is.errors)

@@ -63,7 +63,7 @@ func (p *Process) LimitMemory(limit int64) {
 	}
 	if age, over := p.Sandbox.Runs.Memory.Exceeds(limit); over {
 		c := p.cluster()
-		p.overLimit = c.After(max(p.Started+age-c.Now(), 1), func() { p.outOfMemory("its limit is " + inBytes(limit)) })
+		p.overLimit = c.After(max(p.Started+age-c.Now(), 1), func() { p.outOfMemory(inBytes(limit)) })
 	}
 }
 
@@ -78,10 +78,11 @@ func (p *Process) freeMemory() {
 	m.planMemory()
 }
 
-// outOfMemory ends the process like the kernel's OOM killer.
-func (p *Process) outOfMemory(why string) {
+// outOfMemory ends the process like the kernel's OOM killer: at its limit or, without one, because its node is full.
+func (p *Process) outOfMemory(limit string) {
 	p.cluster().Because(p.Birth, "machine/"+p.Sandbox.Place.Node, func() {
-		p.end(trace.Event{Verb: trace.VerbKill, Reason: trace.ReasonOOMKilled, Detail: "because it uses " + inBytes(p.Memory()) + " of memory and " + why, Level: trace.Headline})
+		p.end(trace.Event{Verb: trace.VerbKill, Reason: trace.ReasonOOMKilled, Level: trace.Headline,
+			Data: trace.OutOfMemory{Used: inBytes(p.Memory()), Limit: limit}})
 		p.Sandbox.Machine.Exited(p, 137, trace.ReasonOOMKilled)
 	})
 }
@@ -96,7 +97,7 @@ func (m *Machine) planMemory() {
 	}
 	c := m.Cluster
 	if at, short := m.exceeds(m.memory.allocatable + kubelet.EvictionThreshold); short {
-		m.memory.full = c.Loop.Push(max(at, c.Now()+1), func() { m.worst().outOfMemory(trace.NodeIsFull) })
+		m.memory.full = c.Loop.Push(max(at, c.Now()+1), func() { m.worst().outOfMemory("") })
 	}
 	if !m.Works() {
 		return

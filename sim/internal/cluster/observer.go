@@ -39,7 +39,7 @@ type Observer interface {
 	MembersChanged()
 	Serves(p *Process, part string, cause int)
 	TakesWrites(p *Process, part string, takes bool, cause int)
-	Lost(p *Process, part, why string)
+	Lost(p *Process, part string, why trace.Lost)
 	Died(p *Process, why string)
 	Missed(part workload.Part, cause int)
 	GaveUp(set store.Key, pod, why string)

@@ -144,7 +144,9 @@ func (c *Cluster) admitTo(to *Sandbox, connections ...policy.Connection) error {
 }
 
 // dropped is the timeout of a program, with its cause. Nothing was sent, so the outcome of a write is not in doubt.
-func dropped(v policy.Verdict) error { return fmt.Errorf("%s: %s", workload.ErrTimeout, v) }
+func dropped(v policy.Verdict) error {
+	return trace.Barred{Says: fmt.Sprintf("%s: %s", workload.ErrTimeout, v), Labels: v.Lacks()}
+}
 
 // assume says that a connection passes although the real one may not.
 func (c *Cluster) assume(one policy.Connection, what string) {

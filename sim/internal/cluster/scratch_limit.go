@@ -42,7 +42,7 @@ func (m *mounted) outOfMemory() bool {
 		return false
 	}
 	m.p.cluster().Tell(trace.Event{Verb: trace.VerbFail, Kind: trace.KindContainer, Name: m.p.Name(), Reason: trace.ReasonError, Level: trace.Headline,
-		Detail: "OOMKilled: its files in an emptyDir with the medium Memory count against its memory limit of " + limit.String()})
+		Detail: "OOMKilled: " + trace.ErrMemoryMedium.Error() + " of " + limit.String(), Data: trace.Failed{Err: trace.ErrMemoryMedium}})
 	m.p.Crash("OOMKilled")
 	return true
 }

@@ -173,12 +173,12 @@ func (s *Sandbox) Deliver(message any) (taken bool) {
 
 // The following methods report the state of a set's member, to track failovers.
 
-func (s *seat) Changed()                      { s.p.cluster().observer.MembersChanged() }
-func (s *seat) Replaced()                     { s.p.cluster().Altered[s.self.Set] = true }
-func (s *seat) Serves(part string, cause int) { s.p.cluster().observer.Serves(s.p, part, cause) }
-func (s *seat) Lost(part, why string)         { s.p.cluster().observer.Lost(s.p, part, why) }
-func (s *seat) Missed(part string, cause int) { s.p.cluster().observer.Missed(s.p.Part(part), cause) }
-func (s *seat) Silence(own int) int           { return s.p.cluster().observer.Silence(s.p, own) }
+func (s *seat) Changed()                         { s.p.cluster().observer.MembersChanged() }
+func (s *seat) Replaced()                        { s.p.cluster().Altered[s.self.Set] = true }
+func (s *seat) Serves(part string, cause int)    { s.p.cluster().observer.Serves(s.p, part, cause) }
+func (s *seat) Lost(part string, why trace.Lost) { s.p.cluster().observer.Lost(s.p, part, why) }
+func (s *seat) Missed(part string, cause int)    { s.p.cluster().observer.Missed(s.p.Part(part), cause) }
+func (s *seat) Silence(own int) int              { return s.p.cluster().observer.Silence(s.p, own) }
 
 func (s *seat) Opened() {
 	s.p.cluster().Members = append(s.p.cluster().Members, s.p)

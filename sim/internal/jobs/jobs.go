@@ -120,10 +120,28 @@ func (r *Run) container(e *record.Event) {
 // copying matches the errors of programs that copy or restore a database, or transfer its copy. Another command may fail in a script that goes on well.
 var copying = regexp.MustCompile(`^(mysqldump|mariadb-dump|pg_dump|pg_dumpall|pg_basebackup|pg_restore|psql|mysql|mariadb|mongodump|mongorestore|etcdctl|aws|mc|rclone|gsutil|gzip|write error): |` + trace.ReadOnly + "|" + trace.Forbidden + "|" + trace.NoScript)
 
+// EndedFor reports whether the Job has ended with a condition of this reason.
+func (r *Run) EndedFor(reason string) bool {
+	return r.Ended != nil && r.Ended.Data == trace.JobEnded(reason)
+}
+
+// CommandFailed reports whether Error is that of a command, and not about a restore that has restored nothing.
+func (r *Run) CommandFailed() bool {
+	return r.Failed != nil && (r.End != Complete || copying.MatchString(r.Failed.Detail))
+}
+
+// Err returns the error of that command as a value; nil if there is none.
+func (r *Run) Err() error {
+	if !r.CommandFailed() {
+		return nil
+	}
+	return r.Failed.Err()
+}
+
 // Error returns what a container of the Job said when it failed, or when it restored nothing; "" if it has done its work, as far as that is simulated.
 func (r *Run) Error() string {
 	switch {
-	case r.Failed != nil && (r.End != Complete || copying.MatchString(r.Failed.Detail)):
+	case r.CommandFailed():
 		return r.Failed.Detail
 	case r.Vain != nil && !strings.Contains(r.Vain.Detail, "simulated"):
 		return "it restores " + r.Vain.Detail

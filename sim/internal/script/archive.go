@@ -52,7 +52,7 @@ func (c *call) readArchive(of client, content stream) {
 		return
 	}
 	if !whole {
-		c.failWith(stream{data: sql}, 1, errCut.Error())
+		c.failWith(stream{data: sql}, 1, errCut)
 		return
 	}
 	c.done(stream{data: sql}, 0)

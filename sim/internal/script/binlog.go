@@ -1,6 +1,7 @@
 package script
 
 import (
+	"fmt"
 	"strconv"
 	"time"
 
@@ -82,7 +83,7 @@ const (
 func (r *receiver) connects() {
 	r.connect(r.server(mysqlClient), func(ip string, err error) {
 		if err != nil {
-			r.fail(1, err.Error())
+			r.failBy(1, err)
 			return
 		}
 		r.ip = ip
@@ -107,7 +108,7 @@ func (r *receiver) next() {
 		more.First = r.from
 		r.p.write(name, stream{data: document{Log: &more}.encoded()}, r.has > 0, func(err error) {
 			if err != nil {
-				r.fail(1, name+": "+err.Error())
+				r.failBy(1, fmt.Errorf("%s: %w", name, err))
 				return
 			}
 			r.from, r.has = r.from+uint64(len(more.Changes)), r.has+len(more.Changes)

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"errors"
 	"path"
 	"slices"
 	"strings"
@@ -42,18 +43,24 @@ func (c *call) value(name string) string {
 }
 
 // fail ends the command with an error message.
-func (c *call) fail(status int, why string) { c.failWith(stream{}, status, why) }
+func (c *call) fail(status int, why string) { c.failBy(status, errors.New(why)) }
 
-func (c *call) failWith(out stream, status int, why string) {
-	c.complain(why)
+// failBy ends the command with an error that those who explain the run can tell from others.
+func (c *call) failBy(status int, err error) { c.failWith(stream{}, status, err) }
+
+func (c *call) failWith(out stream, status int, err error) {
+	c.complainOf(err)
 	c.done(out, status)
 }
 
 // complain tells an error of the command, which may go on.
-func (c *call) complain(why string) {
+func (c *call) complain(why string) { c.complainOf(errors.New(why)) }
+
+func (c *call) complainOf(err error) {
+	why := err.Error()
 	c.misread = len(c.doubtful) > 0 && strings.Contains(why, "does not exist")
 	if !c.unsure() {
-		c.p.tell(trace.VerbFail, trace.ReasonError, c.name+": "+c.marked(why))
+		c.p.tellFact(trace.VerbFail, trace.ReasonError, c.name+": "+c.marked(why), trace.Failed{Err: err, Program: c.name})
 	}
 }
 

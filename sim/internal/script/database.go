@@ -157,7 +157,7 @@ func (c *call) connect(to server, done func(ip string, err error)) {
 		return
 	}
 	c.p.Connect(to.host, to.port, func(ip string, err error) {
-		if err != nil && to.host != c.home() && !strings.Contains(err.Error(), trace.ByPolicy) {
+		if _, barred := errors.AsType[trace.Barred](err); err != nil && to.host != c.home() && !barred {
 			err = fmt.Errorf("%w: %s", err, to.host)
 		}
 		done(ip, err)
@@ -311,7 +311,7 @@ func (c *call) drops(of client, text string) {
 	}
 	c.connect(c.server(of), func(ip string, err error) {
 		if err != nil {
-			c.fail(1, err.Error())
+			c.failBy(1, err)
 			return
 		}
 		stops := c.name != "psql" || (&load{call: c}).strict()
@@ -323,7 +323,7 @@ func (c *call) drops(of client, text string) {
 			}
 			c.p.Request(ip, "statement", left[0], answerTimeout, func(_ any, err error) {
 				if err != nil && stops {
-					c.fail(1, err.Error())
+					c.failBy(1, err)
 					return
 				}
 				next(left[1:])
@@ -380,7 +380,7 @@ func (c *call) statement(of client, text string) {
 // end ends the command with the status 1 if there is an error.
 func (c *call) end(err error) {
 	if err != nil {
-		c.fail(1, err.Error())
+		c.failBy(1, err)
 		return
 	}
 	c.done(stream{}, 0)

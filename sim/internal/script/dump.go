@@ -123,10 +123,12 @@ func (c *call) copied(of client, result Dump, err error, file string, named bool
 			if errors.Is(err, volume.ErrFull) && isMySQLDump(c.name) {
 				status = 5 // EX_EOF of client/mysqldump.cc
 			}
-			c.failWith(out, status, err.Error())
+			c.failWith(out, status, err)
 			return
 		}
-		c.p.tell(trace.VerbDump, trace.ReasonCompleted, result.Of+" as "+result.Pod+" had it, with writes up to "+trace.Seconds(result.Position.Until)+without)
+		c.p.tellFact(trace.VerbDump, trace.ReasonCompleted,
+			result.Of+" as "+result.Pod+" had it, with writes up to "+trace.Seconds(result.Position.Until)+without,
+			trace.Dumped{Of: result.Of, Until: result.Position.Until})
 		c.done(out, 0)
 	}
 	if !named || file == "-" {

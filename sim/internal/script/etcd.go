@@ -104,12 +104,12 @@ var movesFiles = regexp.MustCompile(`(?:^|[;&|(\n]\s*|\s-\w*c\s+)(?:mv|cp|rsync|
 func restoreMember(c *call, args []string) {
 	m, err := parseNewMember(args, c.p.Self().Pod.Namespace)
 	if err != nil {
-		c.fail(128, err.Error()) // cobrautl.ExitBadArgs
+		c.failBy(128, err) // cobrautl.ExitBadArgs
 		return
 	}
 	members, err := m.members()
 	if err != nil {
-		c.fail(1, err.Error())
+		c.failBy(1, err)
 		return
 	}
 	on, dir := c.p.Mounted(m.dataDir)
@@ -136,13 +136,15 @@ func restoreMember(c *call, args []string) {
 		d := documents[0].Dump
 		on.Transfer(d.Bytes, func() {
 			if err := on.Fault(true); err != nil {
-				c.fail(1, err.Error())
+				c.failBy(1, err)
 				return
 			}
 			if err := cmp.Or(files.MkdirAll(dir, 0o755), raftnode.NewMember(dir, members, d.Rows, d.Raised+m.bump)); err != nil {
 				panic(err) // this computer is at fault, not the simulated one
 			}
-			c.p.tell(trace.VerbLoad, trace.ReasonCompleted, "a copy of "+d.Of+" with writes up to "+trace.Seconds(d.Position.Until)+" as member "+m.name+" of a new cluster")
+			c.p.tellFact(trace.VerbLoad, trace.ReasonCompleted,
+				"a copy of "+d.Of+" with writes up to "+trace.Seconds(d.Position.Until)+" as member "+m.name+" of a new cluster",
+				trace.Loaded{Of: d.Of, Until: d.Position.Until})
 			if mount.Name == "" && !movesFiles.MatchString(strings.Join(c.p.env.Command, " ")) {
 				c.p.tell(trace.VerbLoad, trace.ReasonSkipped, "nothing: the new member is in "+c.p.absolute(m.dataDir)+" of the container itself, and goes with it. Name the data directory of etcd, on its volume, with --data-dir")
 			}

@@ -87,7 +87,7 @@ func (c *call) unmounted() bool {
 	if why == "" || c.open || c.doubts || c.after || c.session.within != nil {
 		return false
 	}
-	c.p.tell(trace.VerbFail, trace.ReasonError, file+": "+trace.NoScript+": "+why)
+	c.p.tellFact(trace.VerbFail, trace.ReasonError, file+": "+trace.NoScript+": "+why, trace.Failed{Err: trace.ErrNoScript, Program: c.name})
 	c.done(stream{}, 127)
 	return true
 }

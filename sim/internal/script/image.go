@@ -18,10 +18,10 @@ func (c *call) absent() bool {
 		return false
 	}
 	own, self := c.own(), c.p.Self()
-	hint := ""
+	missing := trace.NotInImage{Image: self.Image()}
 	switch newName := strings.HasPrefix(c.name, "mariadb"); {
 	case own.Name == "mariadb" && software == "mysql" && !newName && own.Major >= 11:
-		hint = "; there it is " + strings.TrimSuffix("mariadb-"+strings.TrimPrefix(c.name, "mysql"), "-")
+		missing.Instead = strings.TrimSuffix("mariadb-"+strings.TrimPrefix(c.name, "mysql"), "-")
 	case own.Name == "mariadb" && software == "mysql", software != "" && own.Name == software && !newName:
 		return false
 	}
@@ -32,7 +32,7 @@ func (c *call) absent() bool {
 		c.p.assumes("the image " + self.Image() + " has no " + c.name + ". The real image is assumed to have it: otherwise the command is not found")
 		return false
 	}
-	c.p.tell(trace.VerbFail, trace.ReasonError, c.name+": "+trace.NoCommand+": the image "+self.Image()+" does not have it"+hint)
+	c.p.tellFact(trace.VerbFail, trace.ReasonError, c.name+": "+missing.Error(), trace.Failed{Err: missing, Program: c.name})
 	c.done(stream{}, 127)
 	return true
 }

@@ -104,7 +104,7 @@ func (c *call) load(of client, content stream) {
 	to := c.server(of)
 	c.connect(to, func(ip string, err error) {
 		if err != nil {
-			c.fail(1, err.Error())
+			c.failBy(1, err)
 			return
 		}
 		l := &load{call: c, of: of, ip: ip, into: to.host}
@@ -142,7 +142,8 @@ func (l *load) documents(all []document) {
 	switch d := all[0]; {
 	case d.Log != nil:
 		l.send(workload.ApplyLog{Log: *d.Log}, func(any) {
-			l.p.tell(trace.VerbLoad, trace.ReasonCompleted, "the log of "+d.Log.Of+" from entry "+trace.Number(d.Log.First)+" into "+l.into)
+			l.p.tellFact(trace.VerbLoad, trace.ReasonCompleted, "the log of "+d.Log.Of+" from entry "+trace.Number(d.Log.First)+" into "+l.into,
+				trace.Loaded{Of: d.Log.Of, Into: l.into, Log: true})
 			rest()
 		})
 	case d.Dump == nil:
@@ -244,6 +245,7 @@ func (l *load) table(d *Dump, keys []string, then func()) {
 func (l *load) tell(d *Dump) {
 	t, what := l.tables, "a copy of "+d.Of+" with writes up to "+trace.Seconds(d.Position.Until)+" into "+l.where(d)
 	loaded, reason := t.Created+t.Replaced, trace.ReasonCompleted
+	fact := trace.Loaded{Of: d.Of, Into: l.into, Until: d.Position.Until, Elsewhere: t.Elsewhere}
 	switch {
 	case l.of.whole:
 	case t.Missing > 0:
@@ -255,15 +257,22 @@ func (l *load) tell(d *Dump) {
 	case len(d.Rows) == 0:
 		what, reason = "nothing: the dump of "+d.Of+" has no data of the simulated clients", trace.ReasonSkipped
 	case t.Kept > 0 && d.Merges:
-		what += trace.KeepsDocuments
+		what += ", where documents that exist stay as they are"
+		fact.Merged = true
 	case t.Kept > 0 && loaded == 0:
 		what, reason = "nothing: "+l.kept()+", and all tables stay as they are", trace.ReasonSkipped
 	case t.Kept > 0:
 		what += ", without " + words.Count(t.Kept, "table") + ": " + l.kept() + ", and they stay as they are"
+		fact.Partial = true
 	case !d.Complete:
 		what += ", but the dump ends too early, and lacks the rest"
+		fact.Partial = true
 	}
-	l.p.tell(trace.VerbLoad, reason, what)
+	if reason == trace.ReasonSkipped {
+		l.p.tell(trace.VerbLoad, reason, what)
+	} else {
+		l.p.tellFact(trace.VerbLoad, reason, what, fact)
+	}
 	if l.name == "pg_restore" && !l.has("--if-exists") && d.Keeps == (t.Kept > 0) {
 		l.errors += t.Kept
 		if !d.Keeps {
@@ -293,7 +302,7 @@ func (l *load) over() {
 func (l *load) send(request any, then func(answer any)) {
 	l.p.Request(l.ip, "load", request, brokenAfter, func(answer any, err error) {
 		if err != nil {
-			l.fail(1, err.Error())
+			l.failBy(1, err)
 			return
 		}
 		then(answer)

@@ -2,6 +2,7 @@ package script
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"net/url"
 	"regexp"
@@ -49,15 +50,15 @@ func (c *call) refusedBy(ip string) error {
 	case !sure && (told.Password == "" || c.open || c.vars["PGPASSWORD"].open || c.vars["MYSQL_PWD"].open):
 		c.p.assumes(c.name + " is assumed to have the right user and password: they come from a file, or from values that the run does not know")
 	case told.Password == "" && (at >= 0 || software != "mysql"): // MySQL has a password for each user, or none
-		return denied(software, told, "it is given no password, and the server has one"+c.passwordHint(software))
+		return denied(software, told, errors.New("it is given no password, and the server has one"+c.passwordHint(software)))
 	case at >= 0 && server.Older && server.Users[at].Password != "" && server.Users[at].Password != told.Password:
-		return denied(software, told, "the data still has the password of its first start")
+		return denied(software, told, errors.New("the data still has the password of its first start"))
 	case at >= 0 && server.Users[at].Password != "" && server.Users[at].Password != told.Password:
-		return denied(software, told, "its password is not the one in the manifests of the server")
+		return denied(software, told, errors.New("its password is not the one in the manifests of the server"))
 	case at >= 0 && software == "mongo" && c.asksOtherDatabase():
-		return denied(software, told, "it looks for the user in the database that it names; add --authenticationDatabase=admin")
+		return denied(software, told, trace.ErrAuthDatabase)
 	case at < 0 && sure && server.Alone && server.Users[0].Name != "" && (told.Name == "postgres" || told.Name == "root"):
-		return denied(software, told, "the server has no such user; its image creates only "+server.Users[0].Name)
+		return denied(software, told, errors.New("the server has no such user; its image creates only "+server.Users[0].Name))
 	case at < 0:
 		c.p.assumes("the user " + cmp.Or(told.Name, "of "+c.name) + " is assumed to exist, with this password and enough rights: the variables of the server do not show that")
 	}
@@ -70,7 +71,7 @@ func (c *call) refusedWithoutUsers(server Accounts) error {
 	switch name := c.login("mongo").Name; {
 	case name == "" || strings.HasPrefix(name, "-"): // an unknown value is missing before the next option
 	case server.Nobody:
-		return fmt.Errorf("(AuthenticationFailed) Authentication failed: %s, and has no user %s", trace.NoUser, name)
+		return fmt.Errorf("(AuthenticationFailed) Authentication failed: %w, and has no user %s", trace.ErrNoUser, name)
 	default:
 		c.p.assumes("the user " + name + " is assumed to exist: the variables of the server create none, and MongoDB refuses an unknown user even without authentication")
 	}
@@ -78,13 +79,13 @@ func (c *call) refusedWithoutUsers(server Accounts) error {
 }
 
 // denied words a refusal as the tools do (postgres: src/interfaces/libpq/fe-auth.c, src/backend/libpq/auth.c; mysql: ER_ACCESS_DENIED_ERROR; mongo: error_codes.yml).
-func denied(software string, told User, why string) error {
+func denied(software string, told User, why error) error {
 	says := map[string][2]string{
 		"postgres": {"fe_sendauth: no password supplied", fmt.Sprintf("FATAL: password authentication failed for user %q", told.Name)},
 		"mysql":    {"Access denied for user '" + told.Name + "' (using password: NO)", "Access denied for user '" + told.Name + "' (using password: YES)"},
 		"mongo":    {"(Unauthorized) command requires authentication", "(AuthenticationFailed) Authentication failed"},
 	}[software]
-	return fmt.Errorf("%s: %s", says[boolean(told.Password != "")], why)
+	return fmt.Errorf("%s: %w", says[boolean(told.Password != "")], why)
 }
 
 func (c *call) passwordHint(software string) string {

@@ -2,6 +2,7 @@ package script
 
 import (
 	"bytes"
+	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -66,7 +67,7 @@ func sealed(c *call) {
 	}
 	c.p.read(from, func(content stream, err error) {
 		if err != nil {
-			c.fail(1, from+": "+err.Error())
+			c.failBy(1, fmt.Errorf("%s: %w", from, err))
 			return
 		}
 		finish(content)

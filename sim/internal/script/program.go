@@ -210,9 +210,12 @@ func (p *Program) Stop(func()) {
 }
 
 // tell records what a command has done, or why it failed.
-func (p *Program) tell(verb, reason, what string) {
+func (p *Program) tell(verb, reason, what string) { p.tellFact(verb, reason, what, nil) }
+
+// tellFact is tell for an event that is read later: fact is what the text says, as a type of package trace.
+func (p *Program) tellFact(verb, reason, what string, fact any) {
 	if p.Ended() || !p.records(len(what)) {
 		return
 	}
-	p.Tell(trace.Event{Verb: verb, Kind: trace.KindContainer, Name: p.Self().Container, Reason: reason, Detail: what, Level: trace.Headline})
+	p.Tell(trace.Event{Verb: verb, Kind: trace.KindContainer, Name: p.Self().Container, Reason: reason, Detail: what, Data: fact, Level: trace.Headline})
 }

@@ -71,7 +71,7 @@ func restic(c *call) {
 	default:
 		c.p.ObjectStore().Get(bucket, path.Join(prefix, files[1]), func(_ volume.Object, data []byte, err error) {
 			if err != nil {
-				c.fail(1, err.Error())
+				c.failBy(1, err)
 				return
 			}
 			c.done(stream{data: data}, 0)

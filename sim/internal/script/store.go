@@ -101,7 +101,7 @@ func (c *call) download(from string) {
 	bucket, key, _ := c.place(from)
 	c.p.ObjectStore().Get(bucket, key, func(_ volume.Object, data []byte, err error) {
 		if err != nil {
-			c.fail(1, err.Error())
+			c.failBy(1, err)
 			return
 		}
 		c.done(stream{data: data}, 0)
@@ -148,7 +148,7 @@ func (c *call) deleteObjects(names []string, chosen func(string, time.Duration) 
 		from := c.spotOf(name)
 		c.below(from, many, func(found []entry, err error) {
 			if err != nil {
-				c.complain(err.Error())
+				c.complainOf(err)
 				next(1)
 				return
 			}
@@ -165,7 +165,7 @@ func (c *call) deleteAll(found []entry, next func(status int)) {
 	}
 	c.drop(found[0].at, func(err error) {
 		if err != nil {
-			c.complain(err.Error())
+			c.complainOf(err)
 			next(1)
 			return
 		}
@@ -178,7 +178,7 @@ func (c *call) listObjects(verb, where string, many bool) {
 	bucket, prefix, _ := c.place(where)
 	c.p.ObjectStore().List(bucket, literal(prefix), func(found []volume.Object, err error) {
 		if err != nil {
-			c.fail(1, err.Error())
+			c.failBy(1, err)
 			return
 		}
 		var b strings.Builder

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -27,7 +28,7 @@ func (c *call) lacksOptionFile() bool {
 		case c.open || c.doubts:
 			c.p.tellOnce(trace.VerbSkip, trace.ReasonUndecided, c.name+" "+option+" names "+file+", and "+why+". It fails unless a part of the script that is not simulated changes that")
 		default:
-			c.fail(1, option+" "+file+": "+trace.NoFile+": "+why)
+			c.failBy(1, fmt.Errorf("%s %s: %w: %s", option, file, trace.ErrNoFile, why))
 			return true
 		}
 	}

@@ -141,7 +141,7 @@ func (c *call) transfer(verb string, files []string, given map[string]string, ma
 				next(0)
 				return
 			}
-			c.complain(err.Error())
+			c.complainOf(err)
 			next(1)
 		}
 		copies := func(found []entry, all bool) {
@@ -182,7 +182,7 @@ func synchronise(c *call) {
 	target := spot{name: names[last]}
 	c.inTurn(names[:last], func(name string, next func(int)) {
 		fail := func(err error) {
-			c.complain(err.Error())
+			c.complainOf(err)
 			next(23)
 		}
 		c.below(spot{name: name}, true, func(found []entry, _ error) {

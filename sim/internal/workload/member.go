@@ -7,6 +7,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/sim/record"
+	"statefulsim/sim/trace"
 )
 
 // Member is a program that keeps data as one of a set.
@@ -58,7 +59,7 @@ type Standing interface {
 	// TakesWrites reports whether it accepts writes to a part.
 	TakesWrites(part string, takes bool, cause int)
 	// Lost reports that it is no longer the primary of a part, if it was.
-	Lost(part, why string)
+	Lost(part string, why trace.Lost)
 	// Missed reports that it reacts to the loss of the primary of a part.
 	Missed(part string, cause int)
 	// Replaced reports that somebody has replaced the data of the set.

@@ -43,6 +43,7 @@ var (
 	ErrNotPrimary = errors.New("not the primary")
 	ErrReadOnly   = errors.New("the database is read-only") // the connection stays open
 	ErrNoData     = errors.New("its data is gone, and it does not start empty by itself")
+	ErrNoTable    = errors.New("the table does not exist") // somebody has deleted it
 	ErrMaybe      = errors.New("leadership lost before the write was committed")
 	ErrNoCopies   = errors.New("the process has no data that can be copied")
 	ErrNoWatches  = errors.New("the process offers no watches")

@@ -174,9 +174,12 @@ func (p *pass) after(d time.Duration) {
 }
 
 // act reports what the operator does. The text follows the words "the operator".
-func (p *pass) act(topic, does string) {
+func (p *pass) act(topic, does string) { p.actOn(nil, topic, does) }
+
+// actOn is act with the fact that makes the operator do it.
+func (p *pass) actOn(fact any, topic, does string) {
 	delete(p.said, topic)
-	p.tell(trace.VerbAct, topic, does, trace.Headline)
+	p.record(trace.Event{Verb: trace.VerbAct, Reason: topic, Detail: does, Data: fact, Level: trace.Headline})
 }
 
 // hold reports why the operator does not do something, unless it has just said so.
@@ -199,7 +202,12 @@ func (p *pass) await(topic, why string) {
 }
 
 func (p *pass) tell(verb, topic, text string, level trace.Level) {
-	p.host.Tell(trace.Event{Verb: verb, Kind: trace.KindOperator, Name: trace.Name(p.key.Namespace, p.key.Name), Reason: topic, Detail: text, Level: level})
+	p.record(trace.Event{Verb: verb, Reason: topic, Detail: text, Level: level})
+}
+
+func (p *pass) record(e trace.Event) {
+	e.Kind, e.Name = trace.KindOperator, trace.Name(p.key.Namespace, p.key.Name)
+	p.host.Tell(e)
 }
 
 // edit changes the set.

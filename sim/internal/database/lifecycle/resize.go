@@ -50,9 +50,10 @@ func (p *pass) resize(asked requests) (busy bool, err error) {
 	}
 	switch left = smaller(left, size); {
 	case stale:
-		return true, p.deleteSet(size, "to create it with "+size.String()+" in its claim template")
+		return true, p.deleteSet(size, "to create it with "+size.String()+" in its claim template", nil)
 	case p.options.CountsLeftClaims && len(left) > 0:
-		return true, p.deleteSet(size, "to create it again, because "+words.And(namesOf(left))+" still "+words.Plural(len(left), "has", "have")+" the old size")
+		return true, p.deleteSet(size, "to create it again, because "+words.And(namesOf(left))+" still "+words.Plural(len(left), "has", "have")+" the old size",
+			trace.OldClaims{})
 	}
 	delete(p.said, trace.TopicResize)
 	return false, nil
@@ -147,7 +148,7 @@ func (p *pass) grow(claims []*corev1.PersistentVolumeClaim, size resource.Quanti
 }
 
 // deleteSet saves the set with a new size, and deletes it without its pods.
-func (p *pass) deleteSet(size resource.Quantity, purpose string) error {
+func (p *pass) deleteSet(size resource.Quantity, purpose string, fact any) error {
 	if wait := p.recreated.Add(recreatePause).Sub(p.api.Now); wait > 0 {
 		p.after(wait)
 		return nil
@@ -164,7 +165,7 @@ func (p *pass) deleteSet(size resource.Quantity, purpose string) error {
 		return err
 	}
 	p.recreated = p.api.Now
-	p.act(trace.TopicRecreate, "deletes the StatefulSet "+p.key.Name+" without its pods, "+purpose)
+	p.actOn(fact, trace.TopicRecreate, "deletes the StatefulSet "+p.key.Name+" without its pods, "+purpose)
 	return p.recreate(saved)
 }
 

@@ -180,6 +180,11 @@ func (n *Node) Tell(level trace.Level, verb, reason, detail string) {
 	n.tell(trace.Event{Verb: verb, Reason: reason, Detail: detail, Level: level})
 }
 
+// TellFact is Tell for an event that is read later: fact is what the detail says, as a type of package trace.
+func (n *Node) TellFact(level trace.Level, verb, reason, detail string, fact any) {
+	n.tell(trace.Event{Verb: verb, Reason: reason, Detail: detail, Data: fact, Level: level})
+}
+
 func (n *Node) tell(e trace.Event) {
 	if n.Host.Ended() {
 		return

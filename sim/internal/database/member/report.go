@@ -49,7 +49,7 @@ func (n *Node) tellChange(was, is *workload.MemberState) {
 	case is.Role != was.Role:
 		n.Tell(level, trace.VerbBecome, "", is.Role+turn)
 	case is.Leader != was.Leader && is.Leader != "" && !is.Leads:
-		n.Tell(trace.Normal, trace.VerbFollow, trace.ReasonLeader, is.Leader+turn)
+		n.TellFact(trace.Normal, trace.VerbFollow, trace.ReasonLeader, is.Leader+turn, trace.Leader{Pod: is.Leader, Term: is.Term})
 	case is.Trouble != nil && is.Trouble.Says != was.Trouble.String():
 		n.tell(trace.Event{Verb: trace.VerbRefuse, Data: is.Trouble, Level: trace.Normal})
 	case is.Trouble == nil && was.Trouble != nil:
@@ -63,11 +63,11 @@ func (n *Node) stand(was, is *workload.MemberState) {
 	switch {
 	case !n.primary || primary:
 	case n.Host.Stopping():
-		n.Host.Lost(workload.Whole, "it received SIGTERM")
+		n.Host.Lost(workload.Whole, trace.LostToShutdown)
 	case is.Leads:
-		n.Host.Lost(workload.Whole, is.Trouble.Says)
+		n.Host.Lost(workload.Whole, trace.Lost{Why: is.Trouble.Says})
 	default:
-		n.Host.Lost(workload.Whole, "it stepped down")
+		n.Host.Lost(workload.Whole, trace.LostToStepDown)
 	}
 	if is.Seeks && !was.Seeks {
 		n.Host.Missed(workload.Whole, n.last)

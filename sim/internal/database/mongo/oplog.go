@@ -198,7 +198,8 @@ func (s *Server) rollBack(from string, theirs []op) {
 		common--
 	}
 	if common < s.oplog.Len() {
-		s.Tell(trace.Headline, trace.VerbLog, "", fmt.Sprintf("ROLLBACK of %v that %s does not have", trace.Entries(s.oplog.Len()-common), from))
+		s.TellFact(trace.Headline, trace.VerbLog, "",
+			fmt.Sprintf("ROLLBACK of %v that %s does not have", trace.Entries(s.oplog.Len()-common), from), trace.Discarded(s.oplog.Len()-common))
 		s.cut(common)
 	}
 }

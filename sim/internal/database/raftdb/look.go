@@ -73,7 +73,7 @@ func (r *Peer) tellChange(was, is *raftnode.Status) {
 // stand reports the peer's state as a member of its set.
 func (r *Peer) stand(was, is *raftnode.Status) {
 	if was.Serving && !is.Serving {
-		r.host.Lost(workload.Whole, "it stepped down")
+		r.host.Lost(workload.Whole, trace.LostToStepDown)
 	}
 	if is.State == "Candidate" {
 		r.host.Missed(workload.Whole, r.lastEvent)
@@ -94,7 +94,7 @@ func (r *Peer) letGo() {
 	}
 	r.because(r.touched, func() {
 		r.lastEvent = r.host.Tell(trace.Event{Verb: trace.VerbStop, Kind: trace.KindPeer, Name: r.ID, Level: trace.Normal})
-		r.host.Lost(workload.Whole, "it received SIGTERM")
+		r.host.Lost(workload.Whole, trace.LostToShutdown)
 		r.host.TakesWrites(workload.Whole, false, r.lastEvent)
 	})
 	r.host.Health(r.lastEvent)

@@ -120,7 +120,7 @@ func (i *Instance) sendSegment(life int) {
 func (i *Instance) failedToArchive(err error) {
 	if i.archive.failure != err.Error() {
 		i.archive.failure = err.Error()
-		i.tell(trace.Event{Verb: trace.VerbFail, Reason: trace.ReasonArchiveFailed, Detail: "its log cannot be archived: " + err.Error(), Level: trace.Headline})
+		i.tell(trace.Event{Verb: trace.VerbFail, Reason: trace.ReasonArchiveFailed, Data: trace.ArchiveFailed{Err: err}, Level: trace.Headline})
 	}
 }
 

@@ -1,7 +1,6 @@
 package replicated
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
@@ -94,7 +93,7 @@ func (i *Instance) Apply(l workload.Log, answer workload.Reply) {
 func (i *Instance) Drop(table string, answer workload.Reply) {
 	i.append([]entry{{Key: table, Drops: true}}, func(done any, err error) {
 		if err == nil {
-			i.tell(trace.Event{Verb: trace.VerbDrop, Reason: trace.ReasonDropped, Detail: cmp.Or(table, "all tables"), Level: trace.Headline})
+			i.tell(trace.Event{Verb: trace.VerbDrop, Reason: trace.ReasonDropped, Data: trace.Dropped{Table: table}, Level: trace.Headline})
 		}
 		answer(done, err)
 	})

@@ -159,34 +159,34 @@ func (o *Operator) choose(v *view, answers []candidate, why string) {
 	}
 	best, refusal := v.best(answers, o.plane.API().View())
 	switch {
-	case refusal == "":
+	case refusal.Why == "":
 		o.decide(v.key, v.now, best, why)
-	case refusal != v.refusal:
-		v.refusal = refusal
+	case refusal.Why != v.refusal:
+		v.refusal = refusal.Why
 		o.run.Because(o.run.Cause, OperatorName, func() {
 			o.run.Tell(trace.Event{Verb: trace.VerbRefuse, Kind: trace.KindPrimary, Name: trace.Name(v.key.Namespace, v.key.Name), Reason: trace.ReasonNoCandidate,
-				Detail: refusal, Level: trace.Headline})
+				Data: refusal, Level: trace.Headline})
 		})
 	}
 }
 
 // best returns the most advanced instance. refusal is why none can be the primary.
-func (v *view) best(answers []candidate, now *store.View) (pod, refusal string) {
+func (v *view) best(answers []candidate, now *store.View) (pod string, refusal trace.NoCandidate) {
 	members := slices.DeleteFunc(slices.Clone(answers), func(a candidate) bool { return !a.member })
 	if holder := v.holder(); len(members) == 0 && !v.unheard(answers, now) && holder != nil && v.empty == holder.UID {
 		if v.waits() {
-			return "", "no member has data, and Patroni begins no empty database for a cluster that it has founded before"
+			return "", trace.NoCandidate{Why: "no member has data, and Patroni begins no empty database for a cluster that it has founded before"}
 		}
 		v.founded = false
-		return holder.Name, "" // no instance has data, so the database starts empty
+		return holder.Name, trace.NoCandidate{} // no instance has data, so the database starts empty
 	}
 	if v.options.Mode == scenarios.Sync {
-		if refusal := v.tooFew(members); refusal != "" {
-			return "", refusal
+		if why := v.tooFew(members); why != "" {
+			return "", trace.NoCandidate{Why: why}
 		}
 	}
 	if len(members) == 0 {
-		return "", "no replica with data answered"
+		return "", trace.NoCandidate{Why: "no replica with data answered"}
 	}
 	return v.farthest(members)
 }
@@ -210,7 +210,7 @@ func (v *view) unheard(answers []candidate, now *store.View) bool {
 
 // farthest returns the most advanced member, if it is not too far behind. Of equal members it returns the heir, or the one with the lowest
 // ordinal.
-func (v *view) farthest(members []candidate) (pod, refusal string) {
+func (v *view) farthest(members []candidate) (pod string, refusal trace.NoCandidate) {
 	slices.SortFunc(members, func(a, b candidate) int {
 		if a.pod == v.heir || b.pod == v.heir {
 			return strings.Compare(strconv.FormatBool(b.pod == v.heir), strconv.FormatBool(a.pod == v.heir))
@@ -232,9 +232,10 @@ func (v *view) farthest(members []candidate) (pod, refusal string) {
 		}
 	}
 	if found.pod == "" {
-		return "", strings.Join(late, ", ") + ", and maxLag is " + strconv.FormatInt(v.options.MaxLag, 10)
+		nearest := slices.MaxFunc(members, func(a, b candidate) int { return cmp.Compare(a.entries, b.entries) })
+		return "", trace.NoCandidate{Why: strings.Join(late, ", ") + ", and maxLag is " + strconv.FormatInt(v.options.MaxLag, 10), Nearest: nearest.pod}
 	}
-	return found.pod, ""
+	return found.pod, trace.NoCandidate{}
 }
 
 // tooFew returns why the members that answered may all lack an acknowledged write, or "" if one of them must have it.

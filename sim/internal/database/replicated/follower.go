@@ -79,7 +79,7 @@ func (f *follower) done() bool { return f.stopping || f.over(f.life) }
 func (f *follower) become(state, format string, args ...any) {
 	if f.state != state {
 		f.state = state
-		f.tellSide(state, format, args...)
+		f.tellSide(state, f.how.By, format, args...)
 	}
 }
 

@@ -205,7 +205,7 @@ func (i *Instance) read(request workload.Read, answer workload.Reply) {
 		return
 	}
 	if i.lacks(request.Key) {
-		answer(nil, errNoTable)
+		answer(nil, workload.ErrNoTable)
 		return
 	}
 	value, found := i.log.newest(request.Key)
@@ -215,7 +215,7 @@ func (i *Instance) read(request workload.Read, answer workload.Reply) {
 // Stop shuts the instance down in order: a primary accepts no more writes, flushes its log, and hands over through the operator.
 func (i *Instance) Stop(ended func()) {
 	i.stopping = true
-	i.stand("it received SIGTERM")
+	i.stand(trace.LostToShutdown)
 	if i.primary {
 		i.acknowledge() // scaling down may end most instances at once, so the remaining ones must be enough
 	}
@@ -293,7 +293,7 @@ func (i *Instance) State() workload.MemberState {
 // halt records why the instance cannot take its assigned role.
 func (i *Instance) halt(why error) {
 	if i.halted == nil || i.halted.Error() != why.Error() {
-		i.tell(trace.Event{Verb: trace.VerbHalt, Reason: trace.ReasonHalted, Detail: why.Error(), Level: trace.Headline})
+		i.tell(trace.Event{Verb: trace.VerbHalt, Reason: trace.ReasonHalted, Detail: why.Error(), Data: trace.Failed{Err: why}, Level: trace.Headline})
 	}
 	i.halted = why
 	i.host.Health(i.cause)

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"compress/gzip"
 	"encoding/json"
-	"errors"
 	"io"
 	"maps"
 	"slices"
@@ -46,7 +45,7 @@ func (i *Instance) recover(done func([]entry, error)) {
 			}
 		}
 		if len(segments) > 0 && i.refusesOwnArchive() {
-			done(nil, errors.New(trace.ArchiveNotEmpty+": CloudNativePG does not archive to "+i.options.Archive+", from which it recovers"))
+			done(nil, trace.RecoveryError{Cause: trace.ArchiveNotEmpty, Archive: i.options.Archive})
 			return
 		}
 		slices.SortStableFunc(full, func(a, b volume.Object) int { return cmp.Compare(b.Written, a.Written) })
@@ -84,7 +83,7 @@ func (r *recovery) repeat(segments []volume.Object) {
 	case !r.panics() || has && !r.dumped || len(segments) == 0 && !r.BaseBackups:
 		goOn()
 	case !has && r.BaseBackups:
-		r.done(nil, errors.New(trace.NoBaseBackup+" in "+r.options.Recovers+map[bool]string{true: " from before the target"}[r.options.RecoversUntil > 0]+", and PostgreSQL cannot recover from its log alone"))
+		r.done(nil, trace.RecoveryError{Cause: trace.NoBaseBackup, Archive: r.options.Recovers, Target: r.options.RecoversUntil > 0})
 	case has:
 		r.assumes("PostgreSQL cannot repeat its log on a dump. The dump in " + r.options.Recovers + " is assumed to stand for a base backup")
 		goOn()
@@ -187,7 +186,7 @@ func (r *recovery) short(next uint64, until time.Duration) error {
 	} else if slices.ContainsFunc(r.logs, func(l workload.Log) bool { return l.First > next }) {
 		end = "a segment of the log is missing after the write of " + trace.Seconds(until)
 	}
-	return errors.New(trace.TargetNotReached + ": " + end)
+	return trace.RecoveryError{Cause: trace.TargetNotReached, LogEnd: end}
 }
 
 // segment returns the segment with an entry. If several timelines have one, the latest counts.
@@ -200,21 +199,25 @@ func (r *recovery) segment(index uint64) (best workload.Log, found bool) {
 	return best, found
 }
 
-// repeated names tables that are gone because the log deletes them. Who recovers because of that needs a target before it.
-func repeated(all []entry) string {
+// repeated returns the entry of the log that deletes tables which are gone at its end, or nil. Who recovers because of that needs a target before it.
+func repeated(all []entry) *entry {
 	later := map[string]bool{} // tables that have rows afterwards
 	for i := len(all) - 1; i >= 0 && !all[i].Creates; i-- {
 		if e := &all[i]; e.Drops && !later[e.Key] {
-			return "; " + trace.DeletesAgain + " " + cmp.Or(e.Key, "all tables") + " at " + trace.Seconds(e.At) + ", so recover to a time before that"
+			return e
 		}
 		later[all[i].Key] = true
 	}
-	return ""
+	return nil
 }
 
 func (r *recovery) recovered(all []entry, until time.Duration) []entry {
+	detail, drop := r.options.Recovers+", with writes up to "+trace.Seconds(until), repeated(all)
+	if drop != nil {
+		detail += "; the log deletes " + trace.Dropped{Table: drop.Key}.String() + " at " + trace.Seconds(drop.At) + ", so recover to a time before that"
+	}
 	r.tell(trace.Event{Verb: trace.VerbRecover, Reason: trace.ReasonRecovered, Level: trace.Headline,
-		Detail: r.options.Recovers + ", with writes up to " + trace.Seconds(until) + repeated(all)})
+		Detail: detail, Data: trace.Recovered{Until: until, DeletesAgain: drop != nil}})
 	for i := range all {
 		all[i].Recovered = true
 	}

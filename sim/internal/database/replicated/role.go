@@ -177,7 +177,7 @@ func (i *Instance) lead(o order, recovered []entry, done func(error)) {
 		}
 		i.tell(trace.Event{Verb: trace.VerbServe, Reason: trace.ReasonPrimary, Level: trace.Headline,
 			Data: trace.Timeline{Timeline: o.timeline, Entries: len(i.log.entries)}})
-		i.stand("")
+		i.stand(trace.Lost{})
 		i.host.Health(i.cause)
 		if i.options.Fencing == scenarios.FencingLease {
 			i.renew(i.life)
@@ -210,7 +210,7 @@ func (i *Instance) becomeReplica(o order) {
 }
 
 // stand reports whether the instance accepts writes, if that has changed. what is the reason if it no longer does.
-func (i *Instance) stand(what string) {
+func (i *Instance) stand(what trace.Lost) {
 	opened := i.primary && !i.told.Follows() && !i.stopping && !i.yielding && !i.fenced()
 	if opened == i.opened {
 		return
@@ -221,7 +221,7 @@ func (i *Instance) stand(what string) {
 		i.host.TakesWrites(workload.Whole, true, i.cause)
 		i.host.Serves(workload.Whole, i.cause)
 	} else {
-		i.tell(trace.Event{Verb: trace.VerbClose, Reason: trace.ReasonReadOnly, Detail: what, Level: trace.Headline})
+		i.tell(trace.Event{Verb: trace.VerbClose, Reason: trace.ReasonReadOnly, Detail: what.Why, Level: trace.Headline})
 		i.host.TakesWrites(workload.Whole, false, i.cause)
 		i.host.Lost(workload.Whole, what)
 	}
@@ -259,10 +259,10 @@ func (i *Instance) renew(life int) {
 // renewed records a renewal that was requested at a time, and schedules the end of the lease.
 func (i *Instance) renewed(life int, asked time.Duration) {
 	i.told.renewed = max(i.told.renewed, asked)
-	i.stand("")
+	i.stand(trace.Lost{})
 	i.host.After(i.told.renewed+i.options.LeaseDuration-i.host.Now(), func() {
 		if !i.over(life) {
-			i.stand(errFenced.Error())
+			i.stand(trace.Lost{Why: errFenced.Error(), Cause: trace.LossLease})
 		}
 	})
 }

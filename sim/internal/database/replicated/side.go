@@ -140,11 +140,11 @@ func (i *Instance) closed() error {
 }
 
 // ends returns why a primary that gets the order takes no more writes.
-func (o order) ends() string {
+func (o order) ends() trace.Lost {
 	if o.Follows() {
-		return "its set follows " + o.Source.String()
+		return trace.Lost{Why: "its set follows " + o.Source.String()}
 	}
-	return o.holder + " became the primary"
+	return trace.Lost{Why: o.holder + " became the primary", Cause: trace.LossReplaced}
 }
 
 // clones reports whether the instance's data may be replaced by a full copy.
@@ -194,8 +194,9 @@ func (i *Instance) Written(from int, each func(value string)) {
 }
 
 // tellSide records an event about the instance's set.
-func (i *Instance) tellSide(reason, format string, args ...any) {
+func (i *Instance) tellSide(reason, by, format string, args ...any) {
+	source := trace.Source{Set: i.told.Source.Set, Cluster: i.told.Source.Cluster, By: by}
 	i.cause = i.host.Tell(trace.Event{Verb: trace.VerbBecome, Kind: trace.KindSide, Name: trace.Name(i.Set.Namespace, i.Set.Name), Reason: reason,
-		Detail: fmt.Sprintf(format, args...), Data: trace.Source(i.told.Source.String()), Level: trace.Headline})
+		Detail: fmt.Sprintf(format, args...), Data: source, Level: trace.Headline})
 	i.host.Changed()
 }

@@ -119,7 +119,7 @@ func (i *Instance) take(f fed) {
 			return
 		}
 		i.synced(func() error { return i.log.cut(f.common) }, func() {
-			i.tell(trace.Event{Verb: trace.VerbRewind, Reason: trace.ReasonRewound, Level: trace.Headline,
+			i.tell(trace.Event{Verb: trace.VerbRewind, Reason: trace.ReasonRewound, Level: trace.Headline, Data: trace.Discarded(extra),
 				Detail: trace.Entries(extra).String() + " discarded that are not in the log of the primary " + i.told.holder})
 			i.stream(life)
 		})
@@ -176,7 +176,7 @@ func (i *Instance) feed(f follow, answer workload.Reply) {
 func (i *Instance) write(request workload.Write, answer workload.Reply) {
 	i.appendIf(func() error {
 		if i.lacks(request.Key) {
-			return errNoTable
+			return workload.ErrNoTable
 		}
 		return nil
 	}, []entry{{Key: request.Key, Value: request.Value}}, answer)

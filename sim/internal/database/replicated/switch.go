@@ -56,11 +56,11 @@ const (
 func (i *Instance) yield(heir *corev1.Pod) {
 	life := i.life
 	i.yielding = true
-	i.stand("it hands over to " + trace.Name(heir.Namespace, heir.Name))
+	i.stand(trace.Lost{Why: "it hands over to " + trace.Name(heir.Namespace, heir.Name)})
 	i.host.After(yieldTimeout, func() {
 		if !i.over(life) {
 			i.yielding = false
-			i.stand("")
+			i.stand(trace.Lost{})
 		}
 	})
 	var look func()

@@ -1,14 +1,10 @@
 package replicated
 
 import (
-	"errors"
 	"slices"
 	"strings"
 	"time"
 )
-
-// errNoTable is the answer to clients that use a table that was deleted.
-var errNoTable = errors.New("the table does not exist")
 
 // schemaless are databases that create a table, under whatever name, when somebody writes to it. Their images contain these words.
 var schemaless = []string{"mongo", "redis", "valkey", "keydb", "dragonfly", "elasticsearch", "opensearch", "couchdb"}

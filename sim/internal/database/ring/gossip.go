@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"statefulsim/sim/trace"
 )
 
 // status is a member's state in the ring. The zero value is that of an unknown member.
@@ -172,7 +174,7 @@ func (r *Ring) hearShutdown(m shutdown) {
 func (r *Ring) markDown(id, why string) {
 	if p := r.peer(id); p.up {
 		p.up, p.since = false, r.Host.Now()
-		r.note("marks " + r.name(id) + " down: " + why)
+		r.TellFact(trace.Normal, trace.VerbLog, "", "marks "+r.name(id)+" down: "+why, trace.MarkedDown(r.entry(id).Pod))
 		r.survey()
 	}
 }

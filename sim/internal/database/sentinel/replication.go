@@ -237,7 +237,8 @@ func (s *server) tellCopy(from string, entries []single.Entry) {
 		s.Tell(trace.Normal, trace.VerbCatchUp, "", what)
 		return
 	}
-	s.Tell(trace.Headline, trace.VerbRewind, trace.ReasonRewound, what+"; it discards "+trace.Entries(len(own)-same).String()+" that "+from+" lacks")
+	s.TellFact(trace.Headline, trace.VerbRewind, trace.ReasonRewound,
+		what+"; it discards "+trace.Entries(len(own)-same).String()+" that "+from+" lacks", trace.Discarded(len(own)-same))
 }
 
 func (s *server) streamed(from string, m stream) {

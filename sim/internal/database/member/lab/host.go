@@ -162,7 +162,7 @@ func (p *process) Opened() {
 func (p *process) Changed()                      { p.lab.changed = true }
 func (p *process) Serves(string, int)            {}
 func (p *process) TakesWrites(string, bool, int) {}
-func (p *process) Lost(string, string)           {}
+func (p *process) Lost(string, trace.Lost)       {}
 func (p *process) Missed(string, int)            {}
 func (p *process) Replaced()                     {}
 func (p *process) Died() bool                    { return !p.at.dark }

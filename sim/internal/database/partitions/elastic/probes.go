@@ -116,7 +116,7 @@ func (s *Server) Leave(ended func()) {
 	stop := func() { s.Node.Leave(ended) }
 	hold := func(what string, over func() bool) {
 		if !over() {
-			s.Tell(trace.Headline, trace.VerbLog, "", "keeps serving while its preStop hook waits for "+what)
+			s.TellFact(trace.Headline, trace.VerbLog, "", "keeps serving while its preStop hook waits for "+what, trace.HookWaits{})
 		}
 		s.await(over, stop)
 	}

@@ -113,7 +113,8 @@ func (s *Server) takeRecords(from string, m fetched) {
 		}
 	}
 	if dropped > 0 {
-		s.say(trace.Headline, fmt.Sprintf("discards %v that the leader %s does not have", trace.Entries(dropped), from))
+		s.TellFact(trace.Headline, trace.VerbLog, "",
+			fmt.Sprintf("discards %v that the leader %s does not have", trace.Entries(dropped), from), trace.Discarded(dropped))
 	}
 	if len(changed) > 0 {
 		s.flushed(func() { s.sendFetches(changed, false) })

@@ -117,7 +117,7 @@ func (s *Server) Leave(ended func()) {
 		s.shutDown(ended)
 		return
 	}
-	s.say(trace.Headline, "keeps serving while its preStop hook waits for under-replicated partitions")
+	s.TellFact(trace.Headline, trace.VerbLog, "", "keeps serving while its preStop hook waits for under-replicated partitions", trace.HookWaits{})
 	s.await(func() bool { return !s.metadata.underReplicated() }, func() { s.shutDown(ended) })
 }
 

@@ -201,7 +201,8 @@ func (s *server) load(m resync) {
 	if what := "full resync from " + from + ": " + trace.Entries(len(m.entries)).String(); same == len(own) {
 		s.Tell(trace.Normal, trace.VerbCatchUp, "", what)
 	} else {
-		s.Tell(trace.Headline, trace.VerbRewind, trace.ReasonRewound, what+"; it discards "+trace.Entries(len(own)-same).String()+" that "+from+" lacks")
+		s.TellFact(trace.Headline, trace.VerbRewind, trace.ReasonRewound,
+			what+"; it discards "+trace.Entries(len(own)-same).String()+" that "+from+" lacks", trace.Discarded(len(own)-same))
 	}
 	s.data.Replace(m.entries, m.id)
 	s.stream = stream{id: m.id, kept: len(m.entries)}

@@ -231,7 +231,7 @@ func (s *Server) await(holds func() bool, then func()) {
 func (s *Server) Leave(ended func()) {
 	waits := s.hook().Mentions(quorumPlusOne)
 	if waits && s.quorumCritical() {
-		s.Tell(trace.Headline, trace.VerbAwait, "", "in its preStop hook until every quorum queue can do without it")
+		s.TellFact(trace.Headline, trace.VerbAwait, "", "in its preStop hook until every quorum queue can do without it", trace.HookWaits{})
 	}
 	s.await(func() bool { return !waits || !s.quorumCritical() }, func() {
 		s.leaving = true
