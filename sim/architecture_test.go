@@ -9,6 +9,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -324,4 +325,28 @@ func eachFile(t *testing.T, f func(pkg, file string, parsed *ast.File)) {
 		return nil
 	}))
 	require.Greater(t, files, 50)
+}
+
+// readsSentences counts, by package, the calls that still search a sentence of ours. Rewording the sentence changes what they find.
+var readsSentences = map[string]int{
+	"sim": 3, "sim/alerts/rules": 1, "sim/alerts/scrape": 2, "sim/alerts/verdict": 1, "sim/check": 10, "sim/check/against": 2,
+	"sim/check/rules": 2, "sim/check/software": 3, "sim/drill": 2, "sim/internal/jobs": 4, "sim/narration": 16, "sim/serve/launch": 1,
+	"sim/story": 2, "sim/web/worker": 1, "sim/why": 25, "sim/workshop": 2,
+}
+
+// New code reads the facts in Event.Data and the fields of a finding, not their text. The counts can only fall.
+func TestSentencesAreNotRead(t *testing.T) {
+	searches := regexp.MustCompile(`^strings\.(Contains|HasPrefix|HasSuffix|Cut|CutPrefix|CutSuffix|Index|TrimPrefix|TrimSuffix|Replace|ReplaceAll)$|` +
+		`\.(MatchString|FindString\w*|FindAllString\w*|ReplaceAllString\w*)$`)
+	sentence := regexp.MustCompile(`\.(Detail|Says|What|Why|Note|Headline|Until|State|Proof|Trouble|Error\(\))$`)
+	found := map[string]int{}
+	eachFile(t, func(pkg, _ string, parsed *ast.File) {
+		for n := range ast.Preorder(parsed) {
+			if call, is := n.(*ast.CallExpr); is && len(call.Args) > 0 && (strings.HasPrefix(pkg, "sim") || strings.HasPrefix(pkg, "tui")) &&
+				searches.MatchString(types.ExprString(call.Fun)) && sentence.MatchString(types.ExprString(call.Args[0])) {
+				found[pkg]++
+			}
+		}
+	})
+	require.Equal(t, readsSentences, found, "pass a value instead; if a count has fallen, lower it here")
 }
