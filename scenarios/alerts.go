@@ -2,8 +2,8 @@ package scenarios
 
 import (
 	"io"
-	"regexp"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/source"
@@ -18,7 +18,7 @@ type (
 )
 
 // hasRules tells the files with rules from the others of a directory.
-var hasRules = regexp.MustCompile(`(?m)^groups:|^\{?\s*"groups"\s*:|kind"?:\s*["']?PrometheusRule(List)?["']?\s*(,|#|$)`)
+var hasRules = lazy.Regexp(`(?m)^groups:|^\{?\s*"groups"\s*:|kind"?:\s*["']?PrometheusRule(List)?["']?\s*(,|#|$)`)
 
 // GiveAlerts reads files of alerting rules as GiveManifests reads manifests, and the file of an Alertmanager configuration unless that is "".
 // Add them to a scenario with s.Alerts = s.Alerts.With(given). The error has type Problems.

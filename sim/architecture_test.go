@@ -225,6 +225,9 @@ func TestWhatPackagesDependOn(t *testing.T) {
 }
 
 func allowed(pkg, imported string) bool {
+	if imported == "controller/lazy" || pkg == "cmd/sim" && imported == "cmd/sim/internal/heap" { // for a quick start
+		return true
+	}
 	if imported == "sim/jsonout" { // for all that write results
 		return strings.HasPrefix(pkg, "sim/") || pkg == "cmd/sim"
 	}

@@ -2,7 +2,6 @@ package sim
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"time"
 
@@ -10,6 +9,7 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim/internal/cluster"
@@ -176,4 +176,4 @@ func (c *watched) successor(name string) string {
 	return c.FreeName(name+"-v", 2)
 }
 
-var versioned = regexp.MustCompile(`^(.+)-v[0-9]+$`)
+var versioned = lazy.Regexp(`^(.+)-v[0-9]+$`)

@@ -7,15 +7,15 @@ import (
 	"cmp"
 	"compress/flate"
 	"encoding/gob"
-	"regexp"
 	"slices"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 )
 
 // orderName matches the names that orders get by themselves.
-var orderName = regexp.MustCompile(`^order \d+$`)
+var orderName = lazy.Regexp(`^order \d+$`)
 
 // requestLog has the requests that are over, compressed. A client that renews a lease sends nearly the same bytes every two seconds.
 type requestLog struct {

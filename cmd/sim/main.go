@@ -13,6 +13,7 @@ import (
 	"strings"
 	"syscall"
 
+	_ "statefulsim/cmd/sim/internal/heap"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim/engine"
@@ -27,10 +28,6 @@ const (
 )
 
 func main() {
-	// A run allocates a lot and keeps most of it until the end. Collecting each time the heap doubles would cost a third of the time.
-	if _, set := os.LookupEnv("GOGC"); !set {
-		debug.SetGCPercent(400)
-	}
 	args := os.Args[1:]
 	if len(args) > 0 && args[0] == asWorker {
 		os.Exit(work())

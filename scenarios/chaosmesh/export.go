@@ -8,12 +8,12 @@ package chaosmesh
 import (
 	"cmp"
 	"io"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 )
@@ -95,7 +95,7 @@ func (x *export) origins() []string {
 	return all
 }
 
-var notInName = regexp.MustCompile(`[^a-z0-9]+`)
+var notInName = lazy.Regexp(`[^a-z0-9]+`)
 
 // dns converts a text to a DNS label. Source: IsDNS1123Subdomain, which applies to the names of objects and templates.
 func dns(text string) string {

@@ -2,11 +2,11 @@ package chaosmesh
 
 import (
 	"encoding/json"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
@@ -114,7 +114,7 @@ func atom(v any) string {
 }
 
 // plain matches texts that need no quotes in any version of YAML.
-var plain = regexp.MustCompile(`^[A-Za-z/][-A-Za-z0-9_./]*$`)
+var plain = lazy.Regexp(`^[A-Za-z/][-A-Za-z0-9_./]*$`)
 
 var reserved = []string{"null", "true", "false", "yes", "no", "on", "off", "y", "n"}
 

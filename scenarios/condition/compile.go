@@ -2,7 +2,6 @@ package condition
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -11,6 +10,7 @@ import (
 	"github.com/google/cel-go/common/operators"
 	"github.com/google/cel-go/common/types"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
 )
@@ -103,10 +103,10 @@ func celProblems(text string, errors []*cel.Error, report func(line, column int,
 }
 
 var (
-	undefinedField = regexp.MustCompile(`^undefined field '(.*)'$`)
-	undeclared     = regexp.MustCompile(`^undeclared reference to '(.*?)'`)
-	misused        = regexp.MustCompile(`^found no matching overload for '(\w+)' applied to 'alerting\.`)
-	noOverload     = regexp.MustCompile(`^found no matching overload for '(.*?)' applied to '\((.*)\)'$`)
+	undefinedField = lazy.Regexp(`^undefined field '(.*)'$`)
+	undeclared     = lazy.Regexp(`^undeclared reference to '(.*?)'`)
+	misused        = lazy.Regexp(`^found no matching overload for '(\w+)' applied to 'alerting\.`)
+	noOverload     = lazy.Regexp(`^found no matching overload for '(.*?)' applied to '\((.*)\)'$`)
 )
 
 // celProblem turns an error of CEL's checker into a problem of this language, with what may have been meant.

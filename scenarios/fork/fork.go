@@ -3,11 +3,11 @@ package fork
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 )
 
@@ -71,7 +71,7 @@ func freeName(name string, steps []scenarios.Step) string {
 }
 
 // notInNames matches characters that are not allowed in the name of a step.
-var notInNames = regexp.MustCompile(`[^a-z0-9]+`)
+var notInNames = lazy.Regexp(`[^a-z0-9]+`)
 
 // nameOf derives a valid name for a step from a command line.
 func nameOf(line string) string {

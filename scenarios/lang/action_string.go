@@ -3,10 +3,10 @@ package lang
 import (
 	"fmt"
 	"reflect"
-	"regexp"
 	"strconv"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/source"
 )
 
@@ -51,8 +51,8 @@ func (k Kubectl) String() string { return "kubectl: " + yamlText(k.Line) }
 func decimal(f float64) string { return strconv.FormatFloat(f, 'f', -1, 64) }
 
 var (
-	plainText = regexp.MustCompile(`^(-?[0-9]+(\.[0-9]+)?([a-zµ]*[0-9.]*)*|[A-Za-z][-A-Za-z0-9 ._/=]*[A-Za-z0-9])$`)
-	notText   = regexp.MustCompile(`^(?i:null|yes|no|on|off|nan|inf)$`)
+	plainText = lazy.Regexp(`^(-?[0-9]+(\.[0-9]+)?([a-zµ]*[0-9.]*)*|[A-Za-z][-A-Za-z0-9 ._/=]*[A-Za-z0-9])$`)
+	notText   = lazy.Regexp(`^(?i:null|yes|no|on|off|nan|inf)$`)
 )
 
 // yamlText writes a text as a YAML scalar that is valid in any position.

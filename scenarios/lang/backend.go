@@ -4,13 +4,14 @@ import (
 	"cmp"
 	"iter"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"statefulsim/controller/lazy"
 )
 
 // Backend is a pod, or the template of some, behind a Service.
@@ -166,7 +167,7 @@ func LeadsTo(service *corev1.Service, template map[string]string) bool {
 }
 
 // roles are those that databases, and what operates them, give to running pods.
-var roles = regexp.MustCompile(`^(?:primary|master|leader|writer|active|replica|slave|follower|standby|secondary|reader|passive)$`)
+var roles = lazy.Regexp(`^(?:primary|master|leader|writer|active|replica|slave|follower|standby|secondary|reader|passive)$`)
 
 // given has the labels that pods get besides those of their template: from controllers, from their node, and from the database in them.
 var given = map[string]bool{

@@ -2,10 +2,10 @@ package lang
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/source"
 )
 
@@ -41,7 +41,7 @@ var DNSOptions = []Option[DNS]{
 		func(d *DNS) *time.Duration { return &d.Negative }),
 }
 
-var taint = regexp.MustCompile(`^([^=:]+)(?:=([^=:]*))?:(NoSchedule|PreferNoSchedule|NoExecute)$`)
+var taint = lazy.Regexp(`^([^=:]+)(?:=([^=:]*))?:(NoSchedule|PreferNoSchedule|NoExecute)$`)
 
 // IsTaint reports whether a text is a taint as kubectl writes it: key=value:Effect.
 func IsTaint(text string) bool {

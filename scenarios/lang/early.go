@@ -1,10 +1,11 @@
 package lang
 
 import (
-	"regexp"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 // AnswersEarly reports whether a probe succeeds while the program still starts. Prometheus and programs like it have /-/healthy for liveness, and /-/ready for
@@ -37,9 +38,9 @@ func acceptsLoading(script string) bool {
 }
 
 var (
-	notLoading    = regexp.MustCompile(`!=\s*["']?LOADING\b`)
-	natsPages     = regexp.MustCompile(`^/(?:varz|connz|routez|subsz|jsz|accountz|stacksz)\b`) // only /healthz looks whether it serves, whatever else it is asked (server/monitor.go, healthz)
-	redisPing     = regexp.MustCompile(`(?i)\b(?:redis|valkey|keydb)-cli\b.*\bping\b`)
-	rabbitPing    = regexp.MustCompile(`\brabbitmq(?:-diagnostics|ctl)\b[^|;&]*\bping\b`)
-	looksAtAnswer = regexp.MustCompile(`\||\[ | -e |\bif\b|\bcase\b|\btest\b|(?i:\bpong\b)`)
+	notLoading    = lazy.Regexp(`!=\s*["']?LOADING\b`)
+	natsPages     = lazy.Regexp(`^/(?:varz|connz|routez|subsz|jsz|accountz|stacksz)\b`) // only /healthz looks whether it serves, whatever else it is asked (server/monitor.go, healthz)
+	redisPing     = lazy.Regexp(`(?i)\b(?:redis|valkey|keydb)-cli\b.*\bping\b`)
+	rabbitPing    = lazy.Regexp(`\brabbitmq(?:-diagnostics|ctl)\b[^|;&]*\bping\b`)
+	looksAtAnswer = lazy.Regexp(`\||\[ | -e |\bif\b|\bcase\b|\btest\b|(?i:\bpong\b)`)
 )

@@ -1,17 +1,18 @@
 package lang
 
 import (
-	"regexp"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 // endpoints find whom etcdctl asks.
-var endpoints = regexp.MustCompile(`(?:--endpoints|ETCDCTL_ENDPOINTS)[=\s]+(\S+)`)
+var endpoints = lazy.Regexp(`(?:--endpoints|ETCDCTL_ENDPOINTS)[=\s]+(\S+)`)
 
 // firstPart is what an address has before its first dot or its port.
-var firstPart = regexp.MustCompile(`^[^.:/]*`)
+var firstPart = lazy.Regexp(`^[^.:/]*`)
 
 // AsksEtcd returns whom a probe asks with "etcdctl endpoint health", by the first part of each name, which is that of a pod; all says that it asks every member. The command
 // fails as soon as one of them does not answer well (etcd-io/etcd: etcdctl/ctlv3/command/ep_command.go, epHealthCommandFunc).

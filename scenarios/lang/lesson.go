@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/condition"
 	"statefulsim/scenarios/source"
 )
@@ -102,7 +103,7 @@ type Note struct {
 var Changeable = []string{"manifests", "runs", "clients", "cluster", "steps", "kubernetes", "drill", "alerts", "alertmanager"}
 
 // InBraces matches the expressions in the texts of lessons.
-var InBraces = regexp.MustCompile(`\{([^{}]+)\}`)
+var InBraces = lazy.Regexp(`\{([^{}]+)\}`)
 
 // Drawable returns the kinds of faults that can strike at random, by the keys of steps. "kubectl" stands for commands.
 func Drawable() []string {

@@ -2,11 +2,11 @@ package lang
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
 )
@@ -100,7 +100,7 @@ func oneWord(known ...string) value[string] {
 	}, source.Scalar}
 }
 
-var placeName = regexp.MustCompile(`^[a-z0-9][a-z0-9.-]*(/[A-Za-z0-9._-]+)*$`)
+var placeName = lazy.Regexp(`^[a-z0-9][a-z0-9.-]*(/[A-Za-z0-9._-]+)*$`)
 
 // aPlace is a bucket of the object store, and a folder in it.
 var aPlace = value[string]{aText, func(d *source.Decoder, n *source.Node) string {

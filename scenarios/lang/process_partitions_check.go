@@ -2,12 +2,12 @@ package lang
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
 )
@@ -177,7 +177,7 @@ func nearestKey(name string, known []string) string {
 }
 
 var (
-	onOrOff = regexp.MustCompile(`^(?i:[01]|on|off|true|false|yes|no)$`)
+	onOrOff = lazy.Regexp(`^(?i:[01]|on|off|true|false|yes|no)$`)
 	alike   = strings.NewReplacer("-", "_", ".", "_")
 )
 

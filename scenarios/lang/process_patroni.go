@@ -1,10 +1,10 @@
 package lang
 
 import (
-	"regexp"
 	"strconv"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/source"
 )
 
@@ -25,7 +25,7 @@ type PatroniSettings struct {
 const PatroniInKubernetes = "kubernetes"
 
 // storeTold matches a section of the configuration, or a variable with an address (patroni: docs/ENVIRONMENT.rst; zalando/spilo: ENVIRONMENT.rst).
-var storeTold = regexp.MustCompile(`(?im)(?:^|[\s{,"']|patroni_)(?:etcd3?|consul|zookeeper|exhibitor)(?:["']?:\s|_(?:hosts?|url|srv|proxy|discovery_domain)=\S)`)
+var storeTold = lazy.Regexp(`(?im)(?:^|[\s{,"']|patroni_)(?:etcd3?|consul|zookeeper|exhibitor)(?:["']?:\s|_(?:hosts?|url|srv|proxy|discovery_domain)=\S)`)
 
 // Outside reports whether the lock is in another store than the API server. told is the configuration in the manifests.
 func (s PatroniSettings) Outside(told string) bool {

@@ -1,10 +1,10 @@
 package lang
 
 import (
-	"regexp"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/condition"
 	"statefulsim/scenarios/source"
 )
@@ -68,13 +68,13 @@ func (s Step) String() string {
 }
 
 // StepNumber matches the default name of a top-level step.
-var StepNumber = regexp.MustCompile(`^step [0-9]+$`)
+var StepNumber = lazy.Regexp(`^step [0-9]+$`)
 
 // OrderNumber matches the name of a step that was added to a served cluster while it ran.
-var OrderNumber = regexp.MustCompile(`^order [0-9]+$`)
+var OrderNumber = lazy.Regexp(`^order [0-9]+$`)
 
 // NestedStepNumber matches the default name of a step within another.
-var NestedStepNumber = regexp.MustCompile(`^step [0-9]+(\.[0-9]+)+$`)
+var NestedStepNumber = lazy.Regexp(`^step [0-9]+(\.[0-9]+)+$`)
 
 // NamesOfSteps returns the names of steps as other steps refer to them.
 func NamesOfSteps(names []string) string {

@@ -2,16 +2,16 @@ package lang
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
 )
 
 // ObjectName matches the names that most Kubernetes objects can have: DNS subdomains.
-var ObjectName = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`)
+var ObjectName = lazy.Regexp(`^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`)
 
 const targetCure = `"mysql-0", "the primary of mysql", "a replica of mysql", "the pods of mysql", "pods with role=replica", ` +
 	`"the minority side of mysql", "node node-a", "the node of mysql-0", "the nodes of mysql", "nodes with disk=ssd", "every node", ` +

@@ -2,12 +2,12 @@ package lang
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/shell"
 )
 
@@ -18,9 +18,9 @@ var (
 	readers = []string{"cat", "ls", "stat", "grep", "egrep", "fgrep", "awk", "sed", "cut", "tr", "head", "tail", "wc"}
 
 	// ends finds a program for an interpreter that does no more than to succeed, as process.exit(0).
-	ends = regexp.MustCompile(`^(?:import sys[;\s]+)?(?:(?:process|sys|os)\.)?_?exit\(0?\);?$`)
+	ends = lazy.Regexp(`^(?:import sys[;\s]+)?(?:(?:process|sys|os)\.)?_?exit\(0?\);?$`)
 	// ofFile finds the options of test that are about a file.
-	ofFile = regexp.MustCompile(`^-[abcdefghkprstuwxLSONG]$`)
+	ofFile = lazy.Regexp(`^-[abcdefghkprstuwxLSONG]$`)
 )
 
 // AsksNothing reports whether the command of a probe asks its program nothing: it looks for a process or a file, or succeeds anyway, and so notices nothing when the program hangs.

@@ -3,10 +3,10 @@ package objects
 import (
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"unicode/utf8"
 
 	"statefulsim/controller/kinds"
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/source"
 )
 
@@ -17,7 +17,7 @@ type packed struct {
 }
 
 // notASCII matches characters that JSON allows unescaped, but YAML only in part.
-var notASCII = regexp.MustCompile(`[\x7f-\x{ffff}]`)
+var notASCII = lazy.Regexp(`[\x7f-\x{ffff}]`)
 
 // Pack returns the manifests in a form that another process can Unpack. Their problems are not reported again there.
 func (g *Given) Pack() ([]byte, error) {

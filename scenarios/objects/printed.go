@@ -1,10 +1,10 @@
 package objects
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/source"
 )
 
@@ -13,8 +13,8 @@ import (
 // A release as "helm install --dry-run" prints it (helm.sh/helm pkg/cmd/status.go:statusPrinter.WriteTable): a header, its hooks, its
 // manifests and its notes.
 var (
-	releaseHead = regexp.MustCompile(`\ANAME: .*\n(?:[A-Z][A-Z ]*:.*\n)+`)
-	releasePart = regexp.MustCompile(`(?m)^(HOOKS|MANIFEST|NOTES):$`)
+	releaseHead = lazy.Regexp(`\ANAME: .*\n(?:[A-Z][A-Z ]*:.*\n)+`)
+	releasePart = lazy.Regexp(`(?m)^(HOOKS|MANIFEST|NOTES):$`)
 )
 
 // released returns only the manifests of a release, on their original lines. It returns any other text unchanged. has is false for a release

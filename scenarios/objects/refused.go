@@ -1,10 +1,10 @@
 package objects
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/internal/variants"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/operated"
@@ -56,7 +56,7 @@ func (g *Given) Admitted(valid func(lang.Manifest) source.Problems) (rest *Given
 }
 
 // unfilled finds a value that a script or a person has yet to fill in, and its name.
-var unfilled = regexp.MustCompile(`^(?:__|<|\$[{(]?|\{\{|%)\W*([A-Za-z][\w .-]*?)[\W_]*$`)
+var unfilled = lazy.Regexp(`^(?:__|<|\$[{(]?|\{\{|%)\W*([A-Za-z][\w .-]*?)[\W_]*$`)
 
 // onSomeNode returns a PersistentVolume with a name for each placeholder in its nodeAffinity, and the last such name; "" if there is none. Without the volume, its claim
 // would get a disk that follows the pod to any node.

@@ -2,20 +2,20 @@ package objects
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
 )
 
 // Actions in braces, of Helm templates and of other templates.
 var (
-	helmAction = regexp.MustCompile(`\{\{-?\s*(/\*|(include|template|toYaml|tpl|define|range|with|if|else|end|required|printf)\b|[^}]*\.(Values|Release|Chart|Capabilities|Template)\b)`)
-	anAction   = regexp.MustCompile(`\{\{[^}]*\}\}|\{%[^%]*%\}`)
+	helmAction = lazy.Regexp(`\{\{-?\s*(/\*|(include|template|toYaml|tpl|define|range|with|if|else|end|required|printf)\b|[^}]*\.(Values|Release|Chart|Capabilities|Template)\b)`)
+	anAction   = lazy.Regexp(`\{\{[^}]*\}\}|\{%[^%]*%\}`)
 )
 
 // notRendered returns the problem of a template that was not rendered. It replaces all other problems with the manifests.

@@ -2,12 +2,12 @@ package operated
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/source"
 )
 
@@ -80,7 +80,7 @@ func rabbitPods(m *Members, spec field, own labels) {
 	m.unspread(spec.get("affinity"), apart(spec, own))
 }
 
-var quorumByDefault = regexp.MustCompile(`(?m)^\s*default_queue_type\s*=\s*quorum`)
+var quorumByDefault = lazy.Regexp(`(?m)^\s*default_queue_type\s*=\s*quorum`)
 
 // rabbitQueues finds out how many copies a queue has. Queue and Vhost are kinds of rabbitmq/messaging-topology-operator.
 func rabbitQueues(d *Database, m *Members, config field) {

@@ -7,12 +7,12 @@ import (
 	"fmt"
 	"maps"
 	"math"
-	"regexp"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 
 	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
@@ -69,7 +69,7 @@ func (k *names) joins(step *source.Node) {
 }
 
 // successor matches a node that replaces another one, or that an autoscaler adds.
-var successor = regexp.MustCompile(`^(.+)-(?:v|auto-)[0-9]+$`)
+var successor = lazy.Regexp(`^(.+)-(?:v|auto-)[0-9]+$`)
 
 // node checks the name of a node of the cluster, or of one that a step adds.
 func (k *names) node(name string) (problem, cure string) {

@@ -2,9 +2,9 @@ package parser
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/condition"
 	"statefulsim/scenarios/lang"
@@ -73,7 +73,7 @@ func (r *reader) translated(n *source.Node) lang.Text {
 }
 
 // lineEnd matches a space that Chinese does not have: where YAML has joined two lines.
-var lineEnd = regexp.MustCompile(`([\x{3000}-\x{303f}\x{ff00}-\x{ffef}]) +| +([\x{3000}-\x{303f}\x{ff00}-\x{ffef}])|(\p{Han}) +(\p{Han})`)
+var lineEnd = lazy.Regexp(`([\x{3000}-\x{303f}\x{ff00}-\x{ffef}]) +| +([\x{3000}-\x{303f}\x{ff00}-\x{ffef}])|(\p{Han}) +(\p{Han})`)
 
 func (r *reader) prose(n *source.Node) string {
 	return lineEnd.ReplaceAllString(r.Paragraphs(n), "$1$2$3$4")

@@ -4,10 +4,10 @@ import (
 	"bytes"
 	"errors"
 	"io/fs"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
@@ -105,7 +105,7 @@ func figureCure(what string) string {
 }
 
 // atTheEnd matches what is only counted when the run ends.
-var atTheEnd = regexp.MustCompile(`\.(lost|lostWrites)\b`)
+var atTheEnd = lazy.Regexp(`\.(lost|lostWrites)\b`)
 
 // tooEarly reports a pause that waits for lost writes, or shows them: until the run ends, their number is 0.
 func (r *reader) tooEarly(when, says *source.Node) {

@@ -2,12 +2,12 @@ package parser
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
@@ -98,7 +98,7 @@ func namesPodsOf(set, other *appsv1.StatefulSet) bool {
 	return slices.Contains(hosts, other.Name+"-0") || other.Spec.ServiceName != set.Spec.ServiceName && slices.Contains(hosts, other.Spec.ServiceName)
 }
 
-var hostName = regexp.MustCompile(`[a-z0-9][a-z0-9-]*`)
+var hostName = lazy.Regexp(`[a-z0-9][a-z0-9-]*`)
 
 // needsParts rejects a key of a client that means something only for a database in parts.
 func (r *reader) needsParts(n *source.Node) {

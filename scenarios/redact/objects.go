@@ -4,7 +4,6 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/secret"
 	"statefulsim/scenarios/source"
 )
@@ -83,7 +83,7 @@ func (w *walker) field(name string, n *source.Node) *source.Node {
 }
 
 // schemaType matches the declaration of a field in a definition of kro.
-var schemaType = regexp.MustCompile(`^(string|integer|boolean)( *\||$)`)
+var schemaType = lazy.Regexp(`^(string|integer|boolean)( *\||$)`)
 
 func (w *walker) identifier(n *source.Node) *source.Node {
 	if w.pass == findingValues {
@@ -320,7 +320,7 @@ func (w *walker) ofSecret(key string, n *source.Node) *source.Node {
 }
 
 // fileName matches the key of a file that a program parses.
-var fileName = regexp.MustCompile(`\.(conf|cnf|cfg|config|ini|properties|ya?ml|json|toml|hcl|xml|env|sh|sql|js|acl)$`)
+var fileName = lazy.Regexp(`\.(conf|cnf|cfg|config|ini|properties|ya?ml|json|toml|hcl|xml|env|sh|sql|js|acl)$`)
 
 // entry handles a value of a Secret.
 func (w *walker) entry(key string, n *source.Node) *source.Node {
@@ -352,7 +352,7 @@ func (w *walker) entry(key string, n *source.Node) *source.Node {
 }
 
 // placeholder matches a value that kro or envsubst fills in, or that sops has encrypted.
-var placeholder = regexp.MustCompile(`^\$\{.*\}$|^\$[A-Z_]+$|^ENC\[.*\]$`)
+var placeholder = lazy.Regexp(`^\$\{.*\}$|^\$[A-Z_]+$|^ENC\[.*\]$`)
 
 // encoded handles a value in base64.
 func (w *walker) encoded(n *source.Node, handle func(*source.Node) *source.Node) *source.Node {

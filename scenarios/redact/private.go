@@ -2,13 +2,13 @@ package redact
 
 import (
 	_ "embed"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 	"unicode"
 	"unicode/utf8"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/secret"
 )
 
@@ -34,15 +34,15 @@ func endsTerm(r rune) bool {
 
 var (
 	// quantity matches a port, a size, a duration, or a part of an address or a version.
-	quantity = regexp.MustCompile(`^-?v?[0-9]{1,5}[A-Za-z]{0,3}$`)
-	number   = regexp.MustCompile(`^[0-9]{1,12}[A-Za-z]{0,3}$`)
-	letters  = regexp.MustCompile(`^[A-Za-z]$|^-[A-Za-z]{1,5}$`) // short options, and the letters of a format
-	ordinal  = regexp.MustCompile(`-[0-9]{1,3}$`)
+	quantity = lazy.Regexp(`^-?v?[0-9]{1,5}[A-Za-z]{0,3}$`)
+	number   = lazy.Regexp(`^[0-9]{1,12}[A-Za-z]{0,3}$`)
+	letters  = lazy.Regexp(`^[A-Za-z]$|^-[A-Za-z]{1,5}$`) // short options, and the letters of a format
+	ordinal  = lazy.Regexp(`-[0-9]{1,3}$`)
 
 	// composite matches a value whose parts mean something: a URL, a path, addresses, options, JSON, or settings.
-	composite = regexp.MustCompile(`^[a-z][a-z0-9+:]*://|^[a-z0-9_-]*([.:/,]+[a-z0-9_-]+)+/?$|^--?[A-Za-z]\S*[ =]|^[{\[]"|^[A-Za-z_][\w.]*( ?= ?|: )[^\s=]+([ ;]|$)|\n`)
+	composite = lazy.Regexp(`^[a-z][a-z0-9+:]*://|^[a-z0-9_-]*([.:/,]+[a-z0-9_-]+)+/?$|^--?[A-Za-z]\S*[ =]|^[{\[]"|^[A-Za-z_][\w.]*( ?= ?|: )[^\s=]+([ ;]|$)|\n`)
 	// encoded matches base64, whose slashes and plus signs would leave short terms.
-	encoded = regexp.MustCompile(`[A-Za-z0-9+][A-Za-z0-9+/]{39,}=*`)
+	encoded = lazy.Regexp(`[A-Za-z0-9+][A-Za-z0-9+/]{39,}=*`)
 )
 
 // private handles a whole value.

@@ -9,18 +9,18 @@ package redact
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"sync"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/secret"
 	"statefulsim/scenarios/source"
 )
 
 // StandIn matches a stand-in. It is valid as a word of a shell, a variable, a part of a URL and a DNS label.
-var StandIn = regexp.MustCompile(`redacted([0-9]{1,9})`)
+var StandIn = lazy.Regexp(`redacted([0-9]{1,9})`)
 
 // Table has the secrets of one set of manifests. A nil Table replaces nothing. It is safe for concurrent use.
 type Table struct {
@@ -161,7 +161,7 @@ func (t *Table) Restored(text string) string {
 	return text
 }
 
-var oneOrTwice = regexp.MustCompile(StandIn.String() + `((\\? |%20)` + StandIn.String() + `)?`)
+var oneOrTwice = lazy.Regexp(StandIn.String() + `((\\? |%20)` + StandIn.String() + `)?`)
 
 func (t *Table) valueOf(standIn string) string { return cmp.Or(t.values[numberOf(standIn)], standIn) }
 

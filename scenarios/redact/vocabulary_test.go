@@ -58,7 +58,7 @@ func literals(t *testing.T, file string) (all []string) {
 	var s scanner.Scanner
 	s.Init(token.NewFileSet().AddFile(file, -1, len(text)), text, nil, 0)
 	for _, kind, literal := s.Scan(); kind != token.EOF; _, kind, literal = s.Scan() {
-		if kind == token.STRING {
+		if kind == token.STRING && !strings.HasPrefix(literal, `"statefulsim/`) { // an import is no term
 			all = append(all, literal)
 		}
 	}

@@ -3,9 +3,10 @@ package secret
 import (
 	"cmp"
 	"net/url"
-	"regexp"
 	"slices"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // Between separates the items of a list, such as a container's arguments, when they are searched as one text.
@@ -98,7 +99,7 @@ func (f *finder) pass(i int) {
 }
 
 // assigns matches what stands between a name and its value in shells, INI, YAML, JSON, HCL and XML.
-var assigns = regexp.MustCompile(`^(?:(?:\\?["'])?[ \t]*(?:=>?|:[-=]?)[ \t]*|>)`)
+var assigns = lazy.Regexp(`^(?:(?:\\?["'])?[ \t]*(?:=>?|:[-=]?)[ \t]*|>)`)
 
 func (f *finder) name(name string, from, to int) {
 	if t := toolNamed(name); t != nil {
@@ -213,11 +214,11 @@ func indexOrEnd(text, chars string) int {
 
 var (
 	// closes matches a quote that ends a string which began before the value.
-	closes = regexp.MustCompile(`\\?["'](?:$|[\s\x00,;)\]}|>])|\\n| #`)
+	closes = lazy.Regexp(`\\?["'](?:$|[\s\x00,;)\]}|>])|\\n| #`)
 	// block matches the beginning of a value of YAML that stands in the next line.
-	block   = regexp.MustCompile(`^[|>][-+]?\n[ \t]+`)
-	scheme  = regexp.MustCompile(`^(?i:bearer|basic|token) +`)
-	escapes = regexp.MustCompile(`\\([^\w])|\$[A-Za-z_]\w*`)
+	block   = lazy.Regexp(`^[|>][-+]?\n[ \t]+`)
+	scheme  = lazy.Regexp(`^(?i:bearer|basic|token) +`)
+	escapes = lazy.Regexp(`\\([^\w])|\$[A-Za-z_]\w*`)
 )
 
 func verbatim(s string) string { return s }
@@ -287,13 +288,13 @@ func (f *finder) quoted(at int, line, quote string, grade Grade) {
 
 var (
 	// variable matches a reference at the beginning of a value, as a shell, the kubelet or kro replaces it.
-	variable = regexp.MustCompile(`^["'\\]*\$(?:[({]([A-Za-z_]\w*)|([A-Za-z_]\w*)(?:$|[^\w$])|[({]|[0-9@*]$)`)
+	variable = lazy.Regexp(`^["'\\]*\$(?:[({]([A-Za-z_]\w*)|([A-Za-z_]\w*)(?:$|[^\w$])|[({]|[0-9@*]$)`)
 	// computed matches the other values that something else puts in.
-	computed = regexp.MustCompile("^(?:`|\\{\\{|%[s(]|ENC\\[)")
+	computed = lazy.Regexp("^(?:`|\\{\\{|%[s(]|ENC\\[)")
 	// reference matches a reference within a value.
-	reference = regexp.MustCompile(`\$\(\w+\)|\$\{\w+\}`)
+	reference = lazy.Regexp(`\$\(\w+\)|\$\{\w+\}`)
 	// location matches a value that says where a credential is.
-	location = regexp.MustCompile(`^(?:/[a-z0-9._-]+){2,}$|^[a-z]+://`)
+	location = lazy.Regexp(`^(?:/[a-z0-9._-]+){2,}$|^[a-z]+://`)
 )
 
 // literal adds the part of a value that is written out.

@@ -1,14 +1,15 @@
 package secret
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // tool is a program that takes a password after an option whose name does not say so.
 type tool struct {
-	names    *regexp.Regexp
+	names    *lazy.Pattern
 	password []string // the next word is one
 	attached string   // the rest of the word is one
 	login    []string // the next word is USER:PASSWORD
@@ -18,16 +19,16 @@ type tool struct {
 
 // The options are those of each program's --help.
 var tools = []tool{
-	{names: regexp.MustCompile(`^(mysql|mariadb|mariabackup|xtrabackup|innobackupex)`), attached: "-p", prompts: true},
-	{names: regexp.MustCompile(`^(psql|pg_\w+)$`), prompts: true},
-	{names: regexp.MustCompile(`^(mongo|cqlsh$|sshpass$|mydumper$|myloader$|cypher-shell$|rabbitmqadmin$)`), password: []string{"-p"}, attached: "-p"},
-	{names: regexp.MustCompile(`^(redis|valkey|keydb)-(cli|benchmark)$`), password: []string{"-a", "AUTH", "auth"}},
-	{names: regexp.MustCompile(`^(sqlcmd|mosquitto_\w+|zip|unzip)$`), password: []string{"-P"}},
-	{names: regexp.MustCompile(`^(7z[az]?|rar|unrar)$`), attached: "-p"},
-	{names: regexp.MustCompile(`^(ldap[a-z]+)$`), password: []string{"-w"}},
-	{names: regexp.MustCompile(`^(vault|bao)$`), password: []string{"login", "unseal"}},
-	{names: regexp.MustCompile(`^(openssl)$`), password: []string{"-k"}},
-	{names: regexp.MustCompile(`^(curl|etcdctl|lftp)$`), login: []string{"-u", "--user"}},
+	{names: lazy.Regexp(`^(mysql|mariadb|mariabackup|xtrabackup|innobackupex)`), attached: "-p", prompts: true},
+	{names: lazy.Regexp(`^(psql|pg_\w+)$`), prompts: true},
+	{names: lazy.Regexp(`^(mongo|cqlsh$|sshpass$|mydumper$|myloader$|cypher-shell$|rabbitmqadmin$)`), password: []string{"-p"}, attached: "-p"},
+	{names: lazy.Regexp(`^(redis|valkey|keydb)-(cli|benchmark)$`), password: []string{"-a", "AUTH", "auth"}},
+	{names: lazy.Regexp(`^(sqlcmd|mosquitto_\w+|zip|unzip)$`), password: []string{"-P"}},
+	{names: lazy.Regexp(`^(7z[az]?|rar|unrar)$`), attached: "-p"},
+	{names: lazy.Regexp(`^(ldap[a-z]+)$`), password: []string{"-w"}},
+	{names: lazy.Regexp(`^(vault|bao)$`), password: []string{"login", "unseal"}},
+	{names: lazy.Regexp(`^(openssl)$`), password: []string{"-k"}},
+	{names: lazy.Regexp(`^(curl|etcdctl|lftp)$`), login: []string{"-u", "--user"}},
 }
 
 // loggingIn stands for a program that is not named, but is given a user: scripts collect the options of mysql in a variable.
@@ -54,7 +55,7 @@ func isWordOf(text string, length int) bool {
 }
 
 // loginName matches what precedes the password in USER:PASSWORD.
-var loginName = regexp.MustCompile(`^=?[ \t\x00]*(["']?)[^\s\x00:"']*:`)
+var loginName = lazy.Regexp(`^=?[ \t\x00]*(["']?)[^\s\x00:"']*:`)
 
 // option reads the password after an option of the present tool, and reports whether it was one.
 func (f *finder) option(name string, from, to int) bool {
@@ -85,30 +86,30 @@ func (f *finder) option(name string, from, to int) bool {
 
 // form is a notation in which a password has a fixed place.
 type form struct {
-	hint    string         // a text without it, in lower case, is not searched
-	pattern *regexp.Regexp // ends where the password begins, or has it as its group
+	hint    string        // a text without it, in lower case, is not searched
+	pattern *lazy.Pattern // ends where the password begins, or has it as its group
 }
 
 const gap, word = `[ \t\x00]+`, `[^\s\x00]+`
 
 var forms = []form{
-	{"://", regexp.MustCompile(`://[^\s\x00/:@]*:([^\s\x00"']+)@`)},
-	{"@tcp(", regexp.MustCompile(`\w:([^\s\x00"']+)@tcp\(`)}, // of Go's driver for MySQL
-	{"identified", regexp.MustCompile(`(?i)identified\s+(?:with\s+\S+\s+)?(?:by|as)\s+(?:password\s+)?`)},
-	{"password(", regexp.MustCompile(`(?i)password\(`)},
-	{"auth-pass", regexp.MustCompile(`auth-pass` + gap + word + gap)},                                                             // Sentinel
-	{"user", regexp.MustCompile(`(?i)\b(?:set)?user` + gap + word + `(?:` + gap + `(?:on|off|[~&+-]` + word + `))+` + gap + `>`)}, // Redis' ACL
-	{"rabbitmqctl", regexp.MustCompile(`(?:add_user|change_password|authenticate_user)` + gap + word + gap)},
-	{"mc", regexp.MustCompile(`\bmc` + gap + `(?:alias` + gap + `set|config` + gap + `host` + gap + `add)(?:` + gap + word + `){3}` + gap)},
-	{"configure", regexp.MustCompile(`configure` + gap + `set` + gap + `\S*(?:secret_access_key|session_token)` + gap)},
-	{"pgpass", regexp.MustCompile(`(?:[^\s:"']+:){4}`)},
-	{"private key", regexp.MustCompile(`(?s)PRIVATE KEY-----\s*(.*?)\s*-----END`)},
+	{"://", lazy.Regexp(`://[^\s\x00/:@]*:([^\s\x00"']+)@`)},
+	{"@tcp(", lazy.Regexp(`\w:([^\s\x00"']+)@tcp\(`)}, // of Go's driver for MySQL
+	{"identified", lazy.Regexp(`(?i)identified\s+(?:with\s+\S+\s+)?(?:by|as)\s+(?:password\s+)?`)},
+	{"password(", lazy.Regexp(`(?i)password\(`)},
+	{"auth-pass", lazy.Regexp(`auth-pass` + gap + word + gap)},                                                             // Sentinel
+	{"user", lazy.Regexp(`(?i)\b(?:set)?user` + gap + word + `(?:` + gap + `(?:on|off|[~&+-]` + word + `))+` + gap + `>`)}, // Redis' ACL
+	{"rabbitmqctl", lazy.Regexp(`(?:add_user|change_password|authenticate_user)` + gap + word + gap)},
+	{"mc", lazy.Regexp(`\bmc` + gap + `(?:alias` + gap + `set|config` + gap + `host` + gap + `add)(?:` + gap + word + `){3}` + gap)},
+	{"configure", lazy.Regexp(`configure` + gap + `set` + gap + `\S*(?:secret_access_key|session_token)` + gap)},
+	{"pgpass", lazy.Regexp(`(?:[^\s:"']+:){4}`)},
+	{"private key", lazy.Regexp(`(?s)PRIVATE KEY-----\s*(.*?)\s*-----END`)},
 }
 
 // variableInYAML matches the name of a variable in a manifest that is part of a text, up to its value.
-var variableInYAML = regexp.MustCompile(`\bname\\?"?: *\\?["']?([\w.-]+)\\?["']?,?\s+\\?"?value\\?"?: *|name":"([\w.-]+)","value":`)
+var variableInYAML = lazy.Regexp(`\bname\\?"?: *\\?["']?([\w.-]+)\\?["']?,?\s+\\?"?value\\?"?: *|name":"([\w.-]+)","value":`)
 
-var longWord = regexp.MustCompile(`[A-Za-z0-9]{20,}`)
+var longWord = lazy.Regexp(`[A-Za-z0-9]{20,}`)
 
 // forms finds what names does not.
 func (f *finder) forms() {

@@ -1,22 +1,23 @@
 package secret
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // This file works on the lines of YAML or JSON that may not parse, since errors and diffs quote such lines.
 
 var (
-	secretKind = regexp.MustCompile(`\bkind\\?"?: *\\?["']?\w*Secret\b`)
-	dataKey    = regexp.MustCompile(`(?:^|[\s{,])\\?"?(?:data|stringData)\\?"?:`)
+	secretKind = lazy.Regexp(`\bkind\\?"?: *\\?["']?\w*Secret\b`)
+	dataKey    = lazy.Regexp(`(?:^|[\s{,])\\?"?(?:data|stringData)\\?"?:`)
 	// key matches a key in a mapping, up to its value.
-	key = regexp.MustCompile(`^\s*(?:- )?"?[\w./-]+"?:(?: +|$)`)
+	key = lazy.Regexp(`^\s*(?:- )?"?[\w./-]+"?:(?: +|$)`)
 	// pair matches a value in a mapping between braces.
-	pair = regexp.MustCompile(`: *("(?:[^"\\]|\\.)*"|'[^']*'|[^\s,{}][^,{}]*)`)
+	pair = lazy.Regexp(`: *("(?:[^"\\]|\\.)*"|'[^']*'|[^\s,{}][^,{}]*)`)
 	// punctuation matches what stands between the items of a list.
-	punctuation = regexp.MustCompile(`["']?\n *- +["']?|["']?,\s+["']?|",\s*"|["']?\]?\n *"?args"?:\s*(?:\[|- )\s*["']?|\[["']?|["']?\]`)
+	punctuation = lazy.Regexp(`["']?\n *- +["']?|["']?,\s+["']?|",\s*"|["']?\]?\n *"?args"?:\s*(?:\[|- )\s*["']?|\[["']?|["']?\]`)
 )
 
 // reach is how many lines around a line say what it is.

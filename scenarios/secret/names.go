@@ -3,10 +3,11 @@
 package secret
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
+
+	"statefulsim/controller/lazy"
 )
 
 // Grade is how confidential a value is.
@@ -20,9 +21,9 @@ const (
 
 var (
 	// credential matches the end of a name without its separators, since PGPASSWORD and requirepass have none.
-	credential = regexp.MustCompile(`(pass(words?|wd|phrase|code)?|pwd|secrets?|token|credentials?|creds|cookie|(master|cli)auth|` +
+	credential = lazy.Regexp(`(pass(words?|wd|phrase|code)?|pwd|secrets?|token|credentials?|creds|cookie|(master|cli)auth|` +
 		`(api|access|secret|account|private|encryption|master|signing|license|routing|service)key)$`)
-	notCredential = regexp.MustCompile(`(bypass|proxypass)$`)
+	notCredential = lazy.Regexp(`(bypass|proxypass)$`)
 
 	// Words that are too short to be recognised at the end of a longer one.
 	shortCredentials = []string{"pw", "pin", "sig", "sas", "psk"}

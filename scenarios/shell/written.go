@@ -2,12 +2,13 @@ package shell
 
 import (
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
 	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
+
+	"statefulsim/controller/lazy"
 )
 
 // Written returns the texts that a script writes to files with here-documents, echo and printf, one for each file. What only the run of the script tells stands there as
@@ -122,7 +123,7 @@ func (b *Budget) printed(st *syntax.Stmt) (text string) {
 	return text
 }
 
-var echoOption = regexp.MustCompile(`^-[neE]+$`)
+var echoOption = lazy.Regexp(`^-[neE]+$`)
 
 // HereDocument returns the text of a here-document.
 func (b *Budget) HereDocument(config *expand.Config, r *syntax.Redirect) (string, error) {

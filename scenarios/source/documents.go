@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -14,6 +13,8 @@ import (
 	"github.com/goccy/go-yaml/lexer"
 	"github.com/goccy/go-yaml/parser"
 	"github.com/goccy/go-yaml/token"
+
+	"statefulsim/controller/lazy"
 )
 
 // ParseDocuments parses all YAML documents of a text that begins at t's line and column. It omits empty documents and reports invalid ones.
@@ -60,7 +61,7 @@ func SplitDocuments(content string) []Part {
 }
 
 // surrogates matches a surrogate pair, which is a valid escape in JSON but not in YAML.
-var surrogates = regexp.MustCompile(`\\\\|\\u[dD][89abAB][0-9a-fA-F]{2}\\u[dD][c-fC-F][0-9a-fA-F]{2}`)
+var surrogates = lazy.Regexp(`\\\\|\\u[dD][89abAB][0-9a-fA-F]{2}\\u[dD][c-fC-F][0-9a-fA-F]{2}`)
 
 // SplitManifest splits a manifest into its documents. JSON documents have no markers between them: each begins where the previous one ends.
 func SplitManifest(content string) []Part {
@@ -182,7 +183,7 @@ func excessive(tokens token.Tokens) (*token.Token, string) {
 var conditionKeys = []string{"that", "finally", "always", "never", "eventually", "when", "until"}
 
 // keyBefore matches the key whose value, without quotes, a column is in.
-var keyBefore = regexp.MustCompile(`([A-Za-z]+): +([^'" {}\[\],][^{},]*)$`)
+var keyBefore = lazy.Regexp(`([A-Za-z]+): +([^'" {}\[\],][^{},]*)$`)
 
 // unquoted returns the cure for a value within braces that has brackets and no quotes, or "".
 func unquoted(line string, column int) string {

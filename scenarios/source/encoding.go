@@ -4,10 +4,11 @@ import (
 	"bytes"
 	"encoding/binary"
 	"fmt"
-	"regexp"
 	"strings"
 	"unicode/utf16"
 	"unicode/utf8"
+
+	"statefulsim/controller/lazy"
 )
 
 // ToUTF8 returns a file's text in UTF-8, without a byte-order mark and with plain line ends, whatever the editor that saved it. UTF-16
@@ -79,7 +80,7 @@ func notUnicode(file string, data []byte) *Problem {
 const oddSpaces = "\u00a0\u2002\u2003\u2007\u2009\u202f\u3000"
 
 // fence matches the start or the end of a Markdown code block, which may be copied along with a manifest.
-var fence = regexp.MustCompile("(?m)^```[a-zA-Z]*[ \t]*$")
+var fence = lazy.Regexp("(?m)^```[a-zA-Z]*[ \t]*$")
 
 // copied cleans up a text copied from a web page: it removes fences, and replaces odd spaces by plain ones outside of quoted texts and block
 // scalars. odd is the first line with such a space, or 0.
@@ -107,8 +108,8 @@ type spacing struct {
 }
 
 var (
-	blockHeader = regexp.MustCompile(`(^|[ :-])[|>][-+0-9]*\s*(#.*)?$`) // the line before a block scalar
-	dashes      = regexp.MustCompile(`^ *(- +)*`)
+	blockHeader = lazy.Regexp(`(^|[ :-])[|>][-+0-9]*\s*(#.*)?$`) // the line before a block scalar
+	dashes      = lazy.Regexp(`^ *(- +)*`)
 )
 
 func (s *spacing) line(line string) string {

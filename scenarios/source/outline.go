@@ -1,8 +1,9 @@
 package source
 
 import (
-	"regexp"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // outline returns only the kind of a CustomResourceDefinition, or nil for another document. Some are megabytes long, so Whole parses them only
@@ -38,7 +39,7 @@ func Whole(outline *Node, report func(Problem)) *Node {
 }
 
 // endsWithKey matches the end of a text that is followed by the value of the key kind.
-var endsWithKey = regexp.MustCompile(`kind["']?:\s+["']?$`)
+var endsWithKey = lazy.Regexp(`kind["']?:\s+["']?$`)
 
 // MayDefine reports whether the text of an outline names a group, and has a kind as the value of a key kind.
 func MayDefine(outline *Node, group, kind string) bool {

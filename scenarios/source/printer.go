@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"maps"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
@@ -75,9 +75,9 @@ func FlowList(items []string) string {
 }
 
 var (
-	bare    = regexp.MustCompile(`^[A-Za-z/][-A-Za-z0-9 ._/=+]*$`)
-	notBare = regexp.MustCompile(`^(?i:true|false|null|yes|no|on|off|y|n|nan|inf)$`)
-	timing  = regexp.MustCompile(`^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$`)
+	bare    = lazy.Regexp(`^[A-Za-z/][-A-Za-z0-9 ._/=+]*$`)
+	notBare = lazy.Regexp(`^(?i:true|false|null|yes|no|on|off|y|n|nan|inf)$`)
+	timing  = lazy.Regexp(`^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$`)
 )
 
 // Scalar returns a text as a one-line YAML scalar that is valid in any position, with quotes only if they are needed.

@@ -2,11 +2,11 @@ package source
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/secret"
 )
@@ -57,7 +57,7 @@ func (p Problems) Error() string {
 }
 
 // quotation matches a piece of a file in a parser's message. A single character is one of YAML's own.
-var quotation = regexp.MustCompile(`"[^"]{2,}"|'[^' ]{2,}'|` + "`[^`]{2,}`")
+var quotation = lazy.Regexp(`"[^"]{2,}"|'[^' ]{2,}'|` + "`[^`]{2,}`")
 
 // quote makes the line with an index the excerpt. The line may not parse, so its secrets have no stand-ins, and a parser's message may repeat them.
 func (p *Problem) quote(lines []string, i int) {

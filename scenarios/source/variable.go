@@ -1,12 +1,12 @@
 package source
 
-import "regexp"
+import "statefulsim/controller/lazy"
 
 // The syntax of variables.
 var (
 	// VariableReference matches ${name}, or $${name}, which stands for the text ${name}.
-	VariableReference = regexp.MustCompile(`\$?\$\{([^{}]*)\}`)
-	OnlyVariable      = regexp.MustCompile(`^\$\{([^{}]*)\}$`)
+	VariableReference = lazy.Regexp(`\$?\$\{([^{}]*)\}`)
+	OnlyVariable      = lazy.Regexp(`^\$\{([^{}]*)\}$`)
 )
 
 // EscapeVariables escapes references to variables, so that they are read as text.

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
 )
 
@@ -209,13 +209,13 @@ const noProvisioner = "kubernetes.io/no-provisioner"
 
 // onNodes are the provisioners of classes whose volumes are a directory or a disk of one node, by what stands in the names that their installation or people give them.
 var onNodes = []struct {
-	name        *regexp.Regexp
+	name        *lazy.Pattern
 	provisioner string
 }{
-	{regexp.MustCompile(`local-path`), "rancher.io/local-path"},       // rancher/local-path-provisioner deploy/local-path-storage.yaml; the default of K3s
-	{regexp.MustCompile(`microk8s-hostpath`), "microk8s.io/hostpath"}, // canonical/microk8s-core-addons addons/hostpath-storage/storage.yaml
-	{regexp.MustCompile(`hostpath|lvm`), "openebs.io/local"},          // openebs/dynamic-localpv-provisioner deploy/kubectl/hostpath-sc.yaml
-	{regexp.MustCompile(`local-storage|^local$`), noProvisioner},      // kubernetes.io/docs/concepts/storage/storage-classes/#local
+	{lazy.Regexp(`local-path`), "rancher.io/local-path"},       // rancher/local-path-provisioner deploy/local-path-storage.yaml; the default of K3s
+	{lazy.Regexp(`microk8s-hostpath`), "microk8s.io/hostpath"}, // canonical/microk8s-core-addons addons/hostpath-storage/storage.yaml
+	{lazy.Regexp(`hostpath|lvm`), "openebs.io/local"},          // openebs/dynamic-localpv-provisioner deploy/kubectl/hostpath-sc.yaml
+	{lazy.Regexp(`local-storage|^local$`), noProvisioner},      // kubernetes.io/docs/concepts/storage/storage-classes/#local
 }
 
 // OnNode is the provisioner of a class whose volumes stay on one node, by the name of the class; "" if nothing says that they do.

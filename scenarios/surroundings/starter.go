@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"regexp"
 	"slices"
 	"strings"
 	"text/template"
@@ -13,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
@@ -123,7 +123,7 @@ func (st *starter) set(set *appsv1.StatefulSet) {
 
 // selectable matches a name that can follow a dot in CEL, unless it is one of celWords.
 var (
-	selectable = regexp.MustCompile(`^[a-z][a-z0-9]*$`)
+	selectable = lazy.Regexp(`^[a-z][a-z0-9]*$`)
 	celWords   = []string{"true", "false", "null", "in"}
 )
 

@@ -2,7 +2,6 @@ package waits
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"mvdan.cc/sh/v3/syntax"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/shell"
 )
 
@@ -45,7 +45,7 @@ func read(c *corev1.Container, around Surroundings, serves bool) *reader {
 	return r
 }
 
-var reference = regexp.MustCompile(`\$\(([A-Za-z_][A-Za-z0-9_.-]*)\)`)
+var reference = lazy.Regexp(`\$\(([A-Za-z_][A-Za-z0-9_.-]*)\)`)
 
 // longestArgument is how long Linux lets an argument or a variable be (execve(2), MAX_ARG_STRLEN).
 const longestArgument = 128 << 10
@@ -144,7 +144,7 @@ type reader struct {
 }
 
 // namespaceFile is where a container finds its namespace.
-var namespaceFile = regexp.MustCompile(`^/(var/)?run/secrets/kubernetes\.io/serviceaccount/namespace$`)
+var namespaceFile = lazy.Regexp(`^/(var/)?run/secrets/kubernetes\.io/serviceaccount/namespace$`)
 
 // output returns the output of a command if it is the namespace.
 func (r *reader) output(c *syntax.CmdSubst) (string, bool) {
@@ -451,7 +451,7 @@ func (r *reader) command(words []string, asked bool) {
 }
 
 // inBash matches a connection that bash opens by itself.
-var inBash = regexp.MustCompile(`/dev/tcp/([^/\s]+)/(\d+)`)
+var inBash = lazy.Regexp(`/dev/tcp/([^/\s]+)/(\d+)`)
 
 // question reads a command that is repeated until it succeeds.
 func (r *reader) question(program string, arguments []string) {

@@ -7,6 +7,7 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/shell"
 )
 
@@ -155,4 +156,4 @@ func printed(w *syntax.Word) (is bool) {
 }
 
 // numeric matches the operators that compare numbers.
-var numeric = regexp.MustCompile(`^-(eq|ne|lt|le|gt|ge)$`)
+var numeric = lazy.Regexp(`^-(eq|ne|lt|le|gt|ge)$`)

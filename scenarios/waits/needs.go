@@ -3,13 +3,13 @@ package waits
 import (
 	"net/url"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"mvdan.cc/sh/v3/syntax"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/shell"
 )
 
@@ -27,9 +27,9 @@ func Needs(c *corev1.Container, around Surroundings) []Address {
 
 var (
 	// startsServer matches commands that leave a server running.
-	startsServer = regexp.MustCompile(`\b(?:re)?start\b|_start\b|--fork|daemon|-detached|\b(?:cassandra|elasticsearch|opensearch)\s+-\w*[dpR]|\bssh\s`)
+	startsServer = lazy.Regexp(`\b(?:re)?start\b|_start\b|--fork|daemon|-detached|\b(?:cassandra|elasticsearch|opensearch)\s+-\w*[dpR]|\bssh\s`)
 	// errexit matches the options with which a shell ends at the first error.
-	errexit = regexp.MustCompile(`^-[a-z]*e[a-z]*$|^errexit$`)
+	errexit = lazy.Regexp(`^-[a-z]*e[a-z]*$|^errexit$`)
 )
 
 // need says how a command must succeed.
@@ -126,7 +126,7 @@ func (r *reader) markCompared(st *syntax.Stmt, how need, failing bool) {
 }
 
 // comparison matches a test that compares one output with the answer of a healthy server.
-var comparison = regexp.MustCompile(`^\[+ "?\$\([^()]*\)"? (==?|!=|-eq|-ne) ["']?(?:200|PONG|imok)["']? \]+$`)
+var comparison = lazy.Regexp(`^\[+ "?\$\([^()]*\)"? (==?|!=|-eq|-ne) ["']?(?:200|PONG|imok)["']? \]+$`)
 
 // greps reports whether a statement succeeds only if its input has something.
 func greps(st *syntax.Stmt) bool {
@@ -161,7 +161,7 @@ var (
 	// usualPorts are those of clients that take a host without one.
 	usualPorts = map[string]string{"mongo": "27017", "mongosh": "27017", "valkey-cli": "6379", "clickhouse-client": "9000"}
 
-	loopback = regexp.MustCompile(`\b127\.0\.0\.1\b|\b0\.0\.0\.0\b|\[::1\]`)
+	loopback = lazy.Regexp(`\b127\.0\.0\.1\b|\b0\.0\.0\.0\b|\[::1\]`)
 )
 
 // serversIn returns the servers that the arguments of any client name.

@@ -3,7 +3,6 @@ package check
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -14,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/trace"
@@ -119,10 +119,10 @@ func (b *baseScenario) elsewhere(s *rules.Set) string {
 
 // handsOut finds commands that give a copy to whoever asks for one, as new replicas of MySQL do
 // (https://kubernetes.io/docs/tasks/run-application/run-replicated-stateful-application/). Nobody keeps it.
-var handsOut = regexp.MustCompile(`(?i)\b(?:nc|ncat|netcat)\b[^\n|]*\s(?:--listen|-[a-z]*l[a-z]*)\s|\bsocat\b.*\blisten:`)
+var handsOut = lazy.Regexp(`(?i)\b(?:nc|ncat|netcat)\b[^\n|]*\s(?:--listen|-[a-z]*l[a-z]*)\s|\bsocat\b.*\blisten:`)
 
 // ownBackup finds what tells a database to copy itself: BACKUP … INTO in SQL, and the snapshots of Elasticsearch.
-var ownBackup = regexp.MustCompile(`(?is)\bbackup\b[^;]{0,200}\binto\b|/_snapshot\b|/_slm\b`)
+var ownBackup = lazy.Regexp(`(?is)\bbackup\b[^;]{0,200}\binto\b|/_snapshot\b|/_slm\b`)
 
 // backsItselfUp names an object beside a set that does so; "" if there is none.
 func (b *baseScenario) backsItselfUp(s *rules.Set) string {

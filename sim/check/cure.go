@@ -2,11 +2,11 @@ package check
 
 import (
 	"context"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/cure"
@@ -169,7 +169,7 @@ func alike(own, was, is []Cure) (cures []Cure) {
 }
 
 // names are words that differ between things that are stuck in the same way: names of pods, nodes and volumes, and times.
-var names = regexp.MustCompile(`\S*[0-9]\S*`)
+var names = lazy.Regexp(`\S*[0-9]\S*`)
 
 // wayOf is how something is stuck, whatever it is.
 func wayOf(state, rule string) string { return state + ": " + names.ReplaceAllString(rule, "…") }

@@ -2,12 +2,12 @@ package check
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
 )
@@ -138,7 +138,7 @@ func faultOn(action string, lasts time.Duration) func(*Suite, target) []string {
 const tag = "sim-check-"
 
 // versioned finds the version in the tag of an image, which may lack the patch number.
-var versioned = regexp.MustCompile(`:(v?\d+(?:\.\d+)?)(?:\.(\d+))?[^:/]*$`)
+var versioned = lazy.Regexp(`:(v?\d+(?:\.\d+)?)(?:\.(\d+))?[^:/]*$`)
 
 // nextTag returns the tag of an update. A database in parts behaves by its version, so it gets the next patch release.
 func nextTag(s *rules.Set) string {

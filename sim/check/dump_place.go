@@ -2,34 +2,34 @@ package check
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/rules"
 )
 
 // hostName matches a name in DNS, without variables.
-var hostName = regexp.MustCompile(`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`)
+var hostName = lazy.Regexp(`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`)
 
 // outside matches the commands that put files into an object store.
-var outside = regexp.MustCompile(`\b(aws s3|aws s3api put-object|mc (cp|mirror|pipe)|gsutil|gcloud storage|rclone|s3cmd|az storage|azcopy)\b`)
+var outside = lazy.Regexp(`\b(aws s3|aws s3api put-object|mc (cp|mirror|pipe)|gsutil|gcloud storage|rclone|s3cmd|az storage|azcopy)\b`)
 
 // stores matches programs that have a place for copies, which may be anywhere, and remote the names of such places in an object store (restic.readthedocs.io: "Preparing a new repository"; pgbackrest.org: repo-type;
 // wal-g/wal-g: docs/STORAGES.md).
 var (
-	stores = regexp.MustCompile(`\b(restic|wal-g|pgbackrest)\b`)
-	remote = regexp.MustCompile(`\b(?:s3|gs|b2|azure|swift|rclone):|repo[0-9]*-type=(?:s3|gcs|azure)\b`)
+	stores = lazy.Regexp(`\b(restic|wal-g|pgbackrest)\b`)
+	remote = lazy.Regexp(`\b(?:s3|gs|b2|azure|swift|rclone):|repo[0-9]*-type=(?:s3|gcs|azure)\b`)
 )
 
 // perhaps matches scripts that do something only under a condition.
-var perhaps = regexp.MustCompile(`(?m)(?:^|[;&|]|\bthen|\bdo)\s*(?:if|case)\s|\]\]?\s*&&`)
+var perhaps = lazy.Regexp(`(?m)(?:^|[;&|]|\bthen|\bdo)\s*(?:if|case)\s|\]\]?\s*&&`)
 
 // intoFile matches a redirection into a file whose whole directory is written out: it lies in no volume if none is mounted there.
-var intoFile = regexp.MustCompile(`>\s*["']?/[\w.-]+/[^\s"'$]*`)
+var intoFile = lazy.Regexp(`>\s*["']?/[\w.-]+/[^\s"'$]*`)
 
 // sends matches programs that may bring a file elsewhere.
-var sends = regexp.MustCompile(`\b(curl|wget|scp|sftp|ssh|rsync|ftp|lftp|nc|kubectl|git|python3?|node|cp|mv)\b`)
+var sends = lazy.Regexp(`\b(curl|wget|scp|sftp|ssh|rsync|ftp|lftp|nc|kubectl|git|python3?|node|cp|mv)\b`)
 
 // says describes the copy: what it holds, how old it gets, where it lies, and what takes it along. lasts reports whether it outlives the volumes
 // of the set. tied is the claim that its pod shares with those of the set; "" if there is none.
@@ -57,7 +57,7 @@ func (d *dump) says(s *rules.Set, tied string) (text string, lasts bool) {
 }
 
 // ofURI matches the address of one database of MongoDB (mongodb/mongo-tools: common/options/options.go).
-var ofURI = regexp.MustCompile(`mongodb(?:\+srv)?://[^/\s"']+/[^?\s"']`)
+var ofURI = lazy.Regexp(`mongodb(?:\+srv)?://[^/\s"']+/[^?\s"']`)
 
 // holds says what is in the copy.
 func (d *dump) holds() string {

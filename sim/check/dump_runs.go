@@ -1,18 +1,18 @@
 package check
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/rules"
 )
 
 // clientless finds images that have no program of a database (GoogleCloudPlatform/cloud-sdk-docker: Dockerfile; aws/aws-cli: docker/Dockerfile; curl/curl-container: Dockerfile).
-var clientless = regexp.MustCompile(`^(?:docker\.io/)?(?:library/)?(?:(?:alpine|busybox|debian|ubuntu|google/cloud-sdk|amazon/aws-cli|curlimages/curl)(?:[:@]|$)|gcr\.io/google\.com/cloudsdktool/)`)
+var clientless = lazy.Regexp(`^(?:docker\.io/)?(?:library/)?(?:(?:alpine|busybox|debian|ubuntu|google/cloud-sdk|amazon/aws-cli|curlimages/curl)(?:[:@]|$)|gcr\.io/google\.com/cloudsdktool/)`)
 
 // brings finds what may bring such a program into a container, or run it in another one.
-var brings = regexp.MustCompile(`\b(?:apk|apt|apt-get|yum|dnf|microdnf|pip3?|conda|curl|wget|kubectl|docker|ssh|chroot|nsenter|PATH=)\b`)
+var brings = lazy.Regexp(`\b(?:apk|apt|apt-get|yum|dnf|microdnf|pip3?|conda|curl|wget|kubectl|docker|ssh|chroot|nsenter|PATH=)\b`)
 
 // toolless reports whether the image in which the copy is to be made is known to lack the program for it, and nothing may bring that there.
 func (d *dump) toolless() bool {

@@ -3,7 +3,6 @@ package check
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -12,6 +11,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/shell"
 	"statefulsim/scenarios/waits"
@@ -65,7 +65,7 @@ func (b *baseScenario) jobs() (all []dump) {
 }
 
 // variable finds what a script takes from its environment.
-var variable = regexp.MustCompile(`\$\{?([A-Za-z_][A-Za-z0-9_]*)`)
+var variable = lazy.Regexp(`\$\{?([A-Za-z_][A-Za-z0-9_]*)`)
 
 // read looks for the command in the containers and in the scripts that they mount.
 func (d *dump) read(b *baseScenario) {

@@ -3,9 +3,9 @@ package check
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/rules"
@@ -68,7 +68,7 @@ type FileChange struct {
 }
 
 // aside is what a comment of an example says about the lines that it replaces.
-var aside = regexp.MustCompile(` +# (in place of|and mount it|or set up) .*`)
+var aside = lazy.Regexp(` +# (in place of|and mount it|or set up) .*`)
 
 // change is what to do to follow a piece of advice.
 func (a *Advice) change() *Change {

@@ -2,9 +2,9 @@ package check
 
 import (
 	"context"
-	"regexp"
 	"slices"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/trace"
@@ -14,7 +14,7 @@ import (
 var withPods = []string{"no-data-volume", "data-beside", "data-on-node", "data-hidden", "stop-deletes-data", "start-deletes-data"}
 
 // newPods finds the fields of a patch that replace pods, or change how many there are.
-var newPods = regexp.MustCompile(`(?m)^  (?:template|replicas):`)
+var newPods = lazy.Regexp(`(?m)^  (?:template|replicas):`)
 
 // workload is the object whose pods the advice is about. That of advice about a volume or a Service is its set.
 func (a *Advice) workload() string {

@@ -5,10 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/rules"
@@ -35,7 +35,7 @@ type Search struct {
 const rounds = 4
 
 // examples stand in advice for what the manifests do not tell.
-var examples = regexp.MustCompile(`\b(PORT|VERSION)\b`)
+var examples = lazy.Regexp(`\b(PORT|VERSION)\b`)
 
 // state is what was reached so far.
 type state struct {

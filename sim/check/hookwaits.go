@@ -1,13 +1,13 @@
 package check
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
@@ -25,7 +25,7 @@ func (b *baseScenario) assumeWaits() {
 }
 
 // ownTimeout matches how long a command says that it waits.
-var ownTimeout = regexp.MustCompile(`\s(?:-t|--timeout)[ =]([0-9]+)s?(?:[\s;&|"')]|$)`)
+var ownTimeout = lazy.Regexp(`\s(?:-t|--timeout)[ =]([0-9]+)s?(?:[\s;&|"')]|$)`)
 
 // waitOfHook is how long a container's preStop hook may wait by its own words, within the time that the pod has to end; 0 if it says nothing of that.
 func waitOfHook(pod *corev1.PodSpec, c *corev1.Container) (longest time.Duration) {

@@ -1,20 +1,20 @@
 package check
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/trace"
 )
 
 // asked finds variables that say where a server is.
-var asked = regexp.MustCompile(`(?i)host|server|addr|endpoint|ur[il]$|dsn`)
+var asked = lazy.Regexp(`(?i)host|server|addr|endpoint|ur[il]$|dsn`)
 
 // backups names what is called a backup, or runs a program that dumps databases, by its own clock or in an image whose script nobody knows, and is configured with a set. abroad is the name by which it looks for
 // the set in vain, because that is in another namespace; "" if it is not.
@@ -71,7 +71,7 @@ func (d *dump) asks(b *baseScenario, s *rules.Set) (abroad string, is bool) {
 }
 
 // hostIn finds what may be the name of a host in a value, such as that of a URL.
-var hostIn = regexp.MustCompile(`[a-z0-9][a-z0-9.-]*`)
+var hostIn = lazy.Regexp(`[a-z0-9][a-z0-9.-]*`)
 
 // saver reports whether a set of which nothing is known is called a backup: what it has is a copy.
 func saver(s *appsv1.StatefulSet) bool {

@@ -2,10 +2,10 @@ package check
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/rules"
 )
@@ -67,7 +67,7 @@ func shippedYAML(field string, t *rules.Tip) string {
 	return replicasLine.FindString(t.YAML)
 }
 
-var replicasLine = regexp.MustCompile(`(?m)^replicas: \d+`)
+var replicasLine = lazy.Regexp(`(?m)^replicas: \d+`)
 
 // heedMakers takes out the fixes that change an object which an instance makes: its operator would undo them.
 func (b *baseScenario) heedMakers(stuck *Stuck) {

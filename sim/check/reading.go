@@ -3,7 +3,6 @@ package check
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/trace"
@@ -98,7 +98,7 @@ func (r *Reading) Hints(sets []string) (all []Hint) {
 }
 
 // inContainer finds the container that a path leads into.
-var inContainer = regexp.MustCompile(`^spec\.template\.spec\.(containers|initContainers)\[([0-9]+)\]`)
+var inContainer = lazy.Regexp(`^spec\.template\.spec\.(containers|initContainers)\[([0-9]+)\]`)
 
 // keyOf names a container, since its number changes when another one is added.
 func keyOf(t *rules.Tip) string {

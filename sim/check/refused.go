@@ -2,10 +2,10 @@ package check
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
@@ -80,7 +80,7 @@ func (b *baseScenario) refusals() (all []Advice) {
 }
 
 // placeholder finds what stands in a name that somebody has yet to fill in.
-var placeholder = regexp.MustCompile(`[<‹]|\$\{|\{\{|PLACEHOLDER`)
+var placeholder = lazy.Regexp(`[<‹]|\$\{|\{\{|PLACEHOLDER`)
 
 // saying is what the API server says against an object, in one clause.
 func saying(r *scenarios.Refusal) string {

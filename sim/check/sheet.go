@@ -1,10 +1,10 @@
 package check
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
@@ -117,7 +117,7 @@ func (s *Sheet) row(cells []string) {
 }
 
 // suggestion finds "--runs db=raft" and "--runs db=raft, =replicated or =plain". The name of a set is in lower case, unlike a placeholder.
-var suggestion = regexp.MustCompile(`--runs ([a-z0-9][a-z0-9.-]*)(=[a-z][\w-]*(?:,[\w=-]+)*(?:(?:,| or) =[a-z][\w-]*)*)`)
+var suggestion = lazy.Regexp(`--runs ([a-z0-9][a-z0-9.-]*)(=[a-z][\w-]*(?:,[\w=-]+)*(?:(?:,| or) =[a-z][\w-]*)*)`)
 
 // suggested returns the values of --runs that a text names.
 func suggested(text string) (all []string) {

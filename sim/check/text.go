@@ -5,11 +5,11 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
@@ -167,10 +167,10 @@ func (p page) outcome(r *row, detailed bool, told map[string]string) {
 }
 
 // instants finds times of the simulation, which mean nothing in a card.
-var instants = regexp.MustCompile(`,? (?:at|since|until) [0-9]+(?:\.[0-9]+)? s\b`)
+var instants = lazy.Regexp(`,? (?:at|since|until) [0-9]+(?:\.[0-9]+)? s\b`)
 
 // goneSince finds how long something has been gone, which would be half a sentence without the time.
-var goneSince = regexp.MustCompile(`has been gone since [0-9]+(?:\.[0-9]+)? s\b`)
+var goneSince = lazy.Regexp(`has been gone since [0-9]+(?:\.[0-9]+)? s\b`)
 
 // withoutTimes is a text without such times.
 func withoutTimes(text string) string {

@@ -8,12 +8,13 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/trace"
 )
 
 // transfer finds programs that copy files or buckets to another place.
-var transfer = regexp.MustCompile(`\b(rclone|restic|kopia|borg|duplicity|rsync|azcopy|s5cmd|aws(?:-cli)? s3 (?:sync|cp)|mc (?:mirror|cp)|gsutil|gcloud storage|s3cmd)\b`)
+var transfer = lazy.Regexp(`\b(rclone|restic|kopia|borg|duplicity|rsync|azcopy|s5cmd|aws(?:-cli)? s3 (?:sync|cp)|mc (?:mirror|cp)|gsutil|gcloud storage|s3cmd)\b`)
 
 // transferred names a Job that runs such a program and names the set, a Service of it or one of its claims, and the program; by is "" if there is none. What it copies is not known.
 func (b *baseScenario) transferred(s *rules.Set) (by, with string) {

@@ -2,11 +2,11 @@ package check
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/alerts/verdict"
 )
 
@@ -73,7 +73,7 @@ func (a *Alerts) takeOthers(c *Card) {
 }
 
 // ofOneRun finds what a warning cannot keep on a card: the time in its run, and a line in the manifests as a worker has them.
-var ofOneRun = regexp.MustCompile(`( fails) at [0-9hms]+|(left out: \S+):[0-9]+:[0-9]+|\.$`)
+var ofOneRun = lazy.Regexp(`( fails) at [0-9hms]+|(left out: \S+):[0-9]+:[0-9]+|\.$`)
 
 // takeRules notes what a verdict says about the rules themselves. The start has all sets, so it decides which rules can be judged.
 func (a *Alerts) takeRules(v *verdict.Verdict, start bool) {

@@ -4,12 +4,12 @@ package command
 
 import (
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/fork"
@@ -54,7 +54,7 @@ func newParser(scene *story.Scene, s *lang.Scenario) *parser {
 }
 
 // healsNumber matches a line that heals a step by its number.
-var healsNumber = regexp.MustCompile(`^heal +step[- ]([0-9]+)$`)
+var healsNumber = lazy.Regexp(`^heal +step[- ]([0-9]+)$`)
 
 // withStepNumber lets "heal step-2" and "heal step 2" mean the step that has no name of its own.
 func (t *parser) withStepNumber(line string) string {

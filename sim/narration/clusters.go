@@ -2,10 +2,10 @@ package narration
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/record"
@@ -119,7 +119,7 @@ func (c *chorus) moments() []Moment {
 }
 
 // ordinary matches the first words that have a capital letter only because they begin a sentence.
-var ordinary = regexp.MustCompile(`^(The|That|An?|All|Both|No|Nothing|Nobody|None|Some|Someone|Something|Every|One|Two|Power|Whatever|Writes|Reads|Clients)\b`)
+var ordinary = lazy.Regexp(`^(The|That|An?|All|Both|No|Nothing|Nobody|None|Some|Someone|Something|Every|One|Two|Power|Whatever|Writes|Reads|Clients)\b`)
 
 // within puts the name of a cluster before a sentence.
 func within(cluster, sentence string) string {

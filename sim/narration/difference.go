@@ -1,9 +1,10 @@
 package narration
 
 import (
-	"regexp"
 	"slices"
 	"time"
+
+	"statefulsim/controller/lazy"
 )
 
 // Difference is where the stories of two runs part.
@@ -41,10 +42,10 @@ func firstAlone(moments, others []Moment) *Moment {
 }
 
 // figures matches a number that stands alone, unlike the ordinal of a pod.
-var figures = regexp.MustCompile(` \d[\d.,]*`)
+var figures = lazy.Regexp(` \d[\d.,]*`)
 
 // asides matches what a sentence adds about its subject.
-var asides = regexp.MustCompile(` \([^)]*\)|(?i:the (?:primary|leader) )\b`)
+var asides = lazy.Regexp(` \([^)]*\)|(?i:the (?:primary|leader) )\b`)
 
 // gist returns what two sentences about the same thing have in common.
 func gist(text string) string { return withoutFigures(asides.ReplaceAllString(text, "")) }

@@ -2,10 +2,10 @@ package narration
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
@@ -75,7 +75,7 @@ type line struct {
 }
 
 // ordinals matches the ordinals in the names of pods.
-var ordinals = regexp.MustCompile(`-\d+\b`)
+var ordinals = lazy.Regexp(`-\d+\b`)
 
 // linesOf returns the lines by which drafts count as the same. If something keeps happening to one pod after another, it does not matter to which.
 func linesOf(drafts []*draft) []line {

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/record"
@@ -128,7 +128,7 @@ func withoutSlight(all []outage) []outage {
 }
 
 // span matches the end of the name of a part that is a range: "users 1-1000".
-var span = regexp.MustCompile(` (\d+)-(\d+)$`)
+var span = lazy.Regexp(` (\d+)-(\d+)$`)
 
 // keysIn returns the size of a part in proportion to the others. Keys are spread evenly over parts that are not ranges.
 func keysIn(part string) int {

@@ -2,11 +2,11 @@ package narration
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/jobs"
@@ -126,7 +126,7 @@ func list(names []string) string {
 }
 
 // invalid matches what the API server says around the reason why it rejects an object.
-var invalid = regexp.MustCompile(`^The \w+ "[^"]*" is invalid: |Invalid value: \{.*\}: `)
+var invalid = lazy.Regexp(`^The \w+ "[^"]*" is invalid: |Invalid value: \{.*\}: `)
 
 // brief returns the part of an error that people read: without its wrappers, and at most a line long.
 func brief(message string) string {

@@ -6,13 +6,13 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 	"unicode/utf8"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/narration"
@@ -269,7 +269,7 @@ func participant(e *record.Event) string {
 }
 
 // endWord matches the word that ends blocks of a diagram in any position.
-var endWord = regexp.MustCompile(`(?i)\bend\b`)
+var endWord = lazy.Regexp(`(?i)\bend\b`)
 
 // mermaidText returns text for a diagram. Every character that could be read as syntax is written as its number.
 func mermaidText(s string) string {

@@ -4,12 +4,12 @@ import (
 	"bufio"
 	"io"
 	"math"
-	"regexp"
 	"strings"
 	"time"
 
 	"github.com/charmbracelet/x/ansi"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/sim/record"
 )
@@ -44,7 +44,7 @@ func (p *page) instant(at time.Duration) string {
 }
 
 // instantInText matches an instant that a message gives in seconds.
-var instantInText = regexp.MustCompile(`\b(at|since|until) ([0-9]+(?:\.[0-9]+)?) s\b`)
+var instantInText = lazy.Regexp(`\b(at|since|until) ([0-9]+(?:\.[0-9]+)?) s\b`)
 
 // redialled gives the instants in a message the form of the others on the page.
 func (p *page) redialled(text string) string {

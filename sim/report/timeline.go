@@ -1,12 +1,12 @@
 package report
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/sim/record"
 	"statefulsim/sim/story"
@@ -100,7 +100,7 @@ func again(all []*entry, e *record.Event, text string, level record.Level) *entr
 }
 
 // particular are words that differ between events of one kind: names of pods, and amounts.
-var particular = regexp.MustCompile(`\S*[0-9]\S*`)
+var particular = lazy.Regexp(`\S*[0-9]\S*`)
 
 // told reports whether a later part of the report repeats the event, as for an expectation that held.
 func told(e *record.Event) bool { return e.Verb == trace.VerbJudge && e.Reason == trace.ReasonPassed }

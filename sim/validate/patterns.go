@@ -1,13 +1,13 @@
 package validate
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/printer"
@@ -53,9 +53,9 @@ func likelyImage(pattern string, images []string) string {
 
 var (
 	// imageField matches an image in YAML or JSON, and in a JSON patch, whichever of path and value comes first.
-	imageField = regexp.MustCompile(`(?:\bimage|/image[\\"']*, *[\\"']*value)[\\"']*: *[\\"']*([^\s\\"',{}]+)|value[\\"']*: *[\\"']*([^\s\\"',{}]+)[^{}\n]*/image\b`)
+	imageField = lazy.Regexp(`(?:\bimage|/image[\\"']*, *[\\"']*value)[\\"']*: *[\\"']*([^\s\\"',{}]+)|value[\\"']*: *[\\"']*([^\s\\"',{}]+)[^{}\n]*/image\b`)
 	// imageArgument matches an image in the arguments of kubectl set image, run or create.
-	imageArgument = regexp.MustCompile(`[ "'](?:--image[= ]|[\w*][\w-]*=)([^\s\\"',{}]+)`)
+	imageArgument = lazy.Regexp(`[ "'](?:--image[= ]|[\w*][\w-]*=)([^\s\\"',{}]+)`)
 )
 
 // imagesOf returns the images that a scenario names. It returns none if programs may come up with others during the run.

@@ -4,12 +4,13 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/base64"
-	"regexp"
+
+	"statefulsim/controller/lazy"
 )
 
 var (
-	ownPolicy = regexp.MustCompile(`<meta http-equiv="Content-Security-Policy"[^>]*>\n?`)
-	inline    = regexp.MustCompile(`(?s)<script>(.*?)</script>|<style>(.*?)</style>`)
+	ownPolicy = lazy.Regexp(`<meta http-equiv="Content-Security-Policy"[^>]*>\n?`)
+	inline    = lazy.Regexp(`(?s)<script>(.*?)</script>|<style>(.*?)</style>`)
 )
 
 // guarded returns a page with the site's policy, before anything that the policy is about.

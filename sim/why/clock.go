@@ -2,17 +2,17 @@ package why
 
 import (
 	"errors"
-	"regexp"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
 // Findings give instants in exact seconds, which scripts read in their JSON. The word before a number tells an instant from a length.
 var (
-	instants = regexp.MustCompile(`\b(?:[Aa]t|[Ss]ince|until|before|at about|as of|not of|(?:copy|one|last|snapshot \S+) from|between [\d.]+ s and|from [\d.]+ s to) \d+(?:\.\d+)? s\b`)
-	inSecs   = regexp.MustCompile(`\d+(?:\.\d+)? s\b`)
+	instants = lazy.Regexp(`\b(?:[Aa]t|[Ss]ince|until|before|at about|as of|not of|(?:copy|one|last|snapshot \S+) from|between [\d.]+ s and|from [\d.]+ s to) \d+(?:\.\d+)? s\b`)
+	inSecs   = lazy.Regexp(`\d+(?:\.\d+)? s\b`)
 )
 
 // Clocked returns a text of this package with its instants as the story of a run of that length has them. A length of 0 leaves them exact.
@@ -35,7 +35,7 @@ func clock(at, run time.Duration) string {
 	return words.Clock(at, run)
 }
 
-var onClock = regexp.MustCompile(`^(?:(\d+):)?(\d+):([0-5]\d(?:\.\d+)?)$`)
+var onClock = lazy.Regexp(`^(?:(\d+):)?(\d+):([0-5]\d(?:\.\d+)?)$`)
 
 // ParseClock reads an instant as it is shown ("76.7 s", "7:00", "2:29:58") or as a duration ("90s", "5m").
 func ParseClock(text string) (time.Duration, error) {

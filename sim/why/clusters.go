@@ -2,12 +2,12 @@ package why
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/record"
 )
 
@@ -73,7 +73,7 @@ func (f *Finding) in(cluster string) {
 }
 
 // tool matches the name of a program that talks to a cluster, where it begins a command.
-var tool = regexp.MustCompile(`(^|\| |\$\()(kubectl|velero|helm) `)
+var tool = lazy.Regexp(`(^|\| |\$\()(kubectl|velero|helm) `)
 
 // contextFlags has the flag with which each of these programs chooses its cluster.
 var contextFlags = map[string]string{"kubectl": "--context", "velero": "--kubecontext", "helm": "--kube-context"}

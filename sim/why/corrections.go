@@ -7,13 +7,14 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/database/release"
 )
 
 // correction is what to change in a script whose tool refuses to do it as it is written.
 type correction struct {
 	says  string                   // what is in the error
-	call  *regexp.Regexp           // what to change; nil if that is not known
+	call  *lazy.Pattern            // what to change; nil if that is not known
 	with  func(call string) string // the call as it should be
 	is    string                   // what is changed: "psql instead of pg_restore"
 	hand  string                   // the same for somebody whose script cannot be changed here
@@ -32,12 +33,12 @@ var corrections = []correction{
 		is: "pg_restore instead of psql", hand: "restore the dump with pg_restore",
 	},
 	{ // postgresql.org/docs/current/app-dropdb.html, --force
-		says: "is being accessed by other users", call: regexp.MustCompile(`\bdropdb `), with: func(string) string { return "dropdb --force " }, since: 13,
+		says: "is being accessed by other users", call: lazy.Regexp(`\bdropdb `), with: func(string) string { return "dropdb --force " }, since: 13,
 		is: "dropdb --force", notes: []string{"disconnects all clients"},
 		hand: "stop whatever is connected to the database, for example by scaling its Deployment to 0, then rerun the Job",
 	},
 	{ // postgresql.org/docs/current/sql-dropdatabase.html
-		says: "is being accessed by other users", call: regexp.MustCompile(`(?i)\bdrop database (if exists )?(\\?"[\w-]+\\?"|[\w-]+)`), with: func(call string) string { return call + " WITH (FORCE)" }, since: 13,
+		says: "is being accessed by other users", call: lazy.Regexp(`(?i)\bdrop database (if exists )?(\\?"[\w-]+\\?"|[\w-]+)`), with: func(call string) string { return call + " WITH (FORCE)" }, since: 13,
 		is: "DROP DATABASE … WITH (FORCE)", notes: []string{"disconnects all clients"},
 		hand: "stop whatever is connected to the database, for example by scaling its Deployment to 0, then rerun the Job",
 	},
@@ -54,50 +55,50 @@ var corrections = []correction{
 		is: "no createdb", hand: "remove the statement that creates the database, or drop the database first",
 	},
 	{ // dev.mysql.com/doc/refman/8.4/en/create-database.html
-		says: "database exists", call: regexp.MustCompile(`(?i)\bcreate database `), with: func(call string) string { return call + "IF NOT EXISTS " },
+		says: "database exists", call: lazy.Regexp(`(?i)\bcreate database `), with: func(call string) string { return call + "IF NOT EXISTS " },
 		is: "CREATE DATABASE IF NOT EXISTS", hand: "remove the statement that creates the database",
 	},
 	{ // mysql: client/mysqladmin.cc:drop_db
-		says: "aborting database drop", call: regexp.MustCompile(`\b(mysqladmin|mariadb-admin) `), with: func(call string) string { return call + "--force " },
+		says: "aborting database drop", call: lazy.Regexp(`\b(mysqladmin|mariadb-admin) `), with: func(call string) string { return call + "--force " },
 		is: "the option --force", hand: "run the command with --force",
 	},
 	{ // postgresql.org/docs/current/app-pgrestore.html, --if-exists
-		says: "--if-exists requires option -c/--clean", call: regexp.MustCompile(`--if-exists`), with: func(string) string { return "--clean --if-exists" },
+		says: "--if-exists requires option -c/--clean", call: lazy.Regexp(`--if-exists`), with: func(string) string { return "--clean --if-exists" },
 		is: "the option --clean", hand: "add --clean",
 	},
 	{ // postgresql.org/docs/current/app-pgdump.html, --jobs
-		says: "parallel backup only supported by the directory format", call: regexp.MustCompile(` (-j ?|--jobs[= ])\d+`), with: func(string) string { return "" },
+		says: "parallel backup only supported by the directory format", call: lazy.Regexp(` (-j ?|--jobs[= ])\d+`), with: func(string) string { return "" },
 		is: "no option --jobs", hand: "use -Fd, which writes a directory, or leave out --jobs",
 	},
 	{ // postgresql.org/docs/current/app-pgbasebackup.html, --format
-		says: "cannot stream write-ahead logs", call: regexp.MustCompile(`\bpg_basebackup [^|;&<>()\n]*[^|;&<>()\s]`), with: func(call string) string {
+		says: "cannot stream write-ahead logs", call: lazy.Regexp(`\bpg_basebackup [^|;&<>()\n]*[^|;&<>()\s]`), with: func(call string) string {
 			return regexp.MustCompile(` (-X ?|--wal-method[= ])s\w*`).ReplaceAllString(call, "") + " -X fetch"
 		}, is: "pg_basebackup -X fetch", hand: "add -X fetch",
 	},
 	{ // mongodb.com/docs/database-tools/mongodump, --oplog
-		says: "--oplog mode only supported on full dumps", call: regexp.MustCompile(` (-d ?|--db[= ])\S+`), with: func(string) string { return "" },
+		says: "--oplog mode only supported on full dumps", call: lazy.Regexp(` (-d ?|--db[= ])\S+`), with: func(string) string { return "" },
 		is: "no option --db", hand: "dump all databases or leave out --oplog",
 	},
 	{ // mongodb.com/docs/database-tools/mongorestore, --gzip
-		says: "gzip: invalid header", call: regexp.MustCompile(` --gzip`), with: func(string) string { return "" },
+		says: "gzip: invalid header", call: lazy.Regexp(` --gzip`), with: func(string) string { return "" },
 		is: "no option --gzip", hand: "leave out --gzip: the dump is not compressed",
 	},
 	{ // mongodb.com/docs/database-tools/mongorestore, --gzip
-		says: "mongorestore: the input is compressed", call: regexp.MustCompile(`\bmongorestore `), with: func(string) string { return "mongorestore --gzip " },
+		says: "mongorestore: the input is compressed", call: lazy.Regexp(`\bmongorestore `), with: func(string) string { return "mongorestore --gzip " },
 		is: "mongorestore --gzip", hand: "decompress the dump first",
 	},
 	{ // gnu.org/software/bash/manual, PIPESTATUS
 		says: "ended by SIGPIPE", hand: "run this one pipeline under set +o pipefail and check only its last command's status; or have that command read a file",
 	},
 	{ // clients read SQL as it is
-		says: "the input is compressed", call: regexp.MustCompile(`\b(psql|mysql|mariadb|pg_restore) [^|;&()\n]*\.gz\b`), with: unpacked,
+		says: "the input is compressed", call: lazy.Regexp(`\b(psql|mysql|mariadb|pg_restore) [^|;&()\n]*\.gz\b`), with: unpacked,
 		is: "gunzip before it", hand: "decompress the dump first",
 	},
 }
 
 // callOf matches how a script calls a program, with all its arguments.
-func callOf(program string) *regexp.Regexp {
-	return regexp.MustCompile(`\b` + program + `( [^|;&<>()\n]*)`)
+func callOf(program string) *lazy.Pattern {
+	return lazy.Regexp(`\b` + program + `( [^|;&<>()\n]*)`)
 }
 
 // corrected proposes what the error of a tool asks for, and reports whether that is known.

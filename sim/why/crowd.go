@@ -2,7 +2,6 @@ package why
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -11,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/condition"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/store"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
@@ -114,4 +114,4 @@ func (s *scan) way(pod *corev1.Pod) string {
 }
 
 // numbered matches words that differ between things that are alike: the names of pods, nodes and volumes, and times.
-var numbered = regexp.MustCompile(`\S*[0-9]\S*`)
+var numbered = lazy.Regexp(`\S*[0-9]\S*`)

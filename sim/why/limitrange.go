@@ -2,20 +2,20 @@ package why
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/trace"
 )
 
 // The words of plugin/pkg/admission/limitranger/admission.go:minConstraint, maxConstraint.
-var bounded = regexp.MustCompile(`(minimum|maximum) (\S+) usage per (\S+) is ([^\s,]+?)(?:\.  No (?:request|limit) is specified|, but (?:request|limit) is ([^\s,\]]+))`)
+var bounded = lazy.Regexp(`(minimum|maximum) (\S+) usage per (\S+) is ([^\s,]+?)(?:\.  No (?:request|limit) is specified|, but (?:request|limit) is ([^\s,\]]+))`)
 
 // place is where a LimitRange has a value.
 type place struct {

@@ -1,17 +1,17 @@
 package why
 
 import (
-	"regexp"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/trace"
 )
 
 // The remedies of a Redis Cluster name pods. The real commands take addresses and node IDs.
 var (
-	meets   = regexp.MustCompile(`^CLUSTER MEET (\S+) (\d+)$`)
-	forgets = regexp.MustCompile(`^CLUSTER FORGET (\S+)$`)
-	podPort = regexp.MustCompile(`([\w.-]+-\d+)(:\d+)`)
+	meets   = lazy.Regexp(`^CLUSTER MEET (\S+) (\d+)$`)
+	forgets = lazy.Regexp(`^CLUSTER FORGET (\S+)$`)
+	podPort = lazy.Regexp(`([\w.-]+-\d+)(:\d+)`)
 )
 
 // namespaceFlag returns the flag for the namespace of a member's pod.

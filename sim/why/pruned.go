@@ -1,8 +1,7 @@
 package why
 
 import (
-	"regexp"
-
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
@@ -10,7 +9,7 @@ import (
 )
 
 // missingSnapshot matches the line in the log of a backup whose snapshot is gone.
-var missingSnapshot = regexp.MustCompile(`failed to get volumesnapshot ([^/]+)/([^:]+): .* not found`)
+var missingSnapshot = lazy.Regexp(`failed to get volumesnapshot ([^/]+)/([^:]+): .* not found`)
 
 // snapshotDeleted returns the deletion of the snapshot that a line of Velero's log misses, or nil.
 func (s *scan) snapshotDeleted(line *record.Event) *record.Event {

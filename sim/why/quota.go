@@ -3,7 +3,6 @@ package why
 import (
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/store"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
@@ -19,8 +19,8 @@ import (
 
 // The words of k8s.io/apiserver pkg/admission/plugin/resourcequota/controller.go:CheckRequest.
 var (
-	exceeded = regexp.MustCompile(`exceeded quota: ([^,]+), requested: (\S+), used: (\S+), limited: ([^\s\]]+)`)
-	unsaid   = regexp.MustCompile(`failed quota: ([^:]+): must specify ([^\]]+)`)
+	exceeded = lazy.Regexp(`exceeded quota: ([^,]+), requested: (\S+), used: (\S+), limited: ([^\s\]]+)`)
+	unsaid   = lazy.Regexp(`failed quota: ([^:]+): must specify ([^\]]+)`)
 )
 
 // byQuota explains a pod or a claim for which a ResourceQuota has no room left.

@@ -2,21 +2,21 @@ package why
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/store"
 	"statefulsim/sim/internal/workload"
 )
 
 // hostOption matches how a script names the server of its tool.
-var hostOption = regexp.MustCompile(`(--host[= ]|-h ?)"?([\w.-]+)"?( --port[= ]\d+)?`)
+var hostOption = lazy.Regexp(`(--host[= ]|-h ?)"?([\w.-]+)"?( --port[= ]\d+)?`)
 
 // replicaSet matches how mongod is told the name of its replica set.
-var replicaSet = regexp.MustCompile(`(?:--replSet[= ]+|replSetName: *)"?([\w-]+)`)
+var replicaSet = lazy.Regexp(`(?:--replSet[= ]+|replSetName: *)"?([\w-]+)`)
 
 // toPrimary proposes the way to the primary for a Job that has reached another member: a Service that leads there or, for the tools of MongoDB, the names of all
 // members, among which they look for it themselves (mongodb.com/docs/database-tools/mongorestore, --host). It reports whether there is one.

@@ -9,10 +9,10 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/source"
 )
@@ -56,7 +56,7 @@ func HandedIn(paths []string) (class []*Progress, wrong scenarios.Problems) {
 }
 
 // lessonsKey matches the key that only progress files have.
-var lessonsKey = regexp.MustCompile(`(?m)^lessons:`)
+var lessonsKey = lazy.Regexp(`(?m)^lessons:`)
 
 // holdsProgress reports whether a file in a directory is a progress file, perhaps a broken one, and not a solution beside it.
 func holdsProgress(file string) bool {

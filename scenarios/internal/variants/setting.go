@@ -2,11 +2,11 @@ package variants
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
@@ -212,7 +212,7 @@ func (s *setting) inObject(n *source.Node) (name string, path []string) {
 	return "", nil
 }
 
-var afterName = regexp.MustCompile(`^[.[]`)
+var afterName = lazy.Regexp(`^[.[]`)
 
 // nowhere returns the problem of a setting that matched nothing in any run, or nil.
 func (s *setting) nowhere() *source.Problem {

@@ -3,10 +3,10 @@ package variants
 import (
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
@@ -19,7 +19,7 @@ type Variables struct {
 	used map[string]bool // shared by all runs of the file
 }
 
-var variableName = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9_]*$`)
+var variableName = lazy.Regexp(`^[A-Za-z][A-Za-z0-9_]*$`)
 
 // define sets a variable. Its value can refer to earlier variables.
 func (v *Variables) define(k source.Key, value *source.Node, report func(source.Problem)) {

@@ -2,7 +2,6 @@ package ksm
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/store"
 )
 
@@ -83,7 +83,7 @@ func (o *out) quantities(list corev1.ResourceList, labels ...string) {
 	}
 }
 
-var notInLabelNames = regexp.MustCompile(`[^a-zA-Z0-9_]`)
+var notInLabelNames = lazy.Regexp(`[^a-zA-Z0-9_]`)
 
 // resources adds a sample for each resource of a node or a container, with its unit. Only CPU has fractions.
 func (o *out) resources(list corev1.ResourceList, labels ...string) {

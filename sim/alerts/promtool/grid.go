@@ -3,13 +3,13 @@ package promtool
 import (
 	"context"
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/prometheus/prometheus/model/labels"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/alerts/rules"
 	"statefulsim/sim/alerts/series"
 )
@@ -30,7 +30,7 @@ type cell struct {
 }
 
 // instants matches the metrics whose values are times, which have to move with the clock.
-var instants = regexp.MustCompile(`_(created|time|timestamp)(_seconds)?$`)
+var instants = lazy.Regexp(`_(created|time|timestamp)(_seconds)?$`)
 
 // resample returns the series that some rules read, with their latest value at each instant of the grid.
 func resample(db *series.DB, readBy *rules.Set, origin, until time.Duration) (all []*sampled) {

@@ -3,11 +3,11 @@ package rules
 import (
 	"fmt"
 	"math"
-	"regexp"
 	"time"
 
 	"github.com/prometheus/prometheus/promql/parser"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
@@ -47,9 +47,9 @@ type bounds struct {
 
 // The metrics whose values are known, from the documentation of kube-state-metrics and of the exporters.
 var (
-	flags = regexp.MustCompile(`^(up|(mysql|pg|redis|mongodb|cnpg_collector)_up|etcd_server_has_leader|kube_\w+_(info|owner|status_phase|status_condition|reason)|` +
+	flags = lazy.Regexp(`^(up|(mysql|pg|redis|mongodb|cnpg_collector)_up|etcd_server_has_leader|kube_\w+_(info|owner|status_phase|status_condition|reason)|` +
 		`kube_pod_(container_)?status_(ready|scheduled|running|waiting|terminated)|kube_node_spec_(taint|unschedulable)|kube_job_(complete|failed))$`)
-	counts = regexp.MustCompile(`^kube_\w+_(total|replicas|replicas_\w+)$`)
+	counts = lazy.Regexp(`^kube_\w+_(total|replicas|replicas_\w+)$`)
 )
 
 func (w *world) boundsOf(expr parser.Expr) bounds {

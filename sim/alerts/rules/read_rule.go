@@ -4,13 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 	"unicode/utf8"
 
 	"github.com/prometheus/prometheus/promql"
 	"github.com/prometheus/prometheus/promql/parser"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
 )
@@ -93,7 +93,7 @@ func within(n *source.Node, text string, offset int) source.Place {
 }
 
 // templatePlace matches how text/template begins an error.
-var templatePlace = regexp.MustCompile(`^template: [^:]*:\d+: `)
+var templatePlace = lazy.Regexp(`^template: [^:]*:\d+: `)
 
 func (r *reader) templates(rule *Rule, n *source.Node, what string) {
 	if n == nil {

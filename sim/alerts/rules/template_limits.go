@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	tree "text/template/parse"
+
+	"statefulsim/controller/lazy"
 )
 
 // Prometheus runs a template without limits, and its package takes only a text. So the text is rewritten to call a meter wherever it works.
@@ -103,7 +105,7 @@ func (m *meter) size(v reflect.Value) int {
 }
 
 // directive matches what stands before a verb of printf; width, a width or a precision in that.
-var directive, width = regexp.MustCompile(`%[-+# .*\[\]\d]*`), regexp.MustCompile(`\d+|\*`)
+var directive, width = lazy.Regexp(`%[-+# .*\[\]\d]*`), lazy.Regexp(`\d+|\*`)
 
 // formatted returns the most bytes that printf can make. Each verb can name any argument, and a width holds for each element of that.
 func (m *meter) formatted(format string, args []any) (bytes float64) {

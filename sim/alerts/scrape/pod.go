@@ -2,7 +2,6 @@ package scrape
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -10,6 +9,7 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
@@ -86,7 +86,7 @@ func (w *world) watch(t *target, c *corev1.Container, database *corev1.Pod) {
 	t.watches = trace.Name(database.Namespace, identity.SetOf(database))
 }
 
-var hostNames = regexp.MustCompile(`[a-z0-9][a-z0-9-]*`)
+var hostNames = lazy.Regexp(`[a-z0-9][a-z0-9-]*`)
 
 // watchedBy returns a pod of the database that an exporter in a pod of its own watches, and the Service that its flags name. If they name
 // none, it is the first database in its namespace that fits.

@@ -2,10 +2,10 @@ package against
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/source"
@@ -139,7 +139,7 @@ func differingLine(was, is string) (old, now any, line int) {
 	return nil, nil, line
 }
 
-var blockHead = regexp.MustCompile(`(^|\s)\|[-+0-9]*\s*(#.*)?$`)
+var blockHead = lazy.Regexp(`(^|\s)\|[-+0-9]*\s*(#.*)?$`)
 
 // opensBlock tells whether a text begins below a line, and has its lines as the file has them.
 func opensBlock(files *scenarios.Given, at source.Pos) bool {

@@ -4,9 +4,10 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"unicode/utf8"
+
+	"statefulsim/controller/lazy"
 )
 
 // step leads from a value of a manifest to a part of it: to a key of a mapping, or to an entry of a list.
@@ -100,10 +101,10 @@ func written(tree any, path []step) (text string) {
 	return text
 }
 
-var plainKey = regexp.MustCompile(`^[\w-]+$`)
+var plainKey = lazy.Regexp(`^[\w-]+$`)
 
 // notASCII matches characters that JSON allows unescaped, and YAML only in part.
-var notASCII = regexp.MustCompile(`[\x7f-\x{ffff}]`)
+var notASCII = lazy.Regexp(`[\x7f-\x{ffff}]`)
 
 // encode returns a value as JSON that is YAML, too. Equal values give equal bytes.
 func encode(value any) []byte {

@@ -3,10 +3,11 @@ package against
 import (
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // series is a major and a minor version.
@@ -48,7 +49,7 @@ type release struct {
 	least, most series
 }
 
-var tagged = regexp.MustCompile(`([^/:]+):v?(([0-9]{1,2})(?:\.([0-9]{1,2}))?)(?:[-._][^/]*)?$`)
+var tagged = lazy.Regexp(`([^/:]+):v?(([0-9]{1,2})(?:\.([0-9]{1,2}))?)(?:[-._][^/]*)?$`)
 
 func releaseOf(image string) (r release, known bool) {
 	name, _, _ := strings.Cut(image, "@")

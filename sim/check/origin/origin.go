@@ -6,9 +6,9 @@ import (
 	"bytes"
 	"fmt"
 	"io/fs"
-	"regexp"
 	"slices"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/source"
 )
@@ -48,7 +48,7 @@ func (p Place) String() string {
 }
 
 // sourceComment is the first line of each document that "helm template" prints. The path begins with the name of the chart.
-var sourceComment = regexp.MustCompile(`^# Source: ([^/:\s]+/(?:charts/[^/]+/)*(?:templates|crds)/.*\S)`)
+var sourceComment = lazy.Regexp(`^# Source: ([^/:\s]+/(?:charts/[^/]+/)*(?:templates|crds)/.*\S)`)
 
 // templateAt returns the template of the document that has a line; "" if it names none.
 func templateAt(data []byte, line int) (template string) {

@@ -6,10 +6,10 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"sync"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/format/sarif"
 )
 
@@ -96,7 +96,7 @@ func (r Repository) inChart(name string) (file string) {
 }
 
 // chartName finds the name in a Chart.yaml. Helm's comments have that, and the directory may have another.
-var chartName = regexp.MustCompile(`(?m)^name:\s*["']?([^\s"']+)`)
+var chartName = lazy.Regexp(`(?m)^name:\s*["']?([^\s"']+)`)
 
 // deepest is how far below the root a chart is looked for: outside a repository, the root may be somebody's home.
 const deepest = 6

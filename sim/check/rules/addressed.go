@@ -2,12 +2,12 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
@@ -16,8 +16,8 @@ import (
 
 // configDB finds where a mongos is configured to look for the members that have the data of its cluster: the name of their replica set, and their addresses (MongoDB manual, mongos, --configdb). numeric finds those without names.
 var (
-	configDB = regexp.MustCompile(`(?i)--configdb["']?[\s=]+["']?([\w.-]+)/([^\s"']+)`)
-	numeric  = regexp.MustCompile(`^(?:[0-9]{1,3}\.){3}[0-9]{1,3}:[0-9]+$`)
+	configDB = lazy.Regexp(`(?i)--configdb["']?[\s=]+["']?([\w.-]+)/([^\s"']+)`)
+	numeric  = lazy.Regexp(`^(?:[0-9]{1,3}\.){3}[0-9]{1,3}:[0-9]+$`)
 )
 
 // addressed finds a mongos that is told the pods of another set by their addresses, of which each is new when its pod is replaced.

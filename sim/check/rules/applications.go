@@ -3,11 +3,11 @@ package rules
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 )
 
@@ -18,7 +18,7 @@ func (s *subject) runs(name string) bool {
 }
 
 // alertmanagerPort finds where an Alertmanager listens for its peers.
-var alertmanagerPort = regexp.MustCompile(`--cluster\.listen-address[=\s]\S*:([0-9]+)`)
+var alertmanagerPort = lazy.Regexp(`--cluster\.listen-address[=\s]\S*:([0-9]+)`)
 
 // unheard finds several Alertmanagers that are not configured with each other (prometheus/alertmanager: README.md, "High Availability").
 func (s *subject) unheard() []Spot {
@@ -47,7 +47,7 @@ func (s *subject) unheard() []Spot {
 
 var (
 	// noWAL finds the setting that Loki keeps no log.
-	noWAL = regexp.MustCompile(`wal["']?:\s+enabled["']?:\s*false|wal-enabled=false`)
+	noWAL = lazy.Regexp(`wal["']?:\s+enabled["']?:\s*false|wal-enabled=false`)
 )
 
 // logless reports whether the set runs Loki that writes no log, and so has what it has not stored yet in memory alone.

@@ -2,20 +2,20 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/shell"
 	"statefulsim/sim/check/software"
 )
 
 var (
-	scriptOf  = regexp.MustCompile(`^-[a-z]*c$`)
-	forShells = regexp.MustCompile("[;|&<>$`\"'(]")
+	scriptOf  = lazy.Regexp(`^-[a-z]*c$`)
+	forShells = lazy.Regexp("[;|&<>$`\"'(]")
 )
 
 // oneWord reports whether a command has its arguments in its first word, which is the name of a program: there is none that is called so.
@@ -174,7 +174,7 @@ func (run command) misread(c *corev1.Container) Spot {
 
 // stops finds commands that do no more than the signal with which the official images of these programs are stopped (docker-library/postgres: Dockerfile-debian.template, STOPSIGNAL, which the
 // images have since version 13; MySQL manual, "The Server Shutdown Process"; redis.io: "Redis signal handling").
-var stops = regexp.MustCompile(`^(?:\S*/)?(?:pg_ctl\s.*\bstop\b.*|(?:mysqladmin|mariadb-admin)\s.*\bshutdown|(?:redis|valkey)-cli\s(?:.*\s)?shutdown)$`)
+var stops = lazy.Regexp(`^(?:\S*/)?(?:pg_ctl\s.*\bstop\b.*|(?:mysqladmin|mariadb-admin)\s.*\bshutdown|(?:redis|valkey)-cli\s(?:.*\s)?shutdown)$`)
 
 // needed takes a preStop hook out that was to do no more than the kubelet does after it.
 func (run command) needed(found Spot, c *corev1.Container, words []string) Spot {
@@ -209,7 +209,7 @@ func (m *Manifests) neverReady(s *Set) string {
 // slow finds programs that start a virtual machine first, which takes seconds where the CPU is busy or limited: mongosh that of Node.js (https://github.com/bitnami/charts/issues/10264,
 // https://github.com/portworx/helm/issues/950), nodetool, cypher-shell and the tools of ZooKeeper and Kafka that of Java (apache/cassandra: bin/nodetool; apache/zookeeper: bin/zkServer.sh; apache/kafka:
 // bin/kafka-run-class.sh; Confluent's images have them without the .sh), and those of RabbitMQ that of Erlang (rabbitmq/diy-kubernetes-examples: gke/statefulset.yaml gives them 10 and 15 s).
-var slow = regexp.MustCompile(`\b(mongosh|rabbitmq-diagnostics|rabbitmqctl|nodetool|cypher-shell|zkServer\.sh|kafka-[a-z-]+\.sh|kafka-(?:topics|broker-api-versions|metadata-quorum|cluster|configs|consumer-groups|features|log-dirs))(?:\s|$)`)
+var slow = lazy.Regexp(`\b(mongosh|rabbitmq-diagnostics|rabbitmqctl|nodetool|cypher-shell|zkServer\.sh|kafka-[a-z-]+\.sh|kafka-(?:topics|broker-api-versions|metadata-quorum|cluster|configs|consumer-groups|features|log-dirs))(?:\s|$)`)
 
 // costly reports whether a probe starts such a program each time, which takes about a second of CPU.
 func costly(p *corev1.Probe) bool {
@@ -234,7 +234,7 @@ func behind(c *corev1.Container, words string) string {
 }
 
 // client finds programs that are there in a moment, unless the CPU is busy or limited: a second is little then for one that can have the server killed.
-var client = regexp.MustCompile(`\b(pg_isready|psql|mysqladmin|mariadb-admin|mysql|mariadb|healthcheck\.sh|redis-cli|valkey-cli|mongo)(?:\s|$)`)
+var client = lazy.Regexp(`\b(pg_isready|psql|mysqladmin|mariadb-admin|mysql|mariadb|healthcheck\.sh|redis-cli|valkey-cli|mongo)(?:\s|$)`)
 
 // slowShell finds probes that do not leave such a program the time to start. A livenessProbe does more harm than another one.
 func slowShell(s *subject) (spots []Spot) {

@@ -1,12 +1,12 @@
 package rules
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
 )
@@ -16,8 +16,8 @@ const sentinelPort = 26379
 
 var (
 	// question finds what a script asks a Redis Sentinel, and sentinelHost where: redis-cli -h sentinel -p 5000 sentinel get-master-addr-by-name, REDIS_SENTINEL_HOST=sentinel.
-	question     = regexp.MustCompile(`-cli\b[^\n|;&)]*(?:\bsentinel get-master|\s-p ?["']?26379\b)[^\n|;&)]*|(?:redis|valkey)_sentinel_host=[^\n]*`)
-	sentinelHost = regexp.MustCompile(`(?:\s-h\s*|_host=)["']?([a-z0-9][a-z0-9.-]*)`)
+	question     = lazy.Regexp(`-cli\b[^\n|;&)]*(?:\bsentinel get-master|\s-p ?["']?26379\b)[^\n|;&)]*|(?:redis|valkey)_sentinel_host=[^\n]*`)
+	sentinelHost = lazy.Regexp(`(?:\s-h\s*|_host=)["']?([a-z0-9][a-z0-9.-]*)`)
 )
 
 // AsksNobody reports whether the pods of a set ask a Redis Sentinel for their primary, and the manifests have none: no container, no Service and no "sentinel monitor". Nobody then
@@ -51,7 +51,7 @@ func (m *Manifests) AsksNobody(s *Set) (host string, is bool) {
 }
 
 // asksRole finds what a script asks to learn who is the primary.
-var asksRole = regexp.MustCompile(`get-master|sentinel["', ]+masters?\b|info["', ]+replication|-cli\b.*\brole\b`)
+var asksRole = lazy.Regexp(`get-master|sentinel["', ]+masters?\b|info["', ]+replication|-cli\b.*\brole\b`)
 
 // roleUnasked finds pods of Redis that take their role from their own files, whomever Sentinel has made the primary meanwhile. Sentinel knows a member by its address or its name, and tells only
 // those that it reaches whom to follow (redis/redis: src/sentinel.c, sentinelRefreshInstanceInfo).

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -10,6 +9,7 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/shell"
 	"statefulsim/scenarios/waits"
 	"statefulsim/sim/check/software"
@@ -84,11 +84,11 @@ func (m *Manifests) Awaits(s *Set) string {
 
 var (
 	// counting finds variables that a script counts up, and what a loop takes them from.
-	counting = regexp.MustCompile(`\bfor\s+(\w+)\s+in\b([^\n;]*)|\bfor\s*\(\(\s*(\w+)\s*=|\b(\w+)=\$\(\(\s*\$?\w+\s*\+|\(\(\s*(\w+)\s*\+[+=]|\blet\s+["']?(\w+)\+`)
+	counting = lazy.Regexp(`\bfor\s+(\w+)\s+in\b([^\n;]*)|\bfor\s*\(\(\s*(\w+)\s*=|\b(\w+)=\$\(\(\s*\$?\w+\s*\+|\(\(\s*(\w+)\s*\+[+=]|\blet\s+["']?(\w+)\+`)
 	// ownNumber finds what depends on the pod itself: it may wait for those before it.
-	ownNumber = regexp.MustCompile(`(?i)ordinal|hostname|pod_?name|index|my_?id`)
+	ownNumber = lazy.Regexp(`(?i)ordinal|hostname|pod_?name|index|my_?id`)
 	// numberedBy finds the name of a pod whose number is a variable, as ${SET}-${i} or db-$i.
-	numberedBy = regexp.MustCompile(`(?:\$\{?(\w+)[^\s}"']*\}?|\b([a-z0-9][a-z0-9-]*))["']?-["']?\$\{?(\w+)`)
+	numberedBy = lazy.Regexp(`(?:\$\{?(\w+)[^\s}"']*\}?|\b([a-z0-9][a-z0-9-]*))["']?-["']?\$\{?(\w+)`)
 
 	lookups = []string{"ping", "nslookup", "getent", "nc", "ncat", "dig", "host", "curl", "wget", "telnet"}
 )

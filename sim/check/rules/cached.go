@@ -8,13 +8,14 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 )
 
 var (
 	// lifetime finds settings that say how long something is cached, and queued those of what else people use Redis for.
-	lifetime = regexp.MustCompile(`(?i)^(?:\w+_)?CACHE_(?:\w+_)?(?:TTL|EXPIR\w*|MAX_?AGE)(?:_\w+)?$`)
-	queued   = regexp.MustCompile(`(?i)queue|session|broker|celery|sidekiq|bull|resque|pub_?sub|channel_layer`)
+	lifetime = lazy.Regexp(`(?i)^(?:\w+_)?CACHE_(?:\w+_)?(?:TTL|EXPIR\w*|MAX_?AGE)(?:_\w+)?$`)
+	queued   = lazy.Regexp(`(?i)queue|session|broker|celery|sidekiq|bull|resque|pub_?sub|channel_layer`)
 )
 
 // cachedFor is the setting by which all who are told the name of a Redis say that they cache something, while nothing says that they use it for more; "" if there is none.

@@ -1,12 +1,12 @@
 package rules
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
 )
@@ -151,7 +151,7 @@ func (m *Manifests) once(s *Set) string {
 }
 
 // beside are words in the names of containers and images that only watch a server, or pass on what it says.
-var beside = regexp.MustCompile(`exporter|metrics|backup|log|fluent|vector`)
+var beside = lazy.Regexp(`exporter|metrics|backup|log|fluent|vector`)
 
 // manages reports whether a container beside the server may make its members one cluster: it is named after the program, or calls itself a sidecar.
 func manages(c *corev1.Container, program *software.Program) bool {

@@ -3,7 +3,6 @@ package rules
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -11,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
@@ -106,7 +106,7 @@ func (t *Tip) Alone() bool {
 }
 
 // remark finds what the YAML of a piece of advice says to its reader.
-var remark = regexp.MustCompile(` {4}# .*`)
+var remark = lazy.Regexp(` {4}# .*`)
 
 // beside is what else to write, as comments, because it belongs elsewhere.
 func (t *Tip) beside() (text string) {

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -13,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check/software"
@@ -20,9 +20,9 @@ import (
 )
 
 var (
-	measures = regexp.MustCompile(`metrics|exporter|prom|monitor`)          // ports for metrics, by their names
-	reports  = regexp.MustCompile(`health|status|probe|liveness|readiness`) // ports that only tell how a server is
-	looksUp  = regexp.MustCompile(`^dns\b|discovery|peer|gossip|jgroups`)   // ports and Services by which names and members are found
+	measures = lazy.Regexp(`metrics|exporter|prom|monitor`)          // ports for metrics, by their names
+	reports  = lazy.Regexp(`health|status|probe|liveness|readiness`) // ports that only tell how a server is
+	looksUp  = lazy.Regexp(`^dns\b|discovery|peer|gossip|jgroups`)   // ports and Services by which names and members are found
 )
 
 // ForClients reports whether clients of the sets come by a Service: it leads to a port at which a server reads or writes for them, and not only to such for metrics, for

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
@@ -94,9 +95,9 @@ func (m *Manifests) ofNextcloud(s *Set) bool {
 }
 
 var (
-	dropsAny    = regexp.MustCompile(`\bmaxmemory-policy["',\s]+allkeys-`)
-	noSnapshots = regexp.MustCompile(`\bsave +(""|'')`)
-	appendOnly  = regexp.MustCompile(`\bappendonly +["']?yes`)
+	dropsAny    = lazy.Regexp(`\bmaxmemory-policy["',\s]+allkeys-`)
+	noSnapshots = lazy.Regexp(`\bsave +(""|'')`)
+	appendOnly  = lazy.Regexp(`\bappendonly +["']?yes`)
 )
 
 // noDataVolume finds databases whose data is gone with the pod: no claim template, and no other volume that outlives it.
@@ -263,7 +264,7 @@ func (s *subject) filesOnNode() []Spot {
 }
 
 // ofMachines finds further directories that belong to a node rather than to what runs there.
-var ofMachines = regexp.MustCompile(`^/$|^/(?:boot|opt/cni|tmp|var/(?:log|lib/(?:docker|containerd|kubelet|rancher|etcd)))(?:/|$)`)
+var ofMachines = lazy.Regexp(`^/$|^/(?:boot|opt/cni|tmp|var/(?:log|lib/(?:docker|containerd|kubelet|rancher|etcd)))(?:/|$)`)
 
 // drives are the directories of the node that the server mounts where it has one of them but for a number, as the drives of MinIO, with that one.
 func (s *subject) drives(one *corev1.VolumeMount) []corev1.VolumeMount {
@@ -272,7 +273,7 @@ func (s *subject) drives(one *corev1.VolumeMount) []corev1.VolumeMount {
 	})
 }
 
-var digits = regexp.MustCompile(`[0-9]+`)
+var digits = lazy.Regexp(`[0-9]+`)
 
 // oneClaim finds databases whose pods all keep their data in one claim, each as if it were alone there.
 func oneClaim(s *subject) []Spot {
@@ -295,7 +296,7 @@ func oneClaim(s *subject) []Spot {
 const ownDirectory = `/[^\s"'=]*\$[({]*(?:hostname|(?:my_)?pod_?name)`
 
 // uploading finds servers that are configured to put their data into an object store: Thanos, Loki, Mimir, Tempo.
-var uploading = regexp.MustCompile(`objstore\.config|(?:object_store|backend)["']?\s*:\s*["']?(?:s3|gcs|azure|swift)\b`)
+var uploading = lazy.Regexp(`objstore\.config|(?:object_store|backend)["']?\s*:\s*["']?(?:s3|gcs|azure|swift)\b`)
 
 // Uploads reports whether the set's pods are configured to do so.
 func (m *Manifests) Uploads(s *Set) bool { return uploading.MatchString(m.said(s)) }

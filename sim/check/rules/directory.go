@@ -2,12 +2,12 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/surroundings"
@@ -86,7 +86,7 @@ func (m *Manifests) OnMachines(s *Set) bool {
 }
 
 // ofMachine finds the labels that usually name one node.
-var ofMachine = regexp.MustCompile(`(?:host(?:name)?|node|node-?(?:name|id)|machine|name)$`)
+var ofMachine = lazy.Regexp(`(?:host(?:name)?|node|node-?(?:name|id)|machine|name)$`)
 
 // NodeLabel is the label by which a node has the data of a set in a directory, if that may be the label of several nodes; "" if there is none.
 func (m *Manifests) NodeLabel(s *Set) string {

@@ -2,8 +2,8 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
 )
@@ -55,7 +55,7 @@ func (s *subject) mustUpload() bool {
 }
 
 // flushes finds the setting with which Loki uploads all before it ends, although it has a log.
-var flushes = regexp.MustCompile(`flush[-_]on[-_]shutdown(?:["']?[:=][ \t]*["']?true|["'\s]|$)`)
+var flushes = lazy.Regexp(`flush[-_]on[-_]shutdown(?:["']?[:=][ \t]*["']?true|["'\s]|$)`)
 
 // flushCut finds a Loki that has no more than the usual time for that (grafana/helm-charts: charts/loki-distributed/values.yaml, ingester.terminationGracePeriodSeconds).
 func (s *subject) flushCut() []Spot {

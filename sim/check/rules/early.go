@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
@@ -15,7 +16,7 @@ import (
 func unfilled(s *subject) []Spot { return append(usedEarly(s), s.undefined()...) }
 
 // linkName finds the variables that the kubelet makes of Services (pkg/kubelet/envvars/envvars.go:FromServices).
-var linkName = regexp.MustCompile(`_SERVICE_HOST$|_PORT(?:_|$)`)
+var linkName = lazy.Regexp(`_SERVICE_HOST$|_PORT(?:_|$)`)
 
 // lacking returns the variables to which the server's command refers although its container does not have them, and the words that do so
 // (pkg/kubelet/container/helpers.go:ExpandContainerCommandAndArgs). For a shell those would be commands.
@@ -75,7 +76,7 @@ func (s *subject) alsoLack(names []string) (containers []string) {
 }
 
 // namesSettings finds a word that is the path of a file with settings.
-var namesSettings = regexp.MustCompile(`^(?:--?[\w.-]+=)?/\S*\.(?:properties|conf|cfg|cnf|ya?ml|toml|hcl)\b\S*$`)
+var namesSettings = lazy.Regexp(`^(?:--?[\w.-]+=)?/\S*\.(?:properties|conf|cfg|cnf|ya?ml|toml|hcl)\b\S*$`)
 
 // misnamed says that the server exits because such a variable is in the name of its settings; "" if none is.
 func (m *Manifests) misnamed(s *Set) string {

@@ -3,13 +3,13 @@ package rules
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"mvdan.cc/sh/v3/syntax"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/shell"
 	"statefulsim/scenarios/waits"
 	"statefulsim/sim/check/software"
@@ -29,7 +29,7 @@ func (e *emptying) runs(t software.Trouble) bool {
 }
 
 // refills finds programs that copy or restore a database.
-var refills = regexp.MustCompile(`pg_basebackup|pg_rewind|pg_restore|pgbackrest|wal-g|xtrabackup|mariabackup|mariadb-backup|xbstream|\brestore\b|\bclone\b|\brsync\b|\btar\b|replicaof`)
+var refills = lazy.Regexp(`pg_basebackup|pg_rewind|pg_restore|pgbackrest|wal-g|xtrabackup|mariabackup|mariadb-backup|xbstream|\brestore\b|\bclone\b|\brsync\b|\btar\b|replicaof`)
 
 // emptiedAtStart finds such a command. Init containers run for every new pod, and again when its node has restarted (https://kubernetes.io/docs/concepts/workloads/pods/init-containers/).
 func (m *Manifests) emptiedAtStart(s *Set) (found emptying, is bool) {

@@ -2,18 +2,18 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 )
 
 // excuse is a question that fails in a state of the server that no restart ends.
 type excuse struct {
-	asks  string         // in the command or the path
-	also  *regexp.Regexp // so is this; nil is nothing
+	asks  string        // in the command or the path
+	also  *lazy.Pattern // so is this; nil is nothing
 	state string
 	data  bool   // the state is that of the data, which all members share
 	told  string // that is so only where the pods are told this; "" is anywhere
@@ -22,7 +22,7 @@ type excuse struct {
 
 // ofShards finds questions for the state of indices: red is that of a cluster in which one part of one index is missing, and yellow that without one copy
 // (https://docs.opensearch.org/latest/api-reference/cluster-api/cluster-health/).
-var ofShards = []excuse{{asks: "_cluster/health", also: regexp.MustCompile(`wait_for_status|wait_for_no_|\b(?:red|yellow|green)\b`), state: "missing a copy of an index", data: true}}
+var ofShards = []excuse{{asks: "_cluster/health", also: lazy.Regexp(`wait_for_status|wait_for_no_|\b(?:red|yellow|green)\b`), state: "missing a copy of an index", data: true}}
 
 var excuses = map[string][]excuse{
 	// https://www.rabbitmq.com/docs/monitoring#health-checks

@@ -1,17 +1,17 @@
 package rules
 
 import (
-	"regexp"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/shell"
 	"statefulsim/sim/check/software"
 )
 
 // parameter finds the words behind a script in it.
-var parameter = regexp.MustCompile(`\$\{?[@*0-9]`)
+var parameter = lazy.Regexp(`\$\{?[@*0-9]`)
 
 // unheard is the number of the word behind which a container's command has words that nothing reads: sh -c takes one word as its script, and the others as its parameters. It is -1
 // if there are none.

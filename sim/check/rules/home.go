@@ -3,12 +3,12 @@ package rules
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 )
 
@@ -146,7 +146,7 @@ func (m *Manifests) mayLoseLog(s *Set) bool {
 }
 
 // logElsewhere finds settings that move the log.
-var logElsewhere = regexp.MustCompile(`zoo_data_log_dir|datalogdir|commitlog_directory`)
+var logElsewhere = lazy.Regexp(`zoo_data_log_dir|datalogdir|commitlog_directory`)
 
 // onDisk reports whether a volume is that of a claim.
 func (s *subject) onDisk(mount *corev1.VolumeMount) bool {

@@ -2,21 +2,22 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 // sleeps finds for how long a script sleeps, and branches what may keep it from that.
 var (
-	sleeps   = regexp.MustCompile(`(?:^|[\s/;&|])sleep\s+["']?([0-9]+)s?(?:["';\s]|$)`)
-	branches = regexp.MustCompile(`\b(?:while|until|for|if|case)\b|\|\||&\s*$`)
+	sleeps   = lazy.Regexp(`(?:^|[\s/;&|])sleep\s+["']?([0-9]+)s?(?:["';\s]|$)`)
+	branches = lazy.Regexp(`\b(?:while|until|for|if|case)\b|\|\||&\s*$`)
 )
 
 // ending finds commands that tell the server to end: what follows in the hook ends with its container. nats-server -sl=ldm is one (nats-io/nats-server: server/server.go, lameDuckMode).
-var ending = regexp.MustCompile(`\bkill\s|\s--?(?:sl|signal)[= ]|\b(?:stop|quit|shutdown|drain)\b`)
+var ending = lazy.Regexp(`\bkill\s|\s--?(?:sl|signal)[= ]|\b(?:stop|quit|shutdown|drain)\b`)
 
 // pauses is for how many seconds a container's preStop hook does nothing but wait, if it succeeds; 0 if that is not known.
 func pauses(c *corev1.Container) (seconds int64) {

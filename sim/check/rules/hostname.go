@@ -1,13 +1,12 @@
 package rules
 
 import (
-	"regexp"
-
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 )
 
 // fromHostname finds scripts that make a number of the end of the host name, as that of a pod has one: $((${HOSTNAME##*-} + 1)), --id=${HOSTNAME##*-}, [[ $(hostname) =~ -([0-9]+)$ ]].
-var fromHostname = regexp.MustCompile("(?:\\$\\(\\(\\s*|id[=\\s][\"']?)\\$\\{hostname##\\*-\\}|(?:\\$\\{?hostname\\}?|\\$\\(hostname\\)|`hostname`)[\"']?\\s+=~\\s+\\S*-\\(\\[0-9\\]\\+\\)\\$")
+var fromHostname = lazy.Regexp("(?:\\$\\(\\(\\s*|id[=\\s][\"']?)\\$\\{hostname##\\*-\\}|(?:\\$\\{?hostname\\}?|\\$\\(hostname\\)|`hostname`)[\"']?\\s+=~\\s+\\S*-\\(\\[0-9\\]\\+\\)\\$")
 
 // longHostname is what keeps such a script from its number: with setHostnameAsFQDN the host name ends with the domain of the cluster
 // (https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/#pod-sethostnameasfqdn-field).

@@ -2,16 +2,16 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 )
 
 // replicaSet finds the name of a replica set of MongoDB in the words with which mongod is started.
-var replicaSet = regexp.MustCompile(`(?i)--replset["']?[\s=]+["']?([\w.-]+)`)
+var replicaSet = lazy.Regexp(`(?i)--replset["']?[\s=]+["']?([\w.-]+)`)
 
 // neverInitiated finds replica sets of MongoDB that nobody begins: no member takes a write before (MongoDB manual, "Deploy a Replica Set").
 func neverInitiated(s *subject) []Spot {

@@ -2,19 +2,19 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
 )
 
 // voters finds where brokers of Kafka look for their controllers: 0@kafka:9093.
-var voters = regexp.MustCompile(`quorum[._](?:voters|bootstrap[._]servers)["']?\s*[:=]\s*["']?([^\s"']+)`)
+var voters = lazy.Regexp(`quorum[._](?:voters|bootstrap[._]servers)["']?\s*[:=]\s*["']?([^\s"']+)`)
 
 // controllers are the addresses at which the set's brokers of Kafka look for them.
 func (s *subject) controllers() (addresses []string) {
@@ -60,8 +60,8 @@ func (m *Manifests) lacksPort(s *Set, address string) (name, port string) {
 
 var (
 	// advertised finds the addresses that brokers of Kafka give to others, each as LISTENER://HOST:PORT, and amongThem the listener by which they talk to each other.
-	advertised = regexp.MustCompile(`advertised[._]listeners["']?[ \t]*[:=][ \t]*["']?([^\s"']+)`)
-	amongThem  = regexp.MustCompile(`inter[._]broker[._]listener[._]name["']?[ \t]*[:=][ \t]*["']?([a-z0-9_]+)`)
+	advertised = lazy.Regexp(`advertised[._]listeners["']?[ \t]*[:=][ \t]*["']?([^\s"']+)`)
+	amongThem  = lazy.Regexp(`inter[._]broker[._]listener[._]name["']?[ \t]*[:=][ \t]*["']?([a-z0-9_]+)`)
 )
 
 // closedListener is what keeps others from a broker of Kafka: it tells them to find it at a port that a Service does not have. With ZooKeeper the controller reaches each broker in that way, also

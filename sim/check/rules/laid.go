@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
@@ -47,7 +48,7 @@ func (s *subject) spells(dir string) bool {
 }
 
 // connectsTo finds where brokers of Kafka look for ZooKeeper.
-var connectsTo = regexp.MustCompile(`zookeeper[._]connect["']?\s*[:=]\s*["']?([a-z0-9][^\s"']*)`)
+var connectsTo = lazy.Regexp(`zookeeper[._]connect["']?\s*[:=]\s*["']?([a-z0-9][^\s"']*)`)
 
 // everywhere are the sets, and the databases outside them.
 func (m *Manifests) everywhere() (all []*Set) {

@@ -3,18 +3,18 @@ package rules
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/waits"
 	"statefulsim/sim/check/software"
 )
 
 // deletes finds commands that delete files, and those that empty databases.
-var deletes = regexp.MustCompile(`\brm\s+(?:-\S+\s+)*["']?(/[^\s"';&|]*)`)
+var deletes = lazy.Regexp(`\brm\s+(?:-\S+\s+)*["']?(/[^\s"';&|]*)`)
 
 // deletesData reports whether the pods delete the data on their disks when they end, and with which command.
 func (m *Manifests) deletesData(s *Set) (path, command string) {

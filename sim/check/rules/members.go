@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 )
 
@@ -145,7 +146,7 @@ func (m *Manifests) admits(s *Set) bool {
 }
 
 // keyFile finds the file with the secret that the members of MongoDB share.
-var keyFile = regexp.MustCompile(`--keyfile["']?[\s=]+["']?(/[^\s"']+)`)
+var keyFile = lazy.Regexp(`--keyfile["']?[\s=]+["']?(/[^\s"']+)`)
 
 // unreadable is what keeps MongoDB from its key file: a volume of a Secret belongs to root, and the image runs the server as another user (docker-library/mongo:
 // docker-entrypoint.sh). A file that others may read is refused (mongodb/mongo: src/mongo/db/auth/security_file.cpp), so an fsGroup does not fix it.

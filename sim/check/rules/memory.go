@@ -2,28 +2,28 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 )
 
 // taken finds how much memory programs are configured to take: Redis and NATS for their data, Java for its heap, MySQL, PostgreSQL, CockroachDB and MongoDB for what they keep of the disk, and ScyllaDB and Redpanda for all.
-var taken = regexp.MustCompile(`(?:(?:\b|--)(maxmemory|max_memory_store|max_mem_store|max_mem|shared_buffers|innodb[_-]buffer[_-]pool[_-]size|max_heap_size|solr_heap|jvm_xmx)["']?[\s:=]+["']?|(-xmx)|(--(?:cache|memory|heap))[= ])([0-9]+)\s*([kmgt]?i?b?)(?:[^%.\w]|$)`)
+var taken = lazy.Regexp(`(?:(?:\b|--)(maxmemory|max_memory_store|max_mem_store|max_mem|shared_buffers|innodb[_-]buffer[_-]pool[_-]size|max_heap_size|solr_heap|jvm_xmx)["']?[\s:=]+["']?|(-xmx)|(--(?:cache|memory|heap))[= ])([0-9]+)\s*([kmgt]?i?b?)(?:[^%.\w]|$)`)
 
 var (
 	// mostMemory finds a maxmemory of Redis that limits it: 0 is none, and a policy or the number of samples sets none (redis/redis: redis.conf).
-	mostMemory = regexp.MustCompile(`maxmemory["']?[\s:=]+["']?(?:0*[1-9]|[^\s0-9"'])`)
+	mostMemory = lazy.Regexp(`maxmemory["']?[\s:=]+["']?(?:0*[1-9]|[^\s0-9"'])`)
 	// allowance finds what tells RabbitMQ how much memory it may take, rather than which share of that of its node.
-	allowance = regexp.MustCompile(`total_memory_available_override_value|high_watermark["']?[\s.,{]+absolute|rabbitmq_vm_memory`)
+	allowance = lazy.Regexp(`total_memory_available_override_value|high_watermark["']?[\s.,{]+absolute|rabbitmq_vm_memory`)
 )
 
 // cacheSize finds the same of MongoDB, which is told in GB.
-var cacheSize = regexp.MustCompile(`(wiredtigercachesizegb)["']?[\s:=]+["']?([0-9]+(?:\.[0-9]+)?)`)
+var cacheSize = lazy.Regexp(`(wiredtigercachesizegb)["']?[\s:=]+["']?([0-9]+(?:\.[0-9]+)?)`)
 
 // memoryBeyondLimit finds servers that are configured to take as much memory as their container may have, or more: the kernel kills them before they are full.
 func memoryBeyondLimit(s *subject) []Spot {

@@ -5,12 +5,14 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 // needed are servers without which a program serves nobody, and where it is configured to look for them, in small letters.
 var needed = map[string]struct {
 	what string
-	at   *regexp.Regexp
+	at   *lazy.Pattern
 }{
 	"Kafka":               {"ZooKeeper", connectsTo},
 	"Solr":                {"ZooKeeper", toldAs(`\bzk_host`)},
@@ -24,8 +26,8 @@ var needed = map[string]struct {
 var inPulsar = toldAs(`metadatastoreurl|metadataserviceuri|(?:zookeeper|zk)servers`)
 
 // toldAs finds a setting with an address.
-func toldAs(names string) *regexp.Regexp {
-	return regexp.MustCompile(`(?:` + names + `)["']?\s*[:=]\s*["']?([a-z0-9][^\s"']*)`)
+func toldAs(names string) *lazy.Pattern {
+	return lazy.Regexp(`(?:` + names + `)["']?\s*[:=]\s*["']?([a-z0-9][^\s"']*)`)
 }
 
 // NeedsElsewhere is a server that the manifests do not have and without which a set serves nobody, with the address at which it is looked for; "" if there is none.

@@ -1,16 +1,15 @@
 package rules
 
 import (
-	"regexp"
-
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
 )
 
 // The option operator in the words of --runs, and the keys in it.
 var (
-	operatorOption = regexp.MustCompile(`,operator=(\{[^}]*\}|[\w-]*)`)
-	operatorPreset = regexp.MustCompile(`(?:^|preset: *)([\w-]+)`)
-	operatorBudget = regexp.MustCompile(`budget: *(\w+)`)
+	operatorOption = lazy.Regexp(`,operator=(\{[^}]*\}|[\w-]*)`)
+	operatorPreset = lazy.Regexp(`(?:^|preset: *)([\w-]+)`)
+	operatorBudget = lazy.Regexp(`budget: *(\w+)`)
 )
 
 // HasOperator reports whether an operator updates and scales the set.

@@ -1,13 +1,13 @@
 package rules
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 )
 
@@ -51,11 +51,11 @@ func (s *subject) clones() bool {
 }
 
 // earlier finds the name of the first pod, that of the one before, and a script that asks for the pod's own number.
-var earlier = regexp.MustCompile(`[\w})]-0\b|\$\(\([^()]*- *1 *\)\)|\bordinal\b|pod-index|hostname##\*-`)
+var earlier = lazy.Regexp(`[\w})]-0\b|\$\(\([^()]*- *1 *\)\)|\bordinal\b|pod-index|hostname##\*-`)
 
 // firstPod finds scripts that do something else in the first pod than in the others: [ "$ordinal" -eq 0 ], [[ $(hostname) == *-0 ]], ((N == 0)), case "$HOSTNAME" in *-0),
 // grep -- '-0$', and endswith("-0").
-var firstPod = regexp.MustCompile(`[^?#\s"']["']?\s+-(?:eq|ne|gt|lt|ge|le)\s+["']?[01]\b|(?:=|=~)\s*(?:[^\s\]]*-)?["']?0\$?["']?\s*(?:\]|\)\)|:|$)|[*\w})]-0["']?\s*\)|\bin\s+["']?0["']?\s*\)|-0\$["'\s]|endswith\(["']-0`)
+var firstPod = lazy.Regexp(`[^?#\s"']["']?\s+-(?:eq|ne|gt|lt|ge|le)\s+["']?[01]\b|(?:=|=~)\s*(?:[^\s\]]*-)?["']?0\$?["']?\s*(?:\]|\)\)|:|$)|[*\w})]-0["']?\s*\)|\bin\s+["']?0["']?\s*\)|-0\$["'\s]|endswith\(["']-0`)
 
 // followsFirst reports whether the pods are told the name of the first one, and no other: it may have to be there before them.
 func (s *subject) followsFirst(said string) bool {

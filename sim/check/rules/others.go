@@ -2,7 +2,6 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -11,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/sim/check/software"
 )
@@ -30,7 +30,7 @@ func (s *subject) askingEach() (names []string) {
 }
 
 // ofPrimary finds what asks the primary of Redis in the script of a probe, by the variables of Bitnami's charts.
-var ofPrimary = regexp.MustCompile(`-h\s+["']?\$\{?(?:REDIS_MASTER|REDIS_PRIMARY|VALKEY_PRIMARY)_HOST\b`)
+var ofPrimary = lazy.Regexp(`-h\s+["']?\$\{?(?:REDIS_MASTER|REDIS_PRIMARY|VALKEY_PRIMARY)_HOST\b`)
 
 // asksPrimaryToo finds replicas of Redis whose livenessProbe fails while their primary is away (bitnami/charts: bitnami/redis/templates/health-configmap.yaml, ping_liveness_local_and_master.sh).
 func (s *subject) asksPrimaryToo() []Spot {

@@ -2,9 +2,9 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
 
@@ -247,7 +247,7 @@ func (m *Manifests) Scratch(s *Set) string {
 }
 
 // temporary finds directories in which nobody keeps anything.
-var temporary = regexp.MustCompile(`^/(?:tmp|var/tmp|run|var/run|var/cache|cache|dev/shm)(?:/|$)`)
+var temporary = lazy.Regexp(`^/(?:tmp|var/tmp|run|var/run|var/cache|cache|dev/shm)(?:/|$)`)
 
 // unclear reports whether the set keeps something, and is simulated as servers that know nothing of each other only because nothing better is known of it.
 func (m *Manifests) unclear(s *Set) bool {

@@ -2,12 +2,12 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
@@ -35,7 +35,7 @@ func (s *subject) oneIdentity(more *Set) string {
 }
 
 // onlyVoter finds a broker of Kafka that is its own only controller.
-var onlyVoter = regexp.MustCompile(`quorum[._]voters["']?[ \t]*[:=][ \t]*["']?[0-9]+@(?:localhost|127\.0\.0\.1):[0-9]+["']?(?:\s|$)`)
+var onlyVoter = lazy.Regexp(`quorum[._]voters["']?[ \t]*[:=][ \t]*["']?[0-9]+@(?:localhost|127\.0\.0\.1):[0-9]+["']?(?:\s|$)`)
 
 // seedless is the Service at which members of Cassandra are configured to look for a seed, if nobody answers there: it has an address of its own, and not the port at which they listen for each other
 // (docker-library/cassandra: docker-entrypoint.sh; apache/cassandra: conf/cassandra.yaml, storage_port). It is "" if there is another seed.
@@ -54,4 +54,4 @@ func (s *subject) seedless() string {
 }
 
 // nameAlone finds a list with one name.
-var nameAlone = regexp.MustCompile(`^[a-z0-9.-]+$`)
+var nameAlone = lazy.Regexp(`^[a-z0-9.-]+$`)

@@ -2,7 +2,6 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	storagev1 "k8s.io/api/storage/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
@@ -19,11 +19,11 @@ import (
 )
 
 // handedOver finds commands and settings that let the server write to a volume of root, and signs of OpenShift, which gives each pod a group.
-var handedOver = regexp.MustCompile(`\b(?:chown|chmod|setfacl)\b|take_file_ownership|openshift`)
+var handedOver = lazy.Regexp(`\b(?:chown|chmod|setfacl)\b|take_file_ownership|openshift`)
 
 // shared finds classes whose volumes are directories to which anybody may write, or whose files belong to a server elsewhere
 // (rancher/local-path-provisioner: deploy/local-path-storage.yaml, mkdir -m 0777).
-var shared = regexp.MustCompile(`local-path|hostpath|nfs|\befs\b|filestore|azure-?file|file\.csi|smb|cifs|ceph-?fs|gluster`)
+var shared = lazy.Regexp(`local-path|hostpath|nfs|\befs\b|filestore|azure-?file|file\.csi|smb|cifs|ceph-?fs|gluster`)
 
 // user is as whom the server runs; 0 is root at first, or not known.
 func (s *subject) user() int64 {
@@ -120,7 +120,7 @@ func (s *subject) onNode(claim *corev1.PersistentVolumeClaim) bool {
 }
 
 // disks finds the usual names of classes that make disks (AWS, Google, Azure, DigitalOcean, Hetzner, Linode, Vultr, Longhorn, Ceph).
-var disks = regexp.MustCompile(`^(?:(?:.*-)?gp[23](?:-.*)?|io[12](?:-.*)?|ebs.*|.*\brbd\b.*|.*ceph-block.*|.*-rwo|pd-.*|managed.*|do-block-storage.*|hcloud-volumes.*|linode-block-storage.*|vultr-block-storage.*|longhorn.*)$`)
+var disks = lazy.Regexp(`^(?:(?:.*-)?gp[23](?:-.*)?|io[12](?:-.*)?|ebs.*|.*\brbd\b.*|.*ceph-block.*|.*-rwo|pd-.*|managed.*|do-block-storage.*|hcloud-volumes.*|linode-block-storage.*|vultr-block-storage.*|longhorn.*)$`)
 
 // surelyDisks reports whether a claim template is known to get new disks, with a file system that belongs to root.
 func (s *subject) surelyDisks(template *corev1.PersistentVolumeClaim) bool {
@@ -132,7 +132,7 @@ func (s *subject) surelyDisks(template *corev1.PersistentVolumeClaim) bool {
 }
 
 // blocks finds drivers that make such disks, too, with ext4 unless a class says otherwise (the drivers of AWS, Google, Azure, OpenStack, Ceph, Longhorn, VMware, DigitalOcean, Hetzner, Linode and Vultr).
-var blocks = regexp.MustCompile(`ebs|gce-pd|\bpd\.csi|azure-disk|disk\.csi\.azure|cinder|\brbd\b|longhorn|vsphere|dobs|hetzner|linodebs|vultr`)
+var blocks = lazy.Regexp(`ebs|gce-pd|\bpd\.csi|azure-disk|disk\.csi\.azure|cinder|\brbd\b|longhorn|vsphere|dobs|hetzner|linodebs|vultr`)
 
 // formats reports whether a new volume of a claim is known to be an empty disk with ext4, which has a directory lost+found (mkfs.ext4(8)).
 func (s *subject) formats(claim *corev1.PersistentVolumeClaim) bool {

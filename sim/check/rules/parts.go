@@ -3,13 +3,13 @@ package rules
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
@@ -156,7 +156,7 @@ func keeperHost(told string) string {
 	return ""
 }
 
-var firstLabel = regexp.MustCompile(`^[a-z0-9-]+`)
+var firstLabel = lazy.Regexp(`^[a-z0-9-]+`)
 
 // leadsTo reports whether a host is a pod of the set, or a Service that selects its pods.
 func (m *Manifests) leadsTo(host string, s *Set) bool {
@@ -191,7 +191,7 @@ func (m *Manifests) seededTogether(one, other *Set) bool {
 }
 
 // clusterName finds the name of a cluster of Elasticsearch. A node does not join one with another name.
-var clusterName = regexp.MustCompile(`(?m)^\s*cluster[._]name["']?\s*[:=]\s*["']?([\w.-]+)`)
+var clusterName = lazy.Regexp(`(?m)^\s*cluster[._]name["']?\s*[:=]\s*["']?([\w.-]+)`)
 
 // coordinates reports whether the set's members only pass requests on to the others of their database.
 func (m *Manifests) coordinates(s *Set) bool {

@@ -3,11 +3,11 @@ package rules
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/internal/database/partitions/slots"
@@ -84,19 +84,19 @@ func (s *subject) topicCopies(usual int) Copies {
 }
 
 var (
-	indexReplicas     = regexp.MustCompile(`number_of_replicas\\?["']?\s*[:=]\s*\\?["']?([0-9])\b`)
-	clusterReplicas   = regexp.MustCompile(`(?:--cluster-replicas|redis_cluster_replicas|valkey_cluster_replicas)["',]*[\s:=]+["']?([0-9])\b`)
-	queueType         = regexp.MustCompile(`(?:default[_-]queue[_-]type|x-queue-type)[\\"'\s:=,<]+quorum`)
-	queueTypeUnread   = regexp.MustCompile(`(?:default[_-]queue[_-]type|x-queue-type)[\\"'\s:=]+(?:\$|\{\{)`)
-	replicasUnread    = regexp.MustCompile(`(?:num_replicas|streams?[_.]?replicas)[\\"'\s:=]+(?:\$|\{\{)`)
-	streamAdded       = regexp.MustCompile(`\bnats\b[^\n]*\s(?:stream|str)\s+(?:add|create)\b(?:\\\n|[^\n])*`)
-	declared          = regexp.MustCompile(`"replicas":([0-9])`)
-	replicasOfStreams = regexp.MustCompile(`(?:num_replicas|streams?[_.]?replicas|stream\s+(?:add|create|edit)\b[^\n]*--replicas)[\\"'\s:=]+([0-9])\b`)
-	streamReplicas    = regexp.MustCompile(`--replicas[= ]["']?([0-9$])`)
+	indexReplicas     = lazy.Regexp(`number_of_replicas\\?["']?\s*[:=]\s*\\?["']?([0-9])\b`)
+	clusterReplicas   = lazy.Regexp(`(?:--cluster-replicas|redis_cluster_replicas|valkey_cluster_replicas)["',]*[\s:=]+["']?([0-9])\b`)
+	queueType         = lazy.Regexp(`(?:default[_-]queue[_-]type|x-queue-type)[\\"'\s:=,<]+quorum`)
+	queueTypeUnread   = lazy.Regexp(`(?:default[_-]queue[_-]type|x-queue-type)[\\"'\s:=]+(?:\$|\{\{)`)
+	replicasUnread    = lazy.Regexp(`(?:num_replicas|streams?[_.]?replicas)[\\"'\s:=]+(?:\$|\{\{)`)
+	streamAdded       = lazy.Regexp(`\bnats\b[^\n]*\s(?:stream|str)\s+(?:add|create)\b(?:\\\n|[^\n])*`)
+	declared          = lazy.Regexp(`"replicas":([0-9])`)
+	replicasOfStreams = lazy.Regexp(`(?:num_replicas|streams?[_.]?replicas|stream\s+(?:add|create|edit)\b[^\n]*--replicas)[\\"'\s:=]+([0-9])\b`)
+	streamReplicas    = lazy.Regexp(`--replicas[= ]["']?([0-9$])`)
 )
 
 // least returns the smallest number that a setting has in a text; -1 if it is not there.
-func least(setting *regexp.Regexp, text string) int {
+func least(setting *lazy.Pattern, text string) int {
 	n := -1
 	for _, found := range setting.FindAllStringSubmatch(text, -1) {
 		if is, err := strconv.Atoi(found[1]); err == nil && (n < 0 || is < n) {
@@ -221,7 +221,7 @@ func (s *subject) speaks() bool {
 }
 
 // moreCopies finds the option with which the user says that clients ask for more copies.
-var moreCopies = regexp.MustCompile(`,copies=[2-9]`)
+var moreCopies = lazy.Regexp(`,copies=[2-9]`)
 
 // oneCopy finds databases that have several members and keep their data on one. Where no YAML changes that, the drills try it with more copies all the same.
 func oneCopy(s *subject) []Spot {

@@ -2,11 +2,11 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/sim/check/software"
 )
@@ -89,7 +89,7 @@ func (s *subject) startsLater() string {
 
 // zoneAware finds the settings by which a database keeps the copies of a part in different zones (apache/kafka: docs/ops.html, "Balancing replicas across
 // racks"; Elasticsearch reference, "Shard allocation awareness"; CockroachDB documentation, "cockroach start", Locality).
-var zoneAware = regexp.MustCompile(`broker[._]rack|allocation[._]awareness|awareness:|--locality`)
+var zoneAware = lazy.Regexp(`broker[._]rack|allocation[._]awareness|awareness:|--locality`)
 
 var zoneSettings = map[string]string{
 	software.Kafka:         "broker.rack with each broker's zone",

@@ -2,13 +2,13 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/internal/workload"
 )
@@ -54,7 +54,7 @@ func (s *subject) askedBy(p *corev1.Probe) string {
 }
 
 // initialMasters finds the setting with which masters found a cluster, unless it is empty.
-var initialMasters = regexp.MustCompile(`(initial_(?:master|cluster_manager)_nodes)["']?(?:=|:[ \t]*|:\s+- )[\["']*[a-z$]`)
+var initialMasters = lazy.Regexp(`(initial_(?:master|cluster_manager)_nodes)["']?(?:=|:[ \t]*|:\s+- )[\["']*[a-z$]`)
 
 // bootstrapStays finds masters that keep that setting (Elasticsearch reference, "Bootstrapping a cluster"). no-data-volume tells of those without disks.
 func bootstrapStays(s *subject) []Spot {
@@ -69,8 +69,8 @@ func bootstrapStays(s *subject) []Spot {
 
 // listener finds the names and ports in Kafka's listeners, and listeners the setting itself.
 var (
-	listener  = regexp.MustCompile(`(\w+)://[^,\s]*:([0-9]+)`)
-	listeners = regexp.MustCompile(`(?m)(?:^\s*|kafka_(?:cfg_)?)listeners=(\S+)`)
+	listener  = lazy.Regexp(`(\w+)://[^,\s]*:([0-9]+)`)
+	listeners = lazy.Regexp(`(?m)(?:^\s*|kafka_(?:cfg_)?)listeners=(\S+)`)
 )
 
 // asksController finds brokers that are Ready as soon as their controller listens. The broker's port opens only once a majority of the controllers runs

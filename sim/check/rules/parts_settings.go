@@ -1,10 +1,10 @@
 package rules
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/internal/workload"
 )
@@ -13,12 +13,12 @@ import (
 func (m *Manifests) KnowsZones(s *Set) bool { return zoneAware.MatchString(m.said(s)) }
 
 // eachWrite finds the settings with which NATS, Redis and Kafka sync a write before they acknowledge it.
-var eachWrite = regexp.MustCompile(`(?i)(?:sync_interval|appendfsync)\W+always|flush[._]interval[._]messages\W+1\b`)
+var eachWrite = lazy.Regexp(`(?i)(?:sync_interval|appendfsync)\W+always|flush[._]interval[._]messages\W+1\b`)
 
 // SyncsEachWrite reports whether a database in parts is told to do so.
 func (m *Manifests) SyncsEachWrite(s *Set) bool { return eachWrite.MatchString(m.said(s)) }
 
-var partlyCovered = regexp.MustCompile(`(?i)require.full.coverage\W+no\b`)
+var partlyCovered = lazy.Regexp(`(?i)require.full.coverage\W+no\b`)
 
 // NeedsAllParts reports whether a database refuses all keys while any part is offline, as a Redis Cluster does by default.
 func (m *Manifests) NeedsAllParts(s *Set) bool {

@@ -2,7 +2,6 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,11 +10,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 )
 
 // podName finds names that look like those of a set's pods in DNS: zk-0.zk-headless.data.svc, db-$N.db, $HOSTNAME.db, and $(DB_POD_NAME).db.
-var podName = regexp.MustCompile(`(?:([a-z0-9]+(?:-[a-z0-9]+)*)-(?:([0-9]+)|\$\{?[a-z_]+\}?|\{[0-9]+\.\.\.?[0-9]+\})|\$[({]?(?:hostname|(?:[a-z0-9]+_)*pod_name)[)}]?)\.([a-z0-9]+(?:-[a-z0-9]+)*)((?:\.[a-z0-9-]+)*)`)
+var podName = lazy.Regexp(`(?:([a-z0-9]+(?:-[a-z0-9]+)*)-(?:([0-9]+)|\$\{?[a-z_]+\}?|\{[0-9]+\.\.\.?[0-9]+\})|\$[({]?(?:hostname|(?:[a-z0-9]+_)*pod_name)[)}]?)\.([a-z0-9]+(?:-[a-z0-9]+)*)((?:\.[a-z0-9-]+)*)`)
 
 // peer is a name in DNS that the pods are told, and that belongs to one of them or is meant to.
 type peer struct {
@@ -177,7 +177,7 @@ func namesOf(s *Set) string {
 }
 
 // toldCount finds variables by which members of Kafka, ZooKeeper and etcd are told how many they are.
-var toldCount = regexp.MustCompile(`^(?:KAFKA|ZOO(?:KEEPER)?|ZK|ETCD)_REPLICAS$`)
+var toldCount = lazy.Regexp(`^(?:KAFKA|ZOO(?:KEEPER)?|ZK|ETCD)_REPLICAS$`)
 
 // miscounted finds members that are configured with more than there are.
 func (s *subject) miscounted() []Spot {
@@ -210,8 +210,8 @@ func peersUnknown(s *subject) []Spot {
 
 // weight finds the votes of a server of ZooKeeper, and of a member of Galera.
 var (
-	zooWeight    = regexp.MustCompile(`\bweight\.([0-9]+)\s*=\s*([0-9]+)`)
-	galeraWeight = regexp.MustCompile(`\bpc\.weight\s*=\s*([0-9]+)`)
+	zooWeight    = lazy.Regexp(`\bweight\.([0-9]+)\s*=\s*([0-9]+)`)
+	galeraWeight = lazy.Regexp(`\bpc\.weight\s*=\s*([0-9]+)`)
 )
 
 // heavy finds a member that has as many votes as all others together, or more: without it they have no majority (apache/zookeeper: zookeeperAdmin.md, weight.x;

@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 )
 
@@ -63,7 +64,7 @@ func (s *subject) dataDirs(program *software.Program) []string {
 }
 
 // ofSystem finds directories of a node that are not there for data.
-var ofSystem = regexp.MustCompile(`^/(?:etc|dev|sys|proc|lib|usr|run|var/run)(?:/|$)`)
+var ofSystem = lazy.Regexp(`^/(?:etc|dev|sys|proc|lib|usr|run|var/run)(?:/|$)`)
 
 // likelyData is the emptyDir of a database whose image is somebody's own, if only one has a path that says that data is there, or that its settings name as a directory; nil if that is not clear.
 func (s *subject) likelyData() (only *corev1.VolumeMount) {
@@ -86,7 +87,7 @@ func (s *subject) likelyData() (only *corev1.VolumeMount) {
 }
 
 // entryName finds the name of an environment variable in a list.
-var entryName = regexp.MustCompile(`(?m)^\s*- \{name: ([^,}]+)`)
+var entryName = lazy.Regexp(`(?m)^\s*- \{name: ([^,}]+)`)
 
 // given is the variable in some entries if the container has it already; "" if it does not, or there are several.
 func (t *Tip) given(entries string) string {

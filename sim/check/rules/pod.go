@@ -3,7 +3,6 @@ package rules
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -12,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
@@ -122,7 +122,7 @@ func livenessKillsStart(s *subject) []Spot {
 }
 
 // refused finds programs in the command of a probe that are known to fail while the server takes no connections yet, or that look at its answer.
-var refused = regexp.MustCompile(`\b(?:pg_isready|psql|mysql|mysqladmin|mariadb|mariadb-admin|healthcheck\.sh|mongo|mongosh|cqlsh|etcdctl|curl|wget|nc|grep)\b|\[ | -e `)
+var refused = lazy.Regexp(`\b(?:pg_isready|psql|mysql|mysqladmin|mariadb|mariadb-admin|healthcheck\.sh|mongo|mongosh|cqlsh|etcdctl|curl|wget|nc|grep)\b|\[ | -e `)
 
 func startupTooShort(s *subject) []Spot {
 	c := MainContainer(s.Set)
@@ -269,7 +269,7 @@ func imageLatest(s *subject) (spots []Spot) {
 }
 
 // seriesOf8 finds the tags of MySQL that have gone from 8.0 to 8.4 (docker-library/mysql: commit 9f0f4a1). There is no way back in place (https://dev.mysql.com/doc/refman/8.4/en/downgrading.html).
-var seriesOf8 = regexp.MustCompile(`^8(?:-[a-z]|$)`)
+var seriesOf8 = lazy.Regexp(`^8(?:-[a-z]|$)`)
 
 // nextSeries reports whether a container with data has such an image.
 func (s *subject) nextSeries(c *corev1.Container, tag string) bool {
@@ -278,7 +278,7 @@ func (s *subject) nextSeries(c *corev1.Container, tag string) bool {
 }
 
 // ofVersion finds the version of a database in a tag that moves on without it: latest-pg16, latest-postgres11-repmgr40.
-var ofVersion = regexp.MustCompile(`(?:pg|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|elasticsearch|es)-?v?[0-9]`)
+var ofVersion = lazy.Regexp(`(?:pg|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|elasticsearch|es)-?v?[0-9]`)
 
 // refusesOlder reports whether a new major version of the server may not start on the files that it has. A tag that names the version of the database stays with it, and so does an
 // image that is named after one, such as postgresql-15 (sclorg/postgresql-container: README.md).
@@ -288,4 +288,4 @@ func (s *subject) refusesOlder(version string) bool {
 	return program != nil && program.Refuses != "" && s.claims() && !ofVersion.MatchString(version) && !namedAfter.MatchString(c.Image)
 }
 
-var namedAfter = regexp.MustCompile(`-[0-9]+(?:[:@]|$)`)
+var namedAfter = lazy.Regexp(`-[0-9]+(?:[:@]|$)`)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -13,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 )
 
@@ -65,7 +65,7 @@ func probeProgram(s *subject) (spots []Spot) {
 }
 
 // collection finds the one for which a probe of Solr asks (Solr reference guide, "Ping").
-var collection = regexp.MustCompile(`solr/([^/?\s]+)/admin/ping`)
+var collection = lazy.Regexp(`solr/([^/?\s]+)/admin/ping`)
 
 // AsksForData is what the readinessProbe of a set asks for and only its users create; "" is nothing that is known.
 func (m *Manifests) AsksForData(s *Set) string {
@@ -194,14 +194,14 @@ func livenessAsReadiness(s *subject) []Spot {
 }
 
 // portAlone finds commands that only look whether a port is open.
-var portAlone = regexp.MustCompile(`\b(?:netstat|ss|lsof)\s|\bnc\s+(?:-\S+\s+)*-\w*z|/dev/tcp/\S+["']?\s*$`)
+var portAlone = lazy.Regexp(`\b(?:netstat|ss|lsof)\s|\bnc\s+(?:-\S+\s+)*-\w*z|/dev/tcp/\S+["']?\s*$`)
 
 func looksForPort(p *corev1.Probe) bool {
 	return p.Exec != nil && portAlone.MatchString(strings.Join(p.Exec.Command, " "))
 }
 
 // ofAdmin finds the question of mysqladmin and mariadb-admin: both fail only if the server does not answer, or, with status, refuses the user.
-var ofAdmin = regexp.MustCompile(`\b(?:mysqladmin|mariadb-admin)\b.*\b(?:ping|status)\b`)
+var ofAdmin = lazy.Regexp(`\b(?:mysqladmin|mariadb-admin)\b.*\b(?:ping|status)\b`)
 
 // asksSame reports whether two probes ask a server the same.
 func asksSame(a, b *corev1.Probe) bool {

@@ -2,7 +2,6 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,13 +9,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 )
 
 var (
-	prometheusData    = regexp.MustCompile(`--storage\.tsdb\.path=(\S+)`)
-	prometheusVersion = regexp.MustCompile(`:v?([0-9]+)\.([0-9]+)`)
-	boundlessSize     = regexp.MustCompile(`(?i)--storage\.tsdb\.retention\.size[=\s]0[kmgtpe]?i?b?(?:\s|$)`) // as by default (prometheus/prometheus: cmd/prometheus/main.go)
+	prometheusData    = lazy.Regexp(`--storage\.tsdb\.path=(\S+)`)
+	prometheusVersion = lazy.Regexp(`:v?([0-9]+)\.([0-9]+)`)
+	boundlessSize     = lazy.Regexp(`(?i)--storage\.tsdb\.retention\.size[=\s]0[kmgtpe]?i?b?(?:\s|$)`) // as by default (prometheus/prometheus: cmd/prometheus/main.go)
 )
 
 // prometheus reports whether the set runs it with a disk of its own for each pod.
@@ -80,9 +80,9 @@ func retentionWithoutSize(s *subject) []Spot {
 
 var (
 	// retained finds how long Kafka keeps messages. Of several settings that of the smallest unit counts, and -1 is for ever (apache/kafka: KafkaConfig.scala, getLogRetentionTimeMillis).
-	retained = regexp.MustCompile(`log[._]retention[._](hours|minutes|ms)["']?[\s:=]+["']?(-1\b)?`)
+	retained = lazy.Regexp(`log[._]retention[._](hours|minutes|ms)["']?[\s:=]+["']?(-1\b)?`)
 	// limited finds what else lets it delete some. A log.retention.bytes of -1 is no limit, and the default.
-	limited = regexp.MustCompile(`log[._]retention[._]bytes["']?[\s:=]+["']?[^\s"'-]|cleanup[._]policy["']?[\s:=]+["']?[^\s"']*(?:compact|\$)`)
+	limited = lazy.Regexp(`log[._]retention[._]bytes["']?[\s:=]+["']?[^\s"'-]|cleanup[._]policy["']?[\s:=]+["']?[^\s"']*(?:compact|\$)`)
 )
 
 // keepsAll is the setting that does so; "" if there is none, or another one limits what is kept.

@@ -2,20 +2,20 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check/software"
 )
 
 // encrypted finds servers that may refuse a question that is not encrypted, or that listen at no other port: tls-port, requireTLS, --tls-auth-clients, REGISTRY_HTTP_TLS_CERTIFICATE.
-var encrypted = regexp.MustCompile(`tls-port|requiretls|requiressl|tlsmode|tls_enabled|minio/certs|protocol["']?\s*[=:]?\s*https|listeners?["']?\s*[=:]?\s*https|https-enabled|httpsport|tls[_-]cert|\btls:\s+cert|client[_-]urls["']?[=\s]+["']?https`)
+var encrypted = lazy.Regexp(`tls-port|requiretls|requiressl|tlsmode|tls_enabled|minio/certs|protocol["']?\s*[=:]?\s*https|listeners?["']?\s*[=:]?\s*https|https-enabled|httpsport|tls[_-]cert|\btls:\s+cert|client[_-]urls["']?[=\s]+["']?https`)
 
 // patientSeconds are how long a command may take: some start a virtual machine.
 const patientSeconds = 10
@@ -136,7 +136,7 @@ func asked(p *corev1.Probe) string {
 }
 
 // plain finds words that are texts in a list of YAML without quotes.
-var plain = regexp.MustCompile(`^(--?)?[A-Za-z/][A-Za-z0-9_./=-]*$`)
+var plain = lazy.Regexp(`^(--?)?[A-Za-z/][A-Za-z0-9_./=-]*$`)
 
 func yamlWord(word string) string {
 	if plain.MatchString(word) {
@@ -155,4 +155,4 @@ func AsksItself(c *corev1.Container) bool {
 }
 
 // pings finds commands that ask only for an answer: mariadb-admin ping, rabbitmq-diagnostics -q ping.
-var pings = regexp.MustCompile(`(?:^|\s)ping(?:\s|$)`)
+var pings = lazy.Regexp(`(?:^|\s)ping(?:\s|$)`)

@@ -2,12 +2,12 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 )
 
@@ -89,10 +89,10 @@ const (
 )
 
 var (
-	nodeTold     = regexp.MustCompile(`(?:^|[\s"'])(?:rabbitmq_)?nodename=["']?([^\s"']+)`)
-	byKubernetes = regexp.MustCompile(`peer_discovery_k8s|peer_discovery_backend\s*=\s*k8s`)
-	byHostname   = regexp.MustCompile(`address_type\s*=\s*hostname`)
-	variable     = regexp.MustCompile(`\$(?:\([a-z0-9_]+\)|\{[a-z0-9_]+\}|[a-z0-9_]+)`)
+	nodeTold     = lazy.Regexp(`(?:^|[\s"'])(?:rabbitmq_)?nodename=["']?([^\s"']+)`)
+	byKubernetes = lazy.Regexp(`peer_discovery_k8s|peer_discovery_backend\s*=\s*k8s`)
+	byHostname   = lazy.Regexp(`address_type\s*=\s*hostname`)
+	variable     = lazy.Regexp(`\$(?:\([a-z0-9_]+\)|\{[a-z0-9_]+\}|[a-z0-9_]+)`)
 )
 
 // nodeHost is the host in the name of the first node, with which others connect to it; "" if that is not known. It is that of the pod without its domain, unless the node is told otherwise
@@ -164,13 +164,13 @@ func (s *subject) foundsSeveral() string {
 }
 
 // untilItRuns finds commands that wait until a node of RabbitMQ has started.
-var untilItRuns = regexp.MustCompile(`(?s)\b(?:until|while)\b.{0,200}?\brabbitmq(?:ctl|-diagnostics)\b[^;\n]*(?:node_health_check|check_running|check_port)|\brabbitmqctl\s[^;\n]*(?:await_startup|\bwait\s)`)
+var untilItRuns = lazy.Regexp(`(?s)\b(?:until|while)\b.{0,200}?\brabbitmq(?:ctl|-diagnostics)\b[^;\n]*(?:node_health_check|check_running|check_port)|\brabbitmqctl\s[^;\n]*(?:await_startup|\bwait\s)`)
 
 // waitsInHook reports whether the postStart hook of a container waits for its own node: the pod is not Ready before the hook has ended (pkg/kubelet/kuberuntime/kuberuntime_container.go, startContainer).
 func waitsInHook(c *corev1.Container) bool { return untilItRuns.MatchString(software.AfterStart(c)) }
 
 // ignoring finds where that is said.
-var ignoring = regexp.MustCompile(`cluster_partition_handling["']?[\s=,]+["']?ignore\b`)
+var ignoring = lazy.Regexp(`cluster_partition_handling["']?[\s=,]+["']?ignore\b`)
 
 // ignoresPartitions finds nodes that go on by themselves when they lose each other, and stay apart afterwards (https://www.rabbitmq.com/docs/partitions#automatic-handling, "ignore" is the default). New clusters
 // keep their metadata in Khepri since 4.2, which needs a majority (rabbitmq/rabbitmq-server: release-notes/4.2.0.md).

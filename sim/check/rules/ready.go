@@ -3,7 +3,6 @@ package rules
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
 )
@@ -163,7 +163,7 @@ func (s *subject) belongs() *corev1.Probe {
 }
 
 // script finds files with scripts in a command, whose names do not tell what they ask.
-var script = regexp.MustCompile(`[^\s"']*\.(?:sh|bash|py|pl|rb|js|lua)\b`)
+var script = lazy.Regexp(`[^\s"']*\.(?:sh|bash|py|pl|rb|js|lua)\b`)
 
 // unread reports whether a command runs a script that nobody knows here.
 func unread(command []string) bool {

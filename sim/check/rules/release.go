@@ -4,18 +4,19 @@ import (
 	"fmt"
 	"maps"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 var (
 	// ofRelease are the last parts of labels that say which version of something it is, as app.kubernetes.io/version and helm.sh/chart do.
 	ofRelease = []string{"version", "chart", "release-version", "image-tag", "tag"}
 	// numbered finds versions in their values. One like v1 is that of an interface, and stays.
-	numbered = regexp.MustCompile(`(?:^|[-_v])[0-9]+\.[0-9]+`)
+	numbered = lazy.Regexp(`(?:^|[-_v])[0-9]+\.[0-9]+`)
 )
 
 // changing are the labels that have another value in the next release.
@@ -58,7 +59,7 @@ func changedByRelease(s *subject) (spots []Spot) {
 }
 
 // neighbours finds addresses of other pods on the same node, which have its network.
-var neighbours = regexp.MustCompile(`(?:localhost|127\.0\.0\.1):[0-9]`)
+var neighbours = lazy.Regexp(`(?:localhost|127\.0\.0\.1):[0-9]`)
 
 // sharesNode reports whether others are configured to find the set's pods on their own node: with hostNetwork all pods there are at localhost.
 func (s *subject) sharesNode() bool {

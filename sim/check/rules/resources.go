@@ -2,13 +2,13 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
@@ -68,7 +68,7 @@ var shares = map[string]string{
 }
 
 // usualShare finds the defaults of ClickHouse, as its own config.xml has them: 0 is that share.
-var usualShare = regexp.MustCompile(`max_server_memory_usage(?:_to_ram_ratio)?["']?[\s:=>]+["']?0(?:\.90*)?(?:["'\s<]|$)|</?max_server_memory_usage(?:_to_ram_ratio)?>\s*(?:<|$)`)
+var usualShare = lazy.Regexp(`max_server_memory_usage(?:_to_ram_ratio)?["']?[\s:=>]+["']?0(?:\.90*)?(?:["'\s<]|$)|</?max_server_memory_usage(?:_to_ram_ratio)?>\s*(?:<|$)`)
 
 // share is that of the set's server; "" if it takes none, or is told how much it may take.
 func (s *subject) share() string {
@@ -80,7 +80,7 @@ func (s *subject) share() string {
 }
 
 // inShares finds the options of CockroachDB that are shares of all memory (CockroachDB documentation, "cockroach start").
-var inShares = regexp.MustCompile(`--(?:cache|max-sql-memory)[= ](?:[0-9]+%|0?\.[0-9]+\b)`)
+var inShares = lazy.Regexp(`--(?:cache|max-sql-memory)[= ](?:[0-9]+%|0?\.[0-9]+\b)`)
 
 // sharesTold returns those that the set's server is started with.
 func (s *subject) sharesTold() []string {
@@ -104,7 +104,7 @@ func noPriority(s *subject) []Spot {
 }
 
 // newReleases finds images of which each release of a major version gets the tag: solr:9. Nodes that keep theirs run different ones.
-var newReleases = regexp.MustCompile(`:v?[0-9]+(?:-[^/]*)?$`)
+var newReleases = lazy.Regexp(`:v?[0-9]+(?:-[^/]*)?$`)
 
 // pullAlways finds containers that cannot start without the registry, although their image is there: the kubelet asks for its digest
 // (pkg/kubelet/images/image_manager.go:EnsureImageExists).

@@ -3,7 +3,6 @@ package rules
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,12 +11,13 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
 )
 
 // roleKey finds the labels by which a program, or its operator, says which role a running pod has: role, spilo-role.
-var roleKey = regexp.MustCompile(`(?:^|[-./])role$|^cnpg\.io/instanceRole$`)
+var roleKey = lazy.Regexp(`(?:^|[-./])role$|^cnpg\.io/instanceRole$`)
 
 // roleOf is the role for which such a label stands; "" if it is none. Vault and OpenBao label the active one of them (hashicorp/vault-helm: values.yaml;
 // openbao/openbao: internal/serviceregistration/kubernetes).
@@ -60,7 +60,7 @@ func (s *Set) Simulated(selector map[string]string) labels.Set {
 }
 
 // labelling finds commands that give a pod its role.
-var labelling = regexp.MustCompile(`kubectl\s(?:\\\n|[^\n;|&])*\blabel\s(?:\\\n|[^\n;|&])*?([a-z0-9./-]*role)=`)
+var labelling = lazy.Regexp(`kubectl\s(?:\\\n|[^\n;|&])*\blabel\s(?:\\\n|[^\n;|&])*?([a-z0-9./-]*role)=`)
 
 // LabelsOnce reports whether the pods give themselves the role that a Service asks for when they start: nobody gives it to another when the primary is lost.
 func (m *Manifests) LabelsOnce(s *Set) bool {
@@ -75,8 +75,8 @@ func (m *Manifests) LabelsOnce(s *Set) bool {
 }
 
 var (
-	labelTold  = regexp.MustCompile(`(?m)(?:^|\s|kubernetes_)role_label["']?\s*[:=]\s*["']?([\w./-]+)`)
-	leaderTold = regexp.MustCompile(`(?m)(?:^|\s|kubernetes_)leader_label_value["']?\s*[:=]\s*["']?([\w.-]+)`)
+	labelTold  = lazy.Regexp(`(?m)(?:^|\s|kubernetes_)role_label["']?\s*[:=]\s*["']?([\w./-]+)`)
+	leaderTold = lazy.Regexp(`(?m)(?:^|\s|kubernetes_)leader_label_value["']?\s*[:=]\s*["']?([\w.-]+)`)
 )
 
 // labelled is the label that Patroni gives its primary, with what to know about it (patroni/patroni: docs/ENVIRONMENT.rst and docs/releases.rst, 4.0.0; zalando/spilo:
@@ -101,7 +101,7 @@ func (s *subject) labelled() (key, value, note string) {
 }
 
 // asksPrimary finds probes that succeed on the primary alone: the path of Patroni's API (patroni/patroni: patroni/api.py, do_GET), or what a script asks.
-var asksPrimary = regexp.MustCompile(`^/?$|master|primary|leader|read-write|pg_is_in_recovery|read_only|role:`)
+var asksPrimary = lazy.Regexp(`^/?$|master|primary|leader|read-write|pg_is_in_recovery|read_only|role:`)
 
 // primaryAlone reports whether only the primary of the set is ever Ready, so a Service leads to no other.
 func (s *subject) primaryAlone() bool {
@@ -116,7 +116,7 @@ func (s *subject) primaryAlone() bool {
 }
 
 // proxies are images that find the primary of a database for its clients.
-var proxies = regexp.MustCompile(`pgpool|haproxy|proxysql|maxscale|mysql-?router|pgcat|stolon-proxy`)
+var proxies = lazy.Regexp(`pgpool|haproxy|proxysql|maxscale|mysql-?router|pgcat|stolon-proxy`)
 
 // Proxy is the name of what finds the primary of the set for its clients; "" if the manifests have nothing that does.
 func (m *Manifests) Proxy(s *Set) string {

@@ -3,7 +3,6 @@ package rules
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -11,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
@@ -54,7 +54,7 @@ func (m *Manifests) KeepsFree(s *Set) bool {
 }
 
 // boundless finds who makes directories that take whatever their file system does (rancher/local-path-provisioner: README.md, "The capacity limit will be ignored for now").
-var boundless = regexp.MustCompile(`local-path|hostpath|nfs|\befs\b|local-storage|^local(?: |$)|no-provisioner`)
+var boundless = lazy.Regexp(`local-path|hostpath|nfs|\befs\b|local-storage|^local(?: |$)|no-provisioner`)
 
 // unlimited reports whether a claim may get more room than it asks for.
 func (s *subject) unlimited(claim *corev1.PersistentVolumeClaim) bool {
@@ -81,9 +81,9 @@ func (s *subject) dataClaim() (claim *corev1.PersistentVolumeClaim, place Spot) 
 var (
 	// unpurged finds settings of ZooKeeper with which it deletes nothing: an interval of 0, and how many snapshots it keeps when it does (apache/zookeeper: zookeeperAdmin.md,
 	// autopurge.purgeInterval: "Set to a positive integer (1 and above) to enable the auto purging. Defaults to 0").
-	unpurged = regexp.MustCompile(`[\w.]*purge[\w.]*interval["']?[\s:=]+["']?0(?:["'\s]|$)|[\w.]*purge[\w.]*retain[\w.]*`)
+	unpurged = lazy.Regexp(`[\w.]*purge[\w.]*interval["']?[\s:=]+["']?0(?:["'\s]|$)|[\w.]*purge[\w.]*retain[\w.]*`)
 	// uncompacted finds those of etcd with which it compacts nothing (etcd-io/website: content/en/docs/v3.5/op-guide/configuration.md, auto-compaction-retention: "0 means disable auto compaction").
-	uncompacted = regexp.MustCompile(`auto[-_]compaction[-_](?:mode["']?[\s:=]+\S+|retention["']?[\s:=]+["']?0[smh]?(?:["'\s]|$))`)
+	uncompacted = lazy.Regexp(`auto[-_]compaction[-_](?:mode["']?[\s:=]+\S+|retention["']?[\s:=]+["']?0[smh]?(?:["'\s]|$))`)
 )
 
 // neverPurged finds ZooKeeper that keeps all its snapshots and logs.
@@ -122,9 +122,9 @@ func neverPurged(s *subject) []Spot {
 
 var (
 	// archives finds the directory into which PostgreSQL copies its log, and archiving whether it does (PostgreSQL documentation, "Continuous Archiving": nothing deletes what is there).
-	archives  = regexp.MustCompile(`archive_command\b[^\n]*\bcp\s+["']?%p["']?\s+["']?(/[^\s"'%]+)/%f`)
-	archiving = regexp.MustCompile(`archive_mode["']?\s*[=:]?\s*["']?(?:on|always)\b`)
-	deleting  = regexp.MustCompile(`(?m)^.*(?:pg_archivecleanup|-delete\b|\brm\b).*$`)
+	archives  = lazy.Regexp(`archive_command\b[^\n]*\bcp\s+["']?%p["']?\s+["']?(/[^\s"'%]+)/%f`)
+	archiving = lazy.Regexp(`archive_mode["']?\s*[=:]?\s*["']?(?:on|always)\b`)
+	deleting  = lazy.Regexp(`(?m)^.*(?:pg_archivecleanup|-delete\b|\brm\b).*$`)
 )
 
 // archivedBeside finds PostgreSQL that does so on the volume of its data.

@@ -10,13 +10,14 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
 )
 
 // sentinelFile finds the file with which Redis Sentinel is started.
-var sentinelFile = regexp.MustCompile(`(?:redis|valkey)-(?:sentinel|server)\s+["']?(/[^\s"';&|]+)`)
+var sentinelFile = lazy.Regexp(`(?:redis|valkey)-(?:sentinel|server)\s+["']?(/[^\s"';&|]+)`)
 
 // sentinel is a container that runs Redis Sentinel.
 type sentinel struct {
@@ -165,9 +166,9 @@ func sentinelEnds(s *subject) []Spot {
 
 var (
 	// askedFor finds the variable with the address of the primary in the file that a script writes for Redis Sentinel.
-	askedFor = regexp.MustCompile(`\bsentinel monitor +\S+ +["']?\$\{?([a-z_][a-z0-9_]*)\}?["']? `)
+	askedFor = lazy.Regexp(`\bsentinel monitor +\S+ +["']?\$\{?([a-z_][a-z0-9_]*)\}?["']? `)
 	// patience finds what a script does that goes on asking, or fails, so the kubelet runs it again.
-	patience = regexp.MustCompile(`\b(?:while|until)\b|\bexit +[1-9]|\bset +-[a-z]*e`)
+	patience = lazy.Regexp(`\b(?:while|until)\b|\bexit +[1-9]|\bset +-[a-z]*e`)
 )
 
 // askedOnce finds an init container that asks only once which Redis is the primary, and writes the file of Redis Sentinel with what it was told, be it nothing. A container that ends

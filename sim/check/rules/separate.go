@@ -3,13 +3,13 @@ package rules
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
 )
@@ -54,7 +54,7 @@ func separateDatabases(s *subject) []Spot {
 }
 
 // joinsPods finds images whose names say that they make one database of several pods.
-var joinsPods = regexp.MustCompile(`slave|replica|sentinel|cluster|assembler|peer|discover`)
+var joinsPods = lazy.Regexp(`slave|replica|sentinel|cluster|assembler|peer|discover`)
 
 // joiner is a container beside the server that runs the command of such an image; "" if there is none.
 func (s *subject) joiner() string {
@@ -95,7 +95,7 @@ func (s *subject) lacksSettings(except []string) bool {
 }
 
 // ofCertificates finds the names of directories, volumes and Secrets that hold certificates and keys.
-var ofCertificates = regexp.MustCompile(`(?:^|[-_./])(?:tls|ssl|certs?|certificates?|pki|keystores?|truststores?|ca-?(?:bundle|certs?))(?:[-_./]|$)`)
+var ofCertificates = lazy.Regexp(`(?:^|[-_./])(?:tls|ssl|certs?|certificates?|pki|keystores?|truststores?|ca-?(?:bundle|certs?))(?:[-_./]|$)`)
 
 // certifies reports whether a volume has certificates alone: they do not say how a program runs.
 func (s *subject) certifies(v *corev1.Volume) bool {

@@ -2,7 +2,6 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	storagev1 "k8s.io/api/storage/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
@@ -123,7 +123,7 @@ var copiedAsTold = map[string]told{
 }
 
 // seeding finds settings with members through which a new one finds all others.
-var seeding = regexp.MustCompile(`seeds?\b|seed_hosts|\broutes\b`)
+var seeding = lazy.Regexp(`seeds?\b|seed_hosts|\broutes\b`)
 
 // seeded reports whether more members of the set would be told such ones, by the Service that governs it.
 func (s *subject) seeded() bool {
@@ -131,10 +131,10 @@ func (s *subject) seeded() bool {
 }
 
 // meeting finds where brokers of Kafka meet each other (apache/kafka: docs/ops.html).
-var meeting = regexp.MustCompile(`zookeeper[._]connect\b|quorum[._](?:voters|bootstrap[._]servers)\b`)
+var meeting = lazy.Regexp(`zookeeper[._]connect\b|quorum[._](?:voters|bootstrap[._]servers)\b`)
 
 // listed finds the members that ZooKeeper is told, and scripts that write the list: in place of its own address a member may have 0.0.0.0.
-var listed = regexp.MustCompile(`\bserver\.(?:([0-9]+)|\$[^=\s]*=[^0])`)
+var listed = lazy.Regexp(`\bserver\.(?:([0-9]+)|\$[^=\s]*=[^0])`)
 
 // listedAlone reports whether the only member of ZooKeeper is configured with itself alone. One that does not find its number in the list ends at once (apache/zookeeper: QuorumPeer.java, start).
 func (s *subject) listedAlone() bool {
@@ -146,7 +146,7 @@ func (s *subject) listedAlone() bool {
 }
 
 // oneServer finds the list of Confluent's image with a single member (docs.confluent.io: Docker Image Configuration Reference, ZooKeeper).
-var oneServer = regexp.MustCompile(`(?m)\bzookeeper_servers[=:"'\s]+[^\s"';]+;?["']?$`)
+var oneServer = lazy.Regexp(`(?m)\bzookeeper_servers[=:"'\s]+[^\s"';]+;?["']?$`)
 
 // readySealed reports whether the readinessProbe of a Vault succeeds while this is sealed (https://developer.hashicorp.com/vault/api-docs/system/health).
 func (s *subject) readySealed() bool {
@@ -154,7 +154,7 @@ func (s *subject) readySealed() bool {
 	return p != nil && p.HTTPGet != nil && strings.Contains(p.HTTPGet.Path, "/sys/health") && sealedReady.MatchString(p.HTTPGet.Path)
 }
 
-var sealedReady = regexp.MustCompile(`(?:sealed|uninit)code=[23][0-9][0-9]`)
+var sealedReady = lazy.Regexp(`(?:sealed|uninit)code=[23][0-9][0-9]`)
 
 func evenReplicas(s *subject) []Spot {
 	n := identity.Replicas(s.StatefulSet)
@@ -266,7 +266,7 @@ func autoscaled(s *subject) []Spot {
 
 // sharedFiles finds provisioners of file systems in the network, which have no zone, and of disks that each node of a usual cluster reaches: those of Ceph and Longhorn, those of
 // DigitalOcean and Linode, which belong to a region, and the directories of minikube.
-var sharedFiles = regexp.MustCompile(`nfs|\bnas|efs|file|cephfs|glusterfs|smb|\brbd\b|longhorn|dobs\.csi|linodebs|minikube-hostpath`)
+var sharedFiles = lazy.Regexp(`nfs|\bnas|efs|file|cephfs|glusterfs|smb|\brbd\b|longhorn|dobs\.csi|linodebs|minikube-hostpath`)
 
 func immediateBinding(s *subject) (spots []Spot) {
 	for _, template := range s.Spec.VolumeClaimTemplates {

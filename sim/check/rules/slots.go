@@ -1,12 +1,12 @@
 package rules
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/shell"
 )
 
@@ -27,10 +27,10 @@ func (s *subject) needsSlots() bool {
 type slotless string
 
 var (
-	wantsState = regexp.MustCompile(`^grep(?: +-[qEFiw]+)* +["']?\^?cluster_state:ok["']?(?: *[12&]?>.*)?$`)
-	forOne     = regexp.MustCompile(`(?i)^\[[^&|]*replicas[^&|]* (?:-eq|==?) ["']?1["']? \]+;?$`)
-	givesUp    = regexp.MustCompile(`^exit +[1-9]`)
-	mayPass    = regexp.MustCompile(`(?m)\bexit *(?:[0;$]|$)|\bexec\b`)
+	wantsState = lazy.Regexp(`^grep(?: +-[qEFiw]+)* +["']?\^?cluster_state:ok["']?(?: *[12&]?>.*)?$`)
+	forOne     = lazy.Regexp(`(?i)^\[[^&|]*replicas[^&|]* (?:-eq|==?) ["']?1["']? \]+;?$`)
+	givesUp    = lazy.Regexp(`^exit +[1-9]`)
+	mayPass    = lazy.Regexp(`(?m)\bexit *(?:[0;$]|$)|\bexec\b`)
 )
 
 func (script slotless) of(n syntax.Node) string {

@@ -1,12 +1,12 @@
 package rules
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 )
 
@@ -31,10 +31,10 @@ func (m *Manifests) logs(s *Set) bool {
 	return !bitnamiNoLog.MatchString(said) && !strings.Contains(said, "--appendonly no") && (defaults || !strings.Contains(said, "appendonly no"))
 }
 
-var bitnamiNoLog = regexp.MustCompile(`(?:redis|valkey)_aof_enabled\s+"?no`)
+var bitnamiNoLog = lazy.Regexp(`(?:redis|valkey)_aof_enabled\s+"?no`)
 
 // snapshotsTold finds how often Redis is configured to write snapshots.
-var snapshotsTold = regexp.MustCompile(`(?:^|[\s"'-])save +["']?[0-9]+ +[0-9]`)
+var snapshotsTold = lazy.Regexp(`(?:^|[\s"'-])save +["']?[0-9]+ +[0-9]`)
 
 func noLog(s *subject) []Spot {
 	if mount := s.dataMount(); !s.Manifests.SnapshotsOnly(s.Set) || !s.claims() && (mount == nil || s.volume(mount).HostPath == nil) {

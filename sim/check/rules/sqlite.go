@@ -1,15 +1,16 @@
 package rules
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 // usesSQLite finds a setting that chooses SQLite: DB_TYPE = sqlite3, DATABASE_URL=sqlite:///data/app.db.
-var usesSQLite = regexp.MustCompile(`(?:type|driver|engine|dialect|backend|client|connection|url|uri)["']?[ \t]*[:=][ \t]*["']?sqlite3?\b`)
+var usesSQLite = lazy.Regexp(`(?:type|driver|engine|dialect|backend|client|connection|url|uri)["']?[ \t]*[:=][ \t]*["']?sqlite3?\b`)
 
 // sqliteOnNFS finds servers that have nothing but NFS for such a database (https://www.sqlite.org/howtocorrupt.html, "Filesystems with broken or missing lock implementations").
 func sqliteOnNFS(s *subject) []Spot {

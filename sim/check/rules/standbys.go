@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
 )
@@ -102,7 +103,7 @@ func (m *Manifests) Mixed(service *corev1.Service) (primary, standbys *Set) {
 }
 
 // forReading finds the names of Services for those who only read.
-var forReading = regexp.MustCompile(`read|-(?:ro|replicas?|secondary|followers?|slaves?|standbys?|all|any|local)$`)
+var forReading = lazy.Regexp(`read|-(?:ro|replicas?|secondary|followers?|slaves?|standbys?|all|any|local)$`)
 
 // standbysServe finds Services that send writes to standbys, which refuse them (PostgreSQL documentation, "Hot Standby"), or have them alone.
 func standbysServe(s *subject) (spots []Spot) {
@@ -130,14 +131,14 @@ func standbysServe(s *subject) (spots []Spot) {
 }
 
 // slotName finds the replication slot that standbys are configured to use.
-var slotName = regexp.MustCompile(`primary_slot_name["']?\s*=?\s*["']*([a-z0-9_]+)["']*(?:\s|$)`)
+var slotName = lazy.Regexp(`primary_slot_name["']?\s*=?\s*["']*([a-z0-9_]+)["']*(?:\s|$)`)
 
 var (
 	// baseBackup finds how pg_basebackup is started, and slotOption the slot that it is told. With -R it writes that for the standby, and with -C it creates the slot, which fails if it is there
 	// (PostgreSQL documentation, pg_basebackup).
-	baseBackup = regexp.MustCompile(`\bpg_basebackup\b(?:\\\n|[^\n;|&])*`)
-	slotOption = regexp.MustCompile(`\s(?:-[A-Za-z]*S\s*|--slot[=\s]\s*)["']?([a-z0-9_]+)["']?(?:\s|$)`)
-	slotStays  = regexp.MustCompile(`\s(?:-[A-Za-z]*[RC][A-Za-z]*|--write-recovery-conf|--create-slot)(?:\s|$)`)
+	baseBackup = lazy.Regexp(`\bpg_basebackup\b(?:\\\n|[^\n;|&])*`)
+	slotOption = lazy.Regexp(`\s(?:-[A-Za-z]*S\s*|--slot[=\s]\s*)["']?([a-z0-9_]+)["']?(?:\s|$)`)
+	slotStays  = lazy.Regexp(`\s(?:-[A-Za-z]*[RC][A-Za-z]*|--write-recovery-conf|--create-slot)(?:\s|$)`)
 )
 
 // slot is the replication slot that all standbys of a set are configured to use; "" if there is none.
@@ -174,7 +175,7 @@ func oneSlot(s *subject) []Spot {
 }
 
 // lets finds what may let standbys in: pg_hba.conf, or a script that runs when the database is set up.
-var lets = regexp.MustCompile(`hba|initdb\.d|replication\s+all`)
+var lets = lazy.Regexp(`hba|initdb\.d|replication\s+all`)
 
 // uncopied is what keeps standbys from copying their primary: the official image of PostgreSQL lets clients in from everywhere (host all all all), which does not mean replication, and that only from its
 // own host (docker-library/postgres: docker-entrypoint.sh, pg_setup_hba_conf; postgres/postgres: src/backend/libpq/pg_hba.conf.sample).
@@ -205,7 +206,7 @@ func (m *Manifests) uncopied(s *Set) *software.Fault {
 }
 
 // replicationLine finds a line of pg_hba.conf that lets standbys in.
-var replicationLine = regexp.MustCompile(`(?m)^\s*host\w*\s+replication\s`)
+var replicationLine = lazy.Regexp(`(?m)^\s*host\w*\s+replication\s`)
 
 // unreadAccess is where a primary has such a line that it does not read: no option names the file, and no script copies it or writes another. It is "" if there is none.
 func (m *Manifests) unreadAccess(s *Set) (at string) {

@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 )
 
@@ -47,14 +48,14 @@ func (s *subject) serverTold() string {
 
 var (
 	// listening finds where a server is configured to take connections: listen_addresses = '*', --bind_ip 10.0.0.1, MYSQL_BIND_ADDRESS=0.0.0.0. What Kafka advertises is no such place.
-	listening = regexp.MustCompile(`(advertised[._]?)?(?:listen[\w.-]*|bind(?:[_-]?(?:address|addr|ip|host))?|client_addr|-client|network\.host)["']?(?:[ \t]*[:=][ \t]*|[ \t]+)([^\n]*?)(?:\s--?[a-z]|\n|$)`)
-	anywhere  = regexp.MustCompile(`\*|\b0\.0\.0\.0|(?:^|[\s,"'/\[])::(?:$|[^1])|^["']?:?[0-9]+["']?\s*$`)
-	loopback  = regexp.MustCompile(`\b127\.[0-9.]+|\blocalhost\b|::1\b`)
+	listening = lazy.Regexp(`(advertised[._]?)?(?:listen[\w.-]*|bind(?:[_-]?(?:address|addr|ip|host))?|client_addr|-client|network\.host)["']?(?:[ \t]*[:=][ \t]*|[ \t]+)([^\n]*?)(?:\s--?[a-z]|\n|$)`)
+	anywhere  = lazy.Regexp(`\*|\b0\.0\.0\.0|(?:^|[\s,"'/\[])::(?:$|[^1])|^["']?:?[0-9]+["']?\s*$`)
+	loopback  = lazy.Regexp(`\b127\.[0-9.]+|\blocalhost\b|::1\b`)
 	// addressTold finds the settings of addresses at which it listens, and portBehind the ports in them: --web.listen-address=:9091, KAFKA_LISTENERS=PLAINTEXT://:19092.
-	addressTold = regexp.MustCompile(`((?:[a-z0-9]+[-_.])*(?:listen(?:er|ers)?|bind)(?:[-_.][a-z0-9]+)*)["']?(?:[ \t]*[:=][ \t]*|[ \t]+)["']?([^\s"']*:[0-9]+[^\s"']*)`)
-	portBehind  = regexp.MustCompile(`:([0-9]{2,5})\b`)
+	addressTold = lazy.Regexp(`((?:[a-z0-9]+[-_.])*(?:listen(?:er|ers)?|bind)(?:[-_.][a-z0-9]+)*)["']?(?:[ \t]*[:=][ \t]*|[ \t]+)["']?([^\s"']*:[0-9]+[^\s"']*)`)
+	portBehind  = lazy.Regexp(`:([0-9]{2,5})\b`)
 	// portTold finds the port that a server is told: --port 6380, port = 5433, PGPORT=5433.
-	portTold = regexp.MustCompile(`(?:(?:^|\s)(?:--)?|\bpg|\bmysql_tcp_)port["']?(?:[ \t]*[:=][ \t]*|[ \t]+)["']?([0-9]+)`)
+	portTold = lazy.Regexp(`(?:(?:^|\s)(?:--)?|\bpg|\bmysql_tcp_)port["']?(?:[ \t]*[:=][ \t]*|[ \t]+)["']?([0-9]+)`)
 )
 
 // atHome are programs that take connections at 127.0.0.1 alone, unless one of these settings says otherwise (https://developer.hashicorp.com/consul/docs/agent/config/config-files#client_addr,
@@ -100,7 +101,7 @@ func (s *subject) toldPort(usual int32) (port int32, sure bool) {
 }
 
 // ofKafka finds the variables of Kafka.
-var ofKafka = regexp.MustCompile(`(?m)^kafka_.*$`)
+var ofKafka = lazy.Regexp(`(?m)^kafka_.*$`)
 
 // toldItself is with what the server is started, without what is meant for Kafka if it is another program: a ConfigMap may have the variables of all.
 func (s *subject) toldItself() string {
@@ -146,7 +147,7 @@ func portIn(text string, usual int32) int32 {
 var below = []string{"--prefix", "route-prefix", "external-url", "external_url", "sub_path", "subpath", "root_url", "web.config.file", "solr_auth", "security.json", "nexus_context", "require_valid_user"}
 
 // longName finds scripts that ask for the pod's whole name in DNS.
-var longName = regexp.MustCompile(`\bhostname\s+(?:-f|--fqdn|-d)\b`)
+var longName = lazy.Regexp(`\bhostname\s+(?:-f|--fqdn|-d)\b`)
 
 // gatheredBy reports whether the members of a set are known to find each other by the names of a Service: they are told such a name, or their own long one.
 func (m *Manifests) gatheredBy(s *Set, service string) bool {
@@ -185,4 +186,4 @@ func (m *Manifests) TakenAsJoined(s *Set) bool {
 }
 
 // joiner finds settings that say who the other members are, or how to look for them: discovery.seed_hosts, cluster_formation, retry_join, --join, initial-cluster, gcomm://db.
-var joiner = regexp.MustCompile(`seed|join|discover|cluster_formation|initial[_-]cluster|gcomm://\w|peer|_hosts|servers`)
+var joiner = lazy.Regexp(`seed|join|discover|cluster_formation|initial[_-]cluster|gcomm://\w|peer|_hosts|servers`)

@@ -2,18 +2,18 @@ package rules
 
 import (
 	"fmt"
-	"regexp"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/trace"
 )
 
 // mega finds a number of CPUs that was to be one of thousandths: 500Mi for 500m.
-var mega = regexp.MustCompile(`^([0-9]{2,4})Mi?$`)
+var mega = lazy.Regexp(`^([0-9]{2,4})Mi?$`)
 
 // noSuchMachine finds containers that request more CPUs than any machine has, also in pods beside the sets.
 func noSuchMachine(s *subject) (spots []Spot) {

@@ -3,12 +3,12 @@ package rules
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
 )
@@ -21,10 +21,10 @@ var settled = []string{software.Prometheus, software.Alertmanager}
 
 var (
 	// ofSettings finds where files with settings are mounted, and ofOthers where scripts for new databases, passwords and the like are.
-	ofSettings = regexp.MustCompile(`conf|\.cnf|\.ini\b|\.ya?ml|\.json|\.hcl|\.toml|\.properties|settings|^/etc/`)
-	ofOthers   = regexp.MustCompile(`initdb|init\.d|secret|passw|token|key|plugin|dashboard|provision|\.sql|\.aof|backup`)
+	ofSettings = lazy.Regexp(`conf|\.cnf|\.ini\b|\.ya?ml|\.json|\.hcl|\.toml|\.properties|settings|^/etc/`)
+	ofOthers   = lazy.Regexp(`initdb|init\.d|secret|passw|token|key|plugin|dashboard|provision|\.sql|\.aof|backup`)
 	// strange finds options that name a directory for data.
-	strange = regexp.MustCompile(`(?:^|\s)(--?[a-z][\w.-]*(?:data|storage|store|db)[\w.-]*?(?:dir|path|directory|home))(?:=|\s+)["']?(/[^\s"'$,]+)`)
+	strange = lazy.Regexp(`(?:^|\s)(--?[a-z][\w.-]*(?:data|storage|store|db)[\w.-]*?(?:dir|path|directory|home))(?:=|\s+)["']?(/[^\s"'$,]+)`)
 )
 
 // unseen says what the server is told that is not known, as a clause; "" if all is, or nothing hangs on it.
@@ -125,4 +125,4 @@ func (s *subject) saves(at *Spot) {
 }
 
 // socketTold finds options with sockets for which clients do not look (MySQL manual, "Connecting to the Server"; PostgreSQL documentation, unix_socket_directories). What a file says they may read as well.
-var socketTold = regexp.MustCompile(`--socket[=\s]|unix_socket_director`)
+var socketTold = lazy.Regexp(`--socket[=\s]|unix_socket_director`)

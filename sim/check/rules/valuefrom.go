@@ -4,18 +4,18 @@ import (
 	"cmp"
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/shell"
 )
 
 // reference finds variables that the kubelet is to fill in: $(NAME). $$(NAME) stays as it is.
-var reference = regexp.MustCompile(`(^|[^$])\$\(([A-Za-z_][A-Za-z0-9_]*)\)`)
+var reference = lazy.Regexp(`(^|[^$])\$\(([A-Za-z_][A-Za-z0-9_]*)\)`)
 
 const staticOnly = "In a probe, the kubelet expands only variables with a literal value in the manifest, not those from a Secret or a ConfigMap."
 
@@ -72,8 +72,8 @@ func (run command) emptied(c *corev1.Container) Spot {
 
 // refusing finds programs that end with an error if they give no password. Others end well, as redis-cli does, or are let in without one.
 var (
-	refusing = regexp.MustCompile(`\b(?:cypher-shell|mongosh|mongo|cqlsh|clickhouse-client)\s|\b(?:mysql|mariadb)\s.*\s(?:-\w*e|--execute)\b|\b(?:mysqladmin|mariadb-admin)\s.*\bstatus\b`)
-	secret   = regexp.MustCompile(`(?i)pass|pwd|secret`)
+	refusing = lazy.Regexp(`\b(?:cypher-shell|mongosh|mongo|cqlsh|clickhouse-client)\s|\b(?:mysql|mariadb)\s.*\s(?:-\w*e|--execute)\b|\b(?:mysqladmin|mariadb-admin)\s.*\bstatus\b`)
+	secret   = lazy.Regexp(`(?i)pass|pwd|secret`)
 )
 
 // inShell is a command that leaves some variables to a shell, which knows them; nil if it is not known whether the image has one, or how to quote a word.

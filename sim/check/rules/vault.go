@@ -8,12 +8,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/check/software"
 )
 
 // unseals finds the configuration by which Vault unseals itself, and programs that do it: seal "awskms" {, VAULT_SEAL_TYPE, vault operator unseal
 // (https://developer.hashicorp.com/vault/docs/configuration/seal), or containers beside it (kelseyhightower/vault-init, bank-vaults/bank-vaults).
-var unseals = regexp.MustCompile(`\bseal"? *["{:=]|seal_type|unseal|vault-init|bank-vaults| -dev\b`)
+var unseals = lazy.Regexp(`\bseal"? *["{:=]|seal_type|unseal|vault-init|bank-vaults| -dev\b`)
 
 // StartsSealed reports whether the set runs Vaults that wait for a person whenever they start. One for development is unsealed when it starts.
 func (m *Manifests) StartsSealed(s *Set) bool {
@@ -92,8 +93,8 @@ func excused(p *corev1.Probe, members int) string {
 }
 
 var (
-	plainly = regexp.MustCompile(`tls_disable"?\s*[:=]\s*"?(?:1|true)`)
-	withTLS = regexp.MustCompile(`tls_cert_file`)
+	plainly = lazy.Regexp(`tls_disable"?\s*[:=]\s*"?(?:1|true)`)
+	withTLS = lazy.Regexp(`tls_cert_file`)
 )
 
 // health is a probe that asks Vault how it is (hashicorp/vault-helm: values.yaml, livenessProbe and readinessProbe); nil if it is not known whether it wants TLS, or the

@@ -2,12 +2,12 @@ package rules
 
 import (
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 )
 
@@ -18,7 +18,7 @@ var (
 	visited = []string{"api", "dashboard", "flower", "frontend", "gateway", "http", "server", "serve", "ui", "web", "www"}
 
 	// mode finds variables that tell an image which of its programs to run.
-	mode = regexp.MustCompile(`(?i)(?:^|_)(?:mode|role|process|component|service_type|process_type)$`)
+	mode = lazy.Regexp(`(?i)(?:^|_)(?:mode|role|process|component|service_type|process_type)$`)
 )
 
 // modeOf are the values of such variables of a container.

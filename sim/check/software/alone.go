@@ -1,12 +1,13 @@
 package software
 
 import (
-	"regexp"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // initialCluster finds the members with which an etcd is configured to begin, in small letters: in a command, or as a variable and its value.
-var initialCluster = regexp.MustCompile(`(?:--initial-cluster|\betcd_initial_cluster)[=\s]+["']?([^\s"']+)`)
+var initialCluster = lazy.Regexp(`(?:--initial-cluster|\betcd_initial_cluster)[=\s]+["']?([^\s"']+)`)
 
 // foundsAlone reports whether each etcd begins a cluster of its own: its list of members has one name, and nothing adds it to the others later.
 func foundsAlone(said string) bool {
@@ -20,7 +21,7 @@ func foundsAlone(said string) bool {
 }
 
 // etcdImage finds images of etcd that name nobody by themselves.
-var etcdImage = regexp.MustCompile(`(?:^|[\s/])(?:coreos|etcd-development|bitnami|bitnamilegacy)/etcd(?:[:@]|\s|$)`)
+var etcdImage = lazy.Regexp(`(?:^|[\s/])(?:coreos|etcd-development|bitnami|bitnamilegacy)/etcd(?:[:@]|\s|$)`)
 
 // foundsUntold reports whether etcd is told nothing about its members (etcd-io/etcd: server/embed/config.go, InitialClusterFromName).
 func foundsUntold(said string) bool { return etcdImage.MatchString(said) && etcdUntold(said) }
@@ -34,14 +35,14 @@ func lacksAll(words ...string) func(said string) bool {
 }
 
 // ofItself finds settings that sound as if they named other members, and say only where one listens, or how it begins.
-var ofItself = regexp.MustCompile(`(?:listen|advertise)[-_]peer[-_]urls|initial[-_]cluster[-_](?:state|token)|peer[-_](?:cert|key|trusted|client|auto|urls)|peering[-_](?:port|address)`)
+var ofItself = lazy.Regexp(`(?:listen|advertise)[-_]peer[-_]urls|initial[-_]cluster[-_](?:state|token)|peer[-_](?:cert|key|trusted|client|auto|urls)|peering[-_](?:port|address)`)
 
 // OfOthers is what the pods are told, in small letters, without the names of those settings.
 func OfOthers(said string) string { return ofItself.ReplaceAllString(said, "") }
 
 // official finds an official image behind what the pods are told.
-func official(name string) *regexp.Regexp {
-	return regexp.MustCompile(`\nimage (?:docker\.io/)?(?:library/)?` + name + `(?:[:@]\S+)?$`)
+func official(name string) *lazy.Pattern {
+	return lazy.Regexp(`\nimage (?:docker\.io/)?(?:library/)?` + name + `(?:[:@]\S+)?$`)
 }
 
 // withImage adds the server's image to what its pods are told, where official looks for it. Elsewhere the same word may be the name of a container.
@@ -85,7 +86,7 @@ func joinsNobody(said string) bool {
 }
 
 // quorumOfOne finds a list of the controllers of Kafka that has only the broker itself.
-var quorumOfOne = regexp.MustCompile(`quorum[._](?:voters|bootstrap[._]servers)["']?[ \t]*[:=\n][ \t]*["']?(?:[0-9]+@)?(?:localhost|127\.0\.0\.1|\$\{?\(?(?:hostname|pod_name)\)?\}?[^\s"',]*):[0-9]+["']?(?:\s|$)`)
+var quorumOfOne = lazy.Regexp(`quorum[._](?:voters|bootstrap[._]servers)["']?[ \t]*[:=\n][ \t]*["']?(?:[0-9]+@)?(?:localhost|127\.0\.0\.1|\$\{?\(?(?:hostname|pod_name)\)?\}?[^\s"',]*):[0-9]+["']?(?:\s|$)`)
 
 // controlsItself reports whether each broker of Kafka is the only controller of its cluster (apache/kafka: docs/ops.html, "KRaft").
 func controlsItself(said string) bool {
@@ -133,7 +134,7 @@ func majority(n int) int {
 }
 
 // items finds the words of a list in YAML, or with commas between them, that stands behind a name.
-var items = regexp.MustCompile(`^["']?\s*[:=]?\s*(?:\[([^\]]*)\]|((?:-\s+\S+\s+)+)|(\S+))`)
+var items = lazy.Regexp(`^["']?\s*[:=]?\s*(?:\[([^\]]*)\]|((?:-\s+\S+\s+)+)|(\S+))`)
 
 // itemsIn counts the items of a list that stands at the beginning of a text; 0 if a variable has it.
 func itemsIn(text string) int {

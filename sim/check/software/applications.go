@@ -1,11 +1,11 @@
 package software
 
-import "regexp"
+import "statefulsim/controller/lazy"
 
 var (
 	// officialKeycloak finds the image that its maintainers build without a database, and its command.
-	officialKeycloak = regexp.MustCompile(`(?:^|\s)\S*keycloak/keycloak(?:[:@]\S+)?(?:\s|$)`)
-	startsKeycloak   = regexp.MustCompile(`(?:^|\s)start(?:-dev)?(?:\s|$)`)
+	officialKeycloak = lazy.Regexp(`(?:^|\s)\S*keycloak/keycloak(?:[:@]\S+)?(?:\s|$)`)
+	startsKeycloak   = lazy.Regexp(`(?:^|\s)start(?:-dev)?(?:\s|$)`)
 )
 
 // ownFile reports whether each Keycloak keeps realms and users in a file: that is so if it is configured with no database (https://www.keycloak.org/server/db, "dev-file").

@@ -2,10 +2,10 @@ package software
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/shell"
 )
 
@@ -13,11 +13,11 @@ const home = "127.0.0.1"
 
 var (
 	// composed finds scripts that are more than one command with its arguments.
-	composed = regexp.MustCompile("[;|&<>`\n]|\\$\\(")
+	composed = lazy.Regexp("[;|&<>`\n]|\\$\\(")
 
 	// bySocket finds the question of PostgreSQL, and byHost one that says where the server is.
-	bySocket = regexp.MustCompile(`\bpg_isready\b`)
-	byHost   = regexp.MustCompile(`\bpg_isready\b[^;|&]*\s(?:-h|--host)`)
+	bySocket = lazy.Regexp(`\bpg_isready\b`)
+	byHost   = lazy.Regexp(`\bpg_isready\b[^;|&]*\s(?:-h|--host)`)
 )
 
 // Asked is the command of a probe as another probe of the same server should have it. A ping needs no user and no password (mysqladmin(1); MongoDB manual, "ping"). Over TCP it does not take the server for ready that

@@ -1,18 +1,19 @@
 package software
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 // searchSetting finds a setting of Elasticsearch or OpenSearch in what a node is told, in small letters: as a variable, an option, or a line of its file
 // (elastic/elasticsearch: distribution/docker/src/docker/bin/docker-entrypoint.sh and distribution/src/bin/elasticsearch-env).
-func searchSetting(name string) *regexp.Regexp {
+func searchSetting(name string) *lazy.Pattern {
 	name = strings.NewReplacer("_", "__?", ".", "[._]").Replace(name)
-	return regexp.MustCompile(`(?:^|[\s"']|-e|es_setting_)` + name + `["']?[ \t]*[:=][ \t]*((?:\n[ \t]*-[^\n]+)+|[^\n]*)`)
+	return lazy.Regexp(`(?:^|[\s"']|-e|es_setting_)` + name + `["']?[ \t]*[:=][ \t]*((?:\n[ \t]*-[^\n]+)+|[^\n]*)`)
 }
 
 var (
@@ -23,16 +24,16 @@ var (
 	securityOn     = searchSetting("xpack.security.enabled")
 	madeItself     = searchSetting("xpack.security.autoconfiguration.enabled")
 	transportTLS   = searchSetting("xpack.security.transport.ssl.enabled")
-	ofSecurityTLS  = regexp.MustCompile(`xpack[._]security[._](?:transport|http)[._]ssl[._]`)
-	addressOfNode  = regexp.MustCompile(`\b(?:network|transport)[._](?:bind__?|publish__?)?host["']?[ \t]*[:=][ \t]*([^\n]*)`)
-	ofThisMachine  = regexp.MustCompile(`\b127\.|\blocalhost\b|\b_local_\b|::1\b`)
+	ofSecurityTLS  = lazy.Regexp(`xpack[._]security[._](?:transport|http)[._]ssl[._]`)
+	addressOfNode  = lazy.Regexp(`\b(?:network|transport)[._](?:bind__?|publish__?)?host["']?[ \t]*[:=][ \t]*([^\n]*)`)
+	ofThisMachine  = lazy.Regexp(`\b127\.|\blocalhost\b|\b_local_\b|::1\b`)
 
 	// inSections finds settings that are written as mappings in each other, which nobody reads here.
-	inSections = regexp.MustCompile(`(?m)^[ \t]*(?:xpack(?:\.security)?|security|discovery|cluster|network|transport):[ \t]*$`)
+	inSections = lazy.Regexp(`(?m)^[ \t]*(?:xpack(?:\.security)?|security|discovery|cluster|network|transport):[ \t]*$`)
 )
 
 // given is the value of a setting, without quotes and brackets; "" if it is not told.
-func given(setting *regexp.Regexp, told string) string {
+func given(setting *lazy.Pattern, told string) string {
 	found := setting.FindStringSubmatch(told)
 	if found == nil {
 		return ""
@@ -181,4 +182,4 @@ func uncertified(_ *corev1.Container, told string, _ int) bool {
 }
 
 // securityInFile finds a setting of the security plugin in a file. As a variable it has a = behind its name.
-var securityInFile = regexp.MustCompile(`(?m)^\s*plugins\.security\.[\w.]+:`)
+var securityInFile = lazy.Regexp(`(?m)^\s*plugins\.security\.[\w.]+:`)

@@ -2,23 +2,23 @@ package software
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
 var (
 	// listeners finds where a broker of Kafka listens, each as LISTENER://HOST:PORT, and its port.
-	listeners    = regexp.MustCompile(`(?:^|[^\w.])(?:kafka_(?:cfg_)?)?listeners["']?[ \t]*[:=][ \t]*["']?([^\s"']+)`)
-	listenerPort = regexp.MustCompile(`://[^,]*:([0-9]+)$`)
+	listeners    = lazy.Regexp(`(?:^|[^\w.])(?:kafka_(?:cfg_)?)?listeners["']?[ \t]*[:=][ \t]*["']?([^\s"']+)`)
+	listenerPort = lazy.Regexp(`://[^,]*:([0-9]+)$`)
 
 	// asksHome finds what the tools of Kafka ask in their own container, and goesOn scripts that may succeed although these fail.
-	asksHome = regexp.MustCompile(`--(?:bootstrap-server|broker-list)[= ]+["']?((?:localhost|127\.0\.0\.1):([0-9]+))(?:[\s"']|$)`)
-	goesOn   = regexp.MustCompile(`[;|!\n]`)
+	asksHome = lazy.Regexp(`--(?:bootstrap-server|broker-list)[= ]+["']?((?:localhost|127\.0\.0\.1):([0-9]+))(?:[\s"']|$)`)
+	goesOn   = lazy.Regexp(`[;|!\n]`)
 )
 
 // asksClosed says which probe asks Kafka at a port where this does not listen; "" if none is known to do so.

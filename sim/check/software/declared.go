@@ -1,12 +1,13 @@
 package software
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 // Declared is a directory that an image declares as a volume. For each container, containerd mounts a new empty directory there, unless the pod mounts
@@ -33,9 +34,9 @@ var declared = []Declared{
 
 // onPostgres finds images that are built on the official one of PostgreSQL, and have its volume, with the version of that (postgis/docker-postgis: 16-3.4/Dockerfile; pgvector/pgvector: Dockerfile;
 // timescale/timescaledb-docker: Dockerfile).
-var onPostgres = regexp.MustCompile(`^(?:postgis/postgis:([0-9]+)|(?:pgvector/pgvector|timescale/timescaledb):(?:.*-)?pg([0-9]+))`)
+var onPostgres = lazy.Regexp(`^(?:postgis/postgis:([0-9]+)|(?:pgvector/pgvector|timescale/timescaledb):(?:.*-)?pg([0-9]+))`)
 
-var firstDigits = regexp.MustCompile(`^[0-9]+`)
+var firstDigits = lazy.Regexp(`^[0-9]+`)
 
 // DeclaredBy returns the directory with the data that a container's image declares as a volume, or nil.
 func DeclaredBy(c *corev1.Container) *Declared {

@@ -1,9 +1,10 @@
 package software
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // bitnamiReplicaSet are the variables by which a script of that image founds a replica set (bitnami/containers: bitnami/mongodb, libmongodb.sh:mongodb_initialize).
@@ -61,7 +62,7 @@ var documents = []Program{
 }
 
 // qdrantClustered finds what makes Qdrant a member of a cluster (qdrant/qdrant: config/config.yaml, cluster).
-var qdrantClustered = regexp.MustCompile(`cluster__enabled["']?[\s:=]+["']?(?:true|1)\b|(?s:\bcluster["']?:.*?\benabled["']?:\s*true)`)
+var qdrantClustered = lazy.Regexp(`cluster__enabled["']?[\s:=]+["']?(?:true|1)\b|(?s:\bcluster["']?:.*?\benabled["']?:\s*true)`)
 
 func qdrantAlone(said string) bool { return !qdrantClustered.MatchString(said) }
 
@@ -69,7 +70,7 @@ func qdrantAlone(said string) bool { return !qdrantClustered.MatchString(said) }
 // the version that has created its indices (Elasticsearch reference, "Upgrade Elasticsearch").
 const twoOlder = "files that are more than one major version older"
 
-var zeroReplicas = regexp.MustCompile(`--replicas[= ]+([0-9]+)`)
+var zeroReplicas = lazy.Regexp(`--replicas[= ]+([0-9]+)`)
 
 // copies are those that Dgraph Zero lets each part of the data have; 1 if it is not told (dgraph-io/dgraph: dgraph/cmd/zero/run.go).
 func copies(said string) int {
@@ -95,7 +96,7 @@ func forced(said string) bool {
 var searchPorts = []int32{9200, 9300}
 
 // mastersOnly finds nodes that are configured to be no more than master-eligible (Elasticsearch reference, "Node roles"; node.data before 7.9).
-var mastersOnly = regexp.MustCompile(`node[._]data["']?\s*[:=]?\s*["']?false|node[._]roles["']?\s*[:=]?\s*\[?\s*["']?master["']?\s*\]?\s*(?:\n|$)`)
+var mastersOnly = lazy.Regexp(`node[._]data["']?\s*[:=]?\s*["']?false|node[._]roles["']?\s*[:=]?\s*\[?\s*["']?master["']?\s*\]?\s*(?:\n|$)`)
 
 // green is the health of a cluster that has all copies (Elasticsearch reference, "Full-cluster restart and rolling restart": wait for it before the next node).
 var green = []string{"green"}

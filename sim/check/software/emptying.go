@@ -3,12 +3,12 @@ package software
 import (
 	"os"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/shell"
 )
 
@@ -102,10 +102,10 @@ func emptied(words []string) (dirs []string) {
 
 var (
 	// asksFiles finds questions for files: [ -d DIR ], [ ! -s FILE ], [ -z "$(ls DIR)" ].
-	asksFiles = regexp.MustCompile(`(!\s+|-z\s+)?(?:-[defrs]\s+["']?([^\s"'\])]+)|["']?\$\(\s*(?:ls|find)\b)`)
+	asksFiles = lazy.Regexp(`(!\s+|-z\s+)?(?:-[defrs]\s+["']?([^\s"'\])]+)|["']?\$\(\s*(?:ls|find)\b)`)
 
 	// succeeding finds commands behind which a script goes on.
-	succeeding = regexp.MustCompile(`^(?:mkdir|chown|chmod|echo|printf|cd|sleep|touch|rm|sync|set|true|:)(?:\s|$)`)
+	succeeding = lazy.Regexp(`^(?:mkdir|chown|chmod|echo|printf|cd|sleep|touch|rm|sync|set|true|:)(?:\s|$)`)
 )
 
 // asksFor reads a condition: missing tells that it holds only where some files are not there, and always that it does wherever a directory is.

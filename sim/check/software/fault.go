@@ -3,13 +3,13 @@ package software
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
@@ -71,13 +71,13 @@ type Fault struct {
 	finds  func(c *corev1.Container, told string, members int) string // what else has to be so, as words for the %s in Says; "" if it is not
 	Counts bool                                                       // it is about the number of members: other sets may have some, too
 
-	told    *regexp.Regexp         // this stands in what the server is told, in small letters; nil is nothing
+	told    *lazy.Pattern          // this stands in what the server is told, in small letters; nil is nothing
 	is      func(told string) bool // and this holds of it
 	lacks   []string               // and none of these stands there
 	options bool                   // it is given options that it does not know
 
-	vars bool           // which are variables of the container: no file says so
-	asks *regexp.Regexp // and a probe runs a command that has this
+	vars bool          // which are variables of the container: no file says so
+	asks *lazy.Pattern // and a probe runs a command that has this
 
 	wrong func(c *corev1.Container, told string, members int) bool // or this holds, which takes all that is told
 }
@@ -86,29 +86,29 @@ type Fault struct {
 var (
 	flushLate = Fault{Effect: Forgets, Says: "innodb_flush_log_at_trx_commit is 0, so the last second of writes is not on disk yet", Write: "innodb_flush_log_at_trx_commit = 1", image: "*",
 		Shared: "The other members have these writes. They are lost when all members go down at the same time.", // codership/documentation: training/tutorials/configuration.rst
-		told:   regexp.MustCompile(`innodb[_-]flush[_-]log[_-]at[_-]trx[_-]commit["']?[\s:=]+["']?0`)}
+		told:   lazy.Regexp(`innodb[_-]flush[_-]log[_-]at[_-]trx[_-]commit["']?[\s:=]+["']?0`)}
 	syncLate = Fault{Effect: Forgets, Powered: true, Says: "innodb_flush_log_at_trx_commit is 2, so the last second of writes is not on disk yet", Why: "When its node loses power, these writes are lost.",
 		Write: "innodb_flush_log_at_trx_commit = 1", image: "*", Shared: "The other members have these writes. They are lost when the nodes of all members lose power at the same time.",
-		told: regexp.MustCompile(`innodb[_-]flush[_-]log[_-]at[_-]trx[_-]commit["']?[\s:=]+["']?2`)}
+		told: lazy.Regexp(`innodb[_-]flush[_-]log[_-]at[_-]trx[_-]commit["']?[\s:=]+["']?2`)}
 )
 
 // filling are programs and words of scripts that may fill variables in.
 var filling = []string{"sed ", "envsubst", "eval", "awk", "perl", "python", "<<", "template", "printf"}
 
 var (
-	logged = regexp.MustCompile(`\bappendonly +["']?yes`)
+	logged = lazy.Regexp(`\bappendonly +["']?yes`)
 
 	// redis/docker-library-redis: 7.4/alpine/Dockerfile and 7.4/debian/Dockerfile install none.
-	noSubstitutes = Fault{Effect: Ignores, Says: "the image has no envsubst, so the file it should write is empty", Write: "use sed instead", told: regexp.MustCompile(`\benvsubst\b`), lacks: []string{"apk add", "apt-get", "apt install"}}
+	noSubstitutes = Fault{Effect: Ignores, Says: "the image has no envsubst, so the file it should write is empty", Write: "use sed instead", told: lazy.Regexp(`\benvsubst\b`), lacks: []string{"apk add", "apt-get", "apt install"}}
 
 	// redis/redis: src/config.c, loadServerConfigFromString: it takes each word as it is.
 	unfilled = Fault{Effect: Ignores, Says: "nothing expands the variables in its configuration, so the password is that literal text", Write: "the option --requirepass $(NAME), which Kubernetes expands", image: "*",
-		told: regexp.MustCompile(`(?m)^\s*(?:requirepass|masterauth|sentinel auth-pass \S+) +["']?\$[{\w]`), lacks: filling}
+		told: lazy.Regexp(`(?m)^\s*(?:requirepass|masterauth|sentinel auth-pass \S+) +["']?\$[{\w]`), lacks: filling}
 )
 
 // postgresOff finds where a setting of PostgreSQL is off.
-func postgresOff(setting string) *regexp.Regexp {
-	return regexp.MustCompile(`(?:^|[\s"'-])` + setting + `["']?\s*[=:\s]\s*["']?(?:off|false|no|0)\b`)
+func postgresOff(setting string) *lazy.Pattern {
+	return lazy.Regexp(`(?:^|[\s"'-])` + setting + `["']?\s*[=:\s]\s*["']?(?:off|false|no|0)\b`)
 }
 
 // fromOfficial are the official image of PostgreSQL and those that are built on it without another script (postgis/docker-postgis: 18-3.6/Dockerfile; pgvector/pgvector: Dockerfile).
@@ -122,7 +122,7 @@ var faults = map[string][]Fault{
 			lacks: []string{"mysql_root_password", "mysql_allow_empty_password", "mysql_random_root_password"}},
 		// https://dev.mysql.com/doc/refman/8.4/en/added-deprecated-removed.html
 		{Effect: Exits, Says: "MySQL 8.4 removed default_authentication_plugin and exits with \"unknown variable\"", Drop: "--default-authentication-plugin", image: "*", since: "8.4",
-			told: regexp.MustCompile(`default[_-]authentication[_-]plugin`)},
+			told: lazy.Regexp(`default[_-]authentication[_-]plugin`)},
 		goneFromMySQL, flushLate, syncLate,
 		unreadSettings, unreadByBitnami,
 	},
@@ -151,16 +151,16 @@ var faults = map[string][]Fault{
 		// measured: Redis 8.8.0 ends because of such a line, even if the option follows, and with Redis 7.4.7 and Valkey 9.1.0 the handshake never ends
 		{Effect: Exits, Says: "nothing expands the variable in cluster-announce-ip", Why: "Redis exits with \"Hostnames may only contain …\", or the nodes announce the literal text as their address and never meet.",
 			Write: "the option --cluster-announce-ip $(POD_IP) instead of that line", image: "*",
-			told: regexp.MustCompile(`(?m)^\s*cluster-announce-ip +["']?\$[{\w]`), lacks: filling},
+			told: lazy.Regexp(`(?m)^\s*cluster-announce-ip +["']?\$[{\w]`), lacks: filling},
 		// https://redis.io/docs/latest/operate/oss_and_stack/management/replication/#safety-of-replication-when-master-has-persistence-turned-off
 		{Effect: Forgets, Says: "Redis writes nothing to disk: a restarted primary is empty, so its replicas delete their data too", Why: "One restart of the primary empties all copies.", Write: "appendonly yes and a volume for its files", image: "*", members: 2,
-			told: regexp.MustCompile(`(?s)\bsave +(?:""|'').*(?:replicaof|slaveof)|(?:replicaof|slaveof).*\bsave +(?:""|'')`), wrong: func(_ *corev1.Container, told string, _ int) bool { return !logged.MatchString(told) }},
+			told: lazy.Regexp(`(?s)\bsave +(?:""|'').*(?:replicaof|slaveof)|(?:replicaof|slaveof).*\bsave +(?:""|'')`), wrong: func(_ *corev1.Container, told string, _ int) bool { return !logged.MatchString(told) }},
 	},
 	"Redis Sentinel": {noSubstitutes, unfilled},
 	"MariaDB": {
 		// MariaDB/mariadb-docker: docker-entrypoint.sh, docker_verify_minimum_env
 		{Effect: Exits, Mild: true, entry: true, vars: true, Says: "the image does not initialise a new database without a root password", Write: "MARIADB_ROOT_PASSWORD, with the password that its clients use",
-			told: regexp.MustCompile(`(?:mysql|mariadb)_(?:database|user)=`), lacks: []string{"root_password", "mysql_allow_empty_password"}},
+			told: lazy.Regexp(`(?:mysql|mariadb)_(?:database|user)=`), lacks: []string{"root_password", "mysql_allow_empty_password"}},
 		flushLate, syncLate, unreadSettings, unreadByBitnami,
 	},
 	"PostgreSQL": {
@@ -169,7 +169,7 @@ var faults = map[string][]Fault{
 			Where: "/var/lib/postgresql/data", Mount: "/var/lib/postgresql", image: fromOfficial, since: "18", lacks: []string{"pgdata"}, vars: true},
 		// docker-library/postgres: docker-entrypoint.sh, docker_verify_minimum_env
 		{Effect: Exits, Mild: true, entry: true, vars: true, Says: "the image does not initialise a new database without a superuser password", Write: "POSTGRES_PASSWORD, with the password that its clients use", image: fromOfficial,
-			told: regexp.MustCompile(`postgres_(?:db|user)=`), lacks: []string{"postgres_password", "postgres_host_auth_method"}},
+			told: lazy.Regexp(`postgres_(?:db|user)=`), lacks: []string{"postgres_password", "postgres_host_auth_method"}},
 		// PostgreSQL documentation, synchronous_commit and fsync
 		{Effect: Forgets, Says: "synchronous_commit is off, so the last writes are not on disk yet", Write: "synchronous_commit = on", image: "*", told: postgresOff("synchronous_commit")},
 		{Effect: Forgets, Powered: true, Says: "fsync is off, so no write is guaranteed to be on disk", Why: "When its node loses power, the database may be damaged beyond repair.", Write: "fsync = on", image: "*", told: postgresOff("fsync")},
@@ -181,10 +181,10 @@ var faults = map[string][]Fault{
 		flushLate, syncLate,
 		// codership/galera: galera/src/replicator_smm.cpp, connect
 		{Effect: Splits, Says: "any member that finds no others bootstraps a new cluster, whatever data they have (GALERA_UNSAFE_BOOTSTRAP)", Env: "GALERA_UNSAFE_BOOTSTRAP=false", image: "*",
-			members: 2, told: regexp.MustCompile(`(?s)galera_unsafe_bootstrap=(?:true|1|yes)\b.*safe_to_bootstrap: *1`)},
+			members: 2, told: lazy.Regexp(`(?s)galera_unsafe_bootstrap=(?:true|1|yes)\b.*safe_to_bootstrap: *1`)},
 		// bitnami/containers: bitnami/mariadb-galera/README.md, "Bootstraping a node when safe_to_bootstrap is 0"
 		{Effect: Splits, Says: "any member that is configured to bootstrap does so, whatever data the others have (MARIADB_GALERA_FORCE_SAFETOBOOTSTRAP)", Env: "MARIADB_GALERA_FORCE_SAFETOBOOTSTRAP=no", image: "mariadb-galera",
-			members: 2, told: regexp.MustCompile(`force_safetobootstrap[=\s]+["']?yes`)},
+			members: 2, told: lazy.Regexp(`force_safetobootstrap[=\s]+["']?yes`)},
 	},
 
 	"ClickHouse Keeper": clickHouseKeeperFaults,
@@ -202,7 +202,7 @@ var faults = map[string][]Fault{
 	Prometheus: {
 		// https://prometheus.io/docs/prometheus/latest/migration/#flags
 		{Effect: Exits, Says: "Prometheus 3.0 removed --storage.tsdb.retention: use --storage.tsdb.retention.time", Drop: "--storage.tsdb.retention", Option: "--storage.tsdb.retention.time=", image: "*", since: "3",
-			told: regexp.MustCompile(`--storage\.tsdb\.retention[=\s]`)},
+			told: lazy.Regexp(`--storage\.tsdb\.retention[=\s]`)},
 		// prometheus/prometheus: cmd/prometheus/main.go, config.file; Dockerfile, WORKDIR
 		{Effect: Exits, entry: true, image: "prom/prometheus prometheus/prometheus", Says: "the arguments replace the image's defaults, so Prometheus looks for prometheus.yml next to its data", Write: "--config.file with the path of its configuration",
 			lacks: []string{"config.file"}, wrong: func(c *corev1.Container, _ string, _ int) bool {
@@ -258,7 +258,7 @@ func (f *Fault) In(text string) bool {
 }
 
 // setUp finds the variables from which an image makes a new database. A manifest that sets one of them sets the password there too.
-var setUp = regexp.MustCompile(`^(?:MYSQL|MARIADB|POSTGRES)_(?:DATABASE|DB|USER)$`)
+var setUp = lazy.Regexp(`^(?:MYSQL|MARIADB|POSTGRES)_(?:DATABASE|DB|USER)$`)
 
 // known reports whether it is about variables alone, and the container has all that the image needs, or none.
 func (f *Fault) known(c *corev1.Container) bool {

@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
@@ -36,7 +37,7 @@ var thriftKeys = Fault{Effect: Exits, image: "*", since: "4", told: thriftKey, S
 		return words.And(names)
 	}}
 
-var thriftKey = regexp.MustCompile(`(?m)^(start_rpc|rpc_port|rpc_server_type|thrift_framed_transport_size_in_mb|thrift_max_message_length_in_mb|request_scheduler):`)
+var thriftKey = lazy.Regexp(`(?m)^(start_rpc|rpc_port|rpc_server_type|thrift_framed_transport_size_in_mb|thrift_max_message_length_in_mb|request_scheduler):`)
 
 // goneSetting finds a setting in what a server is told, in small letters. One with -- before it is an option of its command alone.
 func goneSetting(name string) *regexp.Regexp {
@@ -56,14 +57,14 @@ func plainName(name string) string {
 func SameSetting(one, other string) bool { return plainName(one) == plainName(other) }
 
 // goneFromRabbit are variables with which the image of RabbitMQ ends since 3.9 (docker-library/rabbitmq: docker-entrypoint.sh, deprecatedEnvVars).
-var goneFromRabbit = regexp.MustCompile(`(?m)^(rabbitmq_(?:vm_memory_high_watermark|default_(?:pass|user)_file|(?:management_)?ssl_(?:cacertfile|certfile|keyfile|verify|depth|fail_if_no_peer_cert)))=\S`)
+var goneFromRabbit = lazy.Regexp(`(?m)^(rabbitmq_(?:vm_memory_high_watermark|default_(?:pass|user)_file|(?:management_)?ssl_(?:cacertfile|certfile|keyfile|verify|depth|fail_if_no_peer_cert)))=\S`)
 
 // QueueTypeSince is the first version of RabbitMQ with default_queue_type in rabbitmq.conf (rabbitmq/rabbitmq-server: release-notes/3.13.3.md).
 const QueueTypeSince = "3.13.3"
 
 var rabbitFaults = []Fault{
 	// An unknown key stops the boot (https://github.com/docker-library/rabbitmq/issues/402).
-	{Effect: Exits, image: "official bitnami/rabbitmq bitnamilegacy/rabbitmq", since: "3.7", until: QueueTypeSince, told: regexp.MustCompile(`(?m)^[ \t]*default_queue_type[ \t]*=`),
+	{Effect: Exits, image: "official bitnami/rabbitmq bitnamilegacy/rabbitmq", since: "3.7", until: QueueTypeSince, told: lazy.Regexp(`(?m)^[ \t]*default_queue_type[ \t]*=`),
 		Says: "RabbitMQ before " + QueueTypeSince + " does not know default_queue_type in rabbitmq.conf and exits", Write: "remove that line, and set x-queue-type in the clients"},
 	{Effect: Exits, since: "3.9", entry: true, Says: "since RabbitMQ 3.9, the image exits if the variable %s is set", Write: "move the setting to rabbitmq.conf or to a file in /etc/rabbitmq/conf.d",
 		finds: func(_ *corev1.Container, told string, _ int) string {

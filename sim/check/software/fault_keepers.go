@@ -2,13 +2,13 @@ package software
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/shell"
 )
 
@@ -28,7 +28,7 @@ var etcdFaults = []Fault{
 		return probing(c, func(p *corev1.Probe) bool { return asksPort(c, p) == 2381 }, "readinessProbe", "startupProbe", "livenessProbe")
 	}, Says: "the %s checks port 2381, which etcd opens only with listen-metrics-urls", Env: "ETCD_LISTEN_METRICS_URLS=http://0.0.0.0:2381"},
 	// etcd-io/etcd: client/pkg/transport/listener.go, ServerConfig
-	{Effect: Exits, image: "*", told: regexp.MustCompile(`(?:--|\betcd_)(?:client[-_]cert[-_]auth(?:=["']?true|\s|$)|trusted[-_]ca[-_]file)`), finds: func(c *corev1.Container, _ string, _ int) string {
+	{Effect: Exits, image: "*", told: lazy.Regexp(`(?:--|\betcd_)(?:client[-_]cert[-_]auth(?:=["']?true|\s|$)|trusted[-_]ca[-_]file)`), finds: func(c *corev1.Container, _ string, _ int) string {
 		return probing(c, func(p *corev1.Probe) bool {
 			return p.HTTPGet != nil && p.HTTPGet.Scheme == corev1.URISchemeHTTPS && asksPort(c, p) == 2379
 		}, "readinessProbe", "startupProbe", "livenessProbe")
@@ -59,7 +59,7 @@ var minioFaults = []Fault{
 var clickHouseKeeperFaults = []Fault{
 	// ClickHouse/ClickHouse: programs/keeper/Keeper.cpp, main
 	{Effect: Refuses, image: "*", Says: "its settings have no listen_host, so ClickHouse Keeper accepts clients only on 127.0.0.1", Write: "<listen_host>0.0.0.0</listen_host>",
-		told: regexp.MustCompile(`keeper_server`), lacks: []string{"listen_host"}},
+		told: lazy.Regexp(`keeper_server`), lacks: []string{"listen_host"}},
 }
 
 var volumeFaults = []Fault{
@@ -161,8 +161,8 @@ func unnamed(_ *corev1.Container, told string, members int) string {
 }
 
 var (
-	bootstrapExpect = regexp.MustCompile(`bootstrap[-_]expect["']?[\s:=]+["']?([0-9]+)`)
-	bootstrapAlone  = regexp.MustCompile(`(?:^|\s)-bootstrap(?:\s|$)|"bootstrap"\s*:\s*true|\bbootstrap\s*=\s*true`)
+	bootstrapExpect = lazy.Regexp(`bootstrap[-_]expect["']?[\s:=]+["']?([0-9]+)`)
+	bootstrapAlone  = lazy.Regexp(`(?:^|\s)-bootstrap(?:\s|$)|"bootstrap"\s*:\s*true|\bbootstrap\s*=\s*true`)
 )
 
 // expected is how many servers of Consul elect the first leader; 0 if it is not told.
@@ -187,7 +187,7 @@ func firstServers(said string, _ int) int {
 }
 
 // raftStorage finds where the settings of Vault's storage begin, in HCL and in JSON.
-var raftStorage = regexp.MustCompile(`\bstorage"?\s*[:=]?\s*\[?\{?\s*"raft"\s*[:=]?\s*\[?\s*\{`)
+var raftStorage = lazy.Regexp(`\bstorage"?\s*[:=]?\s*\[?\{?\s*"raft"\s*[:=]?\s*\[?\s*\{`)
 
 // joinsOutside finds a retry_join that is no setting of the storage.
 func joinsOutside(_ *corev1.Container, told string, _ int) string {
@@ -202,7 +202,7 @@ func joinsOutside(_ *corev1.Container, told string, _ int) string {
 }
 
 // ranged finds servers of MinIO that are told as a range: http://minio-{0...3}.minio/data.
-var ranged = regexp.MustCompile(`https?://[^\s/"'{]*\{([0-9]+)\.\.\.([0-9]+)\}`)
+var ranged = lazy.Regexp(`https?://[^\s/"'{]*\{([0-9]+)\.\.\.([0-9]+)\}`)
 
 // servers is how many servers a MinIO is configured with; 0 if it has several pools of them, or none.
 func servers(told string) int {

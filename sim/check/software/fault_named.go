@@ -1,12 +1,12 @@
 package software
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
@@ -18,8 +18,8 @@ var (
 	// (neo4j/docker-neo4j: docker-image-src/5/coredb/docker-entrypoint.sh, not_configs). The names of all its settings have a dot, and begin with small letters.
 	readByNeo4j = []string{"ACCEPT_LICENSE_AGREEMENT", "AUTH", "AUTH_PATH", "DEBUG", "EDITION", "HOME", "PLUGINS", "SHA256", "TARBALL"}
 
-	ofNeo4j     = regexp.MustCompile(`(?m)^neo4j_([a-z0-9]+)=(\S+)`)
-	linkedNeo4j = regexp.MustCompile(`(?m)^(neo4j_(?:\w+_)?port)=tcp:`)
+	ofNeo4j     = lazy.Regexp(`(?m)^neo4j_([a-z0-9]+)=(\S+)`)
+	linkedNeo4j = lazy.Regexp(`(?m)^(neo4j_(?:\w+_)?port)=tcp:`)
 )
 
 // neo4jStrict is the word in the setting that lets Neo4j pass over such settings.
@@ -63,7 +63,7 @@ func noSetting(c *corev1.Container, told string, _ int) string {
 
 // goneFromElastic finds settings that Elasticsearch 8 has no longer, as a variable, an option or in a file
 // (https://www.elastic.co/guide/en/elasticsearch/reference/8.0/migrating-8.0.html, "Cluster and node setting changes").
-var goneFromElastic = regexp.MustCompile(`(?m)(?:^|[\s"']|-e)(node\.(?:master|data|ingest|ml|voting_only|transform|remote_cluster_client)|discovery\.zen\.[a-z._]+)["']?[ \t]*[:=]`)
+var goneFromElastic = lazy.Regexp(`(?m)(?:^|[\s"']|-e)(node\.(?:master|data|ingest|ml|voting_only|transform|remote_cluster_client)|discovery\.zen\.[a-z._]+)["']?[ \t]*[:=]`)
 
 // rolesOfElastic is a node that is told its roles as versions before 8 were.
 var rolesOfElastic = Fault{Effect: Exits, since: "8", Says: "Elasticsearch 8 has no %s and exits with \"unknown setting\"", Write: "node.roles with a list of its roles, and discovery.seed_hosts with cluster.initial_master_nodes",

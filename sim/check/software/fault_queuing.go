@@ -1,17 +1,18 @@
 package software
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 // alike finds a setting that each member needs for itself, and of which all are told the same: it has only values of one form, and no script makes another one.
 func alike(name, form string) func(told string) bool {
-	setting := regexp.MustCompile(`(?:^|[^\w.${-])(` + name + `)["']?[ \t]*[:= ][ \t]*["']?([^\s"']*)`)
-	plain := regexp.MustCompile(`^(?:` + form + `)$`)
+	setting := lazy.Regexp(`(?:^|[^\w.${-])(` + name + `)["']?[ \t]*[:= ][ \t]*["']?([^\s"']*)`)
+	plain := lazy.Regexp(`^(?:` + form + `)$`)
 	return func(told string) bool {
 		found := setting.FindAllStringSubmatch(told, -1)
 		for _, one := range found {
@@ -25,9 +26,9 @@ func alike(name, form string) func(told string) bool {
 
 var (
 	// rewrites finds the commands of a script that edit a file.
-	rewrites = regexp.MustCompile(`\b(?:sed|awk|perl|replace_in_file|\w*conf_set)\s(?:\\\n|[^\n])*`)
+	rewrites = lazy.Regexp(`\b(?:sed|awk|perl|replace_in_file|\w*conf_set)\s(?:\\\n|[^\n])*`)
 	// ownLabel finds the part of each address that has to differ between members.
-	ownLabel = regexp.MustCompile(`://([\w-]+)`)
+	ownLabel = lazy.Regexp(`://([\w-]+)`)
 )
 
 // rewritten reports whether a script edits a setting before the server reads it: it names the setting, or a host in its value, as that of Bitnami's
@@ -81,7 +82,7 @@ func linked(told string) bool {
 
 // registers finds brokers that look for ZooKeeper, and rolesTold are settings of those that do without it.
 var (
-	registers = regexp.MustCompile(`zookeeper[._]connect["']?[ \t]*[:=]`)
+	registers = lazy.Regexp(`zookeeper[._]connect["']?[ \t]*[:=]`)
 	rolesTold = []string{"process.roles", "process_roles"}
 )
 
@@ -91,7 +92,7 @@ const (
 )
 
 // moreInSync finds a least number of copies in sync that one copy never is.
-var moreInSync = regexp.MustCompile(`min[._]insync[._]replicas["']?[ \t]*[:=][ \t]*["']?[2-9]`)
+var moreInSync = lazy.Regexp(`min[._]insync[._]replicas["']?[ \t]*[:=][ \t]*["']?[2-9]`)
 
 var copiesTold = []string{"default.replication.factor", "default_replication_factor"}
 
@@ -115,19 +116,19 @@ var kafkaFaults = []Fault{
 	{Effect: Exits, image: "*", finds: asksClosed, lacks: []string{"--override"}, Says: "%s", Write: "point that probe at a port that Kafka listens on", Why: "The pod never becomes Ready or keeps getting killed."},
 	// apache/kafka: GroupCoordinatorConfig.java, OFFSETS_TOPIC_REPLICATION_FACTOR_DEFAULT; ReplicationControlManager.java, INVALID_REPLICATION_FACTOR. These images have no defaults of
 	// their own once they are given a variable (KafkaDockerWrapper.scala, prepareServerConfigs).
-	{Effect: Refuses, fewer: 2, image: "cp-kafka cp-server apache/kafka", told: regexp.MustCompile(`quorum[._]voters["']?[ \t]*[:=][ \t]*["']?[^\s"',]+["']?(?:\s|$)`), Env: "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1",
+	{Effect: Refuses, fewer: 2, image: "cp-kafka cp-server apache/kafka", told: lazy.Regexp(`quorum[._]voters["']?[ \t]*[:=][ \t]*["']?[^\s"',]+["']?(?:\s|$)`), Env: "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1",
 		lacks: []string{"offsets_topic_replication_factor", "offsets.topic.replication.factor"}, Says: "there is one broker, but consumer offsets need three copies by default",
 		Why: "Kafka cannot create a topic with more replicas than brokers, so no consumer group can work."},
 	// apache/kafka: ReplicationConfigs.java, REPLICATION_FACTOR_DEFAULT; Partition.scala, NotEnoughReplicasException.
 	{Effect: Single, members: 2, image: "*", lacks: copiesTold, Env: "KAFKA_DEFAULT_REPLICATION_FACTOR=COPIES", Says: "a new topic has one copy unless its creator asks for more"},
-	{Effect: Single, members: 2, image: "*", told: regexp.MustCompile(`default[._]replication[._]factor["']?[ \t]*[:=][ \t]*["']?1\b`), Env: "KAFKA_DEFAULT_REPLICATION_FACTOR=COPIES", Says: "a new topic has one copy unless its creator asks for more"},
+	{Effect: Single, members: 2, image: "*", told: lazy.Regexp(`default[._]replication[._]factor["']?[ \t]*[:=][ \t]*["']?1\b`), Env: "KAFKA_DEFAULT_REPLICATION_FACTOR=COPIES", Says: "a new topic has one copy unless its creator asks for more"},
 	// apache/kafka: config/server.properties, which these images start from, has 1 for both.
 	{Effect: Single, members: 2, image: "bitnami/kafka bitnamilegacy/kafka", lacks: []string{"offsets_topic_replication_factor", "offsets.topic.replication.factor", "server.properties"}, wrong: makesOwnFile, Env: "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=COPIES",
 		Says: "consumer offsets have one copy"},
 	{Effect: Single, members: 2, image: "bitnami/kafka bitnamilegacy/kafka", lacks: []string{"transaction_state_log_replication_factor", "transaction.state.log.replication.factor", "server.properties"}, wrong: makesOwnFile, Env: "KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR=COPIES",
 		Says: "the transaction log has one copy"},
 	// apache/kafka: docs/ops.html, "Managing consumer groups": the leader of a partition of this topic coordinates its groups.
-	{Effect: Single, members: 2, image: "*", told: regexp.MustCompile(`offsets[._]topic[._]replication[._]factor["']?[ \t]*[:=][ \t]*["']?1\b`), Env: "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=COPIES", Says: "consumer offsets have one copy"},
+	{Effect: Single, members: 2, image: "*", told: lazy.Regexp(`offsets[._]topic[._]replication[._]factor["']?[ \t]*[:=][ \t]*["']?1\b`), Env: "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=COPIES", Says: "consumer offsets have one copy"},
 	{Effect: Single, members: 2, image: "*", told: moreInSync, lacks: copiesTold, Says: "min.insync.replicas asks for more", Why: "A topic with one copy then refuses every write with acks=all."},
 }
 
@@ -141,11 +142,11 @@ var redpandaFaults = []Fault{
 	// redpanda-data/redpanda: src/v/cluster/members_manager.cc, try_register_node_id; without the flag each gets one.
 	{Effect: Exits, members: 2, image: "*", is: alike(`--node-id`, number), Drop: "--node-id", Own: "--node-id", Says: "all brokers have the same --node-id" + oneOfEach},
 	// redpanda-data/redpanda: src/go/rpk/pkg/cli/redpanda/start.go, setContainerModeFlags.
-	{Effect: Forgets, image: "*", told: regexp.MustCompile(`developer_mode["']?\s*[:=]\s*["']?true|--mode[ =]dev-container|--unsafe-bypass-fsync(?:[ =]true|\s+-|\s*(?:\n|$))`), Write: "developer_mode: false, and neither --mode dev-container nor --unsafe-bypass-fsync",
+	{Effect: Forgets, image: "*", told: lazy.Regexp(`developer_mode["']?\s*[:=]\s*["']?true|--mode[ =]dev-container|--unsafe-bypass-fsync(?:[ =]true|\s+-|\s*(?:\n|$))`), Write: "developer_mode: false, and neither --mode dev-container nor --unsafe-bypass-fsync",
 		Says: "in developer mode, Redpanda does not wait for writes to reach the disk", Why: "When its node loses power, acknowledged records are lost and the rest can be corrupted."},
 	// redpanda-data/redpanda: src/v/config/configuration.cc, default_topic_replications.
 	{Effect: Single, members: 3, image: "*", lacks: []string{"default_topic_replications"}, Write: "rpk cluster config set default_topic_replications 3", Says: "a new topic has one copy unless its creator asks for more"},
-	{Effect: Single, members: 3, image: "*", told: regexp.MustCompile(`default_topic_replications["']?\s*[:=]\s*["']?1\b`), Write: "rpk cluster config set default_topic_replications 3", Says: "a new topic has one copy unless its creator asks for more"},
+	{Effect: Single, members: 3, image: "*", told: lazy.Regexp(`default_topic_replications["']?\s*[:=]\s*["']?1\b`), Write: "rpk cluster config set default_topic_replications 3", Says: "a new topic has one copy unless its creator asks for more"},
 }
 
 var zooFaults = []Fault{
@@ -161,14 +162,14 @@ var zooFaults = []Fault{
 	{Effect: Exits, image: "bitnami/zookeeper bitnamilegacy/zookeeper", wrong: admitsNobody, Says: "the image exits unless ZOO_ENABLE_AUTH or ALLOW_ANONYMOUS_LOGIN is yes",
 		Write: "ZOO_ENABLE_AUTH=yes with ZOO_SERVER_USERS and ZOO_SERVER_PASSWORDS, or ALLOW_ANONYMOUS_LOGIN=yes if anybody may connect"},
 	// apache/zookeeper: FourLetterCommands.java, isEnabled.
-	{Effect: Exits, since: "3.5.3", asks: regexp.MustCompile(`ruok.*imok|imok.*ruok|mntr.*(?:grep|=)`), lacks: []string{"whitelist"}, Env: "ZOO_4LW_COMMANDS_WHITELIST=srvr,ruok,mntr",
+	{Effect: Exits, since: "3.5.3", asks: lazy.Regexp(`ruok.*imok|imok.*ruok|mntr.*(?:grep|=)`), lacks: []string{"whitelist"}, Env: "ZOO_4LW_COMMANDS_WHITELIST=srvr,ruok,mntr",
 		Says: "ZooKeeper answers its probe with \"not in the whitelist\"", Why: "Since 3.5.3, ZooKeeper answers only srvr unless 4lw.commands.whitelist lists more. The pod never becomes Ready or keeps getting killed."},
 	// apache/zookeeper: FileTxnLog.java, forceSync.
-	{Effect: Forgets, image: "*", told: regexp.MustCompile(`forcesync["']?[ \t]*[:=][ \t]*["']?no\b`), Write: "forceSync=yes, which is the default", Says: "with forceSync=no ZooKeeper does not wait until a write is on disk"},
+	{Effect: Forgets, image: "*", told: lazy.Regexp(`forcesync["']?[ \t]*[:=][ \t]*["']?no\b`), Write: "forceSync=yes, which is the default", Says: "with forceSync=no ZooKeeper does not wait until a write is on disk"},
 }
 
 // admitting finds the variables with which Bitnami's ZooKeeper starts, unless they say no.
-var admitting = regexp.MustCompile(`(?m)(?:allow_anonymous_login|zoo_enable_auth)(=["']?(?:no|false|0)\b)?`)
+var admitting = lazy.Regexp(`(?m)(?:allow_anonymous_login|zoo_enable_auth)(=["']?(?:no|false|0)\b)?`)
 
 // admitsNobody reports whether the script of that image runs, and is told neither.
 func admitsNobody(c *corev1.Container, told string, _ int) bool {
@@ -182,7 +183,7 @@ func admitsNobody(c *corev1.Container, told string, _ int) bool {
 
 // readsVariables finds images whose scripts make a setting of each variable that begins with KAFKA_ (confluentinc/kafka-images: kafka/include/etc/confluent/docker; apache/kafka:
 // KafkaDockerWrapper.scala; bitnami/containers: libkafka.sh; wurstmeister/kafka-docker: start-kafka.sh).
-var readsVariables = regexp.MustCompile(`(?:^|/)(?:confluentinc/(?:cp-kafka|cp-server|confluent-local)|apache/kafka(?:-native)?|bitnami\w*/kafka|wurstmeister/kafka)(?:[:@]|$)`)
+var readsVariables = lazy.Regexp(`(?:^|/)(?:confluentinc/(?:cp-kafka|cp-server|confluent-local)|apache/kafka(?:-native)?|bitnami\w*/kafka|wurstmeister/kafka)(?:[:@]|$)`)
 
 // decides reports whether a container of Kafka runs with the settings that it is given. The script of somebody's own image may make others, such as an ID for each pod.
 func decides(c *corev1.Container) bool { return readsVariables.MatchString(c.Image) || startsKafka(c) }

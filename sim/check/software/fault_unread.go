@@ -2,11 +2,12 @@ package software
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 var (
@@ -37,7 +38,7 @@ var (
 )
 
 // settingsFile finds places below /etc that look like those of settings of MySQL and its relatives.
-var settingsFile = regexp.MustCompile(`^/etc/.*(?:\.cnf|\.cnf\.d|conf\.d)$`)
+var settingsFile = lazy.Regexp(`^/etc/.*(?:\.cnf|\.cnf\.d|conf\.d)$`)
 
 // readBy are the places below /etc where an image of MySQL or MariaDB looks for settings; known is false if that is not known.
 func readBy(c *corev1.Container) (places []string, known bool) {
@@ -101,7 +102,7 @@ func unreadByMongo(c *corev1.Container, _ string, _ int) string {
 }
 
 // mayBind finds what can give mongod an address: an option, a configuration file, or a variable that may hold either.
-var mayBind = regexp.MustCompile(`(?i)bind_?ip|--config[=\s]|\s-f|entrypoint|\s["']?\$[{(]?(?:@|\*|\w*(?:arg|opt|flag))`)
+var mayBind = lazy.Regexp(`(?i)bind_?ip|--config[=\s]|\s-f|entrypoint|\s["']?\$[{(]?(?:@|\*|\w*(?:arg|opt|flag))`)
 
 // unbound returns the option that a member of a replica set lacks if its command starts mongod without any address.
 func unbound(c *corev1.Container, _ string, _ int) string {

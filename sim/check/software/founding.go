@@ -1,19 +1,20 @@
 package software
 
 import (
-	"regexp"
 	"slices"
 
 	"mvdan.cc/sh/v3/syntax"
+
+	"statefulsim/controller/lazy"
 )
 
 var (
 	// founds finds what tells a member of Galera to begin a new cluster: an option, or an address without names (codership/galera: galera/src/replicator_smm.cpp, connect).
-	founds = regexp.MustCompile(`wsrep[_-]new[_-]cluster|galera_new_cluster|gcomm://["']?(?:[\s;]|$)`)
+	founds = lazy.Regexp(`wsrep[_-]new[_-]cluster|galera_new_cluster|gcomm://["']?(?:[\s;]|$)`)
 
 	// whose finds the name or the number of a pod in a condition, and looks what is there or who answers.
-	whose = regexp.MustCompile(`(?i)hostname|pod_?name|ordinal|index|pod_?id|server_?id|node_?id|my_?name`)
-	looks = regexp.MustCompile(`(?:\[|\btest|!|-a|-o|&&|\|\|)\s+-[a-hkprstuwxLNOS]\s|\b(?:nc|ncat|curl|wget|getent|nslookup|dig|resolveip|ping|ls|find|mysql|mysqladmin|mariadb|mariadb-admin|kubectl)\b|/dev/tcp|grastate|bootstrap`)
+	whose = lazy.Regexp(`(?i)hostname|pod_?name|ordinal|index|pod_?id|server_?id|node_?id|my_?name`)
+	looks = lazy.Regexp(`(?:\[|\btest|!|-a|-o|&&|\|\|)\s+-[a-hkprstuwxLNOS]\s|\b(?:nc|ncat|curl|wget|getent|nslookup|dig|resolveip|ping|ls|find|mysql|mysqladmin|mariadb|mariadb-admin|kubectl)\b|/dev/tcp|grastate|bootstrap`)
 )
 
 // Founds reports whether a script can let a member of Galera begin a new cluster.

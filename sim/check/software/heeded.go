@@ -1,12 +1,12 @@
 package software
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
@@ -14,8 +14,8 @@ import (
 const inOwnFile = " in server.properties; Bitnami's chart calls that overrideConfiguration, formerly extraConfig"
 
 var (
-	brokerFile  = regexp.MustCompile(`^(?:/opt)?/bitnami/kafka/conf(?:ig)?/server\.properties$`)
-	aboutCopies = regexp.MustCompile(`^KAFKA_CFG_\w*(?:REPLICATION_FACTOR|MIN_INSYNC_REPLICAS)$`)
+	brokerFile  = lazy.Regexp(`^(?:/opt)?/bitnami/kafka/conf(?:ig)?/server\.properties$`)
+	aboutCopies = lazy.Regexp(`^KAFKA_CFG_\w*(?:REPLICATION_FACTOR|MIN_INSYNC_REPLICAS)$`)
 )
 
 // readsOwnFile reports whether Bitnami's Kafka finds a server.properties, and so makes none from its variables (bitnami/containers: libkafka.sh,

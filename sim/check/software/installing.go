@@ -1,19 +1,20 @@
 package software
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
+
+	"statefulsim/controller/lazy"
 )
 
 var (
 	// installing finds commands that put packages into a container, whose files are new at each start.
-	installing = regexp.MustCompile(`\b(apt-get|apt|apk|dnf|microdnf|yum|pip3?|npm|gem)\s+(?:-\S+\s+)*(?:install|add)\b`)
+	installing = lazy.Regexp(`\b(apt-get|apt|apk|dnf|microdnf|yum|pip3?|npm|gem)\s+(?:-\S+\s+)*(?:install|add)\b`)
 
 	// asking finds commands that decide what else a script does: they look for files, for programs, or for what a variable is.
-	asking = regexp.MustCompile(`(?:^|[;&|(!\n]|\bif\b)\s*(?:test|\[\[?|command|which|type|hash|grep|ls|stat|dpkg|rpm|diff|cmp)\s|^"?\$`)
+	asking = lazy.Regexp(`(?:^|[;&|(!\n]|\bif\b)\s*(?:test|\[\[?|command|which|type|hash|grep|ls|stat|dpkg|rpm|diff|cmp)\s|^"?\$`)
 )
 
 // Installs is the program with which a script installs packages whenever it runs; "" if it installs none, or only where something is missing.

@@ -1,13 +1,14 @@
 package software
 
 import (
-	"regexp"
 	"slices"
+
+	"statefulsim/controller/lazy"
 )
 
 // vaultStorage finds where Vault keeps its data, in its configuration as HCL or JSON
 // (https://developer.hashicorp.com/vault/docs/configuration/storage).
-var vaultStorage = regexp.MustCompile(`\b(?:storage|backend)"?[\s:{]+"([a-z0-9_]+)"`)
+var vaultStorage = lazy.Regexp(`\b(?:storage|backend)"?[\s:{]+"([a-z0-9_]+)"`)
 
 // storesForItself reports whether each Vault has data of its own (https://openbao.org/docs/configuration/storage/filesystem/: "No High Availability").
 func storesForItself(said string) bool {
@@ -28,7 +29,7 @@ func storesElsewhere(said string) bool {
 }
 
 // etcdMetrics finds the port at which etcd answers /livez as soon as it runs. At that for clients it answers nothing until it has found a majority: measured with 3.5.17 and 3.7.4.
-var etcdMetrics = regexp.MustCompile(`listen[-_]metrics[-_]urls[=\s]+["']?http://0\.0\.0\.0:([0-9]+)`)
+var etcdMetrics = lazy.Regexp(`listen[-_]metrics[-_]urls[=\s]+["']?http://0\.0\.0\.0:([0-9]+)`)
 
 // keepers hold the little that others agree on.
 var keepers = []Program{

@@ -1,10 +1,10 @@
 package software
 
 import (
-	"regexp"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 )
 
@@ -112,7 +112,7 @@ func NeedsFiles(model, own, jobs string) bool {
 }
 
 // meetsOthers finds what a script that may begin a cluster of Galera does to learn whether there is one already, or whether it was the last member.
-var meetsOthers = regexp.MustCompile(`\b(?:getent|nslookup|dig|ping -|nc -|(?:mysql|mariadb)(?:-?admin)? .*(?:-h|--host))|/dev/tcp/|safe_?to_?bootstrap|mariadb_galera_|peer-(?:finder|list)`)
+var meetsOthers = lazy.Regexp(`\b(?:getent|nslookup|dig|ping -|nc -|(?:mysql|mariadb)(?:-?admin)? .*(?:-h|--host))|/dev/tcp/|safe_?to_?bootstrap|mariadb_galera_|peer-(?:finder|list)`)
 
 // FoundsOnce reports whether scripts that do not begin a cluster of Galera at each start decide that alone, as by an empty data directory or a variable.
 func FoundsOnce(said string) bool { return founds.MatchString(said) && !meetsOthers.MatchString(said) }

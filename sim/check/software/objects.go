@@ -1,8 +1,9 @@
 package software
 
 import (
-	"regexp"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // distributed finds servers of MinIO that are configured with each other.
@@ -34,7 +35,7 @@ var alonePeers = Setup{only: func(said string) bool { return !strings.Contains(s
 	Mistake: "each starts without -peers and is a standalone master", Instead: "list all of them in -peers"}
 
 // storesFilesElsewhere finds filers that keep their list of files in another database (seaweedfs/seaweedfs: weed/command/scaffold/filer.toml).
-var storesFilesElsewhere = regexp.MustCompile(`\[(?:mysql|postgres|redis|cassandra|mongodb|etcd|elastic|tikv|ydb|arangodb|hbase)[a-z0-9_.]*\][^\[]*?enabled\s*=\s*true|weed_(?:mysql|postgres|redis|cassandra|mongodb|etcd|elastic|tikv|ydb)[a-z0-9_]*_enabled\s+["']?true`)
+var storesFilesElsewhere = lazy.Regexp(`\[(?:mysql|postgres|redis|cassandra|mongodb|etcd|elastic|tikv|ydb|arangodb|hbase)[a-z0-9_.]*\][^\[]*?enabled\s*=\s*true|weed_(?:mysql|postgres|redis|cassandra|mongodb|etcd|elastic|tikv|ydb)[a-z0-9_]*_enabled\s+["']?true`)
 
 // allServers are all members of a MinIO whose servers are configured with each other.
 func allServers(said string, members int) int {

@@ -1,15 +1,16 @@
 package software
 
 import (
-	"regexp"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // peered finds the flag by which an Alertmanager is configured with another (prometheus/alertmanager: README.md, "High Availability").
-var peered = regexp.MustCompile(`--cluster\.peer(?:[=\s]|$)`)
+var peered = lazy.Regexp(`--cluster\.peer(?:[=\s]|$)`)
 
 // inMemory finds rings that Loki shares with nobody (grafana/loki: docs/sources/shared/configuration.md, kvstore).
-var inMemory = regexp.MustCompile(`store["']?[:=\s]+["']?inmemory`)
+var inMemory = lazy.Regexp(`store["']?[:=\s]+["']?inmemory`)
 
 // ownRings reports whether each Loki has all its rings for itself.
 func ownRings(said string) bool {
@@ -17,7 +18,7 @@ func ownRings(said string) bool {
 }
 
 // lokiTarget finds which parts of Loki a server runs.
-var lokiTarget = regexp.MustCompile(`-target[=\s]+(\S+)`)
+var lokiTarget = lazy.Regexp(`-target[=\s]+(\S+)`)
 
 // Ingests reports whether a Loki takes logs, and holds them until they are stored, by what it is told, in small letters (grafana/loki: pkg/loki/loki.go, setupModuleManager).
 func Ingests(said string) bool {

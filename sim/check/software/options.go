@@ -4,12 +4,12 @@ import (
 	_ "embed"
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/shell"
 )
@@ -136,7 +136,7 @@ func (l *optionList) behind(command []string) (server string, told []string) {
 }
 
 // amount finds values that begin like an option.
-var amount = regexp.MustCompile(`^-[0-9.]`)
+var amount = lazy.Regexp(`^-[0-9.]`)
 
 // flag is an option that the list does not have, as --name, --name=value or -name: "" if it is there, or the word is none.
 func (l *optionList) flag(word, image string) (string, Misspelt) {

@@ -1,11 +1,11 @@
 package software
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 )
 
@@ -61,7 +61,7 @@ type Duty struct {
 }
 
 // processRoles finds the roles of a Kafka server (apache/kafka: KRaftConfigs.java).
-var processRoles = regexp.MustCompile(`process[._]roles["']?[\s:=]+["']?((?:broker|controller|[, ])+)`)
+var processRoles = lazy.Regexp(`process[._]roles["']?[\s:=]+["']?((?:broker|controller|[, ])+)`)
 
 // DutyOf returns what members of a preset do, by what they are told.
 func DutyOf(preset, told string) Duty {
@@ -87,9 +87,9 @@ func Registers(told string) bool {
 }
 
 // undedicated finds the variable with which Bitnami's image ignores the roles (bitnami/containers: libelasticsearch.sh, elasticsearch_configure_node_roles).
-var undedicated = regexp.MustCompile(`is_dedicated_node=["']?(?:no|false)`)
+var undedicated = lazy.Regexp(`is_dedicated_node=["']?(?:no|false)`)
 
-var roleWord = regexp.MustCompile(`[a-z_]+`)
+var roleWord = lazy.Regexp(`[a-z_]+`)
 
 // coordinating stands for the roles of a node that is no master and holds no data.
 const coordinating = "coordinating"
@@ -118,7 +118,7 @@ func searchRoles(told string) []string {
 }
 
 // seeds finds the settings that name other members of a database in parts, with their values.
-var seeds = regexp.MustCompile(`(?:seed__?hosts|unicast[._]hosts|cluster_(?:master_)?hosts|initial__?(?:master|cluster__?manager)__?nodes|quorum[._](?:voters|bootstrap[._]servers)|--join|(?:redis|valkey)_nodes|discovery_service)` + listed)
+var seeds = lazy.Regexp(`(?:seed__?hosts|unicast[._]hosts|cluster_(?:master_)?hosts|initial__?(?:master|cluster__?manager)__?nodes|quorum[._](?:voters|bootstrap[._]servers)|--join|(?:redis|valkey)_nodes|discovery_service)` + listed)
 
 // listed finds the value of a setting: the rest of its line, or a list in YAML.
 const listed = `["']?[ \t]*[:= ][ \t]*((?:\n[ \t]*-[^\n]+)+|\[[^\]]*\]|[^\n]*)`
@@ -126,7 +126,7 @@ const listed = `["']?[ \t]*[:= ][ \t]*((?:\n[ \t]*-[^\n]+)+|\[[^\]]*\]|[^\n]*)`
 // Seeds returns the hosts through which a member looks for its database, without their domains.
 func Seeds(told string) []string { return hostsIn(seeds, told) }
 
-func hostsIn(setting *regexp.Regexp, told string) (hosts []string) {
+func hostsIn(setting *lazy.Pattern, told string) (hosts []string) {
 	for _, found := range setting.FindAllStringSubmatch(told, -1) {
 		for _, name := range hostName.FindAllString(found[1], -1) {
 			host, _, _ := strings.Cut(name, ".")
@@ -136,16 +136,16 @@ func hostsIn(setting *regexp.Regexp, told string) (hosts []string) {
 	return hosts
 }
 
-var hostName = regexp.MustCompile(`[a-z][a-z0-9.-]*`)
+var hostName = lazy.Regexp(`[a-z][a-z0-9.-]*`)
 
 var (
-	seedList    = regexp.MustCompile(`seed__?hosts` + listed)
-	founderList = regexp.MustCompile(`initial__?(?:master|cluster__?manager)__?nodes` + listed)
+	seedList    = lazy.Regexp(`seed__?hosts` + listed)
+	founderList = lazy.Regexp(`initial__?(?:master|cluster__?manager)__?nodes` + listed)
 )
 
 // SeedHosts returns where a node of Elasticsearch or OpenSearch looks for its cluster, and the first masters. Each is nil if it has a variable.
 func SeedHosts(told string) (seeds, founders []string) {
-	read := func(setting *regexp.Regexp) []string {
+	read := func(setting *lazy.Pattern) []string {
 		if strings.Contains(strings.Join(setting.FindAllString(told, -1), " "), "$") {
 			return nil
 		}

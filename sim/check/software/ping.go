@@ -1,13 +1,14 @@
 package software
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"statefulsim/controller/lazy"
 )
 
 // ping is a question that a member answers by itself, whatever the others do.
@@ -18,7 +19,7 @@ type ping struct {
 	path    string
 	since   string // the images from this version on answer that; "" is all
 
-	apart *regexp.Regexp // finds a port at which an HTTP server answers even while the member waits for others; nil: there is none
+	apart *lazy.Pattern // finds a port at which an HTTP server answers even while the member waits for others; nil: there is none
 
 	says string // what the program prints if the member serves, where it succeeds with any answer
 }
@@ -108,10 +109,10 @@ func (ask *ping) get() *corev1.ProbeHandler {
 }
 
 // password finds the variable with the password of Redis and its forks, as their images and people call it.
-var password = regexp.MustCompile(`^(?:REDIS|VALKEY|KEYDB)_PASSWORD$`)
+var password = lazy.Regexp(`^(?:REDIS|VALKEY|KEYDB)_PASSWORD$`)
 
 // passed finds the variable from which a command has it: --requirepass "$SECRET", or $(SECRET).
-var passed = regexp.MustCompile(`--requirepass[=\s"']+\$[({]?([A-Za-z_]\w*)`)
+var passed = lazy.Regexp(`--requirepass[=\s"']+\$[({]?([A-Za-z_]\w*)`)
 
 // passwordIn refers to the variable with the password of a container's server, as a shell has it; "" if there is none.
 func passwordIn(c *corev1.Container) string {
@@ -126,7 +127,7 @@ func passwordIn(c *corev1.Container) string {
 }
 
 // asksWho finds settings of Redis with which clients need a password: that of all, and users with theirs (redis.io/docs: ACL).
-var asksWho = regexp.MustCompile(`requirepass|aclfile|\buser +default\b`)
+var asksWho = lazy.Regexp(`requirepass|aclfile|\buser +default\b`)
 
 func clientHasPassword(c *corev1.Container) bool {
 	return slices.ContainsFunc(c.Env, func(v corev1.EnvVar) bool { return v.Name == "REDISCLI_AUTH" })

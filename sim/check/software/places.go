@@ -1,11 +1,12 @@
 package software
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 // Place is where a new volume is mounted, and which directory of it; "" is the volume itself.
@@ -37,7 +38,7 @@ func (p *Program) Resembles(c *corev1.Container) bool {
 }
 
 // placing finds settings that may have the data of a server somewhere else.
-var placing = regexp.MustCompile(`(?:data|storage|store|log|db|tsdb|home)[._-]?(?:log[._-]?)?(?:path|dir)|paths?[._]data|pgdata|--store\b|\s-dir\b`)
+var placing = lazy.Regexp(`(?:data|storage|store|log|db|tsdb|home)[._-]?(?:log[._-]?)?(?:path|dir)|paths?[._]data|pgdata|--store\b|\s-dir\b`)
 
 // Places are where a container of the program needs a new volume so that this holds all its data, and the variable that it needs for that, as NAME=VALUE; nil if they are not known. told is with
 // what the container is started, and settings all that its pod is told, both in small letters.

@@ -2,15 +2,16 @@ package software
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 // startFile finds a file with settings that a server is started with.
-var startFile = regexp.MustCompile(`(/[^\s"'=]+)\.(?:conf|cfg|cnf|ini|ya?ml|json|hcl|toml|properties)\b`)
+var startFile = lazy.Regexp(`(/[^\s"'=]+)\.(?:conf|cfg|cnf|ini|ya?ml|json|hcl|toml|properties)\b`)
 
 // Prepared reports whether an init container writes the settings of a server, and only its image knows what they are. One that is given a template
 // of that file only fills it in. has reports whether the manifests have a ConfigMap with a file.

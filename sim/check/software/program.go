@@ -5,27 +5,28 @@ package software
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 // Program is something that people run in a StatefulSet.
 type Program struct {
 	Name    string
-	images  string         // the last part, or the last two, of the images' names
-	makers  string         // the last two parts of names of images that keep the data where the official one does
-	tells   string         // what only its servers are given: programs of the command, alone or as "pulsar:bookie", and variables of the environment or the beginning of their names
-	starts  string         // programs of the command that are its own only in its images
-	Kind    Kind           // unless a setup says otherwise
-	Data    string         // where it keeps its data
-	Whole   bool           // in the official image a volume there holds it all, in every version and with all usual settings
-	Log     string         // where its official image keeps the log of changes, if that is not below Data or people mount only a part of that; without it the newest writes are lost
-	Own     *Own           // what it keeps there for itself, beside the data; nil: nothing that matters
-	options *regexp.Regexp // what only its server is started with; at its port it is known by that, whatever the image is called
+	images  string        // the last part, or the last two, of the images' names
+	makers  string        // the last two parts of names of images that keep the data where the official one does
+	tells   string        // what only its servers are given: programs of the command, alone or as "pulsar:bookie", and variables of the environment or the beginning of their names
+	starts  string        // programs of the command that are its own only in its images
+	Kind    Kind          // unless a setup says otherwise
+	Data    string        // where it keeps its data
+	Whole   bool          // in the official image a volume there holds it all, in every version and with all usual settings
+	Log     string        // where its official image keeps the log of changes, if that is not below Data or people mount only a part of that; without it the newest writes are lost
+	Own     *Own          // what it keeps there for itself, beside the data; nil: nothing that matters
+	options *lazy.Pattern // what only its server is started with; at its port it is known by that, whatever the image is called
 
 	source string // where the image or its manifest says so; "" if that is general knowledge
 
@@ -192,7 +193,7 @@ func (p *Program) StartedBy(c *corev1.Container) bool {
 }
 
 // ownScript finds scripts of images that start their servers.
-var ownScript = regexp.MustCompile(`entrypoint|/(?:run|start)[\w-]*(?:\.sh)?(?:\s|$)`)
+var ownScript = lazy.Regexp(`entrypoint|/(?:run|start)[\w-]*(?:\.sh)?(?:\s|$)`)
 
 // RunsIn reports whether a container with an image of the program runs its server, and not another program that the image has, such as a client or an exporter.
 func (p *Program) RunsIn(c *corev1.Container) bool {
@@ -246,10 +247,10 @@ func Official(image string) bool {
 }
 
 // placeholder finds names that no official image has. Kustomize puts another image in their place, or it is one that somebody built.
-var placeholder = regexp.MustCompile(`^(?:postgresql|mongodb|kafka|etcd|minio|cockroachdb|cockroach|clickhouse-server|clickhouse-keeper|opensearch|keycloak|prometheus|grafana|loki|redpanda|scylladb|scylla)(?::|@|$)`)
+var placeholder = lazy.Regexp(`^(?:postgresql|mongodb|kafka|etcd|minio|cockroachdb|cockroach|clickhouse-server|clickhouse-keeper|opensearch|keycloak|prometheus|grafana|loki|redpanda|scylladb|scylla)(?::|@|$)`)
 
 // hyphenated are the official images with a hyphen in their names (docker-library/official-images: library).
-var hyphenated = regexp.MustCompile(`^(?:api-firewall|buildpack-deps|eclipse-.*|express-gateway|hello-world|ibm-semeru-runtimes|mongo-express|nats-streaming|open-liberty|php-zendserver|r-base|rakudo-star|websphere-liberty)$`)
+var hyphenated = lazy.Regexp(`^(?:api-firewall|buildpack-deps|eclipse-.*|express-gateway|hello-world|ibm-semeru-runtimes|mongo-express|nats-streaming|open-liberty|php-zendserver|r-base|rakudo-star|websphere-liberty)$`)
 
 // Replaced reports whether an image without an author and a version is no official one: Kustomize puts another in its place, with its version, or somebody built it.
 func Replaced(image string) bool {

@@ -1,18 +1,19 @@
 package software
 
 import (
-	"regexp"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // controls finds brokers of Kafka that vote on its metadata as well.
-var controls = regexp.MustCompile(`process[._]roles["']?[\s:=]+["']?(?:broker *, *controller|controller *, *broker)`)
+var controls = lazy.Regexp(`process[._]roles["']?[\s:=]+["']?(?:broker *, *controller|controller *, *broker)`)
 
 // inSync are words for partitions that lack copies (apache/kafka: docs/operations/monitoring.md, UnderReplicatedPartitions should be 0).
 var inSync = []string{"underreplicated", "under-replicated", "under-min-isr"}
 
 // jetStream finds what turns the storage of NATS on, in a command or a configuration (nats-io/nats-server: server/opts.go).
-var jetStream = regexp.MustCompile(`\bjetstream\b|(?:^|\s)--?js\b`)
+var jetStream = lazy.Regexp(`\bjetstream\b|(?:^|\s)--?js\b`)
 
 // storesNothing reports whether NATS only passes messages on.
 func storesNothing(said string) bool { return !jetStream.MatchString(said) }
@@ -26,7 +27,7 @@ func streamHome(settings string) (dir string, sure bool) {
 	return found[1], !strings.ContainsAny(found[1], "${%")
 }
 
-var storeDir = regexp.MustCompile(`(?:(?:^|\s)--?(?:sd|store_dir)[ =]|store_?dir["']?\s*[:=])\s*["']?([^\s"',}]+)`)
+var storeDir = lazy.Regexp(`(?:(?:^|\s)--?(?:sd|store_dir)[ =]|store_?dir["']?\s*[:=])\s*["']?([^\s"',}]+)`)
 
 // queuing are programs that pass messages, and store them or files.
 var queuing = []Program{

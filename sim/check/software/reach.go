@@ -2,9 +2,10 @@ package software
 
 import (
 	"path"
-	"regexp"
 	"strconv"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // portOptions are those with which clients of a server are told its port.
@@ -14,7 +15,7 @@ var portOptions = map[string]string{
 }
 
 // client finds the first of them in a script, where a program that may have two names stands as $(command -v NEW || command -v OLD).
-var client = regexp.MustCompile(`^\$\(command -v (\S+) [^)]*\)|(?:^|[\s;&|(])(mysqladmin|mariadb-admin|pg_isready|pg_dumpall|mongosh|mongo|mongodump|redis-cli|valkey-cli|keydb-cli)(?:\s|$)`)
+var client = lazy.Regexp(`^\$\(command -v (\S+) [^)]*\)|(?:^|[\s;&|(])(mysqladmin|mariadb-admin|pg_isready|pg_dumpall|mongosh|mongo|mongodump|redis-cli|valkey-cli|keydb-cli)(?:\s|$)`)
 
 // At is a command that asks a server at its usual port, for one that listens at another; nil if its program has no option for that.
 func At(command []string, port int32) []string {

@@ -1,21 +1,22 @@
 package software
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 // replicas are settings by which a member of Redis copies another.
 var replicas = []string{"replicaof", "slaveof", "redis_replication_mode", "valkey_replication_mode", "redis_master_host", "valkey_primary_host"}
 
 // clusterEnabled finds whether Redis is configured to be a member of Redis Cluster, in a command, its configuration or a variable.
-var clusterEnabled = regexp.MustCompile(`cluster[-_]enabled["',]*[\s:=]+["']?(yes|no|true|false)\b`)
+var clusterEnabled = lazy.Regexp(`cluster[-_]enabled["',]*[\s:=]+["']?(yes|no|true|false)\b`)
 
 // clusterImage finds the images whose own configuration turns the cluster on.
-var clusterImage = regexp.MustCompile(`bitnami(?:legacy)?/(?:redis|valkey)-cluster\b`)
+var clusterImage = lazy.Regexp(`bitnami(?:legacy)?/(?:redis|valkey)-cluster\b`)
 
 // slotted reports whether the members are those of Redis Cluster. The port at which these would speak to each other is a sign only if nothing makes them replicas.
 func slotted(said string) bool {
@@ -34,9 +35,9 @@ func LooksUpAll(image, told string) bool {
 }
 
 var (
-	fixedAddresses = regexp.MustCompile(`cluster_dynamic_ips["']?[\s=]+["']?(?:no|false)`)
+	fixedAddresses = lazy.Regexp(`cluster_dynamic_ips["']?[\s=]+["']?(?:no|false)`)
 	// namedNodes finds members of Redis Cluster that tell the others their names in DNS rather than their addresses.
-	namedNodes = regexp.MustCompile(`cluster[-_]announce[-_]ip["',]*[\s=]+["']?(?:\$[({]*(?:hostname|[a-z_]*pod_?name)[)}]*\.|[a-z][a-z0-9-]*\.[a-z])`)
+	namedNodes = lazy.Regexp(`cluster[-_]announce[-_]ip["',]*[\s=]+["']?(?:\$[({]*(?:hostname|[a-z_]*pod_?name)[)}]*\.|[a-z][a-z0-9-]*\.[a-z])`)
 )
 
 // FindsAgain reports whether members of Redis Cluster find each other when all have new addresses.
@@ -45,7 +46,7 @@ func FindsAgain(said string) bool {
 }
 
 // sentinelTold finds what only Redis Sentinel is told, or those who ask it. A ConfigMap may have its name without any.
-var sentinelTold = regexp.MustCompile(`\bsentinel (?:monitor|down-after|get-master|auth-pass|resolve)|--sentinel\b|(?:redis|valkey)-sentinel(?:[:@]|[ \t]+\S)|(?:redis|valkey)_sentinel_|\b26379\b`)
+var sentinelTold = lazy.Regexp(`\bsentinel (?:monitor|down-after|get-master|auth-pass|resolve)|--sentinel\b|(?:redis|valkey)-sentinel(?:[:@]|[ \t]+\S)|(?:redis|valkey)_sentinel_|\b26379\b`)
 
 // watched reports whether Redis Sentinel watches the members.
 func watched(said string) bool { return sentinelTold.MatchString(said) }
@@ -59,8 +60,8 @@ func nobodyCopies(said string) bool {
 }
 
 var (
-	monitored = regexp.MustCompile(`\bsentinel monitor \S+ ([a-z0-9.:-]+) `)
-	letters   = regexp.MustCompile(`[g-z]|^[^:]*[a-f][^:]*$`) // an address has none, or colons
+	monitored = lazy.Regexp(`\bsentinel monitor \S+ ([a-z0-9.:-]+) `)
+	letters   = lazy.Regexp(`[g-z]|^[^:]*[a-f][^:]*$`) // an address has none, or colons
 )
 
 // Unnamed is a host that Redis Sentinel is configured to watch, and whose name it does not look up: it ends with "Can't resolve instance hostname". "" is none (redis/redis:
@@ -78,7 +79,7 @@ func Unnamed(image, told string) string {
 }
 
 // dirTold finds the directory to which Redis is configured to write. A relative one is below that of the image.
-var dirTold = regexp.MustCompile(`(?:^|[\s"'])(?:--)?dir["']?[ \t=]+["']?([/$][^\s"']*)`)
+var dirTold = lazy.Regexp(`(?:^|[\s"'])(?:--)?dir["']?[ \t=]+["']?([/$][^\s"']*)`)
 
 // redisHome is where the settings have the data of Redis, whatever other files they name; "" is the directory of the image, and sure is false if that is not clear.
 func redisHome(settings string) (dir string, sure bool) {
@@ -92,7 +93,7 @@ func redisHome(settings string) (dir string, sure bool) {
 }
 
 // wantsPassword finds the setting by which Redis refuses who gives none (redis/redis: src/server.c, processCommand).
-var wantsPassword = regexp.MustCompile(`\brequirepass +["']?[^\s"']`)
+var wantsPassword = lazy.Regexp(`\brequirepass +["']?[^\s"']`)
 
 // WantsPassword reports whether Redis is configured to refuse who gives no password.
 func WantsPassword(told string) bool { return wantsPassword.MatchString(told) }

@@ -1,6 +1,6 @@
 package software
 
-import "regexp"
+import "statefulsim/controller/lazy"
 
 // These succeed as soon as the server answers, even if that refuses the user (mysqladmin(1)). Over TCP they do not take the server for ready that runs while the image sets up a new database: it has
 // --skip-networking (docker-library/mysql: docker-entrypoint.sh). Measured with MySQL 8.0.33, 8.4.2 and 9.6.0.
@@ -15,8 +15,8 @@ var (
 )
 
 var (
-	postgresOptions = regexp.MustCompile(`(?:^|\s)-c\s*(?:shared_preload_libraries|shared_buffers|synchronous_commit|max_connections|wal_level|max_wal_size|work_mem|hot_standby|listen_addresses|config_file|hba_file)=`)
-	mysqlOptions    = regexp.MustCompile(`(?:^|\s)--(?:innodb[-_][a-z_-]+|character[-_]set[-_]server|default[-_]authentication[-_]plugin|lower[-_]case[-_]table[-_]names|sql[-_]mode|log[-_]bin)\b`)
+	postgresOptions = lazy.Regexp(`(?:^|\s)-c\s*(?:shared_preload_libraries|shared_buffers|synchronous_commit|max_connections|wal_level|max_wal_size|work_mem|hot_standby|listen_addresses|config_file|hba_file)=`)
+	mysqlOptions    = lazy.Regexp(`(?:^|\s)--(?:innodb[-_][a-z_-]+|character[-_]set[-_]server|default[-_]authentication[-_]plugin|lower[-_]case[-_]table[-_]names|sql[-_]mode|log[-_]bin)\b`)
 )
 
 // mysqlPort is opened when InnoDB has applied its log (MySQL manual, "InnoDB Recovery"; measured with the same).

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // renamed is a program that has another name in the images of a major version and all later ones, where the old name is gone.
@@ -25,7 +27,7 @@ var (
 )
 
 // shellFlag stands before a script.
-var shellFlag = regexp.MustCompile(`^-[a-z]*c$`)
+var shellFlag = lazy.Regexp(`^-[a-z]*c$`)
 
 // words are a command for an image of a major version. If that is not known, it runs the program that is there. So it does with a tag that moves: the pods may still run an old version.
 func (p *Program) words(command []string, version int) []string {

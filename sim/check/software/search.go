@@ -1,11 +1,12 @@
 package software
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 var (
@@ -21,12 +22,12 @@ var (
 )
 
 // leastMasters finds how many nodes have to see each other before Elasticsearch elects a master, until 7.0.
-var leastMasters = regexp.MustCompile(`minimum_master_nodes["']?[\s:=]+["']?([0-9]+)`)
+var leastMasters = lazy.Regexp(`minimum_master_nodes["']?[\s:=]+["']?([0-9]+)`)
 
 // notMaster and notData find nodes that are told not to be masters, or to hold no indices; a file may have such settings below "node:".
 var (
-	notMaster = regexp.MustCompile(`node[._]master["']?\s*[:=]?\s*["']?false|` + belowNode + `master:[ \t]*false`)
-	notData   = regexp.MustCompile(`node[._]data["']?\s*[:=]?\s*["']?false|` + belowNode + `data:[ \t]*false`)
+	notMaster = lazy.Regexp(`node[._]master["']?\s*[:=]?\s*["']?false|` + belowNode + `master:[ \t]*false`)
+	notData   = lazy.Regexp(`node[._]data["']?\s*[:=]?\s*["']?false|` + belowNode + `data:[ \t]*false`)
 )
 
 const belowNode = `(?m:^[ \t]*node:[ \t]*\n)(?:[ \t]+[a-z_.]+:[^\n]*\n)*?[ \t]+`
@@ -56,8 +57,8 @@ func (p *Program) Unfounded(image, said string) bool {
 }
 
 var (
-	longMasters = regexp.MustCompile(`initial_master_nodes["']?[\s:=]+["'\[]*[a-z0-9-]+-[0-9]+\.[a-z]`)
-	longName    = regexp.MustCompile(`node[._]name["']?[\s:=]+["']?(?:\$\([^)]*\)|[^\s"'(.])*\.`)
+	longMasters = lazy.Regexp(`initial_master_nodes["']?[\s:=]+["'\[]*[a-z0-9-]+-[0-9]+\.[a-z]`)
+	longName    = lazy.Regexp(`node[._]name["']?[\s:=]+["']?(?:\$\([^)]*\)|[^\s"'(.])*\.`)
 )
 
 // asksUnknown reports whether the readinessProbe of a node that wants to know who asks, as each does by default since version 8, has no password.
@@ -68,7 +69,7 @@ func asksUnknown(c *corev1.Container, told string, _ int) bool {
 }
 
 // demoOff finds the variables that may keep the image of OpenSearch from installing its demo settings.
-var demoOff = regexp.MustCompile(`disable_(?:security_plugin|install_demo_config)=["']?(?:true|\$)`)
+var demoOff = lazy.Regexp(`disable_(?:security_plugin|install_demo_config)=["']?(?:true|\$)`)
 
 // installsDemo reports whether that image is sure to install them, which takes a password. Mounted users may have one already.
 func installsDemo(c *corev1.Container, told string, _ int) bool {

@@ -2,11 +2,12 @@ package software
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 // wrappers are words that stand before the program that is started: others that start it, and those of a shell.
@@ -19,10 +20,10 @@ var asUser = []string{"gosu", "su-exec"}
 func between(r rune) bool { return r == ';' || r == '|' || r == '&' }
 
 // assignment is a variable that is set for the program behind it.
-var assignment = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*=`)
+var assignment = lazy.Regexp(`^[A-Za-z_][A-Za-z0-9_]*=`)
 
 // setting is a word that belongs to a program that starts another: a flag, or a number.
-var option = regexp.MustCompile(`^(-.*|[0-9.]+[smh]?)$`)
+var option = lazy.Regexp(`^(-.*|[0-9.]+[smh]?)$`)
 
 // started are the names of the programs that a container's command starts, without their directories: the first of its words, and those that begin the commands
 // of a script in it. Behind each stand its name with each of its words, as "pulsar:bookie" and "redis-server:--sentinel": some programs are several.

@@ -2,27 +2,28 @@ package software
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 var (
 	// streamsIn, clusterIn and listensIn find settings of NATS in its configuration (nats-io/nats-server: server/opts.go).
-	streamsIn = regexp.MustCompile(`(?:^|[\s;,])jetstream["']?\s*[:=]?\s*(?:\{|["']?(?:enabled?|true|on|yes)\b)|(?:^|\s)--?(?:js|jetstream)(?:\s|$)`)
-	clusterIn = regexp.MustCompile(`(?:^|[\s;,])cluster["']?\s*[:=]?\s*\{`)
-	listensIn = regexp.MustCompile(`(?:^|[\s;,])(?:listen|port)["']?\s*[:=\s]\s*\S`)
-	turnedOff = regexp.MustCompile(`\benabled?["']?\s*[:=\s]\s*["']?(?:false|no|off)\b`)
+	streamsIn = lazy.Regexp(`(?:^|[\s;,])jetstream["']?\s*[:=]?\s*(?:\{|["']?(?:enabled?|true|on|yes)\b)|(?:^|\s)--?(?:js|jetstream)(?:\s|$)`)
+	clusterIn = lazy.Regexp(`(?:^|[\s;,])cluster["']?\s*[:=]?\s*\{`)
+	listensIn = lazy.Regexp(`(?:^|[\s;,])(?:listen|port)["']?\s*[:=\s]\s*\S`)
+	turnedOff = lazy.Regexp(`\benabled?["']?\s*[:=\s]\s*["']?(?:false|no|off)\b`)
 
 	// streamsAsked and clusterAsked are the options for the same, and monitoringAsked those for the port of its monitoring.
-	streamsAsked    = regexp.MustCompile(`(?:^|\s)--?(?:js|jetstream)(?:\s|$)`)
-	clusterAsked    = regexp.MustCompile(`(?:^|\s)--?cluster(?:_listen)?[=\s]+\S*:[0-9]`)
-	monitoringAsked = regexp.MustCompile(`(?:^|\s)--?(?:m|ms|http_port|https_port)[=\s]`)
+	streamsAsked    = lazy.Regexp(`(?:^|\s)--?(?:js|jetstream)(?:\s|$)`)
+	clusterAsked    = lazy.Regexp(`(?:^|\s)--?cluster(?:_listen)?[=\s]+\S*:[0-9]`)
+	monitoringAsked = lazy.Regexp(`(?:^|\s)--?(?:m|ms|http_port|https_port)[=\s]`)
 
-	readsFile = regexp.MustCompile(`(?:^|\s)--?c(?:onfig)?[=\s]`)
-	namedByIt = regexp.MustCompile(`\bserver_name\b|\binclude\b|(?:^|\s)--?(?:n|name)[=\s]`)
+	readsFile = lazy.Regexp(`(?:^|\s)--?c(?:onfig)?[=\s]`)
+	namedByIt = lazy.Regexp(`\bserver_name\b|\binclude\b|(?:^|\s)--?(?:n|name)[=\s]`)
 )
 
 var natsFaults = []Fault{
@@ -61,7 +62,7 @@ func StreamsTogether(told string) bool {
 }
 
 // outermost finds a setting that stands in no braces, and what it has in its own.
-func outermost(text string, setting *regexp.Regexp) (inside string, is bool) {
+func outermost(text string, setting *lazy.Pattern) (inside string, is bool) {
 	for _, at := range setting.FindAllStringIndex(text, -1) {
 		if before := text[:at[0]]; strings.Count(before, "{") != strings.Count(before, "}") {
 			continue

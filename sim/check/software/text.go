@@ -1,10 +1,10 @@
 package software
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/shell"
 )
 
@@ -23,7 +23,7 @@ func Uncommented(text string) string {
 }
 
 // off finds settings that turn something off, as --wsrep-on=OFF, distributed: false and a variable with its value in the next line.
-var off = regexp.MustCompile(`(?m)(?:--[\w.-]+[ =]+|^[ \t"']*[\w.-]+["']?[ \t]*[:=][ \t]*|^\w+\n)["']?(?:no|off|false|none|disabled?)(?:[\s"',]|$)`)
+var off = lazy.Regexp(`(?m)(?:--[\w.-]+[ =]+|^[ \t"']*[\w.-]+["']?[ \t]*[:=][ \t]*|^\w+\n)["']?(?:no|off|false|none|disabled?)(?:[\s"',]|$)`)
 
 // TurnsOn reports whether one of some words stands in what was said, elsewhere than in a setting that turns something off.
 func TurnsOn(said string, words []string) bool {

@@ -2,10 +2,11 @@ package software
 
 import (
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
+
+	"statefulsim/controller/lazy"
 )
 
 // Timers are how soon members miss one that falls silent.
@@ -16,7 +17,7 @@ type Timers struct {
 
 // timer is a setting that says for how long a leader may be silent.
 type timer struct {
-	setting *regexp.Regexp // with the number, in what the pods are told
+	setting *lazy.Pattern // with the number, in what the pods are told
 	unit    time.Duration
 	usual   time.Duration // if nothing is set
 	name    string
@@ -33,8 +34,8 @@ func (t *timer) ask(said string) (is time.Duration, set bool) {
 }
 
 // setting finds a name and the number behind it, as flags, variables and configurations have them.
-func setting(names string) *regexp.Regexp {
-	return regexp.MustCompile(`(?:` + names + `)["']?[\s:=]+["']?([0-9]+(?:\.[0-9]+)?)`)
+func setting(names string) *lazy.Pattern {
+	return lazy.Regexp(`(?:` + names + `)["']?[\s:=]+["']?([0-9]+(?:\.[0-9]+)?)`)
 }
 
 // Timers are those of a program, as its manifests set them; nil if they are not known.
@@ -80,10 +81,10 @@ var (
 	nodeCheck = timer{setting(`cluster\.fault_detection\.follower_check\.timeout`), time.Second, 10 * time.Second, "cluster.fault_detection.follower_check.timeout"}
 
 	// nats-io/nats-streaming-server: server/clustering.go, defaultRaftHBTimeout.
-	stanHeartbeat = timer{regexp.MustCompile(`raft_heartbeat_timeout["']?[\s:=]+["']?([0-9.]+)s\b`), time.Second, 2 * time.Second, "raft_heartbeat_timeout"}
+	stanHeartbeat = timer{lazy.Regexp(`raft_heartbeat_timeout["']?[\s:=]+["']?([0-9.]+)s\b`), time.Second, 2 * time.Second, "raft_heartbeat_timeout"}
 
 	// sorintlab/stolon: doc/cluster_spec.md.
-	stolonFailure = timer{regexp.MustCompile(`failinterval["']?\s*:\s*["']?([0-9.]+)s\b`), time.Second, 20 * time.Second, "failInterval"}
+	stolonFailure = timer{lazy.Regexp(`failinterval["']?\s*:\s*["']?([0-9.]+)s\b`), time.Second, 20 * time.Second, "failInterval"}
 
 	// cockroachdb/cockroach: pkg/base/config.go: a range waits until the lease of its holder ends.
 	cockroachLease = timer{setting("cockroach_range_lease_duration"), time.Second, 4 * time.Second, "its range leases (they last 6 s and have partly elapsed)"}
@@ -99,7 +100,7 @@ func (t *timer) misses(said string) (time.Duration, string) {
 }
 
 // oldSearch finds images of Elasticsearch before 7.0.
-var oldSearch = regexp.MustCompile(`elasticsearch\S*:v?[1-6]\.`)
+var oldSearch = lazy.Regexp(`elasticsearch\S*:v?[1-6]\.`)
 
 // brokerMisses is that of Kafka. With ZooKeeper another setting counts, whose default depends on the version (KIP-537).
 func brokerMisses(said string) (time.Duration, string) {

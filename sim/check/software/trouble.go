@@ -1,8 +1,9 @@
 package software
 
 import (
-	"regexp"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // Trouble is what a drill does to the members of a set.
@@ -140,7 +141,7 @@ func everySecond(t Trouble, said string) bool {
 	return t == AllDark && !alwaysSynced.MatchString(said)
 }
 
-var alwaysSynced = regexp.MustCompile(`appendfsync["']? +["']?always`)
+var alwaysSynced = lazy.Regexp(`appendfsync["']? +["']?always`)
 
 // journalLate is that of MongoDB without a replica set: it acknowledges a write before that is in its journal (MongoDB manual, "Journaling"; measured with 8.0.23: a killed server lacks the last ones, and a
 // replica set has all).

@@ -2,26 +2,27 @@ package software
 
 import (
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // moving are tags, or their beginnings, that their owners give to each new version: latest, latest-alpine, stable, and those that say only on what an image is built, or what is in it (RabbitMQ's management).
-var moving = regexp.MustCompile(`^(?:latest|management|stable|edge|nightly|main|master|lts|current|alpine[0-9.]*|slim|bookworm|bullseye|buster|trixie|jammy|noble)(?:-|$)`)
+var moving = lazy.Regexp(`^(?:latest|management|stable|edge|nightly|main|master|lts|current|alpine[0-9.]*|slim|bookworm|bullseye|buster|trixie|jammy|noble)(?:-|$)`)
 
 // built finds the day or the commit of a build in a tag: main-20250912204714, master-1a2b3c4.
-var built = regexp.MustCompile(`[-.][0-9a-f]{7,40}(?:[-.]|$)`)
+var built = lazy.Regexp(`[-.][0-9a-f]{7,40}(?:[-.]|$)`)
 
 // Moves reports whether a tag is given to each new version.
 func Moves(tag string) bool { return moving.MatchString(tag) && !built.MatchString(tag) }
 
-var majorVersion = regexp.MustCompile(`^v?([0-9]+)`)
+var majorVersion = lazy.Regexp(`^v?([0-9]+)`)
 
 // newest is the major version of an image without a tag, or with one that moves: later than any that is known.
 const newest = math.MaxInt
 
-var numbers = regexp.MustCompile(`^v?([0-9]+(?:\.[0-9]+)*)`)
+var numbers = lazy.Regexp(`^v?([0-9]+(?:\.[0-9]+)*)`)
 
 // versionTag returns the tag that tells an image's version. The tag latest of quay.io/coreos/etcd stopped moving in 2018.
 func versionTag(image string) string {

@@ -1,8 +1,9 @@
 package software
 
 import (
-	"regexp"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // OneDecides reports whether one certain member of two elects the master alone, although both have parts of the data. Elasticsearch has done so since version 7, and so does
@@ -14,7 +15,7 @@ func (p *Program) OneDecides(image, said string) bool {
 }
 
 // nodeRoles finds the roles of a node: those behind an equals sign, in a list, or in the rest of the line.
-var nodeRoles = regexp.MustCompile(`node[._]roles["']?(?:=(\S*)|\s*:?\s*(\[[^\]]*\]|(?:-\s+\S+\s+)+|[^\n]*))`)
+var nodeRoles = lazy.Regexp(`node[._]roles["']?(?:=(\S*)|\s*:?\s*(\[[^\]]*\]|(?:-\s+\S+\s+)+|[^\n]*))`)
 
 // mayBeMaster reports whether the nodes may all be master, by what they are told.
 func mayBeMaster(said string) bool {

@@ -2,13 +2,13 @@ package cluster
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/store"
 	"statefulsim/sim/internal/database/release"
 	"statefulsim/sim/internal/script"
@@ -36,10 +36,10 @@ var mysqlAccounts = []account{
 }
 
 // ownRules matches settings with which a server may let in clients without a password.
-var ownRules = regexp.MustCompile(`(?i)\btrust\b|hba_file|skip[-_]grant[-_]tables|noauth`)
+var ownRules = lazy.Regexp(`(?i)\btrust\b|hba_file|skip[-_]grant[-_]tables|noauth`)
 
 // asksForUsers matches what makes MongoDB ask for a password. Its image adds --auth in its entry point, which a command replaces.
-var asksForUsers = regexp.MustCompile(`(?i)entrypoint|/scripts/|--auth\b|keyFile|authorization`)
+var asksForUsers = lazy.Regexp(`(?i)entrypoint|/scripts/|--auth\b|keyFile|authorization`)
 
 // accounts returns the users with passwords that the manifests give the server at an address.
 func (c *Cluster) accounts(ip string) (of script.Accounts) {

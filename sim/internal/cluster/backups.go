@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -9,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/kubelet"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/store"
 	"statefulsim/sim/internal/database/release"
 	"statefulsim/sim/internal/script"
@@ -89,8 +89,8 @@ func (s *Sandbox) hasBaseBackups() bool {
 }
 
 var (
-	asksPostgres = regexp.MustCompile(`pg_isready|psql`)
-	coldStandby  = regexp.MustCompile(`(?im)^[^#\n]*hot_standby[\s=']+(off|false)`)
+	asksPostgres = lazy.Regexp(`pg_isready|psql`)
+	coldStandby  = lazy.Regexp(`(?im)^[^#\n]*hot_standby[\s=']+(off|false)`)
 )
 
 // recovers reports whether a probe fails because the database recovers from an archive. No server runs while the full copy is fetched. MySQL repeats the log as

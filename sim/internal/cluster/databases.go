@@ -3,15 +3,15 @@ package cluster
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/database/release"
 	"statefulsim/sim/internal/workload"
 )
 
 // trial matches the names of databases in which people try a restore.
-var trial = regexp.MustCompile(`(?i)test|te?mp|verif|check|scratch|restor|rehears|drill|sandbox`)
+var trial = lazy.Regexp(`(?i)test|te?mp|verif|check|scratch|restor|rehears|drill|sandbox`)
 
 // isOther reports whether a database of a server is another one than that of the simulated clients, whose name only the server's own variables can tell.
 // copied is the database from which its new content comes, if that is known.

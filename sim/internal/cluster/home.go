@@ -3,12 +3,12 @@ package cluster
 import (
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim/internal/workload"
@@ -98,7 +98,7 @@ func passing(path string) bool {
 }
 
 // dataOption finds the directory that an option or a variable names for data: --data-dir /var/run/etcd, ETCD_DATA_DIR=/var/run/etcd.
-var dataOption = regexp.MustCompile(`(?i)data[-_.]?dir["']?[=\s]+["']?(/[^\s"']*)`)
+var dataOption = lazy.Regexp(`(?i)data[-_.]?dir["']?[=\s]+["']?(/[^\s"']*)`)
 
 // toldData reports whether a container is told to keep its data under a path, however unusual that is.
 func toldData(c *corev1.Container, path string) bool {

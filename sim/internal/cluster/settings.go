@@ -3,18 +3,18 @@ package cluster
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/database/release"
 	"statefulsim/sim/internal/workload"
 )
 
 var (
-	withGTIDs = regexp.MustCompile(`(?i)gtid[-_]mode[=\s]+(on|1)\b`)
-	inGroup   = regexp.MustCompile(`(?i)group[-_]replication[-_]group[-_]name`)
-	mayReplay = regexp.MustCompile(`(?i)replset|--config\b|(?m:^-f$)|\$`) // the server has an oplog, or nobody can tell
+	withGTIDs = lazy.Regexp(`(?i)gtid[-_]mode[=\s]+(on|1)\b`)
+	inGroup   = lazy.Regexp(`(?i)group[-_]replication[-_]group[-_]name`)
+	mayReplay = lazy.Regexp(`(?i)replset|--config\b|(?m:^-f$)|\$`) // the server has an oplog, or nobody can tell
 )
 
 // addSettings adds to a copy what the manifests tell the server, as far as tools refuse it because of that.

@@ -2,11 +2,11 @@ package propose
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
@@ -19,9 +19,9 @@ type Labels struct {
 }
 
 var (
-	ofState  = regexp.MustCompile(`\bkube_(pod|statefulset|deployment|daemonset|job|cronjob|persistentvolumeclaim)_`)
-	ofVolume = regexp.MustCompile(`\bkubelet_volume_`)
-	withJob  = regexp.MustCompile(`\b(up|kubelet_\w+)\s*\{[^}]*\bjob\s*=\s*["']([^"'\\\n]+)["']`)
+	ofState  = lazy.Regexp(`\bkube_(pod|statefulset|deployment|daemonset|job|cronjob|persistentvolumeclaim)_`)
+	ofVolume = lazy.Regexp(`\bkubelet_volume_`)
+	withJob  = lazy.Regexp(`\b(up|kubelet_\w+)\s*\{[^}]*\bjob\s*=\s*["']([^"'\\\n]+)["']`)
 )
 
 // LabelsIn returns the labels that some rules show. Each text is the expression of one rule with its templates.

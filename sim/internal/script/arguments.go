@@ -2,12 +2,12 @@ package script
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/trace"
 )
 
@@ -132,7 +132,7 @@ func (c *call) strange(option string) {
 }
 
 // selects matches options with which a command may leave out a copy.
-var selects = regexp.MustCompile(`^--(dry-?run|fake|filter|files-from|(ex|in)clude|m(ax|in)-size|ignore-existing)`)
+var selects = lazy.Regexp(`^--(dry-?run|fake|filter|files-from|(ex|in)clude|m(ax|in)-size|ignore-existing)`)
 
 // withoutValues removes the values of options that are not simulated from the words of a command that takes only so many.
 func (c *call) withoutValues(words []string, most int) []string {

@@ -3,10 +3,11 @@ package script
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
+
+	"statefulsim/controller/lazy"
 )
 
 // date prints a time in the format of an argument such as +%Y-%m-%d.
@@ -64,24 +65,24 @@ func (c *call) isBusyBox() bool {
 }
 
 // relative matches what the date of BusyBox does not understand (busybox libbb/time.c:parse_datestr): "7 days ago", "yesterday".
-var relative = regexp.MustCompile(`(?i)[a-z]{3}`)
+var relative = lazy.Regexp(`(?i)[a-z]{3}`)
 
 // steps are the parts of what GNU's date understands, each at the beginning of the rest of a text.
 var steps = []struct {
-	text *regexp.Regexp
+	text *lazy.Pattern
 	to   func(at time.Time, part []string) time.Time
 }{
-	{regexp.MustCompile(`^@(-?\d+)(?:\.\d+)?`), func(_ time.Time, part []string) time.Time { return time.Unix(int64(atoi(part[1])), 0).UTC() }},
-	{regexp.MustCompile(`^(\d{4})[-/]?(\d\d?)[-/]?(\d\d?)(?:t|\b)`), func(_ time.Time, part []string) time.Time {
+	{lazy.Regexp(`^@(-?\d+)(?:\.\d+)?`), func(_ time.Time, part []string) time.Time { return time.Unix(int64(atoi(part[1])), 0).UTC() }},
+	{lazy.Regexp(`^(\d{4})[-/]?(\d\d?)[-/]?(\d\d?)(?:t|\b)`), func(_ time.Time, part []string) time.Time {
 		return time.Date(atoi(part[1]), time.Month(atoi(part[2])), atoi(part[3]), 0, 0, 0, 0, time.UTC)
 	}},
-	{regexp.MustCompile(`^(\d\d?):(\d\d)(?::(\d\d)(?:\.\d+)?)?(?:z\b)?`), func(at time.Time, part []string) time.Time {
+	{lazy.Regexp(`^(\d\d?):(\d\d)(?::(\d\d)(?:\.\d+)?)?(?:z\b)?`), func(at time.Time, part []string) time.Time {
 		return time.Date(at.Year(), at.Month(), at.Day(), atoi(part[1]), atoi(part[2]), atoi(part[3]), 0, time.UTC)
 	}},
-	{regexp.MustCompile(`^(?:now|today|utc|gmt)\b`), func(at time.Time, _ []string) time.Time { return at }},
-	{regexp.MustCompile(`^yesterday\b`), func(at time.Time, _ []string) time.Time { return at.AddDate(0, 0, -1) }},
-	{regexp.MustCompile(`^tomorrow\b`), func(at time.Time, _ []string) time.Time { return at.AddDate(0, 0, 1) }},
-	{regexp.MustCompile(`^([+-]?\s*\d+|last|next|)\s*(sec|second|min|minute|hour|day|week|fortnight|month|year)s?\b(\s+ago\b)?`), func(at time.Time, part []string) time.Time {
+	{lazy.Regexp(`^(?:now|today|utc|gmt)\b`), func(at time.Time, _ []string) time.Time { return at }},
+	{lazy.Regexp(`^yesterday\b`), func(at time.Time, _ []string) time.Time { return at.AddDate(0, 0, -1) }},
+	{lazy.Regexp(`^tomorrow\b`), func(at time.Time, _ []string) time.Time { return at.AddDate(0, 0, 1) }},
+	{lazy.Regexp(`^([+-]?\s*\d+|last|next|)\s*(sec|second|min|minute|hour|day|week|fortnight|month|year)s?\b(\s+ago\b)?`), func(at time.Time, part []string) time.Time {
 		n, err := strconv.Atoi(strings.ReplaceAll(part[1], " ", ""))
 		switch {
 		case part[1] == "last":

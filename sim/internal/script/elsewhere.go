@@ -3,9 +3,9 @@ package script
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/workload"
 )
 
@@ -131,7 +131,7 @@ func (c *call) alterDatabase(of client, request workload.AlterDatabase) {
 var refusedDatabase = map[string]string{"createdb": "database creation failed", "dropdb": "database removal failed"}
 
 // aboutDatabase matches a statement that creates or deletes a database. For MySQL a schema is the same.
-var aboutDatabase = regexp.MustCompile("(?i)\\b(create|drop)\\s+(database|schema)\\s+(if\\s+(?:not\\s+)?exists\\s+)?[`\"]?([\\w-]+)[`\"]?([^;]*)")
+var aboutDatabase = lazy.Regexp("(?i)\\b(create|drop)\\s+(database|schema)\\s+(if\\s+(?:not\\s+)?exists\\s+)?[`\"]?([\\w-]+)[`\"]?([^;]*)")
 
 // databasesIn returns what the statements of a text do to whole databases.
 func (c *call) databasesIn(text string) (all []workload.AlterDatabase) {

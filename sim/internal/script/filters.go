@@ -3,15 +3,15 @@ package script
 import (
 	"bytes"
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/shell"
 )
 
-var short = regexp.MustCompile(`^-(\d+)$`)
+var short = lazy.Regexp(`^-(\d+)$`)
 
 // lines is head and tail: -1, -n 1, -n +8, -n -7, -c 20.
 func lines(c *call) {
@@ -117,7 +117,7 @@ func joined(lines []string) string {
 	return strings.Join(lines, "\n") + "\n"
 }
 
-var numeral = regexp.MustCompile(`^\s*(-?[0-9.]+)`)
+var numeral = lazy.Regexp(`^\s*(-?[0-9.]+)`)
 
 // leading returns the number with which a text begins, or 0.
 func leading(text string) float64 {
@@ -128,7 +128,7 @@ func leading(text string) float64 {
 	return 0
 }
 
-var pieces = regexp.MustCompile(`\d+|\D+`)
+var pieces = lazy.Regexp(`\d+|\D+`)
 
 // version compares texts such as v1.9 and v1.10.
 func version(a, b string) int {
@@ -301,4 +301,4 @@ func column(c *call) {
 	c.print(b.String())
 }
 
-var columnOf = regexp.MustCompile(`^ *(?:NR *== *(\d+) *)?\{ *print *((?:\$(?:\d+|NF) *,? *)*);? *\}$`)
+var columnOf = lazy.Regexp(`^ *(?:NR *== *(\d+) *)?\{ *print *((?:\$(?:\d+|NF) *,? *)*);? *\}$`)

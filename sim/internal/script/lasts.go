@@ -2,13 +2,13 @@ package script
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"mvdan.cc/sh/v3/syntax"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/shell"
 )
 
@@ -52,7 +52,7 @@ func Lasts(pod *corev1.PodSpec, spec *corev1.Container, env Environment, beside 
 
 // signals matches how a script ends a program beside it, if the containers share their processes. Otherwise it asks for that: quitquitquit is the path of
 // the Cloud SQL Auth Proxy and of Istio's agent.
-var signals = regexp.MustCompile(`\b(pkill|killall|kill)\b`)
+var signals = lazy.Regexp(`\b(pkill|killall|kill)\b`)
 
 // endless reports whether a command never ends by itself.
 func (r *reading) endless(words []string, depth int) bool {
@@ -86,7 +86,7 @@ func isForever(length string) bool {
 }
 
 // following matches the options with which tail waits for more.
-var following = regexp.MustCompile(`^(-[a-zA-Z]*[fF].*|--follow.*)$`)
+var following = lazy.Regexp(`^(-[a-zA-Z]*[fF].*|--follow.*)$`)
 
 // anyEndless reports whether a script does not get beyond one of its statements. Those in the background do not hold it up.
 func (r *reading) anyEndless(all []*syntax.Stmt, depth int) bool {

@@ -3,17 +3,17 @@ package script
 import (
 	"cmp"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/trace"
 )
 
 // wholeCopy is the file that stands for all that a tool writes to a directory.
 const wholeCopy = "base.copy"
 
-var mongoURI = regexp.MustCompile(`mongodb(?:\+srv)?://[^/?]*/([^/?@]+)(?:\?|$)`)
+var mongoURI = lazy.Regexp(`mongodb(?:\+srv)?://[^/?]*/([^/?@]+)(?:\?|$)`)
 
 // mongoDatabase returns the database that an option or the URI of a tool of MongoDB names, or "".
 func (c *call) mongoDatabase() string {

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )
@@ -49,7 +49,7 @@ func raftSnapshot(c *call) {
 }
 
 // oldEtcd matches images from before version 3.4, of whose etcdctl it is not known that it refuses several members.
-var oldEtcd = regexp.MustCompile(`etcd[\w-]*:v?3\.[0-3]\b`)
+var oldEtcd = lazy.Regexp(`etcd[\w-]*:v?3\.[0-3]\b`)
 
 // endpoints returns the members that etcdctl is given. It takes a snapshot only if that is one (etcd client/v3/snapshot/v3_snapshot.go:Save).
 func (c *call) endpoints() []string {

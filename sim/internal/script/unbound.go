@@ -1,8 +1,7 @@
 package script
 
 import (
-	"regexp"
-
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/trace"
 )
 
@@ -11,10 +10,10 @@ const unbound = "unbound variable"
 
 var (
 	// usualVariable matches what shells, runtimes and Docker's official images set (bash(1), "Shell Variables"; the Dockerfiles of docker-library).
-	usualVariable = regexp.MustCompile(`^(PATH|HOME|HOSTNAME|LANG|E?UID|GROUPS|SHELL(OPTS)?|SHLVL|TERM|SECONDS|LINENO|FUNCNAME|OPT(IND|ERR)|(OS|HOST|MACH)TYPE|SRANDOM|PS\d|_|` +
+	usualVariable = lazy.Regexp(`^(PATH|HOME|HOSTNAME|LANG|E?UID|GROUPS|SHELL(OPTS)?|SHLVL|TERM|SECONDS|LINENO|FUNCNAME|OPT(IND|ERR)|(OS|HOST|MACH)TYPE|SRANDOM|PS\d|_|` +
 		`PGDATA|MONGO_(PACKAGE|REPO)|(BASH|EPOCH|KUBERNETES_).*|.*_(VERSION|MAJOR))$`)
 	// serviceVariable matches what the kubelet may set for a Service (pkg/kubelet/envvars/envvars.go:FromServices).
-	serviceVariable = regexp.MustCompile(`_SERVICE_HOST$|_PORT($|_)`)
+	serviceVariable = lazy.Regexp(`_SERVICE_HOST$|_PORT($|_)`)
 )
 
 // mayBeSet reports whether the real container may have a variable that the manifests do not set, and at which set -u would end the script. It says what it assumes.

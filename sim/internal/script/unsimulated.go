@@ -2,10 +2,10 @@ package script
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )
@@ -62,7 +62,7 @@ func (p *Program) unwritten(file string) bool {
 }
 
 // restoring matches command lines that restore a copy.
-var restoring = regexp.MustCompile(`restore|tar -?x|tar .*--extract|unzip|copy-back|move-back|myloader|backup-fetch|recover|mongoimport|load-dump|loadDump`)
+var restoring = lazy.Regexp(`restore|tar -?x|tar .*--extract|unzip|copy-back|move-back|myloader|backup-fetch|recover|mongoimport|load-dump|loadDump`)
 
 // unseen tells, once for each script, that nothing is copied or restored, and runs for a while.
 func (c *call) unseen(verb, why string) {
@@ -71,10 +71,10 @@ func (c *call) unseen(verb, why string) {
 }
 
 // backupImage matches images whose own program makes backups.
-var backupImage = regexp.MustCompile(`backup|bkup|bckup|dump|restore`)
+var backupImage = lazy.Regexp(`backup|bkup|bckup|dump|restore`)
 
 // copier matches commands that copy files.
-var copier = regexp.MustCompile(`\b(tar|rsync|cp|cpio|dd|zip|unzip|restic|borg|kopia|duplicity|rclone|gsutil|mc|aws s3|gcloud storage|azcopy|s3cmd)\b`)
+var copier = lazy.Regexp(`\b(tar|rsync|cp|cpio|dd|zip|unzip|restic|borg|kopia|duplicity|rclone|gsutil|mc|aws s3|gcloud storage|azcopy|s3cmd)\b`)
 
 // Silent returns a program for a container of a Job that copies data in reality, and does nothing here. It says so. Either it copies the files of
 // a database on a claim, or its image, its command or its Job is named after backups. gap is what is left out of it.

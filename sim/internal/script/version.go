@@ -2,9 +2,9 @@ package script
 
 import (
 	"fmt"
-	"regexp"
 	"strconv"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/database/release"
 )
 
@@ -22,7 +22,7 @@ func (c *call) image() string {
 }
 
 // serverImage matches the images of the databases themselves. The tag of another image may be the version of anything in it.
-var serverImage = regexp.MustCompile(`(^|/)(postgres(ql)?(-repmgr)?|postgis|pgvector|timescaledb(-ha)?|spilo-\d+|mysql(-server)?|mariadb(-galera)?|mongo(db)?|percona-(server|xtradb-cluster)(-mongodb)?)[:@]`)
+var serverImage = lazy.Regexp(`(^|/)(postgres(ql)?(-repmgr)?|postgis|pgvector|timescaledb(-ha)?|spilo-\d+|mysql(-server)?|mariadb(-galera)?|mongo(db)?|percona-(server|xtradb-cluster)(-mongodb)?)[:@]`)
 
 // own returns the software in the container's own image, with its version if that is certain.
 func (c *call) own() release.Release {

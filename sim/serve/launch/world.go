@@ -7,10 +7,10 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lessons"
 	"statefulsim/scenarios/objects"
@@ -105,8 +105,8 @@ func isScenario(name string) bool {
 }
 
 var (
-	scenarioKey = regexp.MustCompile(`(?m)^(for|manifests|steps|runs|clusters?):`)
-	manifestKey = regexp.MustCompile(`(?m)^apiVersion:`)
+	scenarioKey = lazy.Regexp(`(?m)^(for|manifests|steps|runs|clusters?):`)
+	manifestKey = lazy.Regexp(`(?m)^apiVersion:`)
 )
 
 func looksLikeScenario(data []byte) bool {

@@ -7,9 +7,10 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime/debug"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // companions returns what has to travel with a program: wasm_exec.js, which only fits the Go that compiled it, and the licences.
@@ -52,8 +53,8 @@ func goLicense(root string) []string {
 }
 
 var (
-	capital     = regexp.MustCompile(`[A-Z]`)
-	licenseFile = regexp.MustCompile(`(?i)^(licen[cs]e|copying|notice|patents)([-_.][\w.-]*)?$`)
+	capital     = lazy.Regexp(`[A-Z]`)
+	licenseFile = lazy.Regexp(`(?i)^(licen[cs]e|copying|notice|patents)([-_.][\w.-]*)?$`)
 )
 
 // escaped returns the name of a module in Go's cache.

@@ -4,11 +4,11 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"regexp"
 	"runtime/debug"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/reproduce"
 )
 
@@ -67,7 +67,7 @@ const magic = "\x00asm"
 var errNoSimulator = errors.New("it is not the WebAssembly that Go builds from cmd/web")
 
 // producer matches the entry for the language in the section "producers", which Go's linker writes after the data.
-var producer = regexp.MustCompile(`(?s)^producers.\x08language\x01\x02Go.(go[^\x00-\x1f]+)`)
+var producer = lazy.Regexp(`(?s)^producers.\x08language\x01\x02Go.(go[^\x00-\x1f]+)`)
 
 // infoOf reads the build information of the simulator. Package debug/buildinfo does not know WebAssembly, but the text is among the data.
 func infoOf(program []byte) (*debug.BuildInfo, error) {

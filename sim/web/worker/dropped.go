@@ -1,9 +1,9 @@
 package worker
 
 import (
-	"regexp"
 	"slices"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/source"
 )
 
@@ -16,13 +16,13 @@ type droppedFile struct {
 
 // Top-level keys that tell other files from manifests.
 var (
-	objectKeys   = regexp.MustCompile(`(?m)^(apiVersion|kind):`)
-	scenarioKeys = regexp.MustCompile(`(?m)^(for|manifests):`)
-	routingKeys  = regexp.MustCompile(`(?m)^(route|receivers):`)
+	objectKeys   = lazy.Regexp(`(?m)^(apiVersion|kind):`)
+	scenarioKeys = lazy.Regexp(`(?m)^(for|manifests):`)
+	routingKeys  = lazy.Regexp(`(?m)^(route|receivers):`)
 )
 
 // has reports whether the user chose the file itself, and it has some keys instead of objects.
-func (f *droppedFile) has(keys *regexp.Regexp) bool {
+func (f *droppedFile) has(keys *lazy.Pattern) bool {
 	text := source.ToUTF8(f.Data)
 	return !f.Found && keys.Match(text) && !objectKeys.Match(text)
 }

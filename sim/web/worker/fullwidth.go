@@ -2,9 +2,10 @@ package worker
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 	"unicode/utf8"
+
+	"statefulsim/controller/lazy"
 )
 
 // A Chinese input method types ： and ， for : and , unless it is switched off. YAML takes them for letters, so the message that follows is about
@@ -18,8 +19,8 @@ const (
 var (
 	// wideOrProse matches what is left alone, or else a full-width mark (group 2) or a value in curly quotes (group 3). Left alone are comments,
 	// quoted strings, and Chinese text up to the next key (group 1).
-	wideOrProse = regexp.MustCompile(`(?:^|\s)#.*|"(?:[^"\\]|\\.)*"|'[^']*'|[，（“‘]?\p{Han}.*?(` + nextKey + `|$)|([！-～\x{3000}【】。] *)|([“”][^“”"]*[“”"]|[‘’][^‘’']*[‘’'])`)
-	beforeValue = regexp.MustCompile(`(?:[:：,，\[［【]|^ *-)[ \x{3000}]*$`)
+	wideOrProse = lazy.Regexp(`(?:^|\s)#.*|"(?:[^"\\]|\\.)*"|'[^']*'|[，（“‘]?\p{Han}.*?(` + nextKey + `|$)|([！-～\x{3000}【】。] *)|([“”][^“”"]*[“”"]|[‘’][^‘’']*[‘’'])`)
+	beforeValue = lazy.Regexp(`(?:[:：,，\[［【]|^ *-)[ \x{3000}]*$`)
 )
 
 // narrowed is a full-width part of a line, in bytes, and its ASCII form.

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode/utf16"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 )
@@ -116,7 +117,7 @@ func (l line) byteOf(column int) int {
 }
 
 // token matches the key or the value at the beginning of a text. A mapping or a list in brackets takes the rest of the line.
-var token = regexp.MustCompile(`^(?:"(?:[^"\\]|\\.)*"|'[^']*'|([{\[].*?)(?:\s#|\s*$)|(.+?)(?::\s|:$|\s#|[,}\]]|\s*$))`)
+var token = lazy.Regexp(`^(?:"(?:[^"\\]|\\.)*"|'[^']*'|([{\[].*?)(?:\s#|\s*$)|(.+?)(?::\s|:$|\s#|[,}\]]|\s*$))`)
 
 // place sets the range of a problem: the misspelt word if there is one, and otherwise the key or the value in the column.
 func (p *problem) place(l line, column int) {
@@ -134,11 +135,11 @@ func (p *problem) place(l line, column int) {
 }
 
 var (
-	inQuotes   = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
-	didYouMean = regexp.MustCompile(`^did you mean (` + inQuotes.String() + `)\?$`)
-	spelling   = regexp.MustCompile(`[A-Za-z_.-]+`)
-	number     = regexp.MustCompile(`[0-9]+`)
-	bareWord   = regexp.MustCompile(`[\pL\pN_-]+`)
+	inQuotes   = lazy.Regexp(`"(?:[^"\\]|\\.)*"`)
+	didYouMean = lazy.Regexp(`^did you mean (` + inQuotes.String() + `)\?$`)
+	spelling   = lazy.Regexp(`[A-Za-z_.-]+`)
+	number     = lazy.Regexp(`[0-9]+`)
+	bareWord   = lazy.Regexp(`[\pL\pN_-]+`)
 )
 
 // meantBy returns the word that a cure suggests, or "".

@@ -2,8 +2,9 @@ package exporter
 
 import (
 	"math"
-	"regexp"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // mysqld follows prometheus/mysqld_exporter: collector/exporter.go, slave_status.go, global_status.go and perf_schema_replication_group_members.go.
@@ -24,7 +25,7 @@ const (
 )
 
 // withoutSlaveStatus finds MySQL 8.4 and later. These have only SHOW REPLICA STATUS, and the exporter names its metrics after the columns.
-var withoutSlaveStatus = regexp.MustCompile(`(?:mysql|percona)[^/:]*:(?:8\.4|9)(?:$|[.@-])`)
+var withoutSlaveStatus = lazy.Regexp(`(?:mysql|percona)[^/:]*:(?:8\.4|9)(?:$|[.@-])`)
 
 func replicaStatus(replica, source string, recent bool) family {
 	const prefix = "mysql_slave_status_"

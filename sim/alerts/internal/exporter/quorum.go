@@ -1,9 +1,9 @@
 package exporter
 
 import (
-	"regexp"
 	"strconv"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/workload"
 )
 
@@ -27,7 +27,7 @@ var mongodb = &Exporter{Name: "mongodb_exporter", Port: 9216, images: "mongodb-e
 	}}
 
 // mongoCollects finds the flags that turn on a collector with replSetGetStatus. All collectors are off by default.
-var mongoCollects = regexp.MustCompile(`collect-all|collector\.diagnosticdata`)
+var mongoCollects = lazy.Regexp(`collect-all|collector\.diagnosticdata`)
 
 const unreachableMember = "(not reachable/healthy)"
 

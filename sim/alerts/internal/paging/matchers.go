@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
 )
@@ -42,7 +43,7 @@ func newMatcher(name, operator, value string) (matcher, error) {
 const inQuotes = `"(?:[^"\\]|\\.)*"`
 
 var (
-	firstMatcher = regexp.MustCompile(`(?s)^\s*(` + inQuotes + `|[^\s{}!=~,"'\\]+)\s*(=~|!~|!=|=)\s*(` + inQuotes + `|[^",]*?)\s*(?:,|$)`)
+	firstMatcher = lazy.Regexp(`(?s)^\s*(` + inQuotes + `|[^\s{}!=~,"'\\]+)\s*(=~|!~|!=|=)\s*(` + inQuotes + `|[^",]*?)\s*(?:,|$)`)
 	escapes      = strings.NewReplacer(`\n`, "\n", `\"`, `"`, `\\`, `\`)
 )
 

@@ -2,12 +2,12 @@ package etcd
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/workload"
@@ -36,8 +36,8 @@ func settingsOf(n *member.Node) settings {
 }
 
 var (
-	saysNew    = regexp.MustCompile(`(?i)cluster[-_]state["']?[=: ]+["']?new`)
-	runsScript = regexp.MustCompile(`(?i)pre[-_]?stop|\.sh\b`)
+	saysNew    = lazy.Regexp(`(?i)cluster[-_]state["']?[=: ]+["']?new`)
+	runsScript = lazy.Regexp(`(?i)pre[-_]?stop|\.sh\b`)
 )
 
 // hookOf returns what the preStop hook does: by its own words, those of a mounted script, or Bitnami's prestop.sh.
@@ -72,8 +72,8 @@ func (s *settings) electionTimeout() time.Duration {
 func (s *settings) requestTimeout() time.Duration { return 5*time.Second + 2*s.electionTimeout() }
 
 var (
-	needsLeader = regexp.MustCompile(`/health(\?|\s|["']|$)|/readyz(\?|\s|["']|$|/linearizable_read)|endpoint health|cluster-health|healthcheck\.sh|etcdctl.* (get|put) `)
-	needsNone   = regexp.MustCompile(`serializable=true|exclude=linearizable_read|--consistency[= ]["']?s`)
+	needsLeader = lazy.Regexp(`/health(\?|\s|["']|$)|/readyz(\?|\s|["']|$|/linearizable_read)|endpoint health|cluster-health|healthcheck\.sh|etcdctl.* (get|put) `)
+	needsNone   = lazy.Regexp(`serializable=true|exclude=linearizable_read|--consistency[= ]["']?s`)
 )
 
 // Asks reports whether a probe makes a linearizable read (etcdserver/api/etcdhttp/health.go). Bitnami's healthcheck.sh runs endpoint health.

@@ -2,13 +2,13 @@ package galera
 
 import (
 	"cmp"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/database/member"
@@ -36,10 +36,10 @@ type settings struct {
 
 var (
 	// How start scripts overwrite safe_to_bootstrap, and how Bitnami's chart names the ordinal that begins.
-	setsSafe      = regexp.MustCompile(`sed .*safe_to_bootstrap.*1`)
-	bootstrapFrom = regexp.MustCompile(`NODE_ID"? -eq "?(\d+)`)
+	setsSafe      = lazy.Regexp(`sed .*safe_to_bootstrap.*1`)
+	bootstrapFrom = lazy.Regexp(`NODE_ID"? -eq "?(\d+)`)
 	// How a script asks whether another member is there.
-	looksAround = regexp.MustCompile(`\b(getent|nslookup|dig|ping -|nc -|(mysql|mariadb)(-?admin)? .*(-h|--host))|/dev/tcp/`)
+	looksAround = lazy.Regexp(`\b(getent|nslookup|dig|ping -|nc -|(mysql|mariadb)(-?admin)? .*(-h|--host))|/dev/tcp/`)
 )
 
 // readSettings takes the defaults from gcomm/src/defaults.cpp.

@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/database/member"
@@ -29,8 +30,8 @@ type settings struct {
 
 // How a script bootstraps, and how it asks whether a group is there.
 var (
-	bootstraps  = regexp.MustCompile(`(?i)bootstrap.group\s*=\s*['"]?(on|1|true)`)
-	looksAround = regexp.MustCompile(`(?i)replication_group_members|getCluster`)
+	bootstraps  = lazy.Regexp(`(?i)bootstrap.group\s*=\s*['"]?(on|1|true)`)
+	looksAround = lazy.Regexp(`(?i)replication_group_members|getCluster`)
 )
 
 // readSettings takes the defaults from the manual: Group Replication System Variables.

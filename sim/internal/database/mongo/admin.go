@@ -2,11 +2,11 @@ package mongo
 
 import (
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )
@@ -28,7 +28,7 @@ var (
 )
 
 // host finds the pods in a command: db-1, or "db-1.db:27017".
-var host = regexp.MustCompile(`["'(\[, ]([a-z0-9-]+-\d+)\b`)
+var host = lazy.Regexp(`["'(\[, ]([a-z0-9-]+-\d+)\b`)
 
 // Command runs a line of mongosh on this member.
 func (s *Server) Command(command string, done func(error)) {

@@ -2,13 +2,13 @@ package mongo
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/trace"
@@ -43,8 +43,8 @@ func settingsOf(n *member.Node) settings {
 }
 
 var (
-	sidecar = regexp.MustCompile(`mongo.*sidecar|mongodb-agent`)
-	state   = regexp.MustCompile(`isWritablePrimary|\.ismaster|\.secondary|myState|rs\.status|readiness-probe\.sh|startup-probe\.sh`)
+	sidecar = lazy.Regexp(`mongo.*sidecar|mongodb-agent`)
+	state   = lazy.Regexp(`isWritablePrimary|\.ismaster|\.secondary|myState|rs\.status|readiness-probe\.sh|startup-probe\.sh`)
 )
 
 // asksState reports whether a probe checks that the member is PRIMARY or SECONDARY, as those scripts of Bitnami's chart do.

@@ -2,11 +2,11 @@ package patroni
 
 import (
 	"cmp"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/workload"
 )
@@ -25,10 +25,10 @@ type settings struct {
 
 var (
 	// Many other names end in ttl.
-	ttlTold = regexp.MustCompile(`(?im)(?:^|[\s{,"']|patroni_|dcs_)ttl["']?\s*[:=]\s*["']?(\d+)`)
-	dcsTold = regexp.MustCompile(`\bdcs["']?:`)
+	ttlTold = lazy.Regexp(`(?im)(?:^|[\s{,"']|patroni_|dcs_)ttl["']?\s*[:=]\s*["']?(\d+)`)
+	dcsTold = lazy.Regexp(`\bdcs["']?:`)
 	// Patroni checks replication in /readiness since 4.1.0 (docs/releases.rst). It is assumed that a tag begins with Patroni's version.
-	before41 = regexp.MustCompile(`(?:spilo|patroni)[^:/]*:v?(?:[1-3]\.|4\.0)`)
+	before41 = lazy.Regexp(`(?:spilo|patroni)[^:/]*:v?(?:[1-3]\.|4\.0)`)
 )
 
 // readSettings takes each setting from its option, or else from the manifest, or else from the image.

@@ -3,11 +3,11 @@ package patroni
 import (
 	"cmp"
 	"errors"
-	"regexp"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
@@ -133,11 +133,11 @@ func (p *Patroni) foreign() *trace.Trouble {
 
 // What a probe asks for (patroni/patroni: docs/rest_api.rst).
 var (
-	asksPrimary   = regexp.MustCompile(`^/?$|/(?:primary|master|read-write)\b`)
-	asksLeader    = regexp.MustCompile(`/leader\b`)
-	asksReplica   = regexp.MustCompile(`/replica\b`)
-	asksReadiness = regexp.MustCompile(`/readiness\b`)
-	asksPostgres  = regexp.MustCompile(`/(?:health|read-only)\b|pg_isready|psql|^(?:5432|postgres.*)$`)
+	asksPrimary   = lazy.Regexp(`^/?$|/(?:primary|master|read-write)\b`)
+	asksLeader    = lazy.Regexp(`/leader\b`)
+	asksReplica   = lazy.Regexp(`/replica\b`)
+	asksReadiness = lazy.Regexp(`/readiness\b`)
+	asksPostgres  = lazy.Regexp(`/(?:health|read-only)\b|pg_isready|psql|^(?:5432|postgres.*)$`)
 )
 
 // Ready is the answer to the readiness probe.

@@ -2,10 +2,10 @@ package raftdb
 
 import (
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )
@@ -39,7 +39,7 @@ func (r *Peer) isSealed(request any) bool {
 const unsealCommand = "vault operator unseal"
 
 var (
-	sealStanza = regexp.MustCompile(`(?m)^[^#\n]*(\bseal"?[\s:{\[]+"?|VAULT_SEAL_TYPE=)(alicloudkms|awskms|azurekeyvault|gcpckms|ocikms|pkcs11|transit)`)
+	sealStanza = lazy.Regexp(`(?m)^[^#\n]*(\bseal"?[\s:{\[]+"?|VAULT_SEAL_TYPE=)(alicloudkms|awskms|azurekeyvault|gcpckms|ocikms|pkcs11|transit)`)
 	sealed     = &trace.Trouble{
 		Says:   errSealed.Error(),
 		Rule:   "Vault starts sealed. It cannot read its storage, vote or serve until somebody enters enough key shares, unless it has an auto-unseal.",

@@ -1,15 +1,16 @@
 package release
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
 )
 
 // patroniImage are the images that start PostgreSQL with Patroni.
-var patroniImage = regexp.MustCompile(`patroni|spilo|crunchy-postgres`)
+var patroniImage = lazy.Regexp(`patroni|spilo|crunchy-postgres`)
 
 // Patroni reports whether a pod runs PostgreSQL with Patroni. That remembers in Kubernetes that a cluster was founded, and never begins an empty database for it:
 // members without data wait for a leader (patroni/patroni: patroni/ha.py, bootstrap).

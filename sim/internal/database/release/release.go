@@ -4,9 +4,10 @@ package release
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"strconv"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 // Release is what an image shows of the database whose server or tools it has.
@@ -18,9 +19,9 @@ type Release struct {
 }
 
 var (
-	postgresImage = regexp.MustCompile(`postg|pgvector|timescale|spilo`)
-	postgresTag   = regexp.MustCompile(`(?:^|[^a-z])pg(\d+)`)
-	firstNumber   = regexp.MustCompile(`(?:^|-)v?(\d+)(?:\.(\d+))?`)
+	postgresImage = lazy.Regexp(`postg|pgvector|timescale|spilo`)
+	postgresTag   = lazy.Regexp(`(?:^|[^a-z])pg(\d+)`)
+	firstNumber   = lazy.Regexp(`(?:^|-)v?(\d+)(?:\.(\d+))?`)
 )
 
 // Versions of PostgreSQL that images can have. Other numbers are those of something else in the image.

@@ -10,6 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/database/single"
@@ -34,18 +35,18 @@ type settings struct {
 }
 
 var (
-	monitorLine = regexp.MustCompile(`(?m)\bsentinel monitor ([\w.-]+)?.* (\d+)["' \t]*(?:$|>|\\n)`)
-	monitorsIP  = regexp.MustCompile(`(?i)\bsentinel monitor \S+ ["']?(?:[0-9.]+|\$[{(]?(?:\w+_)?ip(?:_\w+)?[})]?)["']? `)
-	downLine    = regexp.MustCompile(`\bdown-after-milliseconds \S+ (\d+)`)
-	timeoutLine = regexp.MustCompile(`\bfailover-timeout \S+ (\d+)`)
+	monitorLine = lazy.Regexp(`(?m)\bsentinel monitor ([\w.-]+)?.* (\d+)["' \t]*(?:$|>|\\n)`)
+	monitorsIP  = lazy.Regexp(`(?i)\bsentinel monitor \S+ ["']?(?:[0-9.]+|\$[{(]?(?:\w+_)?ip(?:_\w+)?[})]?)["']? `)
+	downLine    = lazy.Regexp(`\bdown-after-milliseconds \S+ (\d+)`)
+	timeoutLine = lazy.Regexp(`\bfailover-timeout \S+ (\d+)`)
 
-	redisPath    = regexp.MustCompile(`(?:redis|valkey)-server\s+(/\S+\.conf)(?:\s+--sentinel)?`)
-	sentinelPath = regexp.MustCompile(`(?:redis|valkey)-(?:sentinel|server)\s+(/\S*sentinel[^\s/]*\.conf)`)
+	redisPath    = lazy.Regexp(`(?:redis|valkey)-server\s+(/\S+\.conf)(?:\s+--sentinel)?`)
+	sentinelPath = lazy.Regexp(`(?:redis|valkey)-(?:sentinel|server)\s+(/\S*sentinel[^\s/]*\.conf)`)
 )
 
 func readSettings(n *member.Node) settings {
 	o, told := lang.Settings[lang.SentinelSettings](&n.Options), n.Host.Configuration()
-	milliseconds := func(line *regexp.Regexp, variables ...string) time.Duration {
+	milliseconds := func(line *lazy.Pattern, variables ...string) time.Duration {
 		return time.Duration(cmp.Or(told.Number(0, variables...), number(lastMatch(line, told, 1)))) * time.Millisecond
 	}
 	s := settings{
@@ -71,7 +72,7 @@ func readSettings(n *member.Node) settings {
 	return s
 }
 
-func lastMatch(pattern *regexp.Regexp, told workload.Configuration, group int) string {
+func lastMatch(pattern *lazy.Pattern, told workload.Configuration, group int) string {
 	if all := pattern.FindAllStringSubmatch(string(told), -1); all != nil {
 		return all[len(all)-1][group]
 	}

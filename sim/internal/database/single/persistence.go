@@ -2,11 +2,11 @@ package single
 
 import (
 	"cmp"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/workload"
 )
@@ -49,7 +49,7 @@ func OfRedis(mode, image string, told workload.Configuration) Persistence {
 }
 
 // saveSetting finds the setting save in a file or among arguments, where an empty one leaves no trace.
-var saveSetting = regexp.MustCompile(`(?m)(?:^[ \t]*|--)save((?:[ \t]["' \t\d]*)?)$`)
+var saveSetting = lazy.Regexp(`(?m)(?:^[ \t]*|--)save((?:[ \t]["' \t\d]*)?)$`)
 
 // savePoints returns the points that a configuration sets. Several settings add up, and an empty one drops those before it.
 func savePoints(told string) (points []savePoint) {

@@ -2,13 +2,13 @@ package zab
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
@@ -40,10 +40,10 @@ type seat struct {
 }
 
 var (
-	officialImage = regexp.MustCompile(`(^|^docker\.io/|library/)zookeeper([:@]|$)`)
-	groupLine     = regexp.MustCompile(`(?:^|[\s"'=])group\.(\d+) *= *([\d:]+)`)
-	weightLine    = regexp.MustCompile(`(?:^|[\s"'=])weight\.(\d+) *= *(\d+)`)
-	serverLine    = regexp.MustCompile(`(?:server\.(\d+) *= *)?([a-z0-9-]+)[^\s,;=:"']*:\d+:\d+(:observer)?`)
+	officialImage = lazy.Regexp(`(^|^docker\.io/|library/)zookeeper([:@]|$)`)
+	groupLine     = lazy.Regexp(`(?:^|[\s"'=])group\.(\d+) *= *([\d:]+)`)
+	weightLine    = lazy.Regexp(`(?:^|[\s"'=])weight\.(\d+) *= *(\d+)`)
+	serverLine    = lazy.Regexp(`(?:server\.(\d+) *= *)?([a-z0-9-]+)[^\s,;=:"']*:\d+:\d+(:observer)?`)
 )
 
 // configure takes each setting from the options, the manifest or the defaults. Those are the ones of conf/zoo_sample.cfg, or of the official

@@ -3,9 +3,9 @@
 package markdown
 
 import (
-	"regexp"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 )
 
@@ -21,11 +21,11 @@ var (
 	escapes     = strings.NewReplacer(append(inMarkdown, inHTML...)...)
 
 	// named finds an emoji (":smile:", ":100:", but not the middle of "2:29:58") or a reference ("GH-1"), in two halves.
-	named = regexp.MustCompile(`(:)((?:100|1234|[0-9]*[A-Za-z+-][\w\\+-]*):)|\b([Gg][Hh]-)([0-9])`)
+	named = lazy.Regexp(`(:)((?:100|1234|[0-9]*[A-Za-z+-][\w\\+-]*):)|\b([Gg][Hh]-)([0-9])`)
 	// opening finds what begins a list, a rule or a command of GitLab if it begins a line.
-	opening = regexp.MustCompile(`^([0-9]*)([.)](?: |$))|^()([-+=/])`)
+	opening = lazy.Regexp(`^([0-9]*)([.)](?: |$))|^()([-+=/])`)
 	// backticks finds what could end a piece of code.
-	backticks = regexp.MustCompile("`+")
+	backticks = lazy.Regexp("`+")
 )
 
 // Text returns text for use inside a line or a cell of a table.

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/trace"
 )
 
@@ -51,8 +52,8 @@ func onMaster(f func(master *Server, st *state, c call) error) func(*Server, cal
 }
 
 var (
-	restCall    = regexp.MustCompile(`(?s)^(?:(GET|PUT|POST|DELETE) +)?/?([^\s?]+)(?:\?(\S*))?\s*(.*)$`)
-	placeholder = regexp.MustCompile(`\b(REPOSITORY|SNAPSHOT|NAME|INDEX)\b`)
+	restCall    = lazy.Regexp(`(?s)^(?:(GET|PUT|POST|DELETE) +)?/?([^\s?]+)(?:\?(\S*))?\s*(.*)$`)
+	placeholder = lazy.Regexp(`\b(REPOSITORY|SNAPSHOT|NAME|INDEX)\b`)
 )
 
 // Command takes a request as Kibana's console does, or a command of the node tool.

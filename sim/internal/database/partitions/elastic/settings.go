@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/database/partitions/layout"
@@ -96,7 +97,7 @@ func (s *Server) setting(st *state, key string) string {
 	return cmp.Or(st.Settings[key], s.static[key])
 }
 
-var variable = regexp.MustCompile(`\$\{(\w+)(?::([^}]*))?\}`)
+var variable = lazy.Regexp(`\$\{(\w+)(?::([^}]*))?\}`)
 
 // list returns a setting that is a list: on one line, or as YAML on the next lines.
 func list(told workload.Configuration, names ...string) (items []string, set bool) {
@@ -186,7 +187,7 @@ func seedsOf(n *member.Node, told workload.Configuration) (names []string) {
 // release is a version of the software: 81700 is 8.17.0. 0 is unknown.
 type release int
 
-var tagged = regexp.MustCompile(`search[^/:]*:v?(\d{1,2})\.(\d{1,2})\.(\d{1,2})`)
+var tagged = lazy.Regexp(`search[^/:]*:v?(\d{1,2})\.(\d{1,2})\.(\d{1,2})`)
 
 func releaseOf(image string) (r release) {
 	if m := tagged.FindStringSubmatch(image); m != nil {

@@ -1,18 +1,19 @@
 package elastic
 
 import (
-	"regexp"
 	"strings"
+
+	"statefulsim/controller/lazy"
 )
 
 var (
-	readsAnswer = regexp.MustCompile("http_code|grep|jq |(\\$\\(|`) *curl")
-	failsOnCode = regexp.MustCompile(`--fail|wget|curl\b[^;|&\n]* -[a-zA-Z]*f`)
+	readsAnswer = lazy.Regexp("http_code|grep|jq |(\\$\\(|`) *curl")
+	failsOnCode = lazy.Regexp(`--fail|wget|curl\b[^;|&\n]* -[a-zA-Z]*f`)
 	// A shell sends a command to the background at an unquoted &, and goes on (github.com/elastic/helm-charts/issues/691).
-	losesStatus = regexp.MustCompile(`(curl|wget)\b[^;|&\n]*/health[^;|&\n]*(&\w|\|\| *true)`)
-	withoutSh   = regexp.MustCompile(`^\S*(curl|wget) `)
+	losesStatus = lazy.Regexp(`(curl|wget)\b[^;|&\n]*/health[^;|&\n]*(&\w|\|\| *true)`)
+	withoutSh   = lazy.Regexp(`^\S*(curl|wget) `)
 	// literal matches where an operator of the shell is none: in quotes, after a backslash, and in a redirection.
-	literal   = regexp.MustCompile(`'[^'\n]*'|"[^"\n]*"|\\[&\n]|>&|&>`)
+	literal   = lazy.Regexp(`'[^'\n]*'|"[^"\n]*"|\\[&\n]|>&|&>`)
 	operators = strings.NewReplacer("&", "_", "|", "_", ";", "_", "\n", " ")
 )
 

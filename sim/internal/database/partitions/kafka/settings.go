@@ -2,7 +2,6 @@ package kafka
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/database/partitions/layout"
@@ -45,7 +45,7 @@ type settings struct {
 type topic struct{ Partitions, Replicas, MinInSync int }
 
 // internalTopics matches the settings of Kafka's own topics, whose names end like those of the others.
-var internalTopics = regexp.MustCompile(`(?i)(topic|log)[._]num[._]partitions`)
+var internalTopics = lazy.Regexp(`(?i)(topic|log)[._]num[._]partitions`)
 
 func readSettings(n *member.Node) settings {
 	o := layout.Of(n)
@@ -171,10 +171,10 @@ func podsOf(n *member.Node, set *workload.Roster) (pods []string) {
 }
 
 var (
-	release            = regexp.MustCompile(`^(?:.*-kafka-|2\.1\d-|v)?(\d+)\.(\d+)`)
-	controllerListener = regexp.MustCompile(`CONTROLLER://[^,\s]*:(\d+)`)
-	voterHost          = regexp.MustCompile(`(?:^|[@,])([a-z][a-z0-9-]*)[.:]`)
-	runsScript         = regexp.MustCompile(`\.sh\b`)
+	release            = lazy.Regexp(`^(?:.*-kafka-|2\.1\d-|v)?(\d+)\.(\d+)`)
+	controllerListener = lazy.Regexp(`CONTROLLER://[^,\s]*:(\d+)`)
+	voterHost          = lazy.Regexp(`(?:^|[@,])([a-z][a-z0-9-]*)[.:]`)
+	runsScript         = lazy.Regexp(`\.sh\b`)
 )
 
 const newest = 401

@@ -2,19 +2,19 @@ package layout
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/workload"
 )
 
 var (
-	plainWord    = regexp.MustCompile(`^\w[\w.-]*$`)
-	onlyVariable = regexp.MustCompile(`^\$[({]?(\w+)[)}]?$`)
+	plainWord    = lazy.Regexp(`^\w[\w.-]*$`)
+	onlyVariable = lazy.Regexp(`^\$[({]?(\w+)[)}]?$`)
 )
 
 // Zone returns the zone or rack that a setting gives a member, or "" if it has none or the manifest does not show which. A value that is computed at

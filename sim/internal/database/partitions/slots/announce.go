@@ -2,12 +2,12 @@ package slots
 
 import (
 	"net/netip"
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/workload"
 )
 
@@ -22,10 +22,10 @@ const (
 )
 
 var (
-	ownAddress = regexp.MustCompile("(?i)^(?:\\$\\(|`)(?:hostname +-i|ip |ifconfig|getent)")
-	hostName   = regexp.MustCompile(`(?i)^[a-z]|hostname|pod_?name|fqdn|\.svc|^\$[({]?\w+[)}]?\.[a-z$]`)
-	variable   = regexp.MustCompile(`^\$[({]?(\w+)[)}]?$`)
-	podAddress = regexp.MustCompile(`(?i)pod_?ip|^(?:my_?|local_?)?ip$`)
+	ownAddress = lazy.Regexp("(?i)^(?:\\$\\(|`)(?:hostname +-i|ip |ifconfig|getent)")
+	hostName   = lazy.Regexp(`(?i)^[a-z]|hostname|pod_?name|fqdn|\.svc|^\$[({]?\w+[)}]?\.[a-z$]`)
+	variable   = lazy.Regexp(`^\$[({]?(\w+)[)}]?$`)
+	podAddress = lazy.Regexp(`(?i)pod_?ip|^(?:my_?|local_?)?ip$`)
 )
 
 // Announces reads cluster-announce-ip, and follows the variables in it.

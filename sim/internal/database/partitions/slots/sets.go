@@ -1,9 +1,9 @@
 package slots
 
 import (
-	"regexp"
 	"slices"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/workload"
 )
@@ -11,8 +11,8 @@ import (
 // Whoever creates a cluster from several sets is assumed to follow their names: sets of replicas get no slots, and each set of a shard has one
 // primary with its replicas.
 var (
-	replicaSet = regexp.MustCompile(`replica|slave|follower`)
-	shardSet   = regexp.MustCompile(`shard`)
+	replicaSet = lazy.Regexp(`replica|slave|follower`)
+	shardSet   = lazy.Regexp(`shard`)
 )
 
 // AreShards reports whether each set is one shard.

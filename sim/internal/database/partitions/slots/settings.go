@@ -2,13 +2,13 @@ package slots
 
 import (
 	"cmp"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/database/partitions/layout"
 	"statefulsim/sim/internal/database/single"
@@ -43,10 +43,10 @@ type settings struct {
 
 var (
 	// The usual script that puts $POD_IP into the line "myself" looks nothing up, and does not help.
-	looksUp  = regexp.MustCompile(`\b(getent|nslookup|dig)\b`)
-	rewrites = regexp.MustCompile(`(?i)\bsed\b.*(nodes\.conf|\$\{?\w*(nodes|cluster_config))`)
-	before72 = regexp.MustCompile(`redis[^/:]*:v?([3-6]|7\.0)\b`)
-	byteSize = regexp.MustCompile(`^(\d{1,9})([kmg]?)b?$`)
+	looksUp  = lazy.Regexp(`\b(getent|nslookup|dig)\b`)
+	rewrites = lazy.Regexp(`(?i)\bsed\b.*(nodes\.conf|\$\{?\w*(nodes|cluster_config))`)
+	before72 = lazy.Regexp(`redis[^/:]*:v?([3-6]|7\.0)\b`)
+	byteSize = lazy.Regexp(`^(\d{1,9})([kmg]?)b?$`)
 )
 
 func readSettings(n *member.Node) settings {

@@ -3,7 +3,6 @@ package voting
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -11,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/sim/trace"
 )
@@ -24,7 +24,7 @@ const (
 )
 
 // beforeKhepri matches the images before RabbitMQ 4.2, in which Khepri became the default (rabbitmq/rabbitmq-server: release-notes/4.2.0.md).
-var beforeKhepri = regexp.MustCompile(`rabbitmq[^/:]*:(3|4\.[01])\b`)
+var beforeKhepri = lazy.Regexp(`rabbitmq[^/:]*:(3|4\.[01])\b`)
 
 // mnesia decides when a RabbitMQ node without Khepri serves.
 type mnesia struct {

@@ -3,7 +3,6 @@ package voting
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )
@@ -51,7 +51,7 @@ func cockroach(told workload.Configuration, old bool) dialect {
 }
 
 // oldCockroach matches the images before 23.1.
-var oldCockroach = regexp.MustCompile(`cockroach[^/:]*:(latest-)?v(\d|19|2[0-2])\.`)
+var oldCockroach = lazy.Regexp(`cockroach[^/:]*:(latest-)?v(\d|19|2[0-2])\.`)
 
 var (
 	joining    = &trace.Trouble{Says: "it waits to join the cluster"}
