@@ -72,8 +72,8 @@ func (t toolchain) foresee(ctx context.Context, clone string) Stamp {
 
 // inlined are the packages in which the compiler inlines functions: those in which a run spends its time. To inline everywhere would make the download
 // megabytes larger.
-var inlined = []string{"std", "github.com/hashicorp/raft", module + "/raftnode", module + "/network", module + "/sim", module + "/sim/engine", module + "/sim/core",
-	module + "/sim/trace", module + "/sim/invariants", module + "/sim/workload/raftdb"}
+var inlined = []string{"std", "github.com/hashicorp/raft", module + "/raftnode", module + "/network", module + "/sim", module + "/sim/engine", module + "/sim/internal/core",
+	module + "/sim/trace", module + "/sim/invariants", module + "/sim/internal/database/raftdb"}
 
 // Flags returns the flags of "go build" for the "slim" or the "whole" program. They differ only in a tag, to share Go's cache.
 func Flags(which string) []string {
