@@ -40,7 +40,7 @@ func requireSameTrace(t *testing.T, first, again *Recording) {
 	require.Equal(t, first.Hash, again.Hash)
 }
 
-// Every run of every scenario passes and matches its golden transcript. In .ci/run it is also the same again for the same seed.
+// Every run of every scenario passes and matches its golden transcript. In .ci/full it is also the same again for the same seed.
 func TestScenarios(t *testing.T) {
 	for i, listed := range scenarios.All() {
 		if !*update && !heavy.Sample(i) {

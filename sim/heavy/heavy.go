@@ -1,4 +1,4 @@
-// Package heavy marks the tests that take so long that "go test ./..." leaves them, or most of their cases, to .ci/run.
+// Package heavy marks the tests that take so long that "go test ./..." leaves them, or most of their cases, to .ci/full.
 package heavy
 
 import (
