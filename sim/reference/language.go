@@ -92,6 +92,7 @@ func limits() []Entry {
 		limit("depth", "nesting depth of mappings and lists", source.MaxDepth),
 		limit("aliases", "aliases in one document", source.MaxAliases),
 		limit("values", "values in one document, with aliases expanded", source.MaxNodes),
+		limit("mistakes", "mistakes after which a file is not read further", source.MaxProblems),
 		limit("cluster-size", "nodes of the cluster", lang.MaxClusterNodes),
 		limit("set-size", "replicas of one set", cmdline.MostReplicas),
 		limit("duration", "any duration", source.MaxDuration),

@@ -3,6 +3,7 @@ package cmdline
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"slices"
 	"strings"
 
@@ -63,13 +64,28 @@ func parsePatch(args input) (Command, error) {
 	return p, p.operations()
 }
 
-// asJSON returns a document as JSON, with the library of kubectl. That limits depth and aliases.
+// asJSON returns a document as JSON, with the library of kubectl. That limits aliases.
 // Source: k8s.io/apimachinery pkg/util/yaml/decoder.go:ToJSON.
 func asJSON(document []byte) ([]byte, error) {
-	if json.Valid(document) {
-		return document, nil
+	if !json.Valid(document) {
+		var err error
+		if document, err = yaml.YAMLToJSON(document); err != nil {
+			return nil, err
+		}
 	}
-	return yaml.YAMLToJSON(document)
+	const deepest = 100 // as in a manifest
+	tokens, depth := json.NewDecoder(bytes.NewReader(document)), 0
+	for token, err := tokens.Token(); err == nil; token, err = tokens.Token() {
+		switch token {
+		case json.Delim('{'), json.Delim('['):
+			if depth++; depth > deepest {
+				return nil, errors.New("it is nested too deeply")
+			}
+		case json.Delim('}'), json.Delim(']'):
+			depth--
+		}
+	}
+	return document, nil
 }
 
 // operations checks the operations of a JSON patch.

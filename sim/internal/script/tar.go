@@ -315,7 +315,7 @@ func (a *archiver) unpack(data []byte) {
 			return
 		}
 		if err != nil {
-			a.failWith(stream{data: a.out.Bytes()}, 2, errors.New("Unexpected EOF in archive"))
+			a.failWith(stream{data: a.out.Bytes()}, 2, errCutArchive)
 			return
 		}
 		content, cut := readAll(from)
@@ -328,7 +328,7 @@ func (a *archiver) unpack(data []byte) {
 			case err != nil:
 				a.fail(2, h.Name+": Cannot write: "+err.Error())
 			case cut != nil:
-				a.failWith(stream{data: a.out.Bytes()}, 2, errors.New("Unexpected EOF in archive"))
+				a.failWith(stream{data: a.out.Bytes()}, 2, errCutArchive)
 			default:
 				next()
 			}
@@ -408,3 +408,6 @@ func packedFiles(data []byte) (all [][]byte) {
 		all = append(all, content)
 	}
 }
+
+//lint:ignore ST1005 these are the words of GNU tar
+var errCutArchive = errors.New("Unexpected EOF in archive")
