@@ -4,7 +4,7 @@ import "statefulsim/sim/record"
 
 // A Recording is the complete result of a run. The other types are its parts.
 //
-// To see their fields: go doc -all statefulsim/sim/record
+// To see their fields: go doc statefulsim/sim/record.Recording
 type (
 	Recording    = record.Recording
 	Blackout     = record.Blackout

@@ -15,7 +15,7 @@ import (
 )
 
 // TestRowsAreTheServers compares the cells of generated objects with those of the API server's own printers. Recorded with: cd
-// conformance && go run ./rows -o ../controller/printers/testdata/rows.jsonl.gz
+// conformance && go run ./rows -o ../controller/internal/printers/testdata/rows.jsonl.gz
 func TestRowsAreTheServers(t *testing.T) {
 	file, err := os.Open("testdata/rows.jsonl.gz")
 	require.NoError(t, err)
