@@ -114,6 +114,7 @@ func TestLogins(t *testing.T) {
 		"in a URI":              {env: pg, dump: "pg_dump postgres://shop:right@db/shop > /b/x", passes: true},
 		"as keywords":           {env: pg, dump: "pg_dump 'host=db user=shop password=right dbname=shop' > /b/x", passes: true},
 		"collected options":     {server: "mysql:8.4", env: mysql, dump: "O='-h db -uroot -pright'; mysqldump $O -A > /b/x", passes: true},
+		"IFS restored":          {env: pg, dump: "O='-h db -U shop'; was=$IFS; IFS=,; IFS=$was; PGPASSWORD=right pg_dump $O shop > /b/x", passes: true},
 		"in a file":             {env: pg, dump: "echo '*:*:*:*:right' > /tmp/p; PGPASSFILE=/tmp/p " + dump, passes: true, says: "pg_dump is assumed to have the right user and password"},
 		"trust":                 {env: pg + ", {name: POSTGRES_HOST_AUTH_METHOD, value: trust}", dump: dump, passes: true},
 		"the server's variable": {env: pg, dump: dump, own: "env: [{name: POSTGRES_PASSWORD, value: right}]", says: "no password supplied", advice: "user and password"},

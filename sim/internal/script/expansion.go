@@ -183,7 +183,11 @@ func (s *session) get(name string) (v variable, known bool) {
 		v.Variable = text(draw)
 	case "PWD":
 		v.Variable = text(s.p.absolute("."))
-	case "IFS", "BASH_REMATCH":
+	case "IFS": // a shell sets it when it starts (POSIX, Shell Variables), and scripts save and restore that
+		if v = s.vars[name]; !v.Set {
+			v.Variable = text(" \t\n")
+		}
+	case "BASH_REMATCH":
 		return s.vars[name], true
 	}
 	if v.Set {
