@@ -134,7 +134,7 @@ var mayImport = map[string][]string{
 	"scenarios/operated":                {"scenarios/source", "controller/words"},
 	"scenarios/lang":                    {"scenarios/redact", "controller/propagation/federation", "scenarios/operated", "controller/kinds", "scenarios/shell", "scenarios/waits", "scenarios/condition", "controller/kubectl/cmdline", "scenarios/source", "controller/words"},
 	"scenarios/policy":                  {"controller/kinds", "scenarios/lang", "scenarios/source", "controller/words"},
-	"scenarios/internal/variants":       {"scenarios/lang", "scenarios/source", "controller/words"},
+	"scenarios/internal/variants":       {"scenarios/secret", "scenarios/lang", "scenarios/source", "controller/words"},
 	"scenarios/objects":                 {"scenarios/redact", "controller/kro/graph", "controller/propagation/federation", "scenarios/operated", "scenarios/internal/edit", "controller/kinds", "scenarios/internal/variants", "scenarios/lang", "controller/kubectl/cmdline", "scenarios/source", "controller/words"},
 	"scenarios/parser":                  {"scenarios/redact", "controller/kro/graph", "controller/propagation/federation", "scenarios/waits", "controller/kinds", "scenarios/objects", "scenarios/internal/variants", "scenarios/lang", "scenarios/condition", "controller/kubectl/cmdline", "scenarios/source", "controller/words"},
 	"scenarios/printer":                 {"scenarios/redact", "controller/kinds", "scenarios/waits", "scenarios/lang", "scenarios/source"},

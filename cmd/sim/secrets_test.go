@@ -188,6 +188,21 @@ func TestNoSecretLeavesACard(t *testing.T) {
 	s.sim(0, "sim check manifests.yaml --workers 1 --drills start --against before.yaml -v")
 }
 
+// The old object stays in place of a refused one, and brings its stand-ins with it.
+func TestARefusedSecretChangesNoOtherPassword(t *testing.T) {
+	s := newSecretsIn(t)
+	const manifests = `{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {password: SAME}}
+---
+{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {selector: {matchLabels: {app: db}}, template: {metadata: {labels: {app: db}},
+  spec: {containers: [{name: db, image: "postgres:16", env: [{name: POSTGRES_PASSWORD, value: SAME}]}]}}}}
+`
+	s.plant("old.yaml", manifests)
+	s.plant("new.yaml", strings.Replace(manifests, "stringData", "typ: x, stringData", 1))
+	out := s.sim(1, "sim check new.yaml --against old.yaml --workers 1 --drills start -v")
+	require.Contains(t, out, "kubectl apply rejects it")
+	require.NotContains(t, out, "restarts the only pod")
+}
+
 func TestAFixKeepsThePassword(t *testing.T) {
 	s := newSecretsIn(t)
 	manifests := s.read("manifests.yaml")
@@ -251,6 +266,7 @@ func TestNoSecretLeavesAnError(t *testing.T) {
 		s.plant("scenario.yaml", "for: 1s\nmanifests: [wrong.yaml]\n")
 		require.Contains(t, s.sim(2, "sim run scenario.yaml # "+strings.ReplaceAll(text, "\n", `\n`)), "wrong.yaml:")
 	}
+	s.sim(2, "sim run primary-crash --set Secret/none.stringData.password=QZMARKset2")
 	s.plant("wrong.yaml", pod+"    env: [{name: PASSWORD, value: 73519}]\n")
 	require.NotContains(t, s.sim(2, "sim run scenario.yaml"), "73519")
 }

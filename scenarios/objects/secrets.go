@@ -32,6 +32,11 @@ func (g *Given) Secrets() *redact.Table {
 	return g.secrets
 }
 
+// With returns the manifests and one more file, whose stand-ins are those of g.
+func (g *Given) With(file GivenFile) *Given {
+	return &Given{Files: append(slices.Clone(g.Files), file), secrets: g.Secrets()}
+}
+
 // ShareSecrets gives several versions of manifests one table, so that only a secret that has changed differs between them.
 func ShareSecrets(versions ...*Given) {
 	secrets := redact.New()

@@ -9,6 +9,7 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/secret"
 	"statefulsim/scenarios/source"
 )
 
@@ -26,7 +27,8 @@ type setting struct {
 // settings parses the settings of the user.
 func settings(texts []string, report func(source.Problem)) (all []*setting) {
 	for _, t := range texts {
-		at := source.Place{In: &source.Text{File: "--set " + t}}
+		shown, _ := secret.Masked(t, secret.InLine([]string{t}, 0), 0)
+		at := source.Place{In: &source.Text{File: "--set " + shown}}
 		path, value, found := strings.Cut(t, "=")
 		if path = strings.TrimSpace(path); !found || path == "" {
 			report(at.Problem("a setting must have the form path=value", "for example: --set for=90s"))

@@ -107,7 +107,7 @@ func (v *version) withRunning(before *version, o check.Options) (*version, error
 	if kept == nil {
 		return v, nil
 	}
-	return read(&scenarios.Given{Files: append(slices.Clone(v.files.Files), fileOf("before", kept))}, o)
+	return read(v.files.With(fileOf("before", kept)), o)
 }
 
 // fileOf writes objects into a file that exists only in memory.
