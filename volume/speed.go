@@ -36,7 +36,7 @@ type diskType struct {
 	speed              func(p parameters, gib int64) Speed
 }
 
-// diskTypes are the known types. Their numbers are those of the clouds' documentation (see docs/rules.md, Disk speed).
+// diskTypes are the known types. Their numbers are those of the clouds' documentation (sim explain disk-speed).
 var diskTypes = []diskType{
 	{"ebs.csi.aws.com", "type", "gp2", gp2},
 	{"ebs.csi.aws.com", "type", "gp3", func(p parameters, gib int64) Speed {
