@@ -9,6 +9,7 @@ import (
 	"io"
 	"io/fs"
 	"maps"
+	"os"
 	"path"
 	"reflect"
 	"slices"
@@ -30,12 +31,24 @@ type Catalogue struct {
 var Builtin = sync.OnceValue(func() *Catalogue {
 	names, _ := fs.Glob(embedded, "profiles/*.yaml")
 	c := &Catalogue{profiles: map[string]func() *Profile{}}
+	files := map[string][]string{}
+	slices.SortStableFunc(names, func(a, b string) int { return len(a) - len(b) }) // etcd.runbooks.yaml adds to etcd.yaml
 	for _, name := range names {
-		c.profiles[idOf(name)] = sync.OnceValue(func() *Profile {
-			p := &Profile{ID: idOf(name)}
-			text, _ := embedded.ReadFile(name)
-			if err := p.add(text); err != nil {
-				panic(fmt.Sprintf("%s: %v", name, err)) // TestBuiltin reads them all
+		files[idOf(name)] = append(files[idOf(name)], name)
+	}
+	for id, names := range files {
+		c.profiles[id] = sync.OnceValue(func() *Profile {
+			p := &Profile{ID: id}
+			for _, name := range names {
+				text, _ := embedded.ReadFile(name)
+				if err := p.add(text); err != nil {
+					panic(fmt.Sprintf("%s: %v", name, err)) // TestBuiltin reads them all
+				}
+			}
+			if text, err := os.ReadFile(os.Getenv("SIM_RUNBOOKS") + "/" + id + ".runbooks.yaml"); err == nil { // TEMPORARY
+				if err := p.add(text); err != nil {
+					panic(fmt.Sprintf("%s.runbooks.yaml: %v", id, err))
+				}
 			}
 			return p
 		})
@@ -128,7 +141,7 @@ func readLimited(files fs.FS, name string) ([]byte, error) {
 func (p *Profile) add(text []byte) error {
 	old := *p
 	p.Images, p.Config, p.Settings, p.Harmless, p.Modes, p.Pitfalls = nil, nil, nil, nil, nil, nil
-	p.Recognise = Signs{}
+	p.Recognise, p.Runbooks = Signs{}, maps.Clone(p.Runbooks)
 	decoder := yaml.NewDecoder(bytes.NewReader(text))
 	decoder.KnownFields(true)
 	if err := decoder.Decode(p); errors.Is(err, io.EOF) {

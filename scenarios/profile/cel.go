@@ -24,6 +24,7 @@ type evaluation struct {
 	*Server
 	member *Member
 	config *settings.Config
+	scope  Scope
 	used   []Fact
 	depth  int
 }

@@ -38,6 +38,7 @@ func (c *Catalogue) Check(p *Profile) error {
 		k.pitfall(&p.Pitfalls[i])
 	}
 	k.operation()
+	k.runbooks()
 	if k.wrong == nil {
 		k.examples(c)
 	}

@@ -23,7 +23,8 @@ type Profile struct {
 	Modes     []Mode              `yaml:"modes"`
 	Upgrades  Upgrades            `yaml:"upgrades"`
 	Operation `yaml:",inline"`
-	Pitfalls  []Pitfall `yaml:"pitfalls"`
+	Pitfalls  []Pitfall          `yaml:"pitfalls"`
+	Runbooks  map[string]Runbook `yaml:"runbooks"`
 }
 
 // Signs are those by which a container is known to run a software.

@@ -120,13 +120,27 @@ func (u Unready) Error() string { return u.Trouble.Says }
 
 // Remedy is something that a person can do about a trouble.
 type Remedy struct {
-	Steps []Order // in this order; none if it cannot be done with commands
-	Note  string  // what it does, or what to check first
-	Loses bool    // it can lose acknowledged writes
+	Action Action  // what a person does; it has no runbook if the steps are only commands of kubectl
+	Steps  []Order // what stands for it in the simulation, in this order. Commands for members are in the model's own shorthand, and never printed
+	Note   string  // what it does, or what to check first
+	Loses  bool    // it can lose acknowledged writes
 
 	AtStart  string // if a step starts the process in another way, which kubectl exec cannot: how a person does that
 	Fallback bool   // it is for the case that none of the others helps
 }
+
+// Action is a remedy as a value. Its runbook makes the text for the user's pods of it.
+type Action struct {
+	Runbook string // the id of a profile, and the name of a runbook there: "etcd/replace-member"
+	Roles   Roles
+	Given   map[string]string // other values that the runbook needs
+}
+
+// Roles are the pods of an action, by the part that they play. Each action has a Subject.
+type Roles map[string][]string
+
+// Subject is the role of the pod that an action is about, and whose settings its runbook reads.
+const Subject = "member"
 
 // Order is a command of the database for the member in a pod or, without a pod, a kubectl command.
 type Order struct {

@@ -68,11 +68,21 @@ func (p printer) prose(mark, text string) {
 	}
 }
 
-func entries(cures []Cure) (all []stuck.Entry) {
-	for i := range cures {
-		all = append(all, cures[i].Entry())
+// cures writes each with the steps of its runbook. Their commands are never broken into lines: they have run as they stand.
+func (p printer) cures(title string, cures []Cure) {
+	if len(cures) > 0 {
+		p.line(title)
 	}
-	return all
+	for i := range cures {
+		p.command("    ", cures[i].Entry())
+		for _, e := range cures[i].Runbook.Entries() {
+			if e.Command != "" {
+				p.line("      " + e.Command)
+			} else {
+				p.prose("      # ", e.Manual)
+			}
+		}
+	}
 }
 
 // command writes one that somebody may copy, behind its mark. If it is too long for a line, what is known of it stands above as a comment.
@@ -115,14 +125,14 @@ func (p printer) finding(f *Finding) {
 			p.step(&step, f.Clock)
 		}
 	}
-	p.list("  fix:", entries(f.Cure))
+	p.cures("  fix:", f.Cure)
 	if _, name, _ := strings.Cut(f.Object, " "); len(f.Like) > 0 && len(f.Cure) > 0 && f.Cure[0].DeletesOnly(name, f.Others()[0]) {
 		p.prose("    # ", "the commands name "+name+": repeat them for "+words.OneOf(f.Others()))
 	}
 	if len(f.Cure) == 0 && len(f.Tried) > 0 {
 		p.line("  fix: none of the fixes that were tried helped")
 	}
-	p.list("  only if you can afford to lose data:", entries(f.Losing))
+	p.cures("  only if you can afford to lose data:", f.Losing)
 	p.list("  tried without success:", f.InVainEntries())
 	var links []stuck.Entry
 	for _, link := range f.Links {
@@ -156,5 +166,13 @@ func (p printer) list(title string, lines []stuck.Entry) {
 // JSON writes findings for machines: a list, empty if there are none. Instants are seconds from the start of the run. The error is that
 // of w.
 func JSON(w io.Writer, findings []Finding) error {
+	findings = slices.Clone(findings)
+	for i := range findings {
+		for _, c := range slices.Concat(findings[i].Cure, findings[i].Losing) {
+			if c.Runbook != nil {
+				findings[i].Runbooks = append(findings[i].Runbooks, c.Runbook)
+			}
+		}
+	}
 	return jsonout.Document(w, findings)
 }

@@ -37,7 +37,8 @@ func (s *Server) enrol(other, note string) (remedies []trace.Remedy) {
 		if i > 0 || len(steps) == 1 {
 			note = "The earlier steps of a replacement are done already."
 		}
-		remedies = append(remedies, trace.Remedy{Steps: steps[i:], Note: note, AtStart: atStart, Fallback: i > 0})
+		remedies = append(remedies, trace.Remedy{Action: trace.Action{Runbook: "etcd/replace-member", Roles: trace.Roles{trace.Subject: {s.ID}, "via": {other}}},
+			Steps: steps[i:], Note: note, AtStart: atStart, Fallback: i > 0})
 	}
 	return remedies
 }

@@ -23,6 +23,9 @@ func (s *Scan) remedy(r trace.Remedy) Cure {
 	if r.Loses {
 		warning = stuck.Danger + "this can lose acknowledged writes"
 	}
+	if r.Action.Runbook != "" {
+		return s.byRunbook(r, warning)
+	}
 	if len(r.Steps) == 0 {
 		return Cure{Manual: r.Note, Note: warning, Loses: r.Loses, Danger: r.Loses}
 	}
@@ -49,6 +52,19 @@ func (s *Scan) remedy(r trace.Remedy) Cure {
 		notes = append(notes, "while the container of "+words.And(stopped)+" is not running, the command has to be part of its next startup")
 	}
 	c.Note = stuck.Clauses(append(notes, r.Note)...)
+	return c
+}
+
+// byRunbook returns the cure of a remedy that a profile has the steps of.
+func (s *Scan) byRunbook(r trace.Remedy, warning string) Cure {
+	book := s.runbook(r.Action)
+	if book == nil {
+		return stuck.Manual("create the StatefulSet of " + r.Action.Roles[trace.Subject][0] + " again")
+	}
+	c := Cure{Manual: book.Does, Runbook: book, Note: stuck.Clauses(warning, r.Note), Loses: r.Loses, Danger: r.Loses, Fallback: r.Fallback}
+	for _, order := range r.Steps {
+		c.Do = append(c.Do, ordered(order).Do...)
+	}
 	return c
 }
 

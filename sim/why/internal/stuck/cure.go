@@ -36,12 +36,13 @@ type Cure struct {
 
 	Fallback bool `json:"-"` // it gives up what somebody wanted, such as a node that is kept for others: it is for the case that no other helps without harm
 
-	Shell  kubecmd.Line  // the commands to type; nil if there are none
-	Manual string        // a manual action, if there is no command
-	Uses   kubecmd.Line  // the commands that the manual action names
-	waits  bool          // it is to do nothing
-	Probe  *StartupPatch // what its first command does, if that gives a container a startupProbe
-	Heals  bool          // that ends the faults which led to what is stuck
+	Shell   kubecmd.Line  // the commands to type; nil if there are none
+	Manual  string        // a manual action, if there is no command
+	Runbook *Runbook      // the steps of the manual action, if it is a remedy of a database
+	Uses    kubecmd.Line  // the commands that the manual action names
+	waits   bool          // it is to do nothing
+	Probe   *StartupPatch // what its first command does, if that gives a container a startupProbe
+	Heals   bool          // that ends the faults which led to what is stuck
 
 	// Not our prose: the Object of a finding.
 	Prerequisite string      // the object whose finding says what to do; "" if this cure does
@@ -162,6 +163,7 @@ func (c Cure) With(other Cure) Cure {
 	} else if doable := func(c *Cure) bool { return len(c.Do) > 0 || c.Heals }; doable(&c) && doable(&other) {
 		both.Do, both.Heals = slices.Concat(c.Do, other.Do), c.Heals || other.Heals
 	}
+	both.Runbook = cmp.Or(c.Runbook, other.Runbook)
 	both.In, both.Uses = c.In, c.Script().Then(other.Script())
 	both.parts = []string{c.String(), other.String()}
 	return both

@@ -12,6 +12,7 @@ import (
 
 // Comment is all that is said beside a cure. It stays a value so that whoever knows more about the program in the pods can correct a part.
 type Comment struct {
+	Runbook *Runbook `json:",omitempty"` // its steps, if it is a remedy of a database
 	Untried bool     `json:",omitempty"` // it could have been tried, and was not
 	Proof   Proof    `json:",omitzero"`
 	Note    string   `json:",omitempty"`
@@ -88,7 +89,7 @@ const (
 
 // Comment returns what is said beside the cure.
 func (c *Cure) Comment() Comment {
-	return Comment{Untried: c.Untried, Proof: c.Proof, Note: c.Note, Remarks: slices.Clone(c.Remarks)}
+	return Comment{Runbook: c.Runbook, Untried: c.Untried, Proof: c.Proof, Note: c.Note, Remarks: slices.Clone(c.Remarks)}
 }
 
 // WithRemarks is the cure with further remarks.
@@ -132,10 +133,14 @@ func (c Comment) Bare() string { return c.text(false) }
 
 func (c Comment) text(status bool) string {
 	var all []string
-	if c.Untried && status {
-		all = append(all, "not tried")
+	tried := "tried"
+	if c.Runbook != nil {
+		all, tried, status = append(all, c.Runbook.basis()), "tried in the simulation", true
 	}
-	all = append(all, c.Proof.text(c.Uncounted, status), c.Note)
+	if c.Untried && status {
+		all = append(all, "not "+tried)
+	}
+	all = append(all, c.Proof.text(tried, c.Uncounted, status), c.Note)
 	for _, r := range c.Remarks {
 		if c.Uncounted && r.Topic == WritesAtRisk {
 			r.Text = r.Uncounted
@@ -145,7 +150,7 @@ func (c Comment) text(status bool) string {
 	return Clauses(all...)
 }
 
-func (p *Proof) text(uncounted, status bool) string {
+func (p *Proof) text(tried string, uncounted, status bool) string {
 	if p.Outcome == "" {
 		return ""
 	}
@@ -158,9 +163,9 @@ func (p *Proof) text(uncounted, status bool) string {
 	}
 	text := p.Outcome
 	if p.Borrowed {
-		text = "tried in the same case: " + text
+		text = tried + " in the same case: " + text
 	} else if status || p.Grave && len(costs) > 0 {
-		text = "tried: " + text
+		text = tried + ": " + text
 	}
 	switch {
 	case p.Loss == NothingLost:

@@ -24,22 +24,23 @@ import (
 // Finding is one thing that is stuck.
 type Finding struct {
 	// Not our prose: a kind and a name.
-	Object  string        `json:"object"`              // kind and name, "Pod mysql-1", with its namespace in front of the name unless that is "default"
-	Cluster string        `json:"cluster,omitempty"`   // where it is, or one end of a link; "" in a run with only one
-	State   string        `json:"state"`               // as kubectl shows it
-	Since   time.Duration `json:"-"`                   // since when it waits, counted from the start of the run
-	Rule    string        `json:"rule"`                // what holds it back
-	Source  string        `json:"source"`              // where upstream has that rule: a file and its function, or a page of the documentation
-	Details []string      `json:"details"`             // what was seen that the rule was applied to; may be empty
-	Because string        `json:"because"`             // the step of the scenario that it is put down to; "" if there is none
-	Chain   []Step        `json:"chain"`               // from the first cause to the last event about it
-	Cure    []Cure        `json:"cure"`                // the first is the one to try
-	Losing  []Cure        `json:"losesData,omitempty"` // those that lose data, if one of the others does not
-	Tried   []Trial       `json:"tried"`               // the cures that were tried, also those that do not help; empty before package cure has tried any
-	Links   []string      `json:"links"`               // where it is known
-	Like    []string      `json:"like,omitempty"`      // further objects that are stuck in the same way
-	Forever bool          `json:"forever"`             // nothing that is under way ends it
-	Until   string        `json:"until"`               // what ends it, and when; "" if Forever
+	Object   string        `json:"object"`              // kind and name, "Pod mysql-1", with its namespace in front of the name unless that is "default"
+	Cluster  string        `json:"cluster,omitempty"`   // where it is, or one end of a link; "" in a run with only one
+	State    string        `json:"state"`               // as kubectl shows it
+	Since    time.Duration `json:"-"`                   // since when it waits, counted from the start of the run
+	Rule     string        `json:"rule"`                // what holds it back
+	Source   string        `json:"source"`              // where upstream has that rule: a file and its function, or a page of the documentation
+	Details  []string      `json:"details"`             // what was seen that the rule was applied to; may be empty
+	Because  string        `json:"because"`             // the step of the scenario that it is put down to; "" if there is none
+	Chain    []Step        `json:"chain"`               // from the first cause to the last event about it
+	Cure     []Cure        `json:"cure"`                // the first is the one to try
+	Losing   []Cure        `json:"losesData,omitempty"` // those that lose data, if one of the others does not
+	Runbooks []*Runbook    `json:"runbooks,omitempty"`  // the steps of those cures that are remedies of a database; filled in for JSON only
+	Tried    []Trial       `json:"tried"`               // the cures that were tried, also those that do not help; empty before package cure has tried any
+	Links    []string      `json:"links"`               // where it is known
+	Like     []string      `json:"like,omitempty"`      // further objects that are stuck in the same way
+	Forever  bool          `json:"forever"`             // nothing that is under way ends it
+	Until    string        `json:"until"`               // what ends it, and when; "" if Forever
 
 	Cited        citation      `json:"-"`
 	LikeLater    bool          `json:"-"` // some of those in Like have been stuck for less long

@@ -1,0 +1,103 @@
+package standin
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"syscall"
+
+	"github.com/stretchr/testify/require"
+)
+
+// Signal sends one to the containers of pods: SIGSTOP and SIGCONT to all their processes, any other to the first, as the kubelet does.
+func (c *Cluster) Signal(signal syscall.Signal, pods ...string) {
+	for _, pid := range c.processes(pods) {
+		syscall.Kill(pid, signal)
+		if signal != syscall.SIGSTOP && signal != syscall.SIGCONT {
+			continue
+		}
+		own, _ := os.Readlink(fmt.Sprintf("/proc/%d/ns/pid", pid))
+		all, _ := os.ReadDir("/proc")
+		for _, entry := range all {
+			other, err := strconv.Atoi(entry.Name())
+			if space, _ := os.Readlink("/proc/" + entry.Name() + "/ns/pid"); err == nil && own != "" && space == own {
+				syscall.Kill(other, signal)
+			}
+		}
+	}
+}
+
+func (c *Cluster) processes(pods []string) (pids []int) {
+	c.locked(func() {
+		for name, p := range c.pods {
+			for _, k := range p.containers {
+				if k.pid != 0 && slices.Contains(pods, name) {
+					pids = append(pids, k.pid)
+				}
+			}
+		}
+	})
+	return pids
+}
+
+// Stop ends the containers of pods with a signal, and keeps them down until Resume. The pods keep their addresses.
+func (c *Cluster) Stop(signal syscall.Signal, pods ...string) {
+	c.T.Helper()
+	c.hold(true, pods)
+	c.Signal(signal, pods...)
+	c.Until("the containers have ended", func() bool { return c.processes(pods) == nil })
+}
+
+// Resume lets the containers of pods start again.
+func (c *Cluster) Resume(pods ...string) { c.hold(false, pods) }
+
+func (c *Cluster) hold(held bool, pods []string) {
+	c.locked(func() {
+		for _, name := range pods {
+			c.held[name] = held
+		}
+	})
+}
+
+// Restarts counts how often the containers of a pod have ended.
+func (c *Cluster) Restarts(pod string) (n int) {
+	c.locked(func() {
+		if p := c.pods[pod]; p != nil {
+			for _, k := range p.containers {
+				n += int(k.restarts)
+			}
+		}
+	})
+	return n
+}
+
+// Wipe removes the files of a claim.
+func (c *Cluster) Wipe(claim string) {
+	c.T.Helper()
+	entries, err := os.ReadDir(c.Volume(claim))
+	require.NoError(c.T, err)
+	for _, entry := range entries {
+		require.NoError(c.T, os.RemoveAll(filepath.Join(c.Volume(claim), entry.Name())))
+	}
+}
+
+// Fill leaves no room on the volume of a claim, until that requests another size.
+func (c *Cluster) Fill(claim string) {
+	c.T.Helper()
+	var is syscall.Statfs_t
+	require.NoError(c.T, syscall.Statfs(c.Volume(claim), &is))
+	require.NoError(c.T, syscall.Mount("none", c.Volume(claim), "tmpfs", syscall.MS_REMOUNT, fmt.Sprint("nr_blocks=", max(is.Blocks-is.Bfree, 1))))
+}
+
+// Isolate drops all that a pod sends or is sent, or ends that. kubectl exec still reaches it.
+func (c *Cluster) Isolate(pod string, cut bool) {
+	c.T.Helper()
+	args := []string{"link", "set", "", "master", "pods"}
+	if c.locked(func() { args[2] = c.pods[pod].link }); cut {
+		args = append(args[:3], "nomaster")
+	}
+	require.NoError(c.T, exec.Command("ip", args...).Run())
+}

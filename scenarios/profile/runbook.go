@@ -1,0 +1,111 @@
+package profile
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"statefulsim/scenarios/settings"
+)
+
+// Runbook is how a person carries out a remedy that a model names. Its texts may have expressions, which also see the, all, it and given.
+type Runbook struct {
+	Does    string    `yaml:"does"`    // what it is, as an imperative clause that names the pods
+	Ran     string    `yaml:"ran"`     // the software and version on which conformance/servers types its commands; without it, it has only words
+	When    Condition `yaml:"when"`    // under which the commands are right; otherwise only the words are printed
+	Without string    `yaml:"without"` // what the commands were run without, if when does not hold: "TLS"
+	Look    []Task    `yaml:"look"`    // what to find out first; it changes nothing
+	Steps   []Task    `yaml:"steps"`   // what to do
+	Undo    []Task    `yaml:"undo"`    // what to put back afterwards
+	Source  string    `yaml:"source"`  // the address of the maker's page
+}
+
+// Task is one step of a runbook.
+type Task struct {
+	Say  string    `yaml:"say"`  // the step as a sentence, which has to do without the command
+	Run  string    `yaml:"run"`  // one line for the reader's shell, which keeps its variables from step to step
+	Each string    `yaml:"each"` // the role for each of whose pods the line is repeated, with the pod as it
+	When Condition `yaml:"when"` // the condition under which the step is needed
+}
+
+// Scope is what the expressions of a runbook see beside the settings.
+type Scope struct {
+	All   map[string][]map[string]any // the pods of each role
+	It    map[string]any
+	Given map[string]string
+}
+
+// the returns the first pod of each role.
+func (s *Scope) the() map[string]any {
+	first := map[string]any{}
+	for role, pods := range s.All {
+		if len(pods) > 0 {
+			first[role] = pods[0]
+		}
+	}
+	return first
+}
+
+// Fill returns a text of a runbook with its expressions filled in, the values of these, and the unknown facts that they rest on.
+func (s *Server) Fill(text string, scope Scope) (filled string, values []string, unknown []Fact) {
+	e := s.in(&s.Pods[0], s.Config())
+	e.scope = scope
+	filled = fill(text, func(expression string) string {
+		values = append(values, format(e.value(expression)))
+		return values[len(values)-1]
+	})
+	return filled, values, unknownOf(e.used)
+}
+
+// variableWith lets a command name the variable with a password, so that the password itself is never printed.
+func (e *evaluation) variableWith(keys []string) any {
+	f := e.config.Get(keys...)
+	if f.From.Via == settings.ViaVariable {
+		if _, is := e.config.Env.Vars[f.From.Name]; is {
+			return f.From.Name
+		}
+	}
+	names := slices.DeleteFunc(e.ownVariables(), func(name string) bool { return f.Value == "" || e.config.Env.Vars[name].Value != f.Value })
+	if len(names) > 1 { // all values of a Secret that is not in the manifests look alike
+		names = slices.DeleteFunc(names, func(name string) bool { return !matchesAny([]string{"*PASS*", "*AUTH*"}, strings.ToUpper(name)) })
+	}
+	if len(names) != 1 {
+		return ""
+	}
+	return names[0]
+}
+
+func (e *evaluation) nameOf(patterns []string) any {
+	for _, pattern := range patterns {
+		for _, name := range e.ownVariables() {
+			if matchesAny([]string{pattern}, name) {
+				return name
+			}
+		}
+	}
+	return ""
+}
+
+// ownVariables returns the variables that kubectl exec has too: not those that a start script exports.
+func (e *evaluation) ownVariables() []string { return e.member.Env(e.Container).Names() }
+
+func (k *checker) runbooks() {
+	for _, name := range slices.Sorted(maps.Keys(k.p.Runbooks)) {
+		r, where := k.p.Runbooks[name], "runbooks."+name
+		k.need(r.Does != "" && len(r.Steps) > 0, "%s needs does and steps", where)
+		k.need(r.Source != "", "%s has no source: name the maker's page", where)
+		k.need((r.When == "") == (r.Without == ""), "%s needs both when and without, or neither", where)
+		k.expression(where, string(r.When))
+		texts := []string{r.Does, r.Without}
+		for _, t := range slices.Concat(r.Look, r.Steps, r.Undo) {
+			k.need(t.Say != "", "%s: each step needs say", where)
+			k.need(t.Run == "" || r.Ran != "", "%s has a command, but not ran: only what has run on the real server is printed", where)
+			k.need(!strings.Contains(t.Run, "\n"), "%s: run is one line", where)
+			k.expression(where, string(t.When))
+			texts = append(texts, t.Say, t.Run)
+		}
+		for _, text := range texts {
+			fill(text, func(expression string) string { k.expression(where, expression); return "" })
+		}
+	}
+}
