@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"slices"
 	"strings"
 
 	"statefulsim/controller/words"
@@ -179,7 +180,9 @@ func (w *writer) cures(f *why.Finding, how progress) {
 		}
 		w.prose("", styles.faint, cure.Comment().String())
 	}
-	if how == tried || len(f.Cure) > mostCures {
+	if slices.ContainsFunc(f.Cure, func(c why.Cure) bool { return c.Runbook != nil }) {
+		w.prose("", styles.faint, "y tries every fix, and shows its steps")
+	} else if how == tried || len(f.Cure) > mostCures {
 		w.prose("", styles.faint, "y tries every fix")
 	}
 }

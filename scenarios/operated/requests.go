@@ -81,8 +81,20 @@ func (m *Members) fence(list field) {
 	m.ask(AskFenced, strings.Join(pods, ","))
 }
 
-// Count names the field that says how many the members are.
-func (m *Members) Count() string { return m.count.path + " of " + Title(m.count.root) }
+// Field is a place in a resource.
+type Field struct{ APIVersion, Kind, Namespace, Name, Path string }
+
+func (f field) place() Field {
+	return Field{f.root.TextAt("apiVersion"), f.root.TextAt("kind"), namespaceOf(f.root), f.name(), f.path}
+}
+
+// CountField returns the field that says how many the members are.
+func (m *Members) CountField() Field { return m.count.place() }
+
+// BudgetSwitch returns the field of the resource that makes its operator remove its budgets if it is false, if there is one.
+func (d *Database) BudgetSwitch() (_ Field, has bool) {
+	return field{root: d.Sources[0], path: "spec.enablePDB"}.place(), d.Operator == &cloudNativePG
+}
 
 // At reads the resource again as if it asked for these numbers of pods, by set.
 func (d *Database) At(pods map[string]int) *Database {

@@ -123,6 +123,9 @@ func (c Cure) String() string {
 	if comment := c.comment(); comment != "" || c.Borrowed {
 		line += "   # " + comment
 	}
+	if c.Runbook != nil {
+		line += "\n" + c.Runbook.Script()
+	}
 	return line
 }
 

@@ -154,6 +154,16 @@ func (p page) cure(indent string, c *Cure) {
 	default:
 		p.command(indent, c.what())
 	}
+	for _, e := range c.Runbook.Entries() {
+		switch {
+		case e.Command == "":
+			p.prose(indent+"  # ", e.Manual)
+		case p.sheet != nil:
+			p.sheet.detail("code", e.Command)
+		default:
+			p.line(indent + "  " + e.Command) // in one piece, as it has run
+		}
+	}
 }
 
 // command writes one that somebody may copy, over several lines if it is long.

@@ -6,7 +6,8 @@
     const take = cure.runs && button("", apply, app.said("Apply"));
     if (take) take.dataset.keep = "cure " + cure.line;
     const beyond = cure.tried && !cure.runs && tag("p", "note", app.said("The page cannot apply a cure that needs a new manifest. Make the change under Edit."));
-    return tag("li", "", sign(tone), tag("div", "", tag("code", "", cure.line), tag("p", "note", tag("b", tone, app.said(word)), cure.note && " · " + cure.note), beyond), take);
+    const runbook = cure.runbook && tag("pre", "runbook", cure.runbook);
+    return tag("li", "", sign(tone), tag("div", "", tag("code", "", cure.line), tag("p", "note", tag("b", tone, app.said(word)), cure.note && " · " + cure.note), runbook, beyond), take);
   }
 
   function findingOf(finding, trying, apply) {

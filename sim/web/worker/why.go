@@ -53,6 +53,7 @@ type (
 		Loses   bool    `json:"loses"`
 		Runs    bool    `json:"runs"`
 		Steps   []order `json:"steps"`
+		Runbook string  `json:"runbook,omitempty"`
 	}
 	// howMany is the progress of several runs.
 	howMany struct {
@@ -162,7 +163,7 @@ func findingOf(f *why.Finding, doable func(*why.Cure) ([]order, bool)) finding {
 	}
 	for i, c := range slices.Concat(f.Cure, f.Losing) {
 		steps, runs := doable(&c)
-		told.Cures = append(told.Cures, remedy{c.What(), words.Short(c.Comment().Bare()), c.In, c.Tried, c.Loses || i >= len(f.Cure), runs, list(steps)})
+		told.Cures = append(told.Cures, remedy{c.What(), words.Short(c.Comment().Bare()), c.In, c.Tried, c.Loses || i >= len(f.Cure), runs, list(steps), c.Runbook.Script()})
 	}
 	return told
 }

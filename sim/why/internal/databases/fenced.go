@@ -30,7 +30,7 @@ func (s *Scan) FencedByHand(pod *corev1.Pod) *Finding {
 	}
 	const note = "the database starts again in the same pod; next time, move the primary before you fence it"
 	f.Cure = []Cure{s.takeBack(set, lang.AskFenced, note)}
-	if others := slices.DeleteFunc(lang.FencedPods(set.Annotations), func(name string) bool { return name == pod.Name || name == "*" }); len(others) > 0 && f.Cure[0].Typed() {
+	if others := slices.DeleteFunc(lang.FencedPods(set.Annotations), func(name string) bool { return name == pod.Name || name == "*" }); len(others) > 0 {
 		f.Cure = []Cure{stuck.Typed(kubecmd.On(set).Annotate(lang.AskFenced, strings.Join(others, ",")), note)}
 	}
 	return f

@@ -1,8 +1,6 @@
 package databases
 
 import (
-	"fmt"
-
 	appsv1 "k8s.io/api/apps/v1"
 
 	"statefulsim/controller/store"
@@ -16,18 +14,12 @@ import (
 	"statefulsim/sim/why/internal/stuck"
 )
 
-// takeBack is the cure that ends a request. One that came from the resource of a real operator has to end there.
+// takeBack is the cure that ends a request. A number of pods that came from the resource of a real operator is put back there.
 func (s *Scan) takeBack(set *appsv1.StatefulSet, key string, notes ...string) Cure {
-	c := stuck.Typed(kubecmd.On(set).Unannotate(key), notes...)
-	if d := s.askedIn(set, key); d != nil {
-		c.Shell, c.Manual = nil, map[string]string{
-			lang.AskReplicas: fmt.Sprintf("set %s back to %d", d.In(set.Name).Count(), stuck.WantedBy(set)),
-			lang.AskStorage:  "put the old size back into " + d.String(),
-			lang.AskFenced:   "remove the annotation that fences pods from " + d.String(),
-			lang.AskPaused:   "remove the annotation or label that pauses the operator from " + d.String(),
-		}[key]
+	if key == lang.AskReplicas && s.askedIn(set, key) != nil {
+		return stuck.Typed(s.AskFor(set, int(stuck.WantedBy(set))), notes...)
 	}
-	return c
+	return stuck.Typed(kubecmd.On(set).Unannotate(key), notes...)
 }
 
 // askedIn returns the resource of a real operator that a request came from; nil if somebody annotated the set.
@@ -35,12 +27,7 @@ func (s *Scan) askedIn(set *appsv1.StatefulSet, key string) *resources.Database 
 	if asked := s.lastAsk(set, key); asked == nil || asked.Verb == trace.VerbUpdate && asked.Actor != lang.LifecycleOperator {
 		return nil
 	}
-	for _, m := range s.Rec.Scenario.Objects {
-		if m.MadeFor != nil && m.MadeFor.In(set.Name) != nil {
-			return m.MadeFor
-		}
-	}
-	return nil
+	return s.MadeFor(store.StatefulSet, set.Namespace, set.Name)
 }
 
 // called names the annotation behind a request.

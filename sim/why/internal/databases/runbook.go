@@ -32,6 +32,9 @@ func (s *Scan) runbook(a trace.Action) *stuck.Runbook {
 	}
 	w := profile.OfSet(set, s.configs(set.Namespace))
 	f := filling{server: software.Read(w, s.serverIn(set).Name), scope: profile.Scope{All: map[string][]map[string]any{}, Given: a.Given}}
+	if s.HasOperator(set) || metav1.GetControllerOfNoCopy(set) != nil {
+		f.unfit = "an operator manages " + set.Name + ", and may undo what is done to its pods by hand"
+	}
 	for role, pods := range a.Roles {
 		f.scope.All[role] = nil
 		for _, pod := range pods {
@@ -112,7 +115,7 @@ type filling struct {
 
 func (f *filling) runbook(id string, book *profile.Runbook) *stuck.Runbook {
 	r := &stuck.Runbook{ID: id, Does: f.words(book.Does), Source: book.Source}
-	if !f.holds(book.When) {
+	if f.unfit == "" && !f.holds(book.When) {
 		f.unfit = "its commands have run only without " + f.words(book.Without)
 	}
 	index := 0

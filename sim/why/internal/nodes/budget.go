@@ -19,6 +19,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/operated"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
@@ -80,8 +81,9 @@ func (s *Scan) refused(d *Drain) {
 		}
 		f.Rule += " It requires " + needs + " it never allows one."
 		f.Cure = []Cure{stuck.Typed(s.oneDown(pdb, pod), `one pod at a time may then be down`)}
-		if set := s.SetOf(pod); set != nil && pdb.Labels[lang.MadeFor] == set.Name {
-			f.Cure, f.Details = nil, append(f.Details, "the operator of "+set.Name+" has created the budget, and sets back any change to it")
+		made := s.MadeFor(store.PodDisruptionBudget, pdb.Namespace, pdb.Name)
+		if set := s.SetOf(pod); set != nil && (pdb.Labels[lang.MadeFor] == set.Name || made != nil) {
+			f.Cure, f.Details = s.withoutBudgets(made), append(f.Details, "the operator of "+set.Name+" has created the budget, and sets back any change to it")
 		}
 		f.Cure = append(f.Cure, s.secondMember(pod)...)
 	case s.OthersGone(pod):
@@ -124,6 +126,17 @@ func (s *Scan) refused(d *Drain) {
 	s.Add(stuck.ObjectOf(pdb), f)
 }
 
+// withoutBudgets has the operator of a resource remove its budgets, if it can be asked to. d may be nil.
+func (s *Scan) withoutBudgets(d *operated.Database) []Cure {
+	if d == nil {
+		return nil
+	}
+	if at, has := d.BudgetSwitch(); has && s.SetField(at, "false") != nil {
+		return []Cure{stuck.Typed(s.SetField(at, "false"), "each drain of its node is then an outage")}
+	}
+	return nil
+}
+
 // secondMember gives the only member of a database that replicates another one, which takes over when the first is evicted.
 func (s *Scan) secondMember(pod *corev1.Pod) []Cure {
 	set := s.SetOf(pod)
@@ -131,7 +144,7 @@ func (s *Scan) secondMember(pod *corev1.Pod) []Cure {
 		return nil
 	}
 	if s.HasOperator(set) {
-		return []Cure{stuck.Typed(kubecmd.On(set).Annotate(lang.AskReplicas, "2"), "the second member copies the data and takes over")}
+		return []Cure{stuck.Typed(s.AskFor(set, 2), "the second member copies the data and takes over")}
 	}
 	more := stuck.Typed(kubecmd.On(set).Scale(2), "the second member copies the data and takes over; if an operator manages the set, change the replica count in the operator's resource")
 	return []Cure{more.WithRemarks(stuck.Remark{Topic: stuck.NeedsReplication})}

@@ -135,7 +135,7 @@ func (c Comment) text(status bool) string {
 	var all []string
 	tried := "tried"
 	if c.Runbook != nil {
-		all, tried, status = append(all, c.Runbook.basis()), "tried in the simulation", true
+		all, tried, status = append(all, c.Runbook.Basis()), "tried in the simulation", true
 	}
 	if c.Untried && status {
 		all = append(all, "not "+tried)

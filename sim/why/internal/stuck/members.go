@@ -1,18 +1,13 @@
 package stuck
 
 import (
-	"cmp"
 	"slices"
-	"strconv"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
@@ -41,22 +36,6 @@ func (s *Scan) NeedsQuorum(set *appsv1.StatefulSet) bool {
 // HasFailover reports whether an operator finds another primary for a set if it loses its own. One member alone has none.
 func (s *Scan) HasFailover(set *appsv1.StatefulSet) bool {
 	return WantedBy(set) > 1 && s.Rec.Scenario.Runs.Of(set).Replication.Failover != lang.FailoverNever
-}
-
-// throughOperator turns a cure that scales a set into a request to its operator, which would deny the command or undo it.
-func (s *Scan) throughOperator(c *Cure) {
-	scale, is := c.Scaling()
-	if !is || !c.Typed() || scale.Names[0].Kind != store.StatefulSet.String() {
-		return
-	}
-	set, there := store.Get[*appsv1.StatefulSet](s.View, cmp.Or(scale.Namespace, metav1.NamespaceDefault), scale.Names[0].Name)
-	switch {
-	case !there || !s.HasOperator(set):
-	case set.Annotations[lang.AskStopped] == "true":
-		c.Retype(kubecmd.On(set).Unannotate(lang.AskStopped))
-	default:
-		c.Retype(kubecmd.On(set).Annotate(lang.AskReplicas, strconv.Itoa(int(scale.Replicas))))
-	}
 }
 
 // MemberIn returns the member that runs in a pod, or nil. Of two it returns the newer.

@@ -36,8 +36,8 @@ const (
 	Undo Phase = "undo"
 )
 
-// basis says what the reader can rely on.
-func (r *Runbook) basis() string {
+// Basis says what the reader can rely on.
+func (r *Runbook) Basis() string {
 	switch {
 	case r.Ran != "":
 		return "run on " + r.Ran
@@ -65,7 +65,7 @@ func (r *Runbook) Entries() (all []Entry) {
 	return append(all, Entry{Manual: "see " + r.Source})
 }
 
-// Script returns those lines as one text.
+// Script returns those lines as one text. r may be nil.
 func (r *Runbook) Script() string {
 	var lines []string
 	for _, e := range r.Entries() {
