@@ -29,7 +29,7 @@ for: 8m
 			`kubectl patch cluster.postgresql.cnpg.io notes --type=merge -p '{"spec":{"enablePDB":false}}'   # tried: notes-1 is evicted`}},
 		"a fence": {`[{at: 3m, kubectl: annotate sts notes operator.sim/fenced=notes-1}]`, []string{
 			"# remove the annotation that fences pods from Cluster notes   # tried: "}},
-		"a selector that fits no node": {`[{at: 3m, kubectl: 'patch cluster notes --type=merge -p ''{"spec":{"affinity":{"nodeSelector":{"no":"where"}}}}'''}]`, []string{
+		"requests that fit no node": {`[{at: 3m, kubectl: 'patch cluster notes --type=merge -p ''{"spec":{"resources":{"requests":{"memory":"900Gi"}}}}'''}]`, []string{
 			"# change Cluster notes so that CloudNativePG gives its pods this: "}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -3,6 +3,7 @@ package stuck
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
@@ -30,8 +32,8 @@ func (s *Scan) MadeFor(kind store.Kind, namespace, name string) *operated.Databa
 
 // SetField returns the command that sets a field, such as spec.nodeSets[0].count, of an operator's resource; nil if that is gone.
 func (s *Scan) SetField(at operated.Field, value string) kubecmd.Line {
-	kind, _ := s.View.KindFor(at.APIVersion, at.Kind)
-	resource, there := s.View.Resource(store.Key{Kind: kind, Namespace: at.Namespace, Name: at.Name})
+	kind := kinds.InGroup(path.Dir(at.APIVersion), at.Kind)
+	resource, there := s.View.Object(store.Key{Kind: kind, Namespace: at.Namespace, Name: at.Name})
 	if !there {
 		return nil
 	}
