@@ -61,6 +61,7 @@ func drawCluster(t *rapid.T, s *Scenario) {
 		n.CPU = rapid.SampledFrom([]string{"4", "500m", "8"}).Draw(t, "cpu")
 		n.Memory = rapid.SampledFrom([]string{"16Gi", "1e9", "64Gi"}).Draw(t, "memory")
 		n.Pods = rapid.SampledFrom([]int64{110, 3}).Draw(t, "pods")
+		n.Disks = rapid.SampledFrom([]int64{0, 4}).Draw(t, "disks")
 		switch rapid.IntRange(0, 5).Draw(t, "shutdown") {
 		case 1:
 			n.ShutdownGracePeriod, n.ShutdownGracePeriodCriticalPods = time.Minute, 20*time.Second

@@ -48,6 +48,9 @@ func (k *Kubelet) Adopt(now time.Time, cache *store.View, attachments []*storage
 		w.report = report{shown: true, status: w.status(now, &pod.Status), found: &pod.Status}
 		keys = append(keys, w.key)
 	}
+	for _, key := range keys { // only now is it known which plugins run
+		k.named[key][0].adoptWaitForPlugin(now)
+	}
 	k.keepStrangers()
 	return keys
 }

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"statefulsim/controller/store"
+	"statefulsim/controller/volumebinding/pv"
 )
 
 // Config is the configuration of a kubelet.
@@ -37,6 +38,9 @@ type Config struct {
 	// PullError returns why an image cannot be pulled or, with the policy Never, is not there. A nil function means that all
 	// images can be pulled. It is not called for an image that is on the node, unless the policy is Always.
 	PullError func(image string) error
+	// MissingPlugin returns the node plugin that a CSI driver needs on this node, if none of its pods has ever been here. With a nil
+	// function or result, the driver works without one.
+	MissingPlugin func(driver string) *pv.NodePlugin
 	// Fraction draws the kubelet's random numbers, from 0 up to but not including 1: how much longer than necessary it waits to
 	// sync a pod after an error, and when a probe first runs shortly after the kubelet's start. A nil function returns 0.
 	Fraction func(about string) float64
@@ -56,6 +60,7 @@ type Kubelet struct {
 
 	inUse       []corev1.UniqueVolumeName // the result of volumesInUse; nil if it has to be calculated again
 	attachments map[string]string         // by PersistentVolume: the name of its VolumeAttachment to this node
+	plugins     []*pv.NodePlugin          // those that the node has had, oldest first
 	images      images
 	cache       *store.View // during Sync: what the kubelet knows
 	heart       heart

@@ -33,12 +33,13 @@ const (
 type podVolume struct {
 	name, claim string    // the name of the volume in the pod, and of the claim
 	pv          string    // the PersistentVolume, once the claim is bound
+	driver      string    // its CSI driver, if it has one
 	inUse       string    // its name in the node's volumesInUse; empty while the pod does not need it, and for a local volume
 	needed      time.Time // since when a pod on the node needs it
 	attach      retry     // when the kubelet next checks whether it is attached
 	until       time.Time // when mounting, or finally unmounting, is done; zero: not begun
-	remount     retry     // when the driver is asked again after it could not mount it
-	calling     bool      // a call to mount it waits for an answer
+	remount     retry     // when the driver is asked again after it could not mount or unmount it
+	calling     bool      // a call to the driver waits for an answer
 	mounted     bool
 	growth      growth
 }
@@ -118,7 +119,7 @@ func (w *worker) mount(now time.Time, v *podVolume, cache *store.View) (done boo
 		}
 		v.until = now.Add(w.latency("mount", v.claim))
 	}
-	if !w.due(now, v.until) || !w.growBeforeUse(now, v, claim, volume) {
+	if !w.due(now, v.until) || !w.callPlugin(now, v) || !w.growBeforeUse(now, v, claim, volume) {
 		return false, ""
 	}
 	if err := w.kubelet.node.Mount(w.pod, v.claim); err != nil {
@@ -170,7 +171,9 @@ func (w *worker) lookUp(v *podVolume, cache *store.View) (*corev1.PersistentVolu
 		return nil, nil, fmt.Sprintf("%sfound PV object %s but its pv.Spec.ClaimRef.UID %s does not point to claim.UID %s",
 			prefix, name, volume.Spec.ClaimRef.UID, claim.UID)
 	}
-	v.pv = name
+	if v.pv = name; volume.Spec.CSI != nil {
+		v.driver = volume.Spec.CSI.Driver
+	}
 	return claim, volume, ""
 }
 
@@ -208,7 +211,7 @@ func (w *worker) beginUnmount(now time.Time) {
 	w.kubelet.noLongerWaiting(w)
 	for _, v := range w.volumes {
 		if v.mounted {
-			v.until = now.Add(w.latency("unmount", v.claim))
+			v.until, v.remount, v.calling = now.Add(w.latency("unmount", v.claim)), retry{}, false
 		}
 	}
 }
@@ -217,7 +220,7 @@ func (w *worker) beginUnmount(now time.Time) {
 func (w *worker) unmountVolumes(now time.Time) (done bool) {
 	done = true
 	for _, v := range w.volumes {
-		if v.mounted && !w.due(now, v.until) {
+		if v.mounted && (!w.due(now, v.until) || !w.callPlugin(now, v)) {
 			done = false
 			continue
 		}

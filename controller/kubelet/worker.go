@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
+	"statefulsim/controller/volumebinding/pv"
 )
 
 // stage is the stage of a pod's life on the node. It only advances, except when the machine restarts.
@@ -35,8 +36,9 @@ type worker struct {
 	stage      stage
 	volumes    []*podVolume
 	files      []*fileVolume
-	mountBy    time.Time // when the present attempt to mount times out
-	sandbox    time.Time // when the sandbox will be there
+	plugin     *pv.NodePlugin // the one that the pod runs, or nil
+	mountBy    time.Time      // when the present attempt to mount times out
+	sandbox    time.Time      // when the sandbox will be there
 	podIP      string
 	seenIP     string       // the address when the kubelet last checked the sandbox
 	rebooted   bool         // the sandbox was lost with the machine
@@ -70,7 +72,9 @@ func newWorker(k *Kubelet, now time.Time, key store.Key, pod *corev1.Pod) *worke
 	w := &worker{
 		kubelet: k, key: key, about: key.Namespace + "/" + key.Name, pod: pod, admitted: now,
 		volumes: claimsOf(pod), files: filesOf(pod), mountBy: now.Add(mountTimeout), report: report{changed: true},
+		plugin: pv.PluginIn(pod),
 	}
+	k.notePlugin(w.plugin)
 	for i := range pod.Spec.InitContainers {
 		w.containers = append(w.containers, newContainer(w, &pod.Spec.InitContainers[i], true))
 	}

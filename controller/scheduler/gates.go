@@ -11,9 +11,11 @@ type Gates struct {
 	// ScoresBalanceAfter prefers the node whose use of CPU and memory is most even with the pod, not the one that it improves most
 	// (framework/plugins/noderesources/balanced_allocation.go:balancedResourceScorer).
 	ScoresBalanceAfter bool
+	// StorageCapacityScoring is the feature gate with that name: see storageRoom.
+	StorageCapacityScoring bool
 }
 
 // GatesOf returns the differences for Kubernetes 1.minor.
 func GatesOf(minor int) Gates {
-	return Gates{TellsPreemption: minor >= 37, TellsOfDevices: minor < 37, ScoresBalanceAfter: minor < 36}
+	return Gates{TellsPreemption: minor >= 37, TellsOfDevices: minor < 37, ScoresBalanceAfter: minor < 36, StorageCapacityScoring: minor >= 37}
 }

@@ -18,6 +18,7 @@ const (
 	spreadWeight       = 2
 	podAffinityWeight  = 2
 	imageWeight        = 1
+	storageWeight      = 1
 )
 
 // score returns the scores of the nodes for the pod.
@@ -31,6 +32,7 @@ func (c *cycle) score(nodes []*nodeInfo) []int64 {
 	add(total, spreadWeight, c.evenness(nodes))
 	add(total, podAffinityWeight, c.podPreference(nodes))
 	add(total, imageWeight, c.locality(nodes))
+	add(total, storageWeight, c.storageRoom(nodes))
 	return total
 }
 

@@ -23,6 +23,7 @@ var (
 const (
 	MaxClusterNodes = 5000 // the limit that Kubernetes supports
 	maxPodsPerNode  = 10_000
+	maxDisksPerNode = 10_000
 )
 
 // NodeOptions are the keys for the size of a node.
@@ -30,6 +31,8 @@ var NodeOptions = []Option[Node]{
 	optional("cpu", "The CPUs that pods can use, as a quantity; 4 by default.", quantityText, func(n *Node) *string { return &n.CPU }),
 	optional("memory", "The memory that pods can use, as a quantity; 16Gi by default.", quantityText, func(n *Node) *string { return &n.Memory }),
 	optional("pods", "How many pods it can run; 110 by default.", wholeNumber[int64](0, maxPodsPerNode), func(n *Node) *int64 { return &n.Pods }),
+	optional("disks", "How many volumes can be attached to it, whatever its CSINode reports to the scheduler; by default any number.",
+		wholeNumber[int64](1, maxDisksPerNode), func(n *Node) *int64 { return &n.Disks }),
 	gracePeriodOption, criticalPodsOption, byPriorityOption,
 }
 

@@ -63,6 +63,8 @@ var Gates = []gate{
 		[]state{unknown, unknown, on, on}},
 	{"NodeControllerLeaseCircuitBreaker", "Before a node is marked Unknown, its lease is read directly from the API server.",
 		[]state{unknown, unknown, unknown, on}},
+	{"StorageCapacityScoring", "The scheduler prefers the node on which a pod's claims get the volumes with the most room to spare.",
+		[]state{off, off, off, on}},
 	{"ReduceDefaultCrashLoopBackOffDecay", "The back-off of a crashing container starts at 1 s instead of 10 s; up to 1.34 its maximum " +
 		"is 60 s instead of 300 s.",
 		[]state{off, off, off, off}},

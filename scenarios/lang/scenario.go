@@ -94,6 +94,7 @@ type Node struct {
 	Name, Zone  string
 	CPU, Memory string // allocatable, as Kubernetes quantities
 	Pods        int64  // the most pods that it can run
+	Disks       int64  // the most volumes that can be attached to it, whatever its CSINode reports; 0: any number
 	Labels      map[string]string
 	Taints      []string // as kubectl writes them: key=value:Effect
 

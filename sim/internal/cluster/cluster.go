@@ -104,6 +104,7 @@ type Cluster struct {
 	imports     *clusterset.Controller // nil until a cluster exports a Service
 	joined      *joined                // nil unless a hub can choose it
 	erased      map[string]string      // the disks that another cluster has deleted, and which one
+	doubted     []store.Key            // the DaemonSets of doubtPlugins
 	Bugs        Bugs
 }
 
@@ -162,7 +163,7 @@ func (c *Cluster) addControlPlane() {
 	sched := c.AddComponent("kube-scheduler", store.Lease, store.EndpointSlice, store.ControllerRevision)
 	sched.Add("default-scheduler", func() Reconciler {
 		s := scheduler.New(c.chooser("node"))
-		s.Gates = scheduler.GatesOf(minor(c.Scenario.Kubernetes))
+		s.Gates = schedulerGates(c.Scenario.Kubernetes)
 		return s
 	}, "schedule")
 

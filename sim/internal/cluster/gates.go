@@ -6,6 +6,7 @@ import (
 
 	"statefulsim/controller/attachdetach"
 	"statefulsim/controller/nodelifecycle"
+	"statefulsim/controller/scheduler"
 	"statefulsim/controller/statefulset"
 	"statefulsim/controller/statefulset/reconcile"
 	"statefulsim/controller/store"
@@ -32,6 +33,12 @@ func setGates(k scenarios.Kubernetes) reconcile.Gates {
 	gates.StatefulSetSemanticRevisionComparison = k.Enabled("StatefulSetSemanticRevisionComparison")
 	gates.StatefulSetRecreateStrategy = k.Enabled("StatefulSetRecreateStrategy")
 	return reconcile.Gates{Gates: gates, StaleControllerConsistencyStatefulSet: k.Enabled("StaleControllerConsistencyStatefulSet")}
+}
+
+func schedulerGates(k scenarios.Kubernetes) scheduler.Gates {
+	gates := scheduler.GatesOf(minor(k))
+	gates.StorageCapacityScoring = k.Enabled("StorageCapacityScoring")
+	return gates
 }
 
 func nodeGates(k scenarios.Kubernetes) nodelifecycle.Gates {

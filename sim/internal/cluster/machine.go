@@ -79,6 +79,7 @@ func (c *Cluster) machine(n scenarios.Node) *Machine {
 // Config returns the configuration of the kubelet, including the source of its random delays.
 func (m *Machine) Config() kubelet.Config {
 	c := kubelet.Config{Node: m.Place.Node, HostIP: m.address(0), Memory: m.memory.allocatable, PullError: m.pullError, ShutdownGracePeriods: shutdownPeriods(&m.spec)}
+	c.MissingPlugin = m.missingPlugin
 	c.ReduceDefaultCrashLoopBackOffDecay = m.Cluster.Scenario.Kubernetes.Enabled("ReduceDefaultCrashLoopBackOffDecay")
 	if m.Cluster.Scenario.Kubernetes.Number() >= "1.35" {
 		c.MaxContainerRestartPeriod = maxContainerRestartPeriod

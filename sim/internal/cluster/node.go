@@ -35,6 +35,7 @@ func (m *Machine) Mount(pod *corev1.Pod, claim string) error {
 		return errors.New("rpc error: code = Internal desc = mount failed: exit status 32 Output: mount: wrong fs type, bad option, bad superblock on " +
 			m.Cluster.diskOf(volume) + ", missing codepage or helper program, or other error.")
 	}
+	m.doubtPlugins(volume)
 	m.Sandbox(pod).Volumes[claim] = m.diskOf(volume)
 	return nil
 }

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/store"
+	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/network"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/redact"
@@ -62,6 +63,9 @@ func (m *Machine) Sandbox(pod *corev1.Pod) *Sandbox {
 	}
 	if set, is := store.Get[*appsv1.ReplicaSet](m.Cluster.Store.View(), pod.Namespace, OwnerOf(pod, store.ReplicaSet)); is {
 		s.Runs = m.Cluster.Scenario.Runs.OfDeployment(pod.Namespace, OwnerOf(set, store.Deployment))
+	}
+	if plugin := pv.PluginIn(pod); plugin != nil { // many list a sidecar first
+		s.Main = plugin.Container
 	}
 	if s.Runs.Container != "" {
 		s.Main = s.Runs.Container

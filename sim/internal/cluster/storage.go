@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -131,6 +132,10 @@ func (s Storage) Attach(handle, node string, exclusive bool) error {
 	if err := s.Failure("attach", node); err != nil {
 		return err
 	}
+	if s.full(node, handle) {
+		// Not our prose: the code of the CSI specification, which sim why reads.
+		return errors.New("rpc error: code = ResourceExhausted desc = no more volumes can be attached to node " + node)
+	}
 	err := s.cluster.Disks.Attach(handle, s.cluster.unique(node), !exclusive)
 	switch {
 	case err == nil:
@@ -141,6 +146,21 @@ func (s Storage) Attach(handle, node string, exclusive bool) error {
 		return fmt.Errorf("rpc error: code = NotFound desc = %w", err)
 	}
 	return err
+}
+
+// full reports whether a machine has as many disks as it takes, other than the given one.
+func (s Storage) full(node, handle string) bool {
+	m := s.cluster.MachineOf[node]
+	if m == nil || m.spec.Disks == 0 {
+		return false
+	}
+	free := m.spec.Disks
+	for disk := range s.cluster.Volumes {
+		if disk != handle && slices.Contains(s.cluster.Disks.AttachedTo(disk), s.cluster.unique(node)) {
+			free--
+		}
+	}
+	return free <= 0
 }
 
 // Detach detaches a disk from a node. It succeeds if the disk no longer exists.

@@ -51,5 +51,5 @@ func Warn(s *scenarios.Scenario) (warnings scenarios.Problems) {
 			}
 		}
 	}
-	return slices.Concat(warnings, warnOfStandbys(s), warnOfStrays(s), warnOfStandIns(s))
+	return slices.Concat(warnings, warnOfStandbys(s), warnOfStrays(s), warnOfStandIns(s), warnOfCapacities(s))
 }
