@@ -1,0 +1,2 @@
+manifests: [combined.yaml]
+runs: {kafka: kafka}
