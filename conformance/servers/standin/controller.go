@@ -109,7 +109,8 @@ func revision(set *appsv1.StatefulSet) string {
 // reconcileSet follows kubernetes/kubernetes: pkg/controller/statefulset/stateful_set_control.go, updateStatefulSet. It knows no partition.
 func (c *Cluster) reconcileSet(set *appsv1.StatefulSet) {
 	ordered, wanted := set.Spec.PodManagementPolicy != appsv1.ParallelPodManagement, int(*set.Spec.Replicas)
-	for i := range wanted {
+	first := int(cmp.Or(set.Spec.Ordinals, &appsv1.StatefulSetOrdinals{}).Start)
+	for i := first; i < first+wanted; i++ {
 		spec := c.podOf(set, i)
 		if spec == nil {
 			c.create(set, i)
@@ -118,14 +119,14 @@ func (c *Cluster) reconcileSet(set *appsv1.StatefulSet) {
 			return
 		}
 	}
-	for i := mostPods; i >= wanted; i-- {
-		if spec := c.podOf(set, i); spec != nil {
+	for i := mostPods; i >= 0; i-- {
+		if spec := c.podOf(set, i); spec != nil && (i < first || i >= first+wanted) {
 			if c.remove(pods, spec, nil); ordered {
 				return
 			}
 		}
 	}
-	for i := wanted - 1; i >= 0 && set.Spec.UpdateStrategy.Type != appsv1.OnDeleteStatefulSetStrategyType; i-- {
+	for i := first + wanted - 1; i >= first && set.Spec.UpdateStrategy.Type != appsv1.OnDeleteStatefulSetStrategyType; i-- {
 		spec := c.podOf(set, i)
 		if spec != nil && spec.Labels[appsv1.ControllerRevisionHashLabelKey] != revision(set) {
 			c.remove(pods, spec, nil)
