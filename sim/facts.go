@@ -72,7 +72,7 @@ func (f facts) Sets() (all []*scenarios.SetFact) {
 			fact.Primary = p.Sandbox.Pod.Name
 		}
 		fact.UpdateStrategy = string(set.Spec.UpdateStrategy.Type)
-		fact.Writable = int64(len(f.in.writers[workload.Part{Set: store.KeyOf(set)}]))
+		fact.Writable = int64(len(f.in.writers[f.in.wholeOf(store.KeyOf(set))]))
 		f.in.countParts(store.KeyOf(set), &fact)
 		f.in.sideOf(store.KeyOf(set)).describe(&fact)
 		all = append(all, &fact)

@@ -5,6 +5,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
+	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/record"
 )
@@ -14,8 +15,36 @@ func (c *watched) databaseOf(set store.Key) store.Key {
 	if s := c.sideOf(set); s != nil {
 		return s.db.named(set.Namespace)
 	}
+	return c.wholeOf(set).Set
+}
+
+// wholeOf returns all the data of a set and of those that it is joined with, as one part.
+func (c *watched) wholeOf(set store.Key) workload.Part {
 	set.Name = c.Scenario.DatabaseOf(set.Namespace, set.Name)
-	return set
+	return workload.Part{Set: set}
+}
+
+// joinedWith returns the sets that joins ties to a set, that itself first. They need not exist.
+func (c *watched) joinedWith(set store.Key) []store.Key {
+	all := []store.Key{set}
+	for _, name := range c.Scenario.Runs.SetsIn(set.Namespace) {
+		if other := (store.Key{Kind: set.Kind, Namespace: set.Namespace, Name: name}); other != set && c.wholeOf(other) == c.wholeOf(set) {
+			all = append(all, other)
+		}
+	}
+	return all
+}
+
+// peersOf returns the running members of a set, and those of joined sets that are their equals. The sets of a database in parts have roles
+// of their own, and so do Sentinels.
+func (c *watched) peersOf(set store.Key) (all []*cluster.Process) {
+	own := c.Scenario.Runs.In(set.Namespace, set.Name)
+	for _, other := range c.joinedWith(set) {
+		if other == set || !own.Is().Divides && c.Scenario.Runs.In(other.Namespace, other.Name).Watches() == own.Watches() {
+			all = append(all, c.MembersOf(other)...)
+		}
+	}
+	return all
 }
 
 // survey returns the parts of the database of a set.

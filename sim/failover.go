@@ -29,7 +29,7 @@ const (
 // failovers tracks the primaries of all parts of all sets, and measures the phases after each loss.
 type failovers struct {
 	primaries map[workload.Part]*cluster.Process // the last primary
-	members   map[store.Key]map[string]gone      // the last members that have ended, by set and pod
+	members   map[store.Key]map[string]gone      // the last members that have ended, by database and pod
 	last      map[workload.Part]int              // the place of the last failover in the recording
 	open      []*failover
 }
@@ -98,9 +98,9 @@ func (f *failovers) serves(c *watched, p *cluster.Process, part workload.Part, s
 	f.settle(c, open, seq)
 }
 
-// primaryOf returns the primary of a set that does not divide its data, or nil.
+// primaryOf returns the primary of a set's database, unless that divides its data; or nil.
 func (c *watched) primaryOf(set store.Key) *cluster.Process {
-	return c.failovers.primaries[workload.Part{Set: set}]
+	return c.failovers.primaries[c.wholeOf(set)]
 }
 
 func (f *failovers) of(part workload.Part) *failover {
@@ -138,27 +138,33 @@ func (f *failovers) settleAll(c *watched, seq int) {
 	}
 }
 
-// deserted ends the failover of a set that shall have no pods, and has none: nobody waits for its next primary.
+// deserted ends the failover of a database that shall have no pods, and has none: nobody waits for its next primary.
 func (f *failovers) deserted(c *watched, set store.Key) {
 	for _, open := range slices.Clone(f.open) {
-		if open.part.Set != set || len(c.MembersOf(set)) > 0 {
+		if open.part.Set != c.wholeOf(set).Set || len(c.peersOf(open.part.Set)) > 0 || c.wantsServers(set) {
 			continue
 		}
-		switch obj, is := c.Store.View().Object(set); {
-		case !is || obj.GetDeletionTimestamp() != nil:
+		if obj, is := c.Store.View().Object(set); !is || obj.GetDeletionTimestamp() != nil {
 			f.end(c, open.part, "the StatefulSet was deleted")
-		case identity.Replicas(obj.(*appsv1.StatefulSet)) == 0:
+		} else {
 			f.end(c, open.part, "the StatefulSet was scaled to 0")
 		}
 	}
+}
+
+// wantsServers reports whether some set of a database shall have pods that can lead.
+func (c *watched) wantsServers(set store.Key) bool {
+	return slices.ContainsFunc(c.joinedWith(set), func(one store.Key) bool {
+		obj, is := store.Get[*appsv1.StatefulSet](c.Store.View(), one.Namespace, one.Name)
+		return is && obj.DeletionTimestamp == nil && identity.Replicas(obj) > 0 && !c.Scenario.Runs.Of(obj).Watches()
+	})
 }
 
 // closeFailovers sets how failovers ended that only the end of the run decides: one of a set that was stopped has failed if the set was started again, but
 // has no primary.
 func (c *watched) closeFailovers() {
 	for part, last := range c.failovers.last {
-		obj, is := store.Get[*appsv1.StatefulSet](c.Store.View(), part.Set.Namespace, part.Set.Name)
-		if is && identity.Replicas(obj) > 0 && c.failovers.primaries[part] == nil && !c.sideOf(part.Set).replaced() {
+		if c.wantsServers(part.Set) && c.failovers.primaries[part] == nil && !c.sideOf(part.Set).replaced() {
 			c.world.rec.Failovers[last].EndedBy = ""
 		}
 	}
@@ -193,11 +199,14 @@ func (f *failovers) recovered(c *watched, o *failover, how string) {
 	f.close(o)
 }
 
-// isWritten reports whether a client writes to the process's set at present, which shows when writes succeed again.
+// isWritten reports whether a client writes to the process's database at present, which shows when writes succeed again.
 func (c *watched) isWritten(p *cluster.Process) bool {
 	return slices.ContainsFunc(c.clients, func(client *client) bool {
 		service, there := store.Get[*corev1.Service](c.Store.View(), client.spec.Namespace, client.spec.Service)
-		return client.spec.Writes && client.active() && there && isFor(service, p)
+		leadsThere := func(other *cluster.Process) bool {
+			return other.Sandbox.Database() == p.Sandbox.Database() && isFor(service, other)
+		}
+		return client.spec.Writes && client.active() && there && (isFor(service, p) || slices.ContainsFunc(c.members.live, leadsThere))
 	})
 }
 

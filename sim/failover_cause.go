@@ -18,10 +18,10 @@ type gone struct {
 
 // left records that a member no longer runs: it was killed, or it has stopped as requested.
 func (f *failovers) left(p *cluster.Process, by cluster.Fault) {
-	of := f.members[p.Sandbox.Set]
+	of := f.members[p.Sandbox.Database()]
 	if of == nil {
 		of = map[string]gone{}
-		f.members[p.Sandbox.Set] = of
+		f.members[p.Sandbox.Database()] = of
 	}
 	if name := p.Sandbox.Name(); of[name].Process != p {
 		of[name] = gone{p, by}
@@ -30,7 +30,7 @@ func (f *failovers) left(p *cluster.Process, by cluster.Fault) {
 
 // renewed returns the claim of a member if it has another volume than the member's last process had, or "".
 func (f *failovers) renewed(p *cluster.Process) string {
-	before := f.members[p.Sandbox.Set][p.Sandbox.Name()].Process
+	before := f.members[p.Sandbox.Database()][p.Sandbox.Name()].Process
 	if before == nil || before == p {
 		return ""
 	}
@@ -59,7 +59,7 @@ func (f *failovers) blame(c *watched, p *cluster.Process) (at time.Duration, seq
 // silence returns the event because of which a member no longer hears from others: the one that cut its links, or that ended the last peer
 // that died. Without such an event it returns own.
 func (f *failovers) silence(c *watched, p *cluster.Process, own int) int {
-	set := p.Sandbox.Set
+	set := p.Sandbox.Database()
 	if open := f.of(p.Part(workload.Whole)); open != nil {
 		return c.world.rec.Failovers[open.record].CauseSeq
 	}
@@ -102,10 +102,10 @@ func (f *failovers) isolated(c *watched, p *cluster.Process) (fault cluster.Faul
 // unreachable returns the fault because of which a member does not reach another one: its process has ended, or their link is cut.
 func (f *failovers) unreachable(c *watched, p *cluster.Process, name string) (fault cluster.Fault, is bool) {
 	for _, other := range slices.Backward(c.Members) {
-		if other.Sandbox.Set != p.Sandbox.Set || other.Sandbox.Name() != name {
+		if other.Sandbox.Database() != p.Sandbox.Database() || other.Sandbox.Name() != name {
 			continue
 		}
-		if last := f.members[p.Sandbox.Set][name]; last.Process == other {
+		if last := f.members[p.Sandbox.Database()][name]; last.Process == other {
 			return last.Fault, true
 		}
 		return c.PartedBy(p.Sandbox.Place, other.Sandbox.Place)

@@ -15,7 +15,7 @@ func (c *watched) dropTable(a scenarios.DropTable) error {
 		if !can {
 			return fmt.Errorf("pod %s runs no database with tables: set runs.%s.process to replicated", p.Sandbox.Name(), p.Sandbox.Set.Name)
 		}
-		c.Altered[c.registersOf(p.Sandbox.Set)] = true
+		c.Altered[c.databaseOf(p.Sandbox.Set)] = true
 		database.Drop(a.Table, func(_ any, refused error) {
 			if refused != nil {
 				err = fmt.Errorf("pod %s: %w", p.Sandbox.Name(), refused)

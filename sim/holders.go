@@ -23,7 +23,7 @@ func (w *world) holders(writes []LostWrite) (all []Holder) {
 			h.Claim, h.Volume = p.Claimed()
 			for key, values := range p.Program.(workload.Member).History() {
 				for _, value := range values {
-					if write, is := sought[register{registerOf(c.registersOf(p.Sandbox.Set), key), value}]; is {
+					if write, is := sought[register{registerOf(c.databaseOf(p.Sandbox.Set), key), value}]; is {
 						h.Writes = append(h.Writes, write)
 					}
 				}

@@ -105,6 +105,7 @@ func (s *session) snapshot() *Recording {
 	r.Processes, r.Doubles, r.SplitBrains, r.Primaries = slices.Clone(r.Processes), slices.Clone(r.Doubles), slices.Clone(r.SplitBrains), slices.Clone(r.Primaries)
 	r.Failovers, r.Cutovers, r.Cuts, r.Blackouts = slices.Clone(r.Failovers), slices.Clone(r.Cutovers), slices.Clone(r.Cuts), slices.Clone(r.Blackouts)
 	r.Violations, r.Broken, r.Requests, r.Copies = slices.Clone(r.Violations), slices.Clone(r.Broken), slices.Clone(r.Requests), slices.Clone(r.Copies)
+	r.Lives, r.FailedLookups = slices.Clone(r.Lives), slices.Clone(r.FailedLookups)
 	for i := range r.Failovers {
 		r.Failovers[i].Phases = slices.Clone(r.Failovers[i].Phases)
 	}

@@ -70,7 +70,7 @@ func (c *watched) peerFacts() []invariants.Peer {
 		default:
 			peer.State = "Follower"
 		}
-		peer.Set, peer.Pod = in.Set.Namespace+"/"+in.Set.Name, in.Pod.Namespace+"/"+in.Pod.Name
+		peer.Set, peer.Pod = in.Set.Namespace+"/"+in.Database().Name, in.Pod.Namespace+"/"+in.Pod.Name
 		all = append(all, peer)
 	}
 	return all

@@ -14,7 +14,7 @@ type primacy struct {
 func (c *watched) beginPrimacy(p primacy, seq int) {
 	s, rec := p.Sandbox, c.world.rec
 	c.primacies[p] = len(rec.Primaries)
-	rec.Primaries = append(rec.Primaries, Primary{Cluster: c.ClusterName, Set: DisplayName(s.Set.Namespace, s.Set.Name), Part: p.part, Pod: s.Name(), Node: s.Place.Node, From: c.Now(), Because: seq})
+	rec.Primaries = append(rec.Primaries, Primary{Cluster: c.ClusterName, Set: DisplayName(s.Set.Namespace, s.Database().Name), Part: p.part, Pod: s.Name(), Node: s.Place.Node, From: c.Now(), Because: seq})
 }
 
 // endPrimacy records that a process no longer accepts writes.

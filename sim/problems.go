@@ -128,10 +128,10 @@ func (c *watched) primaryLacks(set *appsv1.StatefulSet) string {
 	if c.Scenario.Runs.Of(set).Is().Divides {
 		return c.partsLack(store.KeyOf(set))
 	}
-	if runs := c.Scenario.Runs.Of(set); !runs.Leads() || runs.Joins != "" { // the primary may be in the set that it joins
+	if runs := c.Scenario.Runs.Of(set); !runs.Leads() || runs.Watches() {
 		return ""
 	}
-	switch n := len(c.writers[workload.Part{Set: store.KeyOf(set)}]); n {
+	switch n := len(c.writers[c.wholeOf(store.KeyOf(set))]); n {
 	case 0:
 		return "has no primary"
 	case 1:

@@ -242,6 +242,7 @@ func (w *world) describeEnd(rec *Recording) {
 		rec.Draws += c.Draws
 		c.closeDoubles(rec)
 		c.closePrimacies(rec)
+		c.closeLives(rec)
 		for _, fact := range (facts{c}).Pods() {
 			rec.Pods = append(rec.Pods, PodState{Cluster: c.ClusterName, Namespace: fact.Namespace, Name: fact.Name, Node: fact.Node, Zone: fact.Zone, Phase: fact.Phase,
 				Revision: fact.Revision, Volume: fact.Volume, Role: fact.Role, Ready: fact.Ready && !c.Powerless(), Restarts: int32(fact.Restarts)})
@@ -268,7 +269,7 @@ func (w *world) judgeEnd() {
 func (c *watched) survivors(counts func(*cluster.Process) bool) map[string][]string {
 	counted := map[store.Key][]workload.Member{}
 	for _, p := range c.allMembers() {
-		if counts(p) && c.sideOf(p.Sandbox.Set) == nil {
+		if counts(p) && c.sideOf(p.Sandbox.Set) == nil && !p.Sandbox.Runs.Watches() {
 			set := c.databaseOf(p.Sandbox.Set)
 			counted[set] = append(counted[set], p.Program.(workload.Member))
 		}

@@ -69,14 +69,6 @@ func (c *watched) sideOf(set store.Key) *side {
 	return c.followed[c.Scenario.Runs.Key(set.Namespace, set.Name)]
 }
 
-// registersOf returns the set after which the registers of a set are named, if that is one of several sides, or else the set itself.
-func (c *watched) registersOf(set store.Key) store.Key {
-	if s := c.sideOf(set); s != nil {
-		return s.db.named(set.Namespace)
-	}
-	return set
-}
-
 func (s *side) key() store.Key {
 	key, _ := s.in.SetOfMembers(s.Set)
 	return key

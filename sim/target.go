@@ -84,17 +84,22 @@ func (c *watched) somePods(t scenarios.Target) (found []*cluster.Sandbox, err er
 			found = append(found, p.Sandbox)
 		}
 	case scenarios.TargetReplica:
-		for _, p := range c.MembersOf(c.setNamed(t.Set)) {
-			if c.primaryOf(p.Sandbox.Set) != p {
-				found = append(found, p.Sandbox)
-			}
-		}
-		if len(found) > 0 {
+		if found = c.replicasOf(c.setNamed(t.Set)); len(found) > 0 {
 			i := c.Dice.Choose("target", t.Text, len(found))
 			found = found[i : i+1]
 		}
 	}
 	return found, nil
+}
+
+// replicasOf returns the running members of a set's database that are not its primary. An arbiter counts only for the set that it is in.
+func (c *watched) replicasOf(set store.Key) (found []*cluster.Sandbox) {
+	for _, p := range c.peersOf(set) {
+		if c.primaryOf(set) != p && (p.Sandbox.Set == set || p.State().Role != "ARBITER") {
+			found = append(found, p.Sandbox)
+		}
+	}
+	return found
 }
 
 // forgotten lists the sandboxes of a name that still run although the API server no longer has their pods, in the order of the machines.

@@ -139,7 +139,7 @@ func (c *watched) singles(m meant) (all []meant) {
 // sidesOf divides the running members of a set into a majority and a minority. The majority has just over half of the voters: the primary, if
 // there is one, and others chosen by the seed. Calls at the same time return the same choice.
 func (c *watched) sidesOf(set string) (majority, minority []*cluster.Sandbox, err error) {
-	members := c.MembersOf(c.setNamed(set))
+	members := c.peersOf(c.setNamed(set))
 	voters, primary := 0, c.primaryOf(c.setNamed(set))
 	drawn := map[*cluster.Process]uint64{}
 	for _, p := range members {

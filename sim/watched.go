@@ -35,6 +35,7 @@ type watched struct {
 	doubles   []openDouble                         // those that have not ended
 	primacies map[primacy]int                      // the index in the recording of each that lasts
 	led       map[*cluster.Process][]string        // the parts that a process has ever led, in that order
+	lives     map[*cluster.Process]int             // the index in the recording of each member that runs
 	failovers failovers
 	followed  map[string]*side // the sets whose databases have several, by their keys in the runs
 }
@@ -42,7 +43,7 @@ type watched struct {
 // addCluster adds an empty cluster with a running control plane.
 func (w *world) addCluster(run *core.Run, disks *volume.Disks) *watched {
 	c := &watched{
-		world: w, invariants: newInvariants(), facts: newKeptFacts(),
+		world: w, invariants: newInvariants(), facts: newKeptFacts(), lives: map[*cluster.Process]int{},
 		live: map[string][]*cluster.Process{}, writers: map[workload.Part][]*cluster.Process{}, primacies: map[primacy]int{}, led: map[*cluster.Process][]string{},
 		failovers: failovers{primaries: map[workload.Part]*cluster.Process{}, members: map[store.Key]map[string]gone{}, last: map[workload.Part]int{}},
 	}
@@ -103,6 +104,7 @@ func (c *watched) Started(p *cluster.Process) {
 func (c *watched) Ended(p *cluster.Process, seq int) {
 	c.step.Stopped = append(c.step.Stopped, processFacts(p))
 	noteEnd(c.world.rec, p, c.Now(), seq)
+	c.endLife(p, seq)
 	c.endedBeside(p, seq)
 	c.serverEnded(p)
 }
@@ -128,7 +130,10 @@ func (c *watched) Kept(k trace.Kept) {
 	c.world.rec.Copies = append(c.world.rec.Copies, k)
 }
 
-func (c *watched) Opened(p *cluster.Process) { c.opened(p) }
+func (c *watched) Opened(p *cluster.Process) {
+	c.opened(p)
+	c.beginLife(p)
+}
 
 func (c *watched) MembersChanged() {
 	if c.membersChanged(); c.followed != nil {

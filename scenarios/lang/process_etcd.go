@@ -34,5 +34,5 @@ var etcdKind = ProcessKind{
 			func(p *Process) *time.Duration { return &p.HeartbeatTimeout }),
 		timeout("electionTimeout", "a follower calls an election after one to two times this long without a heartbeat; by default what the manifest says, or 1s.",
 			5*time.Millisecond, func(p *Process) *time.Duration { return &p.ElectionTimeout }),
-		readyOption, membersOption),
+		readyOption, membersOption, joinsOption),
 }

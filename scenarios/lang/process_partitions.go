@@ -142,14 +142,6 @@ var ownSettings = value[string]{mappingOf(anything), func(d *source.Decoder, n *
 	return pairs.String()
 }}
 
-// DatabaseOf returns the set after which the database of a set is named: the one that it joins if that divides its data, or else itself.
-func (s *Scenario) DatabaseOf(namespace, set string) string {
-	if runs := s.Runs.In(namespace, set); runs.Joins != "" && runs.Is().Divides {
-		return runs.Joins
-	}
-	return set
-}
-
 // ClientOf returns the defaults for a client of a Service. For a database in parts they are those of its usual library, with keys in every part.
 func (s *Scenario) ClientOf(namespace, service string) Client {
 	c := DefaultClient

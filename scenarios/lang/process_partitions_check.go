@@ -185,16 +185,3 @@ var (
 func spells(name, key string) bool {
 	return strings.HasSuffix(strings.ToLower("_"+alike.Replace(name)), strings.ToLower("_"+alike.Replace(key)))
 }
-
-// Disagrees returns why the members of a set cannot be part of the database in parts that they join, and the fix; "" if they can.
-func (p Process) Disagrees(joined Process) (problem, cure string) {
-	own, other := Settings[Partitions](&p), Settings[Partitions](&joined)
-	switch {
-	case !p.Is().Divides || !joined.Is().Divides:
-	case p.Name() != joined.Name():
-		return p.Name() + " cannot join " + p.Joins + ", which runs " + joined.Name(), "write process: " + joined.Name()
-	case own.Elects != other.Elects || own.Acknowledges != other.Acknowledges:
-		return "this set and " + p.Joins + " differ in who elects or acknowledges", "give both the same elects and acknowledges"
-	}
-	return "", ""
-}

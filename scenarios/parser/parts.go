@@ -13,12 +13,12 @@ import (
 	"statefulsim/scenarios/source"
 )
 
-// warnOfSetsApart warns of sets in parts that look like one database, but join none. Each would run as a database of its own, with members that it
+// warnOfSetsApart warns of sets that look like one database, but join none. Each would run as a database of its own, with members that it
 // does not know.
 func (r *reader) warnOfSetsApart(n *source.Node) {
 	for i, k := range n.Keys {
 		runs := r.scenario.Runs[k.Name]
-		if !runs.Is().Divides || runs.Joins != "" || runs.Joined {
+		if !slices.Contains(runs.Is().OptionNames(), "joins") || runs.Joins != "" || runs.Joined {
 			continue
 		}
 		for _, other := range n.Keys {

@@ -244,6 +244,9 @@ func (r *reader) processOptions(n *source.Node, set string, p *lang.Process) {
 		if (p.Is().Software != "" || p.Is().Divides) && p.Kind != lang.Raft { // whoever names the software means it
 			cure = "remove it; " + p.Name() + " has " + words.And(p.Is().OptionNames())
 		}
+		if key.Name == "joins" && p.Stores() {
+			cure = "put all members into one StatefulSet: several sets of " + p.Name() + " are simulated as separate databases"
+		}
 		r.Wrong(n.Values[i], key.Name+" applies only to the "+words.Plural(len(owners), "process ", "processes ")+words.And(owners), cure)
 	}
 	lang.ReadOptions(&r.Decoder, n, p.Is().Options, p)

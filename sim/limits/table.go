@@ -43,26 +43,37 @@ const (
 
 // What only some models leave out.
 const (
-	DiskError     Situation = "disk-error"     // a member's disk fails or is read-only for a while
-	OlderData     Situation = "older-data"     // a member starts on an earlier copy of its volume, beside members that have newer data
-	MixedVersions Situation = "mixed-versions" // members of different minor or major versions run together
-	ScaledUp      Situation = "scaled-up"      // a set of the database gets more members
-	ScaledDown    Situation = "scaled-down"    // … or fewer
-	ZoneLost      Situation = "zone-lost"      // several members, all those of one zone, are lost at once
-	PowerLoss     Situation = "power-loss"     // the nodes of all members lose their power at once
-	Hung          Situation = "hung"           // a member's process stands still, and goes on
+	DiskError      Situation = "disk-error"      // a member's disk fails or is read-only for a while
+	OlderData      Situation = "older-data"      // a member starts on an earlier copy of its volume, beside members that have newer data
+	MixedVersions  Situation = "mixed-versions"  // members of different minor or major versions run together
+	ScaledUp       Situation = "scaled-up"       // a set of the database gets more members
+	ScaledDown     Situation = "scaled-down"     // … or fewer
+	ZoneLost       Situation = "zone-lost"       // several members, all those of one zone, are lost at once
+	PowerLoss      Situation = "power-loss"      // the nodes of all members lose their power at once
+	Hung           Situation = "hung"            // a member's process stands still, and goes on
+	AllDown        Situation = "all-down"        // all of several members are down at once, and come back
+	PatchDowngrade Situation = "patch-downgrade" // as Downgrade, but only the third number of the version is lower
+)
+
+// What is no row of the table.
+const (
+	KeeperUnknown Situation = "keeper-unknown" // a set that the database relies on loses its majority, and the model does not know of that set
+	Declared      Situation = "declared"       // the model, or a profile, says so by itself
 )
 
 // Usual are the situations that every model has to answer for.
 var Usual = []Situation{OneEmpty, AllEmpty, KeeperEmpty, SecondBootstrap, NewAddresses, NoSuchName, DNSTimeout, DiskFull, Downgrade}
 
 // Situations are all that a run is searched for.
-var Situations = slices.Concat(Usual, []Situation{DiskError, OlderData, MixedVersions, ScaledUp, ScaledDown, ZoneLost, PowerLoss, Hung})
+var Situations = slices.Concat(Usual, []Situation{DiskError, OlderData, MixedVersions, ScaledUp, ScaledDown, ZoneLost, PowerLoss, Hung,
+	AllDown, PatchDowngrade})
 
-// Lack is what the real software may do in a situation that its model does not cover. Both fields are empty if that is not known.
+// Lack is what the real software may do in a situation that its model does not cover. It is empty if that is not known.
 type Lack struct {
 	Real   string `yaml:"real"`
 	Source string `yaml:"source"`
+
+	Beside []string `yaml:"beside"` // it applies only to pods with a container whose image's name matches one of these patterns
 }
 
 // model is a file of the table.

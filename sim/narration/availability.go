@@ -168,7 +168,8 @@ func (t *teller) matters(name string) bool {
 // lack is a period in which a set had no primary, or no Ready pod.
 type lack struct {
 	absence
-	of string // "primary"
+	of     string // "primary"
+	called string // the database
 }
 
 // worstDowntime returns the longest time in which a set lacked a primary or had no Ready pod, or nil.
@@ -181,18 +182,22 @@ func (t *teller) worstDowntime() (worst *lack) {
 	return worst
 }
 
-// lacks returns the times in which sets lacked a primary or had no Ready pod. A set that is shut down at the end lacks nothing.
+// lacks returns the times in which databases lacked a primary or had no Ready pod. One that is shut down at the end lacks nothing.
 func (t *teller) lacks() (found []*lack) {
 	for _, s := range t.mattering() {
-		all := t.leaderless(s.name)
-		for _, a := range s.dark {
-			all = append(all, lack{*a, "Ready pod"})
+		database := t.databaseOf(s.name)
+		sets := t.setsOf(database)
+		if s != sets[0] {
+			continue
 		}
-		if at := slices.IndexFunc(t.stalls, func(st *stall) bool { return setOf(st.name) == s.name && st.from < s.served }); at >= 0 {
-			all = append(all, lack{absence{s.name, t.stalls[at].from, s.served, false}, "Ready pod"})
+		all := t.leaderless(database)
+		for _, a := range t.allDark(sets) {
+			a.name = database
+			all = append(all, lack{absence: a, of: "Ready pod"})
 		}
 		for i := range all {
-			if l := &all[i]; l.until-l.from >= noticeable && (s.wanted() || !l.open) && !t.staged(l.from) {
+			if l := &all[i]; l.until-l.from >= noticeable && (t.runsAtEnd(database) || !l.open) && !t.staged(l.from) {
+				l.called = t.called(database)
 				found = append(found, l)
 			}
 		}
@@ -214,13 +219,13 @@ func (t *teller) leaderless(set string) (all []lack) {
 	for i := range t.Rec.Primaries {
 		if p := &t.Rec.Primaries[i]; p.Set == set && p.Part == "" {
 			if until >= 0 && p.From > until {
-				all = append(all, lack{absence{set, until, p.From, false}, t.office(set)})
+				all = append(all, lack{absence: absence{set, until, p.From, false}, of: t.office(set)})
 			}
 			until = max(until, p.Until)
 		}
 	}
 	if until >= 0 && until < t.Rec.Virtual {
-		all = append(all, lack{absence{set, until, t.Rec.Virtual, true}, t.office(set)})
+		all = append(all, lack{absence: absence{set, until, t.Rec.Virtual, true}, of: t.office(set)})
 	}
 	return all
 }
@@ -262,7 +267,7 @@ func (l *lack) availability() availability {
 		had = " has had no "
 	}
 	tone := toneOf(lasted, l.open)
-	return availability{fact{tone, l.name + had + l.of + " for " + words.Span(lasted)}, Figure{downtime, lasting(lasted, l.open), tone}}
+	return availability{fact{tone, l.called + had + l.of + " for " + words.Span(lasted)}, Figure{downtime, lasting(lasted, l.open), tone}}
 }
 
 // ofPods words how single pods fared, in a run in which no set was down as a whole.
@@ -292,7 +297,7 @@ func (t *teller) ofPods() availability {
 	case of.most > 1:
 		a.fact.text = fmt.Sprintf("%s of %s were unavailable at once, one of them for %s", words.Count(of.most, "pod"), of.name, words.Span(lasted))
 	case lasted < time.Minute:
-		a.fact, a.figure.Tone = fact{Plain, setOf(worst.name) + " stayed up, and no pod was away for more than " + words.Span(lasted)}, Good
+		a.fact, a.figure.Tone = fact{Plain, t.called(t.databaseOf(setOf(worst.name))) + " stayed up, and no pod was away for more than " + words.Span(lasted)}, Good
 	}
 	return a
 }

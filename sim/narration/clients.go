@@ -126,7 +126,7 @@ func (t *teller) database(client int) string {
 		selector := maps.Clone(service.Spec.Selector)
 		delete(selector, "role")
 		if pod := selector[appsv1.StatefulSetPodNameLabel]; pod != "" {
-			return trace.Name(c.Namespace, setOf(pod))
+			return t.databaseOf(trace.Name(c.Namespace, setOf(pod)))
 		}
 		var sets []string
 		for set := range store.All[*appsv1.StatefulSet](view) {

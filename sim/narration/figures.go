@@ -22,7 +22,7 @@ func (t *teller) lostWrites() Figure {
 	case n > 0:
 		return Figure{label, words.Thousands(n), Bad}
 	case t.countsWrites() && t.unknown():
-		return Figure{label, "unknown", Warn}
+		return Figure{label, unknown, Warn}
 	case t.countsWrites():
 		return Figure{label, "none", Good}
 	}

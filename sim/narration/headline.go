@@ -48,6 +48,8 @@ func (t *teller) facts(service fact) []fact {
 	return slices.DeleteFunc(all, func(f fact) bool { return f.text == "" })
 }
 
+var nothingLost, noWriteLost = fact{Good, "Nothing was lost"}, fact{Good, "No confirmed write was lost"}
+
 // worst returns the two worst facts of a run, and that nothing was lost if that is known.
 func (t *teller) worst(all []fact) []fact {
 	all = slices.DeleteFunc(all, func(f fact) bool { return f.text == "" })
@@ -56,11 +58,11 @@ func (t *teller) worst(all []fact) []fact {
 		all = all[:1]
 	}
 	if t.countsWrites() && requests.Lost(t.Rec) == 0 && !t.unknown() {
-		text := "Nothing was lost"
+		kept := nothingLost
 		if len(all) > 0 && all[0].tone == Bad { // of which "nothing" would say too much
-			text = "No confirmed write was lost"
+			kept = noWriteLost
 		}
-		all = append(all, fact{Good, text})
+		all = append(all, kept)
 	}
 	if len(all) == 0 && t.Rec.Scenario.Hub.Tool != "" {
 		return []fact{{Plain, "No cluster has got a StatefulSet from the hub"}}

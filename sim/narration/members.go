@@ -52,7 +52,7 @@ func (t *teller) tellMember(e *record.Event, halts map[string]*draft) {
 // tellPrimaries tells how sets lose and find their primaries.
 func (t *teller) tellPrimaries() {
 	for i := range t.Rec.Events {
-		if e := &t.Rec.Events[i]; e.Kind == trace.KindPrimary && !t.staged(e.At) && t.size(e, e.Name) > 0 {
+		if e := &t.Rec.Events[i]; e.Kind == trace.KindPrimary && !t.staged(e.At) && t.sizeOfAll(e, e.Name) > 0 {
 			t.tellPrimary(e)
 		}
 	}
@@ -104,7 +104,7 @@ func (t *teller) tellPrimary(e *record.Event) {
 			t.say(e, Plain, "The operator gives up on ", ref(f.OldPrimary), ": ", lost.Why)
 		}
 	case trace.VerbRefuse:
-		if t.size(e, e.Name) > 1 && t.failoverAt(e) != nil {
+		if t.sizeOfAll(e, e.Name) > 1 && t.failoverAt(e) != nil {
 			t.say(e, Warn, "The operator promotes nobody: ", e.Detail)
 		}
 	}
@@ -140,7 +140,7 @@ func (t *teller) tellSuccessor(p *record.Primary, old string) {
 			break
 		}
 	}
-	if e := t.Event(p.Because); tone == Bad || p.Pod != old || e == nil || t.size(e, p.Set) > 1 { // a lone pod is the primary whenever it runs
+	if e := t.Event(p.Because); tone == Bad || p.Pod != old || e == nil || t.sizeOfAll(e, p.Set) > 1 { // a lone pod is the primary whenever it runs
 		t.add(Moment{At: p.From, Seq: p.Because, Tone: tone}, text)
 	}
 }

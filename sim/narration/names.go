@@ -31,8 +31,9 @@ func (t *teller) office(set string) string {
 	return "primary"
 }
 
-// primaryOf returns the newest primary of a set just before an instant, or "".
+// primaryOf returns the newest primary of a set's database just before an instant, or "".
 func (t *teller) primaryOf(set string, at time.Duration) string {
+	set = t.databaseOf(set)
 	for i := range slices.Backward(t.Rec.Primaries) {
 		if p := &t.Rec.Primaries[i]; p.Set == set && p.Part == "" && p.From < at && at <= p.Until {
 			return p.Pod

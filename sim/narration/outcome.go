@@ -7,6 +7,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/condition"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/limits"
 	"statefulsim/sim/requests"
 )
 
@@ -19,6 +20,9 @@ type Outcome struct {
 	Word      string   // the result of the scenario as a test
 	Aside     string   // how the run compares with what the scenario expects; may be ""
 	Told      Told     // whether anybody would have been told; empty without alerting rules
+
+	// NotSimulated are the situations of the run that the models of its databases do not cover. The headline begins with the first.
+	NotSimulated []limits.Gap
 }
 
 // The results of a scenario as a test.
@@ -34,7 +38,10 @@ func (t *teller) outcome() Outcome {
 }
 
 func (t *teller) outcomeOf(headline []fact, figures []Figure) Outcome {
-	o := Outcome{Tone: Good, Figures: figures}
+	o := Outcome{Tone: Good, Figures: figures, NotSimulated: limits.Find(t.Rec)}
+	if len(o.NotSimulated) > 0 {
+		headline, o.Figures = doubted(headline, o.NotSimulated), doubtedFigures(figures)
+	}
 	for _, f := range headline {
 		o.Sentences = append(o.Sentences, finished(f.text))
 		if f.tone == Bad || f.tone == Warn && o.Tone != Bad {

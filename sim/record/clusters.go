@@ -22,6 +22,8 @@ func (r *Recording) Of(cluster string) *Recording {
 	of.Events = Only(r.Events, func(e Event) bool { return e.Cluster == cluster || e.Cluster == "" })
 	of.Frames = Only(r.Frames, func(f Frame) bool { return f.Cluster == cluster })
 	of.Processes = Only(r.Processes, func(p Process) bool { return p.Cluster == cluster })
+	of.Lives = Only(r.Lives, func(l Life) bool { return l.Cluster == cluster })
+	of.FailedLookups = Only(r.FailedLookups, func(l FailedLookup) bool { return l.Cluster == cluster })
 	of.Doubles = Only(r.Doubles, func(d Double) bool { return d.Cluster == cluster })
 	of.SplitBrains = Only(r.SplitBrains, func(s SplitBrain) bool { return s.Cluster == cluster || s.Sides != nil })
 	of.Failovers = Only(r.Failovers, func(f Failover) bool { return f.Cluster == cluster })

@@ -38,6 +38,7 @@ type Recording struct {
 	Notes        []Noted // the answers to the scenario's notes, in its order
 	Violations   []Violation
 	Processes    []Process     // in the order in which they started
+	Lives        []Life        // of the members of databases, likewise
 	Doubles      []Double      // in the order in which they began
 	SplitBrains  []SplitBrain  // likewise
 	Broken       []Violation   // those that the scenario declares in breaks, which do not fail the run
@@ -58,6 +59,8 @@ type Recording struct {
 	Destroyed    []LostWrite            // in a drill with such writes: those that are on no disk either
 	Copies       []trace.Kept           // what became of the files in which Jobs keep copies of databases, in order
 	Pods         []PodState             // at the end, by cluster and name
+
+	FailedLookups []FailedLookup // in order of time
 
 	Agreement *Agreement // with the dump from which the run began; nil if there is none
 
@@ -193,8 +196,8 @@ type Violation struct {
 
 // Failover is the loss of a primary, with the phases until its replacement serves.
 type Failover struct {
-	Cluster                string // "" in a run with only one
-	Set                    string
+	Cluster                string        // "" in a run with only one
+	Set                    string        // after which the database is named: the one that its other sets join
 	Part                   string        // of the data; "" is all of it
 	At                     time.Duration // when the old primary was lost
 	Cause                  string        // the detail of the event that caused it

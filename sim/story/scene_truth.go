@@ -133,9 +133,9 @@ func (now *instant) processesOf(pod *corev1.Pod) (running int, frozen bool) {
 	return running, frozen
 }
 
-// replaced reports whether another pod of the set takes the writes, and this one takes none.
+// replaced reports whether another pod of the database takes the writes, and this one takes none.
 func (now *instant) replaced(p *Pod) (other bool) {
-	set, name := trace.Name(p.Namespace, p.Set), trace.Name(p.Namespace, p.Name)
+	set, name := trace.Name(p.Namespace, now.story.Rec.Scenario.DatabaseOf(p.Namespace, p.Set)), trace.Name(p.Namespace, p.Name)
 	for _, primary := range now.story.index.primaries[set] {
 		if now.within(primary.From, primary.Until) {
 			if primary.Pod == name {

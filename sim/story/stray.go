@@ -179,10 +179,10 @@ func (now *instant) rivals(pod string) (others []string) {
 		if until == 0 {
 			until = now.story.Rec.Virtual
 		}
-		if set, _ := identity.OfName(pod); set != s.Set || !now.within(s.From, until) {
-			continue
-		}
-		if !slices.Contains(s.Names, pod) {
+		namespace, name := trace.SplitName(pod)
+		set, _ := identity.OfName(name)
+		own := trace.Name(namespace, now.story.Rec.Scenario.DatabaseOf(namespace, set)) == s.Set
+		if !own || !now.within(s.From, until) || !slices.Contains(s.Names, pod) {
 			continue
 		}
 		for i, name := range s.Names {

@@ -93,17 +93,7 @@ settings:
   keyFile: {keys: [keyFile, security.keyFile]}
 traits: {syncs: true, source: "MongoDB manual, writeConcernMajorityJournalDefault"}
 modes:
-- name: sidecar
-  when: sidecar
-  shape: quorum
-  model: mongodb
-  what: &elects elect a primary and commit each write to a majority
-  notSimulated:
-    all-killed: &byForce while there is no primary, one pod's sidecar force-removes the members that it cannot reach and may continue without the newest data
-    all-dark: *byForce
-    all-stopped: *byForce
-  examples: [&withSidecar {replicas: 3, args: [--replSet, rs], pod: {containers: [{name: s, image: cvallance/mongo-k8s-sidecar}]}}]
-- {name: replica-set, when: "replSet != '' || byImage", shape: quorum, model: mongodb, what: *elects, once: rs.initiate(), examples: [{args: [--replSet, rs]}]}
+- {name: replica-set, when: "replSet != '' || byImage", shape: quorum, model: mongodb, what: elect a primary and commit each write to a majority, once: rs.initiate(), examples: [{args: [--replSet, rs]}]}
 - {name: separate, shape: separate}
 probes:
   offers: [{command: "mongosh{{port == 27017 ? '' : ' --port ' + string(port)}} --quiet --eval db.adminCommand('ping')"}]
@@ -152,7 +142,9 @@ pitfalls:
   why: After a full outage it may continue without the newest data; the others then drop the writes that only they have.
   hint: remove the sidecar once all members are in the replica set; MongoDB remembers them
   source: "cvallance/mongo-k8s-sidecar: src/lib/worker.js"
-  examples: {fires: [*withSidecar], silent: [{replicas: 3, args: [--replSet, rs]}]}
+  examples:
+    fires: [&withSidecar {replicas: 3, args: [--replSet, rs], pod: {containers: [{name: s, image: cvallance/mongo-k8s-sidecar}]}}]
+    silent: [{replicas: 3, args: [--replSet, rs]}]
 - id: does-not-start
   name: old-sidecar
   severity: should

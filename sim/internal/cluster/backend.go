@@ -80,7 +80,7 @@ func (c *Cluster) Turned(service store.Key, ip string) error {
 		}
 	}
 	if s.Runs.Stores() {
-		if own := lang.DatabaseOf(of, c.databasesBehind(of)); own != nil && store.KeyOf(own) != s.Set {
+		if own := lang.DatabaseOf(of, c.databasesBehind(of)); own != nil && c.Scenario.DatabaseOf(own.Namespace, own.Name) != s.Database().Name {
 			return c.turn(s, of, workload.ErrForeign, "it is a member of another database than "+own.Name)
 		}
 		return nil

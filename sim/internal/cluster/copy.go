@@ -165,7 +165,7 @@ func (p *Process) alter(request any, answer workload.Reply) {
 	copier, copies := p.Program.(workload.Copier)
 	logger, logs := p.Program.(workload.Logger)
 	if _, reads := request.(workload.ReadLog); !reads {
-		p.cluster().Altered[p.Sandbox.Set] = true
+		p.cluster().Altered[p.Sandbox.Database()] = true
 	}
 	switch r := request.(type) {
 	case workload.LoadCopy:

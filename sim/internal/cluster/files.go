@@ -2,9 +2,11 @@ package cluster
 
 import (
 	"encoding/json"
+	"io/fs"
 	"path/filepath"
 
 	"statefulsim/sim/internal/database/release"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 	"statefulsim/volume/files"
 )
@@ -14,7 +16,7 @@ const releaseFile = "release"
 
 // refusesFiles returns why a database does not start on the files of its volume, or nil. If it starts, they are its own from now on.
 func (p *Process) refusesFiles() *trace.Incompatible {
-	own := release.Of(p.Sandbox.spec(p.Container).Image)
+	own := release.Of(p.Image())
 	disks := p.cluster().Disks
 	if own.Major == 0 || p.disk == "" || disks.OpenFault(p.disk) != nil {
 		return nil
@@ -38,3 +40,24 @@ func (p *Process) refusesFiles() *trace.Incompatible {
 	}
 	return nil
 }
+
+// hasFiles reports whether the process is a member of a database, and has any files.
+func (p *Process) hasFiles() (has bool) {
+	if _, member := p.Program.(workload.Member); !member {
+		return false
+	}
+	_ = files.WalkDir(p.dir(), func(_ string, entry fs.DirEntry, err error) error { // without a directory there are no files
+		if err != nil || entry.IsDir() || entry.Name() == releaseFile {
+			return err
+		}
+		has = true
+		return fs.SkipAll
+	})
+	return has
+}
+
+// Image returns the image of the process's container.
+func (p *Process) Image() string { return p.Sandbox.spec(p.Container).Image }
+
+// SharesDisk reports whether two processes have their data on the same disk, or both on none.
+func (p *Process) SharesDisk(other *Process) bool { return p.disk == other.disk }

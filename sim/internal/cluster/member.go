@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -13,9 +14,14 @@ import (
 	"statefulsim/sim/trace"
 )
 
-// Part returns a part of the data of the process's set.
+// Database returns the set after which the pod's database is named: the one that its own set joins, or else that itself.
+func (s *Sandbox) Database() store.Key {
+	return store.Key{Kind: s.Set.Kind, Namespace: s.Set.Namespace, Name: cmp.Or(s.Runs.Joins, s.Set.Name)}
+}
+
+// Part returns a part of the data of the process's database.
 func (p *Process) Part(name string) workload.Part {
-	return workload.Part{Set: p.Sandbox.Set, Name: name}
+	return workload.Part{Set: p.Sandbox.Database(), Name: name}
 }
 
 // State returns the state of a process that is a member of a database.
@@ -56,11 +62,9 @@ func (c *Cluster) roster(key store.Key) workload.Roster {
 }
 
 func (s *seat) Fellows() (all []workload.Member) {
-	seen, scenario, own := map[string]bool{}, s.p.cluster().Scenario, s.self.Set
-	database := scenario.DatabaseOf(own.Namespace, own.Name)
+	seen := map[string]bool{}
 	for _, p := range slices.Backward(s.p.cluster().Members) {
-		set := p.Sandbox.Set
-		same := set == own || set.Namespace == own.Namespace && scenario.DatabaseOf(set.Namespace, set.Name) == database
+		same := p.Sandbox.Database() == s.p.Sandbox.Database() && p.Sandbox.Runs.Watches() == s.p.Sandbox.Runs.Watches()
 		if name := p.Sandbox.Name(); same && !seen[name] {
 			if seen[name] = true; p.Stored() {
 				all = append(all, p.Program.(workload.Member))

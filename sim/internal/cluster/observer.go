@@ -36,6 +36,7 @@ type Observer interface {
 
 	// Reports of database members about themselves: see workload.Standing.
 	Opened(p *Process)
+	Unresolved(p *Process, name string, answered bool)
 	MembersChanged()
 	Serves(p *Process, part string, cause int)
 	TakesWrites(p *Process, part string, takes bool, cause int)

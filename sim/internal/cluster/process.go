@@ -43,6 +43,9 @@ type Process struct {
 	beats     *pulse        // of its database, once it has ticks
 	need      need
 
+	FoundNoFiles bool // when it booted; it means something only for a member of a database
+	LeftFiles    bool // when it ended; likewise
+
 	deleted   string                    // the name of that of the simulated clients, while somebody has deleted it
 	databases map[string]*workload.Copy // those besides that of the simulated clients, which others have created or filled
 }
@@ -109,6 +112,7 @@ func (p *Process) boot() {
 	p.whenRunning(func() {
 		if !p.Ended && !p.stopping && !p.park() {
 			p.booted = true
+			p.FoundNoFiles = !p.hasFiles()
 			p.takeOrders()
 			p.Program.Boot()
 		}
@@ -235,7 +239,7 @@ func (p *Process) End(verb, reason string, level trace.Level) {
 
 func (p *Process) end(e trace.Event) {
 	c := p.cluster()
-	p.Ended = true
+	p.Ended, p.LeftFiles = true, p.booted && p.hasFiles()
 	p.dropHangs()
 	if p.beats != nil {
 		p.beats.stir(c.Now())

@@ -123,7 +123,12 @@ func (s *seat) Exit(reason string, code int32, level trace.Level) {
 func (s *seat) place() network.Place { return s.p.Sandbox.Place }
 
 func (s *seat) Resolve(name string, done func(ips []string, err error)) {
-	s.p.resolve(s.names, name, done)
+	s.p.resolve(s.names, name, func(ips []string, err error) {
+		if s.member {
+			s.p.noteLookup(name, err)
+		}
+		done(ips, err)
+	})
 }
 
 func (s *seat) Forget(name string) { s.names.Learn(s.Time(), name, nil, 0) }
@@ -192,7 +197,7 @@ func (s *Sandbox) Deliver(message any) (taken bool) {
 // The following methods report the state of a set's member, to track failovers.
 
 func (s *seat) Changed()                         { s.p.cluster().observer.MembersChanged() }
-func (s *seat) Replaced()                        { s.p.cluster().Altered[s.self.Set] = true }
+func (s *seat) Replaced()                        { s.p.cluster().Altered[s.p.Sandbox.Database()] = true }
 func (s *seat) Serves(part string, cause int)    { s.p.cluster().observer.Serves(s.p, part, cause) }
 func (s *seat) Lost(part string, why trace.Lost) { s.p.cluster().observer.Lost(s.p, part, why) }
 func (s *seat) Missed(part string, cause int)    { s.p.cluster().observer.Missed(s.p.Part(part), cause) }

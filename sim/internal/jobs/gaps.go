@@ -26,8 +26,11 @@ func (g Gap) String() string {
 	return g.Of + ": " + g.What
 }
 
-// IsGap reports whether an event says that something is not simulated.
+// IsGap reports whether an event says that something is not simulated. What members of databases say is for package limits.
 func IsGap(e *record.Event) bool {
+	if e.Kind == trace.KindMember || e.Kind == trace.KindInstance || e.Kind == trace.KindPeer {
+		return false
+	}
 	skipped, _ := e.Data.(trace.Skipped)
 	return e.Reason == trace.ReasonUndecided || e.Reason == trace.ReasonSkipped && skipped.Unsimulated
 }
