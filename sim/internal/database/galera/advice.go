@@ -2,6 +2,7 @@ package galera
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 
 	"statefulsim/scenarios/lang"
@@ -65,32 +66,50 @@ func (s *Server) advise() {
 	s.trouble.Remedies = s.beginFrom(best)
 }
 
+// action returns one of the runbooks, for a member.
+func (s *Server) action(runbook, pod string, roles trace.Roles) trace.Action {
+	roles[trace.Subject] = []string{pod}
+	return trace.Action{Runbook: "mariadb-galera/" + runbook, Roles: roles, Given: map[string]string{"begins": s.begins}}
+}
+
+// those returns the members for which something holds, by their names.
+func (s *Server) those(holds func(*Server) bool) (names []string) {
+	for _, f := range mysqld.Fellows[*Server](s.Node) {
+		if holds(f) {
+			names = append(names, f.ID)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
 // beginFrom returns the ways to a new Primary component. The most advanced member may be on a node that is gone, so while it does not run, this
 // member is the second choice.
 func (s *Server) beginFrom(best *Server) []trace.Remedy {
-	why := best.ID + " has the highest position (mariadbd --wsrep-recover shows it)"
+	why := best.ID + " has the highest position in the simulation"
 	if best.state.Safe {
 		why = best.ID + " has safe_to_bootstrap: 1"
 	}
-	all := []trace.Remedy{best.toBegin(why + ", so it begins and the others join it")}
+	all := []trace.Remedy{best.toBegin("bootstrap", why)}
 	if best != s && !best.Running() {
-		second := s.toBegin("only if " + best.ID + " cannot start: only one member may begin, and any writes that " + s.ID + " lacks are lost")
+		second := s.toBegin("bootstrap-alone", "only if "+best.ID+" cannot start: only one member may bootstrap, and any writes that "+s.ID+" lacks are lost")
 		second.Loses = best.compare(s) > 0
 		all = append(all, second)
 	}
 	return all
 }
 
-// toBegin returns the remedy by which this member begins.
-func (s *Server) toBegin(why string) trace.Remedy {
+// toBegin returns the remedy by which this member begins. The runbook is for the case that it takes no SQL.
+func (s *Server) toBegin(runbook, why string) trace.Remedy {
 	if s.answers() {
-		return trace.Remedy{Steps: []trace.Order{{Pod: s.ID, Command: pcBootstrap, Statement: true}}, Note: why}
+		return trace.Remedy{Action: s.action("make-primary", s.ID, trace.Roles{"answering": s.those((*Server).answers)}),
+			Steps: []trace.Order{{Pod: s.ID, Command: pcBootstrap}}, Note: why}
 	}
 	steps := []trace.Order{{Pod: s.ID, Command: setSafe}, {Pod: s.ID, Command: newCluster}}
 	if s.state.Safe {
 		steps = steps[1:]
 	}
-	return trace.Remedy{Steps: steps, Note: s.howToBegin(s.ID, s.state.Safe) + "; " + why}
+	return trace.Remedy{Action: s.action(runbook, s.ID, trace.Roles{}), Steps: steps, Note: why}
 }
 
 // whoIsSafe says which member of a cluster that has stopped may begin it again.
@@ -110,12 +129,12 @@ func (s *Server) notSafe() *trace.Trouble {
 	join := trace.Order{Pod: s.ID, Command: plainStart}
 	best, running := s.survey()
 	if running {
-		t.Remedies = []trace.Remedy{{Steps: []trace.Order{join}, Note: s.howToJoin() + "; the cluster still runs, and " + s.ID + " then joins it"}}
+		t.Remedies = []trace.Remedy{{Action: s.action("join", s.ID, trace.Roles{}), Steps: []trace.Order{join}, Note: "the cluster still runs"}}
 		return t
 	}
 	t.Rule, t.Remedies = t.Rule+" "+s.whoIsSafe(), s.beginFrom(best)
 	if first := &t.Remedies[0]; best != s && s.begins == lang.BeginsFirst { // the other scripts find the new cluster
-		first.Steps, first.Note = append(first.Steps, join), first.Note+"; "+s.ID+" must no longer begin"
+		first.Steps, first.Note = append(first.Steps, join), first.Note+"; "+s.ID+" must no longer bootstrap"
 	}
 	return t
 }
@@ -126,7 +145,8 @@ func (s *Server) noPrimaryView() *trace.Trouble {
 			"deletes that file, so after an orderly stop of all members somebody has to begin. Here that is " + s.beginner + "."}
 	if best, running := s.survey(); !running {
 		if best.state.Cluster == 0 {
-			t.Remedies = []trace.Remedy{{Steps: []trace.Order{{Pod: s.first, Command: newCluster}}, Note: s.howToBegin(s.first, true) + "; no member has begun the cluster yet"}}
+			t.Remedies = []trace.Remedy{{Action: s.action("bootstrap-empty", s.first, trace.Roles{}),
+				Steps: []trace.Order{{Pod: s.first, Command: newCluster}}, Note: "no member has any data"}}
 		} else {
 			t.Rule, t.Remedies = t.Rule+" "+s.whoIsSafe(), s.beginFrom(best)
 		}
@@ -137,6 +157,6 @@ func (s *Server) noPrimaryView() *trace.Trouble {
 func (s *Server) reversedHistory(ahead int) *trace.Trouble {
 	return &trace.Trouble{Says: "reversing history: this member has applied more writes than the Primary component", Source: "codership/galera: gcs/src/gcs_group.cpp",
 		Rule: "A member aborts if it is ahead of the cluster that it joins. That happens when the cluster was begun from a member that was behind.",
-		Remedies: []trace.Remedy{{Steps: []trace.Order{{Pod: s.ID, Command: discardState}}, Loses: true,
-			Note: "remove the file " + fromDebugPod(s.ID) + "; " + s.ID + " then takes a full copy, so first save its data: it is " + strconv.Itoa(ahead) + " writes ahead"}}}
+		Remedies: []trace.Remedy{{Action: s.action("resync", s.ID, trace.Roles{"via": {s.installed.Source}}),
+			Steps: []trace.Order{{Pod: s.ID, Command: discardState}}, Loses: true, Note: s.ID + " is " + strconv.Itoa(ahead) + " writes ahead"}}}
 }

@@ -2,7 +2,6 @@ package galera
 
 import (
 	"errors"
-	"slices"
 	"strings"
 	"time"
 
@@ -60,10 +59,15 @@ func (s *Server) Start() {
 		s.startAs(first)
 	case s.begins == lang.BeginsLast:
 		s.startAs(s.state.Safe && (first || s.state.Cluster != 0))
-	default:
-		s.startAs(first && !slices.ContainsFunc(mysqld.Fellows[*Server](s.Node), func(f *Server) bool { return f.state.Cluster != 0 }))
+	case s.begins == lang.BeginsOperator:
+		s.startAs(first && s.those((*Server).hasData) == nil)
+	default: // a person bootstraps a new set, but does not come back when its volumes are lost
+		isNew := s.those((*Server).hasData) == nil && !mysqld.Remembered(s.Node, (*Server).hasData)
+		s.startAs(first && (isNew || s.foundsEmpty && !s.hasData()))
 	}
 }
+
+func (s *Server) hasData() bool { return s.state.Cluster != 0 }
 
 // startAs starts the server, with --wsrep-new-cluster or without.
 func (s *Server) startAs(begins bool) {

@@ -113,7 +113,8 @@ func TestQuorumCountsFromTheLastView(t *testing.T) {
 	require.ErrorIs(t, err, errNotReady)
 
 	remedy := c.State(0).Trouble.Remedies[0]
-	require.Equal(t, []trace.Order{{Pod: "db-0", Command: pcBootstrap, Statement: true}}, remedy.Steps)
+	require.Equal(t, []trace.Order{{Pod: "db-0", Command: pcBootstrap}}, remedy.Steps)
+	require.Equal(t, "mariadb-galera/make-primary", remedy.Action.Runbook)
 	c.follow(remedy)
 	require.NoError(t, c.writes(0))
 }
@@ -268,11 +269,8 @@ func TestCommandsRefuse(t *testing.T) {
 	require.ErrorContains(t, c.Admin(1, discardState), "Primary")
 }
 
-func TestNotesFitTheSetup(t *testing.T) {
-	for told, how := range map[string]string{
-		"wsrep-new-cluster=true":               "debug pod that mounts the claim of db-0, then add --wsrep-new-cluster",
-		"MARIADB_GALERA_CLUSTER_BOOTSTRAP=yes": "bootstrapFromNode=0, forceSafeToBootstrap=true",
-	} {
+func TestNobodyIsSafeAfterACrashOfAll(t *testing.T) {
+	for _, told := range []string{"wsrep-new-cluster=true", "MARIADB_GALERA_CLUSTER_BOOTSTRAP=yes"} {
 		c := start(t, lab.Setup{Told: told}, lang.GaleraSettings{})
 		require.Contains(t, c.Story(trace.Headline), "begins: first, inferred from the manifest")
 		c.client.End()
@@ -281,6 +279,35 @@ func TestNotesFitTheSetup(t *testing.T) {
 		c.Start(0)
 		c.Run(5 * time.Second)
 		require.Contains(t, c.quit(0).Rule, "No member with data has safe_to_bootstrap: 1")
-		require.Contains(t, c.quit(0).Remedies[0].Note, how)
+		require.Equal(t, trace.Action{Runbook: "mariadb-galera/bootstrap", Roles: trace.Roles{trace.Subject: {"db-0"}},
+			Given: map[string]string{"begins": lang.BeginsFirst}}, c.quit(0).Remedies[0].Action)
 	}
+}
+
+func TestNobodyBootstrapsWhenAllVolumesAreLost(t *testing.T) {
+	c := usual(t)
+	c.Kill(c.All()...)
+	for _, i := range c.All() {
+		c.Empty(i)
+	}
+	c.Start(c.All()...)
+	c.Run(time.Minute)
+	require.Equal(t, "failed to reach primary view", c.quit(0).Says)
+	c.follow(c.quit(0).Remedies[0])
+	c.Start(1, 2)
+	c.recovers()
+}
+
+func TestAScriptThatBootstrapsOnAnEmptyVolume(t *testing.T) {
+	c := start(t, lab.Setup{Script: "[ -d /data/mysql ] || set -- --wsrep-new-cluster; exec mariadbd $@",
+		Spec: corev1.Container{VolumeMounts: []corev1.VolumeMount{{Name: "data", MountPath: "/data"}}}}, lang.GaleraSettings{})
+	c.Stop(0)
+	c.Start(0)
+	c.recovers()
+	c.Kill(0)
+	c.Empty(0)
+	c.Start(0)
+	c.Run(30 * time.Second)
+	require.Equal(t, []string{"db-0"}, c.State(0).Voters)
+	require.Equal(t, []string{"db-1", "db-2"}, c.State(1).Voters)
 }

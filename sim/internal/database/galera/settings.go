@@ -12,6 +12,7 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
+	manifest "statefulsim/scenarios/settings"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/database/mysqld"
 	"statefulsim/sim/internal/workload"
@@ -20,12 +21,12 @@ import (
 
 // settings is the configuration of a member.
 type settings struct {
-	listed   []string
-	begins   string
-	beginner string // begins, in words
-	bitnami  bool
-	first    string // the member that a start script prefers
-	unsafely bool   // the script sets safe_to_bootstrap itself
+	listed      []string
+	begins      string
+	beginner    string // begins, in words
+	first       string // the member that a start script prefers
+	unsafely    bool   // the script sets safe_to_bootstrap itself
+	foundsEmpty bool   // the script bootstraps whenever the first member has no data, without looking for the others
 
 	suspectTicks, inactiveTicks, waitTicks int
 
@@ -44,7 +45,6 @@ func readSettings(n *member.Node) settings {
 		listed:        n.Listed(),
 		begins:        cmp.Or(options.Begins, whoBegins(first, n.Pod)),
 		first:         trace.Name(n.Pod.Namespace, n.Set.Name+"-"+strconv.Itoa(first.Ordinal)),
-		bitnami:       ofBitnami(config) || strings.Contains(n.Image(), "bitnami"),
 		unsafely:      options.ForceBootstrap || forces(first),
 		suspectTicks:  int(suspect / checkPeriod),
 		inactiveTicks: int(max(period(config, "evs.inactive_timeout", 15*time.Second), suspect+5*joinRetransTime) / checkPeriod),
@@ -55,6 +55,9 @@ func readSettings(n *member.Node) settings {
 		flushesCommits: options.FlushLog == lang.FlushCommit || options.FlushLog == "" && config.Number(1, "innodb_flush_log_at_trx_commit")%2 == 1,
 	}
 	s.beginner = mysqld.Beginner(s.begins, options.Begins)
+	if s.foundsEmpty = s.begins == lang.BeginsPerson && whoBegins(first, n.Pod) == lang.BeginsPerson && foundsWhenEmpty(first); s.foundsEmpty {
+		s.beginner = "the first member, whenever its volume is empty (inferred from the manifest)"
+	}
 	// MariaDB's default method is rsync. Bitnami's and Percona's images use a backup tool, which lets the donor go on.
 	method := config.Text("wsrep_sst_method")
 	withTool := strings.Contains(n.Image(), "bitnami") || strings.Contains(n.Image(), "percona")
@@ -109,10 +112,20 @@ func whoBegins(first *workload.Settings, pod *corev1.Pod) string {
 		return lang.BeginsLast
 	case script && start.Matches(looksAround):
 		return lang.BeginsFirstAlone
-	case founds:
+	case founds && !foundsWhenEmpty(first):
 		return lang.BeginsFirst
 	}
 	return lang.BeginsPerson
+}
+
+// foundsWhenEmpty reports whether a later start bootstraps, but only if a file on the volume is missing.
+func foundsWhenEmpty(first *workload.Settings) bool {
+	founding := slices.DeleteFunc(slices.Clone(first.Restarts()), func(way *manifest.Way) bool {
+		return !slices.ContainsFunc(way.Commands, func(c manifest.Command) bool {
+			return workload.Typed(strings.Join(c.Words, " ")).Uses("wsrep-new-cluster", "galera_new_cluster")
+		})
+	})
+	return len(founding) > 0 && !slices.ContainsFunc(founding, func(way *manifest.Way) bool { return len(way.Absent) == 0 })
 }
 
 // period reads a duration like PT1M30S.

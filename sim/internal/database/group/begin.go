@@ -43,6 +43,7 @@ func (s *Server) Start() {
 	case s.inGroup() || s.attempt != 0:
 	case first && s.begins == lang.BeginsFirst:
 		s.bootstrap()
+		s.TellFact(trace.Normal, trace.VerbLog, "", bootstrapsBlindly, s.secondGroup())
 	case first && s.begins == lang.BeginsFirstAlone:
 		s.startReplication()
 		s.After(scriptPatience, func() {
@@ -50,14 +51,38 @@ func (s *Server) Start() {
 				s.bootstrap()
 			}
 		})
-	case first && !slices.ContainsFunc(s.fellows(), func(f *Server) bool { return f.last.Group != 0 || f.inGroup() }):
+	case first && s.isNew():
 		s.bootstrap()
+	case fresh && mysqld.Remembered(s.Node, func(old *Server) bool { return old.ID == s.ID && old.wasMember() }):
+		s.startEmptied()
 	case s.startsOnBoot || fresh:
 		s.startReplication()
 	default:
 		s.writable = !s.readOnly
 	}
 	s.advise()
+}
+
+func (s *Server) wasMember() bool { return s.last.Group != 0 }
+
+// isNew reports whether the first group is yet to be bootstrapped. An operator does that again when all volumes are lost; a person does not.
+func (s *Server) isNew() bool {
+	return s.those(func(f *Server) bool { return f.wasMember() || f.inGroup() }) == nil &&
+		(s.begins == lang.BeginsOperator || !mysqld.Remembered(s.Node, (*Server).wasMember))
+}
+
+// startEmptied starts a server that has lost its volume, and with that what a person had set up on it.
+func (s *Server) startEmptied() {
+	switch {
+	case s.setsUp:
+	case s.plainImage:
+		s.unprepared, s.writable = true, !s.startsOnBoot && !s.readOnly
+		return
+	default:
+		s.Tell(trace.Headline, trace.VerbSkip, trace.ReasonUndecided,
+			"it joins with an empty volume; a real server does so only if its image sets the credentials for distributed recovery")
+	}
+	s.startReplication()
 }
 
 func (s *Server) fellows() []*Server {
@@ -144,7 +169,7 @@ func (s *Server) orphaned() bool {
 func (s *Server) rebootHere() {
 	s.bootstrap()
 	for _, f := range s.fellows() {
-		if f != s && f.Running() {
+		if f != s && f.Running() && !f.unprepared {
 			s.SendAt(f.IP, rejoin{})
 		}
 	}

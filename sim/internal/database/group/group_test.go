@@ -159,6 +159,9 @@ func TestServersTakeWritesAlone(t *testing.T) {
 	require.ErrorContains(t, c.Admin(2, forceMembers+"'db-1.db:33061,db-2.db:33061'"), "not a member that db-2 can reach")
 	c.follow(2)
 	require.Equal(t, 2, c.Leader())
+	require.Equal(t, "mysql/clone", c.State(1).Trouble.Remedies[0].Action.Runbook)
+	require.NoError(t, c.Admin(1, start))
+	c.Run(10 * time.Second)
 	require.Contains(t, c.State(1).Trouble.Says, "more executed transactions")
 	c.follow(1)
 	require.Equal(t, "SECONDARY", c.State(1).Role)
@@ -190,7 +193,7 @@ func TestForcingBringsAllBack(t *testing.T) {
 	c := told(t, "super_read_only=ON")
 	c.Kill(1, 2)
 	c.Run(20 * time.Second)
-	require.Equal(t, []trace.Order{{Pod: "db-0", Command: forceMembers + "'db-0'", Statement: true}, {Pod: "db-0", Command: unforce, Statement: true}}, c.State(0).Trouble.Remedies[0].Steps)
+	require.Equal(t, []trace.Order{{Pod: "db-0", Command: forceMembers + "'db-0'"}, {Pod: "db-0", Command: unforce}}, c.State(0).Trouble.Remedies[0].Steps)
 	c.Start(1, 2)
 	c.Run(2 * time.Minute)
 	c.follow(0)
@@ -208,4 +211,32 @@ func TestOneServerBeginsAloneOnlyIfOthersAreMissing(t *testing.T) {
 	for i := range c.Members {
 		require.Len(t, c.State(i).Trouble.Remedies, 1)
 	}
+}
+
+func TestAnEmptyServerJoinsOnlyIfSomethingSetsItUp(t *testing.T) {
+	const script = `mysql -e "CHANGE REPLICATION SOURCE TO SOURCE_USER='r' FOR CHANNEL 'group_replication_recovery'"`
+	for text, joins := range map[string]bool{"": false, script: true} {
+		c := form(t, lab.Setup{Script: text, Spec: corev1.Container{Image: "mysql:9.6"}}, lang.GroupSettings{})
+		c.Stop(2)
+		c.Empty(2)
+		c.Start(2)
+		if require.Equal(t, joins, c.Until(3*time.Minute, c.Whole)); !joins {
+			require.Contains(t, c.State(2).Trouble.Says, "credentials")
+			c.follow(2)
+			c.recovers()
+		}
+		require.Empty(t, c.Lost())
+	}
+}
+
+func TestNobodyBootstrapsWhenAllVolumesAreLost(t *testing.T) {
+	c := told(t, "super_read_only=ON")
+	c.Kill(c.All()...)
+	for _, i := range c.All() {
+		c.Empty(i)
+	}
+	c.Start(c.All()...)
+	c.Run(3 * time.Minute)
+	require.ErrorIs(t, c.writes(0), errReadOnly)
+	require.Equal(t, "mysql/bootstrap-empty", c.State(0).Trouble.Remedies[0].Action.Runbook)
 }

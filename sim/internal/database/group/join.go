@@ -51,6 +51,8 @@ type joining struct {
 	tries    int   // of auto-rejoin, that are left
 	pause    int   // ticks until the next one
 	diverged bool  // the group has refused it for its transactions
+
+	unprepared bool // it has no credentials for distributed recovery
 }
 
 // startReplication is START GROUP_REPLICATION. The server is read-only while it tries.
@@ -59,6 +61,7 @@ func (s *Server) startReplication() {
 		return
 	}
 	s.attempt, s.tried, s.pause, s.writable, s.diverged = s.Host.Now(), 0, 0, false, false
+	s.unprepared = false
 	s.callSeeds()
 }
 

@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/imageref"
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
@@ -22,6 +23,8 @@ type settings struct {
 	begins, first string
 	beginner      string // begins, in words
 	weight        int
+	setsUp        bool // a script or an operator prepares an empty server for the group
+	plainImage    bool // the image is known not to
 
 	startsOnBoot, readOnly, aborts         bool
 	expelTicks, majorityTicks, rejoinTries int
@@ -46,10 +49,18 @@ func readSettings(n *member.Node) settings {
 		rejoinTries:   config.Number(3, "group_replication_autorejoin_tries"),
 	}
 	s.beginner = mysqld.Beginner(s.begins, options.Begins)
+	s.setsUp = s.begins != lang.BeginsPerson || config.Start().Uses(start, "group_replication_recovery", "addInstance") || hasInitScripts(config)
+	s.plainImage = imageref.Parse(n.Image()).Name == "mysql"
 	if s.begins == lang.BeginsOperator {
 		s.startsOnBoot, s.readOnly = true, true
 	}
 	return s
+}
+
+// hasInitScripts reports whether the image's entrypoint runs anything on an empty volume.
+func hasInitScripts(config *workload.Settings) bool {
+	way := config.Ways[0].Way
+	return way != nil && len(way.Files.Glob("/docker-entrypoint-initdb.d/*")) > 0
 }
 
 // withStatements adds the variables that a script sets alike for all pods once the server runs.

@@ -19,6 +19,7 @@ const (
 )
 
 var (
+	errInitiated = errors.New("already initialized")
 	errNoHeir    = errors.New("no electable secondaries caught up")
 	errYielding  = errors.New("this node is already in the process of stepping down")
 	errListed    = errors.New("found two member configurations with same host field")
@@ -26,6 +27,8 @@ var (
 	errOwnSeat   = errors.New("the new configuration needs this member, as one that can be elected")
 	errUnsettled = errors.New("the current configuration is not majority committed")
 )
+
+const initiate = "rs.initiate()"
 
 // host finds the pods in a command: db-1, or "db-1.db:27017".
 var host = lazy.Regexp(`["'(\[, ]([a-z0-9-]+-\d+)\b`)
@@ -39,6 +42,11 @@ func (s *Server) Command(command string, done func(error)) {
 	switch call, _, _ := strings.Cut(command, "("); {
 	case call == "rs.reconfig" && strings.Contains(strings.ReplaceAll(command, " ", ""), "force:true"):
 		done(s.force(names))
+	case call == "rs.initiate" && (s.Config != nil || s.seesSet()):
+		done(errInitiated)
+	case call == "rs.initiate":
+		s.found(s.answering())
+		done(nil)
 	case call == "rs.stepDown" && s.leader != s.ID:
 		done(workload.ErrNotPrimary)
 	case call == "rs.stepDown":
@@ -46,7 +54,7 @@ func (s *Server) Command(command string, done func(error)) {
 	case (call == "rs.add" || call == "rs.remove") && len(names) == 1:
 		s.change(call == "rs.add", names[0], s.Host.Now()+reconfigWait, done)
 	default:
-		done(s.Unknown(command, `rs.add("POD")`, `rs.remove("POD")`, "rs.stepDown()", forceCommand([]string{"POD"})))
+		done(s.Unknown(command, initiate, `rs.add("POD")`, `rs.remove("POD")`, "rs.stepDown()", forceCommand([]string{"POD"})))
 	}
 }
 

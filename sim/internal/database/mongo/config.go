@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )
 
@@ -87,24 +88,53 @@ func (s *Server) install(c *config) {
 	}
 }
 
-// initiate is rs.initiate() on the first member, unless another one is in a set already. A person lists all members, which must all answer then. A
-// script begins with the first one alone, when it has found no set for two rounds of heartbeats.
+// initiate is rs.initiate() on the first member, unless another one is in a set already. A person lists all members, which must all answer then,
+// and does not come back when their volumes are lost. A script begins with the first one alone, when it has found no set for two rounds of heartbeats.
 func (s *Server) initiate() {
-	listed := s.Listed()
-	if first := slices.IndexFunc(listed, func(name string) bool { return !s.seatOf(name).Arbiter }); first < 0 || listed[first] != s.ID {
+	if s.first() != s.ID || s.seesSet() || !s.initiates && s.hadSet() {
 		return
 	}
+	switch {
+	case s.grows && s.ticks >= 2*ticksPerBeat:
+		s.found([]string{s.ID})
+	case !s.grows && len(s.answering()) == len(s.Listed()):
+		s.found(s.Listed())
+	}
+}
+
+// first returns the member on which the set is initiated, or "".
+func (s *Server) first() string {
+	listed := s.Listed()
+	if at := slices.IndexFunc(listed, func(name string) bool { return !s.seatOf(name).Arbiter }); at >= 0 {
+		return listed[at]
+	}
+	return ""
+}
+
+func (s *Server) seesSet() bool {
 	for _, p := range s.peers {
 		if p.Config != nil {
-			return
+			return true
 		}
 	}
+	return false
+}
+
+// hadSet reports whether any process of the StatefulSet has been in a replica set, even one whose files are gone.
+func (s *Server) hadSet() bool {
+	return slices.ContainsFunc(s.Host.Forerunners(), func(m workload.Member) bool { old, is := m.(*Server); return is && old.Config != nil })
+}
+
+// answering returns itself, and the listed members that answer it.
+func (s *Server) answering() []string {
+	return slices.DeleteFunc(s.Listed(), func(name string) bool { return name != s.ID && !s.peer(name).up })
+}
+
+// found makes a replica set with a new id.
+func (s *Server) found(members []string) {
 	c := &config{ID: s.Host.Now(), Version: 1, Members: []seat{{Name: s.ID}}}
-	for _, name := range listed {
-		switch {
-		case s.grows && s.ticks < 2*ticksPerBeat, !s.grows && name != s.ID && !s.peer(name).up:
-			return
-		case !s.grows && name != s.ID:
+	for _, name := range members {
+		if name != s.ID {
 			c.Members = append(c.Members, s.seatOf(name))
 		}
 	}

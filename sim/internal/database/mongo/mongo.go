@@ -101,6 +101,10 @@ func (s *Server) Start() {
 	}
 	s.rearm()
 	s.Ticks(tick, 2*time.Duration(s.electionTicks+ticksPerBeat)*tick, s.tick)
+	if s.Config == nil && s.blindly && s.first() == s.ID { // bitnami/containers: libmongodb.sh, mongodb_initialize
+		s.found([]string{s.ID})
+		s.TellFact(trace.Normal, trace.VerbLog, "", foundsBlindly, s.secondSet())
+	}
 	s.beatAll()
 }
 

@@ -146,3 +146,35 @@ func TestASecondaryWithoutAPrimaryIsReady(t *testing.T) {
 	require.True(t, l.Until(time.Minute, func() bool { return l.State(1).Role == startup2 }))
 	require.Error(t, l.Member(1).Ready())
 }
+
+func TestNobodyInitiatesWhenAllVolumesAreLost(t *testing.T) {
+	l, _ := replicaSet(t, lang.Mongo{}, lab.Setup{})
+	require.Equal(t, errInitiated, l.Admin(0, initiate))
+	l.Kill(l.All()...)
+	for _, i := range l.All() {
+		l.Empty(i)
+	}
+	l.Start(l.All()...)
+	require.False(t, l.Until(2*time.Minute, l.Whole))
+	require.NoError(t, l.Admin(0, l.State(0).Trouble.Remedies[0].Steps[0].Command))
+	whole(t, l)
+}
+
+func TestAScriptThatDoesNotLookFoundsASecondSet(t *testing.T) {
+	const mode = `if [ $HOSTNAME = db-0 ]; then export MONGODB_REPLICA_SET_MODE=primary; else export MONGODB_REPLICA_SET_MODE=secondary; fi; server`
+	for script, voters := range map[string]int{
+		mode: 1,
+		"mongosh --host db-1.db --eval 'db.hello()'; " + mode:                                                        3,
+		`mongosh --host localhost --eval 'rs.initiate(); rs.add("db-1.db")'; server`:                                 1,
+		`mongosh --eval 'rs.initiate({members: [{host: "db-0.db"}, {host: "db-1.db"}, {host: "db-2.db"}]})'; server`: 3,
+	} {
+		l, _ := replicaSet(t, lang.Mongo{}, lab.Setup{Script: script})
+		l.Run(time.Minute)
+		l.Kill(0)
+		l.Empty(0)
+		l.Start(0)
+		l.Run(time.Minute)
+		require.Len(t, l.State(0).Voters, voters, script)
+		require.Len(t, l.State(1).Voters, 3, script)
+	}
+}

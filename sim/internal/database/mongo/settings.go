@@ -23,6 +23,8 @@ type settings struct {
 	scripted      bool // a script adds new pods
 	grows         bool // the set begins with its first member alone
 	prefersFirst  bool
+	initiates     bool // a script runs rs.initiate() again when the first member is empty
+	blindly       bool // it does not look for a replica set before that
 }
 
 func settingsOf(n *member.Node) settings {
@@ -38,6 +40,9 @@ func settingsOf(n *member.Node) settings {
 		scripted:     own.Adds == lang.MongoByScript || own.Adds == "" && script,
 		prefersFirst: own.Prefers == lang.MongoFirst || own.Prefers == "" && bitnami,
 	}
+	starts := config.Start().Uses("rs.initiate", "replSetInitiate")
+	founds := config.Variable("MONGODB_REPLICA_SET_MODE") == "primary" || starts && !config.Start().Matches(listsOthers)
+	s.initiates, s.blindly = s.scripted || starts, founds && !config.Start().Matches(looksAround)
 	// If the next pod waits for the first to be a member, nobody can list them all.
 	s.grows = s.scripted || n.Options.Ready == lang.ReadyLeader || config.Probe(n.Spec().ReadinessProbe).Matches(asksState)
 	return s
@@ -45,6 +50,10 @@ func settingsOf(n *member.Node) settings {
 
 var (
 	sidecar = lazy.Regexp(`mongo.*sidecar|mongodb-agent`)
+	// listsOthers matches an rs.initiate() with several members, which fails if one of them is in a replica set.
+	listsOthers = lazy.Regexp(`(?s)nitiate.*\bhost\b.*\bhost\b`)
+	// looksAround matches a shell that connects to another host.
+	looksAround = lazy.Regexp(`^\S*mongo(sh)? .*(--host[= ]|mongodb://)([^l1]|l[^o]|1[^2])`)
 	// asksState matches a check that the member is PRIMARY or SECONDARY, as those scripts of Bitnami's chart make.
 	asksState = lazy.Regexp(`isWritablePrimary|\.ismaster|\.secondary|myState|rs\.status|readiness-probe\.sh|startup-probe\.sh`)
 )

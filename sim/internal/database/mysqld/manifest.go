@@ -65,3 +65,11 @@ func CallAll(n *member.Node, listed []string, message any) {
 		}
 	})
 }
+
+// Remembered reports whether something has held for any process that the set has had, even one whose files are gone.
+func Remembered[T any](n *member.Node, holds func(T) bool) bool {
+	return slices.ContainsFunc(n.Host.Forerunners(), func(m workload.Member) bool {
+		old, is := m.(T)
+		return is && holds(old)
+	})
+}

@@ -75,6 +75,10 @@ func (s *Scan) twoDatabases(b *record.SplitBrain, founded *record.Event, f *Find
 			f.Details = append(f.Details, pod.Name+" lost its data when its claim "+claim+" was deleted at "+s.Instant(deleted.At))
 		}
 	}
+	if again := s.lastOfMember(founded.Name, trace.VerbLog, troubling); again != nil && again.Seq > founded.Seq { // it would bootstrap a third
+		s.AddProblem(again.Data.(*trace.Trouble), f)
+		return
+	}
 	notes := []string{"removes the second " + whole + " so that " + pod.Name + " can copy from the original", "first export what clients have written to " + pod.Name}
 	if faults := s.NetworkFaults(); len(faults) > 0 {
 		notes = append(notes, "wait until "+pod.Name+" reaches the others, or it may bootstrap another one: "+stuck.StillLast(faults))
