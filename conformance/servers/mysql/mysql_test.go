@@ -185,16 +185,18 @@ func TestRunbooks(t *testing.T) {
 func TestWaysToStayDown(t *testing.T) {
 	g := start(t)
 
-	t.Log("a primary with a full disk blocks, and stays the primary")
+	t.Log("a primary with a full disk waits for space and stays the primary or, if InnoDB meets it first, aborts")
 	g.Fill("data-db-0")
 	_, err := g.sql("db-0", "UPDATE shop.orders SET text = REPEAT(UUID(), 3000)")
 	require.Error(t, err)
-	require.Contains(t, g.Log("db-0"), "Waiting for someone to free space")
-	require.Equal(t, "db-0", g.must("db-1", primary))
-	require.Zero(t, g.Restarts("db-0"))
+	if strings.Contains(g.Log("db-0"), "Waiting for someone to free space") {
+		require.Equal(t, "db-0", g.must("db-1", primary))
+	} else {
+		require.Contains(t, g.Log("db-0"), "We intentionally generate a memory trap")
+	}
 	g.Kubectl(`patch pvc data-db-0 -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'`)
-	g.answers("db-0", "SELECT LENGTH(text) > 0 FROM shop.orders", "1")
 	g.whole("1")
+	g.answers(g.must("db-1", primary), "UPDATE shop.orders SET text = 'small'", "")
 
 	t.Log("a second bootstrap makes a second group")
 	g.must("db-2", "STOP GROUP_REPLICATION; "+bootstrap)

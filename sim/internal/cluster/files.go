@@ -24,7 +24,7 @@ func (p *Process) refusesFiles() *trace.Incompatible {
 	file := filepath.Join(p.made(p.dir()), releaseFile)
 	var last release.Release
 	if text, err := files.ReadFile(file); err == nil && json.Unmarshal(text, &last) == nil {
-		if last == own {
+		if last == own.Writes(last) {
 			return nil
 		}
 		if why := own.Starts(last); why != nil {
@@ -34,7 +34,7 @@ func (p *Process) refusesFiles() *trace.Incompatible {
 	if disks.Fault(p.disk, true) != nil {
 		return nil
 	}
-	text, _ := json.Marshal(own) // plain data
+	text, _ := json.Marshal(own.Writes(last)) // plain data
 	if err := files.WriteFile(file, text, 0o644); err != nil {
 		p.cluster().Fail("write the release of "+p.Name(), err)
 	}

@@ -2,7 +2,7 @@
 covers: [one-empty, all-empty, keeper-empty, second-bootstrap, new-addresses, downgrade]
 lacks:
   disk-full:
-    real: waits for space and stays ONLINE, so a primary with a full disk blocks all writes and nobody replaces it
+    real: may wait for space and stay ONLINE; a primary then blocks all writes, and nobody replaces it
     source: https://dev.mysql.com/doc/refman/8.4/en/full-disk.html
   no-such-name: &lookup
     real: gives up at once if it starts while its seeds do not resolve, and stays outside the group when DNS is back

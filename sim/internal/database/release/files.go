@@ -76,8 +76,31 @@ func (r Release) startsMySQL(files Release) *trace.Incompatible {
 	return nil
 }
 
-// startsMongo refuses to skip a release in either direction. It assumes that somebody sets the featureCompatibilityVersion after each update.
+// Writes returns what files are once this release has started on them; old is zero for new files. MongoDB gives new files its own
+// featureCompatibilityVersion. After an update that is assumed to be the one before, so that the update can be undone.
+func (r Release) Writes(old Release) Release {
+	switch own, was := (Series{r.Major, r.Minor}), (Series{old.Major, old.Minor}); {
+	case r.Name != "mongo":
+	case old.Name != r.Name:
+		r.Floor = own
+	case was.Before(own):
+		r.Floor = was
+	default:
+		r.Floor = old.Floor
+	}
+	return r
+}
+
+// startsMongo refuses files whose featureCompatibilityVersion is newer, and to skip a release in either direction. It assumes that somebody sets
+// that version before each update.
 func (r Release) startsMongo(files Release) *trace.Incompatible {
+	if own := (Series{r.Major, r.Minor}); own.Before(files.Floor) && r.skipped(files) == nil {
+		return &trace.Incompatible{
+			Says:  fmt.Sprintf("invalid featureCompatibilityVersion value %s: MongoDB %s does not start on files of a newer version", files.Floor, own),
+			Way:   fmt.Sprintf("for MongoDB %s, first set the featureCompatibilityVersion to that on the newer server: mongodb.com/docs/manual/release-notes", own),
+			Files: "MongoDB " + files.of(),
+		}
+	}
 	next := r.skipped(files)
 	if next == nil {
 		return nil

@@ -50,3 +50,10 @@ func TestStarts(t *testing.T) {
 		require.Contains(t, bad.Way, c.way)
 	}
 }
+
+func TestMongoDBGoesBackOnlyToWhereItCameFrom(t *testing.T) {
+	seven, eight := release.Of("mongo:7"), release.Of("mongo:8.0")
+	require.Contains(t, seven.Starts(eight.Writes(release.Release{})).Says, "featureCompatibilityVersion value 8.0")
+	updated := eight.Writes(seven.Writes(release.Release{}))
+	require.Nil(t, seven.Starts(eight.Writes(updated)))
+}

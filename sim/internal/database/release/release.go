@@ -15,7 +15,8 @@ type Release struct {
 	Name  string // postgres, mysql, mariadb or mongo; "" for anything else
 	Major int    // 0 if the image does not show it
 	Minor int
-	Older bool // the image has the servers of older versions, too, and starts the one that the files are of
+	Floor Series // of files: the oldest series that starts on them, if that is known
+	Older bool   // the image has the servers of older versions, too, and starts the one that the files are of
 }
 
 var (
