@@ -57,7 +57,7 @@ func (s *scan) aboutTheRest() []func() {
 		s.pods.ScaleDown, s.pods.NotCreated, s.nodes.RejectedByNode, s.pods.ControllerDown, s.pods.HeldByPartition, s.pods.OnDelete,
 		s.databases.OperatorOwes,
 		s.pods.ImmutableField,
-		s.databases.NoLeader, s.databases.NeverLed, s.databases.OfflineParts, s.databases.TooFewMembers, s.databases.StaleReads,
+		s.databases.LoneSeeds, s.databases.NoLeader, s.databases.NeverLed, s.databases.OfflineParts, s.databases.TooFewMembers, s.databases.StaleReads,
 		s.databases.HungDisk, s.backups.RefusesRequests, s.databases.ReadOnly, s.databases.NotFollowing, s.databases.OutOfCredits,
 		s.network.Unserved, s.network.ForeignPods, s.network.PartlyServed, s.databases.UnderReplicated, s.backups.Unarchived,
 		s.pods.RefusedJobs, s.backups.FailedJobs, s.nodes.RefusedEvictions, s.nodes.UnfinishedDrains, s.nodes.RivalBudgets,

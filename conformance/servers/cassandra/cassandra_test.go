@@ -17,8 +17,7 @@ func TestMain(m *testing.M) { standin.Main(m) }
 
 var members = []string{"cassandra-0", "cassandra-1", "cassandra-2"}
 
-// entrypoint takes the address and the seeds from where the official image does. A server refuses volumes as small as a test's, unless it is
-// allowed to fill them.
+// entrypoint takes the address and the seeds from where the official image does.
 const entrypoint = `#!/bin/sh
 address=$(hostname -i)
 cat /etc/cassandra/more.yaml - >/etc/cassandra/cassandra.yaml <<END
@@ -38,9 +37,9 @@ exec cassandra -f
 const logback = `<configuration><appender name="out" class="ch.qos.logback.core.ConsoleAppender">
 <encoder><pattern>%%level %%date{HH:mm:ss} %%msg%%n</pattern></encoder></appender><root level="%s"><appender-ref ref="out"/></root></configuration>`
 
-// image returns the official image with further lines of cassandra.yaml, and further variables.
-func image(server, config string, env ...string) standin.Image {
-	return standin.Image{Servers: []string{server}, Entrypoint: []string{"/usr/local/bin/docker-entrypoint.sh"}, User: 999, Env: env,
+// image returns the official image with further lines of cassandra.yaml.
+func image(config string) standin.Image {
+	return standin.Image{Servers: []string{"cassandra"}, Entrypoint: []string{"/usr/local/bin/docker-entrypoint.sh"}, User: 999,
 		Files: map[string]string{
 			"/usr/local/bin/docker-entrypoint.sh": entrypoint,
 			"/etc/cassandra/more.yaml":            config,
@@ -137,7 +136,7 @@ func TestRecord(t *testing.T) {
 		Members: members, Whole: whole, Away: 10 * time.Second, Faults: standin.Usual(),
 		Leader: func(*standin.Cluster) string { return members[0] },
 		Start: func(t *testing.T) *standin.Cluster {
-			return start(t, "testdata/recorded.yaml", standin.Images{"cassandra:5.0": image("cassandra", "")})
+			return start(t, "testdata/three-seeds.yaml", standin.Images{"cassandra:5.0": image("")})
 		},
 		Connect: func(c *standin.Cluster) standin.Client {
 			k, err := connect(c, gocql.Quorum, members...)

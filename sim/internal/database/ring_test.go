@@ -285,3 +285,35 @@ func TestRingMistakesInTheOptions(t *testing.T) {
 		require.ErrorContains(t, err, says)
 	}
 }
+
+func TestRingTheOnlySeedWithoutItsVolumeIsARingOfItsOwn(t *testing.T) {
+	playRing(t, ringRuns+`
+for: 8m
+steps:
+  - {at: 4m, kubectl: delete pvc data-cassandra-0 --wait=false}
+  - {at: 241s, kubectl: delete pod cassandra-0}
+  - {at: 7m, admin: {target: cassandra-1, command: nodetool reloadseeds}}
+expect:
+  - {at: 419s, that: "set.cassandra.readyReplicas == 3 && members.exists(m, m.voters.size() == 1)"}
+  - finally: members.all(m, m.voters.size() == 4)`)
+}
+
+func TestRingAMemberDoesNotRestartWhileNoSeedHasAName(t *testing.T) {
+	rec := playRing(t, ringRuns+`
+for: 6m
+steps:
+  - {at: 4m, for: 2m, crashLoop: cassandra-0}
+  - {at: 5m, kill: cassandra-1}
+expect: [{at: 350s, that: set.cassandra.readyReplicas == 1}]`, "publishNotReadyAddresses: true", "")
+	require.Equal(t, "the seed provider lists no seeds", ringHalted(t, rec).Says)
+}
+
+func TestRingAMemberWhoseDiskWasFullNeedsARestart(t *testing.T) {
+	scenario := ringRuns + `
+for: 7m
+clients: [{name: writer, writes: cql, from: 230s, until: 5m}]
+steps:
+  - {at: 4m, for: 30s, disk: {target: cassandra-1, fault: full}}`
+	rec := playRing(t, scenario+"\nexpect: [{finally: set.cassandra.readyReplicas == 2}]")
+	playRing(t, scenario+ringRemedy(rec.Frames[len(rec.Frames)-1].Members[1].Trouble, "5m")+"\nexpect: [{finally: set.cassandra.readyReplicas == 3}]")
+}

@@ -21,6 +21,7 @@ const (
 // entry is what gossip says about a member.
 type entry struct {
 	HostID, Pod string
+	IP          string        `json:",omitempty"`
 	Tokens      string        // what its tokens are derived from
 	Born        time.Duration // when it got its host ID
 	Replaces    string        `json:",omitempty"` // the host ID of the member whose tokens it takes
@@ -90,7 +91,7 @@ func (r *Ring) alive(ids []string) []string {
 func (r *Ring) tick() {
 	r.ticks++
 	if r.phase == asking {
-		r.SendAll(r.seeds, shadowRound{})
+		r.SendAll(r.contacts, shadowRound{})
 		return
 	}
 	if r.phase == drained {
@@ -116,24 +117,28 @@ func (r *Ring) spread() { r.SendAll(r.contacts, gossip{r.HostID, r.Began, r.Tabl
 // announce changes the status of a member, and tells all.
 func (r *Ring) announce(e entry, to status) {
 	e.Status, e.Version = to, r.entry(e.HostID).Version+1
+	if e.HostID == r.HostID {
+		e.IP = r.IP
+	}
 	r.merge([]entry{e})
 	r.spread()
 }
 
 // merge takes in what is new in the table of another member.
 func (r *Ring) merge(other []entry) {
-	table, changed := r.Table, false
+	table, changed := r.Table, []entry(nil)
 	for _, e := range other {
 		switch at, known := find(table, e.HostID); {
 		case !known:
-			table, changed = slices.Insert(slices.Clone(table), at, e), true
+			table, changed = slices.Insert(slices.Clone(table), at, e), append(changed, e)
 		case e.supersedes(table[at]):
-			table, changed = slices.Clone(table), true
+			table, changed = slices.Clone(table), append(changed, e)
 			table[at] = e
 		}
 	}
-	if changed {
+	if changed != nil {
 		r.Table = table
+		r.remember(changed)
 		r.Save(systemFile, r.saved)
 		r.survey()
 		r.countHints()

@@ -11,17 +11,6 @@ import (
 
 // The steps of a join are those of apache/cassandra: service/StorageService.java (prepareToJoin, joinTokenRing, bootstrap).
 
-type (
-	// shadowRound asks a seed about the ring, without becoming known.
-	shadowRound struct{}
-	shadowReply struct {
-		Table []entry
-		Down  []string
-	}
-)
-
-func (shadowRound) Routine() {}
-
 // settleTime is how long a member watches gossip before it opens its port for clients (gms/Gossiper.java, waitToSettle).
 const settleTime = 8 * time.Second
 
@@ -36,15 +25,9 @@ func (r *Ring) newcomer() entry {
 	return entry{HostID: r.HostID, Pod: r.ID, Tokens: r.HostID, Born: cmp.Or(r.self().Born, r.Host.Now())}
 }
 
-// found makes a seed a member at once. A seed never streams, so it owns its ranges without their data (StorageService.shouldBootstrap).
-func (r *Ring) found() {
-	r.announce(r.newcomer(), normal)
-	r.settle()
-}
-
 // enlist makes it one of the members that its configuration lists. A further server of MinIO is no member; other software registers itself.
 func (r *Ring) enlist() {
-	r.HostID, r.phase = r.ID, serving
+	r.HostID, r.phase, r.resolved = r.ID, serving, r.seeds
 	pods := r.Listed()
 	if !r.erasure {
 		pods = append(pods, r.ID)
@@ -55,9 +38,10 @@ func (r *Ring) enlist() {
 	}
 	r.merge(table)
 	if r.self().Status == "" {
-		r.Quit(unlisted)
+		r.Quit(r.unlisted())
 		return
 	}
+	r.survey()
 	r.spread()
 }
 
@@ -81,20 +65,8 @@ func (r *Ring) during(f func()) func() {
 	}
 }
 
-func (r *Ring) askSeeds() {
-	r.phase = asking
-	r.attempt++
-	r.SendAll(r.seeds, shadowRound{})
-	if !r.queues {
-		r.After(r.ringDelay, r.during(func() { r.Quit(noSeeds) }))
-	}
-}
-
 // join announces the member's tokens, unless another member is on the move. Two that ask at the same instant do not see each other.
 func (r *Ring) join(m shadowReply) {
-	if r.phase != asking {
-		return
-	}
 	self := r.newcomer()
 	for _, e := range m.Table {
 		moves := (e.Status == booting || e.Status == leaving) && e.Pod != r.ID && !slices.Contains(m.Down, e.HostID)

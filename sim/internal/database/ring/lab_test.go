@@ -165,6 +165,38 @@ func TestParityDecidesWhatMinIOSurvives(t *testing.T) {
 	}
 }
 
+func TestTheDefaultParityCountsDrives(t *testing.T) {
+	for _, c := range []struct{ servers, drives, reads, writes int }{{4, 1, 2, 3}, {4, 4, 3, 3}, {4, 8, 3, 3}, {2, 2, 1, 2}, {8, 2, 6, 6}, {16, 1, 12, 12}} {
+		s := settings{parity: -1, drives: c.drives}
+		require.Equal(t, []int{c.reads, c.writes}, []int{s.erasureQuorum(c.servers, false), s.erasureQuorum(c.servers, true)}, "%+v", c)
+	}
+}
+
+func TestANewMemberCannotHaveTheAddressOfAnOldOne(t *testing.T) {
+	l := start(t, lang.Cassandra, nil, lab.Setup{Told: "seeds=db-0.db,db-1.db"})
+	fill(l, 0, "a", "ALL")
+	for _, i := range []int{1, 2} { // a seed, and another member
+		l.Kill(i)
+		l.Empty(i)
+		l.Start(i)
+		require.False(t, l.Until(2*time.Minute, l.Whole))
+		l.Kill(i)
+		require.NoError(t, l.Admin(i, replaceCommand+lab.Name(i)))
+		require.True(t, l.Until(2*time.Minute, l.Whole), l.Story(trace.Normal))
+		require.Equal(t, rows, count(l, i, "a", "ONE"))
+	}
+}
+
+func TestAMemberThatIsNoSeedDoesNotStartAlone(t *testing.T) {
+	l := start(t, lang.Cassandra, nil, lab.Setup{Told: "seeds=db-0.db"})
+	l.Kill(l.All()...)
+	l.Start(2)
+	l.Run(2 * time.Minute)
+	require.Contains(t, l.Story(trace.Headline), noSeeds.Says)
+	l.Start(l.All()...)
+	require.True(t, l.Until(time.Minute, l.Whole))
+}
+
 func TestSeeds(t *testing.T) {
 	for told, members := range map[string]int{"": 1, "seeds=db-0.db.default.svc,db-1.db.default.svc": 3, "seeds: db-seed-service": 3} {
 		l := start(t, lang.Cassandra, nil, lab.Setup{Told: told, Spec: corev1.Container{Image: "cassandra:5.0"}})
@@ -226,7 +258,7 @@ func TestMinIOReadsWithHalfOfItsDrivesAndWritesWithMore(t *testing.T) {
 	l.Start(3, 4)
 	l.Run(5 * time.Second)
 	require.Len(t, l.Member(3).History(), rows)
-	require.Contains(t, l.Story(trace.Headline), unlisted.Says)
+	require.Contains(t, l.Story(trace.Headline), "its host is not among the servers")
 }
 
 func TestAReplicaOfClickHouseCatchesUpByItself(t *testing.T) {

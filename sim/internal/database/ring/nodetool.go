@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
@@ -15,6 +16,7 @@ const replaceCommand = "cassandra -Dcassandra.replace_address_first_boot="
 // Command runs nodetool, or restarts a join with the flag that replaces a dead member. Pods stand for addresses and host IDs.
 func (r *Ring) Command(command string, done func(error)) {
 	words := strings.Fields(command)
+	gossiped := func(err error) { r.After(time.Second, func() { done(err) }) } // a round of gossip later, all know the result
 	is := func(verb string) bool { return len(words) > 1 && words[0] == "nodetool" && words[1] == verb }
 	switch {
 	case r.listed:
@@ -24,14 +26,17 @@ func (r *Ring) Command(command string, done func(error)) {
 		done(r.replace(pod))
 	case is("drain"):
 		r.whenMember(done, func() { r.drain(func() { done(nil) }) })
+	case is("reloadseeds"):
+		r.whenMember(done, func() { r.lookUpSeeds(func() { r.spread(); gossiped(nil) }) })
 	case is("repair"):
 		r.whenMember(done, func() { r.repair(slices.Contains(words, "-pr"), done) })
 	case is("decommission"):
 		r.whenMember(done, func() { r.decommission(slices.Contains(words, "--force") || slices.Contains(words, "-f"), done) })
 	case is("removenode") && len(words) == 3:
-		r.whenMember(done, func() { r.remove(r.podNamed(words[2]), done) })
+		r.whenMember(done, func() { r.remove(r.podNamed(words[2]), gossiped) })
 	default:
-		done(r.Unknown(command, "nodetool repair [-pr]", "nodetool decommission [--force]", "nodetool removenode POD", "nodetool drain", replaceCommand+"POD"))
+		done(r.Unknown(command, "nodetool repair [-pr]", "nodetool decommission [--force]", "nodetool removenode POD", "nodetool drain",
+			"nodetool reloadseeds", replaceCommand+"POD"))
 	}
 }
 
@@ -66,7 +71,7 @@ func (r *Ring) replace(pod string) error {
 	r.Replace = r.podNamed(pod)
 	r.Save(systemFile, r.saved)
 	if r.phase == joining {
-		r.askSeeds()
+		r.askRing()
 	}
 	return nil
 }
@@ -79,6 +84,18 @@ func (r *Ring) drain(done func()) {
 	r.phase = drained
 	r.hints.Sync(nil)
 	r.log.Sync(done)
+}
+
+// stopTransports is what the default commit_failure_policy and disk_failure_policy do (service/DefaultFSErrorHandler.java). A member that
+// has not started yet exits.
+func (r *Ring) stopTransports() {
+	switch r.phase {
+	case serving:
+		r.SendAll(r.contacts, shutdown{r.HostID, r.Began})
+		r.phase, r.diskFailed = drained, true
+	case asking, joining, settling:
+		r.Quit(noSpace)
+	}
 }
 
 // repair makes all owners of the member's ranges agree; with primary, only of the ranges that end at its own tokens.

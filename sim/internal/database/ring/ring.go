@@ -46,6 +46,11 @@ type Ring struct {
 	waiting map[ticket]func(cells []cell, ok bool)
 	tickets int
 
+	resolved   []string // the seeds whose names have resolved
+	alsoAsking []string // the members that were in their shadow rounds during its own
+	via        string   // the last member that has answered it there
+	diskFailed bool
+
 	phase     phase
 	attempt   int      // counts the attempts to join; the timers of earlier ones do nothing
 	streams   string   // what it streams, in words
@@ -67,7 +72,7 @@ const systemFile = "system"
 type phase int
 
 const (
-	asking   phase = iota // it has no tokens, and asks the seeds about the ring
+	asking   phase = iota // it asks the others about the ring
 	joining               // it has announced its tokens, and fetches their data
 	settling              // it is a member, and waits for gossip before it takes clients
 	serving               // it takes clients
@@ -84,9 +89,13 @@ func New(host workload.Host) workload.Program {
 // Open reads the system tables, and replays the commit log.
 func (r *Ring) Open() {
 	r.settings = r.configured()
+	if r.haltsWhenFull {
+		r.DiskFull = r.stopTransports
+	}
 	r.Read(systemFile, &r.saved)
 	r.log, r.hints = member.OpenLog[cell](r.Node, "commitlog"), member.OpenLog[hint](r.Node, "hints")
 	r.replay()
+	r.remember(r.Table)
 	r.survey()
 	r.countHints()
 }
@@ -94,17 +103,13 @@ func (r *Ring) Open() {
 // Start takes the member's place in the ring, or begins to look for one.
 func (r *Ring) Start() {
 	r.Ticks(time.Second, time.Duration(r.silence+hintsEvery)*time.Second, r.tick)
-	switch self := r.self(); {
+	switch {
 	case r.listed:
 		r.enlist()
-	case self.Status == left:
+	case r.self().Status == left:
 		r.Quit(r.decommissioned())
-	case self.Status == normal || self.Status == leaving: // a restart ends a decommission
-		r.settle()
-	case slices.Contains(r.seeds, r.ID) && (!r.queues || r.seeds[0] == r.ID):
-		r.found()
 	default:
-		r.askSeeds()
+		r.findRing()
 	}
 }
 
@@ -116,11 +121,9 @@ func (r *Ring) Receive(from string, message any) {
 	case shutdown:
 		r.hearShutdown(m)
 	case shadowRound:
-		if r.phase == settling || r.phase == serving {
-			r.Send(from, shadowReply{r.Table, r.down})
-		}
+		r.answerRound(from)
 	case shadowReply:
-		r.join(m)
+		r.hearReply(from, m)
 	case mutation:
 		if m.To == r.HostID {
 			r.apply(m.Cells, m.Streamed, func() { r.Send(from, response{ticket: m.ticket}) })

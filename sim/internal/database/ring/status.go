@@ -39,7 +39,7 @@ func (r *Ring) survey() {
 			v.contacts = append(v.contacts, e.Pod)
 		}
 	}
-	v.contacts = slices.Compact(slices.Sorted(slices.Values(append(v.contacts, r.seeds...))))
+	v.contacts = slices.Compact(slices.Sorted(slices.Values(append(v.contacts, r.resolved...))))
 	v.now = r.circleOf(func(e entry) bool { return e.Status == normal || e.Status == leaving })
 	slices.SortStableFunc(v.now.members, func(a, b string) int { return strings.Compare(r.entry(a).Pod, r.entry(b).Pod) })
 	v.next = r.circleOf(func(e entry) bool {
@@ -124,6 +124,8 @@ func (r *Ring) standing() (role string, trouble *trace.Trouble) {
 		return "Drained", stopping
 	case status == left:
 		return "Decommissioned", r.decommissioned()
+	case r.diskFailed:
+		return "Stopped", r.stoppedByDisk()
 	case r.phase == drained:
 		return "Drained", r.drainedByHand()
 	case r.phase == asking:

@@ -14,15 +14,27 @@ var (
 	arriving = &trace.Trouble{Says: "it joins the ring"}
 	starting = &trace.Trouble{Says: "it waits for gossip to settle"}
 	stopping = &trace.Trouble{Says: "it shuts down"}
+	noSpace  = &trace.Trouble{Says: "no space left on device"}
 
 	noSeeds = &trace.Trouble{Says: "unable to gossip with any peers", Source: "apache/cassandra: gms/Gossiper.java",
-		Rule: "A new member that is no seed exits if no seed answers. A seed has to run, and its name has to resolve."}
+		Rule: "A member that is no seed exits if neither a seed nor a member that it remembers answers. A seed has to run, and its name has to resolve."}
+	seedsUnknown = &trace.Trouble{Says: "the seed provider lists no seeds", Source: "apache/cassandra: locator/SimpleSeedProvider.java",
+		Rule: "A member exits, with or without data, if the name of no seed resolves when it starts."}
 	notAlone = &trace.Trouble{Says: "other bootstrapping/leaving/moving nodes detected", Source: storageService,
 		Rule: "Members join one at a time. A new one exits while another joins or leaves, and tries again when it is restarted."}
-	unlisted = &trace.Trouble{Says: "its host is not among the servers in its command", Source: "minio/minio: docs/distributed/README.md",
-		Rule:     "The list of servers fixes the size of a pool. More replicas do not enlarge it.",
-		Remedies: []trace.Remedy{{Note: "Scale the set back, and add a second pool with a StatefulSet of its own."}}}
 )
+
+func (r *Ring) unlisted() *trace.Trouble {
+	return &trace.Trouble{Says: "its host is not among the servers in its command", Source: "minio/minio: docs/distributed/README.md",
+		Rule:     "The list of servers fixes the size of a pool. More replicas do not enlarge it.",
+		Remedies: []trace.Remedy{{Action: trace.Action{Runbook: "minio/add-pool", Roles: trace.Roles{trace.Subject: {r.ID}, "listed": r.Listed()}}}}}
+}
+
+func (r *Ring) stoppedByDisk() *trace.Trouble {
+	return &trace.Trouble{Says: "it has stopped its transports, because its disk was full", Source: "apache/cassandra: db/commitlog/CommitLog.java",
+		Rule:     "A member that cannot write closes its ports and keeps running. It takes no requests until it is restarted.",
+		Remedies: []trace.Remedy{{Steps: []trace.Order{kubecmd.On(r.Pod).Delete().Order()}, Note: "Its volume needs free space first."}}}
+}
 
 func (r *Ring) drainedByHand() *trace.Trouble {
 	return &trace.Trouble{Says: "it is drained", Source: storageService, Rule: "A drained member takes no requests until it is restarted.",
@@ -47,19 +59,24 @@ func (r *Ring) sourceDown(id string) *trace.Trouble {
 	t := &trace.Trouble{Says: "a node required to move the data consistently is down (" + r.name(id) + ")", Source: "apache/cassandra: dht/RangeStreamer.java",
 		Rule: "A new member streams each range from the owner that gives it up, and exits if that one is down."}
 	if r.entry(id).Pod == r.ID {
-		t.Rule += " This pod has lost its volume, and with it its host ID. The ring keeps the old ID as a dead member until somebody replaces or removes it."
-		t.Remedies = []trace.Remedy{{Steps: []trace.Order{{Pod: r.ID, Command: replaceCommand + r.Pod.Name}}, AtStart: r.howToReplace(),
-			Note: "It takes the tokens of the dead member, and streams their data from the other copies."}}
+		t.Rule, t.Remedies = t.Rule+lostVolume, r.replacement(r.Table)
 	}
 	return t
 }
 
-// howToReplace is from Cassandra's "Replacing a dead node", and ScyllaDB's "Replace a Dead Node in a ScyllaDB Cluster".
-func (r *Ring) howToReplace() string {
-	set := "add -Dcassandra.replace_address_first_boot=ADDRESS to JVM_OPTS in the StatefulSet, with the IP address"
+const lostVolume = " This pod has lost its volume, and with it its host ID. The ring keeps the old ID as a dead member until somebody replaces or removes it."
+
+// addressTaken is why it cannot join at the address of a member in a table.
+func (r *Ring) addressTaken(table []entry) *trace.Trouble {
+	return &trace.Trouble{Says: "a node with its address already exists, cancelling join", Source: storageService,
+		Rule: "A new member exits, even a seed, if the ring has another host ID at its address." + lostVolume, Remedies: r.replacement(table)}
+}
+
+// replacement is how it takes the place of its former self in a table.
+func (r *Ring) replacement(table []entry) []trace.Remedy {
+	action := trace.Action{Runbook: "cassandra/replace-node", Roles: trace.Roles{trace.Subject: {r.ID}, "via": {r.via}, "others": r.podsOf(table)}}
 	if r.Options.Preset == lang.Scylla {
-		set = "set replace_node_first_boot in scylla.yaml to the host ID"
+		action.Runbook = "scylladb/replace-node"
 	}
-	return "kubectl exec cannot start " + r.Pod.Name + " that way: " + set + " of the dead node (DN in nodetool status), and delete the pod. " +
-		"Members with data ignore the setting. Take it out afterwards"
+	return []trace.Remedy{{Action: action, Steps: []trace.Order{{Pod: r.ID, Command: replaceCommand + r.Pod.Name}}}}
 }

@@ -48,23 +48,10 @@ func (s *Scan) StaleReads() {
 			Details: []string{fmt.Sprintf("%s returned an old value, most recently at %s to client %s", words.Count(len(reads), "read"), s.Instant(last.Return), s.Rec.Scenario.Clients[last.Client].Name)}}
 		f.Rule = "Clients read old values because " + pod.Name + " is missing some of its rows. " + s.gap(pod, last.Missed.Return, &f) +
 			" A read that queries only this replica does not notice and triggers no read repair."
-		f.Cure = []Cure{s.remedy(repairOf(stuck.MemberIn(s.Frame, snapshot.NameOf(pod)))), stuck.Manual("until then, read and write with QUORUM")}
+		own := stuck.MemberIn(s.Frame, snapshot.NameOf(pod))
+		f.Cure = []Cure{s.remedy(s.repairOf(own, own)), stuck.Manual("until then, read and write with QUORUM")}
 		s.Add(stuck.ObjectOf(pod), f)
 	}
-}
-
-// repairOf returns the remedy for a member that lacks rows. A repair fails while an owner is down, so dead host IDs have to go first.
-func repairOf(m *record.MemberState) trace.Remedy {
-	remedy := trace.Remedy{Note: "The repair fetches the missing rows from the other copies."}
-	for _, dead := range m.Former {
-		_, pod := trace.SplitName(dead)
-		remedy.Steps = append(remedy.Steps, trace.Order{Pod: m.Pod, Command: "nodetool removenode " + pod})
-	}
-	if remedy.Steps != nil {
-		remedy.Note = "Give removenode the old host ID (DN in nodetool status) in place of the pod's name: a repair fails while that is in the ring."
-	}
-	remedy.Steps = append(remedy.Steps, trace.Order{Pod: m.Pod, Command: "nodetool repair --full"})
-	return remedy
 }
 
 // needsRepairs reports whether only a repair can bring the member in a pod up to date: it serves in a whole ring, and no hints or streams are under way.

@@ -1,3 +1,4 @@
+title: One of three seeds loses its files, and keeps its address
 manifests:
 - {apiVersion: v1, kind: Service, metadata: {name: cassandra, namespace: shop}, spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: cassandra}, ports: [{port: 7000}]}}
 - apiVersion: apps/v1
@@ -17,3 +18,8 @@ manifests:
           env: [{name: CASSANDRA_SEEDS, value: "cassandra-0.cassandra,cassandra-1.cassandra,cassandra-2.cassandra"}]
           volumeMounts: [{name: data, mountPath: /var/lib/cassandra}]
     volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 2Gi}}}}]
+runs: {cassandra: {process: cassandra, data: 1Mi}}
+for: 5m
+steps:
+- {at: 2m, disk: {target: cassandra-1, fault: lost}}
+- {at: 2m, kill: cassandra-1}
