@@ -73,7 +73,7 @@ var mayImport = map[string][]string{
 	"sim/limits":              {"sim/record", "sim/trace", "scenarios/lang", "controller/store", "controller/words", "controller/identity", "volume", "sim/internal/database/release"},
 	"sim/describe":            {"sim", "sim/explain", "sim/internal/snapshot", "sim/story", "sim/trace", "controller/words", "controller/kubectl", "controller/store", "sim/internal/kubeevents", "sim/record"},
 	"sim/internal/snapshot":   {"controller/kinds", "controller/kubelet", "sim/record", "sim/trace", "scenarios", "scenarios/lang", "controller/store", "controller/condition", "controller/identity"},
-	"sim/drill":               {"sim/limits", "sim/alerts/verdict", "sim", "sim/internal/jobs", "sim/why", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store"},
+	"sim/drill":               {"sim/limits", "volume", "sim/alerts/verdict", "sim", "sim/internal/jobs", "sim/why", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store"},
 	"sim/cure":                {"sim/internal/kubecmd", "controller/kro", "sim", "sim/internal/jobs", "sim/invariants", "sim/requests", "sim/internal/snapshot", "sim/why", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl", "controller/snapshot"},
 	"sim/workshop":            {"sim/alerts", "sim", "sim/narration", "sim/trace", "sim/check", "sim/check/rules", "sim/check/software", "sim/explore", "sim/requests", "scenarios", "scenarios/…"},
 	"sim/workshop/…":          {"sim/alerts", "sim/narration", "sim/workshop", "sim", "sim/report", "sim/report/html", "sim/story", "sim/explain", "sim/requests", "scenarios", "scenarios/…"},

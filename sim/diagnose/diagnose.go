@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"statefulsim/sim"
+	"statefulsim/sim/limits"
 	"statefulsim/sim/why"
 )
 
@@ -30,7 +31,11 @@ type Answer struct {
 // that nothing has the name. The answer gives instants as rec.Clock does.
 func Look(rec *sim.Recording, at time.Duration, name []string, end bool) (a Answer, err error) {
 	a = Answer{At: at, rec: rec, name: name}
-	if a.Findings, a.Fine, err = stuckAt(rec, at, name); err != nil || len(a.Findings) > 0 {
+	a.Findings, a.Fine, err = stuckAt(rec, at, name)
+	if len(limits.Until(rec, at)) > 0 {
+		a.Fine += limits.OnlyInTheModel
+	}
+	if err != nil || len(a.Findings) > 0 {
 		return a, err
 	}
 	if !end {

@@ -32,7 +32,7 @@ type Report struct {
 	Why  []string `json:"why,omitempty"` // if data is missing: what made the copies of it fail, or made them useless
 
 	Causes []why.Reason `json:"-"`                      // those of Why that a backup or a restore has given
-	Silent []string     `json:"notSimulated,omitempty"` // what containers of Jobs do in reality, and not in the simulation
+	Silent []string     `json:"notSimulated,omitempty"` // what Jobs and databases do in reality, and not in the simulation
 	Trust  []string     `json:"assumed,omitempty"`      // what people are assumed to do besides the runbook, and what is assumed of the data
 	Wrong  []string     `json:"wrong,omitempty"`        // what clients read after the disaster although it was never written, or had been deleted
 	Phases []Phase      `json:"phases"`                 // of the recovery, in order
@@ -125,7 +125,9 @@ func Judge(rec *sim.Recording) *Report {
 	r.judgeGoals(rec.Scenario.Drill)
 	r.explain(rec, at)
 	abandoned := slices.ContainsFunc(jobs.Gaps(rec.Events), jobs.Gap.Abandoned) // the rest of it might have saved the data
-	r.Undecided = r.Passed && rests(rec, trace.ReasonUndecided) || abandoned && !r.Inconclusive
+	unproven := r.unproven(rec, at)
+	r.Silent = append(r.Silent, unproven...)
+	r.Undecided = r.Passed && (rests(rec, trace.ReasonUndecided) || len(unproven) > 0 || jobs.RestsOnGap(rec, at)) || abandoned && !r.Inconclusive
 	r.Passed = r.Passed && !r.Undecided
 	r.Provided = r.Passed && (len(r.Silent) > 0 || rests(rec, trace.ReasonAssumed))
 	return r

@@ -55,6 +55,9 @@ func (g Gap) Cited() string {
 	return g.String() + " See " + g.Source
 }
 
+// OnlyInTheModel follows a statement that all is well, in a run with a gap.
+const OnlyInTheModel = " in the model, but the real database may be stuck"
+
 // Until returns the gaps that a run has met by an instant.
 func Until(rec *record.Recording, at time.Duration) []Gap {
 	return record.Only(Find(rec), func(g Gap) bool { return g.At <= at })

@@ -1,6 +1,9 @@
 package report
 
-import "statefulsim/sim/narration"
+import (
+	"statefulsim/sim/limits"
+	"statefulsim/sim/narration"
+)
 
 // Narrated is a run in words, for JSON. The keys are stable, but the sentences are for people and may change.
 type Narrated struct {
@@ -15,6 +18,22 @@ type Outcome struct {
 	Figures  []Figure       `json:"figures"`
 	Word     string         `json:"word"`
 	Aside    string         `json:"aside"`
+
+	NotSimulated []Gap `json:"notSimulated,omitempty"` // in order of time
+}
+
+// Gap is a situation of the run that the model of a database does not cover: see limits.Gap.
+type Gap struct {
+	Cluster   string  `json:"cluster,omitempty"`
+	Database  string  `json:"database"`
+	Situation string  `json:"situation"`
+	AtSeconds float64 `json:"atSeconds"`
+	Text      string  `json:"text"`
+	Source    string  `json:"source,omitempty"`
+}
+
+func gapOf(g limits.Gap) Gap {
+	return Gap{g.Cluster, g.Database, string(g.Situation), g.At.Seconds(), g.String(), g.Source}
 }
 
 // Figure is a number of an outcome, as people read it.
@@ -39,7 +58,11 @@ func narratedOf(n *narration.Narration) Narrated {
 
 // OutcomeOf returns an outcome for JSON.
 func OutcomeOf(o *narration.Outcome) Outcome {
-	return Outcome{o.Headline, o.Tone, each(o.Figures, func(f narration.Figure) Figure { return Figure(f) }), o.Word, o.Aside}
+	out := Outcome{o.Headline, o.Tone, each(o.Figures, func(f narration.Figure) Figure { return Figure(f) }), o.Word, o.Aside, nil}
+	if len(o.NotSimulated) > 0 {
+		out.NotSimulated = each(o.NotSimulated, gapOf)
+	}
+	return out
 }
 
 func storyMoment(m narration.Moment) StoryMoment {

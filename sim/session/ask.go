@@ -6,6 +6,7 @@ import (
 	"statefulsim/sim/command"
 	"statefulsim/sim/describe"
 	"statefulsim/sim/explain"
+	"statefulsim/sim/limits"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/record"
 	"statefulsim/sim/story"
@@ -70,6 +71,9 @@ func (t Trouble) Among(all []why.Finding) (found []why.Finding) {
 
 // Fine returns the sentence for a trouble without findings.
 func (t Trouble) Fine() string {
+	if gaps := limits.Until(t.Story.Rec, t.At); len(gaps) > 0 {
+		return "Nothing is stuck" + limits.OnlyInTheModel + ". " + gaps[0].String()
+	}
 	if t.About.Kind == "" {
 		return "Nothing is stuck."
 	}

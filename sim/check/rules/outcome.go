@@ -13,7 +13,7 @@ import (
 )
 
 // Outcome is how a trouble of some members, by their numbers, ends for a set, where its simulated process does not decide that as the program does. What the user
-// has said to run there is taken at its word. One member needs no others to go on.
+// has said to run there is taken at its word.
 func (m *Manifests) Outcome(s *Set, t software.Trouble, hits []int) software.Outcome {
 	_, kind := m.Recognised(s)
 	if why, newest := m.forgets(s, t); why != "" {
@@ -42,10 +42,7 @@ func (m *Manifests) Outcome(s *Set, t software.Trouble, hits []int) software.Out
 	if m.unclear(s) && (len(hits) > 1 && t != software.Stopped || !slices.Contains([]software.Trouble{software.Killed, software.Hung, software.Stopped}, t)) {
 		return software.Outcome{Ends: software.NotSimulated, Says: "it is simulated as independent servers: sim does not know whether the pods need each other and reconnect (if they do not: --runs " + s.Name + "=plain)"}
 	}
-	if s.Replicas == 1 {
-		return software.Outcome{}
-	}
-	return kind.Outcome(t)
+	return software.Outcome{}
 }
 
 // unmodelled is how a trouble ends because of settings that the set's process does not act on. Most models do.

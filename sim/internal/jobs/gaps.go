@@ -3,6 +3,7 @@ package jobs
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
@@ -53,4 +54,26 @@ func Gaps(events []record.Event) (all []Gap) {
 		}
 	}
 	return all
+}
+
+// RestsOnGap reports whether a recovery after a disaster depends on a copy that is not simulated: a restore is not, or a backup is not and no other
+// copy came back. Data that is there all the same has survived elsewhere, and proves nothing about the copy.
+func RestsOnGap(rec *record.Recording, disaster time.Duration) bool {
+	dumps, restored := false, false
+	for i := range rec.Events {
+		switch e := &rec.Events[i]; {
+		case IsGap(e) && e.Verb == trace.VerbLoad && e.At >= disaster:
+			return true
+		case IsGap(e):
+			dumps = dumps || e.Verb == trace.VerbDump
+		case e.At >= disaster:
+			restored = restored || trace.Has[trace.Loaded](e) || trace.Has[trace.Recovered](e)
+		}
+	}
+	volumes := map[string]bool{}
+	for _, l := range rec.Lives {
+		restored = restored || l.From >= disaster && !l.Empty && !volumes[l.Volume]
+		volumes[l.Volume] = true
+	}
+	return dumps && !restored
 }

@@ -10,6 +10,7 @@ run:
   verdict: >
     `pass` or `fail`; a problem that the scenario reproduces on purpose is a `pass`.
   outcome: >
+    Has `notSimulated` if a model does not cover a situation of the run (each with `database`, `situation`, `atSeconds`, `text`, `source`).
     What happened to the database: `headline`, `tone` (`plain`, `good`, `warn` or `bad`), `figures` (each with `label`, `value` and
     `tone`), `word` (`PASS`, `REPRODUCED`, `FAIL` or `STOPPED`) and `aside` (how the run compares with what the scenario expects).
   moments: >

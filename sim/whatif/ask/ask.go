@@ -14,6 +14,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/limits"
 	"statefulsim/sim/record"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/workloads"
@@ -51,6 +52,8 @@ type Forecast struct {
 	Chance bool   // it had a part, so further runs might differ
 	Hurts  bool   // in any run
 	Facts  []Fact // the worst first
+
+	Limits []limits.Gap // what the models of the databases do not cover, in any run
 
 	First *whatif.Outcome
 }
@@ -118,6 +121,7 @@ func (q *Question) forecast(ctx context.Context, base *scenarios.Scenario, steps
 	if q.Seeds == 0 && f.Chance {
 		f.Runs = max(1, min(mostRuns, mostObjects/(len(q.Cluster.Objects)+first.Total()/eventsPerObject+1)))
 	}
+	f.addLimits(first.Recording)
 	for done := range f.Runs {
 		seed := q.Seed + uint64(done)
 		if done > 0 {
@@ -129,6 +133,7 @@ func (q *Question) forecast(ctx context.Context, base *scenarios.Scenario, steps
 				return f, err
 			}
 			o = rec.outcome
+			f.addLimits(rec.Recording)
 		}
 		f.add(o, seed)
 		for pod := range o.Changed {
@@ -142,4 +147,13 @@ func (q *Question) forecast(ctx context.Context, base *scenarios.Scenario, steps
 	}
 	f.sort()
 	return f, nil
+}
+
+// addLimits adds the situations of a run that no earlier one has met.
+func (f *Forecast) addLimits(rec *record.Recording) {
+	for _, gap := range limits.Find(rec) {
+		if !slices.ContainsFunc(f.Limits, func(g limits.Gap) bool { return g.Database == gap.Database && g.Situation == gap.Situation }) {
+			f.Limits = append(f.Limits, gap)
+		}
+	}
 }

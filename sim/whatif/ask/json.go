@@ -94,6 +94,9 @@ func (a *Answer) JSON(out io.Writer) error {
 	for _, u := range a.Unsimulated {
 		j.Unsimulated = append(j.Unsimulated, outsiderJSON{string(u.Kind), u.Name, u.String()})
 	}
+	for _, gap := range a.Limits {
+		j.Unsimulated = append(j.Unsimulated, outsiderJSON{string(gap.Situation), gap.Database, gap.Cited()})
+	}
 	return jsonout.Document(out, j)
 }
 

@@ -66,6 +66,9 @@ func (a *Answer) Text(out io.Writer, width int) error {
 }
 
 func (a *Answer) facts(p *page, f *Forecast) {
+	for _, gap := range f.Limits {
+		p.marked("OPEN", gap.Cited())
+	}
 	for _, kind := range order {
 		facts := record.Only(f.Facts, func(fact Fact) bool { return fact.Kind == kind })
 		if kind == Recovers && len(facts) > 1 {

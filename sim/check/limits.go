@@ -1,0 +1,39 @@
+package check
+
+import (
+	"statefulsim/sim/check/software"
+	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/limits"
+)
+
+// gaps returns what a run has met and the models do not cover: by their own table, and by the profiles of the software in the sets.
+func (e *evidence) gaps() []limits.Gap {
+	all := limits.Find(e.rec)
+	for _, h := range e.hits {
+		_, kind := e.base.Recognised(h.Set)
+		if is := kind.Outcome(h.trouble); is.Ends == software.NotSimulated && !h.Said && h.Replicas > 1 && e.refusal == nil {
+			all = append(all, limits.Gap{Database: h.name, Situation: limits.Declared, What: is.Says, Lack: limits.Lack{Source: is.Source}})
+		}
+	}
+	return all
+}
+
+// uncovered keeps a run from passing on what is not simulated. A run that fails all the same keeps its verdict.
+func (e *evidence) uncovered(seen string) (all []Claim) {
+	if seen != Yes && seen != ByHand {
+		return nil
+	}
+	if e.r.is(restoring) && jobs.RestsOnGap(e.rec, e.r.at) {
+		all = append(all, notKnown(dataTopic, cause("the backup or its restore is not simulated, so sim cannot tell what comes back", "")))
+	}
+	for _, gap := range e.gaps() {
+		why := cause("sim does not simulate "+gap.Question(), "").naming(gap.Database)
+		if gap.Situation == limits.Declared {
+			why = causeIn(gap.Database, gap.What)
+		} else if gap.Real != "" {
+			why = why.explained("it " + gap.Real)
+		}
+		all = append(all, notKnown(serviceTopic, why).from(gap.Source), notKnown(dataTopic, why).from(gap.Source))
+	}
+	return all
+}
