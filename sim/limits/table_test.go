@@ -31,6 +31,6 @@ func TestWhatIsNotCoveredIsNotSimulated(t *testing.T) {
 	assert.False(t, lacks, "a situation that is not usual counts only where it is listed")
 	_, lacks = Lacks(lang.DefaultProcess(lang.Plain), AllEmpty)
 	assert.False(t, lacks, "no database")
-	_, lacks = Lacks(lang.DefaultProcess("mysql-semisync"), Downgrade)
+	_, lacks = Lacks(lang.DefaultProcess(lang.Raft), Downgrade)
 	assert.True(t, lacks)
 }

@@ -33,9 +33,9 @@ func doubtedFigures(figures []Figure) []Figure {
 	all := slices.Clone(figures)
 	for i, f := range all {
 		switch {
-		case f.Tone == Bad || f.Tone == Plain || f.Value == unknown:
+		case f.Tone == Bad || f.Tone == Plain:
 		case f.Label == downtime:
-			all[i] = Figure{f.Label, f.Value + " in the model", Warn}
+			all[i] = Figure{f.Label, f.Value + " (in the model)", Warn}
 		default:
 			all[i] = Figure{f.Label, unknown, Warn}
 		}
