@@ -17,6 +17,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/dumpfile"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts"
 	"statefulsim/sim/cure"
 	"statefulsim/sim/diagnose"
 	"statefulsim/sim/engine"
@@ -137,6 +138,9 @@ func (f *whyFlags) run(cmd *cobra.Command, name []string, named string) error {
 	ctx, stop := contextOf(f.worker, cmd.Context())
 	defer stop()
 	rec, err := simulate(ctx, scenario, sim.Options{Seed: f.seed})
+	if notesAlarms := named != "" && !f.worker && f.format != "json"; err == nil && notesAlarms && len(alerts.Validate(scenario)) == 0 {
+		err = alerts.Attach(ctx, rec, sim.Options{Seed: f.seed})
+	}
 	if err != nil {
 		return blamed(err, os.Args[1:])
 	}

@@ -21,9 +21,10 @@ import (
 // alert is an episode of a rule on its way into the verdict.
 type alert struct {
 	verdict.Alert
-	about    []map[string]string // its labels, and those that its rule implies
-	standing bool                // it was there before anything happened
-	firing   span                // if FiredAt is set
+	about    []map[string]string    // its labels, and those that its rule implies
+	standing bool                   // it was there before anything happened
+	firing   span                   // if FiredAt is set
+	readings func() []rules.Reading // what its rule read when it fired
 }
 
 // counts reports whether an alert is meant for people.
@@ -37,7 +38,7 @@ func (o *Observation) alertsOf(p *Prometheus, episodes []rules.Episode) (all []*
 		a := &alert{about: append(implied(e.Rule.Expr, e.Labels, p.DB), e.Labels, unexported(e.Labels)), Alert: verdict.Alert{Alert: e.Rule.Alert, Severity: e.Labels["severity"],
 			Labels: e.Labels, Text: e.Text, Cluster: p.Cluster, Object: objectOf(unexported(e.Labels)), Counts: counts(e.Labels),
 			For: verdict.Time(e.Rule.For), PendingAt: verdict.Time(e.PendingAt), PendingFor: verdict.Time(e.LastAt - e.PendingAt)}}
-		a.firing = span{e.FiredAt, forever}
+		a.firing, a.readings = span{e.FiredAt, forever}, e.Readings
 		if e.Resolved {
 			a.ResolvedAt, a.firing.until = verdict.At(e.ResolvedAt), e.ResolvedAt
 		}
@@ -124,6 +125,7 @@ func (o *Observation) tell(v *verdict.Verdict, all []*alert) {
 		if a.FiredAt == nil {
 			v.Pending = append(v.Pending, a.Alert)
 		} else if v.Fired = append(v.Fired, a.Alert); a.Counts && !explained && !o.stuck(a) {
+			a.Reason = o.reasonFor(a)
 			v.False = append(v.False, a.Alert)
 		}
 	}

@@ -2,6 +2,7 @@ package diagnose
 
 import (
 	"cmp"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -27,6 +28,7 @@ func (a *Answer) Notes() []string {
 	for _, one := range why.Clusters(rec) {
 		lines = append(lines, notesOn(one, a.At, name)...)
 	}
+	lines = append(lines, a.falseAlarms()...)
 	if atEnd && rec.Scenario.Drill != nil && len(name) == 0 {
 		known := a.text() + strings.Join(slices.Concat(lines, earlier), "\n")
 		for _, reason := range drill.Judge(cmp.Or(rec.All, rec)).Causes {
@@ -38,6 +40,22 @@ func (a *Answer) Notes() []string {
 	lines = slices.DeleteFunc(append(lines, earlier...), func(line string) bool { return repeats(line, a.text()) })
 	for i := range lines {
 		lines[i] = words.Short(lines[i])
+	}
+	return lines
+}
+
+// falseAlarms says why alerts have fired although nothing failed: all that have by then, or those about what was named.
+func (a *Answer) falseAlarms() (lines []string) {
+	v := cmp.Or(a.rec.All, a.rec).Alerts
+	if v == nil {
+		return nil
+	}
+	told := map[string]bool{}
+	for _, alarm := range v.False {
+		fired := a.At == a.rec.Virtual || alarm.FiredAt.Duration() <= a.At
+		if asked := len(a.name) == 0 || path.Base(a.name[0]) == alarm.Object; fired && asked && !told[alarm.Alert] {
+			told[alarm.Alert], lines = true, append(lines, "A false alarm: "+words.Printable(alarm.Why()))
+		}
 	}
 	return lines
 }

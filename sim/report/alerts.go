@@ -39,6 +39,9 @@ func (p *page) alerts(rec *record.Recording, details bool) {
 	if more := unlisted(v); more != "" && !details {
 		p.put(plain("  "), faint(more))
 	}
+	for _, a := range v.FalseByName() {
+		p.put(plain("  "), plain(a.Why()))
+	}
 	p.put(plain("  "), faint(coverage(v)))
 	for _, warning := range v.Warnings {
 		p.put(plain("  warning: "), plain(warning))
@@ -126,6 +129,10 @@ func (s *section) alerts(rec *record.Recording) {
 		for _, l := range lines {
 			s.row(l.Time, escaped(l.What), escaped(l.Severity), l.After, escaped(l.Remark))
 		}
+	}
+	for _, a := range v.FalseByName() {
+		s.line("")
+		s.line(escaped(a.Why()))
 	}
 	s.line("")
 	s.line(joined("", unlisted(v), ". "), coverage(v), ".")

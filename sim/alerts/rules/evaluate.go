@@ -32,6 +32,9 @@ type Episode struct {
 	LastAt     time.Duration // the last evaluation at which it was pending or firing
 
 	Fired, Resolved bool
+
+	queryOffset time.Duration // of its group
+	db          *series.DB    // with what the recording rules wrote
 }
 
 // Failure is a rule whose evaluation failed, as it would in Prometheus.

@@ -166,6 +166,11 @@ func TestShortcutsChangeNothing(t *testing.T) {
 		require.NoError(t, err)
 		got, err := Evaluate(t.Context(), set, db, 0, 40*minute, seed)
 		require.NoError(t, err)
+		for _, episodes := range [][]Episode{want.Episodes, got.Episodes} {
+			for i := range episodes {
+				episodes[i].db = nil // only without shortcuts does it have ALERTS
+			}
+		}
 		require.Equal(t, want, got, "seed %d", seed)
 		for _, e := range got.Episodes {
 			fired[e.Rule.Alert] = fired[e.Rule.Alert] || e.Fired

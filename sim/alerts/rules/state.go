@@ -110,7 +110,8 @@ func (e *evaluator) advance(s *state, at time.Duration) error {
 	old := len(active)
 	for i, r := range s.results {
 		if !known[i] {
-			active = append(active, &alert{Episode: &Episode{Rule: s.Rule, Labels: r.labels.Map(), PendingAt: at}, result: r})
+			begun := &Episode{Rule: s.Rule, Labels: r.labels.Map(), PendingAt: at, queryOffset: s.group.QueryOffset, db: e.db}
+			active = append(active, &alert{Episode: begun, result: r})
 		}
 	}
 	if limit := s.group.Limit; limit > 0 && len(active) > limit {

@@ -67,6 +67,8 @@ type Alert struct {
 	After    *Time  `json:"afterSeconds,omitempty"` // from the beginning of the failure before it until it fired; nil if there was none
 	Tells    bool   `json:"tells"`                  // it points at what failed
 	NotPaged string `json:"notPaged,omitempty"`     // why it fired and reached nobody, as one clause
+
+	Reason *Reason `json:"reason,omitempty"` // why it fired; only those in False have it
 }
 
 // Kind is a kind of failure.

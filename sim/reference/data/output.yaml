@@ -77,7 +77,8 @@ alerts-verdict:
     The alerts that fired, those that were only pending, and those that fired although nothing failed: `alert`, `severity`, `labels`,
     `text`, `object`, `counts` (it is meant for people), `tells` (it points at what failed), `forSeconds`, `pendingAtSeconds`,
     `pendingForSeconds`, `firedAtSeconds`, `pagedAtSeconds`, `resolvedAtSeconds`, `afterSeconds` (since the failure began), `notPaged`
-    (why it reached nobody).
+    (why it reached nobody). Those in `false` have a `reason`: the `readings` of each selector, and the `rule` of Kubernetes behind them
+    with its `source`, if one is known.
   failures: >
     `kind`, `what`, `object`, `namespace`, `hurtsClients`, `fromSeconds`, `untilSeconds`, `toldBy` and `toldAfterSeconds` (the first alert
     that points at it), `pagedBy` and `pagedAfterSeconds`, `toldWhenOver`, `onAndOff` (several outages in a row),
