@@ -18,6 +18,7 @@ import (
 	"statefulsim/controller/kubelet"
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
+	"statefulsim/sim/record"
 )
 
 // Ailment is what is wrong with a container. The dump shows the symptom but not its cause, so it lasts as long as the pod.
@@ -215,6 +216,8 @@ func diagnose(status *corev1.ContainerStatus, spec *corev1.Container, init bool,
 		return crashes
 	case state.Terminated != nil && last != nil && state.Terminated.ExitCode != 0:
 		return crashes
+	case record.ReadyBetweenCrashes(status, now):
+		return Ailment{Crash: last}
 	case state.Running == nil || status.Ready:
 		return Ailment{}
 	}
