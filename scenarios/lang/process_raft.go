@@ -6,7 +6,7 @@ var raftPresets = []Preset{
 	{Name: "consul", Software: "Consul", Set: fiveTimesSlower},
 	{Name: "vault", Software: "Vault", Set: func(p *Process) {
 		fiveTimesSlower(p)
-		p.Sealed = true
+		p.Sealed, p.Stays = true, true // only vault operator raft remove-peer removes a peer
 	}},
 }
 

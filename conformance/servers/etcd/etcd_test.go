@@ -13,16 +13,64 @@ func TestMain(m *testing.M) { standin.Main(m) }
 
 var images = standin.Images{"quay.io/coreos/etcd:v3.7.4": {Servers: []string{"etcd"}, Lacks: []string{"sh", "bash"}}}
 
-func TestReplaceMember(t *testing.T) {
-	c := standin.Start(t, "testdata/etcd.yaml", images)
+const root = "--user root:k7-Zq2-wharf"
+
+type cluster struct{ *standin.Cluster }
+
+// start returns three members with a key and a password.
+func start(t *testing.T) cluster {
+	c := cluster{standin.Start(t, "testdata/etcd.yaml", images)}
 	c.Until("all are Ready", func() bool { return c.Ready() })
-	c.Kubectl("exec etcd-0 -- etcdctl put order 17")
-	c.Kubectl("delete pvc data-etcd-2 --wait=false")
-	c.Kubectl("delete pod etcd-2")
-	c.Until("etcd-2 gives up", func() bool { return strings.Contains(c.Log("etcd-2"), "has already been bootstrapped") })
+	for _, command := range []string{"put order 17", "user add root:k7-Zq2-wharf", "auth enable"} {
+		c.Kubectl("exec etcd-0 -- etcdctl " + command)
+	}
+	return c
+}
 
-	c.Follow("etcd/replace-member", c.Kubectl("exec etcd-0 -- etcd --version"))
+// empty replaces the volume of a pod, whose member then exits.
+func (c cluster) empty(pod string) {
+	const refusal = "has already been bootstrapped"
+	before := strings.Count(c.Log(pod), refusal)
+	c.Kubectl("delete pvc data-" + pod + " --wait=false")
+	c.Kubectl("delete pod " + pod)
+	c.Until(pod+" gives up", func() bool { return strings.Count(c.Log(pod), refusal) > before })
+}
 
+// recovers waits until all three have the key.
+func (c cluster) recovers() {
 	c.Until("all are Ready again", func() bool { return c.Ready() })
-	require.Contains(t, c.Kubectl("exec etcd-2 -- etcdctl get order --consistency=s"), "17")
+	for _, pod := range []string{"etcd-0", "etcd-1", "etcd-2"} {
+		require.Contains(c.T, c.Kubectl("exec "+pod+" -- etcdctl "+root+" get order"), "17")
+	}
+	require.NotRegexp(c.T, "existing|FORCE|OnDelete", c.Kubectl("get statefulset etcd -o json"))
+}
+
+func TestReplaceMember(t *testing.T) {
+	c := start(t)
+	c.empty("etcd-0")
+	c.Follow("etcd/replace-member", c.Kubectl("exec etcd-1 -- etcd --version"), "--variant", "one")
+	c.recovers()
+}
+
+func TestForceNewCluster(t *testing.T) {
+	c := start(t)
+	c.empty("etcd-0")
+	c.empty("etcd-2")
+	c.Follow("etcd/force-new-cluster", c.Kubectl("exec etcd-1 -- etcd --version"), "--variant", "two")
+	c.recovers()
+}
+
+func TestNewAddressesAndEmptyDisks(t *testing.T) {
+	c := start(t)
+	c.DNS("etcd-*", standin.NoSuchName)
+	c.Kubectl("delete pods -l app=etcd")
+	c.Until("the names do not resolve", func() bool { return strings.Contains(c.Log("etcd-1"), "no such host") })
+	require.False(t, c.Ready())
+	c.DNS("etcd-*", standin.Answered)
+	c.recovers()
+
+	c.Kubectl("delete pvc -l app=etcd --wait=false")
+	c.Kubectl("delete pods -l app=etcd")
+	c.Until("they bootstrap again", func() bool { return c.Ready() })
+	require.Empty(t, c.Kubectl("exec etcd-0 -- etcdctl get order"))
 }

@@ -44,6 +44,7 @@ type Cluster struct {
 	T         *testing.T
 	Scenario  string
 	Namespace string
+	Input     string // what the reader types when a command asks for something
 
 	images  Images
 	dir     string

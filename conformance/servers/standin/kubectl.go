@@ -96,7 +96,7 @@ func (c *Cluster) Sh(script string) (string, error) {
 	ctx, cancel := context.WithTimeout(c.ctx, 15*time.Minute)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, "bash", "-e", "-o", "pipefail", "-c", script)
-	cmd.Dir, cmd.WaitDelay = home, time.Second
+	cmd.Dir, cmd.WaitDelay, cmd.Stdin = home, time.Second, strings.NewReader(c.Input)
 	cmd.Env = []string{"PATH=" + home + ":/usr/bin", "HOME=" + home, "SIM_KUBECTL=" + Installed("kubectl") + "/bin/kubectl"}
 	out, err := cmd.CombinedOutput()
 	return string(out), err

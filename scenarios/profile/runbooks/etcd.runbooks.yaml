@@ -1,23 +1,129 @@
 settings:
-  login: {is: "nameOf('ETCD_ROOT_PASSWORD', '*ROOT_PASSWORD')"}
+  commandLine: {type: list, is: "container.?command.orValue([]) + container.?args.orValue([])"}
+  # A script or a config file could override the flags and variables that the commands set.
+  plain:
+    type: bool
+    is: >-
+      image != 'bitnami' && (commandLine + ['etcd'])[0].matches('(^|/)etcd$') && !isSet('config-file') && !before('3.4') &&
+      !tls && listen.exists(url, url.matches('//(0\\.0\\.0\\.0|127\\.0\\.0\\.1|localhost):')) && !isSet('force-new-cluster') &&
+      size(advertises) == 1 && advertises[0].startsWith('http://' + podName + '.') && get('name').contains(podName) && hasClaim
+  # The official image has no shell that could pass a variable on, so the password comes from its Secret.
+  rootSecret:
+    type: list
+    is: >-
+      hasVariable('ETCDCTL_USER') ? [] : container.?env.orValue([]).filter(v, v.name.endsWith('ROOT_PASSWORD') && v.?valueFrom.?secretKeyRef.hasValue())
+      .map(v, v.valueFrom.secretKeyRef.name + " -o jsonpath='{.data." + v.valueFrom.secretKeyRef.key.replace('.', '\\.') + "}'")
+  endpoint: {is: "port == 2379 || hasVariable('ETCDCTL_ENDPOINTS') ? '' : ' --endpoints=127.0.0.1:' + string(port)"}
+  # etcd exits if it gets a setting both as a flag and as a variable. Of two flags the later one counts.
+  appendFlag:
+    is: >-
+      'patch --type=json -p \'[{"op":"add","path":"/spec/template/spec/containers/' +
+      string(lists.range(size(pod.containers)).filter(i, pod.containers[i].name == container.name)[0]) +
+      (has(container.args) ? '/args' : '/command') + '/-","value":"--'
+  setVariable: {is: "'set env -c ' + container.name + ' -e ETCD_'"}
+  setExisting:
+    is: >-
+      'flag' in via('initial-cluster-state') ? appendFlag + 'initial-cluster-state=existing"}]\'' : setVariable + 'INITIAL_CLUSTER_STATE=existing'
+  setMembers:
+    is: >-
+      'flag' in via('initial-cluster') ? appendFlag + 'initial-cluster=\'"$MEMBERS"\'"}]\'' : setVariable + 'INITIAL_CLUSTER="$MEMBERS"'
 runbooks:
   replace-member:
-    does: replace {{the.member.name}} with a new member
+    does: make {{the.member.name}} a new member, with an empty volume
     ran: etcd 3.7
-    when: "!tls"
-    without: TLS
+    when: plain && the.via.runs
+    without: TLS, start scripts, config files or IP addresses in peer URLs, and through a member that runs
     source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#replace-a-failed-machine
     look:
-    - say: Check that the other members have a quorum, and find the ID of {{the.member.name}}.
-      run: ID=$({{the.via.exec}} etcdctl member list | awk -F', ' '$4 ~ "//{{the.member.name}}[.]" {print $1}') && echo "$ID"
-    steps:
-    - say: Remove the member.
-      run: '{{the.via.exec}} etcdctl member remove "$ID"'
-    - say: Add it again, with its old peer address.
-      run: "{{the.via.exec}} etcdctl member add {{the.member.name}} --peer-urls={{advertises[0].replace(podName, the.member.name)}}"
-    - say: Have members without data join the cluster. Members with data ignore this.
+    - say: >-
+        Check that the other members have a quorum: etcdctl on {{the.via.name}} must list the members. With authentication it needs the user root.
       run: >-
-        {{the.member.kubectl}} get statefulset {{the.member.set}} -o json | sed 's/--initial-cluster-state=new/--initial-cluster-state=existing/' |
-        {{the.member.kubectl}} replace -f -
-    - say: Start {{the.member.name}} on an empty volume.
-      run: "{{the.member.kubectl}} delete pvc {{the.member.claims}} --wait=false && {{the.member.kubectl}} delete pod {{the.member.name}}"
+        ctl() { {{the.via.exec}} etcdctl{{endpoint}}{{size(rootSecret) == 0 ? '' :
+        ' --user "root:$(' + the.via.kubectl + ' get secret ' + rootSecret[0] + ' | base64 -d)"'}} "$@"; } && ctl endpoint health && ctl member list
+    - say: Find the hexadecimal ID of the member with the peer URL of {{the.member.name}}, if it is still listed.
+      run: >-
+        URL={{advertises[0].replace(podName, the.member.name)}} && ID=$(ctl member list | awk -F', ' -v url="$URL" '$4 == url {print $1}') && echo "$ID"
+    - &save
+      say: Save the pod template and the update strategy of {{the.member.set}}.
+      run: >-
+        TEMPLATE=$({{the.member.kubectl}} get statefulset {{the.member.set}} -o jsonpath='{.spec.template}') &&
+        STRATEGY=$({{the.member.kubectl}} get statefulset {{the.member.set}} -o jsonpath='{.spec.updateStrategy}')
+    steps:
+    - say: Remove that member.
+      run: '[ -z "$ID" ] || ctl member remove "$ID"'
+    - &pause
+      say: Set the update strategy to OnDelete, so that the next changes restart no pod.
+      run: >-
+        {{the.member.kubectl}} patch statefulset {{the.member.set}} --type=json -p '[{"op":"add","path":"/spec/updateStrategy","value":{"type":"OnDelete"}}]'
+    - &existing
+      say: Set initial-cluster-state to existing, so that a pod without data joins and does not bootstrap.
+      run: "{{the.member.kubectl}} {{setExisting}} statefulset/{{the.member.set}}"
+    - say: Set initial-cluster to the remaining members and {{the.member.name}}.
+      run: >-
+        MEMBERS=$(ctl member list | awk -F', ' '{printf "%s=%s,", $3, $4}'){{get('name').replace(podName, the.member.name)}}=$URL &&
+        {{the.member.kubectl}} {{setMembers}} statefulset/{{the.member.set}}
+    - say: Delete the claims and the pod of {{the.member.name}}. The new pod exits until the next step is done.
+      run: >-
+        ctl endpoint health && {{the.member.kubectl}} delete pvc {{the.member.claims}} --wait=false && {{the.member.kubectl}} delete pod {{the.member.name}}
+    - say: Add the member with its peer URL. etcd refuses that as "unhealthy cluster" for 5 s after a member has connected, so try again.
+      run: >-
+        retry() { for i in $(seq 60); do "$@" && return; sleep 5; done; false; } &&
+        retry ctl member add {{get('name').replace(podName, the.member.name)}} --peer-urls="$URL"
+    - say: Wait until the list shows it as started.
+      run: started() { ctl member list | grep -F ", started, $1, "; } && retry started {{get('name').replace(podName, the.member.name)}}
+    undo:
+    - &restore
+      say: Put the pod template and the update strategy back. Members with data ignore both settings.
+      run: >-
+        {{the.member.kubectl}} patch statefulset {{the.member.set}} --type=json
+        -p '[{"op":"add","path":"/spec/template","value":'"$TEMPLATE"'},{"op":"add","path":"/spec/updateStrategy","value":'"$STRATEGY"'}]'
+  force-new-cluster:
+    does: go on with {{the.member.name}} as the only member, and with what it knows to be committed
+    ran: etcd 3.7
+    when: plain && the.member.runs && size(all.holders) == 0 && (!the.member.ordered || the.member.ordinal == 0)
+    without: TLS, start scripts, config files, IP addresses in peer URLs, a second pod with data, or OrderedReady holding the pod back
+    source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/#restart-cluster-from-majority-failure
+    look:
+    - say: Check that {{the.member.name}} has no quorum, so that a read times out. With authentication etcdctl needs the user root.
+      run: >-
+        ctl() { {{the.member.exec}} etcdctl{{endpoint}}{{size(rootSecret) == 0 ? '' :
+        ' --user "root:$(' + the.member.kubectl + ' get secret ' + rootSecret[0] + ' | base64 -d)"'}} "$@"; } &&
+        { ctl get health 2>&1 || true; } | grep -E 'deadline exceeded|timed out|no leader'
+    - say: >-
+        {{all.holders.map(p, p.name).join(', ')}} may have more: go on with the member that has the highest Raft index in etcdctl endpoint status.
+        Stop the others, and treat them as members without data.
+      when: size(all.holders) > 0
+    - say: Take a snapshot of the volume of {{the.member.name}}, and of any other that may still have data.
+    - *save
+    steps:
+    - *pause
+    - *existing
+    - say: Set initial-cluster to {{the.member.name}} alone, so that no other pod starts.
+      run: >-
+        MEMBERS={{(get('name') + '=' + advertises[0]).replace(podName, the.member.name)}} &&
+        {{the.member.kubectl}} {{setMembers}} statefulset/{{the.member.set}}
+    - say: Delete the claims and pods of the members without data. With their old settings they would bootstrap a second, empty cluster.
+      each: emptied
+      run: "{{it.kubectl}} delete pvc {{it.claims}} --wait=false --ignore-not-found && {{it.kubectl}} delete pod {{it.name}} --ignore-not-found"
+    - say: Set force-new-cluster, restart {{the.member.name}}, and wait until it serves.
+      run: >-
+        retry() { for i in $(seq 60); do "$@" && return; sleep 5; done; false; } &&
+        {{the.member.kubectl}} {{setVariable}}FORCE_NEW_CLUSTER=true statefulset/{{the.member.set}} &&
+        {{the.member.kubectl}} delete pod {{the.member.name}} && retry ctl endpoint health
+    - say: Remove force-new-cluster, and restart {{the.member.name}} again. It would otherwise drop all other members at its next start.
+      run: >-
+        {{the.member.kubectl}} set env statefulset/{{the.member.set}} -c {{the.member.container}} ETCD_FORCE_NEW_CLUSTER- &&
+        {{the.member.kubectl}} delete pod {{the.member.name}} && retry ctl endpoint health
+    - say: >-
+        Add the other members one at a time: extend initial-cluster by it, delete its pod, add the member with its peer URL, and wait until it has started.
+      each: emptied
+      run: >-
+        NAME={{get('name').replace(podName, it.name)}} && URL={{advertises[0].replace(podName, it.name)}} && MEMBERS=$MEMBERS,$NAME=$URL &&
+        {{it.kubectl}} {{setMembers}} statefulset/{{it.set}} && {{it.kubectl}} delete pod {{it.name}} --ignore-not-found &&
+        retry ctl member add "$NAME" --peer-urls="$URL" && started() { ctl member list | grep -F ", started, $NAME, "; } && retry started
+    undo:
+    - *restore
+    - say: >-
+        Before you scale up, delete the claims of {{all.gone.map(p, p.name).join(', ')}}: with their old data they would form a second cluster. Add each
+        as a new member, with initial-cluster-state set to existing.
+      when: size(all.gone) > 0

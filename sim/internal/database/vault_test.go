@@ -54,6 +54,19 @@ expect:
   - {at: 39s, that: set.db.readyReplicas == 3}
   - {always: "set.db.readyReplicas == 0 && pods.all(p, p.phase == 'Running')", from: 50s, until: 65s}
   - {finally: "set.db.readyReplicas == 2 && !pod['db-2'].ready"}`},
+		"without retry_join an empty pod waits for a person": {`{name: VAULT_LOCAL_CONFIG, value: 'storage "raft" { path = "/data" }'}`, "vault, autoUnseal: true", `
+steps:
+  - {at: 40s, disk: {target: db-2, fault: lost}}
+  - {at: 40s, kill: db-2}
+  - {at: 70s, admin: {target: db-2, command: vault operator raft join}}
+expect: [{at: 69s, that: set.db.readyReplicas == 2}, {finally: set.db.readyReplicas == 3}]`},
+		"a scale-down leaves the peers listed": {"", "vault", `
+steps: [{at: 40s, kubectl: scale statefulset db --replicas=1}]
+expect: [{finally: set.db.readyReplicas == 0}]`},
+		"peers that advertise their addresses lose each other": {
+			`{name: IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}, {name: VAULT_CLUSTER_ADDR, value: "https://$(IP):8201"}`, "vault, autoUnseal: true", `
+steps: [{at: 40s, kubectl: delete pods -l app=db}]
+expect: [{at: 39s, that: set.db.readyReplicas == 3}, {finally: set.db.readyReplicas == 0}]`},
 		"the option unseals":        {"", "vault, autoUnseal: true", comesBack},
 		"the configuration unseals": {`{name: VAULT_LOCAL_CONFIG, value: 'seal "awskms" {}'}`, "vault", comesBack},
 	} {

@@ -218,3 +218,26 @@ func TestProbes(t *testing.T) {
 		require.Equal(t, asks, s.Asks(&corev1.Probe{ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: strings.Fields(command)}}}), command)
 	}
 }
+
+func TestAMajorityWithoutDataNeedsAForcedCluster(t *testing.T) {
+	l, _ := cluster(t, lab.Setup{})
+	l.Kill(0, 2)
+	l.Empty(0)
+	l.Empty(2)
+	l.Start(0, 2)
+	l.Run(time.Minute)
+	remedies := l.State(1).Trouble.Remedies
+	require.Len(t, remedies, 1, l.Story(trace.Normal))
+	require.Equal(t, []string{"db-0", "db-2"}, remedies[0].Action.Roles["emptied"])
+	cure(t, l, remedies[0])
+	l.Run(time.Minute)
+	require.Equal(t, 1, l.Leader())
+	require.Empty(t, l.State(0).Voters, "it has not bootstrapped a second cluster")
+}
+
+func TestPreVoteIsOffByDefaultBefore35(t *testing.T) {
+	for image, on := range map[string]bool{"etcd:v3.4.37": false, "etcd:3.5": true, "etcd": true} {
+		l, _ := cluster(t, lab.Setup{Spec: corev1.Container{Image: image}})
+		require.Equal(t, on, l.Member(0).(*Server).preVote, image)
+	}
+}

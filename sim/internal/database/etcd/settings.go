@@ -9,6 +9,7 @@ import (
 
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
+	manifest "statefulsim/scenarios/settings"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/workload"
 )
@@ -19,6 +20,7 @@ type settings struct {
 	electionTicks   int
 	preVote         bool
 	existing        bool
+	byAddress       bool // its peer URL has the pod's address
 	unsynced        bool // it leaves the sync of its log to the kernel
 	onStart, onStop string
 }
@@ -26,7 +28,9 @@ type settings struct {
 func settingsOf(n *member.Node) settings {
 	config, own := n.Host.Settings(), lang.Settings[lang.Etcd](&n.Options)
 	millis := func(name string) time.Duration { return time.Duration(config.Number(0, name)) * time.Millisecond }
-	s := settings{heartbeat: cmp.Or(n.Options.HeartbeatTimeout, millis("heartbeat-interval"), 100*time.Millisecond), preVote: config.On(true, "pre-vote")}
+	s := settings{heartbeat: cmp.Or(n.Options.HeartbeatTimeout, millis("heartbeat-interval"), 100*time.Millisecond)}
+	s.preVote = config.On(!before35.MatchString(n.Image()), "pre-vote")
+	s.byAddress = strings.Contains(config.Text("initial-advertise-peer-urls"), manifest.PodIP)
 	s.electionTicks = int(cmp.Or(n.Options.ElectionTimeout, millis("election-timeout"), time.Second) / s.heartbeat)
 	s.unsynced = config.On(false, "unsafe-no-fsync")
 	founds := config.Of(config.First).Sometimes(clusterState, "new") // a script may have both states
@@ -38,6 +42,9 @@ func settingsOf(n *member.Node) settings {
 	s.onStop, s.onStart = cmp.Or(own.OnStop, hook), cmp.Or(own.OnStart, scriptOf(n.Image(), config, hook))
 	return s
 }
+
+// Pre-vote is on by default since 3.5 (embed/config.go of v3.4.37 has it off).
+var before35 = lazy.Regexp(`:v?3\.[0-4]\b`)
 
 const clusterState = "initial-cluster-state"
 

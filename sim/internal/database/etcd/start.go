@@ -14,7 +14,7 @@ type flags struct {
 	Removed                  bool // the cluster has removed the member whose data this is
 }
 
-const flagsFile = "flags"
+const flagsFile, addressFile = "flags", "address"
 
 // askFor is how long a member without data waits for the others (config/config.go:BootstrapTimeoutEffective). A start script is assumed to try
 // again at this pace, too.
@@ -133,11 +133,24 @@ func (s *Server) begin() {
 		s.flags = flags{}
 		s.Remove(flagsFile)
 	}
+	s.checkAddress()
 	s.lastRef = uint64(s.Draw("request", 1<<30)) << 32
 	s.become(follower, s.hard.Term)
 	s.trouble, s.elapsed = noLeader, s.electionTicks-2
 	s.Ticks(s.heartbeat, 3*s.electionTimeout(), s.tick)
 	s.flush()
+}
+
+// checkAddress reports a peer URL that has changed with the pod. The model finds all members by their names.
+func (s *Server) checkAddress() {
+	var was string
+	if !s.byAddress || s.Read(addressFile, &was) && was == s.IP {
+		return
+	}
+	if s.Save(addressFile, s.IP); was != "" {
+		s.Tell(trace.Headline, trace.VerbSkip, trace.ReasonUndecided,
+			"its peer URL has the pod's address, which has changed; the real members know only the old one until somebody updates the member")
+	}
 }
 
 // removed ends a member that is no longer on the list.

@@ -1,7 +1,12 @@
 package etcd
 
 import (
+	"cmp"
+	"slices"
+	"strings"
+
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )
 
@@ -21,24 +26,19 @@ var (
 )
 
 // enrol returns the remedies that make it a new member through another one. The first has the steps that are left to do. The others are its later
-// parts, since a person may do some steps before the next start reports again.
-func (s *Server) enrol(other, note string) (remedies []trace.Remedy) {
+// parts, since a person may do some steps before the next start reports again. The runbook finds that out by itself.
+func (s *Server) enrol(other string) (remedies []trace.Remedy) {
 	if other == "" {
-		return nil // an order without a pod would be shown as a command of kubectl
+		return nil
 	}
 	var steps []trace.Order
 	for _, verb := range s.undone() {
 		steps = append(steps, trace.Order{Pod: other, Command: "etcdctl member " + verb + " " + s.Pod.Name})
 	}
-	steps = append(steps, trace.Order{Pod: s.ID, Command: rejoin, Typed: "sh -c '" + rejoin + "'"})
-	atStart := "kubectl exec cannot start " + s.Pod.Name + " that way: in the StatefulSet set ETCD_INITIAL_CLUSTER_STATE=existing and the ETCD_INITIAL_CLUSTER that member add prints " +
-		"(or their flags), then delete its claim and its pod. Members with data ignore both"
+	steps = append(steps, trace.Order{Pod: s.ID, Command: rejoin})
+	action := trace.Action{Runbook: "etcd/replace-member", Roles: trace.Roles{trace.Subject: {s.ID}, "via": {other}}}
 	for i := range steps {
-		if i > 0 || len(steps) == 1 {
-			note = "The earlier steps of a replacement are done already."
-		}
-		remedies = append(remedies, trace.Remedy{Action: trace.Action{Runbook: "etcd/replace-member", Roles: trace.Roles{trace.Subject: {s.ID}, "via": {other}}},
-			Steps: steps[i:], Note: note, AtStart: atStart, Fallback: i > 0})
+		remedies = append(remedies, trace.Remedy{Action: action, Steps: steps[i:], Fallback: i > 0})
 	}
 	return remedies
 }
@@ -62,7 +62,7 @@ func (s *Server) undone() []string {
 
 func (s *Server) lostData(other, says, rule string) *trace.Trouble {
 	return &trace.Trouble{Says: says, Rule: rule, Source: reconfiguration + ", \"Replace a failed machine\"",
-		Remedies: s.enrol(other, "Replace the member: it gets a new ID, and the leader sends it the data. The others must have a quorum.")}
+		Remedies: s.enrol(other)}
 }
 
 func (s *Server) bootstrapped(other string) *trace.Trouble {
@@ -79,7 +79,7 @@ func (s *Server) wasRemoved(other string) *trace.Trouble {
 	t := &trace.Trouble{Says: "the member has been permanently removed from the cluster", Source: reconfiguration + ", \"Remove a member\"",
 		Rule: "The cluster never accepts the ID of a removed member again. The pod can only join as a new member, with an empty data directory."}
 	if s.onStart == lang.EtcdNothing {
-		t.Remedies = s.enrol(other, "Add it as a new member, and start it without its old data.")
+		t.Remedies = s.enrol(other)
 	}
 	return t
 }
@@ -87,7 +87,7 @@ func (s *Server) wasRemoved(other string) *trace.Trouble {
 func (s *Server) unlisted(other, says string) *trace.Trouble {
 	return &trace.Trouble{Says: says, Source: reconfiguration + ", \"Add a new member\"",
 		Rule:     "A new pod is not a member until somebody adds it to the cluster, and starts it with the new list of members.",
-		Remedies: s.enrol(other, "Add one member at a time.")}
+		Remedies: s.enrol(other)}
 }
 
 func (s *Server) noCluster() *trace.Trouble {
@@ -95,19 +95,56 @@ func (s *Server) noCluster() *trace.Trouble {
 		Rule: "With --initial-cluster-state=existing a member without data starts only if another member answers. A first start needs the state new."}
 }
 
-// leaderless returns why it has no leader. That needs a person if the set was scaled below the quorum.
+// leaderless returns why it has no leader. That needs a person if too few members are left that have both a pod and their data.
 func (s *Server) leaderless() *trace.Trouble {
 	gone, back := s.ScaledAway(s.members.names)
-	if len(s.members.names)-len(gone) >= s.members.quorum() {
-		return noLeader
+	holders, emptied := s.holders(gone)
+	switch left := len(s.members.names) - len(gone); {
+	case left < s.members.quorum():
+		return &trace.Trouble{
+			Says: noLeader.Says + ", and the StatefulSet has too few replicas for a quorum", Source: reconfiguration + ", \"Change the cluster size\"",
+			Rule: "Scaling down removes pods, not members. The members without a pod still count, and only a quorum can remove them.",
+			Remedies: append([]trace.Remedy{{Steps: []trace.Order{back}, Note: "Bring the members back. Then remove each with etcdctl before its pod goes."}},
+				s.goOnAlone(holders, emptied, gone)...),
+		}
+	case left-len(emptied) < s.members.quorum():
+		return &trace.Trouble{
+			Says: noLeader.Says + ", and too few members have their data for a quorum", Source: reconfiguration + ", \"Restart cluster from majority failure\"",
+			Rule:     "A member that has lost its data can only be replaced, and that takes a quorum.",
+			Remedies: s.goOnAlone(holders, emptied, gone),
+		}
 	}
-	return &trace.Trouble{
-		Says: noLeader.Says + ", and the StatefulSet has too few replicas for a quorum", Source: reconfiguration + ", \"Change the cluster size\"",
-		Rule: "Scaling down removes pods, not members. The members without a pod still count, and only a quorum can remove them.",
-		Remedies: []trace.Remedy{
-			{Steps: []trace.Order{back}, Note: "Bring the members back. Then remove each with etcdctl before its pod goes."},
-			{Steps: []trace.Order{{Pod: s.ID, Command: forceNew}}, Note: "Continue with this member alone, and with what it knows to be committed.", Loses: true,
-				AtStart: "kubectl exec cannot start " + s.Pod.Name + " that way: set ETCD_FORCE_NEW_CLUSTER=true in the StatefulSet for one start, and take it out before you scale up"},
-		},
+	return noLeader
+}
+
+// holders returns the other members that have data, and those that have started before and lost it. It leaves out those that are gone.
+func (s *Server) holders(gone []string) (holders []*Server, emptied []string) {
+	fellows := s.Host.Fellows()
+	for _, m := range s.members.others(s.hard.ID) {
+		at := slices.IndexFunc(fellows, func(f workload.Member) bool { o, is := f.(*Server); return is && o.hard.ID == m.ID })
+		switch {
+		case slices.Contains(gone, m.Name):
+		case at >= 0:
+			holders = append(holders, fellows[at].(*Server))
+		case s.members.hasStarted(m):
+			emptied = append(emptied, m.Name)
+		}
 	}
+	return holders, emptied
+}
+
+// goOnAlone returns the remedy that makes it the only member, unless another that runs is further. The emptied ones must not bootstrap then.
+func (s *Server) goOnAlone(holders []*Server, emptied, gone []string) []trace.Remedy {
+	roles := trace.Roles{trace.Subject: {s.ID}, "emptied": emptied, "gone": gone, "holders": nil}
+	for _, other := range holders {
+		if other.Running() && cmp.Or(other.hard.Commit-s.hard.Commit, strings.Compare(s.ID, other.ID)) > 0 {
+			return nil
+		}
+		roles["holders"] = append(roles["holders"], other.ID)
+	}
+	steps := []trace.Order{{Pod: s.ID, Command: forceNew}}
+	for _, name := range emptied {
+		steps = append(steps, trace.Order{Pod: name, Command: rejoin})
+	}
+	return []trace.Remedy{{Action: trace.Action{Runbook: "etcd/force-new-cluster", Roles: roles}, Steps: steps, Loses: true}}
 }

@@ -183,7 +183,7 @@ func (p *Patroni) load(c *cluster) {
 		p.leader = p.vouched
 	}
 	for _, name := range c.names() {
-		if name != p.ID {
+		if name != p.ID && !p.byName {
 			p.Pin(name, c.Members[name].IP)
 		}
 	}

@@ -21,6 +21,7 @@ type settings struct {
 	synchronous, strict         bool
 	rewinds                     bool // use_pg_rewind
 	removesDiverged             bool // remove_data_directory_on_diverged_timelines
+	byName                      bool // the others connect to its DNS name
 	lenient                     bool // /readiness asks only that Postgres runs
 }
 
@@ -60,6 +61,7 @@ func readSettings(self *workload.Self, config *workload.Settings) settings {
 		// Patroni's default is off, but Spilo and Patroni's own image for Kubernetes turn it on. It is assumed that other images do, too.
 		rewinds:         on(o.Rewind, spilo || !has("bootstrap.dcs"), "postgresql.use_pg_rewind"),
 		removesDiverged: on("", false, "postgresql.remove_data_directory_on_diverged_timelines"),
+		byName:          strings.HasPrefix(config.Text("postgresql.connect_address"), self.Pod.Name+"."+self.Service),
 		lenient:         before41.MatchString(self.Image()),
 	}
 	s.strict = s.synchronous && on(o.Strict, false, "synchronous_mode_strict")

@@ -77,9 +77,13 @@ func (p *Patroni) trouble() *trace.Trouble {
 	return notStreaming
 }
 
-// remedy returns one command in the member's own pod.
-func (p *Patroni) remedy(command, note string) []trace.Remedy {
-	return []trace.Remedy{{Steps: []trace.Order{{Pod: p.ID, Command: command}}, Note: note, Loses: true}}
+// remedy returns a runbook for the member, and the command in its own pod that stands for it, if there is one.
+func (p *Patroni) remedy(runbook, command, note string) []trace.Remedy {
+	r := trace.Remedy{Action: trace.Action{Runbook: "patroni/" + runbook, Roles: trace.Roles{trace.Subject: {p.ID}}}, Note: note, Loses: true}
+	if command != "" {
+		r.Steps = []trace.Order{{Pod: p.ID, Command: command}}
+	}
+	return []trace.Remedy{r}
 }
 
 // holders returns the members that have data, whether they run or not.
@@ -105,7 +109,7 @@ func (p *Patroni) passedOver(why, rule string) *trace.Trouble {
 			note = "only if " + f.ID + " cannot come back: it has more WAL, and the writes that this one lacks are lost"
 		}
 	}
-	t.Remedies = p.remedy("patronictl failover --candidate "+p.Pod.Name+" --force", note)
+	t.Remedies = p.remedy("failover", "patronictl failover --candidate "+p.Pod.Name+" --force", note)
 	return t
 }
 
@@ -114,7 +118,7 @@ func (p *Patroni) orphaned() *trace.Trouble {
 	t := &trace.Trouble{Says: "waiting for leader to bootstrap", Source: source + "bootstrap",
 		Rule: "A member without data copies it from the leader. While the store has the key initialize, no member begins an empty database."}
 	if len(p.holders()) == 0 {
-		t.Remedies = p.remedy("patronictl remove "+p.Set.Name, "no member has data any more, so the database begins again, empty")
+		t.Remedies = p.remedy("start-empty", "patronictl remove "+p.Set.Name, "no member has data any more")
 	}
 	return t
 }
@@ -122,13 +126,13 @@ func (p *Patroni) orphaned() *trace.Trouble {
 func (p *Patroni) forked() *trace.Trouble {
 	return &trace.Trouble{Says: "the leader's timeline forked off before the end of its WAL", Source: source + "_handle_rewind_or_reinitialize",
 		Rule:     "A member with WAL that the leader lacks cannot stream. " + p.diverged,
-		Remedies: p.remedy("patronictl reinit "+p.Set.Name+" "+p.Pod.Name+" --force", "it copies the leader's data, so first save the writes that only this member has")}
+		Remedies: p.remedy("reinit", "patronictl reinit "+p.Set.Name+" "+p.Pod.Name+" --force", "")}
 }
 
 func (p *Patroni) foreign() *trace.Trouble {
 	return &trace.Trouble{Says: "system ID mismatch, node " + p.Pod.Name + " belongs to a different cluster", Source: source + "_run_cycle",
 		Rule:     "Patroni exits if its data is of another database than the key initialize names.",
-		Remedies: []trace.Remedy{{Note: "save the data of " + p.ID + " if you need that database, then delete its claim and its pod: it copies the leader's data", Loses: true}}}
+		Remedies: p.remedy("replace-volume", "", "")}
 }
 
 // What a probe asks for (patroni/patroni: docs/rest_api.rst).

@@ -78,8 +78,12 @@ func (r *Peer) awaitName(mayFound bool) {
 func (r *Peer) expects(peers int) bool { return peers >= r.Options.BootstrapExpect }
 
 // seek handles a peer that restarts with its log: if it finds no leader, it asks to join again, because it may have been removed from the
-// cluster in the meantime, such as by scaling the set down and up.
+// cluster in the meantime, such as by scaling the set down and up. A Vault that has data never asks (hashicorp/vault: vault/raft.go,
+// JoinRaftCluster).
 func (r *Peer) seek() {
+	if r.isVault() {
+		return
+	}
 	r.host.After(agentSeek, func() {
 		switch {
 		case r.host.Ended() || r.stopped:
@@ -127,7 +131,7 @@ func (r *Peer) askToJoin(ips []string, mayFound bool) {
 			case r.host.Ended() || r.peer != nil:
 			case err == nil:
 				r.open(false)
-			case mayBeTaken(err) && !mayFound:
+			case mayBeTaken(err) && !mayFound && !r.isVault():
 				// The leader may already need its vote, so it listens, and asks again.
 				r.hopes = true
 				r.open(false)

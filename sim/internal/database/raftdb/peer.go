@@ -29,6 +29,8 @@ type Peer struct {
 
 	sealed   bool // it waits to be unsealed: see startsSealed
 	unsealed bool // somebody has done that, perhaps before it booted
+	unjoined bool // it also waits to be joined to the cluster
+	invited  bool // somebody has done that
 
 	named     bool // DNS has resolved its name: see awaitName
 	hopes     bool // it is running although it may not belong to a cluster yet: see askToJoin
@@ -45,12 +47,12 @@ type Peer struct {
 func (ps *Peers) Program(host workload.Host) workload.Program {
 	self := host.Self()
 	service := self.Service + "." + self.Pod.Namespace + ".svc.cluster.local"
-	address := self.Pod.Spec.Hostname + "." + service
-	if self.Options.Addresses == scenarios.AddressesIP {
-		address = self.IP
-	}
-	return &Peer{Self: self, peers: ps, host: host, name: "raft/" + self.ID, address: address, service: service,
+	r := &Peer{Self: self, peers: ps, host: host, name: "raft/" + self.ID, address: self.Pod.Spec.Hostname + "." + service, service: service,
 		inbound: map[string]string{}, outbound: map[string]string{}, links: map[string]*link{}, waiting: map[uint64]workload.Reply{}}
+	if self.Options.Addresses == scenarios.AddressesIP || r.isVault() && r.advertisesIP() {
+		r.Options.Addresses, r.address = scenarios.AddressesIP, self.IP
+	}
+	return r
 }
 
 // Actor returns the actor of the peer's events.
@@ -83,7 +85,7 @@ func (r *Peer) begin() {
 		r.seek()
 		return
 	}
-	r.findCluster(r.first())
+	r.findCluster(r.first() && !(r.isVault() && r.holder() != nil)) // only a person initialises Vault
 }
 
 // Found opens the log without looking for other peers: either as the first of a new cluster, or to wait until it is added to one.
@@ -229,7 +231,7 @@ func (r *Peer) Stop(ended func()) {
 	switch {
 	case r.peer == nil:
 		r.ended()
-	case r.wanted() || r.Options.Stays:
+	case r.wanted() || r.Options.Stays && !(r.isVault() && r.host.Settings().PreStop(r.Spec()).Uses("remove-peer")):
 		r.touch()
 		r.peer.Stop()
 	default:

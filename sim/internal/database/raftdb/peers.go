@@ -28,6 +28,8 @@ type Peers struct {
 	founded map[store.Key]time.Duration // when the present cluster of each set began
 	sealed  map[store.Key]bool          // sets of Vault that have begun anew, so that nobody can use them
 	Bug     Bug                         // a deliberate bug; normally empty
+
+	sealedPeers []*Peer // all peers that ever started sealed
 }
 
 // New returns Peers without any peers. If long is true, idle leaders use longer intervals. changed is called whenever the status of a peer

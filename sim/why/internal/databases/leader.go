@@ -75,7 +75,7 @@ func (s *Scan) NoLeader() {
 			}
 		}
 		if len(g.live) < g.quorum() {
-			f.Cure = append(append(f.Cure, s.returnCure(g.missing())...), stuck.Manual("only if a majority is lost for good: recover from one peer with peers.json; acknowledged writes may be lost").WithRemarks(stuck.Remark{Topic: stuck.NeedsPeersFile}))
+			f.Cure = append(append(f.Cure, s.returnCure(g.missing())...), s.peersFileCure(g))
 		} else {
 			f.Cure = append(f.Cure, s.meetCure(g))
 			for _, p := range g.live {
@@ -86,6 +86,20 @@ func (s *Scan) NoLeader() {
 		}
 		s.Add(stuck.ObjectOf(set), f)
 	}
+}
+
+// peersFileCure goes on with the running member that has the most.
+func (s *Scan) peersFileCure(g *Group) Cure {
+	const only = "only if a majority is lost for good"
+	c := stuck.Manual(only + ": recover from one peer with peers.json; acknowledged writes may be lost")
+	if g.runs.Preset != "" && len(g.live) > 0 {
+		best := slices.MaxFunc(g.live, func(a, b record.MemberState) int { return cmp.Compare(a.LastIndex, b.LastIndex) }).Pod
+		others := slices.DeleteFunc(slices.Clone(g.voters), func(pod string) bool { return pod == best })
+		wanted := slices.DeleteFunc(slices.Clone(others), func(pod string) bool { return slices.Contains(g.dismissed(), pod) })
+		roles := trace.Roles{trace.Subject: {best}, "others": others, "wanted": wanted}
+		c = s.remedy(trace.Remedy{Action: trace.Action{Runbook: g.runs.Preset + "/peers-json", Roles: roles}, Note: only, Loses: true})
+	}
+	return c.WithRemarks(stuck.Remark{Topic: stuck.NeedsPeersFile})
 }
 
 // needsLeader reports whether a member is Ready only with a leader. A probe that opens a connection asks only whether its process listens.

@@ -35,7 +35,7 @@ func (s *Scan) notFounded(set *appsv1.StatefulSet, gone *record.Event, f *Findin
 	f.From, f.Accused = append(f.From, gone.Seq), gone.Seq
 	f.Cure = []Cure{
 		stuck.Manual("restore a base backup", "into the volume of the first member while "+set.Name+" is scaled to 0; the other members then copy it"),
-		stuck.Manual("or, if there is only a dump or nobody needs the data: patronictl remove", "Patroni then initializes a new, empty cluster: load the dump before clients write"),
+		stuck.Manual("or, if there is only a dump or nobody needs the data, remove the cluster from Patroni's store with patronictl", "Patroni then initializes a new, empty cluster: load the dump before clients write"),
 	}
 }
 

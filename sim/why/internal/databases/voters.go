@@ -2,6 +2,7 @@ package databases
 
 import (
 	"fmt"
+	"net"
 	"slices"
 	"strings"
 
@@ -112,7 +113,7 @@ func (s *Scan) sharedNode(g *Group) string {
 
 // renumbered reports the members of a group that still know each other by addresses which have changed.
 func (s *Scan) renumbered(g *Group) (changes []string) {
-	if s.Rec.Scenario.Runs.Of(g.set).Addresses != lang.AddressesIP && (g.set.Spec.ServiceName != "" || s.ReportsState(g.set)) {
+	if g.runs.Addresses != lang.AddressesIP && !slices.ContainsFunc(g.live, s.advertisesIP) {
 		return nil
 	}
 	before := slices.IndexFunc(s.Rec.Frames, func(frame record.Frame) bool { return frame.At >= g.since })
@@ -128,6 +129,12 @@ func (s *Scan) renumbered(g *Group) (changes []string) {
 		}
 	}
 	return changes
+}
+
+// advertisesIP reports whether a raft peer has opened its log under an IP address.
+func (s *Scan) advertisesIP(p record.PeerState) bool {
+	opened := s.Last(trace.KindPeer, p.Pod, func(e *record.Event) bool { _, is := e.Data.(trace.Address); return is })
+	return opened != nil && net.ParseIP(string(opened.Data.(trace.Address))) != nil
 }
 
 // headless is the Service that gives a set's pods their names, whether they are Ready or not.
