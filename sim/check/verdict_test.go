@@ -199,7 +199,7 @@ func TestOnlyRemediesThatRun(t *testing.T) {
 	vault := inParallel(kept("3", `image: 'hashicorp/vault:1.20', args: [server], readinessProbe: {exec: {command: [vault, status]}}, `+
 		`env: [{name: VAULT_LOCAL_CONFIG, value: 'storage "raft" { path = "/data" }'}]`))
 	c := cardWith(t, vault, Options{Drills: []string{"kill", "node-lost"}})
-	require.Regexp(t, `^kubectl exec db-. -- vault operator unseal +# tried`, strings.Join(worstIn(c, "kill").Stuck[0].Cure, "\n"))
+	require.Regexp(t, `^# unseal db-. +# run on Vault 2.0; tried`, strings.Join(worstIn(c, "kill").Stuck[0].Cure, "\n"))
 	require.NotContains(t, worstIn(c, "kill").Stuck[0].Cure[0], "not running")
 	require.Regexp(t, `out-of-service.*the new pod is sealed`, worstIn(c, "node-lost").Stuck[0].Cure[0])
 
