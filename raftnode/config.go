@@ -19,6 +19,7 @@ type Config struct {
 	Bootstrap bool     // start a cluster of this peer alone if the directory is empty
 	Recover   []Server // if not empty: the whole log counts as committed, and these peers become the cluster
 	Timing    Timing
+	Hesitant  int // if not 0: its heartbeat and election timeouts are that many times as long, until SetTimeouts
 
 	// DiskLatency draws how long the n-th use of the disk takes, counted from 0. It is called from raft's goroutines.
 	DiskLatency func(n uint64) time.Duration

@@ -128,7 +128,10 @@ func (p *Peer) start() error {
 	if err := p.recover(stores); err != nil {
 		return err
 	}
-	r, err := raft.NewRaft(p.conf, p.registers, stores.Log, stores.Stable, stores.Snapshots, p.wire)
+	first := *p.conf
+	first.HeartbeatTimeout *= time.Duration(max(p.config.Hesitant, 1))
+	first.ElectionTimeout *= time.Duration(max(p.config.Hesitant, 1))
+	r, err := raft.NewRaft(&first, p.registers, stores.Log, stores.Stable, stores.Snapshots, p.wire)
 	if err != nil {
 		return fmt.Errorf("start raft: %w", err)
 	}

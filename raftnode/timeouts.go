@@ -46,7 +46,7 @@ func (p *Peer) SetTimeouts(heartbeat, election time.Duration) error {
 // asked is called when a leader asks the peer to become a candidate now. It restores the configured timeouts, because the peer
 // may lead in a moment.
 func (p *Peer) asked() {
-	if p.retimed {
+	if p.retimed || p.config.Hesitant > 0 {
 		_ = p.SetTimeouts(0, 0) // they were accepted when it started
 	}
 }

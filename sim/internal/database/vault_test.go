@@ -12,7 +12,7 @@ import (
 )
 
 const vaultWorld = `
-for: 90s
+for: 110s
 latencies: {provision: 200ms, attach: 200ms, imagePull: 200ms}
 manifests:
   - {apiVersion: v1, kind: Service, metadata: {name: db}, spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: db}, ports: [{port: 8200}]}}

@@ -230,6 +230,7 @@ func TestAMajorityWithoutDataNeedsAForcedCluster(t *testing.T) {
 	require.Len(t, remedies, 1, l.Story(trace.Normal))
 	require.Equal(t, []string{"db-0", "db-2"}, remedies[0].Action.Roles["emptied"])
 	cure(t, l, remedies[0])
+	l.Start(1)
 	l.Run(time.Minute)
 	require.Equal(t, 1, l.Leader())
 	require.Empty(t, l.State(0).Voters, "it has not bootstrapped a second cluster")

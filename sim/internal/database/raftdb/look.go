@@ -31,6 +31,9 @@ func (r *Peer) look() {
 func (r *Peer) stands(was, is raftnode.Status) {
 	wasReady := r.Ready() == nil
 	r.status = is
+	if is.State == "Candidate" {
+		r.stopHesitating()
+	}
 	r.peers.changed()
 	cause, spoilt := r.disk.Spoilt()
 	if !spoilt || cause == 0 {

@@ -31,6 +31,7 @@ type Peer struct {
 	unsealed bool // somebody has done that, perhaps before it booted
 	unjoined bool // it also waits to be joined to the cluster
 	invited  bool // somebody has done that
+	hesitant bool // it still has the longer timeouts of its start: see hesitate
 
 	named     bool // DNS has resolved its name: see awaitName
 	hopes     bool // it is running although it may not belong to a cluster yet: see askToJoin
@@ -124,6 +125,9 @@ func (r *Peer) open(found bool) {
 		Send:   func(m *raftnode.Message) { mail.Put(outgoing{peer: r, message: m}) },
 		Answer: func(a raftnode.Answer) { mail.Put(outgoing{peer: r, answer: &a}) },
 		Exited: func(err error) { mail.Put(outgoing{peer: r, exited: true, err: err}) },
+	}
+	if r.isVault() && raftnode.Exists(config.Dir) && len(r.podNames()) > 1 {
+		config.Hesitant = r.hesitate()
 	}
 	if r.peers.Bug.Stores != nil {
 		config.Stores = r.peers.Bug.Stores(r)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -26,6 +27,23 @@ func (r *Peer) isVault() bool {
 func (r *Peer) advertisesIP() bool {
 	config := r.host.Settings()
 	return strings.Contains(cmp.Or(config.Variable("VAULT_CLUSTER_ADDR", "BAO_CLUSTER_ADDR"), config.Text("cluster_addr")), settings.PodIP)
+}
+
+// hesitate returns the factor of the timeouts with which Vault starts. They last until it is a candidate, or for one such random timeout
+// (hashicorp/vault: physical/raft/raft.go, SetupCluster).
+func (r *Peer) hesitate() int {
+	const factor = 3
+	timeout := factor * r.Options.HeartbeatTimeout
+	r.hesitant = true
+	r.host.After(timeout+timeout*time.Duration(r.host.Choose("first timeout", r.ID, 1000))/1000, r.stopHesitating)
+	return factor
+}
+
+func (r *Peer) stopHesitating() {
+	if r.hesitant && r.Running() && r.status.State != "" {
+		r.hesitant = false
+		r.wait(0)
+	}
 }
 
 // holder returns another peer that has data, the leader if there is one, or nil.
@@ -77,10 +95,11 @@ var unjoined = &trace.Trouble{
 // joinsByHand reports whether Vault's config can be read, and nothing in the pod makes it join: no retry_join, script, hook or sidecar.
 func (r *Peer) joinsByHand() bool {
 	config := r.host.Settings()
+	const retryJoin = "storage.raft.retry_join"
 	helps := func(c corev1.Container) bool {
 		return c.Lifecycle != nil && c.Lifecycle.PostStart != nil || c.Name != r.Spec().Name && strings.Contains(c.Image, "vault")
 	}
-	return config.Ways[0].Under("storage.raft") != nil && config.Ways[0].Under("storage.raft.retry_join") == nil &&
+	return config.Has("storage.raft.path") && !config.Has(retryJoin) && config.Ways[0].Under(retryJoin) == nil &&
 		!config.Start().Uses("raft join") && !slices.ContainsFunc(r.Pod.Spec.Containers, helps)
 }
 

@@ -37,10 +37,11 @@ type system struct {
 	away     time.Duration // how long a killed member stayed away
 	settles  time.Duration // how long after all serve it takes until they know each other
 
-	own     map[string]func(p *play)    // the faults that only this system met
-	variant map[string]func(*lab.Setup) // the options of faults that had others
-	rescue  func(p *play)               // what the person did when the members did not recover
-	differs map[string]string           // by fault: why the model's result is not the recorded one
+	own     map[string]func(p *play)                 // the faults that only this system met
+	variant map[string]func(*lab.Setup)              // the options of faults that had others
+	plays   func(*testing.T, string) (fault, string) // replaces the lab, for a model that needs a whole run
+	rescue  func(p *play)                            // what the person did when the members did not recover
+	differs map[string]string                        // by fault: why the model's result is not the recorded one
 }
 
 // fault is the result of a fault.
@@ -133,6 +134,9 @@ func yes(is bool) string {
 // play returns the result of a fault over several seeds, and the story of the last run.
 func (s *system) play(t *testing.T, name string) (f fault, story string) {
 	t.Helper()
+	if s.plays != nil {
+		return s.plays(t, name)
+	}
 	do := s.own[name]
 	if do == nil {
 		do = faults[name]
