@@ -2,7 +2,9 @@ package etcd
 
 import (
 	"strings"
+	"syscall"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -54,9 +56,29 @@ func TestReplaceMember(t *testing.T) {
 
 func TestForceNewCluster(t *testing.T) {
 	c := start(t)
-	c.empty("etcd-0")
-	c.empty("etcd-2")
+	// The two stay down until the runbook replaces their pods: if one ever got no answer from etcd-1 in time, it would bootstrap again.
+	for _, pod := range []string{"etcd-0", "etcd-2"} {
+		old := c.IP(pod)
+		c.Stop(syscall.SIGKILL, pod)
+		c.Wipe("data-" + pod)
+		go func() {
+			standin.Within(5*time.Minute, func() bool { return c.IP(pod) != old })
+			c.Resume(pod)
+		}()
+	}
 	c.Follow("etcd/force-new-cluster", c.Kubectl("exec etcd-1 -- etcd --version"), "--variant", "two")
+	c.recovers()
+}
+
+func TestAFullDisk(t *testing.T) {
+	c := start(t)
+	c.Fill("data-etcd-2")
+	c.Until("etcd-2 exits", func() bool {
+		c.Sh("head -c 500000 /dev/zero | tr '\\0' x | kubectl -n shop exec -i etcd-0 -- etcdctl " + root + " put large") // it may meet an election
+		return c.Restarts("etcd-2") > 0
+	})
+	require.Contains(t, c.Log("etcd-2"), "no space left on device")
+	c.Kubectl(`patch pvc data-etcd-2 -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'`)
 	c.recovers()
 }
 

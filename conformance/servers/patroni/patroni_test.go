@@ -58,3 +58,19 @@ func TestRunbooks(t *testing.T) {
 	c.Until("both are Ready again", func() bool { return c.Ready() })
 	require.Contains(t, sql("pg-0", "table orders"), "does not exist")
 }
+
+// An etcd that has begun again has its old cluster ID, and a lower term.
+func TestAnEmptyStoreLeavesItReadOnly(t *testing.T) {
+	c := standin.Start(t, "testdata/patroni.yaml", images)
+	c.Until("the store runs", func() bool { return strings.Contains(c.Log("dcs-0"), "became leader at term 2") })
+	c.Signal(syscall.SIGKILL, "dcs-0")
+	c.Until("it has a later term", func() bool { return strings.Contains(c.Log("dcs-0"), "became leader at term 3") && c.Ready() })
+	c.Kubectl("delete pod dcs-0")
+	c.Until("both reject it", func() bool {
+		return strings.Count(c.Log("pg-0"), "Old known term 3") > 5 && strings.Count(c.Log("pg-1"), "Old known term 3") > 5
+	})
+	c.Until("none is the primary", func() bool {
+		out, _ := c.Sh("for pod in pg-0 pg-1; do kubectl -n shop exec $pod -- psql -h /tmp -U postgres -Atc 'select pg_is_in_recovery()'; done")
+		return out == "t\nt\n"
+	})
+}

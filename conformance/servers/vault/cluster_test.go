@@ -27,9 +27,12 @@ type cluster struct {
 	keys *api.InitResponse
 }
 
-// start returns three members that are unsealed and vote, with a store for secrets.
-func start(t *testing.T, scenario string) *cluster {
+// start returns three members that are unsealed and vote, with a store for secrets. It first runs some commands of kubectl.
+func start(t *testing.T, scenario string, changes ...string) *cluster {
 	c := &cluster{Cluster: standin.Start(t, scenario, images), keys: &api.InitResponse{}}
+	for _, command := range changes {
+		c.Kubectl(command)
+	}
 	c.Until("vault-0 listens", func() bool { _, err := c.at("vault-0").Sys().SealStatus(); return err == nil })
 	var err error
 	c.keys, err = c.at("vault-0").SetTimeout(time.Minute).Sys().Init(&api.InitRequest{SecretShares: 3, SecretThreshold: 2})

@@ -30,7 +30,7 @@ func TestRunbooks(t *testing.T) {
 		waits(pod, true)
 	}
 	require.NotContains(t, c.Follow("vault/unseal", version), c.keys.KeysB64[0])
-	c.Until("vault-0 is unsealed", func() bool { return c.Ready("vault-0") })
+	require.False(t, c.Ready("vault-2"))
 	c.Until("all vote", func() bool { c.unseal(members[1:]...); return c.whole() })
 	serves()
 

@@ -42,6 +42,7 @@ spec:
         command: [vault, server, -config=/vault/config/server.hcl]
         env:
         - {name: VAULT_RAFT_NODE_ID, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+        - {name: IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
         - {name: VAULT_ADDR, value: "http://127.0.0.1:8200"}
         - {name: VAULT_API_ADDR, value: "http://$(VAULT_RAFT_NODE_ID).vault-internal:8200"}
         - {name: VAULT_CLUSTER_ADDR, value: "https://$(VAULT_RAFT_NODE_ID).vault-internal:8201"}

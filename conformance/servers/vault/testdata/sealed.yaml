@@ -1,6 +1,6 @@
-title: All pods of Vault restart, and stay sealed
+title: A pod of Vault restarts, and stays sealed
 manifests: [manifests.yaml]
 runs: {vault: vault}
 for: 3m
 steps:
-- {at: 60s, kubectl: delete pods -l app=vault -n shop}
+- {at: 60s, kubectl: delete pod vault-0 -n shop}
