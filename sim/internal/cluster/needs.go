@@ -53,8 +53,21 @@ func (s *seat) Needed(done func(error)) {
 	done(nil)
 }
 
-// askNeeded sends a read to all members of a set, by their names. One answer suffices, since a member without a quorum gives none.
+// AskNeeded is Needed with a request of the program's own. Without such a set the answer is nil.
+func (s *seat) AskNeeded(request any, done workload.Reply) {
+	if set := s.p.Sandbox.Runs.Needs; set != "" {
+		s.p.sendNeeded(set, request, done)
+		return
+	}
+	done(nil, nil)
+}
+
 func (p *Process) askNeeded(set string, done func(error)) {
+	p.sendNeeded(set, workload.Read{Key: "session"}, func(_ any, err error) { done(err) })
+}
+
+// sendNeeded sends a request to all members of a set, by their names. One answer suffices, since a member without a quorum gives none.
+func (p *Process) sendNeeded(set string, request any, done workload.Reply) {
 	c, s := p.cluster(), p.Sandbox
 	if p.need.names == nil {
 		p.need.names = network.NewCache(CachedNames)
@@ -64,10 +77,10 @@ func (p *Process) askNeeded(set string, done func(error)) {
 	if p.need.unmet {
 		timeout = needTimeoutAgain
 	}
-	answered := func(_ any, err error) {
+	answered := func(answer any, err error) {
 		if open--; !over && (err == nil || open <= 0) {
 			over = true
-			done(err)
+			done(answer, err)
 		}
 	}
 	if open == 0 {
@@ -80,7 +93,7 @@ func (p *Process) askNeeded(set string, done func(error)) {
 				answered(nil, err)
 				return
 			}
-			p.request(ips[0], "session", workload.Read{Key: "session"}, timeout, answered)
+			p.request(ips[0], "session", request, timeout, answered)
 		})
 	}
 }

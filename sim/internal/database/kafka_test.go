@@ -155,3 +155,21 @@ func TestKafkaATopicNeedsABrokerForEachReplica(t *testing.T) {
 	command := strings.TrimPrefix(trouble.Remedies[1].Steps[0].Command, "kubectl ")
 	playKafka(t, both, four+"steps: [{at: 60s, kubectl: "+command+"}]\nexpect: [{finally: set.kafka.parts == 12 && set.kafka.degradedParts == 0}]")
 }
+
+func TestKafkaBrokersRefuseAZooKeeperThatHasLostItsData(t *testing.T) {
+	const manifests = `
+- {apiVersion: v1, kind: Service, metadata: {name: zk}, spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: zk}, ports: [{port: 2181}]}}
+- {apiVersion: v1, kind: Service, metadata: {name: kafka}, spec: {clusterIP: None, selector: {app: kafka}, ports: [{port: 9092}]}}
+- {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: zk}, spec: {replicas: 3, serviceName: zk, selector: {matchLabels: {app: zk}},
+   template: {metadata: {labels: {app: zk}}, spec: {containers: [{name: zk, image: "zookeeper:3.8", volumeMounts: [{name: data, mountPath: /data}]}]}},
+   volumeClaimTemplates: &disk [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}}]}}
+- {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: kafka}, spec: {replicas: 3, serviceName: kafka, selector: {matchLabels: {app: kafka}},
+   template: {metadata: {labels: {app: kafka}}, spec: {containers: [{name: kafka, image: "kafka:3.7.0", volumeMounts: [{name: data, mountPath: /kafka}]}]}},
+   volumeClaimTemplates: *disk}}
+runs: {zk: zookeeper, kafka: {process: kafka, needs: zk, copies: 3}}
+for: 9m`
+	const restarts = "{at: 181s, kubectl: delete pod -l app=zk}, {at: 6m, kubectl: delete pod -l app=kafka}]\n"
+	playKafka(t, manifests, "steps: ["+restarts+"expect: [{finally: "+kafkaWhole+"}]")
+	playKafka(t, manifests, "steps: [{at: 3m, kubectl: delete pvc -l app=zk --wait=false}, "+restarts+
+		"expect: [{at: 5m, that: "+kafkaWhole+`}, {finally: 'set.kafka.readyReplicas < 3 && pod["kafka-0"].restarts > 2'}]`)
+}

@@ -21,6 +21,7 @@ func (z zxid) String() string { return fmt.Sprintf("%#x", int64(z)) }
 type txn struct {
 	Zxid       zxid
 	Key, Value string
+	Creates    bool         `json:",omitempty"` // it leaves a value that exists as it is
 	via        connectionID // how it came to the leader; it is not on the disk
 }
 
@@ -148,7 +149,10 @@ func (t txn) same(o txn) bool { return t.Zxid == o.Zxid && t.Key == o.Key && t.V
 // apply applies the next transaction.
 func (d *database) apply() *txn {
 	t := &d.log.Entries[d.applied]
-	d.tree[t.Key], d.digest = t.Value, member.Digest(d.digest, t.Key, t.Value)
+	if _, exists := d.tree[t.Key]; !exists || !t.Creates {
+		d.tree[t.Key] = t.Value
+	}
+	d.digest = member.Digest(d.digest, t.Key, t.Value)
 	d.applied++
 	return t
 }

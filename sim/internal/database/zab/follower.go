@@ -57,7 +57,7 @@ func (f *follower) tick() {
 		}
 	case f.age > beats(s.initLimit):
 		if f.loading && f.silent <= 2 {
-			s.stuck = tooSlow
+			s.stuck = s.tooSlow()
 		}
 		s.look("waiting for " + f.peer + " after initLimit")
 	case f.id.accepted == 0 && !f.refused:

@@ -168,7 +168,7 @@ func (l *leader) handle(f *learner, p packet) {
 		l.advance()
 		l.commit()
 	case *request:
-		l.propose(txn{Key: p.key, Value: p.value, via: f.id})
+		l.propose(txn{Key: p.key, Value: p.value, Creates: p.creates, via: f.id})
 	case *ack:
 		f.logged = p.zxid
 		l.commit()

@@ -53,6 +53,7 @@ type (
 	request struct {
 		header
 		key, value string
+		creates    bool
 	}
 	proposal struct {
 		header

@@ -66,7 +66,7 @@ func (s *Server) Open() {
 
 // Start begins the first election.
 func (s *Server) Start() {
-	if why := s.invalid(s.ID); why != nil {
+	if why := s.invalid(); why != nil {
 		s.Quit(why)
 		return
 	}
@@ -124,10 +124,11 @@ func (s *Server) Handle(r any, answer workload.Reply) {
 		value, found := s.tree[r.Key]
 		answer(workload.Value{Value: value, Found: found}, nil)
 	case workload.Write:
+		creates := r.Level == "create" // its answer is the value that counts
 		if s.pending = append(s.pending, answer); s.leader != nil {
-			s.leader.propose(txn{Key: r.Key, Value: r.Value, via: s.leader.id})
+			s.leader.propose(txn{Key: r.Key, Value: r.Value, Creates: creates, via: s.leader.id})
 		} else {
-			s.follower.send(&request{key: r.Key, value: r.Value})
+			s.follower.send(&request{key: r.Key, value: r.Value, creates: creates})
 		}
 	}
 }
@@ -135,8 +136,12 @@ func (s *Server) Handle(r any, answer workload.Reply) {
 // commit applies the log up to a transaction, and answers the writes that came through a connection of its own.
 func (s *Server) commit(upTo zxid, own connectionID) {
 	for s.applied < s.log.Len() && s.log.Entries[s.applied].Zxid <= upTo {
-		if s.apply().via == own {
-			s.pending[0](workload.Value{}, nil)
+		if t := s.apply(); t.via == own {
+			var answer workload.Value
+			if t.Creates {
+				answer = workload.Value{Value: s.tree[t.Key], Found: true}
+			}
+			s.pending[0](answer, nil)
 			s.pending = s.pending[1:]
 		}
 	}

@@ -119,7 +119,7 @@ func TestSnapshotThatTakesLongerThanInitLimit(t *testing.T) {
 		l.Empty(0)
 		l.Start(0)
 		if require.Equal(t, joins, l.Until(time.Minute, l.Whole)); !joins {
-			require.Equal(t, tooSlow, l.State(0).Trouble)
+			require.Equal(t, "zookeeper/raise-init-limit", l.State(0).Trouble.Remedies[0].Action.Runbook)
 		}
 	}
 }

@@ -133,7 +133,7 @@ func (s *Scan) heldByOperator(set *appsv1.StatefulSet, owed Owed, said *record.E
 		f.Source = "strimzi.io/docs/operators/latest/deploying"
 		f.Cure = []Cure{stuck.Manual("move the data to the pods that stay: the operator then scales down"), withdraw}
 		if s.Rec.Scenario.Runs.Of(set).Name() == "kafka" {
-			f.Cure[0].Stays, f.Cure[0].Note = true, "run kafka-reassign-partitions --execute, with the brokers that stay as --broker-list"
+			f.Cure[0].Stays, f.Cure[0].Note = true, "kafka-reassign-partitions makes a plan for the brokers that stay, and carries it out"
 		}
 	case owed.Topic == trace.TopicScale:
 		f.Rule += " A member that leaves can take data or the quorum with it."

@@ -393,15 +393,18 @@ func TestAnEmptyBrokerCopiesAllItsData(t *testing.T) {
 	require.Equal(t, []string{"a"}, r.Member(0).History()["k0"])
 }
 
-func TestBrokersEndWhenTheControllersHaveLostTheMap(t *testing.T) {
+func TestBrokersServeOnButDoNotStartAgainWhenTheControllersHaveLostTheMap(t *testing.T) {
 	r := cluster(t, lab.Setup{Told: "controller.quorum.voters=0@db-0.db:9093\n"}, lang.Partitions{})
-	require.NoError(t, r.write(1, "a", ""))
 	r.Kill(0)
 	r.Empty(0)
 	r.Start(0)
-	r.within(time.Minute, func() bool { return r.told(metadataLost.Says) })
-	r.heals()
-	require.Len(t, r.Lost(), 1)
+	r.Run(time.Minute)
+	_, err := r.Ask(1, workload.Write{Key: "k1", Value: "a", Level: "acks=1"})
+	require.NoError(t, err)
+	r.Kill(1)
+	r.Start(1)
+	r.Run(5 * time.Minute)
+	require.Equal(t, "kafka/controllers-lost", r.State(1).Trouble.Remedies[0].Action.Runbook)
 }
 
 func TestAnotherBrokerBecomesTheControllerWhenItsZooKeeperSessionExpires(t *testing.T) {

@@ -25,6 +25,7 @@ type session struct {
 	unanswered int           // heartbeats
 	backoff    time.Duration // after the last refusal; 0: there was none
 	pausing    bool
+	ahead      bool // its disk has a metadata log that the controllers have lost
 }
 
 const (
@@ -39,7 +40,7 @@ func (s *Server) beginSession() {
 		return
 	}
 	s.After(s.registrationTimeout, func() {
-		if s.session.stage == registering {
+		if s.session.stage == registering && !s.session.ahead {
 			s.Blame(0)
 			s.Quit(s.notRegistered())
 		}
@@ -87,6 +88,9 @@ func (s *Server) takeUpdate(u metadataUpdate) {
 	own, registered := m.Brokers[s.ID]
 	switch {
 	case !s.isBroker:
+		return
+	case s.controller == nil && s.copies.Born > 0 && m.Born > s.copies.Born: // if it runs, it serves on with the map that it has
+		s.session.ahead = true
 		return
 	case was.Version > 0 && (m.Born > was.Born || u.Term > s.term && m.Born == was.Born && m.Version < was.Version):
 		s.Quit(metadataLost)

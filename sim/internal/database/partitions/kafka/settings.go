@@ -33,6 +33,7 @@ type settings struct {
 	acks               string // of a producer that does not say
 	unclean, eligible  bool
 	strictMinimum      bool // 3.7 or later: the high watermark stops below min.insync.replicas, which counts at most as the number of replicas
+	storesCluster      bool // 2.4 or later: meta.properties has the id of the cluster (KAFKA-7335)
 	flushes            bool // it syncs each record
 	controlledShutdown bool
 	hookWaits          bool // its preStop hook waits until no partition is under-replicated
@@ -73,7 +74,7 @@ func readSettings(n *member.Node) settings {
 	if n.Options.Preset != "" {
 		version = versionOf(n.Image())
 	}
-	s.strictMinimum = version >= 307
+	s.strictMinimum, s.storesCluster = version >= 307, version >= 204
 	s.eligible = !s.zooKeeper && config.On(version >= 401, "eligible.leader.replicas.version", "eligible.leader.replicas.enable")
 	s.topic = readTopic(n, o, config, len(s.brokers))
 	return s

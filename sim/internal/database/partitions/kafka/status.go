@@ -100,6 +100,8 @@ func (s *Server) trouble() *trace.Trouble {
 		return s.topicRefused()
 	case !s.isBroker || s.session.stage >= running:
 		return nil
+	case s.session.ahead:
+		return s.aheadOfControllers()
 	case s.session.stage == registering && s.session.backoff > 0:
 		return duplicate
 	}
@@ -123,6 +125,31 @@ func (s *Server) notRegistered() *trace.Trouble {
 		t.Remedies = []trace.Remedy{{Steps: []trace.Order{back}, Note: "brings back the controllers that still count as voters: " + strings.Join(gone, ", ")}}
 	}
 	return t
+}
+
+// startOver returns the remedy for a broker whose cluster has lost its metadata.
+func (s *Server) startOver(runbook string) []trace.Remedy {
+	return []trace.Remedy{{Action: trace.Action{Runbook: "kafka/" + runbook, Roles: trace.Roles{trace.Subject: {s.ID}}}, Loses: true}}
+}
+
+func (s *Server) otherCluster() *trace.Trouble {
+	return &trace.Trouble{
+		Says: "invalid cluster.id in meta.properties: ZooKeeper has another one",
+		Rule: "ZooKeeper has lost its data, and with them the topics and the id of the cluster. A broker exits at each start if the id on its " +
+			"disk is not the one in ZooKeeper.",
+		Source:   "apache/kafka: KafkaServer.scala, startup",
+		Remedies: s.startOver("zookeeper-lost"),
+	}
+}
+
+func (s *Server) aheadOfControllers() *trace.Trouble {
+	return &trace.Trouble{
+		Says: "it never catches up: its metadata log is from before the controllers lost theirs",
+		Rule: "A broker keeps a copy of the metadata log on its disk. It does not follow controllers that have begun a new log, so it never " +
+			"opens its port.",
+		Source:   "apache/kafka: KafkaRaftClient.java, validateLeaderOnlyRequest",
+		Remedies: s.startOver("controllers-lost"),
+	}
 }
 
 // topicRefused returns nil if there are enough brokers for the topic, or will be.

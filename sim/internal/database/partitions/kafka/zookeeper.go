@@ -2,6 +2,7 @@ package kafka
 
 import (
 	"encoding/json"
+	"strconv"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,6 +20,9 @@ type zooKeeper struct {
 	ticks  int
 	still  int // for how many ticks the controller has not renewed its session
 	failed int // for how many ticks ZooKeeper has not answered
+
+	connected bool
+	cluster   string // the id that ZooKeeper had then; "" if the set that it needs is no ZooKeeper
 }
 
 // seat is the node /controller.
@@ -31,6 +35,7 @@ type seat struct {
 // znodes is all that Kafka keeps in ZooKeeper.
 type znodes struct {
 	seat
+	Cluster  string          `json:",omitempty"`
 	Metadata json.RawMessage `json:",omitempty"`
 }
 
@@ -52,16 +57,44 @@ func (k *zooKeeper) call(change func(*znodes), done func(*znodes)) {
 			})
 		})
 	}
-	needer, asks := s.Host.(workload.Needer)
+	host, asks := s.Host.(interface{ AskNeeded(any, workload.Reply) })
 	if !asks {
 		send()
 		return
 	}
-	needer.Needed(func(err error) {
-		if err == nil {
-			s.Later(send)()
+	var request any = workload.Read{Key: clusterNode}
+	if !k.connected {
+		request = workload.Write{Key: clusterNode, Value: strconv.FormatInt(int64(s.Began), 36), Level: "create"}
+	}
+	host.AskNeeded(request, func(answer any, err error) {
+		if id, _ := answer.(workload.Value); err == nil {
+			s.Later(func() {
+				if k.belongs(id.Value) {
+					send()
+				}
+			})()
 		}
 	})
+}
+
+// The first broker creates the id of the cluster in ZooKeeper itself, so the id goes where ZooKeeper's data go.
+const clusterNode, metaFile = "/cluster/id", "meta.properties"
+
+// belongs reports whether ZooKeeper has the cluster of this broker. If it has not, a broker that starts exits (KafkaServer.scala, startup).
+// One that runs goes on with its map: ZooKeeper refuses a client that has seen later transactions (ZooKeeperServer.java, processConnectRequest).
+func (k *zooKeeper) belongs(cluster string) bool {
+	if k.connected {
+		return k.cluster == "" || k.cluster == cluster
+	}
+	s, stored := k.c.s, ""
+	if s.Read(metaFile, &stored) && stored != cluster {
+		s.Quit(s.otherCluster())
+		return false
+	}
+	if k.connected, k.cluster = true, cluster; stored != cluster && s.storesCluster {
+		s.Save(metaFile, cluster)
+	}
+	return true
 }
 
 func (k *zooKeeper) transact(api *store.Client, change func(*znodes)) *znodes {
@@ -70,6 +103,9 @@ func (k *zooKeeper) transact(api *store.Client, change func(*znodes)) *znodes {
 	if old, exists := store.Get[*coordinationv1.Lease](api.View(), lease.Namespace, lease.Name); exists {
 		lease, write = old.DeepCopy(), api.Update
 		_ = json.Unmarshal([]byte(old.Annotations["znodes"]), nodes) // only this function writes it
+	}
+	if nodes.Cluster != k.cluster {
+		nodes = &znodes{Cluster: k.cluster}
 	}
 	change(nodes)
 	text, _ := json.Marshal(nodes) // it has only plain values

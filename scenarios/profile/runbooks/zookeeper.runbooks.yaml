@@ -1,0 +1,36 @@
+runbooks:
+  vote-without-data:
+    does: let {{the.member.name}} vote although it has no data
+    source: &guide https://zookeeper.apache.org/doc/current/zookeeperAdmin.html
+    look:
+    - say: >-
+        Go on only if {{the.member.name}} still has no data, and the other servers cannot come back. An empty server can help to elect a leader
+        that lacks transactions.
+    steps:
+    # zkServer-initialize.sh puts the file into dataDir, but FileTxnSnapLog.restore looks for it in dataLogDir.
+    - say: >-
+        Create an empty file named initialize in its dataLogDir, or in its dataDir if it has none. That folder has to be on a persistent volume.
+    - say: Restart {{the.member.name}}. It deletes the file, and votes.
+  take-leaders-data:
+    does: replace the data of {{the.member.name}} with the leader's
+    source: *guide
+    look:
+    - say: Check in its log that {{the.member.name}} refuses its leader's epoch. It may be the last server with the old data.
+    steps:
+    - say: Rename the folder version-2 in its dataDir and its dataLogDir, and leave the file myid. Keep these folders, since they have the old data.
+    - say: Restart {{the.member.name}}. It copies the leader's data.
+  raise-init-limit:
+    does: raise initLimit until the leader can send a whole snapshot in that time
+    source: *guide
+    steps:
+    - say: Raise initLimit on every server, and restart them one by one, the leader last. It counts ticks of tickTime.
+  list-server:
+    does: add {{the.member.name}} to the list of every server
+    source: *guide
+    steps:
+    - say: Add the server to the list of every server, and restart them one by one. Add one server at a time, since empty ones vote too.
+  group-voters:
+    does: put every voter into a group
+    source: https://zookeeper.apache.org/doc/current/zookeeperHierarchicalQuorums.html
+    steps:
+    - say: Name each voter's id in one group setting, the same on all servers, and restart them.
