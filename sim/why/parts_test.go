@@ -27,7 +27,7 @@ func TestPartsAreExplained(t *testing.T) {
 		{"controllers without a quorum", setting{process: "{process: kafka, parts: 3, copies: 3}", steps: "{at: 30s, crashLoop: web-1 and web-2}"},
 			[]string{"2 are on web-1 and web-2", "only while a majority of the controllers is available"}},
 		{"a red shard", setting{process: "{process: elasticsearch, parts: 3, copies: 1}", steps: "{at: 30s, crashLoop: web-2}"},
-			[]string{"1 of 3 shards has no leader", `"allocate_empty_primary": {"index": "docs"`, `true}}]}   # tried: web takes writes on every shard`}},
+			[]string{"1 of 3 shards has no leader", "allocate_empty_primary", "tried in the simulation: web takes writes on every shard"}},
 		{"a yellow single node", setting{process: "{process: elasticsearch, copies: 2}", replicas: "1"},
 			[]string{"1 of 2 copies is in sync; 1 is on no member", "kubectl scale statefulset web --replicas=2   # tried: web has all its copies in sync"}},
 		{"copies that do not come back", setting{process: "{process: kafka, parts: 6, copies: 3}", steps: "{at: 30s, kubectl: scale sts web --replicas=2}"},

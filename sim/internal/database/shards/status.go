@@ -110,7 +110,8 @@ func (m *Member) orphans() *trace.Trouble {
 	}
 	return &trace.Trouble{
 		Says: "the only copy of its shards was on its former volume", Rule: "The manager never lets a shard begin empty by itself.",
-		Remedies: []trace.Remedy{{Steps: steps, Note: "The shards begin empty. Look for the old volume first.", Loses: true}},
+		Remedies: []trace.Remedy{{Action: trace.Action{Roles: trace.Roles{trace.Subject: {m.ID}}}, Steps: steps, Loses: true,
+			Note: "Look for the old volume first. If it is gone, have the manager assign the shards to " + m.Pod.Name + " again; they start empty."}},
 	}
 }
 

@@ -158,8 +158,12 @@ func (s *Scan) lastResort(d *parted) []Cure {
 			r.Steps = []trace.Order{{Pod: pod, Command: "kafka-leader-election.sh --bootstrap-server localhost:9092 --election-type unclean --all-topic-partitions"}}
 			r.Note = "a copy that is behind takes over"
 		case d.Runs.Preset == "elasticsearch" || d.Runs.Preset == "opensearch":
-			force := trace.Order{Pod: pod, Command: reroute(p.Name, behind, pod), Statement: true}
-			r.Steps, r.Note = append(r.Steps, force), "the shards go on from a stale copy, or empty"
+			if r.Steps = append(r.Steps, trace.Order{Pod: pod, Command: reroute(p.Name, behind, pod)}); len(r.Steps) == 1 {
+				r.Action = trace.Action{Runbook: d.Runs.Preset + "/force-primaries", Roles: trace.Roles{trace.Subject: {pod}}, Given: map[string]string{}}
+			}
+			if len(behind) == 0 {
+				r.Action.Given["empty"] = "true"
+			}
 		}
 	}
 	if r.Steps == nil {

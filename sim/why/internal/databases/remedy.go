@@ -26,8 +26,8 @@ func (s *Scan) remedy(r trace.Remedy) Cure {
 	if r.Action.Runbook != "" {
 		return s.byRunbook(r, warning)
 	}
-	if len(r.Steps) == 0 {
-		return Cure{Manual: r.Note, Note: warning, Loses: r.Loses, Danger: r.Loses}
+	if len(r.Steps) == 0 || r.Action.Roles != nil { // a model that stands for no product has no runbooks, so its note says what to do
+		return Cure{Manual: r.Note, Note: warning, Loses: r.Loses, Danger: r.Loses, Do: simulated(r.Steps)}
 	}
 	var stopped []string
 	c, shell, doable := Cure{Loses: r.Loses, Danger: r.Loses, Fallback: r.Fallback}, true, true
@@ -61,11 +61,16 @@ func (s *Scan) byRunbook(r trace.Remedy, warning string) Cure {
 	if book == nil {
 		return stuck.Manual("create the StatefulSet of " + r.Action.Roles[trace.Subject][0] + " again")
 	}
-	c := Cure{Manual: book.Does, Runbook: book, Note: stuck.Clauses(warning, r.Note), Loses: r.Loses, Danger: r.Loses, Fallback: r.Fallback}
-	for _, order := range r.Steps {
-		c.Do = append(c.Do, ordered(order).Do...)
+	return Cure{Manual: book.Does, Runbook: book, Note: stuck.Clauses(warning, r.Note), Loses: r.Loses, Danger: r.Loses, Fallback: r.Fallback,
+		Do: simulated(r.Steps)}
+}
+
+// simulated returns what stands for the steps of a remedy in a run.
+func simulated(steps []trace.Order) (all []lang.Action) {
+	for _, order := range steps {
+		all = append(all, ordered(order).Do...)
 	}
-	return c
+	return all
 }
 
 // told describes the commands of a remedy that is no line for a shell. It names a command once for all pods that get it in a row.

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -33,15 +34,16 @@ func (s *Server) wrongColour(q question) *trace.Trouble {
 
 // fewerReplicas has a step for each index with more copies than there are data nodes.
 func (s *Server) fewerReplicas() trace.Remedy {
-	r, nodes := trace.Remedy{Note: "asks only for the replicas that have a node; or let the probe ask for wait_for_status=yellow"}, 0
+	nodes := 0
 	for _, n := range s.applied.Nodes {
 		if n.data() {
 			nodes++
 		}
 	}
+	r := trace.Remedy{Action: s.action("fewer-replicas", map[string]string{"nodes": strconv.Itoa(nodes)})}
 	for _, ix := range s.applied.Indices {
 		if nodes > 0 && ix.Copies > nodes {
-			r.Steps = append(r.Steps, trace.Order{Pod: s.ID, Command: fmt.Sprintf(`PUT %s/_settings {"number_of_replicas": %d}`, ix.Name, nodes-1), Statement: true})
+			r.Steps = append(r.Steps, trace.Order{Pod: s.ID, Command: fmt.Sprintf(`PUT %s/_settings {"number_of_replicas": %d}`, ix.Name, nodes-1)})
 		}
 	}
 	return r

@@ -113,7 +113,7 @@ func (s *Server) Open() {
 // Start looks for the cluster.
 func (s *Server) Start() {
 	if s.release.older(s.kept.Release) {
-		s.Quit(downgraded(s.kept.Release, s.release))
+		s.Quit(s.downgraded(s.kept.Release, s.release))
 		return
 	}
 	s.kept.Release = cmp.Or(s.release, s.kept.Release)

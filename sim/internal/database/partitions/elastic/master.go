@@ -76,7 +76,7 @@ func (m joinRequest) reach(s *Server, from string) {
 	case s.foreign(m.Cluster):
 		s.Send(from, joinRefused{s.otherCluster()})
 	case s.tooOld(m.Node.Release, st):
-		s.Send(from, joinRefused{barred(m.Node.Release, oldest(st))})
+		s.Send(from, joinRefused{s.barred(m.Node, oldest(st))})
 	case m.Term > s.kept.Term:
 		s.loseMaster(from + " has seen a later term")
 		s.search.highest = m.Term

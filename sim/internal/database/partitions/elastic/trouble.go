@@ -3,7 +3,6 @@ package elastic
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -12,7 +11,6 @@ import (
 
 const (
 	nodeTool   = `Elasticsearch reference, "elasticsearch-node"`
-	whileDown  = "the tool runs only while the node is stopped: run it once in an init container"
 	detach     = "detach-cluster"
 	unsafeBoot = "unsafe-bootstrap"
 )
@@ -74,47 +72,40 @@ func (s *Server) noQuorum() *trace.Trouble {
 		Source: `Elasticsearch reference, "Voting configurations"`,
 	}
 	if majority(st.Voters, kept) {
-		t.Remedies = []trace.Remedy{{Steps: []trace.Order{back}, Note: "Bring the voters back. Then exclude them with POST _cluster/voting_config_exclusions before their pods go."}}
+		t.Remedies = []trace.Remedy{{Steps: []trace.Order{back}, Note: "Bring the voters back. Next time, exclude them from the voting configuration before their pods go."}}
 	}
-	t.Remedies = append(t.Remedies, trace.Remedy{Steps: []trace.Order{{Pod: s.ID, Command: s.tool(unsafeBoot)}}, Loses: true, AtStart: whileDown,
-		Note: "Found a new cluster with the state that this node has. Every other node then needs " + s.tool(detach) + "."})
+	t.Remedies = append(t.Remedies, s.bootstrapAgain())
 	return t
 }
 
 // otherCluster is what the master tells a node of another cluster. The remedy is for all such nodes: shards need more than one of them.
 func (s *Server) otherCluster() *trace.Trouble {
-	join := trace.Remedy{Loses: true, AtStart: whileDown,
-		Note: "the nodes join the new cluster, which has none of the old indices: restore a snapshot, or import them as dangling indices"}
-	for _, m := range s.Host.Fellows() {
-		if other, is := m.(*Server); is && other.Running() && s.foreign(other.kept.Cluster) {
-			join.Steps = append(join.Steps, trace.Order{Pod: other.ID, Command: s.tool(detach)})
-		}
-	}
-	slices.SortFunc(join.Steps, func(a, b trace.Order) int { return strings.Compare(a.Pod, b.Pod) })
 	t := &trace.Trouble{
 		Says: "this node previously joined a cluster with another UUID, and may not join a different cluster", Source: "elastic/elasticsearch: JoinValidationService.java; " + nodeTool,
 		Rule:     "Only the masters know which indices exist and which copies are in sync. Masters that have lost their volumes found a new cluster, and the nodes of the old one refuse to join it.",
-		Remedies: []trace.Remedy{join, {Note: "if the old volumes of the masters still exist, bring them back instead"}},
+		Remedies: []trace.Remedy{s.detachAll(), {Action: s.action("restore-volumes", nil)}},
 	}
 	if !slices.ContainsFunc(s.Pod.Spec.Volumes, func(v corev1.Volume) bool { return v.PersistentVolumeClaim != nil || v.HostPath != nil }) {
 		t.Rule += " The pods of " + s.Set.Name + " have no persistent volume, so that happens whenever they are all replaced at once."
-		t.Remedies[1].Note = "for next time: give " + s.Set.Name + " a volumeClaimTemplate for its data path"
+		t.Remedies[1] = trace.Remedy{Note: "for next time: give " + s.Set.Name + " a volumeClaimTemplate for its data path"}
 	}
 	return t
 }
 
-func barred(own, least release) *trace.Trouble {
+func (s *Server) barred(joiner node, least release) *trace.Trouble {
+	upgrade := s.action("upgrade-node", map[string]string{"version": least.String()})
+	upgrade.Roles[trace.Subject] = []string{joiner.Name}
 	return &trace.Trouble{
-		Says: fmt.Sprintf("node version [%s] may not join a cluster comprising only nodes of version [%s] or greater", own, least), Source: "elastic/elasticsearch: NodeJoinExecutor.java",
+		Says: fmt.Sprintf("node version [%s] may not join a cluster comprising only nodes of version [%s] or greater", joiner.Release, least), Source: "elastic/elasticsearch: NodeJoinExecutor.java",
 		Rule:     "Once the last node of the old version has left, even for a moment, the cluster counts as upgraded. That is why the masters are upgraded last.",
-		Remedies: []trace.Remedy{{Note: fmt.Sprintf("Upgrade this node to %s. It keeps its data.", least)}},
+		Remedies: []trace.Remedy{{Action: upgrade}},
 	}
 }
 
-func downgraded(from, to release) *trace.Trouble {
+func (s *Server) downgraded(from, to release) *trace.Trouble {
 	return &trace.Trouble{
 		Says: fmt.Sprintf("cannot downgrade a node from version [%s] to version [%s]", from, to), Source: "elastic/elasticsearch: NodeMetadata.java",
 		Rule:     "A node marks its data path with its version when it starts. An older version does not open it.",
-		Remedies: []trace.Remedy{{Note: fmt.Sprintf("Run %s again, or restore a snapshot from before the upgrade into a new cluster.", from)}},
+		Remedies: []trace.Remedy{{Action: s.action("undo-downgrade", map[string]string{"version": from.String()})}},
 	}
 }

@@ -104,7 +104,7 @@ func (s *Server) awaitsTables(awaited []string) *trace.Trouble {
 		least = min(least, ordinal-s.Database[0].Start+1)
 	}
 	force := trace.Remedy{Steps: []trace.Order{{Pod: s.ID, Command: forceBoot}, kubecmd.On(s.Pod).Delete().Order()}, Fallback: true,
-		Note: "Changes to users, queues and bindings since this node stopped can be lost."}
+		Action: s.action("force-boot")}
 	t := &trace.Trouble{Says: says, Rule: rule, Source: restarting}
 	switch gone, back := s.ScaledAway(awaited); {
 	case len(gone) == len(awaited):

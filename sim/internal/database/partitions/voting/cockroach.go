@@ -104,10 +104,10 @@ func (s *Server) needsInit() bool {
 func (s *Server) uninitialized() *trace.Trouble {
 	t := &trace.Trouble{Says: "it waits for cockroach init", Source: "cockroachlabs.com/docs/stable/cockroach-init",
 		Rule:     "Nodes that start with --join do not form a cluster until somebody initializes it, once.",
-		Remedies: []trace.Remedy{{Steps: []trace.Order{{Pod: s.founders()[0], Command: initCommand}}, Note: "Initialize the cluster."}}}
+		Remedies: []trace.Remedy{{Steps: []trace.Order{{Pod: s.founders()[0], Command: initCommand}}, Action: s.action("initialize")}}}
 	if anyFounded(s.Host.Forerunners()) {
 		t.Says, t.Rule = "all nodes have lost their stores, so "+t.Says, t.Rule+" "+s.WhyEmpty()
-		t.Remedies[0].Note = "The new cluster is empty: restore a backup into it."
+		t.Remedies[0].Note = "The new cluster is empty."
 	}
 	return t
 }

@@ -172,9 +172,22 @@ func (s *Server) minority(says, source string) *trace.Trouble {
 	case emptied > 0 && len(voters)-emptied < s.meta.quorum() && !s.votesEmpty:
 		return &trace.Trouble{Says: says + ", and too many of them have lost their data", Source: source,
 			Rule:     "A member with an empty volume has no vote until a leader has sent it the data, and the others are too few to elect one.",
-			Remedies: []trace.Remedy{{Note: "Bring the old volumes back, or restore a backup into a new cluster.", Loses: true}}}
+			Remedies: []trace.Remedy{s.restore()}}
 	}
 	return &trace.Trouble{Says: says}
+}
+
+// action names a runbook of the software, with this member as its subject.
+func (s *Server) action(name string) trace.Action {
+	return trace.Action{Runbook: s.Options.Preset + "/" + name, Roles: trace.Roles{trace.Subject: {s.ID}}}
+}
+
+// restore is the remedy for a majority that has lost its data. The kind without a preset has no runbooks.
+func (s *Server) restore() trace.Remedy {
+	if s.Options.Preset == "" {
+		return trace.Remedy{Note: "Bring the old volumes back, or restore a backup into a new cluster.", Loses: true}
+	}
+	return trace.Remedy{Action: s.action("restore"), Loses: true}
 }
 
 func (s *Server) wasRemoved() *trace.Trouble {
