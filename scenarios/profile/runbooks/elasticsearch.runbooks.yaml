@@ -52,6 +52,16 @@ runbooks:
     undo:
     - *start
     - say: Restore a snapshot if you have one. Otherwise import the indices with the dangling indices API; they may lack the latest writes.
+  bootstrap:
+    does: bootstrap a new, empty cluster
+    source: https://www.elastic.co/docs/deploy-manage/distributed-architecture/discovery-cluster-formation/modules-discovery-bootstrap-cluster
+    look:
+    - say: If the masters had volumes that still exist, bring these back instead.
+    steps:
+    - say: List the pods of {{the.member.set}} in cluster.initial_master_nodes, and restart them.
+    - say: Restore a snapshot. Nodes that still have data of an earlier cluster refuse to join until they are detached from it or emptied.
+    undo:
+    - say: Remove the setting again.
   restore-volumes:
     does: bring back the old volumes of the masters, if they still exist
     source: https://www.elastic.co/docs/deploy-manage/distributed-architecture/discovery-cluster-formation/modules-discovery-bootstrap-cluster

@@ -8,7 +8,7 @@ runbooks:
     does: lower number_of_replicas to what the data nodes can hold
     ran: OpenSearch 2.19 and OpenSearch 3.5
     when: takesCurl
-    without: &ownSecurity another image than the official one, or your own certificates and users
+    without: &ownSecurity third-party images, custom certificates and custom users
     source: https://docs.opensearch.org/latest/api-reference/index-apis/update-settings/
     look:
     - &api
@@ -60,8 +60,8 @@ runbooks:
     # New pods lose what is not on a claim. With OrderedReady, a probe that needs a cluster manager would keep the later pods from starting.
     when: &stoppable >-
       open && all.detached.all(p, p.claims != '') &&
-      (all.sets.all(p, !p.ordered) || !has(container.readinessProbe) || has(container.readinessProbe.tcpSocket))
-    without: &unstoppable another image than the official one, the security plugin, data outside claims, or pods that wait for each other
+      (!the.member.ordered || !has(container.readinessProbe) || has(container.readinessProbe.tcpSocket))
+    without: &unstoppable third-party images, the security plugin, data outside claims, and pods that wait for each other
     source: https://github.com/opensearch-project/OpenSearch/blob/main/server/src/main/java/org/opensearch/cluster/coordination/UnsafeBootstrapClusterManagerCommand.java
     look:
     - *api
@@ -134,6 +134,16 @@ runbooks:
       run: >-
         api '_dangling?filter_path=dangling_indices.index_uuid&pretty' | awk -F'"' '/index_uuid/ {print $4}' |
         while read -r uuid; do api "_dangling/$uuid?accept_data_loss=true" -X POST; done
+  bootstrap:
+    does: bootstrap a new, empty cluster
+    source: https://docs.opensearch.org/latest/tuning-your-cluster/
+    look:
+    - say: If the cluster managers had volumes that still exist, bring these back instead.
+    steps:
+    - say: List the pods of {{the.member.set}} in cluster.initial_cluster_manager_nodes, and restart them.
+    - say: Restore a snapshot. Nodes that still have data of an earlier cluster refuse to join until they are detached from it or emptied.
+    undo:
+    - say: Remove the setting again.
   restore-volumes:
     does: bring back the old volumes of the cluster managers, if they still exist
     source: https://docs.opensearch.org/latest/tuning-your-cluster/

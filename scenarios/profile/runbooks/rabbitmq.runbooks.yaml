@@ -3,7 +3,7 @@ runbooks:
     does: have {{the.member.name}} boot without waiting for the other nodes
     ran: RabbitMQ 4.1
     when: image == 'official' && the.member.runs
-    without: another image than the official one, or a container that waits for its restart
+    without: third-party images and containers that wait for their restart
     source: https://www.rabbitmq.com/docs/clustering#restarting
     look:
     - say: >-

@@ -203,6 +203,7 @@ func TestTheLastMasterFoundsANewCluster(t *testing.T) {
 	l.Run(time.Minute)
 	remedies := l.State(0).Trouble.Remedies
 	require.Len(t, remedies, 1)
+	require.Equal(t, []string{"db-0"}, remedies[0].Action.Roles["masters"], "the empty nodes have no state to compare")
 	require.NoError(t, l.Admin(0, remedies[0].Steps[0].Command))
 	require.False(t, l.Whole(), "the tool has stopped the node")
 	l.Start(0)
@@ -316,4 +317,20 @@ func TestTheReplicaOnTheNewestNodeIsPromoted(t *testing.T) {
 	sh := &shard{Copies: []placed{{Disk: "old", Stage: started, InSync: true}, {Disk: "new", Stage: started, InSync: true}}}
 	a.findPrimary(ref{}, &index{}, sh)
 	require.Equal(t, "new", sh.Primary)
+}
+
+func TestEmptyNodesBootstrapAgainOnlyIfListed(t *testing.T) {
+	for told, again := range map[string]bool{"": false, "cluster.initial_cluster_manager_nodes=db-0,db-1,db-2": true} {
+		l := start(t, "opensearch", lab.Setup{Told: told, Spec: corev1.Container{Image: "opensearchproject/opensearch:3.5.0"}})
+		l.Kill(l.All()...)
+		for _, i := range l.All() {
+			l.Empty(i)
+		}
+		l.Start(l.All()...)
+		l.Run(time.Minute)
+		require.Equal(t, again, master(l) >= 0, told)
+		if !again {
+			require.Equal(t, "opensearch/bootstrap", l.State(0).Trouble.Remedies[0].Action.Runbook)
+		}
+	}
 }

@@ -122,7 +122,7 @@ func rolesIn(names []string) roles {
 func foundersOf(n *member.Node, config *workload.Settings) (names []string) {
 	keys := []string{"cluster.initial_master_nodes", "cluster.initial_cluster_manager_nodes"}
 	hosts := config.List(keys...)
-	if len(hosts) == 0 && config.Has(keys...) {
+	if len(hosts) == 0 && (config.Has(keys...) || assumedOnce(n)) {
 		return nil
 	}
 	known := false
@@ -144,6 +144,22 @@ func foundersOf(n *member.Node, config *workload.Settings) (names []string) {
 		names = append(names, trace.Name(n.Pod.Namespace, masters.Set+"-"+strconv.Itoa(masters.Start+i)))
 	}
 	return names
+}
+
+// assumedOnce reports whether the bootstrap that a run assumes is used up. Without the setting no node bootstraps (ClusterBootstrapService.java),
+// so somebody must have set it for the first start. Bitnami's script sets it each time, and Elasticsearch before 7 needs none.
+func assumedOnce(n *member.Node) bool {
+	version := releaseOf(n.Image())
+	if version == 0 || strings.Contains(n.Image(), "bitnami") || n.Options.Preset == "elasticsearch" && version.major() < 7 {
+		return false
+	}
+	return slices.ContainsFunc(n.Host.Forerunners(), hasVoted)
+}
+
+// hasVoted reports whether a member is a master-eligible node that has been in a cluster.
+func hasVoted(m workload.Member) bool {
+	s, is := m.(*Server)
+	return is && s.roles.Master && s.kept.Cluster != ""
 }
 
 func size(r *workload.Roster) int { return cmp.Or(r.Options.Members, r.Replicas) }

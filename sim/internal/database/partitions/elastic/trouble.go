@@ -42,12 +42,24 @@ func (s *Server) masterless() *trace.Trouble {
 	switch {
 	case !s.blocks && s.applied.Filled:
 		return nil
+	case s.roles.Master && s.kept.Accepted == nil && s.founders == nil && !slices.ContainsFunc(s.Host.Fellows(), hasVoted):
+		return s.noBootstrap()
 	case s.fork:
 		return noManager
 	case s.roles.Master && s.kept.Accepted == nil:
 		return unfounded
 	}
 	return noMaster
+}
+
+// noBootstrap is the trouble of an empty node that may not bootstrap, and has no cluster to join.
+func (s *Server) noBootstrap() *trace.Trouble {
+	return &trace.Trouble{
+		Says:     s.title() + " not discovered yet, this node has not previously joined a bootstrapped cluster, and its list of initial nodes is empty",
+		Rule:     "No node that may be elected has the state of a cluster, and without a list of initial nodes none bootstraps one.",
+		Source:   unfounded.Source,
+		Remedies: []trace.Remedy{{Action: s.action("bootstrap", nil), Loses: true}},
+	}
 }
 
 // noQuorum returns the trouble of a master-eligible node if too many voters are gone for good: scaled away, or back with another volume.

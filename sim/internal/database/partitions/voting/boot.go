@@ -12,6 +12,7 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/kubecmd"
+	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )
 
@@ -34,6 +35,26 @@ type mnesia struct {
 	restarts bool     // it has booted before, with these files
 	running  []string // the other nodes that ran when it last did
 	paused   bool
+}
+
+// doubtDiscovery says where the model has a RabbitMQ node rejoin that has lost its data, and a real one may not. From 4.1 peer discovery on
+// Kubernetes knows only the first pod, so that one boots alone (rabbitmq/rabbitmq-server: rabbit_peer_discovery_k8s.erl, seed_node). With
+// Khepri the leader of the old cluster then takes it back, if there is one.
+func (s *Server) doubtDiscovery() {
+	hadData := func(m workload.Member) bool { return founded(m) && m.(*Server).ID == s.ID }
+	if s.meta.Last() > 0 || !s.clusterExists() || !slices.ContainsFunc(s.Host.Forerunners(), hadData) {
+		return
+	}
+	members := s.founders()
+	whole := slices.DeleteFunc(slices.Clone(s.Host.Fellows()), func(m workload.Member) bool { return !founded(m) })
+	switch {
+	case s.mnesia != nil:
+		s.Tell(trace.Headline, trace.VerbSkip, trace.ReasonUndecided,
+			"it has lost its Mnesia tables; a real node may be refused, or bootstrap a second cluster that serves clients without their queues")
+	case slices.Index(members, s.ID) == 0 && len(whole) <= len(members)/2:
+		s.Tell(trace.Headline, trace.VerbSkip, trace.ReasonUndecided,
+			"it is the seed of peer discovery and has lost its data; a real one may bootstrap a second cluster that serves clients without their queues")
+	}
 }
 
 func (s *Server) loadTables() {

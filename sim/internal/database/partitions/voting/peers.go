@@ -249,6 +249,7 @@ func (s *Server) Closed(name string) {
 		return
 	}
 	p.closed = true
+	s.Introduce(name, "") // a new connection starts with a lookup
 	if s.wentAway(p, 0); !s.hangsUp {
 		return
 	}

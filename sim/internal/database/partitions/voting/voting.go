@@ -97,6 +97,7 @@ func (s *Server) Start() {
 		s.loadTables()
 	}
 	if s.bootLimit > 0 {
+		s.doubtDiscovery()
 		s.After(s.bootLimit, s.giveUpBoot)
 	}
 	if s.deadAfter > 0 {
@@ -120,11 +121,11 @@ func (s *Server) founders() []string {
 // clusterExists reports whether any pod or volume has a cluster that a new member can join.
 func (s *Server) clusterExists() bool { return anyFounded(s.Host.Fellows()) }
 
-func anyFounded(members []workload.Member) bool {
-	return slices.ContainsFunc(members, func(m workload.Member) bool {
-		fellow, is := m.(*Server)
-		return is && fellow.meta != nil && fellow.meta.Last() > 0
-	})
+func anyFounded(members []workload.Member) bool { return slices.ContainsFunc(members, founded) }
+
+func founded(m workload.Member) bool {
+	fellow, is := m.(*Server)
+	return is && fellow.meta != nil && fellow.meta.Last() > 0
 }
 
 // found gives the meta group its first voters.

@@ -3,6 +3,7 @@ package voting
 import (
 	"flag"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -444,4 +445,37 @@ func TestPauseMinority(t *testing.T) {
 		b.Heal()
 		b.within(20*time.Second, b.Whole)
 	}
+}
+
+func TestARabbitNodeThatMayNotRejoinSaysSo(t *testing.T) {
+	for _, c := range []struct {
+		image   string
+		emptied []int
+		doubts  bool
+	}{
+		{"rabbitmq:4.2", []int{0}, false}, {"rabbitmq:4.2", []int{1, 2}, false}, {"rabbitmq:4.2", []int{0, 1}, true},
+		{"rabbitmq:4.1", []int{0}, true}, {"rabbitmq:4.1", []int{0, 1, 2}, false},
+	} {
+		b := cluster(t, "rabbitmq", lang.Partitions{Parts: 1}, lab.Setup{Spec: corev1.Container{Image: c.image}})
+		b.Kill(c.emptied...)
+		for _, i := range c.emptied {
+			b.Empty(i)
+		}
+		b.Start(c.emptied...)
+		b.Run(10 * time.Second)
+		require.Equal(t, c.doubts, strings.Contains(b.Story(trace.Normal), "bootstrap a second cluster"), "%+v", c)
+	}
+}
+
+func TestTwoEmptyNATSServersWaitForTheThird(t *testing.T) {
+	b := cluster(t, "nats", lang.Partitions{Copies: 3, Parts: 1}, lab.Setup{})
+	b.Kill(b.All()...)
+	b.Empty(0)
+	b.Empty(1)
+	b.Start(0, 1)
+	b.Run(time.Minute)
+	require.Contains(t, b.State(0).Trouble.Says, noMetaLeader)
+	b.Start(2)
+	b.heals(time.Minute)
+	require.Empty(t, b.Lost())
 }
