@@ -58,7 +58,8 @@ func (p *pod) command(k *container, dir string) (*exec.Cmd, error) {
 	files := map[string]string{"/etc/hosts": "127.0.0.1 localhost\n" + p.ip + " " + names + "\n", "/etc/resolv.conf": p.c.resolver(), "/etc/hostname": name + "\n"}
 	maps.Copy(files, k.image.Files)
 	err := errors.Join(write(dir+"/files", files), os.Mkdir(dir+"/root", 0o755), write(dir, map[string]string{"users": fmt.Sprintf("app:x:%d:0::/tmp:/bin/sh\n", p.user(k))}))
-	args := []string{"-t", strconv.Itoa(p.sandbox), "-n", "-i", "/bin/sh", "-ec", enterRoot, "sh", dir, name, installed()}
+	// Not dash, which drops variables with dots in their names.
+	args := []string{"-t", strconv.Itoa(p.sandbox), "-n", "-i", "/bin/bash", "-ec", enterRoot, "sh", dir, name, installed()}
 	for _, m := range k.VolumeMounts {
 		source, mode, failed := p.volume(m.Name)
 		if source = filepath.Join(source, m.SubPath); mode == "rw" {
