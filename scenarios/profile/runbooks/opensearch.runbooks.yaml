@@ -6,7 +6,7 @@ settings:
 runbooks:
   fewer-replicas:
     does: lower number_of_replicas to what the data nodes can hold
-    ran: OpenSearch 2.19 and OpenSearch 3.5
+    ran: OpenSearch 2.19
     when: takesCurl
     without: &ownSecurity third-party images, custom certificates and custom users
     source: https://docs.opensearch.org/latest/api-reference/index-apis/update-settings/
@@ -27,7 +27,7 @@ runbooks:
     - say: Lower it in your index templates too, or the next index turns the cluster yellow again.
   force-primaries:
     does: force a primary for each shard that has no copy in sync
-    ran: OpenSearch 2.19 and OpenSearch 3.5
+    ran: OpenSearch 2.19
     when: takesCurl
     without: *ownSecurity
     source: https://docs.opensearch.org/latest/api-reference/cluster-api/cluster-reroute/
@@ -129,7 +129,7 @@ runbooks:
       run: >-
         {{the.member.kubectl}} wait pod {{the.member.name}} --for=create --timeout=10m &&
         {{the.member.kubectl}} wait pod {{the.member.name}} --for=condition=Ready --timeout=10m &&
-        api '_cluster/health?wait_for_nodes=ge({{given.nodes}})&timeout=10m&cluster_manager_timeout=10m' --retry 60 --retry-delay 5 --retry-connrefused
+        api '_cluster/health?wait_for_nodes=ge({{given.nodes}})&timeout=10s' --retry 60 --retry-delay 5 --retry-connrefused
     - say: Restore a snapshot if you have one. Otherwise import the dangling indices, which may lack the latest writes.
       run: >-
         api '_dangling?filter_path=dangling_indices.index_uuid&pretty' | awk -F'"' '/index_uuid/ {print $4}' |

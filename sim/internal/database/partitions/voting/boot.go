@@ -12,7 +12,6 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/kubecmd"
-	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )
 
@@ -41,17 +40,21 @@ type mnesia struct {
 // Kubernetes knows only the first pod, so that one boots alone (rabbitmq/rabbitmq-server: rabbit_peer_discovery_k8s.erl, seed_node). With
 // Khepri the leader of the old cluster then takes it back, if there is one.
 func (s *Server) doubtDiscovery() {
-	hadData := func(m workload.Member) bool { return founded(m) && m.(*Server).ID == s.ID }
-	if s.meta.Last() > 0 || !s.clusterExists() || !slices.ContainsFunc(s.Host.Forerunners(), hadData) {
+	knowing := 0
+	for _, m := range s.Host.Fellows() {
+		if founded(m) && slices.Contains(m.(*Server).members, s.ID) {
+			knowing++
+		}
+	}
+	if s.meta.Last() > 0 || knowing == 0 {
 		return
 	}
 	members := s.founders()
-	whole := slices.DeleteFunc(slices.Clone(s.Host.Fellows()), func(m workload.Member) bool { return !founded(m) })
 	switch {
 	case s.mnesia != nil:
 		s.Tell(trace.Headline, trace.VerbSkip, trace.ReasonUndecided,
 			"it has lost its Mnesia tables; a real node may be refused, or bootstrap a second cluster that serves clients without their queues")
-	case slices.Index(members, s.ID) == 0 && len(whole) <= len(members)/2:
+	case slices.Index(members, s.ID) == 0 && knowing <= len(members)/2:
 		s.Tell(trace.Headline, trace.VerbSkip, trace.ReasonUndecided,
 			"it is the seed of peer discovery and has lost its data; a real one may bootstrap a second cluster that serves clients without their queues")
 	}
