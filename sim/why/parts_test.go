@@ -23,7 +23,7 @@ func TestPartsAreExplained(t *testing.T) {
 			[]string{"6 of 6 partitions take no writes: 2 of 3 copies are in sync (3 needed); 1 is on web-2, which a scale-down removed",
 				"kubectl scale statefulset web --replicas=3   # tried: web takes writes on every partition"}},
 		{"the last copy in sync", setting{process: "{process: kafka, parts: 5, copies: 2}", replicas: "5", steps: "{at: 30s, for: 20s, crashLoop: web-3}, {at: 45s, crashLoop: web-4}"},
-			[]string{"1 of 5 partitions has no leader: 0 of 2 copies are in sync; 1 is on web-4, whose container keeps exiting; 1 is behind, on web-3", "because of step 2", "--election-type unclean --all-topic-partitions   # tried"}},
+			[]string{"1 of 5 partitions has no leader: 0 of 2 copies are in sync; 1 is on web-4, whose container keeps exiting; 1 is behind, on web-3", "because of step 2", "unclean", "tried in the simulation"}},
 		{"controllers without a quorum", setting{process: "{process: kafka, parts: 3, copies: 3}", steps: "{at: 30s, crashLoop: web-1 and web-2}"},
 			[]string{"2 are on web-1 and web-2", "only while a majority of the controllers is available"}},
 		{"a red shard", setting{process: "{process: elasticsearch, parts: 3, copies: 1}", steps: "{at: 30s, crashLoop: web-2}"},

@@ -156,7 +156,7 @@ func (s *Scan) lastResort(d *parted) []Cure {
 		case p.Health != story.Offline || len(p.InSync) > 0:
 		case d.Runs.Preset == "kafka" && len(behind) > 0:
 			r.Steps = []trace.Order{{Pod: pod, Command: "kafka-leader-election.sh --bootstrap-server localhost:9092 --election-type unclean --all-topic-partitions"}}
-			r.Note = "a copy that is behind takes over"
+			r.Action = trace.Action{Runbook: "kafka/unclean-election", Roles: trace.Roles{trace.Subject: {pod}}}
 		case d.Runs.Preset == "elasticsearch" || d.Runs.Preset == "opensearch":
 			if r.Steps = append(r.Steps, trace.Order{Pod: pod, Command: reroute(p.Name, behind, pod)}); len(r.Steps) == 1 {
 				r.Action = trace.Action{Runbook: d.Runs.Preset + "/force-primaries", Roles: trace.Roles{trace.Subject: {pod}}, Given: map[string]string{}}
