@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/lang"
@@ -35,10 +34,4 @@ func combinedKafka() system {
 	return s
 }
 
-func TestKafka(t *testing.T) {
-	s := combinedKafka()
-	for _, predicted := range read[recording](t, "kafka.predicted").Faults {
-		model, story := s.play(t, predicted.Name)
-		require.True(t, predicted.matches(model), "%+v, but the model has %+v\n%s", predicted, model, story)
-	}
-}
+func TestKafka(t *testing.T) { hold(t, combinedKafka()) }
