@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 )
 
@@ -20,4 +21,24 @@ func TestStorageCapacityByVersion(t *testing.T) {
 		w.run(time.Minute)
 		require.Equal(t, want, w.pod("p").Spec.NodeName, minor)
 	}
+}
+
+// The scores are those that upstream's TestVolumeBinding expects for these sizes (framework/plugins/volumebinding/volume_binding_test.go).
+func TestStorageCapacityScores(t *testing.T) {
+	w := newWorld(t, false)
+	w.create(newNode("node-a", "a"), newNode("node-b", "b"))
+	for class, size := range map[string]string{"fast": "50Gi", "slow": "100Gi"} {
+		w.create(newClass(class, storagev1.VolumeBindingWaitForFirstConsumer), newVolume(class+"-a", class, "200Gi", "a"),
+			newVolume(class+"-b", class, "100Gi", "b"), newClaim(class, class, func(c *corev1.PersistentVolumeClaim) {
+				c.Spec.Resources.Requests[corev1.ResourceStorage] = *quantity(size)
+			}))
+	}
+	trial := NewTrial(w.api().View())
+	trial.scheduler.Gates = GatesOf(37)
+	scores := func(claims ...string) []int64 {
+		c, _ := trial.cycle(newPod("p", mounts(claims...)))
+		return c.storageRoom([]*nodeInfo{c.nodes["node-a"], c.nodes["node-b"]})
+	}
+	require.Equal(t, []int64{75, 50}, scores("fast"))
+	require.Equal(t, []int64{63, 25}, scores("fast", "slow"))
 }

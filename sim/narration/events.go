@@ -44,6 +44,10 @@ func (t *teller) tellEvents() {
 			t.tellVelero(e)
 		case trace.KindPeer, trace.KindInstance, trace.KindMember:
 			t.tellMember(e, halts)
+		case "DaemonSet":
+			if e.Verb == trace.VerbSkip {
+				t.say(e, Warn, "Not simulated: the DaemonSet ", e.Name, ": ", e.Detail)
+			}
 		case "HorizontalPodAutoscaler":
 			if scaled, is := e.Data.(store.Rescaled); is {
 				t.say(e, Plain, "The autoscaler scales ", ref(e.Name), " to ", amount(strconv.Itoa(int(scaled.Replicas))), " replicas")

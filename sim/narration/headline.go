@@ -198,16 +198,19 @@ func (t *teller) stuck(service fact) fact {
 	first := open[0]
 	who, is := first.who, " is "
 	alike := slices.DeleteFunc(open, func(s *stall) bool {
-		return s.who != s.name || s.state != first.state || setOf(s.name) != setOf(first.name)
+		return s.who != s.name || s.state != first.state || t.workloadOf(s.name) != t.workloadOf(first.name)
 	})
 	if len(alike) > 1 {
-		who, is = words.Count(len(alike), "pod")+" of "+setOf(first.name), " are "
+		who, is = words.Count(len(alike), "pod")+" of "+t.workloadOf(first.name), " are "
+	}
+	if first.plugin != "" {
+		return fact{Bad, who + first.is(is) + ": " + first.plugin}
 	}
 	if service.tone == Bad {
 		return fact{Bad, who + first.is(is)}
 	}
 	for _, s := range t.sets {
-		if a := s.away[first.name]; a != nil && len(alike) == 1 {
+		if a := s.away[first.name]; a != nil && len(alike) == 1 && first.state != restarting {
 			text := who + " has been unavailable for " + words.Span(a.until-a.from)
 			if first.state != unready && first.state != refusing {
 				text += " and" + first.is(is)

@@ -152,7 +152,7 @@ func (t *teller) tellAbsences() {
 		for _, a := range s.absences {
 			from := a.from - 2*time.Second
 			explains := func(d *draft) bool { return d.isAbout(a.name) || slices.Contains(d.sentence().names(), s.name) }
-			if a.until-a.from > tolerable && !t.told(from, a.until-1, explains) &&
+			if a.until-a.from > tolerable && !t.looping(a.name, a.from) && !t.told(from, a.until-1, explains) &&
 				!slices.ContainsFunc(t.causes, func(e *record.Event) bool { return from <= e.At && e.At <= a.from }) {
 				t.addOf(Moment{At: a.from, Tone: Warn}, ref(a.name), phrase{one: " is no longer Ready", many: " are no longer Ready"})
 			}
@@ -265,6 +265,7 @@ func (t *teller) tellWhole(s *set, e *record.Event) {
 	case whole && (!s.whole || wants != s.size && t.shrunk(s, e)):
 		s.told = t.say(e, Good, t.wholeness(s, e, wants))
 		s.told.withdrawn = e.Kind == "StatefulSet" && wants == s.size // it was created again around pods that kept running
+		s.told.withdrawn = s.told.withdrawn || e.Kind == "Pod" && t.looping(e.Name, e.At)
 		if s.size < 0 {
 			s.up, s.first = s.told, wants
 		}

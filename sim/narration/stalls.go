@@ -24,6 +24,7 @@ type stall struct {
 	who         string // as a sentence names it
 	state       string // "Pending"; it follows "stuck"
 	why         string // may be ""
+	plugin      string // the part of why that names a node plugin which is down, if that is the cause
 	from, until time.Duration
 	seq         int
 	open        bool          // it lasted until the end
@@ -37,6 +38,7 @@ const (
 	pulling     = "in ImagePullBackOff"
 	initial     = "in its init container"
 	crashing    = "in CrashLoopBackOff"
+	restarting  = "in a restart loop"
 	unready     = "not Ready"
 	terminating = "Terminating"
 	incomplete  = "without a pod"
@@ -64,6 +66,7 @@ func (t *teller) tellStalls() {
 		return s.until-s.from <= s.usual || !s.open && !t.begun(s.until) && (s.state == crashing || s.state == unready) // a rough start
 	})
 	t.stalls = append(t.stalls, t.troubles()...)
+	t.stalls = append(t.stalls, t.loopStalls()...)
 	slices.SortStableFunc(t.stalls, func(a, b *stall) int { return cmp.Compare(a.from, b.from) })
 	for _, s := range t.stalls {
 		if s.state == unready && slices.ContainsFunc(t.stalls, func(o *stall) bool {
@@ -91,7 +94,7 @@ func (t *teller) tellStalls() {
 
 // is words the state after a verb: " is stuck Pending".
 func (s *stall) is(verb string) string {
-	if s.state == unready || s.state == refusing || s.state == crashing {
+	if s.state == unready || s.state == refusing || s.state == crashing || s.state == restarting {
 		return verb + s.state
 	}
 	return verb + "stuck " + s.state
@@ -139,6 +142,11 @@ func failure(e *record.Event, word func(error) string) string {
 	return clipped(e.Detail)
 }
 
+func pluginIsDown(down kubelet.PluginDown) string {
+	set := down.Plugin.DaemonSet
+	return "the storage driver's DaemonSet " + trace.Name(set.Namespace, set.Name) + " is down on the node"
+}
+
 func waitsFor(e *record.Event) string {
 	if w, _ := e.Data.(trace.Waiting); errors.Is(w.Because, record.ErrNoSuchHost) {
 		return "it waits for " + w.For + ", a name that DNS does not know"
@@ -148,6 +156,7 @@ func waitsFor(e *record.Event) string {
 
 func (f *stallFinder) pod(e *record.Event, key string) {
 	probe, _ := e.Data.(kubelet.ProbeFailed)
+	down, _ := e.Data.(kubelet.PluginDown)
 	begin := func(state, why string) { f.begin(e, key, f.podName(e), state, why) }
 	switch {
 	case e.Verb == trace.VerbRemove:
@@ -155,6 +164,9 @@ func (f *stallFinder) pod(e *record.Event, key string) {
 	case e.Verb == trace.VerbDelete:
 		f.deleted(e, key)
 	case f.open[key] != nil && f.open[key].state == terminating:
+		if down.Plugin != nil {
+			f.open[key].why, f.open[key].plugin = pluginIsDown(down)+", so the volume is not unmounted", pluginIsDown(down)
+		}
 	case e.Reason == trace.ReasonReady:
 		f.end(e, key)
 	case e.Verb != trace.VerbEvent:
@@ -168,6 +180,9 @@ func (f *stallFinder) pod(e *record.Event, key string) {
 		begin(creating, "the storage system does not attach the volume")
 	case e.Reason == "FailedAttachVolume":
 		begin(creating, "the volume is still attached to another node")
+	case down.Plugin != nil:
+		begin(creating, pluginIsDown(down)+", so the volume is not mounted")
+		f.open[key].plugin = pluginIsDown(down)
 	case e.Reason == "FailedMount":
 		begin(creating, "the volume cannot be mounted")
 	case trace.Has[store.PullFailed](e):

@@ -32,7 +32,8 @@ type teller struct {
 	kills     []kill
 	shortages []*shortage
 	stalls    []*stall
-	undecided time.Duration // see Narration.Undecided
+	loops     map[string]time.Duration // since when each pod is in the restart loop in which it is at the end
+	undecided time.Duration            // see Narration.Undecided
 	jobs      []*jobs.Run
 }
 
@@ -43,6 +44,7 @@ func newTeller(s *story.Story, clients map[int]bool) *teller {
 		t.tellEvents()
 		return t
 	}
+	t.findLoops()
 	// Moments of the same instant keep this order. Steps come first, since the others ask what was a cause.
 	for _, tell := range []func(){t.tellSteps, t.tellEvents, t.tellOperators, t.tellPolicies, t.tellJobs, t.tellInstances, t.tellSets, t.tellPrimaries, t.tellSides, t.findTroubles, t.tellParts, t.tellClients, t.tellStalls, t.tellAbsences, t.tellDoubles} {
 		tell()

@@ -84,7 +84,7 @@ func Assumed(rec *record.Recording, findings []Finding) (notes []string) {
 	for pod := range store.All[*corev1.Pod](s.View) {
 		about := func(f Finding) bool { return f.About(stuck.ObjectOf(pod)) && len(f.Tried) > 0 }
 		switch {
-		case pod.Spec.NodeName == "" || condition.PodReady(pod) && s.NodeReports(pod) || !slices.ContainsFunc(findings, about):
+		case pod.Spec.NodeName == "" || s.pods.StaysReady(pod) && s.NodeReports(pod) || !slices.ContainsFunc(findings, about):
 		case !s.NodeReports(pod):
 			silent = append(silent, pod.Spec.NodeName)
 		case pod.DeletionTimestamp == nil && len(pod.Status.ContainerStatuses) > 0:

@@ -11,6 +11,7 @@ import (
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/kinds"
@@ -39,6 +40,7 @@ type About struct {
 	absent  string          // the pod that was named, if its set has not created it
 	hasty   *corev1.Service // the Service that was named, if it leads clients to pods that are not Ready yet
 	unready string          // the Service that was named, if it leads to no pod because none of its pods is Ready
+	empty   string          // says that the Service which was named selects no pod, if so
 }
 
 // Named finds what a name stands for at an instant of a run: "web" alone, with its namespace as in "prod/web", or with its kind as in "sts/web" or "Node node-a".
@@ -207,8 +209,8 @@ func (s *scan) gather(a *About, obj store.Object) {
 		if a.pods && !ready {
 			a.unready = stuck.ObjectOf(o)
 		}
-		if set := s.SetBehind(o); set != nil && !a.pods { // which may have no primary
-			s.gather(a, set)
+		if !a.pods {
+			s.gatherMeant(a, o)
 		}
 	default:
 		for owned := range store.Dependents(s.View, obj.GetUID()) {
@@ -218,6 +220,19 @@ func (s *scan) gather(a *About, obj store.Object) {
 				s.gather(a, owned)
 			}
 		}
+	}
+}
+
+// gatherMeant adds the sets that a Service without pods is meant for. They may have no primary, or other labels.
+func (s *scan) gatherMeant(a *About, service *corev1.Service) {
+	behind := s.SetBehind(service)
+	for set := range store.In[*appsv1.StatefulSet](s.View, service.Namespace) {
+		if set == behind || set.Spec.ServiceName == service.Name {
+			s.gather(a, set)
+		}
+	}
+	if len(service.Spec.Selector) > 0 {
+		a.empty = "the selector of " + stuck.ObjectOf(service) + ", " + labels.Set(service.Spec.Selector).String() + ", matches no pod"
 	}
 }
 
@@ -266,6 +281,9 @@ func (a *About) Fine() string {
 		all[i] = stuck.ObjectOf(obj)
 	}
 	told := words.And(all) + words.Plural(len(all), " is", " are") + " not stuck"
+	if a.empty != "" {
+		return told + ", but " + a.empty
+	}
 	if a.pods {
 		told += ", nor are any of " + words.Plural(len(all), "its", "their") + " pods"
 	}

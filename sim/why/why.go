@@ -15,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
+	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
@@ -36,7 +37,7 @@ func (s *scan) aboutBroken() []func() {
 // aboutPods are the rules that can hold up a pod. The first that applies explains it.
 func (s *scan) aboutPods() []func(*corev1.Pod) *Finding {
 	return []func(*corev1.Pod) *Finding{
-		s.pods.KeptByFinalizers, s.pods.KeptBySilentNode, s.pods.UsesItsGrace, s.pods.Overdue,
+		s.pods.KeptByFinalizers, s.pods.KeptBySilentNode, s.storage.AwaitsPlugin, s.pods.UsesItsGrace, s.pods.Overdue,
 		s.databases.FencedByHand, s.storage.AwaitsVolume, s.storage.VolumeElsewhere, s.nodes.NoNode, s.nodes.NeverScheduled,
 		s.storage.AwaitsClaim, s.storage.AttachedElsewhere, s.pods.AwaitsConfig, s.storage.NotAttached,
 		s.pods.NoImage, s.network.AwaitsServer, s.pods.GivenUp, s.databases.ProbesAbsentMember, s.network.ProbesClosedPort,
@@ -153,7 +154,7 @@ func find(rec *record.Recording, at, patience time.Duration, asked []string) []F
 		judge()
 	}
 	crowds := s.crowds(asked)
-	for pod := range store.All[*corev1.Pod](s.View) {
+	for _, pod := range s.pluginsFirst() {
 		switch crowd := crowds[pod]; {
 		case s.goesWithItsNode(pod) && !slices.Contains(asked, stuck.ObjectOf(pod)):
 		case crowd == nil:
@@ -170,6 +171,19 @@ func find(rec *record.Recording, at, patience time.Duration, asked []string) []F
 	}
 	slices.SortStableFunc(s.Findings, func(a, b Finding) int { return cmp.Compare(b.Urgency(), a.Urgency()) })
 	return s.Findings
+}
+
+// pluginsFirst returns all pods, and first those of storage drivers' node plugins, for which others may wait.
+func (s *scan) pluginsFirst() []*corev1.Pod {
+	var plugins, others []*corev1.Pod
+	for pod := range store.All[*corev1.Pod](s.View) {
+		if pv.PluginIn(pod) != nil {
+			plugins = append(plugins, pod)
+		} else {
+			others = append(others, pod)
+		}
+	}
+	return append(plugins, others...)
 }
 
 // explainOneOf explains one of some pods that are stuck in the same way, and names the others there. If there is no explanation for the first few, there is
@@ -199,6 +213,7 @@ func (s *scan) explain(pod *corev1.Pod) bool {
 		s.nodes.OfferBudget(pod, f)
 		s.pods.BetweenEnds(pod, f)
 		s.databases.AddMemberProblem(pod, f)
+		s.databases.AddUnselected(pod, f)
 		if bad, claim := s.storage.DiskFault(pod); bad != nil && pod.Spec.NodeName != "" {
 			f.From = append(f.From, bad.Seq)
 			f.Details = append(f.Details, "the disk behind its claim "+claim+" has been failing since "+s.Instant(bad.At)+": "+bad.Detail)

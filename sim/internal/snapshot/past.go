@@ -105,10 +105,12 @@ func (s *Snapshot) recallPod(pod *corev1.Pod) {
 
 // loops reports whether a container is in a crash loop, also if the dump caught it in the moment in which it runs.
 func (s *Snapshot) loops(c *corev1.ContainerStatus, ended *corev1.ContainerStateTerminated) bool {
-	if c.Ready || c.RestartCount < 2 {
+	if c.Ready {
+		return record.ReadyBetweenCrashes(c, s.epoch)
+	}
+	if c.RestartCount < 2 {
 		return false
 	}
-	const slack = 30 * time.Second
 	return c.State.Running == nil || -s.Since(c.State.Running.StartedAt.Time) <= ended.FinishedAt.Sub(ended.StartedAt.Time)+slack
 }
 

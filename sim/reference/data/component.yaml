@@ -24,7 +24,8 @@ statefulset-controller: >
 scheduler, kube-scheduler: >
   The scheduler filters by taints, selectors, affinities, spread constraints, host ports, CPU, memory, pod count, the reach of volumes
   and, with a `CSINode`, their number. It has priorities, preemption, late binding, and the default profile's scores for resources,
-  taints, preferences and spread. The seed breaks ties. Of more than 100 nodes it considers only some, as Kubernetes does. A pod that
+  taints, preferences, spread and, since 1.37, the size of existing volumes. The seed breaks ties.
+  Of more than 100 nodes it considers only some, as Kubernetes does. A pod that
   found no node is retried without a back-off. Any other scheduler is assumed to exist and to decide alike. Only on the nodes of a
   real cluster do ephemeral storage, extended resources and the images that a node has count. Left out: claims for devices, generic
   ephemeral volumes, and the capacity that storage drivers report.
@@ -41,13 +42,18 @@ storage, csi-driver:
     was detached by force.
 
     A node that is not ready loses a volume by force 6 minutes after no pod needs it there, and one that is out of service at once.
+  node-plugins: >
+    If a DaemonSet runs a driver's node plugin, a node mounts and unmounts that driver's volumes only while its pod runs there: both the
+    driver's container and the registrar, which is assumed. A fault without `container` hits the driver's. A plugin is known by the kubelet's
+    directories `plugins_registry` and `plugins/DRIVER`, by `--drivername`, or by a well-known image. If the driver cannot be told, the run
+    says so. Other drivers need no plugin. Left out: a plugin does not write its CSINode, and file systems grow without it.
   failures: >
-    The driver fails only with the fault `storage`. A failed call is retried after 1 s, doubling up to 5 minutes. A call without an answer
+    The driver fails with the fault `storage`, and attaches no more volumes to a node than its `disks`. A failed call is retried after 1 s, doubling up to 5 minutes. A call without an answer
     ends after 15 s, or 10 s if it creates a volume, and a mount that hangs is reported after 2 minutes. After a failed detach, other
     nodes may try to attach the volume, as in 1.37. The controller checks at each change instead of every 100 ms.
   left-out: >
-    Left out: populators, volume attributes classes, the condition Unused, generic ephemeral volumes, storage capacity objects, and
-    recycler pods. Deleting a disk takes no time.
+    Left out: populators, volume attributes classes, the condition Unused, generic ephemeral volumes, storage capacity objects,
+    `nodeAllocatableUpdatePeriodSeconds`, and recycler pods. Deleting a disk takes no time.
   speed: >
     The type of disk in the StorageClass decides how fast a volume is. The simulator's own driver knows all types.
 

@@ -483,6 +483,14 @@
       says: A volume that is marked for deletion is attached to no node. One that is attached already goes on being used.
       source: kubernetes-csi/external-attacher pkg/controller/csi_handler.go:csiAttach
       tests: ["sim/why:TestVolumesThatAreMarkedForDeletion"]
+    - number: "11.23"
+      says: The kubelet mounts and unmounts a CSI volume through its driver's node plugin. While that is down, a new pod stays in ContainerCreating, a deleted one stays Terminating, and its volume stays in use. Each call is retried after 0.5 s, 1 s and so on up to 2 min 2 s.
+      source: pkg/volume/csi/csi_attacher.go:MountDevice, pkg/volume/csi/csi_mounter.go:TearDownAt, pkg/kubelet/kubelet.go:SyncTerminatedPod
+      tests: ["sim/diagnose:TestANodePluginThatIsDown", "sim/diagnose:TestANodePluginInASnapshot", "controller/volumebinding/pv:TestNodePlugins"]
+    - number: "11.24"
+      says: A machine that has as many disks as it takes refuses another with ResourceExhausted, whatever its CSINode reports. The pod stays on that node.
+      source: container-storage-interface/spec spec.md, ControllerPublishVolume Errors
+      tests: ["sim/diagnose:TestANodeThatTakesFewerDisksThanItReports"]
 
 - number: "12"
   name: node-failure
@@ -836,6 +844,10 @@
       says: The scheduler prefers the node whose shares of used CPU and memory the pod brings closer together. Before 1.36 it prefers the one on which they are closest afterwards.
       source: pkg/scheduler/framework/plugins/noderesources/balanced_allocation.go:balancedResourceScorer
       tests: ["controller/scheduler:TestBalanceByVersion"]
+    - number: "16.15"
+      says: "StorageCapacityScoring, on since 1.37: the scheduler prefers the node on which the pod's waiting claims get the existing volumes that they fill least."
+      source: pkg/scheduler/framework/plugins/volumebinding/volume_binding.go:Score, pkg/scheduler/apis/config/v1/defaults.go:SetDefaults_VolumeBindingArgs
+      tests: ["controller/scheduler:TestStorageCapacityByVersion", "controller/scheduler:TestStorageCapacityScores"]
 
 - number: "17"
   name: jobs

@@ -7,6 +7,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
@@ -104,6 +105,8 @@ func (s *Scan) UnselectedPeer(pod *corev1.Pod) *Finding {
 // unselected says that the Service which is to give the pods of a set their names does not select them.
 func (s *Scan) unselected(names *corev1.Service, set *appsv1.StatefulSet, f *Finding) {
 	f.Rule += " They find each other through the DNS names of Service " + names.Name + " (serviceName), whose selector does not match them."
+	f.Details = append(f.Details, "the selector of Service "+names.Name+" is "+labels.Set(names.Spec.Selector).String())
+	f.Related = append(f.Related, stuck.ObjectOf(names))
 	f.Source = "kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-network-id"
 	if s.Network.OtherLabels(names, set, f); f.Cure == nil {
 		f.Cure = []Cure{stuck.Manual("correct the selector of Service " + names.Name)}

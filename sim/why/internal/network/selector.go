@@ -67,9 +67,10 @@ func selected(view *store.View, service *corev1.Service) *corev1.Pod {
 	return nil
 }
 
-// OtherLabels says which labels of a selector the template of a set lacks, and offers the selector that fits. It says nothing of a set that has none of its keys.
+// OtherLabels says which labels of a selector the template of a set lacks, and offers the selector that fits. It says nothing of a set
+// that has none of its keys, unless that names the Service as its own.
 func (s *Scan) OtherLabels(service *corev1.Service, set *appsv1.StatefulSet, f *Finding) {
-	template, patch, related := set.Spec.Template.Labels, map[string]*string{}, false
+	template, patch, related := set.Spec.Template.Labels, map[string]*string{}, set.Spec.ServiceName == service.Name
 	var lacks []string
 	for _, key := range slices.Sorted(maps.Keys(service.Spec.Selector)) {
 		want := service.Spec.Selector[key]

@@ -78,6 +78,7 @@ func (s *Scan) heldBy(pod *corev1.Pod, claim string, va *storagev1.VolumeAttachm
 	case known && condition.NodeReady(node):
 		f.Rule += ", which is Ready and reports the volume as in use. Kubernetes force-detaches a volume only from a node that is not Ready."
 		f.Cure = []Cure{stuck.Manual("find out why the kubelet of " + node.Name + " does not unmount the volume")}
+		s.leftMounted(pod, node.Name, f)
 	default:
 		s.forced(f, claim, pod.Namespace, va.Spec.NodeName)
 		long = true
@@ -206,6 +207,7 @@ func (s *Scan) attaching(pod *corev1.Pod, claim string, va *storagev1.VolumeAtta
 	if failed := va.Status.AttachError; failed != nil {
 		f.Details = []string{"the error is: " + strings.TrimSpace(failed.Message)}
 	}
+	s.nodeIsFull(pod, va, f)
 	s.BlameOutage(f, stuck.CsiDriver, "The CSI driver has to request the attachment")
 	if volume := s.VolumeOf(pod.Namespace, claim); volume != nil {
 		if kept := s.keeping(volume); kept != nil {
