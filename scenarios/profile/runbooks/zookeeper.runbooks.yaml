@@ -1,24 +1,44 @@
+settings:
+  txnDir: {is: "logDir != '' ? logDir : dataDir"}
+  keepsBothDirs: {type: bool, is: "image == 'official' && volumeOf(dataDir) == 'claim' && volumeOf(txnDir) == 'claim'"}
 runbooks:
   vote-without-data:
     does: let {{the.member.name}} vote although it has no data
+    ran: ZooKeeper 3.9
+    when: &official keepsBothDirs && the.member.runs
+    without: &otherwise a stopped container, a dataDir or dataLogDir outside the volumes, or images other than the official one
     source: &guide https://zookeeper.apache.org/doc/current/zookeeperAdmin.html
     look:
     - say: >-
         Go on only if {{the.member.name}} still has no data, and the other servers cannot come back. An empty server can help to elect a leader
         that lacks transactions.
+      run: >-
+        {{the.member.exec}} sh -c 'ls {{dataDir}}/version-2 && ! ls {{dataDir}}/version-2 | grep -q ^snapshot'
     steps:
+    - say: Delete the files acceptedEpoch and currentEpoch in the folder version-2 of its dataDir, which it wrote while it had no data.
+      run: "{{the.member.exec}} rm {{dataDir}}/version-2/acceptedEpoch {{dataDir}}/version-2/currentEpoch"
     # zkServer-initialize.sh puts the file into dataDir, but FileTxnSnapLog.restore looks for it in dataLogDir.
     - say: >-
         Create an empty file named initialize in its dataLogDir, or in its dataDir if it has none. That folder has to be on a persistent volume.
+      run: "{{the.member.exec}} touch {{txnDir}}/initialize"
     - say: Restart {{the.member.name}}. It deletes the file, and votes.
+      run: &restart "{{the.member.kubectl}} delete pod {{the.member.name}}"
   take-leaders-data:
     does: replace the data of {{the.member.name}} with the leader's
+    ran: ZooKeeper 3.9
+    when: *official
+    without: *otherwise
     source: *guide
     look:
     - say: Check in its log that {{the.member.name}} refuses its leader's epoch. It may be the last server with the old data.
+      run: "{{the.member.kubectl}} logs {{the.member.name}} -c {{the.member.container}} | grep 'is less than accepted epoch' | tail -n 1 | grep epoch"
     steps:
     - say: Rename the folder version-2 in its dataDir and its dataLogDir, and leave the file myid. Keep these folders, since they have the old data.
+      run: >-
+        {{the.member.exec}} sh -ec 'for d in {{dataDir}}{{txnDir == dataDir ? '' : ' ' + txnDir}};
+        do mv "$d/version-2" "$d/saved-$(date +%s)"; done'
     - say: Restart {{the.member.name}}. It copies the leader's data.
+      run: *restart
   raise-init-limit:
     does: raise initLimit until the leader can send a whole snapshot in that time
     source: *guide
