@@ -2,7 +2,6 @@ package galera
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"syscall"
 	"testing"
@@ -102,7 +101,8 @@ func (c cluster) follow(runbook, variant string) {
 	c.Follow("mariadb-galera/"+runbook, c.version, "--variant", variant)
 }
 
-// In the simulation db-0 is the most advanced member. Here it is not, and the commands have to find that out.
+// All come back with new addresses, and stay down. In the simulation db-0 is the most advanced member. Here it is not, and the commands
+// have to find that out.
 func TestBootstrap(t *testing.T) {
 	c := start(t)
 	c.Stop(syscall.SIGTERM, "db-0")
@@ -128,19 +128,17 @@ func TestMakePrimaryAndResync(t *testing.T) {
 	c.Resume(all...)
 	c.whole("1,2")
 
+	t.Log("a member that is behind bootstraps")
 	c.Stop(syscall.SIGTERM, "db-0")
-	c.Stop(syscall.SIGTERM, "db-1")
-	c.must("db-2", "INSERT shop.orders (id) VALUES (3); INSERT shop.orders (id) VALUES (4); INSERT shop.orders (id) VALUES (5)")
-	for range 20 { // each change of the view takes a position, too
-		c.must("db-2", "UPDATE shop.orders SET text = UUID()")
-	}
-	c.Stop(syscall.SIGTERM, "db-2")
+	c.must("db-1", "INSERT shop.orders (id) VALUES (3)"+strings.Repeat("; UPDATE shop.orders SET text = UUID()", 20))
+	c.Stop(syscall.SIGTERM, "db-1", "db-2")
 	c.Must("sed -i 's/safe_to_bootstrap: 0/safe_to_bootstrap: 1/' " + c.Volume("data-db-0") + "/grastate.dat")
-	c.Resume("db-0", "db-1")
-	c.Until("two are Ready", func() bool { return c.Ready("db-0", "db-1") })
-	c.logs("db-2", "Reversing history", func() { c.Resume("db-2") })
+	c.Resume("db-0")
+	c.Until("db-0 is Ready", func() bool { return c.Ready("db-0") })
+	c.logs("db-1", "Reversing history", func() { c.Resume("db-1") })
 	c.follow("resync", "ahead")
-	c.whole("1,2")
+	c.Until("db-1 is Ready", func() bool { return c.Ready("db-1") })
+	require.Equal(t, "1,2", c.must("db-1", "SELECT GROUP_CONCAT(id ORDER BY id) FROM shop.orders"))
 }
 
 func TestWaysToStayDown(t *testing.T) {
@@ -164,40 +162,31 @@ func TestWaysToStayDown(t *testing.T) {
 	c.DNS("*", standin.Answered)
 	c.whole("1")
 
-	t.Log("one with a full disk leaves, and the others go on")
+	t.Log("one with a full disk leaves, and stays out until it is restarted")
 	c.Fill("data-db-2")
+	restarts := c.Restarts("db-2")
 	for range 8 {
 		c.must("db-0", "UPDATE shop.orders SET text = CONCAT(IFNULL(text, ''), REPEAT('x', 300000))")
 	}
 	c.reports("db-0", "wsrep_cluster_size", "2")
-	t.Log(c.Restarts("db-2"), c.Log("db-2")[len(c.Log("db-2"))-3000:])
 	c.Kubectl(`patch pvc data-db-2 -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'`)
-	time.Sleep(20 * time.Second)
-	t.Log(c.Restarts("db-2"), c.Ready("db-2"))
-	c.Kubectl("delete pod db-2")
-	c.whole("1")
+	require.False(t, standin.Within(10*time.Second, func() bool { return c.Restarts("db-2") > restarts }))
+	require.False(t, c.Ready("db-2"))
 
-	t.Log("after a crash of all, new addresses do not help the first member to bootstrap")
-	c.Stop(syscall.SIGKILL, all...)
-	c.Kubectl("delete pod db-0 db-1 db-2")
-	c.logs("db-0", "It may not be safe to bootstrap", func() { c.Resume(all...) })
-
-	t.Log("with all volumes empty, the script bootstraps a cluster without the data")
-	empty("db-0")
-	c.Wipe("data-db-1")
-	c.Wipe("data-db-2")
-	c.Resume("db-0")
-	c.Until("all are Ready", func() bool { return c.Ready() })
-	require.Empty(t, c.must("db-2", "SHOW DATABASES LIKE 'shop'"))
-
-	t.Log("a first member that is empty and finds nobody bootstraps a second cluster")
-	empty("db-0")
-	c.reports("db-1", "wsrep_cluster_size", "2")
+	t.Log("a first member that is empty and finds nobody behind the Service bootstraps a second cluster")
+	c.Stop(syscall.SIGTERM, "db-0")
+	c.Wipe("data-db-0")
 	c.DNS("db.*", standin.NoSuchName)
 	c.Resume("db-0")
-	time.Sleep(30 * time.Second)
-	t.Log(c.sql("db-0", "SHOW STATUS LIKE 'wsrep_cluster%'"))
-	t.Log(c.sql("db-1", "SHOW STATUS LIKE 'wsrep_cluster%'"))
-	t.Log(c.Restarts("db-0"), c.Restarts("db-1"))
-	_ = os.Args
+	c.reports("db-0", "wsrep_ready", "ON")
+	require.False(t, standin.Within(15*time.Second, func() bool {
+		return c.must("db-0", "SHOW STATUS LIKE 'wsrep_cluster_size'") != "wsrep_cluster_size\t1"
+	}))
+	require.Empty(t, c.must("db-0", "SHOW DATABASES LIKE 'shop'"))
+	require.Equal(t, "1", c.must("db-1", "SELECT id FROM shop.orders"))
+	c.DNS("db.*", standin.Answered)
+
+	t.Log("with all volumes empty, a member that no script tells to bootstrap exits")
+	empty(all...)
+	c.logs("db-1", "failed to reach primary view", func() { c.Resume("db-1") })
 }

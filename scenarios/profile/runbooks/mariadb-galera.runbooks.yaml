@@ -60,7 +60,8 @@ runbooks:
     - say: Read the position of each member with --wsrep-recover. After a crash, grastate.dat does not have it.
       run: >-
         POSITIONS=$(for p in $(pods); do echo $p $({{the.member.kubectl}} exec $p -c {{the.member.container}} -- sh -c
-        'test -d {{dataPath}}/mysql || exec echo 00000000 -1; mariadbd --user=mysql --datadir={{dataPath}} --wsrep-on=ON --wsrep-provider=none --wsrep-recover
+        'test -d {{dataPath}}/mysql || exec echo 00000000 -1; mariadbd --user=mysql --datadir={{dataPath}}
+        --wsrep-on=ON --binlog-format=ROW{{'flag' in via('wsrep_provider') ? ' --wsrep-provider=' + get('wsrep_provider') : ''}} --wsrep-recover
         --log-error=/tmp/position.err; sed -n "s/.*Recovered position: \([^:]*\):\([-0-9]*\).*/\1 \2/p" /tmp/position.err | tail -n 1'); done) && echo "$POSITIONS"
     - say: >-
         Take the member with the highest position, even if that is not {{the.member.name}}. Stop if a position is missing, or if two

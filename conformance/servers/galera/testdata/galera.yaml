@@ -1,5 +1,5 @@
 title: Galera, whose first pod bootstraps if no other member answers
-for: 8m
+for: 10m
 manifests:
 - {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
 - {apiVersion: v1, kind: Secret, metadata: {name: db, namespace: shop}, stringData: {password: "open $esame"}}
@@ -14,7 +14,7 @@ manifests:
       wsrep_cluster_address=gcomm://db-0.members,db-1.members,db-2.members
       wsrep_provider_options=gcache.size=4M;pc.wait_prim_timeout=PT10S
     start.sh: |
-      if [ "$HOSTNAME" = db-0 ] && ! mariadb-admin -h db ping; then
+      if [ "$HOSTNAME" = db-0 ] && ! mariadb-admin -h db --skip-ssl ping; then
         set -- --wsrep-new-cluster
       fi
       exec docker-entrypoint.sh mariadbd --wsrep-node-address="$POD_IP" "$@"
@@ -56,6 +56,6 @@ variants:
   ahead:
     steps:
     - {at: 120s, for: 80s, powerOff: the node of db-0}
-    - {at: 130s, for: 70s, powerOff: the node of db-1}
-    - {at: 160s, for: 140s, powerOff: the node of db-2}
+    - {at: 160s, for: 200s, powerOff: the node of db-1}
+    - {at: 160s, powerOff: the node of db-2}
     - {at: 240s, admin: {target: db-0, command: "sed -i 's/safe_to_bootstrap: 0/safe_to_bootstrap: 1/' grastate.dat"}}
