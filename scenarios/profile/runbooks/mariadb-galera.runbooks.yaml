@@ -17,8 +17,7 @@ runbooks:
     without: the scripts of other images, password files and --socket
     source: &quorum https://galeracluster.com/library/documentation/quorum-reset.html
     look:
-    - &sql
-      say: Use the client in the pods, as root.
+    - say: Use the client in the pods, as root.
       run: >-
         sql() { {{the.member.kubectl}} exec "$1" -c {{the.member.container}} --
         sh -c '{{login == '' ? '' : 'MYSQL_PWD="$' + login + '" '}}mariadb -uroot -NBe "$0"' "$2"; }
@@ -152,15 +151,11 @@ runbooks:
 
   resync:
     does: drop the data of {{the.member.name}}, so that it takes a full copy
-    ran: MariaDB 10.11
-    when: plainLogin && the.member.claims != '' && the.via.runs && (the.member.ordinal > 0 || given.begins in ['first-alone', 'alone'])
-    without: the scripts of other images, password files, and a member that may bootstrap on an empty volume
     source: https://galeracluster.com/library/documentation/state-transfer.html
     look:
-    - *sql
+    - say: Read the log of {{the.member.name}}. Unless its start script recovers the position, its next start takes a full copy by itself.
+    - say: If it has not, take a snapshot of its volume now. That is the only copy of the writes that the cluster lacks.
     - say: Check that {{the.via.name}} is Synced in the Primary component.
-      run: sql {{the.via.name}} "SHOW STATUS LIKE 'wsrep_local_state_comment'" | grep -w Synced
-    - say: Take a snapshot of the volume of {{the.member.name}}. It is the only copy of the writes that the cluster lacks.
     steps:
-    - say: Start {{the.member.name}} on an empty volume. Its start script must not bootstrap then.
-      run: "{{the.member.kubectl}} delete pvc {{the.member.claims}} --wait=false && {{the.member.kubectl}} delete pod {{the.member.name}}"
+    - say: From a pod that mounts the claim of {{the.member.name}}, remove grastate.dat. Its start script must not bootstrap then.
+    - say: Delete the pod {{the.member.name}}.

@@ -53,9 +53,3 @@ variants:
     steps: [{at: 160s, for: 30s, crash: every node}]
   minority:
     steps: [{at: 160s, crash: the node of db-1}, {at: 160s, crash: the node of db-2}]
-  ahead:
-    steps:
-    - {at: 120s, for: 80s, powerOff: the node of db-0}
-    - {at: 160s, for: 200s, powerOff: the node of db-1}
-    - {at: 160s, powerOff: the node of db-2}
-    - {at: 240s, admin: {target: db-0, command: "sed -i 's/safe_to_bootstrap: 0/safe_to_bootstrap: 1/' grastate.dat"}}
