@@ -1,0 +1,3 @@
+# A server without peers has no keeper, no cluster to bootstrap, and no name or address of another to find. Without its files it starts empty.
+# On a full disk the model exits until there is room, which is no better than refusing writes.
+covers: [one-empty, all-empty, keeper-empty, second-bootstrap, new-addresses, no-such-name, dns-timeout, disk-full]
