@@ -7,8 +7,8 @@ why: |
   failover, since the replicas and the other voters are gone too.
 
   The fix is to let Sentinels keep host names: resolve-hostnames yes and announce-hostnames yes, with each pod announcing
-  its name. Sentinels that are already stuck need SENTINEL REMOVE and SENTINEL MONITOR. SENTINEL RESET keeps the primary's
-  address, and does not help.
+  its name. Sentinels that are already stuck need SENTINEL REMOVE and SENTINEL MONITOR, and then their password and timers
+  again. SENTINEL RESET keeps the primary's address, and does not help.
 links:
   - https://github.com/helm/charts/issues/19393
 for: 5m

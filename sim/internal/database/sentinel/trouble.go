@@ -3,6 +3,7 @@ package sentinel
 import (
 	"fmt"
 	"slices"
+	"strconv"
 
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
@@ -59,8 +60,9 @@ func (s *server) forgotten() *trace.Trouble {
 		Says:   "no Sentinel knows its address, and it does not follow the primary " + primary.Pod,
 		Rule:   "Sentinels find servers only in the INFO of the primary. They never correct one that has a new address and does not connect to the primary.",
 		Source: sentinelSource,
-		Remedies: []trace.Remedy{{Steps: []trace.Order{{Pod: s.ID, Command: "REPLICAOF " + podName(primary.Pod) + " 6379", Statement: true}}, Loses: s.upstream == nil,
-			Note: "It then copies the primary, and the Sentinels find it."}},
+		Remedies: []trace.Remedy{{
+			Action: s.action("follow-primary", trace.Roles{trace.Subject: {s.ID}, "sentinel": {s.named.at.Pod}}),
+			Steps:  []trace.Order{{Pod: s.ID, Command: "REPLICAOF " + podName(primary.Pod) + " 6379"}}, Loses: s.upstream == nil}},
 	}
 }
 
@@ -129,8 +131,9 @@ func (s *sentinel) noMajority(usable int) *trace.Trouble {
 		Rule: "A failover needs the quorum, and the votes of a majority of all Sentinels that were ever seen. " +
 			"One that came back with a new ID at a new address counts twice, until SENTINEL RESET.",
 		Source: sentinelSource,
-		Remedies: []trace.Remedy{{Steps: []trace.Order{{Pod: s.ID, Command: "SENTINEL FAILOVER " + s.group, Statement: true}}, Loses: true,
-			Note: "This promotes a replica without a vote. Make sure first that the old primary takes no writes."}},
+		Remedies: []trace.Remedy{{
+			Action: s.action("force-failover", trace.Roles{trace.Subject: s.servers()[:1], "sentinel": {s.ID}}),
+			Steps:  []trace.Order{{Pod: s.ID, Command: "SENTINEL FAILOVER " + s.group}}, Loses: true}},
 	}
 }
 
@@ -150,44 +153,48 @@ func (s *sentinel) heirs() []string {
 	return slices.DeleteFunc(s.servers(), func(pod string) bool { return pod == s.primary.Pod || !s.runs(pod) })
 }
 
-// beginAnew returns the commands that make a server the primary of some servers and Sentinels.
-func (s *sentinel) beginAnew(primary string, servers, sentinels []string) []trace.Order {
-	last, steps := podName(primary), []trace.Order{{Pod: primary, Command: "REPLICAOF NO ONE", Statement: true}}
-	for _, pod := range servers {
-		if pod != primary {
-			steps = append(steps, trace.Order{Pod: pod, Command: "REPLICAOF " + last + " 6379", Statement: true})
-		}
+// action returns a runbook with what the Sentinels are configured with.
+func (p *Process) action(runbook string, roles trace.Roles) trace.Action {
+	return trace.Action{Runbook: "redis/" + runbook, Roles: roles,
+		Given: map[string]string{"group": p.group, "quorum": strconv.Itoa(p.quorum), "byName": strconv.FormatBool(p.byName)}}
+}
+
+// monitorAgain returns the remedy that makes a server the primary of some servers and Sentinels.
+func (s *sentinel) monitorAgain(primary string, servers, sentinels []string) []trace.Remedy {
+	replicas := slices.DeleteFunc(servers, func(pod string) bool { return pod == primary })
+	last, steps := podName(primary), []trace.Order{{Pod: primary, Command: "REPLICAOF NO ONE"}}
+	for _, pod := range replicas {
+		steps = append(steps, trace.Order{Pod: pod, Command: "REPLICAOF " + last + " 6379"})
 	}
 	// A Sentinel that still has the old address would spread it again, so all must forget it first.
 	for _, command := range []string{"SENTINEL REMOVE " + s.group, fmt.Sprintf("SENTINEL MONITOR %s %s 6379 %d", s.group, last, s.quorum)} {
 		for _, pod := range sentinels {
-			steps = append(steps, trace.Order{Pod: pod, Command: command, Statement: true})
+			steps = append(steps, trace.Order{Pod: pod, Command: command})
 		}
 	}
-	return steps
+	action := s.action("monitor-again", trace.Roles{trace.Subject: {primary}, "replica": replicas, "sentinel": sentinels})
+	return []trace.Remedy{{Action: action, Steps: steps, Loses: true}}
 }
 
 func (s *sentinel) replicasForgotten() *trace.Trouble {
 	heir, down := s.heirs()[0], func(pod string) bool { return !s.runs(pod) }
-	steps := s.beginAnew(heir, slices.DeleteFunc(s.servers(), down), slices.DeleteFunc(s.pods(s.Options.Joins != ""), down))
+	remedies := s.monitorAgain(heir, slices.DeleteFunc(s.servers(), down), slices.DeleteFunc(s.pods(s.Options.Joins != ""), down))
 	return &trace.Trouble{
 		Says: "the primary " + s.primary.Pod + " is down, and the Sentinels know no replica since SENTINEL RESET (no-good-slave)",
 		Rule: "SENTINEL RESET makes a Sentinel forget all replicas. It finds them again in the primary's next INFO, up to 10 s later. " +
 			"If the primary is gone by then, every failover aborts. Reset one Sentinel at a time, at least 30 s apart.",
-		Source: sentinelSource,
-		Remedies: []trace.Remedy{{Steps: steps, Loses: true,
-			Note: "Write the present IP address of " + podName(heir) + " in place of its name. Check first that no server has a higher offset: the others copy it."}},
+		Source:   sentinelSource,
+		Remedies: remedies,
 	}
 }
 
 func (s *sentinel) addressesChanged() *trace.Trouble {
-	last, steps := podName(s.primary.Pod), s.beginAnew(s.primary.Pod, s.servers(), s.pods(s.Options.Joins != ""))
+	remedies := s.monitorAgain(s.primary.Pod, s.servers(), s.pods(s.Options.Joins != ""))
 	return &trace.Trouble{
 		Says: "the addresses have changed: the Sentinels still look for the primary at " + s.primary.IP + ", which " + s.primary.Pod + " no longer has",
 		Rule: "The pods have new IP addresses. Sentinels write those of the primary, the replicas and each other to their file, and learn new ones only through the old. " +
 			"They keep host names instead with resolve-hostnames yes and announce-hostnames yes, if each pod announces its name.",
-		Source: sentinelSource,
-		Remedies: []trace.Remedy{{Steps: steps, Loses: true,
-			Note: "Write the present IP address of " + last + " in place of its name. Check first that it has the data: the others copy it."}},
+		Source:   sentinelSource,
+		Remedies: remedies,
 	}
 }

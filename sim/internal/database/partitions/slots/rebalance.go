@@ -24,6 +24,9 @@ func (s *server) addNode(fresh, old *server, replica bool, of string, done func(
 	case old.blank():
 		done(errors.New("node " + old.ID + " is in no cluster"))
 		return
+	case old.uncovered() != nil: // clusterManagerCheckCluster
+		done(errors.New("not all 16384 slots are covered by nodes"))
+		return
 	}
 	fresh.do(func() { fresh.meet(old.IP) })
 	joined := func() bool {

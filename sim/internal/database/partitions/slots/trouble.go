@@ -3,7 +3,7 @@ package slots
 import (
 	"fmt"
 	"slices"
-	"strings"
+	"strconv"
 
 	"statefulsim/sim/trace"
 )
@@ -69,17 +69,18 @@ func (s *server) alone() *trace.Trouble {
 			steps = joined.forgetting(old)
 		}
 	}
-	steps = append(steps, addressing(s.ID, "redis-cli --cluster add-node %s:6379 %s:6379 --cluster-slave", s.ID, joined.ID))
+	add := "redis-cli --cluster add-node " + host(s.ID) + ":6379 " + host(joined.ID) + ":6379 --cluster-slave"
+	steps = append(steps, trace.Order{Pod: s.ID, Command: add})
+	action := trace.Action{Runbook: "redis/add-replica", Roles: trace.Roles{trace.Subject: {s.ID}, "via": {joined.ID}}}
 	return &trace.Trouble{Says: "it knows no other node", Source: clusterSource, Rule: rule,
-		Remedies: []trace.Remedy{{Steps: steps, Note: "It then replicates the primary that has the fewest replicas."}}}
+		Remedies: []trace.Remedy{{Action: action, Steps: steps}}}
 }
 
 // forgetting returns the commands that remove a node from all files. Before 7.2 each member needs its own (redis.io/commands/cluster-forget).
 func (s *server) forgetting(old *node) (steps []trace.Order) {
 	for _, n := range s.Nodes {
 		if other := s.fellow(n.Pod); n == s.me || s.forgetsAlone && other != nil && other.me.ID == n.ID && other.node(old.ID) != nil && other.me.Primary != old.ID {
-			steps = append(steps, trace.Order{Pod: n.Pod, Command: "CLUSTER FORGET " + host(old.Pod), Statement: true,
-				Typed: "CLUSTER FORGET with the old node ID of " + host(old.Pod) + ", which CLUSTER NODES shows as failed"})
+			steps = append(steps, trace.Order{Pod: n.Pod, Command: "CLUSTER FORGET " + host(old.Pod)})
 		}
 	}
 	return steps
@@ -93,10 +94,14 @@ func (s *server) clusterless() *trace.Trouble {
 	if first := s.fellow(s.listed[0]); s.hasCreator && (first == nil || first.creates) {
 		return uncreated
 	}
-	create := "redis-cli --cluster create" + strings.Repeat(" %s:6379", len(s.listed))
-	create += fmt.Sprintf(" --cluster-replicas %d --cluster-yes", s.replicasFor(len(s.listed)))
+	create, replicas := "redis-cli --cluster create", strconv.Itoa(s.replicasFor(len(s.listed)))
+	for _, pod := range s.listed {
+		create += " " + host(pod) + ":6379"
+	}
+	create += " --cluster-replicas " + replicas + " --cluster-yes"
+	action := trace.Action{Runbook: "redis/create-cluster", Roles: trace.Roles{trace.Subject: s.listed}, Given: map[string]string{"replicas": replicas}}
 	return &trace.Trouble{Says: allLost, Source: clusterSource, Rule: newNode + " " + s.WhyEmpty(),
-		Remedies: []trace.Remedy{{Steps: []trace.Order{addressing(s.listed[0], create, s.listed...)}, Note: "The new cluster is empty."}}}
+		Remedies: []trace.Remedy{{Action: action, Steps: []trace.Order{{Pod: s.listed[0], Command: create}}}}}
 }
 
 func host(member string) string {
@@ -135,16 +140,15 @@ func (s *server) strayed() *trace.Trouble {
 			first = other
 		}
 	}
-	var steps []trace.Order
+	meet := trace.Remedy{Action: trace.Action{Runbook: "redis/meet", Roles: trace.Roles{trace.Subject: {first.ID}, "other": nil}}}
 	for _, other := range first.strangers() {
-		meet := addressing(first.ID, "CLUSTER MEET %s 6379", other.ID)
-		meet.Typed = "redis-cli " + meet.Typed
-		steps = append(steps, meet)
+		meet.Action.Roles["other"] = append(meet.Action.Roles["other"], other.ID)
+		meet.Steps = append(meet.Steps, trace.Order{Pod: first.ID, Command: "CLUSTER MEET " + host(other.ID) + " 6379"})
 	}
 	return &trace.Trouble{Says: "cluster_state:fail; nodes.conf has addresses that the other pods no longer have", Source: clusterSource,
 		Rule: "Nodes find each other only at the IP addresses in nodes.conf. One that returns with a new address tells the others, but if all addresses " +
 			"change at once, nobody reaches anybody. cluster-announce-hostname does not help: it is only for clients.",
-		Remedies: []trace.Remedy{{Steps: steps, Note: "tells one node the present addresses, and gossip tells the others; redis-cli needs your password and TLS options, if any"}}}
+		Remedies: []trace.Remedy{meet}}
 }
 
 // gone reports whether a node has failed and its file no longer exists.
@@ -158,10 +162,10 @@ func (s *server) unelectable() *trace.Trouble {
 	if !primary.failing() || !s.owns(primary) {
 		return nil
 	}
-	t, command := &trace.Trouble{Source: clusterSource}, "CLUSTER FAILOVER FORCE"
+	t, how := &trace.Trouble{Source: clusterSource}, "FORCE"
 	switch gone := s.gone(primary); {
 	case !s.reachesMajority() && gone:
-		t.Says, command = "its primary "+primary.Pod+" is gone, and too few primaries are left to elect it", "CLUSTER FAILOVER TAKEOVER"
+		t.Says, how = "its primary "+primary.Pod+" is gone, and too few primaries are left to elect it", "TAKEOVER"
 		t.Rule = "A replica needs the votes of a majority of all primaries, including those that have failed."
 	case primary.failed && s.noFailover:
 		t.Says, t.Rule = "it does not replace its failed primary "+primary.Pod, "With cluster-replica-no-failover, a replica starts no election by itself."
@@ -172,8 +176,8 @@ func (s *server) unelectable() *trace.Trouble {
 		return nil
 	}
 	if t.Remedies = s.scaleBack(); s.gone(primary) {
-		t.Remedies = append(t.Remedies, trace.Remedy{Steps: []trace.Order{{Pod: s.ID, Command: command, Typed: "redis-cli " + command}},
-			Loses: true, Note: "It serves the slots with the data that it has."})
+		action := trace.Action{Runbook: "redis/promote-replica", Roles: trace.Roles{trace.Subject: {s.ID}}, Given: map[string]string{"how": how}}
+		t.Remedies = append(t.Remedies, trace.Remedy{Action: action, Steps: []trace.Order{{Pod: s.ID, Command: "CLUSTER FAILOVER " + how}}, Loses: true})
 	}
 	return t
 }
@@ -184,7 +188,7 @@ func (s *server) scaleBack() []trace.Remedy {
 	if gone == nil {
 		return nil
 	}
-	return []trace.Remedy{{Steps: []trace.Order{back}, Note: "Move the slots away with redis-cli --cluster rebalance before you scale down."}}
+	return []trace.Remedy{{Steps: []trace.Order{back}, Note: "Move the slots to the other primaries before you scale down."}}
 }
 
 // remedies returns what helps if primaries do not come back by themselves.
@@ -195,19 +199,9 @@ func (s *server) remedies() []trace.Remedy {
 		return owner == nil || s.gone(owner) && !slices.ContainsFunc(s.replicasOf(owner), func(n *node) bool { return !s.gone(n) })
 	}
 	if s.owns(s.me) && slices.ContainsFunc(slices.Compact(slices.Clone(s.Owners)), lost) {
-		remedies = append(remedies, trace.Remedy{Steps: []trace.Order{addressing(s.ID, "redis-cli --cluster fix %s:6379 --cluster-fix-with-unreachable-masters", s.ID)},
-			Loses: true, Note: "No copy of those slots is left. They come back empty."})
+		fix := trace.Order{Pod: s.ID, Command: "redis-cli --cluster fix " + host(s.ID) + ":6379 --cluster-fix-with-unreachable-masters"}
+		action := trace.Action{Runbook: "redis/cover-slots", Roles: trace.Roles{trace.Subject: {s.ID}}}
+		remedies = append(remedies, trace.Remedy{Action: action, Steps: []trace.Order{fix}, Loses: true})
 	}
 	return remedies
-}
-
-// addressing returns an order with a %s for each of some members. The simulated command names their pods; the real one takes addresses.
-func addressing(pod, format string, members ...string) trace.Order {
-	order := trace.Order{Pod: pod, Typed: format}
-	var names []any
-	for _, member := range members {
-		order.Addresses, names = append(order.Addresses, host(member)), append(names, host(member))
-	}
-	order.Command = fmt.Sprintf(format, names...)
-	return order
 }
