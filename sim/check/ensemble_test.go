@@ -59,7 +59,7 @@ func TestEnsembleOfTwoSets(t *testing.T) {
 		require.Equal(t, c.fails, strings.Contains(is.Verdict, "failed: node-lost"), is.Verdict)
 		assumed := strings.Join(is.Assumed, "\n")
 		require.Equal(t, !c.fails, strings.Contains(assumed, "one and two are one database of 5 members"), assumed)
-		require.Equal(t, !c.fails, is.Results[1].noModel() == "ZooKeeper")
+		require.Empty(t, is.Results[1].noModel())
 		for _, a := range is.Advice {
 			require.False(t, !c.fails && a.Rule == "even-replicas", "five are not even")
 		}

@@ -68,6 +68,7 @@ func (b *baseScenario) processes(o Options) ([]process, error) {
 			unknown = slices.DeleteFunc(unknown, func(name string) bool { return name == s.Name })
 		}
 	}
+	b.leaveStrangers()
 	b.assumeEnsembles()
 	b.assumeParts()
 	if empty != nil {

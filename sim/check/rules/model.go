@@ -30,12 +30,11 @@ func (m *Manifests) Model(s *Set) string {
 	if service := (&subject{s, m}).governing(); settingOf[bool](m, s, "readyOnlyUnsealed") && s.Replicas > 1 && (service == nil || !service.Spec.PublishNotReadyAddresses) {
 		return "" // its model would be Ready only with a leader, which it could not find
 	}
-	// The judges of a run look for writes in one set, so only members without data can be in another.
 	keepers := slices.DeleteFunc(m.Ensemble(s), m.arbiters)
-	switch {
-	case len(keepers) > 1, len(keepers) == 0 && m.arbiters(s):
+	switch joinable := slices.Contains(ProcessOf(runs).Is().OptionNames(), "joins"); {
+	case len(keepers) > 1 && !joinable, len(keepers) == 0 && m.arbiters(s):
 		return ""
-	case m.arbiters(s):
+	case m.arbiters(s), len(keepers) > 1 && keepers[0].StatefulSet != s.StatefulSet:
 		runs += ",joins=" + keepers[0].Name
 	case KindOf(runs) == software.Watched.Runs:
 		runs += m.sentinelOptions(s)
