@@ -172,6 +172,9 @@ func (f *whyFlags) run(cmd *cobra.Command, name []string, named string) error {
 	found.Findings = proof.Conclude(ctx, shared)
 	clearLine()
 	if f.format == "json" {
+		for _, line := range found.NotSimulated() { // the list has only findings
+			fmt.Fprintln(cmd.ErrOrStderr(), "warning: "+line)
+		}
 		err = why.JSON(cmd.OutOrStdout(), found.Findings)
 	} else {
 		err = found.Write(cmd.OutOrStdout(), proseWidth(os.Stdout))

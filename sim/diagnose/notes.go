@@ -10,10 +10,11 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/drill"
+	"statefulsim/sim/limits"
 	"statefulsim/sim/why"
 )
 
-// Notes returns what is wrong though nothing is stuck by it, the worst first: writes that are missing at the end, volumes that began empty, what a drill says
+// Notes returns what is wrong though nothing is stuck by it, the worst first: what is not simulated, writes that are missing at the end, volumes that began empty, what a drill says
 // of the copies, and when to look for what has passed.
 func (a *Answer) Notes() []string {
 	if a.dump {
@@ -40,6 +41,17 @@ func (a *Answer) Notes() []string {
 	lines = slices.DeleteFunc(append(lines, earlier...), func(line string) bool { return repeats(line, a.text()) })
 	for i := range lines {
 		lines[i] = words.Short(lines[i])
+	}
+	return append(a.NotSimulated(), lines...)
+}
+
+// NotSimulated returns the situations so far that the models of the databases do not cover.
+func (a *Answer) NotSimulated() (lines []string) {
+	if a.dump {
+		return nil
+	}
+	for _, gap := range limits.Until(a.rec, a.At) {
+		lines = append(lines, words.Printable(gap.Cited()))
 	}
 	return lines
 }

@@ -50,7 +50,7 @@ func TestRunsMeetSituations(t *testing.T) {
 		"{at: 90s, kubectl: delete pod -l app=zk --wait=false}": {limits.KeeperUnknown},
 	} {
 		var met []limits.Situation
-		for _, gap := range limits.Find(play(t, "runs: {db: gossip}\nsteps: ["+steps+"]\n")) {
+		for _, gap := range limits.Find(play(t, "runs: {db: gossip}\n"+writer+"steps: ["+steps+"]\n")) {
 			met = append(met, gap.Situation)
 		}
 		assert.Equal(t, want, met, steps)
