@@ -41,13 +41,13 @@ func play(t *testing.T, rest string) *sim.Recording {
 func TestRunsMeetSituations(t *testing.T) {
 	const again = ", {at: 100s, kubectl: delete pod db-1}"
 	for steps, want := range map[string][]limits.Situation{
-		"{at: 90s, kubectl: rollout restart sts/db}":            nil,
-		"{at: 90s, crash: the node of db-1, for: 1m}":           nil,
-		"{at: 90s, kubectl: set image sts/db db=db:1.4}":        {limits.Downgrade},
-		"{at: 90s, disk: {target: db-1, fault: full}, for: 10s}":    {limits.DiskFull},
-		"{at: 90s, dns: {answer: timeout}, for: 1m}" + again:    {limits.DNSTimeout},
-		"{at: 90s, dns: {answer: nxdomain}, for: 1m}" + again:   {limits.NoSuchName},
-		"{at: 90s, kubectl: delete pod -l app=zk --wait=false}": {limits.KeeperUnknown},
+		"{at: 90s, kubectl: rollout restart sts/db}":             nil,
+		"{at: 90s, crash: the node of db-1, for: 1m}":            nil,
+		"{at: 90s, kubectl: set image sts/db db=db:1.4}":         {limits.Downgrade},
+		"{at: 90s, disk: {target: db-1, fault: full}, for: 10s}": {limits.DiskFull},
+		"{at: 90s, dns: {answer: timeout}, for: 1m}" + again:     {limits.DNSTimeout},
+		"{at: 90s, dns: {answer: nxdomain}, for: 1m}" + again:    {limits.NoSuchName},
+		"{at: 90s, kubectl: delete pod -l app=zk --wait=false}":  {limits.KeeperUnknown},
 	} {
 		var met []limits.Situation
 		for _, gap := range limits.Find(play(t, "runs: {db: gossip}\n"+writer+"steps: ["+steps+"]\n")) {
