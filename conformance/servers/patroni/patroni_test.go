@@ -65,7 +65,9 @@ func TestAnEmptyStoreLeavesItReadOnly(t *testing.T) {
 	c.Until("the store runs", func() bool { return strings.Contains(c.Log("dcs-0"), "became leader at term 2") })
 	c.Signal(syscall.SIGKILL, "dcs-0")
 	c.Until("it has a later term", func() bool { return strings.Contains(c.Log("dcs-0"), "became leader at term 3") && c.Ready() })
-	c.Kubectl("delete pod dcs-0")
+	c.Stop(syscall.SIGKILL, "dcs-0")
+	c.Wipe("data-dcs-0")
+	c.Resume("dcs-0")
 	c.Until("both reject it", func() bool {
 		return strings.Count(c.Log("pg-0"), "Old known term 3") > 5 && strings.Count(c.Log("pg-1"), "Old known term 3") > 5
 	})

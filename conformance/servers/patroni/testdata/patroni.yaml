@@ -37,7 +37,7 @@ manifests:
           image: quay.io/coreos/etcd:v3.7.4
           command: [etcd, --data-dir=/data/etcd, "--listen-client-urls=http://0.0.0.0:2379", "--advertise-client-urls=http://dcs:2379"]
           volumeMounts: [{name: data, mountPath: /data}]
-        volumes: [{name: data, emptyDir: {}}]
+    volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]
 - apiVersion: apps/v1
   kind: StatefulSet
   metadata: {name: pg, namespace: shop}
