@@ -1,4 +1,5 @@
-# Empty disks, new addresses and missing names are played in conformance/servers/etcd. A second bootstrap follows server/etcdserver/bootstrap.go.
+# Empty disks, a full one, new addresses and missing names are played in conformance/servers/etcd. A second bootstrap follows
+# server/etcdserver/bootstrap.go.
 # On a full disk the model exits at its first write; a real member lasts until its preallocated log is used up. It has no keeper.
 covers: [one-empty, all-empty, keeper-empty, second-bootstrap, new-addresses, no-such-name, dns-timeout, disk-full]
 lacks:

@@ -1,4 +1,4 @@
-# An empty disk is recorded; a majority of them and new addresses are played in conformance/servers/vault. Only a person initialises Vault, so it
+# An empty disk is recorded; more of them and new addresses are played in conformance/servers/vault. Only a person initialises Vault, so it
 # never bootstraps beside its data. Lookups and failed writes are up to hashicorp/raft, which is the real library. It has no keeper.
 covers: [one-empty, all-empty, keeper-empty, second-bootstrap, new-addresses, no-such-name, dns-timeout, disk-full]
 lacks:

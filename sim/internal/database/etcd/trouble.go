@@ -32,13 +32,15 @@ func (s *Server) enrol(other string) (remedies []trace.Remedy) {
 		return nil
 	}
 	var steps []trace.Order
+	notes := []string{""}
 	for _, verb := range s.undone() {
+		notes = append(notes, "etcdctl member "+verb+" has been run already")
 		steps = append(steps, trace.Order{Pod: other, Command: "etcdctl member " + verb + " " + s.Pod.Name})
 	}
 	steps = append(steps, trace.Order{Pod: s.ID, Command: rejoin})
 	action := trace.Action{Runbook: "etcd/replace-member", Roles: trace.Roles{trace.Subject: {s.ID}, "via": {other}}}
 	for i := range steps {
-		remedies = append(remedies, trace.Remedy{Action: action, Steps: steps[i:], Fallback: i > 0})
+		remedies = append(remedies, trace.Remedy{Action: action, Steps: steps[i:], Note: notes[i], Fallback: i > 0})
 	}
 	return remedies
 }

@@ -192,9 +192,12 @@ func distinct(all []Cure) (cures []Cure) {
 	return cures
 }
 
-// Among reports whether one of the cures does the same.
+// Among reports whether one of the cures does the same. The later steps of a runbook have its words, but are tried by themselves.
 func Among(cures []Cure, c Cure) bool {
-	return slices.ContainsFunc(cures, func(other Cure) bool { return other.String() == c.String() })
+	partial := c.Fallback && c.Runbook != nil
+	return slices.ContainsFunc(cures, func(other Cure) bool {
+		return other.String() == c.String() && (!partial || len(other.Do) == len(c.Do))
+	})
 }
 
 // Scaling returns what the cure does if that is only to give a set another number of pods.
