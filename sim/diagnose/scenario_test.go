@@ -80,8 +80,8 @@ const liveness = `livenessProbe: {tcpSocket: {port: 80}, periodSeconds: 10}`
 func TestARestartLoopIsStuckAtEveryInstant(t *testing.T) {
 	for cause, text := range map[string]string{
 		"the member gives up at once": file(t, "seed-without-a-name"),
-		"the member gives up later": file(t, "seed-without-a-name", "selector: {name:", "selector: {app:") +
-			"steps: [{at: 20s, partition: {from: cassandra-1, to: cassandra-0}}]",
+		"the member gives up later": file(t, "seed-without-a-name", "selector: {name:", "selector: {app:", "replicas: 2", "replicas: 1") +
+			"steps: [{at: 35s, hang: cassandra-0}, {at: 36s, kubectl: scale sts/cassandra --replicas=2}]",
 		"a slow start":    single(liveness, "latencies: {processStart: 2m}"),
 		"a failing probe": single(liveness, "steps: [{at: 30s, failProbe: db-0}]"),
 		"memory":          single(`resources: {limits: {memory: 100Mi}}`, "runs: {db: {process: plain, memory: {start: 50Mi, grows: 2Mi, every: 1s}}}"),
@@ -90,7 +90,7 @@ func TestARestartLoopIsStuckAtEveryInstant(t *testing.T) {
 		t.Run(cause, func(t *testing.T) {
 			for seed := uint64(1); seed <= 3; seed++ {
 				rec := play(t, text, seed)
-				for at := 3 * time.Minute; at <= rec.Virtual; at += 3 * time.Second {
+				for at := 200 * time.Second; at <= rec.Virtual; at += 3 * time.Second {
 					a, err := diagnose.Look(rec, at, nil, true)
 					require.NoError(t, err)
 					require.NotEmpty(t, a.Findings, "seed %d at %v", seed, at)
