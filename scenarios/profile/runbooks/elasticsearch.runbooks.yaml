@@ -38,6 +38,7 @@ runbooks:
     undo:
     - &start
       say: Put the pod templates back, and start the nodes.
+    - say: A shard whose copies in sync were all on the lost nodes stays red. Restore it from a snapshot, or force a primary.
     - say: Delete the claims of the lost masters before you scale up again. With their old data they cannot join, and two of them revive the old cluster.
   detach-cluster:
     does: move the nodes of the old cluster into the new one, and import their indices

@@ -56,84 +56,37 @@ runbooks:
         "{\"commands\": [{\"allocate_empty_primary\": {\"index\": \"$index\", \"shard\": $shard, \"node\": \"$node\", \"accept_data_loss\": true} }]}"; done
   unsafe-bootstrap:
     does: bootstrap a new cluster from the surviving cluster manager with the latest state
-    ran: OpenSearch 3.5
-    # New pods lose what is not on a claim. With OrderedReady, a probe that needs a cluster manager would keep the later pods from starting.
-    when: &stoppable >-
-      open && all.detached.all(p, p.claims != '') &&
-      (!the.member.ordered || !has(container.readinessProbe) || has(container.readinessProbe.tcpSocket))
-    without: &unstoppable third-party images, the security plugin, data outside claims, and pods that wait for each other
     source: https://github.com/opensearch-project/OpenSearch/blob/main/server/src/main/java/org/opensearch/cluster/coordination/UnsafeBootstrapClusterManagerCommand.java
     look:
-    - *api
     - say: Check that there is no cluster manager. Go on only if the lost ones cannot come back and you have no snapshot to restore.
-      run: "{ api '_cat/cluster_manager?cluster_manager_timeout=5s' || true; } | grep -o -m1 cluster_manager_not_discovered_exception"
     steps:
-    - &save
-      say: Pause whatever else manages the StatefulSets, and save their pod templates.
-      each: sets
-      run: (set -C; {{it.kubectl}} get statefulset {{it.set}} -o jsonpath='{.spec.template}' >{{it.set}}.template.json)
-    - &sleep
-      say: The tool opensearch-node needs the node stopped. Have the containers sleep instead, without probes.
-      each: sets
-      run: >-
-        {{it.kubectl}} patch statefulset {{it.set}} -p '{"spec": {"template": {"metadata": {"labels": {"node-tool": "{{it.set}}"} },
-        "spec": {"terminationGracePeriodSeconds": 1, "containers": [{"name": "{{it.container}}", "command": ["sleep", "infinity"], "args": null,
-        "startupProbe": null, "readinessProbe": null, "livenessProbe": null, "lifecycle": null}]} } } }'
     - &stop
-      say: Delete the pods, and wait for the new ones.
-      run: >-
-        {{the.member.kubectl}} delete pod {{all.stopped.map(p, p.name).join(' ')}} --ignore-not-found &&
-        for pod in {{all.stopped.map(p, p.name).join(' ')}}; do
-        {{the.member.kubectl}} wait pod $pod --for=create --timeout=10m && {{the.member.kubectl}} wait pod $pod --for=condition=Ready --timeout=10m; done
-    - say: Find the surviving cluster manager with the highest term, and then version. unsafe-bootstrap prints both before it asks; answer no.
-      run: >-
-        BEST=$(for pod in {{all.masters.map(p, p.name).join(' ')}}; do
-        { echo n | {{the.member.kubectl}} exec -i $pod -c {{the.member.container}} -- opensearch-node unsafe-bootstrap -Epath.data={{dataDir}} 2>&1 || true; } |
-        sed -n "s/.*pair is (\([0-9]*\), \([0-9]*\)).*/\1 \2 $pod/p"; done | sort -k1,1n -k2,2n |
-        awk '{pod = $3} END {if (NR == {{size(all.masters)}}) print pod}') && echo "${BEST:?a node has not shown its state}"
+      say: >-
+        Stop OpenSearch in {{all.stopped.map(p, p.name).join(', ')}}, but keep their volumes mounted: for example, have the containers sleep,
+        without probes. The tool opensearch-node needs the node stopped.
+    - say: >-
+        Find the highest term, and then version, among {{all.masters.map(p, p.name).join(', ')}}. The tool's unsafe-bootstrap prints both before
+        it asks; answer no.
     - say: Run unsafe-bootstrap on that node alone.
-      run: echo y | {{the.member.kubectl}} exec -i "${BEST:?}" -c {{the.member.container}} -- opensearch-node unsafe-bootstrap -Epath.data={{dataDir}} && FIRST=$BEST
     - say: Run detach-cluster on each other node of the old cluster.
-      each: detached
-      run: '[ "${FIRST:?}" = {{it.name}} ] || echo y | {{it.pipe}} opensearch-node detach-cluster -Epath.data={{dataDir}}'
     undo:
-    - &wake
-      say: Put the pod templates back, and delete the sleeping pods.
-      each: sets
-      run: >-
-        {{it.kubectl}} patch statefulset {{it.set}} --type=json -p "[{\"op\": \"replace\", \"path\": \"/spec/template\", \"value\": $(cat {{it.set}}.template.json)}]" &&
-        rm {{it.set}}.template.json && {{it.kubectl}} delete pod -l node-tool={{it.set}}
+    - &start
+      say: Put the pod templates back, and start the nodes.
+    - say: A shard whose copies in sync were all on the lost nodes stays red. Restore it from a snapshot, or force a primary.
     - say: Delete the claims of the lost cluster managers before you scale up again. With their old data they cannot join, and two of them revive the old cluster.
   detach-cluster:
     does: move the nodes of the old cluster into the new one, and import their indices
-    ran: OpenSearch 3.5
-    when: *stoppable
-    without: *unstoppable
     source: https://docs.opensearch.org/latest/api-reference/index-apis/dangling-index/
     look:
-    - *api
     - say: >-
         Check that {{the.member.name}} leads the cluster that you want to keep, and stop the writers. An old index cannot be imported while
         the new cluster has one of its name.
-      run: api '_cat/nodes?v&h=name,cluster_manager' && api '_cat/indices?v'
     steps:
-    - *save
-    - *sleep
     - *stop
-    - say: Run detach-cluster on each node of the old cluster.
-      each: detached
-      run: echo y | {{it.pipe}} opensearch-node detach-cluster -Epath.data={{dataDir}}
+    - say: Run the tool's detach-cluster on {{all.detached.map(p, p.name).join(', ')}}.
     undo:
-    - *wake
-    - say: Wait until all nodes have joined.
-      run: >-
-        {{the.member.kubectl}} wait pod {{the.member.name}} --for=create --timeout=10m &&
-        {{the.member.kubectl}} wait pod {{the.member.name}} --for=condition=Ready --timeout=10m &&
-        api '_cluster/health?wait_for_nodes=ge({{given.nodes}})&timeout=10s' --retry 60 --retry-delay 5 --retry-connrefused
-    - say: Restore a snapshot if you have one. Otherwise import the dangling indices, which may lack the latest writes.
-      run: >-
-        api '_dangling?filter_path=dangling_indices.index_uuid&pretty' | awk -F'"' '/index_uuid/ {print $4}' |
-        while read -r uuid; do api "_dangling/$uuid?accept_data_loss=true" -X POST; done
+    - *start
+    - say: Restore a snapshot if you have one. Otherwise import the indices with the dangling indices API; they may lack the latest writes.
   bootstrap:
     does: bootstrap a new, empty cluster
     source: https://docs.opensearch.org/latest/tuning-your-cluster/

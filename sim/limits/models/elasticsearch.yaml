@@ -1,5 +1,5 @@
 # From elastic/elasticsearch: ClusterBootstrapService.java, JoinValidationService.java, NodeMetadata.java and SeedHostsResolver.java. They were
-# played only on OpenSearch.
+# not played on real nodes.
 covers: [one-empty, all-empty, keeper-empty, second-bootstrap, new-addresses, no-such-name, dns-timeout, downgrade]
 lacks:
   disk-full:

@@ -1,5 +1,4 @@
-# conformance/servers/opensearch plays these on real nodes; its keeper is the set of the cluster managers. Only discovery looks up names, so a
-# lookup without an answer delays no more than one that fails.
+# From the same sources as for Elasticsearch; they were not played on real nodes. Its keeper is the set of the cluster managers.
 covers: [one-empty, all-empty, keeper-empty, second-bootstrap, new-addresses, no-such-name, dns-timeout, downgrade]
 lacks:
   disk-full:

@@ -1,4 +1,4 @@
-# conformance/servers/rabbitmq plays these on real nodes, except that all-empty is taken for a first start and dns-timeout for a failed lookup.
+# From rabbitmq.com/docs: clustering, cluster-formation and disk-alarms. conformance/servers/rabbitmq plays only one-empty and second-bootstrap.
 # It has no keeper. Where an empty node may bootstrap a second cluster, the member says so.
 covers: [one-empty, all-empty, keeper-empty, second-bootstrap, new-addresses, no-such-name, dns-timeout, disk-full]
 lacks:
