@@ -15,7 +15,7 @@ import (
 )
 
 // rulesOf has the number of rules in each section of the table, so that none gets lost.
-var rulesOf = []int{9, 4, 8, 12, 4, 5, 10, 4, 6, 9, 12, 22, 13, 6, 21, 28, 14, 10, 15, 11, 9, 6, 7, 11, 15, 5, 4, 26, 11, 6, 8}
+var rulesOf = []int{9, 4, 8, 12, 4, 5, 10, 4, 6, 9, 12, 24, 13, 6, 21, 28, 15, 10, 15, 11, 9, 6, 7, 11, 15, 5, 4, 26, 11, 6, 8}
 
 // Every rule is in the table once, with its source, and with an existing test or the reason why it is not simulated.
 func TestRules(t *testing.T) {

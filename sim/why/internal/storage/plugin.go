@@ -40,7 +40,7 @@ func (s *Scan) AwaitsPlugin(pod *corev1.Pod) *Finding {
 	f.Rule, f.Source = "The kubelet starts no container before the pod's volumes are mounted.", "pkg/volume/csi/csi_attacher.go:MountDevice"
 	if down.Unmounts {
 		f.Rule, f.Source = "A deleted pod stays until its volumes are unmounted.", "pkg/kubelet/kubelet.go:SyncTerminatedPod"
-		if f.State != "Terminating" {
+		if condition.PodTerminal(pod) {
 			f.State, f.Details = "Terminating", append(f.Details, "its containers have ended, so kubectl shows it as "+f.State)
 		}
 		f.Details = append(f.Details, "a forced deletion does not free the volume: it stays in use on "+pod.Spec.NodeName)
