@@ -48,7 +48,7 @@ func (s sharded) serves(pod string) bool {
 
 // primary returns the pod that has the slot of a tag, or "".
 func (s sharded) primary(tag string) string {
-	return s.first(func(pod string) bool { return s.ask(pod, "exists", tag) == "0" })
+	return s.first(func(pod string) bool { return s.ask(pod, "exists", tag+"never written") == "0" })
 }
 
 func (s sharded) replicaOf(primary string) string {

@@ -14,7 +14,7 @@ import (
 )
 
 // withDefaults are the edits that give Valkey its default timers and persistence.
-var withDefaults = append([]string{" --appendonly yes --repl-diskless-sync-delay 0", "", "--appendonly yes --repl-diskless-sync-delay 0 --cluster-node-timeout 3000", "",
+var withDefaults = append([]string{" --appendonly yes --repl-diskless-sync-delay 0", "", " --cluster-node-timeout 3000", "",
 	"orders 4000", "orders 30000", "orders 10000", "orders 180000"}, asValkey...)
 
 const limit = 2 * time.Second

@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -31,6 +33,7 @@ const (
 
 var images = standin.Images{
 	"redis:8.8":         {Servers: []string{"redis"}, Dir: "/data"},
+	"redis:7.2":         {Servers: []string{"redis-7"}, Dir: "/data"},
 	"valkey/valkey:9.1": {Servers: []string{"valkey"}, Dir: "/data"},
 }
 
@@ -94,3 +97,65 @@ func answer(address, password string, command []any) string {
 
 // has reports whether the INFO of a pod's server has a text.
 func (d *database) has(pod, text string) bool { return strings.Contains(d.ask(pod, "info"), text) }
+
+// with runs a test with each software.
+func with(t *testing.T, test func(t *testing.T, edits ...string)) {
+	t.Run("Redis", func(t *testing.T) { test(t) })
+	t.Run("Valkey", func(t *testing.T) { test(t, asValkey...) })
+}
+
+// follow types the runbook that sim why prints after some steps. The first step is at 60 s.
+func (d *database) follow(runbook, steps string) string {
+	d.T.Helper()
+	scenario := "{title: Trouble, for: 4m, manifests: [manifest.yaml], runs: " + d.runs + ", steps: [" + steps + "]}"
+	require.NoError(d.T, os.WriteFile(d.Scenario, []byte(scenario), 0o644))
+	running := d.first(func(pod string) bool { return d.ask(pod, "ping") == "PONG" })
+	return d.Follow("redis/"+runbook, d.Kubectl("exec "+running+" -- redis-server --version"))
+}
+
+// replace deletes pods at once, and waits for the new ones, which have other addresses.
+func (d *database) replace(pods ...string) {
+	d.T.Helper()
+	d.Stop(syscall.SIGKILL, pods...)
+	d.Kubectl("delete pod " + strings.Join(pods, " "))
+	d.restart(pods...)
+}
+
+// empty kills the servers of pods, and deletes their files. They stay down.
+func (d *database) empty(pods ...string) {
+	d.T.Helper()
+	d.Stop(syscall.SIGKILL, pods...)
+	for _, pod := range pods {
+		d.Wipe("data-" + pod)
+	}
+}
+
+// restart starts the containers of pods again, at their old addresses.
+func (d *database) restart(pods ...string) {
+	d.T.Helper()
+	d.Resume(pods...)
+	d.Until("they answer", func() bool { return every(pods, func(pod string) bool { return d.ask(pod, "ping") == "PONG" }) })
+}
+
+// write sets a key, and waits until so many replicas have it.
+func (d *database) write(pod, key string, replicas int) {
+	d.T.Helper()
+	require.Equal(d.T, "OK", d.ask(pod, "set", key, "17"))
+	d.Until("the replicas have it", func() bool {
+		return len(slices.DeleteFunc(slices.Clone(d.pods), func(pod string) bool { return d.ask(pod, "keys", key) != "["+key+"]" })) > replicas
+	})
+}
+
+// fill leaves no room for the log of a pod's server, and returns how that refuses a write.
+func (d *database) fill(pod, key string) (refusal string) {
+	d.T.Helper()
+	d.Fill("data-" + pod)
+	d.Until("it refuses writes", func() bool { refusal = d.ask(pod, "set", key, strings.Repeat("x", 8192)); return refusal != "OK" })
+	return refusal
+}
+
+// logs waits for a line in the log of a pod.
+func (d *database) logs(pod, text string) {
+	d.T.Helper()
+	d.Until(pod+" logs "+text, func() bool { return strings.Contains(d.Log(pod), text) })
+}
