@@ -22,6 +22,7 @@ func TestMain(m *testing.M) { standin.Main(m) }
 // run takes the two steps of the official image (apache/kafka: docker/jvm/launch): Kafka's own class makes server.properties of the
 // variables and formats an empty disk, and then the server starts.
 const run = `#!/bin/sh
+export CLUSTER_ID=${CLUSTER_ID:-bm8tY2x1c3Rlci1pZC1zZQ}
 mkdir -p /mnt/shared/config /opt/kafka/config
 out=$(/opt/kafka/bin/kafka-run-class.sh kafka.docker.KafkaDockerWrapper setup --default-configs-dir /etc/kafka/docker \
 	--mounted-configs-dir /mnt/shared/config --final-configs-dir /opt/kafka/config 2>&1) ||
@@ -43,7 +44,8 @@ func image(server string) standin.Image {
 	return standin.Image{Servers: []string{server}, Args: []string{"/etc/kafka/docker/run"}, Files: files, User: 1000}
 }
 
-var images = standin.Images{"apache/kafka:4.1.1": image("kafka"), "apache/kafka:3.9.1": image("kafka3")}
+var images = standin.Images{"apache/kafka:4.1.1": image("kafka"), "apache/kafka:3.9.1": image("kafka3"),
+	"zookeeper:3.9.4": {Servers: []string{"zookeeper"}, Args: []string{"zookeeper"}}}
 
 var brokers = []string{"kafka-0", "kafka-1", "kafka-2"}
 

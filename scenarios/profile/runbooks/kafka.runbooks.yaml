@@ -1,11 +1,41 @@
+settings:
+  # The tools use the listener on which the brokers talk to each other, and the brokers' own login.
+  innerListener: {is: "isSet('inter.broker.listener.name') ? get('inter.broker.listener.name') : 'PLAINTEXT'"}
+  innerAddresses: {type: list, is: "get('listeners').split(',').filter(l, l.startsWith(innerListener + '://'))"}
+  innerPort: {is: "size(innerAddresses) == 1 ? innerAddresses[0].substring(innerAddresses[0].lastIndexOf(':') + 1) : ''"}
+  innerIsLocal: {type: bool, is: "size(innerAddresses) == 1 && innerAddresses[0].matches('://(0[.]0[.]0[.]0)?:[0-9]+$')"}
+  innerProtocols: {type: list, is: "get('listener.security.protocol.map').split(',').filter(l, l.startsWith(innerListener + ':'))"}
+  innerProtocol: {is: "size(innerProtocols) == 1 ? innerProtocols[0].split(':')[1] : innerListener"}
+  loginVariable:
+    is: >-
+      innerProtocol == 'SASL_PLAINTEXT' && get('sasl.mechanism.inter.broker.protocol') == 'PLAIN' ?
+      nameOf('KAFKA_LISTENER_NAME_' + innerListener + '_PLAIN_SASL_JAAS_CONFIG') : ''
 runbooks:
   unclean-election:
     does: elect replicas that are not in sync as leaders
+    ran: Kafka 3.9 and 4.1
+    when: imageName == 'apache/kafka' && innerIsLocal && (innerProtocol == 'PLAINTEXT' || loginVariable != '') && !hasVariable('*JMX_PORT')
+    without: TLS, a JMX port, logins other than PLAIN, or images other than apache/kafka
     source: https://kafka.apache.org/documentation/#design_uncleanleader
     look:
+    - say: Give the tools the brokers' login, in a file that only the container's user can read.
+      when: loginVariable != ''
+      run: >-
+        {{the.member.exec}} sh -c 'umask 077; printf "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config=%s\n"
+        "${{loginVariable}}" >/tmp/admin.properties'
     - say: List the partitions without a leader. If a broker among their in-sync or eligible replicas can come back with its disk, wait for it.
+      run: >-
+        {{the.member.exec}} /opt/kafka/bin/kafka-topics.sh --bootstrap-server localhost:{{innerPort}}{{loginVariable == '' ? '' :
+        ' --command-config /tmp/admin.properties'}} --describe --unavailable-partitions
     steps:
     - say: Ask for an unclean election in all of them. Records that only the missing replicas have are lost, even if those return.
+      run: >-
+        {{the.member.exec}} /opt/kafka/bin/kafka-leader-election.sh --bootstrap-server localhost:{{innerPort}}{{loginVariable == '' ? '' :
+        ' --admin.config /tmp/admin.properties'}} --election-type unclean --all-topic-partitions
+    undo:
+    - say: Delete the file with the login.
+      when: loginVariable != ''
+      run: "{{the.member.exec}} rm /tmp/admin.properties"
   zookeeper-lost:
     does: restore ZooKeeper's data, or make the brokers a new cluster
     source: https://issues.apache.org/jira/browse/KAFKA-7335
