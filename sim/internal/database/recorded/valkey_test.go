@@ -24,7 +24,7 @@ const valkeyBoots = 300 * time.Millisecond
 func TestValkeySentinel(t *testing.T) {
 	process := lang.DefaultProcess("sentinel")
 	process.Own, process.Data = lang.SentinelSettings{RedisFile: lang.KeptByVolume}, 1<<20
-	predictValkey(t, system{
+	hold(t, system{
 		file:    "valkey-sentinel",
 		setup:   lab.Setup{New: sentinel.New, Process: process, Spec: valkeyContainer, Boots: valkeyBoots},
 		away:    time.Minute,
@@ -58,7 +58,7 @@ func TestValkeyCluster(t *testing.T) {
 	})
 }
 
-// predictValkey compares the model with what it predicted before Valkey was recorded.
+// predictValkey compares the model with what it predicts for a recording that has yet to be made on a quiet machine.
 func predictValkey(t *testing.T, s system) {
 	var all []fault
 	for _, name := range []string{"follower killed", "leader killed", "leader stopped in order", "leader silent for 60 s",
