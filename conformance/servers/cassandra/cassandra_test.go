@@ -119,12 +119,15 @@ func whole(c *standin.Cluster) bool {
 // start returns a ring with the table.
 func start(t *testing.T, scenario string, images standin.Images) *standin.Cluster {
 	c := standin.Start(t, scenario, images)
-	c.Until("it has the table", func() bool {
-		return listens(c, members...) && does(c, members[0], gocql.All,
+	for _, pod := range members {
+		until(c, pod+" has started", func() bool { return listens(c, pod) })
+	}
+	until(c, "it has the table", func() bool {
+		return does(c, members[0], gocql.All,
 			"CREATE KEYSPACE IF NOT EXISTS shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}",
 			"CREATE TABLE IF NOT EXISTS shop.orders (n int PRIMARY KEY)")
 	})
-	c.Until("the ring is whole", func() bool { return whole(c) })
+	until(c, "the ring is whole", func() bool { return whole(c) })
 	return c
 }
 
@@ -144,4 +147,10 @@ func TestRecord(t *testing.T) {
 			return k
 		},
 	}).Record(t)
+}
+
+// until waits for longer than Cluster.Until: on a busy machine, a JVM needs minutes to start.
+func until(c *standin.Cluster, what string, holds func() bool) {
+	c.T.Helper()
+	require.True(c.T, standin.Within(20*time.Minute, holds), "it never came to this: %s", what)
 }

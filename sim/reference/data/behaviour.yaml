@@ -206,17 +206,18 @@ sentinel:
 ring:
   joining: >
     Members join one at a time, and exit if another one is joining or an owner is down. A seed never streams. The official image without
-    seeds is a ring of its own in each pod. No member leaves without a command.
+    seeds is a ring of its own in each pod. No member leaves without a command. A member looks up the seeds only when it starts, and exits
+    if none resolves. Where the seeds are assumed, it keeps looking up all names.
   lost-volume: >
-    A pod that loses its volume has a new host ID. A seed then serves without data; any other member crashes until it replaces its former
-    self. A repair fails until `nodetool removenode` has removed the former self.
+    A pod that loses its volume has a new host ID. A seed with a new address then serves without data, and the only seed is a ring of its
+    own. Any other member crashes until it replaces its former self. A repair fails until `nodetool removenode` has removed the former self.
   settings: >
     From the manifest it reads seeds (for a Service or an unknown image the first pod is assumed), `num_tokens` (at most 32),
     `commitlog_sync` and its period, `max_hint_window`, `hinted_handoff_enabled`, `phi_convict_threshold`, `ring_delay_ms`, the timeouts
     of reads and writes, `replace_address`, and a preStop hook that decommissions.
   commands: >
-    `nodetool repair [-pr]`, `nodetool decommission [--force]`, `nodetool removenode POD`, `nodetool drain`, `cassandra
-    -Dcassandra.replace_address_first_boot=POD`.
+    `nodetool repair [-pr]`, `nodetool decommission [--force]`, `nodetool removenode POD`, `nodetool drain`, `nodetool reloadseeds`,
+    `cassandra -Dcassandra.replace_address_first_boot=POD`.
 
 scylla:
   about: >
@@ -228,8 +229,8 @@ bookkeeper:
 
 minio:
   about: >
-    It has one drive in each pod, and the quorums of the parity in `MINIO_STORAGE_CLASS_STANDARD`, or of the default one. Only the probe
-    `/minio/health/cluster` asks for them. A write counts as kept while one drive has it.
+    Its quorums follow from the drives in its command, and from the parity in `MINIO_STORAGE_CLASS_STANDARD` or the default one. Only the
+    probe `/minio/health/cluster` asks for them. A write counts as kept while one drive has it.
 
 clickhouse:
   about: >

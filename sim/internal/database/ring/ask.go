@@ -1,6 +1,10 @@
 package ring
 
-import "time"
+import (
+	"maps"
+	"slices"
+	"time"
+)
 
 // ticket identifies a question to a member. A process with another host ID in the same pod ignores it.
 type ticket struct {
@@ -43,6 +47,15 @@ func (r *Ring) resolve(t ticket, cells []cell, ok bool) {
 	if done := r.waiting[t]; done != nil {
 		delete(r.waiting, t)
 		done(cells, ok)
+	}
+}
+
+// abandon fails the questions that a member has not answered.
+func (r *Ring) abandon(id string) {
+	for _, t := range slices.SortedFunc(maps.Keys(r.waiting), func(a, b ticket) int { return a.Number - b.Number }) {
+		if t.To == id {
+			r.resolve(t, nil, false)
+		}
 	}
 }
 

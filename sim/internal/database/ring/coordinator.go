@@ -61,10 +61,10 @@ func (r *Ring) write(c cell, needs int, answer workload.Reply) {
 		r.hint(id, c)
 	}
 	each(live, func(id string, done func(bool)) {
-		r.store(id, []cell{c}, false, func(ok bool) {
+		r.put(id, c, func(ok bool) {
 			if !ok {
 				r.hint(id, c)
-			} else if needs--; needs == 0 {
+			} else if needs--; needs == 0 && !r.erasure {
 				answer(nil, nil)
 			}
 			done(ok)
@@ -72,8 +72,21 @@ func (r *Ring) write(c cell, needs int, answer workload.Reply) {
 	}, func(string) {
 		if needs > 0 {
 			answer(nil, errWriteTimeout)
+		} else if r.erasure {
+			answer(nil, nil)
 		}
 	})
+}
+
+// put has an owner store a client's write. MinIO waits for each drive that it takes to be online, and not only for a quorum (minio/minio:
+// cmd/erasure-object.go, renameData).
+func (r *Ring) put(id string, c cell, done func(ok bool)) {
+	try := func(tried func(bool)) { r.store(id, []cell{c}, false, tried) }
+	if r.erasure {
+		r.persist(id, try, done)
+	} else {
+		try(done)
+	}
 }
 
 // read asks as many owners as it needs, itself first, and the others if one of those is slow.

@@ -180,7 +180,9 @@ func (r *Ring) markDown(id, why string) {
 	if p := r.peer(id); p.up {
 		p.up, p.since = false, r.Host.Now()
 		r.TellFact(trace.Normal, trace.VerbLog, "", "marks "+r.name(id)+" down: "+why, trace.MarkedDown(r.entry(id).Pod))
-		r.survey()
+		if r.survey(); r.erasure {
+			r.abandon(id)
+		}
 	}
 }
 

@@ -82,6 +82,7 @@ func (r *Ring) drain(done func()) {
 		r.SendAll(r.contacts, shutdown{r.HostID, r.Began})
 	}
 	r.phase = drained
+	r.mark()
 	r.hints.Sync(nil)
 	r.log.Sync(done)
 }

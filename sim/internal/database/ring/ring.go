@@ -41,6 +41,8 @@ type Ring struct {
 	hints *member.Log[hint]
 	dirty bool // a periodic sync is due
 
+	unmarked []cell // the end of the commit log, which a replay would not find yet
+
 	peers   map[string]*peer // by host ID
 	ticks   int
 	waiting map[ticket]func(cells []cell, ok bool)

@@ -38,7 +38,7 @@ func (r *Ring) cellsOf(key string) []cell {
 	if key != "" {
 		return nil
 	}
-	all := slices.Clone(r.log.Entries)
+	all := r.cells()
 	for i, c := range all {
 		now, found := r.row(c.Key)
 		all[i].Past = !found || now.write != c.write
@@ -69,13 +69,37 @@ func (r *Ring) apply(cells []cell, streamed bool, done func()) {
 			news, r.known[c.write] = append(news, c), true
 		}
 	}
-	r.log.Append(news...)
-	if r.batch || streamed {
+	if r.unmarked = append(r.unmarked, news...); r.batch || streamed {
+		r.mark()
 		r.log.Sync(done)
 		return
 	}
+	switch {
+	case r.listed || r.queues:
+		r.mark()
+	case len(news) > 0 && len(news) == len(r.unmarked):
+		r.After(markEvery-(r.Host.Now()-r.Began)%markEvery, r.mark)
+	}
 	r.syncLater()
 	done()
+}
+
+// markEvery is how often Cassandra marks the end of its commit log. A process that is killed loses what it has acknowledged since
+// (apache/cassandra: db/commitlog/AbstractCommitLogService.java, DEFAULT_MARKER_INTERVAL_MILLIS).
+const markEvery = 100 * time.Millisecond
+
+func (r *Ring) mark() {
+	news := r.unmarked
+	r.unmarked = nil
+	r.log.Append(news...)
+}
+
+// cells returns all that the member has or, after its end, all that a replay would find.
+func (r *Ring) cells() []cell {
+	if r.Host.Ended() {
+		return slices.Clone(r.log.Entries)
+	}
+	return slices.Concat(r.log.Entries, r.unmarked)
 }
 
 // syncLater syncs the commit log and the hints at the end of the present period.
@@ -86,6 +110,7 @@ func (r *Ring) syncLater() {
 	r.dirty = true
 	r.After(r.syncPeriod-(r.Host.Now()-r.Began)%r.syncPeriod, func() {
 		r.dirty = false
+		r.mark()
 		r.log.Sync(nil)
 		r.hints.Sync(nil)
 	})
@@ -97,7 +122,7 @@ func (r *Ring) History() map[string][]string {
 	if r.log == nil {
 		return history
 	}
-	for _, c := range slices.CompactFunc(slices.SortedFunc(slices.Values(r.log.Entries), older), func(a, b cell) bool { return a.write == b.write }) {
+	for _, c := range slices.CompactFunc(slices.SortedFunc(slices.Values(r.cells()), older), func(a, b cell) bool { return a.write == b.write }) {
 		history[c.Key] = append(history[c.Key], c.Value)
 	}
 	return history

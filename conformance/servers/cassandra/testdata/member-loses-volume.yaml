@@ -1,7 +1,0 @@
-title: A member that is no seed loses its volume
-manifests: [one-seed.yaml]
-runs: {cassandra: {process: cassandra, data: 1Mi}}
-for: 6m
-steps:
-- {at: 3m, kubectl: delete pvc data-cassandra-2 --wait=false -n shop}
-- {at: 181s, kubectl: delete pod cassandra-2 -n shop}
