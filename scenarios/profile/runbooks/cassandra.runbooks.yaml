@@ -1,18 +1,41 @@
+settings:
+  plainNodetool:
+    type: bool
+    is: "image == 'official' && !hasVariable('LOCAL_JMX') && get('com.sun.management.jmxremote.authenticate') != 'true'"
+  spareOptions: {is: "!hasVariable('JVM_EXTRA_OPTS') ? 'JVM_EXTRA_OPTS' : !hasVariable('JVM_OPTS') ? 'JVM_OPTS' : ''"}
 runbooks:
   replace-node:
     does: start {{the.member.name}} as a replacement for its dead node
+    ran: Cassandra 5.0
+    when: plainNodetool && entrypoint && spareOptions != ''
+    without: other images or start scripts than the official one, a login for JMX, or both JVM_OPTS and JVM_EXTRA_OPTS in use
     source: https://cassandra.apache.org/doc/latest/cassandra/managing/operating/topo_changes.html#replacing-a-dead-node
     look:
     - say: Find the address of the dead node in nodetool status. It must be the only one that is down (DN), so bring any other member back first.
+      run: >-
+        DEAD=$({{the.via.exec}} nodetool status | awk '$1 == "UN" {up++} $1 == "DN" {down++; at = $2}
+        END {if (up >= {{size(all.others)}} && down == 1) print at}') && echo "${DEAD:?}"
     - say: Keep a copy of the StatefulSet's spec.
+      run: SPEC=$({{the.member.kubectl}} get statefulset {{the.member.set}} -o jsonpath='{.spec}')
     steps:
     - say: Set the update strategy to OnDelete, so that the next change restarts no other pod.
+      run: >-
+        {{the.member.kubectl}} patch statefulset {{the.member.set}} --type=merge -p '{"spec": {"updateStrategy": {"type": "OnDelete", "rollingUpdate": null} } }'
     - say: >-
         Add -Dcassandra.replace_address_first_boot with that address to the JVM's options, and name only {{the.via.name}} as the seed:
         a seed cannot replace a node. Then delete the pod {{the.member.name}}.
+      run: >-
+        {{the.member.kubectl}} set env statefulset/{{the.member.set}} -c {{the.member.container}}
+        {{spareOptions}}=-Dcassandra.replace_address_first_boot="${DEAD:?}" CASSANDRA_SEEDS="{{the.via.ip}}" &&
+        {{the.member.kubectl}} delete pod {{the.member.name}}
     - say: Wait until it has streamed its data and no node is down any more. That can take hours. Rows without another copy are lost.
+      run: >-
+        for i in $(seq 1440); do sleep 15; {{the.via.exec}} nodetool status |
+        awk '$1 == "UN" {up++} $1 == "DN" {down++} END {exit !up || down}' && break; done
     undo:
     - say: Put the StatefulSet's spec back. With rolling updates, {{the.member.name}} restarts once more.
+      run: >-
+        {{the.member.kubectl}} patch statefulset {{the.member.set}} --type=json -p '[{"op": "replace", "path": "/spec", "value": '"${SPEC:?}"'}]'
   repair:
     does: "{{size(all.apart) > 0 ? 'bring ' + the.member.name + ' back into the ring, and repair it' : 'repair ' + the.member.name}}"
     source: https://cassandra.apache.org/doc/latest/cassandra/managing/operating/repair.html
