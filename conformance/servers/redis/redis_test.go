@@ -117,7 +117,11 @@ func (d *database) follow(runbook, steps string) string {
 func (d *database) replace(pods ...string) {
 	d.T.Helper()
 	d.Stop(syscall.SIGKILL, pods...)
-	d.Kubectl("delete pod " + strings.Join(pods, " "))
+	for _, pod := range pods {
+		old := d.IP(pod)
+		d.Kubectl("delete pod --wait=false " + pod)
+		d.Until("there is a new pod", func() bool { ip := d.IP(pod); return ip != "" && ip != old })
+	}
 	d.restart(pods...)
 }
 
