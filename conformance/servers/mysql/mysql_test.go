@@ -220,8 +220,9 @@ func TestWaysToStayDown(t *testing.T) {
 
 	t.Log("an older version refuses the data")
 	g.Stop(syscall.SIGKILL, all...)
+	old := g.IP("db-2")
 	g.Kubectl("set image statefulset db mysql=mysql:8.4")
-	g.Kubectl("delete pod db-2")
+	g.Until("db-2 has a new pod", func() bool { return g.IP("db-2") != old })
 	g.Resume("db-2")
 	g.Until("db-2 refuses", func() bool { return strings.Contains(strings.ToLower(g.Log("db-2")), "downgrade") })
 	require.False(t, g.Ready("db-2"))

@@ -70,7 +70,8 @@ func isolate() int {
 		args = append(args, "--map-root-user")
 	}
 	runtime.LockOSThread() // Pdeathsig goes by the thread
-	cmd := exec.Command("unshare", append(append(args, self), os.Args[1:]...)...)
+	// A shell is the first process, since it reaps orphans. One of a killed probe would otherwise keep its container from ending.
+	cmd := exec.Command("unshare", append(append(args, "sh", "-c", `"$@"; exit $?`, "sh", self), os.Args[1:]...)...)
 	cmd.Env = append(os.Environ(), inside+"="+scratch, "SIM_PROGRAM="+program, "PATH="+os.Getenv("PATH")+":/usr/sbin:/sbin")
 	cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = os.Stdout, os.Stderr, &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	return exitCode(cmd.Run())
