@@ -117,15 +117,15 @@ mongo:
     Secondaries pull the oplog, roll back what the new primary lacks, and copy the `data` if their volume is empty.
   founding: >
     The model assumes that somebody runs `rs.initiate()` on the first member once all listed members answer. With a script, or a readiness
-    probe that needs a member of a set, the first begins alone and the others are added. It does so again if it has lost its volume and
-    finds no set. It then stays a second replica set until its volume is deleted again.
+    probe that needs a member of a set, the first begins alone and the others are added. Only a script does so again when it has lost its
+    volume: if it finds no set, or at once if it does not look for one. It then stays a second replica set.
   settings: >
     From the manifest it reads `electionTimeoutMillis`, and whether there is a script: Bitnami's, one with `rs.add(`, or a known sidecar.
   probes: >
     Probes that ask for `isWritablePrimary` or `secondary` fail during an initial sync, but not for lack of a primary.
   commands: >
     `rs.add("POD")`, `rs.remove("POD")` and `rs.stepDown()` on the primary; `rs.reconfig({members: [{host: "POD"}]}, {force: true})` on
-    any member with data.
+    any member with data; `rs.initiate()`.
 
 galera:
   joining: >
@@ -141,9 +141,7 @@ galera:
     not be safe to bootstrap".
   commands: >
     `galera_new_cluster`; `mariadbd` (start without the script); `sed -i 's/safe_to_bootstrap: 0/safe_to_bootstrap: 1/' grastate.dat`;
-    `SET GLOBAL wsrep_provider_options='pc.bootstrap=YES'`; `rm grastate.dat`. For a container that keeps exiting, `sim why` says how to
-    get a command into its next start: with Bitnami's variables, with `--wsrep-new-cluster` in the args, or from a debug pod on the
-    volume.
+    `SET GLOBAL wsrep_provider_options='pc.bootstrap=YES'`; `rm grastate.dat`. These are the model's shorthand; `sim why` prints the real steps.
   simplifications: >
     A member always recovers its position after a crash, a write takes 1 KiB of the gcache, and an operator acts after 30 s if all pods
     run.
