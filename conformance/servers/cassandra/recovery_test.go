@@ -59,4 +59,30 @@ func TestThreeSeeds(t *testing.T) {
 	until(c, "the others miss it", func() bool { return strings.Contains(c.Kubectl("exec cassandra-0 -- nodetool status"), "\nDN ") })
 	c.Follow("cassandra/replace-node", c.Kubectl("exec cassandra-0 -- nodetool version"))
 	hasOrders(c, "cassandra-1")
+
+	t.Log("The members find each other at new addresses.")
+	c.Kubectl("delete pod " + strings.Join(members, " "))
+	hasOrders(c, "cassandra-0")
+
+	t.Log("A member whose disk was full keeps running, and serves again only after a restart.")
+	c.Fill("data-cassandra-2")
+	until(c, "it closes its port", func() bool {
+		does(c, "cassandra-2", gocql.One, "INSERT INTO shop.orders (n) VALUES (1)")
+		c.Sh("kubectl -n shop exec cassandra-2 -- nodetool flush shop") // it fails
+		return !listens(c, "cassandra-2")
+	})
+	c.Kubectl(`patch pvc data-cassandra-2 -p '{"spec": {"resources": {"requests": {"storage": "3Gi"}}}}'`)
+	require.Contains(t, c.Kubectl("exec cassandra-2 -- nodetool statusbinary"), "not running")
+	require.Zero(t, c.Restarts("cassandra-2"))
+	c.Kubectl("delete pod cassandra-2")
+	hasOrders(c, "cassandra-2")
+
+	t.Log("With all disks empty, they bootstrap a new ring, without the table.")
+	c.Stop(syscall.SIGKILL, members...)
+	for _, pod := range members {
+		c.Wipe("data-" + pod)
+	}
+	c.Resume(members...)
+	until(c, "they serve", func() bool { return listens(c, members...) })
+	require.NotContains(t, c.Kubectl("exec cassandra-0 -- nodetool tablestats"), "shop")
 }

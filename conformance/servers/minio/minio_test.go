@@ -76,7 +76,9 @@ func whole(*standin.Cluster) bool {
 // start returns four members with the bucket.
 func start(t *testing.T) *standin.Cluster {
 	c := standin.Start(t, "testdata/minio.yaml", images)
-	c.Until("it has the bucket", func() bool { return whole(c) && connect(c)[0].MakeBucket(t.Context(), bucket, s3.MakeBucketOptions{}) == nil })
+	c.Until("it has the bucket", func() bool {
+		return whole(c) && connect(c)[0].MakeBucket(t.Context(), bucket, s3.MakeBucketOptions{}) == nil
+	})
 	return c
 }
 
