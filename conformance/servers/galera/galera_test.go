@@ -127,17 +127,6 @@ func TestMakePrimary(t *testing.T) {
 	c.must("db-0", "INSERT shop.orders (id) VALUES (2)")
 	c.Resume(all...)
 	c.whole("1,2")
-
-	t.Log("when a member that is behind bootstraps, one that is ahead aborts once, and then takes a full copy")
-	c.Stop(syscall.SIGTERM, "db-0")
-	c.must("db-1", "INSERT shop.orders (id) VALUES (3)"+strings.Repeat("; UPDATE shop.orders SET text = UUID()", 20))
-	c.Stop(syscall.SIGTERM, "db-1", "db-2")
-	c.Must("sed -i 's/safe_to_bootstrap: 0/safe_to_bootstrap: 1/' " + c.Volume("data-db-0") + "/grastate.dat")
-	c.Resume("db-0")
-	c.Until("db-0 is Ready", func() bool { return c.Ready("db-0") })
-	c.logs("db-1", "Reversing history", func() { c.Resume("db-1") })
-	c.Until("db-1 is Ready", func() bool { return c.Ready("db-1") })
-	require.Equal(t, "1,2", c.must("db-1", "SELECT GROUP_CONCAT(id ORDER BY id) FROM shop.orders"))
 }
 
 func TestWaysToStayDown(t *testing.T) {

@@ -153,7 +153,7 @@ runbooks:
     does: drop the data of {{the.member.name}}, so that it takes a full copy
     source: https://galeracluster.com/library/documentation/state-transfer.html
     look:
-    - say: Read the log of {{the.member.name}}. Unless its start script recovers the position, its next start takes a full copy by itself.
+    - say: Read the log of {{the.member.name}}. Unless its start script recovers the position, its next start may take a full copy by itself.
     - say: If it has not, take a snapshot of its volume now. That is the only copy of the writes that the cluster lacks.
     - say: Check that {{the.via.name}} is Synced in the Primary component.
     steps:

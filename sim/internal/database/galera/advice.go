@@ -157,7 +157,7 @@ func (s *Server) noPrimaryView() *trace.Trouble {
 func (s *Server) reversedHistory(ahead int) *trace.Trouble {
 	return &trace.Trouble{Says: "reversing history: this member has applied more writes than the Primary component", Source: "codership/galera: gcs/src/gcs_group.cpp",
 		Rule: "A member aborts if it is ahead of the cluster that it joins. That happens when the cluster was begun from a member that was behind. " +
-			"The model assumes that each start recovers the position. With the official image it does not, so the next start overwrites the member with a full copy.",
+			"The model assumes that each start recovers the position. With the official image it does not, so the next start may overwrite the member with a full copy.",
 		Remedies: []trace.Remedy{{Action: s.action("resync", s.ID, trace.Roles{"via": {s.installed.Source}}),
 			Steps: []trace.Order{{Pod: s.ID, Command: discardState}}, Loses: true, Note: s.ID + " is " + strconv.Itoa(ahead) + " writes ahead"}}}
 }
