@@ -157,6 +157,14 @@ func (r *Ring) Asks(probe *corev1.Probe) bool {
 	return false
 }
 
+// Probed knows that a member which has stopped its transports refuses connections at the port for CQL.
+func (r *Ring) Probed(probe *corev1.Probe) error {
+	if r.diskFailed && probe != nil && probe.TCPSocket != nil && r.Asks(probe) {
+		return workload.ErrRefused
+	}
+	return r.Node.Probed(probe)
+}
+
 // Ready knows two more probes: the port for CQL is closed until the member serves, and MinIO can be asked for its quorum
 // (minio/minio: docs/metrics/healthcheck/README.md).
 func (r *Ring) Ready() error {

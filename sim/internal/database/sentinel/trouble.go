@@ -188,8 +188,18 @@ func (s *sentinel) replicasForgotten() *trace.Trouble {
 	}
 }
 
+// presentPrimary returns the server that others replicate from, since this Sentinel may have missed a failover; or else the one that it knows.
+func (s *sentinel) presentPrimary() string {
+	for _, m := range s.Host.Fellows() {
+		if p, is := m.(*Process); is && p.Running() && p.server != nil && p.server.upstream != nil && p.server.upstream.online {
+			return p.server.upstream.peer
+		}
+	}
+	return s.primary.Pod
+}
+
 func (s *sentinel) addressesChanged() *trace.Trouble {
-	remedies := s.monitorAgain(s.primary.Pod, s.servers(), s.pods(s.Options.Joins != ""))
+	remedies := s.monitorAgain(s.presentPrimary(), s.servers(), s.pods(s.Options.Joins != ""))
 	return &trace.Trouble{
 		Says: "the addresses have changed: the Sentinels still look for the primary at " + s.primary.IP + ", which " + s.primary.Pod + " no longer has",
 		Rule: "The pods have new IP addresses. Sentinels write those of the primary, the replicas and each other to their file, and learn new ones only through the old. " +
