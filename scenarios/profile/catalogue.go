@@ -9,7 +9,6 @@ import (
 	"io"
 	"io/fs"
 	"maps"
-	"os"
 	"path"
 	"reflect"
 	"slices"
@@ -43,11 +42,6 @@ var Builtin = sync.OnceValue(func() *Catalogue {
 				text, _ := embedded.ReadFile(name)
 				if err := p.add(text); err != nil {
 					panic(fmt.Sprintf("%s: %v", name, err)) // TestBuiltin reads them all
-				}
-			}
-			if text, err := os.ReadFile(os.Getenv("SIM_RUNBOOKS") + "/" + id + ".runbooks.yaml"); err == nil { // TEMPORARY
-				if err := p.add(text); err != nil {
-					panic(fmt.Sprintf("%s.runbooks.yaml: %v", id, err))
 				}
 			}
 			return p

@@ -4,8 +4,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-
-	"statefulsim/scenarios/settings"
 )
 
 // Runbook is how a person carries out a remedy that a model names. Its texts may have expressions, which also see the, all, it and given.
@@ -57,27 +55,11 @@ func (s *Server) Fill(text string, scope Scope) (filled string, values []string,
 	return filled, values, unknownOf(e.used)
 }
 
-// variableWith lets a command name the variable with a password, so that the password itself is never printed.
-func (e *evaluation) variableWith(keys []string) any {
-	f := e.config.Get(keys...)
-	if f.From.Via == settings.ViaVariable {
-		if _, is := e.config.Env.Vars[f.From.Name]; is {
-			return f.From.Name
-		}
-	}
-	names := slices.DeleteFunc(e.ownVariables(), func(name string) bool { return f.Value == "" || e.config.Env.Vars[name].Value != f.Value })
-	if len(names) > 1 { // all values of a Secret that is not in the manifests look alike
-		names = slices.DeleteFunc(names, func(name string) bool { return !matchesAny([]string{"*PASS*", "*AUTH*"}, strings.ToUpper(name)) })
-	}
-	if len(names) != 1 {
-		return ""
-	}
-	return names[0]
-}
-
+// nameOf lets a command name the variable with a password, so that the password itself is never printed. It looks only at those that
+// kubectl exec has too, and not at what a start script exports.
 func (e *evaluation) nameOf(patterns []string) any {
 	for _, pattern := range patterns {
-		for _, name := range e.ownVariables() {
+		for _, name := range e.member.Env(e.Container).Names() {
 			if matchesAny([]string{pattern}, name) {
 				return name
 			}
@@ -85,9 +67,6 @@ func (e *evaluation) nameOf(patterns []string) any {
 	}
 	return ""
 }
-
-// ownVariables returns the variables that kubectl exec has too: not those that a start script exports.
-func (e *evaluation) ownVariables() []string { return e.member.Env(e.Container).Names() }
 
 func (k *checker) runbooks() {
 	for _, name := range slices.Sorted(maps.Keys(k.p.Runbooks)) {

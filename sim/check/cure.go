@@ -6,10 +6,7 @@ import (
 	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-
 	"statefulsim/controller/lazy"
-	"statefulsim/controller/store"
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/cure"
@@ -141,7 +138,6 @@ func told(rec *sim.Recording, at time.Duration, findings []why.Finding) []Stuck 
 		return all
 	}
 	untimed := why.Untimed(rec, at)
-	refused := func(c Command) bool { return c.Does&execs != 0 && !runsSteadily(rec, c.Names[0]) } // the simulation would take it all the same
 	for _, f := range findings {
 		s := Stuck{Object: f.Object, State: f.State, Until: f.Until, Rule: f.Rule, Source: f.Source, Links: f.Links, Blockers: f.InTheWay}
 		s.DiskGone, s.Symptom, s.Detaches = f.DiskGone, f.Symptom, f.Detaches
@@ -152,27 +148,11 @@ func told(rec *sim.Recording, at time.Duration, findings []why.Finding) []Stuck 
 			s.Untimed.Rule, s.Untimed.Until = untimed[i].Rule, untimed[i].Until
 		}
 		for i := range f.Cure {
-			if c := cureOf(&f.Cure[i]); !slices.ContainsFunc(c.Commands, refused) {
-				s.Cures = append(s.Cures, c)
-			} else {
-				s.Withheld = true
-			}
+			s.Cures = append(s.Cures, cureOf(&f.Cure[i]))
 		}
 		all = append(all, s)
 	}
 	return all
-}
-
-// runsSteadily reports whether all containers of a pod run at the end, and none is only between two crashes.
-func runsSteadily(rec *sim.Recording, name string) bool {
-	for pod := range store.All[*corev1.Pod](rec.Frames[len(rec.Frames)-1].Store) {
-		if pod.Name == name {
-			return pod.Status.Phase == corev1.PodRunning && !slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
-				return c.State.Running == nil || !c.Ready && c.RestartCount > 1
-			})
-		}
-	}
-	return false
 }
 
 // untried says of each command for kubectl that nobody has tried it.

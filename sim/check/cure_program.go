@@ -33,9 +33,6 @@ func (b *baseScenario) forReader(r *Result) {
 				b.qualify(c, s, set, neverRan)
 			}
 		})
-		if s.Withheld = s.Withheld && s.Cures == nil && set != nil && r.unserved() && b.fact(set, "coldStart") != ""; s.Withheld {
-			s.Cures = []Cure{manual(b.fact(set, "coldStart"))}
-		}
 		b.heedOperators(s)
 		s.word()
 	}

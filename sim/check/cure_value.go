@@ -133,7 +133,7 @@ func (c Cure) String() string {
 type Command struct {
 	Line  string // for a shell
 	Does  effect
-	Names []string `json:",omitempty"` // of the objects and files that it is about, and of the program that it runs in a pod
+	Names []string `json:",omitempty"` // of the objects and files that it is about
 }
 
 // effect is a set of things that a command does.
@@ -146,7 +146,6 @@ const (
 	replacesPod // a pod may be recreated after it
 	edits       // it changes an object, other than by deleting a pod or a claim or by touching a node
 	rewrites    // it changes the fields of an object, or deletes a set or a budget
-	execs       // it runs in a container
 )
 
 func commandOf(from kubecmd.Command) Command {
@@ -187,9 +186,8 @@ func commandOf(from kubecmd.Command) Command {
 	case cmdline.Wait:
 		about = do.Objects
 	case nil:
-		verb, name, program := from.Shown()
-		c.Names = []string{name, program}
-		when(verb == "exec", edits|execs)
+		verb, name := from.Shown()
+		c.Names = []string{name}
 		when(verb == "set image", edits|rewrites)
 	}
 	when(managed(), edits)

@@ -422,9 +422,6 @@ func (a *Advice) remedy() *Remedy {
 
 // remedy is the first way out that was tried; nil if there is none.
 func (s *Stuck) remedy() *Remedy {
-	if s.Withheld && len(s.Cures) > 0 { // the documented way takes its place
-		return &Remedy{Heed: "To recover (documented, not tried): " + s.Cures[0].what() + "."}
-	}
 	if len(s.Cures) > 0 && s.Cures[0].Runbook != nil && !s.Cures[0].Untried {
 		return &Remedy{Heed: "To recover, " + s.Cures[0].what() + ": the full card has the steps (" + s.Cures[0].Runbook.Basis() + ")."}
 	}

@@ -57,7 +57,7 @@ func TestWhyThereIsOneReplica(t *testing.T) {
 		{`image: "confluentinc/cp-kafka:7.8.0", env: [{name: KAFKA_PROCESS_ROLES, value: broker}, {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "1@controller:9093"}, {name: KAFKA_ADVERTISED_LISTENERS, value: "PLAINTEXT://kafka:9092"}]`, "there is one replica, and each replica needs its own address in advertised.listeners", ""},
 		{`image: "hashicorp/vault:1.20", args: [server], env: [{name: VAULT_LOCAL_CONFIG, value: 'storage "file" { path = "/vault/file" }'}]`, separate + "their storage is raft or Consul", ""},
 		{`image: "nats:2.10", args: [-js], env: [{name: ADVERTISE, value: $(POD_NAME).db.default.svc}]`, separate + "you configure peer discovery", ""},
-		{`image: "nats:2.10", args: [-js, --routes, "nats://db:6222"]`, "there is one replica", "replicas: 3    # then nats stream edit --replicas=3: a stream with one copy goes down with its member"},
+		{`image: "nats:2.10", args: [-js, --routes, "nats://db:6222"]`, "there is one replica", "replicas: 3    # then give each stream three replicas: a stream with one copy goes down with its member"},
 		{`image: "rabbitmq:3.11", env: [{name: RABBITMQ_USE_LONGNAME, value: "true"}, {name: RABBITMQ_ERLANG_COOKIE, value: c}], lifecycle: {postStart: {exec: {command: [rabbitmqctl, join_cluster, rabbit@db-0.db]}}}`, "there is one replica", "replicas: 3    # with quorum queues: a classic queue lives on one member and goes down with it"},
 		{`image: "rabbitmq:3.11", env: [{name: RABBITMQ_USE_LONGNAME, value: "true"}, {name: RABBITMQ_ERLANG_COOKIE, value: c}], lifecycle: {postStart: {exec: {command: [sh, -c, "rabbitmqctl join_cluster rabbit@db-0.db; rabbitmqctl set_policy all . '{\"ha-mode\": \"all\"}'"]}}}`, "there is one replica", "replicas: 3"},
 	} {

@@ -169,8 +169,7 @@ func (b *baseScenario) heedOperators(stuck *Stuck) {
 		created := func(c Cure) bool {
 			return slices.ContainsFunc(d.Objects, func(o operated.Object) bool { return c.names(o.GetName()) })
 		}
-		administers := func(c Cure) bool { return own && c.does(execs) && c.names(b.fact(set, "adminTool")) }
-		stuck.drop(func(c Cure) bool { return c.does(edits) && !administers(c) && (own || created(c)) })
+		stuck.drop(func(c Cure) bool { return c.does(edits) && (own || created(c)) })
 		if own && d.Operator.OwnsPods && stuck.Object == "StatefulSet "+trace.Name(set.Namespace, set.Name) {
 			stuck.Resource = d.String()
 		}

@@ -146,7 +146,7 @@ func TestAWaitForTheForceDetachEndsByItself(t *testing.T) {
 
 func TestRedisMeetsAddresses(t *testing.T) {
 	require.Contains(t, drilled(t, slots, "all-deleted", 1).Results[1].Stuck[0].Cure[0],
-		"kubectl get pod db-1 db-2 db-3 db-4 db-5 --no-headers -o custom-columns=IP:.status.podIP | xargs -I{} kubectl exec db-0 -- redis-cli CLUSTER MEET {} 6379")
+		"# 1: Send db-0 a CLUSTER MEET with the IP address of each other pod.")
 }
 
 func TestAClaimInsideAnEmptyDirKeepsTheData(t *testing.T) {

@@ -99,7 +99,6 @@ type Facts struct {
 	DiskGone bool   // the pod's data went with its machine
 	Symptom  why.Symptom
 	Detaches bool                         // it ends when a volume is detached by force
-	Withheld bool                         // a cure is left out, because its command needs a container that runs
 	Timer    bool                         // it is known to end by itself
 	Untimed  struct{ Rule, Until string } // without the instants of the run, which mean nothing in a card
 }

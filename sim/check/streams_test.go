@@ -40,7 +40,7 @@ func TestLeaderOfStreams(t *testing.T) {
 	a := found(t, streaming("1", named), "does-not-start")
 	require.Contains(t, a.What, "a majority of the 3 servers in its configuration, but there is 1 pod (fix: replicas: 3, or no cluster")
 	a = found(t, streaming("1", named), "one-replica")
-	require.Contains(t, a.YAML, "replicas: 3    # then nats stream edit --replicas=3")
+	require.Contains(t, a.YAML, "replicas: 3    # then give each stream three replicas")
 	require.Contains(t, a.YAML, "podManagementPolicy: Parallel", "the first would never be Ready")
 	require.Equal(t, "which data has fewer copies", tipsOf(t, streaming("1", named))["one-replica"].Unknown)
 	require.Nil(t, found(t, streaming("3", named), "does-not-start"))

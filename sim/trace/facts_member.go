@@ -125,8 +125,7 @@ type Remedy struct {
 	Note   string  // what it does, or what to check first
 	Loses  bool    // it can lose acknowledged writes
 
-	AtStart  string // if a step starts the process in another way, which kubectl exec cannot: how a person does that
-	Fallback bool   // it is for the case that none of the others helps
+	Fallback bool // it is for the case that none of the others helps
 }
 
 // Action is a remedy as a value. Its runbook makes the text for the user's pods of it.
@@ -147,9 +146,6 @@ type Order struct {
 	Pod, Command string
 	Kubectl      cmdline.Command // what it does if it has no pod
 
-	Statement bool     // it is for the database's own client, and no shell runs it
-	Typed     string   // how a person gives it, if that differs from Command
-	Addresses []string // the pods whose IP addresses take the places of %s in Typed
 }
 
 // String returns what it says, or "" for no trouble.

@@ -57,7 +57,7 @@ func TestMembersAreExplained(t *testing.T) {
 		{"a lock in the API server", "sts/web", setting{process: "patroni", length: "130s", steps: "{at: 60s, stop: kube-apiserver}"},
 			[]string{"cannot renew the leader lock", "# bring the API server back   # tried: web serves"}},
 		{"statements for several pods", "sts/web", setting{process: "sentinel", length: "260s", steps: "{at: 60s, for: 10s, crash: every node}"},
-			[]string{"the addresses have changed", "forget the primary with SENTINEL REMOVE", "# tried: web serves"}},
+			[]string{"the addresses have changed", "forget the primary with SENTINEL REMOVE", "; tried in the simulation: web serves"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			c.setting.class = "-"

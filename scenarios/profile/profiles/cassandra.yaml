@@ -35,7 +35,7 @@ settings:
     source: "docker-library/cassandra: 4.0/Dockerfile"
   peers: {keys: [seeds, seed_provider.parameters.seeds], type: list}
   seedsAreMembers: {type: bool, is: "image == 'official'", source: "apache/cassandra: Gossiper.java, doShadowRound"}
-  moreCopies: {is: "'then ALTER KEYSPACE with replication_factor 3 for each keyspace, and nodetool repair -full: a row with one copy goes down with its member'"}
+  moreCopies: {is: "'then ALTER KEYSPACE with replication_factor 3 for each keyspace, and a full repair: a row with one copy goes down with its member'"}
   haltsWhenFull:
     is: >-
       isSet('disk_failure_policy', 'commit_failure_policy') ? '' :

@@ -232,7 +232,10 @@ pitfalls:
   name: topics
   when: joined && get('process.roles') != 'controller' && get('default.replication.factor') in ['', '1']
   says: a new topic has one copy unless its creator asks for more
-  why: "{{get('min.insync.replicas') in ['', '1'] ? '' : 'With its min.insync.replicas, such a topic refuses every write with acks=all.'}}"
+  why: >-
+    {{get('min.insync.replicas') in ['', '1'] ? '' : (confluent ? before('7.7') : before('3.7')) ?
+    'With its min.insync.replicas, such a topic refuses every write with acks=all.' :
+    'Since Kafka 3.7 such a topic acknowledges writes with that one copy, whatever min.insync.replicas says.'}}
   fix: {default.replication.factor: "{{replicas > 2 ? 3 : 2}}"}
   source: "apache/kafka: ReplicationConfigs.java, REPLICATION_FACTOR_DEFAULT"
   examples:

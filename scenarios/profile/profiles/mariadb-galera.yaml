@@ -33,13 +33,6 @@ settings:
       (galeraAddress.replace('gcomm://', '').split('?')[0] + ',' + get('group_replication_group_seeds', 'loose-group_replication_group_seeds') + ',' +
       variable('CLUSTER_JOIN')).split(',').filter(h, h != '')
   founds: {type: bool, is: "isSet('wsrep-new-cluster') || galeraAddress == 'gcomm://' || 'galera_new_cluster' in args"}
-  coldStart:
-    is: >-
-      'if no member runs, first read grastate.dat on every volume, or run the server with --wsrep-recover where its seqno is -1. ' +
-      'Begin only from the member with the highest position: any other loses writes. ' + (image == 'bitnami' ?
-      'In the chart, set podManagementPolicy: Parallel and, under galera.bootstrap, forceBootstrap, bootstrapFromNode and forceSafeToBootstrap' :
-      'Set safe_to_bootstrap: 1 in its file and start it alone with --wsrep-new-cluster') + '; undo that when the others have joined'
-    source: "bitnami/charts: bitnami/mariadb-galera/README.md, Bootstraping a node other than 0"
   galera: {type: bool, is: "true"}
   looksForOthers:
     type: bool

@@ -49,8 +49,8 @@ settings:
     is: >-
       copies > 1 ? '' : size(replicasOfStreams) > 0 ? 'these files create a stream with one replica (fix: --replicas=' + string(members < 3 ? members : 3) + ')' :
       'a new stream has one copy unless its creator asks for more (fix: num_replicas: 3 in the clients, and ' +
-      (before('2.8') ? 'new streams in place of the existing ones)' : 'nats stream edit --replicas=3)')
-  moreCopies: {is: "'then nats stream edit --replicas=3: a stream with one copy goes down with its member'"}
+      (before('2.8') ? 'new streams in place of the existing ones)' : 'three replicas for each existing stream)')
+  moreCopies: {is: "'then give each stream three replicas: a stream with one copy goes down with its member'"}
 traits:
   lag: {within: 2m1s, says: JetStream syncs its files every 2 minutes unless sync_interval is always (since NATS 2.10)}
   source: "nats-io/nats-server: server/filestore.go, defaultSyncInterval"

@@ -37,7 +37,6 @@ settings:
       'replication is asynchronous, so a replica that starts first may become the primary without them. ' +
       'With synchronous_mode: true, Patroni waits for a member that has them'
     source: "patroni/patroni: docs/replication_modes.rst, Asynchronous mode durability"
-  adminTool: {is: "'patronictl'"}
   dataDir: {keys: [postgresql.data_dir], is: "variable('PGDATA')", source: "patroni/patroni: docs/yaml_configuration.rst"}
   proxies: {type: list, is: "['*pgpool*', '*haproxy*', '*pgcat*']"}
   port: {keys: [postgresql.listen], type: port, default: 5432}

@@ -60,7 +60,7 @@ pitfalls:
     replicas > 2 && shape != 'separate' && get('default_topic_replications', 'redpanda.default_topic_replications') in ['', '1'] &&
     !runs('rpk cluster config') && !fileText('/etc/redpanda/.bootstrap.yaml').matches('default_topic_replications: *[2-9]')
   says: a new topic has one copy unless its creator asks for more
-  hint: rpk cluster config set default_topic_replications 3
+  hint: set the cluster property default_topic_replications to 3
   source: "redpanda-data/redpanda: src/v/config/configuration.cc, default_topic_replications"
   examples:
     fires: [{replicas: 3, args: [redpanda, start, "--seeds=db-0.db:33145"]}]

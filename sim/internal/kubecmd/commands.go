@@ -8,7 +8,6 @@ import (
 
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
-	"statefulsim/sim/trace"
 )
 
 // Objects is what a command is about. Its methods return the commands.
@@ -179,17 +178,4 @@ func (o Objects) Logs(container string) Line {
 func (o Objects) SetImage(container string) Line {
 	name := kindWord(o.Names[0].Kind) + "/" + o.Names[0].Name
 	return Line{{other: &other{verb: "set image", name: name, namespace: o.Namespace, rest: " " + container + "=IMAGE"}}}
-}
-
-// Exec runs a command in the pod of a member. The IP addresses of the other pods take the places of its %s.
-func Exec(member, command string, addresses ...string) Line {
-	namespace, name := trace.SplitName(member)
-	return Line{{other: &other{verb: "exec", name: name, namespace: namespace, inside: command, addresses: addresses}}}
-}
-
-// ExecEach is Exec for a command with one %s, once for each of the other pods.
-func ExecEach(member, command string, addresses ...string) Line {
-	l := Exec(member, command, addresses...)
-	l[0].other.each = true
-	return l
 }

@@ -5,7 +5,6 @@ package kubecmd
 import (
 	"path"
 	"slices"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -33,19 +32,14 @@ type other struct {
 	verb, name, namespace string
 	rest                  string // further arguments
 	into                  string // the file that gets its output
-
-	inside    string   // for exec: what runs in the container, with %s for each address
-	addresses []string // the pods whose IP addresses these are
-	each      bool     // it runs once for each of these
 }
 
-// Shown returns the verb of a command that is not simulated, the name of its object, and for exec the program that it runs.
-func (c Command) Shown() (verb, name, program string) {
+// Shown returns the verb of a command that is not simulated, and the name of its object.
+func (c Command) Shown() (verb, name string) {
 	if c.other == nil {
-		return "", "", ""
+		return "", ""
 	}
-	program, _, _ = strings.Cut(c.other.inside, " ")
-	return c.other.verb, path.Base(c.other.name), program
+	return c.other.verb, path.Base(c.other.name)
 }
 
 // Of returns the line that does one thing.

@@ -33,16 +33,8 @@ func TestKubectlReadsWhatIsPrinted(t *testing.T) {
 }
 
 func TestOnlyWhatHasANamespaceNamesDefault(t *testing.T) {
-	line := Nodes("a").Delete().Then(Named(store.Pod, "shop", "a").Delete(), Named(store.Pod, "default", "a").Delete(Force), Exec("db-0", "ls"))
+	line := Nodes("a").Delete().Then(Named(store.Pod, "shop", "a").Delete(), Named(store.Pod, "default", "a").Delete(Force), Named(store.Pod, "", "db-0").Logs("db"))
 	require.Equal(t, []string{"kubectl delete node a", "kubectl delete pod a -n shop", "kubectl delete pod a --grace-period=0 --force -n default",
-		"kubectl exec db-0 -n default -- ls"}, line.InDefault().Strings())
-	require.Nil(t, line.Actions(), "exec is not simulated")
-}
-
-func TestAddressesAreLookedUpInTheSameCluster(t *testing.T) {
-	const kubectl = "kubectl --context west "
-	require.Equal(t, kubectl+"exec db-0 -n shop -- ping $("+kubectl+"get pod db-1 -n shop -o jsonpath='{.status.podIP}')",
-		Exec("shop/db-0", "ping %s", "db-1").In("west").String())
-	require.Equal(t, kubectl+"get pod db-1 db-2 --no-headers -o custom-columns=IP:.status.podIP | xargs -I{} "+kubectl+"exec db-0 -- ping {}",
-		ExecEach("db-0", "ping %s", "db-1", "db-2").In("west").String())
+		"kubectl logs db-0 -c db -n default"}, line.InDefault().Strings())
+	require.Nil(t, line.Actions(), "logs is not simulated")
 }

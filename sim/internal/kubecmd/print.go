@@ -130,22 +130,7 @@ func jsonPath(steps []string) (path string) {
 }
 
 func (o *other) print(kubectl, inDefault string) string {
-	where := namespaceFlag(o.namespace)
-	call := kubectl + o.verb + " " + o.name + where + o.rest + inDefault
-	switch where += inDefault; {
-	case o.inside == "":
-		return call + flag(o.into != "", "> "+o.into)
-	case o.each:
-		return kubectl + "get pod " + strings.Join(o.addresses, " ") + where + " --no-headers -o custom-columns=IP:.status.podIP | xargs -I{} " +
-			call + " -- " + fmt.Sprintf(o.inside, "{}")
-	case o.addresses == nil:
-		return call + " -- " + o.inside
-	}
-	var lookups []any
-	for _, pod := range o.addresses {
-		lookups = append(lookups, "$("+kubectl+"get pod "+pod+where+" -o jsonpath='{.status.podIP}')")
-	}
-	return call + " -- " + fmt.Sprintf(o.inside, lookups...)
+	return kubectl + o.verb + " " + o.name + namespaceFlag(o.namespace) + o.rest + inDefault + flag(o.into != "", "> "+o.into)
 }
 
 // objects names objects of one kind, with a separator after the kind.

@@ -67,7 +67,6 @@ facts:
   withdrawn: Its images that moved from Docker Hub to quay.io.
   monitorCalled: The word for those servers.
   repairsAtStart: A command in its start script that changes the cluster, and that its model does not play.
-  coldStart: How a person starts the database again while none of its containers runs.
   needsPerson: The command that someone runs in each restarted pod.
   haltsWhenFull: Why it does not resume once its full disk has room.
   restartResumes: A restart ends that.

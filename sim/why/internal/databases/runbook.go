@@ -116,7 +116,7 @@ type filling struct {
 func (f *filling) runbook(id string, book *profile.Runbook) *stuck.Runbook {
 	r := &stuck.Runbook{ID: id, Does: f.words(book.Does), Source: book.Source}
 	if f.unfit == "" && !f.holds(book.When) {
-		f.unfit = "its commands have run only without " + f.words(book.Without)
+		f.unfit = "its commands were not tested with any of these: " + f.words(book.Without)
 	}
 	index := 0
 	for i, tasks := range [][]profile.Task{book.Look, book.Steps, book.Undo} {

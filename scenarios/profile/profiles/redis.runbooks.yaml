@@ -1,5 +1,5 @@
 settings:
-  login: {is: "variableWith('requirepass')"}
+  login: {is: "holder('requirepass')"}
   reached: # the container and its client; -e, since 6.2, makes an error fail the line
     is: >-
       '-c ' + container.name + ' -- ' + (login == '' ? '' : "sh -c 'REDISCLI_AUTH=\"$" + login + "\" exec \"$@\"' - ") +

@@ -1,6 +1,6 @@
 # What the runbooks of Redis need to know of a Sentinel in the same pod.
 settings:
-  login: {is: "variableWith('requirepass')"}
+  login: {is: "holder('requirepass')"}
   reached: # the container and its client; '' in a set-up in which the commands have not run
     is: >-
       image != 'official' || tls || before('6.2') || isSet('requirepass') && login == '' ||
