@@ -108,7 +108,7 @@ func tryKind(t *testing.T, dir, commands string) {
 	says := map[string][]string{
 		"run":   {"reader read an old value", "2 of 2 expectations held; no invariant was broken", "1 distinct trace", "becomes Isolated"},
 		"why":   {"Too few members of db are available: 1 of 3 members answers (2 needed); missing: db-1, db-2", "tried: db serves"},
-		"check": {"survives all 3 failures"},
+		"check": {"survives 2 of 3 failures; 1 is open", "members of db come back with new addresses"},
 	}
 	inModule(t, dir, "go", "build", "-o", "built", "./cmd/sim")
 	for line := range strings.Lines(commands) {
