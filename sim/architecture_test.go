@@ -24,7 +24,7 @@ const module = "statefulsim/"
 
 // mayImport lists the packages of this module that each package may import; "…" stands for any name.
 var mayImport = map[string][]string{
-	"cmd/sim":                 {"sim/capture", "sim/workloads", "sim/whatif/ask", "sim/upgrade", "sim/failures", "sim/reference", "sim/diagnose", "sim/reproduce", "sim/validate", "sim/web", "sim/web/wasm", "sim/serve", "sim/serve/launch", "sim/alerts", "sim/alerts/…", "sim/check/against", "sim/workshop", "sim/workshop/…", "tui/learn", "tui/internal/film", "sim", "sim/check", "sim/engine", "sim/explore", "sim/drill", "sim/report", "sim/report/html", "sim/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/check/origin", "sim/check/repo", "sim/check/survey", "sim/session"},
+	"cmd/sim":                 {"sim/capture", "sim/workloads", "sim/whatif/ask", "sim/upgrade", "sim/failures", "sim/reference", "sim/diagnose", "sim/reproduce", "sim/validate", "sim/web", "sim/web/wasm", "sim/serve", "sim/serve/launch", "sim/serve/search", "sim/alerts", "sim/alerts/…", "sim/check/against", "sim/workshop", "sim/workshop/…", "tui/learn", "tui/internal/film", "sim", "sim/check", "sim/engine", "sim/explore", "sim/drill", "sim/report", "sim/report/html", "sim/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/check/origin", "sim/check/repo", "sim/check/survey", "sim/session"},
 	"tui":                     {"sim/narration", "sim/session", "tui/internal/film", "sim/requests", "sim/story", "sim/why", "scenarios", "scenarios/…", "sim/command", "sim/explain", "sim/trace", "sim/record"},
 	"sim/story":               {"sim/record", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/endpoints", "controller/identity"},
 	"sim/check":               {"sim/limits", "sim/internal/kubecmd", "sim/internal/jobs", "sim/alerts", "sim/alerts/…", "sim/story", "sim/internal/workload", "controller/kubelet", "sim/requests", "sim", "sim/invariants", "sim/trace", "sim/internal/format/junit", "sim/why", "scenarios", "scenarios/…", "controller/condition", "controller/store", "sim/check/rules", "sim/check/software", "sim/cure", "controller/identity", "sim/internal/format/markdown", "sim/internal/format/sarif", "sim/check/origin", "sim/check/internal/reach", "sim/internal/propose", "sim/record"},
@@ -55,7 +55,8 @@ var mayImport = map[string][]string{
 	"sim/web/internal/manual": {"sim/reference", "docs", "sim/check", "sim/validate", "scenarios", "scenarios/parser"},
 	"sim/web/wasm":            {"sim/reproduce", "scenarios/source", "controller/words"},
 	"sim/web/worker":          {"sim", "sim/…", "sim/…/…", "scenarios", "scenarios/…"},
-	"sim/simtest":             {"sim", "sim/engine", "sim/explore", "sim/narration", "sim/serve", "sim/story", "sim/trace", "scenarios", "scenarios/…", "controller/identity", "controller/store"},
+	"sim/serve/search":        {"sim", "sim/serve", "controller/api", "controller/condition", "controller/kinds", "controller/store", "controller/words"},
+	"sim/simtest":             {"sim", "sim/serve/search", "sim/engine", "sim/explore", "sim/narration", "sim/serve", "sim/story", "sim/trace", "scenarios", "scenarios/…", "controller/identity", "controller/store"},
 	"sim/command":             {"controller/identity", "sim", "sim/describe", "sim/trace", "sim/explain", "sim/story", "scenarios", "scenarios/…", "sim/record"},
 	"sim/explain":             {"sim/requests", "sim/record", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
 	"sim/narration":           {"sim/internal/snapshot", "sim/limits", "sim/alerts/verdict", "controller/kro", "sim/record", "sim/internal/workload", "sim/explain", "sim/invariants", "sim/internal/jobs", "sim/requests", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl", "controller/kubelet"},
@@ -68,7 +69,7 @@ var mayImport = map[string][]string{
 	"sim/reproduce":           {"scenarios", "controller/kubectl/cmdline", "scenarios/secret"},
 	"sim/validate":            {"sim", "sim/alerts", "sim/internal/cluster", "scenarios", "scenarios/lang", "scenarios/printer", "controller/words"},
 	"sim/requests":            {"sim/record", "sim/invariants"},
-	"sim/serve/launch":        {"controller/api", "sim", "sim/record", "sim/internal/jobs", "sim/serve", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
+	"sim/serve/launch":        {"sim/serve/search", "controller/api", "sim", "sim/record", "sim/internal/jobs", "sim/serve", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
 	"sim/internal/jobs":       {"sim/record", "sim/trace"},
 	"sim/limits":              {"sim/internal/snapshot", "sim/record", "sim/trace", "scenarios/lang", "scenarios/profile", "scenarios/settings", "scenarios/waits", "controller/store", "controller/words", "controller/identity", "volume", "sim/internal/database/release"},
 	"sim/describe":            {"sim", "sim/explain", "sim/internal/snapshot", "sim/story", "sim/trace", "controller/words", "controller/kubectl", "controller/store", "sim/internal/kubeevents", "sim/record"},

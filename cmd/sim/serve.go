@@ -29,6 +29,7 @@ type serveFlags struct {
 	world         launch.Options
 	speed, listen string
 	tui           bool
+	search        searchFlags
 	journal       launch.Journal
 	bugs          atomic.Int64 // panics in handlers
 }
@@ -52,16 +53,24 @@ file has every write in full, including those of Secrets. Ctrl-C or
 "sim do stop" ends the session. sim then replays the file to check that it gives
 the same trace. A second Ctrl-C skips the replay.
 
-The exit code is 1 if an invariant or an expectation did not hold.`,
+With --search, sim starts the operator whose command follows --, carries out the
+steps, and repeats them with crashes, errors, old caches and drawn changes. It
+prints a story for each way in which that ends otherwise.
+
+The exit code is 1 if an invariant or an expectation did not hold, or the search
+found something.`,
 		Example: `  sim serve
   sim serve my-statefulset.yaml --past 10m
   sim serve primary-crash --speed paused
   sim serve primary-crash --tui
   sim serve --from snapshot.json.gz
-  sim serve --speed 100x --kubeconfig sim.kubeconfig --save today.yaml`,
+  sim serve --speed 100x --kubeconfig sim.kubeconfig --save today.yaml
+  sim serve crd.yaml --search shop.yaml --search "delete my shop" -- ./operator`,
 		ValidArgsFunction: completeScenarios,
 		RunE: func(cmd *cobra.Command, names []string) error {
-			if f.tui {
+			if err := f.search.check(cmd, names); err != nil {
+				return flagError(cmd, err)
+			} else if f.tui {
 				return f.runGuarded(cmd, names)
 			}
 			return f.run(cmd, names)
@@ -78,6 +87,7 @@ The exit code is 1 if an invariant or an expectation did not hold.`,
 	set.BoolVar(&f.world.Unsaved, "no-save", false, "neither save nor replay the session")
 	set.BoolVar(&f.tui, "tui", false, "show the cluster in this terminal, with the panes and menus of sim tui")
 	f.from.flags(set)
+	f.search.flags(set)
 	manifestFlags(set, &f.source.Recursive)
 	choiceFlags(set, &f.source.Choice)
 	set.Lookup("kubernetes").Usage = "serve this Kubernetes `version` instead of the scenario's"
@@ -111,6 +121,9 @@ func (f *serveFlags) check(cmd *cobra.Command) (err error) {
 func (f *serveFlags) run(cmd *cobra.Command, names []string) error {
 	if err := f.check(cmd); err != nil {
 		return flagError(cmd, err)
+	}
+	if f.search.steps != nil {
+		return f.runSearch(cmd, names)
 	}
 	if err := engine.StartAgain(os.Environ()); err != nil {
 		cmd.PrintErrf("warning: the session may not replay exactly: %v\n", err)

@@ -1,7 +1,7 @@
-// Command operator makes a StatefulSet and a Service for each MysqlCluster, and reports in status.ready how many of its pods are Ready. It
-// is the example for package statefulsim/sim/simtest: see README.md.
+// Command operator makes a Secret, a ConfigMap, a Service and a StatefulSet for each MysqlCluster, reports in status.ready how many of its
+// pods are Ready, and deletes its claims with it. It is the example for package statefulsim/sim/simtest: see README.md.
 //
-//	go run . --kubeconfig FILE [--leader-elect=false] [--bug]
+//	go run . --kubeconfig FILE [--leader-elect=false] [--bug] [--flaw NAME]
 package main
 
 import (
@@ -26,6 +26,7 @@ type Operator struct {
 	Renew       time.Duration // how often the leader renews its lease; 0: every two seconds
 	Resync      time.Duration // how often it checks a healthy MysqlCluster without a reason; 0: never
 	Bug         bool          // see watch
+	Flaw        Flaw          // "": none
 }
 
 // Run runs the operator until ctx is cancelled or it loses its lease.
@@ -48,7 +49,7 @@ func (o Operator) Run(ctx context.Context, cfg *rest.Config) error {
 	if err != nil {
 		return err
 	}
-	if err := (&reconciler{Client: manager.GetClient(), Operator: o}).watch(manager); err != nil {
+	if err := (&reconciler{Client: manager.GetClient(), live: manager.GetAPIReader(), Operator: o}).watch(manager); err != nil {
 		return err
 	}
 	return manager.Start(ctx)
@@ -62,6 +63,7 @@ func main() {
 	flags.BoolVar(&o.LeaderElect, "leader-elect", true, "act only while holding the Lease default/mysql-operator")
 	flags.DurationVar(&o.Resync, "resync", 10*time.Minute, "how often to check a healthy MysqlCluster")
 	flags.BoolVar(&o.Bug, "bug", false, "turn on the bug that the tests find")
+	flags.StringVar((*string)(&o.Flaw), "flaw", "", "turn on a flaw that the search finds: crash, error, stale, unseen or change")
 	_ = flags.Parse(os.Args[1:]) // it exits on an error
 
 	// An example must not fall back to ~/.kube/config, which may name a real cluster.

@@ -2,14 +2,19 @@ package main
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/rand"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 )
 
@@ -19,6 +24,7 @@ const poll = 5 * time.Second
 type reconciler struct {
 	client.Client
 	Operator
+	live client.Reader // it has no cache
 }
 
 // watch says which changes cause a reconcile.
@@ -32,17 +38,32 @@ func (r *reconciler) watch(manager ctrl.Manager) error {
 	return b.Complete(r)
 }
 
-// Reconcile brings the Service, the StatefulSet and the status of a MysqlCluster up to date.
+// Reconcile brings the objects and the status of a MysqlCluster up to date.
 func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	db := &MysqlCluster{}
-	if err := r.Get(ctx, req.NamespacedName, db); err != nil || db.DeletionTimestamp != nil {
-		return ctrl.Result{}, client.IgnoreNotFound(err) // the garbage collector deletes what it owned
+	if r.Flaw == FlawStale && r.Get(ctx, req.NamespacedName, db) == nil && db.DeletionTimestamp != nil {
+		return ctrl.Result{}, r.finalize(ctx, db)
 	}
-	service, set := serviceOf(db), setOf(db)
-	if err := r.own(ctx, db, service, func() {}); err != nil {
+	// The cache may still have an earlier MysqlCluster of this name.
+	db = &MysqlCluster{}
+	if err := r.live.Get(ctx, req.NamespacedName, db); err != nil {
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	} else if db.DeletionTimestamp != nil {
+		return ctrl.Result{}, r.finalize(ctx, db)
+	}
+	if controllerutil.AddFinalizer(db, finalizer) {
+		if err := r.Update(ctx, db); err != nil {
+			return ctrl.Result{}, err
+		}
+	}
+	set := setOf(db)
+	if err := r.configure(ctx, db); err != nil {
 		return ctrl.Result{}, err
 	}
-	if err := r.own(ctx, db, set, func() { set.Spec.Replicas = &db.Spec.Size }); err != nil {
+	if err := r.expose(ctx, db); err != nil {
+		return ctrl.Result{}, err
+	}
+	if err := r.scale(ctx, db, set); err != nil {
 		return ctrl.Result{}, err
 	}
 	if err := r.report(ctx, db, set.Status.ReadyReplicas); err != nil {
@@ -54,13 +75,70 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return ctrl.Result{RequeueAfter: r.Resync}, nil
 }
 
+// finalizer keeps a MysqlCluster until its claims are deleted.
+const finalizer = "db.example.com/claims"
+
+// finalize deletes the claims. The garbage collector deletes the rest.
+func (r *reconciler) finalize(ctx context.Context, db *MysqlCluster) error {
+	if err := r.DeleteAllOf(ctx, &corev1.PersistentVolumeClaim{}, client.InNamespace(db.Namespace), client.MatchingLabels(labelsOf(db))); err != nil {
+		return err
+	}
+	controllerutil.RemoveFinalizer(db, finalizer)
+	return client.IgnoreNotFound(r.Update(ctx, db))
+}
+
+// configure creates the Secret and the ConfigMap.
+func (r *reconciler) configure(ctx context.Context, db *MysqlCluster) error {
+	secret := &corev1.Secret{ObjectMeta: metaOf(db), StringData: map[string]string{"password": rand.String(20)}}
+	created, err := r.own(ctx, db, secret, func() {})
+	if err != nil || r.Flaw == FlawCrash && !created {
+		return err
+	}
+	_, err = r.own(ctx, db, &corev1.ConfigMap{ObjectMeta: metaOf(db), Data: map[string]string{"my.cnf": "[mysqld]\n"}}, func() {})
+	return err
+}
+
+// expose brings the Service up to date.
+func (r *reconciler) expose(ctx context.Context, db *MysqlCluster) error {
+	service := serviceOf(db)
+	_, err := r.own(ctx, db, service, func() {
+		if r.Flaw != FlawChange {
+			service.Annotations = nil
+		}
+		for name, value := range db.Spec.Annotations {
+			metav1.SetMetaDataAnnotation(&service.ObjectMeta, name, value)
+		}
+	})
+	return err
+}
+
+// scale brings the StatefulSet up to date.
+func (r *reconciler) scale(ctx context.Context, db *MysqlCluster, set *appsv1.StatefulSet) error {
+	_, err := r.own(ctx, db, set, func() {
+		size := db.Spec.Size
+		if r.Flaw == FlawUnseen {
+			if set.Spec.Replicas != nil && set.Annotations["size"] == fmt.Sprint(size) {
+				return
+			} else if set.Spec.Replicas != nil {
+				size = min(size, *set.Spec.Replicas+1)
+			}
+			metav1.SetMetaDataAnnotation(&set.ObjectMeta, "size", fmt.Sprint(db.Spec.Size))
+		}
+		set.Spec.Replicas = &size
+	})
+	if r.Flaw == FlawError && set.UID == "" && apierrors.IsInternalError(err) {
+		return errors.Join(err, r.Delete(ctx, &corev1.Secret{ObjectMeta: metaOf(db)}))
+	}
+	return err
+}
+
 // own creates an object of db, or reads it and updates what change sets.
-func (r *reconciler) own(ctx context.Context, db *MysqlCluster, object client.Object, change func()) error {
-	_, err := ctrl.CreateOrUpdate(ctx, r.Client, object, func() error {
+func (r *reconciler) own(ctx context.Context, db *MysqlCluster, object client.Object, change func()) (created bool, err error) {
+	did, err := ctrl.CreateOrUpdate(ctx, r.Client, object, func() error {
 		change()
 		return ctrl.SetControllerReference(db, object, scheme)
 	})
-	return err
+	return did == controllerutil.OperationResultCreated, err
 }
 
 // report writes status.ready if it has changed.
@@ -77,9 +155,13 @@ func labelsOf(db *MysqlCluster) map[string]string {
 	return map[string]string{"app.kubernetes.io/name": "mysql", "app.kubernetes.io/instance": db.Name}
 }
 
+func metaOf(db *MysqlCluster) metav1.ObjectMeta {
+	return metav1.ObjectMeta{Namespace: db.Namespace, Name: db.Name, Labels: labelsOf(db)}
+}
+
 func serviceOf(db *MysqlCluster) *corev1.Service {
 	return &corev1.Service{
-		ObjectMeta: metav1.ObjectMeta{Namespace: db.Namespace, Name: db.Name, Labels: labelsOf(db)},
+		ObjectMeta: metaOf(db),
 		Spec: corev1.ServiceSpec{
 			ClusterIP: corev1.ClusterIPNone,
 			Selector:  labelsOf(db),
@@ -103,7 +185,7 @@ func setOf(db *MysqlCluster) *appsv1.StatefulSet {
 		},
 	}
 	return &appsv1.StatefulSet{
-		ObjectMeta: metav1.ObjectMeta{Namespace: db.Namespace, Name: db.Name, Labels: labelsOf(db)},
+		ObjectMeta: metaOf(db),
 		Spec: appsv1.StatefulSetSpec{
 			ServiceName: db.Name,
 			Selector:    &metav1.LabelSelector{MatchLabels: labelsOf(db)},

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"maps"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -14,7 +16,8 @@ type MysqlCluster struct {
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
 	Spec struct {
-		Size int32 `json:"size"`
+		Size        int32             `json:"size"`
+		Annotations map[string]string `json:"annotations,omitempty"`
 	} `json:"spec"`
 	Status struct {
 		Ready int32 `json:"ready"`
@@ -33,6 +36,7 @@ type MysqlClusterList struct {
 func (m *MysqlCluster) DeepCopyObject() runtime.Object {
 	c := *m
 	m.ObjectMeta.DeepCopyInto(&c.ObjectMeta)
+	c.Spec.Annotations = maps.Clone(m.Spec.Annotations)
 	return &c
 }
 

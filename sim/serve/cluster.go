@@ -103,6 +103,7 @@ func (c *cluster) resource(call *call, served sim.Served, req api.Request) error
 	if err != nil {
 		return err
 	}
+	call.tap().admit(t)
 	verb, err := t.Verb(req.Method)
 	if err != nil {
 		return err
@@ -148,7 +149,7 @@ func (c *cluster) reading(call *call, t api.Target) (source, api.State) {
 			return state.Revision >= wanted
 		})
 	}
-	return from, state
+	return from, call.tap().aged(t, state)
 }
 
 // smallBody limits the bodies of Events and of requests to /sim/, in bytes.
@@ -164,7 +165,7 @@ func (c *cluster) write(call *call, served sim.Served, t api.Target, req api.Req
 	}
 	answer, err := c.carryOut(served, t, api.Recordable(req))
 	if err == nil {
-		call.answer(answer, c.live.Time())
+		call.answer(c.tapped(call, Past{View: served.Stored, Revision: served.StoredRevision}, t, answer), c.live.Time())
 	}
 	return err
 }

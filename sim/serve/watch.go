@@ -23,8 +23,9 @@ const (
 type watcher struct {
 	*cluster
 	*api.Watch
-	call *call
-	from source
+	call   *call
+	from   source
+	target api.Target
 
 	taken  int64     // the last resource version that it has looked at
 	sent   int64     // … and the last one up to which the client has everything
@@ -49,7 +50,7 @@ func (c *cluster) watch(call *call, t api.Target, req api.Request) error {
 	if err := call.stream(&c.watches, frames.ContentType()); err != nil {
 		return err
 	}
-	w := &watcher{cluster: c, Watch: frames, call: call, from: from, taken: frames.From, sent: frames.From}
+	w := &watcher{cluster: c, Watch: frames, call: call, from: from, target: t, taken: frames.From, sent: frames.From}
 	for frame := range frames.Initial() {
 		if w.add(frame); w.failed {
 			return nil
@@ -95,8 +96,12 @@ func (w *watcher) run() {
 
 // advance sends the changes that are due, and reports whether the watch goes on.
 func (w *watcher) advance() bool {
+	wasKept := w.passTap(w.call, w.target)
 	served := w.up(w.call)
 	changes, oldest := w.from.changes(w.taken)
+	if wasKept {
+		oldest = served.Revision
+	}
 	if oldest > w.taken {
 		w.add(w.Expired(w.taken, oldest))
 		w.flush()

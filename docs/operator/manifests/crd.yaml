@@ -28,6 +28,7 @@ spec:
               required: [size]
               properties:
                 size: {description: The desired number of pods., type: integer, minimum: 1}
+                annotations: {description: Those of the Service., type: object, additionalProperties: {type: string}}
             status:
               type: object
               properties:

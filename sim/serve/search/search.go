@@ -1,0 +1,145 @@
+package search
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"statefulsim/controller/store"
+	"statefulsim/controller/words"
+	"statefulsim/sim"
+	"statefulsim/sim/serve"
+)
+
+// Stage is a new cluster, in which the operator does not run yet.
+type Stage struct {
+	Live  *sim.Live
+	HTTP  *http.Client // reaches its API server at serve.InProcess
+	Start func(*serve.Tap) error
+	Kill  func()
+	Pass  func(time.Duration) error // lets virtual time pass
+}
+
+// Options describe a search.
+type Options struct {
+	// Open calls play with a new stage, and ends that. It returns play's error. failure is what else went wrong there, such as a panic of the operator.
+	Open     func(seed uint64, play func(Stage) error) (failure string, err error)
+	Seed     uint64
+	Steps    []Step
+	Quiet    time.Duration // for how long nothing changes in a cluster that is at rest; 0: UsualQuiet
+	Changes  int           // how many fields to draw a change for; 0: 32, negative: none
+	Ignore   []string      // fields that may differ: "Service", "ConfigMap:data" or "*:metadata.labels"
+	Only     string        // the ID of the one finding to look for. The last stage that is opened shows it
+	Progress func(kind Kind, left int)
+}
+
+// UsualQuiet outlasts the 30 s that a pod usually gets to end.
+const UsualQuiet = 40 * time.Second
+
+// Result is what a search has found.
+type Result struct {
+	Findings []Finding
+	Runs     int
+	Tried    map[Kind]int
+}
+
+// Finding is the smallest run that shows one cause.
+type Finding struct {
+	ID           string
+	Steps        []Step // those of the workload that it needs, at their places; the others are empty
+	Disturbances []Disturbance
+	Symptoms     []Symptom
+}
+
+type searcher struct {
+	Options
+	Result
+	kinds    []store.Kind      // those that are compared: what the operator writes, and what a StatefulSet makes
+	noise    map[field]bool    // what differs between undisturbed runs
+	restless []Symptom         // what never stops changing in them
+	usual    map[string]*trace // the undisturbed runs, by the steps that they leave out
+	causes   map[string]bool
+}
+
+// errFound ends the search for one finding.
+var errFound = errors.New("found")
+
+// Run searches. With an error, the result has what was found before.
+func Run(o Options) (Result, error) {
+	o.Quiet, o.Changes = cmp.Or(o.Quiet, UsualQuiet), cmp.Or(o.Changes, 32)
+	o.Steps = append([]Step{{Text: "the operator starts"}}, o.Steps...)
+	s := &searcher{Options: o, Result: Result{Tried: map[Kind]int{}}, noise: map[field]bool{}, usual: map[string]*trace{}, causes: map[string]bool{},
+		kinds: []store.Kind{store.StatefulSet, store.PersistentVolumeClaim, store.Pod}}
+	err := s.search()
+	if errors.Is(err, errFound) {
+		err = nil
+	} else if err == nil && o.Only != "" {
+		err = fmt.Errorf("the search has no finding %s: it is mended, or the operator, the workload or the seed has changed", words.Quoted(o.Only))
+	}
+	return s.Result, err
+}
+
+func (s *searcher) search() error {
+	if s.Quiet < 0 {
+		return errors.New("the quiet time cannot be negative")
+	}
+	usual, err := s.learn()
+	if err == nil && len(s.restless) > 0 {
+		err = s.add(Undisturbed, "", Finding{Steps: s.Steps[:s.restless[0].Step+1], Symptoms: s.restless})
+	}
+	for _, kind := range Kinds {
+		if err == nil && (s.Only == "" || strings.HasPrefix(s.Only, string(kind))) {
+			err = s.sweep(s.candidates(kind, usual))
+		}
+	}
+	return err
+}
+
+// otherSeeds is how many more undisturbed runs show what differs by chance.
+const otherSeeds = 3
+
+// learn returns the undisturbed run, and learns from its like what to ignore.
+func (s *searcher) learn() (*trace, error) {
+	usual, err := s.undisturbed(s.Steps)
+	if err != nil {
+		return nil, err
+	}
+	if !slices.ContainsFunc(usual.steps, func(e ending) bool { return len(e.writes) > 0 }) {
+		return nil, errors.New("the operator wrote nothing in the undisturbed run, so there is nothing to disturb: create one of its resources in a step, and look at its log")
+	}
+	for shift := 1; shift <= otherSeeds; shift++ {
+		other := &run{searcher: s, steps: s.Steps, shift: shift}
+		if err := other.mustPlay(); err != nil {
+			return nil, err
+		}
+		for i, e := range other.trace.steps {
+			for _, d := range s.differences(usual.steps[i].state, e.state) {
+				s.noise[field{d.Object.Kind, d.Path}] = true
+			}
+			for key := range e.deleted { // it depends on the seed, so it is no harm
+				usual.steps[i].deleted[key] = true
+			}
+		}
+	}
+	return usual, nil
+}
+
+// undisturbed returns the run of some of the steps.
+func (s *searcher) undisturbed(steps []Step) (*trace, error) {
+	name := ""
+	for _, step := range steps {
+		name += step.Text + "\n"
+	}
+	if s.usual[name] == nil {
+		r := &run{searcher: s, steps: steps}
+		if err := r.mustPlay(); err != nil {
+			return nil, err
+		}
+		s.usual[name] = &r.trace
+	}
+	return s.usual[name], nil
+}

@@ -1,0 +1,145 @@
+package search
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"statefulsim/controller/store"
+	"statefulsim/controller/words"
+)
+
+// mostSymptoms is how many symptoms a finding tells.
+const mostSymptoms = 4
+
+// Lines tells a finding: a headline, the steps, and what is wrong after them.
+func (f Finding) Lines() []string {
+	head := "Even undisturbed"
+	if n := len(f.Disturbances); n > 0 {
+		head = f.tell(f.Disturbances[n-1], f.Symptoms[0].Fresh)
+		head = strings.ToUpper(head[:1]) + head[1:]
+	}
+	lines := []string{fmt.Sprintf("%s: %s, %s.", f.ID, head, f.Symptoms[0].text())}
+	for i, step := range f.Steps {
+		if step.Text != "" && (i > 0 || len(f.Steps) == 1 || slices.ContainsFunc(f.Disturbances, func(d Disturbance) bool { return d.Step == 0 })) {
+			lines = append(lines, fmt.Sprintf("  step %d: %s", i, step.Text))
+		}
+		for _, d := range f.Disturbances {
+			if d.Step == i {
+				lines = append(lines, "    ! "+f.tell(d, f.Symptoms[0].Fresh))
+			}
+		}
+	}
+	for _, s := range f.Symptoms[:min(len(f.Symptoms), mostSymptoms)] {
+		lines = append(lines, "  then "+s.text())
+	}
+	if more := len(f.Symptoms) - mostSymptoms; more > 0 {
+		lines = append(lines, fmt.Sprintf("  and %d more", more))
+	}
+	for i := range lines {
+		lines[i] = words.Printable(lines[i])
+	}
+	return lines
+}
+
+func (f Finding) tell(d Disturbance, forth bool) string {
+	switch d.Kind {
+	case Crash:
+		return "killed after it " + d.Write.text()
+	case Error:
+		return "told of an error although it " + d.Write.text()
+	case Stale:
+		cache, age := "a cache", fmt.Sprintf("the end of step %d", d.Age.Step)
+		if d.OnlyCustom {
+			cache = "a cache of custom resources"
+		}
+		if d.Age.Write.Verb != "" {
+			age = fmt.Sprintf("step %d before it %s", d.Age.Step, d.Age.Write.text())
+		}
+		return "restarted on " + cache + " from " + age
+	case Unseen:
+		if d.Write.Verb == "" {
+			return fmt.Sprintf("away during step %d and back after the next", d.Step)
+		}
+		return "away after it " + d.Write.text() + " and back after the next step"
+	}
+	text := fmt.Sprintf("with spec.%s set to %v", strings.Join(d.Drawn.Path, "."), d.Drawn.Value)
+	if d.Drawn.NoImage {
+		text += " (no such image)"
+	}
+	if !forth {
+		text += " and back"
+	}
+	return text
+}
+
+func (w Write) text() string {
+	did := map[string]string{"create": "created", "update": "updated", "patch": "patched", "delete": "deleted", "deletecollection": "deleted"}[w.Verb]
+	if w.Subresource != "" {
+		did += " the " + w.Subresource + " of"
+	}
+	if did += " " + named(w.Object); w.Nth > 1 {
+		did += fmt.Sprintf(" (%d times)", w.Nth)
+	}
+	return did
+}
+
+func named(key store.Key) string {
+	if key.Name == "" {
+		return "its " + key.Kind.String() + "s"
+	}
+	return "the " + key.Kind.String() + " " + key.Name
+}
+
+func (s Symptom) text() string {
+	other := "undisturbed"
+	if s.Fresh {
+		other = "for a fresh resource"
+	}
+	switch object := named(s.Object); s.What {
+	case Failed:
+		first, _, _ := strings.Cut(s.Got, "\n")
+		return "the run fails: " + first
+	case Deleted:
+		return object + " is deleted"
+	case Restless:
+		if s.Path == "" {
+			return object + " is created and deleted without end"
+		}
+		return s.Path + " of " + object + " never stops changing"
+	case Missing:
+		return object + " is missing"
+	case Extra:
+		return object + " is left over"
+	case Kept:
+		return object + " keeps its old data for a new pod"
+	}
+	return fmt.Sprintf("%s of %s is %s (%s: %s)", s.Path, named(s.Object), s.show(s.Got, s.Want), other, s.show(s.Want, s.Got))
+}
+
+// show returns a value, or for a long one the part in which it differs from another.
+func (s Symptom) show(value, other string) string {
+	const most, lead = 60, 15
+	if value == "" {
+		return "not set"
+	} else if s.Object.Kind == store.Secret && !strings.HasPrefix(s.Path, "metadata.") {
+		return "a secret value"
+	}
+	text, rest, same := []rune(value), []rune(other), 0
+	for same < min(len(text), len(rest)) && text[same] == rest[same] {
+		same++
+	}
+	if len(text) > most && same > lead {
+		text = append([]rune("…"), text[same-lead:]...)
+	}
+	if len(text) > most {
+		text = append(text[:most], '…')
+	}
+	return strings.ReplaceAll(string(text), "\n", `\n`)
+}
+
+// Summary tells what a search has tried.
+func (r Result) Summary() string {
+	return fmt.Sprintf("%s in %s. Tried: %d crashes, %d errors, %d old caches, %d absences, %d drawn changes.", words.Count(len(r.Findings), "finding"),
+		words.Count(r.Runs, "run"), r.Tried[Crash], r.Tried[Error], r.Tried[Stale], r.Tried[Unseen], r.Tried[Change])
+}

@@ -1,0 +1,134 @@
+package simtest
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/client-go/rest"
+
+	"statefulsim/sim/serve"
+	"statefulsim/sim/serve/search"
+)
+
+// FindingVariable is the variable of the environment that makes Search look for one finding, and tell all about it.
+const FindingVariable = "SIMTEST_FINDING"
+
+// SearchOptions adjust a search. The zero value suits most operators.
+type SearchOptions struct {
+	// Quiet is for how long nothing must change until the operator counts as being at rest; 0 means 40 s. Raise it above the longest time
+	// that the operator waits between two parts of one job.
+	Quiet time.Duration
+	// Changes is for how many fields of the resource a change is drawn; 0 means 32, and a negative number none.
+	Changes int
+	// Ignore has kinds ("Job") and beginnings of paths ("MysqlCluster:status.history", "*:metadata.labels") that may differ.
+	Ignore []string
+	// Accept has the IDs of findings that do not fail the test.
+	Accept []string
+}
+
+// Search looks for bugs of the operator, which is the first program that runs. It needs no checks. Each step is a manifest to apply (a file, or
+// YAML of several lines) or a line for Do, and the operator comes to rest after each. Search runs them undisturbed. Then it kills the operator
+// after each write, fails writes that took effect, restarts it on old caches, hides steps from it, and draws changes from the schema of its
+// resource. The test fails with one story for each way in which that ends otherwise.
+//
+// Like Explore, it ends c and gives each run a new cluster.
+func (c *Cluster) Search(steps ...string) {
+	c.t.Helper()
+	c.SearchWith(SearchOptions{}, steps...)
+}
+
+// SearchWith is Search with options.
+func (c *Cluster) SearchWith(o SearchOptions, steps ...string) {
+	c.t.Helper()
+	workload, err := search.ReadSteps(steps)
+	if err != nil {
+		c.t.Fatalf("simtest: %v", err)
+	}
+	first := slices.IndexFunc(c.programs, func(p *Program) bool { return !p.stopped })
+	if first < 0 {
+		c.t.Fatal("simtest: Search needs an operator: start it with Go first")
+	}
+	if c.End(); c.t.Failed() {
+		c.t.FailNow()
+	}
+	s := &stages{like: c, operator: c.programs[first]}
+	c.explored, s.operator.stopped = true, true // the search starts it, and runLike the others
+	only := os.Getenv(FindingVariable)
+	result, err := search.Run(search.Options{Open: s.open, Seed: c.seed, Steps: workload, Quiet: o.Quiet, Changes: o.Changes, Ignore: o.Ignore, Only: only})
+	for _, f := range result.Findings {
+		story := strings.Join(f.Lines(), "\n")
+		switch {
+		case only != "":
+			c.t.Errorf("%s\n%s", story, s.account())
+		case slices.Contains(o.Accept, f.ID):
+			c.t.Logf("accepted: %s", f.Lines()[0])
+		default:
+			c.t.Errorf("%s\n  for its log and scenario: %s=%s %s", story, FindingVariable, f.ID, repetition(c.t.Name(), c.seed))
+		}
+	}
+	if err != nil && only != "" {
+		c.t.Fatalf("simtest: %v", err)
+	} else if err != nil {
+		c.t.Fatalf("simtest: %v\n%s", err, s.account())
+	}
+	c.t.Log(result.Summary())
+}
+
+// stages makes the clusters of a search.
+type stages struct {
+	like     *Cluster
+	operator *Program
+	last     *trial
+}
+
+func (s *stages) open(seed uint64, play func(search.Stage) error) (failure string, err error) {
+	t := &trial{TB: s.like.t}
+	s.last = t
+	t.whole(func() {
+		c := start(t, s.like.scenario, seed, &shaking{})
+		t.cluster = c
+		c.disturbed.Store(true) // an operator may exit when it is cut off
+		c.runLike(s.like)
+		var running *Program
+		err = play(search.Stage{Live: c.world.live, HTTP: &http.Client{Transport: c.Config().Transport},
+			Start: func(tap *serve.Tap) error {
+				running = c.Go(s.operator.name, func(ctx context.Context, cfg *rest.Config) error {
+					cfg.Transport = tapped{cfg.Transport, tap}
+					return s.operator.run(ctx, cfg)
+				})
+				return nil
+			},
+			Kill: func() { running.Kill() },
+			Pass: func(d time.Duration) error {
+				c.Run(d)
+				return nil
+			}})
+	})
+	if t.cluster == nil {
+		return "", fmt.Errorf("a cluster did not start: %s", strings.Join(t.errors, "\n"))
+	}
+	return strings.Join(t.errors, "\n"), err
+}
+
+// account tells what happened in the latest cluster.
+func (s *stages) account() string {
+	if s.last == nil || s.last.cluster == nil {
+		return ""
+	}
+	return strings.Join(append(s.last.errors, s.last.cluster.account()), "\n")
+}
+
+// tapped is the connection of the operator in a search.
+type tapped struct {
+	http.RoundTripper
+	tap *serve.Tap
+}
+
+func (t tapped) RoundTrip(req *http.Request) (*http.Response, error) {
+	return t.RoundTripper.RoundTrip(req.WithContext(t.tap.Context(req.Context())))
+}
