@@ -1,0 +1,85 @@
+package simtest
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/uuid"
+	"github.com/stretchr/testify/require"
+	"k8s.io/client-go/rest"
+)
+
+const secrets = "/api/v1/namespaces/default/secrets"
+
+// halfDone creates a Secret with a random password, and completes it only if it has just created it.
+func halfDone(ctx context.Context, cfg *rest.Config) error {
+	secret := `{"metadata":{"name":"db"},"stringData":{"password":"` + uuid.NewString() + `"%s}}`
+	if _, err := send(ctx, cfg, http.MethodPost, secrets, fmt.Sprintf(secret, "")); err == nil {
+		_, _ = send(ctx, cfg, http.MethodPut, secrets+"/db", fmt.Sprintf(secret, `,"key":"hunter2"`))
+	}
+	<-ctx.Done()
+	return nil
+}
+
+func searchOf(run func(context.Context, *rest.Config) error, o SearchOptions, steps ...string) func(testing.TB) {
+	return func(t testing.TB) {
+		c := Start(t)
+		c.Go("operator", run)
+		c.SearchWith(o, steps...)
+	}
+}
+
+func TestSearchTellsOneStoryForACause(t *testing.T) {
+	said := failure(t, searchOf(halfDone, SearchOptions{}))
+	require.Contains(t, said, "Killed after it created the Secret db, data.key of the Secret db is not set (undisturbed: a secret value).")
+	require.NotContains(t, said, "password", "it differs by chance")
+	require.Equal(t, 1, strings.Count(said, FindingVariable), "an error has the same effect")
+	require.Equal(t, said, failure(t, searchOf(halfDone, SearchOptions{})))
+
+	id := regexp.MustCompile(`crash-\w+`).FindString(said)
+	t.Run("accepted", func(t *testing.T) { searchOf(halfDone, SearchOptions{Accept: []string{id}})(t) })
+	t.Run("ignored", func(t *testing.T) { searchOf(halfDone, SearchOptions{Ignore: []string{"Secret:data.key"}})(t) })
+	t.Run("alone", func(t *testing.T) {
+		t.Setenv(DirVariable, t.TempDir())
+		t.Setenv(FindingVariable, id)
+		said := failure(t, searchOf(halfDone, SearchOptions{}))
+		require.Regexp(t, `sim run \S+ --seed 1$`, said, "the scenario replays")
+		t.Setenv(FindingVariable, "crash-000000")
+		require.Contains(t, failure(t, searchOf(halfDone, SearchOptions{})), "has no finding")
+	})
+}
+
+func TestSearchGoesOnWithAnOperatorThatNeverRests(t *testing.T) {
+	restless := func(ctx context.Context, cfg *rest.Config) error {
+		go halfDone(ctx, cfg)
+		_, _ = send(ctx, cfg, http.MethodPost, configMaps, `{"metadata":{"name":"count"},"data":{"n":"0"}}`)
+		for n := 1; ctx.Err() == nil; n++ {
+			time.Sleep(3 * time.Second)
+			_, _ = send(ctx, cfg, http.MethodPut, configMaps+"/count", fmt.Sprintf(`{"metadata":{"name":"count"},"data":{"n":"%d"}}`, n))
+		}
+		return nil
+	}
+	said := failure(t, searchOf(restless, SearchOptions{}))
+	require.Contains(t, said, "Even undisturbed, data.n of the ConfigMap count never stops changing.")
+	require.Contains(t, said, "Killed after it created the Secret db")
+}
+
+func TestSearchRefusesWhatItCannotRun(t *testing.T) {
+	t.Setenv(DirVariable, t.TempDir())
+	idle := func(ctx context.Context, _ *rest.Config) error { <-ctx.Done(); return nil }
+	for want, test := range map[string]func(testing.TB){
+		"Search needs an operator":      func(t testing.TB) { Start(t).Search() },
+		"the operator wrote nothing":    searchOf(idle, SearchOptions{}),
+		"step 1: open missing.yaml":     searchOf(halfDone, SearchOptions{}, "missing.yaml"),
+		"step 2: an object lacks":       searchOf(halfDone, SearchOptions{}, web, "kind: Secret\n"),
+		"the cluster has no kind Thing": searchOf(halfDone, SearchOptions{}, "apiVersion: example.com/v1\nkind: Thing\nmetadata: {name: a}\n"),
+		"in step 1 (delete pod nobody)": searchOf(halfDone, SearchOptions{}, "delete pod nobody"),
+	} {
+		require.Contains(t, failure(t, test), want)
+	}
+}
