@@ -94,7 +94,7 @@ func (c *watched) sandbox(box *cluster.Sandbox, state PodState) Sandbox {
 
 // Resolve asks the DNS of the first cluster for a full name. It has no addresses if the name does not exist.
 func (l *Live) Resolve(name string) (ips []string, answered bool, err error) {
-	looked := l.look(func(s *session) { ips, answered, err = s.w.clusters[0].Resolve(name) })
+	looked := l.look(func(s *session) { ips, answered, err = s.w.clusters[0].Addresses(name) })
 	return ips, answered, cmp.Or(looked, err)
 }
 

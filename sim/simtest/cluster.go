@@ -38,6 +38,7 @@ type Cluster struct {
 	world    *world
 
 	programs []*Program
+	plays    []*play
 	rules    []*rule
 	shaking  *shaking
 	judged   int // how many violations have been reported
@@ -75,6 +76,9 @@ func start(t testing.TB, s *scenarios.Scenario, seed uint64, faults *shaking) *C
 		t.Fatalf("simtest: %v", err)
 	}
 	c := &Cluster{t: t, scenario: s, seed: seed, world: w, shaking: faults}
+	if w.unguarded != nil {
+		t.Logf("simtest: programs can reach the real network: %v", w.unguarded)
+	}
 	c.disturbed.Store(len(s.Steps) > 0)
 	t.Cleanup(func() {
 		t.Helper()

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"net/http"
+	"net/url"
 	"sync"
 
 	"k8s.io/client-go/rest"
@@ -24,7 +25,15 @@ func (c *Cluster) ConfigOf(cluster string) *rest.Config {
 
 func config(cluster, agent string, to connection) *rest.Config {
 	// Like controller-runtime's own configuration it has no limit on the client's side. That would sleep while discovery holds a mutex.
-	return &rest.Config{Host: serve.ClusterURL(serve.InProcess, cluster), Transport: to, UserAgent: agent, QPS: -1}
+	return &rest.Config{Host: serve.ClusterURL(serve.InProcess, cluster), Transport: to, UserAgent: agent, QPS: -1, Proxy: to.proxy}
+}
+
+// proxy is asked before client-go dials for exec. That keeps HTTP_PROXY out, and a program that has ended.
+func (c connection) proxy(*http.Request) (*url.URL, error) {
+	if c.isCut() {
+		return nil, errCut
+	}
+	return nil, nil
 }
 
 // connection reaches the API server from inside and from outside.

@@ -22,6 +22,9 @@
 // instead of ending the process. So does klog.Fatal. Importing the package sets klog's global logger: lines from inside join the log that a
 // failed test prints.
 //
+// While a cluster runs, package net dials and resolves in the simulated cluster for those inside, and only on loopback for all others.
+// Cluster.Play says what the pods answer.
+//
 // The seed does not decide the order of a program's maps, which is the order in which informers resync and caches list. With several objects
 // of a kind, the same test can therefore give another trace. The scenario that a failed test saves replays in any case.
 package simtest

@@ -13,7 +13,7 @@ import (
 )
 
 // Explore runs test with so many seeds, beginning with the cluster's. It ends c, and gives each run a new cluster with the same options,
-// manifests and running programs. Nothing else that was done to c is repeated.
+// manifests, plays and running programs. Nothing else that was done to c is repeated.
 //
 // If test calls Shake, each seed draws other faults. At the first seed that fails, Explore removes and shortens faults as long as the test still
 // fails. It then runs the smallest case as the real test, and ends that. test must report to the t that it is given.
@@ -82,9 +82,12 @@ func needed(left []scenarios.Step, drawn int) string {
 	return text
 }
 
-// runLike starts the programs that ran in another cluster, and returns c.
+// runLike starts the plays and programs that ran in another cluster, and returns c.
 func (c *Cluster) runLike(other *Cluster) *Cluster {
 	c.t.Helper()
+	for _, p := range other.plays {
+		c.play(p)
+	}
 	for _, p := range other.programs {
 		if !p.stopped {
 			c.Go(p.name, p.run)

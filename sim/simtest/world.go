@@ -22,6 +22,8 @@ type world struct {
 	err   error
 	told  atomic.Bool // somebody has got err
 
+	unguarded error // why package net is not diverted; nil if it is
+
 	now  atomic.Int64 // the virtual time at the end of the latest call
 	idle atomic.Int64 // since when it has had no call, in real Unix nanoseconds; 0 during one
 
@@ -29,6 +31,7 @@ type world struct {
 	live     *sim.Live
 	server   *serve.Server
 	programs []*Program
+	stage    *stage
 	troubled chan struct{} // has an item after a failure
 
 	mu        sync.Mutex
@@ -60,8 +63,11 @@ func newWorld(test string, s *scenarios.Scenario, seed uint64) (*world, error) {
 	if err != nil {
 		return nil, err
 	}
+	undivert, unguarded := divert()
+	w.unguarded = unguarded
 	go func() {
 		rec, err := sim.Hold(context.Background(), s, sim.LiveOptions{Seed: seed}, w.serve)
+		undivert()
 		release()
 		w.finish(rec, explained(err))
 	}()
@@ -77,6 +83,8 @@ func (w *world) finish(rec *sim.Recording, err error) {
 
 // serve carries out calls. The world stands still between them.
 func (w *world) serve(live *sim.Live) {
+	w.stage = newStage(w)
+	defer w.stage.end()
 	w.live, w.troubled = live, make(chan struct{}, 1)
 	w.server = serve.New(live, serve.Options{Bug: func(err error) { w.fail("this is a bug in sim, not in your test: %v", err) }})
 	var c *call

@@ -2,8 +2,8 @@ package cluster
 
 // A program without a pod, such as an operator under test, counts as a neighbour of the control plane.
 
-// Resolve returns the answer that such a program gets from CoreDNS for a full name: see records.
-func (c *Cluster) Resolve(name string) (ips []string, answered bool, err error) {
+// Addresses returns the answer that such a program gets from CoreDNS for a full name: see records.
+func (c *Cluster) Addresses(name string) (ips []string, answered bool, err error) {
 	ips, err, answered = c.records(c.controlPlane, name)
 	return ips, answered, err
 }
