@@ -29,11 +29,11 @@ type Sandbox struct {
 	Birth  int // tells its runs apart
 	Hangs  bool
 	Volume string // the PersistentVolume with its data, or ""
-	State  PodState
+	State  Standing
 }
 
-// PodState is what a pod is to Kubernetes and to its simulated database.
-type PodState struct {
+// Standing is what a pod is to Kubernetes and to its simulated database.
+type Standing struct {
 	Ready       bool
 	Terminating bool
 	Primary     bool   // it is the primary or the leader of its database
@@ -64,18 +64,18 @@ func (l *Live) Sandboxes() (all []Sandbox, down []string, err error) {
 }
 
 // memberStates returns the roles and leaders of the pods that run a database.
-func (c *watched) memberStates() map[store.Key]PodState {
-	all := map[store.Key]PodState{}
+func (c *watched) memberStates() map[store.Key]Standing {
+	all := map[store.Key]Standing{}
 	for _, m := range (facts{c}).Members() {
-		all[store.Key{Kind: store.Pod, Namespace: m.Namespace, Name: m.Pod}] = PodState{Role: m.Role, Leader: m.Leader}
+		all[store.Key{Kind: store.Pod, Namespace: m.Namespace, Name: m.Pod}] = Standing{Role: m.Role, Leader: m.Leader}
 	}
 	for _, p := range (facts{c}).Peers() {
-		all[store.Key{Kind: store.Pod, Namespace: p.Namespace, Name: p.Pod}] = PodState{Role: p.State, Leader: p.Leader, Primary: p.Leader == p.Pod}
+		all[store.Key{Kind: store.Pod, Namespace: p.Namespace, Name: p.Pod}] = Standing{Role: p.State, Leader: p.Leader, Primary: p.Leader == p.Pod}
 	}
 	return all
 }
 
-func (c *watched) sandbox(box *cluster.Sandbox, state PodState) Sandbox {
+func (c *watched) sandbox(box *cluster.Sandbox, state Standing) Sandbox {
 	s := Sandbox{Pod: box.Pod, IP: box.IP(), CutOff: box.CutOff(), State: state}
 	if pod, there := store.Get[*corev1.Pod](c.Store.View(), box.Pod.Namespace, box.Pod.Name); there && pod.UID == box.Pod.UID {
 		s.Pod, s.State.Ready, s.State.Terminating = pod, condition.PodReady(pod), pod.DeletionTimestamp != nil

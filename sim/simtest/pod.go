@@ -25,7 +25,7 @@ import (
 )
 
 // State is what a pod is to Kubernetes and to its simulated database: Ready, Terminating, Primary, Role and Leader.
-type State = sim.PodState
+type State = sim.Standing
 
 // Pod is one run of the main container of a played pod. Its methods are for goroutines inside.
 type Pod struct {
