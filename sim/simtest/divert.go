@@ -96,6 +96,6 @@ func lookupSRV(_ *net.Resolver, _ context.Context, _, _, name string) (string, [
 	return "", nil, noSuchHost(name)
 }
 
-func lookupTexts(_ *net.Resolver, _ context.Context, name string) ([]string, error) {
+func lookupNone[T any](_ *net.Resolver, _ context.Context, name string) ([]T, error) {
 	return nil, noSuchHost(name)
 }

@@ -9,6 +9,7 @@ import (
 	"net"
 	"reflect"
 	"runtime"
+	"strings"
 	"sync"
 	"unsafe"
 
@@ -24,17 +25,15 @@ func divert() (undo func(), err error) {
 		}
 	}()
 	undo = patches.Reset
-	entry := entryOfLookup()
-	if entry == 0 {
-		return undo, errOtherGo()
+	for name, entry := range entries() {
+		patches.ApplyCoreOnlyForPrivateMethod(unsafe.Pointer(&entry), reflect.ValueOf(hidden[name]))
 	}
 	patches.ApplyFunc((*net.Dialer).DialContext, dialContext).
 		ApplyFunc((*net.Resolver).LookupHost, lookupHost).
 		ApplyFunc((*net.Resolver).LookupCNAME, lookupCNAME).
 		ApplyFunc((*net.Resolver).LookupSRV, lookupSRV).
-		ApplyFunc((*net.Resolver).LookupTXT, lookupTexts).
-		ApplyFunc((*net.Resolver).LookupAddr, lookupTexts).
-		ApplyCoreOnlyForPrivateMethod(unsafe.Pointer(&entry), reflect.ValueOf(lookupIPAddr))
+		ApplyFunc((*net.Resolver).LookupTXT, lookupNone[string]).
+		ApplyFunc((*net.Resolver).LookupAddr, lookupNone[string])
 
 	// The originals answer these calls without the network.
 	ctx := context.WithValue(context.Background(), probe{}, true)
@@ -42,23 +41,24 @@ func divert() (undo func(), err error) {
 	_, named := net.DefaultResolver.LookupHost(ctx, "127.0.0.1")
 	_, addressed := net.DefaultResolver.LookupIPAddr(ctx, "127.0.0.1")
 	if !errors.Is(dialled, errDiverted) || !errors.Is(named, errDiverted) || !errors.Is(addressed, errDiverted) {
-		return undo, errOtherGo()
+		return undo, fmt.Errorf("simtest cannot divert package net in this build with %s: use Go 1.26, and -pgo=off", runtime.Version())
 	}
 	return undo, nil
 }
 
-func errOtherGo() error {
-	return fmt.Errorf("simtest cannot divert package net in this build with %s: use Go 1.26, and -pgo=off", runtime.Version())
-}
+// hidden has the functions of net.Resolver that are not exported, and whose exported callers are inlined.
+var hidden = map[string]any{"lookupIPAddr": lookupIPAddr, "goLookupTXT": lookupNone[string], "goLookupMX": lookupNone[*net.MX], "goLookupNS": lookupNone[*net.NS]}
 
-// entryOfLookup returns the address of the function behind all lookups of IP addresses, or 0. It is not exported, and its exported callers are
-// inlined. The linker keeps the functions of a file together.
-var entryOfLookup = sync.OnceValue(func() uintptr {
+// entries returns the addresses of those that the program has. The linker keeps the functions of a file together.
+var entries = sync.OnceValue(func() map[string]uintptr {
+	all := map[string]uintptr{}
 	near := reflect.ValueOf((*net.Resolver).LookupHost).Pointer()
 	for pc := near; pc < near+1<<18; pc += 16 {
-		if f := runtime.FuncForPC(pc); f != nil && f.Entry() == pc && f.Name() == "net.(*Resolver).lookupIPAddr" {
-			return pc
+		if f := runtime.FuncForPC(pc); f != nil && f.Entry() == pc {
+			if name, is := strings.CutPrefix(f.Name(), "net.(*Resolver)."); is && hidden[name] != nil {
+				all[name] = pc
+			}
 		}
 	}
-	return 0
+	return all
 })

@@ -267,6 +267,51 @@ func TestProgramsDoNotReachTheMachine(t *testing.T) {
 	require.EqualValues(t, 2, requests.Load())
 }
 
+// A connection that stayed in the pool would belong to the bubble of the first cluster, and its use would end the process.
+func TestTheDefaultTransportServesOneClusterAfterAnother(t *testing.T) {
+	proxy := http.DefaultTransport.(*http.Transport).Proxy
+	http.DefaultTransport.(*http.Transport).Proxy = nil
+	defer func() { http.DefaultTransport.(*http.Transport).Proxy = proxy }()
+	for _, fault := range []string{"heal all", "crash the node of db-0", "cut db-0", "heal all"} {
+		c := startPlaying(t, counting)
+		got, err := asProgram(c, func(context.Context, *rest.Config) (string, error) {
+			resp, err := http.Get("http://db-0.db:8008")
+			if err != nil {
+				return "", err
+			}
+			defer resp.Body.Close()
+			body, err := io.ReadAll(resp.Body)
+			return string(body), err
+		})
+		require.NoError(t, err)
+		require.Equal(t, "db-0 1", got)
+		c.Do(fault)
+		c.End()
+	}
+}
+
+func TestNoLookupAsksAResolver(t *testing.T) {
+	c := startPlaying(t, counting)
+	// Its Dial is diverted by nothing, and would show a lookup that got through.
+	r := &net.Resolver{PreferGo: true, Dial: func(context.Context, string, string) (net.Conn, error) {
+		t.Error("a resolver was asked")
+		return nil, io.EOF
+	}}
+	var errs [4]error
+	_, err := asProgram(c, func(ctx context.Context, _ *rest.Config) (string, error) {
+		_, errs[0] = r.LookupTXT(ctx, "db")
+		_, errs[1] = r.LookupNS(ctx, "db")
+		_, _, errs[2] = r.LookupSRV(ctx, "", "", "db")
+		_, errs[3] = r.LookupIPAddr(ctx, "db-2.db")
+		_, err := r.LookupHost(ctx, "db")
+		return "", err
+	})
+	require.NoError(t, err)
+	for _, err := range errs {
+		require.ErrorContains(t, err, "no such host")
+	}
+}
+
 func TestExploreCarriesPlaysAndRepeatsThem(t *testing.T) {
 	c := Start(t, played)
 	c.Play("app=db", func(p *Pod) {
