@@ -2,7 +2,6 @@ package simtest
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
@@ -21,6 +20,7 @@ import (
 	"k8s.io/streaming/pkg/httpstream/wsstream"
 
 	"statefulsim/controller/store"
+	"statefulsim/sim/jsonout"
 	"statefulsim/sim/serve"
 )
 
@@ -137,7 +137,7 @@ func (p *Pod) runCommand(answer func(Command) int, cmd Command, streams map[stri
 
 func writeStatus(w io.Writer, status metav1.Status) {
 	status.APIVersion, status.Kind = "v1", "Status"
-	_ = json.NewEncoder(w).Encode(status) // it fails only if the client has left
+	_ = jsonout.Line(w, status) // it fails only if the client has left
 }
 
 // wantedStreams returns the types of the streams that a request asks for. A terminal has no stderr of its own.
