@@ -140,6 +140,7 @@ func (s Symptom) show(value, other string) string {
 
 // Summary tells what a search has tried.
 func (r Result) Summary() string {
-	return fmt.Sprintf("%s in %s. Tried: %d crashes, %d errors, %d old caches, %d absences, %d drawn changes.", words.Count(len(r.Findings), "finding"),
-		words.Count(r.Runs, "run"), r.Tried[Crash], r.Tried[Error], r.Tried[Stale], r.Tried[Unseen], r.Tried[Change])
+	return fmt.Sprintf("%s in %s. Tried: %d %s, %s, %s, %s, %s.", words.Count(len(r.Findings), "finding"), words.Count(r.Runs, "run"),
+		r.Tried[Crash], words.Plural(r.Tried[Crash], "crash", "crashes"), words.Count(r.Tried[Error], "error"),
+		words.Count(r.Tried[Stale], "old cache"), words.Count(r.Tried[Unseen], "absence"), words.Count(r.Tried[Change], "drawn change"))
 }

@@ -51,8 +51,8 @@ func readStep(text string) (step Step, err error) {
 		return step, errors.New("it is empty: give a manifest, or a line such as \"delete mysqlcluster shop\"")
 	case strings.Contains(text, "\n"):
 	case slices.Contains([]string{".yaml", ".yml", ".json"}, path.Ext(text)):
-		step.Text = "apply " + strings.TrimPrefix(strings.TrimPrefix(text, "kubectl "), "apply -f ")
-		if data, err = os.ReadFile(strings.TrimPrefix(step.Text, "apply ")); err != nil {
+		step.Text = "apply " + text
+		if data, err = os.ReadFile(text); err != nil {
 			return step, err
 		}
 	default:
