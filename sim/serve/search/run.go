@@ -199,6 +199,7 @@ func (r *run) playStale(d Disturbance) error {
 		return err
 	}
 	r.tap.Old.Store(nil)
+	r.read(map[move]int{}) // what it repeats while its cache is old ends with that
 	if err := r.rest(); err != nil {
 		return err
 	}

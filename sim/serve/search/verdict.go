@@ -114,6 +114,10 @@ func (r *run) judge(want state, amend func([]Symptom) []Symptom) error {
 			clear(r.gone)
 			return nil
 		}
+		all := slices.Clone(found)
+		found = slices.DeleteFunc(found, func(s Symptom) bool {
+			return s.What != Deleted && slices.Contains(all, Symptom{What: Deleted, Object: s.Object})
+		})
 		if sortSymptoms(found); waited == patience || found[0].What == Deleted {
 			for i := range found {
 				found[i].Step = r.step
