@@ -3,7 +3,6 @@ package simtest
 import (
 	"bytes"
 	"context"
-	cryptorand "crypto/rand"
 	"fmt"
 	"math"
 	"math/rand"
@@ -14,7 +13,6 @@ import (
 	"time"
 
 	"github.com/go-logr/logr/funcr"
-	"github.com/google/uuid"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/klog/v2"
 )
@@ -30,7 +28,6 @@ func init() {
 		}
 		exit(code)
 	}
-	uuid.SetRand(uuidSource{})
 	utilruntime.PanicHandlers = append(utilruntime.PanicHandlers, notePanic)
 	for i, handle := range utilruntime.ErrorHandlers[1:] {
 		utilruntime.ErrorHandlers[1+i] = func(ctx context.Context, err error, message string, pairs ...any) {
@@ -64,18 +61,6 @@ func letSeedsCount() {
 	if first := draw(); first != draw() {
 		os.Setenv("GODEBUG", strings.TrimPrefix(os.Getenv("GODEBUG")+",randseednop=0", ","))
 	}
-}
-
-// uuidSource lets the seed decide the UUIDs that are made inside. One of them is the name under which controller-runtime holds its lease.
-type uuidSource struct{}
-
-func (uuidSource) Read(p []byte) (int, error) {
-	occupant.Lock()
-	defer occupant.Unlock()
-	if occupant.world == nil || !inBubble() {
-		return cryptorand.Read(p)
-	}
-	return occupant.uuids.Read(p)
 }
 
 // notePanic fails the test for a panic that a library has caught, as controller-runtime does with those of Reconcile.

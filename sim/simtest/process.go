@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"encoding/binary"
 	"fmt"
 	randv2 "math/rand/v2"
 	"strings"
@@ -20,7 +19,7 @@ var occupant struct {
 	sync.Mutex
 	test    string
 	world   *world // nil if there is none
-	uuids   *randv2.ChaCha8
+	streams [streams]*randv2.ChaCha8
 	spoiled bool // it never ends
 }
 
@@ -30,15 +29,14 @@ func occupy(test string, w *world, seed uint64) (release func(), err error) {
 		return nil, err
 	}
 	letSeedsCount()
+	letKeysCount()
 	kuberand.Seed(int64(seed))
-	var key [32]byte
-	binary.LittleEndian.PutUint64(key[:], seed)
 	crashes := utilruntime.ReallyCrash
 	utilruntime.ReallyCrash = false
 
 	occupant.Lock()
 	defer occupant.Unlock()
-	occupant.test, occupant.world, occupant.uuids = test, w, randv2.NewChaCha8(key)
+	occupant.test, occupant.world, occupant.streams = test, w, newStreams(seed)
 	return func() {
 		occupant.Lock()
 		defer occupant.Unlock()

@@ -3,6 +3,7 @@ package simtest
 import (
 	"context"
 	"runtime/debug"
+	"runtime/pprof"
 	"sync/atomic"
 	"time"
 
@@ -16,10 +17,10 @@ type Program struct {
 	name    string
 	run     func(context.Context, *rest.Config) error
 	stopped bool // by the test
-	killed  atomic.Bool
 
 	// Only goroutines inside use these.
-	cancel context.CancelFunc
+	latest atomic.Pointer[attempt]
+	retire context.CancelFunc // keeps it from starting again
 	ended  chan struct{}
 }
 
@@ -41,7 +42,7 @@ func (c *Cluster) Go(name string, run func(ctx context.Context, cfg *rest.Config
 	c.programs = append(c.programs, p)
 	c.call(func() error {
 		ctx, cancel := context.WithCancel(klog.NewContext(context.Background(), c.world.logger(name)))
-		p.cancel, p.ended = cancel, make(chan struct{})
+		p.retire, p.ended = cancel, make(chan struct{})
 		c.world.programs = append(c.world.programs, p)
 		go p.live(ctx)
 		return nil
@@ -58,7 +59,7 @@ func (p *Program) live(ctx context.Context) {
 			w.fail("%s panicked: %v\n%s", p.name, value, fromPanic(debug.Stack()))
 		}
 	}()
-	for {
+	for ctx.Err() == nil {
 		err := p.once(ctx)
 		if err == nil || ctx.Err() != nil {
 			return
@@ -78,14 +79,28 @@ func (p *Program) live(ctx context.Context) {
 
 // once runs the program once. What it leaves behind loses its connection, as if its process had ended.
 func (p *Program) once(ctx context.Context) error {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	var exited atomic.Bool
-	defer exited.Store(true)
-	return p.run(ctx, config("", p.name, connection{p.cluster.world, func() bool { return exited.Load() || p.killed.Load() }}))
+	a, ctx := newAttempt(context.WithoutCancel(ctx))
+	p.latest.Store(a)
+	pprof.SetGoroutineLabels(ctx)
+	defer func() {
+		a.cut.Store(true)
+		if !a.ending.Load() {
+			time.AfterFunc(time.Nanosecond, a.end) // by then the bubble has settled
+		}
+	}()
+	return p.run(ctx, config("", p.name, connection{p.cluster.world, a.isCut}))
 }
 
-// Stop cancels the program's context, and lets time pass until it has returned.
+// cancel ends the program for good. It is called inside.
+func (p *Program) cancel() {
+	p.retire()
+	if a := p.latest.Load(); a != nil {
+		a.end()
+	}
+}
+
+// Stop cancels the program's context, and lets time pass until it has returned. A manager of controller-runtime first gets the time to fill its
+// caches.
 func (p *Program) Stop() {
 	p.cluster.t.Helper()
 	p.stopped = true
@@ -101,7 +116,9 @@ func (p *Program) Kill() {
 	p.cluster.t.Helper()
 	p.stopped = true
 	p.cluster.call(func() error {
-		p.killed.Store(true)
+		if a := p.latest.Load(); a != nil {
+			a.cut.Store(true)
+		}
 		p.cancel()
 		return nil
 	})
@@ -109,6 +126,19 @@ func (p *Program) Kill() {
 
 // await waits inside until a cancelled program has returned.
 func (p *Program) await() {
+	if a := p.latest.Load(); a != nil {
+		if a.cut.Load() && a.isUndecided() {
+			return // it is dead, and nothing that it does matters
+		}
+		select {
+		case <-a.decided:
+		case <-p.cluster.world.live.Done():
+			return
+		}
+		if a.left {
+			return
+		}
+	}
 	timer := time.NewTimer(stopWithin)
 	defer timer.Stop()
 	select {
