@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"statefulsim/controller/admission"
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/kubectl"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
@@ -47,6 +48,12 @@ func (c *watched) keepStandard() {
 			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "kube-apiserver-legacy-service-account-token-tracking"},
 			Data:       map[string]string{"since": c.API().Now.UTC().Format(time.DateOnly)},
 		},
+	}
+	if c.Scenario.Endpoints { // the API server writes these itself: pkg/controlplane/reconcilers/lease.go
+		objects = append(objects, &kinds.Other{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Endpoints"},
+			ObjectMeta: metav1.ObjectMeta{Namespace: service.Namespace, Name: service.Name, Labels: map[string]string{discoveryv1.LabelSkipMirror: "true"}},
+			Body: map[string]any{"subsets": []any{map[string]any{"addresses": []any{map[string]any{"ip": api.Addr().String()}},
+				"ports": []any{map[string]any{"name": "https", "port": int64(port), "protocol": string(corev1.ProtocolTCP)}}}}}})
 	}
 	for _, class := range admission.SystemClasses() {
 		objects = append(objects, class)

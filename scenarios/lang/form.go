@@ -33,6 +33,7 @@ var ScenarioForm = Form{"a scenario", []Entry{
 	{"for", "How long it runs in virtual time.", aDuration},
 	{"begins", "The date in the cluster when the run begins; 2000-01-01T00:00:00Z by default.", aText},
 	{"served", "Whether it is for sim serve, or a session of that. It may then name objects that no manifest has, and end before its steps.", aBoolean},
+	{"endpoints", "Whether v1 Endpoints are filled, besides EndpointSlices. sim serve and simtest set it.", aBoolean},
 	{"recovers", "How long after the last fault everything must be healthy again. Without it, that is not checked.", aDuration},
 	{"kubernetes", "The version of Kubernetes, and its feature gates.", either(aVersion, refTo("kubernetes"))},
 	{"vars", "Values that replace ${name} anywhere in the file.", mappingOf(anything)},

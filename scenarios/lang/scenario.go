@@ -34,6 +34,7 @@ type Scenario struct {
 	For        time.Duration // virtual length of the run
 	Begins     time.Time     // the date of the world when the run begins, in whole seconds; zero: 2000-01-01
 	Served     bool          // programs outside use the cluster, so it may name objects that no manifest has, and may end before its steps
+	Endpoints  bool          // v1 Endpoints are filled. Only programs outside read them, and their writes move every later resource version
 	From       *Dump         // the real cluster in whose state the run begins, before Objects are applied; nil: an empty one
 	Kubernetes Kubernetes
 	Cluster    Cluster

@@ -18,7 +18,7 @@ func isSession(given *source.Node, change []string) bool {
 // asSession returns the task as the session ran it: served, on its date, and for at least as long. People take more time than a lesson's run.
 func asSession(task, session *source.Node) *source.Node {
 	for i, k := range session.Keys {
-		if k.Name == "served" || k.Name == "begins" || k.Name == "for" && length(session) > length(task) {
+		if k.Name == "served" || k.Name == "endpoints" || k.Name == "begins" || k.Name == "for" && length(session) > length(task) {
 			task = source.Put(task, k, session.Values[i])
 		}
 	}

@@ -24,6 +24,7 @@ func (r *reader) read(root *source.Node) {
 	s.Name = words.Printable(s.Name)
 	r.readAbout(root)
 	s.Served = r.Bool(root.Get("served"))
+	s.Endpoints = r.Bool(root.Get("endpoints"))
 	r.Session = s.Served
 	r.readFor(root)
 	r.readBegins(root.Get("begins"))

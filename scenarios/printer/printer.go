@@ -110,6 +110,9 @@ func (p *page) about(s *lang.Scenario) {
 	if s.Served {
 		p.Key("served", "true")
 	}
+	if s.Endpoints {
+		p.Key("endpoints", "true")
+	}
 	if s.Recovers > 0 {
 		p.Key("recovers", s.Recovers.String())
 	}

@@ -31,7 +31,7 @@ func (o Options) read(manifests []string) (*scenarios.Scenario, error) {
 		}
 		dir[name], names = &fstest.MapFile{Data: f.Data}, append(names, source.Scalar(name))
 	}
-	text := fmt.Sprintf("%s\nfor: %v\nserved: true\n", o.Scenario, sim.LongestSession) // the user's lines keep their numbers
+	text := fmt.Sprintf("%s\nfor: %v\nserved: true\nendpoints: true\n", o.Scenario, sim.LongestSession) // the user's lines keep their numbers
 	if len(names) > 0 {
 		text += "manifests: [" + strings.Join(names, ", ") + "]\n"
 	}

@@ -134,6 +134,9 @@ func (c *Cluster) addControlPlane() {
 	kcm := c.AddComponent("kube-controller-manager")
 	kcm.Add("statefulset-controller", func() Reconciler { return reconcile.New(setGates(c.Scenario.Kubernetes)) })
 	kcm.Add("endpointslice-controller", func() Reconciler { return endpoints.New() })
+	if c.Scenario.Endpoints {
+		kcm.Add(endpoints.LegacyName, func() Reconciler { return endpoints.NewLegacy(minor(c.Scenario.Kubernetes)) })
+	}
 	kcm.Add("persistentvolume-binder", func() Reconciler { return volumebinding.New(c.Latency, Storage{c}) })
 	kcm.Add("volume-expand-controller", func() Reconciler { return resize.NewExpander() })
 	kcm.Add("attachdetach-controller", func() Reconciler { return attachdetach.New(attachOptions(c.Scenario.Kubernetes)) })

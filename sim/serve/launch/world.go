@@ -36,6 +36,9 @@ type Source struct {
 // Load returns the scenario of a world. The error has type scenarios.Problems if a file is wrong.
 func (s Source) Load() (*scenarios.Scenario, error) {
 	world, err := s.load()
+	if err == nil && !slices.ContainsFunc(world.Steps, isRequest) { // requests name resource versions, which the writes of Endpoints would move
+		world.Endpoints = true
+	}
 	var problems scenarios.Problems
 	if errors.As(err, &problems) {
 		for i := range problems { // the reader of manifests has sim check in mind
@@ -43,6 +46,11 @@ func (s Source) Load() (*scenarios.Scenario, error) {
 		}
 	}
 	return world, err
+}
+
+func isRequest(step scenarios.Step) bool {
+	_, is := step.Do.(scenarios.Request)
+	return is
 }
 
 func (s Source) load() (*scenarios.Scenario, error) {
