@@ -27,6 +27,8 @@ type watcher struct {
 	from   source
 	target api.Target
 
+	message func(frame []byte) bool // sends one event over a WebSocket; nil for a chunked response
+
 	taken  int64     // the last resource version that it has looked at
 	sent   int64     // … and the last one up to which the client has everything
 	held   []delayed // between those two, while the API server is slow
@@ -47,18 +49,29 @@ func (c *cluster) watch(call *call, t api.Target, req api.Request) error {
 		return err
 	}
 	call.warn(t.Warnings())
+	w := &watcher{cluster: c, Watch: frames, call: call, from: from, target: t, taken: frames.From, sent: frames.From}
+	if call.wantsSocket() {
+		return call.overSocket(&c.watches, frames.ContentType(), func(send func([]byte) bool) {
+			w.message = send
+			w.begin()
+		})
+	}
 	if err := call.stream(&c.watches, frames.ContentType()); err != nil {
 		return err
 	}
-	w := &watcher{cluster: c, Watch: frames, call: call, from: from, target: t, taken: frames.From, sent: frames.From}
-	for frame := range frames.Initial() {
+	w.begin()
+	return nil
+}
+
+// begin sends the objects that exist, and then follows the changes.
+func (w *watcher) begin() {
+	for frame := range w.Initial() {
 		if w.add(frame); w.failed {
-			return nil
+			return
 		}
 	}
 	w.flush()
 	w.run()
-	return nil
 }
 
 func (w *watcher) run() {
@@ -142,12 +155,14 @@ func (w *watcher) bookmark() {
 }
 
 func (w *watcher) add(frame []byte) {
-	if w.out = append(w.out, frame...); len(w.out) >= flushAfter {
+	if w.message != nil {
+		w.failed = w.failed || !w.message(frame)
+	} else if w.out = append(w.out, frame...); len(w.out) >= flushAfter {
 		w.flush()
 	}
 }
 
 func (w *watcher) flush() {
-	w.failed = w.failed || !w.call.flush(w.out)
+	w.failed = w.failed || w.message == nil && !w.call.flush(w.out)
 	w.out = nil
 }
