@@ -33,6 +33,9 @@ These commands control the session:
   step 60s     let so much time pass at once
   stop         end the session, and save it
 
+"kubeconfig NAMESPACE/NAME" prints a kubeconfig for a ServiceAccount. A program
+that uses it may do only what the account's roles allow.
+
 Flags of sim do come before the command.`,
 		Example: `  sim do kill mysql-0
   sim do crash node-a-1 for 2m
@@ -58,6 +61,13 @@ Flags of sim do come before the command.`,
 			}
 			client, current, err := launch.Find(server, cmp.Or(kubeconfig, os.Getenv("KUBECONFIG")))
 			if err != nil {
+				return err
+			}
+			if said := strings.Fields(asLine(args)); said[0] == "kubeconfig" {
+				text, err := serve.AccountKubeconfig(client.URL, cmp.Or(cluster, current), strings.Join(said[1:], " "))
+				if err == nil {
+					_, err = cmd.OutOrStdout().Write(text)
+				}
 				return err
 			}
 			return send(cmd.Context(), cmd.OutOrStdout(), client, serve.Line{Text: asLine(args), Cluster: cmp.Or(cluster, current)})

@@ -18,8 +18,9 @@ type call struct {
 	r        *http.Request
 	patience time.Duration // with a client that sends or reads slowly
 	format   api.Format
-	seat     *seats // the one that it holds; may be nil
-	begun    bool   // the response has
+	who      *identity // nil for the administrator
+	seat     *seats    // the one that it holds; may be nil
+	begun    bool      // the response has
 }
 
 // sit gives up the seat that the call has, and takes another.

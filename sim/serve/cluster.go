@@ -75,6 +75,9 @@ func (c *cluster) serve(call *call, path string) error {
 	if r.URL.RawQuery != "" {
 		req.Path += "?" + r.URL.RawQuery
 	}
+	if err := (policy{served.Stored}).admitSender(call, req, discovery.Owns(path)); err != nil {
+		return err
+	}
 	if discovery.Owns(path) {
 		return c.document(call, served.Stored, req)
 	}
@@ -163,8 +166,12 @@ func (c *cluster) write(call *call, served sim.Served, t api.Target, req api.Req
 	if req.Body, err = readBody(call, limit); err != nil {
 		return err
 	}
+	if err := c.authorizeWrite(call.who, served.Stored, t, req); err != nil {
+		return err
+	}
 	answer, err := c.carryOut(served, t, api.Recordable(req))
 	if err == nil {
+		policy{served.Stored}.review(call.who, answer.Object)
 		call.answer(c.tapped(call, Past{View: served.Stored, Revision: served.StoredRevision}, t, answer), c.live.Time())
 	}
 	return err
@@ -172,7 +179,7 @@ func (c *cluster) write(call *call, served sim.Served, t api.Target, req api.Req
 
 // carryOut passes a write to the store that it is for. Dry runs go to the world too, since its admission may take part in them.
 func (c *cluster) carryOut(served sim.Served, t api.Target, req api.Request) (api.Answer, error) {
-	if t.GVK.Group == authorizationv1.GroupName || t.GVK.Kind == "SelfSubjectReview" { // these depend on no object, and k9s asks for many
+	if t.GVK.Group == authorizationv1.GroupName || t.GVK.Kind == "SelfSubjectReview" { // these store nothing, and k9s asks for many
 		return api.Do(store.New().At(c.live.Time(), nil), req), nil
 	}
 	recorded := 0

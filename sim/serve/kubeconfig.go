@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/netip"
+	"strconv"
 	"strings"
 
 	"sigs.k8s.io/yaml"
@@ -27,6 +28,22 @@ func ClusterURL(server, cluster string) string {
 // Kubeconfig returns a kubeconfig with a context for each cluster of the server at an address such as "http://127.0.0.1:6443". The first is the
 // current one.
 func Kubeconfig(server string, clusters []string) []byte {
+	return kubeconfig(server, clusters, "default", "{}")
+}
+
+// AccountKubeconfig returns a kubeconfig for one cluster whose requests are those of a ServiceAccount, given as NAMESPACE/NAME. It names the account
+// twice, for clients that impersonate and for those that send tokens.
+func AccountKubeconfig(server, cluster, account string) ([]byte, error) {
+	user, err := AccountUser(account)
+	if err != nil {
+		return nil, err
+	}
+	namespace, _, _ := strings.Cut(account, "/")
+	return kubeconfig(server, []string{cluster}, strconv.Quote(namespace), fmt.Sprintf("{as: %q, token: %[1]q}", user)), nil
+}
+
+// kubeconfig takes the namespace and the user as YAML.
+func kubeconfig(server string, clusters []string, namespace, user string) []byte {
 	if len(clusters) == 0 {
 		clusters = []string{""}
 	}
@@ -34,10 +51,10 @@ func Kubeconfig(server string, clusters []string) []byte {
 	for _, c := range clusters {
 		name := cmp.Or(c, onlyContext)
 		fmt.Fprintf(&servers, "- name: %q\n  cluster:\n    server: %q\n", name, ClusterURL(server, c))
-		fmt.Fprintf(&contexts, "- name: %q\n  context:\n    cluster: %[1]q\n    namespace: default\n    user: %s\n", name, ownUser)
+		fmt.Fprintf(&contexts, "- name: %q\n  context:\n    cluster: %[1]q\n    namespace: %s\n    user: %s\n", name, namespace, ownUser)
 	}
-	return fmt.Appendf(nil, "apiVersion: v1\nkind: Config\ncurrent-context: %q\nclusters:\n%scontexts:\n%susers:\n- name: %s\n  user: {}\n",
-		cmp.Or(clusters[0], onlyContext), &servers, &contexts, ownUser)
+	return fmt.Appendf(nil, "apiVersion: v1\nkind: Config\ncurrent-context: %q\nclusters:\n%scontexts:\n%susers:\n- name: %s\n  user: %s\n",
+		cmp.Or(clusters[0], onlyContext), &servers, &contexts, ownUser, user)
 }
 
 // ErrNotOurs is the error of ClientOf for a kubeconfig whose current context is not a simulated cluster.
