@@ -15,8 +15,8 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
+	"statefulsim/sim/explore/schedule"
 )
 
 // Options configure a search.
@@ -30,13 +30,7 @@ type Options struct {
 }
 
 // Usual returns the default kinds of faults: all that a correct system survives.
-func Usual() []string {
-	return []string{"kill", "oomKill", "crashLoop", "hang", "slowStart", "failProbe", "slowProbe", "evict", "crash", "reboot", "restartKubelet",
-		"partition", "hold", "degrade", "dns", "disk", "storage", "stop", "slow", "stale", "transferLeadership", kubectlSteps}
-}
-
-// kubectlSteps stands for kubectl commands: deletions, scaling, rollouts and drains.
-const kubectlSteps = "kubectl"
+func Usual() []string { return schedule.Usual() }
 
 // Verdicts of a seed.
 const (
@@ -68,7 +62,7 @@ type Result struct {
 
 // Search draws and runs the seeds of one scenario.
 type Search struct {
-	generator *generator
+	generator *schedule.Generator
 	options   Options
 }
 
@@ -82,43 +76,21 @@ func New(base *scenarios.Scenario, o Options) (*Search, error) {
 	if o.Configuration && base.From != nil {
 		return nil, errors.New("--configuration draws other nodes and replicas, but a real cluster has its own: remove the flag")
 	}
-	if len(o.Faults) == 0 {
-		o.Faults = Usual()
-	}
-	if err := drawable(o.Faults); err != nil {
+	generator, err := schedule.New(base, o.Faults, o.Pods...)
+	if err != nil {
 		return nil, err
 	}
-	generator, err := newGenerator(applied(base), o.Faults, o.Pods...)
-	switch {
-	case err != nil:
-		return nil, err
-	case !generator.hasTargets() && len(generator.targets["pods"]) > 0:
-		return nil, fmt.Errorf("%s needs a StatefulSet that runs raft, and there is none: name other faults too", words.Quoted(o.Faults[0]))
-	case !generator.hasTargets():
-		return nil, fmt.Errorf("there are no targets: the manifests of scenario %s have no StatefulSet with pods", base.Name)
-	}
-	if err := checkAlerts(base, generator.calm(), o.AlertsMust); err != nil {
+	if err := checkAlerts(base, generator.Calm(), o.AlertsMust); err != nil {
 		return nil, err
 	}
 	return &Search{generator, o}, nil
 }
 
-// drawable returns an error if any of these faults cannot be drawn.
-func drawable(faults []string) error {
-	known := lang.Drawable()
-	for _, fault := range faults {
-		if !slices.Contains(known, fault) {
-			return fmt.Errorf("%s is not a fault that the search can inject: %s", words.Quoted(fault), words.DidYouMean(fault, known))
-		}
-	}
-	return nil
-}
-
 // Draw returns the scenario of a seed.
 func (s *Search) Draw(seed uint64) *scenarios.Scenario {
-	drawn := s.generator.draw(seed)
+	drawn := s.generator.Draw(seed)
 	if s.options.Configuration {
-		inEachCluster(drawn, func(c *scenarios.Scenario) { configure(c, seed) })
+		schedule.Configure(drawn, seed)
 	}
 	return drawn
 }

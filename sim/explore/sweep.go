@@ -14,6 +14,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
+	"statefulsim/sim/explore/schedule"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
 )
@@ -163,7 +164,7 @@ func leaderless(rec *sim.Recording) bool {
 // scenario returns the base with an additional step, which must recover.
 func (s *Sweep) scenario(step *scenarios.Step) *scenarios.Scenario {
 	c := *s.base
-	c.Recovers, c.For = patience, s.base.For+patience
+	c.Recovers, c.For = schedule.Patience, s.base.For+schedule.Patience
 	c.Expect = slices.DeleteFunc(slices.Clone(c.Expect), func(e scenarios.Expectation) bool {
 		return e.Mode != scenarios.Always && e.Mode != scenarios.Never
 	})

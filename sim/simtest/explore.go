@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/explore"
+	"statefulsim/sim/explore/schedule"
 )
 
 // Explore runs test with so many seeds, beginning with the cluster's. It ends c, and gives each run a new cluster with the same options,
@@ -46,7 +46,7 @@ func (c *Cluster) showSmallest(seed uint64, drawn []scenarios.Step, failed *tria
 	faults := &shaking{} // Shake draws again if it drew nothing, since its refusal may be the failure
 	if len(drawn) > 0 {
 		faults.given = true
-		faults.steps = explore.Shrink(&scenarios.Scenario{Steps: drawn}, func(s *scenarios.Scenario) bool {
+		faults.steps = schedule.Shrink(&scenarios.Scenario{Steps: drawn}, func(s *scenarios.Scenario) bool {
 			smaller := c.try(seed, &shaking{steps: s.Steps, given: true}, test)
 			if smaller.Failed() {
 				failed = smaller

@@ -12,12 +12,12 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/sim/explore"
+	"statefulsim/sim/explore/schedule"
 )
 
 // shaking has the faults of a cluster's Shake.
 type shaking struct {
-	steps []scenarios.Step // as package explore draws them
+	steps []scenarios.Step // as package schedule draws them
 	given bool             // Explore has chosen them
 	begun bool
 }
@@ -69,9 +69,9 @@ func (c *Cluster) draw(kinds []string) error {
 	if len(present.Objects)+len(pods) == 0 {
 		return errors.New("Shake has no targets, since no StatefulSet or Deployment has pods: wait for them with Eventually, or cause faults with Do")
 	}
-	search, err := explore.New(&present, explore.Options{Faults: kinds, Pods: pods})
+	generator, err := schedule.New(&present, kinds, pods...)
 	if err == nil {
-		c.shaking.steps = search.Draw(c.seed).Steps
+		c.shaking.steps = generator.Draw(c.seed).Steps
 	}
 	return err
 }

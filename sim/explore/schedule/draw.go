@@ -1,4 +1,4 @@
-package explore
+package schedule
 
 import (
 	"fmt"
@@ -17,33 +17,33 @@ import (
 	"statefulsim/sim/engine"
 )
 
-// The bounds of random schedules. A healed world must recover within patience, which is longer than the slowest timers of Kubernetes: six
+// The bounds of random schedules. A healed world must recover within Patience, which is longer than the slowest timers of Kubernetes: six
 // minutes until a volume is force-detached, and five for evictions and back-offs.
 const (
 	mostSteps   = 6
 	longestGap  = 20 * time.Second
 	longestLast = time.Minute
-	patience    = 15 * time.Minute
+	Patience    = 15 * time.Minute
 	horizon     = 45 * time.Minute
 )
 
-// generator draws schedules of faults for a scenario. It has the possible targets.
-type generator struct {
+// Generator draws schedules of faults for a scenario. It has the possible targets.
+type Generator struct {
 	base    *scenarios.Scenario
 	settled *scenarios.Expr
 	kinds   []scenarios.ActionKind
 	targets map[string][]string // by type of field
 	choices []command           // the possible kubectl commands
-	left    []string            // expectations that speak of the scenario's own steps: see Rehearse
+	left    []string            // expectations that speak of the scenario's own steps: see Leave
 
-	clusters []*generator // in a scenario with several: of those with pods
-	whole    *generator   // … and of whole clusters and links; nil if no such fault is wanted
+	clusters []*Generator // in a scenario with several: of those with pods
+	whole    *Generator   // … and of whole clusters and links; nil if no such fault is wanted
 }
 
 // settled is the condition that starts a schedule of faults: all pods are ready.
 const settled = "sets.all(s, s.readyReplicas == s.replicas)"
 
-func newGenerator(base *scenarios.Scenario, faults []string, pods ...string) (*generator, error) {
+func newGenerator(base *scenarios.Scenario, faults []string, pods ...string) (*Generator, error) {
 	several, text := len(base.Clusters) > 1, settled
 	if several {
 		text = settledEverywhere
@@ -60,8 +60,8 @@ func newGenerator(base *scenarios.Scenario, faults []string, pods ...string) (*g
 }
 
 // clusterGenerator returns the generator for the cluster that a scenario shows. pods are targets besides those of its StatefulSets.
-func clusterGenerator(base *scenarios.Scenario, settled *scenarios.Expr, faults []string, pods ...string) *generator {
-	g := &generator{base: base, settled: settled, targets: map[string][]string{}}
+func clusterGenerator(base *scenarios.Scenario, settled *scenarios.Expr, faults []string, pods ...string) *Generator {
+	g := &Generator{base: base, settled: settled, targets: map[string][]string{}}
 	for _, kind := range scenarios.Actions() {
 		if slices.Contains(faults, kind.Key) && (kind.Key != "timers" || len(g.groups()) > 0) {
 			g.kinds = append(g.kinds, kind)
@@ -75,7 +75,7 @@ func clusterGenerator(base *scenarios.Scenario, settled *scenarios.Expr, faults 
 }
 
 // collectTargets collects the valid targets for the fields of faults in this scenario.
-func (g *generator) collectTargets(pods []string) {
+func (g *Generator) collectTargets(pods []string) {
 	var machines, places []string
 	for set := range lang.Initial[*appsv1.StatefulSet](g.base) {
 		name := within(g.base, set) + set.Name
@@ -114,7 +114,7 @@ func within(s *scenarios.Scenario, set *appsv1.StatefulSet) string {
 }
 
 // zones returns the zones of the cluster.
-func (g *generator) zones() (names []string) {
+func (g *Generator) zones() (names []string) {
 	for _, n := range g.base.Cluster.Nodes {
 		if !slices.Contains(names, n.Zone) {
 			names = append(names, n.Zone)
@@ -124,7 +124,7 @@ func (g *generator) zones() (names []string) {
 }
 
 // groups returns the sets whose pods run raft.
-func (g *generator) groups() (sets []string) {
+func (g *Generator) groups() (sets []string) {
 	for set := range lang.Initial[*appsv1.StatefulSet](g.base) {
 		if g.base.Runs.Of(set).Kind == scenarios.Raft {
 			sets = append(sets, within(g.base, set)+set.Name)
@@ -133,11 +133,11 @@ func (g *generator) groups() (sets []string) {
 	return sets
 }
 
-// draw returns the scenario of a seed: the base without its steps and the expectations on them, plus a schedule of faults that are all
+// Draw returns the scenario of a seed: the base without its steps and the expectations on them, plus a schedule of faults that are all
 // healed, after which the world must recover.
-func (g *generator) draw(seed uint64) *scenarios.Scenario {
+func (g *Generator) Draw(seed uint64) *scenarios.Scenario {
 	dice := &drawer{engine.NewDice(seed)}
-	drawn := g.calm()
+	drawn := g.Calm()
 	after, taken := time.Duration(0), false
 	for i := range 1 + dice.below("steps", mostSteps) {
 		if taken && !g.harmsOtherwise() {
@@ -177,7 +177,7 @@ func unhurried(runs map[string]scenarios.Process) map[string]scenarios.Process {
 // If the pods of a database are Ready only with a majority, and its set is OrderedReady, it may not recover after it loses several pods at
 // once: the first pod does not become Ready without the others, and those are not created before it is. This is a well-known mistake in the
 // manifest, not a bug to find.
-func (g *generator) step(dice *drawer, taken bool) scenarios.Step {
+func (g *Generator) step(dice *drawer, taken bool) scenarios.Step {
 	step := scenarios.Step{When: g.settled, Optional: true}
 	possible := slices.DeleteFunc(slices.Clone(forms), func(form string) bool {
 		return !slices.ContainsFunc(g.choices, func(c command) bool { return c.form == form })
@@ -200,9 +200,9 @@ func (g *generator) step(dice *drawer, taken bool) scenarios.Step {
 }
 
 // harmsOtherwise reports whether any fault can be drawn that removes no pods.
-func (g *generator) harmsOtherwise() bool {
+func (g *Generator) harmsOtherwise() bool {
 	return slices.ContainsFunc(g.kinds, func(k scenarios.ActionKind) bool { return k.Key != "evict" }) &&
-		!slices.ContainsFunc(g.clusters, func(own *generator) bool { return !own.harmsOtherwise() })
+		!slices.ContainsFunc(g.clusters, func(own *Generator) bool { return !own.harmsOtherwise() })
 }
 
 // takesPods reports whether an action removes pods, so that they must be recreated.
@@ -213,12 +213,12 @@ func takesPods(do scenarios.Action) bool {
 }
 
 // named returns the pods that a command can name.
-func (g *generator) named() []string {
+func (g *Generator) named() []string {
 	return slices.DeleteFunc(slices.Clone(g.targets["pods"]), func(t string) bool { return strings.Contains(t, " ") })
 }
 
 // action draws the fields of an action: all required ones, and each optional one with a probability of one half.
-func (g *generator) action(dice *drawer, kind scenarios.ActionKind) scenarios.Action {
+func (g *Generator) action(dice *drawer, kind scenarios.ActionKind) scenarios.Action {
 	for {
 		values := map[string]string{}
 		for _, f := range kind.Fields {
@@ -233,7 +233,7 @@ func (g *generator) action(dice *drawer, kind scenarios.ActionKind) scenarios.Ac
 }
 
 // field draws the value of a field as text.
-func (g *generator) field(dice *drawer, key string, f scenarios.Field) string {
+func (g *Generator) field(dice *drawer, key string, f scenarios.Field) string {
 	switch f.Type {
 	case "pods", "machines", "places":
 		return dice.oneOf("target", g.targets[f.Type])

@@ -1,4 +1,4 @@
-package explore
+package schedule
 
 import (
 	"fmt"
@@ -13,7 +13,12 @@ import (
 	"statefulsim/sim/engine"
 )
 
-// configure draws the configuration of the world: the replicas and the pod management policy of each set, the nodes per zone, and the
+// Configure draws the configuration of each cluster of a scenario.
+func Configure(s *scenarios.Scenario, seed uint64) {
+	inEachCluster(s, func(c *scenarios.Scenario) { configure(c, seed) })
+}
+
+// configure draws the configuration of one cluster: the replicas and the pod management policy of each set, the nodes per zone, and the
 // latencies.
 func configure(s *scenarios.Scenario, seed uint64) {
 	dice := &drawer{engine.NewDice(seed)}

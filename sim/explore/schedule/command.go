@@ -1,4 +1,4 @@
-package explore
+package schedule
 
 import (
 	"fmt"
@@ -49,7 +49,7 @@ func forKubectl(name string) string {
 }
 
 // command draws a command of a form.
-func (g *generator) command(dice *drawer, form string) command {
+func (g *Generator) command(dice *drawer, form string) command {
 	var all []command
 	for _, c := range g.choices {
 		if c.form == form {
@@ -72,7 +72,7 @@ const untilUndone = 20 * time.Second
 
 // undoing returns steps that undo commands after all other steps are over, when no fault can prevent it. The first step that each follows is
 // the one that it undoes.
-func (g *generator) undoing(steps []scenarios.Step) (undo []scenarios.Step) {
+func (g *Generator) undoing(steps []scenarios.Step) (undo []scenarios.Step) {
 	for _, step := range steps {
 		line, is := step.Do.(scenarios.Kubectl)
 		if !is {

@@ -1,4 +1,4 @@
-package explore
+package schedule
 
 import (
 	"slices"
@@ -15,7 +15,7 @@ const settledEverywhere = "clusters.all(c, c." + settled + ")"
 const wholeShare = 3
 
 // addClusters gives the generator of a scenario with several clusters one generator for each cluster with pods, and one for whole clusters and links.
-func (g *generator) addClusters(faults []string) {
+func (g *Generator) addClusters(faults []string) {
 	var whole []string
 	for _, name := range g.base.ClusterNames() {
 		if own := clusterGenerator(g.base.In(name), g.settled, faults); own.canDraw() {
@@ -29,7 +29,7 @@ func (g *generator) addClusters(faults []string) {
 	if len(kinds) == 0 {
 		return
 	}
-	g.whole = &generator{base: g.base, settled: g.settled, kinds: kinds, targets: map[string][]string{"machines": whole, "places": append(slices.Clone(whole), "everything else")}}
+	g.whole = &Generator{base: g.base, settled: g.settled, kinds: kinds, targets: map[string][]string{"machines": whole, "places": append(slices.Clone(whole), "everything else")}}
 	for i := range g.base.Clusters {
 		region := scenarios.Target{Kind: lang.TargetRegion, Name: g.base.Clusters[i].Region}
 		if text := "region " + region.Name; len(g.base.ClustersOf(region)) > 1 && !slices.Contains(g.whole.targets["machines"], text) {
@@ -39,17 +39,17 @@ func (g *generator) addClusters(faults []string) {
 }
 
 // hasTargets reports whether there is anything to draw faults for.
-func (g *generator) hasTargets() bool {
+func (g *Generator) hasTargets() bool {
 	return g.canDraw() || len(g.clusters) > 0 || g.whole != nil
 }
 
 // canDraw reports whether a cluster has pods, and one of the wanted faults is possible in it.
-func (g *generator) canDraw() bool {
+func (g *Generator) canDraw() bool {
 	return len(g.targets["pods"]) > 0 && len(g.kinds)+len(g.choices) > 0
 }
 
 // anywhere draws a step. In a scenario with several clusters it first draws where the step is done.
-func (g *generator) anywhere(dice *drawer, taken bool) scenarios.Step {
+func (g *Generator) anywhere(dice *drawer, taken bool) scenarios.Step {
 	switch {
 	case len(g.base.Clusters) < 2:
 		return g.step(dice, taken)
@@ -65,7 +65,7 @@ func (g *generator) anywhere(dice *drawer, taken bool) scenarios.Step {
 }
 
 // wholeStep draws a fault of a whole cluster or region, of a link, or of all links of a cluster.
-func (g *generator) wholeStep(dice *drawer) scenarios.Step {
+func (g *Generator) wholeStep(dice *drawer) scenarios.Step {
 	for {
 		step := g.step(dice, false)
 		sides := slices.DeleteFunc(lang.Targets(step.Do), func(t scenarios.Target) bool { return t.Kind == "" })
@@ -77,16 +77,16 @@ func (g *generator) wholeStep(dice *drawer) scenarios.Step {
 }
 
 // each returns the generators of the clusters that have pods, or g itself in a scenario with one cluster.
-func (g *generator) each() []*generator {
+func (g *Generator) each() []*Generator {
 	if len(g.base.Clusters) < 2 {
-		return []*generator{g}
+		return []*Generator{g}
 	}
 	return g.clusters
 }
 
 // in returns the generator of a cluster, or g for "".
-func (g *generator) in(cluster string) *generator {
-	if at := slices.IndexFunc(g.clusters, func(own *generator) bool { return own.base.Here == cluster }); at >= 0 {
+func (g *Generator) in(cluster string) *Generator {
+	if at := slices.IndexFunc(g.clusters, func(own *Generator) bool { return own.base.Here == cluster }); at >= 0 {
 		return g.clusters[at]
 	}
 	return g
