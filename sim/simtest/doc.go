@@ -22,6 +22,9 @@
 // instead of ending the process. So does klog.Fatal. Importing the package sets klog's global logger: lines from inside join the log that a
 // failed test prints.
 //
+// Inside, the seed decides crypto/rand too. For that, importing the package wraps crypto/rand.Reader, and starting a cluster adds
+// cryptocustomrand=1 to GODEBUG. The seed does not decide math/rand/v2 or the name of the host.
+//
 // While a cluster runs, package net dials and resolves in the simulated cluster for those inside, and only on loopback for all others.
 // Cluster.Play says what the pods answer.
 //
