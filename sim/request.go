@@ -33,9 +33,10 @@ func (c *watched) request(a scenarios.Request, step string) (answer api.Answer) 
 			return
 		}
 		before := client.View()
-		answer = api.Do(client, api.Request{Method: a.Verb, Path: a.Path, Agent: a.As, Type: cmp.Or(a.Type, "application/json"), Body: []byte(a.Body)})
+		req := api.Request{Method: a.Verb, Path: a.Path, Agent: a.As, Type: cmp.Or(a.Type, "application/json"), Body: []byte(a.Body)}
+		answer = api.Do(client, req)
 		c.Operate(before)
-		if a.Verb == http.MethodDelete || a.DryRun() {
+		if a.Verb == http.MethodDelete || a.DryRun() || req.IsWatched() { // its operator may well run, as a client
 			return
 		}
 		if warning := c.takeNote(answer, before); warning != "" {

@@ -28,6 +28,7 @@ type serveFlags struct {
 	from          fromFlags
 	world         launch.Options
 	speed, listen string
+	webhooks      []string
 	tui           bool
 	search        searchFlags
 	journal       launch.Journal
@@ -86,6 +87,7 @@ found something.`,
 	set.StringVar(&f.journal.Name, "save", "", "save the session to this new `file` (default NAME-session.yaml)")
 	set.BoolVar(&f.world.Unsaved, "no-save", false, "neither save nor replay the session")
 	set.BoolVar(&f.tui, "tui", false, "show the cluster in this terminal, with the panes and menus of sim tui")
+	set.StringArrayVar(&f.webhooks, "webhook", nil, "call the webhooks of a Service at a port of 127.0.0.1: `NAMESPACE/SERVICE=PORT`; may be repeated")
 	f.from.flags(set)
 	f.search.flags(set)
 	manifestFlags(set, &f.source.Recursive)
@@ -99,6 +101,11 @@ found something.`,
 func (f *serveFlags) check(cmd *cobra.Command) (err error) {
 	if f.world.Speed, err = serve.ParseSpeed(f.speed); err != nil {
 		return err
+	}
+	for _, text := range f.webhooks {
+		if err := f.world.Webhooks.Map(text); err != nil {
+			return fmt.Errorf("--webhook: %w", err)
+		}
 	}
 	f.world.Paused = f.world.Speed == 0
 	switch {

@@ -59,6 +59,8 @@ func (w *writing) do() (_ Answer, err error) {
 	switch {
 	case err != nil:
 		return Answer{}, err
+	case w.req.isAdmitted() && (verb == "create" || verb == "update" || verb == "patch"):
+		return w.admitted()
 	case verb == "create":
 		return w.post()
 	case verb == "update":

@@ -26,21 +26,32 @@ func (w *writing) post() (Answer, error) {
 	if err == nil {
 		err = w.checkNamespace(obj)
 	}
-	switch {
-	case err != nil:
+	if err != nil {
 		return Answer{}, err
+	}
+	return w.posted(obj)
+}
+
+// posted carries out a POST whose body is decoded.
+func (w *writing) posted(obj store.Object) (Answer, error) {
+	binds := w.Subresource == "binding" || w.GVK == corev1.SchemeGroupVersion.WithKind("Binding")
+	switch {
+	case w.proposes() && (binds || w.Subresource != ""):
+		return w.proposal(http.StatusCreated, obj)
 	case w.reviews():
 		return answered(http.StatusCreated, obj, w.review(obj))
 	case w.Subresource == "eviction":
 		return w.evict(obj)
-	case w.Subresource == "binding" || w.GVK == corev1.SchemeGroupVersion.WithKind("Binding"):
+	case binds:
 		return w.bind(obj.(*corev1.Binding))
 	}
 	w.dropDuplicateOwners(obj)
 	obj.SetUID("")
 	obj.SetDeletionTimestamp(nil)
 	obj.SetDeletionGracePeriodSeconds(nil)
-	obj.SetManagedFields(w.fields().Update(w.empty(), obj))
+	if !w.req.isAdmitted() {
+		obj.SetManagedFields(w.fields().Update(w.empty(), obj))
+	}
 	return w.create(obj)
 }
 
@@ -50,6 +61,9 @@ func (w *writing) create(obj store.Object) (Answer, error) {
 		return Answer{}, apierrors.NewNotFound(store.Namespace.GroupResource(), w.Namespace) // Events may have a store of their own
 	}
 	obj.SetSelfLink("")
+	if w.proposes() {
+		return w.proposal(http.StatusCreated, obj)
+	}
 	asked := obj.GetResourceVersion()
 	if w.dryRun() {
 		obj.SetResourceVersion("") // only the storage refuses one
@@ -139,6 +153,9 @@ func (w *writing) update(live, obj store.Object) (_ Answer, err error) {
 
 // replace stores an object that has its managedFields.
 func (w *writing) replace(live, obj store.Object) (Answer, error) {
+	if w.proposes() {
+		return w.proposal(http.StatusOK, obj)
+	}
 	if err := w.checkUpdate(live, obj); err != nil {
 		return Answer{}, err
 	}

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	authorizationv1 "k8s.io/api/authorization/v1"
@@ -21,6 +22,9 @@ type cluster struct {
 	events    *eventStore
 	logs      *logbook
 	documents *discovery.Documents
+
+	audience    audience
+	fromClients sync.Map // the UIDs of the webhook configurations that clients have created
 }
 
 func newCluster(s *Server, name string) *cluster {
@@ -122,6 +126,7 @@ func (c *cluster) resource(call *call, served sim.Served, req api.Request) error
 	}
 	switch verb {
 	case "watch":
+		defer c.audience.join(t)()
 		return c.watch(call, t, req)
 	case "get", "list":
 		_, state := c.reading(call, t)
@@ -169,7 +174,7 @@ func (c *cluster) write(call *call, served sim.Served, t api.Target, req api.Req
 	if err := c.authorizeWrite(call.who, served.Stored, t, req); err != nil {
 		return err
 	}
-	answer, err := c.carryOut(served, t, api.Recordable(req))
+	answer, err := c.admit(call, served, t, api.Recordable(req))
 	if err == nil {
 		policy{served.Stored}.review(call.who, answer.Object)
 		call.answer(c.tapped(call, Past{View: served.Stored, Revision: served.StoredRevision}, t, answer), c.live.Time())

@@ -24,10 +24,11 @@ import (
 
 // Options are the options of a Server. The zero value works.
 type Options struct {
-	Hosts  []string // the names to answer to, besides localhost and the address that a connection came in on
-	Limits Limits
-	Stop   func()      // ends the session when a client asks for that; it must not block. If nil, clients cannot end it
-	Bug    func(error) // is told of each panic in a handler, with its stack; may be nil
+	Hosts    []string // the names to answer to, besides localhost and the address that a connection came in on
+	Limits   Limits
+	Webhooks Webhooks
+	Stop     func()      // ends the session when a client asks for that; it must not block. If nil, clients cannot end it
+	Bug      func(error) // is told of each panic in a handler, with its stack; may be nil
 }
 
 // Server is the http.Handler for a world. The first cluster answers at the root, and every named one below /clusters/NAME.
@@ -36,6 +37,7 @@ type Server struct {
 	options  Options
 	limits   Limits
 	clusters []*cluster
+	webhooks webhookServers
 
 	watches, inFlight, controls seats
 	writes                      allowance

@@ -49,7 +49,7 @@ func (c *Cluster) SearchWith(o SearchOptions, steps ...string) {
 	if err != nil {
 		c.t.Fatalf("simtest: %v", err)
 	}
-	first := slices.IndexFunc(c.programs, func(p *Program) bool { return !p.stopped })
+	first := slices.IndexFunc(c.programs, func(p *Program) bool { return !p.stopped && !p.onlyWebhooks() })
 	if first < 0 {
 		c.t.Fatal("simtest: Search needs an operator: start it with Go first")
 	}

@@ -86,7 +86,8 @@ func (w *world) serve(live *sim.Live) {
 	w.stage = newStage(w)
 	defer w.stage.end()
 	w.live, w.troubled = live, make(chan struct{}, 1)
-	w.server = serve.New(live, serve.Options{Bug: func(err error) { w.fail("this is a bug in sim, not in your test: %v", err) }})
+	w.server = serve.New(live, serve.Options{Webhooks: serve.Webhooks{Strict: true},
+		Bug: func(err error) { w.fail("this is a bug in sim, not in your test: %v", err) }})
 	var c *call
 	next := func() {
 		if c != nil {

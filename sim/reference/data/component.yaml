@@ -345,8 +345,17 @@ served-api:
     Every request is allowed, so `kubectl auth can-i` always says yes. There are no default ClusterRoles such as `cluster-admin`, tokens
     have no signature, and Pod Security is not enforced.
   stored-kinds: >
-    Kinds such as Ingresses and webhook configurations are only stored, and but for RBAC's are barely validated. Webhooks are never
-    called, so versions of a custom kind differ only in `apiVersion`.
+    Kinds such as Ingresses and admission policies are only stored. Like webhook configurations they are barely validated, but for RBAC's.
+    Conversion webhooks are never called, so versions of a custom kind differ only in `apiVersion`.
+  webhooks: >
+    Admission webhooks are called for the writes of clients, not for those of controllers, of a scenario or of `sim do`. `--webhook` names
+    the port of 127.0.0.1 for a Service, and only loopback URLs are dialled. Without a `caBundle` the certificate is not checked.
+
+    A webhook is skipped with a warning if its URL is elsewhere, if nobody serves it and its Service exists or it came with the scenario,
+    if it wants a built-in kind in another version, or if a `matchCondition` needs `authorizer` or Kubernetes' own CEL functions.
+
+    Built-in admission comes after the mutating webhooks. One denial saves a whole collection. A write that ends in admission is in
+    neither the trace nor the saved session.
   schemas: >
     Built-in schemas have no enums or defaults. Custom kinds, APIServices, `flowcontrol` and `resource` have no protobuf. `autoscaling/v1`
     shows only the CPU target.

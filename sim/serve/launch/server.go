@@ -15,9 +15,10 @@ import (
 // Options are the options of Start.
 type Options struct {
 	sim.LiveOptions
-	Kubeconfig string      // the file to create; "" is a temporary one
-	Unsaved    bool        // the session will not be saved, so it may outgrow a file
-	Bugs       func(error) // is told of each panic in a handler; may be nil
+	Kubeconfig string         // the file to create; "" is a temporary one
+	Unsaved    bool           // the session will not be saved, so it may outgrow a file
+	Bugs       func(error)    // is told of each panic in a handler; may be nil
+	Webhooks   serve.Webhooks // URLs of loopback addresses are always called
 }
 
 // Server is a world that answers at a socket.
@@ -40,7 +41,8 @@ func Start(ctx context.Context, s *scenarios.Scenario, socket *Socket, o Options
 		stop()
 		return nil, err
 	}
-	options := serve.Options{Hosts: socket.Hosts, Stop: stop, Bug: o.Bugs}
+	options := serve.Options{Hosts: socket.Hosts, Stop: stop, Bug: o.Bugs, Webhooks: o.Webhooks}
+	options.Webhooks.Loopback = true
 	if !o.Unsaved {
 		options.Limits.Written = mostWritten
 	}
