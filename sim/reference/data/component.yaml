@@ -342,8 +342,13 @@ served-api:
     `exec`, `attach`, `port-forward`, `proxy`, ephemeral containers and the metrics API are refused. Alpha and beta APIs,
     PodCertificateRequests, DeviceTaintRules and StorageVersionMigrations are not served.
   access: >
-    Every request is allowed, so `kubectl auth can-i` always says yes. There are no default ClusterRoles such as `cluster-admin`, tokens
-    have no signature, and Pod Security is not enforced.
+    A client is the administrator, unless it impersonates somebody (`kubectl --as`) or has a kubeconfig from `sim do kubeconfig`. Then
+    RBAC decides, and the account need not exist. Of the default roles only those for discovery and reviews, `cluster-admin`,
+    `system:auth-delegator` and `extension-apiserver-authentication-reader` count, and no list shows them. Aggregated roles count, but
+    are not filled. Tokens from the API have no signature and do not change who a client is. Pod Security is not enforced.
+  endpoints: >
+    v1 Endpoints are filled if the scenario has `endpoints: true`, which sim serve adds unless it has `request` steps. They are not cut
+    at 1,000 addresses, and those that you write are not mirrored to EndpointSlices.
   stored-kinds: >
     Kinds such as Ingresses and admission policies are only stored. Like webhook configurations they are barely validated, but for RBAC's.
     Conversion webhooks are never called, so versions of a custom kind differ only in `apiVersion`.
@@ -370,7 +375,7 @@ served-api:
     Nothing listens on node ports, no load balancer appears, and a Node that you create never becomes ready.
   watches: >
     At least the last 2,048 changes are kept; an older watch or page gets 410. A watch lasts 30 minutes by default, with a bookmark every
-    minute.
+    minute. It can use a WebSocket.
 
     All pages of a list show the same instant. A `resourceVersion` in the future gets 504 after 3 s. `Exact`, `NotOlderThan` and
     `sendInitialEvents` work.
