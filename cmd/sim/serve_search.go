@@ -75,16 +75,16 @@ func (f *serveFlags) runSearch(cmd *cobra.Command, names []string) (err error) {
 	ctx, stop := interrupts.next(cmd.Context())
 	defer stop()
 	cmd.PrintErrln("Running the steps undisturbed, to learn what differs by chance. Ctrl-C ends the search.")
-	result, err := operator.Search(ctx, s, o)
 	failed := false
-	for _, found := range result.Findings {
+	o.Found = func(found search.Finding) {
 		if slices.Contains(f.search.accept, found.ID) {
 			fmt.Println("accepted: " + found.Lines()[0])
-			continue
+			return
 		}
 		failed = true
 		fmt.Println(strings.Join(found.Lines(), "\n"))
 	}
+	result, err := operator.Search(ctx, s, o)
 	if ctx.Err() != nil {
 		return interrupted("after %s", result.Summary())
 	}

@@ -59,17 +59,20 @@ func (c *Cluster) SearchWith(o SearchOptions, steps ...string) {
 	s := &stages{like: c, operator: c.programs[first]}
 	c.explored, s.operator.stopped = true, true // the search starts it, and runLike the others
 	only := os.Getenv(FindingVariable)
-	result, err := search.Run(search.Options{Open: s.open, Seed: c.seed, Steps: workload, Quiet: o.Quiet, Changes: o.Changes, Ignore: o.Ignore, Only: only})
-	for _, f := range result.Findings {
-		story := strings.Join(f.Lines(), "\n")
-		switch {
-		case only != "":
-			c.t.Errorf("%s\n%s", story, s.account())
-		case slices.Contains(o.Accept, f.ID):
+	found := func(f search.Finding) { // at once, so that go test -v shows it even if the test times out
+		c.t.Helper()
+		if slices.Contains(o.Accept, f.ID) && only == "" {
 			c.t.Logf("accepted: %s", f.Lines()[0])
-		default:
+		} else if story := strings.Join(f.Lines(), "\n"); only == "" {
 			c.t.Errorf("%s\n  for its log and scenario: %s=%s %s", story, FindingVariable, f.ID, repetition(c.t.Name(), c.seed))
+		} else {
+			c.t.Error(story)
 		}
+	}
+	result, err := search.Run(search.Options{Open: s.open, Seed: c.seed, Steps: workload, Quiet: o.Quiet, Changes: o.Changes, Ignore: o.Ignore,
+		Only: only, Found: found})
+	if err == nil && only != "" {
+		c.t.Error(s.account())
 	}
 	if err != nil && only != "" {
 		c.t.Fatalf("simtest: %v", err)

@@ -35,6 +35,7 @@ type Options struct {
 	Ignore   []string      // fields that may differ: "Service", "ConfigMap:data" or "*:metadata.labels"
 	Only     string        // the ID of the one finding to look for. The last stage that is opened shows it
 	Progress func(kind Kind, left int)
+	Found    func(Finding) // is told of each at once; like Progress, it may be nil
 }
 
 // UsualQuiet outlasts the 30 s that a pod usually gets to end.

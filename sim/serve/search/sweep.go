@@ -158,7 +158,9 @@ func (s *searcher) add(kind Kind, cause string, f Finding) error {
 	s.causes[cause] = true
 	sum := sha256.Sum256([]byte(cause))
 	if f.ID = fmt.Sprintf("%s-%x", kind, sum[:3]); s.Only == "" || s.Only == f.ID {
-		s.Findings = append(s.Findings, f)
+		if s.Findings = append(s.Findings, f); s.Found != nil {
+			s.Found(f)
+		}
 	}
 	if s.Only == f.ID {
 		return errFound
