@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"testing"
 	"time"
 
 	"k8s.io/client-go/rest"
@@ -59,20 +60,21 @@ func (c *Cluster) SearchWith(o SearchOptions, steps ...string) {
 	s := &stages{like: c, operator: c.programs[first]}
 	c.explored, s.operator.stopped = true, true // the search starts it, and runLike the others
 	only := os.Getenv(FindingVariable)
-	found := func(f search.Finding) { // at once, so that go test -v shows it even if the test times out
-		c.t.Helper()
-		if slices.Contains(o.Accept, f.ID) && only == "" {
+	result, err := search.Run(search.Options{Open: s.open, Seed: c.seed, Steps: workload, Quiet: o.Quiet, Changes: o.Changes, Ignore: o.Ignore, Only: only,
+		Found: func(f search.Finding) {
+			if testing.Verbose() { // a long search shows progress, and its timeout loses nothing
+				fmt.Fprintln(c.t.Output(), f.Lines()[0])
+			}
+		}})
+	for _, f := range result.Findings {
+		switch story := strings.Join(f.Lines(), "\n"); {
+		case only != "":
+			c.t.Errorf("%s\n%s", story, s.account())
+		case slices.Contains(o.Accept, f.ID):
 			c.t.Logf("accepted: %s", f.Lines()[0])
-		} else if story := strings.Join(f.Lines(), "\n"); only == "" {
+		default:
 			c.t.Errorf("%s\n  for its log and scenario: %s=%s %s", story, FindingVariable, f.ID, repetition(c.t.Name(), c.seed))
-		} else {
-			c.t.Error(story)
 		}
-	}
-	result, err := search.Run(search.Options{Open: s.open, Seed: c.seed, Steps: workload, Quiet: o.Quiet, Changes: o.Changes, Ignore: o.Ignore,
-		Only: only, Found: found})
-	if err == nil && only != "" {
-		c.t.Error(s.account())
 	}
 	if err != nil && only != "" {
 		c.t.Fatalf("simtest: %v", err)

@@ -115,7 +115,7 @@ func (r *run) compareWithFresh() error {
 		for i := range found {
 			found[i].Step, found[i].Fresh = r.step, true
 		}
-		if sortSymptoms(found); len(found) > 0 && !r.causes[cause(r.fired[f.fired-1], found[0])] {
+		if sortSymptoms(found); len(found) > 0 && !r.causes[r.cause(r.fired[f.fired-1], found[0])] {
 			r.symptoms, r.fired = found, r.fired[:f.fired]
 			return nil
 		}

@@ -36,6 +36,7 @@ type run struct {
 
 	trace     trace
 	symptoms  []Symptom
+	cached    cached // in the latest old cache
 	toCompare []fresh
 	shapes    shapes
 	revision  int64                   // up to which the cluster's changes have been read
@@ -180,36 +181,6 @@ func (r *run) endStep(i int) {
 
 func (r *run) awaitsFinalizer() bool {
 	return slices.ContainsFunc(resources(r.view()), func(res resource) bool { return res.GetDeletionTimestamp() != nil })
-}
-
-// staleFor is how long a cache stays old: enough for a controller to start and to reconcile.
-const staleFor = 2 * poll
-
-// playStale starts the operator again on an old cache, which then catches up.
-func (r *run) playStale(d Disturbance) error {
-	r.mu.Lock()
-	past, known := r.past[d.Age]
-	r.mu.Unlock()
-	if r.fire(d); !known {
-		return nil
-	}
-	past.OnlyCustom = d.OnlyCustom
-	before := r.view()
-	if err := errors.Join(r.restart(&past), r.Pass(staleFor)); err != nil {
-		return err
-	}
-	r.tap.Old.Store(nil)
-	r.read(map[move]int{}) // what it repeats while its cache is old ends with that
-	if err := r.rest(); err != nil {
-		return err
-	}
-	return r.judge(r.usual.steps[d.Step].state, func(found []Symptom) []Symptom {
-		// What it makes and loses again meanwhile held no data.
-		return append(r.deletions(func(uid types.UID, key store.Key) bool {
-			had, existed := before.Object(key)
-			return existed && had.GetUID() == uid
-		}), found...)
-	})
 }
 
 func (r *run) view() *store.View { return r.Live.Served("").Stored }

@@ -56,7 +56,7 @@ func (s *searcher) try(steps []Step, plan []Disturbance) (*run, error) {
 func (s *searcher) explain(r *run) (done []Disturbance, err error) {
 	all, last := r.fired, r.fired[len(r.fired)-1]
 	oneByOne := last.Kind == Stale || last.Kind == Change
-	if oneByOne && s.causes[cause(last, r.symptoms[0])] {
+	if oneByOne && s.causes[r.cause(last, r.symptoms[0])] {
 		return all, nil
 	}
 	small, err := s.fewerDisturbances(r)
@@ -68,7 +68,7 @@ func (s *searcher) explain(r *run) (done []Disturbance, err error) {
 	if last.Kind == Crash {
 		s.causes[culprit(last.Step, last.Write)] = true
 	}
-	why := cause(last, small.symptoms[0])
+	why := small.cause(last, small.symptoms[0])
 	if s.causes[why] {
 		return done, nil
 	}
@@ -132,8 +132,8 @@ func (s *searcher) fewerSteps(r *run) (*run, error) {
 	return r, nil
 }
 
-// cause returns a text that is the same for the runs that most likely show one bug: they go wrong in one way, from one kind of write or one step's past.
-func cause(d Disturbance, lead Symptom) string {
+// cause returns a text that is the same for the runs that most likely show one bug: they go wrong in one way, from one kind of write or of old cache.
+func (r *run) cause(d Disturbance, lead Symptom) string {
 	switch d.Kind {
 	case Change: // one flaw in updating shows for many fields
 		return fmt.Sprint(d.Kind, lead.What, lead.Object.Kind, lead.Fresh, lead.Got == "", lead.Want == "")
@@ -141,7 +141,7 @@ func cause(d Disturbance, lead Symptom) string {
 		if lead.What != Deleted {
 			return fmt.Sprint(d.Kind, lead.What, lead.Object.Kind)
 		}
-		return fmt.Sprint(d.Kind, lead.What, lead.Object.Kind, d.Age.Step)
+		return fmt.Sprint(d.Kind, lead.What, lead.Object.Kind, r.cached)
 	case Unseen:
 		return fmt.Sprint(d.Kind, lead.What, lead.Object.Kind, lead.Path)
 	}
