@@ -56,6 +56,7 @@ func (f *serveFlags) runSearch(cmd *cobra.Command, names []string) (err error) {
 	names, operator.Command = names[:cmd.ArgsLenAtDash()], names[cmd.ArgsLenAtDash():]
 	operator.Server.Webhooks = f.world.Webhooks
 	operator.Server.Webhooks.Loopback = true
+	operator.Webhooks = f.world.Webhooks
 	if o.Steps, err = search.ReadSteps(f.search.steps); err != nil {
 		return err
 	}

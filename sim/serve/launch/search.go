@@ -19,9 +19,9 @@ import (
 
 // Operator is a program that a search starts and kills.
 type Operator struct {
-	Command []string
-	Rest    time.Duration // the real time that it gets for the search's quiet time
-	Server  serve.Options
+	Command  []string
+	Rest     time.Duration // the real time that it gets for the search's quiet time
+	Webhooks serve.Webhooks
 
 	output tail // of the latest cluster
 }
@@ -34,14 +34,14 @@ func (o *Operator) Search(ctx context.Context, s *scenarios.Scenario, options se
 	if _, err := exec.LookPath(o.Command[0]); err != nil {
 		return search.Result{}, fmt.Errorf("cannot start the operator: %w", err)
 	}
-	options.Quiet = search.UsualQuiet
+	options.Quiet, o.Webhooks.Loopback = search.UsualQuiet, true
 	options.Open = func(seed uint64, play func(search.Stage) error) (string, error) {
 		live, err := sim.Start(ctx, s, sim.LiveOptions{Seed: seed, Paused: true})
 		if err != nil {
 			return "", err
 		}
 		o.output = nil
-		p := &process{Operator: o, ctx: ctx, live: live, server: serve.New(live, o.Server), kill: func() {}}
+		p := &process{Operator: o, ctx: ctx, live: live, server: serve.New(live, serve.Options{Webhooks: o.Webhooks}), kill: func() {}}
 		err = play(search.Stage{Live: live, HTTP: &http.Client{Transport: serve.Transport(p.server)}, Start: p.start, Kill: func() { p.kill() }, Pass: p.pass})
 		p.kill()
 		rec, ended := live.End()
