@@ -26,7 +26,7 @@ const LegacyName = "endpoint-controller"
 const legacyManagedBy = "endpoints.kubernetes.io/managed-by"
 
 // Legacy fills the v1 Endpoints of Services that have a selector (pkg/controller/endpoint/endpoints_controller.go). Its keys are Services.
-// Left out: the limit of 1,000 addresses, the annotation with the time of the last change, and the search for leftovers at the start.
+// Left out: the limit of 1,000 addresses, the annotation with the time of the last change, Events about failed writes, and checkLeftoverEndpoints.
 type Legacy struct {
 	kind   store.Kind
 	labels bool
@@ -78,7 +78,7 @@ func (l *Legacy) Reconcile(key store.Key, cache *store.View, api *store.Client) 
 		return 0, nil
 	}
 	next := &corev1.Endpoints{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
-	// Upstream compares with its cache, and tries again until that has its own last write. Reading the server has the same result.
+	// Upstream compares with its cache, and tries again until that has its own last write. Reading the server is assumed to end the same.
 	stored, exists := api.View().Object(key)
 	if exists {
 		text, _ := json.Marshal(stored) // it came from JSON

@@ -19,7 +19,7 @@ manifests:
   rules:
   - {apiGroups: [""], resources: [configmaps], verbs: [list, patch]}
   - {apiGroups: [""], resources: [secrets], resourceNames: [own], verbs: [list]}
-  - {apiGroups: [rbac.authorization.k8s.io], resources: [roles, rolebindings], verbs: [create]}
+  - {apiGroups: [rbac.authorization.k8s.io], resources: [roles, rolebindings], verbs: [create, patch]}
   ---
   apiVersion: rbac.authorization.k8s.io/v1
   kind: RoleBinding
@@ -35,7 +35,7 @@ manifests:
   apiVersion: rbac.authorization.k8s.io/v1
   kind: ClusterRole
   metadata: {name: nodes, labels: {part: "yes"}}
-  rules: [{apiGroups: [""], resources: [nodes], verbs: [list]}]
+  rules: [{apiGroups: [""], resources: [nodes], verbs: [list]}, {apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], verbs: [patch]}]
   ---
   apiVersion: rbac.authorization.k8s.io/v1
   kind: ClusterRoleBinding
@@ -77,6 +77,15 @@ func TestAnAccountMayDoWhatItsRolesAllow(t *testing.T) {
 		as(201, "POST", rbac+"roles", role(`"list"`))
 		as(403, "POST", rbac+"rolebindings", `{"metadata":{"name":"new"},"roleRef":{"kind":"ClusterRole","name":"cluster-admin"}}`)
 		as(201, "POST", rbac+"rolebindings", `{"metadata":{"name":"new"},"roleRef":{"kind":"Role","name":"new"}}`)
+
+		u.want(200, "PATCH", rbac+"roles/new", role(`"delete"`))
+		u.want(200, "DELETE", rbac+"rolebindings/new", "")
+		as(200, "PATCH", rbac+"roles/new", `{"metadata":{"finalizers":["example.com/keep"]}}`)
+		u.want(201, "POST", rbac+"rolebindings", `{"metadata":{"name":"lost"},"roleRef":{"kind":"Role","name":"lost"},"subjects":[{"kind":"ServiceAccount","name":"op"}]}`)
+		assert.Contains(u, message(as(403, "PATCH", rbac+"roles/new", `{"metadata":{"labels":{"a":"b"}}}`)),
+			`; resolution errors: [role.rbac.authorization.k8s.io "lost" not found]`)
+		assert.Contains(u, message(as(403, "PATCH", "/apis/rbac.authorization.k8s.io/v1/clusterroles/all", `{"aggregationRule":null}`)),
+			"must have cluster-admin privileges")
 
 		for verb, want := range map[string]string{"list": `"allowed":true`, "delete": `"allowed":false`} {
 			about := `"resourceAttributes":{"namespace":"default","resource":"configmaps","verb":"` + verb + `"}}}`

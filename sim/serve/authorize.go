@@ -12,6 +12,7 @@ import (
 	authenticationv1 "k8s.io/api/authentication/v1"
 	authorizationv1 "k8s.io/api/authorization/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -55,7 +56,7 @@ func (a action) rule() rbacv1.PolicyRule {
 }
 
 // authorize refuses an action that the sender of a request may not do. The administrator, who is nil, may do everything.
-// Source: k8s.io/apiserver pkg/endpoints/handlers/responsewriters/errors.go:Forbidden.
+// Source: k8s.io/apiserver pkg/endpoints/handlers/responsewriters/errors.go:ForbiddenStatusError.
 func (p policy) authorize(who *identity, a action) error {
 	if who == nil {
 		return nil
@@ -100,7 +101,8 @@ func (p policy) admitSender(call *call, req api.Request, isDocument bool) (err e
 }
 
 // authorizeWrite makes the checks that depend on what is written: a write that creates needs the verb create, whatever its method, and nobody
-// may grant what they do not have. A dry run shows what would be stored.
+// may grant what they do not have. A dry run shows what would be stored. Source: k8s.io/apiserver pkg/endpoints/handlers/update.go:withAuthorization.
+// Left out: an Event that a PUT or an apply creates needs no create here. A write that is also invalid gets that error, where upstream may give the 403.
 func (c *cluster) authorizeWrite(who *identity, view *store.View, t api.Target, req api.Request) error {
 	if who == nil || req.Method == http.MethodDelete {
 		return nil
@@ -128,6 +130,15 @@ func (c *cluster) authorizeWrite(who *identity, view *store.View, t api.Target, 
 
 // escalation refuses a role or a binding that grants more than its writer has. Source: pkg/registry/rbac/*/policybased/storage.go.
 func (p policy) escalation(who identity, t api.Target, written runtime.Object) (err error) {
+	var old store.Object
+	if t.Name != "" && t.GVK.Group == rbacv1.GroupName {
+		for obj := range rbacObjects[store.Object](p, t.Plural, t.Namespace, t.Name) {
+			old = obj
+		}
+	}
+	if old != nil && equality.Semantic.DeepEqual(withoutCollection(old), withoutCollection(written)) {
+		return nil
+	}
 	var granted []rbacv1.PolicyRule
 	exempt := actionOf(t, "escalate")
 	bound := func(ref rbacv1.RoleRef) {
@@ -138,9 +149,7 @@ func (p policy) escalation(who identity, t api.Target, written runtime.Object) (
 	case *rbacv1.Role:
 		granted = o.Rules
 	case *rbacv1.ClusterRole:
-		if granted = o.Rules; o.AggregationRule != nil { // it could gather anything
-			granted = everything
-		}
+		granted = o.Rules
 	case *rbacv1.RoleBinding:
 		bound(o.RoleRef)
 	case *rbacv1.ClusterRoleBinding:
@@ -153,16 +162,42 @@ func (p policy) escalation(who identity, t api.Target, written runtime.Object) (
 	} else if err != nil {
 		return err
 	}
-	held, _ := p.rules(who, t.Namespace) // a missing role grants nothing
-	covered, lacking := validation.Covers(held, granted)
-	if covered {
-		return nil
+	held, missing := p.rules(who, t.Namespace)
+	refuse := func(text string) error {
+		return apierrors.NewForbidden(t.GroupResource(), written.(store.Object).GetName(), errors.New(text))
 	}
-	return apierrors.NewForbidden(t.GroupResource(), written.(store.Object).GetName(),
-		fmt.Errorf("user %q (groups=%q) is attempting to grant RBAC permissions not currently held:\n%s", who.name, who.groups, ruleLines(lacking)))
+	if covered, lacking := validation.Covers(held, granted); !covered { // pkg/registry/rbac/validation/rule.go:ConfirmNoEscalation
+		text := fmt.Sprintf("user %q (groups=%q) is attempting to grant RBAC permissions not currently held:\n%s", who.name, who.groups, ruleLines(lacking))
+		if missing != nil {
+			text += fmt.Sprintf("; resolution errors: [%v]", missing)
+		}
+		return refuse(text)
+	}
+	if all, _ := validation.Covers(held, everything); !all && (aggregates(written) || aggregates(old)) {
+		return refuse("must have cluster-admin privileges to use the aggregationRule")
+	}
+	return nil
 }
 
-// ruleLines lists rules that have one verb each. Those that differ only in the verb share a line.
+// aggregates reports whether an object is a ClusterRole that takes its rules from others, and so could come to grant anything.
+func aggregates(obj runtime.Object) bool {
+	role, is := obj.(*rbacv1.ClusterRole)
+	return is && role.AggregationRule != nil && len(role.AggregationRule.ClusterRoleSelectors) > 0
+}
+
+// withoutCollection returns a copy without owners, finalizers and the server's bookkeeping. A write that changes nothing else is no escalation.
+// Source: pkg/registry/rbac/helpers.go:IsOnlyMutatingGCFields.
+func withoutCollection(obj runtime.Object) runtime.Object {
+	rest := obj.DeepCopyObject().(store.Object)
+	rest.SetOwnerReferences(nil)
+	rest.SetFinalizers(nil)
+	rest.SetManagedFields(nil)
+	rest.SetResourceVersion("")
+	return rest
+}
+
+// ruleLines lists rules that have one verb each. Those that differ only in the verb share a line. Upstream does that only for resources,
+// not for paths (pkg/registry/rbac/validation/policy_compact.go:CompactRules).
 func ruleLines(rules []rbacv1.PolicyRule) string {
 	verbs := map[string][]string{}
 	for _, r := range rules {

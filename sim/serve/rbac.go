@@ -20,6 +20,8 @@ import (
 type policy struct{ view *store.View }
 
 // The rules that every cluster has. They are not stored as objects. Source: plugin/pkg/auth/authorizer/rbac/bootstrappolicy.
+// Left out: admin, edit, view and the other system roles, so a binding to one grants nothing, and what all ServiceAccounts may read about
+// the issuer of tokens and ClusterTrustBundles. The roles behind forAnybody and forUsers cannot be bound by name.
 var (
 	everything = []rbacv1.PolicyRule{{Verbs: []string{"*"}, APIGroups: []string{"*"}, Resources: []string{"*"}},
 		{Verbs: []string{"*"}, NonResourceURLs: []string{"*"}}}
@@ -130,7 +132,9 @@ func (who identity) is(s rbacv1.Subject, namespace string) bool {
 	return s.Kind == rbacv1.ServiceAccountKind && who.name == accountPrefix+namespace+":"+s.Name
 }
 
-// allows reports whether somebody may do something. The reason of a refusal is empty unless a role is missing.
+// allows reports whether somebody may do something. The reason of a refusal is empty unless a role is missing; upstream also gives one for
+// what it allows. For one action Covers agrees with pkg/apis/rbac/v1/evaluation_helpers.go, except that there
+// the resource name "" matches a request without a name.
 func (p policy) allows(who identity, a action) (allowed bool, reason string) {
 	rules, missing := p.rules(who, a.namespace)
 	if allowed, _ = validation.Covers(rules, []rbacv1.PolicyRule{a.rule()}); !allowed && missing != nil {
