@@ -54,8 +54,6 @@ func (f *searchFlags) check(cmd *cobra.Command, names []string) error {
 func (f *serveFlags) runSearch(cmd *cobra.Command, names []string) (err error) {
 	o, operator := f.search.options, &f.search.operator
 	names, operator.Command = names[:cmd.ArgsLenAtDash()], names[cmd.ArgsLenAtDash():]
-	operator.Server.Webhooks = f.world.Webhooks
-	operator.Server.Webhooks.Loopback = true
 	operator.Webhooks = f.world.Webhooks
 	if o.Steps, err = search.ReadSteps(f.search.steps); err != nil {
 		return err
