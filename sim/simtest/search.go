@@ -60,7 +60,9 @@ func (c *Cluster) SearchWith(o SearchOptions, steps ...string) {
 	s := &stages{like: c, operator: c.programs[first]}
 	c.explored, s.operator.stopped = true, true // the search starts it, and runLike the others
 	only := os.Getenv(FindingVariable)
+	var usual []string
 	result, err := search.Run(search.Options{Open: s.open, Seed: c.seed, Steps: workload, Quiet: o.Quiet, Changes: o.Changes, Ignore: o.Ignore, Only: only,
+		Learnt: func(end search.Outcome) { usual = append(usual, end.String()) },
 		Found: func(f search.Finding) {
 			if testing.Verbose() { // a long search shows progress, and its timeout loses nothing
 				fmt.Fprintln(c.t.Output(), f.Lines()[0])
@@ -81,7 +83,7 @@ func (c *Cluster) SearchWith(o SearchOptions, steps ...string) {
 	} else if err != nil {
 		c.t.Fatalf("simtest: %v\n%s", err, s.account())
 	}
-	c.t.Log(result.Summary())
+	c.t.Log(strings.Join(append(usual, result.Summary()), "\n"))
 }
 
 // stages makes the clusters of a search.

@@ -83,3 +83,26 @@ func TestSearchRefusesWhatItCannotRun(t *testing.T) {
 		require.Contains(t, failure(t, test), want)
 	}
 }
+
+func TestSearchCountsObjectsWithGeneratedNames(t *testing.T) {
+	twice := func(ctx context.Context, cfg *rest.Config) error {
+		if _, err := send(ctx, cfg, http.MethodGet, secrets+"/done", ""); err != nil {
+			_, _ = send(ctx, cfg, http.MethodPost, configMaps, `{"metadata":{"generateName":"child-"}}`)
+			_, _ = send(ctx, cfg, http.MethodPost, secrets, `{"metadata":{"name":"done"}}`)
+		}
+		<-ctx.Done()
+		return nil
+	}
+	require.Contains(t, failure(t, searchOf(twice, SearchOptions{})), "the number of the ConfigMap child-* is 2 (undisturbed: 1)")
+}
+
+func TestSearchTakesNoBurstForRestlessness(t *testing.T) {
+	searchOf(func(ctx context.Context, cfg *rest.Config) error {
+		for n := range 100 {
+			_, _ = send(ctx, cfg, http.MethodPost, configMaps, `{"metadata":{"name":"count"}}`)
+			_, _ = send(ctx, cfg, http.MethodPut, configMaps+"/count", fmt.Sprintf(`{"metadata":{"name":"count"},"data":{"n":"%d"}}`, n))
+		}
+		<-ctx.Done()
+		return nil
+	}, SearchOptions{})(t)
+}

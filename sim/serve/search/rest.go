@@ -11,7 +11,7 @@ import (
 const (
 	poll = 5 * time.Second // how often a run looks at its cluster. A killed operator is away for at most so long
 
-	// An operator does not come to rest if one field changes so often in one wait, or if anything still changes after so many quiet times.
+	// An operator does not come to rest if one field has changed at so many looks in one wait, or if anything still changes after so many quiet times.
 	mostMoves, mostQuiets = 40, 45
 )
 
@@ -94,8 +94,10 @@ func (r *run) read(moves map[move]int) (moved []move) {
 			r.gone[c.Old.GetUID()] = key
 		}
 		for _, d := range r.differ(key, r.shapes.of(c.Old), r.shapes.of(c.New)) {
-			moved = append(moved, move{key, d.Path})
-			moves[move{key, d.Path}]++
+			if m := (move{key, d.Path}); !slices.Contains(moved, m) { // a burst that ends is one move
+				moved = append(moved, m)
+				moves[m]++
+			}
 		}
 		delete(r.shapes, c.Old)
 	}

@@ -9,6 +9,9 @@ import (
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/sim"
@@ -34,8 +37,9 @@ type Options struct {
 	Changes  int           // how many fields to draw a change for; 0: 32, negative: none
 	Ignore   []string      // fields that may differ: "Service", "ConfigMap:data" or "*:metadata.labels"
 	Only     string        // the ID of the one finding to look for. The last stage that is opened shows it
+	Learnt   func(Outcome) // is told how each step ends undisturbed
 	Progress func(kind Kind, left int)
-	Found    func(Finding) // is told of each at once; like Progress, it may be nil
+	Found    func(Finding) // is told of each at once; all three may be nil
 }
 
 // UsualQuiet outlasts the 30 s that a pod usually gets to end.
@@ -46,6 +50,14 @@ type Result struct {
 	Findings []Finding
 	Runs     int
 	Tried    map[Kind]int
+	Missed   int // disturbances that aimed at writes which did not come again
+}
+
+// Outcome is the end of an undisturbed step. The search takes it for right, so a user must be able to see that it is.
+type Outcome struct {
+	Step                int
+	Writes              []Write
+	Pods, Ready, Claims int
 }
 
 // Finding is the smallest run that shows one cause.
@@ -108,6 +120,17 @@ func (s *searcher) learn() (*trace, error) {
 	usual, err := s.undisturbed(s.Steps)
 	if err != nil {
 		return nil, err
+	}
+	for i, e := range usual.steps {
+		o := Outcome{Step: i, Writes: e.writes, Pods: e.state.view.Len(store.Pod), Claims: e.state.view.Len(store.PersistentVolumeClaim)}
+		for pod := range store.All[*corev1.Pod](e.state.view) {
+			if condition.PodReady(pod) {
+				o.Ready++
+			}
+		}
+		if s.Learnt != nil {
+			s.Learnt(o)
+		}
 	}
 	if !slices.ContainsFunc(usual.steps, func(e ending) bool { return len(e.writes) > 0 }) {
 		return nil, errors.New("the operator wrote nothing in the undisturbed run, so there is nothing to disturb: create one of its resources in a step, and look at its log")

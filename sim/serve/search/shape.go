@@ -100,7 +100,7 @@ func (s shape) add(path string, value any) {
 			return
 		}
 		if strings.Count(v, "-") >= 4 || strings.Contains(v, "10.") {
-			v = identifiers.ReplaceAllString(v, "…")
+			v = identifiers.ReplaceAllString(v, "<id>")
 		}
 		s[path] = v
 	default:

@@ -23,12 +23,12 @@ func (s *searcher) sweep(pending []Disturbance) error {
 		}
 		done := r.fired
 		if len(r.symptoms) > 0 && len(done) > 0 {
-			if done, err = s.explain(r); err != nil {
-				return err
-			}
+			done, err = s.explain(r)
 		}
-		if s.Tried[kind] += len(done); len(done) == 0 { // they aim at writes that did not come this time
-			done = plan
+		if s.Tried[kind] += len(done); err != nil {
+			return err
+		} else if len(done) == 0 {
+			done, s.Missed = plan, s.Missed+len(plan)
 		}
 		pending = slices.DeleteFunc(slices.Clone(pending), func(d Disturbance) bool { return slices.Contains(done, d) })
 	}

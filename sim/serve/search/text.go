@@ -140,7 +140,26 @@ func (s Symptom) show(value, other string) string {
 
 // Summary tells what a search has tried.
 func (r Result) Summary() string {
+	missed := ""
+	if r.Missed > 0 {
+		missed = fmt.Sprintf(" Not tried, since their writes did not come again: %d.", r.Missed)
+	}
 	return fmt.Sprintf("%s in %s. Tried: %d %s, %s, %s, %s, %s.", words.Count(len(r.Findings), "finding"), words.Count(r.Runs, "run"),
 		r.Tried[Crash], words.Plural(r.Tried[Crash], "crash", "crashes"), words.Count(r.Tried[Error], "error"),
-		words.Count(r.Tried[Stale], "old cache"), words.Count(r.Tried[Unseen], "absence"), words.Count(r.Tried[Change], "drawn change"))
+		words.Count(r.Tried[Stale], "old cache"), words.Count(r.Tried[Unseen], "absence"), words.Count(r.Tried[Change], "drawn change")) + missed
+}
+
+// String tells how a step ends.
+func (o Outcome) String() string {
+	var kinds []string
+	for _, w := range o.Writes {
+		if kind := w.Object.Kind.String(); !slices.Contains(kinds, kind) {
+			kinds = append(kinds, kind)
+		}
+	}
+	did := "nothing"
+	if len(kinds) > 0 {
+		did = strings.Join(kinds, ", ")
+	}
+	return fmt.Sprintf("Undisturbed, step %d: the operator writes %s; then %d of %s Ready, %s.", o.Step, did, o.Ready, words.Count(o.Pods, "pod"), words.Count(o.Claims, "claim"))
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -84,15 +85,19 @@ func (s *searcher) differ(key store.Key, want, got shape) (found []Symptom) {
 // differences compares two clusters.
 func (s *searcher) differences(want, got state) (found []Symptom) {
 	for _, kind := range s.kinds {
-		pairs := map[store.Key][2]shape{}
+		pairs, counts := map[store.Key][2]shape{}, map[store.Key][2]int{}
 		for side, of := range []state{want, got} {
 			for obj := range of.view.Objects(kind) {
-				pair := pairs[keyOf(obj)]
-				pair[side] = of.shapes.of(obj)
-				pairs[keyOf(obj)] = pair
+				key := keyOf(obj)
+				pair, count := pairs[key], counts[key]
+				pair[side], count[side] = of.shapes.of(obj), count[side]+1
+				pairs[key], counts[key] = pair, count
 			}
 		}
 		for _, key := range slices.SortedFunc(maps.Keys(pairs), byName) {
+			if n := counts[key]; n[0] > 0 && n[1] > 0 { // several have one generated name
+				found = append(found, s.differ(key, shape{"the number": strconv.Itoa(n[0])}, shape{"the number": strconv.Itoa(n[1])})...)
+			}
 			found = append(found, s.differ(key, pairs[key][0], pairs[key][1])...)
 		}
 	}
