@@ -99,8 +99,10 @@ func TestAnAccountMayDoWhatItsRolesAllow(t *testing.T) {
 func TestEndpointsFollowTheirService(t *testing.T) {
 	const endpoints = "/api/v1/namespaces/default/endpoints/"
 	inBubble(t, "endpoints: true\n"+database, Options{}, func(u user) {
+		//lint:ignore SA1019 operators still read v1 Endpoints.
 		subsets := func(name string) []corev1.EndpointSubset {
 			time.Sleep(time.Minute)
+			//lint:ignore SA1019 operators still read v1 Endpoints.
 			return decoded[struct{ Subsets []corev1.EndpointSubset }](u, u.get(endpoints+name)).Subsets
 		}
 		assert.Equal(u, "https", subsets("kubernetes")[0].Ports[0].Name)
