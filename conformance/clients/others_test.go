@@ -27,7 +27,11 @@ func (s *session) operate() {
 }
 
 func (s *session) deleteOwner() {
+	running := served.Background(s.T, s.command("operator", "--leader-elect=false")) // it removes its finalizer
 	s.has(s.kubectl("delete my shop", timeout), `"shop" deleted`)
+	if err := running.Interrupt(s.T); err != nil {
+		s.Fatalf("the operator: %v\n%s", err, running.Output())
+	}
 	served.Until(s.T, "all that it owned is gone", func() (string, bool) {
 		left := s.kubectl("get sts,svc,pods -o name")
 		return left, !strings.Contains(left, "/shop")
