@@ -91,7 +91,7 @@ func Run(o Options) (Result, error) {
 	if errors.Is(err, errFound) {
 		err = nil
 	} else if err == nil && o.Only != "" {
-		err = fmt.Errorf("the search has no finding %s: it is mended, or the operator, the workload or the seed has changed", words.Quoted(o.Only))
+		err = fmt.Errorf("the search has no finding %s this time. That does not show that it is mended: run the whole search", words.Quoted(o.Only))
 	}
 	return s.Result, err
 }
