@@ -23,6 +23,7 @@ type Sandbox struct {
 	Pod    *corev1.Pod // the latest that the API server has; the caller must not modify it
 	IP     string
 	CutOff bool // from the control plane
+	Gone   bool // from the API server, where its name may be that of a successor
 
 	// The rest is about the container that serves the pod's address.
 	Runs   bool
@@ -80,7 +81,7 @@ func (c *watched) sandbox(box *cluster.Sandbox, state Standing) Sandbox {
 	if pod, there := store.Get[*corev1.Pod](c.Store.View(), box.Pod.Namespace, box.Pod.Name); there && pod.UID == box.Pod.UID {
 		s.Pod, s.State.Ready, s.State.Terminating = pod, condition.PodReady(pod), pod.DeletionTimestamp != nil
 	} else {
-		s.State.Terminating = true
+		s.Gone, s.State.Terminating = true, true
 	}
 	s.State.Role = cmp.Or(state.Role, s.Pod.Labels[workload.RoleLabel])
 	if p := box.Processes[box.Main]; p != nil {

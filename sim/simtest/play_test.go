@@ -340,3 +340,60 @@ func TestMistakesOfAPlayFailTheTest(t *testing.T) {
 	}
 	require.Contains(t, failure(t, func(t testing.TB) { Start(t).Play("a b", counting) }), "needs a label selector")
 }
+
+// As with cass-operator, each run of the container is Ready only after somebody has told it to start.
+func TestAPlayAnswersTheReadinessProbe(t *testing.T) {
+	t.Setenv(DirVariable, t.TempDir())
+	probed := strings.NewReplacer("image: db:1,", "image: db:1, readinessProbe: {httpGet: {port: 8008}},",
+		"clusterIP: None,", "clusterIP: None, publishNotReadyAddresses: true,", "replicas: 2", "replicas: 1").Replace(played)
+	c := Options{Scenario: "breaks: [one-process-per-identity]"}.Start(t, probed) // by the forced deletion below
+	c.Play("app=db", func(p *Pod) {
+		p.Ready(false)
+		p.Handle(8008, http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { p.Ready(r.URL.Path == "/start") }))
+	})
+	ready := c.That("pods.exists(p, p.ready)")
+	staysUnready := func(why string) {
+		t.Helper()
+		for range 120 {
+			c.Run(time.Second)
+			require.Error(t, ready(), why)
+		}
+	}
+	start := func() {
+		t.Helper()
+		requireAnswer(t, c, "db-0.db:8008/start", "")
+		c.Eventually(15*time.Second, ready)
+	}
+	staysUnready("at first")
+	c.Heal()
+	staysUnready("healing does not start it")
+	start()
+
+	requireAnswer(t, c, "db-0.db:8008/stop", "")
+	c.Run(15 * time.Second)
+	require.NoError(t, ready(), "the probe must fail three times")
+	c.Run(20 * time.Second)
+	staysUnready("stopped")
+
+	c.Do("fail-probe db-0 readiness for 3m")
+	requireAnswer(t, c, "db-0.db:8008/start", "")
+	staysUnready("a fault overrules the play")
+	c.Eventually(2*time.Minute, ready)
+
+	for _, end := range []string{"kill db-0", "delete pod db-0"} {
+		c.Do(end)
+		c.Run(40 * time.Second)
+		staysUnready(end)
+		start()
+	}
+
+	// The answer of a run that nobody can stop is not that of its successor.
+	requireAnswer(t, c, "db-0.db:8008/stop", "")
+	c.Do("cut the node of db-0")
+	c.Do("delete pvc data-db-0 --wait=false")
+	c.Do("delete pod db-0 --force --grace-period=0")
+	c.Run(3 * time.Minute)
+	start()
+
+	require.Len(t, replay(c.End(), t.Name()), 1, "the saved scenario gives the same trace")
+}

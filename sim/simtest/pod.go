@@ -21,6 +21,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 
+	"statefulsim/scenarios"
 	"statefulsim/sim"
 )
 
@@ -42,6 +43,8 @@ type Pod struct {
 	plays     []*play
 	listeners map[uint16]*listener
 	exec      func(Command) int
+	unready   bool          // the play has said so
+	said      chan struct{} // wakes keepProbe; nil before the first call of Ready
 	ended     bool
 	vanished  bool // with its machine, so that nobody was told
 }
@@ -62,6 +65,9 @@ func (p *Pod) update(box sim.Sandbox) {
 	was := p.box
 	if p.box = box; box.State != was.State || box.CutOff != was.CutOff || box.Hangs != was.Hangs {
 		p.stage.wake()
+	}
+	if p.unready {
+		p.nudge()
 	}
 }
 
@@ -144,6 +150,62 @@ func (p *Pod) OnChange(f func(State)) {
 			}
 		}
 	})
+}
+
+// Ready says what the container answers to its readiness probe for the rest of this run, or until the next call. The kubelet notices that by
+// the probe's period and thresholds, so a container without such a probe is Ready all the same. true is the answer at the start of each run,
+// and overrules neither a fault nor the simulated database.
+func (p *Pod) Ready(ready bool) {
+	p.stage.mu.Lock()
+	defer p.stage.mu.Unlock()
+	if p.said == nil {
+		p.said = make(chan struct{}, 1)
+		go p.keepProbe()
+	}
+	p.unready = !ready
+	p.nudge()
+}
+
+// nudge lets keepProbe look again, if it runs. The caller has the lock.
+func (p *Pod) nudge() {
+	select {
+	case p.said <- struct{}{}:
+	default:
+	}
+}
+
+// keepProbe keeps the fault failProbe in force while the play says that it is not ready. As a step it is in the saved scenario.
+func (p *Pod) keepProbe() {
+	live, name := p.stage.world.live, p.Namespace+"/"+p.Name
+	for step := ""; ; {
+		p.stage.mu.Lock()
+		ended, over := p.ended, p.stage.ended
+		fails := p.unready && !ended && !p.box.Gone // the fault goes by name, and must not reach a successor
+		p.stage.mu.Unlock()
+		if over {
+			return
+		}
+		if step != "" {
+			if result, _ := live.Result(step); result.Over { // "heal all" ends faults, but not what the software says
+				step = ""
+			}
+		}
+		// An error means that the pod or the world has just ended.
+		if fails && step == "" {
+			target := scenarios.Target{Kind: scenarios.TargetPod, Name: name, Text: name}
+			step, _ = live.Do(scenarios.Step{Do: scenarios.FailProbe{Target: target, Probe: "readiness"}})
+		} else if !fails && step != "" {
+			_, _ = live.Do(scenarios.Step{Do: scenarios.Heal{Step: step}})
+			step = ""
+		}
+		if ended {
+			return
+		}
+		select {
+		case <-p.said:
+		case <-p.ctx.Done():
+		}
+	}
 }
 
 // Peers returns the played pods that run and have the same controller, such as a StatefulSet, by name. p is among them.
