@@ -218,3 +218,19 @@ func TestSavedVolume(t *testing.T) {
 	require.Empty(t, files["pv.yaml"][0].Object.(*corev1.PersistentVolume).Spec.ClaimRef.UID)
 	require.Contains(t, s.Warnings[len(s.Warnings)-1].What, "a claim that was created again has another uid")
 }
+
+// Roles and webhooks act on real clients, which only a served cluster has.
+func TestWhatGuardsClientsHasAnEffectIfServed(t *testing.T) {
+	const text = `for: 1m
+manifests:
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: a}}
+- {apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: a}}
+- {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: a}}
+`
+	for served, warnings := range map[string]int{"false": 3, "true": 1} {
+		s, err := Parse("scenario.yaml", []byte(text+"served: "+served), nil)
+		require.NoError(t, err)
+		require.Len(t, s.Warnings, warnings)
+		require.Contains(t, s.Warnings[warnings-1].What, "ValidatingAdmissionPolicy is not simulated")
+	}
+}

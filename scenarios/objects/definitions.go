@@ -85,7 +85,7 @@ func (r *Reader) learn(n *source.Node, o *kinds.Other) bool {
 	}
 	kind := kinds.Of(o)
 	if !kind.Custom() {
-		return false
+		return r.Session && guardsClients(kind)
 	}
 	r.use(n)
 	names, builtIn := kinds.BuiltIn().Find(kind)
@@ -101,6 +101,11 @@ func (r *Reader) learn(n *source.Node, o *kinds.Other) bool {
 		}
 	}
 	return r.Defined.Has(kind) || r.Derived.Has(kind)
+}
+
+// guardsClients reports whether objects of a kind decide what clients may do. Only a served cluster has such clients.
+func guardsClients(kind kinds.Kind) bool {
+	return kind.GroupVersion().Group == "rbac.authorization.k8s.io" || strings.HasSuffix(kind.String(), "WebhookConfiguration")
 }
 
 // use records the kind of an object, and those of the objects in it.
