@@ -40,8 +40,9 @@ func (d *Decoder) Mapping(n *Node, of string, names ...string) bool {
 	if n == nil {
 		return false
 	}
+	// The lists of keys are whole, unlike those of words.OneOf: the language has few, and the reader may need the last.
 	if n.Kind != Mapping {
-		d.Wrong(n, of+" must be a mapping, not "+string(n.Kind), "its keys are: "+words.OneOf(names))
+		d.Wrong(n, of+" must be a mapping, not "+string(n.Kind), "its keys are: "+strings.Join(names, ", "))
 		return false
 	}
 	for _, k := range n.Keys {
@@ -49,6 +50,8 @@ func (d *Decoder) Mapping(n *Node, of string, names ...string) bool {
 			cure := words.Suggest(k.Name, names)
 			if strings.ContainsAny(k.Name, "()<>=&|") { // the rest of a condition
 				cure = "put the condition before it in quotes: within braces a comma begins the next key"
+			} else if _, typo := cure.(words.Typo); !typo && len(names) > 0 {
+				cure = "use one of: " + strings.Join(names, ", ")
 			}
 			d.WrongKey(k, of+" has no field "+words.Quoted(k.Name), cure)
 		}
