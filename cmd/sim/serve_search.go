@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/serve"
 	"statefulsim/sim/serve/launch"
 	"statefulsim/sim/serve/search"
 )
@@ -25,6 +26,7 @@ type searchFlags struct {
 func (f *searchFlags) flags(set *pflag.FlagSet) {
 	set.StringArrayVar(&f.steps, "search", nil, "search for bugs of the operator whose command follows --, with this `step`: a manifest to apply or a line of sim do; repeat it for each")
 	set.DurationVar(&f.operator.Rest, "rest", 2*time.Second, "with --search: the real time without a change after which the operator is at rest")
+	set.StringVar(&f.operator.Account, "account", "", "with --search: run the operator as this ServiceAccount, `NAMESPACE/NAME` (default the administrator)")
 	set.IntVar(&f.options.Changes, "changes", 32, "with --search: for how many fields of the resource to draw a change")
 	set.StringArrayVar(&f.options.Ignore, "ignore", nil, "with --search: a `field` that may differ, such as Job or MysqlCluster:status.history")
 	set.StringSliceVar(&f.accept, "accept", nil, "with --search: the `id` of a finding that is no failure")
@@ -35,7 +37,7 @@ func (f *searchFlags) flags(set *pflag.FlagSet) {
 func (f *searchFlags) check(cmd *cobra.Command, names []string) error {
 	others := []string{"speed", "patience", "past", "listen", "kubeconfig", "save", "no-save", "tui"}
 	if f.steps == nil {
-		others = []string{"rest", "changes", "ignore", "accept", "finding"}
+		others = []string{"rest", "account", "changes", "ignore", "accept", "finding"}
 	}
 	switch i, dash := slices.IndexFunc(others, cmd.Flags().Changed), cmd.ArgsLenAtDash(); {
 	case i >= 0 && f.steps == nil:
@@ -46,6 +48,10 @@ func (f *searchFlags) check(cmd *cobra.Command, names []string) error {
 		return errors.New("--search needs the operator's command after --, such as: -- ./operator")
 	case f.operator.Rest <= 0 || f.options.Changes < 0:
 		return errors.New("--rest must be above 0, and --changes 0 or more")
+	case cmd.Flags().Changed("account"):
+		if _, err := serve.AccountUser(f.operator.Account); err != nil {
+			return fmt.Errorf("--account: %w", err)
+		}
 	}
 	return nil
 }

@@ -87,9 +87,9 @@ func publish(name string, content []byte) error {
 	return write(name) // the file system has no links, or this fails too and says why
 }
 
-// writeKubeconfig writes the kubeconfig of a server to a new file, by default in a temporary directory. It returns the absolute path, and a
+// writeKubeconfig writes a kubeconfig to a new file, by default in a temporary directory. It returns the absolute path, and a
 // function that removes what it has created.
-func writeKubeconfig(name, server string, clusters []string) (path string, remove func(), err error) {
+func writeKubeconfig(name string, text []byte) (path string, remove func(), err error) {
 	dir := ""
 	if name == "" {
 		if dir, err = os.MkdirTemp("", "sim-serve-"); err != nil {
@@ -98,7 +98,7 @@ func writeKubeconfig(name, server string, clusters []string) (path string, remov
 		name = filepath.Join(dir, "kubeconfig")
 	}
 	if path, err = filepath.Abs(name); err == nil {
-		err = publish(path, serve.Kubeconfig(server, clusters))
+		err = publish(path, text)
 	}
 	if err != nil {
 		os.Remove(dir)

@@ -12,6 +12,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/serve"
 )
 
 func TestListensOnLoopbackUnlessTold(t *testing.T) {
@@ -33,7 +34,7 @@ func TestListensOnLoopbackUnlessTold(t *testing.T) {
 }
 
 func TestFindTakesOnlyOurKubeconfig(t *testing.T) {
-	ours, remove, err := writeKubeconfig("", "http://127.0.0.1:1", []string{"east", "west"})
+	ours, remove, err := writeKubeconfig("", serve.Kubeconfig("http://127.0.0.1:1", []string{"east", "west"}))
 	require.NoError(t, err)
 	theirs := filepath.Join(t.TempDir(), "config")
 	require.NoError(t, os.WriteFile(theirs, []byte("current-context: live\nclusters: [{name: live, cluster: {server: 'http://127.0.0.1:1'}}]\n"+

@@ -22,6 +22,7 @@ type Operator struct {
 	Command  []string
 	Rest     time.Duration // the real time that it gets for the search's quiet time
 	Webhooks serve.Webhooks
+	Account  string // the ServiceAccount as which it runs, as NAMESPACE/NAME; "" is the administrator
 
 	output tail // of the latest cluster
 }
@@ -78,7 +79,13 @@ func (p *process) start(tap *serve.Tap) error {
 	if err != nil {
 		return err
 	}
-	kubeconfig, remove, err := writeKubeconfig("", socket.URL, p.live.Clusters())
+	text := serve.Kubeconfig(socket.URL, p.live.Clusters())
+	if p.Account != "" {
+		if text, err = serve.AccountKubeconfig(socket.URL, "", p.Account); err != nil {
+			return errors.Join(err, socket.Close())
+		}
+	}
+	kubeconfig, remove, err := writeKubeconfig("", text)
 	if err != nil {
 		return errors.Join(err, socket.Close())
 	}

@@ -22,6 +22,9 @@ func TestAsOperator(t *testing.T) {
 	}
 	kubeconfig, err := os.ReadFile(os.Getenv("KUBECONFIG"))
 	require.NoError(t, err)
+	if os.Getenv("AS_OPERATOR") == "show" {
+		t.Fatal(string(kubeconfig))
+	}
 	client, _, err := serve.ClientOf(kubeconfig)
 	require.NoError(t, err)
 	url := client.URL + "/api/v1/namespaces/default/"
@@ -53,6 +56,11 @@ func TestSearchKillsAProgram(t *testing.T) {
 	_, err = operator.Search(t.Context(), s, search.Options{Seed: 1})
 	require.ErrorContains(t, err, "the operator ended before it watched anything")
 	require.Contains(t, operator.Output(), "PASS")
+
+	t.Setenv("AS_OPERATOR", "show")
+	operator.Command, operator.Account = []string{os.Args[0], "-test.run=^TestAsOperator$"}, "system/operator"
+	_, _ = operator.Search(t.Context(), s, search.Options{Seed: 1})
+	require.Contains(t, operator.Output(), `as: "system:serviceaccount:system:operator"`)
 
 	operator.Command = []string{"no-such-operator"}
 	_, err = operator.Search(t.Context(), s, search.Options{Seed: 1})

@@ -47,7 +47,7 @@ func Start(ctx context.Context, s *scenarios.Scenario, socket *Socket, o Options
 		options.Limits.Written = mostWritten
 	}
 	server := &Server{live: live, handler: serve.New(live, options), stop: stop}
-	if server.Kubeconfig, server.remove, err = writeKubeconfig(o.Kubeconfig, socket.URL, live.Clusters()); err != nil {
+	if server.Kubeconfig, server.remove, err = writeKubeconfig(o.Kubeconfig, serve.Kubeconfig(socket.URL, live.Clusters())); err != nil {
 		stop()
 		_, ended := live.End()
 		return nil, errors.Join(err, ended)
