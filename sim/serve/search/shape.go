@@ -57,6 +57,13 @@ func shapeOf(obj store.Object) shape {
 	case *corev1.PersistentVolumeClaim:
 		s["spec.resources.requests.storage"] = o.Spec.Resources.Requests.Storage().String()
 		return s
+	case *appsv1.StatefulSet: // its claim templates cannot be changed, so their annotations are those of the moment when it was made
+		set := *o
+		set.Spec.VolumeClaimTemplates = slices.Clone(o.Spec.VolumeClaimTemplates)
+		for i := range set.Spec.VolumeClaimTemplates {
+			set.Spec.VolumeClaimTemplates[i].Annotations = nil
+		}
+		obj = &set
 	case *kinds.Other:
 		obj = store.AsResource(o)
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // sweep tries disturbances of one kind, as many in a run as it can.
@@ -135,8 +136,9 @@ func (s *searcher) fewerSteps(r *run) (*run, error) {
 // cause returns a text that is the same for the runs that most likely show one bug: they go wrong in one way, from one kind of write or of old cache.
 func (r *run) cause(d Disturbance, lead Symptom) string {
 	switch d.Kind {
-	case Change: // one flaw in updating shows for many fields
-		return fmt.Sprint(d.Kind, lead.What, lead.Object.Kind, lead.Fresh, lead.Got == "", lead.Want == "")
+	case Change: // one flaw in updating shows for many fields of one part, such as the template of a StatefulSet
+		part := strings.FieldsFunc(lead.Path, func(c rune) bool { return c == '.' || c == '[' })
+		return fmt.Sprint(d.Kind, lead.What, lead.Object.Kind, part[:min(len(part), 2)], lead.Fresh, lead.Got == "", lead.Want == "")
 	case Stale:
 		if lead.What != Deleted {
 			return fmt.Sprint(d.Kind, lead.What, lead.Object.Kind)
