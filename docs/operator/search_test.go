@@ -3,6 +3,7 @@ package main
 import (
 	"flag"
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 
@@ -28,12 +29,13 @@ func TestSearch(t *testing.T) { search(t, Operator{Flaw: Flaw(*flaw)}) }
 // findings is a test that collects its errors instead of failing.
 type findings struct {
 	testing.TB
-	headlines []string
+	headlines, stories []string
 }
 
 func (f *findings) Errorf(format string, args ...any) {
-	headline, _, _ := strings.Cut(fmt.Sprintf(format, args...), "\n")
-	f.headlines = append(f.headlines, headline)
+	story, _, _ := strings.Cut(fmt.Sprintf(format, args...), "  for its log")
+	headline, _, _ := strings.Cut(story, "\n")
+	f.headlines, f.stories = append(f.headlines, headline), append(f.stories, story)
 }
 
 func TestSearchFindsEachFlaw(t *testing.T) {
@@ -49,6 +51,8 @@ func TestSearchFindsEachFlaw(t *testing.T) {
 			search(found, Operator{Flaw: flaw})
 			if all := found.headlines; len(all) != 1 || !strings.HasPrefix(all[0], string(flaw)) || !strings.HasSuffix(all[0], want) {
 				t.Errorf("want one finding that ends in %q, got:\n%s", want, strings.Join(all, "\n"))
+			} else if manual, _ := os.ReadFile("README.md"); flaw == FlawStale && !strings.Contains(string(manual), found.stories[0]) {
+				t.Errorf("README.md must show this story:\n%s", found.stories[0])
 			}
 		})
 	}

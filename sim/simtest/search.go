@@ -65,7 +65,7 @@ func (c *Cluster) SearchWith(o SearchOptions, steps ...string) {
 		Learnt: func(end search.Outcome) { usual = append(usual, end.String()) },
 		Found: func(f search.Finding) {
 			if testing.Verbose() { // a long search shows progress, and its timeout loses nothing
-				fmt.Fprintln(c.t.Output(), f.Lines()[0])
+				fmt.Fprintln(c.t.Output(), strings.Join(f.Lines(), "\n"))
 			}
 		}})
 	for _, f := range result.Findings {
