@@ -16,6 +16,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/config"
 	metrics "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 )
@@ -25,6 +26,7 @@ type Operator struct {
 	LeaderElect bool
 	Renew       time.Duration // how often the leader renews its lease; 0: every two seconds
 	Resync      time.Duration // how often it checks a healthy MysqlCluster without a reason; 0: never
+	SyncPeriod  time.Duration // how often its informers hand it all objects again; 0: controller-runtime's ten hours
 	Bug         bool          // see watch
 	Flaw        Flaw          // "": none
 }
@@ -35,6 +37,7 @@ func (o Operator) Run(ctx context.Context, cfg *rest.Config) error {
 	manager, err := ctrl.NewManager(cfg, ctrl.Options{
 		Scheme: scheme,
 		Logger: klog.FromContext(ctx),
+		Cache:  cache.Options{SyncPeriod: new(cmp.Or(o.SyncPeriod, 10*time.Hour))},
 
 		LeaderElection:          o.LeaderElect,
 		LeaderElectionID:        "mysql-operator",

@@ -9,7 +9,6 @@ import (
 	"net"
 	"reflect"
 	"runtime"
-	"strings"
 	"sync"
 	"unsafe"
 
@@ -49,16 +48,24 @@ func divert() (undo func(), err error) {
 // hidden has the functions of net.Resolver that are not exported, and whose exported callers are inlined.
 var hidden = map[string]any{"lookupIPAddr": lookupIPAddr, "goLookupTXT": lookupNone[string], "goLookupMX": lookupNone[*net.MX], "goLookupNS": lookupNone[*net.NS]}
 
-// entries returns the addresses of those that the program has. The linker keeps the functions of a file together.
+// entries returns the addresses of those that the program has.
 var entries = sync.OnceValue(func() map[string]uintptr {
 	all := map[string]uintptr{}
-	near := reflect.ValueOf((*net.Resolver).LookupHost).Pointer()
-	for pc := near; pc < near+1<<18; pc += 16 {
-		if f := runtime.FuncForPC(pc); f != nil && f.Entry() == pc {
-			if name, is := strings.CutPrefix(f.Name(), "net.(*Resolver)."); is && hidden[name] != nil {
-				all[name] = pc
-			}
+	for name := range hidden {
+		if entry := entryAfter((*net.Resolver).LookupHost, "net.(*Resolver)."+name); entry != 0 {
+			all[name] = entry
 		}
 	}
 	return all
 })
+
+// entryAfter returns the address of a function that is not exported, or 0. The linker keeps the functions of a file together.
+func entryAfter(neighbour any, name string) uintptr {
+	near := reflect.ValueOf(neighbour).Pointer()
+	for pc := near; pc < near+1<<18; pc += 16 {
+		if f := runtime.FuncForPC(pc); f != nil && f.Entry() == pc && f.Name() == name {
+			return pc
+		}
+	}
+	return 0
+}

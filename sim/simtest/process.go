@@ -5,6 +5,7 @@ import (
 	randv2 "math/rand/v2"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	kuberand "k8s.io/apimachinery/pkg/util/rand"
@@ -20,8 +21,12 @@ var occupant struct {
 	test    string
 	world   *world // nil if there is none
 	streams [streams]*randv2.ChaCha8
-	spoiled bool // it never ends
+	prime   primeID // the latest
+	spoiled bool    // it never ends
 }
+
+// orderSeed is the seed of the cluster that runs, or nil. Maps read it, so it has no lock.
+var orderSeed atomic.Pointer[uint64]
 
 // occupy gives the process to the world of a test, until release is called.
 func occupy(test string, w *world, seed uint64) (release func(), err error) {
@@ -31,16 +36,18 @@ func occupy(test string, w *world, seed uint64) (release func(), err error) {
 	letSeedsCount()
 	letKeysCount()
 	kuberand.Seed(int64(seed))
+	orderSeed.Store(&seed)
 	crashes := utilruntime.ReallyCrash
 	utilruntime.ReallyCrash = false
 
 	occupant.Lock()
 	defer occupant.Unlock()
-	occupant.test, occupant.world, occupant.streams = test, w, newStreams(seed)
+	occupant.test, occupant.world, occupant.streams, occupant.prime = test, w, newStreams(seed), primeID{seed: seed}
 	return func() {
 		occupant.Lock()
 		defer occupant.Unlock()
 		occupant.world, utilruntime.ReallyCrash = nil, crashes
+		orderSeed.Store(nil)
 		<-busy
 	}, nil
 }

@@ -4,6 +4,7 @@ import (
 	cryptorand "crypto/rand"
 	"encoding/binary"
 	"io"
+	"math/big"
 	randv2 "math/rand/v2"
 	"os"
 	"runtime"
@@ -53,7 +54,7 @@ type seeded struct {
 }
 
 func (s seeded) Read(p []byte) (int, error) {
-	if !inBubble() || len(p) == 1 && isDecoy() {
+	if !inBubble() || len(p) == 1 && calledBy(drawsDecoy) {
 		return s.system.Read(p)
 	}
 	occupant.Lock()
@@ -61,17 +62,55 @@ func (s seeded) Read(p []byte) (int, error) {
 	if occupant.world == nil {
 		return s.system.Read(p)
 	}
+	if len(p) >= shortestPrime && calledBy(drawsPrime) {
+		occupant.prime.nth++
+		return copy(p, primeID{occupant.prime.seed, occupant.prime.nth}.find(len(p))), nil
+	}
 	return occupant.streams[s.stream].Read(p)
 }
 
-// isDecoy reports whether Read is called for the byte that package crypto sometimes throws away, so that its results do not repeat
-// (crypto/internal/randutil/randutil.go).
-func isDecoy() bool {
-	var callers [4]uintptr
+// shortestPrime is the size in bytes of the primes of the smallest key that crypto/rsa makes.
+const shortestPrime = 64
+
+// primeID names the nth prime that is drawn in a cluster.
+type primeID struct{ seed, nth uint64 }
+
+// primes are kept, by their size too, for the later clusters of the process: finding those of one key of 4,096 bits takes about a second, and a
+// search makes each key a hundred times. The lock of occupant guards them.
+var primes = map[primeID]map[int][]byte{}
+
+// find returns a prime that crypto/rsa accepts as its first candidate: its two highest bits are set.
+func (id primeID) find(size int) []byte {
+	if primes[id] == nil {
+		primes[id] = map[int][]byte{}
+	}
+	key := [32]byte{8: byte(streams)}
+	binary.LittleEndian.PutUint64(key[:], id.seed)
+	binary.LittleEndian.PutUint64(key[16:], id.nth)
+	for source := randv2.NewChaCha8(key); primes[id][size] == nil; {
+		candidate := make([]byte, size)
+		_, _ = source.Read(candidate) // it never fails
+		candidate[0] |= 0xc0
+		if candidate[size-1] |= 1; new(big.Int).SetBytes(candidate).ProbablyPrime(0) {
+			primes[id][size] = candidate
+		}
+	}
+	return primes[id][size]
+}
+
+// Functions of package crypto that call Read.
+const (
+	drawsDecoy = "crypto/internal/randutil.MaybeReadByte"  // sometimes throws a byte away, so that results do not repeat
+	drawsPrime = "crypto/internal/fips140/rsa.randomPrime" // tries candidates until one is prime
+)
+
+// calledBy reports whether a function is among the nearest callers of Read.
+func calledBy(function string) bool {
+	var callers [6]uintptr
 	frames := runtime.CallersFrames(callers[:runtime.Callers(3, callers[:])])
 	for more := true; more; {
 		var frame runtime.Frame
-		if frame, more = frames.Next(); frame.Function == "crypto/internal/randutil.MaybeReadByte" {
+		if frame, more = frames.Next(); frame.Function == function {
 			return true
 		}
 	}

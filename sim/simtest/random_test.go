@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"bytes"
 	"context"
 	"crypto/ecdsa"
 	"crypto/elliptic"
@@ -34,6 +35,9 @@ func TestTheSeedDecidesKeysAndPasswords(t *testing.T) {
 			key, err := rsa.GenerateKey(rand.Reader, 1024)
 			if err == nil {
 				inside += key.N.String()
+				if kept := primes[primeID{seed, 1}][64]; !bytes.Equal(kept, key.Primes[0].Bytes()) {
+					return fmt.Errorf("the key does not have the prime that is kept, %x", kept)
+				}
 			}
 			return err
 		})
