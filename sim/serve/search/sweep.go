@@ -135,6 +135,9 @@ func (s *searcher) fewerSteps(r *run) (*run, error) {
 
 // cause returns a text that is the same for the runs that most likely show one bug: they go wrong in one way, from one kind of write or of old cache.
 func (r *run) cause(d Disturbance, lead Symptom) string {
+	if strings.HasPrefix(lead.Path, "status.") { // all else is right, so the fault is in how it reports, whatever brought that out
+		return fmt.Sprint(lead.What, lead.Object.Kind, lead.Path)
+	}
 	switch d.Kind {
 	case Change: // one flaw in updating shows for many fields of one part, such as the template of a StatefulSet
 		part := strings.FieldsFunc(lead.Path, func(c rune) bool { return c == '.' || c == '[' })
