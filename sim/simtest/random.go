@@ -75,8 +75,8 @@ const shortestPrime = 64
 // primeID names the nth prime that is drawn in a cluster.
 type primeID struct{ seed, nth uint64 }
 
-// primes are kept, by their size too, for the later clusters of the process: finding those of one key of 4,096 bits takes about a second, and a
-// search makes each key a hundred times. The lock of occupant guards them.
+// primes are kept, by their size too, for the later clusters of the process: finding them is most of the work of making a key, and a
+// search makes each key in every run. The lock of occupant guards them.
 var primes = map[primeID]map[int][]byte{}
 
 // find returns a prime that crypto/rsa accepts as its first candidate: its two highest bits are set.
