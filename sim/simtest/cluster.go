@@ -49,7 +49,7 @@ type Cluster struct {
 }
 
 // Start starts a cluster with manifests, and ends it with the test. Each manifest is a file, a directory, or YAML of several lines.
-// Subdirectories are not read, and kustomize is not run. A custom resource needs its definition among the manifests.
+// Subdirectories are not read, and kustomize is not run. A custom resource needs its definition among the manifests, and must fit its schema.
 func Start(t testing.TB, manifests ...string) *Cluster {
 	t.Helper()
 	return Options{}.Start(t, manifests...)

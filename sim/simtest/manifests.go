@@ -40,16 +40,23 @@ func (o Options) read(manifests []string) (*scenarios.Scenario, error) {
 		return nil, err
 	}
 	s.Name = "simtest"
-	return s, undefined(s)
+	return s, unserved(s)
 }
 
-// undefined returns an error for a custom resource without a definition. A scenario stores it anyway, but no program could read it.
-func undefined(s *scenarios.Scenario) error {
-	for _, m := range s.Others {
-		kind := store.KindOf(m.Object)
-		if !s.Kinds().Has(kind) && !kind.Registered() && !slices.Contains(kinds.Groups(), kind.GroupVersion().Group) {
-			return scenarios.Problems{m.Problem("kind", words.Printable("no manifest defines the kind "+kind.FullName()),
-				"add its CustomResourceDefinition to the manifests; kubebuilder writes it to config/crd/bases")}
+// unserved returns an error for the custom resources that no program could read: those that have no definition, and those that theirs refuses.
+// A scenario would go on without them.
+func unserved(s *scenarios.Scenario) error {
+	for _, name := range s.ClusterNames() {
+		others := s.In(name).Others
+		for _, m := range others {
+			kind := store.KindOf(m.Object)
+			if !s.Kinds().Has(kind) && !kind.Registered() && !slices.Contains(kinds.Groups(), kind.GroupVersion().Group) {
+				return scenarios.Problems{m.Problem("kind", words.Printable("no manifest defines the kind "+kind.FullName()),
+					"add its CustomResourceDefinition to the manifests; kubebuilder writes it to config/crd/bases")}
+			}
+		}
+		if refused := sim.ResourceWarnings(others); len(refused) > 0 {
+			return refused
 		}
 	}
 	return nil

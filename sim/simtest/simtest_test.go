@@ -268,6 +268,20 @@ func TestLargeDefinitionsAreServedWithoutAnObject(t *testing.T) {
 	require.NoError(t, err)
 }
 
+func TestAResourceMustFitItsSchema(t *testing.T) {
+	for spec, want := range map[string]string{
+		"{size: 1, annotations: {a: {b: c}}}": `spec.annotations.a in body must be of type string: "object"`,
+		"{size: 1, anotations: {}}":           `did you mean "annotations"?`,
+		"{}":                                  "spec.size: Required value",
+	} {
+		said := failure(t, func(t testing.TB) {
+			Start(t, "../../docs/operator/manifests/crd.yaml", "apiVersion: db.example.com/v1\nkind: MysqlCluster\nmetadata: {name: shop}\nspec: "+spec)
+		})
+		require.Regexp(t, "manifest-2.yaml:4:.*refuses the MysqlCluster shop", said)
+		require.Contains(t, said, want)
+	}
+}
+
 func TestADirectoryWithoutManifestsIsRefused(t *testing.T) {
 	dir := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "kustomization.yaml"), []byte("resources: [bases/web.yaml]\n"), 0o600))
