@@ -1,11 +1,13 @@
 package simtest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net"
 	"net/netip"
 	"strings"
+	"syscall"
 	"time"
 )
 
@@ -14,6 +16,7 @@ import (
 
 var (
 	errDiverted = errors.New("simtest has diverted this call")
+	errInside   = errors.New("a program of simtest cannot use the machine's network: reach pods with net.Dial and TCP, and turn off its servers")
 	errOutside  = errors.New("while a cluster of simtest runs, the test reaches only loopback: dial pods in a program of Cluster.Go")
 )
 
@@ -98,4 +101,45 @@ func lookupSRV(_ *net.Resolver, _ context.Context, _, _, name string) (string, [
 
 func lookupNone[T any](_ *net.Resolver, _ context.Context, name string) ([]T, error) {
 	return nil, noSuchHost(name)
+}
+
+// Package net converts each IP address with one of the next four functions before it connects, binds or sends to it. So they see the calls that
+// must return a socket of the machine, such as net.DialTCP, and that therefore cannot be led to a pod.
+
+func ipToSockaddrInet4(ip net.IP, port int) (syscall.SockaddrInet4, error) {
+	addr, _ := netip.AddrFromSlice(ip)
+	return addrPortToSockaddrInet4(netip.AddrPortFrom(addr, uint16(port)))
+}
+
+func ipToSockaddrInet6(ip net.IP, port int, _ string) (syscall.SockaddrInet6, error) {
+	addr, _ := netip.AddrFromSlice(ip)
+	if addr.Unmap().IsUnspecified() { // 0.0.0.0 stands for both families
+		addr = netip.IPv6Unspecified()
+	}
+	return addrPortToSockaddrInet6(netip.AddrPortFrom(addr, uint16(port)))
+}
+
+func addrPortToSockaddrInet4(to netip.AddrPort) (syscall.SockaddrInet4, error) {
+	addr := cmp.Or(to.Addr().Unmap(), netip.IPv4Unspecified())
+	if !addr.Is4() {
+		return syscall.SockaddrInet4{}, &net.AddrError{Err: "non-IPv4 address", Addr: addr.String()}
+	}
+	return syscall.SockaddrInet4{Addr: addr.As4(), Port: int(to.Port())}, forbidden(to)
+}
+
+func addrPortToSockaddrInet6(to netip.AddrPort) (syscall.SockaddrInet6, error) {
+	return syscall.SockaddrInet6{Addr: to.Addr().As16(), Port: int(to.Port())}, forbidden(to)
+}
+
+// forbidden returns why a socket of the machine must not use an address, or nil. No server has port 0, and package net binds to it once
+// in a process, to learn whether there is IPv6.
+func forbidden(to netip.AddrPort) error {
+	addr := to.Addr().Unmap()
+	switch local := !addr.IsValid() || addr.IsUnspecified() || addr.IsLoopback(); {
+	case inBubble() && (!local || to.Port() != 0):
+		return errInside
+	case !local:
+		return errOutside
+	}
+	return nil
 }

@@ -39,30 +39,39 @@ func divert() (undo func(), err error) {
 	_, dialled := new(net.Dialer).DialContext(ctx, "", "")
 	_, named := net.DefaultResolver.LookupHost(ctx, "127.0.0.1")
 	_, addressed := net.DefaultResolver.LookupIPAddr(ctx, "127.0.0.1")
-	if !errors.Is(dialled, errDiverted) || !errors.Is(named, errDiverted) || !errors.Is(addressed, errDiverted) {
+	if !errors.Is(dialled, errDiverted) || !errors.Is(named, errDiverted) || !errors.Is(addressed, errDiverted) || entries()["ipToSockaddrInet4"] == 0 {
 		return undo, fmt.Errorf("simtest cannot divert package net in this build with %s: use Go 1.26, and -pgo=off", runtime.Version())
 	}
 	return undo, nil
 }
 
-// hidden has the functions of net.Resolver that are not exported, and whose exported callers are inlined.
-var hidden = map[string]any{"lookupIPAddr": lookupIPAddr, "goLookupTXT": lookupNone[string], "goLookupMX": lookupNone[*net.MX], "goLookupNS": lookupNone[*net.NS]}
+// hidden has the functions of package net that are not exported. The exported callers of those of the resolver are inlined.
+var hidden = map[string]any{
+	"(*Resolver).lookupIPAddr": lookupIPAddr,
+	"(*Resolver).goLookupTXT":  lookupNone[string],
+	"(*Resolver).goLookupMX":   lookupNone[*net.MX],
+	"(*Resolver).goLookupNS":   lookupNone[*net.NS],
+	"ipToSockaddrInet4":        ipToSockaddrInet4,
+	"ipToSockaddrInet6":        ipToSockaddrInet6,
+	"addrPortToSockaddrInet4":  addrPortToSockaddrInet4,
+	"addrPortToSockaddrInet6":  addrPortToSockaddrInet6,
+}
 
 // entries returns the addresses of those that the program has.
 var entries = sync.OnceValue(func() map[string]uintptr {
 	all := map[string]uintptr{}
 	for name := range hidden {
-		if entry := entryAfter((*net.Resolver).LookupHost, "net.(*Resolver)."+name); entry != 0 {
+		if entry := entryAfter((*net.Dialer).DialContext, "net."+name); entry != 0 {
 			all[name] = entry
 		}
 	}
 	return all
 })
 
-// entryAfter returns the address of a function that is not exported, or 0. The linker keeps the functions of a file together.
+// entryAfter returns the address of a function that is not exported, or 0. The linker keeps a package together, in the order of its files.
 func entryAfter(neighbour any, name string) uintptr {
 	near := reflect.ValueOf(neighbour).Pointer()
-	for pc := near; pc < near+1<<18; pc += 16 {
+	for pc := near; pc < near+1<<20; pc += 16 {
 		if f := runtime.FuncForPC(pc); f != nil && f.Entry() == pc && f.Name() == name {
 			return pc
 		}

@@ -2,11 +2,13 @@ package simtest
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"net/netip"
 	"net/url"
 	"strings"
 	"sync/atomic"
@@ -265,6 +267,51 @@ func TestProgramsDoNotReachTheMachine(t *testing.T) {
 	c.End()
 	get()
 	require.EqualValues(t, 2, requests.Load())
+}
+
+func TestProgramsGetNoSocketThatReachesTheMachine(t *testing.T) {
+	for _, loopback := range []string{"127.0.0.1:0", "[::1]:0"} {
+		t.Run(loopback, func(t *testing.T) {
+			c := Start(t)
+			stream, err := net.Listen("tcp", loopback)
+			if err != nil && loopback[0] == '[' && !errors.Is(err, errOutside) {
+				t.Skip(err)
+			}
+			require.NoError(t, err)
+			defer stream.Close()
+			packets, err := net.ListenPacket("udp", loopback)
+			require.NoError(t, err)
+			defer packets.Close()
+			tcp, udp := stream.Addr().(*net.TCPAddr), packets.LocalAddr().(*net.UDPAddr)
+			closed := func(c io.Closer, err error) error {
+				if err != nil {
+					return err
+				}
+				return c.Close()
+			}
+			sending := func(send func(*net.UDPConn) (int, error)) error {
+				from, err := net.ListenUDP("udp", &net.UDPAddr{IP: udp.IP})
+				if err == nil {
+					defer from.Close()
+					_, err = send(from)
+				}
+				return err
+			}
+			for name, reach := range map[string]func() error{
+				"DialTCP": func() error { return closed(net.DialTCP("tcp", nil, tcp)) },
+				"DialUDP": func() error { return closed(net.DialUDP("udp", nil, udp)) },
+				"WriteTo": func() error { return sending(func(c *net.UDPConn) (int, error) { return c.WriteTo([]byte("a"), udp) }) },
+				"WriteToUDPAddrPort": func() error {
+					return sending(func(c *net.UDPConn) (int, error) { return c.WriteToUDPAddrPort([]byte("a"), udp.AddrPort()) })
+				},
+			} {
+				_, err := asProgram(c, func(context.Context, *rest.Config) (string, error) { return "", reach() })
+				require.ErrorIs(t, err, errInside, name)
+				require.NoError(t, reach(), "the test itself: %s", name)
+			}
+		})
+	}
+	require.ErrorIs(t, forbidden(netip.MustParseAddrPort("192.0.2.1:53")), errOutside) // only the rule: no socket is made
 }
 
 // A connection that stayed in the pool would belong to the bubble of the first cluster, and its use would end the process.
