@@ -77,7 +77,7 @@ func (r *reader) plain(p *stepPlan, from moment) {
 	}
 	switch len(does) {
 	case 0:
-		r.Wrong(n, "the step has no action", "add one of: "+words.OneOf(append(lang.ActionKeys(), "sequence", "parallel")))
+		r.Wrong(n, "the step has no action", "add one of: "+strings.Join(append(lang.ActionKeys(), "sequence", "parallel"), ", "))
 		return
 	case 1:
 		s.Do = r.action(does[0], n)
