@@ -32,11 +32,13 @@ func (t *parser) kubectl(line string) (lang.Action, error) {
 	return lang.Kubectl{Line: line, Do: do}, t.known(do)
 }
 
+var errFiles = mistake("files cannot be read here", "use patch, set, scale or delete with names, or put the manifest into the scenario's file")
+
 // known rejects a command about objects that do not exist now.
 func (t *parser) known(do cmdline.Command) error {
 	objects, ok := objectsOf(do)
 	if !ok {
-		return mistake("files cannot be read here", "use patch, set, scale or delete with names, or put the manifest into the scenario's file")
+		return errFiles
 	}
 	for _, o := range objects.Names {
 		home := ""

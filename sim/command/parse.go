@@ -4,6 +4,7 @@ package command
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -29,6 +30,29 @@ func ParseStored(line string, scene *story.Scene, s *lang.Scenario) (fork.Comman
 	t := newParser(scene, s)
 	t.stored = true
 	return t.command(line)
+}
+
+// Check returns what is wrong with a command or a request in any cluster: its first word, its quotes, its duration, the flags of kubectl, or its
+// patch. Names and kinds are not checked.
+func Check(line string) error {
+	line, _, err := cutLength(line)
+	if err != nil {
+		return err
+	}
+	all, err := divided(line)
+	if err != nil || len(all) == 0 || strings.HasPrefix(all[0], "--context") || isRequest(strings.Fields(line)) {
+		return err
+	}
+	if v, _, err := verbAt(all); err != nil || v != nil {
+		return err
+	}
+	do, err := cmdline.Parse(line)
+	if problem, is := errors.AsType[*cmdline.Problem](err); is && problem.Syntax {
+		return mistake(problem.What, fmt.Sprint(problem.Cure))
+	} else if _, ok := objectsOf(do); !ok {
+		return errFiles
+	}
+	return nil
 }
 
 func (t *parser) command(line string) (fork.Command, error) {
@@ -115,21 +139,28 @@ func (t *parser) action(line string) (lang.Action, error) {
 	if len(all) == 0 {
 		return nil, mistake("the line is empty", "kill mysql-0, cut node-a, or a kubectl command")
 	}
-	if all[0] == "kubectl" {
-		return t.kubectl(strings.TrimSpace(strings.TrimPrefix(strings.TrimSpace(line), "kubectl")))
-	}
-	v, rest := verbOf(all)
+	v, rest, err := verbAt(all)
 	switch {
-	case v == nil && (cmdline.Unsimulated(all[0]) || all[0] == "describe" || all[0] == "api-resources"):
-		return t.kubectl(line)
+	case err != nil:
+		return nil, err
 	case v == nil:
-		return nil, mistake("no command is named "+words.Quoted(all[0]), words.DidYouMean(all[0], verbWords()))
+		return t.kubectl(strings.TrimSpace(strings.TrimPrefix(strings.TrimSpace(line), "kubectl")))
 	case v.read != nil:
 		return v.read(t, rest)
-	case v.key != "":
-		return t.fault(v.key, rest)
 	}
-	return t.kubectl(line)
+	return t.fault(v.key, rest)
+}
+
+// verbAt is verbOf with an error for an unknown word. There is no verb for a command of kubectl.
+func verbAt(all []string) (v *verb, rest []string, err error) {
+	v, rest = verbOf(all)
+	switch {
+	case v != nil && (v.read != nil || v.key != ""):
+		return v, rest, nil
+	case v != nil, cmdline.Unsimulated(all[0]), slices.Contains([]string{"kubectl", "describe", "api-resources"}, all[0]):
+		return nil, nil, nil
+	}
+	return nil, nil, mistake("no command is named "+words.Quoted(all[0]), words.DidYouMean(all[0], verbWords()))
 }
 
 // divided splits a line into words, and removes the quotes. Text in quotes is one word.

@@ -36,11 +36,10 @@ var Requests = []struct{ Word, Doc string }{
 // ParseRequest parses a request. is is false for any other line. A question without a name is about the selected thing.
 func ParseRequest(line string, selected explain.Thing, scene *story.Scene, s *lang.Scenario) (r Request, is bool, err error) {
 	all := strings.Fields(line)
-	if len(all) > 0 && all[0] == "kubectl" {
-		all = all[1:]
-	}
-	if len(all) == 0 || !slices.ContainsFunc(Requests, func(r struct{ Word, Doc string }) bool { return r.Word == all[0] }) {
+	if !isRequest(all) {
 		return r, false, nil
+	} else if all[0] == "kubectl" {
+		all = all[1:]
 	}
 	r.Word = all[0]
 	rest := withoutFlags(all[1:])
@@ -69,6 +68,14 @@ func ParseRequest(line string, selected explain.Thing, scene *story.Scene, s *la
 		err = mistake(r.Word+" needs a name", words.OneOf(prefixed(r.Word+" ", t.things())))
 	}
 	return r, true, err
+}
+
+// isRequest reports whether words begin as a request does, with or without the word kubectl.
+func isRequest(all []string) bool {
+	if len(all) > 0 && all[0] == "kubectl" {
+		all = all[1:]
+	}
+	return len(all) > 0 && slices.ContainsFunc(Requests, func(r struct{ Word, Doc string }) bool { return r.Word == all[0] })
 }
 
 // withoutFlags removes kubectl's flags. Only the namespace matters here: a container has one record.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -52,9 +53,22 @@ func (s *Server) Do(ctx context.Context, line Line) (Reply, error) {
 	return s.act(parsed.Step(rec.Scenario.Steps), rec.Total())
 }
 
+// CheckLine returns what is wrong with a line for Do in any cluster.
+func CheckLine(text string) error {
+	if isOwn(strings.Fields(text)) {
+		return nil
+	}
+	return command.Check(text)
+}
+
+// isOwn reports whether a line begins with a word about the session.
+func isOwn(said []string) bool {
+	return len(said) > 0 && slices.Contains([]string{"quit", "status", "pause", "resume", "speed", "step"}, said[0])
+}
+
 // ownWord carries out a line about the session rather than the cluster, and reports whether it is one.
 func (s *Server) ownWord(said []string) (lines []string, is bool, err error) {
-	if len(said) == 0 {
+	if !isOwn(said) {
 		return nil, false, nil
 	}
 	switch word, rest := said[0], strings.Join(said[1:], " "); {

@@ -19,12 +19,22 @@ type Command interface{ command() }
 type Problem struct {
 	What string
 	Cure words.Cure
+
+	Syntax bool // no other objects or kinds would make the line right
 }
 
 func (p *Problem) Error() string { return p.What }
 
 func wrongf(cure words.Cure, format string, args ...any) error {
-	return &Problem{fmt.Sprintf(format, args...), cure}
+	return &Problem{What: fmt.Sprintf(format, args...), Cure: cure}
+}
+
+// ofSyntax marks an error, which may be nil, as one of syntax.
+func ofSyntax(err error) error {
+	if p, is := err.(*Problem); is {
+		p.Syntax = true
+	}
+	return err
 }
 
 // unsimulatedVerbs maps kubectl commands that are not simulated to what to use instead.
@@ -48,7 +58,7 @@ func Parse(line string) (Command, error) { return ParseIn(line, kinds.BuiltIn())
 func ParseIn(line string, defined kinds.Catalog) (Command, error) {
 	args, err := Words(line)
 	if err != nil {
-		return nil, err
+		return nil, ofSyntax(err)
 	}
 	if len(args) > 0 && args[0] == "kubectl" {
 		args = args[1:]
@@ -61,10 +71,10 @@ func ParseIn(line string, defined kinds.Catalog) (Command, error) {
 	}
 	parse, known := verbs[args[0]]
 	if cure := unsimulatedVerbs[args[0]]; cure != "" {
-		return nil, wrongf(cure, "kubectl %s is not simulated", args[0])
+		return nil, ofSyntax(wrongf(cure, "kubectl %s is not simulated", args[0]))
 	}
 	if !known {
-		return nil, wrongf(words.Suggest(args[0], sortedKeys(verbs)), "kubectl %s is not simulated", words.Quoted(args[0]))
+		return nil, ofSyntax(wrongf(words.Suggest(args[0], sortedKeys(verbs)), "kubectl %s is not simulated", words.Quoted(args[0])))
 	}
 	return parse(input{args[1:], defined})
 }

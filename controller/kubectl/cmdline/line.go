@@ -82,7 +82,7 @@ func cutFlags(in input, known flags) (line, error) {
 		return nil
 	})
 	c.args = set.Args()
-	return c, flagProblem(err, args, known)
+	return c, ofSyntax(flagProblem(err, args, known))
 }
 
 // flagProblem turns an error about a flag into a Problem.

@@ -35,14 +35,11 @@ func parsePatch(args input) (Command, error) {
 		return nil, err
 	}
 	p := Patch{Type: "strategic"}
+	if err := p.read(c); err != nil {
+		return nil, ofSyntax(err)
+	}
 	if p.Objects, err = c.objects(c.args); err != nil {
 		return nil, err
-	}
-	if c.has("type") {
-		p.Type = c.text("type")
-	}
-	if !slices.Contains(patchTypes, p.Type) {
-		return nil, wrongf(words.Suggest(p.Type, patchTypes), "unknown patch type %s", words.Quoted(p.Type))
 	}
 	if c.has("subresource") {
 		p.Status = c.text("subresource") == "status" && p.allCustom()
@@ -51,6 +48,17 @@ func parsePatch(args input) (Command, error) {
 				"simulated", "the subresource %s cannot be patched", words.Quoted(c.text("subresource")))
 		}
 	}
+	return p, nil
+}
+
+// read reads the type and the document.
+func (p *Patch) read(c line) error {
+	if c.has("type") {
+		p.Type = c.text("type")
+	}
+	if !slices.Contains(patchTypes, p.Type) {
+		return wrongf(words.Suggest(p.Type, patchTypes), "unknown patch type %s", words.Quoted(p.Type))
+	}
 	begins, example := "{", `-p '{"spec": {"replicas": 5}}'`
 	if p.Type == "json" {
 		begins, example = "[", `-p '[{"op": "replace", "path": "/spec/replicas", "value": 5}]'`
@@ -58,10 +66,10 @@ func parsePatch(args input) (Command, error) {
 	document, err := asJSON([]byte(c.text("patch")))
 	var line bytes.Buffer
 	if err != nil || json.Compact(&line, document) != nil || !bytes.HasPrefix(line.Bytes(), []byte(begins)) {
-		return nil, wrongf(example, "a %s patch must be one JSON or YAML document that begins with %s, after -p", p.Type, begins)
+		return wrongf(example, "a %s patch must be one JSON or YAML document that begins with %s, after -p", p.Type, begins)
 	}
 	p.Document = line.Bytes()
-	return p, p.operations()
+	return p.operations()
 }
 
 // asJSON returns a document as JSON, with the library of kubectl. That limits aliases.

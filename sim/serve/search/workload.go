@@ -32,7 +32,8 @@ type Step struct {
 	Objects []*unstructured.Unstructured
 }
 
-// ReadSteps reads steps. Each is YAML of several lines, the name of a file that ends in .yaml, .yml or .json, or a line of sim do.
+// ReadSteps reads steps. Each is YAML of several lines, the name of a file that ends in .yaml, .yml or .json, or a line of sim do. It checks
+// what needs no cluster.
 func ReadSteps(texts []string) (steps []Step, err error) {
 	for i, text := range texts {
 		step, err := readStep(text)
@@ -56,7 +57,7 @@ func readStep(text string) (step Step, err error) {
 			return step, err
 		}
 	default:
-		return Step{Text: text}, nil
+		return Step{Text: text}, serve.CheckLine(text)
 	}
 	var names []string
 	for documents := yaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(data))); ; {
