@@ -44,6 +44,7 @@ type (
 		Target    Target `key:"target" is:"pods" doc:"the pods, by name; the fault also affects their replacements"`
 		Container string `key:"container" is:"container" default:"-" doc:"as in kill"`
 		Probe     string `key:"probe" one:"readiness liveness startup" default:"-" doc:"the probe; by default all"`
+		Own       bool   `key:"own" default:"false" doc:"whether the story tells it as the process's own answer, not as a fault"`
 	}
 	// SlowProbe delays a container's answers to its probes.
 	SlowProbe struct {

@@ -78,6 +78,10 @@ func (t *teller) tellStep(e *record.Event, step *lang.Step) (end wording) {
 		if t.missed(e) {
 			return nil
 		}
+		if a, is := do.(lang.FailProbe); is && a.Own { // its end is not told: that may be the end of the process as well
+			t.say(e, Plain, join(t.target(e, a.Target), " answers no to ", strings.ToLower(probe(a.Probe))))
+			return nil
+		}
 		sentence, end = t.fault(e, do)
 		tone = Warn
 	}

@@ -444,3 +444,18 @@ func TestAPlayAnswersTheReadinessProbe(t *testing.T) {
 
 	require.Len(t, replay(c.End(), t.Name()), 1, "the saved scenario gives the same trace")
 }
+
+func TestTheStoryTellsAPlaysAnswerFromAFault(t *testing.T) {
+	c := Start(t, strings.Replace(played, "image: db:1,", "image: db:1, readinessProbe: {httpGet: {port: 8008}},", 1))
+	c.Play("app=db", func(p *Pod) {
+		p.Ready(false)
+		time.AfterFunc(time.Minute, func() { p.Ready(true) })
+	})
+	c.Run(3 * time.Minute)
+	c.Do("fail-probe db-1 readiness")
+	c.Run(time.Second)
+	told := strings.Join(moments(c.End()), "\n")
+	require.Contains(t, told, "db-0 answers no to the readiness probe")
+	require.Equal(t, 1, strings.Count(told, "starts to fail"), told)
+	require.NotContains(t, told, "works again")
+}

@@ -174,7 +174,7 @@ func (p *Pod) nudge() {
 	}
 }
 
-// keepProbe keeps the fault failProbe in force while the play says that it is not ready. As a step it is in the saved scenario.
+// keepProbe keeps a step failProbe in force while the play says that it is not ready, so that the answer is in the saved scenario.
 func (p *Pod) keepProbe() {
 	live, name := p.stage.world.live, p.Namespace+"/"+p.Name
 	for step := ""; ; {
@@ -193,7 +193,7 @@ func (p *Pod) keepProbe() {
 		// An error means that the pod or the world has just ended.
 		if fails && step == "" {
 			target := scenarios.Target{Kind: scenarios.TargetPod, Name: name, Text: name}
-			step, _ = live.Do(scenarios.Step{Do: scenarios.FailProbe{Target: target, Probe: "readiness"}})
+			step, _ = live.Do(scenarios.Step{Do: scenarios.FailProbe{Target: target, Probe: "readiness", Own: true}})
 		} else if !fails && step != "" {
 			_, _ = live.Do(scenarios.Step{Do: scenarios.Heal{Step: step}})
 			step = ""
