@@ -11,6 +11,8 @@ import (
 // Do carries out a line of `sim do`, and returns what that prints. A line is a fault ("crash node-a for 5m", "cut zone zone-b", "stop
 // kube-apiserver for 30s", "heal all"), a kubectl command ("delete pod shop-1") or a question ("why shop-0"). It returns when the fault or the
 // command has begun. docs/terminal.md lists the lines.
+//
+// A command reads no files and passes no webhook. To apply a manifest or to test a webhook, write with a client from Config.
 func (c *Cluster) Do(line string) string {
 	c.t.Helper()
 	var reply serve.Reply

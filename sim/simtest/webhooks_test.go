@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -23,6 +24,18 @@ webhooks:
   clientConfig: {service: {namespace: system, name: hook}}
   rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]
 `
+
+func TestCommandsPassNoWebhookAndReadNoFiles(t *testing.T) {
+	const settings = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n"
+	said := failure(t, func(t testing.TB) {
+		c := Start(t, strings.Replace(guardedMaps, "CREATE", "'*'", 1), settings) // nobody serves the webhook
+		_, err := send(t.Context(), c.Config(), http.MethodDelete, configMaps+"/settings", "")
+		require.ErrorContains(t, err, "Internal Server Error")
+		require.Contains(t, c.Do("delete configmap settings"), "deleted")
+		c.Do("apply -f settings.yaml")
+	})
+	require.Contains(t, said, "files cannot be read here")
+}
 
 func TestWebhooksAreDownWithTheirProgram(t *testing.T) {
 	guard := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
