@@ -190,6 +190,7 @@ var exceptions = map[string][]string{
 	"controller/propagation":           {"controller/store", "controller/propagation/federation", "controller/kinds"},
 	"controller/internal/printers":     {"controller/store", "controller/internal/jsonpath", "controller/kinds", "controller/condition"},
 	"controller/velero":                {"controller/store", "controller/store/validate", "controller/condition", "controller/volumebinding/pv", "controller/kinds"},
+	"controller/velero/v1":             {},
 	"controller/internal/csi":          {},                   // shared by the sidecars of a CSI driver
 	"controller/internal/rig":          {"controller/store"}, // shared by the tests of controllers
 	"controller/autoscaler":            {"controller/scheduler", "controller/store", "controller/condition"},
@@ -253,7 +254,7 @@ func TestWhatPackagesDependOn(t *testing.T) {
 	}
 	// Package why needs more, since it asks the controllers for their own rules, and so do the views that import it.
 	for _, view := range []string{"sim/story", "sim/explain"} {
-		assert.LessOrEqual(t, len(dependencies(view)), 25, "%s depends on %v", view, dependencies(view))
+		assert.LessOrEqual(t, len(dependencies(view)), 26, "%s depends on %v", view, dependencies(view))
 	}
 	for pkg := range imports {
 		if strings.HasPrefix(pkg, "controller/") {
@@ -269,6 +270,9 @@ func allowed(pkg, imported string) bool {
 		return true
 	}
 	if imported == "controller/imageref" { // it imports nothing, and images are named at every level
+		return true
+	}
+	if imported == "controller/velero/v1" { // API types, like those of k8s.io/api
 		return true
 	}
 	if imported == "sim/jsonout" { // for all that write results

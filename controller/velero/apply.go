@@ -4,8 +4,6 @@ import (
 	"encoding/json"
 	"reflect"
 
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
-	"github.com/vmware-tanzu/velero/pkg/label"
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -13,6 +11,7 @@ import (
 
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
+	velerov1 "statefulsim/controller/velero/v1"
 )
 
 // apply creates a prepared object. One that exists stays as it is, unless the policy says otherwise (pkg/restore/restore.go:restoreItem).
@@ -71,7 +70,7 @@ func (r *restore) label(obj store.Object) {
 	if labels == nil {
 		labels = map[string]string{}
 	}
-	labels[velerov1.BackupNameLabel], labels[velerov1.RestoreNameLabel] = label.GetValidName(r.backup.Name), label.GetValidName(r.Name)
+	labels[velerov1.BackupNameLabel], labels[velerov1.RestoreNameLabel] = labelValue(r.backup.Name), labelValue(r.Name)
 	obj.SetLabels(labels)
 }
 

@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"slices"
 
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
+	velerov1 "statefulsim/controller/velero/v1"
 )
 
 // archive is the content of a backup in the bucket, besides the files of volumes.

@@ -6,13 +6,12 @@ import (
 	"slices"
 	"time"
 
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
-	"github.com/vmware-tanzu/velero/pkg/label"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
+	velerov1 "statefulsim/controller/velero/v1"
 )
 
 // The server's defaults (pkg/cmd/server/config/config.go).
@@ -148,7 +147,7 @@ func complete(view *store.View, b *velerov1.Backup) {
 		spec.IncludedNamespaces = []string{"*"}
 	}
 	b.Labels = maps.Clone(b.Labels)
-	metav1.SetMetaDataLabel(&b.ObjectMeta, velerov1.StorageLocationLabel, label.GetValidName(spec.StorageLocation))
+	metav1.SetMetaDataLabel(&b.ObjectMeta, velerov1.StorageLocationLabel, labelValue(spec.StorageLocation))
 }
 
 func orElse(d *metav1.Duration, usual time.Duration) {

@@ -9,14 +9,13 @@ import (
 	"time"
 
 	volumesnapshotv1 "github.com/kubernetes-csi/external-snapshotter/client/v8/apis/volumesnapshot/v1"
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
-	"github.com/vmware-tanzu/velero/pkg/label"
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/store"
+	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/controller/volumebinding/pv"
 )
 
@@ -161,7 +160,7 @@ func (r *backup) snapshot(claim *corev1.PersistentVolumeClaim, api *store.Client
 	if labels == nil {
 		labels = map[string]string{}
 	}
-	labels[velerov1.BackupNameLabel] = label.GetValidName(r.Name)
+	labels[velerov1.BackupNameLabel] = labelValue(r.Name)
 	made, err := api.Create(&volumesnapshotv1.VolumeSnapshot{
 		ObjectMeta: metav1.ObjectMeta{GenerateName: "velero-" + claim.Name + "-", Namespace: claim.Namespace, Labels: labels},
 		Spec: volumesnapshotv1.VolumeSnapshotSpec{
@@ -262,8 +261,8 @@ func cutOf(view *store.View, key store.Key) (snapshot *volumesnapshotv1.VolumeSn
 func (r *backup) copied(claim *corev1.PersistentVolumeClaim, volume *corev1.PersistentVolume, snapshot *volumesnapshotv1.VolumeSnapshot, content *volumesnapshotv1.VolumeSnapshotContent) {
 	saved := claim.DeepCopy()
 	metav1.SetMetaDataAnnotation(&saved.ObjectMeta, velerov1.VolumeSnapshotLabel, snapshot.Name)
-	metav1.SetMetaDataLabel(&saved.ObjectMeta, velerov1.VolumeSnapshotLabel, label.GetValidName(snapshot.Name))
-	metav1.SetMetaDataLabel(&saved.ObjectMeta, velerov1.BackupNameLabel, label.GetValidName(r.Name))
+	metav1.SetMetaDataLabel(&saved.ObjectMeta, velerov1.VolumeSnapshotLabel, labelValue(snapshot.Name))
+	metav1.SetMetaDataLabel(&saved.ObjectMeta, velerov1.BackupNameLabel, labelValue(r.Name))
 	if size := content.Status.RestoreSize; size != nil && saved.Spec.Resources.Requests.Storage().CmpInt64(*size) < 0 {
 		saved.Spec.Resources.Requests = maps.Clone(saved.Spec.Resources.Requests)
 		saved.Spec.Resources.Requests[corev1.ResourceStorage] = *resource.NewQuantity(*size, resource.BinarySI)

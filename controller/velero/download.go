@@ -3,12 +3,11 @@ package velero
 import (
 	"time"
 
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
-	"github.com/vmware-tanzu/velero/pkg/label"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/store"
+	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/controller/volumebinding/pv"
 )
 
@@ -29,7 +28,7 @@ func (r *restore) download(claim *corev1.PersistentVolumeClaim, from string) {
 	r.downloads = append(r.downloads, d)
 }
 
-func (d *download) mark() string { return label.GetValidName(d.target.Namespace + "." + d.target.Name) }
+func (d *download) mark() string { return labelValue(d.target.Namespace + "." + d.target.Name) }
 
 // awaitDownloads waits until the data of all claims is back, or until it takes too long
 // (pkg/controller/restore_operations_controller.go:getRestoreItemOperationProgress).

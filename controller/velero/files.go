@@ -5,10 +5,10 @@ import (
 	"strings"
 	"time"
 
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
+	velerov1 "statefulsim/controller/velero/v1"
 )
 
 // filesPoll is how often the server looks whether copies of files have ended (pkg/backup/backup.go:waitUntilPVBsProcessed).

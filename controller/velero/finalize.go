@@ -4,9 +4,9 @@ import (
 	"time"
 
 	volumesnapshotv1 "github.com/kubernetes-csi/external-snapshotter/client/v8/apis/volumesnapshot/v1"
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 
 	"statefulsim/controller/store"
+	velerov1 "statefulsim/controller/velero/v1"
 )
 
 // operationsEvery is how often unfinished operations are checked (pkg/controller/backup_operations_controller.go).

@@ -8,12 +8,11 @@ import (
 
 	volumegroupsnapshotv1 "github.com/kubernetes-csi/external-snapshotter/client/v8/apis/volumegroupsnapshot/v1"
 	volumesnapshotv1 "github.com/kubernetes-csi/external-snapshotter/client/v8/apis/volumesnapshot/v1"
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
-	"github.com/vmware-tanzu/velero/pkg/label"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/store"
+	velerov1 "statefulsim/controller/velero/v1"
 )
 
 // group has all claims of a group cut at one instant, and passes on the snapshot of this claim. The first claim of the group makes the group's
@@ -33,7 +32,7 @@ func (r *backup) group(claim *corev1.PersistentVolumeClaim, cut func(store.Key, 
 		value := claim.Labels[by]
 		made, err := api.Create(&volumegroupsnapshotv1.VolumeGroupSnapshot{
 			ObjectMeta: metav1.ObjectMeta{GenerateName: "velero-" + value + "-", Namespace: claim.Namespace,
-				Labels: map[string]string{velerov1.BackupNameLabel: label.GetValidName(r.Name), velerov1.BackupUIDLabel: string(r.UID), by: value}},
+				Labels: map[string]string{velerov1.BackupNameLabel: labelValue(r.Name), velerov1.BackupUIDLabel: string(r.UID), by: value}},
 			Spec: volumegroupsnapshotv1.VolumeGroupSnapshotSpec{VolumeGroupSnapshotClassName: &class,
 				Source: volumegroupsnapshotv1.VolumeGroupSnapshotSource{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{by: value}}}},
 		})
@@ -117,7 +116,7 @@ func (r *backup) take(group *volumegroupsnapshotv1.VolumeGroupSnapshot, claim *c
 		next := member.DeepCopy()
 		next.OwnerReferences, next.Labels = nil, maps.Clone(next.Labels)
 		next.Finalizers = slices.DeleteFunc(next.Finalizers, func(f string) bool { return f == inGroup || f == asSource })
-		metav1.SetMetaDataLabel(&next.ObjectMeta, velerov1.BackupNameLabel, label.GetValidName(r.Name))
+		metav1.SetMetaDataLabel(&next.ObjectMeta, velerov1.BackupNameLabel, labelValue(r.Name))
 		metav1.SetMetaDataLabel(&next.ObjectMeta, velerov1.BackupUIDLabel, string(r.UID))
 		if _, err := api.Update(next); err != nil {
 			return false

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"time"
 
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
+	velerov1 "statefulsim/controller/velero/v1"
 )
 
 // hookTimeout is how long a command may take if the hook does not say (pkg/podexec/pod_command_executor.go).

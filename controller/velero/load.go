@@ -4,12 +4,12 @@ import (
 	"slices"
 	"time"
 
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"statefulsim/controller/store"
+	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/controller/volumebinding/pv"
 )
 

@@ -7,11 +7,10 @@ import (
 	"strings"
 	"time"
 
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
-	"github.com/vmware-tanzu/velero/pkg/label"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/store"
+	velerov1 "statefulsim/controller/velero/v1"
 )
 
 // locationPeriod is how often the server checks a location, and looks for backups there (pkg/cmd/server/config/config.go:
@@ -92,7 +91,7 @@ func adopt(b *velerov1.Backup, location *velerov1.BackupStorageLocation, api *st
 	status := b.Status
 	b.ObjectMeta = metav1.ObjectMeta{Namespace: location.Namespace, Name: b.Name, Labels: b.Labels, Annotations: b.Annotations}
 	b.Spec.Hooks, b.Spec.StorageLocation = velerov1.BackupHooks{}, location.Name
-	metav1.SetMetaDataLabel(&b.ObjectMeta, velerov1.StorageLocationLabel, label.GetValidName(location.Name))
+	metav1.SetMetaDataLabel(&b.ObjectMeta, velerov1.StorageLocationLabel, labelValue(location.Name))
 	created, err := api.Create(b)
 	if err == nil {
 		_, err = update(api, created.(*velerov1.Backup), func(b *velerov1.Backup) { b.Status = status })

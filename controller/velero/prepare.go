@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	volumesnapshotv1 "github.com/kubernetes-csi/external-snapshotter/client/v8/apis/volumesnapshot/v1"
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
@@ -15,6 +14,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
+	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/controller/volumebinding/pv"
 )
 

@@ -5,9 +5,8 @@ import (
 	"slices"
 	"time"
 
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
-
 	"statefulsim/controller/store"
+	velerov1 "statefulsim/controller/velero/v1"
 )
 
 // neverRestored has the kinds that belong to one cluster (pkg/controller/restore_controller.go:nonRestorableResources).

@@ -5,12 +5,12 @@ import (
 	"time"
 
 	"github.com/robfig/cron/v3"
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 	"statefulsim/controller/store/validate"
+	velerov1 "statefulsim/controller/velero/v1"
 )
 
 // schedulePeriod is how often the server looks whether a schedule is due (pkg/controller/schedule_controller.go).
@@ -105,7 +105,7 @@ func (s *Server) submit(schedule *velerov1.Schedule, api *store.Client) error {
 	}
 	labels[velerov1.ScheduleNameLabel] = schedule.Name
 	b := &velerov1.Backup{
-		ObjectMeta: metav1.ObjectMeta{Namespace: schedule.Namespace, Name: schedule.TimestampedName(api.Now.UTC()), Labels: labels, Annotations: maps.Clone(schedule.Annotations)},
+		ObjectMeta: metav1.ObjectMeta{Namespace: schedule.Namespace, Name: schedule.Name + api.Now.UTC().Format("-20060102150405"), Labels: labels, Annotations: maps.Clone(schedule.Annotations)},
 		Spec:       *schedule.Spec.Template.DeepCopy(),
 	}
 	if owns := schedule.Spec.UseOwnerReferencesInBackup; owns != nil && *owns {

@@ -8,11 +8,11 @@ package velero
 import (
 	"time"
 
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
+	velerov1 "statefulsim/controller/velero/v1"
 )
 
 // Host is what the server uses besides the API server.

@@ -7,13 +7,13 @@ import (
 	"strconv"
 	"strings"
 
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/kubectl/cmdline"
+	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"

@@ -8,12 +8,12 @@ import (
 	"time"
 
 	"github.com/robfig/cron/v3"
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/store/validate"
+	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/internal/jobs"

@@ -7,11 +7,11 @@ import (
 	"strings"
 
 	snapshotv1 "github.com/kubernetes-csi/external-snapshotter/client/v8/apis/volumesnapshot/v1"
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/profile"
 	config "statefulsim/scenarios/settings"

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	snapshotv1 "github.com/kubernetes-csi/external-snapshotter/client/v8/apis/volumesnapshot/v1"
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"

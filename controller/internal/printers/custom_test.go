@@ -21,10 +21,11 @@ import (
 
 var printColumn = regexp.MustCompile(`\+kubebuilder:printcolumn:name="([^"]+)",type="?\w+"?,JSONPath="?` + "`?" + `\.([\w.]+)`)
 
-// The columns are those of the CustomResourceDefinitions, which are generated from comments above the types.
+// The columns are those of the CustomResourceDefinitions, which are generated from comments above the types. Velero's are not in this
+// module: conformance/apiserver compares their tables.
 func TestCustomColumns(t *testing.T) {
 	for _, kind := range kinds.All() {
-		if !kind.Custom() {
+		if !kind.Custom() || kind.GroupVersion().Group == "velero.io" {
 			continue
 		}
 		goType := reflect.TypeOf(kind.New()).Elem()

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"time"
 
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
+	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/sim/alerts/series"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"

@@ -3,9 +3,8 @@ package cluster
 import (
 	"slices"
 
+	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/sim/trace"
-
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 )
 
 // outcome is what the status of a backup or restore says about its progress.

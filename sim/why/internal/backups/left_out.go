@@ -1,11 +1,11 @@
 package backups
 
 import (
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/velero"
+	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why/internal/stuck"

@@ -9,12 +9,12 @@ import (
 	"strings"
 	"time"
 
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/velero"
+	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/kubecmd"

@@ -5,12 +5,12 @@ import (
 	"maps"
 	"slices"
 
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/velero"
+	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"unicode"
 
-	velerov1 "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -16,6 +15,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
+	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
