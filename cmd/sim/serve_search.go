@@ -74,7 +74,11 @@ func (f *serveFlags) runSearch(cmd *cobra.Command, names []string) (err error) {
 	if o.Seed = f.world.Seed; o.Changes == 0 {
 		o.Changes = -1
 	}
-	o.Learnt = func(end search.Outcome) { cmd.PrintErrln(harmless(end.String())) }
+	o.Learnt = func(ends []search.Outcome) {
+		for _, line := range search.Tell(ends) {
+			cmd.PrintErrln(harmless(line))
+		}
+	}
 	o.Progress = func(kind search.Kind, left int) { cmd.PrintErrf("%s: %d left to try\n", kind, left) }
 	interrupts, release := newInterrupts()
 	defer release()

@@ -34,6 +34,9 @@ type chacha struct {
 // searched is how much of an m is searched, in 32-bit words. An m is at least that large.
 const searched = 1792 / 4
 
+// Choices is the state of one more cheap generator, which is set with the runtime's. Package simtest makes select and timers draw from it.
+var Choices uint64
+
 // chance sets the random generators of the bubble's thread.
 type chance struct {
 	seed   uint64
@@ -77,12 +80,12 @@ func (c *chance) turn() {
 //go:norace
 func (c *chance) set(n uint64) {
 	m := getm()
-	switch next := mix(c.seed + n); {
+	switch Choices = mix(c.seed + n); {
 	case c.cheap == 0:
 	case c.wide:
-		*at[uint64](m + c.cheap) = next
+		*at[uint64](m + c.cheap) = Choices
 	default:
-		*at[uint32](m + c.cheap) = uint32(next)
+		*at[uint32](m + c.cheap) = uint32(Choices)
 	}
 	if c.full == 0 {
 		return

@@ -84,6 +84,7 @@ func (l *Loop) Settle() {
 }
 
 func (l *Loop) yield() {
+	defer keepChoices(Choices)
 	if now := realTime(); now > l.rested+int64(restAfter) {
 		rest(func() {})
 		l.rested = now
@@ -94,6 +95,7 @@ func (l *Loop) yield() {
 
 // rest lets the clock continue while f runs, and then lets the rest of the process run. The bubble must have settled.
 func rest(f func()) {
+	defer keepChoices(Choices)
 	rests.Store(true)
 	freeClock()
 	f()
@@ -103,6 +105,9 @@ func rest(f func()) {
 	holdClock()
 	rests.Store(false)
 }
+
+// keepChoices undoes what the rest of the process has drawn, since real time decides when that runs.
+func keepChoices(before uint64) { Choices = before }
 
 // Woken must be called by a goroutine of the bubble after a long wait, before it selects from several ready channels. Then the seed and the
 // time determine which channel the runtime chooses.

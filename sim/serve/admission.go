@@ -44,7 +44,7 @@ const mostAdmissions = 16
 
 // admit carries out a write if the webhooks allow it. One that they deny never reaches the world, so a replay does not need them.
 func (c *cluster) admit(call *call, served sim.Served, t api.Target, req api.Request) (api.Answer, error) {
-	hooks := webhooksFor(served.Stored, t)
+	hooks := c.webhooksFor(served.Stored, t)
 	if len(hooks) == 0 {
 		answer, err := c.carryOut(served, t, c.audience.noted(t, req))
 		return c.configured(t, answer), err

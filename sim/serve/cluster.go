@@ -25,6 +25,7 @@ type cluster struct {
 
 	audience    audience
 	fromClients sync.Map // the UIDs of the webhook configurations that clients have created
+	decoded     sync.Map // the latest configuration for each UID
 }
 
 func newCluster(s *Server, name string) *cluster {

@@ -45,16 +45,27 @@ func (h webhook) failsOpen() bool {
 // webhooksFor returns the webhooks whose rules name a resource in any version, in the order of their configurations' names. Those that
 // configure admission have none, so that a broken webhook can be removed.
 // Source: k8s.io/apiserver pkg/admission/plugin/webhook/predicates/rules/rules.go.
-func webhooksFor(view *store.View, t api.Target) (hooks []webhook) {
+func (c *cluster) webhooksFor(view *store.View, t api.Target) (hooks []webhook) {
 	if t.GVK.Group == registrationGroup || strings.HasSuffix(t.GVK.Kind, "Review") && t.Type != nil {
 		return nil
 	}
 	for i, plural := range []string{"mutatingwebhookconfigurations", "validatingwebhookconfigurations"} {
 		for config := range view.Objects(api.Find(view, registrationGroup, "v1", plural).Kind) {
-			hooks = append(hooks, webhooksOf(config, i == 0)...)
+			read, _ := c.decoded.Load(config.GetUID())
+			if last, is := read.(configuration); !is || last.object != config {
+				read = configuration{config, webhooksOf(config, i == 0)}
+				c.decoded.Store(config.GetUID(), read)
+			}
+			hooks = append(hooks, read.(configuration).hooks...)
 		}
 	}
 	return slices.DeleteFunc(hooks, func(h webhook) bool { return !h.covers("", t.GVK.Group, "", t.Plural, t.Subresource, t.Namespaced) })
+}
+
+// configuration is a stored object with its webhooks. Every write needs them.
+type configuration struct {
+	object store.Object
+	hooks  []webhook
 }
 
 func webhooksOf(config store.Object, mutates bool) (hooks []webhook) {

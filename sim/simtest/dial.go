@@ -78,10 +78,16 @@ func (s *stage) dial(ctx context.Context, network, address string) (net.Conn, er
 	for _, ip := range ips {
 		var c net.Conn
 		addr, _ := netip.ParseAddr(ip)
-		if c, err = s.connect(ctx, netip.AddrPortFrom(addr, uint16(port))); err == nil || ctx.Err() != nil {
-			return c, err
+		if c, err = s.connect(ctx, netip.AddrPortFrom(addr, uint16(port))); err == nil {
+			s.world.mu.Lock()
+			defer s.world.mu.Unlock()
+			s.world.connected = true
+			return c, nil
+		} else if ctx.Err() != nil {
+			break
 		}
 	}
+	s.world.count(&s.world.failedDials, address)
 	return nil, err
 }
 

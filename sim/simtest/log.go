@@ -10,6 +10,8 @@ import (
 
 	"github.com/go-logr/logr"
 	"github.com/go-logr/logr/funcr"
+
+	"statefulsim/controller/words"
 )
 
 // usualLogLines is how many lines of the log a failed test prints, unless LogVariable is set.
@@ -36,7 +38,57 @@ func chosenLogLines() (int, error) {
 
 // logger returns the logger of a program.
 func (w *world) logger(name string) logr.Logger {
-	return funcr.New(func(_, text string) { w.note(name, text) }, funcr.Options{LogInfoLevel: new(""), RenderValuesHook: ofTheObject})
+	lines := funcr.New(func(_, text string) { w.note(name, text) }, funcr.Options{LogInfoLevel: new(""), RenderValuesHook: ofTheObject})
+	return logr.New(errorCounter{lines.GetSink(), w})
+}
+
+// errorCounter is a sink that counts errors.
+type errorCounter struct {
+	logr.LogSink
+	world *world
+}
+
+func (c errorCounter) WithName(name string) logr.LogSink {
+	return errorCounter{c.LogSink.WithName(name), c.world}
+}
+func (c errorCounter) WithValues(pairs ...any) logr.LogSink {
+	return errorCounter{c.LogSink.WithValues(pairs...), c.world}
+}
+
+func (c errorCounter) Error(err error, text string, pairs ...any) {
+	c.LogSink.Error(err, text, pairs...)
+	if err != nil {
+		text += ": " + err.Error()
+	}
+	c.world.count(&c.world.errors, text)
+}
+
+// tally counts something that goes wrong.
+type tally struct {
+	times int
+	last  string
+}
+
+func (w *world) count(t *tally, what string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if !w.ending {
+		t.times, t.last = t.times+1, what
+	}
+}
+
+// troubles tells why programs may not have done all their work, although pods are Ready.
+func (w *world) troubles() (lines []string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if n := w.failedDials.times; n > 0 && !w.connected {
+		lines = append(lines, fmt.Sprintf("The operator never reached a pod (%s, the last to %s). What it does after that is not searched: Play the pod.",
+			words.Count(n, "dial"), words.Printable(w.failedDials.last)))
+	}
+	if n := w.errors.times; n > 0 {
+		lines = append(lines, fmt.Sprintf("Undisturbed, it logs %s. The last: %.300s", words.Count(n, "error"), words.Printable(w.errors.last)))
+	}
+	return lines
 }
 
 // ofTheObject returns those values of a logger that name an object. The others that every line of a controller has would fill a screen.

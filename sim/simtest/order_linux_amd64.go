@@ -3,6 +3,7 @@
 package simtest
 
 import (
+	"encoding/binary"
 	"reflect"
 	"time"
 	"unsafe"
@@ -30,6 +31,9 @@ func init() {
 	if entry := entryAfter(runtimeRand, "internal/runtime/maps.rand"); entry != 0 {
 		replacements.ApplyCore(reflect.ValueOf(strhash), reflect.ValueOf(hashString))
 		replacements.ApplyCoreOnlyForPrivateMethod(unsafe.Pointer(&entry), reflect.ValueOf(drawForMap))
+		wrapHasher[*int](0, hashWord) // also for channels and 64-bit numbers
+		wrapHasher[error](1, hashInterface)
+		wrapHasher[any](2, hashAny)
 	}
 }
 
@@ -65,4 +69,40 @@ func hashString(p unsafe.Pointer, seed uintptr) uintptr {
 		h = (h ^ uint64(s[i])) * 0x100000001b3 // FNV-1a
 	}
 	return uintptr(mark(h))
+}
+
+// Addresses differ between runs, and they are keys too: of a context's children, or of a cache's options by object. With a marked seed, all such
+// keys of a map begin their search for a slot in one group, so that they lie in the order of their insertion (table.go:makeProbeSeq). The other
+// bits of the hash still tell keys apart, and still split a table of more than 896 keys, which bounds the search.
+const groupBits = 0x7f << 7
+
+type hasher = func(key unsafe.Pointer, seed uintptr) uintptr
+
+var usual [3]struct {
+	code uintptr
+	hash hasher // a function value for that code
+}
+
+func hashWord(p unsafe.Pointer, seed uintptr) uintptr      { return inOneGroup(0, p, seed) }
+func hashInterface(p unsafe.Pointer, seed uintptr) uintptr { return inOneGroup(1, p, seed) }
+func hashAny(p unsafe.Pointer, seed uintptr) uintptr       { return inOneGroup(2, p, seed) }
+
+//go:norace
+func inOneGroup(i int, p unsafe.Pointer, seed uintptr) uintptr {
+	h := usual[i].hash(p, seed)
+	if isMarked(uint64(seed)) {
+		h = h&^groupBits | seed&groupBits
+	}
+	return h
+}
+
+// wrapHasher changes the function value with which all maps hash keys like K (internal/abi/map.go:MapType).
+func wrapHasher[K comparable](i int, with hasher) {
+	t := (*struct {
+		_    [9]uintptr // a Type, and those of the key, the element and the group
+		code *uintptr
+	})(reflect.ValueOf(reflect.TypeFor[map[K]int]()).UnsafePointer())
+	usual[i].code = *t.code
+	*(**uintptr)(unsafe.Pointer(&usual[i].hash)) = &usual[i].code
+	overwrite(uintptr(unsafe.Pointer(t.code)), binary.LittleEndian.AppendUint64(nil, uint64(reflect.ValueOf(with).Pointer())))
 }

@@ -37,7 +37,9 @@ func (c *Cluster) account() string {
 		section(&b, "What happened", moments(rec))
 	}
 	section(&b, "The last lines of the log", c.world.logLines())
-	section(&b, "To repeat the test", []string{repetition(c.t.Name(), c.seed)})
+	if os.Getenv(FindingVariable) == "" { // the user has just typed it
+		section(&b, "To repeat the test", []string{repetition(c.t.Name(), c.seed)})
+	}
 	if rec != nil {
 		section(&b, "To replay the cluster, with the programs' writes as steps", replay(rec, c.t.Name()))
 	}

@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -28,7 +29,9 @@ type SearchOptions struct {
 	Changes int
 	// Ignore has kinds ("Job") and beginnings of paths ("MysqlCluster:status.history", "*:metadata.labels") that may differ.
 	Ignore []string
-	// Accept has the IDs of findings that do not fail the test.
+	// Kinds limits the search to some of "crash", "error", "stale", "unseen" and "change".
+	Kinds []string
+	// Accept has the IDs of findings that do not fail the test. An ID stands for a way to go wrong, so it also covers later bugs of that sort.
 	Accept []string
 }
 
@@ -60,12 +63,21 @@ func (c *Cluster) SearchWith(o SearchOptions, steps ...string) {
 	s := &stages{like: c, operator: c.programs[first]}
 	c.explored, s.operator.stopped = true, true // the search starts it, and runLike the others
 	only := os.Getenv(FindingVariable)
-	var usual []string
-	result, err := search.Run(search.Options{Open: s.open, Seed: c.seed, Steps: workload, Quiet: o.Quiet, Changes: o.Changes, Ignore: o.Ignore, Only: only,
-		Learnt: func(end search.Outcome) { usual = append(usual, end.String()) },
+	result, err := search.Run(search.Options{Open: s.open, Seed: c.seed, Steps: workload, Quiet: o.Quiet, Changes: o.Changes, Ignore: o.Ignore,
+		Kinds: o.Kinds, Only: only,
+		Learnt: func(ends []search.Outcome) {
+			c.t.Helper()
+			c.t.Log(strings.Join(append(search.Tell(ends), s.last.cluster.world.troubles()...), "\n"))
+		},
+		Progress: func(kind search.Kind, left int) {
+			if testing.Verbose() && kind != s.kind {
+				s.kind = kind
+				fmt.Fprintf(c.t.Output(), "%s: %d to try\n", kind, left)
+			}
+		},
 		Found: func(f search.Finding) {
-			if testing.Verbose() { // a long search shows progress, and its timeout loses nothing
-				fmt.Fprintln(c.t.Output(), strings.Join(f.Lines(), "\n"))
+			if testing.Verbose() {
+				fmt.Fprintln(c.t.Output(), "found", f.ID)
 			}
 		}})
 	for _, f := range result.Findings {
@@ -78,12 +90,14 @@ func (c *Cluster) SearchWith(o SearchOptions, steps ...string) {
 			c.t.Errorf("%s\n  for its log and scenario: %s=%s %s", story, FindingVariable, f.ID, repetition(c.t.Name(), c.seed))
 		}
 	}
-	if err != nil && only != "" {
+	if errors.Is(err, errLate) {
+		c.t.Fatalf("simtest: %v\nSo far: %s", err, result.Summary())
+	} else if err != nil && only != "" {
 		c.t.Fatalf("simtest: %v", err)
 	} else if err != nil {
 		c.t.Fatalf("simtest: %v\n%s", err, s.account())
 	}
-	c.t.Log(strings.Join(append(usual, result.Summary()), "\n"))
+	c.t.Log(result.Summary())
 }
 
 // stages makes the clusters of a search.
@@ -91,6 +105,22 @@ type stages struct {
 	like     *Cluster
 	operator *Program
 	last     *trial
+	kind     search.Kind // that is being tried
+}
+
+// errLate ends a search before go test would, whose panic loses the findings.
+var errLate = errors.New("the search is not complete, since the test's time is nearly over: raise go test's -timeout, or choose SearchOptions.Kinds")
+
+// reserve is the real time that it leaves for the rest of the test.
+const reserve = 5 * time.Second
+
+func (s *stages) inTime() error {
+	if t, is := s.like.t.(interface{ Deadline() (time.Time, bool) }); is {
+		if end, has := t.Deadline(); has && time.Until(end.Round(0)) < reserve { // the monotonic clock stands still while a cluster runs
+			return errLate
+		}
+	}
+	return nil
 }
 
 func (s *stages) open(seed uint64, play func(search.Stage) error) (failure string, err error) {
@@ -113,7 +143,7 @@ func (s *stages) open(seed uint64, play func(search.Stage) error) (failure strin
 			Kill: func() { running.Kill() },
 			Pass: func(d time.Duration) error {
 				c.Run(d)
-				return nil
+				return s.inTime()
 			}})
 	})
 	if t.cluster == nil {

@@ -3,6 +3,7 @@ package simtest
 import (
 	"context"
 	"fmt"
+	"net"
 	"net/http"
 	"regexp"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"github.com/google/uuid"
 	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/rest"
+	"k8s.io/klog/v2"
 )
 
 const secrets = "/api/v1/namespaces/default/secrets"
@@ -105,4 +107,68 @@ func TestSearchTakesNoBurstForRestlessness(t *testing.T) {
 		<-ctx.Done()
 		return nil
 	}, SearchOptions{})(t)
+}
+
+func TestSearchOutlastsABackOff(t *testing.T) {
+	// It is late if it has made the first object itself, or else if it has found it.
+	for _, lateIfNew := range []bool{true, false} {
+		searchOf(func(ctx context.Context, cfg *rest.Config) error {
+			if _, err := send(ctx, cfg, http.MethodPost, configMaps, `{"metadata":{"name":"first"}}`); lateIfNew == (err == nil) {
+				select {
+				case <-time.After(15 * time.Minute):
+				case <-ctx.Done():
+				}
+			}
+			_, _ = send(ctx, cfg, http.MethodPost, configMaps, `{"metadata":{"name":"second"}}`)
+			<-ctx.Done()
+			return nil
+		}, SearchOptions{})(t)
+	}
+}
+
+// hurried is a test with a deadline, which keeps what it logs.
+type hurried struct {
+	*trial
+	left   time.Duration
+	logged *[]string
+}
+
+func (h hurried) Deadline() (time.Time, bool) { return time.Now().Add(h.left), true }
+func (h hurried) Log(args ...any)             { *h.logged = append(*h.logged, fmt.Sprint(args...)) }
+
+func TestSearchStopsBeforeTheTimeout(t *testing.T) {
+	late := func(tb testing.TB) {
+		searchOf(halfDone, SearchOptions{})(hurried{tb.(*trial), time.Second, new([]string)})
+	}
+	require.Contains(t, failure(t, late), "raise go test's -timeout")
+}
+
+func TestSearchSaysThatTheOperatorIsStuck(t *testing.T) {
+	var logged []string
+	stuck := func(ctx context.Context, cfg *rest.Config) error {
+		_, err := net.Dial("tcp", "db-0.db:9999")
+		klog.FromContext(ctx).WithName("db").WithValues("name", "db").Error(err, "no primary")
+		return halfDone(ctx, cfg)
+	}
+	failure(t, func(tb testing.TB) { searchOf(stuck, SearchOptions{})(hurried{tb.(*trial), time.Hour, &logged}) })
+	require.Contains(t, logged[0], "The operator never reached a pod (1 dial, the last to db-0.db:9999).")
+	require.Contains(t, logged[0], "Undisturbed, it logs 1 error. The last: no primary: ")
+}
+
+func TestSearchTriesTheChosenKinds(t *testing.T) {
+	t.Setenv(DirVariable, t.TempDir())
+	require.Contains(t, failure(t, searchOf(halfDone, SearchOptions{Kinds: []string{"error"}})), "Told of an error although it created")
+	require.Contains(t, failure(t, searchOf(halfDone, SearchOptions{Kinds: []string{"crush"}})), `"crush" is no kind of disturbance`)
+}
+
+func TestSearchTellsWhoDeletes(t *testing.T) {
+	orphaning := func(ctx context.Context, cfg *rest.Config) error {
+		if _, err := send(ctx, cfg, http.MethodPost, secrets, `{"metadata":{"name":"db"}}`); err != nil {
+			_, _ = send(ctx, cfg, http.MethodPut, secrets+"/db",
+				`{"metadata":{"name":"db","ownerReferences":[{"apiVersion":"v1","kind":"ConfigMap","name":"gone","uid":"1"}]}}`)
+		}
+		<-ctx.Done()
+		return nil
+	}
+	require.Contains(t, failure(t, searchOf(orphaning, SearchOptions{})), "the Secret db is deleted by a controller of Kubernetes.")
 }

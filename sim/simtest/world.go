@@ -39,6 +39,9 @@ type world struct {
 	mostLines int       // of the log
 	log       []logLine // the latest lines of the programs
 	ending    bool      // what they log now is about their shutdown
+
+	errors, failedDials tally
+	connected           bool // a dial has reached a pod
 }
 
 // call is a function that runs inside for a goroutine outside.

@@ -35,7 +35,7 @@ func (o *Operator) Search(ctx context.Context, s *scenarios.Scenario, options se
 	if _, err := exec.LookPath(o.Command[0]); err != nil {
 		return search.Result{}, fmt.Errorf("cannot start the operator: %w", err)
 	}
-	options.Quiet, o.Webhooks.Loopback = search.UsualQuiet, true
+	options.Patience, o.Webhooks.Loopback = 8*search.UsualQuiet, true // its back-off runs in real time, so more would not outlast that
 	options.Open = func(seed uint64, play func(search.Stage) error) (string, error) {
 		live, err := sim.Start(ctx, s, sim.LiveOptions{Seed: seed, Paused: true})
 		if err != nil {

@@ -42,7 +42,7 @@ func (r *run) playChange(d Disturbance) error {
 	r.hasObjected()
 	if err := r.setSpec(d.Drawn, changed.Object["spec"]); errors.As(err, &refused{}) {
 		return nil // the schema or a webhook does not allow it
-	} else if err = errors.Join(err, r.rest()); err != nil {
+	} else if err = errors.Join(err, r.finish()); err != nil {
 		return err
 	}
 	objected := r.hasObjected()
@@ -88,7 +88,7 @@ func (r *run) playFresh() error {
 		return err
 	}
 	r.fresh.shown = true
-	if err := errors.Join(r.restart(nil), r.rest()); err != nil {
+	if err := errors.Join(r.restart(nil), r.finish()); err != nil {
 		return err
 	}
 	r.endStep(r.step)

@@ -49,6 +49,21 @@ func (r *run) rest() error {
 	return nil
 }
 
+// finish lets a step end. An operator in back-off is quiet for minutes and then goes on, and what it shows before that is not its end.
+func (r *run) finish() error {
+	if err := r.rest(); err != nil || !r.probes && !r.slow[r.step] {
+		return err
+	}
+	early := r.state()
+	for waited := time.Duration(0); waited < r.Patience; waited += r.Quiet {
+		if err := r.rest(); err != nil {
+			return err
+		}
+	}
+	r.slow[r.step] = !r.probes || len(r.differences(early, r.state())) > 0
+	return nil
+}
+
 // neverRests ends a disturbed run. An undisturbed one goes on without the fields that keep changing, so that one flaw does not hide the others.
 func (r *run) neverRests(moved []move, moves map[move]int, late bool) error {
 	var found []Symptom

@@ -34,6 +34,8 @@ type run struct {
 	shift int    // for another undisturbed run: it has other random numbers, dates and resource versions
 	fresh *fresh // if set, the operator sees nothing but the end of the steps, with this spec
 
+	probes bool // it waits long after each step, to learn which are slow
+
 	trace     trace
 	symptoms  []Symptom
 	cached    cached // in the latest old cache
@@ -136,7 +138,7 @@ func (r *run) playStep(i int, step Step) (err error) {
 		}
 	}
 	if err == nil {
-		err = r.rest()
+		err = r.finish()
 	}
 	// A finalizer makes the user wait for the operator, so this change cannot go unseen.
 	if err == nil && r.fresh == nil && r.tap.Blind.Load() && r.awaitsFinalizer() {

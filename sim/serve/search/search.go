@@ -33,11 +33,13 @@ type Options struct {
 	Open     func(seed uint64, play func(Stage) error) (failure string, err error)
 	Seed     uint64
 	Steps    []Step
-	Quiet    time.Duration // for how long nothing changes in a cluster that is at rest; 0: UsualQuiet
-	Changes  int           // how many fields to draw a change for; 0: 32, negative: none
-	Ignore   []string      // fields that may differ: "Service", "ConfigMap:data" or "*:metadata.labels"
-	Only     string        // the ID of the one finding to look for. The last stage that is opened shows it
-	Learnt   func(Outcome) // is told how each step ends undisturbed
+	Quiet    time.Duration   // for how long nothing changes in a cluster that is at rest; 0: UsualQuiet
+	Patience time.Duration   // for how long a retry or a periodic check may still change such a cluster; 0: longestBackoff
+	Changes  int             // how many fields to draw a change for; 0: 32, negative: none
+	Ignore   []string        // fields that may differ: "Service", "ConfigMap:data" or "*:metadata.labels"
+	Kinds    []string        // of disturbances; none: all
+	Only     string          // the ID of the one finding to look for. The last stage that is opened shows it
+	Learnt   func([]Outcome) // is told how each step ends undisturbed
 	Progress func(kind Kind, left int)
 	Found    func(Finding) // is told of each at once; all three may be nil
 }
@@ -45,9 +47,12 @@ type Options struct {
 // UsualQuiet outlasts the 30 s that a pod usually gets to end.
 const UsualQuiet = 40 * time.Second
 
+// longestBackoff is that of a controller's queue. Source: k8s.io/client-go util/workqueue/default_rate_limiters.go.
+const longestBackoff = 1000 * time.Second
+
 // Result is what a search has found.
 type Result struct {
-	Findings []Finding
+	Findings []Finding // the gravest first
 	Runs     int
 	Tried    map[Kind]int
 	Missed   int // disturbances that aimed at writes which did not come again
@@ -75,6 +80,7 @@ type searcher struct {
 	noise    map[field]bool    // what differs between undisturbed runs
 	restless []Symptom         // what never stops changing in them
 	usual    map[string]*trace // the undisturbed runs, by the steps that they leave out
+	slow     map[int]bool      // the steps that go on after a quiet time
 	causes   map[string]bool
 }
 
@@ -84,15 +90,17 @@ var errFound = errors.New("found")
 // Run searches. With an error, the result has what was found before.
 func Run(o Options) (Result, error) {
 	o.Quiet, o.Changes = cmp.Or(o.Quiet, UsualQuiet), cmp.Or(o.Changes, 32)
+	o.Patience = cmp.Or(o.Patience, max(longestBackoff, 8*o.Quiet))
 	o.Steps = append([]Step{{Text: "the operator starts"}}, o.Steps...)
 	s := &searcher{Options: o, Result: Result{Tried: map[Kind]int{}}, noise: map[field]bool{}, usual: map[string]*trace{}, causes: map[string]bool{},
-		kinds: []store.Kind{store.StatefulSet, store.PersistentVolumeClaim, store.Pod}}
+		slow: map[int]bool{}, kinds: []store.Kind{store.StatefulSet, store.PersistentVolumeClaim, store.Pod}}
 	err := s.search()
 	if errors.Is(err, errFound) {
 		err = nil
 	} else if err == nil && o.Only != "" {
 		err = fmt.Errorf("the search has no finding %s this time. That does not show that it is mended: run the whole search", words.Quoted(o.Only))
 	}
+	slices.SortStableFunc(s.Findings, func(a, b Finding) int { return a.Symptoms[0].rank() - b.Symptoms[0].rank() })
 	return s.Result, err
 }
 
@@ -100,12 +108,17 @@ func (s *searcher) search() error {
 	if s.Quiet < 0 {
 		return errors.New("the quiet time cannot be negative")
 	}
+	for _, kind := range s.Kinds {
+		if !slices.Contains(Kinds, Kind(kind)) {
+			return fmt.Errorf("%s is no kind of disturbance: use %v", words.Quoted(kind), Kinds)
+		}
+	}
 	usual, err := s.learn()
 	if err == nil && len(s.restless) > 0 {
 		err = s.add(Undisturbed, "", Finding{Steps: s.Steps[:s.restless[0].Step+1], Symptoms: s.restless})
 	}
 	for _, kind := range Kinds {
-		if err == nil && (s.Only == "" || strings.HasPrefix(s.Only, string(kind))) {
+		if err == nil && (len(s.Kinds) == 0 || slices.Contains(s.Kinds, string(kind))) && (s.Only == "" || strings.HasPrefix(s.Only, string(kind))) {
 			err = s.sweep(s.candidates(kind, usual))
 		}
 	}
@@ -117,10 +130,14 @@ const otherSeeds = 3
 
 // learn returns the undisturbed run, and learns from its like what to ignore.
 func (s *searcher) learn() (*trace, error) {
+	if err := (&run{searcher: s, steps: s.Steps, probes: true}).mustPlay(); err != nil {
+		return nil, err
+	}
 	usual, err := s.undisturbed(s.Steps)
 	if err != nil {
 		return nil, err
 	}
+	var ends []Outcome
 	for i, e := range usual.steps {
 		o := Outcome{Step: i, Writes: e.writes, Pods: e.state.view.Len(store.Pod), Claims: e.state.view.Len(store.PersistentVolumeClaim)}
 		for pod := range store.All[*corev1.Pod](e.state.view) {
@@ -128,9 +145,10 @@ func (s *searcher) learn() (*trace, error) {
 				o.Ready++
 			}
 		}
-		if s.Learnt != nil {
-			s.Learnt(o)
-		}
+		ends = append(ends, o)
+	}
+	if s.Learnt != nil {
+		s.Learnt(ends)
 	}
 	if !slices.ContainsFunc(usual.steps, func(e ending) bool { return len(e.writes) > 0 }) {
 		return nil, errors.New("the operator wrote nothing in the undisturbed run, so there is nothing to disturb: create one of its resources in a step, and look at its log")

@@ -101,6 +101,9 @@ func (s Symptom) text() string {
 		first, _, _ := strings.Cut(s.Got, "\n")
 		return "the run fails: " + first
 	case Deleted:
+		if s.Indirect {
+			return object + " is deleted by a controller of Kubernetes"
+		}
 		return object + " is deleted"
 	case Restless:
 		if s.Path == "" {
@@ -149,8 +152,17 @@ func (r Result) Summary() string {
 		words.Count(r.Tried[Stale], "old cache"), words.Count(r.Tried[Unseen], "absence"), words.Count(r.Tried[Change], "drawn change")) + missed
 }
 
-// String tells how a step ends.
-func (o Outcome) String() string {
+// Tell tells how the steps end undisturbed. The start is no step of the user's, so it counts only if the operator writes then.
+func Tell(ends []Outcome) (lines []string) {
+	for _, o := range ends {
+		if o.Step > 0 || len(o.Writes) > 0 {
+			lines = append(lines, o.text())
+		}
+	}
+	return lines
+}
+
+func (o Outcome) text() string {
 	var kinds []string
 	for _, w := range o.Writes {
 		if kind := w.Object.Kind.String(); !slices.Contains(kinds, kind) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 
@@ -34,6 +35,7 @@ type Symptom struct {
 	Path      string
 	Got, Want string // "" if the field is not set
 	Fresh     bool   // Want is that of a fresh resource with the same spec
+	Indirect  bool   // it is not the operator that has Deleted it
 }
 
 // state is a cluster at rest.
@@ -108,12 +110,9 @@ func byName(a, b store.Key) int {
 	return cmp.Or(cmp.Compare(a.Kind.String(), b.Kind.String()), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 }
 
-// patience is for how many more quiet times a difference may last, since a back-off or a periodic check may still end it.
-const patience = 8
-
 // judge compares the cluster with how it should be, and ends the run if it is not. amend adds and removes symptoms.
 func (r *run) judge(want state, amend func([]Symptom) []Symptom) error {
-	for waited := 0; ; waited++ {
+	for waited := time.Duration(0); ; waited += r.Quiet {
 		found := amend(r.differences(want, r.state()))
 		if len(found) == 0 {
 			clear(r.gone)
@@ -123,9 +122,9 @@ func (r *run) judge(want state, amend func([]Symptom) []Symptom) error {
 		found = slices.DeleteFunc(found, func(s Symptom) bool {
 			return s.What != Deleted && slices.Contains(all, Symptom{What: Deleted, Object: s.Object})
 		})
-		if sortSymptoms(found); waited == patience || found[0].What == Deleted {
-			for i := range found {
-				found[i].Step = r.step
+		if sortSymptoms(found); waited >= r.Patience || found[0].What == Deleted {
+			for i, s := range found {
+				found[i].Step, found[i].Indirect = r.step, s.What == Deleted && !r.hasDeleted(s.Object)
 			}
 			r.symptoms = found
 			return errOver
@@ -136,15 +135,24 @@ func (r *run) judge(want state, amend func([]Symptom) []Symptom) error {
 	}
 }
 
-// sortSymptoms puts the gravest first. Pods and a status only show what follows from the other objects.
-func sortSymptoms(found []Symptom) {
-	rank := func(s Symptom) int {
-		if s.Object.Kind == store.Pod || strings.HasPrefix(s.Path, "status.") {
-			return int(Differs) + 1 + int(s.What)
-		}
-		return int(s.What)
+// rank is lowest for the gravest symptom. Pods and a status only show what follows from the other objects.
+func (s Symptom) rank() int {
+	if s.Object.Kind == store.Pod || strings.HasPrefix(s.Path, "status.") {
+		return int(Differs) + 1 + int(s.What)
 	}
-	slices.SortStableFunc(found, func(a, b Symptom) int { return rank(a) - rank(b) })
+	return int(s.What)
+}
+
+func sortSymptoms(found []Symptom) {
+	slices.SortStableFunc(found, func(a, b Symptom) int { return a.rank() - b.rank() })
+}
+
+// hasDeleted reports whether the operator has deleted an object in this step, alone or with others of its kind.
+func (r *run) hasDeleted(key store.Key) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.counts[Write{Verb: "delete", Object: key}] > 0 ||
+		r.counts[Write{Verb: "deletecollection", Object: store.Key{Kind: key.Kind, Namespace: key.Namespace}}] > 0
 }
 
 // deletions returns the symptoms for the precious objects that are gone, and are missed.
