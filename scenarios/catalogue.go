@@ -31,13 +31,16 @@ type Topic struct {
 	Scenarios []Summary // by name
 }
 
-// ByTopic lists the embedded scenarios by topic, in learning order. Those without a topic come last.
+// ForSearch reports whether it is a small database without faults, for sim explore to break. It has nothing to show by itself.
+func (s Summary) ForSearch() bool { return strings.HasPrefix(s.Name, "search-") }
+
+// ByTopic lists the embedded scenarios by topic, in learning order, without those for a search. Those without a topic come last.
 func ByTopic() []Topic {
 	var all []Topic
 	for _, name := range append(slices.Clone(lang.Topics), "") {
 		t := Topic{Name: cmp.Or(name, "others")}
 		for _, s := range All() {
-			if s.Teaches == name {
+			if s.Teaches == name && !s.ForSearch() {
 				t.Scenarios = append(t.Scenarios, s)
 			}
 		}

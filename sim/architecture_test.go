@@ -126,7 +126,7 @@ var mayImport = map[string][]string{
 	"scenarios/chaosmesh":      {"scenarios", "scenarios/…"},
 	"scenarios/internal/edit":  {},
 	"scenarios/fork":           {"scenarios"},
-	"scenarios/library":        {"scenarios", "controller/words"},
+	"scenarios/library":        {"scenarios", "scenarios/lang", "controller/imageref", "controller/words"},
 	"scenarios/lessons":        {"scenarios", "scenarios/…"},
 	"sim/internal/kubeevents":  {"sim/trace"},
 	"sim/record":               {"controller/words", "controller/store", "network", "scenarios/lang", "sim/alerts/verdict", "sim/invariants", "sim/trace", "scenarios/condition", "scenarios/condition"},

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -30,7 +31,7 @@ func TestEmptyPanes(t *testing.T) {
 func TestLibraryBeginsWithTheBestOne(t *testing.T) {
 	c := chooserOfLibrary(scenarios.ByTopic())
 	require.Equal(t, firstOfAll, c.entries[0].name)
-	require.Len(t, c.entries, len(scenarios.All()))
+	require.Len(t, c.entries, len(slices.DeleteFunc(scenarios.All(), scenarios.Summary.ForSearch)))
 }
 
 // A pod that has been waiting for minutes stands out from a normal start, and says for how long it has waited.

@@ -21,7 +21,7 @@ import (
 // The picture at the top of the README is drawn from the run that the README starts with: one slide for each moment, and then the outcome.
 func TestReadmePicture(t *testing.T) {
 	s := indexStory(recorded("primary-crash"))
-	slides := []slide{{s.told.Start(), narration.Plain, "Three MySQL servers. A client writes to the primary.", 3 * second}}
+	slides := []slide{{s.told.Start(), narration.Plain, "3 Raft peers. A client writes to the primary.", 3 * second}}
 	for next, ok := s.told.Next(s.told.Start(), false); ok; next, ok = s.told.Next(next.At, false) {
 		var texts []string
 		for _, m := range s.told.Current(next.At) {

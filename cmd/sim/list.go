@@ -23,9 +23,10 @@ func listCommand() *cobra.Command {
 "sim run NAME" runs one in any directory.
 
 With words, list only the scenarios that have all of them in their name, title,
-topic, kind of database or description. The exit code is 2 if there are none.`,
+topic, software or description, each with its software. The exit code is 2 if
+there are none.`,
 		Example: `  sim list
-  sim list dns
+  sim list postgres
   sim list etcd restore`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, terms []string) error {
@@ -58,6 +59,9 @@ func listMatching(out io.Writer, terms []string) error {
 		return err
 	}
 	if len(found.Topics) > 0 {
+		if err := tagSoftware(found.Topics); err != nil {
+			return err
+		}
 		listTopics(out, found.Topics)
 		return nil
 	}
@@ -70,6 +74,22 @@ func listMatching(out io.Writer, terms []string) error {
 		topics = append(topics, topic.Name)
 	}
 	return fmt.Errorf("%s; try a database such as etcd, or a topic: %s", nothing, strings.Join(topics, ", "))
+}
+
+// tagSoftware adds the software of each scenario to its title. It parses them, which would slow down the whole list.
+func tagSoftware(topics []scenarios.Topic) error {
+	for _, topic := range topics {
+		for i, s := range topic.Scenarios {
+			d, err := library.Describe(s)
+			if err != nil {
+				return err
+			}
+			if len(d.Software) > 0 {
+				topic.Scenarios[i].Title += " [" + strings.Join(d.Software, ", ") + "]"
+			}
+		}
+	}
+	return nil
 }
 
 func listTopics(out io.Writer, topics []scenarios.Topic) {

@@ -7,8 +7,12 @@ import (
 	"strings"
 	"unicode"
 
+	appsv1 "k8s.io/api/apps/v1"
+
+	"statefulsim/controller/imageref"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 )
 
 // picks are for a newcomer: a failover that works, then four ways to lose time or data that need no knowledge of a particular database.
@@ -29,7 +33,7 @@ type Found struct {
 	Instead string            // if nothing matches: a search that is spelt alike and does; may be ""
 }
 
-// Search finds the scenarios that have all terms in their names, titles, topics, essays, or in the kinds of their databases. A term matches the
+// Search finds the scenarios that have all terms in their names, titles, topics, essays, software, or in the kinds of their databases. A term matches the
 // beginning of a word in any case, so "pvc" finds "PVCs" and "ring" does not find "during".
 func Search(terms []string) (Found, error) {
 	in, err := indexOf()
@@ -39,28 +43,68 @@ func Search(terms []string) (Found, error) {
 	return in.search(terms), nil
 }
 
-// Describe returns what a search elsewhere needs of a scenario: its essay on one line, and the words that Search looks at, sorted and each once.
-func Describe(s scenarios.Summary) (essay string, searched []string, err error) {
+// Description is what a listing or a search needs of a scenario.
+type Description struct {
+	Essay    string   // on one line
+	Runs     string   // the lineup of its first run
+	Software []string // its tags: see softwareOf
+	Words    []string // those that Search looks at, sorted and each once
+}
+
+// Describe reads a scenario with all its variants.
+func Describe(s scenarios.Summary) (Description, error) {
 	runs, err := scenarios.Find(s.Name)
 	if err != nil {
-		return "", nil, err
+		return Description{}, err
 	}
-	searched = wordsOf(textOf(s, runs))
-	slices.Sort(searched)
-	return strings.Join(strings.Fields(runs[0].Why), " "), slices.Compact(searched), nil
+	d := Description{Essay: strings.Join(strings.Fields(runs[0].Why), " "), Runs: runs[0].Lineup().String(), Software: softwareOf(runs)}
+	d.Words = wordsOf(textOf(s, runs) + " " + strings.Join(d.Software, " "))
+	slices.Sort(d.Words)
+	d.Words = slices.Compact(d.Words)
+	return d, nil
 }
+
+// softwareOf returns the software that the runs are about, sorted. That is what their processes model. Where a model stands for no particular
+// software, the image tells: Raft peers in an image of MySQL are about Raft, but a primary with replicas in it is about MySQL.
+func softwareOf(runs []*scenarios.Scenario) (all []string) {
+	for _, run := range runs {
+		for _, cluster := range append(run.ClusterNames(), "") {
+			view := run.In(cluster)
+			for _, p := range view.Runs {
+				all = append(all, p.Product())
+			}
+			for set := range lang.Initial[*appsv1.StatefulSet](view) {
+				if view.Runs.In(set.Namespace, set.Name).Product() == "" {
+					for _, c := range set.Spec.Template.Spec.Containers {
+						all = append(all, inImage[imageref.Parse(c.Image).Name])
+					}
+				}
+			}
+		}
+	}
+	if !slices.ContainsFunc(all, func(name string) bool { return name != "" }) { // its sets are created during the run
+		for _, word := range wordsOf(runs[0].Title) {
+			all = append(all, inImage[word])
+		}
+	}
+	slices.Sort(all)
+	return slices.DeleteFunc(slices.Compact(all), func(name string) bool { return name == "" })
+}
+
+// inImage has the databases that the library runs with a generic model, by the names of their images.
+var inImage = map[string]string{"postgres": "PostgreSQL", "postgresql": "PostgreSQL", "mysql": "MySQL", "redis": "Redis", "cassandra": "Cassandra", "zookeeper": "ZooKeeper"}
 
 // index has the words of each scenario, by its name.
 type index map[string][]string
 
 func indexOf() (index, error) {
 	in := index{}
-	for _, s := range scenarios.All() {
-		_, searched, err := Describe(s)
+	for _, s := range slices.DeleteFunc(scenarios.All(), scenarios.Summary.ForSearch) {
+		d, err := Describe(s)
 		if err != nil {
 			return nil, err
 		}
-		in[s.Name] = searched
+		in[s.Name] = d.Words
 	}
 	return in, nil
 }

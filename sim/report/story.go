@@ -38,7 +38,7 @@ func result(word string) piece {
 func (p *page) story(rec *record.Recording, n *narration.Narration) {
 	p.put(headline(&n.Outcome))
 	p.figures(n.Outcome.Figures)
-	p.heading(titleOf(rec) + because(rec.Scenario.Title))
+	p.heading(titleOf(rec) + because(rec.Scenario.Title) + aside(rec.Scenario.Lineup().String()))
 	p.moments(withoutAlerts(n.Moments), rec.Virtual)
 }
 

@@ -36,15 +36,16 @@ var firstScript = sync.OnceValues(func() ([]byte, error) {
 // libraryScript returns library.js.
 var libraryScript = sync.OnceValues(func() ([]byte, error) {
 	var topics, picks []string
-	var listed []map[string]string
+	var listed []map[string]any
 	for _, topic := range scenarios.ByTopic() {
 		topics = append(topics, topic.Name)
 		for _, s := range topic.Scenarios {
-			why, words, err := library.Describe(s)
+			d, err := library.Describe(s)
 			if err != nil {
 				return nil, err
 			}
-			listed = append(listed, map[string]string{"name": s.Name, "title": s.Title, "topic": topic.Name, "why": why, "words": strings.Join(words, " ")})
+			listed = append(listed, map[string]any{"name": s.Name, "title": s.Title, "topic": topic.Name, "why": d.Essay, "software": d.Software,
+				"words": strings.Join(d.Words, " ")})
 		}
 	}
 	for _, s := range library.Picks() {

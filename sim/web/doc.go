@@ -7,7 +7,7 @@
 //	simulator.js  parts/simulator.js, which documents its use, with the files of loader
 //	first.js      var firstRun = {spec: {…}, run: {…}}
 //	              The spec of the first run, and the value that the call "run" gives for it.
-//	library.js    var library = {topics: ["…"], picks: ["name"], scenarios: [{name, title, topic, why, words}], files: {"path": "text"}}
+//	library.js    var library = {topics: ["…"], picks: ["name"], scenarios: [{name, title, topic, why, software, words}], files: {"path": "text"}}
 //	              Topics and scenarios are in learning order. A scenario is the file NAME.yaml, and manifests are under "manifests/".
 //	report.js     the script of sim/report/html
 //	report.css    its style sheet

@@ -47,6 +47,7 @@
 // SUMMARY is the outcome of a run:
 //
 //	{"seed": "1", "hash": "SHA-256 of the trace", "events": 7707, "length": 120000000,
+//	 "runs": "3 Raft peers",                            // "" without a database
 //	 "headline": "…", "tone": "good", "figures": [{"label": "…", "value": "…", "tone": "good"}],  // downtime, lost writes, intervention
 //	 "word": "PASS", "aside": "…", "pass": true, "held": 7, "expectations": 7,
 //	 "failovers": 1, "recovery": 2900000, "stuck": 0,   // the slowest failover that recovered, or 0; how many never did, which failovers leaves out

@@ -22,6 +22,7 @@ type (
 	}
 	// outcome is the summary of a run.
 	outcome struct {
+		Runs   string `json:"runs"`
 		Seed   seed   `json:"seed"`
 		Hash   string `json:"hash"`
 		Events int    `json:"events"`
@@ -95,7 +96,7 @@ func (p *plan) repeatSaved() []string {
 
 func (r *played) outcome() *outcome {
 	rec, row := r.rec, report.RowTold(r.rec, r.narration())
-	o := &outcome{Seed: seed(rec.Seed), Hash: rec.Hash, Events: rec.Total(), Length: us(rec.Virtual), Outcome: report.OutcomeOf(&row.Outcome), Pass: rec.Passed(),
+	o := &outcome{Runs: rec.Scenario.Lineup().String(), Seed: seed(rec.Seed), Hash: rec.Hash, Events: rec.Total(), Length: us(rec.Virtual), Outcome: report.OutcomeOf(&row.Outcome), Pass: rec.Passed(),
 		Expectations: len(rec.Expectations), Failovers: row.Failovers - row.Stuck, Recovery: us(row.Recovery), Stuck: row.Stuck, Writes: row.Writes,
 		Downtime: us(r.narration().LongestOutage), LostWrites: row.LostWrites}
 	for _, e := range rec.Expectations {
