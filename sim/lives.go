@@ -10,8 +10,8 @@ import (
 // beginLife records that a member has opened its files, and what it has found there.
 func (c *watched) beginLife(p *cluster.Process) {
 	s, rec := p.Sandbox, c.world.rec
-	life := record.Life{Cluster: c.ClusterName, Set: DisplayName(s.Set.Namespace, s.Set.Name), Pod: s.Name(), Zone: s.Place.Zone, IP: s.IP(),
-		Image: p.Image(), From: c.Now(), Began: p.Birth, Empty: p.FoundNoFiles}
+	life := record.Life{Cluster: c.ClusterName, Set: DisplayName(s.Set.Namespace, s.Set.Name), Pod: s.Name(), Node: s.Place.Node, Zone: s.Place.Zone,
+		IP: s.IP(), Image: p.Image(), From: c.Now(), Began: p.Birth, Empty: p.FoundNoFiles}
 	_, life.Volume = p.Claimed()
 	for _, last := range slices.Backward(c.allMembers()) {
 		if last.Ended && p.Started >= 0 && last.Sandbox.Name() == life.Pod {
@@ -22,6 +22,7 @@ func (c *watched) beginLife(p *cluster.Process) {
 		}
 	}
 	c.lives[p], rec.Lives = len(rec.Lives), append(rec.Lives, life)
+	c.world.logs.open(c, p)
 }
 
 // endLife records the end of a process, if that was a member.
@@ -30,6 +31,7 @@ func (c *watched) endLife(p *cluster.Process, seq int) {
 		life := &c.world.rec.Lives[at]
 		life.Until, life.Ended, life.Dark = c.Now(), seq, !p.Sandbox.Up()
 		delete(c.lives, p)
+		c.world.logs.hurry()
 	}
 }
 

@@ -39,6 +39,9 @@ type Options struct {
 	// Sought are writes about which the recording's Holders tell. Without any they tell about those that are missing at the end.
 	Sought []LostWrite
 
+	// Logs records which writes each member has at each time, for pictures. The trace is the same, and the run takes longer.
+	Logs bool
+
 	Sequel *Sequel // nil: the run ends with its scenario
 
 	// Asleep are Ready nodes of a real cluster that do nothing until one of their objects changes, which saves most of the time in a large one.
@@ -136,10 +139,15 @@ func runOnce(ctx context.Context, s *scenarios.Scenario, o Options, disks *volum
 		if w.sequel = o.Sequel; w.sequel != nil {
 			w.Beyond, w.end = max(w.Beyond, w.sequel.Until), w.sequel.Until
 		}
+		if o.Logs {
+			w.logs = &logs{rec: w.rec, numbers: map[string]int32{}}
+		}
 		c.LetSleep(o.Asleep)
 		w.setUp()
 		prepare(c)
 		w.run(ctx, o)
+		w.logs.hurry()
+		w.logs.look(w.Now(), true)
 		w.finish()
 		if w.rec.Holders = w.holders(w.rec.Lost); len(o.Sought) > 0 {
 			w.rec.Holders = w.holders(o.Sought)

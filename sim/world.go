@@ -43,6 +43,7 @@ type world struct {
 	judge     *judge
 	liveness  *liveness // nil: not checked
 	rec       *Recording
+	logs      *logs         // nil without Options.Logs
 	volumes   *volume.Disks // nil: there are no pods
 	tape      *trace.Tape   // the whole trace
 	retention retention     // how much of it the recording keeps

@@ -168,7 +168,7 @@ func (f *diffFlags) compare(ctx context.Context, all []variation, level sim.Leve
 	for i := range all {
 		v := &all[i]
 		progressLine(fmt.Sprintf("run %d of %d", i+1, len(all)))
-		rec, err := judge(ctx, v.Scenario, sim.Options{Seed: f.seed})
+		rec, err := judge(ctx, v.Scenario, sim.Options{Seed: f.seed, Logs: f.report != ""})
 		switch {
 		case err != nil:
 			return nil, nil, blamed(err, os.Args[1:])

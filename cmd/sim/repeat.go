@@ -16,6 +16,7 @@ type repetition struct {
 	seed     uint64
 	bug      string    // a deliberate bug in the simulator; "" for none
 	times    int       // at least 1
+	logs     bool      // for the first run only
 	dataDir  string    // for the first run only
 	trace    io.Writer // for the first run only
 
@@ -34,7 +35,7 @@ func (r *repetition) run(ctx context.Context) error {
 		o := sim.Options{Seed: r.seed, Bug: r.bug}
 		run := simulate
 		if r.first == nil {
-			o.DataDir, o.Trace, run = r.dataDir, r.trace, judge // of the others, only the traces count
+			o.DataDir, o.Trace, o.Logs, run = r.dataDir, r.trace, r.logs, judge // of the others, only the traces count
 		}
 		rec, err := run(ctx, r.scenario, o)
 		if err != nil {

@@ -238,7 +238,7 @@ func (f *flags) runOne(ctx context.Context, s *chosen) (*sim.Recording, error) {
 	}
 	defer drawn.discard()
 	again := repetition{scenario: s.Scenario, seed: f.seed, bug: f.bug, times: f.times(), dataDir: f.dataDir}
-	again.trace = drawn.trace()
+	again.trace, again.logs = drawn.trace(), f.pictures.report != "" || f.pictures.cast != "" || f.pictures.shared != nil
 	if err := again.run(ctx); err != nil {
 		return nil, blamed(err, os.Args[1:])
 	}

@@ -177,7 +177,7 @@ func (f *tuiFlags) options(runs []*scenarios.Scenario) tui.Options {
 			return runs, err
 		},
 		Run: func(ctx context.Context, s *scenarios.Scenario) (*sim.Recording, error) {
-			return alerts.Run(ctx, s, sim.Options{Seed: f.seed})
+			return alerts.Run(ctx, s, sim.Options{Seed: f.seed, Logs: true})
 		},
 		Try: func(ctx context.Context, t session.Trouble, found []why.Finding) []why.Finding {
 			if t.All {

@@ -6,6 +6,7 @@ import "time"
 type Life struct {
 	Cluster     string // "" in a run with only one
 	Set, Pod    string // prefixed by their namespace unless that is "default"
+	Node        string
 	Zone, IP    string
 	Image       string
 	Volume      string        // the PersistentVolume with its data; "" if it has no claim

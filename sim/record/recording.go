@@ -39,6 +39,8 @@ type Recording struct {
 	Violations   []Violation
 	Processes    []Process     // in the order in which they started
 	Lives        []Life        // of the members of databases, likewise
+	Logs         []Log         // of their data directories, in all clusters
+	Written      []Written     // the values in those, in the order in which they first arrived
 	Doubles      []Double      // in the order in which they began
 	SplitBrains  []SplitBrain  // likewise
 	Broken       []Violation   // those that the scenario declares in breaks, which do not fail the run

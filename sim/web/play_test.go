@@ -106,7 +106,7 @@ func (p player) onPhone() {
 func (p player) firstKill(release func()) {
 	p.is(`stage.at > page.run.worst && (stage.playing || stage.at > 89e6) && !simulator.ready && byId("invitation").checkVisibility()`)
 	p.Does("stage.jump(90e6); stage.play()")
-	p.Does("stage.held = Infinity") // so that a slow machine does not click after the clients have stopped
+	p.Does("stage.advance = () => {}") // so that a slow machine does not click after the clients have stopped
 	p.click("#picture .invited")
 	p.is(`!stage.playing && !byId("menu").hidden`)
 	require.Equal(p, "kill its process", p.text("#menu .entry"))

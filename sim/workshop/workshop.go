@@ -42,7 +42,7 @@ type Showing struct {
 
 // Show runs the world of a lesson.
 func Show(ctx context.Context, lesson *scenarios.Scenario, seed uint64) (*Showing, error) {
-	rec, err := alerts.Run(ctx, lesson, sim.Options{Seed: seed})
+	rec, err := alerts.Run(ctx, lesson, sim.Options{Seed: seed, Logs: true})
 	if err != nil {
 		return nil, err
 	}

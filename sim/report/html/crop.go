@@ -11,7 +11,7 @@ import (
 	"statefulsim/sim/story"
 )
 
-// Beyond these limits the picture would be unreadable. It then shows a part of the cluster, and counts the rest.
+// Beyond these limits the picture would be unreadable. It then shows some nodes of each zone, and the others as dots.
 const (
 	mostNodes, mostPods = 16, 8 // pods: on a node, or waiting for one
 	someNodes, somePods = 9, 2  // of a cluster with more than mostNodes
@@ -78,21 +78,62 @@ func (c crop) shows(node string) bool { return c.nodes == nil || node == "" || c
 // of returns the rows to show, with a row that counts what is left out.
 func (c crop) of(rows []filmRow) (shown []filmRow) {
 	hidden, full := c.surplus(rows)
-	var nodes, pods tally
+	var pods tally
+	zones, loose, troubled := map[string][]byte{}, 0, map[string]bool{}
+	for _, r := range rows {
+		troubled[r.On] = troubled[r.On] || r.Is == "pod" && r.trouble() > 0
+	}
 	for i, r := range rows {
 		switch {
 		case r.Is == "node" && !c.shows(r.Name):
-			nodes.add(&r)
+			zones[r.zone] = append(zones[r.zone], r.dot(troubled[r.Name]))
+		case r.Is == "volume" && r.On == "":
+			if loose++; loose <= c.pods {
+				shown = append(shown, r)
+			}
+		case r.Is == "fault":
+			shown = append(shown, r.among(rows, c))
 		case r.Is == "pod" && (hidden[i] || !c.shows(r.On)):
 			pods.add(&r)
 		case c.shows(r.On) && (r.Is != "volume" || !full[r.On] || r.trouble() > 0):
 			shown = append(shown, r)
 		}
 	}
-	if counts := slices.Concat(nodes.told("node", "in trouble"), pods.told("pod", "not serving")); counts != nil {
-		shown = append(shown, filmRow{Is: "rest", Name: "Not shown: " + words.And(counts)})
+	for _, zone := range slices.Sorted(maps.Keys(zones)) {
+		shown = append(shown, filmRow{Is: "nodes", Name: words.Printable(zone), Cells: string(zones[zone])})
+	}
+	if pods.all > 0 {
+		shown = append(shown, filmRow{Is: "rest", Name: "Not shown: " + pods.told()})
 	}
 	return shown
+}
+
+// dot returns the digit for a node that is drawn as a dot in its zone: it is well, has pods in trouble, is in trouble, or is off.
+func (r *filmRow) dot(podsInTrouble bool) byte {
+	switch {
+	case r.Off:
+		return '3'
+	case r.trouble() > 0:
+		return '2'
+	case podsInTrouble:
+		return '1'
+	}
+	return '0'
+}
+
+// among returns a fault without the nodes that are not shown on its sides, and without their pods.
+func (r filmRow) among(rows []filmRow, c crop) filmRow {
+	if c.nodes == nil {
+		return r
+	}
+	hidden := map[string]bool{}
+	for _, other := range rows {
+		hidden[other.Is+" "+other.Name] = other.Is == "node" && !c.shows(other.Name) || !c.shows(other.On)
+	}
+	for i := range r.Sides {
+		r.Sides[i] = slices.DeleteFunc(r.Sides[i], func(thing string) bool { return hidden[thing] })
+	}
+	return r
 }
 
 // surplus returns the pods for which their node has no room, by their index, and those nodes. The pods that matter most stay.
@@ -118,14 +159,11 @@ type tally struct{ all, troubled int }
 
 func (t *tally) add(r *filmRow) { t.all, t.troubled = t.all+1, t.troubled+min(r.trouble(), 1) }
 
-func (t *tally) told(thing, trouble string) []string {
-	switch {
-	case t.all == 0:
-		return nil
-	case t.troubled == 0:
-		return []string{words.Count(t.all, thing)}
+func (t *tally) told() string {
+	if t.troubled == 0 {
+		return words.Count(t.all, "pod")
 	}
-	return []string{fmt.Sprintf("%s (%s %s)", words.Count(t.all, thing), words.Thousands(t.troubled), trouble)}
+	return fmt.Sprintf("%s (%s not serving)", words.Count(t.all, "pod"), words.Thousands(t.troubled))
 }
 
 // thinned returns at most about so many of the instants, evenly spread among them. The first and the last stay.

@@ -23,6 +23,7 @@ type Film struct {
 	Requests [][4]int64   `json:"requests"`          // client, end time, duration, and whether it succeeded
 	Thinned  bool         `json:"thinned,omitempty"` // some changes have no key
 
+	Ledgers  []filmLedger  `json:"ledgers,omitempty"`  // of all clusters; nil unless the run has logs
 	Clusters []filmCluster `json:"clusters,omitempty"` // nil unless the run has several
 }
 
@@ -65,11 +66,17 @@ type filmRow struct {
 	Share string   `json:"share,omitempty"` // the parts that a pod leads and keeps
 	Cells string   `json:"cells,omitempty"` // see partRows
 
+	Volume string     `json:"volume,omitempty"` // the PersistentVolume of a claim
+	Sides  [][]string `json:"sides,omitempty"`  // of a network fault: the nodes, pods and clients from which it stops messages, and those to which
+
+	Off      bool `json:"off,omitempty"`      // the node's machine does not run
+	OneWay   bool `json:"oneWay,omitempty"`   // the fault lets answers through
 	Done     bool `json:"done,omitempty"`     // the pod has completed
 	Unready  bool `json:"unready,omitempty"`  // its first note says only that it is not Ready
 	Promoted bool `json:"promoted,omitempty"` // it is the primary, and still labelled as a replica
 
-	member bool // the pod has a role in a database
+	zone   string // of the node
+	member bool   // the pod has a role in a database
 }
 
 // Limits of the size of a film, and of the time that it takes to make it.

@@ -18,9 +18,17 @@ type filmCluster struct {
 // filmOf returns the picture of all clusters of a run. If there are several, each has a film of its own, and the rows of the whole are about clusters
 // and links.
 func filmOf(w *story.World, exactAt []time.Duration) *Film {
-	if !w.Several() {
-		return clusterFilm(w.Stories[0], exactAt)
+	var f *Film
+	if w.Several() {
+		f = worldFilm(w, exactAt)
+	} else {
+		f = clusterFilm(w.Stories[0], exactAt)
 	}
+	f.Ledgers = ledgersOf(w.Rec, slices.ContainsFunc(w.Stories, func(s *story.Story) bool { return len(s.PartChanges()) > 0 }))
+	return f
+}
+
+func worldFilm(w *story.World, exactAt []time.Duration) *Film {
 	f, instants := &Film{Zones: []filmZone{}, Services: []string{}, Votes: []filmVote{}}, w.Changes()
 	for _, s := range w.Stories {
 		own := clusterFilm(s, exactAt)

@@ -25,7 +25,7 @@ func rowsOf(rec *record.Recording, scene *story.Scene) (rows []filmRow) {
 		if n.Cut {
 			notes = append(notes, "cut off")
 		}
-		add(filmRow{Is: "node", Name: n.Name, State: string(explain.NodeState(n)), Notes: notes})
+		add(filmRow{Is: "node", Name: n.Name, State: string(explain.NodeState(n)), Notes: notes, Off: n.Down != "", zone: n.Zone})
 		for i := range n.Strays {
 			add(filmRow{Is: "stray", Name: trace.Name(n.Strays[i].Namespace, n.Strays[i].Name), On: n.Name, State: string(story.Broken),
 				Notes: []string{"still running although deleted"}})
@@ -47,13 +47,18 @@ func rowsOf(rec *record.Recording, scene *story.Scene) (rows []filmRow) {
 	}
 	for i := range scene.Links {
 		if c := scene.Links[i].Cut; len(c.From.Clusters) == 0 || len(c.To.Clusters) == 0 { // a link between clusters shows its own faults
-			add(filmRow{Is: "fault", Name: scene.Links[i].Text})
+			add(filmRow{Is: "fault", Name: scene.Links[i].Text, State: c.Action, OneWay: c.OneWay, Sides: wallSides(rec, scene, c)})
 		}
 	}
 	for i := range scene.Claims {
 		v := &scene.Claims[i]
-		for _, node := range slices.Concat(v.Attached, v.Detaching) {
-			add(filmRow{Is: "volume", Name: trace.Name(v.Namespace, v.Claim), On: node, State: string(attachedState(scene, v, node))})
+		nodes := slices.Concat(v.Attached, v.Detaching)
+		if len(nodes) == 0 && v.Name != "" {
+			nodes = resting(rec, scene, v)
+		}
+		for _, node := range nodes {
+			add(filmRow{Is: "volume", Name: trace.Name(v.Namespace, v.Claim), On: node, State: string(attachedState(scene, v, node)),
+				Volume: words.Printable(v.Name)})
 		}
 	}
 	for i := range scene.Services {
@@ -67,6 +72,43 @@ func rowsOf(rec *record.Recording, scene *story.Scene) (rows []filmRow) {
 		add(r)
 	}
 	return rows
+}
+
+// resting returns where to draw a volume that is not attached: with its pod if that runs, as on a local disk, and otherwise beside the nodes. A
+// volume that no member has used yet is left out.
+func resting(rec *record.Recording, scene *story.Scene, v *story.Volume) (nodes []string) {
+	for i := range rec.Lives {
+		if l := &rec.Lives[i]; l.Volume == v.Name && l.From <= scene.At {
+			nodes = []string{""}
+			if pod := scene.Pod(l.Pod); scene.At < l.Until || l.Ended == 0 || pod != nil && pod.Node == l.Node {
+				nodes[0] = l.Node
+			}
+		}
+	}
+	return nodes
+}
+
+// wallSides returns the things on each side of a network fault.
+func wallSides(rec *record.Recording, scene *story.Scene, cut *record.Cut) [][]string {
+	sides := [][]string{{}, {}}
+	add := func(is, name string, at record.Place) {
+		at.Cluster = rec.Scenario.Here
+		for i, side := range []record.Side{cut.From, cut.To} {
+			if side.Has(at) && !cut.Except.Has(at) {
+				sides[i] = append(sides[i], is+" "+words.Printable(name))
+			}
+		}
+	}
+	for n := range scene.Nodes() {
+		add("node", n.Name, record.Place{Node: n.Name, Zone: n.Zone})
+		for _, p := range n.Pods {
+			add("pod", trace.Name(p.Namespace, p.Name), record.Place{Pod: p.Namespace + "/" + p.Name, Node: n.Name, Zone: n.Zone})
+		}
+	}
+	for _, c := range rec.Scenario.Clients {
+		add("client", c.Name, record.Place{Client: c.Name, Zone: c.Zone})
+	}
+	return sides
 }
 
 func notesOf(remarks story.Remarks) (notes []string) {
@@ -140,7 +182,7 @@ func (r *filmRow) podTrouble(p *story.Pod) string {
 
 // attachedState returns the state of a volume on a node. It is Broken if the pod that needs the volume is on another node.
 func attachedState(scene *story.Scene, v *story.Volume, node string) story.State {
-	if pod := scene.Pod(trace.Name(v.Namespace, v.Pod)); v.Pod != "" && pod != nil && pod.Node != node {
+	if pod := scene.Pod(trace.Name(v.Namespace, v.Pod)); v.Pod != "" && pod != nil && node != "" && pod.Node != node {
 		return story.Broken
 	}
 	return story.Serving

@@ -41,7 +41,7 @@ func playedAll(name string, variants ...string) []*sim.Recording {
 			if !slices.Contains(variants, s.Variant) {
 				continue
 			}
-			rec, err := alerts.Run(context.Background(), s, sim.Options{Seed: 1})
+			rec, err := alerts.Run(context.Background(), s, sim.Options{Seed: 1, Logs: true})
 			if err != nil {
 				panic(err)
 			}

@@ -198,7 +198,7 @@ const reports = 20
 func (p *plan) simulate(trace io.Writer, tell func(any)) (*sim.Recording, error) {
 	s, ctx := p.session.Scenario(), context.Background()
 	var next time.Duration
-	rec, err := sim.Run(ctx, s, sim.Options{Seed: p.seed, Trace: trace, Enough: func(now time.Duration, _ *sim.Frame) bool {
+	rec, err := sim.Run(ctx, s, sim.Options{Seed: p.seed, Logs: true, Trace: trace, Enough: func(now time.Duration, _ *sim.Frame) bool {
 		if now >= next {
 			next = now + s.For/reports
 			tell(howFar{us(now), us(s.For)})

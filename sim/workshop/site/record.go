@@ -75,7 +75,7 @@ func record(ctx context.Context, lesson *scenarios.Scenario, seed uint64) (*reco
 
 // outcome runs a change to the file. One that is wrong may need another seed, or random faults, to show it; why says what such a search found.
 func outcome(ctx context.Context, task *lang.Task, run *scenarios.Scenario, seed uint64, solution bool) (rec *sim.Recording, why []workshop.Failure, err error) {
-	rec, err = alerts.Run(ctx, run, sim.Options{Seed: seed})
+	rec, err = alerts.Run(ctx, run, sim.Options{Seed: seed, Logs: true})
 	if err != nil || solution || !rec.Passed() {
 		return rec, nil, err
 	}
@@ -90,7 +90,7 @@ func outcome(ctx context.Context, task *lang.Task, run *scenarios.Scenario, seed
 		if err != nil {
 			return nil, nil, err
 		}
-		rec, err = alerts.Run(ctx, found, sim.Options{Seed: uint64(v.Seeds - workshop.Seeds)})
+		rec, err = alerts.Run(ctx, found, sim.Options{Seed: uint64(v.Seeds - workshop.Seeds), Logs: true})
 		return rec, v.Why, err
 	}
 	return rec, v.Why, nil

@@ -1,25 +1,25 @@
 // The picture of several clusters: each has a Picture of its own, and the links are between them or below.
 class Clusters {
-  constructor(picture, film, say, terse) {
-    Object.assign(this, { film, say, speed: 1, key: null });
+  constructor(picture, film, say, terse, logs) {
+    Object.assign(this, { film, say, key: null });
     this.sites = film.clusters.map(({ name, region, film: own }) => {
       const note = make("small"), inner = make("div", { className: "picture" });
       const header = make("header", {}, stands(make("b", { textContent: name }), "cluster", name), make("span", { textContent: region === name ? "" : region }), note);
       const clients = film.clients.map((client, i) => ({ ...client, service: own.clients[i].service }));
       const asked = film.rows.some((row) => row.is === "cluster" && row.name === name && row.to);
-      return { name, note, asked, inner, element: make("section", { className: "site" }, header, inner), film: { ...own, clients, requests: film.requests } };
+      return { name, note, asked, inner, element: make("section", { className: "site" }, header, inner), film: { ...own, clients } };
     });
     this.links = make("div", { className: "site-links" });
     const [first, ...others] = this.sites.map((site) => site.element), pair = others.length === 1;
     picture.replaceChildren(make("div", { className: "sites" + (pair ? " pair" : "") }, first, ...pair ? [this.links, ...others] : [...others, this.links]));
     picture.classList.remove("crowded");
-    for (const site of this.sites) site.picture = new Picture(site.inner, site.film, say, terse);
+    for (const site of this.sites) site.picture = new Picture(site.inner, site.film, say, terse, logs.filter((log) => log.cluster === site.name));
   }
 
   show(at) {
     const key = this.film.keys[last(this.film.keys, at)];
     if (this.key !== key) this.set(key);
-    for (const { picture } of this.sites) Object.assign(picture, { speed: this.speed }).show(at);
+    for (const { picture } of this.sites) picture.show(at);
   }
 
   // set shows the state of the clusters and links as of a key. Of many links it shows only those with a fault.
@@ -36,13 +36,8 @@ class Clusters {
       stands(make("span", { className: "actor t-" + tones[row.state], textContent: (links.length > 1 ? row.name + " " : "") + (row.state === "failed" ? "✂ " : "⇄ ") + this.say(row.note) }), "link", row.name)));
   }
 
-  refresh() { for (const { picture } of this.sites) picture.refresh(); }
-
   // aim outlines some pods and nodes of a cluster.
   aim(names, cluster) {
     for (const { name, picture } of this.sites) picture.aim(name === cluster ? names : []);
   }
 }
-
-// pictureOf returns the picture that a film needs.
-const pictureOf = (element, film, say = (text) => text, terse = false) => new (film.clusters ? Clusters : Picture)(element, film, say, terse);

@@ -13,7 +13,7 @@ class Stage extends EventTarget {
     byId("stage-at").max = page.length;
     drawStrip();
     this.told = null;
-    this.held = this.read = 0;
+    this.read = 0;
     this.draw();
     this.label();
   }
@@ -49,7 +49,12 @@ class Stage extends EventTarget {
     this.dispatchEvent(new Event("change"));
   }
 
-  pace() { return page.run.pace[Math.max(last(page.run.pace, this.at), 0)].speed * this.speed.value; }
+  // pace is the speed of playback. It does not reach the next moment before the viewer has had time to read the sentence.
+  pace() {
+    const { moments, pace, length } = page.run, usual = pace[Math.max(last(pace, this.at), 0)].speed;
+    const left = (moments[last(moments, this.at) + 1]?.at ?? length) - this.at;
+    return Math.max(Math.min(usual, this.read > 0 ? left / this.read / 1e3 : usual), 0.01) * this.speed.value;
+  }
 
   // caption tells the current moment and the next one.
   caption() {
@@ -74,7 +79,7 @@ class Stage extends EventTarget {
     if (this.playing) return this.stop();
     if (this.at >= page.run.length) this.go(page.run.start);
     let before = null;
-    this.held = this.read = 0;
+    this.read = 0;
     const frame = (now) => {
       this.advance(Math.min(now - (before ?? now), 250)); // a hidden tab gets no frames, and must not miss the story
       before = now;
@@ -85,19 +90,14 @@ class Stage extends EventTarget {
     this.label();
   }
 
-  // advance plays some milliseconds of the viewer's time. It stands still at each moment for a while, and does not reach the next one before
-  // the viewer has had time to read the sentence.
+  // advance plays some milliseconds of the viewer's time.
   advance(ms) {
-    const { moments, length } = page.run, next = moments[last(moments, this.at) + 1];
-    this.held -= ms * this.speed.value;
+    const { moments, length } = page.run, next = moments[last(moments, this.at) + 1], to = Math.min(Math.round(this.at + ms * 1e3 * this.pace()), length);
     this.read -= ms * this.speed.value;
-    if (this.held > 0) return;
-    const to = Math.min(Math.round(this.at + ms * 1e3 * this.pace()), length);
     if (!next || to < next.at) return this.go(to);
     if (this.read > 0) return this.go(next.at - 1);
+    this.read = 800 + 45 * momentsAt(page.run, next.at).reduce((n, m) => n + m.text.length, 0); // about 220 words a minute
     this.go(next.at);
-    this.read = 800 + 45 * momentsAt(page.run, this.at).reduce((n, m) => n + m.text.length, 0); // about 220 words a minute
-    this.held = this.read / 2;
   }
 
   stop() {

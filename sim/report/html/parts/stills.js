@@ -27,9 +27,10 @@ function image() {
   pen.translate(-box.left, -box.top);
   const elements = [card, ...all(":not(svg, svg *)", card)].filter((e) => e.getClientRects().length && !e.closest(".missing")), raised = (e) => e.matches(".thing, .actor, h3");
   for (const e of elements) if (!raised(e)) paintBox(pen, e);
-  for (const path of all(".links path", card)) paintLink(pen, path);
+  for (const path of all(".links path", card)) paintPath(pen, path);
   for (const e of elements) if (raised(e)) paintBox(pen, e);
   for (const e of elements) paintText(pen, e);
+  for (const path of all(".flow path", card)) paintPath(pen, path);
   card.remove();
   return canvas;
 }
@@ -45,12 +46,13 @@ function paintBox(pen, element) {
   if (border) pen.stroke();
 }
 
-function paintLink(pen, path) {
+function paintPath(pen, path) {
   const origin = path.ownerSVGElement.getBoundingClientRect(), style = getComputedStyle(path);
   pen.save();
   pen.translate(origin.left, origin.top);
-  pen.setLineDash([]);
-  Object.assign(pen, { strokeStyle: style.stroke, globalAlpha: style.opacity, lineWidth: 1 }).stroke(new Path2D(path.getAttribute("d")));
+  pen.setLineDash(style.strokeDasharray.split(",").map(parseFloat).filter(Boolean));
+  Object.assign(pen, { fillStyle: style.fill, strokeStyle: style.stroke, globalAlpha: style.opacity, lineWidth: parseFloat(style.strokeWidth) });
+  for (const paint of ["fill", "stroke"]) if (style[paint] !== "none") pen[paint](new Path2D(path.getAttribute("d")));
   pen.restore();
 }
 
