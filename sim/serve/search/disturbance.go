@@ -1,6 +1,8 @@
 package search
 
 import (
+	"slices"
+
 	"statefulsim/controller/store"
 )
 
@@ -72,6 +74,15 @@ func (s *searcher) candidates(kind Kind, usual *trace) (all []Disturbance) {
 		}
 	}
 	return all
+}
+
+// batches divides old caches by their step, the last first: it has the most past, and so most of the deletions. Other kinds stay together.
+func batches(all []Disturbance) (parts [][]Disturbance) {
+	for len(all) > 0 && all[0].Kind == Stale {
+		first := slices.IndexFunc(all, func(d Disturbance) bool { return d.Step == all[len(all)-1].Step })
+		parts, all = append(parts, all[first:]), all[:first]
+	}
+	return append(parts, all)
 }
 
 // ages returns the old caches to try after a step: before each write of that step and the one before, and at the beginning and the end of earlier ones.

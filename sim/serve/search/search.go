@@ -119,7 +119,11 @@ func (s *searcher) search() error {
 	}
 	for _, kind := range Kinds {
 		if err == nil && (len(s.Kinds) == 0 || slices.Contains(s.Kinds, string(kind))) && (s.Only == "" || strings.HasPrefix(s.Only, string(kind))) {
-			err = s.sweep(s.candidates(kind, usual))
+			for _, some := range batches(s.candidates(kind, usual)) {
+				if err == nil {
+					err = s.sweep(some)
+				}
+			}
 		}
 	}
 	return err

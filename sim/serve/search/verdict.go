@@ -122,7 +122,7 @@ func (r *run) judge(want state, amend func([]Symptom) []Symptom) error {
 		found = slices.DeleteFunc(found, func(s Symptom) bool {
 			return s.What != Deleted && slices.Contains(all, Symptom{What: Deleted, Object: s.Object})
 		})
-		if sortSymptoms(found); waited >= r.Patience || found[0].What == Deleted {
+		if sortSymptoms(found); waited >= r.Patience || found[0].What == Deleted || r.knows(found[0]) {
 			for i, s := range found {
 				found[i].Step, found[i].Indirect = r.step, s.What == Deleted && !r.hasDeleted(s.Object)
 			}
@@ -133,6 +133,14 @@ func (r *run) judge(want state, amend func([]Symptom) []Symptom) error {
 			return err
 		}
 	}
+}
+
+// knows reports whether a symptom has already outlasted the patience after an old cache or a change like the latest.
+func (r *run) knows(lead Symptom) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	last := r.fired[len(r.fired)-1]
+	return (last.Kind == Stale || last.Kind == Change) && r.causes[r.cause(last, lead)]
 }
 
 // rank is lowest for the gravest symptom. Pods and a status only show what follows from the other objects.
