@@ -77,7 +77,8 @@ func (l *logs) look(now time.Duration, changed bool) {
 func (l *logs) read(now time.Duration, at int, leads bool) {
 	one, p := l.all[at], l.all[at].user
 	var has map[string][]string
-	if !p.Ended || one.size > 0 && p.Stored() {
+	stored := !p.Ended || one.size > 0 && p.Stored()
+	if stored {
 		has = p.Program.(workload.Member).History()
 	}
 	var changes []record.LogChange
@@ -89,7 +90,9 @@ func (l *logs) read(now time.Duration, at int, leads bool) {
 		}
 	}
 	// A member that agrees on one log has applied nothing when it starts, although all is on its disk.
-	if s := p.State(); dropped && has != nil && s.Applied < s.LastIndex && (p.Sandbox.OneLog || s.Kind == scenarios.Raft) {
+	s := p.State()
+	replays := s.Applied < s.LastIndex || s.LastIndex == 0 && !p.FoundNoFiles
+	if dropped && stored && replays && (p.Sandbox.OneLog || s.Kind == scenarios.Raft) {
 		return
 	}
 	for key, values := range has {

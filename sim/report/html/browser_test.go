@@ -65,8 +65,41 @@ func (b *tab) picture(name string) {
 	require.NoError(b, os.WriteFile(filepath.Join(dir, name+".png"), png, 0o600))
 }
 
+// shapes counts the shapes of one look that are drawn over the picture.
+func (b *tab) shapes(look string) int {
+	return js[int](b, `all("#picture .flow `+look+`").reduce((n, path) => n + path.getAttribute("d").split("M").length - 1, 0)`)
+}
+
+// losses checks a primary that is cut off, goes on confirming writes, and loses them.
+func (b *tab) losses(lost int) {
+	b.Does(`stage.jump(130e6)`)
+	require.Equal(b, []int{1, 1, 1, 0}, []int{b.shapes(".wall.bricks"), b.shapes(".crown.by-0"), b.shapes(".crown.by-1"), b.shapes(".lost")})
+	require.Positive(b, b.shapes(".gap"))
+	require.Positive(b, b.shapes(".flies"))
+	require.Empty(b, b.text("#picture .tray"))
+	b.Does(`stage.jump(page.length); window.falling = all("#picture .falls").length`)
+	require.Positive(b, js[int](b, `falling`))
+	require.Contains(b, b.text("#picture .tray"), fmt.Sprint(lost, " confirmed writes lost"))
+	b.picture("losses")
+
+	_, err := chromedp.Call(b.Ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
+		Features: []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}})
+	require.NoError(b, err)
+	b.Does(`for (const path of all("#picture .falls")) path.remove(); stage.jump(130e6)`)
+	require.Zero(b, b.shapes(".flies")+b.shapes(".lost"), "going back undoes a loss")
+	b.Does(`stage.jump(page.length)`)
+	require.Zero(b, b.shapes(".falls"))
+	require.Positive(b, b.shapes(".lost"))
+}
+
 func TestInBrowser(t *testing.T) {
 	browser := browse(t)
+	t.Run("lost writes", func(t *testing.T) {
+		rec := playedAll("isolated-primary-keeps-writing", "bug")[0]
+		b := open(t, browser, write(t, pageWith(rec)))
+		b.losses(len(rec.Lost))
+		b.Quiet()
+	})
 	t.Run("one run", func(t *testing.T) {
 		p := pageWith(crash())
 		b := open(t, browser, write(t, p))
@@ -161,26 +194,27 @@ func (b *tab) steps(r *run) {
 		}
 		require.Contains(b, b.text("#stage-caption"), m.Text)
 	}
-	require.Contains(b, b.text("#picture"), "★ mysql-2")
+	require.Contains(b, b.text("#picture .leads"), "mysql-2")
 	b.Do(chromedp.Focus(chromedp.CSS("#picture")), chromedp.KeyEvent(kb.ArrowLeft))
 	require.Equal(b, instants[len(instants)-2], js[micros](b, `stage.at`))
 }
 
 func (b *tab) truths() {
 	b.Does(`stage.jump(77e6)`)
-	require.Contains(b, b.text("#picture"), "★ mysql-0: process dead, Kubernetes has not noticed")
+	require.Contains(b, b.text("#picture .leads"), "mysql-0\nprocess dead, Kubernetes has not noticed")
+	require.Equal(b, []int{0, 1}, []int{b.shapes(".crown"), b.shapes(".stopped")})
 	b.Does(`stage.jump(78.3e6)`)
 	require.Contains(b, b.text("#picture"), "mysql-primary: no pod")
 	require.Contains(b, b.text("#picture"), "writer: writes fail")
 	require.Equal(b, "#t=78.3", js[string](b, `location.hash`))
-	require.Positive(b, js[int](b, `all("#picture .vote").length`))
+	require.Positive(b, b.shapes(".vote"))
 	b.picture("stage")
 	b.Does(`stage.jump(78.4e6)`)
-	require.Contains(b, b.text("#picture"), "mysql-2 new primary, still labelled replica")
+	require.Contains(b, b.text("#picture"), "mysql-2\nnew primary, still labelled replica")
 	b.Does(`stage.jump(80e6)`)
 	require.Contains(b, b.text("#picture"), "old label")
-	require.Equal(b, 1, strings.Count(b.text("#picture"), "★"))
-	require.Zero(b, js[int](b, `{ let votes = 0; for (let at = 85e6; at <= page.length; at += 1e6) { stage.jump(at); votes += all("#picture .vote").length } votes }`), "long after the election")
+	require.Equal(b, 1, b.shapes(".crown"))
+	require.Zero(b, js[int](b, `{ let votes = 0; for (let at = 85e6; at <= page.length; at += 1e6) { stage.jump(at); votes += all("#picture .flow text").length } votes }`), "long after the election")
 	b.Does(`stage.jump(1e6)`)
 	require.NotContains(b, b.text("#picture"), "no pod")
 }
@@ -313,7 +347,7 @@ func (b *tab) printed() {
 	require.Equal(b, before, b.text("#range"))
 	b.emulate("print", "dark")
 	require.Zero(b, js[int](b, `all(".screen").filter((e) => e.offsetParent).length`))
-	require.Regexp(b, `(?s)Before, at 7.*★ mysql-0.*During, at 7.*process dead.*After, at 120.*★ mysql-2`, b.text("#stills"))
+	require.Regexp(b, `(?s)Before, at 7.*mysql-0\nprimary.*During, at 7.*process dead.*After, at 120.*mysql-2\nprimary`, b.text("#stills"))
 	b.emulate("", "light")
 }
 

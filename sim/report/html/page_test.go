@@ -209,7 +209,7 @@ func TestCrop(t *testing.T) {
 		pod("db-0", "a", story.Serving), pod("db-1", "a", story.Primary), pod("db-2", "a", story.Unready), pod("db-3", "b", story.Failed), pod("db-4", "", story.Waiting),
 	}
 	require.Equal(t, rows, crop{pods: mostPods}.of(rows))
-	require.Equal(t, []filmRow{rows[0], rows[3], rows[4], rows[6], {Is: "rest", Name: "Not shown: 1 node (1 in trouble) and 2 pods (1 not serving)"}},
+	require.Equal(t, []filmRow{rows[0], rows[3], rows[4], rows[6], {Is: "nodes", Cells: "2"}, {Is: "rest", Name: "Not shown: 2 pods (1 not serving)"}},
 		crop{map[string]bool{"a": true}, 2}.of(rows))
 	require.Equal(t, []time.Duration{0, 3, 4}, thinned([]time.Duration{0, 1, 2, 3, 4}, 2))
 }
