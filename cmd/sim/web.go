@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/url"
 	"os"
 	"path/filepath"
 	"runtime/debug"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -18,6 +20,7 @@ import (
 // publishing has the flags of sim web.
 type publishing struct {
 	simulator string
+	address   web.Address
 	smallest  bool
 	worker    bool // play lessons for the process that writes the site
 }
@@ -49,12 +52,27 @@ built with Go, which takes minutes the first time.`,
 		RunE:              func(cmd *cobra.Command, args []string) error { return p.write(cmd, args[0]) },
 	}
 	cmd.Flags().StringVar(&p.simulator, "simulator", "", "take the simulator from this `path`: another site of this version, or the WebAssembly of cmd/web")
+	cmd.Flags().Func("url", "the `address` at which the site will be published, for the picture in previews of links", addressInto(&p.address.Site))
+	cmd.Flags().Func("repository", "the `address` of the repository on GitHub, for the manual", addressInto(&p.address.Repository))
 	cmd.Flags().BoolVar(&p.smallest, "smallest", false, "compress a newly built simulator as the packages do, which takes minutes")
 	cmd.Flags().BoolVar(&p.worker, "worker", false, "internal: play lessons")
 	if err := cmd.Flags().MarkHidden("worker"); err != nil {
 		panic(err) // the flag exists: it was just defined
 	}
 	return cmd
+}
+
+// addressInto reads a flag that is the address of a directory. "" is none.
+func addressInto(to *string) func(string) error {
+	return func(given string) error {
+		u, err := url.Parse(given)
+		onTheWeb := err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Host != ""
+		if given != "" && (!onTheWeb || strings.ContainsAny(given, "@?#")) {
+			return errors.New("give an https address without a user, a query or a fragment")
+		}
+		*to = strings.TrimRight(u.String(), "/")
+		return nil
+	}
 }
 
 // write writes nothing until the whole site is complete.
@@ -108,7 +126,7 @@ func (p *publishing) site(ctx context.Context) (*web.Site, error) {
 	if err != nil {
 		return nil, err
 	}
-	site, err := web.New(simulator)
+	site, err := web.New(simulator, p.address)
 	if err != nil {
 		return nil, err
 	}

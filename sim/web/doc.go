@@ -5,10 +5,12 @@
 // Each page gets its Content-Security-Policy here, after its <meta charset="utf-8">, so parts have none of their own. These files are made here:
 //
 //	simulator.js  parts/simulator.js, which documents its use, with the files of loader
-//	first.js      var firstRun = {spec: {…}, run: {…}}
-//	              The spec of the first run, and the value that the call "run" gives for it.
+//	first.js      var firstRun = {spec: {…}, run: {…}, databases: [{name, spec, runs, downtime, lostWrites}]}
+//	              The spec of the first run, and the value that the call "run" gives for it. The databases are those that the front page compares.
 //	library.js    var library = {topics: ["…"], picks: ["name"], scenarios: [{name, title, topic, why, software, words}], files: {"path": "text"}}
 //	              Topics and scenarios are in learning order. A scenario is the file NAME.yaml, and manifests are under "manifests/".
+//	s/NAME.html   the preview of a link to a scenario. Its picture is preview.png, a screenshot of the front page at 1200 × 630
+//	              without the outcome, since it stands beside every scenario
 //	report.js     the script of sim/report/html
 //	report.css    its style sheet
 //	sw.js         the service worker. It takes all files that work offline from offline-VERSION.pack

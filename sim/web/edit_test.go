@@ -34,6 +34,8 @@ func TestEditAndShare(t *testing.T) {
 
 	tab.Does(`byId("share-link").click()`)
 	tab.Until(`byId("share-address")`)
+	tab.Does(`byId("share-paused").click()`)
+	tab.Until(`byId("share-dialog").textContent.includes("seed 1, at")`)
 	assert.Contains(t, textOf(tab, "share-dialog"), "Your files have secrets")
 	link := browser.JS[string](tab, `byId("share-address").value`)
 	assert.True(t, browser.JS[bool](tab, `!byId("injected")`))

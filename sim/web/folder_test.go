@@ -58,7 +58,7 @@ func mockProgram(t *testing.T, pages, version byte) []byte {
 // mockSite returns a site with mock programs. The slim one has one page of memory, and lacks the call "rare".
 func mockSite(t *testing.T, version byte) *web.Site {
 	site, err := web.New(&wasm.Simulator{Stamp: wasm.Stamp{Version: string(version)}, Packed: mockProgram(t, 1, version), Whole: mockProgram(t, 2, version),
-		Runtime: []byte(mockRuntime), Licenses: []byte("Go's terms")})
+		Runtime: []byte(mockRuntime), Licenses: []byte("Go's terms")}, web.Address{})
 	require.NoError(t, err)
 	site.Add("docs/mock.html", []byte(`<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="data:,"><body><script src="../simulator.js"></script>`))
 	return site

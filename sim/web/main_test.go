@@ -46,7 +46,7 @@ func newSite(t *testing.T) *web.Site {
 	heavy.Test(t)
 	simulator, err := theSimulator()
 	require.NoError(t, err)
-	site, err := web.New(simulator)
+	site, err := web.New(simulator, web.Address{})
 	require.NoError(t, err)
 	return site
 }

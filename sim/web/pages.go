@@ -21,7 +21,7 @@ func (s *Site) AddCourse(course *site.Site, lessons []site.Page) error {
 
 // AddManual puts the manual into the site.
 func (s *Site) AddManual() error {
-	files, err := manual.Files()
+	files, err := manual.Files(s.address.Repository)
 	if err != nil {
 		return err
 	}

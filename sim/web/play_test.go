@@ -170,7 +170,7 @@ func (p player) standsStill() {
 	p.Until("app.result")
 	p.is(`!stage.playing && byId("stage-caption").textContent.includes("succeed again") && document.documentElement.scrollWidth <= 390`)
 	p.is(`byId("invitation").getBoundingClientRect().bottom < byId("state").getBoundingClientRect().top`)
-	p.is(`all("#runrow button, .controls button, #picture .invited").every((e) => e.getBoundingClientRect().height >= 44)`)
+	p.is(`all("#ways > *, #compare button, .controls button, #picture .invited").every((e) => e.getBoundingClientRect().height >= 44)`)
 }
 
 // Keys alone make the same kill. It is at the same instant, so the worker still has its recording.
@@ -201,7 +201,7 @@ func TestPlayHasChineseForItsPhrases(t *testing.T) {
 	scripts, err := filepath.Glob("parts/play*.js")
 	require.NoError(t, err)
 	spoken := regexp.MustCompile(`(?:app\.sa(?:y|id)\(|\{ text: )"([^"]+)"|data-say>([^<]+)<`)
-	for _, name := range append(scripts, "parts/app.js", "parts/index.html") {
+	for _, name := range append(scripts, "parts/app.js", "parts/front.js", "parts/index.html") {
 		text, err := os.ReadFile(name)
 		require.NoError(t, err)
 		for _, found := range spoken.FindAllStringSubmatch(string(text), -1) {

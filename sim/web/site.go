@@ -4,6 +4,7 @@ import (
 	"embed"
 	"encoding/json"
 	"io/fs"
+	"maps"
 	"path"
 	"strings"
 
@@ -11,7 +12,7 @@ import (
 	"statefulsim/sim/web/wasm"
 )
 
-//go:embed parts loader
+//go:embed parts loader preview.png
 var embedded embed.FS
 
 // Index is the page to open.
@@ -20,21 +21,26 @@ const Index = "index.html"
 // Site is the files of the folder.
 type Site struct {
 	simulator *wasm.Simulator
+	address   Address
 	files     map[string][]byte // those that the service worker stores
+	previews  map[string][]byte // those for chat programs, which no visitor has to download
 }
 
 // New returns the site with the page for playing. It plays the first run, so no other run may be under way.
-func New(simulator *wasm.Simulator) (*Site, error) {
-	s := &Site{simulator: simulator, files: map[string][]byte{}}
+func New(simulator *wasm.Simulator, at Address) (*Site, error) {
+	s := &Site{simulator: simulator, address: at, files: map[string][]byte{}, previews: map[string][]byte{previewPicture: []byte(text(previewPicture))}}
 	first, err := firstScript()
 	if err != nil {
 		return nil, err
 	}
 	licenses := "sim is under the Apache License 2.0. The site also has the following software.\n" + wasm.Rule + text("loader/brotli/LICENSE.txt")
 	for name, content := range filesOf(sub(embedded, "parts")) {
-		if strings.HasSuffix(name, "LICENSE.txt") {
+		switch {
+		case strings.HasSuffix(name, "LICENSE.txt"):
 			licenses += wasm.Rule + string(content)
-		} else {
+		case name == Index:
+			s.Add(name, at.front(content))
+		default:
 			s.Add(name, content)
 		}
 	}
@@ -42,11 +48,14 @@ func New(simulator *wasm.Simulator) (*Site, error) {
 	s.Add("report.css", []byte(style))
 	s.Add("report.js", []byte(script))
 	s.Add("first.js", first)
-	listed, err := libraryScript()
+	listed, err := listedScenarios()
 	if err != nil {
 		return nil, err
 	}
-	s.Add("library.js", listed)
+	s.Add("library.js", libraryScript(listed))
+	for _, one := range listed {
+		s.previews["s/"+one.Name+".html"] = at.previewPage(one)
+	}
 	s.Add("simulator.js", s.loaderScript())
 	s.Add("brotli.js", decoderScript())
 	s.Add("licenses.txt", append([]byte(licenses), simulator.Licenses...))
@@ -73,9 +82,8 @@ func (s *Site) Files() map[string][]byte {
 	for name, content := range s.simulator.Files() {
 		all[path.Join(wasm.Dir, name)] = content
 	}
-	for name, content := range s.files {
-		all[name] = content
-	}
+	maps.Copy(all, s.files)
+	maps.Copy(all, s.previews)
 	return all
 }
 

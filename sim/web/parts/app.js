@@ -83,7 +83,7 @@ const app = (() => {
     },
 
     notice(tone, ...children) {
-      const close = button("quiet close", () => { notice.remove(); byId("run").focus({ preventScroll: true }); }, "✕");
+      const close = button("quiet close", () => { notice.remove(); byId("views").querySelector("[aria-current]").focus({ preventScroll: true }); }, "✕");
       const notice = tag("div", "notice is-" + tone, tag("div", "", ...children), Object.assign(close, { ariaLabel: app.say("Close") }));
       return byId("notices").appendChild(notice);
     },

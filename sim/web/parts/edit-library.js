@@ -26,8 +26,8 @@
     scrollTo(0, 0);
   }
 
-  function row({ name, title, why }) {
-    const link = make("a", { href: "#scenario=" + name }, tag("b", "", title), tag("code", "", name), tag("span", "why", why));
+  function row({ name, title, why, software = [] }) {
+    const link = make("a", { href: "#scenario=" + name }, tag("b", "", title), tag("span", "tags", tag("code", "", name), software.map((one) => tag("small", "", one))), tag("span", "why", why));
     link.lang = "en";
     link.onclick = (e) => {
       if (e.ctrlKey || e.metaKey || e.shiftKey) return; // for a new tab
@@ -45,12 +45,12 @@
     if (!window.library || pane.hidden) return;
     const terms = wordsOf(field.value), some = library.scenarios.filter((s) => matches(s, terms));
     const kept = files.keptNames().filter((name) => matches({ words: wordsOf(name).join(" ") }, terms));
-    // Scenarios that have the terms in their names or titles come first.
-    const best = terms.length ? some.filter((s) => matches({ words: wordsOf(s.name + " " + s.title).join(" ") }, terms)) : library.picks.map((name) => some.find((s) => s.name === name));
+    // Scenarios that have the terms in their names, titles or software come first.
+    const best = terms.length ? some.filter((s) => matches({ words: wordsOf([s.name, s.title, s.software].join(" ")).join(" ") }, terms)) : library.picks.map((name) => some.find((s) => s.name === name));
     const rest = terms.length ? some.filter((s) => !best.includes(s)) : some;
     found.replaceChildren(tag("div", "",
       group("Kept in this browser", kept.map((name) => button("", () => files.openKept(name), tag("b", "", name)))),
-      group(terms.length ? "In the title" : "Start with these", best.map(row)),
+      group(terms.length ? "Best matches" : "Start with these", best.map(row)),
       library.topics.map((topic) => group(topic, rest.filter((s) => s.topic === topic).map(row)))));
     entries().forEach((entry, i) => { entry.tabIndex = i ? -1 : 0; }); // the list is one stop for Tab; arrows move inside it
     counted.textContent = app.say(some.length ? "{n} of {all} scenarios. Use ↓ and Enter to open one." : "No scenario has all these words. Try fewer or shorter ones.",

@@ -31,13 +31,13 @@ app.phrases({
   "Keys": "快捷键", "run": "运行", "complete": "补全", "explain this key": "解释这个字段", "next mistake": "下一处错误", "apply the fix": "应用修正",
   "find and replace": "查找和替换", "indent": "缩进", "leave the editor": "离开编辑器",
 
-  "Find a scenario": "查找场景", "For example: kafka, backup, drain": "例如：kafka、备份、回滚", "Start with these": "从这些开始", "In the title": "标题匹配",
+  "Find a scenario": "查找场景", "For example: kafka, backup, drain": "例如：kafka、备份、回滚", "Start with these": "从这些开始", "Best matches": "最匹配",
   "{n} of {all} scenarios. Use ↓ and Enter to open one.": "{all} 个场景中的 {n} 个（说明为英文）。按 ↓ 和 Enter 打开。",
   "No scenario has all these words. Try fewer or shorter ones.": "没有场景包含所有这些词。请减少关键词，或改用英文。",
   "first steps": "入门", "ordering": "顺序", "updates": "更新", "storage": "存储", "nodes": "节点", "network": "网络", "identity and DNS": "身份与 DNS",
   "failover": "故障转移", "replication": "复制", "operators and budgets": "Operator 与中断预算", "backups": "备份", "clusters": "多集群", "alerts": "告警",
 
-  "Share": "分享", "Share this run": "分享这次运行", "Link": "链接", "Copy the link": "复制链接", "Copied.": "已复制。", "Save as a file": "保存为文件",
+  "Open at {at}, paused": "停在 {at} 打开", "Share this run": "分享这次运行", "Link": "链接", "Copy the link": "复制链接", "Copied.": "已复制。", "Save as a file": "保存为文件",
   "{main}, seed {seed}.": "{main}，种子 {seed}。", "{main}, seed {seed}, at {at}.": "{main}，种子 {seed}，时刻 {at}。",
   "The link only names the scenario.": "链接只包含场景的名称。",
   "Your files and commands travel inside it. Nothing is uploaded.": "你的文件和命令就包含在其中，不会上传任何内容。",

@@ -8,6 +8,17 @@ app.phrases({
   "This scenario has not run yet.": "这个场景还没有运行。",
   "A seed is a whole number, such as 7.": "种子是一个整数，例如 7。",
 
+  // The front page.
+  "Would your StatefulSet survive?": "你的 StatefulSet 扛得住吗？",
+  "Crash a database on a simulated Kubernetes, and watch what becomes of every write.": "在模拟的 Kubernetes 上让数据库崩溃，看看每一次写入的下场。",
+  "Break this one": "弄坏这一个", "Kill a pod, cut a link, drain a node": "杀掉 Pod、切断链路、排空节点",
+  "Bring yours": "带上你的", "Drop your manifests. Nothing is uploaded": "拖入你的清单，不上传任何内容",
+  "Take the course": "学习课程", "Guess, watch, then fix it": "先猜，再看，然后修好它",
+  "The same crash: how long writes fail": "同样的崩溃：写入中断多久", "Seed, hash and files": "种子、哈希和文件",
+  "Default timeouts, seed 1. Raft is the real library, the others are models.": "默认超时，种子 1。Raft 是真实的库，其余是模型。",
+  "{n} lost": "丢失 {n} 条", "Ways in": "从这里开始",
+  "Source": "源代码", "Share": "分享",
+
   // Work, and what comes of it.
   "Running…": "正在运行…", "Running seed {seed}…": "正在运行种子 {seed}…", "Comparing…": "正在对比…", "Saving…": "正在保存…", "{line} at {at}…": "在 {at} 执行 {line}…",
   "Waiting for the simulator: {n}%": "正在等待模拟器：{n}%",

@@ -125,7 +125,8 @@ const play = (() => {
   }
   play.tell = tell;
 
-  app.open = (spec, { run = true, at } = {}) => {
+  // forget drops all futures for another scenario.
+  function forget(spec) {
     cancel();
     if (page.data) stage.stop();
     done.length = undone.length = 0;
@@ -133,6 +134,10 @@ const play = (() => {
     Object.assign(app, { spec: opened = spec, result: null });
     byId("view-play").classList.remove("played");
     app.emit("spec", { spec });
+  }
+
+  app.open = (spec, { run = true, at } = {}) => {
+    forget(spec);
     app.emit("futures");
     play.opensAt = at;
     if (run) return app.run();
@@ -166,6 +171,7 @@ const play = (() => {
     if (again) adopt(play.edited);
     else commit(futureOf(spec, result, before), app.spec.files !== spec.files);
     if (!now) chart.open();
+    if (!now && spec.commands?.length) play.now.at = Math.max(spec.commands[0].at - second, 0);
     at ??= play.canUndo || now ? undefined : play.opensAt;
     at === undefined ? watch(play.now.at, Math.max(play.now.at, page.run.worst)) : stage.jump(at);
     tell();
@@ -251,16 +257,16 @@ const play = (() => {
   };
 
   // The first run was played when the site was made. Its recording is made again as soon as possible, so that the first menu is quick.
-  app.on("start", () => {
-    if (app.spec) return;
+  app.on("start", () => app.spec || play.first());
+  play.first = () => {
     const first = futureOf(firstRun.spec, firstRun.run);
-    app.spec = first.spec;
-    app.emit("spec", { spec: app.spec });
+    forget(first.spec);
     commit(first, false);
+    chart.open();
     app.emit("first");
     const prepare = () => play.shown === first && !worker.busy && play.ask("actions", { at: stage.at, thing: { kind: "client", name: "" } }).catch(() => {});
     simulator.ready ? prepare() : simulator.addEventListener("ready", prepare);
-  });
+  };
 
   addEventListener("keydown", (e) => {
     const key = e.key?.toLowerCase(), typing = e.target.closest("input:not([type=range], [type=radio]), textarea, [contenteditable], #view-edit");

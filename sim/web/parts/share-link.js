@@ -1,6 +1,6 @@
 // app.link turns a run into the fragment of an address, and back. Browsers do not send the fragment to the server.
 //
-//   #scenario=NAME&variant=…&seed=…&kubernetes=…&at=78.3&version=…   a scenario of the library. Only the name is required
+//   #scenario=NAME&variant=…&seed=…&kubernetes=…&at=78.3&version=…   a scenario of the library. Only the name is required. Without at it plays
 //   #s=…   anything else: {"sim": VERSION, "spec": SPEC, "at": MICROSECONDS}, with deflate-raw and base64url
 //   #task=LESSON   the run that the course has checked last for a lesson. It is in this browser's storage, as the same JSON
 //
@@ -108,6 +108,16 @@
     },
 
     isLink: (fragment) => /^#(.*&)?(s|scenario|task)=/.test(fragment),
+
+    // isTame reports whether a spec may run unasked: it is a scenario of the library, with no more than a few clicks would add.
+    isTame: ({ files, set, variant = "", commands = [], longer = 0 }) => !files && !set && variant.split(", ").every(isVariant) && longer <= hour &&
+      commands.length <= 10 && commands.every(({ at, line, step = "" }) => at <= 48 * hour && line.length <= 200 && step.length <= 400),
+
+    // page returns the address for a link to a spec. A scenario of the library has a page of its own, which gives the link a preview.
+    page({ main, files }) {
+      const name = main.replace(/\.yaml$/, ""), previewed = !files && location.protocol !== "file:" && window.library?.scenarios.some((s) => s.name === name);
+      return previewed ? new URL(`s/${name}.html`, location.href).href : location.href.split("#")[0];
+    },
 
     // read also says whether the link is foreign: whether it can hold anything of the sender's.
     async read(fragment) {

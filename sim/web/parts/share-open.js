@@ -1,4 +1,4 @@
-// Opening links, and keeping the address true. What a stranger wrote is shown, and runs only when the user asks.
+// Opening links, and keeping the address true. A stranger's own files are shown, and run only when the user asks.
 "use strict";
 {
   const { files, link } = app;
@@ -41,11 +41,11 @@
       const given = { foreign: !fragment, ...await read() }, main = files.main(given.spec);
       if (!Object.hasOwn(given.spec.files ?? {}, main)) {
         await files.library();
-        if (!library.scenarios.some((s) => s.name + ".yaml" === main)) throw new Error("This link names a scenario that this version of sim does not have. Look under Scenarios.");
+        if (main.includes("/") || !files.builtIn(main)) throw new Error("This link names a scenario that this version of sim does not have. Look under Scenarios.");
       }
       if (mine !== asked) return;
       if (!files.mayReplace()) return;
-      if (given.foreign) showForeign(given);
+      if (given.foreign && !link.isTame(given.spec)) showForeign(given);
       else {
         app.open(given.spec, { at: given.at });
         app.view(app.view() === "edit" && !byId("view-play").hidden ? "edit" : "play");
@@ -67,8 +67,7 @@
   function address() {
     if (!app.spec || reading) return;
     const fragment = arrived?.written === link.write(app.spec) ? arrived.fragment : link.plain(app.spec) ?? "";
-    const isFirst = fragment === "#scenario=primary-crash" && !location.hash;
-    if (!isFirst && fragment !== location.hash) history.replaceState(null, "", location.pathname + location.search + fragment);
+    if ((location.hash || !isFirst(fragment)) && fragment !== location.hash) history.replaceState(null, "", location.pathname + location.search + fragment);
   }
 
   async function follow() {
@@ -81,10 +80,14 @@
   }
 
   // A link takes a moment to read. The first run must not play meanwhile, or it would pass for the link's result.
-  if (link.isLink(location.hash)) app.open({ main: firstRun.spec.main, seed: "1" }, { run: false });
+  // A link to the first run itself need not wait for the simulator.
+  const isFirst = (fragment) => ["", "&version=" + encodeURIComponent(simulator.version)].some((more) => fragment === link.plain(firstRun.spec) + more);
+  const waits = link.isLink(location.hash) && !isFirst(location.hash);
+  document.body.classList.toggle("front", !waits);
+  if (waits) app.open({ main: firstRun.spec.main, seed: "1" }, { run: false });
   app.on("opening", () => { withdraw(); arrived = null; });
   app.on("result", () => unrun?.remove());
   for (const event of ["spec", "change", "result"]) app.on(event, address);
-  app.on("start", follow);
+  if (waits) app.on("start", follow);
   addEventListener("hashchange", follow);
 }

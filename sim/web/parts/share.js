@@ -1,4 +1,4 @@
-// The button "Share": a link to this run at this instant, or a file if the link would be too long.
+// The button "Share": a link that plays this run or shows this instant, or a file if the link would be too long.
 "use strict";
 {
   const longest = 8000; // chat programs cut longer links
@@ -28,25 +28,31 @@
       location.protocol === "file:" && tag("p", "note", app.say("This page is on your disk. Others must add the part from # on to the address of their own copy."))];
   }
 
-  async function offer(spec, at, rewritten = false) {
+  // offer makes a link that plays, or with paused one that stands at the instant of the picture.
+  async function offer(spec, rewritten = false, paused = false) {
+    const now = app.result ? Math.round(app.at) : undefined, at = paused ? now : undefined;
+    await app.files.library().catch(() => {}); // without it the link only lacks its preview
     const text = app.link.write(spec, at), size = new Blob([text]).size;
     if (size > app.files.most) return show(tag("p", "", app.say("These files are too large to share together. Download them one by one in the editor.")));
-    const fragment = size <= app.link.most ? await app.link.fragment(spec, at) : null, address = location.href.split("#")[0] + fragment;
+    const fragment = size <= app.link.most ? await app.link.fragment(spec, at) : null, address = app.link.page(JSON.parse(text).spec) + fragment;
     const fits = fragment && address.length <= longest, name = app.files.main(spec).split("/").pop().replace(/\.\w+$/, "") + ".sim.json";
     const file = Object.assign(button(fits ? "" : "primary", () => app.download(name, text), app.say("Save as a file")), { id: "share-file" });
+    const pause = make("input", { type: "checkbox", id: "share-paused", checked: paused, onchange: () => offer(spec, rewritten, !paused).then(() => byId("share-paused").focus()) });
     show(tag("p", "", app.say(at === undefined ? "{main}, seed {seed}." : "{main}, seed {seed}, at {at}.", { main: app.files.main(spec), seed: spec.seed ?? 1, at: at === undefined ? "" : clock(at) }), " ",
       app.say(fragment?.startsWith("#scenario=") ? "The link only names the scenario." : "Your files and commands travel inside it. Nothing is uploaded.")),
+      now !== undefined && tag("p", "", tag("label", "", pause, " ", app.say("Open at {at}, paused", { at: clock(now) }))),
       rewritten && tag("p", "note", app.say("Your files have secrets. What you share is this run as one file, with stand-ins for them, and without comments and variants.")),
       fits ? linkPart(address) : [tag("p", "", app.say("A link would be longer than 8 kB, and chat programs cut such links. Send this file instead. It opens with Edit, Open….")), file]);
   }
 
   async function share() {
     const spec = play.shown === play.now || play.edited ? app.spec : play.shown.spec; // the user may be looking at the earlier future
-    const at = app.result ? Math.round(app.at) : undefined, written = JSON.parse(app.link.write(spec)).spec;
-    if (app.link.plain(written)) return offer(spec, at);
+    if (stage.playing) stage.stop();
+    const written = JSON.parse(app.link.write(spec)).spec;
+    if (app.link.plain(written)) return offer(spec);
     try {
       const safe = await play.ask("share", { spec });
-      return offer(safe.rewritten ? safe.spec : spec, at, safe.rewritten);
+      return offer(safe.rewritten ? safe.spec : spec, safe.rewritten);
     } catch (error) {
       return show(tag("p", "warn", error.what ?? error.message));
     }

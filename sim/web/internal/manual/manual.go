@@ -6,6 +6,7 @@ package manual
 import (
 	_ "embed"
 	"fmt"
+	"html"
 	"io/fs"
 	"path"
 	"strings"
@@ -24,8 +25,19 @@ var (
 // forDevelopers is the page that only makes sense together with the source.
 const forDevelopers = "development.md"
 
-// Files returns the index, and all that can be reached from it, by name.
-func Files() (map[string][]byte, error) { return filesOf(docs.Files, index) }
+// Files returns the index, and all that can be reached from it, by name. Given the address of the repository, they have no placeholders for it.
+func Files(repository string) (map[string][]byte, error) {
+	files, err := filesOf(docs.Files, index)
+	if repository == "" {
+		return files, err
+	}
+	repository = html.EscapeString(repository)
+	addressed := strings.NewReplacer("URL-OF-THE-REPOSITORY", repository, "URL-OF-THE-PACKAGES", repository+"/releases/latest/download")
+	for name, content := range files {
+		files[name] = []byte(addressed.Replace(string(content)))
+	}
+	return files, err
+}
 
 // book is a manual that is being written.
 type book struct {

@@ -60,7 +60,7 @@ func opens(t *testing.T, s spec) error {
 }
 
 func TestEveryLinkLeadsSomewhere(t *testing.T) {
-	files, err := Files()
+	files, err := Files("")
 	require.NoError(t, err)
 	opened := map[string]bool{}
 	for name, page := range files {
