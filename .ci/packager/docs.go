@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"path"
 	"regexp"
 	"slices"
@@ -22,10 +23,20 @@ func (r *release) docs() ([]file, error) {
 	}
 	for i, f := range all {
 		if path.Ext(f.name) == ".md" {
-			all[i].data = linked(f, there)
+			all[i].data = r.urls.filledIn(linked(f, there))
 		}
 	}
 	return all, err
+}
+
+// filledIn returns a page with the addresses that are known in place of their placeholders.
+func (a addresses) filledIn(page []byte) []byte {
+	for placeholder, address := range map[string]string{"URL-OF-THE-PACKAGES": a.packages, "URL-OF-THE-REPOSITORY": a.repository} {
+		if address != "" {
+			page = bytes.ReplaceAll(page, []byte(placeholder), []byte(address))
+		}
+	}
+	return page
 }
 
 // link matches a link from a page to another file.

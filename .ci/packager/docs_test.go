@@ -101,9 +101,22 @@ func TestStopped(t *testing.T) {
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	stop()
-	if err := run(ctx, repository, systems, ""); err == nil {
+	if err := run(ctx, repository, systems, addresses{}); err == nil {
 		t.Error("the build goes on")
 	}
 	want(t, "temporary files", namesIn(t, temporary))
 	want(t, "repository", namesIn(t, repository), "dist")
+}
+
+func TestPublishedPagesHaveNoPlaceholders(t *testing.T) {
+	r := &release{source: "../..", urls: addresses{packages: "https://example.com/sim/releases", repository: "https://example.com/sim"}}
+	docs, err := r.docs()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, f := range docs {
+		if strings.Contains(string(f.data), "URL-OF-") {
+			t.Errorf("%s has a placeholder", f.name)
+		}
+	}
 }

@@ -2,7 +2,7 @@
 // It writes them to dist/, with their checksums. The same commit and the same version of Go give identical files.
 //
 // Arguments such as linux/arm64 select the systems to build for. The default is all. --url says where the packages will be published: the manifest for
-// krew and the formula for Homebrew download them from there.
+// krew and the formula for Homebrew download them from there. --repository and --site are the addresses that the manual and the site name.
 package main
 
 import (
@@ -35,15 +35,24 @@ type release struct {
 	source  string          // the files of the commit
 	version string
 	at      time.Time // the time of the commit, which all files get
+	urls    addresses
 }
+
+// addresses say where a release is published. Each may be "".
+type addresses struct{ packages, repository, site string }
 
 func main() {
 	log.SetFlags(0)
-	var published string
-	flag.Func("url", "the `address` under which the files of dist/ will be published", func(given string) (err error) {
-		published, err = address(given)
-		return err
-	})
+	var published addresses
+	into := func(to *string) func(string) error {
+		return func(given string) (err error) {
+			*to, err = address(given)
+			return err
+		}
+	}
+	flag.Func("url", "the `address` under which the files of dist/ will be published", into(&published.packages))
+	flag.Func("repository", "the `address` of the repository on GitHub", into(&published.repository))
+	flag.Func("site", "the `address` at which the site will be published", into(&published.site))
 	flag.Parse()
 	chosen, err := chosenOf(flag.Args())
 	if err != nil {
@@ -72,7 +81,7 @@ func chosenOf(args []string) ([]string, error) {
 }
 
 // run builds the packages of the repository for the chosen systems. It cleans up everything else, however it ends.
-func run(ctx context.Context, repository string, chosen []string, published string) error {
+func run(ctx context.Context, repository string, chosen []string, published addresses) error {
 	r, own, err := begin(ctx, repository)
 	if r != nil {
 		defer os.RemoveAll(r.work)
@@ -80,6 +89,7 @@ func run(ctx context.Context, repository string, chosen []string, published stri
 	if err != nil {
 		return err
 	}
+	r.urls = published
 	log.Print("writing the manual pages and completions")
 	common, err := r.commonFiles(own)
 	if err != nil {
@@ -94,7 +104,7 @@ func run(ctx context.Context, repository string, chosen []string, published stri
 	if err != nil {
 		return err
 	}
-	return r.packAll(chosen, append(common, simulator...), published)
+	return r.packAll(chosen, append(common, simulator...), published.packages)
 }
 
 // packAll builds and packs the program for each system.

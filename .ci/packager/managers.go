@@ -78,7 +78,7 @@ end
 func address(given string) (string, error) {
 	u, err := url.Parse(given)
 	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.User != nil || strings.ContainsAny(given, "?#\"\\") {
-		return "", errors.New("give the https address of the directory that will have the packages, without a user, a query or a fragment")
+		return "", errors.New("give the https address of a directory, without a user, a query or a fragment")
 	}
 	return strings.TrimRight(u.String(), "/"), nil
 }

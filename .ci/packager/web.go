@@ -16,7 +16,7 @@ const mostDownload = 12e6
 // writeSite lets the program write the site for the browser. It builds the simulator from the commit.
 func (r *release) writeSite(own program) (fs.FS, error) {
 	dir := filepath.Join(r.work, "site")
-	cmd := r.command(own.file, "web", dir, "--smallest")
+	cmd := r.command(own.file, "web", dir, "--smallest", "--url", r.urls.site, "--repository", r.urls.repository)
 	cmd.Dir, cmd.Env = r.source, r.environment()
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("sim web: %w\n%s", err, out)
