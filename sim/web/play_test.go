@@ -169,7 +169,7 @@ func (p player) seeds() {
 func (p player) standsStill() {
 	p.Until("app.result")
 	p.is(`!stage.playing && byId("stage-caption").textContent.includes("succeed again") && document.documentElement.scrollWidth <= 390`)
-	p.is(`byId("invitation").getBoundingClientRect().bottom < byId("state").getBoundingClientRect().top`)
+	p.is(`document.querySelector("#picture .invited").getBoundingClientRect().bottom < byId("state").getBoundingClientRect().top`)
 	p.is(`all("#ways > *, #compare button, .controls button, #picture .invited").every((e) => e.getBoundingClientRect().height >= 44)`)
 }
 
