@@ -31,7 +31,7 @@ variants:
       - {name: expired, at: 30m, objectStore: denied}
     moments:
       - step: expired
-        says: The password for the log archive expires. Clients notice nothing.
+        says: The password for the log archive in the object store expires. Clients notice nothing.
       - when: client.shop.failed + client.shop.unknown > 0
         says: The unarchived log has filled the volume of mysql-0, so the primary cannot store any more writes.
     expect:
@@ -46,7 +46,7 @@ variants:
       - {name: expired, at: 30m, for: 60m, objectStore: denied}
     moments:
       - step: expired
-        says: The password for the log archive expires. Clients notice nothing.
+        says: The password for the log archive in the object store expires. Clients notice nothing.
       - at: 90m1s
         says: An admin has renewed the password before the volume is full, so mysql-0 can archive its backlog.
     expect:

@@ -39,7 +39,7 @@ variants:
       - {name: back, follows: second, after: 20s, kubectl: uncordon node-b}
     moments:
       - step: second
-        says: All data nodes are Ready, so the budget allows the next drain. But the cluster is still yellow.
+        says: All data nodes are Ready, so the budget allows the drain of node-b. But the cluster is still yellow.
       - when: members.exists(m, m.role.contains("red cluster"))
         says: The remaining copies of some shards have missed writes, so the master cannot promote them.
     expect:
@@ -55,7 +55,7 @@ variants:
       - step: green
         says: All data nodes are Ready, but the admin waits for green.
       - step: second
-        says: Every shard has two copies in sync again, so the next node can go.
+        says: Every shard has two copies in sync again, so the admin drains node-b.
     expect:
       - name: the cluster is never red
         never: members.exists(m, m.role.contains("red cluster"))

@@ -34,7 +34,7 @@ variants:
       - {name: drain, at: 100s, kubectl: drain node-c --delete-emptydir-data}
     moments:
       - step: drain
-        says: The budget allows the drain, because all three data nodes are Ready.
+        says: The budget allows the drain of node-c, because all three data nodes are Ready.
       - when: set["es-data"].offlineParts > 0
         says: '{set["es-data"].offlineParts} of {set["es-data"].parts} shards had their only copy on that node, so the cluster is red.'
     expect:
@@ -50,7 +50,7 @@ variants:
       - {name: drain, at: 100s, kubectl: drain node-c --delete-emptydir-data}
     moments:
       - step: drain
-        says: The budget allows the drain, and each shard on that node has a copy on another one.
+        says: The budget allows the drain of node-c, and each shard on that node has a copy on another one.
       - when: set["es-data"].degradedParts > 0
         says: The master promotes the replicas at once. It waits a minute for the node before it copies the shards elsewhere.
     expect:
@@ -69,7 +69,7 @@ variants:
       - step: exclude
         says: An admin excludes node-c from allocation, so the shards there move to the other data nodes.
       - step: drain
-        says: The node has no shards left, so the drain takes no data away.
+        says: The node has no shards left, so the drain of node-c takes no data away.
     expect:
       - name: no write fails
         finally: client.indexer.failed + client.indexer.unknown == 0

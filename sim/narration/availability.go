@@ -8,6 +8,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/words"
+	"statefulsim/sim/requests"
 )
 
 // availability is how long a database was down, as a sentence and as a figure.
@@ -43,7 +44,7 @@ func (t *teller) availability() availability {
 		if t.waited[c] {
 			state += " once it had started"
 		}
-		return availability{fact{Good, t.audienceOf(c).called + " stayed " + state}, Figure{downtime, "none", Good}}
+		return availability{fact{tone: Good, text: t.audienceOf(c).called + " stayed " + state}, Figure{downtime, "none", Good}}
 	}
 	return t.ofPods()
 }
@@ -110,6 +111,27 @@ func (t *teller) longestOutage() (longest time.Duration) {
 	return longest
 }
 
+// longestOf returns the longest outage of each client, as the story tells it.
+func longestOf(tellers ...*teller) []time.Duration {
+	clients := tellers[0].Rec.Scenario.Clients
+	longest := make([]time.Duration, len(clients))
+	for _, t := range tellers {
+		for i := range clients {
+			if !t.has(i) || len(t.outages) == 0 {
+				continue
+			}
+			who := t.audienceOf(i)
+			for _, o := range t.outages {
+				shared := o.client == "" && clients[i].From < o.until && o.from < t.lastRequest(i)
+				if o.audience == who && o.kind != slow && (shared || o.client == clients[i].Name) {
+					longest[i] = max(longest[i], o.until-o.from)
+				}
+			}
+		}
+	}
+	return longest
+}
+
 // total adds up the lengths of outages.
 func total(all []outage) (sum time.Duration) {
 	for i := range all {
@@ -143,7 +165,7 @@ func ofOutages(all []outage) availability {
 	case len(all) > 1:
 		text = fmt.Sprintf("%s for %s in total, in %d outages", subject, words.Span(sum), len(all))
 	}
-	return availability{fact{tone, text}, Figure{downtime, value, tone}}
+	return availability{fact{tone: tone, text: text}, Figure{downtime, value, tone}}
 }
 
 func lasting(d time.Duration, open bool) string {
@@ -196,13 +218,28 @@ func (t *teller) lacks() (found []*lack) {
 			all = append(all, lack{absence: a, of: "Ready pod"})
 		}
 		for i := range all {
-			if l := &all[i]; l.until-l.from >= noticeable && (t.runsAtEnd(database) || !l.open) && !t.staged(l.from) {
+			if l := &all[i]; l.until-l.from >= noticeable && (t.runsAtEnd(database) || !l.open) && !t.staged(l.from) && !t.servedDuring(l) {
 				l.called = t.called(database)
 				found = append(found, l)
 			}
 		}
 	}
 	return found
+}
+
+// servedDuring reports whether clients show that a database did well without what it lacked: a Service may also reach pods that are not Ready.
+func (t *teller) servedDuring(l *lack) bool {
+	for i := range t.Rec.Scenario.Clients {
+		c := &t.Rec.Scenario.Clients[i]
+		from, until := max(l.from, c.From), min(l.until, t.lastRequest(i))
+		if !t.has(i) || !c.Writes || until-from < min(tolerable, l.until-l.from) || t.database(i) != l.name {
+			continue
+		}
+		if over, open := requests.LongestOutage(t.Rec, i, from, until); max(over, open) < (until-from)/2 {
+			return true
+		}
+	}
+	return false
 }
 
 // longer reports whether an absence is worse than another: it is not over, or lasted longer.
@@ -258,7 +295,7 @@ func addedUp(worst string, all []outage) availability {
 	sum, open := total(all), all[len(all)-1].open
 	tone := toneOf(sum, open)
 	text := fmt.Sprintf("%s; %d outages add up to %s", worst, len(all), words.Span(sum))
-	return availability{fact{tone, text}, Figure{downtime, lasting(sum, open), tone}}
+	return availability{fact{tone: tone, text: text}, Figure{downtime, lasting(sum, open), tone}}
 }
 
 func (l *lack) availability() availability {
@@ -267,7 +304,7 @@ func (l *lack) availability() availability {
 		had = " has had no "
 	}
 	tone := toneOf(lasted, l.open)
-	return availability{fact{tone, l.called + had + l.of + " for " + words.Span(lasted)}, Figure{downtime, lasting(lasted, l.open), tone}}
+	return availability{fact{tone: tone, text: l.called + had + l.of + " for " + words.Span(lasted)}, Figure{downtime, lasting(lasted, l.open), tone}}
 }
 
 // ofPods words how single pods fared, in a run in which no set was down as a whole.
@@ -285,7 +322,7 @@ func (t *teller) ofPods() availability {
 		return t.ofSets()
 	}
 	lasted := worst.until - worst.from
-	a := availability{fact{Warn, worst.name + " was unavailable for " + words.Span(lasted)}, Figure{downtime, "one pod, " + lasting(lasted, worst.open), Warn}}
+	a := availability{fact{tone: Warn, text: worst.name + " was unavailable for " + words.Span(lasted)}, Figure{downtime, "one pod, " + lasting(lasted, worst.open), Warn}}
 	if of.most > 1 {
 		a.figure.Value = fmt.Sprintf("%d pods, up to %s", of.most, words.Span(lasted))
 	}
@@ -297,7 +334,7 @@ func (t *teller) ofPods() availability {
 	case of.most > 1:
 		a.fact.text = fmt.Sprintf("%s of %s were unavailable at once, one of them for %s", words.Count(of.most, "pod"), of.name, words.Span(lasted))
 	case lasted < time.Minute:
-		a.fact, a.figure.Tone = fact{Plain, t.called(t.databaseOf(setOf(worst.name))) + " stayed up, and no pod was away for more than " + words.Span(lasted)}, Good
+		a.fact, a.figure.Tone = fact{tone: Plain, text: t.called(t.databaseOf(setOf(worst.name))) + " stayed up, and no pod was away for more than " + words.Span(lasted)}, Good
 	}
 	return a
 }
@@ -312,7 +349,7 @@ func (t *teller) ofSets() availability {
 		}
 		switch {
 		case len(s.ready) < wants:
-			if a.fact = (fact{Warn, fmt.Sprintf("%s has %d of %d pods Ready", s.name, len(s.ready), wants)}); wants == 1 {
+			if a.fact = (fact{tone: Warn, text: fmt.Sprintf("%s has %d of %d pods Ready", s.name, len(s.ready), wants)}); wants == 1 {
 				a.fact.text = "The only pod of " + s.name + " is not Ready"
 			}
 			if s.served == 0 {
@@ -320,7 +357,7 @@ func (t *teller) ofSets() availability {
 			}
 			return a
 		case wants > 0 && s.up != nil && s.up.At > newest:
-			newest, a.fact = s.up.At, fact{Plain, s.name + " is up with " + words.Count(wants, "pod")}
+			newest, a.fact = s.up.At, fact{tone: Plain, text: s.name + " is up with " + words.Count(wants, "pod")}
 		}
 	}
 	if a.fact.text == "" && len(t.sets) > 0 {

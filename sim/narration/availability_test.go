@@ -5,6 +5,9 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"statefulsim/scenarios"
 )
 
 func TestDowntimeAddsWhatClientsDidNotSee(t *testing.T) {
@@ -36,4 +39,21 @@ func TestPowerIsRestoredToOneOfTwoNodes(t *testing.T) {
 		told = append(told, m.Text)
 	}
 	assert.Contains(t, told, "Power is restored to node-b.")
+}
+
+// A Service that publishes pods which are not Ready keeps a database in use. The client's word counts, even if it stops before the end.
+func TestNoDowntimeWhileWritesSucceed(t *testing.T) {
+	s, err := scenarios.Parse("unready.yaml", []byte(`for: 10m
+manifests:
+- {apiVersion: v1, kind: Service, metadata: {name: db}, spec: {publishNotReadyAddresses: true, selector: {app: db}, ports: [{port: 7000}]}}
+- {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {replicas: 1, serviceName: db, selector: {matchLabels: {app: db}},
+   template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: "db:1", readinessProbe: {tcpSocket: {port: 7000}}}]}}}}
+runs: {db: raft}
+clients: [{name: writer, writes: db, from: 30s, until: 9m, rate: 1}]
+steps: [{at: 40s, failProbe: {target: db-0, probe: readiness}}]
+`), nil)
+	require.NoError(t, err)
+	n, rec := narrate(t, s)
+	require.Zero(t, rec.Clients[0].Failed+rec.Clients[0].Unknown)
+	require.Equal(t, "none", n.Outcome.Figures[0].Value, n.Outcome.Headline)
 }

@@ -35,30 +35,37 @@ func (t *teller) findTroubles() {
 
 // tellClients tells when requests fail or are slow, and when that ends.
 func (t *teller) tellClients() {
+	longest := t.longestOutage()
 	for i := range t.outages {
 		o := &t.outages[i]
 		if !o.writes && slices.ContainsFunc(t.outages, func(w outage) bool { return w.writes && w.set == o.set && w.alike(o) }) {
 			continue // that reads fail too is no news
 		}
 		what := t.further(o)
+		tell := func(at time.Duration, tone Tone, sentence ...any) {
+			d := t.sayAt(at, tone, sentence...).of(o)
+			if d.rating = succession; o.kind != slow && o.until-o.from >= longest/2 {
+				d.rating = felt
+			}
+		}
 		switch o.kind {
 		case down:
 			if o.first {
-				t.sayAt(o.from, Warn, what, " fail from the first attempt on", t.unselected(o))
+				tell(o.from, Warn, what, " fail from the first attempt on", t.unselected(o))
 				break
 			}
-			t.sayAt(o.from, Warn, what, " ", map[bool]string{true: "start to fail", false: "stall"}[o.failed > 0])
+			tell(o.from, Warn, what, " ", map[bool]string{true: "start to fail", false: "stall"}[o.failed > 0])
 		case patchy:
-			t.sayAt(o.from, Warn, "some ", what, " start to fail")
+			tell(o.from, Warn, "some ", what, " start to fail")
 		case slow:
-			t.sayAt(o.from, Warn, what, " slow down to about ", span(o.takes), " each")
+			tell(o.from, Warn, what, " slow down to about ", span(o.takes), " each")
 		}
 		switch {
 		case o.open:
 		case o.kind == slow:
-			t.sayAt(o.until, Good, what, " are fast again after ", span(o.until-o.from))
+			tell(o.until, Good, what, " are fast again after ", span(o.until-o.from))
 		default:
-			t.sayAt(o.until, Good, what, " succeed again after ", span(o.until-o.from))
+			tell(o.until, Good, what, " succeed again after ", span(o.until-o.from))
 		}
 	}
 	if old := t.oldReads(); len(old) > 0 {

@@ -42,8 +42,8 @@ func ofClusters(s *story.Story) *Narration {
 		c.clusters, c.roaming = append(c.clusters, t), append(c.roaming, t.ofRoamers(roam))
 	}
 	facts, figures, main := c.findings()
-	n := &Narration{Moments: c.moments(), Outcome: c.whole.outcomeOf(c.whole.worst(facts), figures), Periods: c.periods(main),
-		LongestOutage: main.longestOutage(), end: rec.Virtual}
+	n := &Narration{Moments: c.moments(), Outcome: c.whole.outcomeOf(facts, figures), Periods: c.periods(main),
+		LongestOutage: main.longestOutage(), LongestOf: longestOf(slices.Concat(c.clusters, c.roaming)...), end: rec.Virtual}
 	for _, t := range c.clusters {
 		n.Undecided = max(n.Undecided, t.undecided)
 	}
@@ -198,7 +198,7 @@ func (c *chorus) stillDark() fact {
 	if len(dark) == 0 {
 		return fact{}
 	}
-	return fact{Warn, words.Plural(len(dark), "The cluster ", "The clusters ") + list(dark) + words.Plural(len(dark), " is", " are") + " still down"}
+	return fact{tone: Warn, text: words.Plural(len(dark), "The cluster ", "The clusters ") + list(dark) + words.Plural(len(dark), " is", " are") + " still down"}
 }
 
 // periods returns those of all tellers, the worst last. The run counts as down only where the figure for downtime says so.

@@ -31,7 +31,7 @@ func (t *teller) wiped(s *set) bool {
 func (t *teller) erasure() fact {
 	for _, s := range t.mattering() {
 		if s.wanted() && t.wiped(s) && !t.countsWrites() {
-			return fact{Bad, words.Plural(len(s.claims), "The only volume of ", "All volumes of ") + s.name + words.Plural(len(s.claims), " was", " were") + " erased"}
+			return fact{tone: Bad, text: words.Plural(len(s.claims), "The only volume of ", "All volumes of ") + s.name + words.Plural(len(s.claims), " was", " were") + " erased", harm: "data erased"}
 		}
 	}
 	return fact{}
@@ -52,9 +52,9 @@ func (t *teller) shutDown(s *set) fact {
 	}
 	switch {
 	case t.wiped(s):
-		return fact{Warn, text + ", and all its data with it"}
+		return fact{tone: Warn, text: text + ", and all its data with it"}
 	case kept > 0:
-		return fact{Plain, text + ", and " + words.Count(kept, "claim") + words.Plural(kept, " keeps", " keep") + " its data"}
+		return fact{tone: Plain, text: text + ", and " + words.Count(kept, "claim") + words.Plural(kept, " keeps", " keep") + " its data"}
 	}
-	return fact{Warn, text}
+	return fact{tone: Warn, text: text}
 }

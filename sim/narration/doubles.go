@@ -14,9 +14,9 @@ const noticeable = time.Second
 // tellDoubles tells of what should exist once and exists twice: a pod, a primary, or the truth about the data.
 func (t *teller) tellDoubles() {
 	for _, d := range t.doubles() {
-		t.add(Moment{At: d.From, Seq: d.Began, Tone: Bad}, "A second ", ref(d.Pod), " starts on ", nodeRef(d.Nodes[1]), " while the first still runs on ", nodeRef(d.Nodes[0]))
+		t.add(Moment{At: d.From, Seq: d.Began, Tone: Bad}, "A second ", ref(d.Pod), " starts on ", nodeRef(d.Nodes[1]), " while the first still runs on ", nodeRef(d.Nodes[0])).of(d)
 		if d.Ended > 0 {
-			t.add(Moment{At: d.Until, Seq: d.Ended, Tone: Good}, "Only one ", ref(d.Pod), " is left, after ", span(d.Until-d.From))
+			t.add(Moment{At: d.Until, Seq: d.Ended, Tone: Good}, "Only one ", ref(d.Pod), " is left, after ", span(d.Until-d.From)).of(d)
 		}
 	}
 	for _, s := range t.splitBrains() {
@@ -31,13 +31,13 @@ func (t *teller) tellDoubles() {
 		if s.Writes == 0 {
 			m.Tone, do = Warn, " consider themselves the "+t.office(s.Set)
 		}
-		t.add(m, "Split brain: ", listOf(each(pods, ref)), words.Plural(len(pods)-1, " both", " all"), do)
+		t.add(m, "Split brain: ", listOf(each(pods, ref)), words.Plural(len(pods)-1, " both", " all"), do).of(s)
 		if s.Until > 0 {
 			text := join("The split brain ends after ", span(s.Until-s.From))
 			if s.Writes > 0 {
 				text = join(text, ", in which the old ", t.office(s.Set), " confirmed ", amount(words.Count(s.Writes, "write")))
 			}
-			t.sayAt(s.Until, Plain, text)
+			t.sayAt(s.Until, Plain, text).of(s)
 		}
 	}
 	if at, differ := t.diverged(); differ {

@@ -26,7 +26,7 @@ func rank(d *draft) int {
 }
 
 // joined makes one sentence of those that say the same about several things at nearly the same time. It stands where the first did, so that it
-// precedes its consequences. A sentence that can wait takes in more, and stands where it is true of all.
+// precedes its consequences. One that states a condition stands where it is true of all. So does one that can wait, which takes in more.
 func joined(drafts []*draft) []*draft {
 	type group struct {
 		index int
@@ -51,11 +51,12 @@ func joined(drafts []*draft) []*draft {
 		if !slices.ContainsFunc(earlier.who, func(who wording) bool { return slices.Equal(who, d.who[0]) }) {
 			earlier.who = append(earlier.who, d.who...)
 		}
-		if !d.waits {
+		earlier.affairs = append(earlier.affairs, d.affairs...)
+		if !d.waits && !d.states {
 			drafts[i] = nil
 			continue
 		}
-		d.who, drafts[g.index] = earlier.who, nil
+		d.who, d.affairs, drafts[g.index] = earlier.who, earlier.affairs, nil
 		open[same] = group{i, g.from}
 	}
 	return slices.DeleteFunc(drafts, func(d *draft) bool { return d == nil })

@@ -20,7 +20,7 @@ type kill struct{ pod, cause string }
 
 // tellEvents tells the consequences that a single event shows.
 func (t *teller) tellEvents() {
-	claims, silent, untaken := map[string]bool{}, map[string]bool{}, map[string]bool{}
+	claims, silent, untaken := map[string]bool{}, map[string]*record.Event{}, map[string]bool{}
 	halts, blocked := map[string]*draft{}, map[string]*record.Event{}
 	for i := range t.Rec.Events {
 		switch e := &t.Rec.Events[i]; e.Kind {
@@ -57,7 +57,7 @@ func (t *teller) tellEvents() {
 }
 
 // tellNode tells what Kubernetes learns about nodes that have pods of StatefulSets.
-func (t *teller) tellNode(e *record.Event, silent map[string]bool) {
+func (t *teller) tellNode(e *record.Event, silent map[string]*record.Event) {
 	ready, changed := e.Data.(trace.NodeReady)
 	from, to := corev1.ConditionStatus(ready.From), corev1.ConditionStatus(ready.To)
 	switch {
@@ -65,13 +65,13 @@ func (t *teller) tellNode(e *record.Event, silent map[string]bool) {
 		resource := string(e.Data.(store.Reclaiming))
 		t.sayOf(e, Warn, nodeRef(e.Name), phrase{one: " runs short of " + resource, many: " run short of " + resource})
 	case !changed || !t.begun(e.At):
-	case to == corev1.ConditionTrue && silent[e.Name]:
+	case to == corev1.ConditionTrue && silent[e.Name] != nil:
+		t.sayOf(e, Good, nodeRef(e.Name), phrase{before: "Kubernetes hears from ", one: " again", waits: true}).of(silent[e.Name])
 		delete(silent, e.Name)
-		t.sayOf(e, Good, nodeRef(e.Name), phrase{before: "Kubernetes hears from ", one: " again", waits: true})
 	case len(t.podsOn(e, e.Name)) == 0:
 	case from == corev1.ConditionTrue && to == corev1.ConditionUnknown:
-		silent[e.Name] = true
-		t.sayOf(e, Warn, nodeRef(e.Name), phrase{before: "Kubernetes notices that ", one: " has gone silent", many: " have gone silent"})
+		silent[e.Name] = e
+		t.sayOf(e, Warn, nodeRef(e.Name), phrase{before: "Kubernetes notices that ", one: " has gone silent", many: " have gone silent", states: true}).of(e)
 	case from == corev1.ConditionTrue && to == corev1.ConditionFalse:
 		t.sayOf(e, Warn, nodeRef(e.Name), phrase{one: " reports that it is not Ready", many: " report that they are not Ready"})
 	}

@@ -30,12 +30,22 @@ func (t *teller) lostWrites() Figure {
 	return Figure{label, "not measured", Plain}
 }
 
+// otherHarm returns a figure for the first of some facts that is bad in a way that the usual figures do not show, if there is one.
+func otherHarm(facts []fact) []Figure {
+	for _, f := range facts {
+		if f.tone == Bad && f.harm != "" {
+			return []Figure{{"Other harm", f.harm, Bad}}
+		}
+	}
+	return nil
+}
+
 // intervention says whether a person stepped in while something was wrong, or whether something is still wrong.
 func (t *teller) intervention() Figure {
 	const label = "Intervention"
 	unfinished, _ := t.refusals()
 	switch {
-	case unfinished.text != "", t.owed().text != "", t.notUpdated().text != "", t.failingCronJob() != "", slices.ContainsFunc(t.stalls, func(s *stall) bool { return s.open }),
+	case unfinished.text != "", t.unfinished().tone == Bad, t.owed().text != "", t.notUpdated().text != "", t.failingCronJob() != "", slices.ContainsFunc(t.stalls, func(s *stall) bool { return s.open }),
 		slices.ContainsFunc(t.outages, func(o outage) bool { return o.open && o.kind != slow }), t.worstShortage() != nil && t.worstShortage().open,
 		slices.ContainsFunc(t.splitBrains(), func(s *record.SplitBrain) bool { return s.Until == 0 }):
 		return Figure{label, "not fixed yet", Bad}

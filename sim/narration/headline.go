@@ -19,6 +19,7 @@ import (
 type fact struct {
 	tone Tone
 	text string
+	harm string // its gist as a figure, if downtime, lost writes and intervention do not show it
 }
 
 // An interruption is green if it is shorter than a typical client's patience, and red from the length of an incident.
@@ -48,7 +49,7 @@ func (t *teller) facts(service fact) []fact {
 	return slices.DeleteFunc(all, func(f fact) bool { return f.text == "" })
 }
 
-var nothingLost, noWriteLost = fact{Good, "Nothing was lost"}, fact{Good, "No confirmed write was lost"}
+var nothingLost, noWriteLost = fact{tone: Good, text: "Nothing was lost"}, fact{tone: Good, text: "No confirmed write was lost"}
 
 // worst returns the two worst facts of a run, and that nothing was lost if that is known.
 func (t *teller) worst(all []fact) []fact {
@@ -65,10 +66,10 @@ func (t *teller) worst(all []fact) []fact {
 		all = append(all, kept)
 	}
 	if len(all) == 0 && t.Rec.Scenario.Hub.Tool != "" {
-		return []fact{{Plain, "No cluster has got a StatefulSet from the hub"}}
+		return []fact{{tone: Plain, text: "No cluster has got a StatefulSet from the hub"}}
 	}
 	if len(all) == 0 {
-		return []fact{{Plain, "The cluster has no StatefulSet"}}
+		return []fact{{tone: Plain, text: "The cluster has no StatefulSet"}}
 	}
 	return all
 }
@@ -99,9 +100,9 @@ func (t *teller) loss() fact {
 		return fact{}
 	}
 	if t.Rec.All == nil && t.downAtEnd() { // a copy may still have them
-		return fact{Bad, words.Count(n, "confirmed write") + words.Plural(n, " is", " are") + " missing"}
+		return fact{tone: Bad, text: words.Count(n, "confirmed write") + words.Plural(n, " is", " are") + " missing"}
 	}
-	return fact{Bad, words.Count(n, "confirmed write") + words.Plural(n, " was", " were") + " lost" + t.leftBehind()}
+	return fact{tone: Bad, text: words.Count(n, "confirmed write") + words.Plural(n, " was", " were") + " lost" + t.leftBehind()}
 }
 
 // leftBehind says where the lost writes are if clients have left the cluster that has them, and else in which parts of the data they were.
@@ -119,7 +120,7 @@ func (t *teller) leftBehind() string {
 
 func (t *teller) splitBrain() fact {
 	if _, two := t.twoOwners(); two {
-		return fact{Bad, "A shard had two owners at once"}
+		return fact{tone: Bad, text: "A shard had two owners at once", harm: "split brain"}
 	}
 	all := t.splitBrains()
 	if t.countsWrites() { // then it is known whether the second primary did harm
@@ -139,9 +140,9 @@ func (t *teller) splitBrain() fact {
 		tone = Bad
 	}
 	if all[0].Sides != nil {
-		return fact{tone, twoSides(all[0], sum)}
+		return fact{tone: tone, text: twoSides(all[0], sum), harm: "split brain"}
 	}
-	return fact{tone, all[0].Set + " had two " + map[string]string{"leader": "leaders", "primary": "primaries"}[t.office(all[0].Set)] + " for " + words.Span(sum)}
+	return fact{tone: tone, text: all[0].Set + " had two " + map[string]string{"leader": "leaders", "primary": "primaries"}[t.office(all[0].Set)] + " for " + words.Span(sum), harm: "split brain"}
 }
 
 func (t *teller) double() fact {
@@ -149,20 +150,20 @@ func (t *teller) double() fact {
 	if len(all) == 0 {
 		return fact{}
 	}
-	return fact{Bad, "Two copies of " + all[0].Pod + " ran at once for " + words.Span(all[0].Until-all[0].From)}
+	return fact{tone: Bad, text: "Two copies of " + all[0].Pod + " ran at once for " + words.Span(all[0].Until-all[0].From), harm: "a pod ran twice"}
 }
 
 func (t *teller) wrongData() fact {
 	if _, differ := t.diverged(); differ {
-		return fact{Bad, "The members of the database hold different data"}
+		return fact{tone: Bad, text: "The members of the database hold different data", harm: "members differ"}
 	}
 	if n := len(t.oldReads()); n > 0 && requests.Lost(t.Rec) == 0 { // reading what is left after a loss is no news
-		return fact{Bad, words.Count(n, "read") + " returned outdated data"}
+		return fact{tone: Bad, text: words.Count(n, "read") + " returned outdated data", harm: words.Count(n, "outdated read")}
 	}
 	return fact{}
 }
 
-func (t *teller) backups() fact { return fact{Bad, t.failingCronJob()} }
+func (t *teller) backups() fact { return fact{tone: Bad, text: t.failingCronJob()} }
 
 // killings words that the pods of a set were killed again and again.
 func (t *teller) killings() fact {
@@ -182,7 +183,7 @@ func (t *teller) killings() fact {
 			if len(pods[key]) > 1 {
 				who = "the pods of " + key.pod + " were"
 			}
-			return fact{Bad, fmt.Sprintf("%s killed %d times because of %s", who, counts[key], k.cause)}
+			return fact{tone: Bad, text: fmt.Sprintf("%s killed %d times because of %s", who, counts[key], k.cause), harm: words.Count(counts[key], "kill")}
 		}
 	}
 	return fact{}
@@ -204,10 +205,10 @@ func (t *teller) stuck(service fact) fact {
 		who, is = words.Count(len(alike), "pod")+" of "+t.workloadOf(first.name), " are "
 	}
 	if first.plugin != "" {
-		return fact{Bad, who + first.is(is) + ": " + first.plugin}
+		return fact{tone: Bad, text: who + first.is(is) + ": " + first.plugin}
 	}
 	if service.tone == Bad {
-		return fact{Bad, who + first.is(is)}
+		return fact{tone: Bad, text: who + first.is(is)}
 	}
 	for _, s := range t.sets {
 		if a := s.away[first.name]; a != nil && len(alike) == 1 && first.state != restarting {
@@ -215,10 +216,10 @@ func (t *teller) stuck(service fact) fact {
 			if first.state != unready && first.state != refusing {
 				text += " and" + first.is(is)
 			}
-			return fact{Bad, text}
+			return fact{tone: Bad, text: text}
 		}
 	}
-	return fact{Bad, who + first.is(is+"still ") + " after " + words.Span(first.until-t.stuckSince(first))}
+	return fact{tone: Bad, text: who + first.is(is+"still ") + " after " + words.Span(first.until-t.stuckSince(first))}
 }
 
 // stuckSince returns when the trouble began of which a stall is the latest form.
@@ -235,20 +236,20 @@ func (t *teller) stuckSince(last *stall) time.Duration {
 // refusals words a drain or a runbook that could not be finished, and any other command that failed.
 func (t *teller) refusals() (unfinished, refused fact) {
 	if t.held >= tolerable {
-		refused = fact{Good, "A PodDisruptionBudget held up a drain for " + words.Span(t.held)}
+		refused = fact{tone: Good, text: "A PodDisruptionBudget held up a drain for " + words.Span(t.held)}
 	}
 	for i := range t.Rec.Steps {
 		step, failed := &t.Rec.Scenario.Steps[i], t.Rec.Steps[i].Err
 		switch _, typed := step.Do.(lang.Kubectl); {
 		case t.Rec.Steps[i].Failed == "":
 		case step.Phase != "":
-			unfinished = fact{Bad, "The runbook could not be followed to its end"}
+			unfinished = fact{tone: Bad, text: "The runbook could not be followed to its end"}
 		case errors.Is(failed, store.ErrEvicting):
-			unfinished = fact{Bad, "A PodDisruptionBudget kept a node from being drained"}
+			unfinished = fact{tone: Bad, text: "A PodDisruptionBudget kept a node from being drained"}
 		case overBudget(failed):
-			refused = fact{Good, "A PodDisruptionBudget refused an eviction"}
+			refused = fact{tone: Good, text: "A PodDisruptionBudget refused an eviction"}
 		case typed && !story.Looks(step.Do):
-			refused = fact{Warn, "The API server rejected a change"}
+			refused = fact{tone: Warn, text: "The API server rejected a change"}
 		}
 	}
 	return unfinished, refused
@@ -258,7 +259,7 @@ func (t *teller) refusals() (unfinished, refused fact) {
 func (t *teller) growth() fact {
 	for _, s := range t.sets {
 		if s.object != nil && s.size > s.first && slices.Contains(t.Rec.Scenario.Autoscaled, s.object.Namespace+"/"+s.object.Name) {
-			return fact{Warn, fmt.Sprintf("The autoscaler grew %s from %d to %d pods", s.name, s.first, s.size)}
+			return fact{tone: Warn, text: fmt.Sprintf("The autoscaler grew %s from %d to %d pods", s.name, s.first, s.size)}
 		}
 	}
 	return fact{}

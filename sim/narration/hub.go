@@ -34,7 +34,7 @@ func copying(a lang.CopyClaim) string {
 // division words that Karmada has cut a database into several.
 func (t *teller) division() fact {
 	for _, d := range why.Divided(t.Rec) {
-		return fact{Bad, "Karmada split " + d.Set.Name + " into " + words.Count(len(d.Clusters), "database") + " that share no data"}
+		return fact{tone: Bad, text: "Karmada split " + d.Set.Name + " into " + words.Count(len(d.Clusters), "database") + " that share no data", harm: words.Count(len(d.Clusters), "separate database")}
 	}
 	return fact{}
 }
@@ -43,7 +43,7 @@ func (t *teller) division() fact {
 func (t *teller) erasedElsewhere() fact {
 	for i := 0; i < len(t.Rec.Events) && t.Rec.All != nil; i++ {
 		if erased, is := t.Rec.Events[i].Data.(trace.Erased); is {
-			return fact{Bad, "The disk of a volume is gone: " + erased.By + " erased it by its reclaim policy"}
+			return fact{tone: Bad, text: "The disk of a volume is gone: " + erased.By + " erased it by its reclaim policy", harm: "data erased"}
 		}
 	}
 	return fact{}

@@ -85,11 +85,11 @@ func (t *teller) unfinished() fact {
 			switch state, message := kro.StatusOf(instance); {
 			case !slices.Contains(instance.GetFinalizers(), kro.Finalizer):
 			case !managed && instance.GetDeletionTimestamp() != nil:
-				return fact{Bad, "the deletion of " + name + " hangs, and its objects are still there"}
+				return fact{tone: Bad, text: "the deletion of " + name + " hangs, and its objects are still there"}
 			case state == kro.Failed:
-				return fact{Bad, name + " is in the state ERROR, and lacks what its spec asks for"}
+				return fact{tone: Bad, text: name + " is in the state ERROR, and lacks what its spec asks for"}
 			case state == kro.InProgress && t.lacksObject(instance, view):
-				return fact{Bad, name + " still waits: " + message}
+				return fact{tone: Bad, text: name + " still waits: " + message}
 			}
 		}
 	}
@@ -105,7 +105,7 @@ func (t *teller) cutOff() fact {
 				return store.KindOf(obj) == store.CronJob && trace.Name(obj.GetNamespace(), obj.GetName()) == r.CronJob // Not our prose: the name of an object.
 			})
 		}) {
-			return fact{Warn, "kro deleted " + r.Of + ", which cut off its running Job"}
+			return fact{tone: Warn, text: "kro deleted " + r.Of + ", which cut off its running Job"}
 		}
 	}
 	return fact{}

@@ -1,9 +1,8 @@
 //go:debug randseednop=0
 
-package narration
+package narration_test
 
 import (
-	"context"
 	"flag"
 	"fmt"
 	"os"
@@ -19,19 +18,13 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/heavy"
+	"statefulsim/sim/narration"
 	"statefulsim/sim/story"
 )
 
 var update = flag.Bool("update", false, "write the golden files")
 
-func narrate(t testing.TB, s *scenarios.Scenario) (*Narration, *sim.Recording) {
-	t.Helper()
-	rec, err := alerts.Run(context.Background(), s, sim.Options{Seed: 1})
-	require.NoError(t, err)
-	return Of(story.Of(rec)), rec
-}
-
-// Every scenario of the library tells the story in its golden file, and reaches all the moments that it names.
+// Every scenario of the library tells the story in its golden file, reaches all the moments that it names, and has views that agree.
 func TestLibrary(t *testing.T) {
 	for i, listed := range scenarios.All() {
 		if !*update && !heavy.Sample(i) {
@@ -42,7 +35,13 @@ func TestLibrary(t *testing.T) {
 			require.NoError(t, err)
 			var b strings.Builder
 			for _, s := range runs {
-				n, rec := narrate(t, s)
+				rec, err := alerts.Run(t.Context(), s, sim.Options{Seed: 1})
+				require.NoError(t, err)
+				told := story.Of(rec)
+				n := narration.Of(told)
+				for _, c := range contradictions(told.World(), n) {
+					t.Errorf("the views of %s (%s) disagree: %s", s.Name, s.Variant, c)
+				}
 				write(&b, n, rec)
 				for _, own := range s.Moments {
 					assert.True(t, rec.Notes[own.Note].Holds, "%s does not reach %q", s.Variant, own.Says.In("en"))
@@ -59,7 +58,9 @@ func TestLibrary(t *testing.T) {
 	}
 }
 
-func write(b *strings.Builder, n *Narration, rec *sim.Recording) {
+var signs = map[narration.Tone]string{narration.Plain: " ", narration.Good: "+", narration.Warn: "!", narration.Bad: "X"}
+
+func write(b *strings.Builder, n *narration.Narration, rec *sim.Recording) {
 	o := &n.Outcome
 	fmt.Fprintf(b, "== %s\n%s: %s\n", strings.TrimPrefix(rec.Scenario.Variant+": "+rec.Scenario.Title, ": "), o.Tone, o.Headline)
 	for _, f := range o.Figures {
@@ -67,6 +68,6 @@ func write(b *strings.Builder, n *Narration, rec *sim.Recording) {
 	}
 	fmt.Fprintf(b, "%s, %s\n", o.Word, o.Aside)
 	for _, m := range n.Moments {
-		fmt.Fprintf(b, "%9s %s %s\n", words.Clock(m.At, rec.Virtual), map[Tone]string{Plain: " ", Good: "+", Warn: "!", Bad: "X"}[m.Tone], m.Text)
+		fmt.Fprintf(b, "%9s %s %s%s\n", words.Clock(m.At, rec.Virtual), signs[m.Tone], m.Text, map[bool]string{true: " [minor]"}[m.Minor])
 	}
 }

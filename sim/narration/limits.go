@@ -16,7 +16,7 @@ func doubted(headline []fact, gaps []limits.Gap) []fact {
 	if len(gaps) > 1 {
 		first += ", and " + words.Count(len(gaps)-1, "more situation")
 	}
-	all := []fact{{Warn, first}}
+	all := []fact{{tone: Warn, text: first}}
 	for _, f := range headline {
 		if f == nothingLost || f == noWriteLost {
 			continue
@@ -49,10 +49,10 @@ const unknown = "unknown"
 // withLimits adds a moment for each situation that is not simulated, and for what a restart rests on. No editing may drop these.
 func (n *Narration) withLimits(rec *record.Recording) *Narration {
 	for _, a := range limits.Assumptions(rec) {
-		n.Moments = append(n.Moments, Moment{At: a.At, Tone: Plain, Text: words.Printable(a.String()), Cluster: a.Cluster, About: []string{a.Pod}})
+		n.Moments = append(n.Moments, Moment{At: a.At, Tone: Plain, Text: words.Printable(a.String()), Cluster: a.Cluster, About: []string{a.Pod}, rating: monitoring})
 	}
 	for _, g := range n.Outcome.NotSimulated {
-		n.Moments = append(n.Moments, Moment{At: g.At, Tone: Warn, Text: words.Printable(g.String()), Cluster: g.Cluster, About: g.Pods})
+		n.Moments = append(n.Moments, Moment{At: g.At, Tone: Warn, Text: words.Printable(g.String()), Cluster: g.Cluster, About: g.Pods, rating: essential})
 	}
 	slices.SortStableFunc(n.Moments, func(a, b Moment) int { return cmp.Compare(a.At, b.At) })
 	return n

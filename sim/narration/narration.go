@@ -31,12 +31,16 @@ type Moment struct {
 	Cause bool   // a fault or somebody's command, rather than a consequence
 	Own   bool   // the scenario's author wrote it
 	Alert bool   // monitoring did it
+	Minor bool   // it is not among the MostMoments that matter most
 	Text  string // one sentence, with its full stop
 
 	Cluster string   // where it happened, if the sentence says so
 	About   []string // the pods, nodes and sets that the sentence is about
 
 	gist string // what sentences about the same thing have in common; "" if that is the whole text
+
+	rating  rating // 0 if it follows from the fields above
+	affairs []any  // what it begins or ends, such as a fault or an outage; each is comparable
 }
 
 // Narration is the story of a run in words. It is immutable.
@@ -48,6 +52,7 @@ type Narration struct {
 
 	// LongestOutage is the longest of the clients' outages, measured as the figure for downtime measures them; 0 if they had none.
 	LongestOutage time.Duration
+	LongestOf     []time.Duration // the same for each client of the scenario
 
 	// Undecided is when the latest wait began that lasts until the end, but is too short to count as stuck; 0 if there is none. A longer run decides it.
 	Undecided time.Duration
@@ -58,11 +63,12 @@ type Narration struct {
 // Of narrates a run, with all its clusters.
 func Of(s *story.Story) *Narration {
 	if s.Rec.All != nil {
-		return ofClusters(s).withLimits(s.Rec).withAlerts(s.Rec.All.Alerts)
+		return ofClusters(s).withLimits(s.Rec).withAlerts(s.Rec.All.Alerts).folded()
 	}
 	t := newTeller(s, nil)
-	n := &Narration{Moments: t.moments(), Outcome: t.outcome(), Periods: t.periods(), LongestOutage: t.longestOutage(), Undecided: t.undecided, end: s.Rec.Virtual}
-	return n.withLimits(s.Rec).withAlerts(s.Rec.Alerts)
+	n := &Narration{Moments: t.moments(), Outcome: t.outcome(), Periods: t.periods(), LongestOutage: t.longestOutage(),
+		LongestOf: longestOf(t), Undecided: t.undecided, end: s.Rec.Virtual}
+	return n.withLimits(s.Rec).withAlerts(s.Rec.Alerts).folded()
 }
 
 // Next returns the first moment after an instant, or with back the last one before it.

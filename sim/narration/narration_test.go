@@ -16,8 +16,16 @@ import (
 	"statefulsim/scenarios/fork"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
+	"statefulsim/sim/alerts"
 	"statefulsim/sim/story"
 )
+
+func narrate(t testing.TB, s *scenarios.Scenario) (*Narration, *sim.Recording) {
+	t.Helper()
+	rec, err := alerts.Run(t.Context(), s, sim.Options{Seed: 1})
+	require.NoError(t, err)
+	return Of(story.Of(rec)), rec
+}
 
 // mysql is a database with an operator and a client, to which a test adds its steps.
 const mysql = `for: 4m

@@ -40,9 +40,9 @@ func (t *teller) notUpdated() fact {
 		switch old, all := t.outdated(s); {
 		case old == 0:
 		case old == all:
-			return fact{Warn, "No pod of " + s.name + " was updated" + because}
+			return fact{tone: Warn, text: "No pod of " + s.name + " was updated" + because}
 		default:
-			return fact{Warn, fmt.Sprintf("%d of %d pods of %s %s not updated%s", old, all, s.name, words.Plural(old, "was", "were"), because)}
+			return fact{tone: Warn, text: fmt.Sprintf("%d of %d pods of %s %s not updated%s", old, all, s.name, words.Plural(old, "was", "were"), because)}
 		}
 	}
 	return fact{}

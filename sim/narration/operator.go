@@ -73,10 +73,10 @@ func (t *teller) owed() fact {
 		}
 		end := &t.Rec.Events[len(t.Rec.Events)-1]
 		if t.recreates(end, s.object) {
-			return fact{Warn, "The operator has deleted the StatefulSet " + s.name + ", and has not created it again"}
+			return fact{tone: Warn, text: "The operator has deleted the StatefulSet " + s.name + ", and has not created it again"}
 		}
 		if owed := why.OwedTo(story.ViewAfter(t.Rec, end), s.object); owed != nil {
-			return fact{Warn, "The operator has not changed " + s.name + " as requested: " + owed[0].State}
+			return fact{tone: Warn, text: "The operator has not changed " + s.name + " as requested: " + owed[0].State}
 		}
 	}
 	return fact{}

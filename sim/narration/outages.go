@@ -174,7 +174,10 @@ func (t *teller) align(gap *outage, who audience, interval time.Duration) (failo
 	asked := gap.from
 	for i := range t.Rec.Failovers {
 		if f := &t.Rec.Failovers[i]; f.Set == who.set && asked-interval-least <= f.At && f.At < gap.until {
-			gap.from, failover = min(gap.from, f.At), true
+			if !failover && f.At < asked+noticeable { // a request that was under way is no reason to begin earlier
+				gap.from = f.At
+			}
+			failover = true
 		}
 	}
 	for _, cause := range t.causes {

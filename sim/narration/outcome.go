@@ -16,7 +16,7 @@ type Outcome struct {
 	Tone      Tone     // of what happened to the database, whatever the scenario expects
 	Headline  string   // one to three short sentences
 	Sentences []string // the same, one by one
-	Figures   []Figure // downtime, lost writes, and whether somebody had to step in
+	Figures   []Figure // downtime, lost writes, whether somebody had to step in, and other harm if there is any
 	Word      string   // the result of the scenario as a test
 	Aside     string   // how the run compares with what the scenario expects; may be ""
 	Told      Told     // whether anybody would have been told; empty without alerting rules
@@ -34,10 +34,12 @@ const (
 )
 
 func (t *teller) outcome() Outcome {
-	return t.outcomeOf(t.worst(t.facts(t.availability().fact)), []Figure{t.availability().figure, t.lostWrites(), t.intervention()})
+	return t.outcomeOf(t.facts(t.availability().fact), []Figure{t.availability().figure, t.lostWrites(), t.intervention()})
 }
 
-func (t *teller) outcomeOf(headline []fact, figures []Figure) Outcome {
+func (t *teller) outcomeOf(facts []fact, figures []Figure) Outcome {
+	figures = append(figures, otherHarm(facts)...)
+	headline := t.worst(facts)
 	o := Outcome{Tone: Good, Figures: figures, NotSimulated: limits.Find(t.Rec)}
 	if len(o.NotSimulated) > 0 {
 		headline, o.Figures = doubted(headline, o.NotSimulated), doubtedFigures(figures)

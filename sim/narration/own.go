@@ -30,7 +30,7 @@ func (t *teller) withOwn(all []Moment) []Moment {
 			e, steps := t.Event(m.Seq), s.Notes[p.Note].After
 			return m.At == own.At && e != nil && e.Kind == trace.KindStep && len(steps) > 0 && (m.Cause && slices.Contains(steps, e.Name) || e.Verb == trace.VerbHeal && t.heals(steps))
 		}); i >= 0 {
-			all[i].Text, all[i].About, all[i].gist = own.Text, own.About, own.gist
+			all[i].Text, all[i].About, all[i].gist, all[i].rating = own.Text, own.About, own.gist, authored
 			continue
 		}
 		own.Cause = len(s.Notes[p.Note].After) > 0

@@ -41,7 +41,7 @@ func (t *teller) noun(set string) string { return story.PartWord(t.runs(set)) + 
 // tellParts tells when parts of the data lose copies or leaders, and when all are back.
 func (t *teller) tellParts() {
 	for _, s := range t.shortages {
-		if t.beside(s, func(other *shortage) bool { return other.health > s.health && (other.from-s.from).Abs() < noticeable }) == nil {
+		if t.firstWith(s) == s {
 			t.tellShortage(s)
 		}
 		for _, l := range s.levels[1:] {
@@ -58,9 +58,28 @@ func (t *teller) tellParts() {
 			return s.health == record.Offline && other.health == record.Unwritable && other.open && other.at(other.until).parts == other.worst().of
 		}
 		if !s.open && t.beside(s, endsWithWrites) == nil && t.beside(s, neverWrites) == nil && !t.downAfter(s) {
-			t.sayAt(s.until, Good, "All ", t.noun(s.name), " of ", ref(t.called(s.name)), " ", t.wordsOf(s).over, ", after ", span(s.until-s.from))
+			text := join("All ", t.noun(s.name), " of ", ref(t.called(s.name)), " ", t.wordsOf(s).over)
+			if !t.feltByClients(s) {
+				text = join(text, ", after ", span(s.until-s.from))
+			}
+			t.sayAt(s.until, Good, text).of(t.firstWith(s))
 		}
 	}
+}
+
+// firstWith returns the shortage whose sentence tells how another begins: the worst that begins with it.
+func (t *teller) firstWith(s *shortage) *shortage {
+	if worse := t.beside(s, func(other *shortage) bool { return other.health > s.health && (other.from-s.from).Abs() < noticeable }); worse != nil {
+		return t.firstWith(worse)
+	}
+	return s
+}
+
+// feltByClients reports whether a shortage is an outage of clients. Then their sentence says how long it was.
+func (t *teller) feltByClients(s *shortage) bool {
+	return s.health > record.Degraded && slices.ContainsFunc(t.outages, func(o outage) bool {
+		return o.set == s.name && o.kind != slow && o.from < s.until && s.from < o.until
+	})
 }
 
 // tellShortage tells how a shortage begins, together with the lesser ones that begin with it.
@@ -75,7 +94,7 @@ func (t *teller) tellShortage(s *shortage) {
 			break
 		}
 	}
-	t.add(Moment{At: s.levels[0].at, Seq: s.levels[0].seq, Tone: s.tone()}, text)
+	t.add(Moment{At: s.levels[0].at, Seq: s.levels[0].seq, Tone: s.tone()}, text).of(s)
 }
 
 // downAfter reports whether the database is short again so soon after a shortage that no client got through. Then its end is no good news.
@@ -145,7 +164,7 @@ func (t *teller) ofShortage(s *shortage) availability {
 		took = words.Plural(l.parts, " has", " have") + " taken no writes for "
 	}
 	tone := toneOf(lasted, s.open)
-	return availability{fact{tone, some(l.parts, l.of, t.noun(s.name)) + " of " + t.called(s.name) + took + words.Span(lasted)},
+	return availability{fact{tone: tone, text: some(l.parts, l.of, t.noun(s.name)) + " of " + t.called(s.name) + took + words.Span(lasted)},
 		Figure{downtime, lasting(lasted, s.open) + ", " + percent(float64(l.parts)/float64(l.of)) + " of data", tone}}
 }
 
@@ -157,7 +176,7 @@ func (t *teller) underReplicated() (f fact) {
 		case s.health > record.Degraded:
 			return fact{}
 		default:
-			f = fact{Warn, t.called(s.name) + " has had under-replicated " + t.noun(s.name) + " for " + words.Span(s.until-s.from)}
+			f = fact{tone: Warn, text: t.called(s.name) + " has had under-replicated " + t.noun(s.name) + " for " + words.Span(s.until-s.from)}
 		}
 	}
 	return f

@@ -26,20 +26,21 @@ type set struct {
 	ready  map[string]bool     // the pods that it wants, and that are Ready
 	away   map[string]*absence // those that it wants, and that were Ready before
 
-	claims   []string      // of the pods that it wanted first
-	keeps    bool          // it has volumes, or runs a database
-	most     int           // how many of its pods were away at once
-	served   time.Duration // when its first pod was Ready; 0 if none was
-	whole    bool
-	told     *draft        // that it is whole
-	up       *draft        // that it is whole for the first time
-	first    int           // its size then
-	size     int           // when it was last whole; -1 if it never was
-	left     []string      // the pods that have gone away since then
-	updated  bool          // an update has replaced pods since then
-	changed  *record.Event // the last change of its template; nil if there was none
-	absences []*absence
-	dark     []*absence // when none of its pods was Ready any more, even if that was intended
+	claims     []string      // of the pods that it wanted first
+	keeps      bool          // it has volumes, or runs a database
+	most       int           // how many of its pods were away at once
+	served     time.Duration // when its first pod was Ready; 0 if none was
+	lastServed time.Duration // until when the pods served that are no longer Ready
+	whole      bool
+	told       *draft        // that it is whole
+	up         *draft        // that it is whole for the first time
+	first      int           // its size then
+	size       int           // when it was last whole; -1 if it never was
+	left       []string      // the pods that have gone away since then
+	updated    bool          // an update has replaced pods since then
+	changed    *record.Event // the last change of its template; nil if there was none
+	absences   []*absence
+	dark       []*absence // when none of its pods was Ready any more, even if that was intended
 }
 
 // wanted reports whether the set exists and wants pods.
@@ -221,14 +222,11 @@ func (t *teller) follow(s *set, e *record.Event, name string, ran map[string][]*
 		a.until, a.open = e.At, false
 		delete(s.away, name)
 	}
+	if !ready && s.ready[name] {
+		s.lastServed = max(s.lastServed, servedUntil(ran[name], e.At))
+	}
 	if wanted && !ready && s.ready[name] {
-		a := &absence{name, e.At, t.Rec.Virtual, true}
-		// A dead node reports nothing, so its pods stay Ready for a while.
-		if at := slices.IndexFunc(ran[name], func(p *record.Process) bool { return p.From > e.At || p.Until > e.At }); at < 0 && len(ran[name]) > 0 {
-			a.from = ran[name][len(ran[name])-1].Until
-		} else if at > 0 && ran[name][at].From > e.At {
-			a.from = ran[name][at-1].Until
-		}
+		a := &absence{name, servedUntil(ran[name], e.At), t.Rec.Virtual, true}
 		s.away[name], s.absences = a, append(s.absences, a)
 		s.most = max(s.most, len(s.away))
 		if !slices.Contains(s.left, name) {
@@ -238,6 +236,18 @@ func (t *teller) follow(s *set, e *record.Event, name string, ran map[string][]*
 	if delete(s.ready, name); ready {
 		s.ready[name] = true
 	}
+}
+
+// servedUntil returns until when the processes of a pod served that is no longer Ready at an instant. A dead node reports nothing, so its pods stay
+// Ready for a while.
+func servedUntil(ran []*record.Process, noticed time.Duration) time.Duration {
+	switch at := slices.IndexFunc(ran, func(p *record.Process) bool { return p.From > noticed || p.Until > noticed }); {
+	case at < 0 && len(ran) > 0:
+		return ran[len(ran)-1].Until
+	case at > 0 && ran[at].From > noticed:
+		return ran[at-1].Until
+	}
+	return noticed
 }
 
 // tellReplacement tells that the controller deletes a pod for an update.
@@ -298,11 +308,7 @@ func (t *teller) tellDark(s *set, e *record.Event, wants int) {
 	}
 	switch dark := s.served > 0 && len(s.ready) == 0; {
 	case dark && open == nil:
-		from := time.Duration(0)
-		for _, a := range s.away {
-			from = max(from, a.from)
-		}
-		s.dark = append(s.dark, &absence{s.name, cmp.Or(from, e.At), t.Rec.Virtual, true})
+		s.dark = append(s.dark, &absence{s.name, cmp.Or(s.lastServed, e.At), t.Rec.Virtual, true})
 		if wants > 1 && !t.justCaused(e.At) {
 			t.say(e, Warn, "No pod of ", ref(s.name), " is Ready any more")
 		}

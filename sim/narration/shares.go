@@ -218,5 +218,5 @@ func ofShares(all []outage) availability {
 		text = share + " of the " + worst.unit + " of " + worst.called + " still cannot be " + done + " after " + words.Span(sum)
 	}
 	tone := toneOf(sum, open)
-	return availability{fact{tone, text}, Figure{downtime, lasting(sum, open) + ", " + percent(most) + " of " + worst.unit, tone}}
+	return availability{fact{tone: tone, text: text}, Figure{downtime, lasting(sum, open) + ", " + percent(most) + " of " + worst.unit, tone}}
 }

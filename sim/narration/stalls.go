@@ -84,7 +84,7 @@ func (t *teller) tellStalls() {
 		if s.state == terminating { // which is what every deleted pod is at first
 			m.At += s.usual
 		}
-		p := phrase{one: s.is(" is ") + s.because(), many: s.is(" are ") + s.because()}
+		p := phrase{one: s.is(" is ") + s.because(), many: s.is(" are ") + s.because(), states: true}
 		if s.state == refusing {
 			p.many = " each report: " + s.why
 		}

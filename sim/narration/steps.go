@@ -41,7 +41,7 @@ func (t *teller) tellSteps() {
 			began[e.Name], ends[e.Name] = e, t.tellStep(e, step)
 		case trace.VerbHeal:
 			if ends[e.Name] != nil {
-				t.say(e, Good, ends[e.Name])
+				t.say(e, Good, ends[e.Name]).of(began[e.Name])
 			}
 		case trace.VerbFail:
 			t.tellRefusal(e, began[e.Name], step)
@@ -92,14 +92,28 @@ func (t *teller) tellStep(e *record.Event, step *lang.Step) (end wording) {
 		t.staging = append(t.staging, e.At)
 		return nil
 	}
-	if sentence == nil || tone == Warn && e.At == 0 { // a fault that is there from the start is a premise, such as an image that does not exist
+	if sentence == nil {
+		return end
+	}
+	if tone == Warn && e.At == 0 { // a fault that is there from the start is a premise, such as an image that does not exist
+		if end != nil && t.healed(e) {
+			t.say(e, Plain, sentence).of(e)
+		}
 		return end
 	}
 	t.causes = append(t.causes, e)
-	d := t.say(e, tone, sentence)
+	d := t.say(e, tone, sentence).of(e)
+	t.tellCordons(e, d)
 	_, d.freezes = step.Do.(lang.Hang)
 	d.Cause = true
 	return end
+}
+
+// healed reports whether the fault that begins with an event ends within the run.
+func (t *teller) healed(begin *record.Event) bool {
+	return slices.ContainsFunc(t.Rec.Events, func(e record.Event) bool {
+		return e.Kind == trace.KindStep && e.Verb == trace.VerbHeal && e.Name == begin.Name
+	})
 }
 
 // missed reports whether a fault found nothing to hit.
@@ -112,11 +126,13 @@ func (t *teller) missed(e *record.Event) bool {
 	return false
 }
 
-// stages reports whether a step only sets the stage: it puts the primary in place before anything has happened, and more is to come.
+// stages reports whether a step only sets the stage: it puts the primary in place before anything has happened, and more is to come. One that
+// the author tells is part of the story.
 func (t *teller) stages(step *lang.Step) bool {
 	_, moves := step.Do.(lang.TransferLeadership)
 	all := t.Rec.Scenario.Steps
-	return moves && len(t.causes) == 0 && slices.ContainsFunc(all, func(other lang.Step) bool {
+	told := slices.ContainsFunc(t.Rec.Scenario.Moments, func(p lang.Pause) bool { return slices.Contains(t.Rec.Scenario.Notes[p.Note].After, step.Name) })
+	return moves && !told && len(t.causes) == 0 && slices.ContainsFunc(all, func(other lang.Step) bool {
 		_, alike := other.Do.(lang.TransferLeadership)
 		return !alike && (other.At > step.At || other.When != nil || other.Follows != nil) && !story.Looks(other.Do)
 	})

@@ -68,6 +68,7 @@ type phrase struct {
 	before    string // "Kubernetes evicts "
 	one, many string // after one subject, and after several: " is stuck", " are stuck". If many is "", one serves for both
 	waits     bool   // nothing follows from it at once, so it can wait for further subjects
+	states    bool   // it states a condition, so it stands where that holds of all its subjects
 	plural    string // instead of before if there are several; may be ""
 }
 

@@ -8,7 +8,6 @@ import (
 	"statefulsim/sim/jsonout"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/record"
-	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
 )
 
@@ -60,7 +59,7 @@ type Pair[T any] struct {
 // Served has the results of a client's operations, and its longest outage.
 type Served struct {
 	Client
-	LongestOutageSeconds float64 `json:"longestOutageSeconds"` // between two successes, or the start or end of the client
+	LongestOutageSeconds float64 `json:"longestOutageSeconds"` // as the story tells it; 0 if it had none
 }
 
 // Compare compares the second run with the first. It considers events of this level and more important ones. reproduce has the commands that
@@ -71,7 +70,7 @@ func Compare(first, second *record.Recording, level record.Level, reproduce [2]s
 	c := &Comparison{
 		SchemaVersion: SchemaVersion, Runs: [2]Compared{compared(first, was, a), compared(second, is, b)}, FirstDifference: differenceOf(was, is),
 		Failovers:    paired(a.Failovers, b.Failovers, func(f *Failover) string { return record.InCluster(Subject(f.Set, f.Part), f.Cluster) }),
-		Clients:      paired(served(first, a), served(second, b), func(c *Served) string { return c.Name }),
+		Clients:      paired(served(was, a), served(is, b), func(c *Served) string { return c.Name }),
 		NotReady:     [2][]string{notReady(first), notReady(second)},
 		Expectations: paired(a.Expectations, b.Expectations, func(e *Expectation) string { return e.Name }),
 		Invariants:   paired(firstBreaches(a), firstBreaches(b), func(v *Violation) string { return v.Invariant }),
@@ -152,16 +151,17 @@ func notReady(rec *record.Recording) []string {
 	return names
 }
 
-// served returns the results of each client with its longest outage while it ran.
-func served(rec *record.Recording, d *Document) []Served {
+// served returns the results of each client with its longest outage.
+func served(n *narration.Narration, d *Document) []Served {
 	all := each(d.Clients, func(c Client) Served { return Served{Client: c} })
-	for i := range rec.Scenario.Clients {
-		spec, until := &rec.Scenario.Clients[i], rec.Virtual
-		if spec.Until > 0 {
-			until = min(until, spec.Until)
-		}
-		over, open := requests.LongestOutage(rec, i, spec.From, until)
-		all[i].LongestOutageSeconds = max(over, open).Seconds()
+	for i := range all {
+		all[i].LongestOutageSeconds = n.LongestOf[i].Seconds()
 	}
 	return all
 }
+
+// Sent returns how many requests the client made. Unlike the number of successes, it does not pass for a gain if a run is only longer.
+func (s *Served) Sent() int { return s.Acknowledged + s.Failed + s.Unknown }
+
+// Outage words its longest outage.
+func (s *Served) Outage() string { return outage(duration(s.LongestOutageSeconds)) }

@@ -128,9 +128,9 @@ func (p *page) servedPairs(all []Pair[Served]) {
 	}
 	p.heading("Clients")
 	t := &table{numbers: map[int]bool{2: true, 3: true, 4: true, 5: true, 6: true}}
-	t.row("NAME", "IN", "ACKNOWLEDGED", "FAILED", "UNKNOWN", "LOST", "LONGEST OUTAGE")
+	t.row("NAME", "IN", "SENT", "FAILED", "UNKNOWN", "LOST", "LONGEST OUTAGE")
 	line := func(in string, c *Served) {
-		t.row(c.Name, in, words.Thousands(c.Acknowledged), words.Thousands(c.Failed), words.Thousands(c.Unknown), words.Thousands(c.Lost), words.Millis(duration(c.LongestOutageSeconds)))
+		t.row(c.Name, in, words.Thousands(c.Sent()), words.Thousands(c.Failed), words.Thousands(c.Unknown), words.Thousands(c.Lost), c.Outage())
 	}
 	for _, pair := range all {
 		if pair.both() && *pair.First == *pair.Second {

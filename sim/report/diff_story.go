@@ -104,14 +104,19 @@ func merged(a, b []narration.Moment, length time.Duration) (all []Pair[narration
 const leastForStories = 80
 
 // stories writes the moments of both runs on one clock. What both have takes the whole width.
-func (p *page) stories(c *Comparison) {
+func (p *page) stories(c *Comparison, whole bool) {
 	a, b, length := c.Runs[0].story.Moments, c.Runs[1].story.Moments, c.length()
 	if len(a)+len(b) == 0 {
 		return
 	}
 	p.heading("What happened")
 	width := clockWidth(slices.Concat(a, b), length)
+	hidden := 0
 	for _, pair := range merged(a, b, length) {
+		if !whole && (pair.First == nil || pair.First.Minor) && (pair.Second == nil || pair.Second.Minor) {
+			hidden++
+			continue
+		}
 		at := faint("  " + rightAligned(words.Clock(pair.either().At, length), width) + "  ")
 		m := pair.either()
 		switch column := (p.width - columns(at.text)) / 2; {
@@ -125,6 +130,7 @@ func (p *page) stories(c *Comparison) {
 			p.put(at, faint(padded("", column)+"B  "), sentenceOf(m))
 		}
 	}
+	p.hidden(hidden)
 }
 
 // within writes as if the page ended at this column.

@@ -16,7 +16,7 @@ func TextOfComparison(w io.Writer, c *Comparison, o Options) error {
 	p := newPage(w, o)
 	p.headlines(c)
 	p.figurePairs(c)
-	p.stories(c)
+	p.stories(c, o.Details)
 	if o.Details {
 		p.comparedDetails(c)
 	} else {

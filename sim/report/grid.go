@@ -1,15 +1,14 @@
 package report
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/record"
-	"statefulsim/sim/requests"
 )
 
 // grid has the runs of a file with variants and a matrix of one key: a line for each variant, and a column for each value.
@@ -46,7 +45,7 @@ var measures = []struct {
 	name string
 	of   func(*Row) string
 }{
-	{"no writes for", func(r *Row) string { return strconv.FormatFloat(r.Outage.Seconds(), 'f', 1, 64) + " s" }},
+	{"longest outage", func(r *Row) string { return outage(r.Outage) }},
 	{"median write", func(r *Row) string {
 		return strconv.FormatInt(r.Median.Round(time.Millisecond).Milliseconds(), 10) + " ms"
 	}},
@@ -60,6 +59,14 @@ var measures = []struct {
 		}
 		return "the same"
 	}},
+}
+
+// outage words the length of an outage as the story does.
+func outage(d time.Duration) string {
+	if d == 0 {
+		return "none"
+	}
+	return words.Span(d)
 }
 
 func (p *page) grid(g *grid) {
@@ -78,17 +85,6 @@ func (p *page) grid(g *grid) {
 		}
 	}
 	p.table(t)
-}
-
-// longestOutage returns the longest time for which a client that writes had no success, and whether there is such a client.
-func longestOutage(rec *record.Recording) (longest time.Duration, writes bool) {
-	for i, c := range rec.Scenario.Clients {
-		if c.Writes {
-			over, open := requests.LongestOutage(rec, i, c.From, min(cmp.Or(c.Until, rec.Virtual), rec.Virtual))
-			longest, writes = max(longest, over, open), true
-		}
-	}
-	return longest, writes
 }
 
 // medianWrite returns how long the usual acknowledged write took, or 0 if there was none.

@@ -59,7 +59,7 @@ func titleOf(rec *record.Recording) string { return rec.Scenario.Name + aside(re
 func plainStory(rec *record.Recording, n *narration.Narration) string {
 	var b strings.Builder
 	p := newPage(&b, Options{})
-	p.story(rec, n)
+	p.story(rec, n, true)
 	p.alerts(rec, false)
 	p.out.Flush()
 	return b.String()

@@ -22,7 +22,7 @@ func (s *section) story(rec *record.Recording, n *narration.Narration) {
 	s.line(strings.Join(each(n.Outcome.Figures, func(f narration.Figure) string { return escaped(f.Label) + ": **" + escaped(f.Value) + "**" }), " · "))
 	s.line("")
 	s.line("Scenario ", escaped(titleOf(rec)+because(rec.Scenario.Title)))
-	moments := withoutAlerts(n.Moments)
+	moments, hidden := listed(withoutAlerts(n.Moments), false)
 	if len(moments) == 0 {
 		return
 	}
@@ -31,6 +31,9 @@ func (s *section) story(rec *record.Recording, n *narration.Narration) {
 	s.row("---:", "---")
 	for _, m := range moments {
 		s.row(words.Clock(m.At, rec.Virtual), escaped(m.Text))
+	}
+	if hidden > 0 {
+		s.row("", "… and "+words.Count(hidden, "minor moment"))
 	}
 }
 
@@ -58,10 +61,13 @@ func (s *section) summary(rows []Row) {
 	}
 	s.line("## ", sign, " ", tally(rows))
 	s.line("")
-	s.row("run", "what happened", "result")
+	s.row("run", "what happened", "as expected")
 	s.row("---", "---", "---")
 	for i := range rows {
-		o := &rows[i].Outcome
-		s.row(escaped(rows[i].Name+aside(rows[i].Variant)), lights[o.Tone]+" "+escaped(o.Headline)+joined("<br>", escaped(o.Told.Text), ""), signs[o.Word]+" "+o.Word)
+		o, expected := &rows[i].Outcome, "<sub>yes</sub>"
+		if !rows[i].expected() {
+			expected = signs[o.Word] + " " + o.Word
+		}
+		s.row(escaped(rows[i].Name+aside(rows[i].Variant)), lights[o.Tone]+" "+escaped(o.Headline)+joined("<br>", escaped(o.Told.Text), ""), expected)
 	}
 }

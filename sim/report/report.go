@@ -39,7 +39,7 @@ type Options struct {
 // control characters, whatever is in the recording. The error is that of w.
 func Text(w io.Writer, rec *record.Recording, o Options) error {
 	p, n := newPage(w, o), narrated(rec)
-	p.story(rec, n)
+	p.story(rec, n, o.Details)
 	if o.Details {
 		p.details(rec, o)
 	} else {

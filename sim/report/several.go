@@ -26,7 +26,7 @@ type Row struct {
 	Parting    string // where it diverges from the first run of its file, and the consequences; "" for the first run
 
 	Writes  bool          // it has clients that write
-	Outage  time.Duration // the longest time for which one of them had no success
+	Outage  time.Duration // the longest that one of them had, as the story tells it
 	Median  time.Duration // of the times that their acknowledged writes took
 	Changed bool          // another member became the primary
 }
@@ -47,11 +47,21 @@ func RowTold(rec *record.Recording, n *narration.Narration) Row {
 		}
 	}
 	row.LostWrites = requests.Lost(rec)
-	if row.Outage, row.Writes = longestOutage(rec); row.Writes {
+	for i, longest := range n.LongestOf {
+		if s.Clients[i].Writes {
+			row.Outage, row.Writes = max(row.Outage, longest), true
+		}
+	}
+	if row.Writes {
 		row.Median = medianWrite(rec)
 	}
 	row.Changed = slices.ContainsFunc(rec.Failovers, func(f record.Failover) bool { return f.NewPrimary != "" && f.NewPrimary != f.OldPrimary })
 	return row
+}
+
+// expected reports whether the run went as its scenario expects.
+func (r *Row) expected() bool {
+	return r.Outcome.Word == narration.Pass || r.Outcome.Word == narration.Reproduced
 }
 
 // recovery returns the longest time to recover, or that there was no recovery.

@@ -14,7 +14,7 @@ import (
 	"statefulsim/sim/record"
 )
 
-// Several is the text about several runs: the answer, a table, a sentence for each run, and why those failed that did. With Options.Details it
+// Several is the text about several runs: the answer, a table, the story of the first run of a file, a sentence for each run, and why those failed that did. With Options.Details it
 // is only the summary below the runs' own reports. It keeps no recording but the first of the current file.
 type Several struct {
 	Options
@@ -22,12 +22,19 @@ type Several struct {
 	notes    []string          // what is not simulated, each once
 	failures bytes.Buffer      // the text about the failed runs
 	first    *record.Recording // of the current file; only with Details
+	story    bytes.Buffer      // the moments of the first run; only without Details
 }
 
 // Add adds a run.
 func (s *Several) Add(rec *record.Recording, c Context) {
-	row := RowOf(rec)
+	n := narrated(rec)
+	row := RowTold(rec, n)
 	row.Context = c
+	if len(s.rows) == 0 && !s.Details {
+		p := newPage(&s.story, s.Options)
+		p.moments(n.Moments, rec.Virtual, false)
+		p.out.Flush()
+	}
 	switch {
 	case !s.Details:
 		s.explain(rec, &row)
@@ -71,7 +78,10 @@ func (s *Several) Write(w io.Writer) error {
 		p.gap()
 	}
 	p.runs(s.rows)
-	p.sentences(s.rows)
+	if !oneFile(s.rows) {
+		s.story.Reset()
+	}
+	p.sentences(s.rows, s.story.Bytes())
 	if g := gridOf(s.rows); g != nil {
 		p.grid(g)
 	} else {
@@ -84,7 +94,7 @@ func (s *Several) Write(w io.Writer) error {
 	}
 	p.put(plain(tally(s.rows) + "."))
 	if !s.Details {
-		p.whole(faint("the story of the first run: " + s.rows[0].Reproduce))
+		p.whole(faint("the first run alone: " + s.rows[0].Reproduce))
 		p.put(faint("all details: add -v"))
 	}
 	return p.out.Flush()
@@ -124,35 +134,46 @@ func tally(rows []Row) string {
 // passed counts the runs that went as their scenarios expect.
 func passed(rows []Row) (n int) {
 	for i := range rows {
-		if word := rows[i].Outcome.Word; word == narration.Pass || word == narration.Reproduced {
+		if rows[i].expected() {
 			n++
 		}
 	}
 	return n
 }
 
-// runs writes a line for each run, with its figures. If the page is too narrow for them, it leaves them out: the sentences follow.
+// runs writes a line for each run, with as many of its figures as the page has room for: the sentences follow.
 func (p *page) runs(rows []Row) {
-	t := runsTable(rows, labelsOf(rows))
-	if !p.fits(t) {
-		t = runsTable(rows, nil)
+	labels := labelsOf(rows)
+	for len(labels) > 0 && !p.fits(runsTable(rows, labels)) {
+		labels = labels[:len(labels)-1]
 	}
-	p.table(t)
+	p.table(runsTable(rows, labels))
 }
 
+// runsTable says whether runs went as expected only if one did not.
 func runsTable(rows []Row, labels []string) *table {
 	t := &table{}
 	repeated := slices.ContainsFunc(rows, func(r Row) bool { return r.Runs > 0 })
-	head := slices.Concat([]string{"Run", "Result"}, labels)
+	judged := passed(rows) < len(rows)
+	head := slices.Concat([]string{"Run"}, labels)
+	if judged {
+		head = append(head, "As expected")
+	}
 	if repeated {
 		head = append(head, "Repeated")
 	}
 	t.row(head...)
 	for i := range rows {
 		r := &rows[i]
-		cells := []piece{plain(r.name(rows)), result(r.Outcome.Word)}
+		cells := []piece{plain(r.name(rows))}
 		for _, label := range labels {
 			cells = append(cells, figure(&r.Outcome, label))
+		}
+		switch {
+		case !r.expected():
+			cells = append(cells, result(r.Outcome.Word))
+		case judged:
+			cells = append(cells, faint("yes"))
 		}
 		if repeated {
 			cells = append(cells, repeats(r.Context))
@@ -186,19 +207,23 @@ func figure(o *narration.Outcome, label string) piece {
 	return piece{}
 }
 
-// sentences writes the headline of each run, below its title if it has one of its own.
-func (p *page) sentences(rows []Row) {
+// sentences writes the headline of each run, below its title if it has one of its own. story is the moments of the first; it may be empty.
+func (p *page) sentences(rows []Row, story []byte) {
 	p.gap()
 	for i := range rows {
 		r := &rows[i]
 		name, sentence := bold(r.name(rows)+": "), toned(r.Outcome.Tone, r.Outcome.Headline)
-		if r.Title == "" || i > 0 && r.Title == rows[i-1].Title {
+		if len(story) == 0 && (r.Title == "" || i > 0 && r.Title == rows[i-1].Title) {
 			p.hang(name, sentence)
 		} else {
 			p.hang(name, faint(r.Title))
+			p.out.Write(story)
 			p.put(plain("  → "), sentence)
 		}
-		p.told(&r.Outcome)
+		if p.told(&r.Outcome); len(story) > 0 {
+			story = nil
+			p.gap()
+		}
 	}
 }
 

@@ -35,11 +35,11 @@ func result(word string) piece {
 }
 
 // story writes what happened to the database: the headline, the figures, and the moments below the title of the scenario.
-func (p *page) story(rec *record.Recording, n *narration.Narration) {
+func (p *page) story(rec *record.Recording, n *narration.Narration, whole bool) {
 	p.put(headline(&n.Outcome))
 	p.figures(n.Outcome.Figures)
 	p.heading(titleOf(rec) + because(rec.Scenario.Title) + aside(rec.Scenario.Lineup().String()))
-	p.moments(withoutAlerts(n.Moments), rec.Virtual)
+	p.moments(n.Moments, rec.Virtual, whole)
 }
 
 // figures writes the numbers of an outcome on one line, or one below the other if they do not fit.
@@ -59,11 +59,29 @@ func (p *page) figures(all []narration.Figure) {
 	}
 }
 
-// moments writes the story of a run of this length.
-func (p *page) moments(all []narration.Moment, length time.Duration) {
+// moments writes the story of a run of this length. Unless it is to be whole, it leaves out the minor moments.
+func (p *page) moments(all []narration.Moment, length time.Duration, whole bool) {
+	all, hidden := listed(withoutAlerts(all), whole)
 	width := clockWidth(all, length)
 	for i := range all {
 		p.put(faint("  "+rightAligned(words.Clock(all[i].At, length), width)+"  "), sentenceOf(&all[i]))
+	}
+	p.hidden(hidden)
+}
+
+// listed returns the moments that a story lists, and how many it hides.
+func listed(all []narration.Moment, whole bool) (some []narration.Moment, hidden int) {
+	if whole {
+		return all, 0
+	}
+	some = narration.Major(all)
+	return some, len(all) - len(some)
+}
+
+// hidden says that a story has more moments.
+func (p *page) hidden(n int) {
+	if n > 0 {
+		p.put(faint("  … and " + words.Count(n, "minor moment") + "; -v shows all"))
 	}
 }
 

@@ -137,7 +137,7 @@ func TestStoriesShareOneClock(t *testing.T) {
 	written := func(width int) string {
 		var b strings.Builder
 		p := newPage(&b, Options{Width: width})
-		p.stories(c)
+		p.stories(c, true)
 		require.NoError(t, p.out.Flush())
 		return b.String()
 	}
@@ -156,4 +156,20 @@ func TestShortReportOfASingleServer(t *testing.T) {
 	require.NotContains(t, told, "Failover of")
 	require.Contains(t, told, "decided at 3:00:00")
 	require.Contains(t, told, "seen at 3:00:00: client.app.lost is 3")
+}
+
+// A long story has ten moments unless one asks for details. Below a table of variants, the first one has its story.
+func TestLongStory(t *testing.T) {
+	rec := played(t, "zookeeper")
+	n := narrated(rec)
+	short, long, table := string(text(t, rec, Options{})), string(text(t, rec, Options{Details: true})), string(several(t, Options{}, rec, rec))
+	require.Contains(t, short, fmt.Sprintf("… and %d minor moments; -v shows all", len(n.Moments)-narration.MostMoments))
+	require.NotContains(t, table, narration.Pass)
+	for _, m := range n.Moments {
+		require.Contains(t, long, m.Text)
+		if !m.Minor {
+			require.Contains(t, short, m.Text)
+			require.Contains(t, table, m.Text)
+		}
+	}
 }

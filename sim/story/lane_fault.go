@@ -37,6 +37,7 @@ func (b *laneBuilder) step(e *record.Event) {
 		t.become(Span{From: b.at, State: Broken, Text: e.Detail, Seq: b.seq})
 	case trace.VerbHeal:
 		t.end(b.at)
+		b.powerOn(e.Name)
 	case trace.VerbFail, trace.VerbSkip:
 		if t.open && t.last().Seq == e.Cause {
 			t.end(b.at)

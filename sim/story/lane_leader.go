@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"strconv"
 	"time"
 
@@ -138,6 +139,15 @@ func (b *laneBuilder) leader(e *record.Event) {
 		return
 	}
 	b.led(set, b.at)
+}
+
+// resume handles an instance that has begun to take writes. One that has only renewed its lease does so without an event of its own.
+func (b *laneBuilder) resume(p *record.Primary) {
+	set, _ := identity.OfName(p.Pod)
+	if was, replicates := b.served[p.Pod]; replicates && p.Until > p.From && b.leaderOf(set).pod == "" {
+		b.leading[set].lead, b.leading[set].seq = was, cmp.Or(p.Because, b.seq)
+		b.led(set, p.From)
+	}
 }
 
 // gone records that a pod no longer leads, if it did.

@@ -15,7 +15,29 @@ var outages = map[string]string{trace.VerbCrash: "no power", trace.VerbReboot: "
 // machine handles an event about a machine that went down or came back.
 func (b *laneBuilder) machine(e *record.Event) {
 	b.down[e.Name] = e.Verb
+	delete(b.cutBy, e.Name)
+	if e.Verb == trace.VerbCrash || e.Verb == trace.VerbShutDown {
+		cause := b.rec.Event(e.Cause)
+		for cause != nil && cause.Kind != trace.KindStep {
+			cause = b.rec.Event(cause.Cause)
+		}
+		if cause != nil {
+			b.cutBy[e.Name] = cause.Name
+		}
+	}
 	b.node(e.Name)
+}
+
+// powerOn handles the end of a step. The machines that it has kept without power boot from now on, although the trace has an event only when
+// they are up.
+func (b *laneBuilder) powerOn(step string) {
+	for name, by := range b.cutBy {
+		if by == step {
+			delete(b.cutBy, name)
+			b.down[name] = trace.VerbReboot
+			b.node(name)
+		}
+	}
 }
 
 // node handles an event about a node or its machine.

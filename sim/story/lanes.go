@@ -13,9 +13,12 @@ import (
 // lanesOf builds the lanes in one pass over the events. For each event it looks at the object after the step of that event: in the first frame at or
 // after the event or, if the step changed nothing, in the last frame before it.
 func lanesOf(rec *record.Recording) ([]Lane, []stray) {
-	b, frame := newLaneBuilder(rec), -1
+	b, frame, primaries := newLaneBuilder(rec), -1, rec.Primaries
 	for i := range rec.Events {
 		e := &rec.Events[i]
+		for ; len(primaries) > 0 && primaries[0].From < e.At; primaries = primaries[1:] {
+			b.resume(&primaries[0])
+		}
 		for frame+1 < len(rec.Frames) && rec.Frames[frame+1].At <= e.At && (frame < 0 || rec.Frames[frame].Seq < e.Seq) {
 			frame++
 			b.view = rec.Frames[frame].Store
@@ -40,6 +43,7 @@ type laneBuilder struct {
 	nodes, pods, claims, leaders, faults spanLists
 
 	down        map[string]string    // by node: why its machine is down; "" if it is running
+	cutBy       map[string]string    // by node: the step that keeps its machine without power
 	lives       map[string]life      // by pod
 	uids        map[string]types.UID // by pod; only of existing pods
 	removed     map[types.UID]removal
@@ -54,7 +58,7 @@ func newLaneBuilder(rec *record.Recording) *laneBuilder {
 	return &laneBuilder{
 		rec: rec, view: &store.View{},
 		nodes: spanLists{}, pods: spanLists{}, claims: spanLists{}, leaders: spanLists{}, faults: spanLists{},
-		down: map[string]string{}, lives: map[string]life{}, uids: map[string]types.UID{}, removed: map[types.UID]removal{}, drawn: map[string]stray{},
+		down: map[string]string{}, cutBy: map[string]string{}, lives: map[string]life{}, uids: map[string]types.UID{}, removed: map[types.UID]removal{}, drawn: map[string]stray{},
 		attachments: attachments{claims: map[string]string{}, of: map[string][]string{}},
 		leading:     map[string]*leadership{}, served: map[string]lead{},
 		lasting: lastingSteps(rec.Scenario),

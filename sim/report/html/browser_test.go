@@ -128,6 +128,16 @@ func TestInBrowser(t *testing.T) {
 		b.parts(3, 3)
 		b.parts(1000, 112)
 	})
+	t.Run("a long story is folded", func(t *testing.T) {
+		b := open(t, browser, write(t, pageWith(crash())))
+		const listed = `all("#moments li").filter((item) => item.offsetHeight).length`
+		moments := js[int](b, listed)
+		b.Does(`page.run.moments[0].minor = true; drawStory()`)
+		require.Equal(t, moments-1, js[int](b, listed))
+		b.Does(`document.querySelector(".show-all").click()`)
+		require.Equal(t, moments, js[int](b, listed))
+		b.Quiet()
+	})
 	t.Run("alerts", func(t *testing.T) {
 		rec := *crash()
 		rec.Alerts = &alerts.Verdict{Rules: 3, NotJudged: []alerts.Rule{{Alert: "Busy", Metrics: []string{"node_load1"}}},

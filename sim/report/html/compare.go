@@ -126,9 +126,9 @@ func (d *compared) table(title string, rows []differs) {
 func runRows(c *report.Comparison, results [2]string) []differs {
 	a, b := &c.Runs[0], &c.Runs[1]
 	return []differs{
-		texts("as a test", results),
 		texts("slowest recovery", [2]string{recovery(a), recovery(b)}).less(b.RecoverySeconds-a.RecoverySeconds, a.RecoverySeconds > 0 && b.RecoverySeconds > 0),
 		numbers("lost writes", a.LostWrites, b.LostWrites),
+		texts("as a test", results),
 		numbers("events", a.Events, b.Events),
 		texts("trace (SHA-256)", [2]string{a.TraceSHA256[:min(12, len(a.TraceSHA256))], b.TraceSHA256[:min(12, len(b.TraceSHA256))]}),
 	}
@@ -189,12 +189,11 @@ func servedRows(s report.Pair[report.Served]) []differs {
 		}
 		return texts(name, sidesOf(s, "–", func(c *report.Served) string { return words.Thousands(of(c)) }))
 	}
-	outage := texts("longest outage", sidesOf(s, "–", func(c *report.Served) string { return at(c.LongestOutageSeconds) }))
-	if s.First != nil && s.Second != nil {
-		outage = outage.less(s.Second.LongestOutageSeconds-s.First.LongestOutageSeconds, true)
-	}
+	outage := texts("longest outage", sidesOf(s, "–", func(c *report.Served) string { return strings.ReplaceAll(c.Outage(), " ", "\u00a0") }))
+	sent := row("sent", (*report.Served).Sent)
+	sent.Less = "" // it says how long the client ran, and not how well
 	return []differs{
-		row("confirmed", func(c *report.Served) int { return c.Acknowledged }), row("failed", func(c *report.Served) int { return c.Failed }),
+		sent, row("failed", func(c *report.Served) int { return c.Failed }),
 		row("unknown", func(c *report.Served) int { return c.Unknown }), row("lost", func(c *report.Served) int { return c.Lost }), outage,
 	}
 }

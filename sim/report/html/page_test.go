@@ -276,3 +276,11 @@ func TestCalmRunOpensWhenItIsUp(t *testing.T) {
 	require.Equal(t, up.At, opening(&narration.Narration{Moments: []narration.Moment{up}}))
 	require.Equal(t, 59*time.Second, opening(&narration.Narration{Moments: []narration.Moment{up, {At: time.Minute, Cause: true}}}))
 }
+
+// A run in which a client only goes on for longer has gained nothing.
+func TestMoreWritesAreNoGain(t *testing.T) {
+	was, is := report.Served{Client: report.Client{Acknowledged: 100}}, report.Served{Client: report.Client{Acknowledged: 114, Failed: 6}}
+	for _, row := range servedRows(report.Pair[report.Served]{First: &was, Second: &is}) {
+		require.Equal(t, map[string]string{"failed": "+6"}[row.Name], row.Less, row.Name)
+	}
+}

@@ -68,7 +68,8 @@ type (
 		Cause bool           `json:"cause"`
 		Text  string         `json:"text"`
 		Own   bool           `json:"own,omitempty"`
-		In    string         `json:"in,omitempty"` // for a cause: its cluster, and what it is about
+		Minor bool           `json:"minor,omitempty"` // the list hides it until one asks for all
+		In    string         `json:"in,omitempty"`    // for a cause: its cluster, and what it is about
 		About []string       `json:"about,omitempty"`
 	}
 	period struct {
@@ -157,7 +158,7 @@ func momentOf(m *narration.Moment) *moment {
 	if m == nil {
 		return nil
 	}
-	shown := &moment{At: us(m.At), Seq: m.Seq, Tone: m.Tone, Cause: m.Cause, Text: words.Printable(m.Text), Own: m.Own}
+	shown := &moment{At: us(m.At), Seq: m.Seq, Tone: m.Tone, Cause: m.Cause, Text: words.Printable(m.Text), Own: m.Own, Minor: m.Minor}
 	if m.Cause {
 		shown.In, shown.About = m.Cluster, m.About
 	}

@@ -40,6 +40,7 @@ app.phrases({
   // The report.
   "▶ Play": "▶ 播放", "❚❚ Pause": "❚❚ 暂停", "‹ Back": "‹ 后退", "Next ›": "前进 ›", "Speed": "速度", "normal": "正常", "Why?": "为什么？",
   "up": "正常", "degraded": "降级", "down": "中断", "What happened": "经过", "Over time": "时间线", "All": "全部", "What led to it": "前因", "About this scenario": "关于这个场景",
+  "Show all {n} moments": "显示全部 {n} 个时刻", "Show fewer": "收起",
   "Next, at {at}: ": "接下来，{at}：", "The run ends at {at}.": "运行在 {at} 结束。", "The run ended at {at}.": "运行已在 {at} 结束。",
   "Space plays. ← → go from moment to moment. In the picture, the arrows choose and Enter acts.": "空格键播放，← → 在各时刻之间跳转。在图中用方向键选择，用回车键操作。",
   "Picture of the cluster": "集群示意图", "Playback": "回放", "Instant": "时刻",

@@ -104,9 +104,7 @@ func (r *played) outcome() *outcome {
 			o.Held++
 		}
 	}
-	if n := len(o.Figures); n > 0 {
-		o.Intervention = o.Figures[n-1]
-	}
+	o.Intervention = o.Figures[2]
 	return o
 }
 

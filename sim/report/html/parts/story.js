@@ -17,10 +17,24 @@ function drawStory() {
   byId("outcome").replaceChildren(...outcome(run.outcome, "h1"));
   drawAlerts(run);
   byId("moments").hidden = !run.moments.length && !run.later;
-  byId("moments").querySelector("ol").replaceChildren(...run.moments.map((m) => tag("li", "is-" + signOf(m),
-    button("", () => stage.visit(m.at), tag("time", "", clock(m.at)), sign(signOf(m)), tag("span", "", unbroken(m.text))))));
+  drawMoments(run);
   byId("context").replaceChildren(...[allRuns(), !data.compared && about(run.details.about)].filter(Boolean));
   markKnobs();
+}
+
+// drawMoments lists the story. The minor moments are in the list too, but hidden until one asks for them.
+function drawMoments({ moments }) {
+  const list = byId("moments").querySelector("ol"), more = button("linked show-all", () => fold(more.ariaExpanded === "true"));
+  const fold = (folded) => {
+    moments.forEach((m, i) => { list.children[i].hidden = folded && !!m.minor; });
+    more.ariaExpanded = String(!folded);
+    more.textContent = page.say(folded ? "Show all {n} moments" : "Show fewer", { n: moments.length });
+  };
+  list.replaceChildren(...moments.map((m) => tag("li", "is-" + signOf(m),
+    button("", () => stage.visit(m.at), tag("time", "", clock(m.at)), sign(signOf(m)), tag("span", "", unbroken(m.text))))));
+  byId("moments").querySelector(".show-all")?.remove();
+  if (moments.some((m) => m.minor)) list.after(more);
+  fold(true);
 }
 
 // drawAlerts says whether anybody would have been told, and lists what monitoring does after the end. The picture cannot go there.

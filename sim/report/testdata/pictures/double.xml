@@ -28,6 +28,6 @@
     <testcase classname="double.invariants" name="state-machines-agree" time="600.000"></testcase>
     <testcase classname="double.invariants" name="one-owner-per-key" time="600.000"></testcase>
     <testcase classname="double.invariants" name="every-key-has-a-shard" time="600.000"></testcase>
-    <system-out>Two copies of db-1 ran at once for 61 s.&#xA;Downtime: none   Writes lost: not measured   Intervention: none&#xA;&#xA;double&#xA;  140.0 s  A second db-1 starts on node-b while the first still runs on node-a.&#xA;  201.0 s  Only one db-1 is left, after 61 s.&#xA;  210.0 s  A second db-1 starts on node-b while the first still runs on node-a.&#xA;  220.0 s  Only one db-1 is left, after 10 s.&#xA;  300.0 s  A second db-2 starts on node-c while the first still runs on node-a.&#xA;</system-out>
+    <system-out>Two copies of db-1 ran at once for 61 s.&#xA;Downtime: none   Writes lost: not measured   Intervention: none   Other harm: a pod ran twice&#xA;&#xA;double&#xA;  140.0 s  A second db-1 starts on node-b while the first still runs on node-a.&#xA;  201.0 s  Only one db-1 is left, after 61 s.&#xA;  210.0 s  A second db-1 starts on node-b while the first still runs on node-a.&#xA;  220.0 s  Only one db-1 is left, after 10 s.&#xA;  300.0 s  A second db-2 starts on node-c while the first still runs on node-a.&#xA;</system-out>
   </testsuite>
 </testsuites>
