@@ -120,10 +120,11 @@ func (m *model) besideLines(area rect) []string {
 		lines := []string{row{say(styles.warn, " … running the scenario without the last command")}.paint(area.w - 2)}
 		return bordered(lines, m.theme.focused.Render("comparison"), area.w, area.h, true, m.theme)
 	}
-	lines := []string{
-		row{say(styles.strong, " whole run  "), say(styles.plain, changedFigures(&b.was.told.Outcome, &m.story.told.Outcome))}.paint(area.w),
-		row{say(styles.strong, " right now  "), say(styles.plain, m.differenceNow())}.paint(area.w),
+	var lines []string
+	for _, r := range clipped(wrap(say(styles.strong, " whole run  "), styles.plain, changedFigures(&b.was.told.Outcome, &m.story.told.Outcome), area.w), max(area.h/5, 1)) {
+		lines = append(lines, r.paint(area.w))
 	}
+	lines = append(lines, row{say(styles.strong, " right now  "), say(styles.plain, m.differenceNow())}.paint(area.w))
 	last := "now"
 	if commands := m.session.Commands(); len(commands) > 0 {
 		last = "with: " + commands[len(commands)-1].Text()
@@ -153,7 +154,13 @@ func changedFigures(was, is *narration.Outcome) string {
 // future draws one of the two: its caption, its cluster and, if there is room, its leader and its clients.
 func (m *model) future(s *indexedStory, v *view, title string, width, height int) []string {
 	in := rect{w: width, h: height}.inside()
-	lines := make([]string, min(6, in.h/2)) // the same number in both, so that the clusters line up
+	told := min(6, in.h/2) // the same number in both, so that the clusters line up
+	for _, either := range m.shownStories() {
+		if v.at >= either.end() {
+			told = max(told, min(m.theme.outcomeRows(either, m.width/2-2), in.h))
+		}
+	}
+	lines := make([]string, told)
 	copy(lines, v.draw(m.theme.caption(s, v.at, in.w, len(lines)), in.w, len(lines)).lines)
 	rest := in.h - len(lines)
 	var raft []string

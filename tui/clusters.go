@@ -10,6 +10,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/command"
 	"statefulsim/sim/explain"
+	"statefulsim/sim/narration"
 	"statefulsim/sim/story"
 )
 
@@ -42,6 +43,20 @@ func (m *model) showCluster(name string) {
 	m.choose(m.firstThing())
 	if m.emptyPanes()[m.focus] {
 		m.focus = clusterPane
+	}
+}
+
+// followAction shows the cluster of the latest moment that names one, after an instant and until another. Of several at once, one in the shown
+// cluster keeps the panes there.
+func (m *model) followAction(after, until time.Duration) {
+	var to narration.Moment
+	for _, moment := range m.story.told.Moments {
+		if moment.Cluster != "" && after < moment.At && moment.At <= until && (moment.At > to.At || moment.Cluster == m.story.Here()) {
+			to = moment
+		}
+	}
+	if to.Cluster != "" {
+		m.showCluster(to.Cluster)
 	}
 }
 

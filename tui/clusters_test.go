@@ -3,6 +3,7 @@ package tui
 import (
 	"strings"
 	"testing"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
@@ -62,4 +63,23 @@ func TestActsOnSeveralClusters(t *testing.T) {
 	picture := ansi.Strip(strings.Join(NewPicture(rec, Look{}).Draw(95*second, 80, 20), "\n"))
 	require.Contains(t, picture, "[east ✗ no power ← writer]")
 	require.Equal(t, 2, strings.Count(picture, "db-0"), picture)
+}
+
+func TestFollowsTheActionToAnotherCluster(t *testing.T) {
+	scenario, err := scenarios.Parse("two.yaml", []byte(strings.Replace(twoClusters, "{at: 90s, crash: region us-east}", "{at: 80s, in: west, kill: db-0}", 1)), nil)
+	require.NoError(t, err)
+	rec, err := sim.Run(t.Context(), scenario, sim.Options{Seed: 1})
+	require.NoError(t, err)
+	s := opened(t, optionsFor(rec), 80, 24)
+	require.Equal(t, "east", s.story.Here())
+	s.press("m")
+	require.Equal(t, "west", s.story.Here())
+
+	s.press("C")
+	s.goTo(79 * second)
+	s.press("space")
+	for now := time.Unix(0, 0); s.view.at < 80*second; now = now.Add(second / framesPerSecond) {
+		s.tick(tickMsg{s.player.turn, now})
+	}
+	require.Equal(t, "west", s.story.Here())
 }

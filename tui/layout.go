@@ -40,6 +40,7 @@ type shape struct {
 	focus    pane
 	zoomed   bool
 	wanted   int         // the lines that the caption needs; 0 if there is none
+	outcome  int         // the lines that the outcome needs, while the caption shows it
 	compared bool        // two runs take the place of the panes
 	empty    [panes]bool // panes with nothing to show in the whole story; the others take their room
 	members  int         // the lines that the pane of the databases needs
@@ -89,8 +90,8 @@ func layoutOf(s shape) layout {
 	return l
 }
 
-// captionHeight gives the caption what it needs, up to a sixth of the screen.
-func (s shape) captionHeight() int { return min(s.wanted, max(s.h/6, 2)) }
+// captionHeight gives the caption what it needs, up to a sixth of the screen. The outcome may take half.
+func (s shape) captionHeight() int { return min(s.wanted, max(s.h/6, 2, min(s.outcome, s.h/2-2))) }
 
 // stack shows the focused pane, with the events below it if there is room.
 func (l *layout) stack() {

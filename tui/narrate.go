@@ -21,6 +21,9 @@ func (m *model) begin(t *indexedStory) {
 func (m *model) toMoment(back bool) {
 	m.player.stop()
 	next, ok := m.nextMoment(back)
+	if ok {
+		m.followAction(next.At-1, next.At)
+	}
 	switch e := m.story.Event(next.Seq); {
 	case ok && e != nil && e.At == next.At:
 		m.look(next.At, next.Seq)
@@ -75,6 +78,19 @@ func (m *model) captionLength() int {
 		}
 	}
 	return known.lines
+}
+
+// outcomeLength returns how many lines the outcome needs in the caption, or 0 if that does not show it.
+func (m *model) outcomeLength() int {
+	if m.story == nil || m.live != nil || m.view.at < m.story.end() {
+		return 0
+	}
+	return m.theme.outcomeRows(m.story, m.width-2)
+}
+
+// outcomeRows counts the rows of a headline and its figures.
+func (t *theme) outcomeRows(s *indexedStory, width int) int {
+	return len(t.headline(&s.told.Outcome, width)) + len(t.figures(&s.told.Outcome, width))
 }
 
 // captionLines returns the lines above the panes, which tell the story.
@@ -167,11 +183,17 @@ func clipped(rows []row, n int) []row {
 	return append(rows[:n-1:n-1], append(slices.Clone(rows[n-1]), say(style{}, "…")))
 }
 
-// sentences returns as many whole sentences of a headline as fit, and at least the first.
-func sentences(o *narration.Outcome, width int) string {
-	text := o.Headline
-	for n := len(o.Sentences) - 1; n > 0 && cells(text) > width; n-- {
-		text = strings.Join(o.Sentences[:n], " ")
+// brief returns as much of an outcome as fits without being cut: whole sentences of the headline, or else the figure that gives it its tone.
+func brief(o *narration.Outcome, width int) string {
+	for n := len(o.Sentences); n > 0; n-- {
+		if text := strings.Join(o.Sentences[:n], " "); cells(text) <= width {
+			return text
+		}
 	}
-	return text
+	for _, f := range o.Figures {
+		if text := f.Label + ": " + f.Value; f.Tone == o.Tone && cells(text) <= width {
+			return text
+		}
+	}
+	return "r shows it"
 }

@@ -198,3 +198,16 @@ func TestTimesOfALongRun(t *testing.T) {
 	s.sees("╵1:00:00")
 	require.Equal(t, "2:29:58.007", s.view.stamp(at))
 }
+
+// The title has whole sentences or a figure, and the caption grows for the outcome.
+func TestOutcomeIsNeverCut(t *testing.T) {
+	s := opened(t, options("zone-outage"), 80, 24)
+	o := &s.story.told.Outcome
+	o.Sentences = slices.Repeat([]string{"A very long sentence says what has happened to a database with a long name."}, 5)
+	o.Headline, s.story.longest.width = strings.Join(o.Sentences, " "), 0
+	s.press("m")
+	s.sees("outcome ✗ Downtime: " + o.Figures[0].Value)
+	s.press("end")
+	s.reads(o.Headline)
+	s.reads("Intervention: none")
+}

@@ -78,11 +78,13 @@ func (m *model) tick(msg tickMsg) tea.Cmd {
 		passed = min(max(msg.now.Sub(p.last), 0), second/5)
 	}
 	p.last = msg.now
+	from := m.view.at
 	if p.speed == 0 {
 		m.follow(passed)
 	} else {
 		m.goTo(m.view.at + time.Duration(float64(passed)*p.speed))
 	}
+	m.followAction(from, m.view.at)
 	if m.view.at >= m.story.end() {
 		p.stop()
 		m.say(hint, atTheEnd)

@@ -65,7 +65,7 @@ func (m *model) verdict(width int) row {
 		return append(r, say(styles.faint, o.Aside))
 	}
 	r = append(r, say(styles.faint, "outcome "), say(m.theme.tone(o.Tone), toneSigns[o.Tone]+" "))
-	return append(r, say(m.theme.tone(o.Tone), sentences(o, width-r.cells())))
+	return append(r, say(m.theme.tone(o.Tone), brief(o, width-r.cells())))
 }
 
 // tabLine shows the names of all panes, one of which is visible.

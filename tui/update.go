@@ -61,7 +61,7 @@ func (m *model) take(msg tea.Msg) tea.Cmd {
 
 // prepare updates what depends only on the size and the story.
 func (m *model) prepare() {
-	if want := (shape{m.width, m.height, m.focus, m.zoomed, m.captionLength(), m.beside.on && m.chooser == nil, m.emptyPanes(), m.memberLines(), m.hasClusters()}); m.layout.shape != want {
+	if want := (shape{m.width, m.height, m.focus, m.zoomed, m.captionLength(), m.outcomeLength(), m.beside.on && m.chooser == nil, m.emptyPanes(), m.memberLines(), m.hasClusters()}); m.layout.shape != want {
 		m.layout = layoutOf(want)
 	}
 	if m.story != nil {
