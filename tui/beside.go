@@ -107,7 +107,7 @@ func (m *model) prepareBeside() {
 		return
 	}
 	if b.was = b.was.in(m.story.Here()); b.view.story != b.was.Story || b.view.at != m.view.at || b.view.theme != m.theme {
-		b.view = view{story: b.was.Story, moments: b.was.told.Moments, scene: b.was.At(m.view.at), at: m.view.at, theme: m.theme, memo: &memo{}}
+		b.view = view{story: b.was.Story, ledgers: b.was.ledgers, moments: b.was.told.Moments, scene: b.was.At(m.view.at), at: m.view.at, theme: m.theme, memo: &memo{}}
 		b.view.seq = b.view.scene.Seq
 	}
 	b.view.selected = m.view.selected

@@ -19,6 +19,7 @@ type indexedStory struct {
 	marked map[int]story.MarkKind   // by event number
 
 	world    *story.World
+	ledgers  []story.Ledger
 	clusters []*indexedStory // the stories of all clusters of the run, among them this one
 
 	running bool // its world has not ended
@@ -30,10 +31,11 @@ type indexedStory struct {
 func indexStory(rec *record.Recording) *indexedStory {
 	first := story.Of(rec)
 	world, told := first.World(), narration.Of(first)
+	ledgers := story.Ledgers(rec)
 	all := make([]*indexedStory, len(world.Stories))
 	for i, s := range world.Stories {
 		all[i] = indexCluster(s)
-		all[i].told, all[i].world, all[i].clusters = told, world, all
+		all[i].told, all[i].world, all[i].clusters, all[i].ledgers = told, world, all, ledgers
 	}
 	return all[0]
 }

@@ -116,5 +116,8 @@ func (v *view) member(p *story.Peer, g *story.Group, width int) []row {
 	if p.Behind > 0 && g.Leader != "" { // without a leader, members need not have the same entries
 		position = append(position, say(styles.warn, ", behind "+count(p.Behind)))
 	}
+	if width >= roomForLogs {
+		line = append(line, v.log(p.Pod, min(24, max(6, width-besideLogs-cells(p.Pod)-10))))
+	}
 	return append(line, position)
 }

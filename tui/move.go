@@ -31,7 +31,7 @@ func (m *model) look(at time.Duration, seq int) {
 	} else {
 		v.scene = m.story.At(at)
 	}
-	v.story, v.moments, v.at, v.seq = m.story.Story, m.story.told.Moments, at, seq
+	v.story, v.ledgers, v.moments, v.at, v.seq = m.story.Story, m.story.ledgers, m.story.told.Moments, at, seq
 }
 
 // step moves n events forwards or backwards in the list.

@@ -34,7 +34,7 @@ type Picture struct {
 // NewPicture prepares pictures of a recording.
 func NewPicture(rec *record.Recording, look Look) *Picture {
 	p := &Picture{story: indexStory(rec)}
-	p.view = view{story: p.story.Story, memo: &memo{}, picture: true}
+	p.view = view{story: p.story.Story, ledgers: p.story.ledgers, memo: &memo{}, picture: true}
 	p.Look(look)
 	return p
 }

@@ -13,7 +13,7 @@ import (
 // drawRaft shows each raft group: its leader and term, its votes, the lengths of its logs, and which peers are behind. It shows any other database by its
 // members.
 func drawRaft(v *view, width, height int) drawing {
-	var rows []row
+	rows := v.losses()
 	raft, brief := false, v.crowded(width, height)
 	for i := range v.scene.Groups {
 		g := &v.scene.Groups[i]
@@ -27,7 +27,7 @@ func drawRaft(v *view, width, height int) drawing {
 		rows = append(append(rows, v.leads(g)), v.peers(g, width)...)
 		rows = append(append(rows, v.votes(g, width, max(2, height-len(rows)))...), nil)
 	}
-	if wide := width >= roomForLogs; wide && raft && len(rows) < height {
+	if wide := width >= roomForLogs; wide && raft && v.ledgers != nil && len(rows) < height {
 		rows = append(rows, v.logLegend(), nil)
 	}
 	for i := range v.scene.Sets {
@@ -45,19 +45,12 @@ func drawRaft(v *view, width, height int) drawing {
 	return v.draw(most(rows, height, v.theme.styles.faint), width, height)
 }
 
-// At roomForHeading the lengths of logs get a label, and at roomForLogs logs are drawn as bars. besideLogs is the width of everything else in such a
+// At roomForHeading the lengths of logs get a label, and at roomForLogs their latest writes are drawn. besideLogs is the width of everything else in such a
 // line except the pod's name.
 const roomForHeading, roomForLogs, besideLogs = 50, 64, 46
 
 // usualLag is how many committed entries a healthy follower may not have applied yet.
 const usualLag = 5
-
-// The signs for the entries of a log: applied, committed but not yet applied, and not committed.
-const applied, committed, uncommitted = "█", "▓", "░"
-
-func (v *view) logLegend() row {
-	return row{say(v.theme.styles.faint, "logs: "+applied+" applied  "+committed+" committed  "+uncommitted+" not committed")}
-}
 
 // leads says who leads a group, and in which term.
 func (v *view) leads(g *story.Group) row {
@@ -107,7 +100,7 @@ func (v *view) peers(g *story.Group, width int) []row {
 			{say(styles.term(p.Term, g.Term), "term "+count(p.Term))},
 		}
 		if width >= roomForLogs {
-			line = append(line, v.log(p, g, min(40, max(6, width-besideLogs-names))))
+			line = append(line, v.log(p.Pod, min(40, max(6, width-besideLogs-names))))
 		}
 		lines = append(lines, append(line, log))
 	}
@@ -139,18 +132,6 @@ func peerState(p *story.Peer) story.State {
 		return story.Primary
 	}
 	return story.Serving
-}
-
-// log draws a peer's log as a bar, relative to the longest log.
-func (v *view) log(p *story.Peer, g *story.Group, width int) row {
-	longest, look := g.Last, v.theme.styles.term(p.Term, g.Term)
-	if !p.Runs {
-		look = v.theme.styles.faint
-	}
-	all := part(p.LastIndex, longest, width)
-	known := part(min(p.Commit, p.LastIndex), longest, width)
-	done := min(part(min(p.Applied, p.LastIndex), longest, width), known)
-	return row{say(look, times(applied, done)+times(committed, known-done)+times(uncommitted, all-known)), gap(width - all)}
 }
 
 // asking is one round of requests for votes: the first request, and all answers.

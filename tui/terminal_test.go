@@ -39,7 +39,7 @@ var recorded = func() func(name string) *sim.Recording {
 				if err != nil {
 					panic(err)
 				}
-				rec, err := sim.Run(context.Background(), s, sim.Options{Seed: 1})
+				rec, err := sim.Run(context.Background(), s, sim.Options{Seed: 1, Logs: true})
 				if err != nil {
 					panic(err)
 				}

@@ -14,6 +14,7 @@ import (
 type view struct {
 	story    *story.Story
 	moments  []narration.Moment // may be nil
+	ledgers  []story.Ledger     // nil unless the run has logs
 	scene    *story.Scene       // the state of the world at that instant
 	at       time.Duration
 	seq      int // the selected event: the last one that has happened, or the one jumped to

@@ -186,6 +186,19 @@ func (l *Ledger) LostBy(at time.Duration) (n int) {
 	return n
 }
 
+// LogOf returns the index of the log that a pod has used last until an instant.
+func (l *Ledger) LogOf(cluster, pod string, at time.Duration) (log int, has bool) {
+	var latest time.Duration
+	for i := range l.Logs {
+		for _, life := range l.Logs[i].Used {
+			if life.Cluster == cluster && life.Pod == pod && latest <= life.From && life.From <= at {
+				log, has, latest = i, true, life.From
+			}
+		}
+	}
+	return log, has
+}
+
 // Holds returns for each write that has landed until an instant whether a log has it then.
 func (l *Ledger) Holds(log int, at time.Duration) []bool {
 	has := make([]bool, l.landedBy(at))

@@ -1,0 +1,53 @@
+package tui
+
+import (
+	"statefulsim/controller/words"
+	"statefulsim/sim/story"
+)
+
+// The signs of a write in a log.
+const confirmed, unconfirmed, notHere, lost = "■", "□", "·", "✗"
+
+func (v *view) logLegend() row {
+	return row{say(v.theme.styles.faint, "writes: "+confirmed+" confirmed  "+unconfirmed+" not confirmed  "+notHere+" not here  "+lost+" lost")}
+}
+
+// log draws the latest writes of a pod's database, and which of them the pod has. The writes of two leaders have two colours.
+func (v *view) log(pod string, width int) (r row) {
+	styles := &v.theme.styles
+	for i := range v.ledgers {
+		l := &v.ledgers[i]
+		log, has := l.LogOf(v.story.Rec.Scenario.Here, pod, v.at)
+		if !has {
+			continue
+		}
+		holds := l.Holds(log, v.at)
+		for n := max(len(holds)-width, 0); n < len(holds); n++ {
+			w := &l.Writes[n]
+			look, sign := []style{styles.states[story.Primary], styles.newest}[w.Author%2], confirmed
+			switch {
+			case w.Lost <= v.at:
+				look, sign = styles.bad, lost
+			case !holds[n]:
+				look, sign = styles.faint, notHere
+			case w.Confirmed > v.at:
+				sign = unconfirmed
+			}
+			r = append(r, say(look, sign))
+		}
+		break
+	}
+	return r
+}
+
+// losses counts the writes that have been lost so far.
+func (v *view) losses() []row {
+	n := 0
+	for i := range v.ledgers {
+		n += v.ledgers[i].LostBy(v.at)
+	}
+	if n == 0 {
+		return nil
+	}
+	return []row{{say(v.theme.styles.bad, lost+" "+words.Count(n, "confirmed write")+" lost")}}
+}
