@@ -121,7 +121,7 @@ class Flow {
       if (log && thing.log && !log.runs) this.draw("stopped", cross({ ...corner, y: corner.y + 0.8 * this.unit }, 0.35 * this.unit));
       else if (row.state === "primary" || row.promoted || row.count) {
         const author = log?.ledger.writes.find((w) => log.ledger.logs[w.log] === log)?.author ?? 0;
-        this.draw("crown by-" + author % authors, crown(corner, 0.7 * this.unit));
+        this.draw("flies crown by-" + author % authors, crown(corner, 0.7 * this.unit));
       }
     }
     for (const wall of site.walls) for (const box of wall.boxes) this.drawWall(box, wall.stops);
