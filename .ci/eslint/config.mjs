@@ -19,6 +19,7 @@ const course = (...names) => [...picture, ...within("sim/workshop/site/parts", "
 const scopes = [
   { files: picture },
   { files: report },
+  { files: [...report, ...within("sim/report/html/testdata", "record")] },
   { files: [...report, ...page], given: ["codemirror", "editor", "firstRun", "library", "sim", "simulator"] },
   { files: loader, given: ["build"] },
   { files: within("sim/web/loader", "worker"), host: globals.worker, given: ["Go", "fs", "simCall"] },
