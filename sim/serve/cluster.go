@@ -25,7 +25,7 @@ type cluster struct {
 
 	audience    audience
 	fromClients sync.Map // the UIDs of the webhook configurations that clients have created
-	decoded     sync.Map // the latest configuration for each UID
+	decoded     sync.Map // the latest decodedHooks for each UID
 }
 
 func newCluster(s *Server, name string) *cluster {

@@ -52,18 +52,18 @@ func (c *cluster) webhooksFor(view *store.View, t api.Target) (hooks []webhook) 
 	for i, plural := range []string{"mutatingwebhookconfigurations", "validatingwebhookconfigurations"} {
 		for config := range view.Objects(api.Find(view, registrationGroup, "v1", plural).Kind) {
 			read, _ := c.decoded.Load(config.GetUID())
-			if last, is := read.(configuration); !is || last.object != config {
-				read = configuration{config, webhooksOf(config, i == 0)}
+			if last, is := read.(decodedHooks); !is || last.object != config {
+				read = decodedHooks{config, webhooksOf(config, i == 0)}
 				c.decoded.Store(config.GetUID(), read)
 			}
-			hooks = append(hooks, read.(configuration).hooks...)
+			hooks = append(hooks, read.(decodedHooks).hooks...)
 		}
 	}
 	return slices.DeleteFunc(hooks, func(h webhook) bool { return !h.covers("", t.GVK.Group, "", t.Plural, t.Subresource, t.Namespaced) })
 }
 
-// configuration is a stored object with its webhooks. Every write needs them.
-type configuration struct {
+// decodedHooks is a stored configuration with its webhooks. Every write needs them.
+type decodedHooks struct {
 	object store.Object
 	hooks  []webhook
 }

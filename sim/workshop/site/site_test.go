@@ -240,7 +240,7 @@ func (b *tab) plays() {
 	b.prefer("light", "no-preference")
 	b.open(example + ".html")
 	b.Do(chromedp.Click(chromedp.CSS(".choices li:nth-child(2) button")))
-	b.until(`theatre.at > 50e6 && theatre.at < 55e6 && document.querySelectorAll("#picture .links circle").length > 0`)
+	b.until(`theatre.at > 50e6 && theatre.at < 55e6 && all("#picture .flies:not(.crown)").some((path) => path.getAttribute("d"))`)
 	b.Do(chromedp.WaitVisible(chromedp.CSS(".captions .here")))
 	b.Do(chromedp.Click(chromedp.CSS("#after")))
 	b.until(`theatre.frame > 0`)
