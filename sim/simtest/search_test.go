@@ -170,5 +170,5 @@ func TestSearchTellsWhoDeletes(t *testing.T) {
 		<-ctx.Done()
 		return nil
 	}
-	require.Contains(t, failure(t, searchOf(orphaning, SearchOptions{})), "the Secret db is deleted by a controller of Kubernetes.")
+	require.Contains(t, failure(t, searchOf(orphaning, SearchOptions{})), "the Secret db is deleted, but not by the operator itself.")
 }

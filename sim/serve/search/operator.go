@@ -78,6 +78,9 @@ func (r *run) wrote(tap *serve.Tap, w serve.Write) (fate serve.Fate) {
 	} else if w.Old != nil {
 		name.Object = keyOf(w.Old)
 	}
+	if (w.Verb == "delete" || w.Verb == "deletecollection") && !slices.Contains(r.deletes, name.Object) {
+		r.deletes = append(r.deletes, name.Object)
+	}
 	r.counts[name]++
 	if name.Nth = r.counts[name]; name.Nth > mostQuickWrites {
 		fate.Delay = 100 * time.Millisecond

@@ -52,6 +52,7 @@ type run struct {
 	writes   []Write
 	past     map[Moment]serve.Past
 	leases   []store.Key
+	deletes  []store.Key // of the operator, in all steps; one of a whole collection has no name
 	written  []store.Kind
 	objected bool // the operator has posted a warning, or the API server found its write invalid
 }

@@ -102,7 +102,7 @@ func (s Symptom) text() string {
 		return "the run fails: " + first
 	case Deleted:
 		if s.Indirect {
-			return object + " is deleted by a controller of Kubernetes"
+			return object + " is deleted, but not by the operator itself"
 		}
 		return object + " is deleted"
 	case Restless:

@@ -155,12 +155,11 @@ func sortSymptoms(found []Symptom) {
 	slices.SortStableFunc(found, func(a, b Symptom) int { return a.rank() - b.rank() })
 }
 
-// hasDeleted reports whether the operator has deleted an object in this step, alone or with others of its kind.
+// hasDeleted reports whether the operator has ever deleted an object of this name, alone or with others of its kind.
 func (r *run) hasDeleted(key store.Key) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.counts[Write{Verb: "delete", Object: key}] > 0 ||
-		r.counts[Write{Verb: "deletecollection", Object: store.Key{Kind: key.Kind, Namespace: key.Namespace}}] > 0
+	return slices.Contains(r.deletes, key) || slices.Contains(r.deletes, store.Key{Kind: key.Kind, Namespace: key.Namespace})
 }
 
 // deletions returns the symptoms for the precious objects that are gone, and are missed.
