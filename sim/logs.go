@@ -124,3 +124,24 @@ func beyond(values, others []string) []string {
 	}
 	return record.Only(values[same:], func(value string) bool { return !known[value] })
 }
+
+// mostBallots bounds the record of a database that holds elections for hours.
+const mostBallots = 20_000
+
+// AsksVote implements cluster.Observer.
+func (c *watched) AsksVote(p *cluster.Process, voter string) {
+	if rec := c.world.rec; c.world.logs != nil && len(rec.Ballots) < mostBallots {
+		rec.Ballots = append(rec.Ballots, record.Ballot{Cluster: c.ClusterName, From: p.Sandbox.Name(), To: voter, At: c.Now()})
+	}
+}
+
+// GotVote implements cluster.Observer. An answer belongs to the latest request that has none; a member with many parts has several.
+func (c *watched) GotVote(p *cluster.Process, voter string, granted bool) {
+	all := c.world.rec.Ballots
+	for i := len(all) - 1; i >= 0 && len(all) < mostBallots && c.Now()-all[i].At < 5*time.Second; i-- {
+		if b := &all[i]; b.Until == 0 && b.Cluster == c.ClusterName && b.From == p.Sandbox.Name() && b.To == voter {
+			b.Until, b.Granted = c.Now(), granted
+			return
+		}
+	}
+}

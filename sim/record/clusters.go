@@ -24,6 +24,7 @@ func (r *Recording) Of(cluster string) *Recording {
 	of.Processes = Only(r.Processes, func(p Process) bool { return p.Cluster == cluster })
 	of.Lives = Only(r.Lives, func(l Life) bool { return l.Cluster == cluster })
 	of.FailedLookups = Only(r.FailedLookups, func(l FailedLookup) bool { return l.Cluster == cluster })
+	of.Ballots = Only(r.Ballots, func(b Ballot) bool { return b.Cluster == cluster })
 	of.Doubles = Only(r.Doubles, func(d Double) bool { return d.Cluster == cluster })
 	of.SplitBrains = Only(r.SplitBrains, func(s SplitBrain) bool { return s.Cluster == cluster || s.Sides != nil })
 	of.Failovers = Only(r.Failovers, func(f Failover) bool { return f.Cluster == cluster })

@@ -25,3 +25,13 @@ type Written struct {
 	Log   int  // the first that had it, which is a leader's if several got it at once
 	Led   bool // the member of that log was a leader
 }
+
+// Ballot is a request for a vote, with its final outcome.
+type Ballot struct {
+	Cluster  string
+	From, To string        // the pods of the candidate and of the voter
+	Term     uint64        // of a raft peer
+	At       time.Duration // when the request left; that of a raft peer: when it arrived or was lost
+	Until    time.Duration // when the answer arrived or was lost; 0 if there was none
+	Granted  bool
+}

@@ -41,6 +41,7 @@ type Recording struct {
 	Lives        []Life        // of the members of databases, likewise
 	Logs         []Log         // of their data directories, in all clusters
 	Written      []Written     // the values in those, in the order in which they first arrived
+	Ballots      []Ballot      // of members that are no raft peers, in order; like Logs, only with Options.Logs
 	Doubles      []Double      // in the order in which they began
 	SplitBrains  []SplitBrain  // likewise
 	Broken       []Violation   // those that the scenario declares in breaks, which do not fail the run

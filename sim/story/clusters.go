@@ -81,13 +81,14 @@ type Summary struct {
 	State   State  // Serving, Unready or Failed; Apart for a cluster without pods
 	Text    string // "3/3 Ready", "no power"; "36ms", "cut"
 	Clients []string
+	Copy    bool // it follows another cluster, so its primary takes no writes of clients
 }
 
 // Clusters summarizes each cluster at an instant, with the clients that use it.
 func (w *World) Clusters(at time.Duration) (all []Summary) {
 	for _, s := range w.Stories {
 		sum := s.summary(at)
-		if sum.State != Failed && w.isCopy(s.Here(), at) {
+		if sum.Copy = w.isCopy(s.Here(), at); sum.Copy && sum.State != Failed {
 			sum.Text += ", read-only copy"
 		}
 		for i := range w.Rec.Scenario.Clients {

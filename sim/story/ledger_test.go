@@ -1,6 +1,7 @@
 package story
 
 import (
+	"os"
 	"slices"
 	"testing"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/heavy"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 )
 
 func withLogs(t *testing.T, name string) *sim.Recording {
@@ -85,5 +87,46 @@ func TestARaftPeerKeepsItsWritesOverARestart(t *testing.T) {
 		for _, c := range log.Changes {
 			require.False(t, c.Dropped, "%s at %v", log.Pod, c.At.Round(time.Millisecond))
 		}
+	}
+}
+
+// Whoever wins an election has been granted a vote, and the member that is gone gives none.
+func TestBallotsOfEachKindOfDatabase(t *testing.T) {
+	sentinel, err := scenarios.Parse("sentinel.yaml", []byte(`{title: Sentinels elect, for: 120s, manifests: [redis.yaml], runs: {redis: sentinel},
+  steps: [{at: 60s, powerOff: the node of the primary of redis}]}`), os.DirFS("../../scenarios/manifests"))
+	require.NoError(t, err)
+	for _, c := range []struct {
+		name, variant string
+		leads         bool // the winner becomes the primary, rather than a controller or the one who promotes
+	}{
+		{"databases-side-by-side", "mongodb", true}, {"databases-side-by-side", "etcd", true}, {"databases-side-by-side", "kafka", false},
+		{"consensus-side-by-side", "leader-dies, protocol=zab", true}, {"consensus-side-by-side", "leader-dies, protocol=paxos", true},
+		{"redis-cluster-shard-on-one-node", "cure", false}, {"nats-power-cut", "bug", false}, {"elasticsearch-drain-before-green", "bug", false}, {"sentinel", "", false},
+	} {
+		t.Run(c.name+" "+c.variant, func(t *testing.T) {
+			run := sentinel
+			if c.variant != "" {
+				runs, err := scenarios.Find(c.name)
+				require.NoError(t, err)
+				run = runs[slices.IndexFunc(runs, func(s *scenarios.Scenario) bool { return s.Variant == c.variant })]
+			}
+			rec, err := sim.Run(t.Context(), run, sim.Options{Seed: 1, Logs: true})
+			require.NoError(t, err)
+			var elected []string
+			for _, b := range rec.Ballots {
+				require.NotEqual(t, b.From, b.To)
+				if b.Granted {
+					require.Greater(t, b.Until, b.At)
+					require.True(t, slices.ContainsFunc(rec.Lives, func(l record.Life) bool { return l.Pod == b.To && l.From <= b.Until && b.At <= l.Until }), "%+v", b)
+					elected = append(elected, b.From)
+				}
+			}
+			require.NotEmpty(t, elected)
+			for _, p := range rec.Primaries {
+				if c.leads {
+					require.Contains(t, elected, p.Pod)
+				}
+			}
+		})
 	}
 }

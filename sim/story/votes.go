@@ -214,15 +214,9 @@ func (r *voteRequest) vote(seq int) Vote {
 }
 
 // Ballot is a request for a vote, with its final outcome.
-type Ballot struct {
-	From, To string // the pods of the candidate and of the voter
-	Term     uint64
-	At       time.Duration // when the request arrived or was lost
-	Until    time.Duration // when the answer arrived or was lost; 0 if there was none
-	Granted  bool
-}
+type Ballot = record.Ballot
 
-// Ballots returns all votes of a run except pre-votes, in the order of the requests.
+// Ballots returns all votes of raft peers except pre-votes, in the order of the requests.
 func (s *Story) Ballots() (all []Ballot) {
 	for _, set := range s.index.requests {
 		for _, log := range set {

@@ -170,6 +170,13 @@ func (s *seat) Send(to workload.Peer, kind string, size int, arrive func()) (los
 	return s.SendAt(0, to, kind, size, arrive)
 }
 
+// AsksVote and GotVote implement workload.Poller.
+func (s *seat) AsksVote(voter string) { s.p.cluster().observer.AsksVote(s.p, voter) }
+
+func (s *seat) GotVote(voter string, granted bool) {
+	s.p.cluster().observer.GotVote(s.p, voter, granted)
+}
+
 func (s *seat) Receive(from workload.Peer, kind string, arrive func()) {
 	s.p.cluster().send(from.(*Sandbox).Place, s.place(), kind, arrive)
 }

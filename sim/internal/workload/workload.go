@@ -133,6 +133,12 @@ type Porter interface {
 	SendAt(port int32, to Peer, kind string, size int, arrive func()) (lost string)
 }
 
+// Poller is a Host that keeps the votes of its member's elections.
+type Poller interface {
+	AsksVote(voter string)
+	GotVote(voter string, granted bool)
+}
+
 // Peer is a pod at the other end of a connection.
 type Peer interface {
 	// Name returns the pod's name, prefixed by its namespace unless that is "default".

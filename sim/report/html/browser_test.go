@@ -72,10 +72,13 @@ func (b *tab) shapes(look string) int {
 
 // losses checks a primary that is cut off, goes on confirming writes, and loses them.
 func (b *tab) losses(lost int) {
+	b.Does(`stage.jump(100e6)`)
+	require.True(b, js[bool](b, `stage.picture.logs.every((log) => [...log.spot.places.keys()].some((w) => holds(log, w)))`), "a copy that lags does not look empty")
+	require.Positive(b, b.shapes(".pause"))
 	b.Does(`stage.jump(130e6)`)
 	require.Equal(b, []int{1, 1, 1, 0}, []int{b.shapes(".wall.bricks"), b.shapes(".crown.by-0"), b.shapes(".crown.by-1"), b.shapes(".lost")})
 	require.Positive(b, b.shapes(".gap"))
-	require.Positive(b, b.shapes(".flies:not(.crown)"))
+	require.Positive(b, b.shapes(".flies:not(.crown, .pause)"))
 	require.Empty(b, b.text("#picture .tray"))
 	b.Does(`stage.jump(page.length); window.falling = all("#picture .falls").length`)
 	require.Positive(b, js[int](b, `falling`))
@@ -86,7 +89,7 @@ func (b *tab) losses(lost int) {
 		Features: []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}})
 	require.NoError(b, err)
 	b.Does(`for (const path of all("#picture .falls")) path.remove(); stage.jump(130e6)`)
-	require.Zero(b, b.shapes(".flies:not(.crown)")+b.shapes(".lost"), "going back undoes a loss")
+	require.Zero(b, b.shapes(".flies:not(.crown, .pause)")+b.shapes(".lost"), "going back undoes a loss")
 	b.Does(`stage.jump(page.length)`)
 	require.Zero(b, b.shapes(".falls"))
 	require.Positive(b, b.shapes(".lost"))

@@ -1,6 +1,7 @@
 package html
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"time"
@@ -71,6 +72,7 @@ type filmRow struct {
 
 	Off      bool `json:"off,omitempty"`      // the node's machine does not run
 	OneWay   bool `json:"oneWay,omitempty"`   // the fault lets answers through
+	Copy     bool `json:"copy,omitempty"`     // the cluster follows another one
 	Done     bool `json:"done,omitempty"`     // the pod has completed
 	Unready  bool `json:"unready,omitempty"`  // its first note says only that it is not Ready
 	Promoted bool `json:"promoted,omitempty"` // it is the primary, and still labelled as a replica
@@ -194,7 +196,7 @@ func (f *Film) cast(s *story.Story) {
 		f.Clients = append(f.Clients, filmClient{words.Printable(c.Name), slices.Index(f.Services, serviceOf(&c)), c.Writes, failing(s.Rec, i)})
 	}
 	f.Votes = []filmVote{}
-	for _, b := range s.Ballots() {
+	for _, b := range slices.SortedStableFunc(slices.Values(append(s.Ballots(), s.Rec.Ballots...)), func(a, b story.Ballot) int { return cmp.Compare(a.At, b.At) }) {
 		f.Votes = append(f.Votes, filmVote{words.Printable(b.From), words.Printable(b.To), b.At.Microseconds(), b.Until.Microseconds(), b.Granted})
 	}
 	f.Requests = requestsOf(s.Rec)

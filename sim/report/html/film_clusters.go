@@ -43,7 +43,7 @@ func worldFilm(w *story.World, exactAt []time.Duration) *Film {
 		key := filmKey{At: at.Microseconds()}
 		add := func(is string, all []story.Summary) {
 			for _, s := range all {
-				key.Rows = append(key.Rows, f.place(places, &filmRow{Is: is, Name: s.Name, State: string(s.State), Note: s.Text, To: s.Clients}))
+				key.Rows = append(key.Rows, f.place(places, &filmRow{Is: is, Name: s.Name, State: string(s.State), Note: s.Text, To: s.Clients, Copy: s.Copy}))
 			}
 		}
 		add("cluster", w.Clusters(at))

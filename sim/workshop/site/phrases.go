@@ -127,6 +127,7 @@ var phrases = map[string]lang.Text{
 	"not confirmed":                  {"en": "not confirmed", "zh": "未确认"},
 	"not here":                       {"en": "not here", "zh": "此处没有"},
 	"lost write":                     {"en": "lost write", "zh": "已丢失的写入"},
+	"writes failed":                  {"en": "writes failed", "zh": "写入曾失败"},
 	"request fails":                  {"en": "request fails", "zh": "请求失败"},
 	"1 confirmed write lost":         {"en": "1 confirmed write lost", "zh": "丢失 1 次已确认的写入"},
 	"{count} confirmed writes lost":  {"en": "{count} confirmed writes lost", "zh": "丢失 {count} 次已确认的写入"},

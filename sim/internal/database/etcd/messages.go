@@ -1,6 +1,10 @@
 package etcd
 
-import "fmt"
+import (
+	"fmt"
+
+	"statefulsim/sim/internal/database/member"
+)
 
 // header begins each message of Raft. A member that is removed and added again keeps its name, but gets another ID.
 type header struct{ From, To, Term uint64 }
@@ -108,6 +112,9 @@ func (s *Server) Receive(from string, m any) {
 	}
 	s.flush()
 }
+
+func (m *requestVote) Cast(_, _ string) member.Cast { return member.Asks.If(!m.Pre) }
+func (m *vote) Cast(_, _ string) member.Cast        { return member.Answer(m.Granted).If(!m.Pre) }
 
 // step handles a message of Raft (raft.go:Step).
 func (s *Server) step(from seat, m message) {

@@ -168,6 +168,7 @@ func (n *Node) send(ip, to string, message any) {
 		size = sized.Size()
 	}
 	e := &envelope{n.Options.Kind, n.ID, n.IP, to, message}
+	n.poll(n.ID, peer.Name(), message, false)
 	n.because(func() {
 		n.carry(peer, e, size, func() {
 			if peer.Up() && !peer.Deliver(e) && to != "" && message != nil {
@@ -214,6 +215,7 @@ func (n *Node) Deliver(message any) (taken bool) {
 		if _, routine := e.message.(Routine); !routine {
 			n.tellMessage(e)
 		}
+		n.poll(e.from, n.ID, e.message, true)
 		n.protocol.Receive(e.from, e.message)
 	})()
 	return true

@@ -3,6 +3,7 @@ package mongo
 import (
 	"time"
 
+	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/workload"
 )
 
@@ -21,6 +22,9 @@ type (
 	// stepUp hands the election to a secondary, which needs no dry run.
 	stepUp struct{ Term uint64 }
 )
+
+func (m requestVotes) Cast(_, _ string) member.Cast { return member.Asks.If(!m.Dry) }
+func (m vote) Cast(_, _ string) member.Cast         { return member.Answer(m.Granted).If(!m.Dry) }
 
 type election struct {
 	dry   bool

@@ -1,6 +1,10 @@
 package paxos
 
-import "fmt"
+import (
+	"fmt"
+
+	"statefulsim/sim/internal/database/member"
+)
 
 // ballot numbers an attempt to lead. Each member has numbers of its own; 0 is none.
 type ballot uint64
@@ -62,6 +66,10 @@ type (
 
 func (heartbeat) Routine() {}
 func (alive) Routine()     {}
+
+func (prepare) Cast(_, _ string) member.Cast { return member.Asks }
+func (promise) Cast(_, _ string) member.Cast { return member.Grants }
+func (reject) Cast(_, _ string) member.Cast  { return member.Refuses }
 
 // commandBytes is the assumed size of a command in a message.
 const commandBytes = 200

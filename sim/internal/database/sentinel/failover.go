@@ -60,7 +60,7 @@ func (s *sentinel) judge(m isMasterDown) verdict {
 	}
 	if v.down = s.primary.down; m.candidate != "" {
 		s.voteFor(m.candidate, m.epoch)
-		v.vote = s.vote
+		v.vote, v.asker = s.vote, m.candidate
 	}
 	return v
 }

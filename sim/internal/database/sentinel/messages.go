@@ -3,6 +3,7 @@ package sentinel
 import (
 	"time"
 
+	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/database/single"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
@@ -110,8 +111,14 @@ type (
 		primary address
 		down    bool
 		vote    vote
+		asker   string // the candidate of the question
 	}
 )
+
+func (m isMasterDown) Cast(_, _ string) member.Cast { return member.Asks.If(m.candidate != "") }
+func (m verdict) Cast(_, _ string) member.Cast {
+	return member.Answer(m.vote.For == m.asker).If(m.asker != "")
+}
 
 // vote is the Sentinel that may lead the failover of an epoch.
 type vote struct {

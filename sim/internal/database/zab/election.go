@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"statefulsim/sim/engine"
+	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/trace"
 )
 
@@ -36,6 +37,14 @@ func (n notification) String() string {
 		return "the leader is " + n.leader
 	}
 	return fmt.Sprintf("for %s with zxid %v, in round %d", cmp.Or(n.leader, "nobody"), n.last, n.round)
+}
+
+// Cast counts a server's vote for itself as a request, and its other votes as answers.
+func (n notification) Cast(from, to string) member.Cast {
+	if n.leader == from && !n.settled && !n.answers {
+		return member.Asks
+	}
+	return member.Answer(n.leader == to)
 }
 
 // election is the state of a server that is looking for a leader.

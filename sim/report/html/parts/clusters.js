@@ -30,10 +30,17 @@ class Clusters {
       const { element, note, asked, picture } = this.sites[i];
       element.className = "site t-" + tones[row.state] + (asked ? "" : " unasked");
       note.textContent = this.say(row.note);
+      this.sites[i].copy = row.copy;
       picture.only(row.to ?? []);
     });
     this.links.replaceChildren(...links.filter((row) => links.length <= 6 || ["wait", "bad"].includes(tones[row.state])).map((row) =>
       stands(make("span", { className: "actor t-" + tones[row.state], textContent: (links.length > 1 ? row.name + " " : "") + (row.state === "failed" ? "✂ " : "⇄ ") + this.say(row.note) }), "link", row.name)));
+  }
+
+  // moves reports whether a client has gone to another cluster between two instants.
+  moves(client, from, to) {
+    const { keys, rows, clients } = this.film, used = (at) => keys[last(keys, at)].rows.findIndex((row) => rows[row].to?.includes(clients[client].name));
+    return used(from) !== used(to);
   }
 
   // aim outlines some pods and nodes of a cluster.

@@ -23,7 +23,7 @@ class Flow {
   constructor(element, film, say, terse) {
     Object.assign(this, { element, film, say, at: null, paths: new Map() });
     this.speed = 1; // of playback: it determines how long messages are visible; 0 shows none
-    this.ledgers = (film.ledgers ?? []).map((ledger) => new Ledger(ledger));
+    this.ledgers = (film.ledgers ?? []).map((ledger) => new Ledger(ledger, film.clients));
     this.logs = this.ledgers.flatMap((ledger) => ledger.logs);
     this.losses = this.ledgers.flatMap((ledger) => ledger.writes.filter((w) => w.lost < Infinity)).sort((a, b) => a.lost - b.lost);
     this.layout = new (film.clusters ? Clusters : Picture)(element, film, say, terse, this.logs);
@@ -33,7 +33,7 @@ class Flow {
     this.svg = svgNode("svg", { class: "flow", "aria-hidden": "true" }, this.labels = svgNode("g", {}));
     (this.layout.pending ?? element.lastChild).after(this.tray);
     element.append(make("footer", { className: "keys", hidden: !this.logs.length }, key("solid", "confirmed write"), key("hollow", "not confirmed"),
-      key("gap", "not here"), key("lost", "lost write"), key("refused", "request fails")), this.svg);
+      key("gap", "not here"), key("lost", "lost write"), key("pause", "writes failed"), key("refused", "request fails")), this.svg);
   }
 
   aim(names, cluster) { this.layout.aim(names, cluster); }
@@ -119,7 +119,7 @@ class Flow {
       if (log && thing.bar) this.drawBar(log, thing.bar);
       const corner = { x: thing.box.x + thing.box.wide - this.unit, y: thing.box.y - thing.box.high };
       if (log && thing.log && !log.runs) this.draw("stopped", cross({ ...corner, y: corner.y + 0.8 * this.unit }, 0.35 * this.unit));
-      else if (row.state === "primary" || row.promoted || row.count) {
+      else if (!site.copy && (row.state === "primary" || row.promoted || row.count)) {
         const author = log?.ledger.writes.find((w) => log.ledger.logs[w.log] === log)?.author ?? 0;
         this.draw("flies crown by-" + author % authors, crown(corner, 0.7 * this.unit));
       }
@@ -137,15 +137,19 @@ class Flow {
   look(write) { return write.lost <= this.at ? "lost" : (write.confirmed <= this.at ? "solid by-" : "hollow by-") + write.author % authors; }
 
   // drawLog draws the latest writes in a grid that scrolls by rows. They have the same places in all copies, so that what one lacks is a gap.
+  // The grid of a copy that has fallen far behind stops at its own latest writes, or it would look empty.
   drawLog(log, thing, site) {
     const box = thing.log, wide = 2 * box.wide / this.columns, rows = Math.max(Math.round(2 * box.high / this.unit), 1), high = 2 * box.high / rows;
     const size = 0.8 * Math.min(wide, high), dim = log.runs ? "" : " dim", places = new Map();
-    log.spot = { site, box: thing.box, thing: "pod " + log.pod, places };
-    const due = log.ledger.due(log);
-    due.slice(Math.max(Math.ceil(due.length / this.columns) - rows, 0) * this.columns).forEach((write, i) => {
-      const at = { x: box.x - box.wide + (i % this.columns + 0.5) * wide, y: box.y - box.high + (Math.floor(i / this.columns) + 0.5) * high };
+    const due = log.ledger.due(log), own = Math.floor((due.findLastIndex((w) => holds(log, w)) + 1) / this.columns) - Math.min(rows - 1, 1);
+    log.spot = { site, box: thing.box, thing: "pod " + log.pod, places, due };
+    const first = Math.max(Math.min(Math.ceil(due.length / this.columns) - rows, own), 0) * this.columns, shown = due.slice(first, first + rows * this.columns);
+    const cell = (i) => ({ x: box.x - box.wide + (i % this.columns + 0.5) * wide, y: box.y - box.high + (Math.floor(i / this.columns) + 0.5) * high });
+    for (const i of this.pauses(log, due)) if (i > first && i <= first + shown.length) this.draw("flies pause", penAt(cell(i - first - 1), wide / 2, -high / 2) + "v" + high);
+    shown.forEach((write, i) => {
+      const at = cell(i);
       places.set(write, at);
-      if (!holds(log, write)) return this.draw(write.lost <= this.at ? "hole" : "gap", square(at, 0.8 * size));
+      if (!holds(log, write)) return write.lost <= this.at ? this.draw("hole", square(at, 0.8 * size)) : this.draw("gap", dot(at, 0.12 * size));
       this.cells.set(write, at);
       // The eye needs longer than a network does, so a cell fills while its copies are seen to travel.
       const look = this.look(write), filled = log.runs && look.startsWith("solid") && this.flight ? (this.at - write.confirmed) / Math.min(this.flight, 4e5) : 1;
@@ -154,11 +158,17 @@ class Flow {
     });
   }
 
+  // pauses returns after how many of a log's writes those of a client began to fail.
+  pauses(log, due) {
+    return new Set(sample(log.ledger.pauses, -1, this.at, 40, (at) => at).map((at) => last(due, at) + 1));
+  }
+
   // drawBar draws all that a log has, as a part of all that it should have.
   drawBar(log, box) {
     this.draw("track", oblong(box, 2 * box.wide, 2 * box.high));
     const look = (w) => !holds(log, w) ? "" : w.lost <= this.at ? "lost" : "solid by-" + w.author % authors;
-    const looks = log.ledger.due(log).map(look), each = 2 * box.wide / looks.length;
+    const due = log.ledger.due(log), looks = due.map(look), each = 2 * box.wide / looks.length;
+    for (const i of this.pauses(log, due)) if (i > 0) this.draw("flies pause", penAt(box, each * i - box.wide, -1.4 * box.high) + "v" + 2.8 * box.high);
     for (let from = 0, to = 1; from < looks.length; to++) {
       if (looks[to] === looks[from]) continue;
       if (looks[from]) this.draw(looks[from] + " flat", oblong({ x: box.x - box.wide + each * (from + to) / 2, y: box.y }, each * (to - from), 2 * box.high));
@@ -204,9 +214,9 @@ class Flow {
     const { at, flight } = this, keys = this.sites.map(({ picture: { film } }) => [film.keys[last(film.keys, at)].at, film.keys[last(film.keys, at) + 1]?.at ?? Infinity]);
     this.began = Math.max(...keys.map((key) => key[0]));
     this.ends = Math.min(at + flight, ...keys.map((key) => key[1]));
-    for (const [client, until, , ok] of sample(this.film.requests, Math.max(at - 2 * flight, this.began), at, 2 * mostFlying, (r) => r[1])) {
+    for (const [client, until, took, ok] of sample(this.film.requests, Math.max(at - 2 * flight, this.began), at, 2 * mostFlying, (r) => r[1])) {
       const from = this.clientAt(client), { writes } = this.film.clients[client];
-      if (!from?.service || ok && writes && this.logs.length) continue;
+      if (!from?.service || ok && writes && this.logs.length || this.layout.moves?.(client, until - took, at)) continue;
       const pod = "pod " + from.reaches[until % from.reaches.length], box = from.site.boxes.get(pod), wall = from.site.walls.find((one) => one.blocks(from.thing, pod));
       const way = box ? via(from.box, from.service, { x: box.x, y: box.y - box.high }) : via(from.box, null, from.service);
       this.fly(ok ? "served" : "asks", way, (at - until) / flight / 2, ok ? null : wall?.met(way) ?? 1);
@@ -230,7 +240,7 @@ class Flow {
       }
     }
     for (const write of sample(ledger.writes, Math.max(at - 1.5 * flight, this.began), at, mostFlying / 2)) {
-      const from = !holds(log, write) && log.spot.places.has(write) && ledger.logs[write.log]?.spot, way = from && arc(from.box, log.spot.box);
+      const from = !holds(log, write) && log.spot.due.includes(write) && ledger.logs[write.log]?.spot, way = from && arc(from.box, log.spot.box);
       const wall = from && (from.site === log.spot.site ? from.site.walls.find((one) => one.blocks(from.thing, log.spot.thing)) : this.border && { met: () => 0.48 });
       if (wall) this.fly("solid by-" + write.author % authors, way, (at - write.at) / flight / 1.5, wall.met(way));
     }

@@ -1,6 +1,6 @@
 // The data of one database at an instant: which writes each log has. See filmLedger in film_ledger.go.
 class Ledger {
-  constructor({ writes, logs, parted }) {
+  constructor({ writes, logs, parted }, clients) {
     let landed = 0;
     const after = (ms) => ms < 0 ? Infinity : landed + ms * 1e3;
     this.parted = parted;
@@ -8,6 +8,8 @@ class Ledger {
       landed += step * 1e3;
       return { n, at: landed, confirmed: after(confirmed), lost: after(lost), client, log, author, key, ledger: this };
     });
+    const writers = [...new Set(this.writes.map((w) => clients[w.client]))];
+    this.pauses = writers.flatMap((client) => client?.failing.map(([from]) => from) ?? []).sort((a, b) => a - b);
     this.logs = logs.map((log) => {
       let at = 0;
       const changes = log.changes.map(([step, first, count]) => ({ at: at += step * 1e3, first, count }));

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"statefulsim/sim/engine"
+	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/trace"
 )
 
@@ -55,6 +56,9 @@ type (
 
 func (peersRequest) Routine()  {}
 func (peersResponse) Routine() {}
+
+func (startJoin) Cast(_, _ string) member.Cast { return member.Asks }
+func (vote) Cast(_, _ string) member.Cast      { return member.Grants }
 
 func (s *Server) loseMaster(why string) {
 	if s.reign != nil {

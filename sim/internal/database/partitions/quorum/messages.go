@@ -1,6 +1,10 @@
 package quorum
 
-import "fmt"
+import (
+	"fmt"
+
+	"statefulsim/sim/internal/database/member"
+)
 
 // Kind is the type of a message.
 type Kind int
@@ -36,6 +40,14 @@ type Message[T any] struct {
 // Heartbeat reports whether the message is of a sort that is repeated while nothing changes.
 func (m Message[T]) Heartbeat() bool {
 	return m.Kind == Append && len(m.Entries) == 0 || m.idle || m.Kind == AskPreVote || m.Kind == PreVote
+}
+
+// Cast implements member.Voting.
+func (m Message[T]) Cast(_, _ string) member.Cast {
+	if m.Kind == Vote {
+		return member.Answer(!m.refused)
+	}
+	return member.Asks.If(m.Kind == AskVote)
 }
 
 func (m Message[T]) String() string {

@@ -1,6 +1,9 @@
 package slots
 
-import "statefulsim/sim/internal/database/single"
+import (
+	"statefulsim/sim/internal/database/member"
+	"statefulsim/sim/internal/database/single"
+)
 
 // stamp orders what a node sends, as its connections would.
 type stamp struct{ birth, count int }
@@ -68,6 +71,9 @@ type (
 	pauseRequest struct{ *header }
 	paused       struct{ *header }
 )
+
+func (voteRequest) Cast(_, _ string) member.Cast { return member.Asks }
+func (vote) Cast(_, _ string) member.Cast        { return member.Grants } // who refuses stays silent
 
 // connection is one connection of a replica to its primary.
 type connection struct {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/trace"
 )
 
@@ -14,6 +15,11 @@ type packet struct {
 }
 
 func (packet) Routine() {}
+
+func (p packet) Cast(from, to string) member.Cast {
+	m, is := p.body.(raft)
+	return m.Cast(from, to).If(is)
+}
 
 type (
 	// hello is the heartbeat. It also asks to join.
