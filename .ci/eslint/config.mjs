@@ -10,7 +10,7 @@ const allIn = (dir) => fs.readdirSync(dir).filter((name) => name.endsWith(".js")
 const vendored = ["sim/web/parts/codemirror.js", "sim/web/loader/brotli/*.js"];
 const picture = within("sim/report/html/parts", "tools", "grid", "picture", "clusters", "ledger", "walls", "flow");
 const report = allIn("sim/report/html/parts");
-const loader = ["sim/web/parts/simulator.js", ...within("sim/web/loader", "download", "whole", "offline", "notices")];
+const loader = ["sim/web/parts/simulator.js", ...within("sim/web/loader", "decoder", "download", "whole", "offline", "notices")];
 const page = allIn("sim/web/parts").filter((file) => !vendored.includes(file) && !loader.includes(file));
 const course = (...names) => [...picture, ...within("sim/workshop/site/parts", "common", ...names)];
 
@@ -21,10 +21,10 @@ const scopes = [
   { files: report },
   { files: [...report, ...within("sim/report/html/testdata", "record")] },
   { files: [...report, ...page], given: ["codemirror", "editor", "firstRun", "library", "sim", "simulator"] },
+  { files: within("sim/web/loader", "decoder", "unpacker"), host: globals.worker, given: ["brotli"] },
   { files: loader, given: ["build"] },
   { files: within("sim/web/loader", "worker"), host: globals.worker, given: ["Go", "fs", "simCall"] },
-  { files: within("sim/web/loader", "unpacker"), host: globals.worker, given: ["brotli"] },
-  { files: within("sim/web/loader", "sw"), host: globals.serviceworker, given: ["site"] },
+  { files: within("sim/web/loader", "decoder", "sw"), host: globals.serviceworker, given: ["site"] },
   { files: within("sim/web/internal/manual", "reference") },
   { files: course("index") },
   { files: course("theatre", "lesson", "present", "verdict", "solve"), given: ["editor", "simulator"] },

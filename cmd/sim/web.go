@@ -130,6 +130,7 @@ func (p *publishing) site(ctx context.Context) (*web.Site, error) {
 	if err != nil {
 		return nil, err
 	}
+	site.Level = p.search().Level
 	if err := addCourse(ctx, site); err != nil {
 		return nil, err
 	}

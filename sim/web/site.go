@@ -20,6 +20,8 @@ const Index = "index.html"
 
 // Site is the files of the folder.
 type Site struct {
+	Level int // of Brotli, for the files that work offline; wasm.Quick by default
+
 	simulator *wasm.Simulator
 	address   Address
 	files     map[string][]byte // those that the service worker stores

@@ -93,14 +93,6 @@ function dataOf(file, name) {
   });
 }
 
-function knowsBrotli() {
-  try {
-    return Boolean(new DecompressionStream("brotli"));
-  } catch {
-    return false;
-  }
-}
-
 // unpacked returns the stream of WebAssembly that a worker makes of the pieces.
 function unpacked(pieces, failed) {
   let worker, ended = false;

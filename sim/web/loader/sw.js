@@ -1,5 +1,5 @@
 // The service worker. It answers from the files of one version, so that the site works offline and never mixes versions. Package web puts "site"
-// before this script: {version, pack, files, simulator, suffixes}. The pack has the files one after the other, compressed with gzip, and each
+// before this script: {version, pack, files, simulator, suffixes}. The pack has the files one after the other, compressed with Brotli, and each
 // entry of files is [name, size]. The name of the simulator with each suffix is a program.
 
 const root = new URL(".", location);
@@ -17,7 +17,9 @@ async function fetched(file) {
 }
 
 async function keepPages() {
-  const pack = await new Response((await fetched(site.pack)).body.pipeThrough(new DecompressionStream("gzip"))).blob();
+  if (!knowsBrotli()) importScripts("brotli.js");
+  const unpack = knowsBrotli() ? new DecompressionStream("brotli") : await decoderOf(self.simulatorDecoder.wasm);
+  const pack = await new Response((await fetched(site.pack)).body.pipeThrough(unpack)).blob();
   const cache = await caches.open(pages), headers = guards(await fetched("index.html"));
   let at = 0;
   await Promise.all(site.files.map(([name, size]) => {

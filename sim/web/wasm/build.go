@@ -75,13 +75,13 @@ func (t toolchain) foresee(ctx context.Context, clone string) Stamp {
 var inlined = []string{"std", "github.com/hashicorp/raft", module + "/raftnode", module + "/network", module + "/sim", module + "/sim/engine", module + "/sim/internal/core",
 	module + "/sim/trace", module + "/sim/invariants", module + "/sim/internal/database/raftdb"}
 
-// Flags returns the flags of "go build" for the "slim" or the "whole" program. They differ only in a tag, to share Go's cache.
+// Flags returns the flags of "go build" for the "slim" or the "whole" program. The compiler sees no difference but a tag, so they share Go's cache.
 func Flags(which string) []string {
-	tags := "-tags=hashicorpmetrics"
+	tags, strip := "-tags=hashicorpmetrics", "-ldflags=-s -w"
 	if which == "slim" {
-		tags += ",slim"
+		tags, strip = tags+",slim", "-ldflags=-w" // hollowed needs the names of functions, and drops them
 	}
-	flags := []string{"-trimpath", tags, "-ldflags=-s -w", "-gcflags=all=-l"}
+	flags := []string{"-trimpath", tags, strip, "-gcflags=all=-l"}
 	for _, pattern := range inlined {
 		flags = append(flags, "-gcflags="+pattern+"=")
 	}
