@@ -54,7 +54,7 @@ func (t *teller) workloadOf(name string) string {
 	}
 	owner := metav1.GetControllerOfNoCopy(pod)
 	if owner.Kind == store.StatefulSet.String() {
-		return setOf(name)
+		return trace.Name(namespace, owner.Name)
 	}
 	replicas, is := store.Get[*appsv1.ReplicaSet](view, namespace, owner.Name)
 	if is && replicas.UID == owner.UID && metav1.GetControllerOfNoCopy(replicas) != nil {

@@ -6,6 +6,25 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
+// Only the pods of a StatefulSet have its name in theirs.
+func TestHeadlineNamesWhatStuckPodsBelongTo(t *testing.T) {
+	const spec = "spec: {nodeSelector: {no: where}, containers: [{name: c, image: i}]}"
+	const two = ", metadata: {name: web}, spec: {replicas: 2, selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, " + spec + "}"
+	const set, deployment = "{apiVersion: apps/v1, kind: StatefulSet" + two + ", podManagementPolicy: Parallel}}", "{apiVersion: apps/v1, kind: Deployment" + two + "}}"
+	const bare = "{apiVersion: v1, kind: Pod, metadata: {name: left}, " + spec + "}, {apiVersion: v1, kind: Pod, metadata: {name: right}, " + spec + "}"
+	for scenario, says := range map[string]string{
+		"manifests: [" + set + "]":        "2 pods of web are",
+		"manifests: [" + deployment + "]": "2 pods of the Deployment web are",
+		"manifests: [" + bare + "]":       "left is still stuck Pending",
+		"manifests: [" + set + "]\nsteps: [{at: 1m, kubectl: delete sts web --cascade=orphan}]":               "web-0 is still stuck Pending",
+		"manifests: [" + deployment + "]\nsteps: [{at: 1m, kubectl: delete deployment web --cascade=orphan}]": "2 pods of the ReplicaSet web-",
+		"clusters: {east: {manifests: [" + deployment + "]}, west: {}}":                                       "In east, 2 pods of the Deployment web are",
+	} {
+		n, _ := narrate(t, parse(t, "for: 3m\n"+scenario))
+		assert.Contains(t, n.Outcome.Headline, says)
+	}
+}
+
 func TestOrphansThatStayReadyAreNoDowntime(t *testing.T) {
 	const web = "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: web}, spec: {replicas: 2, selector: {matchLabels: {a: b}}, " +
 		"template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: i}]}}}}"
