@@ -9,13 +9,19 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/sim"
+	"statefulsim/sim/narration"
 	"statefulsim/sim/requests"
+	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
 // services measures how the Services that have clients fared from the beginning of the drill on: each as its worst client has it.
 func (b *Suite) services(r *run, rec *sim.Recording) []Service {
 	all, seen := []Service{}, map[*corev1.Service]int{}
+	if len(b.base.clients) == 0 {
+		return all
+	}
+	told := narration.Of(story.Of(rec)).Outages
 	for _, c := range b.base.clients {
 		i, is := seen[c.service]
 		if !is {
@@ -23,7 +29,7 @@ func (b *Suite) services(r *run, rec *sim.Recording) []Service {
 			all = append(all, Service{Name: trace.Name(c.service.Namespace, c.service.Name), NoEndpoints: tenths(withoutEndpoints(r.at, rec, c.service))})
 		}
 		which := slices.IndexFunc(rec.Clients, func(client sim.ClientResult) bool { return client.Name == c.name })
-		seconds, down := outage(r.at, rec, which)
+		seconds, down := outage(r.at, rec, which, told[which].Unbroken(r.at))
 		all[i].Lost += rec.Clients[which].Lost
 		all[i].Old += rec.Clients[which].Old
 		share := 0
@@ -41,11 +47,12 @@ func (b *Suite) services(r *run, rec *sim.Recording) []Service {
 	return all
 }
 
-// outage is the longest time without a success of a client that counts in a card, and whether it goes on at the end.
-func outage(from time.Duration, rec *sim.Recording, client int) (seconds float64, open bool) {
-	longest, last := requests.LongestOutage(rec, client, from, rec.Virtual)
-	if open = last > unserved; open {
-		longest = max(longest, last+deadline(rec)-rec.Virtual)
+// outage returns how much of a client's longest outage in the story counts in a card, and whether the client is down at the end.
+func outage(from time.Duration, rec *sim.Recording, client int, longest time.Duration) (seconds float64, open bool) {
+	since, _ := requests.Unserved(rec, client, rec.Virtual)
+	since = max(since, from)
+	if open = rec.Virtual-since > unserved; open {
+		longest = max(longest, deadline(rec)-since)
 	}
 	if longest <= unnoticed || from == 0 && !open {
 		return 0, open // a start is no outage

@@ -11,7 +11,8 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/requests"
+	"statefulsim/sim/narration"
+	"statefulsim/sim/story"
 )
 
 // Region is what the loss of their region costs some manifests today, and what it would cost with a second cluster.
@@ -152,9 +153,8 @@ func (b *Suite) tryPlan(ctx context.Context, base *baseScenario, r *run, change 
 	if p.Recovers = rec.RecoveredAt > lost && failed < 0; len(rec.Clients) == 0 && p.Recovers {
 		p.Down = (rec.RecoveredAt - lost).Seconds()
 	}
-	for i := range rec.Clients {
-		over, open := requests.LongestOutage(rec, i, lost, rec.Virtual)
-		p.Down = max(p.Down, over.Seconds(), open.Seconds())
+	for _, outages := range narration.Of(story.Of(rec)).Outages {
+		p.Down = max(p.Down, outages.Unbroken(lost).Seconds())
 	}
 	for _, w := range rec.Lost {
 		p.Lost, p.LostSpan = p.Lost+1, max(p.LostSpan, (lost-w.At).Seconds())

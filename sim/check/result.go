@@ -69,7 +69,7 @@ type Result struct {
 // Service is how one Service fared.
 type Service struct {
 	Name        string  `json:"name"`
-	Outage      float64 `json:"outageSeconds"`          // the longest time for which its client had no success; 0 if it noticed nothing
+	Outage      float64 `json:"outageSeconds"`          // the longest outage of its client, as the story of the run tells it; 0 if it noticed nothing
 	Down        bool    `json:"down"`                   // and that goes on when the run ends
 	Share       int     `json:"sharePercent,omitempty"` // of the parts of the data that this outage hit; 0 if it hit all
 	NoEndpoints float64 `json:"noEndpointsSeconds"`

@@ -20,12 +20,15 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/heavy"
 	"statefulsim/sim/internal/format/junit"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/narration"
+	"statefulsim/sim/story"
 )
 
 var update = flag.Bool("update", false, "write the golden files and the tables of the documentation anew")
@@ -280,30 +283,43 @@ func TestUnknownSets(t *testing.T) {
 	require.Contains(t, told[0], "one, two")
 }
 
-// What a client notices is told from its acknowledged operations alone.
+// Whether a client is down at the end is told from its acknowledged operations alone.
 func TestOutage(t *testing.T) {
-	rec := &sim.Recording{Virtual: 100 * time.Second, Clients: []sim.ClientResult{{Name: "r"}, {Name: "s"}}}
+	rec := &sim.Recording{Virtual: 100 * time.Second, Scenario: &scenarios.Scenario{Clients: make([]scenarios.Client, 2)}}
 	for _, at := range []int{9, 10, 11, 15, 99} {
 		rec.Requests = append(rec.Requests, sim.Request{Client: 0, Until: time.Duration(at) * time.Second, Outcome: invariants.Acknowledged},
 			sim.Request{Client: 1, Until: time.Duration(at) * time.Second, Outcome: invariants.Failed})
 	}
 	for _, c := range []struct {
-		client  int
-		from    time.Duration
-		seconds float64
-		open    bool
+		client     int
+		from, told time.Duration
+		seconds    float64
+		open       bool
 	}{
-		{0, 10 * time.Second, 84, false},
-		{0, 30 * time.Second, 69, false},
-		{0, 98 * time.Second, 0, false},
-		{1, 40 * time.Second, 60, true},
-		{1, 0, 100, true},
-		{0, 0, 0, false},
+		{0, 10 * time.Second, 84 * time.Second, 84, false},
+		{0, 98 * time.Second, time.Second, 0, false},
+		{1, 40 * time.Second, 0, 60, true},
+		{1, 0, 0, 100, true},
+		{0, 0, 84 * time.Second, 0, false},
 	} {
-		seconds, open := outage(c.from, rec, c.client)
+		seconds, open := outage(c.from, rec, c.client, c.told)
 		require.Equal(t, c.seconds, seconds, c)
 		require.Equal(t, c.open, open, c)
 	}
+}
+
+// Whoever watches a drill reads the card's outage in its story. That of an update begins between two requests.
+func TestOutageIsTheStorys(t *testing.T) {
+	b, err := New(t.Context(), os.DirFS("../../scenarios/manifests"), "", []string{"patroni.yaml"}, usual(Options{Drills: []string{"update"}}))
+	require.NoError(t, err)
+	rec, err := b.play(t.Context(), &b.runs[0])
+	require.NoError(t, err)
+	result := b.measure(&b.runs[0], rec)
+	seconds, _ := result.down()
+	require.Positive(t, seconds)
+	require.True(t, slices.ContainsFunc(narration.Of(story.Of(rec)).Periods, func(p narration.Period) bool {
+		return p.Tone == narration.Bad && tenths(p.Until-p.From) == seconds
+	}), seconds)
 }
 
 // Each drill says what it does and why, under a name of its own, and rules name drills that there are.

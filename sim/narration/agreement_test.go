@@ -27,7 +27,7 @@ type views struct {
 	found []string
 }
 
-// contradictions holds the headline, the figures, the moments, the tables and the scenes of a run against each other.
+// contradictions holds the headline, the figures, the moments, the tables, the scenes and the film of a run against each other.
 func contradictions(w *story.World, n *narration.Narration) []string {
 	v := &views{Narration: n, world: w, rec: w.Rec}
 	v.checkLengths()
@@ -35,6 +35,7 @@ func contradictions(w *story.World, n *narration.Narration) []string {
 	v.checkTones()
 	v.checkRequests()
 	v.checkScenes()
+	v.checkFilm()
 	v.checkUndoing("story", n.Moments)
 	v.checkFolding()
 	v.checkNames()

@@ -101,20 +101,18 @@ func (t *teller) worstOutages() (worst []outage) {
 	return worst
 }
 
-// longestOutage returns the length of the longest of the worst outages. A time of slow answers is none.
-func (t *teller) longestOutage() (longest time.Duration) {
-	for _, o := range t.worstOutages() {
-		if o.kind != slow {
-			longest = max(longest, o.until-o.from)
-		}
-	}
-	return longest
+// longestOutage returns the length of the longest of the worst outages.
+func (t *teller) longestOutage() time.Duration {
+	return Outages(t.worstOutages()).Longest(t.Rec.Virtual)
 }
 
-// longestOf returns the longest outage of each client, as the story tells it.
-func longestOf(tellers ...*teller) []time.Duration {
+// Outages are the times in which a client was not served as usual. Every view takes their lengths from here.
+type Outages []outage
+
+// outagesOf returns the outages of each client.
+func outagesOf(tellers ...*teller) []Outages {
 	clients := tellers[0].Rec.Scenario.Clients
-	longest := make([]time.Duration, len(clients))
+	all := make([]Outages, len(clients))
 	for _, t := range tellers {
 		for i := range clients {
 			if !t.has(i) || len(t.outages) == 0 {
@@ -123,13 +121,51 @@ func longestOf(tellers ...*teller) []time.Duration {
 			who := t.audienceOf(i)
 			for _, o := range t.outages {
 				shared := o.client == "" && clients[i].From < o.until && o.from < t.lastRequest(i)
-				if o.audience == who && o.kind != slow && (shared || o.client == clients[i].Name) {
-					longest[i] = max(longest[i], o.until-o.from)
+				if o.audience == who && (shared || o.client == clients[i].Name) {
+					all[i] = append(all[i], o)
 				}
 			}
 		}
 	}
+	return all
+}
+
+// Longest returns the length of the longest outage until an instant. A time of slow answers is none.
+func (all Outages) Longest(until time.Duration) (longest time.Duration) {
+	for _, o := range all {
+		if o.kind != slow {
+			longest = max(longest, min(o.until, until)-o.from)
+		}
+	}
 	return longest
+}
+
+// Unbroken returns the length of the longest outage after an instant in which no request succeeded at all.
+func (all Outages) Unbroken(from time.Duration) (longest time.Duration) {
+	for _, o := range all {
+		if longest = max(longest, o.gaps.Unbroken(from)); !partial(o) {
+			longest = max(longest, o.until-max(o.from, from))
+		}
+	}
+	return longest
+}
+
+// Failing returns the periods in which requests got errors or no answer, in order and without overlaps.
+func (all Outages) Failing() (periods []Period) {
+	var each []outage
+	for _, o := range all {
+		switch {
+		case o.kind == slow:
+		case o.gaps != nil:
+			each = append(each, o.gaps...)
+		default:
+			each = append(each, o)
+		}
+	}
+	for _, o := range merged(each) {
+		periods = append(periods, Period{o.from, o.until, Bad})
+	}
+	return periods
 }
 
 // total adds up the lengths of outages.
@@ -269,13 +305,18 @@ func (t *teller) leaderless(set string) (all []lack) {
 
 // downtimes returns all periods in which a set was down, in order and without overlaps: the outages of its clients, and what it lacked while no
 // client watched.
-func (t *teller) downtimes(set string, outages []outage) (all []outage) {
+func (t *teller) downtimes(set string, outages []outage) []outage {
 	each := slices.DeleteFunc(slices.Clone(outages), func(o outage) bool { return o.set != set || partial(o) })
 	for _, l := range t.lacks() {
 		if l.name == set && t.watched(l.from, l.until) < 0 {
 			each = append(each, outage{from: l.from, until: l.until, open: l.open})
 		}
 	}
+	return merged(each)
+}
+
+// merged sorts outages, and joins those that overlap.
+func merged(each []outage) (all []outage) {
 	slices.SortFunc(each, func(a, b outage) int { return cmp.Compare(a.from, b.from) })
 	for _, o := range each {
 		if n := len(all) - 1; n >= 0 && o.from <= all[n].until {

@@ -41,9 +41,10 @@ func ofClusters(s *story.Story) *Narration {
 		t := newTeller(own, stay)
 		c.clusters, c.roaming = append(c.clusters, t), append(c.roaming, t.ofRoamers(roam))
 	}
+	c.whole.byClient = outagesOf(slices.Concat(c.clusters, c.roaming)...)
 	facts, figures, main := c.findings()
 	n := &Narration{Moments: c.moments(), Outcome: c.whole.outcomeOf(facts, figures), Periods: c.periods(main),
-		LongestOutage: main.longestOutage(), LongestOf: longestOf(slices.Concat(c.clusters, c.roaming)...), end: rec.Virtual}
+		LongestOutage: main.longestOutage(), Outages: c.whole.byClient, end: rec.Virtual}
 	for _, t := range c.clusters {
 		n.Undecided = max(n.Undecided, t.undecided)
 	}

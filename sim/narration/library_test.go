@@ -35,7 +35,7 @@ func TestLibrary(t *testing.T) {
 			require.NoError(t, err)
 			var b strings.Builder
 			for _, s := range runs {
-				rec, err := alerts.Run(t.Context(), s, sim.Options{Seed: 1})
+				rec, err := alerts.Run(t.Context(), s, sim.Options{Seed: 1, Logs: true})
 				require.NoError(t, err)
 				told := story.Of(rec)
 				n := narration.Of(told)

@@ -52,7 +52,7 @@ type Narration struct {
 
 	// LongestOutage is the longest of the clients' outages, measured as the figure for downtime measures them; 0 if they had none.
 	LongestOutage time.Duration
-	LongestOf     []time.Duration // the same for each client of the scenario
+	Outages       []Outages // of each client of the scenario
 
 	// Undecided is when the latest wait began that lasts until the end, but is too short to count as stuck; 0 if there is none. A longer run decides it.
 	Undecided time.Duration
@@ -66,8 +66,9 @@ func Of(s *story.Story) *Narration {
 		return ofClusters(s).withLimits(s.Rec).withAlerts(s.Rec.All.Alerts).folded()
 	}
 	t := newTeller(s, nil)
+	t.byClient = outagesOf(t)
 	n := &Narration{Moments: t.moments(), Outcome: t.outcome(), Periods: t.periods(), LongestOutage: t.longestOutage(),
-		LongestOf: longestOf(t), Undecided: t.undecided, end: s.Rec.Virtual}
+		Outages: t.byClient, Undecided: t.undecided, end: s.Rec.Virtual}
 	return n.withLimits(s.Rec).withAlerts(s.Rec.Alerts).folded()
 }
 

@@ -23,6 +23,7 @@ type outage struct {
 	share       float64       // of the keys that these hold; 0: all
 	failed      int           // requests
 	takes       time.Duration // if it is slow: the median
+	gaps        Outages       // those that it joins, if it is patchy or slow
 }
 
 // audience is the clients that write to a set, or those that read from it.
@@ -198,7 +199,7 @@ func patches(gaps []outage) (all []outage) {
 			failing += gaps[n].until - gaps[n].from
 			n++
 		}
-		switch {
+		switch joined.gaps = gaps[:n]; {
 		case n < least:
 			all = append(all, gaps[:n]...)
 		case joined.failed == 0:

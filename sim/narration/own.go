@@ -23,7 +23,7 @@ func (t *teller) withOwn(all []Moment) []Moment {
 			continue
 		}
 		says := p.Says.In(lang.Languages[0])
-		own := Moment{At: noted.At, Own: true, Tone: Plain, Text: words.Printable(strings.Join(strings.Fields(Fill(t.Rec, says, p.Note)), " ")), gist: says}
+		own := Moment{At: noted.At, Own: true, Tone: Plain, Text: words.Printable(strings.Join(strings.Fields(Fill(t.Rec, t.byClient, says, p.Note)), " ")), gist: says}
 		// Not our prose: the scenario's author wrote it, and any of its words may be a name.
 		own.About = strings.FieldsFunc(strings.TrimSuffix(own.Text, "."), func(r rune) bool { return strings.ContainsRune(" ,:;", r) })
 		if i := slices.IndexFunc(all, func(m Moment) bool {
@@ -73,9 +73,15 @@ func (t *teller) changedAt() time.Duration {
 	return first
 }
 
-// Fill replaces the expressions in an author's text by their values at a note of the run.
-func Fill(rec *record.Recording, text string, note int) string {
+// Fill replaces the expressions in an author's text by their values at a note of the run. A client's longest outage is the story's: a condition is
+// decided while the world runs, and can only count from the last success.
+func Fill(rec *record.Recording, outages []Outages, text string, note int) string {
 	return lang.InBraces.ReplaceAllStringFunc(text, func(found string) string {
+		for i, c := range rec.Scenario.Clients {
+			if found == "{client."+c.Name+".maxOutageSeconds}" && rec.Notes[note].Shown != nil {
+				return Value(outages[i].Longest(rec.Notes[note].At).Seconds())
+			}
+		}
 		for i, v := range rec.Scenario.Notes[note].Shows {
 			if shown := rec.Notes[note].Shown; v.Text == strings.Trim(found, "{}") && i < len(shown) {
 				return Value(shown[i])

@@ -25,6 +25,7 @@ type teller struct {
 	commands  []command       // what people did, including what only prepares
 	staging   []time.Duration // when steps put a primary in place before the story begins
 	outages   []outage
+	byClient  []Outages // those of the whole run, in the teller of its moments
 	sets      []*set
 	waited    map[int]bool    // the clients that asked before the database had started
 	erased    map[string]bool // the claims whose volumes have lost their data

@@ -8,6 +8,7 @@ import (
 	"statefulsim/sim/jsonout"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/record"
+	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
@@ -155,7 +156,7 @@ func notReady(rec *record.Recording) []string {
 func served(n *narration.Narration, d *Document) []Served {
 	all := each(d.Clients, func(c Client) Served { return Served{Client: c} })
 	for i := range all {
-		all[i].LongestOutageSeconds = n.LongestOf[i].Seconds()
+		all[i].LongestOutageSeconds = n.Outages[i].Longest(story.Never).Seconds()
 	}
 	return all
 }

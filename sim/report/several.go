@@ -16,6 +16,7 @@ import (
 // Row is one of several runs in a table of them.
 type Row struct {
 	Name, Variant, Title string
+	Lineup               string // what runs
 	Outcome              narration.Outcome
 	Context
 
@@ -37,7 +38,7 @@ func RowOf(rec *record.Recording) Row { return RowTold(rec, narrated(rec)) }
 // RowTold is RowOf for a run whose narration is at hand.
 func RowTold(rec *record.Recording, n *narration.Narration) Row {
 	s := rec.Scenario
-	row := Row{Name: s.Name, Variant: s.Variant, Title: s.Title, Outcome: n.Outcome, Failovers: len(rec.Failovers)}
+	row := Row{Name: s.Name, Variant: s.Variant, Title: s.Title, Lineup: s.Lineup().String(), Outcome: n.Outcome, Failovers: len(rec.Failovers)}
 	for i := range rec.Failovers {
 		switch f := &rec.Failovers[i]; {
 		case f.Recovered:
@@ -47,9 +48,9 @@ func RowTold(rec *record.Recording, n *narration.Narration) Row {
 		}
 	}
 	row.LostWrites = requests.Lost(rec)
-	for i, longest := range n.LongestOf {
+	for i, outages := range n.Outages {
 		if s.Clients[i].Writes {
-			row.Outage, row.Writes = max(row.Outage, longest), true
+			row.Outage, row.Writes = max(row.Outage, outages.Longest(rec.Virtual)), true
 		}
 	}
 	if row.Writes {

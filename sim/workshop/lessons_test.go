@@ -10,9 +10,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lessons"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/heavy"
+	"statefulsim/sim/narration"
+	"statefulsim/sim/story"
 	"statefulsim/sim/workshop"
 )
 
@@ -25,6 +28,18 @@ func TestMain(m *testing.M) {
 		fmt.Fprintln(os.Stderr, err)
 	}
 	os.Exit(m.Run())
+}
+
+// Counted from the last success, the first outage is a second longer, and the second is hidden by the keys that still work.
+func TestOutageIsTheStorys(t *testing.T) {
+	for name, outage := range map[string]string{"disk-of-a-dead-node": "7 min 19 s", "yellow-turns-red": "32 s"} {
+		lesson, err := lessons.Load(name)
+		require.NoError(t, err)
+		s, err := workshop.Show(t.Context(), lesson, 1)
+		require.NoError(t, err)
+		assert.Contains(t, narration.Of(story.Of(s.Rec)).Outcome.Headline, " for "+outage)
+		assert.Equal(t, outage, words.Span(s.Damage().Outage))
+	}
 }
 
 // TestLessons plays every lesson of the course as a class would. "sim validate --play" does the same for the lessons of others.

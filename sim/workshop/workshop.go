@@ -12,6 +12,7 @@ import (
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/requests"
+	"statefulsim/sim/story"
 )
 
 // Chapter is a part of a course that is written as pages.
@@ -38,6 +39,8 @@ func (l *Lesson) ClassMinutes() int {
 type Showing struct {
 	Rec    *sim.Recording
 	Lesson *lang.Lesson
+
+	outages []narration.Outages // by client
 }
 
 // Show runs the world of a lesson.
@@ -46,7 +49,7 @@ func Show(ctx context.Context, lesson *scenarios.Scenario, seed uint64) (*Showin
 	if err != nil {
 		return nil, err
 	}
-	return &Showing{rec, lesson.Lesson}, nil
+	return &Showing{rec, lesson.Lesson, narration.Of(story.Of(rec)).Outages}, nil
 }
 
 // Right returns which answers came true. In a correct lesson that is exactly one, unless the question asks for a number.
@@ -89,7 +92,7 @@ const settles = 100 * time.Millisecond
 func (s *Showing) Stops(language string) (stops []Stop) {
 	for _, p := range s.Lesson.Pauses {
 		if noted := &s.Rec.Notes[p.Note]; noted.Holds {
-			stops = append(stops, Stop{min(noted.At+settles, s.Rec.Virtual), narration.Fill(s.Rec, p.Says.In(language), p.Note)})
+			stops = append(stops, Stop{min(noted.At+settles, s.Rec.Virtual), narration.Fill(s.Rec, s.outages, p.Says.In(language), p.Note)})
 		}
 	}
 	return stops
@@ -97,25 +100,20 @@ func (s *Showing) Stops(language string) (stops []Stop) {
 
 // Text returns a text of the lesson in a language, with the figures at the end of the run.
 func (s *Showing) Text(t lang.Text, language string) string {
-	return narration.Fill(s.Rec, t.In(language), s.Lesson.Last)
+	return narration.Fill(s.Rec, s.outages, t.In(language), s.Lesson.Last)
 }
 
 // Damage is what a run cost the clients.
 type Damage struct {
 	Lost   int           // acknowledged writes that are missing at the end
-	Outage time.Duration // the longest time in which a client that wrote or read had no success
+	Outage time.Duration // the longest that a client had, as the story tells it
 }
 
 // Damage returns what the run cost the clients.
 func (s *Showing) Damage() Damage {
 	d := Damage{Lost: requests.Lost(s.Rec)}
-	for i, c := range s.Rec.Scenario.Clients {
-		until := s.Rec.Virtual
-		if c.Until > 0 {
-			until = min(until, c.Until)
-		}
-		over, open := requests.LongestOutage(s.Rec, i, c.From, until)
-		d.Outage = max(d.Outage, over, open)
+	for _, outages := range s.outages {
+		d.Outage = max(d.Outage, outages.Longest(s.Rec.Virtual))
 	}
 	return d
 }

@@ -117,7 +117,7 @@ var inLanguages = [phrases][2]string{
 	nothingRight:    {"none of the answers", "没有一个答案符合"},
 	cost:            {"What it cost", "代价"},
 	lostWrites:      {"Writes that were confirmed and then lost: %d", "已确认却丢失的写入：%d"},
-	longestOutage:   {"The longest time without a successful request: %s", "最长的连续无成功请求时间：%s"},
+	longestOutage:   {"The longest outage for a client: %s", "客户端最长中断时间：%s"},
 	theRule:         {"The rule", "规律"},
 	yourTask:        {"Your task", "你的任务"},
 	yourFile:        {"Your file: %s", "你的文件：%s"},

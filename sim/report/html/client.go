@@ -5,6 +5,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/narration"
 	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 )
@@ -34,6 +35,28 @@ func clientsOf(rec *record.Recording) []client {
 		all = append(all, one)
 	}
 	return all
+}
+
+// MarkFailing lets clients fail in the picture for as long as they do in the story.
+func (f *Film) MarkFailing(rec *record.Recording, outages []narration.Outages) {
+	for i := range f.Clients {
+		c, periods := &rec.Scenario.Clients[i], [][2]micros{}
+		for _, p := range outages[i].Failing() {
+			if p.Until >= rec.Virtual { // the last picture shows it too
+				p.Until = rec.Virtual + time.Microsecond
+			}
+			if c.Until > 0 && c.Until < rec.Virtual {
+				p.Until = min(p.Until, c.Until)
+			}
+			if p.From = max(p.From, c.From); p.From < p.Until {
+				periods = append(periods, [2]micros{us(p.From), us(p.Until)})
+			}
+		}
+		f.Clients[i].Failing = periods
+	}
+	for _, c := range f.Clusters {
+		c.Film.MarkFailing(rec, outages)
+	}
 }
 
 // failing returns the periods in which a client got errors or no answer: from the request that failed until the next success. Periods with less

@@ -7,7 +7,6 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/narration"
-	"statefulsim/sim/record"
 	"statefulsim/sim/report"
 	"statefulsim/sim/story"
 )
@@ -24,6 +23,7 @@ type run struct {
 
 	Name    string   `json:"name"`
 	Title   string   `json:"title"`
+	Lineup  string   `json:"lineup,omitempty"` // what runs
 	Length  micros   `json:"length"`
 	Start   micros   `json:"start"` // just before the first fault
 	Worst   micros   `json:"worst"` // the instant that one still picture should show
@@ -88,7 +88,7 @@ func runOf(s *story.Story, n *narration.Narration, c report.Context) *run {
 	w := s.World()
 	rec := w.Rec
 	r := &run{
-		scenario: rec.Scenario.Name, variant: rec.Scenario.Variant, Name: nameOf(rec.Scenario), Title: titleOf(rec.Scenario),
+		scenario: rec.Scenario.Name, variant: rec.Scenario.Variant, Name: nameOf(rec.Scenario), Title: titleOf(rec.Scenario), Lineup: rec.Scenario.Lineup().String(),
 		Length: us(max(rec.Virtual, time.Millisecond)), Start: us(opening(n)), Periods: []period{}, Outcome: outcomeOf(&n.Outcome), Moments: []moment{}, Pace: paceOf(n, rec.Virtual),
 		Lanes: lanesOf(w), Bands: bandsOf(rec), Clients: clientsOf(rec), Details: detailsOf(rec, c),
 	}
@@ -101,7 +101,7 @@ func runOf(s *story.Story, n *narration.Narration, c report.Context) *run {
 		r.Periods = append(r.Periods, period{us(p.From), us(p.Until), p.Tone})
 	}
 	r.Later, r.Film = laterOf(n), filmOf(w, instants)
-	r.excuseStart(rec)
+	r.Film.MarkFailing(rec, n.Outages)
 	r.Worst, r.Events = r.worst(), tell(rec, r.asked())
 	return r
 }
@@ -114,22 +114,6 @@ func opening(n *narration.Narration) time.Duration {
 		return n.Moments[first].At
 	}
 	return n.Start()
-}
-
-// excuseStart keeps the picture from marking a client as failing while it only waits for the database to start, which the story does not count.
-func (r *run) excuseStart(rec *record.Recording) {
-	for i := range r.Film.Clients {
-		c := &r.Film.Clients[i]
-		first := slices.IndexFunc(rec.Requests, func(q record.Request) bool { return q.Client == i })
-		if len(c.Failing) == 0 || c.Failing[0][0] > us(rec.Requests[first].From) {
-			continue
-		}
-		if !slices.ContainsFunc(r.Periods, func(p period) bool {
-			return p.Tone != narration.Good && p.From < c.Failing[0][1] && c.Failing[0][0] < p.Until
-		}) {
-			c.Failing = c.Failing[1:]
-		}
-	}
 }
 
 func outcomeOf(o *narration.Outcome) outcome {

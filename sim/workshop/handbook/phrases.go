@@ -55,7 +55,7 @@ var phrases = map[string]lang.Text{
 	"happens":    {"en": "What happens", "zh": "经过"},
 	"damage":     {"en": "Damage", "zh": "损失"},
 	"lost":       {"en": "Confirmed writes lost:", "zh": "已确认却丢失的写入："},
-	"outage":     {"en": "Longest time without an answer:", "zh": "最长无响应时间："},
+	"outage":     {"en": "Longest outage:", "zh": "最长中断时间："},
 	"rule":       {"en": "The rule", "zh": "规律"},
 	"discuss":    {"en": "To discuss", "zh": "讨论"},
 	"task":       {"en": "The task", "zh": "练习"},

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 
 	"statefulsim/sim"
+	"statefulsim/sim/narration"
 	"statefulsim/sim/report/html"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/story"
@@ -27,7 +28,9 @@ type film struct {
 const periods = 300
 
 func sceneOf(rec *sim.Recording) *scene {
-	s := &scene{Film: &film{Film: html.FilmOf(story.Of(rec))}, Length: rec.Virtual.Microseconds(), Clients: []string{}}
+	told := story.Of(rec)
+	s := &scene{Film: &film{Film: html.FilmOf(told)}, Length: rec.Virtual.Microseconds(), Clients: []string{}}
+	s.Film.MarkFailing(rec, narration.Of(told).Outages)
 	for _, c := range requests.InBuckets(rec, 0, rec.Virtual, periods) {
 		signs := make([]byte, len(c.Buckets))
 		for i := range c.Buckets {
