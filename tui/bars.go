@@ -18,6 +18,17 @@ func level(n, most int) string {
 	return eighths[max(1, min(8, (n*8+most/2)/most))]
 }
 
+// part scales n of most to a width. Only n = most fills the width, and anything above 0 is visible.
+func part(n, most uint64, width int) int {
+	if most == 0 || n == 0 {
+		return 0
+	}
+	if n >= most {
+		return width
+	}
+	return min(max(int(n*uint64(width)/most), 1), width-1)
+}
+
 func times(sign string, n int) string { return strings.Repeat(sign, max(n, 0)) }
 
 func count[T ~int | ~int32 | ~uint64](n T) string { return strconv.FormatInt(int64(n), 10) }

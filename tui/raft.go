@@ -27,7 +27,7 @@ func drawRaft(v *view, width, height int) drawing {
 		rows = append(append(rows, v.leads(g)), v.peers(g, width)...)
 		rows = append(append(rows, v.votes(g, width, max(2, height-len(rows)))...), nil)
 	}
-	if wide := width >= roomForLogs; wide && raft && v.ledgers != nil && len(rows) < height {
+	if wide := width >= roomForLogs; wide && raft && len(rows) < height {
 		rows = append(rows, v.logLegend(), nil)
 	}
 	for i := range v.scene.Sets {
@@ -100,7 +100,7 @@ func (v *view) peers(g *story.Group, width int) []row {
 			{say(styles.term(p.Term, g.Term), "term "+count(p.Term))},
 		}
 		if width >= roomForLogs {
-			line = append(line, v.log(p.Pod, min(40, max(6, width-besideLogs-names))))
+			line = append(line, v.raftLog(p, g, min(40, max(6, width-besideLogs-names))))
 		}
 		lines = append(lines, append(line, log))
 	}

@@ -8,8 +8,29 @@ import (
 // The signs of a write in a log.
 const confirmed, unconfirmed, notHere, lost = "■", "□", "·", "✗"
 
+// The signs for the entries of a Raft log: applied, committed but not yet applied, and not committed.
+const applied, committed, uncommitted = "█", "▓", "░"
+
 func (v *view) logLegend() row {
+	if len(v.ledgers) == 0 {
+		return row{say(v.theme.styles.faint, "logs: "+applied+" applied  "+committed+" committed  "+uncommitted+" not committed")}
+	}
 	return row{say(v.theme.styles.faint, "writes: "+confirmed+" confirmed  "+unconfirmed+" not confirmed  "+notHere+" not here  "+lost+" lost")}
+}
+
+// raftLog draws a peer's writes. A served cluster records none, and a run without clients has none: then the log is a bar, relative to the longest.
+func (v *view) raftLog(p *story.Peer, g *story.Group, width int) row {
+	if len(v.ledgers) > 0 {
+		return v.log(p.Pod, width)
+	}
+	look := v.theme.styles.term(p.Term, g.Term)
+	if !p.Runs {
+		look = v.theme.styles.faint
+	}
+	all := part(p.LastIndex, g.Last, width)
+	known := part(min(p.Commit, p.LastIndex), g.Last, width)
+	done := min(part(min(p.Applied, p.LastIndex), g.Last, width), known)
+	return row{say(look, times(applied, done)+times(committed, known-done)+times(uncommitted, all-known)), gap(width - all)}
 }
 
 // log draws the latest writes of a pod's database, and which of them the pod has. The writes of two leaders have two colours.
