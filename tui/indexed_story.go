@@ -20,6 +20,7 @@ type indexedStory struct {
 
 	world    *story.World
 	ledgers  []story.Ledger
+	lineup   string          // what runs
 	clusters []*indexedStory // the stories of all clusters of the run, among them this one
 
 	running bool // its world has not ended
@@ -31,11 +32,11 @@ type indexedStory struct {
 func indexStory(rec *record.Recording) *indexedStory {
 	first := story.Of(rec)
 	world, told := first.World(), narration.Of(first)
-	ledgers := story.Ledgers(rec)
+	ledgers, lineup := story.Ledgers(rec), world.Rec.Scenario.Lineup().String()
 	all := make([]*indexedStory, len(world.Stories))
 	for i, s := range world.Stories {
 		all[i] = indexCluster(s)
-		all[i].told, all[i].world, all[i].clusters, all[i].ledgers = told, world, all, ledgers
+		all[i].told, all[i].world, all[i].clusters, all[i].ledgers, all[i].lineup = told, world, all, ledgers, lineup
 	}
 	return all[0]
 }

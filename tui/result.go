@@ -11,6 +11,9 @@ func (m *model) showResult() {
 	m.read(&reader{title: "result", draw: func(m *model, width int) []row {
 		t, o := m.theme, &m.story.told.Outcome
 		rows := append(t.headline(o, width), t.figures(o, width)...)
+		if m.story.lineup != "" {
+			rows = append(rows, wrap(say(t.styles.faint, "  What runs: "), t.styles.plain, m.story.lineup, width)...)
+		}
 		rows = append(rows, t.told(o, width)...)
 		rows = append(append(rows, nil), m.checks(width)...)
 		rows = append(rows, nil)

@@ -35,6 +35,9 @@ func (m *model) titleLine() string {
 	right := append(m.verdict(room).fit(room), gap(1))
 	var extras []piece
 	if m.story != nil {
+		if m.story.lineup != "" {
+			extras = append(extras, say(styles.plain, "  "+m.story.lineup))
+		}
 		extras = append(extras, say(styles.faint, "  seed "+strconv.FormatUint(m.story.Rec.Seed, 10)))
 	}
 	for _, extra := range append(extras, say(styles.faint, "  "+m.session.Base.Title)) {

@@ -21,7 +21,7 @@ func (s *section) story(rec *record.Recording, n *narration.Narration) {
 	s.line("")
 	s.line(strings.Join(each(n.Outcome.Figures, func(f narration.Figure) string { return escaped(f.Label) + ": **" + escaped(f.Value) + "**" }), " · "))
 	s.line("")
-	s.line("Scenario ", escaped(titleOf(rec)+because(rec.Scenario.Title)))
+	s.line("Scenario ", escaped(subject(rec)))
 	moments, hidden := listed(withoutAlerts(n.Moments), false)
 	if len(moments) == 0 {
 		return

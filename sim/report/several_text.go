@@ -207,16 +207,20 @@ func figure(o *narration.Outcome, label string) piece {
 	return piece{}
 }
 
-// sentences writes the headline of each run, below its title if it has one of its own. story is the moments of the first; it may be empty.
+// sentences writes the headline of each run, below its title and what runs if these are its own. story is the moments of the first; it may be empty.
 func (p *page) sentences(rows []Row, story []byte) {
 	p.gap()
 	for i := range rows {
 		r := &rows[i]
 		name, sentence := bold(r.name(rows)+": "), toned(r.Outcome.Tone, r.Outcome.Headline)
-		if len(story) == 0 && (r.Title == "" || i > 0 && r.Title == rows[i-1].Title) {
+		title := r.Title
+		if i == 0 || r.Lineup != rows[i-1].Lineup {
+			title = strings.TrimSpace(title + aside(r.Lineup))
+		}
+		if len(story) == 0 && (title == "" || i > 0 && title == rows[i-1].Title) {
 			p.hang(name, sentence)
 		} else {
-			p.hang(name, faint(r.Title))
+			p.hang(name, faint(title))
 			p.out.Write(story)
 			p.put(plain("  → "), sentence)
 		}

@@ -38,8 +38,13 @@ func result(word string) piece {
 func (p *page) story(rec *record.Recording, n *narration.Narration, whole bool) {
 	p.put(headline(&n.Outcome))
 	p.figures(n.Outcome.Figures)
-	p.heading(titleOf(rec) + because(rec.Scenario.Title) + aside(rec.Scenario.Lineup().String()))
+	p.heading(subject(rec))
 	p.moments(n.Moments, rec.Virtual, whole)
+}
+
+// subject names a run, and what runs in it.
+func subject(rec *record.Recording) string {
+	return titleOf(rec) + because(rec.Scenario.Title) + aside(rec.Scenario.Lineup().String())
 }
 
 // figures writes the numbers of an outcome on one line, or one below the other if they do not fit.

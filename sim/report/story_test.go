@@ -36,6 +36,9 @@ func TestOneStoryInEveryForm(t *testing.T) {
 	short := string(text(t, rec, Options{Context: once}))
 	require.True(t, strings.HasPrefix(short, n.Outcome.Headline+"\n"), short)
 	require.LessOrEqual(t, strings.Count(short, "\n"), 30)
+	for _, form := range [][]byte{[]byte(short), drawn(t, asMarkdown, rec, once), several(t, Options{}, rec, rec)} {
+		require.Equal(t, 1, bytes.Count(form, []byte("(3 Raft peers)")), "%s", form)
+	}
 	var d Document
 	require.NoError(t, json.Unmarshal(drawn(t, JSON, rec, once), &d))
 	require.Equal(t, n.Outcome.Headline, d.Outcome.Headline)

@@ -100,7 +100,11 @@ func (p *Page) Write(w io.Writer) error {
 func (p *Page) plain() string {
 	var b strings.Builder
 	for _, r := range p.runs {
-		fmt.Fprintf(&b, `<section><p>%s: %s</p><h2 class="%s">%s</h2><ul>`, html.EscapeString(r.Name), html.EscapeString(r.Title), r.Outcome.Tone, html.EscapeString(r.Outcome.Headline))
+		subject := r.Name + ": " + r.Title
+		if r.Lineup != "" {
+			subject += " (" + r.Lineup + ")"
+		}
+		fmt.Fprintf(&b, `<section><p>%s</p><h2 class="%s">%s</h2><ul>`, html.EscapeString(subject), r.Outcome.Tone, html.EscapeString(r.Outcome.Headline))
 		for _, m := range r.Moments {
 			fmt.Fprintf(&b, "<li><time>%s</time> %s</li>", words.Clock(m.At.duration(), r.Length.duration()), html.EscapeString(m.Text))
 		}

@@ -155,6 +155,7 @@ func TestHeadlineNeedsNoScript(t *testing.T) {
 	require.Contains(t, page, `<meta name="description" content="`+r.Outcome.Headline+`">`)
 	require.Equal(t, len(r.Moments), strings.Count(p.plain(), "<li>"))
 	require.Contains(t, page, "<noscript>"+p.plain())
+	require.Contains(t, p.plain(), r.Title+" (3 Raft peers)")
 }
 
 func TestKnobs(t *testing.T) {

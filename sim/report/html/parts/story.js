@@ -5,7 +5,7 @@ const sign = (name) => svgNode("svg", { class: "sign", width: 16, height: 16, vi
 // unbroken keeps a number and its unit on one line.
 const unbroken = (text) => text.split(/(\d+(?:\.\d+)? (?:ms|s|min|h)\b(?: \d+ (?:s|min)\b)?)/).map((part, i) => i % 2 ? tag("span", "unbroken", part) : part);
 const figures = (list) => tag("dl", "figures", list.map((f) => tag("div", "", tag("dt", "", page.say(f.label)), tag("dd", "", tag("b", f.tone, unbroken(page.say(f.value))), f.note && tag("small", "", f.note)))));
-const subject = (run) => [tag("b", "", run.title), " ", run.name !== run.title ? tag("span", "run-name", run.name) : ""];
+const subject = (run) => [run.lineup ? make("span", { id: "what-runs" }, run.lineup) : "", tag("b", "", run.title), " ", run.name !== run.title ? tag("span", "run-name", run.name) : ""];
 const outcome = ({ tone, headline, word, aside, figures: three }, level) => [tag(level, `headline ${tone} ${headline.length > 90 ? "long" : ""}`,
   (word === "FAIL" || word === "STOPPED") && tag("span", "failed-run", word + " "), unbroken(headline), " ", aside && tag("small", "", aside)), figures(three)];
 
