@@ -88,6 +88,8 @@ func (c *cluster) truthRows() (rows []row) {
 // podTrouble returns kubectl's word for a pod's state, or nothing if the pod is Running and Ready.
 func podTrouble(p *story.Pod) story.Remark {
 	switch {
+	case p.Boots:
+		return story.Remark{Phrase: "not running: its machine is starting"}
 	case p.Off:
 		return story.Remark{Phrase: "not running: its machine is off"}
 	case p.Twice != nil:

@@ -102,7 +102,7 @@ func (v *view) remark(r story.Remark) string { return v.in(r.Phrase) + r.Names }
 // chinese has the words of the cluster and the clients in Chinese. A key that ends with a space is followed by names.
 var chinese = map[string]string{
 	"no power": "断电", "reboots": "重启中", "is off": "已关机", "is gone": "已消失", "no Node object": "没有 Node 对象", "cordoned": "不可调度", "taint ": "污点 ",
-	"not Ready": "未就绪", "for ": "已有 ", "old": "旧", "not running: its machine is off": "没在运行：机器已关", "runs twice: on ": "同时跑在 ",
+	"not Ready": "未就绪", "for ": "已有 ", "old": "旧", "not running: its machine is off": "没在运行：机器已关", "not running: its machine is starting": "没在运行：机器启动中", "runs twice: on ": "同时跑在 ",
 	"takes writes, as does ": "在接受写入，同时还有 ", "primary": "主库", "replica": "从库", "still runs, though deleted": "已删除，却还在运行",
 	"process dead": "进程已死", "process frozen": "进程卡死", "Kubernetes has not noticed": "Kubernetes 还没发现", "old label": "标签已过时", "takes no writes": "不接受写入",
 	"still running": "仍在运行", "Kubernetes cannot see it": "Kubernetes 看不到它", "no pod yet": "还没有 Pod",

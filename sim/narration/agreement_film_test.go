@@ -129,7 +129,7 @@ var looks = []struct {
 	holds func(drawn) bool
 }{
 	{regexp.MustCompile(`^(.+?)(?: \(with .*\))? loses? power\.`), "node", func(n drawn) bool { return n.Off }},
-	{regexp.MustCompile(`(?i)^power is restored(?: to (.+))?\.`), "node", func(n drawn) bool { return !slices.Contains(n.Notes, "no power") }},
+	{regexp.MustCompile(`(?i)^power is restored(?: to (.+))?\.`), "node", func(n drawn) bool { return !n.Off && !slices.Contains(n.Notes, "no power") }},
 	{regexp.MustCompile(`notices that (.+) ha(?:s|ve) gone silent`), "node", func(n drawn) bool { return n.State != story.Serving }},
 	{regexp.MustCompile(`hears from (.+) again`), "node", func(n drawn) bool { return !n.Off }},
 	{regexp.MustCompile(`^(\S+) is Ready(?: again)?[.,]`), "pod", func(p drawn) bool { return p.State != story.Unready && p.State != story.Failed }},

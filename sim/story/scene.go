@@ -64,6 +64,7 @@ type Pod struct {
 	Restarts        int32
 	Deleting        bool
 	Off             bool // its machine does not run, whatever its status still says
+	Boots           bool // … but that has power, and is starting
 	Volumes         []Volume
 	Services        []string // the Services that send traffic to it now, by name
 	Set             string   // the StatefulSet that controls it, or ""

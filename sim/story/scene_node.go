@@ -9,6 +9,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/sim/record"
+	"statefulsim/sim/trace"
 )
 
 // findNodes puts the scenario's machines into their zones, with the pods bound to them. It adds the other nodes: those with only a Node object, and
@@ -20,7 +21,7 @@ func (now *instant) findNodes(bound map[string][]Pod) {
 		n.Pods, n.Strays = bound[name], now.straysOn(name)
 		for i := range n.Pods {
 			if n.Down != "" && n.Pods[i].State != Waiting {
-				n.Pods[i].State, n.Pods[i].Off = Failed, true
+				n.Pods[i].State, n.Pods[i].Off, n.Pods[i].Boots = Failed, true, n.Boots()
 			}
 		}
 		delete(bound, name)
@@ -75,3 +76,6 @@ func (now *instant) down(node string) string {
 	}
 	return ""
 }
+
+// Boots reports whether the node's machine has power, and does not run yet.
+func (n *Node) Boots() bool { return n.Down == outages[trace.VerbReboot] }

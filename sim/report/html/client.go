@@ -59,35 +59,6 @@ func (f *Film) MarkFailing(rec *record.Recording, outages []narration.Outages) {
 	}
 }
 
-// failing returns the periods in which a client got errors or no answer: from the request that failed until the next success. Periods with less
-// than a thousandth of the run between them are joined, which limits their number.
-func failing(rec *record.Recording, client int) [][2]micros {
-	all, open, served := [][2]micros{}, false, time.Duration(0)
-	for i := range rec.Requests {
-		r := &rec.Requests[i]
-		if r.Client != client {
-			continue
-		}
-		ok, from, n := r.Outcome == invariants.Acknowledged, us(max(r.From, served)), len(all)
-		switch {
-		case ok && open:
-			all[n-1][1] = us(r.Until)
-		case ok:
-		case !open && (n == 0 || from-all[n-1][1] > us(rec.Virtual/1000)):
-			all = append(all, [2]micros{from, us(r.Until)})
-		default:
-			all[n-1][1] = us(r.Until)
-		}
-		if open = !ok; ok {
-			served = r.Until
-		}
-	}
-	if until := rec.Scenario.Clients[client].Until; open && (until == 0 || until >= rec.Virtual) {
-		all[len(all)-1][1] = us(rec.Virtual) + 1
-	}
-	return all
-}
-
 // requestsOf returns the requests of clients in the order in which they ended. For a long run it returns none, because there would be too many to
 // follow.
 func requestsOf(rec *record.Recording) [][4]int64 {

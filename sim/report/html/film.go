@@ -37,7 +37,7 @@ type (
 		Name    string      `json:"name"`
 		Service int         `json:"service"` // its index, or -1 if it does not exist
 		Writes  bool        `json:"writes"`
-		Failing [][2]micros `json:"failing"` // the periods in which its requests fail
+		Failing [][2]micros `json:"failing"` // the periods in which its requests fail: see MarkFailing
 	}
 	filmKey struct {
 		At   int64 `json:"at"`
@@ -70,7 +70,7 @@ type filmRow struct {
 	Volume string     `json:"volume,omitempty"` // the PersistentVolume of a claim
 	Sides  [][]string `json:"sides,omitempty"`  // of a network fault: the nodes, pods and clients from which it stops messages, and those to which
 
-	Off      bool `json:"off,omitempty"`      // the node's machine does not run
+	Off      bool `json:"off,omitempty"`      // the node's machine neither runs nor starts
 	OneWay   bool `json:"oneWay,omitempty"`   // the fault lets answers through
 	Copy     bool `json:"copy,omitempty"`     // the cluster follows another one
 	Done     bool `json:"done,omitempty"`     // the pod has completed
@@ -192,8 +192,8 @@ func (f *Film) cast(s *story.Story) {
 		}
 	}
 	f.Clients = []filmClient{}
-	for i, c := range s.Rec.Scenario.Clients {
-		f.Clients = append(f.Clients, filmClient{words.Printable(c.Name), slices.Index(f.Services, serviceOf(&c)), c.Writes, failing(s.Rec, i)})
+	for _, c := range s.Rec.Scenario.Clients {
+		f.Clients = append(f.Clients, filmClient{words.Printable(c.Name), slices.Index(f.Services, serviceOf(&c)), c.Writes, [][2]micros{}})
 	}
 	f.Votes = []filmVote{}
 	for _, b := range slices.SortedStableFunc(slices.Values(append(s.Ballots(), s.Rec.Ballots...)), func(a, b story.Ballot) int { return cmp.Compare(a.At, b.At) }) {

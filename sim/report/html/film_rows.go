@@ -25,7 +25,7 @@ func rowsOf(rec *record.Recording, scene *story.Scene) (rows []filmRow) {
 		if n.Cut {
 			notes = append(notes, "cut off")
 		}
-		add(filmRow{Is: "node", Name: n.Name, State: string(explain.NodeState(n)), Notes: notes, Off: n.Down != "", zone: n.Zone})
+		add(filmRow{Is: "node", Name: n.Name, State: string(explain.NodeState(n)), Notes: notes, Off: n.Down != "" && !n.Boots(), zone: n.Zone})
 		for i := range n.Strays {
 			add(filmRow{Is: "stray", Name: trace.Name(n.Strays[i].Namespace, n.Strays[i].Name), On: n.Name, State: string(story.Broken),
 				Notes: []string{"still running although deleted"}})
@@ -165,6 +165,8 @@ func (r *filmRow) podTrouble(p *story.Pod) string {
 	switch {
 	case p.Twice != nil:
 		return "runs twice"
+	case p.Boots:
+		return "its machine is starting"
 	case p.Off:
 		return "its machine is off"
 	case p.Rivals != nil:

@@ -20,7 +20,6 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
-	"statefulsim/sim/invariants"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/report"
 	"statefulsim/sim/story"
@@ -185,19 +184,6 @@ func TestLargePagesLeaveOutMessages(t *testing.T) {
 	require.Empty(t, d.Runs[2].Events.Rest)
 	require.Equal(t, r.Moments, d.Runs[2].Moments)
 	require.NotEmpty(t, r.Film.Requests, "the page itself is unchanged")
-}
-
-func TestFailingClients(t *testing.T) {
-	rec := small()
-	rec.Scenario.Clients = []scenarios.Client{{}, {Until: 5 * time.Second}}
-	for client := range 2 {
-		for i, outcome := range []invariants.Outcome{invariants.Acknowledged, invariants.Unknown, invariants.Unknown, invariants.Acknowledged, invariants.Unknown} {
-			at := time.Duration(i) * time.Second
-			rec.Requests = append(rec.Requests, sim.Request{Client: client, From: at, Until: at + time.Second/2, Outcome: outcome})
-		}
-	}
-	require.Equal(t, [][2]micros{{1e6, 3.5e6}, {4e6, 10e6 + 1}}, failing(rec, 0))
-	require.Equal(t, [][2]micros{{1e6, 3.5e6}, {4e6, 4.5e6}}, failing(rec, 1), "a client that has stopped does not fail")
 }
 
 // The picture of a large cluster keeps what is in trouble, and counts the rest.

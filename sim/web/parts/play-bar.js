@@ -60,8 +60,6 @@
     if (!play.shown) return;
     const { summary, needsFile } = app.result;
     byId("origin").replaceChildren(button("linked", () => app.view("edit"), app.result.spec.main), " · SHA-256 ", make("code", { title: summary.hash }, summary.hash.slice(0, 12)));
-    byId("what-runs")?.remove();
-    if (summary.runs) byId("subject").prepend(make("span", { id: "what-runs" }, summary.runs));
     command.textContent = app.result.command;
     proof.replaceChildren(app.say(needsFile ? "Press “Save as scenario” first. With that file, this command gives the same trace." : "This command gives the same trace."), " ",
       app.say("Seed {seed}", summary), ", SHA-256 ", make("code", { id: "hash" }, summary.hash));

@@ -28,6 +28,8 @@ func (s *stage) podNote(p *story.Pod) string {
 	switch {
 	case p.Twice != nil:
 		return s.phrase("twice")
+	case p.Boots:
+		return s.phrase("boots")
 	case p.Off:
 		return s.phrase("off")
 	case p.Rivals != nil:

@@ -23,6 +23,7 @@ var phrases = map[string]lang.Text{
 	"failed":    {"en": "failed", "zh": "失败"},
 	"apart":     {"en": "apart", "zh": "已分离"},
 	"twice":     {"en": "runs twice", "zh": "同时跑着两份"},
+	"boots":     {"en": "its machine is starting", "zh": "所在机器启动中"},
 	"off":       {"en": "its machine is off", "zh": "所在机器已停机"},
 	"rival":     {"en": "also accepts writes", "zh": "也在接受写入"},
 	"stray":     {"en": "deleted, but still running", "zh": "已删除，进程却还在跑"},

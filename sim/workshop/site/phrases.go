@@ -143,6 +143,7 @@ var phrases = map[string]lang.Text{
 	"cordoned":                       {"en": "cordoned", "zh": "停止调度"},
 	"no Node object":                 {"en": "no Node object", "zh": "没有 Node 对象"},
 	"not Ready":                      {"en": "not Ready", "zh": "未就绪"},
+	"its machine is starting":        {"en": "its machine is starting", "zh": "所在机器启动中"},
 	"its machine is off":             {"en": "its machine is off", "zh": "所在机器已关机"},
 	"runs twice":                     {"en": "runs twice", "zh": "同时运行了两份"},
 	"still running although deleted": {"en": "still running although deleted", "zh": "已删除但仍在运行"},
