@@ -66,11 +66,11 @@ func Attachment(v *story.Volume, node string) (where story.Remark, look story.St
 		return story.Remark{Phrase: v.Phase}, story.Waiting
 	case len(elsewhere) > 0 && v.Pod == "":
 		return story.Remark{Phrase: "on ", Names: strings.Join(elsewhere, ", ")}, story.Apart
-	case len(elsewhere) > 0:
+	case len(elsewhere) > 0 && !v.Shared:
 		return story.Remark{Phrase: "on ", Names: strings.Join(elsewhere, ", ") + "!"}, story.Failed
 	case slices.Contains(v.Detaching, node):
 		return story.Remark{Phrase: "detaching"}, story.Unready
-	case len(v.Attached) > 0:
+	case slices.Contains(v.Attached, node):
 		return story.Remark{}, story.Serving
 	case len(v.Attaching) > 0:
 		return story.Remark{Phrase: "attaching"}, story.Starting

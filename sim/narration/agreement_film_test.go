@@ -36,10 +36,10 @@ type film struct {
 
 // drawn is the state of one thing in a film.
 type drawn struct {
-	Is, Name string
-	State    story.State
-	Notes    []string
-	Off      bool
+	Is, Name   string
+	State      story.State
+	Notes      []string
+	Off, Leads bool
 }
 
 // at returns the rows that apply at an instant.
@@ -134,6 +134,8 @@ var looks = []struct {
 	{regexp.MustCompile(`hears from (.+) again`), "node", func(n drawn) bool { return !n.Off }},
 	{regexp.MustCompile(`^(\S+) is Ready(?: again)?[.,]`), "pod", func(p drawn) bool { return p.State != story.Unready && p.State != story.Failed }},
 	{regexp.MustCompile(`^(.+) (?:is|are) stuck (?:Pending|in ContainerCreating|Terminating)`), "pod", func(p drawn) bool { return p.State != story.Serving && p.State != story.Primary }},
+	{regexp.MustCompile(`^The (?:leader|primary) (\S+) steps down`), "pod", func(p drawn) bool { return !p.Leads }},
+	{regexp.MustCompile(`^(\S+) takes over as the (?:leader|primary)[.,]`), "pod", func(p drawn) bool { return p.Leads }},
 	{leads, "pod", func(p drawn) bool {
 		return !slices.Contains(p.Notes, "replica") && !slices.Contains(p.Notes, "its machine is off")
 	}},

@@ -92,6 +92,7 @@ type Volume struct {
 	Attaching        []string // the nodes that it is being attached to
 	Detaching        []string // the nodes that it is being detached from
 	Pod              string   // the pod that mounts it, or ""
+	Shared           bool     // the claim allows several nodes at once
 	Deleting         bool     // the claim is being deleted
 }
 

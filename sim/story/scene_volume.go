@@ -29,7 +29,9 @@ func (now *instant) findClaims() {
 	now.scene.Claims = make([]Volume, 0, n)
 	for claim := range store.All[*corev1.PersistentVolumeClaim](now.view) {
 		now.claims[store.KeyOf(claim)] = len(now.scene.Claims)
-		now.scene.Claims = append(now.scene.Claims, now.volume(claim))
+		v := now.volume(claim)
+		v.Shared = slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) || slices.Contains(claim.Spec.AccessModes, corev1.ReadOnlyMany)
+		now.scene.Claims = append(now.scene.Claims, v)
 	}
 }
 
@@ -112,4 +114,17 @@ func size(claim *corev1.PersistentVolumeClaim) string {
 		return wanted.String()
 	}
 	return ""
+}
+
+// Stranded reports whether a volume on a node is wanted only elsewhere. Pods on several nodes can share one.
+func (s *Scene) Stranded(v *Volume, node string) (stranded bool) {
+	for p := range s.Pods() {
+		if p.Namespace == v.Namespace && slices.ContainsFunc(p.Volumes, func(own Volume) bool { return own.Claim == v.Claim }) {
+			if p.Node == node && p.Status != "Completed" {
+				return false
+			}
+			stranded = stranded || p.Name == v.Pod && p.Node != node
+		}
+	}
+	return stranded
 }

@@ -73,6 +73,7 @@ type filmRow struct {
 	Off      bool `json:"off,omitempty"`      // the node's machine neither runs nor starts
 	OneWay   bool `json:"oneWay,omitempty"`   // the fault lets answers through
 	Copy     bool `json:"copy,omitempty"`     // the cluster follows another one
+	Leads    bool `json:"leads,omitempty"`    // the process in the pod is a primary, whatever its label says
 	Done     bool `json:"done,omitempty"`     // the pod has completed
 	Unready  bool `json:"unready,omitempty"`  // its first note says only that it is not Ready
 	Promoted bool `json:"promoted,omitempty"` // it is the primary, and still labelled as a replica

@@ -27,7 +27,8 @@ func rowsOf(rec *record.Recording, scene *story.Scene) (rows []filmRow) {
 		}
 		add(filmRow{Is: "node", Name: n.Name, State: string(explain.NodeState(n)), Notes: notes, Off: n.Down != "" && !n.Boots(), zone: n.Zone})
 		for i := range n.Strays {
-			add(filmRow{Is: "stray", Name: trace.Name(n.Strays[i].Namespace, n.Strays[i].Name), On: n.Name, State: string(story.Broken),
+			name := trace.Name(n.Strays[i].Namespace, n.Strays[i].Name)
+			add(filmRow{Is: "stray", Name: name, On: n.Name, State: string(story.Broken), Leads: leads(rec, scene.At, name, n.Name),
 				Notes: []string{"still running although deleted"}})
 		}
 	}
@@ -39,6 +40,7 @@ func rowsOf(rec *record.Recording, scene *story.Scene) (rows []filmRow) {
 		share := scene.Holder(trace.Name(p.Namespace, p.Name)).Share()
 		r := filmRow{Is: "pod", Name: trace.Name(p.Namespace, p.Name), On: p.Node, State: string(p.State),
 			Truth: truth, Share: share, member: p.Role != "" || p.OldLabel || share != ""}
+		r.Leads = leads(rec, scene.At, r.Name, p.Node)
 		r.notePod(rec, scene, p)
 		add(r)
 	}
@@ -57,8 +59,11 @@ func rowsOf(rec *record.Recording, scene *story.Scene) (rows []filmRow) {
 			nodes = resting(rec, scene, v)
 		}
 		for _, node := range nodes {
-			add(filmRow{Is: "volume", Name: trace.Name(v.Namespace, v.Claim), On: node, State: string(attachedState(scene, v, node)),
-				Volume: words.Printable(v.Name)})
+			state := story.Serving
+			if node != "" && scene.Stranded(v, node) {
+				state = story.Broken
+			}
+			add(filmRow{Is: "volume", Name: trace.Name(v.Namespace, v.Claim), On: node, State: string(state), Volume: words.Printable(v.Name)})
 		}
 	}
 	for i := range scene.Services {
@@ -125,9 +130,11 @@ func (r *filmRow) notePod(rec *record.Recording, scene *story.Scene, p *story.Po
 	label := "" // it is the most important fact unless the pod has a trouble
 	if trouble := r.podTrouble(p); trouble != "" {
 		notes = []string{trouble}
-	} else if label = p.Role; label == "replica" && tookOver(rec, scene.At, p) {
+	} else if label = p.Role; label == "replica" && r.Leads {
 		r.Notes, r.Promoted = []string{"new primary", "still labelled replica"}, true
 		return
+	} else if r.Truth == nil && starts(rec, scene.At, r.Name) { // without a probe for it, its pod is Ready already
+		notes, label = []string{"starting"}, ""
 	}
 	for i := range scene.Groups {
 		for _, peer := range scene.Groups[i].Peers {
@@ -153,11 +160,23 @@ func (r *filmRow) notePod(rec *record.Recording, scene *story.Scene, p *story.Po
 	}
 }
 
-// tookOver reports whether the database itself has made a pod its primary, whatever the label says.
-func tookOver(rec *record.Recording, at time.Duration, p *story.Pod) bool {
-	return slices.ContainsFunc(rec.Primaries, func(primary record.Primary) bool {
-		return primary.Part == "" && primary.Pod == trace.Name(p.Namespace, p.Name) && primary.From <= at && at < primary.Until
+// leads reports whether the database itself has made a process its primary, whatever the label of its pod says.
+func leads(rec *record.Recording, at time.Duration, pod, node string) bool {
+	return slices.ContainsFunc(rec.Primaries, func(p record.Primary) bool {
+		return p.Part == "" && p.Pod == pod && p.Node == node && p.From <= at && (at < p.Until || p.Until == rec.Virtual)
 	})
+}
+
+// starts reports whether the member in a pod that has had one is yet to open its files.
+func starts(rec *record.Recording, at time.Duration, pod string) (had bool) {
+	for i := range rec.Lives {
+		if l := &rec.Lives[i]; l.Pod == pod && l.From <= at {
+			if had = true; at < l.Until || l.Ended == 0 {
+				return false
+			}
+		}
+	}
+	return had
 }
 
 // podTrouble returns what is wrong with a pod, or "". It sets the fields of the row that go with that note.
@@ -180,14 +199,6 @@ func (r *filmRow) podTrouble(p *story.Pod) string {
 		return "not Ready"
 	}
 	return ""
-}
-
-// attachedState returns the state of a volume on a node. It is Broken if the pod that needs the volume is on another node.
-func attachedState(scene *story.Scene, v *story.Volume, node string) story.State {
-	if pod := scene.Pod(trace.Name(v.Namespace, v.Pod)); v.Pod != "" && pod != nil && node != "" && pod.Node != node {
-		return story.Broken
-	}
-	return story.Serving
 }
 
 // trouble says how bad a thing looks: 0 if it is fine, 2 if it is broken, and otherwise 1.

@@ -73,8 +73,7 @@ func (s *stage) racks() (all []rack) {
 		for i := range s.scene.Claims {
 			v := &s.scene.Claims[i]
 			if slices.Contains(v.Attached, n.Name) || slices.Contains(v.Detaching, n.Name) {
-				pod := s.scene.Pod(full(v.Namespace, v.Pod))
-				r.disks = append(r.disks, disk{v.Claim, pod != nil && v.Pod != "" && pod.Node != n.Name})
+				r.disks = append(r.disks, disk{v.Claim, s.scene.Stranded(v, n.Name)})
 			}
 		}
 		all = append(all, r)

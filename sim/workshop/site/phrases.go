@@ -128,6 +128,8 @@ var phrases = map[string]lang.Text{
 	"not here":                       {"en": "not here", "zh": "此处没有"},
 	"lost write":                     {"en": "lost write", "zh": "已丢失的写入"},
 	"writes failed":                  {"en": "writes failed", "zh": "写入曾失败"},
+	"by another primary":             {"en": "by another primary", "zh": "由另一个主节点确认"},
+	"starting":                       {"en": "starting", "zh": "启动中"},
 	"request fails":                  {"en": "request fails", "zh": "请求失败"},
 	"1 confirmed write lost":         {"en": "1 confirmed write lost", "zh": "丢失 1 次已确认的写入"},
 	"{count} confirmed writes lost":  {"en": "{count} confirmed writes lost", "zh": "丢失 {count} 次已确认的写入"},

@@ -8,6 +8,7 @@ const oblong = (at, wide, high) => `${penAt(at, -wide / 2, -high / 2)}h${wide.to
 const square = (at, size) => oblong(at, size, size);
 const dot = (at, r) => `${penAt(at, -r)}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`;
 const cross = (at, r) => `${penAt(at, -r, -r)}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
+const chevrons = (at, r) => [-1.2, 0.2].map((dx) => `${penAt(at, dx * r, -r)}l${r} ${r}l${-r} ${r}`).join("");
 const crown = (at, u) => `${penAt(at, -u, 0.6 * u)}l${-0.2 * u} ${-1.3 * u}l${0.7 * u} ${0.55 * u}l${0.5 * u} ${-0.85 * u}l${0.5 * u} ${0.85 * u}l${0.7 * u} ${-0.55 * u}l${-0.2 * u} ${1.3 * u}z`;
 const drum = (at, u) => `${penAt(at, -u, -0.7 * u)}a${u} ${0.4 * u} 0 0 0 ${2 * u} 0a${u} ${0.4 * u} 0 0 0 ${-2 * u} 0v${1.4 * u}a${u} ${0.4 * u} 0 0 0 ${2 * u} 0v${-1.4 * u}`;
 
@@ -32,7 +33,8 @@ class Flow {
     this.tray = make("div", { className: "tray", hidden: !this.losses.length }, this.pile = make("i"), this.counted = make("b"));
     this.svg = svgNode("svg", { class: "flow", "aria-hidden": "true" }, this.labels = svgNode("g", {}));
     (this.layout.pending ?? element.lastChild).after(this.tray);
-    element.append(make("footer", { className: "keys", hidden: !this.logs.length }, key("solid", "confirmed write"), key("hollow", "not confirmed"),
+    element.append(make("footer", { className: "keys", hidden: !this.logs.length }, key("solid", "confirmed write"),
+      this.ledgers.some((ledger) => ledger.writes.some((w) => w.author > 0)) ? key("solid by-1", "by another primary") : "", key("hollow", "not confirmed"),
       key("gap", "not here"), key("lost", "lost write"), key("pause", "writes failed"), key("refused", "request fails")), this.svg);
   }
 
@@ -118,8 +120,8 @@ class Flow {
       if (log && thing.log) this.drawLog(log, thing, site);
       if (log && thing.bar) this.drawBar(log, thing.bar);
       const corner = { x: thing.box.x + thing.box.wide - this.unit, y: thing.box.y - thing.box.high };
-      if (log && thing.log && !log.runs) this.draw("stopped", cross({ ...corner, y: corner.y + 0.8 * this.unit }, 0.35 * this.unit));
-      else if (!site.copy && (row.state === "primary" || row.promoted || row.count)) {
+      if (log && thing.log && !log.runs) this.draw("stopped", cross(corner, 0.35 * this.unit));
+      else if (row.leads && !site.copy) {
         const author = log?.ledger.writes.find((w) => log.ledger.logs[w.log] === log)?.author ?? 0;
         this.draw("flies crown by-" + author % authors, crown(corner, 0.7 * this.unit));
       }
@@ -137,7 +139,7 @@ class Flow {
   look(write) { return write.lost <= this.at ? "lost" : (write.confirmed <= this.at ? "solid by-" : "hollow by-") + write.author % authors; }
 
   // drawLog draws the latest writes in a grid that scrolls by rows. They have the same places in all copies, so that what one lacks is a gap.
-  // The grid of a copy that has fallen far behind stops at its own latest writes, or it would look empty.
+  // The grid of a copy that has fallen far behind stops at its own latest writes, or it would look empty; chevrons say that it lacks more.
   drawLog(log, thing, site) {
     const box = thing.log, wide = 2 * box.wide / this.columns, rows = Math.max(Math.round(2 * box.high / this.unit), 1), high = 2 * box.high / rows;
     const size = 0.8 * Math.min(wide, high), dim = log.runs ? "" : " dim", places = new Map();
@@ -149,6 +151,7 @@ class Flow {
     shown.forEach((write, i) => {
       const at = cell(i);
       places.set(write, at);
+      if (i === shown.length - 1 && write !== due.at(-1) && !holds(log, write)) return this.draw("more", chevrons(at, 0.25 * size));
       if (!holds(log, write)) return write.lost <= this.at ? this.draw("hole", square(at, 0.8 * size)) : this.draw("gap", dot(at, 0.12 * size));
       this.cells.set(write, at);
       // The eye needs longer than a network does, so a cell fills while its copies are seen to travel.

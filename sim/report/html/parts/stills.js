@@ -16,9 +16,10 @@ function drawStills() {
   }
 }
 
-// image returns a canvas with the headline and the cluster. Before the first fault there is nothing to see, so it then shows the worst moment.
+// image returns a canvas with the headline and the cluster. Before the first fault there is nothing to see, so it then shows the worst moment,
+// which is the last loss if there is one.
 function image() {
-  const { run } = page, at = stage.at <= run.start ? run.worst : stage.at, sharp = 2;
+  const { run } = page, at = stage.at <= run.start ? stage.picture.losses.at(-1)?.lost ?? run.worst : stage.at, sharp = 2;
   const card = document.body.appendChild(tag("div", "card", tag("p", "subject", subject(run)), tag("div", "outcome", outcome(run.outcome, "div"))));
   stillAt(card, at);
   card.append(...momentsAt(run, at).map((m) => sentence(m)), tag("p", "note", `Simulated, and shown at ${clock(Math.min(at, run.length))}: ${run.details.reproduce}`));
