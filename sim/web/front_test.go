@@ -48,6 +48,26 @@ func TestFrontPage(t *testing.T) {
 	p.QuietBut(address)
 }
 
+// One script gives the command and presses the button, so the command cannot have finished in between.
+func TestWhatIsTakenAwayHasTheCommandThatStillRuns(t *testing.T) {
+	tab, _ := visit(t, "index.html")
+	p := player{t, tab}
+	p.Until("app.result")
+	p.Does("app.download = (name, text) => { window.saved = text }")
+	press := func(button string) {
+		p.Does(`play.first(); play.act({line: "kill mysql-1", at: 90e6}, {text: "Running…"}); byId("` + button + `").click()`)
+	}
+
+	press("save")
+	p.Until("window.saved")
+	p.is(`app.spec.commands?.length === 1`)
+	require.Contains(t, browser.JS[string](tab, "saved"), "mysql-1")
+
+	press("share-link")
+	p.Until(`byId("share-address")`)
+	require.Equal(t, "kill mysql-1", browser.Await[string](tab, `app.link.read(new URL(byId("share-address").value).hash).then(({spec}) => spec.commands?.[0].line ?? "")`))
+}
+
 // The files are as the site of that commit wrote them.
 func TestOldLinksAndSessionsOpen(t *testing.T) {
 	old := func(name string) string {

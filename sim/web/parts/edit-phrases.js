@@ -37,7 +37,7 @@ app.phrases({
   "first steps": "入门", "ordering": "顺序", "updates": "更新", "storage": "存储", "nodes": "节点", "network": "网络", "identity and DNS": "身份与 DNS",
   "failover": "故障转移", "replication": "复制", "operators and budgets": "Operator 与中断预算", "backups": "备份", "clusters": "多集群", "alerts": "告警",
 
-  "Open at {at}, paused": "停在 {at} 打开", "Share this run": "分享这次运行", "Link": "链接", "Copy the link": "复制链接", "Copied.": "已复制。", "Save as a file": "保存为文件",
+  "Open at {at}, paused": "停在 {at} 打开", "The link comes when the run has finished…": "运行结束后即可生成链接…", "Share this run": "分享这次运行", "Link": "链接", "Copy the link": "复制链接", "Copied.": "已复制。", "Save as a file": "保存为文件",
   "{main}, seed {seed}.": "{main}，种子 {seed}。", "{main}, seed {seed}, at {at}.": "{main}，种子 {seed}，时刻 {at}。",
   "The link only names the scenario.": "链接只包含场景的名称。",
   "Your files and commands travel inside it. Nothing is uploaded.": "你的文件和命令就包含在其中，不会上传任何内容。",

@@ -44,6 +44,8 @@
   byId("unplayed").querySelector("button").onclick = () => app.run();
 
   async function save(name, args = {}) {
+    await play.caughtUp();
+    if (!play.shown) return;
     const { spec } = play.shown, file = await play.job({ text: "Saving…" }, spec, (call) => call(name, { spec, ...args }));
     if (!file) return;
     app.download(file.name, file.text);

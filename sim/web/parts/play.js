@@ -8,6 +8,8 @@ const play = (() => {
   const done = [], undone = [];
   let working = null;
   let opened = null; // the spec that app.open was given
+  let lastChange = null; // the promise of the latest command, run or seed that the user has asked for
+  const changes = (f) => (...args) => lastChange = f(...args);
 
   const play = {
     shown: null, // now, or now.before
@@ -19,7 +21,7 @@ const play = (() => {
     get edited() { return app.spec.files !== play.now?.spec.files; }, // the editor has text that has not run yet
     ask: (name, args) => worker.call(name, { spec: play.shown?.spec, ...args }),
     version: () => worker.call("version"),
-    job, act, look, compare, reseed, watch,
+    job, caughtUp, look, compare, watch, act: changes(act), reseed: changes(reseed),
     undo: () => play.canUndo && move(done, undone, "Undone."),
     redo: () => play.canRedo && move(undone, done, "Redone."),
   };
@@ -44,6 +46,11 @@ const play = (() => {
       if (working === mine) working = null;
       drawWork();
     }
+  }
+
+  // caughtUp waits until the futures have all that the user has asked for. Without it a link would lack a command that still runs, and a job would end it.
+  async function caughtUp() {
+    for (let awaited = null; awaited !== lastChange;) await Promise.allSettled([awaited = lastChange]);
   }
 
   function cancel() {
@@ -153,7 +160,7 @@ const play = (() => {
 
   const same = (a, b) => a.files === b.files && JSON.stringify({ ...a, files: null }) === JSON.stringify({ ...b, files: null });
 
-  app.run = async ({ at } = {}) => {
+  app.run = changes(async ({ at } = {}) => {
     app.files.rename(play.now?.spec ?? opened);
     let spec = apart(app.spec);
     const now = play.now && app.files.main(play.now.spec) === app.files.main(spec) ? play.now : null, again = now && same(spec, now.spec);
@@ -176,7 +183,7 @@ const play = (() => {
     at === undefined ? watch(play.now.at, Math.max(play.now.at, page.run.worst)) : stage.jump(at);
     tell();
     return result;
-  };
+  });
 
   // withoutLast plays the future that the last command replaced. A link does not carry it.
   async function withoutLast(call, spec) {
@@ -232,8 +239,10 @@ const play = (() => {
 
   // compare shows both futures in one report, or only one again.
   async function compare() {
-    const { now } = play;
     if (!play.comparison) {
+      await caughtUp();
+      const { now } = play;
+      if (!now?.before) return;
       const comparison = await job({ text: "Comparing…" }, now.spec, (call) => call("compare", { first: now.before.spec, second: now.spec }));
       if (!comparison) return;
       app.status((play.comparison = comparison).sentence);

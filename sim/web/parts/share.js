@@ -46,6 +46,9 @@
   }
 
   async function share() {
+    show(tag("p", "", app.say("The link comes when the run has finished…")));
+    await play.caughtUp();
+    if (!dialog.open) return;
     const spec = play.shown === play.now || play.edited ? app.spec : play.shown.spec; // the user may be looking at the earlier future
     if (stage.playing) stage.stop();
     const written = JSON.parse(app.link.write(spec)).spec;
