@@ -86,6 +86,22 @@ func TestInBrowser(t *testing.T) {
 		b.narrow()
 		b.Quiet()
 	})
+	t.Run("picture, caption and buttons are in the window together", func(t *testing.T) {
+		tall, err := lessons.Load("acknowledged-and-lost")
+		require.NoError(t, err)
+		b := visit(t, browser, course(t, tall), tall.Name+".html")
+		b.prefer("light", "reduce")
+		for _, window := range [][2]int64{{1280, 800}, {390, 700}} {
+			b.wide(window[0], window[1])
+			b.open(tall.Name + ".html")
+			b.Does(`enter("watch")`)
+			for stop := range js[int](b, `captions.length`) {
+				b.Do(chromedp.WaitVisible(chromedp.CSS(".captions .here")))
+				require.Empty(t, js[[]string](b, outOfSight), "stop %d in %v", stop+1, window)
+				b.Does(`after.click()`)
+			}
+		}
+	})
 	t.Run("a number, and hostile texts", func(t *testing.T) {
 		b := visit(t, browser, course(t, hostile(t)), "hostile.html")
 		b.prefer("dark", "reduce")
@@ -94,6 +110,12 @@ func TestInBrowser(t *testing.T) {
 		b.Quiet()
 	})
 }
+
+// outOfSight finds what is not wholly in the window, or for the picture, not above the caption.
+const outOfSight = `["#picture", ".captions .here", "#after"].filter((selector) => {
+	const box = (s) => document.querySelector(s).getBoundingClientRect();
+	return box(selector).top < 0 || box(selector).bottom > (selector === "#picture" ? box(".told").top : innerHeight);
+})`
 
 // nasty is a text that breaks out of wherever it is not escaped.
 const nasty = "</script><script>window.owned=1</script>\"'`<img src=x onerror=owned=1>\u202e"

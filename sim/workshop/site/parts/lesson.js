@@ -66,12 +66,27 @@ function watch(number) {
   for (const li of captions) li.classList.remove("here");
   before.disabled = !number;
   after.classList.add("moving");
+  frameWatch();
   if (!captions.length) return theatre.play(theatre.scene.length, () => after.classList.remove("moving"));
   theatre.play(+captions[number].dataset.at, () => {
     captions[number].classList.add("here");
     after.classList.remove("moving");
+    frameWatch();
   });
 }
+
+// frameWatch brings picture and caption into the window together. It shrinks the picture as far as it stays legible, and then scrolls the header away.
+function frameWatch() {
+  const part = byId("watch"), over = () => part.getBoundingClientRect().bottom - innerHeight;
+  if (!part.offsetHeight) return;
+  for (let size = 20; size >= 16; size--) {
+    part.style.setProperty("--picture", size / 20);
+    if (over() + scrollY <= 0) break;
+  }
+  theatre.picture?.refresh();
+  if (over() > 0) scrollBy(0, Math.min(over(), Math.max(part.getBoundingClientRect().top, 0)));
+}
+addEventListener("spoken", frameWatch);
 after.addEventListener("click", () => {
   if (theatre.frame) theatre.ends();
   else if (caption + 1 < captions.length) watch(caption + 1);
