@@ -10,10 +10,10 @@ app.phrases({
 
   // The front page.
   "Would your StatefulSet survive?": "你的 StatefulSet 扛得住吗？",
-  "Crash a database on a simulated Kubernetes, and watch what becomes of every write.": "在模拟的 Kubernetes 上让数据库崩溃，看看每一次写入的下场。",
-  "Break this one": "弄坏这一个", "Kill a pod, cut a link, drain a node": "杀掉 Pod、切断链路、排空节点",
-  "Bring yours": "带上你的", "Drop your manifests. Nothing is uploaded": "拖入你的清单，不上传任何内容",
-  "Take the course": "学习课程", "Guess, watch, then fix it": "先猜，再看，然后修好它",
+  "Crash a database on a simulated Kubernetes, and watch what becomes of every write.": "在模拟的 K8s 上搞挂数据库，看清每次写入的去向。",
+  "Break this one": "注入故障", "Kill a pod, cut a link, drain a node": "杀掉 Pod、切断链路、排空节点",
+  "Bring yours": "测测你的配置", "Drop your manifests. Nothing is uploaded": "拖入 YAML 即可，不会上传",
+  "Take the course": "学习课程", "Guess, watch, then fix it": "先预测，再观察，最后动手修复",
   "The same crash: how long writes fail": "同样的崩溃：写入中断多久", "Seed, hash and files": "种子、哈希和文件",
   "Default timeouts, seed 1. Raft is the real library, the others are models.": "默认超时，种子 1。Raft 是真实的库，其余是模型。",
   "{n} lost": "丢失 {n} 条", "Ways in": "从这里开始",
