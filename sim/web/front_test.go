@@ -48,6 +48,23 @@ func TestFrontPage(t *testing.T) {
 	p.QuietBut(address)
 }
 
+func TestSwitchingTheDatabaseKeepsThePictureInSight(t *testing.T) {
+	tab, _ := visit(t, "index.html")
+	p := player{t, tab}
+	p.Do(chromedp.EmulateViewport(1280, 800))
+	p.Until("app.result")
+	p.is(`(byId("databases").lastChild.click(), !app.result && byId("picture").checkVisibility() && byId("report").inert && byId("work").checkVisibility())`)
+	p.Until(`app.result`)
+	p.Does(`stage.jump(page.run.worst)`)
+	p.is(`!byId("report").inert && document.querySelector("#picture .matrix").getBoundingClientRect().bottom < document.querySelector("#stage .caption").getBoundingClientRect().top`)
+
+	p.onPhone()
+	p.Does(`app.status("A status of several lines. ".repeat(9))`)
+	p.Until(says("mostlyOffline") + " || " + says("offline"))
+	p.is(`!byId("state").querySelector(".simulator-notice") && document.querySelector("#front > p").checkVisibility()`)
+	p.Until(`document.querySelector("#stage .caption").getBoundingClientRect().bottom <= byId("state").getBoundingClientRect().top + 1`)
+}
+
 // One script gives the command and presses the button, so the command cannot have finished in between.
 func TestWhatIsTakenAwayHasTheCommandThatStillRuns(t *testing.T) {
 	tab, _ := visit(t, "index.html")

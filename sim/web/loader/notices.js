@@ -54,7 +54,7 @@ function notice(topic, key, buttons = {}) {
   element.append(made("span", {textContent: says, role: Object.keys(buttons).length > 0 ? "alert" : "status"}),
     ...Object.entries(buttons).map(([label, onclick]) => made("button", {type: "button", textContent: phrase(label), onclick})));
   lines.set(topic, {element, says});
-  const place = topic === "state" && document.getElementById("simulator-state") || document.body.appendChild(corner);
+  const place = document.getElementById("simulator-" + topic) ?? (topic === "offline" ? document.body : document.body.appendChild(corner));
   place.append(element);
   return element;
 }
@@ -76,9 +76,13 @@ function showState() {
   if (state === "loading") return showDownload("loading", received, size);
   if (whole.received !== null) return showDownload("loadingWhole", whole.received, whole.size);
   if (wholeFailed && !whole.module) return notice("state", wholeFailed.reason, {retry: storeWhole});
-  if (!simulator.offline || !news) return notice("state");
-  if (whole.absent) return notice("state", "mostlyOffline", {storeWhole});
-  notice("state", "offline");
+  notice("state");
+}
+
+// Nobody has asked for this news, so it is part of the page and never lies over it.
+function showOffline() {
+  if (!simulator.offline || !news || lines.has("state")) return notice("offline");
+  whole.absent ? notice("offline", "mostlyOffline", {storeWhole}) : notice("offline", "offline");
 }
 
 let wholeFailed = null; // the error of a download that the user asked for
@@ -99,16 +103,13 @@ function showDownload(key, received, size) {
 function show() {
   if (!document.body) return;
   showState();
+  showOffline();
   notice("update", offered && !declined ? "update" : undefined, {reload: update, later() { declined = true; show(); }});
   notice("question", asked.size > 0 ? jobs[[...asked.values()][0].name] ?? "long" : undefined, {wait: () => answer("wait"), stop: () => answer("stop")});
 }
 
-let newsTimer;
-
 function tellOffline() {
   news = true;
-  clearTimeout(newsTimer);
-  newsTimer = setTimeout(() => { news = false; show(); }, whole.absent ? 30_000 : 8000); // a button needs longer than a sentence
 }
 
 function offerUpdate() {

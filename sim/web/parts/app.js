@@ -116,6 +116,9 @@ const app = (() => {
   for (const tab of byId("views").children) tab.onclick = () => app.view(tab.dataset.view);
   wide.addEventListener("change", () => app.view(app.view()));
 
+  // The caption stands on the line of the status, which grows with its text.
+  new ResizeObserver(() => document.documentElement.style.setProperty("--state", byId("state").offsetHeight + "px")).observe(byId("state"));
+
   // When the element with the focus goes, its successor gets the focus, or else the nearest thing around it that is still there.
   let focused = []; // the element, and those around it
   addEventListener("focusin", (e) => { focused = e.composedPath().filter((node) => node instanceof Element && node.getRootNode() === document); });

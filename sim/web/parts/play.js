@@ -61,6 +61,7 @@ const play = (() => {
   function drawWork() {
     const part = simulator.ready ? working?.part : simulator.received / simulator.size;
     byId("work").hidden = !working;
+    if (!working) byId("report").inert = false;
     byId("work").classList.toggle("waits", !simulator.ready);
     byId("work-text").textContent = !working ? "" : simulator.ready ? app.say(working.title.text, working.title) : app.say("Waiting for the simulator: {n}%", { n: Math.floor(100 * part) || 0 });
     Number.isFinite(part) ? byId("work-part").value = part : byId("work-part").removeAttribute("value");
@@ -144,6 +145,7 @@ const play = (() => {
   }
 
   app.open = (spec, { run = true, at } = {}) => {
+    if (play.shown || !run) byId("report").inert = run; // the last picture stays, dimmed, until the job ends
     forget(spec);
     app.emit("futures");
     play.opensAt = at;
@@ -272,6 +274,7 @@ const play = (() => {
     forget(first.spec);
     commit(first, false);
     chart.open();
+    app.status(""); // it may still tell of another run
     app.emit("first");
     const prepare = () => play.shown === first && !worker.busy && play.ask("actions", { at: stage.at, thing: { kind: "client", name: "" } }).catch(() => {});
     simulator.ready ? prepare() : simulator.addEventListener("ready", prepare);

@@ -3,8 +3,8 @@
 //   <script src="simulator.js"></script>       downloads the simulator once the page has loaded, unless the user saves data
 //   <script src="simulator.js" data-wait>      downloads it only for load() or for a call
 //
-// The script tells the user itself about the download, a failure and its retry, "works offline now" and a new version. It does so in the element
-// with the id "simulator-state", or else in a corner of the window, in the language of <html lang>.
+// The script tells the user itself about the download, a failure and its retry, and a new version. It does so in the element with the id
+// "simulator-state", or else in a corner of the window, in the language of <html lang>. "Works offline now" goes to "simulator-offline", or else below the page.
 //
 //   simulator.version         the version of sim
 //   simulator.state           "absent", "loading", "ready" or "failed"
