@@ -100,6 +100,7 @@ type starter struct {
 	Client    *corev1.Service // one that the sets serve without a primary
 	Primary   *corev1.Service // one that only the primary of a database can serve
 	ToAll     *corev1.Service // one that takes writes and leads to all pods
+	Unfilled  []string        // the names of those without a selector
 }
 
 type startedSet struct {
@@ -133,7 +134,13 @@ func (st *starter) services(set *appsv1.StatefulSet, objects []lang.Manifest) {
 	asPrimary := labels.Merge(pods, labels.Set{"role": "primary"})
 	for _, m := range objects {
 		service, is := m.Object.(*corev1.Service)
-		if !is || service.Namespace != set.Namespace || len(service.Spec.Selector) == 0 {
+		if !is || service.Namespace != set.Namespace {
+			continue
+		}
+		if len(service.Spec.Selector) == 0 {
+			if service.Spec.Type != corev1.ServiceTypeExternalName && !slices.Contains(st.Unfilled, service.Name) {
+				st.Unfilled = append(st.Unfilled, service.Name)
+			}
 			continue
 		}
 		selector := labels.SelectorFromSet(service.Spec.Selector)

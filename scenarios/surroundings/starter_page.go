@@ -6,8 +6,7 @@ const starterPage = `# A first scenario for your manifests. Run it with "sim run
 # yaml-language-server: $schema=scenario.schema.json
 
 title: {{with .Killed}}The first pod of {{.Name}} is killed, and comes back{{else}}{{(index .Sets 0).Name}} has no pods{{end}}
-why: |
-  Write down what you want to find out about your cluster.
+# why: What you want to find out about your cluster. Reports show it.
 
 # Virtual time: a run of several minutes takes less than a second.
 for: {{.Length}}
@@ -60,6 +59,16 @@ clients:
 # clients:{{end}}
 #  - {name: writer, writes: {{.Uses .Primary}}}    # needs raft or replicated under runs, which elect a primary
 {{- end}}{{end}}
+{{- if not (or .Client .Primary)}}
+
+# There is no client, because no Service selects the pods.
+{{- range .Unfilled}}
+# The Service {{.}} has no selector, and whoever fills its Endpoints is not simulated. Leave the real one as it is.
+{{- end}}
+# To measure downtime and lost writes, add a Service under manifests that selects them, with role: primary if only that takes writes. Then:
+# clients:
+#   - {name: writer, writes: SERVICE, rate: 2, from: 1m}
+{{- end}}
 
 {{- with .Killed}}
 

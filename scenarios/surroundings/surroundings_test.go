@@ -57,6 +57,18 @@ func TestSurroundings(t *testing.T) {
 	require.Equal(t, lang.Raft, begun.Runs["db"].Kind)
 }
 
+// The first scenario says why it has no client, and has no text that a report would show as the user's.
+func TestStarterWithoutClient(t *testing.T) {
+	files := fstest.MapFS{"db.yaml": {Data: []byte(picky + "---\n{apiVersion: v1, kind: Service, metadata: {name: db, namespace: data}, spec: {ports: [{port: 5432}]}}\n")}}
+	var page bytes.Buffer
+	require.NoError(t, Starter(&page, files, Known{Runs: []string{"db: raft"}}, "db.yaml"))
+	require.Contains(t, page.String(), "# There is no client, because no Service selects the pods.\n# The Service db has no selector")
+	begun, err := parser.Parse("begun.yaml", page.Bytes(), files)
+	require.NoError(t, err)
+	require.Empty(t, begun.Clients)
+	require.Empty(t, begun.Why)
+}
+
 // If pods cannot share a region, each zone is a separate region. DaemonSets need additional room on every node.
 func TestRegionsAndDaemons(t *testing.T) {
 	text := strings.NewReplacer("kubernetes.io/hostname", "topology.kubernetes.io/region", "replicas: 7", "replicas: 4", "memory: 20Gi", "memory: 9Gi").Replace(picky) + `---
