@@ -52,7 +52,7 @@ func (t *theme) later(n *narration.Narration, width int) []row {
 // checks shows the result of the scenario as a test, and names each expectation and invariant that failed.
 func (m *model) checks(width int) []row {
 	styles, o := &m.theme.styles, &m.story.told.Outcome
-	rows := wrap(say(styles.strong, o.Word+"  "), styles.faint, o.Aside, width)
+	rows := wrap(say(styles.strong, o.Shown+"  "), styles.faint, o.Aside, width)
 	rows = append(rows, m.failures(width)...)
 	if o.Word == narration.Fail && len(m.session.Commands()) > 0 {
 		rows = append(rows, wrap(piece{}, styles.faint, "The scenario's expectations were written for a run without your commands.", width)...)

@@ -34,6 +34,9 @@ func contradictions(w *story.World, n *narration.Narration) []string {
 	v.checkTables()
 	v.checkTones()
 	v.checkRequests()
+	v.checkRelief()
+	v.checkBar()
+	v.checkLoss()
 	v.checkScenes()
 	v.checkFilm()
 	v.checkUndoing("story", n.Moments)
@@ -66,9 +69,9 @@ func find(pattern *regexp.Regexp, text string) string {
 	return ""
 }
 
-// troubled returns the periods that the bar beside Play draws in amber or red.
+// troubled returns the periods that the bar beside Play draws in amber or red, except those that are so only for the sake of members.
 func (v *views) troubled() []narration.Period {
-	return slices.DeleteFunc(slices.Clone(v.Periods), func(p narration.Period) bool { return p.Tone == narration.Good })
+	return slices.DeleteFunc(slices.Clone(v.Periods), func(p narration.Period) bool { return p.Tone == narration.Good || p.Within })
 }
 
 // checkLengths checks that an outage has one length: in the headline, the figure, the moments, the bar and the failover.
@@ -173,6 +176,61 @@ func (v *views) readsFail(p narration.Period) bool {
 	return slices.ContainsFunc(v.rec.Requests, func(r record.Request) bool {
 		return !v.rec.Scenario.Clients[r.Client].Writes && r.Outcome != invariants.Acknowledged && p.From <= r.Until && r.Until <= p.Until
 	})
+}
+
+var partsBack = regexp.MustCompile(`(?i)all .+ of \S+ (?:take writes|have an? \w+) again`)
+
+// checkRelief checks that the return of a database is not green while a client's writes go on failing.
+func (v *views) checkRelief() {
+	const asksAgain = 3 * time.Second
+	for _, m := range v.Moments {
+		if m.Tone != narration.Good || !partsBack.MatchString(m.Text) {
+			continue
+		}
+		for i, outages := range v.Outages {
+			if c := &v.rec.Scenario.Clients[i]; c.Writes && slices.ContainsFunc(outages.Failing(), func(p narration.Period) bool { return p.From <= m.At && m.At+asksAgain < p.Until }) {
+				v.fail("relief: %q is green at %v, while %s goes on failing", m.Text, m.At, c.Name)
+			}
+		}
+	}
+}
+
+// checkBar checks that the bar is not green while two primaries confirm writes, or when a member has just lost its power.
+func (v *views) checkBar() {
+	check := func(at time.Duration, what string) {
+		tone := narration.Plain
+		for _, p := range v.Periods {
+			if p.From <= at && at < p.Until {
+				tone = p.Tone
+			}
+		}
+		if tone == narration.Good {
+			v.fail("bar: green at %v, during %s", at, what)
+		}
+	}
+	for _, s := range v.rec.SplitBrains {
+		if s.Writes > 0 {
+			check((s.From+cmp.Or(s.Until, v.rec.Virtual))/2, "a split brain")
+		}
+	}
+	for i, l := range v.rec.Lives {
+		replaced := slices.ContainsFunc(v.rec.Lives[i+1:], func(next record.Life) bool {
+			return next.Pod == l.Pod && next.Cluster == l.Cluster && next.From <= l.Until
+		})
+		if l.Dark && !replaced {
+			check(l.Until, "the power cut of "+l.Pod)
+		}
+	}
+}
+
+var tellsLoss = regexp.MustCompile(`without [\d,]+ confirmed write|confirmed writes? (?:is|are) (?:lost|missing)`)
+
+// checkLoss checks that one of the moments that views list at first tells of lost writes if there are any, and none otherwise.
+func (v *views) checkLoss() {
+	told := slices.ContainsFunc(narration.Major(v.Moments), func(m narration.Moment) bool { return !m.Own && tellsLoss.MatchString(m.Text) })
+	if lost := requests.Lost(v.rec); told != (lost > 0) {
+		v.fail("loss: %d writes are lost; the short story tells of a loss: %v", lost, told)
+	}
 }
 
 // conditions are the sentences that state what a scene shows. holds gets each name in the first group of the pattern.

@@ -163,7 +163,7 @@ func (all Outages) Failing() (periods []Period) {
 		}
 	}
 	for _, o := range merged(each) {
-		periods = append(periods, Period{o.from, o.until, Bad})
+		periods = append(periods, Period{From: o.from, Until: o.until, Tone: Bad})
 	}
 	return periods
 }

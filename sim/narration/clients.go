@@ -90,10 +90,7 @@ func (t *teller) further(o *outage) wording {
 // unselected explains an outage by a Service that has never had a pod, or returns "".
 func (t *teller) unselected(o *outage) string {
 	for _, s := range t.At(o.until - 1).Services {
-		if s.Unused && o.open && trace.Name(s.Namespace, s.Name) == o.set {
-			if s.Selector == "" {
-				return ": the Service has no selector, and whoever fills its Endpoints is not simulated"
-			}
+		if s.Unused && s.Selector != "" && o.open && trace.Name(s.Namespace, s.Name) == o.set {
 			return ": no Ready pod matches the Service's selector " + s.Selector
 		}
 	}

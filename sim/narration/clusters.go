@@ -41,6 +41,9 @@ func ofClusters(s *story.Story) *Narration {
 		t := newTeller(own, stay)
 		c.clusters, c.roaming = append(c.clusters, t), append(c.roaming, t.ofRoamers(roam))
 	}
+	for _, t := range slices.Concat(c.clusters, c.roaming) {
+		c.whole.unfilled = append(c.whole.unfilled, t.unfilled...)
+	}
 	c.whole.byClient = outagesOf(slices.Concat(c.clusters, c.roaming)...)
 	facts, figures, main := c.findings()
 	n := &Narration{Moments: c.moments(), Outcome: c.whole.outcomeOf(facts, figures), Periods: c.periods(main),

@@ -14,7 +14,7 @@ func (t *teller) moments() []Moment {
 	slices.SortStableFunc(drafts, func(a, b *draft) int {
 		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(rank(a), rank(b)))
 	})
-	return shortened(t.withOwn(unrepeated(joined(drafts))))
+	return t.withLoss(shortened(t.withOwn(unrepeated(joined(drafts)))))
 }
 
 // rank puts a cause before what follows from it at the same instant.

@@ -22,7 +22,7 @@ const (
 	authored   rating = 85
 	felt       rating = 90 // by clients
 	damage     rating = 95
-	essential  rating = 1000 // the first cause, and what is not simulated
+	essential  rating = 1000 // the first cause, the loss of writes, and what is not simulated
 )
 
 func (m *Moment) rated() rating {

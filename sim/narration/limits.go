@@ -7,6 +7,8 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim/limits"
 	"statefulsim/sim/record"
+	"statefulsim/sim/story"
+	"statefulsim/sim/trace"
 )
 
 // doubted returns the headline of a run that has left what a model covers: that first, and then the rest as the model's word. That nothing was
@@ -42,6 +44,24 @@ func doubtedFigures(figures []Figure) []Figure {
 		}
 	}
 	return all
+}
+
+// leadsNowhere reports whether a client has failed only because its Service has no selector, and notes that as a gap. Somebody fills the Endpoints of
+// the real one, so these failures say nothing about the database.
+func (t *teller) leadsNowhere(client int) bool {
+	c := &t.Rec.Scenario.Clients[client]
+	if t.Rec.Clients[client].Acknowledged > 0 || !slices.ContainsFunc(t.At(t.Rec.Virtual).Services, func(s story.Service) bool {
+		return s.Namespace == c.Namespace && s.Name == c.Service && s.Unused && s.Selector == ""
+	}) {
+		return false
+	}
+	name := trace.Name(c.Namespace, c.Service)
+	if !slices.ContainsFunc(t.unfilled, func(g limits.Gap) bool { return g.Database == name }) {
+		t.unfilled = append(t.unfilled, limits.Gap{Cluster: t.here(), Database: name, Situation: limits.Declared, At: c.From,
+			What: "whoever fills the Endpoints of the Service " + record.InCluster(name, t.here()) + ", which has no selector. sim cannot tell how its clients fare: " +
+				"in the scenario, give them a Service that selects the pods"})
+	}
+	return true
 }
 
 const unknown = "unknown"

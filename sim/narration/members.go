@@ -141,7 +141,7 @@ func (t *teller) tellSuccessor(p *record.Primary, old string) {
 		}
 	}
 	if e := t.Event(p.Because); tone == Bad || p.Pod != old || e == nil || t.sizeOfAll(e, p.Set) > 1 { // a lone pod is the primary whenever it runs
-		t.add(Moment{At: p.From, Seq: p.Because, Tone: tone, rating: succession}, text)
+		t.add(Moment{At: p.From, Seq: p.Because, Tone: tone, rating: succession, loses: tone == Bad}, text)
 	}
 }
 

@@ -2,7 +2,7 @@
 // terminal, the page, the reports and the picture files all show these sentences, so they agree.
 //
 // The sentences are about the user's database. Expectations, invariants and the keys of steps are the simulator's affairs, and appear only in
-// Outcome.Word and Outcome.Aside.
+// Outcome.Word, Outcome.Shown and Outcome.Aside.
 package narration
 
 import (
@@ -39,6 +39,7 @@ type Moment struct {
 
 	gist string // what sentences about the same thing have in common; "" if that is the whole text
 
+	loses   bool   // it counts confirmed writes that are lost
 	rating  rating // 0 if it follows from the fields above
 	affairs []any  // what it begins or ends, such as a fault or an outage; each is comparable
 }

@@ -51,7 +51,7 @@ func (t *teller) findOutages() (all []outage) {
 	}
 	groups, order := map[audience][]*user{}, []audience{}
 	for i := range clients {
-		if len(requests[i]) == 0 || !t.has(i) {
+		if len(requests[i]) == 0 || !t.has(i) || t.leadsNowhere(i) {
 			continue
 		}
 		who := t.audienceOf(i)

@@ -1,6 +1,7 @@
 package narration
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -18,6 +19,7 @@ type Outcome struct {
 	Sentences []string // the same, one by one
 	Figures   []Figure // downtime, lost writes, whether somebody had to step in, and other harm if there is any
 	Word      string   // the result of the scenario as a test
+	Shown     string   // the same for people, who would take a Pass that has checked nothing for approval
 	Aside     string   // how the run compares with what the scenario expects; may be ""
 	Told      Told     // whether anybody would have been told; empty without alerting rules
 
@@ -31,6 +33,7 @@ const (
 	Reproduced = "REPRODUCED" // the scenario shows a problem on purpose
 	Fail       = "FAIL"
 	Stopped    = "STOPPED"
+	Unchecked  = "UNCHECKED" // only shown: a Pass, although something went wrong that the scenario does not check
 )
 
 func (t *teller) outcome() Outcome {
@@ -40,7 +43,8 @@ func (t *teller) outcome() Outcome {
 func (t *teller) outcomeOf(facts []fact, figures []Figure) Outcome {
 	figures = append(figures, otherHarm(facts)...)
 	headline := t.worst(facts)
-	o := Outcome{Tone: Good, Figures: figures, NotSimulated: limits.Find(t.Rec)}
+	o := Outcome{Tone: Good, Figures: figures, NotSimulated: slices.Concat(t.unfilled, limits.Find(t.Rec))}
+	slices.SortStableFunc(o.NotSimulated, func(a, b limits.Gap) int { return cmp.Compare(a.At, b.At) })
 	if len(o.NotSimulated) > 0 {
 		headline, o.Figures = doubted(headline, o.NotSimulated), doubtedFigures(figures)
 	}
@@ -54,7 +58,10 @@ func (t *teller) outcomeOf(facts []fact, figures []Figure) Outcome {
 		o.Sentences[0] = "Until the interruption: " + o.Sentences[0]
 	}
 	o.Headline = strings.Join(o.Sentences, " ")
-	o.Word, o.Aside = t.verdict(o.Tone)
+	o.Shown, o.Aside = t.verdict(o.Tone)
+	if o.Word = o.Shown; o.Word == Unchecked {
+		o.Word = Pass
+	}
 	return o
 }
 
@@ -68,11 +75,11 @@ func (t *teller) verdict(tone Tone) (word, aside string) {
 	case !rec.Passed():
 		return Fail, words.Short(words.Printable(t.unmet()))
 	case len(rec.Expectations)+len(rec.Broken) == 0:
-		return Pass, "the scenario has no expectations"
+		return map[bool]string{true: Pass, false: Unchecked}[tone == Good], "the scenario has no expectations"
 	case kind == "bug":
 		return Reproduced, "as the scenario expects"
 	case len(rec.Broken) == 0 && requests.Lost(rec) > 0 && !t.expectsLoss():
-		return Pass, "the scenario does not check for lost writes"
+		return Unchecked, "the scenario does not check for lost writes"
 	case kind != "cure" && tone == Bad:
 		return Reproduced, "as the scenario expects"
 	}

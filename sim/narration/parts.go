@@ -1,8 +1,10 @@
 package narration
 
 import (
+	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
@@ -62,9 +64,48 @@ func (t *teller) tellParts() {
 			if !t.feltByClients(s) {
 				text = join(text, ", after ", span(s.until-s.from))
 			}
-			t.sayAt(s.until, Good, text).of(t.firstWith(s))
+			tone := Good
+			if but := t.leftOut(s); but != nil {
+				text, tone = join(text, but), Warn
+			}
+			t.sayAt(s.until, tone, text).of(t.firstWith(s))
 		}
 	}
+}
+
+// leftOut words that a client's outage outlasts a shortage, and why. It returns nil if none does by more than it takes to ask again.
+func (t *teller) leftOut(s *shortage) wording {
+	if s.health == record.Degraded {
+		return nil
+	}
+	for i, outages := range outagesOf(t) {
+		for _, o := range outages {
+			if c := &t.Rec.Scenario.Clients[i]; o.writes && o.set == s.name && o.kind != slow && o.from <= s.until && s.until+3*noticeable < o.until {
+				return join(", but ", client(c.Name), " still has trouble", t.hindrance(c, s.until, o.until))
+			}
+		}
+	}
+	return nil
+}
+
+// hindrance words why the last attempt of a client failed that did in a period. It returns nil if none did, or if the recording has dropped it.
+func (t *teller) hindrance(c *lang.Client, from, until time.Duration) wording {
+	for i := range slices.Backward(t.Rec.Events) {
+		e := &t.Rec.Events[i]
+		attempt, _ := e.Data.(trace.Request)
+		if e.At <= from || e.At > until || attempt.Client != c.Name || attempt.Err == nil {
+			continue
+		}
+		if !errors.Is(attempt.Err, record.ErrTimeout) {
+			return join(": it gets the error “", innermost(attempt.Err), "”")
+		}
+		why := join(": it waits ", span(c.Timeout), " for a member that does not answer")
+		if c.KeepsMap > 0 {
+			why = join(why, ", and it keeps an old map of the cluster for up to ", span(c.KeepsMap))
+		}
+		return why
+	}
+	return nil
 }
 
 // firstWith returns the shortage whose sentence tells how another begins: the worst that begins with it.

@@ -12,42 +12,61 @@ import (
 type Period struct {
 	From, Until time.Duration
 	Tone        Tone
+	Within      bool // it is about the members alone: whether requests fail meanwhile is for other periods to say
 }
 
-// periods returns the findings behind the figure for downtime, the worst last.
+// periods returns the findings behind the figure for downtime, and the troubles of members that are no downtime, the worst last.
 func (t *teller) periods() []Period {
 	var up, degraded, out []Period
 	for _, s := range t.mattering() {
 		if s.served > 0 {
-			up = append(up, Period{s.served, t.lastUp(s), Good})
+			up = append(up, Period{From: s.served, Until: t.lastUp(s), Tone: Good})
 		}
 		for _, a := range s.absences {
-			if t.watched(a.from, a.until) < 0 {
-				degraded = append(degraded, Period{a.from, a.until, Warn})
-			}
+			degraded = append(degraded, Period{From: a.from, Until: a.until, Tone: Warn, Within: t.watched(a.from, a.until) >= 0})
 		}
+		degraded = append(degraded, t.powerless(s)...)
+	}
+	for _, s := range t.splitBrains() {
+		degraded = append(degraded, Period{From: s.From, Until: s.From + t.lasted(s), Tone: Warn, Within: true})
 	}
 	if len(up) == 0 && t.ofSets().figure.Tone == Bad {
-		out = append(out, Period{0, t.Rec.Virtual, Bad})
+		out = append(out, Period{From: 0, Until: t.Rec.Virtual, Tone: Bad})
 	}
 	for _, o := range t.outages {
 		if o.kind == down && o.client == "" && o.share == 0 {
-			out = append(out, Period{o.from, o.until, Bad})
+			out = append(out, Period{From: o.from, Until: o.until, Tone: Bad})
 		} else {
-			degraded = append(degraded, Period{o.from, o.until, Warn})
+			degraded = append(degraded, Period{From: o.from, Until: o.until, Tone: Warn})
 		}
 	}
 	for _, s := range t.shortages {
 		if s.health > record.Degraded {
-			degraded = append(degraded, Period{s.from, s.until, Warn})
+			degraded = append(degraded, Period{From: s.from, Until: s.until, Tone: Warn})
 		}
 	}
 	for _, l := range t.lacks() {
 		if len(t.outages) == 0 || t.watched(l.from, l.until) < 0 {
-			out = append(out, Period{l.from, l.until, Bad})
+			out = append(out, Period{From: l.from, Until: l.until, Tone: Bad})
 		}
 	}
 	return slices.Concat(up, degraded, out)
+}
+
+// powerless returns the times in which members of a set were down with their machines. Their pods stay Ready until Kubernetes notices, if it ever does.
+func (t *teller) powerless(s *set) (all []Period) {
+	for i := range t.Rec.Lives {
+		life, later := &t.Rec.Lives[i], t.Rec.Lives[i+1:]
+		if !life.Dark || life.Set != s.name {
+			continue
+		}
+		if next := slices.IndexFunc(later, func(l record.Life) bool { return l.Pod == life.Pod }); next >= 0 && later[next].From > life.Until {
+			all = append(all, Period{From: life.Until, Until: later[next].From, Tone: Warn, Within: true})
+		} else if next < 0 && s.ready[life.Pod] {
+			all = append(all, Period{From: life.Until, Until: t.Rec.Virtual, Tone: Warn, Within: true})
+		}
+	}
+	return all
 }
 
 // lastUp returns until when a set had a Ready pod.

@@ -123,7 +123,7 @@ func (t *teller) tellPromotion(e *record.Event) {
 	case c.How == record.WithToken:
 		t.say(e, Good, ref(e.Name), " has every write from ", old, ", and takes over")
 	case lacks > 0:
-		t.say(e, Bad, ref(e.Name), " takes over from ", old, ", without ", amount(words.Count(lacks, "confirmed write")))
+		t.say(e, Bad, ref(e.Name), " takes over from ", old, ", without ", amount(words.Count(lacks, "confirmed write"))).loses = true
 	default:
 		t.say(e, Plain, ref(e.Name), " takes over from ", old)
 	}

@@ -10,6 +10,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/limits"
 	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
@@ -25,7 +26,8 @@ type teller struct {
 	commands  []command       // what people did, including what only prepares
 	staging   []time.Duration // when steps put a primary in place before the story begins
 	outages   []outage
-	byClient  []Outages // those of the whole run, in the teller of its moments
+	unfilled  []limits.Gap // the Services that lead nowhere only because sim does not fill them
+	byClient  []Outages    // those of the whole run, in the teller of its moments
 	sets      []*set
 	waited    map[int]bool    // the clients that asked before the database had started
 	erased    map[string]bool // the claims whose volumes have lost their data

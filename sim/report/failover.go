@@ -24,7 +24,7 @@ func (p *page) failover(rec *record.Recording, f *record.Failover) {
 	}
 	p.put(plain("  "), plain(succession(f)))
 	p.gap()
-	p.phases(f)
+	p.phases(rec, f)
 	switch {
 	case f.LostWrites > 0:
 		p.put(plain("  "), bad(words.Count(f.LostWrites, "acknowledged write")+" lost"))
@@ -54,7 +54,7 @@ func (p *page) worstFailover(rec *record.Recording) {
 		among = " (the worst of " + words.Thousands(len(all)) + ")"
 	}
 	p.heading("Failover of " + subjectOf(worst) + " at " + words.Clock(worst.At, rec.Virtual) + ": " + succession(worst) + among)
-	p.phases(worst)
+	p.phases(rec, worst)
 }
 
 func worse(a, b *record.Failover) bool {
@@ -83,7 +83,7 @@ func NoneLost(f *record.Failover) string {
 }
 
 // phases draws the phases one below the other, each starting where the previous one ended.
-func (p *page) phases(f *record.Failover) {
+func (p *page) phases(rec *record.Recording, f *record.Failover) {
 	sum := "recovery time"
 	if !f.Recovered {
 		sum = Unrecovered(f)
@@ -115,6 +115,19 @@ func (p *page) phases(f *record.Failover) {
 	default:
 		p.put(plain("  " + sum))
 	}
+	if note := NoDowntime(rec, f); note != "" {
+		p.put(plain("  "), faint(note+"."))
+	}
+}
+
+// NoDowntime explains why a recovery can be much longer than the downtime, in a sentence without its full stop, or returns "".
+func NoDowntime(rec *record.Recording, f *record.Failover) string {
+	if !f.Recovered || !slices.ContainsFunc(rec.SplitBrains, func(s record.SplitBrain) bool {
+		return s.Writes > 0 && s.Cluster == f.Cluster && s.Set == f.Set && s.Part == f.Part && f.At <= s.From && s.From < f.End()
+	}) {
+		return ""
+	}
+	return "Not all of the recovery time is downtime: the old primary went on confirming writes"
 }
 
 // Unrecovered says how a failover ended that did not recover the set.

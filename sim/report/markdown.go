@@ -75,7 +75,7 @@ func (s *section) details(rec *record.Recording, row *Row) {
 	s.line("")
 	s.figures(rec, row)
 	for i := range rec.Failovers {
-		s.failover(&rec.Failovers[i])
+		s.failover(rec, &rec.Failovers[i])
 	}
 	s.oldReads(rec)
 	s.expectations("Expectations", rec.Expectations)
@@ -99,7 +99,7 @@ func (s *section) figures(rec *record.Recording, row *Row) {
 		words.Thousands(all.Acknowledged), words.Thousands(all.Failed), words.Thousands(all.Unknown), words.Thousands(row.LostWrites), words.Thousands(rec.Total()))
 }
 
-func (s *section) failover(f *record.Failover) {
+func (s *section) failover(rec *record.Recording, f *record.Failover) {
 	s.line("")
 	lost := NoneLost(f)
 	if f.LostWrites > 0 {
@@ -118,6 +118,10 @@ func (s *section) failover(f *record.Failover) {
 		s.row("**recovery time**", "**"+words.Millis(whole)+"**")
 	} else {
 		s.row("**"+escaped(Unrecovered(f))+"**", "")
+	}
+	if note := NoDowntime(rec, f); note != "" {
+		s.line("")
+		s.line(note, ".")
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 )
 
 // signs has the signs for the results of scenarios as tests.
-var signs = map[string]string{narration.Pass: "✅", narration.Reproduced: "⚠️", narration.Fail: "❌", narration.Stopped: "⏹️"}
+var signs = map[string]string{narration.Pass: "✅", narration.Reproduced: "⚠️", narration.Fail: "❌", narration.Stopped: "⏹️", narration.Unchecked: "⚪"}
 
 // lights stand in for the colours of tones, which a comment cannot have.
 var lights = map[narration.Tone]string{narration.Plain: "⚪", narration.Good: "🟢", narration.Warn: "🟠", narration.Bad: "🔴"}
@@ -42,7 +42,7 @@ func (s *section) verdict(rec *record.Recording, c Context, o *narration.Outcome
 	s.expectations("Failed expectations", unmet(rec))
 	s.invariants("Broken invariants", signs[narration.Fail], rec.Violations)
 	s.line("")
-	s.line(signs[o.Word], " **", o.Word, "**", joined(" ", escaped(remark(rec, o)), ""))
+	s.line(signs[o.Shown], " **", o.Shown, "**", joined(" ", escaped(remark(rec, o)), ""))
 	for _, g := range jobs.Gaps(rec.Events) {
 		s.line("")
 		s.line("⚠️ ", escaped(g.String()))

@@ -96,7 +96,7 @@ func unmet(rec *record.Recording) []record.Outcome {
 // verdict writes the end of the report: the result of the scenario as a test, and the command that repeats the run.
 func (p *page) verdict(rec *record.Recording, outcome *narration.Outcome, o Options) {
 	p.gap()
-	p.result(outcome.Word, joinedBy("; ", remark(rec, outcome), p.gaps(rec)))
+	p.result(outcome.Shown, joinedBy("; ", remark(rec, outcome), p.gaps(rec)))
 	if o.Details {
 		p.put(faint(expected(rec.Expectations) + "; " + brokenInvariants(rec)))
 		p.put(faint(words.Count(rec.Total(), "event") + "; " + words.Seconds(rec.Virtual) + " of virtual time in " + words.Seconds(rec.Wall) + speed(rec)))

@@ -39,3 +39,23 @@ func TestSplitBrains(t *testing.T) {
 	require.NoError(t, JSON(&b, split(), once))
 	golden(t, "split.json", b.Bytes())
 }
+
+// Harm that no expectation is about gets no tick, and a recovery in which the old primary served says that it is no downtime.
+func TestSplitBrainInMarkdown(t *testing.T) {
+	markdown := func(rec *sim.Recording) string {
+		rec.Failovers = []sim.Failover{{Set: "db", At: 80 * time.Second, OldPrimary: "db-0", NewPrimary: "db-1", Recovered: true, Recovery: 30 * time.Second,
+			Phases: []sim.Phase{{Name: "first successful write", Took: 30 * time.Second}}}}
+		var m Markdown
+		var b bytes.Buffer
+		m.Add(rec, once)
+		require.NoError(t, m.Write(&b))
+		return b.String()
+	}
+	const note = "Not all of the recovery time is downtime"
+	rec := split()
+	require.Contains(t, markdown(rec), "⚪ **UNCHECKED** the scenario has no expectations")
+	require.Contains(t, markdown(rec), note)
+	rec.SplitBrains = nil
+	require.Contains(t, markdown(rec), "✅ **PASS** the scenario has no expectations")
+	require.NotContains(t, markdown(rec), note)
+}

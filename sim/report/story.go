@@ -23,12 +23,12 @@ func headline(o *narration.Outcome) piece {
 	return piece{o.Headline, bold("").style + toned(o.Tone, "").style}
 }
 
-// result returns the word for a scenario as a test. A problem that was reproduced is no reason for green.
+// result returns the word for a scenario as a test. A problem that was reproduced, or not checked, is no reason for green.
 func result(word string) piece {
 	switch word {
 	case narration.Pass:
 		return good(word)
-	case narration.Reproduced:
+	case narration.Reproduced, narration.Unchecked:
 		return bold(word)
 	}
 	return bad(word)

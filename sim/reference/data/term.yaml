@@ -99,6 +99,11 @@ output:
     means: >-
       something is wrong. On a card, a drill failed or some advice is a `must`. In a run, an expectation or an invariant does not hold.
       The exit code is 1.
+  - name: UNCHECKED
+    means: >-
+      something went wrong in the run, but the scenario has no expectations, or none about the writes that were lost. JSON and JUnit say
+      `PASS`, and the exit code is 0.
+    page: run.md
   - name: REPRODUCED
     means: the scenario shows a problem on purpose, and it came about as expected. The exit code is 0.
     page: run.md

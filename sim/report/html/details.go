@@ -184,6 +184,9 @@ func waterfalls(rec *record.Recording) (all []waterfall) {
 		if !f.Recovered {
 			w.End = figure{Label: words.Printable(report.Unrecovered(f)), Tone: badIf(f.Failed())}
 		}
+		if note := report.NoDowntime(rec, f); note != "" {
+			w.Who += ". " + note
+		}
 		if f.LostWrites > 0 {
 			w.Lost = figure{Value: words.Count(f.LostWrites, "confirmed write") + " lost", Tone: narration.Bad}
 		}

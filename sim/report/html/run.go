@@ -117,7 +117,7 @@ func opening(n *narration.Narration) time.Duration {
 }
 
 func outcomeOf(o *narration.Outcome) outcome {
-	told := outcome{o.Tone, words.Printable(o.Headline), []figure{}, o.Word, words.Printable(o.Aside), nil}
+	told := outcome{o.Tone, words.Printable(o.Headline), []figure{}, o.Shown, words.Printable(o.Aside), nil}
 	if o.Told.Text != "" {
 		told.Told = &figure{Value: o.Told.Text, Tone: o.Told.Tone}
 	}
