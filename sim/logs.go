@@ -52,8 +52,11 @@ func (l *logs) hurry() {
 	}
 }
 
+const mostRead = 10_000_000
+
 // look is called after each step. A history takes time in proportion to its length, so the pause between looks grows with the square of that:
-// 0.1 s at 1,000 writes. All logs are read at once, so that a pause never looks like lag.
+// 0.1 s at 1,000 writes. In a long run it is longer, so that all looks together read at most mostRead writes.
+// All logs are read at once, so that a pause never looks like lag.
 func (l *logs) look(now time.Duration, changed bool) {
 	if l == nil {
 		return
@@ -70,7 +73,7 @@ func (l *logs) look(now time.Duration, changed bool) {
 			}
 		}
 	}
-	l.stale, l.asked, l.next = false, len(l.rec.Requests), now+time.Duration(size*size)*10
+	l.stale, l.asked, l.next = false, len(l.rec.Requests), now+time.Duration(size)*max(time.Duration(size)*10, l.rec.Scenario.For/mostRead)
 }
 
 // read notes how a log has changed.
