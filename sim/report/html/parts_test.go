@@ -40,6 +40,7 @@ func (b *tab) parts(n, columns int) {
 	b.Does("stage.jump(page.run.worst)")
 	b.picture(fmt.Sprint("parts-", n))
 	require.Contains(b, b.text("#picture .spread header"), " offline, ")
+	b.Does(`for (const event of ["beforeprint", "afterprint"]) dispatchEvent(new Event(event))`)
 	for _, cells := range []string{"#picture .matrix .c-offline", "#picture .matrix .c-away", "#stills .matrix .c-offline"} {
 		require.Positive(b, js[int](b, `all("`+cells+`").length`), cells)
 	}

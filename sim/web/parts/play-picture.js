@@ -110,9 +110,11 @@
   picture.after(invitation);
   let invited = null; // the first future
 
-  function invite() {
-    invitation.hidden = !invited || play.shown !== invited;
-    const primary = !invitation.hidden && primaryNow();
+  // Placing it takes a layout, so during playback it moves only if the primary has.
+  function invite(always = true) {
+    const hidden = !invited || play.shown !== invited, primary = !hidden && primaryNow();
+    if (!always && primary === invitation.under) return;
+    Object.assign(invitation, { hidden, under: primary });
     for (const thing of all(".thing", picture)) thing.classList.toggle("invited", thing === primary);
     if (invitation.hidden) return;
     const text = app.say(primary ? "Click the primary, and choose “kill”" : "Wait for the new primary. Then kill it.");
@@ -120,7 +122,7 @@
     const around = picture.getBoundingClientRect(), box = (primary || picture).getBoundingClientRect();
     const x = primary ? box.left + box.width / 2 - around.left : around.width / 2, left = clamp(x - invitation.offsetWidth / 2, 6, around.width - invitation.offsetWidth - 6);
     invitation.classList.toggle("points", Boolean(primary));
-    invitation.style.cssText = `left: ${left}px; --tip: ${x - left}px; --stem: ${around.bottom - box.bottom - invitation.offsetHeight - 4}px`;
+    invitation.style.cssText = `left: ${left}px; --tip: ${x - left}px`;
   }
 
   // The first visit begins inside the outage, and pauses when all is well again: the clients still write then, so a kill has something to show.
@@ -130,7 +132,7 @@
     play.watch(worst + 0.3 * second, recovered.at, moments.at(-1).at + second / 2);
   });
   app.on("futures", () => { if (play.now !== invited) invited = null; invite(); });
-  stage.addEventListener("change", () => { equip(); if (invited) invite(); });
+  stage.addEventListener("change", () => { equip(); if (invited) invite(false); });
   new ResizeObserver(() => invited && invite()).observe(picture);
 
   // Steps of the scenario, on the time axis.

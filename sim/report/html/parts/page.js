@@ -29,7 +29,7 @@ function drawRun() {
   drawStory();
   chart.load();
   stage.load();
-  drawStills();
+  byId("stills").replaceChildren();
   drawDetails();
 }
 
@@ -65,9 +65,10 @@ byId("theme").addEventListener("click", () => {
   try { localStorage.setItem("theme", document.documentElement.dataset.theme); } catch { /* as above */ }
 });
 
-// On paper the chart shows the whole run.
+// On paper there are stills, and the chart shows the whole run.
 addEventListener("beforeprint", () => {
   if (!page.data || chart.paper) return;
+  drawStills();
   const { from, long } = chart;
   chart.paper = 700; // the width of its axis there, in pixels
   chart.look(0, page.length);
