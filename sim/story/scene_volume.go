@@ -10,6 +10,7 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
+	"statefulsim/sim/trace"
 )
 
 // findAttachments groups the VolumeAttachments by volume.
@@ -117,14 +118,15 @@ func size(claim *corev1.PersistentVolumeClaim) string {
 }
 
 // Stranded reports whether a volume on a node is wanted only elsewhere. Pods on several nodes can share one.
-func (s *Scene) Stranded(v *Volume, node string) (stranded bool) {
-	for p := range s.Pods() {
-		if p.Namespace == v.Namespace && slices.ContainsFunc(p.Volumes, func(own Volume) bool { return own.Claim == v.Claim }) {
-			if p.Node == node && p.Status != "Completed" {
-				return false
-			}
-			stranded = stranded || p.Name == v.Pod && p.Node != node
+func (s *Scene) Stranded(v *Volume, node string) bool {
+	mounts := func(p Pod) bool {
+		return p.Namespace == v.Namespace && p.Status != "Completed" && slices.ContainsFunc(p.Volumes, func(own Volume) bool { return own.Claim == v.Claim })
+	}
+	for n := range s.Nodes() { // this settles nearly all, without a search through every pod
+		if n.Name == node && slices.ContainsFunc(n.Pods, mounts) {
+			return false
 		}
 	}
-	return stranded
+	first := s.Pod(trace.Name(v.Namespace, v.Pod))
+	return first != nil && first.Node != node
 }
