@@ -23,6 +23,7 @@ const ownKey = "statefulsim"
 // header is what the objects do not tell.
 type header struct {
 	Name    string    `json:"name"`
+	Context string    `json:"context,omitempty"`
 	Taken   time.Time `json:"taken"`
 	Version string    `json:"version,omitempty"`
 	Lacks   []gap     `json:"lacks,omitempty"`
@@ -34,6 +35,7 @@ type gap struct {
 }
 
 func (h *header) describe(d *lang.Dump) {
+	d.Context = h.Context
 	if d.Taken, d.Version = h.Taken.UTC().Truncate(time.Second), h.Version; d.Name == "" {
 		d.Name = h.Name
 	}
@@ -48,7 +50,7 @@ func (h *header) describe(d *lang.Dump) {
 
 // Write writes a dump as a List in JSON, with one object in each line. Reading it gives the same objects.
 func Write(w io.Writer, d *lang.Dump) error {
-	h := header{Name: d.Name, Taken: d.Taken, Version: d.Version}
+	h := header{Name: d.Name, Context: d.Context, Taken: d.Taken, Version: d.Version}
 	for _, g := range d.Gaps {
 		h.Lacks = append(h.Lacks, gap{g.Kind.FullName(), g.Refused})
 	}

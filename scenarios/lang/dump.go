@@ -15,6 +15,9 @@ type Dump struct {
 	Taken   time.Time // when it was taken, in whole seconds: the latest time in it, unless it says
 	Version string    // of Kubernetes, such as "1.34"; "" if it does not tell
 
+	// Context is the kubeconfig context from which sim read the cluster. It is "" for a dump that kubectl made, and for an anonymized snapshot.
+	Context string
+
 	Objects []kinds.Object // with their UIDs and statuses; a *kinds.Other if the kind is not simulated
 	Gaps    []Gap
 	Skipped source.Problems // the objects and files that could not be read

@@ -38,6 +38,7 @@ func Anonymize(d *lang.Dump) (*lang.Dump, map[string]string) {
 	}
 	a.choose()
 	hidden := *d
+	hidden.Context = ""
 	hidden.Name, hidden.Objects = "cluster", make([]kinds.Object, len(d.Objects))
 	for i, obj := range objects {
 		hidden.Objects[i] = edited(obj, func(t tree) { a.object(obj, t) })

@@ -67,6 +67,7 @@ func Take(ctx context.Context, o Options) (*lang.Dump, error) {
 	if err != nil {
 		return nil, err
 	}
+	d.Context = name
 	d.Gaps = append(slices.DeleteFunc(d.Gaps, func(g lang.Gap) bool { return t.isRefused(g.Kind) }), t.refused...)
 	if t.date.After(d.Taken) {
 		d.Taken = t.date.UTC()
