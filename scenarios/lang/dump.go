@@ -22,14 +22,22 @@ type Dump struct {
 	Gaps    []Gap
 	Skipped source.Problems // the objects and files that could not be read
 
+	// Unreadable counts the entries of Skipped that are objects of a known kind. Unlike with a Gap, the other objects of the kind are there.
+	Unreadable map[kinds.Kind]int
+
 	Secrets *redact.Table // the stand-ins of the objects, for manifests that are applied to them; may be nil
 }
 
 // Gap is a kind of which the cluster may have objects that the dump lacks.
 type Gap struct {
 	Kind    kinds.Kind
-	Refused bool // the API server did not allow listing it
+	Refused bool   // the API server did not allow listing it
+	Failed  bool   // listing it failed for another reason
+	Message string // the error, if Refused or Failed. A snapshot does not keep it, because it names users and hosts.
 }
+
+// Unlisted reports whether sim tried to list the kind and could not. Otherwise the cluster may simply have no such objects.
+func (g Gap) Unlisted() bool { return g.Refused || g.Failed }
 
 // Lacks reports whether the cluster may have objects of a kind that the dump does not have.
 func (d *Dump) Lacks(kind kinds.Kind) bool {
