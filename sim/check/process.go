@@ -74,7 +74,7 @@ func (b *baseScenario) processes(o Options) ([]process, error) {
 	if empty != nil {
 		b.assume("%s %s no pods (replicas: 0): this card does not cover %s", words.And(empty), words.Plural(len(empty), "has", "have"), words.Plural(len(empty), "it", "them"))
 	}
-	if unknown != nil {
+	if len(unknown) > 0 {
 		b.suppose([]string{unknown[0] + "=raft", unknown[0] + "=replicated", unknown[0] + "=plain"},
 			"sim does not recognise what runs in %s, so it simulates independent servers and does not check their data (set it with --runs %s=raft, =replicated or =plain)",
 			strings.Join(unknown, ", "), unknown[0])

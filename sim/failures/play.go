@@ -175,7 +175,8 @@ func (p *Plan) steps(f Failure, at time.Duration) []scenarios.Step {
 		return nil
 	case Restart:
 		namespace, name, _ := strings.Cut(f.Target, "/")
-		first.Do = kubecmd.Named(store.Pod, namespace, name).Delete(kubecmd.NoWait).Actions()[0]
+		// A tried change to the template has replaced the pod already. That rollout shows whether its successor runs.
+		first.Do = kubecmd.Named(store.Pod, namespace, name).Delete(kubecmd.NoWait, kubecmd.IfThere).Actions()[0]
 	case Drain:
 		drain := cmdline.Drain{Objects: cmdline.Objects(kubecmd.Nodes(f.Target)), GracePeriod: -1, Timeout: patience,
 			IgnoreDaemonSets: true, DeleteEmptyDir: true, Force: true}

@@ -96,11 +96,29 @@ func (s *Snapshot) recallPod(pod *corev1.Pod) {
 		if w := c.State.Waiting; w != nil && w.Reason == "CreateContainerConfigError" {
 			s.recall(pod, ready.LastTransitionTime, record.Event{Verb: trace.VerbEvent, Reason: "Failed", Detail: w.Message})
 		}
-		if ended := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated); ended != nil && s.loops(&c, ended) {
+		if ended := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated); ended != nil && !Finished(pod, &c) && s.loops(&c, ended) {
 			s.recall(pod, ended.FinishedAt, record.Event{Verb: trace.VerbEvent, Reason: "BackOff", Detail: c.Name + " has exited again",
 				Data: kubelet.BackingOff{Container: c.Name}})
 		}
 	}
+}
+
+// Finished reports whether a container has ended and the kubelet will not start it again, however many tries it took
+// (pkg/kubelet/container/helpers.go:ShouldContainerBeRestarted).
+func Finished(pod *corev1.Pod, c *corev1.ContainerStatus) bool {
+	if condition.PodTerminal(pod) {
+		return true
+	}
+	if c.State.Terminated == nil || c.State.Terminated.ExitCode != 0 {
+		return false
+	}
+	for _, init := range pod.Spec.InitContainers {
+		if init.Name == c.Name {
+			isSidecar := init.RestartPolicy != nil && *init.RestartPolicy == corev1.ContainerRestartPolicyAlways
+			return !isSidecar
+		}
+	}
+	return pod.Spec.RestartPolicy == corev1.RestartPolicyOnFailure || pod.Spec.RestartPolicy == corev1.RestartPolicyNever
 }
 
 // loops reports whether a container is in a crash loop, also if the dump caught it in the moment in which it runs.

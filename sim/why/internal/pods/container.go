@@ -214,8 +214,10 @@ func (s *Scan) Crashing(pod *corev1.Pod) *corev1.ContainerStatus {
 	for _, list := range [][]corev1.ContainerStatus{pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses} {
 		for i := range list {
 			c := &list[i]
-			done := c.State.Terminated != nil && c.State.Terminated.ExitCode == 0 && stuck.Starting(pod) // an init container that has done its work
-			if w := c.State.Waiting; w != nil && w.Reason == "CrashLoopBackOff" || waits.Container == c.Name && !done {
+			if snapshot.Finished(pod, c) {
+				continue
+			}
+			if w := c.State.Waiting; w != nil && w.Reason == "CrashLoopBackOff" || waits.Container == c.Name {
 				return c
 			}
 		}
