@@ -64,7 +64,7 @@ func (c *checking) compareRepository(ctx context.Context, cmd *cobra.Command, r 
 // former returns the old manifests of a chart or overlay: rendered from a revision or directory, or given as they are.
 func (c *checking) former(ctx context.Context, cmd *cobra.Command, r *repo.Repository) (*objects.Given, error) {
 	name := c.against[0]
-	if info, err := os.Stat(name); len(c.against) > 1 || name == objects.Stdin || err == nil && !info.IsDir() {
+	if c.againstFiles() {
 		files, err := given(c.against, c.recursive, false)
 		if err != nil {
 			return nil, err

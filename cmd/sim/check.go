@@ -200,6 +200,11 @@ func (c *checking) run(cmd *cobra.Command, manifests []string) error {
 			return c.repository(cmd, r, shape, manifests[0])
 		}
 	}
+	return c.files(cmd, manifests)
+}
+
+// files checks manifests that are given as they are.
+func (c *checking) files(cmd *cobra.Command, manifests []string) error {
 	if c.against != nil {
 		return c.compare(cmd, manifests)
 	}

@@ -98,6 +98,9 @@ func inNamespace(files *objects.Given, namespace string) *objects.Given {
 // repository checks a chart, an overlay, or all workloads below a directory.
 func (c *checking) repository(cmd *cobra.Command, r *repo.Repository, shape repo.Shape, path string) error {
 	defer r.Close()
+	if shape == repo.Tree && c.workload == "" && c.againstFiles() && c.directoryAt(path) != nil {
+		return c.onlyDirectory(cmd, path)
+	}
 	ctx, stop := interruptible(cmd.Context())
 	defer stop()
 	w, found, err := c.find(ctx, r, shape)
@@ -116,6 +119,8 @@ func (c *checking) repository(cmd *cobra.Command, r *repo.Repository, shape repo
 			w, err = survey.Choose(all, c.workload)
 		case !one || len(all) == 0:
 			return c.overview(ctx, cmd, path, all, found.Skipped)
+		case len(all) > 1 && c.directoryAt(path) != nil:
+			return c.onlyDirectory(cmd, path)
 		case len(all) > 1:
 			err = fmt.Errorf("--fix, --write, --patch and --survive take one workload, and there are %d: add --workload %s, for example",
 				len(all), all[0].ID)
@@ -165,18 +170,27 @@ func (c *checking) overview(ctx context.Context, cmd *cobra.Command, path string
 	if err := c.alerts.read(false); err != nil {
 		return err
 	}
+	if c.alerts.must {
+		if d := c.directoryAt(path); d != nil {
+			c.alerts.given = c.alerts.given.With(d.rules)
+		}
+	}
 	report := &survey.Report{Skipped: skipped}
-	return c.each(ctx, cmd, report, path, all, func(i int) (survey.Result, error) {
-		b, err := c.suite(ctx, c.source.Files)
-		if err != nil {
-			return nil, err
-		}
-		card, err := c.all(ctx, b.Schedule(nil), c.source.Files)
-		if err == nil {
-			c.finish(ctx, card, c.format != "text")
-		}
-		return card, err
-	})
+	return c.each(ctx, cmd, report, path, all, func(int) (survey.Result, error) { return c.fullCard(ctx, c.source.Files) })
+}
+
+// fullCard runs all drills and trials on the manifests of one workload.
+func (c *checking) fullCard(ctx context.Context, files *objects.Given) (survey.Result, error) {
+	b, err := c.suite(ctx, files)
+	if err != nil {
+		return nil, err
+	}
+	card, err := c.all(ctx, b.Schedule(nil), files)
+	if err != nil {
+		return nil, err
+	}
+	c.finish(ctx, card, c.format != "text")
+	return card, nil
 }
 
 // each fills a report with the result of each workload, and writes it. Manifests that cannot be used stop no others.
@@ -209,6 +223,13 @@ func (c *checking) each(ctx context.Context, cmd *cobra.Command, report *survey.
 		default:
 			clearLine()
 			return blamed(err, os.Args[1:])
+		}
+	}
+	if forScripts := c.format == "json" || c.format == "junit"; forScripts && !report.Interrupted {
+		c.options = common
+		err := c.addDirectory(ctx, cmd, report, path, all)
+		if report.Interrupted = ctx.Err() != nil; err != nil && !report.Interrupted {
+			cmd.PrintErrf("warning: the manifests in %s cannot be checked together: %v\n", harmless(path), err)
 		}
 	}
 	clearLine()

@@ -11,12 +11,15 @@ import (
 
 // JUnit writes the card as JUnit XML: a suite with a test for each run, and one with a test for each rule, which fails if something
 // must be changed. With alerting rules there is a third suite. The error is that of w.
-func (c *Card) JUnit(w io.Writer) error {
+func (c *Card) JUnit(w io.Writer) error { return junit.Write(w, c.Suites()) }
+
+// Suites returns what JUnit writes.
+func (c *Card) Suites() []junit.Suite {
 	suites := []junit.Suite{c.drillSuite(), c.adviceSuite()}
 	if c.Alerts != nil {
 		suites = append(suites, c.Alerts.suite())
 	}
-	return junit.Write(w, suites)
+	return suites
 }
 
 func (c *Card) drillSuite() junit.Suite {

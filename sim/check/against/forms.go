@@ -143,7 +143,10 @@ func (f *Finding) subject() string {
 }
 
 // JUnit writes the report as JUnit XML: a test for each finding, which fails if that is worse, and one for the verdict if none does. The error is that of w.
-func (r *Report) JUnit(w io.Writer) error {
+func (r *Report) JUnit(w io.Writer) error { return junit.Write(w, r.Suites()) }
+
+// Suites returns what JUnit writes.
+func (r *Report) Suites() []junit.Suite {
 	s := junit.Suite{Name: "sim check: the change"}
 	if r.Passed {
 		s.Add(junit.Case{Class: "change", Name: "nothing becomes worse", Out: strings.Join(append([]string{r.Verdict}, r.NotCompared...), "\n")})
@@ -157,5 +160,5 @@ func (r *Report) JUnit(w io.Writer) error {
 		}
 		s.Add(test)
 	}
-	return junit.Write(w, []junit.Suite{s})
+	return []junit.Suite{s}
 }

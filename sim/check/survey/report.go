@@ -23,6 +23,7 @@ import (
 type Result interface {
 	Document
 	Brief() check.Brief
+	Suites() []junit.Suite
 }
 
 // Document is what sim check prints, in any of its formats.
@@ -42,6 +43,10 @@ type Report struct {
 	Skipped     []repo.Skip `json:"notChecked"`
 	Unchanged   int         `json:"unchanged,omitempty"`   // the workloads that a change leaves as they are
 	Interrupted bool        `json:"interrupted,omitempty"` // some workloads were not reached
+
+	// Directory is the result for the directory's own manifests, as "kubectl apply -f" reads them; nil if it has none.
+	// JSON has its keys beside those of the report, and JUnit has its suites.
+	Directory Result `json:"-"`
 
 	Change   bool `json:"-"` // the results are those of --against
 	Detailed bool `json:"-"`
@@ -69,6 +74,14 @@ func (r *Report) Add(w Workload, result Result, command string) {
 	b := result.Brief()
 	r.Workloads = append(r.Workloads, Line{Name: w.ID, Mark: b.Mark, Says: b.Says, Objects: w.Objects(), From: w.Title(), Command: command,
 		result: result, file: w.File(), harm: b.Harm})
+}
+
+// ResultOf returns the result that was added for a workload, or nil.
+func (r *Report) ResultOf(w Workload) Result {
+	if at := slices.IndexFunc(r.Workloads, func(l Line) bool { return l.Name == w.ID }); at >= 0 {
+		return r.Workloads[at].result
+	}
+	return nil
 }
 
 // marks are in the order of the report, with their signs and their verbs for one and for several.
@@ -202,7 +215,19 @@ func (r *Report) JSON(w io.Writer) error {
 		}
 		r.Workloads[i].Result = document.Bytes()
 	}
-	return jsonout.Document(w, r)
+	if r.Directory == nil {
+		return jsonout.Document(w, r)
+	}
+	var directory, own bytes.Buffer
+	keys := map[string]json.RawMessage{}
+	if err := cmp.Or(r.Directory.JSON(&directory), jsonout.Document(&own, r)); err != nil {
+		return err
+	}
+	// The report comes last: verdict and passed cover all workloads, as the exit code does.
+	if err := cmp.Or(json.Unmarshal(directory.Bytes(), &keys), json.Unmarshal(own.Bytes(), &keys)); err != nil {
+		return err
+	}
+	return jsonout.Document(w, keys)
 }
 
 // text is the whole result of a workload.
@@ -252,7 +277,14 @@ func (r *Report) JUnit(w io.Writer) error {
 	for _, skip := range r.Skipped {
 		s.Out += "\nnot checked: " + skip.Error()
 	}
-	return junit.Write(w, []junit.Suite{s})
+	suites := []junit.Suite{s}
+	if r.Directory != nil {
+		// Manifests may fail as they are, and pass as an overlay deploys them. No test fails in a report that passes.
+		if contradicts := r.Passed && rank(r.Directory.Brief().Mark) < rank("OPEN"); !contradicts {
+			suites = append(suites, r.Directory.Suites()...)
+		}
+	}
+	return junit.Write(w, suites)
 }
 
 // SARIF returns the findings of all workloads for a code host.

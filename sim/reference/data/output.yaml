@@ -249,7 +249,9 @@ check:
 
 repository:
   about: >
-    `sim check --format json` writes one document for all workloads of a repository.
+    `sim check --format json` writes one document for all workloads of a repository. If the directory itself has manifests with a
+    stateful workload, the document also has the other keys of `check` (or of `against`), such as `results` and `advice`. Those keys cover
+    only the files that `kubectl apply -f` would read.
   verdict, passed, interrupted: >
     The first line, whether no workload fails or becomes worse, and whether somebody ended the check.
   workloads: >

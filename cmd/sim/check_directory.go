@@ -1,0 +1,113 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/objects"
+	"statefulsim/sim/check"
+	"statefulsim/sim/check/against"
+	"statefulsim/sim/check/survey"
+)
+
+// directory is a repository's directory as "kubectl apply -f" reads it. Scripts rely on the results for these
+// manifests, and keep getting them when the repository has further workloads.
+type directory struct {
+	files *objects.Given
+	rules scenarios.Alerts // the files of alerting rules beside the manifests
+}
+
+// directoryAt returns nil unless the directory's own manifests can be used, and have a stateful workload.
+func (c *checking) directoryAt(path string) *directory {
+	root, err := os.OpenRoot(path)
+	if err != nil {
+		return nil
+	}
+	defer root.Close()
+	files, err := given([]string{path}, c.recursive, false)
+	if err != nil {
+		return nil // the scan of the repository reports unreadable files
+	}
+	files.Files = slices.DeleteFunc(files.Files, func(f objects.GivenFile) bool {
+		name, err := filepath.Rel(path, f.Name)
+		if err == nil {
+			_, err = root.Stat(name)
+		}
+		return err != nil
+	})
+	d := &directory{rules: check.TakeRules(files)}
+	d.files = inNamespace(files, c.render.Namespace)
+	if reading, err := check.Read(d.files, c.options); err != nil || len(reading.Groups()) == 0 {
+		return nil
+	}
+	return d
+}
+
+// is reports whether a workload has exactly the directory's manifests, so that its drills need not run twice.
+func (d *directory) is(w survey.Workload) bool {
+	return d.rules.Rules == nil && slices.EqualFunc(d.files.Files, w.Files.Files, func(a, b objects.GivenFile) bool {
+		return a.Name == b.Name && a.Namespace == b.Namespace && bytes.Equal(a.Data, b.Data)
+	})
+}
+
+// addDirectory gives a report the result for the directory's own manifests.
+func (c *checking) addDirectory(ctx context.Context, cmd *cobra.Command, report *survey.Report, path string,
+	all []survey.Workload) (err error) {
+	d := c.directoryAt(path)
+	if d == nil {
+		return nil
+	}
+	c.source, c.beside, c.among = nil, nil, harmless(path)+": "
+	if c.against != nil {
+		report.Directory, err = c.compareDirectory(ctx, cmd, d, path)
+		return err
+	}
+	// Several workloads share their files if these have several databases. Each then has only a part of the objects.
+	if same := slices.DeleteFunc(slices.Clone(all), func(w survey.Workload) bool { return !d.is(w) }); len(same) == 1 {
+		report.Directory = report.ResultOf(same[0])
+		return nil
+	}
+	if !c.alerts.must { // or else overview has added them
+		c.alerts.given = c.alerts.given.With(d.rules)
+	}
+	report.Directory, err = c.fullCard(ctx, d.files)
+	return err
+}
+
+func (c *checking) compareDirectory(ctx context.Context, cmd *cobra.Command, d *directory, path string) (survey.Result, error) {
+	before, _, err := against.Before(ctx, c.against, []string{path}, c.recursive, os.Stdin)
+	if err != nil {
+		return nil, err
+	}
+	comparison, err := c.comparisonOf(cmd, inNamespace(before, c.render.Namespace), d.files, true)
+	if err != nil {
+		return nil, err
+	}
+	report, err := comparison.Run(ctx, c.pool)
+	if err != nil {
+		return nil, err
+	}
+	return report, nil
+}
+
+// againstFiles reports whether --against names manifests, and not one revision or directory.
+func (c *checking) againstFiles() bool {
+	if len(c.against) != 1 {
+		return len(c.against) > 1
+	}
+	info, err := os.Stat(c.against[0])
+	return c.against[0] == objects.Stdin || err == nil && !info.IsDir()
+}
+
+// onlyDirectory checks the directory's own manifests, for the flags that cannot take a whole repository.
+func (c *checking) onlyDirectory(cmd *cobra.Command, path string) error {
+	cmd.PrintErrf("warning: only the plain manifests in %s are checked; sim check without these flags lists all workloads\n",
+		harmless(path))
+	return c.files(cmd, []string{path})
+}
