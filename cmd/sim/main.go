@@ -16,6 +16,7 @@ import (
 	_ "statefulsim/cmd/sim/internal/heap"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/secret"
 	"statefulsim/sim/engine"
 )
 
@@ -68,13 +69,13 @@ func exitCode(err error) int {
 		fmt.Fprintf(os.Stderr, "interrupted: %s\n", harmless(err.Error()))
 		return wentBad
 	case errors.As(err, &ours):
-		fmt.Fprintln(os.Stderr, harmless(ours.Error()))
+		fmt.Fprintln(os.Stderr, harmless(secret.MaskURLs(ours.Error())))
 		return ownFault
 	case errors.As(err, &problems): // each begins with its position, where editors look for it
-		fmt.Fprintln(os.Stderr, err)
+		fmt.Fprintln(os.Stderr, secret.MaskURLs(err.Error()))
 		return badInput
 	}
-	tell("sim: " + harmless(err.Error()))
+	tell("sim: " + harmless(secret.MaskURLs(err.Error())))
 	return badInput
 }
 

@@ -22,7 +22,7 @@ type Dump struct {
 	Gaps    []Gap
 	Skipped source.Problems // the objects and files that could not be read
 
-	// Unreadable counts the entries of Skipped that are objects of a known kind. Unlike with a Gap, the other objects of the kind are there.
+	// Unreadable counts, for each simulated kind, the entries of Skipped that may hold objects of it.
 	Unreadable map[kinds.Kind]int
 
 	Secrets *redact.Table // the stand-ins of the objects, for manifests that are applied to them; may be nil

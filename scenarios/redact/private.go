@@ -39,6 +39,8 @@ var (
 	letters  = lazy.Regexp(`^[A-Za-z]$|^-[A-Za-z]{1,5}$`) // short options, and the letters of a format
 	ordinal  = lazy.Regexp(`-[0-9]{1,3}$`)
 
+	camelCase = lazy.Regexp(`^[a-z][A-Za-z]*$`) // only ASCII, since secret.Words skips other letters
+
 	// composite matches a value whose parts mean something: a URL, a path, addresses, options, JSON, or settings.
 	composite = lazy.Regexp(`^[a-z][a-z0-9+:]*://|^[a-z0-9_-]*([.:/,]+[a-z0-9_-]+)+/?$|^--?[A-Za-z]\S*[ =]|^[{\[]"|^[A-Za-z_][\w.]*( ?= ?|: )[^\s=]+([ ;]|$)|\n`)
 	// encoded matches base64, whose slashes and plus signs would leave short terms.
@@ -103,7 +105,7 @@ func (w *walker) isPhrase(term string, isName bool) bool {
 		return false
 	}
 	for part := range strings.FieldsFuncSeq(term, func(r rune) bool { return r == '-' || r == '_' }) {
-		camel := isName && unicode.IsLower(rune(part[0])) && !strings.ContainsAny(part, "0123456789")
+		camel := isName && camelCase.MatchString(part)
 		if !inVocabulary(part) && (!camel || slices.ContainsFunc(secret.Words(part), func(word string) bool { return !inVocabulary(word) })) {
 			return false
 		}

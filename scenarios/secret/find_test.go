@@ -35,6 +35,7 @@ func TestFind(t *testing.T) {
 		`etcdctl --user root:«a1» snapshot save x`,
 		`curl -u "me:«a 1»" -H "Authorization: Bearer «a1»" "https://h/a?sig=«a1»&x=1"`,
 		`postgres://app:«a%40/1»@db:5432/app`,
+		`git clone https://«a1»@git.example/a ssh://git@git.example/b`,
 		`Server=db;Pwd=«a1»;Database=app`,
 		`root:«a1»@tcp(db:3306)/app`,
 		`host=db password=«a1» user=app`,

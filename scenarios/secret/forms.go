@@ -94,6 +94,7 @@ const gap, word = `[ \t\x00]+`, `[^\s\x00]+`
 
 var forms = []form{
 	{"://", lazy.Regexp(`://[^\s\x00/:@]*:([^\s\x00"']+)@`)},
+	{"@", lazy.Regexp(`https?://([\w.~%+=-]+)@`)},     // a token in place of a user
 	{"@tcp(", lazy.Regexp(`\w:([^\s\x00"']+)@tcp\(`)}, // of Go's driver for MySQL
 	{"identified", lazy.Regexp(`(?i)identified\s+(?:with\s+\S+\s+)?(?:by|as)\s+(?:password\s+)?`)},
 	{"password(", lazy.Regexp(`(?i)password\(`)},

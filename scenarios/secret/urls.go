@@ -16,6 +16,8 @@ var (
 	userinfo = lazy.Regexp(`://([^\s"/?#]+|[^\s"/?#:@\[]*:\d*[^\s"/?#\d][^\s"]*)@`)
 	// bareLogin matches USER:PASSWORD@HOST without a scheme, which git and kustomize accept.
 	bareLogin = lazy.Regexp(`[\w.%+-]+:[^\s"/:]+@([\w-]+\.[\w.-]+)`)
+	// withQuery matches the rest of a URL that has a host, and a query or a fragment.
+	withQuery = lazy.Regexp(`(://|\w\.[a-z]+[/:])[^\s"?#]*[?#][^\s"]*`)
 	// parameter matches NAME=VALUE in a query or a fragment, without the punctuation of the sentence around the URL.
 	parameter = lazy.Regexp(`[?&#][\w.%\[\]-]+=[^\s"&#]*[^\s"&#'.,:;)>` + "`]")
 )
@@ -32,7 +34,11 @@ func MaskURLs(text string) string {
 		return "://" + mask + "@"
 	})
 	text = bareLogin.ReplaceAllString(text, mask+"@$1")
-	return parameter.ReplaceAllStringFunc(text, func(found string) string {
+	return withQuery.ReplaceAllStringFunc(text, maskParameters)
+}
+
+func maskParameters(url string) string {
+	return parameter.ReplaceAllStringFunc(url, func(found string) string {
 		name, _, _ := strings.Cut(found, "=")
 		if slices.Contains(publicParameters, name[1:]) {
 			return found

@@ -22,6 +22,7 @@ func TestMaskURLs(t *testing.T) {
 	for _, text := range []string{
 		"ssh://git@git.example/a.git", "git@git.example:a/b.git", "oci://registry.example:5000/chart@sha256:abc",
 		"postgres:16@sha256:abc", "https://a.example/@scope/b", "write to me@corp.example",
+		"#port=5432", "true &&x=1", "/api/v1/pods?watch=true",
 	} {
 		assert.Equal(t, text, MaskURLs(text))
 	}
