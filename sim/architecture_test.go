@@ -97,7 +97,7 @@ var mayImport = map[string][]string{
 	"sim/alerts/scrape":                  {"sim/alerts/ksm", "sim/alerts/series", "sim/alerts/internal/exporter", "sim", "sim/engine", "sim/story", "sim/trace", "scenarios", "scenarios/…", "controller/kubelet", "controller/store", "controller/condition", "controller/identity"},
 	"sim/alerts/internal/exporter":       {"sim/internal/cluster", "scenarios/settings", "sim/internal/workload", "sim/trace", "scenarios/lang", "controller/identity"},
 	"sim/alerts/rules":                   {"sim/alerts/series", "scenarios/source", "controller/words"},
-	"sim/check/repo":                     {"sim/check/origin", "scenarios/…", "controller/kinds", "controller/kro/graph", "controller/words"},
+	"sim/check/repo":                     {"sim/check/confined", "sim/check/origin", "scenarios/…", "controller/kinds", "controller/kro/graph", "controller/words"},
 	"sim/check/survey":                   {"controller/words", "sim/check", "sim/check/origin", "sim/check/repo", "sim/internal/format/…", "sim/trace", "scenarios/source"},
 	"sim/check/origin":                   {"sim/internal/format/sarif", "scenarios", "scenarios/source"},
 	"sim/check/internal/reach":           {"sim/trace", "scenarios", "scenarios/surroundings"},

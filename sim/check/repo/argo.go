@@ -95,7 +95,7 @@ func (in *rendering) source(s argoSource, all []argoSource, namespace string) er
 		in.skip(&Skip{Why: "a plugin of Argo CD is not run", Detail: s.Plugin.Name, Fix: "check what argocd app manifests prints"})
 	}
 	switch {
-	case isChart(dir):
+	case in.isChart(dir):
 		return in.argoChart(chartSource{name: dir}, s, all, namespace)
 	case in.kustomizationIn(dir) != "":
 		fields := treeOf(s.fields.Get("kustomize"))
@@ -112,10 +112,10 @@ func (in *rendering) source(s argoSource, all []argoSource, namespace string) er
 		return err
 	}
 	in.read = append(in.read, dir)
-	in.take(slices.DeleteFunc(walk(dir, s.Directory.Recurse).manifests, func(name string) bool {
+	in.take(slices.DeleteFunc(in.walk(dir, s.Directory.Recurse).manifests, func(name string) bool {
 		below, _ := filepath.Rel(dir, name)
 		included := s.Directory.Include == "" || globbed(s.Directory.Include, below)
-		return !included || globbed(s.Directory.Exclude, below) || !in.usable(name)
+		return !included || globbed(s.Directory.Exclude, below) || !in.accepts(name)
 	}), namespace)
 	return nil
 }
@@ -160,10 +160,12 @@ func (in *rendering) argoChart(from chartSource, s argoSource, all []argoSource,
 	inline := home{file: in.target.path, kind: own.kind, name: own.name, path: slices.Concat(s.at, []string{"helm", "valuesObject"})}
 	switch object := s.fields.Get("helm").Get("valuesObject"); {
 	case object != nil:
-		rel.values, rel.home = merged(rel.values, treeOf(object)), inline
+		rel.addTree(treeOf(object))
+		rel.home = inline
 	case s.Helm.Values != "":
 		inline.path[len(inline.path)-1], inline.inText = "values", true
-		rel.values, rel.home = merged(rel.values, parse("", []byte(s.Helm.Values)).mapping()), inline
+		in.addText(rel, parse("", []byte(s.Helm.Values)))
+		rel.home = inline
 	case rel.home.file != "":
 	case from.local():
 		rel.home = home{file: filepath.Join(from.name, "values.yaml")}
@@ -194,7 +196,7 @@ func (in *rendering) argoValues(name string, from chartSource, s argoSource, all
 	ref := slices.IndexFunc(all, func(s argoSource) bool { return "$"+s.Ref == first })
 	switch {
 	case strings.Contains(name, "://"):
-		in.skip(&Skip{Why: "some of its values are encrypted, or not in the repository", Detail: masked(name),
+		in.skip(&Skip{Why: "some of its values are encrypted, or not in the repository", Detail: maskMessage(name),
 			Fix: "check what helm get manifest prints"})
 		return nil
 	case ref >= 0 || first == "":
@@ -205,7 +207,7 @@ func (in *rendering) argoValues(name string, from chartSource, s argoSource, all
 		}
 		return nil
 	}
-	if !exists(file) && s.Helm.IgnoreMissingValueFiles {
+	if !in.exists(file) && !in.outside(file) && s.Helm.IgnoreMissingValueFiles {
 		return nil
 	}
 	return in.addValues(rel, file)

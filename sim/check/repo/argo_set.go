@@ -3,7 +3,6 @@ package repo
 import (
 	"io/fs"
 	"maps"
-	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -41,6 +40,9 @@ func (in *rendering) applicationSet() error {
 				return f.err
 			}
 			text.WriteString("---\n" + encode(merged(application, tree{"apiVersion": in.object.TextAt("apiVersion"), "kind": "Application"})))
+			if text.Len() > source.MaxManifestBytes {
+				return errTooMuchOutput
+			}
 		}
 	}
 	in.emit([]byte(text.String()), idOf(in.object).namespace)
@@ -51,13 +53,13 @@ func (in *rendering) applicationSet() error {
 func (in *rendering) directories(patterns []*source.Node, goTemplate bool) (all []tree) {
 	matches := map[bool][]string{}
 	for _, p := range patterns {
-		found, _ := fs.Glob(os.DirFS(in.root), path.Clean(p.TextAt("path")))
+		found, _ := fs.Glob(in.Root.FS(in.root), path.Clean(p.TextAt("path")))
 		excluded := p.TextAt("exclude") == "true"
 		matches[excluded] = append(matches[excluded], found...)
 	}
 	for _, dir := range matches[false] {
 		base, segments := path.Base(dir), strings.Split(dir, "/")
-		if hidden(base) || slices.Contains(matches[true], dir) || !isDir(filepath.Join(in.root, dir)) {
+		if hidden(base) || slices.Contains(matches[true], dir) || !leadsToDir(filepath.Join(in.root, dir)) {
 			continue
 		}
 		normalized := notInName.ReplaceAllString(strings.ToLower(base), "-")
@@ -77,6 +79,7 @@ func (in *rendering) directories(patterns []*source.Node, goTemplate bool) (all 
 type filling struct {
 	parameters tree
 	goTemplate bool
+	size       int // of what Go templates have printed
 	err        error
 }
 
@@ -110,7 +113,7 @@ func (f *filling) text(text string) string {
 			return reference
 		})
 	}
-	var filled strings.Builder
+	filled := boundedBuffer{limit: source.MaxManifestBytes - f.size}
 	t, err := template.New("").Parse(text)
 	if err == nil {
 		err = t.Execute(&filled, f.parameters)
@@ -118,5 +121,6 @@ func (f *filling) text(text string) string {
 	if err != nil {
 		f.err = err
 	}
-	return filled.String()
+	f.size += filled.data.Len()
+	return filled.data.String()
 }

@@ -5,8 +5,8 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 
@@ -14,6 +14,7 @@ import (
 	kjson "sigs.k8s.io/json"
 
 	"statefulsim/controller/kro/graph"
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/operated"
 	"statefulsim/scenarios/source"
 )
@@ -23,55 +24,54 @@ type file struct {
 	data      []byte
 	documents []*source.Node
 	err       error // why it cannot be read or parsed
+
+	name    string
+	cleaned int // the first line in which parse has replaced a no-break space; 0 if there is none
 }
 
-// stored returns a file as it is on the disk.
-func (r *Repository) stored(name string) *file {
-	if r.files[name] == nil {
-		data, err := r.content(name)
-		r.files[name] = &file{err: err}
-		if err == nil {
-			r.files[name] = parse(r.shown(name), data)
-		}
-	}
-	return r.files[name]
-}
+// unread reports whether the file could not be opened, or is too large.
+func (f *file) unread() bool { return f.data == nil && f.err != nil }
 
-// content reads a regular file. A pipe would never end.
-func (r *Repository) content(name string) ([]byte, error) {
-	info, err := os.Stat(name)
-	if err == nil && !info.Mode().IsRegular() {
-		err = errors.New("it is not a regular file")
-	}
-	var data []byte
-	if err == nil {
-		data, err = source.ReadFile(name, source.MaxManifestBytes)
-	}
-	if err != nil {
-		return nil, errors.New(r.shown(name) + ": " + source.Cause(err).Error())
-	}
-	return data, nil
-}
-
+// parse reads a file as the reader of manifests does, which forgives text that was copied from a web page.
 func parse(name string, data []byte) *file {
-	f := &file{data: data}
-	report := func(p source.Problem) { f.err = cmp.Or(f.err, errors.New(p.Pos.String()+": "+p.What)) }
-	if len(bytes.TrimSpace(data)) == 0 {
+	f, decoded := &file{name: name, data: data}, source.ToUTF8(data)
+	if len(bytes.TrimSpace(decoded)) == 0 {
 		return f
 	}
 	text, content, problem := source.ReadText(name, data, source.MaxManifestBytes)
 	if problem != nil {
-		report(*problem)
+		f.report(*problem)
 		return f
 	}
+	if len(text.Warnings) > 0 {
+		f.cleaned = text.Warnings[0].Pos.Line
+	}
+	f.parseDocuments(text, content)
+	return f
+}
+
+// verbatim returns the file as helm and kustomize read it: to them, a no-break space is a letter.
+func (f *file) verbatim() *file {
+	if f.cleaned == 0 {
+		return f
+	}
+	exact, content := &file{name: f.name, data: f.data}, source.ToUTF8(f.data)
+	exact.parseDocuments(source.NewText(f.name, content), content)
+	return exact
+}
+
+func (f *file) parseDocuments(text *source.Text, content []byte) {
 	for _, part := range source.SplitManifest(string(content)) {
 		at := *text
 		at.Line += part.Line
-		if n := source.ParseManifest(&at, part.Text, report); n != nil && n.Kind != source.Null {
+		if n := source.ParseManifest(&at, part.Text, f.report); n != nil && n.Kind != source.Null {
 			f.documents = append(f.documents, n)
 		}
 	}
-	return f
+}
+
+func (f *file) report(p source.Problem) {
+	f.err = cmp.Or(f.err, errors.New(p.Pos.String()+": "+p.What))
 }
 
 // objects returns the objects of Kubernetes in a file, with the items of lists.
@@ -164,6 +164,18 @@ func encode(value any) string {
 	}
 	return text.String()
 }
+
+// encodeJSON writes a value for helm or kustomize. Unlike YAML, JSON means the same to every parser.
+func encodeJSON(value any) []byte {
+	data, err := json.Marshal(value)
+	if err != nil {
+		panic(err) // it was read from JSON
+	}
+	return unprintable.ReplaceAllFunc(data, func(char []byte) []byte { return fmt.Appendf(nil, `\u%04x`, bytes.Runes(char)[0]) })
+}
+
+// unprintable matches the characters that need an escape in YAML, but not in JSON.
+var unprintable = lazy.Regexp(`[\x{7f}-\x{9f}\x{feff}\x{fffe}\x{ffff}]`)
 
 // merged lays values over others as helm does: mappings merge, and all else is replaced. It changes neither.
 func merged(below, above tree) tree {

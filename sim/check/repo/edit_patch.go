@@ -109,7 +109,7 @@ func (in *rendering) newResource(kustomization string, k tree, g goal) attempt {
 		text = encode(object)
 	}
 	base := notInName.ReplaceAllString(strings.ToLower(name+"-"+g.kind), "-")
-	for exists(filepath.Join(filepath.Dir(kustomization), base+".yaml")) {
+	for in.exists(filepath.Join(filepath.Dir(kustomization), base+".yaml")) {
 		base += "-new"
 	}
 	file := filepath.Join(filepath.Dir(kustomization), base+".yaml")

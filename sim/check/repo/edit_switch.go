@@ -23,12 +23,10 @@ func (f chartFiles) guards() map[string][]string {
 		}
 	}
 	for name, data := range f {
-		t := templates.New(name)
-		t.Mode = templates.SkipFuncCheck
 		if !strings.HasPrefix(name, "templates/") {
 			continue
 		}
-		if _, err := t.Parse(string(data), "", "", map[string]*templates.Tree{}); err == nil { // helm reports the error
+		if t := parseTemplate(string(data))[""]; t != nil {
 			walk(t.Root)
 		}
 	}

@@ -3,13 +3,13 @@ package repo
 import (
 	"cmp"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/source"
+	"statefulsim/sim/check/confined"
 )
 
 // entries returns all that may be applied by hand. What deploys other things comes first, so that these are not taken twice.
@@ -55,20 +55,12 @@ func (s *scan) chartEntries(dir string) []*target {
 		return nil
 	}
 	all := []*target{{kind: Chart, path: dir}}
-	for _, name := range slices.Concat(namesIn(dir), namesIn(filepath.Join(dir, "values"))) {
+	for _, name := range slices.Concat(s.namesIn(dir), s.namesIn(filepath.Join(dir, "values"))) {
 		if isYAML(name) && (filepath.Dir(name) != dir || valuesName.MatchString(filepath.Base(name))) {
 			all = append(all, &target{kind: Chart, path: dir, files: []string{name}})
 		}
 	}
 	return all
-}
-
-func namesIn(dir string) (names []string) {
-	entries, _ := os.ReadDir(dir)
-	for _, e := range entries {
-		names = append(names, filepath.Join(dir, e.Name()))
-	}
-	return names
 }
 
 // claimed returns the directories that an object has applied.
@@ -94,9 +86,8 @@ func (s *scan) rank(t *target) int {
 	case Overlay:
 		inputs, open = s.closure(t.path, map[string]bool{})
 	case Chart:
-		if slices.ContainsFunc(namesIn(filepath.Join(t.path, "templates")), func(name string) bool {
-			data, _ := s.content(name)
-			return mentionsDeployer(data)
+		if slices.ContainsFunc(s.namesIn(filepath.Join(t.path, "templates")), func(name string) bool {
+			return mentionsDeployer(s.text(name))
 		}) {
 			return 1
 		}
@@ -109,13 +100,13 @@ func (s *scan) rank(t *target) int {
 			own, deploying, open = append(own, s.claimed(name, n)...), deploying || deploys(n), open || stateful(n)
 		}
 	}
-	byOthers := slices.ContainsFunc(s.claims, func(dir string) bool { return within(t.path, dir) && !slices.Contains(own, dir) })
+	byOthers := slices.ContainsFunc(s.claims, func(dir string) bool { return confined.Within(t.path, dir) && !slices.Contains(own, dir) })
 	switch {
 	case deploying && !byOthers:
 		return 0
 	case deploying:
 		return 2
-	case open && (within(t.path, s.path) || within(s.path, t.path)):
+	case open && (confined.Within(t.path, s.path) || confined.Within(s.path, t.path)):
 		return 3
 	}
 	return -1
@@ -124,21 +115,22 @@ func (s *scan) rank(t *target) int {
 // closure returns the files of a kustomization and its bases, and whether it may have objects that these do not show.
 func (s *scan) closure(dir string, seen map[string]bool) (files []string, open bool) {
 	name := s.kustomizationIn(dir)
-	if name == "" || seen[dir] {
+	if name == "" || seen[confined.Resolve(dir)] {
 		return nil, false
 	}
-	seen[dir] = true
-	k := s.stored(name).mapping()
+	seen[confined.Resolve(dir)] = true
+	k := respelled(s.stored(name).mapping())
 	open = k["helmCharts"] != nil || s.stored(name).err != nil
 	for _, entry := range references(k, "") {
-		switch at := filepath.Join(dir, entry); {
-		case isDir(at):
+		at := filepath.Join(dir, entry)
+		switch s.admitBase(at); {
+		case s.isDir(at):
 			more, is := s.closure(at, seen)
 			files, open = append(files, more...), open || is
-		case exists(at):
-			files = append(files, at)
+		case s.exists(at):
+			files, open = append(files, at), open || s.stored(at).unread()
 		default:
-			open = open || remote.MatchString(entry)
+			open = open || remote.MatchString(entry) || filepath.IsAbs(entry) || s.outside(at)
 		}
 	}
 	return files, open

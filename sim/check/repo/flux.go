@@ -11,6 +11,8 @@ import (
 	"path"
 	"path/filepath"
 	"strings"
+
+	"statefulsim/scenarios/source"
 )
 
 // reference names an object in a resource of Flux.
@@ -58,7 +60,9 @@ func (in *rendering) fluxKustomization() error {
 	for name, value := range spec.PostBuild.Substitute {
 		v.known[name] = scalar(value)
 	}
-	text = v.substitute(text)
+	if text = v.substitute(text); v.inserted > source.MaxManifestBytes {
+		return errTooMuchOutput
+	}
 	in.unknown = v.unknown
 	in.emit(text, in.Namespace)
 	return nil
@@ -112,7 +116,7 @@ func (in *rendering) helmRelease() error {
 	for _, ref := range spec.ValuesFrom {
 		in.valuesFrom(ref, rel)
 	}
-	rel.values = merged(rel.values, treeOf(fields.Get("values")))
+	rel.addTree(treeOf(fields.Get("values")))
 	if rel.home.file == "" || fields.Get("values") != nil {
 		rel.home = home{file: in.target.path, kind: own.kind, name: own.name, path: []string{"spec", "values"}}
 	}
@@ -188,7 +192,7 @@ func (in *rendering) packedValues(from chartSource, names []string, rel *release
 		if c.files[path.Clean(name)] == nil {
 			return errors.New("the chart has no file " + name)
 		}
-		rel.values = merged(rel.values, parse(name, c.files[path.Clean(name)]).mapping())
+		in.addText(rel, parse(name, c.files[path.Clean(name)]))
 	}
 	return nil
 }
@@ -211,9 +215,9 @@ func (in *rendering) valuesFrom(ref reference, rel *release) {
 		in.skip(&Skip{Why: "some of its values are encrypted, or not in the repository", Detail: ref.Kind + " " + ref.Name,
 			Fix: "check what helm get manifest prints"})
 	default:
-		rel.values = merged(rel.values, parse("", []byte(text)).mapping())
+		in.addText(rel, parse("", []byte(text)))
 		for _, name := range in.parent.read { // a configMapGenerator may have made it of a file
-			if !isDir(name) && string(in.file(name).data) == text {
+			if !in.isDir(name) && string(in.file(name).data) == text {
 				rel.home = home{file: name}
 			}
 		}
@@ -239,7 +243,7 @@ func (in *rendering) postRender(text []byte, renderer tree) ([]byte, error) {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	if err := cmp.Or(put(filepath.Join(dir, "all.yaml"), text), put(filepath.Join(dir, "kustomization.yaml"), []byte(encode(k)))); err != nil {
+	if err := cmp.Or(put(filepath.Join(dir, "all.yaml"), text), put(filepath.Join(dir, "kustomization.yaml"), encodeJSON(k))); err != nil {
 		return nil, err
 	}
 	return in.build(dir)

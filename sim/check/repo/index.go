@@ -3,6 +3,7 @@ package repo
 import (
 	"cmp"
 	"context"
+	"errors"
 	"io/fs"
 	"maps"
 	"path"
@@ -15,12 +16,14 @@ import (
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/operated"
 	"statefulsim/scenarios/source"
+	"statefulsim/sim/check/confined"
 )
 
 // index is what a tree has before anything is rendered.
 type index struct {
 	charts, kustomizations []string // directories
 	manifests              []string // all other files of YAML or JSON
+	links                  []string // to directories outside the repository
 
 	apis []string // of the custom resources in them, which their cluster must serve
 }
@@ -32,17 +35,20 @@ func isYAML(name string) bool {
 }
 
 // walk lists a directory. It passes over what is hidden or cannot be read, and does not enter a chart.
-func walk(top string, recursive bool) *index {
+func (r *Repository) walk(top string, recursive bool) *index {
 	x := &index{}
-	_ = filepath.WalkDir(top, func(name string, e fs.DirEntry, err error) error {
+	_ = fs.WalkDir(r.Root.FS(top), ".", func(below string, e fs.DirEntry, err error) error {
+		name := filepath.Join(top, below)
 		switch {
 		case err != nil:
 		case e.IsDir() && name != top && (hidden(e.Name()) || !recursive):
 			return fs.SkipDir
-		case e.IsDir() && isChart(name):
+		case e.IsDir() && r.isChart(name):
 			x.charts = append(x.charts, name)
 			return fs.SkipDir
 		case e.IsDir() || hidden(e.Name()):
+		case e.Type()&fs.ModeSymlink != 0 && r.outside(name) && leadsToDir(name):
+			x.links = append(x.links, name)
 		case isYAML(name) || strings.EqualFold(filepath.Ext(name), ".json") || e.Name() == "Kustomization":
 			x.manifests = append(x.manifests, name)
 		}
@@ -53,7 +59,7 @@ func walk(top string, recursive bool) *index {
 
 // survey reads all files below a directory.
 func (r *Repository) survey(ctx context.Context, top string) *index {
-	x, apis := walk(top, true), map[string]bool{}
+	x, apis := r.walk(top, true), map[string]bool{}
 	all := len(x.manifests)
 	x.manifests = slices.DeleteFunc(x.manifests, func(name string) bool {
 		if ctx.Err() != nil {
@@ -89,12 +95,16 @@ func (r *Repository) usable(name string) bool { return r.unusable(name) == nil }
 // unusable says why a file is no manifest; nil if it is one.
 func (r *Repository) unusable(name string) *Skip {
 	f := r.stored(name)
-	s := &Skip{What: r.shown(name), Harmless: !mentionsWorkload(f.data), input: string(f.data)}
+	s := &Skip{What: r.shown(name), Harmless: !mentionsWorkload(f.data), input: digest(f.data)}
 	switch {
-	case templated.Match(f.data) && (f.err != nil || f.unrendered()):
+	case errors.Is(f.err, confined.ErrOutside):
+		return r.linkOutside(name)
+	case f.unread() && mayHideObjects(f.err):
+		return &Skip{What: s.What, Why: "it cannot be read", Detail: errors.Unwrap(f.err).Error(), unread: true}
+	case templated.Match(source.ToUTF8(f.data)) && (f.err != nil || f.unrendered()):
 		s.Why, s.Fix = "it is a template outside a chart", "render it first: … | sim check -"
 	case f.err != nil:
-		s.Why, s.Detail, s.Fix = "it cannot be read as YAML", f.err.Error(), "correct the file"
+		s.Why, s.Detail, s.Fix = "it cannot be read as YAML", maskURLs(f.err.Error()), "correct the file"
 	case len(f.objects()) > 0:
 		return nil
 	case f.mapping()["sops"] != nil && f.mapping()["kind"] != nil:
@@ -105,6 +115,13 @@ func (r *Repository) unusable(name string) *Skip {
 	return s
 }
 
+// mayHideObjects reports whether an error of reading is about a file that has content. A dangling link has none.
+func mayHideObjects(err error) bool { return err != nil && !errors.Is(err, fs.ErrNotExist) }
+
+func (r *Repository) linkOutside(name string) *Skip {
+	return &Skip{What: r.shown(name), Why: confined.ErrOutside.Error(), Fix: confined.Fix, unread: true}
+}
+
 // unrendered reports whether a file is valid YAML, but the reader of manifests takes it for a template, and so gives no objects.
 func (f *file) unrendered() bool {
 	given := objects.Given{Files: []objects.GivenFile{{Data: f.data, Found: true}}}
@@ -113,7 +130,7 @@ func (f *file) unrendered() bool {
 
 // mentionsWorkload reports whether a text that cannot be parsed seems to have a stateful workload, or something that deploys one.
 func mentionsWorkload(text []byte) bool {
-	return slices.ContainsFunc(kindLine.FindAllSubmatch(text, -1), func(found [][]byte) bool {
+	return slices.ContainsFunc(kindLine.FindAllSubmatch(source.ToUTF8(text), -1), func(found [][]byte) bool {
 		kind := string(found[1])
 		return slices.Contains([]Kind{"StatefulSet", Kustomization, HelmRelease, Application}, Kind(kind)) ||
 			slices.ContainsFunc(operated.Operators, func(o *operated.Operator) bool { return o.Kind == kind })
@@ -131,7 +148,7 @@ func (r *Repository) inTree(file, path string) string {
 	way, _ := filepath.Rel(r.root, file)
 	start := r.root
 	for step := range strings.SplitSeq(way, string(filepath.Separator)) {
-		if exists(filepath.Join(start, path)) {
+		if r.exists(filepath.Join(start, path)) {
 			return filepath.Join(start, path)
 		}
 		start = filepath.Join(start, step)
@@ -145,12 +162,14 @@ func (in *rendering) local(url, dir string) (string, error) {
 	at := in.inTree(in.target.path, dir)
 	own := url == "" || slices.Contains(in.names, repositoryName(url))
 	switch {
-	case isDir(at) && within(at, in.root) && !in.outside(at) && (own || at != in.root):
+	case in.isDir(at) && confined.Within(at, in.root) && (own || at != in.root):
 		return at, nil
+	case in.exists(at) && in.outside(at):
+		return "", in.fileError(at, confined.ErrOutside)
 	case own:
 		return "", &Skip{Why: "its path is not in the repository", Detail: dir, Fix: "correct the path"}
 	}
-	return "", &Skip{Why: "its source is another repository", Detail: masked(url), Fix: "run sim check in a clone of that"}
+	return "", &Skip{Why: "its source is another repository", Detail: maskMessage(url), Fix: "run sim check in a clone of that"}
 }
 
 // find returns the object that a deployer refers to, or nil: from what is applied to its cluster, or else from the nearest file.

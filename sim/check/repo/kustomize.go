@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios/source"
+	"statefulsim/sim/check/confined"
 )
 
 const (
@@ -19,10 +19,12 @@ const (
 	download       = "add --download"
 )
 
+var kustomizationNames = []string{"kustomization.yaml", "kustomization.yml", "Kustomization"}
+
 // kustomizationIn returns the file of a directory's kustomization, or "".
 func (r *Repository) kustomizationIn(dir string) string {
-	for _, base := range []string{"kustomization.yaml", "kustomization.yml", "Kustomization"} {
-		if name := filepath.Join(dir, base); exists(name) && !slices.ContainsFunc(r.stored(name).documents, deploys) {
+	for _, base := range kustomizationNames {
+		if name := filepath.Join(dir, base); r.exists(name) && !slices.ContainsFunc(r.stored(name).documents, deploys) {
 			return name
 		}
 	}
@@ -35,14 +37,38 @@ var (
 	pluginKeys   = []string{"generators", "transformers", "validators"}
 	fileKeys     = slices.Concat(resourceKeys, pluginKeys, []string{"configurations", "patchesStrategicMerge", "path", "paths", "files",
 		"envs", "env", "targetFilePath", "valuesFile", "additionalValuesFiles"})
+
+	// parentKeys have mappings with fileKeys. Elsewhere, as in labels, "path" and "env" name no file.
+	parentKeys = []string{"", "<<", "items", "patches", "patchesJson6902", "replacements", "openapi", "configMapGenerator",
+		"secretGenerator", "helmCharts"}
 )
+
+// knownKey returns the spelling that a list has for a key. kustomize ignores the case of keys.
+func knownKey(known []string, key string) (string, bool) {
+	for _, name := range known {
+		if strings.EqualFold(name, key) {
+			return name, true
+		}
+	}
+	return key, false
+}
+
+// respelled returns a kustomization with one spelling for the keys that sim changes.
+func respelled(k tree) tree {
+	all, known := tree{}, slices.Concat(fileKeys, parentKeys, []string{"helmGlobals"})
+	for _, key := range slices.Sorted(maps.Keys(k)) {
+		name, _ := knownKey(known, key)
+		all[name] = k[key]
+	}
+	return all
+}
 
 // references returns all that a kustomization may load. Patches come before resources, since they have the last word.
 func references(value any, key string) (all []string) {
 	switch value := value.(type) {
 	case tree:
-		for _, key := range slices.Sorted(maps.Keys(value)) {
-			if key != "valuesInline" {
+		if _, is := knownKey(parentKeys, key); is {
+			for _, key := range slices.Sorted(maps.Keys(value)) {
 				all = append(all, references(value[key], key)...)
 			}
 		}
@@ -51,11 +77,11 @@ func references(value any, key string) (all []string) {
 			all = append(all, references(item, key)...)
 		}
 	case string:
+		key, names := knownKey(fileKeys, key)
 		if _, name, keyed := strings.Cut(value, "="); keyed && key == "files" {
 			value = name
 		}
-		names := slices.ContainsFunc(fileKeys, func(known string) bool { return strings.EqualFold(known, key) }) // as kustomize reads keys
-		if names && value != "" && !strings.Contains(value, "\n") {
+		if names && value != "" {
 			all = append(all, value)
 		}
 	}
@@ -69,8 +95,9 @@ var remote = lazy.Regexp(`(?i)^(?:git::|gh:|[a-z0-9+]+://|[\w-]+@[\w.-]+[:/]|git
 // Flux or Argo CD add to it.
 type stage struct {
 	*rendering
-	dir  string
-	done map[string]bool
+	dir      string
+	done     map[string]bool
+	building []string // the directory of this stage, and those of the stages that wait for it
 }
 
 // staged returns the place of a file in a stage.
@@ -86,15 +113,19 @@ func (in *rendering) overlay() error {
 
 // kustomize builds a directory, after a change to its kustomization. Without one, it takes all manifests below it, as Flux does.
 func (in *rendering) kustomize(dir string, change func(tree)) ([]byte, error) {
+	if name := in.kustomizationIn(dir); name != "" {
+		in.overlays = append(in.overlays, name)
+	}
+	return in.stageAndBuild(dir, nil, change)
+}
+
+func (in *rendering) stageAndBuild(dir string, waiting []string, change func(tree)) ([]byte, error) {
 	at, err := in.temporary()
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(at)
-	if name := in.kustomizationIn(dir); name != "" {
-		in.overlays = append(in.overlays, name)
-	}
-	s := &stage{in, at, map[string]bool{}}
+	s := &stage{in, at, map[string]bool{}, append(slices.Clip(waiting), confined.Resolve(dir))}
 	if err := s.kustomization(dir, change); err != nil {
 		return nil, err
 	}
@@ -126,10 +157,12 @@ func (s *stage) kustomization(dir string, change func(tree)) error {
 		return errors.New(s.shown(dir) + " has no kustomization.yaml")
 	case name == "":
 		k["resources"] = s.generated(dir, dir)
-	case s.file(name).err != nil:
-		return s.file(name).err
 	default:
-		k, s.read = s.file(name).mapping(), append(s.read, name)
+		f := s.verbatim(s.file(name))
+		if f.err != nil {
+			return f.err
+		}
+		k, s.read = respelled(f.mapping()), append(s.read, name)
 	}
 	if change != nil {
 		change(k)
@@ -137,89 +170,71 @@ func (s *stage) kustomization(dir string, change func(tree)) error {
 	k["resources"] = append([]any{}, listOf(k["resources"])...) // kustomize refuses an empty kustomization, but not an empty list
 	for _, key := range slices.Concat(resourceKeys, pluginKeys) {
 		if list := listOf(k[key]); list != nil {
-			k[key] = slices.DeleteFunc(list, func(entry any) bool { return s.leftOut(dir, key, textOf(entry)) })
+			k[key] = slices.DeleteFunc(list, func(entry any) bool { return s.leftOut(textOf(entry)) })
 		}
 	}
-	if err := s.follow(dir, k, change != nil); err != nil {
+	configs, err := s.stagePlugins(dir, k)
+	if err != nil {
+		return err
+	}
+	if err := s.follow(dir, references([]any{k, configs}, ""), change != nil); err != nil {
 		return err
 	}
 	if err := s.inflate(dir, name, k); err != nil {
 		return err
 	}
-	return put(staged(s.dir, filepath.Join(dir, "kustomization.yaml")), []byte(encode(k)))
+	return put(staged(s.dir, filepath.Join(dir, "kustomization.yaml")), encodeJSON(k))
 }
 
 // generated lists what Flux applies of a directory without a kustomization (fluxcd/pkg: kustomize/kustomize_generator.go).
 func (s *stage) generated(top, dir string) (all []any) {
-	entries, _ := os.ReadDir(dir)
+	entries, _ := s.Root.ReadDir(dir)
 	for _, e := range entries {
 		name := filepath.Join(dir, e.Name())
 		below, _ := filepath.Rel(top, name)
 		switch {
-		case hidden(e.Name()) || e.IsDir() && isChart(name):
+		case hidden(e.Name()) || e.IsDir() && s.isChart(name):
 		case e.IsDir() && s.kustomizationIn(name) == "":
 			all = append(all, s.generated(top, name)...)
-		case e.IsDir() || isYAML(name) && s.usable(name):
+		case e.IsDir() || isYAML(name) && s.accepts(name):
 			all = append(all, "./"+filepath.ToSlash(below))
 		}
 	}
 	return all
 }
 
-// leftOut reports whether an entry of a kustomization is remote or a plugin, and records that.
-func (s *stage) leftOut(dir, key, entry string) bool {
-	name := filepath.Join(dir, entry)
-	if remote.MatchString(entry) {
-		if !s.Download {
-			s.skip(&Skip{Why: "a remote resource is left out", Detail: masked(entry), Fix: download})
-		}
-		return !s.Download
+// leftOut reports whether an entry of a kustomization would have to be downloaded, and records that.
+func (s *stage) leftOut(entry string) bool {
+	left := remote.MatchString(entry) && !s.Download
+	if left {
+		s.skip(&Skip{Why: "a remote resource is left out", Detail: maskMessage(entry), Fix: download})
 	}
-	if !slices.Contains(pluginKeys, key) {
-		return false
-	}
-	for _, n := range s.plugins(dir, entry) {
-		if n.TextAt("apiVersion") != "builtin" {
-			s.read = append(s.read, name)
-			s.skip(&Skip{Why: "a plugin of kustomize is not run", Detail: n.TextAt("kind"), Fix: "build it yourself: … | sim check -",
-				Harmless: strings.EqualFold(n.TextAt("kind"), "ksops")}) // which decrypts Secrets
-			return true
-		}
-	}
-	return false
+	return left
 }
 
-// plugins returns the configs in an entry of generators or transformers: a file, or their text.
-func (s *stage) plugins(dir, entry string) []*source.Node {
-	if name := filepath.Join(dir, entry); exists(name) {
-		return s.file(name).objects()
-	}
-	return parse("", []byte(entry)).objects()
-}
-
-// follow copies what a kustomization, or the config of a plugin, loads.
-func (s *stage) follow(dir string, k tree, outermost bool) error {
-	named := references(k, "")
-	for _, key := range pluginKeys {
-		for _, entry := range listOf(k[key]) {
-			for _, n := range s.plugins(dir, textOf(entry)) {
-				named = append(named, references(treeOf(n), "")...)
-			}
-		}
+// follow copies what a kustomization and its plugins load. Without Download, each entry has to be a relative path that
+// ends in the stage, so kustomize can load nothing but these copies.
+func (s *stage) follow(dir string, named []string, outermost bool) error {
+	for _, entry := range named {
+		s.admitBase(filepath.Join(dir, entry))
 	}
 	var bases []string
 	for _, entry := range named {
 		name := filepath.Join(dir, entry)
 		_, edited := s.edits[name]
+		inStage := !filepath.IsAbs(entry) && filepath.Join(staged(s.dir, dir), entry) == staged(s.dir, name)
 		switch {
 		case remote.MatchString(entry) && !s.Download:
-			return &Skip{Why: "it needs a remote file", Detail: masked(entry), Fix: download}
-		case filepath.IsAbs(entry) && exists(entry) || exists(name) && s.outside(name):
-			return errors.New(entry + " is outside the repository")
-		case isDir(name):
+			return &Skip{Why: "it needs a remote file", Detail: maskMessage(entry), Fix: download}
+		case inStage && strings.Contains(entry, "\n"): // the text of a patch
+		case !inStage || s.outside(name):
+			return fmt.Errorf("%s: %w", entry, confined.ErrOutside)
+		case s.isDir(name) && confined.Resolve(name) == confined.Resolve(dir):
+			return errors.New(s.shown(dir) + " depends on itself")
+		case s.isDir(name):
 			bases = append(bases, name)
-		case exists(name) || edited: // kustomize reports what is missing
-			if err := s.copy(name, outermost && within(name, dir)); err != nil {
+		case s.exists(name) || edited: // kustomize reports what is missing
+			if err := s.copy(name, outermost && confined.Within(name, dir)); err != nil {
 				return err
 			}
 		}
@@ -232,24 +247,16 @@ func (s *stage) follow(dir string, k tree, outermost bool) error {
 	return nil
 }
 
-// outside reports whether a file is not in the repository. A card may show its content to all who can read a pull request.
-func (r *Repository) outside(name string) bool {
-	real, err := filepath.EvalSymlinks(name)
-	return r.inGit && err == nil && !within(real, r.root)
-}
-
 func (s *stage) copy(name string, own bool) error {
 	f := s.file(name)
-	if f.data == nil && f.err != nil {
+	if f.unread() {
 		return f.err
-	}
-	for _, n := range f.documents { // a directory of configs for plugins has them as its resources
-		if n.TextAt("apiVersion") == "builtin" && !s.Download && slices.ContainsFunc(references(treeOf(n), ""), remote.MatchString) {
-			return &Skip{Why: "it needs a remote file", Detail: s.shown(name), Fix: download}
-		}
 	}
 	if s.read = append(s.read, name); own {
 		s.own = append(s.own, name)
+	}
+	if _, err := os.Lstat(staged(s.dir, name)); err == nil { // it must not replace a kustomization that sim has written
+		return nil
 	}
 	return put(staged(s.dir, name), f.data)
 }
@@ -276,7 +283,7 @@ func (s *stage) inflate(dir, file string, k tree) error {
 			home: home{file: file, path: []string{"helmCharts", entryStep(i), "valuesInline"}}}
 		local := filepath.Join(dir, cmp.Or(spec.HelmGlobals.ChartHome, "charts"))
 		for _, at := range []string{filepath.Join(local, c.Name), filepath.Join(local, c.Name+"-"+from.version, c.Name)} {
-			if isChart(at) {
+			if s.admitBase(at); s.isChart(at) || c.Repo == "" && s.outside(at) && leadsToDir(at) {
 				from = chartSource{name: at}
 			}
 		}
@@ -285,7 +292,7 @@ func (s *stage) inflate(dir, file string, k tree) error {
 		if c.ValuesFile != "" {
 			err = s.addValues(rel, filepath.Join(dir, c.ValuesFile))
 		}
-		rel.values = merged(rel.values, inline)
+		rel.addTree(inline)
 		for _, name := range c.AdditionalValuesFiles {
 			err = cmp.Or(err, s.addValues(rel, filepath.Join(dir, name)))
 		}

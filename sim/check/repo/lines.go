@@ -33,7 +33,7 @@ func (r *Repository) written(t *target, rendered []*source.Node) map[int]source.
 	}
 	var documents []*source.Node
 	for _, name := range t.read {
-		if !isDir(name) {
+		if !r.isDir(name) {
 			documents = append(documents, r.stored(name).objects()...)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/source"
+	"statefulsim/sim/check/confined"
 	"statefulsim/sim/check/origin"
 )
 
@@ -14,7 +15,7 @@ import (
 func TestRenderedLinesLeadToTheirFiles(t *testing.T) {
 	const head = "apiVersion: apps/v1\nkind: StatefulSet\n"
 	const rendered = head + "metadata: {name: dev-db}\nspec:\n  replicas: 3\n  serviceName: dev-db\n  volumes:\n  - name: b\n  - name: a\n"
-	r := &Repository{files: map[string]*file{
+	r := &Repository{Options: Options{Root: confined.Of()}, files: map[string]*file{
 		"patch.yaml": parse("patch.yaml", []byte(head+"metadata: {name: db}\nspec: {replicas: 3}\n")),
 		"base.yaml":  parse("base.yaml", []byte(head+"metadata: {name: db}\nspec:\n  volumes:\n  - name: a\n  replicas: 1\n  serviceName: db\n")),
 	}}

@@ -2,17 +2,22 @@
 // Helm charts, and what Flux and Argo CD make of these. It also finds where a change to the rendered manifests has to be written.
 //
 // It runs the user's own helm and kustomize, never writes into the repository, and downloads nothing unless Options.Download is set.
+// It reads through a confined.Root, and the tools get only copies of what it has read.
 package repo
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/source"
+	"statefulsim/sim/check/confined"
 )
 
 // Options say how to render.
@@ -22,6 +27,7 @@ type Options struct {
 	APIVersions []string // that the cluster serves besides those of Kubernetes
 	Download    bool     // fetch remote charts and bases
 
+	Root     *confined.Root    // what may be read; Open adds the repository, and Close closes it. May be nil
 	Progress func(text string) // may be nil
 }
 
@@ -35,12 +41,16 @@ type Repository struct {
 	names   []string // that it goes by
 	scratch string   // a temporary directory; "" until one is needed
 
-	named    map[string]string // other paths as the user wrote them
-	index    *index
-	files    map[string]*file
-	charts   map[string]*chart
-	archives []string             // directories with packed charts, besides helm's caches
-	packed   map[[2]string]string // the archives in all of these, by name and version; nil until one is needed
+	named      map[string]string // other paths as the user wrote them
+	index      *index
+	files      map[string]*file
+	charts     map[string]*chart
+	chartBytes int64                 // the size of all charts
+	packed     map[[2]string]archive // the charts on this machine, by name and version; nil until one is needed
+	warnings   []source.Problem
+
+	current *Repository   // of which this one is a revision; nil if it is none
+	older   []*Repository // the results of At
 }
 
 // Open prepares to read a directory or file. It reads nothing yet.
@@ -54,19 +64,24 @@ func Open(path string, o Options) (*Repository, error) {
 	}
 	r := &Repository{Options: o, given: path, path: whole, root: whole, files: map[string]*file{}, charts: map[string]*chart{},
 		named: map[string]string{}}
-	if !isDir(whole) {
+	if !leadsToDir(whole) {
 		r.root = filepath.Dir(whole)
 	}
-	for dir, below := r.root, ""; dir != below && !r.inGit; dir, below = filepath.Dir(dir), dir {
-		if exists(filepath.Join(dir, ".git")) {
-			r.root, r.inGit = dir, true
-		}
+	r.root, r.inGit = confined.Top(r.root)
+	r.Root = cmp.Or(r.Root, &confined.Root{})
+	r.Root.Add(r.root)
+	for _, name := range o.Values {
+		r.Root.Allow(name)
 	}
 	return r, nil
 }
 
 // Close removes the temporary files.
 func (r *Repository) Close() {
+	for _, old := range r.older {
+		old.Close()
+	}
+	r.Root.Close()
 	if r.scratch != "" {
 		os.RemoveAll(r.scratch)
 	}
@@ -98,6 +113,15 @@ func (r *Repository) progress(format string, args ...any) {
 	}
 }
 
+// Warnings are about the files that were rendered so far.
+func (r *Repository) Warnings() []source.Problem { return r.warnings }
+
+func (r *Repository) warn(at source.Pos, what, fix string) {
+	if !slices.ContainsFunc(r.warnings, func(w source.Problem) bool { return w.Pos == at }) {
+		r.warnings = append(r.warnings, source.Problem{Pos: at, What: what, Cure: fix})
+	}
+}
+
 // Skip is something that is left out.
 type Skip struct {
 	What     string `json:"what"`             // a file, or a target
@@ -106,7 +130,9 @@ type Skip struct {
 	Fix      string `json:"fix,omitempty"`
 	Harmless bool   `json:"harmless,omitempty"` // it hides no stateful workload
 
-	input string // changes with what would have been rendered
+	input    string // changes with what would have been rendered
+	rejected bool   // a tool has ended with an error of its own, and not at a limit
+	unread   bool   // a file was refused, so nobody can tell whether it has changed
 }
 
 // Error implements error.
@@ -196,6 +222,7 @@ func (r *Repository) render(ctx context.Context, t *target, edits map[string][]b
 		in.skip(err)
 	}
 	t.objects = (&objects.Given{Files: t.rendered}).Objects()
+	in.restoreValues()
 }
 
 // skip records what the target is rendered without, or why it is not rendered.
@@ -204,7 +231,10 @@ func (in *rendering) skip(err error) {
 	if !is {
 		s = &Skip{Why: "cannot be rendered", Detail: err.Error()}
 	}
-	s.What = in.title(in.target)
+	if errors.Is(err, confined.ErrOutside) {
+		s.Fix, s.unread = confined.Fix, true
+	}
+	s.What, s.Detail = in.title(in.target), maskURLs(s.Detail)
 	in.skipped = append(in.skipped, *s)
 }
 
@@ -232,7 +262,28 @@ func (in *rendering) take(names []string, namespace string) {
 	}
 }
 
+// accepts reports whether a file that is found in a directory is a manifest.
+func (in *rendering) accepts(name string) bool {
+	in.reportUnread(name)
+	return in.usable(name)
+}
+
+// reportUnread records a file in the target's directory that cannot be read, since it may have objects.
+func (in *rendering) reportUnread(name string) {
+	if f := in.stored(name); f.unread() && mayHideObjects(f.err) {
+		s := in.unusable(name)
+		s.Why, s.Detail = "a file is left out", f.err.Error()
+		in.read = append(in.read, name)
+		in.skip(s)
+	}
+}
+
 func (in *rendering) plain() error {
+	for _, name := range in.walk(in.target.path, false).manifests {
+		if confined.Within(name, in.Repository.path) {
+			in.reportUnread(name)
+		}
+	}
 	in.take(in.target.files, in.Namespace)
 	return nil
 }
@@ -243,20 +294,4 @@ func (in *rendering) file(name string) *file {
 		return parse(in.shown(name), data)
 	}
 	return in.stored(name)
-}
-
-func exists(name string) bool {
-	_, err := os.Stat(name)
-	return err == nil
-}
-
-func isDir(name string) bool {
-	info, err := os.Stat(name)
-	return err == nil && info.IsDir()
-}
-
-// within reports whether a path is a directory, or below it.
-func within(name, dir string) bool {
-	below, err := filepath.Rel(dir, name)
-	return err == nil && filepath.IsLocal(below)
 }

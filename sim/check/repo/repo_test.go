@@ -166,7 +166,7 @@ func TestNothingOutsideTheRepositoryIsRead(t *testing.T) {
 	write(t, "../private.txt", "x")
 	write(t, "web/prod/kustomization.yaml", "resources: [../base]\nconfigMapGenerator: [{name: c, files: [../../../private.txt]}]\n")
 	_, err := opened(t, "web/prod", Options{}).Render(t.Context())
-	assert.ErrorContains(t, err, "private.txt is outside the repository")
+	assert.ErrorContains(t, err, "private.txt: it leads outside the repository")
 }
 
 func TestWithoutTools(t *testing.T) {

@@ -6,24 +6,23 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 
 	"statefulsim/scenarios/objects"
+	"statefulsim/sim/check/confined"
 )
 
-// git runs git in the root. The variables that git sets for a hook hold only in the directory of the hook.
-func (r *Repository) git(ctx context.Context, input string, args ...string) ([]byte, error) {
+// git prepares to run git in the root. The variables that git sets for a hook hold only in the directory of the hook.
+func (r *Repository) git(ctx context.Context, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, "git", args...)
-	cmd.Dir, cmd.Stdin = r.root, strings.NewReader(input)
+	cmd.Dir = r.root
 	cmd.Env = slices.DeleteFunc(cmd.Environ(), func(v string) bool {
 		return strings.HasPrefix(v, "GIT_DIR=") || strings.HasPrefix(v, "GIT_WORK_TREE=")
 	})
-	return cmd.Output()
+	return cmd
 }
 
 // learnNames finds the names of the repository: that of its directory, and those of its remotes.
@@ -33,7 +32,7 @@ func (r *Repository) learnNames(ctx context.Context) {
 	}
 	r.names = []string{repositoryName(filepath.ToSlash(r.root))}
 	if r.inGit {
-		remotes, _ := r.git(ctx, "", "config", "--get-regexp", `^remote\..*\.url$`)
+		remotes, _ := r.git(ctx, "config", "--get-regexp", `^remote\..*\.url$`).Output()
 		for line := range strings.Lines(string(remotes)) {
 			r.names = append(r.names, repositoryName(line))
 		}
@@ -44,15 +43,16 @@ func (r *Repository) learnNames(ctx context.Context) {
 // same names.
 func (r *Repository) At(ctx context.Context, revision string) (*Repository, error) {
 	r.learnNames(ctx)
-	if isDir(revision) {
-		old, err := Open(revision, r.Options)
+	options := r.Options
+	options.Root = &confined.Root{}
+	if leadsToDir(revision) {
+		old, err := Open(revision, options)
 		if err == nil {
-			old.names = r.names
-			old.scratch, err = r.temporary()
+			old.names, r.older = r.names, append(r.older, old)
 		}
 		return old, err
 	}
-	commit, err := r.git(ctx, "", "rev-parse", "--verify", "--quiet", "--end-of-options", revision+"^{tree}")
+	commit, err := r.git(ctx, "rev-parse", "--verify", "--quiet", "--end-of-options", revision+"^{tree}").Output()
 	if err != nil || !r.inGit {
 		return nil, errors.New("there is no such directory, and git knows no such revision. A shallow clone may lack it: run git fetch first")
 	}
@@ -66,90 +66,40 @@ func (r *Repository) At(ctx context.Context, revision string) (*Repository, erro
 	if err != nil {
 		return nil, fmt.Errorf("git cannot read the revision: %w", err)
 	}
-	moved := func(name string) string {
-		below, _ := filepath.Rel(r.root, name)
-		return filepath.Join(dir, below)
-	}
-	old := &Repository{Options: r.Options, given: r.given, path: moved(r.path), root: dir, inGit: true, names: r.names,
-		files: map[string]*file{}, charts: map[string]*chart{}, named: map[string]string{}}
-	old.Values = nil
+	old := &Repository{Options: options, given: r.given, path: r.moved(r.path, dir), root: dir, inGit: true, names: r.names,
+		files: map[string]*file{}, charts: map[string]*chart{}, named: map[string]string{}, current: r}
+	old.Root.Add(dir)
+	old.Values, r.older = nil, append(r.older, old)
 	for _, name := range r.Values {
-		if whole := resolved(name); within(whole, r.root) && exists(moved(whole)) {
-			name = moved(whole)
-		} else if within(whole, r.root) && !r.ignores(ctx, whole) {
+		whole := confined.Resolve(name)
+		switch inside := confined.Within(whole, r.root); {
+		case inside && old.exists(r.moved(whole, dir)):
+			name = r.moved(whole, dir)
+		case inside && !r.ignores(ctx, whole):
 			continue // the change adds it
+		default:
+			old.Root.Allow(name)
 		}
 		old.Values = append(old.Values, name)
 	}
-	for _, chart := range walk(r.path, true).charts { // git seldom has packed dependencies
-		old.archives = append(old.archives, filepath.Join(chart, "charts"))
-	}
-	old.scratch, err = r.temporary()
-	return old, err
+	return old, nil
+}
+
+// tracked leaves out what git ignores, such as the links that Bazel and Nix make to their results.
+func (r *Repository) tracked(ctx context.Context, names []string) []string {
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return r.current == nil && r.ignores(ctx, name) })
 }
 
 func (r *Repository) ignores(ctx context.Context, name string) bool {
-	_, err := r.git(ctx, "", "check-ignore", "--quiet", "--", name)
+	_, err := r.git(ctx, "check-ignore", "--quiet", "--", name).Output()
 	return err == nil
-}
-
-// resolved returns the absolute path of a file, without links.
-func resolved(name string) string {
-	whole, _ := filepath.Abs(name)
-	if real, err := filepath.EvalSymlinks(whole); err == nil {
-		return real
-	}
-	return whole
-}
-
-// checkOut writes the files of a tree into a directory. git checkout would run the repository's filters, which may download.
-func (r *Repository) checkOut(ctx context.Context, tree, dir string) error {
-	listed, err := r.git(ctx, "", "ls-tree", "-r", "-l", "-z", tree)
-	if err != nil {
-		return err
-	}
-	const largest = 16 << 20 // no manifest or chart is larger
-	var names, hashes []string
-	links := map[string]string{}
-	for entry := range strings.SplitSeq(string(listed), "\x00") {
-		head, name, _ := strings.Cut(entry, "\t")
-		if fields := strings.Fields(head); len(fields) == 4 && fields[1] == "blob" && filepath.IsLocal(name) {
-			if size, _ := strconv.Atoi(fields[3]); size <= largest {
-				names, hashes = append(names, filepath.Join(dir, name)), append(hashes, fields[2]+"\n")
-			}
-			if fields[0] == "120000" {
-				links[filepath.Join(dir, name)] = ""
-			}
-		}
-	}
-	contents, err := r.git(ctx, strings.Join(hashes, ""), "cat-file", "--batch=%(objectsize)")
-	for _, name := range names {
-		head, rest, _ := bytes.Cut(contents, []byte("\n"))
-		size, wrong := strconv.Atoi(string(head))
-		if err != nil || wrong != nil || size >= len(rest) {
-			return errors.Join(err, wrong, errors.New("a file is missing"))
-		}
-		if _, is := links[name]; is {
-			links[name] = string(rest[:size])
-		} else {
-			err = put(name, rest[:size])
-		}
-		contents = rest[size+1:]
-	}
-	for name := range links { // last, so that nothing is written through one
-		err = errors.Join(err, os.MkdirAll(filepath.Dir(name), 0o700))
-	}
-	for name, to := range links {
-		_ = os.Symlink(to, name) // Windows may refuse: what needs the link is then listed as not rendered
-	}
-	return err
 }
 
 // Manifests renders an old version of a chart or overlay, which may have been plain files then, or have had nothing stateful.
 func (r *Repository) Manifests(ctx context.Context) (*objects.Given, error) {
 	t := r.single()
 	if t.kind == Overlay && r.kustomizationIn(r.path) == "" {
-		t.kind, t.files = Files, walk(r.path, false).manifests
+		t.kind, t.files = Files, r.walk(r.path, false).manifests
 	}
 	if r.render(ctx, t, nil); t.failed {
 		return nil, &t.skipped[len(t.skipped)-1]
@@ -172,7 +122,7 @@ func Changed(before, after *Found) (pairs []Pair, same int, skipped []Skip) {
 	for _, side := range [][2]*Found{{after, before}, {before, after}} {
 		for _, s := range side[0].Skipped {
 			told := slices.ContainsFunc(skipped, func(other Skip) bool { return other.What == s.What })
-			if !s.Harmless && !told && !slices.Contains(side[1].Skipped, s) {
+			if !s.Harmless && !told && (s.unread || !slices.Contains(side[1].Skipped, s)) {
 				skipped = append(skipped, s)
 			}
 		}

@@ -1,6 +1,7 @@
 package repo
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"maps"
@@ -10,6 +11,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
+	"statefulsim/sim/check/confined"
 )
 
 // Found is what a repository has.
@@ -69,7 +71,7 @@ func (r *Repository) single() *target {
 	if r.IsChart() {
 		t.kind = Chart
 		for _, name := range r.Values {
-			t.files, r.named[resolved(name)] = append(t.files, resolved(name)), name
+			t.files, r.named[confined.Resolve(name)] = append(t.files, confined.Resolve(name)), name
 		}
 	}
 	return t
@@ -92,7 +94,7 @@ func (r *Repository) Scan(ctx context.Context) (*Found, error) {
 			s.expand(ctx, entry)
 		}
 	}
-	return s.found(), ctx.Err()
+	return s.found(ctx), ctx.Err()
 }
 
 // scan is the state of Scan.
@@ -143,7 +145,7 @@ func (s *scan) expand(ctx context.Context, entry *target) {
 		return
 	}
 	if entry.kind == Chart && len(c.targets) == 1 { // each file of values is an entry of its own
-		maps.DeleteFunc(read, func(name string, _ bool) bool { return within(name, entry.path) })
+		maps.DeleteFunc(read, func(name string, _ bool) bool { return confined.Within(name, entry.path) })
 	}
 	s.clusters = append(slices.DeleteFunc(s.clusters, func(earlier *cluster) bool { return earlier.targets[0].coveredBy(read) }), c)
 	maps.Copy(s.covered, read)
@@ -175,7 +177,7 @@ func (t *target) turn() int {
 func (r *Repository) definition(t *target, n *source.Node) string {
 	for _, exactly := range []bool{true, false} {
 		for _, name := range t.read {
-			if !isDir(name) && r.stored(name).document(n.TextAt("kind"), n.TextAt("metadata", "name"), exactly) != nil {
+			if !r.isDir(name) && r.stored(name).document(n.TextAt("kind"), n.TextAt("metadata", "name"), exactly) != nil {
 				return name
 			}
 		}
@@ -197,14 +199,14 @@ func (f *file) document(kind, name string, exactly bool) *source.Node {
 // wanted reports whether a target has to do with the path that the user named.
 func (s *scan) wanted(t *target) bool {
 	for at := t; at != nil; at = at.parent {
-		if within(at.path, s.path) {
+		if confined.Within(at.path, s.path) {
 			return true
 		}
 	}
-	return slices.ContainsFunc(t.read, func(name string) bool { return within(name, s.path) && !s.has(name, deploys) })
+	return slices.ContainsFunc(t.read, func(name string) bool { return confined.Within(name, s.path) && !s.has(name, deploys) })
 }
 
-func (s *scan) found() *Found {
+func (s *scan) found(ctx context.Context) *Found {
 	f, seen := &Found{Skipped: []Skip{}}, map[string]bool{}
 	first := func(key ...any) bool { // several clusters may apply the same
 		text := fmt.Sprint(key...)
@@ -226,8 +228,13 @@ func (s *scan) found() *Found {
 			}
 		}
 	}
+	for _, name := range s.tracked(ctx, s.index.links) {
+		if confined.Within(name, s.path) {
+			f.Skipped = append(f.Skipped, *s.linkOutside(name))
+		}
+	}
 	for _, name := range s.index.manifests {
-		if s.covered[name] || s.used[name] || !within(name, s.path) {
+		if s.covered[name] || s.used[name] || !confined.Within(name, s.path) {
 			continue
 		}
 		if skip := s.unusable(name); skip != nil {
@@ -245,10 +252,10 @@ func (s *scan) found() *Found {
 func (r *Repository) inputOf(t *target) string {
 	parts := []any{treeOf(t.object)}
 	for _, rel := range t.releases {
-		parts = append(parts, rel.values)
+		parts = append(parts, digest(bytes.Join(rel.layers, nil)))
 	}
 	for _, name := range t.read {
-		for _, file := range append(chartParts(name), name) {
+		for _, file := range append(r.chartParts(name), name) {
 			data, _ := r.content(file)
 			parts = append(parts, digest(data))
 		}
@@ -257,9 +264,9 @@ func (r *Repository) inputOf(t *target) string {
 }
 
 // chartParts returns the files that matter most in a chart; nil for any other path.
-func chartParts(dir string) []string {
-	if !isChart(dir) {
+func (r *Repository) chartParts(dir string) []string {
+	if !r.isChart(dir) {
 		return nil
 	}
-	return append(namesIn(dir), namesIn(filepath.Join(dir, "templates"))...)
+	return append(r.namesIn(dir), r.namesIn(filepath.Join(dir, "templates"))...)
 }

@@ -2,6 +2,7 @@ package repo
 
 import (
 	"bytes"
+	"context"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -25,13 +26,13 @@ func (r *Repository) Shape(recursive bool) Shape {
 	switch {
 	case r.IsChart():
 		return Single
-	case !isDir(r.path):
-		if data, _ := r.content(r.path); !mentionsDeployer(data) || !r.has(r.path, deploys) || r.has(r.path, stateful) {
+	case !r.isDir(r.path):
+		if !mentionsDeployer(r.text(r.path)) || !r.has(r.path, deploys) || r.has(r.path, stateful) {
 			return Manifests
 		}
 		return Tree
 	}
-	x := walk(r.path, recursive)
+	x := r.walk(r.path, recursive)
 	has, broken, composed := false, false, len(x.charts) > 0
 	for _, name := range x.manifests {
 		has = has || r.has(name, func(n *source.Node) bool { return stateful(n) || n.TextAt("kind") == graph.Kind })
@@ -48,7 +49,7 @@ func (r *Repository) Shape(recursive bool) Shape {
 }
 
 // IsChart reports whether the path is a chart.
-func (r *Repository) IsChart() bool { return isChart(r.path) }
+func (r *Repository) IsChart() bool { return r.isChart(r.path) }
 
 // mentionsDeployer spares a large file from being parsed twice.
 func mentionsDeployer(text []byte) bool {
@@ -65,19 +66,19 @@ func (r *Repository) composes(name string) bool {
 		}
 	}
 	return slices.ContainsFunc(listOf(k["resources"]), func(entry any) bool {
-		return filepath.Dir(filepath.Clean(textOf(entry))) != "." || isDir(filepath.Join(filepath.Dir(name), textOf(entry)))
+		return filepath.Dir(filepath.Clean(textOf(entry))) != "." || r.isDir(filepath.Join(filepath.Dir(name), textOf(entry)))
 	})
 }
 
 // hasMore reports whether the directory has more to check than the manifests at its top.
 func (r *Repository) hasMore() bool {
-	x := walk(r.path, true)
-	return len(x.charts) > 0 || slices.ContainsFunc(x.manifests, func(name string) bool {
+	x := r.walk(r.path, true)
+	return len(x.charts) > 0 || len(r.tracked(context.Background(), x.links)) > 0 || slices.ContainsFunc(x.manifests, func(name string) bool {
 		if filepath.Dir(name) == r.path {
 			return r.has(name, deploys)
 		}
-		data, _ := r.content(name)
-		return mentionsWorkload(data) || r.kustomizationIn(filepath.Dir(name)) == name
+		data, err := r.content(name)
+		return mayHideObjects(err) || mentionsWorkload(data) || r.kustomizationIn(filepath.Dir(name)) == name
 	})
 }
 

@@ -13,9 +13,10 @@ import (
 
 // variables are those of the postBuild of a Kustomization.
 type variables struct {
-	known   map[string]string
-	more    bool     // a source of them is not in the repository
-	unknown []string // those that got a placeholder
+	known    map[string]string
+	more     bool     // a source of them is not in the repository
+	unknown  []string // those that got a placeholder
+	inserted int      // bytes; past the limit of a manifest, nothing more is inserted
 }
 
 var (
@@ -42,11 +43,20 @@ func (v *variables) substitute(text []byte) []byte {
 			return n.TextAt("metadata", "labels", key) == "disabled" || n.TextAt("metadata", "annotations", key) == "disabled"
 		})
 		if !disabled {
-			document = variable.ReplaceAllStringFunc(document, v.value)
+			document = variable.ReplaceAllStringFunc(document, v.bounded)
 		}
 		all = append(all, document)
 	}
 	return []byte(strings.Join(all, "---\n"))
+}
+
+func (v *variables) bounded(reference string) string {
+	if v.inserted > source.MaxManifestBytes {
+		return ""
+	}
+	value := v.value(reference)
+	v.inserted += len(value)
+	return value
 }
 
 // value expands one reference as a shell would. It runs no command.
@@ -64,7 +74,7 @@ func (v *variables) value(reference string) string {
 	}
 	if op := defaulted.FindString(parts[2]); op != "" { // taken as it is written, with its quotes
 		if v.known[name] == "" {
-			return variable.ReplaceAllStringFunc(parts[2][len(op):], v.value)
+			return variable.ReplaceAllStringFunc(parts[2][len(op):], v.bounded)
 		}
 		reference = "${" + name + "}"
 	}

@@ -248,7 +248,7 @@ func (w *Workload) Arguments() []string {
 	args := []string{r.shown(t.path)}
 	switch t.kind {
 	case Files:
-		if !slices.Equal(walk(t.path, false).manifests, t.files) || t.path == r.root {
+		if !slices.Equal(r.walk(t.path, false).manifests, t.files) || t.path == r.root {
 			return nil
 		}
 	case Chart:

@@ -1,0 +1,76 @@
+package repo
+
+import (
+	"bytes"
+	"slices"
+
+	"statefulsim/scenarios/objects"
+	"statefulsim/scenarios/source"
+)
+
+// addText lays the text of some values over those of a release. helm gets that text, in UTF-8, and parses it itself.
+func (in *rendering) addText(rel *release, f *file) {
+	rel.layers = append(rel.layers, source.ToUTF8(f.data))
+	for _, n := range in.verbatim(f).documents {
+		rel.values = merged(rel.values, treeOf(n))
+	}
+}
+
+// addTree lays values that are part of another object over those of a release.
+func (rel *release) addTree(values tree) {
+	if len(values) > 0 {
+		rel.layers, rel.values = append(rel.layers, encodeJSON(values)), merged(rel.values, values)
+	}
+}
+
+// addValues lays a file of values over those of a release, and makes it their home.
+func (in *rendering) addValues(rel *release, name string) error {
+	f := in.file(name)
+	in.read = append(in.read, name)
+	switch exact := in.verbatim(f); {
+	case exact.err != nil:
+		return exact.err
+	case exact.mapping()["sops"] != nil:
+		in.skip(&Skip{Why: "sops has encrypted some of its values", Detail: in.shown(name), Fix: "decrypt them for the check"})
+	default:
+		in.addText(rel, f)
+		rel.home = home{file: name}
+	}
+	return nil
+}
+
+// verbatim is file.verbatim, with a warning if the file does not mean what it seems to.
+func (in *rendering) verbatim(f *file) *file {
+	if f.cleaned > 0 && f.name != "" && in.edits == nil {
+		in.warn(source.Pos{File: f.name, Line: f.cleaned, Column: 1},
+			"the line has a no-break space, which helm and kustomize read as part of a key or value",
+			"replace it with an ordinary space, unless you mean it")
+	}
+	return f.verbatim()
+}
+
+// restoreValues undoes what the reader of manifests has cleaned in the objects that can carry values to helm.
+func (in *rendering) restoreValues() {
+	carriesValues := func(n *source.Node) bool {
+		return deploys(n) || n.TextAt("kind") == "ConfigMap" || n.TextAt("kind") == "Secret"
+	}
+	if in.parent == nil && !slices.ContainsFunc(in.objects, deploys) {
+		return
+	}
+	for _, given := range in.rendered {
+		if ascii := !bytes.ContainsFunc(given.Data, func(r rune) bool { return r > '~' }); ascii {
+			continue
+		}
+		f := parse(given.Name, given.Data)
+		if f.cleaned == 0 {
+			continue
+		}
+		for _, exact := range in.verbatim(f).objects() {
+			exact = objects.InNamespace(exact, given.Namespace)
+			same := func(n *source.Node) bool { return n.In.File == given.Name && idOf(n) == idOf(exact) }
+			if at := slices.IndexFunc(in.objects, same); at >= 0 && carriesValues(exact) {
+				in.objects[at] = exact
+			}
+		}
+	}
+}
