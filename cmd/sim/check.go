@@ -17,6 +17,7 @@ import (
 	"statefulsim/scenarios/profile"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check"
+	"statefulsim/sim/check/confined"
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/survey"
 	"statefulsim/sim/engine"
@@ -177,6 +178,9 @@ func (c *checking) run(cmd *cobra.Command, manifests []string) error {
 	if c.options.Software, err = softwareIn(c.software); err != nil {
 		return err
 	}
+	c.render.Root = confined.Of(manifests...)
+	defer c.render.Root.Close()
+	defer c.warnOfStrayAnswers(cmd)
 	if err := c.loadAnswers(manifests); err != nil {
 		return err
 	}
@@ -266,8 +270,10 @@ func (c *checking) card(ctx context.Context, cmd *cobra.Command, files *objects.
 
 // softwareIn reads the profiles of --software; nil without that flag.
 func softwareIn(dirs []string) (all *profile.Catalogue, err error) {
+	root := confined.Of(dirs...)
+	defer root.Close()
 	for _, dir := range dirs {
-		if all, err = cmp.Or(all, profile.Builtin()).With(os.DirFS(dir), dir); err != nil {
+		if all, err = cmp.Or(all, profile.Builtin()).With(root.FS(dir), dir); err != nil {
 			return nil, fmt.Errorf("--software: %w", err)
 		}
 	}

@@ -22,10 +22,7 @@ func (c *checking) read(cmd *cobra.Command, manifests []string) (*objects.Given,
 		if err != nil {
 			return nil, err
 		}
-		if err := json.Unmarshal(data, &briefing{&c.alerts.given, &c.options.Started, &c.options.Partial, &c.beside}); err != nil || c.beside == nil {
-			return files, err
-		}
-		return files, c.loadAnswers(c.beside)
+		return files, json.Unmarshal(data, &briefing{&c.alerts.given, &c.options.Started, &c.options.Partial, &c.options.Kept})
 	}
 	err = c.alerts.read(false)
 	c.alerts.given = c.alerts.given.With(check.TakeRules(files))
@@ -37,12 +34,12 @@ type briefing struct {
 	Rules   *scenarios.Alerts
 	Started *bool
 	Partial *bool
-	Beside  *[]string
+	Answers *[]check.KeptAnswer
 }
 
 // briefing returns that in the form that read takes in a worker.
 func (c *checking) briefing(work *check.Schedule) []byte {
-	data, err := json.Marshal(briefing{&c.alerts.given, new(work.Started()), &c.options.Partial, &c.beside})
+	data, err := json.Marshal(briefing{&c.alerts.given, new(work.Started()), &c.options.Partial, &c.options.Kept})
 	if err != nil {
 		panic(err) // it has only names and bytes
 	}

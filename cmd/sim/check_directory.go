@@ -63,7 +63,7 @@ func (c *checking) addDirectory(ctx context.Context, cmd *cobra.Command, report 
 	if d == nil {
 		return nil
 	}
-	c.source, c.beside, c.among = nil, nil, harmless(path)+": "
+	c.source, c.among = nil, harmless(path)+": "
 	if c.against != nil {
 		report.Directory, err = c.compareDirectory(ctx, cmd, d, path)
 		return err

@@ -27,7 +27,9 @@ type rendering struct {
 	render   repo.Options
 	workload string
 
-	beside []string       // the paths beside which its answers are kept
+	answers []check.KeptAnswer // of all files of answers that were read
+	checked []*objects.Given   // all manifests that answers may be about
+
 	among  string         // which of several workloads that is, for the progress line
 	source *repo.Workload // whose card is being made; nil for manifests that are given as they are
 }
@@ -75,6 +77,7 @@ func (c *checking) manifests(cmd *cobra.Command, names []string) (*objects.Given
 	if err != nil || c.worker {
 		return files, err
 	}
+	c.checked = append(c.checked, files)
 	if c.render.Namespace == "" {
 		if home, witness := repo.Home(files); home != "" && home != "default" {
 			cmd.PrintErrf("warning: objects without a namespace are checked in %s, that of %s; name another with -n\n", harmless(home), harmless(witness))
@@ -104,6 +107,8 @@ func (c *checking) repository(cmd *cobra.Command, r *repo.Repository, shape repo
 	ctx, stop := interruptible(cmd.Context())
 	defer stop()
 	w, found, err := c.find(ctx, r, shape)
+	defer c.warnAfterVerdict(cmd, r.Warnings())
+	c.noteWorkloads(w, found)
 	clearLine()
 	switch {
 	case ctx.Err() != nil:
@@ -148,8 +153,8 @@ func (c *checking) repository(cmd *cobra.Command, r *repo.Repository, shape repo
 
 // take makes a workload the one that is checked, with the answers that are kept beside it.
 func (c *checking) take(w *repo.Workload, path string) error {
-	c.source, c.beside = w, []string{path, w.Path()}
-	return c.loadAnswers(c.beside)
+	c.source = w
+	return c.loadAnswers([]string{path, w.Path()})
 }
 
 // find renders a repository. It returns a workload if that is all there is to it.

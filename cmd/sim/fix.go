@@ -16,7 +16,9 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/objects"
+	"statefulsim/scenarios/source"
 	"statefulsim/sim/check"
+	"statefulsim/sim/check/confined"
 	"statefulsim/sim/report"
 )
 
@@ -115,7 +117,7 @@ func (c *checking) fix(ctx context.Context, cmd *cobra.Command, files *objects.G
 	case len(fix.Changes) == 0 && (c.write || c.asked):
 		wrote = "Nothing was written."
 	case c.write:
-		wrote, err = rewrite(fix.Files)
+		wrote, err = rewrite(c.render.Root, fix.Files)
 	case c.asked:
 		wrote, err = c.component(fix, files)
 	}
@@ -156,10 +158,10 @@ func (c *checking) again(ctx context.Context, files *objects.Given, drills []str
 }
 
 // rewrite changes the manifest files. If one of them cannot be written, it changes none.
-func rewrite(files []check.FileChange) (told string, err error) {
+func rewrite(root *confined.Root, files []check.FileChange) (told string, err error) {
 	outputs, names := make([]*output, len(files)), make([]string, len(files))
 	for i, f := range files {
-		now, err := os.ReadFile(f.Name)
+		now, err := root.ReadFile(f.Name, source.MaxManifestBytes)
 		if f.Before == nil && errors.Is(err, fs.ErrNotExist) { // it is new
 			err = nil
 		}
@@ -169,8 +171,12 @@ func rewrite(files []check.FileChange) (told string, err error) {
 		if err != nil {
 			return "", fmt.Errorf("--write %s: %w", harmless(f.Name), cause(err))
 		}
+		var on disk = root
+		if root.Named(f.Name) { // the temporary file beside it may be outside the repository too
+			on = anywhere{}
+		}
 		var refused syscall.Errno
-		if outputs[i], err = newOutput("--write", f.Name); errors.As(err, &refused) {
+		if outputs[i], err = newOutputOn(on, "--write", f.Name); errors.As(err, &refused) {
 			return "", fmt.Errorf("--write cannot write %s: %w; make it writable or use --patch DIR", harmless(f.Name), refused)
 		} else if err != nil {
 			return "", err

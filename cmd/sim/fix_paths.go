@@ -5,7 +5,7 @@ import "path/filepath"
 // locate returns the nearest directory, from the current one upwards, that holds all these files, and the path of each from there. dir is "" for
 // the current one. Neither git apply nor patch takes a path that is absolute, has ".." or is a symbolic link.
 func locate(files []string) (dir string, paths map[string]string) {
-	here := placeOf(placeOf(".")) // the first is $PWD, which may have links
+	here := placeOf(".")
 	for dir = here; ; dir = filepath.Dir(dir) {
 		paths = map[string]string{}
 		for _, file := range files {

@@ -13,6 +13,7 @@ import (
 	"syscall"
 
 	"statefulsim/controller/words"
+	"statefulsim/sim/check/confined"
 )
 
 // output is a file that the user wants to have written. It has a temporary name until it is complete, so that it is never seen half-written, and a
@@ -23,6 +24,22 @@ type output struct {
 	place    string // the final path; "" if it is written directly
 	replaces bool   // the file exists already
 	part     *os.File
+	disk     disk
+}
+
+// disk is where an output may be: anywhere, or in a confined.Root.
+type disk interface {
+	Stat(name string) (fs.FileInfo, error)
+	OpenFile(name string, flag int, perm fs.FileMode) (*os.File, error)
+	Rename(from, to string) error
+}
+
+type anywhere struct{}
+
+func (anywhere) Stat(name string) (fs.FileInfo, error) { return os.Stat(name) }
+func (anywhere) Rename(from, to string) error          { return os.Rename(from, to) }
+func (anywhere) OpenFile(name string, flag int, perm fs.FileMode) (*os.File, error) {
+	return os.OpenFile(name, flag, perm)
 }
 
 // streams are the files that are open already, by the names under which programs can open them. They stay open.
@@ -33,8 +50,12 @@ const stdoutFile = "/dev/stdout"
 // newOutput prepares to write a file that the user named with an option. It fails before any run if the file cannot be written. Symbolic links are
 // kept. sources are files that the command reads, which it refuses to overwrite.
 func newOutput(option, file string, sources ...string) (*output, error) {
-	o := &output{option: option, named: file}
-	is, missing := os.Stat(file)
+	return newOutputOn(anywhere{}, option, file, sources...)
+}
+
+func newOutputOn(on disk, option, file string, sources ...string) (*output, error) {
+	o := &output{option: option, named: file, disk: on}
+	is, missing := on.Stat(file)
 	var err error
 	switch {
 	case streams[file] != nil:
@@ -48,7 +69,7 @@ func newOutput(option, file string, sources ...string) (*output, error) {
 	case is.IsDir():
 		return nil, fmt.Errorf("%s writes a file, and %s is a directory; name another", option, harmless(file))
 	case !is.Mode().IsRegular():
-		o.part, err = os.OpenFile(file, os.O_WRONLY, 0)
+		o.part, err = o.disk.OpenFile(file, os.O_WRONLY, 0)
 		return o, o.failed(err)
 	default:
 		if err := spare(option, file, is, sources); err != nil {
@@ -86,36 +107,20 @@ func spare(option, file string, is fs.FileInfo, sources []string) error {
 }
 
 // placeOf returns the absolute path of an existing or future file, with links resolved.
-func placeOf(file string) string {
-	real, err := filepath.EvalSymlinks(file)
-	if err == nil {
-		file = real
-	} else if to, isLink := os.Readlink(file); isLink == nil && errors.Is(err, fs.ErrNotExist) { // the target of the link does not exist yet
-		if !filepath.IsAbs(to) {
-			to = filepath.Join(filepath.Dir(file), to)
-		}
-		return placeOf(to)
-	} else if dir, err := filepath.EvalSymlinks(filepath.Dir(file)); err == nil {
-		file = filepath.Join(dir, filepath.Base(file))
-	}
-	if whole, err := filepath.Abs(file); err == nil {
-		return whole
-	}
-	return file
-}
+func placeOf(file string) string { return confined.Resolve(file) }
 
 // begin creates the temporary file in the directory of the final one. If the directory is not writable but the existing file is, it uses the system's
 // directory for temporary files.
 func (o *output) begin() (*os.File, error) {
 	if o.replaces {
-		old, err := os.OpenFile(o.place, os.O_WRONLY, 0)
+		old, err := o.disk.OpenFile(o.place, os.O_WRONLY, 0)
 		if err != nil {
 			return nil, err
 		}
 		old.Close()
 	}
 	name := filepath.Join(filepath.Dir(o.place), fmt.Sprintf(".sim-%x.part", rand.Uint64()))
-	part, err := os.OpenFile(name, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o666)
+	part, err := o.disk.OpenFile(name, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o666)
 	if err != nil && o.replaces {
 		return os.CreateTemp("", "sim-*.part")
 	}
@@ -144,7 +149,7 @@ func (o *output) finish(fill func(io.Writer) error) error {
 
 // rename moves the complete file to its final place. If the old file cannot be replaced, for example because it is a mount point, it is overwritten.
 func (o *output) rename() error {
-	err := os.Rename(o.part.Name(), o.place)
+	err := o.disk.Rename(o.part.Name(), o.place)
 	if err == nil || !o.replaces {
 		return err
 	}
@@ -154,7 +159,7 @@ func (o *output) rename() error {
 	}
 	defer os.Remove(from.Name())
 	defer from.Close()
-	to, err := os.OpenFile(o.place, os.O_WRONLY|os.O_TRUNC, 0)
+	to, err := o.disk.OpenFile(o.place, os.O_WRONLY|os.O_TRUNC, 0)
 	if err != nil {
 		return err
 	}

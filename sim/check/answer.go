@@ -12,6 +12,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	config "statefulsim/scenarios/settings"
+	"statefulsim/scenarios/source"
 	"statefulsim/sim/check/rules"
 )
 
@@ -48,7 +49,8 @@ func parseAnswer(text string) (a rules.Answer, err error) {
 
 // KeepAnswers adds those of an AnswersFile, which has one in each line. They count less than Answers, and may be about other manifests too.
 func (o *Options) KeepAnswers(file string, data []byte) error {
-	for i, line := range strings.Split(string(data), "\n") {
+	o.Kept = slices.Clip(o.Kept) // copies of the options share it
+	for i, line := range strings.Split(string(source.ToUTF8(data)), "\n") {
 		line, _, _ = strings.Cut(line, "#")
 		if strings.TrimSpace(line) == "" {
 			continue
@@ -57,20 +59,20 @@ func (o *Options) KeepAnswers(file string, data []byte) error {
 		if err != nil {
 			return fmt.Errorf("%s:%d: %w", file, i+1, err)
 		}
-		o.kept = append(slices.Clip(o.kept), keptAnswer{a, fmt.Sprintf("%s:%d", file, i+1)})
+		o.Kept = append(o.Kept, KeptAnswer{a, fmt.Sprintf("%s:%d", file, i+1)})
 	}
 	return nil
 }
 
-// keptAnswer is an answer, and where it is written.
-type keptAnswer struct {
+// KeptAnswer is an answer, and where it is written.
+type KeptAnswer struct {
 	rules.Answer
-	where string
+	Where string
 }
 
 // takeAnswers checks the answers about the sets, and makes them count.
 func (b *baseScenario) takeAnswers(o Options) error {
-	all := slices.Clone(o.kept)
+	all := slices.Clone(o.Kept)
 	var names []string
 	for i := range b.Sets {
 		names = append(names, b.Sets[i].Name)
@@ -83,14 +85,14 @@ func (b *baseScenario) takeAnswers(o Options) error {
 		if err != nil {
 			return fmt.Errorf("--answer %s: %w", text, err)
 		}
-		all = append(all, keptAnswer{a, "--answer " + text})
+		all = append(all, KeptAnswer{a, "--answer " + text})
 	}
 	for _, a := range all {
 		b.Answers = append(b.Answers, a.Answer)
 	}
 	for i, a := range all {
-		if err := b.asks(a.Answer, i < len(o.kept) || o.focus != nil || o.Partial); err != nil {
-			return fmt.Errorf("%s: %w", a.where, err)
+		if err := b.asks(a.Answer, i < len(o.Kept) || o.focus != nil || o.Partial); err != nil {
+			return fmt.Errorf("%s: %w", a.Where, err)
 		}
 	}
 	for i := range b.Sets {

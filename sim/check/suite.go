@@ -40,7 +40,7 @@ type Options struct {
 	// Started is what Schedule.Started says of the same manifests and options. Such a suite is only for Try.
 	Started bool `json:"-"`
 
-	kept []keptAnswer // see KeepAnswers
+	Kept []KeptAnswer // see KeepAnswers
 
 	Partial bool // the manifests are some of those that the options are for: what names another set is passed over
 

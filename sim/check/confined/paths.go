@@ -61,7 +61,7 @@ func absolute(name string) string {
 	if err == nil {
 		here, err = filepath.EvalSymlinks(here)
 	}
-	onDrive := filepath.VolumeName(name) != "" || os.IsPathSeparator(name[0]) // C:a or \a on Windows
+	onDrive := filepath.VolumeName(name) != "" || name != "" && os.IsPathSeparator(name[0]) // C:a or \a on Windows
 	if err != nil || onDrive {
 		whole, _ := filepath.Abs(name)
 		return whole
