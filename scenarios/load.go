@@ -33,7 +33,7 @@ func Load(file string, c Choice) ([]*Scenario, error) {
 	case (path.Ext(file) == "" && filepath.Base(file) == file || slices.Contains(embeddedNames(), file)) && (isDir || errors.Is(err, fs.ErrNotExist)):
 		return find(file, c)
 	case isDir:
-		return nil, Problems{{Pos: Pos{File: file}, What: err.Error(), Cure: "use the path of a scenario file in it"}}
+		return nil, Problems{{Pos: Pos{File: file}, What: "this is a directory, not a scenario", Cure: "use the path of a scenario file in it"}}
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, Problems{{Pos: Pos{File: file}, What: "the file does not exist", Cure: source.MissingFileCure(file, embeddedNames())}}
 	default:
@@ -49,7 +49,7 @@ func Load(file string, c Choice) ([]*Scenario, error) {
 
 // LoadFS is Load for the file with this path in fsys. It reads nothing else: neither the disk nor the embedded scenarios.
 func LoadFS(fsys fs.FS, file string, c Choice) ([]*Scenario, error) {
-	data, err := fs.ReadFile(fsys, file)
+	data, err := source.ReadFS(fsys, file, source.MaxSessionBytes)
 	if err != nil {
 		return nil, unreadable(file, err)
 	}

@@ -5,12 +5,14 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"runtime/debug"
+	"sync"
 
 	"github.com/spf13/pflag"
 
+	"statefulsim/cmd/sim/internal/heap"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
+	"statefulsim/scenarios/source"
 )
 
 // manifestFlags defines the flags of commands that take manifests as kubectl does.
@@ -26,27 +28,12 @@ func given(names []string, recursive, worker bool) (*objects.Given, error) {
 		if err != nil {
 			return nil, err
 		}
-		spareMemory(len(data))
 		return objects.Unpack(data)
 	}
-	g, err := scenarios.GiveManifests(names, recursive, os.Stdin)
-	if err != nil {
-		return nil, err
-	}
-	size := 0
-	for _, f := range g.Files {
-		size += len(f.Data)
-	}
-	spareMemory(size)
-	return g, nil
+	return scenarios.GiveManifests(names, recursive, os.Stdin)
 }
 
-// spareMemory collects garbage sooner if the manifests have many bytes. They are kept to the end, and the heap would grow to five times that.
-func spareMemory(size int) {
-	if _, set := os.LookupEnv("GOGC"); !set && size > 2<<20 {
-		debug.SetGCPercent(50)
-	}
-}
+func init() { source.OnLargeInput = sync.OnceFunc(heap.Spare) }
 
 // fromParent reads what a worker gets before its tasks.
 func fromParent() ([]byte, error) {

@@ -41,14 +41,8 @@ func (f *folder) look() error {
 
 // headOf returns how a file begins.
 func headOf(file string) []byte {
-	f, err := os.Open(file)
-	if err != nil {
-		return nil
-	}
-	defer f.Close()
-	head := make([]byte, 200)
-	n, _ := io.ReadFull(f, head) // a short file is shorter
-	return head[:n]
+	head, _ := source.ReadFile(file, 200) // a file that cannot be read is not ours
+	return source.ToUTF8(head)
 }
 
 // fill writes the files, each as a whole, and removes those of before that are no longer among them.

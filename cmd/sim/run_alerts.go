@@ -72,6 +72,6 @@ func (p *pictures) writeTest(w io.Writer, rec *sim.Recording, c report.Context) 
 
 // generated reports whether a file is a copy of rules that an earlier run wrote.
 func generated(file string) bool {
-	old, err := source.ReadFile(file, source.MaxManifestBytes)
+	old, err := source.LoadFile(file, source.MaxManifestBytes)
 	return err == nil && strings.HasPrefix(string(old), promtool.Generated)
 }

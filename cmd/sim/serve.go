@@ -14,6 +14,7 @@ import (
 	"golang.org/x/term"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/source"
 	"statefulsim/sim"
 	"statefulsim/sim/check"
 	"statefulsim/sim/engine"
@@ -233,7 +234,7 @@ func (f *serveFlags) serve(cmd *cobra.Command, s *scenarios.Scenario, interrupts
 // typed carries out the lines that the user types.
 func typed(ctx context.Context, client serve.Client) {
 	readOnlyInForeground()
-	for lines := bufio.NewScanner(os.Stdin); lines.Scan() && ctx.Err() == nil; {
+	for lines := bufio.NewScanner(source.NewReader(os.Stdin)); lines.Scan() && ctx.Err() == nil; {
 		if line := strings.TrimPrefix(strings.TrimSpace(lines.Text()), "sim do "); line != "" {
 			if err := send(ctx, os.Stdout, client, serve.Line{Text: line}); err != nil && ctx.Err() == nil {
 				tell(harmless(err.Error()))

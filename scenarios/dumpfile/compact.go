@@ -2,6 +2,7 @@ package dumpfile
 
 import (
 	"encoding/json"
+	"fmt"
 	"iter"
 	"strings"
 
@@ -96,21 +97,26 @@ func edited(object string, edit func(key, value string) string) string {
 	return "{" + strings.Join(all, ",") + "}"
 }
 
-// isTooDeep reports whether a value is nested more than a manifest may be. Looking into it takes time for each level.
-func isTooDeep(text string) bool {
-	for at, depth := 0, 0; at < len(text); at++ {
+// exceededLimit describes the limit of a document that a value exceeds, or returns "". Looking into the value takes time
+// for each level, and decoding it takes memory for each of its parts.
+func exceededLimit(text string) string {
+	for at, depth, commas := 0, 0, 0; at < len(text); at++ {
 		switch text[at] {
 		case '"':
 			at = end(text, at) - 1
 		case '{', '[':
 			if depth++; depth > source.MaxDepth {
-				return true
+				return fmt.Sprintf("it is nested more than %d deep", source.MaxDepth)
 			}
 		case '}', ']':
 			depth--
+		case ',':
+			if commas++; commas > source.MaxNodes {
+				return fmt.Sprintf("it has more than %d values", source.MaxNodes)
+			}
 		}
 	}
-	return false
+	return ""
 }
 
 // tree returns a value as package redact takes it.

@@ -40,11 +40,13 @@ func (r *Reader) add(i item, apiVersion, kind string) error {
 	meta := field(i.json, "metadata")
 	version, err := schema.ParseGroupVersion(apiVersion)
 	if kind == "" || apiVersion == "" || meta == "" || kind == "Status" {
-		return nil
+		return r.spend(0)
 	}
+	r.filler = filler{}
 	e := &entry{item: i, apiVersion: apiVersion, identity: identity{namespace: text(meta, "namespace"), name: text(meta, "name")}}
-	if err != nil || e.name == "" || isTooDeep(i.json) {
-		return r.skip(source.Problem{Pos: i.pos, What: "this " + words.Quoted(kind) + " is not a valid object"})
+	if limit := exceededLimit(i.json); err != nil || e.name == "" || limit != "" {
+		why := cmp.Or(limit, "it needs a name and a valid apiVersion")
+		return r.skip(source.Problem{Pos: i.pos, What: "this " + words.Quoted(kind) + " is not a valid object: " + why})
 	}
 	known, is := registered(apiVersion, kind)
 	switch {
@@ -63,7 +65,11 @@ func (r *Reader) add(i item, apiVersion, kind string) error {
 	e.apiVersion = strings.Clone(e.apiVersion)
 	e.revision, _ = strconv.ParseUint(text(meta, "resourceVersion"), 10, 64)
 	r.list(e.kind)
-	if other := r.entries[e.identity]; other == nil || other.revision <= e.revision {
+	other := r.entries[e.identity]
+	if other != nil {
+		r.repeated++
+	}
+	if other == nil || other.revision <= e.revision {
 		r.entries[e.identity] = e
 	}
 	if r.Progress != nil {
@@ -88,27 +94,6 @@ func (r *Reader) Has(kind kinds.Kind) bool {
 		}
 	}
 	return false
-}
-
-// spend counts bytes that stay in memory, and checks the limits.
-func (r *Reader) spend(bytes int) error {
-	switch r.kept += int64(bytes); {
-	case r.kept > mostKept:
-		return tooLarge(fmt.Sprintf("its objects have more than %d GiB", mostKept>>30))
-	case len(r.entries) > mostObjects:
-		return tooLarge("it has more than " + words.Thousands(mostObjects) + " objects")
-	case len(r.listed) > mostKinds:
-		return tooLarge("it has more than " + words.Thousands(mostKinds) + " kinds")
-	}
-	return nil
-}
-
-func (r *Reader) skip(p source.Problem) error {
-	const mostSkipped = 10_000
-	if r.skipped = append(r.skipped, p); len(r.skipped) > mostSkipped {
-		return tooLarge("more than " + words.Thousands(mostSkipped) + " of its objects cannot be read")
-	}
-	return nil
 }
 
 // registered returns the simulated kind of which an object is one, in any version of the API.
@@ -170,6 +155,8 @@ func (r *Reader) Dump() (*lang.Dump, error) {
 		}
 		return cmp.Or(strings.Compare(a.namespace, b.namespace), strings.Compare(a.name, b.name))
 	})
+	r.entries = nil
+	restoreNulls(entries)
 	isOwn := r.own != nil && r.files == 1
 	d := &lang.Dump{Name: r.Name, Skipped: r.skipped, Secrets: withStandIns(entries, isOwn)}
 	for _, e := range entries {

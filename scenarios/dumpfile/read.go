@@ -19,30 +19,15 @@ import (
 	"strings"
 
 	"statefulsim/controller/kinds"
-	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
 )
 
-// The limits of a dump. Kubernetes supports 150,000 pods (kubernetes.io/docs/setup/best-practices/cluster-large), and etcd takes objects of
-// 1.5 MiB (etcd.io/docs/v3.5/dev-guide/limit).
+var errCutOff = errors.New("it ends too early")
+
 const (
-	mostBytes   = 8 << 30 // of all files, unpacked
-	mostKept    = 2 << 30 // of all objects as compact JSON, and of a file that cannot be read as a stream
-	mostObjects = 2_000_000
-	mostKinds   = 5_000
-	longest     = 16 << 20 // an object or a line
-	mostLayers  = 4        // archives and compressions around each other
-)
-
-// tooLarge is the error of a limit. It ends the reading even in a folder.
-type tooLarge string
-
-func (t tooLarge) Error() string { return string(t) }
-
-var (
-	errTooLong = tooLarge(fmt.Sprintf("an object or a line has more than %d MiB", longest>>20))
-	errCutOff  = errors.New("it ends too early")
+	tarMagicAt = 257
+	sniffed    = tarMagicAt + len("ustar") // how many bytes tell the format
 )
 
 // Reader collects the objects of a cluster from any number of files.
@@ -58,6 +43,9 @@ type Reader struct {
 	hasOldLists bool    // with the key Items, as Go names it
 	files       int
 	read, kept  int64 // bytes
+	waiting     int   // items whose kind comes at the end of their list
+	repeated    int   // objects that were read before
+	filler      filler
 	yaml        converter
 }
 
@@ -131,7 +119,7 @@ func hasObjects(file string) bool {
 
 // tolerate notes the error of one file among others, and returns it only if the reading cannot go on.
 func (r *Reader) tolerate(name string, err error) error {
-	if _, large := errors.AsType[tooLarge](err); large && err != errTooLong {
+	if limit, large := errors.AsType[tooLarge](err); large && !limit.isAboutOneFile() {
 		return err
 	} else if err != nil {
 		r.skipped = append(r.skipped, problemOf(name, err))
@@ -145,8 +133,7 @@ func (r *Reader) file(name string, from io.Reader, layers int) error {
 		return tooLarge(fmt.Sprintf("it is packed more than %d times", mostLayers))
 	}
 	in := bufio.NewReaderSize(from, 64<<10)
-	const tarMagicAt = 257
-	start, err := in.Peek(tarMagicAt + len("ustar"))
+	start, err := in.Peek(sniffed)
 	if err != nil && err != io.EOF {
 		return err
 	}
@@ -162,31 +149,18 @@ func (r *Reader) file(name string, from io.Reader, layers int) error {
 		return r.tar(name, tar.NewReader(in), layers+1)
 	case begins("PK\x03\x04"):
 		return r.zip(name, in, layers+1)
-	case begins("\xff\xfe"), begins("\xfe\xff"): // what > writes in Windows PowerShell
-		data, err := whole(in)
-		if err != nil {
-			return err
-		}
-		return r.file(name, bytes.NewReader(source.ToUTF8(data)), layers+1)
-	case bytes.IndexByte(start, 0) >= 0:
+	case source.IsBinary(start):
 		return errors.New("it is neither text, nor gzip, tar or zip")
-	case begins("\xef\xbb\xbf"):
-		_, _ = in.Discard(3) // they were peeked
-		start = start[3:]
 	}
-	r.files++
-	s := &stream{Reader: r, file: name, in: in, line: 1}
-	if jsonStart.Match(start) && !plainKey.Match(start) {
-		return s.json()
+	var text io.Reader = in
+	if layers == 0 {
+		text = &counted{in, r} // as what is unpacked already is
 	}
-	return s.yaml()
+	r.files, r.waiting, r.filler = r.files+1, 0, filler{}
+	s := &stream{Reader: r, file: name, line: 1}
+	s.in = bufio.NewReaderSize(watched{source.NewReader(text), &r.filler}, 64<<10)
+	return s.documents()
 }
-
-// jsonStart tells JSON from YAML in flow style, whose keys need no quotes.
-var jsonStart = lazy.Regexp(`^\s*[\[{][\[{\s]*(["\]}]|$)`)
-
-// plainKey matches a text with a key without quotes, after others that have them.
-var plainKey = lazy.Regexp(`^(?:[^"]|"(?:[^"\\]|\\.)*")*?[,{]\s*[A-Za-z]+: `)
 
 func (r *Reader) tar(name string, archive *tar.Reader, layers int) error {
 	for {
@@ -195,6 +169,9 @@ func (r *Reader) tar(name string, archive *tar.Reader, layers int) error {
 			return nil
 		} else if err != nil {
 			return err
+		}
+		if h.Size > mostBytes && layers > 1 { // it would have to be unpacked even to be skipped
+			return errUnpacked
 		}
 		if file := name + "/" + h.Name; h.Typeflag == tar.TypeReg && hasObjects(file) {
 			if err := r.tolerate(file, r.file(file, &counted{archive, r}, layers)); err != nil {
@@ -205,9 +182,11 @@ func (r *Reader) tar(name string, archive *tar.Reader, layers int) error {
 }
 
 func (r *Reader) zip(name string, in io.Reader, layers int) error {
-	data, err := whole(in) // its index is at the end
+	data, err := source.Read(in, mostZipped) // its index is at the end
 	if err != nil {
 		return err
+	} else if len(data) > mostZipped {
+		return tooLarge(fmt.Sprintf("a zip archive may have %d MiB", mostZipped>>20))
 	}
 	archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
 	if err != nil {
@@ -226,29 +205,6 @@ func (r *Reader) zip(name string, in io.Reader, layers int) error {
 		}
 	}
 	return nil
-}
-
-func whole(in io.Reader) ([]byte, error) {
-	const most = mostKept / 4
-	data, err := io.ReadAll(io.LimitReader(in, most+1))
-	if len(data) > most {
-		return nil, tooLarge(fmt.Sprintf("a zip archive or a file in UTF-16 may have %d MiB", most>>20))
-	}
-	return data, err
-}
-
-// counted is unpacked data, which may be far more than its file suggests.
-type counted struct {
-	io.Reader
-	by *Reader
-}
-
-func (c *counted) Read(p []byte) (int, error) {
-	n, err := c.Reader.Read(p)
-	if c.by.read += int64(n); c.by.read > mostBytes {
-		return 0, tooLarge(fmt.Sprintf("it has more than %d GiB when unpacked", mostBytes>>30))
-	}
-	return n, err
 }
 
 // ReadFS reads a file or a folder. shown is its name in messages. The error has type source.Problems, unless the file cannot be opened.

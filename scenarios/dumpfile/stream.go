@@ -44,26 +44,7 @@ func (s *stream) readLine() ([]byte, error) {
 	if s.line++; err == bufio.ErrBufferFull || err == io.EOF && len(line) > 0 {
 		err = nil
 	}
-	return bytes.TrimSuffix(bytes.TrimSuffix(line, []byte("\n")), []byte("\r")), err
-}
-
-// skipLogs reports whether a line begins the logs of a container, and skips them. kubectl cluster-info dump prints them between its lists
-// (k8s.io/kubectl pkg/cmd/clusterinfo/clusterinfo_dump.go). Older versions end with a line that says where the dump went.
-func (s *stream) skipLogs(line []byte) (is bool, err error) {
-	if bytes.HasPrefix(line, []byte("Cluster info dumped to ")) {
-		return true, nil
-	}
-	of, is := bytes.CutPrefix(line, []byte("==== START logs for "))
-	if !is {
-		return false, nil
-	}
-	for end := []byte("==== END logs for " + string(of)); err == nil && !bytes.HasSuffix(line, end); {
-		line, err = s.readLine()
-	}
-	if err == io.EOF {
-		err = errCutOff
-	}
-	return true, err
+	return bytes.TrimSuffix(line, []byte("\n")), err
 }
 
 // json reads any number of objects and arrays.
@@ -79,7 +60,7 @@ func (s *stream) json() error {
 			err = s.jsonDocument()
 		case c == '[':
 			if err = s.jsonItems(); err == nil {
-				err = s.endList("{}")
+				err = s.endDocument(item{json: "{}"}, true)
 			}
 		default:
 			err = s.between()
@@ -105,6 +86,9 @@ func (s *stream) between() error {
 	if is, err := s.skipLogs(line); is {
 		return err
 	}
+	if is, err := s.skipMessage(line); is {
+		return err
+	}
 	return s.notJSON(s.line - 1)
 }
 
@@ -121,7 +105,7 @@ func (s *stream) peek() (byte, error) {
 			return 0, err
 		case c == '\n':
 			s.line++
-		case c != ' ' && c != '\t' && c != '\r' && c != ',' && c != ':':
+		case c != ' ' && c != '\t' && c != ',' && c != ':':
 			return c, s.in.UnreadByte()
 		}
 	}
@@ -200,7 +184,7 @@ func (s *stream) jsonValue() (string, error) {
 			case quoted:
 				escaped, quoted = c == '\\', c != '"'
 				done = !quoted && depth == 0
-			case c == ' ' || c == '\t' || c == '\r':
+			case c == ' ' || c == '\t':
 				continue
 			case c == '"':
 				quoted = true
@@ -268,6 +252,9 @@ func (s *stream) yamlLine(d *document, line []byte) error {
 	if isLogs, err := s.skipLogs(line); isLogs {
 		return errors.Join(err, s.endYAML(d))
 	}
+	if isMessage, err := s.skipMessage(line); isMessage {
+		return err
+	}
 	isVersion := bytes.HasPrefix(line, []byte("apiVersion:"))
 	switch {
 	case isBlank && (d.inList || len(d.rest) == 0):
@@ -326,6 +313,7 @@ func (s *stream) endYAML(d *document) error {
 
 // endDocument takes what a document has besides the items that were read.
 func (s *stream) endDocument(rest item, isList bool) error {
+	s.filler.documents++
 	if version := text(rest.json, "info", "gitVersion"); version != "" { // cluster_version.json of a support bundle
 		s.version = version
 	}
@@ -348,10 +336,14 @@ func (s *stream) endDocument(rest item, isList bool) error {
 }
 
 func (s *stream) item(i item) error {
+	s.filler.documents++
 	if kind := text(i.json, "kind"); kind != "" {
 		return s.add(i, text(i.json, "apiVersion"), kind)
 	}
-	s.kindless = append(s.kindless, i)
+	if field(i.json, "metadata") == "" {
+		return s.spend(0)
+	}
+	s.kindless, s.waiting, s.filler = append(s.kindless, i), s.waiting+1, filler{}
 	return s.spend(len(i.json))
 }
 
@@ -365,7 +357,7 @@ func (s *stream) endList(rest string) error {
 		s.list(known)
 	}
 	items := s.kindless
-	s.kindless = nil
+	s.kindless, s.waiting = nil, 0
 	for _, i := range items {
 		s.kept -= int64(len(i.json))
 		if err := s.add(i, version, kind); err != nil {

@@ -16,6 +16,8 @@ type converter struct {
 	at     int
 	out    []byte
 	parsed map[string]string // the JSON of entries, which repeat from pod to pod
+
+	aliased int // about how many bytes of JSON aliases have added
 }
 
 type line struct {
@@ -27,6 +29,16 @@ const blank = math.MaxInt
 
 // convert returns the JSON of a text that begins at a position.
 func (c *converter) convert(text string, at source.Pos) (string, *source.Problem) {
+	converted, problem := c.toJSON(text, at)
+	const mostEscaped = len(`\u003c`) // without aliases, no byte of YAML takes more in JSON
+	c.aliased += max(len(converted)-mostEscaped*len(text), 0)
+	return converted, problem
+}
+
+func (c *converter) toJSON(text string, at source.Pos) (string, *source.Problem) {
+	if strings.HasPrefix(text, "{") || strings.Count(text, "\n") > source.MaxNodes {
+		return parse(text, at)
+	}
 	c.lines, c.at, c.out = c.lines[:0], 0, c.out[:0]
 	for rest := text; rest != ""; {
 		whole, after, _ := strings.Cut(rest, "\n")
@@ -46,9 +58,15 @@ func (c *converter) convert(text string, at source.Pos) (string, *source.Problem
 var hiddenValue = lazy.Regexp(`(?m)(: |- )(\*\*\*HIDDEN\*\*\*[^'\n]*)$`)
 
 func parse(text string, at source.Pos) (converted string, problem *source.Problem) {
+	if len(text) > source.LargeText {
+		source.OnLargeInput()
+	}
 	n := source.ParseManifest(&source.Text{File: at.File, Line: at.Line - 1}, text, func(p source.Problem) {
 		if problem == nil { // the parser's own words may quote a secret
 			problem = &source.Problem{Pos: p.Pos, What: "this is not YAML that kubectl prints", Cure: anew}
+			if isLimit := p.Cure == source.UsualSize; isLimit {
+				problem.What += ": " + p.What
+			}
 		}
 	})
 	switch {

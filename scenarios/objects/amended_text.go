@@ -235,29 +235,18 @@ func (d *drawing) overList(base, to *source.Node, was *yaml.Node) (*yaml.Node, e
 
 // spliced applies changes to a file, and keeps its byte-order mark and its line ends.
 func spliced(data []byte, splices []edit.Splice) []byte {
-	mark := len(data) - len(bytes.TrimPrefix(data, []byte("\ufeff")))
-	raw := string(data[mark:])
-	first := strings.IndexByte(raw, '\n')
-	windows := first > 0 && raw[first-1] == '\r'
-	clean, from, at := 0, 0, 0 // the position in each text
-	to := func(want int) int {
-		for ; clean < want; clean++ {
-			if strings.HasPrefix(raw[at:], "\r\n") {
-				at++
-			}
-			at++
-		}
-		return at
-	}
-	out := slices.Clone(data[:mark])
+	first := bytes.IndexByte(data, '\n')
+	windows := first > 0 && data[first-1] == '\r'
+	var out []byte
+	from := 0
 	for _, s := range splices {
-		out = append(out, raw[from:to(s.From)]...)
+		out = append(out, data[from:source.OffsetIn(data, s.From)]...)
 		text := s.Text
 		if windows {
 			text = strings.ReplaceAll(text, "\n", "\r\n")
 		}
 		out = append(out, text...)
-		from = to(s.To)
+		from = source.OffsetIn(data, s.To)
 	}
-	return append(out, raw[from:]...)
+	return append(out, data[from:]...)
 }

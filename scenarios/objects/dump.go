@@ -25,14 +25,14 @@ func withoutServerFields(n *source.Node, volumes []string) *source.Node {
 		return n.Without("status")
 	}
 	dumped := meta.Get("uid") != nil || meta.Get("resourceVersion") != nil || meta.Get("annotations").Get(ofBinding[0]) != nil
-	meta = meta.Without(ofServer...)
+	meta = without(meta, ofServer...)
 	if dumped {
-		meta = meta.Without(ofControllers...)
+		meta = without(meta, ofControllers...)
 	}
 	if a := meta.Get("annotations"); a != nil && a.Kind == source.Mapping {
-		meta = meta.Replace("annotations", a.Without(ofBinding...))
+		meta = meta.Replace("annotations", without(a, ofBinding...))
 	}
-	n = n.Without("status").Replace("metadata", meta)
+	n = without(n, "status").Replace("metadata", meta)
 	spec := n.Get("spec")
 	switch kind := n.TextAt("kind"); {
 	case spec == nil || spec.Kind != source.Mapping:
@@ -43,6 +43,14 @@ func withoutServerFields(n *source.Node, volumes []string) *source.Node {
 		n = n.Replace("spec", spec.Without("volumeName"))
 	}
 	return n
+}
+
+// without is Node.Without, but makes no copy if there is nothing to remove: both versions would stay in memory.
+func without(n *source.Node, keys ...string) *source.Node {
+	if !slices.ContainsFunc(keys, func(key string) bool { return n.Get(key) != nil }) {
+		return n
+	}
+	return n.Without(keys...)
 }
 
 // isControlled reports whether a controller created an object and will create it again: a dump contains pods along with their StatefulSet,

@@ -3,7 +3,6 @@ package objects
 import (
 	"bytes"
 	"errors"
-	"io"
 	"io/fs"
 	"os"
 	"path"
@@ -162,7 +161,7 @@ func (r *Reader) leadsOutside(n *source.Node, named string) {
 
 // contentOf returns the content of the file with this path within the scenario's directory.
 func (r *Reader) contentOf(n *source.Node, named, name string) (data []byte, found bool) {
-	data, err := readFile(r.FS, name)
+	data, err := source.ReadFS(r.FS, name, source.MaxManifestBytes)
 	switch {
 	case err == nil:
 		return data, true
@@ -195,7 +194,7 @@ func (r *Reader) manifestDirectory(n *source.Node, name string) (objects []*sour
 
 // fileObjects returns the objects in the content of a file.
 func (r *Reader) fileObjects(name string, data []byte) []*source.Node {
-	if len(bytes.TrimSpace(data)) == 0 {
+	if len(data) <= source.MaxManifestBytes && len(bytes.TrimSpace(source.ToUTF8(data))) == 0 {
 		r.isEmpty(source.Problem{Pos: source.Pos{File: name}, What: "the file is empty"})
 		return nil
 	}
@@ -213,23 +212,6 @@ func (r *Reader) isEmpty(p source.Problem) {
 	if r.empty == nil {
 		r.empty = &p
 	}
-}
-
-// readFile reads a regular file, up to one byte more than the limit.
-func readFile(fsys fs.FS, name string) ([]byte, error) {
-	info, err := fs.Stat(fsys, name)
-	if err != nil {
-		return nil, err
-	}
-	if !info.Mode().IsRegular() {
-		return nil, errors.New("it is not a regular file")
-	}
-	file, err := fsys.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	return io.ReadAll(io.LimitReader(file, source.MaxManifestBytes+1))
 }
 
 // didYouMeanFile returns the cure for a missing file: a similar name in the same directory.

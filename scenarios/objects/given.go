@@ -57,18 +57,21 @@ func Read(names []string, recursive bool, stdin io.Reader, scenarios []string) (
 	if err != nil {
 		return nil, err
 	}
-	g := &Given{}
+	g, size := &Given{}, 0
 	for _, name := range files {
 		file := GivenFile{Name: filepath.ToSlash(name), Found: !slices.Contains(names, name), Piped: isPipe(name)}
 		if name == Stdin {
-			file.Data, err = io.ReadAll(io.LimitReader(stdin, source.MaxManifestBytes+1))
+			file.Data, err = source.Read(stdin, source.MaxManifestBytes)
 		} else {
 			file.Data, err = source.ReadFile(name, source.MaxManifestBytes)
 		}
 		if err != nil {
 			return nil, source.Problems{{Pos: source.Pos{File: name}, What: "the file cannot be read: " + source.Cause(err).Error()}}
 		}
-		g.Files = append(g.Files, file)
+		g.Files, size = append(g.Files, file), size+len(file.Data)
+	}
+	if size > source.LargeText {
+		source.OnLargeInput()
 	}
 	return g, nil
 }

@@ -1,6 +1,7 @@
 package objects
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"unicode/utf8"
@@ -33,6 +34,9 @@ func (g *Given) Pack() ([]byte, error) {
 		}
 	}
 	data, err := json.Marshal(files)
+	if !bytes.ContainsFunc(data, func(r rune) bool { return r >= 0x7f }) {
+		return data, err // and not a copy of it
+	}
 	return notASCII.ReplaceAllFunc(data, func(char []byte) []byte {
 		r, _ := utf8.DecodeRune(char)
 		return fmt.Appendf(nil, `\u%04x`, r)
@@ -47,15 +51,18 @@ func matters(n *source.Node) bool {
 
 // Unpack returns manifests that another process packed.
 func Unpack(data []byte) (*Given, error) {
+	if len(data) > source.LargeText {
+		source.OnLargeInput()
+	}
 	var files []packed
 	if err := json.Unmarshal(data, &files); err != nil {
 		return nil, err
 	}
 	g := &Given{read: map[string]*reading{}}
 	for _, f := range files {
-		is := &reading{}
+		is, text := &reading{}, source.NewText(f.Name, nil)
 		for _, object := range f.Objects {
-			if n := source.ParseManifest(source.NewText(f.Name, nil), string(object), func(p source.Problem) { is.problems = append(is.problems, p) }); n != nil {
+			if n := source.ParseManifest(text, string(object), func(p source.Problem) { is.problems = append(is.problems, p) }); n != nil {
 				is.objects = append(is.objects, n)
 			}
 		}

@@ -213,8 +213,9 @@ func (r *Reader) flatten(objects []*source.Node, n *source.Node) []*source.Node 
 	}
 	if r.skipping && n.Get("apiVersion") == nil && n.Get("kind") == nil {
 		p := n.Problem("this is not a Kubernetes object, so it is skipped", "")
-		p.Excerpt = ""
-		r.Warnings = append(r.Warnings, p)
+		if p.Excerpt = ""; len(r.Warnings) < source.MaxProblems {
+			r.Warnings = append(r.Warnings, p)
+		}
 		return objects
 	}
 	if r.skipping && n.Get("sops") != nil && strings.HasPrefix(n.TextAt("kind"), "ENC[") {

@@ -25,6 +25,6 @@ func (p *page) alerts(a lang.Alerts) {
 
 // writtenText returns the content of a file. It ends in a newline, by which the parser tells it from a path.
 func writtenText(f lang.AlertsFile) string {
-	text := strings.ReplaceAll(string(source.ToUTF8(f.Data)), "\r\n", "\n")
+	text := string(source.ToUTF8(f.Data))
 	return source.EscapeVariables(strings.Trim(text, "\n")) + "\n"
 }

@@ -16,6 +16,8 @@ import (
 	"sync"
 
 	"go.yaml.in/yaml/v3"
+
+	"statefulsim/scenarios/source"
 )
 
 //go:embed profiles/*.yaml
@@ -103,7 +105,7 @@ func (c *Catalogue) With(files fs.FS, dir string) (*Catalogue, error) {
 			*p = *old
 		}
 		with.profiles[p.ID] = func() *Profile { return p }
-		text, err := readLimited(files, e.Name())
+		text, err := source.LoadFS(files, e.Name(), mostBytes)
 		if err == nil {
 			err = p.add(text)
 		}
@@ -115,19 +117,6 @@ func (c *Catalogue) With(files fs.FS, dir string) (*Catalogue, error) {
 		}
 	}
 	return with, nil
-}
-
-func readLimited(files fs.FS, name string) ([]byte, error) {
-	file, err := files.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	text, err := io.ReadAll(io.LimitReader(file, mostBytes+1))
-	if len(text) > mostBytes {
-		return nil, errors.New("it is larger than 1 MiB, which no profile needs")
-	}
-	return text, err
 }
 
 // add merges a file into the profile. Its settings, modes and pitfalls replace those with the same names; its other modes and images come

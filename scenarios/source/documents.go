@@ -18,11 +18,19 @@ import (
 )
 
 // ParseDocuments parses all YAML documents of a text that begins at t's line and column. It omits empty documents and reports invalid ones.
+// It stops after MaxProblems of them, since its callers expect one.
 //
 // The text is split into documents here, because the parser loses what follows a document that has only comments.
 func ParseDocuments(t *Text, content string, report func(Problem)) []*Node {
 	var found []*Node
+	parsed := 0
 	for _, part := range SplitDocuments(content) {
+		if DirectivesOnly(part.Text) {
+			continue
+		}
+		if parsed++; parsed > MaxProblems {
+			break
+		}
 		at := *t
 		at.Line += part.Line
 		if root := document(&at, part.Text, report); root != nil {
@@ -63,6 +71,19 @@ func SplitDocuments(content string) []Part {
 // surrogates matches a surrogate pair, which is a valid escape in JSON but not in YAML.
 var surrogates = lazy.Regexp(`\\\\|\\u[dD][89abAB][0-9a-fA-F]{2}\\u[dD][c-fC-F][0-9a-fA-F]{2}`)
 
+func withoutSurrogates(text string) string {
+	if !strings.Contains(text, `\u`) {
+		return text // and not a copy of it
+	}
+	return surrogates.ReplaceAllStringFunc(text, func(escaped string) string {
+		var char string
+		if escaped == `\\` || json.Unmarshal([]byte(`"`+escaped+`"`), &char) != nil {
+			return escaped
+		}
+		return char
+	})
+}
+
 // SplitManifest splits a manifest into its documents. JSON documents have no markers between them: each begins where the previous one ends.
 func SplitManifest(content string) []Part {
 	if !strings.HasPrefix(strings.TrimSpace(content), "{") {
@@ -78,16 +99,7 @@ func SplitManifest(content string) []Part {
 			return SplitDocuments(content) // YAML that begins with a brace
 		}
 		to := int(decoder.InputOffset())
-		text := surrogates.ReplaceAllStringFunc(content[from:to], func(escaped string) string {
-			if escaped == `\\` {
-				return escaped
-			}
-			var char string
-			if json.Unmarshal([]byte(`"`+escaped+`"`), &char) != nil {
-				return escaped
-			}
-			return char
-		})
+		text := withoutSurrogates(content[from:to])
 		parts, from, lines = append(parts, Part{lines, from, text}), to, lines+strings.Count(text, "\n")
 	}
 }

@@ -2,39 +2,12 @@ package source
 
 import (
 	"bytes"
-	"encoding/binary"
 	"fmt"
 	"strings"
-	"unicode/utf16"
 	"unicode/utf8"
 
 	"statefulsim/controller/lazy"
 )
-
-// ToUTF8 returns a file's text in UTF-8, without a byte-order mark and with plain line ends, whatever the editor that saved it. UTF-16
-// without a mark is recognised by the null byte next to its first character (YAML 1.2.2, 5.2).
-func ToUTF8(data []byte) []byte {
-	switch {
-	case bytes.HasPrefix(data, []byte{0xff, 0xfe}), len(data) > 1 && data[0] != 0 && data[1] == 0:
-		data = fromUTF16(data, binary.LittleEndian)
-	case bytes.HasPrefix(data, []byte{0xfe, 0xff}), len(data) > 1 && data[0] == 0 && data[1] != 0:
-		data = fromUTF16(data, binary.BigEndian)
-	}
-	data = bytes.TrimPrefix(data, []byte("\ufeff"))
-	if bytes.IndexByte(data, '\r') >= 0 {
-		data = bytes.ReplaceAll(data, []byte("\r\n"), []byte("\n"))
-		data = bytes.ReplaceAll(data, []byte("\r"), []byte("\n"))
-	}
-	return data
-}
-
-func fromUTF16(data []byte, order binary.ByteOrder) []byte {
-	units := make([]uint16, len(data)/2)
-	for i := range units {
-		units[i] = order.Uint16(data[2*i:])
-	}
-	return []byte(string(utf16.Decode(units)))
-}
 
 // chinese reports whether a text seems to be in GB18030, where a Chinese character has two bytes above ASCII. More than two accented letters of a
 // Western code page rarely follow each other.
@@ -92,13 +65,18 @@ func copied(content string) (clean string, odd int) {
 		return content, 0
 	}
 	var s spacing
-	lines := strings.Split(content, "\n")
-	for i, line := range lines {
-		if lines[i] = s.line(line); lines[i] != line && odd == 0 {
-			odd = i + 1
+	var out strings.Builder
+	number := 0
+	for line := range strings.SplitSeq(content, "\n") {
+		if number++; number > 1 {
+			out.WriteByte('\n')
+		}
+		plain := s.line(line)
+		if out.WriteString(plain); plain != line && odd == 0 {
+			odd = number
 		}
 	}
-	return strings.Join(lines, "\n"), odd
+	return out.String(), odd
 }
 
 // spacing replaces the odd spaces of a text, line by line.

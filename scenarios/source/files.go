@@ -2,7 +2,6 @@ package source
 
 import (
 	"errors"
-	"io"
 	"io/fs"
 	"os"
 	"path"
@@ -12,35 +11,6 @@ import (
 
 	"statefulsim/controller/words"
 )
-
-// ErrDirectory is the error for a directory in place of a scenario file.
-var ErrDirectory = errors.New("this is a directory, not a scenario")
-
-// ReadFile reads a file that the user named. It reads at most one byte more than most, to detect a file that is too large.
-func ReadFile(name string, most int64) ([]byte, error) {
-	return readFile(name, most, func([]byte) int { return int(most) })
-}
-
-// ReadScenario is ReadFile with the limit of a scenario.
-func ReadScenario(name string) ([]byte, error) { return readFile(name, MaxBytes, ScenarioLimit) }
-
-// readFile reads beyond most if limit allows more for a file that begins like this one.
-func readFile(name string, most int64, limit func(beginning []byte) int) ([]byte, error) {
-	file, err := os.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	if info, err := file.Stat(); err == nil && info.IsDir() {
-		return nil, ErrDirectory
-	}
-	data, err := io.ReadAll(io.LimitReader(file, most+1))
-	if err != nil || int64(len(data)) <= most {
-		return data, err
-	}
-	rest, err := io.ReadAll(io.LimitReader(file, int64(limit(data))-most))
-	return append(data, rest...), err
-}
 
 // Cause returns the reason of a file error, without the path.
 func Cause(err error) error {

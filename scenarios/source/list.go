@@ -2,6 +2,7 @@ package source
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -21,7 +22,7 @@ func itemByItem(t *Text, content string, keep func(*Node) *Node) (root *Node, su
 	if spans == nil {
 		spans, isJSON = jsonItems(content), true
 	}
-	if spans == nil {
+	if spans == nil || len(spans) > MaxNodes {
 		return nil, Part{}
 	}
 	sound, warnings := true, t.Warnings
@@ -34,7 +35,8 @@ func itemByItem(t *Text, content string, keep func(*Node) *Node) (root *Node, su
 	read := func(text string) (n *Node, isYAML bool) {
 		var doc yaml.Node
 		if err := ParseYAML(text, &doc); err != nil || len(doc.Content) == 0 {
-			return nil, err == nil || strings.Contains(err.Error(), "unknown anchor") // which another item may have
+			// Another item may have the anchor.
+			return nil, err == nil || err == errTooManyValues || strings.Contains(err.Error(), "unknown anchor")
 		}
 		k.made = map[*yaml.Node]*Node{}
 		if n = k.node(doc.Content[0]); !sound || k.aliases > 0 {
@@ -109,9 +111,11 @@ func blockItems(content string) (spans []span) {
 	return spans
 }
 
-// hasOddBreaks reports whether the parser counts more lines in a text than it has line feeds (YAML 1.1, 5.4).
+// oddBreaks are what the parser takes for a line end besides the line feed (YAML 1.1, 5.4).
+var oddBreaks = []string{"\r", "\u0085", "\u2028", "\u2029"}
+
 func hasOddBreaks(content string) bool {
-	return strings.Contains(content, "\r") || strings.Contains(content, "\u0085") || strings.Contains(content, "\u2028") || strings.Contains(content, "\u2029")
+	return slices.ContainsFunc(oddBreaks, func(lineEnd string) bool { return strings.Contains(content, lineEnd) })
 }
 
 // jsonItems returns the entries of the key items of a JSON object.

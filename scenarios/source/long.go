@@ -2,7 +2,6 @@ package source
 
 import (
 	"bytes"
-	"fmt"
 	"slices"
 	"strings"
 )
@@ -23,7 +22,7 @@ const packedLine = "from: " + Packed
 
 // ScenarioLimit returns the most bytes that a scenario may have, judging by its beginning.
 func ScenarioLimit(data []byte) int {
-	data = data[:min(len(data), MaxBytes)]
+	data = ToUTF8(data[:min(len(data), MaxBytes)])
 	if bytes.Contains(data, []byte("\nsteps:\n  - {")) || bytes.Contains(data, []byte("\n"+packedLine)) {
 		return MaxSessionBytes
 	}
@@ -55,7 +54,7 @@ func parseLong(t *Text, content string, report func(Problem)) []*Node {
 	}
 	if len(content) > MaxBytes {
 		if len(starts) == 0 || len(starts) > longList || len(content)-size(lines[starts[0]:starts[len(starts)-1]]) > MaxBytes {
-			report(Problem{Pos: Pos{File: t.File}, What: fmt.Sprintf("the file is larger than %d MiB", MaxBytes>>20), Cure: UsualSize})
+			report(Problem{Pos: Pos{File: t.File}, What: tooLarge(MaxBytes).Error(), Cure: UsualSize})
 			return nil
 		}
 	}

@@ -79,7 +79,10 @@ func ParseThinned(t *Text, content string, report func(Problem), keep func(item 
 func parseManifest(t *Text, content string, suspect Part, report func(Problem)) (root *Node) {
 	report = t.ofParser(report)
 	var doc yaml.Node
-	if err := ParseYAML(content, &doc); err != nil {
+	if err := ParseYAML(content, &doc); err == errTooManyValues && len(suspect.Text) == len(content) {
+		report(t.Problem(1, 1, tooManyValues, UsualSize))
+		return nil
+	} else if err != nil {
 		// The other parser reports the position, and a clearer message.
 		before, at := false, *t
 		at.Line += suspect.Line
@@ -100,8 +103,12 @@ func parseManifest(t *Text, content string, suspect Part, report func(Problem)) 
 	return root
 }
 
-// ParseYAML parses one document into the nodes of yaml/v3. It returns a panic of the parser as an error.
+// ParseYAML parses one document into the nodes of yaml/v3. It returns an error for a document with more than
+// MaxNodes values, and for a panic of the parser.
 func ParseYAML(content string, into *yaml.Node) (err error) {
+	if hasTooManyValues(content) {
+		return errTooManyValues
+	}
 	defer func() {
 		if r := recover(); r != nil { // a panic of the parser must not crash the command
 			err = fmt.Errorf("the parser failed: %v", r)

@@ -2,7 +2,6 @@ package source
 
 import (
 	"bytes"
-	"fmt"
 	"strings"
 	"unicode/utf8"
 
@@ -42,31 +41,16 @@ func (t *Text) malformed(line, column int, what, cure string) Problem {
 	return p
 }
 
-// The limits of a file. Real manifests stay far below them. They protect against malicious files.
-const (
-	MaxBytes         = 8 << 20
-	MaxManifestBytes = 64 << 20  // for a file of manifests, since a dump of a whole cluster is large
-	MaxTokens        = 100_000   // YAML tokens in one document: the parser's time is quadratic in the number of a mapping's keys
-	MaxDepth         = 100       // nested mappings and sequences
-	MaxAliases       = 10_000    // in one document
-	MaxNodes         = 1_000_000 // in one document, with aliases expanded; a long text counts as several
-	MaxProblems      = 100       // of one sort in a file: each takes time to tell
-)
-
-// weight is how many nodes a text counts for besides its own, so that aliases cannot multiply a long one.
-func weight(text string) int { return len(text) / (2 * MaxManifestBytes / MaxNodes) }
-
-var tooManyValues = fmt.Sprintf("the document has more than %d values when its aliases are expanded", MaxNodes)
-
-const UsualSize = "a scenario or a manifest is a few hundred lines" // the cure for a file above the limits
-
 // ReadText converts a file to clean UTF-8 text, whatever its encoding, and rejects files that cannot be YAML before they are parsed.
 func ReadText(file string, data []byte, most int) (*Text, []byte, *Problem) {
 	refuse := func(what, cure string) (*Text, []byte, *Problem) {
 		return nil, nil, &Problem{Pos: Pos{File: file}, What: what, Cure: cure}
 	}
 	if len(data) > most {
-		return refuse(fmt.Sprintf("the file is larger than %d MiB", most>>20), UsualSize)
+		return refuse(tooLarge(most).Error(), UsualSize)
+	}
+	if len(data) > LargeText {
+		OnLargeInput()
 	}
 	data = ToUTF8(data)
 	switch {
@@ -76,6 +60,9 @@ func ReadText(file string, data []byte, most int) (*Text, []byte, *Problem) {
 		return nil, nil, notUnicode(file, data)
 	}
 	clean, odd := copied(string(data))
+	if what := exceededLimit(clean, most); what != "" {
+		return refuse(what, UsualSize)
+	}
 	if clean != string(data) {
 		data = []byte(clean)
 	}

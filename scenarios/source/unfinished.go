@@ -7,9 +7,13 @@ const Unfinished = "# An unfinished session of sim serve. A last line that does 
 
 // WholeSteps returns a scenario without the step that its writer died in, if it is Unfinished.
 func WholeSteps(data []byte) []byte {
-	if !bytes.HasPrefix(data, []byte(Unfinished)) {
+	if len(data) > ScenarioLimit(data) {
+		return data // shortened, it could pass for a file within the limit
+	}
+	text := ToUTF8(data)
+	if !bytes.HasPrefix(text, []byte(Unfinished)) {
 		return data
 	}
-	data, _ = bytes.CutSuffix(data[:bytes.LastIndexByte(data, '\n')+1], []byte("\nsteps:\n"))
-	return data
+	text, _ = bytes.CutSuffix(text[:bytes.LastIndexByte(text, '\n')+1], []byte("\nsteps:\n"))
+	return text
 }

@@ -119,7 +119,7 @@ func (a *Alerts) places(manifests fs.FS) map[string]scenarios.Pos {
 			places[rule.Alert] = m.Pos
 		}
 		if !slices.ContainsFunc(files, func(f scenarios.AlertsFile) bool { return f.Name == m.Pos.File }) {
-			data, _ := fs.ReadFile(manifests, m.Pos.File)
+			data, _ := source.ReadFS(manifests, m.Pos.File, source.MaxManifestBytes)
 			files = append(files, scenarios.AlertsFile{Name: m.Pos.File, Data: data})
 		}
 	}

@@ -9,6 +9,8 @@ import (
 	"runtime"
 
 	"github.com/gofrs/flock"
+
+	"statefulsim/scenarios/source"
 )
 
 // Journal is a file of results that grows while a search goes on.
@@ -67,11 +69,11 @@ func ResumeJournal(name string) (*Journal, error) {
 }
 
 func (j *Journal) resume(name string) error {
-	data, err := os.ReadFile(name)
+	stored, err := source.ReadFile(name, source.MaxResultBytes)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
-		return err
+		return fmt.Errorf("%s: %w", name, source.Cause(err))
 	}
-	results, rest, err := Read(name, bytes.NewReader(data))
+	results, rest, err := Read(name, bytes.NewReader(stored))
 	if err != nil {
 		return err
 	}
@@ -79,7 +81,13 @@ func (j *Journal) resume(name string) error {
 	if j.file, err = os.OpenFile(name, os.O_CREATE|os.O_WRONLY, 0o644); err != nil {
 		return err
 	}
+	data := source.ToUTF8(stored)
 	whole := len(data) - len(rest)
+	if !bytes.Equal(data, stored) { // the new lines are plain UTF-8, so the old ones must be too
+		if _, err := j.file.Write(data[:whole]); err != nil {
+			return err
+		}
+	}
 	if err := j.file.Truncate(int64(whole)); err != nil {
 		return err
 	}

@@ -1,7 +1,6 @@
 package explore
 
 import (
-	"bufio"
 	"bytes"
 	"cmp"
 	"encoding/json"
@@ -9,22 +8,25 @@ import (
 	"io"
 	"slices"
 
+	"statefulsim/scenarios/source"
 	"statefulsim/sim/jsonout"
 )
 
 // Read reads results, one per line. rest is an incomplete last line, such as after a crash. For any other invalid line it returns an error with its
 // number.
 func Read(name string, r io.Reader) (results []Result, rest []byte, err error) {
-	lines := bufio.NewReader(r)
-	for n := 1; ; n++ {
-		line, err := lines.ReadBytes('\n')
-		last := err == io.EOF
-		if err != nil && !last {
-			return nil, nil, fmt.Errorf("%s: %w", name, err)
+	text, err := source.Load(r, source.MaxResultBytes)
+	if err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", name, err)
+	}
+	n := 0
+	for line := range bytes.Lines(text) {
+		if n++; len(bytes.TrimSpace(line)) == 0 {
+			continue
 		}
+		last := !bytes.HasSuffix(line, []byte("\n"))
 		var result Result
 		switch err := json.Unmarshal(line, &result); {
-		case len(bytes.TrimSpace(line)) == 0:
 		case err == nil && result.Verdict != "":
 			results = append(results, result)
 		case last && (bytes.HasPrefix(line, lineBegins) || bytes.HasPrefix(lineBegins, line)):
@@ -32,10 +34,8 @@ func Read(name string, r io.Reader) (results []Result, rest []byte, err error) {
 		default:
 			return nil, nil, fmt.Errorf("%s:%d: this is not a result of sim explore", name, n)
 		}
-		if last {
-			return results, nil, nil
-		}
 	}
+	return results, nil, nil
 }
 
 // Merge merges the results of several shards, sorted by seed and without duplicates. It returns an error if two shards have different traces

@@ -1,7 +1,6 @@
 package failures
 
 import (
-	"bufio"
 	"bytes"
 	"cmp"
 	"encoding/json"
@@ -10,6 +9,7 @@ import (
 	"io"
 	"slices"
 
+	"statefulsim/scenarios/source"
 	"statefulsim/sim/harm"
 	"statefulsim/sim/jsonout"
 )
@@ -204,17 +204,20 @@ func inOrder(rows []Row) []Row {
 
 // ReadRows reads a file of results. It skips lines that are no JSON objects, since the log of a pod has warnings too.
 func ReadRows(r io.Reader) (rows []Row, err error) {
-	lines := bufio.NewScanner(r)
-	lines.Buffer(nil, 1<<28)
-	for number := 1; lines.Scan(); number++ {
-		if !bytes.HasPrefix(lines.Bytes(), []byte("{")) {
+	text, err := source.Load(r, source.MaxResultBytes)
+	if err != nil {
+		return nil, err
+	}
+	number := 0
+	for line := range bytes.Lines(text) {
+		if number++; line[0] != '{' {
 			continue
 		}
 		var row Row
-		if err := json.Unmarshal(lines.Bytes(), &row); err != nil || row.Plan == "" || row.Number < 0 || row.Number >= row.Of {
+		if err := json.Unmarshal(line, &row); err != nil || row.Plan == "" || row.Number < 0 || row.Number >= row.Of {
 			return nil, fmt.Errorf("line %d is not a whole result of sim check --from; run its shard again", number)
 		}
 		rows = append(rows, row)
 	}
-	return rows, lines.Err()
+	return rows, nil
 }

@@ -97,6 +97,11 @@ func limits() []Entry {
 	return []Entry{
 		limit("file-size", "bytes of one file", source.MaxBytes),
 		limit("session-size", "bytes of a file whose steps are one to a line, as in a saved session", source.MaxSessionBytes),
+		limit("manifest-size", "bytes of one file of manifests or alerting rules", source.MaxManifestBytes),
+		limit("results-size", "bytes of one file of results", source.MaxResultBytes),
+		limit("file-lines", "lines of one YAML or JSON file", source.MaxLines),
+		limit("file-documents", "documents in one file", source.MaxDocuments),
+		limit("file-values", "values in one file of manifests", source.MaxFileValues),
 		limit("tokens", "YAML tokens in one document", source.MaxTokens),
 		limit("depth", "nesting depth of mappings and lists", source.MaxDepth),
 		limit("aliases", "aliases in one document", source.MaxAliases),

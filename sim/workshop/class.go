@@ -63,10 +63,10 @@ func holdsProgress(file string) bool {
 	if ext := strings.ToLower(filepath.Ext(file)); ext != ".yaml" && ext != ".yml" && ext != ".txt" && ext != "" {
 		return false
 	}
-	if is, err := os.Stat(file); err != nil || !is.Mode().IsRegular() || is.Size() > 1<<20 {
+	if is, err := os.Stat(file); err != nil || !is.Mode().IsRegular() {
 		return false
 	}
-	text, err := os.ReadFile(file)
+	text, err := source.LoadFile(file, mostProgressBytes)
 	return err == nil && !bytes.Contains(text, []byte("\nmanifests:")) && lessonsKey.Match(text)
 }
 

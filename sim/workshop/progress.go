@@ -16,6 +16,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/source"
 )
 
 // ProgressFile is the name of the file in a learner's directory that has their progress. A teacher collects these files.
@@ -49,10 +50,12 @@ func (p *Progress) Lesson(name string) *Record {
 	return p.Lessons[name]
 }
 
+const mostProgressBytes = 1 << 20
+
 // ReadProgress reads a progress file. One that does not exist is empty.
 func ReadProgress(file string) (*Progress, error) {
 	p := &Progress{}
-	text, err := os.ReadFile(file)
+	text, err := source.LoadFile(file, mostProgressBytes)
 	if errors.Is(err, fs.ErrNotExist) {
 		return p, nil
 	}

@@ -14,6 +14,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/source"
 )
 
 // Usual returns the usual wrong solution that a failed solution is an example of, or nil. It has the same changes or a line like them, and perhaps
@@ -101,7 +102,7 @@ func alertLines(s *scenarios.Scenario) (all []string) {
 		var file struct {
 			Groups []struct{ Rules []struct{ Expr, For string } }
 		}
-		_ = yaml.Unmarshal(f.Data, &file) // rules of another shape are compared by their text alone
+		_ = yaml.Unmarshal(source.ToUTF8(f.Data), &file) // rules of another shape are compared by their text alone
 		for _, group := range file.Groups {
 			for _, rule := range group.Rules {
 				wait, err := time.ParseDuration(cmp.Or(rule.For, "0s"))

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"os"
 	"strings"
 	"sync/atomic"
 
@@ -13,6 +12,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/source"
 	"statefulsim/sim/workshop"
 )
 
@@ -60,7 +60,8 @@ func (m *model) check() tea.Cmd {
 
 // judge reads the file, and runs it.
 func (c *check) judge(ctx context.Context, lesson *scenarios.Scenario, read func(*scenarios.Scenario, string) (*scenarios.Scenario, error), file string) (r result) {
-	if content, err := os.ReadFile(file); err == nil && bytes.HasSuffix(content, []byte(lesson.Lesson.Task.Starter)) {
+	content, err := source.LoadFile(file, source.MaxBytes)
+	if err == nil && bytes.HasSuffix(content, []byte(lesson.Lesson.Task.Starter)) {
 		return result{unchanged: true}
 	}
 	if r.solution, r.err = read(lesson, file); r.err != nil {

@@ -43,6 +43,9 @@ func Read(name string, data []byte) (*Set, source.Problems) {
 	}
 	r := &reader{set: Set{Warnings: text.Warnings}}
 	for _, part := range source.SplitManifest(string(clean)) {
+		if len(r.Problems) >= source.MaxProblems {
+			break
+		}
 		at := *text
 		at.Line, at.Warnings = at.Line+part.Line, nil
 		r.document(source.ParseManifest(&at, part.Text, r.Report), "")

@@ -38,8 +38,8 @@ func Of(files fs.FS, at source.Pos) Place {
 				}
 			}
 		}
-	} else if data, err := fs.ReadFile(files, at.File); err == nil {
-		p.Template = templateAt(source.ToUTF8(data), at.Line)
+	} else if data, err := source.LoadFS(files, at.File, source.MaxManifestBytes); err == nil {
+		p.Template = templateAt(data, at.Line)
 	}
 	return p
 }

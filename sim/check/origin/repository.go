@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"statefulsim/controller/lazy"
+	"statefulsim/scenarios/source"
 	"statefulsim/sim/internal/format/sarif"
 )
 
@@ -123,7 +124,7 @@ func chartsIn(tree fs.FS) map[string][]string {
 		case entry.IsDir() && (entry.Name() == ".git" || entry.Name() == "node_modules" || strings.Count(name, "/") >= deepest):
 			return fs.SkipDir
 		case entry.Name() == "Chart.yaml" && entry.Type().IsRegular():
-			data, _ := fs.ReadFile(tree, name)
+			data, _ := source.LoadFS(tree, name, source.MaxBytes)
 			if found := chartName.FindSubmatch(data); found != nil {
 				charts[string(found[1])] = append(charts[string(found[1])], path.Dir(name))
 			}

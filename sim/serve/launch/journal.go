@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -155,13 +154,8 @@ func IsLeftOver(name string) bool {
 	if info, err := os.Lstat(name); err != nil || !info.Mode().IsRegular() {
 		return false
 	}
-	file, err := os.Open(name)
-	if err != nil {
-		return false
-	}
-	defer file.Close()
-	first := make([]byte, len(source.Unfinished))
-	if _, err := io.ReadFull(file, first); err != nil || string(first) != source.Unfinished {
+	first, err := source.ReadFile(name, int64(len(source.Unfinished)))
+	if err != nil || !bytes.HasPrefix(first, []byte(source.Unfinished)) {
 		return false
 	}
 	lock := flock.New(name, flock.SetFlag(os.O_RDONLY))

@@ -37,7 +37,7 @@ func RemoveStale(name string) {
 	if info, err := os.Lstat(name); err != nil || !info.Mode().IsRegular() {
 		return
 	}
-	text, err := source.ReadFile(name, source.MaxBytes)
+	text, err := source.LoadFile(name, source.MaxBytes)
 	address, ours := serve.OnlyServer(text)
 	if err != nil || !ours {
 		return
@@ -125,7 +125,7 @@ func Find(server, kubeconfig string) (c serve.Client, cluster string, err error)
 	if len(files) == 0 {
 		return c, "", errors.New("which server? KUBECONFIG is not set: " + howToFind)
 	}
-	text, err := source.ReadFile(files[0], source.MaxBytes) // kubectl takes the current context from the first file too
+	text, err := source.LoadFile(files[0], source.MaxBytes) // kubectl takes the current context from the first file too
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return c, "", fmt.Errorf("the kubeconfig %s does not exist, so its server has probably ended: %s", words.Quoted(files[0]), howToFind)

@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"os"
 	"path"
 	"slices"
 	"strings"
@@ -23,6 +22,7 @@ import (
 
 	"statefulsim/controller/api"
 	"statefulsim/controller/words"
+	"statefulsim/scenarios/source"
 	"statefulsim/sim/serve"
 )
 
@@ -46,14 +46,14 @@ func ReadSteps(texts []string) (steps []Step, err error) {
 }
 
 func readStep(text string) (step Step, err error) {
-	data := []byte(text)
+	data := source.ToUTF8([]byte(text))
 	switch {
 	case strings.TrimSpace(text) == "":
 		return step, errors.New("it is empty: give a manifest, or a line such as \"delete mysqlcluster shop\"")
 	case strings.Contains(text, "\n"):
 	case slices.Contains([]string{".yaml", ".yml", ".json"}, path.Ext(text)):
 		step.Text = "apply " + text
-		if data, err = os.ReadFile(text); err != nil {
+		if data, err = source.LoadFile(text, source.MaxManifestBytes); err != nil {
 			return step, err
 		}
 	default:

@@ -15,7 +15,7 @@
   };
   checking.decode = (data) => Uint8Array.from(atob(data), (c) => c.charCodeAt(0));
   checking.ofText = (name, text) => ({ name, data: checking.encode(new TextEncoder().encode(text)), found: false });
-  checking.textOf = (file) => new TextDecoder().decode(checking.decode(file.data));
+  checking.textOf = (file) => simulator.textOf(new File([checking.decode(file.data)], file.name));
 
   // fit throws if files of these sizes are too large together.
   checking.fit = (sized) => {

@@ -23,7 +23,7 @@
       const copy = main || isExample ? {} : await worker.call("copyDropped", { files: more });
       if (mine !== turn || main || copy.main) worker.stop();
       if (mine !== turn) return;
-      if (main) return edit(main, more);
+      if (main) return await edit(main, more);
       if (copy.main) return play(copy);
       example = isExample;
       use([...kept, ...more], kept.length === 0 && !files.some(isReplaced), worker);
@@ -34,8 +34,16 @@
     }
   }
 
-  function edit(main, dropped) {
-    app.open({ main, files: Object.fromEntries(dropped.filter((file) => file.data).map((file) => [file.name, checking.textOf(file)])) });
+  async function edit(main, dropped) {
+    const texts = [];
+    for (const file of dropped.filter(({ data }) => data)) {
+      try {
+        texts.push([file.name, await checking.textOf(file)]);
+      } catch (error) {
+        if (!file.found) throw error; // a folder may have files that the scenario does not need
+      }
+    }
+    app.open({ main, files: Object.fromEntries(texts) });
     app.view("edit");
   }
 

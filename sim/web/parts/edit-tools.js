@@ -38,7 +38,7 @@
     if (!files.validPath(name)) return refuse("{name} is not a relative path. Use a name such as db.yaml or manifests/db.yaml.", { name });
     if (file.size > files.most) return refuse("{name} is larger than 8 MB, the limit for a file.", { name });
     try {
-      return { name, text: new TextDecoder("utf-8", { fatal: true }).decode(await file.arrayBuffer()) };
+      return { name, text: await simulator.textOf(file) };
     } catch {
       return refuse("{name} cannot be read as text in UTF-8.", { name });
     }

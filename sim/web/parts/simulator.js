@@ -14,6 +14,7 @@
 //   simulator.load()          a promise that the simulator is compiled. It rejects if this attempt fails; the next load() tries again
 //   simulator.addEventListener(type, f)   for "progress", "ready", "failure" and "offline"; "change" follows each of them
 //   simulator.worker()        a worker. It costs nothing before its first call, and about 100 MB after it. All share the compiled code
+//   simulator.textOf(blob)    a promise of the text of a user's file, in any encoding that the command line reads. It rejects for what is not text
 //
 //   worker.call(name, args, onProgress)   a promise of the value that package sim/web/worker answers. onProgress gets parsed JSON.
 //                             A worker does its calls one after the other. A call loads the simulator and waits for it, also through a failed
@@ -29,7 +30,7 @@
 //
 // Package web puts "build" before this file and the files of ../loader after it, in one block.
 const simulator = Object.assign(new EventTarget(), {
-  version: build.version, state: "absent", ready: false, size: build.size, received: 0, offline: false, load, worker: () => new Runner(),
+  version: build.version, state: "absent", ready: false, size: build.size, received: 0, offline: false, load, textOf, worker: () => new Runner(),
 });
 window.simulator = simulator;
 
@@ -72,6 +73,15 @@ function workerOf(source) {
 }
 
 const failure = error => Object.assign(new Error(error.what), {bug: false, stopped: false}, error, {problems: error.problems ?? []});
+
+// UTF-8 needs no download: the simulator handles its line ends and marks when it parses the text.
+async function textOf(blob) {
+  const text = await blob.text();
+  if (!/[\0\ufffd]/.test(text)) return text;
+  const data = btoa(Array.from(new Uint8Array(await blob.arrayBuffer()), byte => String.fromCharCode(byte)).join(""));
+  const worker = new Runner();
+  return worker.call("decode", {name: blob.name, data}).finally(() => worker.stop());
+}
 
 class Runner {
   #calls = []; // the first is running, or waits for the simulator

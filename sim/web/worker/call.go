@@ -39,6 +39,7 @@ var calls = map[string]handler{
 	"checkSave":    taking(checkSave),
 	"checkWatch":   taking(checkWatch),
 	"checkDropped": taking(droppedScenario),
+	"decode":       taking(decodedText),
 	"copyDropped":  taking(droppedCluster),
 
 	"attempt": taking(attempt),

@@ -251,6 +251,10 @@ func TestCheckRefusesAsTheCommandDoes(t *testing.T) {
 	}
 }
 
+func TestUploadInUTF16(t *testing.T) {
+	assert.Equal(t, "é\n", checkValue[string](t, "decode", droppedFile{Name: "a.yaml", Data: []byte("\xff\xfe\xe9\x00\r\x00\n\x00")}))
+}
+
 func TestDroppedScenarioIsToldFromManifests(t *testing.T) {
 	files := []droppedFile{{"db.yaml", []byte(checkedSet), false}, {"rules.yaml", []byte(checkedRules), false}, {"k8s/try.yaml", []byte("for: 1m\n"), true}}
 	assert.Empty(t, checkValue[string](t, "checkDropped", checkOrder{Files: files}))

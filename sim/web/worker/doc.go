@@ -118,6 +118,7 @@
 //	{"files": [{"name": "k8s/db.yaml", "data": "…", "found": true}], "seed": "1", "zones": 0, "nodesPerZone": 0, "strict": false,
 //	 "runs": ["db=raft"], "drills": [], "accept": []}
 //
+//	decode       {"name", "data"} → the text of one such file, whatever its encoding
 //	checkDropped ORDER → the name of a file that is a scenario, or ""
 //	copyDropped  ORDER → {"main", "text"}: a scenario that begins from the files if they are a snapshot or a dump; else main is ""
 //	check        {"order", "answers": [[{"task", "found"}]], "detailed", "stop", "fix"} →

@@ -19,6 +19,14 @@ type droppedFile struct {
 	Found bool   `json:"found"` // in a folder, with which its name begins
 }
 
+// decodedText returns the text of a file for an editor.
+func decodedText(f droppedFile, _ func(any)) (string, error) {
+	if _, _, problem := source.ReadText(f.Name, f.Data, source.MaxManifestBytes); problem != nil {
+		return "", source.Problems{*problem}
+	}
+	return string(source.ToUTF8(f.Data)), nil
+}
+
 // Top-level keys that tell other files from manifests.
 var (
 	objectKeys   = lazy.Regexp(`(?m)^(apiVersion|kind):`)

@@ -9,8 +9,13 @@ import (
 	"runtime/debug"
 )
 
-func init() {
+func init() { growBy(400) }
+
+// Spare collects garbage sooner. A large input is kept to the end, and the heap would grow to five times its size.
+func Spare() { growBy(30) }
+
+func growBy(percent int) {
 	if _, set := os.LookupEnv("GOGC"); !set {
-		debug.SetGCPercent(400)
+		debug.SetGCPercent(percent)
 	}
 }

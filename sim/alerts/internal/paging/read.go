@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"compress/gzip"
 	"encoding/base64"
-	"io"
 	"slices"
 	"strings"
 
@@ -74,6 +73,9 @@ func (f *finder) documents(name string, data []byte) []*source.Node {
 
 func (f *finder) parse(text source.Text, content string) (docs []*source.Node) {
 	for _, part := range source.SplitManifest(content) {
+		if len(f.Problems) >= source.MaxProblems {
+			break
+		}
 		at := text
 		at.Line += part.Line
 		if doc := source.ParseManifest(&at, part.Text, f.Report); doc != nil {
@@ -147,7 +149,7 @@ func decode(text string, compressed bool) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return io.ReadAll(io.LimitReader(unpacked, source.MaxBytes+1))
+	return source.Read(unpacked, source.MaxBytes)
 }
 
 // withChartDefaults adds what values of kube-prometheus-stack may leave out: a root route to the receiver "null", which groups by namespace.

@@ -114,8 +114,8 @@
   }
 
   async function openFile(file) {
-    const content = file.size <= largestFile ? await file.text().catch(() => null) : null;
-    if (content === null || content.includes("\0")) judged.anew({ note: "solve-unread" });
+    const content = file.size <= largestFile ? await simulator.textOf(file).catch(() => null) : null;
+    if (content === null) judged.anew({ note: "solve-unread" });
     else field.set(content);
   }
 

@@ -1,0 +1,98 @@
+package dumpfile
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/scenarios/lang"
+)
+
+const (
+	nodeInJSON = `{"apiVersion": "v1", "items": [{"metadata": {"name": "%s"}}], "kind": "NodeList"}` + "\n"
+	nodeInYAML = "apiVersion: v1\nitems:\n- metadata:\n    name: %s\nkind: NodeList\n"
+)
+
+func TestMessagesAndMarksAroundDocuments(t *testing.T) {
+	for around, skipped := range map[string]int{
+		"\ufeff": 0,
+		"Warning: v1 Endpoints is deprecated: use EndpointSlice\r\n":    0,
+		"E0102 15:04:05.000000 1 memcache.go:287] couldn't get: a: b\n": 0,
+		"No resources found\r": 0,
+		"Error from server (Forbidden): pods is forbidden: User \"a\"\n": 2,
+	} {
+		for _, format := range []string{nodeInJSON, nodeInYAML} {
+			d := parsed(t, around+fmt.Sprintf(format, "a")+around+fmt.Sprintf(format, "b"))
+			require.Len(t, d.Objects, 2, around)
+			require.Len(t, d.Skipped, skipped, around)
+		}
+	}
+	d := parsed(t, "\n[me@host ~]$ kubectl get nodes -o json\n"+fmt.Sprintf(nodeInJSON, "a"))
+	require.ErrorContains(t, d.Skipped, "dump.yaml:2:1: this line is not part of the JSON below it")
+}
+
+func TestNullAsAString(t *testing.T) {
+	const claim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a}, spec: {storageClassName: 'null'}}\n---\n"
+	classIn := func(d *lang.Dump) string {
+		return *slices.Collect(lang.Dumped[*corev1.PersistentVolumeClaim](d))[0].Spec.StorageClassName
+	}
+	require.Equal(t, "null", classIn(parsed(t, claim+aNode)))
+
+	d := parsed(t, claim+`apiVersion: v1
+kind: Pod
+metadata: {name: a}
+spec: {volumes: "null", affinity: "null", nodeSelector: {role: "null"}}
+status: {conditions: [{type: Ready, lastProbeTime: "null"}]}
+`)
+	require.Empty(t, d.Skipped)
+	require.Empty(t, classIn(d))
+	pod := slices.Collect(lang.Dumped[*corev1.Pod](d))[0]
+	require.Equal(t, corev1.PodSpec{NodeSelector: map[string]string{"role": ""}}, pod.Spec)
+}
+
+type endless struct{ text, left string }
+
+func (e *endless) Read(p []byte) (int, error) {
+	if e.left == "" {
+		e.left = e.text
+	}
+	n := copy(p, e.left)
+	e.left = e.left[n:]
+	return n, nil
+}
+
+func TestEndlessInputMeetsALimit(t *testing.T) {
+	const noObject = "in a row without a Kubernetes object"
+	long := strings.Repeat("x", 10_000)
+	for _, c := range []struct{ first, again, want string }{
+		{"", "# " + long + "\n", noObject},
+		{"", "---\n", noObject},
+		{"", "[]", noObject},
+		{`{"items": [`, "1,", noObject},
+		{"", long, "more than 16 MiB"},
+		{"", "{a: &a " + long + ", b: [" + strings.Repeat("*a, ", 100) + "]}\n---\n", "aliases expand to more than 64 MiB"},
+	} {
+		err := new(Reader).File("stdin", io.MultiReader(strings.NewReader(c.first), &endless{text: c.again}))
+		require.ErrorContains(t, err, c.want)
+	}
+}
+
+func TestRepeatedObjectsCount(t *testing.T) {
+	r := Reader{repeated: mostObjects}
+	require.ErrorContains(t, r.File("a", strings.NewReader(aNode+aNode)), "more than 2,000,000 objects")
+}
+
+func TestOtherDataInABundleEndsOnlyItsFile(t *testing.T) {
+	d, err := ReadFS(fstest.MapFS{
+		"metrics.json": {Data: []byte(`["a"` + strings.Repeat(",1", 2*mostFillerDocuments) + "]")},
+		"nodes.yaml":   {Data: []byte(aNode)},
+	}, ".", "bundle")
+	require.NoError(t, err)
+	require.Len(t, d.Objects, 1)
+}
