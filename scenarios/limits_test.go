@@ -38,6 +38,8 @@ func TestInputThatMultiplies(t *testing.T) {
 		"many documents":          {manifest: many(object+"spec: {"+nested.String()+"}\n", 100), want: "the manifests have more than"},
 		"many wrong documents":    {manifest: many("---\na: 1\n", 5000), want: "m.yaml:200:1: the file has 100 mistakes or more"},
 		"many wrong items":        {manifest: "apiVersion: v1\nkind: List\nitems:\n" + many("- 1\n", 5000), want: "100 mistakes or more"},
+		"many wrong objects":      {manifest: many("---\n{apiVersion: v1, kind: Pod, a: 1}\n", 500), want: "100 mistakes or more"},
+		"many wrong fields":       {manifest: "{apiVersion: v1, kind: Pod, " + keys.String() + "}", want: `"k99"`},
 		"deep patch":              {scenario: patch(many("{a: ", 200) + many("}", 200)), want: "must be one JSON or YAML document"},
 		"deep target":             {scenario: "steps: [{at: 1s, crash: " + many("the node of ", 1000) + "a}]", want: "too long to name a pod"},
 	} {

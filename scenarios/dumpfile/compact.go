@@ -119,8 +119,26 @@ func exceededLimit(text string) string {
 	return ""
 }
 
+// forest has the trees of short values, so that the kinds, labels and owners which objects repeat are built once.
+type forest map[string]*source.Node
+
 // tree returns a value as package redact takes it.
-func tree(value string) *source.Node {
+func (f forest) tree(value string) *source.Node {
+	const longestShared, mostShared = 256, 10_000
+	if len(value) > longestShared {
+		return f.newTree(value)
+	}
+	n := f[value]
+	if n == nil {
+		if n = f.newTree(value); len(f) >= mostShared {
+			clear(f)
+		}
+		f[value] = n
+	}
+	return n
+}
+
+func (f forest) newTree(value string) *source.Node {
 	n := &source.Node{Kind: source.Float, Text: value, Size: 1}
 	switch value[0] {
 	case '"':
@@ -135,7 +153,7 @@ func tree(value string) *source.Node {
 		n.Kind, n.Text = source.Mapping, ""
 	}
 	for key, member := range members(value) {
-		if n.Values = append(n.Values, tree(member.in(value))); n.Kind == source.Mapping {
+		if n.Values = append(n.Values, f.tree(member.in(value))); n.Kind == source.Mapping {
 			n.Keys = append(n.Keys, source.Key{Name: text(`"` + key + `"`)})
 		}
 	}

@@ -28,12 +28,13 @@ type finder struct {
 	known map[string]*part
 	all   []*part
 	entry *entry
+	trees forest
 }
 
 // withStandIns replaces the secrets of entries, and returns their table. The entries of a file that Write wrote have stand-ins already, and must
 // stay as they are for a run to repeat.
 func withStandIns(entries []*entry, areSafe bool) *redact.Table {
-	table, f := redact.New(), finder{known: map[string]*part{}}
+	table, f := redact.New(), finder{known: map[string]*part{}, trees: forest{}}
 	var taken []string
 	for _, e := range entries {
 		switch f.entry = e; {
@@ -70,6 +71,7 @@ func withStandIns(entries []*entry, areSafe bool) *redact.Table {
 			f.all[i].safe = string(safe.AppendJSON(nil))
 		}
 	}
+	table.ForgetTrees()
 	for _, e := range entries {
 		e.replace()
 	}
@@ -89,12 +91,13 @@ func (e *entry) replace() {
 	if at > 0 {
 		e.json = b.String() + e.json[at:]
 	}
+	e.parts = nil
 }
 
 func (f *finder) note(at span, within string, depth int) {
 	p := f.known[within]
 	if p == nil {
-		p = &part{tree: tree(within), depth: depth}
+		p = &part{tree: f.trees.newTree(within), depth: depth}
 		f.known[within], f.all = p, append(f.all, p)
 	}
 	f.entry.parts = append(f.entry.parts, placed{at, p})

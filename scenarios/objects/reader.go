@@ -254,7 +254,13 @@ func (r *Reader) take(objects []*source.Node) {
 	}
 	var idle tally
 	var resources []*source.Node
+	before := len(r.Problems)
 	for _, n := range r.wanted(r.renameNamesakes(objects)) {
+		if len(r.Problems)-before >= source.MaxProblems {
+			r.refuse(n, fmt.Sprintf("the manifests have %d mistakes or more, so the rest of them is not read", source.MaxProblems), "")
+			r.Partial = true
+			break
+		}
 		if r.controlled(n) || operated.Recreates(n, objects) {
 			idle.add(n, "a controller creates them during the run")
 			continue

@@ -20,8 +20,9 @@ import (
 // checker compares a document with the Go type that it will be decoded into, and reports the differences. Decoders would stop at the first
 // one, and do not report its position.
 type checker struct {
-	of     string // what the document is, for messages
-	report func(source.Problem)
+	of       string // what the document is, for messages
+	report   func(source.Problem)
+	mistakes int
 
 	directives bool // allow fields that begin with $, which are merge directives
 
@@ -36,8 +37,15 @@ type level struct {
 
 var unmarshaler = reflect.TypeFor[json.Unmarshaler]()
 
+func (c *checker) add(p source.Problem) {
+	c.mistakes++
+	c.report(p)
+}
+
+func (c *checker) hasEnough() bool { return c.mistakes >= source.MaxProblems }
+
 func (c *checker) wrong(n *source.Node, what string, cure words.Cure) {
-	c.report(n.Problem(what, cure))
+	c.add(n.Problem(what, cure))
 }
 
 // check reports where n does not match t. path is the path of the field, for messages.
@@ -45,7 +53,7 @@ func (c *checker) check(n *source.Node, t reflect.Type, path string) {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
-	if n.Kind == source.Null {
+	if n.Kind == source.Null || c.hasEnough() {
 		return
 	}
 	if reflect.PointerTo(t).Implements(unmarshaler) {
@@ -150,6 +158,9 @@ func (c *checker) object(n *source.Node, t reflect.Type, path string) {
 	c.within = append(c.within, level{t, path})
 	defer func() { c.within = c.within[:len(c.within)-1] }()
 	for i, k := range n.Keys {
+		if c.hasEnough() {
+			break
+		}
 		typ, known := fields[k.Name]
 		if !known && c.directives && isDirective(k.Name) {
 			continue
@@ -159,7 +170,7 @@ func (c *checker) object(n *source.Node, t reflect.Type, path string) {
 			if cure == "" {
 				cure = likeSuffix(k.Name, names)
 			}
-			c.report(k.Problem(cmp.Or(path, c.of)+" has no field "+words.Quoted(k.Name), cure))
+			c.add(k.Problem(cmp.Or(path, c.of)+" has no field "+words.Quoted(k.Name), cure))
 			continue
 		}
 		c.check(n.Values[i], typ, strings.TrimPrefix(path+"."+k.Name, "."))

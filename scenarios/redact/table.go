@@ -64,6 +64,13 @@ func (t *Table) Objects(objects []*source.Node) []*source.Node {
 	return t.all(objects, (*walker).object)
 }
 
+// ForgetTrees frees the trees that the table has seen, if none of them will come again. It keeps what they said about secrets.
+func (t *Table) ForgetTrees() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.redacted, t.learnt = map[*source.Node]*source.Node{}, map[*source.Node]bool{}
+}
+
 // Object is Objects for one.
 func (t *Table) Object(n *source.Node) *source.Node { return t.Objects([]*source.Node{n})[0] }
 

@@ -74,6 +74,12 @@ func TestLimitsOfAFile(t *testing.T) {
 	require.EqualError(t, err, "the file is larger than 1 MiB")
 }
 
+func TestMistakesOfADocumentAreLimited(t *testing.T) {
+	problems := 0
+	ParseManifest(&Text{}, strings.Repeat("- !x 1\n", 3*MaxProblems), func(Problem) { problems++ })
+	require.Equal(t, MaxProblems, problems)
+}
+
 func TestSessionSavedOnWindows(t *testing.T) {
 	const whole = Unfinished + "steps:\n  - {at: 1s}\n"
 	data := []byte("\ufeff" + strings.ReplaceAll(whole+"  - {at", "\n", "\r\n"))

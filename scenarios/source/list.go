@@ -22,7 +22,9 @@ func itemByItem(t *Text, content string, keep func(*Node) *Node) (root *Node, su
 	if spans == nil {
 		spans, isJSON = jsonItems(content), true
 	}
-	if spans == nil || len(spans) > MaxNodes {
+	// Starting the parser costs more than parsing an item that is too short to be an object.
+	areTiny := len(spans) > longList && len(content)/len(spans) < len("- metadata: {name: a}")
+	if spans == nil || len(spans) > MaxNodes || areTiny {
 		return nil, Part{}
 	}
 	sound, warnings := true, t.Warnings

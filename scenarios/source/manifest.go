@@ -14,14 +14,15 @@ import (
 // kubectlReader builds the nodes of a manifest as kubectl reads it: in YAML 1.1, where yes, no, on and off are booleans and 0644 is an octal
 // number (sigs.k8s.io/yaml, which uses yaml/v2). It parses with the related yaml/v3, which has positions.
 type kubectlReader struct {
-	text    *Text
-	report  func(Problem)
-	made    map[*yaml.Node]*Node // the values of anchors; nil while a value is being built
-	aliases int
-	aliased int // the size of what they stand for
-	twice   int // how many keys are duplicates
-	depth   int
-	gaveUp  bool // the document is too large
+	text     *Text
+	report   func(Problem)
+	made     map[*yaml.Node]*Node // the values of anchors; nil while a value is being built
+	aliases  int
+	aliased  int // the size of what they stand for
+	twice    int // how many keys are duplicates
+	mistakes int
+	depth    int
+	gaveUp   bool // the document is too large
 
 	lines, columns int // what is parsed begins so many lines into the document, and so many characters into that line
 }
@@ -83,10 +84,12 @@ func parseManifest(t *Text, content string, suspect Part, report func(Problem)) 
 		report(t.Problem(1, 1, tooManyValues, UsualSize))
 		return nil
 	} else if err != nil {
-		// The other parser reports the position, and a clearer message.
+		// The other parser reports the position, and a clearer message. It needs thirty bytes for each byte of a text.
 		before, at := false, *t
 		at.Line += suspect.Line
-		document(&at, suspect.Text, func(p Problem) { before = true; report(p) })
+		if len(suspect.Text) <= MaxBytes {
+			document(&at, suspect.Text, func(p Problem) { before = true; report(p) })
+		}
 		if !before {
 			report(yamlProblem(t, err))
 		}
@@ -175,6 +178,12 @@ func (n *Node) append(item *Node) {
 	n.Size = min(n.Size+item.Size, MaxNodes+1)
 }
 
+func (k *kubectlReader) wrong(at Place, what, cure string) {
+	if k.mistakes++; k.mistakes <= MaxProblems {
+		k.report(at.Problem(what, cure))
+	}
+}
+
 func (k *kubectlReader) giveUp(n *Node, what string) { k.giveUpAt(n.Place, what, UsualSize) }
 
 func (k *kubectlReader) giveUpAt(at Place, what, cure string) {
@@ -191,7 +200,7 @@ func (k *kubectlReader) alias(n *Node, from *yaml.Node) *Node {
 	}
 	of := k.made[from.Alias]
 	if of == nil {
-		k.report(n.Problem("the alias "+words.Quoted(from.Value)+" is inside its own anchor", "an alias cannot contain itself"))
+		k.wrong(n.Place, "the alias "+words.Quoted(from.Value)+" is inside its own anchor", "an alias cannot contain itself")
 		return n
 	}
 	if k.aliased += of.Size; k.aliased > MaxNodes { // at once, since a merge key copies what it refers to
@@ -217,7 +226,7 @@ func (k *kubectlReader) mapping(n *Node, pairs []*yaml.Node) {
 		first, twice := seen[at.Name]
 		switch {
 		case name.Kind != yaml.ScalarNode:
-			k.report(at.Problem("a key is a mapping or a list", "use a string as the key"))
+			k.wrong(at.Place, "a key is a mapping or a list", "use a string as the key")
 			continue
 		case name.Tag == "!!merge":
 			merged = append(merged, k.sources(at, value)...)
@@ -255,7 +264,7 @@ func (k *kubectlReader) sources(at Key, from *Node) []*Node {
 	}
 	for _, s := range all {
 		if s.Kind != Mapping && !k.gaveUp {
-			k.report(at.Problem("a merge key needs a mapping, not "+string(s.Kind), ""))
+			k.wrong(at.Place, "a merge key needs a mapping, not "+string(s.Kind), "")
 			return nil
 		}
 	}
@@ -279,7 +288,7 @@ func (k *kubectlReader) scalar(n *Node, from *yaml.Node) {
 	case "!!int", "!!float":
 		var value any
 		if err := from.Decode(&value); err != nil {
-			k.report(n.Problem(err.Error(), ""))
+			k.wrong(n.Place, err.Error(), "")
 			return
 		}
 		if n.Kind, n.Text = jsonNumber(value); n.Text != from.Value {
@@ -291,7 +300,7 @@ func (k *kubectlReader) scalar(n *Node, from *yaml.Node) {
 		}
 	case "!!timestamp", "!!binary":
 	default:
-		k.report(n.Problem("the tag "+words.Quoted(from.Tag)+" is not supported", "remove it"))
+		k.wrong(n.Place, "the tag "+words.Quoted(from.Tag)+" is not supported", "remove it")
 	}
 }
 

@@ -55,7 +55,9 @@ func Bubble(ctx context.Context, seed uint64, f func()) (err error) {
 	}
 	processors := runtime.GOMAXPROCS(0)
 	defer func() { runtime.GOMAXPROCS(processors) }()
-	defer debug.SetGCPercent(debug.SetGCPercent(-1))
+	percent := debug.SetGCPercent(-1)
+	defer debug.SetGCPercent(percent)
+	sparing = 0 <= percent && percent < 100
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(math.MaxInt64))
 	defer func(rate int) { runtime.MemProfileRate = rate }(runtime.MemProfileRate)
 	runtime.MemProfileRate = 0 // its sampling is random too

@@ -35,7 +35,9 @@ func (c *Collector) collectNow() {
 		return
 	}
 	rest(func() {
-		useLargePages(int(growth(heap)))
+		if !sparing { // it maps new memory even if the heap has enough in small gaps
+			useLargePages(int(growth(heap)))
+		}
 		runtime.GC()
 	})
 	c.live = c.heap()
@@ -43,7 +45,15 @@ func (c *Collector) collectNow() {
 
 // growth returns by how many bytes a heap may grow before it is collected: at first by as much as there is, and later by less, since the memory
 // of a large world has its limits, too.
-func growth(live uint64) uint64 { return max(heapBound, min(live, 3*heapBound), live/3) }
+func growth(live uint64) uint64 {
+	if sparing {
+		return max(heapBound, live/3)
+	}
+	return max(heapBound, min(live, 3*heapBound), live/3)
+}
+
+// sparing is set by Bubble if the process collects sooner than Go's default, because memory matters more to it than time.
+var sparing bool
 
 // firstPages prepares the heap of the process for its first run.
 var firstPages = sync.OnceFunc(func() {
