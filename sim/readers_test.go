@@ -25,6 +25,7 @@ var readsOnItsOwn = map[string]string{
 	"scenarios/shell":              "scripts, which are values of manifests",
 	"cmd/sim/guard.go":             "the output of its own child process",
 	"sim/explore/fleet.go":         "the output of its own child process",
+	"sim/check/repo/checkout.go":   "the output of git",
 	"sim/serve/limits.go":          "HTTP bodies",
 	"sim/serve/webhook_servers.go": "HTTP bodies",
 	"sim/simtest/pod.go":           "HTTP bodies",
