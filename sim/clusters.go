@@ -116,7 +116,7 @@ func undoAll(undos []func()) func() {
 
 // context returns an error if a command names a cluster that does not exist. Source: k8s.io/client-go tools/clientcmd/client_config.go:getContext.
 func (w *world) context(name string) error {
-	if name == "" || slices.Contains(w.Scenario.ClusterNames(), name) {
+	if name == "" || slices.Contains(w.Scenario.ClusterNames(), name) || w.Scenario.Copies(name) {
 		return nil
 	}
 	return fmt.Errorf("error: context %q does not exist", name)

@@ -13,6 +13,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/trace"
 )
 
@@ -34,10 +35,13 @@ func (c *watched) kubectl(a scenarios.Kubectl, step string, ended func(err error
 	if c.Secrets != nil {
 		shell.Redact = func(document string) string { return c.Secrets.Document(document, false) }
 	}
-	if c.Scenario.From != nil { // the steps of other scenarios rely on the order by name
+	typed := kubecmd.Written(a)
+	if c.Scenario.From != nil {
+		typed = typed.For(c.Scenario.CommandContext())
+		// The steps of other scenarios rely on the order by name.
 		shell.Arrival = func(pod store.Key) uint64 { return c.Dice.At("eviction", pod.String(), 0) }
 	}
-	t.tell(trace.VerbType, "kubectl "+strings.TrimPrefix(a.Line, "kubectl "), a)
+	t.tell(trace.VerbType, typed.String(), a)
 	if err := c.world.context(a.Context()); err != nil {
 		t.end(err)
 		return

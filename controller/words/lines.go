@@ -30,18 +30,45 @@ func Lines(mark, text string, width int) (lines []string) {
 	return lines
 }
 
-// Command wraps a shell command with line continuations, so that it can be copied. It does not break text in single quotes, and width 0 gives
+// Command wraps a shell command with line continuations, so that it can be copied. It does not break text in quotes, and width 0 gives
 // a single line.
 func Command(indent, command string, width int) (lines []string) {
-	line, quoted := "", false
+	line, quoting := "", Quoting{}
 	for word := range strings.SplitSeq(command, " ") {
-		if room := width - len(indent) - 2; line != "" && width > 0 && !quoted && utf8.RuneCountInString(line+" "+word) > room {
+		if room := width - len(indent) - 2; line != "" && width > 0 && !quoting.Open() && utf8.RuneCountInString(line+" "+word) > room {
 			lines = append(lines, indent+line+` \`)
 			line = "  " + word
 		} else {
 			line = strings.TrimPrefix(line+" "+word, " ")
 		}
-		quoted = quoted != (strings.Count(word, "'")%2 == 1)
+		for _, c := range " " + word {
+			quoting.Read(c)
+		}
 	}
 	return append(lines, indent+line)
+}
+
+// Quoting follows the quotes and backslashes of a line for a shell.
+type Quoting struct {
+	quote   rune
+	escaped bool
+}
+
+// Open reports whether the next character is quoted.
+func (q *Quoting) Open() bool { return q.quote != 0 || q.escaped }
+
+// Read takes the next character, and reports whether that opens or closes a quote.
+func (q *Quoting) Read(c rune) (isQuote bool) {
+	was := q.quote
+	switch {
+	case q.escaped:
+		q.escaped = false
+	case c == '\\' && q.quote != '\'':
+		q.escaped = true
+	case c == q.quote:
+		q.quote = 0
+	case q.quote == 0 && (c == '"' || c == '\''):
+		q.quote = c
+	}
+	return q.quote != was
 }

@@ -119,6 +119,7 @@ type Manifest struct {
 
 	MadeFor    *operated.Database // whose operator would create it; its positions are those of that resource. nil if the manifests have the object
 	Propagated bool               // the cluster gets it from a hub during the run
+	Dumped     bool               // its file was read from a real cluster, as by kubectl get
 }
 
 // NewManifest returns the Manifest of an object that was read at n.

@@ -17,6 +17,12 @@ var (
 		"volume.beta.kubernetes.io/storage-provisioner", "volume.kubernetes.io/storage-provisioner"}
 )
 
+// isDumped reports whether an object has fields that only a cluster sets.
+func isDumped(n *source.Node) bool {
+	meta := n.Get("metadata")
+	return meta.Get("uid") != nil || meta.Get("resourceVersion") != nil || meta.Get("annotations").Get(ofBinding[0]) != nil
+}
+
 // withoutServerFields returns an object from a cluster without the fields that the cluster set. volumes are the PersistentVolumes in the same
 // dump.
 func withoutServerFields(n *source.Node, volumes []string) *source.Node {
@@ -24,7 +30,7 @@ func withoutServerFields(n *source.Node, volumes []string) *source.Node {
 	if meta == nil || meta.Kind != source.Mapping {
 		return n.Without("status")
 	}
-	dumped := meta.Get("uid") != nil || meta.Get("resourceVersion") != nil || meta.Get("annotations").Get(ofBinding[0]) != nil
+	dumped := isDumped(n)
 	meta = without(meta, ofServer...)
 	if dumped {
 		meta = without(meta, ofControllers...)

@@ -255,6 +255,7 @@ func (r *Reader) take(objects []*source.Node) {
 	var idle tally
 	var resources []*source.Node
 	before := len(r.Problems)
+	first := len(r.Objects)
 	for _, n := range r.wanted(r.renameNamesakes(objects)) {
 		if len(r.Problems)-before >= source.MaxProblems {
 			r.refuse(n, fmt.Sprintf("the manifests have %d mistakes or more, so the rest of them is not read", source.MaxProblems), "")
@@ -283,6 +284,11 @@ func (r *Reader) take(objects []*source.Node) {
 		r.object(n, &idle)
 	}
 	r.operate(resources, objects, &idle)
+	if slices.ContainsFunc(objects, isDumped) {
+		for i := first; i < len(r.Objects); i++ {
+			r.Objects[i].Dumped = true
+		}
+	}
 	r.Warnings = append(append(r.Warnings, idle.warnings()...), owned(objects)...)
 }
 

@@ -98,8 +98,12 @@ func (r *reader) stepIn(p *stepPlan, from moment) {
 // context checks the cluster of a command.
 func (r *reader) context(n *source.Node, k lang.Kubectl) bool {
 	problem, cure := r.cluster(k.Context())
-	if k.Context() == "" || problem == "" {
+	if k.Context() == "" || problem == "" || r.scenario.Copies(k.Context()) {
 		return true
+	}
+	if own := r.scenario.CommandContext(); own != "" {
+		problem = "the command is for the context " + words.Quoted(k.Context()) + ", but the cluster was read from " + words.Quoted(own)
+		cure = "leave out --context, or read the other cluster"
 	}
 	r.Wrong(n, problem, cure)
 	return false

@@ -22,10 +22,14 @@ type Runbook struct {
 // Task is one step of a runbook.
 type Task struct {
 	Say  string    `yaml:"say"`  // the step as a sentence, which has to do without the command
-	Run  string    `yaml:"run"`  // one line for the reader's shell, which keeps its variables from step to step
+	Run  string    `yaml:"run"`  // one line for bash, which keeps its variables from step to step; if it fails, the runbook stops
 	Each string    `yaml:"each"` // the role for each of whose pods the line is repeated, with the pod as it
 	When Condition `yaml:"when"` // the condition under which the step is needed
 	Aid  bool      `yaml:"aid"`  // it only serves the other commands, as a shell function does, so a runbook in words leaves it out
+
+	Confirm  bool `yaml:"confirm"`  // the reader has to judge the output of its command, so the runbook waits for a yes
+	Saves    bool `yaml:"saves"`    // it makes a copy of the data that later steps destroy
+	Destroys bool `yaml:"destroys"` // it can destroy data, so a step that saves must come before it
 }
 
 // Scope is what the expressions of a runbook see beside the settings.
@@ -68,7 +72,10 @@ func (k *checker) runbooks() {
 			k.expression(where, string(r.Untested[setUp]))
 			texts = append(texts, setUp)
 		}
+		saved := map[Condition]bool{}
 		for _, t := range slices.Concat(r.Look, r.Steps, r.Undo) {
+			k.need(!t.Destroys || saved[""] || saved[t.When], "%s: a step destroys data that no earlier step saves: add one with saves", where)
+			saved[t.When] = saved[t.When] || t.Saves
 			k.need(t.Say != "", "%s: each step needs say", where)
 			k.need(t.Run == "" || r.Ran != "", "%s has a command, but not ran: only what has run on the real server is printed", where)
 			k.need(t.Run != "" || !t.Aid, "%s: an aid needs run", where)

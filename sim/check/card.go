@@ -49,6 +49,8 @@ type Card struct {
 	sets  []rules.Set // that the drills hit
 	files fs.FS       // of the manifests
 
+	needsContext bool // its commands leave it to the reader to name the cluster
+
 	chosen  bool // only some drills were wanted: the text tells all of them
 	several bool // there are several databases
 
@@ -70,7 +72,8 @@ func (b *Suite) Card(results []Result) *Card {
 		advice[i].locate(b.base.fsys)
 	}
 	c := &Card{Seed: b.seed, Assumed: b.base.assumed, Beyond: b.base.beyond(), Results: all, Advice: advice, NotRun: b.notRun, Copies: b.base.copies(),
-		partly: b.partly, idle: b.base.idle() != "", chosen: b.chosen, several: len(b.base.Sets) > 1, gist: gist, unjudged: b.base.Unjudged(), unled: b.base.unled()}
+		needsContext: slices.ContainsFunc(b.base.Sets, func(set rules.Set) bool { return set.Manifest.Dumped }),
+		partly:       b.partly, idle: b.base.idle() != "", chosen: b.chosen, several: len(b.base.Sets) > 1, gist: gist, unjudged: b.base.Unjudged(), unled: b.base.unled()}
 	c.Scope = b.scope
 	c.tellAbandoned(b.base.Objects)
 	c.sets, c.files, c.Missing, c.guesses = b.base.Sets, b.base.fsys, b.base.lacking, b.base.guesses

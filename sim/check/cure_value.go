@@ -149,6 +149,9 @@ const (
 )
 
 func commandOf(from kubecmd.Command) Command {
+	if from.Retains() {
+		return Command{Line: from.ByClaim().String()}
+	}
 	c := Command{Line: from.String()}
 	when := func(is bool, does effect) {
 		if is {

@@ -5,6 +5,7 @@ import (
 	"io"
 	"strings"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/sim/internal/format/markdown"
 )
 
@@ -25,6 +26,9 @@ func (c *Card) Markdown(w io.Writer) error {
 		m.Paragraph(s.findings[i].markdown(c.Detailed))
 	}
 	m.Paragraph(markdown.Line(joined(" ", s.last, s.more("see below."))))
+	if c.needsContext {
+		m.Paragraph(markdown.Line(cmdline.ContextHint))
+	}
 	if c.Fix != nil {
 		var text strings.Builder
 		if err := c.Fix.Text(&text, commentWidth, false); err != nil {

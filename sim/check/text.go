@@ -9,6 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 )
 
@@ -25,6 +26,9 @@ func (c *Card) Text(w io.Writer, width int) error {
 func (p page) card(c *Card) {
 	if c.mark != "" {
 		p.screen(c, c.screen())
+	}
+	if c.needsContext {
+		p.prose("", cmdline.ContextHint)
 	}
 	for _, section := range c.sections() {
 		section(p, c)
@@ -154,14 +158,15 @@ func (p page) cure(indent string, c *Cure) {
 	default:
 		p.command(indent, c.what())
 	}
+	if p.sheet != nil && c.Runbook != nil && c.Runbook.Ran != "" {
+		p.sheet.detail("code", c.Runbook.Script()) // to be copied as a whole
+		return
+	}
 	for _, e := range c.Runbook.Entries() {
-		switch {
-		case e.Command == "":
+		if e.Command == "" {
 			p.prose(indent+"  # ", e.Manual)
-		case p.sheet != nil:
-			p.sheet.detail("code", e.Command)
-		default:
-			p.line(indent + "  " + e.Command) // in one piece, as it has run
+		} else {
+			p.line(e.Indented(indent + "  ")) // in one piece, as it has run
 		}
 	}
 }

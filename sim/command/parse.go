@@ -167,14 +167,14 @@ func verbAt(all []string) (v *verb, rest []string, err error) {
 func divided(line string) (all []string, err error) {
 	for _, piece := range pieces(line) {
 		var word strings.Builder
-		quote := rune(0)
+		var quoting words.Quoting
 		for _, c := range piece {
-			if quote = quoteAfter(quote, c); quote == c || quote == 0 && (c == '"' || c == '\'') {
+			if quoting.Read(c) {
 				continue
 			}
 			word.WriteRune(c)
 		}
-		if quote != 0 {
+		if quoting.Open() {
 			return nil, mistake("a quote is not closed", "close it")
 		}
 		all = append(all, word.String())
@@ -184,10 +184,11 @@ func divided(line string) (all []string, err error) {
 
 // pieces splits a line into words, and keeps the quotes.
 func pieces(line string) []string {
-	quote := rune(0)
+	var quoting words.Quoting
 	return strings.FieldsFunc(line, func(c rune) bool {
-		quote = quoteAfter(quote, c)
-		return quote == 0 && (c == ' ' || c == '\t')
+		quoted := quoting.Open()
+		quoting.Read(c)
+		return !quoted && (c == ' ' || c == '\t')
 	})
 }
 
@@ -200,18 +201,10 @@ func Split(line string) (commands []string) {
 	for at := slices.Index(all, "&&"); at >= 0; at = slices.Index(all, "&&") {
 		commands, all = append(commands, strings.Join(all[:at], " ")), all[at+1:]
 	}
-	return append(commands, strings.Join(all, " "))
-}
-
-// quoteAfter returns the quote that is open after a character, given the one open before it; 0 means none.
-func quoteAfter(quote, c rune) rune {
-	switch {
-	case c == quote:
-		return 0
-	case quote == 0 && (c == '"' || c == '\''):
-		return c
+	if len(all) == 0 { // a line of a printed block ends with &&
+		return commands
 	}
-	return quote
+	return append(commands, strings.Join(all, " "))
 }
 
 // check validates the command as a step of the scenario, as will happen when the saved file is read.

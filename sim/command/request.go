@@ -35,7 +35,10 @@ var Requests = []struct{ Word, Doc string }{
 
 // ParseRequest parses a request. is is false for any other line. A question without a name is about the selected thing.
 func ParseRequest(line string, selected explain.Thing, scene *story.Scene, s *lang.Scenario) (r Request, is bool, err error) {
-	all := strings.Fields(line)
+	all := pieces(line)
+	if len(all) > 2 && all[1] == "--context" && s.Copies(cmdline.Context(line)) { // as sim prints it
+		all = slices.Delete(all, 1, 3)
+	}
 	if !isRequest(all) {
 		return r, false, nil
 	} else if all[0] == "kubectl" {

@@ -51,7 +51,7 @@ func why(t *testing.T, d *lang.Dump, name ...string) string {
 	require.NoError(t, err)
 	a.Findings = cure.Prove(t.Context(), a.Recording(), a.At, a.Findings)
 	var text strings.Builder
-	require.NoError(t, a.Write(&text, 1000))
+	require.NoError(t, a.Write(&text, 0))
 	return text.String()
 }
 
@@ -68,7 +68,7 @@ func TestASilentNode(t *testing.T) {
 	assert.Contains(t, text, "the dump does not show whether its machine is off or only cut off")
 	assert.Contains(t, text, "the fixes were tried as if data-c2 were off")
 	assert.Regexp(t, "fix:\n +# bring data-c2 back.*# tried: data/queue-0 is Ready", text)
-	assert.Regexp(t, "afford to lose data:\n.*the data of data/data-queue-0 is deleted", text)
+	assert.Regexp(t, "afford to lose data:\n.*Retain.*delete pvc.*data/data-queue-0 starts empty", text)
 	assert.NotContains(t, text, "its machine is down")
 	assert.NotContains(t, text, "because of")
 	assert.NotContains(t, why(t, d), "agent", "a DaemonSet's pod goes with its node")
@@ -79,7 +79,7 @@ func TestACordonedNodeWithABudgetThatAllowsNothing(t *testing.T) {
 	named[*corev1.Node](d, "general-b1").Spec.Unschedulable = true
 	text := why(t, d)
 	assert.Contains(t, text, "general-b1 is cordoned and still has data/search-0")
-	assert.Regexp(t, `kubectl patch .*search.* && kubectl drain general-b1 .*# tried: data/search-0 is evicted`, text)
+	assert.Regexp(t, `kubectl --context \S+ patch .*search.* && kubectl --context \S+ drain general-b1 .*# tried: data/search-0 is evicted`, text)
 }
 
 func TestACrashLoop(t *testing.T) {
@@ -122,7 +122,7 @@ func TestABrokenRevision(t *testing.T) {
 	}
 	text := why(t, later)
 	assert.Regexp(t, `Pod data/orders-2: \w*Image\w* since 15:41:`, text)
-	assert.Regexp(t, `kubectl rollout undo statefulset/orders .*# tried: data/orders-2 is Ready`, text)
+	assert.Regexp(t, `kubectl --context \S+ rollout undo statefulset/orders .*# tried: data/orders-2 is Ready`, text)
 }
 
 func steps(t *testing.T, d *lang.Dump, texts ...string) []scenarios.Step {

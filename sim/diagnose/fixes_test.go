@@ -20,7 +20,7 @@ func TestTheRescueOfAClaimCanBePasted(t *testing.T) {
 		}
 	}
 	text := why(t, d, "data-orders-0")
-	assert.Regexp(t, `fix:\n +kubectl get statefulset orders -n data -o yaml > orders-saved.yaml && .* apply -f orders-saved.yaml -n data +# tried: .*nothing lost`, text)
+	assert.Regexp(t, `fix:\n +kubectl --context \S+ get statefulset orders -n data -o yaml > orders-saved.yaml && .* apply -f orders-saved.yaml -n data +# tried: .*nothing lost`, text)
 	assert.NotContains(t, text, "starts empty")
 }
 

@@ -41,7 +41,7 @@ func answer(t *testing.T, rec *sim.Recording, name ...string) string {
 	require.NoError(t, err)
 	a.Findings = cure.Prove(t.Context(), rec, a.At, a.Findings)
 	var text strings.Builder
-	require.NoError(t, a.Write(&text, 1000))
+	require.NoError(t, a.Write(&text, 0))
 	t.Log(text.String())
 	return text.String()
 }

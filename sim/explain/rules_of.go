@@ -72,7 +72,7 @@ func nodeRules(n *story.Node) (rules []Rule) {
 		rules = append(rules, NodeReady.And(" (every 10 s) and reports a Ready status."))
 	}
 	if n.Cordoned {
-		rules = append(rules, Rule{"Cordoned: the scheduler places no new pods here, unless they tolerate the taint. Running pods stay. To undo: kubectl uncordon " + n.Name + ".",
+		rules = append(rules, Rule{"Cordoned: the scheduler places no new pods here, unless they tolerate the taint. Running pods stay. To undo this, uncordon " + n.Name + ".",
 			"pkg/scheduler/framework/plugins/nodeunschedulable/node_unschedulable.go:Filter"})
 	}
 	return rules

@@ -12,7 +12,9 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
+	"statefulsim/sim/internal/kubecmd"
 )
 
 //go:embed page.css
@@ -63,6 +65,9 @@ func (t *Table) Page(w io.Writer) error {
 		}
 	}
 	p.failures()
+	if t.needsContext() {
+		p.add(`<p>%s</p>`, cmdline.ContextHint)
+	}
 	p.list("Limits and assumptions", append(t.notes(), t.Assumed...))
 	p.add(`</html>`)
 	_, err := io.WriteString(w, p.String())
@@ -131,8 +136,8 @@ func (p *page) finding(f *Finding) {
 		if p.add(`<p>%s %s</p>`, s.consequence(0), s.remedy); s.message != "" {
 			p.add(`<p><small>The scheduler says: %s</small></p>`, s.message)
 		}
-		for _, command := range s.commands {
-			p.add(`<pre>%s</pre>`, command)
+		if len(s.commands) > 0 {
+			p.add(`<pre>%s</pre>`, strings.Join(kubecmd.Chain(s.commands), " "))
 		}
 	}
 	p.add(`</article>`)

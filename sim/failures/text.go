@@ -7,8 +7,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/format/markdown"
+	"statefulsim/sim/internal/kubecmd"
 )
 
 // What one screen shows.
@@ -98,6 +100,9 @@ func (t *Table) text(shown []Finding, width int) []string {
 		s.prose("", fmt.Sprintf("Lost nodes are tainted out-of-service after %s. All causes, commands and assumptions: add -v", words.Length(givenUp)))
 		return s.lines
 	}
+	if t.needsContext() {
+		s.prose("", cmdline.ContextHint)
+	}
 	s.title("Assumed")
 	for _, text := range t.Assumed {
 		s.prose("  - ", text)
@@ -125,7 +130,7 @@ func (s *screen) finding(f *Finding, detailed bool) {
 			s.prose("    ", "The scheduler says: "+story.message)
 		}
 		s.prose("    ", story.remedy)
-		for _, command := range story.commands {
+		for _, command := range kubecmd.Chain(story.commands) {
 			s.lines = append(s.lines, words.Command("      ", words.Printable(command), s.width)...)
 		}
 	}

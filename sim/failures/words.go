@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 	"statefulsim/sim/harm"
 	"statefulsim/sim/workloads"
@@ -158,6 +159,12 @@ func (f *Finding) stories() (all []story) {
 		all[at].failures = append(all[at].failures, c.Failure)
 	}
 	return all
+}
+
+// needsContext reports whether a command leaves it to the reader to name the cluster.
+func (t *Table) needsContext() bool {
+	needs := func(s story) bool { return slices.ContainsFunc(s.commands, cmdline.NeedsContext) }
+	return slices.ContainsFunc(t.Findings, func(f Finding) bool { return slices.ContainsFunc(f.stories(), needs) })
 }
 
 // consequence is "If data-b1 is drained or lost, data/orders is down for 20 s." It names so many targets of each kind; 0: all.

@@ -15,6 +15,7 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/kinds"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/scheduler"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
@@ -64,7 +65,24 @@ const (
 )
 
 func typed(kind ChangeKind, says string, line kubecmd.Line, takes time.Duration) Change {
-	return Change{Kind: kind, Says: says, Commands: line.InDefault().Strings(), line: line, takes: takes}
+	return Change{Kind: kind, Says: says, line: line, takes: takes}
+}
+
+// print fills in the commands for a context. A change that edits the dump needs more than kubectl can do, and has none.
+func (c *Change) print(context string) {
+	if c.edit == nil {
+		c.Commands = c.line.InDefault().In(context).Strings()
+	}
+}
+
+// UnmarshalJSON reads stored results. Those of older versions have commands without a context.
+func (c *Change) UnmarshalJSON(data []byte) error {
+	type plain Change
+	err := json.Unmarshal(data, (*plain)(c))
+	for i, line := range c.Commands {
+		c.Commands[i] = kubecmd.Written(lang.Kubectl{Line: line}).In(cmdline.UnknownContext).String()
+	}
+	return err
 }
 
 // Apply returns a scenario with changes, the steps that make them, and the time at which they have taken effect. New nodes join first, so

@@ -57,6 +57,11 @@ func Find(rec *sim.Recording, o *whatif.Outcome, failure Failure, databases []*w
 			all = append(all, f.of(w)...)
 		}
 	}
+	for _, h := range all {
+		for i := range h.Changes {
+			h.Changes[i].print(rec.Scenario.CommandContext())
+		}
+	}
 	if len(f.Nodes) == 1 && f.before.Len(store.Node) == 1 {
 		return ofOnlyNode(all, f.Nodes[0])
 	}

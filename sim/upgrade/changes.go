@@ -41,20 +41,20 @@ func (p *planner) changes() (all []*Change) {
 	for _, of := range p.moved() {
 		doubled := slices.Contains(singles, of) && (len(singles) <= mostDoubled || len(p.budgets[of]) > 0)
 		if doubled {
-			all = append(all, double(of))
+			all = append(all, p.double(of))
 		}
 		budgets := slices.DeleteFunc(slices.Clone(p.budgets[of]), func(pdb *policyv1.PodDisruptionBudget) bool { return paused[pdb] })
 		for _, pdb := range budgets {
 			switch widest := p.widestWith(pdb, of); {
 			case widest != pdb:
-				paused[pdb], all = true, append(all, pause(pdb, widest))
+				paused[pdb], all = true, append(all, p.pause(pdb, widest))
 			case doubled && pdb.Spec.MinAvailable != nil && *pdb.Spec.MinAvailable == intstr.FromInt32(1):
 			case pdb.Status.DisruptionsAllowed == 0 && !loosened[pdb]:
-				loosened[pdb], all = true, append(all, loosen(pdb))
+				loosened[pdb], all = true, append(all, p.loosen(pdb))
 			}
 		}
 		if len(budgets) == 0 && (doubled || p.guarded[of]) {
-			all = append(all, guard(of, p.selectorOf(of)))
+			all = append(all, p.guard(of, p.selectorOf(of)))
 		}
 	}
 	return all
@@ -104,10 +104,10 @@ func hasClaims(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.PersistentVolumeClaim != nil })
 }
 
-func double(of whatif.Ref) *Change {
+func (p *planner) double(of whatif.Ref) *Change {
 	d := kubecmd.Named(store.Deployment, of.Namespace, of.Name)
 	return &Change{Why: nameOf(of) + " has one pod; give it a second, as in its rolling updates", doubles: of,
-		Commands: commands(d.Scale(2).Then(d.Wait(patience, readyReplicas(2)))), Undo: commands(d.Scale(1))}
+		Commands: p.commands(d.Scale(2).Then(d.Wait(patience, readyReplicas(2)))), Undo: p.commands(d.Scale(1))}
 }
 
 func readyReplicas(n int) cmdline.Condition {
@@ -115,7 +115,7 @@ func readyReplicas(n int) cmdline.Condition {
 }
 
 // loosen lets a budget that allows nothing release one healthy pod at a time, and those that are not healthy.
-func loosen(pdb *policyv1.PodDisruptionBudget) *Change {
+func (p *planner) loosen(pdb *policyv1.PodDisruptionBudget) *Change {
 	spec, status := pdb.Spec, pdb.Status
 	was := map[string]any{"minAvailable": spec.MinAvailable, "maxUnavailable": spec.MaxUnavailable}
 	is := map[string]any{"minAvailable": nil, "maxUnavailable": 1}
@@ -135,22 +135,22 @@ func loosen(pdb *policyv1.PodDisruptionBudget) *Change {
 		delete(is, "maxUnavailable")
 		delete(was, "maxUnavailable")
 	}
-	return patch(pdb, why, is, was)
+	return p.patch(pdb, why, is, was)
 }
 
 // pause makes a budget select no pod, which is easier to undo than deleting it.
-func pause(pdb, other *policyv1.PodDisruptionBudget) *Change {
+func (p *planner) pause(pdb, other *policyv1.PodDisruptionBudget) *Change {
 	with := func(value any) map[string]any {
 		return map[string]any{"selector": map[string]any{"matchLabels": map[string]any{"paused-for": value}}}
 	}
-	return patch(pdb, fmt.Sprintf("the budget %s/%s shares pods with %s, and a pod with two is never evicted", pdb.Namespace, pdb.Name, other.Name),
+	return p.patch(pdb, fmt.Sprintf("the budget %s/%s shares pods with %s, and a pod with two is never evicted", pdb.Namespace, pdb.Name, other.Name),
 		with("upgrade"), with(nil))
 }
 
-func patch(pdb *policyv1.PodDisruptionBudget, why string, is, was map[string]any) *Change {
+func (p *planner) patch(pdb *policyv1.PodDisruptionBudget, why string, is, was map[string]any) *Change {
 	merge := func(spec map[string]any) []Command {
 		document, _ := json.Marshal(map[string]any{"spec": spec}) // it has only numbers and strings
-		return commands(kubecmd.On(pdb).Merge(string(document)))
+		return p.commands(kubecmd.On(pdb).Merge(string(document)))
 	}
 	if owner := metav1.GetControllerOfNoCopy(pdb); owner != nil {
 		why += fmt.Sprintf(" (its %s %s may put it back: then change it there)", owner.Kind, owner.Name)
@@ -170,13 +170,15 @@ func (p *planner) selectorOf(of whatif.Ref) *metav1.LabelSelector {
 }
 
 // guard gives a workload a budget. The copy's kubectl creates budgets only from files, so it gets the same one in that way.
-func guard(of whatif.Ref, selector *metav1.LabelSelector) *Change {
+func (p *planner) guard(of whatif.Ref, selector *metav1.LabelSelector) *Change {
 	pdb := &policyv1.PodDisruptionBudget{TypeMeta: metav1.TypeMeta{APIVersion: "policy/v1", Kind: "PodDisruptionBudget"},
 		ObjectMeta: metav1.ObjectMeta{Namespace: of.Namespace, Name: of.Name + "-upgrade"},
 		Spec:       policyv1.PodDisruptionBudgetSpec{Selector: selector, MaxUnavailable: new(intstr.FromInt32(1))}}
-	line := fmt.Sprintf("kubectl create pdb %s -n %s --max-unavailable=1 --selector='%s'", pdb.Name, pdb.Namespace, metav1.FormatLabelSelector(selector))
-	create := lang.Kubectl{Line: line, Do: cmdline.Apply{Verb: "create", Files: []string{pdb.Name}},
+	line := cmdline.Line([]string{"create", "pdb", pdb.Name, "-n", pdb.Namespace, "--max-unavailable=1",
+		"--selector=" + metav1.FormatLabelSelector(selector)})
+	create := lang.Kubectl{Line: line, Do: cmdline.Apply{Verb: "create", Namespace: pdb.Namespace, Files: []string{pdb.Name}},
 		Files: map[string][]lang.Manifest{pdb.Name: {{Object: pdb}}}}
-	return &Change{Why: nameOf(of) + " has no budget, so a drain takes all its pods on a node at once", Commands: []Command{{line, create}},
-		Undo: commands(kubecmd.On(pdb).Delete())}
+	shown := kubecmd.Written(create).For(p.dump.CommandContext()).String()
+	return &Change{Why: nameOf(of) + " has no budget, so a drain takes all its pods on a node at once", Commands: []Command{{shown, create}},
+		Undo: p.commands(kubecmd.On(pdb).Delete())}
 }

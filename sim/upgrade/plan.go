@@ -182,7 +182,7 @@ func (p *planner) draft() *Plan {
 	if p.Provider.inPlace() || len(plan.Waves) == 0 {
 		return plan
 	}
-	plan.Cordon = commands(kubecmd.Nodes(namesOf(p.nodes())...).Cordon())
+	plan.Cordon = p.commands(kubecmd.Nodes(namesOf(p.nodes())...).Cordon())
 	for _, of := range p.moved() {
 		if p.pinned(p.pods[of][0]) {
 			plan.Pinned = append(plan.Pinned, nameOf(of))

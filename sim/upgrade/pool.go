@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 )
@@ -78,7 +79,7 @@ func selected(d *lang.Dump, name, text string) (*Pool, error) {
 		}
 	}
 	if len(pool.Nodes) == 0 {
-		return nil, fmt.Errorf("no node of %s matches %s: see kubectl get nodes --show-labels", d.Name, text)
+		return nil, fmt.Errorf("no node of %s matches %s: see %s get nodes --show-labels", d.Name, text, cmdline.Program(d.CommandContext()))
 	}
 	slices.SortFunc(pool.Nodes, func(a, b *corev1.Node) int { return strings.Compare(a.Name, b.Name) })
 	return pool, nil

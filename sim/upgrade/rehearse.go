@@ -66,6 +66,7 @@ type Report struct {
 
 	provider *Provider
 	pool     *Pool
+	context  string // that the commands name
 }
 
 // LocalVolume is a bound volume that goes with its machine.
@@ -97,7 +98,7 @@ func Rehearse(ctx context.Context, d *lang.Dump, o Options) (*Report, error) {
 	}
 	r.lost = r.localVolumes()
 	report := &Report{Cluster: d.Name, Pool: o.Pool.Name, Nodes: namesOf(o.Pool.Nodes), Provider: o.Provider.ID, Assumed: o.Provider.Assumed,
-		Sources: o.Provider.Sources, Lost: r.lost, provider: o.Provider, pool: o.Pool}
+		Sources: o.Provider.Sources, Lost: r.lost, provider: o.Provider, pool: o.Pool, context: d.CommandContext()}
 	report.Doubts = dumpfile.Doubts(d, func(pod *corev1.Pod) bool { return slices.Contains(report.Nodes, pod.Spec.NodeName) })
 	s, step := &report.Settings, r.step
 	s.AtATime, s.Extra, s.Blocked = step.Surge+step.Unavailable, step.Surge+step.Spare, step.Blocked

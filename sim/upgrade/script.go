@@ -21,8 +21,9 @@ func (c Command) String() string { return c.line }
 // MarshalText implements encoding.TextMarshaler.
 func (c Command) MarshalText() ([]byte, error) { return []byte(c.line), nil }
 
-func commands(line kubecmd.Line) (all []Command) {
-	line = line.InDefault()
+// commands returns a line for the cluster of the rehearsal.
+func (r *rehearsal) commands(line kubecmd.Line) (all []Command) {
+	line = line.For(r.dump.CommandContext())
 	for i, do := range line.Actions() {
 		all = append(all, Command{line[i].String(), do})
 	}

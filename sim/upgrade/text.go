@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"maps"
 	"slices"
 	"strings"
 
@@ -68,17 +67,6 @@ func (p *page) say(mark, format string, args ...any) {
 }
 
 func (p *page) gap() { p.lines = append(p.lines, "") }
-
-func (p *page) commands(all []Command) {
-	for _, c := range all {
-		p.lines = append(p.lines, words.Command("     ", c.line, p.width)...)
-	}
-}
-
-func (p *page) step(format string, args ...any) {
-	p.steps++
-	p.say(fmt.Sprintf("%d. ", p.steps), format, args...)
-}
 
 func (r *Report) settings() string {
 	s := r.Settings
@@ -236,80 +224,4 @@ func (p *page) leftOut(all []Left) {
 	if len(all) > mostListed {
 		p.say("  left out ", "and %d more, which --format json lists", len(all)-mostListed)
 	}
-}
-
-func (p *page) procedure(plan *Plan) {
-	var undo []Command
-	if len(plan.First) > 0 {
-		p.step("Change first:")
-	}
-	for _, c := range plan.First {
-		p.say("     # ", "%s", c.Why)
-		p.commands(c.Commands)
-		undo = append(undo, c.Undo...)
-	}
-	if r := plan.ByProvider; r != nil && r.recovers() && !slices.ContainsFunc(r.Outages, func(o Outage) bool { return o.Because == "" }) {
-		p.say("   ", "After that you can also let %s do it and go to the last step: it then %s.", p.provider.Name, r.ending())
-		p.findings(r, false)
-	}
-	if len(plan.NewNodes) > 0 {
-		p.newNodes(plan)
-	}
-	if p.provider.inPlace() {
-		p.step("Wave by wave: drain, upgrade the kubelets, uncordon, and wait.")
-	} else {
-		p.step("Drain wave by wave.")
-	}
-	for i, w := range plan.Waves {
-		p.say("     # ", "wave %d", i+1)
-		if len(w.Commands) > 1 {
-			p.say("     # ", "this DELETES local volumes; go on only when their pods have all data again, which Ready may not show")
-		}
-		if p.commands(w.Commands); len(w.Uncordon) > 0 {
-			p.say("     # ", "upgrade them, then")
-			p.commands(w.Uncordon)
-		}
-	}
-	if len(plan.Wait) > 0 {
-		p.say("   ", "After each wave, wait. If a command fails, stop.")
-		p.commands(plan.Wait)
-	}
-	if !p.provider.inPlace() {
-		p.step("Delete the drained machines.")
-	}
-	if len(undo) > 0 {
-		p.step("Undo the changes:")
-		p.commands(undo)
-	}
-}
-
-func (p *page) newNodes(plan *Plan) {
-	if p.provider.inPlace() {
-		models := slices.Compact(slices.Clone(plan.NewNodes))
-		for i, like := range models {
-			count := len(slices.DeleteFunc(slices.Clone(plan.NewNodes), func(name string) bool { return name != like }))
-			models[i] = words.Count(count, "node") + " like " + like
-		}
-		p.step("Add %s, for pods that have nowhere else to go.", words.And(models))
-		return
-	}
-	zones := map[string]int{}
-	for _, node := range p.pool.Nodes {
-		for _, like := range plan.NewNodes {
-			if like == node.Name {
-				zones[cmp.Or(zoneOf(node), "no zone")]++
-			}
-		}
-	}
-	var where []string
-	for _, zone := range slices.Sorted(maps.Keys(zones)) {
-		where = append(where, fmt.Sprintf("%d in %s", zones[zone], zone))
-	}
-	p.step("Create a pool with the new version and the same size of machine, labels and taints: %s.", words.And(where))
-	if len(plan.Pinned) > 0 {
-		p.say("   ", "NOT TRIED: %s select the label %s, which has another value in a new pool. Let them run in both first.", some(plan.Pinned),
-			p.provider.PoolLabel)
-	}
-	p.say("   ", "When its nodes are Ready:")
-	p.commands(plan.Cordon)
 }

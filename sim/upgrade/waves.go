@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -90,7 +89,7 @@ func (p *planner) hasBudget(of whatif.Ref) bool { return len(p.budgets[of]) > 0 
 
 // complete adds the commands of a wave.
 func (p *planner) complete(w *Wave) {
-	line := fmt.Sprintf("drain %s --ignore-daemonsets --delete-emptydir-data --timeout=%.0fm", strings.Join(w.Nodes, " "), patience.Minutes())
+	line := fmt.Sprintf("drain %s --ignore-daemonsets --delete-emptydir-data --timeout=%.0fm", cmdline.Line(w.Nodes), patience.Minutes())
 	drain := cmdline.Drain{Objects: cmdline.Objects(kubecmd.Nodes(w.Nodes...)), GracePeriod: -1, Timeout: patience, DeleteEmptyDir: true,
 		IgnoreDaemonSets: true}
 	var open []string
@@ -108,15 +107,18 @@ func (p *planner) complete(w *Wave) {
 	if drain.Force {
 		line += " --force"
 	}
-	w.Commands = []Command{{"kubectl " + line, lang.Kubectl{Line: line, Do: drain}}}
+	w.Commands = p.commands(kubecmd.Written(lang.Kubectl{Line: line, Do: drain}))
 	for _, v := range p.lost {
 		if slices.Contains(w.Nodes, v.Node) {
 			claim := kubecmd.Named(v.claim.Kind, v.claim.Namespace, v.claim.Name).Delete(kubecmd.NoWait)
-			w.Commands = append(w.Commands, commands(claim.Then(kubecmd.On(p.userOf(v)).Delete(kubecmd.IfThere)))...)
+			for _, volume := range claim.Destroys(p.before) {
+				claim = kubecmd.Retain(volume).Then(claim)
+			}
+			w.Commands = append(w.Commands, p.commands(claim.Then(kubecmd.On(p.userOf(v)).Delete(kubecmd.IfThere)))...)
 		}
 	}
 	if open != nil {
-		w.Uncordon = commands(kubecmd.Nodes(open...).Uncordon())
+		w.Uncordon = p.commands(kubecmd.Nodes(open...).Uncordon())
 	}
 }
 
@@ -167,7 +169,7 @@ func (p *planner) waits() (all []Command) {
 		if g.kind == store.Pod {
 			until = cmdline.Condition{Kind: "condition", Name: "Ready", Value: "true"}
 		}
-		all = append(all, commands(kubecmd.Named(g.kind, g.namespace, groups[g]...).Wait(patience, until))...)
+		all = append(all, p.commands(kubecmd.Named(g.kind, g.namespace, groups[g]...).Wait(patience, until))...)
 	}
 	return all
 }

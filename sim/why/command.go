@@ -24,7 +24,7 @@ func (s *scan) waitingCommands() {
 		if end := s.TimeoutOf(e); end > 0 {
 			f.Forever, f.Until = false, "its timeout"+s.When(" at ", end)
 		}
-		s.Add(stuck.TypedLine(e).String(), f)
+		s.Add(stuck.TypedLine(e).For(s.Rec.Scenario.CommandContext()).String(), f)
 	}
 }
 

@@ -27,7 +27,7 @@ func TestCures(t *testing.T) {
 		never   string   // what no cure has in it; "" is nothing
 	}{
 		{"the claim of the last pod is deleted by mistake", setting{class: "-", steps: `{at: 60s, kubectl: delete pvc data-web-2 --wait=false}`}, "PersistentVolumeClaim data-web-2",
-			[]string{rescue + "kubectl scale statefulset web --replicas=2", "kubectl delete pod web-2   # the data of data-web-2 is deleted"}, ""},
+			[]string{rescue + "kubectl scale statefulset web --replicas=2", "kubectl delete pod web-2   # data-web-2 starts empty: its data stays"}, ""},
 		{"that of another pod", setting{class: "-", steps: `{at: 60s, kubectl: delete pvc data-web-0 --wait=false}`}, "PersistentVolumeClaim data-web-0",
 			[]string{rescue + "kubectl delete statefulset web --cascade=orphan", "kubectl delete pod web-0"}, ""},
 		{"its volume was deleted, too", setting{class: "-", steps: `{at: 60s, kubectl: delete pv --all --wait=false}, {at: 61s, kubectl: delete pvc data-web-1 --wait=false}`},
@@ -40,11 +40,11 @@ func TestCures(t *testing.T) {
 		{"pods that run still have the rule that is given up", setting{cluster: "nodes: [{name: a}, {name: b}]", replicas: "2", pod: apart, steps: `{at: 60s, kubectl: scale sts/web --replicas=3}`}, "Pod web-2",
 			[]string{"kubectl delete pod web-2 web-1   # tried: web-2 is Ready", "# add a node   # tried: web-2 is Ready", "--replicas=2"}, ""},
 		{"a spread rule waits for a pod that its set does not create", setting{class: "-", replicas: "5", pod: spread, steps: `{at: 60s, kubectl: delete pod web-0 web-2 --wait=false}`}, "Pod web-0",
-			[]string{"--cascade=orphan && kubectl create -f web-new.yaml   # tried: web-0 is Ready", `"ScheduleAnyway"}]'`, "   # the data of data-web-0 is deleted"}, "add a node"},
+			[]string{"--cascade=orphan && kubectl create -f web-new.yaml   # tried: web-0 is Ready", `"ScheduleAnyway"}]'`, "   # data-web-0 starts empty: its data stays"}, "add a node"},
 		{"two troubles, each enough to hold the pod up", setting{class: "-", length: "400s", steps: `{at: 90s, crashLoop: web-2}, {at: 100s, kubectl: cordon node-a node-b node-c}, {at: 101s, kubectl: delete pod web-2}`}, "Pod web-2",
 			[]string{"# both are needed: kubectl uncordon node-a; then: fix what makes the container exit"}, ""},
 		{"no node is left in the zone of the volume", setting{class: "-", replicas: "1", cluster: "zones: [zone-a, zone-b]", steps: `{at: 60s, deleteMachine: the node of web-0}`, length: "600s"}, "Pod web-0",
-			[]string{"# add a node in zone-", "   # the data of data-web-0 is deleted"}, ""},
+			[]string{"# add a node in zone-", "   # data-web-0 starts empty: its data stays"}, ""},
 		{"and so does the one that waits", setting{cluster: "nodes: [{name: a}, {name: b}]", replicas: "2", pod: apart, steps: `{at: 60s, kubectl: scale sts/web --replicas=3},
 			{at: 80s, kubectl: 'patch sts web --type=json -p ''[{"op":"remove","path":"/spec/template/spec/affinity"}]'''}`}, "Pod web-2",
 			[]string{"kubectl delete pod web-2 web-1   # tried: web-2 is Ready"}, ""},

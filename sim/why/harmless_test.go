@@ -2,12 +2,18 @@ package why_test
 
 import (
 	"context"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/controller/store"
+	"statefulsim/sim"
 	"statefulsim/sim/cure"
+	"statefulsim/sim/internal/kubecmd"
+	"statefulsim/sim/trace"
 	"statefulsim/sim/why"
 )
 
@@ -62,4 +68,48 @@ func TestAnUntriedFixIsPrintedOnce(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	require.Equal(t, 1, patches(cure.Prove(ctx, rec, rec.Virtual, found)))
+}
+
+func TestPowerAndKeysComeBeforeADestructiveFix(t *testing.T) {
+	rec := setting{process: "vault", class: "-", policy: "Parallel", steps: `{at: 60s, crash: the node of web-1 and the node of web-2}`}.run(t)
+	found := slices.DeleteFunc(why.At(rec, rec.Virtual), func(f why.Finding) bool { return f.Object != "StatefulSet web" })
+	fixes := why.Lines(cure.Prove(t.Context(), rec, rec.Virtual, found)[0].Cure)
+	require.Regexp(t, `bring .* back.*then: unseal web-1, web-2 .*tried.*nothing lost`, fixes[0])
+	require.Contains(t, fixes[1], "peers.json")
+}
+
+func TestAScaleDownThatDeletesPVCsRetainsTheirVolumes(t *testing.T) {
+	for policy, volumes := range map[string]int{"Delete": 2, "Retain": 0} {
+		rec := setting{class: "-", length: "60s", set: "persistentVolumeClaimRetentionPolicy: {whenScaled: " + policy + ", whenDeleted: Delete}"}.run(t)
+		view, set := rec.Frames[len(rec.Frames)-1].Store, kubecmd.Named(store.StatefulSet, "", "web")
+		require.Len(t, set.Scale(1).Destroys(view), volumes)
+		require.Empty(t, set.Delete(kubecmd.Orphan).Destroys(view))
+		all := set.Delete().Destroys(view)
+		require.Len(t, all, 3)
+		require.Equal(t, all[1:], kubecmd.Retain(all[0]).Then(set.Delete()).Destroys(view))
+	}
+}
+
+// unaddressed matches a kubectl command that has an argument, but no context. A sentence may name a verb.
+var unaddressed = regexp.MustCompile(`kubectl ([a-z]+[ /]){1,3}(-|web\b|db\b|[a-z-]+-\w\d?\b)`)
+
+// requireSafeFixes checks the fixes for the end of a run as if its manifests came from a real cluster: they name a context, and destroy
+// no volume that has data. It sees the runs of this package's tests, which cover the rules.
+func requireSafeFixes(t *testing.T, rec sim.Recording) {
+	if len(rec.Scenario.Clusters) > 0 || len(rec.Scenario.Objects) == 0 {
+		return
+	}
+	rec.Scenario = new(*rec.Scenario)
+	rec.Scenario.Objects = slices.Clone(rec.Scenario.Objects)
+	rec.Scenario.Objects[0].Dumped = true
+	view := rec.Frames[len(rec.Frames)-1].Store
+	for _, f := range why.At(&rec, rec.Virtual) {
+		for _, c := range f.Cure {
+			require.NotRegexp(t, unaddressed, c.Line()+c.Runbook.Script())
+			for _, volume := range c.Script().Destroys(view) {
+				claim := trace.Name(volume.Spec.ClaimRef.Namespace, volume.Spec.ClaimRef.Name)
+				require.True(t, why.DiskGone(view, volume) || slices.Contains(f.Vacant, claim), "nothing saves %s: %s", claim, c)
+			}
+		}
+	}
 }

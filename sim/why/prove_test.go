@@ -42,7 +42,7 @@ func TestProve(t *testing.T) {
 	}{
 		{"a spread rule, not the volume's zone", setting{class: "-", pod: even, cluster: one, replicas: "2",
 			steps: `{at: 60s, kubectl: 'taint nodes b1 closed-'}, {at: 61s, kubectl: delete pod web-1}`}, 0, "Pod web-1", "does not place the pod there (a1, a2: its spread constraint on topology.kubernetes.io/zone",
-			[]string{`"ScheduleAnyway"}]' && kubectl delete pod web-1   # tried: web-1 is Ready`, "   # the data of data-web-1 is deleted"}, nil},
+			[]string{`"ScheduleAnyway"}]' && kubectl delete pod web-1   # tried: web-1 is Ready`, "   # data-web-1 starts empty: its data stays"}, nil},
 		{"a drain that the spread rule holds up", setting{replicas: "4", length: "400s", pod: strings.Replace(even, "nodeTaintsPolicy: Honor, ", "", 1), cluster: `zones: [zone-a, zone-b]`, more: budget("maxUnavailable: 1"),
 			steps: `{at: 80s, name: drain, kubectl: drain node-b}`}, 0, "PodDisruptionBudget web", "Some of its other pods are not Ready",
 			[]string{`nodeTaintsPolicy","value":"Honor"}]' && kubectl delete pod web-`, "bypasses the budget"}, nil},

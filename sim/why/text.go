@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 	"statefulsim/sim/jsonout"
 	"statefulsim/sim/record"
@@ -24,6 +25,7 @@ func Text(w io.Writer, findings []Finding, width int) error {
 		}
 		p.finding(&findings[i])
 	}
+	p.hint("note: ", findings)
 	return p.out.Flush()
 }
 
@@ -42,7 +44,15 @@ func Brief(w io.Writer, findings []Finding, most, width int) error {
 	if left := len(findings) - most; left > 0 {
 		p.line(fmt.Sprintf("  and %d more", left))
 	}
+	p.hint("  ", findings)
 	return p.out.Flush()
+}
+
+// hint says how to name the cluster, if the commands leave that to the reader.
+func (p printer) hint(mark string, findings []Finding) {
+	if slices.ContainsFunc(findings, func(f Finding) bool { return f.Context == cmdline.UnknownContext }) {
+		p.prose(mark, cmdline.ContextHint)
+	}
 }
 
 // mildest is the first cure that nobody is warned of; the first of all if there is none.
@@ -84,7 +94,7 @@ func (p printer) cures(title string, cures []Cure) {
 		p.printed[steps] = true
 		for _, e := range cures[i].Runbook.Entries() {
 			if e.Command != "" {
-				p.line("      " + e.Command)
+				p.line(e.Indented("      "))
 			} else {
 				p.prose("      # ", e.Manual)
 			}
@@ -92,10 +102,11 @@ func (p printer) cures(title string, cures []Cure) {
 	}
 }
 
-// command writes one that somebody may copy, behind its mark. If it is too long for a line, what is known of it stands above as a comment.
+// command writes one that somebody may copy, behind its mark. On a terminal, what is known of it stands above as a comment.
 func (p printer) command(mark string, e stuck.Entry) {
 	e.Known = words.Short(e.Known)
-	if text := e.String(); p.width == 0 || utf8.RuneCountInString(mark+text) <= p.width {
+	commented := e.Command != "" && e.Known != "" // an interactive zsh would pass the words of a comment on as arguments
+	if text := e.String(); p.width == 0 || !commented && utf8.RuneCountInString(mark+text) <= p.width {
 		p.line(mark + text)
 		return
 	}
@@ -177,7 +188,7 @@ func JSON(w io.Writer, findings []Finding) error {
 	for i := range findings {
 		for _, c := range slices.Concat(findings[i].Cure, findings[i].Losing) {
 			if c.Runbook != nil {
-				findings[i].Runbooks = append(findings[i].Runbooks, c.Runbook)
+				findings[i].Runbooks = append(findings[i].Runbooks, c.Runbook.Framed())
 			}
 		}
 	}

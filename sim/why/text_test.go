@@ -33,7 +33,8 @@ func TestText(t *testing.T) {
             60 s  step  dead begins
        115.011 s  node-lifecycle-controller  Node node-c: Ready True → Unknown
   fix:
-    kubectl delete pod web-1 --grace-period=0 --force   # only if the machine is definitely off
+    # only if the machine is definitely off
+    kubectl delete pod web-1 --grace-period=0 --force
   see also:
     https://github.com/kubernetes/kubernetes/issues/54368
 `, out.String())

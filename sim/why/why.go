@@ -168,7 +168,11 @@ func find(rec *record.Recording, at, patience time.Duration, asked []string) []F
 		judge()
 	}
 	for i := range s.Findings {
-		s.inDefault(&s.Findings[i])
+		f := &s.Findings[i]
+		f.Context = rec.Scenario.CommandContext()
+		for j := range f.Cure { // also those that a later rule has added
+			s.Address(f, &f.Cure[j])
+		}
 	}
 	slices.SortStableFunc(s.Findings, func(a, b Finding) int { return cmp.Compare(b.Urgency(), a.Urgency()) })
 	return s.Findings

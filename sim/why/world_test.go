@@ -93,6 +93,7 @@ func play(t *testing.T, scenario *scenarios.Scenario) *sim.Recording {
 	t.Helper()
 	rec, err := sim.Run(context.Background(), scenario, sim.Options{Seed: 1})
 	require.NoError(t, err)
+	requireSafeFixes(t, *rec)
 	return rec
 }
 

@@ -37,6 +37,7 @@ func Stop(rec *record.Recording, at time.Duration, d *Doomed) *Cure {
 		return nil
 	}
 	c := stuck.Typed(kubecmd.On(set).Scale(0))
+	s.Address(&Finding{}, &c)
 	c.Within(s.Here())
 	return &c
 }

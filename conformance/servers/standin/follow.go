@@ -28,7 +28,7 @@ type runbook struct {
 // typed has the steps that this process has typed, by the ids of their runbooks.
 var typed = map[string][]int{}
 
-// Follow asks sim why about the scenario, with further arguments, and types the commands of one runbook as they stand in its text. The test
+// Follow asks sim why about the scenario, with further arguments, and pastes the block of one runbook, saying yes where it asks. The test
 // has brought the real servers into the state in which the scenario ends. version is what the server that runs prints as its own.
 func (c *Cluster) Follow(id, version string, args ...string) (output string) {
 	t := c.T
@@ -62,16 +62,19 @@ func (c *Cluster) Follow(id, version string, args ...string) (output string) {
 			}
 		}
 	})
-	var script []string
+	var script, answers []string
 	for _, step := range book.Steps {
 		for _, command := range step.Commands {
-			require.Contains(t, text, "      "+command+"\n")
-			// With -e alone, a command that fails before && would go unnoticed.
-			script = append(script, "printf '+ %s\\n' '"+strings.ReplaceAll(command, "'", `'\''`)+"'", command, "[ $? = 0 ]")
+			require.Contains(t, text, command+"\n")
+			if script = append(script, command); strings.HasSuffix(command, "confirm &&") {
+				answers = append(answers, "yes\n")
+			} else if strings.Contains(command, "read -rs") {
+				answers = append(answers, c.Input)
+			}
 		}
 		typed[id] = append(typed[id], step.Index)
 	}
-	output, err := c.Sh(strings.Join(script, "\n"))
+	output, err := c.sh(strings.Join(script, "\n"), strings.Join(answers, ""))
 	require.NoError(t, err, output)
 	t.Log(output)
 	return output

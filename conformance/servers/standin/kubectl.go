@@ -88,7 +88,9 @@ func (c *Cluster) serveExec(w http.ResponseWriter, r *http.Request) {
 }
 
 // Sh runs a script in the reader's shell, which has kubectl, and returns all that it prints. Any command that fails ends it.
-func (c *Cluster) Sh(script string) (string, error) {
+func (c *Cluster) Sh(script string) (string, error) { return c.sh(script, c.Input) }
+
+func (c *Cluster) sh(script, input string) (string, error) {
 	self, _ := os.Executable()
 	home := filepath.Join(c.dir, "home")
 	os.Mkdir(home, 0o755)
@@ -96,7 +98,7 @@ func (c *Cluster) Sh(script string) (string, error) {
 	ctx, cancel := context.WithTimeout(c.ctx, 15*time.Minute)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, "bash", "-e", "-o", "pipefail", "-c", script)
-	cmd.Dir, cmd.WaitDelay, cmd.Stdin = home, time.Second, strings.NewReader(c.Input)
+	cmd.Dir, cmd.WaitDelay, cmd.Stdin = home, time.Second, strings.NewReader(input)
 	cmd.Env = []string{"PATH=" + home + ":/usr/bin", "HOME=" + home, "SIM_KUBECTL=" + Installed("kubectl") + "/bin/kubectl"}
 	out, err := cmd.CombinedOutput()
 	return string(out), err

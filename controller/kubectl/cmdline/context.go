@@ -47,3 +47,26 @@ func cutContext(args []string) (context string, rest []string, err error) {
 	}
 	return context, rest, nil
 }
+
+// UnknownContext stands for the context of a real cluster whose name sim does not know. A shell refuses a command with it until the
+// reader sets the variable. A plain $CONTEXT would not do: kubectl takes an empty --context for the current one.
+const UnknownContext = "${CONTEXT:?}"
+
+// ContextHint says how to run commands that have UnknownContext.
+const ContextHint = "The input does not name its kubeconfig context. Before you paste a command, run: export CONTEXT=NAME"
+
+// Program returns how a command for a context begins in a shell. The context "" is left out.
+func Program(context string) string {
+	switch context {
+	case "":
+		return "kubectl"
+	case UnknownContext:
+		return `kubectl --context "` + UnknownContext + `"`
+	}
+	return "kubectl --context " + Line([]string{context})
+}
+
+// NeedsContext reports whether a printed command has UnknownContext.
+func NeedsContext(command string) bool {
+	return strings.Contains(command, Program(UnknownContext)) // Not our prose: a line for a shell.
+}

@@ -16,8 +16,10 @@ runbooks:
       run: >-
         DEAD=$({{the.via.exec}} nodetool status | awk '$1 == "UN" {up++} $1 == "DN" {down++; at = $2}
         END {if (up >= {{size(all.others)}} && down == 1) print at}') && echo "${DEAD:?}"
-    - say: Keep a copy of the StatefulSet's spec.
-      run: SPEC=$({{the.member.kubectl}} get statefulset {{the.member.set}} -o jsonpath='{.spec}')
+    - say: Keep a copy of the StatefulSet's spec. If a later step fails, put the spec back from the file.
+      run: >-
+        SPEC=$({{the.member.kubectl}} get statefulset {{the.member.set}} -o jsonpath='{.spec}') && [ "$SPEC" ] &&
+        {{the.member.kubectl}} get statefulset {{the.member.set}} -o yaml >{{the.member.set}}-$(date +%s).yaml
     steps:
     - say: Set the update strategy to OnDelete, so that the next change restarts no other pod.
       run: >-
@@ -26,8 +28,8 @@ runbooks:
         Add -Dcassandra.replace_address_first_boot with that address to the JVM's options, and name only {{the.via.name}} as the seed:
         a seed cannot replace a node. Then delete the pod {{the.member.name}}.
       run: >-
-        {{the.member.kubectl}} set env statefulset/{{the.member.set}} -c {{the.member.container}}
-        {{spareOptions}}=-Dcassandra.replace_address_first_boot="${DEAD:?}" CASSANDRA_SEEDS="{{the.via.ip}}" &&
+        SEED={{the.via.ip}} && {{the.member.kubectl}} set env statefulset/{{the.member.set}} -c {{the.member.container}}
+        {{spareOptions}}=-Dcassandra.replace_address_first_boot="${DEAD:?}" CASSANDRA_SEEDS="${SEED:?}" &&
         {{the.member.kubectl}} delete pod {{the.member.name}}
     - say: Wait until it has streamed its data and no node is down any more. That can take hours. Rows without another copy are lost.
       run: >-
@@ -63,12 +65,12 @@ runbooks:
     steps:
     - each: apart
       say: Have the other members look up the seeds again, with nodetool reloadseeds.
-      run: ': "${EMPTY:?}" && {{it.exec}} nodetool reloadseeds'
+      run: "{{it.exec}} nodetool reloadseeds"
     - when: size(all.apart) > 0
       say: Wait until {{the.member.name}} has met them, and has their tables.
       run: >-
-        for i in $(seq 30); do sleep 10; {{the.via.exec}} nodetool describecluster |
-        awk -v ip="{{the.member.ip}}" '/^\t+[0-9a-f-]+: \[/ {schemas++; met += ($0 ~ "[[ ]" ip "[],]")} END {exit schemas != 1 || !met}' && break; done
+        IP={{the.member.ip}} && for i in $(seq 30); do sleep 10; {{the.via.exec}} nodetool describecluster |
+        awk -v ip="${IP:?}" '/^\t+[0-9a-f-]+: \[/ {schemas++; met += ($0 ~ "[[ ]" ip "[],]")} END {exit schemas != 1 || !met}' && break; done
     - when: given.dead != '0'
       say: Remove the dead host IDs with nodetool removenode. A repair fails while they are in the ring.
       run: echo "${DEAD:?}" | xargs -n 1 {{the.via.exec}} nodetool removenode

@@ -16,15 +16,21 @@ runbooks:
     - say: >-
         List the shards whose allocation explanation says no_valid_shard_copy. Go on only if their nodes are gone for good and no snapshot
         has them: a node that returns later loses its newer copy.
+    - say: Take a snapshot of the volume of each data node, also of a lost node if its volume still exists.
+      saves: true
     steps:
     - say: Where the shard stores API shows a stale copy, promote it with the reroute command allocate_stale_primary.
+      destroys: true
     - when: has(given.empty)
       say: Where no node has a copy, start the shard empty with allocate_empty_primary. All its documents are lost.
+      destroys: true
   unsafe-bootstrap:
     does: bootstrap a new cluster from the surviving master with the latest state
     source: &nodeTool https://www.elastic.co/guide/en/elasticsearch/reference/current/node-tool.html
     look:
     - say: Check that there is no master. Go on only if the lost ones cannot come back and you have no snapshot to restore.
+    - say: Take a snapshot of the volume of each node, also of a lost node if its volume still exists.
+      saves: true
     steps:
     - &stop
       say: >-
@@ -34,12 +40,15 @@ runbooks:
         Find the highest term, and then version, among {{all.masters.map(p, p.name).join(', ')}}. The tool's unsafe-bootstrap prints both before
         it asks; answer no.
     - say: Run unsafe-bootstrap on that node alone.
+      destroys: true
     - say: Run detach-cluster on each other node of the old cluster.
+      destroys: true
     undo:
     - &start
       say: Put the pod templates back, and start the nodes.
     - say: A shard whose copies in sync were all on the lost nodes stays red. Restore it from a snapshot, or force a primary.
     - say: Delete the claims of the lost masters before you scale up again. With their old data they cannot join, and two of them revive the old cluster.
+      destroys: true
   detach-cluster:
     does: move the nodes of the old cluster into the new one, and import their indices
     source: *nodeTool
@@ -48,9 +57,12 @@ runbooks:
     - say: >-
         Check that {{the.member.name}} leads the cluster that you want to keep, and stop the writers. An old index cannot be imported while
         the new cluster has one of its name.
+    - say: Take a snapshot of the volumes of {{all.detached.map(p, p.name).join(', ')}}.
+      saves: true
     steps:
     - *stop
     - say: Run the tool's detach-cluster on {{all.detached.map(p, p.name).join(', ')}}.
+      destroys: true
     undo:
     - *start
     - say: Restore a snapshot if you have one. Otherwise import the indices with the dangling indices API; they may lack the latest writes.
@@ -62,9 +74,11 @@ runbooks:
     steps:
     - when: size(all.detached) > 0
       say: Stop the writers, and copy the volumes of {{all.detached.map(p, p.name).join(', ')}}. They still have the indices; do not empty them.
+      saves: true
     - say: List the pods of {{the.member.set}} in cluster.initial_master_nodes, and restart them.
     - when: size(all.detached) > 0
       say: The data nodes refuse to join the new cluster. Stop them, run elasticsearch-node detach-cluster on their volumes, and start them.
+      destroys: true
     - say: >-
         Restore a snapshot if you have one.{{size(all.detached) > 0 ?
         ' Otherwise import the old indices with the dangling indices API; they may lack the latest writes.' : ''}}

@@ -40,49 +40,50 @@ runbooks:
         Check that the other members have a quorum: etcdctl on {{the.via.name}} must list the members. With authentication it needs the user root,
         in the container's variable ETCDCTL_USER.
       run: >-
-        CHECKED= && ctl() { {{the.via.exec}} etcdctl{{endpoint}} "$@"; } && ctl endpoint health && ctl member list && CHECKED=yes
+        ctl() { {{the.via.exec}} etcdctl{{endpoint}} "$@"; } && ctl endpoint health && ctl member list | grep -F ', started, '
     - say: Find the hexadecimal ID of the member with the peer URL of {{the.member.name}}, if it is still listed.
       run: >-
-        URL={{advertises[0].replace(podName, the.member.name)}} && ID=$(ctl member list | awk -F', ' -v url="$URL" '$4 == url {print $1}') && echo "$ID"
+        URL={{advertises[0].replace(podName, the.member.name)}} && ID=$(ctl member list | awk -F', ' -v url="$URL" '$4 == url {print $1} END {exit !NR}') && echo "$ID"
     - &save
-      say: Save the pod template and the update strategy of {{the.member.set}}.
+      say: Save the pod template and the update strategy of {{the.member.set}}. If a later step fails, put both back from the file.
       run: >-
         TEMPLATE=$({{the.member.kubectl}} get statefulset {{the.member.set}} -o jsonpath='{.spec.template}') &&
-        STRATEGY=$({{the.member.kubectl}} get statefulset {{the.member.set}} -o jsonpath='{.spec.updateStrategy}')
+        STRATEGY=$({{the.member.kubectl}} get statefulset {{the.member.set}} -o jsonpath='{.spec.updateStrategy}') &&
+        [ "$TEMPLATE" ] && [ "$STRATEGY" ] && {{the.member.kubectl}} get statefulset {{the.member.set}} -o yaml >{{the.member.set}}-$(date +%s).yaml
+    - say: Take a snapshot of the volume of {{the.member.name}}, unless it is empty or gone.
+      saves: true
     steps:
     - say: Remove that member.
       run: >-
-        [ "$CHECKED" ] && { [ -z "$ID" ] || ctl member remove "$ID"; }
+        [ -z "$ID" ] || ctl member remove "$ID"
     - &pause
       say: Set the update strategy to OnDelete, so that the next changes restart no pod.
       run: >-
-        [ "$CHECKED" ] &&
         {{the.member.kubectl}} patch statefulset {{the.member.set}} --type=json -p '[{"op":"add","path":"/spec/updateStrategy","value":{"type":"OnDelete"}}]'
     - &existing
       say: Set initial-cluster-state to existing, so that a pod without data joins and does not bootstrap.
       run: >-
-        [ "$CHECKED" ] && {{the.member.kubectl}} {{setExisting}} statefulset/{{the.member.set}}
+        {{the.member.kubectl}} {{setExisting}} statefulset/{{the.member.set}}
     - say: Set initial-cluster to the remaining members and {{the.member.name}}.
       run: >-
-        [ "$CHECKED" ] && MEMBERS=$(ctl member list | awk -F', ' '{printf "%s=%s,", $3, $4}'){{get('name').replace(podName, the.member.name)}}=$URL &&
+        MEMBERS=$(ctl member list | awk -F', ' '{printf "%s=%s,", $3, $4} END {exit !NR}'){{get('name').replace(podName, the.member.name)}}=$URL &&
         {{the.member.kubectl}} {{setMembers}} statefulset/{{the.member.set}}
     - say: Delete {{hasClaim ? 'the claims and ':''}}the pod of {{the.member.name}}. The new pod exits until the next step is done.
       run: >-
-        [ "$CHECKED" ] &&
         ctl endpoint health && {{the.member.kubectl}} delete pvc {{the.member.claims}} --wait=false && {{the.member.kubectl}} delete pod {{the.member.name}}
+      destroys: true
     - say: Add the member with its peer URL. etcd refuses that as "unhealthy cluster" for 5 s after a member has connected, so try again.
       run: >-
-        [ "$CHECKED" ] && retry() { for i in $(seq 60); do "$@" && return; sleep 5; done; false; } &&
+        retry() { for i in $(seq 60); do "$@" && return; sleep 5; done; false; } &&
         retry ctl member add {{get('name').replace(podName, the.member.name)}} --peer-urls="$URL"
     - say: Wait until the list shows it as started.
       run: >-
-        [ "$CHECKED" ] &&
         started() { ctl member list | grep -F ", started, $1, "; } && retry started {{get('name').replace(podName, the.member.name)}}
     undo:
     - &restore
       say: Put the pod template and the update strategy back. Members with data ignore both settings.
       run: >-
-        [ "$CHECKED" ] && {{the.member.kubectl}} patch statefulset {{the.member.set}} --type=json
+        {{the.member.kubectl}} patch statefulset {{the.member.set}} --type=json
         -p '[{"op":"add","path":"/spec/template","value":'"$TEMPLATE"'},{"op":"add","path":"/spec/updateStrategy","value":'"$STRATEGY"'}]'
   force-new-cluster:
     does: go on with {{the.member.name}} as the only member, and with what it knows to be committed
@@ -97,41 +98,43 @@ runbooks:
     - say: >-
         Check that {{the.member.name}} has no quorum, so that a read times out. With authentication etcdctl needs the user root,
         in the container's variable ETCDCTL_USER.
+      # kubectl reports its own timeouts in the same words, but without etcdctl's "Error: ".
       run: >-
-        CHECKED= && ctl() { {{the.member.exec}} etcdctl{{endpoint}} "$@"; } &&
-        { ctl get health 2>&1 || true; } | grep -E 'deadline exceeded|timed out|no leader' && CHECKED=yes
+        ctl() { {{the.member.exec}} etcdctl{{endpoint}} "$@"; } &&
+        { ctl get health 2>&1 || true; } | grep -E '^Error: .*(deadline exceeded|timed out|no leader)'
     - say: >-
         {{all.holders.map(p, p.name).join(', ')}} may have more: go on with the member that has the highest Raft index in etcdctl endpoint status.
         Stop the others, and treat them as members without data.
       when: size(all.holders) > 0
     - say: Take a snapshot of the volume of {{the.member.name}}, and of any other that may still have data.
+      saves: true
     - *save
     steps:
     - *pause
     - *existing
     - say: Set initial-cluster to {{the.member.name}} alone, so that no other pod starts.
       run: >-
-        [ "$CHECKED" ] && MEMBERS={{(get('name') + '=' + advertises[0]).replace(podName, the.member.name)}} &&
+        MEMBERS={{(get('name') + '=' + advertises[0]).replace(podName, the.member.name)}} &&
         {{the.member.kubectl}} {{setMembers}} statefulset/{{the.member.set}}
     - say: Delete the claims and pods of the members without data. With their old settings they would bootstrap a second, empty cluster.
       each: emptied
       run: >-
-        [ "$CHECKED" ] &&
         {{it.kubectl}} delete pvc {{it.claims}} --wait=false --ignore-not-found && {{it.kubectl}} delete pod {{it.name}} --ignore-not-found
+      destroys: true
     - say: Set force-new-cluster, restart {{the.member.name}}, and wait until it serves.
       run: >-
-        [ "$CHECKED" ] && retry() { for i in $(seq 60); do "$@" && return; sleep 5; done; false; } &&
+        retry() { for i in $(seq 60); do "$@" && return; sleep 5; done; false; } &&
         {{the.member.kubectl}} {{setVariable}}FORCE_NEW_CLUSTER=true statefulset/{{the.member.set}} &&
         {{the.member.kubectl}} delete pod {{the.member.name}} && retry ctl endpoint health
+      destroys: true
     - say: Remove force-new-cluster, and restart {{the.member.name}} again. It would otherwise drop all other members at its next start.
       run: >-
-        [ "$CHECKED" ] && {{the.member.kubectl}} set env statefulset/{{the.member.set}} -c {{the.member.container}} ETCD_FORCE_NEW_CLUSTER- &&
+        {{the.member.kubectl}} set env statefulset/{{the.member.set}} -c {{the.member.container}} ETCD_FORCE_NEW_CLUSTER- &&
         {{the.member.kubectl}} delete pod {{the.member.name}} && retry ctl endpoint health
     - say: >-
         Add the other members one at a time: extend initial-cluster by it, delete its pod, add the member with its peer URL, and wait until it has started.
       each: emptied
       run: >-
-        [ "$CHECKED" ] &&
         NAME={{get('name').replace(podName, it.name)}} && URL={{advertises[0].replace(podName, it.name)}} && MEMBERS=$MEMBERS,$NAME=$URL &&
         {{it.kubectl}} {{setMembers}} statefulset/{{it.set}} && {{it.kubectl}} delete pod {{it.name}} --ignore-not-found &&
         retry ctl member add "$NAME" --peer-urls="$URL" && started() { ctl member list | grep -F ", started, $NAME, "; } && retry started
@@ -141,3 +144,4 @@ runbooks:
         Before you scale up, delete the claims of {{all.gone.map(p, p.name).join(', ')}}: with their old data they would form a second cluster. Add each
         as a new member, with initial-cluster-state set to existing.
       when: size(all.gone) > 0
+      destroys: true

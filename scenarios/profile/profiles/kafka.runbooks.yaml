@@ -30,12 +30,17 @@ runbooks:
     - say: List the partitions without a leader. If a broker among their in-sync or eligible replicas can come back with its disk, wait for it.
       run: >-
         {{the.member.exec}} /opt/kafka/bin/kafka-topics.sh --bootstrap-server localhost:{{innerPort}}{{loginVariable == '' ? '' :
-        ' --command-config /tmp/admin.properties'}} --describe --unavailable-partitions
+        ' --command-config /tmp/admin.properties'}} --describe --unavailable-partitions | grep Partition
+      confirm: true
+    - say: >-
+        Take a snapshot of each missing broker's volume that still exists. A broker that returns drops the records that the new leader lacks.
+      saves: true
     steps:
     - say: Ask for an unclean election in all of them. Records that only the missing replicas have are lost, even if those return.
       run: >-
         {{the.member.exec}} /opt/kafka/bin/kafka-leader-election.sh --bootstrap-server localhost:{{innerPort}}{{loginVariable == '' ? '' :
         ' --admin.config /tmp/admin.properties'}} --election-type unclean --all-topic-partitions
+      destroys: true
     undo:
     - say: Delete the file with the login.
       aid: true
@@ -50,7 +55,9 @@ runbooks:
     steps:
     - say: If you have ZooKeeper's old volumes or a backup, restore them. The brokers then start, and you are done.
     - say: Otherwise stop the clients and the brokers, and copy the brokers' volumes. They have the records, but not the topics' settings.
+      saves: true
     - say: Empty each broker's log.dirs, including meta.properties, and start the brokers. Create the topics again.
+      destroys: true
   controllers-lost:
     does: restore the controllers' data, or make the brokers a new cluster
     source: https://kafka.apache.org/41/operations/kraft/#provisioning-nodes
@@ -62,4 +69,6 @@ runbooks:
         If you have the controllers' old volumes, stop all controllers and restore all the volumes together: an old log that meets the new
         one can crash them. The brokers then start, and you are done.
     - say: Otherwise stop the clients and the brokers, and copy the brokers' volumes. A broker deletes partitions that its controllers do not know.
+      saves: true
     - say: Empty each broker's log.dirs, including the folder __cluster_metadata-0, and start the brokers. Create the topics again.
+      destroys: true

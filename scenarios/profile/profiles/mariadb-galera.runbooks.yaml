@@ -25,12 +25,16 @@ runbooks:
     - say: Make sure that the members which {{the.member.name}} does not reach are really down. If they still run as a Primary component, you get two clusters.
     - say: Check that no member is Primary (wsrep_cluster_status), and find the one with the highest wsrep_last_committed.
       run: >-
-        STATES=$(for p in {{all.answering.map(p, p.name).join(' ')}}; do echo $p
-        $(sql $p "SHOW STATUS WHERE variable_name IN ('wsrep_last_committed', 'wsrep_cluster_status')" | sort | cut -f2); done) && echo "$STATES" &&
+        STATES=$(for p in {{all.answering.map(p, p.name).join(' ')}}; do
+        state=$(sql $p "SHOW STATUS WHERE variable_name IN ('wsrep_last_committed', 'wsrep_cluster_status')" | sort | cut -f2) &&
+        echo $p $state || exit; done) && echo "$STATES" &&
         BEST=$(echo "$STATES" | sort -k3,3n | awk '$2 != "non-Primary" {stop = 1} {best = $1} END {if (stop) exit 1; print best}')
+    - say: Take a snapshot of each member's volume that still exists. A member that joins later drops the writes that only it has.
+      saves: true
     steps:
     - say: On that member, set the provider option pc.bootstrap. The members that it reaches become Primary with it.
       run: sql "${BEST:?}" "SET GLOBAL wsrep_provider_options='pc.bootstrap=YES'"
+      destroys: true
 
   bootstrap:
     does: bootstrap the cluster from its most advanced member, {{the.member.name}}
@@ -48,6 +52,9 @@ runbooks:
     - say: >-
         Check that no member serves, that the nodes of all members are up, and that nothing applies the manifests again meanwhile.
       run: "{{the.member.kubectl}} get pods -o wide"
+      confirm: true
+    - say: Take a snapshot of each member's volume that still exists. A member that joins later drops the writes that only it has.
+      saves: true
     steps:
     - say: >-
         Check the persistentVolumeClaimRetentionPolicy of {{the.member.set}}. If whenScaled is Delete, set it to Retain, or scaling down
@@ -59,7 +66,8 @@ runbooks:
     - say: Save the pod template. If you give up on the way, put it back, and the number of replicas too.
       run: >-
         test ! -e {{the.member.set}}.template.json &&
-        {{the.member.kubectl}} get statefulset {{the.member.set}} -o jsonpath='{.spec.template}' > {{the.member.set}}.template.json
+        TEMPLATE=$({{the.member.kubectl}} get statefulset {{the.member.set}} -o jsonpath='{.spec.template}') && [ "$TEMPLATE" ] &&
+        printf %s "$TEMPLATE" > {{the.member.set}}.template.json
     - say: >-
         Start all pods with their volumes but without the server{{image == 'bitnami' ? ' (in the chart: diagnosticMode.enabled)' : ''}},
         since you cannot exec into a container that keeps exiting.
@@ -70,10 +78,11 @@ runbooks:
         {{the.member.kubectl}} rollout status statefulset {{the.member.set}} --timeout=10m
     - say: Read the position of each member with --wsrep-recover. After a crash, grastate.dat does not have it.
       run: >-
-        POSITIONS=$(for p in $(pods); do echo $p $({{the.member.kubectl}} exec $p -c {{the.member.container}} -- sh -c
+        POSITIONS=$(for p in $(pods); do position=$({{the.member.kubectl}} exec $p -c {{the.member.container}} -- sh -c
         'test -d {{dataPath}}/mysql || exec echo 00000000 -1; mariadbd --user=mysql --datadir={{dataPath}}
         --wsrep-on=ON --binlog-format=ROW{{'flag' in via('wsrep_provider') ? ' --wsrep-provider=' + get('wsrep_provider') : ''}} --wsrep-recover
-        --log-error=/tmp/position.err; sed -n "s/.*Recovered position: \([^:]*\):\([-0-9]*\).*/\1 \2/p" /tmp/position.err | tail -n 1'); done) && echo "$POSITIONS"
+        --log-error=/tmp/position.err; sed -n "s/.*Recovered position: \([^:]*\):\([-0-9]*\).*/\1 \2/p" /tmp/position.err | tail -n 1') &&
+        echo $p ${position:?} || exit; done) && echo "$POSITIONS"
     - say: >-
         Take the member with the highest position, even if that is not {{the.member.name}}. Stop if a position is missing, or if two
         members have different cluster UUIDs.
@@ -86,24 +95,26 @@ runbooks:
         echo "$POSITIONS" | awk -v best="${BEST:?}" '$1 == best {print "version: 2.1\nuuid: " $2 "\nseqno: " $3 "\nsafe_to_bootstrap: 1"}' |
         {{the.member.kubectl}} exec -i "${BEST:?}" -c {{the.member.container}} -- sh -ec
         'cd {{dataPath}}; test ! -e my.cnf; cat > grastate.dat; chown --reference=mysql grastate.dat; printf "[mysqld]\nwsrep-new-cluster\n" > my.cnf' &&
-        for p in $(pods | grep -vx "$BEST"); do {{the.member.kubectl}} exec $p -c {{the.member.container}} -- sh -c
-        'cd {{dataPath}}; test ! -e grastate.dat || sed -i "s/safe_to_bootstrap: 1/safe_to_bootstrap: 0/" grastate.dat'; done
+        (for p in $(pods | grep -vx "$BEST"); do {{the.member.kubectl}} exec $p -c {{the.member.container}} -- sh -c
+        'cd {{dataPath}}; test ! -e grastate.dat || sed -i "s/safe_to_bootstrap: 1/safe_to_bootstrap: 0/" grastate.dat' || exit; done)
+      destroys: true
     - say: Change the start script, so that it no longer gives --wsrep-new-cluster to a member that has data or finds others.
       when: given.begins == 'first' && image != 'bitnami'
     - say: Stop all pods, and put the template back.
       run: >-
-        test -n "$BEST" && NOW=$(scaled) && test "$NOW" != Delete && {{the.member.kubectl}} scale statefulset {{the.member.set}} --replicas=0 &&
+        NOW=$(scaled) && test "$NOW" != Delete && {{the.member.kubectl}} scale statefulset {{the.member.set}} --replicas=0 &&
         {{the.member.kubectl}} delete pod $(pods) --ignore-not-found --timeout=10m && {{the.member.kubectl}} patch statefulset {{the.member.set}} --type=json
         -p '[{"op":"replace","path":"/spec/template","value":'"$(cat {{the.member.set}}.template.json)"'}]'
     - say: >-
         Start that member with MARIADB_GALERA_CLUSTER_BOOTSTRAP=yes and MARIADB_GALERA_FORCE_SAFETOBOOTSTRAP=yes. In the chart these are
         forceBootstrap, forceSafeToBootstrap and bootstrapFromNode under galera.bootstrap, with podManagementPolicy: Parallel. That
         field cannot be changed in place, so first delete the StatefulSet with --cascade=orphan, which keeps the claims.
+      destroys: true
       when: image == 'bitnami'
     - say: Start that member alone (spec.ordinals needs Kubernetes 1.27). MYSQL_HOME makes it read a my.cnf on its volume.
       when: image != 'bitnami'
       run: >-
-        test -n "$BEST" && NOW=$(scaled) && test "$NOW" != Delete && {{the.member.kubectl}} set env statefulset {{the.member.set}} -c {{the.member.container}} MYSQL_HOME={{dataPath}} &&
+        NOW=$(scaled) && test "$NOW" != Delete && {{the.member.kubectl}} set env statefulset {{the.member.set}} -c {{the.member.container}} MYSQL_HOME={{dataPath}} &&
         {{the.member.kubectl}} patch statefulset {{the.member.set}} -p '{"spec":{"replicas":1,"ordinals":{"start":'"${BEST##*-}"'}}}' &&
         {{the.member.kubectl}} rollout status statefulset {{the.member.set}} --timeout=30m
     - say: When it answers, remove wsrep-new-cluster, or its next start bootstraps again.
@@ -112,7 +123,7 @@ runbooks:
         {{the.member.kubectl}} exec "${BEST:?}" -c {{the.member.container}} -- sh -c 'mariadb-admin --wait=120 --silent ping && rm {{dataPath}}/my.cnf'
     - say: Start the other members, which join it.
       run: >-
-        test -n "$BEST" && {{the.member.kubectl}} patch statefulset {{the.member.set}} -p '{"spec":{"replicas":{{replicas}},"ordinals":null}}' &&
+        {{the.member.kubectl}} patch statefulset {{the.member.set}} -p '{"spec":{"replicas":{{replicas}},"ordinals":null}}' &&
         {{the.member.kubectl}} rollout status statefulset {{the.member.set}} --timeout=2h && rm {{the.member.set}}.template.json
     undo:
     - say: When all members run, set whenScaled back to Delete, if it was.
@@ -133,8 +144,11 @@ runbooks:
     source: *recovery
     look:
     - say: Make sure that the other members are down and stay down. Compare the positions of those that you can reach, with --wsrep-recover.
+    - say: Take a snapshot of each member's volume that still exists. A member that joins later drops the writes that only it has.
+      saves: true
     steps:
     - say: "From a pod that mounts the claim of {{the.member.name}}, set safe_to_bootstrap: 1 in grastate.dat."
+      destroys: true
     - &bootstrapOnce
       say: >-
         Start {{the.member.name}}, and no other member, with {{image == 'bitnami' ?
@@ -171,7 +185,9 @@ runbooks:
     look:
     - say: Read the log of {{the.member.name}}. Unless its start script recovers the position, its next start may take a full copy by itself.
     - say: If it has not, take a snapshot of its volume now. That is the only copy of the writes that the cluster lacks.
+      saves: true
     - say: Check that {{the.via.name}} is Synced in the Primary component.
     steps:
     - say: From a pod that mounts the claim of {{the.member.name}}, remove grastate.dat. Its start script must not bootstrap then.
+      destroys: true
     - say: Delete the pod {{the.member.name}}.

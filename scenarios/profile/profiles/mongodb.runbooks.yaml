@@ -26,7 +26,7 @@ runbooks:
     - say: Find the primary, and check that it resolves {{the.member.host}}. The bare name of a pod is not in DNS.
       run: >-
         PRIMARY=$(js {{the.primary.name}} 'db.hello().primary.split(/[.:]/)[0]') &&
-        {{the.member.kubectl}} exec "$PRIMARY" -c {{the.primary.container}} -- getent hosts {{the.member.host}}
+        {{the.member.kubectl}} exec "${PRIMARY:?}" -c {{the.primary.container}} -- getent hosts {{the.member.host}}
     steps:
     - say: "On the primary, add it under that name with {{given.arbiter == 'true' ? 'rs.addArb()' : 'rs.add()'}}."
       run: js "${PRIMARY:?}" 'rs.add("{{the.member.host}}:{{port}}").ok'
@@ -38,18 +38,23 @@ runbooks:
     source: https://www.mongodb.com/docs/manual/tutorial/reconfigure-replica-set-with-unavailable-members/
     look:
     - *js
-    - say: Check with rs.status() that there is no primary. Make sure that the other members are down and stay down, or you get two primaries.
+    - say: Back up {{the.member.name}}, with a snapshot of its volume or with mongodump. Do the same for the other members' volumes.
+      saves: true
+    - say: Make sure that the other members are down and stay down, or you get two primaries.
+    - say: Check with rs.status() that there is no primary.
       run: >-
         js {{the.member.name}} 'const all = rs.status().members; all.forEach(m => print(m.name, m.stateStr, m.optimeDate ?? ""));
-        quit(all.some(m => m.state == 1) ? 1 : 0)'
+        quit(all.some(m => m.state == 1) ? 1 : 0)' | grep .
     steps:
     - say: On {{the.member.name}}, take rs.conf(), drop the other members from it, and pass it to rs.reconfig() with force.
       run: >-
         js {{the.member.name}} 'const left = [{{all.left.map(p, '"' + p.name + '"').join(', ')}}], c = rs.conf();
         c.members = c.members.filter(m => left.includes(m.host.split(/[.:]/)[0]));
         if (c.members.length != left.length) throw Error("the config does not list the members by the names of their pods"); rs.reconfig(c, {force: true}).ok'
+      destroys: true
     undo:
     - say: Before you scale up again, delete the claims of the dropped members, and then add each with rs.add().
+      destroys: true
 
   initiate:
     does: initiate a new, empty replica set on {{the.member.name}}
@@ -65,7 +70,7 @@ runbooks:
     - *js
     - say: Check that no member is in a replica set.
       each: members
-      run: js {{it.name}} 'if (db.hello().setName) quit(1)'
+      run: js {{it.name}} 'db.hello().setName ?? "no replica set"' | grep -x 'no replica set'
     steps:
     - say: Run rs.initiate() on {{the.member.name}}, with the full DNS names of the members.
       run: >-
@@ -80,7 +85,9 @@ runbooks:
     - say: Compare settings.replicaSetId of rs.conf() on {{the.member.name}} and on the others. The first replica set lists all members, and has the old data.
     steps:
     - say: Keep clients away from {{the.member.name}}, and dump what they have written there.
+      saves: true
     - say: >-
         {{image == 'bitnami' ? 'Set MONGODB_REPLICA_SET_MODE=secondary for it, and MONGODB_INITIAL_PRIMARY_HOST to the primary of the first replica set' :
         'Take rs.initiate() out of its start script'}}.
     - say: Start {{the.member.name}} on an empty volume. The first replica set still lists it, and copies the data to it.
+      destroys: true

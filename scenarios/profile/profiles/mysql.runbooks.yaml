@@ -43,14 +43,18 @@ runbooks:
       each: outside
       run: >-
         sql {{it.name}} "SELECT COUNT(*) FROM performance_schema.replication_group_members WHERE member_state IN ('ONLINE', 'RECOVERING')" | grep -x 0
+    - say: Back up {{the.member.name}}, and take a snapshot of each missing member's volume that still exists.
+      saves: true
     steps:
     - say: Turn super_read_only on there, so that they take no writes alone.
       each: outside
       run: sql {{it.name}} 'SET GLOBAL super_read_only=ON'
     - say: On {{the.member.name}}, set group_replication_force_members to the group_replication_local_address of each member that is left.
       run: >-
-        LEFT={{all.left.map(p, "$(sql " + p.name + " 'SELECT @@group_replication_local_address')").join(',')}} &&
+        LEFT=$(for p in {{all.left.map(p, p.name).join(' ')}}; do sql $p 'SELECT @@group_replication_local_address' | grep . || exit; done |
+        paste -sd, -) &&
         sql {{the.member.name}} "SET GLOBAL group_replication_force_members='$LEFT'"
+      destroys: true
     - say: Clear that variable. While it is set, group replication does not start there again.
       run: sql {{the.member.name}} "SET GLOBAL group_replication_force_members=''"
     - say: Stop and start group replication on {{all.joining.map(p, p.name).join(', ')}}.
@@ -82,10 +86,12 @@ runbooks:
         Find a server that has all of them, even if that is not {{the.member.name}}. If none has, several took writes alone: choose one, and
         clone the others from it later.
       run: >-
-        BEST=$(for p in {{all.servers.map(p, p.name).join(' ')}}; do sql $p "SELECT '$p' FROM DUAL WHERE GTID_SUBSET('${ALL:?}', $HAS)"; done | sed -n 1p) &&
+        BEST=$(for p in {{all.servers.map(p, p.name).join(' ')}}; do sql $p "SELECT '$p' FROM DUAL WHERE GTID_SUBSET('${ALL:?}', $HAS)" || exit; done | sed -n 1p) &&
         echo "${BEST:?no server has all transactions}"
     - say: On that server, turn group_replication_bootstrap_group on and start group replication.
-      run: sql "${BEST:?}" 'SET GLOBAL group_replication_bootstrap_group=ON; START GROUP_REPLICATION'
+      run: >-
+        sql "${BEST:?}" 'SET GLOBAL group_replication_bootstrap_group=ON; START GROUP_REPLICATION' ||
+        { sql "$BEST" 'SET GLOBAL group_replication_bootstrap_group=OFF'; false; }
     - say: Turn it off again, even if the start failed. Otherwise the next START GROUP_REPLICATION there makes a second group.
       run: sql "${BEST:?}" 'SET GLOBAL group_replication_bootstrap_group=OFF'
     - say: Start group replication on the others.
@@ -109,19 +115,23 @@ runbooks:
     - say: Stop the writes on {{the.member.name}}, and dump its data. The dump is the only copy of what the group lacks.
       run: >-
         sql {{the.member.name}} 'STOP GROUP_REPLICATION; SET GLOBAL super_read_only=ON' && DUMP={{the.member.name}}-$(date +%s).sql &&
-        {{the.member.exec}} sh -c '{{asRoot}}mysqldump -uroot --all-databases --single-transaction --routines --events --set-gtid-purged=OFF' > "$DUMP"
+        {{the.member.exec}} sh -c '{{asRoot}}mysqldump -uroot --all-databases --single-transaction --routines --events --set-gtid-purged=OFF' > "$DUMP" &&
+        tail -n 1 "$DUMP" | grep 'Dump completed'
+      saves: true
     - say: Install the clone plugin on both, unless they have it. The recipient needs super_read_only off, but keeps read_only.
       run: >-
-        sql {{the.member.name}} 'SET GLOBAL super_read_only=OFF' && for p in {{the.primary.name}} {{the.member.name}}; do
-        sql $p 'SHOW PLUGINS' | grep '^clone' || sql $p "INSTALL PLUGIN clone SONAME 'mysql_clone.so'"; done
+        sql {{the.member.name}} 'SET GLOBAL super_read_only=OFF' && (for p in {{the.primary.name}} {{the.member.name}}; do
+        plugins=$(sql $p 'SHOW PLUGINS') || exit;
+        echo "$plugins" | grep '^clone' || sql $p "INSTALL PLUGIN clone SONAME 'mysql_clone.so'" || exit; done)
     - say: >-
         On {{the.member.name}}, allow {{the.primary.name}} in clone_valid_donor_list, and run CLONE INSTANCE. It ends with error 3707, as the
         server cannot restart itself; the kubelet does that.
       run: >-
-        tail -n 1 "${DUMP:?}" | grep 'Dump completed' && { {{the.member.exec}} sh -c '{{login == '' ? '' : 'P=$(printf %s "$' + login + '" | sed "s/[\\\\\\"]/\\\\\\\\&/g"); '}}echo
+        OUTPUT=$({{the.member.exec}} sh -c '{{login == '' ? '' : 'P=$(printf %s "$' + login + '" | sed "s/[\\\\\\"]/\\\\\\\\&/g"); '}}echo
         "SET GLOBAL clone_valid_donor_list=\"{{the.primary.host}}:{{port}}\";" | {{asRoot}}mysql -uroot &&
-        printf "CLONE INSTANCE FROM root@\"{{the.primary.host}}\":{{port}} IDENTIFIED BY \"%s\"" "$P" | {{asRoot}}mysql -uroot' 2>&1 || true; } |
-        awk '{print} /ERROR/ && !/ERROR 3707/ {failed = 1} END {exit failed}'
+        printf "CLONE INSTANCE FROM root@\"{{the.primary.host}}\":{{port}} IDENTIFIED BY \"%s\"" "$P" | {{asRoot}}mysql -uroot' 2>&1) ||
+        { echo "$OUTPUT"; [[ $OUTPUT == *'ERROR 3707'* ]]; }
+      destroys: true
     - say: When it has restarted, start group replication on it.
       when: get('group_replication_start_on_boot', 'loose-group_replication_start_on_boot').lowerAscii() in ['off', '0', 'false']
 
@@ -142,5 +152,7 @@ runbooks:
     - say: Compare gtid_executed on both primaries. Both groups number their transactions alike, so the same GTID can be two different writes.
     steps:
     - say: Keep clients away from {{the.member.name}}, and dump what they have written there.
+      saves: true
     - say: Remove group_replication_bootstrap_group=ON from the config and the start script, and restart {{the.member.name}}.
     - say: If it has taken any write, replace its data with a clone of the other primary before it joins.
+      destroys: true

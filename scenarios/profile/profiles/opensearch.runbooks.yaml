@@ -24,7 +24,7 @@ runbooks:
     - say: Set number_of_replicas to {{int(given.nodes) - 1}} on each index that has more.
       run: >-
         api '_cat/indices?h=index,rep&expand_wildcards=all' | awk '$2 >= {{given.nodes}} {print $1}' |
-        while read -r index; do api "$index/_settings" -X PUT -d '{"number_of_replicas": {{int(given.nodes) - 1}} }'; done
+        while read -r index; do api "$index/_settings" -X PUT -d '{"number_of_replicas": {{int(given.nodes) - 1}} }' || exit; done
     undo:
     - say: Lower it in your index templates too, or the next index turns the cluster yellow again.
   force-primaries:
@@ -39,22 +39,27 @@ runbooks:
         has them: a node that returns later loses its newer copy.
       run: >-
         SHARDS=$(api '_cat/shards?h=index,shard,prirep,state' | awk '$3 == "p" && $4 == "UNASSIGNED" {print $1, $2}' | while read -r index shard; do
-        case $(api '_cluster/allocation/explain?filter_path=can_allocate' -d "{\"index\": \"$index\", \"shard\": $shard, \"primary\": true}") in
-        (*no_valid_shard_copy*) echo "$index $shard";; esac; done) && echo "${SHARDS:?no shard lacks a valid copy}"
+        why=$(api '_cluster/allocation/explain?filter_path=can_allocate' -d "{\"index\": \"$index\", \"shard\": $shard, \"primary\": true}") || exit;
+        case $why in (*no_valid_shard_copy*) echo "$index $shard";; esac; done) && echo "${SHARDS:?no shard lacks a valid copy}"
+      confirm: true
+    - say: Take a snapshot of the volume of each data node, also of a lost node if its volume still exists.
+      saves: true
     steps:
     - say: Where the shard stores API shows a stale copy, promote it with the reroute command allocate_stale_primary.
       run: >-
         echo "${SHARDS:?}" | while read -r index shard; do
-        node=$(api "$index/_shard_stores?status=all&filter_path=indices.*.shards.$shard.stores.*.name" | sed -n 's/.*"name":"\([^"]*\)".*/\1/p');
+        node=$(api "$index/_shard_stores?status=all&filter_path=indices.*.shards.$shard.stores.*.name" | sed -n 's/.*"name":"\([^"]*\)".*/\1/p') || exit;
         [ -z "$node" ] || api '_cluster/reroute?filter_path=acknowledged,error' -d
-        "{\"commands\": [{\"allocate_stale_primary\": {\"index\": \"$index\", \"shard\": $shard, \"node\": \"$node\", \"accept_data_loss\": true} }]}"; done
+        "{\"commands\": [{\"allocate_stale_primary\": {\"index\": \"$index\", \"shard\": $shard, \"node\": \"$node\", \"accept_data_loss\": true} }]}" || exit; done
+      destroys: true
     - when: has(given.empty)
       say: Where no node has a copy, start the shard empty with allocate_empty_primary. All its documents are lost.
       run: >-
         node=$(api '_cat/nodes?h=node.role,name' | awk '$1 ~ /d/ {name = $2} END {print name}') && echo "${SHARDS:?}" | while read -r index shard; do
-        [ "$(api "$index/_shard_stores?status=all&filter_path=indices.*.shards.$shard.stores.*.name")" != '{}' ] ||
+        stores=$(api "$index/_shard_stores?status=all&filter_path=indices.*.shards.$shard.stores.*.name") || exit; [ "${stores:?}" != '{}' ] ||
         api '_cluster/reroute?filter_path=acknowledged,error' -d
-        "{\"commands\": [{\"allocate_empty_primary\": {\"index\": \"$index\", \"shard\": $shard, \"node\": \"$node\", \"accept_data_loss\": true} }]}"; done
+        "{\"commands\": [{\"allocate_empty_primary\": {\"index\": \"$index\", \"shard\": $shard, \"node\": \"$node\", \"accept_data_loss\": true} }]}" || exit; done
+      destroys: true
   unsafe-bootstrap:
     does: bootstrap a new cluster from the surviving cluster manager with the latest state
     ran: OpenSearch 2.19 and 3.5
@@ -70,11 +75,16 @@ runbooks:
         have no snapshot to restore.
       run: >-
         {{the.member.kubectl}} logs {{the.member.name}} -c {{the.member.container}} --since=30s | grep 'an election requires.*which is not a quorum' | tail -n 1 | grep .
+      confirm: true
+    - say: Take a snapshot of the volume of each node, also of a lost node if its volume still exists.
+      saves: true
     steps:
     - &save
       say: Pause whatever else manages the StatefulSets, and save their pod templates.
       each: sets
-      run: (set -C; {{it.kubectl}} get statefulset {{it.set}} -o jsonpath='{.spec.template}' >{{it.set}}.template.json)
+      run: >-
+        TEMPLATE=$({{it.kubectl}} get statefulset {{it.set}} -o jsonpath='{.spec.template}') && [ "$TEMPLATE" ] &&
+        (set -C; printf %s "$TEMPLATE" >{{it.set}}.template.json)
     - &sleep
       say: The tool opensearch-node needs the node stopped, with its volume. Have the containers sleep instead, without probes.
       each: sets
@@ -86,8 +96,8 @@ runbooks:
       say: Delete {{all.stopped.map(p, p.name).join(', ')}}, and wait for the new ones.
       run: >-
         {{the.member.kubectl}} delete pod {{all.stopped.map(p, p.name).join(' ')}} --ignore-not-found &&
-        for pod in {{all.stopped.map(p, p.name).join(' ')}}; do
-        {{the.member.kubectl}} wait pod $pod --for=create --timeout=10m && {{the.member.kubectl}} wait pod $pod --for=condition=Ready --timeout=10m; done
+        (for pod in {{all.stopped.map(p, p.name).join(' ')}}; do
+        {{the.member.kubectl}} wait pod $pod --for=create --timeout=10m && {{the.member.kubectl}} wait pod $pod --for=condition=Ready --timeout=10m || exit; done)
     - say: Find the surviving cluster manager with the highest term, and then version. unsafe-bootstrap prints both before it asks; answer no.
       run: >-
         BEST=$(for pod in {{all.masters.map(p, p.name).join(' ')}}; do
@@ -95,10 +105,12 @@ runbooks:
         sed -n "s/.*pair is (\([0-9]*\), \([0-9]*\)).*/\1 \2 $pod/p"; done | sort -k1,1n -k2,2n |
         awk '{pod = $3} END {if (NR == {{size(all.masters)}}) print pod}') && echo "${BEST:?a node has not shown its state}"
     - say: Run unsafe-bootstrap on that node alone.
-      run: echo y | {{the.member.kubectl}} exec -i "${BEST:?}" -c {{the.member.container}} -- opensearch-node unsafe-bootstrap -Epath.data={{dataDir}} && FIRST=$BEST
+      run: echo y | {{the.member.kubectl}} exec -i "${BEST:?}" -c {{the.member.container}} -- opensearch-node unsafe-bootstrap -Epath.data={{dataDir}}
+      destroys: true
     - say: Run detach-cluster on each other node of the old cluster.
       each: detached
-      run: '[ "${FIRST:?}" = {{it.name}} ] || echo y | {{it.pipe}} opensearch-node detach-cluster -Epath.data={{dataDir}}'
+      run: '[ "${BEST:?}" = {{it.name}} ] || echo y | {{it.pipe}} opensearch-node detach-cluster -Epath.data={{dataDir}}'
+      destroys: true
     undo:
     - &wake
       say: Put the pod templates back, and delete the sleeping pods.
@@ -108,6 +120,7 @@ runbooks:
         rm {{it.set}}.template.json && {{it.kubectl}} delete pod -l node-tool={{it.set}} --ignore-not-found
     - say: A shard whose copies in sync were all on the lost nodes stays red. Restore it from a snapshot, or force a primary.
     - say: Delete the claims of the lost cluster managers before you scale up again. With their old data they cannot join, and two of them revive the old cluster.
+      destroys: true
   detach-cluster:
     does: move the nodes of the old cluster into the new one, and import their indices
     ran: OpenSearch 3.5
@@ -120,6 +133,9 @@ runbooks:
         Check that {{the.member.name}} leads the cluster that you want to keep, and stop the writers. An old index cannot be imported while
         the new cluster has one of its name.
       run: api '_cat/nodes?v&h=name,cluster_manager' && api '_cat/indices?v'
+      confirm: true
+    - say: Take a snapshot of the volumes of {{all.detached.map(p, p.name).join(', ')}}.
+      saves: true
     steps:
     - *save
     - *sleep
@@ -127,6 +143,7 @@ runbooks:
     - say: Run detach-cluster on {{all.detached.map(p, p.name).join(', ')}}.
       each: detached
       run: echo y | {{it.pipe}} opensearch-node detach-cluster -Epath.data={{dataDir}}
+      destroys: true
     undo:
     - *wake
     - say: Wait until all nodes have joined.
@@ -134,10 +151,12 @@ runbooks:
         {{the.member.kubectl}} wait pod {{the.member.name}} --for=create --timeout=10m &&
         {{the.member.kubectl}} wait pod {{the.member.name}} --for=condition=Ready --timeout=10m &&
         api '_cluster/health?wait_for_nodes=ge({{given.nodes}})&timeout=10s' --retry 60 --retry-delay 5 --retry-connrefused
-    - say: Restore a snapshot if you have one. Otherwise import the dangling indices, which may lack the latest writes.
+    - say: If you have a snapshot of the indices, stop here and restore it.
+    - say: Otherwise import the dangling indices, which may lack the latest writes.
       run: >-
         api '_dangling?filter_path=dangling_indices.index_uuid&pretty' | awk -F'"' '/index_uuid/ {print $4}' |
-        while read -r uuid; do api "_dangling/$uuid?accept_data_loss=true" -X POST; done
+        while read -r uuid; do api "_dangling/$uuid?accept_data_loss=true" -X POST || exit; done
+      destroys: true
   bootstrap:
     does: "bootstrap a new{{size(all.detached) > 0 ? ' cluster, and import the indices of the data nodes' : ', empty cluster'}}"
     source: https://docs.opensearch.org/latest/tuning-your-cluster/
@@ -146,9 +165,11 @@ runbooks:
     steps:
     - when: size(all.detached) > 0
       say: Stop the writers, and copy the volumes of {{all.detached.map(p, p.name).join(', ')}}. They still have the indices; do not empty them.
+      saves: true
     - say: List the pods of {{the.member.set}} in cluster.initial_cluster_manager_nodes, and restart them.
     - when: size(all.detached) > 0
       say: The data nodes refuse to join the new cluster. Stop them, run opensearch-node detach-cluster on their volumes, and start them.
+      destroys: true
     - say: >-
         Restore a snapshot if you have one.{{size(all.detached) > 0 ?
         ' Otherwise import the old indices with the dangling indices API; they may lack the latest writes.' : ''}}

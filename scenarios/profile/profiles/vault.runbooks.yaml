@@ -21,7 +21,7 @@ runbooks:
       aid: true
       when: "!unsealed"
       run: >-
-        printf 'Key shares: ' && read -rs KEYS && retry() { for i in $(seq 60); do "$@" && return; sleep 5; done; false; } &&
+        printf 'Key shares: ' && read -rs KEYS && [ "$KEYS" ] && retry() { for i in $(seq 60); do "$@" && return; sleep 5; done; false; } &&
         unseal() { for key in $(echo "$KEYS"); do printf %s "$key" | "$@" write sys/unseal key=- >/dev/null; done; "$@" status; }
     - &unseal
       say: Enter the key shares at {{all.member.map(p, p.name).join(', ')}}. Their holders can instead each run {{tool}} operator unseal in the pod.
@@ -46,7 +46,7 @@ runbooks:
       run: ACTIVE=$({{the.via.exec}} {{cli}} read -field=leader_address sys/leader) && [ "$ACTIVE" ] && echo "$ACTIVE"
     steps:
     - say: In {{the.member.name}}, join that address with {{tool}} operator raft join.
-      run: '[ "$ACTIVE" ] && {{the.member.exec}} {{cli}} operator raft join "$ACTIVE"'
+      run: '{{the.member.exec}} {{cli}} operator raft join "$ACTIVE"'
     - *ask
     - *unseal
     undo:
@@ -66,25 +66,35 @@ runbooks:
     look:
     - say: Find the node ID of {{the.member.name}}, in its config or in the file node-id of its data directory.
       run: >-
-        ID={{nodeID != '' ? nodeID.replace(podName, the.member.name) : '$(' + the.member.exec + ' cat ' + dataDir + '/node-id)'}} && echo "$ID"
+        ID={{nodeID != '' ? nodeID.replace(podName, the.member.name) : '$(' + the.member.exec + ' cat ' + dataDir + '/node-id)'}} && echo "${ID:?}"
+    - say: List the pods that have started. {{the.member.name}} must be among them.
+      aid: true
+      run: >-
+        STARTED=$({{the.member.kubectl}} get pods -o jsonpath='{range .items[*]}{.metadata.name} {.status.phase}{"\n"}{end}' |
+        awk '$2 != "Pending" {print $1}') && echo "$STARTED" | grep -Fx {{the.member.name}}
     - say: >-
         Check that no other member runs with its data. Unseal one that does. If the quorum is lost even so, go on with the member that has the highest
-        Raft index in its status.
+        Raft index in its status. A member that does not answer may still have its data: bring its node back, or delete the Node if the machine is
+        gone for good.
       each: others
-      run: "! {{it.exec}} {{cli}} operator init -status || { ID=; false; }"
+      # The exit code is 2 for "not initialized", and 1 for any error (developer.hashicorp.com/vault/docs/commands/operator/init).
+      run: if echo "${STARTED:?}" | grep -Fx {{it.name}}; then {{it.exec}} {{cli}} operator init -status; [ $? = 2 ]; fi
     - say: Take a snapshot of the volume of {{the.member.name}}, and of any other that may still have data.
+      saves: true
     steps:
     - say: Delete the claims and pods of the other members. If they came back with their data, they would form a second cluster.
       each: others
       run: >-
-        [ "$ID" ] && {{it.kubectl}} delete pvc {{it.claims}} --wait=false --ignore-not-found &&
+        {{it.kubectl}} delete pvc {{it.claims}} --wait=false --ignore-not-found &&
         {{it.kubectl}} delete pod {{it.name}} --wait=false --ignore-not-found
+      destroys: true
     - say: Write raft/peers.json into the data directory of {{the.member.name}}, with only its own ID and cluster address.
       run: >-
-        [ "$ID" ] && printf '[{"id": "%s", "address": "%s", "non_voter": false}]' "$ID" {{clusterAddress.split('//')[1].replace(podName, the.member.name)}} |
+        printf '[{"id": "%s", "address": "%s", "non_voter": false}]' "$ID" {{clusterAddress.split('//')[1].replace(podName, the.member.name)}} |
         {{the.member.pipe}} tee {{dataDir}}/raft/peers.json
+      destroys: true
     - say: Restart {{the.member.name}}. Vault reads the file when it is unsealed, and deletes it.
-      run: '[ "$ID" ] && {{the.member.kubectl}} delete pod {{the.member.name}}'
+      run: '{{the.member.kubectl}} delete pod {{the.member.name}}'
     - *ask
     - *unseal
     - say: Unseal the other members when their new pods have joined. A pod on a lost node has to be gone first.

@@ -15,10 +15,14 @@ runbooks:
         Go on only if {{the.member.name}} still has no data, and the other servers cannot come back. An empty server can help to elect a leader
         that lacks transactions.
       run: >-
-        {{the.member.exec}} sh -c 'ls {{dataDir}}/version-2 && ! ls {{dataDir}}/version-2 | grep -q ^snapshot'
+        {{the.member.exec}} ls {{dataDir}}/version-2 | awk '{print} /^snapshot/ {data = 1} END {exit data || !NR}'
+      confirm: true
+    - say: Take a snapshot of each other server's volume that still exists. A server drops the transactions that the new leader lacks.
+      saves: true
     steps:
     - say: Delete the files acceptedEpoch and currentEpoch in the folder version-2 of its dataDir, which it wrote while it had no data.
       run: "{{the.member.exec}} rm {{dataDir}}/version-2/acceptedEpoch {{dataDir}}/version-2/currentEpoch"
+      destroys: true
     # zkServer-initialize.sh puts the file into dataDir, but FileTxnSnapLog.restore looks for it in dataLogDir.
     - say: >-
         Create an empty file named initialize in its dataLogDir, or in its dataDir if it has none. That folder has to be on a persistent volume.

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/origin"
@@ -34,6 +35,9 @@ func (r *Report) Markdown(w io.Writer) error {
 	}
 	for _, section := range titles {
 		r.comment(&m, section.title, r.blocks(section.kind))
+	}
+	if r.needsContext() {
+		m.Paragraph(markdown.Line(cmdline.ContextHint))
 	}
 	if len(r.NotCompared) > 0 {
 		m.Paragraph("**Not compared**")
@@ -84,9 +88,7 @@ func (r *Report) comment(m *markdown.Comment, title string, blocks []block) {
 func (f *Finding) item() string {
 	parts := []string{markdown.Line(f.Says), f.cause(markdown.Text, markdown.Code), markdown.Text(f.rest())}
 	if f.Accepted == "" {
-		for line := range strings.SplitSeq(f.Command, "\n") {
-			parts = append(parts, markdown.Code(line))
-		}
+		parts = append(parts, markdown.Code(strings.ReplaceAll(f.Command, "\n", " ")))
 	}
 	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), " ")
 }

@@ -9,6 +9,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/store"
+	"statefulsim/sim/internal/kubecmd"
 )
 
 // This file finds what applying the change does to the sets that run, and to their claims.
@@ -25,26 +27,22 @@ func hasVolumes(o *object) bool {
 }
 
 // expansion returns the commands that enlarge the existing claims of a set as some edits enlarge its templates.
-func expansion(refused []*edit) (commands []string) {
+func expansion(refused []*edit) (commands kubecmd.Line) {
+	namespace, name := refused[0].after.Said()
 	was, is := refused[0].before.Object.(*appsv1.StatefulSet), refused[0].after.Object.(*appsv1.StatefulSet)
 	first, pods := identity.Start(was), identity.Replicas(was)
 	for _, claim := range is.Spec.VolumeClaimTemplates {
 		at := slices.IndexFunc(was.Spec.VolumeClaimTemplates, func(c corev1.PersistentVolumeClaim) bool { return c.Name == claim.Name })
 		if size := claim.Spec.Resources.Requests.Storage(); at >= 0 && pods > 0 && size.Cmp(*was.Spec.VolumeClaimTemplates[at].Spec.Resources.Requests.Storage()) > 0 {
-			commands = append(commands, fmt.Sprintf(`for i in $(seq %d %d); do kubectl patch pvc %s-%s -p '{"spec":{"resources":{"requests":{"storage":"%s"}}}}'; done`,
-				first, first+pods-1, claim.Name, forKubectl(refused[0].after, "-$i"), size))
+			var claims []string
+			for i := range pods {
+				claims = append(claims, fmt.Sprintf("%s-%s-%d", claim.Name, name, first+i))
+			}
+			patch := fmt.Sprintf(`{"spec":{"resources":{"requests":{"storage":"%s"}}}}`, size)
+			commands = commands.Then(kubecmd.Named(store.PersistentVolumeClaim, namespace, claims...).Patch(patch))
 		}
 	}
 	return commands
-}
-
-// forKubectl is the name of an object with a suffix, and its namespace as kubectl takes it.
-func forKubectl(o *object, suffix string) string {
-	namespace, name := o.Said()
-	if namespace != "" {
-		return name + suffix + " -n " + namespace
-	}
-	return name + suffix
 }
 
 // recreation says how to make edits to a set that the API server refuses.
@@ -66,7 +64,10 @@ func (c *Comparison) recreation(set *object, refused []*edit) (how, command stri
 	default:
 		how += " The claims that exist keep their size and class. A pod gets other volumes only when you delete it."
 	}
-	return how, strings.Join(append(commands, "kubectl delete statefulset "+forKubectl(set, " --cascade=orphan")), "\n")
+	namespace, name := set.Said()
+	commands = commands.Then(kubecmd.Named(store.StatefulSet, namespace, name).Delete(kubecmd.Orphan))
+	commands = commands.About(set.Manifest).About(refused[0].before.Manifest)
+	return how, strings.Join(kubecmd.Chain(commands.Strings()), "\n")
 }
 
 // findRemoved reports the sets that no longer have pods, and returns those whose claims no other set takes over. For a database that is worse.

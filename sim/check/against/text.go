@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/format/sarif"
 )
@@ -96,6 +97,9 @@ func (r *Report) Text(w io.Writer, width int) error {
 	for _, section := range titles {
 		r.section(p, section.title, r.blocks(section.kind))
 	}
+	if r.needsContext() {
+		p.prose("", cmdline.ContextHint)
+	}
 	p.list("Not compared", r.NotCompared)
 	if r.Detailed {
 		p.list("Differs only by chance", r.Chance)
@@ -107,6 +111,11 @@ func (r *Report) Text(w io.Writer, width int) error {
 	}
 	_, err := io.WriteString(w, p.String())
 	return err
+}
+
+// needsContext reports whether a command leaves it to the reader to name the cluster.
+func (r *Report) needsContext() bool {
+	return slices.ContainsFunc(r.Findings, func(f *Finding) bool { return cmdline.NeedsContext(f.Command) })
 }
 
 // section writes blocks under a title. The block whose first sentence is the verdict goes on right below that.

@@ -11,8 +11,10 @@ import (
 	storagev1 "k8s.io/api/storage/v1"
 
 	"statefulsim/controller/lazy"
+	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
+	"statefulsim/sim/internal/kubecmd"
 )
 
 // Patch is what to write, as the strategic merge patch that puts it where it belongs, and as the objects that come with it.
@@ -186,7 +188,8 @@ func (t *Tip) Lasting() string {
 // as sentences. Both are "" if the change is made in place.
 func (t *Tip) Anew() (how, command string) {
 	if class, is := t.In.Object.(*storagev1.StorageClass); is { // pkg/apis/storage/validation/validation.go:ValidateStorageClassUpdate
-		return "An existing class cannot be changed in place: delete it and apply it again. Its volumes are not affected.", "kubectl delete storageclass " + class.Name
+		return "An existing class cannot be changed in place: delete it and apply it again. Its volumes are not affected.",
+			kubecmd.On(class).Delete().About(t.In).String()
 	}
 	field := t.Lasting()
 	if field == "" {
@@ -206,9 +209,9 @@ func (t *Tip) Anew() (how, command string) {
 		how += running
 	}
 	namespace, name := t.Set.Manifest.Said()
-	command = "kubectl delete statefulset " + name + " --cascade=orphan"
-	if namespace != "" {
-		command += " -n " + namespace
+	command = kubecmd.Named(store.StatefulSet, namespace, name).Delete(kubecmd.Orphan).About(t.Set.Manifest).String()
+	if _, save := t.Save(); save != "" {
+		command = kubecmd.Link("test -s "+t.dumpFile()) + " " + command
 	}
 	return how, command
 }

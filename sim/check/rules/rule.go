@@ -213,20 +213,12 @@ func (s *subject) named(name string) string {
 	return "{name: " + quotedIfNeeded(name) + "}"
 }
 
-// flag is what kubectl needs to find the set, with a space before it; "" if it needs nothing.
-func (s *subject) flag() string {
-	if space := s.space(); space != "" {
-		return " -n " + space
-	}
-	return ""
-}
-
-// among is what kubectl exec needs to find the server among several containers, with a space before it; "" if there is only one.
+// among is the name of the server among several containers; "" if there is only one.
 func (s *subject) among() string {
 	if len(s.Spec.Template.Spec.Containers) < 2 {
 		return ""
 	}
-	return " -c " + MainContainer(s.Set).Name
+	return MainContainer(s.Set).Name
 }
 
 // quotedIfNeeded writes a name or a label's value so that YAML reads a text: 9092, 1e3 and 0x10 would be numbers.

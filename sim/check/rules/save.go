@@ -1,6 +1,10 @@
 package rules
 
-import "statefulsim/sim/check/software"
+import (
+	"statefulsim/controller/store"
+	"statefulsim/sim/check/software"
+	"statefulsim/sim/internal/kubecmd"
+)
 
 // saving is what a server's profile says of the data that a piece of advice would empty.
 type saving struct {
@@ -48,5 +52,10 @@ func (t *Tip) Save() (how, command string) {
 		how += " This saves the first pod's data:"
 	}
 	sub := &subject{Set: t.Set}
-	return how, "kubectl exec " + t.Set.Pod(0) + sub.flag() + sub.among() + " -- sh -c '" + t.dump + "' > " + t.Set.Pod(0) + ".dump"
+	partial := t.Set.Pod(0) + ".part" // a dump that fails must not pass for a whole one, nor replace one
+	dump := kubecmd.Named(store.Pod, sub.space(), t.Set.Pod(0)).Exec(sub.among(), t.dump, partial).About(t.Set.Manifest)
+	return how, dump.String() + " && mv " + partial + " " + t.dumpFile()
 }
+
+// dumpFile is the file that the command of Save writes.
+func (t *Tip) dumpFile() string { return t.Set.Pod(0) + ".dump" }

@@ -12,10 +12,12 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/lazy"
+	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/software"
+	"statefulsim/sim/internal/kubecmd"
 )
 
 func oneReplica(s *subject) []Spot {
@@ -192,7 +194,8 @@ func autoscaled(s *subject) []Spot {
 			return nil // it never makes more pods, so an apply deletes none
 		}
 	}
-	return one("spec.replicas", fmt.Sprintf("the manifest says %s, but a HorizontalPodAutoscaler scales the set", words.Plural(int(*s.Spec.Replicas), "1 replica", fmt.Sprintf("%d replicas", *s.Spec.Replicas))), "replicas: null    # remove the line, but before you apply that: kubectl apply edit-last-applied statefulset/"+s.Name+s.flag())
+	forget := kubecmd.Named(store.StatefulSet, s.space(), s.Name).EditLastApplied().About(s.Manifest)
+	return one("spec.replicas", fmt.Sprintf("the manifest says %s, but a HorizontalPodAutoscaler scales the set", words.Plural(int(*s.Spec.Replicas), "1 replica", fmt.Sprintf("%d replicas", *s.Spec.Replicas))), "replicas: null    # remove the line, but before you apply that: "+forget.String())
 }
 
 // sharedFiles finds provisioners of file systems in the network, which have no zone, and of disks that each node of a usual cluster reaches: those of Ceph and Longhorn, those of

@@ -180,13 +180,27 @@ func PatchFile(from, document, to string) Line {
 	return Line{{other: &other{verb: "patch --local -f", name: from, rest: rest, into: to, local: true}}}
 }
 
-// Logs is kubectl logs for a container of a pod.
+// Logs is kubectl logs for a container of a pod; "" is its default one.
 func (o Objects) Logs(container string) Line {
-	return Line{{other: &other{verb: "logs", name: o.Names[0].Name, namespace: o.Namespace, rest: " -c " + container}}}
+	return Line{{other: &other{verb: "logs", name: o.Names[0].Name, namespace: o.Namespace, rest: containerFlag(container)}}}
 }
 
 // SetImage is kubectl set image, with a gap for the reader to fill.
 func (o Objects) SetImage(container string) Line {
 	name := kindWord(o.Names[0].Kind) + "/" + o.Names[0].Name
-	return Line{{other: &other{verb: "set image", name: name, namespace: o.Namespace, rest: " " + container + "=IMAGE"}}}
+	return Line{{other: &other{verb: "set image", name: name, namespace: o.Namespace, rest: " " + quote(container+"=IMAGE")}}}
+}
+
+// Exec runs a script in a container of a pod, and writes its output to a file.
+func (o Objects) Exec(container, script, file string) Line {
+	return Line{{other: &other{verb: "exec", name: o.Names[0].Name, namespace: o.Namespace, rest: containerFlag(container),
+		inside: "sh -c " + quote(script), into: file}}}
+}
+
+func containerFlag(name string) string { return flag(name != "", "-c "+quote(name)) }
+
+// EditLastApplied is kubectl apply edit-last-applied.
+func (o Objects) EditLastApplied() Line {
+	name := kindWord(o.Names[0].Kind) + "/" + o.Names[0].Name
+	return Line{{other: &other{verb: "apply edit-last-applied", name: name, namespace: o.Namespace}}}
 }

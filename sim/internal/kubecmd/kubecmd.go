@@ -22,9 +22,12 @@ type Command struct {
 	Do      cmdline.Command // nil if it is not simulated
 	Context string          // the cluster that it names; "" leaves that to the reader
 
-	written   string // the line of a scenario that it comes from, which is shown as its author wrote it
-	other     *other // what it does if Do is nil
-	inDefault bool   // it names the namespace default, where it could have left that to the reader
+	written   string     // the line of a scenario that it comes from, which is shown as its author wrote it
+	other     *other     // what it does if Do is nil
+	inDefault bool       // it names the namespace default, where it could have left that to the reader
+	placed    bool       // its files name their namespaces, and kubectl refuses -n for any other
+	keeps     *store.Key // the PVC whose volume it retains; see Retain
+	looksUp   bool       // it asks that PVC for the name of the volume
 }
 
 // other is a command that is only shown.
@@ -33,6 +36,7 @@ type other struct {
 	rest                  string // further arguments
 	into                  string // the file that gets its output
 	local                 bool   // it is about a file, and changes nothing in the cluster
+	inside                string // the command that it runs in a container
 }
 
 // Shown returns the verb of a command that is not simulated, and the name of its object.
@@ -47,7 +51,13 @@ func (c Command) Shown() (verb, name string) {
 func Of(do cmdline.Command) Line { return Line{{Do: do}} }
 
 // Written returns a command of a scenario.
-func Written(k lang.Kubectl) Line { return Line{{Do: k.Do, Context: k.Context(), written: k.Line}} }
+func Written(k lang.Kubectl) Line {
+	c := Command{Do: k.Do, Context: k.Context(), written: k.Line}
+	for _, manifests := range k.Files {
+		c.placed = c.placed || slices.ContainsFunc(manifests, func(m lang.Manifest) bool { return named(m.ExplicitNamespace()) })
+	}
+	return Line{c}
+}
 
 // Unbudgeted returns the line of a drain that deletes pods instead of evicting them.
 func (l Line) Unbudgeted() Line {
@@ -89,6 +99,23 @@ func (l Line) In(cluster string) Line {
 	return l
 }
 
+// For returns the line for a real cluster: each command names the context and its namespace, so that the reader's current ones do not
+// matter. The context "" is that of no real cluster, and changes nothing.
+func (l Line) For(context string) Line {
+	if context == "" {
+		return l
+	}
+	return l.In(context).InDefault()
+}
+
+// About returns the line for the cluster of a manifest. It names the namespace default if the manifest does.
+func (l Line) About(m lang.Manifest) Line {
+	if m.ExplicitNamespace() == metav1.NamespaceDefault {
+		l = l.InDefault()
+	}
+	return l.For(m.CommandContext())
+}
+
 // Like returns the line for the same cluster and namespace as a command.
 func (l Line) Like(c Command) Line {
 	if c.inDefault {
@@ -113,9 +140,11 @@ func (l Line) Into(namespaceOf func(file string) string) Line {
 func (l Line) InDefault() Line {
 	l = slices.Clone(l)
 	for i := range l {
-		if c := &l[i]; c.other != nil {
+		if c := &l[i]; c.keeps != nil {
+			c.inDefault = !named(c.keeps.Namespace)
+		} else if c.other != nil {
 			c.inDefault = !named(c.other.namespace) && !c.other.local
-		} else if do, changed := inDefault(c.Do); changed {
+		} else if do, changed := inDefault(c.Do); changed && !c.placed {
 			c.Do, c.inDefault = do, true
 		}
 	}
@@ -124,7 +153,7 @@ func (l Line) InDefault() Line {
 
 func inDefault(command cmdline.Command) (_ cmdline.Command, changed bool) {
 	name := func(namespace *string, kinds ...string) {
-		if changed = *namespace == "" && (len(kinds) == 0 || cmdline.Namespaced(kinds[0])); changed {
+		if changed = *namespace == "" && (len(kinds) == 0 || slices.ContainsFunc(kinds, cmdline.Namespaced)); changed {
 			*namespace = metav1.NamespaceDefault
 		}
 	}
@@ -137,6 +166,14 @@ func inDefault(command cmdline.Command) (_ cmdline.Command, changed bool) {
 		command = do
 	case cmdline.Delete:
 		name(&do.Namespace, do.Named()...)
+		command = do
+	case cmdline.Get:
+		if !do.AllNamespaces {
+			name(&do.Namespace, do.Named()...)
+		}
+		command = do
+	case cmdline.SetImage:
+		name(&do.Namespace)
 		command = do
 	case cmdline.Label:
 		name(&do.Namespace, do.Named()...)

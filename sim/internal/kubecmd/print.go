@@ -23,15 +23,26 @@ func (l Line) Strings() (all []string) {
 
 // String returns the command for a shell.
 func (c Command) String() string {
-	kubectl := "kubectl "
-	if c.Context != "" && cmdline.Context(c.written) == "" {
-		kubectl += "--context " + c.Context + " "
+	kubectl := cmdline.Program(c.Context) + " "
+	if cmdline.Context(c.written) != "" {
+		kubectl = "kubectl "
+	}
+	if c.looksUp {
+		return c.withLookup(kubectl)
 	}
 	if c.other != nil {
 		return c.other.print(kubectl, c.defaultFlag())
 	}
 	return kubectl + c.arguments()
 }
+
+// Prefix returns how commands for a context and a namespace begin, for a runbook to complete. Either may be "".
+func Prefix(context, namespace string) string {
+	return cmdline.Program(context) + flag(namespace != "", "-n "+quote(namespace))
+}
+
+// quote returns a text as one word for a shell. A dump can have names that no API server would accept.
+func quote(word string) string { return cmdline.Line([]string{word}) }
 
 // defaultFlag is the flag that InDefault has added, or "".
 func (c Command) defaultFlag() string { return flag(c.inDefault, "-n "+metav1.NamespaceDefault) }
@@ -41,6 +52,9 @@ func (c Command) arguments() string {
 	if c.written != "" {
 		return strings.TrimPrefix(c.written, "kubectl ") + c.defaultFlag()
 	}
+	if c.keeps != nil { // only its lookup has a namespace
+		return printed(c.Do)
+	}
 	return printed(c.Do) + c.defaultFlag()
 }
 
@@ -48,9 +62,9 @@ func (c Command) arguments() string {
 func printed(command cmdline.Command) string {
 	switch do := command.(type) {
 	case cmdline.Apply:
-		return do.Verb + " -f " + do.Files[0] + namespaceFlag(do.Namespace)
+		return do.Verb + " -f " + quote(do.Files[0]) + namespaceFlag(do.Namespace)
 	case cmdline.CreateJob:
-		return "create job " + do.Name + " --from=cronjob/" + do.From + namespaceFlag(do.Namespace)
+		return "create job " + quote(do.Name) + " --from=cronjob/" + quote(do.From) + namespaceFlag(do.Namespace)
 	case cmdline.Delete:
 		return "delete " + objects(do.Objects, " ") + flag(do.Cascade != "background", "--cascade="+do.Cascade) + flag(!do.Wait, "--wait=false") +
 			flag(do.Force, "--grace-period=0 --force") + flag(do.IgnoreNotFound, "--ignore-not-found")
@@ -83,10 +97,10 @@ func label(do cmdline.Label) string {
 	}
 	text += objects(do.Objects, " ")
 	for _, pair := range do.Set {
-		text += " " + pair.Key + "=" + pair.Value
+		text += " " + quote(pair.Key+"="+pair.Value)
 	}
 	for _, key := range do.Remove {
-		text += " " + key + "-"
+		text += " " + quote(key+"-")
 	}
 	return text + flag(do.Overwrite, "--overwrite")
 }
@@ -97,7 +111,7 @@ func taint(do cmdline.Taint) string {
 		text += " " + t.Key + "=" + t.Value + ":" + t.Effect
 	}
 	for _, t := range do.Remove {
-		text += " " + t.Key + ":" + t.Effect + "-"
+		text += " " + quote(t.Key+":"+t.Effect+"-")
 	}
 	return text
 }
@@ -107,7 +121,7 @@ func wait(do cmdline.Wait) string {
 	for _, c := range do.For {
 		switch text += " --for=" + c.Kind; {
 		case c.Path != nil:
-			text += "=" + jsonPath(c.Path) + "=" + c.Value
+			text += "=" + jsonPath(c.Path) + "=" + quote(c.Value)
 		case c.Name != "":
 			text += "=" + c.Name
 		}
@@ -130,7 +144,8 @@ func jsonPath(steps []string) (path string) {
 }
 
 func (o *other) print(kubectl, inDefault string) string {
-	return kubectl + o.verb + " " + o.name + namespaceFlag(o.namespace) + o.rest + inDefault + flag(o.into != "", "> "+o.into)
+	return kubectl + o.verb + " " + quote(o.name) + namespaceFlag(o.namespace) + o.rest + inDefault +
+		flag(o.inside != "", "-- "+o.inside) + flag(o.into != "", "> "+quote(o.into))
 }
 
 // objects names objects of one kind, with a separator after the kind.
@@ -141,7 +156,7 @@ func objects(o cmdline.Objects, separator string) string {
 func names(o cmdline.Objects) string {
 	var all []string
 	for _, n := range o.Names {
-		all = append(all, n.Name)
+		all = append(all, quote(n.Name))
 	}
 	return strings.Join(all, " ")
 }
@@ -159,7 +174,7 @@ func kindWord(kind string) string {
 	return strings.ToLower(kind)
 }
 
-func namespaceFlag(namespace string) string { return flag(named(namespace), "-n "+namespace) }
+func namespaceFlag(namespace string) string { return flag(named(namespace), "-n "+quote(namespace)) }
 
 func flag(set bool, text string) string {
 	if set {

@@ -54,11 +54,11 @@ func TestStories(t *testing.T) {
 		"drain general-b1":      {true, []string{"BLOCKED +the drain of general-b1 does not end: the budget search protects data/search-0; it needs 1 healthy pod and has 1"}},
 		"drain general-b2":      {false, []string{"ok +general-b2 is drained", "shop/api and shop/web stay up", "The copy agrees with your cluster in all"}},
 		"kubectl drain data-b1": {true, []string{"kubectl refuses to drain data-b1: kube-system/agent-.* needs --ignore-daemonsets"}},
-		"scale orders 6":        {true, []string{"kubectl scale statefulset orders --replicas=6 -n data", "PENDING +data/orders ends with . of 6 pods Ready"}},
+		"scale orders 6":        {true, []string{"kubectl --context .* scale statefulset orders --replicas=6 -n data", "PENDING +data/orders ends with . of 6 pods Ready"}},
 		"scale queue 0":         {false, []string{"ok +data/queue ends with 0 of 0 pods Ready"}},
 		"cordon data-a1":        {false, []string{"no workload is affected"}},
 		"crash general-b2 && kubectl taint node general-b2 node.kubernetes.io/out-of-service=x:NoExecute": {false, []string{`# \d+ min.* in`}},
-		`kubectl patch sts orders -n data -p '{"spec":{"serviceName":"x"}}'`:                              {true, []string{"FAILS +kubectl patch.*Forbidden"}},
+		`kubectl patch sts orders -n data -p '{"spec":{"serviceName":"x"}}'`:                              {true, []string{"FAILS +kubectl --context .* patch.*Forbidden"}},
 	} {
 		a, text := answer(t, d, 1, ask.Lines([]string{question})...)
 		assert.Equal(t, want.hurts, a.Hurts, "%s\n%s", question, text)

@@ -15,6 +15,7 @@ import (
 	"statefulsim/scenarios/fork"
 	"statefulsim/sim"
 	"statefulsim/sim/command"
+	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/loaded"
 	"statefulsim/sim/story"
 	"statefulsim/sim/whatif"
@@ -76,7 +77,7 @@ func (q *Question) parse(line string, scene *story.Scene, s *scenarios.Scenario)
 		c.Do, err = q.withFiles(bare, do, files, s)
 	}
 	if k, is := c.Do.(scenarios.Kubectl); is && err == nil { // as it was completed, and without its secrets
-		if c.Line = "kubectl " + k.Line; c.Last > 0 {
+		if c.Line = kubecmd.Written(k).For(s.CommandContext()).String(); c.Last > 0 {
 			c.Line += " for " + c.Last.String()
 		}
 	}
@@ -108,9 +109,13 @@ func (q *Question) withFiles(line string, do cmdline.Command, files []string, s 
 		return nil, err
 	}
 	if apply, is := do.(cmdline.Apply); is { // a directory stands for its files
+		named := cmdline.Context(line)
 		line = apply.Verb
 		for _, file := range given.Files {
 			line += " -f " + Quote(file.Name)
+		}
+		if named != "" {
+			line += " --context " + Quote(named)
 		}
 		if apply.Namespace != "" {
 			line += " -n " + apply.Namespace

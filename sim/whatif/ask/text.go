@@ -3,10 +3,12 @@ package ask
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
 	"statefulsim/controller/kubectl"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
@@ -102,6 +104,9 @@ func (f *Forecast) often(fact *Fact) string {
 
 // notes returns what was so before, and how far the answer can be trusted.
 func (a *Answer) notes() (all []string) {
+	if slices.ContainsFunc(a.Commands, func(c Command) bool { return cmdline.NeedsContext(c.Line) }) {
+		all = append(all, cmdline.ContextHint)
+	}
 	if len(a.Scrubbed) > 0 {
 		all = append(all, "Note: the snapshot left text out of the pod template of "+some(a.Scrubbed)+", so even an unchanged manifest "+
 			"starts a rollout here. Use --context or a dump of kubectl to see whether yours does.")

@@ -85,7 +85,7 @@ func (s *Scan) SwitchTo(service *corev1.Service, set *appsv1.StatefulSet, patch 
 		return nil
 	}
 	for _, other := range slices.DeleteFunc(slices.Clone(sides), func(side lang.Side) bool { return side.Cluster != s.Here() || side == s.side(set) }) {
-		patch = patch.With(endConnections(other.Set))
+		patch = s.Both(&Finding{}, patch, endConnections(other.Set))
 	}
 	return []Cure{patch}
 }

@@ -14,6 +14,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/profile"
 	"statefulsim/scenarios/settings"
+	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why/internal/stuck"
@@ -63,21 +64,27 @@ func (s *Scan) serverIn(set *appsv1.StatefulSet) *corev1.Container {
 func (s *Scan) described(id string) map[string]any {
 	namespace, name := trace.SplitName(id)
 	namespace = cmp.Or(namespace, metav1.NamespaceDefault)
-	parent, ordinal := identity.OfName(name)
-	kubectl := "kubectl"
-	if here := s.Here(); here != "" {
-		kubectl += " --context " + here
+	kubectl := kubecmd.Prefix(s.Context(), namespace)
+	if namespace == metav1.NamespaceDefault && !s.NamesDefault() {
+		kubectl = kubecmd.Prefix(s.Context(), "")
 	}
-	if namespace != metav1.NamespaceDefault || s.Rec.Scenario.From != nil { // the reader's current namespace may be any
-		kubectl += " -n " + namespace
-	}
-	pod := map[string]any{"name": name, "namespace": namespace, "set": parent, "ordinal": ordinal, "kubectl": kubectl, "runs": s.takesCommands(id),
-		"ip": "$(" + kubectl + " get pod " + name + " -o jsonpath='{.status.podIP}')"}
+	var server *corev1.Container
 	set := s.setNamed(id)
+	if set != nil {
+		server = s.serverIn(set)
+	}
+	return described(kubectl, namespace, name, set, server, s.takesCommands(id))
+}
+
+// described has fewer fields if the StatefulSet is nil.
+func described(kubectl, namespace, name string, set *appsv1.StatefulSet, server *corev1.Container, runs bool) map[string]any {
+	parent, ordinal := identity.OfName(name)
+	pod := map[string]any{"name": name, "namespace": namespace, "set": parent, "ordinal": ordinal, "kubectl": kubectl, "runs": runs,
+		"ip": "$(" + kubectl + " get pod " + name + " -o jsonpath='{.status.podIP}')"}
 	if set == nil {
 		return pod
 	}
-	server, target := s.serverIn(set), name
+	target := name
 	if len(set.Spec.Template.Spec.Containers) > 1 {
 		target += " -c " + server.Name
 	}
@@ -108,14 +115,14 @@ func (f *filling) runbook(id string, book *profile.Runbook) *stuck.Runbook {
 	if setUps := f.untested(book); f.unfit == "" && setUps != nil {
 		f.unfit = "its commands were not tested with " + strings.Join(setUps, ", nor with ")
 	}
-	index, aids := 0, map[int]bool{}
+	index, aids, judged := 0, map[int]bool{}, map[int]bool{}
 	for i, tasks := range [][]profile.Task{book.Look, book.Steps, book.Undo} {
 		for _, t := range tasks {
 			if pods := f.scope.All[t.Each]; f.holds(t.When) && (t.Each == "" || len(pods) > 0) {
 				phase := []stuck.Phase{stuck.Look, stuck.Do, stuck.Undo}[i]
 				r.Tasks = append(r.Tasks, stuck.Task{Phase: phase, Index: index, Say: f.words(t.Say), Commands: f.commands(&t)})
 			}
-			aids[index] = t.Aid
+			aids[index], judged[index] = t.Aid, t.Confirm
 			index++
 		}
 	}
@@ -124,6 +131,7 @@ func (f *filling) runbook(id string, book *profile.Runbook) *stuck.Runbook {
 	}
 	if f.unfit == "" && book.Ran != "" {
 		r.Ran, r.Assumes = book.Ran, f.assumes
+		r.Link(judged)
 		return r
 	}
 	r.Tasks = slices.DeleteFunc(r.Tasks, func(t stuck.Task) bool { return aids[t.Index] })

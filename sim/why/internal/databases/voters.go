@@ -68,7 +68,7 @@ func (s *Scan) returnCure(missing []string) (cure []Cure) {
 		}
 		q := s.SilenceOf(pod.Spec.NodeName)
 		if q == nil {
-			cure = append(cure, stuck.FixFirst("Pod "+name, ": the others need this member; "+inquiry(pod)))
+			cure = append(cure, stuck.FixFirst("Pod "+name, ": the others need this member; "+s.inquiry(pod)))
 			continue
 		}
 		off = off && q.Off && !q.Booting && !s.Nodes.OutOfService(q.Node) && !nodes.ToleratesForever(pod, corev1.TaintNodeOutOfService) && s.Nodes.CanMove(pod)
@@ -87,11 +87,11 @@ func (s *Scan) returnCure(missing []string) (cure []Cure) {
 }
 
 // inquiry says where to find out why a pod's member is missing.
-func inquiry(pod *corev1.Pod) string {
+func (s *Scan) inquiry(pod *corev1.Pod) string {
 	if pod.Status.Phase == corev1.PodRunning {
-		return "kubectl logs " + stuck.NameArgs(pod) + " shows why it takes no part"
+		return s.Command(kubecmd.On(pod).Logs("")) + " shows why it takes no part"
 	}
-	return "kubectl describe pod " + stuck.NameArgs(pod) + " shows why it does not start"
+	return s.Command(kubecmd.On(pod).Describe()) + " shows why it does not start"
 }
 
 // sharedNode says that members were lost together because they are on one node; "" if they are not, or if a majority would be missing all the same.

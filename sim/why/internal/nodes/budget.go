@@ -88,7 +88,8 @@ func (s *Scan) refused(d *Drain) {
 		f.Cure = append(f.Cure, s.secondMember(pod)...)
 	case s.OthersGone(pod):
 		f.Rule += " Some of its other pods have lost their disks."
-		f.Cure = []Cure{stuck.Manual("stop whatever is draining " + d.Node + " and run kubectl uncordon " + d.Node + ": " + snapshot.NameOf(pod) + " may be the only pod left that has the data")}
+		f.Cure = []Cure{stuck.Manual("stop whatever is draining " + d.Node + " and run " + s.Command(kubecmd.Nodes(d.Node).Uncordon()) + ": " +
+			snapshot.NameOf(pod) + " may be the only pod left that has the data")}
 	case !condition.PodReady(pod):
 		f.Rule += " The pod is not Ready, so evicting it would disrupt nothing. But the default policy, IfHealthyBudget, protects it while other pods are missing."
 		f.Cure = []Cure{stuck.Typed(kubecmd.On(pdb).Merge(`{"spec":{"unhealthyPodEvictionPolicy":"AlwaysAllow"}}`), `pods that are not Ready may always be evicted`)}

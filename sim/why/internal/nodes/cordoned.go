@@ -72,5 +72,5 @@ func (s *Scan) unfinishedDrain(pod *corev1.Pod, budgets []*policyv1.PodDisruptio
 	// A manual fix, such as a new node, has no place for the drain after it. It is tried with the pod that needs it.
 	f.Cure = slices.DeleteFunc(f.Cure, func(c Cure) bool { return c.Do != nil && !c.Typed() })
 	uncordon := kubecmd.Nodes(node).Uncordon()
-	f.Cure = append(f.Cure, Cure{Manual: "to give up the drain instead: " + uncordon.String(), Uses: uncordon, Stays: true})
+	f.Cure = append(f.Cure, Cure{Manual: "to give up the drain instead: " + s.Command(uncordon), Uses: uncordon, Stays: true})
 }

@@ -97,7 +97,7 @@ func (s *Scan) vainDrain(d *Drain) {
 	if end := s.timesOut(d, "its timeout"); end != "" {
 		f.Forever, f.Until = false, end
 	}
-	s.Add(d.Line.String(), f)
+	s.Add(d.Line.For(s.Rec.Scenario.CommandContext()).String(), f)
 }
 
 // timesOut says when a drain ends without success; "" if it has no timeout.

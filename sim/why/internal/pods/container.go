@@ -75,7 +75,7 @@ func (s *Scan) NoImage(pod *corev1.Pod) *Finding {
 	}
 	if set := s.SetOf(pod); set != nil && len(f.Cure) == 0 {
 		command := kubecmd.On(set).SetImage(spec.Name)
-		other := Cure{Manual: command.String() + ", with an image that exists; then delete the pod too", Uses: command, Stays: true}
+		other := Cure{Manual: s.Command(command) + ", with an image that exists; then delete the pod too", Uses: command, Stays: true}
 		f.Cure = append(s.Undo(set, pod), other)
 	}
 	supply := "restore the image in its registry if you control the registry"

@@ -56,9 +56,10 @@ func (s *Scan) ImmutableField() {
 			f.Cure = []Cure{stuck.Typed(kubecmd.On(set).Delete(kubecmd.Orphan).Then(kubecmd.Written(command)), stay)}
 		} else {
 			file := stuck.SavedAs(set)
-			save := kubecmd.On(set).Save(file).String()
+			save := s.Command(kubecmd.On(set).Save(file))
 			then := kubecmd.On(set).Delete(kubecmd.Orphan).Then(kubecmd.Create(file)).Needing(file)
-			f.Cure = []Cure{{Manual: save + ", change the field there, then " + then.String() + ": this " + stay, Uses: then}}
+			then = then.Into(func(string) string { return set.Namespace })
+			f.Cure = []Cure{{Manual: save + ", change the field there, then " + s.Command(then) + ": this " + stay, Uses: then}}
 		}
 		f.Cure = append(f.Cure, back)
 		s.Add(stuck.ObjectOf(set), f)
@@ -103,7 +104,7 @@ func (s *Scan) reselected(set *appsv1.StatefulSet, command lang.Kubectl, f *Find
 	if s.selectsOnly(set, rest) {
 		f.Files = narrower
 		c := stuck.Typed(kubecmd.On(set).Delete(kubecmd.Orphan).Then(again), "the new StatefulSet adopts the pods and later changes of "+keys+" are no longer refused")
-		c.Manual, c.Shell = "remove "+keys+" from the selector in the file, then run: "+c.Shell.String(), nil
+		c.Manual, c.Shell = "remove "+keys+" from the selector in the file, then run: "+s.Command(c.Shell), nil
 		f.Cure = []Cure{c}
 		return true
 	}

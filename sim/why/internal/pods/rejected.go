@@ -132,7 +132,7 @@ func (r *refusal) byClaim(f *Finding) bool {
 	f.Source = "pkg/controller/statefulset/stateful_pod_control.go:createPersistentVolumeClaims"
 	for _, user := range r.Users(claim) {
 		f.Rule += ", but stays while the pod " + snapshot.NameOf(user) + " mounts it"
-		f.Cure = append(f.Cure, stuck.Typed(kubecmd.On(user).Delete(), "releases the claim; the data on its volume is lost if the reclaim policy is Delete"))
+		f.Cure = append(f.Cure, stuck.Typed(kubecmd.On(user).Delete(), "releases the claim; the new one starts empty"))
 	}
 	if others := slices.DeleteFunc(slices.Clone(claim.Finalizers), func(name string) bool { return name == "kubernetes.io/pvc-protection" }); len(others) > 0 {
 		f.Rule += ", but keeps the finalizer " + strings.Join(others, ", ")

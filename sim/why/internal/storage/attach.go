@@ -224,7 +224,8 @@ func (s *Scan) otherNode(pod *corev1.Pod) []Cure {
 	if !known || node.Spec.Unschedulable || s.SetOf(pod) == nil || !s.Nodes.CanMove(pod) {
 		return nil
 	}
-	return []Cure{stuck.Typed(kubecmd.On(node).Cordon().Then(kubecmd.On(pod).Delete()), "if only "+node.Name+" has this problem; the node takes no new pods until kubectl uncordon "+node.Name)}
+	return []Cure{stuck.Typed(kubecmd.On(node).Cordon().Then(kubecmd.On(pod).Delete()),
+		"if only "+node.Name+" has this problem; the node takes no new pods until "+s.Command(kubecmd.On(node).Uncordon()))}
 }
 
 // Moving reports whether one of a pod's volumes is being attached or detached, which other rules judge.

@@ -84,7 +84,7 @@ func (s *Scan) withRoom(pod *corev1.Pod, move Cure) (cures []Cure) {
 		cures = []Cure{move}
 	}
 	for _, add := range s.Nodes.NewNodeCure(pod) {
-		both := add.With(move)
+		both := s.Both(&Finding{}, add, move)
 		both.Note, both.Fallback = move.Note, cures != nil
 		cures = append(cures, both)
 	}

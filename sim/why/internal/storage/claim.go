@@ -236,9 +236,9 @@ func (s *Scan) ClaimInUse() {
 			if rescue, files := s.rescueCure(claim, pod); rescue != nil && len(users) == 1 {
 				f.Cure, f.Files = append(f.Cure, rescue...), files
 			}
-			end := "completes the deletion: the data on the volume is lost. This cannot be undone"
-			if volume := s.VolumeOf(claim.Namespace, claim.Name); volume != nil && retained(volume) == nil {
-				end = "completes the deletion, which cannot be undone: the data stays on the volume " + volume.Name + " and the next claim starts empty"
+			end := "completes the deletion, which cannot be undone"
+			if volume := s.VolumeOf(claim.Namespace, claim.Name); volume != nil && kubecmd.Retain(volume) == nil {
+				end += ": the data stays on the volume " + volume.Name + " and the next claim starts empty"
 			}
 			f.Cure = append(f.Cure, stuck.Typed(kubecmd.On(pod).Delete(), end))
 		}

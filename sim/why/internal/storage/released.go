@@ -56,7 +56,7 @@ func (s *Scan) keptVolumes(claim *corev1.PersistentVolumeClaim, f *Finding) {
 	}
 	if len(own) == 0 {
 		command := kubecmd.On(others[0]).Edit(`{"op":"remove","path":"/spec/claimRef"}`)
-		cure = append(cure, Cure{Manual: "if one of these has the claim's data, clear its claimRef: " + command.String(), Uses: command})
+		cure = append(cure, Cure{Manual: "if one of these has the claim's data, clear its claimRef: " + s.Command(command), Uses: command})
 	}
 	f.Cure = append(cure, f.Cure...)
 }

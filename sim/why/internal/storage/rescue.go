@@ -18,14 +18,6 @@ func released(volume *corev1.PersistentVolume) kubecmd.Line {
 	return kubecmd.On(volume).Patch(`{"spec":{"claimRef":{"uid":null,"resourceVersion":null}}}`)
 }
 
-// retained keeps a volume when its claim goes; it is empty for one that is kept anyway.
-func retained(volume *corev1.PersistentVolume) kubecmd.Line {
-	if volume.Spec.PersistentVolumeReclaimPolicy == corev1.PersistentVolumeReclaimRetain {
-		return nil
-	}
-	return kubecmd.On(volume).Patch(`{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}`)
-}
-
 // rescueCure ends the deletion of a claim that a pod still uses and gives its volume, with all that is on it, to the claim that the set makes next. The
 // pod has to stay away until the volume is free, or its new claim is given an empty one. The last pod of a set does if the set is scaled down; for any
 // other one the set itself is away meanwhile, so that no more pods have to go.
@@ -41,7 +33,7 @@ func (s *Scan) rescueCure(claim *corev1.PersistentVolumeClaim, pod *corev1.Pod) 
 		gone = kubecmd.On(claim).Delete(kubecmd.NoWait).Then(gone)
 	}
 	var applied stuck.AppliedFile
-	first := retained(volume)
+	first := kubecmd.Retain(volume)
 	if volume.DeletionTimestamp == nil {
 		gone = gone.Then(released(volume))
 	} else {

@@ -88,7 +88,7 @@ func (s *Scan) backdate(f *Finding) {
 		}
 		f.Details = append(f.Details, fmt.Sprintf("before %s at %s something else blocked it: %s", snapshot.TheStep(accused.Name), s.Instant(accused.At), was.Rule))
 	default:
-		f.comesOnTop(was, cmp.Or(late, accused))
+		s.comesOnTop(f, was, cmp.Or(late, accused))
 	}
 }
 
@@ -109,13 +109,13 @@ func (f *Finding) replaces(was *Finding) bool {
 }
 
 // comesOnTop adds the trouble that a later step brought to the one before it, which lasts: to end one of them is not enough.
-func (f *Finding) comesOnTop(was *Finding, late *record.Event) {
+func (s *Scan) comesOnTop(f, was *Finding, late *record.Event) {
 	f.From, f.Accused = slices.Clone(was.From), was.Accused
 	f.Details = append(slices.Clone(was.Details), fmt.Sprintf("since %s at %s there is another problem: %s", snapshot.TheStep(late.Name), f.Clock.At(late.At), f.Rule))
 	f.Rule, f.Cited, f.Source, f.Links = was.Rule, was.Cited, was.Source, was.Links
 	cures := slices.Concat(was.Cure, f.Cure)
 	if len(was.Cure) > 0 && len(f.Cure) > 0 {
-		cures = append([]Cure{was.Cure[0].With(f.Cure[0])}, cures...)
+		cures = append([]Cure{s.Both(f, was.Cure[0], f.Cure[0])}, cures...)
 	}
 	f.Cure = cures
 	f.Needs(was.Files)

@@ -11,6 +11,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/kubelet"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
@@ -89,7 +90,7 @@ func (s *Scan) NotReady(pod *corev1.Pod) (f *Finding, says kubelet.ProbeFailed) 
 		says, _ = last.Data.(kubelet.ProbeFailed)
 	}
 	if _, dated := s.Rec.Clock.Date(0); dated { // only the dump's Events have the words of the real probe
-		f.Details = []string{"the dump does not show what its probe says: see kubectl describe pod"}
+		f.Details = []string{"the dump does not show what its probe says: see " + s.Command(kubecmd.On(pod).Describe())}
 		for _, e := range s.Life(pod) {
 			if e.Seq < 0 && e.Reason == "Unhealthy" {
 				f.Details = []string{"its probe says: " + e.Detail}

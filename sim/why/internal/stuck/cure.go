@@ -155,7 +155,7 @@ func (c Cure) After(first ...Cure) Cure {
 	return joined
 }
 
-// With is a cure that does what another one does, too.
+// With is a cure that does what another one does, too. It may put their commands into words, so rules call Scan.Both instead.
 func (c Cure) With(other Cure) Cure {
 	both := Manual("both are needed: " + c.What() + "; then: " + other.What())
 	if c.Typed() && other.Typed() {
@@ -163,6 +163,7 @@ func (c Cure) With(other Cure) Cure {
 	} else if doable := func(c *Cure) bool { return len(c.Do) > 0 || c.Heals }; doable(&c) && doable(&other) {
 		both.Do, both.Heals = slices.Concat(c.Do, other.Do), c.Heals || other.Heals
 	}
+	both.Loses, both.Danger = c.Loses || other.Loses, c.Danger || other.Danger
 	both.Runbook = cmp.Or(c.Runbook, other.Runbook)
 	both.In, both.Uses = c.In, c.Script().Then(other.Script())
 	both.parts = []string{c.String(), other.String()}
@@ -258,7 +259,19 @@ func Lines(cures []Cure) []string {
 }
 
 // Entry is a line for a shell: something to copy or to do by hand, and what is known of that.
-type Entry struct{ Command, Manual, Known string }
+type Entry struct {
+	Command, Manual, Known string
+
+	flush bool // it ends a here-document
+}
+
+// Indented returns the command after an indent, if a shell allows one.
+func (e Entry) Indented(indent string) string {
+	if e.flush {
+		return e.Command
+	}
+	return indent + e.Command
+}
 
 func (e Entry) String() string {
 	line := cmp.Or(e.Command, "# "+e.Manual)
@@ -269,7 +282,9 @@ func (e Entry) String() string {
 }
 
 // Entry is the cure as a line for a shell.
-func (c *Cure) Entry() Entry { return Entry{c.Shell.String(), c.Manual, c.Comment().String()} }
+func (c *Cure) Entry() Entry {
+	return Entry{Command: c.Shell.String(), Manual: c.Manual, Known: c.Comment().String()}
+}
 
 // DeletesOnly reports whether the cure deletes a pod, and not another one.
 func (c *Cure) DeletesOnly(pod, other string) bool {

@@ -57,6 +57,8 @@ type Finding struct {
 
 	Files map[string][]lang.Manifest `json:"-"` // what the cures apply
 
+	Context string `json:"-"` // that its commands name, if it is about a real cluster
+
 	Cause string       `json:"-"` // Because, without saying that it is a step
 	Clock record.Clock `json:"-"` // how its texts give instants
 

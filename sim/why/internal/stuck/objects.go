@@ -27,14 +27,6 @@ func ObjectOf(obj store.Object) string {
 	return store.KindOf(obj).String() + " " + snapshot.NameOf(obj)
 }
 
-// NameArgs is the name as kubectl's arguments have it: with -n where it is needed.
-func NameArgs(obj store.Object) string {
-	if ns := obj.GetNamespace(); ns != "" && ns != metav1.NamespaceDefault {
-		return obj.GetName() + " -n " + ns
-	}
-	return obj.GetName()
-}
-
 // AsManifest is a set as a file would have it.
 func AsManifest(set *appsv1.StatefulSet) *appsv1.StatefulSet {
 	clean := &appsv1.StatefulSet{TypeMeta: metav1.TypeMeta{APIVersion: "apps/v1", Kind: "StatefulSet"}, Spec: *set.Spec.DeepCopy()}

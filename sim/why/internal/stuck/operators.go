@@ -50,7 +50,6 @@ func (s *Scan) SetField(at operated.Field, value string) kubecmd.Line {
 // throughOperator keeps a cure from printing what only the simulation has, or what an operator would set back. The simulated operator takes
 // its requests as annotations of a StatefulSet; a real one takes them in its own resource. What is tried stays the same.
 func (s *Scan) throughOperator(c *Cure) {
-	s.scaleByOperator(c)
 	var told []string
 	inWords := false
 	for i, command := range c.Shell {
@@ -60,7 +59,7 @@ func (s *Scan) throughOperator(c *Cure) {
 				c.Shell = slices.Clone(c.Shell)
 				c.Shell[i].Do = s.withRealClaims(command.Do)
 			}
-			words = c.Shell[i].String()
+			words = s.Command(c.Shell[i : i+1])
 		}
 		told, inWords = append(told, words), inWords || is
 	}

@@ -64,6 +64,12 @@ func (s *Scan) Add(object string, f Finding) {
 
 // furnish completes the cures of a finding with the files that they apply, and with the faults that they end.
 func (s *Scan) furnish(f *Finding) {
+	f.Cure = slices.Clone(f.Cure)
+	for i := range f.Cure {
+		s.scaleByOperator(&f.Cure[i])
+		s.keepData(f, &f.Cure[i])
+		s.Address(f, &f.Cure[i])
+	}
 	f.Cure = distinct(f.Cure)
 	slices.SortStableFunc(f.Cure, func(a, b Cure) int {
 		switch {

@@ -1,0 +1,80 @@
+package stuck
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/kubecmd"
+	"statefulsim/sim/trace"
+)
+
+// This file makes the commands of fixes safe to paste: they name their cluster and namespace, and keep the data of what they delete.
+
+// Context returns the context that commands name, or "".
+func (s *Scan) Context() string { return cmp.Or(s.Here(), s.Rec.Scenario.CommandContext()) }
+
+// NamesDefault reports whether commands name the namespace default, because the input does: the reader's current one may be another.
+// Objects without a namespace are in the current one, and their commands need nothing.
+func (s *Scan) NamesDefault() bool {
+	inDefault := func(m lang.Manifest) bool { return m.ExplicitNamespace() == corev1.NamespaceDefault }
+	return s.Rec.Scenario.CommandContext() != "" || slices.ContainsFunc(s.Rec.Scenario.Objects, inDefault)
+}
+
+// Command returns a line as text, for a sentence that names it.
+func (s *Scan) Command(line kubecmd.Line) string {
+	if s.NamesDefault() {
+		line = line.InDefault()
+	}
+	return line.In(s.Context()).String()
+}
+
+// Address makes the commands of a fix name their namespace, and the context of a real cluster. f has the files that they apply.
+func (s *Scan) Address(f *Finding, c *Cure) {
+	if c.Typed() && s.NamesDefault() {
+		c.Retype(c.Shell.Into(f.namespaceOfFile).InDefault().In(s.Rec.Scenario.CommandContext()))
+	}
+}
+
+// namespaceOfFile returns the namespace of the objects in a file of a finding. One that the reader writes is for that of the finding's object.
+func (f *Finding) namespaceOfFile(file string) (namespace string) {
+	if len(f.Files[file]) == 0 {
+		_, name, _ := strings.Cut(f.Object, " ") // Not our prose: the Object of a finding.
+		namespace, _ = trace.SplitName(name)
+	}
+	for _, m := range f.Files[file] {
+		namespace = cmp.Or(namespace, m.Object.GetNamespace())
+	}
+	return namespace
+}
+
+// keepData makes a fix begin by retaining the volumes that it would destroy, except those that have nothing left to lose.
+func (s *Scan) keepData(f *Finding, c *Cure) {
+	var first kubecmd.Line
+	for _, volume := range c.Shell.Destroys(s.View) {
+		claim := trace.Name(volume.Spec.ClaimRef.Namespace, volume.Spec.ClaimRef.Name)
+		if !DiskGone(s.View, volume) && !slices.Contains(f.Vacant, claim) {
+			first = first.Then(kubecmd.Retain(volume))
+		}
+	}
+	if len(first) == 0 {
+		return
+	}
+	if c.Shell = first.Then(c.Shell); c.Do != nil {
+		c.Do = append(first.Actions(), c.Do...)
+	}
+	*c = c.WithRemarks(Remark{Text: "Retain saves the old data: delete the released PV and its disk when you no longer need them"})
+}
+
+// Both returns the fix that does two, one after the other. f has the files that they apply.
+func (s *Scan) Both(f *Finding, first, second Cure) Cure {
+	for _, c := range []*Cure{&first, &second} {
+		s.keepData(f, c)
+		s.Address(f, c)
+		c.Shell = c.Shell.In(cmp.Or(c.In, s.Here()))
+	}
+	return first.With(second)
+}
