@@ -112,9 +112,12 @@ func (p *proof) conclude(ctx context.Context, results map[int]Result, one bool) 
 			tried = append(tried, t)
 			enough = one && t.Helps && t.harm == noHarm
 		}
-		if helps := func(t trial) bool { return t.Helps }; !one && alone.Known && byItself == never && len(tried) > 0 && len(untried) == 0 && !slices.ContainsFunc(tried, helps) {
-			if t := p.both(ctx, i, &alone, func(events int) bool { left -= events; return left > 0 }); t != nil {
+		if !one && alone.Known && byItself == never && needsPair(tried, untried) {
+			if t := p.both(ctx, i, tried, &alone, func(events int) bool { left -= events; return left > 0 }); t != nil {
 				tried = append(tried, *t)
+				for j := range untried {
+					untried[j].Stays = true // the last resort, if the reader cannot do the first of the pair
+				}
 			}
 		}
 		losing := alone.Lost > alone.Before || len(alone.Doomed) > 0
