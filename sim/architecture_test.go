@@ -36,6 +36,7 @@ var mayImport = map[string][]string{
 	"sim":                     {"sim/internal/kubecmd", "sim/internal/loaded", "sim/workloads", "sim/alerts/verdict", "sim/internal/cluster", "sim/engine", "sim/invariants", "sim/internal/core", "sim/trace", "sim/internal/workload", "sim/internal/database/…", "controller/…", "controller/…/…", "volume", "network", "raftnode", "scenarios", "scenarios/…", "sim/internal/kubeevents", "sim/record"},
 	"sim/internal/loaded":     {"sim/record", "scenarios/lang", "controller/…", "controller/…/…"},
 	"sim/internal/cluster":    {"sim/internal/loaded", "sim/workloads", "sim/record", "sim/engine", "sim/internal/core", "sim/trace", "sim/internal/workload", "sim/internal/database/…", "controller/…", "controller/…/…", "volume", "volume/files", "network", "raftnode", "scenarios", "scenarios/…", "sim/internal/script"},
+	"sim/defect":              {"volume", "controller/words"},
 	"sim/engine":              {},
 	"cmd/web":                 {"sim/web/worker"},
 	"sim/trace":               {"controller/kubectl/cmdline"},
@@ -275,7 +276,7 @@ func allowed(pkg, imported string) bool {
 	if imported == "controller/velero/v1" { // API types, like those of k8s.io/api
 		return true
 	}
-	if imported == "sim/jsonout" { // for all that write results
+	if imported == "sim/jsonout" || imported == "sim/defect" { // for all that write results
 		return strings.HasPrefix(pkg, "sim/") || pkg == "cmd/sim"
 	}
 	table, ok := exceptions[pkg]

@@ -16,6 +16,7 @@
 //	sim/internal/loaded                    a dump as the state in which a run begins, made once for all runs
 //	sim/internal/database, …/script        what runs in pods: the protocols, and the shell of backup Jobs
 //	sim/engine                             the loop, in a bubble of virtual time
+//	sim/defect                             confines a bug in sim to one item of an answer: a workload, drill, rule or trial
 //
 //	sim/report, sim/narration, sim/why     views: they read a recording and import nothing above
 //	sim/story, sim/explain                 (why has its rules by subject in internal: nodes, storage, pods, databases, backups, network)

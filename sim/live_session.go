@@ -14,6 +14,7 @@ import (
 
 	"statefulsim/controller/api"
 	"statefulsim/scenarios"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/engine"
 	"statefulsim/volume"
 )
@@ -76,7 +77,7 @@ func (s *session) live(scenario *scenarios.Scenario, disks *volume.Disks, plant 
 	}
 	if s.holder != nil { // which could not be stopped after a panic
 		s.runToEnd()
-	} else if err := engine.Try(s.runToEnd); err != nil {
+	} else if err := defect.Try(s.runToEnd); err != nil {
 		return s.salvage(err), err
 	}
 	w.rec.Scenario, w.rec.Steps = s.recorded()

@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/against"
-	"statefulsim/sim/explore"
+	"statefulsim/sim/defect"
 )
 
 // checkAgainst returns an error if the other flags do not go with --against.
@@ -51,11 +51,9 @@ func (c *checking) compared(ctx context.Context, cmd *cobra.Command, comparison 
 		return blamed(err, os.Args[1:])
 	case report.Interrupted:
 		err = interrupted("during the search for causes: the report has all findings")
-	case !report.Passed:
-		err = exit(wentBad)
 	}
 	report.Detailed = c.verbose
-	return cmp.Or(c.print(report, cmd.OutOrStdout()), err)
+	return cmp.Or(c.print(report, cmd.OutOrStdout()), outcome(report.Passed, report.Bugs), err)
 }
 
 // comparison reads both versions.
@@ -87,7 +85,9 @@ func (c *checking) comparisonOf(cmd *cobra.Command, before, after *scenarios.Giv
 
 // pool has the tasks of a comparison done by worker processes.
 func (c *checking) pool(ctx context.Context, order []byte, next func() []uint64, take func(uint64, []byte) error) error {
-	fleet := explore.Fleet{Command: workerCommand, Workers: max(c.workers, 1), First: framed(order)}
+	fleet := isolatedFleet(c.workers, framed(order), func(task uint64, bug defect.Bug) error {
+		return take(task, against.Failed(bug))
+	})
 	return fleet.Rounds(ctx, next, take)
 }
 

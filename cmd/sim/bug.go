@@ -3,8 +3,9 @@ package main
 import (
 	"errors"
 	"fmt"
+	"os"
 
-	"statefulsim/sim/engine"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/explore"
 	"statefulsim/sim/reproduce"
 )
@@ -25,11 +26,28 @@ This is a bug in sim, not in your scenario. Please report it with the scenario f
 %s`, b.what, quoted(append([]string{"sim"}, reproduce.Public(b.args)...)), version(), b.stack)
 }
 
+// Unwrap lets an enclosing item take the bug for its own.
+func (b *bug) Unwrap() error { return &defect.Bug{Message: b.what, Stack: string(b.stack)} }
+
+// outcome returns the error that gives a printed answer its exit code. Bugs count more than findings.
+func outcome(passed bool, bugs defect.List) error {
+	switch {
+	case len(bugs) > 0:
+		what := bugs.Summary() + ":"
+		for _, b := range bugs {
+			what += "\n  " + b.Error()
+		}
+		return &bug{args: os.Args[1:], what: what, stack: []byte(bugs[0].Stack)} // one stack is enough for a report
+	case !passed:
+		return exit(wentBad)
+	}
+	return nil
+}
+
 // blamed turns a panic of the simulator, as returned by sim.Run, or the death of a worker into a bug that names the command to reproduce it.
 func blamed(err error, args []string) error {
-	var panicked *engine.Panic
-	if errors.As(err, &panicked) {
-		return &bug{args: args, what: fmt.Sprint("panic: ", panicked.Value), stack: panicked.Stack}
+	if found := defect.In("", err); found != nil {
+		return &bug{args: args, what: found.Error(), stack: []byte(found.Stack)}
 	}
 	if ended, is := errors.AsType[*explore.WorkerEnded](err); is {
 		return lost(ended, args)

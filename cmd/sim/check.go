@@ -20,8 +20,8 @@ import (
 	"statefulsim/sim/check/confined"
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/survey"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/explore"
 	"statefulsim/sim/serve/launch"
 )
 
@@ -33,6 +33,7 @@ type checking struct {
 	verbose bool
 	workers int
 	worker  bool
+	printed bool // stdout has a document
 
 	recursive bool
 	against   []string
@@ -83,7 +84,7 @@ second cluster would buy. The exit code is then 1 only if nothing starts.
 
 The exit code is 0 if all drills passed and nothing must change, 1 if not,
 and 2 if the manifests cannot be used. With --fix it is that of the manifests
-with the changes.`,
+with the changes. It is 3 if a bug in sim leaves something without a result.`,
 		Example: `  sim check
   sim check statefulset.yaml service.yaml
   sim check k8s/ --runs mysql=raft
@@ -114,7 +115,7 @@ with the changes.`,
 			if len(manifests) == 0 {
 				manifests = []string{"."}
 			}
-			return c.run(cmd, manifests)
+			return c.guarded(cmd, manifests)
 		},
 	}
 	set := cmd.Flags()
@@ -148,6 +149,7 @@ with the changes.`,
 
 // print writes a card or a report in the format that was asked for.
 func (c *checking) print(d survey.Document, out io.Writer) error {
+	c.printed = true
 	switch c.format {
 	case "json":
 		return d.JSON(out)
@@ -159,6 +161,22 @@ func (c *checking) print(d survey.Document, out io.Writer) error {
 		return d.SARIF(version(), c.around()).Write(out)
 	}
 	return d.Text(out, pageWidth(os.Stdout))
+}
+
+// guarded is run. If a bug leaves no result at all, CI still gets a document in its format that says so.
+func (c *checking) guarded(cmd *cobra.Command, manifests []string) error {
+	err := defect.Guard("the manifests", func() error { return c.run(cmd, manifests) })
+	found := defect.In("", err)
+	switch {
+	case found == nil:
+		return err
+	case !c.printed && !c.worker:
+		clearLine()
+		if err := c.print(survey.Unchecked(*found), cmd.OutOrStdout()); err != nil {
+			return err
+		}
+	}
+	return &bug{args: os.Args[1:], what: found.Message, stack: []byte(found.Stack)}
 }
 
 func (c *checking) run(cmd *cobra.Command, manifests []string) error {
@@ -231,7 +249,7 @@ func (c *checking) card(ctx context.Context, cmd *cobra.Command, files *objects.
 			return flagError(cmd, err)
 		}
 	}
-	b, err := c.suite(ctx, files)
+	b, files, err := c.start(ctx, files)
 	switch {
 	case ctx.Err() != nil && c.worker:
 		return exit(wentBad) // the parent process reports it
@@ -254,18 +272,19 @@ func (c *checking) card(ctx context.Context, cmd *cobra.Command, files *objects.
 	}
 	c.finish(ctx, card, err == nil && (!c.wanted() || c.format != "text"))
 	if err != nil { // somebody has seen enough
-		return cmp.Or(c.print(card, cmd.OutOrStdout()), err)
+		return cmp.Or(c.print(card, cmd.OutOrStdout()), outcome(true, card.Bugs), err)
 	}
-	if c.wanted() {
-		return c.fix(ctx, cmd, files, card)
+	if c.wanted() && len(card.Bugs) > 0 {
+		cmd.PrintErrln("warning: no fix was searched for and nothing was written, because some results are missing")
+	} else if c.wanted() {
+		err := defect.Guard("the search for a fix", func() error { return c.fix(ctx, cmd, files, card) })
+		found := defect.In("", err)
+		if found == nil || c.printed {
+			return err
+		}
+		card.AddBug(*found)
 	}
-	if err := c.print(card, cmd.OutOrStdout()); err != nil {
-		return err
-	}
-	if !card.Passed {
-		return exit(wentBad)
-	}
-	return nil
+	return cmp.Or(c.print(card, cmd.OutOrStdout()), outcome(card.Passed, card.Bugs))
 }
 
 // softwareIn reads the profiles of --software; nil without that flag.
@@ -322,7 +341,10 @@ func (c *checking) all(ctx context.Context, work *check.Schedule, manifests *obj
 		return nil, err
 	}
 	first = append(first, framed(c.briefing(work))...)
-	fleet := explore.Fleet{Command: workerCommand, Workers: max(min(c.workers, len(work.Open())), 1), First: first}
+	fleet := isolatedFleet(min(c.workers, len(work.Open())), first, func(task uint64, bug defect.Bug) error {
+		work.Fail(int(task), bug)
+		return nil
+	})
 	err = fleet.Rounds(ctx, func() []uint64 { return numbers(work.Open()) }, func(task uint64, answer []byte) error {
 		var found []check.Result
 		if err := json.Unmarshal(answer, &found); err != nil {

@@ -64,19 +64,23 @@ func (c *checking) addDirectory(ctx context.Context, cmd *cobra.Command, report 
 		return nil
 	}
 	c.source, c.among = nil, harmless(path)+": "
-	if c.against != nil {
-		report.Directory, err = c.compareDirectory(ctx, cmd, d, path)
-		return err
-	}
 	// Several workloads share their files if these have several databases. Each then has only a part of the objects.
-	if same := slices.DeleteFunc(slices.Clone(all), func(w survey.Workload) bool { return !d.is(w) }); len(same) == 1 {
+	same := slices.DeleteFunc(slices.Clone(all), func(w survey.Workload) bool { return !d.is(w) })
+	switch {
+	case c.against != nil:
+		report.Directory, err = c.compareDirectory(ctx, cmd, d, path)
+	case len(same) == 1:
 		report.Directory = report.ResultOf(same[0])
 		return nil
+	default:
+		if !c.alerts.must { // or else overview has added them
+			c.alerts.given = c.alerts.given.With(d.rules)
+		}
+		report.Directory, err = c.fullCard(ctx, d.files)
 	}
-	if !c.alerts.must { // or else overview has added them
-		c.alerts.given = c.alerts.given.With(d.rules)
+	if err == nil {
+		report.Bugs.AddFrom("directory "+path, report.Directory.Brief().Bugs)
 	}
-	report.Directory, err = c.fullCard(ctx, d.files)
 	return err
 }
 

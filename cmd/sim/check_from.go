@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"statefulsim/sim/defect"
 	"statefulsim/sim/explore"
 	"statefulsim/sim/failures"
 )
@@ -115,7 +116,12 @@ func (c *checking) realCluster(cmd *cobra.Command, args []string) error {
 	case err != nil || c.worker:
 		return err
 	case files["--results"] != nil:
-		return cmp.Or(files["--results"].finish(func(w io.Writer) error { return failures.WriteRows(w, rows) }), stopped)
+		var bugs defect.List
+		for _, row := range rows {
+			bugs.Add(row.Bugs...)
+		}
+		err := files["--results"].finish(func(w io.Writer) error { return failures.WriteRows(w, rows) })
+		return cmp.Or(err, outcome(true, bugs), stopped)
 	}
 	table, err := failures.New(rows, accepted)
 	if err != nil {
@@ -154,7 +160,10 @@ func (c *checking) playFailures(cmd *cobra.Command) (rows []failures.Row, stoppe
 			tasks = append(tasks, i)
 		}
 	}
-	fleet := explore.Fleet{Command: workerCommand, Workers: max(min(c.workers, len(tasks)), 1), First: c.table.handOver()}
+	fleet := isolatedFleet(min(c.workers, len(tasks)), c.table.handOver(), func(task uint64, bug defect.Bug) error {
+		rows = append(rows, plan.Failed(int(task), bug))
+		return nil
+	})
 	progressLine(fmt.Sprintf("0 of %d failures", len(tasks)))
 	err = fleet.Run(ctx, slices.Values(tasks), func(_ uint64, answer []byte) error {
 		rows = append(rows, failures.Row{})
@@ -206,8 +215,5 @@ func (c *checking) printTable(out io.Writer, table *failures.Table, files map[st
 	if metrics := files["--metrics"]; metrics != nil {
 		err = cmp.Or(err, metrics.finish(table.Metrics))
 	}
-	if err == nil && !table.Passed {
-		return exit(wentBad)
-	}
-	return err
+	return cmp.Or(err, outcome(table.Passed, table.Bugs))
 }

@@ -20,6 +20,7 @@ import (
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/repo"
 	"statefulsim/sim/check/survey"
+	"statefulsim/sim/defect"
 )
 
 // rendering holds the options of sim check for charts, overlays and repositories.
@@ -210,19 +211,27 @@ func (c *checking) each(ctx context.Context, cmd *cobra.Command, report *survey.
 		c.options = common
 		c.among = fmt.Sprintf("%s (%d of %d): ", harmless(w.ID), i+1, len(all))
 		progressLine(c.among + "starting")
-		var made survey.Result
-		err := cmp.Or(c.take(w.Workload, path), survey.Usable(w.Workload, c.options))
-		if err == nil {
-			made, err = result(i)
-		}
+		command := c.commandFor(cmd, path, w)
+		err := defect.Guard("workload "+w.ID, func() error {
+			if err := cmp.Or(c.take(w.Workload, path), survey.Usable(w.Workload, c.options)); err != nil {
+				return err
+			}
+			made, err := result(i)
+			if err == nil && ctx.Err() == nil {
+				report.Add(w, made, command)
+			}
+			return err
+		})
 		_, unusable := errors.AsType[scenarios.Problems](err)
 		_, skipped := errors.AsType[*repo.Skip](err)
 		if report.Interrupted = ctx.Err() != nil; report.Interrupted {
 			break
 		}
-		switch command := c.commandFor(cmd, path, w); {
+		switch found := defect.In("", err); {
 		case err == nil:
-			report.Add(w, made, command)
+		case found != nil:
+			found.Item = "all drills"
+			report.Add(w, survey.Unchecked(*found), command)
 		case unusable || skipped:
 			report.Skipped = append(report.Skipped, survey.Unusable(w.Workload, err, command))
 		default:
@@ -232,7 +241,7 @@ func (c *checking) each(ctx context.Context, cmd *cobra.Command, report *survey.
 	}
 	if forScripts := c.format == "json" || c.format == "junit"; forScripts && !report.Interrupted {
 		c.options = common
-		err := c.addDirectory(ctx, cmd, report, path, all)
+		err := report.Bugs.Isolate("directory "+path, func() error { return c.addDirectory(ctx, cmd, report, path, all) })
 		if report.Interrupted = ctx.Err() != nil; err != nil && !report.Interrupted {
 			cmd.PrintErrf("warning: the manifests in %s cannot be checked together: %v\n", harmless(path), err)
 		}
@@ -243,6 +252,8 @@ func (c *checking) each(ctx context.Context, cmd *cobra.Command, report *survey.
 	switch err := c.print(report, cmd.OutOrStdout()); {
 	case err != nil:
 		return err
+	case len(report.Bugs) > 0:
+		return outcome(false, report.Bugs)
 	case report.Interrupted:
 		return interrupted("after %d of %s", len(report.Workloads), words.Count(len(all), "workload"))
 	case len(report.Workloads) == 0 && !report.Change:

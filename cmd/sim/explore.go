@@ -182,7 +182,12 @@ func (e *exploration) run(cmd *cobra.Command) error {
 		return err
 	}
 	fleet := explore.Fleet{Command: workerCommand, Workers: max(e.workers, 1), First: slices.Concat(e.alerts.handOver(), e.from.handOver(), search.HandOver()),
-		Lost: func(seed uint64, err error) []byte { return explore.BrokenSeed(seed, err).Line() }}
+		Failed: func(seed uint64, err error) error {
+			if _, ended := errors.AsType[*explore.WorkerEnded](err); !ended {
+				return err
+			}
+			return e.take(seed, explore.BrokenSeed(seed, err).Line())
+		}}
 	err = fleet.Run(ctx, e.inTime(seeds), e.take)
 	clearLine()
 	if err != nil && ctx.Err() == nil {

@@ -154,7 +154,11 @@ func (c *checking) again(ctx context.Context, files *objects.Given, drills []str
 	if drills != nil {
 		c.doing = "without one of the changes: "
 	}
-	return c.all(ctx, b.Schedule(drills), files)
+	card, err := c.all(ctx, b.Schedule(drills), files)
+	if err == nil && len(card.Bugs) > 0 { // the missing result might speak against the changes
+		return nil, blamed(&card.Bugs[0], os.Args[1:])
+	}
+	return card, err
 }
 
 // rewrite changes the manifest files. If one of them cannot be written, it changes none.

@@ -8,6 +8,7 @@ import (
 	"os"
 
 	"statefulsim/sim"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/report"
 )
 
@@ -17,6 +18,7 @@ var formats = []string{"text", "json", "junit", "markdown", "kubectl"}
 // document is a report about several runs.
 type document interface {
 	Add(rec *sim.Recording, c report.Context)
+	AddAborted(a *report.Aborted)
 	Write(w io.Writer) error
 }
 
@@ -53,9 +55,29 @@ func (f *flags) stdoutTaken() bool { return len(f.pictures.onStdout()) > 0 }
 
 // report writes the report on a run, or adds the run to the document about all.
 func (f *flags) report(ctx context.Context, rec *sim.Recording, c report.Context) error {
-	if f.document != nil {
+	err := f.reportAlone(ctx, rec, c)
+	if f.document != nil { // last, so that a run whose report panics is not counted twice
 		f.document.Add(rec, c)
 	}
+	return err
+}
+
+// reportAborted is report for a run that a bug has ended.
+func (f *flags) reportAborted(s *chosen, found defect.Bug) error {
+	run := &report.Aborted{Name: s.Name, Variant: s.Variant, Seed: f.seed, Reproduce: f.command(s), Bug: found}
+	if f.pictures.shared != nil {
+		f.pictures.shared.page.Bugs.Add(found)
+	}
+	if f.document != nil {
+		f.document.AddAborted(run)
+	}
+	if f.format == "json" {
+		return run.JSONLine(os.Stdout)
+	}
+	return nil
+}
+
+func (f *flags) reportAlone(ctx context.Context, rec *sim.Recording, c report.Context) error {
 	out := os.Stdout
 	if f.stdoutTaken() {
 		out = os.Stderr

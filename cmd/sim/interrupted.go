@@ -7,6 +7,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim"
+	"statefulsim/sim/defect"
 )
 
 // interrupted reports on stderr how far a command got before the user stopped it. It returns the exit code.
@@ -27,13 +28,13 @@ func unlessInterrupted(ctx context.Context, work func()) bool {
 		work()
 		return true
 	}
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		work()
-	}()
+	done := make(chan error, 1)
+	go func() { done <- defect.Try(work) }()
 	select {
-	case <-done:
+	case panicked := <-done:
+		if panicked != nil {
+			panic(panicked) // here the caller can confine it to its item
+		}
 		return true
 	case <-ctx.Done():
 		return false

@@ -135,7 +135,7 @@ func (s *sharedPage) finish(planned int) error {
 		return nil
 	}
 	defer s.output.discard()
-	if s.runs == 0 || s.runs < planned && s.output.replaces {
+	if s.runs == 0 || s.runs+len(s.page.Bugs) < planned && s.output.replaces {
 		fmt.Fprintf(os.Stderr, "%s was not written: only %d of %d runs came to their end\n", harmless(s.file), s.runs, planned)
 		return nil
 	}

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/signal"
 	"slices"
+	"strings"
 	"syscall"
 
 	"github.com/spf13/cobra"
@@ -15,6 +16,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/report"
 	"statefulsim/sim/reproduce"
@@ -168,7 +170,7 @@ func (f *flags) runAll(cmd *cobra.Command, names []string) error {
 	return nil
 }
 
-// runEach runs the scenarios one after the other until the user interrupts it. It returns how many left a recording, and the worst exit code.
+// runEach runs the scenarios one after the other until the user interrupts it. It returns how many were reported, and the worst exit code.
 func (f *flags) runEach(cmd *cobra.Command, all []chosen) (done, worst int) {
 	ctx, stop := interruptible(cmd.Context())
 	defer stop()
@@ -176,7 +178,15 @@ func (f *flags) runEach(cmd *cobra.Command, all []chosen) (done, worst int) {
 		if f.several {
 			progressLine(fmt.Sprintf("run %d of %d", i+1, len(all)))
 		}
-		rec, err := f.runOne(ctx, &all[i])
+		var rec *sim.Recording
+		err := defect.Guard(strings.TrimSpace("run "+all[i].Name+" "+all[i].Variant), func() (err error) {
+			rec, err = f.runOne(ctx, &all[i])
+			return err
+		})
+		if found := defect.In("", err); found != nil && rec == nil {
+			worst = max(worst, exitCode(f.reportAborted(&all[i], *found)))
+			done++
+		}
 		worst = max(worst, exitCode(err))
 		if rec != nil {
 			done++

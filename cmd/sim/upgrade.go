@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -108,10 +109,7 @@ func (f *upgradeFlags) run(cmd *cobra.Command, args []string) (err error) {
 	default:
 		err = report.Text(cmd.OutOrStdout(), proseWidth(os.Stdout))
 	}
-	if err == nil && !report.Passed {
-		return exit(wentBad)
-	}
-	return err
+	return cmp.Or(err, outcome(report.Passed, report.Bugs))
 }
 
 // withDefaults fills the settings for which no flag was given, and refuses those that the provider does not have.

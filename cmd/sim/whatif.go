@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -116,8 +117,5 @@ func (f *whatIfFlags) run(cmd *cobra.Command, args []string) error {
 	default:
 		err = answer.Text(cmd.OutOrStdout(), proseWidth(os.Stdout))
 	}
-	if err == nil && (answer.Hurts || len(answer.Doubts) > 0) {
-		return exit(wentBad)
-	}
-	return err
+	return cmp.Or(err, outcome(!answer.Hurts && len(answer.Doubts) == 0, answer.Bugs))
 }

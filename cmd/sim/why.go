@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -157,25 +158,19 @@ func (f *whyFlags) run(cmd *cobra.Command, name []string, named string) error {
 	if err != nil {
 		return err
 	}
-	rec = found.Recording()
-	proof := cure.NewProof(rec, found.At, found.Findings)
 	if f.worker {
+		proof := cure.NewProof(found.Recording(), found.At, found.Findings)
 		return serveTasks(ctx, func(ctx context.Context, i uint64) (any, error) { return proof.Attempt(ctx, int(i)), nil })
 	}
-	shared, err := f.share(ctx, rec, proof)
-	if err != nil {
+	if err := found.Isolate("the trials of fixes", func() error { return f.tryFixes(ctx, &found, named == "") }); err != nil {
 		return err
 	}
-	if named == "" { // each trial loads the cluster again
-		proof.Telling(func(done, of int) { progressLine(fmt.Sprintf("%d of %d fixes tried", done, of)) })
-	}
-	found.Findings = proof.Conclude(ctx, shared)
 	clearLine()
 	if f.format == "json" {
 		for _, line := range found.NotSimulated() { // the list has only findings
 			fmt.Fprintln(cmd.ErrOrStderr(), "warning: "+line)
 		}
-		err = why.JSON(cmd.OutOrStdout(), found.Findings)
+		err = found.JSON(cmd.OutOrStdout())
 	} else {
 		err = found.Write(cmd.OutOrStdout(), proseWidth(os.Stdout))
 	}
@@ -183,8 +178,22 @@ func (f *whyFlags) run(cmd *cobra.Command, name []string, named string) error {
 		return err
 	}
 	if ctx.Err() != nil {
-		return interrupted("while trying fixes: some were not tried")
+		err = interrupted("while trying fixes: some were not tried")
 	}
+	return cmp.Or(outcome(true, found.Bugs()), err)
+}
+
+// tryFixes gives the findings the results of their fixes.
+func (f *whyFlags) tryFixes(ctx context.Context, found *diagnose.Answer, real bool) error {
+	proof := cure.NewProof(found.Recording(), found.At, found.Findings)
+	shared, err := f.share(ctx, found.Recording(), proof)
+	if err != nil {
+		return err
+	}
+	if real { // each trial loads the cluster again
+		proof.Telling(func(done, of int) { progressLine(fmt.Sprintf("%d of %d fixes tried", done, of)) })
+	}
+	found.Findings = proof.Conclude(ctx, shared)
 	return nil
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"statefulsim/sim"
 	"statefulsim/sim/cure"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/explore"
 )
 
@@ -18,7 +19,11 @@ const worthSharing = 10_000
 // off or a worker could not read the scenario again. The results are the same either way. The error is a bug.
 func (f *whyFlags) share(ctx context.Context, rec *sim.Recording, proof *cure.Proof) (map[int]cure.Result, error) {
 	count := proof.Affordable()
-	fleet := explore.Fleet{Command: workerCommand, Workers: min(f.workers, count), First: f.from.handOver()}
+	results := map[int]cure.Result{}
+	fleet := isolatedFleet(min(f.workers, count), f.from.handOver(), func(task uint64, bug defect.Bug) error {
+		results[int(task)] = cure.Result{Bug: &bug}
+		return nil
+	})
 	work := rec.Total()
 	if d := rec.Scenario.From; d != nil {
 		work += len(d.Objects)
@@ -26,7 +31,6 @@ func (f *whyFlags) share(ctx context.Context, rec *sim.Recording, proof *cure.Pr
 	if fleet.Workers < 2 || work < worthSharing {
 		return nil, nil
 	}
-	results := map[int]cure.Result{}
 	tasks := explore.Seeds{Count: uint64(count)}
 	err := fleet.Run(ctx, tasks.All(), func(task uint64, answer []byte) error {
 		var r cure.Result

@@ -2,12 +2,14 @@ package main
 
 import (
 	"context"
+	"errors"
 	"os"
 	"os/exec"
 	"os/signal"
 	"syscall"
 	"time"
 
+	"statefulsim/sim/defect"
 	"statefulsim/sim/explore"
 )
 
@@ -40,6 +42,20 @@ func lost(ended *explore.WorkerEnded, args []string) error {
 		what += ". If this computer ran out of memory, fewer workers may help"
 	}
 	return &bug{args: args, what: what}
+}
+
+// isolatedFleet returns workers whose bugs and deaths end only the task at hand, which is passed to failed.
+func isolatedFleet(workers int, first []byte, failed func(task uint64, bug defect.Bug) error) *explore.Fleet {
+	return &explore.Fleet{Command: workerCommand, Workers: max(workers, 1), First: first, Persistent: true,
+		Failed: func(task uint64, err error) error {
+			if ended, is := errors.AsType[*explore.WorkerEnded](err); is {
+				err = lost(ended, os.Args[1:])
+			}
+			if found := defect.In("", err); found != nil {
+				return failed(task, *found)
+			}
+			return err
+		}}
 }
 
 // workerCommand starts this program again as a worker, with the same command line. When ctx is cancelled, the worker is asked to end, so that it can

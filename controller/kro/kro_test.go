@@ -52,7 +52,7 @@ func load(t *testing.T, name string) *sim.Recording {
 
 // explained returns what sim why says about an object, even if it has only just begun to wait.
 func explained(rec *sim.Recording, at time.Duration, object string) string {
-	for _, f := range why.Begun(rec, at) {
+	for _, f := range new(why.Finder).Begun(rec, at) {
 		if f.Object == object {
 			return strings.Join(append(append([]string{f.State, f.Rule}, f.Details...), why.Lines(f.Cure)...), "\n")
 		}

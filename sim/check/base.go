@@ -18,6 +18,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/trace"
 )
 
@@ -70,7 +71,7 @@ func newBaseScenario(fsys fs.FS, file string, manifests []string, o Options) (*b
 // readBase reads manifests without what was refused of them.
 func readBase(fsys fs.FS, file string, manifests []string, o Options, refused []scenarios.Refusal) (*baseScenario, error) {
 	b := &baseScenario{fsys: fsys, used: fsys, file: file, manifests: manifests, options: o, refused: refused, guesses: map[string][]string{}}
-	b.Software = o.Software
+	b.Software, b.Bugs = o.Software, new(defect.List)
 	listed := make([]string, len(manifests))
 	for i, m := range manifests {
 		listed[i] = strconv.Quote(m)

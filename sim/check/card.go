@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/jsonout"
 )
 
@@ -29,6 +30,8 @@ type Card struct {
 	All []Finding `json:"findings"` // only in JSON: see Findings
 
 	Interrupted bool `json:"interrupted,omitempty"` // only some of the runs were made
+
+	Bugs defect.List `json:"bugs,omitempty"` // the items that have no result
 
 	Alerts *Alerts `json:"alerts,omitempty"` // if there are alerting rules
 
@@ -84,13 +87,14 @@ func (b *Suite) Card(results []Result) *Card {
 		c.Alerts.judge(len(c.rows()))
 		c.Assumed = slices.Concat(c.Assumed, c.Alerts.assumed())
 	}
+	c.Bugs = b.Bugs()
 	c.judge()
 	return c
 }
 
 // Part makes a card of some of the runs, without advice. The results are those of all runs in their order, and empty where there was none.
 func (b *Suite) Part(results []Result) *Card {
-	c := &Card{Seed: b.seed, Results: append([]Result{b.begun()}, results...)}
+	c := &Card{Seed: b.seed, Results: append([]Result{b.begun()}, results...), Bugs: b.Bugs()}
 	c.eachStuck((*Stuck).word)
 	b.accept(c)
 	return c

@@ -37,6 +37,7 @@ func (l *lab) explain(s *symptom, vain map[attempt]bool) bool {
 				s.vain = append(s.vain, l.title(tip))
 				continue
 			}
+			s.unproven = s.unproven || slices.Contains(l.unproven, tip)
 			is, made := l.glance(tip, drill)
 			switch known = known && made; {
 			case is.after == nil:

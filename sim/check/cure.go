@@ -77,7 +77,11 @@ func (b *Suite) cure(ctx context.Context, which int) ([]Result, error) {
 		defer func() { known[like] = true }()
 		return known[like]
 	})
-	return []Result{{Drill: r.drill.ID, Stuck: told(rec, at, cure.ProveOne(ctx, rec, at, findings))}}, ctx.Err()
+	findings = cure.ProveOne(ctx, rec, at, findings)
+	if bugs := why.BugsOf(findings); len(bugs) > 0 {
+		return nil, &bugs[0]
+	}
+	return []Result{{Drill: r.drill.ID, Stuck: told(rec, at, findings)}}, ctx.Err()
 }
 
 // sealedAway returns a set whose pods start sealed, if Kubernetes keeps one away and nothing else is stuck; nil otherwise.

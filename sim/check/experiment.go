@@ -96,7 +96,7 @@ func (l *lab) weigh(tip int) {
 // glance repeats the worst run of a drill with a change.
 func (l *lab) glance(tip, drill int) (is pair, known bool) {
 	runs, worst := l.own(l.tip(tip).Set, drill)
-	if len(runs) == 0 {
+	if len(runs) == 0 || slices.Contains(l.unproven, tip) {
 		return pair{}, true
 	}
 	l.of(tip).asked = true

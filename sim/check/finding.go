@@ -216,7 +216,7 @@ func (c *Card) blame(f *Finding, s *symptom, likely *Advice) *Advice {
 		f.Cause = "Likely cause (not tried): " + likely.What + "."
 		return likely
 	case s.alone(): // the finding is its own cause
-	case !s.searched:
+	case !s.searched || s.unproven:
 		f.Cause = "The search for its cause did not finish."
 	case s.chosen():
 		f.Cause = "The updateStrategy asks for that."

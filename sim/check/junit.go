@@ -11,9 +11,11 @@ import (
 
 // JUnit writes the card as JUnit XML: a suite with a test for each run, and one with a test for each rule, which fails if something
 // must be changed. With alerting rules there is a third suite. The error is that of w.
-func (c *Card) JUnit(w io.Writer) error { return junit.Write(w, c.Suites()) }
+func (c *Card) JUnit(w io.Writer) error {
+	return junit.Write(w, append(c.Suites(), junit.OfBugs(c.Bugs)...))
+}
 
-// Suites returns what JUnit writes.
+// Suites returns what JUnit writes about the items that have a result.
 func (c *Card) Suites() []junit.Suite {
 	suites := []junit.Suite{c.drillSuite(), c.adviceSuite()}
 	if c.Alerts != nil {
@@ -31,6 +33,8 @@ func (c *Card) drillSuite() junit.Suite {
 		r := &c.Results[i]
 		test := junit.Case{Class: "drills." + r.Drill, Name: strings.TrimSpace(r.Drill + " " + r.Target)}
 		switch {
+		case r.Bug != "":
+			continue
 		case r.fails():
 			test.Failure = &junit.Failure{Message: r.Verdict + ": " + r.Reason, Text: r.told()}
 		case r.Verdict != Yes:
@@ -62,6 +66,8 @@ func (c *Card) adviceSuite() junit.Suite {
 		switch text := strings.Join(told, "\n"); {
 		case open:
 			test.Failure = &junit.Failure{Message: rule.When, Text: text}
+		case slices.ContainsFunc(c.sets, func(set rules.Set) bool { return c.Bugs.Has(rule.Item(&set)) }):
+			continue
 		default:
 			test.Out = text
 		}

@@ -21,6 +21,7 @@ func (c *Card) Markdown(w io.Writer) error {
 	var m markdown.Comment
 	m.Heading(signs[c.mark] + " sim check: " + c.mark)
 	m.Paragraph(markdown.Line(c.headline()))
+	m.Bugs(c.Bugs)
 	s := c.screen()
 	for i := range s.findings {
 		m.Paragraph(s.findings[i].markdown(c.Detailed))

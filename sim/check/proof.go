@@ -192,6 +192,8 @@ func (l *lab) prove(tip int) proof {
 		is.untried, is.joint = untried, t.Writes() && l.fellows(t) != nil
 	case l.starts() && needs+strings.Join(t.Rule.Beside, "") != "" && l.adrift(t) != "":
 		is.kind, is.detail = notTried, ": the results depend on "+l.adrift(t)+"; fix that first"
+	case slices.Contains(l.unproven, tip):
+		is.kind, is.detail = notTried, ": a bug in sim ended its trial"
 	case l.interrupted:
 		is.kind, is.detail = notTried, ": the check was interrupted"
 	case !l.starts() && concerned == nil:

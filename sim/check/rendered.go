@@ -7,6 +7,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/defect"
 )
 
 // Editor makes changes to rendered manifests in the files that they are rendered from.
@@ -60,14 +61,18 @@ func (c *Card) Ask(q Question) {
 type Brief struct {
 	Mark, Says string
 	Harm       []int // compares cards with the same mark: the greater is the worse
+	Bugs       defect.List
 }
 
 // Brief returns the verdict with the worst finding.
 func (c *Card) Brief() Brief {
-	b, findings := Brief{Mark: c.mark, Says: c.summary, Harm: make([]int, 4)}, c.Findings()
+	b, findings := Brief{Mark: c.mark, Says: c.summary, Harm: make([]int, 4), Bugs: c.Bugs}, c.Findings()
 	decides := map[string][]FindingKind{"FAIL": {FailedDrill, MustChange}, "OPEN": {Undecided}}[c.mark]
 	if at := slices.IndexFunc(findings, func(f Finding) bool { return slices.Contains(decides, f.Kind) || f.must }); at >= 0 {
 		b.Says = findings[at].Says
+	}
+	if len(c.Bugs) > 0 && c.survived {
+		b.Says = c.summary
 	}
 	if !c.started() {
 		b.Harm[1]++

@@ -32,6 +32,8 @@ type Result struct {
 
 	Accepted string `json:"accepted,omitempty"` // why that verdict is accepted; "" if it is not
 
+	Bug string `json:"bug,omitempty"` // the message of a bug in sim that has ended the run
+
 	Claims []Claim `json:"claims"` // from which the verdict follows
 
 	Omits   string `json:"outageOmits,omitempty"` // what the outage leaves out, to follow "50 s plus": "your start time"

@@ -19,7 +19,7 @@ var levels = map[string]string{rules.Must: sarif.Error, rules.Should: sarif.Warn
 // SARIF returns the findings of the card for a code host: advice at its line, and each drill that is not survived at its StatefulSet. What is
 // accepted is left out, since GitHub shows suppressed findings like all others. version is that of the program.
 func (c *Card) SARIF(version string, in origin.Repository) sarif.Log {
-	log := sarif.Log{Version: version, Verdict: c.Verdict, Unfinished: c.Interrupted}
+	log := sarif.Log{Version: version, Verdict: c.Verdict, Unfinished: c.Interrupted, Bugs: c.Bugs}
 	for i := range c.Advice {
 		if a := &c.Advice[i]; a.Accepted == "" && (a.Severity != rules.Could || a.Proved || c.Detailed) {
 			log.Findings = append(log.Findings, a.Finding(in))

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/defect"
 )
 
 // MostNodes is the size of the largest cluster that Options may ask for.
@@ -95,8 +96,19 @@ func (b *Suite) labOf(results []Result) *lab {
 	return b.experiment(all)
 }
 
-// Try does a task. The error is that of ctx or of sim.Run.
-func (b *Suite) Try(ctx context.Context, task int) ([]Result, error) {
+// Try does a task. The error is that of ctx, of this computer or of the alerting rules, or else a *defect.Bug for Fail.
+func (b *Suite) Try(ctx context.Context, task int) (found []Result, err error) {
+	err = defect.Guard(b.item(task), func() (err error) {
+		found, err = b.do(ctx, task)
+		if usersRules := task >= b.firstWatch(); usersRules {
+			return err
+		}
+		return defect.Unexpected(ctx, err)
+	})
+	return found, err
+}
+
+func (b *Suite) do(ctx context.Context, task int) ([]Result, error) {
 	switch {
 	case task < len(b.runs):
 		result, err := b.Run(ctx, task)
@@ -174,18 +186,27 @@ func (s *Schedule) Open() []int { return slices.Clone(s.open) }
 
 // Take records what Try has found for an open task. The last answer of a round opens the next one.
 func (s *Schedule) Take(task int, found []Result) error {
-	at := slices.Index(s.open, task)
-	if at < 0 {
+	if !slices.Contains(s.open, task) {
 		return fmt.Errorf("task %d is not open", task)
 	}
 	if len(found) == 0 && (task < s.b.Len() || task >= s.b.firstCure()) { // only a trial can come to nothing
 		return fmt.Errorf("task %d has no result", task)
 	}
 	s.b.Take(s.results, task, found)
-	s.open = slices.Delete(s.open, at, at+1)
+	s.close(task)
+	return nil
+}
+
+// Fail records that a bug has ended an open task. The other tasks go on, and the card lists the bug.
+func (s *Schedule) Fail(task int, bug defect.Bug) {
+	s.b.Fail(s.results, task, bug)
+	s.close(task)
+}
+
+func (s *Schedule) close(task int) {
+	s.open = slices.DeleteFunc(s.open, func(open int) bool { return open == task })
 	s.done++
 	s.advance()
-	return nil
 }
 
 // Progress returns how many tasks are done, and how many are known so far.

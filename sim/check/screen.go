@@ -73,7 +73,8 @@ func (c *Card) headline() string { return joined(" ", c.Scope, c.survival()) }
 // survival says what the sets survive.
 func (c *Card) survival() string {
 	rows := slices.DeleteFunc(c.rows(), func(r row) bool { return r.drill.ID == starting.ID })
-	if len(rows) == 0 || c.Interrupted || c.gist.subject == "" || c.survived && c.mark == "FAIL" { // the last for its alerts
+	incomplete := c.Interrupted || len(c.Bugs) > 0
+	if len(rows) == 0 || incomplete || c.gist.subject == "" || c.survived && c.mark == "FAIL" { // the last for its alerts
 		return c.summary
 	}
 	var attended []string

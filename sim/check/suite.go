@@ -73,6 +73,7 @@ type Suite struct {
 	unknown     []unknown               // see unknowns
 	variants    map[rules.Answer]*Suite // the world with each answer that was tried
 	scope       string                  // see aboutRunning
+	unproven    []int                   // the changes with a trial that a bug has ended
 	watch       *watch                  // nil without alerting rules
 }
 

@@ -85,6 +85,7 @@ type symptom struct {
 	sufferers []*rules.Set // whose clients it hits: others, if they depend on this set or hold its data
 
 	searched bool             // the experiments are over
+	unproven bool             // a bug has ended the trial of a change that might be the cause
 	cause    *rules.Tip       // the change with which it goes away; nil if none was found
 	varied   *rules.Variation // of that, unless it is the advice of a rule
 	fellows  []*rules.Tip     // that were tried together with it

@@ -11,6 +11,7 @@ import (
 
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
+	"statefulsim/sim/defect"
 )
 
 // Text writes the card for people, in lines of so many columns: one screen, and the rest if it is detailed. No word is broken.
@@ -24,6 +25,12 @@ func (c *Card) Text(w io.Writer, width int) error {
 
 // card writes all that follows the first line.
 func (p page) card(c *Card) {
+	if len(c.Bugs) > 0 {
+		p.section(defect.Title)
+	}
+	for _, entry := range c.Bugs.Entries() {
+		p.prose("  - ", entry)
+	}
 	if c.mark != "" {
 		p.screen(c, c.screen())
 	}

@@ -45,11 +45,11 @@ func (c *Card) judge() {
 	must, change := c.mustChange()
 	unalerted, before, after := c.Alerts.inVerdict()
 	c.survived = len(t.failed) == 0 && must == 0
-	c.Passed = c.survived && !unalerted && !c.Interrupted
+	c.Passed = c.survived && !unalerted && !c.Interrupted && len(c.Bugs) == 0
 	switch {
 	case !c.survived || unalerted:
 		c.mark = "FAIL"
-	case len(t.unknown)+len(t.asked)+len(c.Questions) > 0 || c.Interrupted:
+	case len(t.unknown)+len(t.asked)+len(c.Questions) > 0 || c.Interrupted || len(c.Bugs) > 0:
 		c.mark = "OPEN" // nothing speaks against the manifests, and not all speaks for them
 	default:
 		c.mark = "PASS"
@@ -72,6 +72,9 @@ func (c *Card) judge() {
 	}
 	if c.summary = joined("; ", before, told, after); c.Interrupted {
 		c.summary = fmt.Sprintf("interrupted after %d of %d runs; so far %s", len(c.Results)-1, c.planned, c.summary)
+	}
+	if len(c.Bugs) > 0 {
+		c.summary = c.Bugs.Summary() + "; " + c.summary
 	}
 	c.Verdict = c.mark + "  " + joined(" ", c.Scope, c.summary)
 }

@@ -122,6 +122,7 @@ func (b *Suite) watches(results []Result) (tasks []int) {
 			r := &c.Results[i+1]
 			row := rows[slices.IndexFunc(rows, func(row row) bool { return row.drill.ID == r.Drill })]
 			wanted = r.hurts() || slices.Contains(everyday, r.Drill) || row.worst == r && (r.Verdict != Yes || r.mayHurt()) && !slices.ContainsFunc(row.runs, (*Result).hurts)
+			wanted = wanted && r.Bug == "" // the run would end in the same way
 		}
 		if wanted {
 			w.asked, tasks = append(w.asked, i), append(tasks, b.firstWatch()+i)

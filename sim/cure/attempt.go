@@ -4,12 +4,14 @@ package cure
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"time"
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/fork"
 	"statefulsim/sim"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/why"
 )
 
@@ -50,6 +52,8 @@ type Result struct {
 
 	Costs []Cost
 
+	Bug *defect.Bug // it has ended the attempt, so nothing is known
+
 	// Of the first attempt, which is without a cure.
 	Before int          // of the lost writes so many were missing already at the instant that is looked at
 	Doomed []why.Doomed // the holders of the others then, or the last copy of any
@@ -85,10 +89,26 @@ func newProof(rec *sim.Recording, at time.Duration, findings []why.Finding, most
 }
 
 // attempt makes the run again and lets it go on, with a cure or, for number 0, without any.
-func (p *proof) attempt(ctx context.Context, number int) Result {
+func (p *proof) attempt(ctx context.Context, number int) (r Result) {
 	if p.attempted != nil {
 		defer p.attempted()
 	}
+	if bug := p.origin.guard(p.item(number), func() { r = p.run(ctx, number) }); bug != nil {
+		return Result{Bug: bug}
+	}
+	return r
+}
+
+// item names an attempt in a list of bugs.
+func (p *proof) item(number int) string {
+	if number == 0 {
+		return "trial without a fix"
+	}
+	a := &p.attempts[number]
+	return fmt.Sprintf("trial of fix %d for %s", a.line+1, p.findings[a.finding].Object)
+}
+
+func (p *proof) run(ctx context.Context, number int) Result {
 	a := &p.attempts[number]
 	goals, most := p.goals, mostAlone
 	if a.do != nil {

@@ -11,6 +11,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/fork"
 	"statefulsim/sim"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why"
@@ -30,6 +31,8 @@ type origin struct {
 	*snapshot.Snapshot
 	before int           // the number of events until then, in all clusters
 	well   []*corev1.Pod // the pods that are Ready; nil until somebody asks
+
+	bug *defect.Bug // in a run of the present trial
 }
 
 // originAt is nil for a recording that shows nothing yet at that instant.
@@ -110,8 +113,8 @@ func (s *origin) goOn(ctx context.Context, commands []fork.Command, most int, go
 	forked, names := s.forked(commands, goals)
 	w := &watch{origin: s, goals: goals, reached: slices.Repeat([]time.Duration{never}, len(goals)), starts: make([]int32, len(goals)), last: s.before + most,
 		scenario: forked, looked: s.At, busy: s.At}
-	whole, err := sim.Run(ctx, forked, sim.Options{Seed: s.Rec.Seed, Enough: w.enough, EnoughIn: s.Here()})
-	if err != nil || whole.Interrupted {
+	whole := s.replay(ctx, forked, sim.Options{Seed: s.Rec.Seed, Enough: w.enough, EnoughIn: s.Here()})
+	if whole == nil {
 		return nil
 	}
 	rec := whole.Of(s.Here())

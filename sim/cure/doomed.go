@@ -14,8 +14,8 @@ import (
 // returns nil if it could not be run.
 func (s *origin) until(ctx context.Context, end time.Duration, commands []fork.Command, sought []sim.LostWrite) *sim.Recording {
 	forked, _ := s.forked(commands, nil)
-	rec, err := sim.Run(ctx, forked, sim.Options{Seed: s.Rec.Seed, Sought: sought, Enough: func(now time.Duration, _ *sim.Frame) bool { return now > end }})
-	if err != nil || rec.Interrupted {
+	rec := s.replay(ctx, forked, sim.Options{Seed: s.Rec.Seed, Sought: sought, Enough: func(now time.Duration, _ *sim.Frame) bool { return now > end }})
+	if rec == nil {
 		return nil
 	}
 	return rec.Of(s.Here())

@@ -14,6 +14,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/why"
 )
@@ -65,6 +66,9 @@ func (p *proof) conclude(ctx context.Context, results map[int]Result, one bool) 
 		if !made {
 			r = p.attempt(ctx, number)
 		}
+		if r.Bug != nil {
+			p.findings[p.attempts[number].finding].Bugs.Add(*defect.In(p.item(number), r.Bug))
+		}
 		left -= r.Events
 		return r
 	}
@@ -113,7 +117,11 @@ func (p *proof) conclude(ctx context.Context, results map[int]Result, one bool) 
 			enough = one && t.Helps && t.harm == noHarm
 		}
 		if !one && alone.Known && byItself == never && needsPair(tried, untried) {
-			if t := p.both(ctx, i, tried, &alone, func(events int) bool { left -= events; return left > 0 }); t != nil {
+			var t *trial
+			spend := func(events int) bool { left -= events; return left > 0 }
+			if bug := p.origin.guard("trial of two fixes for "+f.Object, func() { t = p.both(ctx, i, tried, &alone, spend) }); bug != nil {
+				f.Bugs.Add(*bug)
+			} else if t != nil {
 				tried = append(tried, *t)
 				for j := range untried {
 					untried[j].Stays = true // the last resort, if the reader cannot do the first of the pair

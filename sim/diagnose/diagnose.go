@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"statefulsim/sim"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/limits"
 	"statefulsim/sim/why"
 )
@@ -19,9 +20,10 @@ type Answer struct {
 	Fine     string        // what to say if nothing is stuck
 	Earlier  string        // the introduction, if the answer is about an earlier instant than the end
 
-	rec  *sim.Recording
-	name []string
-	dump bool // it is about a real cluster
+	finder why.Finder // it has the bugs of the rules
+	rec    *sim.Recording
+	name   []string
+	dump   bool // it is about a real cluster
 
 	silent string // which of its nodes are silent, since one dead zone is behind many findings
 }
@@ -30,8 +32,8 @@ type Answer struct {
 // a whole: if nothing is stuck at its end, Look finds what made a step fail, or what was stuck before a client lost its Service. The error says
 // that nothing has the name. The answer gives instants as rec.Clock does.
 func Look(rec *sim.Recording, at time.Duration, name []string, end bool) (a Answer, err error) {
-	a = Answer{At: at, rec: rec, name: name}
-	a.Findings, a.Fine, err = stuckAt(rec, at, name)
+	a = Answer{At: at, rec: rec, name: name, finder: why.Finder{Bugs: new(defect.List)}}
+	a.Findings, a.Fine, err = a.stuckAt(rec, at, name)
 	if len(limits.Until(rec, at)) > 0 {
 		a.Fine += limits.OnlyInTheModel
 	}
@@ -40,7 +42,7 @@ func Look(rec *sim.Recording, at time.Duration, name []string, end bool) (a Answ
 	}
 	if !end {
 		if len(name) == 0 {
-			a.Findings = why.Begun(rec, at)
+			a.Findings = a.finder.Begun(rec, at)
 		}
 		return a, nil
 	}
@@ -55,15 +57,15 @@ func Look(rec *sim.Recording, at time.Duration, name []string, end bool) (a Answ
 
 // lookBack makes the answer one about an earlier instant, if something was stuck then.
 func (a *Answer) lookBack(rec *sim.Recording, at time.Duration, name []string, introduction string) {
-	if found, _, err := stuckAt(rec, at, name); err == nil && len(found) > 0 {
+	if found, _, err := a.stuckAt(rec, at, name); err == nil && len(found) > 0 {
 		a.At, a.Findings, a.Earlier = at, found, introduction
 	}
 }
 
 // stuckAt finds what is stuck at an instant, of everything or of what is named, and what to say if that is nothing.
-func stuckAt(rec *sim.Recording, at time.Duration, name []string) (findings []why.Finding, fine string, err error) {
+func (a *Answer) stuckAt(rec *sim.Recording, at time.Duration, name []string) (findings []why.Finding, fine string, err error) {
 	if len(name) == 0 {
-		return why.Together(why.At(rec, at)), "nothing is stuck", nil
+		return why.Together(a.finder.At(rec, at)), "nothing is stuck", nil
 	}
 	var each [][]why.Finding
 	var fines []string
@@ -74,7 +76,7 @@ func stuckAt(rec *sim.Recording, at time.Duration, name []string) (findings []wh
 			unknown = append(unknown, errors.New(inCluster(one, err.Error())))
 			continue
 		}
-		each, fines = append(each, why.Of(one, at, about)), append(fines, inCluster(one, about.Fine()))
+		each, fines = append(each, a.finder.Of(one, at, about)), append(fines, inCluster(one, about.Fine()))
 	}
 	if each == nil {
 		return nil, "", errors.Join(unknown...)

@@ -8,6 +8,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/why"
@@ -29,12 +30,13 @@ func LookAtDump(run *sim.Recording, name []string) (a Answer, err error) {
 	rec, d := *run, run.Scenario.From
 	rec.Clock = record.Dated(d.Taken)
 	a = Answer{At: why.DumpSeen, Fine: "nothing is stuck", rec: &rec, name: name, dump: true,
+		finder:  why.Finder{Bugs: new(defect.List)},
 		Earlier: fmt.Sprintf("%s as of %s UTC:", d.Name, d.Taken.UTC().Format(time.DateTime))}
 	if len(name) == 0 {
-		a.Findings, a.silent = why.InDump(&rec), silentNodes(d)
+		a.Findings, a.silent = a.finder.InDump(&rec), silentNodes(d)
 		return a, nil
 	}
-	a.Findings, a.Fine, err = stuckAt(&rec, a.At, name)
+	a.Findings, a.Fine, err = a.stuckAt(&rec, a.At, name)
 	return a, err
 }
 

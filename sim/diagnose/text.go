@@ -10,12 +10,25 @@ import (
 
 // Write writes the answer as text, in lines of at most so many columns. Notes follow the findings. If nothing is stuck, the notes are the answer and come first.
 func (a *Answer) Write(out io.Writer, width int) error {
-	notes := a.Notes()
+	var notes []string
+	a.finder.Bugs.Do("the notes", func() { notes = a.Notes() })
+	fine, bugs := a.Fine, a.Bugs()
+	if len(bugs) > 0 {
+		fine = "cannot tell whether anything is stuck"
+	}
+	if err := a.write(out, width, fine, notes); err != nil {
+		return err
+	}
+	_, err := io.WriteString(out, bugs.Text(width))
+	return err
+}
+
+func (a *Answer) write(out io.Writer, width int, fine string, notes []string) error {
 	if len(a.Findings) == 0 && !a.dump {
 		if err := paragraphs(out, width, notes...); err != nil {
 			return err
 		}
-		_, err := fmt.Fprintln(out, a.Fine)
+		_, err := fmt.Fprintln(out, fine)
 		return err
 	}
 	if a.Earlier != "" {
@@ -29,7 +42,7 @@ func (a *Answer) Write(out io.Writer, width int) error {
 		}
 	}
 	if len(a.Findings) == 0 {
-		if err := prose(out, width, "", a.Fine); err != nil {
+		if err := prose(out, width, "", fine); err != nil {
 			return err
 		}
 	}

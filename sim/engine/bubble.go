@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"math"
 	"math/rand"
 	"runtime"
@@ -12,6 +11,8 @@ import (
 	"sync"
 	"testing"
 	"testing/synctest"
+
+	"statefulsim/sim/defect"
 )
 
 // running allows only one run at a time, since Bubble changes settings of the whole process (processors, garbage collector, clock, global
@@ -21,14 +22,8 @@ var running sync.Mutex
 // dealt is the chance of the running bubble.
 var dealt *chance
 
-// Panic is the error of Bubble if f panicked or got stuck.
-type Panic struct {
-	Value any
-	Stack []byte
-	Stuck bool // f did not panic, but made no more steps
-}
-
-func (p *Panic) Error() string { return fmt.Sprintf("panic in a run: %v\n%s", p.Value, p.Stack) }
+// Panic is the error of Bubble if f panicked or got stuck. sim.Run documents its error under this name.
+type Panic = defect.Panic
 
 // ErrDisturbed is the error of Bubble if goroutines may have run in an order that does not depend on the seed, because the host suspended the
 // process for some seconds. f was completed, but another call may give another result.
@@ -51,7 +46,7 @@ func Bubble(ctx context.Context, seed uint64, f func()) (err error) {
 	running.Lock()
 	defer running.Unlock()
 	if leftBehind {
-		return errors.New("an earlier run got stuck in this process; start a new process")
+		return &defect.Bug{Message: "an earlier run got stuck in this process; start a new process"}
 	}
 	processors := runtime.GOMAXPROCS(0)
 	defer func() { runtime.GOMAXPROCS(processors) }()
@@ -86,25 +81,11 @@ func Bubble(ctx context.Context, seed uint64, f func()) (err error) {
 // inside calls f in the bubble.
 func inside(f func()) (err error) {
 	// After a panic of f its goroutines still exist, so the bubble panics too.
-	defer func() { err = cmp.Or(err, caught(recover())) }()
+	defer func() { err = cmp.Or(err, defect.Caught(recover())) }()
 	synctest.Test(new(testing.T), func(*testing.T) {
-		defer func() { err = caught(recover()) }()
+		defer func() { err = defect.Caught(recover()) }()
 		dealt.turn()
 		f()
 	})
 	return err
-}
-
-// Try calls f, and returns a *Panic if it panics.
-func Try(f func()) (err error) {
-	defer func() { err = caught(recover()) }()
-	f()
-	return nil
-}
-
-func caught(v any) error {
-	if v == nil {
-		return nil
-	}
-	return &Panic{Value: v, Stack: debug.Stack()}
 }

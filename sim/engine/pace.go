@@ -3,6 +3,8 @@ package engine
 import (
 	"testing/synctest"
 	"time"
+
+	"statefulsim/sim/defect"
 )
 
 // Pace decides when the time of a loop may pass.
@@ -68,7 +70,7 @@ func (l *Loop) Stirred() (at time.Duration, ok bool) { return l.stirred, l.stirr
 // Host runs f as a goroutine of the bubble. It calls ended in that goroutine afterwards, however f ends, with a *Panic if it panicked.
 func (l *Loop) Host(f func(), ended func(error)) {
 	go func() {
-		defer func() { ended(caught(recover())) }()
+		defer func() { ended(defect.Caught(recover())) }()
 		f()
 	}()
 }

@@ -10,6 +10,8 @@ import (
 	"os"
 	"os/exec"
 	"sync"
+
+	"statefulsim/sim/defect"
 )
 
 // Fleet runs tasks in worker processes, since a process can have only one run at a time. Each worker is a command that reads task numbers
@@ -19,15 +21,18 @@ type Fleet struct {
 	Workers int                             // at least 1
 	First   []byte                          // what each worker gets on its standard input before the tasks
 
-	// Lost returns the answer for a task whose worker ended before it answered. Another worker then replaces it. If Lost is nil, Run
-	// returns a *WorkerEnded.
-	Lost func(task uint64, err error) []byte
+	// Failed is called in place of done for a task without an answer, with the task's error or a *WorkerEnded. If it
+	// returns nil, a new worker goes on with the other tasks. Without it, Run returns the first such error.
+	Failed func(task uint64, err error) error
+
+	// Persistent replaces workers however often they fail. It is for a limited number of tasks, each of which is reported.
+	Persistent bool
 }
 
 // Run passes every task to a free worker and calls done with each answer, in the order of arrival and never concurrently. It stops at the
-// first error of done, of a task, of a worker that ended (see Lost), or of ctx.
+// first error of done, of a task, of a worker that ended (see Failed), or of ctx.
 func (f *Fleet) Run(ctx context.Context, tasks func(yield func(uint64) bool), done func(task uint64, answer []byte) error) error {
-	return f.run(ctx, func(_ context.Context, give func(uint64) bool) { tasks(give) }, done)
+	return f.run(ctx, func(_ context.Context, give func(uint64) bool) { tasks(give) }, done, func() {})
 }
 
 // Rounds is like Run, for tasks that depend on the answers to others: next returns those of the next round when all answers of the last one have
@@ -50,38 +55,48 @@ func (f *Fleet) Rounds(ctx context.Context, next func() []uint64, done func(task
 				}
 			}
 		}
-	}, func(task uint64, answer []byte) error {
-		err := done(task, answer)
-		answered <- struct{}{}
-		return err
-	})
+	}, done, func() { answered <- struct{}{} })
 }
 
 // run passes the tasks that feed gives to the workers. feed must end with its ctx, or when give returns false.
-func (f *Fleet) run(ctx context.Context, feed func(ctx context.Context, give func(uint64) bool), done func(task uint64, answer []byte) error) error {
+// settled is called after done or Failed has taken a task. A panic in any of these is returned as an error.
+func (f *Fleet) run(ctx context.Context, feed func(ctx context.Context, give func(uint64) bool),
+	done func(task uint64, answer []byte) error, settled func()) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	queue := make(chan uint64)
 	go func() {
 		defer close(queue)
-		feed(ctx, func(task uint64) bool {
+		give := func(task uint64) bool {
 			select {
 			case queue <- task:
 				return true
 			case <-ctx.Done():
 				return false
 			}
-		})
+		}
+		if err := defect.Try(func() { feed(ctx, give) }); err != nil {
+			cancel(err)
+		}
 	}()
 	var one sync.Mutex
+	settle := func(take func() error) (err error) {
+		one.Lock()
+		defer one.Unlock()
+		if panicked := defect.Try(func() { err = take() }); panicked != nil {
+			return panicked
+		}
+		if err == nil {
+			settled()
+		}
+		return err
+	}
 	var all sync.WaitGroup
 	for range f.Workers {
 		all.Go(func() {
-			err := f.work(ctx, queue, func(task uint64, answer []byte) error {
-				one.Lock()
-				defer one.Unlock()
-				return done(task, answer)
-			})
+			err := f.work(ctx, queue,
+				func(task uint64, answer []byte) error { return settle(func() error { return done(task, answer) }) },
+				func(task uint64, err error) error { return settle(func() error { return f.Failed(task, err) }) })
 			if err != nil {
 				cancel(err)
 			}
@@ -95,38 +110,39 @@ func (f *Fleet) run(ctx context.Context, feed func(ctx context.Context, give fun
 	return err
 }
 
-// work runs one worker until there are no more tasks. It replaces a worker that ends, unless two workers in a row ended without any answer,
-// since then every worker would fail.
-func (f *Fleet) work(ctx context.Context, queue <-chan uint64, done func(uint64, []byte) error) error {
+// work runs one worker until there are no more tasks, and replaces it when a task fails. Unless the fleet is persistent,
+// it gives up when two workers in a row had no answer, since then every worker would fail.
+func (f *Fleet) work(ctx context.Context, queue <-chan uint64, done func(uint64, []byte) error,
+	failed func(uint64, error) error) error {
 	for barren := 0; ; {
 		answered, err := f.employ(ctx, queue, done)
-		var ended *WorkerEnded
-		switch {
-		case !errors.As(err, &ended) || ended.task == nil || f.Lost == nil || ctx.Err() != nil:
+		open, is := err.(*unanswered)
+		if !is {
 			return err
-		case answered == 0:
-			barren++
-		default:
+		}
+		if barren++; answered > 0 {
 			barren = 0
 		}
-		if barren > 1 {
-			return err
+		if hopeless := barren > 1 && !f.Persistent; hopeless || f.Failed == nil || ctx.Err() != nil {
+			return open.cause
 		}
-		if err := done(*ended.task, f.Lost(*ended.task, ended)); err != nil {
+		if err := failed(open.task, open.cause); err != nil {
 			return err
 		}
 	}
 }
 
-// lostTask is the error of a conversation that has broken off.
-type lostTask uint64
+// unanswered is the error of a conversation that has broken off.
+type unanswered struct {
+	task  uint64
+	cause error // nil if the worker said nothing
+}
 
-func (l lostTask) Error() string { return fmt.Sprintf("task %d has no answer", uint64(l)) }
+func (u *unanswered) Error() string { return fmt.Sprintf("task %d has no answer", u.task) }
 
 // WorkerEnded is the error for a worker that ended before it answered, or that failed afterwards.
 type WorkerEnded struct {
 	State *os.ProcessState
-	task  *uint64 // nil if it had none
 }
 
 func (w *WorkerEnded) Error() string { return "a worker process ended with " + w.State.String() }
@@ -149,10 +165,10 @@ func (f *Fleet) employ(ctx context.Context, queue <-chan uint64, done func(uint6
 	answered, err = converse(in, bufio.NewReader(out), queue, done)
 	in.Close()
 	failed := worker.Wait()
-	switch task, lost := err.(lostTask); {
-	case lost:
-		return answered, &WorkerEnded{worker.ProcessState, (*uint64)(&task)}
-	case err == nil && failed != nil && ctx.Err() == nil:
+	switch open, is := err.(*unanswered); {
+	case is && open.cause == nil:
+		open.cause = &WorkerEnded{State: worker.ProcessState}
+	case err == nil && failed != nil && ctx.Err() == nil && !f.Persistent: // no answer is missing
 		return answered, &WorkerEnded{State: worker.ProcessState}
 	}
 	return answered, err
@@ -161,14 +177,14 @@ func (f *Fleet) employ(ctx context.Context, queue <-chan uint64, done func(uint6
 func converse(in io.Writer, out *bufio.Reader, queue <-chan uint64, done func(uint64, []byte) error) (answered int, err error) {
 	for task := range queue {
 		if _, err := fmt.Fprintln(in, task); err != nil {
-			return answered, lostTask(task)
+			return answered, &unanswered{task: task}
 		}
 		answer, err := out.ReadBytes('\n')
 		if err != nil {
-			return answered, lostTask(task)
+			return answered, &unanswered{task: task}
 		}
 		if err := refused(answer); err != nil {
-			return answered, err
+			return answered, &unanswered{task, err}
 		}
 		if err := done(task, answer); err != nil {
 			return answered, err

@@ -45,7 +45,7 @@ func TestFleetSurvivesItsWorkers(t *testing.T) {
 	require.ErrorContains(t, one.Run(context.Background(), slices.Values([]uint64{0, 1, 2, 3, 4, 5}), take), "ended with exit status 2")
 
 	clear(answers)
-	one.Lost = func(task uint64, err error) []byte { return []byte("lost") }
+	one.Failed = func(task uint64, _ error) error { return take(task, []byte("lost")) }
 	require.NoError(t, one.Run(context.Background(), Seeds{Count: 12}.All(), take))
 	require.Len(t, answers, 12)
 	for task, answer := range answers {
@@ -78,6 +78,14 @@ func TestFleetSurvivesItsWorkers(t *testing.T) {
 	require.Equal(t, 1, started)
 
 	none := fleet(1)
-	none.Lost = one.Lost
+	none.Failed = one.Failed
 	require.ErrorContains(t, none.Run(context.Background(), Seeds{Count: 12}.All(), take), "ended with exit status 2", "every worker ends")
+
+	clear(answers)
+	none.Persistent = true
+	require.NoError(t, none.Run(t.Context(), Seeds{Count: 6}.All(), take))
+	require.Len(t, answers, 6)
+
+	panics := func(uint64, []byte) error { panic("boom") }
+	require.ErrorContains(t, fleet(1000).Run(t.Context(), Seeds{Count: 1}.All(), panics), "boom")
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/sim/defect"
 	"statefulsim/sim/engine"
 )
 
@@ -22,7 +23,7 @@ func TestRefusalTravels(t *testing.T) {
 	}
 	require.NoError(t, ask(Result{Seed: 1}, nil))
 	require.EqualError(t, ask(nil, errors.New("no space")), "no space")
-	var panicked *engine.Panic
+	var panicked *defect.Bug
 	require.ErrorAs(t, ask(nil, fmt.Errorf("seed 1: %w", &engine.Panic{Value: "boom", Stack: []byte("goroutine 1")})), &panicked)
-	require.Equal(t, &engine.Panic{Value: "boom", Stack: []byte("goroutine 1")}, panicked)
+	require.Equal(t, &defect.Bug{Message: "panic: boom", Stack: "goroutine 1"}, panicked)
 }

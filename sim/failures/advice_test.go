@@ -32,9 +32,11 @@ func TestEachCauseGetsOnlyItsChanges(t *testing.T) {
 func TestAChangeThatOnlyRenamesTheCauseIsNoRemedy(t *testing.T) {
 	harms := []harm.Harm{harmTo("db", harm.SingleReplica, harm.Down)}
 	harms[0].Changes = []harm.Change{{Kind: harm.AddReplicas, Says: "scale", Commands: []string{"kubectl scale"}}}
-	require.NoError(t, harm.Mend(harms, func([]harm.Change) ([]harm.Harm, error) {
+	bugs, err := harm.Mend("drain", harms, func([]harm.Change) ([]harm.Harm, error) {
 		return []harm.Harm{harmTo("db", harm.OneNode, harm.Down)}, nil
-	}))
+	})
+	require.NoError(t, err)
+	require.Empty(t, bugs)
 	text := textOf(t, tableOf(t, someRows(harms...)), true)
 	assert.Contains(t, text, "No change that was tried helps: scale.")
 	assert.NotContains(t, text, "kubectl scale")

@@ -29,6 +29,8 @@ func (t *Table) Metrics(w io.Writer) error {
 	sample(one[t.Passed])
 	gauge("complete", "1 if every failure was played, and the dump has what they depend on.")
 	sample(one[t.conclusive()])
+	gauge("bugs", "The failures and trials that have no result because of a bug in sim.")
+	sample(int64(len(t.Bugs)))
 	gauge("snapshot_timestamp_seconds", "When the cluster was read.")
 	sample(t.Cluster.Taken.Unix())
 	gauge("broken", "The nodes and workloads that are already broken, and not accepted.")

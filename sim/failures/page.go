@@ -14,6 +14,7 @@ import (
 
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/internal/kubecmd"
 )
 
@@ -52,6 +53,7 @@ func (t *Table) Page(w io.Writer) error {
 	p.add(`<title>Single failures of %s</title>`, t.Cluster.Name)
 	p.WriteString("<style>" + style + "</style>\n")
 	p.add(`<h1>%s: %s</h1>`, t.mark(), t.summary())
+	p.list(defect.Title, t.Bugs.Entries())
 	var broken []string
 	for _, b := range t.Cluster.Broken {
 		broken = append(broken, b.String()+" — "+b.id())

@@ -16,6 +16,7 @@ import (
 	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/harm"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/limits"
@@ -42,6 +43,9 @@ type Row struct {
 	Depends []string    `json:"depends,omitempty"` // what acts on these pods and is not simulated
 	Limits  []Limit     `json:"limits,omitempty"`
 	Cluster *Cluster    `json:"cluster,omitempty"` // in the first row
+
+	Bugs     defect.List `json:"bugs,omitempty"` // of the trials of fixes, or else see unplayed
+	unplayed bool        // a bug has ended the failure itself, so the row is no result
 }
 
 // Limit is a situation that the model of a database does not cover.
@@ -82,9 +86,43 @@ type Broken struct {
 	Accepted string       `json:"accepted,omitempty"`
 }
 
-// Play plays the failure with this number, and tries changes against its harm. The errors are those of whatif.Play.
-func (p *Plan) Play(ctx context.Context, number int) (Row, error) {
-	row := Row{Plan: p.id, Number: number, Of: len(p.Failures), Failure: p.Failures[number]}
+// Play plays the failure with this number, and tries changes against its harm. The error is a *defect.Bug for
+// Failed, or one of whatif.Play that ends the table.
+func (p *Plan) Play(ctx context.Context, number int) (row Row, err error) {
+	err = defect.Guard(p.Failures[number].item(), func() (err error) {
+		if row, err = p.play(ctx, number); row.Kind == Nothing { // this run shows whether the dump can be used
+			return err
+		}
+		return defect.Unexpected(ctx, err)
+	})
+	return row, err
+}
+
+// Failed returns the row of a failure that a bug has ended.
+func (p *Plan) Failed(number int, bug defect.Bug) Row {
+	row := p.row(number)
+	bug.Item = row.item()
+	row.Bugs, row.unplayed = defect.List{bug}, true
+	if row.Kind == Nothing {
+		row.Cluster = p.cluster(&sim.Recording{}, &whatif.Outcome{})
+	}
+	return row
+}
+
+func (p *Plan) row(number int) Row {
+	return Row{Plan: p.id, Number: number, Of: len(p.Failures), Failure: p.Failures[number]}
+}
+
+// item names the failure in a list of bugs.
+func (f Failure) item() string {
+	if f.Kind == Nothing {
+		return "the cluster without a failure"
+	}
+	return string(f.Kind) + " " + f.Target
+}
+
+func (p *Plan) play(ctx context.Context, number int) (Row, error) {
+	row := p.row(number)
 	rec, o, err := p.run(ctx, row.Failure, nil)
 	if err != nil {
 		return row, err
@@ -101,13 +139,15 @@ func (p *Plan) Play(ctx context.Context, number int) (Row, error) {
 			row.Depends = append(row.Depends, unsimulated(u))
 		}
 	}
-	return row, harm.Mend(row.Harms, func(changes []harm.Change) ([]harm.Harm, error) {
+	try := func(changes []harm.Change) ([]harm.Harm, error) {
 		rec, o, err := p.run(ctx, row.Failure, changes)
 		if err != nil {
-			return nil, err
+			return nil, defect.Unexpected(ctx, err)
 		}
 		return p.harms(row.Failure, rec, o), nil
-	})
+	}
+	row.Bugs, err = harm.Mend(row.item(), row.Harms, try)
+	return row, err
 }
 
 // run plays a failure after some changes.

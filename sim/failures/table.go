@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"statefulsim/scenarios/source"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/harm"
 	"statefulsim/sim/jsonout"
 )
@@ -61,6 +62,8 @@ type Table struct {
 	Assumed  []string  `json:"assumed"`
 	Unused   []string  `json:"unusedAcceptances"`
 
+	Bugs defect.List `json:"bugs,omitempty"` // the items that have no result
+
 	Detailed bool `json:"-"` // the text tells everything
 }
 
@@ -97,6 +100,10 @@ func New(rows []Row, accepted []Acceptance) (*Table, error) {
 		return nil, errors.New("the row about the cluster itself is missing; it is in the results of shard 0")
 	}
 	t := &Table{Cluster: *rows[0].Cluster, Planned: rows[0].Of - 1, Complete: len(rows) == rows[0].Of}
+	for _, row := range rows {
+		t.Bugs.Add(row.Bugs...)
+		t.Complete = t.Complete && !row.unplayed
+	}
 	t.group(rows, accepted)
 	t.Cluster.Stranded, t.Cluster.Broken = nil, slices.Clone(t.Cluster.Broken)
 	var ids []string
@@ -119,7 +126,9 @@ func New(rows []Row, accepted []Acceptance) (*Table, error) {
 }
 
 // conclusive reports whether every failure was played, on a dump that has what they depend on.
-func (t *Table) conclusive() bool { return t.Complete && len(t.Cluster.Doubts) == 0 }
+func (t *Table) conclusive() bool {
+	return t.Complete && len(t.Bugs) == 0 && len(t.Cluster.Doubts) == 0
+}
 
 func (b *Broken) id() string {
 	return broken + ":" + cmp.Or(b.Of.Namespace, "node") + "/" + b.Of.Name
@@ -140,6 +149,9 @@ func (t *Table) group(rows []Row, accepted []Acceptance) {
 		}
 	}
 	for _, row := range rows[1:] {
+		if row.unplayed {
+			continue
+		}
 		result := Result{Failure: row.Failure, Cost: Harmless}
 		for _, h := range row.Harms {
 			if happensAnyway(&h, rows[0].Harms) {
@@ -188,9 +200,12 @@ func happensAnyway(h *harm.Harm, anyway []harm.Harm) bool {
 // JSON writes the table as one document. The error is that of w.
 func (t *Table) JSON(w io.Writer) error { return jsonout.Document(w, t) }
 
-// WriteRows writes a file of results: one line for each row, in the order of the plan. The error is that of w.
+// WriteRows writes a file of results: one line for each row that was played, in the order of the plan. The error is that of w.
 func WriteRows(w io.Writer, rows []Row) error {
 	for _, row := range inOrder(rows) {
+		if row.unplayed {
+			continue
+		}
 		if err := jsonout.Line(w, row); err != nil {
 			return err
 		}
@@ -198,8 +213,11 @@ func WriteRows(w io.Writer, rows []Row) error {
 	return nil
 }
 
+// inOrder sorts rows by their numbers. If a shard was run again, a row without bugs comes first.
 func inOrder(rows []Row) []Row {
-	return slices.SortedStableFunc(slices.Values(rows), func(a, b Row) int { return a.Number - b.Number })
+	return slices.SortedStableFunc(slices.Values(rows), func(a, b Row) int {
+		return cmp.Or(a.Number-b.Number, len(a.Bugs)-len(b.Bugs))
+	})
 }
 
 // ReadRows reads a file of results. It skips lines that are no JSON objects, since the log of a pod has warnings too.

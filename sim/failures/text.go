@@ -70,6 +70,7 @@ func (t *Table) Text(w io.Writer, width int) error {
 func (t *Table) text(shown []Finding, width int) []string {
 	s, broken := &screen{width: width}, t.Cluster.Broken
 	s.prose(t.mark()+"  ", t.summary())
+	s.lines = append(s.lines, t.Bugs.Lines(width)...)
 	if !t.Detailed {
 		broken = t.stillBroken()
 	}
@@ -157,6 +158,7 @@ func (t *Table) Markdown(w io.Writer) error {
 	var m markdown.Comment
 	m.Heading(map[string]string{"PASS": "✅", "OPEN": "❔", "FAIL": "❌"}[t.mark()] + " sim check --from: " + t.mark())
 	m.Paragraph(markdown.Line(t.summary()))
+	m.Bugs(t.Bugs)
 	var broken []string
 	for _, b := range t.Cluster.Broken {
 		broken = append(broken, markdown.Line(b.String())+" "+markdown.Code(b.id()))

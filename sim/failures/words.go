@@ -60,7 +60,10 @@ func (t *Table) summary() string {
 	if n := len(t.Limits); n > 0 {
 		text += "; " + words.Count(n, "situation") + words.Plural(n, " is", " are") + " not simulated"
 	}
-	if !t.Complete {
+	if len(t.Bugs) > 0 {
+		text += "; " + t.Bugs.Summary()
+	}
+	if len(t.Failures) < t.Planned {
 		text = fmt.Sprintf("Only %d of %d failures were played. So far %s", len(t.Failures), t.Planned, text)
 	}
 	var doubts []string
@@ -209,6 +212,8 @@ func remedyOf(h *harm.Harm) string {
 		return doubted(h.Doubt)
 	case r == nil:
 		return "Not tried: " + byHand(h.Cause.Kind) + "."
+	case r.Unfinished:
+		return "No fix is known, because a bug in sim ended the trials."
 	case len(r.Changes) == 0:
 		return "No change that was tried helps: " + listed(r.InVain, "; ") + "."
 	case len(r.Leaves) == 0:

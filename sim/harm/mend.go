@@ -1,12 +1,19 @@
 package harm
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+
+	"statefulsim/sim/defect"
+)
 
 // Remedy is what came of the changes that were tried against a cause.
 type Remedy struct {
 	Changes []Change `json:"changes"` // together they remove the cause and lessen the harm; none if no change did
 	Leaves  []Harm   `json:"leaves"`  // what the failure still does to the workload then
 	InVain  []Change `json:"inVain"`  // these did not help
+
+	Unfinished bool `json:"unfinished,omitempty"` // a bug in sim has ended the trials
 }
 
 // mostRounds limits the runs of Mend. One change may uncover another cause: with a looser budget, the evicted pod fits nowhere.
@@ -22,12 +29,12 @@ type mending struct {
 	best         *Remedy
 }
 
-// Mend tries the changes of the harm of one failure, and sets each Remedy. play repeats the failure after some changes. The error is that
-// of play.
+// Mend tries the changes of the harm of one failure, and sets each Remedy. play repeats the failure after some changes. A bug ends only
+// the trials that share its run. The error is another one of play.
 //
 // Workloads share their runs, so the number of runs does not grow with the harm. The causes of one workload do not, or each would be credited
 // with the changes against the others. Those that begin with new nodes are apart too, since these help every workload.
-func Mend(harms []Harm, play func([]Change) ([]Harm, error)) error {
+func Mend(failure string, harms []Harm, play func([]Change) ([]Harm, error)) (bugs defect.List, err error) {
 	var batches [][]*mending
 	addsNodes := func(m *mending) bool { return m.harm.Changes[0].Kind == AddNodes }
 	for i := range harms {
@@ -44,11 +51,14 @@ func Mend(harms []Harm, play func([]Change) ([]Harm, error)) error {
 		batches[at] = append(batches[at], m)
 	}
 	for _, batch := range batches {
-		if err := search(batch, play); err != nil {
-			return err
+		if err := bugs.Isolate("fixes for "+failure, func() error { return search(batch, play) }); err != nil {
+			return bugs, err
+		}
+		for _, m := range batch {
+			m.harm.Remedy = cmp.Or(m.harm.Remedy, m.best, &Remedy{Unfinished: true})
 		}
 	}
-	return nil
+	return bugs, nil
 }
 
 // search tries one more change for every workload in each run.

@@ -6,6 +6,7 @@ import (
 
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/alerts/verdict"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/jsonout"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/record"
@@ -55,6 +56,9 @@ type Document struct {
 
 	// Databases is present if any cut their data into parts.
 	Databases []Database `json:"databases,omitempty"`
+
+	// Bugs is present if a bug in sim has ended the run. The verdict is then "fail", and nothing was measured.
+	Bugs defect.List `json:"bugs,omitempty"`
 
 	// Forgotten is the number of trace lines that the recording of a long run omits: see record.Recording.
 	Forgotten int `json:"forgotten,omitempty"`

@@ -9,6 +9,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/format/junit"
 	"statefulsim/sim/internal/jobs"
@@ -18,7 +19,10 @@ import (
 
 // JUnit is a JUnit document for CI systems. Each added run is a suite, with a test for each expectation and each invariant that was checked.
 // Times are virtual: the length of a run, and the time at which a test was decided.
-type JUnit struct{ suites []junit.Suite }
+type JUnit struct {
+	suites []junit.Suite
+	bugs   defect.List
+}
 
 // Add adds a run.
 func (j *JUnit) Add(rec *record.Recording, c Context) {
@@ -50,7 +54,9 @@ func (j *JUnit) Add(rec *record.Recording, c Context) {
 }
 
 // Write writes the document. The error is that of w.
-func (j *JUnit) Write(w io.Writer) error { return junit.Write(w, j.suites) }
+func (j *JUnit) Write(w io.Writer) error {
+	return junit.Write(w, append(j.suites, junit.OfBugs(j.bugs)...))
+}
 
 // titleOf returns the name of a run: its scenario and its variant.
 func titleOf(rec *record.Recording) string { return rec.Scenario.Name + aside(rec.Scenario.Variant) }

@@ -15,6 +15,7 @@ import (
 	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/whatif"
 )
 
@@ -64,6 +65,8 @@ type Report struct {
 	NotSimulated []string `json:"notSimulated"` // what acts in the cluster and may change the answer
 	Limits       []string `json:"limits"`       // the situations of the upgrade that the models of the databases do not cover
 
+	Bugs defect.List `json:"bugs,omitempty"` // the items that have no result
+
 	provider *Provider
 	pool     *Pool
 	context  string // that the commands name
@@ -107,7 +110,7 @@ func Rehearse(ctx context.Context, d *lang.Dump, o Options) (*Report, error) {
 	if r.base, counted = scenario(d, o.Pool); len(counted) > 0 {
 		report.NotSimulated = []string{"the protocols of " + some(counted) + " are not played: their quorums are counted from Ready pods"}
 	}
-	err = r.play(ctx, "the upgrade", r.byProvider(nil), func(rec *sim.Recording, outcome *whatif.Outcome) bool {
+	add := func(rec *sim.Recording, outcome *whatif.Outcome) {
 		if r.before == nil {
 			r.before = rec.Frames[0].Store
 			for _, w := range outcome.Workloads {
@@ -116,15 +119,31 @@ func Rehearse(ctx context.Context, d *lang.Dump, o Options) (*Report, error) {
 			report.NotSimulated = append(report.NotSimulated, r.outsiders(rec, len(outcome.Pending) > 0)...)
 		}
 		report.Upgrade.add(rec, outcome, s.Forces)
-		return true
-	})
-	isSure := len(report.Doubts) == 0 // or else a plan might destroy data
+	}
+	for i := 0; i < r.Seeds && err == nil; i++ {
+		err = report.Bugs.Isolate(fmt.Sprintf("upgrade with seed %d", r.Seed+uint64(i)), func() error {
+			rec, outcome, err := r.playOnce(ctx, "the upgrade", r.byProvider(nil), i)
+			if err == nil {
+				add(rec, outcome)
+			}
+			return err
+		})
+	}
+	if noResult := len(report.Bugs) > 0 && len(report.Bugs) == r.Seeds; noResult {
+		return nil, &report.Bugs[0]
+	}
+	isSure := len(report.Doubts)+len(report.Bugs) == 0 // or else a plan might destroy data
 	report.Limits = report.Upgrade.uncovered()
 	if report.Passed = isSure && !report.harms(); err != nil || report.Passed || !isSure || o.NoPlan {
 		return report, err
 	}
-	report.Plan, err = r.plan(ctx)
-	return report, err
+	return report, report.Bugs.Isolate("the plan", func() error {
+		plan, err := r.plan(ctx)
+		if err == nil { // a plan is printed only if all its trials have ended
+			report.Plan = plan
+		}
+		return defect.Unexpected(ctx, err)
+	})
 }
 
 func (r *Report) harms() bool { return !r.Upgrade.Harmless() || len(r.Lost) > 0 }
@@ -198,23 +217,29 @@ func (r *rehearsal) byProvider(changes []*Change) *script {
 
 // play plays a script with each seed, for as long as played returns true.
 func (r *rehearsal) play(ctx context.Context, what string, s *script, played func(*sim.Recording, *whatif.Outcome) bool) error {
-	// Each node, and each spare one, may use up its time; the run ends as soon as the cluster is at rest.
-	limit := time.Duration(len(r.Pool.Nodes)+int(r.step.Spare)+1) * (r.step.Timeout + r.step.Soak + 2*patience)
 	for i := range r.Seeds {
-		if r.Progress != nil {
-			r.Progress(Run{Of: what, Number: i + 1})
-		}
-		rec, err := whatif.Play(ctx, r.base, s.steps, whatif.Options{Seed: r.Seed + uint64(i), Limit: limit})
-		if err != nil {
+		rec, o, err := r.playOnce(ctx, what, s, i)
+		if err != nil || !played(rec, o) {
 			return err
-		}
-		o := whatif.Read(rec)
-		o.Lost = slices.DeleteFunc(o.Lost, func(l whatif.Loss) bool { // these are reported, and planned for, whether a run gets to them or not
-			return slices.ContainsFunc(r.lost, func(v LocalVolume) bool { return l.Kind != whatif.NotKept && v.Volume == l.Volume })
-		})
-		if !played(rec, o) {
-			return nil
 		}
 	}
 	return nil
+}
+
+// playOnce plays a script with the i-th seed.
+func (r *rehearsal) playOnce(ctx context.Context, what string, s *script, i int) (*sim.Recording, *whatif.Outcome, error) {
+	// Each node, and each spare one, may use up its time; the run ends as soon as the cluster is at rest.
+	limit := time.Duration(len(r.Pool.Nodes)+int(r.step.Spare)+1) * (r.step.Timeout + r.step.Soak + 2*patience)
+	if r.Progress != nil {
+		r.Progress(Run{Of: what, Number: i + 1})
+	}
+	rec, err := whatif.Play(ctx, r.base, s.steps, whatif.Options{Seed: r.Seed + uint64(i), Limit: limit})
+	if err != nil {
+		return nil, nil, err
+	}
+	o := whatif.Read(rec)
+	o.Lost = slices.DeleteFunc(o.Lost, func(l whatif.Loss) bool { // these are reported, and planned for, whether a run gets to them or not
+		return slices.ContainsFunc(r.lost, func(v LocalVolume) bool { return l.Kind != whatif.NotKept && v.Volume == l.Volume })
+	})
+	return rec, o, nil
 }

@@ -40,6 +40,7 @@ func (r *Report) Text(w io.Writer, width int) error {
 	p.say(verdict, "%s's upgrade of %s (%s) %s.", r.provider.Name, r.Pool, words.Count(len(r.Nodes), "node"), r.Upgrade.ending())
 	p.say("      ", "%s", r.settings())
 	p.limits(r.Limits)
+	p.lines = append(p.lines, r.Bugs.Lines(width)...)
 	p.lostVolumes()
 	if !r.Upgrade.Harmless() {
 		p.gap()

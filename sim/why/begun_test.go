@@ -12,11 +12,11 @@ import (
 func TestARolloutDoesNotAskTheBudget(t *testing.T) {
 	rec := setting{replicas: "1", start: "20s", more: budget("minAvailable: 1"), steps: `{at: 60s, kubectl: set image sts/web web=web:2}`}.run(t)
 	require.Empty(t, why.At(rec, seconds(70)))
-	begun := why.Begun(rec, seconds(70))
+	begun := new(why.Finder).Begun(rec, seconds(70))
 	require.NotEmpty(t, begun)
 	require.False(t, begun[0].Forever)
 	require.Contains(t, strings.Join(begun[0].Details, "\n"), "requires 1 healthy pod and has 0. A budget limits only evictions")
-	require.Empty(t, why.Begun(rec, rec.Virtual))
+	require.Empty(t, new(why.Finder).Begun(rec, rec.Virtual))
 }
 
 func TestTimesAreThoseOfTheTrouble(t *testing.T) {

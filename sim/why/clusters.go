@@ -22,10 +22,10 @@ func Clusters(rec *record.Recording) (each []*record.Recording) {
 }
 
 // findAll finds what is stuck in each cluster of a recording.
-func findAll(rec *record.Recording, at, patience time.Duration, asked []string) []Finding {
+func (d Finder) findAll(rec *record.Recording, at, patience time.Duration, asked []string) []Finding {
 	var each [][]Finding
 	for _, one := range Clusters(rec) {
-		found := find(one, at, patience, asked)
+		found := d.find(one, at, patience, asked)
 		for i := range found {
 			found[i].SetCluster(one.Scenario.Here)
 		}

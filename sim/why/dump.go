@@ -27,9 +27,9 @@ const (
 
 // InDump finds what is stuck in the dump from which a run without steps begins. What has only just begun counts if the copy does not get
 // over it.
-func InDump(rec *record.Recording) []Finding {
-	later := At(rec, rec.Virtual)
-	found := slices.DeleteFunc(findAll(rec, DumpSeen, 0, nil), func(f Finding) bool {
+func (d Finder) InDump(rec *record.Recording) []Finding {
+	later := d.At(rec, rec.Virtual)
+	found := slices.DeleteFunc(d.findAll(rec, DumpSeen, 0, nil), func(f Finding) bool {
 		return DumpSeen-f.Since < stuck.UsualPatience && !slices.ContainsFunc(later, func(still Finding) bool { return still.About(f.Object) })
 	})
 	return Together(found)

@@ -5,6 +5,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/sim/defect"
 	"statefulsim/sim/record"
 	"statefulsim/sim/why/internal/backups"
 	"statefulsim/sim/why/internal/databases"
@@ -27,6 +28,7 @@ type scan struct {
 	network   network.Scan
 
 	podRules []func(*corev1.Pod) *Finding // aboutPods, made once
+	bugs     *defect.List                 // see Finder
 }
 
 // newScan connects each subject with those that it asks. It is nil for a recording that shows nothing yet at that instant.

@@ -74,14 +74,22 @@ func (s *scan) aboutTheRest() []func() {
 // order those of one kind. Of many pods that are stuck in the same way one is explained, and the others are named; each of those that are asked about,
 // like "Pod web-7", is explained for itself. It looks at all clusters of the recording.
 func At(rec *record.Recording, at time.Duration, asked ...string) []Finding {
-	return findAll(rec, at, stuck.UsualPatience, asked)
+	return Finder{}.At(rec, at, asked...)
+}
+
+// At is the function At with the finder's option.
+func (d Finder) At(rec *record.Recording, at time.Duration, asked ...string) []Finding {
+	return d.findAll(rec, at, stuck.UsualPatience, asked)
 }
 
 // Of finds what is stuck of the things that somebody asks about. If none of them is, or only something around a pod that is not Ready, it explains what they are
 // waiting for, even if they began a moment ago: the user asked about them.
-func Of(rec *record.Recording, at time.Duration, a *About) (found []Finding) {
+func Of(rec *record.Recording, at time.Duration, a *About) []Finding { return Finder{}.Of(rec, at, a) }
+
+// Of is the function Of with the finder's option.
+func (d Finder) Of(rec *record.Recording, at time.Duration, a *About) (found []Finding) {
 	for _, patience := range []time.Duration{stuck.UsualPatience, 0} {
-		all := findAll(rec.Of(a.cluster), at, patience, a.asked())
+		all := d.findAll(rec.Of(a.cluster), at, patience, a.asked())
 		about := slices.DeleteFunc(slices.Clone(all), func(f Finding) bool { return !a.Has(&f) })
 		if len(found) == 0 || a.explained(about) {
 			found = withRoots(about, all)
@@ -108,8 +116,8 @@ func Of(rec *record.Recording, at time.Duration, a *About) (found []Finding) {
 }
 
 // Begun finds what is on its way at an instant, however briefly. It answers a question about an instant at which nothing has been stuck for long.
-func Begun(rec *record.Recording, at time.Duration) []Finding {
-	return justBegun(Together(findAll(rec, at, 0, nil)), at)
+func (d Finder) Begun(rec *record.Recording, at time.Duration) []Finding {
+	return justBegun(Together(d.findAll(rec, at, 0, nil)), at)
 }
 
 // justBegun takes back that findings last forever if they are too young to tell.
@@ -137,13 +145,13 @@ func withRoots(found, all []Finding) []Finding {
 	return found
 }
 
-func find(rec *record.Recording, at, patience time.Duration, asked []string) []Finding {
+func (d Finder) find(rec *record.Recording, at, patience time.Duration, asked []string) []Finding {
 	s := newScan(rec, at)
 	if s == nil {
 		return nil
 	}
-	s.Patience = patience
-	s.FindAt = func(earlier time.Duration) []Finding { return find(rec, earlier, patience, asked) }
+	s.Patience, s.bugs = patience, d.Bugs
+	s.FindAt = func(earlier time.Duration) []Finding { return d.find(rec, earlier, patience, asked) }
 	if rec.Scenario.KeepsTemplates() { // its sets have no pods
 		s.network.Unplaced()
 		return s.Findings
@@ -152,7 +160,7 @@ func find(rec *record.Recording, at, patience time.Duration, asked []string) []F
 		return s.Findings
 	}
 	for _, judge := range s.aboutBroken() {
-		judge()
+		s.apply(judge)
 	}
 	crowds := s.crowds(asked)
 	for _, pod := range s.pluginsFirst() {
@@ -165,7 +173,7 @@ func find(rec *record.Recording, at, patience time.Duration, asked []string) []F
 		}
 	}
 	for _, judge := range s.aboutTheRest() {
-		judge()
+		s.apply(judge)
 	}
 	for i := range s.Findings {
 		f := &s.Findings[i]
@@ -206,8 +214,8 @@ func (s *scan) explainOneOf(crowd []*corev1.Pod) {
 	}
 }
 
-// explain finds why a pod is stuck, and reports whether it is.
-func (s *scan) explain(pod *corev1.Pod) bool {
+// applyPodRules adds the finding of the first rule that applies to a pod, and reports whether one does.
+func (s *scan) applyPodRules(pod *corev1.Pod) bool {
 	for i, judge := range s.podRules {
 		f := judge(pod)
 		if f == nil {

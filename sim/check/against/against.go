@@ -18,6 +18,7 @@ import (
 	"statefulsim/scenarios/objects"
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/internal/reach"
+	"statefulsim/sim/defect"
 )
 
 // Comparison is a change to manifests, ready to be tried.
@@ -45,6 +46,9 @@ type group struct {
 	trusting    bool     // the old version starts as the database that it seems to be
 	sides       [2]side  // before and after
 	costs       [seeds][2][]check.Cost
+
+	bugs      defect.List // beside those of the suites
+	unstarted bool        // a bug has ended the start, so nothing can be compared
 }
 
 // side is a group in one version; it has no suite if its sets have no pods there.
@@ -148,6 +152,9 @@ func (c *Comparison) divide() {
 		}
 		had, has := c.before.Hints(sets), c.after.Hints(sets)
 		g.gone, g.added = lacking(had, has, c.after), lacking(has, had, c.after)
+		if len(c.after.Bugs()) > 0 {
+			g.gone = nil // advice may be missing only because its rule has failed
+		}
 		if g.edits != nil || g.gone != nil || g.added != nil || c.before.Traits(sets) != c.after.Traits(sets) {
 			c.groups = append(c.groups, g)
 		} else {
@@ -196,7 +203,11 @@ func (c *Comparison) Run(ctx context.Context, pool Pool) (*Report, error) {
 	c.findOperated()
 	c.findSets()
 	for _, g := range c.groups {
-		if err := c.explain(ctx, g, c.find(g)); err != nil && ctx.Err() == nil {
+		if g.unstarted {
+			continue
+		}
+		err := g.bugs.Isolate("the search for causes", func() error { return c.explain(ctx, g, c.find(g)) })
+		if err != nil && ctx.Err() == nil {
 			return nil, err
 		}
 	}
@@ -211,8 +222,25 @@ func (c *Comparison) Run(ctx context.Context, pool Pool) (*Report, error) {
 		c.add(&Finding{ID: "cluster", Says: "The pods need another cluster.", Detail: fmt.Sprintf("%s Both versions ran on one with %s, which fits both.", moved, words.Count(len(c.ground.Nodes), "node"))})
 	}
 	c.report.Interrupted = ctx.Err() != nil
+	c.report.Bugs = c.bugs()
 	c.conclude()
 	return &c.report, ctx.Err()
+}
+
+// bugs gathers those of both versions and of all groups.
+func (c *Comparison) bugs() (all defect.List) {
+	versions := [2]string{old: "old version", now: "new version"}
+	all.AddFrom(versions[old], c.before.Bugs())
+	all.AddFrom(versions[now], c.after.Bugs())
+	for _, g := range c.groups {
+		all.AddFrom(g.String(), g.bugs)
+		for i, s := range g.sides {
+			if s.Suite != nil {
+				all.AddFrom(versions[i]+" of "+g.String(), s.Bugs())
+			}
+		}
+	}
+	return all
 }
 
 // staying returns the sets that have pods in both versions.

@@ -68,17 +68,11 @@ func (c *Comparison) drill(ctx context.Context, pool Pool) error {
 func (c *Comparison) start(ctx context.Context) (data []byte, err error) {
 	o, versions := order{Options: c.options}, [2]*version{c.before, c.after}
 	for _, g := range c.groups {
-		for i, v := range versions {
-			if !v.runs(g.sets) || !c.after.runs(g.sets) {
-				continue
-			}
-			c.progress("starting %s", g)
-			b, err := check.Focused(ctx, v.files, c.options, c.focus(g, i))
-			if err != nil {
-				return nil, err
-			}
-			g.sides[i] = side{b, make([]check.Result, b.Len())}
-			g.trusting = g.trusting || i == old && b.Doubted() == "" && b.Costs(nil)[0].Worst == 0
+		if err := g.bugs.Isolate("the start", func() error { return c.startGroup(ctx, g) }); err != nil {
+			return nil, err
+		}
+		if g.unstarted = len(g.bugs) > 0; g.unstarted {
+			g.sides = [2]side{}
 		}
 		o.Groups = append(o.Groups, [2]check.Focus{c.focus(g, old), c.focus(g, now)})
 	}
@@ -88,6 +82,22 @@ func (c *Comparison) start(ctx context.Context) (data []byte, err error) {
 		}
 	}
 	return encode(o), nil
+}
+
+func (c *Comparison) startGroup(ctx context.Context, g *group) error {
+	for i, v := range [2]*version{c.before, c.after} {
+		if !v.runs(g.sets) || !c.after.runs(g.sets) {
+			continue
+		}
+		c.progress("starting %s", g)
+		b, err := check.Focused(ctx, v.files, c.options, c.focus(g, i))
+		if err != nil {
+			return err
+		}
+		g.sides[i] = side{b, make([]check.Result, b.Len())}
+		g.trusting = g.trusting || i == old && b.Doubted() == "" && b.Costs(nil)[0].Worst == 0
+	}
+	return nil
 }
 
 // tasks returns those of a round: first the drills, then what follows from them.
@@ -121,7 +131,13 @@ func (g *group) take(t task, data []byte) error {
 	if err := json.Unmarshal(data, &a); err != nil {
 		return err
 	}
-	if s := g.sides[t.side]; t.seed == 0 {
+	switch s := g.sides[t.side]; {
+	case a.Bug != nil && t.seed == 0:
+		s.Fail(s.results, t.number, *a.Bug)
+	case a.Bug != nil:
+		a.Bug.Item = "drill " + check.Drills()[t.number].ID + " with another seed"
+		g.bugs.Add(*a.Bug)
+	case t.seed == 0:
 		s.Take(s.results, t.number, a.Results)
 	}
 	g.costs[t.seed][t.side] = append(g.costs[t.seed][t.side], a.Costs...)

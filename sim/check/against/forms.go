@@ -39,6 +39,7 @@ func (r *Report) Markdown(w io.Writer) error {
 	if r.needsContext() {
 		m.Paragraph(markdown.Line(cmdline.ContextHint))
 	}
+	m.Bugs(r.Bugs)
 	if len(r.NotCompared) > 0 {
 		m.Paragraph("**Not compared**")
 		m.List(lines(r.NotCompared))
@@ -102,7 +103,7 @@ func lines(texts []string) (all []string) {
 
 // SARIF returns what is worse at the line of its cause, and new advice at its own. What is accepted is left out, as in a card. version is that of the program.
 func (r *Report) SARIF(version string, in origin.Repository) sarif.Log {
-	log := sarif.Log{Version: version, Verdict: r.Verdict, Unfinished: r.Interrupted}
+	log := sarif.Log{Version: version, Verdict: r.Verdict, Unfinished: r.Interrupted, Bugs: r.Bugs}
 	for _, f := range r.Findings {
 		switch {
 		case f.Advice != nil && !f.Before && f.Advice.Accepted == "" && (!f.minor || r.Detailed):
@@ -145,9 +146,11 @@ func (f *Finding) subject() string {
 }
 
 // JUnit writes the report as JUnit XML: a test for each finding, which fails if that is worse, and one for the verdict if none does. The error is that of w.
-func (r *Report) JUnit(w io.Writer) error { return junit.Write(w, r.Suites()) }
+func (r *Report) JUnit(w io.Writer) error {
+	return junit.Write(w, append(r.Suites(), junit.OfBugs(r.Bugs)...))
+}
 
-// Suites returns what JUnit writes.
+// Suites returns what JUnit writes about the items that have a result.
 func (r *Report) Suites() []junit.Suite {
 	s := junit.Suite{Name: "sim check: the change"}
 	if r.Passed {

@@ -10,6 +10,7 @@ import (
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/jsonout"
 )
 
@@ -26,6 +27,8 @@ type Report struct {
 	Assumed     []string   `json:"assumed"`     // of both versions
 
 	Interrupted bool `json:"interrupted,omitempty"` // not all causes were looked for
+
+	Bugs defect.List `json:"bugs,omitempty"` // the items that have no result
 
 	Detailed bool `json:"-"` // the text tells everything
 
@@ -162,7 +165,7 @@ func (c *Comparison) conclude() {
 		return slices.ContainsFunc(r.Findings, func(f *Finding) bool { return f.subject() == statefulSet+" "+set })
 	})
 	failing := slices.DeleteFunc(r.of(Worse), func(f *Finding) bool { return !f.fails() })
-	r.Passed, r.drilled = len(failing) == 0, len(c.groups) > 0
+	r.Passed, r.drilled = len(failing) == 0 && len(r.Bugs) == 0, len(c.groups) > 0
 	r.mark, r.summary = c.verdict(failing)
 	r.rest = ""
 	if accepted := len(r.of(Worse)) - len(failing); accepted > 0 {
@@ -170,6 +173,9 @@ func (c *Comparison) conclude() {
 	}
 	if r.Interrupted {
 		r.rest += " The search for causes was interrupted."
+	}
+	if len(r.Bugs) > 0 {
+		r.rest += " " + r.Bugs.Summary() + "."
 	}
 	r.summary += r.rest
 	r.Verdict = r.mark + "  " + r.summary
@@ -193,7 +199,7 @@ func (c *Comparison) verdict(failing []*Finding) (mark, told string) {
 		return "WORSE", failing[0].withCause()
 	case c.unknown != nil:
 		return "OPEN", "Nothing is known to become worse. " + c.unreadSentence()
-	case len(r.NotCompared) > 0:
+	case len(r.NotCompared)+len(r.Bugs) > 0:
 		return "OPEN", "Nothing is known to become worse, but not everything could be compared."
 	case len(r.of(Worse)) > 0:
 		return "ACCEPTED", "Nothing else becomes worse."

@@ -100,6 +100,7 @@ func (r *Report) Text(w io.Writer, width int) error {
 	if r.needsContext() {
 		p.prose("", cmdline.ContextHint)
 	}
+	p.WriteString(r.Bugs.Text(width))
 	p.list("Not compared", r.NotCompared)
 	if r.Detailed {
 		p.list("Differs only by chance", r.Chance)

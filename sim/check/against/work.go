@@ -7,6 +7,7 @@ import (
 
 	"statefulsim/scenarios/objects"
 	"statefulsim/sim/check"
+	"statefulsim/sim/defect"
 )
 
 // Pool has tasks done, each by a Worker that was made from the order. It asks next for the tasks of a round until there are none, and passes each answer
@@ -36,7 +37,11 @@ func taskOf(code uint64, groups int) task {
 type answer struct {
 	Results []check.Result
 	Costs   []check.Cost
+	Bug     *defect.Bug
 }
+
+// Failed returns the answer that a Pool gives for a task that a bug has ended.
+func Failed(bug defect.Bug) []byte { return encode(answer{Bug: &bug}) }
 
 // Worker does the tasks of a comparison, one at a time.
 type Worker struct {
@@ -58,9 +63,16 @@ func NewWorker(data []byte) (*Worker, error) {
 	return w, nil
 }
 
-// Do does a task. The error is that of ctx or of sim.Run.
-func (w *Worker) Do(ctx context.Context, code uint64) (any, error) {
-	t := taskOf(code, len(w.order.Groups))
+// Do does a task. The errors are those of check.Focused and Suite.Try.
+func (w *Worker) Do(ctx context.Context, code uint64) (found any, err error) {
+	err = defect.Guard("", func() (err error) { // the comparison names the item
+		found, err = w.do(ctx, taskOf(code, len(w.order.Groups)))
+		return err
+	})
+	return found, err
+}
+
+func (w *Worker) do(ctx context.Context, t task) (any, error) {
 	b, err := w.suite(ctx, task{t.group, t.side, t.seed, 0})
 	if err != nil {
 		return nil, err
@@ -70,6 +82,7 @@ func (w *Worker) Do(ctx context.Context, code uint64) (any, error) {
 		a.Results, err = b.Try(ctx, t.number)
 	} else {
 		a.Costs, err = b.Measure(ctx, check.Drills()[t.number].ID)
+		err = defect.Unexpected(ctx, err)
 	}
 	return a, err
 }

@@ -11,6 +11,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/profile"
 	"statefulsim/sim/check/software"
+	"statefulsim/sim/defect"
 )
 
 // Manifests are the objects that are judged: the StatefulSets, and all that stands around them.
@@ -28,6 +29,8 @@ type Manifests struct {
 
 	Answers  []Answer           // beside those of annotations; a later one overrides an earlier one
 	Software *profile.Catalogue // nil: the built-in profiles
+
+	Bugs *defect.List // of the rules; copies of the manifests share it
 
 	servers    map[placed]*profile.Server // as recognised, or for good after KeepServers
 	recognised map[running]setup          // what runs in the sets, while the rules ask for it again and again; nil: nobody remembers

@@ -122,6 +122,9 @@ type Tip struct {
 // Judge judges the manifests by every rule.
 func (m *Manifests) Judge() []Tip { return m.judge(func(int) bool { return true }) }
 
+// Item names the work of the rule on a StatefulSet, in a list of bugs.
+func (r *Rule) Item(s *Set) string { return "rule " + r.ID + " for " + trace.Name(s.Namespace, s.Name) }
+
 // JudgeSet judges one set, by its number, and what is told with it.
 func (m *Manifests) JudgeSet(which int) []Tip {
 	return m.judge(func(set int) bool { return set == which })
@@ -135,7 +138,9 @@ func (m *Manifests) judge(chosen func(set int) bool) (all []Tip) {
 			if !chosen(j) || identity.Replicas(s.StatefulSet) == 0 {
 				continue
 			}
-			for _, at := range s.spots(rule) {
+			var spots []Spot
+			m.Bugs.Do(rule.Item(s.Set), func() { spots = s.spots(rule) })
+			for _, at := range spots {
 				if at.Object == "" && at.mounts() {
 					at.group = s.group()
 				}

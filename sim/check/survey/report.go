@@ -13,6 +13,7 @@ import (
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/repo"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/internal/format/junit"
 	"statefulsim/sim/internal/format/markdown"
 	"statefulsim/sim/internal/format/sarif"
@@ -44,6 +45,8 @@ type Report struct {
 	Unchanged   int         `json:"unchanged,omitempty"`   // the workloads that a change leaves as they are
 	Interrupted bool        `json:"interrupted,omitempty"` // some workloads were not reached
 
+	Bugs defect.List `json:"bugs,omitempty"` // the items that have no result
+
 	// Directory is the result for the directory's own manifests, as "kubectl apply -f" reads them; nil if it has none.
 	// JSON has its keys beside those of the report, and JUnit has its suites.
 	Directory Result `json:"-"`
@@ -67,13 +70,15 @@ type Line struct {
 	result Result
 	file   string
 	harm   []int
+	hasBug bool
 }
 
 // Add adds the result of a workload.
 func (r *Report) Add(w Workload, result Result, command string) {
 	b := result.Brief()
 	r.Workloads = append(r.Workloads, Line{Name: w.ID, Mark: b.Mark, Says: b.Says, Objects: w.Objects(), From: w.Title(), Command: command,
-		result: result, file: w.File(), harm: b.Harm})
+		result: result, file: w.File(), harm: b.Harm, hasBug: len(b.Bugs) > 0})
+	r.Bugs.AddFrom(w.ID, b.Bugs)
 }
 
 // ResultOf returns the result that was added for a workload, or nil.
@@ -133,8 +138,12 @@ func (r *Report) Judge() {
 	if r.Interrupted {
 		r.summary = "interrupted; so far " + r.summary
 	}
-	r.Passed = rank(r.mark) >= rank("OPEN") && !r.Interrupted && (r.Change || counts != nil)
-	if (missed > 0 || r.Interrupted) && rank(r.mark) > rank("OPEN") {
+	if len(r.Bugs) > 0 {
+		r.summary += "; " + r.Bugs.Summary()
+	}
+	incomplete := r.Interrupted || len(r.Bugs) > 0
+	r.Passed = rank(r.mark) >= rank("OPEN") && !incomplete && (r.Change || counts != nil)
+	if (missed > 0 || incomplete) && rank(r.mark) > rank("OPEN") {
 		r.mark = "OPEN"
 	}
 	r.Verdict = r.mark + "  " + r.summary
@@ -183,6 +192,7 @@ func (r *Report) Text(w io.Writer, width int) error {
 		}
 		lines = append(lines, indent+words.Printable(l.Command))
 	}
+	lines = append(lines, r.Bugs.Lines(width)...)
 	for i, group := range r.reasons() {
 		if i == 0 {
 			lines = append(lines, "", "Not checked")
@@ -248,6 +258,7 @@ func (r *Report) Markdown(w io.Writer) error {
 		lines = append(lines, marks[rank(l.Mark)].sign+" "+markdown.Code(l.Name)+": "+markdown.Text(l.Says)+" "+markdown.Code(l.Command))
 	}
 	m.List(lines)
+	m.Bugs(r.Bugs)
 	for _, s := range slices.Concat(r.reasons()...) {
 		text := entry(s) + " (" + s.Why + ")"
 		if s.Fix != "" {
@@ -271,6 +282,8 @@ func (r *Report) JUnit(w io.Writer) error {
 		test := junit.Case{Class: "workloads", Name: l.Name, Out: l.text()}
 		if rank(l.Mark) < rank("OPEN") {
 			test.Failure, test.Out = &junit.Failure{Message: l.Says, Text: test.Out}, ""
+		} else if l.hasBug {
+			continue // it is an error in the suite of the bugs
 		}
 		s.Add(test)
 	}
@@ -284,12 +297,12 @@ func (r *Report) JUnit(w io.Writer) error {
 			suites = append(suites, r.Directory.Suites()...)
 		}
 	}
-	return junit.Write(w, suites)
+	return junit.Write(w, append(suites, junit.OfBugs(r.Bugs)...))
 }
 
 // SARIF returns the findings of all workloads for a code host.
 func (r *Report) SARIF(version string, in origin.Repository) sarif.Log {
-	log := sarif.Log{Version: version, Verdict: r.Verdict, Unfinished: r.Interrupted}
+	log := sarif.Log{Version: version, Verdict: r.Verdict, Unfinished: r.Interrupted, Bugs: r.Bugs}
 	for _, l := range r.Workloads {
 		for _, f := range l.result.SARIF(version, in.RenderedFrom(l.file)).Findings {
 			f.About = l.Name + " " + f.About

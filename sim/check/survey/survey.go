@@ -15,6 +15,7 @@ import (
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/repo"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/trace"
 )
 
@@ -76,8 +77,15 @@ func groupsOf(w *repo.Workload, o check.Options) (groups [][]*source.Node) {
 	if len(groups) == 1 {
 		return groups
 	}
-	reading, err := check.Read(w.Files, o)
-	if err != nil {
+	var reading *check.Reading
+	var together [][]string
+	err := defect.Guard("reading "+w.Name(), func() (err error) {
+		if reading, err = check.Read(w.Files, o); err == nil {
+			together = reading.Groups()
+		}
+		return err
+	})
+	if err != nil { // the check of the object that has caused it meets it again, and reports it
 		return groups
 	}
 	sources := map[string]source.Pos{}
@@ -87,7 +95,7 @@ func groupsOf(w *repo.Workload, o check.Options) (groups [][]*source.Node) {
 			sources[trace.Name(set.Namespace, set.Name)] = m.Source().Pos()
 		}
 	}
-	for _, sets := range reading.Groups() {
+	for _, sets := range together {
 		among := func(n *source.Node) bool {
 			return slices.ContainsFunc(sets, func(set string) bool { return sources[set] == n.Pos() })
 		}

@@ -60,6 +60,9 @@ run:
     Only if writes moved to a set that follows: `from`, `to`, `how` (`token`, `no token`, `force`, `choice`, `undone` or `unfinished`),
     `back`, `beganSeconds`, `endedSeconds`, `pausedSeconds`, `waitingClients`, `refusedWrites`, `lostWrites`, `lostSeconds`, and
     `stayedConnections`, `stayedSeconds` and `stayedWrites` for connections that stayed with the old set.
+  bugs: >
+    Only if a bug in sim leaves something without a result: each `item`, with its `message` and `stack`.
+    The `verdict` is then `fail`, and nothing was measured.
 
 alerts-verdict:
   about: >
@@ -144,6 +147,9 @@ why:
     Where people had the same trouble.
   like: >
     Further objects that are stuck in the same way, if there are any.
+  bugs: >
+    Only if a bug in sim leaves something without a result: each `item`, with its `message` and `stack`.
+    A pod or rule that could not be diagnosed has an entry of its own, with the `state` `not diagnosed`.
 
 what-if:
   about: >
@@ -163,6 +169,9 @@ what-if:
     What was wrong before the question.
   unsimulated, missingKinds, agreement: >
     What the answer depends on and the copy lacks, and in how many `objects` the copy agrees with the dump.
+  bugs: >
+    Only if a bug in sim leaves something without a result: each `item`, with its `message` and `stack`.
+    `runs` does not count these runs.
 
 rehearse:
   about: >
@@ -246,6 +255,9 @@ check:
     With `--fix`: `verdict`, `passed`, `files` (`name`, `diff`), `applyIn` (where the paths of the diff start), `results` with the
     changes, `leftOut` and `changes`. The last two have keys of advice; a change also has `patch`, `heed` (what to see to first), `buys`
     and `costs` (drills that get worse).
+  bugs: >
+    Only if a bug in sim leaves something without a result: each `item`, with its `message` and `stack`.
+    `passed` is then false. A run among `results` has the message as `bug`, and the verdict `not simulated`.
 
 repository:
   about: >
@@ -260,6 +272,9 @@ repository:
     What was left out: `what`, `why`, `detail`, `fix`, and `harmless` if it hides no workload.
   unchanged: >
     With `--against`: how many workloads are rendered as before.
+  bugs: >
+    Only if a bug in sim leaves something without a result: each `item`, with its `message` and `stack`.
+    `passed` is then false.
 
 against:
   about: >
@@ -283,6 +298,9 @@ against:
     (1 for writes, 2 for all data), `failure` or `handwork` (1 or 0).
 
     `causes` each have `says`, `object`, `path` and a place. `causeUnsure` says that the search ended early.
+  bugs: >
+    Only if a bug in sim leaves something without a result: each `item`, with its `message` and `stack`.
+    `passed` is then false.
 
 failures:
   about: >
@@ -309,6 +327,9 @@ failures:
     What a database's model does not cover: `database`, `situation`, `says`, and the first `failure` that has led to it.
   unusedAcceptances: >
     The ids of `--accept` that match nothing.
+  bugs: >
+    Only if a bug in sim leaves something without a result: each `item`, with its `message` and `stack`.
+    `passed` is then false. A `remedy` whose trials have a bug is `unfinished`.
 
 explore:
   about: >

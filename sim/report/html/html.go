@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/record"
 	"statefulsim/sim/report"
 )
@@ -91,9 +92,18 @@ func (p *Page) Write(w io.Writer) error {
 		title, description = p.title(), p.runs[0].Outcome.Headline
 	}
 	_, err := strings.NewReplacer("{{policy}}", Policy(style, script), "{{style}}", style, "{{script}}", script,
-		"{{title}}", html.EscapeString(title), "{{description}}", html.EscapeString(description), "{{plain}}", p.plain(), "{{body}}", joined("body.html"),
+		"{{title}}", html.EscapeString(title), "{{description}}", html.EscapeString(description), "{{plain}}", p.plain(), "{{body}}", p.bugs()+joined("body.html"),
 		"{{data}}", string(marshalled(p.within(MostBytes)))).WriteString(w, joined("shell.html"))
 	return err
+}
+
+// bugs names the missing runs above the others.
+func (p *Page) bugs() string {
+	var b strings.Builder
+	for _, entry := range p.Bugs.Entries() {
+		fmt.Fprintf(&b, `<p class="bad" role="alert">%s: %s</p>`, defect.Title, html.EscapeString(entry))
+	}
+	return b.String()
 }
 
 // plain tells the story of each run to readers without scripts.

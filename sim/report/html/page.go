@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/record"
 	"statefulsim/sim/report"
@@ -21,6 +22,8 @@ const (
 
 // Page is the data of a page: runs on one clock. The zero value has no runs.
 type Page struct {
+	Bugs defect.List // the runs that the page lacks
+
 	runs     []*run
 	compared *compared // nil unless the page compares two runs
 }

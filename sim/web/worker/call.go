@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"statefulsim/controller/words"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/engine"
 )
 
@@ -100,10 +101,11 @@ type failure struct {
 }
 
 func failureOf(err error) failure {
-	var crash *engine.Panic
 	var wrong mistakes
-	switch {
-	case errors.As(err, &crash), errors.Is(err, engine.ErrAbandoned):
+	switch bug := defect.In("", err); {
+	case bug != nil:
+		return failure{What: "sim has a bug", Bug: true, Details: bug.Error() + "\n" + bug.Stack}
+	case errors.Is(err, engine.ErrAbandoned):
 		return failure{What: "sim has a bug", Bug: true, Details: err.Error()}
 	case (errors.As(err, &wrong) || errors.As(err, &wrong.Problems)) && len(wrong.Problems) > 0:
 		return failure{What: wrong.Problems[0].What, Problems: wrong.folder.placed(wrong.Problems)}

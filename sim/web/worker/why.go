@@ -136,6 +136,9 @@ func (r *played) diagnose(at *micros, t thing) (diagnose.Answer, *sim.Recording,
 		}
 	}
 	found, err := diagnose.Look(r.rec.Clocked(), trouble.At, nil, end)
+	if bugs := found.Bugs(); len(bugs) > 0 { // the page has no place for a partial answer
+		err = &bugs[0]
+	}
 	return found, r.rec.Clocked(), err
 }
 

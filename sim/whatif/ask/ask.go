@@ -4,6 +4,7 @@ package ask
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"io"
 	"slices"
 	"time"
@@ -14,6 +15,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/limits"
 	"statefulsim/sim/record"
 	"statefulsim/sim/whatif"
@@ -56,6 +58,8 @@ type Forecast struct {
 	Limits []limits.Gap // what the models of the databases do not cover, in any run
 
 	First *whatif.Outcome
+
+	Bugs defect.List // of further runs, which Runs does not count
 }
 
 // Chance gets at most so many runs, and fewer if together they would load more objects than this. A number of objects, unlike a time, gives
@@ -98,12 +102,16 @@ func Ask(ctx context.Context, q Question) (*Answer, error) {
 	const never = 24 * time.Hour // it removes no node meanwhile
 	grow := scenarios.Step{Name: "autoscaler", At: whatif.Asked, Do: lang.Autoscale{Max: 5000, Min: 1, Unneeded: never, DelayAfterAdd: never}}
 	steps = append(steps, grow)
-	if rec, err = play(ctx, base, steps, q.Seed); err != nil {
-		return nil, err
-	}
-	grown, err := q.forecast(ctx, base, steps, rec, pods)
-	a.WithNewNodes = &grown
-	return a, err
+	return a, a.Bugs.Isolate("the runs with new nodes", func() error {
+		rec, err := play(ctx, base, steps, q.Seed)
+		if err != nil {
+			return defect.Unexpected(ctx, err)
+		}
+		grown, err := q.forecast(ctx, base, steps, rec, pods)
+		a.WithNewNodes = &grown
+		a.Bugs.AddFrom("with new nodes", grown.Bugs)
+		return err
+	})
 }
 
 // forecast reads the first run, and makes as many more as chance needs. It adds the pods that they are about to pods.
@@ -128,12 +136,20 @@ func (q *Question) forecast(ctx context.Context, base *scenarios.Scenario, steps
 			if q.Progress != nil {
 				q.Progress(done, f.Runs)
 			}
-			rec, err := play(ctx, base, steps, seed)
+			item := fmt.Sprintf("run with seed %d", seed)
+			err := f.Bugs.Isolate(item, func() error {
+				rec, err := play(ctx, base, steps, seed)
+				if err == nil {
+					o, f.Limits = rec.outcome, limits.Add(f.Limits, rec.Recording)
+				}
+				return defect.Unexpected(ctx, err)
+			})
 			if err != nil {
 				return f, err
 			}
-			o = rec.outcome
-			f.Limits = limits.Add(f.Limits, rec.Recording)
+			if f.Bugs.Has(item) {
+				continue
+			}
 		}
 		f.add(o, seed)
 		for pod := range o.Changed {
@@ -145,6 +161,7 @@ func (q *Question) forecast(ctx context.Context, base *scenarios.Scenario, steps
 			}
 		}
 	}
+	f.Runs -= len(f.Bugs)
 	f.sort()
 	return f, nil
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"statefulsim/scenarios/dumpfile"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/jsonout"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/whatif"
@@ -24,6 +25,7 @@ type (
 		CannotTell   []dumpfile.Doubt `json:"cannotTell"`
 		Scrubbed     []string         `json:"scrubbedTemplates"`
 		Agreement    agreementJSON    `json:"agreement"`
+		Bugs         defect.List      `json:"bugs,omitempty"`
 	}
 	forecastJSON struct {
 		Hurts     bool           `json:"hurts"`
@@ -84,7 +86,7 @@ type (
 func (a *Answer) JSON(out io.Writer) error {
 	j := answerJSON{Cluster: a.Cluster.Name, Taken: a.Cluster.Taken, forecastJSON: a.forecastJSON(&a.Forecast), Already: a.already(),
 		MissingKinds: a.gaps(), Agreement: agreementJSON{a.Agreement.Objects, a.Agreement.Agreeing(), a.Agreement.String()}}
-	j.CannotTell, j.Scrubbed = a.Doubts, a.Scrubbed
+	j.CannotTell, j.Scrubbed, j.Bugs = a.Doubts, a.Scrubbed, a.Bugs
 	for _, c := range a.Commands {
 		j.Commands = append(j.Commands, c.Line)
 	}

@@ -46,6 +46,9 @@ func (a *Answer) Text(out io.Writer, width int) error {
 		p.WriteString("  " + words.Printable(c.Line) + "\n")
 	}
 	p.WriteString("\n")
+	if len(a.Bugs) > 0 {
+		p.marked("OPEN", a.Bugs.Summary())
+	}
 	for _, doubt := range a.Doubts {
 		p.marked("OPEN", "cannot tell for sure: "+doubt.String())
 	}
@@ -63,7 +66,7 @@ func (a *Answer) Text(out io.Writer, width int) error {
 	for _, note := range a.notes() {
 		p.prose("", note)
 	}
-	_, err := io.WriteString(out, p.String())
+	_, err := io.WriteString(out, p.String()+a.Bugs.Text(width))
 	return err
 }
 

@@ -7,6 +7,8 @@ import (
 	"io"
 	"strconv"
 	"time"
+
+	"statefulsim/sim/defect"
 )
 
 // Suite is a group of tests.
@@ -14,7 +16,7 @@ type Suite struct {
 	Name       string      `xml:"name,attr"`
 	Tests      int         `xml:"tests,attr"`
 	Failures   int         `xml:"failures,attr"`
-	Errors     int         `xml:"errors,attr"`         // always 0: if a test cannot run, there is no document
+	Errors     int         `xml:"errors,attr"`         // the tests that a bug in sim has ended
 	Skipped    int         `xml:"skipped,attr"`        // always 0; some readers require both attributes
 	Time       string      `xml:"time,attr,omitempty"` // see Seconds
 	Properties *Properties `xml:"properties"`
@@ -39,6 +41,7 @@ type Case struct {
 	Name    string   `xml:"name,attr"`
 	Time    string   `xml:"time,attr,omitempty"` // see Seconds
 	Failure *Failure `xml:"failure"`
+	Error   *Failure `xml:"error"`
 	Out     string   `xml:"system-out,omitempty"` // the output of a test that passed
 }
 
@@ -58,6 +61,21 @@ func (s *Suite) Add(test Case) {
 	if test.Failure != nil {
 		s.Failures++
 	}
+	if test.Error != nil {
+		s.Errors++
+	}
+}
+
+// OfBugs returns a suite with an error for each item that has a bug; no suite if there are none.
+func OfBugs(bugs defect.List) []Suite {
+	if len(bugs) == 0 {
+		return nil
+	}
+	s := Suite{Name: "sim: bugs"}
+	for _, b := range bugs {
+		s.Add(Case{Class: "bugs", Name: b.Item, Error: &Failure{Message: b.Message, Text: b.Stack}})
+	}
+	return []Suite{s}
 }
 
 // Write writes a document of several suites. Characters that are not valid in XML are replaced by U+FFFD. The error is that of w.
@@ -75,6 +93,7 @@ func Write(w io.Writer, suites []Suite) error {
 	for i := range suites {
 		document.Tests += suites[i].Tests
 		document.Failures += suites[i].Failures
+		document.Errors += suites[i].Errors
 	}
 	out := xml.NewEncoder(w)
 	out.Indent("", "  ")

@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"slices"
 
+	"statefulsim/sim/defect"
 	"statefulsim/sim/jsonout"
 )
 
@@ -25,6 +26,7 @@ type Log struct {
 	Verdict    string
 	Unfinished bool // somebody interrupted the run
 	Findings   []Finding
+	Bugs       defect.List
 }
 
 // Rule is a kind of finding.
@@ -73,11 +75,25 @@ func (l Log) Write(w io.Writer) error {
 	}
 	return jsonout.Document(w, object{"$schema": schema, "version": "2.1.0", "runs": []object{{
 		"tool":        object{"driver": object{"name": "sim", "version": l.Version, "rules": rules}},
-		"invocations": []object{{"executionSuccessful": !l.Unfinished}},
+		"invocations": []object{l.invocation()},
 		"columnKind":  "unicodeCodePoints",
 		"properties":  object{"verdict": l.Verdict},
 		"results":     results,
 	}}})
+}
+
+// invocation has the bugs as notifications, because they are about the tool and not about the user's files.
+func (l Log) invocation() object {
+	invocation := object{"executionSuccessful": !l.Unfinished && len(l.Bugs) == 0}
+	var notifications []object
+	for _, entry := range l.Bugs.Entries() {
+		text := defect.Title + ": " + entry
+		notifications = append(notifications, object{"level": Error, "message": message([]Paragraph{{Text: text}})})
+	}
+	if notifications != nil {
+		invocation["toolExecutionNotifications"] = notifications
+	}
+	return invocation
 }
 
 func (r Rule) object() object {

@@ -316,7 +316,7 @@ func (p *StartupPatch) With(probe *corev1.Probe) kubecmd.Line {
 
 // Starting is the cure with another startupProbe, if it gives a container one. Later advice about the same probe must not add a second handler: the API server refuses a probe with two.
 func (c Cure) Starting(container string, probe *corev1.Probe) Cure {
-	// A fix for the set of an operator is told in words, and has no command to change.
+	// A fix for the StatefulSet of an operator is told in words, and has no command to change.
 	if c.Typed() && c.Probe != nil && c.Probe.Container == container {
 		c.Retype(c.Probe.With(probe).Like(c.Shell[0]).Then(c.Shell[1:]))
 	}

@@ -15,6 +15,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/policy"
+	"statefulsim/sim/defect"
 	"statefulsim/sim/jsonout"
 	"statefulsim/sim/record"
 	"statefulsim/sim/story"
@@ -41,6 +42,8 @@ type Finding struct {
 	Like     []string      `json:"like,omitempty"`      // further objects that are stuck in the same way
 	Forever  bool          `json:"forever"`             // nothing that is under way ends it
 	Until    string        `json:"until"`               // what ends it, and when; "" if Forever
+
+	Bugs defect.List `json:"bugs,omitempty"` // of sim, in the trials of its cures
 
 	Cited        citation      `json:"-"`
 	LikeLater    bool          `json:"-"` // some of those in Like have been stuck for less long
