@@ -277,7 +277,7 @@ func allowed(pkg, imported string) bool {
 		return true
 	}
 	if imported == "sim/jsonout" || imported == "sim/defect" { // for all that write results
-		return strings.HasPrefix(pkg, "sim/") || pkg == "cmd/sim"
+		return strings.HasPrefix(pkg, "sim/") || pkg == "sim" || pkg == "cmd/sim"
 	}
 	table, ok := exceptions[pkg]
 	if !ok {
