@@ -10,7 +10,13 @@ permissions: {}
 concurrency: release # two tags must not overtake each other on the way to the site
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yaml
+    permissions:
+      contents: read
+
   build:
+    needs: test
     runs-on: ubuntu-latest
     timeout-minutes: 120
     permissions:
