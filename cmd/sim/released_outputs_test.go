@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/xml"
 	"fmt"
 	"io"
 	"net/http"
@@ -37,6 +38,7 @@ func TestReleasedOutputs(t *testing.T) {
 		"check":      "check repository/db.yaml --drills delete,drain --fix --format json",
 		"sarif":      "check repository/db.yaml --drills delete --format sarif",
 		"repository": "check repository --drills delete --format json",
+		"junit":      "check repository --drills delete --format junit",
 		"against":    "check repository/db.yaml --against before.yaml --drills delete --format json",
 		"failures":   "check --from dump.yaml --format json",
 		"metrics":    "check --from dump.yaml --format prometheus",
@@ -55,9 +57,12 @@ func TestReleasedOutputs(t *testing.T) {
 
 			found := offers{}
 			found.add("exit code", fmt.Sprint(cmd.ProcessState.ExitCode()))
-			if strings.HasSuffix(line, "prometheus") {
+			switch name {
+			case "metrics":
 				found.addMetrics(t, out)
-			} else {
+			case "junit":
+				found.addSuites(t, out)
+			default:
 				found.addDocuments(t, "", out)
 			}
 			found.keepPromises(t, "outputs/"+name)
@@ -75,6 +80,18 @@ func (o offers) addMetrics(t *testing.T, text []byte) {
 				o.add(name, label.GetName())
 			}
 		}
+	}
+}
+
+func (o offers) addSuites(t *testing.T, text []byte) {
+	var document struct {
+		Suites []struct {
+			Name string `xml:"name,attr"`
+		} `xml:"testsuite"`
+	}
+	require.NoError(t, xml.Unmarshal(text, &document))
+	for _, suite := range document.Suites {
+		o.add("suite", suite.Name)
 	}
 }
 

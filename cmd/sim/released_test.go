@@ -37,7 +37,7 @@ func (o offers) keepPromises(t *testing.T, list string) {
 	file := filepath.Join(releasedDir, list+".txt")
 	text, err := os.ReadFile(file)
 	if !*release {
-		require.NoError(t, err)
+		require.NotEmpty(t, text, "%s: %v", file, err)
 	}
 	for line := range strings.Lines(string(text)) {
 		if promise := strings.TrimSpace(line); !o[promise] {
