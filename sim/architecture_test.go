@@ -160,7 +160,7 @@ var mayImport = map[string][]string{
 	"scenarios/operated":                {"scenarios/source", "controller/words"},
 	"scenarios/dumpfile/dumptest":       {"scenarios/lang", "controller/kinds"},
 	"sim/capture":                       {"scenarios/…"},
-	"scenarios/dumpfile":                {"controller/kinds", "controller/words", "scenarios/lang", "scenarios/redact", "scenarios/source"},
+	"scenarios/dumpfile":                {"controller/kubectl/cmdline", "controller/kinds", "controller/words", "scenarios/lang", "scenarios/redact", "scenarios/source"},
 	"scenarios/lang":                    {"scenarios/redact", "scenarios/operated", "controller/kinds", "scenarios/shell", "scenarios/condition", "controller/kubectl/cmdline", "scenarios/source", "controller/words"},
 	"scenarios/policy":                  {"controller/kinds", "scenarios/lang", "scenarios/source", "controller/words"},
 	"scenarios/internal/variants":       {"scenarios/secret", "scenarios/lang", "scenarios/source", "controller/words"},
@@ -202,7 +202,8 @@ var exceptions = map[string][]string{
 var belowTheLanguage = []string{"controller/kinds", "controller/kubectl/cmdline", "controller/kro/graph", "controller/propagation/federation", "controller/words", "controller/slim"}
 
 // waits lists the packages that may start goroutines or wait on time.
-var waits = map[string]bool{"raftnode": true, "sim/engine": true, "sim/explore": true, "sim/serve": true, "sim/serve/launch": true, "sim/simtest": true, "cmd/sim": true}
+var waits = map[string]bool{"raftnode": true, "sim/engine": true, "sim/explore": true, "sim/serve": true, "sim/serve/launch": true, "sim/simtest": true, "cmd/sim": true,
+	"sim/capture": true}
 
 func TestImports(t *testing.T) {
 	eachFile(t, func(pkg, file string, parsed *ast.File) {

@@ -25,7 +25,11 @@ func (e *exploration) conclude(out io.Writer, stopped bool) error {
 	if stopped {
 		_ = interrupted("after %s: the results above are partial", counted(s.Seeds, "seed"))
 	}
-	return verdictOf(s.Found, stopped)
+	doubts := e.from.doubts()
+	for _, doubt := range doubts {
+		fmt.Fprintln(out, "Cannot tell for sure: "+harmless(doubt.String()))
+	}
+	return verdictOf(s.Found, stopped || len(doubts) > 0)
 }
 
 // mostTold is the maximum number of failures to describe individually.
@@ -83,9 +87,9 @@ func tellFinding(out io.Writer, f explore.Finding, replay func(*explore.Result) 
 }
 
 // verdictOf returns the exit code for what was found. It is ownFault if a seed was not repeatable, or if the simulator failed.
-func verdictOf(found []explore.Finding, interrupted bool) error {
+func verdictOf(found []explore.Finding, inconclusive bool) error {
 	worst := wentWell
-	if len(found) > 0 || interrupted {
+	if len(found) > 0 || inconclusive {
 		worst = wentBad
 	}
 	for _, r := range found {

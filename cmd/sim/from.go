@@ -78,6 +78,14 @@ func (f *fromFlags) read(cmd *cobra.Command, worker bool) (d *lang.Dump, err err
 	return d, nil
 }
 
+// doubts returns the deciding kinds that sim could not read of the cluster, if one was named.
+func (f *fromFlags) doubts() []dumpfile.Doubt {
+	if f.dump == nil {
+		return nil
+	}
+	return dumpfile.Unread(f.dump)
+}
+
 func warnOfGaps(cmd *cobra.Command, d *lang.Dump) {
 	for _, warning := range dumpfile.Warnings(d) {
 		cmd.PrintErrf("warning: %v\n", warning)

@@ -34,9 +34,9 @@ func snapshotCommand() *cobra.Command {
 		Long: `Read the cluster of a kubeconfig's context into one file. A run can begin from
 it: with --from FILE, or with the key from in a scenario.
 
-sim only lists objects, and never asks for Secrets. The file has no variables,
-arguments, annotations or contents of ConfigMaps, except for the settings that
-the simulation reads. A kind that you may not list is named, and left out.
+sim only lists objects, and never asks for Secrets. The file has only the fields
+and settings that the simulation needs. Temporary errors are retried. If a kind
+cannot be listed, sim warns and continues, and the file records what it lacks.
 
 With --from, sim makes such a file of a dump that you already have.`,
 		Example: `  sim snapshot
@@ -136,8 +136,12 @@ func (f *snapshotFlags) tell(cmd *cobra.Command, d *lang.Dump) {
 	}
 	cmd.PrintErrf("Read %s, %s and %s of %s.\n", words.Count(count[kinds.Node], "node"), words.Count(count[kinds.Pod], "pod"),
 		words.Count(count[kinds.StatefulSet], "StatefulSet"), harmless(d.Name))
+	if secrets := count[kinds.Secret]; secrets > 0 {
+		cmd.PrintErrf("Left out %s. Answers from the snapshot assume that the Secrets which pods use exist.\n",
+			words.Count(secrets, "Secret"))
+	}
 	if f.anonymize {
-		cmd.PrintErrln("Names and IP addresses are replaced. These stay: numbers, times, UIDs, words of one or two letters, API groups,\n" +
+		cmd.PrintErrln("Names and IP addresses are replaced. These stay: times, short or round numbers, words of one or two letters,\n" +
 			"and words that sim knows, such as primary or redis.")
 	}
 	if info, err := os.Stat(f.out); err == nil && info.Mode().IsRegular() && f.out != stdoutFile {

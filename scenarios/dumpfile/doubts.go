@@ -1,6 +1,7 @@
 package dumpfile
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -11,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/kinds"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/redact"
@@ -22,11 +24,14 @@ import (
 // Unanswerable returns an error of type source.Problems if a dump does not show what runs in the cluster, so that any answer would be invented.
 func Unanswerable(d *lang.Dump) error {
 	pods, nodes := slices.Collect(lang.Dumped[*corev1.Pod](d)), slices.Collect(lang.Dumped[*corev1.Node](d))
-	const again = "use sim snapshot, or take the objects with their status: kubectl get nodes,pods -A -o yaml"
+	again := "use sim snapshot, or take the objects with their status: " + toGet(d, "nodes,pods")
 	p := source.Problem{Pos: source.Pos{File: d.Name}}
 	switch {
 	case len(pods) == 0 && d.Lacks(kinds.Pod):
-		p.What, p.Cure = "the dump has no pods", toAdd("pods")
+		p.What, p.Cure = "the dump has no pods", toAdd(d, "pods")
+		if g := GapOf(d.Gaps, kinds.Pod); g.Unlisted() {
+			p.What, p.Cure = p.What+" ("+cmp.Or(g.Message, unlisted(d, g).What)+")", unlisted(d, g).Fix
+		}
 	case len(pods) > 0 && !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return pod.Status.Phase != "" || pod.Status.Conditions != nil }):
 		p.What, p.Cure = "no pod in the dump has a status", again
 	case len(nodes) > 0 && !slices.ContainsFunc(nodes, func(node *corev1.Node) bool { return len(node.Status.Conditions) > 0 }):
@@ -38,8 +43,16 @@ func Unanswerable(d *lang.Dump) error {
 	return source.Problems{p}
 }
 
-func toAdd(resources string) string {
-	return "use sim snapshot, or put the dump in a folder and add: kubectl get " + resources + " -A -o yaml > more.yaml"
+func toAdd(d *lang.Dump, resources string) string {
+	return "use sim snapshot, or put the dump in a folder and add: " + toGet(d, resources) + " > more.yaml"
+}
+
+func toGet(d *lang.Dump, resources string) string {
+	return kubectl(d) + " get " + resources + " -A -o yaml"
+}
+
+func kubectl(d *lang.Dump) string {
+	return cmdline.Program(d.CommandContext())
 }
 
 // Doubt is something that the cluster has and its dump lacks. An answer that depends on it cannot be that all is well.
@@ -50,11 +63,17 @@ type Doubt struct {
 
 func (d Doubt) String() string { return d.What + ". Fix: " + d.Fix }
 
-// Doubts returns those of an answer that depends on the volumes of some pods; about may be nil. Unlike Missing, it needs a sign that the
-// cluster has what the dump lacks.
-func Doubts(d *lang.Dump, about func(*corev1.Pod) bool) (all []Doubt) {
-	if d.Lacks(kinds.Node) {
-		all = append(all, Doubt{"the dump has no nodes, so their zones, room and health are assumed", toAdd("nodes")})
+// Doubts returns those of an answer about some pods. If about is nil, the answer is about the statuses of all pods, and not
+// about where their data is. It does not depend on the irrelevant kinds. Unlike for Missing, a kind that is merely absent is
+// no reason for doubt, because kubectl writes nothing for a kind without objects.
+func Doubts(d *lang.Dump, about func(*corev1.Pod) bool, irrelevant ...kinds.Kind) []Doubt {
+	decides := decidingKinds(d, about)
+	for _, kind := range irrelevant {
+		delete(decides, kind)
+	}
+	all := unreadKinds(d, decides)
+	if d.Lacks(kinds.Node) && !GapOf(d.Gaps, kinds.Node).Unlisted() {
+		all = append(all, Doubt{"the dump has no nodes, so their zones, room and health are assumed", toAdd(d, "nodes")})
 	}
 	if doubt, is := lacksNamespaces(d); is {
 		all = append(all, doubt)
@@ -65,7 +84,71 @@ func Doubts(d *lang.Dump, about func(*corev1.Pod) bool) (all []Doubt) {
 			of += " and " + words.Count(len(claims)-1, "more claim")
 		}
 		all = append(all, Doubt{"the dump has no PersistentVolume for " + of + ", so it does not show whether the data is tied to a node or a zone",
-			toAdd("persistentvolumes,persistentvolumeclaims,storageclasses")})
+			toAdd(d, "persistentvolumes,persistentvolumeclaims,storageclasses")})
+	}
+	return all
+}
+
+// Unread returns only those doubts about a whole cluster that come from objects which sim could not list or read.
+func Unread(d *lang.Dump) []Doubt { return unreadKinds(d, decidingKinds(d, nil)) }
+
+// decidingKinds returns the kinds that can change what becomes of some pods. Other kinds only add detail to an answer, as
+// Events do, or follow from the pods, as EndpointSlices and PriorityClasses do.
+func decidingKinds(d *lang.Dump, about func(*corev1.Pod) bool) map[kinds.Kind]bool {
+	decides := map[kinds.Kind]bool{}
+	add := func(all ...kinds.Kind) {
+		for _, kind := range all {
+			decides[kind] = true
+		}
+	}
+	add(kinds.Node, kinds.Pod, kinds.PodDisruptionBudget)
+	add(kinds.ResourceQuota, kinds.LimitRange) // they can reject a new pod
+	for pod := range lang.Dumped[*corev1.Pod](d) {
+		if about != nil && !about(pod) {
+			continue
+		}
+		for _, owner := range pod.OwnerReferences {
+			if kind, is := registered(owner.APIVersion, owner.Kind); is {
+				add(kind)
+			}
+		}
+		if slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.PersistentVolumeClaim != nil }) {
+			add(kinds.PersistentVolumeClaim, kinds.PersistentVolume, kinds.StorageClass)
+			add(kinds.VolumeAttachment, kinds.CSINode, kinds.CSIDriver)
+		}
+	}
+	if decides[kinds.ReplicaSet] {
+		add(kinds.Deployment)
+	}
+	if decides[kinds.StatefulSet] {
+		add(kinds.ConfigMap, kinds.Service) // they show which database runs, and so whether it needs a quorum
+	}
+	return decides
+}
+
+// unreadKinds returns the doubts about deciding kinds that sim tried to read, and could not.
+func unreadKinds(d *lang.Dump, decides map[kinds.Kind]bool) (all []Doubt) {
+	var refused, failed []lang.Gap
+	var unreadable []string
+	for _, kind := range kinds.All() {
+		switch g := GapOf(d.Gaps, kind); {
+		case !decides[kind]:
+		case g.Refused:
+			refused = append(refused, g)
+		case g.Failed:
+			failed = append(failed, g)
+		case d.Unreadable[kind] > 0:
+			unreadable = append(unreadable, kind.GroupResource().Resource)
+		}
+	}
+	for _, gaps := range [][]lang.Gap{refused, failed} {
+		if len(gaps) > 0 {
+			all = append(all, unlisted(d, gaps...))
+		}
+	}
+	if len(unreadable) > 0 {
+		all = append(all, Doubt{"parts of the dump cannot be read, so it may lack " + words.And(unreadable),
+			"correct or remove what the warnings name, or take a new snapshot"})
 	}
 	return all
 }
@@ -106,7 +189,8 @@ func lacksNamespaces(d *lang.Dump) (Doubt, bool) {
 	if namespaces[metav1.NamespaceSystem] {
 		others--
 	}
-	if !d.Lacks(kinds.Namespace) || others > 1 || len(namespaces) == 0 {
+	readBySim := GapOf(d.Gaps, kinds.Namespace).Unlisted() // sim lists the pods of all namespaces
+	if !d.Lacks(kinds.Namespace) || readBySim || others > 1 || len(namespaces) == 0 {
 		return Doubt{}, false
 	}
 	nodes, empty, hasImages := 0, 0, false
@@ -122,7 +206,8 @@ func lacksNamespaces(d *lang.Dump) (Doubt, bool) {
 	if empty > 0 {
 		what += fmt.Sprintf(", and %d of %s %s none", empty, words.Count(nodes, "node"), words.Plural(empty, "has", "have"))
 	}
-	fix := "use sim snapshot, or give kubectl --all-namespaces; if the dump is whole, add the output of kubectl get namespaces -o yaml"
+	fix := "use sim snapshot, or take the dump with --all-namespaces; if the dump is whole, add the output of " +
+		kubectl(d) + " get namespaces -o yaml"
 	return Doubt{what, fix}, others == 0 || 2*empty > nodes || isClusterInfo || lacksSystem
 }
 

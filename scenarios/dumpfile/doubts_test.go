@@ -1,6 +1,7 @@
 package dumpfile
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/kinds"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios/lang"
 )
 
@@ -27,7 +29,7 @@ func without(t *testing.T, gone ...kinds.Kind) *lang.Dump {
 
 func TestADumpWithoutAStateIsRefused(t *testing.T) {
 	assert.NoError(t, Unanswerable(without(t)))
-	assert.ErrorContains(t, Unanswerable(without(t, kinds.Pod)), "kubectl get pods -A")
+	assert.ErrorContains(t, Unanswerable(without(t, kinds.Pod)), cmdline.Program(cmdline.UnknownContext)+" get pods -A")
 	assert.ErrorContains(t, Unanswerable(parsed(t, "{apiVersion: v1, kind: Pod, metadata: {name: a}}")), "no pod in the dump has a status")
 	assert.ErrorContains(t, Unanswerable(parsed(t, aNode+"{apiVersion: v1, kind: Pod, metadata: {name: a}, status: {phase: Running}}")), "no node in")
 }
@@ -68,4 +70,55 @@ func TestTextAroundDocuments(t *testing.T) {
 	}
 	_, err := Parse("nodes.json", []byte(`{"resourceVersion": "1", "Items": [{"Name": "a"}]}`))
 	assert.ErrorContains(t, err, "the format of this dump is not known")
+}
+
+func TestAKindThatCouldNotBeListedIsADoubtWhereItDecides(t *testing.T) {
+	refused := func(kind kinds.Kind) *lang.Dump {
+		d := without(t, kind)
+		d.Gaps = []lang.Gap{{Kind: kind, Refused: true}}
+		return d
+	}
+	for _, kind := range []kinds.Kind{kinds.PodDisruptionBudget, kinds.StatefulSet, kinds.Deployment, kinds.CSINode} {
+		assert.Len(t, Doubts(refused(kind), everyPod), 1, kind)
+		assert.Empty(t, Doubts(refused(kind), everyPod, kind), kind)
+	}
+	assert.Empty(t, Doubts(refused(kinds.CSINode), func(*corev1.Pod) bool { return false }))
+	assert.Empty(t, Doubts(refused(kinds.Lease), everyPod))
+}
+
+func TestASnapshotRemembersWhatItLacks(t *testing.T) {
+	const budget = "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: a}, spec: {selector: %s}}\n"
+	reread := func(d *lang.Dump, more ...string) *lang.Dump {
+		var snapshot strings.Builder
+		require.NoError(t, Write(&snapshot, d))
+		var r Reader
+		for i, file := range append(more, snapshot.String()) {
+			require.NoError(t, r.File(fmt.Sprint(i), strings.NewReader(file)))
+		}
+		d, err := r.Dump()
+		require.NoError(t, err)
+		return d
+	}
+	for _, selector := range []string{"1", `"`} { // the wrong type, and no YAML
+		d := reread(reread(parsed(t, aNode+fmt.Sprintf(budget, selector))))
+		assert.Contains(t, fmt.Sprint(Doubts(d, everyPod)), "poddisruptionbudgets", selector)
+		assert.ErrorContains(t, Warnings(d), "could not be read")
+	}
+	d := parsed(t, aNode)
+	d.Gaps = []lang.Gap{{Kind: kinds.PodDisruptionBudget, Failed: true}}
+	assert.Equal(t, d.Gaps, reread(d, aNode).Gaps)
+	assert.Empty(t, reread(d, fmt.Sprintf(budget, "{}")).Gaps)
+}
+
+const jsonNode = `{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a"}}`
+
+func TestAnOlderSnapshotLacksSecrets(t *testing.T) {
+	d := parsed(t, `{"apiVersion": "v1", "kind": "List", "statefulsim": {"name": "a"}, "items": [`+jsonNode+`]}`)
+	assert.True(t, d.Lacks(kinds.Secret))
+}
+
+func TestALineOfATerminalIsNoDoubt(t *testing.T) {
+	for _, line := range []string{"Warning: v1 Endpoints is deprecated\n", "$ kubectl get nodes -o json\n"} {
+		assert.Empty(t, Doubts(parsed(t, line+jsonNode), everyPod), line)
+	}
 }

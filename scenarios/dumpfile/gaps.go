@@ -8,12 +8,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/kinds"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
 )
 
-// Missing returns the gaps that can change an answer: the kinds that were refused, those that the objects refer to, and those without which a drain
+// Missing returns the gaps that can change an answer: the kinds that could not be listed, those that the objects refer to, and those without which a drain
 // cannot be judged.
 func Missing(d *lang.Dump) []lang.Gap {
 	needed := map[kinds.Kind]bool{kinds.Node: true, kinds.Pod: true, kinds.PodDisruptionBudget: true}
@@ -46,30 +47,34 @@ func Missing(d *lang.Dump) []lang.Gap {
 	for _, kind := range []kinds.Kind{kinds.PersistentVolume, kinds.StorageClass} { // so that one more command is enough
 		need(kind, needed[kinds.PersistentVolumeClaim] && d.Lacks(kinds.PersistentVolumeClaim))
 	}
-	return slices.DeleteFunc(slices.Clone(d.Gaps), func(g lang.Gap) bool { return !g.Refused && !needed[g.Kind] })
+	return slices.DeleteFunc(slices.Clone(d.Gaps), func(g lang.Gap) bool { return !g.Unlisted() && !needed[g.Kind] })
 }
 
 // Warnings says what a dump lacks, and how to get it.
 func Warnings(d *lang.Dump) (all source.Problems) {
-	var absent, refused []string
+	var absent []string
 	for _, g := range Missing(d) {
-		if resource := g.Kind.GroupResource(); g.Refused {
-			refused = append(refused, resource.String())
-		} else {
-			absent = append(absent, resource.Resource)
+		if !g.Unlisted() {
+			absent = append(absent, g.Kind.GroupResource().Resource)
 		}
 	}
 	at := source.Pos{File: d.Name}
 	if len(absent) > 0 {
 		all = append(all, source.Problem{Pos: at, What: "the dump has no " + words.And(absent) + ". If the cluster has some, answers may be wrong",
-			Cure: toAdd(strings.Join(absent, ","))})
+			Cure: toAdd(d, strings.Join(absent, ","))})
 	}
 	if doubt, is := lacksNamespaces(d); is {
 		all = append(all, source.Problem{Pos: at, What: doubt.What, Cure: doubt.Fix})
 	}
-	if len(refused) > 0 {
-		all = append(all, source.Problem{Pos: at, What: "the API server did not allow listing " + words.And(refused) + ", so answers may be wrong",
-			Cure: "ask for the verb list on these; sim snapshot --role prints a ClusterRole with the built-in kinds"})
+	for _, g := range d.Gaps {
+		if !g.Unlisted() {
+			continue
+		}
+		doubt := unlisted(d, g)
+		if g.Message != "" {
+			doubt.What += " (" + g.Message + ")"
+		}
+		all = append(all, source.Problem{Pos: at, What: doubt.What + ", so answers may be wrong", Cure: doubt.Fix})
 	}
 	const mostShown = 5
 	for _, p := range d.Skipped[:min(len(d.Skipped), mostShown)] {
@@ -80,4 +85,26 @@ func Warnings(d *lang.Dump) (all source.Problems) {
 		all = append(all, source.Problem{Pos: at, What: "left out " + words.Thousands(more) + " more that cannot be read"})
 	}
 	return all
+}
+
+// unlisted describes kinds that sim could not list. Either all of them were refused, or none.
+func unlisted(d *lang.Dump, gaps ...lang.Gap) Doubt {
+	var resources []string
+	for _, g := range gaps {
+		resources = append(resources, g.Kind.GroupResource().String())
+	}
+	if gaps[0].Refused {
+		return Doubt{"the API server did not allow listing " + words.And(resources),
+			"ask for the verb list; sim snapshot --role prints a ClusterRole with the built-in kinds"}
+	}
+	return Doubt{"the API server failed to list " + words.And(resources),
+		"read the cluster again when this works: " + kubectl(d) + " get -A " + cmdline.Line([]string{strings.Join(resources, ",")})}
+}
+
+// GapOf returns the gap of a kind, or the zero Gap.
+func GapOf(gaps []lang.Gap, kind kinds.Kind) lang.Gap {
+	if i := slices.IndexFunc(gaps, func(g lang.Gap) bool { return g.Kind == kind }); i >= 0 {
+		return gaps[i]
+	}
+	return lang.Gap{}
 }

@@ -101,6 +101,7 @@ func (s *stream) documents() error {
 		isMessage, err := s.skipMessage(line)
 		if !isMessage && !isBlankOrComment(line) {
 			err = s.skip(source.Problem{Pos: s.pos(s.line - 1), What: "this line is not part of the JSON below it", Cure: "remove it"})
+			s.strayLines = append(s.strayLines, s.pos(s.line-1))
 		}
 		if err != nil {
 			return err

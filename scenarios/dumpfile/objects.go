@@ -162,6 +162,7 @@ func (r *Reader) Dump() (*lang.Dump, error) {
 	for _, e := range entries {
 		if obj, err := e.decode(); err != nil {
 			d.Skipped = append(d.Skipped, e.unfit(err))
+			noteUnreadable(d, e.kind, 1)
 		} else {
 			d.Objects = append(d.Objects, obj)
 		}
@@ -174,6 +175,7 @@ func (r *Reader) Dump() (*lang.Dump, error) {
 	}
 	if isOwn {
 		r.own.describe(d)
+		r.noteDamaged(d, entries)
 		return d, nil
 	}
 	d.Taken, d.Version = latest(d), versionOf(d, r.version)
@@ -182,6 +184,10 @@ func (r *Reader) Dump() (*lang.Dump, error) {
 			d.Gaps = append(d.Gaps, lang.Gap{Kind: kind})
 		}
 	}
+	if r.own != nil {
+		r.own.addGaps(d, r.listed)
+	}
+	r.noteDamaged(d, entries)
 	return d, nil
 }
 

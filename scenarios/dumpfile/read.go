@@ -38,9 +38,10 @@ type Reader struct {
 	entries     map[identity]*entry
 	listed      map[kinds.Kind]bool // the kinds with objects, or with an empty list
 	skipped     source.Problems
-	own         *header // of the file, if Write wrote it
-	version     string  // of the API server
-	hasOldLists bool    // with the key Items, as Go names it
+	strayLines  []source.Pos // those of skipped that hold no object, such as a shell prompt
+	own         *header      // of the file, if Write wrote it
+	version     string       // of the API server
+	hasOldLists bool         // with the key Items, as Go names it
 	files       int
 	read, kept  int64 // bytes
 	waiting     int   // items whose kind comes at the end of their list

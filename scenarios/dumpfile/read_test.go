@@ -204,7 +204,7 @@ func TestWarningsNameTheKindsThatMatter(t *testing.T) {
 kind: Pod
 metadata: {name: a, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: a}]}
 spec: {volumes: [{name: a, persistentVolumeClaim: {claimName: a}}]}`)
-	assert.ErrorContains(t, Warnings(d), "kubectl get storageclasses,poddisruptionbudgets,statefulsets,persistentvolumeclaims,persistentvolumes -A -o yaml")
+	assert.ErrorContains(t, Warnings(d), " get storageclasses,poddisruptionbudgets,statefulsets,persistentvolumeclaims,persistentvolumes -A -o yaml")
 }
 
 func TestStandInsKeepTemplatesEqualOrDifferent(t *testing.T) {

@@ -8,53 +8,15 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"time"
-
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"statefulsim/controller/kinds"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"
 )
 
-// ownKey is the key of the header in the List that Write writes.
-const ownKey = "statefulsim"
-
-// header is what the objects do not tell.
-type header struct {
-	Name    string    `json:"name"`
-	Context string    `json:"context,omitempty"`
-	Taken   time.Time `json:"taken"`
-	Version string    `json:"version,omitempty"`
-	Lacks   []gap     `json:"lacks,omitempty"`
-}
-
-type gap struct {
-	Kind    string `json:"kind"`
-	Refused bool   `json:"refused,omitempty"`
-}
-
-func (h *header) describe(d *lang.Dump) {
-	d.Context = h.Context
-	if d.Taken, d.Version = h.Taken.UTC().Truncate(time.Second), h.Version; d.Name == "" {
-		d.Name = h.Name
-	}
-	for _, g := range h.Lacks[:min(len(h.Lacks), mostKinds)] {
-		kind, is := kinds.Named(g.Kind)
-		if of := schema.ParseGroupKind(g.Kind); !is {
-			kind = kinds.InGroup(of.Group, of.Kind)
-		}
-		d.Gaps = append(d.Gaps, lang.Gap{Kind: kind, Refused: g.Refused})
-	}
-}
-
 // Write writes a dump as a List in JSON, with one object in each line. Reading it gives the same objects.
 func Write(w io.Writer, d *lang.Dump) error {
-	h := header{Name: d.Name, Context: d.Context, Taken: d.Taken, Version: d.Version}
-	for _, g := range d.Gaps {
-		h.Lacks = append(h.Lacks, gap{g.Kind.FullName(), g.Refused})
-	}
-	data, err := json.Marshal(h)
+	data, err := json.Marshal(headerOf(d))
 	if err != nil {
 		return err
 	}

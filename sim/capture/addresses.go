@@ -18,43 +18,29 @@ type addresses struct {
 // withOtherAddresses returns objects with other addresses, and the replacement of each.
 func withOtherAddresses(objects []kinds.Object) ([]kinds.Object, map[string]string) {
 	a, hidden := &addresses{seen: map[netip.Prefix]bool{}}, make([]kinds.Object, len(objects))
+	c := copier{change: a.change}
 	for _, a.names = range []map[string]string{nil, {}} {
 		for i, obj := range objects {
-			hidden[i] = edited(obj, func(t tree) { a.value("", t) })
+			hidden[i] = c.object(obj)
 		}
 	}
 	return hidden, a.names
 }
 
-func (a *addresses) value(field string, value any) any {
-	switch v := value.(type) {
-	case string:
-		if field == "image" || field == "names" { // a tag may be a version of four numbers
-			if registry, rest, has := strings.Cut(v, "/"); has {
-				return a.text(registry) + "/" + rest
-			}
-			return v
-		}
-		return a.text(v)
-	case []any:
-		for i := range v {
-			v[i] = a.value(field, v[i])
-		}
-	case tree:
-		for key := range v {
-			v[key] = a.value(key, v[key])
-		}
+func (a *addresses) change(of class, text string) string {
+	if colon := strings.LastIndex(text, ":"); of == asImage && colon > strings.LastIndex(text, "/") {
+		return a.text(text[:colon]) + text[colon:] // a tag may be a version of four numbers
 	}
-	return value
+	return a.text(text)
 }
 
 // maybeAddress matches IPv4, also as AWS writes it in the names of nodes, and IPv6.
-var maybeAddress = lazy.Regexp(`\bip(-\d+){4}|(\d+(\.\d+){3,}|\b[0-9a-fA-F]{1,4}(:[0-9a-fA-F]{0,4}){2,7})(/\d+)?`)
+var maybeAddress = lazy.Regexp(`\b(ip|ec2)(-\d+){4}|(\d+(\.\d+){3,}|\b[0-9a-fA-F]{1,4}(:[0-9a-fA-F]{0,4}){2,7})(/\d+)?`)
 
 func (a *addresses) text(text string) string {
 	return maybeAddress.ReplaceAllStringFunc(text, func(found string) string {
-		if dashed, is := strings.CutPrefix(found, "ip-"); is {
-			return "ip-" + strings.ReplaceAll(a.text(strings.ReplaceAll(dashed, "-", ".")), ".", "-")
+		if prefix, dashed, is := strings.Cut(found, "-"); is {
+			return prefix + "-" + strings.ReplaceAll(a.text(strings.ReplaceAll(dashed, "-", ".")), ".", "-")
 		}
 		old, _, _ := strings.Cut(found, "/")
 		address, err := netip.ParseAddr(old)

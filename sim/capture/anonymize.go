@@ -4,13 +4,15 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"maps"
+	"net/netip"
 	"path"
 	"slices"
 	"strconv"
 	"strings"
 	"sync"
-	"unicode"
+	"time"
 
+	"github.com/robfig/cron/v3"
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 
@@ -20,6 +22,8 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/profile"
 	"statefulsim/scenarios/redact"
+	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/source"
 )
 
 // Anonymize returns a scrubbed cluster with other names and IP addresses, and the replacement of each word and address.
@@ -27,31 +31,46 @@ import (
 // It replaces words rather than whole names, since names are made of each other: data-orders-0 is the claim data of a pod of the set orders. A word
 // becomes its first letter and a number, so that names stay in their order, which decides ties.
 func Anonymize(d *lang.Dump) (*lang.Dump, map[string]string) {
-	a := &anonymizer{kept: map[string]bool{}, names: map[string]string{}, filter: newFilter(&lang.Dump{})}
+	a := &anonymizer{kept: map[string]bool{}, names: map[string]string{}, seen: map[string]class{}, filter: newFilter(&lang.Dump{})}
 	a.keep(meaningful)
 	objects, addresses := withOtherAddresses(d.Objects)
 	for _, address := range addresses {
 		a.keep(address)
 	}
-	for _, obj := range objects {
-		edited(obj, func(t tree) { a.object(obj, t) })
-	}
+	a.dump(d, objects)
 	a.choose()
-	hidden := *d
-	hidden.Context = ""
-	hidden.Name, hidden.Objects = "cluster", make([]kinds.Object, len(d.Objects))
-	for i, obj := range objects {
-		hidden.Objects[i] = edited(obj, func(t tree) { a.object(obj, t) })
-	}
-	renameAttachments(&hidden)
+	hidden := a.dump(d, objects)
+	renameAttachments(hidden)
 	maps.Copy(a.names, addresses)
-	return &hidden, a.names
+	return hidden, a.names
 }
+
+// dump builds a new Dump field by field, so that a field that is not named here cannot give a name away.
+func (a *anonymizer) dump(d *lang.Dump, objects []kinds.Object) *lang.Dump {
+	hidden := &lang.Dump{Name: "cluster", Taken: d.Taken, Version: minorVersion.FindString(d.Version), Unreadable: d.Unreadable}
+	for range d.Skipped {
+		hidden.Skipped = append(hidden.Skipped, source.Problem{What: "an object or a file that cannot be read"})
+	}
+	for _, g := range d.Gaps {
+		if !g.Kind.Registered() {
+			g.Kind = kinds.InGroup(a.constant(g.Kind.GroupVersion().Group), a.constant(g.Kind.String()))
+		}
+		hidden.Gaps = append(hidden.Gaps, lang.Gap{Kind: g.Kind, Refused: g.Refused, Failed: g.Failed})
+	}
+	c := copier{change: a.change}
+	for _, obj := range objects {
+		hidden.Objects = append(hidden.Objects, c.object(obj))
+	}
+	return hidden
+}
+
+var minorVersion = lazy.Regexp(`^1\.\d+$`)
 
 // anonymizer goes through the objects twice: it collects their words, and then replaces them.
 type anonymizer struct {
 	kept   map[string]bool
 	names  map[string]string
+	seen   map[string]class // whole names and keys, which messages may repeat
 	chosen bool
 	filter *filter // knows no names
 }
@@ -63,25 +82,24 @@ const meaningful = `default kube system public node nodes lease root crt kuberne
 	demand preemptible capacity autoscaler karpenter status endpointslice endpointslicemirroring slice endpoint http https tcp grpc metrics
 	csi Secret ConfigMap container metadata foregroundDeletion orphan external attacher
 	ext3 ext4 xfs btrfs nfs provisioner var lib run secrets serviceaccount etc tmp dev bin usr opt termination log namespace instanceRole
-	kafka zookeeper sentinel
+	kafka zookeeper sentinel moco pxc server
 	ToBeDeletedByClusterAutoscaler DeletionCandidateOfClusterAutoscaler CriticalAddonsOnly agentpool SIM LEFT OUT sim left out`
 
 var (
-	word   = lazy.Regexp(`[\pL\pN]+`)
+	uuid   = lazy.Regexp(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`)
+	word   = lazy.Regexp(uuid.String() + `|[\pL\pN]+`)
 	quoted = lazy.Regexp(`"[^"]*"|\{[^}]*\}|\[[^\]]*\]|(container|pod)=\S+|(Secret|ConfigMap) \S+/\S+`)
 	// wellKnown matches the key of a label or the name of a driver that a project or a cloud defines, and not the owner of the cluster.
 	wellKnown = lazy.Regexp(`^([a-z0-9.-]+\.)?(kubernetes\.io|k8s\.io|karpenter\.sh|k8s\.aws|aws\.com|eks\.amazonaws\.com|eksctl\.io|gke\.io|google\.com|` +
 		`azure\.com|openstack\.org|cnpg\.io|strimzi\.io|helm\.sh|istio\.io|linkerd\.io|rancher\.io|openebs\.io|longhorn\.io|microk8s\.io|nvidia\.com|` +
 		`cybozu\.com|elastic\.co|statefulsim)(/|$)`)
 	ownKey = lazy.Regexp(`^(node-role|node-restriction)\.kubernetes\.io/`) // the owner chooses what follows
-	// quantity matches a word that is no name: a number, perhaps with a unit, or a version. A longer number may be that of an account.
-	quantity = lazy.Regexp(`^v?[0-9]{1,10}[A-Za-z]{0,3}$`)
 )
 
 // rename replaces the words of a text.
 func (a *anonymizer) rename(text string) string {
 	return word.ReplaceAllStringFunc(text, func(w string) string {
-		if len(w) < 3 || a.kept[w] || quantity.MatchString(w) || redact.StandIn.FindString(w) == w {
+		if len(w) < 3 || a.kept[w] || isHarmlessNumber(w) || redact.StandIn.FindString(w) == w {
 			return w
 		}
 		if !a.chosen {
@@ -102,7 +120,11 @@ func (a *anonymizer) keep(text string) string {
 func (a *anonymizer) choose() {
 	maps.DeleteFunc(a.names, func(w, _ string) bool { return a.kept[w] })
 	byLetter := map[byte][]string{}
-	for _, w := range slices.Sorted(maps.Keys(a.names)) {
+	for i, w := range slices.Sorted(maps.Keys(a.names)) {
+		if uuid.MatchString(w) {
+			a.names[w] = fmt.Sprintf("%08x-0000-4000-8000-%012[1]x", i+1)
+			continue
+		}
 		first := min(w[0], 'z')
 		byLetter[first] = append(byLetter[first], w)
 	}
@@ -122,7 +144,7 @@ func (a *anonymizer) key(key string) string {
 	if prefix := ownKey.FindString(key); prefix != "" {
 		return prefix + a.rename(key[len(prefix):])
 	} else if wellKnown.MatchString(key) {
-		return key
+		return a.constant(key)
 	}
 	return a.rename(key)
 }
@@ -139,132 +161,107 @@ func (a *anonymizer) setting(text string) string {
 	return a.rename(text)
 }
 
-func (a *anonymizer) object(obj kinds.Object, t tree) {
-	switch obj.(type) {
-	case *corev1.Node:
-		only(at(t, "status", "nodeInfo"), "kubeletVersion", "operatingSystem", "architecture")
-	case *corev1.Service:
-		delete(at(t, "status"), "loadBalancer")
-	case *corev1.ConfigMap:
-		t["data"], t["binaryData"] = a.mapping(at(t, "data"), a.setting, a.setting), a.mapping(at(t, "binaryData"), a.setting, same)
-		t = tree{"metadata": t["metadata"]}
-	case *kinds.Other:
-		if kinds.Of(obj).Custom() && t["spec"] != nil {
-			t["spec"] = mapTexts(t["spec"], a.setting)
-			t = tree{"metadata": t["metadata"], "status": t["status"]}
-		}
+// change anonymizes a string. A class without a case of its own is treated as a name, of which the least stays.
+func (a *anonymizer) change(of class, text string) string {
+	if isAddress(text) { // withOtherAddresses has replaced it
+		return text
 	}
-	a.value("", t)
-}
-
-func same(text string) string { return text }
-
-func (a *anonymizer) mapping(t tree, key, value func(string) string) tree {
-	renamed := tree{}
-	for k, v := range t {
-		renamed[key(k)] = mapTexts(v, value)
-	}
-	return renamed
-}
-
-// fixed has the fields whose values Kubernetes defines, although they begin in lower case.
-var fixed = []string{"apiVersion", "apiGroup", "kind", "uid", "resourceVersion", "$patch", "resource", "resources", "rules", "capabilities", "nodeInfo",
-	"allocatable", "capacity", "hard", "used", "overhead", "allocatedResources", "admissionReviewVersions"}
-
-// value returns the value of a field with other names.
-func (a *anonymizer) value(field string, value any) any {
-	switch t := at(value); {
-	case slices.Contains(fixed, field):
-		return value
-	case t != nil && slices.Contains([]string{"labels", "matchLabels", "nodeSelector"}, field), field == "selector" && isLabels(t):
-		return a.mapping(t, a.key, a.rename)
-	case t != nil && field == "annotations":
-		return a.mapping(t, same, a.annotation)
-	case t != nil && slices.Contains([]string{"parameters", "volumeAttributes", "options", "attachmentMetadata"}, field):
-		return a.mapping(t, a.key, a.setting)
-	case slices.Contains([]string{"command", "args", "mountOptions", "httpHeaders"}, field):
-		return mapTexts(value, a.setting)
-	case field == "env":
-		for _, v := range items(value) {
-			for key, inner := range at(v) {
-				if key == "valueFrom" {
-					a.value(key, inner)
-				} else {
-					at(v)[key] = mapTexts(inner, a.setting)
-				}
-			}
-		}
-		return value
-	}
-	switch v := value.(type) {
-	case string:
-		return a.scalar(field, v)
-	case []any:
-		for i := range v {
-			v[i] = a.value(field, v[i])
-		}
-	case tree:
-		delete(v, "imageID")
-		delete(v, "containerID")
-		for key := range v {
-			v[key] = a.value(key, v[key])
-		}
-	}
-	return value
-}
-
-// isLabels tells the selector of a Service from one with matchLabels.
-func isLabels(selector tree) bool {
-	return selector != nil && selector["matchLabels"] == nil && selector["matchExpressions"] == nil
-}
-
-// timestamp matches a time of the API.
-var timestamp = lazy.Regexp(`^\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-][\d:]+)$`)
-
-func (a *anonymizer) annotation(value string) string {
-	if timestamp.MatchString(value) || value == "yes" {
-		return value
-	}
-	return name.ReplaceAllStringFunc(value, a.key)
-}
-
-func (a *anonymizer) scalar(field, text string) string {
-	switch field {
-	case "message", "fieldPath":
-		return quoted.ReplaceAllStringFunc(text, func(part string) string { return name.ReplaceAllStringFunc(part, a.key) })
-	case "image", "names":
-		return a.image(text)
-	case "providerID":
-		scheme, _, _ := strings.Cut(text, "://")
-		return scheme + "://"
-	case "key", "topologyKey", "topologyKeys", "matchLabelKeys", "mismatchLabelKeys", "finalizers", "conditionType":
+	switch of {
+	case asPlain, asHidden:
+		return text
+	case asKey:
+		a.seen[text] = asKey
 		return a.key(text)
-	case "driver", "provisioner", "attacher": // it is also a name, and a part of others
-		if wellKnown.MatchString(text) {
-			return a.keep(text)
+	case asConstant, asProvider:
+		return a.constant(text)
+	case asResource:
+		const perClass = ".storageclass.storage.k8s.io/" // kubernetes.io/docs/concepts/policy/resource-quotas
+		if storageClass, resource, is := strings.Cut(text, perClass); is {
+			return a.rename(storageClass) + perClass + a.constant(resource)
 		}
-	case "path", "mountPath", "subPath":
+		return a.constant(text)
+	case asTerm:
+		for _, w := range word.FindAllString(text, -1) {
+			a.kept[w] = a.kept[w] || a.isConstant(w)
+		}
+	case asVariable, asText:
+		return a.setting(text)
+	case asPath, asRequest:
 		return a.unlessKnown(text)
-	case "value", "values", "name":
-	case "type":
-		return a.typeName(text)
-	default:
-		if text == "" || unicode.IsUpper(rune(text[0])) && !strings.ContainsAny(text, " ./:") || timestamp.MatchString(text) { // as Kubernetes' constants
+	case asImage:
+		return a.image(text)
+	case asMessage:
+		return a.message(text)
+	case asSchedule:
+		if isSchedule(text) {
 			return text
 		}
 	}
+	a.seen[text] = asName
 	return a.rename(text)
 }
 
-// typeName renames the type of a condition, which a readiness gate may name.
-func (a *anonymizer) typeName(text string) string {
-	if strings.Contains(text, "/") {
-		return a.key(text)
+func isAddress(text string) bool {
+	if !strings.Contains(text, "/") {
+		text += "/0"
 	}
-	return text
+	_, err := netip.ParsePrefix(text) // unlike ParseAddr, it refuses a zone, which is free text
+	return err == nil
 }
 
-var name = lazy.Regexp(`[\w./-]+`)
+// isSchedule reports whether a text is a cron schedule or a time zone.
+func isSchedule(text string) bool {
+	if strings.Contains(text, " ") || strings.HasPrefix(text, "@") {
+		_, err := cron.ParseStandard(text)
+		return err == nil
+	}
+	_, err := time.LoadLocation(text)
+	return err == nil
+}
+
+// constant renames the words of a text that neither Kubernetes nor sim defines.
+func (a *anonymizer) constant(text string) string { return a.renameUnless(a.isConstant, text) }
+
+// unlessKnown renames a path or an image. A profile may know its words, but no name depends on them.
+func (a *anonymizer) unlessKnown(text string) string { return a.renameUnless(a.isKnown, text) }
+
+func (a *anonymizer) renameUnless(stays func(string) bool, text string) string {
+	return word.ReplaceAllStringFunc(text, func(w string) string {
+		if stays(w) {
+			return w
+		}
+		return a.rename(w)
+	})
+}
+
+func (a *anonymizer) isKnown(w string) bool { return a.filter.words(w) == w }
+
+// isConstant reports whether a word is known, or is made of known words in camel case, as NoSchedule is.
+func (a *anonymizer) isConstant(w string) bool {
+	isUnknown := func(part string) bool { return !a.isKnown(part) }
+	return a.isKnown(strings.ToLower(w)) || camelCase.MatchString(w) && !slices.ContainsFunc(secret.Words(w), isUnknown)
+}
+
+var (
+	camelCase   = lazy.Regexp(`^([A-Za-z]+|v\d(alpha|beta)\d)$`)
+	messagePart = lazy.Regexp(quoted.String() + `|[\pL\pN]+([_./-]+[\pL\pN]+)*`)
+)
+
+// message keeps the known words of a message, and renames the names in it as it does elsewhere.
+func (a *anonymizer) message(text string) string {
+	return messagePart.ReplaceAllStringFunc(text, func(part string) string {
+		isOneWord := word.FindString(part) == part // then it may as well be a word of the sentence
+		switch of := a.seen[part]; {
+		case quoted.MatchString(part):
+			return name.ReplaceAllStringFunc(part, a.key)
+		case of != "" && !isOneWord:
+			return a.change(of, part)
+		}
+		return a.constant(part)
+	})
+}
+
+var name = lazy.Regexp(`[\pL\pN_./-]+`)
 
 // image keeps of a registry nothing, and of the rest what a profile recognises.
 func (a *anonymizer) image(image string) string {
@@ -289,16 +286,6 @@ var software = sync.OnceValue(func() map[string]bool {
 	}
 	return all
 })
-
-// unlessKnown renames a path or an image. A profile may know its words, but no name depends on them.
-func (a *anonymizer) unlessKnown(text string) string {
-	return word.ReplaceAllStringFunc(text, func(w string) string {
-		if a.filter.words(w) == w && (len(w) <= 10 || !unicode.IsDigit(rune(w[0]))) {
-			return w
-		}
-		return a.rename(w)
-	})
-}
 
 // renameAttachments gives VolumeAttachments the names by which the controller finds them (pkg/volume/csi/csi_attacher.go:getAttachmentName).
 func renameAttachments(d *lang.Dump) {

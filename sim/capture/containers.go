@@ -24,7 +24,6 @@ type reading struct {
 // podSpec removes the commands and variables that nothing reads.
 func (s *scrubber) podSpec(t tree) {
 	r := s.read(t)
-	delete(t, "ephemeralContainers")
 	for _, list := range []string{"initContainers", "containers"} {
 		for _, item := range items(t[list]) {
 			if c := at(item); c != nil {
@@ -38,9 +37,7 @@ func (s *scrubber) container(c tree, r *reading, keepsCommand bool) {
 	was := string(marshalled([]any{c["command"], c["args"], c["env"]}))
 	isCut := false
 	for _, key := range []string{"command", "args"} {
-		if c[key] != nil && keepsCommand {
-			c[key] = mapTexts(c[key], s.words)
-		} else if c[key] != nil {
+		if c[key] != nil && !keepsCommand {
 			c[key], isCut = []any{settings.Hidden}, true
 		}
 	}
@@ -50,9 +47,6 @@ func (s *scrubber) container(c tree, r *reading, keepsCommand bool) {
 		case v["valueFrom"] != nil: // it has no value, and the pod depends on its object
 			env = append(env, v)
 		case r.reads(text(v["name"])):
-			if v["value"] != nil {
-				v["value"] = s.words(text(v["value"]))
-			}
 			env = append(env, v)
 		default:
 			isCut = true
@@ -60,9 +54,6 @@ func (s *scrubber) container(c tree, r *reading, keepsCommand bool) {
 	}
 	if isCut {
 		c["env"] = append(env, tree{"name": dumpfile.LeftOutVariable, "value": s.number(was)})
-	}
-	for _, exec := range execsOf(c) {
-		exec["command"] = mapTexts(exec["command"], s.words)
 	}
 }
 

@@ -4,7 +4,6 @@ import (
 	"encoding/base64"
 	"slices"
 	"strconv"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -12,12 +11,11 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/operated"
 	"statefulsim/scenarios/settings"
 )
 
-// Scrub returns a cluster without the free text that the simulation does not need. Where it needs some, such as the config of a database, only the
-// words that say nothing new stay: see filter. Templates that were equal stay equal, and others stay different.
+// Scrub returns a cluster without Secrets, and with only the fields in allowlist.yaml. Of free text, such as the config of a
+// database, only known words stay: see filter. Templates that were equal stay equal, and others stay different.
 func Scrub(d *lang.Dump) *lang.Dump {
 	s := &scrubber{filter: newFilter(d), configMaps: map[string]*corev1.ConfigMap{}, needed: map[configKey]bool{}, readings: map[string]*reading{},
 		marks: map[string]string{}}
@@ -26,10 +24,15 @@ func Scrub(d *lang.Dump) *lang.Dump {
 	}
 	safe := *d
 	safe.Objects = slices.DeleteFunc(slices.Clone(d.Objects), func(obj kinds.Object) bool { return kinds.Of(obj) == kinds.Secret })
+	if !d.Lacks(kinds.Secret) { // or else new pods would wait for their Secrets forever
+		safe.Gaps = append(slices.Clone(d.Gaps), lang.Gap{Kind: kinds.Secret})
+	}
+	c := copier{change: s.change, before: s.cut, after: s.markTemplate}
 	for _, configMaps := range []bool{false, true} { // the pods say what is needed of them
 		for i, obj := range safe.Objects {
 			if (kinds.Of(obj) == kinds.ConfigMap) == configMaps {
-				safe.Objects[i] = edited(obj, func(t tree) { s.object(obj, t) })
+				s.namespace = obj.GetNamespace()
+				safe.Objects[i] = c.object(obj)
 			}
 		}
 	}
@@ -47,129 +50,60 @@ type scrubber struct {
 
 type configKey struct{ namespace, name, key string }
 
-func (s *scrubber) object(obj kinds.Object, t tree) {
-	s.namespace = obj.GetNamespace()
-	switch kind := kinds.Of(obj); {
-	case kind == kinds.ConfigMap:
-		s.configMap(obj.GetName(), t)
-		t = tree{"metadata": t["metadata"]}
-	case kind.GroupVersion().Group == admission:
-		for _, hook := range items(t["webhooks"]) {
-			only(at(hook, "clientConfig"), "service")
-			only(at(hook, "clientConfig", "service"), "namespace", "name", "port")
-			delete(at(hook), "matchConditions")
-		}
-	case kind.Custom():
-		s.custom(kind, t)
+func (s *scrubber) change(of class, text string) string {
+	switch of {
+	case asText, asRequest:
+		return s.words(text)
+	case asHidden:
+		return base64.StdEncoding.EncodeToString([]byte(settings.Hidden))
+	case asProvider:
+		return providerScheme.FindString(text)
 	}
-	s.value(t)
+	return text
 }
 
-func (s *scrubber) configMap(name string, t tree) {
-	for _, key := range keys(at(t, "data")) {
-		value := settings.Hidden
-		if s.needed[configKey{s.namespace, name, key}] {
-			value = s.words(comment.ReplaceAllString(text(at(t, "data")[key]), ""))
-		}
-		at(t, "data")[key] = value
-	}
-	mapTexts(t["binaryData"], func(string) string { return base64.StdEncoding.EncodeToString([]byte(settings.Hidden)) })
-}
+var (
+	providerScheme = lazy.Regexp(`^[\w-]+://`)
+	comment        = lazy.Regexp(`(?m)^[ \t]*#([^!\n].*)?$`)
+)
 
-var comment = lazy.Regexp(`(?m)^[ \t]*#([^!\n].*)?$`)
-
-// custom keeps of a custom resource its size and its primary, and the spec of one that package operated reads.
-func (s *scrubber) custom(kind kinds.Kind, t tree) {
-	only(t, "apiVersion", "kind", "metadata", "spec", "status")
-	only(at(t, "status"), "currentPrimary", "currentPrimaryIndex", "replicas", "readyReplicas", "instances", "readyInstances")
-	if !slices.ContainsFunc(operated.Operators, func(o *operated.Operator) bool { return o.Group == kind.GroupVersion().Group }) {
-		only(at(t, "spec"), "replicas", "instances")
-	}
-	for _, part := range []string{"spec", "status"} {
-		if t[part] != nil {
-			t[part] = mapTexts(withoutText(t[part]), s.words)
-		}
-	}
-}
-
-// withoutText removes the fields of a custom resource in which people write their own data.
-func withoutText(value any) any {
-	for _, item := range items(value) {
-		withoutText(item)
-	}
-	for key, inner := range at(value) {
-		if slices.Contains([]string{"env", "extraEnv", "args", "command", "users", "databases", "preparedDatabases", "initdb"}, key) {
-			delete(at(value), key)
-		}
-		withoutText(inner)
-	}
-	return value
-}
-
-// value scrubs the fields with free text, wherever they are.
-func (s *scrubber) value(value any) {
-	for _, item := range items(value) {
-		s.value(item)
-	}
-	t := at(value)
-	if items(t["containers"]) != nil {
+// cut removes the text that the allowlist permits, but that the simulation does not read in this place.
+func (s *scrubber) cut(r *rule, t tree) {
+	switch {
+	case r.shape == "PodSpec":
 		s.podSpec(t)
+	case r.fields["message"] != nil:
+		s.message(t)
+	case r == ruleOf(kinds.ConfigMap):
+		s.configMap(text(at(t, "metadata")["name"]), at(t, "data"))
 	}
-	for _, key := range keys(t) {
-		switch key {
-		case "labels", "matchLabels", "selector", "nodeSelector":
-		case "annotations":
-			if leaveOut(at(t[key])); len(at(t[key])) == 0 {
-				delete(t, key)
-			}
-		case "template": // a changed annotation is a new revision
-			s.mark(at(t[key], "metadata", "annotations"))
-			s.value(t[key])
-		case "message":
-			s.message(t)
-		case "httpHeaders", "parameters", "volumeAttributes", "options", "mountOptions", "attachmentMetadata", "gitRepo":
-			t[key] = mapTexts(t[key], s.words)
-		case "httpGet":
-			if path := text(at(t[key])["path"]); strings.Contains(path, "?") {
-				at(t[key])["path"] = s.words(path)
-			}
-			s.value(t[key])
-		case "description", "managedFields":
-			delete(t, key)
-		default:
-			s.value(t[key])
+}
+
+func (s *scrubber) configMap(name string, data tree) {
+	for key, value := range data {
+		data[key] = settings.Hidden
+		if s.needed[configKey{s.namespace, name, key}] {
+			data[key] = comment.ReplaceAllString(text(value), "")
 		}
 	}
 }
 
-// readAnnotations are the beginnings of those that the simulated controllers and the answers depend on.
-var readAnnotations = []string{
-	"statefulsim/", "accept.statefulsim/", "pv.kubernetes.io/", "volume.kubernetes.io/", "volume.beta.kubernetes.io/", "volume.alpha.kubernetes.io/",
-	"volumes.kubernetes.io/", "storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class",
-	"storage.alpha.kubernetes.io/", "deployment.kubernetes.io/", "deprecated.daemonset.template.generation", "batch.kubernetes.io/",
-	"kubernetes.io/config.mirror", "kubernetes.io/config.source", "controller.kubernetes.io/", "kubectl.kubernetes.io/restartedAt",
-	"endpoints.kubernetes.io/", "service.kubernetes.io/topology-mode", "service.alpha.kubernetes.io/tolerate-unready-endpoints",
-	"cluster-autoscaler.kubernetes.io/", "karpenter.sh/do-not-", "kubeadm.alpha.kubernetes.io/cri-socket", "sidecar.istio.io/inject",
-	"sidecar.istio.io/nativeSidecar", "linkerd.io/inject", "cnpg.io/hibernation", "cnpg.io/fencedInstances", "cnpg.io/reconciliationLoop",
-}
-
-// leaveOut removes the annotations that nothing reads, and returns them.
-func leaveOut(annotations tree) tree {
-	left := tree{}
-	for key, value := range annotations {
-		isRead := slices.ContainsFunc(readAnnotations, func(prefix string) bool { return strings.HasPrefix(key, prefix) })
-		if !isRead && key != "leader" && key != dumpfile.LeftOutAnnotation {
-			left[key] = value
-			delete(annotations, key)
+// markTemplate gives a pod template a number for what was left out of it, since any difference makes another revision.
+func (s *scrubber) markTemplate(r *rule, t tree, leftOut []any) {
+	if r.shape != "PodTemplate" {
+		return
+	}
+	earlier := at(t, "metadata", "annotations")[dumpfile.LeftOutAnnotation] // if the dump is a snapshot
+	if len(leftOut) == 0 && earlier == nil {
+		return
+	}
+	for _, key := range []string{"metadata", "annotations"} {
+		if at(t, key) == nil {
+			t[key] = tree{}
 		}
+		t = at(t, key)
 	}
-	return left
-}
-
-func (s *scrubber) mark(annotations tree) {
-	if left := leaveOut(annotations); len(left) > 0 {
-		annotations[dumpfile.LeftOutAnnotation] = s.number(left)
-	}
+	t[dumpfile.LeftOutAnnotation] = s.number([]any{earlier, append([]any{}, leftOut...)})
 }
 
 func (s *scrubber) number(of any) string {
@@ -190,8 +124,6 @@ var ownMessages = []string{
 
 func (s *scrubber) message(t tree) {
 	switch reason := text(t["reason"]); {
-	case t["exitCode"] != nil: // the container wrote it
-		delete(t, "message")
 	case slices.Contains(ownMessages, reason):
 	case slices.Contains([]string{"FailedMount", "ProvisioningFailed", "ErrImagePull", "ImagePullBackOff"}, reason):
 		t["message"] = s.words(text(t["message"]))

@@ -68,6 +68,8 @@ func withCanaries(image string) string {
 `
 }
 
+func same(text string) string { return text }
+
 func written(t *testing.T, d *lang.Dump) string {
 	var b strings.Builder
 	require.NoError(t, dumpfile.Write(&b, d))
@@ -78,7 +80,9 @@ func TestASnapshotHasNoFreeText(t *testing.T) {
 	for image, settingsStay := range map[string]bool{"redis:7": true, "ours:1": false} {
 		d := Scrub(parsed(t, withCanaries(image)))
 		file := written(t, d)
-		assert.NotRegexp(t, `zqx|enF4|4711|"Secret"`, file)
+		assert.NotRegexp(t, `zqx|enF4|4711`, file)
+		assert.Empty(t, slices.Collect(lang.Dumped[*corev1.Secret](d)))
+		assert.True(t, parsed(t, file).Lacks(kinds.Secret))
 		for _, needed := range []string{"sleep 5", `"currentPrimary":"db-0"`, `"instances":3`, "pods/eviction", `"redis.conf"`} {
 			assert.Contains(t, file, needed)
 		}

@@ -5,29 +5,23 @@ package capture
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"net/http"
+	"net/url"
 	"path"
 	"slices"
 	"strings"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/util/validation"
-	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
 
 	"statefulsim/controller/kinds"
-	"statefulsim/controller/words"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
 )
@@ -38,6 +32,8 @@ type Options struct {
 	Context    string // "" for the current one
 
 	Progress func(resource string, objects int) // may be nil
+
+	after func(time.Duration) <-chan time.Time // replaces time.After in tests
 }
 
 // pageSize is that of kubectl get.
@@ -49,117 +45,70 @@ func Take(ctx context.Context, o Options) (*lang.Dump, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := &taker{Options: o, reader: dumpfile.Reader{Name: name}, asked: map[schema.GroupKind]bool{}}
-	if err := t.connect(config); err != nil {
-		return nil, fmt.Errorf("the context %s cannot be used: %w; try kubectl --context %[1]s get nodes", name, err)
+	fix := "try " + cmdline.Program(name) + " get nodes"
+	t := &taker{Options: o, reader: dumpfile.Reader{Name: name}, asked: map[schema.GroupKind]bool{}, stale: map[identity]bool{}}
+	if t.client, err = newClient(config); err != nil {
+		return nil, fmt.Errorf("the context %s cannot be used: %w; %s", name, printable{err}, fix)
+	}
+	if o.after != nil {
+		t.client.after = o.after
 	}
 	if err := t.take(ctx); err != nil {
-		fix := "try kubectl --context " + name + " get nodes"
-		if apierrors.IsUnauthorized(err) {
+		if statusOf(err).code == http.StatusUnauthorized {
 			fix = "log in again, as you do for kubectl"
 		}
-		return nil, fmt.Errorf("cannot read the cluster of the context %s: %w; %s", name, err, fix)
+		return nil, fmt.Errorf("cannot read the cluster of the context %s: %w; %s", name, printable{err}, fix)
 	}
-	if t.isRefused(kinds.Node) && t.isRefused(kinds.Pod) {
-		return nil, fmt.Errorf("the user of the context %s may list neither nodes nor pods; sim snapshot --role prints the ClusterRole to ask for", name)
+	if pods := dumpfile.GapOf(t.gaps, kinds.Pod); pods.Unlisted() && dumpfile.GapOf(t.gaps, kinds.Node).Unlisted() {
+		if pods.Refused {
+			fix = "sim snapshot --role prints the ClusterRole to ask for"
+		}
+		return nil, fmt.Errorf("the context %s can list neither nodes nor pods: %s; %s", name, pods.Message, fix)
 	}
-	d, err := t.reader.Dump()
-	if err != nil {
-		return nil, err
-	}
-	d.Context = name
-	d.Gaps = append(slices.DeleteFunc(d.Gaps, func(g lang.Gap) bool { return t.isRefused(g.Kind) }), t.refused...)
-	if t.date.After(d.Taken) {
-		d.Taken = t.date.UTC()
-	}
-	return d, nil
-}
-
-// config returns the name of the context, and how to reach its cluster. Unlike kubectl, it never falls back to a default address or to the
-// cluster in which it runs.
-func (o Options) config() (string, *rest.Config, error) {
-	rules := clientcmd.NewDefaultClientConfigLoadingRules()
-	rules.ExplicitPath, rules.MigrationRules, rules.WarnIfAllMissing = o.Kubeconfig, nil, false // a migration would write a file
-	all, err := rules.Load()
-	if err != nil {
-		return "", nil, fmt.Errorf("cannot read the kubeconfig: %w", err)
-	}
-	name, known := cmp.Or(o.Context, all.CurrentContext), slices.Sorted(maps.Keys(all.Contexts))
-	switch c := all.Contexts[name]; {
-	case len(known) == 0:
-		return "", nil, errors.New("there is no kubeconfig with a context; set KUBECONFIG, or use a dump with --from")
-	case name == "":
-		return "", nil, fmt.Errorf("the kubeconfig has no current context; use --context with %s", words.OneOf(known))
-	case c == nil:
-		return "", nil, fmt.Errorf("the kubeconfig has no context %s: %s", words.Quoted(name), words.DidYouMean(name, known))
-	case all.Clusters[c.Cluster] == nil || all.Clusters[c.Cluster].Server == "":
-		return "", nil, fmt.Errorf("the context %s names no server; kubectl config view shows it", words.Quoted(name))
-	}
-	config, err := clientcmd.NewNonInteractiveClientConfig(*all, name, &clientcmd.ConfigOverrides{}, nil).ClientConfig()
-	if err != nil {
-		return "", nil, fmt.Errorf("the context %s cannot be used: %w", words.Quoted(name), err)
-	}
-	return name, config, nil
+	return t.dump(name)
 }
 
 // taker reads one cluster.
 type taker struct {
 	Options
-	client  *rest.RESTClient
+	client  *client
 	reader  dumpfile.Reader
 	objects int
-	refused []lang.Gap
-	date    time.Time // of the latest answer, by the server's clock
+	gaps    []lang.Gap
+	stale   map[identity]bool // objects that only an abandoned list had
 
 	asked  map[schema.GroupKind]bool
 	owners []schema.GroupVersionKind // the custom kinds that are still to be read
 }
 
-func (t *taker) connect(config *rest.Config) (err error) {
-	config.UserAgent, config.WarningHandler = "sim-snapshot", rest.NoWarnings{}
-	config.QPS, config.Timeout = -1, 2*time.Minute // it sends one request at a time
-	config.NegotiatedSerializer = serializer.NewCodecFactory(statusScheme()).WithoutConversion()
-	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return dated{next, t} })
-	t.client, err = rest.UnversionedRESTClientFor(config)
-	return err
+type identity struct {
+	kind            kinds.Kind
+	namespace, name string
 }
 
-// statusScheme has the type of the API server's errors.
-func statusScheme() *runtime.Scheme {
-	scheme := runtime.NewScheme()
-	metav1.AddToGroupVersion(scheme, schema.GroupVersion{Version: "v1"})
-	return scheme
-}
-
-// dated notes the server's time, on which the ages of all objects depend.
-type dated struct {
-	next http.RoundTripper
-	of   *taker
-}
-
-func (d dated) RoundTrip(request *http.Request) (*http.Response, error) {
-	response, err := d.next.RoundTrip(request)
-	if err == nil {
-		d.of.date, _ = http.ParseTime(response.Header.Get("Date")) // without one, the objects tell the time
+func (t *taker) dump(context string) (*lang.Dump, error) {
+	d, err := t.reader.Dump()
+	if err != nil {
+		return nil, err
 	}
-	return response, err
-}
-
-// get is the only function that sends a request.
-func (t *taker) get(ctx context.Context, at string, parameters ...string) ([]byte, error) {
-	request := t.client.Get().AbsPath(at).SetHeader("Accept", "application/json")
-	for pair := range slices.Chunk(parameters, 2) {
-		request.Param(pair[0], pair[1])
+	d.Context = context
+	d.Gaps = append(slices.DeleteFunc(d.Gaps, func(g lang.Gap) bool { return dumpfile.GapOf(t.gaps, g.Kind).Unlisted() }), t.gaps...)
+	d.Objects = slices.DeleteFunc(d.Objects, func(obj kinds.Object) bool {
+		isPartial := dumpfile.GapOf(t.gaps, kinds.Of(obj)).Unlisted() // the first pages would pass for the whole list
+		return isPartial || t.stale[identity{kinds.Of(obj), obj.GetNamespace(), obj.GetName()}]
+	})
+	if t.client.date.After(d.Taken) {
+		d.Taken = t.client.date.UTC()
 	}
-	return request.DoRaw(ctx)
+	return d, nil
 }
 
 func (t *taker) take(ctx context.Context) error {
-	version, err := t.get(ctx, "/version")
-	if err == nil {
-		err = t.reader.File("/version", bytes.NewReader(fmt.Appendf(nil, `{"info":%s}`, version)))
-	}
-	if err != nil && !apierrors.IsForbidden(err) && !apierrors.IsNotFound(err) { // then the kubelets tell it
+	if version, err := t.client.get(ctx, "/version", nil); err == nil {
+		if err := t.reader.File("/version", bytes.NewReader(fmt.Appendf(nil, `{"info":%s}`, version))); err != nil {
+			return err
+		}
+	} else if t.isFatal(ctx, err) { // after any other error, the kubelets tell the version
 		return err
 	}
 	for _, r := range builtIn() {
@@ -177,46 +126,78 @@ func (t *taker) take(ctx context.Context) error {
 	return nil
 }
 
+// isFatal reports whether all further requests would fail too.
+func (t *taker) isFatal(ctx context.Context, err error) bool {
+	code := statusOf(err).code
+	isUnreachable := !t.client.reached || code == 0 && t.client.inOutage()
+	return ctx.Err() != nil || code == http.StatusUnauthorized || isUnreachable
+}
+
+// giveUp records that a kind cannot be listed. It returns an error only if the other kinds cannot be listed either.
+func (t *taker) giveUp(ctx context.Context, kind kinds.Kind, err error) error {
+	if t.isFatal(ctx, err) {
+		return fmt.Errorf("list %s: %w", kind.GroupResource(), err)
+	}
+	refused := statusOf(err).code == http.StatusForbidden
+	t.gaps = append(t.gaps, lang.Gap{Kind: kind, Refused: refused, Failed: !refused, Message: printable{err}.Error()})
+	return nil
+}
+
 // page is what the taker needs of a list.
 type page struct {
+	Kind     string
 	Metadata metav1.ListMeta
 	Items    []struct {
-		Metadata struct{ OwnerReferences []metav1.OwnerReference }
+		Metadata struct {
+			Namespace, Name string
+			OwnerReferences []metav1.OwnerReference
+		}
 	}
 }
 
 func (t *taker) list(ctx context.Context, r resource) error {
-	for next, restarts := "", 0; ; {
+	const mostExpiries = 3
+	at, tokens := path.Join(pathOf(r.version), r.name), map[string]bool{}
+	var read []identity
+	for next, expiries := "", 0; ; {
 		if t.Progress != nil {
 			t.Progress(r.name, t.objects)
 		}
-		at := path.Join(pathOf(r.version), r.name)
-		data, err := t.get(ctx, at, "limit", pageSize, "continue", next)
-		switch {
-		case apierrors.IsForbidden(err):
-			t.refused = append(t.refused, lang.Gap{Kind: r.kind, Refused: true})
-			return nil
-		case apierrors.IsNotFound(err): // this version of Kubernetes lacks it
-			return nil
-		case (apierrors.IsGone(err) || apierrors.IsResourceExpired(err)) && restarts < 2: // etcd has compacted the list's revision
-			next, restarts = "", restarts+1
+		data, err := t.client.get(ctx, at, url.Values{"limit": {pageSize}, "continue": {next}})
+		// etcd has compacted the list's revision. The server may offer a token for the rest (ListOptions.Continue in
+		// k8s.io/apimachinery). Otherwise the list starts again, and the objects read so far may be gone.
+		if status := statusOf(err); status.code == http.StatusGone && expiries < mostExpiries {
+			if next, expiries = status.resume, expiries+1; next == "" {
+				clear(tokens)
+				for _, id := range read {
+					t.stale[id] = true
+				}
+			}
 			continue
-		case err != nil:
-			return fmt.Errorf("list %s: %w", r.name, err)
 		}
 		var p page
-		if json.Unmarshal(data, &p) != nil {
-			return fmt.Errorf("list %s: the answer is not that of an API server", r.name)
+		switch {
+		case err != nil:
+			return t.giveUp(ctx, r.kind, err)
+		case json.Unmarshal(data, &p) != nil, p.Items == nil && !strings.HasSuffix(p.Kind, "List"):
+			return t.giveUp(ctx, r.kind, errors.New("the response is not a list of objects"))
+		case tokens[p.Metadata.Continue]:
+			return t.giveUp(ctx, r.kind, errors.New("the server repeats a page of the list"))
 		}
 		if err := t.reader.File(at, bytes.NewReader(data)); err != nil {
 			return err
 		}
+		for _, item := range p.Items {
+			id := identity{r.kind, item.Metadata.Namespace, item.Metadata.Name}
+			read = append(read, id)
+			delete(t.stale, id)
+		}
 		t.objects += len(p.Items)
 		t.noteOwners(r.kind, &p)
-		if p.Metadata.Continue == "" || p.Metadata.Continue == next {
+		if next = p.Metadata.Continue; next == "" {
 			return nil
 		}
-		next = p.Metadata.Continue
+		tokens[next] = true
 	}
 }
 
@@ -246,19 +227,22 @@ func isCustom(kind schema.GroupVersionKind) bool {
 // listCustom looks up the resource of a kind, and lists it.
 func (t *taker) listCustom(ctx context.Context, of schema.GroupVersionKind) error {
 	var served metav1.APIResourceList
-	if data, err := t.get(ctx, pathOf(of.GroupVersion())); err != nil || json.Unmarshal(data, &served) != nil {
-		return ctx.Err() // the owner may be gone, and its definition too; the references still name it
+	kind := kinds.InGroup(of.Group, of.Kind)
+	data, err := t.client.get(ctx, pathOf(of.GroupVersion()), nil)
+	if err == nil {
+		err = json.Unmarshal(data, &served)
+	}
+	if statusOf(err).code == http.StatusNotFound {
+		return nil // the owner is gone, and its definition too; the references still name it
+	} else if err != nil {
+		return t.giveUp(ctx, kind, err)
 	}
 	for _, r := range served.APIResources {
 		if r.Kind == of.Kind && !strings.Contains(r.Name, "/") {
-			return t.list(ctx, resource{kinds.InGroup(of.Group, of.Kind), of.GroupVersion(), r.Name})
+			return t.list(ctx, resource{kind, of.GroupVersion(), r.Name})
 		}
 	}
 	return nil
-}
-
-func (t *taker) isRefused(kind kinds.Kind) bool {
-	return slices.Contains(t.refused, lang.Gap{Kind: kind, Refused: true})
 }
 
 func pathOf(version schema.GroupVersion) string {

@@ -12,6 +12,7 @@ import (
 	"runtime"
 	"slices"
 	"strconv"
+	"sync"
 	"testing"
 	"time"
 
@@ -42,15 +43,22 @@ func parsed(t *testing.T, text string) *lang.Dump {
 type server struct {
 	objects  []kinds.Object
 	requests []*http.Request
-	status   func(*http.Request) int // 0 for the usual answer
+	status   func(*http.Request) int                       // 0 for the usual answer
+	instead  func(http.ResponseWriter, *http.Request) bool // reports whether it has answered; may be nil
+	mu       sync.Mutex
 }
 
 var serverDate = time.Date(2030, 1, 2, 3, 4, 5, 0, time.UTC)
 
 func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	s.requests = append(s.requests, r)
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Date", serverDate.Format(http.TimeFormat))
+	if s.instead != nil && s.instead(w, r) {
+		return
+	}
 	if s.status != nil {
 		if code := s.status(r); code != 0 {
 			w.WriteHeader(code)
@@ -88,7 +96,7 @@ func (s *server) start(t *testing.T, user string) Options {
 func withKubeconfig(t *testing.T, text string) Options {
 	file := filepath.Join(t.TempDir(), "config")
 	require.NoError(t, os.WriteFile(file, []byte("# YAML\n"+text), 0o600))
-	return Options{Kubeconfig: file}
+	return Options{Kubeconfig: file, after: func(time.Duration) <-chan time.Time { return time.After(0) }}
 }
 
 func TestTakeOnlyListsWhatTheRoleAllows(t *testing.T) {
@@ -143,7 +151,7 @@ metadata:
 	}}
 	d, err := Take(t.Context(), s.start(t, "{token: t}"))
 	require.NoError(t, err)
-	assert.Contains(t, d.Gaps, lang.Gap{Kind: kinds.PodDisruptionBudget, Refused: true})
+	assert.Contains(t, d.Gaps, lang.Gap{Kind: kinds.PodDisruptionBudget, Refused: true, Message: "403 Forbidden"})
 	assert.ErrorContains(t, dumpfile.Warnings(d), "did not allow listing poddisruptionbudgets.policy")
 	assert.ElementsMatch(t, slices.DeleteFunc(s.objects, func(obj kinds.Object) bool { return kinds.Of(obj) == kinds.PodDisruptionBudget }), d.Objects)
 	for _, r := range s.requests {

@@ -5,22 +5,10 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
-
-	"statefulsim/controller/kinds"
 )
 
 // tree is an object or a part of one, as JSON has it. Editing trees treats a template alike in a set, in a revision and in a custom resource.
 type tree = map[string]any
-
-// edited returns a copy of an object with changes.
-func edited(obj kinds.Object, edit func(tree)) kinds.Object {
-	var t tree
-	convert(obj, &t)
-	edit(t)
-	changed := kinds.Of(obj).New()
-	convert(t, changed)
-	return changed
-}
 
 // convert copies a value into one of another type. Edits replace strings by strings, and remove fields, so what was an object stays one.
 func convert(from, to any) {
@@ -58,25 +46,3 @@ func text(value any) string {
 
 // keys returns those of a tree in order, so that stand-ins get the same numbers each time.
 func keys(t tree) []string { return slices.Sorted(maps.Keys(t)) }
-
-// only removes all other keys.
-func only(t tree, kept ...string) {
-	maps.DeleteFunc(t, func(key string, _ any) bool { return !slices.Contains(kept, key) })
-}
-
-// mapTexts replaces all strings in a value.
-func mapTexts(value any, change func(string) string) any {
-	switch v := value.(type) {
-	case string:
-		return change(v)
-	case []any:
-		for i := range v {
-			v[i] = mapTexts(v[i], change)
-		}
-	case tree:
-		for _, key := range keys(v) {
-			v[key] = mapTexts(v[key], change)
-		}
-	}
-	return value
-}

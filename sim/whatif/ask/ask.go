@@ -91,7 +91,11 @@ func Ask(ctx context.Context, q Question) (*Answer, error) {
 	}
 	pending := slices.ContainsFunc(a.Facts, func(f Fact) bool { return f.Kind == StaysPending })
 	a.Agreement, a.Gaps = cmp.Or(rec.Agreement, &record.Agreement{}), gapsBehind(dumpfile.Missing(q.Cluster), steps, pods, rec.Recording)
-	a.Doubts = dumpfile.Doubts(q.Cluster, func(pod *corev1.Pod) bool { return pods[store.KeyOf(pod)] })
+	var irrelevant []store.Kind
+	if !evicts(steps) {
+		irrelevant = append(irrelevant, store.PodDisruptionBudget)
+	}
+	a.Doubts = dumpfile.Doubts(q.Cluster, func(pod *corev1.Pod) bool { return pods[store.KeyOf(pod)] }, irrelevant...)
 	a.Scrubbed = scrubbed(q.Cluster, steps)
 	a.Unsimulated = record.Only(a.Agreement.Affecting(func(pod store.Key) bool { return pods[pod] }, pending), func(u record.Unsimulated) bool {
 		return u.Kind != record.EvictionWebhook || evicts(steps)
