@@ -1,6 +1,8 @@
 package dumpfile
 
 import (
+	"archive/zip"
+	"bytes"
 	"fmt"
 	"io"
 	"slices"
@@ -24,6 +26,7 @@ func TestMessagesAndMarksAroundDocuments(t *testing.T) {
 		"\ufeff": 0,
 		"Warning: v1 Endpoints is deprecated: use EndpointSlice\r\n":    0,
 		"E0102 15:04:05.000000 1 memcache.go:287] couldn't get: a: b\n": 0,
+		"```\n":                0,
 		"No resources found\r": 0,
 		"Error from server (Forbidden): pods is forbidden: User \"a\"\n": 2,
 	} {
@@ -54,6 +57,20 @@ status: {conditions: [{type: Ready, lastProbeTime: "null"}]}
 	require.Empty(t, classIn(d))
 	pod := slices.Collect(lang.Dumped[*corev1.Pod](d))[0]
 	require.Equal(t, corev1.PodSpec{NodeSelector: map[string]string{"role": ""}}, pod.Spec)
+}
+
+func TestItemWithoutATypeIsNamed(t *testing.T) {
+	d := parsed(t, aNode+"kind: List\nitems:\n- {kind: Pod, metadata: {name: a}}\n- {apiVersion: v1, metadata: {name: b}}\n")
+	require.Len(t, d.Skipped, 2)
+	require.ErrorContains(t, d.Skipped, "dump.yaml:6:1: this item lacks its apiVersion or its kind")
+}
+
+func TestZipIsRefusedByItsIndex(t *testing.T) {
+	var data bytes.Buffer
+	archive := zip.NewWriter(&data)
+	must(archive.CreateRaw(&zip.FileHeader{Name: "pods.json", UncompressedSize64: mostBytes + 1}))
+	require.NoError(t, archive.Close())
+	require.ErrorContains(t, new(Reader).File("a.zip", &data), "more than 8 GiB")
 }
 
 type endless struct{ text, left string }

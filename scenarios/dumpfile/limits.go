@@ -3,6 +3,7 @@ package dumpfile
 import (
 	"fmt"
 	"io"
+	"io/fs"
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
@@ -26,11 +27,27 @@ const (
 	mostFillerDocuments = 100_000
 )
 
-// Above either of these, the objects outweigh all else that a command keeps.
+// The footprints above which memory matters more than time. Decoding multiplies what the entries take.
 const (
-	manyObjects = 30_000
-	manyBytes   = 64 << 20
+	largeToRead   = 256 << 20
+	largeToDecode = 30 << 20
 )
+
+// footprint estimates the bytes that the objects take before they are decoded.
+func (r *Reader) footprint() int64 {
+	const perEntry = 256
+	return r.kept + perEntry*int64(len(r.entries)+r.waiting)
+}
+
+// isKnownTooLarge reports whether a stream is a file whose size already exceeds the limit.
+func isKnownTooLarge(in io.Reader) bool {
+	file, is := in.(fs.File)
+	if !is {
+		return false
+	}
+	info, err := file.Stat()
+	return err == nil && info.Size() > mostBytes
+}
 
 // tooLarge is the error of a limit. It ends the reading even in a folder, unless it is about one file.
 type tooLarge string
@@ -58,7 +75,7 @@ func (r *Reader) spend(bytes int) error {
 		return tooLarge("it has more than " + words.Thousands(mostKinds) + " kinds")
 	case r.yaml.aliased > mostAliased:
 		return tooLarge(fmt.Sprintf("its YAML aliases expand to more than %d MiB", mostAliased>>20))
-	case objects > manyObjects || r.kept > manyBytes:
+	case r.footprint() > largeToRead:
 		source.OnLargeInput()
 	}
 	return nil

@@ -20,6 +20,9 @@ var (
 // skipMessage reports whether the line that was just read is a message of kubectl. It notes an error, which means that
 // objects are missing. It does not quote one, since it names users and hosts.
 func (s *stream) skipMessage(line []byte) (is bool, err error) {
+	if bytes.HasPrefix(line, []byte("```")) { // the dump was copied from a ticket
+		return true, nil
+	}
 	if len(line) == 0 || bytes.IndexByte([]byte("\x1bWIENCUe"), line[0]) < 0 { // the patterns are too slow for every line
 		return false, nil
 	}

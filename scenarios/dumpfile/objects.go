@@ -155,6 +155,9 @@ func (r *Reader) Dump() (*lang.Dump, error) {
 		}
 		return cmp.Or(strings.Compare(a.namespace, b.namespace), strings.Compare(a.name, b.name))
 	})
+	if r.footprint() > largeToDecode {
+		source.OnLargeInput()
+	}
 	r.entries = nil
 	restoreNulls(entries)
 	isOwn := r.own != nil && r.files == 1

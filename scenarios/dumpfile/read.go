@@ -150,6 +150,8 @@ func (r *Reader) file(name string, from io.Reader, layers int) error {
 		return r.tar(name, tar.NewReader(in), layers+1)
 	case begins("PK\x03\x04"):
 		return r.zip(name, in, layers+1)
+	case isKnownTooLarge(from):
+		return errUnpacked
 	case source.IsBinary(start):
 		return errors.New("it is neither text, nor gzip, tar or zip")
 	}
@@ -192,6 +194,15 @@ func (r *Reader) zip(name string, in io.Reader, layers int) error {
 	archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
 	if err != nil {
 		return err
+	}
+	var unpacked uint64
+	for _, f := range archive.File {
+		if hasObjects(f.Name) {
+			unpacked += min(f.UncompressedSize64, mostBytes+1)
+		}
+	}
+	if unpacked > mostBytes {
+		return errUnpacked
 	}
 	for _, f := range archive.File {
 		if !hasObjects(f.Name) {

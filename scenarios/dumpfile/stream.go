@@ -337,14 +337,22 @@ func (s *stream) endDocument(rest item, isList bool) error {
 
 func (s *stream) item(i item) error {
 	s.filler.documents++
-	if kind := text(i.json, "kind"); kind != "" {
-		return s.add(i, text(i.json, "apiVersion"), kind)
-	}
 	if field(i.json, "metadata") == "" {
 		return s.spend(0)
 	}
+	if kind := text(i.json, "kind"); kind != "" {
+		version := text(i.json, "apiVersion")
+		if version == "" {
+			return s.skipUntyped(i)
+		}
+		return s.add(i, version, kind)
+	}
 	s.kindless, s.waiting, s.filler = append(s.kindless, i), s.waiting+1, filler{}
 	return s.spend(len(i.json))
+}
+
+func (s *stream) skipUntyped(i item) error {
+	return s.skip(source.Problem{Pos: i.pos, What: "this item lacks its apiVersion or its kind", Cure: "add it, or take a new dump"})
 }
 
 // endList takes the items that have the kind of their list, such as PodList, or else that of their file.
@@ -360,7 +368,13 @@ func (s *stream) endList(rest string) error {
 	s.kindless, s.waiting = nil, 0
 	for _, i := range items {
 		s.kept -= int64(len(i.json))
-		if err := s.add(i, version, kind); err != nil {
+		var err error
+		if kind == "" && text(rest, "kind") == "List" { // a bare array may be other data of a bundle
+			err = s.skipUntyped(i)
+		} else {
+			err = s.add(i, version, kind)
+		}
+		if err != nil {
 			return err
 		}
 	}

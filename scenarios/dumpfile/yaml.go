@@ -64,7 +64,7 @@ func parse(text string, at source.Pos) (converted string, problem *source.Proble
 	n := source.ParseManifest(&source.Text{File: at.File, Line: at.Line - 1}, text, func(p source.Problem) {
 		if problem == nil { // the parser's own words may quote a secret
 			problem = &source.Problem{Pos: p.Pos, What: "this is not YAML that kubectl prints", Cure: anew}
-			if isLimit := p.Cure == source.UsualSize; isLimit {
+			if p.OverLimit {
 				problem.What += ": " + p.What
 			}
 		}

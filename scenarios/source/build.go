@@ -69,7 +69,7 @@ func (b *builder) build(from ast.Node) *Node {
 
 func (b *builder) giveUp(tk *token.Token, what string) {
 	if !b.gaveUp {
-		b.problem(tk, what, UsualSize)
+		b.report(Place{b.text, tk.Position.Line, tk.Position.Column}.overLimit(what))
 	}
 	b.gaveUp = true
 }

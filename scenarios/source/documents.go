@@ -18,7 +18,7 @@ import (
 )
 
 // ParseDocuments parses all YAML documents of a text that begins at t's line and column. It omits empty documents and reports invalid ones.
-// It stops after MaxProblems of them, since its callers expect one.
+// It refuses more than MaxProblems documents, since its callers expect one.
 //
 // The text is split into documents here, because the parser loses what follows a document that has only comments.
 func ParseDocuments(t *Text, content string, report func(Problem)) []*Node {
@@ -29,6 +29,7 @@ func ParseDocuments(t *Text, content string, report func(Problem)) []*Node {
 			continue
 		}
 		if parsed++; parsed > MaxProblems {
+			report(Place{t, part.Line + 1, 1}.overLimit(fmt.Sprintf("the file has more than %d documents", MaxProblems)))
 			break
 		}
 		at := *t
@@ -122,7 +123,7 @@ func document(t *Text, content string, report func(Problem)) (root *Node) {
 		end = afterMarks(content, marks)
 		tokens = lexer.Tokenize(content[:end])
 		if tk, what := excessive(tokens); tk != nil {
-			report(t.Problem(tk.Position.Line, tk.Position.Column, what, UsualSize))
+			report(Place{t, tk.Position.Line, tk.Position.Column}.overLimit(what))
 			return nil
 		}
 	}

@@ -28,6 +28,12 @@ const (
 
 const UsualSize = "a scenario or a manifest is a few hundred lines" // the cure for a file above the limits
 
+func (p Place) overLimit(what string) Problem {
+	problem := p.Problem(what, UsualSize)
+	problem.OverLimit = true
+	return problem
+}
+
 // weight is how many nodes a text counts for besides its own, so that aliases cannot multiply a long one.
 func weight(text string) int { return len(text) / (2 * MaxManifestBytes / MaxNodes) }
 

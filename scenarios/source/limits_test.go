@@ -80,6 +80,13 @@ func TestMistakesOfADocumentAreLimited(t *testing.T) {
 	require.Equal(t, MaxProblems, problems)
 }
 
+func TestHugeStep(t *testing.T) {
+	content := "steps:\n  - {a: 1}\n  - {b: 2}\n  - {c: " + strings.Repeat("x", MaxStepBytes) + "}\n"
+	var problems Problems
+	ParseScenario(NewText("s.yaml", []byte(content)), content, func(p Problem) { problems = append(problems, p) })
+	require.ErrorContains(t, problems, "s.yaml:4:3: the step is larger than 24 MiB")
+}
+
 func TestSessionSavedOnWindows(t *testing.T) {
 	const whole = Unfinished + "steps:\n  - {at: 1s}\n"
 	data := []byte("\ufeff" + strings.ReplaceAll(whole+"  - {at", "\n", "\r\n"))

@@ -2,6 +2,7 @@ package source
 
 import (
 	"bytes"
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -9,7 +10,10 @@ import (
 // MaxSessionBytes is the limit of a scenario with a long list of steps, as a recorded session has. The rest of it is limited to MaxBytes.
 const MaxSessionBytes = 256 << 20
 
-// The steps of a scenario are parsed in batches if there are more than longList. The parser's limits then hold for each batch.
+// MaxStepBytes leaves room for the largest request that a session records, with each of its bytes escaped.
+const MaxStepBytes = 24 << 20
+
+// The steps of a scenario are parsed in batches if they exceed longList or MaxBytes. The parser's limits then hold for each batch.
 const (
 	longList = 1000
 	batch    = 100
@@ -46,20 +50,18 @@ func ParseScenario(t *Text, content string, report func(Problem)) []*Node {
 
 func parseLong(t *Text, content string, report func(Problem)) []*Node {
 	starts := stepLines(t.Lines)
-	lines := t.Lines
-	if len(starts) > longList {
-		lines = slices.Clone(lines)
+	isLong := len(starts) > longList || len(starts) > 0 && len(content) > MaxBytes
+	if isLong {
+		lines := slices.Clone(t.Lines)
 		clear(lines[starts[0]:starts[len(starts)-1]])
 		content = strings.Join(lines, "\n")
 	}
 	if len(content) > MaxBytes {
-		if len(starts) == 0 || len(starts) > longList || len(content)-size(lines[starts[0]:starts[len(starts)-1]]) > MaxBytes {
-			report(Problem{Pos: Pos{File: t.File}, What: tooLarge(MaxBytes).Error(), Cure: UsualSize})
-			return nil
-		}
+		report(Place{In: t}.overLimit(tooLarge(MaxBytes).Error()))
+		return nil
 	}
 	docs := ParseDocuments(t, content, report)
-	if len(starts) > longList && len(docs) > 0 && docs[0].Get("steps") != nil {
+	if isLong && len(docs) > 0 && docs[0].Get("steps") != nil {
 		steps := inBatches(t, starts, report)
 		if steps == nil {
 			return nil
@@ -94,8 +96,16 @@ func stepLines(lines []string) (starts []int) {
 // inBatches parses the items that begin at these lines. It returns nil after a problem.
 func inBatches(t *Text, starts []int, report func(Problem)) *Node {
 	list := &Node{Place: Place{t, starts[0] + 1, 3}, Kind: Sequence, Size: 1}
-	for i := 0; i < len(starts)-1; i += batch {
-		from, to := starts[i], starts[min(i+batch, len(starts)-1)]
+	for len(starts) > 1 {
+		steps := min(batch, len(starts)-1)
+		for steps > 1 && size(t.Lines[starts[0]:starts[steps]]) > MaxBytes {
+			steps /= 2
+		}
+		from, to := starts[0], starts[steps]
+		if starts = starts[steps:]; size(t.Lines[from:to]) > MaxStepBytes {
+			report(Place{t, from + 1, 3}.overLimit(fmt.Sprintf("the step is larger than %d MiB", MaxStepBytes>>20)))
+			return nil
+		}
 		at, text := *t, strings.Join(t.Lines[from:to], "\n")
 		at.Line += from
 		part := document(&at, text, report)
@@ -104,7 +114,7 @@ func inBatches(t *Text, starts []int, report func(Problem)) *Node {
 		}
 		list.Values = append(list.Values, part.Items()...)
 		if list.Size += max(0, part.Size-len(text)); list.Size > MaxNodes { // only aliases make more values than there are bytes
-			report(part.Problem(tooManyValues, UsualSize))
+			report(part.overLimit(tooManyValues))
 			return nil
 		}
 	}

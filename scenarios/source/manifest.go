@@ -81,7 +81,7 @@ func parseManifest(t *Text, content string, suspect Part, report func(Problem)) 
 	report = t.ofParser(report)
 	var doc yaml.Node
 	if err := ParseYAML(content, &doc); err == errTooManyValues && len(suspect.Text) == len(content) {
-		report(t.Problem(1, 1, tooManyValues, UsualSize))
+		report(Place{t, 1, 1}.overLimit(tooManyValues))
 		return nil
 	} else if err != nil {
 		// The other parser reports the position, and a clearer message. It needs thirty bytes for each byte of a text.
@@ -184,7 +184,12 @@ func (k *kubectlReader) wrong(at Place, what, cure string) {
 	}
 }
 
-func (k *kubectlReader) giveUp(n *Node, what string) { k.giveUpAt(n.Place, what, UsualSize) }
+func (k *kubectlReader) giveUp(n *Node, what string) {
+	if !k.gaveUp {
+		k.report(n.overLimit(what))
+	}
+	k.gaveUp = true
+}
 
 func (k *kubectlReader) giveUpAt(at Place, what, cure string) {
 	if !k.gaveUp {

@@ -21,6 +21,7 @@ type Problem struct {
 	RootCause   bool       // it causes all other problems, which are not reported
 	Refused     bool       // kubectl apply refuses what has it, and creates other objects all the same
 	Malformed   bool       // the text is not YAML
+	OverLimit   bool       // the document exceeds a limit of the parser, which What names
 	Example     bool       // Cure is only an example
 	Brief       string     // What without the name of the object, if it begins with that
 	Missing     string     // the object that the manifests name and do not have: "Service db"

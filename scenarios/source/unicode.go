@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"io"
 
+	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/encoding/unicode/utf32"
 	"golang.org/x/text/transform"
@@ -19,15 +20,15 @@ var byteOrderMark = []byte("\ufeff")
 func NewReader(from io.Reader) io.Reader {
 	in := bufio.NewReader(from)
 	start, err := in.Peek(2)
-	if wideDecoder(start) != nil || bytes.Equal(start, []byte{0, 0}) { // otherwise a short typed line would have to wait
+	if wideEncoding(start) != nil || bytes.Equal(start, []byte{0, 0}) { // otherwise a short typed line would have to wait
 		start, err = in.Peek(4)
 	}
 	var text io.Reader = in
 	if err != nil {
 		text = io.MultiReader(bytes.NewReader(start), ended{err}) // Peek reports an error only once
 	}
-	if decoder := wideDecoder(start); decoder != nil {
-		text = transform.NewReader(text, decoder)
+	if wide := wideEncoding(start); wide != nil {
+		text = transform.NewReader(text, wide.NewDecoder())
 	}
 	return transform.NewReader(text, newPlainLines())
 }
@@ -39,13 +40,43 @@ func (e ended) Read([]byte) (int, error) { return 0, e.err }
 // ToUTF8 is NewReader for a whole file. It returns data itself if there is nothing to change.
 func ToUTF8(data []byte) []byte {
 	// Neither transformer can fail: the decoders replace what is invalid.
-	if decoder := wideDecoder(data); decoder != nil {
-		data, _, _ = transform.Bytes(decoder, data[:len(data)&^1]) // a Unix tool may have appended a one-byte line end
+	if wide := wideEncoding(data); wide != nil {
+		data, _, _ = transform.Bytes(wide.NewDecoder(), data[:len(data)&^1]) // a Unix tool may have appended a one-byte line end
 	}
 	if bytes.IndexByte(data, '\r') >= 0 || bytes.Contains(data, byteOrderMark) {
 		data, _, _ = transform.Bytes(newPlainLines(), data)
 	}
 	return data
+}
+
+// Edit changes a file and keeps its encoding. change gets the file in UTF-8, with its byte order mark and its own line
+// ends, and the line end to use for new lines.
+func Edit(data []byte, change func(text []byte, lineEnd string) []byte) []byte {
+	wide := wideEncoding(data)
+	if wide == nil {
+		return change(data, firstLineEnd(data))
+	}
+	text, _ := wide.NewDecoder().Bytes(data[:len(data)&^1]) // as in ToUTF8
+	data, _ = wide.NewEncoder().Bytes(change(text, firstLineEnd(text)))
+	return data
+}
+
+// ForDiff returns a file as it is if git and patch can read its lines, and otherwise as ToUTF8 does.
+func ForDiff(data []byte) string {
+	if wideEncoding(data) != nil || firstLineEnd(data) == "\r" {
+		data = ToUTF8(data)
+	}
+	return string(data)
+}
+
+func firstLineEnd(text []byte) string {
+	switch at := bytes.IndexAny(text, "\r\n"); {
+	case at < 0 || text[at] == '\n':
+		return "\n"
+	case bytes.HasPrefix(text[at:], []byte("\r\n")):
+		return "\r\n"
+	}
+	return "\r"
 }
 
 // OffsetIn converts an offset in ToUTF8(data) to the offset of the same character in data, which must be UTF-8.
@@ -54,9 +85,9 @@ func OffsetIn(data []byte, offset int) int {
 	return used
 }
 
-// wideDecoder returns the decoder for a text that begins like UTF-16 or UTF-32, or nil. Without a byte order mark,
+// wideEncoding returns the encoding of a text that begins like UTF-16 or UTF-32, or nil. Without a byte order mark,
 // the null bytes of the first character give the encoding (YAML 1.2.2, 5.2).
-func wideDecoder(start []byte) transform.Transformer {
+func wideEncoding(start []byte) encoding.Encoding {
 	has := func(at int, want string) bool { return len(start) > at && bytes.HasPrefix(start[at:], []byte(want)) }
 	littleEndian := func(at int) bool { return has(at, "\xff\xfe") || has(at+1, "\x00") && start[at] != 0 }
 	bigEndian := func(at int) bool {
@@ -64,13 +95,13 @@ func wideDecoder(start []byte) transform.Transformer {
 	}
 	switch {
 	case littleEndian(0) && has(2, "\x00\x00"):
-		return utf32.UTF32(utf32.LittleEndian, utf32.IgnoreBOM).NewDecoder()
+		return utf32.UTF32(utf32.LittleEndian, utf32.IgnoreBOM)
 	case has(0, "\x00\x00") && bigEndian(2):
-		return utf32.UTF32(utf32.BigEndian, utf32.IgnoreBOM).NewDecoder()
+		return utf32.UTF32(utf32.BigEndian, utf32.IgnoreBOM)
 	case littleEndian(0):
-		return unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder()
+		return unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)
 	case bigEndian(0):
-		return unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM).NewDecoder()
+		return unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)
 	}
 	return nil
 }

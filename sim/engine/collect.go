@@ -57,7 +57,9 @@ var sparing bool
 
 // firstPages prepares the heap of the process for its first run.
 var firstPages = sync.OnceFunc(func() {
-	useLargePages(heapBound)
+	if !sparing {
+		useLargePages(heapBound)
+	}
 	// What survives a collection decides when the next automatic one is due. Without ballast that would be right after a short run,
 	// most of whose memory is still in use.
 	var ballast strings.Builder

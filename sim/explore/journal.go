@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"runtime"
+	"unicode/utf8"
 
 	"github.com/gofrs/flock"
 
@@ -17,8 +18,9 @@ import (
 type Journal struct {
 	Results []Result // the results in the file
 
-	file *os.File
-	lock *flock.Flock // held as long as the file is open; nil if it cannot be locked
+	file  *os.File
+	lock  *flock.Flock // held as long as the file is open; nil if it cannot be locked
+	start []byte       // of a resumed file, which tells its encoding
 }
 
 // NewJournal creates the file. It returns an error if the file exists, since it may contain the results of a long search, unless it is a pipe
@@ -81,19 +83,23 @@ func (j *Journal) resume(name string) error {
 	if j.file, err = os.OpenFile(name, os.O_CREATE|os.O_WRONLY, 0o644); err != nil {
 		return err
 	}
-	data := source.ToUTF8(stored)
-	whole := len(data) - len(rest)
-	if !bytes.Equal(data, stored) { // the new lines are plain UTF-8, so the old ones must be too
-		if _, err := j.file.Write(data[:whole]); err != nil {
-			return err
-		}
-	}
-	if err := j.file.Truncate(int64(whole)); err != nil {
+	// The whole lines are never written again, so a crash cannot damage them.
+	text := source.ToUTF8(stored)
+	whole := len(text) - len(rest)
+	kept := source.Edit(stored, func(data []byte, _ string) []byte { return data[:source.OffsetIn(data, whole)] })
+	j.start = bytes.Clone(kept[:min(len(kept), utf8.UTFMax)])
+	if err := j.file.Truncate(int64(len(kept))); err != nil {
 		return err
 	}
-	if _, err = j.file.Seek(0, io.SeekEnd); err == nil && whole > 0 && data[whole-1] != '\n' {
-		_, err = j.file.WriteString("\n")
+	if _, err = j.file.Seek(0, io.SeekEnd); err == nil && whole > 0 && text[whole-1] != '\n' {
+		err = j.write([]byte("\n"))
 	}
+	return err
+}
+
+// write appends text in the encoding of the file.
+func (j *Journal) write(text []byte) error {
+	_, err := j.file.Write(source.Edit(j.start, func([]byte, string) []byte { return text }))
 	return err
 }
 
@@ -106,8 +112,7 @@ func (j *Journal) Add(r Result) error {
 	if j.file == nil {
 		return nil
 	}
-	_, err := j.file.Write(r.Line())
-	return err
+	return j.write(r.Line())
 }
 
 // Done returns the seeds of the results.

@@ -3,6 +3,7 @@ package explore
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -26,7 +27,12 @@ func TestOneSearchWritesToAJournal(t *testing.T) {
 // A last line that lacks only its end counts. One that was cut off is replaced.
 func TestResumeAfterTheLastLine(t *testing.T) {
 	one, two := string(Result{Seed: 1, Verdict: Passed}.Line()), string(Result{Seed: 2, Verdict: Passed}.Line())
-	for begun, want := range map[string]string{one: one + two, one[:len(one)-1]: one + two, one + two[:9]: one + two} {
+	windows := "\ufeff" + strings.ReplaceAll(one, "\n", "\r\n")
+	utf16 := func(ascii string) string { return "\xff\xfe" + strings.Join(strings.Split(ascii, ""), "\x00") + "\x00" }
+	for begun, want := range map[string]string{
+		one: one + two, one[:len(one)-1]: one + two, one + two[:9]: one + two,
+		windows + two[:9]: windows + two, utf16(one + two[:9]): utf16(one + two),
+	} {
 		name := filepath.Join(t.TempDir(), "results.jsonl")
 		require.NoError(t, os.WriteFile(name, []byte(begun), 0o644))
 		j, err := ResumeJournal(name)

@@ -97,6 +97,7 @@ func limits() []Entry {
 	return []Entry{
 		limit("file-size", "bytes of one file", source.MaxBytes),
 		limit("session-size", "bytes of a file whose steps are one to a line, as in a saved session", source.MaxSessionBytes),
+		limit("step-size", "bytes of one step of a saved session", source.MaxStepBytes),
 		limit("manifest-size", "bytes of one file of manifests or alerting rules", source.MaxManifestBytes),
 		limit("results-size", "bytes of one file of results", source.MaxResultBytes),
 		limit("file-lines", "lines of one YAML or JSON file", source.MaxLines),

@@ -7,8 +7,9 @@ input:
     and kustomizations with patches first. `${NAME}` and values that sops has encrypted stay as written. The resource of a database
     operator becomes the sets that the operator would create.
 
-    Of a directory it reads the `.yaml`, `.yml` and `.json` files, and skips with a warning what is no Kubernetes object. UTF-16,
-    byte-order marks, Windows line endings and no-break spaces are read like a clean file.
+    Of a directory it reads the `.yaml`, `.yml` and `.json` files, and skips with a warning what is no Kubernetes object. No-break
+    spaces count as spaces. Every file that sim reads may be UTF-8, UTF-16 or UTF-32, with any line endings. A byte-order mark is dropped
+    at the start of any line, so files can be concatenated.
   warnings: >
     You get a warning for a kind that is not simulated, and for a duplicate key or object, of which the last wins unless the API server
     rejects the change. A removed `apiVersion` is read as its successor with the old defaults, or skipped if its fields differ. Of two
