@@ -46,3 +46,8 @@ const AssumedValue = surroundings.AssumedValue
 func GiveManifests(names []string, recursive bool, stdin io.Reader) (*Given, error) {
 	return objects.Read(names, recursive, stdin, embeddedNames())
 }
+
+// GiveManifestsWith is GiveManifests with another reader for the files that are found in directories.
+func GiveManifestsWith(found objects.FileReader, names []string, recursive bool, stdin io.Reader) (*Given, error) {
+	return objects.ReadWith(found, names, recursive, stdin, embeddedNames())
+}

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"statefulsim/scenarios/objects"
+	"statefulsim/sim/check/confined"
 	"statefulsim/sim/check/repo"
 	"statefulsim/sim/check/survey"
 )
@@ -65,7 +66,7 @@ func (c *checking) compareRepository(ctx context.Context, cmd *cobra.Command, r 
 func (c *checking) former(ctx context.Context, cmd *cobra.Command, r *repo.Repository) (*objects.Given, error) {
 	name := c.against[0]
 	if c.againstFiles() {
-		files, err := given(c.against, c.recursive, false)
+		files, err := confined.Manifests(c.against, c.recursive, os.Stdin)
 		if err != nil {
 			return nil, err
 		}

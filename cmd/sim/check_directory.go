@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"os"
-	"path/filepath"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -25,22 +24,10 @@ type directory struct {
 
 // directoryAt returns nil unless the directory's own manifests can be used, and have a stateful workload.
 func (c *checking) directoryAt(path string) *directory {
-	root, err := os.OpenRoot(path)
-	if err != nil {
-		return nil
-	}
-	defer root.Close()
-	files, err := given([]string{path}, c.recursive, false)
+	files, err := c.render.Root.Manifests([]string{path}, c.recursive, os.Stdin)
 	if err != nil {
 		return nil // the scan of the repository reports unreadable files
 	}
-	files.Files = slices.DeleteFunc(files.Files, func(f objects.GivenFile) bool {
-		name, err := filepath.Rel(path, f.Name)
-		if err == nil {
-			_, err = root.Stat(name)
-		}
-		return err != nil
-	})
 	d := &directory{rules: check.TakeRules(files)}
 	d.files = inNamespace(files, c.render.Namespace)
 	if reading, err := check.Read(d.files, c.options); err != nil || len(reading.Groups()) == 0 {

@@ -74,9 +74,12 @@ func (c *checking) open(paths []string) (*repo.Repository, repo.Shape, error) {
 
 // manifests reads the manifests that the user named, in the namespace that they are applied to.
 func (c *checking) manifests(cmd *cobra.Command, names []string) (*objects.Given, error) {
-	files, err := given(names, c.recursive, c.worker)
-	if err != nil || c.worker {
-		return files, err
+	if c.worker {
+		return given(names, c.recursive, true)
+	}
+	files, err := c.render.Root.Manifests(names, c.recursive, os.Stdin)
+	if err != nil {
+		return nil, err
 	}
 	c.checked = append(c.checked, files)
 	if c.render.Namespace == "" {

@@ -1,7 +1,6 @@
 package objects
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"slices"
@@ -35,8 +34,6 @@ func (a *amended) written(file *GivenFile) ([]byte, error) {
 		return nil, source.Problems{*problem}
 	case !slices.Equal(clean, source.ToUTF8(file.Data)):
 		return refused("the file contains characters copied from a web page, such as no-break spaces; clean it first")
-	case bytes.IndexByte(file.Data, 0) >= 0:
-		return refused("the file is UTF-16; save it as UTF-8 first")
 	}
 	content := string(clean)
 	parts := source.SplitManifest(content)
@@ -233,20 +230,15 @@ func (d *drawing) overList(base, to *source.Node, was *yaml.Node) (*yaml.Node, e
 	return &want, nil
 }
 
-// spliced applies changes to a file, and keeps its byte-order mark and its line ends.
+// spliced applies changes to a file, and keeps its encoding, its byte-order mark and its line ends.
 func spliced(data []byte, splices []edit.Splice) []byte {
-	first := bytes.IndexByte(data, '\n')
-	windows := first > 0 && data[first-1] == '\r'
-	var out []byte
-	from := 0
-	for _, s := range splices {
-		out = append(out, data[from:source.OffsetIn(data, s.From)]...)
-		text := s.Text
-		if windows {
-			text = strings.ReplaceAll(text, "\n", "\r\n")
+	return source.Edit(data, func(text []byte, lineEnd string) (out []byte) {
+		from := 0
+		for _, s := range splices {
+			out = append(out, text[from:source.OffsetIn(text, s.From)]...)
+			out = append(out, strings.ReplaceAll(s.Text, "\n", lineEnd)...)
+			from = source.OffsetIn(text, s.To)
 		}
-		out = append(out, text...)
-		from = source.OffsetIn(data, s.To)
-	}
-	return append(out, data[from:]...)
+		return append(out, text[from:]...)
+	})
 }

@@ -53,6 +53,14 @@ type reading struct {
 // Read reads files, pipes, directories as "kubectl apply -f" does (with recursive, their subdirectories too), and stdin for "-". scenarios
 // are embedded scenarios to suggest for a missing file.
 func Read(names []string, recursive bool, stdin io.Reader, scenarios []string) (*Given, error) {
+	return ReadWith(source.ReadFile, names, recursive, stdin, scenarios)
+}
+
+// FileReader returns the bytes of a file. It need not read further than a limit.
+type FileReader func(name string, limit int64) ([]byte, error)
+
+// ReadWith is Read with another reader for the files that are found in directories.
+func ReadWith(found FileReader, names []string, recursive bool, stdin io.Reader, scenarios []string) (*Given, error) {
 	files, err := manifestFiles(names, recursive, scenarios)
 	if err != nil {
 		return nil, err
@@ -62,6 +70,8 @@ func Read(names []string, recursive bool, stdin io.Reader, scenarios []string) (
 		file := GivenFile{Name: filepath.ToSlash(name), Found: !slices.Contains(names, name), Piped: isPipe(name)}
 		if name == Stdin {
 			file.Data, err = source.Read(stdin, source.MaxManifestBytes)
+		} else if file.Found {
+			file.Data, err = found(name, source.MaxManifestBytes)
 		} else {
 			file.Data, err = source.ReadFile(name, source.MaxManifestBytes)
 		}

@@ -12,6 +12,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/source"
 )
 
 // changed returns the files whose text differs, and the directory in which their diffs apply unless it is the current one.
@@ -39,7 +40,7 @@ func (s *Search) changed(before, after *scenarios.Given) (all []FileChange, dir 
 		if !located {
 			name = f.Name
 		}
-		f.Diff, f.Masked = unified(name, f.Before == nil, string(f.Before), string(f.After))
+		f.Diff, f.Masked = unified(name, f.Before == nil, source.ForDiff(f.Before), source.ForDiff(f.After))
 	}
 	return all, dir
 }

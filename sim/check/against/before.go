@@ -18,6 +18,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/source"
+	"statefulsim/sim/check/confined"
 )
 
 // Before reads the old manifests. against names files, directories or standard input, or else one revision of git, in which the paths of the new
@@ -33,7 +34,7 @@ func Before(ctx context.Context, against, paths []string, recursive bool, stdin 
 	case len(against) == 1 && missing == nil && !strings.HasPrefix(name, ".") && isRevision(ctx, paths[0], name):
 		return nil, false, fmt.Errorf("--against %[1]s is both a path and a git revision: write ./%[1]s for the path, or %[1]s~0 for the revision", name)
 	case len(against) > 1 || missing == nil || name == objects.Stdin || isManifest(name):
-		files, err = scenarios.GiveManifests(against, recursive, stdin)
+		files, err = confined.Manifests(against, recursive, stdin)
 		return files, false, err
 	}
 	files = &scenarios.Given{}
@@ -155,17 +156,22 @@ func contentOf(ctx context.Context, dir, commit, file string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	out, err := git(ctx, dir, commit+":"+path.Join(strings.TrimSuffix(string(prefix), "\n"), file)+"\n", "cat-file", "--batch=%(objecttype)", "--follow-symlinks")
-	head, data, _ := bytes.Cut(out, []byte("\n"))
+	request := commit + ":" + path.Join(strings.TrimSuffix(string(prefix), "\n"), file) + "\n"
+	head, err := git(ctx, dir, request, "cat-file", "--batch-check=%(objecttype) %(objectsize) %(objectname)", "--follow-symlinks")
+	var kind, hash string
+	var size int64
+	_, _ = fmt.Sscan(string(head), &kind, &size, &hash) // git answers in another form for a link, or a file that is missing
 	switch {
 	case err != nil:
 		return nil, err
-	case bytes.HasPrefix(head, []byte("symlink ")):
+	case kind == "symlink":
 		return nil, errors.New("it was a link to a file outside the repository, of which git has no history. Name the old manifests instead")
-	case string(head) != "blob":
+	case kind != "blob":
 		return nil, nil
+	case size > source.MaxManifestBytes: // the reader of manifests refuses it by its length alone
+		return make([]byte, source.MaxManifestBytes+1), nil
 	}
-	return data[:min(len(data)-1, source.MaxManifestBytes+1)], nil // git adds a line end
+	return git(ctx, dir, "", "cat-file", "blob", hash)
 }
 
 // git runs git in a directory. The error has what git says.

@@ -11,6 +11,7 @@ import (
 
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/source"
+	"statefulsim/sim/check/confined"
 	"statefulsim/sim/internal/format/sarif"
 )
 
@@ -32,13 +33,7 @@ func Around(dir string) Repository {
 	if whole, err := filepath.Abs(dir); err == nil {
 		dir = whole
 	}
-	root := dir
-	for above, below := dir, ""; above != below; above, below = filepath.Dir(above), above {
-		if _, err := os.Stat(filepath.Join(above, ".git")); err == nil {
-			root = above
-			break
-		}
-	}
+	root, _ := confined.Top(dir)
 	return Repository{root: root, dir: dir, charts: sync.OnceValue(func() map[string][]string { return chartsIn(os.DirFS(root)) })}
 }
 

@@ -17,6 +17,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/lazy"
+	"statefulsim/scenarios/source"
 	"statefulsim/sim/check/confined"
 )
 
@@ -60,6 +61,9 @@ func (c *chartReader) reserve(name string, size int64) error {
 	if c.size += min(size, maxChartBytes) + entryBytes + int64(len(name)); c.size > maxChartBytes {
 		return errChartTooLarge
 	}
+	if c.size > source.MaxBytes {
+		source.OnLargeInput()
+	}
 	if strings.Count(name, "/") > maxChartDepth {
 		return errChartTooDeep
 	}
@@ -74,7 +78,7 @@ func (c *chartReader) directory(r *Repository, top, dir string, ignore helmIgnor
 	}
 	for _, e := range entries {
 		name, whole := path.Join(dir, e.Name()), filepath.Join(top, dir, e.Name())
-		isDir := leadsToDir(whole)
+		isDir := leadsToDir(whole) || r.isDir(whole) // the system gives up on a loop of links before reserve does
 		if e.Name() == ".git" || ignore.matches(name, isDir) {
 			continue
 		}

@@ -1,6 +1,7 @@
 package repo
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/aymanbagabas/go-udiff"
@@ -153,4 +154,20 @@ func TestFindsKeysWithOtherNames(t *testing.T) {
 		assert.Equal(t, want, edit.YAML)
 	}
 	assert.Equal(t, "topologyKey: a\nclusterKey: ***", maskedBut("topologyKey: a\nclusterKey: hunter22", "spec: {maxSkew: 1, topologyKey: b}"))
+}
+
+func TestEditsKeepEncodingAndLineEnds(t *testing.T) {
+	for name, saved := range map[string]func(string) string{
+		"CRLF": func(text string) string { return "\ufeff" + strings.ReplaceAll(text, "\n", "\r\n") },
+		"CR":   func(text string) string { return strings.ReplaceAll(text, "\n", "\r") },
+		"UTF-16": func(text string) string {
+			return "\xff\xfe" + strings.Join(strings.Split(strings.ReplaceAll(text, "\n", "\r\n"), ""), "\x00") + "\x00"
+		},
+	} {
+		for _, text := range []string{"# ours\n", "# ours\na: 1\n"} {
+			edited, err := parse(name, []byte(saved(text))).merging(name, home{}, tree{"b": tree{"c": 2}})
+			require.NoError(t, err)
+			assert.Equal(t, saved(text+"b:\n  c: 2\n"), string(edited), name)
+		}
+	}
 }

@@ -44,7 +44,13 @@ func (f *file) merging(name string, h home, change tree) ([]byte, error) {
 	case document == nil && h.kind != "":
 		return nil, errors.New(name + " does not have the " + h.kind + " " + h.name + " as it is applied")
 	case document == nil: // the file is empty, or new
-		return []byte(strings.TrimPrefix(strings.TrimRight(string(f.data), "\n")+"\n", "\n") + encode(change)), nil
+		added := encode(change)
+		if old := source.ToUTF8(f.data); len(old) > 0 && old[len(old)-1] != '\n' {
+			added = "\n" + added
+		}
+		return source.Edit(f.data, func(text []byte, lineEnd string) []byte {
+			return append(slices.Clip(text), strings.ReplaceAll(added, "\n", lineEnd)...)
+		}), nil
 	case document.Get("sops") != nil:
 		return nil, errors.New("sops has signed " + name + ", so only sops can edit it")
 	}

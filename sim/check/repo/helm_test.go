@@ -86,3 +86,10 @@ func TestSelfContainedSchemaStillValidates(t *testing.T) {
 	assert.ErrorContains(t, err, "integer")
 	assert.Zero(t, requests.Load())
 }
+
+func TestOutputPastALimitIsReported(t *testing.T) {
+	chartWith(t, "")
+	write(t, "chart/templates/set.yaml", statefulSet+`spec: {{ repeat 200 "[" }}{{ repeat 200 "]" }}`)
+	_, skipped := scanned(t, ".", Options{})
+	assert.Contains(t, skipped["chart chart"].Detail, "nested more than 100 deep")
+}

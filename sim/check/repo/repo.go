@@ -223,6 +223,22 @@ func (r *Repository) render(ctx context.Context, t *target, edits map[string][]b
 	}
 	t.objects = (&objects.Given{Files: t.rendered}).Objects()
 	in.restoreValues()
+	in.reportUnparsed()
+}
+
+// reportUnparsed records output that seems to have a workload, but gives none because it is invalid or past a limit.
+func (in *rendering) reportUnparsed() {
+	if slices.ContainsFunc(in.objects, stateful) {
+		return // its check reports the problems
+	}
+	for _, f := range in.rendered {
+		if !f.Rendered || !mentionsWorkload(f.Data) {
+			continue
+		}
+		if err := parse(f.Name, f.Data).err; err != nil {
+			in.skip(&Skip{Why: "the rendered manifests cannot be read", Detail: err.Error()})
+		}
+	}
 }
 
 // skip records what the target is rendered without, or why it is not rendered.
