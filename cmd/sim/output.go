@@ -77,7 +77,7 @@ func newOutputOn(on disk, option, file string, sources ...string) (*output, erro
 		}
 		o.replaces = true
 	}
-	o.place = placeOf(file)
+	o.place = confined.Resolve(file)
 	if o.part, err = o.begin(); err != nil {
 		return nil, o.failed(err)
 	}
@@ -105,9 +105,6 @@ func spare(option, file string, is fs.FileInfo, sources []string) error {
 	}
 	return nil
 }
-
-// placeOf returns the absolute path of an existing or future file, with links resolved.
-func placeOf(file string) string { return confined.Resolve(file) }
 
 // begin creates the temporary file in the directory of the final one. If the directory is not writable but the existing file is, it uses the system's
 // directory for temporary files.

@@ -10,6 +10,7 @@ import (
 
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/promtool"
+	"statefulsim/sim/check/confined"
 	"statefulsim/sim/report"
 	"statefulsim/sim/report/html"
 	"statefulsim/tui"
@@ -170,7 +171,7 @@ func (p *picture) open(writes map[string]string, sources []string) (err error) {
 	case file == "-":
 		return fmt.Errorf("--%s writes a page for a browser, not to stdout; name a file, or write ./- for a file of that name", p.flag)
 	}
-	place := placeOf(file)
+	place := confined.Resolve(file)
 	if other := writes[place]; other != "" {
 		return fmt.Errorf("--%s and --%s both want to write %s; name another file", other, p.flag, harmless(file))
 	}

@@ -14,6 +14,7 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/alerts/promtool"
+	"statefulsim/sim/check/confined"
 	"statefulsim/sim/report"
 )
 
@@ -47,7 +48,7 @@ func pathFrom(dir string) func(name string, data []byte) string {
 		if err != nil || !bytes.Equal(now, data) {
 			return ""
 		}
-		path, _ := filepath.Rel(placeOf(dir), placeOf(name)) // there is none to another drive
+		path, _ := filepath.Rel(confined.Resolve(dir), confined.Resolve(name)) // there is none to another drive
 		return filepath.ToSlash(path)
 	}
 }

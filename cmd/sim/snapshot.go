@@ -17,6 +17,7 @@ import (
 	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/capture"
+	"statefulsim/sim/check/confined"
 )
 
 // snapshotFlags holds the flags of sim snapshot.
@@ -67,7 +68,7 @@ func (f *snapshotFlags) run(cmd *cobra.Command) error {
 		return flagError(cmd, errors.New("--from reads a dump, so it needs neither --context nor --kubeconfig"))
 	case f.key != "" && !f.anonymize:
 		return flagError(cmd, errors.New("--names needs --anonymize"))
-	case f.key != "" && placeOf(f.key) == placeOf(f.out):
+	case f.key != "" && confined.Resolve(f.key) == confined.Resolve(f.out):
 		return flagError(cmd, errors.New("--names and -o name the same file"))
 	case f.out == "-":
 		f.out = stdoutFile

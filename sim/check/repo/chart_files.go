@@ -17,6 +17,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/lazy"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check/confined"
 )
@@ -35,6 +36,9 @@ var (
 
 // packedSubchart matches the files that helm would unpack (helm: pkg/chart/v2/loader/load.go, LoadFiles).
 var packedSubchart = lazy.Regexp(`^(?:charts/[^/]+/)*charts/[^_./][^/]*\.tgz$`)
+
+// parsedFiles take a hundred times their size in memory.
+var parsedFiles = []string{"Chart.yaml", "values.yaml", "values.schema.json"}
 
 // chartReader collects the files of one chart, up to maxChartBytes.
 type chartReader struct {
@@ -106,6 +110,8 @@ func (c *chartReader) add(name string, data []byte) error {
 	switch {
 	case !fs.ValidPath(name) || strings.Contains(name, `\`): // helm would read it as another name
 		return fmt.Errorf("the chart has a file with the invalid name %q", name)
+	case len(data) > source.MaxBytes && slices.Contains(parsedFiles, path.Base(name)):
+		return fmt.Errorf("%s is larger than %d MiB", name, source.MaxBytes>>20)
 	case packedSubchart.MatchString(name):
 		return c.unpack(name+".d", bytes.NewReader(data))
 	}
@@ -142,6 +148,16 @@ func (c *chartReader) unpack(into string, packed io.Reader) error {
 			return err
 		}
 	}
+}
+
+// largeFileFix names a file that helm 4 refuses, since its message does not (MaxDecompressedFileSize). It may be "".
+func (f chartFiles) largeFileFix() string {
+	for _, name := range slices.Sorted(maps.Keys(f)) {
+		if len(f[name]) > 5<<20 {
+			return "helm 4 refuses files above 5 MiB: add " + words.Quoted(name) + " to .helmignore, or make it smaller"
+		}
+	}
+	return ""
 }
 
 // pack writes the files as the archive of a chart. That is all that helm gets to see of the repository.

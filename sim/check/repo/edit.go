@@ -188,7 +188,7 @@ func (s *state) nearest() origin.Edit {
 
 // maskedBut masks the secrets in an edit. A field that only its name makes suspect, such as topologyKey, is none if the patch shows it.
 func maskedBut(edit, patch string) string {
-	lines, safe := strings.Split(edit, "\n"), strings.Split(masked(edit), "\n")
+	lines, safe := strings.Split(edit, "\n"), strings.Split(maskFields(edit), "\n")
 	for i, line := range lines {
 		name, _, _ := strings.Cut(strings.TrimLeft(line, " -"), ": ")
 		if secret.GradeOf(name) == secret.Private && strings.Contains(patch, " "+name+": ") && !redact.StandIn.MatchString(patch) {

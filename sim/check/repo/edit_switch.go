@@ -10,15 +10,10 @@ import (
 // guards returns the parts of a chart's templates that stand under a condition, by the keys of the values that it names.
 func (f chartFiles) guards() map[string][]string {
 	all := map[string][]string{}
-	var walk func(list *templates.ListNode)
-	walk = func(list *templates.ListNode) {
-		for _, node := range cmp.Or(list, &templates.ListNode{}).Nodes {
-			if n, is := node.(*templates.IfNode); is {
-				for _, found := range valuesReference.FindAllStringSubmatch(n.Pipe.String(), -1) {
-					all[found[1][1:]] = append(all[found[1][1:]], n.String())
-				}
-				walk(n.List)
-				walk(n.ElseList)
+	visit := func(node templates.Node) {
+		if n, is := node.(*templates.IfNode); is {
+			for _, found := range valuesReference.FindAllStringSubmatch(n.Pipe.String(), -1) {
+				all[found[1][1:]] = append(all[found[1][1:]], n.String())
 			}
 		}
 	}
@@ -27,7 +22,7 @@ func (f chartFiles) guards() map[string][]string {
 			continue
 		}
 		if t := parseTemplate(string(data))[""]; t != nil {
-			walk(t.Root)
+			walkTemplate(t.Root, visit)
 		}
 	}
 	subcharts := f.subcharts()

@@ -88,6 +88,10 @@ func TestLimits(t *testing.T) {
 	assert.False(t, skipped["huge/set.yaml"].Harmless)
 	assert.Contains(t, skipped["chart chart"].Detail, "larger than 100 MiB")
 
+	large := make([]byte, source.MaxBytes+1)
+	assert.EqualError(t, new(chartReader).add("values.yaml", large), "values.yaml is larger than 8 MiB")
+	assert.Contains(t, chartFiles{"dump.sql": large}.largeFileFix(), "dump.sql")
+
 	_, err := io.Copy(&boundedBuffer{limit: 3}, io.LimitReader(strings.NewReader("four"), 4))
 	assert.ErrorIs(t, err, errTooMuchOutput)
 }

@@ -17,7 +17,7 @@ import (
 // release is one use of a chart.
 type release struct {
 	name, namespace string
-	layers          [][]byte    // the files of values for helm; the last one wins
+	layers          []layer     // the files of values for helm; the last one wins
 	values          tree        // what sim understands of them, to propose edits
 	set             [][3]string // a flag such as --set, a key and a value
 	apis            []string
@@ -55,7 +55,8 @@ const chartArchive = "chart.tgz"
 func (in *rendering) helm(from chartSource, rel *release) (text []byte, err error) {
 	edited := chartFiles{}
 	if defaults := filepath.Join(from.name, "values.yaml"); from.local() {
-		in.verbatim(in.stored(defaults))
+		in.verbatim(in.stored(defaults)) // for the warning
+		in.verbatim(in.stored(filepath.Join(from.name, "Chart.yaml")))
 		in.read = append(in.read, from.name, defaults)
 		if data, is := in.edits[defaults]; is {
 			edited["values.yaml"] = data
@@ -89,6 +90,9 @@ func (in *rendering) helm(from chartSource, rel *release) (text []byte, err erro
 	if s, is := err.(*Skip); is && s.rejected && len(rel.chart.repeatable) > 0 {
 		text, err = template(nil) // an error must be that of the chart as it is written
 	}
+	if s, is := err.(*Skip); is && s.rejected {
+		s.Detail, s.Fix = rel.withUserNames(s.Detail), rel.chart.files.largeFileFix()
+	}
 	if err != nil || rel.chart.repeats && in.edits != nil {
 		return text, err
 	}
@@ -113,8 +117,8 @@ func (in *rendering) helmArguments(rel *release, dir string) ([]string, error) {
 	args := []string{"template", "--skip-tests", "--namespace=" + cmp.Or(rel.namespace, "default"),
 		"--kube-version=" + lang.Versions[len(lang.Versions)-1] + ".0", "--api-versions=" + strings.Join(apis, ",")}
 	for i, layer := range rel.layers {
-		name := filepath.Join(dir, fmt.Sprintf("values-%d.yaml", i+1))
-		args, err = append(args, "--values="+name), cmp.Or(err, put(name, layer))
+		name := filepath.Join(dir, layerFile(i))
+		args, err = append(args, "--values="+name), cmp.Or(err, put(name, layer.text))
 	}
 	for i, set := range rel.set {
 		flag, key, value := set[0], set[1], set[2]

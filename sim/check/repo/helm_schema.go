@@ -28,9 +28,6 @@ func (f chartFiles) confineSchemas(download bool) (removed []string, err error) 
 		if !schemaFile.MatchString(name) || len(f[name]) == 0 {
 			continue
 		}
-		if len(f[name]) > source.MaxBytes {
-			return nil, fmt.Errorf("%s is larger than %d MiB", name, source.MaxBytes>>20)
-		}
 		var schema any
 		decoder := json.NewDecoder(bytes.NewReader(source.ToUTF8(f[name])))
 		decoder.UseNumber()

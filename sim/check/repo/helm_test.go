@@ -93,3 +93,10 @@ func TestOutputPastALimitIsReported(t *testing.T) {
 	_, skipped := scanned(t, ".", Options{})
 	assert.Contains(t, skipped["chart chart"].Detail, "nested more than 100 deep")
 }
+
+func TestHelmErrorNamesTheFileOfValues(t *testing.T) {
+	chartWith(t, "")
+	write(t, "mine.yaml", "[a, list]")
+	_, err := opened(t, "chart", Options{Values: []string{"mine.yaml"}}).Render(t.Context())
+	assert.ErrorContains(t, err, "failed to parse mine.yaml")
+}

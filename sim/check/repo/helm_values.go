@@ -2,15 +2,35 @@ package repo
 
 import (
 	"bytes"
+	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/source"
 )
 
+// layer is one file of values for helm.
+type layer struct {
+	name string // for the user; "" if the values are part of another object
+	text []byte
+}
+
+func layerFile(i int) string { return fmt.Sprintf("values-%d.yaml", i+1) }
+
+// withUserNames puts the user's names for the files of values into a message of helm.
+func (rel *release) withUserNames(message string) string {
+	var names []string
+	for i, l := range rel.layers {
+		names = append(names, layerFile(i), cmp.Or(l.name, "the inline values"))
+	}
+	return strings.NewReplacer(names...).Replace(message) // Not our prose: helm's.
+}
+
 // addText lays the text of some values over those of a release. helm gets that text, in UTF-8, and parses it itself.
 func (in *rendering) addText(rel *release, f *file) {
-	rel.layers = append(rel.layers, source.ToUTF8(f.data))
+	rel.layers = append(rel.layers, layer{f.name, source.ToUTF8(f.data)})
 	for _, n := range in.verbatim(f).documents {
 		rel.values = merged(rel.values, treeOf(n))
 	}
@@ -19,7 +39,7 @@ func (in *rendering) addText(rel *release, f *file) {
 // addTree lays values that are part of another object over those of a release.
 func (rel *release) addTree(values tree) {
 	if len(values) > 0 {
-		rel.layers, rel.values = append(rel.layers, encodeJSON(values)), merged(rel.values, values)
+		rel.layers, rel.values = append(rel.layers, layer{text: encodeJSON(values)}), merged(rel.values, values)
 	}
 }
 

@@ -15,6 +15,7 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/operated"
+	"statefulsim/scenarios/secret"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check/confined"
 )
@@ -104,7 +105,7 @@ func (r *Repository) unusable(name string) *Skip {
 	case templated.Match(source.ToUTF8(f.data)) && (f.err != nil || f.unrendered()):
 		s.Why, s.Fix = "it is a template outside a chart", "render it first: … | sim check -"
 	case f.err != nil:
-		s.Why, s.Detail, s.Fix = "it cannot be read as YAML", maskURLs(f.err.Error()), "correct the file"
+		s.Why, s.Detail, s.Fix = "it cannot be read as YAML", secret.MaskURLs(f.err.Error()), "correct the file"
 	case len(f.objects()) > 0:
 		return nil
 	case f.mapping()["sops"] != nil && f.mapping()["kind"] != nil:

@@ -16,6 +16,7 @@ import (
 	"strings"
 
 	"statefulsim/scenarios/objects"
+	"statefulsim/scenarios/secret"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check/confined"
 )
@@ -250,7 +251,7 @@ func (in *rendering) skip(err error) {
 	if errors.Is(err, confined.ErrOutside) {
 		s.Fix, s.unread = confined.Fix, true
 	}
-	s.What, s.Detail = in.title(in.target), maskURLs(s.Detail)
+	s.What, s.Detail = in.title(in.target), secret.MaskURLs(s.Detail)
 	in.skipped = append(in.skipped, *s)
 }
 

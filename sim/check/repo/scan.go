@@ -1,7 +1,6 @@
 package repo
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"maps"
@@ -252,7 +251,7 @@ func (s *scan) found(ctx context.Context) *Found {
 func (r *Repository) inputOf(t *target) string {
 	parts := []any{treeOf(t.object)}
 	for _, rel := range t.releases {
-		parts = append(parts, digest(bytes.Join(rel.layers, nil)))
+		parts = append(parts, rel.values)
 	}
 	for _, name := range t.read {
 		for _, file := range append(r.chartParts(name), name) {

@@ -105,15 +105,14 @@ func (r *Repository) complaint(text string) string {
 // joinedURL matches the start of a URL that was taken for a path, and has lost a slash.
 var joinedURL = lazy.Regexp(`(?i)\b(https?|ssh|oci):[/\\]([^/])`)
 
-func maskURLs(text string) string {
-	return secret.MaskURLs(joinedURL.ReplaceAllString(text, "$1://$2"))
+// maskMessage hides the credentials of URLs, and what maskFields hides.
+func maskMessage(text string) string {
+	// Any wording will do: only URLs and secrets are looked for.
+	return maskFields(secret.MaskURLs(joinedURL.ReplaceAllString(text, "$1://$2")))
 }
 
-// maskMessage hides the credentials of URLs, and other secrets.
-func maskMessage(text string) string { return masked(maskURLs(text)) }
-
-// masked hides the secrets in a text.
-func masked(text string) string {
+// maskFields hides the values of secret fields. It keeps the query of a URL, which an edit to paste may need.
+func maskFields(text string) string {
 	lines := strings.Split(text, "\n")
 	safe := make([]string, len(lines))
 	for i, line := range lines {
