@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/record"
@@ -179,6 +180,9 @@ func (w *writer) cures(f *why.Finding, how progress) {
 			w.prose("", styles.warn, "… trying this fix in the background")
 		}
 		w.prose("", styles.faint, cure.Comment().String())
+	}
+	if f.Context == cmdline.UnknownContext {
+		w.prose("", styles.faint, cmdline.ContextHint)
 	}
 	if slices.ContainsFunc(f.Cure, func(c why.Cure) bool { return c.Runbook != nil }) {
 		w.prose("", styles.faint, "y tries every fix, and shows its steps")

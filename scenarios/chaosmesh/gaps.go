@@ -1,6 +1,9 @@
 package chaosmesh
 
-import "statefulsim/scenarios"
+import (
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/scenarios"
+)
 
 // inexpressible records a gap for an action without an equivalent in Chaos Mesh.
 func (x *export) inexpressible(p *placed) {
@@ -16,7 +19,7 @@ func (x *export) inexpressible(p *placed) {
 	case scenarios.FailPull:
 		x.gap(p, "Chaos Mesh cannot make image pulls fail", "use kubectl set image with a tag that the registry does not have")
 	case scenarios.Evict:
-		x.gap(p, "pod-kill deletes a pod without checking disruption budgets", "kubectl create --raw /api/v1/namespaces/"+x.namespace()+
+		x.gap(p, "pod-kill deletes a pod without checking disruption budgets", x.kubectl("create")+" --raw /api/v1/namespaces/"+x.namespace()+
 			"/pods/POD/eviction -f FILE, where POD is "+a.Target.Text+" and FILE contains a policy/v1 Eviction for it")
 	case scenarios.NodePressureEvict:
 		x.gap(p, "Chaos Mesh cannot cause node pressure", "use up the node's "+a.Resource+" with pods that have no limits")
@@ -66,3 +69,12 @@ func (x *export) inexpressible(p *placed) {
 }
 
 const controlPlane = "how the control plane runs depends on the cluster, and Chaos Mesh often cannot access it"
+
+// kubectl returns a command with some arguments. For a real cluster it names the context and the namespace default; kubectl lets the same
+// flags among the arguments override these.
+func (x *export) kubectl(arguments string) string {
+	if context := x.scenario.CommandContext(); context != "" {
+		return cmdline.Program(context) + " -n default " + arguments
+	}
+	return "kubectl " + arguments
+}

@@ -113,7 +113,7 @@ func (x *export) command(p *placed, a scenarios.Kubectl) (all []experiment) {
 		names = append(names, n.Name)
 	}
 	if !is || len(names) == 0 {
-		x.gap(p, "Chaos Mesh does not run kubectl commands", "kubectl "+strings.TrimPrefix(a.Line, "kubectl "))
+		x.gap(p, "Chaos Mesh does not run kubectl commands", x.kubectl(strings.TrimPrefix(a.Line, "kubectl ")))
 		return nil
 	}
 	spec := append(object{{"action", "pod-kill"}}, named(namespace, names, "all", nil)[0].fields()...)

@@ -1,6 +1,7 @@
 package diagnose_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -21,7 +22,8 @@ func TestTheRescueOfAClaimCanBePasted(t *testing.T) {
 	}
 	text := why(t, d, "data-orders-0")
 	assert.Regexp(t, `fix:\n +kubectl --context \S+ get statefulset orders -n data -o yaml > orders-saved.yaml && .* apply -f orders-saved.yaml -n data +# tried: .*nothing lost`, text)
-	assert.NotContains(t, text, "starts empty")
+	rescue, _, _ := strings.Cut(text, "only if you can afford to lose data")
+	assert.NotContains(t, rescue, "starts empty")
 }
 
 func TestARestartIsNoProvenFixForOOMKilled(t *testing.T) {

@@ -159,7 +159,7 @@ func TestThePlanAddsABudget(t *testing.T) {
 	r, text := rehearse(t, cluster(t, workload("StatefulSet", "pair", 2, "", together)), "gke", nil)
 	require.Equal(t, harm.Down, r.Upgrade.Outages[0].Effect, text)
 	require.True(t, r.Plan.Tried.Harmless(), text)
-	require.Contains(t, text, `kubectl --context "${CONTEXT:?}" create pdb pair-upgrade -n default --max-unavailable=1 --selector=app=pair`)
+	require.Contains(t, text, `kubectl --context "${SIM_CONTEXT:?}" create pdb pair-upgrade -n default --max-unavailable=1 --selector=app=pair`)
 	require.Contains(t, text, "you can also let GKE do it")
 }
 

@@ -188,7 +188,7 @@ func JSON(w io.Writer, findings []Finding) error {
 	for i := range findings {
 		for _, c := range slices.Concat(findings[i].Cure, findings[i].Losing) {
 			if c.Runbook != nil {
-				findings[i].Runbooks = append(findings[i].Runbooks, c.Runbook.Framed())
+				findings[i].Runbooks = append(findings[i].Runbooks, c.Runbook.WithBlock())
 			}
 		}
 	}

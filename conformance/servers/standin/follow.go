@@ -18,11 +18,8 @@ import (
 
 // runbook is one as sim why prints it.
 type runbook struct {
-	ID, Ran, Without string
-	Steps            []struct {
-		Index    int
-		Commands []string
-	}
+	ID, Ran, Without, Script string
+	Steps                    []struct{ Index int }
 }
 
 // typed has the steps that this process has typed, by the ids of their runbooks.
@@ -62,19 +59,19 @@ func (c *Cluster) Follow(id, version string, args ...string) (output string) {
 			}
 		}
 	})
-	var script, answers []string
-	for _, step := range book.Steps {
-		for _, command := range step.Commands {
-			require.Contains(t, text, command+"\n")
-			if script = append(script, command); strings.HasSuffix(command, "confirm &&") {
-				answers = append(answers, "yes\n")
-			} else if strings.Contains(command, "read -rs") {
-				answers = append(answers, c.Input)
-			}
+	var answers []string
+	for line := range strings.Lines(book.Script) {
+		require.Contains(t, text, line)
+		if strings.HasSuffix(line, "confirm &&\n") {
+			answers = append(answers, "yes\n")
+		} else if strings.Contains(line, "read -rs") {
+			answers = append(answers, c.Input)
 		}
+	}
+	for _, step := range book.Steps {
 		typed[id] = append(typed[id], step.Index)
 	}
-	output, err := c.sh(strings.Join(script, "\n"), strings.Join(answers, ""))
+	output, err := c.sh(book.Script, strings.Join(answers, ""))
 	require.NoError(t, err, output)
 	t.Log(output)
 	return output

@@ -50,10 +50,10 @@ func cutContext(args []string) (context string, rest []string, err error) {
 
 // UnknownContext stands for the context of a real cluster whose name sim does not know. A shell refuses a command with it until the
 // reader sets the variable. A plain $CONTEXT would not do: kubectl takes an empty --context for the current one.
-const UnknownContext = "${CONTEXT:?}"
+const UnknownContext = "${SIM_CONTEXT:?}"
 
 // ContextHint says how to run commands that have UnknownContext.
-const ContextHint = "The input does not name its kubeconfig context. Before you paste a command, run: export CONTEXT=NAME"
+const ContextHint = "The input does not name its kubeconfig context. Before you paste a command, run: export SIM_CONTEXT=NAME"
 
 // Program returns how a command for a context begins in a shell. The context "" is left out.
 func Program(context string) string {

@@ -125,7 +125,8 @@ runbooks:
         echo "$plugins" | grep '^clone' || sql $p "INSTALL PLUGIN clone SONAME 'mysql_clone.so'" || exit; done)
     - say: >-
         On {{the.member.name}}, allow {{the.primary.name}} in clone_valid_donor_list, and run CLONE INSTANCE. It ends with error 3707, as the
-        server cannot restart itself; the kubelet does that.
+        server cannot restart itself; the kubelet does that. If the restart cuts kubectl off first (exit code 137), the block stops. Do not
+        paste it again: check that performance_schema.clone_status says Completed, and that the server joins the group.
       run: >-
         OUTPUT=$({{the.member.exec}} sh -c '{{login == '' ? '' : 'P=$(printf %s "$' + login + '" | sed "s/[\\\\\\"]/\\\\\\\\&/g"); '}}echo
         "SET GLOBAL clone_valid_donor_list=\"{{the.primary.host}}:{{port}}\";" | {{asRoot}}mysql -uroot &&

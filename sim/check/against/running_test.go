@@ -36,7 +36,7 @@ func TestLargerVolume(t *testing.T) {
 	c.findImmutable()
 	f := finding(t, &c.report, immutable)
 	require.Contains(t, f.Detail, "allowVolumeExpansion")
-	require.Equal(t, `for i in $(seq 0 2); do kubectl patch pvc data-db-$i -p '{"spec":{"resources":{"requests":{"storage":"20Gi"}}}}'; done
+	require.Equal(t, `kubectl patch pvc data-db-0 data-db-1 data-db-2 -p '{"spec":{"resources":{"requests":{"storage":"20Gi"}}}}' &&
 kubectl delete statefulset db --cascade=orphan`, f.Command)
 }
 

@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
@@ -211,7 +212,7 @@ func (t *Tip) Anew() (how, command string) {
 	namespace, name := t.Set.Manifest.Said()
 	command = kubecmd.Named(store.StatefulSet, namespace, name).Delete(kubecmd.Orphan).About(t.Set.Manifest).String()
 	if _, save := t.Save(); save != "" {
-		command = kubecmd.Link("test -s "+t.dumpFile()) + " " + command
+		command = kubecmd.Link(cmdline.Line([]string{"test", "-s", t.dumpFile()})) + " " + command
 	}
 	return how, command
 }

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/internal/kubecmd"
@@ -54,7 +55,7 @@ func (t *Tip) Save() (how, command string) {
 	sub := &subject{Set: t.Set}
 	partial := t.Set.Pod(0) + ".part" // a dump that fails must not pass for a whole one, nor replace one
 	dump := kubecmd.Named(store.Pod, sub.space(), t.Set.Pod(0)).Exec(sub.among(), t.dump, partial).About(t.Set.Manifest)
-	return how, dump.String() + " && mv " + partial + " " + t.dumpFile()
+	return how, dump.String() + " && " + cmdline.Line([]string{"mv", partial, t.dumpFile()})
 }
 
 // dumpFile is the file that the command of Save writes.

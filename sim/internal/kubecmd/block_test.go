@@ -56,7 +56,7 @@ func TestTheContextReachesKubectlOrNothingRuns(t *testing.T) {
 			require.Equal(t, context+"\nalive\n", paste(fake+strings.Join(wrapped, "\n")))
 		}
 		line := Nodes("a").Cordon().For(cmdline.UnknownContext).String()
-		require.Equal(t, "alive\n", paste(fake+line+"\nexport CONTEXT=\n"+line+" | cat"))
-		require.Equal(t, "a b\nalive\n", paste(fake+"export CONTEXT='a b'\n"+line))
+		require.Equal(t, "alive\n", paste(fake+line+"\nexport SIM_CONTEXT=\n"+line+" | cat"))
+		require.Equal(t, "a b\nalive\n", paste(fake+"export SIM_CONTEXT='a b'\n"+line))
 	})
 }

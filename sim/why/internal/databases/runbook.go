@@ -9,6 +9,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/validation"
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
@@ -115,14 +116,17 @@ func (f *filling) runbook(id string, book *profile.Runbook) *stuck.Runbook {
 	if setUps := f.untested(book); f.unfit == "" && setUps != nil {
 		f.unfit = "its commands were not tested with " + strings.Join(setUps, ", nor with ")
 	}
-	index, aids, judged := 0, map[int]bool{}, map[int]bool{}
+	if !f.hasValidNames() {
+		f.unfit = cmp.Or(f.unfit, "a name that its commands need is not valid in Kubernetes")
+	}
+	index, aids := 0, map[int]bool{}
 	for i, tasks := range [][]profile.Task{book.Look, book.Steps, book.Undo} {
 		for _, t := range tasks {
 			if pods := f.scope.All[t.Each]; f.holds(t.When) && (t.Each == "" || len(pods) > 0) {
 				phase := []stuck.Phase{stuck.Look, stuck.Do, stuck.Undo}[i]
-				r.Tasks = append(r.Tasks, stuck.Task{Phase: phase, Index: index, Say: f.words(t.Say), Commands: f.commands(&t)})
+				r.Tasks = append(r.Tasks, stuck.Task{Phase: phase, Index: index, Say: f.words(t.Say), Commands: f.commands(&t), Confirm: t.Confirm})
 			}
-			aids[index], judged[index] = t.Aid, t.Confirm
+			aids[index] = t.Aid
 			index++
 		}
 	}
@@ -131,7 +135,6 @@ func (f *filling) runbook(id string, book *profile.Runbook) *stuck.Runbook {
 	}
 	if f.unfit == "" && book.Ran != "" {
 		r.Ran, r.Assumes = book.Ran, f.assumes
-		r.Link(judged)
 		return r
 	}
 	r.Tasks = slices.DeleteFunc(r.Tasks, func(t stuck.Task) bool { return aids[t.Index] })
@@ -142,6 +145,18 @@ func (f *filling) runbook(id string, book *profile.Runbook) *stuck.Runbook {
 		r.Without = f.unfit
 	}
 	return r
+}
+
+// hasValidNames reports whether the names that commands have without quotes are safe in a shell. No API server has checked an edited dump.
+func (f *filling) hasValidNames() bool {
+	for _, pod := range slices.Concat(slices.Collect(maps.Values(f.scope.All))...) {
+		text := func(field string) string { value, _ := pod[field].(string); return value }
+		names := append(strings.Split(text("claims"), " "), text("name"), text("namespace"), text("container"), text("service"))
+		if slices.ContainsFunc(names, func(name string) bool { return name != "" && len(validation.IsDNS1123Subdomain(name)) > 0 }) {
+			return false
+		}
+	}
+	return true
 }
 
 // untested returns what the server has of the set-ups that the commands of a runbook have not run in.

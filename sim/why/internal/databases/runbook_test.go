@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -125,10 +126,9 @@ func (s shell) run(script, fail, answer string) (calls int, output string, err e
 // Each line runs alone, with the functions of the lines before it and a value for each of their variables.
 func TestEveryLineFailsIfKubectlDoes(t *testing.T) {
 	eachRunbook(t, func(t *testing.T, r *stuck.Runbook) {
-		sh, earlier := newShell(t), "confirm() { :; }\n"
+		sh, earlier := newShell(t), ""
 		for _, task := range r.Tasks {
-			for _, link := range task.Commands {
-				line := link + " true"
+			for _, line := range task.Commands {
 				script := earlier + line
 				defined, readsOutput := definitions(t, line)
 				earlier += defined
@@ -185,16 +185,10 @@ func functionBody(line string, body *syntax.Stmt) string {
 
 func TestABlockStopsAtItsFirstCallOfAFailingKubectl(t *testing.T) {
 	eachRunbook(t, func(t *testing.T, r *stuck.Runbook) {
-		var fromJSON []string
-		for _, task := range r.Framed().Tasks {
-			fromJSON = append(fromJSON, task.Commands...)
-		}
-		for _, block := range []string{r.Script(), strings.Join(fromJSON, "\n")} {
-			calls, output, err := newShell(t).run(block, "all", "")
-			require.Error(t, err)
-			require.Contains(t, output, "Stopped at step")
-			require.Equal(t, max(1, strings.Count(output, "retry")), calls, output)
-		}
+		calls, output, err := newShell(t).run(r.WithBlock().Block, "all", "")
+		require.Error(t, err)
+		require.Contains(t, output, "Stopped at step")
+		require.Equal(t, max(1, strings.Count(output, "retry")), calls, output)
 	})
 }
 
@@ -226,4 +220,24 @@ func TestABlockWaitsForWhatTheReaderDoesByHand(t *testing.T) {
 	calls, output, err = newShell(t).run(block, "", "SECONDARY")
 	require.NoError(t, err, output)
 	require.Equal(t, 2, calls)
+}
+
+func TestAnInvalidNameReachesNoShell(t *testing.T) {
+	p := profile.Builtin().Get("mongodb")
+	book := p.Runbooks["force-reconfig"]
+	for _, field := range []string{"name", "namespace", "container", "service", "claims"} {
+		f := fillingFor(t, p, &book)
+		f.scope.All["member"][0][field] = "a;b"
+		require.Empty(t, f.runbook("", &book).WithBlock().Block, field)
+	}
+}
+
+func TestAProfileNeedsASaveOnlyForAMarkedStep(t *testing.T) {
+	load := func(step string) error {
+		text := "runbooks: {wipe: {does: wipe it, ran: Redis 8, source: example.com, steps: [{say: Wipe it., " + step + "}]}}"
+		_, err := profile.Builtin().With(fstest.MapFS{"redis.yaml": {Data: []byte(text)}}, "own")
+		return err
+	}
+	require.NoError(t, load("run: kubectl delete pvc data"), "profiles from before the marks still load")
+	require.ErrorContains(t, load("destroys: true"), "no earlier step saves")
 }

@@ -19,7 +19,7 @@ type Runbook struct {
 	Tasks   []Task   `json:"steps"`             // in this order
 	Source  string   `json:"source"`            // the maker's page
 
-	Confirms bool `json:"confirms,omitempty"` // its commands wait for the reader's yes
+	Block string `json:"script,omitempty"` // all steps as one block to paste, which stops at the first failure
 }
 
 // Task is one step of a runbook.
@@ -27,7 +27,8 @@ type Task struct {
 	Phase    Phase    `json:"phase"`              // look, do or undo
 	Index    int      `json:"index"`              // its place among all steps of the runbook in the profile
 	Say      string   `json:"say"`                // the step in words
-	Commands []string `json:"commands,omitempty"` // its links of the block; see kubecmd.Link
+	Commands []string `json:"commands,omitempty"` // lines for one bash with pipefail; do not go on after one that fails
+	Confirm  bool     `json:"confirm,omitempty"`  // the reader has to judge their output before going on
 }
 
 // Phase is a part of a runbook.
@@ -56,9 +57,10 @@ func (r *Runbook) Entries() (all []Entry) {
 	if r == nil {
 		return nil
 	}
-	isBlock := slices.ContainsFunc(r.Tasks, Task.hasCommands)
+	linked := r.Tasks[:r.lastCommand()+1] // nothing has to wait for the words after the last command
+	isBlock := len(linked) > 0
 	if isBlock {
-		for _, line := range kubecmd.BlockStart(r.Confirms) {
+		for _, line := range kubecmd.BlockStart(slices.ContainsFunc(linked, Task.waits)) {
 			all = append(all, Entry{Command: line})
 		}
 	}
@@ -68,7 +70,10 @@ func (r *Runbook) Entries() (all []Entry) {
 	for i, t := range r.Tasks {
 		lead := map[Phase]string{Look: " (look first)", Undo: " (afterwards)"}[t.Phase]
 		all = append(all, Entry{Manual: fmt.Sprintf("%d%s: %s", i+1, lead, t.Say)})
-		for _, command := range t.Commands {
+		if i >= len(linked) {
+			continue
+		}
+		for _, command := range t.links(i + 1) {
 			all = append(all, Entry{Command: command})
 		}
 	}
@@ -79,38 +84,34 @@ func (r *Runbook) Entries() (all []Entry) {
 	return all
 }
 
-func (t Task) hasCommands() bool { return len(t.Commands) > 0 }
+// waits reports whether the reader has something to do or to judge.
+func (t Task) waits() bool { return len(t.Commands) == 0 || t.Confirm }
 
 // lastCommand returns the index of the last step that has commands, or -1.
 func (r *Runbook) lastCommand() int {
 	last := len(r.Tasks) - 1
-	for last >= 0 && !r.Tasks[last].hasCommands() {
+	for last >= 0 && len(r.Tasks[last].Commands) == 0 {
 		last--
 	}
 	return last
 }
 
-// Link turns the commands into the links of a block. The block waits for the reader at each step that has only words, and after each
-// whose output has to be judged; judged has these by Index.
-func (r *Runbook) Link(judged map[int]bool) {
-	for i := range r.lastCommand() + 1 {
-		t := &r.Tasks[i]
-		for j, line := range t.Commands {
-			t.Commands[j] = kubecmd.Link(line)
-		}
-		if !t.hasCommands() || judged[t.Index] {
-			t.Commands, r.Confirms = append(t.Commands, kubecmd.Confirm("")), true
-		}
-		t.Commands[0] = kubecmd.Step(i+1) + " " + t.Commands[0]
+// links returns the lines of a step in the block.
+func (t Task) links(number int) (lines []string) {
+	for _, command := range t.Commands {
+		lines = append(lines, kubecmd.Link(command))
 	}
+	if t.waits() {
+		lines = append(lines, kubecmd.Confirm(""))
+	}
+	lines[0] = kubecmd.Step(number) + " " + lines[0]
+	return lines
 }
 
-// Framed returns a copy whose commands, taken in order, are the whole block.
-func (r Runbook) Framed() *Runbook {
-	if last := r.lastCommand(); last >= 0 {
-		r.Tasks = slices.Clone(r.Tasks)
-		r.Tasks[0].Commands = append(kubecmd.BlockStart(r.Confirms), r.Tasks[0].Commands...)
-		r.Tasks[last].Commands = append(slices.Clip(r.Tasks[last].Commands), kubecmd.BlockLast, kubecmd.BlockEnd)
+// WithBlock returns a copy for JSON, which has the block if there are commands.
+func (r Runbook) WithBlock() *Runbook {
+	if r.lastCommand() >= 0 {
+		r.Block = r.Script() + "\n"
 	}
 	return &r
 }
