@@ -27,6 +27,7 @@ var typed = map[string][]int{}
 
 // Follow asks sim why about the scenario, with further arguments, and pastes the block of one runbook, saying yes where it asks. The test
 // has brought the real servers into the state in which the scenario ends. version is what the server that runs prints as its own.
+// It returns the block and its output.
 func (c *Cluster) Follow(id, version string, args ...string) (output string) {
 	t := c.T
 	t.Helper()
@@ -74,7 +75,7 @@ func (c *Cluster) Follow(id, version string, args ...string) (output string) {
 	output, err := c.sh(book.Script, strings.Join(answers, ""))
 	require.NoError(t, err, output)
 	t.Log(output)
-	return output
+	return book.Script + output
 }
 
 // untyped names the commands that no test has typed, in the profiles of those that were. It holds only a run of all tests to that.
