@@ -32,6 +32,9 @@ func Unanswerable(d *lang.Dump) error {
 		if g := GapOf(d.Gaps, kinds.Pod); g.Unlisted() {
 			p.What, p.Cure = p.What+" ("+cmp.Or(g.Message, unlisted(d, g).What)+")", unlisted(d, g).Fix
 		}
+	case len(pods) == 0 && d.Unreadable[kinds.Pod] > 0:
+		p.What, p.Cure = "no pod in the dump can be read", again
+		return append(source.Problems{p}, d.Skipped[:min(len(d.Skipped), 1)]...)
 	case len(pods) > 0 && !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return pod.Status.Phase != "" || pod.Status.Conditions != nil }):
 		p.What, p.Cure = "no pod in the dump has a status", again
 	case len(nodes) > 0 && !slices.ContainsFunc(nodes, func(node *corev1.Node) bool { return len(node.Status.Conditions) > 0 }):

@@ -65,6 +65,12 @@ func TestItemWithoutATypeIsNamed(t *testing.T) {
 	require.ErrorContains(t, d.Skipped, "dump.yaml:6:1: this item lacks its apiVersion or its kind")
 }
 
+func TestDumpWithOnlyUnreadablePodsIsRefused(t *testing.T) {
+	err := Unanswerable(parsed(t, aNode+"{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: 1}"))
+	require.ErrorContains(t, err, "no pod in the dump can be read")
+	require.ErrorContains(t, err, "dump.yaml:3:1: Pod default/a cannot be read")
+}
+
 func TestZipIsRefusedByItsIndex(t *testing.T) {
 	var data bytes.Buffer
 	archive := zip.NewWriter(&data)
