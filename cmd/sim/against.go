@@ -27,7 +27,7 @@ func (c *checking) checkAgainst() error {
 // compare runs sim check --against for manifests that are given as they are.
 func (c *checking) compare(cmd *cobra.Command, manifests []string) error {
 	if c.worker {
-		return compareAsWorker(cmd.Context())
+		return c.compareAsWorker(cmd.Context())
 	}
 	comparison, err := c.comparison(cmd, manifests) // before signals are caught: nothing could interrupt a read
 	if err != nil {
@@ -91,12 +91,12 @@ func (c *checking) pool(ctx context.Context, order []byte, next func() []uint64,
 	return fleet.Rounds(ctx, next, take)
 }
 
-func compareAsWorker(parent context.Context) error {
+func (c *checking) compareAsWorker(parent context.Context) error {
 	order, err := fromParent()
 	if err != nil {
 		return err
 	}
-	worker, err := against.NewWorker(order)
+	worker, err := against.NewWorker(order, c.options.Software)
 	if err != nil {
 		return err
 	}

@@ -108,7 +108,7 @@ func comparison(t *testing.T, before, after string, o check.Options) *Comparison
 
 // inProcess is a Pool of one worker.
 func inProcess(ctx context.Context, order []byte, next func() []uint64, take func(uint64, []byte) error) error {
-	w, err := NewWorker(order)
+	w, err := NewWorker(order, nil)
 	if err != nil {
 		return err
 	}

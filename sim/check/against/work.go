@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"statefulsim/scenarios/objects"
+	"statefulsim/scenarios/profile"
 	"statefulsim/sim/check"
 	"statefulsim/sim/defect"
 )
@@ -50,10 +51,11 @@ type Worker struct {
 	suites   map[task]*check.Suite // by their tasks without a number
 }
 
-// NewWorker reads the order that a Pool was given.
-func NewWorker(data []byte) (*Worker, error) {
+// NewWorker reads the order that a Pool was given. Profiles have no JSON form, so the caller passes those of the comparison.
+func NewWorker(data []byte, software *profile.Catalogue) (*Worker, error) {
 	w := &Worker{suites: map[task]*check.Suite{}}
 	err := json.Unmarshal(data, &w.order)
+	w.order.Options.Software = software
 	for i := 0; i < len(w.versions) && err == nil; i++ {
 		w.versions[i], err = objects.Unpack(w.order.Versions[i])
 	}
