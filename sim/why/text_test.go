@@ -45,7 +45,8 @@ func TestText(t *testing.T) {
 	require.Contains(t, out.String(), `
   fix: none of the fixes that were tried helped
   tried without success:
-    kubectl delete pod web-1   # web-1 is still Terminating 10 min later
+    # web-1 is still Terminating 10 min later
+    kubectl delete pod web-1
 `)
 
 	out.Reset()
