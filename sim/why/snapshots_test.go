@@ -43,7 +43,7 @@ func TestDeletedObjectsThatStay(t *testing.T) {
 	requireFinding(t, found, expected{"PersistentVolumeClaim data-web-0", "Terminating", "a snapshot of it is not ready, here nightly", "", "", "tried: data-web-0 is gone"})
 	for i := range found {
 		if found[i].State == "Terminating" && strings.HasPrefix(found[i].Object, "VolumeSnapshot ") {
-			requireFinding(t, found, expected{found[i].Object, "Terminating", "only with its group, here all", "", "", "kubectl delete volumegroupsnapshot all   # tried: "})
+			requireFinding(t, found, expected{found[i].Object, "Terminating", "only with its group, here all", "", "", `"Retain"}}' && kubectl delete volumegroupsnapshot all   # tried: `})
 			return
 		}
 	}

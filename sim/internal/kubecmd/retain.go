@@ -38,6 +38,16 @@ func (c Command) ByClaim() Command {
 	return c
 }
 
+// RenameRetained changes the name of the PVC that ByClaim looks up. Other commands stay as they are.
+func (c Command) RenameRetained(rename func(namespace, name string) string) Command {
+	if c.Retains() {
+		claim := *c.keeps
+		claim.Name = rename(claim.Namespace, claim.Name)
+		c.keeps = &claim
+	}
+	return c
+}
+
 func (c Command) withLookup(kubectl string) string {
 	claim := quote(c.keeps.Name) + namespaceFlag(c.keeps.Namespace) + c.defaultFlag()
 	return fmt.Sprintf(`PV=$(%[1]sget pvc %[2]s -o jsonpath='{.spec.volumeName}') && %[1]spatch pv "${PV:?}" -p '%[3]s'`,

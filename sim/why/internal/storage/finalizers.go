@@ -76,7 +76,7 @@ func (s *Scan) keeper(obj store.Object, f *Finding) {
 		if status := obj.Status; status != nil && status.VolumeGroupSnapshotName != nil {
 			if group, found := store.Get[*groupv1.VolumeGroupSnapshot](s.View, obj.Namespace, *status.VolumeGroupSnapshotName); found {
 				f.Rule += " A snapshot that belongs to a group is deleted only with its group, here " + group.Name + "."
-				f.Cure = []Cure{stuck.Typed(kubecmd.On(group).Delete(), "deletes all snapshots of the group")}
+				f.Cure = []Cure{s.deleteGroup(group)}
 				return
 			}
 		}
@@ -90,9 +90,30 @@ func (s *Scan) keeper(obj store.Object, f *Finding) {
 		ref := obj.Spec.VolumeSnapshotRef
 		if of, found := store.Get[*snapshotv1.VolumeSnapshot](s.View, ref.Namespace, ref.Name); found && of.DeletionTimestamp == nil {
 			f.Rule += " The content of a snapshot is deleted only with its VolumeSnapshot, here " + of.Name + "."
-			f.Cure = []Cure{stuck.Typed(kubecmd.On(of).Delete())}
+			f.Cure = []Cure{deleteRetaining(of, obj, obj.Spec.DeletionPolicy)}
 		}
 	}
+}
+
+func (s *Scan) deleteGroup(group *groupv1.VolumeGroupSnapshot) Cure {
+	const note = "deletes all VolumeSnapshots of the group"
+	for content := range store.All[*groupv1.VolumeGroupSnapshotContent](s.View) {
+		if content.Spec.VolumeGroupSnapshotRef.UID == group.UID {
+			return deleteRetaining(group, content, content.Spec.DeletionPolicy, note)
+		}
+	}
+	return stuck.Typed(kubecmd.On(group).Delete(), note)
+}
+
+// deleteRetaining deletes a VolumeSnapshot or a group, and keeps its data in the storage system
+// (kubernetes.io/docs/concepts/storage/volume-snapshots/#delete).
+func deleteRetaining(obj, content store.Object, policy snapshotv1.DeletionPolicy, notes ...string) Cure {
+	line := kubecmd.On(obj).Delete()
+	if policy != snapshotv1.VolumeSnapshotContentRetain {
+		line = kubecmd.On(content).Merge(`{"spec":{"deletionPolicy":"Retain"}}`).Then(line)
+		notes = append(notes, "Retain keeps the data in the storage system: delete it there when you no longer need it")
+	}
+	return stuck.Typed(line, notes...)
 }
 
 // wantedCopies explains a claim that stays because a snapshot of it is not ready. A snapshot without a class has no finalizer: if it is deleted, the

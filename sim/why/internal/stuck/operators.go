@@ -57,6 +57,7 @@ func (s *Scan) throughOperator(c *Cure) {
 		if !is {
 			if command.Do != nil {
 				c.Shell = slices.Clone(c.Shell)
+				c.Shell[i] = command.RenameRetained(s.realClaim)
 				c.Shell[i].Do = s.withRealClaims(command.Do)
 			}
 			words = s.Command(c.Shell[i : i+1])
@@ -162,15 +163,8 @@ func (s *Scan) withRealClaims(command cmdline.Command) cmdline.Command {
 	rename := func(o *cmdline.Objects) {
 		o.Names = slices.Clone(o.Names)
 		for i, n := range o.Names {
-			if n.Kind != store.PersistentVolumeClaim.FullName() {
-				continue
-			}
-			for _, m := range s.Rec.Scenario.Objects {
-				if d := m.MadeFor; d != nil && d.In(m.Object.GetName()) != nil && d.Namespace == cmp.Or(o.Namespace, metav1.NamespaceDefault) {
-					if prefix := d.In(m.Object.GetName()).Prefix; strings.HasPrefix(n.Name, prefix+m.Object.GetName()+"-") {
-						o.Names[i].Name = strings.TrimPrefix(n.Name, prefix)
-					}
-				}
+			if n.Kind == store.PersistentVolumeClaim.FullName() {
+				o.Names[i].Name = s.realClaim(o.Namespace, n.Name)
 			}
 		}
 	}
@@ -186,4 +180,18 @@ func (s *Scan) withRealClaims(command cmdline.Command) cmdline.Command {
 		return do
 	}
 	return command
+}
+
+// realClaim returns the name that a real operator gives a simulated PVC.
+func (s *Scan) realClaim(namespace, name string) string {
+	for _, m := range s.Rec.Scenario.Objects {
+		d, set := m.MadeFor, m.Object.GetName()
+		if d == nil || d.In(set) == nil || d.Namespace != cmp.Or(namespace, metav1.NamespaceDefault) {
+			continue
+		}
+		if prefix := d.In(set).Prefix; prefix != "" && strings.HasPrefix(name, prefix+set+"-") {
+			return strings.TrimPrefix(name, prefix)
+		}
+	}
+	return name
 }
