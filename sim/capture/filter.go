@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -103,7 +104,8 @@ var (
 func isHarmlessNumber(word string) bool {
 	match := numeral.FindStringSubmatch(word)
 	if match == nil {
-		return false
+		duration, err := time.ParseDuration(word)
+		return err == nil && duration.String() == word // as Kubernetes prints one: 2m40s
 	}
 	n, err := strconv.ParseUint(match[1], 10, 64)
 	isRound := n%1000 == 0 || n%1024 == 0 || n%3600 == 0 || n&(n+1) == 0
