@@ -151,7 +151,7 @@ func unreadKinds(d *lang.Dump, decides map[kinds.Kind]bool) (all []Doubt) {
 	}
 	if len(unreadable) > 0 {
 		all = append(all, Doubt{"parts of the dump cannot be read, so it may lack " + words.And(unreadable),
-			"correct or remove what the warnings name, or take a new snapshot"})
+			"fix what the warnings name, or take a new snapshot"})
 	}
 	return all
 }

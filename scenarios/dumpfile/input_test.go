@@ -119,3 +119,20 @@ func TestOtherDataInABundleEndsOnlyItsFile(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, d.Objects, 1)
 }
+
+func TestABundleSaysWhatItCouldNotList(t *testing.T) {
+	d, err := ReadFS(fstest.MapFS{
+		"cluster-resources/nodes.yaml":                         {Data: []byte(aNode)},
+		"cluster-resources/pod-disruption-budgets/other.json":  {Data: []byte(`[]`)},
+		"cluster-resources/pod-disruption-budgets-errors.json": {Data: []byte(`{"shop": "forbidden"}`)},
+		"cluster-resources/resource-quota-errors.json":         {Data: []byte(`["timeout"]`)},
+		"cluster-resources/limitranges-errors.json":            {Data: []byte(`{}`)},
+		"helm/errors.json":                                     {Data: []byte(`["not found"]`)},
+	}, ".", "bundle")
+	require.NoError(t, err)
+	require.Len(t, d.Unreadable, 2)
+	doubts := Doubts(d, everyPod)
+	require.Len(t, doubts, 1)
+	require.Contains(t, doubts[0].What, "poddisruptionbudgets")
+	require.Contains(t, doubts[0].What, "resourcequotas")
+}

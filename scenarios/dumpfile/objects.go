@@ -110,13 +110,13 @@ func registered(apiVersion, name string) (kinds.Kind, bool) {
 // have arrays of objects without kinds there.
 func kindOfFile(file string) (apiVersion, kind string) {
 	_, below, is := strings.Cut(file, "cluster-resources/")
-	if !is || strings.HasSuffix(file, "-errors.json") {
+	if !is || strings.HasSuffix(file, errorsSuffix) {
 		return "", ""
 	}
 	first, _, _ := strings.Cut(strings.TrimSuffix(below, path.Ext(below)), "/")
 	first = strings.ReplaceAll(first, "-", "")
 	for _, k := range append(kinds.All(), event) {
-		if first == k.GroupResource().Resource || first == k.Short()+"s" {
+		if first == k.GroupResource().Resource || first == k.Short()+"s" || strings.EqualFold(first, k.String()) {
 			return cmp.Or(k.GroupVersion().String(), "v1"), k.String()
 		}
 	}
@@ -162,6 +162,7 @@ func (r *Reader) Dump() (*lang.Dump, error) {
 	restoreNulls(entries)
 	isOwn := r.own != nil && r.files == 1
 	d := &lang.Dump{Name: r.Name, Skipped: r.skipped, Secrets: withStandIns(entries, isOwn)}
+	r.noteFailedLists(d)
 	for _, e := range entries {
 		if obj, err := e.decode(); err != nil {
 			d.Skipped = append(d.Skipped, e.unfit(err))

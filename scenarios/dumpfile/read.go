@@ -39,9 +39,10 @@ type Reader struct {
 	listed      map[kinds.Kind]bool // the kinds with objects, or with an empty list
 	skipped     source.Problems
 	strayLines  []source.Pos // those of skipped that hold no object, such as a shell prompt
-	own         *header      // of the file, if Write wrote it
-	version     string       // of the API server
-	hasOldLists bool         // with the key Items, as Go names it
+	failedLists []failedList
+	own         *header // of the file, if Write wrote it
+	version     string  // of the API server
+	hasOldLists bool    // with the key Items, as Go names it
 	files       int
 	read, kept  int64 // bytes
 	waiting     int   // items whose kind comes at the end of their list
@@ -154,6 +155,10 @@ func (r *Reader) file(name string, from io.Reader, layers int) error {
 		return errUnpacked
 	case source.IsBinary(start):
 		return errors.New("it is neither text, nor gzip, tar or zip")
+	}
+	if kind, is := kindOfErrors(name); is {
+		r.readErrors(name, kind, start)
+		return nil
 	}
 	var text io.Reader = in
 	if layers == 0 {

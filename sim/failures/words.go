@@ -96,7 +96,7 @@ func (t *Table) notes() (all []string) {
 		all = append(all, "The copy, as of "+t.Cluster.Taken.Format("2006-01-02 15:04 MST")+", "+t.Cluster.Agreement+".")
 	}
 	for _, d := range t.Cluster.Doubts {
-		all = append(all, "For a sure answer, "+d.Fix+".")
+		all = append(all, "For a sure answer, "+d.Fix) // a full stop would become part of its command
 	}
 	if len(t.Cluster.Lacks) > 0 {
 		all = append(all, "The dump lacks "+words.And(t.Cluster.Lacks)+", so causes may be missing.")
