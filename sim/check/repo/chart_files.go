@@ -37,7 +37,7 @@ var (
 // packedSubchart matches the files that helm would unpack (helm: pkg/chart/v2/loader/load.go, LoadFiles).
 var packedSubchart = lazy.Regexp(`^(?:charts/[^/]+/)*charts/[^_./][^/]*\.tgz$`)
 
-// parsedFiles take a hundred times their size in memory.
+// parsedFiles are those that helm parses. It needs them in UTF-8, and they take a hundred times their size in memory.
 var parsedFiles = []string{"Chart.yaml", "values.yaml", "values.schema.json"}
 
 // chartReader collects the files of one chart, up to maxChartBytes.
@@ -65,7 +65,7 @@ func (c *chartReader) reserve(name string, size int64) error {
 	if c.size += min(size, maxChartBytes) + entryBytes + int64(len(name)); c.size > maxChartBytes {
 		return errChartTooLarge
 	}
-	if c.size > source.MaxBytes {
+	if c.size > maxChartBytes/4 { // below that, frequent collections cost more time than the memory is worth
 		source.OnLargeInput()
 	}
 	if strings.Count(name, "/") > maxChartDepth {
@@ -112,6 +112,8 @@ func (c *chartReader) add(name string, data []byte) error {
 		return fmt.Errorf("the chart has a file with the invalid name %q", name)
 	case len(data) > source.MaxBytes && slices.Contains(parsedFiles, path.Base(name)):
 		return fmt.Errorf("%s is larger than %d MiB", name, source.MaxBytes>>20)
+	case slices.Contains(parsedFiles, path.Base(name)):
+		data = source.ToUTF8(data)
 	case packedSubchart.MatchString(name):
 		return c.unpack(name+".d", bytes.NewReader(data))
 	}

@@ -12,6 +12,7 @@ import (
 
 	"statefulsim/controller/kinds"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/source"
 )
 
 // release is one use of a chart.
@@ -59,7 +60,7 @@ func (in *rendering) helm(from chartSource, rel *release) (text []byte, err erro
 		in.verbatim(in.stored(filepath.Join(from.name, "Chart.yaml")))
 		in.read = append(in.read, from.name, defaults)
 		if data, is := in.edits[defaults]; is {
-			edited["values.yaml"] = data
+			edited["values.yaml"] = source.ToUTF8(data)
 			rel.values = merged(delta(in.stored(defaults).mapping(), in.file(defaults).mapping()), rel.values)
 		}
 	}

@@ -100,3 +100,11 @@ func TestHelmErrorNamesTheFileOfValues(t *testing.T) {
 	_, err := opened(t, "chart", Options{Values: []string{"mine.yaml"}}).Render(t.Context())
 	assert.ErrorContains(t, err, "failed to parse mine.yaml")
 }
+
+func TestHelmGetsAChartsOwnValuesInUTF8(t *testing.T) {
+	utf16 := []byte("\xff\xfea\x00:\x00 \x001\x00")
+	c := chartReader{files: chartFiles{}}
+	require.NoError(t, c.add("charts/db/values.yaml", utf16))
+	require.NoError(t, c.add("files/data", utf16))
+	require.Equal(t, chartFiles{"charts/db/values.yaml": []byte("a: 1"), "files/data": utf16}, c.files)
+}
