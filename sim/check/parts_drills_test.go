@@ -146,7 +146,7 @@ func TestAWaitForTheForceDetachEndsByItself(t *testing.T) {
 
 func TestRedisMeetsAddresses(t *testing.T) {
 	require.Contains(t, drilled(t, slots, "all-deleted", 1).Results[1].Stuck[0].Cure[0],
-		"cli db-0 cluster meet $(kubectl get pod db-1 -o jsonpath='{.status.podIP}') 6379")
+		`IP=$(kubectl get pod db-1 -o jsonpath='{.status.podIP}') && cli db-0 cluster meet "${IP:?}" 6379`)
 }
 
 func TestAClaimInsideAnEmptyDirKeepsTheData(t *testing.T) {
