@@ -16,7 +16,7 @@ func TestAssumedVolumesDoNotPass(t *testing.T) {
 	r, text := rehearse(t, d, "eks", func(o *Options) { o.Seeds = 1 })
 	require.False(t, r.Passed, text)
 	require.Nil(t, r.Plan)
-	require.Regexp(t, "^OPEN  Cannot tell.*kubectl get persistentvolumes", text)
+	require.Regexp(t, "^OPEN  Cannot tell.*kubectl --context .*SIM_CONTEXT.* get persistentvolumes", text)
 }
 
 func TestWhatTheModelsDoNotCover(t *testing.T) {
