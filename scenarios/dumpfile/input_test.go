@@ -136,3 +136,22 @@ func TestABundleSaysWhatItCouldNotList(t *testing.T) {
 	require.Contains(t, doubts[0].What, "poddisruptionbudgets")
 	require.Contains(t, doubts[0].What, "resourcequotas")
 }
+
+func TestSignsOfMissingObjects(t *testing.T) {
+	const status = `{"apiVersion": "v1", "kind": "Status", "metadata": {}, "status": "Failure", "details": {"kind": "limitranges"}}`
+	const set = `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db, namespace: shop}, status: {readyReplicas: 1}}`
+	for _, c := range []struct{ file, content, doubt string }{
+		{"cluster-resources/pods/shop.json", "", "may lack pods"},
+		{"shop/pods.json", "", "may lack pods"},
+		{"more.yaml", "", "poddisruptionbudgets"},
+		{"cluster-resources/pdb-info.json", `{"shop": "forbidden"}`, "may lack poddisruptionbudgets"},
+		{"response.json", status, "limitranges"},
+		{"db.yaml", set, "no pods in shop"},
+	} {
+		d, err := ReadFS(fstest.MapFS{"nodes.yaml": {Data: []byte(aNode)}, c.file: {Data: []byte(c.content)}}, ".", "bundle")
+		require.NoError(t, err, c.file)
+		doubts := Doubts(d, everyPod)
+		require.Len(t, doubts, 1, c.file)
+		require.Contains(t, doubts[0].What, c.doubt)
+	}
+}

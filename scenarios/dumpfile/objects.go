@@ -39,8 +39,11 @@ type entry struct {
 func (r *Reader) add(i item, apiVersion, kind string) error {
 	meta := field(i.json, "metadata")
 	version, err := schema.ParseGroupVersion(apiVersion)
-	if kind == "" || apiVersion == "" || meta == "" || kind == "Status" {
+	if kind == "" || apiVersion == "" || meta == "" {
 		return r.spend(0)
+	}
+	if kind == "Status" {
+		return r.readStatus(i)
 	}
 	r.filler = filler{}
 	e := &entry{item: i, apiVersion: apiVersion, identity: identity{namespace: text(meta, "namespace"), name: text(meta, "name")}}
@@ -110,13 +113,22 @@ func registered(apiVersion, name string) (kinds.Kind, bool) {
 // have arrays of objects without kinds there.
 func kindOfFile(file string) (apiVersion, kind string) {
 	_, below, is := strings.Cut(file, "cluster-resources/")
-	if !is || strings.HasSuffix(file, errorsSuffix) {
+	if !is {
 		return "", ""
 	}
 	first, _, _ := strings.Cut(strings.TrimSuffix(below, path.Ext(below)), "/")
-	first = strings.ReplaceAll(first, "-", "")
+	return kindCalled(first)
+}
+
+// kindCalled returns the kind that a word such as pod-disruption-budgets or pvcs stands for.
+func kindCalled(word string) (apiVersion, kind string) {
+	word = strings.ReplaceAll(word, "-", "")
 	for _, k := range append(kinds.All(), event) {
-		if first == k.GroupResource().Resource || first == k.Short()+"s" || strings.EqualFold(first, k.String()) {
+		names := []string{k.GroupResource().Resource, strings.ToLower(k.String())}
+		if short := k.Short(); short != "" {
+			names = append(names, short, short+"s")
+		}
+		if slices.Contains(names, word) {
 			return cmp.Or(k.GroupVersion().String(), "v1"), k.String()
 		}
 	}

@@ -156,9 +156,12 @@ func (r *Reader) file(name string, from io.Reader, layers int) error {
 	case source.IsBinary(start):
 		return errors.New("it is neither text, nor gzip, tar or zip")
 	}
-	if kind, is := kindOfErrors(name); is {
-		r.readErrors(name, kind, start)
+	if about, is := errorsAbout(name); is {
+		r.readErrors(name, about, start)
 		return nil
+	}
+	if len(start) == 0 && name != r.Name {
+		return r.readEmpty(name)
 	}
 	var text io.Reader = in
 	if layers == 0 {
