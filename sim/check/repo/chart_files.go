@@ -38,7 +38,7 @@ var (
 var packedSubchart = lazy.Regexp(`^(?:charts/[^/]+/)*charts/[^_./][^/]*\.tgz$`)
 
 // parsedFiles are those that helm parses. It needs them in UTF-8, and they take a hundred times their size in memory.
-var parsedFiles = []string{"Chart.yaml", "values.yaml", "values.schema.json"}
+var parsedFiles = lazy.Regexp(`^(?:charts/[^/]+/)*(?:Chart\.yaml|values\.yaml|values\.schema\.json)$`)
 
 // chartReader collects the files of one chart, up to maxChartBytes.
 type chartReader struct {
@@ -110,9 +110,9 @@ func (c *chartReader) add(name string, data []byte) error {
 	switch {
 	case !fs.ValidPath(name) || strings.Contains(name, `\`): // helm would read it as another name
 		return fmt.Errorf("the chart has a file with the invalid name %q", name)
-	case len(data) > source.MaxBytes && slices.Contains(parsedFiles, path.Base(name)):
+	case len(data) > source.MaxBytes && parsedFiles.MatchString(name):
 		return fmt.Errorf("%s is larger than %d MiB", name, source.MaxBytes>>20)
-	case slices.Contains(parsedFiles, path.Base(name)):
+	case parsedFiles.MatchString(name):
 		data = source.ToUTF8(data)
 	case packedSubchart.MatchString(name):
 		return c.unpack(name+".d", bytes.NewReader(data))

@@ -105,6 +105,6 @@ func TestHelmGetsAChartsOwnValuesInUTF8(t *testing.T) {
 	utf16 := []byte("\xff\xfea\x00:\x00 \x001\x00")
 	c := chartReader{files: chartFiles{}}
 	require.NoError(t, c.add("charts/db/values.yaml", utf16))
-	require.NoError(t, c.add("files/data", utf16))
-	require.Equal(t, chartFiles{"charts/db/values.yaml": []byte("a: 1"), "files/data": utf16}, c.files)
+	require.NoError(t, c.add("files/values.yaml", utf16))
+	require.Equal(t, chartFiles{"charts/db/values.yaml": []byte("a: 1"), "files/values.yaml": utf16}, c.files)
 }
