@@ -165,6 +165,7 @@ func TestReleasedRoutes(t *testing.T) {
 func startServer(t *testing.T) (url string) {
 	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
 	cmd := exec.CommandContext(t.Context(), "sim", "serve", "primary-crash", "--speed=paused", "--no-save", "--kubeconfig", kubeconfig)
+	cmd.Stderr = t.Output()
 	require.NoError(t, cmd.Start())
 	t.Cleanup(func() { _ = cmd.Wait() }) // it has stopped, or the context has killed it
 	require.Eventually(t, func() bool {

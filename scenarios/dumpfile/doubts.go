@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -82,10 +81,7 @@ func Doubts(d *lang.Dump, about func(*corev1.Pod) bool, irrelevant ...kinds.Kind
 	if doubt, is := lacksNamespaces(d); is {
 		all = append(all, doubt)
 	}
-	if namespaces := withoutPods(d); len(namespaces) > 0 {
-		what := "the dump has no pods in " + words.And(namespaces) + ", although controllers there report Ready pods"
-		all = append(all, Doubt{what, toAdd(d, "pods")})
-	}
+	all = append(all, missingPods(d)...)
 	if claims := withoutVolumes(d, about); len(claims) > 0 {
 		of := claims[0]
 		if len(claims) > 1 {
@@ -97,28 +93,10 @@ func Doubts(d *lang.Dump, about func(*corev1.Pod) bool, irrelevant ...kinds.Kind
 	return all
 }
 
-// withoutPods returns the namespaces whose pods the dump has lost, however that happened.
-func withoutPods(d *lang.Dump) []string {
-	ready := map[string]int32{}
-	for _, obj := range d.Objects {
-		switch o := obj.(type) {
-		case *appsv1.StatefulSet:
-			ready[o.Namespace] += o.Status.ReadyReplicas
-		case *appsv1.Deployment:
-			ready[o.Namespace] += o.Status.ReadyReplicas
-		case *appsv1.DaemonSet:
-			ready[o.Namespace] += o.Status.NumberReady
-		}
-	}
-	for pod := range lang.Dumped[*corev1.Pod](d) {
-		delete(ready, pod.Namespace)
-	}
-	maps.DeleteFunc(ready, func(_ string, pods int32) bool { return pods == 0 })
-	return slices.Sorted(maps.Keys(ready))
-}
-
 // Unread returns only those doubts about a whole cluster that come from objects which sim could not list or read.
-func Unread(d *lang.Dump) []Doubt { return unreadKinds(d, decidingKinds(d, nil)) }
+func Unread(d *lang.Dump) []Doubt {
+	return append(unreadKinds(d, decidingKinds(d, nil)), missingPods(d)...)
+}
 
 // decidingKinds returns the kinds that can change what becomes of some pods. Other kinds only add detail to an answer, as
 // Events do, or follow from the pods, as EndpointSlices and PriorityClasses do.

@@ -18,8 +18,8 @@ const collectAgain = "collect these objects again, or use sim snapshot"
 
 // failedList is a kind that could not be listed, in some namespaces or in all.
 type failedList struct {
-	at   source.Pos
-	kind kinds.Kind
+	problem source.Problem
+	kind    kinds.Kind
 }
 
 // errorsFile matches the file in which a support bundle says why it could not list a kind. Versions of 2022 used "info"
@@ -37,35 +37,38 @@ func errorsAbout(file string) (word string, is bool) {
 // readErrors takes the start of a list or a map of messages.
 func (r *Reader) readErrors(file, about string, start []byte) {
 	if hasMessage := bytes.ContainsRune(start, '"'); hasMessage {
-		r.failedToList(about, source.Pos{File: file})
+		what := "the objects that the collector of the bundle could not list"
+		r.failedToList(about, source.Problem{Pos: source.Pos{File: file}, What: what, Cure: collectAgain})
 	}
 }
 
 // readStatus takes the response that an API server sends instead of a list.
 func (r *Reader) readStatus(i item) error {
-	if text(i.json, "status") != "Failure" {
+	p := source.Problem{Pos: i.pos, What: "this is an error of the API server instead of objects", Cure: collectAgain}
+	if text(i.json, "status") != "Failure" || r.failedToList(text(i.json, "details", "kind"), p) {
 		return r.spend(0)
 	}
-	r.failedToList(text(i.json, "details", "kind"), i.pos)
-	return r.skip(source.Problem{Pos: i.pos, What: "this is an error of the API server instead of objects", Cure: collectAgain})
+	return r.skip(p)
 }
 
-// readEmpty takes an empty file among others. Collectors name a file or its folder after the kind.
+// readEmpty takes an empty file among others. Collectors write either KIND/NAMESPACE.json or NAMESPACE/KIND.json.
 func (r *Reader) readEmpty(file string) error {
-	at := source.Pos{File: file}
-	stem, _, _ := strings.Cut(path.Base(file), ".")
-	byFolder, byName := r.failedToList(path.Base(path.Dir(file)), at), r.failedToList(stem, at)
-	if byFolder || byName {
+	p := source.Problem{Pos: source.Pos{File: file}, What: "the file is empty", Cure: "collect its objects again, or delete it if it has none"}
+	word := path.Base(path.Dir(file))
+	if _, kind := kindCalled(word); kind == "" {
+		word, _, _ = strings.Cut(path.Base(file), ".")
+	}
+	if r.failedToList(word, p) {
 		return nil
 	}
-	return r.skip(source.Problem{Pos: at, What: "the file is empty", Cure: "if it should have objects, " + collectAgain})
+	return r.skip(p)
 }
 
 // failedToList notes the kind that a word stands for, and reports whether that is a simulated kind.
-func (r *Reader) failedToList(word string, at source.Pos) bool {
+func (r *Reader) failedToList(word string, p source.Problem) bool {
 	kind, is := registered(kindCalled(word))
 	if is {
-		r.failedLists = append(r.failedLists, failedList{at, kind})
+		r.failedLists = append(r.failedLists, failedList{p, kind})
 	}
 	return is
 }
@@ -73,7 +76,6 @@ func (r *Reader) failedToList(word string, at source.Pos) bool {
 func (r *Reader) noteFailedLists(d *lang.Dump) {
 	for _, list := range r.failedLists {
 		noteUnreadable(d, list.kind, 1)
-		what := list.kind.GroupResource().Resource + ", because this file is empty or has an error in their place"
-		d.Skipped = append(d.Skipped, source.Problem{Pos: list.at, What: what, Cure: collectAgain})
+		d.Skipped = append(d.Skipped, list.problem)
 	}
 }

@@ -139,18 +139,31 @@ func TestABundleSaysWhatItCouldNotList(t *testing.T) {
 
 func TestSignsOfMissingObjects(t *testing.T) {
 	const status = `{"apiVersion": "v1", "kind": "Status", "metadata": {}, "status": "Failure", "details": {"kind": "limitranges"}}`
-	const set = `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db, namespace: shop}, status: {readyReplicas: 1}}`
+	const set = `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db, namespace: shop}, status: {readyReplicas: 1},
+  spec: {selector: {matchLabels: {app: db}}}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: p, namespace: shop, labels: {app: other}}}`
 	for _, c := range []struct{ file, content, doubt string }{
 		{"cluster-resources/pods/shop.json", "", "may lack pods"},
-		{"shop/pods.json", "", "may lack pods"},
+		{"shop/pods.json", "\ufeff\n", "may lack pods"},
 		{"more.yaml", "", "poddisruptionbudgets"},
 		{"cluster-resources/pdb-info.json", `{"shop": "forbidden"}`, "may lack poddisruptionbudgets"},
-		{"response.json", status, "limitranges"},
-		{"db.yaml", set, "no pods in shop"},
+		{"response.json", status, "may lack limitranges"},
+		{"db.yaml", set, "Ready pods of shop/db"},
+		{"whole.yaml", strings.Replace(set, "other", "db", 1), ""},
+		{"idle.yaml", strings.Replace(set, "readyReplicas: 1", "", 1), ""},
+		{"pods/a.log", "", ""},
 	} {
 		d, err := ReadFS(fstest.MapFS{"nodes.yaml": {Data: []byte(aNode)}, c.file: {Data: []byte(c.content)}}, ".", "bundle")
 		require.NoError(t, err, c.file)
 		doubts := Doubts(d, everyPod)
+		require.Equal(t, doubts, Unread(d), c.file)
+		if c.doubt == "" {
+			require.Empty(t, doubts, c.file)
+			continue
+		}
 		require.Len(t, doubts, 1, c.file)
 		require.Contains(t, doubts[0].What, c.doubt)
 	}

@@ -160,7 +160,7 @@ func (r *Reader) file(name string, from io.Reader, layers int) error {
 		r.readErrors(name, about, start)
 		return nil
 	}
-	if len(start) == 0 && name != r.Name {
+	if isBlank := err == io.EOF && len(bytes.TrimSpace(source.ToUTF8(start))) == 0; isBlank && name != r.Name {
 		return r.readEmpty(name)
 	}
 	var text io.Reader = in
