@@ -56,7 +56,7 @@ func TestBadCallsAreRefused(t *testing.T) {
 		{"run", `{"spec": {` + crash + `, "commands": [{"at": 1e9, "line": "kill mysql-0"}]}}`, "has ended"},
 		{"run", `{"spec": {` + crash + `, "commands": [{}` + strings.Repeat(",{}", mostCommands) + `]}}`, "at most 200 commands"},
 		{"fork", `{"spec": {` + crash + `}, "at": 9e7, "line": "kil mysql-0"}`, `did you mean "kill"?`},
-		{"fork", `{"spec": {` + crash + `}, "at": 9e7, "line": "kill mysql-0 &&"}`, "empty"},
+		{"fork", `{"spec": {` + crash + `}, "at": 9e7, "line": "kill mysql-0 && && kill mysql-1"}`, "empty"},
 		{"fork", `{"spec": {` + crash + `}, "at": 9e7, "line": "for 9000h"}`, "at most a year"},
 		{"fork", `{"spec": {` + crash + `}, "at": 9e7, "line": "kill mysql-0", "cluster": "west"}`, `no cluster named "west"`},
 		{"actions", `{"spec": {` + crash + `}, "thing": {"kind": "pods"}}`, `did you mean "pod"?`},
