@@ -33,7 +33,7 @@ func (s *Scenario) CommandContext() string {
 	return ""
 }
 
-// Copies reports whether a context can be that of the real cluster which the scenario copies.
+// Copies reports whether a context can name the real cluster that the scenario copies.
 func (s *Scenario) Copies(context string) bool {
 	own := s.CommandContext()
 	return own != "" && (context == own || own == cmdline.UnknownContext || context == cmdline.UnknownContext)

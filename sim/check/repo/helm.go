@@ -89,7 +89,7 @@ func (in *rendering) helm(from chartSource, rel *release) (text []byte, err erro
 	}
 	text, err = template(rel.chart.repeatable)
 	if s, is := err.(*Skip); is && s.rejected && len(rel.chart.repeatable) > 0 {
-		text, err = template(nil) // an error must be that of the chart as it is written
+		text, err = template(nil) // report the error of the unmodified chart
 	}
 	if s, is := err.(*Skip); is && s.rejected {
 		s.Detail, s.Fix = rel.withUserNames(s.Detail), rel.chart.files.largeFileFix()

@@ -39,7 +39,7 @@ func (s *Scan) Address(f *Finding, c *Cure) {
 	}
 }
 
-// namespaceOfFile returns the namespace of the objects in a file of a finding. One that the reader writes is for that of the finding's object.
+// namespaceOfFile returns the namespace of the objects in a file of a finding. For a file that the reader writes, it is the finding's namespace.
 func (f *Finding) namespaceOfFile(file string) (namespace string) {
 	if len(f.Files[file]) == 0 {
 		_, name, _ := strings.Cut(f.Object, " ") // Not our prose: the Object of a finding.
