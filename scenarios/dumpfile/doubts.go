@@ -83,17 +83,23 @@ func Doubts(d *lang.Dump, about func(*corev1.Pod) bool, irrelevant ...kinds.Kind
 	}
 	all = append(all, missingPods(d)...)
 	if claims := withoutVolumes(d, about); len(claims) > 0 {
-		of := claims[0]
-		if len(claims) > 1 {
-			of += " and " + words.Count(len(claims)-1, "more claim")
-		}
+		of := firstAndMore(claims, "PVC")
 		all = append(all, Doubt{"the dump has no PersistentVolume for " + of + ", so it does not show whether the data is tied to a node or a zone",
 			toAdd(d, "persistentvolumes,persistentvolumeclaims,storageclasses")})
 	}
 	return all
 }
 
-// Unread returns only those doubts about a whole cluster that come from objects which sim could not list or read.
+// firstAndMore returns "data-0 and 2 more PVCs".
+func firstAndMore(names []string, noun string) string {
+	if len(names) == 1 {
+		return names[0]
+	}
+	return names[0] + " and " + words.Count(len(names)-1, "more "+noun)
+}
+
+// Unread returns only those doubts about a whole cluster that come from objects which sim could not list or read,
+// or from missing pods.
 func Unread(d *lang.Dump) []Doubt {
 	return append(unreadKinds(d, decidingKinds(d, nil)), missingPods(d)...)
 }

@@ -18,8 +18,8 @@ const collectAgain = "collect these objects again, or use sim snapshot"
 
 // failedList is a kind that could not be listed, in some namespaces or in all.
 type failedList struct {
-	problem source.Problem
-	kind    kinds.Kind
+	problem  source.Problem
+	suspects []kinds.Kind // two if a namespace has the name of a kind
 }
 
 // errorsFile matches the file in which a support bundle says why it could not list a kind. Versions of 2022 used "info"
@@ -37,15 +37,15 @@ func errorsAbout(file string) (word string, is bool) {
 // readErrors takes the start of a list or a map of messages.
 func (r *Reader) readErrors(file, about string, start []byte) {
 	if hasMessage := bytes.ContainsRune(start, '"'); hasMessage {
-		what := "the objects that the collector of the bundle could not list"
-		r.failedToList(about, source.Problem{Pos: source.Pos{File: file}, What: what, Cure: collectAgain})
+		what := "the bundle's collector could not list " + about
+		r.failedToList(source.Problem{Pos: source.Pos{File: file}, What: what, Cure: collectAgain}, about)
 	}
 }
 
 // readStatus takes the response that an API server sends instead of a list.
 func (r *Reader) readStatus(i item) error {
 	p := source.Problem{Pos: i.pos, What: "this is an error of the API server instead of objects", Cure: collectAgain}
-	if text(i.json, "status") != "Failure" || r.failedToList(text(i.json, "details", "kind"), p) {
+	if text(i.json, "status") != "Failure" || r.failedToList(p, text(i.json, "details", "kind")) {
 		return r.spend(0)
 	}
 	return r.skip(p)
@@ -53,29 +53,34 @@ func (r *Reader) readStatus(i item) error {
 
 // readEmpty takes an empty file among others. Collectors write either KIND/NAMESPACE.json or NAMESPACE/KIND.json.
 func (r *Reader) readEmpty(file string) error {
-	p := source.Problem{Pos: source.Pos{File: file}, What: "the file is empty", Cure: "collect its objects again, or delete it if it has none"}
-	word := path.Base(path.Dir(file))
-	if _, kind := kindCalled(word); kind == "" {
-		word, _, _ = strings.Cut(path.Base(file), ".")
-	}
-	if r.failedToList(word, p) {
-		return nil
+	p := source.Problem{Pos: source.Pos{File: file}, What: "the file is empty",
+		Cure: "collect the file again, or delete it if the cluster has no such objects"}
+	stem, _, _ := strings.Cut(path.Base(file), ".")
+	if r.failedToList(p, stem, path.Base(path.Dir(file))) {
+		return r.spend(0)
 	}
 	return r.skip(p)
 }
 
-// failedToList notes the kind that a word stands for, and reports whether that is a simulated kind.
-func (r *Reader) failedToList(word string, p source.Problem) bool {
-	kind, is := registered(kindCalled(word))
-	if is {
-		r.failedLists = append(r.failedLists, failedList{p, kind})
+// failedToList notes the simulated kinds that some words stand for, and reports whether there are any.
+func (r *Reader) failedToList(p source.Problem, words ...string) bool {
+	list := failedList{problem: p}
+	for _, word := range words {
+		if kind, is := registered(kindCalled(word)); is {
+			list.suspects = append(list.suspects, kind)
+		}
 	}
-	return is
+	if len(list.suspects) > 0 {
+		r.failedLists = append(r.failedLists, list)
+	}
+	return len(list.suspects) > 0
 }
 
 func (r *Reader) noteFailedLists(d *lang.Dump) {
 	for _, list := range r.failedLists {
-		noteUnreadable(d, list.kind, 1)
+		for _, kind := range list.suspects {
+			noteUnreadable(d, kind, 1)
+		}
 		d.Skipped = append(d.Skipped, list.problem)
 	}
 }

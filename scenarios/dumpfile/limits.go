@@ -71,6 +71,8 @@ func (r *Reader) spend(bytes int) error {
 		return tooLarge(fmt.Sprintf("its objects have more than %d GiB", mostKept>>30))
 	case objects > mostObjects || r.repeated > mostObjects:
 		return tooLarge("it has more than " + words.Thousands(mostObjects) + " objects")
+	case len(r.skipped)+len(r.failedLists) > mostSkipped:
+		return tooLarge("more than " + words.Thousands(mostSkipped) + " of its objects cannot be read")
 	case len(r.listed) > mostKinds:
 		return tooLarge("it has more than " + words.Thousands(mostKinds) + " kinds")
 	case r.yaml.aliased > mostAliased:
@@ -82,9 +84,7 @@ func (r *Reader) spend(bytes int) error {
 }
 
 func (r *Reader) skip(p source.Problem) error {
-	if r.skipped = append(r.skipped, p); len(r.skipped) > mostSkipped {
-		return tooLarge("more than " + words.Thousands(mostSkipped) + " of its objects cannot be read")
-	}
+	r.skipped = append(r.skipped, p)
 	return r.spend(0)
 }
 

@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"statefulsim/controller/kinds"
-	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 )
 
@@ -22,11 +21,11 @@ func missingPods(d *lang.Dump) []Doubt {
 	}
 	var workloads []string
 	for _, obj := range d.Objects {
-		ready, written := readyPods(obj)
-		if ready == 0 || written == nil {
+		ready, labelSelector := readyCountAndSelector(obj)
+		if ready == 0 || labelSelector == nil {
 			continue
 		}
-		selector, err := metav1.LabelSelectorAsSelector(written)
+		selector, err := metav1.LabelSelectorAsSelector(labelSelector)
 		if err == nil && !slices.ContainsFunc(pods[obj.GetNamespace()], selector.Matches) {
 			workloads = append(workloads, obj.GetNamespace()+"/"+obj.GetName())
 		}
@@ -34,15 +33,12 @@ func missingPods(d *lang.Dump) []Doubt {
 	if len(workloads) == 0 {
 		return nil
 	}
-	of := workloads[0]
-	if len(workloads) > 1 {
-		of += " and " + words.Count(len(workloads)-1, "more workload")
-	}
-	return []Doubt{{"the dump lacks the Ready pods of " + of, toAdd(d, "pods")}}
+	of := firstAndMore(workloads, "workload")
+	return []Doubt{{"the status of " + of + " reports Ready pods that the dump lacks", toAdd(d, "pods")}}
 }
 
-// readyPods returns how many Ready pods the status of a workload reports, and its selector.
-func readyPods(obj kinds.Object) (int32, *metav1.LabelSelector) {
+// readyCountAndSelector returns how many Ready pods the status of a workload reports, and its selector.
+func readyCountAndSelector(obj kinds.Object) (int32, *metav1.LabelSelector) {
 	switch o := obj.(type) {
 	case *appsv1.StatefulSet:
 		return o.Status.ReadyReplicas, o.Spec.Selector
