@@ -117,7 +117,7 @@ func (w *world) begin(s *stepState) {
 func (w *world) repeat(s *stepState) {
 	s.next = nil
 	at := w.Now() + s.Every
-	if s.Every > 0 && (at < w.Scenario.For || w.Scenario.Served) && (s.Until == 0 || at < s.Until) {
+	if s.Every > 0 && (at < w.Scenario.For || w.Scenario.OpenEnded()) && (s.Until == 0 || at < s.Until) {
 		s.next = w.Loop.Push(at, func() { w.Because(0, "step", func() { w.begin(s) }) })
 	}
 }
@@ -212,7 +212,7 @@ func (w *world) unlessOptional(s *stepState, message string) {
 func (w *world) judgeSteps() {
 	for _, s := range w.steps {
 		switch {
-		case s.begun, w.notReached(s), w.Scenario.Served: // a session ends when its user stops it
+		case s.begun, w.notReached(s), w.Scenario.OpenEnded(): // a session ends when its user stops it
 		case s.When != nil:
 			w.unlessOptional(s, "never began: "+s.When.String()+" did not hold early enough")
 		default:

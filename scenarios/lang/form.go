@@ -32,6 +32,7 @@ var ScenarioForm = Form{"a scenario", []Entry{
 	{"links", "Where people had the problem that it shows.", listOf(&JSONSchema{Type: "string", Pattern: "^https://"})},
 	{"for", "How long it runs in virtual time.", aDuration},
 	{"begins", "The date in the cluster when the run begins; 2000-01-01T00:00:00Z by default.", aText},
+	{"planned", "The original length of a run that a user has changed or continued. The run may then end at any time, and its length affects no event.", aDuration},
 	{"served", "Whether it is for sim serve, or a session of that. It may then name objects that no manifest has, and end before its steps.", aBoolean},
 	{"endpoints", "Whether v1 Endpoints are filled, besides EndpointSlices. sim serve and simtest set it.", aBoolean},
 	{"recovers", "How long after the last fault everything must be healthy again. Without it, that is not checked.", aDuration},

@@ -32,6 +32,7 @@ type Scenario struct {
 	Sources []string // all files that Load read for it and its variants; none if it is embedded
 
 	For        time.Duration // virtual length of the run
+	Planned    time.Duration // if not 0, the run may be of any length, and its settings are those for this one
 	Begins     time.Time     // the date of the world when the run begins, in whole seconds; zero: 2000-01-01
 	Served     bool          // programs outside use the cluster, so it may name objects that no manifest has, and may end before its steps
 	Endpoints  bool          // v1 Endpoints are filled. Only programs outside read them, and their writes move every later resource version
@@ -332,3 +333,6 @@ func (m Manifest) Said() (namespace, name string) {
 	}
 	return m.ExplicitNamespace(), name
 }
+
+// OpenEnded reports whether a user decides when the run ends. Nothing that happens in it may then depend on For.
+func (s *Scenario) OpenEnded() bool { return s.Served || s.Planned > 0 }

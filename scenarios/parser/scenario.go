@@ -27,6 +27,9 @@ func (r *reader) read(root *source.Node) {
 	s.Endpoints = r.Bool(root.Get("endpoints"))
 	r.Session = s.Served
 	r.readFor(root)
+	if n := root.Get("planned"); n != nil {
+		s.Planned = r.PositiveDuration(n)
+	}
 	r.readBegins(root.Get("begins"))
 	r.Files = root.Get("files")
 	r.readKubernetes(root.Get("kubernetes"))

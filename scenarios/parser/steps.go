@@ -165,7 +165,7 @@ func (r *reader) withinRun(n *source.Node, at time.Duration) {
 }
 
 // bounded reports whether all times must be within the run. A session ends when its user stops it.
-func (r *reader) bounded() bool { return r.scenario.For > 0 && !r.scenario.Served }
+func (r *reader) bounded() bool { return r.scenario.For > 0 && !r.scenario.OpenEnded() }
 
 // stepsNamed reads the name of a step, or a list of them.
 func (r *reader) stepsNamed(n *source.Node) (found []*stepPlan) {

@@ -104,6 +104,9 @@ func (p *page) about(s *lang.Scenario) {
 	p.Text("why", s.Why)
 	source.List(&p.Printer, "links", s.Links, source.Scalar)
 	p.Key("for", s.For.String())
+	if s.Planned > 0 {
+		p.Key("planned", s.Planned.String())
+	}
 	if !s.Begins.IsZero() && s.From == nil {
 		p.Key("begins", source.Scalar(s.Begins.UTC().Format(time.RFC3339)))
 	}

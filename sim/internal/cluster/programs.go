@@ -36,7 +36,7 @@ type kind interface {
 
 // addKinds registers the kinds of programs of the scenario language.
 func (c *Cluster) addKinds() {
-	long := c.Scenario.For > LongRun || c.Scenario.Served
+	long := cmp.Or(c.Scenario.Planned, c.Scenario.For) > LongRun || c.Scenario.Served
 	c.Raft = raftdb.New(c.Run, long, c.observer.PeersChanged, c.Disks.Refused)
 	c.replicated = replicated.New(c.Run, long, c.Scenario, c.Disks.Refused)
 	c.replicated.Sides = &sides{cluster: c}

@@ -37,7 +37,7 @@ const LongestSession = 10 * 365 * 24 * time.Hour
 func New(s *scenarios.Scenario, seed uint64, record func(trace.Event) (seq int)) *Run {
 	engine.SkipTo(s.Begins)
 	r := &Run{Dice: engine.NewDice(seed), Present: &Present{Loop: engine.NewLoop(), hops: map[string]scenarios.Distribution{}, record: record}}
-	if s.Served {
+	if s.OpenEnded() {
 		r.Beyond = LongestSession
 	}
 	for _, hop := range scenarios.Hops() {
