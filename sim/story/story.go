@@ -4,6 +4,8 @@
 package story
 
 import (
+	"sync"
+
 	"statefulsim/sim/record"
 )
 
@@ -16,6 +18,8 @@ type Story struct {
 	index   index
 	strays  []stray
 	effects effects
+
+	evidence func() evidence // gathered when a view first asks for the subject
 }
 
 // Of prepares a recording. The time it takes is proportional to the number of events. A story is about one cluster: see Recording.Of.
@@ -24,5 +28,6 @@ func Of(rec *record.Recording) *Story {
 	lanes, strays := lanesOf(rec)
 	s := &Story{Rec: rec, strays: strays, Lanes: lanes, index: indexOf(rec, lanes), effects: effectsOf(rec)}
 	s.Marks = withSplitVotes(marksOf(rec), splitVotes(rec, s.Ballots()))
+	s.evidence = sync.OnceValue(s.gatherEvidence)
 	return s
 }

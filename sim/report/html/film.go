@@ -24,6 +24,9 @@ type Film struct {
 	Requests [][4]int64   `json:"requests"`          // client, end time, duration, and whether it succeeded
 	Thinned  bool         `json:"thinned,omitempty"` // some changes have no key
 
+	Subject  story.Subject `json:"subject,omitempty"`  // the picture that a page shows first
+	Subjects []filmSubject `json:"subjects,omitempty"` // all pictures that apply
+
 	Ledgers  []filmLedger  `json:"ledgers,omitempty"`  // of all clusters; nil unless the run has logs
 	Clusters []filmCluster `json:"clusters,omitempty"` // nil unless the run has several
 }

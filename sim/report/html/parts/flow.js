@@ -264,6 +264,3 @@ class Flow {
     });
   }
 }
-
-// pictureOf draws a film into an element.
-const pictureOf = (element, film, say = (text) => text, terse = false) => new Flow(element, film, say, terse);
