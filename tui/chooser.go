@@ -8,9 +8,10 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/sandbox"
 )
 
-// chooser is a list of scenarios, or of the runs of one scenario. Typing filters it.
+// chooser is a list of sandboxes and scenarios, or of the runs of one scenario. Typing filters it.
 type chooser struct {
 	list
 	title   string
@@ -26,6 +27,7 @@ type chooser struct {
 type entry struct {
 	topic, name, title string
 	run                *lang.Scenario // nil for a scenario that is not open yet
+	sandbox            bool           // name is that of a database
 }
 
 // libraryMsg delivers the embedded scenarios.
@@ -49,6 +51,9 @@ func (m *model) browsed(topics libraryMsg) {
 	if m.chooser != nil && m.chooser.loading {
 		filter := m.chooser.filter
 		m.chooser = chooserOfLibrary(topics)
+		if m.o.Sandbox != nil {
+			m.chooser.offerSandboxes()
+		}
 		m.chooser.narrow(filter)
 	}
 }
@@ -68,7 +73,7 @@ func chooserOfLibrary(topics []scenarios.Topic) *chooser {
 	for _, topic := range topics {
 		for _, s := range topic.Scenarios {
 			if s.Name == firstOfAll {
-				first = append(first, entry{topic: "start here", name: s.Name, title: s.Title})
+				first = append(first, entry{topic: "a first scenario", name: s.Name, title: s.Title})
 				continue
 			}
 			entries = append(entries, entry{topic: topic.Name, name: s.Name, title: s.Title})
@@ -76,6 +81,23 @@ func chooserOfLibrary(topics []scenarios.Topic) *chooser {
 	}
 	entries = append(first, entries...)
 	return chooserOf(count(len(entries))+" scenarios", entries)
+}
+
+// offerSandboxes puts the sandboxes before the library.
+func (c *chooser) offerSandboxes() {
+	const topic = "sandbox: a healthy database and a client, for you to change and break"
+	var first []entry
+	for _, d := range sandbox.Databases() {
+		first = append(first, entry{topic: topic, name: d.Name, title: d.Title, sandbox: true})
+	}
+	c.title, c.entries = count(len(first))+" sandboxes and "+c.title, append(first, c.entries...)
+}
+
+// showPreface opens the text that comes before the run, if there is one.
+func (m *model) showPreface() {
+	if len(m.o.Preface) > 0 {
+		m.reader = &reader{title: "your workload: press enter to begin", lines: m.o.Preface}
+	}
 }
 
 func chooserOfRuns(runs []*lang.Scenario) *chooser {
@@ -92,6 +114,7 @@ func chooserOfRuns(runs []*lang.Scenario) *chooser {
 
 // narrow keeps the entries that contain every word of a filter.
 func (c *chooser) narrow(filter string) {
+	filter = strings.TrimLeft(filter, "/") // elsewhere a search begins with this key
 	c.filter, c.shown = filter, nil
 	for i, e := range c.entries {
 		text := strings.ToLower(e.topic + " " + e.name + " " + e.title)
@@ -164,6 +187,12 @@ func (m *model) openEntry(e entry) tea.Cmd {
 	}
 	m.chooser.opening = e.name
 	read := m.o.Open
+	if of := m.o.Sandbox; e.sandbox {
+		read = func(database string) ([]*lang.Scenario, error) {
+			s, err := of(database)
+			return []*lang.Scenario{s}, err
+		}
+	}
 	return func() tea.Msg {
 		runs, err := read(e.name)
 		return openedMsg{e.name, runs, err}
@@ -235,7 +264,7 @@ func (m *model) chooserLines(area rect) []string {
 	c := m.chooser
 	rows, _ := c.window(m.theme, area.w-2, area.h-2)
 	if len(c.entries) > 0 && len(rows) == 0 {
-		rows = []row{{say(m.theme.styles.faint, " no match")}}
+		rows = []row{{say(m.theme.styles.faint, " Nothing has these words. Press esc to see the whole list.")}}
 	}
 	lines := make([]string, len(rows))
 	for i, r := range rows {
@@ -243,7 +272,8 @@ func (m *model) chooserLines(area rect) []string {
 	}
 	title := m.theme.focused.Render(c.title)
 	if c.filter != "" {
-		title += m.theme.strong.Render(" matching " + say(style{}, c.filter).text)
+		title = m.theme.focused.Render(counted(c.n, "match", "matches")) +
+			m.theme.strong.Render(" for "+say(style{}, c.filter).text)
 	}
 	return bordered(lines, title, area.w, area.h, true, m.theme)
 }

@@ -83,6 +83,7 @@ func (m *model) Init() tea.Cmd {
 	case 0:
 		return tea.Batch(tea.RequestBackgroundColor, m.browse())
 	case 1:
+		m.showPreface()
 		return tea.Batch(tea.RequestBackgroundColor, m.open(m.o.Runs[0]))
 	}
 	m.chooser = chooserOfRuns(m.o.Runs)

@@ -20,6 +20,10 @@ type Options struct {
 	Runs []*lang.Scenario
 	// Open returns all runs of an embedded scenario.
 	Open func(name string) ([]*lang.Scenario, error)
+	// Sandbox returns the sandbox of a database. If it is nil, the user can choose only among the scenarios.
+	Sandbox func(database string) (*lang.Scenario, error)
+	// Preface is a text to read before a single run: what sim has made of the user's manifests.
+	Preface []string
 	// Run runs a scenario. It may take long, and ends soon after its context is cancelled.
 	Run func(ctx context.Context, s *lang.Scenario) (*record.Recording, error)
 	// Try tries the fixes of a trouble's findings, and returns the findings with the results. Each try is a run. If it is nil, fixes stay untried.

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
@@ -16,17 +17,20 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/cure"
+	"statefulsim/sim/sandbox"
 	"statefulsim/sim/session"
+	"statefulsim/sim/validate"
 	"statefulsim/sim/why"
 	"statefulsim/tui"
 )
 
 // tuiFlags holds the flags of sim tui.
 type tuiFlags struct {
-	seed   uint64
-	choice scenarios.Choice
-	alerts alerting
-	from   fromFlags
+	seed     uint64
+	database string
+	choice   scenarios.Choice
+	alerts   alerting
+	from     fromFlags
 }
 
 func tuiCommand() *cobra.Command {
@@ -54,6 +58,8 @@ Without colours: NO_COLOR=1 sim tui SCENARIO`,
 	}
 	set := cmd.Flags()
 	set.Uint64Var(&f.seed, "seed", 1, "random seed: the same seed gives the same run")
+	set.StringVar(&f.database, "database", "",
+		"open the sandbox of the database with this `name`: "+strings.Join(sandbox.Names(), ", "))
 	f.alerts.flags(set)
 	f.from.flags(set)
 	choiceFlags(set, &f.choice)
@@ -79,6 +85,9 @@ func (f *tuiFlags) run(cmd *cobra.Command, names []string) error {
 	}
 	if f.from.file == objects.Stdin {
 		return flagError(cmd, errors.New("tui reads the keyboard from stdin, so it cannot read a dump from there; name a file"))
+	}
+	if cmd.Flags().Changed("database") && (len(names) > 0 || f.from.given()) {
+		return flagError(cmd, errors.New("--database opens a built-in sandbox: give no scenario, manifests or cluster"))
 	}
 	if err := f.from.alone(cmd, names); err != nil {
 		return err
@@ -159,6 +168,10 @@ func (f *tuiFlags) runs(cmd *cobra.Command, names []string) ([]*scenarios.Scenar
 		f.alerts.addTo(runs)
 		return runs, err
 	}
+	if cmd.Flags().Changed("database") {
+		s, err := f.sandbox(f.database)
+		return []*scenarios.Scenario{s}, err
+	}
 	if len(names) == 0 {
 		return nil, nil
 	}
@@ -168,9 +181,21 @@ func (f *tuiFlags) runs(cmd *cobra.Command, names []string) ([]*scenarios.Scenar
 	return f.alerts.load(cmd, names[0], f.choice)
 }
 
+// sandbox returns the built-in sandbox of a database.
+func (f *tuiFlags) sandbox(database string) (*scenarios.Scenario, error) {
+	s, err := sandbox.Of(database, f.choice)
+	if err != nil {
+		return nil, err
+	}
+	runs := []*scenarios.Scenario{s}
+	f.alerts.addTo(runs)
+	return s, validate.Runs(runs).Err()
+}
+
 func (f *tuiFlags) options(runs []*scenarios.Scenario) tui.Options {
 	return tui.Options{
-		Runs: runs,
+		Runs:    runs,
+		Sandbox: f.sandbox,
 		Open: func(name string) ([]*scenarios.Scenario, error) {
 			runs, err := scenarios.Load(name, f.choice)
 			f.alerts.addTo(runs)
