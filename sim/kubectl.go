@@ -32,6 +32,7 @@ type terminal struct {
 func (c *watched) kubectl(a scenarios.Kubectl, step string, ended func(err error)) {
 	t := &terminal{in: c, step: step, cause: c.Cause, ended: ended}
 	shell := kubectl.Terminal{Namespace: corev1.NamespaceDefault, Files: c.filesOf(a), Print: t.print, Defined: c.Scenario.Kinds(), Events: c.eventsAbout}
+	shell.Derive = cluster.Deriving(c.Scenario, c.allEvents)
 	if c.Secrets != nil {
 		shell.Redact = func(document string) string { return c.Secrets.Document(document, false) }
 	}

@@ -118,7 +118,7 @@ func scaleResource(api *store.Client, obj store.Object, c cmdline.Scale) error {
 func printDescriptions(api *store.Client, t Terminal, found []batch) (n int) {
 	for _, b := range found {
 		for _, obj := range b.objects {
-			lines, _ := Describe(api.View(), obj, t.Events(obj), api.Now)
+			lines := Describe(api.View(), shownObject(t, obj), t.Events(obj), api.Now)
 			if n++; n > 1 {
 				lines = append([]string{"", ""}, lines...)
 			}

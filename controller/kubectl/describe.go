@@ -3,6 +3,7 @@ package kubectl
 import (
 	"bytes"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"text/tabwriter"
@@ -13,14 +14,12 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
 
-	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 )
 
-// Describe returns the lines that kubectl describe prints for an object at some time. ok is false for kinds that it does not
-// support.
+// Describe returns the lines that kubectl describe prints for an object at some time.
 // Source: k8s.io/kubectl pkg/describe/describe.go.
-func Describe(view *store.View, obj store.Object, events []corev1.Event, now time.Time) (lines []string, ok bool) {
+func Describe(view *store.View, obj store.Object, events []corev1.Event, now time.Time) []string {
 	var p page
 	switch o := obj.(type) {
 	case *corev1.Pod:
@@ -35,18 +34,18 @@ func Describe(view *store.View, obj store.Object, events []corev1.Event, now tim
 		p.service(view, o)
 	case *networkingv1.NetworkPolicy:
 		p.networkPolicy(o)
-		return aligned(p), true // without events
+		return aligned(p) // without events
+	case *corev1.Secret:
+		p.secret(o)
+		return aligned(p) // without events
 	default:
-		if kind := store.KindOf(obj); !kind.Custom() && kind != kinds.Definitions {
-			return nil, false
-		}
 		p.custom(obj)
 	}
 	if len(events) == 0 {
 		p.add(0, "Events:\t<none>")
-		return aligned(p), true
+		return aligned(p)
 	}
-	return append(aligned(p), EventLines(events, now)...), true
+	return append(aligned(p), EventLines(events, now)...)
 }
 
 // EventLines returns the events as shown at the end of a description.
@@ -102,6 +101,17 @@ func (p *page) head(obj store.Object) {
 func (p *page) marks(obj store.Object) {
 	p.values("Labels", joinedPairs(obj.GetLabels()))
 	p.values("Annotations", annotationLines(obj.GetAnnotations()))
+}
+
+// secret shows the sizes of a Secret's values, but not the values.
+func (p *page) secret(secret *corev1.Secret) {
+	p.head(secret)
+	p.marks(secret)
+	p.add(0, "\nType:\t%s", secret.Type)
+	p.add(0, "\nData\n====")
+	for _, key := range slices.Sorted(maps.Keys(secret.Data)) {
+		p.add(0, "%s:\t%d bytes", key, len(secret.Data[key]))
+	}
 }
 
 // podsWhere returns the matching pods of a view, sorted by name.

@@ -16,8 +16,7 @@ func TestDescribeSnapshot(t *testing.T) {
 	snapshot.Namespace, snapshot.Name, snapshot.UID = "default", "nightly", "u-1"
 	snapshot.Spec.Source.PersistentVolumeClaimName = new("data")
 	snapshot.Status = &volumesnapshotv1.VolumeSnapshotStatus{ReadyToUse: new(false)}
-	lines, ok := Describe(store.New().View(), snapshot, nil, time.Unix(0, 0))
-	require.True(t, ok)
+	lines := Describe(store.New().View(), snapshot, nil, time.Unix(0, 0))
 	require.Equal(t, strings.TrimSpace(`
 Name:         nightly
 Namespace:    default

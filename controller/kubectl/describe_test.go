@@ -15,8 +15,7 @@ import (
 
 // described returns what kubectl describe prints, between a line with the first title and one with the second.
 func described(t *testing.T, api *store.Client, obj store.Object, from, to string) string {
-	lines, ok := Describe(api.View(), obj, nil, api.Now)
-	require.True(t, ok)
+	lines := Describe(api.View(), obj, nil, api.Now)
 	_, text, found := strings.Cut("\n"+strings.Join(lines, "\n"), "\n"+from)
 	require.True(t, found, from)
 	text, _, found = strings.Cut(text, "\n"+to)

@@ -43,6 +43,18 @@ func shown[T any](t Terminal, value T) (safe T) {
 	return safe
 }
 
+// shownObject is shown for an object that keeps its Go type.
+func shownObject(t Terminal, obj store.Object) store.Object {
+	if t.Redact == nil {
+		return obj
+	}
+	document, _ := store.Document(obj) // it is an object of the API
+	text, _ := json.Marshal(shown(t, document))
+	safe := copyOf(obj)
+	_ = json.Unmarshal(text, safe) // only texts have changed
+	return safe
+}
+
 // list returns the List that kubectl prints for several objects, or for none.
 // Source: k8s.io/kubectl pkg/cmd/get/get.go:printGeneric.
 func list(objects []store.Object) (map[string]any, error) {

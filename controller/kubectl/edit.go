@@ -40,7 +40,12 @@ func resourcePath(obj store.Object) string {
 }
 
 // done prints what happened to an object.
-func (t Terminal) done(obj store.Object, what string) { t.Print(resourceName(obj) + " " + what) }
+func (t Terminal) done(obj store.Object, what string) {
+	t.Print(resourceName(obj) + " " + what)
+	if t.Row != nil {
+		t.Row(obj)
+	}
+}
 
 func copyOf(obj store.Object) store.Object { return obj.DeepCopyObject().(store.Object) }
 

@@ -3,13 +3,16 @@ package kubectl
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 	"strconv"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"statefulsim/controller/internal/jsonpath"
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
@@ -28,7 +31,8 @@ func get(api *store.Client, t Terminal, g cmdline.Get) error {
 	if err != nil {
 		return err
 	}
-	found, missing := q.find(api.View())
+	view, _ := t.viewFor(api, g)
+	found, missing := q.find(view)
 	if g.IgnoreNotFound {
 		missing = nil
 	}
@@ -50,6 +54,20 @@ func get(api *store.Client, t Terminal, g cmdline.Get) error {
 	return errors.Join(printDocument(t, g, found), errors.Join(missing...))
 }
 
+// viewFor returns a view that has all kinds of a command, and whether any of them had to be derived.
+func (t Terminal) viewFor(api *store.Client, g cmdline.Get) (view *store.View, derived bool) {
+	view = api.View()
+	if t.Derive == nil {
+		return view, false
+	}
+	for _, kind := range slices.Compact(g.Named()) {
+		if with := t.Derive(view, kindNamed(kind)); with != nil {
+			view, derived = with, true
+		}
+	}
+	return view, derived
+}
+
 // nothing returns what kubectl prints to standard error instead of an empty table.
 func nothing(view *store.View, g cmdline.Get, namespace string) string {
 	outside := func(kind string) bool { return !view.Namespaced(kindNamed(kind)) }
@@ -65,6 +83,7 @@ type query struct {
 	namespace string // "" for all namespaces
 	labels    labels.Selector
 	fields    fields.Selector
+	sortBy    []string
 }
 
 func queryOf(g cmdline.Get, namespace string) (query, error) {
@@ -73,7 +92,7 @@ func queryOf(g cmdline.Get, namespace string) (query, error) {
 		return query{}, err
 	}
 	byField, err := fields.ParseSelector(g.FieldSelector)
-	q := query{g.Objects, cmp.Or(g.Namespace, namespace), byLabel, byField}
+	q := query{g.Objects, cmp.Or(g.Namespace, namespace), byLabel, byField, g.SortBy}
 	if g.AllNamespaces {
 		q.namespace = ""
 	}
@@ -110,7 +129,29 @@ func (q *query) list(view *store.View, kind store.Kind) (objects []store.Object)
 			return cmp.Compare(a.GetNamespace()+"/"+a.GetName(), b.GetNamespace()+"/"+b.GetName())
 		})
 	}
+	if q.sortBy != nil {
+		sortBy(objects, q.sortBy)
+	}
 	return objects
+}
+
+// sortBy sorts objects by the number or the text at a path. Objects without that field come first.
+func sortBy(objects []store.Object, path []string) {
+	values := map[store.Object]string{}
+	for _, obj := range objects {
+		document, _ := store.Document(obj) // it came from JSON
+		if found := jsonpath.All(document, path...); len(found) > 0 {
+			values[obj] = fmt.Sprint(found[0])
+		}
+	}
+	slices.SortStableFunc(objects, func(a, b store.Object) int {
+		x, errX := resource.ParseQuantity(values[a])
+		y, errY := resource.ParseQuantity(values[b])
+		if errX == nil && errY == nil {
+			return x.Cmp(y)
+		}
+		return cmp.Compare(values[a], values[b])
+	})
 }
 
 // takes reports whether an object is in the requested namespace and matches the selectors.
@@ -121,12 +162,12 @@ func (q *query) takes(obj store.Object) bool {
 	if !q.labels.Empty() && !q.labels.Matches(labels.Set(obj.GetLabels())) {
 		return false
 	}
-	return q.fields.Empty() || q.fields.Matches(fieldsOf(obj))
+	return q.fields.Empty() || q.fields.Matches(q.fieldsOf(obj))
 }
 
 // fieldsOf returns the fields by which an object can be selected.
 // Source: pkg/registry/core/pod/strategy.go:ToSelectableFields, pkg/registry/core/node/strategy.go:NodeToSelectableFields.
-func fieldsOf(obj store.Object) fields.Set {
+func (q *query) fieldsOf(obj store.Object) fields.Set {
 	set := fields.Set{"metadata.name": obj.GetName(), "metadata.namespace": obj.GetNamespace()}
 	switch o := obj.(type) {
 	case *corev1.Pod:
@@ -137,6 +178,12 @@ func fieldsOf(obj store.Object) fields.Set {
 		}
 	case *corev1.Node:
 		set["spec.unschedulable"] = strconv.FormatBool(o.Spec.Unschedulable)
+	case *kinds.Other:
+		for _, r := range q.fields.Requirements() {
+			if text, has := jsonpath.First(o.Body, "."+r.Field).(string); has {
+				set[r.Field] = text
+			}
+		}
 	}
 	return set
 }
@@ -154,8 +201,12 @@ func printTables(api *store.Client, t Terminal, g cmdline.Get, found []batch) (p
 		if len(lines) > 0 && printed > 0 && !g.NoHeaders {
 			t.Print("")
 		}
-		for _, line := range lines {
+		header := len(lines) - len(next.objects)
+		for i, line := range lines {
 			t.Print(line)
+			if t.Row != nil && i >= header {
+				t.Row(next.objects[i-header])
+			}
 		}
 		printed += len(lines)
 	}

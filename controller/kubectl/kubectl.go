@@ -23,6 +23,12 @@ type Terminal struct {
 	Events    func(about store.Object) []corev1.Event // for describe
 	Redact    func(document string) string            // replaces the secrets in JSON; nil if the objects have none
 	Arrival   func(pod store.Key) uint64              // orders the evictions that a drain sends at once; nil: they arrive by name
+
+	// Derive adds the objects of a kind that the store does not keep, such as Events, to a view. It returns nil for any
+	// other kind. It may be nil.
+	Derive func(view *store.View, kind store.Kind) *store.View
+	// Row is told the object that the line just printed is about: a row of a table, or a result. It may be nil.
+	Row func(obj store.Object)
 }
 
 // Manifest is an object in a file.
@@ -78,6 +84,8 @@ func process(command cmdline.Command, t Terminal) Process {
 		return &deletion{terminal: t, command: c}
 	case cmdline.Drain:
 		return &drain{terminal: t, command: c}
+	case cmdline.DryRun:
+		return dryRun{terminal: t, command: c}
 	case cmdline.Evict:
 		return once(func(api *store.Client) error { return evict(api, t, c) })
 	case cmdline.Get:

@@ -92,7 +92,7 @@ func (t *table) row(obj store.Object, cells []string) (row []string) {
 	}
 	at := len(row)
 	row = append(row, cells[:t.visible()]...)
-	if t.look.kind {
+	if t.look.kind && t.Titles[0] == "NAME" {
 		row[at] = strings.ToLower(t.kind.GroupVersionKind().GroupKind().String()) + "/" + row[at]
 	}
 	for _, key := range t.look.labelColumns {

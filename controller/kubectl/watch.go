@@ -2,6 +2,7 @@ package kubectl
 
 import (
 	"errors"
+	"reflect"
 	"strconv"
 	"time"
 
@@ -17,7 +18,11 @@ type watching struct {
 	query    query
 	print    func(b batch, now time.Time) error // nil until the first call
 	heard    []store.Object                     // changed, but not printed yet
+	derived  map[store.Key]store.Object         // the last listing of a derived kind; nil for a stored kind
 }
+
+// derivedPoll is how often a watch lists a derived kind again, since the store reports no changes of it.
+const derivedPoll = time.Second
 
 func watch(g cmdline.Get, t Terminal) *watching { return &watching{terminal: t, get: g} }
 
@@ -26,10 +31,34 @@ func (w *watching) Proceed(api *store.Client) (again time.Duration, done bool, e
 	if w.print == nil {
 		err = w.begin(api)
 	} else {
+		if w.derived != nil {
+			view, _ := w.terminal.viewFor(api, w.get)
+			w.heard = w.relist(view)
+		}
 		err = w.print(batch{objects: w.heard}, api.Now)
 		w.heard = nil
 	}
-	return 0, err != nil || w.print == nil, worded(err)
+	if w.derived != nil {
+		again = derivedPoll
+	}
+	return again, err != nil || w.print == nil, worded(err)
+}
+
+// relist returns the objects of a derived kind that are new or have changed since the last call.
+func (w *watching) relist(view *store.View) (changed []store.Object) {
+	before := w.derived
+	w.derived = map[store.Key]store.Object{}
+	found, _ := w.query.find(view)
+	for _, b := range found {
+		for _, obj := range b.objects {
+			key := store.KeyOf(obj)
+			w.derived[key] = obj
+			if !reflect.DeepEqual(before[key], obj) {
+				changed = append(changed, obj)
+			}
+		}
+	}
+	return changed
 }
 
 // begin prints the present objects. If the object to watch does not exist, kubectl ends.
@@ -37,7 +66,11 @@ func (w *watching) begin(api *store.Client) (err error) {
 	if w.query, err = queryOf(w.get, w.terminal.Namespace); err != nil {
 		return err
 	}
-	found, missing := w.query.find(api.View())
+	view, derived := w.terminal.viewFor(api, w.get)
+	if derived {
+		w.relist(view)
+	}
+	found, missing := w.query.find(view)
 	if len(missing) > 0 {
 		if w.get.IgnoreNotFound {
 			return nil

@@ -84,20 +84,9 @@ func (x *export) crashLoop(p *placed, a scenarios.CrashLoop) (all []experiment) 
 	return all
 }
 
-// looksOnly reports whether a command is read-only, so that it does not have to be exported.
-func looksOnly(c cmdline.Command) bool {
-	switch c := c.(type) {
-	case cmdline.APIResources, cmdline.Get, cmdline.Wait:
-		return true
-	case cmdline.Rollout:
-		return c.Verb == "status" || c.Verb == "history"
-	}
-	return false
-}
-
 // command exports a command that deletes pods by name as an experiment. Any other command that changes something is a gap.
 func (x *export) command(p *placed, a scenarios.Kubectl) (all []experiment) {
-	if looksOnly(a.Do) {
+	if cmdline.ReadOnly(a.Do) {
 		return nil
 	}
 	d, is := a.Do.(cmdline.Delete)

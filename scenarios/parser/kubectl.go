@@ -47,7 +47,7 @@ func (r *reader) foreseeStep(item *source.Node) {
 	if err != nil {
 		return
 	}
-	for _, file := range filesOf(do) {
+	for _, file := range cmdline.Files(do) {
 		if _, read := r.named[file]; !read {
 			r.named[file] = r.ReadFile(v, file)
 		}
@@ -105,16 +105,6 @@ func (r *reader) foreseeFile(n *source.Node, do cmdline.Command, file string) {
 	}
 }
 
-func filesOf(do cmdline.Command) []string {
-	switch do := do.(type) {
-	case cmdline.Apply:
-		return do.Files
-	case cmdline.Delete:
-		return do.Files
-	}
-	return nil
-}
-
 // grow records that a step scales up a set. It does not know the number of replicas in a patch.
 func (k *names) grow(do cmdline.Command) {
 	switch do := do.(type) {
@@ -164,7 +154,7 @@ func (r *reader) kubectl(n *source.Node, fails bool) lang.Action {
 	if problem, cure := r.known.kubectl(do); r.context(n, k) && problem != "" && !fails {
 		r.Wrong(n, problem, cure)
 	}
-	for _, file := range filesOf(do) {
+	for _, file := range cmdline.Files(do) {
 		if k.Files == nil {
 			k.Files = map[string][]lang.Manifest{}
 		}

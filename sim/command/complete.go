@@ -46,6 +46,9 @@ func (t *parser) leadsOn(line string, tries *int) bool {
 	if words := strings.Fields(line); len(words) == 2 && words[0] == "admin" { // any command can follow
 		return slices.Contains(t.members(), words[1])
 	}
+	if words, _ := verbFirst(strings.Fields(line)); len(words) == 2 && (words[0] == "edit" || words[1] == "-f") {
+		return true // only a terminal can take it from here
+	}
 	if *tries--; *tries < 0 {
 		return false
 	}
@@ -224,6 +227,10 @@ func (t *parser) kubectlSlots(word string) []slot {
 		kinds = append(kinds, strings.ToLower(names.Kind))
 	}
 	switch word {
+	case "edit":
+		return []slot{of(slices.Concat(t.sets(), t.pods(), t.nodes())...)}
+	case "apply", "create", "replace":
+		return []slot{of("-f")}
 	case "scale":
 		return []slot{of(t.sets()...), {options: t.counts}}
 	case "set":

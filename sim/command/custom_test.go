@@ -9,13 +9,13 @@ import (
 	"statefulsim/sim/explain"
 )
 
-// The terminal knows the scenario's custom kinds. describe is a command for them, not a question about the scene.
+// The terminal knows the scenario's custom kinds. Lines that only read are questions, but stored ones still parse as steps.
 func TestCommandsForCustomResources(t *testing.T) {
 	s := scenario(t, "../testdata/custom/deletion.yaml")
 	scene := sceneOf(t, s, time.Second)
 	for _, line := range []string{"get sh -w", "describe shop books", "kubectl describe shops", "scale shop/books 3", "api-resources"} {
 		_, isRequest, _ := ParseRequest(line, explain.Thing{}, scene, s)
-		require.False(t, isRequest, line)
+		require.Equal(t, line != "scale shop/books 3", isRequest, line)
 		_, err := Parse(line, scene, s)
 		require.NoError(t, err, line)
 	}

@@ -15,31 +15,49 @@ import (
 )
 
 // kubectl parses a kubectl command without the word kubectl. It adds words that users may omit because the names imply them.
-func (t *parser) kubectl(line string) (lang.Action, error) {
-	line, err := t.spelledOut(line)
-	if err != nil {
-		return nil, err
+func (t *parser) kubectl(line string) (lang.Action, error) { return t.kubectlCommand(line) }
+
+// kubectlCommand is kubectl with the type of its result.
+func (t *parser) kubectlCommand(line string) (k lang.Kubectl, err error) {
+	if line, err = t.spelledOut(line); err != nil {
+		return k, err
 	}
 	line = t.scenario.Secrets.Kubectl(line)
 	do, err := cmdline.ParseIn(line, t.scenario.Kinds())
-	var problem *cmdline.Problem
-	if errors.As(err, &problem) {
-		return nil, mistake(problem.What, fmt.Sprint(problem.Cure))
-	}
 	if err != nil {
-		return nil, err
+		return k, worded(err)
 	}
-	return lang.Kubectl{Line: line, Do: do}, t.known(do)
+	objects, named := objectsOf(do)
+	if !named {
+		return t.withFiles(line, cmdline.Files(do))
+	}
+	return lang.Kubectl{Line: line, Do: do}, t.exist(objects)
 }
 
-var errFiles = mistake("files cannot be read here", "use patch, set, scale or delete with names, or put the manifest into the scenario's file")
-
-// known rejects a command about objects that do not exist now.
-func (t *parser) known(do cmdline.Command) error {
-	objects, ok := objectsOf(do)
-	if !ok {
-		return errFiles
+// worded adds the fix to the text of an error of package cmdline.
+func worded(err error) error {
+	if problem, is := errors.AsType[*cmdline.Problem](err); is {
+		return mistake(problem.What, fmt.Sprint(problem.Cure))
 	}
+	return err
+}
+
+// verbFirst removes the word kubectl, or its usual alias k, and moves a namespace from before the verb to the end.
+func verbFirst(all []string) (rest []string, saidKubectl bool) {
+	if len(all) == 0 || all[0] != "kubectl" && all[0] != "k" {
+		return all, false
+	}
+	rest = all[1:]
+	if len(rest) > 0 && isNamespaceFlag(rest[0]) {
+		if namespace, others := cmdline.CutFlag(rest, "namespace"); namespace != "" {
+			rest = append(others, "-n", namespace)
+		}
+	}
+	return rest, true
+}
+
+// exist rejects the names of objects that do not exist now.
+func (t *parser) exist(objects cmdline.Objects) error {
 	for _, o := range objects.Names {
 		home := ""
 		if cmdline.Namespaced(o.Kind) {
@@ -125,7 +143,7 @@ func (t *parser) spelledOut(line string) (string, error) {
 		if _, err := strconv.ParseUint(all[last], 10, 31); err == nil && all[last-1] != "--replicas" && all[last-1] != "--current-replicas" {
 			all[last] = "--replicas=" + all[last]
 		}
-	case "delete", "label", "annotate", "patch", "taint", "wait", "get":
+	case "delete", "label", "annotate", "patch", "taint", "wait", "get", "describe":
 		all = t.withKind(all, 1)
 	}
 	all, err = t.withNamespace(all)

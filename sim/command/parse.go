@@ -4,11 +4,11 @@ package command
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
 
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
@@ -22,7 +22,14 @@ import (
 // language. The error says what is wrong, and what to type instead; for an ambiguous name it has type *Ambiguous. The
 // command is for the cluster that s shows.
 func Parse(line string, scene *story.Scene, s *lang.Scenario) (fork.Command, error) {
-	return newParser(scene, s).command(line)
+	return ParseWith(line, scene, s, nil)
+}
+
+// ParseWith is Parse for a user whose files can be read.
+func ParseWith(line string, scene *story.Scene, s *lang.Scenario, files Files) (fork.Command, error) {
+	t := newParser(scene, s)
+	t.files = files
+	return t.command(line)
 }
 
 // ParseStored is Parse for a line from a link, where nobody can be asked. An ambiguous name means what it does in a scenario file.
@@ -40,15 +47,22 @@ func Check(line string) error {
 		return err
 	}
 	all, err := divided(line)
-	if err != nil || len(all) == 0 || strings.HasPrefix(all[0], "--context") || isRequest(strings.Fields(line)) {
+	if err != nil || len(all) == 0 || strings.HasPrefix(all[0], "--context") {
 		return err
+	}
+	rest, _ := verbFirst(pieces(line))
+	if isRequest(rest) || isResource(all, kinds.BuiltIn()) {
+		return nil
 	}
 	if v, _, err := verbAt(all); err != nil || v != nil {
 		return err
 	}
-	do, err := cmdline.Parse(line)
+	if rest, _, err = cmdline.CutDryRun(rest); err != nil {
+		return worded(err)
+	}
+	do, err := cmdline.Parse(strings.Join(rest, " "))
 	if problem, is := errors.AsType[*cmdline.Problem](err); is && problem.Syntax {
-		return mistake(problem.What, fmt.Sprint(problem.Cure))
+		return worded(problem)
 	} else if _, ok := objectsOf(do); !ok {
 		return errFiles
 	}
@@ -67,6 +81,11 @@ func (t *parser) command(line string) (fork.Command, error) {
 	if d.Last = last; last == 0 {
 		d.Last = usually(d.Do)
 	}
+	if k, is := d.Do.(lang.Kubectl); is && k.Files != nil {
+		return d, nil // it was checked with its files
+	} else if is && !t.stored {
+		d.Line = t.scenario.Secrets.Kubectl(d.Line) // a saved scenario quotes the line
+	}
 	return d, t.check(&d)
 }
 
@@ -77,7 +96,8 @@ type parser struct {
 	objects  []object            // the objects that commands can refer to
 	names    map[string][]string // the names of objects by kind, as they are typed
 	homes    homes
-	stored   bool // nobody types the line, so an ambiguous name is no error
+	files    Files // may be nil
+	stored   bool  // nobody types the line, so an ambiguous name is no error
 }
 
 func newParser(scene *story.Scene, s *lang.Scenario) *parser {
@@ -144,7 +164,9 @@ func (t *parser) action(line string) (lang.Action, error) {
 	case err != nil:
 		return nil, err
 	case v == nil:
-		return t.kubectl(strings.TrimSpace(strings.TrimPrefix(strings.TrimSpace(line), "kubectl")))
+		rest, _ = verbFirst(pieces(line))
+		rest = slices.DeleteFunc(rest, func(word string) bool { return word == "--dry-run=none" })
+		return t.kubectl(strings.Join(rest, " "))
 	case v.read != nil:
 		return v.read(t, rest)
 	}
@@ -157,7 +179,7 @@ func verbAt(all []string) (v *verb, rest []string, err error) {
 	switch {
 	case v != nil && (v.read != nil || v.key != ""):
 		return v, rest, nil
-	case v != nil, cmdline.Unsimulated(all[0]), slices.Contains([]string{"kubectl", "describe", "api-resources"}, all[0]):
+	case v != nil, cmdline.Unsimulated(all[0]), cmdline.Known(all[0]), all[0] == "kubectl", all[0] == "k":
 		return nil, nil, nil
 	}
 	return nil, nil, mistake("no command is named "+words.Quoted(all[0]), words.DidYouMean(all[0], verbWords()))

@@ -2,7 +2,6 @@ package command
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 	"strings"
 	"time"
@@ -19,65 +18,65 @@ import (
 
 // Request is a line that does not act on the world: a question about the present instant, or a request to extend the run.
 type Request struct {
-	Word   string        // the first word, one of Requests
-	About  explain.Thing // the zero value for "why all"
+	Word   string        // one of Requests, or the verb of a read-only kubectl command
+	About  explain.Thing // the zero value unless the question is about one thing that the views draw
 	Longer time.Duration // for "for 5m"
+
+	Kubectl lang.Kubectl // the read-only command that answers it, if there is one
+	Logs    describe.LogOptions
 }
 
-// Requests are the first words of requests.
+// Requests are the first words of requests, besides those of kubectl commands that only read.
 var Requests = []struct{ Word, Doc string }{
 	{"why", "what is stuck and which fixes help; also why all"},
 	{"describe", "the output of kubectl describe"},
 	{"logs", "the simulator's record of a pod's containers"},
-	{"events", "the Kubernetes events of an object"},
+	{"events", "the Events of an object; also events all"},
 	{"for", "extend the run: for 5m"},
 }
 
 // ParseRequest parses a request. is is false for any other line. A question without a name is about the selected thing.
 func ParseRequest(line string, selected explain.Thing, scene *story.Scene, s *lang.Scenario) (r Request, is bool, err error) {
+	return ParseRequestWith(line, selected, scene, s, nil)
+}
+
+// ParseRequestWith is ParseRequest for a user whose files can be read, as apply -f FILE --dry-run needs.
+func ParseRequestWith(
+	line string, selected explain.Thing, scene *story.Scene, s *lang.Scenario, files Files,
+) (r Request, is bool, err error) {
 	all := pieces(line)
 	if len(all) > 2 && all[1] == "--context" && s.Copies(cmdline.Context(line)) { // as sim prints it
 		all = slices.Delete(all, 1, 3)
 	}
+	all, saidKubectl := verbFirst(all)
+	t := newParser(scene, s)
+	t.files = files
 	if !isRequest(all) {
-		return r, false, nil
-	} else if all[0] == "kubectl" {
-		all = all[1:]
+		return t.readOnly(all, saidKubectl)
 	}
-	r.Word = all[0]
-	rest := withoutFlags(all[1:])
-	if r.Word == "for" {
-		r.Longer, err = time.ParseDuration(strings.Join(rest, ""))
-		if err != nil || r.Longer <= 0 {
+	switch all[0] {
+	case "for":
+		if r.Longer, err = time.ParseDuration(strings.Join(all[1:], "")); err != nil || r.Longer <= 0 {
 			err = mistake("for needs a duration", "write it like for 5m")
 		}
-		return r, true, err
-	}
-	if r.Word == "why" && len(rest) == 1 && rest[0] == "all" {
-		return r, true, nil
-	}
-	t := newParser(scene, s)
-	if r.About, err = t.thing(rest, namespaceFlag(all), selected); err != nil {
-		if _, wrong := cmdline.ParseIn(line, s.Kinds()); wrong == nil && !errors.As(err, new(*Ambiguous)) { // describe, for a custom resource: that is a command
-			return Request{}, false, nil
+	case "why":
+		r, err = t.why(all, selected)
+	case "describe":
+		r, err = t.describe(all, selected)
+	case "logs":
+		r, err = t.logs(all, selected)
+	case "events":
+		if saidKubectl { // kubectl knows no selection
+			selected = explain.Thing{}
 		}
-		return r, true, err
+		r, err = t.events(all, selected)
 	}
-	switch {
-	case r.About.Kind == "" && r.Word == "why":
-	case r.Word == "logs" && r.About.Kind != "pod":
-		err = mistake("only pods have logs", words.OneOf(prefixed("logs ", t.pods())))
-	case r.About.Kind == "" || !slices.ContainsFunc(t.objects, func(o object) bool { return thingKinds[o.kind] == r.About.Kind }):
-		err = mistake(r.Word+" needs a name", words.OneOf(prefixed(r.Word+" ", t.things())))
-	}
+	r.Word = all[0]
 	return r, true, err
 }
 
-// isRequest reports whether words begin as a request does, with or without the word kubectl.
+// isRequest reports whether the first word is one of Requests.
 func isRequest(all []string) bool {
-	if len(all) > 0 && all[0] == "kubectl" {
-		all = all[1:]
-	}
 	return len(all) > 0 && slices.ContainsFunc(Requests, func(r struct{ Word, Doc string }) bool { return r.Word == all[0] })
 }
 
@@ -146,6 +145,12 @@ func (t *parser) things() (names []string) {
 // Suggest returns the ways to continue a line: first requests, which do no harm, then commands.
 func Suggest(line string, scene *story.Scene, s *lang.Scenario) (all []string) {
 	said := strings.TrimLeft(line, " ")
+	if rest, short := strings.CutPrefix(said, "k "); short {
+		for _, whole := range Suggest("kubectl "+rest, scene, s) {
+			all = append(all, "k "+strings.TrimPrefix(whole, "kubectl "))
+		}
+		return all
+	}
 	var t *parser
 	for _, r := range Requests {
 		switch {
@@ -163,7 +168,7 @@ func Suggest(line string, scene *story.Scene, s *lang.Scenario) (all []string) {
 			}
 		}
 	}
-	return append(all, Complete(line, scene, s)...)
+	return slices.Concat(all, tablesFor(said, s), Complete(line, scene, s))
 }
 
 // Doc describes the word that a line consists of, or returns "" if there are more words.
@@ -176,7 +181,10 @@ func Doc(line string) string {
 	if strings.Contains(line, " ") {
 		return ""
 	}
-	return described(line)
+	if doc := described(line); doc != "" {
+		return doc
+	}
+	return tableDoc(line)
 }
 
 // subjects returns the words that can follow a request.
@@ -198,7 +206,7 @@ func Questions(t explain.Thing) (choices []Choice) {
 		return nil
 	}
 	if t.Kind == "pod" {
-		choices = append(choices, Choice{"show the record of its containers", "logs"})
+		choices = append(choices, Choice{"show its logs", "logs"})
 	}
 	return append(choices, Choice{"explain why it is stuck", "why"}, Choice{"describe it", "describe"}, Choice{"list its events", "events"})
 }

@@ -1,5 +1,5 @@
-// Package describe answers questions about an object at an instant of a recorded run, in the form of the usual cluster tools: the output of kubectl
-// describe, the object's Kubernetes Events, and what the run recorded about its containers.
+// Package describe answers questions about an object at an instant of a recorded run, in the form of the usual cluster tools: the output of read-only
+// kubectl commands, the object's Kubernetes Events, and what the run recorded about its containers.
 package describe
 
 import (
@@ -9,7 +9,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/kubectl"
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/kubeevents"
 	"statefulsim/sim/internal/snapshot"
@@ -26,24 +28,25 @@ var kindsOf = map[string]store.Kind{
 // Known reports whether things of a kind can be described.
 func Known(kind string) bool { _, known := kindsOf[kind]; return known }
 
-// Object returns what kubectl describe would print for a thing at an instant, or nil if the thing does not exist then.
+// Object returns what kubectl describe would print for a thing at an instant, followed by what only the simulator
+// knows. It returns nil if the thing does not exist then. It also answers while the API server is down.
 func Object(rec *record.Recording, at time.Duration, t explain.Thing) []string {
 	now := snapshot.At(rec, at)
 	if now == nil {
 		return nil
 	}
-	namespace, name := trace.SplitName(t.Name)
-	kind, known := kindsOf[t.Kind]
-	if t.Kind == "node" {
-		namespace = ""
-	}
-	obj, there := now.View.Object(store.Key{Kind: kind, Namespace: namespace, Name: name})
-	if !known || !there {
+	obj, there := now.View.Object(store.Key(RefOf(t)))
+	if !there {
 		return nil
 	}
-	born := now.Since(obj.GetCreationTimestamp().Time)
-	lines, _ := kubectl.Describe(now.View, obj, eventsOf(now, t, born), epochOf(now).Add(now.At))
-	return slices.Concat(lines, speedOf(now, obj), membersOf(now, t))
+	return slices.Concat(printed(now, Describing(t)).Text(), speedOf(now, obj), membersOf(now, t))
+}
+
+// Describing returns the kubectl command that describes a thing.
+func Describing(t explain.Thing) lang.Kubectl {
+	ref := RefOf(t)
+	named := cmdline.Objects{Namespace: ref.Namespace, Names: []cmdline.Name{{Kind: ref.Kind.String(), Name: ref.Name}}}
+	return lang.Kubectl{Line: "describe " + ref.String(), Do: cmdline.Get{Objects: named, Describe: true}}
 }
 
 // membersOf returns a line for each member of a database in a pod or a set. kubectl does not know that either: only the tools of the database show it.
@@ -85,10 +88,6 @@ func Events(rec *record.Recording, at time.Duration, t explain.Thing) []string {
 	if now == nil {
 		return nil
 	}
-	return kubectl.EventLines(eventsOf(now, t, 0), epochOf(now).Add(now.At))
-}
-
-// eventsOf returns the Kubernetes Events about a thing since an instant.
-func eventsOf(now *snapshot.Snapshot, t explain.Thing, since time.Duration) []corev1.Event {
-	return kubeevents.About(now.Events, kindsOf[t.Kind].String(), t.Name, epochOf(now), since, now.At)
+	events := kubeevents.About(now.Events, kindsOf[t.Kind].String(), t.Name, epochOf(now), 0, now.At)
+	return kubectl.EventLines(events, epochOf(now).Add(now.At))
 }

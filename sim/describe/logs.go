@@ -3,29 +3,70 @@ package describe
 import (
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"statefulsim/controller/store"
 	"statefulsim/controller/words"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
 
-// Logs returns what the run recorded about the containers of a pod up to an instant: when they started and ended, and what their processes did. The
-// first line says that this is not a log.
+// LogOptions are the flags of kubectl logs. The zero value selects everything.
+type LogOptions struct {
+	Tail     *int          // how many of the last lines to show
+	Since    time.Duration // how far back to go
+	Previous bool          // the record has the earlier containers in any case
+
+	Selector  labels.Selector // chooses the pods, if the command names none
+	Namespace string          // of these pods
+}
+
+// Logs returns what the run recorded about the containers of a pod up to an instant: when they started and ended,
+// and what their processes did. The first line says that this is not a log.
 func Logs(rec *record.Recording, at time.Duration, pod string) []string {
-	lines := []string{"# This is the simulator's record of " + pod + ", not a log: no real container runs.", ""}
-	for i := range rec.Events {
+	return LogOptions{}.Of(rec, at, pod)
+}
+
+// Of is Logs with these options.
+func (o LogOptions) Of(rec *record.Recording, at time.Duration, pod string) []string {
+	var found []*record.Event
+	for i := 0; i < len(rec.Events) && rec.Events[i].At <= at; i++ {
 		e := &rec.Events[i]
-		if e.At > at {
-			break
-		}
 		if e.Kind != "Pod" && e.Pod() == pod || e.Kind == trace.KindMember && e.Name == pod {
+			found = append(found, e)
+		}
+	}
+	lines := []string{"# This is the simulator's record of " + pod + ", not a log: no real container runs.", ""}
+	if len(found) == 0 {
+		return append(lines, "None of its containers has started yet.")
+	}
+	if o.Tail != nil {
+		found = found[max(len(found)-*o.Tail, 0):]
+	}
+	for _, e := range found {
+		if o.Since == 0 || e.At >= at-o.Since {
 			lines = append(lines, padded(words.Millis(e.At))+"  "+story.Sentence(e, record.Detail))
 		}
 	}
-	if len(lines) == 2 {
-		lines = append(lines, "None of its containers has started yet.")
-	}
 	return lines
+}
+
+// Selected returns the records of all pods that the selector matches at an instant.
+func (o LogOptions) Selected(rec *record.Recording, at time.Duration) (lines []string) {
+	if now := snapshot.At(rec, at); now != nil {
+		for pod := range store.In[*corev1.Pod](now.View, o.Namespace) {
+			if o.Selector.Matches(labels.Set(pod.Labels)) {
+				lines = append(append(lines, ""), o.Of(rec, at, snapshot.NameOf(pod))...)
+			}
+		}
+	}
+	if lines == nil {
+		return []string{"No resources found in " + o.Namespace + " namespace."}
+	}
+	return lines[1:]
 }
 
 // padded aligns instants that are listed below each other.

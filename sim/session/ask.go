@@ -13,17 +13,28 @@ import (
 	"statefulsim/sim/why"
 )
 
-// Answer returns the text for the requests describe, events and logs at an instant, or nil for any other. The answer to why is a Trouble.
+// Answer returns the text of Look.
 func Answer(rec *record.Recording, at time.Duration, r *command.Request) []string {
-	switch r.Word {
-	case "describe":
-		return describe.Object(rec, at, r.About)
-	case "events":
-		return describe.Events(rec, at, r.About)
-	case "logs":
-		return describe.Logs(rec, at, r.About.Name)
+	return Look(rec, at, r).Text()
+}
+
+// Look answers a question about an instant, and changes nothing. It has no answer to why: that is a Trouble.
+func Look(rec *record.Recording, at time.Duration, r *command.Request) describe.Output {
+	switch {
+	case r.Word == "logs" && r.Logs.Selector != nil:
+		return describe.Output{Lines: r.Logs.Selected(rec, at)}
+	case r.Word == "logs":
+		return describe.Output{Lines: r.Logs.Of(rec, at, r.About.Name)}
+	case r.Kubectl.Do == nil && r.Word == "events":
+		return describe.Output{Lines: describe.Events(rec, at, r.About)}
+	case r.Kubectl.Do == nil:
+		return describe.Output{}
+	case r.Word == "describe" && r.About.Kind != "":
+		if lines := describe.Object(rec, at, r.About); lines != nil {
+			return describe.Output{Lines: lines}
+		}
 	}
-	return nil
+	return describe.Kubectl(rec, at, r.Kubectl)
 }
 
 // Trouble is what is stuck about a thing at an instant of a story. It can be the key of a map.

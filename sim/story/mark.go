@@ -81,13 +81,7 @@ func quietSteps(s *lang.Scenario) map[string]bool {
 // Looks reports whether an action is a command that only reads.
 func Looks(do lang.Action) bool {
 	command, _ := do.(lang.Kubectl)
-	switch c := command.Do.(type) {
-	case cmdline.APIResources, cmdline.Get, cmdline.Wait, cmdline.Contexts:
-		return true
-	case cmdline.Rollout:
-		return c.Verb == "status" || c.Verb == "history"
-	}
-	return false
+	return cmdline.ReadOnly(command.Do)
 }
 
 // markOf returns the kind of an event's mark, or "". A step that was expected to be refused, and was, is not a failure.

@@ -23,6 +23,9 @@ func ColumnsIn(view *store.View, kind store.Kind, wide bool) Columns {
 	if kind == kinds.Definitions {
 		return Columns{[]string{"NAME", "SCOPE", "VERSIONS", "CREATED AT", "GROUP", "KIND", "SHORTNAMES", "ESTABLISHED"}, 4, definitionCells}
 	}
+	if columns, has := untypedColumns(kind, wide); has {
+		return columns
+	}
 	d, _ := view.Definition(kind)
 	version, _ := d.Preferred()
 	if len(version.Columns) == 0 {

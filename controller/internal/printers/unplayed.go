@@ -29,9 +29,9 @@ import (
 func unplayedColumns(kind string) (Columns, bool) {
 	switch kind {
 	case "Event":
-		return typed(eventCells, 3, "LAST SEEN", "TYPE", "REASON", "OBJECT", "SUBOBJECT", "SOURCE", "MESSAGE", "FIRST SEEN", "COUNT", "NAME"), true
+		return eventColumns(), true
 	case "Endpoints":
-		return aged(endpointsCells, "ENDPOINTS"), true
+		return endpointsColumns(), true
 	case "ReplicationController":
 		return typed(replicationCells, 3, "NAME", "DESIRED", "CURRENT", "READY", "AGE", "CONTAINERS", "IMAGES", "SELECTOR"), true
 	case "PodTemplate":
@@ -65,6 +65,13 @@ func aged[T store.Object](cells func(obj T) []string, titles ...string) Columns 
 	return typed(func(obj T, now time.Time) []string {
 		return slices.Concat([]string{obj.GetName()}, cells(obj), []string{age(obj.GetCreationTimestamp(), now)})
 	}, 0, slices.Concat([]string{"NAME"}, titles, []string{"AGE"})...)
+}
+
+func endpointsColumns() Columns { return aged(endpointsCells, "ENDPOINTS") }
+
+func eventColumns() Columns {
+	return typed(eventCells, 3,
+		"LAST SEEN", "TYPE", "REASON", "OBJECT", "SUBOBJECT", "SOURCE", "MESSAGE", "FIRST SEEN", "COUNT", "NAME")
 }
 
 func eventCells(e *corev1.Event, now time.Time) []string {

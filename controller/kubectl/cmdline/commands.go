@@ -22,7 +22,8 @@ var commands = []command{
 	{"create -f FILE…", fileFlags, "Fails if an object already exists.", parseCreate},
 	{"create job NAME --from=cronjob/NAME", flags{"from": value, "namespace": value}, "Runs the Job of a CronJob at once.", parseCreate},
 	{"delete KIND NAME… or delete -f FILE…", deleteFlags, "Waits until the objects are gone, unless `--wait=false` is given.", parseDelete},
-	{"describe KIND [NAME…]", describeFlags, "For custom resources, their definitions, and NetworkPolicies.", parseDescribe},
+	{"describe KIND [NAME…]", describeFlags, "Pods, nodes, StatefulSets, PVCs, Services, Secrets and " +
+		"NetworkPolicies have kubectl's layout. Other kinds list all their fields.", parseDescribe},
 	{"drain NODE…", drainFlags, "Cordons the nodes, evicts their pods one node at a time, and waits until they are gone. If a " +
 		"disruption budget forbids an eviction, it retries after 5 s.", parseDrain},
 	{"evict POD…", evictFlags, "Tries to evict the pods once. kubectl has no such command; it stands for a POST to the pod's " +

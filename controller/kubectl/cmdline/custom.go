@@ -69,9 +69,6 @@ func parseDescribe(args input) (Command, error) {
 	if g.Objects, err = c.listed(); err != nil {
 		return nil, err
 	}
-	if !g.allCustom() && !slices.Equal(slices.Compact(g.Named()), []string{kinds.NetworkPolicy.String()}) {
-		return nil, wrongf("get -o yaml, or the report of the run", "kubectl describe is simulated only for custom resources and NetworkPolicies")
-	}
 	return g, g.together()
 }
 

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"statefulsim/controller/internal/jsonpath"
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/words"
 )
@@ -26,8 +27,9 @@ type Get struct {
 	LabelColumns     []string // labels that each get a column
 	Watch, WatchOnly bool     // show every change; WatchOnly omits the initial list
 	IgnoreNotFound   bool
-	Category         bool // the command names a category with custom kinds, which need not be served
-	Describe         bool // the command is describe
+	SortBy           []string // the steps of the path by whose value lists are sorted
+	Category         bool     // the command names a category with custom kinds, which need not be served
+	Describe         bool     // the command is describe
 }
 
 func (Get) command() {}
@@ -35,7 +37,7 @@ func (Get) command() {}
 var getFlags = flags{
 	"namespace": value, "selector": value, "field-selector": value, "all-namespaces": toggle, "output": value, "template": value,
 	"no-headers": toggle, "show-kind": toggle, "show-labels": toggle, "label-columns": value, "watch": toggle, "watch-only": toggle,
-	"ignore-not-found": toggle,
+	"ignore-not-found": toggle, "sort-by": value,
 }
 
 // all lists the kinds of the category "all", in the order in which the API server lists its groups and their resources.
@@ -78,6 +80,9 @@ func parseGet(args input) (Command, error) {
 	if err := g.output(c); err != nil {
 		return nil, err
 	}
+	if err := g.sorting(c.text("sort-by")); err != nil {
+		return nil, err
+	}
 	if err := g.fields(); err != nil {
 		return nil, err
 	}
@@ -99,9 +104,6 @@ func (c line) listed() (o Objects, err error) {
 	if members := c.category(); members != nil {
 		args[0] = strings.Join(members, ",")
 	}
-	if err := unlisted(args[0]); err != nil {
-		return o, err
-	}
 	if strings.Contains(strings.Join(args, " "), "/") {
 		return o, o.slashed(args, c.defined)
 	}
@@ -119,17 +121,16 @@ func (c line) category() (members []string) {
 	return append(members, inCategory(c.args[0], c.defined)...)
 }
 
-// unlisted rejects kinds that users may look for but that are not simulated.
-func unlisted(list string) error {
-	for word := range strings.SplitSeq(list, ",") {
-		switch strings.ToLower(word) {
-		case "events", "event", "ev":
-			return wrongf("see the run's report and trace, which have every Event with its cause", "events cannot be listed: they are "+
-				"not stored as objects")
-		case "endpoints", "ep":
-			return wrongf("get endpointslices", "endpoints are not simulated; they are deprecated since Kubernetes 1.33")
-		}
+// sorting parses the path of --sort-by. Its braces and its first dot are optional.
+func (g *Get) sorting(path string) error {
+	if path == "" {
+		return nil
 	}
+	steps, ok := jsonpath.Steps("." + strings.TrimPrefix(strings.Trim(path, "{}"), "."))
+	if !ok {
+		return wrongf("--sort-by=.metadata.name", "%s is not a path to a field", words.Quoted(path))
+	}
+	g.SortBy = steps
 	return nil
 }
 
@@ -162,8 +163,9 @@ func (g *Get) output(c line) error {
 // selectable lists the fields that a field selector can use, in addition to metadata.name and metadata.namespace.
 // Source: pkg/apis/core/v1/conversion.go, pkg/registry/core/pod/strategy.go:ToSelectableFields and its like.
 var selectable = map[string][]string{
-	"Pod":  {"spec.nodeName", "status.phase", "status.podIP", "status.nominatedNodeName"},
-	"Node": {"spec.unschedulable"},
+	"Pod":   {"spec.nodeName", "status.phase", "status.podIP", "status.nominatedNodeName"},
+	"Node":  {"spec.unschedulable"},
+	"Event": {"involvedObject.kind", "involvedObject.namespace", "involvedObject.name", "reason", "type"},
 }
 
 // fields checks that the kinds support the field selector.

@@ -42,7 +42,7 @@ var unsimulatedVerbs = map[string]string{
 	"attach": "expectations can check the state of the process", "autoscale": "apply -f with a HorizontalPodAutoscaler", "cp": "nothing to use instead: a simulated disk " +
 		"has no files but those of the process",
 	"debug": "expectations can check the state of the process", "edit": "patch, or apply -f FILE",
-	"events": "the report and the trace of the run have all events", "exec": "run a command of a database with admin:, or put it into a Job: create -f FILE, then wait job/NAME; expectations can check a process, and kill: ends it",
+	"events": "get events", "exec": "run a command of a database with admin:, or put it into a Job: create -f FILE, then wait job/NAME; expectations can check a process, and kill: ends it",
 	"expose": "apply -f with a Service", "logs": "sim run --timeline writes shows what each process does", "port-forward": "clients: can access a " +
 		"Service from outside the cluster",
 	"run": "apply -f with a manifest of the pod", "top": "there are no resource metrics",

@@ -96,3 +96,23 @@ func TestParseNeverPanics(t *testing.T) {
 		}
 	})
 }
+
+// A new command fails this test until somebody has decided whether it only reads.
+func TestEveryCommandIsClassified(t *testing.T) {
+	readOnly := map[string]bool{
+		"annotate pod a b=c": false, "api-resources": true, "apply -f a": false, "config current-context": true,
+		"config get-contexts": true, "cordon a": false, "create -f a": false, "create job a --from=cronjob/a": false,
+		"delete pod a": false, "describe pdb": true, "drain a": false, "evict a": false, "get ep,ev": true,
+		"label pod a b=c": false, "patch pod a -p {}": false, "replace -f a": false, "rollout history sts/a": true,
+		"rollout pause deployment a": false, "rollout restart sts/a": false, "rollout resume deployment a": false,
+		"rollout status sts/a": true, "rollout undo sts/a": false, "scale sts/a --replicas=1": false,
+		"set image sts/a b=c": false, "taint node a b-": false, "uncordon a": false, "wait pod/a --for=delete": true,
+	}
+	require.Len(t, readOnly, len(commands))
+	for i, line := range sortedKeys(readOnly) {
+		require.Equal(t, strings.Fields(commands[i].usage)[0], strings.Fields(line)[0])
+		command, err := Parse(line)
+		require.NoError(t, err, line)
+		require.Equal(t, readOnly[line], ReadOnly(command), line)
+	}
+}

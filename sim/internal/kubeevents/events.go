@@ -36,23 +36,35 @@ func Of(e trace.Event, epoch time.Time) *corev1.Event {
 }
 
 // About returns the Events about the objects of one name that the API server has now, the oldest first, without those before since.
-func About(events []trace.Event, kind, name string, epoch time.Time, since, now time.Duration) (all []corev1.Event) {
-	correlator := NewCorrelator()
-	var uid types.UID // the trace has none, so the number of the object's creation stands in
+func About(events []trace.Event, kind, name string, epoch time.Time, since, now time.Duration) []corev1.Event {
+	return stored(events, epoch, now, func(e *trace.Event) bool {
+		return e.Kind == kind && e.Name == name && e.At >= since
+	})
+}
+
+// All returns all Events that the API server has now, the oldest first.
+func All(events []trace.Event, epoch time.Time, now time.Duration) []corev1.Event {
+	return stored(events, epoch, now, func(*trace.Event) bool { return true })
+}
+
+func stored(events []trace.Event, epoch time.Time, now time.Duration, wanted func(*trace.Event) bool) []corev1.Event {
+	var all []corev1.Event
+	correlator, places := NewCorrelator(), map[string]int{}
+	uids := map[[2]string]types.UID{} // the trace has none, so the number of the object's creation stands in
 	for i := range events {
 		switch e := &events[i]; {
-		case e.Kind != kind || e.Name != name:
+		case !wanted(e):
 		case e.Verb == trace.VerbCreate:
-			uid = types.UID(strconv.Itoa(e.Seq))
-		case e.Verb == trace.VerbEvent && e.At >= since:
+			uids[[2]string{e.Kind, e.Name}] = types.UID(strconv.Itoa(e.Seq))
+		case e.Verb == trace.VerbEvent:
 			next := Of(*e, epoch)
-			if next.InvolvedObject.UID = uid; !correlator.Correlate(next) {
+			if next.InvolvedObject.UID = uids[[2]string{e.Kind, e.Name}]; !correlator.Correlate(next) {
 				continue
 			}
-			if at := slices.IndexFunc(all, func(stored corev1.Event) bool { return stored.Name == next.Name }); at >= 0 {
+			if at, recurs := places[next.Name]; recurs {
 				all[at] = *next
 			} else {
-				all = append(all, *next)
+				places[next.Name], all = len(all), append(all, *next)
 			}
 		}
 	}

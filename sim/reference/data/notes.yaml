@@ -23,7 +23,7 @@ kubectl:
   delete: --grace-period=0 without --force means 1 second. --force does not wait for the kubelet.
   get: |
     An object that it names must exist when the command runs, not when the scenario is loaded. Otherwise the command fails, unless it has --ignore-not-found.
-    Events and Endpoints cannot be listed; the run's report has the Events.
+    Events and Endpoints are computed when they are listed, so a watch checks them once a second.
     get all lists pods, Services, StatefulSets, Deployments, ReplicaSets, DaemonSets, HorizontalPodAutoscalers, CronJobs and Jobs.
     -o takes wide, name, json, yaml and go-template=TEMPLATE (or just --template; without exists and base64decode). JSONPath, custom columns and --sort-by are not simulated.
     --field-selector takes metadata.name and metadata.namespace; for pods spec.nodeName, status.phase, status.podIP and status.nominatedNodeName; for nodes spec.unschedulable.

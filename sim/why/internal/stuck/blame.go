@@ -39,13 +39,7 @@ func (s *Scan) ChangesNothing(e *record.Event) bool {
 		return true
 	}
 	command, _ := step.Do.(lang.Kubectl)
-	switch do := command.Do.(type) {
-	case cmdline.APIResources, cmdline.Get, cmdline.Wait:
-		return true
-	case cmdline.Rollout:
-		return do.Verb == "status" || do.Verb == "history"
-	}
-	return false
+	return cmdline.ReadOnly(command.Do)
 }
 
 // blame returns the step of the scenario that brought a finding about, or nil: the one behind the event that its rule accuses, or else the first of
