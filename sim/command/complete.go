@@ -46,9 +46,6 @@ func (t *parser) leadsOn(line string, tries *int) bool {
 	if words := strings.Fields(line); len(words) == 2 && words[0] == "admin" { // any command can follow
 		return slices.Contains(t.members(), words[1])
 	}
-	if words, _ := verbFirst(strings.Fields(line)); len(words) == 2 && (words[0] == "edit" || words[1] == "-f") {
-		return true // only a terminal can take it from here
-	}
 	if *tries--; *tries < 0 {
 		return false
 	}
@@ -227,10 +224,6 @@ func (t *parser) kubectlSlots(word string) []slot {
 		kinds = append(kinds, strings.ToLower(names.Kind))
 	}
 	switch word {
-	case "edit":
-		return []slot{of(slices.Concat(t.sets(), t.pods(), t.nodes())...)}
-	case "apply", "create", "replace":
-		return []slot{of("-f")}
 	case "scale":
 		return []slot{of(t.sets()...), {options: t.counts}}
 	case "set":
@@ -286,7 +279,7 @@ func (t *parser) settings(said []string) (all []string) {
 		switch {
 		case !lang.Means(said[1], set.Namespace, set.Name):
 		case said[0] == "image":
-			all = append(all, "*="+newer(set.Image))
+			all = append(all, t.newImage(&set))
 		default:
 			for n := set.Replicas - 1; n >= 0; n-- {
 				all = append(all, fmt.Sprint(n))

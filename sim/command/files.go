@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"os"
 	"path"
 	"slices"
 	"strconv"
@@ -18,6 +19,63 @@ import (
 // Files reads the files and directories that a user names with -f. It is nil where lines come from elsewhere, as
 // from a link or over the network: they must not reach the files of this computer.
 type Files func(paths []string) (*scenarios.Given, error)
+
+// LocalFiles reads the files of this computer for somebody who types at its terminal.
+func LocalFiles(paths []string) (*scenarios.Given, error) {
+	paths = slices.Clone(paths)
+	for i, typed := range paths {
+		paths[i] = withHome(typed)
+		info, err := os.Stat(paths[i])
+		mayBlock := err == nil && !info.IsDir() && !info.Mode().IsRegular()
+		if typed == "-" || mayBlock || strings.Contains(typed, "://") {
+			return nil, mistake(words.Quoted(typed)+" is not a file or a directory", "save the manifest to a file first")
+		}
+	}
+	return scenarios.GiveManifests(paths, false, nil)
+}
+
+// withHome expands ~/, since no shell has done that.
+func withHome(typed string) string {
+	if home, err := os.UserHomeDir(); err == nil && strings.HasPrefix(typed, "~/") {
+		return home + typed[1:]
+	}
+	return typed
+}
+
+// CompletePath returns the ways to continue a line that ends in the value of -f, with the manifests and directories
+// of this computer. is is false for any other line.
+func CompletePath(line string) (lines []string, is bool) {
+	all, _ := verbFirst(pieces(line))
+	if len(all) == 1 && all[0] != "delete" { // the others need a file
+		all, line = append(all, "-f"), strings.TrimSpace(line)+" -f"
+	}
+	if len(all) < 2 || !slices.Contains([]string{"apply", "create", "replace", "delete"}, all[0]) {
+		return nil, false
+	}
+	isFlag := func(word string) bool { return word == "-f" || word == "--filename" }
+	begun := all[len(all)-1]
+	before, isOpen := strings.CutSuffix(line, begun)
+	switch {
+	case isFlag(begun):
+		before, begun = strings.TrimRight(line, " ")+" ", ""
+	case !isOpen || !isFlag(all[len(all)-2]):
+		return nil, false
+	}
+	dir, name := path.Split(strings.NewReplacer(`'`, "", `"`, "").Replace(begun))
+	entries, _ := os.ReadDir(withHome(dir) + ".") // a wrong directory has no completions
+	for _, entry := range entries {
+		found := entry.Name()
+		if entry.IsDir() {
+			found += "/"
+		}
+		fits := entry.IsDir() || slices.Contains([]string{".yaml", ".yml", ".json"}, path.Ext(found))
+		hidden := name == "" && strings.HasPrefix(found, ".")
+		if fits && !hidden && found != name && strings.HasPrefix(found, name) {
+			lines = append(lines, before+quotedName(dir+found))
+		}
+	}
+	return lines, true
+}
 
 var errFiles = mistake("files cannot be read here",
 	"use patch, set, scale or delete with names, or put the manifest into the scenario's file")

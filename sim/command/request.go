@@ -168,7 +168,7 @@ func Suggest(line string, scene *story.Scene, s *lang.Scenario) (all []string) {
 			}
 		}
 	}
-	return slices.Concat(all, tablesFor(said, s), Complete(line, scene, s))
+	return slices.Concat(all, tablesFor(said, s), editsFor(said, scene, s), Complete(line, scene, s))
 }
 
 // Doc describes the word that a line consists of, or returns "" if there are more words.

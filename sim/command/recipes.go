@@ -1,0 +1,87 @@
+package command
+
+import (
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/explain"
+	"statefulsim/sim/story"
+)
+
+// Recipe is a common task, and the lines to type for it, one after the other.
+type Recipe struct {
+	Task  string
+	Lines []string
+}
+
+// Recipes returns the common tasks for the selected StatefulSet, or else for the first one.
+func Recipes(selected explain.Thing, scene *story.Scene, s *lang.Scenario) (all []Recipe) {
+	if len(scene.Sets) == 0 {
+		return nil
+	}
+	t, set := newParser(scene, s), SetOf(selected, scene)
+	if set == nil {
+		set = &scene.Sets[0]
+	}
+	add := func(task string, lines ...string) { all = append(all, Recipe{task, lines}) }
+	name := t.homes.called(setKind, set.Namespace, set.Name)
+	if canary := Canary(set, scene, s); canary != nil {
+		add("canary update", canary...)
+		add("finish it", "set partition "+name+" 0")
+	} else {
+		add("update", "set image "+name+" "+t.newImage(set))
+	}
+	add("roll back", "rollout undo "+name)
+	add("scale", fmt.Sprintf("scale %s --replicas=%d", name, set.Replicas+1))
+	var example *story.Pod
+	for pod := range scene.Pods() {
+		runs := pod.Namespace == set.Namespace && pod.Set == set.Name && pod.Node != ""
+		if runs && (example == nil || pod.Ordinal < example.Ordinal) {
+			example = pod
+		}
+	}
+	if example == nil {
+		return all
+	}
+	cordoned, down := example.Node, example.Node // the second step of a task is about the node of its first
+	for _, node := range nodesOf(scene) {
+		if node.Cordoned {
+			cordoned = node.Name
+		}
+		if node.Down != "" {
+			down = node.Name
+		}
+	}
+	add("drain a node", "drain "+example.Node+" --ignore-daemonsets --delete-emptydir-data")
+	add("use it again", "uncordon "+cordoned)
+	add("lose, recover it", "crash "+down, "boot "+down)
+	add("read logs", "logs "+t.homes.called(podKind, example.Namespace, example.Name))
+	return all
+}
+
+// Canary returns the lines that update only the highest ordinal of a StatefulSet, or nil if it has no partition.
+func Canary(set *story.Set, scene *story.Scene, s *lang.Scenario) []string {
+	if set.Strategy != string(appsv1.RollingUpdateStatefulSetStrategyType) {
+		return nil
+	}
+	t := newParser(scene, s)
+	name := t.homes.called(setKind, set.Namespace, set.Name)
+	return []string{
+		fmt.Sprintf("set partition %s %d", name, max(set.Replicas-1, 0)),
+		"set image " + name + " " + t.newImage(set),
+	}
+}
+
+// newImage returns the argument of set image that updates a StatefulSet, but not its sidecars.
+func (t *parser) newImage(set *story.Set) string {
+	for written := range lang.Initial[*appsv1.StatefulSet](t.scenario) {
+		pod := &written.Spec.Template.Spec
+		hasOthers := len(pod.Containers)+len(pod.InitContainers) > 1
+		if written.Namespace == set.Namespace && written.Name == set.Name && hasOthers {
+			return pod.Containers[0].Name + "=" + newer(set.Image)
+		}
+	}
+	return "*=" + newer(set.Image)
+}
