@@ -92,8 +92,13 @@ func (c *chart) head() row {
 	return r
 }
 
-// lostByNow counts the acknowledged writes that are lost. They are known only at the end of the run.
+// lostByNow counts the acknowledged writes that are lost. The panes know them only at the end of the run.
+// A lesson's picture may never get there, so it shows each loss when it happens.
 func (c *chart) lostByNow() int {
+	if c.picture && c.at < c.story.Rec.Virtual {
+		n, _ := c.datedLosses()
+		return n
+	}
 	if c.at < c.story.Rec.Virtual {
 		return 0
 	}
@@ -191,7 +196,7 @@ func (c *chart) failure(x int) (sign string, look style) {
 func (c *chart) worst(x int) (sign string, look style) {
 	b := &c.client.Buckets[x]
 	switch styles := &c.theme.styles; {
-	case b.Lost > 0 && c.lostByNow() > 0:
+	case b.Lost > 0 && c.showsLossAt(x):
 		return lostSign, styles.bad
 	case b.Failed > 0:
 		return failedSign, styles.bad
@@ -248,4 +253,25 @@ func (v *view) axis(width int) row {
 		r = append(r, gap(room), right)
 	}
 	return r
+}
+
+// datedLosses returns how many of the client's writes are lost by now, and when the newest of them was acknowledged.
+func (c *chart) datedLosses() (n int, newest time.Duration) {
+	for i := range c.ledgers {
+		for _, w := range c.ledgers[i].Writes {
+			if w.Client == c.spec && w.Lost <= c.at {
+				n, newest = n+1, max(newest, w.Confirmed)
+			}
+		}
+	}
+	return n, newest
+}
+
+// showsLossAt reports whether the writes of a column that end up lost are lost by now.
+func (c *chart) showsLossAt(x int) bool {
+	if !c.picture || c.at >= c.story.Rec.Virtual {
+		return c.lostByNow() > 0
+	}
+	n, newest := c.datedLosses()
+	return n > 0 && x <= columnOf(newest, c.story.Rec.Virtual, len(c.client.Buckets))
 }

@@ -13,6 +13,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/lessons"
 	"statefulsim/scenarios/parser"
 	"statefulsim/scenarios/source"
@@ -61,10 +62,15 @@ func (l *learning) checkFile(cmd *cobra.Command, names []string) error {
 	return exit(wentBad)
 }
 
+var (
+	seeWhatHappens = lang.Text{"en": "see what happens: %s\n", "zh": "查看经过：%s\n"}
+	manyTryThis    = lang.Text{"en": "many people try this (%s):\n  %s\n", "zh": "很多人都会这样试（%s）：\n  %s\n"}
+)
+
 // tellVerdict prints what a solution achieves: everything, or what holds in the first run that went wrong, and what does not.
 func tellVerdict(w io.Writer, j *workshop.Judgement, file, language string) error {
 	var b strings.Builder
-	b.WriteString(j.Headline().In("en") + "\n")
+	b.WriteString(j.Headline().In(language) + "\n")
 	for _, line := range j.Drills {
 		b.WriteString(words.Printable(line) + "\n")
 	}
@@ -74,18 +80,20 @@ func tellVerdict(w io.Writer, j *workshop.Judgement, file, language string) erro
 			continue
 		}
 		fmt.Fprintf(&b, "  ✗ %s\n", words.Printable(p.Name.In(language)))
-		for _, line := range words.Lines("      ", p.Why, proseWidth(os.Stdout)) {
-			b.WriteString(words.Printable(line) + "\n")
+		if p.Why != "" {
+			for _, line := range words.Lines("      ", p.Reason.In(language), proseWidth(os.Stdout)) {
+				b.WriteString(words.Printable(line) + "\n")
+			}
 		}
 		for _, line := range p.Try {
 			b.WriteString("        " + words.Printable(line) + "\n")
 		}
 	}
 	if _, err := scenarios.Load(file, scenarios.Choice{}); err == nil && j.Failed != nil {
-		fmt.Fprintf(&b, "see what happens: %s\n", quoted([]string{"sim", "tui", file, "--seed", fmt.Sprint(j.Seeds)}))
+		fmt.Fprintf(&b, seeWhatHappens.In(language), quoted([]string{"sim", "tui", file, "--seed", fmt.Sprint(j.Seeds)}))
 	}
 	if j.Usual != nil {
-		fmt.Fprintf(&b, "many people try this (%s):\n  %s\n", words.Printable(j.Usual.Says.In(language)), harmless(j.Usual.Reply.In(language)))
+		fmt.Fprintf(&b, manyTryThis.In(language), words.Printable(j.Usual.Says.In(language)), harmless(j.Usual.Reply.In(language)))
 	}
 	_, err := io.WriteString(w, b.String())
 	return err

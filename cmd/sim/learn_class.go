@@ -50,7 +50,7 @@ func (l *learning) showClass(cmd *cobra.Command, files []string) error {
 	}
 	class, wrong := workshop.HandedIn(files)
 	if len(class) > 0 {
-		t := &classTable{learners: class, chapters: withOthers(class), language: l.language, width: proseWidth(os.Stdout)}
+		t := &classTable{learners: class, chapters: taken(class), language: l.language, width: proseWidth(os.Stdout)}
 		t.table()
 		t.byChapter()
 		t.next()
@@ -64,8 +64,9 @@ func (l *learning) showClass(cmd *cobra.Command, files []string) error {
 	return nil
 }
 
-// withOthers returns the chapters of the course, and a last one for the other lessons that the class has taken.
-func withOthers(class []*workshop.Progress) []lessons.Chapter {
+// taken returns the lessons that anybody in the class has begun, in the chapters of the course and a last one for
+// other lessons. A class that was taught five lessons is counted out of five.
+func taken(class []*workshop.Progress) []lessons.Chapter {
 	known := lessons.Names()
 	var others []string
 	for _, p := range class {
@@ -80,7 +81,13 @@ func withOthers(class []*workshop.Progress) []lessons.Chapter {
 		slices.Sort(others)
 		all = append(all, lessons.Chapter{Title: classTexts["others"], Lessons: others})
 	}
-	return all
+	nobodyBegan := func(name string) bool {
+		return !slices.ContainsFunc(class, func(p *workshop.Progress) bool { return p.Lessons[name].Begun() })
+	}
+	for i := range all {
+		all[i].Lessons = slices.DeleteFunc(slices.Clone(all[i].Lessons), nobodyBegan)
+	}
+	return slices.DeleteFunc(all, func(c lessons.Chapter) bool { return len(c.Lessons) == 0 })
 }
 
 func (t *classTable) say(name string, args ...any) string {
@@ -137,7 +144,7 @@ func cellWidth(c *lessons.Chapter, narrow bool) int {
 func signsOf(p *workshop.Progress, c *lessons.Chapter) (signs string, solved int) {
 	for _, name := range c.Lessons {
 		switch r := p.Lessons[name]; {
-		case r == nil || *r == (workshop.Record{}):
+		case !r.Begun():
 			signs += "·"
 		case r.Solved.IsZero():
 			signs += "o"
@@ -150,20 +157,15 @@ func signsOf(p *workshop.Progress, c *lessons.Chapter) (signs string, solved int
 	return signs, solved
 }
 
-// byChapter names the chapters that anybody has begun, with how many learners have completed each.
+// byChapter names the chapters, with how many learners have completed each.
 func (t *classTable) byChapter() {
 	fmt.Fprintf(t, "\n%s\n", t.say("chapters"))
 	for i, c := range t.chapters {
-		complete, begun := 0, false
+		complete := 0
 		for _, p := range t.learners {
-			signs, solved := signsOf(p, &c)
-			begun = begun || strings.Trim(signs, "· ") != ""
-			if solved == len(c.Lessons) {
+			if _, solved := signsOf(p, &c); solved == len(c.Lessons) {
 				complete++
 			}
-		}
-		if !begun {
-			continue
 		}
 		t.lines(fmt.Sprintf("%4d  ", i+1), t.say("complete", c.Title.In(t.language), complete, len(t.learners)))
 	}

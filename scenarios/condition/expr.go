@@ -49,7 +49,7 @@ func (e *Expr) Holds(f Facts) (bool, error) {
 // Finding is the value of a decisive part of an expression.
 type Finding struct {
 	Part  string // as the expression has it: "set.mysql.readyReplicas"
-	Value any    // a number or a bool; nil for anything else
+	Value any    // a number, a string or a bool; nil for anything else
 	Text  string // "set.mysql.readyReplicas is 2"
 }
 

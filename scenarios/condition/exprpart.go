@@ -124,7 +124,7 @@ func (p *exprPart) see(vars cel.Activation, seen Findings) Findings {
 	note := Finding{Part: words.Printable(strings.Join(strings.Fields(p.text), " "))}
 	note.Text = note.Part + " " + text
 	switch value.(type) {
-	case types.Bool, types.Int, types.Double:
+	case types.Bool, types.Int, types.Double, types.String:
 		note.Value = value.Value()
 	}
 	if p.against != nil && value == types.False {

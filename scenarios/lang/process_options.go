@@ -80,7 +80,8 @@ var raftOptions = []Option[Process]{
 		func(p *Process) *time.Duration { return &p.HeartbeatTimeout }),
 	timeout("electionTimeout", "how long a candidate waits for votes; 1s by default.", 5*time.Millisecond,
 		func(p *Process) *time.Duration { return &p.ElectionTimeout }),
-	timeout("leaderLeaseTimeout", "how long a leader continues without a majority; 500ms by default.", 5*time.Millisecond,
+	timeout("leaderLeaseTimeout", "how long a leader continues without a majority; 500ms by default, or heartbeatTimeout if that is shorter.",
+		5*time.Millisecond,
 		func(p *Process) *time.Duration { return &p.LeaderLeaseTimeout }),
 	timeout("commitTimeout", "how long an idle leader waits before it sends followers the commit index; 50ms by default, and 1s in "+
 		"runs of more than an hour.", time.Millisecond,

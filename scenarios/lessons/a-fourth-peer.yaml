@@ -106,7 +106,7 @@ lesson:
       - name: {en: the shop never waits longer than half a minute, zh: 网店每次最多等半分钟}
         finally: client.shop.maxOutageSeconds < 30.0
       - name: {en: no member is superfluous, zh: 没有多余的成员}
-        finally: set.store.replicas <= 5
+        finally: set.store.replicas <= 5 && set.store.replicas % 2 == 1
     hints:
       - en: After two losses, the members that are left must still be more than half.
         zh: 坏掉两个之后，剩下的仍然要过半。

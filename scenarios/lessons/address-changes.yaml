@@ -42,6 +42,8 @@ steps:
   - {name: test, at: 40s, kubectl: delete pod accounts-1 --wait=false}
   - {name: restart, at: 80s, kubectl: delete pods -l app=accounts --wait=false}
 
+teaches: identity and DNS
+
 links:
   - https://github.com/hashicorp/vault/issues/8489
   - https://github.com/hashicorp/consul/issues/1580

@@ -43,6 +43,8 @@ steps:
       patch sts db -p '{"spec": {"template": {"spec": {"containers": [{"name": "etcd", "resources": {"limits": {"memory": "500Mi"}}}]}}}}'
   - {name: eviction, at: 2m, evict: db-0}
 
+teaches: updates
+
 links:
   - https://github.com/kubernetes/kubernetes/issues/70442
   - https://github.com/kubernetes/kubernetes/issues/119685
@@ -113,7 +115,7 @@ lesson:
     expect:
       - name: {en: one member has the new limit, zh: 只有一个成员用上了新上限}
         finally: set.db.updatedReplicas == 1 && set.db.currentRevision != set.db.updateRevision
-      - name: {en: this member has it before db-0 is evicted, zh: db-0 被驱逐之前，它就用上了新上限}
+      - name: {en: the trial begins before db-0 is evicted, zh: db-0 被驱逐之前，试用就已开始}
         eventually: now > 70.0 && now < 120.0 && set.db.updatedReplicas == 1
       - name: {en: the shop never waits for 25 seconds, zh: 网店每次等待都短于 25 秒}
         finally: client.shop.maxOutageSeconds < 25.0

@@ -43,6 +43,8 @@ steps:
   - {name: crash, when: client.shop.acknowledged >= 300, oomKill: db-0}
   - {name: node-update, follows: crash, after: 30s, kubectl: drain node-1 --delete-emptydir-data}
 
+teaches: storage
+
 links:
   - https://github.com/Hubs-Foundation/hubs-cloud/pull/387
   - https://github.com/tektoncd/results/pull/153
@@ -77,22 +79,26 @@ lesson:
         en: The pod kept its name and its node. It did not keep its files.
         zh: Pod 的名字没变，节点也没变，文件却没留下来。
   watch:
+    - when: client.shop.acknowledged >= 280
+      says:
+        en: The database stores each order in the file system of its container.
+        zh: 数据库把每笔订单都存在容器自己的文件系统里。
     - step: crash
       says:
         en: "The shop has confirmed {client.shop.acknowledged} orders to its customers. Now the database is killed."
         zh: "网店已经向顾客确认了 {client.shop.acknowledged} 笔订单。就在这时，数据库被杀掉了。"
     - when: pod["db-0"].ready && pod["db-0"].restarts == 1
       says:
-        en: Ready again. It is the same pod on the same node, with one restart, and it takes new orders.
-        zh: 又就绪了。还是那个 Pod，还在那个节点上，只是多了一次重启。新订单照常进来。
+        en: The same pod is Ready again on the same node. But its database is empty, and all the orders are lost.
+        zh: 又就绪了。还是那个 Pod，还在那个节点上，数据库却是空的，订单全丢了。
     - step: node-update
       says:
         en: The node is due for an update, so it is drained. The pod has to move.
         zh: 节点要升级，先腾空，Pod 得换个地方。
     - when: pod["db-0"].ready && pod["db-0"].node == "node-2"
       says:
-        en: Ready on the other node. Everything is green once more.
-        zh: Pod 在另一个节点上就绪了，一切看起来又恢复了正常。
+        en: The pod is Ready on the other node, and empty again. The orders since the crash are lost too.
+        zh: Pod 在另一个节点上就绪了，数据库又空了。崩溃之后的订单也丢了。
   rule:
     en: >-
       A restarted container begins with its image, as on its first day. What the old container wrote to its own file system is gone. Together,

@@ -50,6 +50,8 @@ steps:
   - {name: replace, at: 90s, kubectl: delete pod db-1}
   - {name: scale, at: 150s, kubectl: scale statefulset db --replicas=2}
 
+teaches: identity and DNS
+
 links:
   - https://github.com/zalando/postgres-operator/issues/776
   - https://github.com/zalando/postgres-operator/pull/136

@@ -32,6 +32,8 @@ steps:
   # The index of search-0 is damaged, so its process crashes each time that it starts.
   - {name: crash, when: 'pod["search-0"].phase == "Running"', crashLoop: search-0, optional: true}
 
+teaches: ordering
+
 links:
   - https://github.com/radondb/radondb-mysql-kubernetes/issues/820
   - https://github.com/cockroachdb/cockroach-operator/issues/470
@@ -93,7 +95,7 @@ lesson:
     change: [manifests]
     expect:
       - {name: {en: customers wait for less than a minute, zh: 顾客等待不到一分钟}, finally: client.customers.maxOutageSeconds < 60.0}
-      - {name: {en: searches do not fail, zh: 搜索不报错}, finally: client.customers.failed < 5}
+      - {name: {en: searches do not fail, zh: 搜索不报错}, finally: client.customers.failed == 0}
     hints:
       - en: The three servers do not need each other. Does Kubernetes know that?
         zh: 三台服务器互不依赖。Kubernetes 知道这一点吗？

@@ -45,6 +45,8 @@ steps:
   - {name: update, at: 2m, kubectl: set image sts/db postgres=postgres:17.66}
   - {name: rollback, at: 4m, kubectl: rollout undo sts/db}
 
+teaches: updates
+
 links:
   - https://github.com/kubernetes/kubernetes/issues/67250
   - https://github.com/scylladb/scylla-operator/issues/2459

@@ -49,6 +49,8 @@ steps:
   # Later a backup fills the network, and each message takes 100 ms.
   - {name: backup, at: 105s, for: 20s, degrade: {from: the pods of store, to: the pods of store, latency: 100ms}}
 
+teaches: failover
+
 links:
   - https://github.com/etcd-io/etcd/issues/846
   - https://github.com/etcd-io/etcd/issues/765
@@ -126,9 +128,10 @@ lesson:
           en: The election begins sooner, but a split vote still costs the old election timeout.
           zh: 选举确实开始得早了，可一旦分票，还是要等原来那么长的选举超时。
       - says: {en: "Make both timeouts as short as possible, 50 ms", zh: 两个超时都压到最短：50 毫秒}
+        like: 'heartbeatTimeout: 1?\d?\dms'
         change:
           runs:
-            store: {heartbeatTimeout: 50ms, electionTimeout: 50ms, leaderLeaseTimeout: 50ms}
+            store: {heartbeatTimeout: 50ms, electionTimeout: 50ms}
         reply:
           en: The first election is over in no time. But during the backup each heartbeat comes too late, and healthy leaders are replaced again and again.
           zh: 第一次选举一眨眼就完成了。可备份期间心跳总是迟到，健康的主节点一次次被换掉。

@@ -39,6 +39,8 @@ steps:
   - {name: cut-off, when: set.db.readyReplicas == 3, after: 20s, for: 50s, partition: {from: db-1, to: db-0 and db-2}}
   - {name: update, when: set.db.readyReplicas == 3, after: 45s, kubectl: "set image sts/db etcd=etcd:3.6.5"}
 
+teaches: updates
+
 links:
   - https://github.com/gardener/etcd-druid/issues/588
   - https://github.com/akyriako/typesense-operator/issues/278

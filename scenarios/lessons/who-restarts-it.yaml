@@ -104,7 +104,7 @@ lesson:
     search: [kill]
     expect:
       - {name: {en: the shop never waits for two minutes, zh: 网店每次中断都不到两分钟}, finally: client.shop.maxOutageSeconds < 120.0}
-      - {name: {en: the hanging process is restarted, zh: 卡死的进程会被重启}, finally: 'pod["db-0"].ready'}
+      - {name: {en: the hanging process is restarted, zh: 卡死的进程会被重启}, finally: 'pod["db-0"].ready && pod["db-0"].restarts > 1'}
     hints:
       - en: The kubelet can restart a hanging process too. It only has to know.
         zh: 卡死的进程，kubelet 也能重启，只是得有人告诉它。

@@ -130,8 +130,8 @@ lesson:
       - name: {en: the cluster never turns red, zh: 集群始终没有变红}
         never: members.exists(m, m.role.contains("red cluster"))
         from: 90s
-      - name: {en: the shop never waits for 15 seconds, zh: 网店每次等待都短于 15 秒}
-        finally: client.shop.maxOutageSeconds < 15.0
+      - name: {en: the shop keeps writing to every shard, zh: 网店对每个分片都能持续写入}
+        finally: client.shop.maxOutageSeconds < 15.0 && client.shop.failed + client.shop.unknown <= 2
       - name: {en: the old nodes are empty, zh: 旧节点已经全部腾空}
         finally: 'pods.all(p, p.node.startsWith("new")) && set.es.readyReplicas == 3'
     hints:

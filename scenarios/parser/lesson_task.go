@@ -93,7 +93,8 @@ func starter(root *source.Node, content string) string {
 	if expect == "" {
 		return strings.TrimSpace(b.String()) + "\n"
 	}
-	return strings.TrimSpace(b.String()) + "\n\nexpect:\n  " + strings.TrimSpace(strings.ReplaceAll(expect, "\n", "\n  ")) + "\n"
+	const heading = "\n\nexpect:\n  # These are the goals, as sim checks them. You do not need to read or change them.\n  "
+	return strings.TrimSpace(b.String()) + heading + strings.TrimSpace(strings.ReplaceAll(expect, "\n", "\n  ")) + "\n"
 }
 
 // aboveComments returns the first of the comment lines directly above a line.

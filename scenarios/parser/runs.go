@@ -267,6 +267,9 @@ func (r *reader) raftTiming(n *source.Node, p *lang.Process) {
 	if cmp.Or(p.ElectionTimeout, defaultElection) < heartbeat {
 		r.Wrong(n, "electionTimeout is below heartbeatTimeout", "it must be at least "+heartbeat.String())
 	}
+	if p.LeaderLeaseTimeout == 0 && heartbeat < defaultLeaderLease {
+		p.LeaderLeaseTimeout = heartbeat // raft would refuse its own default, which the file does not mention
+	}
 	if cmp.Or(p.LeaderLeaseTimeout, defaultLeaderLease) > heartbeat {
 		r.Wrong(n, "leaderLeaseTimeout is above heartbeatTimeout", "it must be at most "+heartbeat.String())
 	}

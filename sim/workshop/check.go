@@ -29,6 +29,8 @@ type Verdict struct {
 	seed  uint64                                // of the run that failed
 	drill func(context.Context) (string, error) // writes the first drill that was not survived as a scenario; nil if there is none
 
+	met []string // the goals that the deciding run was seen to meet; none if a search or a drill decided
+
 	unmeasured bool // the drills were survived, but had no client
 }
 
@@ -61,8 +63,9 @@ func assess(ctx context.Context, task *lang.Task, solution *scenarios.Scenario, 
 			err = v.search(ctx, task, solution, uint64(v.Seeds-seeds))
 		}
 	}
-	if found := misplaced(task, solution); len(found) > 0 { // which says more than what came of it
-		v.Why = found
+	if found := misplaced(task, solution); len(found) > 0 {
+		// The cause comes first. The run may have kept data that a cluster would lose, so it proves no goal.
+		v.Why, v.met = append(found, v.Why...), nil
 	}
 	if err != nil || len(v.Why) > 0 {
 		return v, err
@@ -84,7 +87,9 @@ func (v *Verdict) finish(ctx context.Context, solution *scenarios.Scenario, prog
 	if len(solution.Survives) > 0 {
 		err = v.survive(ctx, solution, progress)
 	}
-	v.Solved = err == nil && len(v.Why) == 0
+	if v.Solved = err == nil && len(v.Why) == 0; !v.Solved {
+		v.met = nil
+	}
 	return err
 }
 
@@ -93,10 +98,33 @@ func (v *Verdict) run(ctx context.Context, solution *scenarios.Scenario, seed ui
 	if err != nil {
 		return err
 	}
-	if rec.Passed() {
-		return nil
+	v.judge(rec)
+	if v.Failed != nil {
+		v.seed = seed
 	}
-	v.Failed, v.seed = rec, seed
+	return ctx.Err()
+}
+
+// VerdictOf judges a single run of a solution, without random faults or drills.
+func VerdictOf(rec *sim.Recording) *Verdict {
+	v := &Verdict{Seeds: 1}
+	v.judge(rec)
+	v.Solved = len(v.Why) == 0
+	return v
+}
+
+// judge records which goals a run met, and what went wrong in it.
+func (v *Verdict) judge(rec *sim.Recording) {
+	v.met = nil
+	for _, o := range rec.Expectations {
+		if o.Passed {
+			v.met = append(v.met, o.Name)
+		}
+	}
+	if rec.Passed() {
+		return
+	}
+	v.Failed = rec
 	for _, o := range rec.Expectations {
 		if !o.Passed {
 			v.Why = append(v.Why, unmet(&o))
@@ -108,7 +136,6 @@ func (v *Verdict) run(ctx context.Context, solution *scenarios.Scenario, seed ui
 			v.Why = append(v.Why, Failure{What: broken.Invariant, Why: broken.Message})
 		}
 	}
-	return ctx.Err()
 }
 
 func (v *Verdict) search(ctx context.Context, task *lang.Task, solution *scenarios.Scenario, seed uint64) error {
@@ -119,6 +146,7 @@ func (v *Verdict) search(ctx context.Context, task *lang.Task, solution *scenari
 	r, err := search.Seed(ctx, seed)
 	if err == nil && r.Verdict == explore.Failed {
 		v.Found, v.seed, v.Why = r.Scenario, seed, []Failure{{What: r.Invariant, Why: r.Message}}
+		v.met = nil
 		if r.Unmet != nil {
 			v.Why[0] = unmet(r.Unmet)
 		}

@@ -23,6 +23,7 @@ func HandedIn(paths []string) (class []*Progress, wrong scenarios.Problems) {
 	fail := func(file, what string) {
 		wrong = append(wrong, scenarios.Problem{Pos: scenarios.Pos{File: file}, What: what})
 	}
+	var files []string // by learner
 	for _, path := range paths {
 		found := 0
 		err := filepath.WalkDir(path, func(file string, d fs.DirEntry, err error) error {
@@ -43,7 +44,7 @@ func HandedIn(paths []string) (class []*Progress, wrong scenarios.Problems) {
 				fail(file, "this cannot be read: "+source.Cause(err).Error())
 			default:
 				p.Name = cmp.Or(strings.TrimSpace(p.Name), nameOf(file))
-				class = append(class, p)
+				class, files = append(class, p), append(files, file)
 			}
 			return nil
 		})
@@ -51,8 +52,28 @@ func HandedIn(paths []string) (class []*Progress, wrong scenarios.Problems) {
 			fail(path, "there is no progress file here; learners find theirs in the directory sim-learn in their home directory")
 		}
 	}
+	tellApart(class, files)
 	slices.SortStableFunc(class, func(a, b *Progress) int { return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
 	return class, wrong
+}
+
+// tellApart renames learners who share a name, as all do on classroom computers with one login. The name of the file
+// comes first, because a narrow table cuts off the end. If that is shared too, its path does.
+func tellApart(class []*Progress, files []string) {
+	type label struct{ name, file string }
+	names, labels := map[string]int{}, map[label]int{}
+	for i, p := range class {
+		names[p.Name]++
+		labels[label{p.Name, nameOf(files[i])}]++
+	}
+	for i, p := range class {
+		switch file := nameOf(files[i]); {
+		case labels[label{p.Name, file}] > 1:
+			p.Name = files[i] + " (" + p.Name + ")"
+		case names[p.Name] > 1 && file != p.Name:
+			p.Name = file + " (" + p.Name + ")"
+		}
+	}
 }
 
 // lessonsKey matches the key that only progress files have.
@@ -73,7 +94,11 @@ func holdsProgress(file string) bool {
 // nameOf returns the name of a file or, if that says nothing, of its directory.
 func nameOf(file string) string {
 	name := strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))
-	if dir := filepath.Base(filepath.Dir(file)); name == strings.TrimSuffix(ProgressFile, ".yaml") && dir != "." && dir != string(filepath.Separator) {
+	parent := filepath.Dir(file)
+	if filepath.Base(parent) == "sim-learn" && filepath.Dir(parent) != "." { // the whole directory was handed in
+		parent = filepath.Dir(parent)
+	}
+	if dir := filepath.Base(parent); name == strings.TrimSuffix(ProgressFile, ".yaml") && dir != "." && dir != string(filepath.Separator) {
 		return dir
 	}
 	return name
@@ -96,7 +121,7 @@ func Troubles(class []*Progress, names []string) (all []Trouble) {
 		t, answers := Trouble{Lesson: name}, map[string]int{}
 		for _, p := range class {
 			r := p.Lessons[name]
-			if r == nil || *r == (Record{}) {
+			if !r.Begun() {
 				continue
 			}
 			t.Began++

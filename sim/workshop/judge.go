@@ -90,10 +90,11 @@ type Point struct {
 	Why   string    `json:"why,omitempty"` // it does not hold
 	Try   []string  `json:"try,omitempty"` // lines of YAML that sim check advises
 
-	Failure Failure `json:"-"` // the facts behind Why
+	Reason lang.Text `json:"reason,omitempty"` // Why in each language
 }
 
-// Points returns what does not hold, and then the expectations that do.
+// Points returns what does not hold, and then the goals that were seen to hold. That nothing was said against
+// a goal does not tick it.
 func (j *Judgement) Points() (all []Point) {
 	named := func(name string) lang.Text {
 		t := lang.Text{}
@@ -105,10 +106,10 @@ func (j *Judgement) Points() (all []Point) {
 	failed := map[string]bool{}
 	for _, f := range j.Why {
 		failed[f.What] = true
-		all = append(all, Point{Name: named(f.What), Why: f.Why, Try: f.Try, Failure: f})
+		all = append(all, Point{Name: named(f.What), Why: f.Plain().In("en"), Try: f.Try, Reason: f.Plain()})
 	}
-	for i := range j.Solution.Expect {
-		if name := j.Solution.Expect[i].Name; !failed[name] {
+	for _, name := range j.met {
+		if !failed[name] { // two goals may share a name
 			all = append(all, Point{Name: named(name), Holds: true})
 		}
 	}

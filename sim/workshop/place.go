@@ -1,7 +1,6 @@
 package workshop
 
 import (
-	"cmp"
 	"maps"
 	"path"
 	"slices"
@@ -10,6 +9,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/check/software"
@@ -22,18 +22,20 @@ var OnDisk = lang.Text{"en": "the database writes to its disk", "zh": "数据库
 // data of a pod is on its disk wherever that is mounted. The lesson's solution knows the right directory.
 func misplaced(task *lang.Task, solution *scenarios.Scenario) (found []Failure) {
 	right := containers(task.Solution)
-	for name, theirs := range containers(solution) {
-		ours := right[name]
+	given := containers(solution)
+	for _, name := range slices.Sorted(maps.Keys(given)) {
+		ours, theirs := right[name], given[name]
 		at := slices.IndexFunc(ours.disks, func(m corev1.VolumeMount) bool { return !m.ReadOnly })
 		if at < 0 || ours.Image != theirs.Image || !theirs.claims || theirs.writesTo(path.Clean(ours.disks[at].MountPath)) {
 			continue
 		}
-		why := ours.Name + " writes to " + ours.disks[at].MountPath + ", and no writable disk is mounted there. A cluster would lose the data."
-		found = append(found, Failure{What: OnDisk.In("en"), Why: why, Container: ours.Name, Directory: ours.disks[at].MountPath})
+		container, dir := words.Printable(ours.Name), words.Printable(ours.disks[at].MountPath)
+		why := lang.Text{
+			"en": container + " writes to " + dir + ", and no writable disk is mounted there. A cluster would lose the data.",
+			"zh": container + " 把数据写在 " + dir + "，那里却没有挂载可写的磁盘。换成真实集群，数据就丢了。",
+		}
+		found = append(found, Failure{What: OnDisk.In("en"), Why: why.In("en"), plain: why})
 	}
-	slices.SortFunc(found, func(a, b Failure) int {
-		return cmp.Or(cmp.Compare(a.Container, b.Container), cmp.Compare(a.Directory, b.Directory))
-	})
 	return found
 }
 

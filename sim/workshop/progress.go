@@ -39,6 +39,9 @@ type Record struct {
 	Solved time.Time `yaml:"solved,omitempty"` // when the task was first solved; zero: not yet
 }
 
+// Begun reports whether the learner has done anything in the lesson. r may be nil.
+func (r *Record) Begun() bool { return r != nil && *r != Record{} }
+
 // Lesson returns the record of a lesson, which is new if there is none.
 func (p *Progress) Lesson(name string) *Record {
 	if p.Lessons == nil {

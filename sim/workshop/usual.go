@@ -33,6 +33,7 @@ func Usual(ctx context.Context, task *lang.Task, solution *scenarios.Scenario, f
 		if err != nil {
 			return nil, err
 		}
+		v.Why = append(misplaced(task, wrong.Run), v.Why...)
 		if slices.Equal(names(v), names(failed)) {
 			return wrong, nil
 		}

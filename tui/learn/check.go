@@ -138,7 +138,9 @@ func (m *model) failures(p *page, r *result) {
 			continue
 		}
 		p.add(m.styles.Bad, "✗ ", point.Name.In(m.language))
-		p.add(lipgloss.NewStyle(), "  ", m.plainly(&point.Failure))
+		if point.Why != "" {
+			p.add(lipgloss.NewStyle(), "  ", point.Reason.In(m.language))
+		}
 		if len(point.Try) > 0 {
 			p.excerpt(m.styles.Faint, "    "+strings.Join(point.Try, "\n    "))
 		}

@@ -81,11 +81,6 @@ const (
 	keyCourse
 	keyQuit
 
-	gotNoSuccess
-	wereLost
-	isNotReady
-	writesElsewhere
-
 	plainCourse
 	plainLesson
 	plainQuestion
@@ -166,11 +161,6 @@ var inLanguages = [phrases][2]string{
 	keyLanguage: {"l 中文", "l English"},
 	keyCourse:   {"esc course", "esc 课程"},
 	keyQuit:     {"q quit", "q 退出"},
-
-	gotNoSuccess:    {"%s had no successful request for %s.", "%s 连续 %s没有一次请求成功。"},
-	wereLost:        {"%s lost %s writes that had been confirmed.", "%s 丢了 %s 次已确认的写入。"},
-	isNotReady:      {"%s is not Ready.", "%s 未就绪。"},
-	writesElsewhere: {"%s writes to %s, and no writable disk is mounted there. A cluster would lose the data.", "%s 把数据写在 %s，那里却没有挂载可写的磁盘。换成真实集群，数据就丢了。"},
 
 	plainCourse: {
 		"Open a lesson in a terminal: sim learn LESSON\nRead the lessons in a browser:  sim learn --site DIRECTORY",

@@ -95,7 +95,11 @@ func (l *lesson) mistakes(ctx context.Context) error {
 		}
 		m := mistake{said: said{"", l.text(w.Says), l.text(w.Reply)}, Changes: w.Changes}
 		for _, f := range v.Why[:min(len(v.Why), 2)] { // the others follow from these
-			m.Check = append(m.Check, words.Printable(workshop.Named(w.Run, f.What, l.Language)+": "+f.Plain()))
+			said := workshop.Named(w.Run, f.What, l.Language)
+			if why := f.Plain().In(l.Language); why != "" {
+				said += ": " + why
+			}
+			m.Check = append(m.Check, words.Printable(said))
 		}
 		l.Mistakes = append(l.Mistakes, m)
 	}

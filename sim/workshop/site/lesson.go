@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/workshop"
@@ -54,7 +53,7 @@ func (s *Site) lesson(e *entry, r *recorded) ([]byte, error) {
 		p.Number = &number{n, narration.Value(n), l.Number.Unit, l.Number.Within, !known}
 	}
 	damage := r.Damage()
-	p.Lost, p.Outage = damage.Lost, length(damage.Outage)
+	p.Lost, p.Outage = damage.Lost, workshop.Length(damage.Outage)
 	p.Comment = each(func(language string) string {
 		return strings.TrimSuffix(workshop.File(e.Run, language), l.Task.Starter)
 	})
@@ -102,11 +101,4 @@ func captions(s *workshop.Showing) (all []caption) {
 		all = append(all, caption{english[i].At, lang.Text{"en": english[i].Says, "zh": chinese[i].Says}})
 	}
 	return all
-}
-
-// length returns a length of time as people say it.
-func length(d time.Duration) lang.Text {
-	english := words.Length(d)
-	// Not our prose: the symbols of units.
-	return lang.Text{"en": english, "zh": strings.NewReplacer("min", "分", "s", "秒", "h", "小时").Replace(english)}
 }

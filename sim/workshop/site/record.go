@@ -28,15 +28,8 @@ type try struct {
 	Reply    lang.Text
 	Solved   bool
 	Solution bool
-	Checks   []check
+	Checks   []workshop.Point
 	Scene    int // its index in recorded.Scenes
-}
-
-// check is what became of something that the task expects.
-type check struct {
-	Name    lang.Text
-	Message string
-	Passed  bool
 }
 
 // record plays a lesson, and everything that the reader can try.
@@ -58,65 +51,45 @@ func record(ctx context.Context, lesson *scenarios.Scenario, seed uint64) (*reco
 		}{try{Changes: w.Changes, Says: w.Says, Reply: w.Reply}, w.Run})
 	}
 	for _, a := range all {
-		rec, why, err := outcome(ctx, task, a.run, seed, a.Solution)
+		rec, verdict, err := outcome(ctx, task, a.run, seed, a.Solution)
 		if err == nil {
 			err = ctx.Err()
 		}
 		if err != nil {
 			return nil, err
 		}
-		a.Checks, a.Scene = checksOf(a.run, rec, why), r.scene(sceneOf(rec))
-		a.Solved = !slices.ContainsFunc(a.Checks, func(c check) bool { return !c.Passed })
+		judged := workshop.Judgement{Verdict: verdict, Solution: a.run}
+		a.Solved, a.Checks, a.Scene = verdict.Solved, judged.Points(), r.scene(sceneOf(rec))
 		r.Tries = append(r.Tries, a.try)
 	}
 	mix(r.Tries)
 	return r, nil
 }
 
-// outcome runs a change to the file. One that is wrong may need another seed, or random faults, to show it; why says what such a search found.
-func outcome(ctx context.Context, task *lang.Task, run *scenarios.Scenario, seed uint64, solution bool) (rec *sim.Recording, why []workshop.Failure, err error) {
-	rec, err = alerts.Run(ctx, run, sim.Options{Seed: seed, Logs: true})
-	if err != nil || solution || !rec.Passed() {
-		return rec, nil, err
+// outcome runs a change to the file. One that is wrong may need another seed, or random faults, to show it.
+func outcome(ctx context.Context, task *lang.Task, run *scenarios.Scenario, seed uint64, solution bool) (*sim.Recording, *workshop.Verdict, error) {
+	rec, err := alerts.Run(ctx, run, sim.Options{Seed: seed, Logs: true})
+	if err != nil {
+		return nil, nil, err
+	}
+	if solution || !rec.Passed() {
+		return rec, workshop.VerdictOf(rec), nil
 	}
 	v, err := workshop.Check(ctx, task, run, workshop.Seeds, nil)
 	switch {
 	case err != nil:
 		return nil, nil, err
 	case v.Failed != nil:
-		return v.Failed, nil, nil
+		return v.Failed, v, nil
 	case v.Found != "":
 		found, err := scenarios.Parse("found.yaml", []byte(v.Found), embed.FS{}) // it has its manifests in itself
 		if err != nil {
 			return nil, nil, err
 		}
 		rec, err = alerts.Run(ctx, found, sim.Options{Seed: uint64(v.Seeds - workshop.Seeds), Logs: true})
-		return rec, v.Why, err
+		return rec, v, err
 	}
-	return rec, v.Why, nil
-}
-
-// checksOf returns what became of the expectations, the invariants that broke, and what else was found.
-func checksOf(run *scenarios.Scenario, rec *sim.Recording, why []workshop.Failure) (all []check) {
-	add := func(name, message string, passed bool) {
-		named := each(func(language string) string { return workshop.Named(run, name, language) })
-		all = append(all, check{named, message, passed})
-	}
-	failed := map[string]bool{}
-	for _, o := range rec.Expectations {
-		add(o.Name, o.Untimed(), o.Passed)
-		failed[o.Name] = !o.Passed
-	}
-	for _, v := range rec.Violations {
-		why = append(why, workshop.Failure{What: v.Invariant, Why: v.Message})
-	}
-	for _, f := range why {
-		if !failed[f.What] {
-			add(f.What, f.Plain(), false)
-			failed[f.What] = true
-		}
-	}
-	return all
+	return rec, v, nil
 }
 
 // scene returns the index of a scene, and adds it if it is new.

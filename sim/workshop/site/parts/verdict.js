@@ -21,8 +21,8 @@ const judged = (() => {
     });
   }
 
-  function point({ name, holds, why, try: lines }) {
-    return element("li", holds ? "good" : "bad", (holds ? "✓ " : "✗ ") + name[language], why && [make("br"), english("small", why)], lines && english("pre", lines.join("\n")));
+  function point({ name, holds, why, reason, try: lines }) {
+    return element("li", holds ? "good" : "bad", (holds ? "✓ " : "✗ ") + name[language], why && [make("br"), element("small", "", reason[language])], lines && english("pre", lines.join("\n")));
   }
 
   function verdict({ solved, headline, points, drills, usual }, link) {
