@@ -8,6 +8,7 @@
 //	sim/check, sim/explore, sim/drill      commands that make many runs, or judge one: check, explore, rehearse
 //	sim/failures, sim/upgrade, sim/whatif  questions about a real cluster, played on its copy; sim/harm finds their causes
 //	sim/capture, sim/workloads             a snapshot of a real cluster; the workloads and databases in one
+//	sim/inputs, sim/sandbox                what the arguments of a command are; the scenarios to experiment in
 //	sim/serve, sim/simtest                 a running world for real programs
 //	sim/session, sim/command, sim/cure     change a run and play it again
 //	sim/alerts                             who would have been told; it scrapes the recording, so rules change no trace

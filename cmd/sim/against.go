@@ -11,6 +11,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/against"
 	"statefulsim/sim/defect"
+	"statefulsim/sim/inputs"
 )
 
 // checkAgainst returns an error if the other flags do not go with --against.
@@ -62,11 +63,11 @@ func (c *checking) comparison(cmd *cobra.Command, manifests []string) (*against.
 	if err != nil {
 		return nil, err
 	}
-	before, revision, err := against.Before(cmd.Context(), c.against, manifests, c.recursive, os.Stdin)
+	before, revision, err := against.Before(cmd.Context(), c.against, manifests, c.render.Recursive, os.Stdin)
 	if err != nil {
 		return nil, err
 	}
-	return c.comparisonOf(cmd, inNamespace(before, c.render.Namespace), after, revision)
+	return c.comparisonOf(cmd, inputs.InNamespace(before, c.render.Namespace), after, revision)
 }
 
 // comparisonOf compares two versions. Nobody can mend a revision, so one that cannot be used must not stop the change that mends it.

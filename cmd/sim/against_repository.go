@@ -14,6 +14,7 @@ import (
 	"statefulsim/sim/check/confined"
 	"statefulsim/sim/check/repo"
 	"statefulsim/sim/check/survey"
+	"statefulsim/sim/inputs"
 )
 
 // compareRepository renders the old version too, and compares the workloads that differ. It is given one workload, or else all.
@@ -40,8 +41,8 @@ func (c *checking) compareRepository(ctx context.Context, cmd *cobra.Command, r 
 	}
 	pairs, same, skipped := repo.Changed(before, found)
 	all := survey.Named(pairs)
-	if c.workload != "" {
-		if c.source, err = survey.Choose(all, c.workload); err != nil {
+	if c.render.Workload != "" {
+		if c.source, err = survey.Choose(all, c.render.Workload); err != nil {
 			return fmt.Errorf("among what has changed: %w", err)
 		}
 		before, after := pairs[slices.IndexFunc(all, func(w survey.Workload) bool { return w.Workload == c.source })].Files()
@@ -66,11 +67,11 @@ func (c *checking) compareRepository(ctx context.Context, cmd *cobra.Command, r 
 func (c *checking) former(ctx context.Context, cmd *cobra.Command, r *repo.Repository) (*objects.Given, error) {
 	name := c.against[0]
 	if c.againstFiles() {
-		files, err := confined.Manifests(c.against, c.recursive, os.Stdin)
+		files, err := confined.Manifests(c.against, c.render.Recursive, os.Stdin)
 		if err != nil {
 			return nil, err
 		}
-		return inNamespace(files, c.render.Namespace), nil
+		return inputs.InNamespace(files, c.render.Namespace), nil
 	}
 	old, err := r.At(ctx, name)
 	if err != nil {

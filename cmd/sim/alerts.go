@@ -102,6 +102,11 @@ func (a *alerting) load(cmd *cobra.Command, file string, c scenarios.Choice) ([]
 	if err != nil {
 		return nil, err
 	}
+	return a.vetted(cmd, runs)
+}
+
+// vetted adds the rules to runs, and returns the runs if they are valid.
+func (a *alerting) vetted(cmd *cobra.Command, runs []*scenarios.Scenario) ([]*scenarios.Scenario, error) {
 	a.addTo(runs)
 	if err := vet(cmd, runs); err != nil {
 		return nil, err

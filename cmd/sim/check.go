@@ -15,14 +15,13 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/profile"
-	"statefulsim/scenarios/source"
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/confined"
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/survey"
 	"statefulsim/sim/defect"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/serve/launch"
+	"statefulsim/sim/inputs"
 )
 
 // checking holds the options of sim check.
@@ -35,12 +34,14 @@ type checking struct {
 	worker  bool
 	printed bool // stdout has a document
 
-	recursive bool
-	against   []string
-	software  []string
-	survive   string
-	alerts    alerting
-	table     tabling
+	variant  string
+	scenario *inputs.Unwrapped // nil unless the argument is a scenario
+
+	against  []string
+	software []string
+	survive  string
+	alerts   alerting
+	table    tabling
 	fixing
 	rendering
 }
@@ -48,7 +49,7 @@ type checking struct {
 func checkCommand() *cobra.Command {
 	var c checking
 	cmd := &cobra.Command{
-		Use:   "check [MANIFEST…]",
+		Use:   "check [MANIFEST… | SCENARIO]",
 		Short: "Test your manifests against crashes, drains and outages",
 		Long: `Put your manifests through a series of drills: crashes, lost nodes and
 zones, drains, rollouts, partitions, and so on, one run each. The card is one
@@ -61,6 +62,7 @@ input. What kubectl prints of a running cluster can be given too. A chart or
 a kustomize overlay is rendered with your own helm or kustomize. In the root of
 a repository, sim check finds all stateful workloads, also those of Flux and
 Argo CD, and gives one line for each. It downloads nothing without --download.
+Given a scenario's file or name, it checks the manifests of that scenario.
 
 With --from or --context it checks a real cluster instead, as it is now: on a
 copy it drains and loses every node, and loses every zone. It lists what hurts
@@ -119,7 +121,7 @@ with the changes. It is 3 if a bug in sim leaves something without a result.`,
 		},
 	}
 	set := cmd.Flags()
-	manifestFlags(set, &c.recursive)
+	set.StringVar(&c.variant, "variant", "", "of a scenario, check the variant with this `name` instead of the first")
 	set.Uint64Var(&c.options.Seed, "seed", 1, "random seed: the same seed gives the same card")
 	set.IntVar(&c.options.Zones, "zones", 0, "the `number` of zones of the cluster; 3 without it, or as many as the pods need")
 	set.IntVar(&c.options.NodesPerZone, "nodes-per-zone", 0, "the `number` of nodes in each zone; 2 without it, or as many as the pods need")
@@ -137,7 +139,7 @@ with the changes. It is 3 if a bug in sim leaves something without a result.`,
 	set.StringVar(&c.survive, "survive", "", "instead of the drills, compare the ways to get over the loss of a whole `region`; that word is the only value")
 	c.table.flags(set)
 	c.fixing.flags(cmd)
-	c.rendering.flags(set)
+	readerFlags(set, &c.render)
 	c.alerts.flags(set)
 	c.alerts.mustFlag(set)
 	set.BoolVar(&c.worker, "worker", false, "internal: run as a child process")
@@ -189,8 +191,11 @@ func (c *checking) run(cmd *cobra.Command, manifests []string) error {
 	if err := c.alerts.check(cmd.Flags(), slices.Concat(manifests, c.against)...); err != nil {
 		return flagError(cmd, err)
 	}
-	if name := scenarioAmong(manifests); name != "" {
-		return fmt.Errorf("%s is a scenario, and sim check takes manifests; run it with: %s", harmless(name), quoted([]string{"sim", "run", name}))
+	if err := c.unwrap(cmd, manifests); err != nil {
+		return err
+	}
+	if c.scenario != nil && !c.worker {
+		defer cmd.PrintErrln("note: " + harmless(c.scenario.Note))
 	}
 	var err error
 	if c.options.Software, err = softwareIn(c.software); err != nil {
@@ -215,8 +220,8 @@ func (c *checking) run(cmd *cobra.Command, manifests []string) error {
 			defer cmd.PrintErrln("warning: --against compares the drills and judges no alerts; run sim check without it to see who would be told")
 		}
 	}
-	if !c.worker { // a worker gets the manifests that its parent has rendered
-		if r, shape, err := c.open(manifests); err != nil {
+	if !c.worker && c.scenario == nil { // a worker gets the manifests that its parent has rendered
+		if r, shape, err := c.render.Open(manifests); err != nil {
 			return flagError(cmd, err)
 		} else if r != nil {
 			return c.repository(cmd, r, shape, manifests[0])
@@ -297,18 +302,6 @@ func softwareIn(dirs []string) (all *profile.Catalogue, err error) {
 		}
 	}
 	return all, nil
-}
-
-// scenarioAmong returns a file that is a scenario; "" if there is none. It opens no pipe, which can be read only once.
-func scenarioAmong(names []string) string {
-	for _, name := range names {
-		if info, err := os.Stat(name); err == nil && info.Mode().IsRegular() {
-			if data, err := source.ReadFile(name, source.MaxManifestBytes); err == nil && launch.LooksLikeScenario(data) {
-				return name
-			}
-		}
-	}
-	return ""
 }
 
 // warn keeps the card on its screen: unless all is wanted, it leaves out the warnings for which there is nothing to do.

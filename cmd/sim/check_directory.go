@@ -13,6 +13,7 @@ import (
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/against"
 	"statefulsim/sim/check/survey"
+	"statefulsim/sim/inputs"
 )
 
 // directory is a repository's directory as "kubectl apply -f" reads it. Scripts rely on the results for these
@@ -24,12 +25,12 @@ type directory struct {
 
 // directoryAt returns nil unless the directory's own manifests can be used, and have a stateful workload.
 func (c *checking) directoryAt(path string) *directory {
-	files, err := c.render.Root.Manifests([]string{path}, c.recursive, os.Stdin)
+	files, err := c.render.Root.Manifests([]string{path}, c.render.Recursive, os.Stdin)
 	if err != nil {
 		return nil // the scan of the repository reports unreadable files
 	}
 	d := &directory{rules: check.TakeRules(files)}
-	d.files = inNamespace(files, c.render.Namespace)
+	d.files = inputs.InNamespace(files, c.render.Namespace)
 	if reading, err := check.Read(d.files, c.options); err != nil || len(reading.Groups()) == 0 {
 		return nil
 	}
@@ -72,11 +73,11 @@ func (c *checking) addDirectory(ctx context.Context, cmd *cobra.Command, report 
 }
 
 func (c *checking) compareDirectory(ctx context.Context, cmd *cobra.Command, d *directory, path string) (survey.Result, error) {
-	before, _, err := against.Before(ctx, c.against, []string{path}, c.recursive, os.Stdin)
+	before, _, err := against.Before(ctx, c.against, []string{path}, c.render.Recursive, os.Stdin)
 	if err != nil {
 		return nil, err
 	}
-	comparison, err := c.comparisonOf(cmd, inNamespace(before, c.render.Namespace), d.files, true)
+	comparison, err := c.comparisonOf(cmd, inputs.InNamespace(before, c.render.Namespace), d.files, true)
 	if err != nil {
 		return nil, err
 	}

@@ -15,18 +15,17 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/source"
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/repo"
 	"statefulsim/sim/check/survey"
 	"statefulsim/sim/defect"
+	"statefulsim/sim/inputs"
 )
 
 // rendering holds the options of sim check for charts, overlays and repositories.
 type rendering struct {
-	render   repo.Options
-	workload string
+	render inputs.Reader
 
 	answers []check.KeptAnswer // of all files of answers that were read
 	checked []*objects.Given   // all manifests that answers may be about
@@ -35,77 +34,31 @@ type rendering struct {
 	source *repo.Workload // whose card is being made; nil for manifests that are given as they are
 }
 
-func (r *rendering) flags(set *pflag.FlagSet) {
-	set.StringVarP(&r.render.Namespace, "namespace", "n", "", "the `namespace` of objects that nothing else gives one")
-	set.StringArrayVarP(&r.render.Values, "values", "f", nil, "a `file` of values for the chart; can be given several times")
-	set.StringSliceVar(&r.render.APIVersions, "api-versions", nil, "further `versions` that charts may ask for, such as monitoring.coreos.com/v1")
-	set.BoolVar(&r.render.Download, "download", false, "download the remote charts and kustomize bases that are not on this machine")
-	set.StringVar(&r.workload, "workload", "", "show the card of the workload with this `name` in a repository")
-}
-
-// open returns the repository that has to be rendered; nil if the arguments are manifests.
-func (c *checking) open(paths []string) (*repo.Repository, repo.Shape, error) {
-	if namespace := c.render.Namespace; namespace != "" && !source.IsName(namespace) {
-		return nil, 0, fmt.Errorf("--namespace takes a name of lower-case letters, digits and dashes, not %q", namespace)
-	}
-	c.render.Progress = progressLine
-	info, err := os.Stat(paths[0])
-	var r *repo.Repository
-	if len(paths) == 1 && err == nil && (info.IsDir() || info.Mode().IsRegular()) {
-		if r, err = repo.Open(paths[0], c.render); err != nil {
-			return nil, 0, err
-		}
-	}
-	switch {
-	case c.render.Values != nil && (r == nil || !r.IsChart() || c.workload != ""):
-		return nil, 0, errors.New("--values takes the values of one chart, as in: sim check CHART -f FILE. Manifests need no flag")
-	case c.workload != "" && r == nil:
-		return nil, 0, errors.New("--workload chooses among the workloads of one directory; name that alone")
-	case c.workload != "":
-		return r, repo.Tree, nil
-	case r == nil:
-		return nil, 0, nil
-	}
-	if shape := r.Shape(c.recursive); shape != repo.Manifests {
-		return r, shape, nil
-	}
-	return nil, 0, nil
-}
-
 // manifests reads the manifests that the user named, in the namespace that they are applied to.
 func (c *checking) manifests(cmd *cobra.Command, names []string) (*objects.Given, error) {
 	if c.worker {
-		return given(names, c.recursive, true)
+		return given(names, c.render.Recursive, true)
 	}
-	files, err := c.render.Root.Manifests(names, c.recursive, os.Stdin)
+	if c.scenario != nil {
+		return c.scenario.Files, nil
+	}
+	files, err := c.render.Root.Manifests(names, c.render.Recursive, os.Stdin)
 	if err != nil {
 		return nil, err
 	}
 	c.checked = append(c.checked, files)
-	if c.render.Namespace == "" {
-		if home, witness := repo.Home(files); home != "" && home != "default" {
-			cmd.PrintErrf("warning: objects without a namespace are checked in %s, that of %s; name another with -n\n", harmless(home), harmless(witness))
-			c.render.Namespace = home
-		}
+	if home, witness := c.render.Home(files); witness != "" {
+		cmd.PrintErrf("warning: objects without a namespace are checked in %s, that of %s; name another with -n\n",
+			harmless(home), harmless(witness))
+		c.render.Namespace = home
 	}
-	return inNamespace(files, c.render.Namespace), nil
-}
-
-func inNamespace(files *objects.Given, namespace string) *objects.Given {
-	if namespace == "" {
-		return files
-	}
-	placed := &objects.Given{Files: slices.Clone(files.Files)}
-	for i := range placed.Files {
-		placed.Files[i].Namespace = namespace
-	}
-	return placed
+	return inputs.InNamespace(files, c.render.Namespace), nil
 }
 
 // repository checks a chart, an overlay, or all workloads below a directory.
 func (c *checking) repository(cmd *cobra.Command, r *repo.Repository, shape repo.Shape, path string) error {
 	defer r.Close()
-	if shape == repo.Tree && c.workload == "" && c.againstFiles() && c.directoryAt(path) != nil {
+	if shape == repo.Tree && c.render.Workload == "" && c.againstFiles() && c.directoryAt(path) != nil {
 		return c.onlyDirectory(cmd, path)
 	}
 	ctx, stop := interruptible(cmd.Context())
@@ -124,8 +77,8 @@ func (c *checking) repository(cmd *cobra.Command, r *repo.Repository, shape repo
 	case w == nil:
 		all := survey.Divide(found.Workloads, c.options)
 		switch one := c.wanted() || cmd.Flags().Changed("survive"); {
-		case c.workload != "":
-			w, err = survey.Choose(all, c.workload)
+		case c.render.Workload != "":
+			w, err = survey.Choose(all, c.render.Workload)
 		case !one || len(all) == 0:
 			return c.overview(ctx, cmd, path, all, found.Skipped)
 		case len(all) > 1 && c.directoryAt(path) != nil:

@@ -18,15 +18,18 @@ with a cluster, your manifests, clients and what goes wrong when. Time is
 virtual and the databases can be real raft peers. The same scenario and seed
 always give the same run.
 
-If you have manifests, start with "sim check". If not, start with "sim list".
+Run a scenario with "sim run", explore a sandbox with "sim tui", or take the
+course with "sim learn". To test your own manifests, use "sim check".
 
 Exit codes:
   0  all went well
   1  something did not hold, a problem was found or the run was interrupted
   2  bad input or usage, or a problem on this computer such as a full disk
   3  a bug in sim: please report it`,
-		Example: `  sim check my-statefulset.yaml
-  sim run primary-crash
+		Example: `  sim run primary-crash
+  sim tui
+  sim learn
+  sim check my-statefulset.yaml
   sim why mysql-0 dead-node-terminating-forever --variant bug
   sim new my-statefulset.yaml -o my-scenario.yaml
   sim explore my-scenario.yaml`,

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"os"
@@ -12,8 +11,8 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/surroundings"
 	"statefulsim/sim/check"
+	"statefulsim/sim/inputs"
 )
 
 func newCommand() *cobra.Command {
@@ -25,8 +24,9 @@ func newCommand() *cobra.Command {
 		Long: `Generate a first scenario from a StatefulSet and its related manifests. The
 scenario has a cluster that fits the pods, the databases that "sim check"
 recognises, a reader if there is a Service and a writer if that Service leads to
-a database. It kills one pod and checks what happens. Comments tell you what to
-change, and where a general process only stands in for your software.
+a database. It kills one pod and expects that the pod comes back and that no
+acknowledged write is lost. Comments tell you what to change, and where a
+general process only stands in for your software.
 
 The manifests must be in the scenario's directory or below it. Without -o, that
 is the current directory and the scenario goes to stdout.`,
@@ -84,10 +84,7 @@ func starter(dir string, given *objects.Given) (scenario []byte, known check.Rec
 		}
 		f.Name = path
 	}
-	known, _ = check.Recognise(given, given.Names()) // errors in the manifests are reported below
-	var page bytes.Buffer
-	err = surroundings.Starter(&page, given, surroundings.Known{Runs: known.Runs, StandIns: known.StandIns, Written: known.Written}, given.Names()...)
-	return page.Bytes(), known, err
+	return inputs.Starter(given)
 }
 
 // fromDir returns the path of a file relative to the scenario's directory.

@@ -18,6 +18,7 @@ import (
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/defect"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/inputs"
 	"statefulsim/sim/report"
 	"statefulsim/sim/reproduce"
 )
@@ -34,6 +35,7 @@ type flags struct {
 	repeat   int
 	choice   scenarios.Choice
 	alerts   alerting
+	reader   inputs.Reader
 	pictures pictures
 	several  bool     // there are several runs
 	document document // collects all runs; nil for formats that are written run by run
@@ -45,11 +47,15 @@ var timelines = map[string]sim.Level{"short": sim.Headline, "writes": sim.Normal
 func runCommand() *cobra.Command {
 	var f flags
 	cmd := &cobra.Command{
-		Use:   "run SCENARIO…",
+		Use:   "run SCENARIO… | MANIFEST…",
 		Short: "Run scenarios and report what happened",
 		Long: `Run scenarios and report what happened. A scenario is a file, or the name of
 one that comes with sim. The first line says what happened to the database. The
 story follows, and -v adds the timeline, the tables and the chains of causes.
+
+Given manifests, a directory, a chart or - for standard input, sim runs the
+scenario that sim new would write: it kills one pod, and fails if the pod does
+not come back or an acknowledged write is lost.
 
 A file with variants or a matrix describes several runs. Several runs get a
 table and a sentence each; --variant chooses one.
@@ -67,6 +73,7 @@ numbers, or into an object of the manifests, and a value in YAML:
   --set StatefulSet/mysql.spec.replicas=5`,
 		Example: `  sim run primary-crash
   sim run my-scenario.yaml --seed 42 -v
+  sim run statefulset.yaml service.yaml
   sim run primary-crash --timeline whole
   sim run primary-crash --format json | jq .failovers
   sim run primary-crash --trace - | grep '"kind":"Peer"'
@@ -92,6 +99,7 @@ numbers, or into an object of the manifests, and a value in YAML:
 	f.alerts.mustFlag(set)
 	pictureFlags(set, &f.pictures)
 	choiceFlags(set, &f.choice)
+	readerFlags(set, &f.reader)
 	set.StringVar(&f.bug, "bug", "", "put this deliberate `bug` into the simulator first: docs/search.md lists them")
 	set.BoolVar(&f.twice, "twice", false, "run twice and show the first line in which the traces differ")
 	set.IntVar(&f.repeat, "repeat", 0, "run this `number` of times with the same seed and count the different traces")
@@ -141,7 +149,7 @@ func (f *flags) runAll(cmd *cobra.Command, names []string) error {
 	if err := f.alerts.read(false); err != nil {
 		return err
 	}
-	all, err := f.load(cmd, names)
+	all, err := f.loadOrWrap(cmd, names)
 	if err != nil {
 		return err
 	}
@@ -213,6 +221,25 @@ func (f *flags) runEach(cmd *cobra.Command, all []chosen) (done, worst int) {
 type chosen struct {
 	*scenarios.Scenario
 	named string
+	more  []string // for manifests: the other arguments that they were read with
+}
+
+// loadOrWrap is load, unless the arguments are manifests.
+func (f *flags) loadOrWrap(cmd *cobra.Command, names []string) (all []chosen, err error) {
+	if !inputs.AreManifests(names) {
+		all, err = f.load(cmd, names)
+		return all, cmp.Or(err, withoutManifests(cmd, &f.reader))
+	}
+	w, err := readWorkload(cmd, &f.reader, names)
+	if err != nil {
+		return nil, err
+	}
+	runs, err := f.alerts.wrap(cmd, w, f.choice)
+	args := f.reader.Arguments(names)
+	for _, s := range runs {
+		all = append(all, chosen{Scenario: s, named: args[0], more: args[1:]})
+	}
+	return all, err
 }
 
 // load reads the chosen runs of all files.
@@ -222,7 +249,7 @@ func (f *flags) load(cmd *cobra.Command, names []string) (all []chosen, err erro
 		runs, err := f.alerts.load(cmd, name, f.choice)
 		wrong = append(wrong, err)
 		for _, s := range runs {
-			all = append(all, chosen{s, name})
+			all = append(all, chosen{Scenario: s, named: name})
 		}
 	}
 	return all, errors.Join(wrong...)
@@ -279,7 +306,7 @@ func (f *flags) command(s *chosen) string { return quoted(append(f.unjudged(s), 
 
 // unjudged returns its words, without the flags about alerts.
 func (f *flags) unjudged(s *chosen) []string {
-	words := reproduce.Run(s.named, f.seed, f.choice, s.Scenario)
+	words := reproduce.Run(s.named, f.seed, f.choice, s.Scenario, s.more...)
 	if f.bug != "" {
 		words = append(words, "--bug", f.bug)
 	}

@@ -17,6 +17,7 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/cure"
+	"statefulsim/sim/inputs"
 	"statefulsim/sim/sandbox"
 	"statefulsim/sim/session"
 	"statefulsim/sim/validate"
@@ -31,28 +32,39 @@ type tuiFlags struct {
 	choice   scenarios.Choice
 	alerts   alerting
 	from     fromFlags
+	reader   inputs.Reader
+
+	preface []string // about the sandbox of manifests
 }
 
 func tuiCommand() *cobra.Command {
 	var f tuiFlags
 	cmd := &cobra.Command{
-		Use:   "tui [SCENARIO]",
-		Short: "Watch a run in the terminal and change it",
-		Long: `Play a scenario in the terminal and read what happens to your database. Stop
-at any instant to ask why, or to inject a fault of your own. You can save the
-result as a scenario that replays exactly.
+		Use:   "tui [SCENARIO | MANIFEST…]",
+		Short: "Explore a sandbox or a scenario in the terminal",
+		Long: `Open a sandbox: a healthy database with a client that writes to it, and spare
+nodes. Type kubectl commands, inject faults, go back in time and ask why. You
+can save the result as a scenario that replays exactly. Press ? for the keys.
 
-SCENARIO is a file or a name from sim list. Without it, you choose from the
-library. Press ? for the keys. To watch a cluster that kubectl can use, run
-sim serve --tui.
+Without arguments, you choose a database or a scenario from the library.
+SCENARIO is a file or a name from sim list.
+
+Given manifests, a directory, a kustomization or a chart, sim builds the sandbox
+around your workload. Your images do not run: the first screen says which
+models and stand-ins run instead.
+
+To watch a cluster that the real kubectl can use, run sim serve --tui.
 
 Without colours: NO_COLOR=1 sim tui SCENARIO`,
 		Example: `  sim tui
+  sim tui --database postgres
+  sim tui statefulset.yaml service.yaml
+  sim tui charts/db -f prod.yaml
   sim tui primary-crash
   sim tui --from snapshot.json.gz
   sim tui my-scenario.yaml --seed 42
   sim tui partial-partition --variant bridge`,
-		Args:              atMostOneScenario,
+		Args:              scenarioOrManifests,
 		ValidArgsFunction: completeScenarios,
 		RunE:              func(cmd *cobra.Command, names []string) error { return f.run(cmd, names) },
 	}
@@ -63,12 +75,13 @@ Without colours: NO_COLOR=1 sim tui SCENARIO`,
 	f.alerts.flags(set)
 	f.from.flags(set)
 	choiceFlags(set, &f.choice)
+	readerFlags(set, &f.reader)
 	return cmd
 }
 
-// atMostOneScenario allows one argument, which must not be empty.
-func atMostOneScenario(cmd *cobra.Command, args []string) error {
-	if len(args) == 0 {
+// scenarioOrManifests allows no argument, one scenario, or any number of manifests.
+func scenarioOrManifests(cmd *cobra.Command, args []string) error {
+	if len(args) == 0 || inputs.AreManifests(args) {
 		return nil
 	}
 	return oneScenario(cmd, args)
@@ -82,6 +95,9 @@ func (f *tuiFlags) run(cmd *cobra.Command, names []string) error {
 	}
 	if slices.Contains(f.alerts.rules, objects.Stdin) || f.alerts.alertmanager == objects.Stdin {
 		return flagError(cmd, errors.New("tui reads the keyboard from stdin, so it cannot read rules from there; name a file"))
+	}
+	if slices.Contains(names, objects.Stdin) {
+		return flagError(cmd, errors.New("tui reads the keyboard from stdin, so it cannot read manifests from there; name a file"))
 	}
 	if f.from.file == objects.Stdin {
 		return flagError(cmd, errors.New("tui reads the keyboard from stdin, so it cannot read a dump from there; name a file"))
@@ -161,6 +177,12 @@ func noColour() bool { return os.Getenv("NO_COLOR") != "" || !understandsColours
 
 // runs returns the runs to choose from, or none if no scenario was named.
 func (f *tuiFlags) runs(cmd *cobra.Command, names []string) ([]*scenarios.Scenario, error) {
+	if inputs.AreManifests(names) {
+		return f.around(cmd, names)
+	}
+	if err := withoutManifests(cmd, &f.reader); err != nil {
+		return nil, err
+	}
 	if f.from.given() && os.Getenv(guarded) != "" { // only once, since it may come from a pipe or a live cluster
 		cmd.SetErr(os.Stdout) // the parent shows stderr only at the end
 		cmd.PrintErrln("Reading the cluster…")
@@ -181,6 +203,29 @@ func (f *tuiFlags) runs(cmd *cobra.Command, names []string) ([]*scenarios.Scenar
 	return f.alerts.load(cmd, names[0], f.choice)
 }
 
+// around returns the sandbox around manifests. Only the guarded process builds it, because that takes runs.
+func (f *tuiFlags) around(cmd *cobra.Command, names []string) ([]*scenarios.Scenario, error) {
+	if os.Getenv(guarded) == "" {
+		return nil, nil
+	}
+	fmt.Println("Starting your workload…")
+	w, err := readWorkload(cmd, &f.reader, names)
+	if err != nil {
+		return nil, err
+	}
+	ctx, stop := interruptible(cmd.Context())
+	defer stop()
+	s, preface, err := w.Sandbox(ctx, f.seed, f.choice)
+	switch {
+	case ctx.Err() != nil:
+		return nil, interrupted("before the sandbox was ready")
+	case err != nil:
+		return nil, blamed(err, os.Args[1:])
+	}
+	f.preface = preface
+	return f.alerts.vetted(cmd, []*scenarios.Scenario{s})
+}
+
 // sandbox returns the built-in sandbox of a database.
 func (f *tuiFlags) sandbox(database string) (*scenarios.Scenario, error) {
 	s, err := sandbox.Of(database, f.choice)
@@ -196,6 +241,7 @@ func (f *tuiFlags) options(runs []*scenarios.Scenario) tui.Options {
 	return tui.Options{
 		Runs:    runs,
 		Sandbox: f.sandbox,
+		Preface: f.preface,
 		Open: func(name string) ([]*scenarios.Scenario, error) {
 			runs, err := scenarios.Load(name, f.choice)
 			f.alerts.addTo(runs)

@@ -22,6 +22,7 @@ import (
 	"statefulsim/sim/cure"
 	"statefulsim/sim/diagnose"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/inputs"
 	"statefulsim/sim/why"
 )
 
@@ -32,6 +33,7 @@ type whyFlags struct {
 	format string
 	from   fromFlags // its context is a cluster of the scenario, if there is one
 	choice scenarios.Choice
+	reader inputs.Reader
 
 	workers int
 	worker  bool
@@ -40,15 +42,16 @@ type whyFlags struct {
 func whyCommand() *cobra.Command {
 	var f whyFlags
 	cmd := &cobra.Command{
-		Use:   "why [NAME] [SCENARIO]",
+		Use:   "why [NAME] [SCENARIO | MANIFEST…]",
 		Short: "Explain why a pod or any other object is stuck",
 		Long: `Run a scenario and explain what is stuck at the end, or at the time given with
 --at: since when, which rule blocks it, what led to it and how to fix it.
 sim tries each fix by replaying the run and applying the fix at that time. It
 lists the fixes that work with what they cost, the least harmful first.
 
-SCENARIO is a file or the name of a built-in scenario.
-Instead of it, --from or --context names a real cluster: sim then explains what
+SCENARIO is a file or the name of a built-in scenario. Manifests, a directory or
+a chart run in the scenario that sim new would write for them.
+Alternatively, --from or --context names a real cluster: sim then explains what
 is stuck there now, and tries the fixes on a copy.
 
 NAME is a pod, a StatefulSet or another workload, a Service, a claim, a budget
@@ -60,6 +63,7 @@ The exit code is 0 whatever sim finds, and 1 if it was interrupted.`,
 		Example: `  sim why my-scenario.yaml
   sim why mysql-0 dead-node-terminating-forever --variant bug
   sim why mysql my-scenario.yaml
+  sim why statefulset.yaml service.yaml
   sim why --from dump.yaml
   sim why --context prod orders-2
   sim why my-scenario.yaml --seed 42 --format json | jq '.[].cure'`,
@@ -67,9 +71,10 @@ The exit code is 0 whatever sim finds, and 1 if it was interrupted.`,
 		ValidArgsFunction: completeScenarios,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if f.real(args) {
-				return f.run(cmd, args, "")
+				return f.run(cmd, args, nil)
 			}
-			return f.run(cmd, args[:len(args)-1], args[len(args)-1])
+			object, named := inputs.CutObject(args)
+			return f.run(cmd, object, named)
 		},
 	}
 	set := cmd.Flags()
@@ -87,6 +92,7 @@ The exit code is 0 whatever sim finds, and 1 if it was interrupted.`,
 		panic(err) // the flag exists: it was just defined
 	}
 	choiceFlags(set, &f.choice)
+	readerFlags(set, &f.reader)
 	return cmd
 }
 
@@ -105,21 +111,21 @@ func (f *whyFlags) real(args []string) bool {
 
 // arguments requires a scenario or a real cluster, and allows a name before it.
 func (f *whyFlags) arguments(cmd *cobra.Command, args []string) error {
-	switch {
+	switch _, named := inputs.CutObject(args); {
 	case f.real(args) && len(args) > 1:
 		return flagError(cmd, errors.New("with --from, give at most one name, and no scenario"))
 	case f.real(args) && cmd.Flags().Changed("at"):
 		return flagError(cmd, errors.New("--at is a time of a scenario: a real cluster is looked at as it is"))
 	case f.real(args):
-		return nil
-	case len(args) > 2:
+		return withoutManifests(cmd, &f.reader)
+	case len(named) > 1 && !inputs.AreManifests(named):
 		return fmt.Errorf("give one scenario and at most one name before it\n\nRun '%s --help' for usage", cmd.CommandPath())
 	}
 	return someScenario(cmd, args)
 }
 
-// run runs the named scenario, or for "" the copy of the real cluster, and writes the findings.
-func (f *whyFlags) run(cmd *cobra.Command, name []string, named string) error {
+// run runs the named scenario or manifests, or for nil the copy of the real cluster, and writes the findings.
+func (f *whyFlags) run(cmd *cobra.Command, name, named []string) error {
 	switch {
 	case f.format != "text" && f.format != "json":
 		return flagError(cmd, fmt.Errorf("--format is text or json, not %q", f.format))
@@ -139,7 +145,7 @@ func (f *whyFlags) run(cmd *cobra.Command, name []string, named string) error {
 	ctx, stop := contextOf(f.worker, cmd.Context())
 	defer stop()
 	rec, err := simulate(ctx, scenario, sim.Options{Seed: f.seed})
-	if notesAlarms := named != "" && !f.worker && f.format != "json"; err == nil && notesAlarms && len(alerts.Validate(scenario)) == 0 {
+	if notesAlarms := named != nil && !f.worker && f.format != "json"; err == nil && notesAlarms && len(alerts.Validate(scenario)) == 0 {
 		err = alerts.Attach(ctx, rec, sim.Options{Seed: f.seed})
 	}
 	if err != nil {
@@ -152,7 +158,7 @@ func (f *whyFlags) run(cmd *cobra.Command, name []string, named string) error {
 		return interrupted("%s: nothing was diagnosed", reached(rec))
 	}
 	var found diagnose.Answer
-	if !unlessInterrupted(ctx, func() { found, err = f.look(cmd, rec, name, named == "") }) {
+	if !unlessInterrupted(ctx, func() { found, err = f.look(cmd, rec, name, named == nil) }) {
 		return interrupted("while diagnosing what is stuck")
 	}
 	if err != nil {
@@ -162,7 +168,7 @@ func (f *whyFlags) run(cmd *cobra.Command, name []string, named string) error {
 		proof := cure.NewProof(found.Recording(), found.At, found.Findings)
 		return serveTasks(ctx, func(ctx context.Context, i uint64) (any, error) { return proof.Attempt(ctx, int(i)), nil })
 	}
-	if err := found.Isolate("the trials of fixes", func() error { return f.tryFixes(ctx, &found, named == "") }); err != nil {
+	if err := found.Isolate("the trials of fixes", func() error { return f.tryFixes(ctx, &found, named == nil) }); err != nil {
 		return err
 	}
 	clearLine()
@@ -197,23 +203,39 @@ func (f *whyFlags) tryFixes(ctx context.Context, found *diagnose.Answer, real bo
 	return nil
 }
 
-// scenario returns the scenario of this name, or for "" that of the real cluster.
-func (f *whyFlags) scenario(cmd *cobra.Command, name []string, named string) (*scenarios.Scenario, error) {
-	if named == "" {
+// scenario returns the scenario that the arguments name, or for nil that of the real cluster.
+func (f *whyFlags) scenario(cmd *cobra.Command, name, named []string) (*scenarios.Scenario, error) {
+	if named == nil {
 		d, err := f.from.read(cmd, f.worker)
 		if err != nil {
 			return nil, err
 		}
 		return diagnose.From(d), nil
 	}
-	scenario, err := loadOne(cmd, named, f.choice)
+	scenario, err := f.loadOrWrap(cmd, named)
 	if err != nil {
 		if len(name) > 0 && isScenario(name[0]) {
-			return nil, fmt.Errorf("%w\n\nDid you mean this?\n\t%s", err, quoted([]string{"sim", "why", named, name[0]}))
+			return nil, fmt.Errorf("%w\n\nDid you mean this?\n\t%s", err, quoted([]string{"sim", "why", named[0], name[0]}))
 		}
 		return nil, err
 	}
 	return scenario, checkContext(scenario, f.from.context)
+}
+
+// loadOrWrap returns the one run of a scenario or of manifests.
+func (f *whyFlags) loadOrWrap(cmd *cobra.Command, named []string) (*scenarios.Scenario, error) {
+	if !inputs.AreManifests(named) {
+		s, err := loadOne(cmd, named[0], f.choice)
+		return s, cmp.Or(err, withoutManifests(cmd, &f.reader))
+	}
+	w, err := readWorkload(cmd, &f.reader, named)
+	if err != nil {
+		return nil, err
+	}
+	if !w.Rereadable() { // each worker reads the arguments again
+		f.workers = 1
+	}
+	return scenarios.Single(new(alerting).wrap(cmd, w, f.choice))
 }
 
 // look finds what is stuck.

@@ -100,5 +100,7 @@ expect:
 {{- if .Writer}}
   - name: the writer was served
     finally: client.writer.acknowledged > 0
+  - name: no acknowledged write is lost
+    finally: client.writer.lost == 0
 {{- end}}
 `

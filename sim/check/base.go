@@ -72,10 +72,7 @@ func newBaseScenario(fsys fs.FS, file string, manifests []string, o Options) (*b
 func readBase(fsys fs.FS, file string, manifests []string, o Options, refused []scenarios.Refusal) (*baseScenario, error) {
 	b := &baseScenario{fsys: fsys, used: fsys, file: file, manifests: manifests, options: o, refused: refused, guesses: map[string][]string{}}
 	b.Software, b.Bugs = o.Software, new(defect.List)
-	listed := make([]string, len(manifests))
-	for i, m := range manifests {
-		listed[i] = strconv.Quote(m)
-	}
+	listed := quotedNames(manifests)
 	s, err := scenarios.Parse(file, []byte("for: 1m\nmanifests: ["+strings.Join(listed, ", ")+"]\n"), fsys)
 	if err != nil {
 		return nil, err
@@ -132,6 +129,14 @@ func readBase(fsys fs.FS, file string, manifests []string, o Options, refused []
 		b.findCrowd()
 	}
 	return b, nil
+}
+
+// quotedNames returns the names of files as entries of a scenario's manifests.
+func quotedNames(files []string) (listed []string) {
+	for _, name := range files {
+		listed = append(listed, strconv.Quote(name))
+	}
+	return listed
 }
 
 // mayBeSet reports whether what is refused is a StatefulSet, or the rest of a file that may have one.

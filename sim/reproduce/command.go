@@ -13,8 +13,9 @@ import (
 )
 
 // Run returns the words of the command that repeats a run. named is the file or the built-in scenario from which s was loaded with the choice.
-func Run(named string, seed uint64, c scenarios.Choice, s *scenarios.Scenario) []string {
-	words := []string{"sim", "run", named, "--seed", strconv.FormatUint(seed, 10)}
+// If s wraps manifests, more has the further arguments that they were read with.
+func Run(named string, seed uint64, c scenarios.Choice, s *scenarios.Scenario, more ...string) []string {
+	words := slices.Concat([]string{"sim", "run", named}, more, []string{"--seed", strconv.FormatUint(seed, 10)})
 	for _, set := range c.Set {
 		if path, value, _ := strings.Cut(set, "="); s.Secrets.Has(strings.Trim(value, `"' `)) || s.Secrets.Document(value, false) != value {
 			set = path + "=" + secret.Mask

@@ -10,13 +10,12 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/parser"
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/surroundings"
+	"statefulsim/sim/inputs/kind"
 )
 
 // usualCluster is the scenario of a cluster that no file describes. Its length does not count.
@@ -62,14 +61,14 @@ func (s Source) load() (*scenarios.Scenario, error) {
 	if _, err := os.Stat(s.Names[0]); err != nil && len(s.Names) == 1 && slices.Contains(lessons.Names(), s.Names[0]) {
 		return task(s.Names[0], choice)
 	}
-	if len(s.Names) == 1 && isScenario(s.Names[0]) {
+	if is := kind.Of(s.Names[0]); len(s.Names) == 1 && (is == kind.Scenario || is == kind.Missing) {
 		return scenarios.Single(scenarios.Load(s.Names[0], choice))
 	}
 	given, err := scenarios.GiveManifests(s.Names, s.Recursive, s.Stdin)
 	if err != nil {
 		return nil, err
 	}
-	if first := given.Files[0]; len(s.Names) == 1 && first.Piped && LooksLikeScenario(first.Data) {
+	if first := given.Files[0]; len(s.Names) == 1 && first.Piped && kind.OfText(first.Data) == kind.Scenario {
 		return scenarios.Single(parser.ParseRuns(first.Name, first.Data, &scenarios.Given{}, choice))
 	}
 	return s.around(given, choice)
@@ -100,25 +99,4 @@ func (s Source) around(given *scenarios.Given, choice scenarios.Choice) (*scenar
 	}
 	surroundings.AssumeConfiguration(world)
 	return world, nil
-}
-
-// isScenario reports whether a name is that of a file with a scenario, or may be that of an embedded one. It does not read a pipe.
-func isScenario(name string) bool {
-	info, err := os.Stat(name)
-	if name == objects.Stdin || err != nil || !info.Mode().IsRegular() {
-		return name != objects.Stdin && err != nil
-	}
-	data, err := source.ReadFile(name, source.MaxBytes)
-	return err != nil || LooksLikeScenario(data)
-}
-
-var (
-	scenarioKey = lazy.Regexp(`(?m)^(for|manifests|steps|runs|clusters?):`)
-	manifestKey = lazy.Regexp(`(?m)^apiVersion:`)
-)
-
-// LooksLikeScenario reports whether a text has the keys of a scenario, and is no manifest.
-func LooksLikeScenario(data []byte) bool {
-	data = source.ToUTF8(data)
-	return scenarioKey.Match(data) && !manifestKey.Match(data)
 }

@@ -1,0 +1,54 @@
+package inputs
+
+import (
+	"bytes"
+	"path/filepath"
+	"slices"
+
+	"statefulsim/scenarios"
+	"statefulsim/scenarios/parser"
+	"statefulsim/scenarios/surroundings"
+	"statefulsim/sim/check"
+	"statefulsim/sim/inputs/kind"
+)
+
+// Starter returns the text of a first scenario for manifests, and what is known about them.
+func Starter(files *scenarios.Given) ([]byte, check.Recognition, error) {
+	known, _ := check.Recognise(files, files.Names()) // errors in the manifests are reported below
+	var page bytes.Buffer
+	software := surroundings.Known{Runs: known.Runs, StandIns: known.StandIns, Written: known.Written}
+	err := surroundings.Starter(&page, files, software, files.Names()...)
+	return page.Bytes(), known, err
+}
+
+// Runs returns the chosen runs of the workload's Starter, and notes on what sim assumes in them.
+func (w *Workload) Runs(c scenarios.Choice) (runs []*scenarios.Scenario, notes []string, err error) {
+	files := &scenarios.Given{Files: slices.Clone(w.Files.Files)}
+	for i, f := range files.Files {
+		if kind.OfText(f.Data) == kind.Scenario { // to pass without running it would mislead
+			return nil, nil, unexpectedScenario(f)
+		}
+		files.Files[i].Piped = false // the scenario is not saved, so it can name every file
+	}
+	files.Needed()
+	page, known, err := Starter(files)
+	if err != nil {
+		return nil, nil, err
+	}
+	runs, err = parser.ParseRuns("generated scenario", page, files, c)
+	for _, s := range runs {
+		s.Name, s.Sources, s.Alerts = w.Name, w.Files.Names(), s.Alerts.With(w.rules)
+		surroundings.AssumeConfiguration(s)
+	}
+	return runs, slices.Concat(w.Notes, known.StandIns), err
+}
+
+func unexpectedScenario(f scenarios.GivenFile) error {
+	if f.Found {
+		return scenarios.Problems{{Pos: scenarios.Pos{File: filepath.Dir(f.Name)},
+			What: "this is a directory with scenarios, such as " + filepath.Base(f.Name),
+			Cure: "name the scenario files to run, or only the manifests"}}
+	}
+	return scenarios.Problems{{Pos: scenarios.Pos{File: f.Name},
+		What: "this is a scenario, but only manifests are read from here", Cure: "save it to a file, and name that file"}}
+}
