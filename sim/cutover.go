@@ -73,10 +73,12 @@ func (w *world) closeCutovers() {
 			if at+1 < len(db.cutovers) {
 				until = db.cutovers[at+1].Began
 			}
+			unmeasured := c.Cutover
 			db.measurePause(c, from, until)
 			db.measureLoss(c)
 			db.measureStrays(c, from, until)
 			w.rec.Cutovers = append(w.rec.Cutovers, c.Cutover)
+			c.Cutover = unmeasured // after a preview it is measured again
 		}
 	}
 	slices.SortStableFunc(w.rec.Cutovers, func(a, b Cutover) int { return cmp.Compare(a.Began, b.Began) })

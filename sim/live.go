@@ -48,6 +48,7 @@ type LiveOptions struct {
 	DataDir string    // as in Options
 	Bug     string    // likewise
 	Trace   io.Writer // likewise
+	Logs    bool      // likewise
 
 	Speed    float64       // virtual seconds for each real one, or FullSpeed; 0 means 1
 	Paused   bool          // it begins at the speed 0

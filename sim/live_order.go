@@ -141,8 +141,8 @@ func (l *Live) Holds(condition *scenarios.Expr) (holds bool, saw string, err err
 	return holds, saw, err
 }
 
-// Snapshot returns a copy of the recording up to the present, which is after its last event. It has no hash, and none of the verdicts that are given
-// at the end.
+// Snapshot returns a copy of the recording up to the present, which is after its last event. It counts the writes that are lost by now.
+// It has no hash, and no verdicts of the expectations that are judged at the end.
 func (l *Live) Snapshot() (rec *Recording, err error) {
 	err = l.look(func(s *session) { rec = s.snapshot() })
 	return rec, err

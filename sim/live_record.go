@@ -100,17 +100,7 @@ func (s *session) recorded() (*scenarios.Scenario, []StepResult) {
 
 // snapshot returns a copy of the recording that shares nothing which the world changes later. The caller has the lock.
 func (s *session) snapshot() *Recording {
-	r := *s.w.rec
-	r.Events, r.Frames, r.Expectations, r.Notes = slices.Clone(r.Events), slices.Clone(r.Frames), slices.Clone(r.Expectations), slices.Clone(r.Notes)
-	r.Processes, r.Doubles, r.SplitBrains, r.Primaries = slices.Clone(r.Processes), slices.Clone(r.Doubles), slices.Clone(r.SplitBrains), slices.Clone(r.Primaries)
-	r.Failovers, r.Cutovers, r.Cuts, r.Blackouts = slices.Clone(r.Failovers), slices.Clone(r.Cutovers), slices.Clone(r.Cuts), slices.Clone(r.Blackouts)
-	r.Violations, r.Broken, r.Requests, r.Copies = slices.Clone(r.Violations), slices.Clone(r.Broken), slices.Clone(r.Requests), slices.Clone(r.Copies)
-	r.Lives, r.FailedLookups = slices.Clone(r.Lives), slices.Clone(r.FailedLookups)
-	for i := range r.Failovers {
-		r.Failovers[i].Phases = slices.Clone(r.Failovers[i].Phases)
-	}
-	r.Virtual = max(s.w.Now()+1, s.present()) // a story leaves out what begins at its very end
-	s.w.describeEnd(&r)
+	r := s.w.preview(max(s.w.Now()+1, s.present())) // a story leaves out what begins at its very end
 	r.Scenario, r.Steps = s.recorded()
-	return &r
+	return r
 }

@@ -65,6 +65,9 @@ func (s *session) live(scenario *scenarios.Scenario, disks *volume.Disks, plant 
 	defer reserveChance(scenario, s.options.Seed)()
 	w, first := newWorld(scenario, s.options.Seed, disks, s.options.Trace)
 	w.held, w.retention.recent = true, time.Hour // only a replay works out alerts, which need the older frames
+	if s.options.Logs {
+		w.recordLogs()
+	}
 	w.Loop.SetPace(s)
 	s.mu.Lock()
 	s.w, s.loop, s.feeds = w, w.Loop, make([]feed, len(w.clusters))

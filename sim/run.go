@@ -140,14 +140,13 @@ func runOnce(ctx context.Context, s *scenarios.Scenario, o Options, disks *volum
 			w.Beyond, w.end = max(w.Beyond, w.sequel.Until), w.sequel.Until
 		}
 		if o.Logs {
-			w.logs = &logs{rec: w.rec, numbers: map[string]int32{}}
+			w.recordLogs()
 		}
 		c.LetSleep(o.Asleep)
 		w.setUp()
 		prepare(c)
 		w.run(ctx, o)
-		w.logs.hurry()
-		w.logs.look(w.Now(), true)
+		w.catchUpLogs()
 		w.finish()
 		if w.rec.Holders = w.holders(w.rec.Lost); len(o.Sought) > 0 {
 			w.rec.Holders = w.holders(o.Sought)
@@ -162,6 +161,13 @@ func runOnce(ctx context.Context, s *scenarios.Scenario, o Options, disks *volum
 	rec.Disturbed = disturbed
 	rec.Hash = tape.End()
 	return rec, nil
+}
+
+func (w *world) recordLogs() { w.logs = &logs{rec: w.rec, numbers: map[string]int32{}} }
+
+func (w *world) catchUpLogs() {
+	w.logs.hurry()
+	w.logs.look(w.Now(), true)
 }
 
 // run takes steps until the scenario's time is over, or until an option ends it.
@@ -215,17 +221,16 @@ func (w *world) settle() {
 }
 
 // finish sets the remaining verdicts and records the final state.
-func (w *world) finish() {
-	w.rec.Virtual = w.Now()
+func (w *world) finish() { w.conclude(w.Now(), w.judgeEnd) }
+
+// conclude completes the recording, with the verdicts of judge.
+func (w *world) conclude(end time.Duration, judge func()) {
+	w.rec.Virtual = end
 	for _, c := range w.clients {
-		all := append(c.history, c.unanswered()...)
-		if len(w.rec.History) > 0 {
-			all = append(w.rec.History, all...)
-		}
-		w.rec.History = all
+		w.rec.History = append(append(w.rec.History, c.history...), c.unanswered()...)
 	}
 	if !w.rec.Stopped && w.sequel == nil {
-		w.judgeEnd()
+		judge()
 	}
 	for _, c := range w.clusters {
 		c.closeFailovers()
@@ -237,7 +242,7 @@ func (w *world) finish() {
 	w.describeEnd(w.rec)
 }
 
-// describeEnd adds the present state to the recording, or to a copy of it.
+// describeEnd adds the present state to the recording.
 func (w *world) describeEnd(rec *Recording) {
 	closeProcesses(rec)
 	for _, c := range w.clients {
@@ -258,11 +263,15 @@ func (w *world) describeEnd(rec *Recording) {
 	}
 }
 
-// judgeEnd sets the remaining verdicts.
-func (w *world) judgeEnd() {
+func (w *world) judgeData() {
 	for _, c := range w.clusters {
 		c.judgeData()
 	}
+}
+
+// judgeEnd sets the remaining verdicts.
+func (w *world) judgeEnd() {
+	w.judgeData()
 	if w.rec.Interrupted {
 		w.judge.leave()
 		return

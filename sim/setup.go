@@ -26,7 +26,7 @@ func (w *world) setUp() {
 	for _, c := range w.clusters {
 		c.apply()
 	}
-	w.schedule()
+	w.schedule(w.Scenario.Steps)
 }
 
 // addNodes adds the cluster's machines, and the namespaces that every cluster has.

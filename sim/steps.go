@@ -34,17 +34,18 @@ type stepState struct {
 	reply     func(apiAnswer) // gets the answer to its request; may be nil
 }
 
-// schedule queues the scenario's steps: those at a fixed time, those that wait for a condition, and those that follow others.
-func (w *world) schedule() {
-	for i := range w.Scenario.Steps {
-		step := &w.Scenario.Steps[i]
+// schedule queues further steps of the scenario: those at a fixed time, those that wait for a condition, and those that follow others.
+func (w *world) schedule(steps []scenarios.Step) {
+	known := len(w.steps)
+	for i := range steps {
+		step := &steps[i]
 		name := step.Name
 		if name == "" {
-			name = fmt.Sprintf("step %d", i+1)
+			name = fmt.Sprintf("step %d", known+i+1)
 		}
 		w.addStep(step, name)
 	}
-	for _, s := range w.steps {
+	for _, s := range w.steps[known:] {
 		begin := func() { w.Because(0, "step", func() { w.begin(s) }) }
 		switch {
 		case s.When != nil:

@@ -42,7 +42,11 @@ var ErrDisturbed = errors.New("the host suspended the simulation for several sec
 // (see holdClock), the runtime's random choices depend on the seed (see chance), the garbage collector runs only on request (see Collect),
 // and hashicorp/raft draws its timeouts from the global source of math/rand, which is seeded here (this needs GODEBUG randseednop=0, see
 // go.mod). If the clock cannot be stopped, preemption by signals must be off (see StartAgain).
-func Bubble(ctx context.Context, seed uint64, f func()) (err error) {
+func Bubble(ctx context.Context, seed uint64, f func()) error { return NewResumable(seed, f).Run(ctx) }
+
+// exclusively calls run with the settings of the process that a bubble needs. The global source of math/rand
+// continues after as many numbers as the bubble has drawn before.
+func exclusively(seed uint64, draws int, run func() error) error {
 	running.Lock()
 	defer running.Unlock()
 	if leftBehind {
@@ -58,18 +62,15 @@ func Bubble(ctx context.Context, seed uint64, f func()) (err error) {
 	runtime.MemProfileRate = 0 // its sampling is random too
 	//lint:ignore SA1019 raft uses the global source, and only Seed makes that repeatable.
 	rand.Seed(int64(mix(seed)))
+	for range draws {
+		rand.Int63()
+	}
 
 	firstPages()
 	ranOn.Store(0)
 	holdClock()
 	defer freeClock()
-	ended := make(chan error, 1)
-	go func() {
-		dealt = newChance(seed)
-		defer dealt.end()
-		ended <- inside(f)
-	}()
-	if err := watch(ctx, ended); err != nil {
+	if err := run(); err != nil {
 		return err
 	}
 	if ranOn.Load() != 0 {

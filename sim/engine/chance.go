@@ -62,11 +62,19 @@ func newChance(seed uint64) *chance {
 		c.findShifted()
 	}
 	c.findFull()
+	c.turns = 1
+	c.resume()
+	return c
+}
+
+// resume saves the state that the rest of the process has left, and sets the generators for the present step.
+//
+//go:norace
+func (c *chance) resume() {
 	if c.full != 0 {
 		c.before = *at[chacha](getm() + c.full)
 	}
-	c.turn()
-	return c
+	c.set(c.turns)
 }
 
 // turn sets the generators for the next step.

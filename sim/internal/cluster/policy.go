@@ -37,15 +37,24 @@ type flow struct {
 // flowTimeout is for how long a connection outlasts a network that loses its packets. It is an assumption: databases give up after some seconds.
 const flowTimeout = 10 * time.Second
 
+func isPolicy(m scenarios.Manifest) bool { return store.KindOf(m.Object) == store.NetworkPolicy }
+
+// AppliesPolicy reports whether a step has a file with a NetworkPolicy.
+func AppliesPolicy(step *scenarios.Step) bool {
+	command, _ := step.Do.(scenarios.Kubectl)
+	for _, file := range command.Files {
+		if slices.ContainsFunc(file, isPolicy) {
+			return true
+		}
+	}
+	return false
+}
+
 // expectPolicies starts the plugin if the scenario has a policy, even for a later step: it has to know the connections that are open by then.
 func (c *Cluster) expectPolicies() {
-	isPolicy := func(m scenarios.Manifest) bool { return store.KindOf(m.Object) == store.NetworkPolicy }
 	has := c.Scenario.Served || slices.ContainsFunc(c.Scenario.Objects, isPolicy) // nobody knows what a client will send
 	for i := range c.Scenario.Steps {
-		command, _ := c.Scenario.Steps[i].Do.(scenarios.Kubectl)
-		for _, file := range command.Files {
-			has = has || slices.ContainsFunc(file, isPolicy)
-		}
+		has = has || AppliesPolicy(&c.Scenario.Steps[i])
 	}
 	if has {
 		c.startPlugin()
