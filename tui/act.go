@@ -1,10 +1,9 @@
 package tui
 
 import (
-	"errors"
 	"fmt"
 	"io"
-	"time"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -12,60 +11,69 @@ import (
 	"statefulsim/scenarios/fork"
 	"statefulsim/sim/command"
 	"statefulsim/sim/session"
-	"statefulsim/sim/story"
 )
 
-// order is a command given at an instant.
+// order is a line that waits for the run under way.
 type order struct {
-	at   time.Duration
-	line string
-	in   string // the cluster
+	session.Line
+	present bool // it was given at the present, which may have moved on
 }
 
-// act adds a command to the scenario, right after the instant of the scene, and runs the scenario again. A command given during a run waits for the
-// run to end. The error says what is wrong with the line.
-func (m *model) act(line string, scene *story.Scene, cluster string) (tea.Cmd, error) {
-	if fork.JustAfter(scene.At) >= m.story.end() {
-		return nil, errors.New("the run ends here: press > to extend it, or the comma key to go back a second")
+// give executes a line at the instant on the screen: it answers a question or changes the world. With --context it
+// shows that cluster. The error says what is wrong with the line.
+func (m *model) give(text string) (tea.Cmd, error) {
+	if m.live != nil && aboutSession(text) {
+		return m.tellWorld(text), nil
 	}
-	d, err := command.Parse(line, scene, m.session.Scenario().In(cluster))
+	if word, number, _ := strings.Cut(text, " "); word == branchWord && m.live == nil {
+		return m.switchBranch(number)
+	}
+	line := session.Line{Text: text, At: m.view.at, Cluster: m.story.Here(), Selected: m.view.selected}
+	return m.execute(order{line, m.atPresent()})
+}
+
+func (m *model) execute(o order) (tea.Cmd, error) {
+	if o.present {
+		o.At = m.story.end()
+	}
+	meaning, err := m.session.Read(m.story.world, o.Line)
 	if err != nil {
 		return nil, err
 	}
-	if m.running != nil {
-		m.waiting = append(m.waiting, order{scene.At, line, cluster})
+	m.showCluster(meaning.Story.Here())
+	switch {
+	case meaning.Request != nil:
+		return m.answer(meaning.Request), nil
+	case m.live != nil:
+		return m.actNow(o.Text)
+	case m.running != nil:
 		m.say(hint, "queued until the current run has finished")
-		return nil, nil
+	case !m.clock.busy:
+		return m.act(meaning.Commands), nil
 	}
-	m.player.stop()
-	said := "done at " + m.view.clock(d.At) + ": " + d.Text()
-	if left := m.session.Act(d); left > 0 {
-		said += "; " + "dropped " + counted(left, "later command", "later commands") + " (u undoes that)"
-	}
-	said += "; b compares"
-	return m.run(running{doing: "running with " + line, at: d.At, acts: true, done: said, takeBack: func() { m.session.Undo() }}), nil
+	m.waiting = append(m.waiting, o)
+	return nil, nil
 }
 
-// give executes a line at the present instant: it answers a question or changes the world. With --context it first shows that cluster.
-func (m *model) give(line string) (tea.Cmd, error) {
-	line, cluster, err := command.CutContext(line, m.session.Base)
-	if err != nil {
-		return nil, err
+// act adds commands to the session, and runs it.
+func (m *model) act(commands []fork.Command) tea.Cmd {
+	if !m.session.Live() {
+		m.player.stop()
 	}
-	m.showCluster(cluster)
-	if m.live != nil && aboutSession(line) {
-		return m.tellWorld(line), nil
+	restore, branch := m.session.Checkpoint(), m.session.Branch()
+	m.session.Act(commands...)
+	m.clock.failed = ""
+	at, text := commands[0].At, commands[len(commands)-1].Text()
+	said := "done at " + m.view.clock(at) + ": " + text
+	switch {
+	case m.session.Branch() != branch:
+		said = fmt.Sprintf("new branch %d, B returns to the old one; %s", m.session.Branch(), said)
+	case !m.session.Live():
+		said += "; b compares"
+	case m.clock.paused:
+		said += "; space lets time pass"
 	}
-	if r, is, err := command.ParseRequest(line, m.view.selected, m.view.scene, m.scenario()); is {
-		if err != nil {
-			return nil, err
-		}
-		return m.answer(&r), nil
-	}
-	if m.live != nil {
-		return m.actNow(line)
-	}
-	return m.act(line, m.view.scene, m.story.Here())
+	return m.run(running{doing: "running with " + text, at: at, acts: true, done: said, takeBack: restore})
 }
 
 // order executes a command from a menu or a key.
@@ -79,15 +87,15 @@ func (m *model) order(line string) tea.Cmd {
 
 // actWaiting executes the next waiting command. If it no longer makes sense, it is dropped along with those after it.
 func (m *model) actWaiting() tea.Cmd {
-	if len(m.waiting) == 0 {
+	if len(m.waiting) == 0 || m.running != nil || m.clock.busy {
 		return nil
 	}
 	next := m.waiting[0]
 	m.waiting = m.waiting[1:]
-	cmd, err := m.act(next.line, m.story.in(next.in).At(next.at), next.in)
+	cmd, err := m.execute(next)
 	if err != nil {
 		m.waiting = nil
-		m.say(wrong, "not done: "+next.line+": "+err.Error())
+		m.say(wrong, "not done: "+next.Text+": "+err.Error())
 	}
 	return cmd
 }
@@ -95,29 +103,31 @@ func (m *model) actWaiting() tea.Cmd {
 // undo takes back the last command: a waiting one, the one being run, or the last one done.
 func (m *model) undo() tea.Cmd {
 	if n := len(m.waiting); n > 0 {
-		m.say(hint, "not done: "+m.waiting[n-1].line)
+		m.say(hint, "not done: "+m.waiting[n-1].Text)
 		m.waiting = m.waiting[:n-1]
 		return nil
 	}
 	if m.running != nil && m.running.acts {
 		return m.escape()
 	}
+	restore := m.session.Checkpoint()
 	at, ok := m.session.Undo()
 	if !ok {
 		m.say(hint, "nothing to undo")
 		return nil
 	}
 	// Go to just before it, so that a command given in its place gets the same instant.
-	return m.run(running{doing: "undoing", at: at - 1, done: "undone; ctrl-r redoes it", takeBack: func() { m.session.Redo() }})
+	return m.run(running{doing: "undoing", at: at - 1, done: "undone; ctrl-r redoes it", takeBack: restore})
 }
 
 func (m *model) redo() tea.Cmd {
+	restore := m.session.Checkpoint()
 	at, ok := m.session.Redo()
 	if !ok {
 		m.say(hint, "nothing to redo")
 		return nil
 	}
-	return m.run(running{doing: "redoing", at: at, done: "redone; u undoes it", takeBack: func() { m.session.Undo() }})
+	return m.run(running{doing: "redoing", at: at, done: "redone; u undoes it", takeBack: restore})
 }
 
 // onRaftSet returns the action of a key that gives a command about a raft group.

@@ -25,7 +25,7 @@ func (s *indexedStory) in(cluster string) *indexedStory {
 }
 
 // scenario returns the scenario of the session as the shown cluster sees it.
-func (m *model) scenario() *lang.Scenario { return m.session.Scenario().In(m.story.Here()) }
+func (m *model) scenario() *lang.Scenario { return m.session.OpenEnded().In(m.story.Here()) }
 
 // hasClusters reports whether the screen has the line of clusters.
 func (m *model) hasClusters() bool {

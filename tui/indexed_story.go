@@ -54,6 +54,12 @@ func indexCluster(s *story.Story) *indexedStory {
 	return t
 }
 
+// Stories implements session.Run.
+func (s *indexedStory) Stories() *story.World { return s.world }
+
+// Narration implements session.Run.
+func (s *indexedStory) Narration() *narration.Narration { return s.told }
+
 // end returns the last instant that can be shown.
 func (s *indexedStory) end() time.Duration {
 	if all := s.world.Rec.Events; len(all) > 0 {

@@ -46,10 +46,10 @@ func (m *model) keys() []group {
 
 var inStory = group{"Follow the story", []binding{
 	{keys: []string{"space"}, shown: "space", brief: label{"space", "play"}, rank: 1, what: "play or pause", do: (*model).togglePlay},
-	{keys: []string{"m", "]"}, shown: "m M", brief: label{"m", "next"}, rank: 2, what: "next or previous moment; also ] [", do: moving(func(m *model) { m.toMoment(false) })},
+	{keys: []string{"m", "]"}, shown: "m M", brief: label{"m", "next"}, rank: 2, what: "next or previous moment; also ] [", do: (*model).toNextMoment},
 	{keys: []string{"M", "["}, do: moving(func(m *model) { m.toMoment(true) })},
 	{keys: []string{"y"}, shown: "y", brief: label{"y", "why"}, rank: 3, what: "why: what is stuck, and which fix helps", do: moving((*model).askWhy)},
-	{keys: []string{"r"}, shown: "r", brief: label{"r", "result"}, rank: 4, what: "the outcome, failed expectations and all moments", do: moving((*model).showResult)},
+	{keys: []string{"r"}, shown: "r", brief: label{"r", "result"}, rank: 4, what: "the outcome, failed expectations and all moments", do: (*model).showResult},
 	{keys: []string{"+", "="}, shown: "+ -", what: "play at a fixed speed: faster or slower", do: moving(func(m *model) { m.changeSpeed(1) })},
 	{keys: []string{"-"}, do: moving(func(m *model) { m.changeSpeed(-1) })},
 	{keys: []string{"a"}, shown: "a", what: "back to automatic speed", do: moving((*model).autoSpeed)},
@@ -58,7 +58,7 @@ var inStory = group{"Follow the story", []binding{
 var inTime = group{"Move in time", []binding{
 	{keys: []string{"left"}, shown: "← →", brief: label{"←→", "step"}, rank: 7, what: "previous or next event in the list", do: moving(func(m *model) { m.step(-1) })},
 	{keys: []string{"right"}, do: moving(func(m *model) { m.step(1) })},
-	{keys: []string{".", "shift+right", "ctrl+right"}, shown: ", .", what: "a second back or forward; also shift-← shift-→", do: moving(func(m *model) { m.goTo(m.view.at + second) })},
+	{keys: []string{".", "shift+right", "ctrl+right"}, shown: ", .", what: "a second back or forward; also shift-← shift-→", do: (*model).nextSecond},
 	{keys: []string{",", "shift+left", "ctrl+left"}, do: moving(func(m *model) { m.goTo(m.view.at - second) })},
 	{keys: []string{"f"}, shown: "f F", brief: label{"f", "fault"}, rank: 10, what: "next or previous fault", do: jumping(false, "fault", story.FaultMark)},
 	{keys: []string{"F"}, do: jumping(true, "fault", story.FaultMark)},
@@ -69,7 +69,7 @@ var inTime = group{"Move in time", []binding{
 	{keys: []string{"home", "g"}, shown: "g G", what: "the beginning or the end; also home and end", do: moving(func(m *model) { m.goTo(0) })},
 	{keys: []string{"end", "G"}, do: moving(func(m *model) { m.goTo(m.story.end()) })},
 	{keys: []string{"c"}, shown: "c", what: "go to the cause of the event", do: moving((*model).toCause)},
-	{keys: []string{">"}, shown: ">", what: "extend the run", do: (*model).further},
+	{keys: []string{">"}, shown: ">", what: "let a minute pass at once, or extend the run", do: (*model).further},
 	{keys: []string{"/"}, shown: "/", brief: label{"/", "search"}, rank: 12, what: "search the events", do: func(m *model) tea.Cmd { return m.ask(searching, "") }},
 	{keys: []string{"n"}, shown: "n N", what: "next or previous match", do: moving(func(m *model) { m.find(1) })},
 	{keys: []string{"N"}, do: moving(func(m *model) { m.find(-1) })},
@@ -97,6 +97,7 @@ var acting = group{"Change the run at this instant", []binding{
 	{keys: []string{"0"}, shown: "0", what: "open the menu of the whole cluster", do: moving((*model).openClusterMenu)},
 	{keys: []string{":"}, shown: ":", brief: label{":", "command"}, rank: 6, what: "type a question or a command; tab completes it", do: func(m *model) tea.Cmd { return m.ask(commanding, "") }},
 	{keys: []string{"b"}, shown: "b", what: "compare with the run before the last command", do: (*model).toggleBeside},
+	{keys: []string{"B"}, shown: "B", what: "switch to another branch", do: moving((*model).openBranches)},
 	{keys: []string{"u"}, shown: "u", what: "undo the last command", do: (*model).undo},
 	{keys: []string{"ctrl+r"}, shown: "ctrl-r", what: "redo the command", do: (*model).redo},
 	{keys: []string{"w"}, shown: "w", what: "save as a scenario that replays exactly", do: (*model).askFile},

@@ -87,7 +87,7 @@ func pollAfter(rest time.Duration) tea.Cmd {
 
 // atPresent reports whether the screen follows a running world. Otherwise the user looks back, or there is no such world.
 func (m *model) atPresent() bool {
-	return m.live != nil && (m.story == nil || m.view.at >= m.story.end())
+	return m.isLive() && (m.story == nil || m.view.at >= m.story.end())
 }
 
 // follows reports whether a new story may replace the shown one. A text that is being read belongs to its story.
@@ -123,19 +123,18 @@ func (m *model) fetched(msg fetchedMsg) tea.Cmd {
 		m.say(wrong, msg.err.Error())
 		return pollAfter(shortestRest)
 	case m.story == nil:
-		m.showPresent(msg, msg.story)
+		m.showPresent(msg)
 		m.choose(m.firstThing())
 		if m.say(hint, m.live.Connect); m.live.Warning != "" {
 			m.say(wrong, m.live.Warning+". "+m.live.Connect)
 		}
 	case m.follows():
-		m.showPresent(msg, msg.story.in(m.story.Here()))
+		m.showPresent(msg)
 	}
 	return pollAfter(restAfter(msg.story.world.Rec))
 }
 
-func (m *model) showPresent(msg fetchedMsg, s *indexedStory) {
-	m.story, m.session, m.live.fetched = s, msg.session, msg.at
-	m.view.memo = &memo{} // it would keep earlier stories in memory
-	m.goTo(s.end())
+func (m *model) showPresent(msg fetchedMsg) {
+	m.session, m.live.fetched = msg.session, msg.at
+	m.show(msg.story, msg.story.end())
 }

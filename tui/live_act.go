@@ -9,7 +9,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/command"
 )
 
 // sessionWords are the commands that are about a running world's time or session, with their explanations.
@@ -27,13 +26,10 @@ func aboutSession(line string) bool {
 	return line == "stop" || line == "quit" || first == "for" || slices.ContainsFunc(sessionWords, func(w [2]string) bool { return w[0] == first })
 }
 
-// actNow sends a command to the running world. The error says what is wrong with the line.
+// actNow sends a command to the running world.
 func (m *model) actNow(line string) (tea.Cmd, error) {
 	if !m.atPresent() {
 		return nil, errors.New("you are looking back, and the past of a served cluster cannot change: G returns to the present")
-	}
-	if _, err := command.Parse(line, m.view.scene, m.scenario()); err != nil {
-		return nil, err
 	}
 	return m.tellWorld(line), nil
 }
@@ -126,14 +122,13 @@ func forward(do func(*model) tea.Cmd) func(*model) tea.Cmd {
 	}
 }
 
-const thePresent = "this is the present: > lets 10 s pass at once"
+const thePresent = "this is the present: > lets time pass at once"
 
 // liveBindings returns the table of keys for a running world.
 func liveBindings() []group {
 	const final = "a served cluster cannot undo or redo, since its clients have seen what happened: heal ends a fault"
 	other := map[string]binding{
 		"space":  {shown: "space", brief: label{"space", "pause"}, what: "pause or resume the cluster", do: (*model).pauseWorld},
-		"r":      {shown: "r", brief: label{"r", "story"}, what: "all moments so far, and what did not hold", do: moving((*model).showSoFar)},
 		"+":      {shown: "+ -", what: "run the cluster faster or slower", do: paceWorld(1)},
 		"-":      {do: paceWorld(-1)},
 		"a":      {shown: "a", what: "back to 1x", do: telling("speed 1x")},
@@ -143,6 +138,7 @@ func liveBindings() []group {
 		"u":      refusing(final),
 		"ctrl+r": refusing(final),
 		"b":      refusing("a served cluster has only one history: to compare, open the saved session with sim tui"),
+		"B":      refusing("a served cluster has only one history: to branch, open the saved session with sim tui"),
 		"w":      refusing("sim serve saves the session when it ends, unless it has --no-save"),
 		"o":      refusing("this terminal belongs to the served cluster: open other scenarios with sim tui"),
 		"q":      {shown: "q", brief: label{"q", "end"}, what: "end the session", do: (*model).endSession},

@@ -6,29 +6,46 @@ import (
 	"slices"
 )
 
-// A running world has no outcome: lost writes, for one, are counted only at its end. These parts of the screen show what is known instead.
+// A run that goes on has no outcome yet. These parts of the screen show its present instead.
 
-// pace formats the world's speed.
-func (l *live) pace() string {
-	switch l.speed {
+// presentSpeed returns how fast the present moves, or 0 if it is paused.
+func (m *model) presentSpeed() float64 {
+	switch {
+	case m.live != nil:
+		return m.live.speed
+	case m.player.on:
+		return m.player.presentSpeed()
+	}
+	return 0
+}
+
+// presentPace formats that speed.
+func (m *model) presentPace() string {
+	switch m.presentSpeed() {
 	case 0:
 		return "paused"
 	case math.Inf(1):
 		return "full"
 	}
-	return fmt.Sprintf("%.4gx", l.speed)
+	return fmt.Sprintf("%.4gx", m.presentSpeed())
 }
 
 // liveVerdict says in the title whether the screen shows the present.
 func (m *model) liveVerdict() row {
 	styles, r := &m.theme.styles, row{gap(2)}
-	if n := len(m.story.world.Rec.Violations); n > 0 {
+	if lost := len(m.story.world.Rec.Lost); lost > 0 {
+		r = append(r, say(styles.bad, "✗ "+counted(lost, "write", "writes")+" lost (r)  "))
+	} else if n := len(m.story.world.Rec.Violations); n > 0 {
 		r = append(r, say(styles.bad, "✗ "+counted(n, "violation", "violations")+" (r)  "))
 	}
 	if !m.atPresent() {
-		return append(r, say(styles.warn, "looking back; G returns to "+m.view.clock(m.live.now)))
+		now := m.story.end()
+		if m.live != nil {
+			now = m.live.now
+		}
+		return append(r, say(styles.warn, "looking back; G returns to "+m.view.clock(now)))
 	}
-	return append(r, say(styles.good, "live"), say(styles.faint, ", "+m.live.pace()))
+	return append(r, say(styles.good, "live"), say(styles.faint, ", "+m.presentPace()))
 }
 
 // latest shows as many of the last moments as fit. Before the first, it says how to reach the world.
@@ -40,20 +57,11 @@ func (m *model) latest(width, height int) (rows []row) {
 		}
 		rows = append(more, rows...)
 	}
-	if rows == nil {
+	if rows == nil && m.live != nil {
 		rows = wrap(piece{}, m.theme.styles.faint, "Nothing has happened yet. In another shell:", width)
 		rows = append(rows, wrap(piece{}, m.theme.styles.strong, m.live.Connect, width)...)
 	}
 	return clipped(rows, height)
-}
-
-// showSoFar opens the story so far: what did not hold, and every moment.
-func (m *model) showSoFar() {
-	m.read(&reader{title: "so far", draw: func(m *model, width int) []row {
-		rows := wrap(piece{}, m.theme.styles.faint, "Lost writes are counted when the session ends.", width)
-		rows = append(append(rows, m.failures(width)...), nil)
-		return append(rows, m.allMoments(width)...)
-	}})
 }
 
 // helpOnSession explains the commands that only a running world has.

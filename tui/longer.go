@@ -6,21 +6,27 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/controller/words"
+	"statefulsim/sim/session"
 )
 
-// lengthen continues the world after the end of the run: it runs the scenario again, with all its commands, for longer.
+// lengthen continues the world after the end of the run. In a live session, the time passes at once.
 func (m *model) lengthen(by time.Duration) tea.Cmd {
-	if m.running != nil {
-		m.say(hint, "still running; try again when this run has finished")
+	if m.running != nil || m.clock.busy {
+		m.waiting = append(m.waiting, order{Line: session.Line{Text: "for " + by.String(), Cluster: m.story.Here()}})
 		return nil
 	}
-	m.player.stop()
-	at := m.session.Lengthen(by)
-	if m.view.at < m.story.end() {
-		at = m.view.at
+	r := running{doing: "running for " + words.Span(by) + " more", at: m.view.at, takeBack: m.session.Checkpoint()}
+	if err := m.session.Lengthen(by); err != nil {
+		m.say(wrong, err.Error())
+		return nil
 	}
-	said := "extended the run by " + words.Span(by) + " to " + words.Span(m.session.Scenario().For) + "; u undoes that"
-	return m.run(running{doing: "running for " + words.Span(by) + " more", at: at, done: said, takeBack: func() { m.session.Undo() }})
+	if m.session.Live() {
+		r.done = words.Span(by) + " passed"
+	} else {
+		m.player.stop()
+		r.done = "extended the run by " + words.Span(by) + " to " + words.Span(m.session.End()) + "; u undoes that"
+	}
+	return m.run(r)
 }
 
 // further extends the run by the usual amount.

@@ -35,6 +35,7 @@ type model struct {
 	level    record.Level // of the events in the list
 	scrolled [panes]int
 	player   player
+	clock    clock
 	running  *running // the run under way
 	runs     int      // the number of runs started
 	waiting  []order  // commands given during a run

@@ -156,9 +156,8 @@ func TestPlays(t *testing.T) {
 		s.press("-")
 	}
 	s.sees("0.1x")
-	s.press("a", "end", "space")
+	s.press("a")
 	s.sees("auto")
-	require.Equal(t, at, s.view.at, "playing at the end starts again")
 }
 
 func TestSearches(t *testing.T) {

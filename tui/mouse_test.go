@@ -79,20 +79,19 @@ func TestRefusedCommandSaysWhy(t *testing.T) {
 	s.press("end", ":")
 	s.typed("transfer mysql-2")
 	s.press("enter")
-	s.sees("the run ends here")
-	s.press("esc", ",", ":", "up", "enter")
-	s.sees("refused: pod mysql-2 is already the primary; u undoes the command")
+	s.sees("refused: pod mysql-2 is already the primary; nothing has changed")
+	require.Empty(t, s.session.Commands())
 	require.True(t, s.story.Rec.Passed(), "a refused command does not fail the run")
 }
 
-func TestLaterCommandsAreLeftOut(t *testing.T) {
+func TestLaterCommandsStayInTheirBranch(t *testing.T) {
 	s := opened(t, options("primary-crash"), 120, 40)
 	s.press("end", ",", ",", ",", ",", ":")
 	s.typed("kill mysql-1")
 	s.press("enter", "home", ".", ":")
 	s.typed("cut node-a for 1s")
 	s.press("enter")
-	s.sees("dropped 1 later command (u undoes that)")
+	s.sees("new branch 2, B returns to the old one")
 	require.Len(t, s.session.Commands(), 1)
 	s.press("u")
 	require.Equal(t, "kill mysql-1", s.session.Commands()[0].Line)

@@ -9,12 +9,16 @@ import (
 	"statefulsim/sim/narration"
 )
 
-// begin shows a new story just before its first fault.
+// begin shows a new story just before its first fault, or at its present.
 func (m *model) begin(t *indexedStory) {
 	m.story = t
-	m.goTo(t.told.Start())
+	at, advice := t.told.Start(), "space plays, m jumps to what happens next"
+	if t.running {
+		at, advice = t.end(), "the cluster is running; press : for kubectl and faults, or ? for things to try"
+	}
+	m.goTo(at)
 	m.choose(m.firstThing())
-	m.say(hint, "space plays, m jumps to what happens next")
+	m.say(hint, advice)
 }
 
 // toMoment goes to the next or the previous moment. The outcome follows the last one.
@@ -31,7 +35,7 @@ func (m *model) toMoment(back bool) {
 		m.goTo(next.At)
 	case back:
 		m.say(hint, "this is where the story begins")
-	case m.live != nil:
+	case m.isLive():
 		m.goTo(m.story.end())
 		m.say(hint, thePresent)
 	default:
@@ -40,7 +44,7 @@ func (m *model) toMoment(back bool) {
 	}
 }
 
-const atTheEnd = "the end: r shows the result, space replays, > extends the run"
+const atTheEnd = "the end: r shows the result, space lets time continue, g goes back"
 
 // nextMoment returns the nearest moment of the stories on the screen.
 func (m *model) nextMoment(back bool) (next narration.Moment, found bool) {
@@ -66,7 +70,7 @@ func (m *model) captionLength() int {
 	switch {
 	case m.session == nil || m.chooser != nil || m.beside.on:
 		return 0
-	case m.story == nil || m.live != nil:
+	case m.story == nil || m.isLive():
 		return least
 	}
 	known := &m.story.longest
@@ -82,7 +86,7 @@ func (m *model) captionLength() int {
 
 // outcomeLength returns how many lines the outcome needs in the caption, or 0 if that does not show it.
 func (m *model) outcomeLength() int {
-	if m.story == nil || m.live != nil || m.view.at < m.story.end() {
+	if m.story == nil || m.isLive() || m.view.at < m.story.end() {
 		return 0
 	}
 	return m.theme.outcomeRows(m.story, m.width-2)

@@ -13,6 +13,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/session"
 )
 
 // Runs, files and lists take a while, and users do not wait for them.
@@ -51,7 +52,7 @@ func TestWhatWaitsInVainIsForgotten(t *testing.T) {
 	s := opened(t, options("primary-crash"), 120, 40)
 	s.hold = true
 	s.command("kill mysql-1")
-	s.waiting = []order{{at: s.view.at, line: "kill nobody"}, {at: s.view.at, line: "kill mysql-2"}}
+	s.waiting = []order{{Line: session.Line{At: s.view.at, Text: "kill nobody"}}, {Line: session.Line{At: s.view.at, Text: "kill mysql-2"}}}
 	s.release()
 	s.sees("not done: kill nobody")
 	require.Empty(t, s.waiting, "otherwise the command would be done after a later run")

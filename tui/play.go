@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -23,6 +24,9 @@ type player struct {
 var speeds = []float64{0.1, 0.25, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600}
 
 func (p *player) stop() { p.on = false }
+
+// presentSpeed returns the speed of a live session's clock. Nobody knows the story ahead, so that cannot set the pace.
+func (p *player) presentSpeed() float64 { return cmp.Or(p.speed, 1) }
 
 // String formats the speed: "auto", "5x".
 func (p *player) String() string {
@@ -52,18 +56,22 @@ func (m *model) nextTick() tea.Cmd {
 	return tea.Tick(second/framesPerSecond, func(now time.Time) tea.Msg { return tickMsg{turn, now} })
 }
 
-// togglePlay starts or pauses playback. At the end it starts again where the story opened.
+// togglePlay starts or pauses playback. At the end of a scenario it lets time continue.
 func (m *model) togglePlay() tea.Cmd {
 	p := &m.player
-	p.on = !p.on
-	if !p.on {
+	if m.clock.paused = p.on; p.on {
+		p.stop()
 		return nil
 	}
-	if m.view.at >= m.story.end() {
-		m.goTo(m.story.told.Start())
+	if m.view.at >= m.story.end() && !m.session.Live() && m.running == nil {
+		return tea.Batch(m.goLive(), m.play())
 	}
-	p.turn++
-	p.last, p.unread = time.Time{}, 0
+	return m.play()
+}
+
+func (m *model) play() tea.Cmd {
+	p := &m.player
+	p.on, p.turn, p.last, p.unread = true, p.turn+1, time.Time{}, 0
 	return m.nextTick()
 }
 
@@ -78,6 +86,9 @@ func (m *model) tick(msg tickMsg) tea.Cmd {
 		passed = min(max(msg.now.Sub(p.last), 0), second/5)
 	}
 	p.last = msg.now
+	if m.atPresent() {
+		return tea.Batch(m.passTime(passed), m.nextTick())
+	}
 	from := m.view.at
 	if p.speed == 0 {
 		m.follow(passed)
@@ -85,7 +96,7 @@ func (m *model) tick(msg tickMsg) tea.Cmd {
 		m.goTo(m.view.at + time.Duration(float64(passed)*p.speed))
 	}
 	m.followAction(from, m.view.at)
-	if m.view.at >= m.story.end() {
+	if m.view.at >= m.story.end() && !m.session.Live() {
 		p.stop()
 		m.say(hint, atTheEnd)
 		return nil
@@ -118,6 +129,9 @@ func (m *model) follow(passed time.Duration) {
 
 // pace returns the speed that the stories on the screen ask for.
 func (m *model) pace() float64 {
+	if m.atPresent() {
+		return 1
+	}
 	pace := m.story.told.Pace(m.view.at)
 	for _, t := range m.shownStories()[1:] {
 		pace = min(pace, t.told.Pace(m.view.at))

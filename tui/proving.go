@@ -59,7 +59,7 @@ func (m *model) prove() tea.Cmd {
 		return nil
 	}
 	p.stop()
-	if _, known := p.results[want]; known || want == (trouble{}) || len(want.Among(m.view.stuck())) == 0 {
+	if _, known := p.results[want]; known || want == (trouble{}) || len(m.view.findings(want)) == 0 {
 		return nil
 	}
 	p.now = want
@@ -75,7 +75,7 @@ func (m *model) startProof() tea.Cmd {
 	p := m.proofs
 	ctx, cancel := context.WithCancel(m.ctx)
 	p.cancel = cancel
-	number, t, found, do := p.number, p.now, p.now.Among(m.view.stuck()), m.o.Try
+	number, t, found, do := p.number, p.now, m.view.findings(p.now), m.o.Try
 	return func() tea.Msg { return provedMsg{number, do(ctx, t, found)} }
 }
 
@@ -127,5 +127,12 @@ func (v *view) curesOf(t trouble) (found []why.Finding, how progress) {
 			how = trying
 		}
 	}
-	return t.Among(v.stuck()), how
+	return v.findings(t), how
+}
+
+// findings returns those of a trouble. The present may have moved on since the user asked about it.
+func (v *view) findings(t trouble) []why.Finding {
+	asked := *v
+	asked.story, asked.at = t.Story, t.At
+	return t.Among(asked.stuck())
 }

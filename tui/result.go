@@ -3,12 +3,18 @@ package tui
 import (
 	"strings"
 
+	tea "charm.land/bubbletea/v2"
+
 	"statefulsim/sim/narration"
 )
 
 // showResult opens the whole story: the outcome, its figures, the checks that failed, and every moment.
-func (m *model) showResult() {
-	m.read(&reader{title: "result", draw: func(m *model, width int) []row {
+func (m *model) showResult() tea.Cmd {
+	title := "result"
+	if m.isLive() {
+		title = "result so far"
+	}
+	m.read(&reader{title: title, draw: func(m *model, width int) []row {
 		t, o := m.theme, &m.story.told.Outcome
 		rows := append(t.headline(o, width), t.figures(o, width)...)
 		if m.story.lineup != "" {
@@ -20,6 +26,10 @@ func (m *model) showResult() {
 		rows = append(rows, m.allMoments(width)...)
 		return append(rows, t.later(m.story.told, width)...)
 	}})
+	if m.session.Live() && m.o.HasRules != nil && m.o.HasRules(m.story.world.Rec.Scenario) && m.running == nil {
+		return m.run(running{doing: "judging the alerting rules", judged: true, takeBack: m.session.Checkpoint()})
+	}
+	return nil
 }
 
 func (m *model) allMoments(width int) (rows []row) {
@@ -52,12 +62,14 @@ func (t *theme) later(n *narration.Narration, width int) []row {
 // checks shows the result of the scenario as a test, and names each expectation and invariant that failed.
 func (m *model) checks(width int) []row {
 	styles, o := &m.theme.styles, &m.story.told.Outcome
-	rows := wrap(say(styles.strong, o.Shown+"  "), styles.faint, o.Aside, width)
-	rows = append(rows, m.failures(width)...)
-	if o.Word == narration.Fail && len(m.session.Commands()) > 0 {
-		rows = append(rows, wrap(piece{}, styles.faint, "The scenario's expectations were written for a run without your commands.", width)...)
+	var rows []row
+	switch {
+	case !m.isLive() && !m.session.Changed():
+		rows = wrap(say(styles.strong, o.Shown+"  "), styles.faint, o.Aside, width)
+	case m.session.Changed() && len(m.session.Base.Expect) > 0:
+		rows = wrap(piece{}, styles.faint, "You have changed the run, so the scenario's expectations do not judge it.", width)
 	}
-	return rows
+	return append(rows, m.failures(width)...)
 }
 
 // failures names each expectation and invariant that failed.

@@ -18,7 +18,8 @@ type running struct {
 	from, at time.Duration // the instant shown when the run started, and the one to show when it ends
 	acts     bool          // it has a new command, which the world may refuse
 	done     string        // the note if all goes well
-	key      string        // of the session being run
+	judged   bool          // alerting rules judge it even if it is live
+	before   *indexedStory // if not nil, the run settles the command that has changed this story
 	takeBack func()        // undoes what the run was started for; nil for the first run
 }
 
@@ -36,6 +37,10 @@ func (m *model) open(s *lang.Scenario) tea.Cmd {
 	m.proofs.forget(nil)
 	m.beside = futures{}
 	m.chooser, m.session, m.story = nil, session.New(s), nil
+	if m.o.AtPresent || isSandbox(s) {
+		m.session = session.NewLive(s)
+	}
+	m.waiting, m.clock = nil, clock{busy: m.clock.busy}
 	m.view = view{theme: m.theme, memo: &memo{}, proofs: m.proofs}
 	m.scrolled, m.player = [panes]int{}, player{turn: m.player.turn + 1}
 	if m.emptyPanes()[m.focus] {
@@ -44,28 +49,55 @@ func (m *model) open(s *lang.Scenario) tea.Cmd {
 	return m.run(running{doing: "running " + s.Name})
 }
 
+// isSandbox reports whether a scenario has no script and no end.
+func isSandbox(s *lang.Scenario) bool { return s.Planned > 0 && len(s.Steps)+len(s.Expect) == 0 }
+
 // run runs the scenario as it is now. Both the run and the preparation of its story happen outside Update. A run already under way is cancelled,
 // because the new one includes its changes.
 func (m *model) run(r running) tea.Cmd {
-	if before, takeBack := m.running, r.takeBack; before != nil {
-		before.cancel()
-		r.takeBack = func() { takeBack(); before.takeBack() }
+	ctx, cancel := context.WithCancel(m.ctx)
+	r.cancel = cancel
+	if earlier := m.running; earlier != nil {
+		r.takeBack = earlier.takeBack
+		earlier.cancel()
 	}
 	m.runs++
 	r.from = m.view.at
 	r.number = m.runs
-	ctx, cancel := context.WithCancel(m.ctx)
-	r.cancel = cancel
 	m.running = &r
-	r.key = m.session.Key()
-	s, start, number := m.session.Scenario(), m.o.Run, m.runs
+	m.clock.seek = 0
+	s, o, shown := m.session.Clone(), m.o, m.story
+	simulate := func() (*indexedStory, error) { return o.simulate(ctx, s, r.judged || !s.Live()) }
 	return func() tea.Msg {
-		rec, err := start(ctx, s)
-		if err != nil {
-			return ranMsg{number, nil, err}
+		msg := ranMsg{number: r.number}
+		if r.before != nil {
+			msg.story, msg.err = session.Settle(s, r.before, shown, simulate)
+		} else {
+			msg.story, msg.err = simulate()
 		}
-		return ranMsg{number, indexStory(rec), nil}
+		return msg
 	}
+}
+
+// simulate returns the story of a session. Judging alerting rules takes too long for each tick of a running clock.
+func (o *Options) simulate(ctx context.Context, s *session.Session, judged bool) (*indexedStory, error) {
+	run, continues := o.Run, s.Changed() && o.Continue != nil
+	if continues {
+		run = o.Continue
+	}
+	rec, err := run(ctx, s.Scenario())
+	if err == nil && continues && judged && o.Judge != nil {
+		err = o.Judge(ctx, rec)
+	}
+	if err != nil {
+		return nil, err
+	}
+	story := indexStory(rec)
+	story.told.Outcome.Add(s.Unmeasured())
+	for _, cluster := range story.clusters {
+		cluster.running = s.Live()
+	}
+	return story, nil
 }
 
 // ran shows the story of a finished run, unless it is obsolete.
@@ -80,8 +112,10 @@ func (m *model) ran(msg ranMsg) tea.Cmd {
 	case msg.err != nil:
 		return m.takeBack(r, msg.err.Error())
 	case m.story == nil:
-		m.key = r.key
+		m.key = m.session.Key()
 		m.begin(msg.story)
+	case r.acts && r.before == nil && !m.session.Live():
+		return m.settle(msg.story, r)
 	default:
 		m.replace(msg.story, r)
 	}
@@ -89,6 +123,22 @@ func (m *model) ran(msg ranMsg) tea.Cmd {
 		return tea.Batch(was, m.actWaiting())
 	}
 	return m.actWaiting()
+}
+
+// settle shows a command at once, and then extends the run until the command has had its effect.
+func (m *model) settle(t *indexedStory, r *running) tea.Cmd {
+	if refusal := m.session.Refusal(t.world.Rec); refusal != "" {
+		return m.takeBack(r, "refused: "+refusal)
+	}
+	next := *r
+	next.before = m.story
+	m.replace(t, r)
+	next.at = m.view.at
+	next.takeBack = func() {
+		r.takeBack()
+		m.show(next.before, m.view.at)
+	}
+	return m.run(next)
 }
 
 // takeBack restores the previous story after a run failed. If there is none, the user can choose another scenario.
@@ -114,20 +164,36 @@ func (m *model) chooseAnother() tea.Cmd {
 
 // replace shows the new story at the instant of the command, unless the user has moved to another instant or begun another command in the meantime.
 func (m *model) replace(t *indexedStory, r *running) {
-	m.keepWas(m.story, m.key)
-	t = t.in(m.story.Here())
-	m.story, m.key = t, r.key
+	at := r.at
+	switch moved := m.view.at != r.from; {
+	case m.session.Live():
+		at = t.end()
+	case moved || m.prompt != nil || m.popup != nil:
+		at = m.view.at
+	}
+	if r.before != nil {
+		m.session.Advance(t.Rec.Virtual)
+	} else if !m.session.Live() {
+		m.keepWas(m.story, m.key)
+	}
+	m.show(t, at)
+	if m.say(done, r.done); r.acts {
+		m.tellRefusal()
+	}
+}
+
+// show puts the story of the session on the screen, in the same cluster as before.
+func (m *model) show(t *indexedStory, at time.Duration) {
+	if m.story != nil {
+		t = t.in(m.story.Here())
+	}
+	m.story, m.key = t, m.session.Key()
+	m.view.memo = &memo{} // it would keep earlier stories in memory
 	m.proofs.forget(t.Story)
-	if m.view.at != r.from || m.prompt != nil || m.popup != nil {
-		m.goTo(m.view.at)
-	} else {
-		m.goTo(r.at)
+	m.goTo(at)
+	if m.reader != nil {
+		m.reader.refresh(m)
 	}
-	if refused := m.session.Refusal(t.world.Rec); r.acts && refused != "" {
-		m.say(wrong, "refused: "+refused+"; u undoes the command")
-		return
-	}
-	m.say(done, r.done)
 }
 
 // cancelRun cancels the run under way, and undoes what it was started for.
@@ -152,6 +218,8 @@ func (m *model) escape() tea.Cmd {
 			return m.chooseAnother()
 		}
 		m.say(hint, "cancelled; nothing has changed")
+	case m.clock.seek > 0:
+		m.clock.seek = 0
 	case m.beside.on:
 		m.beside.on = false
 	case m.zoomed:

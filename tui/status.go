@@ -28,6 +28,9 @@ func (m *model) titleLine() string {
 	if variant := m.session.Base.Variant; variant != "" {
 		left = append(left, say(styles.title, " ("+variant+")"))
 	}
+	if len(m.session.Branches()) > 1 {
+		left = append(left, say(styles.warn, " branch "+count(m.session.Branch())))
+	}
 	if n := len(m.session.Commands()); n > 0 {
 		left = append(left, say(styles.warn, " +"+counted(n, "command", "commands")))
 	}
@@ -56,15 +59,15 @@ func (m *model) verdict(width int) row {
 		return row{say(styles.warn, "  running…")}
 	case m.story == nil:
 		return nil
-	case m.live != nil:
+	case m.isLive():
 		return m.liveVerdict()
 	}
 	o, r := &m.story.told.Outcome, row{gap(2)}
-	failed := o.Word == narration.Fail && len(m.session.Commands()) == 0 // the expectations were not written for the user's commands
+	failed := o.Word == narration.Fail && !m.session.Changed()
 	if failed {
 		r = append(r, say(styles.bad, o.Word+"  "))
 	}
-	if m.view.at >= m.story.end() {
+	if m.view.at >= m.story.end() && !m.session.Changed() {
 		return append(r, say(styles.faint, o.Aside))
 	}
 	r = append(r, say(styles.faint, "outcome "), say(m.theme.tone(o.Tone), toneSigns[o.Tone]+" "))
@@ -130,10 +133,10 @@ func (m *model) scrubberLines() []string {
 	}
 	state := say(styles.faint, " ⏸ ")
 	pace := m.player.String()
-	if m.live != nil {
-		pace = m.live.pace()
+	if m.live != nil || m.atPresent() {
+		pace = m.presentPace()
 	}
-	if m.player.on || m.atPresent() && m.live.speed > 0 {
+	if m.player.on || m.atPresent() && m.presentSpeed() > 0 {
 		state = say(styles.good, " ▶ ")
 	}
 	left := []row{{state, say(styles.strong, m.view.clock(m.view.at))}}

@@ -26,12 +26,19 @@ type Options struct {
 	Preface []string
 	// Run runs a scenario. It may take long, and ends soon after its context is cancelled.
 	Run func(ctx context.Context, s *lang.Scenario) (*record.Recording, error)
+	// Continue is Run for a scenario that the user has changed, as sim.Runner does it. If it is nil, Run is used.
+	Continue func(ctx context.Context, s *lang.Scenario) (*record.Recording, error)
+	// Judge adds the verdict of the alerting rules to a result of Continue. It may be nil.
+	Judge func(ctx context.Context, rec *record.Recording) error
+	// HasRules reports whether Judge has anything to do. It may be nil.
+	HasRules func(*lang.Scenario) bool
 	// Try tries the fixes of a trouble's findings, and returns the findings with the results. Each try is a run. If it is nil, fixes stay untried.
 	Try func(ctx context.Context, t session.Trouble, found []why.Finding) []why.Finding
 	// Write creates a file and calls fill to write it. If the file exists already, Write returns an error and leaves it alone.
 	Write func(file string, fill func(io.Writer) error) error
 
-	NoColour bool // use only signs and words
+	AtPresent bool // open the run at its end with the clock running, as a sandbox is opened
+	NoColour  bool // use only signs and words
 
 	calm time.Duration // how long a thing stays selected before its cures are tried
 }
@@ -46,6 +53,13 @@ func Run(ctx context.Context, o Options, in io.Reader, out io.Writer) error {
 		underWay.RLock()
 		defer underWay.RUnlock()
 		return start(ctx, s)
+	}
+	if judge := o.Judge; judge != nil {
+		o.Judge = func(ctx context.Context, rec *record.Recording) error {
+			underWay.RLock()
+			defer underWay.RUnlock()
+			return judge(ctx, rec)
+		}
 	}
 	o.calm = calm
 	if try := o.Try; try != nil {

@@ -8,7 +8,7 @@ import (
 
 // Update handles a message. The resulting command runs outside Update.
 func (m *model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
-	cmd := m.take(msg)
+	cmd := tea.Batch(m.take(msg), m.keepTime())
 	m.prepare()
 	if prove := m.prove(); prove != nil {
 		cmd = tea.Batch(cmd, prove)
@@ -39,6 +39,8 @@ func (m *model) take(msg tea.Msg) tea.Cmd {
 		return m.opened(msg)
 	case ranMsg:
 		return m.ran(msg)
+	case advancedMsg:
+		return m.advanced(msg)
 	case wasMsg:
 		m.foundWas(msg)
 	case calmMsg:

@@ -108,7 +108,7 @@ func (f *serveFlags) check(cmd *cobra.Command) (err error) {
 			return fmt.Errorf("--webhook: %w", err)
 		}
 	}
-	f.world.Paused = f.world.Speed == 0
+	f.world.Paused, f.world.Logs = f.world.Speed == 0, f.tui
 	switch {
 	case f.world.Patience < 0:
 		return errors.New("--patience cannot be negative")

@@ -137,7 +137,7 @@ func (f *tuiFlags) show(cmd *cobra.Command, names []string) error {
 	}
 	ctx, stop := interruptible(cmd.Context())
 	defer stop()
-	err = tui.Run(ctx, f.options(runs), os.Stdin, os.Stdout)
+	err = showRuns(ctx, f.options(runs), f.seed)
 	switch {
 	case ctx.Err() != nil:
 		return exit(wentBad)
@@ -145,6 +145,16 @@ func (f *tuiFlags) show(cmd *cobra.Command, names []string) error {
 		return &bug{args: os.Args[1:], what: err.Error()}
 	}
 	return nil
+}
+
+// showRuns runs the terminal. A run that the user changes continues from its present.
+func showRuns(ctx context.Context, o tui.Options, seed uint64) error {
+	runner := &sim.Runner{Seed: seed}
+	o.Continue, o.HasRules = runner.Run, alerts.Wanted
+	o.Judge = func(ctx context.Context, rec *sim.Recording) error {
+		return alerts.Attach(ctx, rec, sim.Options{Seed: seed})
+	}
+	return errors.Join(tui.Run(ctx, o, os.Stdin, os.Stdout), runner.Close())
 }
 
 // terminalFor returns an error if there is no terminal to draw on, with alternatives.

@@ -27,6 +27,17 @@ type Outcome struct {
 	NotSimulated []limits.Gap
 }
 
+// Intervention returns the figure that says whether somebody had to step in. It is Bad if somebody still has to.
+func (o *Outcome) Intervention() Figure { return o.Figures[2] }
+
+// Add adds a sentence to the headline, unless it is empty.
+func (o *Outcome) Add(sentence string) {
+	if sentence != "" {
+		o.Sentences = append(o.Sentences, sentence)
+		o.Headline += " " + sentence
+	}
+}
+
 // The results of a scenario as a test.
 const (
 	Pass       = "PASS"

@@ -13,7 +13,6 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/command"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/session"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
@@ -30,27 +29,21 @@ func (s *Server) Do(ctx context.Context, line Line) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	text, named, err := command.CutContext(line.Text, rec.Scenario)
-	if err != nil {
+	if s.cluster(line.Cluster) == nil {
+		return Reply{}, s.noCluster(line.Cluster)
+	}
+	typed := session.Line{Text: line.Text, At: rec.Virtual, Cluster: line.Cluster}
+	meaning, err := session.New(rec.Scenario).Read(story.Of(rec).World(), typed)
+	switch err = cmp.Or(err, ctx.Err()); {
+	case err != nil:
 		return Reply{}, err
-	}
-	if named = cmp.Or(named, line.Cluster); s.cluster(named) == nil {
-		return Reply{}, s.noCluster(named)
-	}
-	told := story.Of(rec.Of(named))
-	scene := told.At(rec.Virtual)
-	request, is, err := command.ParseRequest(text, explain.Thing{}, scene, told.Rec.Scenario)
-	if is && err == nil {
-		lines, err = answer(told, &request)
-	}
-	if is {
+	case meaning.Request != nil:
+		lines, err = answer(meaning.Story, meaning.Request)
 		return Reply{Seconds: s.live.Now().Seconds(), Lines: lines}, err
+	case len(meaning.Commands) > 1:
+		return Reply{}, errors.New("a served cluster takes one command at a time: give them without &&")
 	}
-	parsed, err := command.Parse(text, scene, told.Rec.Scenario)
-	if err = cmp.Or(err, ctx.Err()); err != nil {
-		return Reply{}, err
-	}
-	return s.act(parsed.Step(rec.Scenario.Steps), rec.Total())
+	return s.act(meaning.Commands[0].Step(rec.Scenario.Steps), rec.Total())
 }
 
 // CheckLine returns what is wrong with a line for Do in any cluster.

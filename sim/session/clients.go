@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -8,18 +9,14 @@ import (
 	"statefulsim/scenarios"
 )
 
-// clients returns the clients of the run. Those that the original keeps until nearly its end go on in a longer run, or nobody would measure the
-// outages there. They leave the same quiet time at the end, which expectations may need. Without expectations they do not stop at all, so that a
-// further command at the end changes nothing before it.
+// clients returns the clients of a changed run. Those that the original keeps until nearly its end never stop, or
+// nobody would measure the outages after that.
 func (s *Session) clients() []scenarios.Client {
-	all, nearly := slices.Clone(s.Base.Clients), s.Base.For-max(s.Base.For/10, 10*time.Second)
+	length := cmp.Or(s.Base.Planned, s.Base.For)
+	all, nearly := slices.Clone(s.Base.Clients), length-max(length/10, 10*time.Second)
 	for i := range all {
-		switch c := &all[i]; {
-		case c.Until == 0 || c.Until < nearly:
-		case s.expectsNothing():
-			c.Until = 0
-		default:
-			c.Until += s.current().longer
+		if all[i].Until >= nearly {
+			all[i].Until = 0
 		}
 	}
 	return all

@@ -18,9 +18,8 @@ func TestClientsGoOnInALongerRun(t *testing.T) {
 		}
 		return all
 	}
-	s.Lengthen(time.Minute)
-	assert.Equal(t, []time.Duration{175, 60, 0}, ends())
-	s.Unexpecting = true
+	assert.NoError(t, s.Lengthen(time.Minute))
+	assert.Equal(t, []time.Duration{0, 60, 0}, ends())
 	s.Act(fork.Command{At: time.Minute, Line: "heal", Do: scenarios.Heal{Step: "all"}})
 	assert.Equal(t, []time.Duration{0, 60, 0}, ends())
 	s.Undo()

@@ -1,9 +1,13 @@
-// Package session lets a user change a run. Acting means writing a scenario: each command is added to the script at its instant and the world is run
-// again. So a command can be undone, and the result saved as a file that replays exactly. The package also answers questions about an instant. It
-// draws nothing and starts no run of the session: a user interface runs Session.Scenario and shows the recording.
+// Package session is the model of a run that a user changes, for the terminal, sim serve and the browser.
+//
+// Each command becomes a step of a scenario. So a command can be undone, and a saved session replays exactly. The
+// package reads typed lines, keeps the branches, and decides how long a changed run lasts. It draws nothing and
+// starts no run: a user interface gives Session.Scenario to a sim.Runner, and shows the recording.
 package session
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,156 +16,177 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/fork"
 	"statefulsim/sim/record"
-	"statefulsim/sim/trace"
 )
 
 // Session is a scenario being written: the original, and the commands added since.
 type Session struct {
 	Base *scenarios.Scenario // the original, with a name for every step
-
-	// Unexpecting leaves out what the original expects as soon as there is a command, since that was written for another story. The invariants
-	// still judge the run.
-	Unexpecting bool
-
-	done []change // the last one is in force
-	gone []change // undone changes; the last one is redone first
+	history
 
 	saved string // the commands when last saved, in the format of written
 	files int    // how many files it was saved to
 }
 
-// change is the result of one action on the commands.
-type change struct {
-	at       time.Duration
-	commands []fork.Command // the commands in force from then on
-	longer   time.Duration  // how much longer than its scenario the run is
-}
+// reaction is how long a run goes on at least after a command, so that the answer of the API server is in it.
+const reaction = 200 * time.Millisecond
 
 // New starts a session without commands.
-func New(base *scenarios.Scenario) *Session { return &Session{Base: fork.Named(base)} }
+func New(base *scenarios.Scenario) *Session {
+	s := &Session{Base: fork.Named(base)}
+	s.now.end = base.For
+	s.branches = []state{s.now}
+	return s
+}
 
-// Scenario returns the scenario to run now: the original with the commands.
+// NewLive starts a session whose clock runs on from the end of a scenario.
+func NewLive(base *scenarios.Scenario) *Session {
+	s := New(base)
+	s.now.live = true
+	return s
+}
+
+// Live reports whether the end of the run is the user's present, which moves on with Advance.
+// Otherwise the run has a fixed end, and is simulated up to there after each command.
+func (s *Session) Live() bool { return s.now.live }
+
+// GoLive lets the clock run on from the end of the run.
+func (s *Session) GoLive() {
+	next := s.now
+	next.at, next.live = next.end, true
+	s.change(next)
+}
+
+// End returns the length of the run.
+func (s *Session) End() time.Duration { return s.now.end }
+
+// Advance moves the end of the run. Unlike Lengthen, it is not a change that Undo takes back by itself.
+func (s *Session) Advance(end time.Duration) { s.now.end = end }
+
+// Commands returns the commands in force, in the order of their instants.
+func (s *Session) Commands() []fork.Command { return s.now.commands }
+
+// Changed reports whether the run is no longer the one that the scenario's author wrote.
+func (s *Session) Changed() bool {
+	return s.now.live || len(s.now.commands) > 0 || s.now.end != s.Base.For
+}
+
+// Scenario returns the scenario to run now.
 func (s *Session) Scenario() *scenarios.Scenario {
+	if s.Changed() {
+		return s.OpenEnded()
+	}
+	return new(*s.Base)
+}
+
+// OpenEnded returns the scenario as it is once the user has changed it. It takes commands at its end too. The author's
+// expectations and sentences were written for another run, so only the invariants judge this one.
+func (s *Session) OpenEnded() *scenarios.Scenario {
 	now := *s.Base
-	now.Steps = slices.Clone(s.Base.Steps)
-	now.For += s.current().longer
+	now.For, now.Planned = s.now.end, cmp.Or(s.Base.Planned, s.Base.For)
+	now.Expect, now.Breaks, now.Recovers = nil, nil, 0
+	now.Moments, now.Notes, now.Lesson = nil, nil, nil
 	now.Clients = s.clients()
+	now.Steps = slices.Clone(s.Base.Steps)
 	for _, c := range s.Commands() {
 		now.Steps = append(now.Steps, c.Step(now.Steps))
-	}
-	if s.expectsNothing() {
-		now.Expect, now.Breaks, now.Recovers = nil, nil, 0
 	}
 	return &now
 }
 
-// expectsNothing reports whether the expectations of the original are left out.
-func (s *Session) expectsNothing() bool { return s.Unexpecting && len(s.Commands()) > 0 }
-
-// current returns the change in force, or the zero value if there is none.
-func (s *Session) current() change {
-	if len(s.done) == 0 {
-		return change{}
+// Act adds commands that follow each other. If that rewrites what the user has done or lived through, it starts a new
+// branch. It returns how many later commands stay behind in the old one.
+func (s *Session) Act(commands ...fork.Command) (left int) {
+	next := s.now
+	next.at = commands[0].At
+	isLater := func(c fork.Command) bool { return c.At > next.at }
+	next.commands = slices.DeleteFunc(slices.Clone(next.commands), isLater)
+	left = len(s.now.commands) - len(next.commands)
+	for _, c := range commands {
+		c.Line = s.Base.Secrets.Kubectl(c.Line) // it is shown and saved as it was typed
+		next.commands = append(next.commands, c)
 	}
-	return s.done[len(s.done)-1]
+	if left > 0 || next.live && next.at <= next.end {
+		next.branch = len(s.branches)
+	}
+	if next.live || next.at >= next.end {
+		next.end = next.at + reaction
+	}
+	s.change(next)
+	return left
 }
 
-// Commands returns the commands in force, in the order of their instants.
-func (s *Session) Commands() []fork.Command { return s.current().commands }
-
-// Act adds a command. Later commands belong to a story that no longer happens, so Act drops them and returns their number.
-func (s *Session) Act(c fork.Command) (dropped int) {
-	c.Line = s.Base.Secrets.Kubectl(c.Line) // it is shown and saved as it was typed
-	was := s.Commands()
-	kept := slices.IndexFunc(was, func(other fork.Command) bool { return other.At > c.At })
-	if kept < 0 {
-		kept = len(was)
-	}
-	s.done = append(s.done, change{c.At, append(slices.Clone(was[:kept]), c), s.current().longer})
-	s.gone = nil
-	return len(was) - kept
-}
-
-// Refusal says why the world refused the last command in a run of the session, or returns "" if the command was carried out.
+// Refusal says why the cluster refused the last line in a run of the session, or returns "" if it has not.
 func (s *Session) Refusal(rec *record.Recording) string {
-	if len(s.Commands()) == 0 {
-		return ""
-	}
-	steps, commands := s.Scenario().Steps, s.Commands()
-	last := []string{steps[len(steps)-1].Name} // with the commands that it follows
-	for i := len(commands) - 1; i > 0 && commands[i].Follows; i-- {
-		last = append(last, steps[len(steps)-1-len(last)].Name)
-	}
-	for i := range rec.Events {
-		e := &rec.Events[i]
-		if e.Kind == trace.KindStep && slices.Contains(last, e.Name) && (e.Verb == trace.VerbFail || e.Verb == trace.VerbSkip) {
-			return e.Detail
+	commands, refusal := s.Commands(), ""
+	for i := len(commands) - 1; i >= 0; i-- {
+		if step := len(s.Base.Steps) + i; step < len(rec.Steps) {
+			refusal = cmp.Or(rec.Steps[step].Failed, refusal)
+		}
+		if !commands[i].Follows {
+			break
 		}
 	}
-	return ""
+	return refusal
 }
 
-// Lengthen extends the run, with the same commands. It returns the previous end.
-func (s *Session) Lengthen(by time.Duration) (at time.Duration) {
-	at = s.Base.For + s.current().longer
-	s.done = append(s.done, change{at, s.Commands(), s.current().longer + by})
-	s.gone = nil
-	return at
+// Longest is the length to which a user can extend a run.
+const Longest = 366 * 24 * time.Hour
+
+// Lengthen extends the run, with the same commands.
+func (s *Session) Lengthen(by time.Duration) error {
+	if by > Longest-s.now.end {
+		return errors.New("a run lasts at most a year")
+	}
+	if s.now.live { // time only passes, and Undo is about the last command
+		s.now.end += by
+		return nil
+	}
+	next := s.now
+	next.at, next.end = next.end, next.end+by
+	s.change(next)
+	return nil
 }
 
-// Further returns by how much to extend the run if the user does not say: about a quarter of its length, rounded down to a familiar step.
+// Further returns by how much to extend the run if the user does not say: a minute while the clock runs, and otherwise
+// about a quarter of its length, rounded down to a familiar step.
 func (s *Session) Further() time.Duration {
 	for _, minutes := range []time.Duration{24 * 60, 12 * 60, 6 * 60, 2 * 60, 60, 30, 20, 10, 5, 2} {
-		if by := minutes * time.Minute; by <= (s.Base.For+s.current().longer)/4 {
+		if by := minutes * time.Minute; by <= s.now.end/4 && !s.now.live {
 			return by
 		}
 	}
 	return time.Minute
 }
 
-// Undo takes back the last change. It returns the instant of the change; ok is false if there is none.
-func (s *Session) Undo() (at time.Duration, ok bool) { return move(&s.done, &s.gone) }
-
-// Redo restores the change that was undone last. It returns the instant of the change; ok is false if there is none.
-func (s *Session) Redo() (at time.Duration, ok bool) { return move(&s.gone, &s.done) }
-
-// move moves the last change of one list to the end of another.
-func move(from, to *[]change) (at time.Duration, ok bool) {
-	last := len(*from) - 1
-	if last < 0 {
-		return 0, false
-	}
-	c := (*from)[last]
-	*from, *to = (*from)[:last], append(*to, c)
-	return c.at, true
-}
-
-// Before returns the session without its last change to the commands, but with the current length of the run. It returns nil if there are no
-// commands.
+// Before returns the session without its last change to the commands, but with the current length of the run.
+// It returns nil if there are no commands.
 func (s *Session) Before() *Session {
 	if len(s.Commands()) == 0 {
 		return nil
 	}
-	now, longer := s.written(), s.current().longer
-	for _, c := range slices.Backward(s.done) {
-		if earlier := (&Session{Base: s.Base, Unexpecting: s.Unexpecting, done: []change{{c.at, c.commands, longer}}}); earlier.written() != now {
-			return earlier
-		}
+	earlier := s.Clone()
+	for undone := true; undone && earlier.written() == s.written(); {
+		_, undone = earlier.Undo()
 	}
-	return &Session{Base: s.Base, Unexpecting: s.Unexpecting, done: []change{{longer: longer}}}
+	earlier.now.end = s.now.end
+	return earlier
+}
+
+// Clone returns a session that can be changed without changing this one.
+func (s *Session) Clone() *Session {
+	clone := *s
+	clone.history = s.history.clone()
+	return &clone
 }
 
 // Key distinguishes the states of a session that give different runs.
-func (s *Session) Key() string { return s.current().longer.String() + "\n" + s.written() }
+func (s *Session) Key() string { return s.now.end.String() + "\n" + s.written() }
 
 // written returns the commands in force as text.
 func (s *Session) written() string {
 	var b strings.Builder
 	for _, d := range s.Commands() {
 		fmt.Fprintln(&b, d.At, d.Text())
-	}
-	if longer := s.current().longer; longer > 0 && b.Len() > 0 {
-		fmt.Fprintln(&b, "for", longer)
 	}
 	return b.String()
 }

@@ -19,6 +19,7 @@ import (
 	"statefulsim/sim/command"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/story"
+	"statefulsim/sim/trace"
 )
 
 // load reads a run of an embedded scenario.
@@ -54,11 +55,15 @@ func made(t testing.TB, key string, texts map[string]string) scenarios.Action {
 	return nil
 }
 
-// before returns the events of a trace up to just before an instant, one per line.
+// before returns the events of a trace up to just before an instant, one per line. A changed run has no
+// events about expectations, so it numbers the others differently.
 func before(rec *sim.Recording, at time.Duration) []string {
 	var lines []string
+	numbers := map[int]int{}
 	for _, e := range rec.Events {
-		if e.At < at {
+		if e.At < at && e.Kind != trace.KindExpectation {
+			numbers[e.Seq] = len(lines) + 1
+			e.Seq, e.Cause = numbers[e.Seq], numbers[e.Cause]
 			lines = append(lines, fmt.Sprintf("%+v", e))
 		}
 	}
@@ -103,8 +108,8 @@ func TestWhatWasSeenStays(t *testing.T) {
 	require.Equal(t, before(seen, scene.At+1), before(simulate(t, s.Scenario()), scene.At+1))
 
 	scene.At = s.Base.For - 1
-	_, err = command.Parse("cut node-b", scene, s.Scenario())
-	require.ErrorContains(t, err, "the run ends at")
+	_, err = s.Read(story.Of(seen).World(), Line{Text: "cut node-b", At: scene.At})
+	require.NoError(t, err, "a command at the end extends the run")
 }
 
 // replays checks that the file written for a session gives the same run.

@@ -25,7 +25,7 @@ app.phrases({
   "Stopped.": "已停止。", "Undone.": "已撤销。", "Redone.": "已重做。", "Before:": "之前：", "Now:": "现在：", "Seed {seed}:": "种子 {seed}：", "Seed {seed}": "种子 {seed}",
   "The run is longer.": "运行时间已延长。",
   "That changes nothing in the story.": "这没有改变事情的经过。",
-  "Your later commands are dropped ({n}).": "你在此之后的 {n} 条命令已被丢弃。",
+  "This is a new branch. Undo returns to your later commands ({n}).": "这是一个新分支。撤销即可回到你在此之后的 {n} 条命令。",
   "Refused: {why}": "被拒绝：{why}",
   "The simulator has a bug.": "模拟器出现了缺陷。",
   "Your scenario is not at fault. The text below is for a bug report. It has your files in it, so look for secrets first.": "这不是你的场景的问题。下面的文本可用于报告缺陷。其中包含你的文件，发送前请先检查有无机密信息。",

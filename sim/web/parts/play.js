@@ -210,33 +210,13 @@ const play = (() => {
   async function act({ line, at, cluster = "", steps }, title, fail) {
     const from = play.shown, { spec } = from, longerOnly = (run) => JSON.stringify(run.spec.commands) === JSON.stringify(spec.commands);
     const answer = await job(title, spec, async (call) => {
-      const forked = await call("fork", { spec, at, cluster, ...steps?.length && { steps }, line: typeof line === "string" ? line : await line(call) });
-      return forked.page && !longerOnly(forked) ? settled(call, forked, from.result) : forked;
+      return call("fork", { spec, at, cluster, ...steps?.length && { steps }, line: typeof line === "string" ? line : await line(call) });
     }, fail);
     if (!answer?.page) return answer;
     commit(futureOf(spec, answer, longerOnly(answer) ? from.before : from));
     watch(Math.max(answer.from - 1, 0), answer.differs ? Math.max(answer.parting, answer.from) : answer.from);
-    tell(longerOnly(answer) ? "The run is longer." : answer.dropped ? app.said("Your later commands are dropped ({n}).", { n: answer.dropped }) : answer.differs ? "Now:" : "That changes nothing in the story.");
+    tell(longerOnly(answer) ? "The run is longer." : answer.dropped ? app.said("This is a new branch. Undo returns to your later commands ({n}).", { n: answer.dropped }) : answer.differs ? "Now:" : "That changes nothing in the story.");
     return answer;
-  }
-
-  // troubles counts what is still wrong at the end of a run.
-  function troubles({ summary, page: { runs: [{ film }] } }) {
-    const rows = (film.clusters?.map((cluster) => cluster.film) ?? [film]).flatMap((own) => own.keys.at(-1)?.rows.map((row) => own.rows[row]) ?? []);
-    const ailing = rows.filter((row) => row.is === "pod" && (row.truth || tones[row.state] !== "good" && !row.done));
-    return ailing.length + summary.stuck + (summary.intervention.tone === "bad");
-  }
-
-  // settled lengthens a run that ends before its command has had its effect: by a minute, and then by the time that Kubernetes waits before it
-  // gives up a node and its volumes. It keeps the second only if something happens in it.
-  async function settled(call, forked, before) {
-    const longer = async (run, by) => ({ ...run, ...await call("run", { spec: { ...run.spec, longer: (run.spec.longer ?? 0) + by } }) });
-    const left = (run) => run.summary.length - forked.from, worse = (run) => troubles(run) > troubles(before);
-    let run = forked;
-    if (left(run) < 15 * second || (worse(run) || troubles(run) && left(run) < 30 * second) && left(run) < 2 * minute) run = await longer(run, minute);
-    if (!worse(run) || left(run) > 7 * minute) return run;
-    const longest = await longer(run, 6 * minute);
-    return longest.page.runs[0].moments.some((m) => m.at > run.summary.length) ? longest : run;
   }
 
   // compare shows both futures in one report, or only one again.

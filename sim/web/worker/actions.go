@@ -66,7 +66,7 @@ func actions(args clicked, tell func(any)) (*menu, error) {
 	if err != nil {
 		return nil, err
 	}
-	scene, here := s.At(cmp.Or(args.At, new(micros)).instant()), p.endless().In(s.Here())
+	scene, here := s.At(cmp.Or(args.At, new(micros)).instant()), p.session.OpenEnded().In(s.Here())
 	m := &menu{Title: t.title(), Actions: []action{}, Questions: t.questions(scene, here)}
 	for _, choice := range t.choices(scene, here) {
 		if c, err := command.Parse(choice.Line, scene, here); err == nil {

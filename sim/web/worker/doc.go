@@ -95,8 +95,8 @@
 //
 //   - The new run. from is the instant of the command, and parting that of its first consequence, if the story differs. Commands after from are
 //     dropped. before is the run that fork was given. The line "for 5m" makes the run longer, and so does a command at its end,
-//     or one after which something has waited too briefly to count as stuck. Clients that ran until nearly the scenario's end go on until the new one.
-//     Commands with && between them follow each other. A run with commands has none of the scenario's expectations: only invariants judge it.
+//     or one that has not had its effect by then (session.Settle). Clients that ran until nearly the scenario's end go on until the new one.
+//     Commands with && between them follow each other. A changed or longer run has none of the scenario's expectations: only invariants judge it.
 //   - Only {"refusal": "why"}, if the cluster refused the command. The spec stays as it was.
 //   - Only {"answer": ["line", …]}, if the line is a question: describe, logs, events or why.
 //

@@ -38,7 +38,7 @@ func TestFaultAtTheEndIsMeasured(t *testing.T) {
 func TestHeadlineSaysThatNoClientWrote(t *testing.T) {
 	_, r, err := crash.play(func(any) {})
 	require.NoError(t, err)
-	assert.NotContains(t, r.narration().Outcome.Headline, "No client")
+	assert.NotContains(t, r.Narration().Outcome.Headline, "No client")
 
 	o, err := crash.load()
 	require.NoError(t, err)

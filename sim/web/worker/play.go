@@ -13,7 +13,6 @@ import (
 	"statefulsim/scenarios/fork"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
-	"statefulsim/sim/command"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/session"
 	"statefulsim/sim/story"
@@ -25,6 +24,7 @@ type plan struct {
 	asked   spec
 	seed    uint64
 	session *session.Session
+	runner  *sim.Runner // while a run is being extended piece by piece
 }
 
 // plan reads a spec. It plays the run up to each command that has no step, since a line is understood in the light of its instant.
@@ -37,12 +37,10 @@ func (s *spec) plan(tell func(any)) (*plan, error) {
 		return nil, err
 	}
 	p := &plan{original: o, asked: *s, seed: 1, session: session.New(o.Scenario)}
-	if p.session.Unexpecting = true; s.Seed != nil {
+	if s.Seed != nil {
 		p.seed = uint64(*s.Seed)
 	}
-	if s.Longer > 0 {
-		p.session.Lengthen(s.Longer.duration())
-	}
+	p.session.Advance(o.For + s.Longer.duration())
 	for i, c := range s.Commands {
 		if i > 0 && c.At < s.Commands[i-1].At {
 			return nil, fmt.Errorf("the command %s is earlier than the one before it: sort them by time", words.Quoted(c.Line))
@@ -66,7 +64,10 @@ func (p *plan) add(c order, tell func(any)) error {
 		if err != nil {
 			return err
 		}
-		_, err = p.act(before, c.At.duration()-1, command.ParseStored, c.Line, c.Cluster, nil)
+		meaning, err := p.read(before, session.Line{Text: c.Line, At: c.At.duration() - 1, Cluster: c.Cluster, Stored: true})
+		if err == nil {
+			_, err = p.act(meaning.Commands)
+		}
 		return err
 	}
 	read, err := p.commandOf(c)
@@ -81,7 +82,7 @@ func (p *plan) commandOf(c order) (fork.Command, error) {
 	if len(c.Line)+len(c.Step) > 3*longestLine {
 		return fork.Command{}, errLongLine
 	}
-	steps, err := scenarios.ParseStep(p.session.Scenario(), c.Step)
+	steps, err := scenarios.ParseStep(p.session.OpenEnded(), c.Step)
 	if problems, are := errors.AsType[scenarios.Problems](err); are { // their positions are in no file
 		return fork.Command{}, errors.New(problems[0].What)
 	} else if err != nil {
@@ -122,31 +123,25 @@ type played struct {
 	note  string // what the headline has to add; may be ""
 }
 
-// stories returns the stories of the run's clusters.
-func (r *played) stories() *story.World {
+// Stories returns the stories of the run's clusters.
+func (r *played) Stories() *story.World {
 	if r.world == nil {
 		r.world = story.Of(r.rec).World()
 	}
 	return r.world
 }
 
-func (r *played) narration() *narration.Narration {
+func (r *played) Narration() *narration.Narration {
 	if r.told == nil {
-		if r.told = narration.Of(r.stories().Stories[0]); r.note != "" {
-			r.told.Outcome.Headline += " " + r.note
-		}
+		r.told = narration.Of(r.Stories().Stories[0])
+		r.told.Outcome.Add(r.note)
 	}
 	return r.told
 }
 
 // in returns the story of a cluster; "" means the first.
 func (r *played) in(cluster string) (*story.Story, error) {
-	for _, s := range r.stories().Stories {
-		if cluster == "" || s.Here() == cluster {
-			return s, nil
-		}
-	}
-	return nil, fmt.Errorf("the scenario has no cluster named %s", words.Quoted(cluster))
+	return session.In(r.Stories(), cluster)
 }
 
 // kept has the last runs, the one that was used last at the end.
@@ -164,6 +159,11 @@ func (p *plan) play(tell func(any)) (*played, error) {
 	if err != nil {
 		return nil, err
 	}
+	keep(r)
+	return r, nil
+}
+
+func keep(r *played) {
 	kept = append(slices.DeleteFunc(kept, func(other *played) bool { return other == r }), r)
 	events := 0
 	for i, one := range slices.Backward(kept) {
@@ -172,7 +172,6 @@ func (p *plan) play(tell func(any)) (*played, error) {
 			break
 		}
 	}
-	return r, nil
 }
 
 // playOnce is play for a run that should not push out the others.
@@ -195,16 +194,22 @@ type howFar struct {
 const reports = 20
 
 // simulate plays the run. trace may be nil.
-func (p *plan) simulate(trace io.Writer, tell func(any)) (*sim.Recording, error) {
+func (p *plan) simulate(trace io.Writer, tell func(any)) (rec *sim.Recording, err error) {
 	s, ctx := p.session.Scenario(), context.Background()
 	var next time.Duration
-	rec, err := sim.Run(ctx, s, sim.Options{Seed: p.seed, Logs: true, Trace: trace, Enough: func(now time.Duration, _ *sim.Frame) bool {
+	progress := func(now time.Duration) {
 		if now >= next {
 			next = now + s.For/reports
 			tell(howFar{us(now), us(s.For)})
 		}
-		return false
-	}})
+	}
+	if p.runner != nil {
+		p.runner.Progress = progress
+		rec, err = p.runner.Run(ctx, s)
+	} else {
+		enough := func(now time.Duration, _ *sim.Frame) bool { progress(now); return false }
+		rec, err = sim.Run(ctx, s, sim.Options{Seed: p.seed, Logs: true, Trace: trace, Enough: enough})
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -67,7 +67,7 @@ func (p *plan) show(r *played) *shown {
 	if !p.builtIn() { // the user's files may exist only in the page
 		s.Command, s.NeedsFile = reproduce.Quoted(p.repeatSaved()), true
 	}
-	s.Page.AddTold(r.stories().Stories[0], r.narration(), report.Context{Reproduce: s.Command})
+	s.Page.AddTold(r.Stories().Stories[0], r.Narration(), report.Context{Reproduce: s.Command})
 	for i := range s.Steps {
 		if s.Steps[i].At, s.Steps[i].Own = -1, i >= len(p.Steps); r.rec.Steps[i].Began {
 			s.Steps[i].At = us(r.rec.Steps[i].From)
@@ -95,10 +95,10 @@ func (p *plan) repeatSaved() []string {
 }
 
 func (r *played) outcome() *outcome {
-	rec, row := r.rec, report.RowTold(r.rec, r.narration())
+	rec, row := r.rec, report.RowTold(r.rec, r.Narration())
 	o := &outcome{Runs: rec.Scenario.Lineup().String(), Seed: seed(rec.Seed), Hash: rec.Hash, Events: rec.Total(), Length: us(rec.Virtual), Outcome: report.OutcomeOf(&row.Outcome), Pass: rec.Passed(),
 		Expectations: len(rec.Expectations), Failovers: row.Failovers - row.Stuck, Recovery: us(row.Recovery), Stuck: row.Stuck, Writes: row.Writes,
-		Downtime: us(r.narration().LongestOutage), LostWrites: row.LostWrites}
+		Downtime: us(r.Narration().LongestOutage), LostWrites: row.LostWrites}
 	for _, e := range rec.Expectations {
 		if e.Passed {
 			o.Held++
@@ -133,6 +133,6 @@ func compare(args twoSpecs, tell func(any)) (*compared, error) {
 		return nil, err
 	}
 	c := report.Compare(was.rec, is.rec, sim.Normal, [2]string{reproduce.Quoted(first.repeat()), reproduce.Quoted(second.repeat())})
-	parting, differs := narration.FirstDifference(was.narration(), is.narration())
+	parting, differs := narration.FirstDifference(was.Narration(), is.Narration())
 	return &compared{html.ComparisonOf(was.rec, is.rec, c), c.Sentence(), [2]*outcome{was.outcome(), is.outcome()}, us(parting.At), differs}, nil
 }

@@ -12,6 +12,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim/reproduce"
+	"statefulsim/sim/session"
 	"statefulsim/sim/validate"
 )
 
@@ -39,7 +40,7 @@ type order struct {
 const (
 	mostCommands = 200
 	longestLine  = 10_000
-	longestTime  = 366 * 24 * time.Hour
+	longestTime  = session.Longest
 )
 
 // micros is an instant or a length of virtual time, in microseconds.

@@ -9,7 +9,6 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/command"
 	"statefulsim/sim/cure"
 	"statefulsim/sim/diagnose"
 	"statefulsim/sim/explain"
@@ -85,7 +84,7 @@ func (args *clicked) explain(try bool, tell func(any)) (*diagnosis, error) {
 				steps := p.stepsOf(c)
 				return steps, steps != nil
 			}
-			_, err := p.parse(r, d.At.instant(), command.Parse, c.What(), c.In)
+			_, err := p.read(r, session.Line{Text: c.What(), At: d.At.instant(), Cluster: c.In})
 			return nil, c.Typed() && err == nil
 		}))
 	}
@@ -127,7 +126,7 @@ func (r *played) diagnose(at *micros, t thing) (diagnose.Answer, *sim.Recording,
 	}
 	trouble := session.Trouble{At: r.rec.Virtual, About: explain.Thing{Kind: t.Kind, Name: t.Name}}
 	if at != nil && at.instant() < r.rec.Virtual {
-		trouble.At = session.Why(s, r.narration(), at.duration(), trouble.About).At
+		trouble.At = session.Why(s, r.Narration(), at.duration(), trouble.About).At
 	}
 	end := trouble.At == r.rec.Virtual
 	if t.Kind != "" {
