@@ -12,6 +12,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/internal/apiserver"
 	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/trace"
@@ -32,7 +33,7 @@ type terminal struct {
 func (c *watched) kubectl(a scenarios.Kubectl, step string, ended func(err error)) {
 	t := &terminal{in: c, step: step, cause: c.Cause, ended: ended}
 	shell := kubectl.Terminal{Namespace: corev1.NamespaceDefault, Files: c.filesOf(a), Print: t.print, Defined: c.Scenario.Kinds(), Events: c.eventsAbout}
-	shell.Derive = cluster.Deriving(c.Scenario, c.allEvents)
+	shell.Derive = apiserver.Deriving(c.Scenario, c.allEvents)
 	if c.Secrets != nil {
 		shell.Redact = func(document string) string { return c.Secrets.Document(document, false) }
 	}
@@ -70,7 +71,7 @@ func (c *watched) filesOf(a scenarios.Kubectl) func(name string) []kubectl.Manif
 		c.Foresee(a.Files[name], apply.Namespace)
 		for _, m := range a.Files[name] {
 			if !applies || !c.LeftToOperator(m, apply.Namespace) {
-				objects = append(objects, kubectl.Manifest{Object: cluster.Served(c.Scenario, m), Text: m.JSON()})
+				objects = append(objects, kubectl.Manifest{Object: apiserver.Served(c.Scenario, m), Text: m.JSON()})
 			}
 		}
 		return objects
@@ -95,7 +96,7 @@ func (t *terminal) proceed() {
 	}
 	t.in.Because(t.cause, "kubectl", func() {
 		api := t.in.API()
-		again, done, err := time.Duration(0), true, kubectl.Unreachable(cluster.APIServerAddress)
+		again, done, err := time.Duration(0), true, kubectl.Unreachable(apiserver.Address)
 		if api.Down == nil {
 			before := api.View()
 			again, done, err = t.process.Proceed(api)

@@ -15,14 +15,14 @@ import (
 	"statefulsim/controller/kubectl"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/apiserver"
 )
 
 // keepStandard adds what every cluster has from the start and nothing depends on: the last of its namespaces, the classes of system pods,
 // the Service by which pods find the API server, and what that tells its extensions.
 // Source: pkg/controlplane/controller: systemnamespaces, kubernetesservice, clusterauthenticationtrust and legacytokentracking.
 func (c *watched) keepStandard() {
-	api := netip.MustParseAddrPort(cluster.APIServerAddress)
+	api := netip.MustParseAddrPort(apiserver.Address)
 	port := int32(api.Port())
 	service := &corev1.Service{
 		ObjectMeta: metav1.ObjectMeta{Namespace: store.APIServer.Namespace, Name: store.APIServer.Name, Labels: map[string]string{"component": "apiserver", "provider": "kubernetes"}},

@@ -28,7 +28,12 @@ func (m *model) give(text string) (tea.Cmd, error) {
 	if word, number, _ := strings.Cut(text, " "); word == branchWord && m.live == nil {
 		return m.switchBranch(number)
 	}
+	if rest, cluster, err := command.CutContext(text, m.session.Base); err == nil && command.IsEdit(rest) {
+		m.showCluster(cluster)
+		return m.edit(rest)
+	}
 	line := session.Line{Text: text, At: m.view.at, Cluster: m.story.Here(), Selected: m.view.selected}
+	line.Files = command.LocalFiles
 	return m.execute(order{line, m.atPresent()})
 }
 

@@ -58,11 +58,13 @@ func TestActsUndoesAndSaves(t *testing.T) {
 	require.True(t, s.gone)
 }
 
-func TestWrongCommandStaysToBePutRight(t *testing.T) {
+func TestWrongCommandCanBePutRight(t *testing.T) {
 	s := opened(t, options("primary-crash"), 120, 40)
 	s.command("frobnicate everything")
-	require.NotNil(t, s.prompt)
+	require.Nil(t, s.prompt, "the next keys are not taken for text")
 	require.Equal(t, wrong, s.note.tone)
+	s.press(":", "up")
+	require.Equal(t, "frobnicate everything", s.prompt.input.Value())
 	require.Empty(t, s.session.Commands())
 }
 

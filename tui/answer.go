@@ -20,13 +20,12 @@ func (m *model) answer(r *command.Request) tea.Cmd {
 	if r.Word == "for" {
 		return m.lengthen(r.Longer)
 	}
-	rec, at, t := m.story.Rec, m.view.at, r.About
-	about := strings.TrimRight(" "+t.Kind+" "+t.Name, " ") + ", at " + m.view.clock(at)
-	if r.Word == "why" {
-		m.read(whyReader(trouble{Story: m.view.story, At: at, About: t, All: true}, r.Word+about))
+	if r.Word != "why" {
+		m.showOutput(r)
 		return nil
 	}
-	m.read(&reader{title: r.Word + about, write: func(*model) []string { return session.Answer(rec, at, r) }})
+	title := strings.TrimSpace("why "+r.About.Kind+" "+r.About.Name) + ", at " + m.view.clock(m.view.at)
+	m.read(whyReader(trouble{Story: m.view.story, At: m.view.at, About: r.About, All: true}, title))
 	return nil
 }
 

@@ -120,15 +120,18 @@ func (m *model) besideLines(area rect) []string {
 		lines := []string{row{say(styles.warn, " … running the scenario without the last command")}.paint(area.w - 2)}
 		return bordered(lines, m.theme.focused.Render("comparison"), area.w, area.h, true, m.theme)
 	}
+	last := "now"
+	if commands := m.session.Commands(); len(commands) > 0 {
+		last = "with: " + commands[len(commands)-1].Text()
+	}
+	if area.w < wideWidth {
+		return m.comparisonTable(last, area)
+	}
 	var lines []string
 	for _, r := range clipped(wrap(say(styles.strong, " whole run  "), styles.plain, changedFigures(&b.was.told.Outcome, &m.story.told.Outcome), area.w), max(area.h/5, 1)) {
 		lines = append(lines, r.paint(area.w))
 	}
 	lines = append(lines, row{say(styles.strong, " right now  "), say(styles.plain, m.differenceNow())}.paint(area.w))
-	last := "now"
-	if commands := m.session.Commands(); len(commands) > 0 {
-		last = "with: " + commands[len(commands)-1].Text()
-	}
 	left, height := area.w/2, area.h-len(lines)
 	was, is := m.future(b.was, &b.view, "before", left, height), m.future(m.story, &m.view, last, area.w-left, height)
 	for i := range was {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -42,7 +43,7 @@ func TestDocs(t *testing.T) {
 // keyTables returns the tables of keys, as in the help.
 func keyTables(*testing.T) string {
 	var b strings.Builder
-	for _, g := range bindings {
+	for _, g := range append(slices.Clone(bindings), inTable) {
 		fmt.Fprintf(&b, "\n| %s | |\n| --- | --- |\n", g.title)
 		for _, bind := range g.bindings {
 			if bind.what != "" {

@@ -71,6 +71,8 @@ func (m *model) middle() []string {
 		return m.readerLines(area)
 	case m.chooser != nil:
 		return m.chooserLines(area)
+	case m.output() != nil:
+		return m.outputLines(area)
 	case m.beside.on:
 		return m.besideLines(area)
 	}

@@ -19,19 +19,12 @@ const columnWidth = 58
 
 func (m *model) pressHelp(key tea.KeyPressMsg) {
 	page := max(m.layout.area.h-3, 1)
+	if by, scrolls := scrolling(key.String(), page, len(m.helpRows())); scrolls {
+		m.scrollHelp(by)
+	}
 	switch key.String() {
-	case "down", "j":
-		m.scrollHelp(1)
-	case "up", "k":
-		m.scrollHelp(-1)
-	case "pgdown", "space":
+	case "space":
 		m.scrollHelp(page)
-	case "pgup":
-		m.scrollHelp(-page)
-	case "home", "g":
-		m.help.from = 0
-	case "end", "G":
-		m.scrollHelp(m.helpHeight())
 	case "esc", "q", "?", "enter", "f1":
 		m.help = nil
 	}
@@ -39,7 +32,7 @@ func (m *model) pressHelp(key tea.KeyPressMsg) {
 
 // scrollHelp scrolls the help, within its limits.
 func (m *model) scrollHelp(by int) {
-	m.help.from = max(min(m.help.from+by, m.helpHeight()-m.layout.area.h+2), 0)
+	m.help.from = max(min(m.help.from+by, len(m.helpRows())-m.layout.area.h+2), 0)
 }
 
 // helpColumns arranges the sections of the help in as many columns as fit.
@@ -49,7 +42,7 @@ func (m *model) helpColumns() [][]row {
 	for _, g := range m.keys() {
 		blocks = append(blocks, m.helpOn(g))
 	}
-	blocks = append(blocks, m.helpOnQuestions())
+	blocks = append(blocks, m.helpOn(inTable), m.helpOnQuestions())
 	if m.live != nil {
 		blocks = append(blocks, m.helpOnSession())
 	}
@@ -66,11 +59,49 @@ func (m *model) helpColumns() [][]row {
 	return columns
 }
 
-func (m *model) helpHeight() (tallest int) {
-	for _, column := range m.helpColumns() {
-		tallest = max(tallest, len(column))
+// helpRows returns the whole help: the recipes, and below them the keys and signs.
+func (m *model) helpRows() []row {
+	return append(m.recipes(), beside(m.helpColumns(), min(columnWidth, m.layout.area.w-2), 1)...)
+}
+
+// recipes shows how to do the common tasks, with the names of this run.
+func (m *model) recipes() []row {
+	if m.story == nil || m.chooser != nil {
+		return nil
 	}
-	return tallest
+	const taskWidth = 18
+	styles, key := &m.theme.styles, styleOf(m.theme.key)
+	rows := []row{{say(styles.title, "Type one of these and press enter. Then space runs or pauses the clock.")}}
+	add := func(task string, steps ...string) {
+		r := row{say(styles.plain, task)}.pad(taskWidth)
+		for i, step := range steps {
+			if i > 0 {
+				r = append(r, say(styles.faint, " then "))
+			}
+			if i > 0 && r.cells()+cells(step) > m.layout.area.w-2 {
+				rows, r = append(rows, r), row{gap(taskWidth)}
+			}
+			r = append(r, say(key, step))
+		}
+		rows = append(rows, r)
+	}
+	explain := func(text string) { rows[len(rows)-1] = append(rows[len(rows)-1], say(styles.faint, "  "+text)) }
+	add("list objects", ":pods  :sts  :pvc  :nodes")
+	explain("or any kubectl command")
+	for _, recipe := range command.Recipes(m.view.selected, m.view.scene, m.scenario()) {
+		var steps []string
+		for _, line := range recipe.Lines {
+			steps = append(steps, ":"+line)
+		}
+		add(recipe.Task, steps...)
+	}
+	add("find a pod's PVC", ":pods", "V")
+	explain("on the pod's row")
+	if m.live == nil {
+		add("save", ":w")
+		explain("writes a scenario that replays this run")
+	}
+	return append(rows, nil)
 }
 
 // helpOn explains the keys of a group.
@@ -140,11 +171,5 @@ var markWords = map[story.MarkKind]string{
 }
 
 func (m *model) helpLines(area rect) []string {
-	rows := beside(m.helpColumns(), min(columnWidth, area.w-2), 1)
-	rows = rows[max(min(m.help.from, len(rows)-area.h+2), 0):]
-	lines := make([]string, min(len(rows), area.h-2))
-	for i := range lines {
-		lines[i] = rows[i].paint(area.w - 2)
-	}
-	return bordered(lines, m.theme.focused.Render("help"), area.w, area.h, true, m.theme)
+	return m.scrolledBox("help", m.helpRows(), m.help.from, area)
 }

@@ -32,7 +32,7 @@ var bindings []group
 var whileLive []group
 
 func init() {
-	bindings = []group{inStory, inTime, inWorld, acting, teaching, outside}
+	bindings = []group{inStory, inTime, inWorld, onSelection(), acting, teaching, outside}
 	whileLive = liveBindings()
 }
 
@@ -114,8 +114,16 @@ var outside = group{"The program", []binding{
 	{keys: []string{"?", "f1"}, shown: "?", brief: label{"?", "help"}, what: "this help", always: true, do: func(m *model) tea.Cmd { m.help = &help{}; return nil }},
 	{keys: []string{"esc"}, shown: "esc", what: "close what is open, or cancel a run", always: true, do: (*model).escape},
 	{keys: []string{"o"}, shown: "o", what: "open another scenario", always: true, do: func(m *model) tea.Cmd { return m.leave(m.browse) }},
-	{keys: []string{"q"}, shown: "q", brief: label{"q", "quit"}, what: "quit", always: true, do: func(m *model) tea.Cmd { return m.leave(m.quit) }},
+	{keys: []string{"q"}, shown: "q", brief: label{"q", "quit"}, what: "quit; also :q", always: true, do: func(m *model) tea.Cmd { return m.leave(m.quit) }},
 }}
+
+// pressBinding does what the table in force says about a key.
+func (m *model) pressBinding(key string) tea.Cmd {
+	if b := bindingIn(m.keys(), key); b != nil && (m.story != nil || b.always) {
+		return b.do(m)
+	}
+	return nil
+}
 
 // bindingOf returns the binding of a key, or nil.
 func bindingOf(key string) *binding { return bindingIn(bindings, key) }

@@ -26,10 +26,13 @@ func aboutSession(line string) bool {
 	return line == "stop" || line == "quit" || first == "for" || slices.ContainsFunc(sessionWords, func(w [2]string) bool { return w[0] == first })
 }
 
+var errServedPast = errors.New(
+	"you are looking back, and the past of a served cluster cannot change: G returns to the present")
+
 // actNow sends a command to the running world.
 func (m *model) actNow(line string) (tea.Cmd, error) {
 	if !m.atPresent() {
-		return nil, errors.New("you are looking back, and the past of a served cluster cannot change: G returns to the present")
+		return nil, errServedPast
 	}
 	return m.tellWorld(line), nil
 }

@@ -71,7 +71,7 @@ func TestLiveActsOnThePresent(t *testing.T) {
 	s.whole()
 
 	s.commandNow("kill nobody-0")
-	require.NotNil(t, s.prompt, "a wrong line stays, to be corrected")
+	require.Equal(t, wrong, s.note.tone)
 	s.press("esc")
 	s.commandNow("status")
 	s.sees("export KUBECONFIG=here")

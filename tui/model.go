@@ -49,6 +49,9 @@ type model struct {
 	proofs *prover
 	note   note // shown above the keys until the next key is pressed
 
+	outputs []*output // the answers that are open; the last one is on the screen
+	editing editing
+
 	typed   []string // the commands typed so far, including invalid ones
 	sought  string   // the last text searched for
 	leaving bool     // the user asked to leave while commands are unsaved

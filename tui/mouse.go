@@ -45,7 +45,11 @@ func (m *model) click(at tea.Mouse) tea.Cmd {
 		m.clickCluster(at)
 	case m.layout.tabs && at.Y == m.layout.area.y-1:
 		if p, ok := m.tabAt(at.X); ok {
-			m.focus = p
+			m.focus, m.outputs = p, nil
+		}
+	case m.output() != nil:
+		if !m.scrub(at) {
+			m.clickOutput(at)
 		}
 	default:
 		if !m.scrub(at) {
@@ -149,6 +153,8 @@ func (m *model) wheel(at tea.Mouse) {
 		m.popup.jump(by)
 	case m.chooser != nil:
 		m.chooser.jump(by)
+	case m.output() != nil && m.layout.area.has(at.X, at.Y):
+		m.output().move(by, m.outputRect())
 	case !m.covered():
 		p, ok := m.layout.at(at.X, at.Y)
 		if !ok || p == eventsPane {

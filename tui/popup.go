@@ -21,17 +21,28 @@ func (m *model) openMenu() {
 }
 
 func (m *model) openMenuAt(x, y int) {
-	t := m.view.selected
-	if m.focus == eventsPane || t.Kind == "" {
+	t, object := m.view.selected, m.target()
+	title := t.Kind + " " + t.Name
+	if m.output() != nil {
+		t, title = object.Thing(), object.Kind.String()+" "+object.Name
+	} else if m.focus == eventsPane || t.Kind == "" {
 		m.say(hint, "select a pod or a node first: press 1, then ↓")
 		return
 	}
-	choices := append(command.Menu(t, m.view.scene, m.scenario()), command.Questions(t)...)
-	if len(choices) == 0 {
+	choices := command.Menu(t, m.view.scene, m.scenario())
+	if object.Name != "" {
+		choices = append(choices, m.objectChoices(object)...)
+	}
+	if choices = append(choices, command.Questions(t)...); len(choices) == 0 {
 		m.say(hint, "this "+t.Kind+" has no menu; press : to type a command")
 		return
 	}
-	m.popup = &popup{list: list{n: len(choices)}, title: t.Kind + " " + words.Printable(t.Name), choices: choices, x: x, y: y}
+	m.showMenu(title, choices, x, y)
+}
+
+// showMenu opens a menu. An entry without a line only closes it.
+func (m *model) showMenu(title string, choices []command.Choice, x, y int) {
+	m.popup = &popup{list: list{n: len(choices)}, title: words.Printable(title), choices: choices, x: x, y: y}
 }
 
 func (m *model) pressPopup(key tea.KeyPressMsg) tea.Cmd {
@@ -59,6 +70,9 @@ func (m *model) pressPopup(key tea.KeyPressMsg) tea.Cmd {
 func (m *model) pick() tea.Cmd {
 	line := m.popup.choices[m.popup.at].Line
 	m.popup = nil
+	if line == "" {
+		return nil
+	}
 	return m.order(line)
 }
 
@@ -102,5 +116,9 @@ func (m *model) listBox(l list, texts []string, title string, width, height int)
 		}
 		lines = append(lines, r.paint(width-2))
 	}
-	return bordered(lines, m.theme.focused.Render(title), width, height, true, m.theme)
+	title = m.theme.focused.Render(title)
+	if below := len(texts) - first - len(lines); below > 0 {
+		title += m.theme.faint.Render("  ↓ " + count(below) + " more")
+	}
+	return bordered(lines, title, width, height, true, m.theme)
 }

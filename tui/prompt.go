@@ -18,10 +18,11 @@ const (
 	commanding purpose = iota
 	searching
 	saving
+	filtering
 )
 
 // purposeSigns are the prompts, by purpose.
-var purposeSigns = [...]string{commanding: " : ", searching: " / ", saving: " save as "}
+var purposeSigns = [...]string{commanding: " : ", searching: " / ", saving: " save as ", filtering: " / "}
 
 // prompt is a line being typed, with its completions.
 type prompt struct {
@@ -36,11 +37,15 @@ type prompt struct {
 // ask opens a prompt that starts with a text.
 func (m *model) ask(what purpose, text string) tea.Cmd {
 	m.prompt = &prompt{purpose: what, input: inputOf(text)}
-	m.player.stop()
+	if what == saving || what != filtering && !m.atPresent() { // at the present, time passes while one types
+		m.player.stop()
+	}
 	m.complete()
 	switch what {
 	case commanding:
 		m.say(hint, "type a kubectl command, a fault or a question; tab completes, esc cancels")
+	case filtering:
+		m.say(hint, "type a text to filter by; enter keeps the filter, esc clears it")
 	case saving:
 		m.say(hint, "name the file for the scenario; enter saves, esc cancels")
 	}
@@ -51,11 +56,24 @@ func (m *model) ask(what purpose, text string) tea.Cmd {
 func (m *model) complete() {
 	p := m.prompt
 	p.lines = nil
-	if p.purpose == commanding {
-		p.lines = command.Suggest(p.input.Value(), m.view.scene, m.scenario())
+	switch text := p.input.Value(); {
+	case p.purpose == filtering:
+		m.filter(text)
+	case p.purpose == commanding && m.help == nil: // completions would hide the recipe that is being copied
+		var isPath bool
+		if p.lines, isPath = command.CompletePath(text); !isPath {
+			p.lines = command.Suggest(text, m.view.scene, m.scenario())
+		}
 	}
 	p.shown = explained(p.lines)
 	p.list = list{n: len(p.lines), at: -1}
+}
+
+// filter narrows the output on the screen.
+func (m *model) filter(text string) {
+	if o := m.output(); o != nil {
+		o.filter = text
+	}
 }
 
 // explained adds an explanation to each line that is a single word.
@@ -74,13 +92,20 @@ func (m *model) pressPrompt(key tea.KeyPressMsg) tea.Cmd {
 	p := m.prompt
 	switch k := key.String(); k {
 	case "esc":
-		m.prompt = nil
+		m.prompt, m.leaving = nil, false
+		if p.purpose == filtering {
+			m.filter("")
+		}
 	case "enter":
 		if p.at < 0 {
 			return m.enter()
 		}
 		m.accept()
 	case "tab":
+		if m.help != nil {
+			m.help = nil
+			m.complete()
+		}
 		if p.n > 0 {
 			p.at = max(p.at, 0)
 			m.accept()
@@ -101,11 +126,10 @@ func (m *model) pressPrompt(key tea.KeyPressMsg) tea.Cmd {
 // paste inserts text into the prompt or the filter.
 func (m *model) paste(msg tea.PasteMsg) {
 	switch {
-	case m.help != nil:
 	case m.prompt != nil && m.popup == nil:
 		m.prompt.input, _ = m.prompt.input.Update(tea.PasteMsg{Content: strings.TrimSpace(msg.Content)})
 		m.complete()
-	case m.chooser != nil:
+	case m.chooser != nil && m.help == nil:
 		m.chooser.narrow(m.chooser.filter + strings.TrimSpace(msg.Content))
 	}
 }
@@ -131,7 +155,7 @@ func (m *model) accept() {
 	m.complete()
 }
 
-// enter submits the line. A command that cannot be read stays, to be corrected.
+// enter submits the line.
 func (m *model) enter() tea.Cmd {
 	p := m.prompt
 	text := strings.TrimSpace(p.input.Value())
@@ -139,19 +163,38 @@ func (m *model) enter() tea.Cmd {
 	switch {
 	case p.purpose == searching:
 		m.seek(text)
-	case text == "":
+	case text == "", p.purpose == filtering:
 	case p.purpose == saving:
 		return m.save(text)
 	default:
-		m.typed = append(m.typed, text)
-		cmd, err := m.give(text)
-		if err != nil {
-			m.prompt = p
-			m.say(wrong, err.Error())
-		}
-		return cmd
+		return m.submit(text)
 	}
 	return nil
+}
+
+// submit carries out a typed command. A refused one closes the prompt too, or it would take the next keys for text.
+func (m *model) submit(text string) tea.Cmd {
+	m.help, m.reader = nil, nil
+	switch {
+	case text == "q!":
+		return m.quit()
+	case text == "q", text == "quit" && m.live == nil:
+		return m.pressBinding("q")
+	}
+	m.leaving = false
+	if key, is := map[string]string{"w": "w", "save": "w", "help": "?"}[text]; is {
+		return m.pressBinding(key)
+	}
+	m.typed = append(m.typed, text)
+	open := len(m.outputs)
+	cmd, err := m.give(text)
+	if err != nil {
+		m.say(wrong, err.Error()+" (: then ↑ brings the line back)")
+	}
+	if len(m.outputs) > open && m.output().request.Word == "get" { // a new list starts afresh, so one esc leaves it
+		m.outputs = m.outputs[open:]
+	}
+	return cmd
 }
 
 // inputOf returns an input field that contains a text.

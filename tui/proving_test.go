@@ -83,7 +83,7 @@ func TestQuestions(t *testing.T) {
 		{"events sts mysql", "SuccessfulCreate"},
 	} {
 		s.command(c[0])
-		require.NotNil(t, s.reader, c[0])
+		require.True(t, s.reader != nil || s.output() != nil, c[0])
 		s.sees(c[1])
 		s.whole()
 		for _, width := range []int{1, 7, 12, 120} {
@@ -93,6 +93,7 @@ func TestQuestions(t *testing.T) {
 		}
 		s.press("esc")
 		require.Nil(t, s.reader)
+		require.Nil(t, s.output())
 	}
 	require.Empty(t, s.session.Commands(), "questions change nothing")
 	s.command("logs big")

@@ -35,19 +35,12 @@ func (m *model) read(r *reader) {
 
 func (m *model) pressReader(key tea.KeyPressMsg) {
 	page := max(m.layout.area.h-3, 1)
+	if by, scrolls := scrolling(key.String(), page, len(m.readerRows())); scrolls {
+		m.scrollReader(by)
+	}
 	switch key.String() {
-	case "down", "j":
-		m.scrollReader(1)
-	case "up", "k":
-		m.scrollReader(-1)
-	case "pgdown", "space":
+	case "space":
 		m.scrollReader(page)
-	case "pgup":
-		m.scrollReader(-page)
-	case "home", "g":
-		m.reader.from = 0
-	case "end", "G":
-		m.scrollReader(len(m.readerRows()))
 	case "esc", "q", "enter", "r", "y":
 		m.reader = nil
 	}
@@ -89,13 +82,17 @@ func folded(line string, width int) (lines []string) {
 }
 
 func (m *model) readerLines(area rect) []string {
-	rows := m.readerRows()
-	rows = rows[max(min(m.reader.from, len(rows)-area.h+2), 0):]
+	return m.scrolledBox(m.reader.title, m.readerRows(), m.reader.from, area)
+}
+
+// scrolledBox draws rows from an index on, in a border that says how many more follow.
+func (m *model) scrolledBox(title string, rows []row, from int, area rect) []string {
+	rows = rows[max(min(from, len(rows)-area.h+2), 0):]
 	lines := make([]string, min(len(rows), area.h-2))
 	for i := range lines {
 		lines[i] = rows[i].paint(area.w - 2)
 	}
-	title := m.theme.focused.Render(say(style{}, m.reader.title).text)
+	title = m.theme.focused.Render(say(style{}, title).text)
 	if left := len(rows) - len(lines); left > 0 {
 		title += m.theme.faint.Render("  ↓ " + counted(left, "more line", "more lines"))
 	}

@@ -86,7 +86,7 @@ func (m *model) tabLine() string {
 			continue
 		}
 		label, i := " "+strconv.Itoa(p+1)+" "+name+" ", styles.faint
-		if pane(p) == m.focus {
+		if pane(p) == m.focus && m.output() == nil {
 			label, i = "["+label[1:len(label)-1]+"]", style{styles.title.on + styles.cursor.on, styles.cursor.off}
 		}
 		r = append(r, say(i, label))
@@ -158,6 +158,8 @@ func (m *model) noteLine() string {
 	switch {
 	case m.note.text != "":
 		r = append(r, say(tones[m.note.tone], m.note.text))
+	case m.popup != nil:
+		r = append(r, say(styles.faint, m.popup.choices[m.popup.at].Line))
 	case m.running != nil:
 		r = append(r, say(styles.warn, m.running.doing+"… "), say(styles.faint, "esc cancels"))
 	case m.chooser != nil && m.chooser.n > 0: // the list may have cut off its title
@@ -237,9 +239,16 @@ func (m *model) keysNow() (keys []binding) {
 		return []binding{{brief: label{"↑↓", "choose"}}, {brief: label{"enter", "run"}}, {brief: label{"tab", "edit first"}}, {brief: label{"esc", "close"}}}
 	case m.chooser != nil:
 		return m.chooserKeys()
+	case m.output() != nil:
+		return m.outputKeys()
+	case m.beside.on:
+		return []binding{*bindingOf("m"), *bindingOf("left"), {brief: label{"u", "undo"}}, {brief: label{"b", "close"}}}
 	}
 	for _, g := range m.keys() {
 		for _, b := range g.bindings {
+			if b.brief.key == "space" {
+				b.brief = m.spaceLabel()
+			}
 			if b.brief.key != "" && (m.story != nil || b.always) {
 				keys = append(keys, b)
 			}
@@ -247,4 +256,12 @@ func (m *model) keysNow() (keys []binding) {
 	}
 	slices.SortStableFunc(keys, func(a, b binding) int { return cmp.Compare(a.rank, b.rank) })
 	return keys
+}
+
+// spaceLabel says what the space bar would do now.
+func (m *model) spaceLabel() label {
+	if m.player.on || m.live != nil && m.live.speed > 0 {
+		return label{"space", "pause"}
+	}
+	return label{"space", "play"}
 }

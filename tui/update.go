@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"slices"
+
 	"github.com/charmbracelet/colorprofile"
 
 	tea "charm.land/bubbletea/v2"
@@ -55,6 +57,8 @@ func (m *model) take(msg tea.Msg) tea.Cmd {
 		return m.fetched(msg)
 	case repliedMsg:
 		m.replied(msg)
+	case editedMsg:
+		return m.edited(msg)
 	case wroteMsg:
 		m.wrote(msg)
 	}
@@ -70,6 +74,7 @@ func (m *model) prepare() {
 		m.scrubber.prepare(m.story, m.layout.scrubber.w, m.theme)
 		m.prepareBeside()
 	}
+	m.prepareOutput()
 }
 
 // press passes a key to whatever is on top.
@@ -84,25 +89,27 @@ func (m *model) press(key tea.KeyPressMsg) tea.Cmd {
 		}
 		return tea.Suspend // as in any program that runs in a shell
 	}
-	if key.String() != "q" && key.String() != "o" {
+	if mayLeave := m.prompt != nil || slices.Contains([]string{"q", "o", ":"}, key.String()); !mayLeave {
 		m.leaving = false
 	}
 	m.note = note{}
 	switch {
-	case m.help != nil:
-		m.pressHelp(key)
-	case m.reader != nil:
-		m.pressReader(key)
 	case m.popup != nil:
 		return m.pressPopup(key)
 	case m.prompt != nil:
 		return m.pressPrompt(key)
+	case key.String() == ":" && m.chooser == nil:
+		return m.pressBinding(":")
+	case m.help != nil:
+		m.pressHelp(key)
+	case m.reader != nil:
+		m.pressReader(key)
 	case m.chooser != nil:
 		return m.pressChooser(key)
+	case m.output() != nil:
+		return m.pressOutput(key.String())
 	default:
-		if b := bindingIn(m.keys(), key.String()); b != nil && (m.story != nil || b.always) {
-			return b.do(m)
-		}
+		return m.pressBinding(key.String())
 	}
 	return nil
 }

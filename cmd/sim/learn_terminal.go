@@ -9,7 +9,6 @@ import (
 	"os/exec"
 	"os/user"
 	"path/filepath"
-	"runtime"
 	"strconv"
 	"strings"
 	"time"
@@ -22,6 +21,7 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/workshop"
+	"statefulsim/tui"
 	"statefulsim/tui/learn"
 )
 
@@ -101,7 +101,7 @@ func (l *learning) show(cmd *cobra.Command, lesson *scenarios.Scenario, progress
 	defer stop()
 	err := learn.Run(ctx, learn.Options{
 		Lesson: lesson, Language: l.language, Dir: l.dir, Learner: userName(), Progress: progress,
-		Read: attempt, Edit: editor, Watch: watch, Now: func() time.Time { return time.Now().Truncate(time.Second) },
+		Read: attempt, Edit: tui.Editor, Watch: watch, Now: func() time.Time { return time.Now().Truncate(time.Second) },
 		NoColour: os.Getenv("NO_COLOR") != "" || !understandsColours(),
 	}, os.Stdin, os.Stdout)
 	switch {
@@ -123,27 +123,6 @@ func userName() string {
 		return name
 	}
 	return u.Username
-}
-
-// editor returns the command that opens a file in the user's editor, or nil if there is none.
-func editor(file string) *exec.Cmd {
-	words := strings.Fields(os.Getenv("VISUAL"))
-	if len(words) == 0 {
-		words = strings.Fields(os.Getenv("EDITOR")) // it can have options, as in "code --wait"
-	}
-	usual := []string{"nano", "vim", "vi"}
-	if runtime.GOOS == "windows" {
-		usual = []string{"notepad"}
-	}
-	for _, name := range usual {
-		if _, err := exec.LookPath(name); err == nil && len(words) == 0 {
-			words = []string{name}
-		}
-	}
-	if len(words) == 0 {
-		return nil
-	}
-	return onTerminal(exec.Command(words[0], append(words[1:], file)...))
 }
 
 // watch returns the command that shows the run of a file with a seed.

@@ -14,7 +14,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/redact"
-	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/apiserver"
 	"statefulsim/sim/internal/kubeevents"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
@@ -40,7 +40,7 @@ func Kubectl(rec *record.Recording, at time.Duration, command lang.Kubectl) Outp
 	now := snapshot.At(rec, at)
 	_, isLocal := command.Do.(cmdline.Contexts)
 	if now == nil || !isLocal && isDown(now) {
-		return Output{Err: kubectl.Unreachable(cluster.APIServerAddress)}
+		return Output{Err: kubectl.Unreachable(apiserver.Address)}
 	}
 	return printed(now, command)
 }
@@ -58,7 +58,7 @@ func printed(now *snapshot.Snapshot, command lang.Kubectl) Output {
 		get.Watch, get.WatchOnly = false, false // to watch is to ask again at a later instant
 		command.Do = get
 	}
-	api := cluster.Detached(now.Rec.Scenario, now.View, epochOf(now).Add(now.At))
+	api := apiserver.Detached(now.Rec.Scenario, now.View, epochOf(now).Add(now.At))
 	_, done, err := kubectl.Start(command.Do, shell).Proceed(api)
 	if _, waits := command.Do.(cmdline.Wait); waits && !done {
 		shell.Print("Still waiting for the condition.")
@@ -71,7 +71,7 @@ func printed(now *snapshot.Snapshot, command lang.Kubectl) Output {
 func isDown(now *snapshot.Snapshot) bool {
 	stopsIt := func(f snapshot.Fault) bool {
 		stop, is := f.Step.Do.(lang.Stop)
-		return is && stop.Component == cluster.APIServer
+		return is && stop.Component == apiserver.Name
 	}
 	return slices.ContainsFunc(now.FaultsOf("stop"), stopsIt) || len(now.Blackouts(now.Here())) > 0
 }
@@ -80,14 +80,14 @@ func isDown(now *snapshot.Snapshot) bool {
 func terminalAt(now *snapshot.Snapshot, files map[string][]lang.Manifest) kubectl.Terminal {
 	s, epoch := now.Rec.Scenario, epochOf(now)
 	shell := kubectl.Terminal{Namespace: corev1.NamespaceDefault, Defined: s.Kinds()}
-	shell.Derive = cluster.Deriving(s, func() []corev1.Event { return kubeevents.All(now.Events, epoch, now.At) })
+	shell.Derive = apiserver.Deriving(s, func() []corev1.Event { return kubeevents.All(now.Events, epoch, now.At) })
 	shell.Events = func(obj store.Object) []corev1.Event {
 		born := now.Since(obj.GetCreationTimestamp().Time)
 		return kubeevents.About(now.Events, store.KindOf(obj).String(), snapshot.NameOf(obj), epoch, born, now.At)
 	}
 	shell.Files = func(name string) (objects []kubectl.Manifest) {
 		for _, m := range files[name] {
-			objects = append(objects, kubectl.Manifest{Object: cluster.Served(s, m), Text: m.JSON()})
+			objects = append(objects, kubectl.Manifest{Object: apiserver.Served(s, m), Text: m.JSON()})
 		}
 		return objects
 	}

@@ -20,12 +20,13 @@ func TestCommands(t *testing.T) {
 		u.do("heal hang-db-0")
 		require.Len(u, u.do("status").Lines, 2)
 		for line, says := range map[string]string{"kill db-9": "db-9", "": "empty", "kil db-0": "kill", "for 5m": "step 5m", "quit": "only the program",
-			"kill db-0 --context west": "only one cluster"} {
+			"kill db-0 --context west": "only one cluster", "get pod db-9": "not found",
+			"apply -f app.yaml": "files cannot be read", "apply -f app.yaml --dry-run": "files cannot be read"} {
 			_, err := u.Do(context.Background(), Line{Text: line})
 			require.ErrorContains(u, err, says)
 		}
 	})
-	require.Len(t, rec.Scenario.Steps, 3)
+	require.Len(t, rec.Scenario.Steps, 2, "looking adds no step")
 }
 
 func TestMomentsAreToldOnce(t *testing.T) {

@@ -20,7 +20,15 @@ import (
 )
 
 // Do carries out a line. The error says what is wrong with the line, or why the world refused it.
-func (s *Server) Do(ctx context.Context, line Line) (Reply, error) {
+// It reads no files, because the line may have come over the network.
+func (s *Server) Do(ctx context.Context, line Line) (Reply, error) { return s.do(ctx, line, nil) }
+
+// DoLocal is Do for the terminal of the server's own process, whose user may name files with -f.
+func (s *Server) DoLocal(ctx context.Context, line Line) (Reply, error) {
+	return s.do(ctx, line, command.LocalFiles)
+}
+
+func (s *Server) do(ctx context.Context, line Line, files command.Files) (Reply, error) {
 	lines, is, err := s.ownWord(strings.Fields(line.Text))
 	if is {
 		return Reply{Seconds: s.live.Now().Seconds(), Lines: lines}, err
@@ -32,7 +40,7 @@ func (s *Server) Do(ctx context.Context, line Line) (Reply, error) {
 	if s.cluster(line.Cluster) == nil {
 		return Reply{}, s.noCluster(line.Cluster)
 	}
-	typed := session.Line{Text: line.Text, At: rec.Virtual, Cluster: line.Cluster}
+	typed := session.Line{Text: line.Text, At: rec.Virtual, Cluster: line.Cluster, Files: files}
 	meaning, err := session.New(rec.Scenario).Read(story.Of(rec).World(), typed)
 	switch err = cmp.Or(err, ctx.Err()); {
 	case err != nil:
@@ -124,7 +132,8 @@ func answer(s *story.Story, r *command.Request) ([]string, error) {
 		err := why.Text(&text, found, width)
 		return strings.Split(strings.TrimSpace(text.String()), "\n"), err
 	}
-	return session.Answer(s.Rec, now, r), nil
+	out := session.Look(s.Rec, now, r)
+	return out.Lines, out.Err
 }
 
 // act adds a step to the world. The reply has what a command of kubectl has printed at once, after the event with the number seen.

@@ -100,3 +100,15 @@ func TestStepsListEndpointsAndEvents(t *testing.T) {
 	require.NotEqual(t, strings.Fields(watched[0])[1], strings.Fields(watched[len(watched)-1])[1], "the primary's address")
 	require.Less(t, len(watched), 6, "only changes are printed")
 }
+
+func TestReadOnlyLinesAreStepsOnlyInLinksOrBeforeACommand(t *testing.T) {
+	s := crashWith(t)
+	steps := func(text string, stored bool) int {
+		m, err := New(s.Rec.Scenario).Read(s.World(), Line{Text: text, At: 70 * time.Second, Stored: stored})
+		require.NoError(t, err)
+		return len(m.Commands)
+	}
+	require.Zero(t, steps("rollout status mysql", false))
+	require.Equal(t, 1, steps("get pods", true))
+	require.Equal(t, 3, steps("scale mysql 4 && rollout status mysql && scale mysql 3", false))
+}

@@ -30,6 +30,7 @@ import (
 	"statefulsim/network"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/redact"
+	"statefulsim/sim/internal/apiserver"
 	"statefulsim/sim/internal/core"
 	"statefulsim/sim/internal/database/raftdb"
 	"statefulsim/sim/internal/database/replicated"
@@ -119,7 +120,7 @@ func New(run *core.Run, s *scenarios.Scenario, net *network.Network, disks *volu
 	c.Store.OnChange, c.Store.Salt = c.changed, run.ClusterName
 	c.Store.Compile, c.Store.Install = customresource.Compile, c.Install
 	c.Store.Manage = c.manageFields
-	c.Store.Gates = storeGates(s.Kubernetes)
+	c.Store.Gates = apiserver.Gates(s.Kubernetes)
 	c.expectPolicies()
 	c.addKinds()
 	c.addControlPlane()
@@ -135,7 +136,7 @@ func (c *Cluster) addControlPlane() {
 	kcm.Add("statefulset-controller", func() Reconciler { return reconcile.New(setGates(c.Scenario.Kubernetes)) })
 	kcm.Add("endpointslice-controller", func() Reconciler { return endpoints.New() })
 	if c.Scenario.Endpoints {
-		kcm.Add(endpoints.LegacyName, func() Reconciler { return endpoints.NewLegacy(minor(c.Scenario.Kubernetes)) })
+		kcm.Add(endpoints.LegacyName, func() Reconciler { return endpoints.NewLegacy(apiserver.Minor(c.Scenario.Kubernetes)) })
 	}
 	kcm.Add("persistentvolume-binder", func() Reconciler { return volumebinding.New(c.Latency, Storage{c}) })
 	kcm.Add("volume-expand-controller", func() Reconciler { return resize.NewExpander() })
@@ -153,7 +154,7 @@ func (c *Cluster) addControlPlane() {
 	kcm.Add("deployment-controller", func() Reconciler { return replicas.NewDeployments() })
 	kcm.Add("daemonset-controller", func() Reconciler { return replicas.NewDaemonSets() })
 	kcm.Add("horizontal-pod-autoscaler", func() Reconciler {
-		return podautoscaler.New(podMetrics{c}, podautoscaler.GatesOf(minor(c.Scenario.Kubernetes)))
+		return podautoscaler.New(podMetrics{c}, podautoscaler.GatesOf(apiserver.Minor(c.Scenario.Kubernetes)))
 	})
 	kcm.Add("namespace-controller", func() Reconciler { return namespace.New() })
 	kcm.Add("resourcequota-controller", func() Reconciler { return resourcequota.New() })

@@ -6,23 +6,21 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/network"
+	"statefulsim/sim/internal/apiserver"
 	"statefulsim/sim/trace"
 )
 
 // The components of the control plane that the code refers to by name.
 const (
-	APIServer = "kube-apiserver"
+	APIServer = apiserver.Name
 	coreDNS   = "coredns"
 	csiDriver = "csi-driver"
 
 	veleroServer = "velero"
 )
 
-// APIServerAddress is the address of the API server, outside the ranges of nodes, pods and Services.
-const APIServerAddress = "10.0.0.1:6443"
-
 // errDown is the error of a call to an API server that is not running.
-var errDown = errors.New("dial tcp " + APIServerAddress + ": connect: connection refused")
+var errDown = errors.New("dial tcp " + apiserver.Address + ": connect: connection refused")
 
 // componentFault is a fault of a component of the control plane.
 type componentFault struct {

@@ -1,34 +1,19 @@
 package cluster
 
 import (
-	"strconv"
-	"strings"
-
 	"statefulsim/controller/attachdetach"
 	"statefulsim/controller/nodelifecycle"
 	"statefulsim/controller/scheduler"
 	"statefulsim/controller/statefulset"
 	"statefulsim/controller/statefulset/reconcile"
-	"statefulsim/controller/store"
 	"statefulsim/scenarios"
+	"statefulsim/sim/internal/apiserver"
 )
 
 // The following functions convert a scenario's version of Kubernetes to the options of each component.
 
-func minor(k scenarios.Kubernetes) int {
-	minor, _ := strconv.Atoi(strings.TrimPrefix(k.Number(), "1.")) // every simulated version is a number
-	return minor
-}
-
-func storeGates(k scenarios.Kubernetes) store.Gates {
-	gates := store.GatesOf(minor(k))
-	gates.MaxUnavailableStatefulSet = k.Enabled("MaxUnavailableStatefulSet")
-	gates.StatefulSetRecreateStrategy = k.Enabled("StatefulSetRecreateStrategy")
-	return gates
-}
-
 func setGates(k scenarios.Kubernetes) reconcile.Gates {
-	gates := statefulset.GatesOf(minor(k))
+	gates := statefulset.GatesOf(apiserver.Minor(k))
 	gates.MaxUnavailableStatefulSet = k.Enabled("MaxUnavailableStatefulSet")
 	gates.StatefulSetSemanticRevisionComparison = k.Enabled("StatefulSetSemanticRevisionComparison")
 	gates.StatefulSetRecreateStrategy = k.Enabled("StatefulSetRecreateStrategy")
@@ -36,7 +21,7 @@ func setGates(k scenarios.Kubernetes) reconcile.Gates {
 }
 
 func schedulerGates(k scenarios.Kubernetes) scheduler.Gates {
-	gates := scheduler.GatesOf(minor(k))
+	gates := scheduler.GatesOf(apiserver.Minor(k))
 	gates.StorageCapacityScoring = k.Enabled("StorageCapacityScoring")
 	return gates
 }

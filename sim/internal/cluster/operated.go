@@ -14,6 +14,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/operated"
 	"statefulsim/scenarios/source"
+	"statefulsim/sim/internal/apiserver"
 	"statefulsim/sim/internal/database/lifecycle"
 	"statefulsim/sim/trace"
 )
@@ -42,7 +43,7 @@ func (c *Cluster) Foresee(manifests []lang.Manifest, namespace string) {
 }
 
 func (c *Cluster) keyIn(m lang.Manifest, namespace string) store.Key {
-	key := store.KeyOf(Served(c.Scenario, m))
+	key := store.KeyOf(apiserver.Served(c.Scenario, m))
 	if namespace != "" {
 		key.Namespace = namespace
 	}

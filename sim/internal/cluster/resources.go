@@ -11,15 +11,8 @@ import (
 	"statefulsim/controller/kubectl"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
+	"statefulsim/sim/internal/apiserver"
 )
-
-// Served returns the object of a manifest as a client sends it: a custom resource if the scenario defines its kind. It is shared.
-func Served(s *scenarios.Scenario, m scenarios.Manifest) store.Object {
-	if other, is := m.Object.(*kinds.Other); is && s.Defines(store.KindOf(other)) {
-		return store.AsResource(other)
-	}
-	return m.Object
-}
 
 // definitionIn returns the object of a manifest if it is one of the scenario's CustomResourceDefinitions, or nil.
 func definitionIn(s *scenarios.Scenario, m scenarios.Manifest) *unstructured.Unstructured {
@@ -69,7 +62,7 @@ func (c *Cluster) applyServed() {
 			c.unapplied = append(c.unapplied, m)
 			continue
 		}
-		c.refused(m, kubectl.ApplyResource(c.API(), kubectl.Manifest{Object: Served(c.Scenario, m), Text: m.JSON()}))
+		c.refused(m, kubectl.ApplyResource(c.API(), kubectl.Manifest{Object: apiserver.Served(c.Scenario, m), Text: m.JSON()}))
 	}
 }
 

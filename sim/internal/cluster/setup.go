@@ -15,6 +15,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
+	"statefulsim/sim/internal/apiserver"
 )
 
 // oneFamily changes an IPv6-only Service to IPv4. The simulated network has only one IP family, and it does not matter which.
@@ -83,7 +84,7 @@ func (c *Cluster) StandardClass() *storagev1.StorageClass {
 // Validate checks the objects of a scenario against the API server's validation, which the parser does not do. It returns the errors with
 // their positions in the files.
 func Validate(s *scenarios.Scenario) scenarios.Problems {
-	gates := storeGates(s.Kubernetes)
+	gates := apiserver.Gates(s.Kubernetes)
 	var problems scenarios.Problems
 	addresses := map[string]store.Key{}
 	for _, m := range s.Objects {

@@ -69,9 +69,9 @@ func (s *Server) Clock() (now time.Duration, speed float64) { return s.live.Now(
 // Snapshot returns the recording up to the present.
 func (s *Server) Snapshot() (*sim.Recording, error) { return s.live.Snapshot() }
 
-// Do carries out a line as sim do would, and returns the reply.
+// Do carries out a line from the terminal of this process, and returns the reply.
 func (s *Server) Do(ctx context.Context, line, cluster string) ([]string, error) {
-	reply, err := s.handler.Do(ctx, serve.Line{Text: line, Cluster: cluster})
+	reply, err := s.handler.DoLocal(ctx, serve.Line{Text: line, Cluster: cluster})
 	return reply.Lines, err
 }
 

@@ -1,29 +1,19 @@
-package cluster
+package apiserver
 
 import (
 	"encoding/json"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/controller/customresource"
 	"statefulsim/controller/endpoints"
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 )
-
-// Detached returns a client of a new API server that holds the objects of a view. Its writes reach no run.
-func Detached(s *scenarios.Scenario, view *store.View, now time.Time) *store.Client {
-	server := store.New()
-	server.Gates, server.Compile = storeGates(s.Kubernetes), customresource.Compile
-	server.Begin(view)
-	return server.At(now, nil)
-}
 
 // Deriving returns the function Derive of a kubectl.Terminal. Events and Endpoints are computed when somebody asks
 // for them, because nothing in a run reads them.
-func Deriving(s *scenarios.Scenario, events func() []corev1.Event) func(*store.View, store.Kind) *store.View {
+func Deriving(s *lang.Scenario, events func() []corev1.Event) func(*store.View, store.Kind) *store.View {
 	return func(view *store.View, kind store.Kind) *store.View {
 		switch {
 		case kind == kinds.InGroup("", "Event"):
@@ -46,8 +36,8 @@ func withEvents(view *store.View, events []corev1.Event) *store.View {
 	return view
 }
 
-func withEndpoints(s *scenarios.Scenario, view *store.View, kind store.Kind) *store.View {
-	controller := endpoints.NewLegacy(minor(s.Kubernetes))
+func withEndpoints(s *lang.Scenario, view *store.View, kind store.Kind) *store.View {
+	controller := endpoints.NewLegacy(Minor(s.Kubernetes))
 	for service := range store.All[*corev1.Service](view) {
 		api, key := Detached(s, view, service.CreationTimestamp.Time), store.KeyOf(service)
 		if _, err := controller.Reconcile(key, view, api); err != nil || api.View() == view {

@@ -1,0 +1,76 @@
+package tui
+
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"statefulsim/sim/command"
+	"statefulsim/sim/session"
+)
+
+// editing is an edit under way. The clock stands still meanwhile.
+type editing struct {
+	draft  *draft
+	resume bool // the clock was running
+}
+
+// edit carries out kubectl edit.
+func (m *model) edit(line string) (tea.Cmd, error) {
+	if m.live != nil && !m.atPresent() {
+		return nil, errServedPast
+	}
+	object, err := command.ParseEdit(line, m.view.selected, m.view.scene, m.scenario())
+	if err != nil {
+		return nil, err
+	}
+	edit, err := session.NewEdit(m.story.Rec, m.view.at, object)
+	if err != nil {
+		return nil, err
+	}
+	d, err := newDraft(edit)
+	if err != nil {
+		return nil, err
+	}
+	m.editing = editing{draft: d, resume: m.player.on}
+	m.player.stop()
+	if m.live != nil && m.live.speed > 0 {
+		m.editing.resume = true
+		return tea.Sequence(m.tellQuietly("pause"), d.open()), nil
+	}
+	return d.open(), nil
+}
+
+// edited applies what the user has saved.
+func (m *model) edited(msg editedMsg) tea.Cmd {
+	line, again, err := msg.result()
+	if again {
+		return m.editing.draft.open()
+	}
+	var resume tea.Cmd
+	if m.editing.resume && m.live != nil {
+		resume = m.tellQuietly("resume")
+	} else if m.editing.resume {
+		resume = m.togglePlay()
+	}
+	m.editing = editing{}
+	switch {
+	case err != nil:
+		m.say(wrong, err.Error())
+	case line == "":
+		m.say(hint, "edit cancelled, no changes made")
+	default:
+		m.typed = append(m.typed, line) // the cluster may still refuse it
+		return tea.Batch(m.order(line), resume)
+	}
+	return resume
+}
+
+// tellQuietly is tellWorld for a line that the user has not typed: only an error is shown.
+func (m *model) tellQuietly(line string) tea.Cmd {
+	ctx, world := m.ctx, m.live.World
+	return func() tea.Msg {
+		if _, err := world.Do(ctx, line, ""); err != nil {
+			return repliedMsg{line: line, err: err}
+		}
+		return nil
+	}
+}

@@ -1,0 +1,156 @@
+package tui
+
+import (
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"statefulsim/controller/kinds"
+	"statefulsim/sim/command"
+	"statefulsim/sim/describe"
+)
+
+// inTable has the keys for the row under the cursor. They come before the usual meanings of these keys.
+var inTable group
+
+func init() {
+	inTable = group{"In a table: :pods, :sts, :pvc or any resource", []binding{
+		{keys: []string{"d"}, shown: "d", what: "describe the object", do: onRow("describe", "")},
+		{keys: []string{"y"}, shown: "y", what: "show its YAML", do: onRow("get", " -o yaml")},
+		{keys: []string{"l"}, shown: "l", what: "show its logs", do: (*model).showLogs},
+		{keys: []string{"e"}, shown: "e", what: "edit it in $KUBE_EDITOR or $EDITOR", do: onRow("edit", "")},
+		{keys: []string{"s"}, shown: "s", what: "scale it, or the pod's StatefulSet", do: (*model).askReplicas},
+		{keys: []string{"ctrl+d"}, shown: "ctrl-d", what: "delete it; asks first", do: moving((*model).askDelete)},
+		{keys: []string{"enter"}, shown: "enter", what: "open its menu", do: moving((*model).openMenu)},
+		// pressOutput handles these, because they work in any output.
+		{shown: "/", what: "filter the lines; !text hides those that match"},
+		{shown: "← →", what: "scroll sideways, if the output is too wide"},
+		{shown: "esc", what: "clear the filter, or go back"},
+	}}
+}
+
+// forPanes are the keys whose effect an output would hide.
+var forPanes = []string{"1", "2", "3", "4", "5", "6", "tab", "shift+tab", "v", "b", "p"}
+
+// pressOutput handles a key while an output is shown. Keys that it has no use for keep their usual meaning.
+func (m *model) pressOutput(key string) tea.Cmd {
+	o, in := m.output(), m.outputRect()
+	if b := bindingIn([]group{inTable}, key); b != nil && len(o.rows) > 0 {
+		return b.do(m)
+	}
+	if key == "G" && m.isLive() { // the title promises that G returns to the present
+		m.goTo(m.story.end())
+	}
+	switch by, scrolls := scrolling(key, in.h-1, len(o.lines)); {
+	case scrolls:
+		o.move(by, in)
+	case key == "left" && o.widest > in.w:
+		o.left -= in.w / 3
+	case key == "right" && o.widest > in.w:
+		o.left += in.w / 3
+	case key == "/":
+		return m.ask(filtering, o.filter)
+	case key == "esc" && m.running != nil:
+		return m.escape()
+	case key == "esc" && o.filter != "":
+		o.filter = ""
+	case key == "esc", key == "q", key == "enter":
+		m.outputs = m.outputs[:len(m.outputs)-1]
+	default:
+		if slices.Contains(forPanes, key) {
+			m.outputs = nil
+		}
+		return m.pressBinding(key)
+	}
+	return nil
+}
+
+// scrolling returns by how many lines a key scrolls a text of a length.
+func scrolling(key string, page, length int) (by int, scrolls bool) {
+	page = max(page, 1)
+	by, scrolls = map[string]int{
+		"down": 1, "j": 1, "up": -1, "k": -1, "pgdown": page, "pgup": -page,
+		"end": length, "G": length, "home": -length, "g": -length,
+	}[key]
+	return by, scrolls
+}
+
+// onRow returns the action of a key that gives a kubectl command for the object under the cursor.
+func onRow(verb, flags string) func(*model) tea.Cmd {
+	return func(m *model) tea.Cmd { return m.order(verb + " " + m.target().String() + flags) }
+}
+
+// target returns the object that keys act on: that of the cursor in a table, or else the selection.
+func (m *model) target() describe.Ref {
+	if object := m.output().object(); object.Name != "" {
+		return object
+	}
+	return describe.RefOf(m.view.selected)
+}
+
+func (m *model) showLogs() tea.Cmd {
+	if kind := m.target().Kind; kind != kinds.Pod && kind != kinds.StatefulSet {
+		m.say(hint, "only pods have logs: type :pods to list them")
+		return nil
+	}
+	return m.order("logs " + m.target().String())
+}
+
+func (m *model) askReplicas() tea.Cmd {
+	object := m.target()
+	if set := command.SetOf(object.Thing(), m.view.scene); set != nil {
+		object = describe.Ref{Kind: kinds.StatefulSet, Namespace: set.Namespace, Name: set.Name}
+	}
+	cmd := m.ask(commanding, "scale "+object.String()+" --replicas=")
+	m.say(hint, "type the number of replicas; enter scales, esc cancels")
+	return cmd
+}
+
+func (m *model) askDelete() {
+	object := m.target()
+	line := "delete " + object.String()
+	choices := []command.Choice{{Title: "no, keep it"}, {Title: "yes, delete it", Line: line}}
+	if object.Kind == kinds.Pod {
+		choices = append(choices, command.Choice{Title: "force delete it", Line: line + " --grace-period=0 --force"})
+	}
+	m.showMenu("delete "+object.Kind.String()+" "+object.Name+"?", choices, m.width/4, m.layout.area.y+2)
+}
+
+// outputKeys returns the line of keys for an output, the most useful first.
+func (m *model) outputKeys() (keys []binding) {
+	o := m.output()
+	labels := []label{{"↑↓", "scroll"}, {"/", "filter"}}
+	if len(o.rows) > 0 {
+		labels = []label{{"enter", "act"}, {"d", "describe"}}
+		switch o.object().Kind {
+		case kinds.Pod:
+			labels = append(labels, label{"l", "logs"}, label{"V", "PVC"}, label{"J", "sts"}, label{"O", "node"})
+		case kinds.StatefulSet:
+			labels = append(labels, label{"s", "scale"}, label{"P", "pods"})
+		case kinds.Node, kinds.Service, kinds.PersistentVolumeClaim:
+			labels = append(labels, label{"P", "pods"})
+		}
+		labels = append(labels, label{"y", "yaml"}, label{"e", "edit"}, label{"/", "filter"}, label{"ctrl-d", "delete"})
+	}
+	if o.widest > m.outputRect().w {
+		labels = slices.Insert(labels, 2, label{"←→", "pan"})
+	}
+	for _, l := range append(labels, m.spaceLabel(), label{":", "command"}, label{", .", "step"}) {
+		keys = append(keys, binding{brief: l})
+	}
+	return append(keys, binding{brief: label{"esc", "back"}, always: true}, *bindingOf("?"))
+}
+
+// clickOutput puts the cursor on a row. A second click or a right click opens the row's menu.
+func (m *model) clickOutput(at tea.Mouse) {
+	o, in := m.output(), m.layout.area.inside()
+	clicked := slices.Index(o.rows, o.top+at.Y-in.y)
+	if clicked < 0 || !in.has(at.X, at.Y) {
+		return
+	}
+	again := clicked == o.cursor
+	o.move(clicked-o.cursor, m.outputRect())
+	if again || at.Button == tea.MouseRight {
+		m.openMenuAt(at.X+1, at.Y+1)
+	}
+}

@@ -1,0 +1,95 @@
+package tui
+
+import (
+	"testing"
+
+	tea "charm.land/bubbletea/v2"
+	"github.com/stretchr/testify/require"
+
+	"statefulsim/sim/command"
+)
+
+func TestLookingInThePastKeepsLaterCommands(t *testing.T) {
+	s := opened(t, options("primary-crash"), 80, 24)
+	s.command("scale sts mysql --replicas=2")
+	s.goTo(70 * second)
+	key, runs := s.session.Key(), s.runs
+	for _, line := range []string{"rollout status mysql", "wait mysql-0 --for=delete", "delete mysql-0 --dry-run", "k get po"} {
+		s.command(line)
+		require.NotEqual(t, wrong, s.note.tone, s.note.text)
+		s.whole()
+	}
+	s.sees("mysql-2   1/1     Running")
+	require.Equal(t, key, s.session.Key())
+	require.Equal(t, runs, s.runs)
+}
+
+func TestOutputFollowsTheTimelineAndTheStory(t *testing.T) {
+	s := opened(t, options("primary-crash"), 80, 24)
+	s.command("get pods -l role=primary -o name")
+	s.sees("pod/mysql-0")
+	s.press("m", "m", "m", "m", "m")
+	s.sees("pod/mysql-2")
+	s.command("sts")
+	s.press("s", "5", "enter")
+	require.Regexp(t, `▸mysql +\d/5`, s.screen())
+	s.press("u")
+	require.Regexp(t, `▸mysql +\d/3`, s.screen())
+	s.press("esc")
+	require.Nil(t, s.output())
+}
+
+func TestKeysOfATable(t *testing.T) {
+	s := opened(t, options("primary-crash"), 80, 24)
+	s.command("pods")
+	s.press("down")
+	for key, want := range map[string]string{
+		"d": "describe pod mysql-1", "y": "kind: Pod", "l": "record of mysql-1", "enter": "kill its process",
+		"V": "▸data-mysql-1", "O": "▸node-c", "J": "▸mysql ",
+	} {
+		s.press(key)
+		s.sees(want)
+		s.whole()
+		s.press("esc")
+		s.sees("▸mysql-1")
+	}
+	s.press("right", "right")
+	s.sees("READINESS GATES")
+	s.press("left", "left", "/", "(")
+	s.sees("No line matches")
+	s.press("esc", "/", "E", "-", "A", "enter")
+	s.sees("▸mysql-2")
+	require.Len(t, s.output().rows, 1)
+	s.press("esc")
+	require.Len(t, s.output().rows, 3)
+
+	ctrlD := tea.KeyPressMsg{Code: 'd', Mod: tea.ModCtrl}
+	s.send(ctrlD)
+	s.press("enter")
+	require.Empty(t, s.session.Commands())
+	s.send(ctrlD)
+	s.press("down", "enter")
+	s.sees("Terminating")
+	s.command("q")
+	s.sees("not saved")
+	s.command("q")
+	require.True(t, s.gone)
+}
+
+func TestRecipesFitASmallScreenAndWork(t *testing.T) {
+	s := opened(t, options("primary-crash"), 80, 24)
+	recipes := command.Recipes(s.view.selected, s.view.scene, s.scenario())
+	s.press("?")
+	s.sees("find a pod's PVC")
+	s.sees(":w ")
+	help := s.screen()
+	for _, recipe := range recipes {
+		for _, line := range recipe.Lines {
+			require.Contains(t, help, ":"+line)
+			s.command(line)
+			require.NotEqual(t, wrong, s.note.tone, "%s: %s", line, s.note.text)
+			s.press(".")
+		}
+	}
+	require.Len(t, s.session.Commands(), 9)
+}
