@@ -82,7 +82,7 @@ var mayImport = map[string][]string{
 	"sim/drill":               {"sim/limits", "volume", "sim/alerts/verdict", "sim", "sim/internal/jobs", "sim/why", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store"},
 	"sim/cure":                {"sim/internal/kubecmd", "controller/kro", "sim", "sim/internal/jobs", "sim/invariants", "sim/requests", "sim/internal/snapshot", "sim/why", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl", "controller/snapshot"},
 	"sim/workshop":            {"sim/alerts", "sim", "sim/narration", "sim/story", "sim/trace", "sim/check", "sim/check/rules", "sim/check/software", "sim/explore", "sim/requests", "scenarios", "scenarios/…"},
-	"sim/workshop/…":          {"sim/alerts", "sim/narration", "sim/workshop", "sim", "sim/report", "sim/report/html", "sim/story", "sim/explain", "sim/requests", "scenarios", "scenarios/…"},
+	"sim/workshop/…":          {"sim/alerts", "sim/narration", "sim/workshop", "sim/workshop/…", "sim", "sim/report", "sim/report/html", "sim/story", "sim/explain", "sim/requests", "scenarios", "scenarios/…"},
 	"tui/learn":               {"sim/narration", "tui", "sim/workshop", "sim", "sim/story", "scenarios", "scenarios/…"},
 	"sim/workloads":           {"controller/slim", "sim/internal/workload", "sim/check/rules", "sim/check/software", "scenarios", "scenarios/…", "controller/condition", "controller/identity"},
 	"sim/check/rules":         {"sim/internal/kubecmd", "controller/store", "sim/internal/workload", "sim/internal/database/galera", "sim/internal/database/partitions/slots", "sim/check/software", "sim/trace", "scenarios", "scenarios/…", "controller/identity", "controller/volumebinding/pv"},

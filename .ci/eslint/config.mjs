@@ -12,6 +12,7 @@ const picture = within("sim/report/html/parts", "tools", "grid", "picture", "clu
 const report = allIn("sim/report/html/parts");
 const loader = ["sim/web/parts/simulator.js", ...within("sim/web/loader", "decoder", "download", "whole", "offline", "notices")];
 const page = allIn("sim/web/parts").filter((file) => !vendored.includes(file) && !loader.includes(file));
+const stills = [...picture, ...within("sim/workshop/site/parts", "still")];
 const course = (...names) => [...picture, ...within("sim/workshop/site/parts", "common", ...names)];
 
 // Each scope lists the scripts that see each other, and the names that they get from elsewhere: from Go, from a vendored script or through window.
@@ -27,6 +28,8 @@ const scopes = [
   { files: within("sim/web/loader", "decoder", "sw"), host: globals.serviceworker, given: ["site"] },
   { files: within("sim/web/internal/manual", "reference") },
   { files: course("index") },
+  { files: [...stills, ...allIn("sim/workshop/handbook/parts")] },
+  { files: [...stills, ...within("sim/workshop/site/parts", "theatre"), ...allIn("sim/workshop/deck/parts")] },
   { files: course("theatre", "lesson", "present", "verdict", "solve"), given: ["editor", "simulator"] },
 ];
 

@@ -19,6 +19,8 @@ type learning struct {
 	language string // of the lessons
 	dir      string // the learner's directory: their progress, and the files of their tasks
 
+	workshop, length, start string
+
 	check, site, handbook string
 	class, fresh          bool
 	worker                bool // play lessons for the process that writes the site
@@ -38,7 +40,8 @@ choose from the course.
 Without a terminal, sim prints the course outline or the lesson's task file.`,
 		Example: `  sim learn
   sim learn disk-of-a-dead-node
-  sim learn disk-of-a-dead-node --check my-answer.yaml`,
+  sim learn disk-of-a-dead-node --check my-answer.yaml
+  sim learn --workshop workshop.html --length 2h --start 09:30`,
 		ValidArgsFunction: completeLessons,
 		RunE:              func(cmd *cobra.Command, names []string) error { return l.run(cmd, names) },
 	}
@@ -46,6 +49,9 @@ Without a terminal, sim prints the course outline or the lesson's task file.`,
 	set.StringVar(&l.language, "lang", "", "the `language` of the lessons: en or zh (default: the system's)")
 	set.StringVar(&l.dir, "dir", "", "the `directory` for your progress and task files (default: sim-learn in your home directory)")
 	set.StringVar(&l.check, "check", "", "only check the solution in this `file`")
+	set.StringVar(&l.workshop, "workshop", "", "write a workshop into this HTML `file`: slides, notes, plan and tasks")
+	set.StringVar(&l.length, "length", "90m", "the `duration` of the workshop, including breaks")
+	set.StringVar(&l.start, "start", "", "the `time` of day at which the time plan begins, such as 09:30")
 	set.StringVar(&l.site, "site", "", "write the lessons as web pages into this `directory`")
 	set.StringVar(&l.handbook, "handbook", "", "write a handbook for teachers into this `directory`")
 	set.BoolVar(&l.class, "class", false, "show a class's progress from its learners' progress files")
@@ -54,7 +60,7 @@ Without a terminal, sim prints the course outline or the lesson's task file.`,
 	if err := set.MarkHidden("worker"); err != nil {
 		panic(err) // the flag exists: it was just defined
 	}
-	cmd.MarkFlagsMutuallyExclusive("check", "site", "handbook", "class", "new")
+	cmd.MarkFlagsMutuallyExclusive("check", "workshop", "site", "handbook", "class", "new")
 	return cmd
 }
 
@@ -65,7 +71,12 @@ func (l *learning) run(cmd *cobra.Command, names []string) error {
 	if !slices.Contains(lang.Languages, l.language) {
 		return flagError(cmd, fmt.Errorf("there are no lessons in the language %s: %s", words.Quoted(l.language), words.DidYouMean(l.language, lang.Languages)))
 	}
+	if err := unusedPlanFlag(cmd); err != nil {
+		return flagError(cmd, err)
+	}
 	switch {
+	case cmd.Flags().Changed("workshop"):
+		return l.writeWorkshop(cmd, names)
 	case l.check != "":
 		return l.checkFile(cmd, names)
 	case l.site != "":

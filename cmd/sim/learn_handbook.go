@@ -7,12 +7,18 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/sim"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/workshop/handbook"
+	"statefulsim/tui"
 )
 
 // writeHandbook writes the handbook for teachers, with its slides. It writes nothing until everything is complete.
 func (l *learning) writeHandbook(cmd *cobra.Command, names []string) error {
+	start, err := startMinute(l.start)
+	if err != nil {
+		return flagError(cmd, err)
+	}
 	into := folder{flag: "handbook", dir: l.handbook, holds: "a file of a handbook", is: handbook.IsFile}
 	if err := into.look(); err != nil {
 		return err
@@ -21,7 +27,10 @@ func (l *learning) writeHandbook(cmd *cobra.Command, names []string) error {
 	if err != nil {
 		return err
 	}
-	h := handbook.Handbook{Seed: 1, Language: l.language, Chapters: chapters}
+	h := handbook.Handbook{Seed: 1, Language: l.language, Chapters: chapters, Start: start}
+	h.Sketch = func(rec *sim.Recording) handbook.Sketch {
+		return tui.NewPicture(rec, tui.Look{Chinese: l.language == "zh"}).Draw
+	}
 	if err := engine.StartAgain(os.Environ()); err != nil {
 		cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
 	}
@@ -46,7 +55,9 @@ func (l *learning) writeHandbook(cmd *cobra.Command, names []string) error {
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s and %s written; open %s in a browser and print it\n", counted(all, "lesson"), counted(len(files)-1, "slide"),
-		harmless(filepath.Join(l.handbook, handbook.Index)))
+	const pages = 2 // the other files are slides
+	_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s and %s written; open %s in a browser and print it\npresent with %s\n",
+		counted(all, "lesson"), counted(len(files)-pages, "slide"),
+		harmless(filepath.Join(l.handbook, handbook.Index)), harmless(filepath.Join(l.handbook, handbook.Slides)))
 	return err
 }

@@ -92,6 +92,14 @@ func playForSite(cmd *cobra.Command, s *site.Site) error {
 	return serveTasks(ctx, func(ctx context.Context, i uint64) (any, error) { return s.Lesson(ctx, int(i)) })
 }
 
+// lessonOf loads a lesson of the course, or a file.
+func lessonOf(name string) (workshop.Lesson, error) {
+	run, err := lessons.Load(name)
+	file := filepath.Base(name)
+	command := quoted([]string{"sim", "learn", file})
+	return workshop.Lesson{Name: strings.TrimSuffix(file, filepath.Ext(file)), Command: command, Run: run}, err
+}
+
 // chaptersOf returns the named lessons, or the whole course. Lessons of the course stay in their chapters, and files follow in the given order.
 func chaptersOf(names []string) (all []workshop.Chapter, err error) {
 	wanted := map[string]bool{}
@@ -99,10 +107,8 @@ func chaptersOf(names []string) (all []workshop.Chapter, err error) {
 		wanted[name] = true
 	}
 	add := func(c *workshop.Chapter, name string) error {
-		s, err := lessons.Load(name)
-		if err == nil {
-			c.Lessons = append(c.Lessons, workshop.Lesson{Name: strings.TrimSuffix(filepath.Base(name), filepath.Ext(name)), Command: quoted([]string{"sim", "learn", filepath.Base(name)}), Run: s})
-		}
+		lesson, err := lessonOf(name)
+		c.Lessons = append(c.Lessons, lesson)
 		return err
 	}
 	for _, chapter := range lessons.Course() {

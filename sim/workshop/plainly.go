@@ -76,7 +76,7 @@ func sentenceOf(f condition.Finding, language string) string {
 // Length returns a length of time as people say it.
 func Length(d time.Duration) lang.Text {
 	english := words.Length(d)
-	units := strings.NewReplacer("min", "分", "ms", "毫秒", "s", "秒", "h", "小时")
+	units := strings.NewReplacer("min ", "分 ", "min", "分钟", "ms", "毫秒", "s", "秒", "h", "小时")
 	// Not our prose: the symbols of units.
 	return lang.Text{"en": english, "zh": units.Replace(english)}
 }

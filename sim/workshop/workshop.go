@@ -4,6 +4,7 @@ package workshop
 import (
 	"context"
 	"math"
+	"strings"
 	"time"
 
 	"statefulsim/scenarios"
@@ -84,15 +85,15 @@ type Stop struct {
 	Says string
 }
 
-// settles is how much later than a caption a picture of the cluster is taken. Services learn a little later than everybody else that a pod is ready:
+// Settles is how much later than a caption a picture of the cluster is taken. Services learn a little later than everybody else that a pod is ready:
 // beside "Everything is green" the picture would say that there is no pod.
-const settles = 100 * time.Millisecond
+const Settles = 100 * time.Millisecond
 
 // Stops returns the pauses that the run reached, in order of time, in a language.
 func (s *Showing) Stops(language string) (stops []Stop) {
 	for _, p := range s.Lesson.Pauses {
 		if noted := &s.Rec.Notes[p.Note]; noted.Holds {
-			stops = append(stops, Stop{min(noted.At+settles, s.Rec.Virtual), narration.Fill(s.Rec, s.outages, p.Says.In(language), p.Note)})
+			stops = append(stops, Stop{min(noted.At+Settles, s.Rec.Virtual), narration.Fill(s.Rec, s.outages, p.Says.In(language), p.Note)})
 		}
 	}
 	return stops
@@ -101,6 +102,17 @@ func (s *Showing) Stops(language string) (stops []Stop) {
 // Text returns a text of the lesson in a language, with the figures at the end of the run.
 func (s *Showing) Text(t lang.Text, language string) string {
 	return narration.Fill(s.Rec, s.outages, t.In(language), s.Lesson.Last)
+}
+
+// Aim returns the first sentence of the lesson's rule.
+func (s *Showing) Aim(language string) string {
+	aim, _, _ := strings.Cut(s.Text(s.Lesson.Rule, language), "\n")
+	for _, end := range []string{". ", "。"} {
+		if first, _, more := strings.Cut(aim, end); more {
+			aim = first + strings.TrimSpace(end)
+		}
+	}
+	return aim
 }
 
 // Damage is what a run cost the clients.

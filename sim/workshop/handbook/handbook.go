@@ -10,7 +10,10 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim"
 	"statefulsim/sim/workshop"
+	"statefulsim/sim/workshop/deck"
+	"statefulsim/sim/workshop/site"
 )
 
 // Handbook is a handbook to be written.
@@ -18,6 +21,8 @@ type Handbook struct {
 	Chapters []Chapter
 	Language string
 	Seed     uint64
+	Start    int // of the time plans, in minutes since midnight
+	Sketch   func(*sim.Recording) Sketch
 }
 
 // A course in parts.
@@ -32,12 +37,15 @@ type File struct {
 	Content []byte
 }
 
-// Index is the name of the page.
-const Index = "handbook.html"
+// The names of the page to print, and of the deck. All other files are SVG slides.
+const (
+	Index  = "handbook.html"
+	Slides = "slides.html"
+)
 
 // Each file begins with a mark that distinguishes it from the files of others.
 const (
-	pageMark = "<!doctype html>\n<!-- written by sim learn for teachers -->\n"
+	pageMark = deck.Mark
 	svgMark  = "<!-- written by sim learn for teachers -->\n"
 )
 
@@ -56,9 +64,10 @@ var parts embed.FS
 type page struct {
 	*Handbook
 	Chapters []chapter
-	Plan     plan
-	Style    template.CSS
-	Prepare  template.HTML
+	Plan     plans
+	site.Pictures
+	Prepare template.HTML
+	scenes  []*site.Scene
 }
 
 type chapter struct {
@@ -68,7 +77,8 @@ type chapter struct {
 
 // Files plays the lessons, and returns the page and the slides. progress is called before each lesson.
 func (h *Handbook) Files(ctx context.Context, progress func(lesson, of int)) (files []File, err error) {
-	p, all, number := &page{Handbook: h, Plan: h.plan()}, 0, 0
+	p, all, number := &page{Handbook: h, Plan: h.plans()}, 0, 0
+	slides := deck.Deck{Language: h.Language}
 	for _, c := range h.Chapters {
 		all += len(c.Lessons)
 	}
@@ -78,18 +88,24 @@ func (h *Handbook) Files(ctx context.Context, progress func(lesson, of int)) (fi
 			number++
 			progress(number, all)
 			played, err := h.play(ctx, l, number)
+			if err == nil {
+				err = slides.AddLesson(ctx, &l, number, played.showing)
+			}
 			if err != nil {
 				return nil, fmt.Errorf("%s: %w", words.Printable(l.Name), err)
 			}
 			part.Lessons = append(part.Lessons, played)
-			for _, picture := range played.Pictures {
-				files = append(files, File{picture.Name, picture.SVG})
-			}
+			played.Scene, p.scenes = len(p.scenes), append(p.scenes, site.SceneOf(played.showing.Rec))
+			files = append(files, played.sheets()...)
 		}
 		p.Chapters = append(p.Chapters, part)
 	}
+	var b bytes.Buffer
+	if err := slides.Write(&b); err != nil {
+		return nil, err
+	}
 	text, err := p.write()
-	return append(files, File{Index, text}), err
+	return append(files, File{Slides, b.Bytes()}, File{Index, text}), err
 }
 
 func (p *page) write() ([]byte, error) {
@@ -101,8 +117,13 @@ func (p *page) write() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.Style, p.Prepare = template.CSS(style), template.HTML(prepare)
-	t, err := template.New("").Funcs(template.FuncMap{"digit": digit, "t": p.phrase}).ParseFS(parts, "parts/handbook.html")
+	script, err := parts.ReadFile("parts/figures.js")
+	if err != nil {
+		return nil, err
+	}
+	p.Pictures, p.Prepare = site.PicturesOf(p.scenes, p.Language, string(style), string(script)), template.HTML(prepare)
+	funcs := template.FuncMap{"digit": digit, "clock": clock, "shown": site.Printable, "t": p.phrase}
+	t, err := template.New("").Funcs(funcs).ParseFS(parts, "parts/handbook.html")
 	if err != nil {
 		return nil, err
 	}

@@ -10,11 +10,13 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/workshop"
 )
@@ -31,6 +33,10 @@ func sample(t *testing.T, language string, changes ...string) []File {
 	s, err := scenarios.Parse("sample.yaml", []byte(strings.NewReplacer(changes...).Replace(workshop.NewLesson)), nil)
 	require.NoError(t, err)
 	h := Handbook{Language: language, Seed: 1, Chapters: []Chapter{{Lessons: []Lesson{{Name: "sample", Command: "sim learn sample.yaml", Run: s}}}}}
+	h.Start = 9*60 + 30
+	h.Sketch = func(*sim.Recording) Sketch {
+		return func(time.Duration, int, int) []string { return []string{"\x1b[1m● <db-0> 主库"} }
+	}
 	files, err := h.Files(t.Context(), func(int, int) {})
 	require.NoError(t, err)
 	return files
@@ -41,7 +47,7 @@ func TestFiles(t *testing.T) {
 	for _, language := range lang.Languages {
 		files := sample(t, language)
 		require.Equal(t, files, sample(t, language))
-		require.Len(t, files, 7, "a question, four captions, a rule and the page")
+		require.Len(t, files, 8, "a question, four captions, a rule, the deck and the page")
 		for _, f := range files {
 			require.True(t, IsFile(f.Content[:MarkLength]), f.Name)
 		}
@@ -54,7 +60,7 @@ func TestPage(t *testing.T) {
 	page := string(files[len(files)-1].Content)
 	for _, part := range []string{
 		"2  About a minute", "<li>About a minute</li>", "The database does start in seconds", "initialDelaySeconds: 0", "The first probe still comes after a minute.",
-		"the shop waits less than 30 seconds: client.", "Which of your programs have a fixed delay?", "13:10",
+		"the shop waits less than 30 seconds: shop had no successful request", "Which of your programs have a fixed delay?", "09:40",
 	} {
 		require.Contains(t, page, part)
 	}
@@ -65,7 +71,7 @@ func TestPage(t *testing.T) {
 func TestTextsStayText(t *testing.T) {
 	const attack = `<script>alert("1")</script>`
 	for _, f := range sample(t, "en", "A database starts again", attack, "The pod is deleted.", `'<image href="https://example.com/x"/>'`) {
-		require.NotContains(t, string(f.Content), "<script")
+		require.NotContains(t, string(f.Content), "<script>alert")
 		require.NotContains(t, string(f.Content), "<image")
 		if !strings.HasSuffix(f.Name, ".svg") {
 			continue
@@ -93,18 +99,6 @@ func TestPhrases(t *testing.T) {
 	}
 }
 
-// Lines fit into their width, and Chinese has no comma at the beginning of a line.
-func TestWrap(t *testing.T) {
-	for _, text := range []string{strings.Repeat("a database and its disk ", 9), strings.Repeat("数据库跑在节点上，磁盘也在。", 9)} {
-		lines := wrap(text, 40, 700)
-		require.Greater(t, len(lines), 3)
-		for _, line := range lines {
-			require.LessOrEqual(t, breadth(line, 40), 700.0, line)
-			require.False(t, strings.HasPrefix(line, "，") || strings.HasPrefix(line, "。"), line)
-		}
-	}
-}
-
 // People work for about ninety minutes at most without a break, and a long course is divided into afternoons and has a short version.
 func TestPlan(t *testing.T) {
 	h := Handbook{Language: "en"}
@@ -115,9 +109,9 @@ func TestPlan(t *testing.T) {
 		}
 		h.Chapters = append(h.Chapters, c)
 	}
-	p := h.plan()
+	p := h.plans()
 	require.Equal(t, part{"chapter", 4, 120}, p.Alone[0])
 	require.Len(t, p.Whole, 3, "ten hours")
-	require.Equal(t, row{From: "14:10", What: "Break", Break: true}, p.Whole[0][3])
+	require.Equal(t, row{From: "01:10", What: "Break", Break: true}, p.Whole[0][3])
 	require.Len(t, p.Short, 9, "five lessons, a break, and what is around them")
 }

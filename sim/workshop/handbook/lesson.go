@@ -3,22 +3,23 @@ package handbook
 import (
 	"context"
 	"fmt"
-	"html/template"
 	"strings"
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/workshop"
+	"statefulsim/sim/workshop/site"
 )
 
 // lesson is a lesson that was played, with everything that its pages say.
 type lesson struct {
 	Lesson
 	*Handbook
-	showing  *workshop.Showing
-	Number   int
-	Pictures []Picture
+	showing *workshop.Showing
+	Number  int
+	Scene   int // its index in the page's data
+	Stops   []workshop.Stop
 
 	Title, Aim, Damage string
 	Right              *said  // nil: the question asks for a number
@@ -47,16 +48,11 @@ func (h *Handbook) play(ctx context.Context, of Lesson, number int) (*lesson, er
 		return nil, err
 	}
 	l := &lesson{Lesson: of, Handbook: h, showing: showing, Number: number, Title: h.say(of.Run.Lesson.Title)}
-	l.Aim, _, _ = strings.Cut(l.text(of.Run.Lesson.Rule), "\n")
-	for _, end := range []string{". ", "。"} {
-		if first, _, more := strings.Cut(l.Aim, end); more {
-			l.Aim = first + strings.TrimSpace(end)
-		}
-	}
+	l.Aim = words.Printable(showing.Aim(h.Language))
 	damage := showing.Damage()
 	l.Damage = fmt.Sprintf("%s %d  ·  %s %.0f %s", h.phrase("lost"), damage.Lost, h.phrase("outage"), damage.Outage.Seconds(), h.phrase("seconds"))
 	l.answers()
-	l.Pictures = l.pictures(number)
+	l.Stops = showing.Stops(h.Language)
 	return l, l.mistakes(ctx)
 }
 
@@ -108,15 +104,8 @@ func (l *lesson) mistakes(ctx context.Context) error {
 
 // text returns a text of the lesson with its figures.
 func (l *lesson) text(t lang.Text) string {
-	paragraphs := strings.Split(l.showing.Text(t, l.Language), "\n")
-	for i := range paragraphs {
-		paragraphs[i] = words.Printable(paragraphs[i])
-	}
-	return strings.Join(paragraphs, "\n")
+	return site.Printable(l.showing.Text(t, l.Language))
 }
-
-// Drawn returns a picture as a part of the page.
-func (p Picture) Drawn() template.HTML { return template.HTML(p.SVG) } // it escapes its texts
 
 // Texts returns texts of the lesson with their figures.
 func (l *lesson) Texts(all []lang.Text) (texts []string) {

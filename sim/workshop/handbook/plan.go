@@ -1,13 +1,14 @@
 package handbook
 
 import (
-	"fmt"
 	"slices"
+
+	"statefulsim/sim/workshop/plan"
 )
 
-// plan says when to teach what.
-type plan struct {
-	Short []row   // an afternoon with one lesson of each chapter; nil if there is time for all
+// plans say when to teach what.
+type plans struct {
+	Short []row   // one lesson of each chapter; nil if there is time for all
 	Whole [][]row // the whole course, by afternoon
 	Alone []part
 }
@@ -28,12 +29,11 @@ type part struct {
 
 // An afternoon, in minutes.
 const (
-	starts, opening, closing = 13 * 60, 10, 10
-	rest, longest            = 15, 85 // a break, and about how long people work without one
-	afternoon                = 240    // the most lessons, without breaks
+	opening, closing = 10, 10
+	afternoon        = 240 // the most lessons, without breaks
 )
 
-func (h *Handbook) plan() (p plan) {
+func (h *Handbook) plans() (p plans) {
 	var short []Chapter
 	var each []int
 	for _, c := range h.Chapters {
@@ -85,18 +85,19 @@ func (h *Handbook) timetable(chapters []Chapter) (rows []row) {
 		}
 	}
 	all, lengths = append(all, row{What: h.phrase("close")}), append(lengths, closing)
-	now := starts
-	add := func(r row, minutes int) {
-		r.From = fmt.Sprintf("%d:%02d", now/60%24, now%60)
-		rows, now = append(rows, r), now+minutes
-	}
-	parts := shares(lengths, longest)
-	for i, r := range all {
-		if i > 0 && parts[i] != parts[i-1] {
-			add(row{What: h.phrase("break"), Break: true}, rest)
+	timed, length := plan.Of(lengths)
+	for _, at := range timed {
+		var r row
+		switch at.Item {
+		case plan.Break:
+			r = row{What: h.phrase("break"), Break: true}
+		case plan.Lunch:
+			r = row{What: h.phrase("lunch"), Break: true}
+		default:
+			r = all[at.Item]
 		}
-		add(r, lengths[i])
+		r.From = plan.Clock(h.Start + at.From)
+		rows = append(rows, r)
 	}
-	add(row{What: h.phrase("end")}, 0)
-	return rows
+	return append(rows, row{From: plan.Clock(h.Start + length), What: h.phrase("end")})
 }

@@ -24,17 +24,17 @@ var tags = map[string]string{"en": "en", "zh": "zh-Hans"}
 
 var templates = sync.OnceValue(func() *template.Template {
 	return template.Must(template.New("").Funcs(template.FuncMap{
-		"say": say, "phrase": phrase, "label": label, "shown": words.Printable, "lines": printable, "clock": clock, "tag": func(language string) string { return tags[language] }, "add": func(a, b int) int { return a + b },
+		"say": say, "phrase": phrase, "label": label, "shown": words.Printable, "lines": Printable, "clock": clock, "tag": func(language string) string { return tags[language] }, "add": func(a, b int) int { return a + b },
 	}).ParseFS(parts, "parts/*.html"))
 })
 
 // say returns a text in all languages. The style sheet shows the one of the page.
 func say(t lang.Text) template.HTML {
-	first := printable(t.In(lang.Languages[0]))
+	first := Printable(t.In(lang.Languages[0]))
 	alike := true
 	var b strings.Builder
 	for _, language := range lang.Languages {
-		text := printable(t.In(language))
+		text := Printable(t.In(language))
 		alike = alike && text == first
 		fmt.Fprintf(&b, `<span lang="%s">%s</span>`, tags[language], template.HTMLEscapeString(text))
 	}
@@ -53,8 +53,8 @@ func phrase(name string) (template.HTML, error) {
 	return say(t), nil
 }
 
-// printable escapes what is not printable, except for the ends of lines.
-func printable(text string) string {
+// Printable escapes what is not printable, except for the ends of lines.
+func Printable(text string) string {
 	lines := strings.Split(text, "\n")
 	for i := range lines {
 		lines[i] = words.Printable(lines[i])
@@ -89,7 +89,7 @@ type data struct {
 	Words    map[string]lang.Text `json:"words"`    // the phrases that scripts use
 	Key      string               `json:"key,omitempty"`
 	File     string               `json:"file,omitempty"`
-	Scenes   []*scene             `json:"scenes,omitempty"`
+	Scenes   []*Scene             `json:"scenes,omitempty"`
 	Task     *hostedTask          `json:"task,omitempty"`
 }
 
@@ -112,7 +112,7 @@ var scripts = map[string][]string{"index": {"common.js", "index.js"}, "lesson": 
 // assets returns the style sheet and the script of a kind of page.
 func (s *Site) assets(kind string) (style, script string) {
 	style, script = html.Picture()
-	style += read("page.css", "lesson.css", "present.css", "paper.css")
+	style += read("page.css", "theatre.css", "lesson.css", "present.css", "paper.css")
 	script += read(scripts[kind]...)
 	if s.Hosted {
 		style, script = style+read("solve.css"), script+read(hostedScripts[kind]...)
@@ -127,7 +127,7 @@ func (s *Site) write(kind string, f *frame, page any) ([]byte, error) {
 		f.Hosted = hostedOf(kind)
 	}
 	first := cmp.Or(s.Language, lang.Languages[0])
-	f.Language, f.Tab = tags[first], printable(f.Heading.In(first))
+	f.Language, f.Tab = tags[first], Printable(f.Heading.In(first))
 	f.Policy, f.Style, f.Script = html.Policy(style, script), template.CSS(style), template.JS(script)
 	f.Data.Language, f.Data.Words = s.Language, wordsOf(script, f.Data.Scenes)
 	b := bytes.NewBufferString(Mark)
@@ -136,10 +136,10 @@ func (s *Site) write(kind string, f *frame, page any) ([]byte, error) {
 }
 
 // wordsOf returns the phrases that a script names, and those that pictures contain.
-func wordsOf(script string, scenes []*scene) map[string]lang.Text {
+func wordsOf(script string, scenes []*Scene) map[string]lang.Text {
 	used := map[string]lang.Text{}
 	for name, text := range phrases {
-		if strings.Contains(script, `"`+name+`"`) || slices.ContainsFunc(scenes, func(s *scene) bool { return s.Film.Shows(name) }) {
+		if strings.Contains(script, `"`+name+`"`) || slices.ContainsFunc(scenes, func(s *Scene) bool { return s.Film.Shows(name) }) {
 			used[name] = text
 		}
 	}

@@ -17,7 +17,7 @@ import (
 // recorded is everything of a lesson that a page cannot find out itself.
 type recorded struct {
 	*workshop.Showing
-	Scenes []*scene // without duplicates; the first one is that of the lesson
+	Scenes []*Scene // without duplicates; the first one is that of the lesson
 	Tries  []try
 }
 
@@ -38,7 +38,7 @@ func record(ctx context.Context, lesson *scenarios.Scenario, seed uint64) (*reco
 	if err != nil {
 		return nil, err
 	}
-	r := &recorded{Showing: showing, Scenes: []*scene{sceneOf(showing.Rec)}}
+	r := &recorded{Showing: showing, Scenes: []*Scene{SceneOf(showing.Rec)}}
 	task := &lesson.Lesson.Task
 	all := []struct {
 		try
@@ -59,7 +59,7 @@ func record(ctx context.Context, lesson *scenarios.Scenario, seed uint64) (*reco
 			return nil, err
 		}
 		judged := workshop.Judgement{Verdict: verdict, Solution: a.run}
-		a.Solved, a.Checks, a.Scene = verdict.Solved, judged.Points(), r.scene(sceneOf(rec))
+		a.Solved, a.Checks, a.Scene = verdict.Solved, judged.Points(), r.scene(SceneOf(rec))
 		r.Tries = append(r.Tries, a.try)
 	}
 	mix(r.Tries)
@@ -93,7 +93,7 @@ func outcome(ctx context.Context, task *lang.Task, run *scenarios.Scenario, seed
 }
 
 // scene returns the index of a scene, and adds it if it is new.
-func (r *recorded) scene(s *scene) int {
+func (r *recorded) scene(s *Scene) int {
 	at := slices.IndexFunc(r.Scenes, s.equal)
 	if at < 0 {
 		at = len(r.Scenes)

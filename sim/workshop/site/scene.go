@@ -11,8 +11,8 @@ import (
 	"statefulsim/sim/story"
 )
 
-// scene is a run as a page shows it: the picture, and how the clients fared. Pages have several, so it has only what they need.
-type scene struct {
+// Scene is a run as a page shows it: the picture, and how the clients fared. Pages have several, so it has only what they need.
+type Scene struct {
 	Film    *film    `json:"film"`
 	Length  int64    `json:"length"` // in microseconds
 	Clients []string `json:"served"` // for each client, how it fared in each of the periods: see signs
@@ -21,15 +21,16 @@ type scene struct {
 // film leaves out what the picture of a report has beyond the picture of a lesson.
 type film struct {
 	*html.Film
-	Requests []struct{} `json:"requests,omitempty"` // scripts derive them from scene.Clients
+	Requests []struct{} `json:"requests,omitempty"` // scripts derive them from Scene.Clients
 }
 
 // periods is the number of periods in which clients are judged.
 const periods = 300
 
-func sceneOf(rec *sim.Recording) *scene {
+// SceneOf returns the scene of a run.
+func SceneOf(rec *sim.Recording) *Scene {
 	told := story.Of(rec)
-	s := &scene{Film: &film{Film: html.FilmOf(told)}, Length: rec.Virtual.Microseconds(), Clients: []string{}}
+	s := &Scene{Film: &film{Film: html.FilmOf(told)}, Length: rec.Virtual.Microseconds(), Clients: []string{}}
 	s.Film.MarkFailing(rec, narration.Of(told).Outages)
 	for _, c := range requests.InBuckets(rec, 0, rec.Virtual, periods) {
 		signs := make([]byte, len(c.Buckets))
@@ -63,9 +64,9 @@ func sign(b *requests.Bucket) byte {
 	return '-'
 }
 
-func (s *scene) equal(other *scene) bool { return s.text() == other.text() }
+func (s *Scene) equal(other *Scene) bool { return s.text() == other.text() }
 
-func (s *scene) text() string {
+func (s *Scene) text() string {
 	text, err := json.Marshal(s)
 	if err != nil {
 		panic(err) // it has only numbers and strings

@@ -1,0 +1,54 @@
+package deck
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"statefulsim/sim/internal/browser"
+)
+
+// faultySlides lists the slides that are cut off, or that show their notes.
+const faultySlides = `slides.flatMap((slide, i) => {
+	go(i);
+	const isCutOff = all(".content, .screen", slide).some((e) => e.scrollHeight > e.clientHeight + 1);
+	return isCutOff || slide.querySelector(".speaker-notes").checkVisibility() ? [i + 1] : [];
+})`
+
+func TestInABrowser(t *testing.T) {
+	// The flag lets the test look into the speaker's window.
+	tab := browser.Open(t, browser.Start(t, chromedp.Flag("allow-file-access-from-files", true)))
+	_, page := written(t, "en", 90)
+	file := filepath.Join(t.TempDir(), "workshop.html")
+	require.NoError(t, os.WriteFile(file, []byte(page), 0o600))
+	tab.Do(chromedp.Navigate("file://" + file))
+	press := func(window, key string) {
+		tab.Does(window + `.dispatchEvent(new KeyboardEvent("keydown", {key: "` + key + `"}))`)
+	}
+
+	for _, size := range [][2]int64{{1366, 768}, {1920, 1080}} {
+		tab.Do(chromedp.EmulateViewport(size[0], size[1]))
+		assert.Empty(t, browser.JS[[]int](tab, faultySlides), size)
+	}
+
+	tab.Does(`go(slides.findIndex((slide) => slide.textContent.includes("its database is empty")) - 1)`)
+	press("window", "ArrowRight")
+	tab.Until(`!state.plays && /300 \w+ writes lost/.test(byId("picture").innerText)`)
+
+	tab.Does(`dispatchEvent(new Event("beforeprint"))`)
+	assert.True(t, browser.JS[bool](tab, `all(".screen").every((e) => e.lastChild.matches(".picture") && e.checkVisibility())`))
+	assert.False(t, browser.JS[bool](tab, `all(".speaker-notes").some((e) => e.checkVisibility())`))
+	tab.Does(`dispatchEvent(new Event("afterprint"))`)
+
+	press("window", "s")
+	tab.Until(`partner.document.querySelector(".now .speaker-notes").checkVisibility()`)
+	press("partner", "Home")
+	tab.Until(`location.hash === "#1"`)
+	press("window", " ")
+	tab.Until(`partner.location.hash === "#2"`)
+	tab.Quiet()
+}
