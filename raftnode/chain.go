@@ -19,6 +19,8 @@ type Chain struct {
 	links       [chainSpan]link
 	begin, last uint64 // it has the entries after begin up to last
 	writes      uint64
+
+	entries entries // the whole log, with its writes
 }
 
 // link is an entry's term, and the sum of all entries up to it.
@@ -48,6 +50,7 @@ func (c *Chain) Writes() uint64 {
 
 // store adds entries that were appended to the log. After a gap, which a snapshot has filled, the chain begins again.
 func (c *Chain) store(entries []*raft.Log) {
+	c.entries.store(entries)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.writes++
@@ -67,6 +70,7 @@ func (c *Chain) store(entries []*raft.Log) {
 
 // remove drops the entries from first to last, which the log has removed: its oldest or its latest.
 func (c *Chain) remove(first, last uint64) {
+	c.entries.remove(first, last)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.writes++
@@ -91,7 +95,7 @@ func (c *Chain) read(log raft.LogStore) error {
 	if last == 0 {
 		return nil
 	}
-	for i := max(first, last-min(last, chainSpan-1)); i <= last; i++ {
+	for i := first; i <= last; i++ {
 		e := new(raft.Log)
 		switch err := log.GetLog(i, e); {
 		case err == nil:

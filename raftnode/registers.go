@@ -18,9 +18,10 @@ import (
 // registers is the replicated state: a map of registers. Each keeps every value that was ever written to it, in the order of
 // the log. Its value is the last one; the earlier ones show what became of a write.
 type registers struct {
-	mu     sync.Mutex // never held across a wait
-	values map[string][]string
-	digest atomic.Uint64 // of all writes so far, in their order; read very often
+	mu      sync.Mutex // never held across a wait
+	values  map[string][]string
+	applied []Write       // the same in one list, which only grows or is replaced
+	digest  atomic.Uint64 // of all writes so far, in their order; read very often
 
 	revisions // for watches
 
@@ -70,6 +71,7 @@ func (r *registers) Apply(entry *raft.Log) any {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.values[key] = append(r.values[key], value)
+	r.applied = append(r.applied, Write{key, value})
 	r.write(key)
 	digest := r.digest.Load()
 	for _, c := range entry.Data {
@@ -101,6 +103,7 @@ func (r *registers) Restore(source io.ReadCloser) error {
 		return fmt.Errorf("the digest: %w", err)
 	}
 	values := map[string][]string{}
+	var applied []Write
 	for {
 		key, err := readString(in)
 		if errors.Is(err, io.EOF) {
@@ -119,10 +122,14 @@ func (r *registers) Restore(source io.ReadCloser) error {
 		if len(all) > 0 {
 			values[key] = all
 		}
+		for _, value := range all {
+			applied = append(applied, Write{key, value})
+		}
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.values, r.revisions = values, revisionsOf(values, raised)
+	r.applied = applied
 	r.digest.Store(digest)
 	if replaced := r.replaced; replaced != nil {
 		r.replaced = nil

@@ -37,7 +37,7 @@ variants:
       - when: set.kafka.unwritableParts == 12 && set.kafka.updatedReplicas == 1
         says: kafka-2 is Ready but still catching up, so the update has left only one replica in sync.
       - when: set.kafka.offlineParts == 12 && set.kafka.updatedReplicas == 2
-        says: The update stops the only broker that has all records, so no partition has a leader.
+        says: The update stops the only broker that is in sync, so no partition has a leader.
     expect:
       - name: all partitions go offline
         eventually: set.kafka.offlineParts == 12

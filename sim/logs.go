@@ -10,21 +10,28 @@ import (
 	"statefulsim/sim/record"
 )
 
-// logs records which writes each member has. It asks the members for their histories, which are also what decides whether a write is lost.
-// Like the run without it, it changes nothing in the world. Its methods work on nil.
+// logs records which writes each member stores, in the step in which that changes. It changes nothing in the world.
+// Its methods open, touch, hurry and look work on nil.
 type logs struct {
 	rec     *Recording
+	numbers map[string]int32 // of the values in rec.Written
+
 	all     []*log // as rec.Logs
-	numbers map[string]int32
-	stale   bool // something has happened since the last look
-	next    time.Duration
-	asked   int // requests of clients until the last look
+	used    map[*cluster.Process]*log
+	peers   []*log // of running raft peers: their goroutines report nothing, so they are read after every step
+	ended   []*log // of ended members, whose files can still be lost
+	touched []*log // to be read after this step
+	hurried bool   // a member has begun or ended in this step
 }
 
+// log follows one data directory.
 type log struct {
-	user *cluster.Process // the latest
-	has  map[string][]string
-	size int
+	index     int
+	user      *cluster.Process // the latest
+	inventory workload.Inventory
+	touched   bool
+	closed    bool // it has been read since its user ended
+	gone      bool // its files are lost or unreadable
 }
 
 // open gives a new member the log of its data directory.
@@ -33,99 +40,107 @@ func (l *logs) open(c *watched, p *cluster.Process) {
 		return
 	}
 	_, volume := p.Claimed()
-	life := len(l.rec.Lives) - 1
+	life, pod := len(l.rec.Lives)-1, p.Sandbox.Name()
 	at := slices.IndexFunc(l.rec.Logs, func(have record.Log) bool {
-		return have.Cluster == c.ClusterName && have.Pod == p.Sandbox.Name() && have.Volume == volume && l.rec.Lives[have.Lives[len(have.Lives)-1]].Ended > 0
+		free := l.rec.Lives[have.Lives[len(have.Lives)-1]].Ended > 0
+		return free && have.Cluster == c.ClusterName && have.Pod == pod && have.Volume == volume
 	})
 	if at < 0 {
-		at, l.all = len(l.all), append(l.all, &log{})
-		l.rec.Logs = append(l.rec.Logs, record.Log{Cluster: c.ClusterName, Set: l.rec.Lives[life].Set, Pod: p.Sandbox.Name(), Volume: volume})
+		at = len(l.all)
+		l.all = append(l.all, &log{index: at})
+		set := l.rec.Lives[life].Set
+		l.rec.Logs = append(l.rec.Logs, record.Log{Cluster: c.ClusterName, Set: set, Pod: pod, Volume: volume})
 	}
-	l.all[at].user, l.rec.Logs[at].Lives = p, append(l.rec.Logs[at].Lives, life)
+	l.rec.Logs[at].Lives = append(l.rec.Logs[at].Lives, life)
+
+	one := l.all[at]
+	if l.used == nil {
+		l.used = map[*cluster.Process]*log{}
+	}
+	delete(l.used, one.user)
+	l.used[p] = one
+	one.user, one.closed, one.gone = p, false, false
+	l.queue(one)
 	l.hurry()
 }
 
-// hurry makes the next look happen at once, since a member has begun or ended.
-func (l *logs) hurry() {
-	if l != nil {
-		l.stale, l.next = true, 0
+// Acted implements cluster.Observer.
+func (c *watched) Acted(p *cluster.Process) { c.world.logs.touch(p) }
+
+// touch has the log of a member read after this step.
+func (l *logs) touch(p *cluster.Process) {
+	if l != nil && l.used[p] != nil {
+		l.queue(l.used[p])
 	}
 }
 
-const mostRead = 10_000_000
+func (l *logs) queue(one *log) {
+	if !one.touched {
+		one.touched = true
+		l.touched = append(l.touched, one)
+	}
+}
 
-// look is called after each step. A history takes time in proportion to its length, so the pause between looks grows with the square of that:
-// 0.1 s at 1,000 writes. In a long run it is longer, so that all looks together read at most mostRead writes.
-// All logs are read at once, so that a pause never looks like lag.
+// hurry has the next look find out which members run.
+func (l *logs) hurry() {
+	if l != nil {
+		l.hurried = true
+	}
+}
+
+// look is called after each step. changed says that an object or a disk has changed, so that files may be gone.
 func (l *logs) look(now time.Duration, changed bool) {
 	if l == nil {
 		return
 	}
-	if l.stale = l.stale || changed || l.asked != len(l.rec.Requests); !l.stale || now < l.next {
-		return
+	if l.hurried {
+		l.ended = record.Only(l.all, func(one *log) bool { return one.user.Ended })
+		l.peers = record.Only(l.all, func(one *log) bool {
+			return !one.user.Ended && one.user.Sandbox.Runs.Kind == scenarios.Raft
+		})
 	}
-	size := 0
-	for _, leaders := range []bool{true, false} {
-		for i, one := range l.all {
-			if leads := !one.user.Ended && one.user.State().Leads; leads == leaders {
-				l.read(now, i, leads)
-				size += one.size
+	if changed || l.hurried {
+		for _, one := range l.ended {
+			if gone := !one.user.Stored(); !one.closed || gone != one.gone {
+				one.closed, one.gone = true, gone
+				l.queue(one)
 			}
 		}
 	}
-	l.stale, l.asked, l.next = false, len(l.rec.Requests), now+time.Duration(size)*max(time.Duration(size)*10, l.rec.Scenario.For/mostRead)
-}
-
-// read notes how a log has changed.
-func (l *logs) read(now time.Duration, at int, leads bool) {
-	one, p := l.all[at], l.all[at].user
-	var has map[string][]string
-	stored := !p.Ended || one.size > 0 && p.Stored()
-	if stored {
-		has = p.Program.(workload.Member).History()
+	for _, one := range l.peers {
+		l.queue(one)
 	}
-	var changes []record.LogChange
-	var fresh []string
-	size, dropped := 0, false
-	for key, was := range one.has {
-		for _, value := range beyond(was, has[key]) {
-			changes, dropped = append(changes, record.LogChange{At: now, Write: l.numbers[value], Dropped: true}), true
+	for _, one := range l.touched {
+		one.touched = false
+		l.readWrites(now, one)
+		if voter, is := one.user.Program.(workload.Voter); is {
+			l.readRaft(now, one, voter)
 		}
 	}
-	// A member that agrees on one log has applied nothing when it starts, although all is on its disk.
-	s := p.State()
-	replays := s.Applied < s.LastIndex || s.LastIndex == 0 && !p.FoundNoFiles
-	if dropped && stored && replays && (p.Sandbox.OneLog || s.Kind == scenarios.Raft) {
-		return
+	l.touched, l.hurried = l.touched[:0], false
+}
+
+// readWrites records the writes that a log has gained and dropped.
+func (l *logs) readWrites(now time.Duration, one *log) {
+	var member workload.Member
+	if !one.gone {
+		member = one.user.Program.(workload.Member)
 	}
-	for key, values := range has {
-		size, fresh = size+len(values), append(fresh, beyond(values, one.has[key])...)
+	gained, dropped := one.inventory.Update(member)
+	log := &l.rec.Logs[one.index]
+	before := len(log.Changes)
+	for _, value := range dropped {
+		log.Changes = append(log.Changes, record.LogChange{At: now, Write: l.numbers[value], Dropped: true})
 	}
-	slices.Sort(fresh)
-	for _, value := range fresh {
+	for _, value := range gained {
 		if _, known := l.numbers[value]; !known {
-			l.numbers[value], l.rec.Written = int32(len(l.rec.Written)), append(l.rec.Written, record.Written{Value: value, At: now, Log: at, Led: leads})
+			l.numbers[value] = int32(len(l.rec.Written))
+			leads := !one.user.Ended && one.user.State().Leads
+			l.rec.Written = append(l.rec.Written, record.Written{Value: value, At: now, Log: one.index, Led: leads})
 		}
-		changes = append(changes, record.LogChange{At: now, Write: l.numbers[value]})
+		log.Changes = append(log.Changes, record.LogChange{At: now, Write: l.numbers[value]})
 	}
-	slices.SortStableFunc(changes, func(a, b record.LogChange) int { return int(a.Write - b.Write) })
-	one.has, one.size, l.rec.Logs[at].Changes = has, size, append(l.rec.Logs[at].Changes, changes...)
-}
-
-// beyond returns the values that the others lack. Mostly one list continues the other.
-func beyond(values, others []string) []string {
-	same := 0
-	for same < min(len(values), len(others)) && values[same] == others[same] {
-		same++
-	}
-	if same == len(values) || same == len(others) {
-		return values[same:]
-	}
-	known := map[string]bool{}
-	for _, value := range others {
-		known[value] = true
-	}
-	return record.Only(values[same:], func(value string) bool { return !known[value] })
+	slices.SortFunc(log.Changes[before:], func(a, b record.LogChange) int { return int(a.Write - b.Write) })
 }
 
 // mostBallots bounds the record of a database that holds elections for hours.

@@ -29,7 +29,7 @@ func (c *watched) judge() {
 	if moved {
 		c.lookAtMembers()
 	}
-	c.world.logs.look(c.Now(), moved || len(c.step.Changes) > 0 || len(c.step.Disks) > 0)
+	c.world.logs.look(c.Now(), len(c.step.Changes) > 0 || len(c.step.Disks) > 0)
 	if s := &c.step; len(s.Changes) > 0 || len(s.Started) > 0 || len(s.Stopped) > 0 || len(s.Disks) > 0 || c.peers || s.Peers != nil {
 		c.judgeStep()
 	} else if moved {

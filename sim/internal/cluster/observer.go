@@ -31,6 +31,8 @@ type Observer interface {
 	Connected(p *Process) int
 	// Kept is called when a file has got copies of databases, or has lost them. Its volume is given by the disk.
 	Kept(k trace.Kept)
+	// Acted is called when a member may have changed what it stores.
+	Acted(p *Process)
 	// AsksVote and GotVote are called for each vote that a member asks for, and each answer. Those of raft peers are in the trace instead.
 	AsksVote(p *Process, voter string)
 	GotVote(p *Process, voter string, granted bool)

@@ -170,6 +170,9 @@ func (s *seat) Send(to workload.Peer, kind string, size int, arrive func()) (los
 	return s.SendAt(0, to, kind, size, arrive)
 }
 
+// Acted implements workload.Auditor.
+func (s *seat) Acted() { s.p.cluster().observer.Acted(s.p) }
+
 // AsksVote and GotVote implement workload.Poller.
 func (s *seat) AsksVote(voter string) { s.p.cluster().observer.AsksVote(s.p, voter) }
 
@@ -203,7 +206,9 @@ func (s *Sandbox) Deliver(message any) (taken bool) {
 
 // The following methods report the state of a set's member, to track failovers.
 
-func (s *seat) Changed()                         { s.p.cluster().observer.MembersChanged() }
+func (s *seat) Changed() {
+	s.p.cluster().observer.MembersChanged()
+}
 func (s *seat) Replaced()                        { s.p.cluster().Altered[s.p.Sandbox.Database()] = true }
 func (s *seat) Serves(part string, cause int)    { s.p.cluster().observer.Serves(s.p, part, cause) }
 func (s *seat) Lost(part string, why trace.Lost) { s.p.cluster().observer.Lost(s.p, part, why) }

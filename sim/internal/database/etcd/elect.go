@@ -1,6 +1,11 @@
 package etcd
 
-import "slices"
+import (
+	"slices"
+	"time"
+
+	"statefulsim/sim/internal/workload"
+)
 
 // tick comes once in each heartbeat interval.
 func (s *Server) tick() {
@@ -65,7 +70,7 @@ func (s *Server) campaign(pre, transfer bool) {
 	for _, to := range s.members.others(s.hard.ID) {
 		s.send(to, &requestVote{header{Term: term}, end(s.entries), pre, transfer})
 	}
-	s.votes = map[uint64]bool{}
+	s.votes, s.backers = map[uint64]bool{}, nil
 	s.count(s.self(), &vote{Pre: pre, Granted: true})
 }
 
@@ -85,6 +90,9 @@ func (s *Server) consider(from seat, m *requestVote) {
 func (s *Server) count(from seat, m *vote) {
 	if m.Pre && s.role != preCandidate || !m.Pre && s.role != candidate || !m.Granted {
 		return
+	}
+	if !s.votes[from.ID] {
+		s.backers = append(s.backers, from.Name)
 	}
 	s.votes[from.ID] = true
 	switch {
@@ -120,4 +128,24 @@ func (s *Server) Closed(peer string) {
 	if s.role == leader && s.members.named(peer).ID != 0 && !slices.Contains(s.missing, peer) {
 		s.missing = append(slices.Clip(s.missing), peer)
 	}
+}
+
+// Campaign implements workload.Voter.
+func (s *Server) Campaign() workload.Campaign {
+	c := workload.Campaign{Stored: uint64(len(s.kept()))}
+	switch s.role {
+	case follower:
+		c.Silent, c.Timeout = time.Duration(s.elapsed)*s.heartbeat, time.Duration(s.timeout)*s.heartbeat
+	case preCandidate, candidate, leader:
+		c.PreVote, c.Votes = s.role == preCandidate, s.backers
+	}
+	return c
+}
+
+// TermAt implements workload.Voter.
+func (s *Server) TermAt(index uint64) uint64 {
+	if index == 0 || index > uint64(len(s.entries)) {
+		return 0
+	}
+	return s.entries[index-1].Term
 }

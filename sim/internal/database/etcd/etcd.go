@@ -46,6 +46,7 @@ type Server struct {
 	elapsed int            // ticks since it heard from the leader; for the leader, since it last counted its followers
 	timeout int            // at how many it calls an election
 	votes   map[uint64]bool
+	backers []string // the pods of those votes
 
 	members roster
 	heard   map[string]bool          // since the last roll call
@@ -92,15 +93,12 @@ func (s *Server) Status() workload.MemberState {
 }
 
 // History returns the writes in its log. Those that are not committed yet will be, if it becomes the leader.
-func (s *Server) History() map[string][]string {
-	all := map[string][]string{}
-	for _, e := range s.kept() {
-		if e.Key != "" {
-			all[e.Key] = append(all[e.Key], e.Value)
-		}
-	}
-	return all
-}
+func (s *Server) History() map[string][]string { return workload.History(s.kept(), (*entry).effect) }
+
+// ListLogs implements workload.Lister.
+func (s *Server) ListLogs(inv *workload.Inventory) { workload.List(inv, s.kept(), (*entry).effect) }
+
+func (e *entry) effect() workload.Entry { return workload.Entry{Key: e.Key, Value: e.Value} }
 
 // Survivors returns what the leader has or, without one, the member that would win an election.
 func (s *Server) Survivors(members []workload.Member, primary workload.Member) map[string][]string {

@@ -193,6 +193,9 @@ func (s *Server) Status() workload.MemberState {
 // History returns the values of each register.
 func (s *Server) History() map[string][]string { return s.table.History() }
 
+// ListLogs implements workload.Lister.
+func (s *Server) ListLogs(inv *workload.Inventory) { s.table.ListLogs(inv) }
+
 // Survivors returns what the most advanced member has. If members descend from different bootstraps, the largest running component counts.
 func (s *Server) Survivors(members []workload.Member, _ workload.Member) map[string][]string {
 	var all []*Server

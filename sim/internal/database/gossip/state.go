@@ -7,6 +7,7 @@ import (
 
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/database/member"
+	"statefulsim/sim/internal/workload"
 )
 
 // entry is a silence, or a note that a notification was sent.
@@ -95,17 +96,26 @@ func (p *Peer) Leave(ended func()) {
 	})
 }
 
-// History returns the silences in its memory or, once the process has ended, those in its snapshot.
-func (p *Peer) History() map[string][]string {
-	entries := p.entries
+// kept returns the entries in its memory or, once the process has ended, those in its snapshot.
+func (p *Peer) kept() []entry {
 	if p.Host.Ended() {
-		entries = entries[:p.saved]
+		return p.entries[:p.saved]
 	}
-	all := map[string][]string{}
-	for _, e := range slices.SortedStableFunc(slices.Values(entries), func(a, b entry) int { return cmp.Compare(a.At, b.At) }) {
-		if !e.Sent {
-			all[e.Key] = append(all[e.Key], e.Value)
-		}
+	return p.entries
+}
+
+// History returns the silences that it keeps.
+func (p *Peer) History() map[string][]string {
+	byAge := slices.SortedStableFunc(slices.Values(p.kept()), func(a, b entry) int { return cmp.Compare(a.At, b.At) })
+	return workload.History(byAge, (*entry).effect)
+}
+
+// ListLogs implements workload.Lister.
+func (p *Peer) ListLogs(inv *workload.Inventory) { workload.List(inv, p.kept(), (*entry).effect) }
+
+func (e *entry) effect() workload.Entry {
+	if e.Sent {
+		return workload.Entry{}
 	}
-	return all
+	return workload.Entry{Key: e.Key, Value: e.Value}
 }

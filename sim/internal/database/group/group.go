@@ -187,6 +187,9 @@ func (s *Server) Status() workload.MemberState {
 // History returns the values of each register.
 func (s *Server) History() map[string][]string { return s.table.History() }
 
+// ListLogs implements workload.Lister.
+func (s *Server) ListLogs(inv *workload.Inventory) { s.table.ListLogs(inv) }
+
 // Survivors returns what the primary has or, without one, the most advanced server.
 func (s *Server) Survivors(members []workload.Member, primary workload.Member) map[string][]string {
 	return workload.Furthest(workload.Latest(members), primary, func(a, b workload.Member) bool {

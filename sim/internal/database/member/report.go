@@ -15,6 +15,9 @@ import (
 func (n *Node) report() {
 	was, is := n.state, n.protocol.Status()
 	n.state = is
+	if host, audits := n.Host.(workload.Auditor); audits {
+		host.Acted()
+	}
 	stands := is.SameStanding(&was)
 	if !stands || is.Trouble != nil || n.protocol.Busy() || n.Host.Disk().Delay() > 0 {
 		n.Host.Stir()

@@ -67,7 +67,7 @@ func (s *Server) stand(dry bool) {
 		s.Voted = s.Term
 		s.save()
 	}
-	s.election = &election{dry, map[string]bool{}}
+	s.election, s.backers = &election{dry, map[string]bool{}}, nil
 	s.SendAll(s.voters, requestVotes{s.Term, s.Config, s.last(), dry})
 	s.count(s.ID, vote{s.Term, dry, true})
 }
@@ -96,6 +96,9 @@ func (s *Server) count(from string, m vote) {
 	needs := s.majority()
 	if s.Bug == bugElect {
 		needs--
+	}
+	if !e.votes[from] {
+		s.backers = append(s.backers, from)
 	}
 	switch e.votes[from] = true; {
 	case len(e.votes) < needs:
@@ -213,4 +216,24 @@ func (s *Server) TakeOver(from workload.Member) error {
 		}
 	})()
 	return nil
+}
+
+// Campaign implements workload.Voter.
+func (s *Server) Campaign() workload.Campaign {
+	c := workload.Campaign{Stored: uint64(len(s.entries()))}
+	switch state := s.State(); {
+	case state.Leads || state.Seeks:
+		c.PreVote, c.Votes = s.election != nil && s.election.dry, s.backers
+	case state.Role == secondary:
+		c.Silent, c.Timeout = time.Duration(s.quiet)*tick, time.Duration(s.patience)*tick
+	}
+	return c
+}
+
+// TermAt implements workload.Voter.
+func (s *Server) TermAt(index uint64) uint64 {
+	if index == 0 || index > uint64(len(s.entries())) {
+		return 0
+	}
+	return s.entries()[index-1].Term
 }

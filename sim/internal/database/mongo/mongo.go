@@ -73,6 +73,7 @@ type Server struct {
 	outranks int            // ticks for which it has followed a primary of lower priority
 	frozen   time.Duration  // until when it does not stand
 	election *election
+	backers  []string // who voted for it in its latest election
 
 	writable bool // a primary that has caught up
 	waiting  []waiter
@@ -143,15 +144,12 @@ func (s *Server) Busy() bool {
 }
 
 // History returns the writes in its oplog.
-func (s *Server) History() map[string][]string {
-	all := map[string][]string{}
-	for _, o := range s.entries() {
-		if o.Key != "" {
-			all[o.Key] = append(all[o.Key], o.Value)
-		}
-	}
-	return all
-}
+func (s *Server) History() map[string][]string { return workload.History(s.entries(), (*op).effect) }
+
+// ListLogs implements workload.Lister.
+func (s *Server) ListLogs(inv *workload.Inventory) { workload.List(inv, s.entries(), (*op).effect) }
+
+func (o *op) effect() workload.Entry { return workload.Entry{Key: o.Key, Value: o.Value} }
 
 func (s *Server) entries() []op {
 	if s.oplog == nil {

@@ -76,13 +76,12 @@ func (t *Table) Get(key string) workload.Value {
 }
 
 // History returns all values of each register, oldest first.
-func (t *Table) History() map[string][]string {
-	all := map[string][]string{}
-	for _, row := range t.Entries {
-		all[row.Key] = append(all[row.Key], row.Value)
-	}
-	return all
-}
+func (t *Table) History() map[string][]string { return workload.History(t.Entries, (*Row).effect) }
+
+// ListLogs implements workload.Lister.
+func (t *Table) ListLogs(inv *workload.Inventory) { workload.List(inv, t.Entries, (*Row).effect) }
+
+func (r *Row) effect() workload.Entry { return workload.Entry{Key: r.Key, Value: r.Value} }
 
 // ReadAll calls done when all data has been read for a full copy. A database without a write counts as empty.
 func (t *Table) ReadAll(done func()) {

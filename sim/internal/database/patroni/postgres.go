@@ -206,11 +206,12 @@ func (p *Patroni) replay(length int) {
 
 // History returns the writes in its WAL.
 func (p *Patroni) History() map[string][]string {
-	all := map[string][]string{}
-	for _, r := range p.wal.Entries {
-		if r.Key != "" {
-			all[r.Key] = append(all[r.Key], r.Value)
-		}
-	}
-	return all
+	return workload.History(p.wal.Entries, (*record).effect)
 }
+
+// ListLogs implements workload.Lister.
+func (p *Patroni) ListLogs(inv *workload.Inventory) {
+	workload.List(inv, p.wal.Entries, (*record).effect)
+}
+
+func (r *record) effect() workload.Entry { return workload.Entry{Key: r.Key, Value: r.Value} }

@@ -167,6 +167,19 @@ func (m *Member) Status() workload.MemberState {
 // History returns the values that it knows to be chosen.
 func (m *Member) History() map[string][]string { return history(m.slots[:m.chosen]) }
 
+// ListLogs implements workload.Lister. A slot that is not chosen yet can be overwritten, so those are copied.
+func (m *Member) ListLogs(inv *workload.Inventory) {
+	workload.List(inv, m.slots[:m.chosen], (*slot).effect)
+	workload.List(inv, slices.Clone(m.slots[m.chosen:]), (*slot).effect)
+}
+
+func (s *slot) effect() workload.Entry {
+	if s.command == noOp {
+		return workload.Entry{}
+	}
+	return workload.Entry{Key: s.Key, Value: s.Value}
+}
+
 // Survivors returns what phase 1 would find on all disks. No single member need have all of it, not even a new leader.
 func (m *Member) Survivors(members []workload.Member, _ workload.Member) map[string][]string {
 	var all slots

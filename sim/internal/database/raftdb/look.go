@@ -34,6 +34,9 @@ func (r *Peer) stands(was, is raftnode.Status) {
 	if is.State == "Candidate" {
 		r.stopHesitating()
 	}
+	if is.State == "Follower" {
+		r.round = round{}
+	}
 	r.peers.changed()
 	cause, spoilt := r.disk.Spoilt()
 	if !spoilt || cause == 0 {

@@ -26,6 +26,8 @@ type Peer struct {
 	links             map[string]*link          // by the pod at the other end
 	waiting           map[uint64]workload.Reply // pending requests to raft
 	asked             uint64
+	round             round
+	opened            time.Duration // when raft was started
 
 	sealed   bool // it waits to be unsealed: see startsSealed
 	unsealed bool // somebody has done that, perhaps before it booted
@@ -136,7 +138,7 @@ func (r *Peer) open(found bool) {
 	if err != nil {
 		panic(fmt.Errorf("raft peer %s: %w", r.ID, err))
 	}
-	r.peer = peer
+	r.peer, r.opened = peer, r.host.Now()
 	r.touched = r.Birth
 	r.peers.add(r)
 	r.host.Opened()

@@ -93,6 +93,7 @@ func (ps *Peers) Collect() {
 			case item.answer != nil:
 				p.answer(*item.answer)
 			case !p.host.Ended():
+				p.noteRequest(item.message)
 				p.campaign(item.message)
 			}
 		})

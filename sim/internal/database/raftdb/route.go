@@ -72,7 +72,7 @@ func (r *Peer) deliver(target workload.Peer, m *raftnode.Message) {
 	if !target.Up() {
 		return
 	}
-	if !target.Deliver(arrival{m, r.IP, seq}) {
+	if !target.Deliver(arrival{m, r.ID, r.IP, seq}) {
 		r.host.Because(seq, r.name, func() {
 			r.host.Receive(target, "refused", func() { r.failed(m, workload.ErrRefused) })
 		})
@@ -82,6 +82,7 @@ func (r *Peer) deliver(target workload.Peer, m *raftnode.Message) {
 // arrival is a message of a peer that has arrived.
 type arrival struct {
 	*raftnode.Message
+	pod   string // its sender
 	from  string // the address of its sender
 	cause int    // the event of its arrival
 }
@@ -94,6 +95,7 @@ func (r *Peer) Deliver(message any) (taken bool) {
 	}
 	r.touched = m.cause
 	r.inbound[m.From] = m.from
+	r.noteAnswer(m.pod, m.Message)
 	r.peer.Deliver(m.Message)
 	return true
 }

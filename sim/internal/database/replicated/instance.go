@@ -73,6 +73,9 @@ func (i *Instance) Boot() {
 	}
 	disk.Open()
 	i.log = log
+	if host, audits := i.host.(workload.Auditor); audits {
+		log.changed = host.Acted
+	}
 	if i.options.Archive != "" {
 		i.readArchive()
 	}
@@ -266,6 +269,15 @@ func (i *Instance) Running() bool { return i.log != nil && !i.host.Ended() }
 
 // History returns all values written to each register, oldest first.
 func (i *Instance) History() map[string][]string { return i.log.values() }
+
+// ListLogs implements workload.Lister.
+func (i *Instance) ListLogs(inv *workload.Inventory) {
+	workload.List(inv, i.log.entries, (*entry).effect)
+}
+
+func (e *entry) effect() workload.Entry {
+	return workload.Entry{Key: e.Key, Value: e.Value, Past: e.Past, Drops: e.Drops}
+}
 
 // Survivors returns the log of the primary or, without one, the most advanced log: by a later primary, or with more entries of the same one.
 func (i *Instance) Survivors(members []workload.Member, primary workload.Member) map[string][]string {

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/sim/internal/workload"
 	"statefulsim/volume/files"
 )
 
@@ -44,6 +45,7 @@ type journal struct {
 	file    files.File // the log file, opened by the first append; only the instance uses it
 	entries []entry
 	state   hardState
+	changed func() // called when the entries have changed; may be nil
 }
 
 // hardState is what an instance must persist in addition to its log.
@@ -153,8 +155,14 @@ func (j *journal) add(more []entry) error {
 	if _, err := j.file.Write(lines(more)); err != nil {
 		return fmt.Errorf("append to the log: %w", err)
 	}
-	j.entries = append(j.entries, more...)
+	j.set(append(j.entries, more...))
 	return nil
+}
+
+func (j *journal) set(entries []entry) {
+	if j.entries = entries; j.changed != nil {
+		j.changed()
+	}
 }
 
 // close closes the file.
@@ -172,7 +180,7 @@ func (j *journal) cut(from int) error {
 	if err := files.WriteFile(filepath.Join(j.dir, journalFile), lines(j.entries[:from]), 0o644); err != nil {
 		return fmt.Errorf("rewind the log: %w", err)
 	}
-	j.entries = j.entries[:from:from]
+	j.set(j.entries[:from:from])
 	return nil
 }
 
@@ -209,20 +217,7 @@ func common(a, b []entry) int {
 }
 
 // values returns all values written to each register since it was last deleted, oldest first.
-func (j *journal) values() map[string][]string {
-	all := map[string][]string{}
-	for i := range j.entries {
-		switch e := &j.entries[i]; {
-		case e.Drops && e.Key == "":
-			clear(all)
-		case e.Drops:
-			delete(all, e.Key)
-		case e.writes():
-			all[e.Key] = append(append(all[e.Key], e.Past...), e.Value)
-		}
-	}
-	return all
-}
+func (j *journal) values() map[string][]string { return workload.History(j.entries, (*entry).effect) }
 
 // newest returns the present value of a register.
 func (j *journal) newest(key string) (value string, found bool) {

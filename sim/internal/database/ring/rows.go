@@ -127,3 +127,15 @@ func (r *Ring) History() map[string][]string {
 	}
 	return history
 }
+
+// ListLogs implements workload.Lister.
+func (r *Ring) ListLogs(inv *workload.Inventory) {
+	if r.log != nil {
+		workload.List(inv, r.log.Entries, (*cell).effect)
+	}
+	if !r.Host.Ended() {
+		workload.List(inv, r.unmarked, (*cell).effect)
+	}
+}
+
+func (c *cell) effect() workload.Entry { return workload.Entry{Key: c.Key, Value: c.Value} }

@@ -197,6 +197,13 @@ func (p *Process) History() map[string][]string {
 	return p.server.data.History()
 }
 
+// ListLogs implements workload.Lister.
+func (p *Process) ListLogs(inv *workload.Inventory) {
+	if p.server != nil {
+		p.server.data.ListLogs(inv)
+	}
+}
+
 // Survivors returns what the primary has or, without one, the server that has most.
 func (p *Process) Survivors(members []workload.Member, primary workload.Member) map[string][]string {
 	if p.server == nil {

@@ -139,6 +139,17 @@ func (m *Member) History() map[string][]string {
 	return all
 }
 
+// ListLogs implements workload.Lister.
+func (m *Member) ListLogs(inv *workload.Inventory) {
+	if m.server != nil {
+		workload.List(inv, m.server.rows.log.Entries, (*row).effect)
+	}
+}
+
+func (r *row) effect() workload.Entry {
+	return workload.Entry{Key: r.Key, Value: r.Value, Drops: r.Dropped}
+}
+
 // Survivors returns, for each shard of the newest map, what its owner has or else the first replica whose disk is left.
 func (m *Member) Survivors(members []workload.Member, _ workload.Member) map[string][]string {
 	newest := &atlas{}

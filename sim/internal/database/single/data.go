@@ -152,17 +152,11 @@ func (d *Data) Kept() []Entry {
 }
 
 // History returns all values of each register, oldest first.
-func (d *Data) History() map[string][]string {
-	all := map[string][]string{}
-	for _, e := range d.Kept() {
-		switch {
-		case !e.Drops:
-			all[e.Key] = append(all[e.Key], e.Value)
-		case e.Key == "":
-			clear(all)
-		default:
-			delete(all, e.Key)
-		}
-	}
-	return all
+func (d *Data) History() map[string][]string { return workload.History(d.Kept(), (*Entry).effect) }
+
+// ListLogs implements workload.Lister.
+func (d *Data) ListLogs(inv *workload.Inventory) { workload.List(inv, d.Kept(), (*Entry).effect) }
+
+func (e *Entry) effect() workload.Entry {
+	return workload.Entry{Key: e.Key, Value: e.Value, Drops: e.Drops}
 }

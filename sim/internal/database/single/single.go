@@ -91,6 +91,9 @@ func (s *Server) Status() workload.MemberState {
 
 func (s *Server) History() map[string][]string { return s.data.History() }
 
+// ListLogs implements workload.Lister.
+func (s *Server) ListLogs(inv *workload.Inventory) { s.data.ListLogs(inv) }
+
 // Survivors returns what any of the servers has.
 func (s *Server) Survivors(members []workload.Member, _ workload.Member) map[string][]string {
 	return workload.Union(members)

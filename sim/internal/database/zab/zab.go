@@ -206,6 +206,11 @@ func (s *Server) History() map[string][]string {
 	return history
 }
 
+// ListLogs implements workload.Lister.
+func (s *Server) ListLogs(inv *workload.Inventory) { workload.List(inv, s.log.Entries, (*txn).effect) }
+
+func (t *txn) effect() workload.Entry { return workload.Entry{Key: t.Key, Value: t.Value} }
+
 // Survivors returns what the leader has or, without one, the server that would win an election.
 func (s *Server) Survivors(members []workload.Member, primary workload.Member) map[string][]string {
 	servers := slices.DeleteFunc(workload.Latest(members), func(m workload.Member) bool { _, is := m.(*Server); return !is })

@@ -155,6 +155,22 @@ func (s *Server) History() map[string][]string {
 	return history
 }
 
+// ListLogs implements workload.Lister.
+func (s *Server) ListLogs(inv *workload.Inventory) {
+	if s.Host.Ended() {
+		files := s.onFile()
+		for _, l := range s.store.all {
+			workload.List(inv, files[l.ref], (*op).effect)
+		}
+		return
+	}
+	for _, l := range s.store.all {
+		workload.List(inv, l.ops, (*op).effect)
+	}
+}
+
+func (o *op) effect() workload.Entry { return workload.Entry{Key: o.Key, Value: o.Value} }
+
 // Survivors returns what the primary of each shard has, or else the longest copy that is in sync. Shards that no master knows are lost.
 func (s *Server) Survivors(members []workload.Member, _ workload.Member) map[string][]string {
 	history, files, st := map[string][]string{}, map[string]map[ref][]op{}, &state{}

@@ -176,6 +176,15 @@ func history(replicas []*replica) map[string][]string {
 // History returns the records of all its replicas.
 func (s *Server) History() map[string][]string { return history(s.kept()) }
 
+// ListLogs implements workload.Lister.
+func (s *Server) ListLogs(inv *workload.Inventory) {
+	for _, r := range s.kept() {
+		workload.List(inv, r.log, (*message).effect)
+	}
+}
+
+func (m *message) effect() workload.Entry { return workload.Entry{Key: m.Key, Value: m.Value} }
+
 // Survivors returns for each partition the log of its leader. If that does not run, it is the best of the replicas that the controller could
 // elect or, if their disks are gone, of the others.
 func (s *Server) Survivors(members []workload.Member, _ workload.Member) map[string][]string {

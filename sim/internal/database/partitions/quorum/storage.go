@@ -113,6 +113,14 @@ func (f *File[T]) shelf(number int) *shelf[T] {
 	return f.groups[number]
 }
 
+// Log returns what a group has saved.
+func (f *File[T]) Log(group int) []Entry[T] {
+	if s := f.groups[group]; s != nil {
+		return s.entries
+	}
+	return nil
+}
+
 // Logs returns the log of each group as the file has it. After a power failure that is less than the groups had in memory.
 func (f *File[T]) Logs() map[int][]Entry[T] {
 	logs := map[int][]Entry[T]{}

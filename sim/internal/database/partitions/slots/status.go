@@ -111,6 +111,9 @@ func (s *server) PartOf(key string) string {
 
 func (s *server) History() map[string][]string { return s.data.History() }
 
+// ListLogs implements workload.Lister.
+func (s *server) ListLogs(inv *workload.Inventory) { s.data.ListLogs(inv) }
+
 // Survivors returns, for each range, what its primary has. While that does not run, it adds what the replicas have, since either may go on.
 func (s *server) Survivors(members []workload.Member, _ workload.Member) map[string][]string {
 	var servers []*server

@@ -53,6 +53,28 @@ func (s *Server) syncLater() {
 // History returns the writes in its copies.
 func (s *Server) History() map[string][]string { return bestOf([]*Server{s}) }
 
+// ListLogs implements workload.Lister.
+func (s *Server) ListLogs(inv *workload.Inventory) {
+	if s.file == nil {
+		return
+	}
+	logOf := s.file.Log
+	if s.Host.Ended() {
+		onDisk := s.file.Logs()
+		logOf = func(group int) []quorum.Entry[value] { return onDisk[group] }
+	}
+	for _, g := range s.parts {
+		workload.List(inv, logOf(g.id.number()), effect)
+	}
+}
+
+func effect(e *quorum.Entry[value]) workload.Entry {
+	if e.Value == nil {
+		return workload.Entry{}
+	}
+	return workload.Entry{Key: e.Value.Key, Value: e.Value.Value}
+}
+
 // Survivors returns for each part the writes of the copy that would win an election.
 func (s *Server) Survivors(members []workload.Member, _ workload.Member) map[string][]string {
 	var servers []*Server
