@@ -14,12 +14,13 @@ const mostParts = 4
 
 // members shows a database in the words of its kind: a headline, a line for each member with what worries it below, and the parts of its data.
 // If it is brief, it has only the headline and the members. The first set of a database in parts stands for all its sets.
-func (v *view) members(g *story.Group, width int, brief bool) []row {
+// The extras are timers, tallies and the legend, which a pane shows if it has room left.
+func (v *view) members(g *story.Group, width int, brief bool) (rows, extras []row) {
 	if g.Data != nil {
 		if first := slices.IndexFunc(v.scene.Groups, func(other story.Group) bool { return other.Data == g.Data }); v.scene.Groups[first].Set != g.Set {
-			return nil
+			return nil, nil
 		}
-		return v.divided(g.Data, width, brief)
+		return v.divided(g.Data, width, brief), nil
 	}
 	styles := &v.theme.styles
 	look := styles.plain
@@ -29,13 +30,21 @@ func (v *view) members(g *story.Group, width int, brief bool) []row {
 	case g.Leader != "":
 		look = styles.states[story.Primary]
 	}
-	rows := wrap(say(styles.title, g.Set+"  ").of(explain.Thing{Kind: "statefulset", Name: g.Set}), look, v.splitOf(g.Set)+g.Headline(), width)
+	rows = wrap(say(styles.title, g.Set+"  ").of(explain.Thing{Kind: "statefulset", Name: g.Set}), look, v.splitOf(g.Set)+g.Headline(), width)
 	lines := make([][]row, len(g.Peers))
+	e := v.electorate(g)
+	logs, legend := make([]row, len(g.Peers)), row(nil)
+	if width >= roomForLogs && g.Last > 0 {
+		logs, legend = v.logs(g, e, min(24, max(6, width-besideLogs-cells(g.Set)-12)))
+	}
 	for i := range g.Peers {
-		lines[i] = v.member(&g.Peers[i], g, width)
+		lines[i] = v.member(&g.Peers[i], g, logs[i], width)
+	}
+	if extras = v.campaigns(e, width); legend != nil {
+		extras = append(extras, legend)
 	}
 	if brief {
-		return append(rows, table(lines)...)
+		return append(rows, table(lines)...), extras
 	}
 	for i, line := range table(lines) {
 		rows = append(rows, line)
@@ -52,7 +61,7 @@ func (v *view) members(g *story.Group, width int, brief bool) []row {
 	if more := len(parts) - mostParts; more > 0 {
 		rows = append(rows, row{say(styles.faint, " … and "+words.Count(more, "more part"))})
 	}
-	return rows
+	return rows, extras
 }
 
 // crowded reports whether the pane would hide members if it told everything about the first ones.
@@ -60,10 +69,12 @@ func (v *view) crowded(width, height int) bool {
 	lines := 0
 	for i := range v.scene.Groups {
 		if g := &v.scene.Groups[i]; story.Reports(g.Runs) {
-			all := len(v.members(g, width, false))
+			rows, _ := v.members(g, width, false)
+			all := len(rows)
 			needed := all - min(len(g.PartLines()), mostParts)
 			if g.Data != nil { // its members come first
-				needed = len(v.members(g, width, true))
+				rows, _ = v.members(g, width, true)
+				needed = len(rows)
 			}
 			if needed > 0 && lines+needed > height {
 				return true
@@ -95,17 +106,19 @@ func (v *view) splitOf(set string) string {
 }
 
 // member returns the cells of a member's line: its name, its role, its turn and its position.
-func (v *view) member(p *story.Peer, g *story.Group, width int) []row {
+func (v *view) member(p *story.Peer, g *story.Group, log row, width int) []row {
 	styles := &v.theme.styles
 	name := row{say(styles.states[peerState(p)], " "+peerSign(p)+" "), say(styles.plain, short(p.Pod, max(8, width/4))).of(explain.Thing{Kind: "pod", Name: p.Pod})}
-	if !p.Runs {
+	if !p.Runs && log == nil {
 		return []row{name, {say(styles.faint, "down")}}
 	}
-	look := styles.plain
-	if p.Leads {
+	look, role := styles.plain, p.Role
+	if !p.Runs {
+		look, role = styles.faint, "down"
+	} else if p.Leads {
 		look = styles.states[story.Primary]
 	}
-	line := []row{name, {say(look, p.Role)}}
+	line := []row{name, {say(look, role)}}
 	if kind := g.Runs.Is(); kind.Turn != "" && g.Term > 0 {
 		line = append(line, row{say(styles.term(p.Term, g.Term), story.Turn(kind.Turn, p.Term))})
 	}
@@ -117,7 +130,7 @@ func (v *view) member(p *story.Peer, g *story.Group, width int) []row {
 		position = append(position, say(styles.warn, ", behind "+count(p.Behind)))
 	}
 	if width >= roomForLogs {
-		line = append(line, v.log(p.Pod, min(24, max(6, width-besideLogs-cells(p.Pod)-10))))
+		line = append(line, log)
 	}
 	return append(line, position)
 }

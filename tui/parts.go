@@ -156,6 +156,9 @@ func (g *grid) standing(p *story.Peer) row {
 
 func (g *grid) legend() (r row) {
 	for c := story.Leading; c <= story.Away; c++ {
+		if !slices.ContainsFunc(g.data.Holders, func(h story.Holder) bool { return h.Counts[c] > 0 }) {
+			continue
+		}
 		r = append(r, say(g.copyLook(c), " "+copySigns[c]), say(g.theme.styles.faint, " "+copyWords[c]+" "))
 	}
 	if g.each > 1 {

@@ -14,21 +14,18 @@ import (
 // members.
 func drawRaft(v *view, width, height int) drawing {
 	rows := v.losses()
-	raft, brief := false, v.crowded(width, height)
+	var extras []row
+	brief := v.crowded(width, height)
 	for i := range v.scene.Groups {
 		g := &v.scene.Groups[i]
 		if story.Reports(g.Runs) {
-			if some := v.members(g, width, brief); some != nil {
+			if some, more := v.members(g, width, brief); some != nil {
+				extras = append(extras, more...)
 				rows = append(append(rows, some...), nil)
 			}
 			continue
 		}
-		raft = true
-		rows = append(append(rows, v.leads(g)), v.peers(g, width)...)
-		rows = append(append(rows, v.votes(g, width, max(2, height-len(rows)))...), nil)
-	}
-	if wide := width >= roomForLogs; wide && raft && len(rows) < height {
-		rows = append(rows, v.logLegend(), nil)
+		rows = append(append(rows, v.raftGroup(g, width, height-len(rows))...), nil)
 	}
 	for i := range v.scene.Sets {
 		s := &v.scene.Sets[i]
@@ -42,6 +39,7 @@ func drawRaft(v *view, width, height int) drawing {
 	for len(rows) > 0 && rows[len(rows)-1] == nil {
 		rows = rows[:len(rows)-1]
 	}
+	rows = append(rows, extras[:min(len(extras), max(height-len(rows), 0))]...)
 	return v.draw(most(rows, height, v.theme.styles.faint), width, height)
 }
 
@@ -49,62 +47,93 @@ func drawRaft(v *view, width, height int) drawing {
 // line except the pod's name.
 const roomForHeading, roomForLogs, besideLogs = 50, 64, 46
 
+// besideShortLogs is besideLogs for a narrower pane, which leaves it to the drawing how far a peer is behind.
+const besideShortLogs = 36
+
 // usualLag is how many committed entries a healthy follower may not have applied yet.
 const usualLag = 5
 
-// leads says who leads a group, and in which term.
-func (v *view) leads(g *story.Group) row {
-	styles := &v.theme.styles
-	r := row{say(styles.title, g.Set+"  ").of(explain.Thing{Kind: "statefulset", Name: g.Set})}
-	if g.Leader == "" {
-		r = append(r, say(styles.bad, "no leader"), say(styles.newest, " in term "+count(g.Term)))
-	} else {
-		r = append(r, say(styles.states[story.Primary], "★ "+g.Leader+" leads"), say(styles.newest, " in term "+count(g.Term)))
+// raftGroup shows the peers of a group, then their timers and tallies. The legend and the requests for votes get the
+// room that is left.
+func (v *view) raftGroup(g *story.Group, width, height int) []row {
+	e := v.electorate(g)
+	peers, legend := v.peers(g, e, width)
+	campaigns := v.campaigns(e, width)
+	rows := append([]row{v.leads(g, e)}, peers...)
+	if legend != nil && len(rows)+len(campaigns) < height {
+		rows = append(rows, legend)
 	}
-	return append(r, say(styles.faint, "  committed "+count(g.Commit)+" of "+count(g.Last)))
+	rows = append(rows, campaigns...)
+	if room := height - len(rows); room > 1 && !v.picture {
+		rows = append(rows, v.votes(g, width, room)...)
+	}
+	return rows
+}
+
+// leads says who leads a group, and in which term.
+func (v *view) leads(g *story.Group, e *story.Electorate) row {
+	styles := &v.theme.styles
+	headline := say(styles.bad, v.translated(e.Headline()))
+	if e.Leader != "" {
+		headline = say(styles.states[story.Primary], "★ "+v.translated(e.Headline()))
+	}
+	commit, last := count(g.Commit), count(g.Last)
+	progress := lang.Text{"en": "committed " + commit + " of " + last, "zh": "已提交 " + commit + "/" + last}
+	title := say(styles.title, g.Set+"  ").of(explain.Thing{Kind: "statefulset", Name: g.Set})
+	return row{title, headline, say(styles.faint, "  "+v.translated(progress))}
 }
 
 // peers shows the role, the term and the log of each peer.
-func (v *view) peers(g *story.Group, width int) []row {
+func (v *view) peers(g *story.Group, e *story.Electorate, width int) (rows []row, legend row) {
 	styles := &v.theme.styles
 	var lines [][]row
-	names, heading := 0, "log "
+	names, heading := 0, v.translated(lang.Text{"en": "log ", "zh": "日志 "})
 	if width < roomForHeading {
 		heading = ""
 	}
 	for i := range g.Peers {
 		names = max(names, min(cells(g.Peers[i].Pod), max(8, width/4)))
 	}
+	var logs []row
+	if width >= roomForLogs {
+		logs, legend = v.logs(g, e, min(40, max(6, width-besideLogs-names)))
+	} else if width >= roomForHeading {
+		logs, legend = v.logs(g, e, max(4, width-besideShortLogs-names))
+	}
+	term := v.translated(lang.Text{"en": "term ", "zh": "任期 "})
 	for i := range g.Peers {
 		p := &g.Peers[i]
-		role, look := p.Role, styles.plain
+		role, look := v.translated(e.Members[i].Title()), styles.plain
 		switch {
 		case !p.Runs:
-			role, look = "down", styles.faint
+			look = styles.faint
 		case p.Leads:
 			look = styles.states[story.Primary]
 		}
 		log := row{say(styles.plain, heading+count(p.LastIndex))}
 		if p.Behind > 0 {
-			log = append(log, say(styles.warn, " behind "+count(p.Behind)))
+			log = append(log, say(styles.warn, v.translated(lang.Text{"en": " behind ", "zh": " 落后 "})+count(p.Behind)))
 		} else if p.Lag > 0 {
 			look := styles.faint
 			if p.Lag > usualLag {
 				look = styles.warn
 			}
-			log = append(log, say(look, " "+count(p.Lag)+" to apply"))
+			log = append(log, say(look, " "+count(p.Lag)+v.translated(lang.Text{"en": " to apply", "zh": " 条待应用"})))
+		}
+		if logs != nil && width < roomForLogs {
+			log = log[:1]
 		}
 		line := []row{
 			{say(styles.states[peerState(p)], " "+peerSign(p)+" "), say(styles.plain, short(p.Pod, max(8, width/4))).of(explain.Thing{Kind: "pod", Name: p.Pod})},
 			{say(look, role)},
-			{say(styles.term(p.Term, g.Term), "term "+count(p.Term))},
+			{say(styles.term(p.Term, g.Term), term+count(p.Term))},
 		}
-		if width >= roomForLogs {
-			line = append(line, v.raftLog(p, g, min(40, max(6, width-besideLogs-names))))
+		if logs != nil {
+			line = append(line, logs[i])
 		}
 		lines = append(lines, append(line, log))
 	}
-	return table(lines)
+	return table(lines), legend
 }
 
 // peerSign returns the one-cell sign of a peer's role.

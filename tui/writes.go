@@ -2,35 +2,18 @@ package tui
 
 import (
 	"statefulsim/controller/words"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/story"
 )
 
 // The signs of a write in a log.
 const confirmed, unconfirmed, notHere, lost = "■", "□", "·", "✗"
 
-// The signs for the entries of a Raft log: applied, committed but not yet applied, and not committed.
-const applied, committed, uncommitted = "█", "▓", "░"
-
-func (v *view) logLegend() row {
-	if len(v.ledgers) == 0 {
-		return row{say(v.theme.styles.faint, "logs: "+applied+" applied  "+committed+" committed  "+uncommitted+" not committed")}
-	}
-	return row{say(v.theme.styles.faint, "writes: "+confirmed+" confirmed  "+unconfirmed+" not confirmed  "+notHere+" not here  "+lost+" lost")}
-}
-
-// raftLog draws a peer's writes. A served cluster records none, and a run without clients has none: then the log is a bar, relative to the longest.
-func (v *view) raftLog(p *story.Peer, g *story.Group, width int) row {
-	if len(v.ledgers) > 0 {
-		return v.log(p.Pod, width)
-	}
-	look := v.theme.styles.term(p.Term, g.Term)
-	if !p.Runs {
-		look = v.theme.styles.faint
-	}
-	all := part(p.LastIndex, g.Last, width)
-	known := part(min(p.Commit, p.LastIndex), g.Last, width)
-	done := min(part(min(p.Applied, p.LastIndex), g.Last, width), known)
-	return row{say(look, times(applied, done)+times(committed, known-done)+times(uncommitted, all-known)), gap(width - all)}
+var writeSigns = []logSign{
+	{confirmed, lang.Text{"en": "acknowledged", "zh": "已确认"}},
+	{unconfirmed, lang.Text{"en": "not acknowledged", "zh": "未确认"}},
+	{notHere, story.EntryMissing.Says()},
+	{lost, lang.Text{"en": "lost", "zh": "已丢失"}},
 }
 
 // log draws the latest writes of a pod's database, and which of them the pod has. The writes of two leaders have two colours.
@@ -70,5 +53,5 @@ func (v *view) losses() []row {
 	if n == 0 {
 		return nil
 	}
-	return []row{{say(v.theme.styles.bad, lost+" "+words.Count(n, "confirmed write")+" lost")}}
+	return []row{{say(v.theme.styles.bad, lost+" "+words.Count(n, "acknowledged write")+" lost")}}
 }

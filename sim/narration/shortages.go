@@ -92,8 +92,23 @@ func (t *teller) findShortages() (all []*shortage) {
 		s.settle()
 	}
 	return slices.DeleteFunc(all, func(s *shortage) bool {
+		allOffline := s.health == record.Offline && s.worst().parts == s.worst().of
+		if allOffline && t.authorSpeaksDuring(s) {
+			return false
+		}
 		return s.until-s.from < map[bool]time.Duration{true: tolerable, false: 2 * noticeable}[s.health == record.Degraded]
 	})
+}
+
+// authorSpeaksDuring reports whether a moment of the scenario's author falls into a shortage. A sentence stays below
+// the picture until the next one, so the end of that shortage must be told, however brief it was.
+func (t *teller) authorSpeaksDuring(s *shortage) bool {
+	for _, own := range t.Rec.Scenario.Moments {
+		if noted := &t.Rec.Notes[own.Note]; noted.Holds && s.from <= noted.At && noted.At < s.until {
+			return true
+		}
+	}
+	return false
 }
 
 // atLeast counts, for each health, the parts that are at least so badly off.

@@ -17,8 +17,9 @@ const Never = time.Duration(math.MaxInt64)
 
 // Ledger is the data of one database on its way: its writes, and the logs that have them. Sets whose logs share a write are one database.
 type Ledger struct {
-	Writes []Write // in the order in which they reached a member
-	Logs   []Log
+	Writes  []Write // in the order in which they reached a member
+	Logs    []Log
+	Authors []string // the pods that have taken writes as leaders, in the order of their first ones
 }
 
 // Write is one write of a client, or one that was in the database before.
@@ -29,7 +30,7 @@ type Write struct {
 	Key       string        // "" if it is not a client's
 	Client    int           // -1 if it is not a client's
 	Log       int           // where it landed; -1 if it was gone before any log was seen with it
-	Author    int           // the leader that took it, numbered from 0 in the order of their first writes; 0 without leaders
+	Author    int           // the leader that took it, as an index in Authors; 0 without leaders
 }
 
 // Log is a record.Log whose changes name the writes of its ledger.
@@ -44,7 +45,7 @@ func Ledgers(rec *record.Recording) (all []Ledger) {
 	if len(rec.Logs) == 0 {
 		return nil
 	}
-	ops, lost := map[string]*invariants.Operation{}, map[string]bool{}
+	ops, lost := make(map[string]*invariants.Operation, len(rec.Written)), map[string]bool{}
 	for i := range rec.History {
 		if op := &rec.History[i]; op.Write {
 			ops[op.Value] = op
@@ -62,7 +63,7 @@ func Ledgers(rec *record.Recording) (all []Ledger) {
 		}
 		places[i], all[database[i]].Logs = len(all[database[i]].Logs), append(all[database[i]].Logs, own)
 	}
-	numbers, authors := make([]int32, len(rec.Written)), make([][]string, len(all))
+	numbers := make([]int32, len(rec.Written))
 	for i, first := range rec.Written {
 		d, w := database[first.Log], Write{Landed: first.At, Confirmed: first.At, Lost: Never, Client: -1, Log: places[first.Log]}
 		if op := ops[first.Value]; op != nil {
@@ -71,10 +72,12 @@ func Ledgers(rec *record.Recording) (all []Ledger) {
 			}
 		}
 		if leader := record.InCluster(rec.Logs[first.Log].Pod, rec.Logs[first.Log].Cluster); first.Led {
-			if !slices.Contains(authors[d], leader) {
-				authors[d] = append(authors[d], leader)
+			if !slices.Contains(all[d].Authors, leader) {
+				all[d].Authors = append(all[d].Authors, leader)
 			}
-			w.Author = slices.Index(authors[d], leader)
+			w.Author = slices.Index(all[d].Authors, leader)
+		} else if n := len(all[d].Writes); n > 0 { // a follower's disk can be quicker than its leader's
+			w.Author = all[d].Writes[n-1].Author
 		}
 		if lost[first.Value] {
 			w.Lost = rec.Virtual
@@ -84,6 +87,9 @@ func Ledgers(rec *record.Recording) (all []Ledger) {
 	}
 	for d := range all {
 		for i := range all[d].Logs {
+			if len(all[d].Writes) == len(rec.Written) { // the only database: its writes keep their numbers
+				break
+			}
 			l := &all[d].Logs[i]
 			l.Changes = slices.Clone(l.Changes)
 			for c := range l.Changes {

@@ -73,7 +73,8 @@ func (b *tab) shapes(look string) int {
 // losses checks a primary that is cut off, goes on confirming writes, and loses them.
 func (b *tab) losses(lost int) {
 	b.Does(`stage.jump(100e6)`)
-	require.True(b, js[bool](b, `stage.picture.logs.every((log) => [...log.spot.places.keys()].some((w) => holds(log, w)))`), "a copy that lags does not look empty")
+	b.sameRange()
+	require.Contains(b, b.text("#picture [data-name=mysql-1]"), "only older writes", "a copy that lags does not look empty")
 	require.Positive(b, b.shapes(".pause"))
 	b.Does(`stage.jump(130e6)`)
 	require.Equal(b, []int{1, 1, 1, 0}, []int{b.shapes(".wall.bricks"), b.shapes(".crown.by-0"), b.shapes(".crown.by-1"), b.shapes(".lost")})
@@ -82,7 +83,7 @@ func (b *tab) losses(lost int) {
 	require.Empty(b, b.text("#picture .tray"))
 	b.Does(`stage.jump(page.length); window.falling = all("#picture .falls").length`)
 	require.Positive(b, js[int](b, `falling`))
-	require.Contains(b, b.text("#picture .tray"), fmt.Sprint(lost, " confirmed writes lost"))
+	require.Contains(b, b.text("#picture .tray"), fmt.Sprint(lost, " acknowledged writes lost"))
 	b.picture("losses")
 
 	_, err := chromedp.Call(b.Ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{

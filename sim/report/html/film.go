@@ -27,8 +27,9 @@ type Film struct {
 	Subject  story.Subject `json:"subject,omitempty"`  // the picture that a page shows first
 	Subjects []filmSubject `json:"subjects,omitempty"` // all pictures that apply
 
-	Ledgers  []filmLedger  `json:"ledgers,omitempty"`  // of all clusters; nil unless the run has logs
-	Clusters []filmCluster `json:"clusters,omitempty"` // nil unless the run has several
+	Ledgers   []filmLedger   `json:"ledgers,omitempty"`   // of all clusters; nil unless the run has logs
+	Elections []filmElection `json:"elections,omitempty"` // of all clusters
+	Clusters  []filmCluster  `json:"clusters,omitempty"`  // nil unless the run has several
 }
 
 type (
@@ -41,6 +42,7 @@ type (
 		Service int         `json:"service"` // its index, or -1 if it does not exist
 		Writes  bool        `json:"writes"`
 		Failing [][2]micros `json:"failing"` // the periods in which its requests fail: see MarkFailing
+		Zone    string      `json:"zone,omitempty"`
 	}
 	filmKey struct {
 		At   int64 `json:"at"`
@@ -197,7 +199,8 @@ func (f *Film) cast(s *story.Story) {
 	}
 	f.Clients = []filmClient{}
 	for _, c := range s.Rec.Scenario.Clients {
-		f.Clients = append(f.Clients, filmClient{words.Printable(c.Name), slices.Index(f.Services, serviceOf(&c)), c.Writes, [][2]micros{}})
+		f.Clients = append(f.Clients, filmClient{words.Printable(c.Name), slices.Index(f.Services, serviceOf(&c)), c.Writes, [][2]micros{},
+			words.Printable(c.Zone)})
 	}
 	f.Votes = []filmVote{}
 	for _, b := range slices.SortedStableFunc(slices.Values(append(s.Ballots(), s.Rec.Ballots...)), func(a, b story.Ballot) int { return cmp.Compare(a.At, b.At) }) {

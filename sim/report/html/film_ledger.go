@@ -1,6 +1,7 @@
 package html
 
 import (
+	"slices"
 	"time"
 
 	"statefulsim/controller/words"
@@ -11,15 +12,17 @@ import (
 // filmLedger is a story.Ledger. Its times are in milliseconds, rounded up, and -1 is never.
 type filmLedger struct {
 	// For each write: when it landed, after the one before; when it was confirmed and when it was lost, after that; its client, log, author and key.
-	Writes [][7]int64 `json:"writes"`
-	Logs   []filmLog  `json:"logs"`
-	Parted bool       `json:"parted,omitempty"` // no member is meant to have all writes
+	Writes  [][7]int64 `json:"writes"`
+	Logs    []filmLog  `json:"logs"`
+	Authors []string   `json:"authors,omitempty"`
+	Parted  bool       `json:"parted,omitempty"` // no member is meant to have all writes
 }
 
 type filmLog struct {
 	Cluster string     `json:"cluster,omitempty"`
 	Pod     string     `json:"pod"`
 	Volume  string     `json:"volume,omitempty"`
+	Author  int        `json:"author,omitempty"` // its pod's place in Authors, if it has one
 	Used    []filmLife `json:"used"`
 	Changes [][3]int64 `json:"changes"` // when, after the one before; the first write; and how many it gains from there, or below 0 drops
 }
@@ -42,6 +45,9 @@ func millis(d time.Duration) int64 { return int64((d + time.Millisecond - 1) / t
 func ledgersOf(rec *record.Recording, parted bool) (all []filmLedger) {
 	for _, l := range story.Ledgers(rec) {
 		f, keys := filmLedger{Logs: []filmLog{}, Parted: parted}, map[string]int64{}
+		for _, pod := range l.Authors {
+			f.Authors = append(f.Authors, words.Printable(pod))
+		}
 		every, numbers, before := (len(l.Writes)+mostWrites-1)/mostWrites, make([]int64, len(l.Writes)), int64(0)
 		for i, w := range l.Writes {
 			if numbers[i] = -1; i%every != 0 && w.Lost == story.Never {
@@ -62,7 +68,9 @@ func ledgersOf(rec *record.Recording, parted bool) (all []filmLedger) {
 				int64(w.Author), keys[w.Key]}), landed
 		}
 		for i := range l.Logs[:min(len(l.Logs), mostLogs)] {
-			f.Logs = append(f.Logs, logOf(&l.Logs[i], numbers))
+			log := logOf(&l.Logs[i], numbers)
+			log.Author = max(slices.Index(l.Authors, record.InCluster(l.Logs[i].Pod, l.Logs[i].Cluster)), 0)
+			f.Logs = append(f.Logs, log)
 		}
 		all = append(all, f)
 	}

@@ -38,16 +38,16 @@ func joined(names ...string) string {
 
 // Picture returns the style sheet and the script that draw a Film, for other pages. The script has a function pictureOf.
 func Picture() (style, script string) {
-	return joined("tokens.css", "stage.css", "clusters.css", "flow.css", "subjects.css"), joined("tools.js") + drawing()
+	return joined("tokens.css", "stage.css", "clusters.css", "flow.css", "subjects.css", "election.css"), joined("tools.js") + drawing()
 }
 
 func drawing() string {
-	return joined("grid.js", "picture.js", "clusters.js", "ledger.js", "walls.js", "flow.js", "subjects.js")
+	return joined("grid.js", "picture.js", "clusters.js", "ledger.js", "walls.js", "flow.js", "subjects.js", "election.js")
 }
 
 // whole returns the style sheet and the script of the report.
 func whole() (style, script string) {
-	return joined("tokens.css", "page.css", "stage.css", "story.css", "clusters.css", "flow.css", "subjects.css", "chart.css", "print.css"),
+	return joined("tokens.css", "page.css", "stage.css", "story.css", "clusters.css", "flow.css", "subjects.css", "election.css", "chart.css", "print.css"),
 		joined("tools.js", "time.js", "data.js") + drawing() + joined("story.js", "stage.js", "stills.js", "lanes.js", "chart.js", "brush.js", "causes.js",
 			"events.js", "details.js", "page.js")
 }

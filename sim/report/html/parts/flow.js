@@ -8,7 +8,6 @@ const oblong = (at, wide, high) => `${penAt(at, -wide / 2, -high / 2)}h${wide.to
 const square = (at, size) => oblong(at, size, size);
 const dot = (at, r) => `${penAt(at, -r)}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`;
 const cross = (at, r) => `${penAt(at, -r, -r)}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
-const chevrons = (at, r) => [-1.2, 0.2].map((dx) => `${penAt(at, dx * r, -r)}l${r} ${r}l${-r} ${r}`).join("");
 const crown = (at, u) => `${penAt(at, -u, 0.6 * u)}l${-0.2 * u} ${-1.3 * u}l${0.7 * u} ${0.55 * u}l${0.5 * u} ${-0.85 * u}l${0.5 * u} ${0.85 * u}l${0.7 * u} ${-0.55 * u}l${-0.2 * u} ${1.3 * u}z`;
 const drum = (at, u) => `${penAt(at, -u, -0.7 * u)}a${u} ${0.4 * u} 0 0 0 ${2 * u} 0a${u} ${0.4 * u} 0 0 0 ${-2 * u} 0v${1.4 * u}a${u} ${0.4 * u} 0 0 0 ${2 * u} 0v${-1.4 * u}`;
 
@@ -29,20 +28,41 @@ class Flow {
     this.losses = this.ledgers.flatMap((ledger) => ledger.writes.filter((w) => w.lost < Infinity)).sort((a, b) => a.lost - b.lost);
     this.layout = new (film.clusters ? Clusters : Picture)(element, film, say, terse, this.logs);
     this.sites = this.layout.sites ?? [{ name: "", picture: this.layout }];
-    const key = (look, text) => make("span", {}, make("i", { className: "sample " + look }), say(text));
     this.tray = make("div", { className: "tray", hidden: !this.losses.length }, this.pile = make("i"), this.counted = make("b"));
     this.svg = svgNode("svg", { class: "flow", "aria-hidden": "true" }, this.labels = svgNode("g", {}));
     (this.layout.pending ?? element.lastChild).after(this.tray);
-    element.append(make("footer", { className: "keys", hidden: !this.logs.length }, key("solid", "confirmed write"),
-      this.ledgers.some((ledger) => ledger.writes.some((w) => w.author > 0)) ? key("solid by-1", "by another primary") : "", key("hollow", "not confirmed"),
-      key("gap", "not here"), key("lost", "lost write"), key("pause", "writes failed"), key("refused", "request fails")), this.svg);
+    element.append(legendOf(this.logs.length ? this.legend() : []), this.svg);
+  }
+
+  /** legend returns what the picture can draw, and whether this run has it. */
+  legend() {
+    const writes = this.ledgers.flatMap((ledger) => ledger.writes);
+    const key = (look, text, used) => ({ look, text: this.say(text), used });
+    const acknowledged = Array.from({ length: authors }, (_, colour) => {
+      const pods = this.ledgers.flatMap((ledger) => ledger.leaders.filter((_, i) => i % authors === colour));
+      const text = this.say("acknowledged by {pods}").replace("{pods}", () => pods.join(this.say(", ")));
+      const used = writes.some((w) => w.author % authors === colour && w.confirmed < Infinity);
+      return { look: "solid by-" + colour, text, used };
+    });
+    const oneColour = writes.every((w) => w.author === 0);
+    return [
+      ...oneColour ? [key("solid", "acknowledged write", acknowledged[0].used)] : acknowledged,
+      key("hollow", "not acknowledged", writes.some((w) => w.confirmed > w.at)),
+      key("gap", "not here", this.ledgers.some((ledger) => ledger.logs.length > 1)),
+      key("lost", "lost write", this.losses.length > 0),
+      key("pause", "writes failed", this.ledgers.some((ledger) => ledger.pauses.length > 0)),
+      key("refused", "request fails", this.film.requests.some(([, , , ok]) => !ok)),
+    ];
   }
 
   aim(names, cluster) { this.layout.aim(names, cluster); }
 
   // refresh adapts the picture to a new size.
   refresh() {
-    for (const { picture } of this.sites) picture.moved = true;
+    for (const { picture } of this.sites) {
+      picture.moved = true;
+      picture.confine([]); // a diagram hides the zones, but not the clients
+    }
     if (this.at !== null) this.show(this.at);
   }
 
@@ -53,8 +73,9 @@ class Flow {
     this.at = at;
     this.layout.show(at);
     for (const ledger of this.ledgers) ledger.go(at);
+    for (const { picture } of this.sites) picture.confine(this.confined(picture));
     if (this.lost !== lost) {
-      this.counted.textContent = lost ? this.say(lost === 1 ? "1 confirmed write lost" : "{count} confirmed writes lost").replace("{count}", lost.toLocaleString("en")) : "";
+      this.counted.textContent = lost ? this.say(lost === 1 ? "1 acknowledged write lost" : "{count} acknowledged writes lost").replace("{count}", lost.toLocaleString("en")) : "";
       this.element.classList.toggle("has-lost", lost > 0);
       this.lost = lost;
     }
@@ -67,6 +88,25 @@ class Flow {
     this.labels.replaceChildren(...moves ? this.sites.flatMap((site) => this.drawVotes(site)) : []);
     this.flush();
     for (const [write, from] of falling) this.fall(write, from);
+  }
+
+  /**
+   * confined returns the clients that a partition has cut off together with a zone. Such a client does not learn where
+   * its Service points now, so it is wired to the pod on its side that took its latest write.
+   * @param {Picture} picture
+   * @returns {{client: number, zone: string, pod?: string}[]}
+   */
+  confined({ rows, film }) {
+    return rows.filter((row) => row.sides && row.state !== "degrade").flatMap((row) => row.sides).flatMap((side) => {
+      const zones = film.zones.filter((zone) => zone.nodes.some((node) => side.includes("node " + node)));
+      if (zones.length !== 1 || film.zones.length === 1) return [];
+      return film.clients.flatMap(({ name, zone }, client) => {
+        if (zone !== zones[0].name || !side.includes("client " + name)) return [];
+        const latest = (ledger) => ledger.writes.findLast((w) => w.client === client && w.at <= this.at);
+        const pods = this.ledgers.map((ledger) => ledger.logs[latest(ledger)?.log]?.pod);
+        return { client, zone, pod: pods.find((pod) => side.includes("pod " + pod)) };
+      });
+    });
   }
 
   draw(look, path) { this.drawn.set(look, (this.drawn.get(look) ?? "") + path); }
@@ -100,7 +140,8 @@ class Flow {
     this.columns = Math.max(Math.floor(2 * Math.min(...grids.map((box) => box.wide), 1e3) / this.unit), 1);
     for (const site of this.sites) {
       const members = site.things.filter((thing) => thing.log && thing.is === "pod").map((thing) => "pod " + thing.name);
-      site.walls = site.picture.rows.filter((row) => row.sides).map((row) => new Wall(row, site.boxes, members, this.unit));
+      const confined = site.picture.confined.map(({ client }) => "client " + this.film.clients[client].name);
+      site.walls = site.picture.rows.filter((row) => row.sides).map((row) => new Wall(row, site.boxes, members, this.unit, confined));
     }
     const cut = this.element.querySelector(".pair > .site-links:has(.t-bad)"), line = cut && where(cut);
     this.border = line && { ...line, ...line.wide < line.high ? { wide: 0 } : { high: 0 } };
@@ -122,7 +163,7 @@ class Flow {
       const corner = { x: thing.box.x + thing.box.wide - this.unit, y: thing.box.y - thing.box.high };
       if (log && thing.log && !log.runs) this.draw("stopped", cross(corner, 0.35 * this.unit));
       else if (row.leads && !site.copy) {
-        const author = log?.ledger.writes.find((w) => log.ledger.logs[w.log] === log)?.author ?? 0;
+        const author = log?.author ?? 0;
         this.draw("flies crown by-" + author % authors, crown(corner, 0.7 * this.unit));
       }
     }
@@ -139,19 +180,19 @@ class Flow {
   look(write) { return write.lost <= this.at ? "lost" : (write.confirmed <= this.at ? "solid by-" : "hollow by-") + write.author % authors; }
 
   // drawLog draws the latest writes in a grid that scrolls by rows. They have the same places in all copies, so that what one lacks is a gap.
-  // The grid of a copy that has fallen far behind stops at its own latest writes, or it would look empty; chevrons say that it lacks more.
   drawLog(log, thing, site) {
     const box = thing.log, wide = 2 * box.wide / this.columns, rows = Math.max(Math.round(2 * box.high / this.unit), 1), high = 2 * box.high / rows;
     const size = 0.8 * Math.min(wide, high), dim = log.runs ? "" : " dim", places = new Map();
-    const due = log.ledger.due(log), own = Math.floor((due.findLastIndex((w) => holds(log, w)) + 1) / this.columns) - Math.min(rows - 1, 1);
+    const due = log.ledger.due(log), shown = log.ledger.latest(rows, this.columns), first = shown[0]?.n ?? 0;
     log.spot = { site, box: thing.box, thing: "pod " + log.pod, places, due };
-    const first = Math.max(Math.min(Math.ceil(due.length / this.columns) - rows, own), 0) * this.columns, shown = due.slice(first, first + rows * this.columns);
+    const behind = this.noteLag(log, thing.element.querySelector(".log"), shown, due);
     const cell = (i) => ({ x: box.x - box.wide + (i % this.columns + 0.5) * wide, y: box.y - box.high + (Math.floor(i / this.columns) + 0.5) * high });
-    for (const i of this.pauses(log, due)) if (i > first && i <= first + shown.length) this.draw("flies pause", penAt(cell(i - first - 1), wide / 2, -high / 2) + "v" + high);
+    for (const i of this.pauses(log, log.ledger.writes)) if (i > first && i <= first + shown.length) this.draw("flies pause", penAt(cell(i - first - 1), wide / 2, -high / 2) + "v" + high);
     shown.forEach((write, i) => {
       const at = cell(i);
       places.set(write, at);
-      if (i === shown.length - 1 && write !== due.at(-1) && !holds(log, write)) return this.draw("more", chevrons(at, 0.25 * size));
+      if (due.lastIndexOf(write) < 0) return; // it belongs to a shard of other members
+      if (behind && i < this.columns) return; // the note is there
       if (!holds(log, write)) return write.lost <= this.at ? this.draw("hole", square(at, 0.8 * size)) : this.draw("gap", dot(at, 0.12 * size));
       this.cells.set(write, at);
       // The eye needs longer than a network does, so a cell fills while its copies are seen to travel.
@@ -159,6 +200,18 @@ class Flow {
       if (filled < 1) this.draw("hollow by-" + write.author % authors, square(at, size));
       this.draw(look + dim, square(at, size * Math.min(filled, 1)));
     });
+  }
+
+  /**
+   * noteLag marks a log that has only older writes than those shown, since it would look empty.
+   * @type {(log: object, grid: HTMLElement, shown: object[], due: object[]) => boolean}
+   */
+  noteLag(log, grid, shown, due) {
+    const has = (write) => holds(log, write);
+    const behind = !shown.some(has) && due.some(has);
+    const text = behind ? this.say("only older writes") : "";
+    if (grid.textContent !== text) grid.replaceChildren(text && make("small", {}, text));
+    return behind;
   }
 
   // pauses returns after how many of a log's writes those of a client began to fail.
@@ -208,8 +261,10 @@ class Flow {
   // clientAt returns the cluster that a client uses, and the boxes of it and of its Service.
   clientAt(client) {
     const thing = "client " + this.film.clients[client]?.name, site = this.sites.find((one) => one.boxes.has(thing));
+    const confined = site?.picture.confined.find((one) => one.client === client), box = site?.boxes.get(thing);
+    if (confined?.pod) return { site, thing, box, service: box, reaches: [confined.pod] };
     const service = site?.picture.film.services[site.picture.film.clients[client].service];
-    return site && { site, thing, box: site.boxes.get(thing), service: site.boxes.get("service " + service), reaches: site.picture.rows.find((row) => row.is === "service" && row.name === service)?.to ?? [] };
+    return site && { site, thing, box, service: site.boxes.get("service " + service), reaches: site.picture.rows.find((row) => row.is === "service" && row.name === service)?.to ?? [] };
   }
 
   // drawTraffic draws what happens around the instant. That ends where the cluster changes, or a write would fly to a pod that is gone.

@@ -3,6 +3,7 @@
 const partStates = ["intact", "degraded", "not writable", "offline"], copyStates = ["no copy", "leads", "in sync", "behind", "away"];
 
 function partsGrid(data, rows, say) {
+  const inUse = (states, some) => states.filter((_, digit) => some.some((row) => row.cells.includes(digit)));
   const { to: names = [], note } = rows.find((row) => row.is === "columns"), members = rows.filter((row) => row.is === "copies");
   const cell = (state, title = "") => make("i", { className: "cell c-" + state.replace(" ", "-"), title });
   const line = (label, cells) => [make("span", { className: "of", textContent: label }), make("div", { className: "cells" }, ...cells)];
@@ -13,5 +14,6 @@ function partsGrid(data, rows, say) {
     ...line(say("health"), cells(data, partStates)), ...members.flatMap((row) => line(row.note, cells(row, copyStates))));
   return make("div", { className: "spread t-" + tones[data.state] },
     make("header", {}, make("b", { textContent: data.name }), " ", make("span", { textContent: say(data.note) })), lines,
-    make("footer", {}, make("div", {}, ...partStates.map(key)), make("div", {}, ...members.length ? copyStates.slice(1).map(key) : []), say(note ?? "")));
+    make("footer", {}, make("div", {}, ...inUse(partStates, [data]).map(key)),
+      make("div", {}, ...inUse(copyStates, members).filter((state) => state !== copyStates[0]).map(key)), say(note ?? "")));
 }

@@ -1,9 +1,10 @@
 // The data of one database at an instant: which writes each log has. See filmLedger in film_ledger.go.
 class Ledger {
-  constructor({ writes, logs, parted }, clients) {
+  constructor({ writes, logs, parted, authors: leaders = [] }, clients) {
     let landed = 0;
     const after = (ms) => ms < 0 ? Infinity : landed + ms * 1e3;
     this.parted = parted;
+    this.leaders = leaders;
     this.writes = writes.map(([step, confirmed, lost, client, log, author, key], n) => {
       landed += step * 1e3;
       return { n, at: landed, confirmed: after(confirmed), lost: after(lost), client, log, author, key, ledger: this };
@@ -36,6 +37,15 @@ class Ledger {
   due(log) {
     const all = this.writes.slice(0, this.landed), keys = this.parted && new Set(all.filter((w) => holds(log, w)).map((w) => w.key));
     return keys ? all.filter((w) => keys.has(w.key)) : all;
+  }
+
+  /**
+   * latest returns the writes that fit into a grid which scrolls by rows. They are the same for all logs.
+   * @param {number} rows
+   * @param {number} columns
+   */
+  latest(rows, columns) {
+    return this.writes.slice(Math.max(Math.ceil(this.landed / columns) - rows, 0) * columns, this.landed);
   }
 
   // source returns the log from which another one gets a write: the one that takes the writes now, or else any that runs.

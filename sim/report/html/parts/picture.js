@@ -21,6 +21,7 @@ class Picture {
     this.key = null;
     this.moved = true; // since it was last measured
     this.places = new Map(); // the elements of pods, by name
+    this.confined = []; // see confine
     this.build();
   }
 
@@ -36,11 +37,14 @@ class Picture {
     this.clients.forEach((client, i) => { client.style.order = this.film.clients[i].service; }); // so that their links do not cross
     this.services = this.film.services.map((name) => stands(make("span", { className: "actor service", textContent: name }), "service", name));
     this.machines = new Map();
+    this.lobbies = new Map(this.film.zones.map((zone) => [zone.name, make("div", { className: "lobby" })]));
+    this.outside = make("div", { className: "outside clients" }, ...this.clients);
     this.dots = new Map(this.film.zones.map((zone) => [zone.name, make("div", { className: "dots" })]));
     const zones = this.film.zones.map((zone) => {
       const machines = zone.nodes.map((name) => stands(make("div", { className: "machine" }), "node", name));
       zone.nodes.forEach((name, i) => this.machines.set(name, machines[i]));
       const element = make("div", { className: "zone" }, stands(make("h3", { textContent: zone.name }), "zone", zone.name), make("div", { className: "machines" }, ...machines), this.dots.get(zone.name));
+      element.prepend(this.lobbies.get(zone.name));
       element.style.setProperty("--nodes", machines.length); // for pages that give zones room by their nodes
       return element;
     });
@@ -48,7 +52,7 @@ class Picture {
     this.pending = make("div", { className: "outside pending" });
     this.grids = make("div", { className: "grids" });
     this.links = svgNode("svg", { class: "links", "aria-hidden": "true" });
-    this.picture.replaceChildren(make("div", { className: "outside clients" }, ...this.clients), make("div", { className: "outside services" }, ...this.services),
+    this.picture.replaceChildren(this.outside, make("div", { className: "outside services" }, ...this.services),
       make("div", { className: "zones" }, ...zones), this.pending, this.grids, this.faults, this.links, this.ruler = make("i", { className: "ruler" }));
     this.picture.classList.toggle("crowded", this.machines.size > 4);
     this.room();
@@ -112,6 +116,18 @@ class Picture {
     for (const [name, element] of [...this.places, ...this.machines]) element.classList.toggle("aimed", names.includes(name));
   }
 
+  /**
+   * confine draws some clients within their zones, and the others above the cluster.
+   * @param {{client: number, zone: string, pod?: string}[]} confined With the pod to which each is still connected.
+   */
+  confine(confined) {
+    if (JSON.stringify(confined) === JSON.stringify(this.confined)) return;
+    this.confined = confined;
+    this.outside.replaceChildren(...this.clients);
+    for (const { client, zone } of confined) this.lobbies.get(zone).append(this.clients[client]);
+    this.moved = true;
+  }
+
   // only hides all clients but those with these names: the others use another cluster.
   only(names) {
     this.film.clients.forEach((client, i) => { this.clients[i].hidden = !names.includes(client.name); });
@@ -168,7 +184,11 @@ class Picture {
       drawn.push(svgNode("path", { class: "link" + more, d: `M${from.x} ${top}C${from.x} ${middle} ${x} ${Math.min(middle, top + 12)} ${x} ${bottom}${turn}` }));
       Object.assign(drawn.at(-1).dataset, ends);
     };
-    this.film.clients.forEach((client, i) => clients[i].high && services[client.service]?.high && join(clients[i], services[client.service], { client: client.name }));
+    this.film.clients.forEach((client, i) => {
+      const confined = this.confined.find((one) => one.client === i), pod = this.places.get(confined?.pod);
+      const to = confined ? pod && entrance(pod) : services[client.service];
+      if (clients[i].high && to?.high) join(clients[i], to, { client: client.name, ...pod && { to: confined.pod } });
+    });
     for (const service of this.rows.filter((row) => row.is === "service")) {
       const i = this.film.services.indexOf(service.name), used = this.film.clients.some((client, c) => client.service === i && clients[c].high);
       for (const pod of service.to ?? []) {

@@ -144,3 +144,5 @@ addEventListener("keydown", (e) => {
 });
 new ResizeObserver(() => stage.picture?.refresh()).observe(byId("picture"));
 new ResizeObserver(() => page.data && drawStrip()).observe(byId("strip").parentNode);
+new ResizeObserver(([{ target }]) => byId("stage").style.setProperty("--caption", target.offsetHeight + "px"))
+  .observe(byId("stage-caption").closest(".caption"));

@@ -20,9 +20,11 @@ function around(boxes, margin) {
 // Wall is a network fault. It surrounds its smaller side. If a member on neither side still reaches both, it stands only on the ways between them.
 class Wall {
   // boxes has the things of a cluster by their kinds and names, and members those of its pods that have a log.
-  constructor({ sides, state, oneWay }, boxes, members, unit) {
+  // confined has the clients that are drawn within a zone.
+  constructor({ sides, state, oneWay }, boxes, members, unit, confined) {
     Object.assign(this, { sides, oneWay, stops: state !== "degrade", boxes: [] });
-    const inside = (side) => side.filter((thing) => boxes.has(thing) && !thing.startsWith("client ")), size = (side) => inside(side).length || 0.5;
+    const inZone = (thing) => !thing.startsWith("client ") || confined.includes(thing);
+    const inside = (side) => side.filter((thing) => boxes.has(thing) && inZone(thing)), size = (side) => inside(side).length || 0.5;
     const [small, large] = sides.map((side) => side.filter((thing) => boxes.has(thing))).sort((a, b) => size(a) - size(b));
     if (!small.length || !large.length) return; // such as the control plane, which is not drawn
     const [ours, theirs] = [small, large].map((side) => members.filter((pod) => side.includes(pod)));

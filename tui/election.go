@@ -1,0 +1,155 @@
+package tui
+
+import (
+	"slices"
+
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/explain"
+	"statefulsim/sim/story"
+)
+
+// entrySigns has the sign of each story.EntryStage.
+var entrySigns = [...]string{notHere, "░", "▓", "█"}
+
+// electorate returns the election picture of a group, or nil if it has none.
+func (v *view) electorate(g *story.Group) *story.Electorate {
+	if story.Reports(g.Runs) && !slices.Contains(v.story.ElectingSets(), g.Set) {
+		return nil
+	}
+	return v.story.ElectorateOf(g, v.scene.At)
+}
+
+// campaigns has a line for each running member: a follower's election timer, or the tally of a candidate or leader.
+func (v *view) campaigns(e *story.Electorate, width int) []row {
+	if e == nil {
+		return nil
+	}
+	styles := &v.theme.styles
+	var lines [][]row
+	for i := range e.Members {
+		m := &e.Members[i]
+		status := m.Status()
+		if status == nil {
+			continue
+		}
+		look, text := styles.faint, v.translated(status)
+		if m.Overdue {
+			text += " " + took(m.Silence(v.at))
+		}
+		if m.Overdue || m.Office == story.Campaigning {
+			look = styles.warn
+		}
+		name := say(styles.plain, short(m.Pod, max(8, width/4))).of(explain.Thing{Kind: "pod", Name: m.Pod})
+		const roomForGauges = 54
+		switch says := (row{say(look, text)}); {
+		case width >= roomForLogs:
+			lines = append(lines, []row{{gap(3), name}, v.gauge(m, 8), says})
+		case width >= roomForGauges:
+			lines = append(lines, []row{{gap(1), name}, v.gauge(m, 4), says})
+		default:
+			lines = append(lines, []row{{gap(1), name}, says})
+		}
+	}
+	return table(lines)
+}
+
+// gauge draws a tally with a line at the quorum, or how much of a follower's timeout has passed.
+func (v *view) gauge(m *story.Elector, width int) (r row) {
+	styles := &v.theme.styles
+	if len(m.Votes) == 0 {
+		spent := part(uint64(m.Silence(v.at)), uint64(m.Timeout), width)
+		return row{say(styles.warn, times("━", spent)), say(styles.faint, times("╌", width-spent))}
+	}
+	for seat := range max(m.Voters, len(m.Votes)) {
+		if seat < len(m.Votes) {
+			r = append(r, say(styles.good, "●"))
+		} else {
+			r = append(r, say(styles.faint, "○"))
+		}
+		if seat+1 == m.Quorum {
+			r = append(r, say(styles.plain, "|"))
+		}
+	}
+	return r
+}
+
+// entries draws the end of each member's log, with the same index in each column.
+// A term's number stands before its first entry.
+func (v *view) entries(e *story.Electorate, width int) []row {
+	for columns := width; ; columns-- {
+		if logs := v.latestEntries(e, columns); len(logs) == 0 || columns <= 1 || logs[0].cells() <= width {
+			return logs
+		}
+	}
+}
+
+func (v *view) latestEntries(e *story.Electorate, columns int) []row {
+	styles := &v.theme.styles
+	logs := make([]row, len(e.Members))
+	first, last := e.Window(columns)
+	for index := first; index <= last; index++ {
+		column := 0
+		for i := range e.Members {
+			m := &e.Members[i]
+			term := m.TermAt(index)
+			if begins := index == first || term != m.TermAt(index-1); begins && term > 0 && index <= m.Stored {
+				logs[i] = append(logs[i], say(styles.plain, count(term)))
+			}
+			column = max(column, logs[i].cells())
+		}
+		for i := range e.Members {
+			m := &e.Members[i]
+			look := []style{styles.states[story.Primary], styles.newest}[m.TermAt(index)%2]
+			if m.Office == story.Stopped || index > m.Stored {
+				look = styles.faint
+			}
+			logs[i] = append(logs[i].pad(column), say(look, entrySigns[m.Stage(index)]))
+		}
+	}
+	return logs
+}
+
+// logs draws the log of each member of a group, and returns a legend of the signs in them. It draws the writes of
+// clients instead of Raft's entries once some are lost, since the entries would not show that.
+func (v *view) logs(g *story.Group, e *story.Electorate, width int) (logs []row, legend row) {
+	if e == nil || v.losses() != nil {
+		for i := range g.Peers {
+			logs = append(logs, v.log(g.Peers[i].Pod, width))
+		}
+		return logs, v.signsIn(logs, lang.Text{"en": "writes:", "zh": "写入："}, writeSigns)
+	}
+	var signs []logSign
+	for stage := story.EntryApplied; stage >= story.EntryMissing; stage-- {
+		signs = append(signs, logSign{entrySigns[stage], stage.Says()})
+	}
+	logs = v.entries(e, width)
+	return logs, v.signsIn(logs, lang.Text{"en": "by term:", "zh": "按任期："}, signs)
+}
+
+// logSign is an entry of the legend of logs.
+type logSign struct {
+	sign string
+	says lang.Text
+}
+
+// signsIn explains those signs that occur in some logs. It returns nil if none does.
+func (v *view) signsIn(logs []row, heading lang.Text, signs []logSign) row {
+	drawn, text := slices.Concat(logs...), ""
+	for _, s := range signs {
+		if slices.ContainsFunc(drawn, func(p piece) bool { return p.text == s.sign }) {
+			text += "  " + s.sign + " " + v.translated(s.says)
+		}
+	}
+	if text == "" {
+		return nil
+	}
+	return row{say(v.theme.styles.faint, "   "+v.translated(heading)+text)}
+}
+
+// translated returns a text in the language of the view.
+func (v *view) translated(text lang.Text) string {
+	if v.words != nil {
+		return text.In("zh")
+	}
+	return text.In("en")
+}
