@@ -20,7 +20,7 @@ const (
 
 const (
 	longestUnbroken = 100 // a longer session has breaks
-	breakEvery      = 90
+	stretch         = 85  // the most work between them, on average
 	breakMinutes    = 15
 	lunchMinutes    = 60
 	fullDay         = 6 * 60 // from this length, one break is for lunch
@@ -31,7 +31,7 @@ func breaksIn(length int) (breaks []Row) {
 	if length <= longestUnbroken {
 		return nil
 	}
-	for range (length - 1) / breakEvery {
+	for left := length; left > stretch; left -= stretch + breakMinutes {
 		breaks = append(breaks, Row{Item: Break, Minutes: breakMinutes})
 	}
 	if length >= fullDay {

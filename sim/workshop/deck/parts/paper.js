@@ -1,7 +1,7 @@
 // On paper each slide is a page with a still picture. The speaker's window prints the notes below it.
 addEventListener("beforeprint", () => {
   if (root.classList.contains("paper")) return;
-  go(state.slide);
+  change({ plays: false, at: null });
   root.classList.add("paper");
   slides.forEach(fitText);
   for (const screen of all(".screen")) {

@@ -38,7 +38,7 @@ function showPace() {
   const pace = byId("pace"), { from, minutes } = slides[state.slide].dataset;
   const elapsed = began && (Date.now() - began) / 60_000;
   const behind = Math.floor(elapsed - from - minutes), ahead = Math.floor(from - elapsed);
-  let verdict = pace.dataset.onTime;
+  let verdict = pace.dataset.punctual;
   if (behind > 0) verdict = pace.dataset.behind.replace("{n}", behind);
   if (ahead > 0) verdict = pace.dataset.ahead.replace("{n}", ahead);
   pace.textContent = stopwatch(elapsed * 60) + (hasPlan ? " · " + verdict : "");
