@@ -26,7 +26,10 @@ var usualRetention = retention{room: 3 << 17, views: 1 << 15, fresh: 1 << 15}
 // retentionFor returns the retention for a run of a scenario. A run that will drop events anyway starts earlier, and uses less memory.
 func retentionFor(s *scenarios.Scenario) retention {
 	m := usualRetention
-	if s.For > cluster.LongRun || s.OpenEnded() {
+	switch {
+	case s.Planned > 0: // its story is told again several times a second
+		m.room, m.fresh = 1<<15, 1<<13
+	case s.For > cluster.LongRun || s.Served:
 		m.room = 1 << 17
 	}
 	return m

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"statefulsim/controller/store"
@@ -12,6 +13,7 @@ import (
 	"statefulsim/sim/engine"
 	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/invariants"
 	"statefulsim/sim/trace"
 	"statefulsim/volume"
 )
@@ -226,9 +228,11 @@ func (w *world) finish() { w.conclude(w.Now(), w.judgeEnd) }
 // conclude completes the recording, with the verdicts of judge.
 func (w *world) conclude(end time.Duration, judge func()) {
 	w.rec.Virtual = end
+	var histories [][]invariants.Operation
 	for _, c := range w.clients {
-		w.rec.History = append(append(w.rec.History, c.history...), c.unanswered()...)
+		histories = append(histories, c.history, c.unanswered())
 	}
+	w.rec.History = slices.Concat(histories...)
 	if !w.rec.Stopped && w.sequel == nil {
 		judge()
 	}

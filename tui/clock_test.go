@@ -6,7 +6,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/sandbox"
 )
 
 // continuing gives options a runner, as sim tui does.
@@ -77,18 +79,25 @@ func TestCommandAtTheEndExtendsTheRunUntilItsEffect(t *testing.T) {
 	require.True(t, s.story.Rec.Passed())
 }
 
-// The time from a command at the present until the screen shows it.
+// The time from a command at the present until the screen shows it, in each sandbox and in a scenario that goes on.
 func BenchmarkCommandAtThePresent(b *testing.B) {
-	for _, age := range []string{"7m", "58m"} {
-		b.Run(age, func(b *testing.B) {
-			s := atPresent(b)
-			s.command("for " + age)
-			for i := 0; b.Loop(); i++ {
-				s.do(s.order([]string{"cordon node-a", "uncordon node-a"}[i%2]))
-				s.View()
-			}
-			b.ReportMetric(float64(len(s.story.Rec.Events)), "events")
-			b.ReportMetric(float64(len(s.story.Rec.Frames)), "frames")
-		})
+	runs := []*scenarios.Scenario{load(b, "primary-crash", "")}
+	for _, database := range sandbox.Databases() {
+		run, err := sandbox.Of(database.Name, scenarios.Choice{})
+		require.NoError(b, err)
+		runs = append(runs, run)
+	}
+	for _, run := range runs {
+		for _, age := range []time.Duration{9 * time.Minute, time.Hour} {
+			b.Run(run.Name+"/"+age.String(), func(b *testing.B) {
+				s := opened(b, continuing(b, Options{Runs: []*scenarios.Scenario{run}, AtPresent: true}), 160, 45)
+				s.do(s.lengthen(age - run.For))
+				for i := 0; b.Loop(); i++ {
+					s.do(s.order([]string{"cordon ", "uncordon "}[i%2] + run.Cluster.Nodes[0].Name))
+					s.View()
+				}
+				require.Len(b, s.session.Commands(), b.N)
+			})
+		}
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
+	"statefulsim/cmd/sim/internal/heap"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
 	"statefulsim/sim"
@@ -149,6 +150,7 @@ func (f *tuiFlags) show(cmd *cobra.Command, names []string) error {
 
 // showRuns runs the terminal. A run that the user changes continues from its present.
 func showRuns(ctx context.Context, o tui.Options, seed uint64) error {
+	heap.Spare() // a running clock leaves a copy of the recording behind at each tick
 	runner := &sim.Runner{Seed: seed}
 	o.Continue, o.HasRules = runner.Run, alerts.Wanted
 	o.Judge = func(ctx context.Context, rec *sim.Recording) error {

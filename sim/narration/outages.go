@@ -45,10 +45,7 @@ const (
 // findOutages returns the outages of all clients, in order of time. One that all clients of an audience share is returned once.
 func (t *teller) findOutages() (all []outage) {
 	clients := t.Rec.Scenario.Clients
-	requests := make([][]record.Request, len(clients))
-	for _, r := range t.Rec.Requests {
-		requests[r.Client] = append(requests[r.Client], r)
-	}
+	requests := byClient(t.Rec)
 	groups, order := map[audience][]*user{}, []audience{}
 	for i := range clients {
 		if len(requests[i]) == 0 || !t.has(i) || t.leadsNowhere(i) {
@@ -291,4 +288,20 @@ func shared(clients []*user) (all []outage) {
 		}
 	}
 	return all
+}
+
+// byClient returns the requests of each client. It counts them first, since growing the lists of a long run is slow.
+func byClient(rec *record.Recording) [][]record.Request {
+	counts := make([]int, len(rec.Scenario.Clients))
+	for i := range rec.Requests {
+		counts[rec.Requests[i].Client]++
+	}
+	requests := make([][]record.Request, len(counts))
+	for client, count := range counts {
+		requests[client] = make([]record.Request, 0, count)
+	}
+	for _, r := range rec.Requests {
+		requests[r.Client] = append(requests[r.Client], r)
+	}
+	return requests
 }

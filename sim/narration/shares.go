@@ -20,6 +20,10 @@ const nearlyAll = 0.95
 // gapsByPart returns the outages of a client whose database cuts its data into parts. Parts that fail and return together are one outage, with the
 // share of the keys that they hold. It reports false for any other database.
 func (t *teller) gapsByPart(who audience, client int, requests []record.Request) (all []outage, divided bool) {
+	elsewhere := func(r record.Request) bool { return r.Part != requests[0].Part }
+	if !slices.ContainsFunc(requests, elsewhere) { // also a client that keeps to one part: all its requests share one fate
+		return nil, false
+	}
 	var names []string
 	byPart := map[string][]record.Request{}
 	for _, r := range requests {
@@ -27,9 +31,6 @@ func (t *teller) gapsByPart(who audience, client int, requests []record.Request)
 			names = append(names, r.Part)
 		}
 		byPart[r.Part] = append(byPart[r.Part], r)
-	}
-	if len(names) == 1 { // also a client that keeps to one part: all its requests share one fate
-		return nil, false
 	}
 	if len(byPart[""]) > 0 && !t.begun(byPart[""][len(byPart[""])-1].Until) { // requests from before the database had a map
 		t.waited[client] = true

@@ -2,6 +2,7 @@ package story
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"time"
 
@@ -54,7 +55,7 @@ func (b *laneBuilder) peers(frame int) {
 	if frame > 0 {
 		before = &b.rec.Frames[frame-1]
 	}
-	if f.SamePeers(before) {
+	if f.SamePeers(before) || slices.EqualFunc(f.Members, before.Members, sameLead) {
 		return
 	}
 	is := ledBy(b.rec, f.Members)
@@ -73,6 +74,10 @@ func (b *laneBuilder) peers(frame int) {
 		}
 		b.led(set, f.At)
 	}
+}
+
+func sameLead(a, b record.MemberState) bool {
+	return a.Pod == b.Pod && a.Set == b.Set && a.Leads == b.Leads && a.Term == b.Term
 }
 
 // ledBy returns the leader of each set that the peers belong to, or nil for a set without one. For a while two peers may both consider themselves the
