@@ -136,17 +136,22 @@ func (m *model) paste(msg tea.PasteMsg) {
 
 // recall shows an earlier command, further back or further forward in the history.
 func (m *model) recall(further int) {
-	p := m.prompt
-	back := p.back + further
-	if p.purpose != commanding || back < 0 || back > len(m.typed) {
-		return
+	if m.prompt.recall(m.typed, m.prompt.back+further) {
+		m.complete()
+	}
+}
+
+// recall shows the command that is this far back in a history, and reports whether the history reaches there.
+func (p *prompt) recall(history []string, back int) bool {
+	if p.purpose != commanding || back < 0 || back > len(history) {
+		return false
 	}
 	text := ""
 	if back > 0 {
-		text = m.typed[len(m.typed)-back]
+		text = history[len(history)-back]
 	}
 	p.input, p.back = inputOf(text), back
-	m.complete()
+	return true
 }
 
 // accept puts the chosen completion into the prompt.

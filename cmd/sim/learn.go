@@ -18,6 +18,7 @@ import (
 type learning struct {
 	language string // of the lessons
 	dir      string // the learner's directory: their progress, and the files of their tasks
+	onCall   string // the number of an incident
 
 	workshop, length, start string
 
@@ -39,6 +40,7 @@ choose from the course.
 
 Without a terminal, sim prints the course outline or the lesson's task file.`,
 		Example: `  sim learn
+  sim learn --on-call 1
   sim learn disk-of-a-dead-node
   sim learn disk-of-a-dead-node --check my-answer.yaml
   sim learn --workshop workshop.html --length 2h --start 09:30`,
@@ -48,6 +50,7 @@ Without a terminal, sim prints the course outline or the lesson's task file.`,
 	set := cmd.Flags()
 	set.StringVar(&l.language, "lang", "", "the `language` of the lessons: en or zh (default: the system's)")
 	set.StringVar(&l.dir, "dir", "", "the `directory` for your progress and task files (default: sim-learn in your home directory)")
+	set.StringVar(&l.onCall, "on-call", "", "diagnose and repair the incident with this `number`, using only kubectl")
 	set.StringVar(&l.check, "check", "", "only check the solution in this `file`")
 	set.StringVar(&l.workshop, "workshop", "", "write a workshop into this HTML `file`: slides, notes, plan and tasks")
 	set.StringVar(&l.length, "length", "90m", "the `duration` of the workshop, including breaks")
@@ -60,7 +63,7 @@ Without a terminal, sim prints the course outline or the lesson's task file.`,
 	if err := set.MarkHidden("worker"); err != nil {
 		panic(err) // the flag exists: it was just defined
 	}
-	cmd.MarkFlagsMutuallyExclusive("check", "workshop", "site", "handbook", "class", "new")
+	cmd.MarkFlagsMutuallyExclusive("check", "workshop", "site", "handbook", "class", "new", "on-call")
 	return cmd
 }
 
@@ -77,6 +80,8 @@ func (l *learning) run(cmd *cobra.Command, names []string) error {
 	switch {
 	case cmd.Flags().Changed("workshop"):
 		return l.writeWorkshop(cmd, names)
+	case cmd.Flags().Changed("on-call"):
+		return l.goOnCall(cmd, names)
 	case l.check != "":
 		return l.checkFile(cmd, names)
 	case l.site != "":

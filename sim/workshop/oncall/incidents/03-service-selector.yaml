@@ -8,8 +8,8 @@ set:
       kubectl: patch service mysql-primary -p '{"spec":{"selector":{"role":"leader"}}}'
 pagedAt: 150s
 page:
-  en: Checkout cannot save orders in the database mysql.
-  zh: 结账服务无法把订单写入数据库 mysql。
+  en: Checkout cannot save orders, although the dashboard of the database mysql is green.
+  zh: 数据库 mysql 的监控面板一切正常，结账服务却存不了订单。
 title:
   en: The Service selects a label that no pod has
   zh: Service 选择了一个所有 Pod 都没有的标签

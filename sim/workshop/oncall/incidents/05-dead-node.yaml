@@ -7,8 +7,8 @@ set:
   - 'steps=[{name: power-lost, at: 90s, crash: node big}]'
 pagedAt: 150s
 page:
-  en: Checkout cannot save orders in the database mysql.
-  zh: 结账服务无法把订单写入数据库 mysql。
+  en: The database mysql stopped answering a minute ago.
+  zh: 数据库 mysql 从一分钟前开始不再应答。
 title:
   en: The database's node lost power
   zh: 数据库所在的节点断电了

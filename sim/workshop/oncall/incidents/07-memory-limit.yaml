@@ -1,8 +1,8 @@
 scenario: memory-limit
 variant: bug
 set:
-  - StatefulSet/mysql.spec.replicas=1
-  - 'runs.mysql={process: replicated, memory: {start: 400Mi, grows: 25Mi, every: 1s, most: 1500Mi}}'
+  - StatefulSet/mysql.spec.podManagementPolicy=Parallel
+  - 'runs.mysql={process: raft, memory: {start: 400Mi, grows: 25Mi, every: 1s, most: 1500Mi}}'
   - 'clients=[{name: checkout, writes: mysql-primary, from: 25s}]'
 pagedAt: 170s
 page:
@@ -13,8 +13,8 @@ title:
   zh: 缓存超出了内存限制
 cause:
   en: >-
-    The database's cache grows to 1500Mi, but its container has a limit of 1Gi. The kernel killed the process each
-    time the cache warmed up, and the kubelet waited longer before each restart.
+    The database's cache grows to 1500Mi, but each container has a limit of 1Gi. The kernel killed every member each
+    time its cache warmed up, and the kubelet waited longer before each restart.
   zh: 数据库的缓存会增长到 1500Mi，而容器的内存限制是 1Gi。每次缓存预热，进程都会被内核杀死，kubelet 重启前的等待也越来越长。
 evidence:
   - {command: describe pod mysql-0, shows: OOMKilled}
@@ -22,7 +22,7 @@ fix:
   - >-
     patch statefulset mysql -p '{"spec": {"template": {"spec": {"containers": [{"name": "mysql",
     "resources": {"requests": {"memory": "2Gi"}, "limits": {"memory": "2Gi"}}}]}}}}'
-  - delete pod mysql-0
+  - delete pod mysql-0 mysql-1 mysql-2
 why:
-  en: The cache fits into 2Gi. The rollout does not replace a pod that is not Ready, so you delete the pod yourself.
-  zh: 2Gi 足够容纳缓存。滚动更新不会替换未就绪的 Pod，所以要手动删除它。
+  en: The cache fits into 2Gi. The database is down anyway, so replacing all pods at once is faster than a rollout.
+  zh: 2Gi 足够容纳缓存。数据库反正已经不可用，一次替换所有 Pod 比滚动更新更快。

@@ -4,8 +4,8 @@ set:
   - 'clients=[{name: checkout, writes: etcd-client, labels: {app: shop}, from: 45s}]'
 pagedAt: 230s
 page:
-  en: Checkout cannot save orders in the database etcd.
-  zh: 结账服务无法把订单写入数据库 etcd。
+  en: The database etcd has no leader, and orders are failing.
+  zh: 数据库 etcd 没有领导者，下单失败。
 title:
   en: A NetworkPolicy separates the members
   zh: NetworkPolicy 隔开了各个成员

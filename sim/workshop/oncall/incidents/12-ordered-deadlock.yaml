@@ -4,8 +4,8 @@ set:
   - 'clients=[{name: checkout, writes: mysql-primary, from: 60s}]'
 pagedAt: 3m
 page:
-  en: Checkout cannot save orders in the database mysql.
-  zh: 结账服务无法把订单写入数据库 mysql。
+  en: The database mysql has not come back after a restart.
+  zh: 数据库 mysql 重启之后一直没有恢复。
 title:
   en: The first pod waits for a quorum, and the others wait for it
   zh: 第一个 Pod 在等多数派，其余 Pod 在等它

@@ -1,7 +1,7 @@
 scenario: egress-without-dns
 variant: bug
 set:
-  - 'clients=[{name: checkout, writes: etcd-client, from: 60s}]'
+  - 'clients=[{name: checkout, writes: etcd-client, from: 15s}]'
 pagedAt: 2m
 page:
   en: The database etcd was installed two minutes ago. Checkout has not been able to save a single order in it.

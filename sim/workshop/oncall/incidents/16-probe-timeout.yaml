@@ -1,14 +1,14 @@
 scenario: probe-fails
 variant: slow
 set:
-  - StatefulSet/mysql.spec.replicas=1
-  - runs.mysql=replicated
+  - StatefulSet/mysql.spec.podManagementPolicy=Parallel
+  - runs.mysql=raft
   - 'clients=[{name: checkout, writes: mysql-primary, from: 60s, reconnects: true}]'
-  - 'steps=[{name: under-load, at: 90s, slowProbe: {target: mysql-0, probe: readiness, by: 2s}}]'
+  - 'steps=[{name: under-load, at: 90s, slowProbe: {target: the pods of mysql, probe: readiness, by: 2s}}]'
 pagedAt: 150s
 page:
-  en: Checkout cannot save orders in the database mysql.
-  zh: 结账服务无法把订单写入数据库 mysql。
+  en: The evening sale has begun, and checkout cannot connect to the database mysql.
+  zh: 晚间促销刚刚开始，结账服务就连不上数据库 mysql 了。
 title:
   en: The readiness probe is slower than its timeout
   zh: 就绪探针的耗时超过了超时时间
@@ -23,7 +23,7 @@ fix:
   - >-
     patch statefulset mysql -p '{"spec": {"template": {"spec": {"containers": [{"name": "mysql",
     "readinessProbe": {"timeoutSeconds": 5}}]}}}}'
-  - delete pod mysql-0
+  - delete pod mysql-0 mysql-1 mysql-2
 why:
-  en: The probe gets enough time. The rollout does not replace a pod that is not Ready, so you delete the pod yourself.
-  zh: 探针有了足够的时间。滚动更新不会替换未就绪的 Pod，所以要手动删除它。
+  en: The probe gets enough time. No pod gets traffic, so replacing all of them at once is faster than a rollout.
+  zh: 探针有了足够的时间。所有 Pod 都没有流量，一次全部替换比滚动更新更快。

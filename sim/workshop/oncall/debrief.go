@@ -1,0 +1,111 @@
+package oncall
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"statefulsim/sim/narration"
+	"statefulsim/sim/requests"
+)
+
+// The pace at which the best known fix is typed.
+const (
+	Reaction = time.Minute     // from the page to its first command
+	Typing   = 5 * time.Second // from one command to the next
+)
+
+// patience is how long after the page the best known fix must have worked.
+const patience = 10 * time.Minute
+
+// Score is the result of a shift.
+type Score struct {
+	Repaired bool
+	Took     time.Duration // from the page until everything was healthy, or until the learner gave up
+	Downtime time.Duration // of the client, including the time before the page
+	Failing  bool          // that downtime has not ended
+	Lost     int           // acknowledged writes
+	Commands int           // that have changed the cluster
+}
+
+// Debrief is what the learner is told afterwards.
+type Debrief struct {
+	Incident   Incident
+	Timeline   []narration.Moment // of the learner's run
+	Your, Best Score
+}
+
+// Score returns the result so far.
+func (s *Shift) Score() Score {
+	health := s.Health()
+	score := Score{
+		Repaired: health.Repaired(),
+		Took:     s.Elapsed(),
+		Lost:     requests.Lost(s.Recording()),
+		Failing:  s.Client(0).Err != nil,
+	}
+	for _, typed := range s.Transcript() {
+		if !typed.Failed {
+			score.Commands++
+		}
+	}
+	if score.Repaired {
+		score.Took -= health.For
+	}
+	for _, period := range narration.Of(s.story).Outages[0].Failing() {
+		score.Downtime += period.Until - period.From
+	}
+	return score
+}
+
+// Debrief compares the shift with a run of the best known fix. If everything is healthy but has not been so for long
+// enough, it first waits to see whether that lasts. It also returns the shift that it is about.
+func (s *Shift) Debrief(ctx context.Context) (d *Debrief, last *Shift, err error) {
+	if health := s.Health(); health.For > 0 && !health.Repaired() {
+		if s, err = s.Wait(ctx, Hold-health.For); err != nil {
+			return nil, nil, err
+		}
+	}
+	best, err := s.Incident.Solve(ctx, s.simulate)
+	if err != nil {
+		return nil, nil, err
+	}
+	return &Debrief{s.Incident, narration.Of(s.story).Moments, s.Score(), best.Score()}, s, nil
+}
+
+// Solve types the best known fix under the same rules as a learner, and waits until the incident is repaired.
+func (in *Incident) Solve(ctx context.Context, simulate Simulate) (*Shift, error) {
+	s, err := in.Begin(ctx, simulate)
+	if err != nil {
+		return nil, err
+	}
+	pause := Reaction
+	for _, line := range in.Fix {
+		if s, err = s.typeAfter(ctx, pause, line); err != nil {
+			return nil, fmt.Errorf("the fix of incident %s: %w", in.ID, err)
+		}
+		pause = Typing
+	}
+	for health := s.Health(); !health.Repaired(); health = s.Health() {
+		if s.Elapsed() > patience {
+			return nil, fmt.Errorf("the fix of incident %s has not worked after %s", in.ID, patience)
+		}
+		if s, err = s.Wait(ctx, Hold-health.For); err != nil {
+			return nil, err
+		}
+	}
+	return s, nil
+}
+
+// typeAfter waits, and then carries out a line that changes the cluster.
+func (s *Shift) typeAfter(ctx context.Context, pause time.Duration, line string) (*Shift, error) {
+	s, err := s.Wait(ctx, pause)
+	if err != nil {
+		return nil, err
+	}
+	order, err := s.Read(line, nil)
+	if err != nil {
+		return nil, err
+	}
+	return s.Do(ctx, order.Commands)
+}

@@ -1,0 +1,18 @@
+package oncall
+
+import (
+	"os"
+	"runtime/debug"
+	"testing"
+
+	"statefulsim/sim/engine"
+)
+
+// TestMain restarts the tests in the environment that reproducible runs need.
+func TestMain(m *testing.M) {
+	debug.SetGCPercent(400) // as in the sim command
+	if err := engine.StartAgain(os.Environ()); err != nil {
+		panic(err)
+	}
+	os.Exit(m.Run())
+}
