@@ -12,7 +12,7 @@ const dutyEvents = "events"
 
 // dutyTabs are the same in every incident, so they point to no cause.
 var dutyTabs = []struct{ name, line string }{
-	{"pods", "get pods -o wide --show-labels"},
+	{"pods", "get pods -o wide -L role"},
 	{"sts", "get statefulsets -o wide"},
 	{"svc", "get services,endpoints -o wide"},
 	{"pvc", "get pvc,pv,storageclasses"},

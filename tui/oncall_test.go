@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim"
-	"statefulsim/sim/heavy"
+	slowtests "statefulsim/sim/heavy"
 	"statefulsim/sim/workshop"
 	"statefulsim/sim/workshop/oncall"
 )
@@ -100,7 +100,7 @@ func TestOnCallClockRunsOnlyAtWork(t *testing.T) {
 
 func TestOnCallNoKeyGivesTheCauseAway(t *testing.T) {
 	for i, in := range oncall.All() {
-		if !heavy.Sample(i) {
+		if !slowtests.Sample(i) {
 			continue
 		}
 		t.Run(strconv.Itoa(in.Number), func(t *testing.T) {
