@@ -77,6 +77,8 @@ func checkEvidence(t *testing.T, s *Shift) {
 func TestTheBestFixRepairs(t *testing.T) {
 	eachIncident(t, func(t *testing.T, s *Shift) {
 		assert.Zero(t, s.Health().For)
+		onlyDegraded := s.Incident.Number == 4
+		assert.Equal(t, onlyDegraded, s.Score().Downtime < 30*time.Second, "the page is about an outage")
 		checkEvidence(t, s)
 		best, err := s.Incident.Solve(t.Context(), s.simulate)
 		require.NoError(t, err)
@@ -117,7 +119,7 @@ func TestNothingGivesTheIncidentAway(t *testing.T) {
 		}
 		secrets := []string{
 			s.Incident.Scenario, s.Incident.ID, s.Incident.Title.In("en"), "\nheal", "\nwhy", "\ncrash", "\nMember ",
-			"by the NetworkPolicy", "PowerLost", "power", "its limit is", "injected", " fault", "scenario",
+			"by the NetworkPolicy", "PowerLost", "power", "its limit is", "injected", " fault", "scenario", "too few replicas",
 		}
 		for _, step := range s.session.Base.Steps {
 			if strings.ContainsAny(step.Name, "- ") { // single words such as "update" are Kubernetes' too
