@@ -39,6 +39,8 @@ type chart struct {
 	spec   int // its index in the scenario and in the recording
 	width  int
 	soFar  requests.Bucket
+
+	dated *losses // computed by datedLosses
 }
 
 // rows returns the client's lines, the most informative first if there are few.
@@ -96,8 +98,7 @@ func (c *chart) head() row {
 // A lesson's picture may never get there, so it shows each loss when it happens.
 func (c *chart) lostByNow() int {
 	if c.picture && c.at < c.story.Rec.Virtual {
-		n, _ := c.datedLosses()
-		return n
+		return c.datedLosses().n
 	}
 	if c.at < c.story.Rec.Virtual {
 		return 0
@@ -255,16 +256,26 @@ func (v *view) axis(width int) row {
 	return r
 }
 
-// datedLosses returns how many of the client's writes are lost by now, and when the newest of them was acknowledged.
-func (c *chart) datedLosses() (n int, newest time.Duration) {
+// losses says how many of the client's writes are lost by now, and when the newest of them was acknowledged.
+type losses struct {
+	n      int
+	newest time.Duration
+}
+
+func (c *chart) datedLosses() losses {
+	if c.dated != nil {
+		return *c.dated
+	}
+	var lost losses
 	for i := range c.ledgers {
 		for _, w := range c.ledgers[i].Writes {
 			if w.Client == c.spec && w.Lost <= c.at {
-				n, newest = n+1, max(newest, w.Confirmed)
+				lost = losses{lost.n + 1, max(lost.newest, w.Confirmed)}
 			}
 		}
 	}
-	return n, newest
+	c.dated = &lost
+	return lost
 }
 
 // showsLossAt reports whether the writes of a column that end up lost are lost by now.
@@ -272,6 +283,6 @@ func (c *chart) showsLossAt(x int) bool {
 	if !c.picture || c.at >= c.story.Rec.Virtual {
 		return c.lostByNow() > 0
 	}
-	n, newest := c.datedLosses()
-	return n > 0 && x <= columnOf(newest, c.story.Rec.Virtual, len(c.client.Buckets))
+	lost := c.datedLosses()
+	return lost.n > 0 && x <= columnOf(lost.newest, c.story.Rec.Virtual, len(c.client.Buckets))
 }

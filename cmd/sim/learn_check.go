@@ -75,11 +75,7 @@ func tellVerdict(w io.Writer, j *workshop.Judgement, file, language string) erro
 		b.WriteString(words.Printable(line) + "\n")
 	}
 	for _, p := range j.Points() {
-		if p.Holds {
-			fmt.Fprintf(&b, "  ✓ %s\n", words.Printable(p.Name.In(language)))
-			continue
-		}
-		fmt.Fprintf(&b, "  ✗ %s\n", words.Printable(p.Name.In(language)))
+		fmt.Fprintf(&b, "  %s %s\n", p.Sign(), words.Printable(p.Name.In(language)))
 		if p.Why != "" {
 			for _, line := range words.Lines("      ", p.Reason.In(language), proseWidth(os.Stdout)) {
 				b.WriteString(words.Printable(line) + "\n")

@@ -23,7 +23,7 @@ var classTexts = map[string]lang.Text{
 	"legend":   {"en": "✓ solved   ~ solved after looking at the solution   o begun   · not begun", "zh": "✓ 已解决   ~ 看过答案后解决   o 学习中   · 未开始"},
 	"counts":   {"en": "The figures are the lessons solved in each chapter.", "zh": "数字是每章已解决的课数。"},
 	"chapters": {"en": "Chapters", "zh": "各章"},
-	"complete": {"en": "%s: %d of %d have solved all of it", "zh": "%s：%d/%d 人全部解决"},
+	"complete": {"en": "%s: %d of %d have solved what the class began", "zh": "%s：%d/%d 人解决了已开始的全部课"},
 	"others":   {"en": "Other lessons", "zh": "其他课"},
 	"next":     {"en": "Talk about next", "zh": "接下来重点讲"},
 	"none":     {"en": "Nobody has predicted wrongly or needed help yet.", "zh": "目前还没有人猜错，也没有人需要提示。"},
@@ -38,7 +38,7 @@ var classTexts = map[string]lang.Text{
 type classTable struct {
 	strings.Builder
 	learners []*workshop.Progress
-	chapters []lessons.Chapter
+	chapters []takenChapter
 	language string
 	width    int // of the terminal; 0: unlimited
 }
@@ -64,9 +64,15 @@ func (l *learning) showClass(cmd *cobra.Command, files []string) error {
 	return nil
 }
 
+// takenChapter has only the lessons that a class has begun.
+type takenChapter struct {
+	lessons.Chapter
+	number int // in the course
+}
+
 // taken returns the lessons that anybody in the class has begun, in the chapters of the course and a last one for
 // other lessons. A class that was taught five lessons is counted out of five.
-func taken(class []*workshop.Progress) []lessons.Chapter {
+func taken(class []*workshop.Progress) (chapters []takenChapter) {
 	known := lessons.Names()
 	var others []string
 	for _, p := range class {
@@ -84,10 +90,12 @@ func taken(class []*workshop.Progress) []lessons.Chapter {
 	nobodyBegan := func(name string) bool {
 		return !slices.ContainsFunc(class, func(p *workshop.Progress) bool { return p.Lessons[name].Begun() })
 	}
-	for i := range all {
-		all[i].Lessons = slices.DeleteFunc(slices.Clone(all[i].Lessons), nobodyBegan)
+	for i, c := range all {
+		if c.Lessons = slices.DeleteFunc(slices.Clone(c.Lessons), nobodyBegan); len(c.Lessons) > 0 {
+			chapters = append(chapters, takenChapter{c, i + 1})
+		}
 	}
-	return slices.DeleteFunc(all, func(c lessons.Chapter) bool { return len(c.Lessons) == 0 })
+	return chapters
 }
 
 func (t *classTable) say(name string, args ...any) string {
@@ -112,8 +120,8 @@ func (t *classTable) table() {
 		names = max(min(names, t.width-marks-count), least)
 	}
 	head := strings.Repeat(" ", names)
-	for i, c := range t.chapters {
-		head += fmt.Sprintf(" %-*d", cellWidth(&c, narrow), i+1)
+	for _, c := range t.chapters {
+		head += fmt.Sprintf(" %-*d", cellWidth(&c, narrow), c.number)
 	}
 	t.WriteString(strings.TrimRight(head, " ") + "\n")
 	for _, p := range t.learners {
@@ -133,7 +141,7 @@ func (t *classTable) table() {
 	t.WriteString("\n" + t.say(map[bool]string{true: "counts", false: "legend"}[narrow]) + "\n")
 }
 
-func cellWidth(c *lessons.Chapter, narrow bool) int {
+func cellWidth(c *takenChapter, narrow bool) int {
 	if narrow {
 		return 2
 	}
@@ -141,7 +149,7 @@ func cellWidth(c *lessons.Chapter, narrow bool) int {
 }
 
 // signsOf returns a sign for each lesson of a chapter, and how many are solved.
-func signsOf(p *workshop.Progress, c *lessons.Chapter) (signs string, solved int) {
+func signsOf(p *workshop.Progress, c *takenChapter) (signs string, solved int) {
 	for _, name := range c.Lessons {
 		switch r := p.Lessons[name]; {
 		case !r.Begun():
@@ -160,14 +168,14 @@ func signsOf(p *workshop.Progress, c *lessons.Chapter) (signs string, solved int
 // byChapter names the chapters, with how many learners have completed each.
 func (t *classTable) byChapter() {
 	fmt.Fprintf(t, "\n%s\n", t.say("chapters"))
-	for i, c := range t.chapters {
+	for _, c := range t.chapters {
 		complete := 0
 		for _, p := range t.learners {
 			if _, solved := signsOf(p, &c); solved == len(c.Lessons) {
 				complete++
 			}
 		}
-		t.lines(fmt.Sprintf("%4d  ", i+1), t.say("complete", c.Title.In(t.language), complete, len(t.learners)))
+		t.lines(fmt.Sprintf("%4d  ", c.number), t.say("complete", c.Title.In(t.language), complete, len(t.learners)))
 	}
 }
 

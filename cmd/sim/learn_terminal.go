@@ -65,7 +65,7 @@ func (l *learning) findDir() error {
 	if err != nil {
 		return fmt.Errorf("there is no home directory for your files (%w): name a directory with --dir", err)
 	}
-	l.dir = filepath.Join(home, "sim-learn")
+	l.dir = filepath.Join(home, workshop.HomeDir)
 	return nil
 }
 

@@ -95,7 +95,7 @@ func holdsProgress(file string) bool {
 func nameOf(file string) string {
 	name := strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))
 	parent := filepath.Dir(file)
-	if filepath.Base(parent) == "sim-learn" && filepath.Dir(parent) != "." { // the whole directory was handed in
+	if filepath.Base(parent) == HomeDir && filepath.Dir(parent) != "." { // the whole directory was handed in
 		parent = filepath.Dir(parent)
 	}
 	if dir := filepath.Base(parent); name == strings.TrimSuffix(ProgressFile, ".yaml") && dir != "." && dir != string(filepath.Separator) {

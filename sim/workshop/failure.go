@@ -15,7 +15,7 @@ type Failure struct {
 	plain lang.Text // nil if learners can read Why
 }
 
-// Plain returns the reason as learners read it. It may be empty. Why is for the authors of lessons.
+// Plain returns the reason as learners read it. Why is for the authors of lessons.
 func (f *Failure) Plain() lang.Text {
 	if f.plain == nil {
 		return lang.Text{"en": f.Why, "zh": f.Why}
@@ -24,5 +24,5 @@ func (f *Failure) Plain() lang.Text {
 }
 
 func unmet(o *sim.Outcome) Failure {
-	return Failure{What: o.Name, Why: o.Message, Values: o.Values, plain: plainly(o.Values)}
+	return Failure{What: o.Name, Why: o.Message, Values: o.Values, plain: plainly(o)}
 }

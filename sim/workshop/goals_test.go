@@ -49,6 +49,7 @@ func TestAMisplacedDiskDoesNotHideLostOrders(t *testing.T) {
         - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
 `)
 	assert.False(t, pointNamed(t, j, workshop.OnDisk.In("en")).Holds)
+	assert.Equal(t, "?", pointNamed(t, j, "the database runs").Sign())
 	lost := pointNamed(t, j, "no order is lost")
 	assert.False(t, lost.Holds)
 	assert.Equal(t, "shop lost 430 of its acknowledged writes.", lost.Why)
@@ -89,6 +90,7 @@ func TestTicksAgreeWithTheStory(t *testing.T) {
 			told := map[string]float64{"maxOutageSeconds": damage.Outage.Seconds(), "lost": float64(damage.Lost)}
 			for _, goal := range run.Expect {
 				p := pointNamed(t, j, goal.Name)
+				assert.Equal(t, p.Holds, p.Why == "", "%s: %s", name, goal.Name)
 				assert.NotRegexp(t, `[a-z]\.[a-z]|&&|==|\[|%!`, p.Why+" "+p.Reason.In("zh"), name)
 				if found := limit.FindStringSubmatch(goal.That.Text); found != nil && p.Holds && len(run.Clients) == 1 {
 					most, _ := strconv.ParseFloat(found[2], 64)

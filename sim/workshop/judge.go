@@ -3,6 +3,7 @@ package workshop
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"statefulsim/controller/words"
@@ -91,10 +92,23 @@ type Point struct {
 	Try   []string  `json:"try,omitempty"` // lines of YAML that sim check advises
 
 	Reason lang.Text `json:"reason,omitempty"` // Why in each language
+	Open   bool      `json:"open,omitempty"`   // what failed says nothing about this goal
 }
 
-// Points returns what does not hold, and then the goals that were seen to hold. That nothing was said against
-// a goal does not tick it.
+// Sign returns the mark in front of the point.
+func (p Point) Sign() string {
+	switch {
+	case p.Holds:
+		return "✓"
+	case p.Open:
+		return "?"
+	}
+	return "✗"
+}
+
+var notJudged = lang.Text{"en": "Not checked until the problem above is fixed.", "zh": "先解决上面的问题，才能检查这一条。"}
+
+// Points returns what does not hold, and then the other goals. Only those that were seen to hold are ticked.
 func (j *Judgement) Points() (all []Point) {
 	named := func(name string) lang.Text {
 		t := lang.Text{}
@@ -108,9 +122,13 @@ func (j *Judgement) Points() (all []Point) {
 		failed[f.What] = true
 		all = append(all, Point{Name: named(f.What), Why: f.Plain().In("en"), Try: f.Try, Reason: f.Plain()})
 	}
-	for _, name := range j.met {
-		if !failed[name] { // two goals may share a name
+	for i := range j.Solution.Expect {
+		switch name := j.Solution.Expect[i].Name; {
+		case failed[name]:
+		case slices.Contains(j.met, name):
 			all = append(all, Point{Name: named(name), Holds: true})
+		default:
+			all = append(all, Point{Name: named(name), Open: true, Why: notJudged.In("en"), Reason: notJudged})
 		}
 	}
 	return all

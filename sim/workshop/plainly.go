@@ -1,6 +1,7 @@
 package workshop
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/condition"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim"
 )
 
 // field matches a field of a named object, as conditions write it: client.shop.lost, or pod["db-0"].ready.
@@ -41,15 +43,20 @@ var absences = map[string]lang.Text{
 }
 
 // plainly puts the decisive values of a goal into sentences, because learners do not know the language of conditions.
-// A value without a sentence is left out: the goal's name already says what is missing.
-func plainly(findings condition.Findings) lang.Text {
+// A value without a sentence is left out. If none has one, it says when to look at the run.
+func plainly(o *sim.Outcome) lang.Text {
+	when := lang.Text{"en": "This had not happened %s into the run.", "zh": "运行到 %s时，这件事仍未发生。"}
+	if o.Once {
+		when = lang.Text{"en": "This was not true %s into the run.", "zh": "运行到 %s时，这一条不成立。"}
+	}
 	text := lang.Text{}
 	for _, language := range lang.Languages {
 		var sentences []string
-		for _, f := range findings {
+		for _, f := range o.Values {
 			sentences = append(sentences, sentenceOf(f, language))
 		}
-		text[language] = strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
+		sentences = slices.DeleteFunc(sentences, func(s string) bool { return s == "" })
+		text[language] = cmp.Or(strings.Join(sentences, " "), fmt.Sprintf(when.In(language), Length(o.At).In(language)))
 	}
 	return text
 }
@@ -75,8 +82,15 @@ func sentenceOf(f condition.Finding, language string) string {
 
 // Length returns a length of time as people say it.
 func Length(d time.Duration) lang.Text {
-	english := words.Length(d)
-	units := strings.NewReplacer("min ", "分 ", "min", "分钟", "ms", "毫秒", "s", "秒", "h", "小时")
-	// Not our prose: the symbols of units.
-	return lang.Text{"en": english, "zh": units.Replace(english)}
+	seconds := int(d.Round(time.Second).Seconds())
+	said := func(en, zh string, args ...any) lang.Text {
+		return lang.Text{"en": fmt.Sprintf(en, args...), "zh": fmt.Sprintf(zh, args...)}
+	}
+	switch {
+	case seconds < 60:
+		return said("%d s", "%d 秒", seconds)
+	case seconds%60 == 0:
+		return said("%d min", "%d 分钟", seconds/60)
+	}
+	return said("%d min %d s", "%d 分 %d 秒", seconds/60, seconds%60)
 }

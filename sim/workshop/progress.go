@@ -19,6 +19,9 @@ import (
 	"statefulsim/scenarios/source"
 )
 
+// HomeDir is the name of a learner's directory in their home directory.
+const HomeDir = "sim-learn"
+
 // ProgressFile is the name of the file in a learner's directory that has their progress. A teacher collects these files.
 const ProgressFile = "progress.yaml"
 

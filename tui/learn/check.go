@@ -133,11 +133,13 @@ func (m *model) failures(p *page, r *result) {
 	}
 	p.add(m.styles.Strong, "", head)
 	for _, point := range r.verdict.Points() {
+		style := m.styles.Bad
 		if point.Holds {
-			p.add(m.styles.Good, "✓ ", point.Name.In(m.language))
-			continue
+			style = m.styles.Good
+		} else if point.Open {
+			style = m.styles.Faint
 		}
-		p.add(m.styles.Bad, "✗ ", point.Name.In(m.language))
+		p.add(style, point.Sign()+" ", point.Name.In(m.language))
 		if point.Why != "" {
 			p.add(lipgloss.NewStyle(), "  ", point.Reason.In(m.language))
 		}

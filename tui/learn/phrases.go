@@ -5,6 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"statefulsim/sim/workshop"
+
 	"statefulsim/scenarios/lang"
 )
 
@@ -56,8 +58,6 @@ const (
 	nextLesson
 	noNext
 	moreLines
-	inSeconds
-	inMinutes
 	noEditor
 	beginAgain
 
@@ -137,8 +137,6 @@ var inLanguages = [phrases][2]string{
 	nextLesson:      {"Next: %s", "下一课：%s"},
 	noNext:          {"Go on to choose another lesson.", "继续，去选别的课。"},
 	moreLines:       {"↓ %d more lines", "↓ 还有 %d 行"},
-	inSeconds:       {"%d s", "%d 秒"},
-	inMinutes:       {"%d min %d s", "%d 分 %d 秒"},
 	noEditor:        {"There is no editor. Set EDITOR, or open the file yourself.", "找不到编辑器。请设置 EDITOR，或者自己打开文件。"},
 	beginAgain:      {"To begin again, delete the file and press e.", "想重新开始，就删掉这个文件，再按 e。"},
 
@@ -190,13 +188,4 @@ func in(language string, p phrase, args ...any) string {
 }
 
 // length returns a duration in the language of the learner.
-func (m *model) length(d time.Duration) string {
-	s := int(d.Round(time.Second).Seconds())
-	switch {
-	case s < 60:
-		return m.say(inSeconds, s)
-	case s%60 == 0:
-		return m.say(minutes, s/60)
-	}
-	return m.say(inMinutes, s/60, s%60)
-}
+func (m *model) length(d time.Duration) string { return workshop.Length(d).In(m.language) }

@@ -73,6 +73,7 @@ func TestARefusalNamesALengthThatWorks(t *testing.T) {
 
 func TestTheDefaultWorkshop(t *testing.T) {
 	d, page := written(t, "zh", 90)
+	page, _, _ = strings.Cut(page, "<script")
 	assert.NotRegexp(t, `%!|\{client|\{pod\[`, page)
 	assert.Contains(t, page, "sim learn canary --lang zh --check task-4.yaml")
 

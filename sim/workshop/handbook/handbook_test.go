@@ -57,7 +57,7 @@ func TestFiles(t *testing.T) {
 // The page has what a teacher needs, with the figures of the run.
 func TestPage(t *testing.T) {
 	files := sample(t, "en")
-	page := string(files[len(files)-1].Content)
+	page, _, _ := strings.Cut(string(files[len(files)-1].Content), "<script")
 	for _, part := range []string{
 		"2  About a minute", "<li>About a minute</li>", "The database does start in seconds", "initialDelaySeconds: 0", "The first probe still comes after a minute.",
 		"the shop waits less than 30 seconds: shop had no successful request", "Which of your programs have a fixed delay?", "09:40",

@@ -21,8 +21,9 @@ const judged = (() => {
     });
   }
 
-  function point({ name, holds, why, reason, try: lines }) {
-    return element("li", holds ? "good" : "bad", (holds ? "✓ " : "✗ ") + name[language], why && [make("br"), element("small", "", reason[language])], lines && english("pre", lines.join("\n")));
+  function point({ name, holds, open, why, reason, try: lines }) {
+    const [tone, sign] = holds ? ["good", "✓ "] : open ? ["soft", "? "] : ["bad", "✗ "];
+    return element("li", tone, sign + name[language], why && [make("br"), element("small", "", reason[language])], lines && english("pre", lines.join("\n")));
   }
 
   function verdict({ solved, headline, points, drills, usual }, link) {
