@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"statefulsim/sim"
 	"statefulsim/sim/workshop/oncall"
 )
 
@@ -32,7 +33,29 @@ func (d *Deck) onCall(ctx context.Context, round int) ([]slide, error) {
 		Title: in.Title.In(d.Language), Text: in.Cause.In(d.Language), Code: fix, Caption: in.Why.In(d.Language),
 		Notes: append(d.advice("cause-note"), evidence), weight: 2,
 	}
-	return []slide{exercise, cause}, ctx.Err()
+	failure, repair, err := d.replay(ctx, &in)
+	return []slide{exercise, failure, cause, repair}, err
+}
+
+// replay returns the slides that play an incident up to its page, and from there with the best known fix.
+func (d *Deck) replay(ctx context.Context, in *oncall.Incident) (failure, repair slide, err error) {
+	runner := &sim.Runner{Seed: oncall.Seed}
+	defer runner.Close()
+	shift, err := in.Solve(ctx, runner.Run)
+	if err != nil {
+		return failure, repair, err
+	}
+	scene, score := d.film(shift.Recording()), shift.Score()
+	failure = slide{
+		Clip: &clip{Scene: scene, Until: in.PagedAt}, Caption: d.phrase("before-page"),
+		Notes: []note{{Label: d.phrase("point"), Text: in.Cause.In(d.Language)}}, weight: 1,
+	}
+	repair = slide{
+		Clip:    &clip{Scene: scene, From: in.PagedAt, Until: shift.Recording().Virtual},
+		Caption: d.phrase("best-score", d.length(oncall.Reaction), d.length(score.Downtime), score.Lost),
+		Notes:   d.advice("score-note"), weight: 1,
+	}
+	return failure, repair, nil
 }
 
 func (d *Deck) evidence(in *oncall.Incident) string {

@@ -247,3 +247,10 @@ phrases:
   cause-note:
     en: Ask which output gave the cause away, and what people suspected first. Did anybody choose another fix?
     zh: 问问大家是哪条输出暴露了原因，最先怀疑的又是什么。有没有人用了别的修复办法？
+  before-page: {en: This is what happened before you were paged., zh: 这是你收到告警之前发生的事。}
+  best-score:
+    en: "The best known fix, begun %s after the page. Downtime: %s. Acknowledged writes lost: %d."
+    zh: 已知的最佳修复，从告警后 %s开始。中断时间：%s。丢失的已确认写入：%d。
+  score-note:
+    en: Ask the pairs for their downtime and lost writes. Then ask what would have prevented the incident.
+    zh: 请各组报出自己的中断时间和丢失的写入数，再问问怎样才能避免这次故障。
