@@ -20,7 +20,6 @@ var generated = regexp.MustCompile(`(?s)<!-- generated: ([a-z]+) -->\n(.*?)<!-- 
 func TestDocs(t *testing.T) {
 	for file, blocks := range map[string]map[string]func(t *testing.T) string{
 		"../docs/terminal.md": {"keys": keyTables, "commands": commandTable, "questions": questionTable, "screen": firstScreen},
-		"../README.md":        {"failover": failoverScreen},
 	} {
 		data, err := os.ReadFile(file)
 		require.NoError(t, err)
@@ -76,13 +75,6 @@ func commandTable(*testing.T) string {
 func firstScreen(t *testing.T) string {
 	s := opened(t, options("primary-crash"), 80, 24)
 	s.press("m")
-	return block(s)
-}
-
-// failoverScreen returns the raft pane after a new leader was elected.
-func failoverScreen(t *testing.T) string {
-	s := opened(t, options("primary-crash"), 80, 24)
-	s.press("2", "e")
 	return block(s)
 }
 

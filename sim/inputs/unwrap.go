@@ -3,7 +3,6 @@ package inputs
 import (
 	"bytes"
 	"fmt"
-	"io/fs"
 	"maps"
 	"slices"
 	"strings"
@@ -112,7 +111,7 @@ func filesOf(s *scenarios.Scenario) *scenarios.Given {
 		}
 		var err error
 		if builtIn {
-			file.Data, err = fs.ReadFile(scenarios.Library(), file.Name)
+			file.Data, err = source.ReadFS(scenarios.Library(), file.Name, source.MaxManifestBytes)
 		} else {
 			file.Data, err = source.ReadFile(file.Name, source.MaxManifestBytes)
 		}
