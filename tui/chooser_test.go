@@ -22,7 +22,7 @@ func TestEnterStartsTheSandbox(t *testing.T) {
 	s.sees("▸ raft")
 	s.sees("primary-crash")
 	s.press("enter")
-	require.Equal(t, "sandbox", s.session.Base.Name)
+	require.Equal(t, "sandbox-raft", s.session.Base.Name)
 	require.Equal(t, "3 Raft peers", s.session.Base.Lineup().String())
 }
 

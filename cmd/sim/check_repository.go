@@ -48,7 +48,7 @@ func (c *checking) manifests(cmd *cobra.Command, names []string) (*objects.Given
 	}
 	c.checked = append(c.checked, files)
 	if home, witness := c.render.Home(files); witness != "" {
-		cmd.PrintErrf("warning: objects without a namespace are checked in %s, that of %s; name another with -n\n",
+		cmd.PrintErrf("warning: objects without a namespace are checked in %s, the namespace of %s; name another with -n\n",
 			harmless(home), harmless(witness))
 		c.render.Namespace = home
 	}

@@ -226,6 +226,9 @@ type chosen struct {
 
 // loadOrWrap is load, unless the arguments are manifests.
 func (f *flags) loadOrWrap(cmd *cobra.Command, names []string) (all []chosen, err error) {
+	if err := inputs.CheckUnmixed(names); err != nil {
+		return nil, err
+	}
 	if !inputs.AreManifests(names) {
 		all, err = f.load(cmd, names)
 		return all, cmp.Or(err, withoutManifests(cmd, &f.reader))

@@ -216,14 +216,19 @@ func (f *tuiFlags) runs(cmd *cobra.Command, names []string) ([]*scenarios.Scenar
 }
 
 // around returns the sandbox around manifests. Only the guarded process builds it, because that takes runs.
+// Without a terminal there will be no such process, and the errors of the manifests still come first.
 func (f *tuiFlags) around(cmd *cobra.Command, names []string) ([]*scenarios.Scenario, error) {
-	if os.Getenv(guarded) == "" {
+	if os.Getenv(guarded) != "" {
+		fmt.Println("Starting your workload…")
+	} else if noTerminal() == "" {
 		return nil, nil
 	}
-	fmt.Println("Starting your workload…")
 	w, err := readWorkload(cmd, &f.reader, names)
 	if err != nil {
 		return nil, err
+	}
+	if w.IsScenario {
+		return f.alerts.wrap(cmd, w, f.choice)
 	}
 	ctx, stop := interruptible(cmd.Context())
 	defer stop()

@@ -203,7 +203,7 @@ func (f *whyFlags) tryFixes(ctx context.Context, found *diagnose.Answer, real bo
 	return nil
 }
 
-// scenario returns the scenario that the arguments name, or for nil that of the real cluster.
+// scenario returns the scenario that the arguments name, or for nil a copy of the real cluster.
 func (f *whyFlags) scenario(cmd *cobra.Command, name, named []string) (*scenarios.Scenario, error) {
 	if named == nil {
 		d, err := f.from.read(cmd, f.worker)

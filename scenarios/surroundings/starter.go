@@ -56,6 +56,7 @@ func Starter(w io.Writer, fsys fs.FS, known Known, manifests ...string) error {
 		return source.Problems{{Pos: source.Pos{File: manifests[0]}, What: "the manifests have no StatefulSet", Cure: "add the file that has it"}}
 	}
 	st.Around = Around(s.Objects, Room{})
+	st.assumedServices()
 	return template.Must(template.New("starter").Parse(starterPage)).Execute(w, &st)
 }
 
@@ -152,6 +153,17 @@ func (st *starter) services(set *appsv1.StatefulSet, objects []lang.Manifest) {
 			st.Client = service
 		case !selector.Matches(pods) && selector.Matches(asPrimary):
 			st.Primary = service
+		}
+	}
+}
+
+// assumedServices lets the writer use a set's headless Service that the manifests lack, if it has no other.
+func (st *starter) assumedServices() {
+	for _, a := range st.Around.Assumed {
+		service := &corev1.Service{}
+		service.Namespace, service.Name = a.Namespace, a.Name
+		if a.Kind == "Service" && st.Writer() == nil && st.takesWrites(service) {
+			st.ToAll = service
 		}
 	}
 }

@@ -59,7 +59,7 @@ clients:
 # clients:{{end}}
 #  - {name: writer, writes: {{.Uses .Primary}}}    # needs raft or replicated under runs, which elect a primary
 {{- end}}{{end}}
-{{- if not (or .Client .Primary)}}
+{{- if not (or .Client .Primary .Writer)}}
 
 # There is no client, because no Service selects the pods.
 {{- range .Unfilled}}
@@ -75,7 +75,7 @@ clients:
 # What happens during the run.
 steps:
   - name: kill
-    when: '{{$.AllReady}}{{if $.Client}} && client.reader.acknowledged >= 10{{end}}'
+    when: '{{$.AllReady}}{{if $.Client}} && client.reader.acknowledged >= 10{{else if $.Writer}} && client.writer.acknowledged + client.writer.failed >= 10{{end}}'
     after: 5s
     kill: {{.Pod}}
   # Other things to try: crash: the node of {{.Pod}}

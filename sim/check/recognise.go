@@ -15,6 +15,7 @@ type Recognition struct {
 	Runs     []string            // what runs in the sets, in lines of what a scenario has under runs; none for a set that runs no database
 	StandIns []string            // for each process that only stands in for the software of its set, what that means
 	Written  []string            // the Services through which clients write data that a set keeps, as "namespace/name"
+	Missing  []string            // the objects that the manifests refer to but do not contain, one line for each kind
 	Warnings []scenarios.Problem // those that a card comes with
 }
 
@@ -24,7 +25,8 @@ func Recognise(fsys fs.FS, manifests []string) (Recognition, error) {
 	if err != nil {
 		return Recognition{}, err
 	}
-	r := Recognition{Runs: b.lines(), Warnings: b.warnings}
+	r := Recognition{Runs: b.lines(), Warnings: b.warnings, Missing: b.around(b.options).Missing()}
+	b.servePeerServices()
 	for i := range b.Sets {
 		s := &b.Sets[i]
 		if note := b.standIn(s); note != "" {

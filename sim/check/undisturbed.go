@@ -34,12 +34,8 @@ func WithoutDrills(ctx context.Context, files *scenarios.Given, o Options) (*Und
 	if b.idle() != "" { // no drill needs a cluster for that, but a user can scale up
 		b.runs, b.text = b.chosenProcesses(), b.written(quotedNames(b.manifests), o).String()
 	}
-	start := &run{drill: &starting, patience: b.patience()}
-	s, err := b.scenario(start)
-	if err == nil && len(b.clients) == 0 {
-		b.servePeerServices(s.Objects)
-		s, err = b.scenario(start)
-	}
+	b.servePeerServices()
+	s, err := b.scenario(&run{drill: &starting, patience: b.patience()})
 	if err != nil {
 		return nil, err
 	}
@@ -59,12 +55,20 @@ func WithoutDrills(ctx context.Context, files *scenarios.Given, o Options) (*Und
 	return u, nil
 }
 
-// servePeerServices gives each database clients at its headless Service, even if that is only assumed. A drill may not
-// judge by such a client, but a user who has given only a StatefulSet wants to see writes.
-func (b *baseScenario) servePeerServices(objects []scenarios.Manifest) {
+// servePeerServices gives manifests without clients some at the headless Service of each database, even if that Service
+// is only assumed. No drill judges by such a client, but a user who has given only a StatefulSet wants to see writes.
+func (b *baseScenario) servePeerServices() {
+	if len(b.clients) > 0 {
+		return
+	}
+	completed, err := scenarios.Parse(b.file, []byte(b.text), b.used)
+	if err != nil {
+		return // whoever builds the scenario reports it
+	}
 	for i := range b.Sets {
 		set := &b.Sets[i]
-		if service := scenarios.PeerService(set.StatefulSet, objects); service != nil && set.Stores() && !set.Served {
+		service := scenarios.PeerService(set.StatefulSet, completed.Objects)
+		if service != nil && set.Stores() && !set.Served {
 			b.serve(service)
 		}
 	}

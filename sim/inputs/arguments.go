@@ -3,6 +3,7 @@
 package inputs
 
 import (
+	"fmt"
 	"slices"
 
 	"statefulsim/scenarios/objects"
@@ -11,9 +12,10 @@ import (
 )
 
 // AreManifests reports whether the arguments of a command that runs scenarios are together the manifests of one
-// workload. In doubt they are scenarios, and get the errors of scenarios.
+// workload. In doubt they are scenarios, and get the errors of scenarios. A single pipe counts as manifests until it
+// has been read: see Workload.IsScenario.
 func AreManifests(names []string) bool {
-	some := false
+	some := isOnePipe(names)
 	for _, name := range names {
 		switch is := kind.Of(name); {
 		case is == kind.Scenario, is == kind.Directory && kind.BuiltIn(name):
@@ -23,6 +25,18 @@ func AreManifests(names []string) bool {
 		}
 	}
 	return some
+}
+
+// CheckUnmixed returns an error if the arguments name both a scenario and a file of manifests.
+func CheckUnmixed(names []string) error {
+	byKind := map[kind.Kind]string{}
+	for _, name := range names {
+		byKind[kind.Of(name)] = name
+	}
+	if scenario, manifest := byKind[kind.Scenario], byKind[kind.Manifests]; scenario != "" && manifest != "" {
+		return fmt.Errorf("%q is a scenario and %q is a manifest: give either scenarios or manifests", scenario, manifest)
+	}
+	return nil
 }
 
 // CutObject splits the arguments of sim why into the name of an object, if there is one, and what is to be run.

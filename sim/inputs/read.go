@@ -17,6 +17,7 @@ import (
 	"statefulsim/sim/check/confined"
 	"statefulsim/sim/check/repo"
 	"statefulsim/sim/check/survey"
+	"statefulsim/sim/inputs/kind"
 )
 
 // Reader reads files, directories, charts, kustomizations and repositories.
@@ -32,6 +33,9 @@ type Workload struct {
 	Name  string // for its scenario
 	Files *scenarios.Given
 	Notes []string // what was assumed or left out when they were read
+
+	// IsScenario says that the only file was a pipe, and held no manifests. Runs then reads it as a scenario.
+	IsScenario bool
 
 	rules scenarios.Alerts // the files of alerting rules among the manifests
 }
@@ -52,7 +56,7 @@ func (r *Reader) Open(paths []string) (*repo.Repository, repo.Shape, error) {
 	case r.Values != nil && (tree == nil || !tree.IsChart() || r.Workload != ""):
 		return nil, 0, errors.New("--values takes the values of one chart, as in: CHART -f FILE. Manifests need no flag")
 	case r.Workload != "" && tree == nil:
-		return nil, 0, errors.New("--workload chooses among the workloads of one directory; name that alone")
+		return nil, 0, errors.New("--workload chooses among the workloads of one directory; give only that directory")
 	case r.Workload != "":
 		return tree, repo.Tree, nil
 	case tree == nil:
@@ -110,12 +114,20 @@ func (r Reader) Read(ctx context.Context, paths []string) (*Workload, error) {
 	return w, survey.Usable(rendered, check.Options{})
 }
 
-func (r *Reader) plain(paths []string) (*Workload, error) {
-	files, err := r.Root.Manifests(paths, r.Recursive, r.Stdin)
+func (r *Reader) plain(paths []string) (w *Workload, err error) {
+	var files *scenarios.Given
+	if isOnePipe(paths) {
+		files, err = r.readPipe(paths[0])
+	} else {
+		files, err = r.Root.Manifests(paths, r.Recursive, r.Stdin)
+	}
 	if err != nil {
 		return nil, err
 	}
-	w := &Workload{Name: nameOf(paths[0]), rules: check.TakeRules(files)}
+	if isOnePipe(paths) && kind.OfText(files.Files[0].Data) != kind.Manifests {
+		return &Workload{Files: files, IsScenario: true}, nil
+	}
+	w = &Workload{Name: nameOf(paths[0]), rules: check.TakeRules(files)}
 	namespace, witness := r.Home(files)
 	if witness != "" {
 		w.Notes = []string{fmt.Sprintf("Objects without a namespace run in %s, the namespace of %s. Name another with -n.",
@@ -160,7 +172,7 @@ func (w *Workload) Rereadable() bool {
 // nameOf returns the name of the scenario for the manifests at a path.
 func nameOf(path string) string {
 	whole, _ := filepath.Abs(path) // gives "." a name
-	if stem := source.Stem(filepath.ToSlash(cmp.Or(whole, path))); source.IsName(stem) {
+	if stem := source.Stem(filepath.ToSlash(cmp.Or(whole, path))); source.IsName(stem) && kind.Of(path) != kind.Pipe {
 		return stem
 	}
 	return "manifests"

@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	lead     = 10 * time.Second // from a healthy workload to the first request, and from there to the opening
+	warmUp   = 10 * time.Second // from a healthy workload to the first request, and from there to the opening
 	stuckFor = 3 * time.Minute  // when the clients of a workload that does not become healthy begin
 )
 
@@ -43,19 +43,19 @@ func (w *Workload) Sandbox(ctx context.Context, seed uint64, c scenarios.Choice)
 	}
 	begin := stuckFor
 	if healthy > 0 {
-		begin = (healthy + world.Settles + lead).Truncate(time.Second)
+		begin = (healthy + world.Settles + warmUp).Truncate(time.Second)
 	}
 	for i := range s.Clients {
 		s.Clients[i].From = begin
 	}
-	s.For, s.Why = begin+lead, strings.Join(world.Running, "\n")
+	s.For, s.Why = begin+warmUp, strings.Join(world.Running, "\n")
 	return s, w.preface(s, world, c, healthy > 0), nil
 }
 
 // openEnded turns the scenario of the drills into a sandbox. It goes through the text of a file, so that the choice
 // applies, and so that nothing remains that a saved session would lack.
 func (w *Workload) openEnded(s scenarios.Scenario, c scenarios.Choice) (*scenarios.Scenario, error) {
-	s.Name, s.Title = "sandbox", "The manifests of "+w.Name+", with simulated software"
+	s.Name, s.Title = "sandbox-"+w.Name, "Your manifests, with simulated software"
 	s.Planned, s.Recovers, s.Breaks = sandbox.Planned, 0, nil
 	s.Clients, s.Alerts = fewClients(s.Clients), s.Alerts.With(w.rules)
 	var file bytes.Buffer
@@ -114,7 +114,7 @@ func (w *Workload) preface(s *scenarios.Scenario, world *check.Undisturbed, c sc
 	}
 	section("What runs", world.Running...)
 	if len(c.Set) > 0 {
-		lines = append(lines, "  Your --set flags override this.")
+		lines = append(lines, "  This list does not include the changes that --set makes.")
 	}
 	added := append([]string{words.Count(len(s.Cluster.Nodes), "node")}, aboutClients(s.Clients)...)
 	section("What sim adds", added...)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/parser"
@@ -23,6 +24,10 @@ func Starter(files *scenarios.Given) ([]byte, check.Recognition, error) {
 
 // Runs returns the chosen runs of the workload's Starter, and notes on what sim assumes in them.
 func (w *Workload) Runs(c scenarios.Choice) (runs []*scenarios.Scenario, notes []string, err error) {
+	if w.IsScenario {
+		runs, err = pipedRuns(w.Files.Files[0], c)
+		return runs, nil, err
+	}
 	files := &scenarios.Given{Files: slices.Clone(w.Files.Files)}
 	for i, f := range files.Files {
 		if kind.OfText(f.Data) == kind.Scenario { // to pass without running it would mislead
@@ -36,11 +41,30 @@ func (w *Workload) Runs(c scenarios.Choice) (runs []*scenarios.Scenario, notes [
 		return nil, nil, err
 	}
 	runs, err = parser.ParseRuns("generated scenario", page, files, c)
+	if err != nil {
+		return nil, nil, err
+	}
 	for _, s := range runs {
 		s.Name, s.Sources, s.Alerts = w.Name, w.Files.Names(), s.Alerts.With(w.rules)
 		surroundings.AssumeConfiguration(s)
 	}
-	return runs, slices.Concat(w.Notes, known.StandIns), err
+	return runs, w.notesOn(runs[0], known), nil
+}
+
+// notesOn says what a result of the workload's Starter rests on.
+func (w *Workload) notesOn(s *scenarios.Scenario, known check.Recognition) []string {
+	notes := slices.Concat(w.Notes, known.StandIns)
+	if len(known.Missing) > 0 {
+		notes = append(notes, "The manifests refer to objects that they do not contain. sim assumes that these exist: "+
+			strings.Join(known.Missing, "; ")+".")
+	}
+	if !slices.ContainsFunc(s.Clients, func(c scenarios.Client) bool { return c.Writes }) {
+		notes = append(notes, "This run does not test for data loss: no Service routes writes to a database that sim knows.")
+	}
+	if slices.ContainsFunc(w.Files.Files, func(f scenarios.GivenFile) bool { return f.Piped && !f.Rendered }) {
+		notes = append(notes, "To reproduce this run, pipe the same manifests into the command again.")
+	}
+	return notes
 }
 
 func unexpectedScenario(f scenarios.GivenFile) error {
@@ -50,5 +74,5 @@ func unexpectedScenario(f scenarios.GivenFile) error {
 			Cure: "name the scenario files to run, or only the manifests"}}
 	}
 	return scenarios.Problems{{Pos: scenarios.Pos{File: f.Name},
-		What: "this is a scenario, but only manifests are read from here", Cure: "save it to a file, and name that file"}}
+		What: "this is a scenario among manifests", Cure: "give either scenarios or manifests"}}
 }

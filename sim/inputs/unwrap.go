@@ -2,6 +2,7 @@ package inputs
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -9,6 +10,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 
+	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
@@ -66,7 +68,9 @@ func setsOf(s *scenarios.Scenario) []*appsv1.StatefulSet {
 // applyUntilFirstSet adds the files of a scenario's first commands, if it creates its StatefulSet with kubectl.
 func applyUntilFirstSet(s *scenarios.Scenario) {
 	for _, step := range s.Steps {
-		if command, is := step.Do.(lang.Kubectl); is && len(setsOf(s)) == 0 {
+		command, _ := step.Do.(lang.Kubectl)
+		_, applies := command.Do.(cmdline.Apply)
+		if applies && cmp.Or(command.Context(), step.In, s.Here) == s.Here && len(setsOf(s)) == 0 {
 			for _, name := range slices.Sorted(maps.Keys(command.Files)) {
 				s.Objects = append(s.Objects, command.Files[name]...)
 			}

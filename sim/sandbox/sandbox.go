@@ -70,7 +70,8 @@ func Of(name string, c scenarios.Choice) (*scenarios.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.Variant, s.Planned, s.Title = "", Planned, database.Title
+	s.Name, s.Title = "sandbox-"+database.Name, database.Title
+	s.Variant, s.Planned = "", Planned
 	return s, nil
 }
 

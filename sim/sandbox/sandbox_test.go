@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
+	policyv1 "k8s.io/api/policy/v1"
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
@@ -39,6 +40,9 @@ func TestASandboxOpensHealthy(t *testing.T) {
 			assert.Empty(t, rec.Violations)
 			assert.GreaterOrEqual(t, rec.Clients[0].Acknowledged, 9, "seed %d", seed)
 			assert.Zero(t, rec.Clients[0].Failed, "seed %d", seed)
+			budgets := slices.Collect(store.All[*policyv1.PodDisruptionBudget](rec.Frames[len(rec.Frames)-1].Store))
+			require.NotEmpty(t, budgets)
+			assert.EqualValues(t, 1, budgets[0].Status.DisruptionsAllowed)
 			zones := map[string]bool{}
 			for _, pod := range rec.Pods {
 				assert.True(t, pod.Ready, "%s with seed %d", pod.Name, seed)

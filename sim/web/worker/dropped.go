@@ -10,6 +10,7 @@ import (
 	"statefulsim/controller/slim"
 	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/source"
+	"statefulsim/sim/inputs/kind"
 )
 
 // droppedFile is a file as bytes, so that one in another encoding, or one that is no text, is read as on the command line.
@@ -27,22 +28,20 @@ func decodedText(f droppedFile, _ func(any)) (string, error) {
 	return string(source.ToUTF8(f.Data)), nil
 }
 
-// Top-level keys that tell other files from manifests.
-var (
-	objectKeys   = lazy.Regexp(`(?m)^(apiVersion|kind):`)
-	scenarioKeys = lazy.Regexp(`(?m)^(for|manifests):`)
-	routingKeys  = lazy.Regexp(`(?m)^(route|receivers):`)
-)
+// routingKeys are the top-level keys of Alertmanager's configuration.
+var routingKeys = lazy.Regexp(`(?m)^(route|receivers):`)
 
 // has reports whether the user chose the file itself, and it has some keys instead of objects.
 func (f *droppedFile) has(keys *lazy.Pattern) bool {
-	text := source.ToUTF8(f.Data)
-	return !f.Found && keys.Match(text) && !objectKeys.Match(text)
+	return !f.Found && keys.Match(source.ToUTF8(f.Data)) && kind.OfText(f.Data) != kind.Manifests
 }
+
+// isScenario reports whether the user chose the file itself, and it is a scenario.
+func isScenario(f droppedFile) bool { return !f.Found && kind.OfText(f.Data) == kind.Scenario }
 
 // droppedScenario returns the name of the first scenario among files, or "".
 func droppedScenario(o struct{ Files []droppedFile }, _ func(any)) (string, error) {
-	if at := slices.IndexFunc(o.Files, func(f droppedFile) bool { return f.has(scenarioKeys) }); at >= 0 {
+	if at := slices.IndexFunc(o.Files, isScenario); at >= 0 {
 		return o.Files[at].Name, nil
 	}
 	return "", nil
