@@ -13,7 +13,7 @@ runs:
   mysql: raft
 
 clients:
-  - {name: writer, writes: mysql-primary, zone: zone-a, rate: 5, from: 70s, until: 230s}
+  - {name: writer, writes: mysql-primary, zone: zone-a, rate: 5, from: 40s, until: 230s}
 
 steps:
   - name: partition

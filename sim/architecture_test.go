@@ -25,14 +25,14 @@ const module = "statefulsim/"
 // mayImport lists the packages of this module that each package may import; "…" stands for any name.
 var mayImport = map[string][]string{
 	"cmd/sim":                 {"sim/sandbox", "sim/inputs", "sim/inputs/kind", "sim/capture", "sim/workloads", "sim/whatif/ask", "sim/upgrade", "sim/failures", "sim/reference", "sim/diagnose", "sim/reproduce", "sim/validate", "sim/web", "sim/web/wasm", "sim/serve", "sim/serve/launch", "sim/serve/search", "sim/alerts", "sim/alerts/…", "sim/check/against", "sim/workshop", "sim/workshop/…", "tui/learn", "tui/internal/film", "sim/describe", "sim", "sim/check", "sim/engine", "sim/explore", "sim/drill", "sim/report", "sim/report/html", "sim/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/check/confined", "sim/check/origin", "sim/check/repo", "sim/check/survey", "sim/session"},
-	"tui":                     {"sim/sandbox", "sim/narration", "sim/session", "tui/internal/film", "sim/requests", "sim/story", "sim/why", "scenarios", "scenarios/…", "sim/command", "sim/explain", "sim/trace", "sim/record"},
+	"tui":                     {"sim/story/diagram", "sim/sandbox", "sim/narration", "sim/session", "tui/internal/film", "sim/requests", "sim/story", "sim/why", "scenarios", "scenarios/…", "sim/command", "sim/explain", "sim/trace", "sim/record"},
 	"sim/story":               {"sim/record", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/endpoints", "controller/identity"},
 	"sim/check":               {"sim/limits", "sim/narration", "sim/internal/kubecmd", "sim/internal/jobs", "sim/alerts", "sim/alerts/…", "sim/story", "sim/internal/workload", "controller/kubelet", "sim/requests", "sim", "sim/invariants", "sim/trace", "sim/internal/format/junit", "sim/why", "scenarios", "scenarios/…", "controller/condition", "controller/store", "sim/check/rules", "sim/check/software", "sim/cure", "controller/identity", "sim/internal/format/markdown", "sim/internal/format/sarif", "sim/check/origin", "sim/check/internal/reach", "sim/internal/propose", "sim/record"},
 	"sim/why":                 {"sim/story", "controller/volumebinding/pv", "controller/condition", "controller/identity", "controller/store", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/invariants", "sim/record", "sim/requests", "sim/trace", "scenarios/…", "sim/why/internal/…"},
 	"sim/explore":             {"sim/explore/schedule", "sim/alerts", "sim/alerts/verdict", "sim/drill", "sim/invariants", "sim/requests", "sim", "sim/engine", "sim/trace", "scenarios", "scenarios/…", "controller/identity"},
 	"sim/explore/schedule":    {"sim/engine", "scenarios", "scenarios/…", "controller/identity"},
 	"sim/report":              {"sim/limits", "sim/alerts/verdict", "sim/why", "sim/narration", "sim/internal/jobs", "sim/explain", "sim/requests", "controller/identity", "sim/record", "sim/invariants", "sim/trace", "sim/internal/format/junit", "sim/story", "scenarios", "scenarios/…", "sim/internal/format/markdown", "controller/store"},
-	"sim/report/html":         {"sim/narration", "sim/explain", "sim/requests", "sim/record", "sim/invariants", "sim/trace", "sim/report", "sim/story", "sim/why", "scenarios", "scenarios/…"},
+	"sim/report/html":         {"sim/story/diagram", "sim/narration", "sim/explain", "sim/requests", "sim/record", "sim/invariants", "sim/trace", "sim/report", "sim/story", "sim/why", "scenarios", "scenarios/…"},
 	"sim":                     {"sim/internal/apiserver", "sim/internal/kubecmd", "sim/internal/loaded", "sim/workloads", "sim/alerts/verdict", "sim/internal/cluster", "sim/engine", "sim/invariants", "sim/internal/core", "sim/trace", "sim/internal/workload", "sim/internal/database/…", "controller/…", "controller/…/…", "volume", "network", "raftnode", "scenarios", "scenarios/…", "sim/internal/kubeevents", "sim/record"},
 	"sim/internal/loaded":     {"sim/record", "scenarios/lang", "controller/…", "controller/…/…"},
 	"sim/internal/cluster":    {"sim/internal/apiserver", "sim/internal/loaded", "sim/workloads", "sim/record", "sim/engine", "sim/internal/core", "sim/trace", "sim/internal/workload", "sim/internal/database/…", "controller/…", "controller/…/…", "volume", "volume/files", "network", "raftnode", "scenarios", "scenarios/…", "sim/internal/script"},
@@ -79,7 +79,7 @@ var mayImport = map[string][]string{
 	"sim/limits":              {"sim/internal/snapshot", "sim/record", "sim/trace", "scenarios/lang", "scenarios/profile", "scenarios/settings", "scenarios/waits", "controller/store", "controller/words", "controller/identity", "volume", "sim/internal/database/release"},
 	"sim/describe":            {"sim", "sim/explain", "sim/internal/snapshot", "sim/story", "sim/trace", "controller/words", "controller/kubectl", "controller/store", "sim/internal/kubeevents", "sim/record", "sim/internal/apiserver", "controller/kubectl/cmdline", "scenarios/lang", "scenarios/redact"},
 	"sim/internal/snapshot":   {"controller/kinds", "controller/kubelet", "sim/record", "sim/trace", "scenarios", "scenarios/lang", "controller/store", "controller/condition", "controller/identity"},
-	"sim/drill":               {"sim/limits", "volume", "sim/alerts/verdict", "sim", "sim/internal/jobs", "sim/why", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store"},
+	"sim/drill":               {"sim/story", "sim/limits", "volume", "sim/alerts/verdict", "sim", "sim/internal/jobs", "sim/why", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store"},
 	"sim/cure":                {"sim/internal/kubecmd", "controller/kro", "sim", "sim/internal/jobs", "sim/invariants", "sim/requests", "sim/internal/snapshot", "sim/why", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl", "controller/snapshot"},
 	"sim/workshop":            {"sim/alerts", "sim", "sim/narration", "sim/story", "sim/trace", "sim/check", "sim/check/rules", "sim/check/software", "sim/explore", "sim/requests", "scenarios", "scenarios/…"},
 	"sim/workshop/…":          {"sim/alerts", "sim/narration", "sim/workshop", "sim/workshop/…", "sim", "sim/report", "sim/report/html", "sim/story", "sim/explain", "sim/requests", "scenarios", "scenarios/…"},
@@ -136,6 +136,11 @@ var mayImport = map[string][]string{
 	"sim/internal/apiserver":   {"controller/…", "scenarios/lang"},
 	"sim/internal/kubeevents":  {"sim/trace"},
 	"sim/record":               {"controller/words", "controller/store", "network", "scenarios/lang", "sim/alerts/verdict", "sim/invariants", "sim/trace", "scenarios/condition", "scenarios/condition"},
+
+	// The pictures ask the StatefulSet controller what it would do.
+	"sim/story/diagram": {"controller/condition", "controller/identity", "controller/statefulset", "controller/store",
+		"controller/store/validate", "sim/internal/jobs", "sim/internal/snapshot", "sim/internal/apiserver",
+		"sim/invariants", "sim/record", "sim/story", "sim/trace", "scenarios/…"},
 
 	// The rules of sim why, from the bottom up.
 	"sim/why/internal/stuck":     {"controller/condition", "controller/identity", "controller/kubelet", "controller/store", "controller/volumebinding/pv", "sim/explain", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/invariants", "sim/record", "sim/requests", "sim/story", "sim/trace", "scenarios/…"},

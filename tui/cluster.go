@@ -49,6 +49,15 @@ func drawCluster(v *view, width, height int) drawing {
 	return v.draw(rows, width, height)
 }
 
+// neededLines returns how many lines show the cluster in full detail, up to a limit.
+func (c *cluster) neededLines(limit int) int {
+	if c.first(limit) != volumesToo {
+		return limit
+	}
+	all := slices.Concat(c.setRows(), c.roughly(volumesToo), c.truthRows(), c.unboundRows(), c.serviceRows(), c.faultRows())
+	return min(len(all), limit)
+}
+
 // section is a part of a pane. least is how many of its lines are shown even when room is short.
 type section struct {
 	rows  []row
@@ -126,7 +135,8 @@ func (c *cluster) revisions(s *story.Set) (r row) {
 	if s.Current == s.Update || s.Current == "" {
 		r = row{say(styles.faint, "revision "+s.Update)}
 	} else {
-		r = row{say(styles.strong, oldSign), say(styles.faint, " "+s.Current+" → "), say(styles.strong, newSign), say(styles.faint, " "+s.Update),
+		r = row{say(styles.strong, c.letter(s, s.Current)), say(styles.faint, " "+s.Current+" → "),
+			say(styles.strong, c.letter(s, s.Update)), say(styles.faint, " "+s.Update),
 			say(styles.plain, "  "+count(s.Updated)+" of "+count(s.Replicas)+" updated")}
 	}
 	if s.Partition > 0 {
@@ -138,8 +148,10 @@ func (c *cluster) revisions(s *story.Set) (r row) {
 	return r
 }
 
-// The signs for the old and the new revision of a set that is being updated, and for any earlier revision.
-const oldSign, newSign, leftSign = "A", "B", "old"
+// letter returns the letter that a revision also has in the picture of an update.
+func (c *cluster) letter(s *story.Set, hash string) string {
+	return c.diagrams().Letter(c.scene.At, s, hash)
+}
 
 // unboundRows lists the pods without a node, and the claims without a pod.
 func (c *cluster) unboundRows() (rows []row) {

@@ -33,7 +33,7 @@ func (c *cluster) podRow(p *story.Pod, width int) row {
 	}
 	revision := c.revisionOf(p)
 	if revision != "" {
-		r = append(r, say(styles.strong, " "+c.in(revision)))
+		r = append(r, say(styles.strong, " "+revision))
 	}
 	if trouble := podTrouble(p); trouble.Phrase != "" && (!p.Off || p.Truth.Is == "") {
 		r = append(r, say(look, " "+c.remark(trouble)))
@@ -108,14 +108,10 @@ func (c *cluster) revisionOf(p *story.Pod) string {
 	switch {
 	case set == nil || set.Current == "": // the set's status has not been written yet
 		return ""
-	case p.Update:
-		return newSign
-	case p.Revision != set.Current:
-		return leftSign
-	case set.Current == set.Update:
+	case set.Current == set.Update && p.Revision == set.Current:
 		return ""
 	}
-	return oldSign
+	return c.letter(set, p.Revision)
 }
 
 // strayRow describes containers that still run although their pod was deleted.

@@ -1,7 +1,9 @@
 package tui
 
 import (
+	"cmp"
 	"path"
+	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -17,6 +19,9 @@ func (m *model) emptyPanes() (empty [panes]bool) {
 		return empty
 	}
 	empty[clientsPane] = len(m.session.Base.Clients) == 0
+	empty[subjectPane] = m.story == nil || !slices.ContainsFunc(m.story.Subjects(), func(s story.Subject) bool {
+		return paneOf(s) == subjectPane
+	})
 	empty[raftPane] = true
 	for _, runs := range m.shownRuns() {
 		if runs.Stores() {
@@ -29,6 +34,7 @@ func (m *model) emptyPanes() (empty [panes]bool) {
 // paneNames returns the names of the panes. That of the databases is named after raft, unless the scenario has another kind.
 func (m *model) paneNames() [panes]string {
 	names := paneNames
+	names[subjectPane] = cmp.Or(diagramNames[m.view.pictures.drawn], names[subjectPane])
 	if m.session == nil {
 		return names
 	}
@@ -40,7 +46,7 @@ func (m *model) paneNames() [panes]string {
 	return names
 }
 
-// memberLines returns how many lines the pane of the databases needs, with its border, to show every member that reports on itself.
+// memberLines returns how many lines the pane of the databases needs, with its border, to show every member.
 func (m *model) memberLines() (lines int) {
 	if m.story == nil {
 		return 0
@@ -48,6 +54,9 @@ func (m *model) memberLines() (lines int) {
 	const besideMembers = 3 // for each set: its headline of up to two lines, and a gap or the border
 	const besideGrid = 4    // the health of the parts, the legend, and what ails the worst
 	for set, runs := range m.story.Rec.Scenario.Runs {
+		if runs.Kind == lang.Raft { // a line for each member's vote, and one for its log
+			lines += besideMembers + 2*m.podsEverIn(set)
+		}
 		if !story.Reports(runs) {
 			continue
 		}
@@ -88,6 +97,7 @@ func namedAfter(pod, set string) bool {
 // whyEmpty has the note for a user who asks for an empty pane.
 var whyEmpty = [panes]string{
 	raftPane:    "this scenario runs no database",
+	subjectPane: "this scenario has no StatefulSet",
 	clientsPane: "this scenario has no clients",
 }
 

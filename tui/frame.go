@@ -111,6 +111,8 @@ func (m *model) drawing(p pane, width, height int) drawing {
 	switch p {
 	case clusterPane:
 		return drawCluster(&m.view, width, height)
+	case subjectPane:
+		return drawSubject(&m.view, width, height)
 	case raftPane:
 		return drawRaft(&m.view, width, height)
 	case clientsPane:

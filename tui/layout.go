@@ -9,13 +9,14 @@ const (
 	clientsPane
 	eventsPane
 	inspectorPane
+	subjectPane
 	panes = iota // the number of panes
 )
 
-var paneNames = [panes]string{"cluster", "raft", "clients", "events", "inspector"}
+var paneNames = [panes]string{"cluster", "raft", "clients", "events", "inspector", "order"}
 
 // fromLeft lists the panes in an order in which those side by side go from left to right.
-var fromLeft = [panes]pane{clusterPane, eventsPane, raftPane, clientsPane, inspectorPane}
+var fromLeft = [panes]pane{clusterPane, subjectPane, eventsPane, raftPane, clientsPane, inspectorPane}
 
 // The minimum sizes: of a screen that shows more than the clock, of one with all panes side by side, of one whose scrubber has marks and a ruler, and
 // of a pane that leaves room for the events below it.
@@ -44,6 +45,8 @@ type shape struct {
 	compared bool        // two runs take the place of the panes
 	empty    [panes]bool // panes with nothing to show in the whole story; the others take their room
 	members  int         // the lines that the pane of the databases needs
+	cluster  int         // the lines that the cluster pane needs
+	subject  pane        // the pane with the picture of what the run is about
 	several  bool        // the run has several clusters
 }
 
@@ -105,16 +108,64 @@ func (l *layout) stack() {
 func (l *layout) tile() {
 	a := l.area
 	left, right := a, a
-	left.w = a.w * 54 / 100
+	left.w = l.leftWidth()
 	right.x, right.w = left.w, a.w-left.w
-	l.panes[clusterPane], l.panes[eventsPane] = split(left, a.h*3/5)
-	if !l.empty[raftPane] {
+	l.tileLeft(left)
+	switch {
+	case l.empty[raftPane]:
+	case l.subject == raftPane:
+		l.panes[raftPane], right = split(right, min(max(pictureHeight, l.members), a.h*3/5))
+	default:
 		l.panes[raftPane], right = split(right, min(max(a.h*27/100, l.members), a.h*45/100))
 	}
 	if !l.empty[clientsPane] {
 		l.panes[clientsPane], right = split(right, min(a.h*35/100, (right.h+1)/2))
 	}
 	l.panes[inspectorPane] = right
+}
+
+// The size of a pane that shows a picture in full, and the least that other panes keep beside or below it.
+const (
+	pictureWidth, pictureHeight, tallPictureHeight = 78, 14, 16
+	leastPaneWidth, leastPaneHeight                = 42, 7
+)
+
+// leftWidth returns the width of the left column. The column with the subject gets the width of a picture.
+func (s shape) leftWidth() int {
+	usual, picture := s.w*54/100, min(pictureWidth, s.w-leastPaneWidth)
+	switch s.subject {
+	case subjectPane:
+		return max(usual, picture)
+	case raftPane:
+		return min(usual, s.w-picture)
+	}
+	return usual
+}
+
+// tileLeft stacks the cluster, the subject pane and the events. The cluster takes only the lines that it needs.
+// The subject pane appears if it has the subject or the focus, or if there is room to spare.
+func (l *layout) tileLeft(column rect) {
+	cluster := min(max(l.cluster, leastPaneHeight), column.h*3/5)
+	room := column.h - leastPaneHeight // above the events
+	wanted := l.subject == subjectPane || l.focus == subjectPane
+	picture := min(max(room-cluster, pictureHeight), tallPictureHeight)
+	switch {
+	case l.empty[subjectPane], !wanted && cluster+picture > room:
+		picture = 0
+	case room-picture >= leastPaneHeight:
+		cluster = min(cluster, room-picture)
+	case l.focus == clusterPane: // only one of the two fits
+		picture = 0
+	default:
+		cluster, picture = 0, min(tallPictureHeight, room)
+	}
+	if cluster > 0 {
+		l.panes[clusterPane], column = split(column, cluster)
+	}
+	if picture > 0 {
+		l.panes[subjectPane], column = split(column, picture)
+	}
+	l.panes[eventsPane] = column
 }
 
 // split divides a rect after h lines.

@@ -7,11 +7,17 @@ import (
 	"statefulsim/sim/record"
 	"statefulsim/sim/requests"
 	"statefulsim/sim/story"
+	"statefulsim/sim/story/diagram"
 	"statefulsim/sim/why"
 )
 
 // memo caches results that are slow to compute and often stay the same from frame to frame. Without a memo they are computed each time.
 type memo struct {
+	clusterRoom clusterRoom
+	diagrams    struct {
+		story *story.Story
+		found *diagram.Diagrams
+	}
 	clients struct {
 		story *story.Story
 		width int

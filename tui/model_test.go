@@ -207,7 +207,7 @@ func TestTurnsToOtherPanes(t *testing.T) {
 		s.press("tab")
 	}
 	s.press("shift+tab")
-	require.Equal(t, inspectorPane, s.focus)
+	require.Equal(t, subjectPane, s.focus)
 	s.press("2", "v")
 	require.True(t, s.zoomed)
 	s.press("esc")

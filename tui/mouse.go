@@ -7,6 +7,9 @@ const wheelEvents = 3
 
 // mouse handles a click, a drag or the wheel, depending on the position.
 func (m *model) mouse(msg tea.MouseMsg) tea.Cmd {
+	if cmd, handled := m.dragPartition(msg); handled {
+		return cmd
+	}
 	at := msg.Mouse()
 	switch msg.(type) {
 	case tea.MouseClickMsg:

@@ -25,7 +25,7 @@ func (l Look) Styles() Styles {
 	return Styles{t.strong, t.faint, t.good, t.warn, t.bad, t.cursor}
 }
 
-// Picture draws the cluster and the clients of a recording at any instant. Unlike the panes, it does not show what comes later.
+// Picture draws the subject and the clients of a recording at any instant. Unlike the panes, it does not show what comes later.
 type Picture struct {
 	view  view
 	story *indexedStory
@@ -47,8 +47,7 @@ func (p *Picture) Look(l Look) {
 	}
 }
 
-// Draw returns at most height lines, each at most as wide as width: the nodes with their pods and volumes, the Services, and the clients with
-// their requests so far.
+// Draw returns at most height lines, each at most as wide as width.
 func (p *Picture) Draw(at time.Duration, width, height int) []string {
 	if width < 1 || height < 1 {
 		return nil
@@ -58,6 +57,31 @@ func (p *Picture) Draw(at time.Duration, width, height int) []string {
 	if p.story.world.Several() {
 		return p.drawClusters(p.view.at, width, height)
 	}
+	subject := p.story.SubjectAt(p.view.at)
+	if subject == story.Writes {
+		return p.drawCluster(width, height)
+	}
+	return p.drawSubject(subject, width, height)
+}
+
+// drawSubject draws the picture of a subject above the clients. A high picture has the cluster between them.
+func (p *Picture) drawSubject(subject story.Subject, width, height int) []string {
+	const clusterHeight = 10
+	draw := drawSubject
+	if subject == story.Election {
+		draw = drawRaft
+	}
+	p.view.pictures.show(subject)
+	clients := p.view.draw(p.clients(width), width, height/4).lines
+	lines := draw(&p.view, width, height-len(clients)).lines
+	if left := height - len(lines); left >= clusterHeight+len(clients) {
+		return append(lines, p.drawCluster(width, left)...)
+	}
+	return append(lines, clients...)
+}
+
+// drawCluster draws the nodes with their pods and volumes, the Services, and the clients with their requests so far.
+func (p *Picture) drawCluster(width, height int) []string {
 	c := newCluster(&p.view, width)
 	first := c.first(height)
 	parts := []section{
@@ -102,7 +126,7 @@ func (v *view) remark(r story.Remark) string { return v.in(r.Phrase) + r.Names }
 // chinese has the words of the cluster and the clients in Chinese. A key that ends with a space is followed by names.
 var chinese = map[string]string{
 	"no power": "断电", "reboots": "重启中", "is off": "已关机", "is gone": "已消失", "no Node object": "没有 Node 对象", "cordoned": "不可调度", "taint ": "污点 ",
-	"not Ready": "未就绪", "for ": "已有 ", "old": "旧", "not running: its machine is off": "没在运行：机器已关", "not running: its machine is starting": "没在运行：机器启动中", "runs twice: on ": "同时跑在 ",
+	"not Ready": "未就绪", "for ": "已有 ", "not running: its machine is off": "没在运行：机器已关", "not running: its machine is starting": "没在运行：机器启动中", "runs twice: on ": "同时跑在 ",
 	"takes writes, as does ": "在接受写入，同时还有 ", "primary": "主库", "replica": "从库", "still runs, though deleted": "已删除，却还在运行",
 	"process dead": "进程已死", "process frozen": "进程卡死", "Kubernetes has not noticed": "Kubernetes 还没发现", "old label": "标签已过时", "takes no writes": "不接受写入",
 	"still running": "仍在运行", "Kubernetes cannot see it": "Kubernetes 看不到它", "no pod yet": "还没有 Pod",

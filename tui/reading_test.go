@@ -18,7 +18,7 @@ func TestEmptyPanes(t *testing.T) {
 	require.Zero(t, s.layout.panes[raftPane].w)
 	require.Zero(t, s.layout.panes[clientsPane].w)
 	require.Equal(t, s.layout.area.h, s.layout.panes[inspectorPane].h)
-	s.press("3")
+	s.press("1", "3")
 	s.sees("this scenario has no clients")
 	require.Equal(t, clusterPane, s.focus)
 	s.press("tab")

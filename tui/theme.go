@@ -17,6 +17,8 @@ type theme struct {
 	marks  map[story.MarkKind]lipgloss.Style
 	term   lipgloss.Style // for the newest term of a raft group; older terms are faint
 
+	revisions []style // filled areas; they repeat
+
 	styles paneStyles // the same, in the form that panes use
 }
 
@@ -76,9 +78,16 @@ func newTheme(dark, colours bool) *theme {
 	} else {
 		t.faint = t.faint.Faint(true)
 	}
+	for i, colour := range []shade{blue, orange, purple, green} {
+		filled := colours || i%2 == 1 // without colours, this tells an old revision from a new one
+		t.revisions = append(t.revisions, styleOf(in(colour).Bold(true).Reverse(filled)))
+	}
 	t.styles = paneStylesOf(t)
 	return t
 }
+
+// revision returns the style of a StatefulSet's revision, by its number.
+func (t *theme) revision(number int) style { return t.revisions[number%len(t.revisions)] }
 
 // sign returns the one-cell sign of a state.
 func sign(s story.State) string { return signs[s] }

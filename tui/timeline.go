@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/controller/words"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/story"
+	"statefulsim/sim/story/diagram"
 )
 
 // scrubber holds the parts of the time line that change only with the story, the width and the theme.
@@ -29,14 +29,19 @@ func (s *scrubber) prepare(t *indexedStory, width int, theme *theme) {
 		return
 	}
 	s.drawMarks()
-	s.drawRuler()
+	s.ruler = theme.faint.Render(rulerOf(t.end(), width))
 	s.findAbsence()
 }
 
 // column returns the column of an instant.
 func (s *scrubber) column(at time.Duration) int {
-	end := max(s.of.end(), 1)
-	return int(float64(min(at, end)) / float64(end) * float64(s.width-1))
+	return axisColumn(at, s.of.end(), s.width)
+}
+
+// axisColumn returns the column of an instant on a time axis.
+func axisColumn(at, end time.Duration, width int) int {
+	end = max(end, 1)
+	return int(float64(min(at, end)) / float64(end) * float64(width-1))
 }
 
 // instant returns the instant at which a column begins.
@@ -68,32 +73,17 @@ func (s *scrubber) drawMarks() {
 	}).paint(s.width)
 }
 
-// steps are the possible distances between the labels of the ruler.
-var steps = []time.Duration{
-	second, 2 * second, 5 * second, 10 * second, 20 * second, 30 * second, time.Minute, 2 * time.Minute, 5 * time.Minute, 10 * time.Minute,
-	20 * time.Minute, 30 * time.Minute, time.Hour, 2 * time.Hour, 6 * time.Hour, 12 * time.Hour, 24 * time.Hour,
-}
-
-func (s *scrubber) drawRuler() {
+// rulerOf returns the labels of a time axis.
+func rulerOf(end time.Duration, width int) string {
 	const apart = 10 // the minimum distance, in cells
-	step := steps[len(steps)-1]
-	for _, candidate := range slices.Backward(steps) {
-		if s.column(candidate) >= apart {
-			step = candidate
+	ruler := ""
+	for _, at := range diagram.Ticks(end, end*apart/time.Duration(max(width-1, 1))) {
+		label, column := "╵"+diagram.TickLabel(at, end), axisColumn(at, end, width)
+		if column >= cells(ruler) && column+cells(label) <= width {
+			ruler += spaces(column-cells(ruler)) + label
 		}
 	}
-	var b strings.Builder
-	for at, x := time.Duration(0), 0; at <= s.of.end(); at += step {
-		label := "╵" + words.Clock(at, s.of.Rec.Virtual)
-		if !words.Dialled(s.of.Rec.Virtual) && at%time.Second == 0 {
-			label = "╵" + words.Instant(at)
-		}
-		if column := s.column(at); column >= x && column+cells(label) <= s.width {
-			b.WriteString(spaces(column-x) + label)
-			x = column + cells(label)
-		}
-	}
-	s.ruler = s.theme.faint.Render(b.String())
+	return ruler
 }
 
 // findAbsence marks the columns in which a primary is lost and has not been replaced.

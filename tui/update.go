@@ -67,7 +67,8 @@ func (m *model) take(msg tea.Msg) tea.Cmd {
 
 // prepare updates what depends only on the size and the story.
 func (m *model) prepare() {
-	if want := (shape{m.width, m.height, m.focus, m.zoomed, m.captionLength(), m.outcomeLength(), m.beside.on && m.chooser == nil, m.emptyPanes(), m.memberLines(), m.hasClusters()}); m.layout.shape != want {
+	m.followSubject()
+	if want := m.shape(); m.layout.shape != want {
 		m.layout = layoutOf(want)
 	}
 	if m.story != nil {

@@ -20,6 +20,7 @@ type view struct {
 	seq      int // the selected event: the last one that has happened, or the one jumped to
 	selected explain.Thing
 	playing  bool // time is advancing by itself
+	pictures pictures
 	theme    *theme
 	proofs   *prover           // the results of trying cures; nil if none are tried
 	memo     *memo             // cached results of the panes; may be nil
@@ -31,6 +32,7 @@ type view struct {
 type drawing struct {
 	lines []string
 	spots []spot
+	stops []stop // of partitions
 }
 
 // spot is the area of a thing in a drawing, in cells from the upper left corner.

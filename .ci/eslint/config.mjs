@@ -8,7 +8,8 @@ const within = (dir, ...names) => names.map((name) => `${dir}/${name}.js`);
 const allIn = (dir) => fs.readdirSync(dir).filter((name) => name.endsWith(".js")).map((name) => `${dir}/${name}`);
 
 const vendored = ["sim/web/parts/codemirror.js", "sim/web/loader/brotli/*.js"];
-const picture = within("sim/report/html/parts", "tools", "grid", "picture", "clusters", "ledger", "walls", "flow", "subjects", "election");
+const picture = within("sim/report/html/parts", "tools", "grid", "picture", "clusters", "ledger", "walls", "flow", "subjects", "election",
+  "lineup", "partition", "backups");
 const report = allIn("sim/report/html/parts");
 const loader = ["sim/web/parts/simulator.js", ...within("sim/web/loader", "decoder", "download", "whole", "offline", "notices")];
 const page = allIn("sim/web/parts").filter((file) => !vendored.includes(file) && !loader.includes(file));

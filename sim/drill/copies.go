@@ -3,7 +3,6 @@ package drill
 import (
 	"cmp"
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -12,6 +11,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why"
 )
@@ -162,21 +162,15 @@ type backups struct {
 	last      time.Duration    // when the last copy was made
 }
 
-const (
-	// unstarted stands for the end of a Job whose pod does not start.
-	unstarted jobs.End = -1
-	// usualStart is how long a pod may wait, as for its volume, before that counts as a fault.
-	usualStart = 2 * time.Minute
-)
-
-var backupName = regexp.MustCompile(`backup|dump`)
+// unstarted stands for the end of a Job whose pod does not start.
+const unstarted jobs.End = -1
 
 // backupsBefore returns what Jobs copied before the disaster.
 func backupsBefore(rec *sim.Recording, disaster time.Duration) (all []*backups) {
 	for _, r := range jobs.In(before(rec, disaster)) {
 		failed := cmp.Or(r.Failed, r.Ended) // a Job can fail without a word of its script, as at its deadline
-		stuck := r.Copied == nil && failed == nil && r.Waits != nil && disaster-r.Began > usualStart
-		if r.Copied == nil && r.Failed == nil && (r.End != jobs.Failed && !stuck || !slices.ContainsFunc(all, func(b *backups) bool { return b.of == r.Of }) && !backupName.MatchString(r.Job)) {
+		stuck := r.Copied == nil && failed == nil && r.Waits != nil && disaster-r.Began > jobs.UsualStart
+		if r.Copied == nil && r.Failed == nil && (r.End != jobs.Failed && !stuck || !slices.ContainsFunc(all, func(b *backups) bool { return b.of == r.Of }) && !story.NamesBackup(r.Job)) {
 			continue
 		}
 		at := slices.IndexFunc(all, func(b *backups) bool { return b.of == r.Of })

@@ -157,6 +157,14 @@ func (s *Story) frameBy(at time.Duration) int {
 	return sort.Search(len(s.Rec.Frames), func(i int) bool { return s.Rec.Frames[i].At > at }) - 1
 }
 
+// ViewAt returns the objects at an instant.
+func (s *Story) ViewAt(at time.Duration) *store.View {
+	if frame := s.frameBy(at); frame >= 0 {
+		return s.Rec.Frames[frame].Store
+	}
+	return &store.View{}
+}
+
 // ViewAfter returns the objects after the step of the loop in which an event happened.
 func ViewAfter(rec *record.Recording, e *record.Event) *store.View {
 	i := sort.Search(len(rec.Frames), func(i int) bool { return rec.Frames[i].Seq >= e.Seq })

@@ -75,10 +75,10 @@ func (s *Story) Subject() Subject {
 	return Writes
 }
 
-// SubjectAt returns the subject to show at an instant. A scenario keeps its subject throughout.
-// A sandbox has no plot, so its subject is whatever is going on.
+// SubjectAt returns the subject to show at an instant. A sandbox has no plot, so that is whatever is going on.
+// A scenario keeps its subject, except during an update in a run that the user has changed.
 func (s *Story) SubjectAt(at time.Duration) Subject {
-	if !s.isSandbox() {
+	if !s.isSandbox() && !s.Rec.Scenario.OpenEnded() {
 		return s.Subject()
 	}
 	// A picture stays for a while, so that the user sees how the change ended.
@@ -88,6 +88,9 @@ func (s *Story) SubjectAt(at time.Duration) Subject {
 		if frame := s.frameBy(at - back); frame >= 0 {
 			underWay = append(underWay, subjectsUnderWay(&s.Rec.Frames[frame])...)
 		}
+	}
+	if !s.isSandbox() && !slices.Contains(underWay, Update) {
+		return s.Subject()
 	}
 	justElected := slices.ContainsFunc(s.Marks, func(m Mark) bool {
 		return m.Kind == ElectionMark && at-lingers <= m.At && m.At <= at

@@ -28,7 +28,8 @@ type evidence struct {
 const manyElections = 4
 
 func (s *Story) gatherEvidence() evidence {
-	seen := evidence{votes: len(s.index.requests) > 0 || len(s.Rec.Ballots) > 0, backsUp: len(s.Rec.Copies) > 0}
+	seen := evidence{votes: len(s.ElectingSets()) > 0}
+	seen.backsUp = slices.ContainsFunc(s.Rec.Copies, func(file trace.Kept) bool { return len(file.Copies) > 0 })
 	if n := len(s.Rec.Frames); n > 0 {
 		for set := range store.All[*appsv1.StatefulSet](s.Rec.Frames[n-1].Store) {
 			seen.addSet(set)
@@ -64,11 +65,11 @@ func (s *Story) gatherEvidence() evidence {
 
 func (seen *evidence) addSet(set *appsv1.StatefulSet) {
 	seen.hasSets = true
-	seen.updates = seen.updates || Updating(set) || identity.Partition(set) > 0
+	seen.updates = seen.updates || updating(set) || identity.Partition(set) > 0
 }
 
-// Updating reports whether a StatefulSet has yet to finish an update.
-func Updating(set *appsv1.StatefulSet) bool {
+// updating reports whether a StatefulSet has yet to finish an update.
+func updating(set *appsv1.StatefulSet) bool {
 	return set.Status.CurrentRevision != set.Status.UpdateRevision
 }
 
@@ -82,7 +83,7 @@ func NamesBackup(name string) bool {
 // subjectsUnderWay returns what is going on in a frame.
 func subjectsUnderWay(frame *record.Frame) (all []Subject) {
 	for set := range store.All[*appsv1.StatefulSet](frame.Store) {
-		if Updating(set) || identity.Partition(set) > 0 {
+		if updating(set) || identity.Partition(set) > 0 {
 			all = append(all, Update)
 		}
 		wanted := int32(identity.Replicas(set))

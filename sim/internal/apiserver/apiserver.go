@@ -8,6 +8,7 @@ import (
 
 	"statefulsim/controller/customresource"
 	"statefulsim/controller/kinds"
+	"statefulsim/controller/statefulset"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
 )
@@ -46,4 +47,13 @@ func Detached(s *lang.Scenario, view *store.View, now time.Time) *store.Client {
 	server.Gates, server.Compile = Gates(s.Kubernetes), customresource.Compile
 	server.Begin(view)
 	return server.At(now, nil)
+}
+
+// StatefulSetGates returns the feature gates of the StatefulSet controller.
+func StatefulSetGates(k lang.Kubernetes) statefulset.Gates {
+	gates := statefulset.GatesOf(Minor(k))
+	gates.MaxUnavailableStatefulSet = k.Enabled("MaxUnavailableStatefulSet")
+	gates.StatefulSetSemanticRevisionComparison = k.Enabled("StatefulSetSemanticRevisionComparison")
+	gates.StatefulSetRecreateStrategy = k.Enabled("StatefulSetRecreateStrategy")
+	return gates
 }

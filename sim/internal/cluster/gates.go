@@ -4,7 +4,6 @@ import (
 	"statefulsim/controller/attachdetach"
 	"statefulsim/controller/nodelifecycle"
 	"statefulsim/controller/scheduler"
-	"statefulsim/controller/statefulset"
 	"statefulsim/controller/statefulset/reconcile"
 	"statefulsim/scenarios"
 	"statefulsim/sim/internal/apiserver"
@@ -13,10 +12,7 @@ import (
 // The following functions convert a scenario's version of Kubernetes to the options of each component.
 
 func setGates(k scenarios.Kubernetes) reconcile.Gates {
-	gates := statefulset.GatesOf(apiserver.Minor(k))
-	gates.MaxUnavailableStatefulSet = k.Enabled("MaxUnavailableStatefulSet")
-	gates.StatefulSetSemanticRevisionComparison = k.Enabled("StatefulSetSemanticRevisionComparison")
-	gates.StatefulSetRecreateStrategy = k.Enabled("StatefulSetRecreateStrategy")
+	gates := apiserver.StatefulSetGates(k)
 	return reconcile.Gates{Gates: gates, StaleControllerConsistencyStatefulSet: k.Enabled("StaleControllerConsistencyStatefulSet")}
 }
 

@@ -206,3 +206,12 @@ func Name(container string) string {
 }
 
 func podOf(container string) string { return container[:max(strings.LastIndexByte(container, '/'), 0)] }
+
+// UsualStart is how long a Job's pod may wait, as for its volume, before that counts as a fault.
+const UsualStart = 2 * time.Minute
+
+// Displaces reports whether a later write or deletion ends what a file had.
+func Displaces(later, file *trace.Kept) bool {
+	deletesDirectory := later.Gone && strings.HasPrefix(file.File, later.File+"/")
+	return later.Volume == file.Volume && (later.File == file.File || deletesDirectory)
+}

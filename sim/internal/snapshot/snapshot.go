@@ -58,3 +58,6 @@ func (s *Snapshot) Since(t time.Time) time.Duration { return t.Sub(s.epoch) }
 
 // Instant words a time of the run as the clock of its recording has it.
 func (s *Snapshot) Instant(at time.Duration) string { return s.Rec.Clock.At(at) }
+
+// Date converts a time of the run to a time as API objects have it.
+func (s *Snapshot) Date(at time.Duration) time.Time { return s.epoch.Add(at) }

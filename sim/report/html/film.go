@@ -26,6 +26,7 @@ type Film struct {
 
 	Subject  story.Subject `json:"subject,omitempty"`  // the picture that a page shows first
 	Subjects []filmSubject `json:"subjects,omitempty"` // all pictures that apply
+	Diagrams *filmDiagrams `json:"diagrams,omitempty"` // of one cluster
 
 	Ledgers   []filmLedger   `json:"ledgers,omitempty"`   // of all clusters; nil unless the run has logs
 	Elections []filmElection `json:"elections,omitempty"` // of all clusters
@@ -102,6 +103,8 @@ func clusterFilm(s *story.Story, exactAt []time.Duration) *Film {
 	some := thinned(all, min(max(mostStates/(len(s.Lanes)+1), leastKeys), mostKeys))
 	part := cropOf(s, inOrder(thinned(all, 20), exactAt))
 	f, places := &Film{Zones: []filmZone{}, Rows: []filmRow{}, Thinned: len(some) < len(all)}, map[string]int{}
+	f.Diagrams = diagramsOf(s)
+	f.Diagrams.addBackups(exactAt)
 	for _, at := range inOrder(some, exactAt) {
 		scene, key := s.At(at), filmKey{At: at.Microseconds(), Rows: []int{}}
 		rows := part.of(rowsOf(s.Rec, scene))
@@ -112,6 +115,7 @@ func clusterFilm(s *story.Story, exactAt []time.Duration) *Film {
 			f.Keys = append(f.Keys, key)
 		}
 		f.addNodes(scene, part)
+		f.Diagrams.addScene(scene)
 	}
 	f.cast(s)
 	return f
@@ -143,7 +147,7 @@ func inOrder(instants ...[]time.Duration) []time.Duration {
 // visible reports whether an event may change the picture although no lane changes.
 func visible(e *record.Event) bool {
 	switch e.Kind {
-	case "EndpointSlice", "VolumeAttachment", trace.KindStep, trace.KindContainer, trace.KindPrimary:
+	case "StatefulSet", "EndpointSlice", "VolumeAttachment", trace.KindStep, trace.KindContainer, trace.KindPrimary:
 		return e.Level < record.Detail || e.Kind != trace.KindContainer
 	case trace.KindPeer, trace.KindMember:
 		return e.Verb == trace.VerbBecome || e.Kind == trace.KindMember && (e.Verb == trace.VerbRefuse || e.Verb == trace.VerbServe)

@@ -23,8 +23,8 @@ func filmOf(w *story.World, exactAt []time.Duration) *Film {
 		f = worldFilm(w, exactAt)
 	} else {
 		f = clusterFilm(w.Stories[0], exactAt)
-		f.addSubjects(w.Stories[0])
 	}
+	f.addSubjects(w)
 	f.Elections = electionsOf(w, exactAt)
 	f.Ledgers = ledgersOf(w.Rec, slices.ContainsFunc(w.Stories, func(s *story.Story) bool { return len(s.PartChanges()) > 0 }))
 	return f

@@ -1,6 +1,9 @@
 package html
 
 import (
+	"slices"
+	"time"
+
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/story"
 )
@@ -12,9 +15,21 @@ type filmSubject struct {
 }
 
 // addSubjects adds the pictures that apply to a run, and says which one a page shows first.
-func (f *Film) addSubjects(s *story.Story) {
-	f.Subject = s.Subject()
-	for _, subject := range s.Subjects() {
-		f.Subjects = append(f.Subjects, filmSubject{subject, subject.Title()})
+func (f *Film) addSubjects(w *story.World) {
+	f.Subject = w.Stories[0].Subject()
+	for _, s := range w.Stories {
+		for _, subject := range s.Subjects() {
+			if !slices.ContainsFunc(f.Subjects, func(known filmSubject) bool { return known.Name == subject }) {
+				f.Subjects = append(f.Subjects, filmSubject{subject, subject.Title()})
+			}
+		}
+	}
+	// A film cannot follow the instant, so it opens on an update that the user has started.
+	if first := w.Stories[0]; !w.Several() && first.Rec.Scenario.OpenEnded() {
+		for _, step := range first.Rec.Steps {
+			if step.Began && first.SubjectAt(step.From+time.Second) == story.Update {
+				f.Subject = story.Update
+			}
+		}
 	}
 }

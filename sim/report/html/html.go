@@ -38,16 +38,19 @@ func joined(names ...string) string {
 
 // Picture returns the style sheet and the script that draw a Film, for other pages. The script has a function pictureOf.
 func Picture() (style, script string) {
-	return joined("tokens.css", "stage.css", "clusters.css", "flow.css", "subjects.css", "election.css"), joined("tools.js") + drawing()
+	return joined("tokens.css", "stage.css", "clusters.css", "flow.css", "subjects.css", "election.css",
+		"diagrams.css"), joined("tools.js") + drawing()
 }
 
 func drawing() string {
-	return joined("grid.js", "picture.js", "clusters.js", "ledger.js", "walls.js", "flow.js", "subjects.js", "election.js")
+	return joined("grid.js", "picture.js", "clusters.js", "ledger.js", "walls.js", "flow.js", "subjects.js", "election.js",
+		"lineup.js", "partition.js", "backups.js")
 }
 
 // whole returns the style sheet and the script of the report.
 func whole() (style, script string) {
-	return joined("tokens.css", "page.css", "stage.css", "story.css", "clusters.css", "flow.css", "subjects.css", "election.css", "chart.css", "print.css"),
+	return joined("tokens.css", "page.css", "stage.css", "story.css", "clusters.css", "flow.css", "subjects.css", "election.css",
+			"diagrams.css", "chart.css", "print.css"),
 		joined("tools.js", "time.js", "data.js") + drawing() + joined("story.js", "stage.js", "stills.js", "lanes.js", "chart.js", "brush.js", "causes.js",
 			"events.js", "details.js", "page.js")
 }

@@ -92,6 +92,10 @@ func runOf(s *story.Story, n *narration.Narration, c report.Context) *run {
 		Length: us(max(rec.Virtual, time.Millisecond)), Start: us(opening(n)), Periods: []period{}, Outcome: outcomeOf(&n.Outcome), Moments: []moment{}, Pace: paceOf(n, rec.Virtual),
 		Lanes: lanesOf(w), Bands: bandsOf(rec), Clients: clientsOf(rec), Details: detailsOf(rec, c),
 	}
+	hasCause := slices.ContainsFunc(n.Moments, func(m narration.Moment) bool { return m.Cause })
+	if s.Subject() == story.Ordering && !hasCause {
+		r.Start = 0 // the creation of the pods is the whole story
+	}
 	instants := []time.Duration{opening(n)}
 	for i := range n.Moments {
 		instants = append(instants, n.Moments[i].At)
@@ -101,6 +105,7 @@ func runOf(s *story.Story, n *narration.Narration, c report.Context) *run {
 		r.Periods = append(r.Periods, period{us(p.From), us(p.Until), p.Tone})
 	}
 	r.Later, r.Film = laterOf(n), filmOf(w, instants)
+	r.Periods = r.Film.withFailingBackups(r.Periods)
 	r.Film.MarkFailing(rec, n.Outages)
 	r.Worst, r.Events = r.worst(), tell(rec, r.asked())
 	return r

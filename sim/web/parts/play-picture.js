@@ -19,8 +19,10 @@
   }
 
   function rove() {
-    const things = all("[role=button]", picture);
-    const stop = things.find((thing) => thing.dataset.keep === current) ?? picture.querySelector(".leads") ?? picture.querySelector("[data-is=pod]") ?? things.find((thing) => thing.matches("header"));
+    const diagram = picture.querySelector(":scope.has-diagram > .diagram"), things = all("[role=button]", picture);
+    const shown = diagram ? all(":is(.diagram, .clients, .faults) [role=button]", picture) : things;
+    const stop = shown.find((thing) => thing.dataset.keep === current) ??
+      [".leads", "[data-is=pod]", "header", "*"].flatMap((kind) => shown.filter((thing) => thing.matches(kind)))[0];
     for (const thing of things) thing.tabIndex = thing === stop ? 0 : -1;
   }
 
@@ -41,7 +43,7 @@
 
   picture.addEventListener("keydown", (e) => {
     const direction = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] }[e.key], onThing = e.target.role === "button";
-    if (e.ctrlKey || e.metaKey || e.altKey) return;
+    if (e.ctrlKey || e.metaKey || e.altKey || e.target.matches("button")) return;
     if (e.key === "Enter" || onThing && e.key === " ") open(onThing ? e.target : picture.querySelector("[role=button][tabindex='0']"));
     else if (direction && onThing) nearest(e.target, direction)?.focus();
     else return;
@@ -59,7 +61,7 @@
 
   // lineAt returns the line that passes within a few pixels of the pointer.
   function lineAt({ clientX, clientY, target }) {
-    if (target.closest("[role=button]")) return null;
+    if (target.closest("[role=button], button, .has-diagram")) return null;
     return all(".link:not(.idle)", picture).find((path) => {
       const box = path.ownerSVGElement.getBoundingClientRect(), long = path.getTotalLength();
       for (let gone = 0; gone < long; gone += 6) {
@@ -104,6 +106,20 @@
     line ? play.menu(linkOf(line), new DOMRect(e.clientX, e.clientY), picture) : open(e.target);
   });
 
+  picture.addEventListener("subject", () => { equip(); rove(); invite(); });
+
+  // Moving the partition's line gives the command that one could also type.
+  picture.dataset.movable = "";
+  picture.addEventListener("partition", async ({ detail: { set, partition }, target }) => {
+    const line = `set partition ${set} ${partition}`, at = Math.min(stage.at, page.run.length);
+    stage.stop();
+    const cluster = clusterOf(target);
+    const reply = await play.act({ line, at, cluster }, { text: "{line} at {at}…", line, at: clock(at) });
+    if (reply?.refusal) app.status(app.say("Refused: {why}", { why: reply.refusal }));
+    // The new run has a new picture, whose line takes over the focus.
+    all(".partition-line", picture).find((other) => other.ariaLabel === target.ariaLabel)?.focus({ preventScroll: true });
+  });
+
   // The invitation hangs under the primary. It goes for good with the first change.
   const primaryNow = () => picture.querySelector(".leads") ?? picture.querySelector(".promoted");
   const invitation = Object.assign(button("", () => open(primaryNow() ?? picture.querySelector("[data-is=pod]"))), { id: "invitation", hidden: true, tabIndex: -1 });
@@ -112,7 +128,7 @@
 
   // Placing it takes a layout, so during playback it moves only if the primary has.
   function invite(always = true) {
-    const hidden = !invited || play.shown !== invited, primary = !hidden && primaryNow();
+    const hidden = !invited || picture.matches(".has-diagram") || play.shown !== invited, primary = !hidden && primaryNow();
     if (!always && primary === invitation.under) return;
     Object.assign(invitation, { hidden, under: primary });
     for (const thing of all(".thing", picture)) thing.classList.toggle("invited", thing === primary);

@@ -75,7 +75,7 @@ class Flow {
     for (const ledger of this.ledgers) ledger.go(at);
     for (const { picture } of this.sites) picture.confine(this.confined(picture));
     if (this.lost !== lost) {
-      this.counted.textContent = lost ? this.say(lost === 1 ? "1 acknowledged write lost" : "{count} acknowledged writes lost").replace("{count}", lost.toLocaleString("en")) : "";
+      this.counted.textContent = this.lostText(lost);
       this.element.classList.toggle("has-lost", lost > 0);
       this.lost = lost;
     }
@@ -107,6 +107,12 @@ class Flow {
         return { client, zone, pod: pods.find((pod) => side.includes("pod " + pod)) };
       });
     });
+  }
+
+  /** @param {number} lost How many acknowledged writes have been lost. */
+  lostText(lost) {
+    const text = this.say(lost === 1 ? "1 acknowledged write lost" : "{count} acknowledged writes lost");
+    return lost ? text.replace("{count}", lost.toLocaleString("en")) : "";
   }
 
   draw(look, path) { this.drawn.set(look, (this.drawn.get(look) ?? "") + path); }

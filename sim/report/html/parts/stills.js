@@ -4,7 +4,9 @@
 function stillAt(within, at) {
   const element = tag("div", "picture");
   within.append(tag("div", "holder", element));
-  Object.assign(pictureOf(element, page.run.film), { speed: 0 }).show(Math.min(at, page.run.length));
+  const picture = Object.assign(pictureOf(element, page.run.film), { speed: 0 });
+  picture.choose(stage.picture.subject);
+  picture.show(Math.min(at, page.run.length));
 }
 
 function drawStills() {

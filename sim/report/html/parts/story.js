@@ -112,6 +112,7 @@ function drawStrip() {
   for (const kind of ["bad", "cause", "warn", "good", "note", "plain"]) {
     for (const m of moments) if (signOf(m) === kind && shown.every((other) => Math.abs(other.at - m.at) >= near)) shown.push(m);
   }
+  for (const key of all(".strip .key span")) key.hidden = !page.run.periods.some((p) => key.matches(".is-" + p.tone));
   byId("strip").replaceChildren(...served(17, 6),
     ...shown.map((m) => svgNode("svg", { x: percent(m.at, page.length), y: 7, overflow: "visible" }, svgNode("use", { href: "#m-" + signOf(m), transform: "scale(.72)" }))));
 }

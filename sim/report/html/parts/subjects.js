@@ -5,7 +5,7 @@
 
 /**
  * The diagrams by subject. Flow draws a subject that has none, and finds its name in `flow.subject`.
- * @type {Record<string, (element: HTMLElement, film: object, say: (text: string) => string) => Diagram>}
+ * @type {Record<string, (element: HTMLElement, film: object, say: (text: string) => string, terse: boolean) => Diagram>}
  */
 const diagrams = {};
 
@@ -22,6 +22,24 @@ function legendOf(entries) {
   return make("footer", { className: "keys", hidden: !shown.length }, ...shown);
 }
 
+/**
+ * addClusterDiagram adds a diagram that shows one cluster. A run with several gets one for each that it applies to.
+ * @param {string} subject
+ * @param {(typeof diagrams)[string]} draw
+ */
+function addClusterDiagram(subject, draw) {
+  diagrams[subject] = (element, film, ...more) => {
+    if (!film.clusters) return draw(element, film, ...more);
+    const parts = film.clusters.filter((cluster) => cluster.film.diagrams.subjects.includes(subject)).map((cluster) => {
+      const header = make("header", {}, stands(make("b", {}, cluster.name), "cluster", cluster.name));
+      const sheet = make("div");
+      element.append(make("section", { className: "site" }, header, sheet));
+      return draw(sheet, cluster.film, ...more);
+    });
+    return { show: (at) => parts.forEach((part) => part.show(at)) };
+  };
+}
+
 class Pictures {
   /**
    * @param {HTMLElement} element
@@ -30,13 +48,15 @@ class Pictures {
    * @param {boolean} terse
    */
   constructor(element, film, say, terse) {
-    Object.assign(this, { element, film, say, at: null, speed: 1 });
+    Object.assign(this, { element, film, say, terse, at: null, speed: 1 });
     this.flow = new Flow(element, film, say, terse);
     this.subjects = film.subjects ?? [];
     this.buttons = this.subjects.map(({ name }) => make("button", { type: "button", onclick: () => this.pick(name) }));
     this.sheet = make("div", { className: "diagram" });
+    this.lost = make("div", { className: "diagram-lost" });
     const hidden = this.buttons.length < 2;
     element.prepend(make("div", { className: "subjects", role: "group", hidden }, ...this.buttons), this.sheet);
+    this.sheet.after(this.lost);
     // The reader's choice outlasts a change of the run, unless the new run is about something else.
     const { picked, pickedOver } = element.dataset;
     const keepsChoice = pickedOver === film.subject && this.subjects.some(({ name }) => name === picked);
@@ -61,7 +81,7 @@ class Pictures {
     });
     this.sheet.replaceChildren();
     this.element.classList.toggle("has-diagram", subject in diagrams);
-    this.diagram = diagrams[subject]?.(this.sheet, this.film, this.say);
+    this.diagram = diagrams[subject]?.(this.sheet, this.film, this.say, this.terse);
     this.refresh();
   }
 
@@ -73,6 +93,8 @@ class Pictures {
     if (!this.diagram) return this.flow.show(at);
     this.flow.layout.show(at); // the clients and the faults stay visible
     this.diagram.show(at);
+    const lost = this.flow.lostText(last(this.losses, at, (write) => write.lost) + 1);
+    if (this.lost.textContent !== lost) this.lost.textContent = lost;
   }
 
   /** refresh adapts the picture to a new size. */

@@ -35,7 +35,7 @@ func (s *Scan) copyBefore(set string, before time.Duration) (best *keptCopy) {
 			break
 		}
 		there = slices.DeleteFunc(there, func(old *keptCopy) bool {
-			hit := old.Volume == k.Volume && (old.File == k.File || k.Gone && strings.HasPrefix(old.File, k.File+"/"))
+			hit := jobs.Displaces(k, &old.Kept)
 			if hit {
 				old.gone, gone = k, append(gone, old)
 			}

@@ -1,0 +1,56 @@
+// Package diagram has the models of three pictures: the order and identity of pods, a rolling update, and backups.
+// The terminal and the page only draw these models, so they agree. All words exist in English and in Chinese.
+//
+// It is apart from package story because it asks the StatefulSet controller what that would do next.
+package diagram
+
+import (
+	"fmt"
+	"sync"
+
+	"statefulsim/controller/words"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/story"
+)
+
+// Diagrams makes the pictures of one story. It does no work until a picture is asked for.
+type Diagrams struct {
+	story    *story.Story
+	removals func() map[string][]removal
+	timeline func() *Timeline
+}
+
+// Of prepares the pictures of a story.
+func Of(s *story.Story) *Diagrams {
+	d := &Diagrams{story: s}
+	d.removals = sync.OnceValue(d.findRemovals)
+	d.timeline = sync.OnceValue(func() *Timeline { return timelineOf(s) })
+	return d
+}
+
+// Timeline returns the backups of the run.
+func (d *Diagrams) Timeline() *Timeline { return d.timeline() }
+
+// text formats a phrase in both languages. An argument may itself be a lang.Text.
+func text(english, chinese string, args ...any) lang.Text {
+	both := lang.Text{"en": english, "zh": chinese}
+	for language, format := range both {
+		own := make([]any, len(args))
+		for i, arg := range args {
+			own[i] = arg
+			if phrase, isText := arg.(lang.Text); isText {
+				own[i] = phrase.In(language)
+			}
+		}
+		both[language] = words.Printable(fmt.Sprintf(format, own...))
+	}
+	return both
+}
+
+// sentences joins two sentences, of which the second may be nil.
+func sentences(first, second lang.Text) lang.Text {
+	if second == nil {
+		return first
+	}
+	return text("%s %s", "%s%s", first, second)
+}
