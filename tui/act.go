@@ -25,6 +25,9 @@ func (m *model) give(text string) (tea.Cmd, error) {
 	if m.live != nil && aboutSession(text) {
 		return m.tellWorld(text), nil
 	}
+	if cmd, is, err := m.timeWord(text); is {
+		return cmd, err
+	}
 	if word, number, _ := strings.Cut(text, " "); word == branchWord && m.live == nil {
 		return m.switchBranch(number)
 	}

@@ -21,6 +21,8 @@ type futures struct {
 	view   view          // of the earlier story, at the current instant
 	seek   bool          // go to the first difference as soon as the earlier story is there
 	cancel context.CancelFunc
+
+	fromPresent bool // the comparison was opened at the present, so closing it returns there
 }
 
 // wasMsg delivers the earlier story after running the world again.
@@ -40,7 +42,7 @@ func (m *model) toggleBeside() tea.Cmd {
 		m.say(hint, "nothing to compare yet: change the run first, with enter or :")
 		return nil
 	}
-	m.beside.on, m.beside.seek = true, true
+	m.beside.on, m.beside.seek, m.beside.fromPresent = true, true, m.atPresent()
 	return m.findWas()
 }
 
@@ -103,6 +105,10 @@ func (m *model) seekDifference() {
 func (m *model) prepareBeside() {
 	m.seekDifference()
 	b := &m.beside
+	if !b.on && b.fromPresent { // or the next command would begin a branch
+		b.fromPresent = false
+		m.goTo(m.story.end())
+	}
 	if !b.on || b.was == nil {
 		return
 	}

@@ -46,3 +46,12 @@ func TestBothFutures(t *testing.T) {
 		s.whole()
 	}
 }
+
+func TestClosingTheComparisonReturnsToThePresent(t *testing.T) {
+	s := atPresent(t)
+	s.command("kill mysql-1")
+	s.press(".", ".", "b")
+	require.False(t, s.atPresent())
+	s.press("esc")
+	require.True(t, s.atPresent())
+}

@@ -48,7 +48,7 @@ func (m *model) keepTime() tea.Cmd {
 	}
 	reading := m.beside.on || m.reader != nil || m.help != nil || m.chooser != nil
 	switch {
-	case m.clock.paused || reading:
+	case m.clock.paused || reading || m.editing.draft != nil:
 		m.player.stop()
 	case !m.player.on:
 		return m.play()

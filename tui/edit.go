@@ -10,7 +10,7 @@ import (
 // editing is an edit under way. The clock stands still meanwhile.
 type editing struct {
 	draft  *draft
-	resume bool // the clock was running
+	resume bool // a served cluster was paused for it
 }
 
 // edit carries out kubectl edit.
@@ -30,7 +30,7 @@ func (m *model) edit(line string) (tea.Cmd, error) {
 	if err != nil {
 		return nil, err
 	}
-	m.editing = editing{draft: d, resume: m.player.on}
+	m.editing = editing{draft: d}
 	m.player.stop()
 	if m.live != nil && m.live.speed > 0 {
 		m.editing.resume = true
@@ -46,10 +46,8 @@ func (m *model) edited(msg editedMsg) tea.Cmd {
 		return m.editing.draft.open()
 	}
 	var resume tea.Cmd
-	if m.editing.resume && m.live != nil {
+	if m.editing.resume {
 		resume = m.tellQuietly("resume")
-	} else if m.editing.resume {
-		resume = m.togglePlay()
 	}
 	m.editing = editing{}
 	switch {

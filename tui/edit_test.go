@@ -112,3 +112,14 @@ func TestServedTerminalAppliesAndEdits(t *testing.T) {
 	s.commandNow("get cm settings -o yaml")
 	s.sees("colour: it's green")
 }
+
+func TestClockWaitsForTheEditor(t *testing.T) {
+	s := atPresent(t)
+	inEmptyDirectory(t)
+	s.command("pods")
+	require.True(t, s.player.on)
+	s.press("J", "e")
+	require.False(t, s.player.on)
+	s.saveInEditor("\n  replicas: 3", "\n  replicas: 2")
+	require.True(t, s.player.on)
+}

@@ -43,10 +43,7 @@ func (m *model) helpColumns() [][]row {
 		blocks = append(blocks, m.helpOn(g))
 	}
 	blocks = append(blocks, m.helpOn(inTable), m.helpOnQuestions())
-	if m.live != nil {
-		blocks = append(blocks, m.helpOnSession())
-	}
-	blocks = append(blocks, m.legend())
+	blocks = append(blocks, m.helpOnSession(), m.legend())
 	for _, block := range blocks {
 		shortest := 0
 		for i := range columns {
@@ -71,7 +68,7 @@ func (m *model) recipes() []row {
 	}
 	const taskWidth = 18
 	styles, key := &m.theme.styles, styleOf(m.theme.key)
-	rows := []row{{say(styles.title, "Type one of these and press enter. Then space runs or pauses the clock.")}}
+	rows := []row{{say(styles.title, "Type one of these and press enter. Then space plays or pauses; m skips ahead.")}}
 	add := func(task string, steps ...string) {
 		r := row{say(styles.plain, task)}.pad(taskWidth)
 		for i, step := range steps {

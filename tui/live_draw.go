@@ -64,10 +64,13 @@ func (m *model) latest(width, height int) (rows []row) {
 	return clipped(rows, height)
 }
 
-// helpOnSession explains the commands that only a running world has.
+// helpOnSession explains the commands about time and the session.
 func (m *model) helpOnSession() []row {
 	rows := []row{{say(m.theme.styles.title, "The session: type : and one of these")}}
 	for _, w := range sessionWords {
+		if w[0] == "status" && m.live == nil {
+			continue
+		}
 		rows = append(rows, append(row{say(styleOf(m.theme.key), w[0])}.pad(8), say(m.theme.styles.plain, " "+w[1])))
 	}
 	return rows

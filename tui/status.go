@@ -234,7 +234,7 @@ func (r row) whole(width, together int) row {
 func (m *model) keysNow() (keys []binding) {
 	switch {
 	case m.help != nil, m.reader != nil:
-		return []binding{{brief: label{"↑↓", "scroll"}}, {brief: label{"esc", "close"}}}
+		return []binding{{brief: label{"↑↓", "scroll"}}, *bindingOf(":"), {brief: label{"esc", "close"}}}
 	case m.popup != nil:
 		return []binding{{brief: label{"↑↓", "choose"}}, {brief: label{"enter", "run"}}, {brief: label{"tab", "edit first"}}, {brief: label{"esc", "close"}}}
 	case m.chooser != nil:

@@ -182,7 +182,15 @@ func verbAt(all []string) (v *verb, rest []string, err error) {
 	case v != nil, cmdline.Unsimulated(all[0]), cmdline.Known(all[0]), all[0] == "kubectl", all[0] == "k":
 		return nil, nil, nil
 	}
-	return nil, nil, mistake("no command is named "+words.Quoted(all[0]), words.DidYouMean(all[0], verbWords()))
+	known := slices.Concat(verbWords(), commonTables)
+	for _, r := range Requests {
+		known = append(known, r.Word)
+	}
+	fix := "try get, describe, scale, drain, kill, crash, cut or heal"
+	if nearest := words.Nearest(all[0], known); nearest != "" && nearest != all[0] {
+		fix = words.DidYouMean(all[0], known)
+	}
+	return nil, nil, mistake("no command is named "+words.Quoted(all[0]), fix)
 }
 
 // divided splits a line into words, and removes the quotes. Text in quotes is one word.

@@ -33,6 +33,9 @@ func (t *parser) readOnly(all []string, saidKubectl bool) (r Request, is bool, e
 		r.Kubectl, err = t.kubectlCommand(t.table(all))
 		return r, true, err
 	}
+	if v, _ := verbOf(all); dry != nil && v != nil && !cmdline.Known(all[0]) {
+		return r, true, mistake(v.Word+" has no --dry-run", "only kubectl commands have that flag")
+	}
 	if dry == nil {
 		t.files = nil // Parse reads them
 	}

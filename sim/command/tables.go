@@ -14,6 +14,8 @@ import (
 // byTime is the flag that lists Events in the order in which they last occurred.
 const byTime = "--sort-by=.lastTimestamp"
 
+var commonTables = []string{"pods", "sts", "pvc", "nodes"}
+
 // listedBy returns the kinds that a word such as "pods", "sts,pvc" or "all" stands for.
 func listedBy(word string, defined kinds.Catalog) []string {
 	do, _ := cmdline.ParseIn("get "+word, defined)
@@ -59,7 +61,7 @@ func (t *parser) hasNamespaces() bool {
 // tablesFor returns the names of resources that begin with a text. Rare ones need three letters, or they would hide
 // the verbs.
 func tablesFor(begun string, s *lang.Scenario) []string {
-	names := []string{"pods", "sts", "pvc", "nodes"}
+	names := slices.Clone(commonTables)
 	if len(begun) >= 3 {
 		for _, kind := range kinds.Nameable() {
 			if plural := kind.GroupResource().Resource; !slices.Contains(names, plural) {
