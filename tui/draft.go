@@ -8,6 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"statefulsim/scenarios/source"
 	"statefulsim/sim/session"
 )
 
@@ -61,7 +62,7 @@ func (d *draft) open() tea.Cmd {
 // opened again until the user leaves it as it is. Then the file stays, and the error names it.
 func (msg editedMsg) result() (line string, again bool, err error) {
 	d := msg.draft
-	content, err := os.ReadFile(d.file)
+	content, err := source.LoadFile(d.file, source.MaxManifestBytes)
 	if err != nil {
 		return "", false, fmt.Errorf("cannot read the edited file: %w", err)
 	}

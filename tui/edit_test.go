@@ -31,7 +31,7 @@ func TestEdit(t *testing.T) {
 	s := opened(t, options("primary-crash"), 80, 24)
 	inEmptyDirectory(t)
 	for _, c := range []struct{ old, with, problem string }{
-		{"\n  replicas: 3", "\n  replikas: 3", `unknown field "replikas"`},
+		{"\n  replicas: 3", "\n  Replicas: 3", `unknown field "spec.Replicas"`},
 		{"\n  replicas: 3", "\n  replicas: [3", "line "},
 		{"\n  name: mysql", "\n  name: other", "cannot change"},
 		{"serviceName: mysql", "serviceName: other", "is invalid"},

@@ -66,7 +66,7 @@ func (m *model) recipes() []row {
 	if m.story == nil || m.chooser != nil {
 		return nil
 	}
-	const taskWidth = 18
+	const taskWidth = 19
 	styles, key := &m.theme.styles, styleOf(m.theme.key)
 	rows := []row{{say(styles.title, "Type one of these and press enter. Then space plays or pauses; m skips ahead.")}}
 	add := func(task string, steps ...string) {

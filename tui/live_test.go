@@ -60,7 +60,7 @@ func (s *fakeTerminal) commandNow(line string) {
 func TestLiveActsOnThePresent(t *testing.T) {
 	world, end := served(t)
 	s := attached(t, world)
-	for _, text := range []string{"live, paused", "export KUBECONFIG=here", "★ mysql-0 primary", "space pause"} {
+	for _, text := range []string{"live, paused", "export KUBECONFIG=here", "★ mysql-0 primary", "space play"} {
 		s.sees(text)
 	}
 	require.NotContains(t, s.screen(), "dead", "what runs at the end of a snapshot runs in the present")

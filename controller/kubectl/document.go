@@ -2,6 +2,7 @@ package kubectl
 
 import (
 	"encoding/json"
+	"reflect"
 	"strings"
 	"text/template"
 
@@ -50,7 +51,7 @@ func shownObject(t Terminal, obj store.Object) store.Object {
 	}
 	document, _ := store.Document(obj) // it is an object of the API
 	text, _ := json.Marshal(shown(t, document))
-	safe := copyOf(obj)
+	safe := reflect.New(reflect.TypeOf(obj).Elem()).Interface().(store.Object)
 	_ = json.Unmarshal(text, safe) // only texts have changed
 	return safe
 }

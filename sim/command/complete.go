@@ -279,7 +279,7 @@ func (t *parser) settings(said []string) (all []string) {
 		switch {
 		case !lang.Means(said[1], set.Namespace, set.Name):
 		case said[0] == "image":
-			all = append(all, t.newImage(&set))
+			all = append(all, newImage(&set))
 		default:
 			for n := set.Replicas - 1; n >= 0; n-- {
 				all = append(all, fmt.Sprint(n))

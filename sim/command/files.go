@@ -2,6 +2,7 @@ package command
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -87,16 +88,18 @@ func (t *parser) withFiles(line string, paths []string) (k lang.Kubectl, err err
 	}
 	given, err := t.files(paths)
 	if err != nil {
-		return k, fileMistake(err)
+		return k, fileMistake(err, nil)
 	}
 	args, _ := cmdline.Words(line) // it was parsed already
 	_, args = cmdline.CutFlag(args, "filename")
 	var renamed scenarios.Given
+	typed := map[string]string{}
 	for _, file := range given.Files {
 		if len(bytes.TrimSpace(file.Data)) == 0 && !file.Found {
 			return k, mistake(words.Quoted(file.Name)+" is empty", "save a manifest in it first")
 		}
-		file.Name = t.freeFileName(path.Base(file.Name), renamed.Names())
+		name := t.freeFileName(path.Base(file.Name), renamed.Names()) // a Given has slashes on every system
+		typed[name], file.Name = file.Name, name
 		renamed.Files = append(renamed.Files, file)
 		args = append(args, "-f", file.Name)
 	}
@@ -106,7 +109,7 @@ func (t *parser) withFiles(line string, paths []string) (k lang.Kubectl, err err
 	}
 	steps, err := scenarios.ParseStepWith(t.scenario, step+"}", &renamed)
 	if err != nil {
-		return k, fileMistake(err)
+		return k, fileMistake(err, typed)
 	}
 	return steps[0].Do.(lang.Kubectl), nil
 }
@@ -125,8 +128,8 @@ func (t *parser) freeFileName(name string, taken []string) string {
 	return free
 }
 
-// fileMistake puts the first problem of a file on one line.
-func fileMistake(err error) error {
+// fileMistake puts the first problem of a file on one line. typed has the user's paths of renamed files.
+func fileMistake(err error, typed map[string]string) error {
 	problems, is := errors.AsType[scenarios.Problems](err)
 	if !is {
 		return err
@@ -135,5 +138,6 @@ func fileMistake(err error) error {
 	if first.Pos.File == "step" { // the user has not written that
 		return mistake(first.What, first.Cure)
 	}
+	first.Pos.File = cmp.Or(typed[first.Pos.File], first.Pos.File)
 	return mistake(first.Pos.String()+": "+first.What, first.Cure)
 }

@@ -219,7 +219,7 @@ func (m *menu) forSet() {
 	if set.Replicas > 0 {
 		m.kubectlCan("scale down by one", "scale statefulset %s --replicas=%d", m.name, set.Replicas-1)
 	}
-	m.kubectlCan("set another image", "set image statefulset %s %s", m.name, m.newImage(&set))
+	m.kubectlCan("set another image", "set image statefulset %s %s", m.name, newImage(&set))
 	switch {
 	case set.Strategy == "OnDelete":
 	case set.Partition > 0:

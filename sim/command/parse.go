@@ -186,7 +186,7 @@ func verbAt(all []string) (v *verb, rest []string, err error) {
 	for _, r := range Requests {
 		known = append(known, r.Word)
 	}
-	fix := "try get, describe, scale, drain, kill, crash, cut or heal"
+	fix := "try scale, delete, drain, kill, crash, cut or heal"
 	if nearest := words.Nearest(all[0], known); nearest != "" && nearest != all[0] {
 		fix = words.DidYouMean(all[0], known)
 	}

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"fmt"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -29,9 +30,9 @@ func Recipes(selected explain.Thing, scene *story.Scene, s *lang.Scenario) (all 
 	name := t.homes.called(setKind, set.Namespace, set.Name)
 	if canary := Canary(set, scene, s); canary != nil {
 		add("canary update", canary...)
-		add("finish it", "set partition "+name+" 0")
+		add("finish the update", "set partition "+name+" 0")
 	} else {
-		add("update", "set image "+name+" "+t.newImage(set))
+		add("update", "set image "+name+" "+newImage(set))
 	}
 	add("roll back", "rollout undo "+name)
 	add("scale", fmt.Sprintf("scale %s --replicas=%d", name, set.Replicas+1))
@@ -55,8 +56,8 @@ func Recipes(selected explain.Thing, scene *story.Scene, s *lang.Scenario) (all 
 		}
 	}
 	add("drain a node", "drain "+example.Node+" --ignore-daemonsets --delete-emptydir-data")
-	add("use it again", "uncordon "+cordoned)
-	add("lose, recover it", "crash "+down, "boot "+down)
+	add("uncordon the node", "uncordon "+cordoned)
+	add("lose a node", "crash "+example.Node, "boot "+down)
 	add("read logs", "logs "+t.homes.called(podKind, example.Namespace, example.Name))
 	return all
 }
@@ -70,18 +71,9 @@ func Canary(set *story.Set, scene *story.Scene, s *lang.Scenario) []string {
 	name := t.homes.called(setKind, set.Namespace, set.Name)
 	return []string{
 		fmt.Sprintf("set partition %s %d", name, max(set.Replicas-1, 0)),
-		"set image " + name + " " + t.newImage(set),
+		"set image " + name + " " + newImage(set),
 	}
 }
 
 // newImage returns the argument of set image that updates a StatefulSet, but not its sidecars.
-func (t *parser) newImage(set *story.Set) string {
-	for written := range lang.Initial[*appsv1.StatefulSet](t.scenario) {
-		pod := &written.Spec.Template.Spec
-		hasOthers := len(pod.Containers)+len(pod.InitContainers) > 1
-		if written.Namespace == set.Namespace && written.Name == set.Name && hasOthers {
-			return pod.Containers[0].Name + "=" + newer(set.Image)
-		}
-	}
-	return "*=" + newer(set.Image)
-}
+func newImage(set *story.Set) string { return cmp.Or(set.Container, "*") + "=" + newer(set.Image) }

@@ -52,9 +52,10 @@ func linked(pod *story.Pod, kind kinds.Kind) (names []string) {
 		return []string{pod.Node}
 	case kinds.Service:
 		return pod.Services
-	}
-	for _, volume := range pod.Volumes {
-		names = append(names, volume.Claim)
+	case kinds.PersistentVolumeClaim:
+		for _, volume := range pod.Volumes {
+			names = append(names, volume.Claim)
+		}
 	}
 	return names
 }

@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"fmt"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -18,7 +19,7 @@ import (
 type LogOptions struct {
 	Tail     *int          // how many of the last lines to show
 	Since    time.Duration // how far back to go
-	Previous bool          // the record has the earlier containers in any case
+	Previous bool          // only the last run of the container that has ended
 
 	Selector  labels.Selector // chooses the pods, if the command names none
 	Namespace string          // of these pods
@@ -35,8 +36,17 @@ func (o LogOptions) Of(rec *record.Recording, at time.Duration, pod string) []st
 	var found []*record.Event
 	for i := 0; i < len(rec.Events) && rec.Events[i].At <= at; i++ {
 		e := &rec.Events[i]
+		if o.Previous && e.Kind == "Pod" && e.Name == pod && e.Verb == trace.VerbCreate {
+			found = nil // the logs of an earlier pod are gone with it
+		}
 		if e.Kind != "Pod" && e.Pod() == pod || e.Kind == trace.KindMember && e.Name == pod {
 			found = append(found, e)
+		}
+	}
+	if o.Previous {
+		if found = previousRun(found); found == nil {
+			const refusal = "Error from server (BadRequest): previous terminated container in pod %q not found"
+			return []string{fmt.Sprintf(refusal, pod)}
 		}
 	}
 	lines := []string{"# This is the simulator's record of " + pod + ", not a log: no real container runs.", ""}
@@ -52,6 +62,26 @@ func (o LogOptions) Of(rec *record.Recording, at time.Duration, pod string) []st
 		}
 	}
 	return lines
+}
+
+// previousRun returns the events of the last ended run of the container that started last, or nil.
+func previousRun(events []*record.Event) []*record.Event {
+	running, ended, last := map[string]int{}, map[string][]*record.Event{}, ""
+	for i, e := range events {
+		start, runs := running[e.Name]
+		switch {
+		case e.Kind != trace.KindContainer:
+		case e.Verb == trace.VerbStart:
+			if runs { // it ended with its node
+				ended[e.Name] = events[start:i]
+			}
+			running[e.Name], last = i, e.Name
+		case runs && (e.Verb == trace.VerbExit || e.Verb == trace.VerbKill):
+			ended[e.Name] = events[start : i+1]
+			delete(running, e.Name)
+		}
+	}
+	return ended[last]
 }
 
 // Selected returns the records of all pods that the selector matches at an instant.

@@ -81,6 +81,8 @@ func TestLinesThatOnlyReadAreAnswered(t *testing.T) {
 	} {
 		assert.Regexp(t, want, asked(t, s, at, line), line)
 	}
+	require.Contains(t, asked(t, s, at, "logs -p mysql-0"), "not found")
+	require.Regexp(t, `\n +76\.7.*$`, asked(t, s, 99*time.Second, "logs -p mysql-0"), "it ends with the crash")
 	require.Equal(t, before, asked(t, s, at, all))
 	require.Equal(t, "pod/mysql-2", asked(t, s, 99*time.Second, "get pods -l role=primary -o name"))
 	require.Contains(t, asked(t, s, 101*time.Second, "get pods"), "refused")

@@ -1,8 +1,6 @@
 package session
 
 import (
-	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"strings"
@@ -11,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/jsonmergepatch"
 	"k8s.io/apimachinery/pkg/util/mergepatch"
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
+	kjson "sigs.k8s.io/json"
 
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios/lang"
@@ -80,9 +79,8 @@ func (e *Edit) patch(before, after []byte) (patch []byte, flag string, err error
 		patch, err = jsonmergepatch.CreateThreeWayJSONMergePatch(before, after, before, same...)
 		return patch, " --type=merge", err
 	}
-	strict := json.NewDecoder(bytes.NewReader(after))
-	strict.DisallowUnknownFields() // a patch would drop a misspelled field without a word
-	if err := strict.Decode(kind.New()); err != nil {
+	unknown, err := kjson.UnmarshalStrict(after, kind.New()) // a patch would drop a misspelled field without a word
+	if err = errors.Join(append(unknown, err)...); err != nil {
 		return nil, "", fmt.Errorf("this is not a valid %s: %w", kind, err)
 	}
 	patch, err = strategicpatch.CreateTwoWayMergePatch(before, after, kind.New(), same...)

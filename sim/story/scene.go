@@ -104,6 +104,7 @@ type Set struct {
 	Strategy, Policy         string // updateStrategy.type, podManagementPolicy
 	Current, Update          string // revisions, without the set's name
 	Image                    string // of its first container
+	Container                string // the name of that container; "" if its pods have no other
 }
 
 // Service is a Service, with the pods that it reaches.

@@ -78,6 +78,9 @@ func (now *instant) findSets() {
 			Current: revisionHash(set.Status.CurrentRevision), Update: revisionHash(set.Status.UpdateRevision),
 			Image: set.Spec.Template.Spec.Containers[0].Image,
 		}
+		if pod := &set.Spec.Template.Spec; len(pod.Containers)+len(pod.InitContainers) > 1 {
+			s.Container = pod.Containers[0].Name
+		}
 		now.scene.Sets = append(now.scene.Sets, s)
 	}
 }
