@@ -24,7 +24,10 @@ type painter func(v *view, width, height int) drawing
 var panesByName = []struct {
 	name string
 	draw painter
-}{{"cluster", drawCluster}, {"raft", drawRaft}, {"clients", drawClients}, {"inspector", drawInspector}}
+}{
+	{"cluster", drawCluster}, {"raft", drawRaft}, {"clients", drawClients}, {"inspector", drawInspector},
+	{"order", drawSubject},
+}
 
 // seenAt returns a view of a story at an instant.
 func seenAt(s *story.Story, at time.Duration, selected explain.Thing) *view {
