@@ -35,7 +35,7 @@ func (v *view) members(g *story.Group, width int, brief bool) (rows, extras []ro
 	e := v.electorate(g)
 	logs, legend := make([]row, len(g.Peers)), row(nil)
 	if width >= roomForLogs && g.Last > 0 {
-		logs, legend = v.logs(g, e, min(24, max(6, width-besideLogs-cells(g.Set)-12)))
+		logs, legend = v.logs(g, e, min(24, max(6, width-besideLogs-cells(g.Set)-8)))
 	}
 	for i := range g.Peers {
 		lines[i] = v.member(&g.Peers[i], g, logs[i], width)

@@ -26,7 +26,14 @@ func (v *views) intactUntil() time.Duration {
 			}
 		}
 	}
+	disksLie := slices.ContainsFunc(v.rec.Scenario.Steps, func(s lang.Step) bool {
+		disk, is := s.Do.(lang.Disk)
+		return is && disk.Fault == "lyingFsync"
+	})
 	for _, life := range v.rec.Lives {
+		if life.Dark && disksLie {
+			until = min(until, life.Until)
+		}
 		if life.Emptied || life.Behind {
 			until = min(until, life.From)
 		}
@@ -129,15 +136,15 @@ var lasting = []struct {
 	says  *regexp.Regexp
 	holds func(*story.Scene) bool
 }{
-	{regexp.MustCompile(`no (partition|shard|range) has a leader|^(Now a|A)ll \d+ \w+ of \S+ have no `),
-		someData(func(d *story.Data) bool { return d.Counts[story.Offline] > 0 })},
+	{regexp.MustCompile(`no (partition|shard|range) has a leader`),
+		someData(func(d *story.Data) bool { return d.Counts[story.Offline] == len(d.Parts) })},
 	{regexp.MustCompile(`\d+ \w+ of \S+ (has|have) no (leader|primary|owner)`),
 		someData(func(d *story.Data) bool { return d.Worst() == story.Offline })},
 	{regexp.MustCompile(`\d+ \w+ of \S+ takes? no writes`),
 		someData(func(d *story.Data) bool { return d.Worst() >= story.Unwritable })},
 	{regexp.MustCompile(`\d+ \w+ of \S+ (is|are) under-replicated`),
 		someData(func(d *story.Data) bool { return d.Worst() >= story.Degraded })},
-	{regexp.MustCompile(`^\S+ has no leader|vote for themselves|^The vote is split`), func(s *story.Scene) bool {
+	{regexp.MustCompile(`^\S+\D has no leader|vote for themselves|^The vote is split`), func(s *story.Scene) bool {
 		return len(s.Groups) == 0 || slices.ContainsFunc(s.Groups, func(g story.Group) bool { return g.Leader == "" })
 	}},
 }

@@ -120,7 +120,26 @@ func (s *Story) ElectorateOf(g *Group, at time.Duration) *Electorate {
 			e.Leader = p.Leader
 		}
 	}
+	if g.Runs.Kind == "mongo" {
+		e.shareCommitPoint()
+	}
 	return e
+}
+
+// shareCommitPoint is for a database whose followers apply entries at once and do not track which are committed.
+// An entry then counts as committed on each member that has it.
+func (e *Electorate) shareCommitPoint() {
+	for _, source := range e.Members {
+		for i := range e.Members {
+			m := &e.Members[i]
+			agreed := sort.Search(int(min(source.Committed, m.Stored)), func(before int) bool {
+				ours, theirs := m.TermAt(uint64(before)+1), source.TermAt(uint64(before)+1)
+				return ours != theirs && ours > 0 && theirs > 0
+			})
+			m.Committed = max(m.Committed, uint64(agreed))
+			m.Applied = m.Committed
+		}
+	}
 }
 
 // groupAt returns one group without the cost of a whole scene.

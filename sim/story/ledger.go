@@ -64,6 +64,13 @@ func Ledgers(rec *record.Recording) (all []Ledger) {
 		places[i], all[database[i]].Logs = len(all[database[i]].Logs), append(all[database[i]].Logs, own)
 	}
 	numbers := make([]int32, len(rec.Written))
+	sizes := make([]int, len(all))
+	for i := range rec.Written {
+		sizes[database[rec.Written[i].Log]]++
+	}
+	for d, size := range sizes {
+		all[d].Writes = make([]Write, 0, size)
+	}
 	for i, first := range rec.Written {
 		d, w := database[first.Log], Write{Landed: first.At, Confirmed: first.At, Lost: Never, Client: -1, Log: places[first.Log]}
 		if op := ops[first.Value]; op != nil {
@@ -96,7 +103,9 @@ func Ledgers(rec *record.Recording) (all []Ledger) {
 				l.Changes[c].Write = numbers[l.Changes[c].Write]
 			}
 		}
-		all[d].dateLosses(rec.Primaries)
+		if len(rec.Lost) > 0 {
+			all[d].dateLosses(rec.Primaries)
+		}
 	}
 	all = slices.DeleteFunc(all, func(l Ledger) bool { return len(l.Writes) == 0 })
 	var unseen Ledger

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -14,6 +15,10 @@ import (
 func lengthened(t testing.TB, s *scenarios.Scenario, length time.Duration, logs bool) *sim.Recording {
 	long := *s
 	long.For = max(s.For, length)
+	long.Clients = slices.Clone(s.Clients)
+	for i := range long.Clients {
+		long.Clients[i].Until = long.For
+	}
 	rec, err := sim.Run(t.Context(), &long, sim.Options{Seed: 1, Logs: logs})
 	require.NoError(t, err)
 	return rec
@@ -23,6 +28,9 @@ func lengthened(t testing.TB, s *scenarios.Scenario, length time.Duration, logs 
 func TestLogsAreFreshInLongRuns(t *testing.T) {
 	runs, err := scenarios.Find("databases-side-by-side")
 	require.NoError(t, err)
+	raft, err := scenarios.Find("split-vote")
+	require.NoError(t, err)
+	runs = append(runs, raft[0])
 	for i, run := range runs {
 		if !heavy.Sample(i) {
 			continue
@@ -34,6 +42,7 @@ func TestLogsAreFreshInLongRuns(t *testing.T) {
 			}
 			rec := lengthened(t, run, length, true)
 			writes := Ledgers(rec)[0].Writes
+			require.Greater(t, writes[len(writes)-1].Landed, length-5*time.Second)
 			for _, w := range writes {
 				require.LessOrEqual(t, w.Landed, w.Confirmed)
 			}

@@ -201,10 +201,7 @@ class Flow {
       if (behind && i < this.columns) return; // the note is there
       if (!holds(log, write)) return write.lost <= this.at ? this.draw("hole", square(at, 0.8 * size)) : this.draw("gap", dot(at, 0.12 * size));
       this.cells.set(write, at);
-      // The eye needs longer than a network does, so a cell fills while its copies are seen to travel.
-      const look = this.look(write), filled = log.runs && look.startsWith("solid") && this.flight ? (this.at - write.confirmed) / Math.min(this.flight, 4e5) : 1;
-      if (filled < 1) this.draw("hollow by-" + write.author % authors, square(at, size));
-      this.draw(look + dim, square(at, size * Math.min(filled, 1)));
+      this.draw(this.look(write) + dim, square(at, size));
     });
   }
 
@@ -268,7 +265,8 @@ class Flow {
   clientAt(client) {
     const thing = "client " + this.film.clients[client]?.name, site = this.sites.find((one) => one.boxes.has(thing));
     const confined = site?.picture.confined.find((one) => one.client === client), box = site?.boxes.get(thing);
-    if (confined?.pod) return { site, thing, box, service: box, reaches: [confined.pod] };
+    const below = box && { x: box.x, y: box.y + 2 * box.high }; // so that its writes do not hide its name
+    if (confined?.pod) return { site, thing, box: below, service: below, reaches: [confined.pod] };
     const service = site?.picture.film.services[site.picture.film.clients[client].service];
     return site && { site, thing, box, service: site.boxes.get("service " + service), reaches: site.picture.rows.find((row) => row.is === "service" && row.name === service)?.to ?? [] };
   }

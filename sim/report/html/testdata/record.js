@@ -4,6 +4,8 @@
   const text = (raw) => raw.replace(/[<&]/g, (c) => `&#${c.charCodeAt(0)};`), numbered = (map, key) => map.get(key) ?? map.set(key, map.size).get(key);
   const look = (css) => `class="l${numbered(looks, css)}"`, use = (shape) => `<use href="#s${numbered(shapes, shape)}"/>`;
   let high = 0;
+  picture.querySelector(".subjects").hidden = true; // nobody can click in an image
+  stage.picture.refresh();
   function frame(caption) {
     const origin = picture.getBoundingClientRect(), at = (box, down = 0) => `x="${Math.round(box.left - origin.left)}" y="${Math.round(box.top - origin.top + down)}"`;
     const elements = all(":not(svg, svg *)", picture).filter((e) => e.checkVisibility({ visibilityProperty: true })), raised = (e) => e.matches(".thing, .actor, h3");
