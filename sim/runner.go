@@ -37,6 +37,18 @@ func (r *Runner) Run(ctx context.Context, s *scenarios.Scenario) (*Recording, er
 	if s = s.In(""); !canPause(s) {
 		return Run(ctx, s, r.options())
 	}
+	for tries := 1; ; tries++ {
+		rec, err := r.try(ctx, s)
+		if err != nil {
+			return nil, err
+		}
+		if rec.Tries = tries; !rec.Disturbed || tries == mostTries {
+			return rec, nil
+		}
+	}
+}
+
+func (r *Runner) try(ctx context.Context, s *scenarios.Scenario) (*Recording, error) {
 	goesOn := r.held != nil && r.held.leadsTo(s)
 	if !goesOn || len(s.Steps) > len(r.held.scenario.Steps) {
 		if problems := Validate(s); len(problems) > 0 {
@@ -148,7 +160,7 @@ func (h *heldWorld) canAdd(step *scenarios.Step, added []scenarios.Step) bool {
 // advance runs the world to the end of a scenario.
 func (h *heldWorld) advance(ctx context.Context, s *scenarios.Scenario) (*Recording, error) {
 	h.ctx, h.scenario, h.paused = ctx, new(*s), false
-	began := time.Now()
+	took := engine.Stopwatch()
 	err := h.bubble.Run(ctx)
 	disturbed := errors.Is(err, engine.ErrDisturbed)
 	if err != nil && !disturbed {
@@ -159,7 +171,7 @@ func (h *heldWorld) advance(ctx context.Context, s *scenarios.Scenario) (*Record
 	}
 	rec := h.rec
 	h.rec = nil
-	rec.Wall, rec.Tries, rec.Disturbed = time.Since(began), 1, disturbed
+	rec.Wall, rec.Disturbed = took(), disturbed
 	return rec, nil
 }
 
@@ -174,7 +186,7 @@ func (h *heldWorld) close() error {
 	return errors.Join(err, h.disks.Close())
 }
 
-// live is the life of the world in its bubble.
+// live is the life of the world in its bubble. It needs no reserveChance, since no real client draws numbers here.
 func (h *heldWorld) live() {
 	w, _ := newWorld(h.scenario, h.options.Seed, h.disks, nil)
 	h.w, w.end, w.Loop.Alone = w, core.LongestSession+1, false

@@ -143,6 +143,10 @@ func (w *world) stepOver(s *stepState) {
 	s.result.Over, s.result.Until = true, w.Now()
 	cause := w.Cause
 	for _, f := range s.followers {
+		typedTogether := w.Scenario.Planned > 0 && s.Optional && f.Optional
+		if typedTogether && s.result.Failed != "" { // as with && in a shell
+			continue
+		}
 		if f.waits--; f.waits == 0 {
 			w.Loop.Push(w.Now()+f.After+1, func() { w.Because(cause, "step", func() { w.begin(f) }) })
 		}

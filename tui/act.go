@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -16,7 +17,8 @@ import (
 // order is a line that waits for the run under way.
 type order struct {
 	session.Line
-	present bool // it was given at the present, which may have moved on
+	present bool          // it was given at the present, which may have moved on
+	longer  time.Duration // if not 0, it only lets this time pass
 }
 
 // give executes a line at the instant on the screen: it answers a question or changes the world. With --context it
@@ -37,10 +39,14 @@ func (m *model) give(text string) (tea.Cmd, error) {
 	}
 	line := session.Line{Text: text, At: m.view.at, Cluster: m.story.Here(), Selected: m.view.selected}
 	line.Files = command.LocalFiles
-	return m.execute(order{line, m.atPresent()})
+	leadsToPresent := m.running != nil && m.session.Live() && m.view.at == m.running.from
+	return m.execute(order{Line: line, present: m.atPresent() || leadsToPresent})
 }
 
 func (m *model) execute(o order) (tea.Cmd, error) {
+	if o.longer > 0 {
+		return m.lengthenNow(o.longer), nil
+	}
 	if o.present {
 		o.At = m.story.end()
 	}
@@ -95,7 +101,7 @@ func (m *model) order(line string) tea.Cmd {
 
 // actWaiting executes the next waiting command. If it no longer makes sense, it is dropped along with those after it.
 func (m *model) actWaiting() tea.Cmd {
-	if len(m.waiting) == 0 || m.running != nil || m.clock.busy {
+	if len(m.waiting) == 0 || m.running != nil || m.clock.busy || m.clock.target > 0 {
 		return nil
 	}
 	next := m.waiting[0]
@@ -167,7 +173,7 @@ func (m *model) askFile() tea.Cmd { return m.ask(saving, m.session.FileName()) }
 
 // save writes the story to a file as a scenario.
 func (m *model) save(name string) tea.Cmd {
-	if m.running != nil {
+	if m.running != nil && m.running.before == nil { // while it settles, the story on the screen is whole
 		m.say(wrong, "still running; save when this run has finished")
 		return nil
 	}

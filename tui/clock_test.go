@@ -54,6 +54,38 @@ func TestCommandWaitsForTheAdvancingPresent(t *testing.T) {
 	s.reads("mysql-1 is Ready again")
 }
 
+func TestLookingBackStopsTheClock(t *testing.T) {
+	s := atPresent(t)
+	s.press(",")
+	require.False(t, s.player.on)
+	s.press("G")
+	require.True(t, s.player.on)
+}
+
+func TestCommandsAndSkipsKeepTheirOrder(t *testing.T) {
+	s := atPresent(t)
+	end := s.view.at
+	s.hold = true
+	s.command("for 130s")
+	s.command("kill mysql-1")
+	s.command("for 3s")
+	s.command("kill mysql-2")
+	s.release()
+	require.InDelta(t, 130, (s.session.Commands()[0].At - end).Seconds(), 0.5)
+	require.InDelta(t, 133, (s.session.Commands()[1].At - end).Seconds(), 0.5)
+}
+
+func TestEscapeStopsALongSkip(t *testing.T) {
+	s := atPresent(t)
+	end := s.view.at
+	s.hold = true
+	s.command("for 100h")
+	s.sees("esc stops")
+	s.press("esc")
+	s.release()
+	require.Equal(t, end+longestAdvance, s.view.at)
+}
+
 func TestBranchesAreKept(t *testing.T) {
 	s := atPresent(t)
 	s.command("kill mysql-1")

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"time"
 )
 
 // A run that goes on has no outcome yet. These parts of the screen show its present instead.
@@ -44,6 +45,9 @@ func (m *model) liveVerdict() row {
 			now = m.live.now
 		}
 		return append(r, say(styles.warn, "looking back; G returns to "+m.view.clock(now)))
+	}
+	if m.clock.target-m.view.at > time.Minute {
+		return append(r, say(styles.warn, "fast forward; esc stops"))
 	}
 	return append(r, say(styles.good, "live"), say(styles.faint, ", "+m.presentPace()))
 }

@@ -11,22 +11,27 @@ import (
 
 // lengthen continues the world after the end of the run. In a live session, the time passes at once.
 func (m *model) lengthen(by time.Duration) tea.Cmd {
-	if m.running != nil || m.clock.busy {
-		m.waiting = append(m.waiting, order{Line: session.Line{Text: "for " + by.String(), Cluster: m.story.Here()}})
+	if m.running != nil || len(m.waiting) > 0 {
+		m.waiting = append(m.waiting, order{Line: session.Line{Text: "for " + by.String()}, longer: by})
 		return nil
 	}
-	r := running{doing: "running for " + words.Span(by) + " more", at: m.view.at, takeBack: m.session.Checkpoint()}
+	return m.lengthenNow(by)
+}
+
+func (m *model) lengthenNow(by time.Duration) tea.Cmd {
+	restore := m.session.Checkpoint()
 	if err := m.session.Lengthen(by); err != nil {
 		m.say(wrong, err.Error())
 		return nil
 	}
 	if m.session.Live() {
-		r.done = words.Span(by) + " passed"
-	} else {
-		m.player.stop()
-		r.done = "extended the run by " + words.Span(by) + " to " + words.Span(m.session.End()) + "; u undoes that"
+		restore() // the clock gets there piece by piece
+		m.skip(by)
+		return m.nextWork()
 	}
-	return m.run(r)
+	m.player.stop()
+	said := "extended the run by " + words.Span(by) + " to " + words.Span(m.session.End()) + "; u undoes that"
+	return m.run(running{doing: "running for " + words.Span(by) + " more", at: m.view.at, done: said, takeBack: restore})
 }
 
 // further extends the run by the usual amount.

@@ -61,6 +61,7 @@ func (m *model) togglePlay() tea.Cmd {
 	p := &m.player
 	if m.clock.paused = p.on; p.on {
 		p.stop()
+		m.clock.target = 0
 		return nil
 	}
 	if m.view.at >= m.story.end() && !m.session.Live() && m.running == nil {

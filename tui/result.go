@@ -26,9 +26,7 @@ func (m *model) showResult() tea.Cmd {
 		rows = append(rows, m.allMoments(width)...)
 		return append(rows, t.later(m.story.told, width)...)
 	}})
-	if m.session.Live() && m.o.HasRules != nil && m.o.HasRules(m.story.world.Rec.Scenario) && m.running == nil {
-		return m.run(running{doing: "judging the alerting rules", judged: true, takeBack: m.session.Checkpoint()})
-	}
+	m.clock.wantsRules = m.session.Live() && m.o.HasRules != nil && m.o.HasRules(m.story.world.Rec.Scenario)
 	return nil
 }
 

@@ -65,7 +65,9 @@ func (m *model) run(r running) tea.Cmd {
 	r.from = m.view.at
 	r.number = m.runs
 	m.running = &r
-	m.clock.seek = 0
+	if !m.clock.lost {
+		m.clock.target = 0
+	}
 	s, o, shown := m.session.Clone(), m.o, m.story
 	simulate := func() (*indexedStory, error) { return o.simulate(ctx, s, r.judged || !s.Live()) }
 	return func() tea.Msg {
@@ -106,7 +108,7 @@ func (m *model) ran(msg ranMsg) tea.Cmd {
 	if r == nil || r.number != msg.number {
 		return nil
 	}
-	m.running = nil
+	m.running, m.clock.lost = nil, msg.err != nil
 	r.cancel()
 	switch {
 	case msg.err != nil:
@@ -114,7 +116,7 @@ func (m *model) ran(msg ranMsg) tea.Cmd {
 	case m.story == nil:
 		m.key = m.session.Key()
 		m.begin(msg.story)
-	case r.acts && r.before == nil && !m.session.Live():
+	case r.acts && !m.session.Live():
 		return m.settle(msg.story, r)
 	default:
 		m.replace(msg.story, r)
@@ -130,15 +132,9 @@ func (m *model) settle(t *indexedStory, r *running) tea.Cmd {
 	if refusal := m.session.Refusal(t.world.Rec); refusal != "" {
 		return m.takeBack(r, "refused: "+refusal)
 	}
-	next := *r
-	next.before = m.story
+	before := m.story
 	m.replace(t, r)
-	next.at = m.view.at
-	next.takeBack = func() {
-		r.takeBack()
-		m.show(next.before, m.view.at)
-	}
-	return m.run(next)
+	return m.run(running{doing: r.doing, done: r.done, at: m.view.at, before: before, takeBack: m.session.Checkpoint()})
 }
 
 // takeBack restores the previous story after a run failed. If there is none, the user can choose another scenario.
@@ -166,7 +162,7 @@ func (m *model) chooseAnother() tea.Cmd {
 func (m *model) replace(t *indexedStory, r *running) {
 	at := r.at
 	switch moved := m.view.at != r.from; {
-	case m.session.Live():
+	case m.session.Live() && !moved && !r.judged:
 		at = t.end()
 	case moved || m.prompt != nil || m.popup != nil:
 		at = m.view.at
@@ -177,7 +173,7 @@ func (m *model) replace(t *indexedStory, r *running) {
 		m.keepWas(m.story, m.key)
 	}
 	m.show(t, at)
-	if m.say(done, r.done); r.acts {
+	if m.say(done, r.done); r.acts || r.before != nil {
 		m.tellRefusal()
 	}
 }
@@ -202,7 +198,7 @@ func (m *model) cancelRun() {
 	if r == nil {
 		return
 	}
-	m.running, m.waiting = nil, nil
+	m.running, m.waiting, m.clock.lost = nil, nil, true
 	r.cancel()
 	if r.takeBack != nil {
 		r.takeBack()
@@ -212,14 +208,17 @@ func (m *model) cancelRun() {
 // escape cancels the run under way. Without one, it closes the comparison or the full-screen pane, or stops playback.
 func (m *model) escape() tea.Cmd {
 	switch {
+	case m.running != nil && m.running.before != nil:
+		m.cancelRun()
+		m.say(hint, "the run may end before the command has had its effect; > extends it")
 	case m.running != nil:
 		m.cancelRun()
 		if m.story == nil {
 			return m.chooseAnother()
 		}
 		m.say(hint, "cancelled; nothing has changed")
-	case m.clock.seek > 0:
-		m.clock.seek = 0
+	case m.clock.target > 0:
+		m.clock.target = 0
 	case m.beside.on:
 		m.beside.on = false
 	case m.zoomed:

@@ -93,6 +93,7 @@ func TestCommandInThePastKeepsTheOldBranch(t *testing.T) {
 		u.wait(0)
 		require.Equal(t, hash, u.rec.Hash)
 	}
+	require.Equal(t, 2, u.Unsaved(), "each branch has one command")
 	require.ErrorContains(t, u.Switch(3), "no branch 3")
 }
 
@@ -128,4 +129,23 @@ func TestPausesChangeNoRunOfTheLibrary(t *testing.T) {
 			u.agreesWithOneRun()
 		})
 	}
+}
+
+func TestFailedCommandEndsItsLine(t *testing.T) {
+	u := newUser(t, load(t, "primary-crash", ""))
+	u.give(u.End(), "rollout undo sts/mysql && delete pod mysql-2")
+	u.wait(time.Second)
+	require.NotEmpty(t, u.Refusal(u.rec))
+	require.False(t, u.rec.Steps[len(u.rec.Steps)-1].Began)
+	replays(t, u.Session, u.rec)
+}
+
+func TestServedSessionGoesOn(t *testing.T) {
+	base := load(t, "primary-crash", "")
+	base.Served = true
+	u := newUser(t, base)
+	u.give(u.End(), "kill the primary of mysql")
+	u.wait(10 * time.Second)
+	require.Zero(t, u.replays)
+	u.agreesWithOneRun()
 }

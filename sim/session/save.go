@@ -3,6 +3,7 @@ package session
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"strings"
 
 	"statefulsim/scenarios/printer"
@@ -24,27 +25,32 @@ func (s *Session) File(rec *record.Recording) (File, error) { return s.FileBy("s
 func (s *Session) FileBy(writer string, rec *record.Recording) (File, error) {
 	var text bytes.Buffer
 	err := printer.WriteExactly(&text, s.Scenario(), s.origin(writer, rec))
-	return File{text.Bytes(), rec.Seed, s.written()}, err
+	return File{text.Bytes(), rec.Seed, written(s.Commands())}, err
 }
 
 // Saved notes that a file was stored. The session may have changed since the file was made.
 func (s *Session) Saved(f File) {
-	s.saved = f.commands
-	s.files++
+	s.saved = append(slices.Clip(s.saved), f.commands)
 }
 
-// Unsaved returns how many commands would be lost if the session were closed.
+// Unsaved returns how many commands of all branches would be lost if the session were closed.
 func (s *Session) Unsaved() int {
-	if s.written() == s.saved {
-		return 0
+	unsaved := map[string]bool{} // branches share their first commands
+	for _, b := range s.Branches() {
+		if slices.Contains(s.saved, written(b.Commands)) {
+			continue
+		}
+		for i := range b.Commands {
+			unsaved[written(b.Commands[:i+1])] = true
+		}
 	}
-	return len(s.Commands())
+	return len(unsaved)
 }
 
 // FileName suggests where to save the session, with a new name each time.
 func (s *Session) FileName() string {
-	if s.files > 0 {
-		return fmt.Sprintf("%s-session-%d.yaml", s.Base.Name, s.files+1)
+	if len(s.saved) > 0 {
+		return fmt.Sprintf("%s-session-%d.yaml", s.Base.Name, len(s.saved)+1)
 	}
 	return s.Base.Name + "-session.yaml"
 }

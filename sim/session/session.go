@@ -23,8 +23,7 @@ type Session struct {
 	Base *scenarios.Scenario // the original, with a name for every step
 	history
 
-	saved string // the commands when last saved, in the format of written
-	files int    // how many files it was saved to
+	saved []string // the commands of each saved file, in the format of written
 }
 
 // reaction is how long a run goes on at least after a command, so that the answer of the API server is in it.
@@ -137,10 +136,6 @@ func (s *Session) Lengthen(by time.Duration) error {
 	if by > Longest-s.now.end {
 		return errors.New("a run lasts at most a year")
 	}
-	if s.now.live { // time only passes, and Undo is about the last command
-		s.now.end += by
-		return nil
-	}
 	next := s.now
 	next.at, next.end = next.end, next.end+by
 	s.change(next)
@@ -165,7 +160,7 @@ func (s *Session) Before() *Session {
 		return nil
 	}
 	earlier := s.Clone()
-	for undone := true; undone && earlier.written() == s.written(); {
+	for undone := true; undone && written(earlier.Commands()) == written(s.Commands()); {
 		_, undone = earlier.Undo()
 	}
 	earlier.now.end = s.now.end
@@ -180,12 +175,12 @@ func (s *Session) Clone() *Session {
 }
 
 // Key distinguishes the states of a session that give different runs.
-func (s *Session) Key() string { return s.now.end.String() + "\n" + s.written() }
+func (s *Session) Key() string { return s.now.end.String() + "\n" + written(s.Commands()) }
 
-// written returns the commands in force as text.
-func (s *Session) written() string {
+// written returns commands as text.
+func written(commands []fork.Command) string {
 	var b strings.Builder
-	for _, d := range s.Commands() {
+	for _, d := range commands {
 		fmt.Fprintln(&b, d.At, d.Text())
 	}
 	return b.String()
