@@ -16,7 +16,7 @@ import (
 // TestReadmeFilm plays the session that the README shows. Only -update writes the picture, so that a small change to
 // the screen does not rewrite a large file.
 func TestReadmeFilm(t *testing.T) {
-	const file, width, height = "../docs/sandbox.svg", 100, 28
+	const file, width, height = "../docs/sandbox.svg", 100, 26
 	s := opened(t, continuing(t, atChooser()), width, height)
 	s.press("enter")
 	r := &recorder{s.model, &film.Film{Width: width, Height: height, Title: "A session in the sandbox of sim tui"}}
@@ -47,8 +47,8 @@ func TestReadmeFilm(t *testing.T) {
 	waitFor("now runs 5 pods", 3*second)
 	enter(":crash the node of kv-0")
 	waitFor("succeed again", second/2)
-	s.press("2")
-	waitFor("Leader", second)
+	s.press("1")
+	waitFor("no power", second)
 
 	if update() {
 		var picture bytes.Buffer
