@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim"
@@ -46,6 +47,7 @@ func TestPageDrawsTheSubject(t *testing.T) {
 	require.Equal(t, "A A B", visible(b, ".pod-revision b"))
 	require.Equal(t, "partition 2", visible(b, ".partition-label b"))
 	require.Contains(t, visible(b, ".partition-hint"), "sim tui")
+	require.Equal(t, `{"set":"mysql","partition":1}`, b.dragPartitionLeft())
 	b.Does(`document.documentElement.lang = "zh-Hans"; all(".subjects button")[1].click()`)
 	require.Equal(t, "新", visible(b, ".of-ip .fact-badge"))
 	require.Equal(t, "不变", visible(b, ".of-pvc .fact-badge"))
@@ -58,4 +60,15 @@ func TestPageDrawsTheSubject(t *testing.T) {
 	require.Equal(t, "✓ ✓ ! ○ ○", visible(b, ".backup-mark"))
 	require.Contains(t, visible(b, ".keys"), "missed")
 	b.Quiet()
+}
+
+// dragPartitionLeft makes the line movable, as the simulator does, drags it past one pod, and returns what it asks for.
+func (b *tab) dragPartitionLeft() string {
+	b.Does(`byId("picture").dataset.movable = ""; stage.load();
+		addEventListener("partition", (e) => { window.askedFor = JSON.stringify(e.detail); })`)
+	box := js[struct{ X, Y, Width float64 }](b, `all(".pod-slot")[2].getBoundingClientRect().toJSON()`)
+	b.Do(chromedp.MouseEvent("mousePressed", box.X, box.Y, chromedp.ButtonLeft),
+		chromedp.MouseEvent("mouseMoved", box.X-box.Width, box.Y, chromedp.ButtonLeft),
+		chromedp.MouseEvent("mouseReleased", box.X-box.Width, box.Y, chromedp.ButtonLeft))
+	return js[string](b, `window.askedFor`)
 }
