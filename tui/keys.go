@@ -86,7 +86,7 @@ var inWorld = group{"Look around", []binding{
 	{keys: []string{"5"}, do: focusing(inspectorPane)},
 	{keys: []string{"6"}, do: focusing(subjectPane)},
 	{keys: []string{"p"}, shown: "p", brief: label{"p", "picture"}, rank: 8,
-		what: "next picture: order, update, election, backups", do: moving((*model).nextPicture)},
+		what: "next picture: cluster, order, update and others", do: moving((*model).nextPicture)},
 	{keys: []string{"up", "k"}, shown: "↑ ↓", brief: label{"↑↓", "select"}, rank: 9, what: "select a thing in the pane, or scroll; also k j", do: moving(func(m *model) { m.move(-1) })},
 	{keys: []string{"down", "j"}, do: moving(func(m *model) { m.move(1) })},
 	{keys: []string{"pgdown"}, shown: "page", what: "scroll by a screen: page-down, page-up", do: moving(func(m *model) { m.page(1) })},

@@ -21,17 +21,33 @@ type lineup struct {
 	stops []stop
 }
 
+// selectedSet returns the name of the selected StatefulSet, or of the selected pod's, or "".
+func (v *view) selectedSet() string {
+	if pod := v.scene.Pod(v.selected.Name); v.selected.Kind == "pod" && pod != nil {
+		return trace.Name(pod.Namespace, pod.Set)
+	}
+	if v.selected.Kind == "statefulset" {
+		return v.selected.Name
+	}
+	return ""
+}
+
+// lineupsKey is what the lineups depend on. Without an event, only minReadySeconds can change them.
+type lineupsKey struct {
+	story       *story.Story
+	seq, second int
+	selected    string
+}
+
 // lineups returns the StatefulSets of the picture, the selected one first.
 func (v *view) lineups() []diagram.Lineup {
-	selected := v.selected.Name
-	if pod := v.scene.Pod(selected); v.selected.Kind == "pod" && pod != nil {
-		selected = trace.Name(pod.Namespace, pod.Set)
+	known, key := &v.kept().lineups, lineupsKey{v.story, v.scene.Seq, int(v.at / second), v.selectedSet()}
+	if known.key != key {
+		all := v.diagrams().Lineups(v.scene, key.selected)
+		first := max(slices.IndexFunc(all, func(l diagram.Lineup) bool { return l.FullName() == key.selected }), 0)
+		known.key, known.found = key, slices.Concat(all[first:], all[:first])
 	}
-	all := v.diagrams().Lineups(v.scene, selected)
-	if i := slices.IndexFunc(all, func(l diagram.Lineup) bool { return l.FullName() == selected }); i > 0 {
-		return slices.Concat(all[i:], all[:i])
-	}
-	return all
+	return known.found
 }
 
 // drawLineups draws the picture of ordering or of an update in the largest form that fits.
@@ -162,6 +178,8 @@ func (l *lineup) status(slot *diagram.Slot) row {
 		return row{say(styles.faint, "· "+l.text(slot.Status()))}
 	case pod.Truth.Is != "":
 		return row{say(styles.warn, sign(pod.State)+" "+l.in(pod.Truth.Is))}
+	case pod.State == story.Primary && !slot.Primary:
+		return row{say(styles.good, sign(story.Serving)+" "+l.text(slot.Status()))}
 	default:
 		return row{say(styles.states[pod.State], sign(pod.State)+" "+l.text(slot.Status()))}
 	}

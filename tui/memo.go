@@ -14,7 +14,11 @@ import (
 // memo caches results that are slow to compute and often stay the same from frame to frame. Without a memo they are computed each time.
 type memo struct {
 	clusterRoom clusterRoom
-	diagrams    struct {
+	lineups     struct {
+		key   lineupsKey
+		found []diagram.Lineup
+	}
+	diagrams struct {
 		story *story.Story
 		found *diagram.Diagrams
 	}

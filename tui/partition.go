@@ -24,8 +24,16 @@ func movePartition(by int) func(*model) tea.Cmd {
 			m.say(hint, "there is no StatefulSet at this instant")
 			return nil
 		}
-		set := &all[0]
-		return m.setPartition(set, int(min(set.Partition, set.Replicas))+by)
+		set := all[0]
+		if len(all) > 1 && set.FullName() != m.view.selectedSet() {
+			m.say(hint, "there are several StatefulSets: select one, or one of its pods, first")
+			return nil
+		}
+		// After quick key presses, the screen does not show the earlier ones yet.
+		if asked := m.view.pictures.asked; asked.set == set.FullName() {
+			set.Partition = int32(asked.partition)
+		}
+		return m.setPartition(&set, int(min(set.Partition, set.Replicas))+by)
 	}
 }
 
@@ -39,7 +47,7 @@ func (m *model) setPartition(set *diagram.Lineup, partition int) tea.Cmd {
 	case partition > int(set.Replicas) && set.Partition >= set.Replicas:
 		m.say(hint, "the partition already keeps every pod from being updated")
 	case partition != int(set.Partition):
-		m.view.pictures.awaitsUpdate = true
+		m.view.pictures.asked = stop{set: set.FullName(), partition: partition}
 		// Not our prose: a command, as users type it.
 		return m.order("set partition " + set.FullName() + " " + count(partition))
 	}

@@ -16,7 +16,7 @@ type pictures struct {
 	picked  bool          // the user has chosen, so the subject no longer follows the run
 	drag    *stop         // where the user is dragging the partition, or nil
 
-	awaitsUpdate bool // the user has moved the partition, and wants its picture as soon as the run has one
+	asked stop // the partition of the last command, until that has run
 }
 
 // diagramNames has the name of the subject pane for each subject that it draws.
@@ -46,12 +46,14 @@ func (m *model) followSubject() {
 		return
 	}
 	shown, possible := &m.view.pictures, m.subjects()
+	if partitionMoved := shown.asked.set != "" && m.running == nil && len(m.waiting) == 0; partitionMoved {
+		shown.asked = stop{}
+		if slices.Contains(possible, story.Update) {
+			m.pickSubject(story.Update)
+		}
+	}
 	if !slices.Contains(possible, shown.drawn) {
 		shown.drawn = story.Ordering
-	}
-	if shown.awaitsUpdate && slices.Contains(possible, story.Update) {
-		shown.awaitsUpdate = false
-		m.pickSubject(story.Update)
 	}
 	if shown.picked && slices.Contains(possible, shown.subject) || shown.drag != nil {
 		return

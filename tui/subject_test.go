@@ -37,6 +37,15 @@ func TestKeysMoveThePartition(t *testing.T) {
 	s.sees("the partition is 0 already")
 }
 
+func TestQuickKeysAddUp(t *testing.T) {
+	s := atCanary(t, 80, 24)
+	s.hold = true
+	s.press("(", "(")
+	s.release()
+	s.goTo(76 * time.Second)
+	require.Zero(t, s.view.scene.Sets[0].Partition)
+}
+
 func TestMouseDragsThePartition(t *testing.T) {
 	for _, width := range []int{50, 160} { // a list, and cards
 		s := atCanary(t, width, 45)

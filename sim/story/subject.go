@@ -56,20 +56,21 @@ func (s *Story) Subject() Subject {
 		return Writes // the only picture that shows all clusters
 	}
 	seen := s.evidence()
-	topic := s.Rec.Scenario.Teaches
-	about := func(topics ...string) bool { return slices.Contains(topics, topic) }
-	hasWriter := slices.ContainsFunc(s.Rec.Scenario.Clients, func(c lang.Client) bool { return c.Writes })
+	scenario := s.Rec.Scenario
+	about := func(topics ...string) bool { return slices.Contains(topics, scenario.Teaches) }
+	hasWriter := slices.ContainsFunc(scenario.Clients, func(c lang.Client) bool { return c.Writes })
 	keepsWrites := len(s.Rec.Lost) == 0
 	switch {
 	case seen.backsUp && about("backups", ""):
 		return Backups
 	case seen.updates && (about("updates") || about("") && keepsWrites):
 		return Update
-	case seen.contested && keepsWrites && about("failover", ""):
+	case seen.contested && keepsWrites && (about("failover") || about("") && !seen.losesNodes):
 		return Election
 	case seen.hasSets && about("ordering", "identity and DNS", "first steps"):
 		return Ordering
-	case seen.hasSets && about("") && !hasWriter && !seen.losesNodes:
+	case seen.hasSets && about("") && !hasWriter && !seen.losesNodes && scenario.Lesson == nil:
+		// A lesson's captions point at nodes and zones, unless its topic says otherwise.
 		return Ordering
 	}
 	return Writes

@@ -15,15 +15,17 @@ import (
 
 // Diagrams makes the pictures of one story. It does no work until a picture is asked for.
 type Diagrams struct {
-	story    *story.Story
-	removals func() map[string][]removal
-	timeline func() *Timeline
+	story     *story.Story
+	removals  func() map[string][]removal
+	revisions func() map[string][]string
+	timeline  func() *Timeline
 }
 
 // Of prepares the pictures of a story.
 func Of(s *story.Story) *Diagrams {
 	d := &Diagrams{story: s}
 	d.removals = sync.OnceValue(d.findRemovals)
+	d.revisions = sync.OnceValue(d.findCreatedRevisions)
 	d.timeline = sync.OnceValue(func() *Timeline { return timelineOf(s) })
 	return d
 }

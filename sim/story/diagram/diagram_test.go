@@ -12,6 +12,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/invariants"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -200,6 +201,20 @@ func TestDestroyedBackupsRestoreNothing(t *testing.T) {
 		require.Equal(t, Deleted, timeline.Backups[0].StateAt(timeline.Length), run)
 		require.Nil(t, timeline.RestoreAt(timeline.Length).From, run)
 	}
+}
+
+func TestGoodBackupHidesNoOtherDatabase(t *testing.T) {
+	write := []*invariants.Operation{{Call: 1, Return: 2}}
+	timeline := Timeline{
+		writes: map[string][]*invariants.Operation{"a": write, "b": write},
+		Backups: []*Backup{
+			{Series: "CronJob b", Phases: []Phase{{3, Failed}}},
+			{Series: "CronJob a", Of: "a", Reaches: 4, Phases: []Phase{{4, Completed}}},
+		},
+	}
+	restore := timeline.RestoreAt(5)
+	require.Equal(t, 1, restore.Loses)
+	require.Len(t, restore.Trouble, 1)
 }
 
 func BenchmarkLineups(b *testing.B) {

@@ -104,7 +104,7 @@ func (f *forecast) apply(write statefulset.Write) (metav1.Object, error) {
 			f.take(Create, &pod)
 		case statefulset.Delete:
 			pod.DeletionTimestamp = &metav1.Time{Time: f.Now}
-			if snapshot.Wanted(f.Set, &pod) {
+			if identity.Wants(f.Set, ordinalOf(&pod)) {
 				f.take(Replace, &pod)
 			} else {
 				f.take(Remove, &pod)
@@ -125,7 +125,7 @@ func (f *forecast) take(action Action, pod *corev1.Pod) {
 
 // settleOne lets the lowest pod that is starting or stopping finish. It reports whether there was one.
 func (f *forecast) settleOne() bool {
-	slices.SortFunc(f.Pods, func(a, b *corev1.Pod) int { return cmp.Compare(identity.Ordinal(a), identity.Ordinal(b)) })
+	slices.SortFunc(f.Pods, func(a, b *corev1.Pod) int { return cmp.Compare(ordinalOf(a), ordinalOf(b)) })
 	longEnough := f.Now.Add(-time.Duration(f.Set.Spec.MinReadySeconds) * time.Second)
 	for i, pod := range f.Pods {
 		switch {

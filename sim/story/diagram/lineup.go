@@ -42,6 +42,7 @@ type Slot struct {
 	Index    int        // the ordinal, counted from spec.ordinals.start as the partition is
 	Pod      *story.Pod // nil if there is no pod now
 	Wanted   bool
+	Primary  bool      // by its label and, if the members report a leader, also by that
 	Revision *Revision // of the pod, or nil
 	Held     bool      // the partition keeps the pod at an older revision
 	Turn     *Turn     // nil if the controller leaves the pod alone
@@ -55,7 +56,7 @@ func (d *Diagrams) Lineups(scene *story.Scene, favourite string) (all []Lineup) 
 	}
 	rank := func(s story.Set) int {
 		return slices.Index([]bool{
-			s.Current != s.Update, trace.Name(s.Namespace, s.Name) == favourite, s.Ready != s.Replicas, true,
+			trace.Name(s.Namespace, s.Name) == favourite, s.Current != s.Update, s.Ready != s.Replicas, true,
 		}, true)
 	}
 	sets := slices.Clone(scene.Sets)
@@ -75,6 +76,9 @@ func (d *Diagrams) lineupOf(now *snapshot.Snapshot, scene *story.Scene, of story
 	l.Turns, l.Refusal = forecastOf(now, set, pods)
 	l.count(set, pods)
 	revisions := l.findRevisions(now.View, set, pods)
+	for _, r := range l.Revisions {
+		r.Number = d.numberOf(now.View, set, r.Hash)
+	}
 
 	removed := d.removals()[l.FullName()]
 	removed = removed[:sort.Search(len(removed), func(i int) bool { return removed[i].at > scene.At })]
@@ -89,6 +93,9 @@ func (d *Diagrams) lineupOf(now *snapshot.Snapshot, scene *story.Scene, of story
 			Turn: turnOf(l.Turns, name),
 		}
 		if slot.Pod != nil {
+			slot.Primary = slot.Pod.State == story.Primary && !slices.ContainsFunc(scene.Groups, func(g story.Group) bool {
+				return g.Set == l.FullName() && g.Leader != trace.Name(set.Namespace, name)
+			})
 			slot.Revision = revisions[slot.Pod.Revision]
 			slot.Held = slot.Pod.Revision != l.Update && slot.Index < int(l.Partition)
 		}
@@ -104,7 +111,7 @@ func (l *Lineup) count(set *appsv1.StatefulSet, pods []*corev1.Pod) {
 		if !snapshot.Settled(pod) {
 			l.unready = cmp.Or(l.unready, pod.Name)
 		}
-		if !snapshot.Wanted(set, pod) {
+		if !identity.Wants(set, ordinalOf(pod)) {
 			continue
 		}
 		if snapshot.Settled(pod) {
@@ -115,7 +122,7 @@ func (l *Lineup) count(set *appsv1.StatefulSet, pods []*corev1.Pod) {
 			continue
 		}
 		l.outdated++
-		if identity.Ordinal(pod)-identity.Start(set) < int(l.Partition) {
+		if ordinalOf(pod)-identity.Start(set) < int(l.Partition) {
 			l.held++
 		}
 	}
@@ -124,15 +131,21 @@ func (l *Lineup) count(set *appsv1.StatefulSet, pods []*corev1.Pod) {
 // findRevisions lists the revisions in use, and returns them by hash.
 func (l *Lineup) findRevisions(view *store.View, set *appsv1.StatefulSet, pods []*corev1.Pod) map[string]*Revision {
 	byHash := map[string]*Revision{}
-	for number, object := range revisionsOf(view, set) {
+	for _, object := range revisionsOf(view, set) {
 		target := object.Name == set.Status.UpdateRevision
 		if target || slices.ContainsFunc(pods, func(p *corev1.Pod) bool { return snapshot.Revision(p) == object.Name }) {
 			hash := strings.TrimPrefix(object.Name, set.Name+"-")
-			byHash[hash] = &Revision{Number: number, Hash: hash, Image: imageOf(object), Target: target}
+			byHash[hash] = &Revision{Hash: hash, Image: imageOf(object), Target: target}
 			l.Revisions = append(l.Revisions, byHash[hash])
 		}
 	}
 	return byHash
+}
+
+// ordinalOf reads the ordinal from the name, as the controller does. The label that has it can be missing.
+func ordinalOf(pod *corev1.Pod) int {
+	_, ordinal := identity.OfName(pod.Name)
+	return ordinal
 }
 
 // ordinalsOf returns the ordinals that are wanted, have a pod, or have left a PVC behind.
@@ -141,11 +154,11 @@ func ordinalsOf(view *store.View, set *appsv1.StatefulSet, pods []*corev1.Pod, r
 		all = append(all, identity.Start(set)+i)
 	}
 	for _, pod := range pods {
-		all = append(all, identity.Ordinal(pod))
+		all = append(all, ordinalOf(pod))
 	}
 	for _, r := range removed {
 		if claimOf(view, set, r.pod.Name) != nil {
-			all = append(all, identity.Ordinal(r.pod))
+			all = append(all, ordinalOf(r.pod))
 		}
 	}
 	slices.Sort(all)

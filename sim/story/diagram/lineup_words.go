@@ -26,13 +26,13 @@ var Labels = map[string]lang.Text{
 	"noSet":     {"en": "There is no StatefulSet at this instant.", "zh": "此刻没有 StatefulSet。"},
 	"backups":   {"en": "backups", "zh": "备份"},
 	"writes":    {"en": "writes", "zh": "写入"},
-	"safe":      {"en": "in the backup", "zh": "已备份"},
-	"exposed":   {"en": "a restore loses this", "zh": "恢复时会丢失"},
+	"safe":      {"en": "backed up", "zh": "已备份"},
+	"exposed":   {"en": "not backed up", "zh": "未备份"},
 }
 
 // Heading sums up the StatefulSet for a subject.
 func (l *Lineup) Heading(subject story.Subject) lang.Text {
-	heading := text("%s, %d of %d Ready", "%s，%d/%d 就绪", l.Policy, l.Ready, l.Replicas)
+	heading := text("%s, %d of %d desired pods Ready", "%s，期望的 Pod 中 %d/%d 就绪", l.Policy, l.Ready, l.Replicas)
 	if subject == story.Update {
 		heading = text("%s, %d of %d up to date", "%s，%d/%d 已是目标版本", l.Strategy, l.Updated, l.Replicas)
 	}
@@ -47,11 +47,13 @@ func (s *Slot) Status() lang.Text {
 	switch pod := s.Pod; {
 	case pod == nil:
 		return text("no pod", "无 Pod")
+	case pod.Deleting:
+		return lang.Text{"en": "Terminating"}
 	case pod.Status != "Running":
 		return lang.Text{"en": pod.Status}
 	case !pod.Ready:
 		return text("not Ready", "未就绪")
-	case pod.State == story.Primary:
+	case s.Primary:
 		return text("Ready, primary", "就绪，主库")
 	}
 	return text("Ready", "就绪")
@@ -62,6 +64,8 @@ func (s *Slot) Note() lang.Text {
 	switch turn := s.Turn; {
 	case turn != nil && turn.After == Wait{turn.Pod, Gone}:
 		return text("is created again once it is gone", "消失后会重新创建")
+	case turn != nil && turn.After == Wait{turn.Pod, Available}:
+		return text("waits for minReadySeconds", "等待 minReadySeconds")
 	case turn != nil && turn.After.Pod == turn.Pod:
 		return text("must be Ready first", "自己必须先就绪")
 	case turn != nil && turn.After.Pod != "":
@@ -129,6 +133,8 @@ func (l *Lineup) updateAtRest() lang.Text {
 	case l.outdated > 0 && l.Strategy == string(appsv1.OnDeleteStatefulSetStrategyType):
 		return text("With OnDelete, a pod is updated only when you or an operator delete it.",
 			"使用 OnDelete 时，只有你或 Operator 删除 Pod，它才会更新。")
+	case l.held > 0 && l.unready != "": // going on would be bad advice
+		return text("The update stops at partition %d.", "更新停在 partition %d。", l.Partition)
 	case l.held > 0:
 		return text("The update stops at partition %d. Lower the partition to update more pods.",
 			"更新停在 partition %d。调低 partition 才会更新更多 Pod。", l.Partition)

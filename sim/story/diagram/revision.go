@@ -12,6 +12,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/sim/story"
+	"statefulsim/sim/trace"
 )
 
 // Revision is a version of a StatefulSet's pod template.
@@ -29,13 +30,40 @@ func (r *Revision) Letter() string { return string(rune('A' + r.Number%26)) }
 func (d *Diagrams) Letter(at time.Duration, of *story.Set, hash string) string {
 	view := d.story.ViewAt(at)
 	if set, exists := store.Get[*appsv1.StatefulSet](view, of.Namespace, of.Name); exists {
-		for number, revision := range revisionsOf(view, set) {
-			if strings.HasSuffix(revision.Name, "-"+hash) {
-				return (&Revision{Number: number}).Letter()
-			}
+		if number := d.numberOf(view, set, hash); number >= 0 {
+			return (&Revision{Number: number}).Letter()
 		}
 	}
 	return "?"
+}
+
+// numberOf returns the number of a revision, or -1. Pruned revisions still count, so that no pod changes its letter.
+func (d *Diagrams) numberOf(view *store.View, set *appsv1.StatefulSet, hash string) int {
+	created := d.revisions()[trace.Name(set.Namespace, set.Name)]
+	var older []string // from before the run
+	for _, revision := range slices.Concat(revisionsOf(d.story.ViewAt(0), set), revisionsOf(view, set)) {
+		own := strings.TrimPrefix(revision.Name, set.Name+"-")
+		if !slices.Contains(created, own) && !slices.Contains(older, own) {
+			older = append(older, own)
+		}
+	}
+	return slices.Index(append(older, created...), hash)
+}
+
+// findCreatedRevisions returns the hashes of the revisions that the run creates, by StatefulSet and in order.
+func (d *Diagrams) findCreatedRevisions() map[string][]string {
+	all := map[string][]string{}
+	for i := range d.story.Rec.Events {
+		e := &d.story.Rec.Events[i]
+		if e.Kind != "ControllerRevision" || e.Verb != trace.VerbCreate {
+			continue
+		}
+		dash := strings.LastIndexByte(e.Name, '-')
+		if set, hash := e.Name[:max(dash, 0)], e.Name[dash+1:]; !slices.Contains(all[set], hash) {
+			all[set] = append(all[set], hash)
+		}
+	}
+	return all
 }
 
 // revisionsOf returns the ControllerRevisions of a StatefulSet, the oldest first.

@@ -41,6 +41,7 @@ type Phase struct {
 // Backup is one run of a backup Job, one VolumeSnapshot or one Velero Backup.
 type Backup struct {
 	Name    string        // with its kind: "Job backup-15778140"
+	Series  string        // the CronJob or the PVC that it belongs to; "" for Velero
 	Of      string        // the StatefulSet, or "" if that is not known
 	Reaches time.Duration // it has the writes up to this instant
 	Archive bool          // the database also archives its log, from which later writes can be recovered
@@ -114,8 +115,12 @@ func (t *Timeline) RestoreAt(at time.Duration) Restore {
 		case state == Completed:
 			reaches[b.Of] = max(reaches[b.Of], b.Reaches)
 			if b.Reaches >= r.Reaches {
-				r.From, r.Reaches, r.Trouble = b, b.Reaches, nil
+				r.From, r.Reaches = b, b.Reaches
 			}
+			// Among several databases, a good backup of one must not hide the failures of another.
+			r.Trouble = slices.DeleteFunc(r.Trouble, func(bad *Backup) bool {
+				return len(t.writes) < 2 || bad.Series == b.Series
+			})
 		case state.Troubled():
 			r.Trouble = append(r.Trouble, b)
 		}

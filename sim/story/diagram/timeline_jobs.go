@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	robfig "github.com/robfig/cron/v3"
 	batchv1 "k8s.io/api/batch/v1"
 
 	"statefulsim/controller/store"
@@ -33,13 +34,15 @@ func (t *Timeline) jobBackups(s *story.Story) (all []*Backup) {
 		case e.Kind == trace.KindContainer && e.Verb == trace.VerbLoad:
 			restores[jobs.Name(e.Name)] = true
 		case e.Kind == trace.KindContainer && trace.Has[trace.Dumped](e) && jobs.Name(e.Name) == "":
-			b := &Backup{Name: jobs.Of(e.Name)}
+			b := &Backup{Name: jobs.Of(e.Name), Series: e.Name}
 			files.complete(b, e)
 			all = append(all, b)
 		}
 	}
 	for _, run := range runs {
-		if copies[run.Of] || story.NamesBackup(run.Job) && !restores[run.Job] {
+		// Beside real dumps, a Job that succeeds without one does something else, such as pruning old backups.
+		otherWork := restores[run.Job] || len(files.keptUntil) > 0 && run.End == jobs.Complete && run.Error() == ""
+		if copies[run.Of] || story.NamesBackup(run.Job) && !otherWork {
 			all = append(all, files.backupOf(run))
 		}
 		if _, named := starts[run.CronJob]; run.CronJob != "" && (named || copies[run.Of]) {
@@ -82,7 +85,7 @@ func filesOf(rec *record.Recording, timeline *Timeline) *dumpFiles {
 }
 
 func (files *dumpFiles) backupOf(run *jobs.Run) *Backup {
-	b := &Backup{Name: "Job " + run.Job, Reaches: run.Began}
+	b := &Backup{Name: "Job " + run.Job, Series: run.Of, Reaches: run.Began}
 	b.become(run.Began, Running)
 	end := files.rec.Virtual
 	if run.Ended != nil {
@@ -135,6 +138,7 @@ func missedBackups(s *story.Story, name string, starts []time.Duration) (all []*
 	const grace = 30 * time.Second
 	end := snapshot.At(s.Rec, s.Rec.Virtual)
 	namespace, plain := trace.SplitName(name)
+	schedules := map[*batchv1.CronJob]robfig.Schedule{} // by version of the object
 	for date := end.Date(0).Truncate(time.Minute).Add(time.Minute); ; date = date.Add(time.Minute) {
 		due := end.Since(date)
 		if due+grace > s.Rec.Virtual {
@@ -143,21 +147,32 @@ func missedBackups(s *story.Story, name string, starts []time.Duration) (all []*
 		cron, exists := store.Get[*batchv1.CronJob](s.ViewAt(due-1), namespace, plain)
 		next, _ := slices.BinarySearch(starts, due)
 		started := next < len(starts) && starts[next] <= due+grace
-		if exists && !started && isDue(cron, date) {
-			all = append(all, &Backup{Name: "CronJob " + name, Phases: []Phase{{due, Missed}}})
+		if !exists || started {
+			continue
+		}
+		if schedules[cron] == nil {
+			schedules[cron] = scheduleOf(cron)
+		}
+		if schedule := schedules[cron]; schedule != nil && schedule.Next(date.UTC().Add(-time.Second)).Equal(date) {
+			all = append(all, &Backup{Name: "CronJob " + name, Series: "CronJob " + name,
+				Phases: []Phase{{due, Missed}}})
 		}
 	}
 }
 
-func isDue(cron *batchv1.CronJob, date time.Time) bool {
+// scheduleOf returns when a CronJob is meant to run, or nil if never.
+func scheduleOf(cron *batchv1.CronJob) robfig.Schedule {
 	onlyATemplate := cron.Spec.Suspend != nil && *cron.Spec.Suspend && cron.Status.LastScheduleTime == nil
 	if onlyATemplate {
-		return false
+		return nil
 	}
 	spec := cron.Spec.Schedule
 	if cron.Spec.TimeZone != nil {
 		spec = "TZ=" + *cron.Spec.TimeZone + " " + spec
 	}
 	schedule, err := validate.ParseSchedule(spec)
-	return err == nil && schedule.Next(date.UTC().Add(-time.Second)).Equal(date)
+	if err != nil {
+		return nil
+	}
+	return schedule
 }

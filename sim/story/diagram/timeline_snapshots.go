@@ -29,8 +29,12 @@ func snapshotBackups(rec *record.Recording) (all []*Backup) {
 		switch b := open[e.Name]; {
 		case exists && e.Verb == trace.VerbCreate:
 			claim := object.Spec.Source.PersistentVolumeClaimName
-			if claim != nil && object.Labels[velerov1.BackupNameLabel] == "" {
-				b = &Backup{Name: "VolumeSnapshot " + e.Name, Of: userOf(rec, view, namespace, *claim), Reaches: e.At}
+			if claim == nil || object.Labels[velerov1.BackupNameLabel] != "" {
+				continue
+			}
+			// If the run has databases, a snapshot of any other PVC saves none of their writes.
+			if set := userOf(rec, view, namespace, *claim); set != "" || len(rec.Lives) == 0 {
+				b = &Backup{Name: "VolumeSnapshot " + e.Name, Series: *claim, Of: set, Reaches: e.At}
 				b.become(e.At, Running)
 				open[e.Name], all = b, append(all, b)
 			}
