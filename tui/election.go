@@ -32,7 +32,7 @@ func (v *view) campaigns(e *story.Electorate, width int) []row {
 		if status == nil {
 			continue
 		}
-		look, text := styles.faint, v.translated(status)
+		look, text := styles.faint, v.text(status)
 		if m.Overdue {
 			text += " " + took(m.Silence(v.at))
 		}
@@ -110,12 +110,12 @@ func (v *view) latestEntries(e *story.Electorate, columns int) []row {
 }
 
 // logs draws the log of each member of a group, and returns a legend of the signs in them. It draws the writes of
-// clients instead of Raft's entries once some are lost, since the entries would not show that.
+// clients instead of Raft's entries while lost ones are among the latest, since the entries would not show the loss.
 func (v *view) logs(g *story.Group, e *story.Electorate, width int) (logs []row, legend row) {
-	if e == nil || v.losses() != nil {
-		for i := range g.Peers {
-			logs = append(logs, v.log(g.Peers[i].Pod, width))
-		}
+	for i := range g.Peers {
+		logs = append(logs, v.log(g.Peers[i].Pod, width))
+	}
+	if e == nil || hasSign(logs, lost) {
 		return logs, v.signsIn(logs, lang.Text{"en": "writes:", "zh": "写入："}, writeSigns)
 	}
 	var signs []logSign
@@ -134,22 +134,18 @@ type logSign struct {
 
 // signsIn explains those signs that occur in some logs. It returns nil if none does.
 func (v *view) signsIn(logs []row, heading lang.Text, signs []logSign) row {
-	drawn, text := slices.Concat(logs...), ""
+	text := ""
 	for _, s := range signs {
-		if slices.ContainsFunc(drawn, func(p piece) bool { return p.text == s.sign }) {
-			text += "  " + s.sign + " " + v.translated(s.says)
+		if hasSign(logs, s.sign) {
+			text += "  " + s.sign + " " + v.text(s.says)
 		}
 	}
 	if text == "" {
 		return nil
 	}
-	return row{say(v.theme.styles.faint, "   "+v.translated(heading)+text)}
+	return row{say(v.theme.styles.faint, "   "+v.text(heading)+text)}
 }
 
-// translated returns a text in the language of the view.
-func (v *view) translated(text lang.Text) string {
-	if v.words != nil {
-		return text.In("zh")
-	}
-	return text.In("en")
+func hasSign(logs []row, sign string) bool {
+	return slices.ContainsFunc(slices.Concat(logs...), func(p piece) bool { return p.text == sign })
 }

@@ -38,7 +38,11 @@ func (v *view) members(g *story.Group, width int, brief bool) (rows, extras []ro
 		logs, legend = v.logs(g, e, min(24, max(6, width-besideLogs-cells(g.Set)-8)))
 	}
 	for i := range g.Peers {
-		lines[i] = v.member(&g.Peers[i], g, logs[i], width)
+		p := g.Peers[i]
+		if e != nil {
+			p.LastIndex = e.Members[i].Stored // a crash may have cost it entries
+		}
+		lines[i] = v.member(&p, g, logs[i], width)
 	}
 	if extras = v.campaigns(e, width); legend != nil {
 		extras = append(extras, legend)

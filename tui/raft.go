@@ -14,13 +14,13 @@ import (
 // members.
 func drawRaft(v *view, width, height int) drawing {
 	rows := v.losses()
-	var extras []row
+	extras := map[int][]row{} // by the row before which they belong
 	brief := v.crowded(width, height)
 	for i := range v.scene.Groups {
 		g := &v.scene.Groups[i]
 		if story.Reports(g.Runs) {
 			if some, more := v.members(g, width, brief); some != nil {
-				extras = append(extras, more...)
+				extras[len(rows)+len(some)] = more
 				rows = append(append(rows, some...), nil)
 			}
 			continue
@@ -39,7 +39,9 @@ func drawRaft(v *view, width, height int) drawing {
 	for len(rows) > 0 && rows[len(rows)-1] == nil {
 		rows = rows[:len(rows)-1]
 	}
-	rows = append(rows, extras[:min(len(extras), max(height-len(rows), 0))]...)
+	for at := len(rows); at >= 0 && len(rows) < height; at-- {
+		rows = slices.Insert(rows, at, extras[at][:min(len(extras[at]), height-len(rows))]...)
+	}
 	return v.draw(most(rows, height, v.theme.styles.faint), width, height)
 }
 
@@ -73,21 +75,21 @@ func (v *view) raftGroup(g *story.Group, width, height int) []row {
 // leads says who leads a group, and in which term.
 func (v *view) leads(g *story.Group, e *story.Electorate) row {
 	styles := &v.theme.styles
-	headline := say(styles.bad, v.translated(e.Headline()))
+	headline := say(styles.bad, v.text(e.Headline()))
 	if e.Leader != "" {
-		headline = say(styles.states[story.Primary], "★ "+v.translated(e.Headline()))
+		headline = say(styles.states[story.Primary], "★ "+v.text(e.Headline()))
 	}
 	commit, last := count(g.Commit), count(g.Last)
 	progress := lang.Text{"en": "committed " + commit + " of " + last, "zh": "已提交 " + commit + "/" + last}
 	title := say(styles.title, g.Set+"  ").of(explain.Thing{Kind: "statefulset", Name: g.Set})
-	return row{title, headline, say(styles.faint, "  "+v.translated(progress))}
+	return row{title, headline, say(styles.faint, "  "+v.text(progress))}
 }
 
 // peers shows the role, the term and the log of each peer.
 func (v *view) peers(g *story.Group, e *story.Electorate, width int) (rows []row, legend row) {
 	styles := &v.theme.styles
 	var lines [][]row
-	names, heading := 0, v.translated(lang.Text{"en": "log ", "zh": "日志 "})
+	names, heading := 0, v.text(lang.Text{"en": "log ", "zh": "日志 "})
 	if width < roomForHeading {
 		heading = ""
 	}
@@ -100,25 +102,25 @@ func (v *view) peers(g *story.Group, e *story.Electorate, width int) (rows []row
 	} else if width >= roomForHeading {
 		logs, legend = v.logs(g, e, max(4, width-besideShortLogs-names))
 	}
-	term := v.translated(lang.Text{"en": "term ", "zh": "任期 "})
+	term := v.text(lang.Text{"en": "term ", "zh": "任期 "})
 	for i := range g.Peers {
 		p := &g.Peers[i]
-		role, look := v.translated(e.Members[i].Title()), styles.plain
+		role, look := v.text(e.Members[i].Title()), styles.plain
 		switch {
 		case !p.Runs:
 			look = styles.faint
 		case p.Leads:
 			look = styles.states[story.Primary]
 		}
-		log := row{say(styles.plain, heading+count(p.LastIndex))}
+		log := row{say(styles.plain, heading+count(e.Members[i].Stored))}
 		if p.Behind > 0 {
-			log = append(log, say(styles.warn, v.translated(lang.Text{"en": " behind ", "zh": " 落后 "})+count(p.Behind)))
+			log = append(log, say(styles.warn, v.text(lang.Text{"en": " behind ", "zh": " 落后 "})+count(p.Behind)))
 		} else if p.Lag > 0 {
 			look := styles.faint
 			if p.Lag > usualLag {
 				look = styles.warn
 			}
-			log = append(log, say(look, " "+count(p.Lag)+v.translated(lang.Text{"en": " to apply", "zh": " 条待应用"})))
+			log = append(log, say(look, " "+count(p.Lag)+v.text(lang.Text{"en": " to apply", "zh": " 条待应用"})))
 		}
 		if logs != nil && width < roomForLogs {
 			log = log[:1]

@@ -3,9 +3,15 @@ package narration_test
 import (
 	"regexp"
 	"slices"
+	"testing"
 	"time"
 
+	"github.com/stretchr/testify/require"
+
+	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim"
+	"statefulsim/sim/narration"
 	"statefulsim/sim/record"
 	"statefulsim/sim/story"
 )
@@ -77,7 +83,14 @@ func (v *views) checkMajorities() {
 			}
 		}
 		for n, w := range l.Writes {
-			if w.Client >= 0 && w.Confirmed != story.Never && holders[n] < v.quorumAt(&l.Logs[w.Log], w.Landed) {
+			if w.Client < 0 || w.Confirmed == story.Never {
+				continue
+			}
+			quorum := v.quorumAt(&l.Logs[w.Log], w.Landed)
+			if quorum > 1 {
+				v.compared.writes++
+			}
+			if holders[n] < quorum {
 				v.fail("majority: a write is acknowledged at %v, and drawn on %d members", w.Confirmed, holders[n])
 				return
 			}
@@ -94,7 +107,7 @@ func (v *views) checkElectorates() {
 			before := &story.Electorate{}
 			for _, at := range slices.Sorted(slices.Values(append(standings, entries...))) {
 				e := s.ElectorateAt(set, at)
-				if rule := brokenRule(before, e); rule != "" && at < intact {
+				if rule := v.brokenRule(before, e); rule != "" && at < intact {
 					v.fail("election: %s at %v: %+v", rule, at, e)
 					break
 				}
@@ -104,7 +117,7 @@ func (v *views) checkElectorates() {
 	}
 }
 
-func brokenRule(before, e *story.Electorate) string {
+func (v *views) brokenRule(before, e *story.Electorate) string {
 	for i, m := range e.Members {
 		if len(before.Members) != len(e.Members) || m.Voters != len(e.Members) || before.Members[i].Voters != m.Voters {
 			continue // members join or leave, or some are in another picture
@@ -115,10 +128,17 @@ func brokenRule(before, e *story.Electorate) string {
 			return other.Stored >= m.Committed && (ours == theirs || ours == 0 || theirs == 0)
 		})
 		leads := m.Office == story.Elected
+		wins, commits := leads && was.Office != story.Elected, leads && m.Committed > was.Committed
+		if wins {
+			v.compared.wins++
+		}
+		if commits {
+			v.compared.commits++
+		}
 		switch {
-		case leads && was.Office != story.Elected && (len(m.Votes) < m.Quorum || m.PreVote):
+		case wins && (len(m.Votes) < m.Quorum || m.PreVote):
 			return m.Pod + " wins without a quorum"
-		case leads && m.Committed > was.Committed && len(holders) < m.Quorum:
+		case commits && len(holders) < m.Quorum:
 			return m.Pod + " commits an entry that no majority stores"
 		case m.Office != story.Stopped && m.TermAt(m.Stored) > m.Term:
 			return m.Pod + " has an entry of a later term than its own"
@@ -162,6 +182,7 @@ func (v *views) checkCaptions() {
 		}
 		for _, claim := range lasting {
 			for look := 0; look <= looks && claim.says.MatchString(m.Text); look++ {
+				v.compared.captions++
 				at := m.At + max(until-handover-m.At, 0)*time.Duration(look)/looks
 				if !slices.ContainsFunc(v.world.Stories, func(s *story.Story) bool { return claim.holds(s.At(at)) }) {
 					v.fail("caption: %q stands from %v to %v, but is not true at %v", m.Text, m.At, until, at)
@@ -170,4 +191,29 @@ func (v *views) checkCaptions() {
 			}
 		}
 	}
+}
+
+// The checks skip what they cannot judge, so they must be seen to judge something.
+func TestTheChecksOfTheProtocolApply(t *testing.T) {
+	checked := func(name string) *views {
+		runs, err := scenarios.Find(name)
+		require.NoError(t, err)
+		rec, err := sim.Run(t.Context(), runs[0], sim.Options{Seed: 1, Logs: true})
+		require.NoError(t, err)
+		s := story.Of(rec)
+		v := &views{Narration: narration.Of(s), world: s.World(), rec: rec}
+		v.checkMajorities()
+		v.checkElectorates()
+		v.checkCaptions()
+		require.Empty(t, v.found)
+		return v
+	}
+	raft := checked("split-vote")
+	require.Equal(t, raft.rec.Clients[0].Acknowledged, raft.compared.writes)
+	require.Positive(t, min(raft.compared.wins, raft.compared.commits, raft.compared.captions))
+
+	kafka := checked("kafka-update-outruns-replicas")
+	kafka.Moments = record.Only(kafka.Moments, func(m narration.Moment) bool { return m.Own })
+	kafka.checkCaptions()
+	require.NotEmpty(t, kafka.found, "without the later moments, the author's caption outlasts the truth")
 }

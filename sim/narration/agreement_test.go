@@ -25,6 +25,8 @@ type views struct {
 	world *story.World
 	rec   *record.Recording
 	found []string
+
+	compared struct{ writes, commits, wins, captions int } // by the checks of the protocol
 }
 
 // contradictions holds the headline, the figures, the moments, the tables, the scenes and the film of a run against each other.

@@ -43,7 +43,7 @@ func (t *teller) noun(set string) string { return story.PartWord(t.runs(set)) + 
 // tellParts tells when parts of the data lose copies or leaders, and when all are back.
 func (t *teller) tellParts() {
 	for _, s := range t.shortages {
-		if t.firstWith(s) == s {
+		if t.firstWith(s) == s && !s.brief() { // the author has told how a brief one begins
 			t.tellShortage(s)
 		}
 		for _, l := range s.levels[1:] {

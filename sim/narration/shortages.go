@@ -93,11 +93,16 @@ func (t *teller) findShortages() (all []*shortage) {
 	}
 	return slices.DeleteFunc(all, func(s *shortage) bool {
 		allOffline := s.health == record.Offline && s.worst().parts == s.worst().of
-		if allOffline && t.authorSpeaksDuring(s) {
-			return false
-		}
-		return s.until-s.from < map[bool]time.Duration{true: tolerable, false: 2 * noticeable}[s.health == record.Degraded]
+		return s.brief() && !(allOffline && t.authorSpeaksDuring(s))
 	})
+}
+
+// brief reports whether a shortage is too short to be told for its own sake.
+func (s *shortage) brief() bool {
+	if s.health == record.Degraded {
+		return s.until-s.from < tolerable
+	}
+	return s.until-s.from < 2*noticeable
 }
 
 // authorSpeaksDuring reports whether a moment of the scenario's author falls into a shortage. A sentence stays below

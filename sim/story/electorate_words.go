@@ -1,7 +1,7 @@
 package story
 
 import (
-	"fmt"
+	"cmp"
 	"strings"
 	"time"
 
@@ -9,10 +9,6 @@ import (
 )
 
 // The words of the election picture, for the terminal and the page.
-
-func inBoth(english, chinese string, args ...any) lang.Text {
-	return lang.Text{"en": fmt.Sprintf(english, args...), "zh": fmt.Sprintf(chinese, args...)}
-}
 
 // Says returns the legend's word for a stage.
 func (s EntryStage) Says() lang.Text {
@@ -30,7 +26,7 @@ func (e *Electorate) Headline() lang.Text {
 	case len(e.Members) == 0:
 		return lang.Text{"en": "no member is running", "zh": "没有成员在运行"}
 	case e.Leader == "":
-		return inBoth("no leader in term %d", "任期 %d 没有领导者", e.Term)
+		return Phrase("no leader in term %d", "任期 %d 没有领导者", e.Term)
 	}
 	term := e.Term
 	for i := range e.Members {
@@ -38,21 +34,19 @@ func (e *Electorate) Headline() lang.Text {
 			term = m.Term // a candidate may be in a later term already
 		}
 	}
-	return inBoth("%s leads in term %d", "%s 是任期 %d 的领导者", e.Leader, term)
+	return Phrase("%s leads in term %d", "%s 是任期 %d 的领导者", e.Leader, term)
 }
 
 // Title returns the member's role.
 func (m *Elector) Title() lang.Text {
-	switch m.Office {
-	case Stopped:
+	if m.Office == Stopped {
 		return lang.Text{"en": "down", "zh": "已停止"}
-	case Elected:
-		return lang.Text{"en": m.Role, "zh": "领导者"}
-	case Campaigning:
-		return lang.Text{"en": m.Role, "zh": "候选人"}
 	}
-	return lang.Text{"en": m.Role, "zh": "跟随者"}
+	return lang.Text{"en": m.Role, "zh": cmp.Or(chineseRoles[m.Role], m.Role)}
 }
+
+// chineseRoles has Raft's roles. Others, such as MongoDB's, stay as their software prints them.
+var chineseRoles = map[string]string{"Leader": "领导者", "Follower": "跟随者", "Candidate": "候选者", "PreCandidate": "预候选者"}
 
 // Status words the member's tally or its election timer. If it is Overdue, views add its Silence, which grows.
 // The status is nil if the member has neither.
@@ -60,20 +54,20 @@ func (m *Elector) Status() lang.Text {
 	votes, voters := len(m.Votes), strings.Join(m.Votes, ", ")
 	switch {
 	case votes > 0 && m.Office == Elected:
-		return inBoth("elected by %s; quorum %d", "由 %s 选出；法定人数 %d", voters, m.Quorum)
+		return Phrase("elected by %s; quorum %d", "由 %s 选出；法定人数 %d", voters, m.Quorum)
 	case votes > 0 && m.PreVote:
-		return inBoth("%d of %d pre-votes (%s); quorum %d", "预投票 %d/%d（%s）；法定人数 %d", votes, m.Voters, voters, m.Quorum)
+		return Phrase("%d of %d pre-votes (%s); quorum %d", "预投票 %d/%d（%s）；法定人数 %d", votes, m.Voters, voters, m.Quorum)
 	case votes > 0:
-		return inBoth("%d of %d votes (%s); quorum %d", "得票 %d/%d（%s）；法定人数 %d", votes, m.Voters, voters, m.Quorum)
+		return Phrase("%d of %d votes (%s); quorum %d", "得票 %d/%d（%s）；法定人数 %d", votes, m.Voters, voters, m.Quorum)
 	case m.Timeout == 0:
 		return nil
 	}
 	timeout := m.Timeout.Round(time.Millisecond).Seconds()
 	switch {
 	case m.Overdue:
-		return inBoth("timeout %.4g s; no heartbeat for", "超时 %.4g s；未收到心跳已有", timeout)
+		return Phrase("timeout %.4g s; no heartbeat for", "超时 %.4g s；未收到心跳已有", timeout)
 	case m.Office == Leaderless:
-		return inBoth("timeout %.4g s; waits for a leader", "超时 %.4g s；等待领导者", timeout)
+		return Phrase("timeout %.4g s; waits for a leader", "超时 %.4g s；等待领导者", timeout)
 	}
-	return inBoth("timeout %.4g s; heartbeat <%.2g s ago", "超时 %.4g s；%.2g s 内收到过心跳", timeout, m.Usual().Seconds())
+	return Phrase("timeout %.4g s; heartbeat <%.2g s ago", "超时 %.4g s；%.2g s 内收到过心跳", timeout, m.Usual().Seconds())
 }

@@ -78,13 +78,11 @@ func Ledgers(rec *record.Recording) (all []Ledger) {
 				w.Confirmed = op.Return
 			}
 		}
-		if leader := record.InCluster(rec.Logs[first.Log].Pod, rec.Logs[first.Log].Cluster); first.Led {
+		if leader := authorOf(rec, first); leader != "" {
 			if !slices.Contains(all[d].Authors, leader) {
 				all[d].Authors = append(all[d].Authors, leader)
 			}
 			w.Author = slices.Index(all[d].Authors, leader)
-		} else if n := len(all[d].Writes); n > 0 { // a follower's disk can be quicker than its leader's
-			w.Author = all[d].Writes[n-1].Author
 		}
 		if lost[first.Value] {
 			w.Lost = rec.Virtual
@@ -118,6 +116,20 @@ func Ledgers(rec *record.Recording) (all []Ledger) {
 		all = append(all, unseen)
 	}
 	return all
+}
+
+// authorOf returns the leader that took a write, or "". A follower's disk can be quicker than its leader's.
+func authorOf(rec *record.Recording, w record.Written) string {
+	log := &rec.Logs[w.Log]
+	if w.Led {
+		return record.InCluster(log.Pod, log.Cluster)
+	}
+	for i := range slices.Backward(rec.Primaries) {
+		if p := &rec.Primaries[i]; p.Part == "" && p.From <= w.At && p.Set == log.Set && p.Cluster == log.Cluster {
+			return record.InCluster(p.Pod, p.Cluster)
+		}
+	}
+	return ""
 }
 
 // databases numbers the databases, and returns that of each log.

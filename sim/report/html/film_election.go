@@ -114,13 +114,7 @@ func sameElector(a, b story.Elector) bool {
 func (f *filmElection) addKey(at time.Duration, e *story.Electorate, places map[string]int) {
 	key := filmStanding{At: us(at), Headline: e.Headline(), Led: e.Leader != "", Members: []int{}}
 	for i := range e.Members {
-		m := electorOf(&e.Members[i])
-		id := string(marshalled(m))
-		if _, known := places[id]; !known {
-			places[id] = len(f.Electors)
-			f.Electors = append(f.Electors, m)
-		}
-		key.Members = append(key.Members, places[id])
+		key.Members = append(key.Members, placeIn(&f.Electors, places, electorOf(&e.Members[i])))
 	}
 	f.Keys = append(f.Keys, key)
 }

@@ -5,10 +5,8 @@
 package diagram
 
 import (
-	"fmt"
 	"sync"
 
-	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/story"
 )
@@ -33,21 +31,7 @@ func Of(s *story.Story) *Diagrams {
 // Timeline returns the backups of the run.
 func (d *Diagrams) Timeline() *Timeline { return d.timeline() }
 
-// text formats a phrase in both languages. An argument may itself be a lang.Text.
-func text(english, chinese string, args ...any) lang.Text {
-	both := lang.Text{"en": english, "zh": chinese}
-	for language, format := range both {
-		own := make([]any, len(args))
-		for i, arg := range args {
-			own[i] = arg
-			if phrase, isText := arg.(lang.Text); isText {
-				own[i] = phrase.In(language)
-			}
-		}
-		both[language] = words.Printable(fmt.Sprintf(format, own...))
-	}
-	return both
-}
+var text = story.Phrase
 
 // sentences joins two sentences, of which the second may be nil.
 func sentences(first, second lang.Text) lang.Text {

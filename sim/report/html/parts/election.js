@@ -28,9 +28,6 @@
     quorum: { en: "quorum", zh: "法定人数" },
   };
 
-  /** @type {(className: string, ...children: (Node|string)[]) => HTMLElement} */
-  const box = (className, ...children) => make("div", { className }, ...children);
-
   /** @type {(term?: number) => string} */
   const colourOf = (term) => term ? "by-" + (term + 2) % authors : "by-none";
 
@@ -38,22 +35,22 @@
   const tallyOf = ({ votes, voters, quorum }) => {
     const seat = (_, i) => make("i", { className: i < votes ? "seat won" : "seat" });
     const seats = Array.from({ length: Math.max(voters, votes) }, seat);
-    return box("tally", ...seats.slice(0, quorum), make("i", { className: "quorum" }), ...seats.slice(quorum));
+    return block("tally", ...seats.slice(0, quorum), make("i", { className: "quorum" }), ...seats.slice(quorum));
   };
 
   class MemberRow {
     /** @param {Elector} member */
     constructor(member) {
       this.member = member;
-      const term = box("term", make("small", {}, worded(labels.term)), String(member.term));
-      this.ring = box("ring " + colourOf(member.term), term);
+      const term = block("term", make("small", {}, worded(labels.term)), String(member.term));
+      this.ring = block("ring " + colourOf(member.term), term);
       this.silence = make("b", { className: "silence" });
       this.cells = Array.from({ length: columns }, () => make("i"));
       const name = stands(make("b", {}, member.pod), "pod", member.pod);
       const title = make("span", { className: "title" }, worded(member.title));
-      const about = box("about", box("who", name, title, member.votes ? tallyOf(member) : ""),
-        box("standing", worded(member.status), " ", this.silence));
-      this.element = box("elector as-" + member.office, this.ring, about, box("entries", ...this.cells));
+      const about = block("about", block("who", name, title, member.votes ? tallyOf(member) : ""),
+        block("standing", worded(member.status), " ", this.silence));
+      this.element = block("elector as-" + member.office, this.ring, about, block("entries", ...this.cells));
     }
 
     /** @type {(at: number, log: Progress, first: number, end: number) => void} */
@@ -77,7 +74,7 @@
     /** @param {object} election See filmElection in film_election.go. */
     constructor(election) {
       this.election = election;
-      this.element = box("electorate");
+      this.element = block("electorate");
       this.element.style.setProperty("--members", Math.max(...election.keys.map((key) => key.members.length)));
       this.indexes = Array.from({ length: columns }, () => make("small"));
       /** @type {Progress[][]} By the place of the member. */
@@ -98,9 +95,9 @@
       if (key !== this.key) {
         this.key = key;
         this.rows = key.members.map((i) => new MemberRow(electors[i]));
-        const headline = box(key.led ? "lead" : "lead vacant", make("b", {}, set), " ", worded(key.headline));
-        const axis = box("entries indexes", make("span", {}, worded(labels.index)), ...this.indexes);
-        this.element.replaceChildren(box("elector heading", headline, axis), ...this.rows.map((row) => row.element));
+        const headline = block(key.led ? "lead" : "lead vacant", make("b", {}, set), " ", worded(key.headline));
+        const axis = block("entries indexes", make("span", {}, worded(labels.index)), ...this.indexes);
+        this.element.replaceChildren(block("elector heading", headline, axis), ...this.rows.map((row) => row.element));
       }
       const logs = this.rows.map((_, place) => this.logs[place]?.[last(this.logs[place], at)] ?? emptyLog);
       const end = Math.max(0, ...logs.map((log) => log.stored)), first = Math.max(end - columns, 0) + 1;
@@ -117,7 +114,7 @@
       const says = elections.map((election) => election.stages[stage]).find(Boolean);
       return { look: "entry-" + stages[stage], text: worded(says), used: Boolean(says) };
     });
-    element.append(box("electorates", ...shown.map((one) => one.element)), legendOf([
+    element.append(block("electorates", ...shown.map((one) => one.element)), legendOf([
       { look: "timer", text: worded(labels.timer), used: electors.some((m) => m.heard !== undefined) },
       { look: "seat won", text: worded(labels.vote), used: votes },
       { look: "quorum", text: worded(labels.quorum), used: votes },

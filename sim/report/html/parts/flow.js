@@ -211,7 +211,7 @@ class Flow {
    */
   noteLag(log, grid, shown, due) {
     const has = (write) => holds(log, write);
-    const behind = !shown.some(has) && due.some(has);
+    const behind = shown.includes(due.at(-1)) && !shown.some(has) && due.some(has);
     const text = behind ? this.say("only older writes") : "";
     if (grid.textContent !== text) grid.replaceChildren(text && make("small", {}, text));
     return behind;
