@@ -5,17 +5,16 @@ import (
 	"errors"
 	"io"
 	"io/fs"
-	"os"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"statefulsim/controller/words"
+	"statefulsim/scenarios/beside"
 	"statefulsim/scenarios/parser"
 	"statefulsim/scenarios/printer"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/surroundings"
 )
 
 //go:embed *.yaml manifests
@@ -39,12 +38,7 @@ func Load(file string, c Choice) ([]*Scenario, error) {
 	default:
 		return nil, unreadable(file, err)
 	}
-	root, err := os.OpenRoot(filepath.Dir(file))
-	if err != nil {
-		return nil, err
-	}
-	defer root.Close()
-	return parseBeside(file, data, root.FS(), c)
+	return beside.Parse(file, data, c)
 }
 
 // LoadFS is Load for the file with this path in fsys. It reads nothing else: neither the disk nor the embedded scenarios.
@@ -57,7 +51,7 @@ func LoadFS(fsys fs.FS, file string, c Choice) ([]*Scenario, error) {
 	if err != nil {
 		return nil, unreadable(file, err)
 	}
-	return parseBeside(file, data, dir, c)
+	return beside.ParseFS(file, data, dir, c)
 }
 
 func unreadable(file string, err error) Problems {
@@ -65,17 +59,6 @@ func unreadable(file string, err error) Problems {
 		return Problems{{Pos: Pos{File: file}, What: "the file does not exist"}}
 	}
 	return Problems{{Pos: Pos{File: file}, What: "the file cannot be read: " + source.Cause(err).Error()}}
-}
-
-// parseBeside parses the content of a file. dir is its directory.
-func parseBeside(file string, data []byte, dir fs.FS, c Choice) ([]*Scenario, error) {
-	beside := &sources{FS: dir, dir: filepath.Dir(file), opened: []string{file}}
-	runs, err := parser.ParseRuns(filepath.ToSlash(file), data, beside, c)
-	for _, run := range runs {
-		run.Sources = beside.opened
-		surroundings.AssumeConfiguration(run)
-	}
-	return runs, err
 }
 
 // Find loads all runs of the embedded scenario of that name.

@@ -131,6 +131,7 @@ var mayImport = map[string][]string{
 	"controller/identity":      {},
 	"scenarios/chaosmesh":      {"scenarios", "scenarios/…"},
 	"scenarios/internal/edit":  {},
+	"scenarios/beside":         {"scenarios/internal/variants", "scenarios/lang", "scenarios/parser", "scenarios/surroundings"},
 	"scenarios/fork":           {"scenarios"},
 	"scenarios/library":        {"scenarios", "scenarios/lang", "controller/imageref", "controller/words"},
 	"scenarios/lessons":        {"scenarios", "scenarios/…"},

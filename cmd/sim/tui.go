@@ -85,6 +85,9 @@ func scenarioOrManifests(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 || inputs.AreManifests(args) {
 		return nil
 	}
+	if err := inputs.CheckUnmixed(args); err != nil {
+		return err
+	}
 	return oneScenario(cmd, args)
 }
 

@@ -119,6 +119,9 @@ func (f *whyFlags) arguments(cmd *cobra.Command, args []string) error {
 	case f.real(args):
 		return withoutManifests(cmd, &f.reader)
 	case len(named) > 1 && !inputs.AreManifests(named):
+		if err := inputs.CheckUnmixed(named); err != nil {
+			return err
+		}
 		return fmt.Errorf("give one scenario and at most one name before it\n\nRun '%s --help' for usage", cmd.CommandPath())
 	}
 	return someScenario(cmd, args)

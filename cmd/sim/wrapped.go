@@ -39,7 +39,11 @@ func withoutManifests(cmd *cobra.Command, r *inputs.Reader) error {
 func readWorkload(cmd *cobra.Command, r *inputs.Reader, names []string) (*inputs.Workload, error) {
 	defer clearLine()
 	if slices.ContainsFunc(names, func(name string) bool { return kind.Of(name) == kind.Pipe }) {
-		return r.Read(cmd.Context(), names) // a signal that is caught would not interrupt the read
+		w, err := r.Read(cmd.Context(), names) // a signal that is caught would not interrupt the read
+		if err == nil && w.IsScenario {
+			err = withoutManifests(cmd, r)
+		}
+		return w, err
 	}
 	ctx, stop := interruptible(cmd.Context())
 	defer stop()

@@ -55,8 +55,8 @@ func WithoutDrills(ctx context.Context, files *scenarios.Given, o Options) (*Und
 	return u, nil
 }
 
-// servePeerServices gives manifests without clients some at the headless Service of each database, even if that Service
-// is only assumed. No drill judges by such a client, but a user who has given only a StatefulSet wants to see writes.
+// servePeerServices adds clients at each database's headless Service if the manifests have no clients. The Service may be
+// only assumed. No drill judges by such a client, but a user who has given only a StatefulSet wants to see writes.
 func (b *baseScenario) servePeerServices() {
 	if len(b.clients) > 0 {
 		return

@@ -1,14 +1,12 @@
 package inputs
 
 import (
-	"os"
+	"bytes"
 	"path/filepath"
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/parser"
 	"statefulsim/scenarios/source"
-	"statefulsim/scenarios/surroundings"
 	"statefulsim/sim/inputs/kind"
 )
 
@@ -26,22 +24,9 @@ func (r *Reader) readPipe(name string) (files *scenarios.Given, err error) {
 		what := "the file cannot be read: " + source.Cause(err).Error()
 		return nil, scenarios.Problems{{Pos: scenarios.Pos{File: name}, What: what}}
 	}
+	if len(bytes.TrimSpace(file.Data)) == 0 {
+		return nil, scenarios.Problems{{Pos: scenarios.Pos{File: name}, What: "the input is empty",
+			Cure: "check whether the command that writes it has failed"}}
+	}
 	return &scenarios.Given{Files: []scenarios.GivenFile{file}}, nil
-}
-
-// pipedRuns parses a scenario that came through a pipe. Its paths are relative to the pipe's directory.
-func pipedRuns(file scenarios.GivenFile, c scenarios.Choice) ([]*scenarios.Scenario, error) {
-	dir, err := os.OpenRoot(filepath.Dir(file.Name))
-	if err != nil {
-		return nil, err
-	}
-	defer dir.Close()
-	runs, err := parser.ParseRuns(file.Name, file.Data, dir.FS(), c)
-	for _, s := range runs {
-		for _, m := range written(s) {
-			s.Sources = append(s.Sources, m.Pos.File)
-		}
-		surroundings.AssumeConfiguration(s)
-	}
-	return runs, err
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/beside"
 	"statefulsim/scenarios/parser"
 	"statefulsim/scenarios/surroundings"
 	"statefulsim/sim/check"
@@ -25,8 +26,8 @@ func Starter(files *scenarios.Given) ([]byte, check.Recognition, error) {
 // Runs returns the chosen runs of the workload's Starter, and notes on what sim assumes in them.
 func (w *Workload) Runs(c scenarios.Choice) (runs []*scenarios.Scenario, notes []string, err error) {
 	if w.IsScenario {
-		runs, err = pipedRuns(w.Files.Files[0], c)
-		return runs, nil, err
+		runs, err = beside.Parse(w.Files.Files[0].Name, w.Files.Files[0].Data, c)
+		return runs, []string{"To reproduce this run, pipe the same scenario into the command again."}, err
 	}
 	files := &scenarios.Given{Files: slices.Clone(w.Files.Files)}
 	for i, f := range files.Files {
