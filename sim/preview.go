@@ -38,6 +38,7 @@ func detached(r Recording) *Recording {
 	r.Doubles, r.SplitBrains = slices.Clone(r.Doubles), slices.Clone(r.SplitBrains)
 	r.Primaries, r.Failovers = slices.Clone(r.Primaries), slices.Clone(r.Failovers)
 	r.Cuts, r.Blackouts = slices.Clone(r.Cuts), slices.Clone(r.Blackouts)
+	r.Requests = slices.Clip(r.Requests) // the world only appends to them
 	r.FailedLookups = slices.Clone(r.FailedLookups)
 	r.Copies, r.Drains = slices.Clone(r.Copies), slices.Clone(r.Drains)
 	r.Logs, r.Ballots = slices.Clone(r.Logs), slices.Clone(r.Ballots)

@@ -27,7 +27,7 @@ var usualRetention = retention{room: 3 << 17, views: 1 << 15, fresh: 1 << 15}
 func retentionFor(s *scenarios.Scenario) retention {
 	m := usualRetention
 	switch {
-	case s.Planned > 0: // its story is told again several times a second
+	case s.Planned > 0: // a live session retells its story at each tick, and its replays must tell the same
 		m.room, m.fresh = 1<<15, 1<<13
 	case s.For > cluster.LongRun || s.Served:
 		m.room = 1 << 17

@@ -132,7 +132,7 @@ func (m *model) advance(by time.Duration) tea.Cmd {
 // advanced shows the new present. A user who has begun to look back stays there.
 func (m *model) advanced(msg advancedMsg) tea.Cmd {
 	c := &m.clock
-	c.busy, c.rest = false, shortestRest
+	c.busy = false
 	if msg.number != m.runs {
 		return m.actWaiting()
 	}
@@ -147,6 +147,7 @@ func (m *model) advanced(msg advancedMsg) tea.Cmd {
 	}
 	m.session.Advance(msg.story.Rec.Virtual)
 	m.show(msg.story, at)
+	c.rest = restAfter(msg.story.world.Rec)
 	m.tellRefusal()
 	switch {
 	case c.target == 0:

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"runtime/debug"
 	"testing"
 	"time"
 
@@ -105,6 +106,7 @@ func TestCommandAtTheEndExtendsTheRunUntilItsEffect(t *testing.T) {
 	s.command("crash node-b")
 	require.Nil(t, s.prompt)
 	s.press("r")
+	require.Equal(t, 10*time.Minute, s.story.end(), "as in the browser")
 	s.reads("Terminating")
 	s.reads("Intervention: not fixed yet")
 	s.reads("expectations do not judge it")
@@ -113,6 +115,7 @@ func TestCommandAtTheEndExtendsTheRunUntilItsEffect(t *testing.T) {
 
 // The time from a command at the present until the screen shows it, in each sandbox and in a scenario that goes on.
 func BenchmarkCommandAtThePresent(b *testing.B) {
+	defer debug.SetGCPercent(debug.SetGCPercent(30)) // as in sim tui
 	runs := []*scenarios.Scenario{load(b, "primary-crash", "")}
 	for _, database := range sandbox.Databases() {
 		run, err := sandbox.Of(database.Name, scenarios.Choice{})

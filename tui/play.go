@@ -52,8 +52,11 @@ type tickMsg struct {
 }
 
 func (m *model) nextTick() tea.Cmd {
-	turn := m.player.turn
-	return tea.Tick(second/framesPerSecond, func(now time.Time) tea.Msg { return tickMsg{turn, now} })
+	turn, pause := m.player.turn, second/framesPerSecond
+	if m.atPresent() { // the screen changes only when the world has advanced
+		pause = shortestRest / 2
+	}
+	return tea.Tick(pause, func(now time.Time) tea.Msg { return tickMsg{turn, now} })
 }
 
 // togglePlay starts or pauses playback. At the end of a scenario it lets time continue.

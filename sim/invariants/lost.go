@@ -7,7 +7,11 @@ package invariants
 // Every written value must be unique for its key.
 func Lost(ops []Operation, applied map[string][]string) []Operation {
 	type write struct{ key, value string }
-	survived := map[write]bool{}
+	count := 0
+	for _, values := range applied {
+		count += len(values)
+	}
+	survived := make(map[write]bool, count)
 	for key, values := range applied {
 		for _, value := range values {
 			survived[write{key, value}] = true

@@ -20,7 +20,7 @@ func Old(ops []Operation) (old []OldRead) {
 		return nil
 	}
 	type write struct{ key, value string }
-	acknowledged, byValue := map[string][]*Operation{}, map[write]*Operation{}
+	acknowledged, byValue := map[string][]*Operation{}, make(map[write]*Operation, len(ops)/2)
 	deletions := map[string][]*Operation{}
 	for i := range ops {
 		if op := &ops[i]; op.Deletes && op.Outcome != Failed {

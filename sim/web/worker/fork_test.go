@@ -53,3 +53,11 @@ func TestRunGoesOnUntilAWaitCountsAsStuck(t *testing.T) {
 	assert.Contains(t, now.Summary.Headline, "The claim data-mysql-0 is still stuck Terminating")
 	assert.Equal(t, "not fixed yet", now.Summary.Intervention.Value)
 }
+
+// The terminal has the same test.
+func TestCommandAtTheEndExtendsTheRunUntilItsEffect(t *testing.T) {
+	now := valueOf[result](t, "fork", typed{Spec: crash, At: 120 * second, Line: "crash node-b"})
+	assert.Contains(t, now.Summary.Headline, "Terminating")
+	assert.Equal(t, 10*60*second, now.Summary.Length)
+	repeats(t, now.Spec)
+}
