@@ -124,14 +124,21 @@ func (m *model) undo() tea.Cmd {
 	if m.running != nil && m.running.acts {
 		return m.escape()
 	}
-	restore := m.session.Checkpoint()
+	restore, was := m.session.Checkpoint(), m.session.Clone()
 	at, ok := m.session.Undo()
 	if !ok {
 		m.say(hint, "nothing to undo")
 		return nil
 	}
+	said := "undone"
+	switch commands := was.Commands(); {
+	case was.Branch() != m.session.Branch():
+		said = "back on branch " + count(m.session.Branch())
+	case len(commands) > len(m.session.Commands()):
+		said += ": " + commands[len(commands)-1].Text()
+	}
 	// Go to just before it, so that a command given in its place gets the same instant.
-	return m.run(running{doing: "undoing", at: at - 1, done: "undone; ctrl-r redoes it", takeBack: restore})
+	return m.run(running{doing: "undoing", at: at - 1, done: said + "; ctrl-r redoes it", takeBack: restore})
 }
 
 func (m *model) redo() tea.Cmd {

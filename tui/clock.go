@@ -171,6 +171,10 @@ func (m *model) tellRefusal() {
 
 // toNextMoment goes to the next moment. At the present it lets time pass until there is one.
 func (m *model) toNextMoment() tea.Cmd {
+	if m.running != nil && m.session.Live() { // the story on the screen is about to be replaced
+		m.clock.target, m.clock.seeks = m.session.End()+longestSeek, true
+		return nil
+	}
 	if !m.atPresent() || m.live != nil {
 		m.toMoment(false)
 		return nil

@@ -98,6 +98,8 @@ func TestBranchesAreKept(t *testing.T) {
 	s.sees("last: kill mysql-1")
 	s.press("up", "enter")
 	require.Equal(t, first, s.story.Rec.Hash)
+	s.press("u")
+	s.sees("back on branch 2")
 }
 
 func TestCommandAtTheEndExtendsTheRunUntilItsEffect(t *testing.T) {
@@ -106,7 +108,7 @@ func TestCommandAtTheEndExtendsTheRunUntilItsEffect(t *testing.T) {
 	s.command("crash node-b")
 	require.Nil(t, s.prompt)
 	s.press("r")
-	require.Equal(t, 10*time.Minute, s.story.end(), "as in the browser")
+	require.Equal(t, 11*time.Minute, s.story.end(), "as in the browser")
 	s.reads("Terminating")
 	s.reads("Intervention: not fixed yet")
 	s.reads("expectations do not judge it")

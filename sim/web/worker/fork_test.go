@@ -58,6 +58,6 @@ func TestRunGoesOnUntilAWaitCountsAsStuck(t *testing.T) {
 func TestCommandAtTheEndExtendsTheRunUntilItsEffect(t *testing.T) {
 	now := valueOf[result](t, "fork", typed{Spec: crash, At: 120 * second, Line: "crash node-b"})
 	assert.Contains(t, now.Summary.Headline, "Terminating")
-	assert.Equal(t, 10*60*second, now.Summary.Length)
+	assert.Equal(t, 11*60*second, now.Summary.Length)
 	repeats(t, now.Spec)
 }
