@@ -8,6 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v2" // used by kubectl as well, so that indentation and quotes are the same
 
+	"statefulsim/controller/internal/jsonpath"
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/slim"
 	"statefulsim/controller/store"
@@ -24,6 +25,9 @@ func formatOf(g cmdline.Get) (format, error) {
 		return asJSON, nil
 	case "yaml":
 		return asYAML, nil
+	case "jsonpath":
+		t, err := jsonpath.ParseTemplate(g.Template)
+		return func(document map[string]any) (string, error) { return t.Print(document), nil }, err
 	case "go-template":
 		t, err := template.New("output").Parse(g.Template)
 		if err != nil {

@@ -19,8 +19,8 @@ type Get struct {
 	Objects
 	FieldSelector    string // "" selects every object
 	AllNamespaces    bool
-	Output           string // "" and "wide" are tables; "name", "json", "yaml" and "go-template" are not
-	Template         string // for "go-template", in the syntax of Go's text/template
+	Output           string // "" and "wide" are tables; "name", "json", "yaml", "jsonpath" and "go-template" are not
+	Template         string // for "jsonpath" and "go-template"
 	NoHeaders        bool
 	ShowKind         bool
 	ShowLabels       bool
@@ -136,12 +136,15 @@ func (g *Get) sorting(path string) error {
 
 // output parses the output format.
 func (g *Get) output(c line) error {
+	const pathExample = "use -o yaml, or a path such as -o jsonpath='{.status.phase}'"
 	format, argument, given := strings.Cut(c.text("output"), "=")
 	switch {
 	case format == "" && g.Template != "":
 		format = "go-template"
 	case (format == "go-template" || format == "template") && given:
 		format, g.Template = "go-template", argument
+	case format == "jsonpath" && given:
+		g.Template = argument
 	case format == "template":
 		format = "go-template"
 	}
@@ -154,10 +157,20 @@ func (g *Get) output(c line) error {
 			return wrongf("-o go-template='{{.status.phase}}'", "%s is not a valid template", words.Quoted(g.Template))
 		}
 		return nil
-	case "jsonpath", "custom-columns", "jsonpath-file", "custom-columns-file", "go-template-file", "templatefile":
-		return wrongf("-o go-template='{{.status.phase}}'", "-o %s is not simulated", format)
+	case "jsonpath":
+		if g.Template == "" {
+			return wrongf(pathExample, "-o jsonpath needs a template")
+		}
+		if _, err := jsonpath.ParseTemplate(g.Template); err != nil {
+			return wrongf(pathExample, "in the template of -o jsonpath, %v", err)
+		}
+		return nil
+	case "custom-columns", "jsonpath-file", "custom-columns-file", "go-template-file", "templatefile":
+		return wrongf(pathExample, "-o %s is not simulated", format)
 	}
-	return wrongf(words.Suggest(format, []string{"wide", "name", "json", "yaml", "go-template"}), "unable to match a printer suitable for the output format %s", words.Quoted(format))
+	known := []string{"wide", "name", "json", "yaml", "jsonpath", "go-template"}
+	return wrongf(words.Suggest(format, known),
+		"unable to match a printer suitable for the output format %s", words.Quoted(format))
 }
 
 // selectable lists the fields that a field selector can use, in addition to metadata.name and metadata.namespace.

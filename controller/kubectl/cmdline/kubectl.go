@@ -21,6 +21,10 @@ type Problem struct {
 	Cure words.Cure
 
 	Syntax bool // no other objects or kinds would make the line right
+
+	// Cure is for a step of a scenario. These let a prompt give its own advice.
+	Shell rune   // the character that only a shell understands
+	Field string // what a command that is not simulated would change
 }
 
 func (p *Problem) Error() string { return p.What }
@@ -76,8 +80,15 @@ func ParseIn(line string, defined kinds.Catalog) (Command, error) {
 	if !known {
 		return nil, ofSyntax(wrongf(words.Suggest(args[0], sortedKeys(verbs)), "kubectl %s is not simulated", words.Quoted(args[0])))
 	}
-	return parse(input{args[1:], defined})
+	command, err := parse(input{args[1:], defined})
+	if p, is := err.(*Problem); is && p.Syntax && args[0] == "patch" && unquotedPatch.MatchString(line) {
+		return nil, ofSyntax(wrongf(`-p '{"spec": {"replicas": 5}}'`, "the patch needs single quotes around it"))
+	}
+	return command, err
 }
+
+// unquotedPatch matches a patch that Words splits at its spaces, and strips of its double quotes.
+var unquotedPatch = lazy.Regexp(`\s(-p|--patch)[\s=]*([{\[]|"[{\[]+")`)
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
@@ -109,8 +120,10 @@ func Words(line string) ([]string, error) {
 				word.Reset()
 			}
 		case strings.ContainsRune("|&;<>$`", c):
-			return nil, wrongf("write one kubectl command per step, or quote the character if it is part of an "+
-				"argument", "%s is shell syntax", words.Quoted(string(c)))
+			return nil, &Problem{
+				What: words.Quoted(string(c)) + " is shell syntax", Shell: c,
+				Cure: "write one kubectl command per step, or quote the character if it is part of an argument",
+			}
 		default:
 			word.WriteRune(c)
 			started = true

@@ -22,6 +22,13 @@ type Pair struct{ Key, Value string }
 // Source: k8s.io/kubectl pkg/cmd/set/set_image.go:Validate.
 func parseSet(args input) (Command, error) {
 	const example = "set image statefulset/mysql mysql=mysql:8.4"
+	if len(args.words) > 0 && unsimulatedSets[args.words[0]] != "" {
+		field := unsimulatedSets[args.words[0]]
+		return nil, &Problem{
+			What: "kubectl set " + args.words[0] + " is not simulated", Cure: "change " + field + " with patch",
+			Field: field,
+		}
+	}
 	if len(args.words) == 0 || args.words[0] != "image" {
 		return nil, wrongf(example, "only the subcommand set image is simulated")
 	}
@@ -53,4 +60,10 @@ func parseSet(args input) (Command, error) {
 			"container_name=container_image pairs")
 	}
 	return s, nil
+}
+
+// unsimulatedSets maps the other subcommands of kubectl set to the fields that they change.
+var unsimulatedSets = map[string]string{
+	"env": "the container's env", "resources": "the container's resources", "selector": "spec.selector",
+	"serviceaccount": "serviceAccountName", "sa": "serviceAccountName", "subject": "subjects",
 }
