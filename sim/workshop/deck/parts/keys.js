@@ -30,6 +30,7 @@ addEventListener("keydown", (event) => {
   const action = actions[event.key] ?? actions[event.key.toLowerCase()];
   const isShortcut = event.ctrlKey || event.metaKey || event.altKey;
   const pressesButton = event.target.matches?.("button") && [" ", "Enter"].includes(event.key);
+  if (event.defaultPrevented) return; // a picture has used the key
   if (!action || isShortcut || pressesButton || document.querySelector("dialog[open]")) return;
   event.preventDefault();
   action();

@@ -27,8 +27,8 @@ topics:
   canary:
     name: {en: "Partitioned updates", zh: "分区更新"}
     watch:
-      en: "The partition line, and the revision on each side. Count the members that get the new revision: are they a majority?"
-      zh: "partition 分界线和两侧的版本。数一数有几个成员换成了新版本：是不是已经过半？"
+      en: "The partition line, and the revision on each side: A has the limit 1Gi, and B has 500Mi. Count the members that get the new revision: are they a majority?"
+      zh: "partition 分界线和两侧的版本：A 的上限是 1Gi，B 是 500Mi。数一数有几个成员换成了新版本：是不是已经过半？"
     takeaway:
       en: "A partition is an ordinal, not a number of pods. Try a change on a minority first."
       zh: "partition 是序号，不是 Pod 的数量。改动先在少数成员上试。"
@@ -224,12 +224,12 @@ phrases:
   shift:
     en: |-
       Find the cause and repair it, without losing data.
-      Press : to type a kubectl command. Begin with get pods.
+      Press : to type a kubectl command. The keys 1 to 7 show tables.
       The exercise ends after one healthy minute.
       Press ? for help, or q to give up and see what happened.
     zh: |-
       找出原因并修复，不要丢数据。
-      按 : 输入 kubectl 命令，可以从 get pods 开始。
+      按 : 输入 kubectl 命令，按 1 到 7 查看各类资源。
       系统持续正常一分钟，演练就结束。
       按 ? 查看帮助；按 q 放弃并查看真相。
   paged-note:

@@ -1,6 +1,7 @@
 // Shows one slide, and plays its picture.
 const root = document.documentElement;
 const slides = all("#slides > article");
+theatre.seconds = { least: 5, most: 12 }; // a room needs longer than a single reader
 
 /**
  * What the audience's window and the speaker's have in common.

@@ -3,6 +3,7 @@ class Theatre {
   constructor() {
     this.element = byId("theatre");
     this.at = 0;
+    this.seconds = { least: 1.5, most: 7 }; // how long a stretch plays
     this.frame = 0; // the handle of the next frame; 0: it stands still
   }
 
@@ -57,7 +58,7 @@ class Theatre {
   play(to, done) {
     this.stop();
     this.ends = () => { this.stop(); this.show(to); done(); };
-    const takes = Math.min(Math.max((to - this.at) / 1e7, 1.5), 7) * 1e3, from = this.at;
+    const takes = Math.min(Math.max((to - this.at) / 1e7, this.seconds.least), this.seconds.most) * 1e3, from = this.at;
     if (still.matches || to <= from) return this.ends();
     this.picture.speed = (to - from) / takes / 1e3;
     let began = 0;
