@@ -23,7 +23,7 @@ var classTexts = map[string]lang.Text{
 	"legend":   {"en": "✓ solved   ~ solved after looking at the solution   o begun   · not begun", "zh": "✓ 已解决   ~ 看过答案后解决   o 学习中   · 未开始"},
 	"counts":   {"en": "The figures are the lessons solved in each chapter.", "zh": "数字是每章已解决的课数。"},
 	"chapters": {"en": "Chapters", "zh": "各章"},
-	"complete": {"en": "%s: %d of %d have solved what the class began", "zh": "%s：%d/%d 人解决了已开始的全部课"},
+	"complete": {"en": "%s: %d of %d have solved every lesson that the class has started", "zh": "%s：%d/%d 人解决了已开始的全部课"},
 	"others":   {"en": "Other lessons", "zh": "其他课"},
 	"next":     {"en": "Talk about next", "zh": "接下来重点讲"},
 	"none":     {"en": "Nobody has predicted wrongly or needed help yet.", "zh": "目前还没有人猜错，也没有人需要提示。"},

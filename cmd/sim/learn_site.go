@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -97,7 +98,10 @@ func lessonOf(name string) (workshop.Lesson, error) {
 	run, err := lessons.Load(name)
 	file := filepath.Base(name)
 	command := quoted([]string{"sim", "learn", file})
-	return workshop.Lesson{Name: strings.TrimSuffix(file, filepath.Ext(file)), Command: command, Run: run}, err
+	return workshop.Lesson{
+		Name: strings.TrimSuffix(file, filepath.Ext(file)), Command: command, Run: run,
+		Own: !slices.Contains(lessons.Names(), name),
+	}, err
 }
 
 // chaptersOf returns the named lessons, or the whole course. Lessons of the course stay in their chapters, and files follow in the given order.

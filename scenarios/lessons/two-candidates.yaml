@@ -127,7 +127,7 @@ lesson:
         reply:
           en: The election begins sooner, but a split vote still costs the old election timeout.
           zh: 选举确实开始得早了，可一旦分票，还是要等原来那么长的选举超时。
-      - says: {en: "Make both timeouts as short as possible, 50 ms", zh: 两个超时都压到最短：50 毫秒}
+      - says: {en: "Make both timeouts as short as possible, such as 50 ms", zh: 两个超时都压到最短，比如 50 毫秒}
         like: 'heartbeatTimeout: 1?\d?\dms'
         change:
           runs:

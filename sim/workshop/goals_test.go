@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -114,4 +115,13 @@ func TestLearnersWithOneLoginAreToldApart(t *testing.T) {
 		names = append(names, filepath.ToSlash(p.Name))
 	}
 	assert.Equal(t, []string{"a/mine.yaml (student)", "b/mine.yaml (student)", "desk-1 (student)", "desk-2 (student)"}, names)
+}
+
+func TestLength(t *testing.T) {
+	for d, want := range map[time.Duration]string{
+		0: "0 秒", 400 * time.Millisecond: "0.4 秒", 5400 * time.Millisecond: "5.4 秒", 9990 * time.Millisecond: "10 秒",
+		61 * time.Second: "1 分 1 秒", 9 * time.Minute: "9 分钟", 330 * time.Minute: "5 小时 30 分",
+	} {
+		assert.Equal(t, want, workshop.Length(d).In("zh"))
+	}
 }

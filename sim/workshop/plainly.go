@@ -87,6 +87,10 @@ func Length(d time.Duration) lang.Text {
 		return lang.Text{"en": fmt.Sprintf(en, args...), "zh": fmt.Sprintf(zh, args...)}
 	}
 	switch {
+	case d < 10*time.Second:
+		return said("%.2g s", "%.2g 秒", d.Round(time.Millisecond).Seconds())
+	case d >= time.Hour:
+		return said("%d h %d min", "%d 小时 %d 分", seconds/3600, seconds/60%60)
 	case seconds < 60:
 		return said("%d s", "%d 秒", seconds)
 	case seconds%60 == 0:

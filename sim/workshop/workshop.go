@@ -27,6 +27,7 @@ type Lesson struct {
 	Name    string // of its files
 	Command string // that opens it
 	Run     *scenarios.Scenario
+	Own     bool // it is a teacher's file, whatever its name
 }
 
 // ClassMinutes returns how long the lesson takes a class. Lessons say how long they take one person; people in a class also vote, give their reasons,

@@ -5,9 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/sim/workshop"
-
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/workshop"
 )
 
 // phrase is a text of this program. Lessons bring their own.
@@ -188,4 +187,6 @@ func in(language string, p phrase, args ...any) string {
 }
 
 // length returns a duration in the language of the learner.
-func (m *model) length(d time.Duration) string { return workshop.Length(d).In(m.language) }
+func (m *model) length(d time.Duration) string {
+	return workshop.Length(d.Round(time.Second)).In(m.language)
+}

@@ -186,6 +186,9 @@ func (d *Deck) titleOf(a *Agenda, row plan.Row) string {
 	case demonstration:
 		return d.phrase("demonstrated", d.lessonTitle(it.lesson))
 	case onCall:
+		if a.length >= minutesPerIncident {
+			return fmt.Sprint(d.phrase("on-call"), " ", it.number)
+		}
 		return d.phrase("on-call")
 	}
 	return d.phrase("closing")

@@ -44,6 +44,12 @@ func TestInABrowser(t *testing.T) {
 	assert.False(t, browser.JS[bool](tab, `all(".speaker-notes").some((e) => e.checkVisibility())`))
 	tab.Does(`dispatchEvent(new Event("afterprint"))`)
 
+	tab.Does(`go(slides.findIndex((slide) => slide.querySelector(".countdown")))`)
+	for _, key := range []string{"t", "ArrowLeft", "ArrowRight"} {
+		press("window", key)
+	}
+	assert.Regexp(t, `^\d+:\d\d$`, browser.JS[string](tab, `document.querySelector(".now .countdown").textContent`))
+
 	press("window", "s")
 	tab.Until(`partner.document.querySelector(".now .speaker-notes").checkVisibility()`)
 	press("partner", "Home")

@@ -145,10 +145,7 @@ func (d *Deck) film(rec *sim.Recording) int {
 	return len(d.scenes) - 1
 }
 
-// command returns a command for the learners, in their language.
+// command returns a command for the learners, in the deck's language rather than that of their system.
 func (d *Deck) command(line string) string {
-	if d.Language == "en" {
-		return line
-	}
 	return line + " --lang " + d.Language
 }

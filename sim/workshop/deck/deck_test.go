@@ -121,3 +121,14 @@ func TestBothLanguages(t *testing.T) {
 		assert.Equal(t, verbs.FindAllString(text["en"], -1), verbs.FindAllString(text["zh"], -1), text)
 	}
 }
+
+func TestEachOnCallRoundPlays(t *testing.T) {
+	d := &Deck{Language: "en"}
+	for i, number := range incidents {
+		slides, err := d.onCall(t.Context(), i+1)
+		require.NoError(t, err)
+		assert.Equal(t, fmt.Sprintf("sim learn --on-call %d --lang en", number), slides[0].Code)
+		repair := slides[len(slides)-1].Clip
+		assert.Less(t, repair.From, repair.Until)
+	}
+}

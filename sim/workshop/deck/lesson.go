@@ -22,7 +22,7 @@ type played struct {
 
 func (d *Deck) lessonTitle(l *workshop.Lesson) string {
 	title := l.Run.Lesson.Title.In(d.Language)
-	if topic, known := texts().Topics[l.Name]; known {
+	if topic, known := topicOf(l); known {
 		return d.phrase("pair", topic.Name.In(d.Language), title)
 	}
 	return title
@@ -35,7 +35,7 @@ func (d *Deck) lesson(ctx context.Context, it item, showing *workshop.Showing) (
 	}
 	p := played{d, it, showing, showing.Lesson}
 	takeaway := showing.Aim(d.Language)
-	if topic, known := texts().Topics[it.lesson.Name]; known {
+	if topic, known := topicOf(it.lesson); known {
 		takeaway = topic.Takeaway.In(d.Language)
 	}
 	d.takeaways = append(d.takeaways, takeaway)
@@ -71,7 +71,7 @@ func (p played) question() slide {
 		s.Answers = append(s.Answers, answer{Says: p.text(a.Says)})
 	}
 	if s.Notes = p.advice("vote-note"); p.about.Number != nil {
-		s.Notes = p.advice("guess-note")
+		s.Notes, s.Caption = p.advice("guess-note"), "? "+p.text(p.about.Number.Unit)
 	}
 	s.Notes = append(s.Notes, note{Label: p.phrase("answer"), Text: p.rightAnswer()})
 	return s
@@ -86,7 +86,7 @@ func (p played) run() (slides []slide) {
 		if s.Notes = p.advice("watch-note"); i == len(stops)-1 {
 			s.Notes = p.advice("last-note")
 		}
-		if topic, known := texts().Topics[p.item.lesson.Name]; known {
+		if topic, known := topicOf(p.item.lesson); known {
 			s.Notes = append(s.Notes, note{Label: p.phrase("point"), Text: topic.Watch.In(p.Language)})
 		}
 		s.Notes = append(s.Notes, note{Label: p.phrase("leads"), Text: p.text(p.about.Rule)})

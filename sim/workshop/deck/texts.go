@@ -9,6 +9,7 @@ import (
 
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/story"
+	"statefulsim/sim/workshop"
 )
 
 //go:embed parts
@@ -25,13 +26,21 @@ func read(name string) string {
 // script is what a deck says beyond its lessons.
 type script struct {
 	Phrases      map[string]lang.Text
-	Topics       map[string]struct{ Name, Watch, Takeaway lang.Text } // by lesson
+	Topics       map[string]topic // by lesson
 	Introduction []struct {
 		Title, Caption, Note, Code lang.Text
 		Table                      [][]lang.Text
 		Until                      string // the expectation of tour.yaml up to which the slide plays
 		Subject                    story.Subject
 	}
+}
+
+// topic is what the deck adds to a core lesson.
+type topic struct{ Name, Watch, Takeaway lang.Text }
+
+func topicOf(l *workshop.Lesson) (topic, bool) {
+	t, known := texts().Topics[l.Name]
+	return t, known && !l.Own
 }
 
 var texts = sync.OnceValue(func() *script {

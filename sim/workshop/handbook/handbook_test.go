@@ -76,6 +76,7 @@ func TestTextsStayText(t *testing.T) {
 		if !strings.HasSuffix(f.Name, ".svg") {
 			continue
 		}
+		require.NotContains(t, string(f.Content), "<script")
 		decoder := xml.NewDecoder(bytes.NewReader(f.Content))
 		for {
 			_, err := decoder.Token()
@@ -96,6 +97,16 @@ func TestPhrases(t *testing.T) {
 	require.NoError(t, err)
 	for _, used := range regexp.MustCompile(`\(?t "(\w+)"`).FindAllStringSubmatch(string(page), -1) {
 		require.Contains(t, phrases, used[1])
+	}
+}
+
+func TestLongTextsStayOnTheirSlide(t *testing.T) {
+	for _, text := range []string{"a database and its disk ", "数据库跑在节点上，磁盘也在。"} {
+		var s sheet
+		s.paragraph(strings.Repeat(text, 30), 60, 400, "")
+		require.LessOrEqual(t, s.y, 400+margin/3)
+		require.Greater(t, strings.Count(s.String(), "<text"), 5)
+		require.NotRegexp(t, ">[，。]", s.String())
 	}
 }
 

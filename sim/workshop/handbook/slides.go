@@ -84,6 +84,9 @@ func (l *lesson) sheets() (files []File) {
 	add("-question", l.Title, func(s *sheet) {
 		s.paragraph(l.text(about.Story), 42, 280, "")
 		s.paragraph(l.text(about.Question), 60, 170, bold)
+		if about.Number != nil {
+			s.paragraph("? "+l.text(about.Number.Unit), 60, 170, blue)
+		}
 		for i, answer := range l.Answers {
 			s.paragraph(digit(i)+". "+answer, 46, 460/len(l.Answers)-margin/3, "")
 		}

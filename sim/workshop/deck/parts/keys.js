@@ -16,7 +16,7 @@ const actions = {
   End: () => go(slides.length - 1),
   r: () => go(state.slide, true),
   p: () => state.at === null ? go(state.slide, true) : change({ plays: !state.plays }),
-  t: () => change({ deadline: state.deadline ? 0 : Date.now() + slides[state.slide].dataset.minutes * 60_000 }),
+  t: toggleCountdown,
   b: () => change({ blank: !state.blank }),
   ".": () => actions.b(), // what presenter remotes send
   d: () => { root.dataset.theme = root.dataset.theme === "dark" ? "light" : "dark"; },

@@ -89,9 +89,11 @@ phrases:
     en: |-
       Wait until every pair sees a version. Everybody should have the same version as you.
       sim is a single file and needs no network, so you can pass it round on a USB stick. If you teach lessons of your own, hand out their files now.
+      To follow the class with sim learn --class, ask for the command at the bottom of each task's slide. Only that one records progress.
     zh: |-
       等每一组都看到版本号，大家的版本应当和你的一致。
       sim 只有一个文件，不需要联网，可以用 U 盘分发。如果要讲自己写的课，现在把课程文件发下去。
+      如果想用 sim learn --class 查看全班进度，请学员用每页练习最下面的那条命令，只有它会记录进度。
   vote-note:
     en: "Read the story aloud. Everybody decides alone, and then shows the number of their answer with their fingers. Ask two people for their reasons, but do not reveal the answer."
     zh: "把故事念一遍。每个人先独立判断，再用手指比出答案的序号。请两位学员说说理由，先不要公布答案。"

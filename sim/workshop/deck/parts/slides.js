@@ -10,10 +10,10 @@ theatre.seconds = { least: 5, most: 12 }; // a room needs longer than a single r
  * @property {boolean} plays Whether the picture moves.
  * @property {?number} at The picture's instant in microseconds; null for the end of the slide's clip.
  * @property {boolean} blank
- * @property {number} deadline When the countdown ends, as Date.now(); 0 if none runs.
+ * @property {Record<number, number>} deadlines By slide: when its running countdown ends, as Date.now().
  * @type {State}
  */
-const state = { slide: 0, plays: false, at: null, blank: false, deadline: 0 };
+const state = { slide: 0, plays: false, at: null, blank: false, deadlines: {} };
 
 /** @type {(index: number) => ?HTMLElement} */
 const screenOf = (index) => slides[index].querySelector(".screen");
@@ -31,7 +31,10 @@ function shrink(element, variable, size) {
   return size;
 }
 
-const largestPicture = 1.4;
+const largestPicture = 1.25;
+
+/** @type {Map<string, number>} By run and width, because finding a size takes many layouts. */
+const pictureSizes = new Map();
 
 /** @param {HTMLElement} slide */
 const fitText = (slide) => shrink(slide.querySelector(".content"), "--size", 1);
@@ -42,13 +45,15 @@ const fitText = (slide) => shrink(slide.querySelector(".content"), "--size", 1);
  */
 function fitPicture(screen) {
   const { scene, subject } = screen.dataset;
-  let size = largestPicture;
-  for (const { dataset } of all(`.screen[data-scene="${scene}"][data-subject="${subject}"]`)) {
+  const run = `.screen[data-scene="${scene}"][data-subject="${subject}"]`, key = `${run} ${screen.clientWidth}`;
+  let size = pictureSizes.get(key) ?? largestPicture;
+  for (const { dataset } of pictureSizes.has(key) ? [screen] : all(run)) {
     for (const at of [(Number(dataset.from) + Number(dataset.until)) / 2, Number(dataset.until)]) {
       theatre.show(at);
       size = shrink(screen, "--picture", size);
     }
   }
+  pictureSizes.set(key, size);
   theatre.picture.refresh();
 }
 
@@ -95,17 +100,25 @@ function change(changes) {
  */
 function go(index, plays = false) {
   const slide = Math.min(Math.max(index, 0), slides.length - 1), screen = plays ? screenOf(slide) : null;
-  change({ slide, plays: Boolean(screen), at: screen && Number(screen.dataset.from), blank: false, deadline: 0 });
+  change({ slide, plays: Boolean(screen), at: screen && Number(screen.dataset.from), blank: false });
 }
 
 /** @type {(seconds: number) => string} */
 const stopwatch = (seconds) => `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, "0")}`;
 
+/** A countdown goes on while the speaker shows other slides. */
+function toggleCountdown() {
+  const { slide, deadlines } = state;
+  const deadline = deadlines[slide] ? 0 : Date.now() + slides[slide].dataset.minutes * 60_000;
+  change({ deadlines: { ...deadlines, [slide]: deadline } });
+}
+
 function countDown() {
   const shown = slides[state.slide].querySelector(".countdown");
   if (!shown) return;
   shown.dataset.planned ??= shown.textContent;
-  const left = Math.max(Math.ceil((state.deadline - Date.now()) / 1000), 0);
-  shown.textContent = state.deadline ? stopwatch(left) : shown.dataset.planned;
+  const deadline = state.deadlines[state.slide];
+  const left = Math.max(Math.ceil((deadline - Date.now()) / 1000), 0);
+  shown.textContent = deadline ? stopwatch(left) : shown.dataset.planned;
 }
 setInterval(countDown, 250);
