@@ -74,7 +74,7 @@ func (v *view) gauge(m *story.Elector, width int) (r row) {
 }
 
 // entries draws the end of each member's log, with the same index in each column.
-// A term's number stands before its first entry.
+// If the entries are of several terms, "t3" stands before the first one of term 3.
 func (v *view) entries(e *story.Electorate, width int) []row {
 	for columns := width; ; columns-- {
 		if logs := v.latestEntries(e, columns); len(logs) == 0 || columns <= 1 || logs[0].cells() <= width {
@@ -87,13 +87,14 @@ func (v *view) latestEntries(e *story.Electorate, columns int) []row {
 	styles := &v.theme.styles
 	logs := make([]row, len(e.Members))
 	first, last := e.Window(columns)
+	mixed := mixesTerms(e, first)
 	for index := first; index <= last; index++ {
 		column := 0
 		for i := range e.Members {
 			m := &e.Members[i]
 			term := m.TermAt(index)
-			if begins := index == first || term != m.TermAt(index-1); begins && term > 0 && index <= m.Stored {
-				logs[i] = append(logs[i], say(styles.plain, count(term)))
+			if begins := index == first || term != m.TermAt(index-1); mixed && begins && term > 0 && index <= m.Stored {
+				logs[i] = append(logs[i], say(styles.plain, "t"+count(term)))
 			}
 			column = max(column, logs[i].cells())
 		}
@@ -107,6 +108,17 @@ func (v *view) latestEntries(e *story.Electorate, columns int) []row {
 		}
 	}
 	return logs
+}
+
+// mixesTerms reports whether the entries from an index on are of more than one term.
+func mixesTerms(e *story.Electorate, first uint64) bool {
+	terms := map[uint64]bool{}
+	for i := range e.Members {
+		if m := &e.Members[i]; m.Stored >= first {
+			terms[m.TermAt(first)], terms[m.TermAt(m.Stored)] = true, true
+		}
+	}
+	return len(terms) > 1
 }
 
 // logs draws the log of each member of a group, and returns a legend of the signs in them. It draws the writes of
@@ -123,7 +135,14 @@ func (v *view) logs(g *story.Group, e *story.Electorate, width int) (logs []row,
 		signs = append(signs, logSign{entrySigns[stage], stage.Says()})
 	}
 	logs = v.entries(e, width)
-	return logs, v.signsIn(logs, lang.Text{"en": "by term:", "zh": "按任期："}, signs)
+	for _, m := range e.Members { // one label explains the others too
+		term := m.TermAt(m.Stored)
+		if label := "t" + count(term); hasSign(logs, label) {
+			signs = append(signs, logSign{label, story.Phrase("term %d", "任期 %d", term)})
+			break
+		}
+	}
+	return logs, v.signsIn(logs, lang.Text{"en": "log:", "zh": "日志："}, signs)
 }
 
 // logSign is an entry of the legend of logs.

@@ -73,8 +73,9 @@ func TestThePaneShowsASplitVote(t *testing.T) {
 	}
 	require.Regexp(t, `mysql-1 +━+╌+ +timeout 1 s; no heartbeat for \d+ ms`, pane(80500*time.Millisecond, nil))
 	split := pane(81050*time.Millisecond, nil)
-	require.Regexp(t, `mysql-1 +Candidate +term 3 +2█+░ `, split)
+	require.Regexp(t, `mysql-1 +Candidate +term 3 +█+░ `, split)
 	require.Contains(t, split, "mysql-2  ●○|○  1 of 3 votes (mysql-2); quorum 2")
 	require.Contains(t, split, "█ committed and applied  ░ stored\n")
+	require.Regexp(t, `(?s)t2█+t4█.*t\d term \d`, pane(84*second, nil))
 	require.Contains(t, pane(81050*time.Millisecond, chinese), "得票 1/3")
 }

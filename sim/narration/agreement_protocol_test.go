@@ -119,6 +119,9 @@ func (v *views) checkElectorates() {
 
 func (v *views) brokenRule(before, e *story.Electorate) string {
 	for i, m := range e.Members {
+		if m.Office == story.Elected && m.Votes != nil && len(m.Votes) < m.Quorum {
+			return m.Pod + " leads with a tally below the quorum"
+		}
 		if len(before.Members) != len(e.Members) || m.Voters != len(e.Members) || before.Members[i].Voters != m.Voters {
 			continue // members join or leave, or some are in another picture
 		}

@@ -170,6 +170,9 @@ func electorOf(p *Peer, state record.RaftState) Elector {
 		m.Office, m.Timeout, m.Overdue, m.Votes = Stopped, 0, false, nil
 	case p.Leads:
 		m.Office = Elected
+		if len(m.Votes) < m.Quorum { // members have joined since, so its tally belongs to a smaller quorum
+			m.Votes = nil
+		}
 	case p.Seeks:
 		m.Office = Campaigning
 	case p.Leader == "":
