@@ -60,6 +60,11 @@
 // hash of the seed, its purpose, and the number of earlier choices for that purpose. No two events happen at the same time, and the order of
 // maps never matters. So a scenario and a seed give the same trace, byte for byte, also as WebAssembly.
 //
+// # Sessions
+//
+// A user's commands become steps of a scenario (package session). A Runner pauses its world at the end of that scenario, and goes on from there
+// if the next one only adds time and later steps. Anything else, such as a command in the past, runs from the start.
+//
 // # Served worlds and the browser
 //
 // Live paces the loop, and adds each write of a real client to the scenario as a step. So a session is a scenario, and replays without the
