@@ -22,7 +22,7 @@ type futures struct {
 	seek   bool          // go to the first difference as soon as the earlier story is there
 	cancel context.CancelFunc
 
-	fromPresent bool // the comparison was opened at the present, so closing it returns there
+	fromPresent bool // the comparison was opened at the present, so closing it and its outputs returns there
 }
 
 // wasMsg delivers the earlier story after running the world again.
@@ -42,7 +42,7 @@ func (m *model) toggleBeside() tea.Cmd {
 		m.say(hint, "nothing to compare yet: change the run first, with enter or :")
 		return nil
 	}
-	m.beside.on, m.beside.seek, m.beside.fromPresent = true, true, m.atPresent()
+	m.beside.on, m.beside.seek, m.beside.fromPresent = true, true, m.beside.fromPresent || m.atPresent()
 	return m.findWas()
 }
 
@@ -105,7 +105,7 @@ func (m *model) seekDifference() {
 func (m *model) prepareBeside() {
 	m.seekDifference()
 	b := &m.beside
-	if !b.on && b.fromPresent { // or the next command would begin a branch
+	if !b.on && b.fromPresent && m.output() == nil { // or the next command would begin a branch
 		b.fromPresent = false
 		m.goTo(m.story.end())
 	}
@@ -146,12 +146,31 @@ func (m *model) besideLines(area rect) []string {
 	return lines
 }
 
+// figurePair is the value of a figure in both runs.
+type figurePair struct{ label, was, is string }
+
+// pairedFigures returns the figures of two outcomes. A dash stands for one that a run does not have.
+func pairedFigures(was, is *narration.Outcome) (pairs []figurePair) {
+	const none = "–"
+	for _, f := range is.Figures {
+		pairs = append(pairs, figurePair{f.Label, none, f.Value})
+	}
+	for _, f := range was.Figures {
+		if i := slices.IndexFunc(pairs, func(p figurePair) bool { return p.label == f.Label }); i >= 0 {
+			pairs[i].was = f.Value
+		} else {
+			pairs = append(pairs, figurePair{f.Label, f.Value, none})
+		}
+	}
+	return pairs
+}
+
 // changedFigures lists the figures that differ between two outcomes.
 func changedFigures(was, is *narration.Outcome) string {
 	var parts []string
-	for _, f := range is.Figures {
-		if i := slices.IndexFunc(was.Figures, func(w narration.Figure) bool { return w.Label == f.Label }); i >= 0 && was.Figures[i].Value != f.Value {
-			parts = append(parts, f.Label+": "+was.Figures[i].Value+" → "+f.Value)
+	for _, f := range pairedFigures(was, is) {
+		if f.was != f.is {
+			parts = append(parts, f.label+": "+f.was+" → "+f.is)
 		}
 	}
 	if len(parts) == 0 {

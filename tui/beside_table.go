@@ -1,10 +1,6 @@
 package tui
 
-import (
-	"slices"
-
-	"statefulsim/sim/narration"
-)
+import "slices"
 
 // comparisonTable compares both runs line by line, for a screen that is too narrow for two clusters.
 func (m *model) comparisonTable(title string, area rect) []string {
@@ -27,11 +23,8 @@ func (m *model) comparisonTable(title string, area rect) []string {
 			changed = append(changed, line(styles.strong, " ≠ "+name, was, is)...)
 		}
 	}
-	earlier := b.was.told.Outcome.Figures
-	for _, f := range m.story.told.Outcome.Figures {
-		if i := slices.IndexFunc(earlier, func(e narration.Figure) bool { return e.Label == f.Label }); i >= 0 {
-			compare(f.Label, earlier[i].Value, f.Value)
-		}
+	for _, f := range pairedFigures(&b.was.told.Outcome, &m.story.told.Outcome) {
+		compare(f.label, f.was, f.is)
 	}
 	rows := line(styles.title, " whole run", "before", "with the command")
 	rows = append(rows, most(append(changed, same...), in.h/3, styles.faint)...)

@@ -57,7 +57,10 @@ func (m *model) edited(msg editedMsg) tea.Cmd {
 		m.say(hint, "edit cancelled, no changes made")
 	default:
 		m.typed = append(m.typed, line) // the cluster may still refuse it
-		return tea.Batch(m.order(line), resume)
+		if resume == nil {
+			return m.order(line)
+		}
+		return tea.Sequence(m.order(line), resume) // no time may pass before the change
 	}
 	return resume
 }

@@ -93,7 +93,7 @@ func (m *model) recipes() []row {
 		add(recipe.Task, steps...)
 	}
 	add("find a pod's PVC", ":pods", "V")
-	explain("on the pod's row")
+	explain("on the pod's row, where l shows its logs")
 	if m.live == nil {
 		add("save", ":w")
 		explain("writes a scenario that replays this run")

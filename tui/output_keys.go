@@ -35,18 +35,25 @@ var forPanes = []string{"1", "2", "3", "4", "5", "6", "tab", "shift+tab", "v", "
 // pressOutput handles a key while an output is shown. Keys that it has no use for keep their usual meaning.
 func (m *model) pressOutput(key string) tea.Cmd {
 	o, in := m.output(), m.outputRect()
-	if b := bindingIn([]group{inTable}, key); b != nil && len(o.rows) > 0 {
+	// A table's width and rows change by themselves, so they must not decide whether a key moves in time.
+	isGet := o.request.Word == "get" || len(o.rows) > 0
+	pans := isGet || o.widest > in.w
+	switch b := bindingIn([]group{inTable}, key); {
+	case b != nil && len(o.rows) > 0:
 		return b.do(m)
+	case b != nil && isGet && key != "enter":
+		m.say(hint, b.shown+" needs a row of a table; esc goes back")
+		return nil
 	}
-	if key == "G" && m.isLive() { // the title promises that G returns to the present
+	if showsEnd := o.top+in.h >= len(o.lines); key == "G" && m.isLive() && showsEnd { // the title promises that G returns to the present
 		m.goTo(m.story.end())
 	}
 	switch by, scrolls := scrolling(key, in.h-1, len(o.lines)); {
 	case scrolls:
 		o.move(by, in)
-	case key == "left" && o.widest > in.w:
+	case key == "left" && pans:
 		o.left -= in.w / 3
-	case key == "right" && o.widest > in.w:
+	case key == "right" && pans:
 		o.left += in.w / 3
 	case key == "/":
 		return m.ask(filtering, o.filter)

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim/command"
+	"statefulsim/sim/narration"
 )
 
 func TestLookingInThePastKeepsLaterCommands(t *testing.T) {
@@ -92,4 +93,49 @@ func TestRecipesFitASmallScreenAndWork(t *testing.T) {
 		}
 	}
 	require.Len(t, s.session.Commands(), 9)
+}
+
+func TestKeysOfAnOutputKeepTheInstant(t *testing.T) {
+	s := atPresent(t)
+	s.command("sts")
+	s.press("left", "/", "z", "z", "enter", "e", "s", "l", "y")
+	require.True(t, s.atPresent())
+	s.sees("needs a row")
+
+	s.press(",")
+	s.command("describe pod mysql-0")
+	s.press("G")
+	require.False(t, s.atPresent(), "the first G only scrolls")
+	s.press("G")
+	require.True(t, s.atPresent())
+}
+
+func TestQuestionInAComparisonIsAboutItsInstant(t *testing.T) {
+	s := atPresent(t)
+	s.command("kill mysql-1")
+	s.press(">", "b")
+	at := s.view.at
+	require.False(t, s.atPresent())
+	s.command("get pods")
+	require.Equal(t, at, s.view.at)
+	s.press("esc")
+	require.True(t, s.atPresent())
+}
+
+func TestFigureOfOnlyOneRunIsADifference(t *testing.T) {
+	was := narration.Outcome{Figures: []narration.Figure{{Label: "a", Value: "1"}, {Label: "b", Value: "2"}}}
+	is := narration.Outcome{Figures: []narration.Figure{{Label: "b", Value: "2"}, {Label: "c", Value: "3"}}}
+	require.Equal(t, "c: – → 3; a: 1 → –", changedFigures(&was, &is))
+}
+
+func TestRefusalsAtThePrompt(t *testing.T) {
+	s := atPresent(t)
+	for line, want := range map[string]string{"step 0s": "positive duration", "get pods | grep a": "press / to filter"} {
+		s.command(line)
+		require.Contains(t, s.note.text, want)
+	}
+	for _, line := range []string{"logs -p mysql-1", "logs -p -l role=primary"} {
+		s.command(line)
+		require.True(t, s.output().lines[0].failed, line)
+	}
 }

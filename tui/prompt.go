@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"errors"
 	"strings"
 
 	"charm.land/bubbles/v2/textinput"
@@ -194,12 +195,20 @@ func (m *model) submit(text string) tea.Cmd {
 	open := len(m.outputs)
 	cmd, err := m.give(text)
 	if err != nil {
-		m.say(wrong, err.Error()+" (: then ↑ brings the line back)")
+		m.say(wrong, refusalText(err)+" (: then ↑ brings the line back)")
 	}
 	if len(m.outputs) > open && m.output().request.Word == "get" { // a new list starts afresh, so one esc leaves it
 		m.outputs = m.outputs[open:]
 	}
 	return cmd
+}
+
+// refusalText returns what is wrong with a typed line, with the key that does what the user wanted.
+func refusalText(err error) string {
+	if errors.Is(err, command.ErrPipe) {
+		return err.Error() + ", then press / to filter"
+	}
+	return err.Error()
 }
 
 // inputOf returns an input field that contains a text.

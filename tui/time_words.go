@@ -2,14 +2,13 @@ package tui
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"strconv"
 	"strings"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
-
-	"statefulsim/controller/words"
 )
 
 // timeWord carries out pause, resume, speed and step, which a served cluster has too. is is false for other lines.
@@ -56,7 +55,7 @@ func (m *model) playAt(text string) (tea.Cmd, error) {
 func (m *model) stepBy(text string) (tea.Cmd, error) {
 	by, err := time.ParseDuration(text)
 	if err != nil || by <= 0 {
-		return nil, fmt.Errorf("%s is not a duration: write it like step 5m", words.Quoted(text))
+		return nil, errors.New("step needs a positive duration, such as 5m")
 	}
 	left := m.story.end() - m.view.at
 	if left <= 0 {

@@ -209,6 +209,8 @@ func (a *assignment) options(f *lang.Field) []string {
 	switch {
 	case f.Type == "pods" || f.Type == "machines" || f.Type == "places":
 		return a.targets(f.Type)
+	case f.Type == "step":
+		return a.worthHealing()
 	case f.Type == "set":
 		return slices.DeleteFunc(a.leading(), func(set string) bool { return a.runsOf(set).Kind != lang.Raft })
 	case examples[f.Type] != "":

@@ -257,7 +257,7 @@ func (a *assignment) misfit(f *lang.Field, text string) error {
 	case "number":
 		return mistake(words.Quoted(text)+" is not a number for "+f.Key, "write it like 3")
 	case "step":
-		return mistake("nothing named "+words.Quoted(text)+" is active now", words.DidYouMean(text, a.healable()))
+		return mistake("nothing named "+words.Quoted(text)+" is active now", words.DidYouMean(text, a.worthHealing()))
 	}
 	return mistake(words.Quoted(text)+" is not a valid "+f.Key+" for "+a.kind.Key, words.DidYouMean(text, a.known(f)))
 }

@@ -36,10 +36,16 @@ func (t *parser) kubectlCommand(line string) (k lang.Kubectl, err error) {
 
 // worded adds the fix to the text of an error of package cmdline.
 func worded(err error) error {
-	if problem, is := errors.AsType[*cmdline.Problem](err); is {
-		return mistake(problem.What, fmt.Sprint(problem.Cure))
+	problem, is := errors.AsType[*cmdline.Problem](err)
+	switch {
+	case !is:
+		return err
+	case problem.Shell != 0:
+		return noShell(problem.Shell)
+	case problem.Field != "":
+		return mistake(problem.What, "use edit KIND NAME or patch to change "+problem.Field)
 	}
-	return err
+	return mistake(problem.What, fmt.Sprint(problem.Cure))
 }
 
 // verbFirst removes the word kubectl, or its usual alias k, and moves a namespace from before the verb to the end.

@@ -102,6 +102,14 @@ func (t *parser) healable() []string {
 	return names
 }
 
+// worthHealing returns those of healable that are under way. To heal any other is allowed, but changes nothing.
+func (t *parser) worthHealing() []string {
+	return slices.DeleteFunc(t.healable(), func(name string) bool {
+		inForce := slices.ContainsFunc(t.scene.Faults, func(f story.Fault) bool { return f.Step == name })
+		return name != "all" && !inForce && !slices.Contains(t.scene.UnderWay, name)
+	})
+}
+
 // podsOf returns all pods of a scene, by namespace and name.
 func podsOf(scene *story.Scene) []story.Pod {
 	all := slices.Clone(scene.Unbound)

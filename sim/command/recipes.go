@@ -57,8 +57,8 @@ func Recipes(selected explain.Thing, scene *story.Scene, s *lang.Scenario) (all 
 	}
 	add("drain a node", "drain "+example.Node+" --ignore-daemonsets --delete-emptydir-data")
 	add("uncordon the node", "uncordon "+cordoned)
-	add("lose a node", "crash "+example.Node, "boot "+down)
-	add("read logs", "logs "+t.homes.called(podKind, example.Namespace, example.Name))
+	add("lose a node", "crash "+example.Node)
+	add("boot the node", "boot "+down)
 	return all
 }
 

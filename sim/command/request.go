@@ -51,8 +51,10 @@ func ParseRequestWith(
 	all, saidKubectl := verbFirst(all)
 	t := newParser(scene, s)
 	t.files = files
-	if isKubectl := len(all) > 0 && (cmdline.Known(all[0]) || isRequest(all)); isKubectl && slices.Contains(all, "|") {
-		return r, true, mistake("there is no shell, so | does not work", "in the terminal, / filters the output")
+	if isKubectl := len(all) > 0 && (cmdline.Known(all[0]) || isRequest(all)); isKubectl {
+		if err := shellSyntax(line); err != nil {
+			return r, true, err
+		}
 	}
 	if !isRequest(all) {
 		return t.readOnly(all, saidKubectl)

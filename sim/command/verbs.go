@@ -201,5 +201,5 @@ func (t *parser) healWhat(did, name, done string, known []string) (lang.Action, 
 			return lang.Heal{Step: f.Step}, nil
 		}
 	}
-	return nil, mistake(name+" was not "+done, "heal NAME, with one of "+words.OneOf(t.healable()))
+	return nil, mistake(name+" was not "+done, "heal NAME, with one of "+words.OneOf(t.worthHealing()))
 }

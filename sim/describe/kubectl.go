@@ -2,6 +2,7 @@ package describe
 
 import (
 	"encoding/json"
+	"errors"
 	"slices"
 	"strings"
 	"sync"
@@ -33,6 +34,14 @@ func (o Output) Text() []string {
 		return o.Lines
 	}
 	return slices.Concat(o.Lines, strings.Split(o.Err.Error(), "\n"))
+}
+
+// Add appends the lines of another output after a blank line, and keeps the errors of both.
+func (o *Output) Add(next Output) {
+	if len(o.Lines) > 0 && len(next.Lines) > 0 {
+		o.Lines = append(o.Lines, "")
+	}
+	o.Lines, o.Err = append(o.Lines, next.Lines...), errors.Join(o.Err, next.Err)
 }
 
 // Kubectl runs a read-only command on the objects of an instant. A command that would wait prints how things stand.

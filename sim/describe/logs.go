@@ -28,11 +28,11 @@ type LogOptions struct {
 // Logs returns what the run recorded about the containers of a pod up to an instant: when they started and ended,
 // and what their processes did. The first line says that this is not a log.
 func Logs(rec *record.Recording, at time.Duration, pod string) []string {
-	return LogOptions{}.Of(rec, at, pod)
+	return LogOptions{}.Of(rec, at, pod).Lines
 }
 
 // Of is Logs with these options.
-func (o LogOptions) Of(rec *record.Recording, at time.Duration, pod string) []string {
+func (o LogOptions) Of(rec *record.Recording, at time.Duration, pod string) Output {
 	var found []*record.Event
 	for i := 0; i < len(rec.Events) && rec.Events[i].At <= at; i++ {
 		e := &rec.Events[i]
@@ -45,13 +45,13 @@ func (o LogOptions) Of(rec *record.Recording, at time.Duration, pod string) []st
 	}
 	if o.Previous {
 		if found = previousRun(found); found == nil {
-			const refusal = "Error from server (BadRequest): previous terminated container in pod %q not found"
-			return []string{fmt.Sprintf(refusal, pod)}
+			const refusal = "Error from server (BadRequest)"
+			return Output{Err: fmt.Errorf("%s: previous terminated container in pod %q not found", refusal, pod)}
 		}
 	}
 	lines := []string{"# This is the simulator's record of " + pod + ", not a log: no real container runs.", ""}
 	if len(found) == 0 {
-		return append(lines, "None of its containers has started yet.")
+		return Output{Lines: append(lines, "None of its containers has started yet.")}
 	}
 	if o.Tail != nil {
 		found = found[max(len(found)-*o.Tail, 0):]
@@ -61,7 +61,7 @@ func (o LogOptions) Of(rec *record.Recording, at time.Duration, pod string) []st
 			lines = append(lines, padded(words.Millis(e.At))+"  "+story.Sentence(e, record.Detail))
 		}
 	}
-	return lines
+	return Output{Lines: lines}
 }
 
 // previousRun returns the events of the last ended run of the container that started last, or nil.
@@ -85,18 +85,18 @@ func previousRun(events []*record.Event) []*record.Event {
 }
 
 // Selected returns the records of all pods that the selector matches at an instant.
-func (o LogOptions) Selected(rec *record.Recording, at time.Duration) (lines []string) {
+func (o LogOptions) Selected(rec *record.Recording, at time.Duration) (out Output) {
 	if now := snapshot.At(rec, at); now != nil {
 		for pod := range store.In[*corev1.Pod](now.View, o.Namespace) {
 			if o.Selector.Matches(labels.Set(pod.Labels)) {
-				lines = append(append(lines, ""), o.Of(rec, at, snapshot.NameOf(pod))...)
+				out.Add(o.Of(rec, at, snapshot.NameOf(pod)))
 			}
 		}
 	}
-	if lines == nil {
-		return []string{"No resources found in " + o.Namespace + " namespace."}
+	if len(out.Text()) == 0 {
+		out.Lines = []string{"No resources found in " + o.Namespace + " namespace."}
 	}
-	return lines[1:]
+	return out
 }
 
 // padded aligns instants that are listed below each other.

@@ -22,9 +22,9 @@ func Answer(rec *record.Recording, at time.Duration, r *command.Request) []strin
 func Look(rec *record.Recording, at time.Duration, r *command.Request) describe.Output {
 	switch {
 	case r.Word == "logs" && r.Logs.Selector != nil:
-		return describe.Output{Lines: r.Logs.Selected(rec, at)}
+		return r.Logs.Selected(rec, at)
 	case r.Word == "logs":
-		return describe.Output{Lines: r.Logs.Of(rec, at, r.About.Name)}
+		return r.Logs.Of(rec, at, r.About.Name)
 	case r.Kubectl.Do == nil && r.Word == "events":
 		return describe.Output{Lines: describe.Events(rec, at, r.About)}
 	case r.Kubectl.Do == nil:

@@ -46,38 +46,39 @@ func TestLinesThatOnlyReadAreAnswered(t *testing.T) {
 	const at, all = 70 * time.Second, "get pods,sts,ep,pvc,nodes -o yaml"
 	before := asked(t, s, at, all)
 	for line, want := range map[string]string{
-		"get pods":                                `^NAME +READY.*\nmysql-0 +1/1 +Running`,
-		"pods":                                    `NODE.*\nmysql-0 .* node-b`,
-		"k -n default get sts -o name":            `^statefulset.apps/mysql$`,
-		"kubectl get po -l role=primary -o name":  `^pod/mysql-0$`,
-		"get pods -A -w --show-labels for 5s":     `default +mysql-0 .*role=primary`,
-		"get pods --sort-by=spec.nodeName -oname": `^pod/mysql-2\npod/mysql-0`,
-		"get all":                                 `service/mysql-primary`,
-		"get mysql-0 -o json":                     `"kind": "Pod"`,
-		"get pod nobody":                          `NotFound`,
-		"get endpoints mysql-primary":             `mysql-primary +[0-9.]+:3306\S* +70s`,
-		"get events":                              `^LAST SEEN +TYPE +REASON +OBJECT +MESSAGE\n`,
-		"events":                                  `Normal +Scheduled +pod/mysql-2`,
-		"events --for=sts/mysql --types=Normal":   `^LAST.*(\n.*statefulset/mysql.*)+$`,
-		"events mysql-0":                          `^Events:`,
-		"describe pods -l role=replica":           `(?s)^Name: +mysql-1.*Name: +mysql-2`,
-		"describe pv":                             `Claim Ref`,
-		"describe ep mysql":                       `Subsets`,
-		"describe pod mysql-9":                    `no pod is named`,
-		"logs sts/mysql --tail 1":                 `^#.*mysql-0.*\n\n.*$`,
-		"logs -l role=replica":                    `(?s)^#[^,]*mysql-1.*#[^,]*mysql-2`,
-		"logs mysql-0 --tail=few":                 `not a number`,
-		"rollout status mysql":                    `complete`,
-		"rollout history sts/mysql":               `REVISION`,
-		"wait pod/mysql-0 --for=condition=Ready":  `condition met`,
-		"wait pod/mysql-0 --for=delete":           `Still waiting`,
-		"api-resources":                           `statefulsets +sts`,
-		"config get-contexts":                     `CURRENT`,
-		"delete pod mysql-0 --dry-run=server":     `deleted.*\(server dry run\)`,
-		"drain node-a --dry-run=client":           `cordoned \(dry run\)`,
-		"scale mysql 7 --dry-run -o yaml":         `replicas: 7`,
-		"scale mysql 7 --dry-run=maybe":           `use client, server or none`,
-		"apply -f a.yaml --dry-run":               `files cannot be read here`,
+		"get pods":                                         `^NAME +READY.*\nmysql-0 +1/1 +Running`,
+		"pods":                                             `NODE.*\nmysql-0 .* node-b`,
+		"k -n default get sts -o name":                     `^statefulset.apps/mysql$`,
+		"kubectl get po -l role=primary -o name":           `^pod/mysql-0$`,
+		"get pods -A -w --show-labels for 5s":              `default +mysql-0 .*role=primary`,
+		"get pods --sort-by=spec.nodeName -oname":          `^pod/mysql-2\npod/mysql-0`,
+		"get pods -o jsonpath='{.items[*].spec.nodeName}'": `^node-b node-c node-a$`,
+		"get all":                                `service/mysql-primary`,
+		"get mysql-0 -o json":                    `"kind": "Pod"`,
+		"get pod nobody":                         `NotFound`,
+		"get endpoints mysql-primary":            `mysql-primary +[0-9.]+:3306\S* +70s`,
+		"get events":                             `^LAST SEEN +TYPE +REASON +OBJECT +MESSAGE\n`,
+		"events":                                 `Normal +Scheduled +pod/mysql-2`,
+		"events --for=sts/mysql --types=Normal":  `^LAST.*(\n.*statefulset/mysql.*)+$`,
+		"events mysql-0":                         `^Events:`,
+		"describe pods -l role=replica":          `(?s)^Name: +mysql-1.*Name: +mysql-2`,
+		"describe pv":                            `Claim Ref`,
+		"describe ep mysql":                      `Subsets`,
+		"describe pod mysql-9":                   `no pod is named`,
+		"logs sts/mysql --tail 1":                `^#.*mysql-0.*\n\n.*$`,
+		"logs -l role=replica":                   `(?s)^#[^,]*mysql-1.*#[^,]*mysql-2`,
+		"logs mysql-0 --tail=few":                `not a number`,
+		"rollout status mysql":                   `complete`,
+		"rollout history sts/mysql":              `REVISION`,
+		"wait pod/mysql-0 --for=condition=Ready": `condition met`,
+		"wait pod/mysql-0 --for=delete":          `Still waiting`,
+		"api-resources":                          `statefulsets +sts`,
+		"config get-contexts":                    `CURRENT`,
+		"delete pod mysql-0 --dry-run=server":    `deleted.*\(server dry run\)`,
+		"drain node-a --dry-run=client":          `cordoned \(dry run\)`,
+		"scale mysql 7 --dry-run -o yaml":        `replicas: 7`,
+		"scale mysql 7 --dry-run=maybe":          `use client, server or none`,
+		"apply -f a.yaml --dry-run":              `files cannot be read here`,
 	} {
 		assert.Regexp(t, want, asked(t, s, at, line), line)
 	}
@@ -113,4 +114,28 @@ func TestReadOnlyLinesAreStepsOnlyInLinksOrBeforeACommand(t *testing.T) {
 	require.Zero(t, steps("rollout status mysql", false))
 	require.Equal(t, 1, steps("get pods", true))
 	require.Equal(t, 3, steps("scale mysql 4 && rollout status mysql && scale mysql 3", false))
+}
+
+func TestRefusalsSayWhatToTypeInstead(t *testing.T) {
+	s := crashWith(t)
+	for line, want := range map[string]string{
+		"set resources sts mysql --limits=memory=1Gi": "edit KIND NAME or patch",
+		"set selector svc mysql a=b":                  "edit KIND NAME or patch",
+		`patch sts mysql -p {"spec":{"replicas":5}}`:  "single quotes",
+		"get pods|grep mysql":                         "| does not work: type the command alone",
+		"get pods > file":                             "> does not work: type the command alone",
+		"logs mysql-0 >file":                          "> does not work: type the command alone",
+	} {
+		_, err := New(s.Rec.Scenario).Read(s.World(), Line{Text: line, At: 70 * time.Second})
+		assert.ErrorContains(t, err, want, line)
+	}
+}
+
+func TestHealOffersOnlyWhatIsUnderWay(t *testing.T) {
+	s := crashWith(t, "{name: once, at: 65s, kubectl: cordon node-a}",
+		"{name: watch, at: 65s, for: 5s, kubectl: get pods -w}")
+	offered := func(at time.Duration) []string { return command.Complete("heal ", s.At(at), s.Rec.Scenario) }
+	require.Equal(t, []string{"heal all"}, offered(64*time.Second))
+	require.Equal(t, []string{"heal all", "heal watch"}, offered(66*time.Second))
+	require.Equal(t, []string{"heal all"}, offered(71*time.Second))
 }

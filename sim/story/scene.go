@@ -25,6 +25,7 @@ type Scene struct {
 	Groups   []Group   // databases, by the name of their set
 	Data     []*Data   // of the databases that cut it into parts
 	Absent   []Absence
+	UnderWay []string // the steps that have begun, and still last, run or repeat
 }
 
 // Zone is a zone of the cluster.
@@ -133,6 +134,7 @@ func (s *Story) At(at time.Duration) *Scene {
 		now.view, now.peers = s.Rec.Frames[now.frame].Store, s.Rec.Frames[now.frame].Members
 	}
 	now.findFaults()
+	now.findSteps()
 	now.findServices()
 	now.findAttachments()
 	now.findClaims()

@@ -40,6 +40,17 @@ func (now *instant) findFaults() {
 	}
 }
 
+// findSteps finds the steps that are under way.
+func (now *instant) findSteps() {
+	rec, at := now.story.Rec, now.scene.At
+	for i, step := range rec.Steps {
+		underWay := step.Began && step.From <= at && (!step.Over || step.Until > at)
+		if underWay && i < len(rec.Scenario.Steps) {
+			now.scene.UnderWay = append(now.scene.UnderWay, StepName(rec.Scenario, i))
+		}
+	}
+}
+
 // absences describes, by step, the effects on control plane components.
 func absences(s *lang.Scenario) map[string]Absence {
 	absent := map[string]Absence{}

@@ -33,7 +33,7 @@ func (s *Shift) logs(r *command.Request) (out describe.Output) {
 			continue
 		}
 		known := &record.Recording{Events: loggedBy(rec, name)}
-		out.Lines = append(out.Lines, r.Logs.Of(known, s.now(), name)...)
+		out.Add(r.Logs.Of(known, s.now(), name))
 	}
 	if !found {
 		out.Lines = []string{"No such pod exists now."}
