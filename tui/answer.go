@@ -71,8 +71,26 @@ func whyReader(t trouble, title string) *reader {
 		}
 		lines := strings.Split(strings.TrimSuffix(text.String(), "\n"), "\n")
 		if how != tried && m.o.Try != nil {
-			lines = append([]string{"… trying the fixes in the background", ""}, lines...)
+			return append([]string{"… trying the fixes in the background", ""}, lines...)
+		}
+		if fix := bestFix(found); fix != "" {
+			return slices.Concat(folded(fix, m.layout.area.w-4), []string{""}, lines)
 		}
 		return lines
 	}}
+}
+
+// bestFix names the first fix that was tried and helps, or returns "". On a small screen its finding is a page long.
+func bestFix(found []why.Finding) string {
+	for _, f := range found {
+		if len(f.Cure) == 0 || !f.Cure[0].Tried {
+			continue
+		}
+		fix, warning := &f.Cure[0], ""
+		if fix.Danger || fix.Loses {
+			warning = " (read its warning below first)"
+		}
+		return words.Printable("Best fix for " + f.Object + warning + ": " + fix.What())
+	}
+	return ""
 }

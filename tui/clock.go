@@ -73,7 +73,7 @@ func (m *model) keepTime() tea.Cmd {
 // nextWork gives an idle world the next thing that the user has asked for.
 func (m *model) nextWork() tea.Cmd {
 	switch c := &m.clock; {
-	case c.busy || m.running != nil:
+	case c.busy || m.running != nil || m.editing.draft != nil:
 		return nil
 	case c.target > 0 && c.seeks:
 		return m.advance(seekStep)

@@ -3,8 +3,11 @@ package tui
 import (
 	"errors"
 	"fmt"
+	"io"
 	"os"
+	"os/exec"
 	"strings"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -55,7 +58,21 @@ func (d *draft) open() tea.Cmd {
 	if cmd == nil {
 		return func() tea.Msg { return ended(errors.New("none was found")) }
 	}
-	return tea.ExecProcess(cmd, ended)
+	return tea.Exec(editorProcess{cmd}, ended)
+}
+
+// editorProcess is an editor that gets the terminal.
+type editorProcess struct{ *exec.Cmd }
+
+func (p editorProcess) SetStdin(r io.Reader)  { p.Stdin = r }
+func (p editorProcess) SetStdout(w io.Writer) { p.Stdout = w }
+func (p editorProcess) SetStderr(w io.Writer) { p.Stderr = w }
+
+// Run first lets the goroutine of bubbletea's old renderer end. That goroutine stops a ticker which the next renderer
+// uses too. If a fast editor has returned by then, the screen is never drawn again.
+func (p editorProcess) Run() error {
+	time.Sleep(20 * time.Millisecond)
+	return p.Cmd.Run()
 }
 
 // result returns the command for the user's changes, or "" if there are none. As in kubectl, an invalid text is to be

@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"errors"
+
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/sim/command"
@@ -10,11 +12,15 @@ import (
 // editing is an edit under way. The clock stands still meanwhile.
 type editing struct {
 	draft  *draft
+	waits  bool // the editor has yet to be opened
 	resume bool // a served cluster was paused for it
 }
 
 // edit carries out kubectl edit.
 func (m *model) edit(line string) (tea.Cmd, error) {
+	if m.editing.waits {
+		return nil, errors.New("another edit is waiting until the current run has finished")
+	}
 	if m.live != nil && !m.atPresent() {
 		return nil, errServedPast
 	}
@@ -36,7 +42,17 @@ func (m *model) edit(line string) (tea.Cmd, error) {
 		m.editing.resume = true
 		return tea.Sequence(m.tellQuietly("pause"), d.open()), nil
 	}
-	return d.open(), nil
+	m.editing.waits = true
+	return nil, nil
+}
+
+// openEditor opens a waiting draft once nothing is being simulated, because waiting for the editor would stall a run.
+func (m *model) openEditor() tea.Cmd {
+	if !m.editing.waits || m.clock.busy || m.running != nil {
+		return nil
+	}
+	m.editing.waits = false
+	return m.editing.draft.open()
 }
 
 // edited applies what the user has saved.

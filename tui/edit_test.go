@@ -123,3 +123,17 @@ func TestClockWaitsForTheEditor(t *testing.T) {
 	s.saveInEditor("\n  replicas: 3", "\n  replicas: 2")
 	require.True(t, s.player.on)
 }
+
+func TestNothingIsSimulatedWhileTheEditorIsOpen(t *testing.T) {
+	s := atPresent(t)
+	inEmptyDirectory(t)
+	s.hold = true
+	s.command("for 130s")
+	s.command("edit mysql")
+	require.True(t, s.editing.waits)
+	s.release()
+	require.False(t, s.editing.waits)
+	require.Greater(t, s.clock.target, s.session.End())
+	s.saveInEditor("\n  replicas: 3", "\n  replicas: 2")
+	require.Zero(t, s.clock.target)
+}

@@ -68,7 +68,11 @@ func (m *model) recipes() []row {
 	}
 	const taskWidth = 19
 	styles, key := &m.theme.styles, styleOf(m.theme.key)
-	rows := []row{{say(styles.title, "Type one of these and press enter. Then space plays or pauses; m skips ahead.")}}
+	title := "Type one and press enter. Space plays or pauses; m skips ahead"
+	if m.live == nil {
+		title += "; :w saves"
+	}
+	rows := []row{{say(styles.title, title+".")}}
 	add := func(task string, steps ...string) {
 		r := row{say(styles.plain, task)}.pad(taskWidth)
 		for i, step := range steps {
@@ -84,7 +88,7 @@ func (m *model) recipes() []row {
 	}
 	explain := func(text string) { rows[len(rows)-1] = append(rows[len(rows)-1], say(styles.faint, "  "+text)) }
 	add("list objects", ":pods  :sts  :pvc  :nodes")
-	explain("or any kubectl command")
+	explain("or kubectl get, describe, …")
 	for _, recipe := range command.Recipes(m.view.selected, m.view.scene, m.scenario()) {
 		var steps []string
 		for _, line := range recipe.Lines {
@@ -94,10 +98,6 @@ func (m *model) recipes() []row {
 	}
 	add("find a pod's PVC", ":pods", "V")
 	explain("on the pod's row, where l shows its logs")
-	if m.live == nil {
-		add("save", ":w")
-		explain("writes a scenario that replays this run")
-	}
 	return append(rows, nil)
 }
 

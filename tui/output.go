@@ -221,7 +221,11 @@ func (m *model) outputStyle(line outputLine) style {
 func (o *output) question() string {
 	r := o.request
 	if r.About.Kind != "" || r.Kubectl.Line == "" {
-		return strings.TrimSpace(r.Word + " " + r.About.Kind + " " + r.About.Name)
+		line := strings.TrimSpace(r.Word + " " + r.About.Kind + " " + r.About.Name)
+		if r.Logs.Previous {
+			line += " --previous"
+		}
+		return line
 	}
 	return r.Kubectl.Line
 }

@@ -42,7 +42,7 @@ func TestOutputFollowsTheTimelineAndTheStory(t *testing.T) {
 
 func TestKeysOfATable(t *testing.T) {
 	s := opened(t, options("primary-crash"), 80, 24)
-	s.command("pods")
+	s.command("pods -o wide")
 	s.press("down")
 	for key, want := range map[string]string{
 		"d": "describe pod mysql-1", "y": "kind: Pod", "l": "record of mysql-1", "enter": "kill its process",
@@ -92,7 +92,7 @@ func TestRecipesFitASmallScreenAndWork(t *testing.T) {
 			s.press(".")
 		}
 	}
-	require.Len(t, s.session.Commands(), 9)
+	require.Len(t, s.session.Commands(), 10)
 }
 
 func TestKeysOfAnOutputKeepTheInstant(t *testing.T) {
@@ -138,4 +138,43 @@ func TestRefusalsAtThePrompt(t *testing.T) {
 		s.command(line)
 		require.True(t, s.output().lines[0].failed, line)
 	}
+}
+
+func TestKeysOfK9s(t *testing.T) {
+	s := atPresent(t)
+	s.command("no")
+	s.press("c")
+	s.sees("SchedulingDisabled")
+	s.press("u", "F", "X", "K")
+	require.NotContains(t, s.screen(), "SchedulingDisabled")
+	require.Len(t, s.session.Commands(), 2)
+	require.True(t, s.atPresent())
+	s.command("logs mysql-0")
+	s.press("p")
+	s.sees("--previous")
+	require.NotContains(t, s.screen(), "restart 1")
+	for i, c := range [][2]string{{"no", "drain node-"}, {"sts", "rollout restart"}} {
+		s.command(c[0])
+		s.press("r", "down", "enter")
+		require.Contains(t, s.session.Commands()[2+i].Line, c[1])
+	}
+}
+
+func TestEscStopsFastForwardBeforeItClosesATable(t *testing.T) {
+	s := atPresent(t)
+	s.command("pods")
+	s.hold = true
+	s.press(">", "esc")
+	require.Zero(t, s.clock.target)
+	require.NotNil(t, s.output())
+	s.release()
+}
+
+func TestEscAndAQuickKeyAreTwoKeys(t *testing.T) {
+	s := atPresent(t)
+	s.command("pods")
+	s.send(tea.KeyPressMsg{Code: ':', Mod: tea.ModAlt})
+	require.Nil(t, s.output())
+	s.send(tea.KeyPressMsg{Code: 'b', Mod: tea.ModAlt})
+	require.NotNil(t, s.prompt, "alt-b moves by a word")
 }

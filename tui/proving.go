@@ -98,6 +98,8 @@ func (m *model) looksAt() trouble {
 	switch {
 	case m.o.Try == nil || m.story == nil || m.running != nil || m.player.on || m.chooser != nil:
 		return trouble{}
+	case m.editing.draft != nil:
+		return trouble{}
 	case m.reader != nil && m.reader.trouble != nil:
 		return *m.reader.trouble
 	}

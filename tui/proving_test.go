@@ -122,3 +122,11 @@ func TestRunsCanGoOn(t *testing.T) {
 	require.Equal(t, end, s.story.end())
 	require.Len(t, s.session.Commands(), 1)
 }
+
+func TestWhyBeginsWithTheBestFix(t *testing.T) {
+	var tries []trouble
+	s := stuck(t, &tries)
+	s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
+	s.command("why")
+	s.sees("Best fix for Pod mysql-0")
+}

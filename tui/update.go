@@ -10,7 +10,7 @@ import (
 
 // Update handles a message. The resulting command runs outside Update.
 func (m *model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
-	cmd := tea.Batch(m.take(msg), m.keepTime())
+	cmd := tea.Batch(m.take(msg), m.keepTime(), m.openEditor())
 	m.prepare()
 	if prove := m.prove(); prove != nil {
 		cmd = tea.Batch(cmd, prove)
@@ -28,7 +28,7 @@ func (m *model) take(msg tea.Msg) tea.Cmd {
 		m.colours = !m.o.NoColour && msg.Profile > colorprofile.ASCII
 		m.repaint()
 	case tea.KeyPressMsg:
-		return m.press(msg)
+		return pressApart(msg, m.prompt != nil, m.press)
 	case tea.PasteMsg:
 		m.paste(msg)
 	case tea.MouseMsg:

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
+	"statefulsim/sim/describe"
 	"statefulsim/sim/explain"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/story"
@@ -46,12 +47,6 @@ func (v *view) clock(at time.Duration) string { return words.Clock(at, v.story.R
 
 // stamp formats the instant of an event to the millisecond. All stamps of a story have the same width, so they line up.
 func (v *view) stamp(at time.Duration) string {
-	exact := func(at time.Duration) string {
-		at = at.Round(time.Millisecond)
-		if words.Dialled(v.story.Rec.Virtual) {
-			return fmt.Sprintf("%s.%03d", v.clock(at), at.Milliseconds()%1000)
-		}
-		return fmt.Sprintf("%d.%03d s", at/second, at.Milliseconds()%1000)
-	}
-	return fmt.Sprintf("%*s", len(exact(v.story.Rec.Virtual)), exact(at))
+	end := v.story.Rec.Virtual
+	return fmt.Sprintf("%*s", len(describe.Stamp(end, end)), describe.Stamp(at, end))
 }

@@ -172,7 +172,6 @@ func (m *menu) forNode() {
 	} else {
 		m.can("cordon it", "cordon %s", m.name)
 	}
-	const outOfService = "node.kubernetes.io/out-of-service"
 	if slices.ContainsFunc(node.Taints, func(taint string) bool { return strings.HasPrefix(taint, outOfService) }) {
 		m.can("remove its out-of-service taint", "taint node %s %s-", m.name, outOfService)
 	} else if node.Down != "" {

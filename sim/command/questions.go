@@ -29,7 +29,8 @@ func (t *parser) readOnly(all []string, saidKubectl bool) (r Request, is bool, e
 		return r, false, nil
 	}
 	if !saidKubectl && isResource(all, t.scenario.Kinds()) {
-		r.Word = "get"
+		output, _ := cmdline.CutFlag(all, "output")
+		r.Word, r.Narrow = "get", output == ""
 		r.Kubectl, err = t.kubectlCommand(t.table(all))
 		return r, true, err
 	}

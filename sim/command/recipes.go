@@ -11,6 +11,9 @@ import (
 	"statefulsim/sim/story"
 )
 
+// outOfService is the taint that releases the pods and volumes of a dead node.
+const outOfService = "node.kubernetes.io/out-of-service"
+
 // Recipe is a common task, and the lines to type for it, one after the other.
 type Recipe struct {
 	Task  string
@@ -59,6 +62,7 @@ func Recipes(selected explain.Thing, scene *story.Scene, s *lang.Scenario) (all 
 	add("uncordon the node", "uncordon "+cordoned)
 	add("lose a node", "crash "+example.Node)
 	add("boot the node", "boot "+down)
+	add("if it stays down", "taint "+down+" "+outOfService+":NoExecute")
 	return all
 }
 

@@ -24,6 +24,7 @@ type Request struct {
 
 	Kubectl lang.Kubectl // the read-only command that answers it, if there is one
 	Logs    describe.LogOptions
+	Narrow  bool // the user has not chosen the columns of the table, so empty ones may be left out
 }
 
 // Requests are the first words of requests, besides those of kubectl commands that only read.

@@ -9,6 +9,7 @@ import (
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/story"
 )
 
 // byTime is the flag that lists Events in the order in which they last occurred.
@@ -44,6 +45,9 @@ func (t *parser) table(all []string) string {
 	output, _ := cmdline.CutFlag(all, "output")
 	switch listed := listedBy(all[0], t.scenario.Kinds()); {
 	case output == "" && slices.Equal(listed, []string{podKind}):
+		if slices.ContainsFunc(podsOf(t.scene), func(p story.Pod) bool { return p.Role != "" }) {
+			return line + " -o wide -L role"
+		}
 		return line + " -o wide"
 	case slices.Equal(listed, []string{"Event"}):
 		return line + " " + byTime

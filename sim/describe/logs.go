@@ -36,7 +36,7 @@ func (o LogOptions) Of(rec *record.Recording, at time.Duration, pod string) Outp
 	var found []*record.Event
 	for i := 0; i < len(rec.Events) && rec.Events[i].At <= at; i++ {
 		e := &rec.Events[i]
-		if o.Previous && e.Kind == "Pod" && e.Name == pod && e.Verb == trace.VerbCreate {
+		if e.Kind == "Pod" && e.Name == pod && e.Verb == trace.VerbCreate {
 			found = nil // the logs of an earlier pod are gone with it
 		}
 		if e.Kind != "Pod" && e.Pod() == pod || e.Kind == trace.KindMember && e.Name == pod {
@@ -58,7 +58,7 @@ func (o LogOptions) Of(rec *record.Recording, at time.Duration, pod string) Outp
 	}
 	for _, e := range found {
 		if o.Since == 0 || e.At >= at-o.Since {
-			lines = append(lines, padded(words.Millis(e.At))+"  "+story.Sentence(e, record.Detail))
+			lines = append(lines, padded(Stamp(e.At, rec.Virtual))+"  "+story.Sentence(e, record.Detail))
 		}
 	}
 	return Output{Lines: lines}
@@ -97,6 +97,15 @@ func (o LogOptions) Selected(rec *record.Recording, at time.Duration) (out Outpu
 		out.Lines = []string{"No resources found in " + o.Namespace + " namespace."}
 	}
 	return out
+}
+
+// Stamp is words.Clock to the millisecond.
+func Stamp(at, of time.Duration) string {
+	at = at.Round(time.Millisecond)
+	if words.Dialled(of) {
+		return fmt.Sprintf("%s.%03d", words.Clock(at, of), at.Milliseconds()%1000)
+	}
+	return words.Millis(at)
 }
 
 // padded aligns instants that are listed below each other.

@@ -29,6 +29,8 @@ func Look(rec *record.Recording, at time.Duration, r *command.Request) describe.
 		return describe.Output{Lines: describe.Events(rec, at, r.About)}
 	case r.Kubectl.Do == nil:
 		return describe.Output{}
+	case r.Narrow:
+		return describe.Kubectl(rec, at, r.Kubectl).Narrowed()
 	case r.Word == "describe" && r.About.Kind != "":
 		if lines := describe.Object(rec, at, r.About); lines != nil {
 			return describe.Output{Lines: lines}

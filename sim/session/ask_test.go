@@ -47,7 +47,7 @@ func TestLinesThatOnlyReadAreAnswered(t *testing.T) {
 	before := asked(t, s, at, all)
 	for line, want := range map[string]string{
 		"get pods":                                         `^NAME +READY.*\nmysql-0 +1/1 +Running`,
-		"pods":                                             `NODE.*\nmysql-0 .* node-b`,
+		"pods":                                             `IP +NODE +ROLE\nmysql-0 .* node-b +primary\n`,
 		"k -n default get sts -o name":                     `^statefulset.apps/mysql$`,
 		"kubectl get po -l role=primary -o name":           `^pod/mysql-0$`,
 		"get pods -A -w --show-labels for 5s":              `default +mysql-0 .*role=primary`,
@@ -138,4 +138,9 @@ func TestHealOffersOnlyWhatIsUnderWay(t *testing.T) {
 	require.Equal(t, []string{"heal all"}, offered(64*time.Second))
 	require.Equal(t, []string{"heal all", "heal watch"}, offered(66*time.Second))
 	require.Equal(t, []string{"heal all"}, offered(71*time.Second))
+}
+
+func TestLogsAreThoseOfTheCurrentPod(t *testing.T) {
+	s := crashWith(t, "{at: 65s, kubectl: delete pod mysql-2}")
+	require.Equal(t, 1, strings.Count(asked(t, s, s.Rec.Virtual, "logs mysql-2"), "starts container"))
 }
