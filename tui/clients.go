@@ -131,11 +131,13 @@ const failedSign, unknownSign, lostSign = "x", "?", "!"
 // they have no line of their own.
 func (c *chart) successes(all bool) row {
 	styles := &c.theme.styles
-	now, heights := c.column(), c.heights()
+	now, heights, out := c.column(), c.heights(), c.outageColumns()
 	return strip(len(heights), func(x int) (string, style) {
 		sign, look := heights[x], styles.good
 		if failed, how := c.failure(x); all && failed != " " {
 			sign, look = failed, how
+		} else if x <= now && out[x] {
+			sign, look = outageSign, styles.bad
 		} else if x > now {
 			look = styles.faint
 		}
@@ -144,6 +146,24 @@ func (c *chart) successes(all bool) row {
 		}
 		return sign, look
 	})
+}
+
+// outageSign interrupts the bar. A short outage may fail no request, because clients try again.
+const outageSign = "╳"
+
+// outageColumns marks the columns in which the story has told of an outage of this client so far.
+func (c *chart) outageColumns() []bool {
+	out := make([]bool, len(c.client.Buckets))
+	if c.spec >= len(c.outages) || len(out) == 0 {
+		return out
+	}
+	column := func(at time.Duration) int { return columnOf(at, c.story.Rec.Virtual, len(out)) }
+	for _, outage := range c.outages[c.spec].Failing() {
+		for x := column(outage.From); outage.From <= c.at && x <= column(outage.Until); x++ {
+			out[x] = true
+		}
+	}
+	return out
 }
 
 // heights returns the block characters of the chart. If a column is too short to hold several requests, it shares its height with its neighbours. A

@@ -136,6 +136,10 @@ func (c *cluster) node(n *story.Node, width, detail int) []row {
 		return []row{line}
 	}
 	rows := []row{line}
+	if last := len(line) - 1; detail <= podsToo && line.cells() > width && explain.NodeTrouble(n) != nil {
+		// What is wrong with a node matters too much to be cut off.
+		rows = append([]row{line[:last]}, wrap(gap(2), line[last].style, line[last].text, width)...)
+	}
 	for i := range n.Strays {
 		rows = append(rows, append(row{gap(2)}, c.strayRow(&n.Strays[i], width-2)...))
 	}

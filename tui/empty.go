@@ -108,7 +108,7 @@ func focusing(p pane) func(*model) tea.Cmd {
 			m.say(hint, whyEmpty[p])
 			return
 		}
-		m.focus, m.beside.on = p, false
+		m.focus, m.beside.on, m.view.pictures.pinned = p, false, true
 	})
 }
 

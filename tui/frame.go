@@ -116,7 +116,9 @@ func (m *model) drawing(p pane, width, height int) drawing {
 	case raftPane:
 		return drawRaft(&m.view, width, height)
 	case clientsPane:
-		return drawClients(&m.view, width, height)
+		v := m.view
+		v.outages = m.story.told.Outages
+		return drawClients(&v, width, height)
 	case eventsPane:
 		return m.drawEvents(width, height)
 	}

@@ -128,7 +128,7 @@ var chinese = map[string]string{
 	"no power": "断电", "reboots": "重启中", "is off": "已关机", "is gone": "已消失", "no Node object": "没有 Node 对象", "cordoned": "不可调度", "taint ": "污点 ",
 	"not Ready": "未就绪", "for ": "已有 ", "not running: its machine is off": "没在运行：机器已关", "not running: its machine is starting": "没在运行：机器启动中", "runs twice: on ": "同时跑在 ",
 	"takes writes, as does ": "在接受写入，同时还有 ", "primary": "主库", "replica": "从库", "still runs, though deleted": "已删除，却还在运行",
-	"process dead": "进程已死", "process frozen": "进程卡死", "Kubernetes has not noticed": "Kubernetes 还没发现", "old label": "标签已过时", "takes no writes": "不接受写入",
+	"process dead": "进程已死", "process frozen": "进程卡死", "Kubernetes has not noticed": "Kubernetes 还没发现", "ex-primary": "前主库", "takes no writes": "不接受写入",
 	"still running": "仍在运行", "Kubernetes cannot see it": "Kubernetes 看不到它", "no pod yet": "还没有 Pod",
 	"no claim": "没有 PVC", "on ": "挂在 ", "detaching": "卸载中", "attaching": "挂载中", "detached": "未挂载",
 	"no node": "无节点", "no pod": "无 Pod", "gone": "已消失", "reads": "读", "writes": "写", "ok": "成功", "lost": "丢失", "failed": "失败", "unknown": "未知",

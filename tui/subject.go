@@ -14,6 +14,8 @@ type pictures struct {
 	subject story.Subject // what the screen is about; "" before the first frame
 	drawn   story.Subject // what the subject pane draws. It stays while another pane has the subject
 	picked  bool          // the user has chosen, so the subject no longer follows the run
+	focus   pane          // where followSubject has last left the focus
+	pinned  bool          // the user has chosen a pane, so the focus stays
 	drag    *stop         // where the user is dragging the partition, or nil
 
 	asked stop // the partition of the last command, until that has run
@@ -40,7 +42,7 @@ func (m *model) subjects() []story.Subject {
 }
 
 // followSubject opens a story on its subject, and in a sandbox follows what is going on.
-// It leaves the focus alone if the user has moved it to another pane.
+// It leaves the focus alone once the user has chosen a pane.
 func (m *model) followSubject() {
 	if m.story == nil {
 		return
@@ -55,6 +57,7 @@ func (m *model) followSubject() {
 	if !slices.Contains(possible, shown.drawn) {
 		shown.drawn = story.Ordering
 	}
+	shown.pinned = shown.pinned || shown.subject != "" && m.focus != shown.focus
 	if shown.picked && slices.Contains(possible, shown.subject) || shown.drag != nil {
 		return
 	}
@@ -65,8 +68,8 @@ func (m *model) followSubject() {
 	if subject == shown.subject {
 		return
 	}
-	if opens := shown.subject == ""; opens || m.focus == paneOf(shown.subject) {
-		m.focus = paneOf(subject)
+	if !shown.pinned {
+		m.focus, shown.focus = paneOf(subject), paneOf(subject)
 	}
 	shown.show(subject)
 }

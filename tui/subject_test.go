@@ -28,6 +28,16 @@ func TestOpensOnTheSubjectAndSwitches(t *testing.T) {
 	}
 }
 
+func TestChosenPaneStays(t *testing.T) {
+	for key, want := range map[string]pane{"a": subjectPane, "1": clusterPane} {
+		s := opened(t, options("primary-crash"), 80, 24)
+		s.press(key, ":")
+		s.typed("set partition mysql 2")
+		s.press("enter")
+		require.Equal(t, want, s.focus, key)
+	}
+}
+
 func TestKeysMoveThePartition(t *testing.T) {
 	s := atCanary(t, 80, 24)
 	for _, want := range []int32{1, 0, 0} {

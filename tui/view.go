@@ -14,9 +14,10 @@ import (
 // view is what panes are drawn from: a story, an instant, and the selection.
 type view struct {
 	story    *story.Story
-	moments  []narration.Moment // may be nil
-	ledgers  []story.Ledger     // nil unless the run has logs
-	scene    *story.Scene       // the state of the world at that instant
+	moments  []narration.Moment  // may be nil
+	outages  []narration.Outages // by client; may be nil
+	ledgers  []story.Ledger      // nil unless the run has logs
+	scene    *story.Scene        // the state of the world at that instant
 	at       time.Duration
 	seq      int // the selected event: the last one that has happened, or the one jumped to
 	selected explain.Thing

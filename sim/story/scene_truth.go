@@ -100,7 +100,7 @@ func (now *instant) tellTruth(p *Pod, pod *corev1.Pod) {
 	running, frozen := now.processesOf(pod)
 	switch {
 	case p.Role == primaryRole && now.replaced(p):
-		p.OldLabel, p.Role, p.Truth = true, "", Truth{"old label", "takes no writes"}
+		p.OldLabel, p.Role, p.Truth = true, "", Truth{"ex-primary", "takes no writes"}
 		if p.State == Primary {
 			p.State = Serving
 		}

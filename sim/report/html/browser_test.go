@@ -226,7 +226,7 @@ func (b *tab) truths() {
 	b.Does(`stage.jump(78.4e6)`)
 	require.Contains(b, b.text("#picture"), "mysql-2\nnew primary, still labelled replica")
 	b.Does(`stage.jump(80e6)`)
-	require.Contains(b, b.text("#picture"), "old label")
+	require.Contains(b, b.text("#picture"), "ex-primary")
 	require.Equal(b, 1, b.shapes(".crown"))
 	require.Zero(b, js[int](b, `{ let votes = 0; for (let at = 85e6; at <= page.length; at += 1e6) { stage.jump(at); votes += all("#picture .flow text").length } votes }`), "long after the election")
 	b.Does(`stage.jump(1e6)`)

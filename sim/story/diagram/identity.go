@@ -9,6 +9,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
 )
@@ -32,7 +33,7 @@ type Fact struct {
 // Identity is what a pod keeps or loses when it is replaced.
 type Identity struct {
 	Name, IP, Node Fact
-	PVC            Fact // of the first volumeClaimTemplate. A new PVC of the same name counts as changed
+	PVC            Fact // the first one. A new PVC of the same name counts as changed
 }
 
 // removal is a pod of a StatefulSet just before it disappeared.
@@ -69,10 +70,12 @@ func (d *Diagrams) findRemovals() map[string][]removal {
 
 // claimOf returns the first PVC of a StatefulSet's pod, or nil. The pod need not exist.
 func claimOf(view *store.View, set *appsv1.StatefulSet, pod string) *corev1.PersistentVolumeClaim {
-	if len(set.Spec.VolumeClaimTemplates) == 0 {
-		return nil
+	var name string
+	if templates := set.Spec.VolumeClaimTemplates; len(templates) > 0 {
+		name = templates[0].Name + "-" + pod
+	} else if shared := snapshot.ClaimsOf(&corev1.Pod{Spec: set.Spec.Template.Spec}); len(shared) > 0 {
+		name = shared[0]
 	}
-	name := set.Spec.VolumeClaimTemplates[0].Name + "-" + pod
 	claim, _ := store.Get[*corev1.PersistentVolumeClaim](view, set.Namespace, name)
 	return claim
 }

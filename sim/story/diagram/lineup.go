@@ -157,7 +157,7 @@ func ordinalsOf(view *store.View, set *appsv1.StatefulSet, pods []*corev1.Pod, r
 		all = append(all, ordinalOf(pod))
 	}
 	for _, r := range removed {
-		if claimOf(view, set, r.pod.Name) != nil {
+		if len(set.Spec.VolumeClaimTemplates) > 0 && claimOf(view, set, r.pod.Name) != nil {
 			all = append(all, ordinalOf(r.pod))
 		}
 	}

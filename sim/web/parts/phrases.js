@@ -48,7 +48,7 @@ app.phrases({
 
   // The picture.
   "Click the primary, and choose “kill”": "点击主库，选择“杀死”", "Wait for the new primary. Then kill it.": "等新主库出现，然后杀死它。",
-  "primary": "主库", "replica": "从库", "candidate": "候选者", "new primary": "新主库", "still labelled replica": "标签仍是从库", "old label": "标签已过时", "takes no writes": "不接受写入", "not Ready": "未就绪",
+  "primary": "主库", "replica": "从库", "candidate": "候选者", "new primary": "新主库", "still labelled replica": "标签仍是从库", "ex-primary": "前主库", "takes no writes": "不接受写入", "not Ready": "未就绪",
   "process dead": "进程已退出", "process frozen": "进程已冻结", "Kubernetes has not noticed": "Kubernetes 尚未察觉", "its machine is starting": "所在机器启动中", "its machine is off": "所在机器已关机",
   ", ": "，", "no power": "断电", "cut off": "网络隔离", "cordoned": "停止调度", " is still attached here": " 仍挂在这里",
   "Other harm": "其他损害", "acknowledged write": "已确认的写入", "not acknowledged": "未确认", "only older writes": "只有更早的写入", "not here": "此处没有", "lost write": "已丢失的写入", "acknowledged by {pods}": "由 {pods} 确认", "starting": "启动中", "writes failed": "写入曾失败", "request fails": "请求失败", "1 acknowledged write lost": "丢失 1 次已确认的写入", "{count} acknowledged writes lost": "丢失 {count} 次已确认的写入",

@@ -121,7 +121,7 @@ var phrases = map[string]lang.Text{
 	"Kubernetes cannot see it":         {"en": "Kubernetes cannot see it", "zh": "Kubernetes 看不到它"},
 	"new primary":                      {"en": "new primary", "zh": "新主库"},
 	"still labelled replica":           {"en": "still labelled replica", "zh": "标签仍是从库"},
-	"old label":                        {"en": "old label", "zh": "标签已过时"},
+	"ex-primary":                       {"en": "ex-primary", "zh": "前主库"},
 	"takes no writes":                  {"en": "takes no writes", "zh": "不接受写入"},
 	"acknowledged write":               {"en": "acknowledged write", "zh": "已确认的写入"},
 	"not acknowledged":                 {"en": "not acknowledged", "zh": "未确认"},
