@@ -12,9 +12,11 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/record"
@@ -48,12 +50,16 @@ func (t *teller) command(e *record.Event, do lang.Kubectl) wording {
 	if _, scales := do.Do.(cmdline.Scale); scales && !t.missed(e) { // to the size that the set has
 		return nil
 	}
-	return join(admin, "runs “", clipped("kubectl "+strings.TrimPrefix(do.Line, "kubectl ")), "”")
+	return join(admin, "runs ", quotedKubectl(do))
+}
+
+func quotedKubectl(do lang.Kubectl) wording {
+	return join("“", clipped("kubectl "+strings.TrimPrefix(do.Line, "kubectl ")), "”")
 }
 
 // prepares reports whether a command only asks for work whose result has a moment of its own, or supplies what that work needs.
 func prepares(c cmdline.Command, changes []*record.Event) bool {
-	_, labels := c.(cmdline.Label)
+	_, labelling := c.(cmdline.Label)
 	job := slices.ContainsFunc(changes, func(change *record.Event) bool { return change.Kind == "Job" && change.Verb == trace.VerbCreate })
 	return !slices.ContainsFunc(changes, func(change *record.Event) bool {
 		switch change.Kind {
@@ -62,7 +68,7 @@ func prepares(c cmdline.Command, changes []*record.Event) bool {
 		case "VolumeSnapshot", "VolumeSnapshotClass", "Backup", "ConfigMap", "Secret":
 			return change.Verb != trace.VerbCreate
 		case "PersistentVolumeClaim":
-			return !labels && !job
+			return !labelling && !job
 		}
 		return true
 	})
@@ -89,7 +95,7 @@ func (t *teller) deed(e *record.Event, command cmdline.Command, changes []*recor
 	}
 	switch c := command.(type) {
 	case cmdline.Delete:
-		return t.deletion(c, changes)
+		return t.deletion(c, append(changes, t.alreadyTerminating(e, c, changes[0])...))
 	case cmdline.Cordon:
 		return join(map[bool]string{false: "cordons ", true: "uncordons "}[c.Off], t.objects(changes))
 	case cmdline.Taint:
@@ -106,6 +112,24 @@ func (t *teller) deed(e *record.Event, command cmdline.Command, changes []*recor
 		}
 	}
 	return t.alteration(command, changes)
+}
+
+// alreadyTerminating returns a stand-in for the deletion of each pod that a command matches, but that was Terminating
+// before. kubectl reports such a pod as deleted, although the trace has no change. first is a deletion that it does have.
+func (t *teller) alreadyTerminating(e *record.Event, c cmdline.Delete, first *record.Event) (all []*record.Event) {
+	selector, err := labels.Parse(c.Selector)
+	if err != nil || first.Kind != "Pod" {
+		return nil
+	}
+	namespace, _ := trace.SplitName(first.Name)
+	for pod := range store.In[*corev1.Pod](story.ViewBefore(t.Rec, e), namespace) {
+		named := slices.Contains(c.Names, cmdline.Name{Kind: "Pod", Name: pod.Name})
+		selected := slices.Contains(c.Kinds, "Pod") && selector.Matches(labels.Set(pod.Labels))
+		if pod.DeletionTimestamp != nil && (named || selected) {
+			all = append(all, &record.Event{At: e.At, Kind: "Pod", Name: trace.Name(namespace, pod.Name)})
+		}
+	}
+	return all
 }
 
 func (t *teller) deletion(c cmdline.Delete, changes []*record.Event) wording {

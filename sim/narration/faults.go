@@ -273,6 +273,9 @@ func (t *teller) claimOf(e *record.Event, volume string) string {
 func (t *teller) clusterFault(e *record.Event, do lang.Action) (begin, end wording) {
 	switch a := do.(type) {
 	case lang.FailPull:
+		if a.Image == "*" {
+			return join("The registry stops serving all images"), join("The registry serves images again")
+		}
 		return join("The registry stops serving the image ", a.Image), join("The registry serves the image again")
 	case lang.Stop:
 		return join(component(a.Component), " goes down"), join(component(a.Component), " is back")
