@@ -50,6 +50,7 @@ type duty struct {
 	width, height int
 
 	stage      dutyStage
+	beforeHelp dutyStage
 	shift      *oncall.Shift
 	health     oncall.Health
 	transcript []oncall.Typed
@@ -129,6 +130,7 @@ func (d *duty) take(msg tea.Msg) tea.Cmd {
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
 		d.width, d.height = msg.Width, msg.Height
+		d.outputs[0].request = d.outputFor(d.tabLine(d.tab)).request
 	case tea.BackgroundColorMsg:
 		d.dark = msg.IsDark()
 		d.theme = newTheme(d.dark, d.colours)

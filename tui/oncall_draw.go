@@ -134,27 +134,28 @@ func (d *duty) footRows() []row {
 	return append(d.messageRows(), d.keyRow(dutyOutputKeys), d.keyRow(dutyKeys))
 }
 
-// messageRows show a note, or else the last line that the latest command has printed.
-func (d *duty) messageRows() []row {
+// messageRows show a note, or else what the latest command has printed.
+func (d *duty) messageRows() (rows []row) {
 	const mostRows = 4
 	styles := &d.theme.styles
-	text, failed := d.note.text, d.note.tone == wrong
-	if n := len(d.transcript); text == "" && n > 0 {
+	lines, failed := []string{d.note.text}, d.note.tone == wrong
+	if n := len(d.transcript); d.note.text == "" && n > 0 {
 		last := d.transcript[n-1]
-		text, failed = "$ "+last.Line, last.Failed
-		if failed {
-			text = strings.Join(last.Output, " ")
-		} else if len(last.Output) > 0 {
-			text = last.Output[len(last.Output)-1]
-		}
-		if last.Running {
-			text += " " + d.say(dutyRunning)
+		if lines, failed = d.printed(last), last.Failed; len(last.Output) == 0 {
+			lines = append([]string{"$ " + last.Line}, lines...)
 		}
 	}
 	if failed {
-		return most(d.prose(say(styles.bad, "✗ "), styles.bad, text), mostRows, styles.faint)
+		return most(d.prose(say(styles.bad, "✗ "), styles.bad, strings.Join(lines, " ")), mostRows, styles.faint)
 	}
-	return most(d.prose(piece{}, styles.plain, text), mostRows, styles.faint)
+	for _, line := range lines {
+		rows = append(rows, d.prose(piece{}, styles.plain, line)...)
+	}
+	if len(rows) > mostRows {
+		earlier := row{gap(1), say(styles.faint, d.say(dutyEarlier))}
+		return append([]row{earlier}, rows[len(rows)-mostRows+1:]...)
+	}
+	return rows
 }
 
 // completionRow has the last word of each completion, from the chosen one on.
@@ -163,7 +164,7 @@ func (d *duty) completionRow() row {
 	if len(p.lines) == 0 {
 		return d.keyRow(dutyPromptKeys)
 	}
-	r := row{say(styles.strong, " tab")}
+	r := row{say(styles.strong, " ↓ tab")}
 	for i := max(p.at, 0); i < len(p.lines); i++ {
 		look, line := styles.faint, strings.TrimSpace(p.lines[i])
 		if i == p.at {

@@ -42,18 +42,27 @@ func (d *duty) pressText(key string) tea.Cmd {
 	case key == "q" && d.stage != dutyHelp:
 		return tea.Quit
 	case d.stage == dutyDebrief:
-		if d.explore = key == "enter"; d.explore {
+		if d.explore = key == dutyExploreKey.key; d.explore {
 			return tea.Quit
 		}
 	case key == "?" && d.stage == dutyBriefing:
-		d.enter(dutyHelp)
+		d.openHelp()
 	case key == ":":
 		d.enter(dutyWorking)
 		d.ask(commanding, "")
+	case d.stage == dutyBriefing:
+		if key == "enter" {
+			d.enter(dutyWorking)
+		}
 	case key == "enter", key == "esc", key == "q", key == "?":
-		d.enter(dutyWorking)
+		d.enter(d.beforeHelp)
 	}
 	return nil
+}
+
+func (d *duty) openHelp() {
+	d.beforeHelp = d.stage
+	d.enter(dutyHelp)
 }
 
 func (d *duty) pressWorking(key string) tea.Cmd {
@@ -73,7 +82,7 @@ func (d *duty) pressWorking(key string) tea.Cmd {
 	case ">":
 		d.owed += dutySkip
 	case "?":
-		d.enter(dutyHelp)
+		d.openHelp()
 	case "q":
 		d.enter(dutyLeaving)
 	case "esc":

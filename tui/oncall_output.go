@@ -1,18 +1,24 @@
 package tui
 
 import (
+	"slices"
+
 	"github.com/charmbracelet/x/ansi"
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/command"
 	"statefulsim/sim/describe"
+	"statefulsim/sim/workshop/oncall"
 )
 
-const dutyEvents = "events"
+const (
+	dutyEvents = "events"
+	dutyPods   = "get pods -L role"
+)
 
 // dutyTabs are the same in every incident, so they point to no cause.
 var dutyTabs = []struct{ name, line string }{
-	{"pods", "get pods -o wide -L role"},
+	{"pods", dutyPods},
 	{"sts", "get statefulsets -o wide"},
 	{"svc", "get services,endpoints -o wide"},
 	{"pvc", "get pvc,pv,storageclasses"},
@@ -41,7 +47,17 @@ func (d *duty) outputFor(line string) *output {
 	return dutyOutput(order.Question)
 }
 
-func (d *duty) openTab(tab int) { d.tab, d.outputs = tab, []*output{d.outputFor(dutyTabs[tab].line)} }
+func (d *duty) openTab(tab int) { d.tab, d.outputs = tab, []*output{d.outputFor(d.tabLine(tab))} }
+
+// tabLine returns the command of a tab. kubectl prints a pod's role last, so -o wide would push it off a narrow screen.
+func (d *duty) tabLine(tab int) string {
+	const widePods = 130
+	line := dutyTabs[tab].line
+	if line == dutyPods && d.width >= widePods {
+		return line + " -o wide"
+	}
+	return line
+}
 
 func (d *duty) output() *output { return d.outputs[len(d.outputs)-1] }
 
@@ -108,15 +124,23 @@ func (d *duty) answer(o *output) {
 
 func (d *duty) transcriptLines() (lines []string) {
 	for _, typed := range d.transcript {
-		lines = append(append(lines, "$ "+typed.Line), typed.Output...)
-		if typed.Running {
-			lines = append(lines, d.say(dutyRunning))
-		}
+		lines = append(append(lines, "$ "+typed.Line), d.printed(typed)...)
 	}
 	if lines == nil {
 		return []string{d.say(dutyNoCommands)}
 	}
 	return lines
+}
+
+// printed returns the output of a command, and says why it has not returned yet.
+func (d *duty) printed(typed oncall.Typed) []string {
+	switch lines := slices.Clip(typed.Output); {
+	case typed.Running && typed.Deletes:
+		return append(lines, d.say(dutyDeleting))
+	case typed.Running:
+		return append(lines, d.say(dutyRunning))
+	}
+	return typed.Output
 }
 
 // box draws an output in a border.

@@ -39,15 +39,21 @@ var (
 	dutyHolding    = dutyPhrase{"Writes succeed. Repaired if this lasts another %s.", "写入正常。再保持 %s即算修复。"}
 	dutyBelow      = dutyPhrase{"↓ %d more", "↓ 还有 %d 行"}
 	dutyWider      = dutyPhrase{"→ more columns", "→ 更多列"}
-	dutyRunning    = dutyPhrase{"(still waiting)", "（仍在等待）"}
+	dutyRunning    = dutyPhrase{"(kubectl has not finished. You can type other commands.)", "（kubectl 尚未结束，可以继续输入其他命令。）"}
+	dutyEarlier    = dutyPhrase{"… Press 8 for the earlier lines.", "……按 8 查看前面的输出。"}
+	dutyRecall     = dutyPhrase{"(: then ↑ brings the line back)", "（按 : 再按 ↑ 可找回这一行）"}
 	dutyNoCommands = dutyPhrase{"You have not changed anything yet.", "你还没有做任何修改。"}
 	dutyUnchanged  = dutyPhrase{"Edit cancelled, no changes made.", "已取消编辑，没有任何修改。"}
 	dutyTooSmall   = dutyPhrase{"sim needs %d×%d", "窗口至少要 %d×%d"}
 	dutyComparing  = dutyPhrase{"Simulating the best known fix…", "正在模拟已知最佳修复……"}
 
+	dutyDeleting = dutyPhrase{
+		"(kubectl waits for the deletion to finish. You can type other commands.)",
+		"（kubectl 正在等待删除完成，可以继续输入其他命令。）",
+	}
 	dutyOnlyKubectl = dutyPhrase{
-		"On call you have only kubectl. For examples, press esc and then ?.",
-		"值班时只能使用 kubectl。先按 esc，再按 ? 查看示例。",
+		"On call you have only kubectl. For examples, press ?.",
+		"值班时只能使用 kubectl。按 ? 查看示例。",
 	}
 	dutyGiveUp = dutyPhrase{
 		"End the exercise and see the cause? Press y, or any other key to continue.",
@@ -83,14 +89,15 @@ var dutyExamples = []struct {
 }{
 	{dutyPhrase{"To look, press : and type (the word kubectl is optional)", "查看：按 : 后输入（可以省略 kubectl）"}, []string{
 		"get KIND [NAME] [-o wide|yaml] [--show-labels]      describe KIND NAME",
-		"logs POD      events      rollout history sts NAME [--revision=N]",
+		"logs POD [-p]      events      rollout history sts NAME [--revision=N]",
 	}},
 	{dutyPhrase{"To change the cluster", "修改集群"}, []string{
 		`edit KIND NAME      patch KIND NAME -p '{"spec": …}'      apply -f FILE`,
-		"delete KIND NAME [--force --grace-period=0]      label KIND NAME KEY=VALUE",
+		"delete KIND NAME [--force] [--cascade=orphan]      label KIND NAME KEY=VALUE",
 		"scale sts NAME --replicas=N      set image sts/NAME CONTAINER=IMAGE",
 		"rollout undo|restart sts NAME      cordon|uncordon|drain NODE",
-		"taint node NODE node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
+		"taint node NODE KEY[=VALUE]:NoSchedule|NoExecute[-]",
+		"KEY: node.kubernetes.io/not-ready|unreachable|out-of-service|disk-pressure|…",
 		"annotate KIND NAME KEY=VALUE      admin POD etcdctl …",
 	}},
 }
@@ -122,7 +129,8 @@ var (
 	dutyNotRepaired = dutyPhrase{"not repaired", "未修复"}
 	dutyCounting    = dutyPhrase{"%s and counting", "%s，仍在持续"}
 	dutyCause       = dutyPhrase{"Cause: %s", "原因：%s"}
-	dutyShowed      = dutyPhrase{`%s showed "%s".`, "%s 显示了“%s”。"}
+	dutyClues       = dutyPhrase{"Where you could find the cause:", "可以从这些地方找到原因："}
+	dutyClue        = dutyPhrase{`%s: "%s"`, "%s：“%s”"}
 	dutyClientError = dutyPhrase{"The client's error", "客户端的错误"}
 	dutyTimeline    = dutyPhrase{"What happened, counted from the page", "事情经过（以告警时刻为零点，英文）"}
 	dutyPaged       = dutyPhrase{"You are paged.", "你收到告警。"}
@@ -132,9 +140,9 @@ var (
 		"✗ 数据库恢复了，但丢失了已确认的写入。",
 	}
 	dutyPace = dutyPhrase{
-		"The best known fix starts %s after the page, with %s between commands. " +
+		"The best known fix starts %s after the page: with your first change, or after %s at the latest. " +
 			"Downtime includes the time before the page.",
-		"已知最佳修复在告警后 %s开始，命令之间间隔 %s。停机时间包含告警之前的部分。",
+		"已知最佳修复在告警后 %s开始：与你的第一次修改同时，最迟不超过 %s。停机时间包含告警之前的部分。",
 	}
 	dutyFigures = [...]dutyPhrase{
 		{"Downtime", "停机时间"},
@@ -157,6 +165,9 @@ var (
 	dutyHelpKey   = dutyKey{"?", dutyPhrase{"help", "帮助"}}
 	dutyQuitKey   = dutyKey{"q", dutyPhrase{"quit", "退出"}}
 
+	// The debrief opens by itself, so this key must be one that nobody presses at work.
+	dutyExploreKey = dutyKey{"x", dutyPhrase{"explore your run", "回看你的操作"}}
+
 	dutyKeys = []dutyKey{
 		{":", dutyPhrase{"kubectl", "kubectl"}},
 		{"space", dutyPhrase{"pause", "暂停"}},
@@ -178,6 +189,6 @@ var (
 	dutyTextKeys   = map[dutyStage][]dutyKey{
 		dutyBriefing: {{"enter", dutyPhrase{"start the clock", "开始计时"}}, dutyHelpKey, dutyQuitKey},
 		dutyHelp:     {dutyBackKey},
-		dutyDebrief:  {dutyScrollKey, {"enter", dutyPhrase{"explore your run", "回看你的操作"}}, dutyQuitKey},
+		dutyDebrief:  {dutyScrollKey, dutyExploreKey, dutyQuitKey},
 	}
 )

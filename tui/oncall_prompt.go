@@ -20,32 +20,22 @@ func (d *duty) promptChanged() {
 	p := d.prompt
 	if p.purpose == filtering {
 		d.output().filter = p.input.Value()
-		return
+	} else {
+		p.lines = completions(p.input.Value(), d.shift.Suggest)
 	}
-	p.lines = d.shift.Suggest(p.input.Value())
 	p.list = list{n: len(p.lines), at: -1}
 }
 
 func (d *duty) pressPrompt(key tea.KeyPressMsg) tea.Cmd {
 	p := d.prompt
-	switch key.String() {
-	case "esc":
+	switch p.edit(key, d.typed) {
+	case lineCancelled:
 		if d.prompt = nil; p.purpose == filtering {
 			d.output().filter = ""
 		}
-	case "enter":
+	case lineEntered:
 		return d.submit()
-	case "tab":
-		if p.n > 0 {
-			p.move(1)
-			p.input = inputOf(p.lines[p.at])
-		}
-	case "up":
-		d.recall(p.back + 1)
-	case "down":
-		d.recall(p.back - 1)
-	default:
-		p.input, _ = p.input.Update(key)
+	case lineChanged:
 		d.promptChanged()
 	}
 	return nil
@@ -63,13 +53,7 @@ func (d *duty) paste(msg tea.PasteMsg) {
 	d.promptChanged()
 }
 
-func (d *duty) recall(back int) {
-	if d.prompt.recall(d.typed, back) {
-		d.promptChanged()
-	}
-}
-
-// submit carries out the line of the prompt. A line with a mistake stays, to be corrected.
+// submit carries out the line of the prompt. A refused one closes it too, or it would take the next keys for text.
 func (d *duty) submit() tea.Cmd {
 	p := d.prompt
 	line := strings.TrimSpace(p.input.Value())
@@ -77,15 +61,15 @@ func (d *duty) submit() tea.Cmd {
 	switch {
 	case p.purpose == filtering, line == "":
 	case line == "help", line == "?":
-		d.enter(dutyHelp)
+		d.openHelp()
 	case line == "quit", line == "q":
 		d.enter(dutyLeaving)
 	default:
 		d.typed = append(d.typed, line)
 		cmd, err := d.give(line)
 		if err != nil {
-			d.prompt = p
 			d.refuse(err)
+			d.note.text += " " + d.say(dutyRecall)
 		}
 		return cmd
 	}

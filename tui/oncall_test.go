@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"os"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
@@ -72,8 +74,42 @@ func TestOnCallFromThePageToTheDebrief(t *testing.T) {
 	assert.Contains(t, l.keys(">>"), "You repaired the incident")
 	assert.Equal(t, l.debrief.Best.Downtime.Round(second), l.debrief.Your.Downtime.Round(second))
 	assert.Contains(t, l.keys("G"), "You are paged")
-	l.keys("\r")
+	l.keys("\rdlyes")
+	assert.False(t, l.explore, "those keys were meant for the table")
+	l.keys("x")
 	assert.True(t, l.explore)
+	summary := l.o.Summary(OnCallResult{Shift: l.shift, Debrief: l.debrief})
+	assert.Regexp(t, `(?s)Where you could find.*An admin drains.*You run “kubectl uncordon node-b”`, summary)
+}
+
+func TestOnCallHelpReturnsToWhereItWasOpened(t *testing.T) {
+	l := paged(t, 1, "en")
+	assert.Equal(t, l.keys(""), l.keys("?\x1b\x1b"))
+	assert.Contains(t, l.keys("\r"), "get pods")
+	assert.Equal(t, l.keys(""), l.keys("?\x1b"))
+}
+
+func TestOnCallShowsRolesAtAnyWidth(t *testing.T) {
+	l := paged(t, 7, "en")
+	assert.Contains(t, l.keys("\r"), "ROLE")
+	l.send(tea.WindowSizeMsg{Width: 130, Height: 24})
+	assert.Regexp(t, "NODE.*ROLE", l.keys(""))
+}
+
+func TestOnCallConfirmsEveryDeletion(t *testing.T) {
+	screen := paged(t, 3, "en").keys("\r:delete pod --all\r")
+	assert.Regexp(t, `(?s)"mysql-0" deleted.*"mysql-1" deleted.*"mysql-2" deleted.*waits for the deletion`, screen)
+}
+
+func TestOnCallPromptWorksAsInTheTerminal(t *testing.T) {
+	l, dir := paged(t, 1, "en"), filepath.ToSlash(t.TempDir())
+	assert.Contains(t, l.keys("\r:why\r5"), "get nodes", "a refused line closes the prompt")
+	l.keys(":")
+	l.send(tea.KeyPressMsg{Code: tea.KeyUp})
+	assert.Equal(t, "why", l.prompt.input.Value())
+	require.NoError(t, os.WriteFile(dir+"/fixed.yaml", nil, 0o600))
+	l.keys("\x1b:apply -f " + dir + "/f\t")
+	assert.Contains(t, l.prompt.input.Value(), "/fixed.yaml")
 }
 
 func TestOnCallGivingUp(t *testing.T) {

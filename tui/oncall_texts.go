@@ -78,7 +78,7 @@ func (d *duty) scoreRows() []row {
 		label := row{gap(3), say(styles.plain, d.say(name))}
 		lines = append(lines, []row{label, {say(styles.plain, yours[i]), gap(2)}, {say(styles.plain, best[i])}})
 	}
-	pace := d.say(dutyPace, d.span(oncall.Reaction), d.span(oncall.Typing))
+	pace := d.say(dutyPace, d.span(d.debrief.BestFrom), d.span(oncall.Reaction))
 	return slices.Concat(rows, table(lines), d.prose(piece{}, styles.faint, pace))
 }
 
@@ -99,12 +99,13 @@ func (d *duty) causeRows() []row {
 	styles, in, language := &d.theme.styles, &d.debrief.Incident, d.o.Language
 	rows := d.paragraph(styles.title, d.say(dutyCause, in.Title.In(language)))
 	rows = append(rows, d.prose(piece{}, styles.plain, in.Cause.In(language))...)
+	rows = append(rows, d.prose(piece{}, styles.faint, d.say(dutyClues))...)
 	for _, e := range in.Evidence {
 		source := d.say(dutyClientError)
 		if e.Command != "" {
 			source = "kubectl " + e.Command
 		}
-		rows = append(rows, d.prose(gap(2), styles.faint, d.say(dutyShowed, source, e.Shows))...)
+		rows = append(rows, d.prose(gap(2), styles.faint, d.say(dutyClue, source, e.Shows))...)
 	}
 	rows = append(rows, d.paragraph(styles.title, d.say(dutyBest))...)
 	for _, line := range in.Fix {
@@ -120,10 +121,8 @@ func (d *duty) timelineRows() []row {
 	slices.SortStableFunc(moments, func(a, b narration.Moment) int { return cmp.Compare(a.At, b.At) })
 	rows := d.paragraph(styles.title, d.say(dutyTimeline))
 	for _, m := range moments {
-		if !m.Minor || m.Cause {
-			label := fmt.Sprintf("%7s %s ", signedClock(m.At-pagedAt), momentSign(&m))
-			rows = append(rows, d.prose(say(d.theme.tone(m.Tone), label), styles.plain, m.Text)...)
-		}
+		label := fmt.Sprintf("%7s %s ", signedClock(m.At-pagedAt), momentSign(&m))
+		rows = append(rows, d.prose(say(d.theme.tone(m.Tone), label), styles.plain, m.Text)...)
 	}
 	return rows
 }
@@ -146,7 +145,7 @@ func (o OnCall) Summary(result OnCallResult) string {
 		return d.say(dutyLeft, d.shift.Incident.Number) + "\n"
 	}
 	var b strings.Builder
-	for _, line := range d.painted(slices.Concat([]row{d.titleRow()}, d.scoreRows(), d.causeRows())) {
+	for _, line := range d.painted(slices.Concat([]row{d.titleRow()}, d.textRows())) {
 		b.WriteString(strings.TrimRight(ansi.Strip(line), " ") + "\n")
 	}
 	return b.String()

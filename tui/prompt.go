@@ -61,13 +61,18 @@ func (m *model) complete() {
 	case p.purpose == filtering:
 		m.filter(text)
 	case p.purpose == commanding && m.help == nil: // completions would hide the recipe that is being copied
-		var isPath bool
-		if p.lines, isPath = command.CompletePath(text); !isPath {
-			p.lines = command.Suggest(text, m.view.scene, m.scenario())
-		}
+		p.lines = completions(text, func(line string) []string { return command.Suggest(line, m.view.scene, m.scenario()) })
 	}
 	p.shown = explained(p.lines)
 	p.list = list{n: len(p.lines), at: -1}
+}
+
+// completions returns the ways to continue a command: the paths after -f, and otherwise what suggest offers.
+func completions(line string, suggest func(string) []string) []string {
+	if paths, isPath := command.CompletePath(line); isPath {
+		return paths
+	}
+	return suggest(line)
 }
 
 // filter narrows the output on the screen.
@@ -91,37 +96,56 @@ func explained(lines []string) (shown []string) {
 
 func (m *model) pressPrompt(key tea.KeyPressMsg) tea.Cmd {
 	p := m.prompt
-	switch k := key.String(); k {
-	case "esc":
+	if key.String() == "tab" && m.help != nil {
+		m.help = nil
+		m.complete()
+	}
+	switch p.edit(key, m.typed) {
+	case lineCancelled:
 		m.prompt, m.leaving = nil, false
 		if p.purpose == filtering {
 			m.filter("")
 		}
-	case "enter":
-		if p.at < 0 {
-			return m.enter()
-		}
-		m.accept()
-	case "tab":
-		if m.help != nil {
-			m.help = nil
-			m.complete()
-		}
-		if p.n > 0 {
-			p.at = max(p.at, 0)
-			m.accept()
-		}
-	case "up", "down":
-		if p.at < 0 && (k == "up" || p.back > 0) {
-			m.recall(map[string]int{"up": 1, "down": -1}[k])
-			break
-		}
-		p.press(k, p.n)
-	default:
-		p.input, _ = p.input.Update(key)
+	case lineEntered:
+		return m.enter()
+	case lineChanged:
 		m.complete()
 	}
 	return nil
+}
+
+// lineEvent is what a key has done to the line of a prompt.
+type lineEvent uint8
+
+const (
+	lineKept lineEvent = iota
+	lineChanged
+	lineEntered
+	lineCancelled
+)
+
+// edit handles a key. The terminal and the on-call exercise share it, so that typing works alike in both.
+func (p *prompt) edit(key tea.KeyPressMsg, history []string) lineEvent {
+	switch k, chosen := key.String(), p.at >= 0; {
+	case k == "esc":
+		return lineCancelled
+	case k == "enter" && !chosen:
+		return lineEntered
+	case k == "tab" && p.n == 0:
+		return lineKept
+	case k == "enter", k == "tab":
+		p.input = inputOf(p.lines[max(p.at, 0)])
+	case k == "up" && !chosen:
+		p.recall(history, p.back+1)
+	case k == "down" && !chosen && p.back > 0:
+		p.recall(history, p.back-1)
+	case k == "up", k == "down":
+		p.press(k, p.n)
+		return lineKept
+	default:
+		p.input, _ = p.input.Update(key)
+	}
+	return lineChanged
 }
 
 // paste inserts text into the prompt or the filter.
@@ -135,24 +159,16 @@ func (m *model) paste(msg tea.PasteMsg) {
 	}
 }
 
-// recall shows an earlier command, further back or further forward in the history.
-func (m *model) recall(further int) {
-	if m.prompt.recall(m.typed, m.prompt.back+further) {
-		m.complete()
-	}
-}
-
-// recall shows the command that is this far back in a history, and reports whether the history reaches there.
-func (p *prompt) recall(history []string, back int) bool {
+// recall shows the command that is this far back in a history, if the history reaches there.
+func (p *prompt) recall(history []string, back int) {
 	if p.purpose != commanding || back < 0 || back > len(history) {
-		return false
+		return
 	}
 	text := ""
 	if back > 0 {
 		text = history[len(history)-back]
 	}
 	p.input, p.back = inputOf(text), back
-	return true
 }
 
 // accept puts the chosen completion into the prompt.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/cmd/sim/internal/heap"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
@@ -68,6 +69,7 @@ func (l *learning) showIncident(cmd *cobra.Command, incident *oncall.Incident) e
 }
 
 func playIncident(ctx context.Context, screen tui.OnCall, in *oncall.Incident) (result tui.OnCallResult, err error) {
+	heap.Spare() // a running clock leaves a copy of the recording behind at each tick
 	runner := &sim.Runner{Seed: oncall.Seed}
 	if screen.Shift, err = in.Begin(ctx, runner.Run); err == nil {
 		result, err = screen.Run(ctx, os.Stdin, os.Stdout)

@@ -115,7 +115,7 @@ func (t *teller) deed(e *record.Event, command cmdline.Command, changes []*recor
 }
 
 // alreadyTerminating returns a stand-in for the deletion of each pod that a command matches, but that was Terminating
-// before. kubectl reports such a pod as deleted, although the trace has no change. first is a deletion that it does have.
+// before. kubectl reports such a pod as deleted, although the trace has no change. first is one that it does have.
 func (t *teller) alreadyTerminating(e *record.Event, c cmdline.Delete, first *record.Event) (all []*record.Event) {
 	selector, err := labels.Parse(c.Selector)
 	if err != nil || first.Kind != "Pod" {

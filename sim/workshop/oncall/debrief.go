@@ -3,17 +3,16 @@ package oncall
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
+	"statefulsim/scenarios/fork"
 	"statefulsim/sim/narration"
 	"statefulsim/sim/requests"
 )
 
-// The pace at which the best known fix is typed.
-const (
-	Reaction = time.Minute     // from the page to its first command
-	Typing   = 5 * time.Second // from one command to the next
-)
+// Reaction is how long after the page the best known fix starts at the latest.
+const Reaction = time.Minute
 
 // patience is how long after the page the best known fix must have worked.
 const patience = 10 * time.Minute
@@ -33,6 +32,7 @@ type Debrief struct {
 	Incident   Incident
 	Timeline   []narration.Moment // of the learner's run
 	Your, Best Score
+	BestFrom   time.Duration // how long after the page the best known fix has started
 }
 
 // Score returns the result so far.
@@ -66,25 +66,43 @@ func (s *Shift) Debrief(ctx context.Context) (d *Debrief, last *Shift, err error
 			return nil, nil, err
 		}
 	}
-	best, err := s.Incident.Solve(ctx, s.simulate)
+	best, err := s.Incident.solveAfter(ctx, s.simulate, s.reaction())
 	if err != nil {
 		return nil, nil, err
 	}
-	return &Debrief{s.Incident, narration.Of(s.story).Moments, s.Score(), best.Score()}, s, nil
+	timeline := narration.Timeline(s.story, len(s.session.Base.Steps))
+	return &Debrief{s.Incident, timeline, s.Score(), best.Score(), s.reaction()}, s, nil
+}
+
+// reaction returns the time from the page to the learner's first change, or Reaction if that is shorter. The best
+// known fix starts then, so that pausing the clock gives no head start.
+func (s *Shift) reaction() time.Duration {
+	for i, typed := range s.Transcript() {
+		if !typed.Failed {
+			return min(s.session.Commands()[i].At-fork.JustAfter(s.Incident.PagedAt), Reaction)
+		}
+	}
+	return Reaction
 }
 
 // Solve types the best known fix under the same rules as a learner, and waits until the incident is repaired.
 func (in *Incident) Solve(ctx context.Context, simulate Simulate) (*Shift, error) {
+	return in.solveAfter(ctx, simulate, Reaction)
+}
+
+func (in *Incident) solveAfter(ctx context.Context, simulate Simulate, pause time.Duration) (*Shift, error) {
 	s, err := in.Begin(ctx, simulate)
 	if err != nil {
 		return nil, err
 	}
-	pause := Reaction
 	for _, line := range in.Fix {
+		if s, err = s.untilIdle(ctx); err != nil {
+			return nil, err
+		}
 		if s, err = s.typeAfter(ctx, pause, line); err != nil {
 			return nil, fmt.Errorf("the fix of incident %s: %w", in.ID, err)
 		}
-		pause = Typing
+		pause = 0 // a learner who has paused the clock needs no time to type either
 	}
 	for health := s.Health(); !health.Repaired(); health = s.Health() {
 		if s.Elapsed() > patience {
@@ -97,13 +115,23 @@ func (in *Incident) Solve(ctx context.Context, simulate Simulate) (*Shift, error
 	return s, nil
 }
 
+// untilIdle waits until every command has returned.
+func (s *Shift) untilIdle(ctx context.Context) (_ *Shift, err error) {
+	const glance = 200 * time.Millisecond
+	running := func(typed Typed) bool { return typed.Running }
+	for err == nil && slices.ContainsFunc(s.Transcript(), running) && s.Elapsed() <= patience {
+		s, err = s.Wait(ctx, glance)
+	}
+	return s, err
+}
+
 // typeAfter waits, and then carries out a line that changes the cluster.
 func (s *Shift) typeAfter(ctx context.Context, pause time.Duration, line string) (*Shift, error) {
 	s, err := s.Wait(ctx, pause)
 	if err != nil {
 		return nil, err
 	}
-	order, err := s.Read(line, nil)
+	order, err := s.Read(line, s.Incident.fixedManifest)
 	if err != nil {
 		return nil, err
 	}

@@ -43,6 +43,7 @@ type Incident struct {
 	Cause    lang.Text
 	Evidence []Evidence
 	Fix      []string  // the best known fix, as a learner types it
+	Applies  []string  // how the file of an apply -f in Fix differs from the StatefulSet, as for --set
 	Why      lang.Text // why that fix is the best
 }
 

@@ -66,8 +66,12 @@ func loggedBy(rec *record.Recording, pod string) (log []record.Event) {
 				log = nil
 			}
 		case trace.KindContainer:
-			if e.Pod() == pod && e.Verb == trace.VerbStart {
+			switch {
+			case e.Pod() != pod:
+			case e.Verb == trace.VerbStart:
 				log = append(log, *e)
+			case e.Verb == trace.VerbExit, e.Verb == trace.VerbKill: // logs --previous needs the end, but not its reason
+				log = append(log, record.Event{At: e.At, Kind: e.Kind, Verb: trace.VerbExit, Name: e.Name})
 			}
 		case trace.KindInstance, trace.KindMember, trace.KindPeer:
 			if e.Name == pod {

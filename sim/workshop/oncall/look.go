@@ -3,6 +3,8 @@ package oncall
 import (
 	"strings"
 
+	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/command"
 	"statefulsim/sim/describe"
 	"statefulsim/sim/trace"
@@ -28,6 +30,7 @@ type Typed struct {
 	Output  []string
 	Running bool
 	Failed  bool
+	Deletes bool // it runs until its objects are gone
 }
 
 // Transcript returns the learner's commands in order.
@@ -44,6 +47,9 @@ func (s *Shift) Transcript() (all []Typed) {
 		result := rec.Steps[step]
 		typed := Typed{Line: c.Line, Output: printed[rec.Scenario.Steps[step].Name], Failed: result.Failed != ""}
 		typed.Running = result.Began && !result.Over && !typed.Failed
+		if kubectl, is := c.Do.(lang.Kubectl); is {
+			_, typed.Deletes = kubectl.Do.(cmdline.Delete)
+		}
 		if typed.Failed && len(typed.Output) == 0 {
 			typed.Output = strings.Split(result.Failed, "\n")
 		}

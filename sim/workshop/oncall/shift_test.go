@@ -1,6 +1,7 @@
 package oncall
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -46,7 +47,7 @@ func attempt(t *testing.T, s *Shift, limit time.Duration, lines ...string) *Shif
 	t.Helper()
 	var err error
 	for _, line := range lines {
-		s, err = s.typeAfter(t.Context(), Typing, line)
+		s, err = s.typeAfter(t.Context(), 5*time.Second, line)
 		require.NoError(t, err, line)
 	}
 	for end := s.Elapsed() + limit; s.Elapsed() < end && !s.Health().Repaired(); {
@@ -60,7 +61,11 @@ func look(t *testing.T, s *Shift, line string) string {
 	t.Helper()
 	order, err := s.Read(line, nil)
 	require.NoError(t, err, line)
-	return strings.Join(s.Look(order.Question).Text(), "\n")
+	out := s.Look(order.Question)
+	if onDeadNode := s.Incident.Number == 5 && order.Question.Word == "logs"; !onDeadNode {
+		require.NoError(t, out.Err, line)
+	}
+	return strings.Join(out.Text(), "\n")
 }
 
 func checkEvidence(t *testing.T, s *Shift) {
@@ -69,7 +74,8 @@ func checkEvidence(t *testing.T, s *Shift) {
 		if e.Command == "" {
 			assert.ErrorContains(t, s.Client(0).Err, e.Shows)
 		} else {
-			assert.Contains(t, look(t, s, e.Command), e.Shows)
+			const endOfWord = `[.,:;")]*(\s|,|$)` // mysql:8.4 is not mysql:8.4.99
+			assert.Regexp(t, regexp.QuoteMeta(e.Shows)+endOfWord, look(t, s, e.Command))
 		}
 	}
 }
@@ -112,7 +118,9 @@ func TestNothingGivesTheIncidentAway(t *testing.T) {
 	eachIncident(t, func(t *testing.T, s *Shift) {
 		seen := s.Incident.Page.In("en")
 		for _, line := range []string{"get " + kinds + " -o yaml", "describe " + kinds, "events", "logs -l !none"} {
-			seen += look(t, s, line)
+			out := look(t, s, line)
+			assert.Regexp(t, `(shop|kv|mysql|etcd)-0|big:10250`, out, line)
+			seen += out
 		}
 		for _, begun := range []string{"", "h", "heal ", "k heal ", "boot ", "why ", "admin ", "delete "} {
 			seen += strings.Join(s.Suggest(begun), "\n") + "\n"
@@ -197,4 +205,12 @@ func TestDeletedDataCountsAsLost(t *testing.T) {
 
 func TestTheClientDoesNotLearnWhy(t *testing.T) {
 	assert.Equal(t, record.ErrRefused, begin(t, 3).Client(0).Err)
+}
+
+func TestPreviousLogIsTheRunThatEndedLast(t *testing.T) {
+	assert.Regexp(t, `(?s)starts container.*has ended$`, look(t, begin(t, 11), "logs kv-0 -p"), "after a single crash")
+	s := begin(t, 2)
+	require.Contains(t, look(t, s, "get pod kv-0"), "0/1")
+	assert.Equal(t, look(t, s, "logs kv-0 --tail=2"), look(t, s, "logs kv-0 -p --tail=2"))
+	assert.Contains(t, look(t, s, "logs kv-0 -p"), "no space left on device")
 }

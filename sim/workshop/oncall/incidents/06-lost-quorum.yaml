@@ -20,7 +20,7 @@ cause:
   zh: 有人把 StatefulSet 从 3 个副本缩到了 1 个。缩容只删除 Pod，Raft 仍然认为自己有 3 个成员，需要其中 2 个才能选出领导者。
 evidence:
   - {command: describe pod kv-0, shows: no leader}
-  - {command: describe statefulset kv, shows: kv-1}
+  - {command: describe statefulset kv, shows: Delete Pod kv-1 in StatefulSet kv successful}
   - {command: get pvc, shows: data-kv-2}
 fix:
   - scale statefulset kv --replicas=3

@@ -9,18 +9,20 @@ set:
   - 'steps=[{name: registry-away, at: 60s, failPull: "*"}, {name: process-dies, at: 90s, kill: kv-0 and kv-1}]'
 pagedAt: 150s
 page:
-  en: Two of the three pods of the database kv are down. Nobody has deployed anything this week.
-  zh: 数据库 kv 的三个 Pod 有两个不可用。本周没有人发布过任何东西。
+  en: No pod of the database kv is Ready. Nobody has deployed anything this week.
+  zh: 数据库 kv 没有一个 Pod 就绪。本周没有人发布过任何东西。
 title:
-  en: A restart depends on a registry that fails
-  zh: 重启依赖的镜像仓库出了故障
+  en: A restart needs an image that the registry no longer has
+  zh: 重启所需的镜像已不在仓库里
 cause:
   en: >-
-    Two members crashed while the registry served no images. Their nodes still had the image, but imagePullPolicy Always
-    makes the kubelet ask the registry before every start.
-  zh: 两个成员崩溃时，镜像仓库恰好无法提供镜像。节点上还有这个镜像，但 imagePullPolicy 是 Always，kubelet 每次启动容器前都要访问仓库。
+    The registry lost its images, and answered every pull with "not found". Then two members crashed, which left the
+    third without a quorum. Their nodes still had the image, but imagePullPolicy Always makes the kubelet ask the
+    registry before every start.
+  zh: 镜像仓库丢失了镜像，每次拉取都返回“not found”。随后两个成员崩溃，剩下的一个无法构成多数派。节点上还有这个镜像，但 imagePullPolicy 是 Always，kubelet 每次启动容器前都要访问仓库。
 evidence:
   - {command: describe pod kv-0, shows: Failed to pull image}
+  - {command: events, shows: not found}
   - {command: get statefulset kv -o yaml, shows: 'imagePullPolicy: Always'}
 fix:
   - >-

@@ -18,12 +18,13 @@ evidence:
   - {command: describe pod mysql-0, shows: Readiness probe failed}
   - {command: get statefulset mysql -o yaml, shows: OrderedReady}
 fix:
-  - >-
-    patch statefulset mysql -p '{"spec": {"template": {"spec": {"containers": [{"name": "mysql",
-    "readinessProbe": null}]}}}}'
-  - delete pod mysql-0
+  - delete statefulset mysql --cascade=orphan
+  - apply -f parallel.yaml
+applies:
+  - StatefulSet/mysql.spec.podManagementPolicy=Parallel
 why:
   en: >-
-    Without the probe, mysql-0 becomes Ready and the others follow. Afterwards, recreate the StatefulSet with
-    podManagementPolicy Parallel, and put the probe back.
-  zh: 去掉探针后 mysql-0 就能就绪，其余 Pod 随之启动。事后应以 podManagementPolicy Parallel 重建 StatefulSet，并把探针加回去。
+    You write parallel.yaml yourself: it is the same StatefulSet with podManagementPolicy Parallel, a field that cannot
+    be patched. mysql-0 keeps running, and the other pods start at once. Removing the readiness probe and deleting
+    mysql-0 needs no file, but is slower and leaves the database without the probe.
+  zh: parallel.yaml 需要自己编写：内容是同一个 StatefulSet，只把无法直接修改的 podManagementPolicy 改成 Parallel。mysql-0 继续运行，其余 Pod 立即启动。去掉就绪探针再删除 mysql-0 不需要文件，但更慢，而且数据库从此没有就绪探针。
