@@ -138,7 +138,7 @@ func (d *duty) take(msg tea.Msg) tea.Cmd {
 		d.colours = !d.o.NoColour && msg.Profile > colorprofile.ASCII
 		d.theme = newTheme(d.dark, d.colours)
 	case tea.KeyPressMsg:
-		return d.press(msg)
+		return pressApart(msg, d.prompt != nil, d.press)
 	case tea.PasteMsg:
 		d.paste(msg)
 	case dutyTickMsg:

@@ -123,7 +123,7 @@ func (d *duty) edited(msg editedMsg) tea.Cmd {
 }
 
 func (d *duty) refuse(err error) {
-	d.note = note{err.Error(), wrong}
+	d.note = note{refusalText(err), wrong}
 	if errors.Is(err, oncall.ErrOnlyKubectl) {
 		d.note.text = d.say(dutyOnlyKubectl)
 	}
