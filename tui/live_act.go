@@ -11,8 +11,10 @@ import (
 	"statefulsim/controller/words"
 )
 
+type sessionWord struct{ word, does string }
+
 // sessionWords are the commands that are about a running world's time or session, with their explanations.
-var sessionWords = [][2]string{
+var sessionWords = []sessionWord{
 	{"status", "the time, the faults in force, and KUBECONFIG"},
 	{"pause", "stop the cluster's time"},
 	{"resume", "go on at the speed before the pause"},
@@ -23,7 +25,7 @@ var sessionWords = [][2]string{
 // aboutSession reports whether a line leaves the cluster as it is. With a component, stop is a fault.
 func aboutSession(line string) bool {
 	first, _, _ := strings.Cut(line, " ")
-	return line == "stop" || line == "quit" || first == "for" || slices.ContainsFunc(sessionWords, func(w [2]string) bool { return w[0] == first })
+	return line == "stop" || line == "quit" || first == "for" || slices.ContainsFunc(sessionWords, func(w sessionWord) bool { return w.word == first })
 }
 
 var errServedPast = errors.New(

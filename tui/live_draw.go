@@ -72,10 +72,10 @@ func (m *model) latest(width, height int) (rows []row) {
 func (m *model) helpOnSession() []row {
 	rows := []row{{say(m.theme.styles.title, "The session: type : and one of these")}}
 	for _, w := range sessionWords {
-		if w[0] == "status" && m.live == nil {
+		if w.word == "status" && m.live == nil {
 			continue
 		}
-		rows = append(rows, append(row{say(styleOf(m.theme.key), w[0])}.pad(8), say(m.theme.styles.plain, " "+w[1])))
+		rows = append(rows, append(row{say(styleOf(m.theme.key), w.word)}.pad(8), say(m.theme.styles.plain, " "+w.does)))
 	}
 	return rows
 }

@@ -24,6 +24,11 @@ func (s *Showing) File(language string) string {
 // Asks returns the comment with which that file begins.
 func (s *Showing) Asks(language string) string { return comment(s.Text(s.Lesson.Task.Asks, language)) }
 
+// Heading returns what File puts above the world of a lesson.
+func Heading(lesson *scenarios.Scenario, language string) string {
+	return comment(lesson.Lesson.Task.Asks.In(language)) + "\n"
+}
+
 func fileOf(lesson *scenarios.Scenario, asks string) string {
 	return comment(asks) + "\n" + lesson.Lesson.Task.Starter
 }

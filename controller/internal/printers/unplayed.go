@@ -5,7 +5,6 @@ package printers
 import (
 	"cmp"
 	"fmt"
-	"net"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,7 +16,6 @@ import (
 	nodev1 "k8s.io/api/node/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	storagev1 "k8s.io/api/storage/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 
@@ -58,55 +56,6 @@ func unplayedColumns(kind string) (Columns, bool) {
 		return aged(func(c *storagev1.VolumeAttributesClass) []string { return []string{c.DriverName} }, "DRIVERNAME"), true
 	}
 	return Columns{}, false
-}
-
-// aged returns columns between a name and an age.
-func aged[T store.Object](cells func(obj T) []string, titles ...string) Columns {
-	return typed(func(obj T, now time.Time) []string {
-		return slices.Concat([]string{obj.GetName()}, cells(obj), []string{age(obj.GetCreationTimestamp(), now)})
-	}, 0, slices.Concat([]string{"NAME"}, titles, []string{"AGE"})...)
-}
-
-func endpointsColumns() Columns { return aged(endpointsCells, "ENDPOINTS") }
-
-func eventColumns() Columns {
-	return typed(eventCells, 3,
-		"LAST SEEN", "TYPE", "REASON", "OBJECT", "SUBOBJECT", "SOURCE", "MESSAGE", "FIRST SEEN", "COUNT", "NAME")
-}
-
-func eventCells(e *corev1.Event, now time.Time) []string {
-	first := cmp.Or(e.FirstTimestamp, metav1.Time(e.EventTime))
-	last, times := cmp.Or(e.LastTimestamp, first), max(e.Count, 1)
-	if e.Series != nil {
-		last, times = metav1.Time(e.Series.LastObservedTime), e.Series.Count
-	}
-	about := strings.TrimSuffix(strings.ToLower(e.InvolvedObject.Kind)+"/"+e.InvolvedObject.Name, "/")
-	source := strings.TrimSuffix(cmp.Or(e.Source.Component, e.ReportingController)+", "+cmp.Or(e.Source.Host, e.ReportingInstance), ", ")
-	return []string{age(last, now), e.Type, e.Reason, about, e.InvolvedObject.FieldPath, source, strings.TrimSpace(e.Message), age(first, now), count(times), e.Name}
-}
-
-//lint:ignore SA1019 Kubernetes still serves Endpoints.
-func endpointsCells(e *corev1.Endpoints) []string {
-	if len(e.Subsets) == 0 {
-		return []string{"<none>"}
-	}
-	var all []string
-	for _, subset := range e.Subsets {
-		for _, port := range subset.Ports {
-			for _, address := range subset.Addresses {
-				all = append(all, net.JoinHostPort(address.IP, count(port.Port)))
-			}
-		}
-		if len(subset.Ports) == 0 {
-			for _, address := range subset.Addresses {
-				all = append(all, address.IP)
-			}
-		}
-	}
-	if len(all) == 0 {
-		return []string{""}
-	}
-	return []string{firstThree(all)}
 }
 
 func replicationCells(c *corev1.ReplicationController, now time.Time) []string {

@@ -55,7 +55,7 @@ func (s *Site) lesson(e *entry, r *recorded) ([]byte, error) {
 	damage := r.Damage()
 	p.Lost, p.Outage = damage.Lost, workshop.Length(damage.Outage)
 	p.Comment = each(func(language string) string {
-		return strings.TrimSuffix(workshop.File(e.Run, language), l.Task.Starter)
+		return workshop.Heading(e.Run, language)
 	})
 	if s.Hosted {
 		p.Data.Task = &hostedTask{e.Name, l.Task.Starter, l.Task.Change}
