@@ -39,8 +39,7 @@ func (m *model) give(text string) (tea.Cmd, error) {
 	}
 	line := session.Line{Text: text, At: m.view.at, Cluster: m.story.Here(), Selected: m.view.selected}
 	line.Files = command.LocalFiles
-	leadsToPresent := m.running != nil && m.session.Live() && m.view.at == m.running.from
-	return m.execute(order{Line: line, present: m.atPresent() || leadsToPresent})
+	return m.execute(order{Line: line, present: m.atPresent() || m.leadsToPresent()})
 }
 
 func (m *model) execute(o order) (tea.Cmd, error) {
@@ -62,6 +61,8 @@ func (m *model) execute(o order) (tea.Cmd, error) {
 		return m.actNow(o.Text)
 	case m.running != nil:
 		m.say(hint, "queued until the current run has finished")
+	case m.clock.target > 0:
+		m.say(hint, "queued until the fast forward ends; esc ends it now")
 	case !m.clock.busy:
 		return m.act(meaning.Commands), nil
 	}

@@ -39,6 +39,11 @@ type advancedMsg ranMsg
 // isLive reports whether the run has a present instead of an end.
 func (m *model) isLive() bool { return m.live != nil || m.session != nil && m.session.Live() }
 
+// leadsToPresent reports whether the screen will show a new present when the run under way has ended.
+func (m *model) leadsToPresent() bool {
+	return m.running != nil && m.session.Live() && !m.running.judged && m.view.at == m.running.from
+}
+
 // goLive lets time continue after the end of a scenario.
 func (m *model) goLive() tea.Cmd {
 	restore := m.session.Checkpoint()
@@ -117,7 +122,11 @@ func (m *model) advance(by time.Duration) tea.Cmd {
 		return nil
 	}
 	if m.clock.lost {
-		stop := func() { m.clock.paused, m.clock.target = true, 0 }
+		restore := m.session.Checkpoint()
+		stop := func() {
+			restore()
+			m.clock.paused, m.clock.target = true, 0
+		}
 		return m.run(running{doing: "replaying up to the present", takeBack: stop})
 	}
 	m.clock.busy, m.clock.owed = true, 0
@@ -171,7 +180,7 @@ func (m *model) tellRefusal() {
 
 // toNextMoment goes to the next moment. At the present it lets time pass until there is one.
 func (m *model) toNextMoment() tea.Cmd {
-	if m.running != nil && m.session.Live() { // the story on the screen is about to be replaced
+	if m.leadsToPresent() { // the story on the screen is about to be replaced
 		m.clock.target, m.clock.seeks = m.session.End()+longestSeek, true
 		return nil
 	}

@@ -58,7 +58,7 @@ func (d *draft) open() tea.Cmd {
 	if cmd == nil {
 		return func() tea.Msg { return ended(errors.New("none was found")) }
 	}
-	return tea.Exec(editorProcess{cmd}, ended)
+	return Exec(cmd, ended)
 }
 
 // editorProcess is an editor that gets the terminal.
@@ -99,3 +99,6 @@ func (msg editedMsg) result() (line string, again bool, err error) {
 	_ = os.Remove(d.file) // it is in the directory for temporary files
 	return line, false, err
 }
+
+// Exec is tea.ExecProcess for a program in which a simulation may be running.
+func Exec(cmd *exec.Cmd, ended tea.ExecCallback) tea.Cmd { return tea.Exec(editorProcess{cmd}, ended) }

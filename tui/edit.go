@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"os"
+
 	"errors"
 
 	tea "charm.land/bubbletea/v2"
@@ -89,5 +91,13 @@ func (m *model) tellQuietly(line string) tea.Cmd {
 			return repliedMsg{line: line, err: err}
 		}
 		return nil
+	}
+}
+
+// cancelWaitingEdit drops an edit whose editor has not opened yet.
+func (m *model) cancelWaitingEdit() {
+	if m.editing.waits {
+		_ = os.Remove(m.editing.draft.file) // it has no changes
+		m.editing = editing{}
 	}
 }

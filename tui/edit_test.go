@@ -135,5 +135,5 @@ func TestNothingIsSimulatedWhileTheEditorIsOpen(t *testing.T) {
 	require.False(t, s.editing.waits)
 	require.Greater(t, s.clock.target, s.session.End())
 	s.saveInEditor("\n  replicas: 3", "\n  replicas: 2")
-	require.Zero(t, s.clock.target)
+	require.Greater(t, s.session.Commands()[0].At, s.session.Base.For+130*second, "the edit follows the skip")
 }

@@ -39,7 +39,7 @@ var forPanes = []string{"1", "2", "3", "4", "5", "6", "tab", "shift+tab", "v", "
 // throughTables are the other keys that keep their usual meaning in a table. The rest would surprise a user of k9s.
 var throughTables = []string{
 	"space", "m", "M", "]", "[", "+", "=", "-", ",", ".", ">", "shift+left", "shift+right", "ctrl+left", "ctrl+right",
-	"(", ")", "0", "B", "C", "w", "ctrl+r", "?", "f1",
+	"(", ")", "0", "B", "C", "w", "u", "ctrl+r", "?", "f1",
 }
 
 func worksInTables(key string) bool {
@@ -56,7 +56,7 @@ func (m *model) pressOutput(key string) tea.Cmd {
 	switch b := bindingIn([]group{inTable}, key); {
 	case b != nil && len(o.rows) > 0:
 		return b.do(m)
-	case b != nil && isGet && key != "enter":
+	case b != nil && isGet && key != "enter" && key != "u":
 		m.say(hint, b.shown+" needs a row of a table; esc goes back")
 		return nil
 	}

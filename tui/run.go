@@ -194,6 +194,7 @@ func (m *model) show(t *indexedStory, at time.Duration) {
 
 // cancelRun cancels the run under way, and undoes what it was started for.
 func (m *model) cancelRun() {
+	m.cancelWaitingEdit()
 	r := m.running
 	if r == nil {
 		return

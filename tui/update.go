@@ -119,7 +119,11 @@ func (m *model) press(key tea.KeyPressMsg) tea.Cmd {
 func (m *model) leave(do func() tea.Cmd) tea.Cmd {
 	if m.session != nil && m.session.Unsaved() > 0 && !m.leaving {
 		m.leaving = true
-		m.say(wrong, counted(m.session.Unsaved(), "command is", "commands are")+" not saved: press w to save, or the same key again to discard")
+		advice := "press w to save"
+		if len(m.session.Branches()) > 1 {
+			advice = "press w in each branch (B) to save"
+		}
+		m.say(wrong, counted(m.session.Unsaved(), "command is", "commands are")+" not saved: "+advice+", or the same key again to discard")
 		return nil
 	}
 	m.leaving = false

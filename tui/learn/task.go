@@ -9,6 +9,7 @@ import (
 	"charm.land/lipgloss/v2"
 
 	"statefulsim/sim/workshop"
+	"statefulsim/tui"
 )
 
 // task is what the learner does with their file.
@@ -247,7 +248,7 @@ func (m *model) edit() tea.Cmd {
 		m.note = m.say(noEditor)
 		return nil
 	}
-	return tea.ExecProcess(cmd, func(err error) tea.Msg { return leftMsg{err} })
+	return tui.Exec(cmd, func(err error) tea.Msg { return leftMsg{err} })
 }
 
 // watch opens the run that was checked last.
@@ -256,7 +257,7 @@ func (m *model) watch() tea.Cmd {
 	if v == nil {
 		return nil
 	}
-	return tea.ExecProcess(m.o.Watch(m.lesson.task.file, min(v.Seeds, workshop.Seeds)), func(err error) tea.Msg { return leftMsg{err} })
+	return tui.Exec(m.o.Watch(m.lesson.task.file, min(v.Seeds, workshop.Seeds)), func(err error) tea.Msg { return leftMsg{err} })
 }
 
 func (m *model) left(msg leftMsg) {
