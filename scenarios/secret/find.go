@@ -98,8 +98,10 @@ func (f *finder) pass(i int) {
 	}
 }
 
-// assigns matches what stands between a name and its value in shells, INI, YAML, JSON, HCL and XML.
-var assigns = lazy.Regexp(`^(?:(?:\\?["'])?[ \t]*(?:=>?|:[-=]?)[ \t]*|>)`)
+// assigns matches what stands between a name and its value in shells, INI, YAML, JSON, HCL, XML, LDIF and make.
+// A comparison gives a password away as an assignment does. Longer operators come first.
+var assigns = lazy.Regexp(`^(?:(?:\\?["'])?[ \t]*` +
+	`(?:[=!]==?|=>|(?::{1,3}|\?\??|\|\||\+)?=|::|:-|:<[ \t]|:)[ \t]*|["']?[ \t]+(?:->|<-)[ \t]+|>)`)
 
 func (f *finder) name(name string, from, to int) {
 	if t := toolNamed(name); t != nil {
@@ -125,10 +127,29 @@ func (f *finder) name(name string, from, to int) {
 			f.literal(to+1, to+end, grade, verbatim)
 		}
 	case strings.HasPrefix(operator, "=") && len(operator) > 1 && operator[1] == ' ': // the shell's empty assignment
-	case operator != "" && !strings.HasPrefix(rest[len(operator):], "=") && !strings.HasPrefix(rest, "://") && !f.isUser(before, operator):
+	case operator == "::" && !f.first: // a scope or a cast, as in Token::new
+	case strings.TrimSpace(operator) == "::" && f.first:
+		f.folded(to+len(operator), grade)
+	case operator != "" && !strings.HasPrefix(rest, "://") && !f.isUser(before, operator):
 		f.value(to+len(operator), grade, f.endsAfter(before, name, operator))
 	case grade == Password && f.takesNextWord(name, to):
 		f.nextWord(to)
+	}
+}
+
+// base64Line matches a line of base64 with its indentation.
+var base64Line = lazy.Regexp(`^\r?\n( +)([A-Za-z0-9+/=]+)\r?(?:\n|$)`)
+
+// folded reads a value of LDIF in base64, which continues in the indented lines below it.
+func (f *finder) folded(at int, grade Grade) {
+	f.value(at, grade, blank)
+	for at = max(at, f.done); ; {
+		m := base64Line.FindStringSubmatchIndex(f.text[at:])
+		if m == nil {
+			return
+		}
+		f.literal(at+m[4], at+m[5], grade, verbatim)
+		at += m[5]
 	}
 }
 

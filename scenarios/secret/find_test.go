@@ -51,6 +51,11 @@ func TestFind(t *testing.T) {
 		`db.createUser({user: 'a', pwd: '«a1»'})`,
 		"- name: DB_PASSWORD\n  value: «a1»\n",
 		"cat <<EOF\nkind: Secret\nstringData:\n  a: «a1»\n  b: $B\nEOF\nls -l",
+		"dn: uid=a\nuserPassword:: «c2VzYW1lMQ==»\ncn: a",
+		"userPassword::«c2Vz»\n «YW1l»\n «MQ==»\ncn: a",
+		"DB_PASSWORD ?= «a1»\nDB_PASSWORD := «a2»\nDB_PASSWORD ::= «a3»\nDB_PASSWORD += «a4»",
+		`x('password' => '«a1»', "token" -> "«a2»"); pwd <- "«a3»"; secret ||= '«a4»'`,
+		`if (password == "«a1»" || password !== '«a2»') x`,
 
 		// What only refers to a password, or is none.
 		`PGPASSWORD=$X PGPASSWORD="${X}" MYSQL_PWD=$(cat /s/pw) token=$token x`,
@@ -60,6 +65,7 @@ func TestFind(t *testing.T) {
 		`ALLOW_EMPTY_PASSWORD=yes PASSWORD_FILE=/run/x secretName: tls`,
 		`if [ "$PASSWORD" = "" ]; then PASSWORD= psql; fi`,
 		`http://token:8080/ Ec2MultiRegionSnitch`,
+		`[ "$PASSWORD" == "" ]; if password != null; x = Token::new(); token->next; ${PASSWORD:?unset}`,
 		`password: {{ .Values.password }}`,
 	} {
 		want = strings.ReplaceAll(want, "¦", Between)
