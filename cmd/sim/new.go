@@ -24,7 +24,7 @@ func newCommand() *cobra.Command {
 		Long: `Generate a first scenario from a StatefulSet and its related manifests. The
 scenario has a cluster that fits the pods, the databases that "sim check"
 recognises, a reader if there is a Service and a writer if that Service leads to
-a database. It kills one pod and expects that the pod comes back and that no
+a database. It deletes one pod and expects that the pod comes back and that no
 acknowledged write is lost. Comments tell you what to change, and where a
 general process only stands in for your software.
 

@@ -54,7 +54,7 @@ one that comes with sim. The first line says what happened to the database. The
 story follows, and -v adds the timeline, the tables and the chains of causes.
 
 Given manifests, a directory, a chart or - for standard input, sim runs the
-scenario that sim new would write: it kills one pod, and fails if the pod does
+scenario that sim new would write: it deletes one pod, and fails if the pod does
 not come back or an acknowledged write is lost.
 
 A file with variants or a matrix describes several runs. Several runs get a

@@ -27,7 +27,7 @@ type Known struct {
 	Written  []string // the Services through which clients write data that a set keeps, as "namespace/name"
 }
 
-// Starter writes a first scenario for manifests, which are files in fsys, the directory of the new scenario. It kills one pod, and has
+// Starter writes a first scenario for manifests, which are files in fsys, the directory of the new scenario. It deletes one pod, and has
 // expectations that apply to any set. The error has type Problems if the manifests are invalid; otherwise it is that of w.
 func Starter(w io.Writer, fsys fs.FS, known Known, manifests ...string) error {
 	st := starter{Known: known}
@@ -108,11 +108,12 @@ type startedSet struct {
 	Name, Fact string // Fact is the set in a condition
 	Replicas   int32
 	Pod        string // the first pod
+	Namespace  string
 }
 
 // set takes in a set.
 func (st *starter) set(set *appsv1.StatefulSet) {
-	is := startedSet{Name: set.Name, Fact: "set." + set.Name, Replicas: 1}
+	is := startedSet{Name: set.Name, Fact: "set." + set.Name, Replicas: 1, Namespace: set.Namespace}
 	if !selectable.MatchString(set.Name) || slices.Contains(celWords, set.Name) {
 		is.Fact = fmt.Sprintf("set[%q]", set.Name)
 	}
@@ -199,8 +200,8 @@ func (st *starter) Caveats() (lines []string) {
 	return lines
 }
 
-// Killed returns the set whose pod is killed: the first one that has pods, or nil.
-func (st *starter) Killed() *startedSet {
+// Deleted returns the set whose pod is deleted: the first one that has pods, or nil.
+func (st *starter) Deleted() *startedSet {
 	for i := range st.Sets {
 		if st.Sets[i].Replicas > 0 {
 			return &st.Sets[i]

@@ -5,7 +5,7 @@ const starterPage = `# A first scenario for your manifests. Run it with "sim run
 # After "sim schema > scenario.schema.json", an editor with YAML support can complete it.
 # yaml-language-server: $schema=scenario.schema.json
 
-title: {{with .Killed}}The first pod of {{.Name}} is killed, and comes back{{else}}{{(index .Sets 0).Name}} has no pods{{end}}
+title: {{with .Deleted}}The first pod of {{.Name}} is deleted, and comes back{{else}}{{(index .Sets 0).Name}} has no pods{{end}}
 # why: What you want to find out about your cluster. Reports show it.
 
 # Virtual time: a run of several minutes takes less than a second.
@@ -70,15 +70,16 @@ clients:
 #   - {name: writer, writes: SERVICE, rate: 2, from: 1m}
 {{- end}}
 
-{{- with .Killed}}
+{{- with .Deleted}}
 
 # What happens during the run.
 steps:
-  - name: kill
+  - name: delete
     when: '{{$.AllReady}}{{if $.Client}} && client.reader.acknowledged >= 10{{else if $.Writer}} && client.writer.acknowledged + client.writer.failed >= 10{{end}}'
     after: 5s
-    kill: {{.Pod}}
-  # Other things to try: crash: the node of {{.Pod}}
+    kubectl: delete pod {{.Pod}}{{if ne .Namespace "default"}} -n {{.Namespace}}{{end}}
+  # Other things to try: kill: {{.Pod}}
+  #                      crash: the node of {{.Pod}}
   #                      partition: {from: zone zone-a, to: everything else}
   #                      kubectl: rollout restart statefulset/{{.Name}}
 {{- end}}
@@ -89,9 +90,9 @@ expect:
   - name: all pods of {{.Name}} are ready at the end
     finally: '{{.Fact}}.readyReplicas == {{.Replicas}}'
 {{- end}}
-{{- with .Killed}}
-  - name: the killed pod was restarted where it was
-    finally: 'pod["{{.Pod}}"].restarts >= 1 && pod["{{.Pod}}"].ready'
+{{- with .Deleted}}
+  - name: the deleted pod was replaced
+    finally: '!pod["{{.Pod}}"].terminating && pod["{{.Pod}}"].ready'
 {{- end}}
 {{- if .Client}}
   - name: the reader was served
