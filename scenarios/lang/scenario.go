@@ -62,6 +62,8 @@ type Scenario struct {
 
 	Secrets *redact.Table // has replaced the secrets of its objects and steps; nil if it is Served, since real clients need the values
 
+	Adapted *Adapted // how a sandbox differs from the manifests that it was made of; nil for other scenarios
+
 	Partial bool // the manifests are all that somebody has shown of a real cluster, as for sim check. No file can say this
 
 	// With the key clusters. Cluster, Objects, Others, Runs and Autoscaled are then those of the cluster Here, and In returns those of another.
@@ -176,6 +178,8 @@ type Kubectl struct {
 	Line  string // as written
 	Do    cmdline.Command
 	Files map[string][]Manifest // the contents of the files that the command names, by name as written
+
+	Implies *Implied // nil unless the command was added to a scenario that was read already
 }
 
 // Context returns the cluster that the command names with --context, or "".

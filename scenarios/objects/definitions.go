@@ -39,7 +39,7 @@ func isCustom(n kinds.Names) bool {
 // checks reports whether the manifests are those of sim check, in whose drills their definitions take no part.
 func (r *Reader) checks() bool {
 	_, given := r.FS.(*Given)
-	return given && !r.Session
+	return given && !r.Session && (!r.AddsStep || r.Real)
 }
 
 // expanded returns a definition in full. It returns nil for one of the manifests that waits for ReadDefinitions.

@@ -34,6 +34,8 @@ type Reader struct {
 	Secrets      *redact.Table // replaces the secrets of all that is read; nil if real clients need the values
 	Several      bool          // the scenario has the key clusters
 	Real         bool          // it begins from a real cluster, whose names must stay
+	AddsStep     bool          // it reads a step for a scenario that exists
+	Adapted      *lang.Adapted // Scenario.Adapted
 
 	Objects    []lang.Manifest
 	Others     []lang.Manifest // objects of kinds that are not simulated, kept unchanged
@@ -83,7 +85,7 @@ func (r *Reader) Read(n *source.Node) {
 func (r *Reader) ReadFile(n *source.Node, name string) []lang.Manifest {
 	objects, others, at := r.Objects, r.Others, r.objectsAt
 	r.Objects, r.Others, r.objectsAt, r.commanded = nil, nil, nil, true
-	r.take(r.inOneCluster(redacted(r.Secrets, r.some(r.manifestFile(n, name)))))
+	r.take(r.inOneCluster(r.adapted(redacted(r.Secrets, r.some(r.manifestFile(n, name))))))
 	for _, m := range r.Objects {
 		r.warnOfDataSource(m)
 	}

@@ -19,7 +19,7 @@ func StepWith(s *lang.Scenario, text string, fsys fs.FS) ([]lang.Step, error) {
 	const file = "step"
 	in := source.NewText(file, []byte(text))
 	r := readerOfStep(in, s)
-	r.FS = fsys
+	r.FS, r.AddsStep, r.Adapted = fsys, true, s.Adapted
 	docs := source.ParseDocuments(in, text, r.Report)
 	if len(r.Problems) == 0 && len(docs) != 1 {
 		r.Report(in.Problem(1, 1, "this is not one step", "{at: 20s, kill: mysql-0}"))

@@ -1,9 +1,11 @@
 package printer
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -91,6 +93,10 @@ func (p *page) written(m lang.Manifest) any {
 	if err != nil {
 		panic(fmt.Sprintf("scenarios: an object cannot be marshalled: %v", err))
 	}
+	asRead := p.exact && isAsRead(m, data)
+	if asRead {
+		data = m.JSON()
+	}
 	var object map[string]any
 	numbers := json.NewDecoder(strings.NewReader(p.secrets.Document(string(data), false)))
 	numbers.UseNumber()
@@ -100,10 +106,25 @@ func (p *page) written(m lang.Manifest) any {
 	if meta, is := object["metadata"].(map[string]any); is && meta["namespace"] == "default" && m.ExplicitNamespace() == "" {
 		delete(meta, "namespace") // so that a command can set another one
 	}
-	if _, is := m.Object.(*kinds.Other); is { // it has only what its manifest has, and an empty field may mean something
+	if _, is := m.Object.(*kinds.Other); is || asRead { // it has only what its manifest has, and an empty field may mean something
 		return object
 	}
 	return plainly(object)
+}
+
+// isAsRead reports whether an object, whose JSON is data, still is what its manifest says.
+func isAsRead(m lang.Manifest, data []byte) bool {
+	read := reflect.New(reflect.TypeOf(m.Object).Elem()).Interface().(lang.Object)
+	strict := json.NewDecoder(bytes.NewReader(m.JSON()))
+	strict.DisallowUnknownFields() // the file must load again
+	if strict.Decode(read) != nil {
+		return false
+	}
+	if home := m.Object.GetNamespace(); home == "" || home == "default" && read.GetNamespace() == "" {
+		read.SetNamespace(home)
+	}
+	again, err := json.Marshal(read)
+	return err == nil && bytes.Equal(again, data)
 }
 
 // unsaid lists the fields that Kubernetes' types marshal even if they are not set.

@@ -25,7 +25,7 @@ import (
 // The file has no secret. A served scenario still has its own, which get stand-ins here.
 func Write(w io.Writer, s *lang.Scenario, comment ...string) error {
 	if !s.Served {
-		return write(w, s, nil, lang.Step.String, comment)
+		return write(w, s, &page{}, lang.Step.String, comment)
 	}
 	secrets := redact.New()
 	step := func(step lang.Step) string {
@@ -38,15 +38,15 @@ func Write(w io.Writer, s *lang.Scenario, comment ...string) error {
 		}
 		return step.String()
 	}
-	_ = write(io.Discard, s, secrets, step, nil) // the table judges a value by all objects
-	return write(w, s, secrets, step, comment)
+	_ = write(io.Discard, s, &page{secrets: secrets}, step, nil) // the table judges a value by all objects
+	return write(w, s, &page{secrets: secrets}, step, comment)
 }
 
 // WriteExactly is Write for a file that must give the same trace. The names of steps decide random choices, so a step keeps its default name
 // even if it is written at another position. The file of a served scenario has its secrets.
 func WriteExactly(w io.Writer, s *lang.Scenario, comment ...string) error {
 	position := 0
-	return write(w, s, nil, func(step lang.Step) string {
+	return write(w, s, &page{exact: true}, func(step lang.Step) string {
 		position++
 		return ExactStep(step, position)
 	}, comment)
@@ -60,8 +60,7 @@ func ExactStep(step lang.Step, position int) string {
 	return step.String()
 }
 
-func write(w io.Writer, s *lang.Scenario, secrets *redact.Table, step func(lang.Step) string, comment []string) error {
-	p := &page{secrets: secrets}
+func write(w io.Writer, s *lang.Scenario, p *page, step func(lang.Step) string, comment []string) error {
 	for _, c := range comment {
 		for line := range strings.SplitSeq(strings.TrimRight(c, "\n"), "\n") {
 			p.Line(0, strings.TrimRight("# "+source.Masked(line), " "))
@@ -92,6 +91,7 @@ func write(w io.Writer, s *lang.Scenario, secrets *redact.Table, step func(lang.
 type page struct {
 	source.Printer
 	secrets *redact.Table // nil if there is nothing left to replace
+	exact   bool          // objects keep the fields of their manifests, which kubectl apply compares
 }
 
 // about writes the description of the scenario and its length.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +16,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/printer"
 )
 
 // Files reads the files and directories that a user names with -f. It is nil where lines come from elsewhere, as
@@ -100,6 +102,7 @@ func (t *parser) withFiles(line string, paths []string) (k lang.Kubectl, err err
 		}
 		name := t.freeFileName(path.Base(file.Name), renamed.Names()) // a Given has slashes on every system
 		typed[name], file.Name = file.Name, name
+		file.Namespace = t.homeOfFiles(line)
 		renamed.Files = append(renamed.Files, file)
 		args = append(args, "-f", file.Name)
 	}
@@ -111,7 +114,52 @@ func (t *parser) withFiles(line string, paths []string) (k lang.Kubectl, err err
 	if err != nil {
 		return k, fileMistake(err, typed)
 	}
-	return steps[0].Do.(lang.Kubectl), nil
+	return t.asSaved(steps[0])
+}
+
+// homeOfFiles returns the namespace in which a sandbox runs the objects that name none, unless a line names another.
+func (t *parser) homeOfFiles(line string) string {
+	if t.scenario.Adapted == nil {
+		return ""
+	}
+	home, named := t.scenario.Adapted.Namespace, ""
+	do, _ := cmdline.Parse(line) // it was parsed already
+	switch do := do.(type) {
+	case cmdline.Apply:
+		named = do.Namespace
+	case cmdline.Delete:
+		named = do.Namespace
+	}
+	if named != "" && named != home {
+		return ""
+	}
+	return home
+}
+
+// asSaved returns a step's command as it will be read from the saved session. That reader sees the files together
+// with all other objects, and derives kinds and processes from them, which the session must have too.
+func (t *parser) asSaved(step lang.Step) (lang.Kubectl, error) {
+	k, with := step.Do.(lang.Kubectl), *t.scenario.In("")
+	if with.Served || with.From != nil { // one cannot start again, and the other is not read without its dump
+		return k, nil
+	}
+	with.Steps = append(slices.Clip(with.Steps), step)
+	var text bytes.Buffer
+	if err := printer.WriteExactly(&text, &with); err != nil {
+		return k, err
+	}
+	saved, err := scenarios.Parse("step", text.Bytes(), nil)
+	if err != nil {
+		return k, fileMistake(err, nil)
+	}
+	same := func(a, b lang.Manifest) bool { return reflect.DeepEqual(a.Object, b.Object) }
+	for name, read := range saved.Steps[len(saved.Steps)-1].Do.(lang.Kubectl).Files {
+		if !slices.EqualFunc(read, k.Files[name], same) { // otherwise they keep their positions in the user's file
+			k.Files[name] = read
+		}
+	}
+	k.Implies = lang.ImpliedIn(saved)
+	return k, nil
 }
 
 // freeFileName returns a name that no step uses. A scenario has one content for each name, but users change a file

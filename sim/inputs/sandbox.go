@@ -11,6 +11,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/parser"
 	"statefulsim/sim"
 	"statefulsim/sim/check"
@@ -58,15 +59,21 @@ func (w *Workload) openEnded(s scenarios.Scenario, c scenarios.Choice) (*scenari
 	s.Name, s.Title = "sandbox-"+w.Name, "Your manifests, with simulated software"
 	s.Planned, s.Recovers, s.Breaks = sandbox.Planned, 0, nil
 	s.Clients, s.Alerts = fewClients(s.Clients), s.Alerts.With(w.rules)
+	s.Others = objects.WithWholeDefinitions(s.Others, w.Files)
 	var file bytes.Buffer
 	if err := scenarios.Write(&file, &s); err != nil {
 		return nil, err
 	}
-	runs, err := parser.ParseRuns("sandbox", file.Bytes(), &scenarios.Given{}, c)
+	runs, err := parser.ParseRuns("sandbox", file.Bytes(), nil, c)
 	if err != nil {
 		return nil, err
 	}
-	return scenarios.Single(runs, validate.Runs(runs).Err())
+	read, err := scenarios.Single(runs, validate.Runs(runs).Err())
+	if err != nil {
+		return nil, err
+	}
+	objects.NoteOrigin(read, w.Files, s.Secrets)
+	return read, nil
 }
 
 // fewClients keeps one client for each Service, the writer if there is one, with one request a second.

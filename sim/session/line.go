@@ -57,7 +57,7 @@ func (s *Session) Read(run *story.World, line Line) (m Meaning, err error) {
 		}
 		c.Follows = i > 0
 		m.Commands = append(m.Commands, c)
-		scenario.Steps = append(scenario.Steps, c.Step(scenario.Steps)) // its files take up their names
+		lang.AddStep(scenario, c.Step(scenario.Steps)) // its files take up their names
 	}
 	return m, nil
 }

@@ -15,6 +15,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/fork"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/record"
 )
 
@@ -87,7 +88,7 @@ func (s *Session) OpenEnded() *scenarios.Scenario {
 	now.Clients = s.clients()
 	now.Steps = slices.Clone(s.Base.Steps)
 	for _, c := range s.Commands() {
-		now.Steps = append(now.Steps, c.Step(now.Steps))
+		lang.AddStep(&now, c.Step(now.Steps))
 	}
 	return &now
 }
