@@ -158,7 +158,7 @@ var mayImport = map[string][]string{
 	"controller/propagation/federation": {"controller/kinds", "controller/words"},
 	"controller/words":                  {},
 	"controller/slim":                   {},
-	"controller/internal/jsonpath":      {},
+	"controller/internal/jsonpath":      {"controller/words"},
 	"controller/kubectl/cmdline":        {"controller/internal/jsonpath", "controller/kinds", "controller/words"},
 	"scenarios/secret":                  {},
 	"scenarios/source":                  {"scenarios/secret", "controller/words"},

@@ -6,8 +6,8 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"runtime"
 	"strings"
-	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -71,7 +71,7 @@ func (p editorProcess) SetStderr(w io.Writer) { p.Stderr = w }
 // Run first lets the goroutine of bubbletea's old renderer end. That goroutine stops a ticker which the next renderer
 // uses too. If a fast editor has returned by then, the screen is never drawn again.
 func (p editorProcess) Run() error {
-	time.Sleep(20 * time.Millisecond)
+	runtime.Gosched()
 	return p.Cmd.Run()
 }
 

@@ -12,7 +12,6 @@ import (
 // lengthen continues the world after the end of the run. In a live session, the time passes at once.
 func (m *model) lengthen(by time.Duration) tea.Cmd {
 	if m.running != nil || len(m.waiting) > 0 {
-		// Not our prose: a command, as users type it.
 		m.waiting = append(m.waiting, order{Line: session.Line{Text: "for " + by.String()}, longer: by})
 		return nil
 	}

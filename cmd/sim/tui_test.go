@@ -27,9 +27,9 @@ func TestSession(t *testing.T) {
 	term.shows("done at [0-9.]+ s: delete pod mysql-1")
 	term.keys("g", "e")
 	term.command("cut node-c for 20s")
-	term.shows("dropped 1 later command")
+	term.shows("new branch 2")
 	term.keys("u")
-	term.shows("undone")
+	term.shows("back on branch 1")
 	term.keys("C-r")
 	term.shows("redone")
 
@@ -37,6 +37,8 @@ func TestSession(t *testing.T) {
 	term.shows("save as primary-crash-session.yaml")
 	term.keys("Enter")
 	term.shows("saved: sim run primary-crash-session.yaml --seed 1 replays it")
+	term.keys("q")
+	term.shows("1 command is not saved") // in the first branch
 	term.keys("q")
 	term.becomes("#{alternate_on}", "0")
 	term.shows("ended with 0")

@@ -87,8 +87,8 @@ func ParseIn(line string, defined kinds.Catalog) (Command, error) {
 	return command, err
 }
 
-// unquotedPatch matches a patch that Words splits at its spaces, and strips of its double quotes.
-var unquotedPatch = lazy.Regexp(`\s(-p|--patch)[\s=]*([{\[]|"[{\[]+")`)
+// unquotedPatch matches a patch that Words splits at its spaces, or strips of its double quotes.
+var unquotedPatch = lazy.Regexp(`\s(-p|--patch)[\s=]*([{\[](\S*"|(\S*[^\s}\]])?\s)|"[{\[]+")`)
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
