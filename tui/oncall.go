@@ -62,7 +62,7 @@ type duty struct {
 	waiting []string      // commands that are still to be simulated
 
 	tab     int       // an index of dutyTabs
-	outputs []*output // that of the tab, and those opened above it
+	outputs []*output // the tab's output, and the outputs opened above it
 	events  *output   // below a short table
 	prompt  *prompt
 	typed   []string

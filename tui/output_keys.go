@@ -106,7 +106,7 @@ func onRow(verb, flags string) func(*model) tea.Cmd {
 	return func(m *model) tea.Cmd { return m.order(verb + " " + m.target().String() + flags) }
 }
 
-// target returns the object that keys act on: that of the cursor in a table, or else the selection.
+// target returns the object that keys act on: the row under the cursor in a table, or else the selection.
 func (m *model) target() describe.Ref {
 	if object := m.output().object(); object.Name != "" {
 		return object

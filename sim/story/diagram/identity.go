@@ -14,7 +14,7 @@ import (
 	"statefulsim/sim/trace"
 )
 
-// Change says how a part of a pod's identity compares with that of the previous pod of the same name.
+// Change says how a part of a pod's identity has changed since the previous pod of the same name.
 type Change string
 
 // The changes. The first pod of a name has none.

@@ -15,7 +15,7 @@ import (
 	"statefulsim/sim/workshop/site"
 )
 
-// seed is that of the run which learners watch in the terminal, so the slides have the same figures.
+// seed is the seed that lessons use in the terminal, so the slides have the same figures.
 const seed = 1
 
 // Deck collects slides.
@@ -60,7 +60,7 @@ type answer struct {
 type clip struct {
 	Scene       int
 	From, Until time.Duration
-	Subject     story.Subject // "" for that of the run
+	Subject     story.Subject // "" means the run's own subject
 }
 
 // note is a paragraph that only the speaker sees.

@@ -17,7 +17,7 @@ import (
 // recorded is everything of a lesson that a page cannot find out itself.
 type recorded struct {
 	*workshop.Showing
-	Scenes []*Scene // without duplicates; the first one is that of the lesson
+	Scenes []*Scene // without duplicates; the lesson's own scene comes first
 	Tries  []try
 }
 
