@@ -75,5 +75,6 @@ func (s *Session) origin(writer string, rec *record.Recording) string {
 		b.WriteString("It has every write in full, including those of Secrets.\n")
 	}
 	fmt.Fprintf(&b, "To replay this file: sim run FILE --seed %d\nThe SHA-256 of its trace was %s", rec.Seed, rec.Hash)
+	b.WriteString("\nWith --format json, sim run prints that hash as traceSHA256.")
 	return b.String()
 }
