@@ -26,7 +26,7 @@ const module = "statefulsim/"
 var mayImport = map[string][]string{
 	"cmd/sim":                 {"sim/sandbox", "sim/inputs", "sim/inputs/kind", "sim/capture", "sim/workloads", "sim/whatif/ask", "sim/upgrade", "sim/failures", "sim/reference", "sim/diagnose", "sim/reproduce", "sim/validate", "sim/web", "sim/web/wasm", "sim/serve", "sim/serve/launch", "sim/serve/search", "sim/alerts", "sim/alerts/…", "sim/check/against", "sim/workshop", "sim/workshop/…", "tui/learn", "tui/internal/film", "sim/describe", "sim", "sim/check", "sim/engine", "sim/explore", "sim/drill", "sim/report", "sim/report/html", "sim/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/check/confined", "sim/check/origin", "sim/check/repo", "sim/check/survey", "sim/session"},
 	"tui":                     {"sim/workshop/oncall", "sim/describe", "sim/story/diagram", "sim/sandbox", "sim/narration", "sim/session", "tui/internal/film", "sim/requests", "sim/story", "sim/why", "scenarios", "scenarios/…", "sim/command", "sim/explain", "sim/trace", "sim/record"},
-	"sim/story":               {"sim/record", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/endpoints", "controller/identity"},
+	"sim/story":               {"sim/record", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/endpoints", "controller/identity", "controller/volumebinding/pv"},
 	"sim/check":               {"sim/limits", "sim/narration", "sim/internal/kubecmd", "sim/internal/jobs", "sim/alerts", "sim/alerts/…", "sim/story", "sim/internal/workload", "controller/kubelet", "sim/requests", "sim", "sim/invariants", "sim/trace", "sim/internal/format/junit", "sim/why", "scenarios", "scenarios/…", "controller/condition", "controller/store", "sim/check/rules", "sim/check/software", "sim/cure", "controller/identity", "sim/internal/format/markdown", "sim/internal/format/sarif", "sim/check/origin", "sim/check/internal/reach", "sim/internal/propose", "sim/record"},
 	"sim/why":                 {"sim/story", "controller/volumebinding/pv", "controller/condition", "controller/identity", "controller/store", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/invariants", "sim/record", "sim/requests", "sim/trace", "scenarios/…", "sim/why/internal/…"},
 	"sim/explore":             {"sim/explore/schedule", "sim/alerts", "sim/alerts/verdict", "sim/drill", "sim/invariants", "sim/requests", "sim", "sim/engine", "sim/trace", "scenarios", "scenarios/…", "controller/identity"},
@@ -268,7 +268,7 @@ func TestWhatPackagesDependOn(t *testing.T) {
 	}
 	// Package why needs more, since it asks the controllers for their own rules, and so do the views that import it.
 	for _, view := range []string{"sim/story", "sim/explain"} {
-		assert.LessOrEqual(t, len(dependencies(view)), 26, "%s depends on %v", view, dependencies(view))
+		assert.LessOrEqual(t, len(dependencies(view)), 27, "%s depends on %v", view, dependencies(view))
 	}
 	for pkg := range imports {
 		if strings.HasPrefix(pkg, "controller/") {

@@ -131,5 +131,6 @@ var chinese = map[string]string{
 	"process dead": "进程已死", "process frozen": "进程卡死", "Kubernetes has not noticed": "Kubernetes 还没发现", "ex-primary": "前主库", "takes no writes": "不接受写入",
 	"still running": "仍在运行", "Kubernetes cannot see it": "Kubernetes 看不到它", "no pod yet": "还没有 Pod",
 	"no claim": "没有 PVC", "on ": "挂在 ", "detaching": "卸载中", "attaching": "挂载中", "detached": "未挂载",
-	"no node": "无节点", "no pod": "无 Pod", "gone": "已消失", "reads": "读", "writes": "写", "ok": "成功", "lost": "丢失", "failed": "失败", "unknown": "未知",
+	"not mounted": "未挂载",
+	"no node":     "无节点", "no pod": "无 Pod", "gone": "已消失", "reads": "读", "writes": "写", "ok": "成功", "lost": "丢失", "failed": "失败", "unknown": "未知",
 }

@@ -64,6 +64,10 @@ func Attachment(v *story.Volume, node string) (where story.Remark, look story.St
 		return story.Remark{Phrase: "no claim"}, story.Failed
 	case v.Phase != "Bound":
 		return story.Remark{Phrase: v.Phase}, story.Waiting
+	case v.SkipsAttach && v.Pod != "" && node != "":
+		return story.Remark{}, story.Serving
+	case v.SkipsAttach:
+		return story.Remark{Phrase: "not mounted"}, story.Apart
 	case len(elsewhere) > 0 && v.Pod == "":
 		return story.Remark{Phrase: "on ", Names: strings.Join(elsewhere, ", ")}, story.Apart
 	case len(elsewhere) > 0 && !v.Shared:

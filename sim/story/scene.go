@@ -92,6 +92,7 @@ type Volume struct {
 	Attached         []string // the nodes that it is attached to, according to the VolumeAttachments
 	Attaching        []string // the nodes that it is being attached to
 	Detaching        []string // the nodes that it is being detached from
+	SkipsAttach      bool     // a node mounts it without a VolumeAttachment, as it does a local disk or NFS
 	Pod              string   // the pod that mounts it, or ""
 	Shared           bool     // the claim allows several nodes at once
 	Deleting         bool     // the claim is being deleted

@@ -10,6 +10,7 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
+	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/sim/trace"
 )
 
@@ -89,6 +90,9 @@ func (now *instant) volume(claim *corev1.PersistentVolumeClaim) Volume {
 	}
 	if claim.Spec.StorageClassName != nil {
 		v.Class = *claim.Spec.StorageClassName
+	}
+	if bound, exists := store.Get[*corev1.PersistentVolume](now.view, "", v.Name); exists {
+		v.SkipsAttach = !pv.Attachable(now.view, bound)
 	}
 	for _, a := range now.attachments[v.Name] {
 		list := &v.Attaching

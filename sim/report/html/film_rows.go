@@ -82,6 +82,9 @@ func rowsOf(rec *record.Recording, scene *story.Scene) (rows []filmRow) {
 // resting returns where to draw a volume that is not attached: with its pod if that runs, as on a local disk, and otherwise beside the nodes. A
 // volume that no member has used yet is left out.
 func resting(rec *record.Recording, scene *story.Scene, v *story.Volume) (nodes []string) {
+	if pod := scene.Pod(trace.Name(v.Namespace, v.Pod)); v.SkipsAttach && pod != nil && pod.Node != "" {
+		return []string{pod.Node}
+	}
 	for i := range rec.Lives {
 		if l := &rec.Lives[i]; l.Volume == v.Name && l.From <= scene.At {
 			nodes = []string{""}

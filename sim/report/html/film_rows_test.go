@@ -49,3 +49,37 @@ cluster: {zones: [zone-a], nodesPerZone: 2}
 		require.Equal(t, []story.State{story.Serving, story.Serving}, []story.State{story.State(v.State), look})
 	}
 }
+
+func TestALocalVolumeInUseIsNotDetached(t *testing.T) {
+	s, err := scenarios.Parse("local.yaml", []byte(`
+for: 2m
+manifests:
+  - apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: local}
+    provisioner: rancher.io/local-path
+    volumeBindingMode: WaitForFirstConsumer
+  - apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: web}
+    spec:
+      serviceName: web
+      selector: {matchLabels: {app: web}}
+      template:
+        metadata: {labels: {app: web}}
+        spec: {containers: [{name: web, image: "web:1", volumeMounts: [{name: files, mountPath: /files}]}]}
+      volumeClaimTemplates:
+        - metadata: {name: files}
+          spec: {storageClassName: local, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+`), nil)
+	require.NoError(t, err)
+	rec, err := sim.Run(t.Context(), s, sim.Options{Seed: 1})
+	require.NoError(t, err)
+	scene := story.Of(rec).At(2 * time.Minute)
+	volumes := record.Only(rowsOf(rec, scene), func(r filmRow) bool { return r.Is == "volume" })
+	require.Len(t, volumes, 1)
+	require.Equal(t, story.Serving, story.State(volumes[0].State))
+	require.Empty(t, scene.Claims[0].Attached)
+	_, look := explain.Attachment(&scene.Claims[0], volumes[0].On)
+	require.Equal(t, story.Serving, look)
+}
