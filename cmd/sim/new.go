@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -54,8 +55,8 @@ is the current directory and the scenario goes to stdout.`,
 			for _, warning := range known.Warnings {
 				cmd.PrintErrf("warning: %v\n", warning)
 			}
-			for _, standIn := range known.StandIns {
-				cmd.PrintErrf("note: %s\n", words.Printable(standIn))
+			for _, note := range slices.Concat(known.Volatile, known.StandIns) {
+				cmd.PrintErrf("note: %s\n", words.Printable(note))
 			}
 			if file == "" {
 				_, err := cmd.OutOrStdout().Write(page)

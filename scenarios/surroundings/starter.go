@@ -24,7 +24,10 @@ import (
 type Known struct {
 	Runs     []string // the processes of the sets, as lines of the key runs
 	StandIns []string // what it means that some of them only stand in for the software
-	Written  []string // the Services through which clients write data that a set keeps, as "namespace/name"
+
+	// Written has the Services through which clients write data that a set keeps, with the selectors that the simulated
+	// databases need. The manifests may have them with other selectors, or not at all.
+	Written []*corev1.Service
 }
 
 // Starter writes a first scenario for manifests, which are files in fsys, the directory of the new scenario. It deletes one pod, and has
@@ -56,7 +59,7 @@ func Starter(w io.Writer, fsys fs.FS, known Known, manifests ...string) error {
 		return source.Problems{{Pos: source.Pos{File: manifests[0]}, What: "the manifests have no StatefulSet", Cure: "add the file that has it"}}
 	}
 	st.Around = Around(s.Objects, Room{})
-	st.assumedServices()
+	st.chooseWriter(s.Objects)
 	return template.Must(template.New("starter").Parse(starterPage)).Execute(w, &st)
 }
 
@@ -101,6 +104,8 @@ type starter struct {
 	Client    *corev1.Service // one that the sets serve without a primary
 	Primary   *corev1.Service // one that only the primary of a database can serve
 	ToAll     *corev1.Service // one that takes writes and leads to all pods
+	Writer    *corev1.Service // the one that the writer uses; nil if there is no writer
+	Added     string          // the manifest of Writer, if the scenario has to add it
 	Unfilled  []string        // the names of those without a selector
 }
 
@@ -146,8 +151,8 @@ func (st *starter) services(set *appsv1.StatefulSet, objects []lang.Manifest) {
 			continue
 		}
 		selector := labels.SelectorFromSet(service.Spec.Selector)
-		if st.ToAll == nil && selector.Matches(pods) && st.takesWrites(service) {
-			st.ToAll = service
+		if st.ToAll == nil && selector.Matches(pods) {
+			st.ToAll = st.written(service)
 		}
 		switch headless := service.Spec.ClusterIP == corev1.ClusterIPNone; {
 		case selector.Matches(pods) && (st.Client == nil || st.Client.Spec.ClusterIP == corev1.ClusterIPNone && !headless):
@@ -156,29 +161,6 @@ func (st *starter) services(set *appsv1.StatefulSet, objects []lang.Manifest) {
 			st.Primary = service
 		}
 	}
-}
-
-// assumedServices lets the writer use a set's headless Service that the manifests lack, if it has no other.
-func (st *starter) assumedServices() {
-	for _, a := range st.Around.Assumed {
-		service := &corev1.Service{}
-		service.Namespace, service.Name = a.Namespace, a.Name
-		if a.Kind == "Service" && st.Writer() == nil && st.takesWrites(service) {
-			st.ToAll = service
-		}
-	}
-}
-
-func (st *starter) takesWrites(service *corev1.Service) bool {
-	return slices.Contains(st.Written, service.Namespace+"/"+service.Name)
-}
-
-// Writer returns the Service that the writer uses, or nil if there is no writer.
-func (st *starter) Writer() *corev1.Service {
-	if st.Primary != nil && st.takesWrites(st.Primary) {
-		return st.Primary
-	}
-	return st.ToAll
 }
 
 // Uses returns a Service as a client names it, and the rest of that client.
@@ -200,8 +182,14 @@ func (st *starter) Caveats() (lines []string) {
 	return lines
 }
 
-// Deleted returns the set whose pod is deleted: the first one that has pods, or nil.
+// Deleted returns the set whose pod is deleted: the one whose first pod takes all writes, or else the first one that has
+// pods, or nil.
 func (st *starter) Deleted() *startedSet {
+	for i, set := range st.Sets {
+		if st.Writer != nil && st.Writer.Spec.Selector[appsv1.StatefulSetPodNameLabel] == set.Pod {
+			return &st.Sets[i]
+		}
+	}
 	for i := range st.Sets {
 		if st.Sets[i].Replicas > 0 {
 			return &st.Sets[i]

@@ -22,6 +22,10 @@ manifests:
   # Your manifests refer to this {{.Kind}}, but do not contain it.
   - {{.Text}}
 {{- end}}{{end}}
+{{- with .Added}}
+  # This Service routes the writer to the simulated database. Your cluster does not need it.
+  - {{.}}
+{{- end}}
 
 {{if .Runs -}}
 # What runs in the pods, judging by their images and commands, as in "sim check". The members of a database with a primary get the label

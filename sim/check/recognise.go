@@ -4,17 +4,22 @@ import (
 	"cmp"
 	"fmt"
 	"io/fs"
-	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
 
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/check/software"
 )
 
 // Recognition is what a card assumes of some manifests.
 type Recognition struct {
 	Runs     []string            // what runs in the sets, in lines of what a scenario has under runs; none for a set that runs no database
 	StandIns []string            // for each process that only stands in for the software of its set, what that means
-	Written  []string            // the Services through which clients write data that a set keeps, as "namespace/name"
+	Written  []*corev1.Service   // through which clients write data that a set keeps, with the selectors of the drills
+	Volatile []string            // for each set without persistent storage, what that means
 	Missing  []string            // the objects that the manifests refer to but do not contain, one line for each kind
 	Warnings []scenarios.Problem // those that a card comes with
 }
@@ -25,24 +30,65 @@ func Recognise(fsys fs.FS, manifests []string) (Recognition, error) {
 	if err != nil {
 		return Recognition{}, err
 	}
-	r := Recognition{Runs: b.lines(), Warnings: b.warnings, Missing: b.around(b.options).Missing()}
+	r := Recognition{Warnings: b.warnings, Missing: b.around(b.options).Missing()}
 	b.servePeerServices()
 	for i := range b.Sets {
 		s := &b.Sets[i]
 		if note := b.standIn(s); note != "" {
 			r.StandIns = append(r.StandIns, note)
 		}
-		if _, kind := b.Recognised(s); !s.Stores() || kind.Stateless {
-			continue
+		if b.Volatile(s) {
+			r.Volatile = append(r.Volatile, "The StatefulSet "+s.Name+" has no persistent storage for its data. "+
+				"A pod that is deleted, evicted or updated loses that data. "+
+				"To keep the data, mount a volume from volumeClaimTemplates.")
 		}
-		for _, c := range b.clients {
-			name := c.service.Namespace + "/" + c.service.Name
-			if c.writes && (rules.Selects(c.service, s, "") || rules.Selects(c.service, s, rules.Primary)) && !slices.Contains(r.Written, name) {
-				r.Written = append(r.Written, name)
-			}
+		r.Written = append(r.Written, b.writtenThrough(s)...)
+	}
+	if len(r.Written) == 0 {
+		b.exposeLoss(&r)
+	}
+	r.Runs = b.lines()
+	return r, nil
+}
+
+// writtenThrough returns the Services of the clients that write to a set, routed as in the drills and in a sandbox.
+func (b *baseScenario) writtenThrough(s *rules.Set) (all []*corev1.Service) {
+	if _, kind := b.Recognised(s); !s.Stores() || kind.Stateless {
+		return nil
+	}
+	for _, c := range b.clients {
+		if c.writes && (rules.Selects(c.service, s, "") || rules.Selects(c.service, s, rules.Primary)) {
+			routed := c.service.DeepCopy()
+			b.lead([]scenarios.Manifest{{Object: routed}})
+			all = append(all, routed)
 		}
 	}
-	return r, nil
+	return all
+}
+
+// exposeLoss routes writes to the first pod of a standalone database that loses its data with that pod. A drill infers
+// the loss from the manifests, but a scenario only counts the writes of its clients.
+func (b *baseScenario) exposeLoss(r *Recognition) {
+	for i := range b.Sets {
+		s := &b.Sets[i]
+		program, kind := b.Recognised(s)
+		standalone := kind == software.Alone || s.Replicas == 1 && s.Stores()
+		if program == nil || !standalone || !b.NeedsVolume(s) {
+			continue
+		}
+		if !s.Stores() {
+			s.Runs = "single"
+			b.runs = b.chosenProcesses()
+			r.StandIns = append(r.StandIns, fmt.Sprintf("%s runs %s, and sim finds no replication between its pods. "+
+				"Each pod is simulated as a separate database, and the writer uses only %s.",
+				s.Name, program.Called(rules.MainContainer(s).Image), s.Pod(0)))
+		}
+		service := &corev1.Service{}
+		service.Namespace, service.Name = s.Namespace, s.Pod(0)
+		service.Spec.Selector = labels.Merge(s.Spec.Template.Labels, labels.Set{appsv1.StatefulSetPodNameLabel: s.Pod(0)})
+		r.Written = append(r.Written, service)
+		return
+	}
 }
 
 // standIn says what it means that a set runs a general process in place of its software; "" if it does not.

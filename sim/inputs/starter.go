@@ -54,7 +54,7 @@ func (w *Workload) Runs(c scenarios.Choice) (runs []*scenarios.Scenario, notes [
 
 // notesOn says what a result of the workload's Starter rests on.
 func (w *Workload) notesOn(s *scenarios.Scenario, known check.Recognition) []string {
-	notes := slices.Concat(w.Notes, known.StandIns)
+	notes := slices.Concat(w.Notes, known.Volatile, known.StandIns)
 	if len(known.Missing) > 0 {
 		notes = append(notes, "The manifests refer to objects that they do not contain. sim assumes that these exist: "+
 			strings.Join(known.Missing, "; ")+".")

@@ -79,7 +79,7 @@ func (s *section) details(rec *record.Recording, row *Row) {
 	}
 	s.oldReads(rec)
 	s.expectations("Expectations", rec.Expectations)
-	s.invariants("Invariants that the scenario breaks on purpose", signs[narration.Reproduced], rec.Broken)
+	s.invariants(rec, "Invariants that the scenario breaks on purpose", signs[narration.Reproduced], rec.Broken)
 	s.timeline(rec)
 	s.line("")
 	s.line("</details>")
@@ -147,7 +147,7 @@ func (s *section) expectations(title string, all []record.Outcome) {
 }
 
 // invariants writes the first violation of each invariant.
-func (s *section) invariants(title, sign string, all []record.Violation) {
+func (s *section) invariants(rec *record.Recording, title, sign string, all []record.Violation) {
 	if len(all) == 0 {
 		return
 	}
@@ -169,6 +169,9 @@ func (s *section) invariants(title, sign string, all []record.Violation) {
 			again = ", the first of " + words.Thousands(times)
 		}
 		s.line("- ", sign, " ", escaped(name), " broken at ", words.Seconds(first.At), again, ": ", escaped(first.Message))
+		if cause := zeroGrace(rec, first); cause != "" {
+			s.line("  - ", escaped(cause))
+		}
 	}
 }
 

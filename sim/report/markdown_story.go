@@ -40,7 +40,7 @@ func (s *section) story(rec *record.Recording, n *narration.Narration) {
 // verdict writes the result of the scenario as a test, and why it failed if it did.
 func (s *section) verdict(rec *record.Recording, c Context, o *narration.Outcome) {
 	s.expectations("Failed expectations", unmet(rec))
-	s.invariants("Broken invariants", signs[narration.Fail], rec.Violations)
+	s.invariants(rec, "Broken invariants", signs[narration.Fail], rec.Violations)
 	s.line("")
 	s.line(signs[o.Shown], " **", o.Shown, "**", joined(" ", escaped(remark(rec, o)), ""))
 	for _, g := range jobs.Gaps(rec.Events) {

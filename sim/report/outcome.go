@@ -66,7 +66,7 @@ func seen(o *record.Outcome) string {
 	return "seen: "
 }
 
-func (p *page) violations(title string, all []record.Violation) {
+func (p *page) violations(rec *record.Recording, title string, all []record.Violation) {
 	if len(all) == 0 {
 		return
 	}
@@ -86,6 +86,9 @@ func (p *page) violations(title string, all []record.Violation) {
 		p.put(plain("    "), plain(p.message(v.Message, v.Timed)))
 		if v.Why != "" {
 			p.put(plain("    "), faint(v.Why))
+		}
+		if cause := zeroGrace(rec, &v); cause != "" {
+			p.put(plain("    "), plain(cause))
 		}
 		i = n
 		for told++; told >= inFull && i < len(all) && all[i].Invariant == v.Invariant; i++ {

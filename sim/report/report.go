@@ -78,14 +78,14 @@ func (p *page) details(rec *record.Recording, o Options) {
 	p.expectations("Expectations", rec.Expectations)
 	p.doubles(rec)
 	p.splitBrains(rec)
-	p.violations("Invariants that the scenario breaks on purpose", rec.Broken)
-	p.violations("Broken invariants", rec.Violations)
+	p.violations(rec, "Invariants that the scenario breaks on purpose", rec.Broken)
+	p.violations(rec, "Broken invariants", rec.Violations)
 }
 
 // failures writes why a run failed: the expectations that did not hold, and the invariants that broke.
 func (p *page) failures(rec *record.Recording) {
 	p.expectations("Failed expectations", unmet(rec))
-	p.violations("Broken invariants", rec.Violations)
+	p.violations(rec, "Broken invariants", rec.Violations)
 }
 
 // unmet returns the expectations that failed.
