@@ -60,6 +60,9 @@ func (b *baseScenario) processes(o Options) ([]process, error) {
 		default:
 			unknown = append(unknown, s.Name)
 		}
+		if o.scalable {
+			s.Runs = b.scalableRuns(s)
+		}
 		if bySet[s.Name] == "" {
 			s.Runs = b.withCopies(s, s.Runs)
 		}

@@ -26,7 +26,7 @@ type Recognition struct {
 
 // Recognise finds out what runs in the sets of some manifests, files of the directory fsys. The error is of type scenarios.Problems if the manifests are at fault.
 func Recognise(fsys fs.FS, manifests []string) (Recognition, error) {
-	b, err := newBaseScenario(fsys, "check", manifests, Options{restores: true})
+	b, err := newBaseScenario(fsys, "check", manifests, Options{restores: true, scalable: true})
 	if err != nil {
 		return Recognition{}, err
 	}
@@ -41,6 +41,9 @@ func Recognise(fsys fs.FS, manifests []string) (Recognition, error) {
 			r.Volatile = append(r.Volatile, "The StatefulSet "+s.Name+" has no persistent storage for its data. "+
 				"A pod that is deleted, evicted or updated loses that data. "+
 				"To keep the data, mount a volume from volumeClaimTemplates.")
+		}
+		if note := b.scalingNote(s); note != "" && !runsSingle(s) { // a run of single servers shows it
+			r.StandIns = append(r.StandIns, note)
 		}
 		r.Written = append(r.Written, b.writtenThrough(s)...)
 	}
@@ -77,7 +80,7 @@ func (b *baseScenario) exposeLoss(r *Recognition) {
 			continue
 		}
 		if !s.Stores() {
-			s.Runs = "single"
+			s.Runs = singleServer
 			b.runs = b.chosenProcesses()
 			r.StandIns = append(r.StandIns, fmt.Sprintf("%s runs %s, and sim finds no replication between its pods. "+
 				"Each pod is simulated as a separate database, and the writer uses only %s.",

@@ -45,6 +45,7 @@ type Options struct {
 	Partial bool // the manifests are some of those that the options are for: what names another set is passed over
 
 	restores bool // the backups of the manifests are to be restored, so a set runs what has the files for that
+	scalable bool // a user may add pods, so a set of one pod runs what is true of several too
 
 	focus *Focus // nil: all sets, on a ground of their own
 }

@@ -25,7 +25,7 @@ type Undisturbed struct {
 
 // WithoutDrills builds the cluster for some manifests, whether they start or not. The error is as for New.
 func WithoutDrills(ctx context.Context, files *scenarios.Given, o Options) (*Undisturbed, error) {
-	o.Drills = []string{starting.ID}
+	o.Drills, o.scalable = []string{starting.ID}, true
 	suite, err := New(ctx, files, "", files.Names(), o)
 	if err != nil {
 		return nil, err
@@ -45,6 +45,9 @@ func WithoutDrills(ctx context.Context, files *scenarios.Given, o Options) (*Und
 		set := &b.Sets[i]
 		name := trace.Name(set.Namespace, set.Name)
 		u.Running = append(u.Running, suite.whatRuns(set, s.Runs.Of(set.StatefulSet)))
+		if note := b.scalingNote(set); note != "" {
+			u.Running = append(u.Running, note)
+		}
 		if replicas := identity.Replicas(set.StatefulSet); replicas > mostReplicas {
 			u.Running = append(u.Running, fmt.Sprintf("%s starts with %d of its %d replicas.", name, mostReplicas, replicas))
 		}

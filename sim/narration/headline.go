@@ -45,7 +45,7 @@ var severity = map[Tone]int{Bad: 0, Warn: 1, Good: 2, Plain: 2}
 // facts returns what a headline could say. service is what it says about availability.
 func (t *teller) facts(service fact) []fact {
 	drain, refusal := t.refusals()
-	all := []fact{t.loss(), t.erasure(), t.erasedElsewhere(), t.division(), t.splitBrain(), t.double(), t.wrongData(), t.backups(), t.unfinished(), drain, t.killings(), service, t.stuck(service), t.owed(), t.notUpdated(), t.underReplicated(), t.growth(), refusal}
+	all := []fact{t.loss(), t.erasure(), t.erasedElsewhere(), t.division(), t.separation(), t.splitBrain(), t.double(), t.wrongData(), t.backups(), t.unfinished(), drain, t.killings(), service, t.stuck(service), t.owed(), t.notUpdated(), t.underReplicated(), t.growth(), refusal}
 	return slices.DeleteFunc(all, func(f fact) bool { return f.text == "" })
 }
 

@@ -273,7 +273,12 @@ func (t *teller) tellWhole(s *set, e *record.Event) {
 	whole := wants > 0 && len(s.ready) == wants
 	switch {
 	case whole && (!s.whole || wants != s.size && t.shrunk(s, e)):
-		s.told = t.say(e, Good, t.wholeness(s, e, wants))
+		tone, text := Good, t.wholeness(s, e, wants)
+		if wants != s.size && t.scaledApart(s, wants) {
+			tone, text = Bad, join(ref(s.name), " now runs ", amount(words.Count(wants, "separate database")),
+				": nothing copies data between its pods")
+		}
+		s.told = t.say(e, tone, text)
 		s.told.withdrawn = e.Kind == "StatefulSet" && wants == s.size // it was created again around pods that kept running
 		s.told.withdrawn = s.told.withdrawn || e.Kind == "Pod" && t.looping(e.Name, e.At)
 		if s.size < 0 {

@@ -20,6 +20,14 @@ import (
 	"statefulsim/sim/internal/kubecmd"
 )
 
+// ScaledUp returns a copy of a set of one pod that has three.
+func (s *Set) ScaledUp() *Set {
+	more, several := *s, int32(3)
+	more.StatefulSet, more.Replicas = s.DeepCopy(), int(several)
+	more.Spec.Replicas = &several
+	return &more
+}
+
 func oneReplica(s *subject) []Spot {
 	if twin := noTwin(s); twin != nil {
 		return twin
@@ -35,15 +43,13 @@ func oneReplica(s *subject) []Spot {
 	if program != nil && !kind.Registers && !s.gatheredBy(s.Set, s.Spec.ServiceName) {
 		found.Unknown = "how more members of " + program.Name + " find each other"
 	}
-	more, several := *s.Set, int32(3)
-	more.StatefulSet, more.Replicas = s.DeepCopy(), int(several)
-	more.Spec.Replicas = &several
-	_, then := s.Recognised(&more)
+	more := s.ScaledUp()
+	_, then := s.Recognised(more)
 	_, claim, _ := s.bound()
 	but := ""
 	switch service, outside := s.toAnyone(); {
-	case s.oneIdentity(&more) != "":
-		but = ", and " + s.oneIdentity(&more)
+	case s.oneIdentity(more) != "":
+		but = ", and " + s.oneIdentity(more)
 	case text("moreMembers") != "":
 		but = "; " + text("moreMembers")
 	case outside:
@@ -52,7 +58,7 @@ func oneReplica(s *subject) []Spot {
 		found.YAML, found.Unknown = found.YAML+"    # "+text("addMember"), ""
 	case program != nil && s.toldElsewhere() && !s.joins(s.Set), text("keeper") != "": // what else each member needs of its own is not known
 		found.YAML, found.Unknown = "", ""
-	case program != nil && (!s.joins(s.Set) || then == software.Alone || !slices.Contains([]string{"", s.Fails(s.Set)}, s.Fails(&more))):
+	case program != nil && (!s.joins(s.Set) || then == software.Alone || !slices.Contains([]string{"", s.Fails(s.Set)}, s.Fails(more))):
 		but = "; more would be separate until you configure peer discovery"
 	case claim != "":
 		but = "; more would each need their own claim (volumeClaimTemplates) instead of " + claim
