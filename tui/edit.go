@@ -1,9 +1,8 @@
 package tui
 
 import (
-	"os"
-
 	"errors"
+	"os"
 
 	tea "charm.land/bubbletea/v2"
 

@@ -137,3 +137,16 @@ func TestNothingIsSimulatedWhileTheEditorIsOpen(t *testing.T) {
 	s.saveInEditor("\n  replicas: 3", "\n  replicas: 2")
 	require.Greater(t, s.session.Commands()[0].At, s.session.Base.For+130*second, "the edit follows the skip")
 }
+
+func TestEscapeCancelsAWaitingEdit(t *testing.T) {
+	s := atPresent(t)
+	inEmptyDirectory(t)
+	s.hold = true
+	s.command("for 130s")
+	s.command("edit mysql")
+	file := s.editing.draft.file
+	s.do(s.escape())
+	require.False(t, s.editing.waits)
+	require.NoFileExists(t, file)
+	require.Greater(t, s.clock.target, s.session.End(), "the skip goes on")
+}

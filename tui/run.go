@@ -209,6 +209,9 @@ func (m *model) cancelRun() {
 // escape cancels the run under way. Without one, it closes the comparison or the full-screen pane, or stops playback.
 func (m *model) escape() tea.Cmd {
 	switch {
+	case m.editing.waits:
+		m.cancelWaitingEdit()
+		m.say(hint, "the edit was cancelled")
 	case m.running != nil && m.running.before != nil:
 		m.cancelRun()
 		m.say(hint, "the run may end before the command has had its effect; > extends it")
