@@ -88,7 +88,10 @@ func ParseIn(line string, defined kinds.Catalog) (Command, error) {
 }
 
 // unquotedPatch matches a patch that Words splits at its spaces, or strips of its double quotes.
-var unquotedPatch = lazy.Regexp(`\s(-p|--patch)[\s=]*([{\[](\S*"|(\S*[^\s}\]])?\s)|"[{\[]+")`)
+var unquotedPatch = lazy.Regexp(`\s(-p|--patch)[\s=]*(` +
+	`[{\[]\S*"|` + // {"a":1}
+	`[{\[](\S*[^\s}\]])?\s|` + // {a: 1}
+	`"[{\[]+")`) // "{"a":1}"
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
