@@ -48,7 +48,10 @@ clients:
 steps:
   - {name: failover, when: set.db.readyReplicas == 3, transferLeadership: db-2}
   - {name: replace, at: 90s, kubectl: delete pod db-1}
-  - {name: scale, at: 150s, kubectl: scale statefulset db --replicas=2}
+  - name: scale
+    at: 150s
+    kubectl: |
+      scale statefulset db --replicas=2
 
 teaches: identity and DNS
 
@@ -111,8 +114,10 @@ lesson:
       笔订单失败了。
   task:
     asks:
-      en: Scale the StatefulSet to two pods without an interruption. No order may wait for four seconds.
-      zh: 把 StatefulSet 缩到两个副本，但不能影响业务：订单中断要少于四秒。
+      en: >-
+        Scale the StatefulSet to two pods without an interruption. No order may wait for four seconds.
+        Use kubectl commands: adding or changing a transferLeadership step does not count.
+      zh: 把 StatefulSet 缩到两个副本，但不能影响业务：订单中断要少于四秒。请用 kubectl 命令完成：添加或修改 transferLeadership 步骤不算数。
     change: [steps]
     expect:
       - {name: {en: orders never wait for four seconds, zh: 订单每次中断都不到四秒}, finally: client.orders.maxOutageSeconds < 4.0}
@@ -148,10 +153,10 @@ lesson:
           zh: 订单照样会中断，只是提前了而已。
   debrief:
     en: >-
-      Zalando's operator for PostgreSQL had this problem, so now it hands the primary over to pod 0 before it scales down. Do the same, or move the start
-      as here. But check first that nothing expects a pod with the number 0.
+      Zalando's operator for PostgreSQL had this problem, so now it hands the primary over to pod 0 before it scales down. In production you can do the same,
+      or move the start as here. But check first that nothing expects a pod with the number 0.
     zh: >-
-      Zalando 的 PostgreSQL operator 也遇到过这个问题，后来改成缩容前先把主库切换到 0 号 Pod。你也可以这么做，或者像这里一样改起始编号。不过改之前要确认，没有什么东西依赖
+      Zalando 的 PostgreSQL operator 也遇到过这个问题，后来改成缩容前先把主库切换到 0 号 Pod。在生产环境中你也可以这么做，或者像这里一样改起始编号。不过改之前要确认，没有什么东西依赖
       0 号 Pod。
   discuss:
     - en: Why does a StatefulSet keep the names, when a Deployment gives each pod a new one?

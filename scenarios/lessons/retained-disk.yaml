@@ -55,7 +55,10 @@ steps:
   # Weeks later.
   - {name: uninstall, at: 110s, kubectl: delete statefulset db}
   - {name: tidy, at: 120s, kubectl: delete pvc data-db-0}
-  - {name: install, at: 130s, kubectl: apply -f db.yaml}
+  - name: install
+    at: 130s
+    kubectl: |
+      apply -f db.yaml
 
 links:
   - https://github.com/kubernetes/kubernetes/issues/20753

@@ -26,12 +26,14 @@ func (s *Showing) Asks(language string) string { return comment(s.Text(s.Lesson.
 
 // Heading returns what File puts above the world of a lesson.
 func Heading(lesson *scenarios.Scenario, language string) string {
-	return comment(lesson.Lesson.Task.Asks.In(language)) + "\n"
+	return heading(lesson.Lesson.Task.Asks.In(language))
 }
 
 func fileOf(lesson *scenarios.Scenario, asks string) string {
-	return comment(asks) + "\n" + lesson.Lesson.Task.Starter
+	return heading(asks) + lesson.Lesson.Task.Starter
 }
+
+func heading(asks string) string { return comment(asks) + "\n" }
 
 func comment(asks string) string {
 	var b strings.Builder

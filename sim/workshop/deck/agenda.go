@@ -146,11 +146,27 @@ func fit(taught []workshop.Lesson, length int) *Agenda {
 			items[i].kind = demonstration
 		}
 	}
+	keepOneTask(items, plan.Work(length))
 	rows, fits := plan.Fit(needsOf(items), length)
 	if !fits {
 		return nil
 	}
 	return &Agenda{items, rows, length}
+}
+
+// keepOneTask brings the first task that fits back into class, if all of them have become homework.
+func keepOneTask(items []item, work int) {
+	if slices.ContainsFunc(items, func(it item) bool { return it.kind == handsOn }) {
+		return
+	}
+	spare := work - plan.Sum(needsOf(items)).Least
+	for i, it := range items {
+		inClass := item{handsOn, it.lesson, it.number}
+		if it.kind == demonstration && inClass.need().Least-it.need().Least <= spare {
+			items[i] = inClass
+			return
+		}
+	}
 }
 
 // Entry is a line of the timetable as people read it.

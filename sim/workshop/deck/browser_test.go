@@ -12,11 +12,16 @@ import (
 	"statefulsim/sim/internal/browser"
 )
 
-// faultySlides lists the slides that are cut off, or that show their notes.
+// faultySlides lists the slides that are cut off, wrap their code, or show their notes.
 const faultySlides = `slides.flatMap((slide, i) => {
 	go(i);
 	const isCutOff = all(".content, .screen", slide).some((e) => e.scrollHeight > e.clientHeight + 1);
-	return isCutOff || slide.querySelector(".speaker-notes").checkVisibility() ? [i + 1] : [];
+	const breaksCode = all(".content > pre", slide).some((e) => {
+		const rows = e.clientHeight / parseFloat(getComputedStyle(e).lineHeight) - 1; // the padding is about one row
+		const wraps = Math.round(rows) > e.textContent.trimEnd().split("\n").length;
+		return wraps || e.scrollWidth > e.parentNode.clientWidth;
+	});
+	return isCutOff || breaksCode || slide.querySelector(".speaker-notes").checkVisibility() ? [i + 1] : [];
 })`
 
 func TestInABrowser(t *testing.T) {
@@ -30,7 +35,7 @@ func TestInABrowser(t *testing.T) {
 		tab.Does(window + `.dispatchEvent(new KeyboardEvent("keydown", {key: "` + key + `"}))`)
 	}
 
-	for _, size := range [][2]int64{{1366, 768}, {1920, 1080}} {
+	for _, size := range [][2]int64{{1280, 720}, {1366, 768}, {1920, 1080}} {
 		tab.Do(chromedp.EmulateViewport(size[0], size[1]))
 		assert.Empty(t, browser.JS[[]int](tab, faultySlides), size)
 	}

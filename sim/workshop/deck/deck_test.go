@@ -57,6 +57,20 @@ func TestThePlanAddsUp(t *testing.T) {
 	}
 }
 
+func TestAShortWorkshopKeepsATaskThatFits(t *testing.T) {
+	for length, want := range map[int][]string{45: nil, 49: nil, 50: {core[2]}, 51: {core[0]}, 60: core[:2]} {
+		a, err := Plan(nil, length)
+		require.NoError(t, err)
+		var inClass []string
+		for _, it := range a.items {
+			if it.kind == handsOn {
+				inClass = append(inClass, it.lesson.Name)
+			}
+		}
+		assert.Equal(t, want, inClass, length)
+	}
+}
+
 func TestARefusalNamesALengthThatWorks(t *testing.T) {
 	taught, err := defaultLessons(90)
 	require.NoError(t, err)
