@@ -91,9 +91,11 @@ func Reapplied(live store.Object, m Manifest) (store.Object, error) {
 	return store.Patched(live, mergeType(live), patch)
 }
 
-// mergeType returns the type of the patches that apply sends: custom resources have no strategic merge.
+// mergeType returns the type of the patches that apply sends. A strategic merge needs a Go type, which custom
+// resources and kinds that are not simulated lack.
 func mergeType(obj store.Object) types.PatchType {
-	if kind := store.KindOf(obj); kind.Custom() || kind == kinds.Definitions {
+	_, untyped := obj.(*kinds.Other)
+	if kind := store.KindOf(obj); untyped || kind.Custom() || kind == kinds.Definitions {
 		return types.MergePatchType
 	}
 	return types.StrategicMergePatchType

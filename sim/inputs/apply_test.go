@@ -37,6 +37,11 @@ kind: Cluster
 metadata: {name: ledger}
 spec: {instances: 2, storage: {size: 1Gi}}
 `
+	ingress = `apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: shop}
+spec: {defaultBackend: {service: {name: shop, port: {number: 80}}}}
+`
 	service = `apiVersion: v1
 kind: Service
 metadata: {name: shop}
@@ -95,6 +100,7 @@ func TestApplyingTheSameManifestsChangesNothing(t *testing.T) {
 		"data beside its PVC": {"", strings.Replace(shop, "/var/lib/mysql", "/srv", 1)},
 		"a custom resource":   {"", shop + "---\n" + definition + "---\n" + till},
 		"an operator":         {"", postgres},
+		"an Ingress":          {"", shop + "---\n" + ingress},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, before := applied(t, workloadIn(t, c.namespace, c.manifests))
@@ -120,6 +126,7 @@ func TestASessionReplaysWhateverIsApplied(t *testing.T) {
 	needy := strings.NewReplacer("shop", "cart", "value: hunter2-Xk91", "valueFrom: {secretKeyRef: {name: a, key: b}}")
 	for name, files := range map[string][]string{
 		"a namespace":        {namespace, namespace},
+		"a changed Ingress":  {ingress, strings.Replace(ingress, "80", "81", 1)},
 		"a definition":       {definition, till, till},
 		"a late definition":  {till, definition, till},
 		"an assumed Service": {service, service},

@@ -48,7 +48,7 @@ func (c line) nodes() (o Objects, err error) {
 	}
 	switch {
 	case len(c.args) == 0 && o.Selector == "":
-		return o, wrongf("cordon node-a", "the command does not name a node")
+		return o, wrongf("add its name; get nodes lists them", "the command does not name a node")
 	case len(c.args) > 0 && o.Selector != "":
 		return o, wrongf("use only one", "cannot specify both a node name and a --selector option")
 	case len(c.args) == 0:
