@@ -56,10 +56,14 @@ func (b *baseScenario) separateWhenScaled(s *rules.Set) bool {
 	return program != nil && kind == software.Alone
 }
 
-// scalingNote warns that more pods of the set would be separate databases; "" if they would not.
+// scalingNote warns that more pods of the set would not replicate its data; "" if they would.
 func (b *baseScenario) scalingNote(s *rules.Set) string {
 	if !b.separateWhenScaled(s) {
 		return ""
+	}
+	if b.Shares(s.ScaledUp()) != "" {
+		return fmt.Sprintf("If you scale %s up, its pods share one volume. A real server then refuses to start or corrupts "+
+			"the files, which sim does not simulate. Use volumeClaimTemplates.", trace.Name(s.Namespace, s.Name))
 	}
 	because := "nothing in the manifests sets up replication"
 	if b.ToldElsewhere(s) {

@@ -85,3 +85,18 @@ spec:
 	assert.Equal(t, scenarios.Replicated, rec.Scenario.Runs.Named("shop").Kind)
 	assert.Contains(t, preface, "do not rely on results with more than one pod")
 }
+
+func TestPodsOnOnePVCAreNotCalledSeparate(t *testing.T) {
+	withoutTemplate, _, _ := strings.Cut(shop, "  volumeClaimTemplates:")
+	rec, preface := sandboxOf(t, withoutTemplate+`      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}
+`)
+	headline := headlineAfterScaling(t, rec)
+	assert.Contains(t, preface, "its pods share one volume")
+	assert.Contains(t, headline, "The 3 pods of shop share one PVC")
+	assert.NotContains(t, preface+headline, "separate databases")
+}

@@ -11,10 +11,30 @@ func (t *teller) scaledApart(s *set, pods int) bool {
 	return s.first == 1 && pods > 1 && t.runs(s.name).Kind == "single"
 }
 
+const onOnePVC = " share one PVC: real servers that use the same files refuse to start or corrupt them, which is not simulated"
+
+// sharesVolume reports whether several pods of a set have had their data on the same volume.
+func (t *teller) sharesVolume(s *set) bool {
+	users := map[string]string{}
+	for _, life := range t.Rec.Lives {
+		if life.Set != s.name || life.Volume == "" {
+			continue
+		}
+		if other, used := users[life.Volume]; used && other != life.Pod {
+			return true
+		}
+		users[life.Volume] = life.Pod
+	}
+	return false
+}
+
 // separation words that scaling has turned one database into several. No request fails, so nothing else shows it.
 func (t *teller) separation() fact {
 	for _, s := range t.sets {
 		if pods := len(s.ready) + len(s.away); s.wanted() && t.scaledApart(s, pods) {
+			if t.sharesVolume(s) {
+				return fact{tone: Bad, harm: "a shared PVC", text: fmt.Sprintf("The %d pods of %s%s", pods, s.name, onOnePVC)}
+			}
 			return fact{tone: Bad, harm: words.Count(pods, "separate database"),
 				text: fmt.Sprintf("The %d pods of %s are separate databases that share no data", pods, s.name)}
 		}

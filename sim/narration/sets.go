@@ -277,6 +277,9 @@ func (t *teller) tellWhole(s *set, e *record.Event) {
 		if wants != s.size && t.scaledApart(s, wants) {
 			tone, text = Bad, join(ref(s.name), " now runs ", amount(words.Count(wants, "separate database")),
 				": nothing copies data between its pods")
+			if t.sharesVolume(s) {
+				text = join("The pods of ", ref(s.name), onOnePVC)
+			}
 		}
 		s.told = t.say(e, tone, text)
 		s.told.withdrawn = e.Kind == "StatefulSet" && wants == s.size // it was created again around pods that kept running
