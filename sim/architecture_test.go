@@ -24,74 +24,74 @@ const module = "statefulsim/"
 
 // mayImport lists the packages of this module that each package may import; "…" stands for any name.
 var mayImport = map[string][]string{
-	"cmd/sim":                 {"sim/sandbox", "sim/inputs", "sim/inputs/kind", "sim/capture", "sim/workloads", "sim/whatif/ask", "sim/upgrade", "sim/failures", "sim/reference", "sim/diagnose", "sim/reproduce", "sim/validate", "sim/web", "sim/web/wasm", "sim/serve", "sim/serve/launch", "sim/serve/search", "sim/alerts", "sim/alerts/…", "sim/check/against", "sim/workshop", "sim/workshop/…", "tui/learn", "tui/internal/film", "sim/describe", "sim", "sim/check", "sim/engine", "sim/explore", "sim/drill", "sim/report", "sim/report/html", "sim/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/check/confined", "sim/check/origin", "sim/check/repo", "sim/check/survey", "sim/session"},
-	"tui":                     {"sim/workshop/oncall", "sim/describe", "sim/story/diagram", "sim/sandbox", "sim/narration", "sim/session", "tui/internal/film", "sim/requests", "sim/story", "sim/why", "scenarios", "scenarios/…", "sim/command", "sim/explain", "sim/trace", "sim/record"},
-	"sim/story":               {"sim/record", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/endpoints", "controller/identity", "controller/volumebinding/pv"},
-	"sim/check":               {"sim/limits", "sim/narration", "sim/internal/kubecmd", "sim/internal/jobs", "sim/alerts", "sim/alerts/…", "sim/story", "sim/internal/workload", "controller/kubelet", "sim/requests", "sim", "sim/invariants", "sim/trace", "sim/internal/format/junit", "sim/why", "scenarios", "scenarios/…", "controller/condition", "controller/store", "sim/check/rules", "sim/check/software", "sim/cure", "controller/identity", "sim/internal/format/markdown", "sim/internal/format/sarif", "sim/check/origin", "sim/check/internal/reach", "sim/internal/propose", "sim/record"},
-	"sim/why":                 {"sim/story", "controller/volumebinding/pv", "controller/condition", "controller/identity", "controller/store", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/invariants", "sim/record", "sim/requests", "sim/trace", "scenarios/…", "sim/why/internal/…"},
-	"sim/explore":             {"sim/explore/schedule", "sim/alerts", "sim/alerts/verdict", "sim/drill", "sim/invariants", "sim/requests", "sim", "sim/engine", "sim/trace", "scenarios", "scenarios/…", "controller/identity"},
-	"sim/explore/schedule":    {"sim/engine", "scenarios", "scenarios/…", "controller/identity"},
-	"sim/report":              {"sim/limits", "sim/alerts/verdict", "sim/why", "sim/narration", "sim/internal/jobs", "sim/explain", "sim/requests", "controller/identity", "sim/record", "sim/invariants", "sim/trace", "sim/internal/format/junit", "sim/story", "scenarios", "scenarios/…", "sim/internal/format/markdown", "controller/store"},
-	"sim/report/html":         {"sim/story/diagram", "sim/narration", "sim/explain", "sim/requests", "sim/record", "sim/invariants", "sim/trace", "sim/report", "sim/story", "sim/why", "scenarios", "scenarios/…"},
-	"sim":                     {"sim/internal/apiserver", "sim/internal/kubecmd", "sim/internal/loaded", "sim/workloads", "sim/alerts/verdict", "sim/internal/cluster", "sim/engine", "sim/invariants", "sim/internal/core", "sim/trace", "sim/internal/workload", "sim/internal/database/…", "controller/…", "controller/…/…", "volume", "network", "raftnode", "scenarios", "scenarios/…", "sim/internal/kubeevents", "sim/record"},
-	"sim/internal/loaded":     {"sim/record", "scenarios/lang", "controller/…", "controller/…/…"},
-	"sim/internal/cluster":    {"sim/internal/apiserver", "sim/internal/loaded", "sim/workloads", "sim/record", "sim/engine", "sim/internal/core", "sim/trace", "sim/internal/workload", "sim/internal/database/…", "controller/…", "controller/…/…", "volume", "volume/files", "network", "raftnode", "scenarios", "scenarios/…", "sim/internal/script"},
-	"sim/defect":              {"volume", "controller/words"},
-	"sim/engine":              {},
-	"cmd/web":                 {"sim/web/worker"},
-	"sim/trace":               {"controller/kubectl/cmdline"},
-	"sim/internal/kubecmd":    {"controller/identity", "controller/kubectl/cmdline", "controller/store", "scenarios/lang", "sim/trace"},
-	"sim/internal/core":       {"sim/engine", "sim/trace", "scenarios"},
-	"sim/internal/workload":   {"scenarios/settings", "sim/engine", "sim/trace", "scenarios", "controller/store", "volume", "sim/record"},
-	"sim/internal/database/…": {"scenarios/settings", "scenarios/profile", "sim/internal/kubecmd", "sim/internal/core", "sim/engine", "sim/trace", "sim/internal/workload", "sim/internal/database/member", "sim/internal/database/mysqld", "sim/internal/database/release", "raftnode", "volume", "volume/files", "scenarios", "scenarios/lang", "controller/words", "controller/store", "controller/condition", "controller/identity"},
-	"sim/invariants":          {"controller/store", "controller/identity"},
-	"raftnode":                {"volume/files"},
-	"network":                 {},
-	"volume":                  {"volume/files"},
-	"volume/files":            {},
-	"scenarios":               {"scenarios/…", "scenarios/internal/variants"},
-	"controller/…":            {"controller/store", "controller/condition", "controller/identity"},
-	"sim/session":             {"sim/limits", "sim/narration", "sim/command", "sim/describe", "sim/explain", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "sim/record"},
-	"sim/serve":               {"sim", "sim/command", "sim/explain", "sim/narration", "sim/session", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/api", "controller/api/…", "controller/store", "controller/condition", "sim/internal/kubeevents"},
-	"sim/web":                 {"sim/web/…", "sim/workshop/site", "sim/report/html", "scenarios", "scenarios/…", "sim/web/internal/manual"},
-	"sim/web/internal/manual": {"sim/reference", "docs", "sim/check", "sim/validate", "scenarios", "scenarios/parser"},
-	"sim/web/wasm":            {"sim/reproduce", "scenarios/source", "controller/words"},
-	"sim/web/worker":          {"sim", "sim/…", "sim/…/…", "scenarios", "scenarios/…"},
-	"sim/serve/search":        {"scenarios/source", "sim", "sim/serve", "controller/api", "controller/condition", "controller/kinds", "controller/store", "controller/words"},
-	"sim/simtest":             {"sim", "sim/serve/search", "sim/engine", "sim/explore/schedule", "sim/narration", "sim/serve", "sim/story", "sim/trace", "scenarios", "scenarios/…", "controller/identity", "controller/store"},
-	"sim/command":             {"controller/identity", "sim", "sim/describe", "sim/trace", "sim/explain", "sim/story", "scenarios", "scenarios/…", "sim/record"},
-	"sim/explain":             {"sim/requests", "sim/record", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
-	"sim/narration":           {"sim/internal/snapshot", "sim/limits", "sim/alerts/verdict", "controller/kro", "sim/record", "sim/internal/workload", "sim/explain", "sim/invariants", "sim/internal/jobs", "sim/requests", "sim/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl", "controller/kubelet"},
-	"sim/diagnose":            {"sim/limits", "sim", "sim/drill", "sim/why", "controller/words", "scenarios", "scenarios/lang", "sim/record", "sim/workloads", "sim/internal/snapshot"},
-	"sim/whatif/ask":          {"sim/internal/kubecmd", "sim/limits", "sim", "sim/internal/loaded", "sim/whatif", "sim/workloads", "sim/command", "sim/story", "sim/record", "sim/trace", "sim/jsonout", "scenarios", "scenarios/…", "controller/store", "controller/kubectl"},
-	"sim/whatif":              {"sim", "sim/trace", "sim/workloads", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/volumebinding/pv"},
-	"sim/harm":                {"sim/workloads", "sim", "sim/whatif", "sim/internal/kubecmd", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/scheduler", "controller/volumebinding/pv"},
-	"sim/failures":            {"sim/limits", "sim/internal/loaded", "sim/record", "sim/workloads", "sim", "sim/harm", "sim/whatif", "sim/jsonout", "sim/internal/kubecmd", "sim/internal/format/markdown", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/scheduler", "controller/volumebinding/pv"},
-	"sim/upgrade":             {"sim/limits", "sim", "sim/harm", "sim/whatif", "sim/workloads", "sim/internal/kubecmd", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/volumebinding/pv"},
-	"sim/sandbox":             {"scenarios", "scenarios/…"},
-	"sim/inputs":              {"sim", "sim/check", "sim/check/…", "sim/inputs/kind", "sim/sandbox", "sim/validate", "scenarios", "scenarios/…"},
-	"sim/inputs/kind":         {"scenarios", "scenarios/…"},
-	"sim/reproduce":           {"scenarios", "controller/kubectl/cmdline", "scenarios/secret"},
-	"sim/validate":            {"sim", "sim/alerts", "sim/internal/cluster", "scenarios", "scenarios/lang", "scenarios/printer", "controller/words"},
-	"sim/requests":            {"sim/record", "sim/invariants"},
-	"sim/serve/launch":        {"sim/inputs/kind", "sim/serve/search", "controller/api", "sim", "sim/record", "sim/internal/jobs", "sim/serve", "sim/story", "sim/trace", "scenarios", "scenarios/…"},
-	"sim/internal/jobs":       {"sim/record", "sim/trace"},
-	"sim/limits":              {"sim/internal/snapshot", "sim/record", "sim/trace", "scenarios/lang", "scenarios/profile", "scenarios/settings", "scenarios/waits", "controller/store", "controller/words", "controller/identity", "volume", "sim/internal/database/release"},
-	"sim/describe":            {"sim", "sim/explain", "sim/internal/snapshot", "sim/story", "sim/trace", "controller/words", "controller/kubectl", "controller/store", "sim/internal/kubeevents", "sim/record", "sim/internal/apiserver", "controller/kubectl/cmdline", "scenarios/lang", "scenarios/redact"},
-	"sim/internal/snapshot":   {"controller/kinds", "controller/kubelet", "sim/record", "sim/trace", "scenarios", "scenarios/lang", "controller/store", "controller/condition", "controller/identity"},
-	"sim/drill":               {"sim/story", "sim/limits", "volume", "sim/alerts/verdict", "sim", "sim/internal/jobs", "sim/why", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store"},
-	"sim/cure":                {"sim/internal/kubecmd", "controller/kro", "sim", "sim/internal/jobs", "sim/invariants", "sim/requests", "sim/internal/snapshot", "sim/why", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl", "controller/snapshot"},
-	"sim/workshop":            {"sim/alerts", "sim", "sim/narration", "sim/story", "sim/trace", "sim/check", "sim/check/rules", "sim/check/software", "sim/explore", "sim/requests", "scenarios", "scenarios/…"},
-	"sim/workshop/…":          {"sim/alerts", "sim/narration", "sim/workshop", "sim/workshop/…", "sim", "sim/report", "sim/report/html", "sim/story", "sim/explain", "sim/requests", "scenarios", "scenarios/…"},
-	"sim/workshop/oncall":     {"controller/condition", "controller/store", "scenarios", "scenarios/…", "sim/command", "sim/describe", "sim/explain", "sim/invariants", "sim/narration", "sim/record", "sim/requests", "sim/session", "sim/story", "sim/trace"},
-	"tui/learn":               {"sim/narration", "tui", "sim/workshop", "sim", "sim/story", "scenarios", "scenarios/…"},
-	"sim/workloads":           {"controller/slim", "sim/internal/workload", "sim/check/rules", "sim/check/software", "scenarios", "scenarios/…", "controller/condition", "controller/identity"},
-	"sim/check/rules":         {"sim/internal/kubecmd", "controller/store", "sim/internal/workload", "sim/internal/database/galera", "sim/internal/database/partitions/slots", "sim/check/software", "sim/trace", "scenarios", "scenarios/…", "controller/identity", "controller/volumebinding/pv"},
+	"cmd/sim":                    {"sim/ui/sandbox", "sim/ui/inputs", "sim/ui/inputs/kind", "sim/capture", "sim/workloads", "sim/whatif/ask", "sim/upgrade", "sim/failures", "sim/ui/reference", "sim/diagnose", "sim/view/reproduce", "sim/ui/validate", "sim/ui/web", "sim/ui/web/wasm", "sim/serve", "sim/serve/launch", "sim/serve/search", "sim/alerts", "sim/alerts/…", "sim/check/against", "sim/ui/workshop", "sim/ui/workshop/…", "tui/learn", "tui/internal/film", "sim/view/describe", "sim", "sim/check", "sim/engine", "sim/explore", "sim/drill", "sim/view/report", "sim/view/report/html", "sim/view/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/check/confined", "sim/check/origin", "sim/check/repo", "sim/check/survey", "sim/ui/session"},
+	"tui":                        {"sim/ui/workshop/oncall", "sim/view/describe", "sim/view/story/diagram", "sim/ui/sandbox", "sim/view/narration", "sim/ui/session", "tui/internal/film", "sim/view/requests", "sim/view/story", "sim/why", "scenarios", "scenarios/…", "sim/ui/command", "sim/view/inspect", "sim/trace", "sim/record"},
+	"sim/view/story":             {"sim/record", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/endpoints", "controller/identity", "controller/volumebinding/pv"},
+	"sim/check":                  {"sim/view/limits", "sim/view/narration", "sim/internal/kubecmd", "sim/internal/jobs", "sim/alerts", "sim/alerts/…", "sim/view/story", "sim/internal/workload", "controller/kubelet", "sim/view/requests", "sim", "sim/invariants", "sim/trace", "sim/internal/format/junit", "sim/why", "scenarios", "scenarios/…", "controller/condition", "controller/store", "sim/check/rules", "sim/check/software", "sim/cure", "controller/identity", "sim/internal/format/markdown", "sim/internal/format/sarif", "sim/check/origin", "sim/check/internal/reach", "sim/internal/propose", "sim/record"},
+	"sim/why":                    {"sim/view/story", "controller/volumebinding/pv", "controller/condition", "controller/identity", "controller/store", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/invariants", "sim/record", "sim/view/requests", "sim/trace", "scenarios/…", "sim/why/internal/…"},
+	"sim/explore":                {"sim/explore/schedule", "sim/alerts", "sim/alerts/verdict", "sim/drill", "sim/invariants", "sim/view/requests", "sim", "sim/engine", "sim/trace", "scenarios", "scenarios/…", "controller/identity"},
+	"sim/explore/schedule":       {"sim/engine", "scenarios", "scenarios/…", "controller/identity"},
+	"sim/view/report":            {"sim/view/limits", "sim/alerts/verdict", "sim/why", "sim/view/narration", "sim/internal/jobs", "sim/view/inspect", "sim/view/requests", "controller/identity", "sim/record", "sim/invariants", "sim/trace", "sim/internal/format/junit", "sim/view/story", "scenarios", "scenarios/…", "sim/internal/format/markdown", "controller/store"},
+	"sim/view/report/html":       {"sim/view/story/diagram", "sim/view/narration", "sim/view/inspect", "sim/view/requests", "sim/record", "sim/invariants", "sim/trace", "sim/view/report", "sim/view/story", "sim/why", "scenarios", "scenarios/…"},
+	"sim":                        {"sim/internal/apiserver", "sim/internal/kubecmd", "sim/internal/loaded", "sim/workloads", "sim/alerts/verdict", "sim/internal/cluster", "sim/engine", "sim/invariants", "sim/internal/core", "sim/trace", "sim/internal/workload", "sim/internal/database/…", "controller/…", "controller/…/…", "volume", "network", "raftnode", "scenarios", "scenarios/…", "sim/internal/kubeevents", "sim/record"},
+	"sim/internal/loaded":        {"sim/record", "scenarios/lang", "controller/…", "controller/…/…"},
+	"sim/internal/cluster":       {"sim/internal/apiserver", "sim/internal/loaded", "sim/workloads", "sim/record", "sim/engine", "sim/internal/core", "sim/trace", "sim/internal/workload", "sim/internal/database/…", "controller/…", "controller/…/…", "volume", "volume/files", "network", "raftnode", "scenarios", "scenarios/…", "sim/internal/script"},
+	"sim/defect":                 {"volume", "controller/words"},
+	"sim/engine":                 {},
+	"cmd/web":                    {"sim/ui/web/worker"},
+	"sim/trace":                  {"controller/kubectl/cmdline"},
+	"sim/internal/kubecmd":       {"controller/identity", "controller/kubectl/cmdline", "controller/store", "scenarios/lang", "sim/trace"},
+	"sim/internal/core":          {"sim/engine", "sim/trace", "scenarios"},
+	"sim/internal/workload":      {"scenarios/settings", "sim/engine", "sim/trace", "scenarios", "controller/store", "volume", "sim/record"},
+	"sim/internal/database/…":    {"scenarios/settings", "scenarios/profile", "sim/internal/kubecmd", "sim/internal/core", "sim/engine", "sim/trace", "sim/internal/workload", "sim/internal/database/member", "sim/internal/database/mysqld", "sim/internal/database/release", "raftnode", "volume", "volume/files", "scenarios", "scenarios/lang", "controller/words", "controller/store", "controller/condition", "controller/identity"},
+	"sim/invariants":             {"controller/store", "controller/identity"},
+	"raftnode":                   {"volume/files"},
+	"network":                    {},
+	"volume":                     {"volume/files"},
+	"volume/files":               {},
+	"scenarios":                  {"scenarios/…", "scenarios/internal/variants"},
+	"controller/…":               {"controller/store", "controller/condition", "controller/identity"},
+	"sim/ui/session":             {"sim/view/limits", "sim/view/narration", "sim/ui/command", "sim/view/describe", "sim/view/inspect", "sim/view/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "sim/record"},
+	"sim/serve":                  {"sim", "sim/ui/command", "sim/view/inspect", "sim/view/narration", "sim/ui/session", "sim/view/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/api", "controller/api/…", "controller/store", "controller/condition", "sim/internal/kubeevents"},
+	"sim/ui/web":                 {"sim/ui/web/…", "sim/ui/workshop/site", "sim/view/report/html", "scenarios", "scenarios/…", "sim/ui/web/internal/manual"},
+	"sim/ui/web/internal/manual": {"sim/ui/reference", "docs", "sim/check", "sim/ui/validate", "scenarios", "scenarios/parser"},
+	"sim/ui/web/wasm":            {"sim/view/reproduce", "scenarios/source", "controller/words"},
+	"sim/ui/web/worker":          {"sim", "sim/…", "sim/…/…", "scenarios", "scenarios/…"},
+	"sim/serve/search":           {"scenarios/source", "sim", "sim/serve", "controller/api", "controller/condition", "controller/kinds", "controller/store", "controller/words"},
+	"sim/simtest":                {"sim", "sim/serve/search", "sim/engine", "sim/explore/schedule", "sim/view/narration", "sim/serve", "sim/view/story", "sim/trace", "scenarios", "scenarios/…", "controller/identity", "controller/store"},
+	"sim/ui/command":             {"controller/identity", "sim", "sim/view/describe", "sim/trace", "sim/view/inspect", "sim/view/story", "scenarios", "scenarios/…", "sim/record"},
+	"sim/view/inspect":           {"sim/view/requests", "sim/record", "sim/view/story", "sim/trace", "scenarios", "scenarios/…"},
+	"sim/view/narration":         {"sim/internal/snapshot", "sim/view/limits", "sim/alerts/verdict", "controller/kro", "sim/record", "sim/internal/workload", "sim/view/inspect", "sim/invariants", "sim/internal/jobs", "sim/view/requests", "sim/view/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl", "controller/kubelet"},
+	"sim/diagnose":               {"sim/view/limits", "sim", "sim/drill", "sim/why", "controller/words", "scenarios", "scenarios/lang", "sim/record", "sim/workloads", "sim/internal/snapshot"},
+	"sim/whatif/ask":             {"sim/internal/kubecmd", "sim/view/limits", "sim", "sim/internal/loaded", "sim/whatif", "sim/workloads", "sim/ui/command", "sim/view/story", "sim/record", "sim/trace", "sim/view/jsonout", "scenarios", "scenarios/…", "controller/store", "controller/kubectl"},
+	"sim/whatif":                 {"sim", "sim/trace", "sim/workloads", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/volumebinding/pv"},
+	"sim/harm":                   {"sim/workloads", "sim", "sim/whatif", "sim/internal/kubecmd", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/scheduler", "controller/volumebinding/pv"},
+	"sim/failures":               {"sim/view/limits", "sim/internal/loaded", "sim/record", "sim/workloads", "sim", "sim/harm", "sim/whatif", "sim/view/jsonout", "sim/internal/kubecmd", "sim/internal/format/markdown", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/scheduler", "controller/volumebinding/pv"},
+	"sim/upgrade":                {"sim/view/limits", "sim", "sim/harm", "sim/whatif", "sim/workloads", "sim/internal/kubecmd", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/volumebinding/pv"},
+	"sim/ui/sandbox":             {"scenarios", "scenarios/…"},
+	"sim/ui/inputs":              {"sim", "sim/check", "sim/check/…", "sim/ui/inputs/kind", "sim/ui/sandbox", "sim/ui/validate", "scenarios", "scenarios/…"},
+	"sim/ui/inputs/kind":         {"scenarios", "scenarios/…"},
+	"sim/view/reproduce":         {"scenarios", "controller/kubectl/cmdline", "scenarios/secret"},
+	"sim/ui/validate":            {"sim", "sim/alerts", "sim/internal/cluster", "scenarios", "scenarios/lang", "scenarios/printer", "controller/words"},
+	"sim/view/requests":          {"sim/record", "sim/invariants"},
+	"sim/serve/launch":           {"sim/ui/inputs/kind", "sim/serve/search", "controller/api", "sim", "sim/record", "sim/internal/jobs", "sim/serve", "sim/view/story", "sim/trace", "scenarios", "scenarios/…"},
+	"sim/internal/jobs":          {"sim/record", "sim/trace"},
+	"sim/view/limits":            {"sim/internal/snapshot", "sim/record", "sim/trace", "scenarios/lang", "scenarios/profile", "scenarios/settings", "scenarios/waits", "controller/store", "controller/words", "controller/identity", "volume", "sim/internal/database/release"},
+	"sim/view/describe":          {"sim", "sim/view/inspect", "sim/internal/snapshot", "sim/view/story", "sim/trace", "controller/words", "controller/kubectl", "controller/store", "sim/internal/kubeevents", "sim/record", "sim/internal/apiserver", "controller/kubectl/cmdline", "scenarios/lang", "scenarios/redact"},
+	"sim/internal/snapshot":      {"controller/kinds", "controller/kubelet", "sim/record", "sim/trace", "scenarios", "scenarios/lang", "controller/store", "controller/condition", "controller/identity"},
+	"sim/drill":                  {"sim/view/story", "sim/view/limits", "volume", "sim/alerts/verdict", "sim", "sim/internal/jobs", "sim/why", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store"},
+	"sim/cure":                   {"sim/internal/kubecmd", "controller/kro", "sim", "sim/internal/jobs", "sim/invariants", "sim/view/requests", "sim/internal/snapshot", "sim/why", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl", "controller/snapshot"},
+	"sim/ui/workshop":            {"sim/alerts", "sim", "sim/view/narration", "sim/view/story", "sim/trace", "sim/check", "sim/check/rules", "sim/check/software", "sim/explore", "sim/view/requests", "scenarios", "scenarios/…"},
+	"sim/ui/workshop/…":          {"sim/alerts", "sim/view/narration", "sim/ui/workshop", "sim/ui/workshop/…", "sim", "sim/view/report", "sim/view/report/html", "sim/view/story", "sim/view/inspect", "sim/view/requests", "scenarios", "scenarios/…"},
+	"sim/ui/workshop/oncall":     {"controller/condition", "controller/store", "scenarios", "scenarios/…", "sim/ui/command", "sim/view/describe", "sim/view/inspect", "sim/invariants", "sim/view/narration", "sim/record", "sim/view/requests", "sim/ui/session", "sim/view/story", "sim/trace"},
+	"tui/learn":                  {"sim/view/narration", "tui", "sim/ui/workshop", "sim", "sim/view/story", "scenarios", "scenarios/…"},
+	"sim/workloads":              {"controller/slim", "sim/internal/workload", "sim/check/rules", "sim/check/software", "scenarios", "scenarios/…", "controller/condition", "controller/identity"},
+	"sim/check/rules":            {"sim/internal/kubecmd", "controller/store", "sim/internal/workload", "sim/internal/database/galera", "sim/internal/database/partitions/slots", "sim/check/software", "sim/trace", "scenarios", "scenarios/…", "controller/identity", "controller/volumebinding/pv"},
 
-	"sim/reference":                      {"sim/invariants", "sim/check", "sim/check/rules", "sim/check/software", "sim/alerts/ksm", "sim/alerts/scrape", "scenarios/…", "controller/kinds", "controller/kubectl/cmdline", "controller/words"},
+	"sim/ui/reference":                   {"sim/invariants", "sim/check", "sim/check/rules", "sim/check/software", "sim/alerts/ksm", "sim/alerts/scrape", "scenarios/…", "controller/kinds", "controller/kubectl/cmdline", "controller/words"},
 	"sim/check/software":                 {"scenarios", "scenarios/lang", "scenarios/profile", "scenarios/settings"},
 	"sim/check/against":                  {"sim/check/confined", "sim/internal/kubecmd", "sim/check", "sim/check/origin", "sim/check/internal/reach", "sim/check/rules", "sim/internal/format/junit", "sim/internal/format/markdown", "sim/internal/format/sarif", "sim/trace", "controller/identity", "controller/store", "scenarios", "scenarios/…"},
-	"sim/alerts":                         {"sim/alerts/…", "sim", "sim/internal/jobs", "sim/story", "sim/trace", "sim/invariants", "scenarios", "scenarios/…", "controller/store", "controller/store/validate", "controller/condition", "controller/identity", "sim/alerts/internal/paging"},
+	"sim/alerts":                         {"sim/alerts/…", "sim", "sim/internal/jobs", "sim/view/story", "sim/trace", "sim/invariants", "scenarios", "scenarios/…", "controller/store", "controller/store/validate", "controller/condition", "controller/identity", "sim/alerts/internal/paging"},
 	"sim/internal/propose":               {"sim/alerts/verdict", "scenarios/source", "controller/words"},
 	"sim/alerts/promtool":                {"sim/alerts/verdict", "sim", "sim/alerts", "sim/alerts/rules", "sim/alerts/series", "scenarios", "controller/words"},
 	"sim/alerts/verdict":                 {},
@@ -99,7 +99,7 @@ var mayImport = map[string][]string{
 	"sim/heavy":                          {}, // marks tests
 	"sim/alerts/series":                  {},
 	"sim/alerts/ksm":                     {"controller/store", "controller/store/validate", "controller/words"},
-	"sim/alerts/scrape":                  {"sim/alerts/ksm", "sim/alerts/series", "sim/alerts/internal/exporter", "sim", "sim/engine", "sim/story", "sim/trace", "scenarios", "scenarios/…", "controller/kubelet", "controller/store", "controller/condition", "controller/identity"},
+	"sim/alerts/scrape":                  {"sim/alerts/ksm", "sim/alerts/series", "sim/alerts/internal/exporter", "sim", "sim/engine", "sim/view/story", "sim/trace", "scenarios", "scenarios/…", "controller/kubelet", "controller/store", "controller/condition", "controller/identity"},
 	"sim/alerts/internal/exporter":       {"sim/internal/cluster", "scenarios/settings", "sim/internal/workload", "sim/trace", "scenarios/lang", "controller/identity"},
 	"sim/alerts/rules":                   {"sim/alerts/series", "scenarios/source", "controller/words"},
 	"sim/check/repo":                     {"sim/check/confined", "sim/check/origin", "scenarios/…", "controller/kinds", "controller/kro/graph", "controller/words"},
@@ -140,18 +140,18 @@ var mayImport = map[string][]string{
 	"sim/record":               {"controller/words", "controller/store", "network", "scenarios/lang", "sim/alerts/verdict", "sim/invariants", "sim/trace", "scenarios/condition", "scenarios/condition"},
 
 	// The pictures ask the StatefulSet controller what it would do.
-	"sim/story/diagram": {"controller/condition", "controller/identity", "controller/statefulset", "controller/store",
+	"sim/view/story/diagram": {"controller/condition", "controller/identity", "controller/statefulset", "controller/store",
 		"controller/store/validate", "sim/internal/jobs", "sim/internal/snapshot", "sim/internal/apiserver",
-		"sim/invariants", "sim/record", "sim/story", "sim/trace", "scenarios/…"},
+		"sim/invariants", "sim/record", "sim/view/story", "sim/trace", "scenarios/…"},
 
 	// The rules of sim why, from the bottom up.
-	"sim/why/internal/stuck":     {"controller/condition", "controller/identity", "controller/kubelet", "controller/store", "controller/volumebinding/pv", "sim/explain", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/invariants", "sim/record", "sim/requests", "sim/story", "sim/trace", "scenarios/…"},
-	"sim/why/internal/nodes":     {"controller/condition", "controller/identity", "controller/scheduler", "controller/store", "controller/volumebinding/pv", "sim/explain", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/record", "sim/trace", "sim/why/internal/stuck", "scenarios/…"},
-	"sim/why/internal/storage":   {"controller/kubelet", "controller/condition", "controller/identity", "controller/kro", "controller/snapshot", "controller/store", "controller/volumebinding/pv", "sim/explain", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/record", "sim/requests", "sim/trace", "sim/why/internal/nodes", "sim/why/internal/stuck", "volume", "scenarios/…"},
-	"sim/why/internal/backups":   {"controller/condition", "controller/identity", "controller/snapshot", "controller/store", "controller/velero", "controller/volumebinding/pv", "sim/internal/database/release", "sim/internal/jobs", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/invariants", "sim/record", "sim/requests", "sim/story", "sim/trace", "sim/why/internal/storage", "sim/why/internal/stuck", "volume", "scenarios/…"},
-	"sim/why/internal/pods":      {"sim/story", "controller/condition", "controller/identity", "controller/kro", "controller/kubelet", "controller/store", "sim/explain", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/record", "sim/trace", "sim/why/internal/backups", "sim/why/internal/nodes", "sim/why/internal/storage", "sim/why/internal/stuck", "scenarios/…"},
-	"sim/why/internal/databases": {"controller/condition", "controller/identity", "controller/store", "sim/explain", "sim/internal/database/release", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/invariants", "sim/record", "sim/requests", "sim/story", "sim/trace", "sim/why/internal/backups", "sim/why/internal/nodes", "sim/why/internal/pods", "sim/why/internal/storage", "sim/why/internal/stuck", "scenarios/…"},
-	"sim/why/internal/network":   {"controller/condition", "controller/identity", "controller/kubelet", "controller/store", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/record", "sim/requests", "sim/trace", "sim/why/internal/backups", "sim/why/internal/databases", "sim/why/internal/nodes", "sim/why/internal/pods", "sim/why/internal/storage", "sim/why/internal/stuck", "scenarios/…"},
+	"sim/why/internal/stuck":     {"controller/condition", "controller/identity", "controller/kubelet", "controller/store", "controller/volumebinding/pv", "sim/view/inspect", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/invariants", "sim/record", "sim/view/requests", "sim/view/story", "sim/trace", "scenarios/…"},
+	"sim/why/internal/nodes":     {"controller/condition", "controller/identity", "controller/scheduler", "controller/store", "controller/volumebinding/pv", "sim/view/inspect", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/record", "sim/trace", "sim/why/internal/stuck", "scenarios/…"},
+	"sim/why/internal/storage":   {"controller/kubelet", "controller/condition", "controller/identity", "controller/kro", "controller/snapshot", "controller/store", "controller/volumebinding/pv", "sim/view/inspect", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/record", "sim/view/requests", "sim/trace", "sim/why/internal/nodes", "sim/why/internal/stuck", "volume", "scenarios/…"},
+	"sim/why/internal/backups":   {"controller/condition", "controller/identity", "controller/snapshot", "controller/store", "controller/velero", "controller/volumebinding/pv", "sim/internal/database/release", "sim/internal/jobs", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/invariants", "sim/record", "sim/view/requests", "sim/view/story", "sim/trace", "sim/why/internal/storage", "sim/why/internal/stuck", "volume", "scenarios/…"},
+	"sim/why/internal/pods":      {"sim/view/story", "controller/condition", "controller/identity", "controller/kro", "controller/kubelet", "controller/store", "sim/view/inspect", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/record", "sim/trace", "sim/why/internal/backups", "sim/why/internal/nodes", "sim/why/internal/storage", "sim/why/internal/stuck", "scenarios/…"},
+	"sim/why/internal/databases": {"controller/condition", "controller/identity", "controller/store", "sim/view/inspect", "sim/internal/database/release", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/invariants", "sim/record", "sim/view/requests", "sim/view/story", "sim/trace", "sim/why/internal/backups", "sim/why/internal/nodes", "sim/why/internal/pods", "sim/why/internal/storage", "sim/why/internal/stuck", "scenarios/…"},
+	"sim/why/internal/network":   {"controller/condition", "controller/identity", "controller/kubelet", "controller/store", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/record", "sim/view/requests", "sim/trace", "sim/why/internal/backups", "sim/why/internal/databases", "sim/why/internal/nodes", "sim/why/internal/pods", "sim/why/internal/storage", "sim/why/internal/stuck", "scenarios/…"},
 
 	// The language, from the bottom up.
 	"controller/kinds":                  {},
@@ -257,8 +257,8 @@ func TestWhatPackagesDependOn(t *testing.T) {
 	engine := []string{"sim", "sim/engine", "sim/internal/cluster", "sim/internal/workload", "raftnode"}
 	const parser, kubectl = "scenarios/parser", "controller/kubectl"
 	for view, without := range map[string][]string{
-		"sim/story": {parser, kubectl}, "sim/explain": {parser, kubectl}, "sim/why": {parser, kubectl}, "sim/narration": {parser, kubectl},
-		"sim/report": {parser, kubectl}, "sim/report/html": {parser, kubectl}, "sim/describe": {parser}, "sim/session": nil, "tui": nil,
+		"sim/view/story": {parser, kubectl}, "sim/view/inspect": {parser, kubectl}, "sim/why": {parser, kubectl}, "sim/view/narration": {parser, kubectl},
+		"sim/view/report": {parser, kubectl}, "sim/view/report/html": {parser, kubectl}, "sim/view/describe": {parser}, "sim/ui/session": nil, "tui": nil,
 	} {
 		all := dependencies(view)
 		require.Contains(t, all, "sim/record", view)
@@ -267,7 +267,7 @@ func TestWhatPackagesDependOn(t *testing.T) {
 		}
 	}
 	// Package why needs more, since it asks the controllers for their own rules, and so do the views that import it.
-	for _, view := range []string{"sim/story", "sim/explain"} {
+	for _, view := range []string{"sim/view/story", "sim/view/inspect"} {
 		assert.LessOrEqual(t, len(dependencies(view)), 27, "%s depends on %v", view, dependencies(view))
 	}
 	for pkg := range imports {
@@ -289,7 +289,7 @@ func allowed(pkg, imported string) bool {
 	if imported == "controller/velero/v1" { // API types, like those of k8s.io/api
 		return true
 	}
-	if imported == "sim/jsonout" || imported == "sim/defect" { // for all that write results
+	if imported == "sim/view/jsonout" || imported == "sim/defect" { // for all that write results
 		return strings.HasPrefix(pkg, "sim/") || pkg == "sim" || pkg == "cmd/sim"
 	}
 	table, ok := exceptions[pkg]
@@ -347,9 +347,9 @@ func TestOnlyRaftAndEngineWait(t *testing.T) {
 
 // ownJSON lists the files that encode JSON which is no result for other programs, with what it is.
 var ownJSON = map[string]string{
-	"sim/capture/tree.go":    "objects",
-	"sim/jsonout/jsonout.go": "the results themselves", "sim/explore/fleet.go": "answers of workers", "sim/serve/client.go": "requests",
-	"sim/why/internal/backups/rerun.go": "a patch", "sim/workshop/drills.go": "manifests", "sim/web/internal/manual/scenarios.go": "a link",
+	"sim/capture/tree.go":         "objects",
+	"sim/view/jsonout/jsonout.go": "the results themselves", "sim/explore/fleet.go": "answers of workers", "sim/serve/client.go": "requests",
+	"sim/why/internal/backups/rerun.go": "a patch", "sim/ui/workshop/drills.go": "manifests", "sim/ui/web/internal/manual/scenarios.go": "a link",
 }
 
 // Results are written by package jsonout, so that no list is null.

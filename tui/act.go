@@ -10,8 +10,8 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/fork"
-	"statefulsim/sim/command"
-	"statefulsim/sim/session"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/ui/session"
 )
 
 // order is a line that waits for the run under way.

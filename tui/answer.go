@@ -8,10 +8,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/command"
 	"statefulsim/sim/record"
-	"statefulsim/sim/session"
-	"statefulsim/sim/story"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/ui/session"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/why"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/sim/story/diagram"
+	"statefulsim/sim/view/story/diagram"
 )
 
 // backupRows draws each backup so far on a timeline, and below them the writes that a restore would lose.

@@ -3,8 +3,8 @@ package tui
 import (
 	"testing"
 
-	"statefulsim/sim/command"
-	"statefulsim/sim/session"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/ui/session"
 )
 
 // A frame should take less than 5 ms.

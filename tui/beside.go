@@ -8,9 +8,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"statefulsim/sim/narration"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/narration"
+	"statefulsim/sim/view/story"
 )
 
 // futures holds the story from before the last command, to show it beside the current one.

@@ -8,7 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/command"
+	"statefulsim/sim/ui/command"
 )
 
 // branchWord begins the line that switches to a branch.

@@ -8,7 +8,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/sandbox"
+	"statefulsim/sim/ui/sandbox"
 )
 
 // chooser is a list of sandboxes and scenarios, or of the runs of one scenario. Typing filters it.

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/sandbox"
+	"statefulsim/sim/ui/sandbox"
 )
 
 // atChooser returns the options of sim tui without arguments.

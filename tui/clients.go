@@ -4,9 +4,9 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/record"
-	"statefulsim/sim/requests"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/requests"
 )
 
 // drawClients shows how clients fared. The counts are as of now; the charts cover the whole run, with the future faint.
@@ -77,7 +77,7 @@ func (c *chart) head() row {
 	if c.client.Writes {
 		does = "writes"
 	}
-	r := row{say(styles.title, short(c.client.Name, c.width/4)).of(explain.Thing{Kind: "client", Name: c.client.Name})}
+	r := row{say(styles.title, short(c.client.Name, c.width/4)).of(inspect.Thing{Kind: "client", Name: c.client.Name})}
 	if c.width >= 60 {
 		r = append(r, say(styles.faint, " "+c.in(does)+" "+short(c.client.Service, c.width/4)))
 	}

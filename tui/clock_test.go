@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/sandbox"
+	"statefulsim/sim/ui/sandbox"
 )
 
 // continuing gives options a runner, as sim tui does.

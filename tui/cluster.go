@@ -3,9 +3,9 @@ package tui
 import (
 	"slices"
 
-	"statefulsim/sim/explain"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/story"
 )
 
 // cluster holds what the cluster pane is drawn from.
@@ -116,7 +116,7 @@ func (c *cluster) setRows() []row {
 			ready = styles.warn
 		}
 		line := []row{
-			{say(styles.title, short(name, c.width/3)).of(explain.Thing{Kind: "statefulset", Name: name})},
+			{say(styles.title, short(name, c.width/3)).of(inspect.Thing{Kind: "statefulset", Name: name})},
 			{say(ready, count(s.Ready)+"/"+count(s.Replicas)+" Ready")},
 		}
 		revisions := c.revisions(s)
@@ -194,9 +194,9 @@ func (c *cluster) serviceRows() []row {
 			if p := c.pods[full]; p != nil {
 				state, look = sign(p.State)+" ", styles.states[p.State]
 			}
-			to = append(to, say(look, state+short(pod, 24)).of(explain.Thing{Kind: "pod", Name: full}))
+			to = append(to, say(look, state+short(pod, 24)).of(inspect.Thing{Kind: "pod", Name: full}))
 		}
-		lines = append(lines, []row{{say(styles.plain, short(name, c.width/3)).of(explain.Thing{Kind: "service", Name: name})}, to})
+		lines = append(lines, []row{{say(styles.plain, short(name, c.width/3)).of(inspect.Thing{Kind: "service", Name: name})}, to})
 	}
 	return table(lines)
 }
@@ -232,16 +232,16 @@ func (c *cluster) faultRows() (rows []row) {
 	for i := range c.scene.Links {
 		l := &c.scene.Links[i]
 		cuts[l.Cut.Step] = true
-		rows = append(rows, row{say(styles.warn, l.Text).of(explain.Thing{Kind: "fault", Name: l.Cut.Step}), say(styles.faint, "  "+l.Cut.Action+", since "+c.clock(l.Cut.At))})
+		rows = append(rows, row{say(styles.warn, l.Text).of(inspect.Thing{Kind: "fault", Name: l.Cut.Step}), say(styles.faint, "  "+l.Cut.Action+", since "+c.clock(l.Cut.At))})
 	}
 	for i := range c.scene.Faults {
 		f := &c.scene.Faults[i]
 		if !cuts[f.Step] {
-			rows = append(rows, row{say(styles.warn, "▼ "+c.faultText(f)).of(explain.Thing{Kind: "fault", Name: f.Step}), say(styles.faint, "  since "+c.clock(f.Since)+", "+f.Step)})
+			rows = append(rows, row{say(styles.warn, "▼ "+c.faultText(f)).of(inspect.Thing{Kind: "fault", Name: f.Step}), say(styles.faint, "  since "+c.clock(f.Since)+", "+f.Step)})
 		}
 	}
 	for _, absent := range c.scene.Absent {
-		rows = append(rows, row{say(styles.bad, "✗ "+absent.String()).of(explain.Thing{Kind: "component", Name: absent.Component})})
+		rows = append(rows, row{say(styles.bad, "✗ "+absent.String()).of(inspect.Thing{Kind: "component", Name: absent.Component})})
 	}
 	return rows
 }

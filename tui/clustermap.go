@@ -3,8 +3,8 @@ package tui
 import (
 	"slices"
 
-	"statefulsim/sim/explain"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/story"
 )
 
 // The levels of detail of the cluster map, from a line for each volume to a sign for each pod.
@@ -83,7 +83,7 @@ func even(n, most int) int {
 // zone draws a zone with its nodes, in as many columns as they need and the width allows.
 func (c *cluster) zone(z *story.Zone, width, detail int) (rows []row) {
 	if name := z.Name; name != "" {
-		head := say(c.theme.styles.title, short(name, width-4)).of(explain.Thing{Kind: "zone", Name: name})
+		head := say(c.theme.styles.title, short(name, width-4)).of(inspect.Thing{Kind: "zone", Name: name})
 		rows = append(rows, row{head, say(c.theme.styles.faint, " "+times("─", width-head.cells-1))})
 	}
 	columns := even(len(z.Nodes), (width+apart)/(roomy+apart))
@@ -136,7 +136,7 @@ func (c *cluster) node(n *story.Node, width, detail int) []row {
 		return []row{line}
 	}
 	rows := []row{line}
-	if last := len(line) - 1; detail <= podsToo && line.cells() > width && explain.NodeTrouble(n) != nil {
+	if last := len(line) - 1; detail <= podsToo && line.cells() > width && inspect.NodeTrouble(n) != nil {
 		// What is wrong with a node matters too much to be cut off.
 		rows = append([]row{line[:last]}, wrap(gap(2), line[last].style, line[last].text, width)...)
 	}
@@ -164,12 +164,12 @@ func (c *cluster) node(n *story.Node, width, detail int) []row {
 // nodeRow describes a node's machine and its Node object.
 func (c *cluster) nodeRow(n *story.Node, width, detail int) row {
 	styles := &c.theme.styles
-	state := explain.NodeState(n)
-	r := row{say(styles.states[state], sign(state)+" "), say(styles.strong, short(n.Name, max(8, width/2))).of(explain.Thing{Kind: "node", Name: n.Name})}
+	state := inspect.NodeState(n)
+	r := row{say(styles.states[state], sign(state)+" "), say(styles.strong, short(n.Name, max(8, width/2))).of(inspect.Thing{Kind: "node", Name: n.Name})}
 	if n.Cut {
 		r = append(r, say(styles.warn, " "+c.cutSign()))
 	}
-	if trouble := explain.NodeTrouble(n); trouble != nil {
+	if trouble := inspect.NodeTrouble(n); trouble != nil {
 		r = append(r, say(styles.states[state], " "+trouble.In(c.in)))
 	}
 	if detail == noHeadings && n.Zone != "" {
@@ -186,7 +186,7 @@ func (c *cluster) grid(names bool) (rows []row) {
 	for i := range c.scene.Zones {
 		for j := range c.scene.Zones[i].Nodes {
 			n := &c.scene.Zones[i].Nodes[j]
-			state := explain.NodeState(n)
+			state := inspect.NodeState(n)
 			name := "▏"
 			if names {
 				name = short(n.Name, 12) + " "
@@ -195,7 +195,7 @@ func (c *cluster) grid(names bool) (rows []row) {
 			if state != story.Serving {
 				look, name = styles.states[state], sign(state)+name
 			}
-			box := row{say(look, name).of(explain.Thing{Kind: "node", Name: n.Name})}
+			box := row{say(look, name).of(inspect.Thing{Kind: "node", Name: n.Name})}
 			for k := range n.Pods {
 				p := &n.Pods[k]
 				box = append(box, say(c.look(p), sign(p.State)).of(podThing(p)))

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"strings"
 
-	"statefulsim/sim/explain"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/story"
 )
 
-func podThing(p *story.Pod) explain.Thing {
-	return explain.Thing{Kind: "pod", Name: trace.Name(p.Namespace, p.Name)}
+func podThing(p *story.Pod) inspect.Thing {
+	return inspect.Thing{Kind: "pod", Name: trace.Name(p.Namespace, p.Name)}
 }
 
 // podRow describes a pod: its state, its name, and anything notable about it.
@@ -117,13 +117,13 @@ func (c *cluster) revisionOf(p *story.Pod) string {
 // strayRow describes containers that still run although their pod was deleted.
 func (c *cluster) strayRow(s *story.Stray, width int) row {
 	look := c.theme.styles.states[story.Broken]
-	thing := explain.Thing{Kind: "pod", Name: trace.Name(s.Namespace, s.Name)}
+	thing := inspect.Thing{Kind: "pod", Name: trace.Name(s.Namespace, s.Name)}
 	return row{say(look, sign(story.Broken)+" "), say(look, short(s.Name, max(8, width-14))).of(thing), say(look, " "+c.in("still runs, though deleted"))}
 }
 
 // volume describes a claim, and where its volume is attached as seen from a node.
 func (c *cluster) volume(v *story.Volume, node string, width int) row {
-	attached, look := explain.Attachment(v, node)
+	attached, look := inspect.Attachment(v, node)
 	where := c.remark(attached)
 	style := c.theme.styles.states[look]
 	if look == story.Serving {
@@ -131,7 +131,7 @@ func (c *cluster) volume(v *story.Volume, node string, width int) row {
 	}
 	room := max(8, width-cells(where)-3)
 	name := trace.Name(v.Namespace, v.Claim)
-	r := row{say(style, volumeSign(v)+" "), say(style, short(v.Claim, room)).of(explain.Thing{Kind: "volume", Name: name})}
+	r := row{say(style, volumeSign(v)+" "), say(style, short(v.Claim, room)).of(inspect.Thing{Kind: "volume", Name: name})}
 	if where != "" {
 		r = append(r, say(style, " "+where))
 	}
@@ -140,12 +140,12 @@ func (c *cluster) volume(v *story.Volume, node string, width int) row {
 
 // volumeSign is the short form of volume: a sign, and a word if the volume is not attached where it is needed.
 func (c *cluster) volumeSign(v *story.Volume, node string) row {
-	where, look := explain.Attachment(v, node)
+	where, look := inspect.Attachment(v, node)
 	p := say(c.theme.styles.faint, volumeSign(v))
 	if look != story.Serving {
 		p = say(c.theme.styles.states[look], volumeSign(v)+" "+c.remark(where))
 	}
-	return row{p.of(explain.Thing{Kind: "volume", Name: trace.Name(v.Namespace, v.Claim)})}
+	return row{p.of(inspect.Thing{Kind: "volume", Name: trace.Name(v.Namespace, v.Claim)})}
 }
 
 // volumeSign returns the sign that shows whether a volume is attached anywhere.

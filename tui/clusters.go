@@ -8,10 +8,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/command"
-	"statefulsim/sim/explain"
-	"statefulsim/sim/narration"
-	"statefulsim/sim/story"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/narration"
+	"statefulsim/sim/view/story"
 )
 
 // The panes show one cluster of a run. A line above them shows all, and the links between them.
@@ -78,7 +78,7 @@ func (m *model) openClusterMenu() {
 		return
 	}
 	name := m.story.Here()
-	choices := command.Menu(explain.Thing{Kind: "cluster", Name: name}, m.view.scene, m.scenario())
+	choices := command.Menu(inspect.Thing{Kind: "cluster", Name: name}, m.view.scene, m.scenario())
 	m.popup = &popup{list: list{n: len(choices)}, title: "cluster " + name, choices: choices, x: 1, y: m.layout.area.y}
 }
 
@@ -125,7 +125,7 @@ func (m *model) clusterRow() row {
 // glance draws clusters and links in a row: "[east ● 3/3 Ready ← writer]  west ● 3/3 Ready  │ east-west ✗ cut".
 func (t *theme) glance(clusters, links []story.Summary, shown string, inWords bool) (r row) {
 	for _, c := range clusters {
-		thing, name, left, right := explain.Thing{Kind: "cluster", Name: c.Name}, t.styles.plain, " ", " "
+		thing, name, left, right := inspect.Thing{Kind: "cluster", Name: c.Name}, t.styles.plain, " ", " "
 		if c.Name == shown {
 			name, left, right = t.styles.strong, "[", "]"
 		}

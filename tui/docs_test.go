@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"statefulsim/sim/command"
+	"statefulsim/sim/ui/command"
 
 	"github.com/stretchr/testify/require"
 )

@@ -12,7 +12,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/scenarios/source"
-	"statefulsim/sim/session"
+	"statefulsim/sim/ui/session"
 )
 
 // draft is an object in a temporary file, while the user edits it.

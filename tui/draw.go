@@ -6,7 +6,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/explain"
+	"statefulsim/sim/view/inspect"
 )
 
 // piece is a piece of text in one style. It may be about a thing.
@@ -14,7 +14,7 @@ type piece struct {
 	text  string
 	cells int
 	style style
-	about explain.Thing
+	about inspect.Thing
 }
 
 // row is a line of a pane before it is cut to its width.
@@ -27,7 +27,7 @@ func say(i style, text string) piece {
 }
 
 // of sets what a piece is about; clicking it selects that thing.
-func (p piece) of(t explain.Thing) piece {
+func (p piece) of(t inspect.Thing) piece {
 	p.about = t
 	return p
 }

@@ -6,8 +6,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"statefulsim/sim/command"
-	"statefulsim/sim/session"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/ui/session"
 )
 
 // editing is an edit under way. The clock stands still meanwhile.

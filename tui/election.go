@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/explain"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/story"
 )
 
 // entrySigns has the sign of each story.EntryStage.
@@ -39,7 +39,7 @@ func (v *view) campaigns(e *story.Electorate, width int) []row {
 		if m.Overdue || m.Office == story.Campaigning {
 			look = styles.warn
 		}
-		name := say(styles.plain, short(m.Pod, max(8, width/4))).of(explain.Thing{Kind: "pod", Name: m.Pod})
+		name := say(styles.plain, short(m.Pod, max(8, width/4))).of(inspect.Thing{Kind: "pod", Name: m.Pod})
 		const roomForGauges = 54
 		switch says := (row{say(look, text)}); {
 		case width >= roomForLogs:

@@ -9,8 +9,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/story"
 )
 
 // emptyPanes reports which panes have nothing to show at any instant of the scenario.

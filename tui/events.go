@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"statefulsim/sim/record"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 )
 
 // window holds the events that fit into a number of lines. The selected event takes an extra line, below it, for its cause.

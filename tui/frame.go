@@ -7,7 +7,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/explain"
+	"statefulsim/sim/view/inspect"
 )
 
 // View renders the current screen.
@@ -125,7 +125,7 @@ func (m *model) drawing(p pane, width, height int) drawing {
 	v := m.view
 	v.playing = m.player.on
 	if e := m.selected(); m.focus == eventsPane && e != nil {
-		v.selected, v.seq = explain.Thing{}, e.Seq
+		v.selected, v.seq = inspect.Thing{}, e.Seq
 	}
 	return drawInspector(&v, width, height)
 }

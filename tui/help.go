@@ -6,9 +6,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"statefulsim/sim/command"
-	"statefulsim/sim/narration"
-	"statefulsim/sim/story"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/view/narration"
+	"statefulsim/sim/view/story"
 )
 
 // help is the full-screen table of keys and signs.

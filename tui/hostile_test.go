@@ -11,9 +11,9 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/invariants"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/story"
 )
 
 // Whatever names a scenario uses, and however small the pane is: lines fit, clickable areas lie within them, and the terminal receives no control
@@ -132,7 +132,7 @@ func drawnRecording(t *rapid.T) *sim.Recording {
 	return rec
 }
 
-func drawnThing(t *rapid.T, scene *story.Scene) explain.Thing {
+func drawnThing(t *rapid.T, scene *story.Scene) inspect.Thing {
 	kind := rapid.SampledFrom([]string{"", "pod", "node", "zone", "volume", "service", "statefulset", "client", "fault", "component"}).Draw(t, "kind")
 	names := []string{texts.Draw(t, "selected")}
 	for _, p := range scene.Unbound {
@@ -147,7 +147,7 @@ func drawnThing(t *rapid.T, scene *story.Scene) explain.Thing {
 			names = append(names, n.Name)
 		}
 	}
-	return explain.Thing{Kind: kind, Name: rapid.SampledFrom(names).Draw(t, "name")}
+	return inspect.Thing{Kind: kind, Name: rapid.SampledFrom(names).Draw(t, "name")}
 }
 
 // crowd returns a scene with nodes in three zones and the given number of pods on each.
@@ -195,7 +195,7 @@ func BenchmarkPanes(b *testing.B) {
 	s := story.Of(simulate(b, load(b, "primary-crash", "")))
 	for _, p := range panesByName {
 		b.Run(p.name, func(b *testing.B) {
-			v := seenAt(s, 80*time.Second, explain.Thing{Kind: "pod", Name: "mysql-0"})
+			v := seenAt(s, 80*time.Second, inspect.Thing{Kind: "pod", Name: "mysql-0"})
 			b.ReportAllocs()
 			for b.Loop() {
 				p.draw(v, 200, 60)
@@ -209,7 +209,7 @@ func BenchmarkPanes(b *testing.B) {
 		}
 	})
 	b.Run("stuck", func(b *testing.B) {
-		v := seenAt(s, 80*time.Second, explain.Thing{Kind: "pod", Name: "mysql-0"})
+		v := seenAt(s, 80*time.Second, inspect.Thing{Kind: "pod", Name: "mysql-0"})
 		v.memo = nil
 		for b.Loop() {
 			drawInspector(v, 200, 60)

@@ -4,9 +4,9 @@ import (
 	"sort"
 	"time"
 
-	"statefulsim/sim/narration"
 	"statefulsim/sim/record"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/narration"
+	"statefulsim/sim/view/story"
 )
 
 const second = time.Second

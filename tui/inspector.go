@@ -6,9 +6,9 @@ import (
 
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/record"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/why"
 )
 
@@ -61,7 +61,7 @@ func padded(what string) string { return what + spaces(max(0, 9-cells(what))) }
 // thing explains the selected thing: first what is wrong with it, why, and how to cure that; then what led to it and what it is; finally the rules
 // that apply to it.
 func (w *writer) thing() {
-	facts := explain.About(w.story, w.scene, w.selected)
+	facts := inspect.About(w.story, w.scene, w.selected)
 	var look style
 	if facts == nil {
 		w.line(say(w.theme.styles.strong, w.selected.Kind+" "+w.selected.Name))
@@ -91,7 +91,7 @@ func (w *writer) thing() {
 }
 
 // rules writes the general rules, with their upstream sources.
-func (w *writer) rules(facts *explain.Facts, found []why.Finding) {
+func (w *writer) rules(facts *inspect.Facts, found []why.Finding) {
 	rule := func(text, source string) {
 		w.blank()
 		w.prose("rule", w.theme.styles.faint, text)
@@ -120,7 +120,7 @@ func (w *writer) since() string {
 }
 
 // span returns the current span of a thing's lane, or nil if there is none.
-func (v *view) span(t explain.Thing) *story.Span {
+func (v *view) span(t inspect.Thing) *story.Span {
 	lane := v.lane(t)
 	if lane == nil {
 		return nil

@@ -5,7 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 )
 
 // binding is a key and its action. The help, the line of keys and the key handling all use the table of bindings.

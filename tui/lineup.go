@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"statefulsim/sim/explain"
-	"statefulsim/sim/story"
-	"statefulsim/sim/story/diagram"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/story"
+	"statefulsim/sim/view/story/diagram"
 )
 
 // lineup draws the pods of a StatefulSet in ordinal order: as cards side by side, or else as a list.
@@ -90,7 +90,7 @@ func (l *lineup) addSet(form lineupForm) {
 	styles := &l.theme.styles
 	name := l.of.FullName()
 	heading := []row{{
-		say(styles.title, short(name, max(l.width/3, 8))).of(explain.Thing{Kind: "statefulset", Name: name}),
+		say(styles.title, short(name, max(l.width/3, 8))).of(inspect.Thing{Kind: "statefulset", Name: name}),
 		say(styles.faint, "  "+l.text(l.of.Heading(l.subject))),
 	}}
 	for _, r := range l.of.Revisions {

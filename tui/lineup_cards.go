@@ -3,8 +3,8 @@ package tui
 import (
 	"slices"
 
-	"statefulsim/sim/story"
-	"statefulsim/sim/story/diagram"
+	"statefulsim/sim/view/story"
+	"statefulsim/sim/view/story/diagram"
 )
 
 var (

@@ -9,7 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/sim/record"
-	"statefulsim/sim/session"
+	"statefulsim/sim/ui/session"
 )
 
 // World is a world that runs while it is shown. Its methods are called from several goroutines.

@@ -6,7 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/session"
+	"statefulsim/sim/ui/session"
 )
 
 // lengthen continues the world after the end of the run. In a live session, the time passes at once.

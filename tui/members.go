@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/explain"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/story"
 )
 
 // mostParts is how many parts of the data the pane lists.
@@ -30,7 +30,7 @@ func (v *view) members(g *story.Group, width int, brief bool) (rows, extras []ro
 	case g.Leader != "":
 		look = styles.states[story.Primary]
 	}
-	rows = wrap(say(styles.title, g.Set+"  ").of(explain.Thing{Kind: "statefulset", Name: g.Set}), look, v.splitOf(g.Set)+g.Headline(), width)
+	rows = wrap(say(styles.title, g.Set+"  ").of(inspect.Thing{Kind: "statefulset", Name: g.Set}), look, v.splitOf(g.Set)+g.Headline(), width)
 	lines := make([][]row, len(g.Peers))
 	e := v.electorate(g)
 	logs, legend := make([]row, len(g.Peers)), row(nil)
@@ -103,7 +103,7 @@ func dataless(scene *story.Scene, pod string) string {
 
 // splitOf returns the warning with which the headline of a set begins while it has two primaries, or "".
 func (v *view) splitOf(set string) string {
-	if span := v.span(explain.Thing{Kind: string(story.LeaderLane), Name: set}); span != nil && span.State == story.Broken {
+	if span := v.span(inspect.Thing{Kind: string(story.LeaderLane), Name: set}); span != nil && span.State == story.Broken {
 		return "TWO PRIMARIES: " + span.Text + "; "
 	}
 	return ""
@@ -112,7 +112,7 @@ func (v *view) splitOf(set string) string {
 // member returns the cells of a member's line: its name, its role, its turn and its position.
 func (v *view) member(p *story.Peer, g *story.Group, log row, width int) []row {
 	styles := &v.theme.styles
-	name := row{say(styles.states[peerState(p)], " "+peerSign(p)+" "), say(styles.plain, short(p.Pod, max(8, width/4))).of(explain.Thing{Kind: "pod", Name: p.Pod})}
+	name := row{say(styles.states[peerState(p)], " "+peerSign(p)+" "), say(styles.plain, short(p.Pod, max(8, width/4))).of(inspect.Thing{Kind: "pod", Name: p.Pod})}
 	if !p.Runs && log == nil {
 		return []row{name, {say(styles.faint, "down")}}
 	}

@@ -11,10 +11,10 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/command"
-	"statefulsim/sim/describe"
-	"statefulsim/sim/explain"
-	"statefulsim/sim/story"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/view/describe"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/story"
 )
 
 // database returns the story of three members of a kind.
@@ -50,7 +50,7 @@ func TestEveryKindHasItsPane(t *testing.T) {
 		}
 		t.Run(kind.Name, func(t *testing.T) {
 			s := database(t, kind.Name, "{at: 90s, crashLoop: db-2}")
-			first := explain.Thing{Kind: "pod", Name: "db-0"}
+			first := inspect.Thing{Kind: "pod", Name: "db-0"}
 			v := seenAt(s, 99*time.Second, first)
 			role := v.scene.Groups[0].Peers[0].Role
 			require.NotEmpty(t, role)
@@ -70,15 +70,15 @@ func TestEveryKindHasItsPane(t *testing.T) {
 // A member's trouble is in the pane, and its remedy in the menu and the completions.
 func TestTroubleOfMember(t *testing.T) {
 	s := database(t, "etcd", "{at: 60s, kubectl: scale sts db --replicas=1}")
-	require.Regexp(t, `db-\d leads in term \d+; 3 of 3 members serve, 2 must answer`, shown(drawRaft, seenAt(s, 50*time.Second, explain.Thing{})))
-	require.Regexp(t, `^db-\d leads in term \d+$`, seenAt(s, 50*time.Second, explain.Thing{}).span(explain.Thing{Kind: string(story.LeaderLane), Name: "db"}).Text)
+	require.Regexp(t, `db-\d leads in term \d+; 3 of 3 members serve, 2 must answer`, shown(drawRaft, seenAt(s, 50*time.Second, inspect.Thing{})))
+	require.Regexp(t, `^db-\d leads in term \d+$`, seenAt(s, 50*time.Second, inspect.Thing{}).span(inspect.Thing{Kind: string(story.LeaderLane), Name: "db"}).Text)
 
-	v := seenAt(s, 90*time.Second, explain.Thing{})
+	v := seenAt(s, 90*time.Second, inspect.Thing{})
 	for _, text := range []string{"no leader in term", "does not serve: etcdserver: no leader", "does not hear from db-1, db-2"} {
 		require.Contains(t, shown(drawRaft, v), text)
 	}
 	const line = "admin db-0 etcd --force-new-cluster"
-	require.Contains(t, command.Menu(explain.Thing{Kind: "pod", Name: "db-0"}, v.scene, s.Rec.Scenario), command.Choice{Title: "run what its database advises", Line: line})
+	require.Contains(t, command.Menu(inspect.Thing{Kind: "pod", Name: "db-0"}, v.scene, s.Rec.Scenario), command.Choice{Title: "run what its database advises", Line: line})
 	require.Contains(t, command.Complete("admin db-0 e", v.scene, s.Rec.Scenario), line)
 	typed, err := command.Parse(`admin db-0 "SET a='b'"`, v.scene, s.Rec.Scenario)
 	require.NoError(t, err)

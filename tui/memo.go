@@ -3,11 +3,11 @@ package tui
 import (
 	"time"
 
-	"statefulsim/sim/explain"
 	"statefulsim/sim/record"
-	"statefulsim/sim/requests"
-	"statefulsim/sim/story"
-	"statefulsim/sim/story/diagram"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/requests"
+	"statefulsim/sim/view/story"
+	"statefulsim/sim/view/story/diagram"
 	"statefulsim/sim/why"
 )
 
@@ -39,12 +39,12 @@ type memo struct {
 	}
 	lanes struct {
 		story *story.Story
-		found map[explain.Thing]*story.Lane
+		found map[inspect.Thing]*story.Lane
 	}
 	lately struct {
 		story *story.Story
 		seq   int
-		about explain.Thing
+		about inspect.Thing
 		found []*record.Event
 	}
 }
@@ -98,19 +98,19 @@ func (v *view) lately() []*record.Event {
 	m := v.kept()
 	if known := &m.lately; known.story != v.story || known.seq != v.scene.Seq || known.about != v.selected {
 		known.story, known.seq, known.about = v.story, v.scene.Seq, v.selected
-		known.found = explain.LastEvents(v.story.Rec, v.scene.Seq, v.selected)
+		known.found = inspect.LastEvents(v.story.Rec, v.scene.Seq, v.selected)
 	}
 	return m.lately.found
 }
 
 // lane returns the lane of a thing, or nil.
-func (v *view) lane(t explain.Thing) *story.Lane {
+func (v *view) lane(t inspect.Thing) *story.Lane {
 	m := v.kept()
 	if known := &m.lanes; known.story != v.story {
-		known.story, known.found = v.story, map[explain.Thing]*story.Lane{}
+		known.story, known.found = v.story, map[inspect.Thing]*story.Lane{}
 		for i := range v.story.Lanes {
 			lane := &v.story.Lanes[i]
-			known.found[explain.Thing{Kind: string(lane.Kind), Name: lane.Name}] = lane
+			known.found[inspect.Thing{Kind: string(lane.Kind), Name: lane.Name}] = lane
 		}
 	}
 	return m.lanes.found[t]

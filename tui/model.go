@@ -7,7 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/sim/record"
-	"statefulsim/sim/session"
+	"statefulsim/sim/ui/session"
 	"statefulsim/sim/why"
 )
 

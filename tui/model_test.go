@@ -12,7 +12,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 )
 
 func TestOpensBeforeTheFirstFault(t *testing.T) {

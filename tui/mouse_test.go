@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/explain"
+	"statefulsim/sim/view/inspect"
 )
 
 // where returns the position of a text on the screen.
@@ -33,7 +33,7 @@ func (s *fakeTerminal) click(text string, button tea.MouseButton) {
 func TestMouse(t *testing.T) {
 	s := opened(t, options("primary-crash"), 120, 40)
 	s.click("mysql-2 replica", tea.MouseLeft)
-	require.Equal(t, explain.Thing{Kind: "pod", Name: "mysql-2"}, s.view.selected)
+	require.Equal(t, inspect.Thing{Kind: "pod", Name: "mysql-2"}, s.view.selected)
 	require.Nil(t, s.popup)
 	s.click("mysql-2 replica", tea.MouseLeft)
 	require.NotNil(t, s.popup, "the second click opens the menu")
@@ -42,7 +42,7 @@ func TestMouse(t *testing.T) {
 	s.press("u")
 
 	s.click("node-c", tea.MouseRight)
-	require.Equal(t, explain.Thing{Kind: "node", Name: "node-c"}, s.view.selected)
+	require.Equal(t, inspect.Thing{Kind: "node", Name: "node-c"}, s.view.selected)
 	require.NotNil(t, s.popup)
 	s.press("esc")
 

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"statefulsim/sim/record"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 )
 
 // goTo shows an instant, after all the events up to it.

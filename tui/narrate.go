@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/narration"
+	"statefulsim/sim/view/narration"
 )
 
 // begin shows a new story just before its first fault, or at its present.

@@ -13,9 +13,9 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/explain"
-	"statefulsim/sim/narration"
-	"statefulsim/sim/session"
+	"statefulsim/sim/ui/session"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/narration"
 )
 
 // reads checks that a text is on the screen, however its lines are broken.
@@ -113,7 +113,7 @@ func TestWhyHasAKey(t *testing.T) {
 	s.sees("tried: mysql-0 is Ready 7 min later")
 
 	s.press("esc")
-	s.choose(explain.Thing{Kind: "pod", Name: "mysql-1"})
+	s.choose(inspect.Thing{Kind: "pod", Name: "mysql-1"})
 	s.press("y")
 	s.sees("Node big: NotReady") // the selected pod is fine, so the question is about everything
 
@@ -152,7 +152,7 @@ func TestUnusedServiceIsNoAlarm(t *testing.T) {
 	s.goTo(second)
 	s.sees("mysql-primary  → no pod yet")
 	require.NotContains(t, s.View().Content, alarm)
-	s.choose(explain.Thing{Kind: "service", Name: "mysql-primary"})
+	s.choose(inspect.Thing{Kind: "service", Name: "mysql-primary"})
 	s.sees("· service mysql-primary")
 	s.goTo(78 * second)
 	require.Contains(t, s.View().Content, alarm)

@@ -8,8 +8,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/colorprofile"
 
-	"statefulsim/sim/command"
-	"statefulsim/sim/workshop/oncall"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/ui/workshop/oncall"
 )
 
 // OnCall is the on-call exercise.

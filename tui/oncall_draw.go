@@ -8,7 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/workshop/oncall"
+	"statefulsim/sim/ui/workshop/oncall"
 )
 
 // The smallest screen on which the exercise can be played.

@@ -6,9 +6,9 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/command"
-	"statefulsim/sim/describe"
-	"statefulsim/sim/workshop/oncall"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/ui/workshop/oncall"
+	"statefulsim/sim/view/describe"
 )
 
 const (

@@ -6,8 +6,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"statefulsim/sim/command"
-	"statefulsim/sim/workshop/oncall"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/ui/workshop/oncall"
 )
 
 func (d *duty) ask(what purpose, text string) {

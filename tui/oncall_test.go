@@ -14,8 +14,8 @@ import (
 
 	"statefulsim/sim"
 	slowtests "statefulsim/sim/heavy"
-	"statefulsim/sim/workshop"
-	"statefulsim/sim/workshop/oncall"
+	"statefulsim/sim/ui/workshop"
+	"statefulsim/sim/ui/workshop/oncall"
 )
 
 // learner plays the on-call exercise on a screen of 80×24.

@@ -11,8 +11,8 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/narration"
-	"statefulsim/sim/workshop/oncall"
+	"statefulsim/sim/ui/workshop/oncall"
+	"statefulsim/sim/view/narration"
 )
 
 // textHeight is the room between the title and the keys.

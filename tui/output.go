@@ -9,10 +9,10 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/command"
-	"statefulsim/sim/describe"
 	"statefulsim/sim/record"
-	"statefulsim/sim/session"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/ui/session"
+	"statefulsim/sim/view/describe"
 )
 
 // output is the answer to a question. It takes the place of the panes, and follows the timeline.

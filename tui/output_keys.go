@@ -6,8 +6,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/controller/kinds"
-	"statefulsim/sim/command"
-	"statefulsim/sim/describe"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/view/describe"
 )
 
 // inTable has the keys for the row under the cursor. They come before the usual meanings of these keys.

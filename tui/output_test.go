@@ -6,8 +6,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/command"
-	"statefulsim/sim/narration"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/view/narration"
 )
 
 func TestLookingInThePastKeepsLaterCommands(t *testing.T) {

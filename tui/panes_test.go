@@ -11,8 +11,8 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/explain"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/why"
 )
 
@@ -30,7 +30,7 @@ var panesByName = []struct {
 }
 
 // seenAt returns a view of a story at an instant.
-func seenAt(s *story.Story, at time.Duration, selected explain.Thing) *view {
+func seenAt(s *story.Story, at time.Duration, selected inspect.Thing) *view {
 	scene := s.At(at)
 	return &view{story: s, scene: scene, at: at, seq: scene.Seq, selected: selected, theme: newTheme(true, true), memo: &memo{}}
 }
@@ -41,16 +41,16 @@ func TestDrawings(t *testing.T) {
 		scenario, variant string
 		at                []shot
 	}{
-		{"primary-crash", "", []shot{{61, explain.Thing{Kind: "pod", Name: "mysql-0"}}, {62.5, explain.Thing{}}, {120, explain.Thing{Kind: "statefulset", Name: "mysql"}}}},
-		{"partial-partition", "held", []shot{{71.6, explain.Thing{Kind: "fault", Name: "pause"}}, {85, explain.Thing{Kind: "service", Name: "mysql-primary"}}}},
-		{"rolling-update-partition", "", []shot{{90, explain.Thing{Kind: "pod", Name: "mysql-1"}}, {160, explain.Thing{Kind: "client", Name: "writer"}}}},
-		{"async-failover-loses-acks", "bug", []shot{{67, explain.Thing{Kind: "pod", Name: "mysql-0"}}, {130, explain.Thing{Kind: "client", Name: "writer"}}}},
-		{"isolated-primary-keeps-writing", "bug", []shot{{150, explain.Thing{Kind: "pod", Name: "mysql-0"}}}},
-		{"force-delete-split-brain", "bug", []shot{{300, explain.Thing{Kind: "node", Name: "big"}}, {560, explain.Thing{Kind: "pod", Name: "mysql-0"}}}},
-		{"split-vote", "together", []shot{{82.3, explain.Thing{Kind: "pod", Name: "mysql-1"}}}},
-		{"broken-rollout-wont-rollback", "bug", []shot{{300, explain.Thing{Kind: "pod", Name: "mysql-2"}}}},
-		{"control-plane-away", "controllers", []shot{{70, explain.Thing{Kind: "component", Name: "kube-controller-manager"}}, {71, explain.Thing{Kind: "service", Name: "mysql"}}}},
-		{"multi-attach-six-minutes", "bug", []shot{{100, explain.Thing{Kind: "pod", Name: "mysql-0"}}, {200, explain.Thing{Kind: "node", Name: "big"}}, {200, explain.Thing{Kind: "volume", Name: "data-mysql-0"}}, {300, explain.Thing{Kind: "pod", Name: "mysql-0"}}}},
+		{"primary-crash", "", []shot{{61, inspect.Thing{Kind: "pod", Name: "mysql-0"}}, {62.5, inspect.Thing{}}, {120, inspect.Thing{Kind: "statefulset", Name: "mysql"}}}},
+		{"partial-partition", "held", []shot{{71.6, inspect.Thing{Kind: "fault", Name: "pause"}}, {85, inspect.Thing{Kind: "service", Name: "mysql-primary"}}}},
+		{"rolling-update-partition", "", []shot{{90, inspect.Thing{Kind: "pod", Name: "mysql-1"}}, {160, inspect.Thing{Kind: "client", Name: "writer"}}}},
+		{"async-failover-loses-acks", "bug", []shot{{67, inspect.Thing{Kind: "pod", Name: "mysql-0"}}, {130, inspect.Thing{Kind: "client", Name: "writer"}}}},
+		{"isolated-primary-keeps-writing", "bug", []shot{{150, inspect.Thing{Kind: "pod", Name: "mysql-0"}}}},
+		{"force-delete-split-brain", "bug", []shot{{300, inspect.Thing{Kind: "node", Name: "big"}}, {560, inspect.Thing{Kind: "pod", Name: "mysql-0"}}}},
+		{"split-vote", "together", []shot{{82.3, inspect.Thing{Kind: "pod", Name: "mysql-1"}}}},
+		{"broken-rollout-wont-rollback", "bug", []shot{{300, inspect.Thing{Kind: "pod", Name: "mysql-2"}}}},
+		{"control-plane-away", "controllers", []shot{{70, inspect.Thing{Kind: "component", Name: "kube-controller-manager"}}, {71, inspect.Thing{Kind: "service", Name: "mysql"}}}},
+		{"multi-attach-six-minutes", "bug", []shot{{100, inspect.Thing{Kind: "pod", Name: "mysql-0"}}, {200, inspect.Thing{Kind: "node", Name: "big"}}, {200, inspect.Thing{Kind: "volume", Name: "data-mysql-0"}}, {300, inspect.Thing{Kind: "pod", Name: "mysql-0"}}}},
 	} {
 		t.Run(c.scenario, func(t *testing.T) {
 			s := story.Of(simulate(t, load(t, c.scenario, c.variant)))
@@ -81,11 +81,11 @@ func TestStuckIsOfNow(t *testing.T) {
 	s := story.Of(simulate(t, load(t, "multi-attach-six-minutes", "bug")))
 	remembered := &memo{}
 	for _, at := range []time.Duration{144900, 145100, 150010, 150900, 150020, 510900} {
-		v := seenAt(s, at*time.Millisecond, explain.Thing{})
+		v := seenAt(s, at*time.Millisecond, inspect.Thing{})
 		v.memo = remembered
 		require.Equal(t, why.At(s.Rec.Clocked(), v.at), v.stuck(), "at %s", v.at)
 	}
-	v := seenAt(s, 510*time.Second, explain.Thing{})
+	v := seenAt(s, 510*time.Second, inspect.Thing{})
 	v.memo, v.playing = remembered, true
 	require.Equal(t, why.At(s.Rec.Clocked(), 510900*time.Millisecond), v.stuck())
 }
@@ -93,5 +93,5 @@ func TestStuckIsOfNow(t *testing.T) {
 // shot is an instant, in seconds, with what is selected then.
 type shot struct {
 	at    float64
-	about explain.Thing
+	about inspect.Thing
 }

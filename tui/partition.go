@@ -5,7 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"statefulsim/sim/story/diagram"
+	"statefulsim/sim/view/story/diagram"
 )
 
 // stop is a place in a drawing to which the partition's line can be dragged.

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/explain"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/story"
 )
 
 // The signs of copies and of parts. A leader is no star, which stands for the primary of a whole set.
@@ -90,7 +90,7 @@ func (g *grid) headline() []row {
 		}
 	}
 	text := fmt.Sprintf("%s; %d of %s %s", g.data.Summary(), serving, words.Count(len(g.peers), "member"), words.Plural(serving, "serves", "serve"))
-	return wrap(say(g.theme.styles.title, g.data.Name+"  ").of(explain.Thing{Kind: "statefulset", Name: g.data.Name}), g.healthLook(g.data.Worst()), text, g.width)
+	return wrap(say(g.theme.styles.title, g.data.Name+"  ").of(inspect.Thing{Kind: "statefulset", Name: g.data.Name}), g.healthLook(g.data.Worst()), text, g.width)
 }
 
 // head returns the cells above the members: the health of each part.
@@ -144,7 +144,7 @@ func (g *grid) others() (rows []row) {
 
 func (g *grid) name(p *story.Peer) row {
 	styles := &g.theme.styles
-	return row{say(styles.states[peerState(p)], " "+peerSign(p)+" "), say(styles.plain, short(p.Pod, max(8, g.width/4))).of(explain.Thing{Kind: "pod", Name: p.Pod})}
+	return row{say(styles.states[peerState(p)], " "+peerSign(p)+" "), say(styles.plain, short(p.Pod, max(8, g.width/4))).of(inspect.Thing{Kind: "pod", Name: p.Pod})}
 }
 
 func (g *grid) standing(p *story.Peer) row {

@@ -9,8 +9,8 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/command"
-	"statefulsim/sim/explain"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/view/inspect"
 )
 
 // The pane of a screen of 80×24 shows every member, the worst parts first, and what ails them, however many parts there are.
@@ -20,7 +20,7 @@ func TestGridOfParts(t *testing.T) {
 		1000: {"1,000 partitions: 333 offline", "health ███", "a column is the worst of", "and 332 more: offline"},
 	} {
 		s := database(t, fmt.Sprintf("{process: kafka, parts: %d, copies: 1}", parts), "{at: 70s, crashLoop: db-2}")
-		v := seenAt(s, 99*time.Second, explain.Thing{Kind: "pod", Name: "db-0"})
+		v := seenAt(s, 99*time.Second, inspect.Thing{Kind: "pod", Name: "db-0"})
 		pane := ansi.Strip(strings.Join(drawRaft(v, 78, 11).lines, "\n"))
 		for _, text := range says {
 			require.Contains(t, strings.Join(strings.Fields(pane), " "), text, pane)

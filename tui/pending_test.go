@@ -13,7 +13,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/session"
+	"statefulsim/sim/ui/session"
 )
 
 // Runs, files and lists take a while, and users do not wait for them.

@@ -7,7 +7,7 @@ import (
 	"charm.land/lipgloss/v2"
 
 	"statefulsim/sim/record"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 )
 
 // Look is how programs draw on a terminal.

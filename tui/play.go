@@ -8,7 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"statefulsim/sim/narration"
+	"statefulsim/sim/view/narration"
 )
 
 // player advances time by itself.

@@ -4,7 +4,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/command"
+	"statefulsim/sim/ui/command"
 )
 
 // popup is the menu of a thing.

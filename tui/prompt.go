@@ -9,7 +9,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/command"
+	"statefulsim/sim/ui/command"
 )
 
 // purpose is what a line is typed for.

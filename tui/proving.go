@@ -6,8 +6,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"statefulsim/sim/session"
-	"statefulsim/sim/story"
+	"statefulsim/sim/ui/session"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/why"
 )
 

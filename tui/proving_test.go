@@ -8,7 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/explain"
+	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/why"
 )
 
@@ -33,7 +33,7 @@ func stuck(t *testing.T, tries *[]trouble) *fakeTerminal {
 	}
 	s := opened(t, o, 120, 40)
 	s.goTo(500 * time.Second)
-	s.choose(explain.Thing{Kind: "pod", Name: "mysql-0"})
+	s.choose(inspect.Thing{Kind: "pod", Name: "mysql-0"})
 	return s
 }
 
@@ -61,11 +61,11 @@ func TestCuresOfWhatIsLeftAreNotTried(t *testing.T) {
 	s := stuck(t, &tries)
 	s.hold = true
 	s.press("tab", "tab")
-	s.choose(explain.Thing{Kind: "pod", Name: "mysql-1"})
+	s.choose(inspect.Thing{Kind: "pod", Name: "mysql-1"})
 	s.press("tab")
 	s.release()
 	require.Empty(t, tries)
-	s.choose(explain.Thing{Kind: "pod", Name: "mysql-0"})
+	s.choose(inspect.Thing{Kind: "pod", Name: "mysql-0"})
 	s.press("1")
 	require.Len(t, tries, 1)
 }

@@ -5,9 +5,9 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/explain"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/story"
 )
 
 // drawRaft shows each raft group: its leader and term, its votes, the lengths of its logs, and which peers are behind. It shows any other database by its
@@ -81,7 +81,7 @@ func (v *view) leads(g *story.Group, e *story.Electorate) row {
 	}
 	commit, last := count(g.Commit), count(g.Last)
 	progress := lang.Text{"en": "committed " + commit + " of " + last, "zh": "已提交 " + commit + "/" + last}
-	title := say(styles.title, g.Set+"  ").of(explain.Thing{Kind: "statefulset", Name: g.Set})
+	title := say(styles.title, g.Set+"  ").of(inspect.Thing{Kind: "statefulset", Name: g.Set})
 	return row{title, headline, say(styles.faint, "  "+v.text(progress))}
 }
 
@@ -126,7 +126,7 @@ func (v *view) peers(g *story.Group, e *story.Electorate, width int) (rows []row
 			log = log[:1]
 		}
 		line := []row{
-			{say(styles.states[peerState(p)], " "+peerSign(p)+" "), say(styles.plain, short(p.Pod, max(8, width/4))).of(explain.Thing{Kind: "pod", Name: p.Pod})},
+			{say(styles.states[peerState(p)], " "+peerSign(p)+" "), say(styles.plain, short(p.Pod, max(8, width/4))).of(inspect.Thing{Kind: "pod", Name: p.Pod})},
 			{say(look, role)},
 			{say(styles.term(p.Term, g.Term), term+count(p.Term))},
 		}
@@ -230,7 +230,7 @@ func (v *view) asks(first *story.Vote, newest uint64) row {
 		what = "  pre-vote  "
 	}
 	return row{say(styles.faint, " "+v.clock(first.At)+"  "), say(styles.term(first.Term, newest), "term "+count(first.Term)), say(styles.faint, what),
-		say(styles.plain, short(first.From, 20)).of(explain.Thing{Kind: "pod", Name: first.From}), say(styles.faint, " asks:")}
+		say(styles.plain, short(first.From, 20)).of(inspect.Thing{Kind: "pod", Name: first.From}), say(styles.faint, " asks:")}
 }
 
 // sameAsking reports whether two votes belong to the same peer and round.
@@ -252,18 +252,18 @@ func (v *view) answer(vote *story.Vote, decided bool) row {
 	case vote.Lost:
 		said = say(styles.warn, " lost")
 	}
-	return row{say(styles.plain, vote.To).of(explain.Thing{Kind: "pod", Name: vote.To}), said}
+	return row{say(styles.plain, vote.To).of(inspect.Thing{Kind: "pod", Name: vote.To}), said}
 }
 
 // withoutRaft describes a set that has no group. If they replicate, it says which pod leads and since when.
 func (v *view) withoutRaft(set string, p lang.Process, width int) (rows []row) {
 	styles := &v.theme.styles
-	title := say(styles.title, set+"  ").of(explain.Thing{Kind: "statefulset", Name: set})
+	title := say(styles.title, set+"  ").of(inspect.Thing{Kind: "statefulset", Name: set})
 	if p.Kind != lang.Replicated {
 		return wrap(title, styles.faint, "no elections: its pods run a plain program", width)
 	}
 	look, leads := styles.bad, "no leader"
-	if span := v.span(explain.Thing{Kind: string(story.LeaderLane), Name: set}); span != nil {
+	if span := v.span(inspect.Thing{Kind: string(story.LeaderLane), Name: set}); span != nil {
 		look, leads = styles.states[story.Primary], "★ "+span.Text
 		if span.State == story.Broken {
 			look, leads = styles.bad, "TWO PRIMARIES: "+span.Text

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/explain"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/story"
 )
 
 // Panes that are empty throughout the story give their room to the others, and no key moves the focus to them.
@@ -41,7 +41,7 @@ func TestLongStartsStandOut(t *testing.T) {
 		at   time.Duration
 		says string
 	}{{155 * time.Second, ""}, {300 * time.Second, "for 2 min 30 s"}} {
-		v := seenAt(s, c.at, explain.Thing{})
+		v := seenAt(s, c.at, inspect.Thing{})
 		pod := v.scene.Pod("mysql-0")
 		require.NotNil(t, pod)
 		require.Equal(t, c.says, v.slowness(pod))

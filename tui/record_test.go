@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 	"statefulsim/tui/internal/film"
 )
 

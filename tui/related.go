@@ -6,8 +6,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/controller/kinds"
-	"statefulsim/sim/command"
-	"statefulsim/sim/describe"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/view/describe"
 )
 
 // relation is a way from an object to those that belong to it.

@@ -5,7 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"statefulsim/sim/narration"
+	"statefulsim/sim/view/narration"
 )
 
 // showResult opens the whole story: the outcome, its figures, the checks that failed, and every moment.

@@ -7,7 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/session"
+	"statefulsim/sim/ui/session"
 )
 
 // running is a run under way, and what to do when it ends.

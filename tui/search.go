@@ -6,7 +6,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/record"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 )
 
 // seek searches the events for a text, starting at the cursor.

@@ -3,7 +3,7 @@ package tui
 import (
 	"slices"
 
-	"statefulsim/sim/explain"
+	"statefulsim/sim/view/inspect"
 )
 
 // turn moves the focus to the next pane that is not empty.
@@ -42,7 +42,7 @@ func (m *model) move(by int) {
 }
 
 // choose selects a thing, and scrolls the inspector to the top.
-func (m *model) choose(t explain.Thing) {
+func (m *model) choose(t inspect.Thing) {
 	if t != m.view.selected {
 		m.view.selected = t
 		m.scrolled[inspectorPane] = 0
@@ -72,11 +72,11 @@ func (m *model) scroll(p pane, by int) {
 }
 
 // firstThing returns the selection for a newly opened story: the primary, or otherwise any pod or node.
-func (m *model) firstThing() (t explain.Thing) {
+func (m *model) firstThing() (t inspect.Thing) {
 	for _, zone := range m.view.scene.Zones {
 		for _, node := range zone.Nodes {
 			if t.Kind == "" {
-				t = explain.Thing{Kind: "node", Name: node.Name}
+				t = inspect.Thing{Kind: "node", Name: node.Name}
 			}
 			for _, pod := range node.Pods {
 				if t.Kind == "node" || pod.Role == "primary" {

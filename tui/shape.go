@@ -3,7 +3,7 @@ package tui
 import (
 	"time"
 
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 )
 
 // shape returns what the layout depends on now.

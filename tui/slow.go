@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/explain"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/story"
 )
 
 // patience is how long a start or a deletion may take before it is no longer normal.
@@ -24,7 +24,7 @@ func (v *view) slowness(p *story.Pod) string {
 }
 
 // stateSince returns when a thing entered its state. Waiting for a node and starting on it count as one state.
-func (v *view) stateSince(t explain.Thing, now story.State) (since time.Duration) {
+func (v *view) stateSince(t inspect.Thing, now story.State) (since time.Duration) {
 	since = v.at
 	lane := v.lane(t)
 	if lane == nil {

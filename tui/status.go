@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strconv"
 
-	"statefulsim/sim/narration"
 	"statefulsim/sim/record"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/narration"
+	"statefulsim/sim/view/story"
 )
 
 // counted formats a number with its noun.

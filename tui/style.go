@@ -5,7 +5,7 @@ import (
 
 	"charm.land/lipgloss/v2"
 
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 )
 
 // style is a lipgloss.Style, prepared for many short pieces of text as the escape sequences before and after them.

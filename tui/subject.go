@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/story"
-	"statefulsim/sim/story/diagram"
+	"statefulsim/sim/view/story"
+	"statefulsim/sim/view/story/diagram"
 )
 
 // pictures is the choice of the picture on the screen.

@@ -5,8 +5,8 @@ import (
 
 	"charm.land/lipgloss/v2"
 
-	"statefulsim/sim/narration"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/narration"
+	"statefulsim/sim/view/story"
 )
 
 // theme holds every colour and sign of the program. Whatever a colour says, a sign or a word says too, so nothing is lost without colours.

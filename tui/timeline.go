@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/sim/narration"
-	"statefulsim/sim/story"
-	"statefulsim/sim/story/diagram"
+	"statefulsim/sim/view/narration"
+	"statefulsim/sim/view/story"
+	"statefulsim/sim/view/story/diagram"
 )
 
 // scrubber holds the parts of the time line that change only with the story, the width and the theme.

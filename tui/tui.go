@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/record"
-	"statefulsim/sim/session"
+	"statefulsim/sim/ui/session"
 	"statefulsim/sim/why"
 )
 

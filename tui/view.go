@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/describe"
-	"statefulsim/sim/explain"
-	"statefulsim/sim/narration"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/describe"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/narration"
+	"statefulsim/sim/view/story"
 )
 
 // view is what panes are drawn from: a story, an instant, and the selection.
@@ -20,7 +20,7 @@ type view struct {
 	scene    *story.Scene        // the state of the world at that instant
 	at       time.Duration
 	seq      int // the selected event: the last one that has happened, or the one jumped to
-	selected explain.Thing
+	selected inspect.Thing
 	playing  bool // time is advancing by itself
 	pictures pictures
 	theme    *theme
@@ -39,7 +39,7 @@ type drawing struct {
 
 // spot is the area of a thing in a drawing, in cells from the upper left corner.
 type spot struct {
-	explain.Thing
+	inspect.Thing
 	x, y, width int
 }
 

@@ -3,7 +3,7 @@ package tui
 import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 )
 
 // The signs of a write in a log.

@@ -7,30 +7,30 @@ import globals from "globals";
 const within = (dir, ...names) => names.map((name) => `${dir}/${name}.js`);
 const allIn = (dir) => fs.readdirSync(dir).filter((name) => name.endsWith(".js")).map((name) => `${dir}/${name}`);
 
-const vendored = ["sim/web/parts/codemirror.js", "sim/web/loader/brotli/*.js"];
-const picture = within("sim/report/html/parts", "tools", "grid", "picture", "clusters", "ledger", "walls", "flow", "subjects", "election",
+const vendored = ["sim/ui/web/parts/codemirror.js", "sim/ui/web/loader/brotli/*.js"];
+const picture = within("sim/view/report/html/parts", "tools", "grid", "picture", "clusters", "ledger", "walls", "flow", "subjects", "election",
   "lineup", "partition", "backups");
-const report = allIn("sim/report/html/parts");
-const loader = ["sim/web/parts/simulator.js", ...within("sim/web/loader", "decoder", "download", "whole", "offline", "notices")];
-const page = allIn("sim/web/parts").filter((file) => !vendored.includes(file) && !loader.includes(file));
-const stills = [...picture, ...within("sim/workshop/site/parts", "still")];
-const course = (...names) => [...picture, ...within("sim/workshop/site/parts", "common", ...names)];
+const report = allIn("sim/view/report/html/parts");
+const loader = ["sim/ui/web/parts/simulator.js", ...within("sim/ui/web/loader", "decoder", "download", "whole", "offline", "notices")];
+const page = allIn("sim/ui/web/parts").filter((file) => !vendored.includes(file) && !loader.includes(file));
+const stills = [...picture, ...within("sim/ui/workshop/site/parts", "still")];
+const course = (...names) => [...picture, ...within("sim/ui/workshop/site/parts", "common", ...names)];
 
 // Each scope lists the scripts that see each other, and the names that they get from elsewhere: from Go, from a vendored script or through window.
 // A script in several scopes may use only what the first one has.
 const scopes = [
   { files: picture },
   { files: report },
-  { files: [...report, ...within("sim/report/html/testdata", "record")] },
+  { files: [...report, ...within("sim/view/report/html/testdata", "record")] },
   { files: [...report, ...page], given: ["codemirror", "editor", "firstRun", "library", "sim", "simulator"] },
-  { files: within("sim/web/loader", "decoder", "unpacker"), host: globals.worker, given: ["brotli"] },
+  { files: within("sim/ui/web/loader", "decoder", "unpacker"), host: globals.worker, given: ["brotli"] },
   { files: loader, given: ["build"] },
-  { files: within("sim/web/loader", "worker"), host: globals.worker, given: ["Go", "fs", "simCall"] },
-  { files: within("sim/web/loader", "decoder", "sw"), host: globals.serviceworker, given: ["site"] },
-  { files: within("sim/web/internal/manual", "reference") },
+  { files: within("sim/ui/web/loader", "worker"), host: globals.worker, given: ["Go", "fs", "simCall"] },
+  { files: within("sim/ui/web/loader", "decoder", "sw"), host: globals.serviceworker, given: ["site"] },
+  { files: within("sim/ui/web/internal/manual", "reference") },
   { files: course("index") },
-  { files: [...stills, ...allIn("sim/workshop/handbook/parts")] },
-  { files: [...stills, ...within("sim/workshop/site/parts", "theatre"), ...allIn("sim/workshop/deck/parts")] },
+  { files: [...stills, ...allIn("sim/ui/workshop/handbook/parts")] },
+  { files: [...stills, ...within("sim/ui/workshop/site/parts", "theatre"), ...allIn("sim/ui/workshop/deck/parts")] },
   { files: course("theatre", "lesson", "present", "verdict", "solve"), given: ["editor", "simulator"] },
 ];
 

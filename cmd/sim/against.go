@@ -11,7 +11,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/against"
 	"statefulsim/sim/defect"
-	"statefulsim/sim/inputs"
+	"statefulsim/sim/ui/inputs"
 )
 
 // checkAgainst returns an error if the other flags do not go with --against.

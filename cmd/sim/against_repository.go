@@ -14,7 +14,7 @@ import (
 	"statefulsim/sim/check/confined"
 	"statefulsim/sim/check/repo"
 	"statefulsim/sim/check/survey"
-	"statefulsim/sim/inputs"
+	"statefulsim/sim/ui/inputs"
 )
 
 // compareRepository renders the old version too, and compares the workloads that differ. It is given one workload, or else all.

@@ -7,7 +7,7 @@ import (
 
 	"statefulsim/sim/defect"
 	"statefulsim/sim/explore"
-	"statefulsim/sim/reproduce"
+	"statefulsim/sim/view/reproduce"
 )
 
 // bug is an error caused by this program itself.

@@ -21,7 +21,7 @@ import (
 	"statefulsim/sim/check/survey"
 	"statefulsim/sim/defect"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/inputs"
+	"statefulsim/sim/ui/inputs"
 )
 
 // checking holds the options of sim check.

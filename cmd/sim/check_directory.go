@@ -13,7 +13,7 @@ import (
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/against"
 	"statefulsim/sim/check/survey"
-	"statefulsim/sim/inputs"
+	"statefulsim/sim/ui/inputs"
 )
 
 // directory is a repository's directory as "kubectl apply -f" reads it. Scripts rely on the results for these

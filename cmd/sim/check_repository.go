@@ -20,7 +20,7 @@ import (
 	"statefulsim/sim/check/repo"
 	"statefulsim/sim/check/survey"
 	"statefulsim/sim/defect"
-	"statefulsim/sim/inputs"
+	"statefulsim/sim/ui/inputs"
 )
 
 // rendering holds the options of sim check for charts, overlays and repositories.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"statefulsim/sim/inputs"
+	"statefulsim/sim/ui/inputs"
 )
 
 // unwrap takes the manifests and the databases of a scenario, if the arguments name one.

@@ -14,8 +14,8 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/report"
-	"statefulsim/sim/report/html"
+	"statefulsim/sim/view/report"
+	"statefulsim/sim/view/report/html"
 )
 
 // diffFlags holds the flags of sim diff.

@@ -15,9 +15,9 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/drill"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/jsonout"
-	"statefulsim/sim/report"
-	"statefulsim/sim/reproduce"
+	"statefulsim/sim/view/jsonout"
+	"statefulsim/sim/view/report"
+	"statefulsim/sim/view/reproduce"
 	"statefulsim/sim/why"
 )
 

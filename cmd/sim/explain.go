@@ -12,8 +12,8 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/profile"
-	"statefulsim/sim/jsonout"
-	"statefulsim/sim/reference"
+	"statefulsim/sim/ui/reference"
+	"statefulsim/sim/view/jsonout"
 )
 
 func explainCommand() *cobra.Command {

@@ -19,7 +19,7 @@ import (
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/confined"
-	"statefulsim/sim/report"
+	"statefulsim/sim/view/report"
 )
 
 // fixing holds the options of sim check that change manifests.

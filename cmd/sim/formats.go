@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/sim"
 	"statefulsim/sim/defect"
-	"statefulsim/sim/report"
+	"statefulsim/sim/view/report"
 )
 
 // formats are the formats of reports.

@@ -18,7 +18,7 @@ import (
 	"statefulsim/scenarios/parser"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/workshop"
+	"statefulsim/sim/ui/workshop"
 )
 
 // checkFile checks the solution in a file.

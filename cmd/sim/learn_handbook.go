@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/sim"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/workshop/handbook"
+	"statefulsim/sim/ui/workshop/handbook"
 	"statefulsim/tui"
 )
 

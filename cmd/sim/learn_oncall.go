@@ -14,8 +14,8 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/workshop"
-	"statefulsim/sim/workshop/oncall"
+	"statefulsim/sim/ui/workshop"
+	"statefulsim/sim/ui/workshop/oncall"
 	"statefulsim/tui"
 )
 

@@ -15,8 +15,8 @@ import (
 	"statefulsim/scenarios/lessons"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/explore"
-	"statefulsim/sim/workshop"
-	"statefulsim/sim/workshop/site"
+	"statefulsim/sim/ui/workshop"
+	"statefulsim/sim/ui/workshop/site"
 )
 
 // writeSite writes lessons as web pages. It writes nothing until all pages are complete.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"statefulsim/sim/workshop"
+	"statefulsim/sim/ui/workshop"
 )
 
 // printNew prints a lesson to begin with.

@@ -20,7 +20,7 @@ import (
 	"statefulsim/scenarios/lessons"
 	"statefulsim/sim"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/workshop"
+	"statefulsim/sim/ui/workshop"
 	"statefulsim/tui"
 	"statefulsim/tui/learn"
 )

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/workshop"
+	"statefulsim/sim/ui/workshop"
 )
 
 // A learner takes a lesson at the keyboard: they predict, watch the run, change the file in their editor, and have it checked. The terminal is as

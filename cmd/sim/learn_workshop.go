@@ -15,8 +15,8 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/workshop"
-	"statefulsim/sim/workshop/deck"
+	"statefulsim/sim/ui/workshop"
+	"statefulsim/sim/ui/workshop/deck"
 )
 
 // writeWorkshop writes a workshop as one HTML file, and prints its timetable.

@@ -12,7 +12,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/library"
-	"statefulsim/sim/report"
+	"statefulsim/sim/view/report"
 )
 
 func listCommand() *cobra.Command {

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"statefulsim/sim/reproduce"
+	"statefulsim/sim/view/reproduce"
 )
 
 func manCommand() *cobra.Command {

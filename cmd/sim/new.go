@@ -13,7 +13,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
 	"statefulsim/sim/check"
-	"statefulsim/sim/inputs"
+	"statefulsim/sim/ui/inputs"
 )
 
 func newCommand() *cobra.Command {

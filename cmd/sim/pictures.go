@@ -11,8 +11,8 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/promtool"
 	"statefulsim/sim/check/confined"
-	"statefulsim/sim/report"
-	"statefulsim/sim/report/html"
+	"statefulsim/sim/view/report"
+	"statefulsim/sim/view/report/html"
 	"statefulsim/tui"
 )
 

@@ -18,7 +18,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/sim/reference"
+	"statefulsim/sim/ui/reference"
 )
 
 // This is not -update, so that rewriting expected outputs cannot change a promise.

@@ -18,9 +18,9 @@ import (
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/defect"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/inputs"
-	"statefulsim/sim/report"
-	"statefulsim/sim/reproduce"
+	"statefulsim/sim/ui/inputs"
+	"statefulsim/sim/view/report"
+	"statefulsim/sim/view/reproduce"
 )
 
 // flags holds the flags of sim run.

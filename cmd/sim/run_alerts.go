@@ -15,7 +15,7 @@ import (
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/alerts/promtool"
 	"statefulsim/sim/check/confined"
-	"statefulsim/sim/report"
+	"statefulsim/sim/view/report"
 )
 
 // lookCloser finds out what -v and --promtool need to know about the alerts of a run.

@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim"
-	"statefulsim/sim/report"
+	"statefulsim/sim/view/report"
 )
 
 // textOptions returns the options of a report for its destination. A terminal has a width, is read by a person, and can show colours, unless the user

@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"statefulsim/sim/engine"
-	"statefulsim/sim/jsonout"
 	"statefulsim/sim/upgrade"
+	"statefulsim/sim/view/jsonout"
 )
 
 // upgradeFlags holds the flags of sim what-if upgrade.

@@ -11,7 +11,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lessons"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/validate"
+	"statefulsim/sim/ui/validate"
 )
 
 // validation holds the flags of sim validate.

@@ -8,7 +8,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/sim/workshop"
+	"statefulsim/sim/ui/workshop"
 )
 
 // rehearsals is how many seeds play a lesson for its author.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"statefulsim/sim/jsonout"
-	"statefulsim/sim/reproduce"
+	"statefulsim/sim/view/jsonout"
+	"statefulsim/sim/view/reproduce"
 )
 
 func versionCommand() *cobra.Command {

@@ -13,8 +13,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"statefulsim/sim/engine"
-	"statefulsim/sim/web"
-	"statefulsim/sim/web/wasm"
+	"statefulsim/sim/ui/web"
+	"statefulsim/sim/ui/web/wasm"
 )
 
 // publishing has the flags of sim web.

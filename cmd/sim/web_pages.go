@@ -3,8 +3,8 @@ package main
 import (
 	"context"
 
-	"statefulsim/sim/web"
-	"statefulsim/sim/workshop/site"
+	"statefulsim/sim/ui/web"
+	"statefulsim/sim/ui/workshop/site"
 )
 
 // hostedCourse returns the whole course as a part of the site.

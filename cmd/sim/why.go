@@ -22,7 +22,7 @@ import (
 	"statefulsim/sim/cure"
 	"statefulsim/sim/diagnose"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/inputs"
+	"statefulsim/sim/ui/inputs"
 	"statefulsim/sim/why"
 )
 

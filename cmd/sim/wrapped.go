@@ -10,8 +10,8 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/sim/inputs"
-	"statefulsim/sim/inputs/kind"
+	"statefulsim/sim/ui/inputs"
+	"statefulsim/sim/ui/inputs/kind"
 )
 
 // readerFlags defines the flags that say how manifests, charts and repositories are read.

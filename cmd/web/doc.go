@@ -5,6 +5,6 @@
 // Without the tag, hashicorp/raft imports armon/go-metrics, which does not compile for a browser. That gives the whole program. `sim web` also builds a
 // smaller one: see package controller/slim.
 //
-// It sets one global function of JavaScript, simCall(name, arguments), whose arguments and answer are texts in JSON: package sim/web/worker
+// It sets one global function of JavaScript, simCall(name, arguments), whose arguments and answer are texts in JSON: package sim/ui/web/worker
 // describes them. During a call it passes progress to the global function simProgress, if there is one.
 package main

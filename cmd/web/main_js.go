@@ -7,7 +7,7 @@ package main
 import (
 	"syscall/js"
 
-	"statefulsim/sim/web/worker"
+	"statefulsim/sim/ui/web/worker"
 )
 
 func main() {

@@ -9,7 +9,7 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/scrape"
 	"statefulsim/sim/alerts/series"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 )
 
 var all = flag.Bool("library", false, "run every scenario of the library")

@@ -18,8 +18,8 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/verdict"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/story"
 )
 
 // noticedWithin is how long after a step the objects may show its effect.

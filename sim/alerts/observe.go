@@ -16,7 +16,7 @@ import (
 	"statefulsim/sim/alerts/rules"
 	"statefulsim/sim/alerts/scrape"
 	"statefulsim/sim/alerts/series"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 )
 
 // Start is what the clock shows when a run begins, unless its scenario has a date.

@@ -18,8 +18,8 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/rules"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/story"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/defect"
-	"statefulsim/sim/jsonout"
+	"statefulsim/sim/view/jsonout"
 )
 
 // Card is what the drills came to.

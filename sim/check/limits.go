@@ -3,7 +3,7 @@ package check
 import (
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/internal/jobs"
-	"statefulsim/sim/limits"
+	"statefulsim/sim/view/limits"
 )
 
 // gaps returns what a run has met and the models do not cover: by their own table, and by the profiles of the software in the sets.

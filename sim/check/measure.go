@@ -10,8 +10,8 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/internal/jobs"
-	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why"
 )
 

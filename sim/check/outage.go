@@ -9,10 +9,10 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/sim"
-	"statefulsim/sim/narration"
-	"statefulsim/sim/requests"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/narration"
+	"statefulsim/sim/view/requests"
+	"statefulsim/sim/view/story"
 )
 
 // services measures how the Services that have clients fared from the beginning of the drill on: each as its worst client has it.

@@ -11,8 +11,8 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/narration"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/narration"
+	"statefulsim/sim/view/story"
 )
 
 // Region is what the loss of their region costs some manifests today, and what it would cost with a second cluster.

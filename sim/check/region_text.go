@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/jsonout"
+	"statefulsim/sim/view/jsonout"
 )
 
 // planNames are the plans as the table shows them.

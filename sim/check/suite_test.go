@@ -27,8 +27,8 @@ import (
 	"statefulsim/sim/heavy"
 	"statefulsim/sim/internal/format/junit"
 	"statefulsim/sim/invariants"
-	"statefulsim/sim/narration"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/narration"
+	"statefulsim/sim/view/story"
 )
 
 var update = flag.Bool("update", false, "write the golden files and the tables of the documentation anew")

@@ -16,8 +16,8 @@ import (
 	"statefulsim/sim/alerts/series"
 	"statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/internal/propose"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/story"
 )
 
 // subject is the StatefulSet or the CronJob that a proposed rule is about.

@@ -15,7 +15,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
-	"statefulsim/sim/requests"
+	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why"
 )
 

@@ -22,8 +22,8 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/invariants"
-	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/sim"
 	"statefulsim/sim/defect"
-	"statefulsim/sim/limits"
+	"statefulsim/sim/view/limits"
 	"statefulsim/sim/why"
 )
 

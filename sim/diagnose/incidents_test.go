@@ -10,8 +10,8 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/report"
-	"statefulsim/sim/report/html"
+	"statefulsim/sim/view/report"
+	"statefulsim/sim/view/report/html"
 )
 
 // database is a set db with a volume for each pod and a client, and with more fields in its container.

@@ -10,7 +10,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/drill"
-	"statefulsim/sim/limits"
+	"statefulsim/sim/view/limits"
 	"statefulsim/sim/why"
 )
 

@@ -15,9 +15,9 @@ import (
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/cure"
 	"statefulsim/sim/diagnose"
-	"statefulsim/sim/narration"
-	"statefulsim/sim/report"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/narration"
+	"statefulsim/sim/view/report"
+	"statefulsim/sim/view/story"
 )
 
 // file returns a scenario of testdata, with some texts replaced.

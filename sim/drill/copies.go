@@ -11,8 +11,8 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/internal/jobs"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/why"
 )
 

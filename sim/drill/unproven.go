@@ -6,8 +6,8 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/sim"
-	"statefulsim/sim/limits"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/limits"
 	"statefulsim/volume"
 )
 

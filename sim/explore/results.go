@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"statefulsim/scenarios/source"
-	"statefulsim/sim/jsonout"
+	"statefulsim/sim/view/jsonout"
 )
 
 // Read reads results, one per line. rest is an incomplete last line, such as after a crash. For any other invalid line it returns an error with its

@@ -15,8 +15,8 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/explore/schedule"
-	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/requests"
 )
 
 // Sweep runs one scenario repeatedly, each time with an additional fault after another event of the run.

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/limits"
+	"statefulsim/sim/view/limits"
 )
 
 func TestWhatTheModelsDoNotCover(t *testing.T) {

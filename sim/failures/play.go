@@ -19,8 +19,8 @@ import (
 	"statefulsim/sim/defect"
 	"statefulsim/sim/harm"
 	"statefulsim/sim/internal/kubecmd"
-	"statefulsim/sim/limits"
 	"statefulsim/sim/record"
+	"statefulsim/sim/view/limits"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/workloads"
 )

@@ -12,7 +12,7 @@ import (
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/defect"
 	"statefulsim/sim/harm"
-	"statefulsim/sim/jsonout"
+	"statefulsim/sim/view/jsonout"
 )
 
 // Cost is the worst that a failure does.

@@ -20,9 +20,9 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/sim"
-	"statefulsim/sim/jsonout"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/jsonout"
+	"statefulsim/sim/view/story"
 )
 
 // controlMethods has the method of each path below /sim/.

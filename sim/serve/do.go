@@ -12,10 +12,10 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/command"
-	"statefulsim/sim/session"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/ui/session"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/why"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/story"
 )
 
 // logbook has the logs of a cluster's pods: the events of the trace about their containers and processes, in words.

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"statefulsim/sim"
-	"statefulsim/sim/jsonout"
-	"statefulsim/sim/narration"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/jsonout"
+	"statefulsim/sim/view/narration"
+	"statefulsim/sim/view/story"
 )
 
 // Each look at the story reads the whole recording, so the pause between two looks grows with it.

@@ -20,8 +20,8 @@ import (
 	"k8s.io/streaming/pkg/httpstream/wsstream"
 
 	"statefulsim/controller/store"
-	"statefulsim/sim/jsonout"
 	"statefulsim/sim/serve"
+	"statefulsim/sim/view/jsonout"
 )
 
 // Command is what a program runs in a pod. No stream is nil.

@@ -13,8 +13,8 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/printer"
 	"statefulsim/sim"
-	"statefulsim/sim/narration"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/narration"
+	"statefulsim/sim/view/story"
 )
 
 // mostMoments is how many lines of the story a failed test prints.

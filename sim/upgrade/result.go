@@ -12,7 +12,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/harm"
-	"statefulsim/sim/limits"
+	"statefulsim/sim/view/limits"
 	"statefulsim/sim/whatif"
 )
 

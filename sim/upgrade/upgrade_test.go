@@ -20,7 +20,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/harm"
-	"statefulsim/sim/jsonout"
+	"statefulsim/sim/view/jsonout"
 	"statefulsim/sim/whatif"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/limits"
+	"statefulsim/sim/view/limits"
 	"statefulsim/sim/why"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/sim/record"
-	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/requests"
 )
 
 // Vanished is a Service that was deleted, and that a client still uses in vain at the end of the run. No rule sees it then.

@@ -7,7 +7,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/record"
-	"statefulsim/sim/requests"
+	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why/internal/stuck"
 )
 

@@ -9,7 +9,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/why"
 )
 

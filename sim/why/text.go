@@ -10,8 +10,8 @@ import (
 
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
-	"statefulsim/sim/jsonout"
 	"statefulsim/sim/record"
+	"statefulsim/sim/view/jsonout"
 	"statefulsim/sim/why/internal/stuck"
 )
 

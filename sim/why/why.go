@@ -19,7 +19,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/why/internal/nodes"
 	"statefulsim/sim/why/internal/stuck"
 )

@@ -6,7 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"charm.land/lipgloss/v2"
 
-	"statefulsim/sim/narration"
+	"statefulsim/sim/view/narration"
 )
 
 // comparisonPage compares the prediction with what happened. Below that is what it cost, and the rule.

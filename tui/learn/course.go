@@ -7,7 +7,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/sim/workshop"
+	"statefulsim/sim/ui/workshop"
 )
 
 // course is the list of chapters and lessons.

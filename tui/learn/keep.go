@@ -3,7 +3,7 @@ package learn
 import (
 	"os"
 
-	"statefulsim/sim/workshop"
+	"statefulsim/sim/ui/workshop"
 )
 
 // keep changes the learner's record of the lesson, and writes it. What cannot be written still counts until the program ends.

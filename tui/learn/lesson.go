@@ -6,7 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/workshop"
+	"statefulsim/sim/ui/workshop"
 	"statefulsim/tui"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios/lessons"
-	"statefulsim/sim/workshop"
+	"statefulsim/sim/ui/workshop"
 	"statefulsim/tui"
 )
 

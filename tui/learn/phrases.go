@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/workshop"
+	"statefulsim/sim/ui/workshop"
 )
 
 // phrase is a text of this program. Lessons bring their own.

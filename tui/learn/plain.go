@@ -7,7 +7,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/sim/workshop"
+	"statefulsim/sim/ui/workshop"
 )
 
 // Course returns the course as plain text, for what is not a terminal.

@@ -8,7 +8,7 @@ import (
 	"charm.land/lipgloss/v2"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/workshop"
+	"statefulsim/sim/ui/workshop"
 )
 
 // question is what the learner predicts.

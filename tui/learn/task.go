@@ -8,7 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"charm.land/lipgloss/v2"
 
-	"statefulsim/sim/workshop"
+	"statefulsim/sim/ui/workshop"
 	"statefulsim/tui"
 )
 

@@ -20,7 +20,7 @@ import (
 	"statefulsim/scenarios/lessons"
 	"statefulsim/scenarios/parser"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/workshop"
+	"statefulsim/sim/ui/workshop"
 	"statefulsim/tui"
 )
 

@@ -16,7 +16,7 @@ const (
 
 // builds has the dependencies that Go cannot see: the programs that a package or its tests build with "go build".
 var builds = map[string][]string{
-	"statefulsim/sim/web":            {"statefulsim/cmd/web", "statefulsim/sim/web/worker"}, // cmd/web imports it only for js
+	"statefulsim/sim/ui/web":         {"statefulsim/cmd/web", "statefulsim/sim/ui/web/worker"}, // cmd/web imports it only for js
 	"statefulsim/sim/internal/prose": {"statefulsim/cmd/sim"},
 	"statefulsim/conformance/served": {"statefulsim/cmd/sim"},
 }

@@ -22,11 +22,11 @@ func TestSlowTestsOfThisRepository(t *testing.T) {
 	for file, want := range map[string]string{
 		"scenarios/profile/profiles/redis.yaml": "sim/check",
 		"scenarios/settings/deleted.go":         "sim/check",
-		"scenarios/primary-crash.yaml":          "sim/narration",
-		"scenarios/lessons/canary.yaml":         "sim/workshop",
+		"scenarios/primary-crash.yaml":          "sim/view/narration",
+		"scenarios/lessons/canary.yaml":         "sim/ui/workshop",
 		"sim/testdata/clusters/dump.yaml":       "sim/failures",
-		"cmd/web/main_js.go":                    "sim/web",
-		"docs/run.md":                           "sim/web",
+		"cmd/web/main_js.go":                    "sim/ui/web",
+		"docs/run.md":                           "sim/ui/web",
 		"README.md":                             "cmd/sim",
 		"go.mod":                                "sim",
 	} {

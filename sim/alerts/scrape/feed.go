@@ -9,8 +9,8 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/sim/alerts/internal/exporter"
 	"statefulsim/sim/alerts/ksm"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/story"
 )
 
 // Feed says what the monitoring of a world has.

@@ -7,7 +7,7 @@ import (
 
 	"statefulsim/sim/alerts/series"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 )
 
 // Interval is how often a target is scraped, unless its ServiceMonitor or PodMonitor says otherwise.

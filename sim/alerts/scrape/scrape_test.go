@@ -15,7 +15,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/series"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 )
 
 const second = time.Second

@@ -10,8 +10,8 @@ import (
 	"statefulsim/controller/store"
 	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/sim/alerts/series"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/story"
 )
 
 // The metrics of Velero (vmware-tanzu/velero: pkg/metrics/metrics.go, pkg/controller/backup_controller.go).

@@ -12,8 +12,8 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/story"
 )
 
 // Period is a stretch of a run. Until is Forever if it lasts to the end of the run.

@@ -11,7 +11,7 @@ import (
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/defect"
-	"statefulsim/sim/jsonout"
+	"statefulsim/sim/view/jsonout"
 )
 
 // Report is what a change does.

@@ -17,7 +17,7 @@ import (
 	"statefulsim/sim/internal/format/junit"
 	"statefulsim/sim/internal/format/markdown"
 	"statefulsim/sim/internal/format/sarif"
-	"statefulsim/sim/jsonout"
+	"statefulsim/sim/view/jsonout"
 )
 
 // Result is the card of a workload, or what a change does to it.

@@ -9,7 +9,7 @@ import (
 	"statefulsim/sim/internal/format/junit"
 	"statefulsim/sim/internal/format/markdown"
 	"statefulsim/sim/internal/format/sarif"
-	"statefulsim/sim/jsonout"
+	"statefulsim/sim/view/jsonout"
 )
 
 // Unchecked returns the result for manifests whose whole check a bug has ended.

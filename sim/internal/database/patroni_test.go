@@ -12,7 +12,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/limits"
+	"statefulsim/sim/view/limits"
 )
 
 // playPatroni runs a scenario with the library's manifest, in which pairs of texts are replaced, and requires that it passes.

@@ -14,8 +14,8 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/limits"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/limits"
 )
 
 // sentinelStory is a scenario with the manifest of the library: three pods, each with a server and a Sentinel.

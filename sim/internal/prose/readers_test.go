@@ -18,7 +18,7 @@ var (
 	names = regexp.MustCompile(`^(?i:Name|Set|Pod|Namespace|Kind|Preset|Role|Line|Command|YAML|Args|Image|Key|Path)$`)
 	// These read languages that users write. What we write in them is code.
 	languages = regexp.MustCompile(`^(scenarios/(secret|redact|shell|fork)/|scenarios/source/(build|decoder|documents|list|manifest|node|outline|printer|text|variable)\.go|scenarios/lang/(target|action_string)\.go|` +
-		`sim/command/(parse|request|target|complete|fault|clusters)\.go|controller/kubectl/cmdline/)`)
+		`sim/ui/command/(parse|request|target|complete|fault|clusters)\.go|controller/kubectl/cmdline/)`)
 	// These escape any text, or match it for their callers.
 	typesetters = regexp.MustCompile(`^(sim/internal/format|controller/lazy)/`)
 	// The rules build the YAML of their advice, comments included, by editing text.

@@ -14,7 +14,7 @@ import (
 	"statefulsim/scenarios/lessons"
 	"statefulsim/scenarios/parser"
 	"statefulsim/sim"
-	"statefulsim/sim/workshop"
+	"statefulsim/sim/ui/workshop"
 )
 
 // A learner sends the requests of kubectl later than the lesson's own run ends, and hands in the session.

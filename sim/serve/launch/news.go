@@ -9,8 +9,8 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/record"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/story"
 )
 
 // news calls say with a line for each fault, failover, verdict, violation and warning as it happens. It returns when the world has ended.

@@ -15,7 +15,7 @@ import (
 	"statefulsim/scenarios/parser"
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/surroundings"
-	"statefulsim/sim/inputs/kind"
+	"statefulsim/sim/ui/inputs/kind"
 )
 
 // usualCluster is the scenario of a cluster that no file describes. Its length does not count.

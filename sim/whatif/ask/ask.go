@@ -16,8 +16,8 @@ import (
 	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/defect"
-	"statefulsim/sim/limits"
 	"statefulsim/sim/record"
+	"statefulsim/sim/view/limits"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/workloads"
 )

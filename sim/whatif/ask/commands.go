@@ -14,10 +14,10 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/fork"
 	"statefulsim/sim"
-	"statefulsim/sim/command"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/loaded"
-	"statefulsim/sim/story"
+	"statefulsim/sim/ui/command"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/whatif"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"statefulsim/scenarios/dumpfile"
 	"statefulsim/sim/defect"
-	"statefulsim/sim/jsonout"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/jsonout"
 	"statefulsim/sim/whatif"
 )
 

@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"statefulsim/sim/defect"
-	"statefulsim/sim/jsonout"
+	"statefulsim/sim/view/jsonout"
 )
 
 // Levels of a finding.

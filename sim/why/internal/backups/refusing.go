@@ -22,8 +22,8 @@ import (
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
-	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why/internal/storage"
 	"statefulsim/sim/why/internal/stuck"
 )

@@ -6,7 +6,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/why/internal/backups"
 	"statefulsim/sim/why/internal/nodes"
 	"statefulsim/sim/why/internal/pods"

@@ -8,12 +8,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/condition"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/why/internal/pods"
 	"statefulsim/sim/why/internal/stuck"
 )
@@ -135,7 +135,7 @@ func (s *Scan) Quits(pod *corev1.Pod, f *Finding) bool {
 	trouble := halt.Data.(*trace.Trouble)
 	f.Overrule("The member in " + pod.Name + " exits each time it starts: " + trouble.Says + ".")
 	f.From, f.Member = append(f.From, halt.Seq), true
-	f.Details, f.Cure = append(f.Details, explain.BackOff.Text), append(s.Storage.LargerClaims(pod), s.Renewal(pod)...)
+	f.Details, f.Cure = append(f.Details, inspect.BackOff.Text), append(s.Storage.LargerClaims(pod), s.Renewal(pod)...)
 	s.emptiedWith(pod, f)
 	s.AddProblem(trouble, f)
 	if len(trouble.Remedies) == 0 { // it needs the others

@@ -14,8 +14,8 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/why/internal/stuck"
 )
 

@@ -10,7 +10,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/sim/internal/snapshot"
-	"statefulsim/sim/story"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/why/internal/stuck"
 )
 

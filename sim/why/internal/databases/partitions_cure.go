@@ -13,8 +13,8 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/why/internal/stuck"
 )
 

@@ -14,8 +14,8 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/why/internal/stuck"
 )
 

@@ -14,8 +14,8 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
-	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why/internal/stuck"
 )
 

@@ -12,8 +12,8 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/record"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/why/internal/stuck"
 )
 

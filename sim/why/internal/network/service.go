@@ -13,7 +13,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/record"
-	"statefulsim/sim/requests"
+	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why/internal/stuck"
 )
 

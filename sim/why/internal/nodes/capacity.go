@@ -11,8 +11,8 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/kubecmd"
+	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -45,7 +45,7 @@ func (s *Scan) HeldOff(f *Finding, pod *corev1.Pod, nodes []*corev1.Node) {
 		return
 	}
 	f.Rule += "The scheduler does not place the pod there (" + strings.Join(reasons, "; ") + ")."
-	f.Source = explain.Scheduling.Source
+	f.Source = inspect.Scheduling.Source
 }
 
 // RoomCure has the commands that may open one of some nodes to a pod, or give it another one.

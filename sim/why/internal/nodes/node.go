@@ -9,8 +9,8 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/kubecmd"
+	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -38,10 +38,10 @@ func (s *Scan) SilentNodes() {
 		}
 		f := Finding{
 			State: "NotReady", Since: q.Since, Forever: true, From: []int{q.Seq},
-			Source: explain.NodeReady.Source,
+			Source: inspect.NodeReady.Source,
 			Links:  []string{"https://github.com/kubernetes/kubernetes/issues/54368"},
 		}
-		f.Cite(explain.NodeReady, "; ", q.Describe(s.Scan)+". Nothing in Kubernetes repairs a node.")
+		f.Cite(inspect.NodeReady, "; ", q.Describe(s.Scan)+". Nothing in Kubernetes repairs a node.")
 		if q.Off {
 			f.Cure = []Cure{s.poweredOn(node.Name), stuck.Typed(kubecmd.On(node).Delete(), "if the machine is off for good")}
 		} else {

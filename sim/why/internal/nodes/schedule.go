@@ -11,10 +11,10 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -77,14 +77,14 @@ func (s *Scan) NoNode(pod *corev1.Pod) *Finding {
 	if message == "" {
 		return nil
 	}
-	f.Cite(explain.Scheduling, ", but no node does. ",
+	f.Cite(inspect.Scheduling, ", but no node does. ",
 		"No lower-priority pod can be evicted to make room, so the pod waits until a node or another pod changes.")
 	f.Cited.Instead = "No node passes them. "
 	s.preempted(pod, &f)
 	if first := s.noLabelled(pod); first != "" {
 		f.Overrule(first + f.Rule)
 	}
-	f.Source = explain.Scheduling.Source
+	f.Source = inspect.Scheduling.Source
 	f.Details = append(f.Details, s.ByNode(pod)...)
 	nodes := s.Reachable(pod)
 	if len(nodes) == 0 {

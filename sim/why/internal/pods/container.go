@@ -14,11 +14,11 @@ import (
 	"statefulsim/controller/kubelet"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/why/internal/storage"
 	"statefulsim/sim/why/internal/stuck"
 )
@@ -50,10 +50,10 @@ func (s *Scan) NoImage(pod *corev1.Pod) *Finding {
 	}
 	f := &Finding{
 		State: snapshot.StateOf(pod), Forever: true,
-		Source:  explain.Image.Source,
+		Source:  inspect.Image.Source,
 		Details: []string{status.State.Waiting.Message},
 	}
-	f.Cite(explain.Image, ".", "")
+	f.Cite(inspect.Image, ".", "")
 	if status.State.Waiting.Reason == "ErrImageNeverPull" {
 		f.Overrule("With imagePullPolicy: Never the kubelet pulls no image. The container starts once the image is on its node.")
 	}
@@ -233,9 +233,9 @@ func (s *Scan) CrashLoop(pod *corev1.Pod) *Finding {
 	}
 	f := &Finding{
 		State: snapshot.StateOf(pod), Since: since.At, Forever: true, From: append(s.FaultEvents("crashLoop"), since.Seq),
-		Source: explain.BackOff.Source,
+		Source: inspect.BackOff.Source,
 	}
-	f.Cite(explain.BackOff, ". ", "This container exits every time.")
+	f.Cite(inspect.BackOff, ". ", "This container exits every time.")
 	mend := stuck.Repair("fix what makes the container exit: check its log and its last state")
 	f.Cure = append(s.Renewal(pod), mend)
 	if _, last := s.Told(pod, "BackOff"); last != nil {
@@ -260,7 +260,7 @@ func (s *Scan) CrashLoop(pod *corev1.Pod) *Finding {
 	}
 	if ended != nil && ended.Reason == trace.ReasonOOMKilled {
 		if limit := stuck.Container(pod, status.Name).Resources.Limits.Memory(); !limit.IsZero() {
-			f.Overrule(fmt.Sprintf("The kernel kills %s when it uses more memory than its limit, %s (OOMKilled). %s.", status.Name, limit, explain.BackOff.Text))
+			f.Overrule(fmt.Sprintf("The kernel kills %s when it uses more memory than its limit, %s (OOMKilled). %s.", status.Name, limit, inspect.BackOff.Text))
 			mend = stuck.Repair("find out why " + status.Name + " uses so much memory")
 			f.Cure = append(s.Renewal(pod), mend)
 		}

@@ -9,11 +9,11 @@ import (
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/why/internal/nodes"
 	"statefulsim/sim/why/internal/stuck"
 )
@@ -46,7 +46,7 @@ func (s *Scan) outOfMemoryInDump(pod *corev1.Pod, spec *corev1.Container, f *Fin
 	fix := "raise the memory limit of " + spec.Name + " above " + limit.String()
 	if limit.IsZero() {
 		f.Overrule(fmt.Sprintf("The kernel killed %s for lack of memory (OOMKilled). It has no memory limit of its own and requests %s, so its pod or its node "+
-			"%s ran out. %s.", spec.Name, spec.Resources.Requests.Memory(), pod.Spec.NodeName, explain.BackOff.Text))
+			"%s ran out. %s.", spec.Name, spec.Resources.Requests.Memory(), pod.Spec.NodeName, inspect.BackOff.Text))
 		fix = "make " + spec.Name + " request as much memory as it uses"
 	}
 	more := stuck.Manual(fix+", or make it use less", "not tried: the dump does not show how much it needs")

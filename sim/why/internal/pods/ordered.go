@@ -14,11 +14,11 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -46,7 +46,7 @@ func (s *Scan) waitsFor(set *appsv1.StatefulSet, pod *corev1.Pod) *Finding {
 	until := cmp.Or(blocker.UntilOf, blocker.Until)
 	return &Finding{
 		State: stuck.ReadyOf(set), Since: max(blocker.Since, s.countedSince(set)), Forever: blocker.Forever, Until: until, From: slices.Clone(blocker.From), Accused: blocker.Accused,
-		Source: explain.Ordered.Source, Cure: []Cure{stuck.FixFirst(stuck.ObjectOf(pod), " ("+blocker.State+"): the set then continues")},
+		Source: inspect.Ordered.Source, Cure: []Cure{stuck.FixFirst(stuck.ObjectOf(pod), " ("+blocker.State+"): the set then continues")},
 	}
 }
 
@@ -62,7 +62,7 @@ func (s *Scan) OrderedCreation() {
 		if len(later) == 0 {
 			continue
 		}
-		f.Cite(explain.Ordered, ". ", fmt.Sprintf("%s is %s, so these pods wait: %s.",
+		f.Cite(inspect.Ordered, ". ", fmt.Sprintf("%s is %s, so these pods wait: %s.",
 			blocker.Name, snapshot.StateOf(blocker), strings.Join(later, ", ")))
 		f.Links = []string{"https://github.com/kubernetes/kubernetes/issues/67250"}
 		var names *corev1.Service

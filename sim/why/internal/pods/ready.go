@@ -11,12 +11,12 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/kubelet"
 	"statefulsim/controller/words"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/story"
 	"statefulsim/sim/why/internal/nodes"
 	"statefulsim/sim/why/internal/stuck"
 )
@@ -32,7 +32,7 @@ func (s *Scan) OnSilentNode(pod *corev1.Pod) *Finding {
 		Source: "pkg/controller/nodelifecycle/node_lifecycle_controller.go:processTaintBaseEviction; pkg/controller/tainteviction/taint_eviction.go:processPodOnNode",
 		Links:  []string{"https://github.com/kubernetes/kubernetes/issues/54368"},
 	}
-	f.Cite(explain.SilentNode, "; ", q.Describe(s.Scan)+".")
+	f.Cite(inspect.SilentNode, "; ", q.Describe(s.Scan)+".")
 	s.Nodes.CureLostNode(f, pod, q)
 	if at, due := s.Nodes.EvictionTime(pod); due {
 		f.Rule += " The pod is deleted when its toleration expires. It then stays Terminating until that kubelet confirms."
@@ -51,7 +51,7 @@ func (s *Scan) NeverReady(pod *corev1.Pod) *Finding {
 	if f == nil {
 		return nil
 	}
-	f.Cite(explain.Readiness, ".", "")
+	f.Cite(inspect.Readiness, ".", "")
 	if s.notProbedYet(pod, f) {
 		return f
 	}

@@ -9,9 +9,9 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -147,7 +147,7 @@ func (s *Scan) HeldByPartition() {
 		if f == nil {
 			continue
 		}
-		f.Rule = explain.Partition.Text + fmt.Sprintf(", which is %d. That is how a canary is meant to wait.", identity.Partition(set))
+		f.Rule = inspect.Partition.Text + fmt.Sprintf(", which is %d. That is how a canary is meant to wait.", identity.Partition(set))
 		f.Cure = []Cure{stuck.Typed(kubecmd.On(set).Patch(`{"spec":{"updateStrategy":{"rollingUpdate":{"partition":0}}}}`), `updates the rest`)}
 		f.Cure = append(f.Cure, s.back(set)...)
 		f.Links = []string{"https://github.com/kubernetes/kubernetes/issues/121534"}
@@ -184,7 +184,7 @@ func (s *Scan) OnDelete() {
 		if f == nil {
 			continue
 		}
-		f.Cite(explain.OnDelete, ".", "")
+		f.Cite(inspect.OnDelete, ".", "")
 		slices.Reverse(old)
 		f.Cure = append([]Cure{oneByOne(old, "one at a time, each once the previous one is Ready")}, s.back(set)...)
 		f.Links = []string{"https://github.com/kubernetes/kubernetes/issues/73492"}

@@ -10,10 +10,10 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/why/internal/storage"
 	"statefulsim/sim/why/internal/stuck"
 )
@@ -65,11 +65,11 @@ func (s *Scan) KeptBySilentNode(pod *corev1.Pod) *Finding {
 		Links: []string{"https://github.com/kubernetes/kubernetes/issues/54368", "https://github.com/kubernetes/kubernetes/issues/74947",
 			"https://github.com/kubernetes/enhancements/pull/1116"},
 	}
-	f.Cite(explain.DeletedPod, ", but ", q.Describe(s.Scan)+".")
+	f.Cite(inspect.DeletedPod, ", but ", q.Describe(s.Scan)+".")
 	if set := s.SetOf(pod); set != nil && !slices.ContainsFunc(s.Rec.Scenario.Objects, func(m lang.Manifest) bool {
 		return m.MadeFor != nil && m.MadeFor.Operator.OwnsPods && m.MadeFor.In(set.Name) != nil // the real cluster has no such set
 	}) {
-		f.Rule += " " + explain.NoSecond(pod.Name).Text + "."
+		f.Rule += " " + inspect.NoSecond(pod.Name).Text + "."
 	}
 	s.Nodes.CureLostNode(f, pod, q)
 	if nodes := s.Nodes.Reachable(pod); q.Off && len(nodes) == 1 && nodes[0].Name == q.Node {
@@ -91,11 +91,11 @@ func (s *Scan) Overdue(pod *corev1.Pod) *Finding {
 	since, seq := s.deleted(pod)
 	f := &Finding{
 		State: snapshot.StateOf(pod), Since: since, Forever: true, From: []int{seq},
-		Source: explain.DeletedPod.Source,
+		Source: inspect.DeletedPod.Source,
 		Cure: []Cure{stuck.Manual("check the kubelet of " + pod.Spec.NodeName + ": its log and its connection to the API server"),
 			stuck.Typed(kubecmd.On(pod).Delete(kubecmd.Force)).Warned("the old process may keep running alongside its replacement")},
 	}
-	f.Cite(explain.DeletedPod, "; ", fmt.Sprintf("its grace period expired%s, "+
+	f.Cite(inspect.DeletedPod, "; ", fmt.Sprintf("its grace period expired%s, "+
 		"but the kubelet of %s has not confirmed.", s.When(" at ", s.Since(pod.DeletionTimestamp.Time)), pod.Spec.NodeName))
 	s.BlameOutage(f, stuck.ApiServer, "The kubelet learns of a deletion from the API server")
 	return f

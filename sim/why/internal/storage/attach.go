@@ -11,10 +11,10 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -57,7 +57,7 @@ func (s *Scan) heldBy(pod *corev1.Pod, claim string, va *storagev1.VolumeAttachm
 	}
 	node, known := store.Get[*corev1.Node](s.View, "", va.Spec.NodeName)
 	long := s.Impatient(f.Since)
-	f.Cite(explain.OneNode, ". ", "The volume of claim "+claim+" is attached to "+va.Spec.NodeName)
+	f.Cite(inspect.OneNode, ". ", "The volume of claim "+claim+" is attached to "+va.Spec.NodeName)
 	at := slices.IndexFunc(holders, func(holder *corev1.Pod) bool { return s.guest(pod, holder) })
 	switch {
 	case at >= 0:
@@ -113,7 +113,7 @@ func (s *Scan) waitsForVolume(pod *corev1.Pod, used bool) *Finding {
 		return nil
 	}
 	f := &Finding{
-		State: snapshot.StateOf(pod), Since: first.At, Forever: true, From: []int{first.Seq}, Source: explain.OneNode.Source,
+		State: snapshot.StateOf(pod), Since: first.At, Forever: true, From: []int{first.Seq}, Source: inspect.OneNode.Source,
 		Links: []string{"https://github.com/longhorn/longhorn/issues/5345", "https://github.com/kubernetes-sigs/aws-ebs-csi-driver/issues/1107"},
 	}
 	if last != nil {
@@ -125,7 +125,7 @@ func (s *Scan) waitsForVolume(pod *corev1.Pod, used bool) *Finding {
 // forced completes a finding about a volume that is taken by force from a node that is not heard of.
 func (s *Scan) forced(f *Finding, claim, namespace, node string) {
 	due := s.unneeded(claim, namespace, node) + maxWaitForUnmount
-	f.Rule += ", whose kubelet cannot confirm the unmount. " + explain.ForcedDetach.Text + "."
+	f.Rule += ", whose kubelet cannot confirm the unmount. " + inspect.ForcedDetach.Text + "."
 	f.Forever, f.Detaches, f.Due, f.Until = false, true, due, "the force detach after 6 minutes"+s.When(", at ", due.Round(time.Second))
 	f.Cure = []Cure{stuck.Typed(kubecmd.Nodes(node).OutOfService(), "only if the machine is definitely off: the volume is detached at once; a process still running there would keep writing to it")}
 }
@@ -179,10 +179,10 @@ func (s *Scan) NotAttached(pod *corev1.Pod) *Finding {
 	}
 	f := &Finding{
 		State: snapshot.StateOf(pod), Since: first.At, Forever: true, From: append(s.FaultEvents("storage"), last.Seq), Details: []string{last.Detail},
-		Source: explain.Mounting.Source,
+		Source: inspect.Mounting.Source,
 		Cure:   append(s.otherNode(pod), stuck.Typed(kubecmd.On(pod).Delete(), "helps only if another node can mount the volume; otherwise fix what the message reports")),
 	}
-	f.Cite(explain.Mounting, ". ", "The kubelet keeps retrying.")
+	f.Cite(inspect.Mounting, ". ", "The kubelet keeps retrying.")
 	s.besideItsOriginal(pod, last.Detail, f)
 	s.storageFails(pod, last.Detail, f)
 	return f

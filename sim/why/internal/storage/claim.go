@@ -14,11 +14,11 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -189,11 +189,11 @@ func (s *Scan) waitsForConsumer(claim *corev1.PersistentVolumeClaim, users []*co
 		if blocker == nil {
 			continue
 		}
-		f.Cite(explain.FirstUser, ". ", "No node fits "+pod.Name+".")
+		f.Cite(inspect.FirstUser, ". ", "No node fits "+pod.Name+".")
 		if s.Nodes.BypassesScheduler(pod) {
-			f.Cite(explain.FirstUser, ". ", "The scheduler never sees "+pod.Name+", which was created with its node already set.")
+			f.Cite(inspect.FirstUser, ". ", "The scheduler never sees "+pod.Name+", which was created with its node already set.")
 		}
-		f.Source = explain.FirstUser.Source
+		f.Source = inspect.FirstUser.Source
 		f.From = append(f.From, blocker.From...)
 		f.Cure = []Cure{stuck.FixFirst(stuck.ObjectOf(pod), ": the claim is then bound")}
 		return true
@@ -224,10 +224,10 @@ func (s *Scan) ClaimInUse() {
 		}
 		f := Finding{
 			State: "Terminating", Since: s.Since(claim.DeletionTimestamp.Time), Forever: true,
-			Source: explain.ClaimInUse.Source,
+			Source: inspect.ClaimInUse.Source,
 			Links:  []string{"https://github.com/kubernetes/kubernetes/issues/89910"},
 		}
-		f.Cite(explain.ClaimInUse, ". ", "Until then nothing changes. Once the "+
+		f.Cite(inspect.ClaimInUse, ". ", "Until then nothing changes. Once the "+
 			"pod is deleted, the volume is deleted too if its reclaim policy is Delete.")
 		if deleted := s.LastAbout("PersistentVolumeClaim", snapshot.NameOf(claim), trace.VerbDelete, ""); deleted != nil {
 			f.Since, f.From = deleted.At, []int{deleted.Seq}

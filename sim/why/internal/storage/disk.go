@@ -10,8 +10,8 @@ import (
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
-	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why/internal/stuck"
 	"statefulsim/volume"
 )

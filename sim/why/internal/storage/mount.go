@@ -7,10 +7,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/explain"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -26,8 +26,8 @@ func (s *Scan) Mounting(pod *corev1.Pod, bound *record.Event) *Finding {
 	}
 	f := &Finding{
 		State: snapshot.StateOf(pod), Since: bound.At, From: []int{bound.Seq}, Until: fmt.Sprintf("its volumes are mounted, which takes %v (the latency mount)", s.Rec.Scenario.Latency("mount")),
-		Rule:   explain.Mounting.Text + ", which is in progress.",
-		Source: explain.Mounting.Source,
+		Rule:   inspect.Mounting.Text + ", which is in progress.",
+		Source: inspect.Mounting.Source,
 	}
 	for _, fault := range s.FaultsOf("storage") {
 		if do, is := fault.Step.Do.(lang.Storage); is && do.Operation == "mount" && do.How == "hangs" {

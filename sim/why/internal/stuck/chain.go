@@ -7,8 +7,8 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/story"
 )
 
 // longest is how many steps of a chain are shown.

@@ -3,7 +3,7 @@ package stuck
 import (
 	"strings"
 
-	"statefulsim/sim/explain"
+	"statefulsim/sim/view/inspect"
 )
 
 // citation is the general rule that the Rule of a finding begins with.
@@ -14,7 +14,7 @@ type citation struct {
 }
 
 // Cite makes Rule a general rule, a joint such as ", but ", and the specifics of the case. Further specifics may be appended.
-func (f *Finding) Cite(general explain.Rule, joint, specifics string) {
+func (f *Finding) Cite(general inspect.Rule, joint, specifics string) {
 	f.Rule, f.Cited = general.Text+joint+specifics, citation{rule: general.Text + ".", length: len(general.Text + joint)}
 }
 

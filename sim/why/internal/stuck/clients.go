@@ -10,8 +10,8 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/sim/invariants"
-	"statefulsim/sim/requests"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/requests"
 )
 
 // LastError is the last error that a client got, or nil.

@@ -16,10 +16,10 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/policy"
 	"statefulsim/sim/defect"
-	"statefulsim/sim/jsonout"
 	"statefulsim/sim/record"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/jsonout"
+	"statefulsim/sim/view/story"
 )
 
 // Finding is one thing that is stuck.

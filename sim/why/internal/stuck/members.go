@@ -9,8 +9,8 @@ import (
 
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/record"
-	"statefulsim/sim/story"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/story"
 )
 
 // HasOperator reports whether the scenario gives a set an operator for more than failover.

@@ -1,0 +1,408 @@
+package narration
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"statefulsim/controller/identity"
+	"statefulsim/controller/words"
+	"statefulsim/sim/view/requests"
+)
+
+// availability is how long a database was down, as a sentence and as a figure.
+type availability struct {
+	fact   fact
+	figure Figure
+}
+
+const downtime = "Downtime"
+
+// availability takes the word of the clients for the time in which they sent requests. For the rest it goes by primaries and pods.
+func (t *teller) availability() availability {
+	outages, down, short := t.worstOutages(), t.worstDowntime(), t.worstShortage()
+	switch {
+	case len(outages) > 0 && (down == nil || t.watched(down.from, down.until) >= 0 || down.until-down.from <= total(outages)):
+		if slices.ContainsFunc(outages, func(o outage) bool { return o.share > 0 }) {
+			return ofShares(outages)
+		}
+		if all := t.downtimes(outages[0].set, outages); len(all) > len(outages) && !slices.ContainsFunc(outages, partial) {
+			return addedUp(ofOutages(outages).fact.text, all)
+		}
+		return ofOutages(outages)
+	case short != nil && t.watched(short.from, short.until) < 0 && (down == nil || short.longer(&down.absence)):
+		return t.ofShortage(short)
+	case down != nil:
+		if all := t.downtimes(down.name, outages); len(all) > 1 && total(all) > down.until-down.from {
+			return addedUp(down.availability().fact.text, all)
+		}
+		return down.availability()
+	}
+	if c := t.watched(t.eventful()); c >= 0 {
+		state := map[bool]string{true: "writable", false: "readable"}[t.Rec.Scenario.Clients[c].Writes]
+		if t.waited[c] {
+			state += " once it had started"
+		}
+		return availability{fact{tone: Good, text: t.audienceOf(c).called + " stayed " + state}, Figure{downtime, "none", Good}}
+	}
+	return t.ofPods()
+}
+
+// eventful returns the time from the first cause to the last, or the end of a run that has none.
+func (t *teller) eventful() (from, until time.Duration) {
+	if len(t.causes) == 0 {
+		return t.Rec.Virtual, t.Rec.Virtual
+	}
+	return t.causes[0].At, min(t.causes[len(t.causes)-1].At+tolerable, t.Rec.Virtual)
+}
+
+// watched returns a client that was served at some time and sent requests throughout a period, or -1. It prefers one that writes.
+func (t *teller) watched(from, until time.Duration) int {
+	found, clients := -1, t.Rec.Scenario.Clients
+	for i := range t.Rec.Clients {
+		if t.has(i) && t.Rec.Clients[i].Acknowledged > 0 && clients[i].From <= from && t.lastRequest(i) >= until && (found < 0 || clients[i].Writes && !clients[found].Writes) {
+			found = i
+		}
+	}
+	return found
+}
+
+// worstOutages returns the outages of the same clients and kind that weigh most together. Failing weighs more than being slow, and writes more than reads.
+func (t *teller) worstOutages() (worst []outage) {
+	type key struct {
+		audience
+		client string
+		slow   bool
+	}
+	seen, heaviest := map[key]bool{}, 0.0
+	for _, first := range t.outages {
+		k := key{first.audience, first.client, first.kind == slow}
+		if seen[k] {
+			continue
+		}
+		seen[k] = true
+		var felt []outage // a client also has the outages that all share
+		weight := 0.0
+		for _, o := range t.outages {
+			if o.audience == k.audience && (o.client == k.client || o.client == "") && (o.kind == slow) == k.slow {
+				o.client = k.client
+				felt = append(felt, o)
+				weight += o.weight().Seconds() * []float64{down: 1, patchy: 0.5, slow: 0.1}[o.kind]
+			}
+		}
+		if !k.writes {
+			weight /= 4
+		}
+		if weight > heaviest {
+			worst, heaviest = felt, weight
+		}
+	}
+	return worst
+}
+
+// longestOutage returns the length of the longest of the worst outages.
+func (t *teller) longestOutage() time.Duration {
+	return Outages(t.worstOutages()).Longest(t.Rec.Virtual)
+}
+
+// Outages are the times in which a client was not served as usual. Every view takes their lengths from here.
+type Outages []outage
+
+// outagesOf returns the outages of each client.
+func outagesOf(tellers ...*teller) []Outages {
+	clients := tellers[0].Rec.Scenario.Clients
+	all := make([]Outages, len(clients))
+	for _, t := range tellers {
+		for i := range clients {
+			if !t.has(i) || len(t.outages) == 0 {
+				continue
+			}
+			who := t.audienceOf(i)
+			for _, o := range t.outages {
+				shared := o.client == "" && clients[i].From < o.until && o.from < t.lastRequest(i)
+				if o.audience == who && (shared || o.client == clients[i].Name) {
+					all[i] = append(all[i], o)
+				}
+			}
+		}
+	}
+	return all
+}
+
+// Longest returns the length of the longest outage until an instant. A time of slow answers is none.
+func (all Outages) Longest(until time.Duration) (longest time.Duration) {
+	for _, o := range all {
+		if o.kind != slow {
+			longest = max(longest, min(o.until, until)-o.from)
+		}
+	}
+	return longest
+}
+
+// Unbroken returns the length of the longest outage after an instant in which no request succeeded at all.
+func (all Outages) Unbroken(from time.Duration) (longest time.Duration) {
+	for _, o := range all {
+		if longest = max(longest, o.gaps.Unbroken(from)); !partial(o) {
+			longest = max(longest, o.until-max(o.from, from))
+		}
+	}
+	return longest
+}
+
+// Failing returns the periods in which requests got errors or no answer, in order and without overlaps.
+func (all Outages) Failing() (periods []Period) {
+	var each []outage
+	for _, o := range all {
+		switch {
+		case o.kind == slow:
+		case o.gaps != nil:
+			each = append(each, o.gaps...)
+		default:
+			each = append(each, o)
+		}
+	}
+	for _, o := range merged(each) {
+		periods = append(periods, Period{From: o.from, Until: o.until, Tone: Bad})
+	}
+	return periods
+}
+
+// total adds up the lengths of outages.
+func total(all []outage) (sum time.Duration) {
+	for i := range all {
+		sum += all[i].until - all[i].from
+	}
+	return sum
+}
+
+func ofOutages(all []outage) availability {
+	first, last, sum := &all[0], &all[len(all)-1], total(all)
+	state, could := " not readable", " could not read"
+	if last.writes {
+		state, could = " not writable", " could not write"
+	}
+	subject := last.called + " was" + state
+	if last.client != "" {
+		subject = client(last.client) + could
+	}
+	tone := toneOf(sum, last.open)
+	text, value := subject+" for "+words.Span(sum), lasting(sum, last.open)
+	switch {
+	case last.kind == slow:
+		tone, text, value = Warn, last.requests().String()+" were slow for "+words.Span(sum), "none, but slow"
+	case last.open && last.kind == down && last.client == "":
+		text = last.called + " is still" + state + " after " + words.Span(last.until-last.from)
+	case total(slices.DeleteFunc(slices.Clone(all), func(o outage) bool { return o.kind != patchy })) > sum/2:
+		over := words.Span(last.until - first.from)
+		text, value = last.requests().String()+" failed on and off for "+over, over+", on and off"
+	case last.open:
+		text = subject + " for the last " + words.Span(last.until-last.from)
+	case len(all) > 1:
+		text = fmt.Sprintf("%s for %s in total, in %d outages", subject, words.Span(sum), len(all))
+	}
+	return availability{fact{tone: tone, text: text}, Figure{downtime, value, tone}}
+}
+
+func lasting(d time.Duration, open bool) string {
+	if open {
+		return words.Span(d) + " and counting"
+	}
+	return words.Span(d)
+}
+
+// mattering returns the sets that keep data, or all if none does. A neighbour that only makes trouble is not what the story is about.
+func (t *teller) mattering() []*set {
+	if some := slices.DeleteFunc(slices.Clone(t.sets), func(s *set) bool { return !s.keeps }); len(some) > 0 {
+		return some
+	}
+	return t.sets
+}
+
+func (t *teller) matters(name string) bool {
+	return slices.ContainsFunc(t.mattering(), func(s *set) bool { return s.name == name })
+}
+
+// lack is a period in which a set had no primary, or no Ready pod.
+type lack struct {
+	absence
+	of     string // "primary"
+	called string // the database
+}
+
+// worstDowntime returns the longest time in which a set lacked a primary or had no Ready pod, or nil.
+func (t *teller) worstDowntime() (worst *lack) {
+	for _, l := range t.lacks() {
+		if worst == nil || l.longer(&worst.absence) {
+			worst = l
+		}
+	}
+	return worst
+}
+
+// lacks returns the times in which databases lacked a primary or had no Ready pod. One that is shut down at the end lacks nothing.
+func (t *teller) lacks() (found []*lack) {
+	for _, s := range t.mattering() {
+		database := t.databaseOf(s.name)
+		sets := t.setsOf(database)
+		if s != sets[0] {
+			continue
+		}
+		all := t.leaderless(database)
+		for _, a := range t.allDark(sets) {
+			a.name = database
+			all = append(all, lack{absence: a, of: "Ready pod"})
+		}
+		for i := range all {
+			if l := &all[i]; l.until-l.from >= noticeable && (t.runsAtEnd(database) || !l.open) && !t.staged(l.from) && !t.servedDuring(l) {
+				l.called = t.called(database)
+				found = append(found, l)
+			}
+		}
+	}
+	return found
+}
+
+// servedDuring reports whether clients show that a database did well without what it lacked: a Service may also reach pods that are not Ready.
+func (t *teller) servedDuring(l *lack) bool {
+	for i := range t.Rec.Scenario.Clients {
+		c := &t.Rec.Scenario.Clients[i]
+		from, until := max(l.from, c.From), min(l.until, t.lastRequest(i))
+		if !t.has(i) || !c.Writes || until-from < min(tolerable, l.until-l.from) || t.database(i) != l.name {
+			continue
+		}
+		if over, open := requests.LongestOutage(t.Rec, i, from, until); max(over, open) < (until-from)/2 {
+			return true
+		}
+	}
+	return false
+}
+
+// longer reports whether an absence is worse than another: it is not over, or lasted longer.
+func (a *absence) longer(other *absence) bool {
+	if a.open != other.open {
+		return a.open
+	}
+	return a.until-a.from > other.until-other.from
+}
+
+// leaderless returns the periods between the primaries of a set.
+func (t *teller) leaderless(set string) (all []lack) {
+	until := time.Duration(-1)
+	for i := range t.Rec.Primaries {
+		if p := &t.Rec.Primaries[i]; p.Set == set && p.Part == "" {
+			if until >= 0 && p.From > until {
+				all = append(all, lack{absence: absence{set, until, p.From, false}, of: t.office(set)})
+			}
+			until = max(until, p.Until)
+		}
+	}
+	if until >= 0 && until < t.Rec.Virtual {
+		all = append(all, lack{absence: absence{set, until, t.Rec.Virtual, true}, of: t.office(set)})
+	}
+	return all
+}
+
+// downtimes returns all periods in which a set was down, in order and without overlaps: the outages of its clients, and what it lacked while no
+// client watched.
+func (t *teller) downtimes(set string, outages []outage) []outage {
+	each := slices.DeleteFunc(slices.Clone(outages), func(o outage) bool { return o.set != set || partial(o) })
+	for _, l := range t.lacks() {
+		if l.name == set && t.watched(l.from, l.until) < 0 {
+			each = append(each, outage{from: l.from, until: l.until, open: l.open})
+		}
+	}
+	return merged(each)
+}
+
+// merged sorts outages, and joins those that overlap.
+func merged(each []outage) (all []outage) {
+	slices.SortFunc(each, func(a, b outage) int { return cmp.Compare(a.from, b.from) })
+	for _, o := range each {
+		if n := len(all) - 1; n >= 0 && o.from <= all[n].until {
+			all[n].until, all[n].open = max(all[n].until, o.until), all[n].open || o.open
+		} else {
+			all = append(all, o)
+		}
+	}
+	return all
+}
+
+// partial reports whether some requests succeeded during an outage.
+func partial(o outage) bool { return o.kind != down || o.share > 0 }
+
+// addedUp completes a sentence about the worst of a set's downtimes. The figure has all of them.
+func addedUp(worst string, all []outage) availability {
+	sum, open := total(all), all[len(all)-1].open
+	tone := toneOf(sum, open)
+	text := fmt.Sprintf("%s; %d outages add up to %s", worst, len(all), words.Span(sum))
+	return availability{fact{tone: tone, text: text}, Figure{downtime, lasting(sum, open), tone}}
+}
+
+func (l *lack) availability() availability {
+	lasted, had := l.until-l.from, " had no "
+	if l.open {
+		had = " has had no "
+	}
+	tone := toneOf(lasted, l.open)
+	return availability{fact{tone: tone, text: l.called + had + l.of + " for " + words.Span(lasted)}, Figure{downtime, lasting(lasted, l.open), tone}}
+}
+
+// ofPods words how single pods fared, in a run in which no set was down as a whole.
+func (t *teller) ofPods() availability {
+	var worst *absence
+	var of *set
+	for _, s := range t.mattering() {
+		for _, a := range s.absences {
+			if worst == nil || a.longer(worst) {
+				worst, of = a, s
+			}
+		}
+	}
+	if worst == nil || !of.wanted() {
+		return t.ofSets()
+	}
+	lasted := worst.until - worst.from
+	a := availability{fact{tone: Warn, text: worst.name + " was unavailable for " + words.Span(lasted)}, Figure{downtime, "one pod, " + lasting(lasted, worst.open), Warn}}
+	if of.most > 1 {
+		a.figure.Value = fmt.Sprintf("%d pods, up to %s", of.most, words.Span(lasted))
+	}
+	switch {
+	case worst.open && slices.ContainsFunc(t.stalls, func(s *stall) bool { return s.open && s.name == worst.name }):
+		a.fact = fact{} // stuck says more
+	case worst.open:
+		a.fact.text = worst.name + " is still unavailable after " + words.Span(lasted)
+	case of.most > 1:
+		a.fact.text = fmt.Sprintf("%s of %s were unavailable at once, one of them for %s", words.Count(of.most, "pod"), of.name, words.Span(lasted))
+	case lasted < time.Minute:
+		a.fact, a.figure.Tone = fact{tone: Plain, text: t.called(t.databaseOf(setOf(worst.name))) + " stayed up, and no pod was away for more than " + words.Span(lasted)}, Good
+	}
+	return a
+}
+
+// ofSets words the state at the end of a run in which no pod went down.
+func (t *teller) ofSets() availability {
+	a, newest := availability{figure: Figure{downtime, "none", Good}}, time.Duration(-1)
+	for _, s := range t.mattering() {
+		wants := 0
+		if s.object != nil {
+			wants = identity.Replicas(s.object)
+		}
+		switch {
+		case len(s.ready) < wants:
+			if a.fact = (fact{tone: Warn, text: fmt.Sprintf("%s has %d of %d pods Ready", s.name, len(s.ready), wants)}); wants == 1 {
+				a.fact.text = "The only pod of " + s.name + " is not Ready"
+			}
+			if s.served == 0 {
+				a.figure = Figure{downtime, "never up", Bad}
+			}
+			return a
+		case wants > 0 && s.up != nil && s.up.At > newest:
+			newest, a.fact = s.up.At, fact{tone: Plain, text: s.name + " is up with " + words.Count(wants, "pod")}
+		}
+	}
+	if a.fact.text == "" && len(t.sets) > 0 {
+		a.fact, a.figure = t.shutDown(t.mattering()[0]), Figure{downtime, "shut down", Plain}
+	}
+	return a
+}
