@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // Manifests need no changes for the simulator: pods can have their own role label, and a Service with a clusterIP also gives each pod a name.

@@ -24,19 +24,19 @@ const module = "statefulsim/"
 
 // mayImport lists the packages of this module that each package may import; "…" stands for any name.
 var mayImport = map[string][]string{
-	"cmd/sim":                    {"sim/ui/sandbox", "sim/ui/inputs", "sim/ui/inputs/kind", "sim/capture", "sim/workloads", "sim/whatif/ask", "sim/upgrade", "sim/failures", "sim/ui/reference", "sim/diagnose", "sim/view/reproduce", "sim/ui/validate", "sim/ui/web", "sim/ui/web/wasm", "sim/serve", "sim/serve/launch", "sim/serve/search", "sim/alerts", "sim/alerts/…", "sim/check/against", "sim/ui/workshop", "sim/ui/workshop/…", "tui/learn", "tui/internal/film", "sim/view/describe", "sim", "sim/check", "sim/engine", "sim/explore", "sim/drill", "sim/view/report", "sim/view/report/html", "sim/view/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/cure", "sim/check/confined", "sim/check/origin", "sim/check/repo", "sim/check/survey", "sim/ui/session"},
+	"cmd/sim":                    {"sim/ui/sandbox", "sim/ui/inputs", "sim/ui/inputs/kind", "sim/whatif/capture", "sim/whatif/workloads", "sim/whatif/ask", "sim/whatif/upgrade", "sim/whatif/failures", "sim/ui/reference", "sim/why/diagnose", "sim/view/reproduce", "sim/ui/validate", "sim/ui/web", "sim/ui/web/wasm", "sim/serve", "sim/serve/launch", "sim/serve/search", "sim/alerts", "sim/alerts/…", "sim/check/against", "sim/ui/workshop", "sim/ui/workshop/…", "tui/learn", "tui/internal/film", "sim/view/describe", "sim", "sim/check", "sim/engine", "sim/explore", "sim/rehearse", "sim/view/report", "sim/view/report/html", "sim/view/story", "sim/why", "tui", "scenarios", "scenarios/…", "sim/why/cure", "sim/check/confined", "sim/check/origin", "sim/check/repo", "sim/check/survey", "sim/ui/session"},
 	"tui":                        {"sim/ui/workshop/oncall", "sim/view/describe", "sim/view/story/diagram", "sim/ui/sandbox", "sim/view/narration", "sim/ui/session", "tui/internal/film", "sim/view/requests", "sim/view/story", "sim/why", "scenarios", "scenarios/…", "sim/ui/command", "sim/view/inspect", "sim/trace", "sim/record"},
 	"sim/view/story":             {"sim/record", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/endpoints", "controller/identity", "controller/volumebinding/pv"},
-	"sim/check":                  {"sim/view/limits", "sim/view/narration", "sim/internal/kubecmd", "sim/internal/jobs", "sim/alerts", "sim/alerts/…", "sim/view/story", "sim/internal/workload", "controller/kubelet", "sim/view/requests", "sim", "sim/invariants", "sim/trace", "sim/internal/format/junit", "sim/why", "scenarios", "scenarios/…", "controller/condition", "controller/store", "sim/check/rules", "sim/check/software", "sim/cure", "controller/identity", "sim/internal/format/markdown", "sim/internal/format/sarif", "sim/check/origin", "sim/check/internal/reach", "sim/internal/propose", "sim/record"},
+	"sim/check":                  {"sim/view/limits", "sim/view/narration", "sim/internal/kubecmd", "sim/internal/jobs", "sim/alerts", "sim/alerts/…", "sim/view/story", "sim/internal/workload", "controller/kubelet", "sim/view/requests", "sim", "sim/invariants", "sim/trace", "sim/internal/format/junit", "sim/why", "scenarios", "scenarios/…", "controller/condition", "controller/store", "sim/check/rules", "sim/check/software", "sim/why/cure", "controller/identity", "sim/internal/format/markdown", "sim/internal/format/sarif", "sim/check/origin", "sim/check/internal/reach", "sim/internal/propose", "sim/record"},
 	"sim/why":                    {"sim/view/story", "controller/volumebinding/pv", "controller/condition", "controller/identity", "controller/store", "sim/internal/kubecmd", "sim/internal/snapshot", "sim/invariants", "sim/record", "sim/view/requests", "sim/trace", "scenarios/…", "sim/why/internal/…"},
-	"sim/explore":                {"sim/explore/schedule", "sim/alerts", "sim/alerts/verdict", "sim/drill", "sim/invariants", "sim/view/requests", "sim", "sim/engine", "sim/trace", "scenarios", "scenarios/…", "controller/identity"},
+	"sim/explore":                {"sim/explore/schedule", "sim/alerts", "sim/alerts/verdict", "sim/rehearse", "sim/invariants", "sim/view/requests", "sim", "sim/engine", "sim/trace", "scenarios", "scenarios/…", "controller/identity"},
 	"sim/explore/schedule":       {"sim/engine", "scenarios", "scenarios/…", "controller/identity"},
 	"sim/view/report":            {"sim/view/limits", "sim/alerts/verdict", "sim/why", "sim/view/narration", "sim/internal/jobs", "sim/view/inspect", "sim/view/requests", "controller/identity", "sim/record", "sim/invariants", "sim/trace", "sim/internal/format/junit", "sim/view/story", "scenarios", "scenarios/…", "sim/internal/format/markdown", "controller/store"},
 	"sim/view/report/html":       {"sim/view/story/diagram", "sim/view/narration", "sim/view/inspect", "sim/view/requests", "sim/record", "sim/invariants", "sim/trace", "sim/view/report", "sim/view/story", "sim/why", "scenarios", "scenarios/…"},
-	"sim":                        {"sim/internal/apiserver", "sim/internal/kubecmd", "sim/internal/loaded", "sim/workloads", "sim/alerts/verdict", "sim/internal/cluster", "sim/engine", "sim/invariants", "sim/internal/core", "sim/trace", "sim/internal/workload", "sim/internal/database/…", "controller/…", "controller/…/…", "volume", "network", "raftnode", "scenarios", "scenarios/…", "sim/internal/kubeevents", "sim/record"},
+	"sim":                        {"sim/internal/apiserver", "sim/internal/kubecmd", "sim/internal/loaded", "sim/whatif/workloads", "sim/alerts/verdict", "sim/internal/cluster", "sim/engine", "sim/invariants", "sim/internal/core", "sim/trace", "sim/internal/workload", "sim/internal/database/…", "controller/…", "controller/…/…", "volume", "network", "raftnode", "scenarios", "scenarios/…", "sim/internal/kubeevents", "sim/record"},
 	"sim/internal/loaded":        {"sim/record", "scenarios/lang", "controller/…", "controller/…/…"},
-	"sim/internal/cluster":       {"sim/internal/apiserver", "sim/internal/loaded", "sim/workloads", "sim/record", "sim/engine", "sim/internal/core", "sim/trace", "sim/internal/workload", "sim/internal/database/…", "controller/…", "controller/…/…", "volume", "volume/files", "network", "raftnode", "scenarios", "scenarios/…", "sim/internal/script"},
-	"sim/defect":                 {"volume", "controller/words"},
+	"sim/internal/cluster":       {"sim/internal/apiserver", "sim/internal/loaded", "sim/whatif/workloads", "sim/record", "sim/engine", "sim/internal/core", "sim/trace", "sim/internal/workload", "sim/internal/database/…", "controller/…", "controller/…/…", "volume", "volume/files", "network", "raftnode", "scenarios", "scenarios/…", "sim/internal/script"},
+	"sim/engine/defect":          {"volume", "controller/words"},
 	"sim/engine":                 {},
 	"cmd/web":                    {"sim/ui/web/worker"},
 	"sim/trace":                  {"controller/kubectl/cmdline"},
@@ -62,12 +62,12 @@ var mayImport = map[string][]string{
 	"sim/ui/command":             {"controller/identity", "sim", "sim/view/describe", "sim/trace", "sim/view/inspect", "sim/view/story", "scenarios", "scenarios/…", "sim/record"},
 	"sim/view/inspect":           {"sim/view/requests", "sim/record", "sim/view/story", "sim/trace", "scenarios", "scenarios/…"},
 	"sim/view/narration":         {"sim/internal/snapshot", "sim/view/limits", "sim/alerts/verdict", "controller/kro", "sim/record", "sim/internal/workload", "sim/view/inspect", "sim/invariants", "sim/internal/jobs", "sim/view/requests", "sim/view/story", "sim/trace", "sim/why", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl", "controller/kubelet"},
-	"sim/diagnose":               {"sim/view/limits", "sim", "sim/drill", "sim/why", "controller/words", "scenarios", "scenarios/lang", "sim/record", "sim/workloads", "sim/internal/snapshot"},
-	"sim/whatif/ask":             {"sim/internal/kubecmd", "sim/view/limits", "sim", "sim/internal/loaded", "sim/whatif", "sim/workloads", "sim/ui/command", "sim/view/story", "sim/record", "sim/trace", "sim/view/jsonout", "scenarios", "scenarios/…", "controller/store", "controller/kubectl"},
-	"sim/whatif":                 {"sim", "sim/trace", "sim/workloads", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/volumebinding/pv"},
-	"sim/harm":                   {"sim/workloads", "sim", "sim/whatif", "sim/internal/kubecmd", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/scheduler", "controller/volumebinding/pv"},
-	"sim/failures":               {"sim/view/limits", "sim/internal/loaded", "sim/record", "sim/workloads", "sim", "sim/harm", "sim/whatif", "sim/view/jsonout", "sim/internal/kubecmd", "sim/internal/format/markdown", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/scheduler", "controller/volumebinding/pv"},
-	"sim/upgrade":                {"sim/view/limits", "sim", "sim/harm", "sim/whatif", "sim/workloads", "sim/internal/kubecmd", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/volumebinding/pv"},
+	"sim/why/diagnose":           {"sim/view/limits", "sim", "sim/rehearse", "sim/why", "controller/words", "scenarios", "scenarios/lang", "sim/record", "sim/whatif/workloads", "sim/internal/snapshot"},
+	"sim/whatif/ask":             {"sim/internal/kubecmd", "sim/view/limits", "sim", "sim/internal/loaded", "sim/whatif", "sim/whatif/workloads", "sim/ui/command", "sim/view/story", "sim/record", "sim/trace", "sim/view/jsonout", "scenarios", "scenarios/…", "controller/store", "controller/kubectl"},
+	"sim/whatif":                 {"sim", "sim/trace", "sim/whatif/workloads", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/volumebinding/pv"},
+	"sim/whatif/harm":            {"sim/whatif/workloads", "sim", "sim/whatif", "sim/internal/kubecmd", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/scheduler", "controller/volumebinding/pv"},
+	"sim/whatif/failures":        {"sim/view/limits", "sim/internal/loaded", "sim/record", "sim/whatif/workloads", "sim", "sim/whatif/harm", "sim/whatif", "sim/view/jsonout", "sim/internal/kubecmd", "sim/internal/format/markdown", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/scheduler", "controller/volumebinding/pv"},
+	"sim/whatif/upgrade":         {"sim/view/limits", "sim", "sim/whatif/harm", "sim/whatif", "sim/whatif/workloads", "sim/internal/kubecmd", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/volumebinding/pv"},
 	"sim/ui/sandbox":             {"scenarios", "scenarios/…"},
 	"sim/ui/inputs":              {"sim", "sim/check", "sim/check/…", "sim/ui/inputs/kind", "sim/ui/sandbox", "sim/ui/validate", "scenarios", "scenarios/…"},
 	"sim/ui/inputs/kind":         {"scenarios", "scenarios/…"},
@@ -79,13 +79,13 @@ var mayImport = map[string][]string{
 	"sim/view/limits":            {"sim/internal/snapshot", "sim/record", "sim/trace", "scenarios/lang", "scenarios/profile", "scenarios/settings", "scenarios/waits", "controller/store", "controller/words", "controller/identity", "volume", "sim/internal/database/release"},
 	"sim/view/describe":          {"sim", "sim/view/inspect", "sim/internal/snapshot", "sim/view/story", "sim/trace", "controller/words", "controller/kubectl", "controller/store", "sim/internal/kubeevents", "sim/record", "sim/internal/apiserver", "controller/kubectl/cmdline", "scenarios/lang", "scenarios/redact"},
 	"sim/internal/snapshot":      {"controller/kinds", "controller/kubelet", "sim/record", "sim/trace", "scenarios", "scenarios/lang", "controller/store", "controller/condition", "controller/identity"},
-	"sim/drill":                  {"sim/view/story", "sim/view/limits", "volume", "sim/alerts/verdict", "sim", "sim/internal/jobs", "sim/why", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store"},
-	"sim/cure":                   {"sim/internal/kubecmd", "controller/kro", "sim", "sim/internal/jobs", "sim/invariants", "sim/view/requests", "sim/internal/snapshot", "sim/why", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl", "controller/snapshot"},
+	"sim/rehearse":               {"sim/view/story", "sim/view/limits", "volume", "sim/alerts/verdict", "sim", "sim/internal/jobs", "sim/why", "sim/invariants", "sim/trace", "scenarios", "scenarios/…", "controller/store"},
+	"sim/why/cure":               {"sim/internal/kubecmd", "controller/kro", "sim", "sim/internal/jobs", "sim/invariants", "sim/view/requests", "sim/internal/snapshot", "sim/why", "sim/trace", "scenarios", "scenarios/…", "controller/store", "controller/condition", "controller/identity", "controller/kubectl", "controller/snapshot"},
 	"sim/ui/workshop":            {"sim/alerts", "sim", "sim/view/narration", "sim/view/story", "sim/trace", "sim/check", "sim/check/rules", "sim/check/software", "sim/explore", "sim/view/requests", "scenarios", "scenarios/…"},
 	"sim/ui/workshop/…":          {"sim/alerts", "sim/view/narration", "sim/ui/workshop", "sim/ui/workshop/…", "sim", "sim/view/report", "sim/view/report/html", "sim/view/story", "sim/view/inspect", "sim/view/requests", "scenarios", "scenarios/…"},
 	"sim/ui/workshop/oncall":     {"controller/condition", "controller/store", "scenarios", "scenarios/…", "sim/ui/command", "sim/view/describe", "sim/view/inspect", "sim/invariants", "sim/view/narration", "sim/record", "sim/view/requests", "sim/ui/session", "sim/view/story", "sim/trace"},
 	"tui/learn":                  {"sim/view/narration", "tui", "sim/ui/workshop", "sim", "sim/view/story", "scenarios", "scenarios/…"},
-	"sim/workloads":              {"controller/slim", "sim/internal/workload", "sim/check/rules", "sim/check/software", "scenarios", "scenarios/…", "controller/condition", "controller/identity"},
+	"sim/whatif/workloads":       {"controller/slim", "sim/internal/workload", "sim/check/rules", "sim/check/software", "scenarios", "scenarios/…", "controller/condition", "controller/identity"},
 	"sim/check/rules":            {"sim/internal/kubecmd", "controller/store", "sim/internal/workload", "sim/internal/database/galera", "sim/internal/database/partitions/slots", "sim/check/software", "sim/trace", "scenarios", "scenarios/…", "controller/identity", "controller/volumebinding/pv"},
 
 	"sim/ui/reference":                   {"sim/invariants", "sim/check", "sim/check/rules", "sim/check/software", "sim/alerts/ksm", "sim/alerts/scrape", "scenarios/…", "controller/kinds", "controller/kubectl/cmdline", "controller/words"},
@@ -96,7 +96,7 @@ var mayImport = map[string][]string{
 	"sim/alerts/promtool":                {"sim/alerts/verdict", "sim", "sim/alerts", "sim/alerts/rules", "sim/alerts/series", "scenarios", "controller/words"},
 	"sim/alerts/verdict":                 {},
 	"sim/alerts/internal/paging":         {"scenarios/source", "controller/words"},
-	"sim/heavy":                          {}, // marks tests
+	"sim/simtest/heavy":                  {}, // marks tests
 	"sim/alerts/series":                  {},
 	"sim/alerts/ksm":                     {"controller/store", "controller/store/validate", "controller/words"},
 	"sim/alerts/scrape":                  {"sim/alerts/ksm", "sim/alerts/series", "sim/alerts/internal/exporter", "sim", "sim/engine", "sim/view/story", "sim/trace", "scenarios", "scenarios/…", "controller/kubelet", "controller/store", "controller/condition", "controller/identity"},
@@ -110,7 +110,7 @@ var mayImport = map[string][]string{
 	"sim/internal/format/markdown":       {"controller/words"},
 	"sim/internal/format/sarif":          {"sim/internal/format/markdown", "controller/words"},
 	"sim/internal/format/junit":          {},
-	"sim/internal/browser":               {"sim/heavy"}, // shared by the tests of pages
+	"sim/internal/browser":               {"sim/simtest/heavy"}, // shared by the tests of pages
 	"sim/internal/database/member/lab":   {"scenarios/settings", "sim/engine", "sim/invariants", "sim/trace", "sim/internal/workload", "scenarios", "controller/store"},
 	"sim/internal/database/lifecycle":    {"sim/trace", "sim/internal/workload", "scenarios/lang", "scenarios/operated", "controller/words", "controller/store", "controller/condition", "controller/identity", "sim/record"},
 	"sim/internal/database/sentinel":     {"scenarios/settings", "sim/trace", "sim/internal/workload", "sim/internal/database/member", "sim/internal/database/single", "scenarios/lang"}, // its servers keep their data as single ones do
@@ -171,7 +171,7 @@ var mayImport = map[string][]string{
 	"scenarios/waits":                   {"scenarios/settings", "scenarios/shell", "scenarios/lang"},
 	"scenarios/operated":                {"scenarios/source", "controller/words"},
 	"scenarios/dumpfile/dumptest":       {"scenarios/lang", "controller/kinds"},
-	"sim/capture":                       {"scenarios/…"},
+	"sim/whatif/capture":                {"scenarios/…"},
 	"scenarios/dumpfile":                {"controller/kubectl/cmdline", "controller/kinds", "controller/words", "scenarios/lang", "scenarios/redact", "scenarios/source"},
 	"scenarios/lang":                    {"scenarios/redact", "scenarios/operated", "controller/kinds", "scenarios/shell", "scenarios/condition", "controller/kubectl/cmdline", "scenarios/source", "controller/words"},
 	"scenarios/policy":                  {"controller/kinds", "scenarios/lang", "scenarios/source", "controller/words"},
@@ -215,7 +215,7 @@ var belowTheLanguage = []string{"controller/kinds", "controller/kubectl/cmdline"
 
 // waits lists the packages that may start goroutines or wait on time.
 var waits = map[string]bool{"raftnode": true, "sim/engine": true, "sim/explore": true, "sim/serve": true, "sim/serve/launch": true, "sim/simtest": true, "cmd/sim": true,
-	"sim/capture": true}
+	"sim/whatif/capture": true}
 
 func TestImports(t *testing.T) {
 	eachFile(t, func(pkg, file string, parsed *ast.File) {
@@ -289,7 +289,7 @@ func allowed(pkg, imported string) bool {
 	if imported == "controller/velero/v1" { // API types, like those of k8s.io/api
 		return true
 	}
-	if imported == "sim/view/jsonout" || imported == "sim/defect" { // for all that write results
+	if imported == "sim/view/jsonout" || imported == "sim/engine/defect" { // for all that write results
 		return strings.HasPrefix(pkg, "sim/") || pkg == "sim" || pkg == "cmd/sim"
 	}
 	table, ok := exceptions[pkg]
@@ -347,7 +347,7 @@ func TestOnlyRaftAndEngineWait(t *testing.T) {
 
 // ownJSON lists the files that encode JSON which is no result for other programs, with what it is.
 var ownJSON = map[string]string{
-	"sim/capture/tree.go":         "objects",
+	"sim/whatif/capture/tree.go":  "objects",
 	"sim/view/jsonout/jsonout.go": "the results themselves", "sim/explore/fleet.go": "answers of workers", "sim/serve/client.go": "requests",
 	"sim/why/internal/backups/rerun.go": "a patch", "sim/ui/workshop/drills.go": "manifests", "sim/ui/web/internal/manual/scenarios.go": "a link",
 }

@@ -5,19 +5,19 @@
 // Imports run only downward; TestImports holds the table.
 //
 //	cmd/…, tui, sim/ui/web, sim/ui/workshop      command line, terminal, browser, course
-//	sim/check, sim/explore, sim/drill      commands that make many runs, or judge one: check, explore, rehearse
-//	sim/failures, sim/upgrade, sim/whatif  questions about a real cluster, played on its copy; sim/harm finds their causes
-//	sim/capture, sim/workloads             a snapshot of a real cluster; the workloads and databases in one
+//	sim/check, sim/explore, sim/rehearse      commands that make many runs, or judge one: check, explore, rehearse
+//	sim/whatif/failures, sim/whatif/upgrade, sim/whatif  questions about a real cluster, played on its copy; sim/whatif/harm finds their causes
+//	sim/whatif/capture, sim/whatif/workloads             a snapshot of a real cluster; the workloads and databases in one
 //	sim/ui/inputs, sim/ui/sandbox                what the arguments of a command are; the scenarios to experiment in
 //	sim/serve, sim/simtest                 a running world for real programs
-//	sim/ui/session, sim/ui/command, sim/cure     change a run and play it again
+//	sim/ui/session, sim/ui/command, sim/why/cure     change a run and play it again
 //	sim/alerts                             who would have been told; it scrapes the recording, so rules change no trace
 //	sim                                    one run: steps, faults, clients, expectations
 //	sim/internal/cluster                   one cluster: control plane, machines, DNS, storage
 //	sim/internal/loaded                    a dump as the state in which a run begins, made once for all runs
 //	sim/internal/database, …/script        what runs in pods: the protocols, and the shell of backup Jobs
 //	sim/engine                             the loop, in a bubble of virtual time
-//	sim/defect                             confines a bug in sim to one item of an answer: a workload, drill, rule or trial
+//	sim/engine/defect                             confines a bug in sim to one item of an answer: a workload, drill, rule or trial
 //
 //	sim/view/report, sim/view/narration, sim/why     views: they read a recording and import nothing above
 //	sim/view/story, sim/view/inspect                 (why has its rules by subject in internal: nodes, storage, pods, databases, backups, network)

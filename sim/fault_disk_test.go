@@ -14,8 +14,8 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/network"
 	"statefulsim/scenarios"
-	"statefulsim/sim/heavy"
 	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // spoilt runs three peers, and calls do at a time.

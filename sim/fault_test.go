@@ -13,7 +13,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // The worlds in which faults are tested: three raft peers, and three pods without peers, which are cheaper.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // elections counts the candidates of each term from a time on, and lists the terms with a winner. A candidate that asks for pre-votes still

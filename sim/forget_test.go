@@ -13,8 +13,8 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/sim/heavy"
 	"statefulsim/sim/record"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // remembering runs a scenario with a small retention, so that details are dropped.

@@ -17,7 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/controller/api"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 var (

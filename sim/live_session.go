@@ -14,8 +14,8 @@ import (
 
 	"statefulsim/controller/api"
 	"statefulsim/scenarios"
-	"statefulsim/sim/defect"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/volume"
 )
 

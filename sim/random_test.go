@@ -13,7 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/trace"
 )
 

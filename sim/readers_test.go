@@ -26,7 +26,7 @@ var readsOnItsOwn = map[string]string{
 	"cmd/sim/guard.go":              "the output of its own child process",
 	"sim/explore/fleet.go":          "the output of its own child process",
 	"sim/check/repo/checkout.go":    "the output of git",
-	"sim/capture/client.go":         "HTTP bodies",
+	"sim/whatif/capture/client.go":  "HTTP bodies",
 	"sim/serve/limits.go":           "HTTP bodies",
 	"sim/serve/webhook_servers.go":  "HTTP bodies",
 	"sim/simtest/pod.go":            "HTTP bodies",

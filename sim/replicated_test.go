@@ -13,8 +13,8 @@ import (
 	"pgregory.net/rapid"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/heavy"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/trace"
 )
 

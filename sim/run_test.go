@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/trace"
 )
 

@@ -11,7 +11,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim/internal/core"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workloads"
+	"statefulsim/sim/whatif/workloads"
 	"statefulsim/volume"
 )
 

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim"
-	slowtests "statefulsim/sim/heavy"
+	slowtests "statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/ui/workshop"
 	"statefulsim/sim/ui/workshop/oncall"
 )

@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/against"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/ui/inputs"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"os"
 
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/explore"
 	"statefulsim/sim/view/reproduce"
 )

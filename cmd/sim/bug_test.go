@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 )
 
 // Scripts plant faults in the items that match a pattern. Only the test binary reads these variables.

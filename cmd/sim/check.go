@@ -19,8 +19,8 @@ import (
 	"statefulsim/sim/check/confined"
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/survey"
-	"statefulsim/sim/defect"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/ui/inputs"
 )
 

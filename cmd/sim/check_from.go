@@ -13,9 +13,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/explore"
-	"statefulsim/sim/failures"
+	"statefulsim/sim/whatif/failures"
 )
 
 // tabling holds the options of sim check for a real cluster.

@@ -19,7 +19,7 @@ import (
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/repo"
 	"statefulsim/sim/check/survey"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/ui/inputs"
 )
 

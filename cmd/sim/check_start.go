@@ -7,7 +7,7 @@ import (
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/repo"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 )
 
 // start reads and starts manifests. If that meets a bug, it starts each workload alone, and goes on without those that

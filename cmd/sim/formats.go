@@ -8,7 +8,7 @@ import (
 	"os"
 
 	"statefulsim/sim"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/view/report"
 )
 

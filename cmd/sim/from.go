@@ -20,8 +20,8 @@ import (
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/parser"
 	"statefulsim/scenarios/source"
-	"statefulsim/sim/capture"
-	"statefulsim/sim/workloads"
+	"statefulsim/sim/whatif/capture"
+	"statefulsim/sim/whatif/workloads"
 )
 
 // fromFlags holds the flags that name a real cluster.

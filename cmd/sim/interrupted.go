@@ -7,7 +7,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 )
 
 // interrupted reports on stderr how far a command got before the user stopped it. It returns the exit code.

@@ -123,11 +123,11 @@ func TestReleasedLibrary(t *testing.T) {
 func TestReleasedIDs(t *testing.T) {
 	found := offers{}
 	for _, ids := range []struct{ of, dir, typeName string }{
-		{"cause", "sim/harm", "Kind"},
-		{"effect", "sim/harm", "Effect"},
-		{"change", "sim/harm", "ChangeKind"},
-		{"failure", "sim/failures", "Kind"},
-		{"cost", "sim/failures", "Cost"},
+		{"cause", "sim/whatif/harm", "Kind"},
+		{"effect", "sim/whatif/harm", "Effect"},
+		{"change", "sim/whatif/harm", "ChangeKind"},
+		{"failure", "sim/whatif/failures", "Kind"},
+		{"cost", "sim/whatif/failures", "Cost"},
 		{"what-if", "sim/whatif/ask", "Kind"},
 		{"loss", "sim/whatif", "LossKind"},
 		{"block", "sim/whatif", "Block"},

@@ -16,8 +16,8 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/capture"
 	"statefulsim/sim/check/confined"
+	"statefulsim/sim/whatif/capture"
 )
 
 // snapshotFlags holds the flags of sim snapshot.

@@ -17,12 +17,12 @@ import (
 	"statefulsim/scenarios/objects"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
-	"statefulsim/sim/cure"
 	"statefulsim/sim/ui/inputs"
 	"statefulsim/sim/ui/sandbox"
 	"statefulsim/sim/ui/session"
 	"statefulsim/sim/ui/validate"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 	"statefulsim/tui"
 )
 

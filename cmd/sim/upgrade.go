@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"statefulsim/sim/engine"
-	"statefulsim/sim/upgrade"
 	"statefulsim/sim/view/jsonout"
+	"statefulsim/sim/whatif/upgrade"
 )
 
 // upgradeFlags holds the flags of sim what-if upgrade.

@@ -58,7 +58,7 @@ func (v *validation) run(cmd *cobra.Command, files []string) error {
 		}
 		played := ""
 		if v.play && runs[0].Lesson != nil {
-			well, err := rehearse(cmd, runs[0])
+			well, err := playLesson(cmd, runs[0])
 			if err != nil {
 				return err
 			}

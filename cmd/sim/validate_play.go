@@ -14,8 +14,8 @@ import (
 // rehearsals is how many seeds play a lesson for its author.
 const rehearsals = 20
 
-// rehearse plays the lesson in a file as a class would. It prints what people would stumble over, and returns whether there is nothing.
-func rehearse(cmd *cobra.Command, s *scenarios.Scenario) (well bool, err error) {
+// playLesson plays the lesson in a file as a class would. It prints what people would stumble over, and returns whether there is nothing.
+func playLesson(cmd *cobra.Command, s *scenarios.Scenario) (well bool, err error) {
 	ctx, stop := interruptible(cmd.Context())
 	defer stop()
 	defer clearLine()

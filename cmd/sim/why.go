@@ -19,11 +19,11 @@ import (
 	"statefulsim/scenarios/dumpfile"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
-	"statefulsim/sim/cure"
-	"statefulsim/sim/diagnose"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/ui/inputs"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
+	"statefulsim/sim/why/diagnose"
 )
 
 // whyFlags holds the flags of sim why.

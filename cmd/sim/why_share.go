@@ -7,9 +7,9 @@ import (
 	"os"
 
 	"statefulsim/sim"
-	"statefulsim/sim/cure"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/explore"
+	"statefulsim/sim/why/cure"
 )
 
 // worthSharing is the number of events, and of objects in a dump, from which worker processes pay off. Each of them repeats the run before it tries a cure.

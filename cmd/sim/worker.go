@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"time"
 
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/explore"
 )
 

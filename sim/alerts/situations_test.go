@@ -11,7 +11,7 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/alerts/verdict"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // playSituation runs a scenario whose expectations all have to hold.

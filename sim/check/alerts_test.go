@@ -14,8 +14,8 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/check/origin"
-	"statefulsim/sim/heavy"
 	"statefulsim/sim/internal/propose"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // slowRules tell of a pod only after a quarter of an hour, and one of them needs a metric of the node exporter.

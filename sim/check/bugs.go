@@ -3,7 +3,7 @@ package check
 import (
 	"slices"
 
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/trace"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/view/jsonout"
 )
 

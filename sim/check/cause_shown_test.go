@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/heavy"
 	"statefulsim/sim/record"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // No command runs in a container that keeps exiting, so the card gives the documented way.

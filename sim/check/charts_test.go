@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // withFile gives the first set of a manifest a file from the ConfigMap files.

@@ -9,8 +9,8 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 const mostStuck = 4

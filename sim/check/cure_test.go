@@ -14,8 +14,8 @@ import (
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
-	"statefulsim/sim/heavy"
 	"statefulsim/sim/internal/kubecmd"
+	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/why"
 )
 

@@ -18,7 +18,7 @@ import (
 	"go.yaml.in/yaml/v3"
 	"pgregory.net/rapid"
 
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 var (

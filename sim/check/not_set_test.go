@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // A setting whose value is that of one that nobody has set, or that only begins with its name, is no reason to be silent.

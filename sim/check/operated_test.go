@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 const (

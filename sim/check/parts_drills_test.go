@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/heavy"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/record"
+	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/why"
 )
 

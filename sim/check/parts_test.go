@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim"
-	"statefulsim/sim/heavy"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // partOf is a set with its data on a disk, and a headless Service. All such sets share the label of: all.

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // initdb takes only an empty directory, and an init container that puts a file there runs before it.

@@ -7,7 +7,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 )
 
 // Editor makes changes to rendered manifests in the files that they are rendered from.

@@ -16,7 +16,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 const container = rules.PodSpec + ".containers[0]"

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 )
 
 // MostNodes is the size of the largest cluster that Options may ask for.

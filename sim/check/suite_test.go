@@ -24,9 +24,9 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/heavy"
 	"statefulsim/sim/internal/format/junit"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/view/narration"
 	"statefulsim/sim/view/story"
 )

@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 )
 
 // Text writes the card for people, in lines of so many columns: one screen, and the rest if it is detailed. No word is broken.

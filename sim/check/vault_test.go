@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // Vault starts sealed, and is no use until a person has unsealed it: no drill in which it restarts ends by itself.

@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // whole makes the card of a manifest, and checks that its advice is sound.

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 )
 
 // running allows only one run at a time, since Bubble changes settings of the whole process (processors, garbage collector, clock, global

@@ -4,7 +4,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 )
 
 // Pace decides when the time of a loop may pass.

@@ -16,7 +16,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 var update = flag.Bool("update", false, "search again for deliberate bugs that are no longer found, and rewrite the table of docs/search.md")

@@ -11,7 +11,7 @@ import (
 	"os/exec"
 	"sync"
 
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 )
 
 // Fleet runs tasks in worker processes, since a process can have only one run at a time. Each worker is a command that reads task numbers

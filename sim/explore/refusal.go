@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 )
 
 // refusal is the answer of a worker for a task that has failed. No other answer begins with its first key.

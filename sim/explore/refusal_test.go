@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/defect"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/defect"
 )
 
 // The error of a worker reaches the caller of Run, including whether it is a bug in the program.

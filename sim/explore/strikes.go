@@ -9,8 +9,8 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
-	"statefulsim/sim/drill"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/rehearse"
 	"statefulsim/sim/trace"
 )
 
@@ -29,9 +29,9 @@ type moment struct {
 
 // Strike is the result of a drill whose disaster struck at some moment.
 type Strike struct {
-	At     drill.Seconds `json:"atSeconds"`
-	When   string        `json:"when"` // the event next to it
-	Report *drill.Report `json:"report"`
+	At     rehearse.Seconds `json:"atSeconds"`
+	When   string           `json:"when"` // the event next to it
+	Report *rehearse.Report `json:"report"`
 }
 
 // apart is how much later than the event before it an event must be, so that the moment before it counts on its own: much can change while
@@ -116,7 +116,7 @@ func (s *Strikes) Strike(ctx context.Context, i int) (Strike, error) {
 	if err != nil {
 		return Strike{}, err
 	}
-	return Strike{At: drill.Seconds(m.at), When: m.when, Report: drill.Judge(rec)}, nil
+	return Strike{At: rehearse.Seconds(m.at), When: m.when, Report: rehearse.Judge(rec)}, nil
 }
 
 // Scenario returns the drill with the disaster at this time. People have as long for the recovery as in the original.

@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/drill"
+	"statefulsim/sim/rehearse"
 )
 
 func drillNamed(t *testing.T, text string) *scenarios.Scenario {
@@ -91,25 +91,25 @@ func TestSearchFromADrill(t *testing.T) {
 }
 
 func TestWorst(t *testing.T) {
-	strike := func(at int, r drill.Report) Strike {
+	strike := func(at int, r rehearse.Report) Strike {
 		r.Struck = true
-		return Strike{At: drill.Seconds(at), Report: &r}
+		return Strike{At: rehearse.Seconds(at), Report: &r}
 	}
-	fails := func(at string) *drill.Failure { return &drill.Failure{Line: drill.Line{At: at}} }
+	fails := func(at string) *rehearse.Failure { return &rehearse.Failure{Line: rehearse.Line{At: at}} }
 	w := WorstOf([]Strike{
-		strike(5, drill.Report{Failure: fails("b:2")}),
-		strike(1, drill.Report{Recovered: true, Took: 10, Passed: true, Loss: drill.Loss{Writes: 9, Span: 20}}),
-		strike(2, drill.Report{Recovered: true, Took: 30, Loss: drill.Loss{Writes: 3, Span: 5, Everything: true}}),
-		strike(3, drill.Report{Failure: fails("a:1")}),
-		strike(4, drill.Report{Failure: fails("b:2")}),
-		strike(6, drill.Report{Unserved: []string{"app"}}),
-		{At: 7, Report: &drill.Report{}},
+		strike(5, rehearse.Report{Failure: fails("b:2")}),
+		strike(1, rehearse.Report{Recovered: true, Took: 10, Passed: true, Loss: rehearse.Loss{Writes: 9, Span: 20}}),
+		strike(2, rehearse.Report{Recovered: true, Took: 30, Loss: rehearse.Loss{Writes: 3, Span: 5, Everything: true}}),
+		strike(3, rehearse.Report{Failure: fails("a:1")}),
+		strike(4, rehearse.Report{Failure: fails("b:2")}),
+		strike(6, rehearse.Report{Unserved: []string{"app"}}),
+		{At: 7, Report: &rehearse.Report{}},
 	})
-	require.Equal(t, drill.Seconds(2), w.Data.At, "everything is more than any part")
-	require.Equal(t, drill.Seconds(2), w.Time.At)
+	require.Equal(t, rehearse.Seconds(2), w.Data.At, "everything is more than any part")
+	require.Equal(t, rehearse.Seconds(2), w.Time.At)
 	require.Len(t, w.Stops, 2)
 	require.Equal(t, "b:2", w.Stops[1].At)
-	require.Equal(t, drill.Seconds(4), w.Stops[1].Strikes[0].At)
+	require.Equal(t, rehearse.Seconds(4), w.Stops[1].Strikes[0].At)
 	require.Len(t, w.Unserved, 1)
 	require.Equal(t, [2]int{1, 1}, [2]int{w.Passed, w.Missed})
 }

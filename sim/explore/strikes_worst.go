@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"statefulsim/sim/drill"
+	"statefulsim/sim/rehearse"
 )
 
 // Worst is the worst of several strikes.
@@ -22,7 +22,7 @@ type Worst struct {
 
 // Stop is a line of the runbook at which people could not go on, with the strikes after which that happened.
 type Stop struct {
-	*drill.Failure
+	*rehearse.Failure
 	Strikes []*Strike
 }
 
@@ -58,7 +58,7 @@ func WorstOf(strikes []Strike) (w Worst) {
 }
 
 // compareLoss compares by the length of time that is lost: all of it is more than any part.
-func compareLoss(a, b drill.Loss) int {
+func compareLoss(a, b rehearse.Loss) int {
 	switch {
 	case a.Everything && !b.Everything:
 		return 1

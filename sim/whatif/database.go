@@ -8,7 +8,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/sim"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workloads"
+	"statefulsim/sim/whatif/workloads"
 )
 
 // database is software that needs a majority or a primary, while a recording is read.

@@ -10,7 +10,7 @@ import (
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/sim"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workloads"
+	"statefulsim/sim/whatif/workloads"
 )
 
 // LossKind is what became of some data.

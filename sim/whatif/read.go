@@ -15,7 +15,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/sim"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workloads"
+	"statefulsim/sim/whatif/workloads"
 )
 
 // Read returns the outcome of a run of Play. Without steps, it is what happens if nobody does anything.

@@ -3,8 +3,8 @@ package why_test
 import (
 	"testing"
 
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // Members of etcd that are healthy fail with the one that is away if their probes ask all of them. They are healthy again once each asks only itself.

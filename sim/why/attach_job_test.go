@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim"
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // A Job that hangs holds the volume of a set on the old node. To delete its pod is not enough: the Job creates it again.

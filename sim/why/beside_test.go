@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // The answer never says to delete the pod of a database for a backup that wants the database's volume: the backup goes to where that is. Those that came later

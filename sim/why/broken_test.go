@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // What does more harm the longer it lasts comes first, and the answer never says to wait for its end, although the fault ends by itself.

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim"
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // answered is the whole answer about a name at the end of a run, with its cures tried.

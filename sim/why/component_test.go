@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim"
-	"statefulsim/sim/cure"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 const growing = `- {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: disk}, provisioner: disk.csi.statefulsim, volumeBindingMode: WaitForFirstConsumer,

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim"
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // pair is a database of REPLICAS instances that is written to through its primary's Service, with what it RUNS and STEPS.

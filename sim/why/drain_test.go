@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // A drain that is refused goes by the pod's name. The cures are judged by its end, and leave a pod alone that has moved to another node.

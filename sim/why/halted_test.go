@@ -9,8 +9,8 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // A database with an operator that has lost all its data does not work, though its pods are Ready without a readiness probe. A snapshot brings the data back.

@@ -11,10 +11,10 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/sim"
-	"statefulsim/sim/cure"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 func TestASetIsSavedBeforeItIsDeleted(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // copied is a database that a CronJob copies at 10:00, after IMAGE, ROOM, LIMIT and SCRIPT, and STEPS.

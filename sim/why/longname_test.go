@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // A set whose name is too long for the labels of its pods needs another name.

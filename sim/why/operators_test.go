@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // No fix names what only the simulation has, or changes what an operator would set back.

@@ -3,8 +3,8 @@ package why_test
 import (
 	"testing"
 
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // A quota counts what containers state, and a LimitRange states it for them. The controller of the set learns of that only when it tries again.

@@ -3,8 +3,8 @@ package why_test
 import (
 	"testing"
 
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // A database that recovers to a time after the end of its archive does not open, and its probe says only that it has not caught up.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // refused is a database whose pods stay well while it serves nobody. Its IMAGE, what it RUNS and the STEPS differ.

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // An update to another major version leaves a database that cannot read its files. It runs again with the old image, and nothing is lost.

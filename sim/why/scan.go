@@ -5,7 +5,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/record"
 	"statefulsim/sim/why/internal/backups"
 	"statefulsim/sim/why/internal/databases"

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 const (

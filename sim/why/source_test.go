@@ -7,8 +7,8 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // A claim that exists before its pod, and whose data source is not copied, holds up the pod. It is cured with another claim of its name: the set

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // rescue restores a database from the files that Velero has copied: SPEC is that of the restore, NOTES are annotations of the pods, and STEPS come between.

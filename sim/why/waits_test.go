@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // An init container that waits says for what, and why that does not come.

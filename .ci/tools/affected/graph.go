@@ -9,7 +9,7 @@ import (
 
 const (
 	// slowMarker is the package with which a test says that it is slow.
-	slowMarker = "statefulsim/sim/heavy"
+	slowMarker = "statefulsim/sim/simtest/heavy"
 	// manualTester is the package whose tests run the commands of the README and of the other pages.
 	manualTester = "statefulsim/cmd/sim"
 )

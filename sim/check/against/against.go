@@ -18,7 +18,7 @@ import (
 	"statefulsim/scenarios/objects"
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/internal/reach"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 )
 
 // Comparison is a change to manifests, ready to be tried.

@@ -10,7 +10,7 @@ import (
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/view/jsonout"
 )
 

@@ -8,7 +8,7 @@ import (
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/profile"
 	"statefulsim/sim/check"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 )
 
 // Pool has tasks done, each by a Worker that was made from the order. It asks next for the tasks of a round until there are none, and passes each answer

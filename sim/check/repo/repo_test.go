@@ -13,7 +13,7 @@ import (
 
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/source"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // needs skips a test without some programs, unless no test may be skipped.

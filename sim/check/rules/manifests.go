@@ -11,7 +11,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/profile"
 	"statefulsim/sim/check/software"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 )
 
 // Manifests are the objects that are judged: the StatefulSets, and all that stands around them.

@@ -13,7 +13,7 @@ import (
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/repo"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/internal/format/junit"
 	"statefulsim/sim/internal/format/markdown"
 	"statefulsim/sim/internal/format/sarif"

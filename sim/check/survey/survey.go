@@ -15,7 +15,7 @@ import (
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/repo"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/trace"
 )
 

@@ -19,7 +19,7 @@ import (
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workloads"
+	"statefulsim/sim/whatif/workloads"
 )
 
 // formation is a database of a real cluster, and the state into which a prelude has to bring it.

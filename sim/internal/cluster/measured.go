@@ -9,7 +9,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/kubelet"
 	"statefulsim/controller/store"
-	"statefulsim/sim/workloads"
+	"statefulsim/sim/whatif/workloads"
 )
 
 // brief is the most that a hop takes whose time is part of a measured one.

@@ -16,7 +16,7 @@ import (
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/workloads"
+	"statefulsim/sim/whatif/workloads"
 )
 
 // realPrograms is what a cluster has of the programs in a real one. It is empty unless the scenario begins from a dump.

@@ -10,9 +10,9 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/cure"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // Pairs of texts that change the library's manifest.

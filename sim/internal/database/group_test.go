@@ -10,8 +10,8 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/cure"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
 )
 
 // playGroup runs a scenario with the manifest of the search, in which pairs of texts are replaced, and requires that it passes.

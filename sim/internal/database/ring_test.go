@@ -10,8 +10,8 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/heavy"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/trace"
 )
 

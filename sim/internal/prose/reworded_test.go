@@ -17,7 +17,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 var manifests = flag.String("manifests", "", "check each entry of this `directory` too, with both programs")

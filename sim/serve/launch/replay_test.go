@@ -19,7 +19,7 @@ import (
 	"statefulsim/controller/api"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // described returns the objects of a scenario in their order, with what the reader has made of them.

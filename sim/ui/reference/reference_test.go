@@ -19,11 +19,11 @@ import (
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/against"
 	"statefulsim/sim/check/survey"
-	"statefulsim/sim/drill"
 	"statefulsim/sim/explore"
-	"statefulsim/sim/failures"
 	"statefulsim/sim/internal/propose"
+	"statefulsim/sim/rehearse"
 	"statefulsim/sim/view/report"
+	"statefulsim/sim/whatif/failures"
 )
 
 // Every entry says something, is found by its kind and name alone, and refers only to what exists.
@@ -91,7 +91,7 @@ func TestEveryDatabaseHasItsOptions(t *testing.T) {
 func TestOutputs(t *testing.T) {
 	book := Load()
 	for name, document := range map[string]any{"run": report.Document{}, "alerts-verdict": verdict.Verdict{}, "diff": report.Comparison{},
-		"rehearse": drill.Report{}, "check": check.Card{}, "against": against.Report{}, "repository": survey.Report{},
+		"rehearse": rehearse.Report{}, "check": check.Card{}, "against": against.Report{}, "repository": survey.Report{},
 		"failures": failures.Table{}, "explore": explore.Result{}} {
 		var has, explained []string
 		for _, field := range reflect.VisibleFields(reflect.TypeOf(document)) {

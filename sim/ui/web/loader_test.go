@@ -12,8 +12,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/heavy"
 	"statefulsim/sim/internal/browser"
+	"statefulsim/sim/simtest/heavy"
 )
 
 // says returns the condition that the page shows a notice.

@@ -24,8 +24,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/heavy"
 	"statefulsim/sim/internal/browser"
+	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/ui/web"
 	"statefulsim/sim/ui/web/wasm"
 )

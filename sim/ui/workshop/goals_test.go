@@ -16,7 +16,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lessons"
 	"statefulsim/scenarios/parser"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/ui/workshop"
 )
 

@@ -13,7 +13,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lessons"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/ui/workshop"
 	"statefulsim/sim/view/narration"
 	"statefulsim/sim/view/story"

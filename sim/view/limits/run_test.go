@@ -10,11 +10,11 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/diagnose"
-	"statefulsim/sim/drill"
+	"statefulsim/sim/rehearse"
 	"statefulsim/sim/view/limits"
 	"statefulsim/sim/view/narration"
 	"statefulsim/sim/view/story"
+	"statefulsim/sim/why/diagnose"
 )
 
 const set = `- {apiVersion: v1, kind: Service, metadata: {name: %[1]s}, spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: %[1]s},
@@ -70,12 +70,12 @@ func TestNoViewClaimsARecovery(t *testing.T) {
 	require.NoError(t, err)
 	assert.Contains(t, answer.Fine, "the real database may be stuck")
 
-	report := drill.Judge(rec)
+	report := rehearse.Judge(rec)
 	assert.True(t, report.Undecided && !report.Passed, report.Reasons())
 }
 
 func TestRehearsalWithoutDataIsNoPass(t *testing.T) {
-	report := drill.Judge(play(t, `steps: [{name: loss, at: 90s, kubectl: delete pvc data-db-1 --wait=false}, {at: 91s, kubectl: delete pod db-1}]
+	report := rehearse.Judge(play(t, `steps: [{name: loss, at: 90s, kubectl: delete pvc data-db-1 --wait=false}, {at: 91s, kubectl: delete pod db-1}]
 drill: {disaster: loss}
 `))
 	assert.True(t, report.Undecided && !report.Passed, report.Reasons())

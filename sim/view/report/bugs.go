@@ -3,7 +3,7 @@ package report
 import (
 	"io"
 
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/view/jsonout"
 	"statefulsim/sim/view/narration"
 )

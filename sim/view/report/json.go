@@ -6,7 +6,7 @@ import (
 
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/alerts/verdict"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/record"
 	"statefulsim/sim/view/jsonout"
 	"statefulsim/sim/view/narration"

@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/internal/format/junit"
 	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/record"

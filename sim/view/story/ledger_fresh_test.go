@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 func lengthened(t testing.TB, s *scenarios.Scenario, length time.Duration, logs bool) *sim.Recording {

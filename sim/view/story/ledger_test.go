@@ -11,9 +11,9 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/heavy"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/record"
+	"statefulsim/sim/simtest/heavy"
 )
 
 func withLogs(t *testing.T, name string) *sim.Recording {

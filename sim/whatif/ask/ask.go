@@ -15,11 +15,11 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/record"
 	"statefulsim/sim/view/limits"
 	"statefulsim/sim/whatif"
-	"statefulsim/sim/workloads"
+	"statefulsim/sim/whatif/workloads"
 )
 
 // Question is what somebody asks of a cluster.

@@ -8,7 +8,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/whatif"
-	"statefulsim/sim/workloads"
+	"statefulsim/sim/whatif/workloads"
 )
 
 func (a *Answer) startOf(r whatif.Ref) workloads.Start {

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"statefulsim/scenarios/dumpfile"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/jsonout"
 	"statefulsim/sim/whatif"

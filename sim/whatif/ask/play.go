@@ -12,7 +12,7 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/internal/loaded"
 	"statefulsim/sim/whatif"
-	"statefulsim/sim/workloads"
+	"statefulsim/sim/whatif/workloads"
 )
 
 // run is a run of a question, with its outcome.

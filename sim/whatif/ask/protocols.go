@@ -8,7 +8,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim/record"
 	"statefulsim/sim/whatif"
-	"statefulsim/sim/workloads"
+	"statefulsim/sim/whatif/workloads"
 )
 
 // A database's protocol costs more than all of Kubernetes, so a question plays only those that it reaches, and no more than this many. The

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"time"
 
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 )
 
 // Suite is a group of tests.

@@ -1,6 +1,6 @@
 package markdown
 
-import "statefulsim/sim/defect"
+import "statefulsim/sim/engine/defect"
 
 // Bugs lists the items that have no result, if there are any.
 func (c *Comment) Bugs(bugs defect.List) {

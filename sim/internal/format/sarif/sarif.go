@@ -9,7 +9,7 @@ import (
 	"net/url"
 	"slices"
 
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/view/jsonout"
 )
 

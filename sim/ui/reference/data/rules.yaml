@@ -486,11 +486,11 @@
     - number: "11.23"
       says: The kubelet mounts and unmounts a CSI volume through its driver's node plugin. While that is down, a new pod stays in ContainerCreating, a deleted one stays Terminating, and its volume stays in use. Each call is retried after 0.5 s, 1 s and so on up to 2 min 2 s.
       source: pkg/volume/csi/csi_attacher.go:MountDevice, pkg/volume/csi/csi_mounter.go:TearDownAt, pkg/kubelet/kubelet.go:SyncTerminatedPod
-      tests: ["sim/diagnose:TestANodePluginThatIsDown", "sim/diagnose:TestANodePluginInASnapshot", "controller/volumebinding/pv:TestNodePlugins"]
+      tests: ["sim/why/diagnose:TestANodePluginThatIsDown", "sim/why/diagnose:TestANodePluginInASnapshot", "controller/volumebinding/pv:TestNodePlugins"]
     - number: "11.24"
       says: A machine that has as many disks as it takes refuses another with ResourceExhausted, whatever its CSINode reports. The pod stays on that node.
       source: container-storage-interface/spec spec.md, ControllerPublishVolume Errors
-      tests: ["sim/diagnose:TestANodeThatTakesFewerDisksThanItReports"]
+      tests: ["sim/why/diagnose:TestANodeThatTakesFewerDisksThanItReports"]
 
 - number: "12"
   name: node-failure
@@ -1225,7 +1225,7 @@
     - number: "24.15"
       says: Files are copied only while a pod that has mounted them is backed up. A backup of claims without pods has none, and no restore of it brings them back.
       source: pkg/backup/item_backupper.go:backupItemInternal
-      tests: ["sim/drill:TestVeleroSaysWhy"]
+      tests: ["sim/rehearse:TestVeleroSaysWhy"]
 
 - number: "25"
   name: disk-speed
@@ -1361,27 +1361,27 @@
     - number: "27.21"
       says: A pod that NetworkPolicies select connects, or is connected to, only as one of their rules allows.
       source: k8s.io/api/networking/v1/types.go
-      tests: ["sim/drill:TestNetworkPolicies"]
+      tests: ["sim/rehearse:TestNetworkPolicies"]
     - number: "27.22"
       says: A server whose image is given a password refuses tools that have none, or another one.
       source: "docker-entrypoint.sh of the official images; PostgreSQL manual: Password Authentication"
-      tests: ["sim/drill:TestLogins"]
+      tests: ["sim/rehearse:TestLogins"]
     - number: "27.23"
       says: A script cannot write to a read-only file system, or in a directory of another user unless its pod has an fsGroup.
       source: pkg/volume/volume_linux.go:SetVolumeOwnership
-      tests: ["sim/drill:TestRightsAndImages"]
+      tests: ["sim/rehearse:TestRightsAndImages"]
     - number: "27.24"
       says: PostgreSQL recovers from a base backup and its log, and answers no probe before it has the base backup.
       source: "PostgreSQL manual: Continuous Archiving, Hot Standby"
-      tests: ["sim/drill:TestRecoveryFromABaseBackup"]
+      tests: ["sim/rehearse:TestRecoveryFromABaseBackup"]
     - number: "27.25"
       says: mongodump writes a directory for each database, and mongorestore skips what is not at the depth that it expects.
       source: mongodb/mongo-tools mongorestore/filepath.go:CreateAllIntents
-      tests: ["sim/drill:TestDirectoryOfMongodump"]
+      tests: ["sim/rehearse:TestDirectoryOfMongodump"]
     - number: "27.26"
       says: CloudNativePG does not recover a cluster whose own archive is not empty.
       source: barman-cloud-check-wal-archive(1)
-      tests: ["sim/drill:TestArchiveNotEmpty"]
+      tests: ["sim/rehearse:TestArchiveNotEmpty"]
 
 - number: "28"
   name: snapshots

@@ -8,11 +8,11 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/cure"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/ui/command"
 	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/view/story"
+	"statefulsim/sim/why/cure"
 )
 
 // thing is something in the picture.

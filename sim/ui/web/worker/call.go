@@ -10,8 +10,8 @@ import (
 	"slices"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/defect"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/defect"
 )
 
 // handler answers a call. It may call tell with anything that marshals to JSON, to report progress.

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 )
 
 type checked struct {

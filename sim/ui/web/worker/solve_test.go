@@ -11,7 +11,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/sim/heavy"
+	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/ui/workshop"
 )
 

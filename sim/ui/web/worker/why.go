@@ -9,11 +9,11 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/cure"
-	"statefulsim/sim/diagnose"
 	"statefulsim/sim/ui/session"
 	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/cure"
+	"statefulsim/sim/why/diagnose"
 )
 
 type (

@@ -11,8 +11,8 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim"
-	"statefulsim/sim/heavy"
 	"statefulsim/sim/record"
+	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/view/narration"
 )
 

@@ -15,7 +15,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/record"
 	"statefulsim/sim/view/report"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/defect"
+	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/record"
 	"statefulsim/sim/view/narration"
 	"statefulsim/sim/view/report"

@@ -8,10 +8,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/heavy"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/database/member/lab"
 	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/trace"
 )
 

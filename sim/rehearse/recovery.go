@@ -1,0 +1,108 @@
+package rehearse
+
+import (
+	"slices"
+	"time"
+
+	"statefulsim/scenarios"
+	"statefulsim/sim"
+	"statefulsim/sim/invariants"
+)
+
+// runbook follows the runbook: how long each phase took, and where people could not go on. It returns when they were through, or when the
+// run ended.
+func (r *Report) runbook(rec *sim.Recording, disaster time.Duration) (ended time.Duration) {
+	ended = disaster
+	for i := range rec.Scenario.Steps {
+		step, result := &rec.Scenario.Steps[i], &rec.Steps[i]
+		switch {
+		case step.Phase == "":
+		case r.Failure != nil && !result.Began:
+			r.Failure.NotReached = append(r.Failure.NotReached, lineOf(step))
+		case result.Over:
+			r.spent(step, result.Until-ended)
+			ended = max(ended, result.Until)
+		case r.Failure == nil:
+			r.Failure = failureOf(step, result)
+			if r.container = containerError(rec, step, disaster); r.container != nil {
+				r.Failure.Container = "container " + r.container.Name + ": " + r.container.Detail
+			}
+		}
+	}
+	return ended
+}
+
+// spent adds the time of a step to its phase. Steps that ran beside longer ones took no time of their own.
+func (r *Report) spent(step *scenarios.Step, took time.Duration) {
+	pause, isPause := step.Do.(scenarios.People)
+	at := slices.IndexFunc(r.Phases, func(p Phase) bool { return p.Name == step.Phase })
+	if at < 0 {
+		at = len(r.Phases)
+		r.Phases = append(r.Phases, Phase{Name: step.Phase, Assumed: isPause && pause.Assumed})
+	}
+	r.Phases[at].Took += Seconds(max(took, 0))
+}
+
+func failureOf(step *scenarios.Step, result *sim.StepResult) *Failure {
+	why := result.Failed
+	switch {
+	case why != "":
+	case result.Began:
+		why = "the step had not finished when the run ended; if it only needs more time, raise for: in the scenario"
+	default:
+		why = "the run ended before the step started; raise for: in the scenario"
+	}
+	return &Failure{Line: lineOf(step), Error: why}
+}
+
+func lineOf(step *scenarios.Step) Line { return Line{At: step.Pos.String(), Does: does(step)} }
+
+// served returns when all clients were served again: the end of the last outage that began before the runbook ended. Without a runbook, it is
+// the end of the longest outage.
+func (r *Report) served(rec *sim.Recording, disaster, ended time.Duration) (served time.Duration) {
+	served = disaster
+	for i := range rec.Scenario.Clients {
+		var longest time.Duration
+		for _, o := range outagesOf(rec, i, disaster) {
+			switch {
+			case o.open:
+				r.Unserved = append(r.Unserved, rec.Scenario.Clients[i].Name)
+			case ended > disaster && o.from <= ended:
+				served = max(served, o.until)
+			case ended == disaster && o.until-o.from > longest:
+				longest = o.until - o.from
+				served = max(served, o.until)
+			}
+		}
+	}
+	return served
+}
+
+// outage is a time in which no request of a client succeeded, and at least one failed.
+type outage struct {
+	from, until time.Duration
+	open        bool // it lasted until the client ended
+}
+
+// outagesOf returns the outages of a client that ended after the disaster.
+func outagesOf(rec *sim.Recording, client int, disaster time.Duration) (all []outage) {
+	var now *outage
+	last := time.Duration(0)
+	for i := range rec.Requests {
+		q := &rec.Requests[i]
+		switch {
+		case q.Client != client:
+		case q.Outcome != invariants.Acknowledged && now == nil:
+			now = &outage{from: last, open: true}
+		case q.Outcome == invariants.Acknowledged:
+			if now != nil && q.Until > disaster {
+				all = append(all, outage{from: now.from, until: q.Until})
+			}
+			now, last = nil, q.Until
+		}
+	}
+	if now != nil {
+		all = append(all, *now)
+	}
+	return all
+}
