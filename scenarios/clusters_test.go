@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
 
-	"statefulsim/scenarios/parser"
-	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/lang/parser"
+	"statefulsim/scenarios/lang/printer"
 )
 
 const severalClusters = `for: 2m

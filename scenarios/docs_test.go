@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/scenarios/parser"
+	"statefulsim/scenarios/lang/parser"
 )
 
 var onSides = regexp.MustCompile(`, (demote|promote|follow|cutOver): `)

@@ -3,8 +3,8 @@ package scenarios
 import (
 	"time"
 
-	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/objects/dumpfile"
 )
 
 // From returns a scenario in which a real cluster goes on for some time, without steps. ParseStep makes steps for it.

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/parser"
+	"statefulsim/scenarios/lang/parser"
 )
 
 // longestSeed keeps the fuzzer fast, and the targets quick as plain tests.

@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/beside"
-	"statefulsim/scenarios/parser"
-	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/lang/beside"
+	"statefulsim/scenarios/lang/parser"
+	"statefulsim/scenarios/lang/printer"
 	"statefulsim/scenarios/source"
 )
 

@@ -14,7 +14,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/parser"
+	"statefulsim/scenarios/lang/parser"
 	"statefulsim/scenarios/source"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/scenarios/dumpfile"
+	"statefulsim/scenarios/objects/dumpfile"
 )
 
 // BenchmarkTinyObjects reports how much memory 100,000 ConfigMaps keep once they are read. See docs/figures.md.

@@ -13,7 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/lang/printer"
 	"statefulsim/scenarios/source"
 )
 

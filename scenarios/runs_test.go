@@ -12,7 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/parser"
+	"statefulsim/scenarios/lang/parser"
 )
 
 // TestRuns reads each archive of testdata/runs: a scenario with its manifests and, as "want", the output of Write for each run, or the

@@ -18,8 +18,8 @@ import (
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang/printer"
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/printer"
 	"statefulsim/sim/trace"
 )
 

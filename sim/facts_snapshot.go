@@ -3,7 +3,7 @@ package sim
 import (
 	volumesnapshotv1 "github.com/kubernetes-csi/external-snapshotter/client/v8/apis/volumesnapshot/v1"
 
-	"statefulsim/controller/snapshot"
+	"statefulsim/controller/addon/snapshot"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 )

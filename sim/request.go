@@ -17,7 +17,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/parser"
+	"statefulsim/scenarios/lang/parser"
 	"statefulsim/sim/trace"
 )
 

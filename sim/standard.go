@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
-	"statefulsim/controller/admission"
+	"statefulsim/controller/api/admission"
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/kubectl"
 	"statefulsim/controller/store"

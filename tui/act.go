@@ -9,7 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/fork"
+	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim/ui/command"
 	"statefulsim/sim/ui/session"
 )

@@ -14,7 +14,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/confined"
 	"statefulsim/sim/check/origin"

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/ui/reference"
 	"statefulsim/sim/view/jsonout"
 )

@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/dumpfile"
+	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/explore"
 )

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/chaosmesh"
+	"statefulsim/scenarios/lang/chaosmesh"
 )
 
 func exportCommand() *cobra.Command {

@@ -15,10 +15,10 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/lang/parser"
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/parser"
+	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/whatif/capture"
 	"statefulsim/sim/whatif/workloads"

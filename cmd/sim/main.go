@@ -16,7 +16,7 @@ import (
 	_ "statefulsim/cmd/sim/internal/heap"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/redact/secret"
 	"statefulsim/sim/engine"
 )
 

@@ -14,8 +14,8 @@ import (
 
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim/check/confined"
 	"statefulsim/sim/whatif/capture"
 )

@@ -18,7 +18,7 @@ import (
 	"k8s.io/klog/v2"
 
 	"statefulsim/controller/api"
-	"statefulsim/controller/definitions"
+	"statefulsim/controller/api/definitions"
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 )

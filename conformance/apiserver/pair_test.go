@@ -17,7 +17,7 @@ import (
 
 	"statefulsim/conformance/apiserver/upstream"
 	"statefulsim/controller/api"
-	"statefulsim/controller/customresource"
+	"statefulsim/controller/api/customresource"
 	"statefulsim/controller/store"
 )
 

@@ -1,4 +1,4 @@
-// Package kro compares statefulsim/controller/kro/graph with the compiler and the resolver of kubernetes-sigs/kro.
+// Package kro compares statefulsim/controller/addon/kro/graph with the compiler and the resolver of kubernetes-sigs/kro.
 package kro
 
 import (
@@ -14,7 +14,7 @@ import (
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"statefulsim/controller/kro/graph"
+	"statefulsim/controller/addon/kro/graph"
 )
 
 // outcome is what one pass finds.

@@ -9,7 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/yaml"
 
-	"statefulsim/controller/kro/graph"
+	"statefulsim/controller/addon/kro/graph"
 )
 
 var instances = flag.Int("instances", 1000, "how many random instances")
@@ -31,7 +31,7 @@ func read(text string) (definition graph.Object) {
 func file(name string) string { return string(must(os.ReadFile("../../" + name))) }
 
 func TestRandomInstances(t *testing.T) {
-	definitions := append(graph.Shipped(), read(file("scenarios/manifests/operators/database.yaml")), read(file("controller/kro/graph/testdata/shards.yaml")), read(file("controller/kro/graph/testdata/tenant.yaml")))
+	definitions := append(graph.Shipped(), read(file("scenarios/manifests/operators/database.yaml")), read(file("controller/addon/kro/graph/testdata/shards.yaml")), read(file("controller/addon/kro/graph/testdata/tenant.yaml")))
 	var pairs []*Pair
 	for _, definition := range definitions {
 		pair, err := NewPair(must(upstream()), definition)
@@ -60,9 +60,9 @@ func TestRandomInstances(t *testing.T) {
 // Both sides refuse the mistakes that the model's own test lists.
 func TestMistakes(t *testing.T) {
 	var mistakes []struct{ Write, Instead, Says string }
-	must(0, yaml.Unmarshal([]byte(file("controller/kro/graph/testdata/mistakes.yaml")), &mistakes))
+	must(0, yaml.Unmarshal([]byte(file("controller/addon/kro/graph/testdata/mistakes.yaml")), &mistakes))
 	for _, m := range mistakes {
-		definition := read(strings.Replace(file("controller/kro/graph/testdata/shards.yaml"), m.Instead, m.Write, 1))
+		definition := read(strings.Replace(file("controller/addon/kro/graph/testdata/shards.yaml"), m.Instead, m.Write, 1))
 		_, found := graph.Compile(definition)
 		if _, err := must(upstream()).Compile(definition); err == nil || found == nil {
 			t.Errorf("%s: kro says %v, the model %v", m.Write, err, found)

@@ -19,7 +19,7 @@ import (
 	"k8s.io/apiserver/pkg/cel/openapi/resolver"
 	"k8s.io/kube-openapi/pkg/validation/spec"
 
-	"statefulsim/controller/kro/graph"
+	"statefulsim/controller/addon/kro/graph"
 )
 
 var limits = krograph.Config{MaxCollectionSize: 1000, MaxCollectionDimensionSize: 10}

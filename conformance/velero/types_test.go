@@ -10,7 +10,7 @@ import (
 
 	theirs "github.com/vmware-tanzu/velero/pkg/apis/velero/v1"
 
-	ours "statefulsim/controller/velero/v1"
+	ours "statefulsim/controller/addon/velero/v1"
 )
 
 // shape lists the fields of a type at every depth, in their order, with their types and tags.

@@ -20,8 +20,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"statefulsim/controller/api"
+	"statefulsim/controller/api/customresource"
 	"statefulsim/controller/api/managed"
-	"statefulsim/controller/customresource"
 	"statefulsim/controller/garbagecollector"
 	"statefulsim/controller/store"
 )

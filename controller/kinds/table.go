@@ -15,7 +15,7 @@ import (
 	storagev1 "k8s.io/api/storage/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	velerov1 "statefulsim/controller/velero/v1"
+	velerov1 "statefulsim/controller/addon/velero/v1"
 )
 
 // The kinds, in the order of a listing of the cluster.

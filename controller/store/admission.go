@@ -14,7 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
-	"statefulsim/controller/admission"
+	"statefulsim/controller/api/admission"
 )
 
 // The finalizers that protect storage in use: PVCProtectionFinalizer keeps a claim for as long as a pod uses it, and

@@ -8,7 +8,7 @@ import (
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"statefulsim/controller/admission"
+	"statefulsim/controller/api/admission"
 	"statefulsim/controller/kinds"
 )
 

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
-	"statefulsim/controller/admission"
+	"statefulsim/controller/api/admission"
 	"statefulsim/controller/store/validate"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"statefulsim/controller/propagation/federation"
+	"statefulsim/controller/addon/propagation/federation"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
 )

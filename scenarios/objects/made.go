@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"statefulsim/controller/addon/kro/graph"
 	"statefulsim/controller/kinds"
-	"statefulsim/controller/kro/graph"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/source"

@@ -7,8 +7,8 @@ import (
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	"k8s.io/apimachinery/pkg/util/json"
 
+	"statefulsim/controller/addon/kro/graph"
 	"statefulsim/controller/kinds"
-	"statefulsim/controller/kro/graph"
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/scenarios/source"
 )

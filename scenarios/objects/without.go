@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"slices"
 
-	"statefulsim/controller/kro/graph"
+	"statefulsim/controller/addon/kro/graph"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/operated"
 	"statefulsim/scenarios/source"

@@ -13,7 +13,7 @@ import (
 
 	"statefulsim/controller/imageref"
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/redact/secret"
 	"statefulsim/scenarios/source"
 )
 

@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/redact/secret"
 )
 
 // This file handles a value that may be a credential or a setting. A term of it stays if the manifests have it in the clear anyway, as they have

@@ -15,7 +15,7 @@ import (
 	"sync"
 
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/redact/secret"
 	"statefulsim/scenarios/source"
 )
 

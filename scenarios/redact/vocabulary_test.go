@@ -20,7 +20,7 @@ var update = flag.Bool("update", false, "write vocabulary.txt")
 
 // readers are the packages that read the settings and scripts of containers.
 var readers = []string{
-	"scenarios/operated", "scenarios/policy", "scenarios/settings", "scenarios/shell", "scenarios/waits",
+	"scenarios/operated", "scenarios/objects/policy", "scenarios/software/settings", "scenarios/software/shell", "scenarios/software/waits",
 	"sim/alerts/scrape", "sim/check/rules", "sim/internal/cluster", "sim/internal/script", "sim/internal/database/sentinel",
 }
 
@@ -37,7 +37,7 @@ func TestVocabulary(t *testing.T) {
 			}
 		}
 	}
-	profiles, err := filepath.Glob("../profile/profiles/*.yaml")
+	profiles, err := filepath.Glob("../software/profile/profiles/*.yaml")
 	require.NoError(t, err)
 	require.NotEmpty(t, profiles)
 	for _, file := range profiles {

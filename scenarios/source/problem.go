@@ -8,7 +8,7 @@ import (
 
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/redact/secret"
 )
 
 // Problem is an error or a warning about a file.

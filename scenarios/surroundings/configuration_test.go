@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/parser"
+	"statefulsim/scenarios/lang/parser"
 )
 
 const (

@@ -15,8 +15,8 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/lang/parser"
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/parser"
 	"statefulsim/scenarios/source"
 )
 

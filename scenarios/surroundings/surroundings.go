@@ -14,7 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/lang/printer"
 )
 
 // Surroundings has what manifests need in order to run: nodes on which their pods fit, and the objects that they refer to but do not contain.

@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/waits"
+	"statefulsim/scenarios/software/waits"
 )
 
 // waits records the Services for which a workload's init containers wait, according to their commands.

@@ -11,9 +11,9 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	velerov1 "statefulsim/controller/addon/velero/v1"
 	"statefulsim/controller/store"
 	"statefulsim/controller/store/validate"
-	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/verdict"
 	"statefulsim/sim/internal/jobs"

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/trace"
 )

@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	config "statefulsim/scenarios/settings"
+	config "statefulsim/scenarios/software/settings"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check/rules"
 )

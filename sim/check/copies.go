@@ -11,10 +11,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	velerov1 "statefulsim/controller/velero/v1"
+	velerov1 "statefulsim/controller/addon/velero/v1"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
-	config "statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	config "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/trace"
 )

@@ -12,8 +12,8 @@ import (
 
 	"statefulsim/controller/imageref"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/profile"
-	config "statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	config "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/trace"
 )

@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/redact/secret"
 	"statefulsim/scenarios/source"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/redact/secret"
 	"statefulsim/sim/check/rules"
 )
 

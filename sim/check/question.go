@@ -11,8 +11,8 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
-	config "statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	config "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"

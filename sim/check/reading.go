@@ -12,7 +12,7 @@ import (
 
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/trace"
 )

@@ -9,7 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	velerov1 "statefulsim/controller/velero/v1"
+	velerov1 "statefulsim/controller/addon/velero/v1"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"

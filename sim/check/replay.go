@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/lang/printer"
 	"statefulsim/sim/check/rules"
 )
 

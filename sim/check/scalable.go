@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"

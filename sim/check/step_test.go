@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/parser"
+	"statefulsim/scenarios/lang/parser"
 )
 
 // Steps are made as values, so nothing else finds a default that is left out, or a target whose text means another one.

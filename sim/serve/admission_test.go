@@ -21,7 +21,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/lang/printer"
 	"statefulsim/sim"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/lang/printer"
 	"statefulsim/sim"
 	"statefulsim/sim/view/narration"
 	"statefulsim/sim/view/story"

@@ -20,8 +20,8 @@ import (
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim"
 	"statefulsim/sim/whatif"
 )

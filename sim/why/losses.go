@@ -7,8 +7,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/addon/propagation/federation"
 	"statefulsim/controller/identity"
-	"statefulsim/controller/propagation/federation"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"

@@ -17,8 +17,8 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/lang/parser"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/scenarios/parser"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/ui/workshop"
 	"statefulsim/tui"

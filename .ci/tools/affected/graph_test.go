@@ -20,15 +20,15 @@ func TestSlowTestsOfThisRepository(t *testing.T) {
 		return dirs
 	}
 	for file, want := range map[string]string{
-		"scenarios/profile/profiles/redis.yaml": "sim/check",
-		"scenarios/settings/deleted.go":         "sim/check",
-		"scenarios/primary-crash.yaml":          "sim/view/narration",
-		"scenarios/lessons/canary.yaml":         "sim/ui/workshop",
-		"sim/testdata/clusters/dump.yaml":       "sim/whatif/failures",
-		"cmd/web/main_js.go":                    "sim/ui/web",
-		"docs/run.md":                           "sim/ui/web",
-		"README.md":                             "cmd/sim",
-		"go.mod":                                "sim",
+		"scenarios/software/profile/profiles/redis.yaml": "sim/check",
+		"scenarios/software/settings/deleted.go":         "sim/check",
+		"scenarios/primary-crash.yaml":                   "sim/view/narration",
+		"scenarios/lessons/canary.yaml":                  "sim/ui/workshop",
+		"sim/testdata/clusters/dump.yaml":                "sim/whatif/failures",
+		"cmd/web/main_js.go":                             "sim/ui/web",
+		"docs/run.md":                                    "sim/ui/web",
+		"README.md":                                      "cmd/sim",
+		"go.mod":                                         "sim",
 	} {
 		assert.Contains(t, slow(file), want, file)
 	}

@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
 
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 )
 
 // A primary of a Redis Cluster hands its slots to its replica before it stops. Nothing else can do that here: the node timeout is an hour.

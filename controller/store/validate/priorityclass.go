@@ -9,7 +9,7 @@ import (
 	apivalidation "k8s.io/apimachinery/pkg/api/validation"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
-	"statefulsim/controller/admission"
+	"statefulsim/controller/api/admission"
 )
 
 // PriorityClass reserves the highest priorities, and names that begin with "system-", for Kubernetes.

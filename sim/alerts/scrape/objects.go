@@ -5,7 +5,7 @@ import (
 	"iter"
 	"slices"
 
-	"statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/settings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"

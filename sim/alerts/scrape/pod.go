@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/settings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"

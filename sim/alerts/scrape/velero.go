@@ -6,9 +6,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	velerov1 "statefulsim/controller/addon/velero/v1"
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/sim/alerts/series"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/story"

@@ -9,8 +9,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/profile"
-	"statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/sim/trace"
 )
 

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/check"
 	"statefulsim/sim/engine/defect"
 )

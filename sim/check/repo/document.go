@@ -13,7 +13,7 @@ import (
 	"go.yaml.in/yaml/v3"
 	kjson "sigs.k8s.io/json"
 
-	"statefulsim/controller/kro/graph"
+	"statefulsim/controller/addon/kro/graph"
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/operated"
 	"statefulsim/scenarios/source"

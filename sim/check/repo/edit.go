@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/redact"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/redact/secret"
 	"statefulsim/sim/check/origin"
 )
 

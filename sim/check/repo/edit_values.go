@@ -9,7 +9,7 @@ import (
 	"unicode"
 
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/redact/secret"
 	"statefulsim/sim/check/origin"
 )
 

@@ -15,7 +15,7 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/operated"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/redact/secret"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check/confined"
 )

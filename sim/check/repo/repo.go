@@ -16,7 +16,7 @@ import (
 	"strings"
 
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/redact/secret"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check/confined"
 )

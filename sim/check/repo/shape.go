@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/controller/kro/graph"
+	"statefulsim/controller/addon/kro/graph"
 	"statefulsim/scenarios/source"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/redact/secret"
 	"statefulsim/scenarios/source"
 )
 

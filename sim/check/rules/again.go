@@ -3,7 +3,7 @@ package rules
 import (
 	"slices"
 
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/check/software"
 )
 

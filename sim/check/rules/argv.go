@@ -9,8 +9,8 @@ import (
 
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/profile"
-	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/shell"
 )
 
 var (

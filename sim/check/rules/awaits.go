@@ -8,8 +8,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
-	"statefulsim/scenarios/profile"
-	"statefulsim/scenarios/waits"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/waits"
 )
 
 // awaited is what the script that starts the first member waits for, and what only a pod that is Ready brings about.

@@ -8,8 +8,8 @@ import (
 
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
-	config "statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	config "statefulsim/scenarios/software/settings"
 )
 
 // noProfile stands for that of a server which is not recognised.

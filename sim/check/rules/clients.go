@@ -14,7 +14,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/trace"
 )

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/check/software"
 )
 

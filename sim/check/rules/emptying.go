@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	config "statefulsim/scenarios/settings"
+	config "statefulsim/scenarios/software/settings"
 
 	corev1 "k8s.io/api/core/v1"
 	"mvdan.cc/sh/v3/syntax"
 
-	"statefulsim/scenarios/profile"
-	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/shell"
 	"statefulsim/sim/check/software"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 )
 
 // killsHealthy finds probes that make the kubelet restart a server that only waits: for a person, for its turn, or for room.

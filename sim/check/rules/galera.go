@@ -1,7 +1,7 @@
 package rules
 
 import (
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 )
 
 // DecidesOnce returns the init container that decides whether a member begins a new cluster; "" if there is none, or the server has a start script.

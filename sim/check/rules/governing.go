@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/trace"
 )
 

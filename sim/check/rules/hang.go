@@ -4,7 +4,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 )
 
 // noLiveness finds servers that stay as they are when they hang: nothing asks whether they live, or only whether their port is open or their process there. The kernel accepts

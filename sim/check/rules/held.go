@@ -9,9 +9,9 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
-	"statefulsim/scenarios/shell"
-	"statefulsim/scenarios/waits"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/shell"
+	"statefulsim/scenarios/software/waits"
 )
 
 // neverUp finds sets whose first pod waits for something that comes only after it.

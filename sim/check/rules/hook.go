@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"statefulsim/scenarios/profile"
-	config "statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	config "statefulsim/scenarios/software/settings"
 
 	corev1 "k8s.io/api/core/v1"
 )

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"statefulsim/scenarios/profile"
-	config "statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	config "statefulsim/scenarios/software/settings"
 )
 
 // installing are commands that put packages into a container, whose files are new at each start.

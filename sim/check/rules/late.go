@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 )
 
 // probeTooLate finds the only pod of a database that starts in seconds, if nobody is sent to it for a while after each start, whether it serves or not: the kubelet asks no probe before its initialDelaySeconds, and no other one

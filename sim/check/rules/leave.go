@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 
 	corev1 "k8s.io/api/core/v1"
 )

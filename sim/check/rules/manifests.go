@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/engine/defect"
 )

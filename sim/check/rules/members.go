@@ -9,8 +9,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios/profile"
-	reading "statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	reading "statefulsim/scenarios/software/settings"
 )
 
 // isKnown reports whether no part of a text is left to the run.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	config "statefulsim/scenarios/settings"
+	config "statefulsim/scenarios/software/settings"
 
 	"statefulsim/scenarios"
 

@@ -8,8 +8,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"statefulsim/controller/identity"
-	"statefulsim/scenarios/profile"
-	config "statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	config "statefulsim/scenarios/software/settings"
 )
 
 // orderedReady finds sets whose pods are started one by one without a need. Whether the default is written out says nothing: kubectl get and many charts do that.

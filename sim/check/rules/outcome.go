@@ -6,7 +6,7 @@ import (
 
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/check/software"
 
 	corev1 "k8s.io/api/core/v1"

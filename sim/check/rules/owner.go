@@ -16,7 +16,7 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
 )

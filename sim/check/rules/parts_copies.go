@@ -6,8 +6,8 @@ import (
 
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/profile"
-	reading "statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	reading "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/database/partitions/slots"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 )
 
 const (

@@ -11,8 +11,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
-	config "statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	config "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/trace"
 )
 

@@ -15,8 +15,8 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/policy"
-	"statefulsim/scenarios/waits"
+	"statefulsim/scenarios/objects/policy"
+	"statefulsim/scenarios/software/waits"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
 )

@@ -10,9 +10,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"statefulsim/scenarios/policy"
-	"statefulsim/scenarios/profile"
-	config "statefulsim/scenarios/settings"
+	"statefulsim/scenarios/objects/policy"
+	"statefulsim/scenarios/software/profile"
+	config "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/trace"
 )
 

@@ -6,14 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	config "statefulsim/scenarios/settings"
+	config "statefulsim/scenarios/software/settings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/check/software"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/scenarios/source"
 )
 

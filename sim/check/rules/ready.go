@@ -10,8 +10,8 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
-	config "statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	config "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/check/software"
 )
 

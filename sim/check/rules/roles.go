@@ -15,8 +15,8 @@ import (
 	"statefulsim/controller/imageref"
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
-	reading "statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	reading "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/check/software"
 )
 

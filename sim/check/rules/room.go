@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/trace"
 )
 

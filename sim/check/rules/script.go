@@ -9,8 +9,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
-	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/shell"
 )
 
 // inline puts the scripts of ConfigMaps into the commands that run them, as sh -c has them: what a container runs is then told by its command, wherever the script stands.

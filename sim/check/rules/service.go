@@ -13,7 +13,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	config "statefulsim/scenarios/settings"
+	config "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/trace"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	policyv1 "k8s.io/api/policy/v1"
 
-	"statefulsim/controller/kro/graph"
+	"statefulsim/controller/addon/kro/graph"
 )
 
 // Shipped reports whether the set is that of a MysqlCluster with the shipped definition, whose primary an operator chooses.
@@ -20,7 +20,7 @@ const (
 	MinAvailable = "spec.minAvailable"
 )
 
-// shippedFields are the parts of its set that a MysqlCluster decides, each with the field that does (controller/kro/graph/shipped/mysqlcluster.yaml).
+// shippedFields are the parts of its set that a MysqlCluster decides, each with the field that does (controller/addon/kro/graph/shipped/mysqlcluster.yaml).
 var shippedFields = [][2]string{
 	{"spec.replicas", "spec.replicas"},
 	{"spec.volumeClaimTemplates", VolumeSpec},

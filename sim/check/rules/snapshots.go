@@ -1,7 +1,7 @@
 package rules
 
 import (
-	config "statefulsim/scenarios/settings"
+	config "statefulsim/scenarios/software/settings"
 )
 
 // SnapshotsOnly reports whether the set's server writes snapshots and no log: what was written since the last one is lost with the process,

@@ -5,7 +5,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 )
 
 // sound is what a probe of the server was meant to ask: a new probe that is based on it must not copy what is wrong with it. Where nobody knows how to write that, the open

@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
 )

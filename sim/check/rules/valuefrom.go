@@ -9,9 +9,9 @@ import (
 
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/profile"
-	config "statefulsim/scenarios/settings"
-	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/software/profile"
+	config "statefulsim/scenarios/software/settings"
+	"statefulsim/scenarios/software/shell"
 )
 
 // reference finds variables that the kubelet is to fill in: $(NAME). $$(NAME) stays as it is.

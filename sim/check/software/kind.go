@@ -7,7 +7,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 )
 
 // Guessed is the kind of database that promises the least: it runs in sets of which only the Services tell that there is a primary.

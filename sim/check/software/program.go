@@ -13,8 +13,8 @@ import (
 
 	"statefulsim/controller/imageref"
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios/profile"
-	"statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/settings"
 )
 
 // Program is a software, as far as that does not depend on its settings.

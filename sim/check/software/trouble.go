@@ -1,7 +1,7 @@
 package software
 
 import (
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 )
 
 // Trouble is what a drill does to the members of a set.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 )
 
 // User is as whom the images of a publisher run, whatever is in them; 0 is root at first, or not known (bitnami/charts: values.yaml of each).

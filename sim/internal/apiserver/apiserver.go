@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/controller/customresource"
+	"statefulsim/controller/api/customresource"
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/statefulset"
 	"statefulsim/controller/store"

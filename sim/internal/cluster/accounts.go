@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/controller/imageref"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/database/release"
 	"statefulsim/sim/internal/script"
 	"statefulsim/sim/internal/workload"

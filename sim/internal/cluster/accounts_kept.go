@@ -6,7 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"statefulsim/controller/kro"
+	"statefulsim/controller/addon/kro"
 	"statefulsim/controller/store"
 	"statefulsim/sim/internal/script"
 )

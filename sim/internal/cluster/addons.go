@@ -5,7 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"statefulsim/controller/definitions"
+	"statefulsim/controller/api/definitions"
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 )

@@ -10,9 +10,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/profile"
-	"statefulsim/scenarios/settings"
-	"statefulsim/scenarios/waits"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/settings"
+	"statefulsim/scenarios/software/waits"
 )
 
 // astray returns the directory in which the server of a pod keeps its data, if the pod has claims and the server is known not to write to

@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/waits"
+	"statefulsim/scenarios/software/waits"
 )
 
 // Where the data are may stand in a Secret as well as in a ConfigMap. If nobody knows what stands there, the claim is taken to have them.

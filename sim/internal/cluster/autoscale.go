@@ -9,7 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/controller/autoscaler"
+	"statefulsim/controller/addon/autoscaler"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 )

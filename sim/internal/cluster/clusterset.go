@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"statefulsim/controller/clusterset"
+	"statefulsim/controller/addon/clusterset"
 	"statefulsim/controller/endpoints"
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"

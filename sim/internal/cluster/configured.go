@@ -15,9 +15,9 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/profile"
-	"statefulsim/scenarios/settings"
-	"statefulsim/scenarios/waits"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/settings"
+	"statefulsim/scenarios/software/waits"
 	"statefulsim/sim/internal/database/release"
 	"statefulsim/sim/internal/workload"
 )

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/profile"
-	"statefulsim/scenarios/waits"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/waits"
 )
 
 func TestModelsHaveTheirProfiles(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 
 	"statefulsim/raftnode"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/sim/trace"
 	"statefulsim/volume/files"
 )

@@ -3,7 +3,7 @@ package cluster
 import (
 	volumesnapshotv1 "github.com/kubernetes-csi/external-snapshotter/client/v8/apis/volumesnapshot/v1"
 
-	"statefulsim/controller/snapshot"
+	"statefulsim/controller/addon/snapshot"
 )
 
 // snapshot adds the progress of a snapshot. That it can be restored is a headline.

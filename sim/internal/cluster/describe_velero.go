@@ -3,7 +3,7 @@ package cluster
 import (
 	"slices"
 
-	velerov1 "statefulsim/controller/velero/v1"
+	velerov1 "statefulsim/controller/addon/velero/v1"
 	"statefulsim/sim/trace"
 )
 

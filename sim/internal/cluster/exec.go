@@ -8,8 +8,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/addon/velero"
 	"statefulsim/controller/kubelet"
-	"statefulsim/controller/velero"
 	"statefulsim/sim/internal/script"
 	"statefulsim/sim/trace"
 	"statefulsim/volume"

@@ -6,8 +6,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"statefulsim/controller/addon/propagation"
 	"statefulsim/controller/kinds"
-	"statefulsim/controller/propagation"
 	"statefulsim/controller/store"
 	"statefulsim/sim/trace"
 )

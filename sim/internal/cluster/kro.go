@@ -3,9 +3,9 @@ package cluster
 import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"statefulsim/controller/addon/kro"
+	"statefulsim/controller/addon/kro/graph"
 	"statefulsim/controller/kinds"
-	"statefulsim/controller/kro"
-	"statefulsim/controller/kro/graph"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/trace"

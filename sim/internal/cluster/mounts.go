@@ -12,7 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/waits"
+	"statefulsim/scenarios/software/waits"
 	"statefulsim/sim/internal/script"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"

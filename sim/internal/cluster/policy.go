@@ -11,7 +11,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/policy"
+	"statefulsim/scenarios/objects/policy"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )

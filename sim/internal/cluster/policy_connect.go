@@ -16,8 +16,8 @@ import (
 	"statefulsim/network"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/policy"
-	"statefulsim/scenarios/waits"
+	"statefulsim/scenarios/objects/policy"
+	"statefulsim/scenarios/software/waits"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )

@@ -9,7 +9,7 @@ import (
 	"statefulsim/controller/kubelet"
 	"statefulsim/network"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/policy"
+	"statefulsim/scenarios/objects/policy"
 	"statefulsim/sim/internal/workload"
 )
 

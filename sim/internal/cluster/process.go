@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"statefulsim/controller/addon/velero"
 	"statefulsim/controller/kubelet"
 	"statefulsim/controller/store"
-	"statefulsim/controller/velero"
 	"statefulsim/scenarios"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/internal/script"

@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"statefulsim/controller/customresource"
+	"statefulsim/controller/api/customresource"
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"

@@ -7,7 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/controller/snapshot/sidecar"
+	"statefulsim/controller/addon/snapshot/sidecar"
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
 )

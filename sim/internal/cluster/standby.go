@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/waits"
+	"statefulsim/scenarios/software/waits"
 	"statefulsim/sim/internal/database/release"
 	"statefulsim/sim/internal/script"
 	"statefulsim/sim/internal/workload"

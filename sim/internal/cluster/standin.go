@@ -12,7 +12,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 )
 
 // warnOfStandIns warns of sets that run raft or replicated although their software has a model of its own.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"statefulsim/controller/addon/velero"
 	"statefulsim/controller/store"
-	"statefulsim/controller/velero"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 	"statefulsim/volume"

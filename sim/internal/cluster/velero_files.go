@@ -9,8 +9,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/addon/velero"
 	"statefulsim/controller/store"
-	"statefulsim/controller/velero"
 	"statefulsim/volume/files"
 )
 

@@ -3,8 +3,8 @@ package cluster
 import (
 	"io/fs"
 
+	"statefulsim/controller/addon/velero"
 	"statefulsim/controller/store"
-	"statefulsim/controller/velero"
 	"statefulsim/sim/internal/script"
 	"statefulsim/volume/files"
 )

@@ -9,7 +9,7 @@ import (
 	"statefulsim/controller/endpoints"
 	"statefulsim/controller/store"
 	"statefulsim/network"
-	"statefulsim/scenarios/waits"
+	"statefulsim/scenarios/software/waits"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )

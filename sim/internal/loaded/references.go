@@ -10,7 +10,7 @@ import (
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"statefulsim/controller/admission"
+	"statefulsim/controller/api/admission"
 	"statefulsim/controller/kubelet"
 	"statefulsim/controller/store"
 )

@@ -12,7 +12,7 @@ import (
 	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
 
-	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/software/shell"
 )
 
 // builtins are the commands of the shell itself.

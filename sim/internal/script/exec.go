@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/software/shell"
 	"statefulsim/sim/trace"
 )
 

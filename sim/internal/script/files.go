@@ -14,7 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/imageref"
-	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/software/shell"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 	"statefulsim/volume/files"

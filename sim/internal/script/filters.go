@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/software/shell"
 )
 
 var short = lazy.Regexp(`^-(\d+)$`)

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/software/shell"
 	"statefulsim/sim/trace"
 	"statefulsim/volume/files"
 )

@@ -6,7 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/software/shell"
 	"statefulsim/sim/trace"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"statefulsim/controller/imageref"
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/software/shell"
 )
 
 // proxies are programs that pass on connections for as long as they run. Their images start them with whatever arguments a container has.

@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/software/shell"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/internal/workload"
 )

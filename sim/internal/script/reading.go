@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/software/shell"
 )
 
 // reading looks through a command and the scripts that it runs, without running them. It reads each script once.

@@ -11,7 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"mvdan.cc/sh/v3/syntax"
 
-	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/software/shell"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"

@@ -8,7 +8,7 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
-	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/software/shell"
 	"statefulsim/sim/trace"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"statefulsim/scenarios/shell"
+	"statefulsim/scenarios/software/shell"
 )
 
 // flags takes the options from arguments as getopt does. valued are the letters of options that have a value. Long options keep their dashes.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/settings"
 )
 
 // Script is the commands that a start, a hook or a probe may run, without the messages that it prints.

@@ -8,7 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/settings"
 )
 
 // Settings is what the manifests configure a server with, as package settings reads it. Names of settings may have any spelling. A setting

@@ -12,7 +12,7 @@ import (
 	"github.com/gofrs/flock"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/lang/printer"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim"
 )

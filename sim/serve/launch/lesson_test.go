@@ -11,8 +11,8 @@ import (
 
 	"statefulsim/controller/api"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang/parser"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/scenarios/parser"
 	"statefulsim/sim"
 	"statefulsim/sim/ui/workshop"
 )

@@ -84,7 +84,7 @@ func TestSavedFileHasAllObjectsOfManifests(t *testing.T) {
 	require.Len(t, s.Defined, 1)
 	assert.Equal(t, described(t, s), described(t, savedAndLoaded(t, &sim.Recording{Scenario: s})))
 
-	for _, dir := range []string{"scenarios/manifests/operators", "scenarios/chaosmesh/testdata", "controller/kro/graph/shipped"} {
+	for _, dir := range []string{"scenarios/manifests/operators", "scenarios/lang/chaosmesh/testdata", "controller/addon/kro/graph/shipped"} {
 		files, _ := filepath.Glob(filepath.Join("../../..", dir, "*.yaml"))
 		require.NotEmpty(t, files, dir)
 		for _, file := range files {

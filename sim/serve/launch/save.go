@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/lang/printer"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim"
 )

@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang/parser"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/scenarios/parser"
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/surroundings"
 	"statefulsim/sim/ui/inputs/kind"

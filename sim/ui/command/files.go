@@ -16,7 +16,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/lang/printer"
 )
 
 // Files reads the files and directories that a user names with -f. It is nil where lines come from elsewhere, as

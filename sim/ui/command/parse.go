@@ -13,8 +13,8 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/fork"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim/view/story"
 )
 

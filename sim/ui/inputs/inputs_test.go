@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/lang/printer"
 	"statefulsim/sim"
 	"statefulsim/sim/check"
 )

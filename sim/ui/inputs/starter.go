@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/beside"
-	"statefulsim/scenarios/parser"
+	"statefulsim/scenarios/lang/beside"
+	"statefulsim/scenarios/lang/parser"
 	"statefulsim/scenarios/surroundings"
 	"statefulsim/sim/check"
 	"statefulsim/sim/ui/inputs/kind"

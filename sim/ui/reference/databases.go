@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/objects/policy"
 	"statefulsim/scenarios/operated"
-	"statefulsim/scenarios/policy"
 	"statefulsim/scenarios/source"
 )
 

@@ -21,7 +21,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 
 	"go.yaml.in/yaml/v3"
 )

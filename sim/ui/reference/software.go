@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/check"
 	advising "statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"

@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 )
 
 var update = flag.Bool("update", false, "write the glossary of docs/concepts.md again")

@@ -12,7 +12,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/parser"
+	"statefulsim/scenarios/lang/parser"
 )
 
 const (

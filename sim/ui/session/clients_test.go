@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/fork"
+	"statefulsim/scenarios/lang/fork"
 )
 
 func TestClientsGoOnInALongerRun(t *testing.T) {

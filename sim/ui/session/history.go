@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/scenarios/fork"
+	"statefulsim/scenarios/lang/fork"
 )
 
 // history holds the states that a user can return to.

@@ -7,8 +7,8 @@ import (
 
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/fork"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim/ui/command"
 	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/view/story"

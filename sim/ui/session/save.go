@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/lang/printer"
 	"statefulsim/sim/record"
 )
 

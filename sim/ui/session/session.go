@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/fork"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim/record"
 )
 

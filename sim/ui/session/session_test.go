@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/fork"
+	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/ui/command"

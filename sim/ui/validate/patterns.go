@@ -10,7 +10,7 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/lang/printer"
 	"statefulsim/sim/internal/cluster"
 )
 

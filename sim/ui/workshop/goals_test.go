@@ -14,8 +14,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang/parser"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/scenarios/parser"
 	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/ui/workshop"
 )

@@ -9,7 +9,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/lang/printer"
 )
 
 // The kinds of stages, in the order of a check.

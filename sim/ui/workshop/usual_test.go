@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/scenarios/lang/parser"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/scenarios/parser"
 	"statefulsim/sim/ui/workshop"
 )
 

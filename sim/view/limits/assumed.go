@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/sim/record"
 )
 

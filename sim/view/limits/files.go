@@ -7,8 +7,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/profile"
-	"statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/settings"
 )
 
 // A model keeps all its files on one volume. This file finds those that the real server keeps elsewhere, and would have lost.

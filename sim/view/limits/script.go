@@ -13,9 +13,9 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/profile"
-	"statefulsim/scenarios/settings"
-	"statefulsim/scenarios/waits"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/settings"
+	"statefulsim/scenarios/software/waits"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )

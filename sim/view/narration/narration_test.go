@@ -13,8 +13,8 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/fork"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/view/story"

@@ -2,7 +2,7 @@ package narration
 
 import (
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/policy"
+	"statefulsim/scenarios/objects/policy"
 	"statefulsim/sim/trace"
 )
 

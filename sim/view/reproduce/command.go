@@ -9,7 +9,7 @@ import (
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/redact/secret"
 )
 
 // Run returns the words of the command that repeats a run. named is the file or the built-in scenario from which s was loaded with the choice.

@@ -13,9 +13,9 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/dumpfile"
-	"statefulsim/scenarios/dumpfile/dumptest"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/objects/dumpfile"
+	"statefulsim/scenarios/objects/dumpfile/dumptest"
 	"statefulsim/sim/whatif/ask"
 )
 

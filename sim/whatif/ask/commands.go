@@ -12,7 +12,7 @@ import (
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/fork"
+	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/loaded"

@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"statefulsim/controller/kinds"
-	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim/whatif/ask"
 )
 

@@ -4,7 +4,7 @@ import (
 	"io"
 	"time"
 
-	"statefulsim/scenarios/dumpfile"
+	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/jsonout"

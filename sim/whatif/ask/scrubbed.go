@@ -10,8 +10,8 @@ import (
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim/trace"
 )
 

@@ -20,9 +20,9 @@ import (
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/profile"
 	"statefulsim/scenarios/redact"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/redact/secret"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/scenarios/source"
 )
 

@@ -17,7 +17,7 @@ import (
 
 	"statefulsim/controller/kinds"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/redact/secret"
 )
 
 var update = flag.Bool("update", false, "add the missing words to apiwords.txt")
@@ -26,9 +26,9 @@ var update = flag.Bool("update", false, "add the missing words to apiwords.txt")
 const (
 	apiPackages = `admissionregistration/v1 apps/v1 autoscaling/v2 batch/v1 core/v1 discovery/v1 networking/v1 policy/v1 storage/v1`
 	// These compare constants and keys.
-	constantReaders = `controller/admission controller/attachdetach controller/autoscaler controller/condition controller/disruption
+	constantReaders = `controller/api/admission controller/attachdetach controller/addon/autoscaler controller/condition controller/disruption
 		controller/endpoints controller/volumebinding/pv controller/job controller/kinds controller/podautoscaler controller/resourcequota
-		controller/volumebinding controller/velero/* scenarios/lang sim/whatif/harm sim/internal/loaded sim/internal/snapshot sim/whatif/upgrade sim/whatif/workloads`
+		controller/volumebinding controller/addon/velero/* scenarios/lang sim/whatif/harm sim/internal/loaded sim/internal/snapshot sim/whatif/upgrade sim/whatif/workloads`
 	// These also write the messages that a snapshot keeps.
 	messageWriters = `controller/kubelet controller/nodelifecycle controller/scheduler controller/workload`
 )

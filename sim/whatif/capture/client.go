@@ -18,7 +18,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/redact/secret"
 )
 
 // The bounds of retries. client-go's own retries cover neither a 5xx without Retry-After nor a truncated body.

@@ -17,8 +17,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/kinds"
-	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/objects/dumpfile"
 )
 
 func respond(code int, body string) func(http.ResponseWriter) {

@@ -10,9 +10,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios/dumpfile"
-	"statefulsim/scenarios/profile"
-	"statefulsim/scenarios/settings"
+	"statefulsim/scenarios/objects/dumpfile"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/settings"
 )
 
 // reading is what the simulation reads of a pod: the settings of software that has a profile, what init containers wait for, probes and hooks.

@@ -9,9 +9,9 @@ import (
 
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/settings"
+	"statefulsim/scenarios/objects/dumpfile"
+	"statefulsim/scenarios/software/settings"
 )
 
 // Scrub returns a cluster without Secrets, and with only the fields in allowlist.yaml. Of free text, such as the config of a

@@ -18,9 +18,9 @@ import (
 
 	"statefulsim/controller/kinds"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/objects/dumpfile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/workloads"
 )

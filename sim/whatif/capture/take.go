@@ -22,8 +22,8 @@ import (
 
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/kubectl/cmdline"
-	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/objects/dumpfile"
 )
 
 // Options say which cluster to read.

@@ -22,8 +22,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"statefulsim/controller/kinds"
-	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/objects/dumpfile"
 )
 
 func recorded(t *testing.T) *lang.Dump {

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/scenarios/dumpfile"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/objects/dumpfile"
 )
 
 func read(t testing.TB, file string) *lang.Dump {

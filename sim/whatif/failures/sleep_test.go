@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/scenarios/dumpfile/dumptest"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/objects/dumpfile/dumptest"
 	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/whatif"
 )

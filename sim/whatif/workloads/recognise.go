@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
 )

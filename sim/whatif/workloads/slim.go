@@ -4,7 +4,7 @@ package workloads
 
 import (
 	"statefulsim/controller/slim"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 )
 
 // The slim program lacks the rules of sim check, by which software is recognised.

@@ -18,7 +18,7 @@ import (
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/slim"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 )
 
 // Key names a workload: the controller of some pods, or a pod that has none.

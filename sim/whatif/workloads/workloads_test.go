@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/scenarios/dumpfile"
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/objects/dumpfile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/whatif/workloads"
 )
 

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/fork"
+	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim"
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/why"

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/fork"
+	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why"
 )

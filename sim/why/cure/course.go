@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/fork"
+	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim"
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/internal/snapshot"

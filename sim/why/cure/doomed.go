@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/scenarios/fork"
+	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim"
 	"statefulsim/sim/why"
 )

@@ -12,9 +12,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	csi "statefulsim/controller/addon/snapshot"
 	"statefulsim/controller/condition"
 	"statefulsim/controller/identity"
-	csi "statefulsim/controller/snapshot"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"

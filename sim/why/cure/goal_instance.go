@@ -1,7 +1,7 @@
 package cure
 
 import (
-	"statefulsim/controller/kro"
+	"statefulsim/controller/addon/kro"
 	"statefulsim/controller/store"
 	"statefulsim/sim"
 	"statefulsim/sim/why"

@@ -1,7 +1,7 @@
 package cure
 
 import (
-	"statefulsim/scenarios/policy"
+	"statefulsim/scenarios/objects/policy"
 	"statefulsim/sim"
 	"statefulsim/sim/why"
 )

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/settings"
 
 	corev1 "k8s.io/api/core/v1"
 

@@ -9,8 +9,8 @@ import (
 
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/profile"
-	manifest "statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	manifest "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/workload"
 )

@@ -12,7 +12,7 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	manifest "statefulsim/scenarios/settings"
+	manifest "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/database/mysqld"
 	"statefulsim/sim/internal/workload"

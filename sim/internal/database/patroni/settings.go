@@ -8,7 +8,7 @@ import (
 
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
-	read "statefulsim/scenarios/settings"
+	read "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/workload"
 )
 

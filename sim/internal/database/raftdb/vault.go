@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/raftnode"
-	"statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )

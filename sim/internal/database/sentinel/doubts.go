@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	read "statefulsim/scenarios/settings"
+	read "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )

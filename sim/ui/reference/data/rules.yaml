@@ -605,7 +605,7 @@
     - number: "14.6"
       says: A program in a pod tries a short name with its namespace and svc.cluster.local, then with svc.cluster.local, then with cluster.local, and uses the first name that exists.
       source: pkg/kubelet/network/dns/dns.go:generateSearchesForDNSClusterFirst
-      tests: ["scenarios/waits:TestNames", "sim:TestWaits"]
+      tests: ["scenarios/software/waits:TestNames", "sim:TestWaits"]
     - number: "14.7"
       says: A connection to the address of a Service without endpoints is refused at once; one to a port that the Service does not have gets no answer.
       source: pkg/proxy/iptables/proxier.go:syncProxyRules
@@ -657,7 +657,7 @@
     - number: "14.19"
       says: Policies add up. A new connection needs a rule at each end that a policy selects; its replies need none. A pod's node always reaches it.
       source: kubernetes.io/docs/concepts/services-networking/network-policies
-      tests: ["scenarios/policy:TestJudge", "sim:TestPoliciesBetweenMembers"]
+      tests: ["scenarios/objects/policy:TestJudge", "sim:TestPoliciesBetweenMembers"]
     - number: "14.20"
       says: A changed policy does not close an open connection.
       source: docs.tigera.io/calico/latest/reference/host-endpoints/conntrack
@@ -665,7 +665,7 @@
     - number: "14.21"
       says: No policy selects a pod with hostNetwork, and no selector of a rule matches it.
       source: kubernetes.io/docs/concepts/services-networking/network-policies
-      tests: ["scenarios/policy:TestJudge"]
+      tests: ["scenarios/objects/policy:TestJudge"]
 
 - number: "15"
   name: kubelet
@@ -1031,23 +1031,23 @@
     - number: "20.5"
       says: The cluster autoscaler checks every 10 s, and adds as many nodes of one group as the unschedulable pods would fill.
       source: kubernetes/autoscaler cluster-autoscaler/FAQ.md, "How does scale-up work?"
-      tests: ["controller/autoscaler:TestGrows", "sim:TestAutoscale"]
+      tests: ["controller/addon/autoscaler:TestGrows", "sim:TestAutoscale"]
     - number: "20.6"
       says: "It removes nodes that have not been needed for 10 min: empty ones together, others one at a time, by evicting their pods."
       source: kubernetes/autoscaler cluster-autoscaler/FAQ.md, "How does scale-down work?"
-      tests: ["controller/autoscaler:TestShrinks", "controller/autoscaler:TestGivesUp"]
+      tests: ["controller/addon/autoscaler:TestShrinks", "controller/addon/autoscaler:TestGivesUp"]
     - number: "20.7"
       says: "Budgets that allow no disruption, local storage, safe-to-evict: false and pods without a controller prevent the removal of a node."
       source: kubernetes/autoscaler cluster-autoscaler/FAQ.md, "What types of pods can prevent CA from removing a node?"
-      tests: ["controller/autoscaler:TestKeeps"]
+      tests: ["controller/addon/autoscaler:TestKeeps"]
     - number: "20.8"
       says: The autoscaler removes a node at or below half of its CPU and memory whose pods fit elsewhere. One that cannot be emptied is looked at again after 5 min; one that is not Ready goes after 20 min.
       source: kubernetes-sigs/cluster-autoscaler pkg/core/scaledown/planner/planner.go:categorizeNodes, eligibility/eligibility.go, unneeded/nodes.go
-      tests: ["controller/autoscaler:TestKeeps", "controller/autoscaler:TestRecheck", "controller/autoscaler:TestRemovesBrokenNodes"]
+      tests: ["controller/addon/autoscaler:TestKeeps", "controller/addon/autoscaler:TestRecheck", "controller/addon/autoscaler:TestRemovesBrokenNodes"]
     - number: "20.9"
       says: "A drain is given up if a budget refuses for 2 min, or if pods do not end within 10 min 30 s: then the node stays."
       source: kubernetes-sigs/cluster-autoscaler pkg/core/scaledown/actuation/drain.go
-      tests: ["controller/autoscaler:TestGivesUp"]
+      tests: ["controller/addon/autoscaler:TestGivesUp"]
 
 - number: "21"
   name: memory
@@ -1169,59 +1169,59 @@
     - number: "24.1"
       says: One backup runs at a time, and the others wait in the order in which they were created. Its phases are New, Queued, ReadyToStart, InProgress, WaitingForPluginOperations, Finalizing and Completed. With errors it becomes PartiallyFailed; warnings change nothing.
       source: pkg/controller/backup_queue_controller.go, backup_controller.go:Reconcile, backup_finalizer_controller.go
-      tests: ["controller/velero/testdata/snapshots.txt", "controller/velero/testdata/hooks.txt", "controller/velero/testdata/files.txt"]
+      tests: ["controller/addon/velero/testdata/snapshots.txt", "controller/addon/velero/testdata/hooks.txt", "controller/addon/velero/testdata/files.txt"]
     - number: "24.2"
       says: A backup or a restore fails its validation while its location is unavailable.
       source: pkg/controller/backup_controller.go:prepareBackupRequest, restore_controller.go:validateAndComplete
-      tests: ["controller/velero/testdata/bucket-away.txt"]
+      tests: ["controller/addon/velero/testdata/bucket-away.txt"]
     - number: "24.3"
       says: Volumes are cut one after the other. The server looks for the handle of a snapshot every 5 s, for up to 10 min.
       source: pkg/util/csi/volume_snapshot.go:WaitUntilVSCHandleIsReady
-      tests: ["controller/velero/testdata/snapshots.txt"]
+      tests: ["controller/addon/velero/testdata/snapshots.txt"]
     - number: "24.4"
       says: When a backup ends, its VolumeSnapshots are deleted, and their data stays, whatever the policy of the class.
       source: pkg/util/csi/volume_snapshot.go:DeleteReadyVolumeSnapshot
-      tests: ["controller/velero/testdata/snapshots.txt"]
+      tests: ["controller/addon/velero/testdata/snapshots.txt"]
     - number: "24.5"
       says: A hook may take 30 s. If one with the error mode Fail fails before the backup of its pod, the pod is left out and its later hooks do not run, but its volumes are backed up. Without a mode the pod is backed up all the same, although the manual calls Fail the default. A timeout that cannot be read is a warning, and 30 s hold.
       source: internal/hook/item_hook_handler.go:HandleHooks, getPodExecHookFromAnnotations, pkg/backup/backup.go:backupItemBlock
-      tests: ["controller/velero/testdata/hooks.txt"]
+      tests: ["controller/addon/velero/testdata/hooks.txt"]
     - number: "24.6"
       says: If the files of a volume are to be copied, it gets no snapshot. If its pod does not run, that is only a warning, and nothing is copied.
       source: internal/volumehelper/volume_policy_helper.go:ShouldPerformSnapshot, pkg/podvolume/backupper.go:BackupPodVolumes
-      tests: ["controller/velero/testdata/files.txt"]
+      tests: ["controller/addon/velero/testdata/files.txt"]
     - number: "24.7"
       says: Volumes, claims and pods are restored before their set, and without owner references, so the set adopts its pods. Finished pods and Jobs are not restored, nor is any status.
       source: pkg/cmd/server/config/config.go:defaultRestorePriorities, pkg/restore/restore.go:resetMetadata, isCompleted
-      tests: ["controller/velero/testdata/elsewhere.txt"]
+      tests: ["controller/addon/velero/testdata/elsewhere.txt"]
     - number: "24.8"
       says: An object that exists is not changed, and the restore is Completed, with a warning if the object differs. With existingResourcePolicy update it is patched, but the data of a volume never changes.
       source: pkg/restore/restore.go:restoreItem, processUpdateResourcePolicy
-      tests: ["controller/velero/testdata/over-existing.txt"]
+      tests: ["controller/addon/velero/testdata/over-existing.txt"]
     - number: "24.9"
       says: A claim with a snapshot gets it as its data source. Without a copy it gets an empty volume if the old one had the policy Delete. With Retain the old PersistentVolume is restored, unless it still exists.
       source: pkg/restore/restore.go:restoreItem, pkg/restore/actions/csi/pvc_action.go:Execute
-      tests: ["controller/velero/testdata/elsewhere.txt", "controller/velero/testdata/retained.txt"]
+      tests: ["controller/addon/velero/testdata/elsewhere.txt", "controller/addon/velero/testdata/retained.txt"]
     - number: "24.10"
       says: The server checks every minute whether a schedule is due. It skips a run while an earlier backup of the schedule is New or InProgress, and does not make up for missed runs.
       source: pkg/controller/schedule_controller.go:Reconcile
-      tests: ["controller/velero/testdata/schedule.txt"]
+      tests: ["controller/addon/velero/testdata/schedule.txt"]
     - number: "24.11"
       says: Expired backups are deleted once an hour, with their snapshots and restores. By default a backup expires after 30 days.
       source: pkg/controller/gc_controller.go:Reconcile, backup_deletion_controller.go
-      tests: ["controller/velero/testdata/schedule.txt"]
+      tests: ["controller/addon/velero/testdata/schedule.txt"]
     - number: "24.12"
       says: Claims with the same value of the label velero.io/volume-group are cut at one instant, between the hooks of all their pods.
       source: pkg/backup/actions/csi/pvc_action.go:getVolumeSnapshotReference, pkg/itemblock/actions/pvc_action.go:getGroupedPVCs
-      tests: ["controller/velero/testdata/group.txt"]
+      tests: ["controller/addon/velero/testdata/group.txt"]
     - number: "24.13"
       says: A data mover copies the snapshots to the bucket, and deletes them. To restore, it fills a volume for a claim of its own, and hands that over to the restored claim.
       source: pkg/exposer/generic_restore.go:RebindVolume
-      tests: ["controller/velero/testdata/moved.txt"]
+      tests: ["controller/addon/velero/testdata/moved.txt"]
     - number: "24.14"
       says: Files are restored only into the very pod that the restore has created. If that is gone, the restore waits until its timeout.
       source: vmware-tanzu/velero pkg/podvolume/restorer.go:RestorePodVolumes, pkg/controller/pod_volume_restore_controller.go:shouldProcess
-      tests: ["controller/velero:TestTranscripts"]
+      tests: ["controller/addon/velero:TestTranscripts"]
     - number: "24.15"
       says: Files are copied only while a pod that has mounted them is backed up. A backup of claims without pods has none, and no restore of it brings them back.
       source: pkg/backup/item_backupper.go:backupItemInternal
@@ -1395,35 +1395,35 @@
     - number: "28.2"
       says: A snapshot without a class gets the only default class for the driver of its claim. If there is none or more than one, the controller tries again after 1 s, 2 s, 4 s and so on up to 5 min, as after every failure.
       source: common-controller/snapshot_controller.go:SetDefaultSnapshotClass
-      tests: ["controller/snapshot/sidecar/testdata/two-default-classes.txt"]
+      tests: ["controller/addon/snapshot/sidecar/testdata/two-default-classes.txt"]
     - number: "28.3"
       says: Only a Bound claim that is not being deleted can be copied. It then stays until the snapshot is ready or deleted.
       source: common-controller/snapshot_controller.go:ensurePVCFinalizer, getVolumeFromVolumeSnapshot
-      tests: ["controller/snapshot/sidecar/testdata/claim-in-deletion.txt", "controller/snapshot/sidecar/testdata/deleted-with-its-data.txt"]
+      tests: ["controller/addon/snapshot/sidecar/testdata/claim-in-deletion.txt", "controller/addon/snapshot/sidecar/testdata/deleted-with-its-data.txt"]
     - number: "28.4"
       says: The content gets the policy that the class has then. The snapshot follows the status of its content.
       source: common-controller/snapshot_controller.go:createSnapshotContent, updateSnapshotStatus
-      tests: ["controller/snapshot/sidecar/testdata/deleted-with-its-data.txt"]
+      tests: ["controller/addon/snapshot/sidecar/testdata/deleted-with-its-data.txt"]
     - number: "28.5"
       says: The moment of the data and readiness are two moments. Until the storage has completed the copy, the sidecar asks after 1 s, 2 s, 4 s and so on up to 5 min.
       source: sidecar-controller/snapshot_controller.go:syncContent
-      tests: ["controller/snapshot/sidecar/testdata/deleted-with-its-data.txt", "sim:TestSnapshotIsReadyAfterItsData"]
+      tests: ["controller/addon/snapshot/sidecar/testdata/deleted-with-its-data.txt", "sim:TestSnapshotIsReadyAfterItsData"]
     - number: "28.6"
       says: A call to the driver times out after a minute. Then the storage may have a copy, so the content cannot be deleted before it answers.
       source: sidecar-controller/snapshot_controller.go:isCSIFinalError, shouldDelete
-      tests: ["controller/snapshot/sidecar/testdata/storage-is-silent.txt", "controller/snapshot/sidecar/testdata/storage-refuses.txt"]
+      tests: ["controller/addon/snapshot/sidecar/testdata/storage-is-silent.txt", "controller/addon/snapshot/sidecar/testdata/storage-refuses.txt"]
     - number: "28.7"
       says: With the policy Delete the storage deletes the data before the content and the snapshot go. With Retain the data and the content stay.
       source: common-controller/snapshot_controller.go:checkandRemoveSnapshotFinalizersAndCheckandDeleteContent
-      tests: ["controller/snapshot/sidecar/testdata/deleted-with-its-data.txt", "controller/snapshot/sidecar/testdata/retained.txt"]
+      tests: ["controller/addon/snapshot/sidecar/testdata/deleted-with-its-data.txt", "controller/addon/snapshot/sidecar/testdata/retained.txt"]
     - number: "28.8"
       says: A snapshot and a content that somebody has made by their handle are bound if each names the other. A content that was made for a snapshot cannot be bound to another.
       source: common-controller/snapshot_controller.go:getPreprovisionedContentFromStore, checkandBindSnapshotContent
-      tests: ["controller/snapshot/sidecar/testdata/bound-by-hand.txt", "controller/snapshot/sidecar/testdata/retained.txt"]
+      tests: ["controller/addon/snapshot/sidecar/testdata/bound-by-hand.txt", "controller/addon/snapshot/sidecar/testdata/retained.txt"]
     - number: "28.9"
       says: A VolumeGroupSnapshot copies all claims with its labels at one instant and makes a snapshot for each. One of them cannot be deleted alone.
       source: common-controller/groupsnapshot_controller_helper.go:createGroupSnapshotContent, createSnapshotsForGroupSnapshotContent
-      tests: ["controller/snapshot/sidecar/testdata/group.txt"]
+      tests: ["controller/addon/snapshot/sidecar/testdata/group.txt"]
     - number: "28.10"
       says: A snapshot has what a loss of power would have left on the disk at that instant. Nothing is frozen or flushed for it.
       source: "CSI specification, CreateSnapshot: it promises no more"

@@ -8,7 +8,7 @@ import (
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/slim"
-	"statefulsim/scenarios/dumpfile"
+	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/ui/inputs/kind"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"statefulsim/scenarios/fork"
+	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim"
 	"statefulsim/sim/ui/command"
 	"statefulsim/sim/ui/session"

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/fork"
+	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim/ui/validate"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/printer"
-	"statefulsim/scenarios/secret"
+	"statefulsim/scenarios/lang/printer"
+	"statefulsim/scenarios/redact/secret"
 )
 
 // shared is a spec that can be given away.

@@ -9,8 +9,8 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/lang/parser"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/scenarios/parser"
 	"statefulsim/sim/ui/validate"
 	"statefulsim/sim/ui/workshop"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/scenarios/fork"
+	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim/view/narration"
 	"statefulsim/sim/view/requests"
 )

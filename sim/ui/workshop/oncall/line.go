@@ -8,8 +8,8 @@ import (
 
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/fork"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim/ui/command"
 	"statefulsim/sim/ui/session"
 	"statefulsim/sim/view/inspect"

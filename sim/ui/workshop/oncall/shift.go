@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/fork"
+	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim/record"
 	"statefulsim/sim/ui/session"
 	"statefulsim/sim/view/story"

@@ -8,7 +8,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/printer"
+	"statefulsim/scenarios/lang/printer"
 )
 
 // nameOf returns the name of a run: its scenario, and its variant.

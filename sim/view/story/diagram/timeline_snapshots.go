@@ -7,8 +7,8 @@ import (
 	snapshotv1 "github.com/kubernetes-csi/external-snapshotter/client/v8/apis/volumesnapshot/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	velerov1 "statefulsim/controller/addon/velero/v1"
 	"statefulsim/controller/store"
-	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"

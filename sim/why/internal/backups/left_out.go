@@ -3,9 +3,9 @@ package backups
 import (
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/addon/velero"
+	velerov1 "statefulsim/controller/addon/velero/v1"
 	"statefulsim/controller/store"
-	"statefulsim/controller/velero"
-	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why/internal/stuck"

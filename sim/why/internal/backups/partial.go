@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	velerov1 "statefulsim/controller/addon/velero/v1"
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
-	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"

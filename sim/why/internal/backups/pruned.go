@@ -1,7 +1,7 @@
 package backups
 
 import (
-	"statefulsim/controller/velero"
+	"statefulsim/controller/addon/velero"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"

@@ -13,8 +13,8 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	csi "statefulsim/controller/addon/snapshot"
 	"statefulsim/controller/identity"
-	csi "statefulsim/controller/snapshot"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"

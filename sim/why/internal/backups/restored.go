@@ -8,9 +8,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"statefulsim/controller/addon/velero"
+	velerov1 "statefulsim/controller/addon/velero/v1"
 	"statefulsim/controller/store"
-	"statefulsim/controller/velero"
-	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"

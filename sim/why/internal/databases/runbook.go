@@ -13,8 +13,8 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios/profile"
-	"statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"

@@ -19,7 +19,7 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 	"sigs.k8s.io/yaml"
 
-	"statefulsim/scenarios/profile"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/why/internal/stuck"
 )
 

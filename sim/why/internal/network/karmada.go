@@ -8,9 +8,9 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"statefulsim/controller/addon/propagation/federation"
 	"statefulsim/controller/identity"
 	"statefulsim/controller/kinds"
-	"statefulsim/controller/propagation/federation"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/snapshot"

@@ -10,9 +10,9 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"statefulsim/controller/addon/kro"
+	"statefulsim/controller/addon/kro/graph"
 	"statefulsim/controller/identity"
-	"statefulsim/controller/kro"
-	"statefulsim/controller/kro/graph"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/kubecmd"

@@ -11,8 +11,8 @@ import (
 	storagev1 "k8s.io/api/storage/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"statefulsim/controller/kro"
-	csi "statefulsim/controller/snapshot"
+	"statefulsim/controller/addon/kro"
+	csi "statefulsim/controller/addon/snapshot"
 	"statefulsim/controller/store"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"

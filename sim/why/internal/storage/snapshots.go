@@ -7,8 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	csi "statefulsim/controller/addon/snapshot"
 	"statefulsim/controller/kubectl/cmdline"
-	csi "statefulsim/controller/snapshot"
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/scenarios/lang"

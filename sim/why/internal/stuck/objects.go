@@ -13,9 +13,9 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 
+	velerov1 "statefulsim/controller/addon/velero/v1"
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	velerov1 "statefulsim/controller/velero/v1"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"

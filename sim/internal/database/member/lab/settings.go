@@ -7,7 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/settings"
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/workload"
 )
 

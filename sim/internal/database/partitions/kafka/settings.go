@@ -12,7 +12,7 @@ import (
 	"statefulsim/controller/imageref"
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
-	read "statefulsim/scenarios/settings"
+	read "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/database/partitions/layout"
 	"statefulsim/sim/internal/workload"

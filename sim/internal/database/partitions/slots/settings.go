@@ -11,7 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/lazy"
-	read "statefulsim/scenarios/settings"
+	read "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/database/partitions/layout"
 	"statefulsim/sim/internal/database/single"

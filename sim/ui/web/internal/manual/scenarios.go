@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/parser"
+	"statefulsim/scenarios/lang/parser"
 	"statefulsim/sim/check"
 	"statefulsim/sim/ui/validate"
 )

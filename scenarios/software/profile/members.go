@@ -1,0 +1,185 @@
+package profile
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/google/cel-go/cel"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"statefulsim/scenarios/software/settings"
+)
+
+// These functions tell how members stand to each other.
+func init() {
+	variables["shape"] = function{doc: "that of the mode", result: cel.StringType, call: func(e *evaluation, _ []string) any {
+		e.modeName()
+		return cmp.Or(e.Mode().Mode, &Mode{}).Shape
+	}}
+	variables["members"] = function{doc: "the pods that keep data, in all sets of the database", result: cel.IntType,
+		call: func(e *evaluation, _ []string) any { return cmp.Or(e.members, e.Workload.Replicas) }}
+	functions["words"] = function{"the words of the commands that runs() finds", 1, stringList,
+		func(e *evaluation, a []string) any { return e.words(a, nil) }}
+	functions["after"] = function{"the words that follow some others in one such command: after('pg_basebackup', '-h')", 2, stringList,
+		func(e *evaluation, a []string) any { return e.words(a[:1], a[1:]) }}
+	functions["linked"] = function{"a setting of the servers of another profile that run in the pod, or are peers", 2, stringList, (*evaluation).linked}
+	functions["declared"] = function{"a field of each custom resource of a kind: declared('Stream.jetstream.nats.io', 'spec.replicas')", 2,
+		stringList, (*evaluation).declared}
+	functions["inJSON"] = function{"the values in a JSON file whose keys match a pattern", 2, stringList, (*evaluation).inJSON}
+	variables["claims"] = function{doc: "the number of claim templates", result: cel.IntType,
+		call: func(e *evaluation, _ []string) any { return len(e.Workload.Claims) }}
+	functions["jobRuns"] = function{"like runs(), for Jobs and CronJobs alone", 1, cel.BoolType, func(e *evaluation, a []string) any {
+		all := e.Commands()
+		return slices.ContainsFunc(all[e.ofPods:], func(c settings.Command) bool { return Is(&c, a...) })
+	}}
+	functions["podRuns"] = function{"like runs(), for its own pods alone", 1, cel.BoolType, func(e *evaluation, a []string) any {
+		return slices.ContainsFunc(e.PodCommands(), func(c settings.Command) bool { return Is(&c, a...) })
+	}}
+	functions["asksOnce"] = function{"an init container fills a key in from a command that it runs in no loop, and tests nothing", 2, cel.BoolType,
+		(*evaluation).asksOnce}
+	functions["touches"] = function{"a script writes a file with this name, or gives it to a command", 1, cel.BoolType,
+		func(e *evaluation, a []string) any { return e.Touches(a...) }}
+	functions["readOnly"] = function{"this path is in a volume of a ConfigMap or a Secret", 1, cel.BoolType, (*evaluation).readOnly}
+	functions["asks"] = function{"the readinessProbe or a hook has an argument or a path with one of these texts", 1, cel.BoolType, (*evaluation).asks}
+	functions["isOwnPod"] = function{"this address names a pod of the set", 1, cel.BoolType,
+		func(e *evaluation, a []string) any { return e.Workload.Ordinal(ParseAddress(a[0]).Host) >= 0 }}
+	functions["inEachWay"] = function{"in some pod this setting is true however it starts, also after a restart", 1, cel.BoolType, (*evaluation).inEachWay}
+}
+
+func (s *Server) words(lines, behind []string) []string {
+	key := fmt.Sprint(lines, behind)
+	found, known := s.spoken[key]
+	if known {
+		return found
+	}
+	found = []string{}
+	for _, c := range s.Commands() {
+		if !Is(&c, lines...) {
+			continue
+		}
+		last := ""
+		for _, word := range tokens(strings.ReplaceAll(strings.Join(c.Words[1:], " ")+" "+c.Input, `\`, " ")) {
+			if word = strings.Trim(word, ":[]"); word == "" {
+				continue
+			}
+			if (behind == nil || matchesAny(behind, last)) && !slices.Contains(found, word) {
+				found = append(found, word)
+			}
+			last = word
+		}
+	}
+	s.spoken[key] = found
+	return found
+}
+
+func (e *evaluation) linked(args []string) any {
+	values := []string{}
+	for _, other := range e.Linked(args[0]) {
+		values = append(values, other.Fact(args[1]).Value)
+	}
+	return values
+}
+
+func (e *evaluation) declared(args []string) any {
+	values := []string{}
+	for _, o := range e.Workload.Objects {
+		if u, is := o.(runtime.Object); is && u.GetObjectKind().GroupVersionKind().GroupKind().String() == args[0] {
+			value, _, _ := unstructured.NestedFieldNoCopy(fields(o), strings.Split(args[1], ".")...)
+			values = append(values, fmt.Sprint(cmp.Or(value, any(""))))
+		}
+	}
+	return values
+}
+
+func (e *evaluation) inJSON(args []string) any {
+	values := []string{}
+	config := (&settings.Dialect{Sources: []settings.Source{{Files: args[:1], Format: "json"}}}).Read(e.config.Way)
+	if config == nil {
+		return values
+	}
+	if _, unread := e.config.Way.Files.Open(args[0]); args[0] != "" && config.Entries == nil && unread != "" {
+		e.use(args[0], settings.Fact{Ground: settings.Unknown, Why: args[0] + " " + unread})
+	}
+	for _, entry := range config.Entries {
+		if matchesAny([]string{settings.Normal(args[1])}, entry.Key) {
+			values = append(values, entry.Value)
+		}
+	}
+	return values
+}
+
+// Touches reports whether a script writes a file with one of some names, or gives it to a command.
+func (s *Server) Touches(names ...string) bool {
+	named := func(file string) bool { return slices.Contains(names, path.Base(file)) }
+	for _, m := range s.Pods {
+		for _, config := range m.Configs {
+			for _, name := range config.Way.Files.Below("/") {
+				if file, _ := config.Way.Files.Open(name); named(name) && file != nil && file.From.Object == (settings.Ref{}) {
+					return true
+				}
+			}
+		}
+	}
+	return slices.ContainsFunc(s.PodCommands(), func(c settings.Command) bool { return slices.ContainsFunc(c.Words, named) })
+}
+
+func (e *evaluation) readOnly(args []string) any {
+	var nearest corev1.VolumeMount
+	for _, m := range e.Container.VolumeMounts {
+		if strings.HasPrefix(args[0]+"/", path.Clean(m.MountPath)+"/") && len(m.MountPath) > len(nearest.MountPath) {
+			nearest = m
+		}
+	}
+	return slices.ContainsFunc(e.member.Spec.Volumes, func(v corev1.Volume) bool {
+		return v.Name == nearest.Name && (v.ConfigMap != nil || v.Secret != nil || v.Projected != nil)
+	})
+}
+
+func (e *evaluation) asks(texts []string) any {
+	var words []string
+	for _, c := range e.PodCommands() {
+		words = append(words, c.Words...)
+	}
+	if p := e.Container.ReadinessProbe; p != nil && p.HTTPGet != nil {
+		words = append(words, p.HTTPGet.Path)
+	} else if p != nil && p.Exec != nil && len(p.Exec.Command) > 0 {
+		for _, way := range e.member.Runs(e.Container.Name, p.Exec.Command) {
+			for _, c := range way.Commands {
+				words = append(words, c.Words...)
+			}
+		}
+	}
+	return slices.ContainsFunc(words, func(word string) bool {
+		return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(strings.ToLower(word), text) })
+	})
+}
+
+func (e *evaluation) inEachWay(args []string) any {
+	later := *e.Workload
+	later.restarted = true
+	again := e.Profile.Read(&later, e.Container.Name)
+	for i := range e.Pods {
+		always := true
+		for _, s := range []*Server{e.Server, again} {
+			for _, config := range s.Pods[i].Configs {
+				always = always && As[bool](s.in(&s.Pods[i], config).fact(args[0]))
+			}
+		}
+		if always {
+			return true
+		}
+	}
+	return false
+}
+
+func (e *evaluation) asksOnce(args []string) any {
+	inits := slices.DeleteFunc(slices.Clone(e.config.Way.Commands), func(c settings.Command) bool { return c.Container == e.Container.Name })
+	careful := func(c settings.Command) bool { return c.Repeated || c.Tested || Is(&c, "set -*e*") }
+	return !settings.Known(e.config.Get(args[1]).Value) && !slices.ContainsFunc(inits, careful) &&
+		slices.ContainsFunc(inits, func(c settings.Command) bool { return Is(&c, args[0]) })
+}

@@ -1,0 +1,360 @@
+package settings
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"mvdan.cc/sh/v3/expand"
+	"mvdan.cc/sh/v3/syntax"
+
+	"statefulsim/scenarios/software/shell"
+)
+
+// run is what the shells of one container share in one way.
+type run struct {
+	pod     *Pod
+	way     *Way
+	choices *choices
+	work    *shell.Budget
+	files   View
+	depth   int // of functions and scripts
+	naps    int // how often it has slept
+}
+
+// session is a shell that is followed without being run: it takes no time, and starts nothing.
+type session struct {
+	*run
+	vars      map[string]expand.Variable
+	exported  *Env // what commands get; nil after a change
+	functions map[string]*syntax.Stmt
+	args      []string
+	dir       string
+	in        string
+	out       *strings.Builder
+	locals    *[]func() // what the end of the present function undoes
+
+	status    int
+	undecided string           // the condition that stands for the status, if that is not known
+	failed    string           // that condition, once it is decided to have failed
+	calling   *syntax.CallExpr // the present command
+	leaves    leaving
+	errexit   bool
+	sourced   bool // it has loaded a file that cannot be read, which may have set variables
+	optional  bool // the present word is only tested for being empty
+	blurred   bool // the present word has used a Hidden value
+
+	tested, repeated, stays bool // as in Command
+}
+
+// leaving says what a script skips.
+type leaving int
+
+const (
+	goesOn leaving = iota
+	continues
+	breaks
+	returns
+	exits
+)
+
+func newSession(r *run) *session {
+	s := &session{run: r, vars: map[string]expand.Variable{}, functions: map[string]*syntax.Stmt{}, args: []string{"sh"}, out: &strings.Builder{}}
+	s.dir = r.files.container.WorkingDir
+	s.export("HOSTNAME", r.pod.hostname())
+	for name, value := range r.pod.Images[r.files.container.Name].Env {
+		s.export(name, value)
+	}
+	for name, v := range r.files.env.Vars {
+		s.export(name, v.Value)
+	}
+	return s
+}
+
+// begin follows a container's command. Entrypoints run a shell or a script that they are given as arguments, by Docker's convention
+// (docker-library/official-images: README.md, "Consistency").
+func (s *session) begin(c *corev1.Container) {
+	var words []string
+	for _, word := range slices.Concat(c.Command, c.Args) {
+		words = append(words, s.files.env.Expand(word))
+	}
+	if words == nil {
+		words = s.pod.Images[c.Name].Args
+	}
+	if len(c.Command) == 0 && len(words) > 1 && words[0] == s.pod.Images[c.Name].Shell {
+		words = append([]string{"sh"}, words[1:]...)
+	}
+	if len(c.Command) == 0 && !s.isScript(words) {
+		words = append([]string{ImageEntrypoint}, words...)
+	}
+	s.execute(words)
+}
+
+// subshell returns a shell whose changes do not affect this one.
+func (s *session) subshell() *session {
+	in := *s
+	s.work.SpendEach(len(s.vars)+len(s.functions), shell.Element)
+	in.vars, in.functions, in.locals = maps.Clone(s.vars), maps.Clone(s.functions), nil
+	return &in
+}
+
+// take continues with the status of another shell.
+func (s *session) take(from *session) {
+	s.status, s.undecided, s.failed = from.status, from.undecided, from.failed
+}
+
+func (s *session) ended(status int) { s.status, s.undecided, s.failed = status, "", "" }
+
+func (s *session) answer(yes bool) {
+	if s.ended(1); yes {
+		s.ended(0)
+	}
+}
+
+// succeeded reports whether the latest command has, and decides that if it is not known.
+func (s *session) succeeded() bool {
+	if condition := s.undecided; condition != "" {
+		if s.answer(s.choices.decide(condition)); s.status != 0 {
+			s.failed = condition
+		}
+	}
+	return s.status == 0
+}
+
+// exactStatus is $?. Programs such as getent and grep tell two kinds of failure apart by 1 and 2, so one that is not followed may give either.
+func (s *session) exactStatus() int {
+	if !s.succeeded() && s.failed != "" && !s.choices.decide("1 from "+s.failed) { // Not our prose: the key of a choice.
+		return 2
+	}
+	return s.status
+}
+
+// script follows a text.
+func (s *session) script(text string) {
+	if s.depth++; s.work.Holds(s.depth < 50, shell.TooNested) {
+		s.statements(s.work.Read(text).Stmts)
+	}
+	s.depth--
+}
+
+func (s *session) statements(list []*syntax.Stmt) {
+	for _, st := range list {
+		if s.leaves == goesOn {
+			s.statement(st)
+		}
+	}
+}
+
+// holds follows a condition.
+func (s *session) holds(list ...*syntax.Stmt) bool {
+	defer func(before bool) { s.tested = before }(s.tested)
+	s.tested = true
+	s.statements(list)
+	return s.leaves == goesOn && s.succeeded()
+}
+
+func (s *session) statement(st *syntax.Stmt) {
+	if !s.work.Spend(shell.Step) {
+		s.leaves = exits
+		return
+	}
+	if st.Background {
+		front, in := *st, s.subshell()
+		front.Background, in.stays = false, true
+		in.statement(&front)
+		s.ended(0)
+		return
+	}
+	tested, restore := s.tested, s.redirect(st.Redirs)
+	s.tested = tested || st.Negated
+	s.command(st.Cmd)
+	s.tested = tested
+	restore()
+	_, simple := st.Cmd.(*syntax.CallExpr)
+	switch {
+	case s.leaves != goesOn:
+	case st.Negated:
+		s.answer(!s.succeeded())
+	case simple && s.errexit && !tested && s.status != 0:
+		s.leaves = exits
+	}
+}
+
+// redirect applies redirections, and returns what ends them.
+func (s *session) redirect(all []*syntax.Redirect) func() {
+	in, out := s.in, s.out
+	var file string
+	var appends bool
+	var connected *syntax.Redirect
+	for _, r := range all {
+		switch standard := r.N == nil || r.N.Value == "1"; {
+		case connects(r):
+			s.note(s.literal(r.Word))
+			connected, s.in, s.out = r, Hidden, &strings.Builder{}
+		case r.Op == syntax.Hdoc || r.Op == syntax.DashHdoc:
+			s.in, _ = s.work.HereDocument(s.config(r), r)
+		case r.Op == syntax.WordHdoc:
+			s.in = s.literal(r.Word) + "\n"
+		case r.Op == syntax.RdrIn:
+			s.in = s.read(s.literal(r.Word)).Text
+		case standard && r.Op == syntax.DplOut:
+			s.out = &strings.Builder{}
+		case standard:
+			file, appends, s.out = s.literal(r.Word), r.Op == syntax.AppOut || r.Op == syntax.AppAll, &strings.Builder{}
+		}
+	}
+	return func() {
+		if file != "" {
+			s.store(file, File{Text: s.out.String()}, appends)
+		}
+		if s.in, s.out = in, out; connected != nil {
+			s.status, s.undecided = 0, site(connected)
+		}
+	}
+}
+
+// connects reports whether a redirection opens a connection, as bash does for /dev/tcp/HOST/PORT.
+func connects(r *syntax.Redirect) bool {
+	parts := r.Word.Parts
+	if quoted, is := parts[0].(*syntax.DblQuoted); is && len(quoted.Parts) > 0 {
+		parts = quoted.Parts
+	}
+	start, is := parts[0].(*syntax.Lit)
+	return is && strings.HasPrefix(start.Value, "/dev/tcp/")
+}
+
+// note adds to the commands what the shell does by itself: a comparison with a Hidden value, or a connection.
+func (s *session) note(words ...string) {
+	s.way.Commands = append(s.way.Commands, Command{Container: s.files.container.Name, Words: words, Env: s.environment(), Builtin: true, Tested: true})
+}
+
+func (s *session) command(c syntax.Command) {
+	switch c := c.(type) {
+	case *syntax.CallExpr:
+		s.call(c)
+	case *syntax.BinaryCmd:
+		s.binary(c)
+	case *syntax.Block:
+		s.statements(c.Stmts)
+	case *syntax.Subshell:
+		in := s.subshell()
+		in.statements(c.Stmts)
+		s.take(in)
+	case *syntax.IfClause:
+		for c != nil && len(c.Cond) > 0 && !s.holds(c.Cond...) {
+			c = c.Else
+		}
+		if s.leaves == goesOn {
+			s.ended(0)
+		}
+		if c != nil {
+			s.statements(c.Then)
+		}
+	case *syntax.WhileClause:
+		defer func(before bool) { s.repeated = before }(s.repeated)
+		s.repeated = true
+		s.loop(c.Do, true, func() bool { return s.holds(c.Cond...) != c.Until })
+	case *syntax.ForClause:
+		s.each(c)
+	case *syntax.CaseClause:
+		s.match(c)
+	case *syntax.FuncDecl:
+		s.functions[c.Name.Value] = c.Body
+	case *syntax.TimeClause:
+		if c.Stmt != nil {
+			s.statement(c.Stmt)
+		}
+	case *syntax.DeclClause:
+		s.declare(c)
+	case *syntax.ArithmCmd:
+		s.answer(s.calculate(c.X))
+	case *syntax.LetClause:
+		for _, x := range c.Exprs {
+			s.calculate(x)
+		}
+	case *syntax.TestClause:
+		s.answer(s.condition(c.X))
+	}
+}
+
+func (s *session) binary(c *syntax.BinaryCmd) {
+	if c.Op == syntax.AndStmt || c.Op == syntax.OrStmt {
+		if s.holds(c.X) == (c.Op == syntax.AndStmt) && s.leaves == goesOn {
+			s.statement(c.Y)
+		}
+		return
+	}
+	left, right := s.subshell(), s.subshell()
+	left.out = &strings.Builder{}
+	left.statement(c.X)
+	right.in = left.out.String()
+	right.statement(c.Y)
+	s.take(right)
+}
+
+// mostTurns is how often a loop is followed. Scripts count members in loops, and attempts: the latter are all alike.
+const mostTurns = 32
+
+// loop follows a body while next returns true. A turn that sleeps is the last, and so is one that meets an undecided condition if the
+// loop waits: the next would do the same.
+func (s *session) loop(body []*syntax.Stmt, waits bool, next func() bool) {
+	for range mostTurns {
+		asked, naps := s.choices.asked, s.naps
+		if !next() || s.leaves != goesOn {
+			break
+		}
+		if s.statements(body); s.leaves == continues {
+			s.leaves = goesOn
+		}
+		if s.leaves != goesOn || s.naps > naps || waits && s.choices.asked > asked {
+			break
+		}
+	}
+	if s.leaves <= breaks {
+		s.leaves = goesOn
+		s.ended(0)
+	}
+}
+
+func (s *session) each(c *syntax.ForClause) {
+	switch loop := c.Loop.(type) {
+	case *syntax.WordIter:
+		values := s.args[1:]
+		if loop.InPos.IsValid() {
+			values = s.globbed(s.fields(loop.Items...))
+		}
+		s.loop(c.Do, false, func() bool {
+			if len(values) == 0 {
+				return false
+			}
+			s.assign(loop.Name.Value, values[0])
+			values = values[1:]
+			return true
+		})
+	case *syntax.CStyleLoop:
+		step := loop.Init
+		s.loop(c.Do, true, func() bool {
+			s.calculate(step)
+			step = loop.Post
+			return loop.Cond == nil || s.calculate(loop.Cond)
+		})
+	}
+}
+
+func (s *session) match(c *syntax.CaseClause) {
+	value := s.literal(c.Word)
+	s.ended(0)
+	for _, item := range c.Items {
+		if slices.ContainsFunc(item.Patterns, func(pattern *syntax.Word) bool { return s.matches(value, pattern) }) {
+			s.statements(item.Stmts)
+			return
+		}
+	}
+}
+
+// decide returns the outcome of a condition on a Hidden value. Two such values may differ, so the condition is told apart by its place.
+func (s *session) decide(at syntax.Node) bool { return s.choices.decide(site(at)) }
+
+func site(at syntax.Node) string { return fmt.Sprintf("%p", at) }
