@@ -36,7 +36,7 @@ func TestHeavyModulesStayOut(t *testing.T) {
 		assert.False(t, slices.Contains(words, name), "go.mod requires %s: %s. \"go mod why -m %[1]s\" shows who imports it", name, why)
 	}
 
-	imported, err := exec.Command("go", "list", "-deps", module+"cmd/sim").Output()
+	imported, err := exec.Command("go", "list", "-deps", "statefulsim/cmd/sim").Output()
 	require.NoError(t, err)
 	packages := strings.Fields(string(imported))
 	require.Contains(t, packages, "k8s.io/api/core/v1")
