@@ -75,7 +75,7 @@ func (s *Side) lists(p Place) bool {
 }
 
 // String returns "pod default/web-0 and zone a", "everything but node b", "everything" or "nothing".
-func (s Side) String() string { // Not our prose: a part of Rule.String.
+func (s Side) String() string {
 	var names []string
 	for _, list := range []struct {
 		kind  string

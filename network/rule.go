@@ -113,7 +113,7 @@ func (r *Rule) touches(from, to Place) bool {
 func (r *Rule) forth(from, to Place) bool { return r.A.Has(from) && r.B.Has(to) }
 
 // String describes the rule: "split: cut between zone a and everything but zone a".
-// Not our prose: its hash seeds the rule's draws, so other words would change every trace with a degraded link.
+// Its hash seeds the rule's draws, so other words would change every trace with a degraded link.
 func (r Rule) String() string {
 	switch {
 	case r.kind == hold:
@@ -126,7 +126,7 @@ func (r Rule) String() string {
 	return fmt.Sprintf("%s: degrade between %s and %s: %s", r.Name, r.A, r.B, r.quality)
 }
 
-func (r Rule) exception() string { // Not our prose: a part of String.
+func (r Rule) exception() string {
 	if r.Except.empty() {
 		return ""
 	}

@@ -79,7 +79,6 @@ func newWorld(s *scenarios.Scenario, seed uint64, disks *volume.Disks, out io.Wr
 // that differs between runs.
 func (w *world) record(e Event) int {
 	if w.volumes != nil {
-		// Any wording will do: it removes a path.
 		e.Detail = strings.ReplaceAll(e.Detail, w.volumes.Root(), "")
 	}
 	e.Seq = w.rec.Total() + 1

@@ -52,7 +52,6 @@ func (v *view) backupRows(width, height int) []row {
 	if len(restore.Trouble) > 0 {
 		tone = styles.bad
 	}
-	// Not our prose: a placeholder.
 	headline := strings.Replace(v.text(sentence), diagram.Amount, amount, 1)
 	return slices.Concat(
 		wrap(piece{}, tone, headline, width),

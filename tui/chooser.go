@@ -118,7 +118,6 @@ func (c *chooser) narrow(filter string) {
 	c.filter, c.shown = filter, nil
 	for i, e := range c.entries {
 		text := strings.ToLower(e.topic + " " + e.name + " " + e.title)
-		// Any wording will do: it is the search that the user asks for.
 		if all(strings.Fields(strings.ToLower(filter)), func(word string) bool { return strings.Contains(text, word) }) {
 			c.shown = append(c.shown, i)
 		}

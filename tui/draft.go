@@ -44,7 +44,7 @@ func newDraft(edit *session.Edit) (*draft, error) {
 
 // offer writes a text to the file, below a note that replaces the earlier one.
 func (d *draft) offer(note, text string) error {
-	if strings.HasPrefix(text, draftNote) { // Not our prose: a marker in the user's file.
+	if strings.HasPrefix(text, draftNote) {
 		_, text, _ = strings.Cut(text, "\n")
 	}
 	d.offered = draftNote + strings.ReplaceAll(note, "\n", " ") + "\n" + text

@@ -111,7 +111,6 @@ var acting = group{"Change the run at this instant", []binding{
 var teaching = group{"Raft (the selected StatefulSet)", []binding{
 	{keys: []string{"T"}, shown: "T", what: "line up the election timers for a split vote", do: onRaftSet("timers %s together")},
 	{keys: []string{"S"}, shown: "S", what: "spread the election timers", do: onRaftSet("timers %s apart")},
-	// Not our prose: a command, as users type it.
 	{keys: []string{"K"}, shown: "K", what: "kill the leader; its container restarts", do: onRaftSet("kill the primary of %s")},
 }}
 

@@ -129,7 +129,6 @@ func matcher(filter string) func(line string) bool {
 	if err != nil {
 		pattern = regexp.MustCompile("(?i)" + regexp.QuoteMeta(filter))
 	}
-	// Any wording will do: it is the search that the user asks for.
 	return func(line string) bool { return filter == "" || pattern.MatchString(line) != inverted }
 }
 

@@ -48,7 +48,6 @@ func (m *model) setPartition(set *diagram.Lineup, partition int) tea.Cmd {
 		m.say(hint, "the partition already keeps every pod from being updated")
 	case partition != int(set.Partition):
 		m.view.pictures.asked = stop{set: set.FullName(), partition: partition}
-		// Not our prose: a command, as users type it.
 		return m.order("set partition " + set.FullName() + " " + count(partition))
 	}
 	return nil

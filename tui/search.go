@@ -43,7 +43,6 @@ func (m *model) findIn(list []int, direction int) int {
 	for i := range list {
 		seq := list[(from+direction*i+2*len(list))%len(list)]
 		e := m.story.Event(seq)
-		// Any wording will do: it is the search that the user asks for.
 		if strings.Contains(strings.ToLower(e.Actor+" "+story.Sentence(e, record.Detail)), text) {
 			return seq
 		}

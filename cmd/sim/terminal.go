@@ -36,7 +36,6 @@ func harmless(s string) string {
 
 // betweenEach applies change to the text between separators.
 func betweenEach(s, separator string, change func(string) string) string {
-	// Any wording will do: the separators are line breaks and tabs.
 	parts := strings.Split(s, separator)
 	for i, part := range parts {
 		parts[i] = change(part)

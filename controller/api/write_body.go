@@ -242,7 +242,7 @@ func (w *writing) validateFields(strict []error) error {
 		return runtime.NewStrictDecodingError(strict)
 	default:
 		for _, err := range strict {
-			// Not our prose: the YAML library's error, which the real API server splits in the same way.
+			// The YAML library's error, which the real API server splits in the same way.
 			_, inYAML, _ := strings.Cut(err.Error(), "yaml: unmarshal errors:\n")
 			for line := range strings.Lines(cmp.Or(inYAML, err.Error())) {
 				w.warn(strings.TrimSpace(line))

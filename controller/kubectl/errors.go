@@ -60,7 +60,6 @@ func (s statusInFile) Unwrap() error { return s.in }
 
 // InBrief returns the text of an error on one line, without the differences that the API server prints line by line.
 func InBrief(err error) string {
-	// Not our prose: the head of a hunk in the API server's diff.
 	before, _, _ := strings.Cut(err.Error(), "\n@@ ")
 	return strings.NewReplacer(": \n* ", ": ", "\n* ", "; ", "\n", "; ").Replace(before)
 }

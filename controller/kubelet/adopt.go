@@ -233,7 +233,7 @@ func (c *container) adoptBackOff(status *corev1.ContainerStatus) {
 	}
 	if waiting := status.State.Waiting; waiting != nil {
 		var text string
-		_, _ = fmt.Sscanf(waiting.Message, "back-off %s", &text) // Not our prose: the real kubelet's. Other messages have no delay.
+		_, _ = fmt.Sscanf(waiting.Message, "back-off %s", &text) // Other messages have no delay.
 		if delay, err := time.ParseDuration(text); err == nil {
 			c.backoff.delay = delay
 		}

@@ -53,7 +53,7 @@ func (s *sync) begin() (again time.Duration, err error) {
 	}
 	if s.inUse && s.used() {
 		s.tell(corev1.EventTypeWarning, "VolumeResizeFailed", "Unable to expand "+s.claim.Namespace+"/"+s.claim.Name+" because CSI driver "+
-			// Not our prose: upstream's message, which sim why reads.
+			// Upstream's message, which sim why reads.
 			s.volume.Spec.CSI.Driver+" only supports offline expansion and volume is currently in-use")
 		return s.Next(), nil
 	}

@@ -76,7 +76,7 @@ func (s *Scheduler) proceed(key store.Key, b *binding, cache *store.View, api *s
 func (s *Scheduler) bound(b *binding, cache *store.View) (bool, error) {
 	node, ok := store.Get[*corev1.Node](cache, "", b.node)
 	if !ok {
-		// Not our prose: upstream's message, which sim why reads.
+		// Upstream's message, which sim why reads.
 		return false, errors.New(`binding volumes: failed to get node "` + b.node + `": node "` + b.node + `" not found`)
 	}
 	for _, p := range b.promised {
@@ -91,23 +91,23 @@ func (s *Scheduler) bound(b *binding, cache *store.View) (bool, error) {
 func (s *Scheduler) kept(p promise, node *corev1.Node, cache *store.View) (bool, error) {
 	claim, ok := pv.Latest[*corev1.PersistentVolumeClaim](s.written, cache, p.claim.Namespace, p.claim.Name)
 	if !ok || claim.UID != p.claim.UID {
-		// Not our prose: upstream's message, which sim why reads.
+		// Upstream's message, which sim why reads.
 		return false, errors.New(`binding volumes: failed to check provisioning pvc: persistentvolumeclaim "` + p.claim.Name + `" not found`)
 	}
 	name := claim.Spec.VolumeName
 	if p.volume != nil {
 		name = p.volume.Name
 	} else if claim.Annotations[pv.SelectedNode] != node.Name {
-		// Not our prose: upstream's message, which sim why reads.
+		// Upstream's message, which sim why reads.
 		return false, errors.New(`binding volumes: provisioning failed for PVC "` + claim.Name + `"`)
 	}
 	volume, ok := pv.Latest[*corev1.PersistentVolume](s.written, cache, "", name)
 	if ok && !pv.Reaches(volume, node) {
-		// Not our prose: upstream's message, which sim why reads.
+		// Upstream's message, which sim why reads.
 		return false, errors.New(`binding volumes: pv "` + name + `" node affinity doesn't match node "` + node.Name + `": no matching NodeSelectorTerms`)
 	}
 	if p.volume != nil && (!ok || volume.Spec.ClaimRef == nil || volume.Spec.ClaimRef.UID == "") {
-		// Not our prose: upstream's message, which sim why reads.
+		// Upstream's message, which sim why reads.
 		return false, errors.New(`binding volumes: ClaimRef got reset for pv "` + name + `"`)
 	}
 	return ok && pv.FullyBound(claim), nil

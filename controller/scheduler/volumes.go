@@ -63,8 +63,8 @@ type promise struct {
 
 // The reasons why a node does not suit the volumes, in Kubernetes' words.
 const (
-	unreachable = "node(s) didn't match PersistentVolume's node affinity"    // Not our prose: upstream's message, which sim why reads.
-	noVolume    = "node(s) didn't find available persistent volumes to bind" // Not our prose: upstream's message, which sim why reads.
+	unreachable = "node(s) didn't match PersistentVolume's node affinity"    // upstream's message, which sim why reads
+	noVolume    = "node(s) didn't find available persistent volumes to bind" // upstream's message, which sim why reads
 	lostVolume  = "node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)"
 	wrongZone   = "node(s) had no available volume zone"
 )
@@ -89,7 +89,7 @@ func (c *cycle) prepareVolumes() (reason string) {
 		claim, ok := pv.Latest[*corev1.PersistentVolumeClaim](c.written, c.view, pod.Namespace, name)
 		if !ok {
 			c.volumes.obstacle = store.ClaimMissing
-			return `persistentvolumeclaim "` + name + `" not found` // Not our prose: upstream's message, which sim why reads.
+			return `persistentvolumeclaim "` + name + `" not found` // upstream's message, which sim why reads
 		}
 		if reason, c.volumes.obstacle = unusable(claim); reason != "" {
 			return reason
@@ -108,7 +108,7 @@ func (c *cycle) prepareVolumes() (reason string) {
 	}
 	if immediate {
 		c.volumes.obstacle = store.ClaimUnbound
-		return "pod has unbound immediate PersistentVolumeClaims" // Not our prose: upstream's message, which sim why reads.
+		return "pod has unbound immediate PersistentVolumeClaims" // upstream's message, which sim why reads
 	}
 	slices.SortStableFunc(c.volumes.delayed, func(a, b *corev1.PersistentVolumeClaim) int {
 		x, y := a.Spec.Resources.Requests[corev1.ResourceStorage], b.Spec.Resources.Requests[corev1.ResourceStorage]
@@ -122,7 +122,7 @@ func unusable(claim *corev1.PersistentVolumeClaim) (string, store.Obstacle) {
 		return `persistentvolumeclaim "` + claim.Name + `" bound to non-existent persistentvolume "` + claim.Spec.VolumeName + `"`, 0
 	}
 	if claim.DeletionTimestamp != nil {
-		// Not our prose: upstream's message, which sim why reads.
+		// Upstream's message, which sim why reads.
 		return `persistentvolumeclaim "` + claim.Name + `" is being deleted`, store.ClaimDeleted
 	}
 	return "", 0

@@ -86,7 +86,7 @@ func (r *run) createClaims(ordinal int) error {
 				errs = append(errs, fmt.Errorf("failed to create PVC %s: %w", ClaimName(templates[i].Name, r.set.Name, ordinal), err))
 			}
 		} else if claim.DeletionTimestamp != nil {
-			// Not our prose: upstream's message, which sim why reads.
+			// Upstream's message, which sim why reads.
 			errs = append(errs, fmt.Errorf("pvc %s is being deleted", claim.Name))
 		}
 	}

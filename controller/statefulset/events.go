@@ -37,6 +37,6 @@ func (r *run) event(eventtype, reason, message string) {
 }
 
 func (r *run) failure(reason, write string, err error) {
-	// Not our prose: upstream's message, which sim why reads.
+	// Upstream's message, which sim why reads.
 	r.events = append(r.events, Event{corev1.EventTypeWarning, reason, write + " failed error: " + err.Error(), err})
 }

@@ -83,7 +83,7 @@ func FixedField(err error) (name string, is bool) {
 		switch {
 		case cause.Field == "spec" && cause.Type == metav1.CauseTypeForbidden:
 			return "", true
-		// Not our prose: k8s.io/apimachinery words this cause, and gives it no type of its own.
+		// k8s.io/apimachinery words this cause, and gives it no type of its own
 		case inSpec && strings.HasSuffix(cause.Message, apivalidation.FieldImmutableErrorMsg):
 			return name, true
 		}

@@ -184,7 +184,7 @@ func (s sync) retry(o *order) time.Duration {
 func (s sync) refusal(claim *corev1.PersistentVolumeClaim, class *storagev1.StorageClass, o *order) *pv.Refusal {
 	size, zone := claim.Spec.Resources.Requests[corev1.ResourceStorage], o.zone
 	if o.from.zone != "" && o.from.zone != zone {
-		// Not our prose: upstream's message, which sim why reads.
+		// Upstream's message, which sim why reads.
 		return &pv.Refusal{Code: "InvalidArgument", Message: "the clone's zone " + zone + " does not match the source volume's zone " + o.from.zone}
 	}
 	if refusal := pv.Shares(pv.DriverOf(class.Provisioner), &claim.Spec); refusal != nil {

@@ -51,7 +51,7 @@ func (s sync) source(claim *corev1.PersistentVolumeClaim, class *storagev1.Stora
 		return Source{}, errPopulated
 	}
 	if err != nil {
-		// Not our prose: upstream's message, which sim why reads.
+		// Upstream's message, which sim why reads.
 		return Source{}, fmt.Errorf("error getting handle for DataSource Type %s by Name %s: %w", ref.Kind, ref.Name, err)
 	}
 	return from, nil

@@ -12,7 +12,6 @@ func Lines(mark, text string, width int) (lines []string) {
 	line := ""
 	end := func() {
 		lines, line = append(lines, mark+line), ""
-		// Not our prose: the mark of a comment.
 		if !strings.HasSuffix(mark, "# ") {
 			mark = strings.Repeat(" ", utf8.RuneCountInString(mark))
 		}

@@ -18,10 +18,8 @@ var (
 // as in pvc-1edce51d. From a kubectl command on, the text stays whole, because somebody may paste it.
 func Short(text string) string {
 	command := ""
-	// Not our prose: the name of a program.
 	if at := strings.Index(text, "kubectl "); at >= 0 {
 		text, command = text[:at], text[at:]
 	}
-	// Any wording will do: it finds the identifiers that Kubernetes generates.
 	return generatedName.ReplaceAllString(generatedAside.ReplaceAllString(text, ""), "$1") + command
 }

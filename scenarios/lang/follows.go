@@ -20,7 +20,7 @@ func (s Side) String() string {
 	if s.Cluster == "" {
 		return s.Set
 	}
-	return s.Set + " in " + s.Cluster // Not our prose: how scenarios and the annotation of the Lease name a side.
+	return s.Set + " in " + s.Cluster
 }
 
 // Follows says that a set of a replicated database begins as a read-only copy of another one.

@@ -167,7 +167,7 @@ func (r *Reader) contentOf(n *source.Node, named, name string) (data []byte, fou
 		return data, true
 	case errors.Is(err, fs.ErrNotExist):
 		r.Wrong(n, "there is no file "+words.Quoted(named)+" in the scenario's directory", didYouMeanFile(r.FS, name))
-	case strings.Contains(err.Error(), "escapes"): // Not our prose: os.Root's error, which has no type, for a link that leads outside.
+	case strings.Contains(err.Error(), "escapes"): // os.Root's error, which has no type, for a link that leads outside
 		r.leadsOutside(n, named)
 	default:
 		r.Wrong(n, "the file "+words.Quoted(named)+" cannot be read: "+source.Cause(err).Error(), "")

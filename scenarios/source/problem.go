@@ -118,7 +118,6 @@ func (p *Problem) hide(hidden func(piece string) bool) {
 	if p.Typo.Meant != "" && (hidden(p.Typo.Typed) || hidden(p.Typo.Meant)) {
 		p.Typo = words.Typo{}
 	}
-	// Any wording will do: it finds what is in quotes.
 	p.What, p.Cure = quotation.ReplaceAllStringFunc(p.What, hide), quotation.ReplaceAllStringFunc(p.Cure, hide)
 }
 

@@ -146,7 +146,6 @@ func adviceOf(t *rules.Tip) Advice {
 	a.saving, a.Save = t.Save()
 	a.how, a.Anew = t.Anew()
 	a.forMaker(t)
-	// Not our prose: values that the advice has copied from the manifests.
 	if standIns := slices.Compact(redact.StandIn.FindAllString(a.YAML+a.Command+a.Save, -1)); standIns != nil {
 		a.Why += " Keep your own value where it says " + words.And(standIns) + ": sim prints no secret."
 	}

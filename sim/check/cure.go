@@ -221,5 +221,5 @@ var names = lazy.Regexp(`\S*[0-9]\S*`)
 
 // wayOf is how something is stuck, whatever it is.
 func wayOf(state, rule string) string {
-	return state + ": " + names.ReplaceAllString(rule, "…") // Any wording will do: two texts are compared but for their names and numbers.
+	return state + ": " + names.ReplaceAllString(rule, "…")
 }

@@ -109,7 +109,7 @@ func (c *Cure) comment() string { return c.renamed(c.Comment.String()) }
 
 func (c *Cure) renamed(text string) string {
 	for pair := range slices.Chunk(c.renames, 2) {
-		text = strings.ReplaceAll(text, pair[0], pair[1]) // Any wording will do: it replaces the names of claims.
+		text = strings.ReplaceAll(text, pair[0], pair[1])
 	}
 	return text
 }

@@ -13,7 +13,7 @@ func (b *baseScenario) leaveStrangers() {
 	for i := range b.Sets {
 		s := &b.Sets[i]
 		for _, head := range b.Ensemble(s) {
-			joins := slices.Contains(strings.Split(s.Runs, ","), "joins="+head.Name) // Not our prose: the syntax of --runs.
+			joins := slices.Contains(strings.Split(s.Runs, ","), "joins="+head.Name)
 			if joins && !s.Said && rules.ProcessOf(head.Runs).Software() != rules.ProcessOf(s.Runs).Software() {
 				_, kind := b.Recognised(s)
 				s.Runs = Fallback(kind, s.Replicas)

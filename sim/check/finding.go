@@ -350,7 +350,6 @@ func (c *Card) luck() []Finding {
 
 // asSentence makes a clause stand alone; "" if it begins with a word that may be a setting or a program, and must keep its lower case.
 func asSentence(clause, name string) string {
-	// Any wording will do: a clause that begins otherwise follows the name of its object.
 	switch word, _, _ := strings.Cut(clause, " "); {
 	case slices.Contains([]string{"a", "an", "the", "no", "nothing", "neither", "each", "its", "container"}, word):
 		return capital(clause) + "."

@@ -39,8 +39,7 @@ type Change struct {
 	Buys     string `json:"buys"`            // what it brought when it was tried by itself
 	Costs    string `json:"costs,omitempty"` // the drills that are worse with it: what must be changed is changed at that price
 	Anew     string `json:"anew,omitempty"`  // how to apply it where the set runs already, if the API server refuses to change it
-	// Not our prose: YAML.
-	Patch string `json:"patch"` // strategic merge patches, and objects that are new
+	Patch    string `json:"patch"`           // strategic merge patches, and objects that are new
 
 	Edit *origin.Edit `json:"edit,omitempty"` // where it is written, if the manifests were rendered
 

@@ -179,7 +179,7 @@ func (b *baseScenario) heedOperators(stuck *Stuck) {
 		for _, m := range d.Members {
 			simulated, actual := m.Prefix+m.Set.Name+"-", m.Set.Name+"-"
 			for _, rule := range []*string{&stuck.Rule, &stuck.Untimed.Rule} {
-				*rule = strings.ReplaceAll(*rule, simulated, actual) // Any wording will do: it replaces the names of claims.
+				*rule = strings.ReplaceAll(*rule, simulated, actual)
 			}
 			stuck.each(func(c *Cure) { c.renames = append(c.renames, simulated, actual) })
 		}

@@ -81,6 +81,6 @@ func (r *Result) merelyLost() bool { return r.Verdict == Lost && r.Cause.merely(
 
 // firstParts returns the first n parts of a text, which end with a mark of punctuation and a blank.
 func firstParts(text, end string, n int) string {
-	parts := strings.SplitN(text, end, n+1) // Any wording will do: it cuts a text to a length.
+	parts := strings.SplitN(text, end, n+1)
 	return strings.Join(parts[:min(n, len(parts))], end)
 }

@@ -88,7 +88,7 @@ func saying(r *scenarios.Refusal) string {
 	const most = 3
 	var all []string
 	for _, p := range r.Problems {
-		says, _, _ := strings.Cut(cmp.Or(p.Brief, p.What), " (e.g. ") // Not our prose: the patterns that apimachinery's validation appends.
+		says, _, _ := strings.Cut(cmp.Or(p.Brief, p.What), " (e.g. ")
 		if !slices.Contains(all, says) {
 			all = append(all, says)
 		}

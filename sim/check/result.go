@@ -107,7 +107,7 @@ type Facts struct {
 
 // shows reports whether kubectl shows a status for it.
 func (s *Stuck) shows(status string) bool {
-	return strings.HasPrefix(s.State, status) // Not our prose: the column STATUS of kubectl get.
+	return strings.HasPrefix(s.State, status)
 }
 
 // Together are two pods of a set in one place.

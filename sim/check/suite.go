@@ -282,7 +282,7 @@ func unscheduled(rec *sim.Recording) Cause {
 		}
 		for _, c := range pod.Status.Conditions {
 			if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
-				says, _, _ := strings.Cut(c.Message, " preemption: ") // Not our prose: the message of kube-scheduler.
+				says, _, _ := strings.Cut(c.Message, " preemption: ")
 				name := trace.Name(pod.Namespace, pod.Name)
 				return cause("no node can run the pod "+name, says).naming(name)
 			}

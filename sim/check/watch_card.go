@@ -226,7 +226,6 @@ func toldLater(x, y verdict.Failure) int {
 // assumed returns the assumptions in the form of the card's own.
 func (a *Alerts) assumed() (clauses []string) {
 	for _, sentence := range a.Assumptions {
-		// Any wording will do: it only decides on a capital letter.
 		if first, rest, _ := strings.Cut(sentence, " "); slices.Contains([]string{"The", "A", "An", "Every", "Each", "All", "No"}, first) { // others are names
 			sentence = strings.ToLower(first) + " " + rest
 		}

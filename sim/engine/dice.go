@@ -37,7 +37,7 @@ func (d *Dice) Choose(purpose, about string, n int) int {
 }
 
 // fold hashes a string into h: FNV-1a over its bytes, followed by a byte that never occurs in UTF-8, so that "a"+"bc" and "ab"+"c" differ.
-func fold(h uint64, s string) uint64 { // Not our prose: the name of a choice, on which every trace depends.
+func fold(h uint64, s string) uint64 { // the name of a choice, on which every trace depends
 	const prime = 1099511628211
 	for i := 0; i < len(s); i++ {
 		h = (h ^ uint64(s[i])) * prime

@@ -47,7 +47,7 @@ type Time struct {
 type Line struct {
 	// Text is a fault or a command as in the terminal ("kill mysql-0", "cut node-a for 30s", "heal all"), a question ("why", "describe mysql-0"),
 	// or one of "status", "speed 100x", "pause", "resume", "step 60s" and "quit".
-	Text    string `json:"line"`              // Not our prose: what users type, and what the keys of the terminal stand for.
+	Text    string `json:"line"`
 	Cluster string `json:"cluster,omitempty"` // "" means the first, or the one that --context names in the text
 }
 

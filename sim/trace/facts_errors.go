@@ -9,7 +9,7 @@ import (
 // Failed is the data of an event with which a step, a command of a script or an instance of a database fails.
 type Failed struct {
 	Err     error
-	Program string // Not our prose: the name of a script's command; else ""
+	Program string // the name of a script's command; else ""
 	Brief   string // what is wrong, if the detail puts more before that, such as a level; else ""
 }
 

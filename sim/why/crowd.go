@@ -49,7 +49,6 @@ func Together(findings []Finding, asked ...string) (kept []Finding) {
 	for _, f := range findings {
 		_, name, _ := strings.Cut(f.Object, " ")
 		_, name = trace.SplitName(name)
-		// Any wording will do: it joins findings that read alike but for the name.
 		way := fmt.Sprint(f.Cluster, f.Owner, f.State, f.Because, strings.ReplaceAll(f.Rule, name, "…"))
 		if i, known := first[way]; known && f.Owner != "" && !slices.Contains(asked, f.Object) {
 			k := &kept[i]
@@ -84,7 +83,7 @@ func (s *scan) way(pod *corev1.Pod) string {
 		fmt.Fprint(&b, s.Impatient(since.At), pod.Spec.NodeName != "" && s.At-since.At >= 4*s.Patience)
 	}
 	if last := s.Last(store.Pod.String(), snapshot.NameOf(pod), func(e *record.Event) bool { return e.Verb == trace.VerbEvent }); last != nil {
-		b.WriteString(last.Reason + numbered.ReplaceAllString(last.Detail, "…")) // Any wording will do: it blanks out names and times.
+		b.WriteString(last.Reason + numbered.ReplaceAllString(last.Detail, "…"))
 	}
 	for _, name := range snapshot.ClaimsOf(pod) {
 		claim, _ := store.Get[*corev1.PersistentVolumeClaim](s.View, pod.Namespace, name)

@@ -29,7 +29,6 @@ type verdict struct {
 var dumped = regexp.MustCompile(`Invalid value: [\[{].*[\]}]: `)
 
 func failed(err error) verdict {
-	// Not our prose: the API server's format for an invalid value.
 	return verdict{Failed, "NotReady", dumped.ReplaceAllString(err.Error(), ""), ReasonFailed, err}
 }
 

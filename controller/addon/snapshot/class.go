@@ -58,7 +58,7 @@ func (s sync) setDefaultClass(snapshot *volumesnapshotv1.VolumeSnapshot) (*volum
 	}
 	switch len(defaults) {
 	case 0:
-		return nil, errors.New("cannot find default snapshot class") // Not our prose: upstream's message, which sim why reads.
+		return nil, errors.New("cannot find default snapshot class") // upstream's message, which sim why reads
 	case 1:
 		next := snapshot.DeepCopy()
 		next.Spec.VolumeSnapshotClassName = &defaults[0]

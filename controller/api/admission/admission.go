@@ -22,7 +22,7 @@ func Account(pod *corev1.Pod, exists func(name string) bool) error {
 	pod.Spec.ServiceAccountName = cmp.Or(pod.Spec.ServiceAccountName, DefaultAccount)
 	pod.Spec.DeprecatedServiceAccount = pod.Spec.ServiceAccountName
 	if name := pod.Spec.ServiceAccountName; name != DefaultAccount && !exists(name) {
-		// Not our prose: upstream's message, which sim why reads.
+		// Upstream's message, which sim why reads.
 		return fmt.Errorf("error looking up service account %s/%s: serviceaccount %q not found", pod.Namespace, name, name)
 	}
 	return nil
@@ -38,7 +38,7 @@ func Priority(pod *corev1.Pod, classes iter.Seq[*schedulingv1.PriorityClass]) er
 	case class != nil:
 		name, value, policy = class.Name, class.Value, class.PreemptionPolicy
 	case name != "":
-		return fmt.Errorf("no PriorityClass with name %v was found", name) // Not our prose: upstream's message, which sim why reads.
+		return fmt.Errorf("no PriorityClass with name %v was found", name) // upstream's message, which sim why reads
 	}
 	if given := pod.Spec.Priority; given != nil && *given != value {
 		return fmt.Errorf("the integer value of priority (%d) must not be provided in pod spec; priority admission controller computed %d from the given PriorityClass name", *given, value)

@@ -45,7 +45,7 @@ func DefaultRequests(pod *corev1.Pod, ranges iter.Seq[*corev1.LimitRange]) {
 			if annotations == nil {
 				annotations = map[string]string{}
 			}
-			annotations[limitRangerAnnotation] = "LimitRanger plugin set: " + strings.Join(told, "; ") // Not our prose: upstream's.
+			annotations[limitRangerAnnotation] = "LimitRanger plugin set: " + strings.Join(told, "; ")
 			pod.Annotations = annotations
 		}
 	}
@@ -154,13 +154,13 @@ func (b bound) check(requests, limits corev1.ResourceList) error {
 		return q.Cmp(b.enforced) > 0
 	}
 	tooMuch := func(what string, q resource.Quantity) error {
-		return fmt.Errorf("%s, but %s is %s", said, what, q.String()) // Not our prose: upstream's message, which sim why reads.
+		return fmt.Errorf("%s, but %s is %s", said, what, q.String()) // upstream's message, which sim why reads
 	}
 	switch {
 	case b.word == "minimum" && !requested:
-		return fmt.Errorf("%s.  No request is specified", said) // Not our prose: upstream's message, which sim why reads.
+		return fmt.Errorf("%s.  No request is specified", said) // upstream's message, which sim why reads
 	case b.word == "maximum" && !limited:
-		return fmt.Errorf("%s.  No limit is specified", said) // Not our prose: upstream's message, which sim why reads.
+		return fmt.Errorf("%s.  No limit is specified", said) // upstream's message, which sim why reads
 	case b.word == "minimum" && breaks(request):
 		return tooMuch("request", request)
 	case limited && breaks(limit):
@@ -172,7 +172,7 @@ func (b bound) check(requests, limits corev1.ResourceList) error {
 }
 
 func (b bound) String() string {
-	// Not our prose: upstream's message, which sim why reads.
+	// Upstream's message, which sim why reads.
 	return fmt.Sprintf("%s %s usage per %s is %s", b.word, b.resource, b.of, b.enforced.String())
 }
 
@@ -182,7 +182,7 @@ func (b bound) checkRequest(requests corev1.ResourceList) error {
 	request, requested := requests[b.resource]
 	switch {
 	case !requested:
-		return fmt.Errorf("%s.  No request is specified", b) // Not our prose: upstream's message, which sim why reads.
+		return fmt.Errorf("%s.  No request is specified", b) // upstream's message, which sim why reads
 	case request.Cmp(b.enforced) > 0:
 		return fmt.Errorf("%s, but request is %s", b, request.String())
 	}

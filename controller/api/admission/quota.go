@@ -38,7 +38,7 @@ func Charge(quotas iter.Seq[*corev1.ResourceQuota], r Request) (charged []*corev
 		}
 		if pod, is := r.Object.(*corev1.Pod); is {
 			if err := saysAll(pod, own); err != nil {
-				return nil, fmt.Errorf("failed quota: %s: %w", quota.Name, err) // Not our prose: upstream's message, which sim why reads.
+				return nil, fmt.Errorf("failed quota: %s: %w", quota.Name, err) // upstream's message, which sim why reads
 			}
 		}
 		next, err := r.charge(quota, own)
@@ -75,7 +75,7 @@ func (r *Request) charge(quota *corev1.ResourceQuota, own []corev1.ResourceName)
 		next.Status.Used[name], changed = sum, true
 	}
 	if len(asked) > 0 {
-		// Not our prose: upstream's message, which sim why reads.
+		// Upstream's message, which sim why reads.
 		return nil, fmt.Errorf("exceeded quota: %s, requested: %s, used: %s, limited: %s", quota.Name, listed(asked), listed(used), listed(limited))
 	}
 	if !changed {
@@ -124,7 +124,7 @@ func saysAll(pod *corev1.Pod, counted []corev1.ResourceName) error {
 	if missing == nil {
 		return nil
 	}
-	return errors.New("must specify " + strings.Join(missing, "; ")) // Not our prose: upstream's message, which sim why reads.
+	return errors.New("must specify " + strings.Join(missing, "; ")) // upstream's message, which sim why reads
 }
 
 // Counted returns a quota's status, given all objects of its namespace and the resource of each.

@@ -68,5 +68,5 @@ func Program(context string) string {
 
 // NeedsContext reports whether a printed command has UnknownContext.
 func NeedsContext(command string) bool {
-	return strings.Contains(command, Program(UnknownContext)) // Not our prose: a line for a shell.
+	return strings.Contains(command, Program(UnknownContext))
 }

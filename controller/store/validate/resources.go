@@ -31,7 +31,7 @@ func Resources(resources *corev1.ResourceRequirements, path *field.Path) field.E
 		case limited && !mayOvercommit(name) && request.Cmp(limit) != 0:
 			errs = append(errs, field.Invalid(requestsPath, request.String(), fmt.Sprintf("must be equal to %s limit of %s", name, limit.String())))
 		case limited && request.Cmp(limit) > 0:
-			errs = append(errs, field.Invalid(requestsPath, request.String(), fmt.Sprintf("must be less than or equal to %s limit of %s", name, limit.String()))) // Not our prose: upstream's.
+			errs = append(errs, field.Invalid(requestsPath, request.String(), fmt.Sprintf("must be less than or equal to %s limit of %s", name, limit.String())))
 		}
 	}
 	return errs

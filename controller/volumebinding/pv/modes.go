@@ -8,7 +8,7 @@ import (
 
 // disks is how a driver whose volumes are disks answers a claim that several nodes are to use at once.
 type disks struct {
-	says    string // Not our prose: the driver's answer to a claim that it refuses. $mode is the access mode, in CSI's words
+	says    string // the driver's answer to a claim that it refuses. $mode is the access mode, in CSI's words
 	readers bool   // it accepts ReadOnlyMany
 	raw     bool   // it accepts any mode for a raw block device
 	plain   bool   // it is no CSI driver, so that its errors have no code

@@ -99,7 +99,6 @@ var notInName = lazy.Regexp(`[^a-z0-9]+`)
 
 // dns converts a text to a DNS label. Source: IsDNS1123Subdomain, which applies to the names of objects and templates.
 func dns(text string) string {
-	// Any wording will do: it replaces the characters that a name cannot have.
 	name := strings.Trim(notInName.ReplaceAllString(strings.ToLower(text), "-"), "-")
 	return strings.TrimRight(name[:min(len(name), 50)], "-")
 }

@@ -81,7 +81,6 @@ func (x *export) links(p *placed, a, b side, direction string, what object) (all
 // outward completes the spec of an experiment whose other side does not consist of pods. Source: NetworkChaosSpec.Validate. A partition
 // without a target drops every packet in the pod's network namespace (controllers/chaosimpl/networkchaos/partition/impl.go:SetDrop).
 func (x *export) outward(p *placed, spec object, direction string, to side) object {
-	// Not our prose: the action of a NetworkChaos.
 	partition := spec[0].value == "partition"
 	if !partition && direction != "to" {
 		x.partly(p, "netem affects only packets that pods send to targets other than pods, not packets that they receive", "")

@@ -125,7 +125,7 @@ func (s *session) succeeded() bool {
 
 // exactStatus is $?. Programs such as getent and grep tell two kinds of failure apart by 1 and 2, so one that is not followed may give either.
 func (s *session) exactStatus() int {
-	if !s.succeeded() && s.failed != "" && !s.choices.decide("1 from "+s.failed) { // Not our prose: the key of a choice.
+	if !s.succeeded() && s.failed != "" && !s.choices.decide("1 from "+s.failed) {
 		return 2
 	}
 	return s.status

@@ -101,7 +101,6 @@ func (b *text) check(c check, origin time.Duration) {
 func (b *text) pairs(all map[string]string) {
 	for _, key := range slices.Sorted(maps.Keys(all)) {
 		name := key
-		// Not our prose: the name of a label.
 		if !model.LegacyValidation.IsValidLabelName(key) || key == "null" {
 			name = quote(key)
 		}

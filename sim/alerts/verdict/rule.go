@@ -8,7 +8,6 @@ import (
 // Reason says why a rule was not judged: "needs mysql_up (the manifests do not show mysqld_exporter)".
 func (r Rule) Reason() string {
 	const most = 3
-	// Any wording will do: it only avoids naming the metric twice.
 	if r.Unmatched || len(r.Metrics) == 0 || len(r.Metrics) == 1 && strings.Contains(r.Why, r.Metrics[0]) {
 		return r.Why
 	}

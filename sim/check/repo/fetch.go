@@ -112,7 +112,7 @@ func (r *Repository) archives(ctx context.Context) (all []archive) {
 	}
 	patterns := map[string]string{"HELM_REPOSITORY_CACHE": "*.tgz", "HELM_CONTENT_CACHE": "*/*.chart"}
 	settings, _ := r.tool(ctx, "helm", "env")
-	for line := range strings.Lines(string(settings)) { // Not our prose: helm's.
+	for line := range strings.Lines(string(settings)) {
 		if variable, dir, _ := strings.Cut(strings.TrimSpace(line), "="); patterns[variable] != "" {
 			found, _ := filepath.Glob(filepath.Join(strings.Trim(dir, `"`), patterns[variable]))
 			for _, name := range found {

@@ -25,7 +25,7 @@ func (rel *release) withUserNames(message string) string {
 	for i, l := range rel.layers {
 		names = append(names, layerFile(i), cmp.Or(l.name, "the inline values"))
 	}
-	return strings.NewReplacer(names...).Replace(message) // Not our prose: helm's.
+	return strings.NewReplacer(names...).Replace(message)
 }
 
 // addText lays the text of some values over those of a release. helm gets that text, in UTF-8, and parses it itself.

@@ -82,10 +82,10 @@ func (b *boundedBuffer) Write(data []byte) (int, error) {
 
 // complaint returns a tool's error in one line, with the user's names of files and without secrets.
 func (r *Repository) complaint(text string) string {
-	if _, after, found := strings.Cut("\n"+text, "\nError: "); found { // Not our prose: warnings come before it.
+	if _, after, found := strings.Cut("\n"+text, "\nError: "); found { // warnings come before it
 		text = after
 	}
-	text, _, _ = strings.Cut(text, "\nUse --debug") // Not our prose: helm's.
+	text, _, _ = strings.Cut(text, "\nUse --debug")
 	if r.scratch != "" {
 		stages, _ := filepath.Glob(filepath.Join(r.scratch, "*"))
 		for _, stage := range stages {
@@ -107,7 +107,6 @@ var joinedURL = lazy.Regexp(`(?i)\b(https?|ssh|oci):[/\\]([^/])`)
 
 // maskMessage hides the credentials of URLs, and what maskFields hides.
 func maskMessage(text string) string {
-	// Any wording will do: only URLs and secrets are looked for.
 	return maskFields(secret.MaskURLs(joinedURL.ReplaceAllString(text, "$1://$2")))
 }
 

@@ -22,7 +22,7 @@ import (
 func (t *Tip) Patch() string {
 	patch := t.patch()
 	for _, remark := range t.asides {
-		patch = strings.ReplaceAll(patch, "    # "+remark, "") // Any wording will do: the tip takes out what it has put in.
+		patch = strings.ReplaceAll(patch, "    # "+remark, "")
 	}
 	return patch
 }

@@ -52,7 +52,6 @@ type subject struct {
 type Spot struct {
 	Path string // in the set, or else in the object
 	What string // what is so there
-	// Not our prose: YAML, whose comments nobody searches.
 	YAML string // what to write: fields of the mapping that has the path's last key, or objects; and objects after a "---"
 
 	lines  string // what is shown in place of YAML that repeats a whole file: the lines that differ, as comments
@@ -78,7 +77,6 @@ type Spot struct {
 
 	Blank string // "port" or "version" if the YAML has a placeholder for that
 
-	// Not our prose: they are only taken out of YAML.
 	asides []string // the remarks in the YAML that say what it replaces: a patch replaces that itself
 
 	Severity string // if it is another than the rule's
@@ -110,7 +108,7 @@ type Spot struct {
 }
 
 // elsewhere are fields of a mapping elsewhere in an object.
-type elsewhere struct{ into, fields string } // Not our prose: a path, and YAML.
+type elsewhere struct{ into, fields string }
 
 // Tip is a piece of advice that has yet to be tried.
 type Tip struct {

@@ -48,7 +48,6 @@ func simpler(s *scenarios.Scenario) (all []*scenarios.Scenario) {
 
 // named reports whether a step refers to a target.
 func named(s *scenarios.Scenario, target string) bool {
-	// Not our prose: the step in the language of scenarios.
 	return slices.ContainsFunc(s.Steps, func(step scenarios.Step) bool { return strings.Contains(step.Do.String(), target) })
 }
 

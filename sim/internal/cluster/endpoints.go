@@ -44,7 +44,7 @@ func (p *Process) missesMember(kind kubelet.ProbeKind) bool {
 // reaches reports whether a member of the process's own set, which a name in DNS stands for, runs and can be reached. Any other name is taken for one that answers.
 func (p *Process) reaches(name string) bool {
 	c, set := p.cluster(), p.Sandbox.Set
-	if !strings.HasPrefix(name, set.Name+"-") { // Not our prose: the name of a member.
+	if !strings.HasPrefix(name, set.Name+"-") {
 		return true
 	}
 	if _, there := store.Get[*corev1.Pod](c.Store.View(), set.Namespace, name); !there {

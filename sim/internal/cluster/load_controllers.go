@@ -128,7 +128,7 @@ func countsUnseen(r Reconciler, key store.Key, view *store.View) bool {
 	quota, _ := store.Get[*corev1.ResourceQuota](view, key.Namespace, key.Name)
 	partial := []corev1.ResourceName{corev1.ResourceSecrets, corev1.ResourceConfigMaps, corev1.ResourceReplicationControllers}
 	for name := range quota.Spec.Hard {
-		if strings.HasPrefix(string(name), "count/") || slices.Contains(partial, name) { // Not our prose: the name of a resource.
+		if strings.HasPrefix(string(name), "count/") || slices.Contains(partial, name) {
 			return true
 		}
 	}

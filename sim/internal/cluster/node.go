@@ -31,7 +31,7 @@ func (m *Machine) Mount(pod *corev1.Pod, claim string) error {
 	}
 	if m.duplicate(volume) {
 		m.Note(pod, "Refused", "Kernel", "XFS: Filesystem has duplicate UUID - can't mount")
-		// Not our prose: the output of mount(8), which sim why reads.
+		// The output of mount(8), which sim why reads.
 		return errors.New("rpc error: code = Internal desc = mount failed: exit status 32 Output: mount: wrong fs type, bad option, bad superblock on " +
 			m.Cluster.diskOf(volume) + ", missing codepage or helper program, or other error.")
 	}

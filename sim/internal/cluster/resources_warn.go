@@ -94,7 +94,7 @@ func (r *rehearsal) warn(m scenarios.Manifest, err error) {
 		r.add(m, "kind", err.Error(), "")
 	default:
 		for i, cause := range status.ErrStatus.Details.Causes {
-			// Not our prose: the API server's causes, which differ only in their messages.
+			// The API server's causes, which differ only in their messages.
 			if i > 0 && (strings.Contains(cause.Message, "rules were not checked") || strings.Contains(cause.Message, "accessor error")) {
 				continue // it only follows from an earlier one
 			}

@@ -58,7 +58,6 @@ func (c *Cluster) unique(name string) string {
 // AttachedTo returns the nodes of this cluster to which a disk is attached.
 func (c *Cluster) AttachedTo(disk string) (nodes []string) {
 	for _, node := range c.Disks.AttachedTo(disk) {
-		// Not our prose: the name under which the storage knows a node.
 		if name, own := strings.CutSuffix(node, c.unique("")); own {
 			nodes = append(nodes, name)
 		}

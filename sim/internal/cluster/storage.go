@@ -133,7 +133,7 @@ func (s Storage) Attach(handle, node string, exclusive bool) error {
 		return err
 	}
 	if s.full(node, handle) {
-		// Not our prose: the code of the CSI specification, which sim why reads.
+		// The code of the CSI specification, which sim why reads.
 		return errors.New("rpc error: code = ResourceExhausted desc = no more volumes can be attached to node " + node)
 	}
 	err := s.cluster.Disks.Attach(handle, s.cluster.unique(node), !exclusive)

@@ -32,7 +32,7 @@ func BlockStart(confirms bool) []string {
 
 // Link returns a line for bash as a link of a block.
 func Link(line string) string {
-	// Not our prose: a line for a shell. Without braces, what follows these operators would run after an earlier failure.
+	// Without braces, what follows these operators would run after an earlier failure.
 	if strings.Contains(line, ";") || strings.Contains(line, "||") {
 		line = "{ " + line + "; }"
 	}

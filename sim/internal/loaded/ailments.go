@@ -82,7 +82,7 @@ func revisionOf(pod *corev1.Pod, container string) (revision, bool) {
 		return revision{}, false
 	}
 	hash := cmp.Or(pod.Labels[appsv1.DefaultDeploymentUniqueLabelKey], pod.Labels[appsv1.ControllerRevisionHashLabelKey])
-	return revision{family{pod.Namespace, owner.Kind + "/" + strings.TrimSuffix(owner.Name, "-"+hash), container}, hash}, true // Not our prose: a name.
+	return revision{family{pod.Namespace, owner.Kind + "/" + strings.TrimSuffix(owner.Name, "-"+hash), container}, hash}, true
 }
 
 func statusesOf(pod *corev1.Pod) []corev1.ContainerStatus {
@@ -201,7 +201,7 @@ func (l *loader) readAilments() Ailments {
 // pullError returns the runtime's error in the kubelet's message, which has it after its own words while it backs off.
 func pullError(waiting *corev1.ContainerStateWaiting) error {
 	message := waiting.Message
-	if _, own, has := strings.Cut(message, ": ErrImagePull: "); has { // Not our prose: the kubelet's message.
+	if _, own, has := strings.Cut(message, ": ErrImagePull: "); has {
 		message = own
 	}
 	return errors.New(cmp.Or(message, waiting.Reason))
@@ -272,7 +272,7 @@ func (l *loader) failedClaims() map[string]failedClaim {
 			err = context.DeadlineExceeded
 		}
 		for _, w := range l.warnings[store.KeyOf(claim)] {
-			if _, own, has := strings.Cut(w.message, `": `); has && w.reason == "ProvisioningFailed" { // Not our prose: the provisioner's message.
+			if _, own, has := strings.Cut(w.message, `": `); has && w.reason == "ProvisioningFailed" {
 				err = errors.New(own)
 			}
 		}

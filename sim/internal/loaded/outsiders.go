@@ -135,7 +135,7 @@ func coversEvictions(rule webhookRule) bool {
 	return slices.ContainsFunc(rule.Operations, func(op string) bool { return either(op, "CREATE") }) &&
 		slices.ContainsFunc(rule.APIGroups, func(group string) bool { return either(group, corev1.GroupName) }) &&
 		slices.ContainsFunc(rule.Resources, func(name string) bool {
-			resource, part, _ := strings.Cut(name, "/") // Not our prose: a resource with its subresource.
+			resource, part, _ := strings.Cut(name, "/")
 			return either(resource, "pods") && either(part, "eviction")
 		})
 }

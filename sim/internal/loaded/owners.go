@@ -145,7 +145,7 @@ func (l *loader) supplyReplicaSet(meta metav1.ObjectMeta, t corev1.PodTemplateSp
 		}
 	}
 	meta.Labels = t.Labels
-	name, hashed := strings.CutSuffix(meta.Name, "-"+t.Labels[appsv1.DefaultDeploymentUniqueLabelKey]) // Not our prose: a name.
+	name, hashed := strings.CutSuffix(meta.Name, "-"+t.Labels[appsv1.DefaultDeploymentUniqueLabelKey])
 	d := get[*appsv1.Deployment](l, meta.Namespace, name)
 	if !hashed {
 		d = nil

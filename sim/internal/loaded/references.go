@@ -87,9 +87,8 @@ func (l *loader) awaited() map[store.Key]bool {
 		}
 		for _, message := range messages {
 			for _, ref := range kubelet.References(&pod.Spec) {
-				// Not our prose: the kubelet's messages for a missing object and for a missing key.
 				absent := strings.Contains(message, strings.ToLower(ref.Kind.String())+" "+strconv.Quote(ref.Name)+" not found")
-				if absent || strings.HasSuffix(message, ref.Kind.String()+" "+pod.Namespace+"/"+ref.Name) { // Not our prose: likewise.
+				if absent || strings.HasSuffix(message, ref.Kind.String()+" "+pod.Namespace+"/"+ref.Name) {
 					awaited[store.Key{Kind: ref.Kind, Namespace: pod.Namespace, Name: ref.Name}] = true
 				}
 			}

@@ -37,7 +37,7 @@ var (
 
 // reasonsIn returns the number of nodes for each reason in the first sentence of a message; the rest is about preemption. A reason that rules
 // out every node has no number.
-func reasonsIn(message string) map[string]int { // Not our prose: the real scheduler's message.
+func reasonsIn(message string) map[string]int {
 	message = olderWords.Replace(namedTaint.ReplaceAllString(message, "untolerated taint(s)"))
 	sentence, _, _ := strings.Cut(message+" ", ". ")
 	available, reasons, _ := strings.Cut(sentence, ": ")

@@ -146,7 +146,7 @@ func (l *loader) migrate() {
 		}
 		volume.Spec.PersistentVolumeSource = corev1.PersistentVolumeSource{CSI: &corev1.CSIPersistentVolumeSource{Driver: a.Spec.Attacher, VolumeHandle: *name}}
 		for i := 0; node != nil && i < len(node.Status.VolumesAttached); i++ {
-			_, handle, _ := strings.Cut(string(node.Status.VolumesAttached[i].Name), "^") // Not our prose: see pv.UniqueName.
+			_, handle, _ := strings.Cut(string(node.Status.VolumesAttached[i].Name), "^")
 			if csi := (&corev1.CSIPersistentVolumeSource{Driver: a.Spec.Attacher, VolumeHandle: handle}); pv.AttachmentName(csi, node.Name) == a.Name {
 				volume.Spec.CSI = csi
 			}
@@ -166,7 +166,7 @@ func (l *loader) supplyAttachments(mounts []mount) {
 	for _, node := range every[*corev1.Node](l) {
 		slices.Sort(node.Status.VolumesInUse)
 		for _, v := range node.Status.VolumesAttached {
-			driver, _, _ := strings.Cut(strings.TrimPrefix(string(v.Name), "kubernetes.io/csi/"), "^") // Not our prose: see pv.UniqueName.
+			driver, _, _ := strings.Cut(strings.TrimPrefix(string(v.Name), "kubernetes.io/csi/"), "^")
 			attaches[driver] = true
 		}
 	}

@@ -54,7 +54,6 @@ type option struct {
 // parse takes the options from the arguments, by the first of their names. The user is told, once, of those that are not simulated.
 func (c *call) parse() (given map[string]string, rest []string) {
 	all, given := map[string]option{}, map[string]string{}
-	// Not our prose: a list of options.
 	text, stops := strings.CutPrefix(known[cmp.Or(others[c.name], c.name)], "+ ")
 	for _, word := range strings.Fields(text) {
 		names := strings.Split(strings.ReplaceAll(word, "=", ""), ",")

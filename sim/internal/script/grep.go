@@ -33,7 +33,7 @@ func grep(c *call) {
 	}
 	var found strings.Builder
 	n, read := 0, 0
-	for line := range strings.Lines(text) { // Not our prose: the content of a file.
+	for line := range strings.Lines(text) {
 		if n == 0 {
 			read += len(line)
 		}

@@ -32,7 +32,7 @@ type (
 const Deletion = "deleted by "
 
 // Deletes reports whether a written value is a deletion.
-func Deletes(value string) bool { return strings.HasPrefix(value, Deletion) } // Not our prose: the data of a row.
+func Deletes(value string) bool { return strings.HasPrefix(value, Deletion) }
 
 // The errors that a caller can get instead of an answer. They go into the recording as they are.
 var (

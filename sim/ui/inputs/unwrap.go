@@ -141,7 +141,7 @@ func processesOf(s *scenarios.Scenario) (all []string) {
 		lang.WriteOptions(&options, process.Is().Options, &process, &usual)
 		runs := set.Name + "=" + process.Name()
 		for _, option := range options {
-			runs += "," + strings.Replace(option, ": ", "=", 1) // Not our prose: a pair of YAML.
+			runs += "," + strings.Replace(option, ": ", "=", 1)
 		}
 		all = append(all, runs)
 	}

@@ -138,7 +138,6 @@ func mentions(text string, terms []string) bool {
 	text = strings.ToLower(text)
 	apart := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 	for _, term := range terms {
-		// Any wording will do: it is the search that the user asks for.
 		if !strings.Contains(text, term) || len(term) <= short && !slices.Contains(strings.FieldsFunc(text, apart), term) {
 			return false
 		}

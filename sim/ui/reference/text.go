@@ -76,7 +76,6 @@ func (r Ref) String() string { return strings.TrimSpace(string(r.Kind) + " " + r
 func (e *Entry) summary() string {
 	const least = 12 // a full stop before this ends a number, not a sentence
 	text := cmp.Or(e.lead(), e.Usage, e.Context)
-	// Any wording will do: it cuts after the first sentence.
 	if end := strings.Index(text[min(least, len(text)):], ". "); end >= 0 {
 		return text[:least+end+1]
 	}

@@ -16,7 +16,7 @@ import (
 
 // Line is what a user has typed at an instant of a run.
 type Line struct {
-	Text     string // Not our prose: a command, as users type it.
+	Text     string
 	At       time.Duration
 	Cluster  string        // unless the text has --context; "" means the first
 	Selected inspect.Thing // what a question without a name is about

@@ -15,10 +15,10 @@ func (o Output) Narrowed() Output {
 	}
 	o.Lines = slices.Clone(o.Lines)
 	for _, title := range rareColumns {
-		before, after, found := strings.Cut(o.Lines[0], title) // Not our prose: kubectl's table.
+		before, after, found := strings.Cut(o.Lines[0], title)
 		from, to := len(before), len(o.Lines[0])-len(strings.TrimLeft(after, " "))
 		hasValue := func(row string) bool {
-			return !strings.HasPrefix(row[min(from, len(row)):], "<none>") // Not our prose: kubectl's table.
+			return !strings.HasPrefix(row[min(from, len(row)):], "<none>")
 		}
 		if !found || slices.ContainsFunc(o.Lines[1:], hasValue) {
 			continue

@@ -129,7 +129,7 @@ var ordinary = lazy.Regexp(`^(The|That|An?|All|Both|No|Nothing|Nobody|None|Some|
 func within(cluster, sentence string) string { return "In " + cluster + ", " + lower(sentence) }
 
 func lower(sentence string) string {
-	// Any wording will do: this is typesetting. It tells words from names, which keep their case.
+	// It tells words from names, which keep their case.
 	return ordinary.ReplaceAllStringFunc(sentence, strings.ToLower)
 }
 

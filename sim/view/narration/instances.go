@@ -102,7 +102,7 @@ func (t *teller) cutOff() fact {
 		if r.End == jobs.Unfinished && slices.ContainsFunc(t.Rec.Events, func(e record.Event) bool {
 			deleted, _ := e.Data.(kro.Deleted)
 			return e.Reason == kro.ReasonPruned && e.At > r.Began && slices.ContainsFunc(deleted, func(obj store.Object) bool {
-				return store.KindOf(obj) == store.CronJob && trace.Name(obj.GetNamespace(), obj.GetName()) == r.CronJob // Not our prose: the name of an object.
+				return store.KindOf(obj) == store.CronJob && trace.Name(obj.GetNamespace(), obj.GetName()) == r.CronJob
 			})
 		}) {
 			return fact{tone: Warn, text: "kro deleted " + r.Of + ", which cut off its running Job"}

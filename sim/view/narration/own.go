@@ -24,7 +24,6 @@ func (t *teller) withOwn(all []Moment) []Moment {
 		}
 		says := p.Says.In(lang.Languages[0])
 		own := Moment{At: noted.At, Own: true, Tone: Plain, Text: words.Printable(strings.Join(strings.Fields(Fill(t.Rec, t.byClient, says, p.Note)), " ")), gist: says}
-		// Not our prose: the scenario's author wrote it, and any of its words may be a name.
 		own.About = strings.FieldsFunc(strings.TrimSuffix(own.Text, "."), func(r rune) bool { return strings.ContainsRune(" ,:;", r) })
 		if i := slices.IndexFunc(all, func(m Moment) bool {
 			e, steps := t.Event(m.Seq), s.Notes[p.Note].After

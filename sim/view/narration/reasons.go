@@ -67,10 +67,10 @@ func refusal(err error) string {
 		switch details := status.Status().Details; {
 		case apierrors.IsInvalid(part) && len(details.Causes) > 0:
 			for _, cause := range details.Causes {
-				all = append(all, cause.Field+": "+dumped.ReplaceAllString(cause.Message, "")) // Not our prose: k8s.io/apimachinery's.
+				all = append(all, cause.Field+": "+dumped.ReplaceAllString(cause.Message, ""))
 			}
 		case details.Kind == "persistentvolumeclaims":
-			all = append(all, strings.Replace(part.Error(), details.Kind, "the claim", 1)) // Not our prose: k8s.io/apimachinery's.
+			all = append(all, strings.Replace(part.Error(), details.Kind, "the claim", 1))
 		default:
 			all = append(all, part.Error())
 		}

@@ -28,7 +28,6 @@ func (t *teller) request(e *record.Event, a lang.Request) string {
 		verb = "changes"
 	}
 	who := a.Client() + " "
-	// Not our prose: the names of two programs.
 	if a.Client() == "kubectl" || a.Client() == "k9s" {
 		who = admin
 	}

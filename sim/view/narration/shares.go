@@ -133,7 +133,7 @@ var bounds = lazy.Regexp(` (\d+)-(\d+)$`)
 
 // keysIn returns the size of a part in proportion to the others. Keys are spread evenly over parts that are not ranges.
 func keysIn(part string) int {
-	ends := bounds.FindStringSubmatch(part) // Not our prose: the name of a part, by which scenarios choose it.
+	ends := bounds.FindStringSubmatch(part)
 	if ends == nil {
 		return 1
 	}

@@ -126,7 +126,7 @@ func byName(a, b wording) int {
 
 // finished makes a sentence of a text that may contain what users and programs wrote.
 func finished(text string) string {
-	// Any wording will do: this is typesetting. A text that was cut off gets no full stop.
+	// A text that was cut off gets no full stop.
 	if text = capital(strings.TrimRight(words.Short(words.Printable(text)), ". ")); strings.HasSuffix(text, " …") {
 		return text
 	}
@@ -135,7 +135,7 @@ func finished(text string) string {
 
 // capital capitalizes a sentence, unless it begins with a name.
 func capital(text string) string {
-	// Any wording will do: this is typesetting. It tells words from names, which keep their case.
+	// It tells words from names, which keep their case.
 	switch first, _, _ := strings.Cut(text, " "); first {
 	case "the", "a", "all", "every", "one", "node", "nodes", "zone", "client", "pods", "writes", "reads", "some":
 		return strings.ToUpper(text[:1]) + text[1:]
@@ -149,7 +149,7 @@ func clipped(text string) string {
 	text, _, _ = strings.Cut(text, "\n")
 	if runes := []rune(words.Short(text)); len(runes) > most {
 		cut := string(runes[:most])
-		// Any wording will do: this is typesetting. It cuts between words.
+		// It cuts between words.
 		return strings.TrimRight(cut[:max(strings.LastIndexByte(cut, ' '), 1)], ",:;.") + " …"
 	}
 	return strings.TrimSpace(text)

@@ -292,7 +292,7 @@ func mermaidText(s string) string {
 		s = string([]rune(s)[:mostText-1]) + "…"
 	}
 	var b strings.Builder
-	ends := endWord.FindAllStringIndex(s, -1) // Any wording will do: it escapes a keyword of Mermaid.
+	ends := endWord.FindAllStringIndex(s, -1)
 	for i, r := range s {
 		if len(ends) > 0 && ends[0][0] == i {
 			ends = ends[1:]

@@ -97,7 +97,7 @@ func withUsualFlags(line string) string {
 		}
 	}
 	if length != "" {
-		rest += " for " + length // Not our prose: a keyword of commands.
+		rest += " for " + length
 	}
 	return "drain " + rest
 }

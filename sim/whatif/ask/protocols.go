@@ -24,7 +24,7 @@ func (q *Question) base(all, chosen []*workloads.Database) *scenarios.Scenario {
 
 // needsProtocol reports whether a command may speak of a database's primary or members, which exist only with its protocol.
 func (q *Question) needsProtocol(d *workloads.Database) bool {
-	names := func(word string) bool { // Not our prose: what the user has typed.
+	names := func(word string) bool {
 		word = word[strings.LastIndexByte(word, '/')+1:]
 		return slices.ContainsFunc(d.Members, func(m workloads.Member) bool { return word == m.Name || strings.HasPrefix(word, m.Name+"-") })
 	}

@@ -212,7 +212,7 @@ func (a *Answer) sentence(f *Fact) string {
 		for _, p := range f.Pending {
 			pods = append(pods, p.Pod.Name)
 		}
-		reasons, _, _ := strings.Cut(f.Pending[0].Message, ". ") // Not our prose: the scheduler's message, whose rest is about preemption.
+		reasons, _, _ := strings.Cut(f.Pending[0].Message, ". ") // the scheduler's message, whose rest is about preemption
 		return fmt.Sprintf("%s; %s %s Pending: %s", ends, some(pods), words.Plural(len(pods), "stays", "stay"), strings.TrimSuffix(reasons, "."))
 	case Short:
 		return ends + unready(f.Unready)

@@ -91,7 +91,7 @@ func (f *finder) freeName(model *corev1.Node) string {
 func like(model *corev1.Node, name string) *corev1.Node {
 	node := pv.Renamed(model, name)
 	node.UID = types.UID(name)
-	ofState := func(t corev1.Taint) bool { return strings.HasPrefix(t.Key, "node.kubernetes.io/") } // Not our prose: Kubernetes' own taints.
+	ofState := func(t corev1.Taint) bool { return strings.HasPrefix(t.Key, "node.kubernetes.io/") }
 	node.Spec = corev1.NodeSpec{Taints: slices.DeleteFunc(slices.Clone(model.Spec.Taints), ofState)}
 	node.Status.Addresses, node.Status.VolumesAttached, node.Status.VolumesInUse = nil, nil, nil
 	return node

@@ -163,7 +163,7 @@ func (n *namespace) head(s *rules.Set) *rules.Set {
 
 // option returns the value of an option in the words of --runs, or "".
 func option(runs, name string) string {
-	_, rest, _ := strings.Cut(runs, ","+name+"=") // Not our prose: the syntax of --runs.
+	_, rest, _ := strings.Cut(runs, ","+name+"=")
 	value, _, _ := strings.Cut(rest, ",")
 	return value
 }

@@ -72,7 +72,7 @@ func setback(name string, after []why.Finding) string {
 	f := &after[i]
 	words := name + " is " + f.State + " from then on"
 	if f.Unschedulable != "" {
-		reason, _, _ := strings.Cut(f.Unschedulable, " preemption: ") // Not our prose: the scheduler's message.
+		reason, _, _ := strings.Cut(f.Unschedulable, " preemption: ")
 		words += " (" + strings.TrimSuffix(reason, ".") + ")"
 	}
 	for i := range f.Cure {

@@ -74,7 +74,7 @@ func (a *Answer) falseAlarms() (lines []string) {
 
 // repeats reports whether the reader has a sentence already.
 func repeats(sentence, shown string) bool {
-	return strings.Contains(shown, sentence) // Any wording will do: both have the sentence from one place.
+	return strings.Contains(shown, sentence)
 }
 
 // notesOn returns the notes about one cluster. There are none if it has nothing of that name.

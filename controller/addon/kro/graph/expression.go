@@ -172,7 +172,7 @@ func (e *expression) eval(variables Object) (any, error) {
 	switch {
 	case err == nil:
 		return v, nil
-	// Not our prose: CEL's errors have no types.
+	// CEL's errors have no types.
 	case absence.MatchString(err.Error()):
 		return nil, absent{fmt.Errorf("%s: %w", e.text, err)}
 	}

@@ -60,7 +60,6 @@ func idle(s *Schema, v any, path string) (paths []string) {
 	if s == nil || v == nil || v == false {
 		return nil
 	}
-	// Not our prose: the mark that shipped/*.yaml give such a field.
 	if s.rules["description"] == "not simulated" {
 		return []string{path}
 	}

@@ -104,7 +104,6 @@ func (s *sync) create() (wait time.Duration, err error) {
 
 // final reports whether an error of the storage shows that it is not making the copy (snapshot_controller.go:isCSIFinalError).
 func final(err error) bool {
-	// Not our prose: gRPC's form of a status, in which drivers answer.
 	code, isCall := strings.CutPrefix(err.Error(), "rpc error: code = ")
 	code, _, _ = strings.Cut(code, " ")
 	return isCall && !slices.Contains([]string{"Canceled", "DeadlineExceeded", "Unavailable", "ResourceExhausted", "Aborted"}, code)

@@ -145,7 +145,7 @@ func unspelt(word string) string {
 
 // misspelt finds the wrong word of a typo in a text, if only its spelling is wrong.
 func misspelt(text string, typo words.Typo) (at int, found bool) {
-	word, meant := typo.Typed, typo.Meant // Not our prose: a word of the user's file, and one that such files may have.
+	word, meant := typo.Typed, typo.Meant
 	if word == meant || words.Nearest(word, []string{meant}) == "" || !strings.Contains(unspelt(meant), unspelt(word)) {
 		return 0, false
 	}

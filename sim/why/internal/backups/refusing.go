@@ -203,7 +203,7 @@ func whileCopying(e *record.Event) bool {
 	failed, _ := e.Data.(trace.Failed)
 	file, _ := errors.AsType[trace.FileError](failed.Err)
 	_, nowhere := errors.AsType[trace.NoDirectory](failed.Err)
-	return nowhere || strings.Contains(failed.Program+" "+file.File, "dump") // Not our prose: the names in the user's script.
+	return nowhere || strings.Contains(failed.Program+" "+file.File, "dump")
 }
 
 // copyElsewhere is where to look for a copy from before an instant, if the last one that is known is gone.

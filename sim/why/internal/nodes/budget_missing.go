@@ -74,7 +74,7 @@ func DrainBehind(rec *record.Recording, deleted *record.Event) string {
 		if e.Kind != trace.KindTerminal {
 			continue
 		}
-		if e.Detail == "evicting pod "+namespace+"/"+name { // Not our prose: kubectl's output.
+		if e.Detail == "evicting pod "+namespace+"/"+name {
 			evicting = e.Name
 		}
 		command, _ := e.Data.(lang.Kubectl)

@@ -95,7 +95,7 @@ func (s *Scan) Refusals(pod *corev1.Pod, node *corev1.Node) (why []string) {
 	}
 	for _, r := range s.trial.Refusals(pod, node.Name) {
 		if !explained[r.Plugin] {
-			why = append(why, cmp.Or(plainly[r.Reason], strings.TrimPrefix(r.Reason, "node(s) "))) // Not our prose: the scheduler's reason.
+			why = append(why, cmp.Or(plainly[r.Reason], strings.TrimPrefix(r.Reason, "node(s) ")))
 		}
 	}
 	return why

@@ -43,7 +43,7 @@ func (s *Scan) NewNodeCure(pod *corev1.Pod) []Cure {
 			c.Do = []lang.Action{lang.JoinNode{Name: node.Name, Zone: zone, Labels: custom}}
 			return []Cure{c}
 		}
-		small = small || !slices.ContainsFunc(refused, func(reason string) bool { return !strings.HasPrefix(reason, "Insufficient ") }) // Not our prose: the scheduler's reason.
+		small = small || !slices.ContainsFunc(refused, func(reason string) bool { return !strings.HasPrefix(reason, "Insufficient ") })
 	}
 	if small {
 		return []Cure{stuck.Manual("add a larger node")}

@@ -71,7 +71,7 @@ func (s *Scan) resizedBy(pod *corev1.Pod) (first int) {
 		if e.Verb != trace.VerbEvent || !strings.HasPrefix(e.Reason, "Resize") {
 			return e.Verb == trace.VerbCreate
 		}
-		_, of, _ := strings.Cut(e.Detail, `"generation":`) // Not our prose: the JSON in the kubelet's Event.
+		_, of, _ := strings.Cut(e.Detail, `"generation":`)
 		of = of[:len(of)-len(strings.TrimLeft(of, "0123456789"))]
 		if generation == "" {
 			generation = of

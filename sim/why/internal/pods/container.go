@@ -371,7 +371,7 @@ func (s *Scan) lastEnd(status *corev1.ContainerStatus) (details []string) {
 }
 
 // backOff reads the delay from the message of a container that waits: "back-off 40s restarting failed container=…".
-func backOff(message string) (time.Duration, bool) { // Not our prose: the kubelet's message in the pod's status.
+func backOff(message string) (time.Duration, bool) {
 	words := strings.Fields(message)
 	if len(words) < 2 || words[0] != "back-off" {
 		return 0, false

@@ -141,7 +141,7 @@ func edited(files map[string][]lang.Manifest, set *appsv1.StatefulSet, change fu
 // fixedField reports whether the API server has refused a change of such a field of the set of that name. Older versions forbid the spec as a whole.
 func fixedField(err error, set string) bool {
 	fixed := func(c metav1.StatusCause) bool {
-		// Not our prose: k8s.io/apimachinery words this cause, and gives it no type of its own.
+		// k8s.io/apimachinery words this cause, and gives it no type of its own
 		immutable := strings.HasSuffix(c.Message, validation.FieldImmutableErrorMsg)
 		return immutable || c.Field == "spec" && c.Type == metav1.CauseTypeForbidden
 	}

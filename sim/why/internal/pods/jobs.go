@@ -70,7 +70,7 @@ func (s *Scan) refusedJob(job *batchv1.Job, like []*batchv1.Job) {
 	for _, other := range like {
 		f.Like = append(f.Like, stuck.ObjectOf(other))
 	}
-	if said := exceeded.FindStringSubmatch(last.Detail); said != nil { // Not our prose: the message of the quota's admission plugin.
+	if said := exceeded.FindStringSubmatch(last.Detail); said != nil {
 		f.Rule = fmt.Sprintf("The ResourceQuota %s has no room for the pod of %s (requested: %s, used: %s, limited: %s).", said[1], job.Name, said[2], said[3], said[4])
 		f.Source = "k8s.io/apiserver pkg/admission/plugin/resourcequota/controller.go:CheckRequest"
 		raise := raisedQuota(said[1], job.Namespace, amounts(said[2]), amounts(said[3]), 1+len(like))

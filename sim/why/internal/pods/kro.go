@@ -141,7 +141,6 @@ func (s *Scan) refusedInstance(instance *unstructured.Unstructured, definition s
 	for _, n := range s.walk(instance, definition) {
 		for _, desired := range n.Desired {
 			live, _ := s.View.Object(kro.KeyOf(s.View, desired))
-			// Not our prose: the API server's refusal, which kro puts into the status.
 			if set, is := live.(*appsv1.StatefulSet); is && strings.HasPrefix(message, graph.Describe(desired)+": ") && strings.Contains(message, "is invalid: spec") &&
 				(strings.Contains(message, "field is immutable") || strings.Contains(message, "updates to statefulset spec")) {
 				s.fixedSet(set, desired, f)

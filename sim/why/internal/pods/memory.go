@@ -61,7 +61,6 @@ func (s *Scan) limitedBy(pod *corev1.Pod, name string) string {
 	if spec == nil {
 		return ""
 	}
-	// Not our prose: the annotation of the admission plugin.
 	for _, said := range defaultedMemory.FindAllStringSubmatch(pod.Annotations["kubernetes.io/limit-ranger"], -1) {
 		if said[1] != name {
 			continue

@@ -27,7 +27,7 @@ type refusal struct {
 	pod         string        // its name
 	gone        time.Duration // since when it has been missing
 	first, last *record.Event // the controller's failures since then
-	says        string        // Not our prose: the API server's refusal
+	says        string
 
 	template *corev1.PodTemplateSpec // that the pod is created from
 	old      string                  // its revision, if that is not the set's newest
@@ -52,14 +52,13 @@ func (s *Scan) refusalOf(set *appsv1.StatefulSet) *refusal {
 	for _, name := range s.Absent(set) {
 		r := &refusal{Scan: s, set: set, pod: name, gone: s.missingSince(set, name)}
 		s.Last("StatefulSet", snapshot.NameOf(set), func(e *record.Event) bool {
-			// Not our prose: the Event of Kubernetes' controller.
 			if e.At >= r.gone && e.Verb == trace.VerbEvent && e.Reason == "FailedCreate" && strings.Contains(e.Detail, " Pod "+name+" in StatefulSet ") {
 				r.first, r.last = e, cmp.Or(r.last, e)
 			}
 			return e.At < r.gone
 		})
 		if r.first != nil {
-			_, r.says, _ = strings.Cut(r.last.Detail, " failed error: ") // Not our prose: the Event of Kubernetes' controller.
+			_, r.says, _ = strings.Cut(r.last.Detail, " failed error: ")
 			_, ordinal := identity.OfName(name)
 			r.template, r.old = s.TemplateFor(set, ordinal)
 			return r

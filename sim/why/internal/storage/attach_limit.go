@@ -17,7 +17,6 @@ import (
 
 // nodeIsFull completes a finding about a volume that is not attached, if its node has as many as it takes.
 func (s *Scan) nodeIsFull(pod *corev1.Pod, va *storagev1.VolumeAttachment, f *Finding) {
-	// Not our prose: the driver's error, with the code that the CSI specification has for this.
 	if failed := va.Status.AttachError; failed == nil || !strings.Contains(failed.Message, "code = ResourceExhausted") {
 		return
 	}

@@ -103,10 +103,9 @@ func (s *Scan) unbound(claim *corev1.PersistentVolumeClaim, f *Finding) bool {
 		f.Source = "kubernetes.io/docs/concepts/storage/dynamic-provisioning"
 		f.Details, f.From = []string{failed.Detail}, append(append(f.From, failed.Seq), s.FaultEvents("storage")...)
 		f.Cure = []Cure{stuck.Repair("check the CSI provisioner's log and repair the storage backend")}
-		// Not our prose: gRPC's code in the provisioner's Event.
 		if strings.Contains(failed.Detail, "code = OutOfRange") || strings.Contains(failed.Detail, "code = ResourceExhausted") {
 			f.Cure = []Cure{stuck.Repair("free up space in the storage system or request less: the size of an unbound claim cannot be changed")}
-		} else if strings.Contains(failed.Detail, "code = InvalidArgument") { // Not our prose: gRPC's code in the provisioner's Event.
+		} else if strings.Contains(failed.Detail, "code = InvalidArgument") {
 			f.Cure = []Cure{stuck.Manual("recreate class " + name + " with parameters that its driver accepts: they cannot be changed in place")}
 		}
 		if claim.Spec.DataSource == nil { // else the set would make an empty claim instead
@@ -168,7 +167,7 @@ func classFile(name, provisioner string, annotations map[string]string) map[stri
 func (s *Scan) lackVolume(users []*corev1.Pod) bool {
 	return slices.ContainsFunc(users, func(pod *corev1.Pod) bool {
 		message, _ := s.Nodes.Unscheduled(pod)
-		return strings.Contains(message, "didn't find available persistent volumes to bind") // Not our prose: the scheduler's message.
+		return strings.Contains(message, "didn't find available persistent volumes to bind")
 	})
 }
 
@@ -287,5 +286,5 @@ func (s *Scan) addToRepresentative(claim *corev1.PersistentVolumeClaim) bool {
 // node or another one (pkg/scheduler/framework/plugins/volumebinding/binder.go:checkBindings).
 func notProvided(pod *corev1.Pod, claim string) bool {
 	c := condition.Pod(&pod.Status, corev1.PodScheduled)
-	return c != nil && strings.Contains(c.Message, `provisioning failed for PVC "`+claim+`"`) // Not our prose: the scheduler's message.
+	return c != nil && strings.Contains(c.Message, `provisioning failed for PVC "`+claim+`"`)
 }

@@ -47,7 +47,6 @@ var obstacles = []Obstacle{
 
 // copying reports whether the storage has only not answered in time, which it does not while it copies much.
 func (s *Scan) copying(claim *corev1.PersistentVolumeClaim, failed *record.Event) bool {
-	// Not our prose: the provisioner's Event.
 	return claim.Spec.DataSource != nil && failed != nil && strings.Contains(failed.Detail, "DeadlineExceeded") && len(s.FaultEvents("storage")) == 0
 }
 
@@ -71,7 +70,7 @@ func (s *Scan) notCopied(claim *corev1.PersistentVolumeClaim, failed *record.Eve
 		return true
 	}
 	for _, o := range obstacles {
-		if strings.Contains(failed.Detail, o.says) { // Not our prose: the provisioner's Event.
+		if strings.Contains(failed.Detail, o.says) {
 			f.Rule, f.Details, f.From = o.rule, []string{failed.Detail}, append(f.From, failed.Seq)
 			if there, content := s.elsewhere(claim); content != nil {
 				f.Rule += " The snapshot " + there.Name + " is in namespace " + there.Namespace + "."
@@ -225,7 +224,6 @@ func (s *Scan) besideItsOriginal(pod *corev1.Pod, message string, f *Finding) {
 	for _, name := range snapshot.ClaimsOf(pod) {
 		claim, found := store.Get[*corev1.PersistentVolumeClaim](s.View, pod.Namespace, name)
 		volume := s.VolumeOf(pod.Namespace, name)
-		// Not our prose: the kubelet's Event names the volume.
 		if !found || volume == nil || claim.Spec.DataSource == nil || volume.Spec.CSI == nil || volume.Spec.CSI.FSType != "xfs" || !strings.Contains(message, volume.Name) {
 			continue
 		}

@@ -47,7 +47,6 @@ func (s *Scan) expansionFailed(claim *corev1.PersistentVolumeClaim, asked *recor
 		return false
 	}
 	f.Details, f.From = []string{failed.Detail}, append(f.From, failed.Seq)
-	// Not our prose: the resizer's Event, with gRPC's code.
 	if !strings.Contains(failed.Detail, "offline expansion") && !strings.Contains(failed.Detail, "code = FailedPrecondition") {
 		f.Rule = "The CSI driver refuses a volume of this size. The claim keeps its current size."
 		f.Cure = []Cure{stuck.Manual("request a size that the driver accepts: you can lower the request, but it must stay above the current " + claim.Status.Capacity.Storage().String())}

@@ -154,7 +154,6 @@ func (s *Scan) FullNamespaces() {
 			}
 		}
 		for i := range s.Findings {
-			// Not our prose: the status that kubectl shows.
 			if kept := &s.Findings[i]; kept.State == "Terminating" && strings.Contains(kept.Object, " "+namespace.Name+"/") {
 				f.Cure = append(f.Cure, stuck.FixFirst(kept.Object, ""))
 			}

@@ -53,7 +53,6 @@ func (s *Scan) pulledSince(pod *corev1.Pod, e *record.Event) bool {
 
 // storageFails completes a finding about a pod whose volume is not mounted because the storage system fails, or does not answer.
 func (s *Scan) storageFails(pod *corev1.Pod, message string, f *Finding) {
-	// Not our prose: the Event of the kubelet, with the output of mount(8).
 	if !strings.Contains(message, "MountDevice") || strings.Contains(message, "wrong fs type") {
 		return
 	}

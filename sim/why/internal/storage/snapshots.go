@@ -37,7 +37,7 @@ func (s *Scan) unready(snap *snapshotv1.VolumeSnapshot, f *Finding) bool {
 	if snap.DeletionTimestamp != nil || csi.Ready(snap) || snap.Status == nil || snap.Status.Error == nil || snap.Status.Error.Message == nil {
 		return false
 	}
-	says, driver := *snap.Status.Error.Message, s.driverOf(snap) // Not our prose: the snapshot controller's message.
+	says, driver := *snap.Status.Error.Message, s.driverOf(snap)
 	f.Details = append(f.Details, "the status of the snapshot "+snap.Name+" says: "+says)
 	f.Source = "kubernetes-csi/external-snapshotter pkg/common-controller/snapshot_controller_base.go:checkAndUpdateSnapshotClass"
 	switch name := snap.Spec.VolumeSnapshotClassName; {

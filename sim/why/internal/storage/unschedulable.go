@@ -62,7 +62,7 @@ func (s *Scan) VolumeElsewhere(pod *corev1.Pod) *Finding {
 	message, f := s.Nodes.Unscheduled(pod)
 	for i := range storageRules {
 		r := &storageRules[i]
-		if message == "" || !strings.Contains(message, r.says) { // Not our prose: the scheduler's message.
+		if message == "" || !strings.Contains(message, r.says) {
 			continue
 		}
 		f.Rule, f.Source, f.Links, f.Cure = r.rule, r.source, r.links, r.cure(s, pod)
@@ -79,7 +79,7 @@ func (s *Scan) VolumeElsewhere(pod *corev1.Pod) *Finding {
 			s.nodesGone(&f, pod)
 		} else {
 			f.Accused = s.unclaimed(pod)
-			if set := s.SetOf(pod); set == nil && strings.Contains(message, "not found") { // Not our prose: the scheduler's message.
+			if set := s.SetOf(pod); set == nil && strings.Contains(message, "not found") {
 				s.claimed(pod, &f)
 			}
 			f.Cure = append(s.Backups.MissingClaims(pod, &f), f.Cure...)
@@ -96,7 +96,6 @@ func (s *Scan) VolumeElsewhere(pod *corev1.Pod) *Finding {
 func (s *Scan) AwaitsVolume(pod *corev1.Pod) *Finding {
 	c := condition.Pod(&pod.Status, corev1.PodScheduled)
 	born := s.LastAbout("Pod", snapshot.NameOf(pod), trace.VerbCreate, "")
-	// Not our prose: the scheduler's message.
 	if pod.Spec.NodeName != "" || pod.DeletionTimestamp != nil || c != nil && !strings.Contains(c.Message, "binding volumes") || born == nil || !s.Impatient(born.At) {
 		return nil
 	}

@@ -13,7 +13,7 @@ var onClock = lazy.Regexp(`^(?:(\d+):)?(\d+):([0-5]\d(?:\.\d+)?)$`)
 
 // ParseClock reads an instant as it is shown ("76.7 s", "7:00", "2:29:58") or as a duration ("90s", "5m").
 func ParseClock(text string) (time.Duration, error) {
-	if parts := onClock.FindStringSubmatch(text); parts != nil { // Not our prose: what the user has typed.
+	if parts := onClock.FindStringSubmatch(text); parts != nil {
 		text = "0" + parts[1] + "h" + parts[2] + "m" + parts[3] + "s"
 	}
 	at, err := time.ParseDuration(strings.ReplaceAll(text, " ", ""))

@@ -44,7 +44,6 @@ type Cure struct {
 	Probe   *StartupPatch // what its first command does, if that gives a container a startupProbe
 	Heals   bool          // that ends the faults which led to what is stuck
 
-	// Not our prose: the Object of a finding.
 	Prerequisite string      // the object whose finding says what to do; "" if this cure does
 	Root         bool        // that has to be cured before this, whatever else is done
 	Applied      AppliedFile // the first file that it applies, of those that its note describes

@@ -24,7 +24,6 @@ import (
 
 // Finding is one thing that is stuck.
 type Finding struct {
-	// Not our prose: a kind and a name.
 	Object   string        `json:"object"`              // kind and name, "Pod mysql-1", with its namespace in front of the name unless that is "default"
 	Cluster  string        `json:"cluster,omitempty"`   // where it is, or one end of a link; "" in a run with only one
 	State    string        `json:"state"`               // as kubectl shows it

@@ -84,7 +84,6 @@ func Capital(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
 
 // capitalized capitalizes a sentence, unless it begins with a name.
 func capitalized(sentence string) string {
-	// Any wording will do: this is typesetting.
 	first, _, _ := strings.Cut(sentence, " ")
 	if first == "" || strings.ContainsFunc(first, func(r rune) bool { return !unicode.IsLetter(r) }) {
 		return sentence

@@ -42,7 +42,7 @@ func (s *Scan) Address(f *Finding, c *Cure) {
 // namespaceOfFile returns the namespace of the objects in a file of a finding. For a file that the reader writes, it is the finding's namespace.
 func (f *Finding) namespaceOfFile(file string) (namespace string) {
 	if len(f.Files[file]) == 0 {
-		_, name, _ := strings.Cut(f.Object, " ") // Not our prose: the Object of a finding.
+		_, name, _ := strings.Cut(f.Object, " ")
 		namespace, _ = trace.SplitName(name)
 	}
 	for _, m := range f.Files[file] {
