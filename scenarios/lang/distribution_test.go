@@ -1,4 +1,4 @@
-package lang
+package lang_test
 
 import (
 	"math"
@@ -6,21 +6,23 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"statefulsim/scenarios/lang"
 )
 
 func TestDistributionsAreWhatTheySay(t *testing.T) {
 	fraction := func(f float64) uint64 { return uint64(f * math.MaxUint64) }
 	near := func(want, got time.Duration) { require.InEpsilon(t, float64(want), float64(got), 0.001) }
-	d := LogNormal(3*time.Millisecond, 20*time.Millisecond)
+	d := lang.LogNormal(3*time.Millisecond, 20*time.Millisecond)
 	near(3*time.Millisecond, d.Draw(fraction(0.5)))
 	near(20*time.Millisecond, d.Draw(fraction(0.99)))
-	u := Uniform(2*time.Second, 6*time.Second)
+	u := lang.Uniform(2*time.Second, 6*time.Second)
 	near(4*time.Second, u.Draw(fraction(0.5)))
 	require.Equal(t, 2*time.Second, u.Draw(0))
 	require.Equal(t, 6*time.Second, u.Draw(math.MaxUint64))
-	require.Equal(t, time.Duration(1), Distribution{}.Draw(7))
+	require.Equal(t, time.Duration(1), lang.Distribution{}.Draw(7))
 	for _, bits := range []uint64{0, math.MaxUint64} {
-		require.Positive(t, LogNormal(1, MaxLatency).Draw(bits))
-		require.LessOrEqual(t, LogNormal(1, MaxLatency).Draw(bits), MaxLatency)
+		require.Positive(t, lang.LogNormal(1, lang.MaxLatency).Draw(bits))
+		require.LessOrEqual(t, lang.LogNormal(1, lang.MaxLatency).Draw(bits), lang.MaxLatency)
 	}
 }

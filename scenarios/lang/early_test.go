@@ -1,4 +1,4 @@
-package lang
+package lang_test
 
 import (
 	"strings"
@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/scenarios/lang"
 )
 
 // redis-cli exits with 0 whatever Redis answers, so that only who looks at the answer finds out that it still loads. NATS has one page that looks whether it serves.
@@ -29,6 +31,6 @@ func TestAnswersEarlyCommands(t *testing.T) {
 		if path, is := strings.CutPrefix(command, "GET "); is {
 			probe.ProbeHandler = corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: path}}
 		}
-		require.Equal(t, early, AnswersEarly(probe), command)
+		require.Equal(t, early, lang.AnswersEarly(probe), command)
 	}
 }

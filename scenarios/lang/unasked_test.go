@@ -1,10 +1,12 @@
-package lang
+package lang_test
 
 import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/scenarios/lang"
 )
 
 // Who looks only for the process learns neither that it hangs nor that it still starts. A file may be there only later.
@@ -32,10 +34,10 @@ func TestAsksNothing(t *testing.T) {
 		{[]string{"pg_isready"}, false, false},
 		{nil, false, false},
 	} {
-		nothing, early := AsksNothing(&corev1.Probe{ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: c.command}}})
+		nothing, early := lang.AsksNothing(&corev1.Probe{ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: c.command}}})
 		require.Equal(t, c.nothing, nothing, "%q", c.command)
 		require.Equal(t, c.early, early, "%q", c.command)
 	}
-	nothing, _ := AsksNothing(&corev1.Probe{ProbeHandler: corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{}}})
+	nothing, _ := lang.AsksNothing(&corev1.Probe{ProbeHandler: corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{}}})
 	require.False(t, nothing)
 }

@@ -1002,7 +1002,7 @@
     - number: "19.10"
       says: An object that belongs to no namespace loses the one that it names, before it is validated.
       source: staging/apiserver/pkg/registry/rest/meta.go:EnsureObjectNamespaceMatchesRequestNamespace
-      tests: ["scenarios:TestWarningsOfManyObjects"]
+      tests: ["scenarios/lang:TestWarningsOfManyObjects"]
     - number: "19.11"
       says: If the API server refuses some objects, `kubectl apply` creates the others. It reads a file up to the first document that it cannot read.
       source: kubernetes/kubectl pkg/cmd/apply/apply.go:Run, kubernetes/cli-runtime pkg/resource/visitor.go:StreamVisitor
@@ -1109,7 +1109,7 @@
     - number: "22.7"
       says: Defaults are filled in, and invalid values are rejected with Kubernetes' messages; an object of autoscaling/v1 is treated as one of v2.
       source: pkg/apis/autoscaling/v2/defaults.go:SetDefaults_HorizontalPodAutoscaler, pkg/apis/autoscaling/validation/validation.go:validateHorizontalPodAutoscalerSpec
-      tests: ["controller/store:TestAutoscalersAreDefaulted", "controller/store:TestMessagesOfAutoscalers", "scenarios:TestAutoscalers"]
+      tests: ["controller/store:TestAutoscalersAreDefaulted", "controller/store:TestMessagesOfAutoscalers", "scenarios/lang:TestAutoscalers"]
 
 - number: "23"
   name: claims-from-a-copy
@@ -1123,7 +1123,7 @@
     - number: "23.2"
       says: A dataSource is dropped without an error, and the volume is empty, unless it is a PersistentVolumeClaim, or a VolumeSnapshot with its apiGroup. So is a dataSourceRef that names a namespace.
       source: pkg/api/persistentvolumeclaim/util.go:EnforceDataSourceBackwardsCompatibility, DropDisabledFields
-      tests: ["controller/store:TestDataSourcesMirrorEachOther", "scenarios:TestDataSourcesWithoutEffect"]
+      tests: ["controller/store:TestDataSourcesMirrorEachOther", "scenarios/lang:TestDataSourcesWithoutEffect"]
     - number: "23.3"
       says: The provisioner copies only a snapshot that exists, is bound, belongs to the class's driver, is ready, is not larger than the request and has the claim's volumeMode. Otherwise the claim stays Pending with an event ProvisioningFailed, and the provisioner tries again after 1 s, 2 s, 4 s and so on up to 5 min.
       source: external-provisioner pkg/controller/controller.go:getSnapshotSource
