@@ -9,11 +9,14 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"statefulsim/controller/words"
+	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/lang/beside"
 	"statefulsim/scenarios/lang/parser"
 	"statefulsim/scenarios/lang/printer"
+	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/scenarios/source"
 )
 
@@ -98,6 +101,13 @@ func embeddedNames() []string {
 // fsys is the directory of the file, which has its manifests. Parse returns all errors together, as Problems.
 func Parse(name string, data []byte, fsys fs.FS) (*Scenario, error) {
 	return parser.Parse(name, data, fsys)
+}
+
+// From returns a scenario in which a real cluster goes on for some time, without steps. ParseStep makes steps for it.
+func From(d *lang.Dump, lasts time.Duration) *Scenario {
+	s := &Scenario{Name: dumpfile.Stem(d.Name), File: d.Name, For: lasts, Cluster: lang.Cluster{DNS: lang.DefaultDNS}, Secrets: d.Secrets}
+	s.BeginFrom(d)
+	return s
 }
 
 // ParseStep parses a step to be added to a scenario. What it refers to must exist there. The text has the form of Step.String, or of an item

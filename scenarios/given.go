@@ -4,18 +4,20 @@ import (
 	"io"
 
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/source"
 )
 
-// The alerting rules of a scenario, as texts.
-//
-// To see their fields: go doc statefulsim/scenarios/lang.Alerts
-type (
-	Alerts     = lang.Alerts
-	AlertsFile = lang.AlertsFile
-)
+// GiveManifests reads manifests from files, pipes, directories as "kubectl apply -f" does (with recursive, their subdirectories too), and
+// stdin for "-".
+func GiveManifests(names []string, recursive bool, stdin io.Reader) (*Given, error) {
+	return objects.Read(names, recursive, stdin, embeddedNames())
+}
+
+// GiveManifestsWith is GiveManifests with another reader for the files that are found in directories.
+func GiveManifestsWith(found objects.FileReader, names []string, recursive bool, stdin io.Reader) (*Given, error) {
+	return objects.ReadWith(found, names, recursive, stdin, embeddedNames())
+}
 
 // hasRules tells the files with rules from the others of a directory.
 var hasRules = lazy.Regexp(`(?m)^groups:|^\{?\s*"groups"\s*:|kind"?:\s*["']?PrometheusRule(List)?["']?\s*(,|#|$)`)

@@ -1,9 +1,12 @@
 package scenarios
 
 import (
+	"statefulsim/scenarios/condition"
 	"statefulsim/scenarios/internal/variants"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/source"
+	"statefulsim/scenarios/surroundings"
 )
 
 // The result of Load, and its parts. Each has the fields and methods of the type of that name in package lang. To see them, for example:
@@ -112,3 +115,68 @@ var Breakable = lang.Breakable
 
 // Global reports whether an action names nothing inside the cluster of its step.
 func Global(a Action) bool { return lang.Global(a) }
+
+// Conditions, and the facts that they can use. Each has the fields and methods of the type of that name in package condition, for
+// example in "go doc statefulsim/scenarios/condition.PodFact".
+type (
+	Expr         = condition.Expr
+	Watch        = condition.Watch
+	Facts        = condition.Facts
+	PodFact      = condition.PodFact
+	SetFact      = condition.SetFact
+	NodeFact     = condition.NodeFact
+	ClaimFact    = condition.ClaimFact
+	SnapshotFact = condition.SnapshotFact
+	ServiceFact  = condition.ServiceFact
+	ClientFact   = condition.ClientFact
+	MemberFact   = condition.MemberFact
+	PeerFact     = condition.PeerFact
+	EventFact    = condition.EventFact
+	CronJobFact  = condition.CronJobFact
+	JobFact      = condition.JobFact
+	ResourceFact = condition.ResourceFact
+	ClusterFact  = condition.ClusterFact
+	LinkFact     = condition.LinkFact
+	FailoverFact = condition.FailoverFact
+)
+
+// The alerting rules of a scenario, as texts.
+//
+// To see their fields: go doc statefulsim/scenarios/lang.Alerts
+type (
+	Alerts     = lang.Alerts
+	AlertsFile = lang.AlertsFile
+)
+
+// Manifests that a user passes, and changes to them.
+//
+// To see their fields: go doc statefulsim/scenarios/objects.Given
+type (
+	Given     = objects.Given
+	GivenFile = objects.GivenFile
+	Amendment = objects.Amendment
+	Refusal   = objects.Refusal
+)
+
+// Room is the size of the cluster that Around creates.
+//
+// To see its fields: go doc statefulsim/scenarios/surroundings.Room
+type Room = surroundings.Room
+
+// Functions for manifests without a scenario: what they need to run, and what can be derived from them.
+var (
+	Around       = surroundings.Around
+	NoNodes      = surroundings.NoNodes
+	FillSecrets  = surroundings.FillSecrets
+	Requested    = surroundings.Requested
+	NoMachineHas = surroundings.NoMachineHas
+	PeerService  = lang.PeerService
+	Gathers      = lang.Gathers
+	AnswersEarly = lang.AnswersEarly
+	AsksNothing  = lang.AsksNothing
+	AsksEtcd     = lang.AsksEtcd
+	Remote       = lang.Remote
+)
+
+// AssumedValue is the value of every key in an assumed Secret or ConfigMap.
+const AssumedValue = surroundings.AssumedValue
