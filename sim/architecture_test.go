@@ -41,7 +41,7 @@ func TestOnlyRaftAndEngineWait(t *testing.T) {
 				case "Sleep", "After", "AfterFunc", "NewTimer", "NewTicker", "Tick":
 					t.Errorf("%s waits: time.%s", file, call.Sel.Name)
 				case "Now", "Since", "Until":
-					if file != filepath.Join("sim", "run.go") { // it measures the wall time
+					if file != filepath.Join("sim", "internal", "world", "run.go") { // it measures the wall time
 						t.Errorf("%s reads the clock: time.%s", file, call.Sel.Name)
 					}
 				}

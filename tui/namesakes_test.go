@@ -7,7 +7,7 @@ import (
 )
 
 func TestNamesakesOnTheScreen(t *testing.T) {
-	s := opened(t, optionsOf(t, "../sim/testdata/namesakes.yaml", ""), 160, 50)
+	s := opened(t, optionsOf(t, "../sim/internal/world/testdata/namesakes.yaml", ""), 160, 50)
 	s.press("end", ",")
 	for _, pod := range []string{"blog/mysql-2", "default/mysql-2", "shop/mysql-2"} {
 		s.sees(pod)

@@ -87,7 +87,7 @@ func TestDevelopmentPage(t *testing.T) {
 			}
 		}
 	}
-	inModule(t, clone, "go", "test", "./sim", "-run", "TestEveryFaultHeals/refuseWrites|TestImports")
+	inModule(t, clone, "go", "test", "./sim", "./sim/internal/world", "-run", "TestEveryFaultHeals/refuseWrites|TestImports")
 	require.Contains(t, inModule(t, clone, "go", "test", "./tui", "-v", "-run", "TestEveryKindHasItsPane/mirror"), "PASS: TestEveryKindHasItsPane/mirror")
 }
 

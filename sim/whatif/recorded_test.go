@@ -50,7 +50,7 @@ type ending struct {
 }
 
 func eachRecorded(t *testing.T, test func(t *testing.T, folder string)) {
-	for _, parent := range append([]string{"../testdata/clusters"}, filepath.SplitList(*moreCases)...) {
+	for _, parent := range append([]string{"testdata/clusters"}, filepath.SplitList(*moreCases)...) {
 		results, err := filepath.Glob(filepath.Join(parent, "*", "result.json"))
 		require.NoError(t, err)
 		require.NotEmpty(t, results, "no case is in %s", parent)

@@ -14,7 +14,7 @@ import (
 
 // A cure for a pod must leave its namesakes alone, also when it is written down as a step.
 func TestCureNamesTheNamespace(t *testing.T) {
-	text, err := os.ReadFile("../testdata/namesakes.yaml")
+	text, err := os.ReadFile("../internal/world/testdata/namesakes.yaml")
 	require.NoError(t, err)
 	s, err := scenarios.Parse("namesakes.yaml", append(text, `- {at: 60s, hang: blog/mysql-1}
 - {at: 61s, kubectl: delete pod mysql-1 -n blog --grace-period=3600 --wait=false}

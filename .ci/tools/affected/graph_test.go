@@ -24,7 +24,7 @@ func TestSlowTestsOfThisRepository(t *testing.T) {
 		"scenarios/software/settings/deleted.go":         "sim/check",
 		"scenarios/primary-crash.yaml":                   "sim/view/narration",
 		"scenarios/lessons/canary.yaml":                  "sim/ui/workshop",
-		"sim/testdata/clusters/dump.yaml":                "sim/whatif/failures",
+		"sim/whatif/testdata/clusters/dump.yaml":         "sim/whatif/failures",
 		"cmd/web/main_js.go":                             "sim/ui/web",
 		"docs/run.md":                                    "sim/ui/web",
 		"README.md":                                      "cmd/sim",

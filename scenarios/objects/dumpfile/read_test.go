@@ -35,7 +35,7 @@ func must[T any](value T, err error) T {
 }
 
 func recorded() []byte {
-	packed := must(os.ReadFile("../../../sim/testdata/clusters/5-drain-data-b1/before.yaml.gz"))
+	packed := must(os.ReadFile("../../../sim/whatif/testdata/clusters/5-drain-data-b1/before.yaml.gz"))
 	return must(io.ReadAll(must(gzip.NewReader(bytes.NewReader(packed)))))
 }
 

@@ -37,7 +37,7 @@ const web0 = "web-0-7c9d5b6f48-00000"
 func ago(d time.Duration) metav1.Time { return metav1.NewTime(dumptest.Taken.Add(-d)) }
 
 func recorded(t *testing.T, name string) *lang.Dump {
-	data, err := os.ReadFile("../../testdata/clusters/" + name + ".yaml.gz")
+	data, err := os.ReadFile("../../whatif/testdata/clusters/" + name + ".yaml.gz")
 	if err != nil {
 		t.Fatal(err)
 	}

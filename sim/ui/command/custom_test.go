@@ -11,7 +11,7 @@ import (
 
 // The terminal knows the scenario's custom kinds. Lines that only read are questions, but stored ones still parse as steps.
 func TestCommandsForCustomResources(t *testing.T) {
-	s := scenario(t, "../../testdata/custom/deletion.yaml")
+	s := scenario(t, "../../internal/world/testdata/custom/deletion.yaml")
 	scene := sceneOf(t, s, time.Second)
 	for _, line := range []string{"get sh -w", "describe shop books", "kubectl describe shops", "scale shop/books 3", "api-resources"} {
 		_, isRequest, _ := ParseRequest(line, inspect.Thing{}, scene, s)

@@ -14,7 +14,7 @@ import (
 )
 
 func withNamesakes(t *testing.T) (*story.Scene, *scenarios.Scenario) {
-	s := fork.Named(scenario(t, "../../testdata/namesakes.yaml"))
+	s := fork.Named(scenario(t, "../../internal/world/testdata/namesakes.yaml"))
 	return sceneOf(t, s, 70*time.Second), s
 }
 

@@ -107,7 +107,7 @@ func TestDroppedManifestsGetTheNativeCard(t *testing.T) {
 }
 
 func TestADroppedDumpRuns(t *testing.T) {
-	dump, err := os.ReadFile("../../testdata/clusters/5-drain-data-b1/before.yaml.gz")
+	dump, err := os.ReadFile("../../whatif/testdata/clusters/5-drain-data-b1/before.yaml.gz")
 	require.NoError(t, err)
 	tab, address := visit(t, "index.html")
 	tab.Until("checking.start")

@@ -12,7 +12,7 @@ import (
 
 func TestTheSetsOfARealClusterAreUpFromTheBeginning(t *testing.T) {
 	headline := func(steps string) string {
-		s, err := scenarios.Parse("s.yaml", []byte("for: 1m\nfrom: before.yaml.gz\n"+steps), os.DirFS("../../testdata/clusters/5-drain-data-b1"))
+		s, err := scenarios.Parse("s.yaml", []byte("for: 1m\nfrom: before.yaml.gz\n"+steps), os.DirFS("../../whatif/testdata/clusters/5-drain-data-b1"))
 		require.NoError(t, err)
 		n, _ := narrate(t, s)
 		return n.Outcome.Headline

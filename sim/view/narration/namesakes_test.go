@@ -9,7 +9,7 @@ import (
 )
 
 func TestStoryTellsNamesakesApart(t *testing.T) {
-	text, err := os.ReadFile("../../testdata/namesakes.yaml")
+	text, err := os.ReadFile("../../internal/world/testdata/namesakes.yaml")
 	require.NoError(t, err)
 	n, _ := narrate(t, parse(t, string(text)+`- {at: 70s, kill: the primary of shop/mysql}
 - {at: 100s, kill: default/mysql-2}

@@ -20,7 +20,7 @@ import (
 )
 
 func cluster(t *testing.T, name string) *lang.Dump {
-	data, err := os.ReadFile("../../testdata/clusters/" + name + ".yaml.gz")
+	data, err := os.ReadFile("../testdata/clusters/" + name + ".yaml.gz")
 	require.NoError(t, err)
 	d, err := dumpfile.Parse("dump.yaml", data)
 	require.NoError(t, err)

@@ -27,7 +27,7 @@ import (
 )
 
 func recorded(t *testing.T) *lang.Dump {
-	d, err := dumpfile.ReadFS(os.DirFS("../../testdata/clusters/5-drain-data-b1"), "before.yaml.gz", "before")
+	d, err := dumpfile.ReadFS(os.DirFS("../testdata/clusters/5-drain-data-b1"), "before.yaml.gz", "before")
 	require.NoError(t, err)
 	return d
 }

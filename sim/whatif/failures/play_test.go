@@ -142,7 +142,7 @@ func TestWhatWouldNotComeBack(t *testing.T) {
 }
 
 func TestRecordedCluster(t *testing.T) {
-	table := tableOf(t, rowsOf(t, read(t, "../../testdata/clusters/5-drain-data-b1/before.yaml.gz"), Options{Seed: 1}))
+	table := tableOf(t, rowsOf(t, read(t, "../testdata/clusters/5-drain-data-b1/before.yaml.gz"), Options{Seed: 1}))
 	text := textOf(t, table, false)
 	assert.Empty(t, table.Cluster.Broken)
 	assert.Contains(t, text, "data/orders has only one replica")

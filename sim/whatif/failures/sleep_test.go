@@ -30,8 +30,8 @@ func TestShortcutsGiveTheSameOutcome(t *testing.T) {
 	for name, d := range map[string]*lang.Dump{
 		"generated": dumptest.Cluster(9, 30, 3),
 		"etcd":      read(t, "testdata/one-zone.yaml.gz"),
-		"recorded":  read(t, "../../testdata/clusters/5-drain-data-b1/before.yaml.gz"),
-		"broken":    read(t, "../../testdata/clusters/1-lose-data-c2/after.yaml.gz"),
+		"recorded":  read(t, "../testdata/clusters/5-drain-data-b1/before.yaml.gz"),
+		"broken":    read(t, "../testdata/clusters/1-lose-data-c2/after.yaml.gz"),
 	} {
 		o := Options{Seed: 1}
 		o.Runs = map[string][]string{"etcd": {"etcd=etcd"}, "generated": {"db-0=etcd", "db-1=replicated"}}[name]

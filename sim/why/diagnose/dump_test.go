@@ -25,7 +25,7 @@ import (
 )
 
 func cluster(t *testing.T, name string) *lang.Dump {
-	data, err := os.ReadFile("../../testdata/clusters/1-lose-data-c2/" + name + ".yaml.gz")
+	data, err := os.ReadFile("../../whatif/testdata/clusters/1-lose-data-c2/" + name + ".yaml.gz")
 	require.NoError(t, err)
 	d, err := dumpfile.Parse("dump.yaml", data)
 	require.NoError(t, err)

@@ -81,7 +81,7 @@
     - number: "2.3"
       says: A failed sync is retried after 5 ms, then after twice as long each time, up to 1000 s.
       source: staging/client-go/util/workqueue/default_rate_limiters.go
-      tests: ["sim:TestRetriesBackOff"]
+      tests: ["sim/internal/world:TestRetriesBackOff"]
     - number: "2.4"
       says: A sync adopts revisions, then claims pods, then updates the set.
       source: pkg/controller/statefulset/stateful_set.go:sync
@@ -101,7 +101,7 @@
     - number: "2.8"
       says: A failed pod is deleted and created again at once, without a back-off. Only the 20 calls a second of the controller's client limit that.
       source: pkg/controller/statefulset/stateful_set_control.go:processReplica, pkg/controller/apis/config/v1alpha1/defaults.go
-      tests: ["sim:TestRefusedPodsAreReplacedAtOnce"]
+      tests: ["sim/internal/world:TestRefusedPodsAreReplacedAtOnce"]
 
 - number: "3"
   name: sync-order
@@ -175,7 +175,7 @@
     - number: "4.4"
       says: "No other pod is replaced: the controller waits for pods on a dead node, and for pods that crash or cannot pull their image."
       source: pkg/controller/statefulset/stateful_set_control.go:processReplica
-      tests: ["controller/statefulset:TestNothingIsReplacedThatHasNotEnded", "sim:TestStuckTerminating", "controller/statefulset:TestVectors"]
+      tests: ["controller/statefulset:TestNothingIsReplacedThatHasNotEnded", "sim/internal/world:TestStuckTerminating", "controller/statefulset:TestVectors"]
 
 - number: "5"
   name: pod-revision
@@ -385,7 +385,7 @@
     - number: "10.11"
       says: The official images of databases begin a new and empty database where a volume has no data.
       source: docker-library/postgres docker-entrypoint.sh, docker-library/mysql docker-entrypoint.sh
-      tests: ["sim:TestNobodyLooksAfterADatabase"]
+      tests: ["sim/internal/world:TestNobodyLooksAfterADatabase"]
     - number: "10.12"
       says: "A claim template that no container mounts holds nothing: the data are in the container."
       source: staging/api/apps/v1/types.go:StatefulSetSpec
@@ -418,7 +418,7 @@
     - number: "11.6"
       says: The node has to release the volume first. A node that is not Ready loses it 6 minutes after no pod needs it there, unless a flag forbids that; a node that is out of service loses it at once.
       source: pkg/controller/volume/attachdetach/reconciler/reconciler.go:reconcile
-      tests: ["controller/attachdetach:TestForceDetach", "controller/attachdetach:TestNeededAgain", "controller/attachdetach:TestNoForceOnAHealthyNode", "controller/attachdetach:TestForceDetachDisabled", "controller/attachdetach:TestOutOfService", "controller/attachdetach:TestNodeDeleted", "sim/testdata/multi-attach-six-minutes.bug.txt", "controller/attachdetach:TestDetachFails", "controller/attachdetach:TestAttachHangsAndThePodGoes", "sim/testdata/multi-attach-six-minutes.drained.txt"]
+      tests: ["controller/attachdetach:TestForceDetach", "controller/attachdetach:TestNeededAgain", "controller/attachdetach:TestNoForceOnAHealthyNode", "controller/attachdetach:TestForceDetachDisabled", "controller/attachdetach:TestOutOfService", "controller/attachdetach:TestNodeDeleted", "sim/internal/world/testdata/multi-attach-six-minutes.bug.txt", "controller/attachdetach:TestDetachFails", "controller/attachdetach:TestAttachHangsAndThePodGoes", "sim/internal/world/testdata/multi-attach-six-minutes.drained.txt"]
     - number: "11.7"
       says: While a pod that has a node uses a ReadWriteOncePod claim, even one that is terminating, no other pod with that claim is scheduled.
       source: pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go:calPreFilterState
@@ -438,11 +438,11 @@
     - number: "11.11"
       says: A failed call of the CSI driver is retried after 1 s, 2 s, 4 s and so on up to 5 min. A call that gets no answer is given up after 15 s; until then there is no other call for that attachment.
       source: kubernetes-csi/external-attacher pkg/controller/csi_handler.go:syncAttach, syncDetach
-      tests: ["controller/attachdetach:TestAttachHangs", "controller/attachdetach:TestDetachHangsAndThePodReturns", "sim:TestStorageFailsAndHeals", "sim/testdata/attach-hangs.txt"]
+      tests: ["controller/attachdetach:TestAttachHangs", "controller/attachdetach:TestDetachHangsAndThePodReturns", "sim/internal/world:TestStorageFailsAndHeals", "sim/internal/world/testdata/attach-hangs.txt"]
     - number: "11.12"
       says: An emptyDir outlives its containers and is deleted with its pod; one in memory is empty again after a reboot. What a container writes elsewhere is lost when it ends, and a hostPath stays on its node. Storage in the network that a pod names itself (nfs, iscsi and others) is there without the pod; an ephemeral volume is deleted with it.
       source: pkg/volume/emptydir/empty_dir.go:TearDownAt
-      tests: ["sim:TestHomes"]
+      tests: ["sim/internal/world:TestHomes"]
     - number: "11.13"
       says: "The kubelet mounts a volume that needs attaching only after the node's status has listed it as in use since a pod came to need it. That status is written every 10 s; neither mounting nor unmounting a volume triggers it. After that the kubelet checks whether the volume is attached: at once, then after 0.5 s, 1 s, 2 s and so on up to 2 min 2 s."
       source: pkg/kubelet/volumemanager/reconciler/reconciler_common.go:waitForVolumeAttach, pkg/kubelet/kubelet_node_status.go:markVolumesFromNode, pkg/volume/util/operationexecutor/operation_generator.go:GenerateVerifyControllerAttachedVolumeFunc
@@ -462,15 +462,15 @@
     - number: "11.17"
       says: "A driver that has only disks makes no file system for several nodes: the claim stays Pending, with its error. Other drivers are taken to accept what a claim asks for."
       source: aws-ebs-csi-driver pkg/driver/controller.go:isValidCapability; gcp-compute-persistent-disk-csi-driver, azuredisk-csi-driver, hetznercloud/csi-driver and ceph-csi likewise
-      tests: ["controller/volumebinding/pv:TestSharedVolumes", "controller/volumebinding/pv:TestPlainProvisionersRefuseInTheirOwnWords", "sim:TestWarnsOfClaimsThatStayPending"]
+      tests: ["controller/volumebinding/pv:TestSharedVolumes", "controller/volumebinding/pv:TestPlainProvisionersRefuseInTheirOwnWords", "sim/internal/world:TestWarnsOfClaimsThatStayPending"]
     - number: "11.18"
       says: "A PersistentVolume that is a hostPath or local is a directory of whichever node mounts it: unless its nodeAffinity names one machine, a pod that moves finds other data there, or none."
       source: "kubernetes.io/docs/concepts/storage/persistent-volumes/#types-of-persistent-volumes"
-      tests: ["sim:TestVolumesThatAreDirectories"]
+      tests: ["sim/internal/world:TestVolumesThatAreDirectories"]
     - number: "11.19"
       says: "What an image declares as a volume is new for each container, unless the pod mounts something at exactly that path: a claim above it, or beside the data, holds none of them."
       source: containerd internal/cri/server/container_create.go:volumeMounts; docker-library/postgres Dockerfile
-      tests: ["sim:TestClaimsBesideTheData"]
+      tests: ["sim/internal/world:TestClaimsBesideTheData"]
     - number: "11.20"
       says: A claim whose class is `""` waits for a volume that someone creates, whatever the default class is.
       source: pkg/controller/volume/persistentvolume/pv_controller.go:syncUnboundClaim
@@ -499,11 +499,11 @@
     - number: "12.1"
       says: The kubelet renews a lease of 40 s every 10 s, and reports an unchanged node status every 5 min.
       source: pkg/kubelet/kubelet.go:nodeLeaseRenewIntervalFraction
-      tests: ["controller/kubelet/testdata/heartbeat.txt", "sim:TestHeartbeats"]
+      tests: ["controller/kubelet/testdata/heartbeat.txt", "sim/internal/world:TestHeartbeats"]
     - number: "12.2"
       says: After 50 s without a heartbeat a node becomes Unknown and is tainted. Nodes are checked every 5 s, so this happens at the tenth check after the one that saw the last heartbeat, or after 60 s if the node never reported. Its lease is read live first, and no node is judged by a cache that lacks its lease.
       source: pkg/controller/nodelifecycle/node_lifecycle_controller.go:tryUpdateNodeHealth
-      tests: ["controller/nodelifecycle:TestCrashAndReturn", "controller/nodelifecycle:TestNeverReported", "controller/nodelifecycle:TestLeaseCircuitBreaker", "controller/nodelifecycle:TestOneStaleLeaseHoldsUpAll", "sim:TestRestartedMonitor"]
+      tests: ["controller/nodelifecycle:TestCrashAndReturn", "controller/nodelifecycle:TestNeverReported", "controller/nodelifecycle:TestLeaseCircuitBreaker", "controller/nodelifecycle:TestOneStaleLeaseHoldsUpAll", "sim/internal/world:TestRestartedMonitor"]
     - number: "12.3"
       says: In the same pass, the pods of that node are marked not ready.
       source: pkg/controller/nodelifecycle/node_lifecycle_controller.go:monitorNodeHealth
@@ -511,7 +511,7 @@
     - number: "12.4"
       says: NoExecute taints are added at 0.1 per second and zone, more slowly or not at all if most of the zone is down; if all zones are down, none is added.
       source: pkg/controller/nodelifecycle/node_lifecycle_controller.go:handleDisruption
-      tests: ["controller/nodelifecycle:TestRateLimit", "controller/nodelifecycle:TestPartialDisruption", "controller/nodelifecycle:TestAllZonesDown", "controller/nodelifecycle:TestLeavingFullDisruption", "controller/nodelifecycle:TestZoneState", "sim/testdata/zone-outage.txt"]
+      tests: ["controller/nodelifecycle:TestRateLimit", "controller/nodelifecycle:TestPartialDisruption", "controller/nodelifecycle:TestAllZonesDown", "controller/nodelifecycle:TestLeavingFullDisruption", "controller/nodelifecycle:TestZoneState", "sim/internal/world/testdata/zone-outage.txt"]
     - number: "12.5"
       says: A pod is deleted when its shortest matching toleration expires, or at once without one, unless the taint is removed first. It is marked as disrupted, and no budget is checked. The eviction that was planned for a pod ends with it.
       source: pkg/controller/tainteviction/taint_eviction.go:processPodOnNode
@@ -519,15 +519,15 @@
     - number: "12.6"
       says: The pod of a dead node is deleted about 350 s after the crash and stays Terminating under either policy, with its name taken; under OrderedReady the rest of the set does not change either.
       source: pkg/kubelet/status/status_manager.go:syncPod
-      tests: ["sim:TestCrashIsTheCause", "sim:TestStuckTerminating"]
+      tests: ["sim/internal/world:TestCrashIsTheCause", "sim/internal/world:TestStuckTerminating"]
     - number: "12.7"
       says: It is removed when the kubelet is back, when it is force-deleted, 40 s plus one period after its Node object is deleted, or within 20 s of an out-of-service taint.
       source: pkg/controller/podgc/gc_controller.go:gc
-      tests: ["controller/podgc:TestOutOfService", "controller/podgc:TestOrphans", "controller/podgc:TestQuarantineGoesOn", "controller/podgc:TestSuccessorOfTheCachedPod", "controller/podgc:TestUnscheduledTerminating", "controller/podgc:TestTerminalBeyondThreshold", "sim:TestNodeObjectDeleted", "sim:TestDoubles", "sim/testdata/dead-node-terminating-forever.node-back.txt", "sim/testdata/dead-node-terminating-forever.node-deleted.txt"]
+      tests: ["controller/podgc:TestOutOfService", "controller/podgc:TestOrphans", "controller/podgc:TestQuarantineGoesOn", "controller/podgc:TestSuccessorOfTheCachedPod", "controller/podgc:TestUnscheduledTerminating", "controller/podgc:TestTerminalBeyondThreshold", "sim/internal/world:TestNodeObjectDeleted", "sim/internal/world:TestDoubles", "sim/internal/world/testdata/dead-node-terminating-forever.node-back.txt", "sim/internal/world/testdata/dead-node-terminating-forever.node-deleted.txt"]
     - number: "12.8"
       says: "From the crash to a serving replacement by default: 50 s, 300 s, manual intervention, and another 6 minutes."
       source: pkg/controller/volume/attachdetach/reconciler/reconciler.go:reconcile
-      tests: ["sim/testdata/dead-node-terminating-forever.force-delete.txt", "sim/testdata/out-of-service-taint.cure.txt"]
+      tests: ["sim/internal/world/testdata/dead-node-terminating-forever.force-delete.txt", "sim/internal/world/testdata/out-of-service-taint.cure.txt"]
     - number: "12.9"
       says: A node whose kubelet reports it as not ready, for example because it has no network, is tainted accordingly; nothing starts there, but deletions are completed.
       source: pkg/controller/nodelifecycle/node_lifecycle_controller.go:processTaintBaseEviction
@@ -535,15 +535,15 @@
     - number: "12.10"
       says: A pod that the kubelet evicts, or terminates before a shutdown, becomes Failed with the reason, unless its containers exit successfully. After a reboot the same pods run again, with one more restart.
       source: pkg/kubelet/kuberuntime/kuberuntime_manager.go:computePodActions
-      tests: ["controller/kubelet:TestEvictedPodTellsWhy", "controller/kubelet/testdata/evicted.txt", "controller/kubelet/testdata/node-shutdown.txt", "controller/kubelet:TestRebootKeepsThePod", "controller/kubelet/testdata/reboot.txt", "sim/testdata/node-reboot.txt", "sim:TestNodePressureEvict", "sim/testdata/node-pressure-eviction.txt"]
+      tests: ["controller/kubelet:TestEvictedPodTellsWhy", "controller/kubelet/testdata/evicted.txt", "controller/kubelet/testdata/node-shutdown.txt", "controller/kubelet:TestRebootKeepsThePod", "controller/kubelet/testdata/reboot.txt", "sim/internal/world/testdata/node-reboot.txt", "sim/internal/world:TestNodePressureEvict", "sim/internal/world/testdata/node-pressure-eviction.txt"]
     - number: "12.11"
       says: A node without a zone has no label for its location, so pods with a hard constraint on zones do not fit there.
       source: k8s.io/cloud-provider controllers/node/node_controller.go:getNodeModifiersFromCloudProvider, pkg/scheduler/framework/plugins/podtopologyspread/filtering.go:Filter
-      tests: ["sim:TestNodeWithoutZone"]
+      tests: ["sim/internal/world:TestNodeWithoutZone"]
     - number: "12.12"
       says: A node's status has the address that its pods report as hostIP.
       source: pkg/kubelet/nodestatus/setters.go:NodeAddress
-      tests: ["sim:TestNodeAddress"]
+      tests: ["sim/internal/world:TestNodeAddress"]
     - number: "12.13"
       says: The kubelet records an Event for each condition of its node that changes, also for those that the control plane had set to Unknown.
       source: pkg/kubelet/nodestatus/setters.go:ReadyCondition, MemoryPressureCondition
@@ -564,11 +564,11 @@
     - number: "13.3"
       says: Pods that are Pending, finished or terminating can be evicted without permission. Two matching budgets are an error. For unhealthy pods the budget's policy decides.
       source: pkg/registry/core/pod/storage/eviction.go:Create
-      tests: ["controller/store:TestEvictionIgnoresBudgets", "controller/store:TestEvictionWithSeveralBudgets", "controller/store:TestUnhealthyPodEvictionPolicy", "controller/store:TestEvictionIsChargedToTheBudget", "controller/store:TestEvictionRefused", "sim:TestEvict", "sim:TestEvictRefused"]
+      tests: ["controller/store:TestEvictionIgnoresBudgets", "controller/store:TestEvictionWithSeveralBudgets", "controller/store:TestUnhealthyPodEvictionPolicy", "controller/store:TestEvictionIsChargedToTheBudget", "controller/store:TestEvictionRefused", "sim/internal/world:TestEvict", "sim/internal/world:TestEvictRefused"]
     - number: "13.4"
       says: Only evictions check a budget; the controller, taints and deletions do not. kubectl drain retries every 5 s.
       source: pkg/registry/core/pod/storage/eviction.go:checkAndDecrement
-      tests: ["controller/store:TestDeletionAsksNoBudget", "sim:TestBudgetsBindOnlyEvictions", "sim/view/report/testdata/transcripts/zookeeper.txt", "sim/testdata/pdb-blocks-drain.bug.txt", "sim/testdata/node-pressure-eviction.txt"]
+      tests: ["controller/store:TestDeletionAsksNoBudget", "sim/internal/world:TestBudgetsBindOnlyEvictions", "sim/view/report/testdata/transcripts/zookeeper.txt", "sim/internal/world/testdata/pdb-blocks-drain.bug.txt", "sim/internal/world/testdata/node-pressure-eviction.txt"]
     - number: "13.5"
       says: kubectl drain asks for a pod by its name until it is evicted or gone, whichever node the pod with that name is on by then.
       source: k8s.io/kubectl pkg/drain/drain.go:evictPods
@@ -589,31 +589,31 @@
     - number: "14.2"
       says: "DNS lists only ready endpoints, unless publishNotReadyAddresses is set. Answers are not cached unless the scenario says so: kubeadm's Corefile disables the cache for the cluster's domain."
       source: cmd/kubeadm/app/phases/addons/dns/manifests.go
-      tests: ["controller/endpoints:TestRecords", "network:TestCacheRemembersForTheTTL", "sim:TestDenialsAreKept", "sim:TestFailDNS", "sim/testdata/headless-dns-not-ready.denied.txt"]
+      tests: ["controller/endpoints:TestRecords", "network:TestCacheRemembersForTheTTL", "sim/internal/world:TestDenialsAreKept", "sim/internal/world:TestFailDNS", "sim/internal/world/testdata/headless-dns-not-ready.denied.txt"]
     - number: "14.3"
       says: A pod that is marked not ready disappears from DNS, even if its process is running.
       source: staging/endpointslice utils.go:podToEndpoint
-      tests: ["sim/testdata/force-delete-split-brain.bug.txt", "controller/endpoints:TestRecords"]
+      tests: ["sim/internal/world/testdata/force-delete-split-brain.bug.txt", "controller/endpoints:TestRecords"]
     - number: "14.4"
       says: kube-proxy writes its rules as soon as it learns of a change, but at most once a second.
       source: pkg/proxy/runner/bounded_frequency_runner.go
-      tests: ["sim:TestProxySyncs"]
+      tests: ["sim/internal/world:TestProxySyncs"]
     - number: "14.5"
       says: A process that exits closes its connections, so a clean shutdown costs clients no more than a kill; with a preStop hook that waits for the proxies, it costs them nothing.
       source: tcp(7); kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle
-      tests: ["sim:TestOrderlyEndsCostClientsLittle"]
+      tests: ["sim/internal/world:TestOrderlyEndsCostClientsLittle"]
     - number: "14.6"
       says: A program in a pod tries a short name with its namespace and svc.cluster.local, then with svc.cluster.local, then with cluster.local, and uses the first name that exists.
       source: pkg/kubelet/network/dns/dns.go:generateSearchesForDNSClusterFirst
-      tests: ["scenarios/software/waits:TestNames", "sim:TestWaits"]
+      tests: ["scenarios/software/waits:TestNames", "sim/internal/world:TestWaits"]
     - number: "14.7"
       says: A connection to the address of a Service without endpoints is refused at once; one to a port that the Service does not have gets no answer.
       source: pkg/proxy/iptables/proxier.go:syncProxyRules
-      tests: ["sim:TestWaits", "sim/why:TestWaits"]
+      tests: ["sim/internal/world:TestWaits", "sim/why:TestWaits"]
     - number: "14.8"
       says: The first process of a container does not receive a signal for which it has no handler, so SIGTERM does not end a loop in a shell.
       source: pid_namespaces(7)
-      tests: ["sim:TestWaitIsKilled"]
+      tests: ["sim/internal/world:TestWaitIsKilled"]
     - number: "14.9"
       says: A pod with hostNetwork, or with the dnsPolicy Default, asks the DNS server of its node, which knows no name of the cluster.
       source: pkg/kubelet/network/dns/dns.go:getPodDNSType
@@ -633,7 +633,7 @@
     - number: "14.13"
       says: "kube-proxy routes each port of a Service by itself: a pod without the container port that a targetPort names is no endpoint for it."
       source: pkg/proxy/endpointslicecache.go:endpointInfoByServicePort
-      tests: ["controller/endpoints:TestRoutes", "sim:TestStrangersBehindAService"]
+      tests: ["controller/endpoints:TestRoutes", "sim/internal/world:TestStrangersBehindAService"]
     - number: "14.14"
       says: A pod has a name in DNS only below the Service that its `spec.subdomain` names.
       source: staging/endpointslice util/controller_utils.go:ShouldSetHostname
@@ -653,15 +653,15 @@
     - number: "14.18"
       says: A NetworkPolicy is for ingress, and for egress if it has such rules, unless it lists its types. Its ports are TCP by default.
       source: pkg/apis/networking/v1/defaults.go; pkg/apis/networking/validation/validation.go
-      tests: ["sim:TestPolicyCommands", "controller/store:TestNetworkPolicyIsValidated"]
+      tests: ["sim/internal/world:TestPolicyCommands", "controller/store:TestNetworkPolicyIsValidated"]
     - number: "14.19"
       says: Policies add up. A new connection needs a rule at each end that a policy selects; its replies need none. A pod's node always reaches it.
       source: kubernetes.io/docs/concepts/services-networking/network-policies
-      tests: ["scenarios/objects/policy:TestJudge", "sim:TestPoliciesBetweenMembers"]
+      tests: ["scenarios/objects/policy:TestJudge", "sim/internal/world:TestPoliciesBetweenMembers"]
     - number: "14.20"
       says: A changed policy does not close an open connection.
       source: docs.tigera.io/calico/latest/reference/host-endpoints/conntrack
-      tests: ["sim:TestPoliciesAndClients", "sim:TestOpenConnectionsBreak"]
+      tests: ["sim/internal/world:TestPoliciesAndClients", "sim/internal/world:TestOpenConnectionsBreak"]
     - number: "14.21"
       says: No policy selects a pod with hostNetwork, and no selector of a rule matches it.
       source: kubernetes.io/docs/concepts/services-networking/network-policies
@@ -674,7 +674,7 @@
     - number: "15.1"
       says: Probes tick from when the volumes are mounted, and run at ticks after the initial delay. Readiness is also checked each time the kubelet syncs a pod that is not ready. Liveness and readiness wait for startup. The result of startup and the failure of liveness hold until the container is restarted. Deletion stops both, but not readiness.
       source: pkg/kubelet/prober/worker.go:doProbe
-      tests: ["controller/kubelet:TestLivenessTicks", "controller/kubelet:TestReadinessIsAskedAtOnce", "controller/kubelet:TestReadinessThresholds", "controller/kubelet:TestOthersWaitForStartup", "controller/kubelet:TestNothingElseIsAskedBeforeStartup", "controller/kubelet:TestFailedProbeIsHeld", "controller/kubelet:TestFailuresAreCountedOverRuns", "controller/kubelet:TestTicksDuringAnAnswer", "controller/kubelet:TestProbesWhileTerminating", "controller/kubelet:TestProbesAreSpreadAfterTheKubeletsStart", "controller/kubelet/testdata/probe-timeout.txt", "controller/store:TestDefaultPod", "controller/kubelet:TestProbeOutput", "controller/kubelet:TestHinderedProbes", "sim:TestSpoiltProbes"]
+      tests: ["controller/kubelet:TestLivenessTicks", "controller/kubelet:TestReadinessIsAskedAtOnce", "controller/kubelet:TestReadinessThresholds", "controller/kubelet:TestOthersWaitForStartup", "controller/kubelet:TestNothingElseIsAskedBeforeStartup", "controller/kubelet:TestFailedProbeIsHeld", "controller/kubelet:TestFailuresAreCountedOverRuns", "controller/kubelet:TestTicksDuringAnAnswer", "controller/kubelet:TestProbesWhileTerminating", "controller/kubelet:TestProbesAreSpreadAfterTheKubeletsStart", "controller/kubelet/testdata/probe-timeout.txt", "controller/store:TestDefaultPod", "controller/kubelet:TestProbeOutput", "controller/kubelet:TestHinderedProbes", "sim/internal/world:TestSpoiltProbes"]
     - number: "15.2"
       says: A pod is Ready when its main containers and sidecars are ready and its readiness gates are True; a container without a readiness probe is ready once it has started.
       source: pkg/kubelet/status/generate.go:GeneratePodReadyCondition
@@ -682,15 +682,15 @@
     - number: "15.3"
       says: A container that ends is restarted at once, then after 10 s, 20 s and so on up to 300 s, counted from its end. A kill by a probe counts too, but its wait is counted from the end before. The back-off is reset by ten minutes without a start, a restart of the kubelet, or a new pod. A pod that is being deleted restarts nothing.
       source: pkg/kubelet/kuberuntime/kuberuntime_manager.go:doBackOff
-      tests: ["controller/kubelet:TestCrashLoopBackOff", "controller/kubelet/testdata/crash-loop.txt", "controller/kubelet/testdata/crash-loop-by-chance.txt", "controller/kubelet/testdata/liveness-loop.txt", "controller/kubelet/testdata/deleted-in-back-off.txt", "controller/kubelet/testdata/kubelet-restarts-in-back-off.txt", "controller/kubelet:TestWaitingMessages", "sim:TestCrashLoop", "sim:TestRestartKubelet", "sim/testdata/crash-loop-back-off.bug.txt"]
+      tests: ["controller/kubelet:TestCrashLoopBackOff", "controller/kubelet/testdata/crash-loop.txt", "controller/kubelet/testdata/crash-loop-by-chance.txt", "controller/kubelet/testdata/liveness-loop.txt", "controller/kubelet/testdata/deleted-in-back-off.txt", "controller/kubelet/testdata/kubelet-restarts-in-back-off.txt", "controller/kubelet:TestWaitingMessages", "sim/internal/world:TestCrashLoop", "sim/internal/world:TestRestartKubelet", "sim/internal/world/testdata/crash-loop-back-off.bug.txt"]
     - number: "15.4"
       says: "With restartPolicy Always, a crashing container never makes its pod Failed: the pod is Running and not Ready."
       source: pkg/kubelet/kubelet_pods.go:getPhase
-      tests: ["controller/kubelet:TestPhase", "controller/kubelet/testdata/crash-loop.txt", "sim:TestCrashLoop"]
+      tests: ["controller/kubelet:TestPhase", "controller/kubelet/testdata/crash-loop.txt", "sim/internal/world:TestCrashLoop"]
     - number: "15.5"
       says: A container is stopped with preStop within the grace period, SIGTERM with the time that is left but at least 2 s, then SIGKILL. All are stopped at the same time, except for sidecars, which follow in reverse order. A probe's own grace period applies to containers that this probe kills.
       source: pkg/kubelet/kuberuntime/kuberuntime_container.go:killContainer
-      tests: ["controller/kubelet/testdata/graceful-stop.txt", "controller/kubelet/testdata/stop-exceeds-grace.txt", "controller/kubelet/testdata/pre-stop-command.txt", "controller/kubelet/testdata/pre-stop-exceeds-grace.txt", "controller/kubelet/testdata/sidecars-last.txt", "controller/kubelet:TestProbesOwnGracePeriod", "sim:TestHang"]
+      tests: ["controller/kubelet/testdata/graceful-stop.txt", "controller/kubelet/testdata/stop-exceeds-grace.txt", "controller/kubelet/testdata/pre-stop-command.txt", "controller/kubelet/testdata/pre-stop-exceeds-grace.txt", "controller/kubelet/testdata/sidecars-last.txt", "controller/kubelet:TestProbesOwnGracePeriod", "sim/internal/world:TestHang"]
     - number: "15.6"
       says: Init containers run one after another, each until it succeeds, with the same back-off. Sidecars start in their place in the order, and the containers after them wait until they have started. In a new sandbox all run again. Until all are done, the pod is Pending.
       source: pkg/kubelet/kuberuntime/kuberuntime_container.go:computeInitContainerActions
@@ -702,7 +702,7 @@
     - number: "15.8"
       says: An image is pulled if it is not on the node, or each time with the policy Always, one image at a time. A failed pull is retried with the back-off of containers, and the container waits with ErrImagePull and ImagePullBackOff.
       source: pkg/kubelet/images/image_manager.go:EnsureImageExists
-      tests: ["controller/kubelet:TestPullErrorOfAnImageThatIsThere", "controller/kubelet/testdata/image-missing.txt", "controller/kubelet/testdata/image-never.txt", "controller/kubelet/testdata/pull-always.txt", "controller/kubelet/testdata/two-pods-one-image.txt", "sim:TestFailPull", "sim:TestFailPullOfWhatIsThere"]
+      tests: ["controller/kubelet:TestPullErrorOfAnImageThatIsThere", "controller/kubelet/testdata/image-missing.txt", "controller/kubelet/testdata/image-never.txt", "controller/kubelet/testdata/pull-always.txt", "controller/kubelet/testdata/two-pods-one-image.txt", "sim/internal/world:TestFailPull", "sim/internal/world:TestFailPullOfWhatIsThere"]
     - number: "15.9"
       says: If the image of a container is changed in its pod, the container is restarted in place, whatever its restart policy, and without the back-off of the old image or of its pulls. Init containers that would have to end are left alone.
       source: pkg/kubelet/kuberuntime/kuberuntime_manager.go:computePodActions, pkg/kubelet/kuberuntime/helpers.go:GetBackoffKey, pkg/kubelet/images/image_manager.go:EnsureImageExists
@@ -738,7 +738,7 @@
     - number: "15.17"
       says: The kubelet does not lower a memory limit below what is in use. The resize stays in progress, with the error in its condition, until the container has restarted.
       source: pkg/kubelet/kuberuntime/kuberuntime_manager.go:validateMemoryResizeAction
-      tests: ["sim:TestResizedMemoryLimit"]
+      tests: ["sim/internal/world:TestResizedMemoryLimit"]
     - number: "15.18"
       says: The kubelet rejects pods that do not fit on its node, whoever placed them there, and judges its pods again when it restarts.
       source: pkg/kubelet/lifecycle/predicate.go:Admit, pkg/kubelet/sysctl/allowlist.go:Admit, pkg/kubelet/kubelet.go:HandlePodAdditions
@@ -762,7 +762,7 @@
     - number: "15.23"
       says: A probe with `etcdctl endpoint health` fails if one of the endpoints that it asks does.
       source: etcd-io/etcd etcdctl/ctlv3/command/ep_command.go:epHealthCommandFunc
-      tests: ["sim:TestProbesThatAskAllMembers"]
+      tests: ["sim/internal/world:TestProbesThatAskAllMembers"]
     - number: "15.24"
       says: "The kubelet skips volumes that no container mounts, so that a pod does not wait for their Secrets, ConfigMaps and claims. A pod that mounts nothing at all is taken for a sketch: its claims are mounted."
       source: pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go:processPodVolumes
@@ -811,7 +811,7 @@
     - number: "16.6"
       says: Only one pod on a node can use a given host port; with hostNetwork, the containers' ports are host ports.
       source: pkg/scheduler/framework/plugins/nodeports/node_ports.go:fitsPorts, pkg/apis/core/v1/defaults.go:defaultHostNetworkPorts
-      tests: ["controller/scheduler:TestHostPorts", "sim:TestPodsThatShareANode"]
+      tests: ["controller/scheduler:TestHostPorts", "sim/internal/world:TestPodsThatShareANode"]
     - number: "16.7"
       says: A node can attach as many volumes of a driver as its CSINode says, including volumes that are still attached, even the pod's own.
       source: pkg/scheduler/framework/plugins/nodevolumelimits/csi.go:Filter
@@ -868,7 +868,7 @@
     - number: "17.4"
       says: A Job that exceeds its activeDeadlineSeconds fails; a suspended one has no pods; a finished one is deleted after its ttlSecondsAfterFinished.
       source: pkg/controller/job/job_controller.go:syncJob
-      tests: ["controller/job/testdata/deadline.txt", "controller/job/testdata/suspended.txt", "controller/job/testdata/completes.txt", "sim:TestTasksEnd"]
+      tests: ["controller/job/testdata/deadline.txt", "controller/job/testdata/suspended.txt", "controller/job/testdata/completes.txt", "sim/internal/world:TestTasksEnd"]
     - number: "17.5"
       says: If a CronJob missed several starts, it makes up only for the latest, unless startingDeadlineSeconds have passed since then; more than a hundred cause a warning.
       source: pkg/controller/cronjob/utils.go:mostRecentScheduleTime
@@ -1015,7 +1015,7 @@
     - number: "20.1"
       says: With a shutdownGracePeriod, the kubelet terminates its pods before the machine goes down, lowest priority first, each group until its volumes are unmounted or its time is over. Kubernetes' default is none, and then no pod is terminated.
       source: pkg/kubelet/nodeshutdown/nodeshutdown_manager.go:killPods, groupByPriority
-      tests: ["controller/kubelet:TestGracefulShutdown", "controller/kubelet:TestNoGracefulShutdownByDefault", "sim:TestGracefulShutdown"]
+      tests: ["controller/kubelet:TestGracefulShutdown", "controller/kubelet:TestNoGracefulShutdownByDefault", "sim/internal/world:TestGracefulShutdown"]
     - number: "20.2"
       says: In the meantime the node is not Ready ("node is shutting down"), and new pods fail with the reason NodeShutdown.
       source: pkg/kubelet/nodeshutdown/nodeshutdown_manager_linux.go:ShutdownStatus, Admit
@@ -1027,11 +1027,11 @@
     - number: "20.4"
       says: Every 5 s the cloud controller deletes the Nodes that are not Ready and whose machine no longer exists, and taints those whose machine is off.
       source: staging/cloud-provider controllers/nodelifecycle/node_lifecycle_controller.go:MonitorNodes
-      tests: ["controller/cloudnode:TestNodesFollowTheirMachines", "sim:TestDeletedMachine", "sim:TestPowerOff"]
+      tests: ["controller/cloudnode:TestNodesFollowTheirMachines", "sim/internal/world:TestDeletedMachine", "sim/internal/world:TestPowerOff"]
     - number: "20.5"
       says: The cluster autoscaler checks every 10 s, and adds as many nodes of one group as the unschedulable pods would fill.
       source: kubernetes/autoscaler cluster-autoscaler/FAQ.md, "How does scale-up work?"
-      tests: ["controller/addon/autoscaler:TestGrows", "sim:TestAutoscale"]
+      tests: ["controller/addon/autoscaler:TestGrows", "sim/internal/world:TestAutoscale"]
     - number: "20.6"
       says: "It removes nodes that have not been needed for 10 min: empty ones together, others one at a time, by evicting their pods."
       source: kubernetes/autoscaler cluster-autoscaler/FAQ.md, "How does scale-down work?"
@@ -1056,11 +1056,11 @@
     - number: "21.1"
       says: A container that exceeds its memory limit is killed with exit code 137 and the reason OOMKilled, and is restarted as after any other end.
       source: pkg/kubelet/kuberuntime/kuberuntime_container_linux.go:generateLinuxContainerResources
-      tests: ["sim:TestMemoryLimit", "controller/kubelet/testdata/out-of-memory.txt", "sim/testdata/memory-limit.bug.txt"]
+      tests: ["sim/internal/world:TestMemoryLimit", "controller/kubelet/testdata/out-of-memory.txt", "sim/internal/world/testdata/memory-limit.bug.txt"]
     - number: "21.2"
       says: The kubelet checks every 10 s whether 100Mi of memory are available. That amount is not allocatable, so pods within their requests never cause memory pressure.
       source: pkg/kubelet/eviction/defaults_linux.go:DefaultEvictionHard, pkg/kubelet/cm/node_container_manager_linux.go:getNodeAllocatableAbsolute
-      tests: ["controller/kubelet:TestMemoryLooks", "controller/kubelet:TestMemoryPressure", "sim:TestMemoryPressure"]
+      tests: ["controller/kubelet:TestMemoryLooks", "controller/kubelet:TestMemoryPressure", "sim/internal/world:TestMemoryPressure"]
     - number: "21.3"
       says: It evicts one pod, waits up to 30 s for it to end, and checks again at once.
       source: pkg/kubelet/eviction/eviction_manager.go:synchronize, waitForPodsCleanup
@@ -1068,15 +1068,15 @@
     - number: "21.4"
       says: Pods without a sandbox are evicted first, then those that use more than they request. Among these, lower priority comes first, then the larger excess over the request. Critical pods are not evicted.
       source: pkg/kubelet/eviction/helpers.go:rankMemoryPressure
-      tests: ["controller/kubelet:TestEvictionOrder", "sim/testdata/noisy-neighbour.cure.txt"]
+      tests: ["controller/kubelet:TestEvictionOrder", "sim/internal/world/testdata/noisy-neighbour.cure.txt"]
     - number: "21.5"
       says: The node has the condition MemoryPressure until 5 min after memory was last short. Until then it is tainted, and its kubelet rejects BestEffort pods that do not tolerate the taint.
       source: pkg/kubelet/eviction/eviction_manager.go:Admit, pkg/kubelet/nodestatus/setters.go:MemoryPressureCondition
-      tests: ["controller/kubelet:TestMemoryPressure", "sim:TestMemoryPressure"]
+      tests: ["controller/kubelet:TestMemoryPressure", "sim/internal/world:TestMemoryPressure"]
     - number: "21.6"
       says: "If the pods use up all memory before the kubelet checks, the kernel kills the process with the highest score: its memory use plus its oom_score_adj, which the kubelet derives from the pod's QoS class and requests."
       source: pkg/kubelet/qos/policy.go:GetContainerOOMScoreAdjust
-      tests: ["controller/kubelet:TestOOMScoreAdjust", "sim:TestNodeOutOfMemory"]
+      tests: ["controller/kubelet:TestOOMScoreAdjust", "sim/internal/world:TestNodeOutOfMemory"]
 
 - number: "22"
   name: autoscalers
@@ -1085,7 +1085,7 @@
     - number: "22.1"
       says: Every 15 s the replicas are adjusted in proportion to what the pods use, relative to their requests or as an average value. Within 10 % of the target nothing changes; since 1.35 an autoscaler can set its own tolerance.
       source: pkg/controller/podautoscaler/replica_calculator.go:GetResourceReplicas, calcPlainMetricReplicas
-      tests: ["controller/podautoscaler:TestReplicasFollowUse", "sim:TestAutoscaledByMemory"]
+      tests: ["controller/podautoscaler:TestReplicasFollowUse", "sim/internal/world:TestAutoscaledByMemory"]
     - number: "22.2"
       says: "Pods without metrics, and those that have not started, dampen a change: they count as idle when scaling up, and as fully used when scaling down."
       source: pkg/controller/podautoscaler/replica_calculator.go:groupPods
@@ -1147,19 +1147,19 @@
     - number: "23.8"
       says: An ordinal of a set gets a restored claim by its name. The database in it opens its files as after a loss of power, also if a Lease or other members know of something newer.
       source: pkg/controller/statefulset/stateful_pod_control.go:createPersistentVolumeClaims
-      tests: ["sim:TestARestoredDatabase"]
+      tests: ["sim/internal/world:TestARestoredDatabase"]
     - number: "23.9"
       says: While a set wants a pod, it makes a missing claim itself, with an empty volume, and one that is created later meets AlreadyExists.
       source: pkg/controller/statefulset/stateful_set_control.go:processReplica
-      tests: ["sim/testdata/restore-under-a-running-set.bug.txt"]
+      tests: ["sim/internal/world/testdata/restore-under-a-running-set.bug.txt"]
     - number: "23.10"
       says: A data source in volumeClaimTemplates applies to every ordinal, also to those of a later scale-up.
       source: pkg/controller/statefulset/stateful_set_utils.go:getPersistentVolumeClaims
-      tests: ["sim/testdata/snapshot-in-the-claim-template.bug.txt"]
+      tests: ["sim/internal/world/testdata/snapshot-in-the-claim-template.bug.txt"]
     - number: "23.11"
       says: A copy of an XFS file system is not mounted on a node that has mounted the original, unless the volume has the mount option nouuid.
       source: fs/xfs/xfs_mount.c:xfs_uuid_mount of Linux; container-storage-interface/spec issue 482
-      tests: ["sim/testdata/xfs-copy-does-not-mount.bug.txt", "controller/kubelet/testdata/volume-does-not-mount.txt"]
+      tests: ["sim/internal/world/testdata/xfs-copy-does-not-mount.bug.txt", "controller/kubelet/testdata/volume-does-not-mount.txt"]
 
 - number: "24"
   name: velero
@@ -1238,19 +1238,19 @@
     - number: "25.2"
       says: A gp2 volume earns 3 operations a second for each GiB. It does 3,000 a second while it has credits, of which it gets 5.4 million at first.
       source: "AWS: Amazon EBS volume types"
-      tests: ["volume:TestCredits", "sim:TestCreditsRunOut"]
+      tests: ["volume:TestCredits", "sim/internal/world:TestCreditsRunOut"]
     - number: "25.3"
       says: All users of a disk share what it does.
       source: "AWS: Amazon EBS volume types"
-      tests: ["volume:TestUsersShareADisk", "sim:TestDumpSharesTheDisk"]
+      tests: ["volume:TestUsersShareADisk", "sim/internal/world:TestDumpSharesTheDisk"]
     - number: "25.4"
       says: A volume that was made from a snapshot can be used at once, and is slow until it has fetched all blocks. Only volumeInitializationRate promises how fast that is; otherwise 50 MiB a second are assumed.
       source: "AWS: Initialize Amazon EBS volumes; github.com/kubernetes-sigs/aws-ebs-csi-driver docs/parameters.md"
-      tests: ["volume:TestBlocksOfASnapshotAreFetched", "sim:TestRestoredVolumesAreSlowAtFirst"]
+      tests: ["volume:TestBlocksOfASnapshotAreFetched", "sim/internal/world:TestRestoredVolumesAreSlowAtFirst"]
     - number: "25.5"
       says: A volume that grows gets the speed of its new size, but no new credits.
       source: "AWS: Amazon EBS volume types"
-      tests: ["volume:TestGrownDisk", "sim:TestGrownVolumesAreFaster"]
+      tests: ["volume:TestGrownDisk", "sim/internal/world:TestGrownVolumesAreFaster"]
 
 - number: "26"
   name: raft-copies
@@ -1268,7 +1268,7 @@
     - number: "26.3"
       says: Volumes that were cut at one instant are restored as after a loss of power.
       source: kubernetes-csi/external-snapshotter pkg/common-controller/groupsnapshot_controller_helper.go:createGroupSnapshotContent
-      tests: ["sim:TestAGroupSnapshotRestoresRaft"]
+      tests: ["sim/internal/world:TestAGroupSnapshotRestoresRaft"]
     - number: "26.4"
       says: A recovery with peers.json takes all entries of the log as committed, and replaces the list of members.
       source: api.go:RecoverCluster
@@ -1281,51 +1281,51 @@
     - number: "27.1"
       says: A pipeline has the exit code of its last command, unless pipefail is set. So a dump that fails before gzip leaves an empty file, and its Job is Complete.
       source: "GNU Bash manual: Pipelines"
-      tests: ["sim/internal/script:TestStatus", "sim/testdata/backup-empty-file.bug.txt"]
+      tests: ["sim/internal/script:TestStatus", "sim/internal/world/testdata/backup-empty-file.bug.txt"]
     - number: "27.2"
       says: mysqldump and pg_dump copy the state of their start; pg_basebackup and mongodump --oplog that of their end.
       source: "MySQL manual: mysqldump; PostgreSQL manual: Continuous Archiving; MongoDB manual: mongodump"
-      tests: ["sim:TestRestorePoints"]
+      tests: ["sim/internal/world:TestRestorePoints"]
     - number: "27.3"
       says: Without --single-transaction, mysqldump locks all tables until it ends.
       source: "MySQL manual: mysqldump, --lock-tables"
-      tests: ["sim:TestDumpLocksTables"]
+      tests: ["sim/internal/world:TestDumpLocksTables"]
     - number: "27.4"
       says: A dump of a replica is as old as the replica.
       source: "MySQL manual: mysqldump, --dump-replica"
-      tests: ["sim/testdata/backup-of-a-lagging-replica.bug.txt"]
+      tests: ["sim/internal/world/testdata/backup-of-a-lagging-replica.bug.txt"]
     - number: "27.5"
       says: The output of mysqldump deletes each table before it fills it, so writes since the dump are gone, and replicas repeat each step. That of pg_dump does so only with --clean.
       source: "MySQL manual: mysqldump, --add-drop-table; PostgreSQL manual: pg_dump"
-      tests: ["sim/testdata/restore-into-the-running-set.bug.txt", "sim:TestDumpThatKeepsTables"]
+      tests: ["sim/internal/world/testdata/restore-into-the-running-set.bug.txt", "sim/internal/world:TestDumpThatKeepsTables"]
     - number: "27.6"
       says: "Recovery begins with the newest full copy before the target, and repeats the log from its position. At a gap it ends: without a target the database opens, with a later one it refuses."
       source: xlogrecovery.c:PerformWalRecovery of PostgreSQL
-      tests: ["sim/testdata/archive-with-a-gap.bug.txt", "sim/testdata/archive-with-a-gap.target.txt", "sim/testdata/archive-with-a-gap.cure.txt"]
+      tests: ["sim/internal/world/testdata/archive-with-a-gap.bug.txt", "sim/internal/world/testdata/archive-with-a-gap.target.txt", "sim/internal/world/testdata/archive-with-a-gap.cure.txt"]
     - number: "27.7"
       says: A log segment is archived when archive_timeout is over and something was written. Segments of 16 MB that cannot be archived stay on the volume. When it is full, PostgreSQL ends, and stays offline until there is room; MySQL waits for room. Neither has lost a write.
       source: "PostgreSQL manual: Continuous Archiving; MySQL manual: How MySQL Handles a Full Disk"
-      tests: ["sim:TestVolumeFullOfLog", "sim/testdata/archive-password-expired.bug.txt"]
+      tests: ["sim/internal/world:TestVolumeFullOfLog", "sim/internal/world/testdata/archive-password-expired.bug.txt"]
     - number: "27.8"
       says: The log of a recovered server begins at the start, and replaces files of the same name in the archive.
       source: "MySQL manual: mysqlbinlog, --result-file"
-      tests: ["sim/testdata/archive-of-two-clusters.bug.txt"]
+      tests: ["sim/internal/world/testdata/archive-of-two-clusters.bug.txt"]
     - number: "27.9"
       says: "A dump made without --databases or --all-databases does not name its database. Without a name on its command line, mysql refuses it: ERROR 1046."
       source: "MySQL manual: mysqldump, --databases"
-      tests: ["sim:TestLoadNamesTheDatabase"]
+      tests: ["sim/internal/world:TestLoadNamesTheDatabase"]
     - number: "27.10"
       says: PostgreSQL deletes no database to which clients are connected, unless it is told to with FORCE.
       source: postgres src/backend/commands/dbcommands.c:dropdb
-      tests: ["sim:TestOtherDatabases"]
+      tests: ["sim/internal/world:TestOtherDatabases"]
     - number: "27.11"
       says: "`mysqladmin drop` asks first, and takes no answer for a no."
       source: mysql client/mysqladmin.cc:drop_db
-      tests: ["sim:TestOtherDatabases"]
+      tests: ["sim/internal/world:TestOtherDatabases"]
     - number: "27.12"
       says: Nothing can be restored into a database that was deleted and not created again, and one that exists cannot be created.
       source: postgres src/backend/utils/init/postinit.c:InitPostgres, src/backend/commands/dbcommands.c:createdb
-      tests: ["sim:TestOtherDatabases", "sim/why:TestCorrections"]
+      tests: ["sim/internal/world:TestOtherDatabases", "sim/why:TestCorrections"]
     - number: "27.13"
       says: A file has the time of its last write. gzip, mv and cp -p keep it, and the AWS client gives a file that it fetches the time of the object.
       source: gzip(1); aws-cli awscli/customizations/s3/subscribers.py:ProvideLastModifiedTimeSubscriber
@@ -1337,19 +1337,19 @@
     - number: "27.15"
       says: pg_dump connects to the database with the name of the user if it is told none.
       source: "PostgreSQL manual: libpq, Connection Parameters"
-      tests: ["sim:TestDumpWithoutTheNameOfItsDatabase"]
+      tests: ["sim/internal/world:TestDumpWithoutTheNameOfItsDatabase"]
     - number: "27.16"
       says: "An option whose value is optional has one only behind `=`: `--archive` of mongodump and mongorestore, `--set-gtid-purged` of mysqldump."
       source: mongodb/mongo-tools mongodump/options.go, mongorestore/options.go; mysql client/mysqldump.cc
-      tests: ["sim:TestOptionsWithoutTheirValue"]
+      tests: ["sim/internal/world:TestOptionsWithoutTheirValue"]
     - number: "27.17"
       says: mysqldump adds the GTIDs of a server with `gtid_mode=ON` to its dump. A server that has executed them refuses that (error 3546), and so does group replication (3911).
       source: "MySQL manual: mysqldump, --set-gtid-purged; mysql client/mysqldump.cc:process_set_gtid_purged"
-      tests: ["sim:TestToolsThatServersRefuse"]
+      tests: ["sim/internal/world:TestToolsThatServersRefuse"]
     - number: "27.18"
       says: "`mongodump --oplog` fails if the server belongs to no replica set."
       source: mongodb/mongo-tools mongodump/oplog_dump.go:getCurrentOplogTime
-      tests: ["sim:TestToolsThatServersRefuse"]
+      tests: ["sim/internal/world:TestToolsThatServersRefuse"]
     - number: "27.19"
       says: The AWS client uploads a stream of unknown size in parts of 8 MiB, of which an object has at most 10,000.
       source: "AWS CLI: s3 cp, --expected-size; boto/s3transfer utils.py:ChunksizeAdjuster"
@@ -1407,7 +1407,7 @@
     - number: "28.5"
       says: The moment of the data and readiness are two moments. Until the storage has completed the copy, the sidecar asks after 1 s, 2 s, 4 s and so on up to 5 min.
       source: sidecar-controller/snapshot_controller.go:syncContent
-      tests: ["controller/addon/snapshot/sidecar/testdata/deleted-with-its-data.txt", "sim:TestSnapshotIsReadyAfterItsData"]
+      tests: ["controller/addon/snapshot/sidecar/testdata/deleted-with-its-data.txt", "sim/internal/world:TestSnapshotIsReadyAfterItsData"]
     - number: "28.6"
       says: A call to the driver times out after a minute. Then the storage may have a copy, so the content cannot be deleted before it answers.
       source: sidecar-controller/snapshot_controller.go:isCSIFinalError, shouldDelete
@@ -1427,7 +1427,7 @@
     - number: "28.10"
       says: A snapshot has what a loss of power would have left on the disk at that instant. Nothing is frozen or flushed for it.
       source: "CSI specification, CreateSnapshot: it promises no more"
-      tests: ["volume:TestSnapshot", "sim:TestSnapshotIsReadyAfterItsData"]
+      tests: ["volume:TestSnapshot", "sim/internal/world:TestSnapshotIsReadyAfterItsData"]
     - number: "28.11"
       says: kubectl shows the columns of the kinds' definitions. What is not set stays blank.
       source: client/config/crd; k8s.io/apiextensions-apiserver pkg/registry/customresource/tableconvertor/tableconvertor.go:New
@@ -1461,7 +1461,7 @@
     - number: "29.6"
       says: etcd finds a restored member only in its own data directory. On a new volume with ext4 the uppermost directory is not empty, and a restore refuses it.
       source: etcdutl/snapshot/v3_snapshot.go:Restore; mkfs.ext4(8)
-      tests: ["sim:TestDirectoryOfARestoredMember"]
+      tests: ["sim/internal/world:TestDirectoryOfARestoredMember"]
 
 - number: "30"
   name: custom-resources
@@ -1470,32 +1470,32 @@
     - number: "30.1"
       says: Unknown fields are pruned, and a strict request is refused for them. Then the defaults fill in absent fields.
       source: k8s.io/apiextensions-apiserver pkg/apiserver/customresource_handler.go:apply
-      tests: ["sim:TestCustomResources/commands"]
+      tests: ["sim/internal/world:TestCustomResources/commands"]
     - number: "30.2"
       says: With a status subresource, only that writes the status, and it writes nothing else. The generation grows when a field outside the metadata and the status changes.
       source: k8s.io/apiextensions-apiserver pkg/registry/customresource/strategy.go:PrepareForUpdate, status_strategy.go
-      tests: ["sim:TestCustomResources/commands"]
+      tests: ["sim/internal/world:TestCustomResources/commands"]
     - number: "30.3"
       says: Types and limits are checked first, then list types, then rules in CEL. The rules are skipped if a type is wrong or a required field is missing.
       source: k8s.io/apiextensions-apiserver pkg/registry/customresource/strategy.go:Validate
-      tests: ["sim:TestCustomResources/commands"]
+      tests: ["sim/internal/world:TestCustomResources/commands"]
     - number: "30.4"
       says: The scale subresource writes the field that the definition names. Without it, scaling fails.
       source: k8s.io/apiextensions-apiserver pkg/registry/customresource/etcd.go:ScaleREST
-      tests: ["sim:TestCustomResources/commands"]
+      tests: ["sim/internal/world:TestCustomResources/commands"]
     - number: "30.5"
       says: A table has the name and the definition's columns, or the name and the age. A missing value leaves its cell empty.
       source: k8s.io/apiextensions-apiserver pkg/apiserver/helpers.go:getColumnsForVersion
-      tests: ["sim:TestCustomResources/commands", "controller/internal/jsonpath:TestFirst"]
+      tests: ["sim/internal/world:TestCustomResources/commands", "controller/internal/jsonpath:TestFirst"]
     - number: "30.6"
       says: A kind is served once its definition is Established. A definition whose names another one has is not.
       source: k8s.io/apiextensions-apiserver pkg/controller/status/naming_controller.go, controller/establish
-      tests: ["sim:TestCustomResources/commands"]
+      tests: ["sim/internal/world:TestCustomResources/commands"]
     - number: "30.7"
       says: A deleted definition deletes its objects, refuses new ones, and stays until all are gone.
       source: k8s.io/apiextensions-apiserver pkg/controller/finalizer/crd_finalizer.go:deleteInstances
-      tests: ["sim:TestCustomResources/deletion"]
+      tests: ["sim/internal/world:TestCustomResources/deletion"]
     - number: "30.8"
       says: Velero backs up the definition of each custom resource, and restores it first.
       source: vmware-tanzu/velero pkg/backup/backup.go:backupCRD, pkg/restore/restore.go:crdAvailable
-      tests: ["sim:TestCustomResources/velero"]
+      tests: ["sim/internal/world:TestCustomResources/velero"]

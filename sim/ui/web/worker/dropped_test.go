@@ -14,7 +14,7 @@ func TestADroppedDumpBecomesAScenario(t *testing.T) {
 	}
 	assert.Zero(t, dropped("db.yaml", []byte(checkedSet)), "manifests are for the check")
 
-	data, err := os.ReadFile("../../../testdata/clusters/5-drain-data-b1/before.yaml.gz")
+	data, err := os.ReadFile("../../../whatif/testdata/clusters/5-drain-data-b1/before.yaml.gz")
 	require.NoError(t, err)
 	made := dropped("prod.yaml.gz", data)
 	s := spec{Main: made.Main, Files: map[string]string{made.Main: made.Text}}

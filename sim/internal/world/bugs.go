@@ -1,0 +1,95 @@
+package world
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"statefulsim/controller/words"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/workload"
+)
+
+// Bug is a deliberate bug in the simulator. It tests that the invariants and the search would find a real one.
+type Bug struct {
+	Name     string // in lower case with hyphens
+	Doc      string // a description, in a full sentence
+	CaughtBy string // the invariant that it usually breaks first
+
+	plant func(*watched)
+}
+
+// Ground returns the name of the scenario in which a search finds the bug.
+func (b Bug) Ground() string {
+	for _, kind := range cluster.Databases {
+		if slices.ContainsFunc(kind.Bugs, func(own workload.Bug) bool { return own.Name == b.Name }) {
+			return "search-" + b.software(kind.Name)
+		}
+	}
+	return "search-ground"
+}
+
+// software returns the kind of the bug or, since the presets of a database in parts run different protocols, the preset with which its name begins.
+func (b Bug) software(kind string) string {
+	for _, preset := range lang.PresetsOf(kind) {
+		if process := lang.DefaultProcess(preset); process.Is().Divides && strings.HasPrefix(b.Name, preset+"-") {
+			return preset
+		}
+	}
+	return kind
+}
+
+// Bugs lists the deliberate bugs, sorted by name.
+func Bugs() []Bug { return bugs }
+
+// BugNamed returns the deliberate bug of this name. The error suggests similar names.
+func BugNamed(name string) (Bug, error) {
+	var names []string
+	for _, b := range bugs {
+		if b.Name == name {
+			return b, nil
+		}
+		names = append(names, b.Name)
+	}
+	return Bug{}, fmt.Errorf("there is no deliberate bug %s: %s", words.Quoted(name), words.DidYouMean(name, names))
+}
+
+// plantBug returns a function that adds a bug to a new world. The name "" means no bug.
+func plantBug(name string) (func(*watched), error) {
+	if name == "" {
+		return func(*watched) {}, nil
+	}
+	b, err := BugNamed(name)
+	return b.plant, err
+}
+
+var bugs = sorted(slices.Concat(controllerBugs, kubeletBugs, storageBugs, raftBugs, networkBugs, watchBugs, databaseBugs()))
+
+// databaseBugs returns the bugs that the kinds of databases bring along.
+func databaseBugs() (all []Bug) {
+	for _, kind := range cluster.Databases {
+		for _, b := range kind.Bugs {
+			all = append(all, Bug{b.Name, b.Doc, b.CaughtBy, func(c *watched) { c.Bugs.Database = b.Name }})
+		}
+	}
+	return all
+}
+
+func sorted(all []Bug) []Bug {
+	slices.SortFunc(all, func(a, b Bug) int { return strings.Compare(a.Name, b.Name) })
+	return all
+}
+
+// wrap wraps the reconciler of a control plane component, also after its restarts.
+func (c *watched) wrap(name string, around func(*cluster.Controller, cluster.Reconciler) cluster.Reconciler) {
+	for _, i := range c.Components {
+		for _, controller := range i.Controllers {
+			if controller.Name == name {
+				fresh := controller.Fresh
+				controller.Fresh = func() cluster.Reconciler { return around(controller, fresh()) }
+				controller.Use(around(controller, controller.Reconciler))
+			}
+		}
+	}
+}

@@ -1,0 +1,142 @@
+package world
+
+import (
+	"iter"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/condition"
+	"statefulsim/controller/identity"
+	"statefulsim/controller/statefulset"
+	"statefulsim/controller/store"
+	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
+	"statefulsim/sim/trace"
+)
+
+// problem is something that is not healthy.
+type problem struct {
+	what, name string
+	state      record.Timed
+}
+
+// some reports whether there are any problems.
+func some(problems iter.Seq[problem]) bool {
+	for range problems {
+		return true
+	}
+	return false
+}
+
+// allPresent reports whether absent would return nothing. It checks the sets' status first, which is cheaper.
+func (c *watched) allPresent() bool {
+	for set := range store.All[*appsv1.StatefulSet](c.Store.View()) {
+		if set.DeletionTimestamp == nil && int(set.Status.ReadyReplicas) != identity.Replicas(set) {
+			return false
+		}
+	}
+	return !some(c.absent())
+}
+
+// absent returns the problems of pods and primaries.
+func (c *watched) absent() iter.Seq[problem] {
+	return func(yield func(problem) bool) {
+		view := c.Store.View()
+		for set := range store.All[*appsv1.StatefulSet](view) {
+			if set.DeletionTimestamp != nil || identity.Replicas(set) == 0 || c.Scenario.KeepsTemplates() {
+				continue
+			}
+			name := DisplayName(set.Namespace, set.Name)
+			for i := range identity.Replicas(set) {
+				pod := statefulset.PodName(set.Name, identity.Start(set)+i)
+				state := podLacks(view, set, i, c.updatedFrom(set), pod)
+				if state == "" {
+					state = c.memberLacks(store.Key{Kind: store.Pod, Namespace: set.Namespace, Name: pod})
+				}
+				if state != "" && !yield(problem{"pod", DisplayName(set.Namespace, pod), record.Text(state)}) {
+					return
+				}
+			}
+			if set.Status.ObservedGeneration < set.Generation && !yield(problem{"set", name, record.Text("has a spec that its controller has not seen")}) {
+				return
+			}
+			if state := c.primaryLacks(set); state != "" && !yield(problem{"set", name, record.Text(state)}) {
+				return
+			}
+		}
+	}
+}
+
+// podLacks returns the problem of the i-th pod of a set, or "". Those from the updated-th on should have the newest template.
+func podLacks(view *store.View, set *appsv1.StatefulSet, i, updated int, name string) string {
+	pod, ok := store.Get[*corev1.Pod](view, set.Namespace, name)
+	switch {
+	case !ok:
+		return "does not exist"
+	case pod.DeletionTimestamp != nil:
+		return "is terminating"
+	case pod.Status.Phase != corev1.PodRunning:
+		return "is " + string(pod.Status.Phase)
+	case !condition.PodReady(pod):
+		return "is not Ready"
+	case i >= updated && pod.Labels[appsv1.StatefulSetRevisionLabel] != set.Status.UpdateRevision:
+		return "is not updated"
+	}
+	return ""
+}
+
+// memberLacks returns the problem of a member of a database whose pod is Ready, or "".
+func (c *watched) memberLacks(key store.Key) string {
+	pod, ok := store.Get[*corev1.Pod](c.Store.View(), key.Namespace, key.Name)
+	if !ok {
+		return ""
+	}
+	s := c.Sandboxes[c.AddressOf(pod)]
+	if s == nil || s.Pod.UID != pod.UID {
+		return ""
+	}
+	p := s.Processes[s.Main]
+	if p == nil {
+		return ""
+	}
+	if member, is := p.Program.(workload.Member); is {
+		return member.Lacks()
+	}
+	return ""
+}
+
+// updatedFrom returns the lowest ordinal that an update changes to the update revision.
+func (c *watched) updatedFrom(set *appsv1.StatefulSet) int {
+	strategy := &set.Spec.UpdateStrategy
+	switch {
+	case strategy.Type == appsv1.OnDeleteStatefulSetStrategyType && c.Scenario.Runs.Of(set).Operator.Unattended():
+		return 0
+	case strategy.Type == appsv1.OnDeleteStatefulSetStrategyType:
+		return identity.Replicas(set)
+	case strategy.RollingUpdate != nil && strategy.RollingUpdate.Partition != nil:
+		return int(*strategy.RollingUpdate.Partition)
+	}
+	return 0
+}
+
+// primaryLacks returns the problem of a set's primary, if the set needs one.
+func (c *watched) primaryLacks(set *appsv1.StatefulSet) string {
+	if s := c.sideOf(store.KeyOf(set)); s != nil && s.stance().Follows() {
+		return s.lacks()
+	}
+	if c.Scenario.Runs.Of(set).Is().Divides {
+		return c.partsLack(store.KeyOf(set))
+	}
+	if runs := c.Scenario.Runs.Of(set); !runs.Leads() || runs.Watches() {
+		return ""
+	}
+	switch n := len(c.writers[c.wholeOf(store.KeyOf(set))]); n {
+	case 0:
+		return "has no primary"
+	case 1:
+		return ""
+	default:
+		return "has " + trace.Number(uint64(n)) + " primaries"
+	}
+}

@@ -1,0 +1,62 @@
+package world
+
+import (
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/store"
+)
+
+// halted is a program that can be in a state which only a person's command ends.
+type halted interface{ Halted() bool }
+
+// atStandstill reports whether the cluster cannot recover by itself, so that waiting for the deadline would show nothing new: a member waits
+// for a person, no step is left, and no pod has changed for longer than a kubelet or a controller takes to act.
+func (l *liveness) atStandstill() bool {
+	w := l.w
+	if !l.stopsAtStandstill || w.Now() < max(l.calm, l.moved)+steady || len(w.judge.waiting) > 0 || w.stepsToCome() {
+		return false
+	}
+	quiet := w.Now() - max(l.calm, l.moved)
+	return slices.ContainsFunc(w.clusters, (*watched).hasHalted) &&
+		!slices.ContainsFunc(w.clusters, func(c *watched) bool { return c.mayAct(quiet) })
+}
+
+func (c *watched) hasHalted() bool {
+	for _, processes := range c.live {
+		for _, p := range processes {
+			if member, is := p.Program.(halted); is && member.Halted() {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// mayAct reports whether a pod may still be started, restarted or evicted, although none has changed for the given time.
+func (c *watched) mayAct(quiet time.Duration) bool {
+	starting := func(s corev1.ContainerStatus) bool { return s.Started == nil || !*s.Started }
+	counting := func(c corev1.Container) bool {
+		p := c.LivenessProbe
+		return p != nil && quiet <= time.Duration(p.InitialDelaySeconds)*time.Second+time.Duration(p.FailureThreshold+1)*period(p)
+	}
+	for pod := range store.All[*corev1.Pod](c.Store.View()) {
+		if pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded {
+			continue
+		}
+		m := c.MachineOf[pod.Spec.NodeName]
+		stays := m != nil && m.Down == nil && pod.Status.Phase == corev1.PodRunning && pod.DeletionTimestamp == nil
+		if !stays || slices.ContainsFunc(pod.Status.ContainerStatuses, starting) ||
+			slices.ContainsFunc(pod.Spec.Containers, counting) || slices.ContainsFunc(pod.Spec.InitContainers, counting) {
+			return true
+		}
+	}
+	return false
+}
+
+// period is the longest time between two results of a probe.
+func period(p *corev1.Probe) time.Duration {
+	return time.Duration(max(p.PeriodSeconds, p.TimeoutSeconds)) * time.Second
+}
