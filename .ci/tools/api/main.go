@@ -59,6 +59,9 @@ func incompatible(oldDir, newDir string, names []string) ([]string, error) {
 	if err := errors.Join(oldErr, newErr); err != nil {
 		return nil, err
 	}
+	for _, name := range all {
+		moveBack(old[name], current[name])
+	}
 	var found []string
 	for _, name := range all {
 		for _, change := range apidiff.Changes(old[name], current[name]).Changes {
@@ -71,6 +74,22 @@ func incompatible(oldDir, newDir string, names []string) ([]string, error) {
 	return found, nil
 }
 
+// moveBack finds the types that a package used to define, and now has as aliases of types in other packages. It makes
+// each a type of the package again. Otherwise apidiff would report the type as replaced, together with every function
+// that mentions it, and would never compare its fields and methods.
+func moveBack(old, current *types.Package) {
+	for _, name := range old.Scope().Names() {
+		was, wasType := old.Scope().Lookup(name).(*types.TypeName)
+		if !wasType || !was.Exported() || was.IsAlias() {
+			continue
+		}
+		if moved := aliasTarget(current.Scope().Lookup(name)); moved != nil && moved.Pkg() != current {
+			// Every use of the type points to this object, so it is changed in place.
+			*moved = *types.NewTypeName(moved.Pos(), current, name, moved.Type())
+		}
+	}
+}
+
 // subject returns the name of the declaration that a change is about: T for "(*T).Method: removed".
 func subject(change apidiff.Change) string {
 	return strings.FieldsFunc(change.Message, func(r rune) bool { return strings.ContainsRune("(*).:[", r) })[0]
@@ -79,15 +98,23 @@ func subject(change apidiff.Change) string {
 // aliasTargets returns the types that a package exports under an alias.
 func aliasTargets(p *types.Package) (targets []*types.TypeName) {
 	for _, name := range p.Scope().Names() {
-		alias, isType := p.Scope().Lookup(name).(*types.TypeName)
-		if !isType || !alias.Exported() || !alias.IsAlias() {
-			continue
-		}
-		if named, is := types.Unalias(alias.Type()).(*types.Named); is && named.Obj().Pkg() != nil {
-			targets = append(targets, named.Obj())
+		if target := aliasTarget(p.Scope().Lookup(name)); target != nil {
+			targets = append(targets, target)
 		}
 	}
 	return targets
+}
+
+// aliasTarget returns the defined type that an exported alias stands for, and nil for any other object.
+func aliasTarget(obj types.Object) *types.TypeName {
+	alias, isType := obj.(*types.TypeName)
+	if !isType || !alias.Exported() || !alias.IsAlias() {
+		return nil
+	}
+	if named, is := types.Unalias(alias.Type()).(*types.Named); is && named.Obj().Pkg() != nil {
+		return named.Obj()
+	}
+	return nil
 }
 
 func load(dir string, names []string) (map[string]*types.Package, error) {

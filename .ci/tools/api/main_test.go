@@ -28,3 +28,17 @@ func TestOnlyWhatUsersSeeCounts(t *testing.T) {
 	_, err = incompatible(old, current, []string{"m/moved"})
 	require.ErrorContains(t, err, "cannot load m/moved")
 }
+
+func TestTypeThatMovedBehindAnAlias(t *testing.T) {
+	old := module(t, "type L struct{ A, B int }; func (*L) M(*L) {}; func Start(*L) {}", "type T int")
+	changes := func(moved string) []string {
+		current := module(t, "type L = hidden.Moved; func Start(*L) {}", "type T int; "+moved)
+		found, err := incompatible(old, current, []string{"m/public"})
+		require.NoError(t, err)
+		return found
+	}
+	require.Empty(t, changes("type Moved struct{ A, B, Added int }; func (*Moved) M(*Moved) {}"))
+	require.ElementsMatch(t, []string{
+		"m/public: L.A: changed from int to string", "m/public: L.B: removed", "m/public: (*L).M: removed",
+	}, changes("type Moved struct{ A string }"))
+}
