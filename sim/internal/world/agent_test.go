@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
 	"statefulsim/sim/simtest/heavy"
 )
 
@@ -26,7 +27,7 @@ func TestPeersAsManifestsHaveThem(t *testing.T) {
 			rec := run(t, s, 1)
 			requireRecovered(t, rec)
 			require.NotEmpty(t, rec.Failovers)
-			require.False(t, slices.ContainsFunc(rec.Failovers, func(f Failover) bool { return !f.Recovered }))
+			require.False(t, slices.ContainsFunc(rec.Failovers, func(f record.Failover) bool { return !f.Recovered }))
 			if name == "a role of their own" {
 				require.Equal(t, "data", rec.Pods[0].Role)
 			}

@@ -43,15 +43,15 @@ func TestNobodyLooksAfterADatabase(t *testing.T) {
 			s, err := scenarios.Parse("alone.yaml", []byte(text), fstest.MapFS{})
 			require.NoError(t, err)
 			rec := run(t, s, 1)
-			empty := matching(rec, func(e *Event) bool { return e.Kind == trace.KindInstance && e.Verb == trace.VerbBootstrap })
+			empty := matching(rec, func(e *trace.Event) bool { return e.Kind == trace.KindInstance && e.Verb == trace.VerbBootstrap })
 			require.Len(t, empty, 1)
 			require.Equal(t, "database/db-0", empty[0].Actor)
 			require.Len(t, rec.Failovers, 1)
 			require.True(t, rec.Failovers[0].Recovered)
 			require.Less(t, rec.Failovers[0].Recovery, 30*time.Second)
 			require.NotEmpty(t, rec.Lost)
-			require.Empty(t, matching(rec, func(e *Event) bool {
-				return e.Verb == trace.VerbHalt || e.Level == Headline && e.Actor == "database-operator"
+			require.Empty(t, matching(rec, func(e *trace.Event) bool {
+				return e.Verb == trace.VerbHalt || e.Level == trace.Headline && e.Actor == "database-operator"
 			}))
 		})
 	}
@@ -73,7 +73,7 @@ func TestAllDataIsGone(t *testing.T) {
 				"STEPS", "{at: 2m, kubectl: delete pvc --all --wait=false}, {at: 2m, kubectl: delete pod --all}").Replace(lonely)), fstest.MapFS{})
 			require.NoError(t, err)
 			rec := run(t, s, 1)
-			require.Len(t, matching(rec, func(e *Event) bool { return e.Kind == trace.KindInstance && e.Verb == trace.VerbBootstrap }), c.starts)
+			require.Len(t, matching(rec, func(e *trace.Event) bool { return e.Kind == trace.KindInstance && e.Verb == trace.VerbBootstrap }), c.starts)
 			require.Len(t, rec.Failovers, 1)
 			require.Equal(t, c.starts == 1, rec.Failovers[0].Recovered)
 		})

@@ -7,11 +7,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // databaseOf runs a single database of an image on a volume of 1Gi.
-func databaseOf(t *testing.T, image, length, options, steps string) *Recording {
+func databaseOf(t *testing.T, image, length, options, steps string) *record.Recording {
 	t.Helper()
 	s, err := scenarios.Parse("full.yaml", []byte(`for: `+length+`
 manifests:
@@ -33,8 +34,8 @@ steps:
 }
 
 // exits returns how often containers have ended.
-func exits(rec *Recording) int {
-	return len(matching(rec, func(e *Event) bool { return e.Kind == trace.KindContainer && e.Verb == trace.VerbExit }))
+func exits(rec *record.Recording) int {
+	return len(matching(rec, func(e *trace.Event) bool { return e.Kind == trace.KindContainer && e.Verb == trace.VerbExit }))
 }
 
 // Segments that cannot be archived fill the volume. MySQL then waits for room. PostgreSQL ends, and starts only on a larger volume.
@@ -47,7 +48,7 @@ func TestVolumeFullOfLog(t *testing.T) {
 			require.Greater(t, rec.Clients[0].Failed, 500, "until there is room")
 			require.Zero(t, rec.Clients[0].Lost)
 			require.Equal(t, ends, exits(rec) > 3, "it ends each time that it is started")
-			last := matching(rec, func(e *Event) bool { return e.Verb == trace.VerbAck })
+			last := matching(rec, func(e *trace.Event) bool { return e.Verb == trace.VerbAck })
 			require.Greater(t, last[len(last)-1].At, rec.Virtual*9/10, "the larger volume helps")
 		})
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/internal/world/validation"
 )
 
 // A claim that is mounted beside the directory of a known image holds none of its data, which end with the container. A warning says so. What nobody can be sure of
@@ -53,7 +54,7 @@ steps: [{at: 55s, kubectl: delete pod db-0}]
 		s, err := scenarios.Parse("db.yaml", []byte(strings.NewReplacer("IMAGE", c.image, "MORE", c.more).Replace(world)), nil)
 		require.NoError(t, err)
 		rec, warned := run(t, s, 1), ""
-		for _, w := range Warnings(s) {
+		for _, w := range validation.Warnings(s) {
 			warned += w.String()
 		}
 		if c.home == "" {

@@ -9,11 +9,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // backedUp runs a replicated database of three instances and a Job that runs a script at 40 s.
-func backedUp(t *testing.T, script string, steps ...string) *Recording {
+func backedUp(t *testing.T, script string, steps ...string) *record.Recording {
 	t.Helper()
 	job := `- apiVersion: batch/v1
   kind: Job
@@ -37,7 +38,7 @@ func backedUp(t *testing.T, script string, steps ...string) *Recording {
 }
 
 // firstLost and lastLost return when the first and the last lost write were acknowledged.
-func lostBetween(rec *Recording) (first, last time.Duration) {
+func lostBetween(rec *record.Recording) (first, last time.Duration) {
 	if len(rec.Lost) == 0 {
 		return 0, 0
 	}

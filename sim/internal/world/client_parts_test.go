@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/internal/world/validation"
 )
 
 // withKafka reads a scenario about the brokers and controllers of the library.
@@ -50,8 +51,8 @@ func TestMistakesAboutParts(t *testing.T) {
 	}
 	s, err := withKafka("for: 1m\nruns: {kafka: kafka, controller: kafka}")
 	require.NoError(t, err)
-	require.ErrorContains(t, Warnings(s), "kafka and controller run as two databases, although they look like one")
+	require.ErrorContains(t, validation.Warnings(s), "kafka and controller run as two databases, although they look like one")
 	s, err = withKafka("for: 1m\n" + oneKafka)
 	require.NoError(t, err)
-	require.Empty(t, Warnings(s))
+	require.Empty(t, validation.Warnings(s))
 }

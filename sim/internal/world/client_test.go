@@ -57,9 +57,13 @@ func TestProxySyncs(t *testing.T) {
 	s := load(t, "ordered-start")
 	var routed []time.Duration
 	require.NoError(t, engine.Bubble(context.Background(), 1, func() {
-		_, w := newWorld(s, 1, nil, nil)
-		w.addClient(scenarios.Client{Name: "app", From: time.Hour})
-		p := w.clients[0].proxy
+		w := New(s, Options{Seed: 1}, nil).clusters[0]
+		p := w.NewProxy("app", "")
+		w.onAnnounce = func(change store.Change) {
+			if change.Kind == store.Service || change.Kind == store.EndpointSlice {
+				p.Watch(change)
+			}
+		}
 		for _, at := range []time.Duration{10 * time.Second, 10*time.Second + 200*time.Millisecond, 20 * time.Second} {
 			w.Loop.Push(at, func() {
 				w.Create(&corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: fmt.Sprint("web-", at.Milliseconds())},

@@ -14,6 +14,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/record"
 )
 
 // twoClusters has the same database in east and in west, and an empty hub.
@@ -34,7 +35,7 @@ manifests:
 runs: {db: replicated}
 `
 
-func inTwoClusters(t *testing.T, text string, o Options, prepare func(east *watched)) *Recording {
+func inTwoClusters(t *testing.T, text string, o Options, prepare func(east *watched)) *record.Recording {
 	t.Helper()
 	s, err := scenarios.Parse("two.yaml", []byte(twoClusters+text), fstest.MapFS{})
 	require.NoError(t, err)
@@ -87,7 +88,7 @@ expect:
 - {finally: client.auto.lost > 10 && client.moved.lost > 10 && client.inside.lost == 0}
 `, Options{Seed: 3}, func(*watched) {})
 	require.Positive(t, rec.RecoveredAt)
-	require.False(t, slices.ContainsFunc(rec.Lost, func(w LostWrite) bool { return w.Cluster != "east" || w.At > 70*time.Second }))
+	require.False(t, slices.ContainsFunc(rec.Lost, func(w record.LostWrite) bool { return w.Cluster != "east" || w.At > 70*time.Second }))
 }
 
 // A pod sends twice as much as the link carries, until its cluster is lost.
@@ -102,7 +103,7 @@ expect:
 - {at: 69900ms, that: 'link["east-west"].queueSeconds > 9 && !link["east-west"].cut'}
 - {at: 76s, that: 'link["east-west"].queueSeconds == 0.0 && links.map(l, l.cut) == [true, true, false]'}
 `, Options{Seed: 3}, func(east *watched) {
-		first := func(c *watched) *cluster.Sandbox { return c.podsOf("db")[0] }
+		first := func(c *watched) *cluster.Sandbox { return c.podNamed("db-0") }
 		for at := 60 * time.Second; at < 70*time.Second; at += 500 * time.Millisecond {
 			east.Loop.Push(at, func() {
 				to := east.SandboxAt(first(east.world.in("west")).IP())
@@ -126,7 +127,7 @@ func TestClustersAreIndependent(t *testing.T) {
 }
 
 // story returns the events of one cluster without their times, which are unique in a world.
-func story(rec *Recording, cluster string) (all []string) {
+func story(rec *record.Recording, cluster string) (all []string) {
 	for _, e := range rec.Events {
 		if e.Cluster == cluster {
 			all = append(all, fmt.Sprint(e.Actor, " ", e.Verb, " ", e.Kind, " ", e.Name, " ", e.Reason))

@@ -33,7 +33,7 @@ func (r *refusing) Reconcile(store.Key, *store.View, *store.Client) (time.Durati
 
 // play runs the reconciler until it succeeds.
 func (r *refusing) play(s *scenarios.Scenario) {
-	_, r.w = newWorld(s, 1, nil, nil)
+	r.w = New(s, Options{Seed: 1}, nil).clusters[0]
 	i := r.w.AddComponent("test")
 	i.Add("failing", func() cluster.Reconciler { return r })
 	c := i.Controllers[0]

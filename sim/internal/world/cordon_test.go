@@ -7,13 +7,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
 )
 
 // primaryBudget protects the primary, like the budgets that operators create.
 const primaryBudget = "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: db-primary}, " +
 	"spec: {minAvailable: 1, selector: {matchLabels: {app: db, role: primary}}}}"
 
-func cordoned(t *testing.T, options string, steps ...string) *Recording {
+func cordoned(t *testing.T, options string, steps ...string) *record.Recording {
 	t.Helper()
 	s := replicatedWorld(t, options, "200s", steps...)
 	budget, err := scenarios.Parse("budget.yaml", []byte("for: 1s\nmanifests:\n- "+primaryBudget+"\n"), nil)

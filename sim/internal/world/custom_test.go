@@ -20,6 +20,8 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang/printer"
 	"statefulsim/scenarios/objects"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/world/validation"
 	"statefulsim/sim/trace"
 )
 
@@ -30,7 +32,7 @@ func TestCustomResources(t *testing.T) {
 			s, err := scenarios.Single(scenarios.Load("testdata/custom/"+name+".yaml", scenarios.Choice{}))
 			require.NoError(t, err)
 			var got strings.Builder
-			for _, w := range Warnings(s) {
+			for _, w := range validation.Warnings(s) {
 				fmt.Fprintf(&got, "%d:%d: %s | %s\n", w.Pos.Line, w.Pos.Column, w.What, w.Cure)
 			}
 			rec := run(t, s, 1)
@@ -72,7 +74,7 @@ func TestLongDefinition(t *testing.T) {
 files: {a.yaml: [{apiVersion: example.com/v1, kind: Shop, metadata: {name: a}, spec: {engine: mysql}}]},
 expect: [{name: defaulted, finally: 'resource["Shop/a"].spec.replicas == 1'}]}`), files)
 	require.NoError(t, err)
-	require.Empty(t, Warnings(used))
+	require.Empty(t, validation.Warnings(used))
 	require.True(t, run(t, used, 1).Passed())
 }
 
@@ -86,7 +88,7 @@ func TestDefinitionsOfACheck(t *testing.T) {
 	s, err := scenarios.Parse("s.yaml", []byte(`{for: 1s, manifests: ["-"]}`), given)
 	require.NoError(t, err)
 	require.Empty(t, s.Defined)
-	warnings := ResourceWarnings(given.WithDefinitions(s.Others))
+	warnings := cluster.WarnOfResources(given.WithDefinitions(s.Others))
 	require.Len(t, warnings, 1)
 	require.Equal(t, "kubectl apply refuses the Shop a: spec.engine: Required value", warnings[0].What)
 }

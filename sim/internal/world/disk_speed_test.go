@@ -13,6 +13,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -26,7 +27,7 @@ func onClass(process, parameters string) string {
 }
 
 // dump copies the primary's data from a time on, and returns how long that took. do is called before.
-func dump(t *testing.T, text string, at time.Duration, do func(w *watched)) (rec *Recording, took time.Duration) {
+func dump(t *testing.T, text string, at time.Duration, do func(w *watched)) (rec *record.Recording, took time.Duration) {
 	t.Helper()
 	text = "for: 120s\n" + text + "- {name: start, at: 1s, heal: all}\nexpect:\n- {name: credits, eventually: 'claims.exists(c, c.throttled)', after: start, within: 118s}\n"
 	s, err := scenarios.Parse("dump.yaml", []byte(text), fstest.MapFS{})
@@ -34,7 +35,7 @@ func dump(t *testing.T, text string, at time.Duration, do func(w *watched)) (rec
 	rec, err = runWith(context.Background(), s, Options{Seed: 3}, func(w *watched) {
 		w.Loop.Push(at, func() {
 			do(w)
-			p := w.primaryOf(w.setNamed("db"))
+			p := w.Failovers.PrimaryOf(w.setNamed("db"))
 			read := workload.ReadCopy{Copy: workload.Copy{Process: p.Birth}, Bytes: 1 << 30}
 			w.Request(p.Sandbox.Place, p.Sandbox.IP(), "dump", read, time.Hour, func(_ any, err error) {
 				require.NoError(t, err)
@@ -47,7 +48,7 @@ func dump(t *testing.T, text string, at time.Duration, do func(w *watched)) (rec
 }
 
 // slowestWrite returns the longest time that a write took which began in a period and was acknowledged.
-func slowestWrite(rec *Recording, from, until time.Duration) (slowest time.Duration) {
+func slowestWrite(rec *record.Recording, from, until time.Duration) (slowest time.Duration) {
 	for _, op := range rec.History {
 		if op.Write && op.Call >= from && op.Call < until && op.Return > 0 {
 			slowest = max(slowest, op.Return-op.Call)
@@ -69,12 +70,12 @@ func TestDumpSharesTheDisk(t *testing.T) {
 // A gp2 disk without credits is slow. The trace and the conditions say so.
 func TestCreditsRunOut(t *testing.T) {
 	rec, took := dump(t, onClass("replicated", "{type: gp2}"), 40*time.Second, func(w *watched) {
-		for _, disk := range w.DisksOf(w.primaryOf(w.setNamed("db")).Sandbox.Pod) {
+		for _, disk := range w.DisksOf(w.Failovers.PrimaryOf(w.setNamed("db")).Sandbox.Pod) {
 			w.Disks.Transfer(disk, w.Now()-30*time.Minute, 0, 5_400_000+30*60*100-10_000)
 		}
 	})
 	require.Zero(t, took, "it is not done after 80 s")
-	told := matching(rec, func(e *Event) bool { return e.Verb == trace.VerbThrottle })
+	told := matching(rec, func(e *trace.Event) bool { return e.Verb == trace.VerbThrottle })
 	require.Len(t, told, 1)
 	require.Equal(t, "its I/O credits are used up: 100 operations a second instead of 3000", told[0].Detail)
 	require.True(t, rec.Passed())
@@ -82,7 +83,7 @@ func TestCreditsRunOut(t *testing.T) {
 
 // Raft's writes use the disk of their pod, from goroutines of raft. Such runs are repeatable, too.
 func TestRaftOnBoughtDisks(t *testing.T) {
-	run := func() *Recording {
+	run := func() *record.Recording {
 		s, err := scenarios.Parse("raft.yaml", []byte("for: 60s\n"+onClass("raft", "{type: gp3}")+"- {at: 30s, kill: the primary of db}\n"), fstest.MapFS{})
 		require.NoError(t, err)
 		rec, err := Run(context.Background(), s, Options{Seed: 4})
@@ -119,10 +120,10 @@ func TestRestoredVolumesAreSlowAtFirst(t *testing.T) {
 	require.NoError(t, err)
 	rec, err := Run(context.Background(), runs[0], Options{Seed: 3})
 	require.NoError(t, err)
-	bound := matching(rec, func(e *Event) bool { return e.Reason == "ProvisioningSucceeded" && e.At > 216*time.Second })
+	bound := matching(rec, func(e *trace.Event) bool { return e.Reason == "ProvisioningSucceeded" && e.At > 216*time.Second })
 	require.Len(t, bound, 1)
 	require.Less(t, bound[0].At, 222*time.Second, "8 GiB are not copied first")
-	told := matching(rec, func(e *Event) bool { return e.Verb == trace.VerbFetch })
+	told := matching(rec, func(e *trace.Event) bool { return e.Verb == trace.VerbFetch })
 	require.Len(t, told, 2)
 	require.Equal(t, trace.ReasonBlocksMissing, told[0].Reason)
 	require.Equal(t, trace.ReasonRecovered, told[1].Reason)

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/trace"
 )
 
 // A probe that asks all members of etcd fails on the healthy ones, too, as soon as one is away: they are restarted again and again.
@@ -25,7 +26,7 @@ runs: {db: raft}
 steps: [{at: 3m, crash: the node of db-2}]
 `), fstest.MapFS{})
 		require.NoError(t, err)
-		kills := matching(run(t, s, 1), func(e *Event) bool { return e.Kind == "Pod" && e.Reason == "Killing" && e.Name != "db-2" })
+		kills := matching(run(t, s, 1), func(e *trace.Event) bool { return e.Kind == "Pod" && e.Reason == "Killing" && e.Name != "db-2" })
 		require.Equal(t, restarts, len(kills) > 0, ask)
 	}
 }

@@ -6,10 +6,12 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"statefulsim/sim/record"
 )
 
 // said returns the message of each failed expectation by name, without times and event numbers.
-func said(rec *Recording) map[string]string {
+func said(rec *record.Recording) map[string]string {
 	all := map[string]string{}
 	for _, o := range rec.Expectations {
 		if !o.Passed {

@@ -11,6 +11,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
+	"statefulsim/sim/internal/world/facts"
 )
 
 // The cached facts always match the content of the API server.
@@ -25,7 +26,7 @@ func TestKeptFactsAreTrue(t *testing.T) {
 				w.Store.OnChange = func(c store.Change) {
 					changed(c)
 					if seen++; seen%3 == 0 { // some changes are processed together
-						requireTrueFacts(t, facts{w})
+						requireTrueFacts(t, w)
 					}
 				}
 			})
@@ -35,20 +36,19 @@ func TestKeptFactsAreTrue(t *testing.T) {
 	}
 }
 
-func requireTrueFacts(t *testing.T, f facts) {
+func requireTrueFacts(t *testing.T, w *watched) {
 	t.Helper()
-	view := f.in.Store.View()
-	pods := []*scenarios.PodFact{}
+	f, view := w.facts, w.Store.View()
+	uncached := facts.Of(w.world.sites, nil, w.world.clients, w.world.rec)[0]
 	users := map[string]string{}
 	for pod := range store.All[*corev1.Pod](view) {
-		pods = append(pods, f.pod(pod))
 		for _, v := range pod.Spec.Volumes {
 			if v.PersistentVolumeClaim != nil {
 				users[pod.Namespace+"/"+v.PersistentVolumeClaim.ClaimName] = pod.Name
 			}
 		}
 	}
-	require.Equal(t, pods, f.Pods())
+	require.Equal(t, uncached.Pods(), f.Pods())
 	attached := map[string][]string{}
 	for a := range store.All[*storagev1.VolumeAttachment](view) {
 		if a.Status.Attached {

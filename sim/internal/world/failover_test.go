@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
 )
 
 // A primary that hands over because its pod is deleted was lost because of that, and not because of the votes for the next one.
@@ -20,7 +21,7 @@ func TestCauseOfAHandover(t *testing.T) {
 }
 
 // replicas runs three raft peers, all of which can take writes, with these steps.
-func replicas(t *testing.T, length string, steps string) *Recording {
+func replicas(t *testing.T, length string, steps string) *record.Recording {
 	t.Helper()
 	s, err := scenarios.Parse("replicas.yaml", []byte("for: "+length+"\n"+head("Parallel", 3)+steps), fstest.MapFS{})
 	require.NoError(t, err)

@@ -11,6 +11,8 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/record"
+	"statefulsim/sim/trace"
 )
 
 func TestKilledContainers(t *testing.T) {
@@ -38,7 +40,7 @@ func TestHang(t *testing.T) {
 	requireIn(t, states(rec, old), "running", "running after Error 137")
 	require.Equal(t, 40*time.Second, rec.Failovers[0].At)
 	require.True(t, rec.Failovers[0].Recovered)
-	kill := matching(rec, func(e *Event) bool { return e.Verb == "kill" && e.Name == old+"/db" })[0]
+	kill := matching(rec, func(e *trace.Event) bool { return e.Verb == "kill" && e.Name == old+"/db" })[0]
 	require.InDelta(t, 40+6+1+10, kill.At.Seconds(), 3, "three failures and the grace period")
 }
 
@@ -54,7 +56,7 @@ func TestSlowStart(t *testing.T) {
 	for by, ready := range map[string]float64{"1ms": 0, "20s": 20} {
 		rec := faulty(t, plainPods, "100s", "{at: 1s, slowStart: {target: db-1, by: "+by+"}}", "{at: 50s, kill: db-1}")
 		requireRecovered(t, rec)
-		serves := matching(rec, func(e *Event) bool {
+		serves := matching(rec, func(e *trace.Event) bool {
 			return e.Name == "db-1" && e.Reason == "Readiness" && e.Verb == "ProbeSucceeded" && e.At > 50*time.Second
 		})
 		require.InDelta(t, 52+ready, serves[0].At.Seconds(), 4)
@@ -110,7 +112,7 @@ func TestEvict(t *testing.T) {
 	rec := faulty(t, plainPods, "100s", "{at: 40s, evict: db-2}")
 	requireRecovered(t, rec)
 	require.Positive(t, told(rec, "db-2", "Killing", "Stopping container db"))
-	require.True(t, slices.ContainsFunc(rec.Frames, func(f Frame) bool {
+	require.True(t, slices.ContainsFunc(rec.Frames, func(f record.Frame) bool {
 		p, ok := store.Get[*corev1.Pod](f.Store, "default", "db-2")
 		return ok && slices.ContainsFunc(p.Status.Conditions, func(c corev1.PodCondition) bool { return c.Reason == "EvictionByEvictionAPI" })
 	}))
@@ -128,14 +130,14 @@ func TestEvictRefused(t *testing.T) {
 	rec := faulty(t, world, "60s", "{at: 40s, evict: db-2}")
 	require.Len(t, rec.Violations, 1)
 	require.Contains(t, rec.Violations[0].Message, "Cannot evict pod as it would violate the pod's disruption budget.")
-	require.Empty(t, matching(rec, func(e *Event) bool { return e.Verb == "remove" && e.Name == "db-2" }))
+	require.Empty(t, matching(rec, func(e *trace.Event) bool { return e.Verb == "remove" && e.Name == "db-2" }))
 }
 
 func TestNodePressureEvict(t *testing.T) {
 	rec := faulty(t, plainPods, "100s", "{at: 40s, nodePressureEvict: db-2}")
 	requireRecovered(t, rec)
 	require.Equal(t, 1, told(rec, "db-2", "Evicted", "The node was low on resource: memory. "))
-	kill := matching(rec, func(e *Event) bool { return e.Verb == "remove" && e.Name == "db-2" })
+	kill := matching(rec, func(e *trace.Event) bool { return e.Verb == "remove" && e.Name == "db-2" })
 	require.Len(t, kill, 1)
 }
 
@@ -171,9 +173,9 @@ func TestAnswersEarly(t *testing.T) {
 			`readinessProbe: {httpGet: {path: /-/ready, port: 80}, periodSeconds: 1}
           livenessProbe: {httpGet: {path: `+path+`, port: 80}, periodSeconds: 2}`, 1)
 		rec := faulty(t, world, "120s", "{at: 40s, slowStart: {target: db-2, by: 30s}}", "{at: 41s, kill: db-2}")
-		kills := matching(rec, func(e *Event) bool { return e.Reason == "Killing" && e.Name == "db-2" })
+		kills := matching(rec, func(e *trace.Event) bool { return e.Reason == "Killing" && e.Name == "db-2" })
 		require.Equal(t, killed, len(kills) > 0, path)
-		ready := matching(rec, func(e *Event) bool {
+		ready := matching(rec, func(e *trace.Event) bool {
 			return e.Name == "db-2" && e.Reason == "Ready" && e.At > 42*time.Second && e.At < 70*time.Second
 		})
 		require.Empty(t, ready, path)
@@ -188,7 +190,7 @@ func TestFaultsOfInitContainers(t *testing.T) {
 		"{at: 50s, slowStart: {target: db-1, container: prepare, by: 30s}}", "{at: 60s, kubectl: delete pod db-1 --wait=false}")
 	requireRecovered(t, rec)
 	started := func(container string) time.Duration {
-		starts := matching(rec, func(e *Event) bool { return e.Verb == "start" && e.Name == container })
+		starts := matching(rec, func(e *trace.Event) bool { return e.Verb == "start" && e.Name == container })
 		return starts[len(starts)-1].At
 	}
 	require.InDelta(t, 41, started("db-0/proxy").Seconds(), 2)

@@ -7,11 +7,14 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"statefulsim/sim/record"
+	"statefulsim/sim/trace"
 )
 
 // attempts counts the failed attempts of clients with this text in a period.
-func attempts(rec *Recording, text string, from, until time.Duration) int {
-	return len(matching(rec, func(e *Event) bool {
+func attempts(rec *record.Recording, text string, from, until time.Duration) int {
+	return len(matching(rec, func(e *trace.Event) bool {
 		return strings.HasPrefix(e.Name, "writer-") && e.Verb == "fail" && strings.Contains(e.Detail, text) && e.At >= from && e.At < until
 	}))
 }
@@ -22,26 +25,26 @@ func TestFailDNS(t *testing.T) {
 		requireRecovered(t, rec)
 		require.Positive(t, attempts(rec, text, 20*time.Second, 40*time.Second), answer)
 		require.Zero(t, attempts(rec, text, 50*time.Second, 90*time.Second), "%s is not cached", answer)
-		acks := matching(rec, func(e *Event) bool { return strings.HasPrefix(e.Name, "writer-") && e.Verb == "ack" })
+		acks := matching(rec, func(e *trace.Event) bool { return strings.HasPrefix(e.Name, "writer-") && e.Verb == "ack" })
 		require.GreaterOrEqual(t, acks[0].At, 40*time.Second)
 	}
 }
 
 // first returns when a matching event first happened after a time.
-func first(t *testing.T, rec *Recording, after time.Duration, test func(e *Event) bool) time.Duration {
+func first(t *testing.T, rec *record.Recording, after time.Duration, test func(e *trace.Event) bool) time.Duration {
 	t.Helper()
-	found := matching(rec, func(e *Event) bool { return e.At >= after && test(e) })
+	found := matching(rec, func(e *trace.Event) bool { return e.At >= after && test(e) })
 	require.NotEmpty(t, found)
 	return found[0].At
 }
 
-func created(e *Event) bool { return e.Verb == "create" && e.Kind == "Pod" }
+func created(e *trace.Event) bool { return e.Verb == "create" && e.Kind == "Pod" }
 
-func scheduled(e *Event) bool { return e.Reason == "Scheduled" }
+func scheduled(e *trace.Event) bool { return e.Reason == "Scheduled" }
 
 // A stopped or stale component does no work, and catches up at once afterwards.
 func TestStoppedComponents(t *testing.T) {
-	for fault, does := range map[string]func(*Event) bool{
+	for fault, does := range map[string]func(*trace.Event) bool{
 		"stop: kube-controller-manager": created, "stale: kube-controller-manager": created,
 		"stop: kube-scheduler": scheduled, "stale: kube-scheduler": scheduled,
 		"stale: kube-apiserver": created,
@@ -68,7 +71,9 @@ func TestSlowComponents(t *testing.T) {
 // A restarted controller manager restarts its grace period: a node that stopped responding in the meantime becomes Unknown 50 s after the
 // restart.
 func TestRestartedMonitor(t *testing.T) {
-	unknown := func(e *Event) bool { return e.Kind == "Node" && strings.Contains(e.Detail, "Ready True → Unknown") }
+	unknown := func(e *trace.Event) bool {
+		return e.Kind == "Node" && strings.Contains(e.Detail, "Ready True → Unknown")
+	}
 	for steps, at := range map[string]float64{"": 95, "{at: 70s, for: 20s, stop: kube-controller-manager}": 143} {
 		all := append([]string{"{at: 45s, crash: the node of db-0}"}, strings.Fields(steps)...)
 		if steps != "" {
@@ -86,13 +91,15 @@ func TestNoAPIServer(t *testing.T) {
 		"{at: 60s, kubectl: delete pod db-2, fails: The connection to the server 10.0.0.1:6443 was refused - did you specify the right host or port?}",
 		"{at: 61s, kill: db-1}")
 	requireRecovered(t, rec)
-	require.Empty(t, matching(rec, func(e *Event) bool {
+	require.Empty(t, matching(rec, func(e *trace.Event) bool {
 		return e.At > 40*time.Second && e.At < 140*time.Second && slices.Contains([]string{"create", "update", "delete", "remove"}, e.Verb)
 	}), "nothing changes")
-	require.NotEmpty(t, matching(rec, func(e *Event) bool { return e.Name == "kube-controller-manager" && e.Reason == "LeaderElectionLost" }))
-	require.Empty(t, matching(rec, func(e *Event) bool { return strings.Contains(e.Detail, "Unknown") }), "no node becomes Unknown")
+	require.NotEmpty(t, matching(rec, func(e *trace.Event) bool {
+		return e.Name == "kube-controller-manager" && e.Reason == "LeaderElectionLost"
+	}))
+	require.Empty(t, matching(rec, func(e *trace.Event) bool { return strings.Contains(e.Detail, "Unknown") }), "no node becomes Unknown")
 	require.Positive(t, attempts(rec, "", 0, 250*time.Second))
-	require.Greater(t, len(matching(rec, func(e *Event) bool { return e.Verb == "ack" && e.At > 70*time.Second && e.At < 140*time.Second })), 50)
+	require.Greater(t, len(matching(rec, func(e *trace.Event) bool { return e.Verb == "ack" && e.At > 70*time.Second && e.At < 140*time.Second })), 50)
 	require.Equal(t, 1, restarted(rec, "db-1"), "its kubelet does not need the API server")
 }
 

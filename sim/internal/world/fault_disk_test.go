@@ -15,11 +15,13 @@ import (
 	"statefulsim/network"
 	"statefulsim/scenarios"
 	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/record"
 	"statefulsim/sim/simtest/heavy"
+	"statefulsim/sim/trace"
 )
 
 // spoilt runs three peers, and calls do at a time.
-func spoilt(t *testing.T, lasts string, at time.Duration, do func(w *watched)) *Recording {
+func spoilt(t *testing.T, lasts string, at time.Duration, do func(w *watched)) *record.Recording {
 	t.Helper()
 	s, err := scenarios.Parse("spoilt.yaml", []byte("for: "+lasts+"\n"+head("OrderedReady", 3)+"- {at: 1s, heal: all}\n"), fstest.MapFS{})
 	require.NoError(t, err)
@@ -32,15 +34,15 @@ func spoilt(t *testing.T, lasts string, at time.Duration, do func(w *watched)) *
 
 // spoil begins a fault of a pod's disks, and undoes it after a time.
 func (w *watched) spoil(pod string, fault string, by, lasts time.Duration) {
-	undo, err := w.spoilDisks(scenarios.Disk{Target: scenarios.Target{Kind: scenarios.TargetPod, Name: pod, Text: pod}, Fault: fault, By: by}, "spoil "+fault)
+	undo, err := w.injector.Inject(scenarios.Disk{Target: scenarios.Target{Kind: scenarios.TargetPod, Name: pod, Text: pod}, Fault: fault, By: by}, "spoil "+fault, w.Cause)
 	w.must(nil, err)
 	w.Loop.Push(w.Now()+lasts, undo)
 }
 
 // primary returns the name of the set's present primary.
-func (w *watched) primary() string { return w.primaryOf(w.setNamed("db")).Sandbox.Pod.Name }
+func (w *watched) primary() string { return w.Failovers.PrimaryOf(w.setNamed("db")).Sandbox.Pod.Name }
 
-func matching(r *Recording, test func(e *Event) bool) (found []*Event) {
+func matching(r *record.Recording, test func(e *trace.Event) bool) (found []*trace.Event) {
 	for i := range r.Events {
 		if test(&r.Events[i]) {
 			found = append(found, &r.Events[i])
@@ -49,15 +51,15 @@ func matching(r *Recording, test func(e *Event) bool) (found []*Event) {
 	return found
 }
 
-func panics(e *Event) bool { return e.Verb == "panic" }
+func panics(e *trace.Event) bool { return e.Verb == "panic" }
 
-func restarted(rec *Recording, pod string) int {
-	at := slices.IndexFunc(rec.Pods, func(p PodState) bool { return p.Name == pod })
+func restarted(rec *record.Recording, pod string) int {
+	at := slices.IndexFunc(rec.Pods, func(p record.PodState) bool { return p.Name == pod })
 	return int(rec.Pods[at].Restarts)
 }
 
 // requireRecovered requires that all pods are ready at the end and no invariant was violated.
-func requireRecovered(t *testing.T, rec *Recording) {
+func requireRecovered(t *testing.T, rec *record.Recording) {
 	t.Helper()
 	require.Empty(t, rec.Violations)
 	require.Len(t, rec.Pods, 3)
@@ -105,7 +107,7 @@ func TestReadOnlyDiskCrashLoops(t *testing.T) {
 	died := matching(rec, panics)
 	require.Greater(t, len(died), 2)
 	require.Equal(t, "open the log: read-only file system", died[0].Detail)
-	require.NotEmpty(t, matching(rec, func(e *Event) bool { return e.Reason == "BackOff" && e.Name == "db-2" }))
+	require.NotEmpty(t, matching(rec, func(e *trace.Event) bool { return e.Reason == "BackOff" && e.Name == "db-2" }))
 	require.Empty(t, rec.Violations)
 }
 
@@ -167,7 +169,7 @@ func TestStorageFailsAndHeals(t *testing.T) {
 					at = time.Millisecond
 				}
 				do := func(w *watched) {
-					undo, err := w.spoilStorage(scenarios.Storage{Operation: operation, How: how})
+					undo, err := w.injector.Inject(scenarios.Storage{Operation: operation, How: how}, "spoil", w.Cause)
 					w.must(nil, err)
 					w.Loop.Push(at+30*time.Second, undo)
 					if operation != "provision" {
@@ -183,7 +185,7 @@ func TestStorageFailsAndHeals(t *testing.T) {
 					reason = "FailedAttachVolume"
 				}
 				if reason != "" {
-					require.NotEmpty(t, matching(rec, func(e *Event) bool { return e.Reason == reason && strings.Contains(e.Detail, code) }))
+					require.NotEmpty(t, matching(rec, func(e *trace.Event) bool { return e.Reason == reason && strings.Contains(e.Detail, code) }))
 				}
 				if how == "hangs" {
 					require.Equal(t, rec.Hash, spoilt(t, "130s", at, do).Hash)

@@ -13,7 +13,9 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
 	"statefulsim/sim/simtest/heavy"
+	"statefulsim/sim/trace"
 )
 
 // The worlds in which faults are tested: three raft peers, and three pods without peers, which are cheaper.
@@ -30,7 +32,7 @@ func probed(world string) string {
 }
 
 // faulty runs a world with these steps.
-func faulty(t *testing.T, world, lasts string, steps ...string) *Recording {
+func faulty(t *testing.T, world, lasts string, steps ...string) *record.Recording {
 	t.Helper()
 	text := "for: " + lasts + "\n" + world + "- " + strings.Join(steps, "\n- ") + "\n"
 	s, err := scenarios.Parse("faulty.yaml", []byte(text), fstest.MapFS{})
@@ -87,7 +89,7 @@ func TestEveryFaultHeals(t *testing.T) {
 				rec := faulty(t, world, "170s", steps...)
 				requireRecovered(t, rec)
 				for _, c := range rec.Clients {
-					served := matching(rec, func(e *Event) bool {
+					served := matching(rec, func(e *trace.Event) bool {
 						return strings.HasPrefix(e.Name, c.Name+"-") && e.Verb == "ack" && e.At > 160*time.Second
 					})
 					require.NotEmpty(t, served, c.Name)
@@ -108,7 +110,7 @@ func TestFaultsCompose(t *testing.T) {
 	asked := strings.Replace(plainPods, "exec: {command: [ready]}", "httpGet: {path: /, port: 80}", 1)
 	rec = faulty(t, asked, "130s", "{name: a, at: 40s, hang: db-0}", "{name: b, at: 50s, for: 30s, hang: db-0}", "{at: 60s, heal: a}")
 	requireRecovered(t, rec)
-	answers := func(e *Event) bool { return e.Name == "db-0" && e.Verb == "ProbeSucceeded" }
+	answers := func(e *trace.Event) bool { return e.Name == "db-0" && e.Verb == "ProbeSucceeded" }
 	require.InDelta(t, 81, first(t, rec, 40*time.Second, answers).Seconds(), 2)
 
 	rec = faulty(t, plainPods, "200s", "{at: 40s, for: 60s, stop: kube-apiserver}", "{at: 80s, for: 60s, stop: kube-controller-manager}",
@@ -118,14 +120,14 @@ func TestFaultsCompose(t *testing.T) {
 }
 
 // told counts the events of a name and a reason whose detail contains the text.
-func told(rec *Recording, name, reason, text string) int {
-	return len(matching(rec, func(e *Event) bool {
+func told(rec *record.Recording, name, reason, text string) int {
+	return len(matching(rec, func(e *trace.Event) bool {
 		return e.Name == name && e.Reason == reason && strings.Contains(e.Detail, text)
 	}))
 }
 
 // states lists the states of a pod's container in the API server, without repetitions.
-func states(rec *Recording, pod string) (all []string) {
+func states(rec *record.Recording, pod string) (all []string) {
 	for _, f := range rec.Frames {
 		p, ok := store.Get[*corev1.Pod](f.Store, "default", pod)
 		if !ok || len(p.Status.ContainerStatuses) == 0 {

@@ -8,12 +8,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/sim/record"
 	"statefulsim/sim/simtest/heavy"
 )
 
 // elections counts the candidates of each term from a time on, and lists the terms with a winner. A candidate that asks for pre-votes still
 // has the previous term. The previous leader does not count: if it can still reach the others, it may become a candidate again.
-func elections(rec *Recording, from time.Duration) (stood map[string]int, won []string) {
+func elections(rec *record.Recording, from time.Duration) (stood map[string]int, won []string) {
 	stood = map[string]int{}
 	led := ""
 	for _, e := range rec.Events {

@@ -13,10 +13,11 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
 )
 
 // fleet runs three plain pods with volumes, with one node per zone and the given options of the cluster.
-func fleet(t *testing.T, length, cluster string, steps ...string) *Recording {
+func fleet(t *testing.T, length, cluster string, steps ...string) *record.Recording {
 	t.Helper()
 	text := `
 for: ` + length + `
@@ -48,7 +49,7 @@ steps:
 	return run(t, s, 1)
 }
 
-func podAt(t *testing.T, rec *Recording, at time.Duration, name string) *corev1.Pod {
+func podAt(t *testing.T, rec *record.Recording, at time.Duration, name string) *corev1.Pod {
 	t.Helper()
 	pod, ok := store.Get[*corev1.Pod](viewAt(rec, at), "default", name)
 	require.True(t, ok, name)
@@ -85,7 +86,7 @@ func TestPowerOff(t *testing.T) {
 	require.Empty(t, on.Spec.Taints)
 }
 
-func nodeIn(rec *Recording, at time.Duration, name string) *corev1.Node {
+func nodeIn(rec *record.Recording, at time.Duration, name string) *corev1.Node {
 	node, _ := store.Get[*corev1.Node](viewAt(rec, at), "", name)
 	return node
 }
@@ -254,7 +255,7 @@ steps: [{at: 60s, `
 }
 
 // drainsAtOnce returns the most drains that were between their beginning and the end of their soak at one time.
-func drainsAtOnce(rec *Recording) (most int) {
+func drainsAtOnce(rec *record.Recording) (most int) {
 	for _, d := range rec.Drains {
 		n := 0
 		for _, other := range rec.Drains {

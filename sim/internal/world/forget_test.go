@@ -13,29 +13,31 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
+	"statefulsim/sim/internal/world/recorder"
 	"statefulsim/sim/record"
 	"statefulsim/sim/simtest/heavy"
+	"statefulsim/sim/trace"
 )
 
 // remembering runs a scenario with a small retention, so that details are dropped.
-func remembering(t *testing.T, name string, m retention) (rec *Recording, trace string) {
+func remembering(t *testing.T, name string, m recorder.Retention) (rec *record.Recording, trace string) {
 	t.Helper()
 	var out bytes.Buffer
 	s := load(t, name)
 	s.For = 10 * time.Minute
-	rec, err := runWith(context.Background(), s, Options{Seed: 1, Trace: &out}, func(w *watched) { w.world.retention = m })
+	rec, err := runWith(context.Background(), s, Options{Seed: 1, Trace: &out}, func(w *watched) { w.world.recorder.Retention = m })
 	require.NoError(t, err)
 	return rec, out.String()
 }
 
 // A run with dropped details gives the same results as a complete one, and its trace and hash include every event.
 func TestForgetting(t *testing.T) {
-	whole, full := remembering(t, "primary-crash", usualRetention)
-	rec, trace := remembering(t, "primary-crash", retention{room: 2000, views: 2000, fresh: 100})
+	whole, full := remembering(t, "primary-crash", recorder.UsualRetention)
+	rec, written := remembering(t, "primary-crash", recorder.Retention{Room: 2000, Views: 2000, Fresh: 100})
 	require.Zero(t, whole.Whole)
 	require.NotZero(t, rec.Whole)
-	require.Equal(t, full, trace)
-	sum := sha256.Sum256([]byte(trace))
+	require.Equal(t, full, written)
+	sum := sha256.Sum256([]byte(written))
 	require.Equal(t, hex.EncodeToString(sum[:]), rec.Hash)
 	require.Equal(t, whole.Hash, rec.Hash)
 	require.Equal(t, whole.Expectations, rec.Expectations)
@@ -49,7 +51,7 @@ func TestForgetting(t *testing.T) {
 		was := &whole.Events[i]
 		is := rec.Event(was.Seq)
 		if is == nil {
-			require.Equal(t, Detail, was.Level, "%+v", was)
+			require.Equal(t, trace.Detail, was.Level, "%+v", was)
 			require.Less(t, was.At, rec.Whole, "%+v", was)
 			continue
 		}
@@ -77,23 +79,23 @@ manifests:
 steps: [{at: 80.5s, name: hit, kill: web-0}]`), nil)
 	require.NoError(t, err)
 	rec := run(t, s, 1)
-	hit := rec.Events[slices.IndexFunc(rec.Events, func(e Event) bool { return e.Name == "hit" })]
+	hit := rec.Events[slices.IndexFunc(rec.Events, func(e trace.Event) bool { return e.Name == "hit" })]
 	rec.Forget(100)
-	crowded := slices.DeleteFunc(slices.Clone(rec.Frames), func(f Frame) bool { return f.At >= rec.Whole || f.Store.Len(store.Pod) <= 1000 })
+	crowded := slices.DeleteFunc(slices.Clone(rec.Frames), func(f record.Frame) bool { return f.At >= rec.Whole || f.Store.Len(store.Pod) <= 1000 })
 	require.Less(t, len(crowded), 200)
-	require.True(t, slices.ContainsFunc(crowded, func(f Frame) bool { return f.At == hit.At }))
+	require.True(t, slices.ContainsFunc(crowded, func(f record.Frame) bool { return f.At == hit.At }))
 }
 
 // A session has no end, so its frames must not pile up while nothing happens.
 func TestOldFramesOfASessionDoNotPileUp(t *testing.T) {
 	kept := func(hours time.Duration) (all, recent int) {
-		rec, view := &Recording{}, store.New().View()
+		rec, view := &record.Recording{}, store.New().View()
 		for at := time.Duration(0); at <= hours*time.Hour; at += 10 * time.Second {
-			rec.Events = append(rec.Events, Event{Seq: rec.Total() + 1, At: at, Kind: "Node", Level: Normal})
-			rec.Frames = append(rec.Frames, Frame{Seq: rec.Total(), At: at, Store: view})
+			rec.Events = append(rec.Events, trace.Event{Seq: rec.Total() + 1, At: at, Kind: "Node", Level: trace.Normal})
+			rec.Frames = append(rec.Frames, record.Frame{Seq: rec.Total(), At: at, Store: view})
 		}
 		rec.Thin(1, time.Hour)
-		return len(rec.Frames), len(record.Only(rec.Frames, func(f Frame) bool { return f.At >= (hours-1)*time.Hour }))
+		return len(rec.Frames), len(record.Only(rec.Frames, func(f record.Frame) bool { return f.At >= (hours-1)*time.Hour }))
 	}
 	short, _ := kept(6)
 	long, recent := kept(24)

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/trace"
 )
 
 // Data lasts as long as the place where it is written: the container's file system, the pod's emptyDir, or the node's directory.
@@ -61,7 +62,7 @@ steps:
 			rec, err := Run(context.Background(), s, Options{Seed: 1})
 			require.NoError(t, err)
 			var kept []string
-			for _, e := range matching(rec, func(e *Event) bool {
+			for _, e := range matching(rec, func(e *trace.Event) bool {
 				return (e.Kind == "Peer" || e.Kind == "Instance") && e.Verb == "open" || e.Kind == "Peer" && e.Verb == "bootstrap"
 			}) {
 				kept = append(kept, map[bool]string{true: "no", false: "yes"}[e.Verb == "bootstrap" || e.Detail == "0 entries"])
@@ -105,7 +106,7 @@ steps:
 		require.NoError(t, err)
 		rec, err := Run(context.Background(), s, Options{Seed: 1})
 		require.NoError(t, err)
-		for _, e := range matching(rec, func(e *Event) bool { return e.Kind == "Peer" && (e.Verb == "open" || e.Verb == "bootstrap") }) {
+		for _, e := range matching(rec, func(e *trace.Event) bool { return e.Kind == "Peer" && (e.Verb == "open" || e.Verb == "bootstrap") }) {
 			all = append(all, e.Verb)
 		}
 		return all

@@ -10,10 +10,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
 )
 
 // asExpected runs a scenario, whose steps and expectations say what must hold.
-func asExpected(t *testing.T, text string) *Recording {
+func asExpected(t *testing.T, text string) *record.Recording {
 	t.Helper()
 	s, err := scenarios.Parse("hub.yaml", []byte(text), fstest.MapFS{})
 	require.NoError(t, err)

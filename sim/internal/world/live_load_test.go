@@ -1,4 +1,4 @@
-package world
+package world_test
 
 import (
 	"flag"
@@ -17,6 +17,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/controller/api"
+	"statefulsim/sim/internal/world"
+	"statefulsim/sim/internal/world/live"
 	"statefulsim/sim/simtest/heavy"
 )
 
@@ -26,7 +28,7 @@ var (
 )
 
 // front is the least that makes real connections share the processor with the world.
-func front(l *Live) http.Handler {
+func front(l *live.Live) http.Handler {
 	var n atomic.Int64
 	mux := http.NewServeMux()
 	mux.HandleFunc("/write/{name}", func(w http.ResponseWriter, r *http.Request) {
@@ -57,7 +59,7 @@ func front(l *Live) http.Handler {
 }
 
 // burden sends five clients that never pause and two watches to a world, until it ends.
-func burden(t *testing.T, l *Live) (wait func()) {
+func burden(t *testing.T, l *live.Live) (wait func()) {
 	server := httptest.NewServer(front(l))
 	client := server.Client()
 	client.Transport.(*http.Transport).MaxIdleConnsPerHost = 8
@@ -86,7 +88,7 @@ func burden(t *testing.T, l *Live) (wait func()) {
 }
 
 func TestLiveSessionsUnderLoadReplay(t *testing.T) {
-	s := servedWorld(t, head("Parallel", 3))
+	s := servedWorld(t, world.Head("Parallel", 3))
 	faults := []string{"kill: the primary of db", "for: 3s, crash: the node of db-1", "for: 2s, partition: {from: pod db-0, to: everything else}",
 		"kubectl: delete pod db-2", "for: 2s, stale: kube-apiserver", "for: 2s, stop: kube-apiserver"}
 	n := *sessions
@@ -95,7 +97,7 @@ func TestLiveSessionsUnderLoadReplay(t *testing.T) {
 	}
 	for seed := range n {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			l := started(t, s, LiveOptions{Seed: uint64(seed), Past: 10 * time.Second, Speed: 200, Patience: NoPatience})
+			l := started(t, s, live.Options{Seed: uint64(seed), Past: 10 * time.Second, Speed: 200, Patience: live.NoPatience})
 			require.NoError(t, l.Request("", newMap("a")).Err())
 			wait := burden(t, l)
 			for i := range 3 {
@@ -109,7 +111,7 @@ func TestLiveSessionsUnderLoadReplay(t *testing.T) {
 			wait()
 			require.NoError(t, err)
 			t.Log(len(rec.Scenario.Steps), "steps,", rec.Total(), "events,", rec.Virtual)
-			requireSameTrace(t, rec, run(t, rec.Scenario, rec.Seed))
+			world.RequireSameTrace(t, rec, world.MustRun(t, rec.Scenario, rec.Seed))
 		})
 	}
 }
@@ -124,11 +126,11 @@ func TestLiveMemory(t *testing.T) {
 		return api.Request{Method: method, Path: path, Agent: "operator", Body: fmt.Appendf(nil, `{"apiVersion":"coordination.k8s.io/v1","kind":"Lease",
 			"metadata":{"name":"lock"},"spec":{"holderIdentity":"operator","renewTime":%q}}`, time.Now().Format("2006-01-02T15:04:05.000000Z"))}
 	}
-	idle, _, _ := strings.Cut(head("Parallel", 3), "clients:")
-	for name, world := range map[string]string{"idle": idle, "written": head("Parallel", 3)} {
+	idle, _, _ := strings.Cut(world.Head("Parallel", 3), "clients:")
+	for name, world := range map[string]string{"idle": idle, "written": world.Head("Parallel", 3)} {
 		t.Run(name, func(t *testing.T) {
 			var peaks [4]uint64
-			held(t, servedWorld(t, world), LiveOptions{}, func(l *Live) {
+			held(t, servedWorld(t, world), live.Options{}, func(l *live.Live) {
 				assert.NoError(t, l.Request("", lease(http.MethodPost, leases)).Err())
 				for i := range 48 {
 					for l.Now() < *sessionLasts/48*time.Duration(i+1) {
@@ -150,7 +152,7 @@ func TestLiveMemory(t *testing.T) {
 
 // BenchmarkLiveWrite measures what the hold adds to a write: the API server refuses this one at once.
 func BenchmarkLiveWrite(b *testing.B) {
-	l := started(b, servedWorld(b, ""), LiveOptions{Paused: true})
+	l := started(b, servedWorld(b, ""), live.Options{Paused: true})
 	for b.Loop() {
 		l.Request("", api.Request{Method: http.MethodDelete, Path: "/nowhere"})
 	}

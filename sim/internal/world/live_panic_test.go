@@ -1,4 +1,4 @@
-package world
+package world_test
 
 import (
 	"bytes"
@@ -14,10 +14,13 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/world"
+	"statefulsim/sim/internal/world/live"
 )
 
 func TestLivePanicKeepsTheSession(t *testing.T) {
-	plant := func(c *watched) {
+	plant := func(c *cluster.Cluster) {
 		changed := c.Store.OnChange
 		c.Store.OnChange = func(change store.Change) {
 			if change.Key().Name == "fatal" {
@@ -26,8 +29,10 @@ func TestLivePanicKeepsTheSession(t *testing.T) {
 			changed(change)
 		}
 	}
-	l := started(t, servedWorld(t, head("Parallel", 3)), LiveOptions{Seed: 7, Paused: true, Past: 40 * time.Second})
-	require.NoError(t, l.look(func(s *session) { plant(s.w.clusters[0]) }))
+	o := live.Options{Seed: 7, Paused: true, Past: 40 * time.Second}
+	l, err := live.StartWith(t.Context(), servedWorld(t, world.Head("Parallel", 3)), o, plant)
+	require.NoError(t, err)
+	t.Cleanup(func() { _, _ = l.End() })
 	require.NoError(t, l.Request("", newMap("a")).Err())
 
 	answer := l.Request("", newMap("fatal"))
@@ -47,6 +52,6 @@ func TestLivePanicKeepsTheSession(t *testing.T) {
 	saved, err := scenarios.Parse("live.yaml", file.Bytes(), fstest.MapFS{})
 	require.NoError(t, err)
 	assert.Len(t, saved.Steps, 2)
-	_, err = runWith(context.Background(), saved, Options{Seed: rec.Seed}, plant)
+	_, err = world.RunWithBug(context.Background(), saved, world.Options{Seed: rec.Seed}, plant)
 	assert.ErrorContains(t, err, "planted", "the file shows the bug again")
 }

@@ -1,4 +1,4 @@
-package world
+package world_test
 
 import (
 	"bytes"
@@ -20,6 +20,9 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/internal/world"
+	"statefulsim/sim/internal/world/live"
+	"statefulsim/sim/record"
 )
 
 const configMaps = "/api/v1/namespaces/default/configmaps"
@@ -31,9 +34,9 @@ func servedWorld(t testing.TB, rest string) *scenarios.Scenario {
 	return s
 }
 
-func started(t testing.TB, s *scenarios.Scenario, o LiveOptions) *Live {
+func started(t testing.TB, s *scenarios.Scenario, o live.Options) *live.Live {
 	t.Helper()
-	l, err := Start(context.Background(), s, o)
+	l, err := live.Start(context.Background(), s, o)
 	require.NoError(t, err)
 	t.Cleanup(func() { _, _ = l.End() })
 	return l
@@ -56,18 +59,18 @@ func stepOf(t testing.TB, s *scenarios.Scenario, text string) scenarios.Step {
 }
 
 // requireReplays saves the scenario of a session, reads it again and runs it.
-func requireReplays(t *testing.T, rec *Recording) {
+func requireReplays(t *testing.T, rec *record.Recording) {
 	t.Helper()
 	var file bytes.Buffer
 	require.NoError(t, scenarios.Write(&file, rec.Scenario))
 	s, err := scenarios.Parse("live.yaml", file.Bytes(), fstest.MapFS{})
 	require.NoError(t, err)
-	again := run(t, s, rec.Seed)
-	requireSameTrace(t, rec, again)
+	again := world.MustRun(t, s, rec.Seed)
+	world.RequireSameTrace(t, rec, again)
 	require.Equal(t, rec.Steps, again.Steps)
 }
 
-func endAndReplay(t *testing.T, l *Live) *Recording {
+func endAndReplay(t *testing.T, l *live.Live) *record.Recording {
 	t.Helper()
 	rec, err := l.End()
 	require.NoError(t, err)
@@ -76,7 +79,7 @@ func endAndReplay(t *testing.T, l *Live) *Recording {
 }
 
 func TestLivePausedWorldWithoutObjects(t *testing.T) {
-	l := started(t, servedWorld(t, ""), LiveOptions{Paused: true})
+	l := started(t, servedWorld(t, ""), live.Options{Paused: true})
 	before := l.Served("")
 	require.NoError(t, l.Request("", newMap("a")).Err())
 	require.Equal(t, http.StatusConflict, l.Request("", newMap("a")).Code)
@@ -93,12 +96,12 @@ func TestLivePausedWorldWithoutObjects(t *testing.T) {
 	assert.Equal(t, time.Minute+2, l.Now())
 	assert.Len(t, endAndReplay(t, l).Scenario.Steps, 2)
 	assert.Equal(t, http.StatusServiceUnavailable, l.Request("", newMap("b")).Code)
-	assert.ErrorIs(t, l.Step(time.Second), ErrEnded)
+	assert.ErrorIs(t, l.Step(time.Second), live.ErrEnded)
 }
 
 func TestLiveRefusesWrongOrders(t *testing.T) {
 	s := servedWorld(t, "")
-	l := started(t, s, LiveOptions{Paused: true})
+	l := started(t, s, live.Options{Paused: true})
 	assert.Equal(t, http.StatusMethodNotAllowed, l.Request("", api.Request{Method: http.MethodGet, Path: configMaps}).Code)
 	assert.Equal(t, http.StatusNotFound, l.Request("west", newMap("a")).Code)
 	assert.Error(t, l.SetSpeed(-1))
@@ -115,7 +118,7 @@ func TestLiveRefusesWrongOrders(t *testing.T) {
 }
 
 func TestLiveCatchesUpWithItsPast(t *testing.T) {
-	l := started(t, servedWorld(t, head("Parallel", 3)), LiveOptions{Past: 2 * time.Minute, Paused: true})
+	l := started(t, servedWorld(t, world.Head("Parallel", 3)), live.Options{Past: 2 * time.Minute, Paused: true})
 	assert.Equal(t, 2*time.Minute, l.Now())
 	set, _ := store.Get[*appsv1.StatefulSet](l.Served("").View, "default", "db")
 	assert.EqualValues(t, 3, set.Status.ReadyReplicas)
@@ -128,7 +131,7 @@ func TestLiveCatchesUpWithItsPast(t *testing.T) {
 
 func TestLiveEndsWithItsContext(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
-	l, err := Start(ctx, servedWorld(t, ""), LiveOptions{Speed: FullSpeed})
+	l, err := live.Start(ctx, servedWorld(t, ""), live.Options{Speed: live.FullSpeed})
 	require.NoError(t, err)
 	cancel()
 	<-l.Done()
@@ -136,9 +139,9 @@ func TestLiveEndsWithItsContext(t *testing.T) {
 }
 
 // held calls f in the bubble. It may use assert, which any goroutine may.
-func held(t testing.TB, s *scenarios.Scenario, o LiveOptions, f func(*Live)) *Recording {
+func held(t testing.TB, s *scenarios.Scenario, o live.Options, f func(*live.Live)) *record.Recording {
 	t.Helper()
-	rec, err := Hold(context.Background(), s, o, f)
+	rec, err := live.Hold(context.Background(), s, o, f)
 	require.NoError(t, err)
 	return rec
 }
@@ -146,7 +149,7 @@ func held(t testing.TB, s *scenarios.Scenario, o LiveOptions, f func(*Live)) *Re
 func TestLiveShowsFaultsOfTheAPIServer(t *testing.T) {
 	s := servedWorld(t, "")
 	stale, stop := stepOf(t, s, "{at: 1s, for: 5s, stale: kube-apiserver}"), stepOf(t, s, "{at: 1s, for: 5s, stop: kube-apiserver}")
-	requireReplays(t, held(t, s, LiveOptions{}, func(l *Live) {
+	requireReplays(t, held(t, s, live.Options{}, func(l *live.Live) {
 		_, err := l.Do(stale)
 		assert.NoError(t, err)
 		assert.NoError(t, l.Request("", newMap("a")).Err())
@@ -166,7 +169,7 @@ func TestLiveShowsFaultsOfTheAPIServer(t *testing.T) {
 }
 
 // operate is an operator with several workers that write at the same instants, and that draw from math/rand in between.
-func operate(t *testing.T, l *Live, workers []int) {
+func operate(t *testing.T, l *live.Live, workers []int) {
 	var all sync.WaitGroup
 	for _, worker := range workers {
 		all.Go(func() {
@@ -183,10 +186,10 @@ func operate(t *testing.T, l *Live, workers []int) {
 }
 
 func TestLiveOperatorBesideRaft(t *testing.T) {
-	s := servedWorld(t, head("Parallel", 3))
+	s := servedWorld(t, world.Head("Parallel", 3))
 	kill := stepOf(t, s, "{at: 1s, kill: the primary of db}")
-	session := func(workers ...int) *Recording {
-		return held(t, s, LiveOptions{Seed: 3}, func(l *Live) {
+	session := func(workers ...int) *record.Recording {
+		return held(t, s, live.Options{Seed: 3}, func(l *live.Live) {
 			operate(t, l, workers)
 			_, err := l.Do(kill)
 			assert.NoError(t, err)
@@ -196,7 +199,7 @@ func TestLiveOperatorBesideRaft(t *testing.T) {
 	}
 	rec := session(1, 2, 3)
 	assert.Len(t, rec.Failovers, 1)
-	requireSameTrace(t, rec, session(3, 1, 2))
+	world.RequireSameTrace(t, rec, session(3, 1, 2))
 	requireReplays(t, rec)
 }
 
@@ -206,7 +209,7 @@ func TestLiveSetThatComesLater(t *testing.T) {
 			"serviceName":"db","podManagementPolicy":"Parallel","selector":{"matchLabels":{"app":"db"}},"template":{"metadata":{"labels":{"app":"db"}},
 			"spec":{"containers":[{"name":"db","image":"db:1"}]}}}}`
 		service := `{"apiVersion":"v1","kind":"Service","metadata":{"name":"db"},"spec":{"clusterIP":"None","publishNotReadyAddresses":true,"selector":{"app":"db"}}}`
-		rec := held(t, servedWorld(t, ""), LiveOptions{}, func(l *Live) {
+		rec := held(t, servedWorld(t, ""), live.Options{}, func(l *live.Live) {
 			time.Sleep(time.Second)
 			assert.NoError(t, l.Request("", api.Request{Method: http.MethodPost, Path: "/api/v1/namespaces/default/services", Body: []byte(service)}).Err())
 			assert.NoError(t, l.Request("", api.Request{Method: http.MethodPost, Path: "/apis/apps/v1/namespaces/default/statefulsets", Body: []byte(set)}).Err())
@@ -218,8 +221,8 @@ func TestLiveSetThatComesLater(t *testing.T) {
 }
 
 func TestLiveShowsAViolationAtOnce(t *testing.T) {
-	s := servedWorld(t, head("OrderedReady", 3))
-	rec := held(t, s, LiveOptions{Bug: "set-takes-running-for-ready", Longest: time.Minute}, func(l *Live) {
+	s := servedWorld(t, world.Head("OrderedReady", 3))
+	rec := held(t, s, live.Options{Bug: "set-takes-running-for-ready", Longest: time.Minute}, func(l *live.Live) {
 		news := make(chan struct{}, 1)
 		defer l.Notify(news)()
 		for len(l.Violations()) == 0 && l.Now() < time.Minute {
@@ -234,20 +237,20 @@ func TestLiveShowsAViolationAtOnce(t *testing.T) {
 
 func TestLiveHolderThatGoesWrong(t *testing.T) {
 	s := servedWorld(t, "")
-	rec, err := Hold(context.Background(), s, LiveOptions{}, func(*Live) { panic("mine") })
+	rec, err := live.Hold(context.Background(), s, live.Options{}, func(*live.Live) { panic("mine") })
 	assert.ErrorContains(t, err, "mine")
 	assert.NotNil(t, rec)
 
-	rec = held(t, s, LiveOptions{Longest: time.Minute}, func(l *Live) {
+	rec = held(t, s, live.Options{Longest: time.Minute}, func(l *live.Live) {
 		go func() { <-make(chan int) }()
-		assert.ErrorIs(t, l.Step(time.Hour), ErrEnded)
+		assert.ErrorIs(t, l.Step(time.Hour), live.ErrEnded)
 	})
 	assert.Equal(t, time.Minute, rec.Virtual)
 }
 
 func TestLiveForgetsOldChangesButNoStep(t *testing.T) {
-	const writes = 2*KeptChanges + 10
-	rec := held(t, servedWorld(t, ""), LiveOptions{}, func(l *Live) {
+	const writes = 2*live.KeptChanges + 10
+	rec := held(t, servedWorld(t, ""), live.Options{}, func(l *live.Live) {
 		first := l.Served("").Revision
 		l.Request("", newMap("a"))
 		for n := range writes {
@@ -256,8 +259,8 @@ func TestLiveForgetsOldChangesButNoStep(t *testing.T) {
 		_, kept := l.Changes("", first)
 		assert.False(t, kept)
 		assert.Nil(t, l.ViewAt("", first))
-		changes, kept := l.Changes("", l.Served("").Revision-KeptChanges)
-		assert.True(t, kept && len(changes) == KeptChanges)
+		changes, kept := l.Changes("", l.Served("").Revision-live.KeptChanges)
+		assert.True(t, kept && len(changes) == live.KeptChanges)
 	})
 	require.Len(t, rec.Scenario.Steps, 1+writes)
 	assert.Equal(t, string(patchMap("a", 300).Body), rec.Scenario.Steps[301].Do.(scenarios.Request).Body)

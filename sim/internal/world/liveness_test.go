@@ -9,10 +9,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
+	"statefulsim/sim/trace"
 )
 
 // alive runs a scenario that must recover within 90 s.
-func alive(t *testing.T, steps string, o Options) *Recording {
+func alive(t *testing.T, steps string, o Options) *record.Recording {
 	t.Helper()
 	text := "for: 260s\nrecovers: 90s\n" + head("OrderedReady", 3) + steps
 	s, err := scenarios.Parse("alive.yaml", []byte(text), fstest.MapFS{})
@@ -23,7 +25,7 @@ func alive(t *testing.T, steps string, o Options) *Recording {
 	return rec
 }
 
-func violationsOf(rec *Recording, invariant string) (messages []string) {
+func violationsOf(rec *record.Recording, invariant string) (messages []string) {
 	for _, v := range rec.Violations {
 		if v.Invariant == invariant {
 			messages = append(messages, v.Message)
@@ -38,7 +40,7 @@ func TestRecovers(t *testing.T) {
 	require.Empty(t, rec.Violations)
 	require.Greater(t, rec.RecoveredAt, 90*time.Second)
 	require.Less(t, rec.RecoveredAt, 180*time.Second)
-	var told []Event
+	var told []trace.Event
 	for _, e := range rec.Events {
 		if e.Kind == "World" {
 			told = append(told, e)

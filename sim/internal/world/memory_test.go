@@ -10,10 +10,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
+	"statefulsim/sim/trace"
 )
 
 // using runs two sets of one pod each on a node with 4Gi. memory is the memory of the first one; that of the second is fixed.
-func using(t *testing.T, memory, resources string, more ...string) *Recording {
+func using(t *testing.T, memory, resources string, more ...string) *record.Recording {
 	const world = `for: 10m
 cluster: {nodes: [{name: one, zone: a, memory: 4Gi}]}
 manifests:
@@ -47,9 +49,9 @@ runs: {db: {process: plain, memory: MEMORY}, quiet: {process: plain, memory: 1Gi
 }
 
 // lives returns the run times of a container's processes that were killed for their memory.
-func lives(rec *Recording, container string) (all []time.Duration) {
+func lives(rec *record.Recording, container string) (all []time.Duration) {
 	var began time.Duration
-	for _, e := range matching(rec, func(e *Event) bool { return e.Kind == "Container" && e.Name == container }) {
+	for _, e := range matching(rec, func(e *trace.Event) bool { return e.Kind == "Container" && e.Name == container }) {
 		switch {
 		case e.Verb == "start":
 			began = e.At
@@ -86,7 +88,7 @@ func TestNodeOutOfMemory(t *testing.T) {
 func TestMemoryPressure(t *testing.T) {
 	for _, steps := range []string{"", "steps: [{at: 150s, restartKubelet: node one}]"} {
 		rec := using(t, "{start: 100Mi, grows: 10Mi, every: 1s}", "requests: {memory: 1Gi}", steps)
-		evicted := matching(rec, func(e *Event) bool { return e.Verb == "event" && e.Reason == "Evicted" })
+		evicted := matching(rec, func(e *trace.Event) bool { return e.Verb == "event" && e.Reason == "Evicted" })
 		require.NotEmpty(t, evicted)
 		require.Equal(t, "db-0", evicted[0].Name)
 		require.Contains(t, evicted[0].Detail, "The node was low on resource: memory. Threshold quantity: 100Mi, available: ")
@@ -129,8 +131,8 @@ func TestResizedMemoryLimit(t *testing.T) {
 		return `steps:
 - {at: 30s, kubectl: 'patch pod db-0 --subresource=resize -p ''{"spec":{"containers":[{"name":"db","resources":{"requests":{"memory":"` + limit + `"},"limits":{"memory":"` + limit + `"}}}]}}'''}`
 	}
-	said := func(rec *Recording, reason string) int {
-		return len(matching(rec, func(e *Event) bool { return e.Kind == "Pod" && e.Name == "db-0" && e.Reason == reason }))
+	said := func(rec *record.Recording, reason string) int {
+		return len(matching(rec, func(e *trace.Event) bool { return e.Kind == "Pod" && e.Name == "db-0" && e.Reason == reason }))
 	}
 	const grows, limit = "{start: 100Mi, grows: 100Mi, every: 20s, most: 500Mi}", "requests: {memory: 300Mi}, limits: {memory: 300Mi}"
 	require.Empty(t, lives(using(t, grows, limit, resize("600Mi")), "db-0/db"), "the higher limit is enough")
@@ -141,7 +143,7 @@ func TestResizedMemoryLimit(t *testing.T) {
 
 	rec = using(t, "500Mi", strings.ReplaceAll(limit, "300Mi", "1Gi"), resize("400Mi"), "- {at: 5m, kill: db-0}")
 	require.Equal(t, 1, said(rec, "ResizeError"))
-	killed := matching(rec, func(e *Event) bool { return e.Reason == "OOMKilled" && e.Kind == "Container" })
+	killed := matching(rec, func(e *trace.Event) bool { return e.Reason == "OOMKilled" && e.Kind == "Container" })
 	require.NotEmpty(t, killed)
 	require.Greater(t, killed[0].At, 5*time.Minute, "until then it keeps its old limit")
 }

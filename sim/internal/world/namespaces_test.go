@@ -11,10 +11,11 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	clusterdump "statefulsim/scenarios/lang"
+	"statefulsim/sim/record"
 )
 
 // amongNamesakes runs three sets of one name, with further steps and expectations.
-func amongNamesakes(t *testing.T, more string) *Recording {
+func amongNamesakes(t *testing.T, more string) *record.Recording {
 	text, err := os.ReadFile("testdata/namesakes.yaml")
 	require.NoError(t, err)
 	s, err := scenarios.Parse("namesakes.yaml", append(text, more...), nil)

@@ -30,7 +30,7 @@ manifests:
 	require.NoError(t, err)
 	rec, err := Run(context.Background(), s, Options{Seed: 1})
 	require.NoError(t, err)
-	refused := matching(rec, func(e *Event) bool { return e.Reason == "FailedScheduling" })
+	refused := matching(rec, func(e *trace.Event) bool { return e.Reason == "FailedScheduling" })
 	require.NotEmpty(t, refused)
 	require.Contains(t, refused[0].Detail, "1 node(s) didn't match pod topology spread constraints (missing required label), 1 node(s) had untolerated taint(s).")
 }
@@ -63,6 +63,6 @@ manifests:
       spec: {nodeName: node-a, nodeSelector: {disk: ssd}, containers: [{name: web, image: "web:1"}]}
 `), fstest.MapFS{})
 	require.NoError(t, err)
-	created := matching(run(t, s, 1), func(e *Event) bool { return e.Verb == trace.VerbCreate && e.Kind == "Pod" })
+	created := matching(run(t, s, 1), func(e *trace.Event) bool { return e.Verb == trace.VerbCreate && e.Kind == "Pod" })
 	require.InDelta(t, 300, len(created), 60, "20 calls a second, and 4 for each pod")
 }

@@ -33,7 +33,7 @@ func (b *broker) Command(part string, done func(error)) {
 }
 
 // withKind runs the set db as a kind that only the test has.
-func withKind(t *testing.T, steps string, program func(workload.Host) workload.Program) *Recording {
+func withKind(t *testing.T, steps string, program func(workload.Host) workload.Program) *record.Recording {
 	t.Helper()
 	kinds, databases := lang.ProcessKinds, cluster.Databases
 	defer func() { lang.ProcessKinds, cluster.Databases = kinds, databases }()

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -33,7 +34,7 @@ steps:
 }
 
 // aboutConnections returns what a run says with a verb about connections.
-func aboutConnections(rec *Recording, verb string) string {
+func aboutConnections(rec *record.Recording, verb string) string {
 	var all []string
 	for _, e := range rec.Events {
 		if e.Kind == trace.KindConnection && e.Verb == verb {
@@ -124,7 +125,7 @@ func TestTheUsualObjectsHaveAnEffect(t *testing.T) {
 	}
 	ends := func(steps ...string) [3]bool {
 		rec := faulty(t, world+"steps:\n", "60s", append(steps, "{at: 55s, optional: true, kubectl: evict db-0}")...)
-		evicted := slices.ContainsFunc(rec.Events, func(e Event) bool { return e.Kind == "Pod" && e.Verb == trace.VerbDelete && e.At.Seconds() >= 55 })
+		evicted := slices.ContainsFunc(rec.Events, func(e trace.Event) bool { return e.Kind == "Pod" && e.Verb == trace.VerbDelete && e.At.Seconds() >= 55 })
 		return [3]bool{rec.Clients[0].Acknowledged > 0, rec.Clients[1].Acknowledged > 0, evicted}
 	}
 	require.Equal(t, [3]bool{true, false, false}, ends())

@@ -15,10 +15,12 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
+	"statefulsim/sim/trace"
 )
 
 // outages runs a set of three plain pods with these steps.
-func outages(t *testing.T, length string, more ...string) *Recording {
+func outages(t *testing.T, length string, more ...string) *record.Recording {
 	t.Helper()
 	text, _, _ := strings.Cut(abrupt(head("OrderedReady", 3)), "runs:")
 	s, err := scenarios.Parse("outages.yaml", []byte("for: "+length+"\n"+text+"steps:\n"+strings.Join(more, "\n")+"\n"), fstest.MapFS{})
@@ -32,7 +34,7 @@ func abrupt(world string) string {
 }
 
 // viewAt returns the content of the API server at a time.
-func viewAt(rec *Recording, at time.Duration) *store.View {
+func viewAt(rec *record.Recording, at time.Duration) *store.View {
 	var view *store.View
 	for _, f := range rec.Frames {
 		if f.At <= at {
@@ -42,7 +44,7 @@ func viewAt(rec *Recording, at time.Duration) *store.View {
 	return view
 }
 
-func find(rec *Recording, since time.Duration, verb, kind, name string) *Event {
+func find(rec *record.Recording, since time.Duration, verb, kind, name string) *trace.Event {
 	for i := range rec.Events {
 		if e := &rec.Events[i]; e.At >= since && e.Verb == verb && e.Kind == kind && e.Name == name {
 			return e
@@ -51,7 +53,7 @@ func find(rec *Recording, since time.Duration, verb, kind, name string) *Event {
 	return nil
 }
 
-func nodeOfPod(t *testing.T, rec *Recording, at time.Duration, name string) string {
+func nodeOfPod(t *testing.T, rec *record.Recording, at time.Duration, name string) string {
 	t.Helper()
 	pod, ok := store.Get[*corev1.Pod](viewAt(rec, at), "default", name)
 	require.True(t, ok)

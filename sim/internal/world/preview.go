@@ -4,33 +4,25 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/scenarios"
+	"statefulsim/sim/internal/world/setup"
+	"statefulsim/sim/record"
 )
 
-// preview returns the recording as if the run ended at an instant before its next event. It counts the lost writes,
+// Preview returns the recording as if the run ended at an instant before its next event. It counts the lost writes,
 // but decides no expectation. The world can go on afterwards, and then changes nothing in the result.
-func (w *world) preview(end time.Duration) *Recording {
-	w.catchUpLogs()
-	own, broken := w.rec, w.broken
-	var results []ClientResult
-	for _, c := range w.clients {
-		results = append(results, c.result)
-	}
-	defer func() {
-		w.rec, w.broken = own, broken
-		for i, c := range w.clients {
-			c.result = results[i]
-		}
-	}()
-	w.rec = detached(*own)
+func (w *World) Preview(end time.Duration) *record.Recording {
+	w.logs.CatchUp(w.Now())
+	// All parts of the world write to w.rec, so a copy takes its place while they complete it.
+	own := *w.rec
+	defer func() { *w.rec = own }()
+	*w.rec = detached(own)
 	w.conclude(end, w.judgeData)
-	w.rec.Holders = w.holders(w.rec.Lost)
-	return w.rec
+	return new(*w.rec)
 }
 
 // detached copies the parts of a recording that a running world changes in place.
-func detached(r Recording) *Recording {
-	r.Scenario = keepingRuns(r.Scenario, func(scenarios.Process) bool { return true })
+func detached(r record.Recording) record.Recording {
+	r.Scenario = setup.Copy(r.Scenario)
 	r.Events, r.Frames = slices.Clone(r.Events), slices.Clone(r.Frames)
 	r.Expectations, r.Notes = slices.Clone(r.Expectations), slices.Clone(r.Notes)
 	r.Violations, r.Broken = slices.Clone(r.Violations), slices.Clone(r.Broken)
@@ -45,5 +37,5 @@ func detached(r Recording) *Recording {
 	for i := range r.Failovers {
 		r.Failovers[i].Phases = slices.Clone(r.Failovers[i].Phases)
 	}
-	return &r
+	return r
 }

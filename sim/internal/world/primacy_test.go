@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/trace"
 )
 
 // The recording has the primaries of a set with their periods for each kind of database.
@@ -37,7 +38,7 @@ func TestErrorsAboutFilesRepeat(t *testing.T) {
 	look := func(w *watched) {
 		w.Loop.Push(5*time.Second, func() {
 			_, err := os.ReadFile(filepath.Join(w.Disks.Path("data"), "file"))
-			w.Tell(Event{Verb: "fail", Kind: "Program", Reason: "Missing", Detail: err.Error()})
+			w.Tell(trace.Event{Verb: "fail", Kind: "Program", Reason: "Missing", Detail: err.Error()})
 		})
 	}
 	first, err := runWith(context.Background(), s, Options{Seed: 1}, look)

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
 )
 
 // raftWith returns the scenario of headFormat with these options for its peers, and these steps.
@@ -21,7 +22,7 @@ func raftWith(t *testing.T, policy, options, length string, steps ...string) *sc
 }
 
 // leadersAfter counts the elections won after a step began.
-func leadersAfter(rec *Recording, step string) (n int) {
+func leadersAfter(rec *record.Recording, step string) (n int) {
 	begun := false
 	for _, e := range rec.Events {
 		begun = begun || e.Kind == "Step" && e.Verb == "begin" && strings.HasPrefix(e.Name, step)

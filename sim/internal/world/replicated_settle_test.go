@@ -9,11 +9,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // promotionTimes returns when the operator promoted an instance.
-func promotionTimes(rec *Recording) (at []time.Duration) {
+func promotionTimes(rec *record.Recording) (at []time.Duration) {
 	for _, e := range rec.Events {
 		if e.Verb == trace.VerbPromote && e.Reason == trace.ReasonPromoted {
 			at = append(at, e.At)

@@ -14,6 +14,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/record"
 	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/trace"
 )
@@ -43,16 +44,16 @@ const (
 		"- {at: 40s, for: 70s, partition: {from: the primary of db, to: pods with role=replica}}"
 )
 
-func reasonsOf(rec *Recording) (all []string) {
+func reasonsOf(rec *record.Recording) (all []string) {
 	for _, e := range rec.Events {
-		if e.Level == Headline {
+		if e.Level == trace.Headline {
 			all = append(all, e.Reason)
 		}
 	}
 	return all
 }
 
-func details(rec *Recording, reason string) (all []string) {
+func details(rec *record.Recording, reason string) (all []string) {
 	for _, e := range rec.Events {
 		if e.Reason == reason {
 			all = append(all, e.Detail)

@@ -72,10 +72,10 @@ func TestRandomRestores(t *testing.T) {
 		require.True(t, there && snapshot.Status != nil && snapshot.Status.CreationTime != nil, "%s", drawn.text)
 		cut := snapshot.Status.CreationTime.Sub(w.Time()) + w.Now()
 		read := 0
-		for _, op := range w.clients[1].history {
+		for _, op := range w.world.clients.All()[1].History() {
 			if op.Outcome == invariants.Acknowledged {
 				read++
-				require.NoError(t, promised(w.clients[0].history, &op, cut), "seed %d: cut at %s\n%s", seed, cut, drawn.text)
+				require.NoError(t, promised(w.world.clients.All()[0].History(), &op, cut), "seed %d: cut at %s\n%s", seed, cut, drawn.text)
 			}
 		}
 		require.Greater(t, read, 100, "seed %d: the restored database does not serve\n%s", seed, drawn.text)

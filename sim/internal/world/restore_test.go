@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
 )
 
 // restoreWorld has three pods of a database. Their claims are cloned between the writes of two clients.
@@ -124,7 +125,7 @@ expect:
 	requireMet(t, run(t, s, 1))
 }
 
-func requireMet(t *testing.T, rec *Recording) {
+func requireMet(t *testing.T, rec *record.Recording) {
 	t.Helper()
 	for _, o := range rec.Expectations {
 		require.True(t, o.Passed, "%s: %s", o.Name, o.Message)

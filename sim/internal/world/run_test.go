@@ -9,15 +9,26 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
 	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/trace"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden transcripts")
+
+// Names and numbers that a recording shows.
+const (
+	recovers    = "recovers"
+	stepRefused = "every-step-happens"
+
+	noticed, labelMoved = 0, 2             // among the phases of a failover
+	steadyOnce          = 15 * time.Second // how long a cluster without faults must stay healthy to have recovered
+)
 
 func load(t testing.TB, name string) *scenarios.Scenario {
 	t.Helper()
@@ -26,16 +37,16 @@ func load(t testing.TB, name string) *scenarios.Scenario {
 	return s
 }
 
-func run(t testing.TB, s *scenarios.Scenario, seed uint64) *Recording {
+func run(t testing.TB, s *scenarios.Scenario, seed uint64) *record.Recording {
 	t.Helper()
 	rec, err := Run(context.Background(), s, Options{Seed: seed})
 	require.NoError(t, err)
 	return rec
 }
 
-func requireSameTrace(t *testing.T, first, again *Recording) {
+func requireSameTrace(t *testing.T, first, again *record.Recording) {
 	t.Helper()
-	line, a, b := FirstDifference(first.Events, again.Events)
+	line, a, b := trace.FirstDifference(first.Events, again.Events)
 	require.Zero(t, line, "the first difference between the traces is in line %d:\n%s\n%s", line, a, b)
 	require.Equal(t, first.Hash, again.Hash)
 }
@@ -88,6 +99,7 @@ func TestCauses(t *testing.T) {
 		require.Equal(t, i+1, e.Seq)
 		require.Less(t, e.Cause, e.Seq, "%+v", e)
 	}
+	require.Equal(t, "label moved", rec.Failovers[0].Phases[labelMoved].Name)
 	moved := chain(rec, rec.Failovers[0].Phases[labelMoved].Seq)
 	require.Equal(t, []string{"begin Step", "kill Container", "become Peer"}, moved[:3], "%v", moved)
 	require.Equal(t, []string{"serve Peer", "update Pod"}, moved[len(moved)-2:], "%v", moved)
@@ -116,7 +128,7 @@ expect:
 }
 
 // chain returns the causes of an event, the first cause first, without messages.
-func chain(rec *Recording, seq int) (verbs []string) {
+func chain(rec *record.Recording, seq int) (verbs []string) {
 	for ; seq > 0; seq = rec.Events[seq-1].Cause {
 		if e := rec.Events[seq-1]; e.Kind != "Message" {
 			verbs = append([]string{e.Verb + " " + e.Kind}, verbs...)
@@ -126,10 +138,10 @@ func chain(rec *Recording, seq int) (verbs []string) {
 }
 
 // transcript returns the events that a timeline shows, and the final results.
-func transcript(rec *Recording) string {
+func transcript(rec *record.Recording) string {
 	var b strings.Builder
 	for _, e := range rec.Events {
-		if e.Level == Headline {
+		if e.Level == trace.Headline {
 			fmt.Fprintf(&b, "%8.3f %s: %s %s %s", e.At.Seconds(), e.Actor, e.Verb, e.Kind, e.Name)
 			for _, s := range []string{e.Reason, e.Detail} {
 				if s != "" {

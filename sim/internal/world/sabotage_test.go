@@ -20,7 +20,9 @@ import (
 	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/internal/database/raftdb"
 	"statefulsim/sim/internal/workload"
+	"statefulsim/sim/internal/world/target"
 	"statefulsim/sim/invariants"
+	"statefulsim/sim/trace"
 )
 
 // sabotage is a deliberate fault in the simulator, with the invariant that must catch it.
@@ -67,16 +69,16 @@ var sabotages = map[string]sabotage{
 		seen.Status.ObservedGeneration = seen.Generation
 		w.must(w.API().UpdateStatus(seen))
 		w.Loop.Push(w.Now()+1, func() {
-			w.step.Actor = invariants.StatefulSetController
+			w.Reconciles(invariants.StatefulSetController)
 			w.must(nil, w.API().Delete(store.Key{Kind: store.Pod, Namespace: "default", Name: "db-1"}, store.DeleteOptions{}))
 		})
 	}},
 	"the controller updates the lowest ordinal first": {"ordered-update", 40 * time.Second, func(w *watched) {
-		w.step.Actor = invariants.StatefulSetController
+		w.Reconciles(invariants.StatefulSetController)
 		w.must(nil, w.API().Delete(store.Key{Kind: store.Pod, Namespace: "default", Name: "db-0"}, store.DeleteOptions{}))
 	}},
 	"an endpoint has the address of another pod": {"identity-in-dns", 40 * time.Second, func(w *watched) {
-		w.step.Actor = invariants.EndpointSliceController
+		w.Reconciles(invariants.EndpointSliceController)
 		for slice := range store.In[*discoveryv1.EndpointSlice](w.Store.View(), "default") {
 			if len(slice.Endpoints) < 2 {
 				continue
@@ -128,31 +130,31 @@ var sabotages = map[string]sabotage{
 		}
 	}},
 	"a follower keeps something else than it was sent": {"log-matching", 40 * time.Second, func(w *watched) {
-		w.step.Peers = w.peerFacts()
-		w.step.Peers[1].Log = forged{w.step.Peers[1].Log}
-		w.peers = false
+		w.invariants.ForgePeers(func(peers []invariants.Peer) {
+			peers[1].Log = forged{peers[1].Log}
+		})
 	}},
 	"a leader has forgotten what was committed": {"leader-completeness", 40 * time.Second, func(w *watched) {
-		w.step.Peers = w.peerFacts()
-		for i := range w.step.Peers {
-			if p := &w.step.Peers[i]; p.State == "Leader" {
-				p.LastIndex, p.Term = p.LastIndex-1, p.Term+1
+		w.invariants.ForgePeers(func(peers []invariants.Peer) {
+			for i := range peers {
+				if p := &peers[i]; p.State == "Leader" {
+					p.LastIndex, p.Term = p.LastIndex-1, p.Term+1
+				}
 			}
-		}
-		w.peers = false
+		})
 	}},
 	"a peer's commit index goes back": {"commit-never-falls", 40 * time.Second, func(w *watched) {
-		w.step.Peers = w.peerFacts()
-		w.step.Peers[0].Commit -= 2
-		w.peers = false
+		w.invariants.ForgePeers(func(peers []invariants.Peer) {
+			peers[0].Commit -= 2
+		})
 	}},
 	"a state machine takes in something else": {"state-machines-agree", 40 * time.Second, func(w *watched) {
-		w.step.Peers = w.peerFacts()
-		for i := range w.step.Peers {
-			w.step.Peers[i].Applied += 1000
-			w.step.Peers[i].Digest += uint64(i)
-		}
-		w.peers = false
+		w.invariants.ForgePeers(func(peers []invariants.Peer) {
+			for i := range peers {
+				peers[i].Applied += 1000
+				peers[i].Digest += uint64(i)
+			}
+		})
 	}},
 	"a majority of volumes is emptied": {"no-acknowledged-write-lost", 40 * time.Second, func(w *watched) {
 		for _, p := range w.MembersOf(w.setNamed("db")) {
@@ -160,9 +162,9 @@ var sabotages = map[string]sabotage{
 		}
 	}},
 	"a replica answers as if it were the primary": {"linearizable", 40 * time.Second, func(w *watched) {
-		w.clients[1].spec.Service = "db"
-		w.clients[1].conn = connection{}
+		w.world.clients.All()[1].Spec.Service = "db"
 		for _, p := range w.MembersOf(w.setNamed("db")) {
+			w.world.clients.Disconnect(w.Cluster, p)
 			p.Program = lagging{p.Program.(*raftdb.Peer)}
 		}
 	}},
@@ -260,8 +262,12 @@ func TestEveryInvariantIsSabotaged(t *testing.T) {
 }
 
 func (w *watched) podNamed(name string) *cluster.Sandbox {
-	return w.sandboxesWhere(func(pod *corev1.Pod) bool { return pod.Name == name })[0]
+	pods, err := target.In(w.Site).Pods(scenarios.Target{Kind: scenarios.TargetPod, Name: name, Text: name})
+	w.must(nil, err)
+	return pods[0]
 }
+
+func (w *watched) setNamed(name string) store.Key { return target.In(w.Site).SetNamed(name) }
 
 // copyOf returns a new pod like an existing one.
 func (w *watched) copyOf(name string) *corev1.Pod {
@@ -279,7 +285,7 @@ func (w *watched) must(_ store.Object, err error) {
 
 // startEmpty kills a raft peer and restarts it without its data, either as the founder of a cluster or waiting for others.
 func (w *watched) startEmpty(p *cluster.Process, founds bool) {
-	p.End("kill", "Killed", Normal)
+	p.End("kill", "Killed", trace.Normal)
 	for _, disk := range p.Sandbox.Volumes {
 		w.must(nil, os.RemoveAll(w.Disks.Path(disk)))
 		w.must(nil, os.Mkdir(w.Disks.Path(disk), 0o755))

@@ -54,10 +54,10 @@ func TestServiceOfTwoDatabases(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, finds, !slices.ContainsFunc(s.Warnings, func(p scenarios.Problem) bool { return strings.Contains(p.What, "also to that of") }))
 		rec := run(t, s, 1)
-		require.Empty(t, matching(rec, func(e *Event) bool {
+		require.Empty(t, matching(rec, func(e *trace.Event) bool {
 			ack, is := e.Data.(trace.Ack)
 			return is && ack.Pod != "orders-0"
 		}))
-		require.Equal(t, finds, len(matching(rec, func(e *Event) bool { return e.Verb == trace.VerbRefuse && e.Kind == "Pod" })) == 0)
+		require.Equal(t, finds, len(matching(rec, func(e *trace.Event) bool { return e.Verb == trace.VerbRefuse && e.Kind == "Pod" })) == 0)
 	}
 }

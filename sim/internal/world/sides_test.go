@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
 )
 
 const blueAndGreen = `manifests: [manifests/blue-green/service.yaml, manifests/blue-green/blue.yaml, manifests/blue-green/green.yaml]
@@ -16,14 +17,14 @@ clients: [{name: shop, writes: orders, rate: 2, from: 50s}]
 `
 
 // playSides runs a scenario that can use the shipped manifests.
-func playSides(t *testing.T, lines ...string) *Recording {
+func playSides(t *testing.T, lines ...string) *record.Recording {
 	t.Helper()
 	s, err := scenarios.Parse("sides.yaml", []byte(strings.Join(lines, "\n")), os.DirFS("../../../scenarios"))
 	require.NoError(t, err)
 	return run(t, s, 1)
 }
 
-func requireHeld(t *testing.T, rec *Recording) {
+func requireHeld(t *testing.T, rec *record.Recording) {
 	t.Helper()
 	require.True(t, rec.Passed(), "%+v\n%+v", rec.Expectations, rec.Violations)
 }
@@ -41,7 +42,7 @@ func TestCutOverLosesNothing(t *testing.T) {
 			require.Empty(t, rec.Lost)
 			require.Len(t, rec.Cutovers, 1)
 			c := rec.Cutovers[0]
-			require.Equal(t, WithToken, c.How)
+			require.Equal(t, record.WithToken, c.How)
 			require.Zero(t, c.Waiting+c.Stayed)
 			require.Positive(t, c.Refused)
 			requireSameTrace(t, rec, playSides(t, lines...))

@@ -9,11 +9,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
 // stepEvents returns the events of the scenario's steps: "12.0 begin cut", with the time in seconds.
-func stepEvents(rec *Recording) (told []string) {
+func stepEvents(rec *record.Recording) (told []string) {
 	for _, e := range rec.Events {
 		if e.Kind == "Step" {
 			told = append(told, tenths(e.At)+" "+e.Verb+" "+e.Name)
@@ -100,7 +101,7 @@ func TestStepsThatNeverBegin(t *testing.T) {
 }
 
 // raftWorld runs a set of three raft peers with these steps and expectations.
-func raftWorld(t *testing.T, length, rest string) *Recording {
+func raftWorld(t *testing.T, length, rest string) *record.Recording {
 	t.Helper()
 	s, err := scenarios.Parse("raft.yaml", []byte("for: "+length+"\n"+head("Parallel", 3)+rest), fstest.MapFS{})
 	require.NoError(t, err)

@@ -42,12 +42,12 @@ clients: [{name: a, writes: db, from: 1m, timeout: 100ms}, {name: b, writes: db,
 `), fstest.MapFS{})
 			require.NoError(t, err)
 			rec := run(t, s, 1)
-			elsewhere := matching(rec, func(e *Event) bool {
+			elsewhere := matching(rec, func(e *trace.Event) bool {
 				ack, is := e.Data.(trace.Ack)
 				return is && ack.Pod != "db-0"
 			})
 			require.Equal(t, c.refuses == "" && c.routed, len(elsewhere) > 0, "writes that other pods acknowledge")
-			turned := matching(rec, func(e *Event) bool { return e.Verb == trace.VerbRefuse && e.Kind == "Pod" })
+			turned := matching(rec, func(e *trace.Event) bool { return e.Verb == trace.VerbRefuse && e.Kind == "Pod" })
 			require.Equal(t, c.refuses != "", len(turned) == 1, "the trace says once that the pod refuses clients")
 			if c.refuses != "" {
 				require.Contains(t, turned[0].Detail, c.refuses)

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/internal/world/target"
 )
 
 // meantAt runs a set of three raft peers, and returns what targets mean at a time, or the error.
@@ -26,18 +27,18 @@ func meantAt(t *testing.T, steps string, texts ...string) map[string][]string {
 	_, err = runWith(context.Background(), s, Options{Seed: 1}, func(w *watched) {
 		w.Loop.Push(asked, func() {
 			for _, step := range s.Steps[len(s.Steps)-len(texts):] {
-				target := step.Do.(scenarios.Hold).From
-				m, err := w.meaning(target)
-				names := slices.Concat(m.nodes, m.zones, m.clients)
-				for _, pod := range m.pods {
+				from := step.Do.(scenarios.Hold).From
+				m, err := target.In(w.Site).Resolve(from)
+				names := slices.Concat(m.Nodes, m.Zones, m.Clients)
+				for _, pod := range m.Pods {
 					names = append(names, pod.Name())
 				}
 				if err != nil {
 					names = []string{err.Error()}
 				}
-				found[target.Text] = names
+				found[from.Text] = names
 			}
-			if primary := w.primaryOf(w.setNamed("db")); primary != nil {
+			if primary := w.Failovers.PrimaryOf(w.setNamed("db")); primary != nil {
 				found["primary"] = []string{primary.Sandbox.Name()}
 			}
 		})
@@ -74,10 +75,10 @@ func TestMajorityHasThePrimary(t *testing.T) {
 	_, err = runWith(context.Background(), s, Options{Seed: 1}, func(w *watched) {
 		for at := 40 * time.Second; at < 49*time.Second; at += time.Second / 2 {
 			w.Loop.Push(at, func() {
-				majority, minority, err := w.sidesOf("db")
+				majority, minority, err := target.In(w.Site).Majority("db")
 				require.NoError(t, err)
 				require.Len(t, majority, 2)
-				require.Contains(t, majority, w.primaryOf(w.setNamed("db")).Sandbox)
+				require.Contains(t, majority, w.Failovers.PrimaryOf(w.setNamed("db")).Sandbox)
 				sides[minority[0].Name()] = true
 			})
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/internal/world/validation"
 )
 
 // A claim that the storage refuses is a warning: the API server accepts it.
@@ -28,7 +29,7 @@ manifests:
       spec: {storageClassName: `+class+`, accessModes: [`+mode+`], resources: {requests: {storage: 1Gi}}}
 `), fstest.MapFS{})
 		require.NoError(t, err)
-		for _, w := range Warnings(s) {
+		for _, w := range validation.Warnings(s) {
 			if strings.Contains(w.What, "stays Pending") {
 				where = append(where, w.Pos.Line)
 			}

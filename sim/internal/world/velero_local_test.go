@@ -8,10 +8,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
+	"statefulsim/sim/trace"
 )
 
 // onLocalPath runs a backup of a pod with a volume of local-path, with annotations of the class and more fields of the Backup, and then further steps.
-func onLocalPath(t *testing.T, class, backup, pod, steps string) *Recording {
+func onLocalPath(t *testing.T, class, backup, pod, steps string) *record.Recording {
 	t.Helper()
 	s, err := scenarios.Parse("local.yaml", []byte(`for: 10m
 runs: {db: replicated}
@@ -30,8 +32,8 @@ steps: [{at: 80s, kubectl: apply -f backup.yaml}, `+steps+`]
 	return run(t, s, 1)
 }
 
-func mentions(rec *Recording, text string) bool {
-	return slices.ContainsFunc(rec.Events, func(e Event) bool { return strings.Contains(e.Detail, text) })
+func mentions(rec *record.Recording, text string) bool {
+	return slices.ContainsFunc(rec.Events, func(e trace.Event) bool { return strings.Contains(e.Detail, text) })
 }
 
 func TestVeleroAndLocalPath(t *testing.T) {

@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/record"
+	"statefulsim/sim/trace"
 )
 
 // withVelero returns a scenario with a database, a bucket, and steps.
@@ -36,7 +38,7 @@ func manifests(t *testing.T) fstest.MapFS {
 }
 
 // phases returns the phases through which an object of Velero went.
-func phases(rec *Recording, kind, name string) (all []string) {
+func phases(rec *record.Recording, kind, name string) (all []string) {
 	for _, e := range rec.Events {
 		if e.Kind == kind && e.Name == name && strings.HasPrefix(e.Detail, "phase ") {
 			words := strings.Fields(strings.TrimPrefix(e.Detail, "phase "))
@@ -68,7 +70,7 @@ func TestAWrongScheduleSaysWhy(t *testing.T) {
 manifests: [{apiVersion: velero.io/v1, kind: Schedule, metadata: {name: never, namespace: velero}, spec: {schedule: "61 * * * *", template: {includedNamespaces: [default]}}}]`), nil)
 	require.NoError(t, err)
 	for _, e := range run(t, s, 1).Events {
-		if e.Kind == "Schedule" && e.Level == Headline {
+		if e.Kind == "Schedule" && e.Level == trace.Headline {
 			require.Contains(t, e.Detail, "FailedValidation, invalid schedule: end of range (61)")
 			return
 		}

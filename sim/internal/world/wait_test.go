@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
 
@@ -36,7 +37,7 @@ steps:
 `
 
 // awaited runs awaiting with this command. The database starts after a minute.
-func awaited(t *testing.T, command string, steps ...string) *Recording {
+func awaited(t *testing.T, command string, steps ...string) *record.Recording {
 	t.Helper()
 	return faulty(t, strings.Replace(awaiting, "COMMAND", command, 1), "200s", append(steps, "{at: 60s, kubectl: scale deployment db --replicas=1}")...)
 }
@@ -44,8 +45,8 @@ func awaited(t *testing.T, command string, steps ...string) *Recording {
 const untilConnected = "until nc -z db 5432; do sleep 2; done"
 
 // served returns when the pod web-0 first became Ready, in seconds, or 0 if it never did.
-func served(rec *Recording) float64 {
-	ready := matching(rec, func(e *Event) bool {
+func served(rec *record.Recording) float64 {
+	ready := matching(rec, func(e *trace.Event) bool {
 		return e.Name == "web-0" && e.Verb == trace.VerbUpdate && e.Reason == trace.ReasonReady
 	})
 	if len(ready) == 0 {
@@ -54,8 +55,8 @@ func served(rec *Recording) float64 {
 	return ready[0].At.Seconds()
 }
 
-func ends(rec *Recording, verb string) int {
-	return len(matching(rec, func(e *Event) bool { return e.Name == "web-0/wait" && e.Verb == verb }))
+func ends(rec *record.Recording, verb string) int {
+	return len(matching(rec, func(e *trace.Event) bool { return e.Name == "web-0/wait" && e.Verb == verb }))
 }
 
 // An init container ends when what its command waits for is available. Targets that are not simulated are always available, and so is the
@@ -110,7 +111,7 @@ func TestFaultsOfAWait(t *testing.T) {
 // A shell that is the first process of its container ignores SIGTERM.
 func TestWaitIsKilled(t *testing.T) {
 	rec := awaited(t, untilConnected, "{at: 20s, kubectl: delete pod web-0 --wait=false}")
-	kill := matching(rec, func(e *Event) bool { return e.Name == "web-0/wait" && e.Verb == trace.VerbKill })
+	kill := matching(rec, func(e *trace.Event) bool { return e.Name == "web-0/wait" && e.Verb == trace.VerbKill })
 	require.Len(t, kill, 1)
 	require.InDelta(t, (50 * time.Second).Seconds(), kill[0].At.Seconds(), 1, "its grace period of 30 s")
 }

@@ -1,105 +1,165 @@
 package world
 
 import (
-	"io"
-	"maps"
-	"slices"
-	"strings"
 	"time"
 
+	"statefulsim/controller/store"
 	"statefulsim/network"
 	"statefulsim/scenarios"
+	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/internal/core"
-	"statefulsim/sim/trace"
-	"statefulsim/sim/whatif/workloads"
+	"statefulsim/sim/internal/world/client"
+	"statefulsim/sim/internal/world/facts"
+	"statefulsim/sim/internal/world/failover"
+	"statefulsim/sim/internal/world/fault"
+	"statefulsim/sim/internal/world/judge"
+	"statefulsim/sim/internal/world/members"
+	"statefulsim/sim/internal/world/recorder"
+	"statefulsim/sim/internal/world/setup"
+	"statefulsim/sim/internal/world/site"
+	"statefulsim/sim/internal/world/standby"
+	"statefulsim/sim/internal/world/steps"
+	"statefulsim/sim/internal/world/terminal"
+	"statefulsim/sim/internal/world/variable"
+	"statefulsim/sim/record"
 	"statefulsim/volume"
 )
 
-// world has the complete state of a run. Only the loop's goroutine uses it.
-type world struct {
-	*core.Run // the present
-	Scenario  *scenarios.Scenario
-	network   *network.Network
-	clusters  []*watched
-	links     []link
+// World is the state of one run. Only the loop's goroutine uses it.
+//
+// Its life is New, SetUp, Play, Finish and ShutDown, all in one bubble of virtual time.
+type World struct {
+	run       *core.Run
+	scenario  *scenarios.Scenario
+	options   Options
+	end       time.Duration
+	dirty     variable.Set  // what may have changed in the present step of the loop
+	askedRest time.Duration // when the sequel's AtRest was last called
 
-	databases []*database // those with several sets
+	recorder *recorder.Recorder
+	rec      *record.Recording
+	logs     *recorder.Logs // nil without Options.Logs
 
-	clients []*client    // of all clusters
-	steps   []*stepState // the scenario's steps
-	faults  []fault      // active faults of steps, oldest first
-	errands []*errand    // running operations of steps that end by themselves
-	healed  int          // the event that last healed a fault
-	broken  bool         // an invariant or an expectation has failed
-
-	named     map[string]*stepState // the first step of each name
-	disrupted bool                  // a step has begun
-	end       time.Duration         // when the run ends
-	held      bool                  // by a Live
-
-	sequel    *Sequel       // nil: the run ends with its scenario
-	askedRest time.Duration // when its AtRest was last called
-
-	judge     *judge
-	liveness  *liveness // nil: not checked
-	rec       *Recording
-	logs      *logs         // nil without Options.Logs
-	volumes   *volume.Disks // nil: there are no pods
-	tape      *trace.Tape   // the whole trace
-	retention retention     // how much of it the recording keeps
+	clusters   []*watched
+	sites      []*site.Site // of the clusters
+	links      []site.Link
+	clients    *client.Pool
+	standbys   *standby.Databases
+	terminals  *terminal.Terminals
+	schedule   *steps.Schedule
+	conditions *judge.Conditions
+	liveness   *judge.Liveness // nil: not checked
 }
 
-// usualEvents is the capacity for the events of a run of two minutes.
-const usualEvents = 1 << 14
+// New returns a world in which each cluster has only a running control plane.
+func New(s *scenarios.Scenario, o Options, disks *volume.Disks) *World {
+	s = setup.Recognised(s)
+	alone := !s.Served && !runsRaft(s)
+	s = setup.Unannotated(s)
 
-// newWorld returns a world, and its first cluster. The only content of each cluster is a running control plane.
-func newWorld(s *scenarios.Scenario, seed uint64, disks *volume.Disks, out io.Writer) (*world, *watched) {
-	s = recognised(s)
-	alone := !s.Served && !slices.ContainsFunc(s.ClusterNames(), func(name string) bool {
-		return slices.ContainsFunc(slices.Collect(maps.Values(s.In(name).Runs)), func(p scenarios.Process) bool { return p.Kind == scenarios.Raft })
-	})
-	s = unannotated(s)
-	w := &world{
-		Scenario: s,
-		rec:      &Recording{Scenario: s, Seed: seed, Events: make([]Event, 0, usualEvents), Frames: make([]Frame, 0, usualEvents/8)},
-		volumes:  disks, tape: trace.NewTape(out), retention: retentionFor(s), named: map[string]*stepState{}, end: s.For,
+	w := &World{scenario: s, options: o, end: s.For, recorder: recorder.New(s, o.Seed, disks, o.Trace)}
+	w.rec = w.recorder.Recording()
+	if o.Logs {
+		w.logs = recorder.NewLogs(w.rec)
 	}
-	w.Run = core.New(s, seed, w.record)
-	w.Loop.Alone = alone
-	w.network = network.New(func(purpose string, n uint64) uint64 { return w.Dice.At("network", purpose, n) }, w.Draw)
-	w.judge = &judge{w: w, watches: map[*scenarios.Expr]*scenarios.Watch{}}
-	w.addClusters(disks)
-	w.addDatabases()
-	w.judge.expectAll()
-	w.liveness = newLiveness(w)
-	return w, w.clusters[0]
+	w.run = core.New(s, o.Seed, w.recorder.Add)
+	w.run.Loop.Alone = alone
+	w.clients = client.NewPool(w.run, w.rec, &w.dirty, clientHooks{w})
+	w.terminals = terminal.New(w.rec)
+	w.schedule = steps.NewSchedule(w.run, w.rec, w.terminals, stepHooks{w})
+	w.standbys = standby.New(w.run, w.rec, &w.dirty, w.clients, w.schedule)
+	w.watch(w.addClusters(disks))
+	w.standbys.Find(s)
+	w.conditions = judge.NewConditions(w.run, w.rec, &w.dirty, w.Facts)
+	w.liveness = judge.NewLiveness(w.sites, w.clients, w.schedule, w.conditions)
+	w.planSequel()
+	return w
 }
 
-// record adds an event to the recording and to the trace, and returns its number. It removes the directory of the volumes from errors, since
-// that differs between runs.
-func (w *world) record(e Event) int {
-	if w.volumes != nil {
-		e.Detail = strings.ReplaceAll(e.Detail, w.volumes.Root(), "")
+func runsRaft(s *scenarios.Scenario) bool {
+	for _, name := range s.ClusterNames() {
+		for _, p := range s.In(name).Runs {
+			if p.Kind == scenarios.Raft {
+				return true
+			}
+		}
 	}
-	e.Seq = w.rec.Total() + 1
-	if events := w.rec.Events; len(events) == cap(events) {
-		w.rec.Events = slices.Grow(events, len(events)/2) // append would copy a long list more often
-	}
-	w.rec.Events = append(w.rec.Events, e)
-	w.tape.Add(&w.rec.Events[len(w.rec.Events)-1])
-	return e.Seq
+	return false
 }
 
-// recognised returns a scenario in which each set of its real cluster runs what its profile says, unless the scenario says otherwise. It
-// has its own Runs, since a run changes those of databases that do not form.
-func recognised(s *scenarios.Scenario) *scenarios.Scenario {
-	if s.From == nil {
-		return s
+// addClusters adds the scenario's clusters and the network between them.
+func (w *World) addClusters(disks *volume.Disks) (all []*cluster.Cluster) {
+	chance := func(purpose string, n uint64) uint64 { return w.run.Dice.At("network", purpose, n) }
+	net := network.New(chance, w.run.Draw)
+	for _, name := range w.scenario.ClusterNames() {
+		run := w.run
+		if name != "" {
+			run = run.In(name)
+		}
+		observer := &watched{world: w, led: map[*cluster.Process][]string{}}
+		w.clusters = append(w.clusters, observer)
+		all = append(all, cluster.New(run, w.scenario.In(name), net, disks, observer))
 	}
-	s = keepingRuns(s, func(scenarios.Process) bool { return true })
-	if !workloads.Assigned(s) {
-		all, _ := workloads.Of(s.From).Databases(workloads.Options{}) // only Options.Runs can be wrong
-		workloads.Assign(s, all, nil)
+	cluster.Join(all)
+	for _, l := range w.scenario.AllLinks() {
+		w.links = append(w.links, site.Connect(net, l))
 	}
-	return s
+	return all
 }
+
+// watch gives each new cluster its trackers, its facts, its invariants and its injector.
+func (w *World) watch(all []*cluster.Cluster) {
+	for i, membership := range members.Track(all, &w.dirty) {
+		c := all[i]
+		s := &site.Site{
+			Cluster:    c,
+			Membership: membership,
+			Writers:    members.NewWriters(c, w.rec, &w.dirty),
+			Failovers:  failover.NewTracker(c, membership, w.clients, w.rec, &w.dirty),
+			Processes:  recorder.NewProcesses(c, membership, w.rec, w.logs),
+		}
+		s.Standbys = w.standbys.AddCluster(c, membership, s.Writers, s.Failovers)
+		w.sites = append(w.sites, s)
+	}
+	known := facts.Of(w.sites, w.links, w.clients, w.rec)
+	config := fault.Config{
+		Clusters: all, Schedule: w.schedule, Terminals: w.terminals, Clients: w.clients, Recording: w.rec,
+		Dirty: &w.dirty,
+	}
+	for i, c := range w.clusters {
+		c.Site, c.facts = w.sites[i], known[i]
+		c.invariants = judge.NewInvariants(c.Site, w.rec)
+		c.injector = fault.NewInjector(c.Site, config)
+	}
+}
+
+// in returns the cluster of this name, or the first one if there is none.
+func (w *World) in(name string) *watched {
+	for _, c := range w.clusters[1:] {
+		if c.ClusterName == name {
+			return c
+		}
+	}
+	return w.clusters[0]
+}
+
+// Site returns the cluster of this name, or the first one if there is none.
+func (w *World) Site(name string) *site.Site { return w.in(name).Site }
+
+// Facts returns a cluster as conditions see it.
+func (w *World) Facts(cluster string) scenarios.Facts { return w.in(cluster).facts }
+
+// OnAnnounce has f called for each change that a cluster's API server sends to its watches.
+func (w *World) OnAnnounce(cluster string, f func(store.Change)) { w.in(cluster).onAnnounce = f }
+
+// Scenario returns the scenario as the run knows it.
+func (w *World) Scenario() *scenarios.Scenario { return w.scenario }
+
+// Recorder returns the recorder, which has the recording.
+func (w *World) Recorder() *recorder.Recorder { return w.recorder }
+
+// Steps returns the schedule of the steps.
+func (w *World) Steps() *steps.Schedule { return w.schedule }
+
+// Conditions returns the judge of conditions.
+func (w *World) Conditions() *judge.Conditions { return w.conditions }

@@ -46,11 +46,11 @@ func TestGlossary(t *testing.T) {
 func TestShownWordsAreTerms(t *testing.T) {
 	shown := []string{"first", "then", "not tried", "card", "lucky placement", "stand-in", "redacted1", "redacted12", "Downtime:"}
 	for dir, names := range map[string][]string{
-		"../..":                {"phaseNames"},
-		"../../check":          {"Yes", "NotSimulated", "said", "signs"},
-		"../../check/against":  {"signs"},
-		"../../check/rules":    {"Must"},
-		"../../view/narration": {"Reproduced", "downtime", "label"},
+		"../../internal/world/failover": {"phaseNames"},
+		"../../check":                   {"Yes", "NotSimulated", "said", "signs"},
+		"../../check/against":           {"signs"},
+		"../../check/rules":             {"Must"},
+		"../../view/narration":          {"Reproduced", "downtime", "label"},
 	} {
 		declared := declaredWords(t, dir)
 		for _, name := range names {
