@@ -137,10 +137,10 @@ func (v *view) span(t inspect.Thing) *story.Span {
 func (w *writer) finding(f *why.Finding, how progress) {
 	styles := &w.theme.styles
 	what, look, state := "stuck", styles.warn, ""
-	if f.Breaks {
+	if f.Breaks() {
 		what, look = "broken", styles.bad
 	}
-	if w.selected.Kind != "pod" || f.Breaks { // otherwise the state of a pod is already shown
+	if w.selected.Kind != "pod" || f.Breaks() { // otherwise the state of a pod is already shown
 		state = f.State + " since " + w.clock(f.Since) + ", "
 	}
 	if f.Forever {

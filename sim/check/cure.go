@@ -143,9 +143,9 @@ func told(rec *sim.Recording, at time.Duration, findings []why.Finding) []Stuck 
 	}
 	untimed := why.Untimed(rec, at)
 	for _, f := range findings {
-		s := Stuck{Object: f.Object, State: f.State, Until: f.Until, Rule: f.Rule, Source: f.Source, Links: f.Links, Blockers: f.InTheWay}
-		s.DiskGone, s.Symptom, s.Detaches = f.DiskGone, f.Symptom, f.Detaches
-		s.Timer = f.Detaches || slices.ContainsFunc(f.Cure, func(c why.Cure) bool { return c.Waits() })
+		s := Stuck{Object: f.Object, State: f.State, Until: f.Until, Rule: f.Rule, Source: f.Source, Links: f.Links, Blockers: f.Unscheduled.InTheWay}
+		s.DiskGone, s.Symptom, s.Detaches = f.Unscheduled.DiskGone, f.Symptom, f.Ending == why.ForcedDetach
+		s.Timer = s.Detaches || slices.ContainsFunc(f.Cure, func(c why.Cure) bool { return c.Waits() })
 		s.Untimed.Rule, s.Untimed.Until = f.Rule, f.Until
 		same := func(u why.Finding) bool { return u.Object == f.Object && u.State == f.State && u.Source == f.Source }
 		if i := slices.IndexFunc(untimed, same); i >= 0 {

@@ -19,21 +19,23 @@ import (
 
 // Findings, their cures, and what else the rules return.
 type (
-	PartsGoal = stuck.PartsGoal
-	Finding   = stuck.Finding
-	Symptom   = stuck.Symptom
-	Trial     = stuck.Trial
-	Step      = stuck.Step
-	Cure      = stuck.Cure
-	Comment   = stuck.Comment
-	Proof     = stuck.Proof
-	Loss      = stuck.Loss
-	Cost      = stuck.Cost
-	Remark    = stuck.Remark
-	Topic     = stuck.Topic
-	Reason    = backups.Reason
-	Owed      = databases.Owed
-	Division  = network.Division
+	Finding  = stuck.Finding
+	Symptom  = stuck.Symptom
+	Trial    = stuck.Trial
+	Step     = stuck.Step
+	Cure     = stuck.Cure
+	Comment  = stuck.Comment
+	Proof    = stuck.Proof
+	Loss     = stuck.Loss
+	Cost     = stuck.Cost
+	Remark   = stuck.Remark
+	Topic    = stuck.Topic
+	Reason   = backups.Reason
+	Owed     = databases.Owed
+	Division = network.Division
+
+	Goal            = stuck.Goal
+	AsRequestedGoal = stuck.AsRequestedGoal
 )
 
 // Values that callers compare with, or wait for.
@@ -44,6 +46,7 @@ const (
 	ServesNobody     = stuck.ServesNobody
 	SeveralPrimaries = stuck.SeveralPrimaries
 	NotReady         = stuck.NotReady
+	ForcedDetach     = stuck.ForcedDetach
 	LossUnstated     = stuck.LossUnstated
 	NothingLost      = stuck.NothingLost
 	NothingMoreLost  = stuck.NothingMoreLost

@@ -44,12 +44,12 @@ func Joined(each [][]Finding) (all []Finding) {
 		same := func(known Finding) bool {
 			return known.Object == f.Object && known.Since == f.Since && known.Rule == f.Rule
 		}
-		if !f.Whole && !f.Breaks || !slices.ContainsFunc(all, same) {
+		if !f.AboutClusters() && !f.Breaks() || !slices.ContainsFunc(all, same) {
 			all = append(all, f)
 		}
 	}
 	rank := func(f *Finding) int {
-		if f.Whole {
+		if f.AboutClusters() {
 			return 2*f.Urgency() + 1
 		}
 		return 2 * f.Urgency()

@@ -42,7 +42,7 @@ func TestLostCluster(t *testing.T) {
 	require.Contains(t, found[0].Cure[0].Line(), "restore the power in east   # tried: the application is served")
 	require.Contains(t, found[0].Losing[0].Line(), "point client writer to west   # 11 acknowledged writes are lost")
 
-	require.Empty(t, why.At(rec, rec.Virtual)[0].Clients)
+	require.Empty(t, why.At(rec, rec.Virtual)[0].Clients())
 	require.Empty(t, why.Missing(rec.Of("west"), nil))
 	notes := why.Missing(rec.Of("east"), nil)
 	require.Contains(t, notes[0], "web acknowledged 11 writes that are missing in west")

@@ -1,6 +1,8 @@
 package why
 
 import (
+	"slices"
+
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
@@ -8,28 +10,31 @@ import (
 )
 
 // waitingCommands reports the commands of the scenario that wait for something which does not come.
-func (s *scan) waitingCommands() {
-	if len(s.Findings) == 0 {
-		return // whatever they wait for is on its way
+func waitingCommands(s *stuck.Snapshot, earlier stuck.Earlier) (found []Finding) {
+	causes := slices.Collect(earlier.All())
+	if len(causes) == 0 {
+		return nil // whatever they wait for is on its way
 	}
 	for i := range s.Events {
 		e := &s.Events[i]
-		if e.Kind != trace.KindTerminal || e.Verb != trace.VerbType || !s.Impatient(e.At) || !s.stillWaits(e) {
+		if e.Kind != trace.KindTerminal || e.Verb != trace.VerbType || !s.Impatient(e.At) || !stillWaits(s, e) {
 			continue
 		}
 		f := Finding{State: "waiting", Since: e.At, Forever: true, From: []int{e.Seq}}
 		f.Rule = "A command that waits for a state checks nothing else. It cannot tell that the state will never be reached."
 		f.Source = "k8s.io/kubectl pkg/cmd/wait/wait.go:RunWait; pkg/cmd/rollout/rollout_status.go:Run"
-		f.Cure = []Cure{stuck.Manual("Ctrl-C stops only the command; fix " + s.Findings[0].Object + " first (" + s.Findings[0].State + ")")}
+		f.Cure = []Cure{stuck.Manual("Ctrl-C stops only the command; fix " + causes[0].Object + " first (" +
+			causes[0].State + ")")}
 		if end := s.TimeoutOf(e); end > 0 {
 			f.Forever, f.Until = false, "its timeout"+s.When(" at ", end)
 		}
-		s.Add(stuck.TypedLine(e).For(s.Rec.Scenario.CommandContext()).String(), f)
+		found = append(found, stuck.Complete(s, stuck.TypedLine(e).For(s.Rec.Scenario.CommandContext()).String(), f))
 	}
+	return found
 }
 
 // stillWaits reports whether a wait or a rollout status that began with the event has not ended, as far as what it printed shows.
-func (s *scan) stillWaits(begun *record.Event) bool {
+func stillWaits(s *stuck.Snapshot, begun *record.Event) bool {
 	step := s.Step(begun.Name)
 	if step == nil || step.For > 0 && begun.At+step.For <= s.At {
 		return false

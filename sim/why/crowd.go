@@ -23,11 +23,11 @@ const aSecond = time.Second
 
 // crowds finds the pods of one owner that are stuck in the same way, as far as that shows without looking for the reason. A pod that somebody asks about
 // is explained for itself.
-func (s *scan) crowds(asked []string) map[*corev1.Pod][]*corev1.Pod {
+func crowds(s *stuck.Snapshot, asked []string) map[*corev1.Pod][]*corev1.Pod {
 	alike := map[string][]*corev1.Pod{}
 	for pod := range store.All[*corev1.Pod](s.View) {
 		if !snapshot.Settled(pod) && !slices.Contains(asked, stuck.ObjectOf(pod)) {
-			way := s.way(pod)
+			way := way(s, pod)
 			alike[way] = append(alike[way], pod)
 		}
 	}
@@ -70,7 +70,7 @@ func successive(pods []*corev1.Pod) bool {
 }
 
 // way says how a pod is stuck: the same for pods that the same holds up.
-func (s *scan) way(pod *corev1.Pod) string {
+func way(s *stuck.Snapshot, pod *corev1.Pod) string {
 	var b strings.Builder
 	fmt.Fprint(&b, s.OwnerOf(pod), snapshot.Revision(pod), snapshot.StateOf(pod), pod.DeletionTimestamp != nil)
 	if c := condition.Pod(&pod.Status, corev1.PodScheduled); c != nil {
@@ -80,7 +80,7 @@ func (s *scan) way(pod *corev1.Pod) string {
 		b.WriteString(pod.Spec.NodeName)
 	}
 	if since := s.Unready(pod); since != nil {
-		fmt.Fprint(&b, s.Impatient(since.At), pod.Spec.NodeName != "" && s.At-since.At >= 4*s.Patience)
+		fmt.Fprint(&b, s.Impatient(since.At), pod.Spec.NodeName != "" && s.At-since.At >= 4*s.Patience())
 	}
 	if last := s.Last(store.Pod.String(), snapshot.NameOf(pod), func(e *record.Event) bool { return e.Verb == trace.VerbEvent }); last != nil {
 		b.WriteString(last.Reason + numbered.ReplaceAllString(last.Detail, "…"))

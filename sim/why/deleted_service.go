@@ -9,6 +9,7 @@ import (
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/requests"
+	"statefulsim/sim/why/internal/stuck"
 )
 
 // Vanished is a Service that was deleted, and that a client still uses in vain at the end of the run. No rule sees it then.
@@ -29,7 +30,7 @@ func VanishedService(rec *record.Recording) *Vanished {
 }
 
 func vanishedIn(rec *record.Recording) *Vanished {
-	s := newScan(rec, rec.Virtual)
+	s := stuck.At(rec, rec.Virtual)
 	if s == nil {
 		return nil
 	}

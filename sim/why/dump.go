@@ -16,6 +16,7 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/pods"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -36,14 +37,14 @@ func (d Finder) InDump(rec *record.Recording) []Finding {
 }
 
 // goesWithItsNode reports whether a pod of a real cluster is one of the many that each silent node has, and that belong nowhere else.
-func (s *scan) goesWithItsNode(pod *corev1.Pod) bool {
+func goesWithItsNode(s *stuck.Snapshot, pod *corev1.Pod) bool {
 	owner := metav1.GetControllerOfNoCopy(pod)
 	bound := owner != nil && (owner.Kind == store.DaemonSet.String() || owner.Kind == store.Node.String())
 	return s.Rec.Scenario.From != nil && bound && pod.Spec.NodeName != "" && !s.NodeReports(pod)
 }
 
 // dateBack lets a finding begin when its pod stopped being Ready in a real cluster, if the rule knows only when the copy met the trouble again.
-func (s *scan) dateBack(pod *corev1.Pod, f *Finding) {
+func dateBack(s *stuck.Snapshot, pod *corev1.Pod, f *Finding) {
 	if _, dated := s.Rec.Clock.Date(0); !dated || f.Since < 0 || condition.PodReady(pod) {
 		return
 	}
@@ -54,7 +55,7 @@ func (s *scan) dateBack(pod *corev1.Pod, f *Finding) {
 
 // undoDeployment offers to go back if a pod is of the newest ReplicaSet of a Deployment, has never been Ready there, and an older one still
 // has Ready pods.
-func (s *scan) undoDeployment(pod *corev1.Pod, f *Finding) {
+func undoDeployment(s *stuck.Snapshot, pod *corev1.Pod, f *Finding) {
 	owner := metav1.GetControllerOfNoCopy(pod)
 	if s.Rec.Scenario.From == nil || owner == nil || pod.DeletionTimestamp != nil {
 		return
@@ -79,12 +80,13 @@ func (s *scan) undoDeployment(pod *corev1.Pod, f *Finding) {
 
 // Assumed returns what the trials of fixes for some findings assume, because a dump does not show it.
 func Assumed(rec *record.Recording, findings []Finding) (notes []string) {
-	s := newScan(rec, DumpSeen)
+	s := stuck.At(rec, DumpSeen)
 	var silent, failing []string
 	for pod := range store.All[*corev1.Pod](s.View) {
 		about := func(f Finding) bool { return f.About(stuck.ObjectOf(pod)) && len(f.Tried) > 0 }
 		switch {
-		case pod.Spec.NodeName == "" || s.pods.StaysReady(pod) && s.NodeReports(pod) || !slices.ContainsFunc(findings, about):
+		case pod.Spec.NodeName == "" || pods.StaysReady(s, pod) && s.NodeReports(pod) ||
+			!slices.ContainsFunc(findings, about):
 		case !s.NodeReports(pod):
 			silent = append(silent, pod.Spec.NodeName)
 		case pod.DeletionTimestamp == nil && len(pod.Status.ContainerStatuses) > 0:
@@ -106,7 +108,7 @@ func Assumed(rec *record.Recording, findings []Finding) (notes []string) {
 // NeverAllow returns a note about the budgets that allow no eviction although all their pods are healthy, unless a finding is about them.
 func NeverAllow(rec *record.Recording, findings []Finding, about *About) (notes []string) {
 	var names []string
-	for pdb := range store.All[*policyv1.PodDisruptionBudget](newScan(rec, DumpSeen).View) {
+	for pdb := range store.All[*policyv1.PodDisruptionBudget](stuck.At(rec, DumpSeen).View) {
 		status, object := &pdb.Status, stuck.ObjectOf(pdb)
 		never := status.DisruptionsAllowed == 0 && status.ExpectedPods > 0 && status.DesiredHealthy >= status.ExpectedPods
 		if never && about.covers(object) && !slices.ContainsFunc(findings, func(f Finding) bool { return f.About(object) }) {
@@ -122,7 +124,7 @@ func NeverAllow(rec *record.Recording, findings []Finding, about *About) (notes 
 
 // Unmanaged returns a note about each pod on a cordoned node that kubectl refuses to drain because it has no controller.
 func Unmanaged(rec *record.Recording, about *About) (notes []string) {
-	view := newScan(rec, DumpSeen).View
+	view := stuck.At(rec, DumpSeen).View
 	for node := range store.All[*corev1.Node](view) {
 		if !node.Spec.Unschedulable {
 			continue
@@ -144,5 +146,5 @@ func Outsiders(a *record.Agreement, findings []Finding) []record.Unsimulated {
 		object := pod.Kind.String() + " " + trace.Name(pod.Namespace, pod.Name)
 		return slices.ContainsFunc(findings, func(f Finding) bool { return f.About(object) })
 	}
-	return a.Affecting(about, slices.ContainsFunc(findings, func(f Finding) bool { return f.Unschedulable != "" }))
+	return a.Affecting(about, slices.ContainsFunc(findings, func(f Finding) bool { return f.Unscheduled.Message != "" }))
 }

@@ -20,7 +20,7 @@ func TestDeploymentInTheWay(t *testing.T) {
 		steps: `{at: 60s, kubectl: scale sts/web --replicas=0}, {at: 70s, kubectl: apply -f again.yaml}, {at: 90s, kubectl: 'taint nodes c1 closed-'}, {at: 91s, kubectl: scale sts/web --replicas=1}`}.run(t)
 	found := cure.Prove(t.Context(), rec, rec.Virtual, why.At(rec, rec.Virtual))
 	require.Equal(t, "Pod web-0", found[0].Object, said(found))
-	require.Equal(t, []string{"agent"}, found[0].InTheWay)
+	require.Equal(t, []string{"agent"}, found[0].Unscheduled.InTheWay)
 	lines := why.Lines(found[0].Cure)
 	requireInOrder(t, lines, []string{
 		"kubectl scale deployment agent --replicas=0 && kubectl wait pod web-0 --for=condition=Ready --timeout=10m && kubectl scale deployment agent --replicas=2   # tried: web-0 is Ready",

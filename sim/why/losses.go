@@ -16,31 +16,35 @@ import (
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/backups"
+	"statefulsim/sim/why/internal/databases"
+	"statefulsim/sim/why/internal/network"
 	"statefulsim/sim/why/internal/nodes"
+	"statefulsim/sim/why/internal/storage"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // Missing describes how many acknowledged writes each set lacks at the end of a run, and what has happened to its data since the first of them. Nothing is stuck
 // by that, and so no finding reports it. With a name it is only about what that stands for. rec is of one cluster.
 func Missing(rec *record.Recording, about *About) []string {
-	if s := newScan(rec, rec.Virtual); s != nil {
-		return s.backups.MissingWrites(about.covers)
+	if s := stuck.At(rec, rec.Virtual); s != nil {
+		return backups.MissingWrites(s, about.covers)
 	}
 	return nil
 }
 
 // Overruled describes which restored copies were discarded: the member that opened one followed another member, which has none. Only a member that leads gives its data to the others.
 func Overruled(rec *record.Recording) []Reason {
-	if s := newScan(rec, rec.Virtual); s != nil {
-		return s.backups.DiscardedRestores()
+	if s := stuck.At(rec, rec.Virtual); s != nil {
+		return backups.DiscardedRestores(s)
 	}
 	return nil
 }
 
 // FailedCopies returns Velero's backups and restores that have failed, or are partial, with their errors. The latest stands for all with the same errors.
 func FailedCopies(rec *record.Recording) []Reason {
-	if s := newScan(rec, rec.Virtual); s != nil {
-		return s.backups.VeleroFailures()
+	if s := stuck.At(rec, rec.Virtual); s != nil {
+		return backups.VeleroFailures(s)
 	}
 	return nil
 }
@@ -48,24 +52,24 @@ func FailedCopies(rec *record.Recording) []Reason {
 // LeftBehind describes which claims began empty although a volume has what the last claim of that name had. Nothing is stuck by that, and so no finding
 // reports it. It is nil where there are none. With a name it is only about what that stands for.
 func LeftBehind(rec *record.Recording, at time.Duration, about *About) []string {
-	if s := newScan(rec, at); s != nil {
-		return s.storage.ReleasedData(about.covers)
+	if s := stuck.At(rec, at); s != nil {
+		return storage.ReleasedData(s, about.covers)
 	}
 	return nil
 }
 
 // Unrestored returns why data is missing at the end of a run although Velero has restored it.
 func Unrestored(rec *record.Recording) []Reason {
-	if s := newScan(rec, rec.Virtual); s != nil {
-		return s.backups.RestoreGaps()
+	if s := stuck.At(rec, rec.Virtual); s != nil {
+		return backups.RestoreGaps(s)
 	}
 	return nil
 }
 
 // LostByCutovers describes the writes that moves to another set have lost in the cluster of rec. Each line names that cluster.
 func LostByCutovers(rec *record.Recording) (lines []string) {
-	if s := newScan(rec, rec.Virtual); s != nil {
-		lines, _ = s.databases.LostInCutover()
+	if s := stuck.At(rec, rec.Virtual); s != nil {
+		lines, _ = backups.LostInCutover(s)
 	}
 	return lines
 }
@@ -96,8 +100,8 @@ func Copies(rec *record.Recording, disaster, tried time.Duration) (all []Reason)
 		if loaded != nil {
 			at = loaded.At
 		}
-		if s := newScan(rec, at); s != nil {
-			all = append(all, s.backups.BetterCopy(set, disaster, loaded, until)...)
+		if s := stuck.At(rec, at); s != nil {
+			all = append(all, backups.BetterCopy(s, set, disaster, loaded, until)...)
 		}
 	}
 	return all
@@ -119,12 +123,12 @@ func Unprotected(rec *record.Recording, about *About) (lines []string) {
 		if drain == "" {
 			continue
 		}
-		s := newScan(rec, e.At-time.Nanosecond)
+		s := stuck.At(rec, e.At-time.Nanosecond)
 		pod, there := store.Get[*corev1.Pod](s.View, namespace, name)
 		if !there || s.SetOf(pod) == nil || !about.covers(stuck.ObjectOf(pod)) && !about.covers(stuck.ObjectOf(s.SetOf(pod))) {
 			continue
 		}
-		if away := s.nodes.LeavesNoMajority(s.SetOf(pod), pod); len(away) > 0 && len(s.nodes.BudgetsOf(pod)) == 0 {
+		if away := nodes.LeavesNoMajority(s, s.SetOf(pod), pod); len(away) > 0 && len(nodes.BudgetsOf(s, pod)) == 0 {
 			told[e.Name] = true
 			set := s.SetOf(pod)
 			lines = append(lines, fmt.Sprintf("at %s, %s evicted %s while %s %s not Ready, so %s had no majority. No PodDisruptionBudget selects these pods: with one that has maxUnavailable: 1, the drain waits",
@@ -136,10 +140,10 @@ func Unprotected(rec *record.Recording, about *About) (lines []string) {
 
 // ReadsOld reports whether a read after an instant misses a write that the member in a pod has missed.
 func ReadsOld(rec *record.Recording, pod string, after time.Duration) bool {
-	s := newScan(rec, rec.Virtual)
+	s := stuck.At(rec, rec.Virtual)
 	namespace, name := trace.SplitName(pod)
 	is, there := store.Get[*corev1.Pod](s.View, namespace, name)
-	return there && slices.ContainsFunc(s.databases.MissedBy(is), func(read *invariants.OldRead) bool { return read.Call > after })
+	return there && slices.ContainsFunc(databases.MissedBy(s, is), func(read *invariants.OldRead) bool { return read.Call > after })
 }
 
 // Divided returns the databases of a cluster that are only a part of a set at Karmada's hub at the end of a run.
@@ -147,8 +151,8 @@ func Divided(rec *record.Recording) []Division {
 	if rec.Scenario.Hub.Tool != federation.Karmada {
 		return nil
 	}
-	if s := newScan(rec, rec.Virtual); s != nil {
-		return s.network.Divisions()
+	if s := stuck.At(rec, rec.Virtual); s != nil {
+		return network.Divisions(s)
 	}
 	return nil
 }

@@ -20,7 +20,9 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/backups"
 	"statefulsim/sim/why/internal/network"
+	"statefulsim/sim/why/internal/pods"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -46,12 +48,12 @@ type About struct {
 // Named finds what a name stands for at an instant of a run: "web" alone, with its namespace as in "prod/web", or with its kind as in "sts/web" or "Node node-a".
 // A set and its Service may share a name, and are then taken together. The error says what there is. It looks at one cluster.
 func Named(rec *record.Recording, at time.Duration, name string) (*About, error) {
-	s := newScan(rec.Of(""), at)
+	s := stuck.At(rec.Of(""), at)
 	if s == nil {
 		return nil, fmt.Errorf("there is nothing at %v yet", at.Round(time.Millisecond))
 	}
 	kind, rest := kindIn(name)
-	if s.inOwnNamespace(name) {
+	if inOwnNamespace(s, name) {
 		kind, rest = "", name
 	}
 	a := &About{cluster: s.Here(), parts: map[string]bool{}}
@@ -73,7 +75,7 @@ func Named(rec *record.Recording, at time.Duration, name string) (*About, error)
 			listed = append(listed, k.String()+" "+words.OneOf(names))
 		}
 	}
-	if set := s.wants(rest); len(a.objects) == 0 && set != nil && (kind == "" || kind == store.Pod.String()) {
+	if set := wants(s, rest); len(a.objects) == 0 && set != nil && (kind == "" || kind == store.Pod.String()) {
 		a.objects, a.absent = []store.Object{set}, rest
 	}
 	if only := alternatives(elsewhere); len(a.objects) == 0 && len(only) == 1 && rec.Scenario.From != nil { // a real cluster has little in "default"
@@ -85,7 +87,7 @@ func Named(rec *record.Recording, at time.Duration, name string) (*About, error)
 	if len(a.objects) == 0 && len(elsewhere) > 0 {
 		return nil, fmt.Errorf("%s is in another namespace: use %s", words.Quoted(name), words.OneOf(alternatives(elsewhere)))
 	}
-	if gone := s.lastDeleted(kind, rest); len(a.objects) == 0 && gone != nil {
+	if gone := lastDeleted(s, kind, rest); len(a.objects) == 0 && gone != nil {
 		return nil, fmt.Errorf("there is no %s %s at %v: it was deleted at %s", gone.Kind, words.Quoted(rest), at.Round(time.Millisecond), words.Instant(gone.At))
 	}
 	if len(a.objects) == 0 {
@@ -99,7 +101,7 @@ func Named(rec *record.Recording, at time.Duration, name string) (*About, error)
 		return nil, fmt.Errorf("there is no %s %s at %v: %s", cmp.Or(kind, "object"), words.Quoted(rest), at.Round(time.Millisecond), cure)
 	}
 	for _, obj := range a.objects {
-		s.gather(a, obj)
+		gather(s, a, obj)
 	}
 	return a, nil
 }
@@ -113,7 +115,7 @@ func kindsOf(kind string) []store.Kind {
 }
 
 // inOwnNamespace reports whether a name such as "secrets/vault" is that of an object with its namespace, although the namespace is named like a kind.
-func (s *scan) inOwnNamespace(name string) bool {
+func inOwnNamespace(s *stuck.Snapshot, name string) bool {
 	namespace, short, _ := strings.Cut(name, "/")
 	return slices.ContainsFunc(nameable, func(k store.Kind) bool {
 		_, there := s.View.Object(store.Key{Kind: k, Namespace: namespace, Name: short})
@@ -122,7 +124,7 @@ func (s *scan) inOwnNamespace(name string) bool {
 }
 
 // wants returns the set that lacks a pod of this name, or nil.
-func (s *scan) wants(pod string) *appsv1.StatefulSet {
+func wants(s *stuck.Snapshot, pod string) *appsv1.StatefulSet {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
 		if slices.ContainsFunc(s.Absent(set), func(name string) bool { return trace.Name(set.Namespace, name) == pod }) {
 			return set
@@ -132,7 +134,7 @@ func (s *scan) wants(pod string) *appsv1.StatefulSet {
 }
 
 // lastDeleted returns the deletion of something with this name, of a kind or of any if that is "", or nil.
-func (s *scan) lastDeleted(kind, name string) *record.Event {
+func lastDeleted(s *stuck.Snapshot, kind, name string) *record.Event {
 	for _, k := range kindsOf(kind) {
 		if gone := s.Last(k.String(), name, func(e *record.Event) bool { return e.Verb == trace.VerbDelete || e.Verb == trace.VerbRemove }); gone != nil {
 			return gone
@@ -166,16 +168,16 @@ func kindIn(name string) (kind, rest string) {
 }
 
 // gather adds an object and the pods that belong to it: those of a workload, of a Service, or of a claim.
-func (s *scan) gather(a *About, obj store.Object) {
+func gather(s *stuck.Snapshot, a *About, obj store.Object) {
 	a.parts[stuck.ObjectOf(obj)] = true
 	add := func(pod *corev1.Pod) { a.parts[stuck.ObjectOf(pod)], a.pods = true, true }
-	if phase, errors := s.backups.ResultOf(obj); phase != "" {
-		a.result = strings.TrimSuffix(stuck.ObjectOf(obj)+" is "+phase+": "+errors, ": ") + s.backups.Skipped(obj)
+	if phase, errors := backups.ResultOf(s, obj); phase != "" {
+		a.result = strings.TrimSuffix(stuck.ObjectOf(obj)+" is "+phase+": "+errors, ": ") + backups.Skipped(s, obj)
 	}
 	switch o := obj.(type) {
 	case *corev1.Pod:
-		a.state = s.describe(o)
-		if twice := s.twice(o); twice != "" {
+		a.state = describe(s, o)
+		if twice := twice(s, o); twice != "" {
 			a.state += ", but " + twice
 		}
 	case *appsv1.StatefulSet:
@@ -188,8 +190,8 @@ func (s *scan) gather(a *About, obj store.Object) {
 			}
 		}
 	case *autoscalingv2.HorizontalPodAutoscaler:
-		if set := s.pods.ScaledBy(o); set != nil {
-			s.gather(a, set)
+		if set := pods.ScaledBy(s, o); set != nil {
+			gather(s, a, set)
 		}
 	case *corev1.PersistentVolumeClaim:
 		for _, pod := range s.Users(o) {
@@ -210,25 +212,25 @@ func (s *scan) gather(a *About, obj store.Object) {
 			a.unready = stuck.ObjectOf(o)
 		}
 		if !a.pods {
-			s.gatherMeant(a, o)
+			gatherMeant(s, a, o)
 		}
 	default:
 		for owned := range store.Dependents(s.View, obj.GetUID()) {
 			if pod, is := owned.(*corev1.Pod); is {
 				add(pod)
 			} else {
-				s.gather(a, owned)
+				gather(s, a, owned)
 			}
 		}
 	}
 }
 
 // gatherMeant adds the sets that a Service without pods is meant for. They may have no primary, or other labels.
-func (s *scan) gatherMeant(a *About, service *corev1.Service) {
+func gatherMeant(s *stuck.Snapshot, a *About, service *corev1.Service) {
 	behind := s.SetBehind(service)
 	for set := range store.In[*appsv1.StatefulSet](s.View, service.Namespace) {
 		if set == behind || set.Spec.ServiceName == service.Name {
-			s.gather(a, set)
+			gather(s, a, set)
 		}
 	}
 	if len(service.Spec.Selector) > 0 {

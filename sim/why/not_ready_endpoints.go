@@ -16,7 +16,9 @@ func (a *About) early(found []Finding) {
 	}
 	for i := range found {
 		f := &found[i]
-		if !strings.HasPrefix(f.Object, store.Pod.String()+" ") || f.Serves || !a.parts[f.Object] || f.State == string(corev1.PodPending) {
+		isReady := stuck.Is[stuck.ReplacedGoal](f.Goal) || stuck.Is[stuck.DataBackGoal](f.Goal)
+		if !strings.HasPrefix(f.Object, store.Pod.String()+" ") || isReady || !a.parts[f.Object] ||
+			f.State == string(corev1.PodPending) {
 			continue
 		}
 		f.Details = append([]string{"Service " + a.hasty.Name + " still routes clients to the pod because it has publishNotReadyAddresses: true, so those connections fail"}, f.Details...)

@@ -5,10 +5,11 @@ import (
 
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/stuck"
 )
 
 // describe is what can be said of a pod that is not stuck.
-func (s *scan) describe(pod *corev1.Pod) string {
+func describe(s *stuck.Snapshot, pod *corev1.Pod) string {
 	text := snapshot.StateOf(pod)
 	if snapshot.Settled(pod) {
 		text = "Running and Ready"

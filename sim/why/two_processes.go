@@ -4,10 +4,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/why/internal/stuck"
 )
 
 // twice says that another process of a pod's name runs at the instant, which the pod's own status cannot show; "" if there is none.
-func (s *scan) twice(pod *corev1.Pod) string {
+func twice(s *stuck.Snapshot, pod *corev1.Pod) string {
 	for i := range s.Rec.Doubles {
 		d := &s.Rec.Doubles[i]
 		if d.Pod == snapshot.NameOf(pod) && d.From <= s.At && (s.At < d.Until || d.Until == s.Rec.Virtual) {

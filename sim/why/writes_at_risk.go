@@ -12,6 +12,7 @@ import (
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/databases"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -24,7 +25,7 @@ type Doomed struct {
 // Stop stops the database of such a member, so that nothing overwrites its data. It is nil if that would do harm, or if the member does not run: one that
 // has a primary serves clients, and a set may delete the claims of the pods that it gives up.
 func Stop(rec *record.Recording, at time.Duration, d *Doomed) *Cure {
-	s := newScan(rec, at)
+	s := stuck.At(rec, at)
 	namespace, name := trace.SplitName(d.Set)
 	set, there := store.Get[*appsv1.StatefulSet](s.View, namespace, name)
 	if !there || !d.Runs || d.Claim == "" {
@@ -33,11 +34,11 @@ func Stop(rec *record.Recording, at time.Duration, d *Doomed) *Cure {
 	if policy := set.Spec.PersistentVolumeClaimRetentionPolicy; policy != nil && policy.WhenScaled == appsv1.DeletePersistentVolumeClaimRetentionPolicyType {
 		return nil
 	}
-	if lost, _ := s.databases.LostPrimary(set); lost == nil {
+	if lost, _ := databases.LostPrimary(s, set); lost == nil {
 		return nil
 	}
 	c := stuck.Typed(kubecmd.On(set).Scale(0))
-	s.Address(&Finding{}, &c)
+	stuck.Address(s, &Finding{}, &c)
 	c.Within(s.Here())
 	return &c
 }

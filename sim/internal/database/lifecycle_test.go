@@ -53,7 +53,7 @@ func playLifecycle(t *testing.T, s *scenarios.Scenario) (told string) {
 		}
 	}
 	for _, f := range why.At(rec, rec.Virtual) {
-		if f.Operated {
+		if f.Goal == (why.AsRequestedGoal{}) {
 			told += "  why: " + f.State + ": " + f.Rule + "\n"
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/internal/stuck"
 )
 
 // Proof is what there is to try for the findings about one instant of a run. Its attempts are numbered and know nothing of each other: processes that made
@@ -101,9 +102,9 @@ func (p *Proof) conclude(ctx context.Context, results map[int]Result, one bool) 
 const bootsIn = 5 * time.Minute
 
 // clusterGoal is that the clients of a lost cluster are served, there or elsewhere. Without clients it is that the cluster's pods run again.
-func (s *origin) clusterGoal(f *why.Finding, name string) goal {
-	if len(f.Clients) > 0 {
-		g := s.servedGoal(f, "the application")
+func (s *origin) clusterGoal(f *why.Finding, want stuck.ClusterGoal, name string) goal {
+	if len(want.Clients) > 0 {
+		g := s.servedGoal(f, stuck.ServedGoal{Clients: want.Clients}, "the application")
 		g.words, g.still, g.asks = "is served", "still gets no answer", bootsIn
 		g.holds = func(now *sim.Frame) bool { return now.At >= s.At+bootsIn-steady }
 		return g
@@ -117,11 +118,11 @@ func (s *origin) clusterGoal(f *why.Finding, name string) goal {
 }
 
 // linkGoal is that the fault which cuts a link has ended.
-func (s *origin) linkGoal(f *why.Finding) goal {
-	until := max(s.At, s.EndOf(f.Cut))
+func (s *origin) linkGoal(want stuck.LinkGoal) goal {
+	until := max(s.At, s.EndOf(want.CutBy))
 	return goal{name: "the link", words: "carries messages", still: "is still cut", holds: func(now *sim.Frame) bool { return now.At >= until },
 		when: func(rec *sim.Recording) time.Duration {
-			if healed := snapshot.At(rec, rec.Virtual).LastAbout(trace.KindStep, f.Cut, trace.VerbHeal, ""); healed != nil && healed.At > s.At {
+			if healed := snapshot.At(rec, rec.Virtual).LastAbout(trace.KindStep, want.CutBy, trace.VerbHeal, ""); healed != nil && healed.At > s.At {
 				return healed.At
 			}
 			return never

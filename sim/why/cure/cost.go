@@ -17,6 +17,7 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/internal/stuck"
 )
 
 // harm is how bad the costs of a cure are.
@@ -156,7 +157,7 @@ func (s *origin) apart(c *course, g *goal) string {
 		return ""
 	}
 	for _, f := range why.At(c.rec, c.rec.Virtual) {
-		if f.Breaks && f.Stale && f.Object == store.Pod.String()+" "+g.name {
+		if stuck.Is[stuck.OneRingGoal](f.Goal) && f.Object == store.Pod.String()+" "+g.name {
 			return f.State
 		}
 	}

@@ -3,16 +3,13 @@ package cure
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
-	snapshotv1 "github.com/kubernetes-csi/external-snapshotter/client/v8/apis/volumesnapshot/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	csi "statefulsim/controller/addon/snapshot"
 	"statefulsim/controller/condition"
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
@@ -25,6 +22,7 @@ import (
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/internal/stuck"
 )
 
 // goal is what a cure has to bring about.
@@ -50,144 +48,90 @@ type goal struct {
 	takes  time.Duration                      // how long a cure may take besides the usual time
 }
 
-// goalOf is when a finding is over.
-func (s *origin) goalOf(f *why.Finding) goal {
-	kind, name, _ := strings.Cut(f.Object, " ")
-	namespace, short := metav1.NamespaceDefault, name
-	if before, after, divided := strings.Cut(name, "/"); divided {
-		namespace, short = before, after
-	}
-	switch {
-	case f.Cut != "":
-		return s.linkGoal(f)
-	case f.Whole:
-		return s.clusterGoal(f, name)
-	case f.Federated:
-		return propagatedGoal(kind, name, namespace, short)
-	case f.Instance != nil:
-		return instanceGoal(f, name)
-	case f.Anew != nil:
-		return goal{name: name, words: "is recreated and all its pods are Ready", still: "does not have all its pods Ready under the new spec", holds: func(now *sim.Frame) bool {
-			set, there := store.Get[*appsv1.StatefulSet](now.Store, namespace, short)
-			return there && set.UID != f.Anew.UID && int(set.Status.ReadyReplicas) == identity.Replicas(set)
-		}}
-	case f.Operated:
-		return s.operatedGoal(name, namespace, short)
-	case f.Deleted:
-		return s.goneGoal(f, name)
-	case f.ToSet != nil:
-		return switchedGoal(f.ToSet, name, short)
-	case f.Follows:
-		return s.followsGoal(name)
-	case f.Stale:
-		return s.repairedGoal(name)
-	case f.Breaks && kind == "Pod":
-		return s.unityGoal(name, "runs once", "still runs twice", func(rec *sim.Recording) (open bool, ended time.Duration) {
-			for _, d := range rec.Doubles {
-				if d.Pod == name {
-					open, ended = open || d.Ended == 0, max(ended, d.Until)
-				}
-			}
-			return open, ended
-		})
-	case f.Breaks:
-		return s.unityGoal(name, "has one primary", "still has several primaries", func(rec *sim.Recording) (open bool, ended time.Duration) {
-			for _, b := range cmp.Or(rec.All, rec).SplitBrains {
-				if b.Set == name && (b.Cluster == s.Here() || len(b.Sides) > 0) {
-					open, ended = open || b.Until == 0, max(ended, b.Until)
-				}
-			}
-			return open, ended
-		})
-	}
-	switch {
-	case f.Barred != nil:
-		return s.allowedGoal(f)
-	case f.Parts != nil:
-		return s.partsGoal(f.Parts)
-	case f.Unled != nil:
-		return ledGoal(f.Unled)
-	case len(f.Later) > 0:
-		return laterGoal(namespace, f.Later)
-	case len(f.Strangers) > 0:
-		return partedGoal(f.Strangers, name, namespace, short)
-	case len(f.Clients) > 0 && !f.Group:
-		return s.servedGoal(f, name)
-	}
-	switch kind {
-	case "Pod":
-		if f.Emptied {
-			g := s.servingGoal(name, namespace, short)
-			g.words, g.still, g.ready = "has its data back", "still lacks its data", false
-			g.proven = func(rec *sim.Recording) bool { return len(rec.Lost) < len(s.Rec.Lost) }
-			return g
-		}
-		if f.Serves {
-			return s.servingGoal(name, namespace, short)
-		}
-		if pod, there := store.Get[*corev1.Pod](s.View, namespace, short); there {
-			if owner := metav1.GetControllerOfNoCopy(pod); owner != nil && owner.Kind == store.Job.String() {
-				return s.jobGoal(kind, namespace, owner.Name)
-			} else if owner != nil && owner.Kind == store.ReplicaSet.String() && s.Rec.Scenario.From != nil && pod.DeletionTimestamp == nil {
-				if g, has := s.replicaGoal(pod, owner); has {
-					return g
-				}
+// readyGoal is that a pod is Ready, or that the Job or ReplicaSet that owns it gets on.
+func (s *origin) readyGoal(want stuck.PodGoal, vacant []string, name, namespace, short string) goal {
+	if pod, there := store.Get[*corev1.Pod](s.View, namespace, short); there {
+		if owner := metav1.GetControllerOfNoCopy(pod); owner != nil && owner.Kind == store.Job.String() {
+			return s.jobGoal(store.Pod.String(), namespace, owner.Name)
+		} else if owner != nil && owner.Kind == store.ReplicaSet.String() && s.Rec.Scenario.From != nil && pod.DeletionTimestamp == nil {
+			if g, has := s.replicaGoal(pod, owner); has {
+				return g
 			}
 		}
-		g := s.podGoal(name, namespace, short)
-		g.empty, g.spell, g.takes = f.Vacant, max(g.spell, f.Spell), f.Spell+f.Takes
-		if f.Spell > 0 {
-			g.still = "is still in a restart loop"
+	}
+	g := s.podGoal(name, namespace, short)
+	g.empty, g.spell, g.takes = vacant, max(g.spell, want.LastRun), want.LastRun+want.SlowStart
+	if want.LastRun > 0 {
+		g.still = "is still in a restart loop"
+	}
+	if want.Needs == stuck.MemberServes {
+		g = memberGoal(g)
+	}
+	if want.Needs == stuck.PodResized {
+		runs := g.holds
+		g.words, g.still, g.ready = "has what its spec requests", "still does not have what its spec requests", false
+		g.holds = func(now *sim.Frame) bool {
+			pod, there := store.Get[*corev1.Pod](now.Store, namespace, short)
+			return runs(now) && (!there || why.ResizeEnds(pod))
 		}
-		if f.Member {
-			g = memberGoal(g)
-		}
-		if f.Resized {
-			runs := g.holds
-			g.words, g.still, g.ready = "has what its spec requests", "still does not have what its spec requests", false
-			g.holds = func(now *sim.Frame) bool {
-				pod, there := store.Get[*corev1.Pod](now.Store, namespace, short)
-				return runs(now) && (!there || why.ResizeEnds(pod))
+	}
+	return g
+}
+
+// dataBackGoal is that a pod has a successor that serves, and that fewer writes are missing.
+func (s *origin) dataBackGoal(name, namespace, short string) goal {
+	g := s.servingGoal(name, namespace, short)
+	g.words, g.still, g.ready = "has its data back", "still lacks its data", false
+	g.proven = func(rec *sim.Recording) bool { return len(rec.Lost) < len(s.Rec.Lost) }
+	return g
+}
+
+// oneProcessGoal is that a pod no longer runs twice.
+func (s *origin) oneProcessGoal(name string) goal {
+	return s.unityGoal(name, "runs once", "still runs twice", func(rec *sim.Recording) (open bool, ended time.Duration) {
+		for _, d := range rec.Doubles {
+			if d.Pod == name {
+				open, ended = open || d.Ended == 0, max(ended, d.Until)
 			}
 		}
-		return g
-	case "Job", "CronJob":
-		return s.jobGoal(kind, namespace, short)
-	case "StatefulSet":
-		return s.setGoal(f, name, namespace, short)
-	case "PersistentVolumeClaim":
-		if f.Resized {
-			return goal{name: name, state: "expanded", holds: func(now *sim.Frame) bool {
-				claim, there := store.Get[*corev1.PersistentVolumeClaim](now.Store, namespace, short)
-				return there && why.Expanded(claim)
-			}}
+		return open, ended
+	})
+}
+
+// onePrimaryGoal is that a split brain has ended.
+func (s *origin) onePrimaryGoal(name string) goal {
+	return s.unityGoal(name, "has one primary", "still has several primaries", func(rec *sim.Recording) (open bool, ended time.Duration) {
+		for _, b := range cmp.Or(rec.All, rec).SplitBrains {
+			if b.Set == name && (b.Cluster == s.Here() || len(b.Sides) > 0) {
+				open, ended = open || b.Until == 0, max(ended, b.Until)
+			}
 		}
-		return s.claimGoal(name, namespace, short)
-	case "VolumeSnapshot":
-		return goal{name: name, state: "ready", holds: func(now *sim.Frame) bool {
-			taken, there := store.Get[*snapshotv1.VolumeSnapshot](now.Store, namespace, short)
-			return there && csi.Ready(taken)
-		}}
-	case "PodDisruptionBudget":
-		return drainGoal(f.Evicts, snapshot.NameOf(f.Evicts), "is evicted", "is still due to be evicted by the drain", func(now *sim.Frame) bool {
-			pod, there := store.Get[*corev1.Pod](now.Store, f.Evicts.Namespace, f.Evicts.Name)
-			return !there || pod.UID != f.Evicts.UID
-		})
-	case "kubectl":
-		if f.Evicts != nil {
-			return drainGoal(f.Evicts, "the drain", "ends", "goes on", func(*sim.Frame) bool { return true })
-		}
-	case "Node":
-		gone := func(now *sim.Frame) bool {
-			_, there := store.Get[*corev1.Node](now.Store, "", name)
-			return !there
-		}
-		return goal{name: name, state: "Ready", ready: true, gone: gone, holds: func(now *sim.Frame) bool {
-			node, there := store.Get[*corev1.Node](now.Store, "", name)
-			return there && condition.NodeReady(node) || !there && s.moved(name, now.Store)
-		}}
-	}
-	return goal{name: name, words: "is over", still: "goes on", holds: func(*sim.Frame) bool { return false }}
+		return open, ended
+	})
+}
+
+// recreatedGoal is that a StatefulSet has a successor whose pods are all Ready.
+func recreatedGoal(was *appsv1.StatefulSet, name string) goal {
+	return goal{name: name, words: "is recreated and all its pods are Ready", still: "does not have all its pods Ready under the new spec", holds: func(now *sim.Frame) bool {
+		set, there := store.Get[*appsv1.StatefulSet](now.Store, was.Namespace, was.Name)
+		return there && set.UID != was.UID && int(set.Status.ReadyReplicas) == identity.Replicas(set)
+	}}
+}
+
+// expandedGoal is that a PVC has the size that it requests.
+func expandedGoal(name, namespace, short string) goal {
+	return goal{name: name, state: "expanded", holds: func(now *sim.Frame) bool {
+		claim, there := store.Get[*corev1.PersistentVolumeClaim](now.Store, namespace, short)
+		return there && why.Expanded(claim)
+	}}
+}
+
+// evictedGoal is that a drain has evicted a pod.
+func evictedGoal(was *corev1.Pod) goal {
+	return drainGoal(was, snapshot.NameOf(was), "is evicted", "is still due to be evicted by the drain", func(now *sim.Frame) bool {
+		pod, there := store.Get[*corev1.Pod](now.Store, was.Namespace, was.Name)
+		return !there || pod.UID != was.UID
+	})
 }
 
 // drainGoal is that no drain asks for the eviction of a pod any more. That the pod is gone is not enough: a drain goes on with the next one of its name.
@@ -219,21 +163,22 @@ func (s *origin) unityGoal(name, is, still string, end func(*sim.Recording) (ope
 }
 
 // servedGoal is that the clients of a Service have success again, and still do at the end.
-func (s *origin) servedGoal(f *why.Finding, name string) goal {
+func (s *origin) servedGoal(f *why.Finding, want stuck.ServedGoal, name string) goal {
 	asks := aftermath
 	if f.Hoped { // it may end by itself after that
 		asks = longestTrial - steady
 	}
 	return goal{name: name, words: "serves its clients", still: "still does not serve its clients", empty: f.Vacant, asks: asks, holds: func(now *sim.Frame) bool { return now.At >= s.At+asks-steady },
 		when: func(rec *sim.Recording) (at time.Duration) {
-			for _, client := range f.Clients {
+			for _, client := range want.Clients {
 				first, served := requests.Served(rec, client, s.At)
 				if _, vain := requests.Unserved(rec, client, rec.Virtual); vain || !served {
 					return never
 				}
 				at = max(at, first)
 				for i := range rec.Requests {
-					if r := &rec.Requests[i]; f.Late && r.Client == client && r.Until > s.At+steady && r.Outcome != invariants.Acknowledged {
+					if r := &rec.Requests[i]; want.Every && r.Client == client && r.Until > s.At+steady &&
+						r.Outcome != invariants.Acknowledged {
 						return never
 					}
 				}
@@ -400,17 +345,21 @@ func wantedIn(view *store.View, pod *corev1.Pod) bool {
 	return there && snapshot.Wanted(set, pod)
 }
 
-// setGoal is that a set has all of its pods, as its template has them, or that its members have a leader that commits.
-func (s *origin) setGoal(f *why.Finding, name, namespace, short string) goal {
-	if runs := s.Rec.Scenario.Runs.In(namespace, short); f.Group && runs.Kind != scenarios.Raft {
+// quorumGoal is that the members of a StatefulSet serve, or have a leader that commits.
+func (s *origin) quorumGoal(name, namespace, short string) goal {
+	if runs := s.Rec.Scenario.Runs.In(namespace, short); runs.Kind != scenarios.Raft {
 		return goal{name: name, words: "serves", still: "still does not serve", holds: func(now *sim.Frame) bool { return why.Sufficing(now, name, runs.Leads()) }}
 	}
-	if f.Group {
-		before := committed(s.Frame, name)
-		return goal{name: name, words: "has a leader that commits", still: "still has no leader that commits", holds: func(now *sim.Frame) bool { return committed(now, name) > before }}
-	}
+	before := committed(s.Frame, name)
+	return goal{name: name, words: "has a leader that commits", still: "still has no leader that commits", holds: func(now *sim.Frame) bool { return committed(now, name) > before }}
+}
+
+// setGoal is that a StatefulSet has all of its pods, as its template has them.
+func (s *origin) setGoal(want stuck.Goal, name, namespace, short string) goal {
+	scaled, _ := want.(stuck.SteadyGoal)
+	updatesAll := stuck.Is[stuck.UpdatedGoal](want)
 	set, _ := store.Get[*appsv1.StatefulSet](s.View, namespace, short)
-	return goal{name: name, state: "fully rolled out", set: set, spell: f.Spell, takes: f.Spell, holds: func(now *sim.Frame) bool {
+	return goal{name: name, state: "fully rolled out", set: set, spell: scaled.Period, takes: scaled.Period, holds: func(now *sim.Frame) bool {
 		set, there := store.Get[*appsv1.StatefulSet](now.Store, namespace, short)
 		if !there {
 			return false
@@ -418,7 +367,7 @@ func (s *origin) setGoal(f *why.Finding, name, namespace, short string) goal {
 		later := &snapshot.Snapshot{View: now.Store}
 		pods := later.PodsOf(set)
 		return len(pods) == identity.Replicas(set) && !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
-			return !snapshot.Settled(pod) || snapshot.Revision(pod) != set.Status.UpdateRevision && (f.Newest || identity.Ordinal(pod)-identity.Start(set) >= identity.Partition(set))
+			return !snapshot.Settled(pod) || snapshot.Revision(pod) != set.Status.UpdateRevision && (updatesAll || identity.Ordinal(pod)-identity.Start(set) >= identity.Partition(set))
 		})
 	}}
 }

@@ -6,6 +6,7 @@ import (
 
 	"statefulsim/sim"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/internal/stuck"
 )
 
 // repairedGoal is that a repair has brought the member in a pod up to date, and that clients read no old values from then on. That they read none
@@ -37,7 +38,7 @@ func memberGoal(g goal) goal {
 }
 
 // partsGoal is that all parts of a database take writes, or have all their copies.
-func (s *origin) partsGoal(parts *why.PartsGoal) goal {
+func (s *origin) partsGoal(parts stuck.PartsGoal) goal {
 	is, still := "takes writes on every "+parts.Word, "still has "+parts.Word+"s that take no writes"
 	if parts.Intact {
 		is, still = "has all its copies in sync", "still lacks copies"

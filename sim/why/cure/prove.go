@@ -17,6 +17,7 @@ import (
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/why"
+	"statefulsim/sim/why/internal/stuck"
 )
 
 // trial is a cure that was tried, and what it is worth.
@@ -129,10 +130,10 @@ func (p *proof) conclude(ctx context.Context, results map[int]Result, one bool) 
 			}
 		}
 		losing := alone.Lost > alone.Before || len(alone.Doomed) > 0
-		if f.Healed && slices.ContainsFunc(tried, func(t trial) bool { return t.vain && t.cure.Repairs() }) {
-			f.Healed, f.Forever, f.Until = false, true, "" // the damage outlasts the fault
+		if f.Ending == stuck.FaultHealed && slices.ContainsFunc(tried, func(t trial) bool { return t.vain && t.cure.Repairs() }) {
+			f.Ending, f.Forever, f.Until = stuck.OtherEnding, true, "" // the damage outlasts the fault
 		}
-		if byItself > p.origin.At && !p.broken && !losing && !f.Urgent {
+		if byItself > p.origin.At && !p.broken && !losing && !stuck.Is[stuck.UrgentJobGoal](f.Goal) {
 			tried = append(tried, waiting(g, byItself-p.origin.At, &alone))
 		}
 		mild[i] = conclude(f, needed(tried), untried)
@@ -203,7 +204,7 @@ func (s *origin) beganAnew(c *course, name string) bool {
 func conclude(f *why.Finding, tried []trial, untried []why.Cure) (mild bool) {
 	waits := slices.ContainsFunc(tried, func(t trial) bool { return t.waits() })
 	slices.SortStableFunc(tried, func(a, b trial) int {
-		if f.Breaks && a.lost != b.lost { // the sooner it ends, the more is kept
+		if f.Breaks() && a.lost != b.lost { // the sooner it ends, the more is kept
 			return cmp.Compare(a.lost, b.lost)
 		}
 		return cmp.Or(cmp.Compare(a.harm, b.harm), compare(waits && feared(&a.cure) > noHarm, waits && feared(&b.cure) > noHarm))
@@ -239,7 +240,7 @@ func conclude(f *why.Finding, tried []trial, untried []why.Cure) (mild bool) {
 			choices = append(choices, choice{max(fewerPods, feared(&c)), c})
 		}
 	}
-	if f.Breaks {
+	if f.Breaks() {
 		for i := range choices {
 			choices[i].harm = noHarm // nothing is worse than to leave it so
 		}

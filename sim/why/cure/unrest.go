@@ -71,8 +71,8 @@ func setback(name string, after []why.Finding) string {
 	}
 	f := &after[i]
 	words := name + " is " + f.State + " from then on"
-	if f.Unschedulable != "" {
-		reason, _, _ := strings.Cut(f.Unschedulable, " preemption: ")
+	if f.Unscheduled.Message != "" {
+		reason, _, _ := strings.Cut(f.Unscheduled.Message, " preemption: ")
 		words += " (" + strings.TrimSuffix(reason, ".") + ")"
 	}
 	for i := range f.Cure {

@@ -10,12 +10,13 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/storage"
 	"statefulsim/sim/why/internal/stuck"
 	"statefulsim/volume"
 )
 
 // FullOfLog explains a database that has filled its volume with segments of its log that cannot be archived. pod is its primary, or nil.
-func (s *Scan) FullOfLog(pod *corev1.Pod, f *Finding) bool {
+func FullOfLog(s *Snapshot, pod *corev1.Pod, f *Finding) bool {
 	if pod == nil {
 		return false
 	}
@@ -29,7 +30,7 @@ func (s *Scan) FullOfLog(pod *corev1.Pod, f *Finding) bool {
 	}
 	claim := strings.Join(snapshot.ClaimsOf(pod), ", ")
 	says := failed.Data.(trace.ArchiveFailed).Err
-	fault := s.archiveFault(failed)
+	fault := archiveFault(s, failed)
 	lasts := fault == nil || s.StillLasts(fault.Name)
 	f.Rule = "A database keeps each log segment on its volume until the segment is archived. " + map[bool]string{
 		true:  fmt.Sprintf("Archiving has been failing%s: %s. The pending segments have filled the volume of claim %s", s.When(" since ", failed.At), says, claim),
@@ -46,7 +47,8 @@ func (s *Scan) FullOfLog(pod *corev1.Pod, f *Finding) bool {
 		f.Accused = fault.Seq
 	}
 	if !lasts {
-		f.Cure = append(f.Cure, s.Storage.DoubleClaims(pod, "the database then archives the segments and deletes them")...)
+		f.Cure = append(f.Cure, storage.DoubleClaims(s, pod,
+			"the database then archives the segments and deletes them")...)
 		return true
 	}
 	mend := map[bool]string{
@@ -54,13 +56,14 @@ func (s *Scan) FullOfLog(pod *corev1.Pod, f *Finding) bool {
 		false: "renew the archive's credentials or repair the archive",
 	}[errors.Is(says, volume.ErrQuota)]
 	if !condition.PodReady(pod) { // the repair alone does not start it
-		if f.Cure = append(f.Cure, s.Storage.DoubleClaims(pod, "lets the database start; also "+mend+", or the volume fills up again")...); len(f.Cure) == 0 {
+		if f.Cure = append(f.Cure, storage.DoubleClaims(s, pod, "lets the database start; also "+mend+", or the volume fills up again")...); len(f.Cure) == 0 {
 			f.Cure = []Cure{stuck.Manual("move the data to a larger volume, since its class does not allow expansion, and " + mend)}
 		}
 		f.Cure = append(f.Cure, stuck.Repair(mend+": that helps only together with a larger volume"))
 		return true
 	}
 	f.Cure = append(f.Cure, stuck.Repair(mend+": the database then archives the segments and deletes them from its volume"))
-	f.Cure = append(f.Cure, s.Storage.DoubleClaims(pod, "buys time until the larger volume fills up too: archiving still has to be fixed")...)
+	f.Cure = append(f.Cure, storage.DoubleClaims(s, pod,
+		"buys time until the larger volume fills up too: archiving still has to be fixed")...)
 	return true
 }

@@ -13,6 +13,7 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/membership"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -20,17 +21,17 @@ import (
 const segment = 16 << 20
 
 // Unarchived reports databases that serve, and whose log the archive does not take: each segment stays on the volume until it does.
-func (s *Scan) Unarchived() {
+func Unarchived(s *Snapshot, earlier Earlier) (found []Finding) {
 	if len(s.FaultsOf("objectStore")) == 0 {
-		return
+		return nil
 	}
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
-		primary, runs := s.Databases.PrimaryOf(set), s.Rec.Scenario.Runs.Of(set)
-		if primary == nil || runs.Replication.Archive == "" || s.FindingOf(stuck.ObjectOf(set)) != nil || s.FindingOf(stuck.ObjectOf(primary)) != nil {
+		primary, runs := membership.PrimaryOf(s, set), s.Rec.Scenario.Runs.Of(set)
+		if primary == nil || runs.Replication.Archive == "" || earlier.Of(stuck.ObjectOf(set)) != nil || earlier.Of(stuck.ObjectOf(primary)) != nil {
 			continue
 		}
 		failed := s.LastAbout(trace.KindInstance, snapshot.NameOf(primary), trace.VerbFail, trace.ReasonArchiveFailed)
-		fault := s.archiveFault(failed)
+		fault := archiveFault(s, failed)
 		if fault == nil || !s.StillLasts(fault.Name) || !s.Impatient(failed.At) {
 			continue
 		}
@@ -40,17 +41,18 @@ func (s *Scan) Unarchived() {
 				s.When(" since ", failed.At), says),
 			Source: "postgresql.org/docs/current/continuous-archiving.html#BACKUP-ARCHIVING-WAL",
 			Cure:   []Cure{stuck.Manual("renew the archive's credentials or repair the archive: the database then archives the segments and deletes them from its volume")}}
-		if left := s.untilFull(primary, failed.At, runs); left > 0 {
+		if left := untilFull(s, primary, failed.At, runs); left > 0 {
 			f.Forever, f.Due = false, s.At+left
 			f.Until = "its volume is full, in about " + words.Length(left.Round(time.Minute)) + " if clients keep writing"
 			f.Rule += " Once the volume is full, the database takes no writes."
 		}
-		s.Add(stuck.ObjectOf(set), f)
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(set), f))
 	}
+	return found
 }
 
 // archiveFault returns the begin of the fault of the object store because of which a segment was not archived; nil if there is none.
-func (s *Scan) archiveFault(failed *record.Event) (fault *record.Event) {
+func archiveFault(s *Snapshot, failed *record.Event) (fault *record.Event) {
 	for i := range s.Events {
 		e := &s.Events[i]
 		if failed == nil || e.Seq > failed.Seq {
@@ -66,7 +68,7 @@ func (s *Scan) archiveFault(failed *record.Event) (fault *record.Event) {
 }
 
 // untilFull is how long the volume of a primary has room for a segment each time that archive_timeout ends one; 0 if that is not known.
-func (s *Scan) untilFull(pod *corev1.Pod, since time.Duration, runs lang.Process) time.Duration {
+func untilFull(s *Snapshot, pod *corev1.Pod, since time.Duration, runs lang.Process) time.Duration {
 	for _, name := range snapshot.ClaimsOf(pod) {
 		if volume := s.VolumeOf(pod.Namespace, name); volume != nil {
 			segments := (volume.Spec.Capacity.Storage().Value() - runs.DataSize()) / segment

@@ -2,30 +2,12 @@
 // database's log. It also says where missing writes went, and which copies still have them.
 package backups
 
-import (
-	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
+import "statefulsim/sim/why/internal/stuck"
 
-	"statefulsim/sim/why/internal/storage"
-	"statefulsim/sim/why/internal/stuck"
-)
-
-// Scan applies the rules of this package to one instant of a run.
-type Scan struct {
-	*stuck.Scan
-
-	Storage   *storage.Scan
-	Databases Databases
-}
-
-// Databases is what these rules ask of package databases, which builds on this one.
-type Databases interface {
-	LostInCutover() (lines []string, all bool)
-	PrimaryOf(set *appsv1.StatefulSet) *corev1.Pod
-}
-
-// The results of all rules.
+// What rules take and return.
 type (
-	Finding = stuck.Finding
-	Cure    = stuck.Cure
+	Snapshot = stuck.Snapshot
+	Earlier  = stuck.Earlier
+	Finding  = stuck.Finding
+	Cure     = stuck.Cure
 )

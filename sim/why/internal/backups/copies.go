@@ -27,7 +27,7 @@ type keptCopy struct {
 
 // copyBefore returns the file with the newest copy of a set from before an instant. If none is left, it returns the last one that there was; nil if there
 // was none.
-func (s *Scan) copyBefore(set string, before time.Duration) (best *keptCopy) {
+func copyBefore(s *Snapshot, set string, before time.Duration) (best *keptCopy) {
 	var there, gone []*keptCopy
 	for i := range s.Rec.Copies {
 		k := &s.Rec.Copies[i]
@@ -70,7 +70,7 @@ func (s *Scan) copyBefore(set string, before time.Duration) (best *keptCopy) {
 }
 
 // locate names the file, and the claim that it is on.
-func (s *Scan) locate(c *keptCopy) string {
+func locate(s *Snapshot, c *keptCopy) string {
 	if volume, there := store.Get[*corev1.PersistentVolume](s.View, "", c.Volume); there && volume.Spec.ClaimRef != nil {
 		return c.Seen + " on the claim " + volume.Spec.ClaimRef.Name
 	}
@@ -81,31 +81,32 @@ func (s *Scan) locate(c *keptCopy) string {
 }
 
 // tells says what is left of a set's copies from before an instant, where both have been named.
-func (c *keptCopy) tells(s *Scan) string { return c.tellsAs(s, "copy from before that") }
+func (c *keptCopy) tells(s *Snapshot) string { return c.tellsAs(s, "copy from before that") }
 
 // tellsOf is the same where the set and the instant have not been named.
-func (c *keptCopy) tellsOf(s *Scan, set string, before time.Duration) string {
+func (c *keptCopy) tellsOf(s *Snapshot, set string, before time.Duration) string {
 	return c.tellsAs(s, "copy of "+set+" from before "+s.Instant(before))
 }
 
-func (c *keptCopy) tellsAs(s *Scan, which string) string {
+func (c *keptCopy) tellsAs(s *Snapshot, which string) string {
 	if c.gone == nil {
-		return "the last " + which + " was taken at " + s.Instant(c.taken) + ": " + s.locate(c) + ", which " + jobs.Of(c.By) + " made"
+		return "the last " + which + " was taken at " + s.Instant(c.taken) + ": " + locate(s, c) + ", which " +
+			jobs.Of(c.By) + " made"
 	}
 	return "no " + which + " is left: " + c.howLost(s)
 }
 
 // howLost says what has become of a copy that is gone.
-func (c *keptCopy) howLost(s *Scan) string {
+func (c *keptCopy) howLost(s *Snapshot) string {
 	how := "replaced"
 	if c.gone.Gone {
 		how = "deleted"
 	}
-	return "at " + s.Instant(c.gone.At) + ", " + jobs.Of(c.gone.By) + " " + how + " the last one, " + s.locate(c) + ", taken at " + s.Instant(c.taken)
+	return "at " + s.Instant(c.gone.At) + ", " + jobs.Of(c.gone.By) + " " + how + " the last one, " + locate(s, c) + ", taken at " + s.Instant(c.taken)
 }
 
 // endangered returns the CronJob that is about to replace or delete a copy, and how; nil if none is. deletes says that it would not replace it.
-func (s *Scan) endangered(c *keptCopy) (by *batchv1.CronJob, why string, deletes bool) {
+func endangered(s *Snapshot, c *keptCopy) (by *batchv1.CronJob, why string, deletes bool) {
 	for cron := range store.All[*batchv1.CronJob](s.View) {
 		if stuck.ObjectOf(cron) != jobs.Of(c.By) || cron.Spec.Suspend != nil && *cron.Spec.Suspend {
 			continue
@@ -118,10 +119,10 @@ func (s *Scan) endangered(c *keptCopy) (by *batchv1.CronJob, why string, deletes
 			}
 		}
 		switch {
-		case strings.Contains(text, path.Base(c.File)) || s.wroteTwice(c):
-			why = "its next Job" + s.nextStart(cron) + " replaces " + s.locate(c) + ", the last good copy"
+		case strings.Contains(text, path.Base(c.File)) || wroteTwice(s, c):
+			why = "its next Job" + nextStart(s, cron) + " replaces " + locate(s, c) + ", the last good copy"
 		case prunes.MatchString(text):
-			why, deletes = "its Jobs delete old copies and "+s.locate(c)+" is the last good one", true
+			why, deletes = "its Jobs delete old copies and "+locate(s, c)+" is the last good one", true
 		default:
 			continue
 		}
@@ -144,11 +145,11 @@ func (l *lastJob) risks(f *Finding) {
 			continue
 		}
 		for _, held := range k.Copies {
-			last := l.copyBefore(held.Of, l.At)
+			last := copyBefore(l.Snapshot, held.Of, l.At)
 			if last == nil || last.gone != nil {
 				continue
 			}
-			if by, why, deletes := l.endangered(last); by == l.cron && (l.run.End == jobs.Complete || !deletes) { // a script that ends at the error deletes nothing
+			if by, why, deletes := endangered(l.Snapshot, last); by == l.cron && (l.run.End == jobs.Complete || !deletes) { // a script that ends at the error deletes nothing
 				f.Cure = append([]Cure{{Shell: stuck.Suspend(by), Note: "at once: " + why, First: true}}, f.Cure...)
 				return
 			}
@@ -171,23 +172,25 @@ func AsReasons(facts []string) (all []Reason) {
 
 // BetterCopy says that a set had a newer copy from before a disaster than the one that was loaded, whose data reach until an instant;
 // or, if none was loaded, that none is left.
-func (s *Scan) BetterCopy(set string, disaster time.Duration, loaded *record.Event, until time.Duration) (all []Reason) {
-	best := s.copyBefore(set, disaster)
+func BetterCopy(
+	s *Snapshot, set string, disaster time.Duration, loaded *record.Event, until time.Duration,
+) (all []Reason) {
+	best := copyBefore(s, set, disaster)
 	switch {
 	case best == nil:
 	case best.gone != nil && loaded == nil:
 		all = append(all, Reason{"no copy of " + set + " from before the disaster is left: ", best.howLost(s)})
 	case best.gone == nil && loaded != nil:
-		if used := s.takenAfter(set, until); used >= 0 && used < best.taken {
+		if used := takenAfter(s, set, until); used >= 0 && used < best.taken {
 			older := jobs.Of(loaded.Name) + " restores the copy from " + s.Instant(used) + " although there is a newer one from " + s.Instant(best.taken)
-			all = append(all, Reason{older + ": ", s.locate(best)})
+			all = append(all, Reason{older + ": ", locate(s, best)})
 		}
 	}
 	return all
 }
 
 // takenAfter returns when the copy of a set was made whose newest write is of this instant, or -1.
-func (s *Scan) takenAfter(set string, until time.Duration) (at time.Duration) {
+func takenAfter(s *Snapshot, set string, until time.Duration) (at time.Duration) {
 	at = -1
 	for i := range s.Rec.Copies {
 		for _, held := range s.Rec.Copies[i].Copies {
@@ -200,14 +203,14 @@ func (s *Scan) takenAfter(set string, until time.Duration) (at time.Duration) {
 }
 
 // wroteTwice reports whether several Jobs of one CronJob have written the same file, whose name does not have the time then.
-func (s *Scan) wroteTwice(c *keptCopy) bool {
+func wroteTwice(s *Snapshot, c *keptCopy) bool {
 	return slices.ContainsFunc(s.Rec.Copies, func(k trace.Kept) bool {
 		return k.At <= s.At && k.Volume == c.Volume && k.File == c.File && jobs.Of(k.By) == jobs.Of(c.By) && jobs.Name(k.By) != jobs.Name(c.By)
 	})
 }
 
 // nextStart describes when a CronJob starts its next Job.
-func (s *Scan) nextStart(of *batchv1.CronJob) string {
+func nextStart(s *Snapshot, of *batchv1.CronJob) string {
 	schedule, err := cron.ParseStandard(of.Spec.Schedule)
 	if err != nil {
 		return ""

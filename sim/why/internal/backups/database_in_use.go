@@ -18,7 +18,7 @@ func Connected(rec *record.Recording, since time.Duration) (all []string) {
 		if e.At < since || e.Kind != trace.KindContainer || e.Verb != trace.VerbFail || !errors.Is(e.Err(), trace.DatabaseInUse) {
 			continue
 		}
-		if says := stuck.NewScan(rec, e.At).UnownedClients(); says != "" && !slices.Contains(all, says) {
+		if says := stuck.At(rec, e.At).UnownedClients(); says != "" && !slices.Contains(all, says) {
 			all = append(all, says)
 		}
 	}

@@ -24,7 +24,7 @@ import (
 
 // lastJob is a Job that is to be explained because it has ended without doing its work, and no later one has done it.
 type lastJob struct {
-	*Scan
+	*Snapshot
 	run    *jobs.Run
 	since  *jobs.Run        // the first that failed since the last success
 	failed int              // how many have since then
@@ -36,14 +36,14 @@ type lastJob struct {
 
 // FailedJobs reports Jobs that have failed for good, or are Complete although their command failed, unless a later one has done the work. Those of a CronJob
 // are one finding about the CronJob.
-func (s *Scan) FailedJobs() {
+func FailedJobs(s *Snapshot) (found []Finding) {
 	var all []*lastJob
 	of := map[string]*lastJob{} // by the CronJob, or by the Job if there is none
-	for _, run := range s.jobs() {
+	for _, run := range jobRuns(s) {
 		if run.Ended == nil {
 			continue
 		}
-		l := s.lastJob(run)
+		l := lastJobOf(s, run)
 		if l == nil {
 			continue
 		}
@@ -62,13 +62,14 @@ func (s *Scan) FailedJobs() {
 	}
 	for _, l := range all {
 		if l.says != "" && s.Impatient(l.run.Ended.At) && !l.doneSince(all) {
-			s.Add(l.object(), l.finding())
+			found = append(found, stuck.Complete(s, l.object(), l.finding()))
 		}
 	}
+	return found
 }
 
-// jobs are those that the view may know, with what they did.
-func (s *Scan) jobs() []*jobs.Run {
+// jobRuns are those that the view may know, with what they did.
+func jobRuns(s *Snapshot) []*jobs.Run {
 	for _, kind := range []store.Kind{store.CronJob, store.Job} {
 		for range s.View.Objects(kind) {
 			return jobs.In(s.Events)
@@ -77,9 +78,9 @@ func (s *Scan) jobs() []*jobs.Run {
 	return nil
 }
 
-// lastJob finds the owner of a Job; nil if neither it nor its CronJob is there, or if somebody has suspended that.
-func (s *Scan) lastJob(run *jobs.Run) *lastJob {
-	l := &lastJob{Scan: s, run: run}
+// lastJobOf finds the owner of a Job; nil if neither it nor its CronJob is there, or if somebody has suspended that.
+func lastJobOf(s *Snapshot, run *jobs.Run) *lastJob {
+	l := &lastJob{Snapshot: s, run: run}
 	namespace, name := trace.SplitName(run.Job)
 	l.job, _ = store.Get[*batchv1.Job](s.View, namespace, name)
 	if run.CronJob != "" {
@@ -261,28 +262,28 @@ func (l *lastJob) withoutCopy(f *Finding) {
 		return
 	}
 	for set := range store.In[*appsv1.StatefulSet](l.View, l.namespace()) {
-		lost := l.lossOf(set)
+		lost := lossOf(l.Snapshot, set)
 		if lost == nil {
 			continue
 		}
-		last := l.copyBefore(snapshot.NameOf(set), lost.At)
-		if last == nil && l.copiesInVain() {
-			f.Cure = []Cure{l.neverCopied(lost.At)}
+		last := copyBefore(l.Snapshot, snapshot.NameOf(set), lost.At)
+		if last == nil && copiesInVain(l.Snapshot) {
+			f.Cure = []Cure{neverCopied(l.Snapshot, lost.At)}
 			return
 		}
 		if last == nil || last.gone == nil {
 			return
 		}
-		f.Details = append(f.Details, last.tellsOf(l.Scan, set.Name, lost.At))
+		f.Details = append(f.Details, last.tellsOf(l.Snapshot, set.Name, lost.At))
 		var fixes Finding
 		l.corrected(&fixes)
-		f.Cure = append([]Cure{l.copyElsewhere(last, lost.At)}, slices.DeleteFunc(fixes.Cure, func(c Cure) bool { return c.Typed() })...)
+		f.Cure = append([]Cure{copyElsewhere(l.Snapshot, last, lost.At)}, slices.DeleteFunc(fixes.Cure, func(c Cure) bool { return c.Typed() })...)
 	}
 }
 
 // lossOf is the event with which a set last lost its data: somebody deleted its tables, or its claims. It is nil if it has data.
-func (s *Scan) lossOf(set *appsv1.StatefulSet) *record.Event {
-	lost := s.EmptiedSince(snapshot.NameOf(set))
+func lossOf(s *Snapshot, set *appsv1.StatefulSet) *record.Event {
+	lost := EmptiedSince(s, snapshot.NameOf(set))
 	for i := range slices.Backward(s.Events) {
 		e := &s.Events[i]
 		if lost != nil && e.Seq <= lost.Seq {
@@ -300,15 +301,38 @@ func (l *lastJob) neverRan(f *Finding) bool {
 	if l.run.End != jobs.Failed || !l.run.EndedFor(batchv1.JobReasonDeadlineExceeded) {
 		return false
 	}
-	for _, before := range l.FindAt(l.run.Ended.At - 5*time.Second) {
+	then := l.run.Ended.At - 5*time.Second
+	for _, before := range l.FindAt(then) {
 		pods := slices.Concat([]string{before.Object}, before.Like)
 		if at := slices.IndexFunc(pods, func(object string) bool { return strings.HasPrefix(object, "Pod "+l.run.Job+"-") }); at >= 0 {
 			f.Rule = fmt.Sprintf("Its last Job, %s, failed because it exceeded its deadline. Its pod was %s until then: %s", l.run.Job, before.State, before.Rule)
-			held := func(detail string) bool { return detail == before.HoldsUp } // it is over
+			over := heldUpBy(stuck.At(l.Rec, then), before.Object)
+			held := func(detail string) bool { return detail == over }
 			f.Details, f.Source, f.Links = append(f.Details, slices.DeleteFunc(before.Details, held)...), before.Source, before.Links
 			f.Cure, f.Files = before.Cure, before.Files
 			return true
 		}
 	}
 	return false
+}
+
+// heldUpBy says that a CronJob starts nothing more because of a pod
+// (pkg/controller/cronjob/cronjob_controllerv2.go:syncCronJob).
+func heldUpBy(s *Snapshot, object string) string {
+	namespace, name := trace.SplitName(strings.TrimPrefix(object, store.Pod.String()+" "))
+	pod, there := store.Get[*corev1.Pod](s.View, namespace, name)
+	if !there {
+		return ""
+	}
+	if _, cron := s.JobOf(pod); cron != nil && cron.Spec.ConcurrencyPolicy == batchv1.ForbidConcurrent {
+		return "CronJob " + cron.Name + " has concurrencyPolicy: Forbid, so it starts no other Job until this one ends"
+	}
+	return ""
+}
+
+// AddHeldUpCronJob adds to the finding about a pod that its CronJob starts no further Jobs.
+func AddHeldUpCronJob(s *Snapshot, pod *corev1.Pod, f *Finding) {
+	if held := heldUpBy(s, stuck.ObjectOf(pod)); held != "" {
+		f.Details = append(f.Details, held)
+	}
 }

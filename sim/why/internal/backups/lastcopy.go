@@ -19,7 +19,7 @@ import (
 
 // LastCopies reports CronJobs that are about to replace or delete the last good copy of a database whose data went with its claims. The next copy would be
 // one of an empty database, or an empty file.
-func (s *Scan) LastCopies() {
+func LastCopies(s *Snapshot) (found []Finding) {
 	known := map[string]bool{}
 	for i := range s.Rec.Copies {
 		for _, held := range s.Rec.Copies[i].Copies {
@@ -27,36 +27,37 @@ func (s *Scan) LastCopies() {
 				continue
 			}
 			known[held.Of] = true
-			if gone := s.EmptiedSince(held.Of); gone != nil {
-				s.lastCopyOf(held.Of, gone)
+			if gone := EmptiedSince(s, held.Of); gone != nil {
+				found = append(found, lastCopyOf(s, held.Of, gone)...)
 			}
 		}
 	}
+	return found
 }
 
 // lastCopyOf reports the CronJob that endangers the last copy of a set from before its data was lost.
-func (s *Scan) lastCopyOf(name string, gone *record.Event) {
-	last := s.copyBefore(name, gone.At)
+func lastCopyOf(s *Snapshot, name string, gone *record.Event) []Finding {
+	last := copyBefore(s, name, gone.At)
 	if last == nil || last.gone != nil {
-		return
+		return nil
 	}
-	cron, why, _ := s.endangered(last)
+	cron, why, _ := endangered(s, last)
 	if cron == nil {
-		return
+		return nil
 	}
 	f := Finding{
 		State: "endangers the last copy of " + name, Since: gone.At, Forever: true, From: []int{gone.Seq}, Accused: gone.Seq,
 		Rule: fmt.Sprintf("The data of %s was lost with its claims: %s was deleted%s and no volume of %s has the earlier data. %s The last copy was taken at %s.",
 			name, gone.Name, s.When(" at ", gone.At), name, sentence(why), s.Instant(last.taken)),
 		Source: "kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#schedule-suspension",
-		Cure:   []Cure{{Shell: stuck.Suspend(cron), Note: "right away, before anything else: " + why, First: true}, stuck.Manual("then restore " + s.locate(last) + " into " + name)},
+		Cure:   []Cure{{Shell: stuck.Suspend(cron), Note: "right away, before anything else: " + why, First: true}, stuck.Manual("then restore " + locate(s, last) + " into " + name)},
 	}
 	f.Cure[1].Stays = true
 	namespace, short := trace.SplitName(name)
 	if set, there := store.Get[*appsv1.StatefulSet](s.View, namespace, short); there {
 		f.Related = append(s.PodsAndServices(set), stuck.ObjectOf(set))
 	}
-	s.Add(stuck.ObjectOf(cron), f)
+	return []Finding{stuck.Complete(s, stuck.ObjectOf(cron), f)}
 }
 
 // sentence makes a sentence of a clause.
@@ -64,7 +65,7 @@ func sentence(clause string) string { return stuck.Capital(clause) + "." }
 
 // EmptiedSince is the first deletion of a claim since which no member of a set has data from before; nil if one has. A member has none if its claim is gone
 // or was created again with an empty volume, or if it has dropped its log to follow such a one.
-func (s *Scan) EmptiedSince(set string) (first *record.Event) {
+func EmptiedSince(s *Snapshot, set string) (first *record.Event) {
 	namespace, name := trace.SplitName(set)
 	deleted := map[string]*record.Event{} // the last deletion of each claim
 	for i := range s.Events {
@@ -88,7 +89,7 @@ func (s *Scan) EmptiedSince(set string) (first *record.Event) {
 			continue
 		}
 		pod := trace.Name(namespace, fmt.Sprintf("%s-%d", name, ordinal))
-		if s.RenewedEmpty(claim, deleted[claim.Name]) || s.droppedSince(pod, first.At) {
+		if RenewedEmpty(s, claim, deleted[claim.Name]) || droppedSince(s, pod, first.At) {
 			continue
 		}
 		return nil
@@ -97,12 +98,12 @@ func (s *Scan) EmptiedSince(set string) (first *record.Event) {
 }
 
 // RenewedEmpty reports whether a claim was created again after its deletion, with an empty volume.
-func (s *Scan) RenewedEmpty(claim *corev1.PersistentVolumeClaim, deleted *record.Event) bool {
+func RenewedEmpty(s *Snapshot, claim *corev1.PersistentVolumeClaim, deleted *record.Event) bool {
 	born := s.LastAbout(store.PersistentVolumeClaim.String(), snapshot.NameOf(claim), trace.VerbCreate, "")
 	return deleted != nil && born != nil && born.Seq > deleted.Seq && slices.Contains([]string{stuck.BeganEmpty, stuck.WaitsEmpty}, s.BeganWith(claim))
 }
 
 // droppedSince reports whether a member has discarded entries of its log since an instant.
-func (s *Scan) droppedSince(pod string, since time.Duration) bool {
+func droppedSince(s *Snapshot, pod string, since time.Duration) bool {
 	return s.Last(trace.KindInstance, pod, func(e *record.Event) bool { return e.At >= since && e.Verb == trace.VerbRewind }) != nil
 }

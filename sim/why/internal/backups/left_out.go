@@ -8,11 +8,14 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/storage"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // leftOut explains a claim that the set recreated because the restore brought back the set without it; it returns false otherwise.
-func (s *Scan) leftOut(restore *velerov1.Restore, pod *corev1.Pod, claim *corev1.PersistentVolumeClaim, f *Finding) bool {
+func leftOut(
+	s *Snapshot, restore *velerov1.Restore, pod *corev1.Pod, claim *corev1.PersistentVolumeClaim, f *Finding,
+) bool {
 	set, began := s.SetOf(pod), s.Since(restore.Status.StartTimestamp.Time)
 	born := s.LastAbout(store.PersistentVolumeClaim.String(), snapshot.NameOf(claim), trace.VerbCreate, "")
 	backup, found := store.Get[*velerov1.Backup](s.View, restore.Namespace, restore.Spec.BackupName)
@@ -44,14 +47,16 @@ func (s *Scan) leftOut(restore *velerov1.Restore, pod *corev1.Pod, claim *corev1
 	}
 	if why := velero.NotRestored(&restore.Spec, old); why != "" {
 		f.Details = append(f.Details, "the backup "+backup.Name+" has the claim "+claim.Name+", but the restore "+restore.Name+" left it out: "+why+end)
-		s.restoreAgain(restore, claim, f)
+		storage.RestoreAgain(s, restore, claim, f)
 		return true
 	}
 	return false
 }
 
 // noFiles explains a claim whose backup has no copy of its files, so that no restore of that can fill it; false says that there may be one.
-func (s *Scan) noFiles(restore *velerov1.Restore, claim *corev1.PersistentVolumeClaim, from string, f *Finding) bool {
+func noFiles(
+	s *Snapshot, restore *velerov1.Restore, claim *corev1.PersistentVolumeClaim, from string, f *Finding,
+) bool {
 	backup, found := store.Get[*velerov1.Backup](s.View, restore.Namespace, restore.Spec.BackupName)
 	if !found || backup.Status.StartTimestamp == nil {
 		return false

@@ -18,7 +18,7 @@ import (
 )
 
 // lockOf returns the event with which a dump locked the tables of a set, if it still does, or nil.
-func (s *Scan) lockOf(set *appsv1.StatefulSet) *record.Event {
+func lockOf(s *Snapshot, set *appsv1.StatefulSet) *record.Event {
 	for i := range slices.Backward(s.Events) {
 		e := &s.Events[i]
 		if e.Kind != trace.KindContainer || e.Verb != trace.VerbLock || e.Detail != snapshot.NameOf(set) {
@@ -34,8 +34,8 @@ func (s *Scan) lockOf(set *appsv1.StatefulSet) *record.Event {
 }
 
 // locked explains a database whose writes wait because a dump has locked its tables.
-func (s *Scan) locked(set *appsv1.StatefulSet, f *Finding) bool {
-	lock := s.lockOf(set)
+func locked(s *Snapshot, set *appsv1.StatefulSet, f *Finding) bool {
+	lock := lockOf(s, set)
 	if lock == nil {
 		return false
 	}
@@ -52,13 +52,14 @@ func (s *Scan) locked(set *appsv1.StatefulSet, f *Finding) bool {
 		}
 		f.Related = append(f.Related, stuck.ObjectOf(pod), stuck.ObjectOf(job))
 		f.Cure = append(f.Cure, stuck.Typed(kubecmd.On(job).Delete(), "stops the dump, so this run produces no copy"))
-		f.Cure = append(f.Cure, s.withoutLock(&lastJob{Scan: s, run: &jobs.Run{Failed: lock}, job: job, cron: cron}, f))
+		f.Cure = append(f.Cure, withoutLock(&lastJob{Snapshot: s, run: &jobs.Run{Failed: lock}, job: job, cron: cron},
+			f))
 	}
 	return true
 }
 
 // withoutLock lets the next dumps of a CronJob read a snapshot of the tables.
-func (s *Scan) withoutLock(l *lastJob, f *Finding) Cure {
+func withoutLock(l *lastJob, f *Finding) Cure {
 	const option = "--single-transaction"
 	c := stuck.Manual("for future dumps: add " + option + ", which locks nothing if the tables use InnoDB")
 	if l.cron != nil {

@@ -31,12 +31,12 @@ type happened struct {
 const mostHappened = 4
 
 // MissingWrites describes the acknowledged writes that the sets which were asked about lack.
-func (s *Scan) MissingWrites(asked func(object string) bool) (lines []string) {
-	_, all := s.Databases.LostInCutover()
-	if lines = s.leftHere(asked); all {
+func MissingWrites(s *Snapshot, asked func(object string) bool) (lines []string) {
+	_, all := LostInCutover(s)
+	if lines = leftHere(s, asked); all {
 		return lines
 	}
-	lost := s.ownLosses()
+	lost := ownLosses(s)
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
 		if !slices.ContainsFunc(append(s.PodsAndServices(set), stuck.ObjectOf(set)), asked) {
 			continue
@@ -58,17 +58,17 @@ func (s *Scan) MissingWrites(asked func(object string) bool) (lines []string) {
 		if identity.Replicas(set) == 0 {
 			line += ". It is scaled to 0"
 		}
-		if all := s.since(set, first); len(all) > 0 {
+		if all := since(s, set, first); len(all) > 0 {
 			line += ". What happened to the data since the first of them:"
 			for i, h := range all[:min(len(all), mostHappened)] {
 				line += map[bool]string{true: " ", false: "; "}[i == 0] + "at " + s.Instant(h.at) + ", " + h.what
 			}
 		}
 		lines = append(lines, line)
-		lines = append(lines, s.unpromised(set)...)
-		lines = append(lines, s.stillHave(set, n)...)
-		lines = append(lines, s.copiesOf(set)...)
-		if len(s.overruled(set, first)) > 0 {
+		lines = append(lines, unpromised(s, set)...)
+		lines = append(lines, stillHave(s, set, n)...)
+		lines = append(lines, copiesOf(s, set)...)
+		if len(overruled(s, set, first)) > 0 {
 			lines = append(lines, restoreAlone)
 		}
 	}
@@ -76,9 +76,9 @@ func (s *Scan) MissingWrites(asked func(object string) bool) (lines []string) {
 }
 
 // unpromised says so if a database does not promise to keep the writes that it has lost.
-func (s *Scan) unpromised(set *appsv1.StatefulSet) []string {
+func unpromised(s *Snapshot, set *appsv1.StatefulSet) []string {
 	runs := s.Rec.Scenario.Runs.Of(set)
-	for _, w := range s.ownLosses() {
+	for _, w := range ownLosses(s) {
 		level := s.Rec.Scenario.Clients[w.Client].Consistency
 		if !s.ReportsState(set) || path.Dir(w.Key) != set.Namespace+"/"+set.Name || runs.Promises(level, "").Durable {
 			continue
@@ -93,7 +93,7 @@ func (s *Scan) unpromised(set *appsv1.StatefulSet) []string {
 }
 
 // endsAbruptly reports whether an event ends a member of a set without giving it time to write: its machine loses power, or its container is killed.
-func (s *Scan) endsAbruptly(e *record.Event, set *appsv1.StatefulSet) bool {
+func endsAbruptly(s *Snapshot, e *record.Event, set *appsv1.StatefulSet) bool {
 	if e.Kind == store.Pod.String() && e.Verb == trace.VerbKill {
 		of, _ := identity.OfName(e.Name)
 		return of == snapshot.NameOf(set)
@@ -110,7 +110,7 @@ func (s *Scan) endsAbruptly(e *record.Event, set *appsv1.StatefulSet) bool {
 }
 
 // stillHave lists the holders of a set's missing writes and what would destroy those copies.
-func (s *Scan) stillHave(set *appsv1.StatefulSet, missing int) (lines []string) {
+func stillHave(s *Snapshot, set *appsv1.StatefulSet, missing int) (lines []string) {
 	for i := range s.Rec.Holders {
 		h := &s.Rec.Holders[i]
 		if h.Set != snapshot.NameOf(set) {
@@ -143,25 +143,25 @@ func (s *Scan) stillHave(set *appsv1.StatefulSet, missing int) (lines []string) 
 }
 
 // copiesOf describes which copies there are from before a set lost its data.
-func (s *Scan) copiesOf(set *appsv1.StatefulSet) (lines []string) {
-	lost := s.lossOf(set)
+func copiesOf(s *Snapshot, set *appsv1.StatefulSet) (lines []string) {
+	lost := lossOf(s, set)
 	if lost == nil {
 		return nil
 	}
-	if snap, _ := s.snapshotBefore(set, lost.At); snap != nil {
+	if snap, _ := snapshotBefore(s, set, lost.At); snap != nil {
 		lines = append(lines, "the VolumeSnapshot "+snapshot.NameOf(snap)+" has the data as of "+s.Instant(s.Since(snap.Status.CreationTime.Time)))
 	}
-	if last := s.copyBefore(snapshot.NameOf(set), lost.At); last != nil {
+	if last := copyBefore(s, snapshot.NameOf(set), lost.At); last != nil {
 		lines = append(lines, last.tellsOf(s, set.Name, lost.At))
 	}
-	if n := s.copiesSince(set, lost); n > 0 && s.lacking(set) != nil {
+	if n := copiesSince(s, set, lost); n > 0 && lacking(s, set) != nil {
 		lines = append(lines, "Jobs have made "+words.Count(n, "newer dump")+" of "+snapshot.NameOf(set)+" since, without that data: do not restore the newest one")
 	}
 	return lines
 }
 
 // copiesSince counts the dumps of a set after an event.
-func (s *Scan) copiesSince(set *appsv1.StatefulSet, after *record.Event) (n int) {
+func copiesSince(s *Snapshot, set *appsv1.StatefulSet, after *record.Event) (n int) {
 	for i := range s.Events {
 		if dump, is := s.Events[i].Data.(trace.Dumped); is && s.Events[i].Seq > after.Seq && dump.Of == snapshot.NameOf(set) {
 			n++
@@ -171,7 +171,7 @@ func (s *Scan) copiesSince(set *appsv1.StatefulSet, after *record.Event) (n int)
 }
 
 // since lists what has happened to the data of a set since an instant.
-func (s *Scan) since(set *appsv1.StatefulSet, at time.Duration) (all []happened) {
+func since(s *Snapshot, set *appsv1.StatefulSet, at time.Duration) (all []happened) {
 	again := map[happened][]string{} // claims, by what is true of them
 	for _, pod := range s.PodsOf(set) {
 		for _, name := range snapshot.ClaimsOf(pod) {
@@ -181,7 +181,7 @@ func (s *Scan) since(set *appsv1.StatefulSet, at time.Duration) (all []happened)
 			}
 		}
 	}
-	all = append(all, s.overruled(set, at)...)
+	all = append(all, overruled(s, set, at)...)
 	for h, names := range again {
 		all = append(all, happened{h.at, words.And(names) + words.Plural(len(names), " was", " were") + " recreated, " + h.what})
 	}
@@ -210,7 +210,7 @@ func (s *Scan) since(set *appsv1.StatefulSet, at time.Duration) (all []happened)
 		switch {
 		case member && e.Kind == trace.KindMember:
 			all = append(all, happened{e.At, story.Alone(e)})
-		case member || loadsInto(e, set.Name) || s.ReportsState(set) && s.endsAbruptly(e, set):
+		case member || loadsInto(e, set.Name) || s.ReportsState(set) && endsAbruptly(s, e, set):
 			all = append(all, happened{e.At, story.Sentence(e, record.Headline)})
 		}
 	}

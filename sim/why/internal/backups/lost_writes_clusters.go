@@ -1,6 +1,7 @@
 package backups
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"slices"
@@ -11,7 +12,7 @@ import (
 )
 
 // ownLosses returns the missing writes that this cluster has acknowledged and should still have.
-func (s *Scan) ownLosses() []record.LostWrite {
+func ownLosses(s *Snapshot) []record.LostWrite {
 	if s.Here() == "" {
 		return s.Rec.Lost
 	}
@@ -19,7 +20,7 @@ func (s *Scan) ownLosses() []record.LostWrite {
 }
 
 // leftHere describes the writes that this cluster has acknowledged, and that are missing in the cluster to which their clients have moved.
-func (s *Scan) leftHere(asked func(object string) bool) (lines []string) {
+func leftHere(s *Snapshot, asked func(object string) bool) (lines []string) {
 	type move struct{ set, to string }
 	var moves []move
 	left := map[move][]record.LostWrite{}
@@ -39,13 +40,13 @@ func (s *Scan) leftHere(asked func(object string) bool) (lines []string) {
 			lines = append(lines, fmt.Sprintf("%s acknowledged %s that %s missing in %s, where %s now; the last is from %s", m.set, words.Count(len(writes), "write"),
 				words.Plural(len(writes), "is", "are"), m.to, words.Plural(len(writes), "its client is", "their clients are"), s.Instant(last.At)))
 		}
-		lines = append(lines, s.keptHere(m.set, writes)...)
+		lines = append(lines, keptHere(s, m.set, writes)...)
 	}
 	return lines
 }
 
 // keptHere names the claim that has the most of some writes.
-func (s *Scan) keptHere(set string, writes []record.LostWrite) []string {
+func keptHere(s *Snapshot, set string, writes []record.LostWrite) []string {
 	sought := make(map[record.LostWrite]bool, len(writes))
 	for _, w := range writes {
 		sought[w] = true
@@ -63,4 +64,19 @@ func (s *Scan) keptHere(set string, writes []record.LostWrite) []string {
 		return []string{fmt.Sprintf("the claim %s of %s still has %s: copy its data before you rebuild %s", h.Claim, h.Pod, has, set)}
 	}
 	return nil
+}
+
+// LostInCutover describes the writes that cut-overs have lost in this cluster, and reports whether all missing writes of the run were lost by cut-overs.
+func LostInCutover(s *Snapshot) (lines []string, all bool) {
+	rec, lost := s.Rec, 0
+	for i := range rec.Cutovers {
+		c := &rec.Cutovers[i]
+		if lost += c.Lost; c.Lost == 0 || c.From.Cluster != s.Here() {
+			continue
+		}
+		how := map[string]string{record.WithoutToken: "was promoted without the token", record.ByForce: "was promoted by force"}[c.How]
+		lines = append(lines, fmt.Sprintf("%s that %s acknowledged from %s to %s %s missing at the end: %s %s at %s, and never got them", words.Count(c.Lost, "write"), c.From,
+			s.Instant(c.LostFrom), s.Instant(c.LostFrom+c.LostSpan), words.Plural(c.Lost, "is", "are"), c.To, cmp.Or(how, "was put in charge"), s.Instant(c.Ended)))
+	}
+	return lines, lost > 0 && lost == len(rec.Lost)
 }

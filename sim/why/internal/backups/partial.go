@@ -10,15 +10,16 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
+	"statefulsim/sim/why/internal/storage"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // VeleroFailures lists the backups and restores that have failed, or are partial.
-func (s *Scan) VeleroFailures() (all []Reason) {
+func VeleroFailures(s *Snapshot) (all []Reason) {
 	for _, kind := range []store.Kind{kinds.Backup, kinds.Restore} {
 		var seen []string
 		for _, obj := range slices.Backward(slices.Collect(s.View.Objects(kind))) {
-			if phase, errors := s.ResultOf(obj); errors != "" && !slices.Contains(seen, errors) {
+			if phase, errors := ResultOf(s, obj); errors != "" && !slices.Contains(seen, errors) {
 				all, seen = append(all, Reason{stuck.ObjectOf(obj) + " is " + phase + ": ", errors}), append(seen, errors)
 			}
 		}
@@ -27,7 +28,7 @@ func (s *Scan) VeleroFailures() (all []Reason) {
 }
 
 // ResultOf returns the phase of a backup or a restore, and its first errors. Both are "" for any other object.
-func (s *Scan) ResultOf(obj store.Object) (phase, errors string) {
+func ResultOf(s *Snapshot, obj store.Object) (phase, errors string) {
 	var all []string
 	switch o := obj.(type) {
 	case *velerov1.Backup:
@@ -40,7 +41,7 @@ func (s *Scan) ResultOf(obj store.Object) (phase, errors string) {
 	var logged []string
 	s.Last(store.KindOf(obj).String(), snapshot.NameOf(obj), func(e *record.Event) bool {
 		if e.Reason == "Error" {
-			logged = append(logged, s.explained(e))
+			logged = append(logged, explained(s, e))
 		}
 		return false
 	})
@@ -54,9 +55,9 @@ func (s *Scan) ResultOf(obj store.Object) (phase, errors string) {
 }
 
 // Skipped returns the last line of a log that says, without an error, why the data of a claim is not copied; "" if there is none.
-func (s *Scan) Skipped(obj store.Object) string {
+func Skipped(s *Snapshot, obj store.Object) string {
 	told := s.Last(store.KindOf(obj).String(), snapshot.NameOf(obj), func(e *record.Event) bool {
-		lacks := logLine(e).Without != nil
+		lacks := storage.LogLine(e).Without != nil
 		return lacks && e.Reason != "Error"
 	})
 	if told == nil {

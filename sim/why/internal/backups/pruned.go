@@ -5,17 +5,12 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/storage"
 )
 
-// logLine is the line of Velero's log that an event is. It is empty for other events.
-func logLine(e *record.Event) velero.Line {
-	line, _ := e.Data.(velero.Line)
-	return line
-}
-
 // snapshotDeleted returns the deletion of the snapshot that a line of Velero's log misses, or nil.
-func (s *Scan) snapshotDeleted(line *record.Event) *record.Event {
-	said := logLine(line)
+func snapshotDeleted(s *Snapshot, line *record.Event) *record.Event {
+	said := storage.LogLine(line)
 	if said.Topic != velero.SnapshotGone {
 		return nil
 	}
@@ -23,8 +18,8 @@ func (s *Scan) snapshotDeleted(line *record.Event) *record.Event {
 }
 
 // explained returns a line of Velero's log, with the actor that deleted the missing snapshot.
-func (s *Scan) explained(line *record.Event) string {
-	deleted := s.snapshotDeleted(line)
+func explained(s *Snapshot, line *record.Event) string {
+	deleted := snapshotDeleted(s, line)
 	if deleted == nil {
 		return line.Detail
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 // BeyondItsArchive explains a database that does not open because the log that it recovers from ends before the target, or has no base backup.
-func (s *Scan) BeyondItsArchive(pod *corev1.Pod) *Finding {
+func BeyondItsArchive(s *Snapshot, pod *corev1.Pod) *Finding {
 	halted := stuck.LastOfDatabase(s.Events, snapshot.NameOf(pod))
 	if halted == nil || halted.Verb != trace.VerbHalt {
 		return nil
@@ -21,9 +21,10 @@ func (s *Scan) BeyondItsArchive(pod *corev1.Pod) *Finding {
 	if !is {
 		return nil
 	}
-	f, _ := s.NotReady(pod)
+	f, _ := stuck.NotReadyDraft(s, pod)
 	if started := s.LastStart(pod); f == nil && snapshot.Settled(pod) && started != nil && s.Impatient(started.At+stuck.ReportsWithin(pod)) { // no probe reports it
-		f = &Finding{State: "serves nobody", Symptom: stuck.ServesNobody, Since: started.At, Forever: true, Serves: true}
+		f = &Finding{State: "serves nobody", Symptom: stuck.ServesNobody, Since: started.At, Forever: true,
+			Goal: stuck.ReplacedGoal{}}
 	}
 	if f == nil {
 		return nil
@@ -48,7 +49,7 @@ func (s *Scan) BeyondItsArchive(pod *corev1.Pod) *Finding {
 }
 
 // RecoversFrom returns the archive from which the database in a pod has yet to recover, or "".
-func (s *Scan) RecoversFrom(pod *corev1.Pod) string {
+func RecoversFrom(s *Snapshot, pod *corev1.Pod) string {
 	set := s.SetOf(pod)
 	if set == nil || s.LastAbout(trace.KindInstance, snapshot.NameOf(pod), trace.VerbRecover, "") != nil {
 		return ""

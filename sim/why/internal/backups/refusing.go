@@ -24,30 +24,32 @@ import (
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/requests"
+	"statefulsim/sim/why/internal/membership"
 	"statefulsim/sim/why/internal/storage"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // RefusesRequests reports databases whose pods are healthy, and which refuse what their clients ask.
-func (s *Scan) RefusesRequests() {
+func RefusesRequests(s *Snapshot, earlier Earlier) (found []Finding) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
-		clients, since := s.turnedDown(set)
-		if clients == nil || !s.Impatient(since) || s.FindingOf(stuck.ObjectOf(set)) != nil {
+		clients, since := turnedDown(s, set)
+		if clients == nil || !s.Impatient(since) || earlier.Of(stuck.ObjectOf(set)) != nil {
 			continue
 		}
-		f := Finding{State: "takes no writes", Since: since, Forever: true, Clients: clients}
+		f := Finding{State: "takes no writes", Since: since, Forever: true, Goal: stuck.ServedGoal{Clients: clients}}
 		noTable := errors.Is(s.LastError(clients[0]), record.ErrNoTable)
-		primary := s.Databases.PrimaryOf(set)
-		if noTable && s.lacksTables(set, &f) || s.locked(set, &f) || primary != nil && s.FindingOf(stuck.ObjectOf(primary)) == nil && s.FullOfLog(primary, &f) {
+		primary := membership.PrimaryOf(s, set)
+		if noTable && lacksTables(s, set, &f) || locked(s, set, &f) || primary != nil && earlier.Of(stuck.ObjectOf(primary)) == nil && FullOfLog(s, primary, &f) {
 			f.Related = append(f.Related, s.PodsAndServices(set)...)
-			s.Add(stuck.ObjectOf(set), f)
+			found = append(found, stuck.Complete(s, stuck.ObjectOf(set), f))
 		}
 	}
+	return found
 }
 
 // ExplainByErrors explains a Service by the errors that its clients get, if nothing else does.
-func (s *Scan) ExplainByErrors(service *corev1.Service, f *Finding) bool {
-	says := s.LastAnswer(f.Clients[0])
+func ExplainByErrors(s *Snapshot, service *corev1.Service, f *Finding) bool {
+	says := s.LastAnswer(f.Clients()[0])
 	if says == "" {
 		return false
 	}
@@ -76,7 +78,7 @@ func (s *Scan) ExplainByErrors(service *corev1.Service, f *Finding) bool {
 }
 
 // turnedDown returns the clients of a set whose requests fail, by their indices, and when the last of them began to fail.
-func (s *Scan) turnedDown(set *appsv1.StatefulSet) (clients []int, since time.Duration) {
+func turnedDown(s *Snapshot, set *appsv1.StatefulSet) (clients []int, since time.Duration) {
 	for _, i := range s.ClientsOf(set) {
 		if last, vain := requests.Unserved(s.Rec, i, s.At); vain {
 			clients, since = append(clients, i), max(since, last)
@@ -86,7 +88,7 @@ func (s *Scan) turnedDown(set *appsv1.StatefulSet) (clients []int, since time.Du
 }
 
 // lacksTables explains a database whose tables somebody has deleted, and that nobody has restored.
-func (s *Scan) lacksTables(set *appsv1.StatefulSet, f *Finding) bool {
+func lacksTables(s *Snapshot, set *appsv1.StatefulSet, f *Finding) bool {
 	var dropped *record.Event
 	for _, pod := range s.PodsOf(set) {
 		if e := s.LastAbout(trace.KindInstance, snapshot.NameOf(pod), trace.VerbDrop, ""); e != nil && (dropped == nil || e.Seq > dropped.Seq) {
@@ -110,12 +112,12 @@ func (s *Scan) lacksTables(set *appsv1.StatefulSet, f *Finding) bool {
 		f.Rule += " Replicas replay what the primary does, so they have lost them too."
 	}
 	f.Source = "postgresql.org/docs/current/sql-droptable.html; dev.mysql.com/doc/refman/8.4/en/drop-table.html"
-	for _, run := range s.jobs() {
+	for _, run := range jobRuns(s) {
 		if run.Vain != nil && run.Vain.At > dropped.At && run.Error() != "" {
 			f.Details = append(f.Details, "Job "+run.Job+" should have restored them: "+run.Error())
 		}
 	}
-	s.restoreCures(set, dropped.At, f)
+	restoreCures(s, set, dropped.At, f)
 	return true
 }
 
@@ -123,16 +125,16 @@ func (s *Scan) lacksTables(set *appsv1.StatefulSet, f *Finding) bool {
 var restores = regexp.MustCompile(`\b(pg_restore|mongorestore)\b|(<|\|)\s*(mysql|mariadb|psql)\b|\b(mysql|mariadb|psql)\b[^|;\n]*(<| -f )`)
 
 // restoreCures bring back the data of a set from before an instant: with a Job that the scenario has for that, or from a snapshot.
-func (s *Scan) restoreCures(set *appsv1.StatefulSet, before time.Duration, f *Finding) {
+func restoreCures(s *Snapshot, set *appsv1.StatefulSet, before time.Duration, f *Finding) {
 	var suspend kubecmd.Line
-	last, why := s.copyBefore(snapshot.NameOf(set), before), ""
-	never := last == nil && s.copiesInVain()
+	last, why := copyBefore(s, snapshot.NameOf(set), before), ""
+	never := last == nil && copiesInVain(s)
 	if last != nil {
 		f.Details = append(f.Details, last.tells(s))
 		if last.gone == nil {
-			cron, how, _ := s.endangered(last)
+			cron, how, _ := endangered(s, last)
 			if cron == nil {
-				cron, how = s.goesOn(last, snapshot.NameOf(set), before)
+				cron, how = goesOn(s, last, snapshot.NameOf(set), before)
 			}
 			if cron != nil {
 				suspend, why = stuck.Suspend(cron), how
@@ -159,11 +161,11 @@ func (s *Scan) restoreCures(set *appsv1.StatefulSet, before time.Duration, f *Fi
 			f.Cure = append(f.Cure, c)
 		}
 	}
-	if snap, claim := s.snapshotBefore(set, before); snap != nil {
+	if snap, claim := snapshotBefore(s, set, before); snap != nil {
 		again := claim.DeepCopy()
 		again.Spec.VolumeName, again.Spec.DataSource = "", &corev1.TypedLocalObjectReference{APIGroup: new("snapshot.storage.k8s.io"), Kind: "VolumeSnapshot", Name: snap.Name}
 		var from Finding
-		s.Storage.RecreateClaim(again, storage.Obstacle{Other: func(*storage.Scan, *corev1.PersistentVolumeClaim) string {
+		storage.RecreateClaim(s, again, storage.Obstacle{Other: func(*Snapshot, *corev1.PersistentVolumeClaim) string {
 			return "the snapshot " + snap.Name + " from " + s.Instant(s.Since(snap.Status.CreationTime.Time))
 		}}, &from)
 		f.Cure = append(f.Cure, from.Cure...)
@@ -174,27 +176,27 @@ func (s *Scan) restoreCures(set *appsv1.StatefulSet, before time.Duration, f *Fi
 	}
 	switch {
 	case never:
-		f.Cure = append(f.Cure, s.neverCopied(before))
+		f.Cure = append(f.Cure, neverCopied(s, before))
 	case last == nil:
 		f.Cure = append(f.Cure, stuck.Manual("restore a copy that was made before "+s.Instant(before)))
 	case last.gone != nil:
-		f.Cure = append(f.Cure, s.copyElsewhere(last, before))
+		f.Cure = append(f.Cure, copyElsewhere(s, last, before))
 	case suspend != nil:
-		f.Cure = append(f.Cure, Cure{Shell: suspend, Note: "right away: " + why + "; then restore " + s.locate(last)})
+		f.Cure = append(f.Cure, Cure{Shell: suspend, Note: "right away: " + why + "; then restore " + locate(s, last)})
 	default:
-		f.Cure = append(f.Cure, stuck.Manual("restore "+s.locate(last)))
+		f.Cure = append(f.Cure, stuck.Manual("restore "+locate(s, last)))
 	}
 }
 
 // copiesInVain reports whether Jobs were to copy databases, and none has ever done so.
-func (s *Scan) copiesInVain() bool {
-	all := s.jobs()
+func copiesInVain(s *Snapshot) bool {
+	all := jobRuns(s)
 	return slices.ContainsFunc(all, func(r *jobs.Run) bool { return r.Failed != nil && whileCopying(r.Failed) }) &&
 		!slices.ContainsFunc(all, func(r *jobs.Run) bool { return r.Copied != nil })
 }
 
 // neverCopied is where to look for a copy then.
-func (s *Scan) neverCopied(before time.Duration) Cure {
+func neverCopied(s *Snapshot, before time.Duration) Cure {
 	return stuck.Manual("look for a copy from before " + s.Instant(before) + " elsewhere: none of the Jobs here has made one")
 }
 
@@ -207,7 +209,7 @@ func whileCopying(e *record.Event) bool {
 }
 
 // copyElsewhere is where to look for a copy from before an instant, if the last one that is known is gone.
-func (s *Scan) copyElsewhere(last *keptCopy, before time.Duration) Cure {
+func copyElsewhere(s *Snapshot, last *keptCopy, before time.Duration) Cure {
 	if last.Volume == "" {
 		return stuck.Manual("if the bucket keeps old versions, restore the version of " + last.Seen + " from before " + s.Instant(last.gone.At) + "; otherwise look for a copy elsewhere")
 	}
@@ -231,7 +233,9 @@ func restoring(manifests []lang.Manifest) *batchv1.Job {
 }
 
 // snapshotBefore returns the last snapshot that was taken of a claim of a set before an instant, and the claim; nil if there is none.
-func (s *Scan) snapshotBefore(set *appsv1.StatefulSet, before time.Duration) (latest *snapshotv1.VolumeSnapshot, claim *corev1.PersistentVolumeClaim) {
+func snapshotBefore(
+	s *Snapshot, set *appsv1.StatefulSet, before time.Duration,
+) (latest *snapshotv1.VolumeSnapshot, claim *corev1.PersistentVolumeClaim) {
 	for snap := range store.In[*snapshotv1.VolumeSnapshot](s.View, set.Namespace) {
 		of := snap.Spec.Source.PersistentVolumeClaimName
 		if of == nil || !stuck.OwnsClaim(set, *of) || !csi.Ready(snap) || snap.Status.CreationTime == nil || s.Since(snap.Status.CreationTime.Time) >= before {
@@ -244,18 +248,8 @@ func (s *Scan) snapshotBefore(set *appsv1.StatefulSet, before time.Duration) (la
 	if latest == nil {
 		return nil, nil
 	}
-	if claim = s.claimAsItWas(set.Namespace, *latest.Spec.Source.PersistentVolumeClaimName); claim == nil {
+	if claim = storage.ClaimAsItWas(s, set.Namespace, *latest.Spec.Source.PersistentVolumeClaimName); claim == nil {
 		return nil, nil
 	}
 	return latest, claim
-}
-
-// claimAsItWas returns a claim, or what it was before it was deleted; nil if there was none.
-func (s *Scan) claimAsItWas(namespace, name string) *corev1.PersistentVolumeClaim {
-	if claim, there := store.Get[*corev1.PersistentVolumeClaim](s.View, namespace, name); there {
-		return claim
-	}
-	was, _ := s.LastDeleted(store.PersistentVolumeClaim, namespace, name)
-	claim, _ := was.(*corev1.PersistentVolumeClaim)
-	return claim
 }

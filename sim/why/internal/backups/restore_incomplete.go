@@ -10,18 +10,16 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/addon/velero"
 	velerov1 "statefulsim/controller/addon/velero/v1"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/lang"
-	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/storage"
 	"statefulsim/sim/why/internal/stuck"
 	"statefulsim/volume"
 )
@@ -30,25 +28,26 @@ import (
 const velerosActor = "velero"
 
 // RestoredEmpty reports databases that run, but without the data that a restore was to bring back.
-func (s *Scan) RestoredEmpty() {
+func RestoredEmpty(s *Snapshot, earlier Earlier) (found []Finding) {
 	sets := map[string]int{} // the index of a set's finding
 	for pod := range store.All[*corev1.Pod](s.View) {
 		set := s.SetOf(pod)
-		if set == nil || s.FindingOf(stuck.ObjectOf(pod)) != nil || !snapshot.Settled(pod) {
+		if set == nil || earlier.Of(stuck.ObjectOf(pod)) != nil || !snapshot.Settled(pod) {
 			continue
 		}
-		f := Finding{State: "has no data", Forever: true, Serves: true, Emptied: true, Source: "velero pkg/controller/restore_controller.go:runValidatedRestore"}
-		restore := s.Unrestored(pod, &f)
+		f := Finding{State: "has no data", Forever: true, Goal: stuck.DataBackGoal{},
+			Source: "velero pkg/controller/restore_controller.go:runValidatedRestore"}
+		restore := Unrestored(s, pod, &f)
 		if restore == nil {
 			continue
 		}
 		began := s.Since(restore.Status.StartTimestamp.Time)
-		written := s.nothingBack(set.Namespace+"/"+set.Name, began)
+		written := nothingBack(s, set.Namespace+"/"+set.Name, began)
 		if written == 0 || !s.Impatient(began) {
 			continue
 		}
 		if at, known := sets[stuck.ObjectOf(set)]; known {
-			s.Findings[at].Like = append(s.Findings[at].Like, stuck.ObjectOf(pod))
+			found[at].Like = append(found[at].Like, stuck.ObjectOf(pod))
 			continue
 		}
 		f.Since = began
@@ -62,13 +61,14 @@ func (s *Scan) RestoredEmpty() {
 		if restore.Status.Phase == velerov1.RestorePhaseCompleted {
 			f.Rule += " The restore still shows Completed because Velero counts only errors as failures."
 		}
-		sets[stuck.ObjectOf(set)] = len(s.Findings)
-		s.Add(stuck.ObjectOf(pod), f)
+		sets[stuck.ObjectOf(set)] = len(found)
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(pod), f))
 	}
+	return found
 }
 
 // nothingBack returns how many writes to a set were acknowledged before a time, if all of them are missing at the end of the run, else 0.
-func (s *Scan) nothingBack(set string, before time.Duration) (written int) {
+func nothingBack(s *Snapshot, set string, before time.Duration) (written int) {
 	missing := map[record.LostWrite]bool{}
 	for _, w := range slices.Concat(s.Rec.Lost, s.Rec.Unserved) {
 		if path.Dir(w.Key) == set && w.At < before {
@@ -90,7 +90,7 @@ func (s *Scan) nothingBack(set string, before time.Duration) (written int) {
 }
 
 // lastRestore returns the restore that began last, or nil.
-func (s *Scan) lastRestore() (latest *velerov1.Restore) {
+func lastRestore(s *Snapshot) (latest *velerov1.Restore) {
 	for restore := range store.All[*velerov1.Restore](s.View) {
 		if restore.Status.StartTimestamp != nil && (latest == nil || latest.Status.StartTimestamp.Before(restore.Status.StartTimestamp)) {
 			latest = restore
@@ -100,14 +100,14 @@ func (s *Scan) lastRestore() (latest *velerov1.Restore) {
 }
 
 // Unrestored adds why the last restore has not brought back the data of a pod's claims, and what to do. It returns that restore, or nil if it has.
-func (s *Scan) Unrestored(pod *corev1.Pod, f *Finding) *velerov1.Restore {
-	latest := s.lastRestore()
+func Unrestored(s *Snapshot, pod *corev1.Pod, f *Finding) *velerov1.Restore {
+	latest := lastRestore(s)
 	if latest == nil {
 		return nil
 	}
 	for _, name := range snapshot.ClaimsOf(pod) {
 		claim, found := store.Get[*corev1.PersistentVolumeClaim](s.View, pod.Namespace, name)
-		if found && s.leftEmpty(latest, pod, claim, f) {
+		if found && leftEmpty(s, latest, pod, claim, f) {
 			return latest
 		}
 	}
@@ -115,9 +115,11 @@ func (s *Scan) Unrestored(pod *corev1.Pod, f *Finding) *velerov1.Restore {
 }
 
 // leftEmpty explains why a restore has not filled the volume of a claim; false says that it has, or that it had nothing to do with it.
-func (s *Scan) leftEmpty(restore *velerov1.Restore, pod *corev1.Pod, claim *corev1.PersistentVolumeClaim, f *Finding) bool {
+func leftEmpty(
+	s *Snapshot, restore *velerov1.Restore, pod *corev1.Pod, claim *corev1.PersistentVolumeClaim, f *Finding,
+) bool {
 	born := s.LastAbout("PersistentVolumeClaim", snapshot.NameOf(claim), trace.VerbCreate, "")
-	if told := s.without("Restore", snapshot.NameOf(restore), claim.Namespace, claim.Name); told != nil {
+	if told := without(s, "Restore", snapshot.NameOf(restore), claim.Namespace, claim.Name); told != nil {
 		detail := "the log of the restore " + restore.Name + " says about the claim " + claim.Name + ": " + told.Detail
 		f.From = append(f.From, told.Seq)
 		if born != nil && born.Seq < told.Seq {
@@ -125,11 +127,11 @@ func (s *Scan) leftEmpty(restore *velerov1.Restore, pod *corev1.Pod, claim *core
 			f.From = append(f.From, born.Seq)
 		}
 		f.Details = append(f.Details, detail)
-		s.restoreAgain(restore, claim, f)
+		storage.RestoreAgain(s, restore, claim, f)
 		return true
 	}
 	if claim.Labels[velerov1.RestoreNameLabel] == "" && claim.Spec.DataSource == nil {
-		return s.leftOut(restore, pod, claim, f) || s.unsaved(restore, pod, claim.Namespace, claim.Name, f)
+		return leftOut(s, restore, pod, claim, f) || unsaved(s, restore, pod, claim.Namespace, claim.Name, f)
 	}
 	if restore.Name != claim.Labels[velerov1.RestoreNameLabel] || claim.Spec.DataSource != nil {
 		return false
@@ -141,10 +143,10 @@ func (s *Scan) leftEmpty(restore *velerov1.Restore, pod *corev1.Pod, claim *core
 		}
 	}
 	backup := trace.Name(restore.Namespace, restore.Spec.BackupName)
-	if s.dumpFailed(restore.Spec.BackupName, backup, pod.Name, f) {
+	if dumpFailed(s, restore.Spec.BackupName, backup, pod.Name, f) {
 		return true
 	}
-	if s.unsaved(restore, pod, from, claim.Name, f) || s.noFiles(restore, claim, from, f) {
+	if unsaved(s, restore, pod, from, claim.Name, f) || noFiles(s, restore, claim, from, f) {
 		return true
 	}
 	began := s.Since(restore.Status.StartTimestamp.Time)
@@ -168,22 +170,22 @@ func (s *Scan) leftEmpty(restore *velerov1.Restore, pod *corev1.Pod, claim *core
 			return true
 		}
 	}
-	s.restoreAgain(restore, claim, f)
+	storage.RestoreAgain(s, restore, claim, f)
 	return true
 }
 
 // unsaved explains a claim whose data the backup of a restore lacks, if its log says so.
-func (s *Scan) unsaved(restore *velerov1.Restore, pod *corev1.Pod, namespace, claim string, f *Finding) bool {
-	told := s.without("Backup", trace.Name(restore.Namespace, restore.Spec.BackupName), namespace, claim)
+func unsaved(s *Snapshot, restore *velerov1.Restore, pod *corev1.Pod, namespace, claim string, f *Finding) bool {
+	told := without(s, "Backup", trace.Name(restore.Namespace, restore.Spec.BackupName), namespace, claim)
 	if told == nil {
 		return false
 	}
-	f.Details = append(f.Details, "the backup "+restore.Spec.BackupName+" has no data of the claim "+claim+". Its log says: "+s.explained(told))
+	f.Details = append(f.Details, "the backup "+restore.Spec.BackupName+" has no data of the claim "+claim+". Its log says: "+explained(s, told))
 	f.From = append(f.From, told.Seq)
-	if deleted := s.snapshotDeleted(told); deleted != nil {
+	if deleted := snapshotDeleted(s, told); deleted != nil {
 		f.From, f.Accused = append(f.From, deleted.Seq), deleted.Seq
 	}
-	f.Cure = append(f.Cure, stuck.Manual("restore a copy that has the data, such as an older backup or a dump. "+nextTime(logLine(told).Topic, pod, claim)))
+	f.Cure = append(f.Cure, stuck.Manual("restore a copy that has the data, such as an older backup or a dump. "+nextTime(storage.LogLine(told).Topic, pod, claim)))
 	return true
 }
 
@@ -191,9 +193,9 @@ func (s *Scan) unsaved(restore *velerov1.Restore, pod *corev1.Pod, namespace, cl
 var dumpHooks = regexp.MustCompile(`dump|backup|export`)
 
 // dumpFailed explains data that a hook of a backup was to copy, and has not; false says that there was none, or that it has.
-func (s *Scan) dumpFailed(name, backup, pod string, f *Finding) bool {
+func dumpFailed(s *Snapshot, name, backup, pod string, f *Finding) bool {
 	last := func(test func(velero.Line) bool) *record.Event {
-		return s.Last("Backup", backup, func(e *record.Event) bool { return test(logLine(e)) })
+		return s.Last("Backup", backup, func(e *record.Event) bool { return test(storage.LogLine(e)) })
 	}
 	failed := last(func(l velero.Line) bool {
 		return l.Pod == pod && (l.Topic == velero.HookFailed || l.Topic == velero.HookTimedOut)
@@ -203,7 +205,7 @@ func (s *Scan) dumpFailed(name, backup, pod string, f *Finding) bool {
 		return false
 	}
 	detail, next := "the dump that a hook in "+pod+" makes for the backup "+name+" is missing or incomplete. The log of the backup says: "+failed.Detail, "fix what makes the hook fail"
-	if logLine(failed).Topic == velero.HookTimedOut {
+	if storage.LogLine(failed).Topic == velero.HookTimedOut {
 		next = "give the hook more time: pre.hook.backup.velero.io/timeout"
 	}
 	if unit := last(func(l velero.Line) bool { return l.Topic == velero.BadHookTimeout }); unit != nil {
@@ -219,9 +221,9 @@ func (s *Scan) dumpFailed(name, backup, pod string, f *Finding) bool {
 
 // without returns the line in the log of a backup or a restore that says why it has not copied the data of a claim, or nil. A warning says more than
 // a remark.
-func (s *Scan) without(kind, name, namespace, claim string) (told *record.Event) {
+func without(s *Snapshot, kind, name, namespace, claim string) (told *record.Event) {
 	s.Last(kind, name, func(e *record.Event) bool {
-		if slices.Contains(logLine(e).Without, store.Key{Kind: store.PersistentVolumeClaim, Namespace: namespace, Name: claim}) && (told == nil || told.Reason == "") {
+		if slices.Contains(storage.LogLine(e).Without, store.Key{Kind: store.PersistentVolumeClaim, Namespace: namespace, Name: claim}) && (told == nil || told.Reason == "") {
 			told = e
 		}
 		return false
@@ -254,45 +256,13 @@ func nextTime(gap velero.Topic, pod *corev1.Pod, claim string) string {
 	return "Then fix what kept this backup from copying the data"
 }
 
-// restoreAgain restores all that belongs to a claim, once that is gone: Velero changes no volume that exists, and it copies files into a volume only through
-// an init container of the restored pod (velero pkg/restore/actions/pod_volume_restore_action.go).
-func (s *Scan) restoreAgain(restore *velerov1.Restore, claim *corev1.PersistentVolumeClaim, f *Finding) {
-	next := &velerov1.Restore{TypeMeta: metav1.TypeMeta{APIVersion: velerov1.SchemeGroupVersion.String(), Kind: "Restore"}, Spec: *restore.Spec.DeepCopy()}
-	next.Name, next.Namespace = restore.Name+"-again", restore.Namespace
-	note := "the restore " + restore.Name + " under another name"
-	if spec := &next.Spec; len(spec.IncludedResources)+len(spec.ExcludedResources)+len(spec.OrLabelSelectors) > 0 || spec.LabelSelector != nil {
-		next.Name, spec.IncludedResources, spec.ExcludedResources, spec.LabelSelector, spec.OrLabelSelectors = restore.Name+"-with-pods", nil, nil, nil, nil
-		note = "the restore " + restore.Name + " under another name, since a restore runs only once, and with all resources of the backup"
-	}
-	file := next.Name + ".yaml"
-	if f.Files == nil {
-		f.Files = map[string][]lang.Manifest{}
-	}
-	f.Files[file] = []lang.Manifest{{Object: next}}
-	var first kubecmd.Line
-	for _, pod := range s.Users(claim) {
-		set := s.SetOf(pod)
-		if set == nil {
-			continue
-		}
-		first = first.Then(kubecmd.On(set).Delete())
-		for _, member := range s.PodsOf(set) {
-			for _, name := range snapshot.ClaimsOf(member) {
-				if name != claim.Name {
-					first = first.Then(kubecmd.Named(store.PersistentVolumeClaim, set.Namespace, name).Delete())
-				}
-			}
-		}
-	}
-	f.Cure = append(f.Cure, stuck.Applying(first.Then(kubecmd.On(claim).Delete(), kubecmd.Apply(file)), file, note))
-}
-
 // TornCopy explains a database that finds its files damaged because Velero copied them while it wrote; nil if that is not why.
-func (s *Scan) TornCopy(pod *corev1.Pod) (detail string, cure Cure, is bool) {
+func TornCopy(s *Snapshot, pod *corev1.Pod) (detail string, cure Cure, is bool) {
 	damaged := s.Last(trace.KindInstance, snapshot.NameOf(pod), func(e *record.Event) bool { return e.Verb == trace.VerbFail || e.Verb == trace.VerbOpen })
 	damaged = cmp.Or(damaged, s.Last(trace.KindPeer, snapshot.NameOf(pod), func(e *record.Event) bool { return e.Verb == trace.VerbPanic || e.Verb == trace.VerbOpen }))
 	damaged = cmp.Or(damaged, s.Last(trace.KindMember, snapshot.NameOf(pod), func(e *record.Event) bool { return e.Verb == trace.VerbFail || e.Verb == trace.VerbOpen }))
-	if bad, _ := s.Storage.DiskFault(pod); bad != nil || damaged == nil || !errors.Is(damaged.Err(), volume.ErrCorrupt) {
+	if bad, _ := storage.DiskFault(s, pod); bad != nil || damaged == nil ||
+		!errors.Is(damaged.Err(), volume.ErrCorrupt) {
 		return "", Cure{}, false
 	}
 	for _, name := range snapshot.ClaimsOf(pod) {
@@ -317,28 +287,26 @@ func (s *Scan) TornCopy(pod *corev1.Pod) (detail string, cure Cure, is bool) {
 }
 
 // RestoreGaps says why data is missing although Velero has restored it.
-func (s *Scan) RestoreGaps() (all []Reason) {
+func RestoreGaps(s *Snapshot) (all []Reason) {
 	for pod := range store.All[*corev1.Pod](s.View) {
 		var f Finding
-		if detail, _, is := s.TornCopy(pod); is {
+		if detail, _, is := TornCopy(s, pod); is {
 			f.Details = []string{detail}
 		} else if s.SetOf(pod) != nil {
-			s.Unrestored(pod, &f)
+			Unrestored(s, pod, &f)
 		}
 		all = append(all, AsReasons(f.Details)...)
 	}
-	s.RestoreAwaitsPod()
-	s.Storage.NoVolume()
-	restored, latest := map[string]bool{}, s.lastRestore()
+	restored, latest := map[string]bool{}, lastRestore(s)
 	for claim := range store.All[*corev1.PersistentVolumeClaim](s.View) {
 		var f Finding
-		if latest != nil && len(s.Users(claim)) == 0 && s.leftEmpty(latest, &corev1.Pod{}, claim, &f) {
+		if latest != nil && len(s.Users(claim)) == 0 && leftEmpty(s, latest, &corev1.Pod{}, claim, &f) {
 			all = append(all, AsReasons(f.Details)...)
 		}
 		restored[stuck.ObjectOf(claim)] = claim.Labels[velerov1.RestoreNameLabel] != ""
 	}
-	for i := range s.Findings {
-		if f := &s.Findings[i]; restored[f.Object] || strings.HasPrefix(f.Object, "Restore ") {
+	for _, f := range slices.Concat(RestoreAwaitsPod(s), storage.NoVolume(s, Earlier{})) {
+		if restored[f.Object] || strings.HasPrefix(f.Object, "Restore ") {
 			all = append(all, Reason{f.Object + " is " + f.State + ": ", f.Rule})
 		}
 	}

@@ -17,9 +17,9 @@ import (
 const restoreAlone = "stop all members, restore a copy into the volume of one and give the others new volumes"
 
 // DiscardedRestores describes the restored copies that a member gave up to follow another one.
-func (s *Scan) DiscardedRestores() (all []Reason) {
+func DiscardedRestores(s *Snapshot) (all []Reason) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
-		for _, h := range s.overruled(set, 0) {
+		for _, h := range overruled(s, set, 0) {
 			all = append(all, Reason{restoreAlone + ": ", "at " + s.Instant(h.at) + ", " + h.what})
 		}
 	}
@@ -27,9 +27,9 @@ func (s *Scan) DiscardedRestores() (all []Reason) {
 }
 
 // overruled lists that for the claims of a set that were created since an instant.
-func (s *Scan) overruled(set *appsv1.StatefulSet, since time.Duration) (all []happened) {
+func overruled(s *Snapshot, set *appsv1.StatefulSet, since time.Duration) (all []happened) {
 	for _, pod := range s.PodsOf(set) {
-		claim := s.copied(pod, since)
+		claim := copied(s, pod, since)
 		if claim == nil {
 			continue
 		}
@@ -45,7 +45,8 @@ func (s *Scan) overruled(set *appsv1.StatefulSet, since time.Duration) (all []ha
 		}
 		primary, _ := follows.Data.(trace.Primary)
 		_, leader := trace.SplitName(primary.Pod)
-		if first, there := store.Get[*corev1.Pod](s.View, set.Namespace, leader); there && s.copied(first, since) == nil {
+		if first, there := store.Get[*corev1.Pod](s.View, set.Namespace, leader); there &&
+			copied(s, first, since) == nil {
 			from := claim.Spec.DataSource
 			all = append(all, happened{follows.At, fmt.Sprintf("%s, with the data of %s %s, followed %s, which was the primary by then and lacks that data", pod.Name, from.Kind, from.Name, leader)})
 		}
@@ -54,7 +55,7 @@ func (s *Scan) overruled(set *appsv1.StatefulSet, since time.Duration) (all []ha
 }
 
 // copied is a claim of a pod that was made from a copy after an instant, or nil.
-func (s *Scan) copied(pod *corev1.Pod, since time.Duration) *corev1.PersistentVolumeClaim {
+func copied(s *Snapshot, pod *corev1.Pod, since time.Duration) *corev1.PersistentVolumeClaim {
 	for _, name := range snapshot.ClaimsOf(pod) {
 		if claim, there := store.Get[*corev1.PersistentVolumeClaim](s.View, pod.Namespace, name); there && claim.Spec.DataSource != nil && s.Since(claim.CreationTimestamp.Time) > since {
 			return claim

@@ -23,8 +23,8 @@ func loadsInto(e *record.Event, set string) bool {
 }
 
 // lacking returns the event with which a set lost its data, if nothing has brought any back since; nil if it has data.
-func (s *Scan) lacking(set *appsv1.StatefulSet) *record.Event {
-	lost := s.lossOf(set)
+func lacking(s *Snapshot, set *appsv1.StatefulSet) *record.Event {
+	lost := lossOf(s, set)
 	if lost == nil {
 		return nil
 	}
@@ -47,7 +47,7 @@ func (s *Scan) lacking(set *appsv1.StatefulSet) *record.Event {
 }
 
 // copiedBy reports whether a CronJob has copied a set.
-func (s *Scan) copiedBy(cron *batchv1.CronJob, set string) bool {
+func copiedBy(s *Snapshot, cron *batchv1.CronJob, set string) bool {
 	for i := range s.Rec.Copies {
 		k := &s.Rec.Copies[i]
 		if k.At <= s.At && jobs.Of(k.By) == stuck.ObjectOf(cron) && slices.ContainsFunc(k.Copies, func(held trace.Held) bool { return held.Of == set }) {
@@ -58,15 +58,16 @@ func (s *Scan) copiedBy(cron *batchv1.CronJob, set string) bool {
 }
 
 // copiesNothing describes what comes of the next copy of a set that has lost its data.
-func (s *Scan) copiesNothing(cron *batchv1.CronJob, set string) string {
-	return "its next Job" + s.nextStart(cron) + " copies " + set + " without its data, which then becomes the newest copy"
+func copiesNothing(s *Snapshot, cron *batchv1.CronJob, set string) string {
+	return "its next Job" + nextStart(s, cron) + " copies " + set +
+		" without its data, which then becomes the newest copy"
 }
 
 // failsSince reports whether the Jobs of a CronJob have been failing since before an instant, and not by chance: several in a row. Then what happened at that
 // instant is not why, and the next one makes no copy, either.
-func (s *Scan) failsSince(cron *batchv1.CronJob, before time.Duration) bool {
+func failsSince(s *Snapshot, cron *batchv1.CronJob, before time.Duration) bool {
 	failed := 0
-	for _, run := range s.jobs() {
+	for _, run := range jobRuns(s) {
 		switch {
 		case run.Of != stuck.ObjectOf(cron) || run.Ended == nil:
 		case run.Error() == "" && run.End != jobs.Failed:
@@ -79,10 +80,11 @@ func (s *Scan) failsSince(cron *batchv1.CronJob, before time.Duration) bool {
 }
 
 // goesOn returns the CronJob that made a copy of a set which has lost its data since, at an instant, if it goes on with copies of nothing, and what comes of that.
-func (s *Scan) goesOn(last *keptCopy, set string, lost time.Duration) (*batchv1.CronJob, string) {
+func goesOn(s *Snapshot, last *keptCopy, set string, lost time.Duration) (*batchv1.CronJob, string) {
 	for cron := range store.All[*batchv1.CronJob](s.View) {
-		if stuck.ObjectOf(cron) == jobs.Of(last.By) && (cron.Spec.Suspend == nil || !*cron.Spec.Suspend) && !s.failsSince(cron, lost) {
-			return cron, s.copiesNothing(cron, set)
+		if stuck.ObjectOf(cron) == jobs.Of(last.By) && (cron.Spec.Suspend == nil || !*cron.Spec.Suspend) &&
+			!failsSince(s, cron, lost) {
+			return cron, copiesNothing(s, cron, set)
 		}
 	}
 	return nil, ""
@@ -94,19 +96,20 @@ func (l *lastJob) notNow(f *Finding) {
 		return
 	}
 	for set := range store.In[*appsv1.StatefulSet](l.View, l.namespace()) {
-		lost := l.lacking(set)
-		if lost == nil || !l.copiedBy(l.cron, snapshot.NameOf(set)) {
+		lost := lacking(l.Snapshot, set)
+		if lost == nil || !copiedBy(l.Snapshot, l.cron, snapshot.NameOf(set)) {
 			continue
 		}
 		f.Details = append(f.Details, set.Name+" has been without its data since "+l.Instant(lost.At)+", so a new copy would not have that data")
-		if l.failsSince(l.cron, lost.At) {
+		if failsSince(l.Snapshot, l.cron, lost.At) {
 			first := stuck.Manual("restore "+set.Name+" first", "then fix this too")
 			first.First = true
 			f.Cure = append([]Cure{first}, f.Cure...)
 			return
 		}
-		f.Forever, f.Until, f.Urgent = false, "a Job succeeds after "+set.Name+" has its data back", true
-		f.Cure = []Cure{{Shell: stuck.Suspend(l.cron), Note: "right away: " + l.copiesNothing(l.cron, set.Name), First: true}, stuck.Manual("then restore " + set.Name)}
+		f.Forever, f.Until = false, "a Job succeeds after "+set.Name+" has its data back"
+		f.Goal = stuck.UrgentJobGoal{}
+		f.Cure = []Cure{{Shell: stuck.Suspend(l.cron), Note: "right away: " + copiesNothing(l.Snapshot, l.cron, set.Name), First: true}, stuck.Manual("then restore " + set.Name)}
 		return
 	}
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // SidecarRuns explains a pod of a Job whose work is done, and that does not end because of a container which runs until it is stopped, such as a proxy.
-func (s *Scan) SidecarRuns(pod *corev1.Pod) *Finding {
+func SidecarRuns(s *Snapshot, pod *corev1.Pod) *Finding {
 	job, cron := s.JobOf(pod)
 	if job == nil || condition.PodTerminal(pod) {
 		return nil
@@ -37,7 +37,7 @@ func (s *Scan) SidecarRuns(pod *corev1.Pod) *Finding {
 			return nil
 		}
 	}
-	f, _ := s.NotReady(pod)
+	f, _ := stuck.NotReadyDraft(s, pod)
 	if f == nil || done == nil || stay == nil {
 		return nil
 	}
@@ -46,7 +46,7 @@ func (s *Scan) SidecarRuns(pod *corev1.Pod) *Finding {
 		words.And(stay) + " " + words.Plural(len(stay), "runs", "run") + " until somebody stops " + words.Plural(len(stay), "it", "them") + "."
 	f.Source = "kubernetes.io/docs/concepts/workloads/pods/sidecar-containers; pkg/kubelet/kubelet_pods.go:getPhase"
 	f.Links = []string{"https://github.com/kubernetes/kubernetes/issues/25908", "https://github.com/kubernetes/enhancements/issues/753"}
-	l := &lastJob{Scan: s, job: job, cron: cron}
+	l := &lastJob{Snapshot: s, job: job, cron: cron}
 	// Without this Job the CronJob makes up for a start that it has missed at once, and so it has to have the new template by then.
 	l.again(f, rerun{then: kubecmd.On(job).Delete(), with: words.And(stay) + " as " + words.Plural(len(stay), "a native sidecar", "native sidecars"),
 		change: func(spec *batchv1.JobSpec) { asSidecars(&spec.Template.Spec, stay) },

@@ -7,6 +7,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
 	"statefulsim/controller/identity"
@@ -15,59 +16,63 @@ import (
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/membership"
 	"statefulsim/sim/why/internal/pods"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // ledOnce reports whether a member of a set that runs raft has ever been its leader.
-func (s *Scan) ledOnce(set *appsv1.StatefulSet) bool {
-	g := s.Group(set)
-	return g != nil && (g.leader != "" || g.seq != 0)
+func ledOnce(s *Snapshot, set *appsv1.StatefulSet) bool {
+	g := membership.GroupOf(s, set)
+	return g != nil && (g.Leader != "" || g.Seq != 0)
 }
 
 // NeverLed reports sets whose members run, and have never had a leader. Their pods may all be Ready, if their probes ask only for a port.
-func (s *Scan) NeverLed() {
+func NeverLed(s *Snapshot, earlier Earlier) (found []Finding) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
 		pods := s.PodsOf(set)
-		unsettled := func(pod *corev1.Pod) bool { return !snapshot.Settled(pod) || s.FindingOf(stuck.ObjectOf(pod)) != nil }
-		if !s.RunsRaft(set) || len(pods) == 0 || len(pods) < identity.Replicas(set) || slices.ContainsFunc(pods, unsettled) || s.ledOnce(set) {
+		unsettled := func(pod *corev1.Pod) bool { return !snapshot.Settled(pod) || earlier.Of(stuck.ObjectOf(pod)) != nil }
+		if !s.RunsRaft(set) || len(pods) == 0 || len(pods) < identity.Replicas(set) ||
+			slices.ContainsFunc(pods, unsettled) || ledOnce(s, set) {
 			continue
 		}
-		f := Finding{State: "no leader", Symptom: stuck.NoLeader, Group: true, Forever: true}
+		f := Finding{State: "no leader", Symptom: stuck.NoLeader, Goal: stuck.QuorumGoal{},
+			Forever: true}
 		for _, pod := range pods {
 			if e := s.LastStart(pod); e != nil && e.At >= f.Since {
 				f.Since, f.From = e.At, []int{e.Seq}
 			}
 		}
-		if s.Impatient(f.Since + s.Patience) {
+		if s.Impatient(f.Since + s.Patience()) {
 			f.Rule = "The pods of " + set.Name + " are Ready, but its members have never had a leader."
-			s.apartAtFirst(set, &f)
-			s.Add(stuck.ObjectOf(set), f)
+			apartAtFirst(s, set, &f)
+			found = append(found, stuck.Complete(s, stuck.ObjectOf(set), f))
 		}
 	}
+	return found
 }
 
 // AwaitsBootstrap explains a member that is Ready only with a leader, in a set that has never had one.
-func (s *Scan) AwaitsBootstrap(pod *corev1.Pod) *Finding {
+func AwaitsBootstrap(s *Snapshot, pod *corev1.Pod) *Finding {
 	set := s.SetOf(pod)
-	f, says := s.NotReady(pod)
-	if f == nil || set == nil || !s.RunsRaft(set) || !s.needsLeader(pod) || s.ledOnce(set) || says.Err == nil || says.Late() || errors.Is(says.Err, trace.ErrStarting) || len(s.FaultsOf(pods.SlowFaults...)) > 0 {
+	f, says := stuck.NotReadyDraft(s, pod)
+	if f == nil || set == nil || !s.RunsRaft(set) || !needsLeader(s, pod) || ledOnce(s, set) || says.Err == nil || says.Late() || errors.Is(says.Err, trace.ErrStarting) || len(s.FaultsOf(pods.SlowFaults...)) > 0 {
 		return nil
 	}
 	f.Rule = "A member is Ready when it has a leader. The members of " + set.Name + " have never had one."
-	s.apartAtFirst(set, f)
+	apartAtFirst(s, set, f)
 	return f
 }
 
 // apartAtFirst adds what keeps the members of a set from founding their group, as far as the run shows it.
-func (s *Scan) apartAtFirst(set *appsv1.StatefulSet, f *Finding) {
+func apartAtFirst(s *Snapshot, set *appsv1.StatefulSet, f *Finding) {
 	expects, faults := s.Rec.Scenario.Runs.Of(set).BootstrapExpect, s.NetworkFaults()
 	names, named := store.Get[*corev1.Service](s.View, set.Namespace, set.Spec.ServiceName)
 	f.Source = quorumSource
 	switch wants := fmt.Sprintf(" They bootstrap their group only when %d of them see each other (bootstrapExpect)", expects); {
 	case expects > len(s.PodsOf(set)) && !stuck.Parallel(set) && s.LowestUnready(set) != nil:
 		f.Rule += wants + ", but under OrderedReady the set creates the next pod only when this one is Ready."
-		again, files := s.AllAtOnce(set, max(expects, identity.Replicas(set)), names)
+		again, files := stuck.AllAtOnce(s, set, max(expects, identity.Replicas(set)), names)
 		f.Cure, f.Files = []Cure{again}, files
 	case expects > identity.Replicas(set):
 		f.Rule += wants + fmt.Sprintf(", but the set has replicas: %d.", identity.Replicas(set))
@@ -77,7 +82,7 @@ func (s *Scan) apartAtFirst(set *appsv1.StatefulSet, f *Finding) {
 		file := set.Spec.ServiceName + "-service.yaml"
 		f.Cure, f.Files = []Cure{stuck.Applying(kubecmd.Apply(file), file, "a headless Service with the pods' selector")}, map[string][]lang.Manifest{file: {{Object: headless(set)}}}
 	case named && !lang.LeadsTo(names, set.Spec.Template.Labels):
-		s.unselected(names, set, f)
+		unselected(s, names, set, f)
 	case len(faults) > 0:
 		f.Rule += " For that they must resolve and reach each other, but " + stuck.StillLast(faults) + "."
 		f.From, f.Cure = append(f.From, stuck.FaultStarts(faults)...), []Cure{stuck.Repair("repair the network or DNS between the members: they then elect a leader")}
@@ -87,9 +92,9 @@ func (s *Scan) apartAtFirst(set *appsv1.StatefulSet, f *Finding) {
 }
 
 // UnselectedPeer explains a member of a database that does not find the others, because the Service of their names does not select them.
-func (s *Scan) UnselectedPeer(pod *corev1.Pod) *Finding {
+func UnselectedPeer(s *Snapshot, pod *corev1.Pod) *Finding {
 	set := s.SetOf(pod)
-	f, says := s.NotReady(pod)
+	f, says := stuck.NotReadyDraft(s, pod)
 	if f == nil || set == nil || !s.Rec.Scenario.Runs.Of(set).Stores() || says.Late() || errors.Is(says.Err, trace.ErrStarting) {
 		return nil
 	}
@@ -98,12 +103,12 @@ func (s *Scan) UnselectedPeer(pod *corev1.Pod) *Finding {
 		return nil
 	}
 	f.Rule = "The members of " + set.Name + " have no DNS names."
-	s.unselected(names, set, f)
+	unselected(s, names, set, f)
 	return f
 }
 
 // unselected says that the Service which is to give the pods of a set their names does not select them.
-func (s *Scan) unselected(names *corev1.Service, set *appsv1.StatefulSet, f *Finding) {
+func unselected(s *Snapshot, names *corev1.Service, set *appsv1.StatefulSet, f *Finding) {
 	if stuck.WithoutSelector(names, f) {
 		return
 	}
@@ -111,7 +116,16 @@ func (s *Scan) unselected(names *corev1.Service, set *appsv1.StatefulSet, f *Fin
 	f.Details = append(f.Details, "the selector of Service "+names.Name+" is "+labels.Set(names.Spec.Selector).String())
 	f.Related = append(f.Related, stuck.ObjectOf(names))
 	f.Source = "kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-network-id"
-	if s.Network.OtherLabels(names, set, f); f.Cure == nil {
+	if OtherLabels(s, names, set, f); f.Cure == nil {
 		f.Cure = []Cure{stuck.Manual("correct the selector of Service " + names.Name)}
 	}
+}
+
+// headless is the Service that gives a set's pods their names, whether they are Ready or not.
+func headless(set *appsv1.StatefulSet) *corev1.Service {
+	service := &corev1.Service{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Service"}}
+	service.Name, service.Namespace = set.Spec.ServiceName, set.Namespace
+	service.Spec = corev1.ServiceSpec{ClusterIP: corev1.ClusterIPNone, PublishNotReadyAddresses: true, Selector: set.Spec.Selector.MatchLabels,
+		Ports: []corev1.ServicePort{{Port: pods.Port(&set.Spec.Template.Spec.Containers[0])}}}
+	return service
 }

@@ -13,6 +13,7 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/membership"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -20,7 +21,7 @@ import (
 var wholes = map[string]string{"mongo": "replica set", "group-replication": "group"}
 
 // lastOfMember returns the last event of a verb about the database in a pod, of whatever kind, that passes a test; nil if there is none.
-func (s *Scan) lastOfMember(pod, verb string, test func(*record.Event) bool) *record.Event {
+func lastOfMember(s *Snapshot, pod, verb string, test func(*record.Event) bool) *record.Event {
 	is := func(e *record.Event) bool { return e.Verb == verb && test(e) }
 	return cmp.Or(s.Last(trace.KindMember, pod, is), s.Last(trace.KindInstance, pod, is))
 }
@@ -35,16 +36,16 @@ func followed(e *record.Event) string {
 }
 
 // secondFounding returns the last event with which one of several primaries founded a database beside the one that its set had; nil if none did.
-func (s *Scan) secondFounding(b *record.SplitBrain) (last *record.Event) {
+func secondFounding(s *Snapshot, b *record.SplitBrain) (last *record.Event) {
 	for _, name := range b.Names {
-		founded := s.lastOfMember(name, trace.VerbBootstrap, func(e *record.Event) bool {
+		founded := lastOfMember(s, name, trace.VerbBootstrap, func(e *record.Event) bool {
 			return slices.ContainsFunc(s.Rec.Primaries, func(p record.Primary) bool { return p.Set == b.Set && p.From < e.At })
 		})
 		if founded == nil || last != nil && last.Seq > founded.Seq {
 			continue
 		}
 		joined := func(pod string) bool { // the founder has followed anybody since, or another primary has followed the founder
-			return s.lastOfMember(pod, trace.VerbFollow, func(e *record.Event) bool {
+			return lastOfMember(s, pod, trace.VerbFollow, func(e *record.Event) bool {
 				return e.Seq > founded.Seq && (pod == name || followed(e) == name)
 			}) != nil
 		}
@@ -56,7 +57,7 @@ func (s *Scan) secondFounding(b *record.SplitBrain) (last *record.Event) {
 }
 
 // twoDatabases explains primaries of which one has founded a database of its own. Nobody has replaced the other one, and so that must stay.
-func (s *Scan) twoDatabases(b *record.SplitBrain, founded *record.Event, f *Finding) {
+func twoDatabases(s *Snapshot, b *record.SplitBrain, founded *record.Event, f *Finding) {
 	whole := cmp.Or(wholes[s.Rec.Scenario.Runs.Named(b.Set).Kind], "cluster")
 	others := words.And(slices.DeleteFunc(slices.Clone(b.Names), func(pod string) bool { return pod == founded.Name }))
 	f.Rule = fmt.Sprintf("%s accept writes at the same time because %s bootstrapped a second %s%s. The original %s continues with %s. The two will not merge, even after a restart. Only one side's writes can be kept.",
@@ -75,8 +76,8 @@ func (s *Scan) twoDatabases(b *record.SplitBrain, founded *record.Event, f *Find
 			f.Details = append(f.Details, pod.Name+" lost its data when its claim "+claim+" was deleted at "+s.Instant(deleted.At))
 		}
 	}
-	if again := s.lastOfMember(founded.Name, trace.VerbLog, troubling); again != nil && again.Seq > founded.Seq { // it would bootstrap a third
-		s.AddProblem(again.Data.(*trace.Trouble), f)
+	if again := lastOfMember(s, founded.Name, trace.VerbLog, stuck.Troubling); again != nil && again.Seq > founded.Seq { // it would bootstrap a third
+		membership.AddProblem(s, again.Data.(*trace.Trouble), f)
 		return
 	}
 	notes := []string{"removes the second " + whole + " so that " + pod.Name + " can copy from the original", "first export what clients have written to " + pod.Name}
@@ -87,7 +88,7 @@ func (s *Scan) twoDatabases(b *record.SplitBrain, founded *record.Event, f *Find
 }
 
 // replaced reports whether a primary has been replaced by a later one, judging by their states. A member can also start as a primary that nobody chose.
-func (s *Scan) replaced(b *record.SplitBrain) bool {
+func replaced(s *Snapshot, b *record.SplitBrain) bool {
 	older, newer := stuck.MemberIn(s.Frame, b.Names[0]), stuck.MemberIn(s.Frame, b.Names[len(b.Names)-1])
 	switch {
 	case older == nil || newer == nil || older == newer:
@@ -99,9 +100,9 @@ func (s *Scan) replaced(b *record.SplitBrain) bool {
 }
 
 // usurped adds the cures for a primary that began beside the rightful one.
-func (s *Scan) usurped(b *record.SplitBrain, f *Finding) {
+func usurped(s *Snapshot, b *record.SplitBrain, f *Finding) {
 	older, newer := b.Names[0], b.Names[len(b.Names)-1]
 	f.Details = append(f.Details, "no failover replaced "+older+": "+newer+" became a second primary")
-	s.AddProblem(stuck.MemberIn(s.Frame, newer).Trouble, f)
+	membership.AddProblem(s, stuck.MemberIn(s.Frame, newer).Trouble, f)
 	f.Cure = append(f.Cure, stuck.Manual("keep clients away from "+newer+" and make it a replica of "+older, "first export what clients have written to "+newer))
 }

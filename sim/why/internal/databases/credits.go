@@ -14,22 +14,24 @@ import (
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/membership"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // OutOfCredits reports databases that answer too late because the volume of their primary has used up its I/O credits.
-func (s *Scan) OutOfCredits() {
+func OutOfCredits(s *Snapshot, earlier Earlier) (found []Finding) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
-		primary := s.PrimaryOf(set)
-		if primary == nil || s.FindingOf(stuck.ObjectOf(set)) != nil {
+		primary := membership.PrimaryOf(s, set)
+		if primary == nil || earlier.Of(stuck.ObjectOf(set)) != nil {
 			continue
 		}
 		for _, name := range snapshot.ClaimsOf(primary) {
-			slow, clients := s.spent(s.VolumeOf(primary.Namespace, name)), s.WritersOf(set)
-			if slow == nil || !s.Impatient(slow.At) || !s.oftenFail(clients, slow.At) {
+			slow, clients := spent(s, s.VolumeOf(primary.Namespace, name)), s.WritersOf(set)
+			if slow == nil || !s.Impatient(slow.At) || !oftenFail(s, clients, slow.At) {
 				continue
 			}
-			f := Finding{State: "answers too late", Since: slow.At, Forever: true, From: []int{slow.Seq}, Clients: clients, Late: true, Related: s.PodsAndServices(set),
+			f := Finding{State: "answers too late", Since: slow.At, Forever: true, From: []int{slow.Seq},
+				Goal: stuck.ServedGoal{Clients: clients, Every: true}, Related: s.PodsAndServices(set),
 				Rule:   fmt.Sprintf("The volume of claim %s is slow, which slows down %s: %s.", name, primary.Name, slow.Detail),
 				Source: "docs.aws.amazon.com/ebs/latest/userguide/general-purpose.html"}
 			for job := range store.In[*batchv1.Job](s.View, set.Namespace) {
@@ -38,13 +40,14 @@ func (s *Scan) OutOfCredits() {
 				}
 			}
 			f.Cure = append(f.Cure, stuck.Manual("use a volume type whose speed does not depend on burst credits"))
-			s.Add(stuck.ObjectOf(set), f)
+			found = append(found, stuck.Complete(s, stuck.ObjectOf(set), f))
 		}
 	}
+	return found
 }
 
 // spent returns the event with which a volume used up its I/O credits; nil if it has some.
-func (s *Scan) spent(disk *corev1.PersistentVolume) *record.Event {
+func spent(s *Snapshot, disk *corev1.PersistentVolume) *record.Event {
 	if disk == nil {
 		return nil
 	}
@@ -55,7 +58,7 @@ func (s *Scan) spent(disk *corev1.PersistentVolume) *record.Event {
 }
 
 // oftenFail reports whether one in ten of the clients' requests has failed since an instant, or more.
-func (s *Scan) oftenFail(clients []int, since time.Duration) bool {
+func oftenFail(s *Snapshot, clients []int, since time.Duration) bool {
 	all, failed := 0, 0
 	for i := range s.Rec.Requests {
 		if r := &s.Rec.Requests[i]; r.Until > since && r.Until <= s.At && slices.Contains(clients, r.Client) {

@@ -20,13 +20,13 @@ import (
 )
 
 // ProbesAbsentMember explains a member of etcd whose probes fail because they ask all members, and one of them is away.
-func (s *Scan) ProbesAbsentMember(pod *corev1.Pod) *Finding {
+func ProbesAbsentMember(s *Snapshot, pod *corev1.Pod) *Finding {
 	set, since := s.SetOf(pod), s.Unready(pod)
 	if set == nil || since == nil || !s.NeedsQuorum(set) || condition.PodReady(pod) || pod.DeletionTimestamp != nil || pod.Status.Phase != corev1.PodRunning || !s.NodeReports(pod) {
 		return nil
 	}
 	began := since.At
-	if first := s.Pods.FirstEnd(pod, pod.Spec.Containers[0].Name); first != nil {
+	if first := pods.FirstEnd(s, pod, pod.Spec.Containers[0].Name); first != nil {
 		began = min(began, first.At) // it may have been Ready in between
 	}
 	if !s.Impatient(began) {
@@ -69,15 +69,15 @@ func (s *Scan) ProbesAbsentMember(pod *corev1.Pod) *Finding {
 		f.Rule += ": " + strings.Join(effects, ", and ")
 	}
 	f.Rule += "."
-	if gone := s.lostWith(trace.Name(pod.Namespace, absent)); gone > 0 {
+	if gone := lostWith(s, trace.Name(pod.Namespace, absent)); gone > 0 {
 		f.From = append(f.From, gone)
 	}
-	f.Cure = []Cure{s.askItself(set, c, names), stuck.Manual("or bring " + absent + " back")}
+	f.Cure = []Cure{askItself(s, set, c, names), stuck.Manual("or bring " + absent + " back")}
 	return f
 }
 
 // askItself lets the probes of etcd ask only the member itself.
-func (s *Scan) askItself(set *appsv1.StatefulSet, c *corev1.Container, names []string) Cure {
+func askItself(s *Snapshot, set *appsv1.StatefulSet, c *corev1.Container, names []string) Cure {
 	at := pods.Port(c)
 	var patches []string
 	for _, name := range names {

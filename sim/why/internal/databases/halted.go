@@ -7,13 +7,14 @@ import (
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/backups"
 	"statefulsim/sim/why/internal/storage"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // ServesNobody explains a database that has given up in a pod that is Ready all the same. Only a readiness probe would show it, to the clients' Service and
 // to the operator.
-func (s *Scan) ServesNobody(pod *corev1.Pod) *Finding {
+func ServesNobody(s *Snapshot, pod *corev1.Pod) *Finding {
 	if !snapshot.Settled(pod) {
 		return nil
 	}
@@ -21,7 +22,9 @@ func (s *Scan) ServesNobody(pod *corev1.Pod) *Finding {
 	if halted == nil || halted.Verb != trace.VerbHalt || !s.Impatient(halted.At) || s.At < halted.At+stuck.ReportsWithin(pod) {
 		return nil
 	}
-	f := &Finding{State: "serves nobody", Symptom: stuck.ServesNobody, Since: halted.At, Forever: true, From: []int{halted.Seq}, Serves: true,
+	f := &Finding{State: "serves nobody", Symptom: stuck.ServesNobody, Since: halted.At, Forever: true,
+		From:   []int{halted.Seq},
+		Goal:   stuck.ReplacedGoal{},
 		Rule:   "The database in " + pod.Name + " is not working: " + halted.Detail + ". No readiness probe reports this, so the pod counts as Ready and receives client traffic.",
 		Source: "pkg/kubelet/prober/prober_manager.go:UpdatePodStatus",
 	}
@@ -31,7 +34,7 @@ func (s *Scan) ServesNobody(pod *corev1.Pod) *Finding {
 	}
 	for _, name := range snapshot.ClaimsOf(pod) {
 		if claim, found := store.Get[*corev1.PersistentVolumeClaim](s.View, pod.Namespace, name); found {
-			s.beganEmpty(pod, claim, f)
+			beganEmpty(s, pod, claim, f)
 			return f
 		}
 	}
@@ -39,7 +42,7 @@ func (s *Scan) ServesNobody(pod *corev1.Pod) *Finding {
 }
 
 // beganEmpty adds why a claim's volume has no data, and how it gets some.
-func (s *Scan) beganEmpty(pod *corev1.Pod, claim *corev1.PersistentVolumeClaim, f *Finding) {
+func beganEmpty(s *Snapshot, pod *corev1.Pod, claim *corev1.PersistentVolumeClaim, f *Finding) {
 	born := s.LastAbout("PersistentVolumeClaim", snapshot.NameOf(claim), trace.VerbCreate, "")
 	if born == nil {
 		return
@@ -52,9 +55,9 @@ func (s *Scan) beganEmpty(pod *corev1.Pod, claim *corev1.PersistentVolumeClaim, 
 	f.Cure = nil
 	again := claim.DeepCopy()
 	again.Spec.VolumeName, again.Spec.DataSource = "", &corev1.TypedLocalObjectReference{APIGroup: new("snapshot.storage.k8s.io"), Kind: "VolumeSnapshot"}
-	s.Storage.RecreateClaim(again, storage.Obstacle{Other: (*storage.Scan).WithSnapshot}, f)
+	storage.RecreateClaim(s, again, storage.Obstacle{Other: storage.WithSnapshot}, f)
 	f.Cure = append(others, f.Cure...)
-	s.Backups.Unrestored(pod, f)
+	backups.Unrestored(s, pod, f)
 	if len(f.Cure) == 0 {
 		f.Cure = []Cure{stuck.Manual("restore the data of " + claim.Name + " from a backup while its pod does not exist")}
 	}

@@ -19,20 +19,22 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/membership"
+	"statefulsim/sim/why/internal/nodes"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // trouble describes why there is no leader.
-func (s *Scan) trouble(g *Group) string {
-	have := fmt.Sprintf("%d of %d members running (%d needed)", len(g.live), len(g.voters), g.quorum())
-	if gone := g.missing(); len(g.live) < g.quorum() {
+func trouble(s *Snapshot, g *membership.Group) string {
+	have := fmt.Sprintf("%d of %d members running (%d needed)", len(g.Live), len(g.Voters), g.Quorum())
+	if gone := g.Missing(); len(g.Live) < g.Quorum() {
 		lost := have + "; missing: " + strings.Join(gone, ", ")
-		if len(g.dismissed()) > 0 {
-			lost += ". " + g.dismissal()
+		if len(g.Dismissed()) > 0 {
+			lost += ". " + g.Dismissal()
 		}
 		return lost
 	}
-	if changes := s.renumbered(g); len(changes) > 0 {
+	if changes := membership.Renumbered(s, g); len(changes) > 0 {
 		return have + ", but they know each other by IP addresses that have changed: " + strings.Join(changes, "; ")
 	}
 	if faults := s.NetworkFaults(); len(faults) > 0 {
@@ -44,121 +46,126 @@ func (s *Scan) trouble(g *Group) string {
 const quorumSource = "github.com/hashicorp/raft raft.go:runCandidate, quorumSize"
 
 // NoLeader reports raft groups that have no leader, and get none.
-func (s *Scan) NoLeader() {
+func NoLeader(s *Snapshot, earlier Earlier) (found []Finding) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
-		g := s.Group(set)
-		if g == nil || !s.RunsRaft(set) || g.leader != "" || g.seq == 0 || !s.Impatient(g.since) || len(g.voters) == 1 && s.FindingOf("Pod "+g.voters[0]) != nil { // what holds up the only member says it all
+		g := membership.GroupOf(s, set)
+		if g == nil || !s.RunsRaft(set) || g.Leader != "" || g.Seq == 0 || !s.Impatient(g.Since) || len(g.Voters) == 1 && earlier.Of("Pod "+g.Voters[0]) != nil { // what holds up the only member says it all
 			continue
 		}
 		f := Finding{
-			State: "no leader", Symptom: stuck.NoLeader, Group: true, Since: g.since, Forever: true, From: append(stuck.FaultStarts(s.DNSFaults()), g.seq), Source: quorumSource,
-			Rule: "A database whose members elect a leader takes writes only while a majority of them is available: " + s.trouble(g) + ".",
+			State: "no leader", Symptom: stuck.NoLeader, Goal: stuck.QuorumGoal{},
+			Since: g.Since, Forever: true, From: append(stuck.FaultStarts(s.DNSFaults()), g.Seq), Source: quorumSource,
+			Rule: "A database whose members elect a leader takes writes only while a majority of them is available: " +
+				trouble(s, g) + ".",
 		}
-		if !slices.ContainsFunc(g.missing(), s.Nodes.CrowdedOut) { // else the others come by themselves once it has its place
-			f.Cure, f.Files = s.votersCure(g)
+		if !nodes.CrowdedOut(earlier, g.Missing()...) { // else the others come by themselves once it has its place
+			f.Cure, f.Files = membership.VotersCure(s, g)
 		}
-		if len(g.live) < g.quorum() && s.comes(g) {
+		if len(g.Live) < g.Quorum() && comes(s, earlier, g) {
 			f.Forever, f.Hoped, f.Until = false, true, "enough of its members have started"
 		}
-		if shared := s.sharedNode(g); shared != "" {
+		if shared := membership.SharedNode(s, g); shared != "" {
 			f.Details = append(f.Details, shared)
 		}
-		if len(g.voters) == 1 && len(g.live) == 0 {
+		if len(g.Voters) == 1 && len(g.Live) == 0 {
 			f.Rule = "The only member is not running, so nothing can take over."
 		}
-		for _, name := range g.missing() {
-			if b := s.FindingOf("Pod " + name); b != nil {
+		for _, name := range g.Missing() {
+			if b := earlier.Of("Pod " + name); b != nil {
 				f.From = append(f.From, b.From...)
 			}
 			if e := s.LastAbout("Pod", name, trace.VerbDelete, ""); e != nil {
 				f.From = append(f.From, e.Seq)
 			}
 		}
-		if len(g.live) < g.quorum() {
-			f.Cure = append(append(f.Cure, s.returnCure(g.missing())...), s.peersFileCure(g, "only if a majority is lost for good"))
+		if len(g.Live) < g.Quorum() {
+			f.Cure = append(append(f.Cure, membership.ReturnCure(s, g.Missing())...),
+				peersFileCure(s, g, "only if a majority is lost for good"))
 		} else {
-			f.Cure = append(f.Cure, s.meetCure(g))
-			for _, p := range g.live {
-				if b := s.FindingOf("Pod " + p.Pod); b != nil && len(b.Cure) > 0 && b.Cure[0].Typed() {
+			f.Cure = append(f.Cure, meetCure(s, g))
+			for _, p := range g.Live {
+				if b := earlier.Of("Pod " + p.Pod); b != nil && len(b.Cure) > 0 && b.Cure[0].Typed() {
 					f.Cure = []Cure{stuck.FixFirst("Pod "+p.Pod, " ("+b.State+")")}
 				}
 			}
 		}
-		s.Add(stuck.ObjectOf(set), f)
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(set), f))
 	}
+	return found
 }
 
 // peersFileCure goes on with the running member that has the most. only says when to do that.
-func (s *Scan) peersFileCure(g *Group, only string) Cure {
+func peersFileCure(s *Snapshot, g *membership.Group, only string) Cure {
 	c := stuck.Manual(only + ": recover from one peer with peers.json; acknowledged writes may be lost")
-	if g.runs.Preset != "" && len(g.live) > 0 {
-		best := slices.MaxFunc(g.live, func(a, b record.MemberState) int { return cmp.Compare(a.LastIndex, b.LastIndex) }).Pod
-		others := slices.DeleteFunc(slices.Clone(g.voters), func(pod string) bool { return pod == best })
-		wanted := slices.DeleteFunc(slices.Clone(others), func(pod string) bool { return slices.Contains(g.dismissed(), pod) })
+	if g.Runs.Preset != "" && len(g.Live) > 0 {
+		best := slices.MaxFunc(g.Live, func(a, b record.MemberState) int { return cmp.Compare(a.LastIndex, b.LastIndex) }).Pod
+		others := slices.DeleteFunc(slices.Clone(g.Voters), func(pod string) bool { return pod == best })
+		wanted := slices.DeleteFunc(slices.Clone(others), func(pod string) bool { return slices.Contains(g.Dismissed(), pod) })
 		roles := trace.Roles{trace.Subject: {best}, "others": others, "wanted": wanted}
-		c = s.remedy(trace.Remedy{Action: trace.Action{Runbook: g.runs.Preset + "/peers-json", Roles: roles}, Note: only, Loses: true})
+		c = membership.RemedyCure(s, trace.Remedy{Action: trace.Action{Runbook: g.Runs.Preset + "/peers-json", Roles: roles}, Note: only, Loses: true})
 	}
 	return c.WithRemarks(stuck.Remark{Topic: stuck.NeedsPeersFile})
 }
 
 // needsLeader reports whether a member is Ready only with a leader. A probe that opens a connection asks only whether its process listens.
-func (s *Scan) needsLeader(pod *corev1.Pod) bool {
+func needsLeader(s *Snapshot, pod *corev1.Pod) bool {
 	runs := s.Rec.Scenario.Runs.Of(s.SetOf(pod))
 	if s.ReportsState(s.SetOf(pod)) {
-		return s.probedTrouble(pod)
+		return probedTrouble(s, pod)
 	}
 	server, _ := s.Listener(s.SetOf(pod), &pod.Spec)
 	return runs.Ready == lang.ReadyLeader || runs.Ready == "" && (server.ReadinessProbe == nil || server.ReadinessProbe.TCPSocket == nil)
 }
 
 // comes reports whether enough members for a leader are on their way: their pods start, or the set creates them then.
-func (s *Scan) comes(g *Group) bool {
-	coming := len(g.live)
-	for _, name := range g.missing() {
+func comes(s *Snapshot, earlier Earlier, g *membership.Group) bool {
+	coming := len(g.Live)
+	for _, name := range g.Missing() {
 		namespace, short := trace.SplitName(name)
 		pod, there := store.Get[*corev1.Pod](s.View, namespace, short)
 		if !there {
-			pod = s.LowestUnready(g.set) // for which the set waits before it creates others
+			pod = s.LowestUnready(g.Set) // for which the set waits before it creates others
 		}
 		if pod == nil || pod.DeletionTimestamp != nil {
 			continue
 		}
-		if found := s.FindingOf(stuck.ObjectOf(pod)); found == nil && !snapshot.Settled(pod) || found != nil && found.Hoped {
+		if found := earlier.Of(stuck.ObjectOf(pod)); found == nil && !snapshot.Settled(pod) ||
+			found != nil && found.Hoped {
 			coming++
 		}
 	}
-	return coming >= g.quorum()
+	return coming >= g.Quorum()
 }
 
 // Deadlocked explains a pod whose readiness asks for a quorum, in a set that creates the other voters only when it is Ready.
-func (s *Scan) Deadlocked(pod *corev1.Pod) *Finding {
+func Deadlocked(s *Snapshot, pod *corev1.Pod) *Finding {
 	set := s.SetOf(pod)
-	f, says := s.NotReady(pod)
-	if f == nil || set == nil || stuck.Parallel(set) || errors.Is(says.Err, trace.ErrStarting) || !s.needsLeader(pod) {
+	f, says := stuck.NotReadyDraft(s, pod)
+	if f == nil || set == nil || stuck.Parallel(set) || errors.Is(says.Err, trace.ErrStarting) || !needsLeader(s, pod) {
 		return nil
 	}
-	g := s.Group(set)
-	if g == nil || g.Serves || g.enough() || !s.NeedsQuorum(set) {
+	g := membership.GroupOf(s, set)
+	if g == nil || g.Serves || g.Enough() || !s.NeedsQuorum(set) {
 		return nil
 	}
-	absent := s.unmade(g)
-	if len(absent) == 0 || len(g.dismissed()) > 0 || s.LowestUnready(set) != pod {
+	absent := membership.Unmade(s, g)
+	if len(absent) == 0 || len(g.Dismissed()) > 0 || s.LowestUnready(set) != pod {
 		return nil
 	}
 	needs := "with a leader. A leader needs"
-	if !g.runs.Leads() {
+	if !g.Runs.Leads() {
 		needs = "while it serves. For that it needs"
 	}
 	f.Rule = fmt.Sprintf("This is a deadlock. %s is Ready only %s %d of %d members. Under OrderedReady the set creates %s only when %s is Ready.",
-		pod.Name, needs, g.quorum(), len(g.voters), words.And(absent), pod.Name)
+		pod.Name, needs, g.Quorum(), len(g.Voters), words.And(absent), pod.Name)
 	if f.Source = "pkg/controller/statefulset/stateful_set_control.go:processReplica"; s.RunsRaft(set) {
 		f.Source += "; " + quorumSource
 	}
 	f.Links = []string{"https://github.com/bitnami/charts/pull/25931", "https://github.com/cockroachdb/cockroach-operator/issues/470", "https://github.com/kubernetes/kubernetes/issues/38418"}
 	for _, name := range absent {
-		f.From = append(f.From, s.lostWith(name))
+		f.From = append(f.From, lostWith(s, name))
 	}
-	f.Cure, f.Files = s.votersCure(g)
+	f.Cure, f.Files = membership.VotersCure(s, g)
 	for i := range f.Cure {
 		f.Cure[i].Note = "breaks the deadlock: the set no longer waits for any pod; " + f.Cure[i].Note
 	}
@@ -167,44 +174,46 @@ func (s *Scan) Deadlocked(pod *corev1.Pod) *Finding {
 }
 
 // Leaderless explains any other raft peer that is not Ready because it has no leader.
-func (s *Scan) Leaderless(pod *corev1.Pod) *Finding {
-	f, _ := s.NotReady(pod)
-	g := s.Group(s.SetOf(pod))
-	if f == nil || g == nil || !s.RunsRaft(g.set) {
+func Leaderless(s *Snapshot, pod *corev1.Pod) *Finding {
+	f, _ := stuck.NotReadyDraft(s, pod)
+	g := membership.GroupOf(s, s.SetOf(pod))
+	if f == nil || g == nil || !s.RunsRaft(g.Set) {
 		return nil
 	}
-	i := slices.IndexFunc(g.live, func(p record.PeerState) bool { return p.Pod == snapshot.NameOf(pod) })
-	if i < 0 || g.live[i].Leader != "" {
+	i := slices.IndexFunc(g.Live, func(p record.PeerState) bool { return p.Pod == snapshot.NameOf(pod) })
+	if i < 0 || g.Live[i].Leader != "" {
 		return nil
 	}
 	f.Source = quorumSource
-	if g.leader != "" {
-		f.Rule = "A member is Ready when it hears from a leader. " + pod.Name + " does not hear from " + g.leader + ", which leads the others."
-		f.Cure = []Cure{stuck.Repair("repair the network between " + pod.Name + " and " + g.leader + ": the member then follows the leader")}
+	if g.Leader != "" {
+		f.Rule = "A member is Ready when it hears from a leader. " + pod.Name + " does not hear from " + g.Leader +
+			", which leads the others."
+		f.Cure = []Cure{stuck.Repair("repair the network between " + pod.Name + " and " + g.Leader +
+			": the member then follows the leader")}
 		return f
 	}
-	f.Rule = "A member is Ready when it has a leader, but there is none: " + s.trouble(g) + "."
-	f.From = append(append(f.From, g.seq), stuck.FaultStarts(s.DNSFaults())...)
-	f.Cure, f.Files = s.votersCure(g)
-	f.Cure = append(f.Cure, s.returnCure(g.missing())...)
-	if shared := s.sharedNode(g); shared != "" {
+	f.Rule = "A member is Ready when it has a leader, but there is none: " + trouble(s, g) + "."
+	f.From = append(append(f.From, g.Seq), stuck.FaultStarts(s.DNSFaults())...)
+	f.Cure, f.Files = membership.VotersCure(s, g)
+	f.Cure = append(f.Cure, membership.ReturnCure(s, g.Missing())...)
+	if shared := membership.SharedNode(s, g); shared != "" {
 		f.Details = append(f.Details, shared)
 	}
-	for _, name := range g.missing() {
-		f.From = append(f.From, s.lostWith(name))
+	for _, name := range g.Missing() {
+		f.From = append(f.From, lostWith(s, name))
 	}
-	if len(g.live) >= g.quorum() {
-		f.Cure = []Cure{s.meetCure(g)}
+	if len(g.Live) >= g.Quorum() {
+		f.Cure = []Cure{meetCure(s, g)}
 	}
 	return f
 }
 
 // meetCure lets voters that run find each other again.
-func (s *Scan) meetCure(g *Group) Cure {
-	if len(s.renumbered(g)) > 0 {
+func meetCure(s *Snapshot, g *membership.Group) Cure {
+	if len(membership.Renumbered(s, g)) > 0 {
 		const next = "for next time: have the members use each other's DNS names, which are stable"
-		if g.runs.Preset != "" {
-			return s.peersFileCure(g, "only if the pods cannot get their old addresses back").WithRemarks(stuck.Remark{Text: next})
+		if g.Runs.Preset != "" {
+			return peersFileCure(s, g, "only if the pods cannot get their old addresses back").WithRemarks(stuck.Remark{Text: next})
 		}
 		return stuck.Manual("give each member the current addresses of the others in a file peers.json, and restart them all", next).
 			WithRemarks(stuck.Remark{Topic: stuck.NeedsPeersFile})
@@ -216,20 +225,20 @@ func (s *Scan) meetCure(g *Group) Cure {
 }
 
 // lostWith is the event that a voter's process was lost with: its node's, or its pod's deletion; 0 for none.
-func (s *Scan) lostWith(voter string) int {
+func lostWith(s *Snapshot, voter string) int {
 	for pod := range store.All[*corev1.Pod](s.View) {
 		if q := s.SilenceOf(pod.Spec.NodeName); snapshot.NameOf(pod) == voter && q != nil {
 			return q.Seq
 		}
 	}
 	if e := s.LastAbout("Pod", voter, trace.VerbDelete, ""); e != nil {
-		return cmp.Or(s.MachineOf(e.Seq), e.Seq)
+		return cmp.Or(MachineOf(s, e.Seq), e.Seq)
 	}
 	return 0
 }
 
 // MachineOf returns the event with which the machine of a pod was deleted, if the pod was deleted because of that; 0 if it was not.
-func (s *Scan) MachineOf(deletion int) int {
+func MachineOf(s *Snapshot, deletion int) int {
 	e := s.Event(deletion)
 	if e == nil || e.Kind != store.Pod.String() || e.Actor != "pod-garbage-collector" {
 		return 0
@@ -245,13 +254,13 @@ func (s *Scan) MachineOf(deletion int) int {
 }
 
 // UnresolvedPeers explains members of a quorum that do not find each other in DNS.
-func (s *Scan) UnresolvedPeers(pod *corev1.Pod) *Finding {
-	f, _ := s.NotReady(pod)
+func UnresolvedPeers(s *Snapshot, pod *corev1.Pod) *Finding {
+	f, _ := stuck.NotReadyDraft(s, pod)
 	set := s.SetOf(pod)
-	if f == nil || set == nil || !s.RunsRaft(set) && !(s.NeedsQuorum(set) && s.probedTrouble(pod)) {
+	if f == nil || set == nil || !s.RunsRaft(set) && !(s.NeedsQuorum(set) && probedTrouble(s, pod)) {
 		return nil
 	}
-	if g := s.Group(set); g != nil && (g.Serves && slices.ContainsFunc(g.live, func(p record.PeerState) bool { return p.Pod == snapshot.NameOf(pod) }) || !g.Serves && !g.enough()) {
+	if g := membership.GroupOf(s, set); g != nil && (g.Serves && slices.ContainsFunc(g.Live, func(p record.PeerState) bool { return p.Pod == snapshot.NameOf(pod) }) || !g.Serves && !g.Enough()) {
 		return nil
 	}
 	service, there := store.Get[*corev1.Service](s.View, set.Namespace, set.Spec.ServiceName)

@@ -13,9 +13,9 @@ import (
 )
 
 // AddUnselected adds to a finding about a member in trouble that the Service which is to give the members their names does not select them.
-func (s *Scan) AddUnselected(pod *corev1.Pod, f *Finding) {
+func AddUnselected(s *Snapshot, pod *corev1.Pod, f *Finding) {
 	set, m := s.SetOf(pod), stuck.MemberIn(s.Frame, snapshot.NameOf(pod))
-	if troubled := f.Member || m != nil && m.Trouble != nil; !troubled || set == nil || identity.Replicas(set) < 2 || pod.DeletionTimestamp != nil {
+	if troubled := aboutMember(f) || m != nil && m.Trouble != nil; !troubled || set == nil || identity.Replicas(set) < 2 || pod.DeletionTimestamp != nil {
 		return
 	}
 	names, named := store.Get[*corev1.Service](s.View, set.Namespace, set.Spec.ServiceName)
@@ -24,6 +24,6 @@ func (s *Scan) AddUnselected(pod *corev1.Pod, f *Finding) {
 	}
 	source, others := f.Source, f.Cure
 	f.Rule, f.Cure = f.Rule+" The members of "+set.Name+" have no DNS names.", nil
-	s.unselected(names, set, f)
+	unselected(s, names, set, f)
 	f.Source, f.Cure = source+"; "+f.Source, slices.Concat(f.Cure, others)
 }

@@ -15,20 +15,22 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/backups"
+	"statefulsim/sim/why/internal/pods"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // unfounded is the first deletion of a claim since which no member of a set with Patroni has data; nil if one has, or gets it from an archive. No member
 // becomes the primary then.
-func (s *Scan) unfounded(set *appsv1.StatefulSet) *record.Event {
+func unfounded(s *Snapshot, set *appsv1.StatefulSet) *record.Event {
 	if !release.Patroni(&set.Spec.Template.Spec) || s.Rec.Scenario.Runs.Of(set).Replication.Recovers != "" {
 		return nil
 	}
-	return s.Backups.EmptiedSince(snapshot.NameOf(set))
+	return backups.EmptiedSince(s, snapshot.NameOf(set))
 }
 
 // notFounded explains a set with Patroni whose members all wait for one that has the data.
-func (s *Scan) notFounded(set *appsv1.StatefulSet, gone *record.Event, f *Finding) {
+func notFounded(s *Snapshot, set *appsv1.StatefulSet, gone *record.Event, f *Finding) {
 	f.Rule = fmt.Sprintf("The data of %s was lost with its claims: %s was deleted%s and no volume has the earlier data. Patroni initializes an empty database only for a new cluster, and its state in Kubernetes says that this cluster already exists. So every member waits for a leader that does not exist.",
 		set.Name, gone.Name, s.When(" at ", gone.At))
 	f.Source = "patroni/patroni patroni/ha.py:bootstrap"
@@ -40,25 +42,25 @@ func (s *Scan) notFounded(set *appsv1.StatefulSet, gone *record.Event, f *Findin
 }
 
 // NoData explains a pod whose database has lost its data, and waits for a member that has them.
-func (s *Scan) NoData(pod *corev1.Pod) *Finding {
-	f, _ := s.NotReady(pod)
+func NoData(s *Snapshot, pod *corev1.Pod) *Finding {
+	f, _ := stuck.NotReadyDraft(s, pod)
 	set, halted := s.SetOf(pod), stuck.LastOfDatabase(s.Events, snapshot.NameOf(pod))
 	if f == nil || set == nil || halted == nil || halted.Verb != trace.VerbHalt || !errors.Is(halted.Err(), record.ErrNoData) {
 		return nil
 	}
 	f.Rule, f.From = "The data of "+pod.Name+" is gone", append(f.From, halted.Seq)
-	if deleted := s.emptiedWith(pod, f); deleted != nil {
+	if deleted := pods.EmptiedWith(s, pod, f); deleted != nil {
 		_, claim := trace.SplitName(deleted.Name)
 		f.Rule += " with its claim " + claim + ", which was deleted" + s.When(" at ", deleted.At)
 	}
 	f.Rule += ". The database there does not start empty: it waits until it can copy from a member that has the data"
-	switch held := s.heldBack(set); {
-	case s.unfounded(set) != nil:
+	switch held := heldBack(s, set); {
+	case unfounded(s, set) != nil:
 		f.Rule += ". No member has it."
 		f.Cure = []Cure{stuck.FixFirst(stuck.ObjectOf(set), " (has no primary)")}
 	case len(held) > 0:
 		f.Rule += ". " + words.And(held) + " may have it, but OrderedReady creates these pods only once " + pod.Name + " is Ready."
-		again, files := s.AllAtOnce(set, identity.Replicas(set), nil)
+		again, files := stuck.AllAtOnce(s, set, identity.Replicas(set), nil)
 		f.Cure, f.Files = []Cure{again}, files
 	default:
 		f.Rule += "."
@@ -67,18 +69,8 @@ func (s *Scan) NoData(pod *corev1.Pod) *Finding {
 	return f
 }
 
-// emptiedWith is the deletion of a claim of a pod, to which it puts a finding down; nil if none was deleted.
-func (s *Scan) emptiedWith(pod *corev1.Pod, f *Finding) (deleted *record.Event) {
-	for _, name := range snapshot.ClaimsOf(pod) {
-		if e := s.Predecessor(pod.Namespace, name); e != nil {
-			deleted, f.From, f.Accused = e, append(f.From, e.Seq), e.Seq
-		}
-	}
-	return deleted
-}
-
 // heldBack are the pods of a set that it creates only when those before them are Ready, and that have claims already.
-func (s *Scan) heldBack(set *appsv1.StatefulSet) []string {
+func heldBack(s *Snapshot, set *appsv1.StatefulSet) []string {
 	if stuck.Parallel(set) {
 		return nil
 	}

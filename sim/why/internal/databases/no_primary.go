@@ -15,18 +15,22 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/backups"
+	"statefulsim/sim/why/internal/membership"
+	"statefulsim/sim/why/internal/pods"
+	"statefulsim/sim/why/internal/storage"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // NoPrimary reports databases without a primary for which the operator finds no successor. What their clients see comes from that, and so it stands first.
-func (s *Scan) NoPrimary() {
+func NoPrimary(s *Snapshot) (found []Finding) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
-		lost, _ := s.LostPrimary(set)
-		if lost == nil || s.ReportsState(set) || !s.Impatient(lost.At) || s.unfounded(set) == nil && (s.refusedPrimary(set) == nil || identity.Replicas(set) < 2 || s.OutageOf("database-operator") != nil) {
+		lost, _ := LostPrimary(s, set)
+		if lost == nil || s.ReportsState(set) || !s.Impatient(lost.At) || unfounded(s, set) == nil && (refusedPrimary(s, set) == nil || identity.Replicas(set) < 2 || s.OutageOf("database-operator") != nil) {
 			continue
 		}
-		f := Finding{State: "has no primary", Since: lost.At, Forever: true, Unled: set}
-		if !s.NotPromoted(set, &f) {
+		f := Finding{State: "has no primary", Since: lost.At, Forever: true, Goal: stuck.PrimaryGoal{Set: set}}
+		if !NotPromoted(s, set, &f) {
 			continue
 		}
 		object := stuck.ObjectOf(set)
@@ -36,8 +40,9 @@ func (s *Scan) NoPrimary() {
 				object = stuck.ObjectOf(service)
 			}
 		}
-		s.Add(object, f)
+		found = append(found, stuck.Complete(s, object, f))
 	}
+	return found
 }
 
 // MayLead reports whether a pod has the label of a primary, or labels that its operator does not manage.
@@ -46,8 +51,8 @@ func MayLead(pod *corev1.Pod) bool {
 }
 
 // refusedPrimary is why the operator has promoted no replica of a set since the last primary was lost; nil if it has not refused.
-func (s *Scan) refusedPrimary(set *appsv1.StatefulSet) *record.Event {
-	lost, _ := s.LostPrimary(set)
+func refusedPrimary(s *Snapshot, set *appsv1.StatefulSet) *record.Event {
+	lost, _ := LostPrimary(s, set)
 	refused := s.LastAbout(trace.KindPrimary, snapshot.NameOf(set), trace.VerbRefuse, "")
 	if lost == nil || refused == nil || refused.Seq < lost.Seq {
 		return nil
@@ -56,39 +61,39 @@ func (s *Scan) refusedPrimary(set *appsv1.StatefulSet) *record.Event {
 }
 
 // noSuccessor explains a set for which the operator finds no replica to promote, in its own words.
-func (s *Scan) noSuccessor(set *appsv1.StatefulSet, refused *record.Event, primary string, f *Finding) {
+func noSuccessor(s *Snapshot, set *appsv1.StatefulSet, refused *record.Event, primary string, f *Finding) {
 	f.Rule += " but finds none: " + refused.Detail + "."
-	f.From = append(f.From, refused.Seq, s.lostWith(primary))
-	_, missing := s.instances(set)
+	f.From = append(f.From, refused.Seq, lostWith(s, primary))
+	_, missing := instances(s, set)
 	nearest := refused.Data.(trace.NoCandidate).Nearest
-	if held := s.heldBack(set); nearest == "" && len(held) > 0 {
+	if held := heldBack(s, set); nearest == "" && len(held) > 0 {
 		f.Rule += " " + words.And(held) + " may have data, but OrderedReady creates those pods only once all earlier ones are Ready."
-		again, files := s.AllAtOnce(set, identity.Replicas(set), nil)
+		again, files := stuck.AllAtOnce(s, set, identity.Replicas(set), nil)
 		f.Cure, f.Files = []Cure{again}, files
 		if first := s.LowestUnready(set); first != nil {
-			s.emptiedWith(first, f)
+			pods.EmptiedWith(s, first, f)
 		}
 		return
 	}
 	if nearest == "" {
-		if f.Cure = s.returnCure(missing); len(f.Cure) == 0 {
-			f.Cure = s.returnCure([]string{primary})
+		if f.Cure = membership.ReturnCure(s, missing); len(f.Cure) == 0 {
+			f.Cure = membership.ReturnCure(s, []string{primary})
 		}
 		return
 	}
 	f.Source = "patroni.readthedocs.io/en/latest/replication_modes.html#asynchronous-mode-durability"
 	byHand := stuck.Manual("promote "+nearest+" by hand", "it lacks the newest log entries: first save the volume of "+primary+", which has them")
-	byHand.Do, byHand.Stays = s.promotion(set, nearest), true
-	f.Cure = append(s.returnCure([]string{primary}), byHand)
-	if _, name := trace.SplitName(primary); slices.Contains(s.heldBack(set), name) {
+	byHand.Do, byHand.Stays = promotion(s, set, nearest), true
+	f.Cure = append(membership.ReturnCure(s, []string{primary}), byHand)
+	if _, name := trace.SplitName(primary); slices.Contains(heldBack(s, set), name) {
 		f.Rule += " " + name + " has them all on its volume, but OrderedReady creates it only when the pods before it are Ready."
-		again, files := s.AllAtOnce(set, identity.Replicas(set), nil)
+		again, files := stuck.AllAtOnce(s, set, identity.Replicas(set), nil)
 		f.Cure, f.Files = []Cure{again, byHand}, files
 	}
 }
 
 // beginsEmpty explains a set whose primary has lost its volume, and that nobody replaces: it begins with an empty database, and its replicas follow it.
-func (s *Scan) beginsEmpty(set *appsv1.StatefulSet, lost *record.Event, primary string, f *Finding) bool {
+func beginsEmpty(s *Snapshot, set *appsv1.StatefulSet, lost *record.Event, primary string, f *Finding) bool {
 	namespace, name := trace.SplitName(primary)
 	pod, there := store.Get[*corev1.Pod](s.View, namespace, name)
 	if !there {
@@ -97,10 +102,10 @@ func (s *Scan) beginsEmpty(set *appsv1.StatefulSet, lost *record.Event, primary 
 	for _, name := range snapshot.ClaimsOf(pod) {
 		claim, there := store.Get[*corev1.PersistentVolumeClaim](s.View, namespace, name)
 		deleted := s.Predecessor(namespace, name)
-		if !there || !s.Backups.RenewedEmpty(claim, deleted) {
+		if !there || !backups.RenewedEmpty(s, claim, deleted) {
 			continue
 		}
-		if own, _ := s.Storage.RetainedVolumes(claim); len(own) > 0 { // the data may come back with that volume
+		if own, _ := storage.RetainedVolumes(s, claim); len(own) > 0 { // the data may come back with that volume
 			continue
 		}
 		f.Rule = fmt.Sprintf("%s has had no primary%s, when %s was lost (%s). Its claim %s was deleted: it will come back with an empty database",
@@ -118,7 +123,7 @@ func (s *Scan) beginsEmpty(set *appsv1.StatefulSet, lost *record.Event, primary 
 		for _, replica := range s.PodsOf(set) {
 			if replica != pod && snapshot.Settled(replica) {
 				f.Cure[0] = stuck.Manual("promote "+replica.Name+" by hand right away", "it still has the data; "+primary+" then follows it")
-				f.Cure[0].Do = s.promotion(set, replica.Name)
+				f.Cure[0].Do = promotion(s, set, replica.Name)
 				break
 			}
 		}
@@ -128,7 +133,7 @@ func (s *Scan) beginsEmpty(set *appsv1.StatefulSet, lost *record.Event, primary 
 }
 
 // promotion makes a replica of a set without a primary its primary; it is nil where that cannot be simulated.
-func (s *Scan) promotion(set *appsv1.StatefulSet, pod string) []lang.Action {
+func promotion(s *Snapshot, set *appsv1.StatefulSet, pod string) []lang.Action {
 	if !s.Rec.Scenario.Runs.Of(set).MayLose() {
 		return nil
 	}

@@ -19,6 +19,7 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/pods"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -52,54 +53,63 @@ func OwedTo(view *store.View, set *appsv1.StatefulSet) (all []Owed) {
 }
 
 // lastWord returns what the operator of a set has said last about a topic, or nil.
-func (s *Scan) lastWord(set *appsv1.StatefulSet, topic string) *record.Event {
+func lastWord(s *Snapshot, set *appsv1.StatefulSet, topic string) *record.Event {
 	return s.Last(trace.KindOperator, snapshot.NameOf(set), func(e *record.Event) bool { return e.Reason == topic })
 }
 
 // OperatorOwes reports what operators have been asked for and do not do.
-func (s *Scan) OperatorOwes() {
-	s.deletedByOperator()
+func OperatorOwes(s *Snapshot) (found []Finding) {
+	found = deletedByOperator(s)
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
-		if !s.HasOperator(set) || s.recreatedForever(set) {
+		if !s.HasOperator(set) {
 			continue
 		}
-		if e := s.lastWord(set, trace.TopicRequest); e != nil && e.Verb == trace.VerbRefuse {
-			s.Add(stuck.ObjectOf(set), Finding{State: "has an annotation without effect", Since: e.At, Forever: true, From: []int{e.Seq}, Source: "docs/operators.md",
-				Rule: "The operator " + e.Detail + ".", Cure: []Cure{stuck.Manual("correct the annotation, or remove it")}})
+		if f := recreatedForever(s, set); f != nil {
+			found = append(found, stuck.Complete(s, stuck.ObjectOf(set), *f))
+			continue
+		}
+		if e := lastWord(s, set, trace.TopicRequest); e != nil && e.Verb == trace.VerbRefuse {
+			found = append(found, stuck.Complete(s, stuck.ObjectOf(set), Finding{State: "has an annotation without effect", Since: e.At, Forever: true, From: []int{e.Seq}, Source: "docs/operators.md",
+				Rule: "The operator " + e.Detail +
+					".", Cure: []Cure{stuck.Manual("correct the annotation, or remove it")}}))
 		}
 		for _, owed := range OwedTo(s.View, set) {
-			if f := s.undone(set, owed); f != nil {
-				s.Add(stuck.ObjectOf(set), *f)
+			if f := undone(s, set, owed); f != nil {
+				found = append(found, stuck.Complete(s, stuck.ObjectOf(set), *f))
 				break
 			}
 		}
 	}
+	return found
 }
 
 // undone explains one thing that an operator owes. It returns nil while the operator is at work.
-func (s *Scan) undone(set *appsv1.StatefulSet, owed Owed) *Finding {
+func undone(s *Snapshot, set *appsv1.StatefulSet, owed Owed) *Finding {
 	asked := s.Event(s.TemplateChange(set))
 	if owed.key != "" {
-		asked = s.lastAsk(set, owed.key)
+		asked = lastAsk(s, set, owed.key)
 	}
 	if asked == nil {
 		return nil
 	}
-	f := &Finding{State: owed.State, Since: asked.At, Forever: true, Operated: true, From: []int{asked.Seq}, Source: "docs/operators.md"}
-	last := s.lastWord(set, owed.Topic)
+	f := &Finding{State: owed.State, Since: asked.At, Forever: true, Goal: stuck.AsRequestedGoal{},
+		From: []int{asked.Seq}, Source: "docs/operators.md"}
+	last := lastWord(s, set, owed.Topic)
 	switch idle := s.OutageOf(lang.LifecycleOperator); {
 	case idle != nil:
 		f.Rule = "Only the operator changes " + set.Name + ", and " + idle.Text + ". The database keeps running without it."
 		f.From, f.Cure = append(f.From, idle.Begun.Seq), []Cure{stuck.Repair(idle.Cure)}
 	case lang.Paused(set.Annotations, lang.PausedChanges):
-		f.Rule = "The annotation " + s.called(set, lang.AskPaused) + " has paused the operator. It accepts requests and new templates, but acts on none until the pause ends."
-		f.Source, f.From = "cloudnative-pg.io/documentation/current/labels_annotations", append(f.From, seqOf(s.lastAsk(set, lang.AskPaused)))
-		f.Cure = []Cure{s.takeBack(set, lang.AskPaused, "find out first why somebody paused it: it then does all that was asked for meanwhile")}
+		f.Rule = "The annotation " + called(s, set, lang.AskPaused) + " has paused the operator. It accepts requests and new templates, but acts on none until the pause ends."
+		f.Source, f.From = "cloudnative-pg.io/documentation/current/labels_annotations", append(f.From,
+			seqOf(lastAsk(s, set, lang.AskPaused)))
+		f.Cure = []Cure{takeBack(s, set, lang.AskPaused,
+			"find out first why somebody paused it: it then does all that was asked for meanwhile")}
 	case last == nil || last.Verb == trace.VerbAct || last.Verb == trace.VerbAwait && !s.Impatient(last.At):
 		return nil
 	default:
 		f.Rule, f.From = "The operator "+last.Detail+".", append(f.From, last.Seq)
-		s.heldByOperator(set, owed, last, f)
+		heldByOperator(s, set, owed, last, f)
 	}
 	return f
 }
@@ -112,9 +122,9 @@ func seqOf(e *record.Event) int {
 }
 
 // heldByOperator adds the rule and the cures to a finding about something that an operator refuses or waits with.
-func (s *Scan) heldByOperator(set *appsv1.StatefulSet, owed Owed, said *record.Event, f *Finding) {
+func heldByOperator(s *Snapshot, set *appsv1.StatefulSet, owed Owed, said *record.Event, f *Finding) {
 	options := s.Rec.Scenario.Runs.Of(set).Operator
-	withdraw := s.takeBack(set, owed.key, "withdraws the request")
+	withdraw := takeBack(s, set, owed.key, "withdraws the request")
 	withdraw.Fallback = true
 	switch {
 	case said.Verb == trace.VerbHalt:
@@ -124,7 +134,7 @@ func (s *Scan) heldByOperator(set *appsv1.StatefulSet, owed Owed, said *record.E
 			f.Cure = []Cure{stuck.Typed(kubecmd.On(set).Annotate(lang.AskPrimary, s.PodsOf(set)[at].Name), "writes pause for the switchover; the operator then updates the old primary")}
 		}
 	case owed.Topic == trace.TopicUpdate:
-		s.waitingUpdate(set, f)
+		waitingUpdate(s, set, f)
 	case said.Verb == trace.VerbAwait:
 		f.Forever, f.Hoped, f.Until = false, true, "the operator has what it waits for"
 		f.Cure = []Cure{stuck.Wait(), withdraw}
@@ -145,26 +155,26 @@ func (s *Scan) heldByOperator(set *appsv1.StatefulSet, owed Owed, said *record.E
 }
 
 // waitingUpdate adds the cures for an update that waits for a pod or for the database.
-func (s *Scan) waitingUpdate(set *appsv1.StatefulSet, f *Finding) {
+func waitingUpdate(s *Snapshot, set *appsv1.StatefulSet, f *Finding) {
 	f.Rule += " It takes a pod down only while the database can spare one."
 	blocker := s.LowestUnready(set)
 	if blocker == nil {
 		f.Forever, f.Hoped, f.Until, f.Cure = false, true, "the operator has what it waits for", []Cure{stuck.Wait()}
 		return
 	}
-	f.Details = []string{s.Pods.RevisionOf(blocker, set)}
+	f.Details = []string{pods.RevisionOf(s, blocker, set)}
 	if snapshot.Revision(blocker) == set.Status.UpdateRevision {
-		f.Cure = s.Pods.Undo(set, blocker)
+		f.Cure = stuck.UndoRollout(s, set, blocker)
 	} else if s.Rec.Scenario.Runs.Of(set).Operator.KeepsUnready {
 		f.Rule += " It does not replace a pod that is not Ready, even after a rollback."
 		f.Source = "cloudnative-pg/cloudnative-pg: internal/controller/cluster_controller.go, reconcileResources"
 		f.Cure = []Cure{stuck.Typed(kubecmd.Named(store.Pod, set.Namespace, blocker.Name).Delete(), "the new pod gets the present template and the same volume")}
 	}
-	f.Cure = append(f.Cure, s.Pods.BlockerFirst(blocker))
+	f.Cure = append(f.Cure, pods.BlockerFirst(blocker))
 }
 
 // deletedByOperator reports sets that an operator has deleted to resize them, and has not created again.
-func (s *Scan) deletedByOperator() {
+func deletedByOperator(s *Snapshot) (found []Finding) {
 	for saved := range store.All[*corev1.ConfigMap](s.View) {
 		name, is := strings.CutSuffix(saved.Name, lang.SavedSetSuffix)
 		if _, there := store.Get[*appsv1.StatefulSet](s.View, saved.Namespace, name); !is || there {
@@ -175,16 +185,18 @@ func (s *Scan) deletedByOperator() {
 		if deleted == nil || idle == nil {
 			continue
 		}
-		s.Add("StatefulSet "+name, Finding{State: "deleted, and not created again", Since: deleted.At, Forever: true, Operated: true, From: []int{deleted.Seq, idle.Begun.Seq},
+		found = append(found, stuck.Complete(s, "StatefulSet "+name, Finding{State: "deleted, and not created again", Since: deleted.At, Forever: true, Goal: stuck.AsRequestedGoal{},
+			From: []int{deleted.Seq, idle.Begun.Seq},
 			Rule: "A claim template cannot change, so the operator deleted " + name + " without its pods to create it again. But " + idle.Text +
 				". The pods keep running, and nothing replaces one that goes.",
 			Details: []string{"the ConfigMap " + saved.Name + " has the new StatefulSet"},
-			Source:  "percona/percona-xtradb-cluster-operator: pkg/controller/pxc/volumes.go", Cure: []Cure{stuck.Repair(idle.Cure)}})
+			Source:  "percona/percona-xtradb-cluster-operator: pkg/controller/pxc/volumes.go", Cure: []Cure{stuck.Repair(idle.Cure)}}))
 	}
+	return found
 }
 
-// recreatedForever reports a set that its operator deletes again and again because of claims that it never grows, and whether there is one.
-func (s *Scan) recreatedForever(set *appsv1.StatefulSet) bool {
+// recreatedForever explains a set that its operator deletes again and again because of claims that it never grows.
+func recreatedForever(s *Snapshot, set *appsv1.StatefulSet) *Finding {
 	const recent = 15 * time.Second
 	var first, last *record.Event
 	s.Last(trace.KindOperator, snapshot.NameOf(set), func(e *record.Event) bool {
@@ -195,11 +207,13 @@ func (s *Scan) recreatedForever(set *appsv1.StatefulSet) bool {
 		}
 		return false
 	})
-	left := s.smallClaims(set)
+	left := smallClaims(s, set)
 	if last == nil || s.At-last.At > recent || len(left) == 0 {
-		return false
+		return nil
 	}
-	f := Finding{State: "deleted and created again and again", Since: first.At, Forever: true, Operated: true, From: []int{seqOf(s.lastAsk(set, lang.AskStorage)), first.Seq},
+	f := Finding{State: "deleted and created again and again", Since: first.At, Forever: true,
+		Goal: stuck.AsRequestedGoal{},
+		From: []int{seqOf(lastAsk(s, set, lang.AskStorage)), first.Seq},
 		Rule: "The operator takes the smallest claim for the size of " + set.Name + ", but grows only claims that have a pod. A scale-down left " + words.And(left) +
 			" behind, so the resize never ends, and all other changes wait for it.",
 		Source: "percona/percona-server-mysql-operator: reconcilePersistentVolumes", Links: []string{"https://github.com/percona/percona-server-mysql-operator/pull/1503"},
@@ -208,12 +222,11 @@ func (s *Scan) recreatedForever(set *appsv1.StatefulSet) bool {
 	for _, owed := range OwedTo(s.View, set) {
 		f.Details = append(f.Details, "still waiting: "+owed.State)
 	}
-	s.Add(stuck.ObjectOf(set), f)
-	return true
+	return &f
 }
 
 // smallClaims returns the claims of a set that request less than its template.
-func (s *Scan) smallClaims(set *appsv1.StatefulSet) (names []string) {
+func smallClaims(s *Snapshot, set *appsv1.StatefulSet) (names []string) {
 	for _, template := range set.Spec.VolumeClaimTemplates[:min(1, len(set.Spec.VolumeClaimTemplates))] {
 		for claim := range store.In[*corev1.PersistentVolumeClaim](s.View, set.Namespace) {
 			if of, _ := identity.OfName(claim.Name); of == template.Name+"-"+set.Name && claim.Spec.Resources.Requests.Storage().Cmp(*template.Spec.Resources.Requests.Storage()) < 0 {

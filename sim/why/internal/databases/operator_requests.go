@@ -15,38 +15,39 @@ import (
 )
 
 // takeBack is the cure that ends a request. A number of pods that came from the resource of a real operator is put back there.
-func (s *Scan) takeBack(set *appsv1.StatefulSet, key string, notes ...string) Cure {
-	if key == lang.AskReplicas && s.askedIn(set, key) != nil {
-		return stuck.Typed(s.AskFor(set, int(stuck.WantedBy(set))), notes...)
+func takeBack(s *Snapshot, set *appsv1.StatefulSet, key string, notes ...string) Cure {
+	if key == lang.AskReplicas && askedIn(s, set, key) != nil {
+		return stuck.Typed(stuck.AskFor(s, set, int(stuck.WantedBy(set))), notes...)
 	}
 	return stuck.Typed(kubecmd.On(set).Unannotate(key), notes...)
 }
 
 // askedIn returns the resource of a real operator that a request came from; nil if somebody annotated the set.
-func (s *Scan) askedIn(set *appsv1.StatefulSet, key string) *resources.Database {
-	if asked := s.lastAsk(set, key); asked == nil || asked.Verb == trace.VerbUpdate && asked.Actor != lang.LifecycleOperator {
+func askedIn(s *Snapshot, set *appsv1.StatefulSet, key string) *resources.Database {
+	if asked := lastAsk(s, set, key); asked == nil ||
+		asked.Verb == trace.VerbUpdate && asked.Actor != lang.LifecycleOperator {
 		return nil
 	}
 	return s.MadeFor(store.StatefulSet, set.Namespace, set.Name)
 }
 
 // called names the annotation behind a request.
-func (s *Scan) called(set *appsv1.StatefulSet, key string) string {
-	if d := s.askedIn(set, key); d != nil {
+func called(s *Snapshot, set *appsv1.StatefulSet, key string) string {
+	if d := askedIn(s, set, key); d != nil {
 		return "of " + d.String()
 	}
 	return key
 }
 
 // lastAsk returns the latest event that changed an annotation of a set, or else the one that created the set.
-func (s *Scan) lastAsk(set *appsv1.StatefulSet, key string) *record.Event {
+func lastAsk(s *Snapshot, set *appsv1.StatefulSet, key string) *record.Event {
 	return s.Last(store.StatefulSet.String(), snapshot.NameOf(set), func(e *record.Event) bool {
-		return s.annotationAt(e, set, key, true) != s.annotationAt(e, set, key, false) && e.Verb == trace.VerbUpdate || e.Verb == trace.VerbCreate && e.Actor != lang.LifecycleOperator
+		return annotationAt(s, e, set, key, true) != annotationAt(s, e, set, key, false) && e.Verb == trace.VerbUpdate || e.Verb == trace.VerbCreate && e.Actor != lang.LifecycleOperator
 	})
 }
 
 // annotationAt returns an annotation of a set after an event, or before it.
-func (s *Scan) annotationAt(e *record.Event, set *appsv1.StatefulSet, key string, after bool) string {
+func annotationAt(s *Snapshot, e *record.Event, set *appsv1.StatefulSet, key string, after bool) string {
 	view := story.ViewBefore(s.Rec, e)
 	if after {
 		view = story.ViewAfter(s.Rec, e)

@@ -7,44 +7,44 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/kubecmd"
-	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/story"
+	"statefulsim/sim/why/internal/membership"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // regather adds why members are away, the cures that bring them back, and the remedies that the others name. It reports whether all that are away are on
 // their way back.
-func (s *Scan) regather(d *parted, away []string, f *Finding) (coming bool) {
+func regather(s *Snapshot, earlier Earlier, d *parted, away []string, f *Finding) (coming bool) {
 	coming, said := true, d.Worst() == story.Degraded
-	outvoted := func(g *Group) bool { return g != nil && g.needs > 0 && !g.enough() }
-	lacksVoters := slices.ContainsFunc(d.sets, func(set *appsv1.StatefulSet) bool { return outvoted(s.Group(set)) })
+	cited := map[string]bool{}
+	outvoted := func(g *membership.Group) bool { return g != nil && g.Needs > 0 && !g.Enough() }
+	lacksVoters := slices.ContainsFunc(d.sets, func(set *appsv1.StatefulSet) bool { return outvoted(membership.GroupOf(s, set)) })
 	for _, set := range d.sets {
-		g, own := s.Group(set), s.needed(set, away)
+		g, own := membership.GroupOf(s, set), needed(s, set, away)
 		if g != nil && !g.Serves && own == nil && !said && outvoted(g) == lacksVoters { // controllers without a quorum explain the other sets
-			own, said, f.Rule = g, true, f.Rule+" "+s.lack(g)
+			own, said, f.Rule = g, true, f.Rule+" "+lack(s, g)
 		}
 		if own != nil {
 			back := Finding{Forever: true}
-			s.bringTogether(own, &back)
-			s.borrow(d, own, &back)
+			bringTogether(s, earlier, own, &back)
+			borrow(s, earlier, d, own, &back)
 			f.From, f.Cure, coming = append(f.From, back.From...), append(f.Cure, back.Cure...), coming && back.Hoped
 			f.Needs(back.Files)
 		}
 		if g != nil {
-			s.heedMembers(g, f)
+			heedMembers(s, earlier, g, cited, f)
 		}
 	}
 	return coming
 }
 
 // needed returns the members of a set as a group that needs all of them, up to the last one that is away with copies; nil if none is.
-func (s *Scan) needed(set *appsv1.StatefulSet, away []string) *Group {
+func needed(s *Snapshot, set *appsv1.StatefulSet, away []string) *membership.Group {
 	last := -1
 	for _, pod := range away {
 		if _, ordinal := identity.OfName(pod); inSet(pod, set) {
@@ -54,32 +54,32 @@ func (s *Scan) needed(set *appsv1.StatefulSet, away []string) *Group {
 	if last < 0 {
 		return nil
 	}
-	g := &Group{set: set, runs: s.Rec.Scenario.Runs.Of(set)}
+	g := &membership.Group{Set: set, Runs: s.Rec.Scenario.Runs.Of(set)}
 	for ordinal := identity.Start(set); ordinal <= last || identity.Wants(set, ordinal); ordinal++ {
 		name := trace.Name(set.Namespace, identity.PodName(set, ordinal))
-		if g.voters = append(g.voters, name); stuck.MemberIn(s.Frame, name) != nil {
-			g.live = append(g.live, *stuck.MemberIn(s.Frame, name))
+		if g.Voters = append(g.Voters, name); stuck.MemberIn(s.Frame, name) != nil {
+			g.Live = append(g.Live, *stuck.MemberIn(s.Frame, name))
 		}
 	}
-	g.needs, g.members = len(g.voters), g.live
+	g.Needs, g.Members = len(g.Voters), g.Live
 	return g
 }
 
 // borrow puts the first cure of each missing member's pod in front, so that it is tried for the parts too: a pod that comes back empty does not help them.
-func (s *Scan) borrow(d *parted, g *Group, f *Finding) {
+func borrow(s *Snapshot, earlier Earlier, d *parted, g *membership.Group, f *Finding) {
 	for i := range f.Cure {
 		c := &f.Cure[i]
-		if _, scales := c.Scaling(); scales && d.keeps(g.set) {
-			c.Note = "brings back " + words.And(g.dismissed()) + " with the copies; before the next scale-down, move the " + story.PartWord(d.Runs) + "s to other members"
+		if _, scales := c.Scaling(); scales && d.keeps(g.Set) {
+			c.Note = "brings back " + words.And(g.Dismissed()) + " with the copies; before the next scale-down, move the " + story.PartWord(d.Runs) + "s to other members"
 		}
 	}
-	for _, name := range slices.Backward(g.missing()) {
-		told := s.FindingOf("Pod " + name)
+	for _, name := range slices.Backward(g.Missing()) {
+		told := earlier.Of("Pod " + name)
 		if told == nil || len(told.Cure) == 0 || len(told.Cure[0].Do) == 0 {
 			continue
 		}
 		c := told.Cure[0]
-		if c.Repairs() { // add finds the faults again
+		if c.Repairs() { // Complete finds the faults again
 			c.Do = nil
 		} else {
 			c.Heals = false
@@ -94,14 +94,14 @@ func (s *Scan) borrow(d *parted, g *Group, f *Finding) {
 const placesWithin = 6 * time.Minute
 
 // expect decides whether the worst parts recover by themselves, and adds the cures for copies whose members are not away.
-func (s *Scan) expect(d *parted, worst *story.Ailment, behind []string, coming bool, f *Finding) {
+func expect(s *Snapshot, earlier Earlier, d *parted, worst *story.Ailment, behind []string, coming bool, f *Finding) {
 	faults := s.NetworkFaults()
 	hope := func(until string) { f.Forever, f.Hoped, f.Until = false, true, until }
 	troubled := func(pod string) bool {
 		m := stuck.MemberIn(s.Frame, pod)
-		return m == nil || m.Trouble != nil || s.FindingOf("Pod "+pod) != nil
+		return m == nil || m.Trouble != nil || earlier.Of("Pod "+pod) != nil
 	}
-	switch lacking := worst.Copies - s.keepers(d); {
+	switch lacking := worst.Copies - keepers(d); {
 	case len(faults) > 0:
 		f.Details, f.From = append(f.Details, stuck.StillLast(faults)), append(f.From, stuck.FaultStarts(faults)...)
 		f.Cure = append(f.Cure, stuck.Repair("repair the network or DNS between the members"))
@@ -116,15 +116,15 @@ func (s *Scan) expect(d *parted, worst *story.Ailment, behind []string, coming b
 		f.Cure = append(f.Cure, stuck.Typed(kubecmd.On(d.keeper()).Scale(identity.Replicas(d.keeper())+lacking),
 			"or ask the database for fewer copies"))
 	case worst.Unplaced > 0:
-		s.awaitPlaces(d, f, hope)
+		awaitPlaces(s, earlier, d, f, hope)
 	}
 }
 
 // awaitPlaces explains copies that no member keeps although the sets want enough members.
-func (s *Scan) awaitPlaces(d *parted, f *Finding, hope func(until string)) {
+func awaitPlaces(s *Snapshot, earlier Earlier, d *parted, f *Finding, hope func(until string)) {
 	held := false
 	for _, pod := range s.PodsOf(d.keeper()) {
-		if told := s.FindingOf(stuck.ObjectOf(pod)); told != nil && !told.Hoped {
+		if told := earlier.Of(stuck.ObjectOf(pod)); told != nil && !told.Hoped {
 			held, f.From, f.Cure = true, append(f.From, told.From...), append(f.Cure, stuck.FixFirst(told.Object, " ("+told.State+")"))
 		}
 	}
@@ -134,7 +134,7 @@ func (s *Scan) awaitPlaces(d *parted, f *Finding, hope func(until string)) {
 }
 
 // keepers returns how many members the sets want that keep copies.
-func (s *Scan) keepers(d *parted) (n int) {
+func keepers(d *parted) (n int) {
 	for _, set := range d.sets {
 		if d.keeps(set) {
 			n += identity.Replicas(set)
@@ -145,7 +145,7 @@ func (s *Scan) keepers(d *parted) (n int) {
 
 // lastResort returns the command that makes offline parts go on without the copies that are away, if the software has one. No member names it as a remedy,
 // because they all serve their other parts.
-func (s *Scan) lastResort(d *parted) []Cure {
+func lastResort(s *Snapshot, d *parted) []Cure {
 	runs := slices.IndexFunc(d.Holders, func(h story.Holder) bool { return h.Runs })
 	if runs < 0 {
 		return nil
@@ -169,7 +169,7 @@ func (s *Scan) lastResort(d *parted) []Cure {
 	if r.Steps == nil {
 		return nil
 	}
-	return []Cure{s.remedy(r)}
+	return []Cure{membership.RemedyCure(s, r)}
 }
 
 // reroute returns the request that forces a primary for a shard such as "docs[4]": on a member with a stale copy, or else an empty one on another.
@@ -181,34 +181,4 @@ func reroute(shard string, stale []string, other string) string {
 	index, number, _ := strings.Cut(strings.TrimSuffix(shard, "]"), "[")
 	_, node := trace.SplitName(other)
 	return fmt.Sprintf(`POST _cluster/reroute {"commands": [{%q: {"index": %q, "shard": %s, "node": %q, "accept_data_loss": true}}]}`, kind, index, number, node)
-}
-
-// RollForward returns the fix of a stalled rollout that cannot be undone, or nil if it can. Elasticsearch and OpenSearch refuse a data path on which a newer
-// version has run (NodeMetadata.java).
-func (s *Scan) RollForward(set *appsv1.StatefulSet) []Cure {
-	preset, old := s.Rec.Scenario.Runs.Of(set).Preset, s.Outdated(set)
-	if preset != "elasticsearch" && preset != "opensearch" || len(old) == 0 {
-		return nil
-	}
-	next, pods := old[len(old)-1], s.PodsOf(set)
-	upgraded := func(pod *corev1.Pod) bool {
-		return s.hasOpened(pod) && slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
-			was := stuck.Container(next, c.Name)
-			return was != nil && was.Image != c.Image && strings.Contains(c.Image, preset)
-		})
-	}
-	const warning = "do not undo the rollout: a node that has run the new version refuses the old one"
-	switch {
-	case !slices.ContainsFunc(pods, upgraded):
-		return nil
-	case slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return stuck.MemberIn(s.Frame, snapshot.NameOf(pod)) == nil }):
-		return []Cure{stuck.Manual("get all nodes running with the new version; " + warning)}
-	}
-	return []Cure{stuck.Typed(kubecmd.On(next).Delete(), "upgrades the next node; "+warning)}
-}
-
-// hasOpened reports whether a member has opened its files in this very pod, and has not refused them.
-func (s *Scan) hasOpened(pod *corev1.Pod) bool {
-	opened, life := s.LastAbout(trace.KindMember, snapshot.NameOf(pod), trace.VerbOpen, ""), s.Life(pod)
-	return opened != nil && len(life) > 0 && opened.Seq > life[0].Seq && s.quit(pod) == nil
 }

@@ -32,9 +32,9 @@ var partSources = map[string]string{
 }
 
 // describeParts words a finding: the cause of the worst parts, the rule behind it, and the causes of the others.
-func (s *Scan) describeParts(d *parted, ailments []story.Ailment, f *Finding) {
+func describeParts(s *Snapshot, d *parted, ailments []story.Ailment, f *Finding) {
 	worst := &ailments[0]
-	f.Rule = strings.TrimSpace(s.ailment(d, worst) + ". " + partRule(d, worst))
+	f.Rule = strings.TrimSpace(ailment(s, d, worst) + ". " + partRule(d, worst))
 	if more := d.Counts[worst.Health] - len(worst.Parts); more > 0 {
 		f.Rule += fmt.Sprintf(" %s more %s %s.", words.Thousands(more), words.Plural(more, "is", "are"), worst.Health)
 	}
@@ -44,7 +44,7 @@ func (s *Scan) describeParts(d *parted, ailments []story.Ailment, f *Finding) {
 		f.Details = append(f.Details, worst.Blocked)
 	}
 	for i := 1; i < min(len(ailments), stuck.Few); i++ {
-		f.Details = append(f.Details, s.ailment(d, &ailments[i])+" ("+ailments[i].Names()+")")
+		f.Details = append(f.Details, ailment(s, d, &ailments[i])+" ("+ailments[i].Names()+")")
 	}
 	if len(ailments) > 1 || d.Counts[story.Degraded] > 0 && worst.Health > story.Degraded {
 		f.Details = append(f.Details, "in all, "+d.Summary())
@@ -57,7 +57,7 @@ func (s *Scan) describeParts(d *parted, ailments []story.Ailment, f *Finding) {
 }
 
 // ailment says what some parts cannot do, and why: "10 of 30 partitions have no leader: their only in-sync copy is on kafka-1, which is Pending".
-func (s *Scan) ailment(d *parted, a *story.Ailment) string {
+func ailment(s *Snapshot, d *parted, a *story.Ailment) string {
 	n := len(a.Parts)
 	of := func(one, several string) string { return words.Plural(n, one, several) }
 	text := words.Thousands(n) + " of " + d.Count(len(d.Parts)) + " " + [...]string{story.Degraded: of("lacks", "lack") + " copies",
@@ -68,15 +68,15 @@ func (s *Scan) ailment(d *parted, a *story.Ailment) string {
 	case a.Copies == a.Unplaced:
 		return text + "no member has a copy"
 	case a.Copies-a.Unplaced == 1 && len(a.Away) == 1:
-		return text + of("its", "their") + " only copy is on " + a.Away[0] + ", " + s.absence(a.Away[0], 1)
+		return text + of("its", "their") + " only copy is on " + a.Away[0] + ", " + absence(s, a.Away[0], 1)
 	case a.Last != "":
-		return text + of("its", "their") + " only in-sync copy is on " + a.Last + ", " + s.absence(a.Last, 1)
+		return text + of("its", "their") + " only in-sync copy is on " + a.Last + ", " + absence(s, a.Last, 1)
 	}
-	return text + strings.Join(s.placesOf(a), "; ")
+	return text + strings.Join(placesOf(s, a), "; ")
 }
 
 // placesOf says where the copies of some parts are.
-func (s *Scan) placesOf(a *story.Ailment) []string {
+func placesOf(s *Snapshot, a *story.Ailment) []string {
 	are := func(n int) string { return fmt.Sprint(n, words.Plural(n, " is", " are")) }
 	facts := []string{fmt.Sprintf("%d of %d %s %s in sync", a.InSync, a.Copies, words.Plural(a.Copies, "copy", "copies"), words.Plural(a.InSync, "is", "are"))}
 	if a.Copies == 1 && a.InSync == 0 {
@@ -86,9 +86,9 @@ func (s *Scan) placesOf(a *story.Ailment) []string {
 		facts[0] += fmt.Sprintf(" (%d needed)", a.Needs)
 	}
 	for i, pod := range a.Away {
-		alike := slices.DeleteFunc(slices.Clone(a.Away), func(other string) bool { return s.absence(other, 1) != s.absence(pod, 1) })
+		alike := slices.DeleteFunc(slices.Clone(a.Away), func(other string) bool { return absence(s, other, 1) != absence(s, pod, 1) })
 		if alike[0] == a.Away[i] {
-			facts = append(facts, are(len(alike))+" on "+words.And(alike)+", "+s.absence(pod, len(alike)))
+			facts = append(facts, are(len(alike))+" on "+words.And(alike)+", "+absence(s, pod, len(alike)))
 		}
 	}
 	if behind := a.Copies - a.InSync - len(a.Away) - a.Unplaced; behind > 0 {
@@ -101,7 +101,7 @@ func (s *Scan) placesOf(a *story.Ailment) []string {
 }
 
 // absence says why a member does not run, as a clause about so many like it: "which is Pending".
-func (s *Scan) absence(member string, n int) string {
+func absence(s *Snapshot, member string, n int) string {
 	namespace, name := trace.SplitName(member)
 	pod, there := store.Get[*corev1.Pod](s.View, namespace, name)
 	if !there {

@@ -16,17 +16,19 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/membership"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // LostPrimary is the event with which a set lost its primary, and that pod's name; nil if it has one, or needs none.
-func (s *Scan) LostPrimary(set *appsv1.StatefulSet) (*record.Event, trace.Lost) {
+func LostPrimary(s *Snapshot, set *appsv1.StatefulSet) (*record.Event, trace.Lost) {
 	lost := s.LastAbout(trace.KindPrimary, snapshot.NameOf(set), trace.VerbLose, "")
 	back := s.LastAbout(trace.KindPrimary, snapshot.NameOf(set), trace.VerbRecover, "")
 	leads := func(p record.Primary) bool { // also one that restarted after somebody had stopped the whole set
 		return p.Set == snapshot.NameOf(set) && p.From <= s.At && (s.At < p.Until || p.Until == s.Rec.Virtual)
 	}
-	if lost == nil || back != nil && back.Seq > lost.Seq || slices.ContainsFunc(s.Rec.Primaries, leads) || s.isCopy(set) {
+	if lost == nil || back != nil && back.Seq > lost.Seq || slices.ContainsFunc(s.Rec.Primaries, leads) ||
+		isCopy(s, set) {
 		return nil, trace.Lost{}
 	}
 	primary, _ := lost.Data.(trace.Lost)
@@ -34,8 +36,8 @@ func (s *Scan) LostPrimary(set *appsv1.StatefulSet) (*record.Event, trace.Lost) 
 }
 
 // Fenced explains a set whose primary takes no writes because it cannot renew its lease. Its pods are healthy, and no failover is needed.
-func (s *Scan) Fenced(set *appsv1.StatefulSet, f *Finding) bool {
-	lost, primary := s.LostPrimary(set)
+func Fenced(s *Snapshot, set *appsv1.StatefulSet, f *Finding) bool {
+	lost, primary := LostPrimary(s, set)
 	faults := s.FaultsOf("partition", "degrade", "hold")
 	if down := s.OutageOf(stuck.ApiServer); down != nil {
 		faults = append([]snapshot.Fault{down.Fault}, faults...)
@@ -56,21 +58,21 @@ func (s *Scan) Fenced(set *appsv1.StatefulSet, f *Finding) bool {
 }
 
 // NotPromoted explains a set without a primary that its operator does not give another one.
-func (s *Scan) NotPromoted(set *appsv1.StatefulSet, f *Finding) bool {
-	lost, primary := s.LostPrimary(set)
+func NotPromoted(s *Snapshot, set *appsv1.StatefulSet, f *Finding) bool {
+	lost, primary := LostPrimary(s, set)
 	if lost == nil {
 		return false
 	}
 	f.Source, f.From = "cloudnative-pg.io/documentation/current/failover", []int{lost.Seq}
-	if gone := s.unfounded(set); gone != nil {
-		s.notFounded(set, gone, f)
+	if gone := unfounded(s, set); gone != nil {
+		notFounded(s, set, gone, f)
 		return true
 	}
 	if !s.HasFailover(set) {
-		return s.beginsEmpty(set, lost, primary.Pod, f)
+		return beginsEmpty(s, set, lost, primary.Pod, f)
 	}
 	f.Rule = fmt.Sprintf("%s has had no primary%s, when %s was lost (%s). The operator promotes the next one", set.Name, s.When(" since ", lost.At), primary.Pod, primary.Why)
-	if s.failoverPaused(set, f) || s.awaitsSpace(set, primary.Pod, f) {
+	if failoverPaused(s, set, f) || awaitsSpace(s, set, primary.Pod, f) {
 		return true
 	}
 	if idle := s.OutageOf("database-operator"); idle != nil {
@@ -79,37 +81,37 @@ func (s *Scan) NotPromoted(set *appsv1.StatefulSet, f *Finding) bool {
 		f.Cure = []Cure{stuck.Repair("restart the operator: it then promotes a replica")}
 		return true
 	}
-	run, missing := s.instances(set)
-	needs := identity.Replicas(set) - s.copies(set) + 1
+	run, missing := instances(s, set)
+	needs := identity.Replicas(set) - copies(s, set) + 1
 	if s.Rec.Scenario.Runs.Of(set).Replication.Mode != lang.Sync || run >= needs {
-		refused := s.refusedPrimary(set)
+		refused := refusedPrimary(s, set)
 		if refused != nil {
-			s.noSuccessor(set, refused, primary.Pod, f)
+			noSuccessor(s, set, refused, primary.Pod, f)
 		}
 		return refused != nil
 	}
 	f.Rule += fmt.Sprintf(" only when %d answer, since one of these then has every acknowledged write. %d running; missing: %s.", needs, run, strings.Join(missing, ", "))
-	f.Cure = s.returnCure(missing)
+	f.Cure = membership.ReturnCure(s, missing)
 	return true
 }
 
 // LacksCopies explains a primary whose writes wait for more instances than run.
-func (s *Scan) LacksCopies(set *appsv1.StatefulSet, f *Finding) bool {
-	run, missing := s.instances(set)
-	if s.Rec.Scenario.Runs.Of(set).Replication.Mode != lang.Sync || run >= s.copies(set) {
+func LacksCopies(s *Snapshot, set *appsv1.StatefulSet, f *Finding) bool {
+	run, missing := instances(s, set)
+	if s.Rec.Scenario.Runs.Of(set).Replication.Mode != lang.Sync || run >= copies(s, set) {
 		return false
 	}
-	f.Rule = fmt.Sprintf("With synchronous replication a write is acknowledged when %d instances have it. %d running; missing: %s.", s.copies(set), run, strings.Join(missing, ", "))
+	f.Rule = fmt.Sprintf("With synchronous replication a write is acknowledged when %d instances have it. %d running; missing: %s.", copies(s, set), run, strings.Join(missing, ", "))
 	f.Source = "postgresql.org/docs/current/warm-standby.html#SYNCHRONOUS-REPLICATION"
-	f.Cure = append(s.returnCure(missing), stuck.Manual("until then, require fewer synchronous copies: acknowledged writes are then on fewer disks"))
+	f.Cure = append(membership.ReturnCure(s, missing), stuck.Manual("until then, require fewer synchronous copies: acknowledged writes are then on fewer disks"))
 	for _, name := range missing {
-		f.From = append(f.From, s.lostWith(name))
+		f.From = append(f.From, lostWith(s, name))
 	}
 	return true
 }
 
 // copies is how many instances have to have a write before it is acknowledged, with synchronous replication.
-func (s *Scan) copies(set *appsv1.StatefulSet) int {
+func copies(s *Snapshot, set *appsv1.StatefulSet) int {
 	if n := s.Rec.Scenario.Runs.Of(set).Replication.SyncReplicas; n > 0 {
 		return n
 	}
@@ -117,7 +119,7 @@ func (s *Scan) copies(set *appsv1.StatefulSet) int {
 }
 
 // instances counts the instances of a set that run, and names the others.
-func (s *Scan) instances(set *appsv1.StatefulSet) (run int, missing []string) {
+func instances(s *Snapshot, set *appsv1.StatefulSet) (run int, missing []string) {
 	for i := range identity.Replicas(set) {
 		name := identity.PodName(set, identity.Start(set)+i)
 		if pod, there := store.Get[*corev1.Pod](s.View, set.Namespace, name); there && pod.DeletionTimestamp == nil && pod.Status.Phase == corev1.PodRunning && !condition.PodTerminal(pod) && s.NodeReports(pod) {

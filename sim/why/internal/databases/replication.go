@@ -1,7 +1,6 @@
 package databases
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -23,13 +22,13 @@ import (
 
 const replicaClusters = "cloudnative-pg/cloudnative-pg docs/src/replica_cluster.md"
 
-// side returns a set of the cluster as one of those that hold its database.
-func (s *Scan) side(set *appsv1.StatefulSet) lang.Side {
+// sideOf returns a set of the cluster as one of those that hold its database.
+func sideOf(s *Snapshot, set *appsv1.StatefulSet) lang.Side {
 	return lang.Side{Cluster: s.Rec.Scenario.Here, Set: s.Rec.Scenario.Runs.Key(set.Namespace, set.Name)}
 }
 
 // sidesOf returns all sets of a set's database, or nil if it has no others.
-func (s *Scan) sidesOf(side lang.Side) []lang.Side {
+func sidesOf(s *Snapshot, side lang.Side) []lang.Side {
 	for _, sides := range s.Rec.Scenario.Followed() {
 		if slices.Contains(sides, side) {
 			return sides
@@ -39,7 +38,7 @@ func (s *Scan) sidesOf(side lang.Side) []lang.Side {
 }
 
 // inCharge returns the set whose data counts, and the last cut-over that has begun, or nil.
-func (s *Scan) inCharge(sides []lang.Side) (lead lang.Side, last *record.Cutover) {
+func inCharge(s *Snapshot, sides []lang.Side) (lead lang.Side, last *record.Cutover) {
 	lead = sides[0]
 	for i := range s.Rec.Cutovers {
 		if c := &s.Rec.Cutovers[i]; c.Began <= s.At && slices.Contains(sides, c.From) {
@@ -52,7 +51,7 @@ func (s *Scan) inCharge(sides []lang.Side) (lead lang.Side, last *record.Cutover
 }
 
 // onSide is a cure that a step does to a set.
-func (s *Scan) onSide(side lang.Side, what, note, key string, fields map[string]string) Cure {
+func onSide(side lang.Side, what, note, key string, fields map[string]string) Cure {
 	c := stuck.Manual(what, note)
 	c.In = side.Cluster
 	fields["set"] = side.Set
@@ -66,52 +65,54 @@ func (s *Scan) onSide(side lang.Side, what, note, key string, fields map[string]
 	return c
 }
 
-func (s *Scan) cloneAnew(side, source lang.Side) Cure {
-	c := s.onSide(side, "clone "+side.String()+" anew from "+source.String(), "first save its volume: nothing else has the writes that it discards",
+func cloneAnew(s *Snapshot, side, source lang.Side) Cure {
+	c := onSide(side, "clone "+side.String()+" anew from "+source.String(), "first save its volume: nothing else has the writes that it discards",
 		"follow", map[string]string{"source": source.String(), "clone": "true"})
 	c.Loses, c.Stays = true, true
 	return c
 }
 
 // TwoWriters reports databases of which several sets accept writes, in the cluster of the set that has to stop.
-func (s *Scan) TwoWriters() {
+func TwoWriters(s *Snapshot) (found []Finding) {
 	for i := range s.Rec.SplitBrains {
 		b := &s.Rec.SplitBrains[i]
 		if !split(b, s.At) || b.Sides == nil || b.Sides[0].Cluster != s.Rec.Scenario.Here {
 			continue
 		}
 		old, lead := b.Sides[0], b.Sides[len(b.Sides)-1]
-		f := Finding{State: "two primaries", Since: b.From, Forever: true, Breaks: true, Source: replicaClusters,
+		f := Finding{State: "two primaries", Since: b.From, Forever: true, Goal: stuck.OnePrimaryGoal{},
+			Source:  replicaClusters,
 			Rule:    fmt.Sprintf("%s was promoted, but nothing told %s to stop. Both accept writes, and neither gets those of the other. Only one side's writes can be kept.", lead, old),
-			Details: []string{words.And(b.Pods) + " accept writes"}, Cure: []Cure{s.cloneAnew(old, lead)}}
-		if first := s.leave(old, lead); first.Do != nil {
+			Details: []string{words.And(b.Pods) + " accept writes"}, Cure: []Cure{cloneAnew(s, old, lead)}}
+		if first := leave(s, old, lead); first.Do != nil {
 			f.Cure[0].Manual, f.Cure[0].Do = first.Manual+", then "+f.Cure[0].Manual, append(first.Do, f.Cure[0].Do...)
 		}
 		if s.Event(b.Because) != nil {
 			f.From = []int{b.Because}
 		}
-		s.Add(store.StatefulSet.String()+" "+b.Set, f)
+		found = append(found, stuck.Complete(s, store.StatefulSet.String()+" "+b.Set, f))
 	}
+	return found
 }
 
 // leave is how the clients of a set in this cluster get to another one. It does nothing if there are none.
-func (s *Scan) leave(old, lead lang.Side) Cure {
+func leave(s *Snapshot, old, lead lang.Side) Cure {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
 		switch {
-		case s.side(set).Set != old.Set:
+		case sideOf(s, set).Set != old.Set:
 		case old.Cluster == lead.Cluster:
 			return endConnections(old.Set)
 		case len(s.ClientsOf(set)) > 0:
-			return s.Network.PointTo(lead.Cluster, s.ClientsOf(set))
+			return stuck.PointTo(s, lead.Cluster, s.ClientsOf(set))
 		}
 	}
 	return Cure{}
 }
 
 // NotFollowing reports sets that do not get the writes of their source.
-func (s *Scan) NotFollowing() {
+func NotFollowing(s *Snapshot) (found []Finding) {
 	if len(s.Rec.Scenario.Followed()) == 0 {
-		return
+		return nil
 	}
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
 		e := s.Last(trace.KindSide, snapshot.NameOf(set), func(e *record.Event) bool {
@@ -121,77 +122,82 @@ func (s *Scan) NotFollowing() {
 		if e == nil || stuck.WantedBy(set) == 0 {
 			continue
 		}
-		lead, _ := s.inCharge(s.sidesOf(s.side(set)))
-		f := Finding{Since: e.At, Forever: true, Follows: true, Source: replicaClusters, From: []int{e.Seq}}
+		lead, _ := inCharge(s, sidesOf(s, sideOf(s, set)))
+		f := Finding{Since: e.At, Forever: true, Goal: stuck.FollowsGoal{}, Source: replicaClusters, From: []int{e.Seq}}
 		link, _ := e.Data.(trace.Source)
 		switch source := (lang.Side{Set: link.Set, Cluster: link.Cluster}).String(); {
-		case lead == s.side(set):
+		case lead == sideOf(s, set):
 			continue
 		case e.Reason == trace.ReasonDiverged:
-			f.State, f.Cure = "cannot follow "+source, []Cure{s.cloneAnew(s.side(set), lead)}
+			f.State, f.Cure = "cannot follow "+source, []Cure{cloneAnew(s, sideOf(s, set), lead)}
 			f.Rule = fmt.Sprintf("%s has writes that %s never got, so their logs have parted. It gets no new writes, and there is no way back to it without losing them.", set.Name, source)
 			f.Details = []string{set.Name + " " + e.Detail}
 		case e.Reason == trace.ReasonCutOff && s.Impatient(e.At):
 			f.State = "gets no writes from " + source
 			f.Rule = fmt.Sprintf("%s falls further behind %s. If it is promoted now, every write that it has missed is lost.", set.Name, source)
 			f.Details, f.From = []string{set.Name + " " + e.Detail}, s.FaultEvents("partition")
-			if !s.BlameOtherCluster(lead.Cluster, &f) {
+			if !stuck.BlameOtherCluster(s, lead.Cluster, &f) {
 				f.Cure = []Cure{stuck.Repair("repair the way to " + source)}
 			}
 		default:
 			continue
 		}
-		s.Add(stuck.ObjectOf(set), f)
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(set), f))
 	}
+	return found
 }
 
 // ReadOnly reports Services whose clients write to a set that follows another.
-func (s *Scan) ReadOnly() {
+func ReadOnly(s *Snapshot) (found []Finding) {
 	if len(s.Rec.Scenario.Followed()) == 0 {
-		return
+		return nil
 	}
 	for service := range store.All[*corev1.Service](s.View) {
-		f, set := s.refusedAsReadOnly(service), s.SetBehind(service)
-		if set == nil || s.sidesOf(s.side(set)) == nil {
+		f, set := refusedAsReadOnly(s, service), s.SetBehind(service)
+		if set == nil || sidesOf(s, sideOf(s, set)) == nil {
 			continue
 		}
-		if f.Clients == nil {
-			s.switchedToCopy(service, set)
+		if f.Clients() == nil {
+			found = append(found, switchedToCopy(s, service, set)...)
 			continue
 		}
-		switch lead, last := s.inCharge(s.sidesOf(s.side(set))); {
+		switch lead, last := inCharge(s, sidesOf(s, sideOf(s, set))); {
 		case last != nil && (last.Ended == 0 || s.At < last.Ended):
-			s.betweenSides(last, &f)
-		case lead != s.side(set):
-			s.leadsToCopy(service, set, lead, &f)
+			betweenSides(s, last, &f)
+		case lead != sideOf(s, set):
+			leadsToCopy(s, service, set, lead, &f)
 		case last != nil && last.From.Cluster == lead.Cluster:
 			stayedWith(last, service, &f)
 		default:
 			continue
 		}
-		s.Add(stuck.ObjectOf(service), f)
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(service), f))
 	}
+	return found
 }
 
 // refusedAsReadOnly returns a finding about the clients of a Service whose last writes got that answer. It has no clients if there are none.
-func (s *Scan) refusedAsReadOnly(service *corev1.Service) Finding {
-	f := Finding{State: "takes no writes", Forever: true, Source: replicaClusters, Sides: true}
-	for _, i := range s.writersTo(service) {
+func refusedAsReadOnly(s *Snapshot, service *corev1.Service) Finding {
+	f := Finding{State: "takes no writes", Forever: true, Source: replicaClusters}
+	goal := stuck.ServedGoal{ReadOnly: true}
+	for _, i := range writersTo(s, service) {
 		if since, fails := requests.Unserved(s.Rec, i, s.At); fails && s.Impatient(since) && errors.Is(s.LastError(i), record.ErrReadOnly) {
-			f.Clients, f.Since = append(f.Clients, i), max(f.Since, since)
+			goal.Clients, f.Since = append(goal.Clients, i), max(f.Since, since)
 		}
 	}
+	f.Goal = goal
 	return f
 }
 
 // betweenSides explains a database of which one set is demoted, and no other is promoted yet.
-func (s *Scan) betweenSides(c *record.Cutover, f *Finding) {
+func betweenSides(s *Snapshot, c *record.Cutover, f *Finding) {
 	f.Rule = fmt.Sprintf("%s was demoted at %s, and %s has not been promoted. No set takes writes.", c.From, s.Instant(c.Began), c.To)
 	if s.Event(c.Because) != nil {
 		f.From = []int{c.Because}
 	}
-	f.Cure = []Cure{s.onSide(c.To, "promote "+c.To.String(), "with the token it waits until it has every write", "promote", map[string]string{}),
-		s.onSide(c.From, "undo the demotion: promote "+c.From.String(), "", "promote", map[string]string{})}
+	f.Cure = []Cure{onSide(c.To, "promote "+c.To.String(), "with the token it waits until it has every write",
+		"promote", map[string]string{}),
+		onSide(c.From, "undo the demotion: promote "+c.From.String(), "", "promote", map[string]string{})}
 	if c.Ended > 0 {
 		f.Forever, f.Due = false, c.Ended
 		f.Until = c.To.String() + " is promoted at " + s.Instant(c.Ended)
@@ -215,20 +221,20 @@ func endConnections(set string) Cure {
 }
 
 // TakeOver returns the cure that moves clients of this cluster, which is lost, to another one. It first promotes the copies of their databases there.
-func (s *Scan) TakeOver(other string, f *Finding) Cure {
-	move := s.Network.PointTo(other, f.Clients)
+func TakeOver(s *Snapshot, other string, f *Finding) Cure {
+	move := stuck.PointTo(s, other, f.Clients())
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
-		sides := s.sidesOf(s.side(set))
+		sides := sidesOf(s, sideOf(s, set))
 		at := slices.IndexFunc(sides, func(side lang.Side) bool { return side.Cluster == other })
-		if at < 0 || !slices.ContainsFunc(s.ClientsOf(set), func(client int) bool { return slices.Contains(f.Clients, client) }) {
+		if at < 0 || !slices.ContainsFunc(s.ClientsOf(set), func(client int) bool { return slices.Contains(f.Clients(), client) }) {
 			continue
 		}
-		if lead, _ := s.inCharge(sides); lead.Cluster != s.Here() {
+		if lead, _ := inCharge(s, sides); lead.Cluster != s.Here() {
 			f.Details = append(f.Details, lead.String()+" takes the writes now")
 			continue
 		}
 		f.Details = append(f.Details, sides[at].String()+" is a read-only copy, and nothing promotes it: from there, a lost cluster looks like a cut link")
-		promote := s.onSide(sides[at], "promote "+sides[at].String()+" by force, then "+move.Manual,
+		promote := onSide(sides[at], "promote "+sides[at].String()+" by force, then "+move.Manual,
 			"keep clients away from "+s.Here()+" when it returns", "promote", map[string]string{"force": "true"})
 		promote.Do, promote.Loses, promote.Stays = append(promote.Do, move.Do...), true, true
 		move = promote
@@ -237,28 +243,13 @@ func (s *Scan) TakeOver(other string, f *Finding) Cure {
 }
 
 // ReturnsAsPrimary warns if a set of this cluster, which is lost, does not know that another one was promoted in its place.
-func (s *Scan) ReturnsAsPrimary() string {
+func ReturnsAsPrimary(s *Snapshot) string {
 	for i := range s.Rec.Cutovers {
 		if c := &s.Rec.Cutovers[i]; c.How == record.ByForce && c.From.Cluster == s.Here() {
-			if lead, _ := s.inCharge(s.sidesOf(c.From)); lead == c.To {
+			if lead, _ := inCharge(s, sidesOf(s, c.From)); lead == c.To {
 				return c.From.Set + " comes back as a second primary: keep clients away until it follows " + lead.String()
 			}
 		}
 	}
 	return ""
-}
-
-// LostInCutover describes the writes that cut-overs have lost in this cluster, and reports whether all missing writes of the run were lost by cut-overs.
-func (s *Scan) LostInCutover() (lines []string, all bool) {
-	rec, lost := s.Rec, 0
-	for i := range rec.Cutovers {
-		c := &rec.Cutovers[i]
-		if lost += c.Lost; c.Lost == 0 || c.From.Cluster != s.Here() {
-			continue
-		}
-		how := map[string]string{record.WithoutToken: "was promoted without the token", record.ByForce: "was promoted by force"}[c.How]
-		lines = append(lines, fmt.Sprintf("%s that %s acknowledged from %s to %s %s missing at the end: %s %s at %s, and never got them", words.Count(c.Lost, "write"), c.From,
-			s.Instant(c.LostFrom), s.Instant(c.LostFrom+c.LostSpan), words.Plural(c.Lost, "is", "are"), c.To, cmp.Or(how, "was put in charge"), s.Instant(c.Ended)))
-	}
-	return lines, lost > 0 && lost == len(rec.Lost)
 }

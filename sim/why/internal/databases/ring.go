@@ -12,6 +12,8 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/membership"
+	"statefulsim/sim/why/internal/pods"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -19,28 +21,31 @@ import (
 const gossipMeets = 15 * time.Second
 
 // LoneSeeds reports seeds of Cassandra that have come back without their data, and have bootstrapped a second ring.
-func (s *Scan) LoneSeeds() {
+func LoneSeeds(s *Snapshot, earlier Earlier) (found []Finding) {
 	next := sort.Search(len(s.Rec.Frames), func(i int) bool { return s.Rec.Frames[i].At > s.At-gossipMeets })
 	then := &s.Rec.Frames[max(next-1, 0)]
 	for i := range s.Frame.Members {
 		own := &s.Frame.Members[i]
 		object, other := store.Pod.String()+" "+own.Pod, leftBehind(s.Frame, own.Pod)
-		if other == nil || leftBehind(then, own.Pod) == nil || s.FindingOf(object) != nil {
+		explained := earlier.Of(object) != nil || stuck.Explains(found, object)
+		if other == nil || leftBehind(then, own.Pod) == nil || explained {
 			continue
 		}
-		f := Finding{State: "is a ring of its own", Forever: true, Stale: true, Breaks: true, Source: "apache/cassandra: gms/Gossiper.java",
+		f := Finding{State: "is a ring of its own", Forever: true, Goal: stuck.OneRingGoal{},
+			Source: "apache/cassandra: gms/Gossiper.java",
 			Rule: own.Pod + " came back without its data and found no other seed, so it bootstrapped a second, empty ring. " +
 				"The others still try its old address: they look up the seeds only when they start.",
-			Cure: []Cure{s.remedy(s.repairOf(own, other))}}
+			Cure: []Cure{membership.RemedyCure(s, repairOf(s, own, other))}}
 		if opened := s.Last(trace.KindMember, own.Pod, func(e *record.Event) bool { return e.Verb == trace.VerbOpen }); opened != nil {
 			f.Since, f.From = opened.At, []int{opened.Seq}
 		}
 		namespace, name := trace.SplitName(own.Pod)
 		if pod, there := store.Get[*corev1.Pod](s.View, namespace, name); there {
-			s.emptiedWith(pod, &f)
+			pods.EmptiedWith(s, pod, &f)
 		}
-		s.Add(object, f)
+		found = append(found, stuck.Complete(s, object, f))
 	}
+	return found
 }
 
 // leftBehind returns a member that misses a pod, while the member in that pod serves in a ring that has nobody else; or nil.
@@ -59,7 +64,7 @@ func leftBehind(frame *record.Frame, pod string) *record.MemberState {
 
 // repairOf returns the remedy for a member that lacks rows, by the ring as another member knows it, or as it does itself. A repair fails
 // while an owner is down, so dead host IDs have to go first.
-func (s *Scan) repairOf(m, via *record.MemberState) (remedy trace.Remedy) {
+func repairOf(s *Snapshot, m, via *record.MemberState) (remedy trace.Remedy) {
 	former, up := via.Former, len(via.Voters)-len(via.Former)
 	var apart []string
 	if via != m {

@@ -42,14 +42,16 @@ func doubled(d *record.Double, at time.Duration) bool {
 }
 
 // TwoPrimaries reports sets of which several members accept writes.
-func (s *Scan) TwoPrimaries() {
+func TwoPrimaries(s *Snapshot) (found []Finding) {
 	for i := range s.Rec.SplitBrains {
 		b := &s.Rec.SplitBrains[i]
 		if !split(b, s.At) || b.Sides != nil {
 			continue
 		}
 		f := Finding{
-			State: "several primaries", Symptom: stuck.SeveralPrimaries, Since: b.From, Forever: true, From: []int{b.Because}, Breaks: true,
+			State: "several primaries", Symptom: stuck.SeveralPrimaries, Since: b.From, Forever: true,
+			From: []int{b.Because},
+			Goal: stuck.OnePrimaryGoal{},
 			Rule: fmt.Sprintf("%s accept writes at the same time and do not replicate to each other. Only one side's writes will be kept. The other side keeps acknowledging writes that will be lost.",
 				words.And(b.Pods)),
 			Source: "postgresql.org/docs/current/warm-standby-failover.html",
@@ -64,52 +66,55 @@ func (s *Scan) TwoPrimaries() {
 		for _, name := range b.Names {
 			f.Related = append(f.Related, store.Pod.String()+" "+name)
 		}
-		switch founded := s.secondFounding(b); {
+		switch founded := secondFounding(s, b); {
 		case founded != nil:
-			s.twoDatabases(b, founded, &f)
-		case reports && !s.replaced(b):
-			s.usurped(b, &f)
+			twoDatabases(s, b, founded, &f)
+		case reports && !replaced(s, b):
+			usurped(s, b, &f)
 		default:
-			s.fence(&f, b.Names[0])
+			fence(s, &f, b.Names[0])
 		}
-		s.Add(store.StatefulSet.String()+" "+b.Set, f)
+		found = append(found, stuck.Complete(s, store.StatefulSet.String()+" "+b.Set, f))
 	}
+	return found
 }
 
 // TwoProcesses reports pods of which two processes run.
-func (s *Scan) TwoProcesses() {
+func TwoProcesses(s *Snapshot) (found []Finding) {
 	for i := range s.Rec.Doubles {
 		d := &s.Rec.Doubles[i]
 		object := store.Pod.String() + " " + d.Pod
-		if !doubled(d, s.At) || s.FindingOf(object) != nil {
+		if !doubled(d, s.At) || stuck.Explains(found, object) {
 			continue
 		}
 		f := Finding{
-			State: "runs twice", Since: d.From, Forever: true, From: []int{d.Apart, d.Began}, Breaks: true,
+			State: "runs twice", Since: d.From, Forever: true, From: []int{d.Apart, d.Began},
+			Goal: stuck.OneProcessGoal{},
 			Rule: fmt.Sprintf("Two processes named %s are running, %s. Both act as the same member and may write to the same data. The pod was force-deleted while its process was still running, so Kubernetes no longer tracks that process.",
 				d.Pod, d.Where()),
 			Source: "kubernetes.io/docs/tasks/run-application/force-delete-stateful-set-pod",
 		}
 		if s.SilenceOf(d.Nodes[0]) != nil || s.FaultEvents("partition") != nil {
-			s.fenceNode(&f, d.Nodes[0], "the old process of "+d.Pod)
+			fenceNode(s, &f, d.Nodes[0], "the old process of "+d.Pod)
 		} else { // its kubelet knows that the pod was deleted
 			f.Forever, f.Until, f.Cure = false, "the kubelet of "+d.Nodes[0]+" has stopped the old process", []Cure{endForgotten(d)}
-			if due := s.graceOfOld(d); due > s.At {
+			if due := graceOfOld(s, d); due > s.At {
 				f.Due, f.Until = due, "the old process's grace period expires"+s.When(" at ", due)
 			}
 		}
-		s.Add(object, f)
+		found = append(found, stuck.Complete(s, object, f))
 	}
+	return found
 }
 
 // graceOfOld is when a process at the latest ends whose pod was deleted by force, if its kubelet had begun to end it before; 0 if it had not. The kubelet keeps to
 // the grace period that it began with (pkg/kubelet/kubelet.go:SyncTerminatingPod).
-func (s *Scan) graceOfOld(d *record.Double) time.Duration {
+func graceOfOld(s *Snapshot, d *record.Double) time.Duration {
 	gone := s.Last(store.Pod.String(), d.Pod, func(e *record.Event) bool { return e.Verb == trace.VerbRemove && e.Seq < d.Began })
 	if gone == nil {
 		return 0
 	}
-	before := stuck.NewScan(s.Rec, gone.At-time.Nanosecond)
+	before := stuck.At(s.Rec, gone.At-time.Nanosecond)
 	if before == nil {
 		return 0
 	}
@@ -133,7 +138,7 @@ func endForgotten(d *record.Double) Cure {
 }
 
 // fence adds how to stop a primary that has been replaced.
-func (s *Scan) fence(f *Finding, primary string) {
+func fence(s *Snapshot, f *Finding, primary string) {
 	namespace, name := trace.SplitName(primary)
 	pod, there := store.Get[*corev1.Pod](s.View, namespace, name)
 	switch {
@@ -142,12 +147,12 @@ func (s *Scan) fence(f *Finding, primary string) {
 	case s.NodeReports(pod):
 		f.Cure = append(f.Cure, stuck.Typed(kubecmd.On(pod).Delete(), "stops the older primary; it comes back as a replica"))
 	default:
-		s.fenceNode(f, pod.Spec.NodeName, primary)
+		fenceNode(s, f, pod.Spec.NodeName, primary)
 	}
 }
 
 // fenceNode adds how to stop what runs on a node that does not answer: by its power, or by the network.
-func (s *Scan) fenceNode(f *Finding, node, what string) {
+func fenceNode(s *Snapshot, f *Finding, node, what string) {
 	off := stuck.Manual("shut down the machine of "+node+", which stops "+what+" at once", "the API server cannot stop the process because it cannot reach that kubelet")
 	off.Do = []lang.Action{lang.Crash{Target: lang.Target{Kind: lang.TargetNode, Name: node, Text: "node " + node}}}
 	f.From = append(f.From, s.FaultEvents("partition")...)

@@ -16,6 +16,7 @@ import (
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/membership"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -27,15 +28,15 @@ func Repaired(e *record.Event) bool { return trace.Has[trace.Repaired](e) }
 
 // StaleReads reports members of Cassandra and ScyllaDB that serve without writes which no hint will bring them, while clients read old values.
 // The other kinds catch up by themselves.
-func (s *Scan) StaleReads() {
+func StaleReads(s *Snapshot, earlier Earlier) (found []Finding) {
 	if len(s.Rec.Old) == 0 {
-		return
+		return nil
 	}
 	for pod := range store.All[*corev1.Pod](s.View) {
-		if !s.needsRepairs(pod) || s.FindingOf(stuck.ObjectOf(pod)) != nil {
+		if !needsRepairs(s, pod) || earlier.Of(stuck.ObjectOf(pod)) != nil {
 			continue
 		}
-		reads := s.MissedBy(pod)
+		reads := MissedBy(s, pod)
 		if len(reads) == 0 {
 			continue
 		}
@@ -44,18 +45,22 @@ func (s *Scan) StaleReads() {
 		if s.At-last.Return > stillOld || repaired != nil && repaired.At > last.Call {
 			continue
 		}
-		f := Finding{State: "lacks data", Since: first.Return, Forever: true, Stale: true, Source: "cassandra.apache.org/doc/latest/cassandra/managing/operating/repair.html",
+		f := Finding{State: "lacks data", Since: first.Return, Forever: true, Goal: stuck.RepairedGoal{},
+			Source:  "cassandra.apache.org/doc/latest/cassandra/managing/operating/repair.html",
 			Details: []string{fmt.Sprintf("%s returned an old value, most recently at %s to client %s", words.Count(len(reads), "read"), s.Instant(last.Return), s.Rec.Scenario.Clients[last.Client].Name)}}
-		f.Rule = "Clients read old values because " + pod.Name + " is missing some of its rows. " + s.gap(pod, last.Missed.Return, &f) +
+		f.Rule = "Clients read old values because " + pod.Name + " is missing some of its rows. " +
+			gap(s, pod, last.Missed.Return, &f) +
 			" A read that queries only this replica does not notice and triggers no read repair."
 		own := stuck.MemberIn(s.Frame, snapshot.NameOf(pod))
-		f.Cure = []Cure{s.remedy(s.repairOf(own, own)), stuck.Manual("until then, read and write with QUORUM")}
-		s.Add(stuck.ObjectOf(pod), f)
+		f.Cure = []Cure{membership.RemedyCure(s, repairOf(s, own, own)),
+			stuck.Manual("until then, read and write with QUORUM")}
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(pod), f))
 	}
+	return found
 }
 
 // needsRepairs reports whether only a repair can bring the member in a pod up to date: it serves in a whole ring, and no hints or streams are under way.
-func (s *Scan) needsRepairs(pod *corev1.Pod) bool {
+func needsRepairs(s *Snapshot, pod *corev1.Pod) bool {
 	set, own := s.SetOf(pod), stuck.MemberIn(s.Frame, snapshot.NameOf(pod))
 	if set == nil || own == nil || own.Trouble != nil {
 		return false
@@ -69,15 +74,16 @@ func (s *Scan) needsRepairs(pod *corev1.Pod) bool {
 
 // MissedBy returns the old reads so far that the member in a pod accounts for, by their ends: it has lost the write or was away for it, and had long been back.
 // A deleted row that has returned is none of them, since a repair spreads it.
-func (s *Scan) MissedBy(pod *corev1.Pod) (reads []*invariants.OldRead) {
-	set, name, empty := s.SetOf(pod), snapshot.NameOf(pod), s.emptySince(pod)
+func MissedBy(s *Snapshot, pod *corev1.Pod) (reads []*invariants.OldRead) {
+	set, name, empty := s.SetOf(pod), snapshot.NameOf(pod), emptySince(s, pod)
 	for i := range s.Rec.Old {
 		read := &s.Rec.Old[i]
 		if set == nil || read.Return > s.At || read.Missed.Deletes || path.Dir(read.Key) != set.Namespace+"/"+set.Name {
 			continue
 		}
-		lacks := empty != nil && read.Missed.Return < empty.At && empty.At < read.Call || s.away(name, read.Missed.Return)
-		if lacks && !s.away(name, read.Call) && !s.away(name, read.Call-stuck.UsualPatience) {
+		lacks := empty != nil && read.Missed.Return < empty.At && empty.At < read.Call ||
+			away(s, name, read.Missed.Return)
+		if lacks && !away(s, name, read.Call) && !away(s, name, read.Call-stuck.UsualPatience) {
 			reads = append(reads, read)
 		}
 	}
@@ -86,7 +92,7 @@ func (s *Scan) MissedBy(pod *corev1.Pod) (reads []*invariants.OldRead) {
 }
 
 // emptySince returns the last event with which the member in a pod lost its files, if it then joined without streaming; else nil.
-func (s *Scan) emptySince(pod *corev1.Pod) (lost *record.Event) {
+func emptySince(s *Snapshot, pod *corev1.Pod) (lost *record.Event) {
 	claims := snapshot.ClaimsOf(pod)
 	if len(claims) == 0 {
 		lost = s.LastAbout(store.Pod.String(), snapshot.NameOf(pod), trace.VerbDelete, "")
@@ -105,7 +111,7 @@ func (s *Scan) emptySince(pod *corev1.Pod) (lost *record.Event) {
 }
 
 // away reports whether the others counted the member in a pod at an instant, and it did not run, or one of them did not hear from it.
-func (s *Scan) away(pod string, at time.Duration) bool {
+func away(s *Snapshot, pod string, at time.Duration) bool {
 	next := sort.Search(len(s.Rec.Frames), func(i int) bool { return s.Rec.Frames[i].At > at })
 	then := &s.Rec.Frames[max(next-1, 0)]
 	own := stuck.MemberIn(then, pod)
@@ -115,8 +121,8 @@ func (s *Scan) away(pod string, at time.Duration) bool {
 }
 
 // gap says why the member in a pod lacks a write of an instant, and puts the finding down to that.
-func (s *Scan) gap(pod *corev1.Pod, written time.Duration, f *Finding) string {
-	if lost := s.emptySince(pod); lost != nil && written < lost.At {
+func gap(s *Snapshot, pod *corev1.Pod, written time.Duration, f *Finding) string {
+	if lost := emptySince(s, pod); lost != nil && written < lost.At {
 		f.From, f.Accused = append(f.From, lost.Seq), lost.Seq
 		return "It lost its data" + s.When(" at ", lost.At) + " and came back empty. A seed does not stream data when it joins."
 	}

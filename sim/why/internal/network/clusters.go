@@ -8,10 +8,10 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/requests"
+	"statefulsim/sim/why/internal/databases"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -23,68 +23,47 @@ const (
 
 const clustersSource = "kubernetes.io/docs/setup/best-practices/multiple-zones"
 
-// LostCluster explains a cluster without power, and reports whether it is one. Its objects are then only what its API server knew last, so no other rule
-// applies.
-func (s *Scan) LostCluster() bool {
+// LostCluster reports a cluster without power.
+func LostCluster(s *Snapshot) []Finding {
 	faults := s.Blackouts(s.Here())
-	if len(faults) == 0 {
-		return false
+	if len(faults) == 0 || !s.Impatient(faults[0].Begun.At) {
+		return nil
 	}
 	first := faults[0].Begun
-	if !s.Impatient(first.At) {
-		return true
-	}
-	f := Finding{State: "down", Since: first.At, Forever: true, Whole: true, Source: clustersSource, From: stuck.FaultStarts(faults),
+	f := Finding{State: "down", Since: first.At, Forever: true, Source: clustersSource, From: stuck.FaultStarts(faults),
 		Rule: "All machines of " + s.Here() + " have lost power, those of the control plane too. Kubernetes moves no pod and no client to another cluster. The disks keep their data."}
 	if lost := s.LastAbout(trace.KindCluster, s.Here(), trace.VerbCrash, ""); lost != nil {
 		f.From = append(f.From, lost.Seq)
 	}
 	f.Cure = []Cure{stuck.Repair("restore the power in " + s.Here())}
-	f.Cure[0].Note = s.Databases.ReturnsAsPrimary()
-	s.leftClients(&f)
-	s.Add(KindCluster+" "+s.Here(), f)
-	return true
+	f.Cure[0].Note = databases.ReturnsAsPrimary(s)
+	leftClients(s, &f)
+	return []Finding{stuck.Complete(s, KindCluster+" "+s.Here(), f)}
 }
 
 // leftClients adds the clients that still use a cluster which they cannot reach, and the other clusters that they could use.
-func (s *Scan) leftClients(f *Finding) {
+func leftClients(s *Snapshot, f *Finding) {
+	var clients []int
 	for i := range s.Rec.Scenario.Clients {
 		if _, vain := requests.Unserved(s.Rec, i, s.At); vain && s.Asks(i) {
-			f.Clients = append(f.Clients, i)
+			clients = append(clients, i)
 		}
 	}
-	n := len(f.Clients)
+	f.Goal = stuck.ClusterGoal{Clients: clients}
+	n := len(clients)
 	if n == 0 {
 		return
 	}
-	f.Details = append(f.Details, s.clientNames(f.Clients)+words.Plural(n, " still uses ", " still use ")+s.Here()+words.Plural(n, " and gets", " and get")+" no answer")
+	f.Details = append(f.Details, stuck.ClientNames(s, clients)+words.Plural(n, " still uses ", " still use ")+s.Here()+words.Plural(n, " and gets", " and get")+" no answer")
 	for _, other := range s.Rec.Scenario.ClusterNames() {
-		if other != s.Here() && len(s.Blackouts(other)) == 0 && s.offers(other, f.Clients) {
-			f.Cure = append(f.Cure, s.Databases.TakeOver(other, f))
+		if other != s.Here() && len(s.Blackouts(other)) == 0 && offers(s, other, clients) {
+			f.Cure = append(f.Cure, databases.TakeOver(s, other, f))
 		}
 	}
 }
 
-// clientNames returns "client writer", or "clients shop and billing".
-func (s *Scan) clientNames(clients []int) string {
-	var names []string
-	for _, i := range clients {
-		names = append(names, s.Rec.Scenario.Clients[i].Name)
-	}
-	return words.Plural(len(names), "client ", "clients ") + words.And(names)
-}
-
-// PointTo is the cure that moves clients to another cluster.
-func (s *Scan) PointTo(cluster string, clients []int) Cure {
-	c := stuck.Manual("point " + s.clientNames(clients) + " to " + cluster)
-	for _, i := range clients {
-		c.Do = append(c.Do, lang.MoveClient{Client: s.Rec.Scenario.Clients[i].Name, To: cluster})
-	}
-	return c
-}
-
 // offers reports whether another cluster has the Services of some clients.
-func (s *Scan) offers(cluster string, clients []int) bool {
+func offers(s *Snapshot, cluster string, clients []int) bool {
 	there := snapshot.At(s.Rec.Of(cluster), s.At)
 	return there != nil && !slices.ContainsFunc(clients, func(i int) bool {
 		c := &s.Rec.Scenario.Clients[i]
@@ -94,7 +73,7 @@ func (s *Scan) offers(cluster string, clients []int) bool {
 }
 
 // CutLinks reports the links between this cluster and others that carry nothing: one finding for each fault.
-func (s *Scan) CutLinks() {
+func CutLinks(s *Snapshot) (found []Finding) {
 	for i := range s.Rec.Cuts {
 		c := &s.Rec.Cuts[i]
 		if s.Here() == "" || !s.Impatient(c.At) {
@@ -113,8 +92,10 @@ func (s *Scan) CutLinks() {
 		if c.OneWay || c.Action == "hold" {
 			way = "from " + c.From.String() + " to " + c.To.String()
 		}
-		s.Add(links[0], Finding{State: "cut", Since: c.At, Forever: true, Whole: true, Like: links[1:], Source: clustersSource, From: []int{c.Seq}, Cut: c.Step,
+		found = append(found, stuck.Complete(s, links[0], Finding{State: "cut", Since: c.At, Forever: true, Like: links[1:], Source: clustersSource, From: []int{c.Seq},
+			Goal: stuck.LinkGoal{CutBy: c.Step},
 			Rule: fmt.Sprintf("No message gets through %s. Each cluster goes on by itself, and cannot tell the cut from the loss of the other side.", way),
-			Cure: []Cure{stuck.Repair("repair the network between the clusters")}})
+			Cure: []Cure{stuck.Repair("repair the network between the clusters")}}))
 	}
+	return found
 }

@@ -10,11 +10,12 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/why/internal/membership"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // noNames is the fault because of which no name is resolved, for anybody; nil if there is none.
-func (s *Scan) noNames() *snapshot.Fault {
+func noNames(s *Snapshot) *snapshot.Fault {
 	for _, fault := range s.DNSFaults() {
 		if do, is := fault.Step.Do.(lang.FailDNS); !is || do.Names == "*" && do.From.Kind == "" {
 			return &fault
@@ -24,15 +25,15 @@ func (s *Scan) noNames() *snapshot.Fault {
 }
 
 // nameless explains a Service whose clients do not get its address, although it leads to a pod that is healthy. Problems of the set's other pods are then not the cause.
-func (s *Scan) nameless(service *corev1.Service, set *appsv1.StatefulSet, f *Finding) bool {
+func nameless(s *Snapshot, earlier Earlier, service *corev1.Service, set *appsv1.StatefulSet, f *Finding) bool {
 	var well []string
 	for pod := range store.In[*corev1.Pod](s.View, service.Namespace) {
-		if stuck.LeadsTo(service, pod) && snapshot.Settled(pod) && s.FindingOf(stuck.ObjectOf(pod)) == nil {
+		if stuck.LeadsTo(service, pod) && snapshot.Settled(pod) && earlier.Of(stuck.ObjectOf(pod)) == nil {
 			well = append(well, pod.Name)
 		}
 	}
-	g, told, fault := s.Databases.Group(set), s.FindingOf(stuck.ObjectOf(set)), s.noNames()
-	if fault == nil || len(well) == 0 || g != nil && !g.Serves || told != nil && len(told.Clients) > 0 {
+	g, told, fault := membership.GroupOf(s, set), earlier.Of(stuck.ObjectOf(set)), noNames(s)
+	if fault == nil || len(well) == 0 || g != nil && !g.Serves || told != nil && len(told.Clients()) > 0 {
 		return false
 	}
 	f.Rule = fmt.Sprintf("The clients of %s cannot resolve its address: %s is still active. %s, to which it routes, %s Ready.",
@@ -53,7 +54,7 @@ const (
 
 // unresolved explains a container that waits for a server which is Ready, and whose name it does not get resolved.
 func (h *held) unresolved(service *corev1.Service) bool {
-	fault := h.noNames()
+	fault := noNames(h.Snapshot)
 	if fault == nil || len(h.ready(service)) == 0 {
 		return false
 	}

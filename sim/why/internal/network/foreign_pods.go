@@ -23,7 +23,7 @@ import (
 )
 
 // ForeignPods reports Services that also lead to pods that do not serve their clients, such as those of a Job with the labels of a database.
-func (s *Scan) ForeignPods() {
+func ForeignPods(s *Snapshot) (found []Finding) {
 	for service := range store.All[*corev1.Service](s.View) {
 		var strange, own []*corev1.Pod
 		var first *record.Event
@@ -32,7 +32,7 @@ func (s *Scan) ForeignPods() {
 				continue
 			}
 			e := s.Last(store.Pod.String(), snapshot.NameOf(pod), func(e *record.Event) bool { return e.Verb == trace.VerbRefuse && e.Reason == service.Name })
-			if e == nil && s.ofOtherDatabase(service, pod) {
+			if e == nil && ofOtherDatabase(s, service, pod) {
 				e = s.LastAbout(store.Pod.String(), snapshot.NameOf(pod), trace.VerbUpdate, trace.ReasonReady)
 			}
 			if e == nil {
@@ -44,7 +44,7 @@ func (s *Scan) ForeignPods() {
 				first = e
 			}
 		}
-		if first == nil || !s.Impatient(first.At) || s.leadsToClosed(service, s.clientPort(service), &Finding{}) { // then the port is wrong, not the selector
+		if first == nil || !s.Impatient(first.At) || leadsToClosed(s, service, clientPort(s, service), &Finding{}) { // then the port is wrong, not the selector
 			continue
 		}
 		says := first.Detail
@@ -56,21 +56,24 @@ func (s *Scan) ForeignPods() {
 			says = "reach another server"
 		}
 		f := Finding{
-			State: "also routes to pods that do not serve its clients", Since: first.At, Forever: true, From: []int{first.Seq}, Strangers: strange,
+			State: "also routes to pods that do not serve its clients", Since: first.At, Forever: true,
+			From: []int{first.Seq},
+			Goal: stuck.DeselectedGoal{Pods: strange},
 			Rule: fmt.Sprintf("A Service routes to all Ready pods that match its selector, here %s. %s matches too. Connections that go there %s.",
-				labels.Set(service.Spec.Selector), s.withOwner(strange[0]), says),
+				labels.Set(service.Spec.Selector), withOwner(s, strange[0]), says),
 			Source: "staging/src/k8s.io/endpointslice/utils.go:podToEndpoint; kubernetes.io/docs/concepts/services-networking/service",
-			Cure:   s.apart(service, strange, own),
+			Cure:   apart(s, service, strange, own),
 		}
 		for _, other := range strange[1:] {
-			f.Details = append(f.Details, "so does "+s.withOwner(other))
+			f.Details = append(f.Details, "so does "+withOwner(s, other))
 		}
-		s.Add(stuck.ObjectOf(service), f)
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(service), f))
 	}
+	return found
 }
 
 // ofOtherDatabase reports whether a pod is a member of another database than that for which a Service is. Its clients notice that only when they come to such a pod.
-func (s *Scan) ofOtherDatabase(service *corev1.Service, pod *corev1.Pod) bool {
+func ofOtherDatabase(s *Snapshot, service *corev1.Service, pod *corev1.Pod) bool {
 	var databases []*appsv1.StatefulSet
 	for set := range store.In[*appsv1.StatefulSet](s.View, service.Namespace) {
 		if s.Rec.Scenario.Runs.Of(set).Stores() && lang.LeadsTo(service, set.Spec.Template.Labels) {
@@ -82,7 +85,7 @@ func (s *Scan) ofOtherDatabase(service *corev1.Service, pod *corev1.Pod) bool {
 }
 
 // withOwner names a pod with the CronJob, or whatever else has created it.
-func (s *Scan) withOwner(pod *corev1.Pod) string {
+func withOwner(s *Snapshot, pod *corev1.Pod) string {
 	if _, cron := s.JobOf(pod); cron != nil {
 		return "pod " + pod.Name + " of CronJob " + cron.Name
 	}
@@ -99,7 +102,7 @@ func (s *Scan) withOwner(pod *corev1.Pod) string {
 }
 
 // apart keeps a Service from leading to strangers: by a label that only its own pods have, or else by another value for those of the strangers.
-func (s *Scan) apart(service *corev1.Service, strange, own []*corev1.Pod) []Cure {
+func apart(s *Snapshot, service *corev1.Service, strange, own []*corev1.Pod) []Cure {
 	with := func(pods []*corev1.Pod) (all []map[string]string) {
 		for _, pod := range pods {
 			all = append(all, pod.Labels)
@@ -113,7 +116,7 @@ func (s *Scan) apart(service *corev1.Service, strange, own []*corev1.Pod) []Cure
 	_, cron := s.JobOf(pod)
 	key := lang.FirstLabel(service.Spec.Selector)
 	if cron == nil {
-		return []Cure{stuck.Manual("give "+s.withOwner(pod)+" a different value for the label "+key, "change it in the template and in the selector too")}
+		return []Cure{stuck.Manual("give "+withOwner(s, pod)+" a different value for the label "+key, "change it in the template and in the selector too")}
 	}
 	op, _ := json.Marshal(map[string]string{"op": "replace", "path": "/spec/jobTemplate/spec/template/metadata/labels/" + strings.NewReplacer("~", "~0", "/", "~1").Replace(key), "value": cron.Name}) // plain text
 	var names []string

@@ -15,6 +15,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/record"
+	"statefulsim/sim/why/internal/nodes"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -122,7 +123,7 @@ func (h *held) maker() (template store.Object, list string) {
 	if set := h.SetOf(h.pod); set != nil {
 		return set, list
 	}
-	if deployment := h.Nodes.DeploymentOf(h.pod); deployment != nil {
+	if deployment := nodes.DeploymentOf(h.Snapshot, h.pod); deployment != nil {
 		return deployment, list
 	}
 	return nil, ""

@@ -19,8 +19,8 @@ import (
 	"statefulsim/sim/why/internal/stuck"
 )
 
-// viewOf returns the objects of a cluster at the instant of the scan.
-func (s *Scan) viewOf(cluster string) *store.View {
+// viewOf returns the objects of a cluster at the instant of the snapshot.
+func viewOf(s *Snapshot, cluster string) *store.View {
 	if now := snapshot.At(s.Rec.Of(cluster), s.At); now != nil {
 		return now.View
 	}
@@ -36,7 +36,7 @@ type Division struct {
 }
 
 // Divisions lists the databases of this cluster that are only a part of a set at Karmada's hub.
-func (s *Scan) Divisions() (all []Division) {
+func Divisions(s *Snapshot) (all []Division) {
 	scenario := s.Rec.Scenario
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
 		if scenario.Hub.Tool != federation.Karmada || set.Labels[federation.Karmada.Managed()] == "" || !scenario.Runs.Of(set).Stores() {
@@ -44,7 +44,7 @@ func (s *Scan) Divisions() (all []Division) {
 		}
 		d, sum := Division{Set: set}, 0
 		for _, name := range scenario.ClusterNames() {
-			switch part, there := store.Get[*appsv1.StatefulSet](s.viewOf(name), set.Namespace, set.Name); {
+			switch part, there := store.Get[*appsv1.StatefulSet](viewOf(s, name), set.Namespace, set.Name); {
 			case there && name == scenario.Hub.Cluster:
 				d.Whole = identity.Replicas(part)
 			case there && identity.Replicas(part) > 0:
@@ -60,32 +60,35 @@ func (s *Scan) Divisions() (all []Division) {
 }
 
 // SplitByKarmada reports a database that Karmada has cut into several.
-func (s *Scan) SplitByKarmada() {
-	for _, d := range s.Divisions() {
+func SplitByKarmada(s *Snapshot) (found []Finding) {
+	for _, d := range Divisions(s) {
 		created := s.LastAbout("StatefulSet", snapshot.NameOf(d.Set), trace.VerbCreate, "")
 		if created == nil {
 			continue
 		}
-		s.Add(stuck.ObjectOf(d.Set), Finding{State: "one of " + words.Count(len(d.Clusters), "database"), Since: created.At, Forever: true, Breaks: true, From: []int{created.Seq},
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(d.Set), Finding{State: "one of " + words.Count(len(d.Clusters), "database"), Since: created.At, Forever: true,
+			Goal: stuck.OnePrimaryGoal{}, From: []int{created.Seq},
 			Rule: fmt.Sprintf("Karmada has divided the %d replicas of %s: %s. Each part founds a database of its own, and none gets the writes of another.",
 				d.Whole, d.Set.Name, words.And(d.Shares)),
 			Source: "karmada-io/karmada: pkg/resourceinterpreter/default/native", Links: []string{"https://github.com/karmada-io/karmada/issues/4581"},
-			Cure: []Cure{stuck.Manual("name one cluster in the PropagationPolicy, and export the Service to the others", "first save what was written in the other clusters")}})
+			Cure: []Cure{stuck.Manual("name one cluster in the PropagationPolicy, and export the Service to the others", "first save what was written in the other clusters")}}))
 	}
+	return found
 }
 
-// Unpropagated reports Federated objects that a cluster does not have as the hub describes them.
-func (s *Scan) Unpropagated() {
+// NotInAllClusters reports Federated objects that a cluster does not have as the hub describes them.
+func NotInAllClusters(s *Snapshot) (found []Finding) {
 	if hub := s.Rec.Scenario.Hub; hub.Tool != federation.KubeFed || hub.Cluster != s.Rec.Scenario.Here {
-		return
+		return nil
 	}
 	for d := range s.View.Definitions() {
 		for o := range s.View.Resources(d.Of()) {
 			if d.Group == kinds.KubeFedGroup {
-				s.notPropagated(o)
+				found = append(found, notPropagated(s, o)...)
 			}
 		}
 	}
+	return found
 }
 
 // unanswered reports whether the status of a Federated object says that a cluster does not answer.
@@ -103,22 +106,24 @@ func Unpropagated(o *unstructured.Unstructured) bool {
 	return slices.ContainsFunc(conditions, func(c any) bool { fields, _ := c.(map[string]any); return fields["status"] == "False" })
 }
 
-func (s *Scan) notPropagated(o *unstructured.Unstructured) {
+func notPropagated(s *Snapshot, o *unstructured.Unstructured) []Finding {
 	told := s.Last(o.GetKind(), snapshot.NameOf(o), func(e *record.Event) bool { return e.Verb == trace.VerbEvent })
 	if !Unpropagated(o) || told == nil {
-		return
+		return nil
 	}
-	f := Finding{State: told.Reason, Since: told.At, Forever: true, Federated: true, From: []int{told.Seq}, Source: "kubernetes-retired/kubefed: docs/userguide.md",
+	f := Finding{State: told.Reason, Since: told.At, Forever: true, Goal: stuck.PropagatedGoal{},
+		From: []int{told.Seq}, Source: "kubernetes-retired/kubefed: docs/userguide.md",
 		Rule: "KubeFed cannot bring it to every cluster of its placement. A cluster keeps what it has until that succeeds.", Details: []string{told.Detail},
 		Cure: []Cure{stuck.Manual("fix what the message names; KubeFed tries again by itself")}}
 	for _, other := range s.Rec.Scenario.ClusterNames() {
 		apart := f
 		apart.From, apart.Cure = nil, nil // the hub notices by a timer, whose own causes say nothing
-		if told.Reason == trace.ReasonClusterNotReady && unanswered(o, other) && s.BlameOtherCluster(other, &apart) {
+		if told.Reason == trace.ReasonClusterNotReady && unanswered(o, other) &&
+			stuck.BlameOtherCluster(s, other, &apart) {
 			f = apart
 		}
 	}
-	s.Add(stuck.ObjectOf(o), f)
+	return []Finding{stuck.Complete(s, stuck.ObjectOf(o), f)}
 }
 
 // imported explains a container that waits for a name in clusterset.local, and reports whether it is one.

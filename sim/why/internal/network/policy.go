@@ -26,13 +26,14 @@ type drop struct {
 	event *record.Event
 }
 
-// BlockedByPolicy reports the NetworkPolicies that drop connections. It comes last, and puts each finding before those that follow from it.
-func (s *Scan) BlockedByPolicy() {
+// BlockedByPolicy reports the NetworkPolicies that drop connections. It is a pass: it returns all findings, with each
+// policy before those that follow from it.
+func BlockedByPolicy(s *Snapshot, found []Finding) []Finding {
 	if s.View.Len(store.NetworkPolicy) == 0 {
-		return
+		return found
 	}
 	rules := policy.In(s.View.Objects, s.Rec.Scenario.Partial)
-	for drops := s.drops(rules); len(drops) > 0; {
+	for drops := drops(s, rules); len(drops) > 0; {
 		object := drops[0].object()
 		var own []drop
 		drops = slices.DeleteFunc(drops, func(d drop) bool {
@@ -41,10 +42,11 @@ func (s *Scan) BlockedByPolicy() {
 			}
 			return d.object() == object
 		})
-		if s.Impatient(own[0].event.At) || slices.ContainsFunc(s.Findings, func(f Finding) bool { return s.followsFrom(&f, own) }) {
-			s.addBlocking(object, rules, own)
+		if s.Impatient(own[0].event.At) || slices.ContainsFunc(found, func(f Finding) bool { return followsFrom(s, &f, own) }) {
+			found = withPolicy(s, found, object, rules, own)
 		}
 	}
+	return found
 }
 
 // object names the first of the policies that decide.
@@ -53,12 +55,12 @@ func (d *drop) object() string {
 }
 
 // drops returns the connections that are barred now and that somebody has tried, oldest first.
-func (s *Scan) drops(rules *policy.Rules) (all []drop) {
+func drops(s *Snapshot, rules *policy.Rules) (all []drop) {
 	known := map[string]bool{}
 	for i := 0; i < len(s.Rec.Events) && s.Rec.Events[i].At <= s.At; i++ {
 		e := &s.Rec.Events[i]
 		was, is := e.Data.(policy.Verdict)
-		if !is || !s.refresh(&was.From) || !s.refresh(&was.To) {
+		if !is || !refresh(s, &was.From) || !refresh(s, &was.To) {
 			continue
 		}
 		if v := rules.Judge(was.Connection); v.Passage == policy.Barred && !known[v.Why()] {
@@ -69,7 +71,7 @@ func (s *Scan) drops(rules *policy.Rules) (all []drop) {
 }
 
 // refresh gives an end the labels that its pod has now, and reports whether it is still there.
-func (s *Scan) refresh(e *policy.End) bool {
+func refresh(s *Snapshot, e *policy.End) bool {
 	if e.Pod == "" {
 		return !slices.ContainsFunc(s.Rec.Scenario.Clients, func(c lang.Client) bool { return e.Name == "client "+c.Name && c.Until > 0 && c.Until <= s.At })
 	}
@@ -80,16 +82,18 @@ func (s *Scan) refresh(e *policy.End) bool {
 	return there
 }
 
-// addBlocking adds the finding about a policy.
-func (s *Scan) addBlocking(object string, rules *policy.Rules, drops []drop) {
+// withPolicy returns the findings and one more about a policy.
+func withPolicy(s *Snapshot, found []Finding, object string, rules *policy.Rules, drops []drop) []Finding {
 	first := &drops[0]
 	f := Finding{State: "blocking connections", Since: first.event.At, Forever: true, Source: policySource, From: []int{first.event.Seq},
 		Rule: "A pod that a policy selects gets only the connections that some rule allows: " + first.Why() + "."}
 	if len(first.By) > 1 {
 		f.Details = append(f.Details, first.Policy()+" select "+first.Isolated().Name)
 	}
+	var goal stuck.AllowedGoal
 	for i, d := range drops {
-		if f.Barred = append(f.Barred, d.Connection); i > 0 && i <= stuck.Few {
+		goal.Connections = append(goal.Connections, d.Connection)
+		if i > 0 && i <= stuck.Few {
 			f.Details = append(f.Details, d.Why())
 		}
 	}
@@ -99,37 +103,38 @@ func (s *Scan) addBlocking(object string, rules *policy.Rules, drops []drop) {
 	if step := s.BegunBy(first.event.Seq); step != nil && first.To.Is != policy.DNS && first.event.At-step.At > stuck.UsualPatience {
 		f.Details = append(f.Details, "a policy does not close connections that are open, so nothing failed until "+s.Instant(first.event.At))
 	}
-	at := s.subordinate(&f, object, drops)
-	s.allow(&f, rules)
-	s.Add(object, f)
-	s.Findings = slices.Insert(s.Findings[:len(s.Findings)-1], at, s.Findings[len(s.Findings)-1])
-}
-
-// subordinate lets the findings that follow from dropped connections point to the policy. It returns the index of the first one, or else their number.
-func (s *Scan) subordinate(f *Finding, object string, drops []drop) (first int) {
-	first = len(s.Findings)
-	for i := range s.Findings {
-		other := &s.Findings[i]
-		if !s.followsFrom(other, drops) {
+	at := len(found)
+	for i := range found {
+		if !followsFrom(s, &found[i], drops) {
 			continue
 		}
-		own := max(0, slices.IndexFunc(drops, func(d drop) bool { return other.Object == "Pod "+d.From.Name }))
-		other.Details = append(other.Details, drops[own].String())
-		other.Cure = slices.Insert(slices.DeleteFunc(other.Cure, func(c Cure) bool {
-			return !c.Typed() && !c.Heals && !strings.HasPrefix(c.Prerequisite, "NetworkPolicy ")
-		}), 0, stuck.FixFirst(object, ""))
-		if first, f.Related = min(first, i), append(f.Related, other.Object); f.Behind == nil || other.Group {
-			f.Behind, f.Clients = new(*other), other.Clients
+		found[i] = pointingTo(object, drops, found[i])
+		at, f.Related = min(at, i), append(f.Related, found[i].Object)
+		if goal.Behind == nil || found[i].AboutMembers() {
+			goal.Behind = new(found[i])
 		}
 	}
-	return first
+	f.Goal = goal
+	allow(s, &f, rules, goal.Connections)
+	return slices.Insert(found, at, stuck.Complete(s, object, f))
+}
+
+// pointingTo returns a finding that follows from dropped connections, with the policy as the first thing to fix.
+func pointingTo(object string, drops []drop, f Finding) Finding {
+	own := max(0, slices.IndexFunc(drops, func(d drop) bool { return f.Object == "Pod "+d.From.Name }))
+	f.Details = append(slices.Clip(f.Details), drops[own].String())
+	kept := slices.DeleteFunc(slices.Clone(f.Cure), func(c Cure) bool {
+		return !c.Typed() && !c.Heals && !strings.HasPrefix(c.Prerequisite, "NetworkPolicy ")
+	})
+	f.Cure = slices.Insert(kept, 0, stuck.FixFirst(object, ""))
+	return f
 }
 
 // followsFrom reports whether a finding is about somebody whom policies keep from something, or about the database that is at an end.
-func (s *Scan) followsFrom(f *Finding, drops []drop) bool {
-	return f.Barred == nil && slices.ContainsFunc(drops, func(d drop) bool {
+func followsFrom(s *Snapshot, f *Finding, drops []drop) bool {
+	return !stuck.Is[stuck.AllowedGoal](f.Goal) && slices.ContainsFunc(drops, func(d drop) bool {
 		if d.From.Pod == "" && d.From.Is != policy.Operator {
-			return slices.ContainsFunc(f.Clients, func(i int) bool { return s.Rec.Scenario.Clients[i].Name == d.From.Group })
+			return slices.ContainsFunc(f.Clients(), func(i int) bool { return s.Rec.Scenario.Clients[i].Name == d.From.Group })
 		}
 		for _, e := range []policy.End{d.From, d.To} {
 			pod, there := store.Get[*corev1.Pod](s.View, e.Namespace, e.Pod)
@@ -137,7 +142,7 @@ func (s *Scan) followsFrom(f *Finding, drops []drop) bool {
 				continue
 			}
 			runs := pod.Spec.NodeName != "" && pod.DeletionTimestamp == nil && pod.Status.PodIP != ""
-			if set := s.SetOf(pod); runs && f.About(stuck.ObjectOf(pod)) || set != nil && s.aboutDatabase(f, snapshot.NameOf(set), stuck.ObjectOf(set)) {
+			if set := s.SetOf(pod); runs && f.About(stuck.ObjectOf(pod)) || set != nil && aboutDatabase(s, f, snapshot.NameOf(set), stuck.ObjectOf(set)) {
 				return true
 			}
 		}
@@ -146,11 +151,11 @@ func (s *Scan) followsFrom(f *Finding, drops []drop) bool {
 }
 
 // aboutDatabase reports whether a finding says that the database of a set does not serve.
-func (s *Scan) aboutDatabase(f *Finding, name, object string) bool {
+func aboutDatabase(s *Snapshot, f *Finding, name, object string) bool {
 	if f.Object == object {
-		return f.Group || f.Unled != nil || f.Parts != nil
+		return f.AboutMembers() || stuck.Is[stuck.PrimaryGoal](f.Goal)
 	}
-	return slices.ContainsFunc(f.Clients, func(i int) bool {
+	return slices.ContainsFunc(f.Clients(), func(i int) bool {
 		c := &s.Rec.Scenario.Clients[i]
 		service, there := store.Get[*corev1.Service](s.View, c.Namespace, c.Service)
 		return there && s.SetBehind(service) != nil && snapshot.NameOf(s.SetBehind(service)) == name
@@ -158,12 +163,12 @@ func (s *Scan) aboutDatabase(f *Finding, name, object string) bool {
 }
 
 // allow proposes policies for the dropped connections, and for those that the same pods would try next.
-func (s *Scan) allow(f *Finding, rules *policy.Rules) {
-	needed := slices.Clone(f.Barred)
-	for _, c := range f.Barred {
-		needed = append(needed, s.needsOf(rules, c.From)...)
+func allow(s *Snapshot, f *Finding, rules *policy.Rules, barred []policy.Connection) {
+	needed := slices.Clone(barred)
+	for _, c := range barred {
+		needed = append(needed, needsOf(s, rules, c.From)...)
 		if !c.Client {
-			needed = append(needed, s.needsOf(rules, c.To)...)
+			needed = append(needed, needsOf(s, rules, c.To)...)
 		}
 	}
 	const file = "allow.yaml"
@@ -176,7 +181,7 @@ func (s *Scan) allow(f *Finding, rules *policy.Rules) {
 }
 
 // needsOf returns the connections that the database in a pod needs.
-func (s *Scan) needsOf(rules *policy.Rules, e policy.End) []policy.Connection {
+func needsOf(s *Snapshot, rules *policy.Rules, e policy.End) []policy.Connection {
 	pod, there := store.Get[*corev1.Pod](s.View, e.Namespace, e.Pod)
 	if !there || s.SetOf(pod) == nil {
 		return nil

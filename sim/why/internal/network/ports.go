@@ -23,14 +23,14 @@ import (
 const portsSource = "kubernetes.io/docs/concepts/services-networking/service"
 
 // ProbesClosedPort explains a pod with probes that ask a port at which its process never listens.
-func (s *Scan) ProbesClosedPort(pod *corev1.Pod) *Finding {
+func ProbesClosedPort(s *Snapshot, pod *corev1.Pod) *Finding {
 	set := s.SetOf(pod)
-	if set == nil || s.Pods.StaysReady(pod) || pod.DeletionTimestamp != nil || !s.NodeReports(pod) {
+	if set == nil || pods.StaysReady(s, pod) || pod.DeletionTimestamp != nil || !s.NodeReports(pod) {
 		return nil
 	}
-	since, last := s.Unready(pod), s.Pods.LastFailure(pod, kubelet.ProbeFailed.Closed)
+	since, last := s.Unready(pod), pods.LastFailure(s, pod, kubelet.ProbeFailed.Closed)
 	c, open := s.Listener(set, &pod.Spec)
-	if last == nil || since == nil || !s.Impatient(since.At) && s.Pods.FirstEnd(pod, c.Name) == nil {
+	if last == nil || since == nil || !s.Impatient(since.At) && pods.FirstEnd(s, pod, c.Name) == nil {
 		return nil
 	}
 	var asks, patches []string
@@ -38,7 +38,7 @@ func (s *Scan) ProbesClosedPort(pod *corev1.Pod) *Finding {
 	for _, p := range pods.ProbesOf(c) {
 		if port := lang.ProbedPort(c, p.Probe); port != 0 && !open.Has(port) {
 			asks = append(asks, fmt.Sprintf("its %s checks port %d", p.Field, port))
-			patches = append(patches, p.Asking(s.meantPort(pod, c, open, port)))
+			patches = append(patches, p.Asking(meantPort(s, pod, c, open, port)))
 			if p.Kind != kubelet.ReadinessProbe {
 				effect = "The kubelet kills and restarts the container each time its " + p.Field + " has failed failureThreshold times in a row."
 			}
@@ -49,13 +49,13 @@ func (s *Scan) ProbesClosedPort(pod *corev1.Pod) *Finding {
 		State: snapshot.StateOf(pod), Since: since.At, Forever: true, From: []int{since.Seq, last.Seq}, Source: "pkg/kubelet/prober/prober.go:runProbe",
 		Rule:    fmt.Sprintf("%s listens only on %s, but %s. %s", c.Name, open, words.And(asks), effect),
 		Details: []string{"its probe says: " + last.Detail}, Probe: last.Detail,
-		Cure: slices.Concat(s.Renewal(pod), []Cure{correct}, s.Pods.Undo(set, pod)),
+		Cure: slices.Concat(stuck.Renewal(s, pod), []Cure{correct}, stuck.UndoRollout(s, set, pod)),
 	}
 }
 
 // ProbesUnknownPort explains a pod with a probe whose port has a name that its container does not have. The kubelet ignores such a probe, and so it never succeeds.
-func (s *Scan) ProbesUnknownPort(pod *corev1.Pod) *Finding {
-	f, _ := s.NotReady(pod)
+func ProbesUnknownPort(s *Snapshot, pod *corev1.Pod) *Finding {
+	f, _ := stuck.NotReadyDraft(s, pod)
 	set := s.SetOf(pod)
 	if f == nil || set == nil {
 		return nil
@@ -73,14 +73,15 @@ func (s *Scan) ProbesUnknownPort(pod *corev1.Pod) *Finding {
 		}
 		f.Rule = fmt.Sprintf("%s has no port with the name that its %s %s. The kubelet cannot run such a probe, so the probe never succeeds.", c.Name, words.And(fields), words.Plural(len(fields), "uses", "use"))
 		f.Source = "pkg/probe/util.go:findPortByName; " + f.Source
-		f.Cure = append(s.Renewal(pod), pods.Reprobed(set, pod, c, patches, "if that is the intended port; or give the port that name"))
+		f.Cure = append(stuck.Renewal(s, pod), pods.Reprobed(set, pod, c, patches,
+			"if that is the intended port; or give the port that name"))
 		return f
 	}
 	return nil
 }
 
 // meantPort is the open port that was probably meant by a closed one: that to which a Service translates it, or one that the container names, or else the first.
-func (s *Scan) meantPort(pod *corev1.Pod, c *corev1.Container, open lang.Ports, closed int32) int32 {
+func meantPort(s *Snapshot, pod *corev1.Pod, c *corev1.Container, open lang.Ports, closed int32) int32 {
 	var ports []int32
 	for service := range store.In[*corev1.Service](s.View, pod.Namespace) {
 		for i := range service.Spec.Ports {
@@ -101,7 +102,7 @@ func (s *Scan) meantPort(pod *corev1.Pod, c *corev1.Container, open lang.Ports, 
 }
 
 // leadsToClosed explains a Service whose port leads to one at which its pods do not listen; false if it does not.
-func (s *Scan) leadsToClosed(service *corev1.Service, at int, f *Finding) bool {
+func leadsToClosed(s *Snapshot, service *corev1.Service, at int, f *Finding) bool {
 	pod := selected(s.View, service)
 	if at < 0 || pod == nil || s.SetOf(pod) == nil || service.Spec.ClusterIP == corev1.ClusterIPNone {
 		return false
@@ -114,7 +115,7 @@ func (s *Scan) leadsToClosed(service *corev1.Service, at int, f *Finding) bool {
 	}
 	f.Rule = strings.TrimSpace(f.Rule + fmt.Sprintf(" Port %d of Service %s targets port %d of its pods, but %s listens only on %s.", port.Port, service.Name, target, c.Name, open))
 	f.Source, f.Forever = portsSource+"/#field-spec-ports", true
-	f.Cure = []Cure{retargeted(service, at, s.meantPort(pod, c, open, target))}
+	f.Cure = []Cure{retargeted(service, at, meantPort(s, pod, c, open, target))}
 	for _, member := range s.PodsOf(s.SetOf(pod)) {
 		if refused := s.LastAbout(store.Pod.String(), snapshot.NameOf(member), trace.VerbRefuse, service.Name); refused != nil {
 			f.From = append(f.From, refused.Seq)
@@ -138,7 +139,7 @@ func (h *held) closedPort(service *corev1.Service, hostname string) bool {
 		return false
 	}
 	at := slices.IndexFunc(service.Spec.Ports, func(p corev1.ServicePort) bool { return int(p.Port) == h.address.Port })
-	if hostname == "" && h.leadsToClosed(service, at, h.f) {
+	if hostname == "" && leadsToClosed(h.Snapshot, service, at, h.f) {
 		return true
 	}
 	rule, meant := fmt.Sprintf("The pod behind that name listens only on %s.", closed.Open), closed.Open

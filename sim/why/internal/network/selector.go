@@ -1,10 +1,7 @@
 package network
 
 import (
-	"encoding/json"
 	"fmt"
-	"maps"
-	"slices"
 	"sort"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -13,17 +10,17 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
-	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/backups"
+	"statefulsim/sim/why/internal/databases"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // leadsNowhere explains a Service whose selector matches no pod; false if it matches one.
-func (s *Scan) leadsNowhere(service *corev1.Service, f *Finding) bool {
+func leadsNowhere(s *Snapshot, service *corev1.Service, f *Finding) bool {
 	if selected(s.View, service) != nil {
 		return false
 	}
@@ -44,18 +41,18 @@ func (s *Scan) leadsNowhere(service *corev1.Service, f *Finding) bool {
 	switch set := s.SetBehind(service); {
 	case set == nil:
 		for set := range store.In[*appsv1.StatefulSet](s.View, service.Namespace) {
-			s.OtherLabels(service, set, f)
+			databases.OtherLabels(s, service, set, f)
 		}
 	case identity.Replicas(set) == 0:
-		s.Backups.ScaledToZero(set, f)
+		backups.ScaledToZero(s, set, f)
 		return true
 	case lang.LeadsTo(service, set.Spec.Template.Labels):
 		f.Cure = []Cure{stuck.Manual("find out why no pod of " + set.Name + " has these labels: the database or its operator sets them")}
 	default:
-		s.OtherLabels(service, set, f)
+		databases.OtherLabels(s, service, set, f)
 	}
 	if changed != nil {
-		s.lastSelected(service, changed, f)
+		lastSelected(s, service, changed, f)
 	}
 	if f.Cure == nil {
 		f.Cure = []Cure{stuck.Manual("correct the selector or the pods' labels")}
@@ -73,39 +70,8 @@ func selected(view *store.View, service *corev1.Service) *corev1.Pod {
 	return nil
 }
 
-// OtherLabels says which labels of a selector the template of a set lacks, and offers the selector that fits. It says nothing of a set
-// that has none of its keys, unless that names the Service as its own.
-func (s *Scan) OtherLabels(service *corev1.Service, set *appsv1.StatefulSet, f *Finding) {
-	template, patch, related := set.Spec.Template.Labels, map[string]*string{}, set.Spec.ServiceName == service.Name
-	var lacks []string
-	for _, key := range slices.Sorted(maps.Keys(service.Spec.Selector)) {
-		want := service.Spec.Selector[key]
-		has, is := template[key]
-		related = related || is
-		if lang.LeadsTo(&corev1.Service{Spec: corev1.ServiceSpec{Selector: map[string]string{key: want}}}, template) {
-			continue
-		}
-		lacks, patch[key] = append(lacks, key+"="+want), nil
-		if is {
-			patch[key] = &has
-		}
-	}
-	if !related || lacks == nil {
-		return
-	}
-	for key, value := range set.Spec.Selector.MatchLabels { // with fewer labels it could select other pods, too
-		if _, asks := service.Spec.Selector[key]; !asks && slices.Contains(slices.Collect(maps.Values(patch)), nil) {
-			patch[key] = &value
-		}
-	}
-	selector, _ := json.Marshal(patch)
-	f.Details = append(f.Details, "the template of StatefulSet "+set.Name+" lacks "+words.And(lacks))
-	fits := stuck.Typed(kubecmd.On(service).Patch(`{"spec":{"selector":`+string(selector)+`}}`), "if the Service should route to StatefulSet "+set.Name)
-	f.Cure = append(f.Cure, s.Databases.SwitchTo(service, set, fits)...)
-}
-
 // lastSelected adds what became of the last pod that a Service selected, if it had one shortly before its clients failed and has not changed since.
-func (s *Scan) lastSelected(service *corev1.Service, changed *record.Event, f *Finding) {
+func lastSelected(s *Snapshot, service *corev1.Service, changed *record.Event, f *Finding) {
 	frames := s.Rec.Frames
 	frames = frames[:sort.Search(len(frames), func(i int) bool { return frames[i].At > s.At })]
 	frames = frames[sort.Search(len(frames), func(i int) bool { return frames[i].Seq >= changed.Seq && frames[i].At >= f.Since-stuck.UsualPatience }):]

@@ -16,7 +16,7 @@ import (
 )
 
 // workloads yields what makes pods from a template in a namespace, with how many it wants.
-func (s *Scan) workloads(namespace string) func(yield func(store.Object, int32) bool) {
+func workloads(s *Snapshot, namespace string) func(yield func(store.Object, int32) bool) {
 	return func(yield func(store.Object, int32) bool) {
 		for set := range store.In[*appsv1.StatefulSet](s.View, namespace) {
 			if !yield(set, stuck.WantedBy(set)) {
@@ -41,7 +41,7 @@ func templateOf(workload store.Object) *corev1.PodTemplateSpec {
 // server is the workload whose pods a Service would select if there were any, or nil. Its pods may get some of the labels only while they run, as
 // role=primary.
 func (h *held) server(service *corev1.Service) store.Object {
-	for workload, wants := range h.workloads(service.Namespace) {
+	for workload, wants := range workloads(h.Snapshot, service.Namespace) {
 		given, same := templateOf(workload).Labels, 0
 		differs := false
 		for key, value := range service.Spec.Selector {

@@ -14,31 +14,46 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/record"
 	"statefulsim/sim/view/requests"
+	"statefulsim/sim/why/internal/backups"
+	"statefulsim/sim/why/internal/databases"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // Unserved reports Services whose clients' requests fail, although nothing is wrong with the pods behind them. If something is, the answer about the Service
-// includes that.
-func (s *Scan) Unserved() {
+// includes that. It is a pass: it returns all findings.
+func Unserved(s *Snapshot, found []Finding) []Finding {
+	list := stuck.NewList(found...)
 	for service := range store.All[*corev1.Service](s.View) {
-		clients, since := s.inVain(service)
-		unled := func(f Finding) bool { return (f.Unled != nil || f.Sides) && f.About(stuck.ObjectOf(service)) }
-		if clients == nil || !s.Impatient(since) || slices.ContainsFunc(s.Findings, unled) {
+		clients, since := inVain(s, service)
+		unled := func(f Finding) bool { return lacksPrimary(f.Goal) && f.About(stuck.ObjectOf(service)) }
+		if clients == nil || !s.Impatient(since) || list.Any(unled) {
 			continue
 		}
-		f := Finding{State: "serves nobody", Symptom: stuck.ServesNobody, Since: since, Forever: true, Clients: clients}
+		f := Finding{State: "serves nobody", Symptom: stuck.ServesNobody, Since: since, Forever: true,
+			Goal: stuck.ServedGoal{Clients: clients}}
 		if s.Rec.Scenario.Clients[clients[0]].Writes {
 			f.State, f.Symptom = "takes no writes", stuck.OtherSymptom
 		}
-		if s.notServing(service, &f) {
-			s.Add(stuck.ObjectOf(service), f)
+		explained, behind := notServing(s, list.Earlier, service, &f)
+		if explained {
+			list.Add(stuck.Complete(s, stuck.ObjectOf(service), f))
+		}
+		for _, object := range behind {
+			list.Relate(object, stuck.ObjectOf(service))
 		}
 	}
+	return list.Findings()
+}
+
+// lacksPrimary reports whether a goal is that writers reach a primary again.
+func lacksPrimary(goal stuck.Goal) bool {
+	served, _ := goal.(stuck.ServedGoal)
+	return served.ReadOnly || stuck.Is[stuck.PrimaryGoal](goal) || stuck.Is[stuck.SwitchedGoal](goal)
 }
 
 // inVain returns the clients of a Service whose requests fail, by their indices, and since when: those that write, or else those that read. One that is served is
 // enough to say that a Service serves.
-func (s *Scan) inVain(service *corev1.Service) (clients []int, since time.Duration) {
+func inVain(s *Snapshot, service *corev1.Service) (clients []int, since time.Duration) {
 	for _, writes := range []bool{true, false} {
 		served := false
 		for i := range s.Rec.Scenario.Clients {
@@ -60,31 +75,32 @@ func (s *Scan) inVain(service *corev1.Service) (clients []int, since time.Durati
 	return nil, 0
 }
 
-// notServing finds why a Service does not serve; false if another finding explains it, which then covers the Service too.
-func (s *Scan) notServing(service *corev1.Service, f *Finding) bool {
-	if s.lacksPort(service, f) || s.leadsToClosed(service, s.clientPort(service), f) {
-		return true
+// notServing finds why a Service does not serve. If the findings about objects behind the Service explain that
+// already, it returns those objects instead.
+func notServing(s *Snapshot, earlier Earlier, service *corev1.Service, f *Finding) (explained bool, behind []string) {
+	if lacksPort(s, service, f) || leadsToClosed(s, service, clientPort(s, service), f) {
+		return true, nil
 	}
 	set := s.SetBehind(service)
 	if set == nil {
-		return s.leadsNowhere(service, f)
+		return leadsNowhere(s, service, f), nil
 	}
-	for _, explains := range []func(*appsv1.StatefulSet, *Finding) bool{s.Databases.Fenced, s.Databases.NotPromoted, s.Databases.LacksCopies} {
-		if s.Rec.Scenario.Runs.Of(set).Kind == lang.Replicated && explains(set, f) {
-			return true
+	for _, explains := range []func(*Snapshot, *appsv1.StatefulSet, *Finding) bool{databases.Fenced, databases.NotPromoted, databases.LacksCopies} {
+		if s.Rec.Scenario.Runs.Of(set).Kind == lang.Replicated && explains(s, set, f) {
+			return true, nil
 		}
 	}
-	if s.nameless(service, set, f) {
-		return true
+	if nameless(s, earlier, service, set, f) {
+		return true, nil
 	}
-	if s.toldAbout(set, service) {
-		return false
+	if behind = stuckIn(s, earlier, set); behind != nil {
+		return false, behind
 	}
-	return s.leadsNowhere(service, f) || s.unreached(service, f) || s.Backups.ExplainByErrors(service, f)
+	return leadsNowhere(s, service, f) || unreached(s, service, f) || backups.ExplainByErrors(s, service, f), nil
 }
 
 // clientPort is the index of the port of a Service that its clients use; -1 if it has none.
-func (s *Scan) clientPort(service *corev1.Service) int {
+func clientPort(s *Snapshot, service *corev1.Service) int {
 	var sets []lang.Backend
 	if set := s.SetBehind(service); set != nil {
 		sets = append(sets, lang.Backend{Spec: &set.Spec.Template.Spec})
@@ -95,8 +111,8 @@ func (s *Scan) clientPort(service *corev1.Service) int {
 
 // unreached explains a Service whose clients get no answer from any pod while a fault of the network or the names lasts. If a pod answers, even with an error,
 // they reach it.
-func (s *Scan) unreached(service *corev1.Service, f *Finding) bool {
-	faults, last := s.NetworkFaults(), s.LastError(f.Clients[0])
+func unreached(s *Snapshot, service *corev1.Service, f *Finding) bool {
+	faults, last := s.NetworkFaults(), s.LastError(f.Clients()[0])
 	answered := func(err error) bool { return errors.Is(last, err) }
 	if len(faults) == 0 || slices.ContainsFunc([]error{record.ErrNotPrimary, record.ErrMaybe, record.ErrForeign, record.ErrNoData, record.ErrRefused}, answered) {
 		return false
@@ -111,7 +127,7 @@ func (s *Scan) unreached(service *corev1.Service, f *Finding) bool {
 }
 
 // lacksPort explains a Service whose port leads to a container port by a name that none of its pods has.
-func (s *Scan) lacksPort(service *corev1.Service, f *Finding) bool {
+func lacksPort(s *Snapshot, service *corev1.Service, f *Finding) bool {
 	if service.Spec.ClusterIP == corev1.ClusterIPNone {
 		return false
 	}
@@ -143,16 +159,15 @@ func (s *Scan) lacksPort(service *corev1.Service, f *Finding) bool {
 	return true
 }
 
-// toldAbout adds the findings about a set and its pods to the answer about their Service. It reports whether there is anything.
-func (s *Scan) toldAbout(set *appsv1.StatefulSet, service *corev1.Service) (told bool) {
-	about := []string{stuck.ObjectOf(set)}
-	for _, pod := range s.PodsOf(set) {
-		about = append(about, stuck.ObjectOf(pod))
+// stuckIn returns those of a StatefulSet and its pods that have findings.
+func stuckIn(s *Snapshot, earlier Earlier, set *appsv1.StatefulSet) (objects []string) {
+	if earlier.Of(stuck.ObjectOf(set)) != nil {
+		objects = append(objects, stuck.ObjectOf(set))
 	}
-	for _, object := range about {
-		if other := s.FindingOf(object); other != nil {
-			other.Related, told = append(other.Related, stuck.ObjectOf(service)), true
+	for _, pod := range s.PodsOf(set) {
+		if earlier.Of(stuck.ObjectOf(pod)) != nil {
+			objects = append(objects, stuck.ObjectOf(pod))
 		}
 	}
-	return told
+	return objects
 }

@@ -20,12 +20,13 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/pods"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // held is a container that waits for an address.
 type held struct {
-	*Scan
+	*Snapshot
 	f       *Finding
 	pod     *corev1.Pod
 	name    string // the container's
@@ -34,13 +35,13 @@ type held struct {
 }
 
 // AwaitsServer explains a pod of which a container waits for an address, or has given that up and is started again.
-func (s *Scan) AwaitsServer(pod *corev1.Pod) *Finding {
+func AwaitsServer(s *Snapshot, pod *corev1.Pod) *Finding {
 	if pod.DeletionTimestamp != nil || condition.PodReady(pod) || condition.PodTerminal(pod) || !s.NodeReports(pod) {
 		return nil
 	}
 	for _, list := range [][]corev1.Container{pod.Spec.InitContainers, pod.Spec.Containers} {
 		for i := range list {
-			if f := s.awaits(pod, list[i].Name); f != nil {
+			if f := awaits(s, pod, list[i].Name); f != nil {
 				return f
 			}
 		}
@@ -49,7 +50,7 @@ func (s *Scan) AwaitsServer(pod *corev1.Pod) *Finding {
 }
 
 // awaits explains a container that waits for an address; nil if it does not, or not for long.
-func (s *Scan) awaits(pod *corev1.Pod, name string) *Finding {
+func awaits(s *Snapshot, pod *corev1.Pod, name string) *Finding {
 	var first, last *record.Event
 	created := s.LastAbout("Pod", snapshot.NameOf(pod), trace.VerbCreate, "")
 	s.Last(trace.KindContainer, snapshot.NameOf(pod)+"/"+name, func(e *record.Event) bool {
@@ -65,7 +66,7 @@ func (s *Scan) awaits(pod *corev1.Pod, name string) *Finding {
 	if first == nil || !s.Impatient(first.At) {
 		return nil
 	}
-	h := &held{Scan: s, pod: pod, name: name, f: &Finding{State: snapshot.StateOf(pod), Since: first.At, From: []int{last.Seq}, Source: "pkg/kubelet/status/generate.go:GenerateContainersReadyCondition"}}
+	h := &held{Snapshot: s, pod: pod, name: name, f: &Finding{State: snapshot.StateOf(pod), Since: first.At, From: []int{last.Seq}, Source: "pkg/kubelet/status/generate.go:GenerateContainersReadyCondition"}}
 	if slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == name }) {
 		h.f.Source = "pkg/kubelet/kuberuntime/kuberuntime_container.go:computeInitContainerActions"
 	}
@@ -77,7 +78,7 @@ func (s *Scan) awaits(pod *corev1.Pod, name string) *Finding {
 	h.address = address
 	h.f.Rule = fmt.Sprintf("%s waits for %s. The pod cannot be Ready until then.", name, h.For)
 	h.f.Details = []string{"its last attempt: " + h.Because.Error()}
-	if e := s.Pods.EndedByProbe(pod); e != nil && e.Spec.Name == name {
+	if e := pods.EndedByProbe(s, pod); e != nil && e.Spec.Name == name {
 		h.f.Details = append(h.f.Details, fmt.Sprintf("its %s probe fails meanwhile, which has caused %s", e.Kind, words.Count(len(e.Kills), "restart")))
 	}
 	h.explain()
@@ -126,7 +127,7 @@ func (h *held) own(service *corev1.Service, hostname string) {
 	switch {
 	case hostname != "" && !made && set != nil && !stuck.Parallel(set):
 		h.forever(fmt.Sprintf("Under OrderedReady the set creates %s only when %s is Ready: each waits for the other.", hostname, h.pod.Name))
-		again, files := h.AllAtOnce(set, identity.Replicas(set), service)
+		again, files := stuck.AllAtOnce(h.Snapshot, set, identity.Replicas(set), service)
 		h.f.Cure, h.f.Files = append(h.f.Cure, again), files
 	case !service.Spec.PublishNotReadyAddresses && h.address.Port == 0:
 		h.forever(fmt.Sprintf("A pod behind Service %s gets a DNS name only once it is Ready, unless the Service sets publishNotReadyAddresses: true. "+

@@ -14,23 +14,23 @@ import (
 
 // apartCure are the ways out of an anti-affinity that forbids a pod all of some nodes: another pod of its set goes, or the set is content with fewer, or
 // the rule is given up.
-func (s *Scan) apartCure(set *appsv1.StatefulSet, pod *corev1.Pod, nodes []*corev1.Node) (cure []Cure) {
+func apartCure(s *Snapshot, set *appsv1.StatefulSet, pod *corev1.Pod, nodes []*corev1.Node) (cure []Cure) {
 	var last *corev1.Pod // of those that are in the way, the one whose node the pod gets
 	for _, node := range nodes {
-		if other := s.repelledBy(pod, node); other != nil && (last == nil || s.SetOf(other) == set && identity.Ordinal(other) > identity.Ordinal(last)) {
+		if other := repelledBy(s, pod, node); other != nil && (last == nil || s.SetOf(other) == set && identity.Ordinal(other) > identity.Ordinal(last)) {
 			last = other
 		}
 	}
 	if last == nil {
-		return s.leftoverCure(set, pod, nodes)
+		return leftoverCure(s, set, pod, nodes)
 	}
-	if relaxed := s.relaxedCure(set, pod, last); relaxed != nil {
-		return append(relaxed, s.fewerCure(set, pod)...)
+	if relaxed := relaxedCure(s, set, pod, last); relaxed != nil {
+		return append(relaxed, fewerCure(s, set, pod)...)
 	}
 	if above := s.SetOf(last) == set && identity.Ordinal(last) > identity.Ordinal(pod); above && stuck.Parallel(set) {
 		cure = append(cure, stuck.Typed(kubecmd.On(set).Scale(identity.Ordinal(last)-identity.Start(set)), last.Name+" frees the node that "+pod.Name+" needs"))
 	} else if !above {
-		cure = append(cure, s.fewerCure(set, pod)...)
+		cure = append(cure, fewerCure(s, set, pod)...)
 	}
 	loose := loosened(set, pod, `{"op":"remove","path":"/spec/template/spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution"}`)
 	note := "two of the set's pods may then share a node and go down with it; a preferred rule avoids that when there is room"
@@ -40,14 +40,15 @@ func (s *Scan) apartCure(set *appsv1.StatefulSet, pod *corev1.Pod, nodes []*core
 		note += "; " + last.Name + " still has the old rule, which also repels other pods, so it is recreated too"
 	}
 	cure = append(cure, stuck.Typed(loose, note, stuck.OthersWait(set)))
-	if s.SetOf(last) == set && identity.Ordinal(last) > identity.Ordinal(pod) && s.expendable(last) && s.CanMove(last) {
+	if s.SetOf(last) == set && identity.Ordinal(last) > identity.Ordinal(pod) && expendable(s, last) &&
+		CanMove(s, last) {
 		cure = append(cure, stuck.Typed(kubecmd.On(last).Delete(), "takes down the running pod "+last.Name+" so that "+pod.Name+" can have its node; another node has room for it now"))
 	}
 	return cure
 }
 
 // relaxedCure creates two pods again that keep off each other by a rule which their set has given up: a pod keeps its rules, and each of them has the rule.
-func (s *Scan) relaxedCure(set *appsv1.StatefulSet, pod, other *corev1.Pod) []Cure {
+func relaxedCure(s *Snapshot, set *appsv1.StatefulSet, pod, other *corev1.Pod) []Cure {
 	now := set.Spec.Template
 	renewed := &corev1.Pod{ObjectMeta: now.ObjectMeta, Spec: now.Spec}
 	renewed.Namespace = set.Namespace
@@ -59,7 +60,7 @@ func (s *Scan) relaxedCure(set *appsv1.StatefulSet, pod, other *corev1.Pod) []Cu
 }
 
 // leftoverCure creates the last pod again that still has a rule which its set has given up, and keeps another pod off with it.
-func (s *Scan) leftoverCure(set *appsv1.StatefulSet, pod *corev1.Pod, nodes []*corev1.Node) []Cure {
+func leftoverCure(s *Snapshot, set *appsv1.StatefulSet, pod *corev1.Pod, nodes []*corev1.Node) []Cure {
 	old := s.Outdated(set)
 	for i := len(old) - 1; i >= 0; i-- {
 		if other := old[i]; repels(other, pod, "") && slices.ContainsFunc(nodes, func(node *corev1.Node) bool { return node.Name == other.Spec.NodeName }) {

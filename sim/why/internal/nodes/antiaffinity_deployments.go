@@ -16,15 +16,15 @@ import (
 
 // InTheWay are the Deployments that keep a pod off the node which is the easiest to free: by a required anti-affinity, theirs or its own, it does not share a place
 // with their pods. There are none if others are in the way on each of the nodes.
-func (s *Scan) InTheWay(pod *corev1.Pod, nodes []*corev1.Node) (fewest []*appsv1.Deployment) {
+func InTheWay(s *Snapshot, pod *corev1.Pod, nodes []*corev1.Node) (fewest []*appsv1.Deployment) {
 	for _, node := range nodes {
 		var all []*appsv1.Deployment
 		others := false
-		s.inDomain(pod, node, func(other *corev1.Pod, key string) bool {
+		inDomain(s, pod, node, func(other *corev1.Pod, key string) bool {
 			if !repels(other, pod, key) && !repels(pod, other, key) {
 				return false
 			}
-			if d := s.DeploymentOf(other); d == nil || d == s.DeploymentOf(pod) {
+			if d := DeploymentOf(s, other); d == nil || d == DeploymentOf(s, pod) {
 				others = true
 			} else if !slices.Contains(all, d) {
 				all = append(all, d)
@@ -38,16 +38,18 @@ func (s *Scan) InTheWay(pod *corev1.Pod, nodes []*corev1.Node) (fewest []*appsv1
 	return fewest
 }
 
-// CrowdedOut reports whether pods of a Deployment have the place that a pod needs: the pod runs once they make room.
-func (s *Scan) CrowdedOut(pod string) bool {
-	f := s.FindingOf(store.Pod.String() + " " + pod)
-	return f != nil && len(f.InTheWay) > 0
+// CrowdedOut reports whether one of some pods finds no node because the pods of Deployments have its place.
+func CrowdedOut(earlier Earlier, pods ...string) bool {
+	return slices.ContainsFunc(pods, func(pod string) bool {
+		f := earlier.Of(store.Pod.String() + " " + pod)
+		return f != nil && len(f.Unscheduled.InTheWay) > 0
+	})
 }
 
 // makeRoomCure lets Deployments make room for a pod of a set, whose volume stays where it is while their pods can run elsewhere. To delete these is not enough: the
 // new ones may be put in the same place.
-func (s *Scan) makeRoomCure(pod *corev1.Pod, nodes []*corev1.Node) []Cure {
-	all := s.InTheWay(pod, nodes)
+func makeRoomCure(s *Snapshot, pod *corev1.Pod, nodes []*corev1.Node) []Cure {
+	all := InTheWay(s, pod, nodes)
 	if all == nil {
 		return nil
 	}

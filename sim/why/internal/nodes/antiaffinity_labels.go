@@ -34,10 +34,10 @@ func lacks(pod *corev1.Pod, label string) *corev1.Pod {
 }
 
 // labelCure takes a label from the template of a pod which the anti-affinity of others keeps off only because of that label, if its owner does not select by it.
-func (s *Scan) labelCure(pod *corev1.Pod, nodes []*corev1.Node) []Cure {
+func labelCure(s *Snapshot, pod *corev1.Pod, nodes []*corev1.Node) []Cure {
 	var shun []*corev1.Pod
 	for _, node := range nodes {
-		if other := s.shunnedBy(pod, node); other != nil && s.OwnerOf(other) != s.OwnerOf(pod) {
+		if other := shunnedBy(s, pod, node); other != nil && s.OwnerOf(other) != s.OwnerOf(pod) {
 			shun = append(shun, other)
 		}
 	}
@@ -49,13 +49,13 @@ func (s *Scan) labelCure(pod *corev1.Pod, nodes []*corev1.Node) []Cure {
 		path := strings.NewReplacer("~", "~0", "/", "~1").Replace(key)
 		note := fmt.Sprintf("its pods then lack the label %s, which makes the anti-affinity of %s match them; check first that no NetworkPolicy selects them by that label", key, shun[0].Name)
 		job, cron := s.JobOf(pod)
-		set, deployment := s.SetOf(pod), s.DeploymentOf(pod)
+		set, deployment := s.SetOf(pod), DeploymentOf(s, pod)
 		switch {
 		case cron != nil:
 			return []Cure{stuck.Typed(stuck.Rescheduled(cron, `{"op":"remove","path":"/spec/jobTemplate/spec/template/metadata/labels/`+path+`"}`, job.Name), note)}
 		case job != nil:
 			return []Cure{stuck.Manual("recreate Job " + job.Name + " without the label " + key + " on its pods")}
-		case s.serves(pod, without):
+		case serves(s, pod, without):
 		case set != nil && !selectsBy(set.Spec.Selector, key):
 			return []Cure{stuck.Typed(loosened(set, pod, `{"op":"remove","path":"/spec/template/metadata/labels/`+path+`"}`), note, stuck.OthersWait(set))}
 		case deployment != nil && !selectsBy(deployment.Spec.Selector, key):
@@ -66,7 +66,7 @@ func (s *Scan) labelCure(pod *corev1.Pod, nodes []*corev1.Node) []Cure {
 }
 
 // serves reports whether a Service leads to a pod, and would not without one of its labels.
-func (s *Scan) serves(pod, without *corev1.Pod) bool {
+func serves(s *Snapshot, pod, without *corev1.Pod) bool {
 	for service := range store.In[*corev1.Service](s.View, pod.Namespace) {
 		if stuck.LeadsTo(service, pod) && !stuck.LeadsTo(service, without) {
 			return true
@@ -81,7 +81,7 @@ func selectsBy(selector *metav1.LabelSelector, key string) bool {
 }
 
 // DeploymentOf is the Deployment whose ReplicaSet has made a pod, or nil.
-func (s *Scan) DeploymentOf(pod *corev1.Pod) *appsv1.Deployment {
+func DeploymentOf(s *Snapshot, pod *corev1.Pod) *appsv1.Deployment {
 	owner := metav1.GetControllerOfNoCopy(pod)
 	if owner == nil || owner.Kind != store.ReplicaSet.String() {
 		return nil

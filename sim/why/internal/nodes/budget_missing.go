@@ -23,9 +23,10 @@ import (
 )
 
 // OfferBudget offers a budget for a database of which an upgrade of the nodes may take another member while one is away.
-func (s *Scan) OfferBudget(pod *corev1.Pod, f *Finding) {
-	set, upgrade := s.SetOf(pod), s.upgrade()
-	if upgrade == nil || set == nil || !s.Rec.Scenario.Runs.Of(set).Stores() || identity.Replicas(set) < 2 || len(s.BudgetsOf(pod)) > 0 {
+func OfferBudget(s *Snapshot, pod *corev1.Pod, f *Finding) {
+	set, upgrade := s.SetOf(pod), upgrade(s)
+	if upgrade == nil || set == nil || !s.Rec.Scenario.Runs.Of(set).Stores() || identity.Replicas(set) < 2 ||
+		len(BudgetsOf(s, pod)) > 0 {
 		return
 	}
 	budget := &policyv1.PodDisruptionBudget{TypeMeta: metav1.TypeMeta{APIVersion: "policy/v1", Kind: store.PodDisruptionBudget.String()}}
@@ -37,7 +38,7 @@ func (s *Scan) OfferBudget(pod *corev1.Pod, f *Finding) {
 }
 
 // upgrade returns the begin of the step that replaces nodes at present, or nil.
-func (s *Scan) upgrade() (begun *record.Event) {
+func upgrade(s *Snapshot) (begun *record.Event) {
 	const pause = 5 * time.Minute // at least one machine has been ordered or deleted in this time
 	last := time.Duration(0)
 	for i := range s.Events {
@@ -89,7 +90,7 @@ func DrainBehind(rec *record.Recording, deleted *record.Event) string {
 }
 
 // LeavesNoMajority returns the members of a quorum that are not Ready, if the deletion of another one leaves no majority although there was one; else nil.
-func (s *Scan) LeavesNoMajority(set *appsv1.StatefulSet, pod *corev1.Pod) (away []string) {
+func LeavesNoMajority(s *Snapshot, set *appsv1.StatefulSet, pod *corev1.Pod) (away []string) {
 	ready := 0
 	for _, other := range s.PodsOf(set) {
 		if snapshot.Settled(other) {

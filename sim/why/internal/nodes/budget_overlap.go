@@ -21,7 +21,7 @@ import (
 )
 
 // RivalBudgets reports drains that failed because several budgets select one pod, while that is so and the pod's node is still cordoned.
-func (s *Scan) RivalBudgets() {
+func RivalBudgets(s *Snapshot) (found []Finding) {
 	told := map[store.Key]bool{}
 	for i := range s.Events {
 		refusals, _ := s.Events[i].Data.(store.Refusals)
@@ -31,19 +31,21 @@ func (s *Scan) RivalBudgets() {
 				continue
 			}
 			node, known := store.Get[*corev1.Node](s.View, "", pod.Spec.NodeName)
-			if budgets := s.BudgetsOf(pod); known && node.Spec.Unschedulable && len(budgets) > 1 {
+			if budgets := BudgetsOf(s, pod); known && node.Spec.Unschedulable && len(budgets) > 1 {
 				told[r.Pod] = true
-				s.rivals(pod, budgets, &s.Events[i])
+				found = append(found, rivals(s, pod, budgets, &s.Events[i])...)
 			}
 		}
 	}
+	return found
 }
 
 // rivals reports the budgets of one pod. One of them is to stay: the strictest for the pods of its owner, and of equals the widest, which protects others, too.
-func (s *Scan) rivals(pod *corev1.Pod, budgets []*policyv1.PodDisruptionBudget, refusal *record.Event) {
-	strict := func(pdb *policyv1.PodDisruptionBudget) int { return max(1, s.spares(pdb, pod)) } // one that spares none is to spare one: no drain ends otherwise
+func rivals(s *Snapshot, pod *corev1.Pod, budgets []*policyv1.PodDisruptionBudget, refusal *record.Event) []Finding {
+	strict := func(pdb *policyv1.PodDisruptionBudget) int { return max(1, spares(s, pdb, pod)) } // one that spares none is to spare one: no drain ends otherwise
 	slices.SortStableFunc(budgets, func(a, b *policyv1.PodDisruptionBudget) int {
-		return cmp.Or(cmp.Compare(strict(a), strict(b)), len(s.selected(b))-len(s.selected(a)), conditions(a)-conditions(b))
+		return cmp.Or(cmp.Compare(strict(a), strict(b)), len(selected(s, b))-len(selected(s, a)),
+			conditions(a)-conditions(b))
 	})
 	keep, rest := budgets[0], budgets[1:]
 	names := make([]string, len(rest))
@@ -57,7 +59,9 @@ func (s *Scan) rivals(pod *corev1.Pod, budgets []*policyv1.PodDisruptionBudget, 
 		}
 	}
 	f := Finding{
-		Evicts: pod, State: "evictions of " + snapshot.NameOf(pod) + " fail", Since: refusal.At, Forever: true, From: []int{refusal.Seq},
+		Goal:  stuck.EvictedGoal{Pod: pod},
+		State: "evictions of " + snapshot.NameOf(pod) + " fail", Since: refusal.At, Forever: true,
+		From: []int{refusal.Seq},
 		Rule: fmt.Sprintf("A pod that matches more than one PodDisruptionBudget cannot be evicted, whatever the budgets allow. %s matches %s and %s.",
 			snapshot.NameOf(pod), strings.Join(names, ", "), keep.Name),
 		Source: "pkg/registry/core/pod/storage/eviction.go:Create",
@@ -67,36 +71,38 @@ func (s *Scan) rivals(pod *corev1.Pod, budgets []*policyv1.PodDisruptionBudget, 
 	}
 	for _, pdb := range budgets {
 		f.Related = append(f.Related, stuck.ObjectOf(pdb))
-		f.Details = append(f.Details, fmt.Sprintf("%s selects %d pods and allows %d of them to be down", pdb.Name, len(s.selected(pdb)), spare(pdb)))
+		f.Details = append(f.Details, fmt.Sprintf("%s selects %d pods and allows %d of them to be down", pdb.Name, len(selected(s, pdb)), spare(pdb)))
 	}
-	cure, _ := s.alone(keep, rest, pod, again)
+	cure, _ := alone(s, keep, rest, pod, again)
 	f.Cure = []Cure{cure}
 	for i, other := range rest {
 		if strict(other) > strict(keep) {
 			break
 		}
 		others := slices.Concat(budgets[:i+1], budgets[i+2:])
-		if cure, deletes := s.alone(other, others, pod, again); !deletes && cure.Typed() {
+		if cure, deletes := alone(s, other, others, pod, again); !deletes && cure.Typed() {
 			f.Cure = append(f.Cure, cure)
 		}
 	}
-	s.Add(stuck.ObjectOf(rest[0]), f)
+	return []Finding{stuck.Complete(s, stuck.ObjectOf(rest[0]), f)}
 }
 
 // alone leaves a pod to one of its budgets. Another one is deleted only if that one protects all of its pods; else it is to leave these pods out.
-func (s *Scan) alone(keep *policyv1.PodDisruptionBudget, others []*policyv1.PodDisruptionBudget, pod *corev1.Pod, again kubecmd.Line) (cure Cure, deletes bool) {
+func alone(
+	s *Snapshot, keep *policyv1.PodDisruptionBudget, others []*policyv1.PodDisruptionBudget, pod *corev1.Pod, again kubecmd.Line,
+) (cure Cure, deletes bool) {
 	var line kubecmd.Line
 	for _, pdb := range others {
-		if !slices.ContainsFunc(s.selected(pdb), func(pod *corev1.Pod) bool { return !selects(keep, pod) }) {
+		if !slices.ContainsFunc(selected(s, pdb), func(pod *corev1.Pod) bool { return !selects(keep, pod) }) {
 			line, deletes = line.Then(kubecmd.On(pdb).Delete()), true
-		} else if narrowed := s.narrowed(pdb, keep); narrowed != nil {
+		} else if narrowed := narrowed(s, pdb, keep); narrowed != nil {
 			line = line.Then(narrowed)
 		} else {
 			return stuck.Manual("change the selector of " + pdb.Name + " to exclude the pods of " + keep.Name + ", then drain the node again"), deletes
 		}
 	}
 	if spare(keep) == 0 {
-		line = line.Then(s.oneDown(keep, pod))
+		line = line.Then(oneDown(s, keep, pod))
 	}
 	return stuck.Typed(line.Then(again), keep.Name+" still protects "+snapshot.NameOf(pod)), deletes
 }
@@ -107,7 +113,7 @@ func spare(pdb *policyv1.PodDisruptionBudget) int {
 }
 
 // spares is how many of the pods with the same owner as this one may be down at once as far as a budget is concerned. A wide budget may spare all of them.
-func (s *Scan) spares(pdb *policyv1.PodDisruptionBudget, pod *corev1.Pod) int {
+func spares(s *Snapshot, pdb *policyv1.PodDisruptionBudget, pod *corev1.Pod) int {
 	kin := 0
 	for other := range store.In[*corev1.Pod](s.View, pod.Namespace) {
 		if s.OwnerOf(other) == s.OwnerOf(pod) {
@@ -123,7 +129,7 @@ func conditions(pdb *policyv1.PodDisruptionBudget) int {
 }
 
 // selected are the pods that a budget selects.
-func (s *Scan) selected(pdb *policyv1.PodDisruptionBudget) (pods []*corev1.Pod) {
+func selected(s *Snapshot, pdb *policyv1.PodDisruptionBudget) (pods []*corev1.Pod) {
 	for pod := range store.In[*corev1.Pod](s.View, pdb.Namespace) {
 		if selects(pdb, pod) {
 			pods = append(pods, pod)
@@ -133,8 +139,8 @@ func (s *Scan) selected(pdb *policyv1.PodDisruptionBudget) (pods []*corev1.Pod) 
 }
 
 // narrowed takes another budget's pods out of a wider one, if one label tells them apart; else it is nil.
-func (s *Scan) narrowed(wide, other *policyv1.PodDisruptionBudget) kubecmd.Line {
-	pods := s.selected(wide)
+func narrowed(s *Snapshot, wide, other *policyv1.PodDisruptionBudget) kubecmd.Line {
+	pods := selected(s, wide)
 	for _, key := range slices.Sorted(maps.Keys(other.Spec.Selector.MatchLabels)) {
 		value := other.Spec.Selector.MatchLabels[key]
 		if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return (pod.Labels[key] == value) != selects(other, pod) }) {

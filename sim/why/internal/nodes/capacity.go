@@ -17,9 +17,9 @@ import (
 )
 
 // Reachable lists the nodes on which all of a pod's volumes can be used.
-func (s *Scan) Reachable(pod *corev1.Pod) (nodes []*corev1.Node) {
+func Reachable(s *Snapshot, pod *corev1.Pod) (nodes []*corev1.Node) {
 	for node := range store.All[*corev1.Node](s.View) {
-		if len(s.Unreachable(pod, node)) == 0 {
+		if len(Unreachable(s, pod, node)) == 0 {
 			nodes = append(nodes, node)
 		}
 	}
@@ -27,11 +27,11 @@ func (s *Scan) Reachable(pod *corev1.Pod) (nodes []*corev1.Node) {
 }
 
 // HeldOff completes a finding about a pod whose volumes can be used on some nodes, with what keeps it from these.
-func (s *Scan) HeldOff(f *Finding, pod *corev1.Pod, nodes []*corev1.Node) {
+func HeldOff(s *Snapshot, f *Finding, pod *corev1.Pod, nodes []*corev1.Node) {
 	var names, refused, reasons []string
 	for _, node := range nodes {
 		names = append(names, node.Name)
-		if why := s.Refusals(pod, node); len(why) > 0 {
+		if why := Refusals(s, pod, node); len(why) > 0 {
 			refused, reasons = append(refused, node.Name), append(reasons, strings.Join(why, "; "))
 		}
 	}
@@ -49,27 +49,29 @@ func (s *Scan) HeldOff(f *Finding, pod *corev1.Pod, nodes []*corev1.Node) {
 }
 
 // RoomCure has the commands that may open one of some nodes to a pod, or give it another one.
-func (s *Scan) RoomCure(pod *corev1.Pod, nodes []*corev1.Node) []Cure {
-	cure, before, nodes := s.schedulingCures(pod, nodes)
+func RoomCure(s *Snapshot, pod *corev1.Pod, nodes []*corev1.Node) []Cure {
+	cure, before, nodes := schedulingCures(s, pod, nodes)
 	set := s.SetOf(pod)
 	if set == nil {
-		return slices.Concat(cure, s.labelCure(pod, nodes), s.smallerJob(pod, nodes), s.NewNodeCure(pod))
+		return slices.Concat(cure, labelCure(s, pod, nodes), smallerJob(s, pod, nodes), NewNodeCure(s, pod))
 	}
-	apart := s.makeRoomCure(pod, nodes)
+	apart := makeRoomCure(s, pod, nodes)
 	if apart == nil { // else nothing has to change in the set
-		apart = s.apartCure(set, pod, nodes)
+		apart = apartCure(s, set, pod, nodes)
 	}
-	honor := s.honorCure(set, pod, nodes)
-	fitting := slices.Concat(honor, tolerationCure(set, pod, nodes), s.labelCure(pod, nodes), apart, s.portCure(set, pod, nodes))
+	honor := honorCure(s, set, pod, nodes)
+	fitting := slices.Concat(honor, tolerationCure(set, pod, nodes), labelCure(s, pod, nodes), apart,
+		portCure(s, set, pod, nodes))
 	for _, node := range nodes {
-		if s.uneven(pod, node) != nil {
+		if uneven(s, pod, node) != nil {
 			for _, wish := range spreadCure(set, pod) {
 				wish.Fallback = honor != nil
 				fitting = append(fitting, wish)
 			}
 		}
-		if len(s.Shortage(pod, node)) > 0 {
-			fitting = slices.Concat(fitting, s.Pods.Undo(set, pod), s.contentCure(set, pod, nodes), s.fewerCure(set, pod))
+		if len(Shortage(s, pod, node)) > 0 {
+			fitting = slices.Concat(fitting, stuck.UndoRollout(s, set, pod), contentCure(s, set, pod, nodes),
+				fewerCure(s, set, pod))
 		}
 	}
 	for _, c := range fitting {
@@ -80,13 +82,13 @@ func (s *Scan) RoomCure(pod *corev1.Pod, nodes []*corev1.Node) []Cure {
 			cure = append(cure, c)
 		}
 	}
-	return append(cure, s.NewNodeCure(pod)...)
+	return append(cure, NewNodeCure(s, pod)...)
 }
 
 // fewerCure lets a set be content with the places that it has. Under OrderedReady it deletes none of its pods while one below them is not Ready
 // (pkg/controller/statefulset/stateful_set_control.go:updateStatefulSet), and afterwards it would delete one that is healthy.
-func (s *Scan) fewerCure(set *appsv1.StatefulSet, pod *corev1.Pod) []Cure {
-	placed := s.placed(set)
+func fewerCure(s *Snapshot, set *appsv1.StatefulSet, pod *corev1.Pod) []Cure {
+	placed := placed(s, set)
 	switch {
 	case placed == 0:
 		return []Cure{stuck.Manual("lower the requests in the template")}
@@ -97,13 +99,13 @@ func (s *Scan) fewerCure(set *appsv1.StatefulSet, pod *corev1.Pod) []Cure {
 }
 
 // contentCure lets a set of one container a pod ask for what the emptiest node has left.
-func (s *Scan) contentCure(set *appsv1.StatefulSet, pod *corev1.Pod, nodes []*corev1.Node) []Cure {
-	ops := s.SmallerRequests(pod, nodes, "/spec/template")
-	if ops == "" || s.SmallerRequests(&corev1.Pod{Spec: set.Spec.Template.Spec}, nodes, "") == "" { // the template may be corrected already
+func contentCure(s *Snapshot, set *appsv1.StatefulSet, pod *corev1.Pod, nodes []*corev1.Node) []Cure {
+	ops := SmallerRequests(s, pod, nodes, "/spec/template")
+	if ops == "" || SmallerRequests(s, &corev1.Pod{Spec: set.Spec.Template.Spec}, nodes, "") == "" { // the template may be corrected already
 		return nil
 	}
-	c := s.frugal(stuck.Typed(loosened(set, pod, ops), askForLess, stuck.OthersWait(set)), set)
-	asked, free := Requested(pod, corev1.ResourceMemory), s.mostFree(nodes, corev1.ResourceMemory)
+	c := frugal(s, stuck.Typed(loosened(set, pod, ops), askForLess, stuck.OthersWait(set)), set)
+	asked, free := Requested(pod, corev1.ResourceMemory), mostFree(s, nodes, corev1.ResourceMemory)
 	if peak, _ := s.Rec.Scenario.Runs.Of(set).Memory.Peak(); free.Cmp(asked) < 0 && free.Value() < peak {
 		c.Fallback, c.Note = true, "the process uses more than that and is among the first to be killed when the node runs low on memory; "+c.Note
 	}
@@ -114,7 +116,7 @@ const askForLess = "what the emptiest node has free, if that is enough for the p
 
 // frugal is a cure by which pods ask for less. They may need what they ask for, and a trial shows that only if the scenario says how much memory they use: one
 // whose process uses none runs anywhere. The set is nil for a Job, of which that is never known.
-func (s *Scan) frugal(c Cure, set *appsv1.StatefulSet) Cure {
+func frugal(s *Snapshot, c Cure, set *appsv1.StatefulSet) Cure {
 	if set != nil {
 		if use := s.Rec.Scenario.Runs.Of(set).Memory; use.Start > 0 || use.Grows > 0 {
 			return c
@@ -126,10 +128,10 @@ func (s *Scan) frugal(c Cure, set *appsv1.StatefulSet) Cure {
 }
 
 // SmallerRequests is a JSON patch that lets the one container of a template ask for what the emptiest node has left; "" if that does not help.
-func (s *Scan) SmallerRequests(pod *corev1.Pod, nodes []*corev1.Node, template string) string {
+func SmallerRequests(s *Snapshot, pod *corev1.Pod, nodes []*corev1.Node, template string) string {
 	var ops []string
 	for _, name := range []corev1.ResourceName{corev1.ResourceCPU, corev1.ResourceMemory} {
-		asked, most := Requested(pod, name), s.mostFree(nodes, name)
+		asked, most := Requested(pod, name), mostFree(s, nodes, name)
 		if most.IsZero() || len(pod.Spec.Containers) != 1 {
 			return ""
 		}
@@ -141,9 +143,9 @@ func (s *Scan) SmallerRequests(pod *corev1.Pod, nodes []*corev1.Node, template s
 }
 
 // mostFree is what the emptiest of some nodes has left of a resource.
-func (s *Scan) mostFree(nodes []*corev1.Node, name corev1.ResourceName) (most resource.Quantity) {
+func mostFree(s *Snapshot, nodes []*corev1.Node, name corev1.ResourceName) (most resource.Quantity) {
 	for _, node := range nodes {
-		if free := s.free(node, name); free.Cmp(most) > 0 {
+		if free := free(s, node, name); free.Cmp(most) > 0 {
 			most = free
 		}
 	}
@@ -171,14 +173,14 @@ func loosened(set *appsv1.StatefulSet, pod *corev1.Pod, ops string) kubecmd.Line
 }
 
 // smallerJob lets a CronJob ask for what the emptiest node has left. The template of a Job cannot be changed, and so another one takes its place.
-func (s *Scan) smallerJob(pod *corev1.Pod, nodes []*corev1.Node) []Cure {
+func smallerJob(s *Snapshot, pod *corev1.Pod, nodes []*corev1.Node) []Cure {
 	job, cron := s.JobOf(pod)
 	if cron == nil {
 		return nil
 	}
-	ops := s.SmallerRequests(pod, nodes, "/spec/jobTemplate/spec/template")
+	ops := SmallerRequests(s, pod, nodes, "/spec/jobTemplate/spec/template")
 	if ops == "" {
 		return nil
 	}
-	return []Cure{s.frugal(stuck.Typed(stuck.Rescheduled(cron, ops, job.Name), askForLess), nil)}
+	return []Cure{frugal(s, stuck.Typed(stuck.Rescheduled(cron, ops, job.Name), askForLess), nil)}
 }

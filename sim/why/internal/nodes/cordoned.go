@@ -20,24 +20,28 @@ import (
 
 // UnfinishedDrains reports the budgets that keep pods on the nodes which a dump has as cordoned. A dump does not show a drain, only what one
 // leaves behind.
-func (s *Scan) UnfinishedDrains() {
+func UnfinishedDrains(s *Snapshot, earlier Earlier) (found []Finding) {
 	if s.Rec.Scenario.From == nil {
-		return
+		return nil
 	}
 	for node := range store.All[*corev1.Node](s.View) {
 		was, _ := store.Get[*corev1.Node](s.Rec.Frames[0].Store, "", node.Name)
-		if !node.Spec.Unschedulable || was == nil || !was.Spec.Unschedulable || !condition.NodeReady(node) || s.beingDrained(node) {
+		if !node.Spec.Unschedulable || was == nil || !was.Spec.Unschedulable || !condition.NodeReady(node) ||
+			beingDrained(s, node) {
 			continue
 		}
 		for pod := range store.PodsOn(s.View, node.Name) {
-			owner, budgets := metav1.GetControllerOfNoCopy(pod), s.BudgetsOf(pod)
+			owner, budgets := metav1.GetControllerOfNoCopy(pod), BudgetsOf(s, pod)
 			stays := owner != nil && owner.Kind == store.DaemonSet.String() || pod.DeletionTimestamp != nil || pod.Status.Phase != corev1.PodRunning
-			known := slices.ContainsFunc(budgets, func(pdb *policyv1.PodDisruptionBudget) bool { return s.FindingOf(stuck.ObjectOf(pdb)) != nil })
+			known := slices.ContainsFunc(budgets, func(pdb *policyv1.PodDisruptionBudget) bool {
+				return earlier.Of(stuck.ObjectOf(pdb)) != nil || stuck.Explains(found, stuck.ObjectOf(pdb))
+			})
 			if !stays && !known && (len(budgets) > 1 || len(budgets) == 1 && protects(budgets[0], pod)) {
-				s.unfinishedDrain(pod, budgets)
+				found = append(found, unfinishedDrain(s, earlier, pod, budgets)...)
 			}
 		}
 	}
+	return found
 }
 
 // protects reports whether a budget would refuse a drain the eviction of its pod (pkg/registry/core/pod/storage/eviction.go:Create).
@@ -47,20 +51,22 @@ func protects(pdb *policyv1.PodDisruptionBudget, pod *corev1.Pod) bool {
 	return pdb.Status.DisruptionsAllowed == 0 && (condition.PodReady(pod) || !always && !enough)
 }
 
-func (s *Scan) unfinishedDrain(pod *corev1.Pod, budgets []*policyv1.PodDisruptionBudget) {
-	node, first, known := pod.Spec.NodeName, &record.Event{}, len(s.Findings)
+func unfinishedDrain(
+	s *Snapshot, earlier Earlier, pod *corev1.Pod, budgets []*policyv1.PodDisruptionBudget,
+) (found []Finding) {
+	node, first := pod.Spec.NodeName, &record.Event{}
 	if len(budgets) > 1 {
-		s.rivals(pod, budgets, first)
+		found = rivals(s, pod, budgets, first)
 	} else {
 		if c := meta.FindStatusCondition(budgets[0].Status.Conditions, policyv1.DisruptionAllowedCondition); c != nil {
 			first.At = s.Since(c.LastTransitionTime.Time)
 		}
-		s.refused(&Drain{Node: node, Pod: pod, first: first})
+		found = refused(s, earlier, &Drain{Node: node, Pod: pod, first: first})
 	}
-	if len(s.Findings) == known {
-		return
+	if len(found) == 0 {
+		return nil
 	}
-	f := &s.Findings[known]
+	f := &found[0]
 	f.Details = append(f.Details, node+" is cordoned and still has "+snapshot.NameOf(pod)+", so a drain of it cannot end; the dump does not show whether one runs")
 	drain := stuck.Typed(kubecmd.Written(lang.Kubectl{Line: "drain " + node + " --ignore-daemonsets --delete-emptydir-data",
 		Do: cmdline.Drain{Objects: cmdline.Objects(kubecmd.Nodes(node)), GracePeriod: -1, IgnoreDaemonSets: true, DeleteEmptyDir: true}}))
@@ -73,4 +79,5 @@ func (s *Scan) unfinishedDrain(pod *corev1.Pod, budgets []*policyv1.PodDisruptio
 	f.Cure = slices.DeleteFunc(f.Cure, func(c Cure) bool { return c.Do != nil && !c.Typed() })
 	uncordon := kubecmd.Nodes(node).Uncordon()
 	f.Cure = append(f.Cure, Cure{Manual: "to give up the drain instead: " + s.Command(uncordon), Uses: uncordon, Stays: true})
+	return found
 }

@@ -29,8 +29,8 @@ type Drain struct {
 }
 
 // drainOf finds the drain behind a refusal. The node that it empties is the one that the pod of that name had at first.
-func (s *Scan) drainOf(pod *corev1.Pod, refusal *record.Event) *Drain {
-	d := &Drain{Step: refusal.Name, Pod: pod, first: s.firstRefusal(refusal), Node: pod.Spec.NodeName}
+func drainOf(s *Snapshot, pod *corev1.Pod, refusal *record.Event) *Drain {
+	d := &Drain{Step: refusal.Name, Pod: pod, first: firstRefusal(s, refusal), Node: pod.Spec.NodeName}
 	if then := snapshot.At(s.Rec, d.first.At); then != nil {
 		if was, there := store.Get[*corev1.Pod](then.View, pod.Namespace, pod.Name); there {
 			d.Node = cmp.Or(was.Spec.NodeName, d.Node)
@@ -45,12 +45,12 @@ func (s *Scan) drainOf(pod *corev1.Pod, refusal *record.Event) *Drain {
 }
 
 // DrainFrom is a drain that asks for the eviction of a pod of a set, and is refused; nil if there is none.
-func (s *Scan) DrainFrom(set *appsv1.StatefulSet) *Drain {
+func DrainFrom(s *Snapshot, set *appsv1.StatefulSet) *Drain {
 	for i := len(s.Events) - 1; set != nil && i >= 0 && s.At-s.Events[i].At <= EvictionRetry; i-- {
 		refusals, _ := s.Events[i].Data.(store.Refusals)
 		for _, r := range refusals {
 			if pod, there := store.Get[*corev1.Pod](s.View, r.Pod.Namespace, r.Pod.Name); there && !r.Final && s.SetOf(pod) == set {
-				if d := s.drainOf(pod, &s.Events[i]); !d.moved() {
+				if d := drainOf(s, pod, &s.Events[i]); !d.moved() {
 					return d
 				}
 			}
@@ -76,13 +76,14 @@ func (d *Drain) again(command kubecmd.Line, notes ...string) Cure {
 }
 
 // vainDrain reports a drain that asks for the eviction of a pod which has left the node.
-func (s *Scan) vainDrain(d *Drain) {
+func vainDrain(s *Snapshot, d *Drain) []Finding {
 	born := s.LastAbout(store.Pod.String(), snapshot.NameOf(d.Pod), trace.VerbCreate, "")
 	if born == nil || !s.Impatient(born.At) || d.Line == nil {
-		return
+		return nil
 	}
 	f := Finding{
-		State: "waiting", Since: d.first.At, Forever: true, From: []int{d.first.Seq, born.Seq}, Accused: born.Seq, Evicts: d.Pod,
+		State: "waiting", Since: d.first.At, Forever: true, From: []int{d.first.Seq, born.Seq}, Accused: born.Seq,
+		Goal: stuck.DrainedGoal{Pod: d.Pod},
 		Rule: fmt.Sprintf("%s left %s%s and runs on %s, so the drain no longer needs to evict it. But after a refused eviction, a drain retries whichever pod has "+
 			"that name without checking its node.", snapshot.NameOf(d.Pod), d.Node, s.When(" at ", born.At), d.Pod.Spec.NodeName),
 		Source:  "k8s.io/kubectl pkg/drain/drain.go:evictPods",
@@ -91,17 +92,17 @@ func (s *Scan) vainDrain(d *Drain) {
 		Cure:    []Cure{d.again(nil, snapshot.NameOf(d.Pod)+" stays where it is")},
 		Related: []string{store.Node.String() + " " + d.Node},
 	}
-	for _, pdb := range s.BudgetsOf(d.Pod) {
+	for _, pdb := range BudgetsOf(s, d.Pod) {
 		f.Related = append(f.Related, stuck.ObjectOf(pdb))
 	}
-	if end := s.timesOut(d, "its timeout"); end != "" {
+	if end := timesOut(s, d, "its timeout"); end != "" {
 		f.Forever, f.Until = false, end
 	}
-	s.Add(d.Line.For(s.Rec.Scenario.CommandContext()).String(), f)
+	return []Finding{stuck.Complete(s, d.Line.For(s.Rec.Scenario.CommandContext()).String(), f)}
 }
 
 // timesOut says when a drain ends without success; "" if it has no timeout.
-func (s *Scan) timesOut(d *Drain, what string) string {
+func timesOut(s *Snapshot, d *Drain, what string) string {
 	if typed := s.LastAbout(trace.KindTerminal, d.Step, trace.VerbType, ""); typed != nil && s.TimeoutOf(typed) > 0 {
 		return what + s.When(" at ", s.TimeoutOf(typed))
 	}
@@ -109,21 +110,21 @@ func (s *Scan) timesOut(d *Drain, what string) string {
 }
 
 // LeftCordoned adds to a finding about a pod without a node that the drain of a node which it could use has given up. Nothing uncordons that node.
-func (s *Scan) LeftCordoned(pod *corev1.Pod, f *Finding) {
-	if message, _ := s.Unscheduled(pod); message == "" {
+func LeftCordoned(s *Snapshot, pod *corev1.Pod, f *Finding) {
+	if message, _ := Unscheduled(s, pod); message == "" {
 		return
 	}
-	for _, node := range s.Reachable(pod) {
+	for _, node := range Reachable(s, pod) {
 		if !node.Spec.Unschedulable || !wants(pod, node) {
 			continue
 		}
-		failed, line := s.failedDrain(node)
+		failed, line := failedDrain(s, node)
 		if failed == nil {
 			continue
 		}
 		uncordon, on := kubecmd.On(node).Uncordon(), failed.Detail
 		cures := []Cure{stuck.Typed(uncordon, "abandons the drain")}
-		if refused := s.refusedUntil(failed); len(refused) > 0 {
+		if refused := refusedUntil(s, failed); len(refused) > 0 {
 			on = words.Plural(len(refused), "a budget", "budgets") + " refused the eviction of " + words.And(refused)
 			cures = append(cures, stuck.Typed(line.Unbudgeted().Then(uncordon), "finishes the drain, but bypasses the budgets; do the maintenance between the two commands"))
 		}
@@ -135,7 +136,7 @@ func (s *Scan) LeftCordoned(pod *corev1.Pod, f *Finding) {
 }
 
 // failedDrain is the failure of the last drain of a node, with its command; nil if there was no drain, or if it has not failed.
-func (s *Scan) failedDrain(node *corev1.Node) (failed *record.Event, line kubecmd.Line) {
+func failedDrain(s *Snapshot, node *corev1.Node) (failed *record.Event, line kubecmd.Line) {
 	for i := range slices.Backward(s.Events) {
 		e := &s.Events[i]
 		if e.Kind != trace.KindTerminal || e.Verb != trace.VerbType {
@@ -152,7 +153,7 @@ func (s *Scan) failedDrain(node *corev1.Node) (failed *record.Event, line kubecm
 }
 
 // refusedUntil names the pods whose evictions were refused until a drain gave up.
-func (s *Scan) refusedUntil(failed *record.Event) (refused []string) {
+func refusedUntil(s *Snapshot, failed *record.Event) (refused []string) {
 	for i := s.Rec.Place(failed.Seq); i >= 0 && failed.At-s.Events[i].At <= EvictionRetry; i-- {
 		refusals, _ := s.Events[i].Data.(store.Refusals)
 		for _, r := range refusals {
@@ -166,7 +167,7 @@ func (s *Scan) refusedUntil(failed *record.Event) (refused []string) {
 }
 
 // beingDrained reports whether the last drain of a node has not taken all of its pods away: it still goes on, or has given up.
-func (s *Scan) beingDrained(node *corev1.Node) bool {
+func beingDrained(s *Snapshot, node *corev1.Node) bool {
 	for i := range slices.Backward(s.Events) {
 		e := &s.Events[i]
 		if e.Kind != trace.KindTerminal {

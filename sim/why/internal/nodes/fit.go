@@ -22,11 +22,11 @@ import (
 )
 
 // ByNode says of each node why a pod cannot go there. Of many nodes those stand together of which the same is to be said.
-func (s *Scan) ByNode(pod *corev1.Pod) (lines []string) {
+func ByNode(s *Snapshot, pod *corev1.Pod) (lines []string) {
 	const most = 12
 	names, reasons := []string{}, []string{}
 	for node := range store.All[*corev1.Node](s.View) {
-		if why := s.Refusals(pod, node); len(why) > 0 {
+		if why := Refusals(s, pod, node); len(why) > 0 {
 			names, reasons = append(names, node.Name), append(reasons, strings.Join(why, "; "))
 		}
 	}
@@ -53,7 +53,7 @@ func together(names, reasons []string) (joined, each []string) {
 
 // Refusals are what keeps a pod from a node, in the order of the scheduler's filters. What is known of the cluster words most of them; the scheduler
 // is asked for the rest, so that none is left out.
-func (s *Scan) Refusals(pod *corev1.Pod, node *corev1.Node) (why []string) {
+func Refusals(s *Snapshot, pod *corev1.Pod, node *corev1.Node) (why []string) {
 	explained := map[string]bool{}
 	add := func(plugin string, reasons ...string) {
 		explained[plugin] = explained[plugin] || len(reasons) > 0
@@ -74,26 +74,25 @@ func (s *Scan) Refusals(pod *corev1.Pod, node *corev1.Node) (why []string) {
 	if !wants(pod, node) {
 		add("NodeAffinity", "does not match its node selector or node affinity"+lacking(pod, node))
 	}
-	add("NodePorts", s.takenPorts(pod, node)...)
-	add("NodeResourcesFit", s.Shortage(pod, node)...)
-	add("VolumeBinding", s.Unreachable(pod, node)...)
-	if other := s.repelledBy(pod, node); other != nil {
+	add("NodePorts", takenPorts(s, pod, node)...)
+	add("NodeResourcesFit", Shortage(s, pod, node)...)
+	add("VolumeBinding", Unreachable(s, pod, node)...)
+	if other := repelledBy(s, pod, node); other != nil {
 		add("InterPodAffinity", "its anti-affinity keeps it away from "+snapshot.NameOf(other)+", which runs there")
 	}
-	if other := s.shunnedBy(pod, node); other != nil {
+	if other := shunnedBy(s, pod, node); other != nil {
 		label := becauseOf(pod, other)
 		if label != "" {
 			label = " because of its label " + label
 		}
 		add("InterPodAffinity", "the anti-affinity of "+snapshot.NameOf(other)+", which runs there, keeps it away"+label)
 	}
-	if u := s.uneven(pod, node); u != nil {
+	if u := uneven(s, pod, node); u != nil {
 		add("PodTopologySpread", u.words())
 	}
-	if s.trial == nil {
-		s.trial = scheduler.NewTrial(s.View)
-	}
-	for _, r := range s.trial.Refusals(pod, node.Name) {
+	type key struct{}
+	trial := stuck.Cached(s, key{}, func() *scheduler.Trial { return scheduler.NewTrial(s.View) })
+	for _, r := range trial.Refusals(pod, node.Name) {
 		if !explained[r.Plugin] {
 			why = append(why, cmp.Or(plainly[r.Reason], strings.TrimPrefix(r.Reason, "node(s) ")))
 		}
@@ -157,9 +156,9 @@ func wants(pod *corev1.Pod, node *corev1.Node) bool {
 }
 
 // Shortage compares what a pod asks for with what the pods on a node leave.
-func (s *Scan) Shortage(pod *corev1.Pod, node *corev1.Node) (why []string) {
+func Shortage(s *Snapshot, pod *corev1.Pod, node *corev1.Node) (why []string) {
 	for _, name := range []corev1.ResourceName{corev1.ResourceCPU, corev1.ResourceMemory} {
-		asked, free := Requested(pod, name), s.free(node, name)
+		asked, free := Requested(pod, name), free(s, node, name)
 		if !asked.IsZero() && asked.Cmp(free) > 0 {
 			why = append(why, fmt.Sprintf("the pod requests %s %s but only %s is free", asked.String(), name, free.String()))
 		}
@@ -168,7 +167,7 @@ func (s *Scan) Shortage(pod *corev1.Pod, node *corev1.Node) (why []string) {
 }
 
 // free is what the pods on a node leave of a resource.
-func (s *Scan) free(node *corev1.Node, name corev1.ResourceName) resource.Quantity {
+func free(s *Snapshot, node *corev1.Node, name corev1.ResourceName) resource.Quantity {
 	free := node.Status.Allocatable[name].DeepCopy()
 	for other := range store.PodsOn(s.View, node.Name) {
 		if !condition.PodTerminal(other) {
@@ -184,7 +183,7 @@ func Requested(pod *corev1.Pod, name corev1.ResourceName) resource.Quantity {
 }
 
 // Unreachable names the pod's volumes that cannot be used on a node.
-func (s *Scan) Unreachable(pod *corev1.Pod, node *corev1.Node) (why []string) {
+func Unreachable(s *Snapshot, pod *corev1.Pod, node *corev1.Node) (why []string) {
 	for _, name := range snapshot.ClaimsOf(pod) {
 		volume := s.VolumeOf(pod.Namespace, name)
 		if volume == nil || volume.Spec.NodeAffinity == nil || volume.Spec.NodeAffinity.Required == nil {
@@ -198,21 +197,23 @@ func (s *Scan) Unreachable(pod *corev1.Pod, node *corev1.Node) (why []string) {
 }
 
 // repelledBy is a pod that a required anti-affinity term of this one keeps it away from on a node.
-func (s *Scan) repelledBy(pod *corev1.Pod, node *corev1.Node) *corev1.Pod {
-	return s.inDomain(pod, node, func(other *corev1.Pod, domain string) bool { return repels(pod, other, domain) })
+func repelledBy(s *Snapshot, pod *corev1.Pod, node *corev1.Node) *corev1.Pod {
+	return inDomain(s, pod, node, func(other *corev1.Pod, domain string) bool { return repels(pod, other, domain) })
 }
 
 // shunnedBy is a pod whose own required anti-affinity keeps this one away from a node, although this one does not ask for that: the rule holds both ways
 // (pkg/scheduler/framework/plugins/interpodaffinity/filtering.go:satisfyExistingPodsAntiAffinity).
-func (s *Scan) shunnedBy(pod *corev1.Pod, node *corev1.Node) *corev1.Pod {
-	return s.inDomain(pod, node, func(other *corev1.Pod, domain string) bool {
+func shunnedBy(s *Snapshot, pod *corev1.Pod, node *corev1.Node) *corev1.Pod {
+	return inDomain(s, pod, node, func(other *corev1.Pod, domain string) bool {
 		return repels(other, pod, domain) && !repels(pod, other, domain)
 	})
 }
 
 // inDomain finds a pod that repels another, or is repelled, and shares the node's value of a topology key for which the test holds; nil if there is none.
-func (s *Scan) inDomain(pod *corev1.Pod, node *corev1.Node, test func(other *corev1.Pod, key string) bool) *corev1.Pod {
-	for _, other := range s.repellingOf(pod) {
+func inDomain(
+	s *Snapshot, pod *corev1.Pod, node *corev1.Node, test func(other *corev1.Pod, key string) bool,
+) *corev1.Pod {
+	for _, other := range repellingOf(s, pod) {
 		host, ok := store.Get[*corev1.Node](s.View, "", other.Spec.NodeName)
 		if !ok {
 			continue
@@ -228,17 +229,16 @@ func (s *Scan) inDomain(pod *corev1.Pod, node *corev1.Node, test func(other *cor
 
 // repellingOf are the pods on nodes that do not share some place with a pod, because of its required anti-affinity or theirs. They are looked for once, since each node
 // is held against them.
-func (s *Scan) repellingOf(pod *corev1.Pod) []*corev1.Pod {
-	rivals, known := s.repelling[pod]
-	if !known {
+func repellingOf(s *Snapshot, pod *corev1.Pod) []*corev1.Pod {
+	type key *corev1.Pod
+	return stuck.Cached(s, key(pod), func() (rivals []*corev1.Pod) {
 		for other := range store.In[*corev1.Pod](s.View, pod.Namespace) {
 			if other.Spec.NodeName != "" && other.UID != pod.UID && !condition.PodTerminal(other) && (repels(pod, other, "") || repels(other, pod, "")) {
 				rivals = append(rivals, other)
 			}
 		}
-		s.repelling[pod] = rivals
-	}
-	return rivals
+		return rivals
+	})
 }
 
 // repels reports whether a required anti-affinity term of a pod keeps another out of its domain of a topology key; "" is any.

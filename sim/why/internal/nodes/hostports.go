@@ -17,15 +17,15 @@ import (
 )
 
 // takenPorts are the ports of a node that a pod asks for and that others have there.
-func (s *Scan) takenPorts(pod *corev1.Pod, node *corev1.Node) (why []string) {
-	for other := range s.havingPorts(pod, node) {
+func takenPorts(s *Snapshot, pod *corev1.Pod, node *corev1.Node) (why []string) {
+	for other := range havingPorts(s, pod, node) {
 		why = append(why, fmt.Sprintf("its host port %d is taken by %s", scheduler.SharedPort(pod, other), snapshot.NameOf(other)))
 	}
 	return why
 }
 
 // havingPorts yields the pods on a node that have a port of it which another pod asks for.
-func (s *Scan) havingPorts(pod *corev1.Pod, node *corev1.Node) func(yield func(*corev1.Pod) bool) {
+func havingPorts(s *Snapshot, pod *corev1.Pod, node *corev1.Node) func(yield func(*corev1.Pod) bool) {
 	return func(yield func(*corev1.Pod) bool) {
 		for other := range store.PodsOn(s.View, node.Name) {
 			if other.UID != pod.UID && !condition.PodTerminal(other) && scheduler.SharedPort(pod, other) > 0 && !yield(other) {
@@ -37,11 +37,11 @@ func (s *Scan) havingPorts(pod *corev1.Pod, node *corev1.Node) func(yield func(*
 
 // portCure gives up the host ports that a pod cannot have on some nodes, or lets its set be content with fewer pods. The last pod of the set that has one of them
 // makes way only if it can go elsewhere.
-func (s *Scan) portCure(set *appsv1.StatefulSet, pod *corev1.Pod, nodes []*corev1.Node) (cure []Cure) {
+func portCure(s *Snapshot, set *appsv1.StatefulSet, pod *corev1.Pod, nodes []*corev1.Node) (cure []Cure) {
 	var last *corev1.Pod
 	taken := false
 	for _, node := range nodes {
-		for other := range s.havingPorts(pod, node) {
+		for other := range havingPorts(s, pod, node) {
 			taken = true
 			if s.SetOf(other) == set && (last == nil || identity.Ordinal(other) > identity.Ordinal(last)) {
 				last = other
@@ -61,8 +61,8 @@ func (s *Scan) portCure(set *appsv1.StatefulSet, pod *corev1.Pod, nodes []*corev
 	if last == nil {
 		return cure
 	}
-	cure = append(cure, s.fewerCure(set, pod)...)
-	if s.expendable(last) && s.CanMove(last) {
+	cure = append(cure, fewerCure(s, set, pod)...)
+	if expendable(s, last) && CanMove(s, last) {
 		cure = append(cure, stuck.Typed(kubecmd.On(last).Delete(), "takes down the running pod "+last.Name+" so that "+pod.Name+" can have the port; another node has room for it now"))
 	}
 	return cure
@@ -86,9 +86,9 @@ func withoutHostPorts(spec *corev1.PodSpec) string {
 }
 
 // CanMove reports whether another node would accept a pod that runs.
-func (s *Scan) CanMove(pod *corev1.Pod) bool {
+func CanMove(s *Snapshot, pod *corev1.Pod) bool {
 	for node := range store.All[*corev1.Node](s.View) {
-		if node.Name != pod.Spec.NodeName && len(s.Refusals(pod, node)) == 0 {
+		if node.Name != pod.Spec.NodeName && len(Refusals(s, pod, node)) == 0 {
 			return true
 		}
 	}

@@ -19,16 +19,16 @@ import (
 
 // NewNodeCure adds a node for a pod that finds none. The scheduler is asked whether the pod would go there: what keeps it off every
 // node keeps it off a new one, too.
-func (s *Scan) NewNodeCure(pod *corev1.Pod) []Cure {
+func NewNodeCure(s *Snapshot, pod *corev1.Pod) []Cure {
 	if slices.ContainsFunc(snapshot.ClaimsOf(pod), func(claim string) bool { return stuck.OnMachine(s.VolumeOf(pod.Namespace, claim)) }) {
 		return nil // whatever its labels are, another machine does not have the data
 	}
 	trial, small := scheduler.NewTrial(s.View), false
 	if s.Rec.Scenario.From != nil {
-		return s.nodeOfAPool(pod, trial)
+		return nodeOfAPool(s, pod, trial)
 	}
-	for _, zone := range s.zonesFor(pod) {
-		node, custom := s.machineLike(pod, zone)
+	for _, zone := range zonesFor(s, pod) {
+		node, custom := machineLike(s, pod, zone)
 		trial.AddNode(node)
 		refused := trial.Refused(pod, node.Name)
 		trial.RemoveNode(node.Name)
@@ -52,8 +52,8 @@ func (s *Scan) NewNodeCure(pod *corev1.Pod) []Cure {
 }
 
 // nodeOfAPool adds a node like one of a real cluster, in a zone that still has a Ready node.
-func (s *Scan) nodeOfAPool(pod *corev1.Pod, trial *scheduler.Trial) []Cure {
-	alive, name := map[string]bool{}, s.freeName()
+func nodeOfAPool(s *Snapshot, pod *corev1.Pod, trial *scheduler.Trial) []Cure {
+	alive, name := map[string]bool{}, freeName(s)
 	for node := range store.All[*corev1.Node](s.View) {
 		zone := node.Labels[corev1.LabelTopologyZone]
 		alive[zone] = alive[zone] || condition.NodeReady(node)
@@ -78,16 +78,16 @@ func (s *Scan) nodeOfAPool(pod *corev1.Pod, trial *scheduler.Trial) []Cure {
 	return nil
 }
 
-func (s *Scan) freeName() string {
+func freeName(s *Snapshot) string {
 	name := "new-node"
-	for n := 2; s.exists(name); n++ {
+	for n := 2; exists(s, name); n++ {
 		name = fmt.Sprintf("new-node-%d", n)
 	}
 	return name
 }
 
 // zonesFor are the zones in which another node may help a pod: those of its volumes, or else all.
-func (s *Scan) zonesFor(pod *corev1.Pod) []string {
+func zonesFor(s *Snapshot, pod *corev1.Pod) []string {
 	zones := map[string]bool{}
 	for _, claim := range snapshot.ClaimsOf(pod) {
 		if volume := s.VolumeOf(pod.Namespace, claim); volume != nil && volume.Spec.NodeAffinity != nil && volume.Spec.NodeAffinity.Required != nil {
@@ -105,8 +105,8 @@ func (s *Scan) zonesFor(pod *corev1.Pod) []string {
 }
 
 // machineLike is a new node as the cluster would get it in a zone, with the labels of its own that a pod asks for.
-func (s *Scan) machineLike(pod *corev1.Pod, zone string) (node *corev1.Node, custom string) {
-	name := s.freeName()
+func machineLike(s *Snapshot, pod *corev1.Pod, zone string) (node *corev1.Node, custom string) {
+	name := freeName(s)
 	node = &corev1.Node{}
 	for like := range store.All[*corev1.Node](s.View) {
 		if node.Name == "" || wants(pod, like) {
@@ -137,7 +137,7 @@ func (s *Scan) machineLike(pod *corev1.Pod, zone string) (node *corev1.Node, cus
 	return node, strings.Join(own, ",")
 }
 
-func (s *Scan) exists(node string) bool {
+func exists(s *Snapshot, node string) bool {
 	_, there := store.Get[*corev1.Node](s.View, "", node)
 	return there
 }

@@ -14,8 +14,8 @@ import (
 	"statefulsim/sim/why/internal/stuck"
 )
 
-// OutOfService reports whether a node has the out-of-service taint.
-func (s *Scan) OutOfService(name string) bool {
+// IsOutOfService reports whether a node has the out-of-service taint.
+func IsOutOfService(s *Snapshot, name string) bool {
 	node, ok := store.Get[*corev1.Node](s.View, "", name)
 	if !ok {
 		return false
@@ -29,10 +29,11 @@ func (s *Scan) OutOfService(name string) bool {
 }
 
 // SilentNodes reports nodes whose kubelets are not heard of, if anything waits because of that or the node is a real one.
-func (s *Scan) SilentNodes() {
+func SilentNodes(s *Snapshot, earlier Earlier) (found []Finding) {
 	for node := range store.All[*corev1.Node](s.View) {
 		q := s.SilenceOf(node.Name)
-		waits := q != nil && (q.Unknown || slices.ContainsFunc(s.Findings, func(f Finding) bool { return slices.Contains(f.From, q.Seq) }))
+		follows := func(f Finding) bool { return slices.Contains(f.From, q.Seq) }
+		waits := q != nil && (q.Unknown || earlier.Any(follows) || slices.ContainsFunc(found, follows))
 		if !waits || q.Booting || !s.Impatient(q.Since) {
 			continue
 		}
@@ -41,20 +42,22 @@ func (s *Scan) SilentNodes() {
 			Source: inspect.NodeReady.Source,
 			Links:  []string{"https://github.com/kubernetes/kubernetes/issues/54368"},
 		}
-		f.Cite(inspect.NodeReady, "; ", q.Describe(s.Scan)+". Nothing in Kubernetes repairs a node.")
+		f.Cite(inspect.NodeReady, "; ", q.Describe(s)+". Nothing in Kubernetes repairs a node.")
 		if q.Off {
-			f.Cure = []Cure{s.poweredOn(node.Name), stuck.Typed(kubecmd.On(node).Delete(), "if the machine is off for good")}
+			f.Cure = []Cure{poweredOn(s, node.Name),
+				stuck.Typed(kubecmd.On(node).Delete(), "if the machine is off for good")}
 		} else {
 			mend := stuck.Repair("repair the network between " + node.Name + " and the API server: its kubelet then catches up")
 			f.Cure = []Cure{mend,
 				stuck.Typed(kubecmd.On(node).Delete(), "only after its machine is shut down: otherwise its containers may still be running when their replacements start")}
 		}
-		s.Add(stuck.ObjectOf(node), f)
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(node), f))
 	}
+	return found
 }
 
 // poweredOn is the cure of a node whose machine is down, with what its kubelet then does.
-func (s *Scan) poweredOn(name string) Cure {
+func poweredOn(s *Snapshot, name string) Cure {
 	if s.SilenceOf(name).Unknown {
 		back := stuck.Manual("bring " + name + " back: check its machine, its network and its kubelet, which then catches up")
 		if back.Stays = true; len(s.Rec.Scenario.Steps) == 0 { // the silent nodes are the only faults
@@ -68,7 +71,7 @@ func (s *Scan) poweredOn(name string) Cure {
 		return back
 	}
 	for pod := range store.PodsOn(s.View, name) {
-		if _, due := s.EvictionTime(pod); pod.DeletionTimestamp != nil || due {
+		if _, due := EvictionTime(s, pod); pod.DeletionTimestamp != nil || due {
 			return stuck.Repair("power on the machine of " + name + ": its kubelet then finishes terminating the deleted pods")
 		}
 	}
@@ -76,7 +79,7 @@ func (s *Scan) poweredOn(name string) Cure {
 }
 
 // EvictionTime is when a pod's toleration of its node's NoExecute taints is used up.
-func (s *Scan) EvictionTime(pod *corev1.Pod) (at time.Duration, due bool) {
+func EvictionTime(s *Snapshot, pod *corev1.Pod) (at time.Duration, due bool) {
 	node, ok := store.Get[*corev1.Node](s.View, "", pod.Spec.NodeName)
 	if !ok {
 		return 0, false
@@ -109,7 +112,7 @@ func OutOfService(nodes ...string) Cure {
 }
 
 // CureLostNode gives a finding about a pod on a silent node its cures. Which are safe depends on whether the machine is down or cut off.
-func (s *Scan) CureLostNode(f *Finding, pod *corev1.Pod, q *stuck.SilentNode) {
+func CureLostNode(s *Snapshot, f *Finding, pod *corev1.Pod, q *stuck.SilentNode) {
 	taint := OutOfService(q.Node)
 	force := kubecmd.On(pod).Delete(kubecmd.Force)
 	node := kubecmd.Nodes(q.Node).Delete()
@@ -118,7 +121,7 @@ func (s *Scan) CureLostNode(f *Finding, pod *corev1.Pod, q *stuck.SilentNode) {
 			taint,
 			stuck.Typed(force, "only if the machine is definitely off; a volume still waits up to 6 minutes for its force detach"),
 			stuck.Typed(node, "the pod garbage collector then removes its pods; the machine registers again when it boots"),
-			s.poweredOn(q.Node),
+			poweredOn(s, q.Node),
 		}
 		if q.Unknown {
 			f.Cure[2].Note = "only if the machine is definitely off; " + f.Cure[2].Note

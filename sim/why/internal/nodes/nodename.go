@@ -21,13 +21,13 @@ import (
 // does for others is not done for it: no node is chosen for its claims, and none that takes it.
 
 // BypassesScheduler reports whether a pod was created with its node.
-func (s *Scan) BypassesScheduler(pod *corev1.Pod) bool {
+func BypassesScheduler(s *Snapshot, pod *corev1.Pod) bool {
 	first, _ := s.Told(pod, "Scheduled")
 	return pod.Spec.NodeName != "" && first == nil && !condition.PodReady(pod)
 }
 
 // ScheduledCure has a set's pods scheduled, first to the same node. A pod that exists is created again; nil is one that does not last.
-func (s *Scan) ScheduledCure(set *appsv1.StatefulSet, pod *corev1.Pod) (cure []Cure) {
+func ScheduledCure(s *Snapshot, set *appsv1.StatefulSet, pod *corev1.Pod) (cure []Cure) {
 	if set == nil || set.Spec.Template.Spec.NodeName == "" {
 		return []Cure{stuck.Manual("recreate the pod with a nodeSelector instead of nodeName")}
 	}
@@ -44,20 +44,22 @@ func (s *Scan) ScheduledCure(set *appsv1.StatefulSet, pod *corev1.Pod) (cure []C
 }
 
 // RejectedByNode reports sets whose template names a node that does not keep their pods: they are created again and again.
-func (s *Scan) RejectedByNode() {
+func RejectedByNode(s *Snapshot, earlier Earlier) (found []Finding) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
 		name := set.Spec.Template.Spec.NodeName
-		if name == "" || s.FindingOf(stuck.ObjectOf(set)) != nil {
+		if name == "" || earlier.Of(stuck.ObjectOf(set)) != nil {
 			continue
 		}
 		for i := range identity.Replicas(set) {
 			pod := identity.PodName(set, identity.Start(set)+i)
-			first, says := s.attempts(trace.Name(set.Namespace, pod))
+			first, says := attempts(s, trace.Name(set.Namespace, pod))
 			node, there := store.Get[*corev1.Node](s.View, "", name)
 			if first == nil || !s.Impatient(first.At) || there && says == nil {
 				continue
 			}
-			f := Finding{State: stuck.ReadyOf(set), Since: first.At, Forever: true, From: []int{first.Seq}, Later: []string{pod}, Related: []string{"Pod " + trace.Name(set.Namespace, pod)}}
+			f := Finding{State: stuck.ReadyOf(set), Since: first.At, Forever: true, From: []int{first.Seq},
+				Goal:    stuck.CreatedGoal{Pods: []string{pod}},
+				Related: []string{"Pod " + trace.Name(set.Namespace, pod)}}
 			f.Rule = fmt.Sprintf("The template sets spec.nodeName: %s, so %s bypasses the scheduler, which would look for a node that fits. ", name, pod)
 			if there {
 				f.Rule += fmt.Sprintf("%s rejects the pod each time and the set recreates it.", name)
@@ -69,18 +71,19 @@ func (s *Scan) RejectedByNode() {
 				f.Rule += "There is no node with that name: the pod garbage collector deletes the pod and the set recreates it."
 				f.Source = "pkg/controller/podgc/gc_controller.go:gcOrphaned"
 			}
-			f.Cure = append(f.Cure, s.ScheduledCure(set, nil)...)
+			f.Cure = append(f.Cure, ScheduledCure(s, set, nil)...)
 			if says != nil && strings.HasPrefix(says.Reason, "OutOf") {
 				f.Cure = append(f.Cure, stuck.Manual("lower the template's requests or add a larger node"))
 			}
-			s.Add(stuck.ObjectOf(set), f)
+			found = append(found, stuck.Complete(s, stuck.ObjectOf(set), f))
 			break
 		}
 	}
+	return found
 }
 
 // attempts returns the first creation of a pod since it was last Ready, and the last word of the kubelet that refuses it; nil if none does.
-func (s *Scan) attempts(pod string) (first, says *record.Event) {
+func attempts(s *Snapshot, pod string) (first, says *record.Event) {
 	s.Last("Pod", pod, func(e *record.Event) bool {
 		switch {
 		case e.Verb == trace.VerbCreate:

@@ -28,26 +28,26 @@ type filler struct {
 
 // BlamePlacement completes a finding about a pod that none of some nodes takes: with the change of its own template since which that is so, or else with
 // whoever has taken its room.
-func (s *Scan) BlamePlacement(f *Finding, pod *corev1.Pod, nodes []*corev1.Node) {
-	if s.ranBefore(pod) || !s.fits(pod) {
+func BlamePlacement(s *Snapshot, f *Finding, pod *corev1.Pod, nodes []*corev1.Node) {
+	if ranBefore(s, pod) || !fits(s, pod) {
 		f.Accused = s.Introduced(pod, func(older *corev1.Pod) bool {
-			return !slices.ContainsFunc(nodes, func(node *corev1.Node) bool { return len(s.Refusals(older, node)) == 0 })
+			return !slices.ContainsFunc(nodes, func(node *corev1.Node) bool { return len(Refusals(s, older, node)) == 0 })
 		})
 	}
 	if f.Accused != 0 {
 		if set := s.SetOf(pod); snapshot.Revision(pod) == set.Status.UpdateRevision && f.Accused == s.TemplateChange(set) {
-			f.Cure = append(s.Pods.Undo(set, pod), f.Cure...)
+			f.Cure = append(stuck.UndoRollout(s, set, pod), f.Cure...)
 		}
-		if fill := s.fillerOf(pod, nodes); fill != nil && fill.places(s) != "" { // what it asks for now may be what it needs
+		if fill := fillerOf(s, pod, nodes); fill != nil && fill.places(s) != "" { // what it asks for now may be what it needs
 			f.Rule += fmt.Sprintf(" %s would have room without %s%s.", fill.node.Name, fill.words(), fill.places(s))
-			s.outrank(f, pod, fill)
+			outrank(s, f, pod, fill)
 		}
 		return
 	}
-	if s.accuseResize(f, pod, nodes) {
+	if accuseResize(s, f, pod, nodes) {
 		return
 	}
-	fill := s.fillerOf(pod, nodes)
+	fill := fillerOf(s, pod, nodes)
 	if fill == nil {
 		return
 	}
@@ -57,7 +57,7 @@ func (s *Scan) BlamePlacement(f *Finding, pod *corev1.Pod, nodes []*corev1.Node)
 	} else {
 		f.Cure = append(fill.cure(s, pod), f.Cure...)
 	}
-	s.outrank(f, pod, fill)
+	outrank(s, f, pod, fill)
 	ended := s.Before(pod)
 	for _, other := range fill.pods {
 		// Only a pod that came after this one's predecessor had gone took its room.
@@ -68,13 +68,13 @@ func (s *Scan) BlamePlacement(f *Finding, pod *corev1.Pod, nodes []*corev1.Node)
 }
 
 // ranBefore reports whether a pod of that name was ever Ready: what it had then was taken from it.
-func (s *Scan) ranBefore(pod *corev1.Pod) bool {
+func ranBefore(s *Snapshot, pod *corev1.Pod) bool {
 	return s.LastAbout("Pod", snapshot.NameOf(pod), trace.VerbUpdate, trace.ReasonReady) != nil
 }
 
 // fits reports whether another pod has a node with the same template: a newcomer then lacks a place because there are too many, and not because of what
 // they ask for.
-func (s *Scan) fits(pod *corev1.Pod) bool {
+func fits(s *Snapshot, pod *corev1.Pod) bool {
 	set := s.SetOf(pod)
 	return set != nil && slices.ContainsFunc(s.PodsOf(set), func(other *corev1.Pod) bool {
 		return other.Spec.NodeName != "" && snapshot.Revision(other) == snapshot.Revision(pod)
@@ -82,16 +82,16 @@ func (s *Scan) fits(pod *corev1.Pod) bool {
 }
 
 // fillerOf finds the workload that leaves a pod no room on one of the nodes that lack nothing else; nil if that is the pod's own, or no single one.
-func (s *Scan) fillerOf(pod *corev1.Pod, nodes []*corev1.Node) (most *filler) {
-	own := s.workload(pod).GetUID()
+func fillerOf(s *Snapshot, pod *corev1.Pod, nodes []*corev1.Node) (most *filler) {
+	own := workload(s, pod).GetUID()
 	for _, node := range nodes {
-		if lacks := len(s.Shortage(pod, node)); lacks == 0 || lacks != len(s.Refusals(pod, node)) {
+		if lacks := len(Shortage(s, pod, node)); lacks == 0 || lacks != len(Refusals(s, pod, node)) {
 			continue
 		}
 		var siblings int
 		var all []*filler
 		for other := range store.PodsOn(s.View, node.Name) {
-			owner := s.workload(other)
+			owner := workload(s, other)
 			if condition.PodTerminal(other) {
 				continue
 			}
@@ -106,7 +106,7 @@ func (s *Scan) fillerOf(pod *corev1.Pod, nodes []*corev1.Node) (most *filler) {
 			all[i].pods = append(all[i].pods, other)
 		}
 		for _, f := range all {
-			f.leave = s.leaving(pod, f)
+			f.leave = leaving(s, pod, f)
 			if f.leave > 0 && len(f.pods) > siblings && (most == nil || len(f.pods) > len(most.pods)) {
 				most = f
 			}
@@ -116,8 +116,8 @@ func (s *Scan) fillerOf(pod *corev1.Pod, nodes []*corev1.Node) (most *filler) {
 }
 
 // leaving is how many of a filler's pods have to go before a pod fits; 0 if it does not fit without any of them.
-func (s *Scan) leaving(pod *corev1.Pod, f *filler) int {
-	cpu, memory := s.free(f.node, corev1.ResourceCPU), s.free(f.node, corev1.ResourceMemory)
+func leaving(s *Snapshot, pod *corev1.Pod, f *filler) int {
+	cpu, memory := free(s, f.node, corev1.ResourceCPU), free(s, f.node, corev1.ResourceMemory)
 	for i, other := range f.pods {
 		cpu.Add(Requested(other, corev1.ResourceCPU))
 		memory.Add(Requested(other, corev1.ResourceMemory))
@@ -129,7 +129,7 @@ func (s *Scan) leaving(pod *corev1.Pod, f *filler) int {
 }
 
 // workload is what creates a pod: the Deployment rather than its ReplicaSet. A pod that nothing creates is its own workload.
-func (s *Scan) workload(pod *corev1.Pod) store.Object {
+func workload(s *Snapshot, pod *corev1.Pod) store.Object {
 	owner := metav1.GetControllerOfNoCopy(pod)
 	if owner == nil {
 		return pod
@@ -172,9 +172,9 @@ func (f *filler) words() string {
 }
 
 // places says where else the first of a filler's pods has room now; "" if nowhere.
-func (f *filler) places(s *Scan) string {
+func (f *filler) places(s *Snapshot) string {
 	for node := range store.All[*corev1.Node](s.View) {
-		if node.Name != f.node.Name && len(s.Refusals(f.pods[0], node)) == 0 {
+		if node.Name != f.node.Name && len(Refusals(s, f.pods[0], node)) == 0 {
 			return ", and " + node.Name + " has room for " + words.Plural(len(f.pods), "it", "one of them")
 		}
 	}
@@ -182,7 +182,7 @@ func (f *filler) places(s *Scan) string {
 }
 
 // cure takes as many of a filler's pods away as the other needs; nil if that cannot be done by their number.
-func (f *filler) cure(s *Scan, pod *corev1.Pod) []Cure {
+func (f *filler) cure(s *Snapshot, pod *corev1.Pod) []Cure {
 	note := "makes room for " + snapshot.NameOf(pod) + " on " + f.node.Name + ", if " + snapshot.NameOf(f.owner) + " can manage with fewer pods"
 	switch owner := f.owner.(type) {
 	case *corev1.Pod:
@@ -196,17 +196,17 @@ func (f *filler) cure(s *Scan, pod *corev1.Pod) []Cure {
 	case *appsv1.Deployment:
 		// Of the pods of a ReplicaSet those go first that have the most others beside them (pkg/controller/controller_utils.go:ActivePodsWithRanks), so
 		// that in the end no node has more than this one may keep.
-		return []Cure{stuck.Typed(kubecmd.On(owner).Scale(s.evened(owner, len(f.pods)-f.leave)), note)}
+		return []Cure{stuck.Typed(kubecmd.On(owner).Scale(evened(s, owner, len(f.pods)-f.leave)), note)}
 	}
 	return nil
 }
 
 // evened counts a workload's pods that are left when no node has more than so many of them.
-func (s *Scan) evened(owner store.Object, most int) (left int) {
+func evened(s *Snapshot, owner store.Object, most int) (left int) {
 	for node := range store.All[*corev1.Node](s.View) {
 		n := 0
 		for pod := range store.PodsOn(s.View, node.Name) {
-			if !condition.PodTerminal(pod) && s.workload(pod).GetUID() == owner.GetUID() {
+			if !condition.PodTerminal(pod) && workload(s, pod).GetUID() == owner.GetUID() {
 				n++
 			}
 		}

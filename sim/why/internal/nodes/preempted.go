@@ -17,7 +17,7 @@ import (
 )
 
 // preempted completes a finding about a pod whose predecessor the scheduler has evicted: for which pod, why that had the higher priority, and which pod came last.
-func (s *Scan) preempted(pod *corev1.Pod, f *Finding) {
+func preempted(s *Snapshot, pod *corev1.Pod, f *Finding) {
 	gone := s.LastAbout(store.Pod.String(), snapshot.NameOf(pod), trace.VerbDelete, "")
 	if gone == nil || gone.Actor != corev1.DefaultSchedulerName {
 		return
@@ -48,17 +48,17 @@ func (s *Scan) preempted(pod *corev1.Pod, f *Finding) {
 		}
 	}
 	if priorityOf(victim) != priorityOf(pod) {
-		s.ofAnotherClass(pod, f)
+		ofAnotherClass(s, pod, f)
 	}
 	if own := s.SetOf(pod); newcomer != nil && own != nil {
-		if fewer := identity.Replicas(newcomer) - (identity.Replicas(own) - s.placed(own)); fewer >= 0 {
+		if fewer := identity.Replicas(newcomer) - (identity.Replicas(own) - placed(s, own)); fewer >= 0 {
 			f.Cure = append(f.Cure, stuck.Typed(kubecmd.On(newcomer).Scale(fewer), newcomer.Name+" came last and took the room"))
 		}
 	}
 }
 
 // ofAnotherClass says why pods of one set have different priorities: each keeps the one that it was created with.
-func (s *Scan) ofAnotherClass(pod *corev1.Pod, f *Finding) {
+func ofAnotherClass(s *Snapshot, pod *corev1.Pod, f *Finding) {
 	class, there := store.Get[*schedulingv1.PriorityClass](s.View, "", pod.Spec.PriorityClassName)
 	if !there {
 		return

@@ -22,11 +22,11 @@ func pressed(pod *corev1.Pod, node *corev1.Node) bool {
 }
 
 // UnderPressure adds to a finding about a pod without a node what uses the memory of the nodes that are too short of it.
-func (s *Scan) UnderPressure(pod *corev1.Pod, f *Finding) {
-	if message, _ := s.Unscheduled(pod); message == "" {
+func UnderPressure(s *Snapshot, pod *corev1.Pod, f *Finding) {
+	if message, _ := Unscheduled(s, pod); message == "" {
 		return
 	}
-	for _, node := range s.Reachable(pod) {
+	for _, node := range Reachable(s, pod) {
 		if !pressed(pod, node) {
 			continue
 		}

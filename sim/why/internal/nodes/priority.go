@@ -28,7 +28,7 @@ func priorityOf(pod *corev1.Pod) int32 {
 
 // outrank offers a pod of a set a higher priority than those that take its room: the scheduler then evicts them
 // (pkg/scheduler/framework/preemption/preemption.go:Preempt).
-func (s *Scan) outrank(f *Finding, pod *corev1.Pod, fill *filler) {
+func outrank(s *Snapshot, f *Finding, pod *corev1.Pod, fill *filler) {
 	set, theirs := s.SetOf(pod), priorityOf(fill.pods[0])
 	for _, other := range fill.pods {
 		theirs = max(theirs, priorityOf(other))

@@ -11,13 +11,14 @@ import (
 )
 
 // NotResized explains a pod that runs with other resources than its spec requests.
-func (s *Scan) NotResized(pod *corev1.Pod) *Finding {
+func NotResized(s *Snapshot, pod *corev1.Pod) *Finding {
 	c := PendingResize(pod)
 	if c == nil || pod.DeletionTimestamp != nil || !s.Impatient(s.Since(c.LastTransitionTime.Time)) {
 		return nil
 	}
 	f := &Finding{
-		Resized: true, State: snapshot.StateOf(pod) + ", resize " + map[bool]string{true: "in progress", false: c.Reason}[c.Reason == corev1.PodReasonError], Since: s.Since(c.LastTransitionTime.Time), Forever: true, Details: []string{"the kubelet says: " + c.Message},
+		Goal:  stuck.PodGoal{Needs: stuck.PodResized},
+		State: snapshot.StateOf(pod) + ", resize " + map[bool]string{true: "in progress", false: c.Reason}[c.Reason == corev1.PodReasonError], Since: s.Since(c.LastTransitionTime.Time), Forever: true, Details: []string{"the kubelet says: " + c.Message},
 		Rule:   "A pod keeps its resources until its node can grant what its spec requests. The other pods on " + pod.Spec.NodeName + " leave too little.",
 		Source: "pkg/kubelet/allocation/allocation_manager.go:handlePodResourcesResize",
 	}
@@ -28,7 +29,7 @@ func (s *Scan) NotResized(pod *corev1.Pod) *Finding {
 		f.Rule = "The kubelet does not lower a memory limit below current usage. The resize stays in progress until usage falls or the container restarts."
 		f.Source = "pkg/kubelet/kuberuntime/kuberuntime_manager.go:validateMemoryResizeAction; kubernetes.io/docs/tasks/configure-pod-container/resize-container-resources/#limitations"
 	}
-	if seq := s.resizedBy(pod); seq != 0 {
+	if seq := resizedBy(s, pod); seq != 0 {
 		f.From = []int{seq}
 	}
 	if has := granted(pod); has != nil {
@@ -40,7 +41,7 @@ func (s *Scan) NotResized(pod *corev1.Pod) *Finding {
 	case corev1.PodReasonDeferred:
 		f.Cure = append(f.Cure, stuck.Manual("move another pod off "+pod.Spec.NodeName+": the kubelet then resizes the pod"))
 	}
-	if set := s.SetOf(pod); set != nil && s.larger(pod) {
+	if set := s.SetOf(pod); set != nil && larger(s, pod) {
 		patch := resourcesOf(&corev1.Pod{Spec: set.Spec.Template.Spec}, pod)
 		f.Cure = append(f.Cure, stuck.Typed(stuck.Retemplated(set, `"containers":[`+patch+`]`).Then(kubecmd.On(pod).Delete()),
 			"the new pod is scheduled to a node that has room for it", stuck.OthersWait(set)))
@@ -79,11 +80,11 @@ func granted(pod *corev1.Pod) *corev1.Pod {
 }
 
 // larger reports whether another node would take a pod with the resources that its spec requests.
-func (s *Scan) larger(pod *corev1.Pod) bool {
+func larger(s *Snapshot, pod *corev1.Pod) bool {
 	wants := pod.DeepCopy()
 	wants.Spec.NodeName, wants.Status = "", corev1.PodStatus{}
 	for node := range store.All[*corev1.Node](s.View) {
-		if node.Name != pod.Spec.NodeName && len(s.Refusals(wants, node)) == 0 {
+		if node.Name != pod.Spec.NodeName && len(Refusals(s, wants, node)) == 0 {
 			return true
 		}
 	}

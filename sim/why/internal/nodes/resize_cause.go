@@ -19,7 +19,7 @@ import (
 )
 
 // asCreated is a pod as it was when it was created: only a resize changes what its containers request. It is nil if that was forgotten.
-func (s *Scan) asCreated(pod *corev1.Pod) *corev1.Pod {
+func asCreated(s *Snapshot, pod *corev1.Pod) *corev1.Pod {
 	born := s.LastAbout("Pod", snapshot.NameOf(pod), trace.VerbCreate, "")
 	if born == nil {
 		return nil
@@ -34,15 +34,16 @@ func (s *Scan) asCreated(pod *corev1.Pod) *corev1.Pod {
 }
 
 // accuseResize completes a finding about a pod that found no room, if a pod was resized on a node that would have room otherwise. It says whether one was.
-func (s *Scan) accuseResize(f *Finding, pod *corev1.Pod, nodes []*corev1.Node) bool {
+func accuseResize(s *Snapshot, f *Finding, pod *corev1.Pod, nodes []*corev1.Node) bool {
 	for _, node := range nodes {
-		if lacks := len(s.Shortage(pod, node)); lacks == 0 || lacks != len(s.Refusals(pod, node)) {
+		if lacks := len(Shortage(s, pod, node)); lacks == 0 || lacks != len(Refusals(s, pod, node)) {
 			continue
 		}
 		for other := range store.PodsOn(s.View, node.Name) {
-			if was := s.asCreated(other); !condition.PodTerminal(other) && was != nil && s.fitsWithout(pod, node, other, was) {
+			if was := asCreated(s, other); !condition.PodTerminal(other) && was != nil &&
+				fitsWithout(s, pod, node, other, was) {
 				f.Rule += fmt.Sprintf(" %s would have room if %s had not been resized there %s.", node.Name, snapshot.NameOf(other), resizedFrom(was, other))
-				f.Accused = s.resizedBy(other)
+				f.Accused = resizedBy(s, other)
 				f.Cure = append([]Cure{stuck.Typed(resizeTo(other, was), "undoes the resize")}, f.Cure...)
 				return true
 			}
@@ -52,9 +53,9 @@ func (s *Scan) accuseResize(f *Finding, pod *corev1.Pod, nodes []*corev1.Node) b
 }
 
 // fitsWithout reports whether a pod would fit on a node if another one there had its first size.
-func (s *Scan) fitsWithout(pod *corev1.Pod, node *corev1.Node, other, was *corev1.Pod) bool {
+func fitsWithout(s *Snapshot, pod *corev1.Pod, node *corev1.Node, other, was *corev1.Pod) bool {
 	for _, name := range []corev1.ResourceName{corev1.ResourceCPU, corev1.ResourceMemory} {
-		free := s.free(node, name)
+		free := free(s, node, name)
 		free.Add(Requested(other, name))
 		free.Sub(Requested(was, name))
 		if free.Cmp(Requested(pod, name)) < 0 {
@@ -65,7 +66,7 @@ func (s *Scan) fitsWithout(pod *corev1.Pod, node *corev1.Node, other, was *corev
 }
 
 // resizedBy is the first event about the last resize of a pod, 0 if there is none. A resize that had to wait was asked for long before it is granted.
-func (s *Scan) resizedBy(pod *corev1.Pod) (first int) {
+func resizedBy(s *Snapshot, pod *corev1.Pod) (first int) {
 	generation := ""
 	s.Last("Pod", snapshot.NameOf(pod), func(e *record.Event) bool {
 		if e.Verb != trace.VerbEvent || !strings.HasPrefix(e.Reason, "Resize") {

@@ -23,7 +23,7 @@ type schedulable struct {
 
 // schedulableNodes are the nodes that a pod could go to as far as cordons, taints and labels go, with the commands for that: first those that
 // need fewest. A label is put only where no node has it.
-func (s *Scan) schedulableNodes(pod *corev1.Pod, nodes []*corev1.Node) (found []schedulable) {
+func schedulableNodes(s *Snapshot, pod *corev1.Pod, nodes []*corev1.Node) (found []schedulable) {
 	labelled := slices.ContainsFunc(nodes, func(node *corev1.Node) bool { return wants(pod, node) })
 	for _, node := range nodes {
 		missing := missingLabels(pod, node)
@@ -33,7 +33,7 @@ func (s *Scan) schedulableNodes(pod *corev1.Pod, nodes []*corev1.Node) (found []
 		}
 		n := schedulable{node: node}
 		if node.Spec.Unschedulable {
-			if n.yields = s.beingDrained(node); n.yields {
+			if n.yields = beingDrained(s, node); n.yields {
 				n.add(kubecmd.On(node).Uncordon(), "abandons the drain, which did not finish")
 			} else {
 				n.add(kubecmd.On(node).Uncordon(), "if its maintenance is over")
@@ -42,7 +42,7 @@ func (s *Scan) schedulableNodes(pod *corev1.Pod, nodes []*corev1.Node) (found []
 		for i := range node.Spec.Taints {
 			if t := &node.Spec.Taints[i]; keepsOff(pod, t) {
 				n.add(kubecmd.On(node).Untaint(t), "if the node is not reserved for other workloads; or tolerate the taint in the template")
-				n.yields = n.yields || s.reserved(pod, node, t)
+				n.yields = n.yields || reserved(s, pod, node, t)
 			}
 		}
 		if len(missing) > 0 {
@@ -63,11 +63,11 @@ func (n *schedulable) add(command kubecmd.Line, note string) {
 
 // schedulingCures has the cures that let a pod go to a node, a few of many that are alike, and what has to come before a cure that makes it
 // fit: nothing if a node is schedulable already. nodes are those that the pod then has to fit on.
-func (s *Scan) schedulingCures(pod *corev1.Pod, all []*corev1.Node) (cures, before []Cure, nodes []*corev1.Node) {
+func schedulingCures(s *Snapshot, pod *corev1.Pod, all []*corev1.Node) (cures, before []Cure, nodes []*corev1.Node) {
 	const most = 4
-	found := s.schedulableNodes(pod, all)
+	found := schedulableNodes(s, pod, all)
 	for _, n := range found {
-		tight := len(s.Shortage(pod, n.node)) > 0 || s.repelledBy(pod, n.node) != nil
+		tight := len(Shortage(s, pod, n.node)) > 0 || repelledBy(s, pod, n.node) != nil
 		if len(n.commands) > 0 && !tight && len(cures) < most {
 			open := stuck.Typed(n.commands, strings.Join(n.notes, "; "))
 			open.Fallback = n.yields
@@ -89,7 +89,7 @@ func (s *Scan) schedulingCures(pod *corev1.Pod, all []*corev1.Node) (cures, befo
 }
 
 // reserved reports whether a taint keeps a node for other pods: the node has had it from its beginning, and this pod has nodes without such taints.
-func (s *Scan) reserved(pod *corev1.Pod, node *corev1.Node, t *corev1.Taint) bool {
+func reserved(s *Snapshot, pod *corev1.Pod, node *corev1.Node, t *corev1.Taint) bool {
 	open := false
 	for other := range store.All[*corev1.Node](s.View) {
 		open = open || !slices.ContainsFunc(other.Spec.Taints, func(t corev1.Taint) bool { return keepsOff(pod, &t) })

@@ -20,7 +20,7 @@ import (
 
 // Unscheduled returns the scheduler's last word about a pod that found no node, and the time of that message; "" for a pod that has a
 // node or no message yet.
-func (s *Scan) Unscheduled(pod *corev1.Pod) (message string, f Finding) {
+func Unscheduled(s *Snapshot, pod *corev1.Pod) (message string, f Finding) {
 	c := condition.Pod(&pod.Status, corev1.PodScheduled)
 	if pod.Spec.NodeName != "" || pod.DeletionTimestamp != nil || c == nil || c.Status != corev1.ConditionFalse {
 		return "", f
@@ -30,11 +30,11 @@ func (s *Scan) Unscheduled(pod *corev1.Pod) (message string, f Finding) {
 		return "", f
 	}
 	return c.Message, Finding{State: snapshot.StateOf(pod), Since: first.At, Forever: true, From: []int{first.Seq},
-		Unschedulable: c.Message, Details: []string{"the scheduler says: " + c.Message}}
+		Unscheduled: stuck.Unscheduled{Message: c.Message}, Details: []string{"the scheduler says: " + c.Message}}
 }
 
 // noLabelled names the labels of a pod's node selector that no node has, with the last one that had them, or one node that is down; "" if there is none.
-func (s *Scan) noLabelled(pod *corev1.Pod) string {
+func noLabelled(s *Snapshot, pod *corev1.Pod) string {
 	for _, key := range slices.Sorted(maps.Keys(pod.Spec.NodeSelector)) {
 		value := pod.Spec.NodeSelector[key]
 		has := func(node *corev1.Node) bool { return node.Labels[key] == value }
@@ -45,7 +45,7 @@ func (s *Scan) noLabelled(pod *corev1.Pod) string {
 			continue
 		}
 		rule := fmt.Sprintf("%s needs a node with the label %s=%s, but no node has it", pod.Name, key, value)
-		if gone := s.LastNode(has); gone != nil {
+		if gone := LastNode(s, has); gone != nil {
 			rule += fmt.Sprintf(": the last one that had it, %s, was removed%s", gone.Name, s.When(" at ", gone.At))
 		}
 		return rule + ". "
@@ -54,7 +54,7 @@ func (s *Scan) noLabelled(pod *corev1.Pod) string {
 }
 
 // LastNode is the removal of the last node that passes a test, or nil.
-func (s *Scan) LastNode(test func(*corev1.Node) bool) *record.Event {
+func LastNode(s *Snapshot, test func(*corev1.Node) bool) *record.Event {
 	for i := len(s.Events) - 1; i >= 0; i-- {
 		e := &s.Events[i]
 		if e.Kind != store.Node.String() || e.Verb != trace.VerbRemove {
@@ -72,38 +72,38 @@ func (s *Scan) LastNode(test func(*corev1.Node) bool) *record.Event {
 }
 
 // NoNode explains any other pod that finds no node.
-func (s *Scan) NoNode(pod *corev1.Pod) *Finding {
-	message, f := s.Unscheduled(pod)
+func NoNode(s *Snapshot, pod *corev1.Pod) *Finding {
+	message, f := Unscheduled(s, pod)
 	if message == "" {
 		return nil
 	}
 	f.Cite(inspect.Scheduling, ", but no node does. ",
 		"No lower-priority pod can be evicted to make room, so the pod waits until a node or another pod changes.")
 	f.Cited.Instead = "No node passes them. "
-	s.preempted(pod, &f)
-	if first := s.noLabelled(pod); first != "" {
+	preempted(s, pod, &f)
+	if first := noLabelled(s, pod); first != "" {
 		f.Overrule(first + f.Rule)
 	}
 	f.Source = inspect.Scheduling.Source
-	f.Details = append(f.Details, s.ByNode(pod)...)
-	nodes := s.Reachable(pod)
+	f.Details = append(f.Details, ByNode(s, pod)...)
+	nodes := Reachable(s, pod)
 	if len(nodes) == 0 {
 		nodes = slices.Collect(store.All[*corev1.Node](s.View))
 	}
-	f.InTheWay = stuck.NamesOf(s.InTheWay(pod, nodes))
-	f.Cure = slices.Concat(s.Renewal(pod), f.Cure, s.RoomCure(pod, nodes))
-	s.BlamePlacement(&f, pod, nodes)
-	s.SpreadUnevenly(&f, pod, nodes)
+	f.Unscheduled.InTheWay = stuck.NamesOf(InTheWay(s, pod, nodes))
+	f.Cure = slices.Concat(stuck.Renewal(s, pod), f.Cure, RoomCure(s, pod, nodes))
+	BlamePlacement(s, &f, pod, nodes)
+	SpreadUnevenly(s, &f, pod, nodes)
 	for _, name := range snapshot.ClaimsOf(pod) {
 		if claim, there := store.Get[*corev1.PersistentVolumeClaim](s.View, pod.Namespace, name); there && slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteOncePod) {
-			s.Storage.SharedClaim(pod, name, &f)
+			SharedClaim(s, pod, name, &f)
 		}
 	}
 	return &f
 }
 
 // placed counts a set's pods that have a node.
-func (s *Scan) placed(set *appsv1.StatefulSet) (n int) {
+func placed(s *Snapshot, set *appsv1.StatefulSet) (n int) {
 	for _, pod := range s.PodsOf(set) {
 		if pod.Spec.NodeName != "" {
 			n++
@@ -113,7 +113,7 @@ func (s *Scan) placed(set *appsv1.StatefulSet) (n int) {
 }
 
 // NeverScheduled explains a pod that the scheduler has never tried.
-func (s *Scan) NeverScheduled(pod *corev1.Pod) *Finding {
+func NeverScheduled(s *Snapshot, pod *corev1.Pod) *Finding {
 	if pod.Spec.NodeName != "" || pod.DeletionTimestamp != nil {
 		return nil
 	}
@@ -122,7 +122,7 @@ func (s *Scan) NeverScheduled(pod *corev1.Pod) *Finding {
 		return nil
 	}
 	f := &Finding{State: snapshot.StateOf(pod), Since: born.At, Forever: true, Source: stuck.ComponentSource, From: []int{born.Seq}}
-	if !s.BlameOutage(f, "kube-scheduler", "The scheduler assigns each pod to a node") {
+	if !stuck.BlameOutage(s, f, "kube-scheduler", "The scheduler assigns each pod to a node") {
 		return nil
 	}
 	return f

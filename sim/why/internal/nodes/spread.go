@@ -33,7 +33,7 @@ func (u *imbalance) words() string {
 
 // uneven finds the spread rule of a pod that forbids it a node; nil if none does
 // (pkg/scheduler/framework/plugins/podtopologyspread/filtering.go:Filter).
-func (s *Scan) uneven(pod *corev1.Pod, node *corev1.Node) *imbalance {
+func uneven(s *Snapshot, pod *corev1.Pod, node *corev1.Node) *imbalance {
 	for i := range pod.Spec.TopologySpreadConstraints {
 		c := &pod.Spec.TopologySpreadConstraints[i]
 		domain, has := node.Labels[c.TopologyKey]
@@ -41,7 +41,7 @@ func (s *Scan) uneven(pod *corev1.Pod, node *corev1.Node) *imbalance {
 			continue
 		}
 		selector := spreadOver(pod, c)
-		counts := s.domains(pod, c, selector)
+		counts := domains(s, pod, c, selector)
 		u := &imbalance{key: c.TopologyKey, domain: domain, more: counts[domain], skew: c.MaxSkew}
 		if u.fewest, u.least = fewest(counts); c.MinDomains != nil && len(counts) < int(*c.MinDomains) {
 			u.fewest, u.least = 0, ""
@@ -58,25 +58,25 @@ func (s *Scan) uneven(pod *corev1.Pod, node *corev1.Node) *imbalance {
 
 // SpreadUnevenly completes a finding about a pod that a spread rule keeps off its nodes, if a node counts there that takes no such pod, or if its own set is still to
 // create the pods that would even the domains out: under OrderedReady the set creates them only once this one is Ready.
-func (s *Scan) SpreadUnevenly(f *Finding, pod *corev1.Pod, nodes []*corev1.Node) {
+func SpreadUnevenly(s *Snapshot, f *Finding, pod *corev1.Pod, nodes []*corev1.Node) {
 	set, honoring := s.SetOf(pod), honoring(pod)
 	for _, node := range nodes {
-		u := s.uneven(pod, node)
-		if u != nil && u.least != "" && s.uneven(honoring, node) == nil {
+		u := uneven(s, pod, node)
+		if u != nil && u.least != "" && uneven(s, honoring, node) == nil {
 			f.Rule += fmt.Sprintf(" The spread constraint counts %s although the pod cannot go there: nodes that are cordoned or tainted are left out only with nodeTaintsPolicy: Honor.", u.least)
 			return
 		}
-		s.newDomain(u, f)
+		newDomain(s, u, f)
 		if u == nil || set == nil || stuck.Parallel(set) || s.LowestUnready(set) != pod {
 			continue
 		}
-		absent := slices.DeleteFunc(s.Absent(set), func(name string) bool { return !s.goesTo(pod, name, u) })
+		absent := slices.DeleteFunc(s.Absent(set), func(name string) bool { return !goesTo(s, pod, name, u) })
 		if len(absent) == 0 {
 			continue
 		}
 		f.Rule += fmt.Sprintf(" The pods wait for each other: %s has %d because %s missing. Under OrderedReady the set creates %s only when %s is Ready.",
 			u.least, u.fewest, words.And(absent)+words.Plural(len(absent), " is", " are"), words.Plural(len(absent), "it", "them"), pod.Name)
-		again, files := s.AllAtOnce(set, identity.Replicas(set), nil)
+		again, files := stuck.AllAtOnce(s, set, identity.Replicas(set), nil)
 		f.Cure = append([]Cure{again}, f.Cure...)
 		f.Needs(files)
 		return
@@ -84,7 +84,7 @@ func (s *Scan) SpreadUnevenly(f *Finding, pod *corev1.Pod, nodes []*corev1.Node)
 }
 
 // newDomain adds to the chain of a finding that a node has joined in the domain with the fewest pods. u may be nil.
-func (s *Scan) newDomain(u *imbalance, f *Finding) {
+func newDomain(s *Snapshot, u *imbalance, f *Finding) {
 	for node := range store.All[*corev1.Node](s.View) {
 		if joined := s.LastAbout(trace.KindMachine, node.Name, trace.VerbJoin, ""); u != nil && joined != nil && joined.At <= f.Since && node.Labels[u.key] == u.least {
 			f.From = append(f.From, joined.Seq)
@@ -94,10 +94,10 @@ func (s *Scan) newDomain(u *imbalance, f *Finding) {
 
 // goesTo reports whether another pod of a set can go to the domain with the fewest pods: a node there takes pods like this one, and its volumes are there, or it has
 // none yet.
-func (s *Scan) goesTo(pod *corev1.Pod, name string, u *imbalance) bool {
+func goesTo(s *Snapshot, pod *corev1.Pod, name string, u *imbalance) bool {
 	set, opens := s.SetOf(pod), false
 	for node := range store.All[*corev1.Node](s.View) {
-		if node.Labels[u.key] != u.least || node.Spec.Unschedulable || tainted(pod, node) || !wants(pod, node) || len(s.Shortage(pod, node)) > 0 {
+		if node.Labels[u.key] != u.least || node.Spec.Unschedulable || tainted(pod, node) || !wants(pod, node) || len(Shortage(s, pod, node)) > 0 {
 			continue
 		}
 		opens = opens || !slices.ContainsFunc(set.Spec.VolumeClaimTemplates, func(t corev1.PersistentVolumeClaim) bool {
@@ -110,7 +110,7 @@ func (s *Scan) goesTo(pod *corev1.Pod, name string, u *imbalance) bool {
 
 // honorCure lets the spread rules of a set's template leave out the nodes whose taints keep its pods off, if that lets a pod go to one of some nodes. A rule counts
 // those otherwise, and they stay without pods (kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints, nodeTaintsPolicy).
-func (s *Scan) honorCure(set *appsv1.StatefulSet, pod *corev1.Pod, nodes []*corev1.Node) []Cure {
+func honorCure(s *Snapshot, set *appsv1.StatefulSet, pod *corev1.Pod, nodes []*corev1.Node) []Cure {
 	honoring, ops := honoring(pod), []string{}
 	for i, c := range pod.Spec.TopologySpreadConstraints {
 		if c.WhenUnsatisfiable == corev1.DoNotSchedule && (c.NodeTaintsPolicy == nil || *c.NodeTaintsPolicy != corev1.NodeInclusionPolicyHonor) {
@@ -118,7 +118,7 @@ func (s *Scan) honorCure(set *appsv1.StatefulSet, pod *corev1.Pod, nodes []*core
 		}
 	}
 	if len(ops) == 0 || len(honoring.Spec.TopologySpreadConstraints) != len(set.Spec.Template.Spec.TopologySpreadConstraints) ||
-		!slices.ContainsFunc(nodes, func(node *corev1.Node) bool { return s.uneven(pod, node) != nil && s.uneven(honoring, node) == nil }) {
+		!slices.ContainsFunc(nodes, func(node *corev1.Node) bool { return uneven(s, pod, node) != nil && uneven(s, honoring, node) == nil }) {
 		return nil
 	}
 	return []Cure{stuck.Typed(loosened(set, pod, strings.Join(ops, ",")), "nodes whose taints keep the pods off, such as cordoned ones, then no longer count as empty domains", stuck.OthersWait(set))}
@@ -150,12 +150,17 @@ func spreadOver(pod *corev1.Pod, c *corev1.TopologySpreadConstraint) labels.Sele
 
 // domains counts the selected pods in each domain of a constraint. The nodes that the constraint's policies leave out make none
 // (pkg/scheduler/framework/plugins/podtopologyspread/common.go:matchNodeInclusionPolicies).
-func (s *Scan) domains(pod *corev1.Pod, c *corev1.TopologySpreadConstraint, selector labels.Selector) map[string]int {
-	if counts, known := s.counted[c]; known {
-		return counts
-	}
+func domains(
+	s *Snapshot, pod *corev1.Pod, c *corev1.TopologySpreadConstraint, selector labels.Selector,
+) map[string]int {
+	type key *corev1.TopologySpreadConstraint
+	return stuck.Cached(s, key(c), func() map[string]int { return countByDomain(s, pod, c, selector) })
+}
+
+func countByDomain(
+	s *Snapshot, pod *corev1.Pod, c *corev1.TopologySpreadConstraint, selector labels.Selector,
+) map[string]int {
 	counts := map[string]int{}
-	s.counted[c] = counts
 	for node := range store.All[*corev1.Node](s.View) {
 		domain, has := node.Labels[c.TopologyKey]
 		ignoresAffinity := c.NodeAffinityPolicy != nil && *c.NodeAffinityPolicy == corev1.NodeInclusionPolicyIgnore

@@ -20,9 +20,9 @@ import (
 )
 
 // CannotAdopt reports sets that were created around pods which they cannot take over: those are being deleted, lack a label, or lack a volume.
-func (s *Scan) CannotAdopt() {
+func CannotAdopt(s *Snapshot, earlier Earlier) (found []Finding) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
-		if s.FindingOf(stuck.ObjectOf(set)) != nil || !s.Impatient(s.Since(set.CreationTimestamp.Time)) {
+		if earlier.Of(stuck.ObjectOf(set)) != nil || !s.Impatient(s.Since(set.CreationTimestamp.Time)) {
 			continue
 		}
 		for i := range identity.Replicas(set) {
@@ -31,25 +31,26 @@ func (s *Scan) CannotAdopt() {
 				continue
 			}
 			f := &Finding{State: stuck.ReadyOf(set), Since: s.Since(set.CreationTimestamp.Time), Forever: true}
-			if s.notTakenOver(set, pod, f) {
-				s.Add(stuck.ObjectOf(set), *f)
+			if notTakenOver(s, earlier, set, pod, f) {
+				found = append(found, stuck.Complete(s, stuck.ObjectOf(set), *f))
 				break
 			}
 		}
 	}
+	return found
 }
 
 // notTakenOver finds why a set cannot use a pod that has the name of one of its own; false if it can.
-func (s *Scan) notTakenOver(set *appsv1.StatefulSet, pod *corev1.Pod, f *Finding) bool {
+func notTakenOver(s *Snapshot, earlier Earlier, set *appsv1.StatefulSet, pod *corev1.Pod, f *Finding) bool {
 	owner := metav1.GetControllerOfNoCopy(pod)
 	selector, err := metav1.LabelSelectorAsSelector(set.Spec.Selector)
 	switch {
 	case owner != nil && owner.UID == set.UID:
-		return s.lacksVolume(set, f)
+		return lacksVolume(s, set, f)
 	case owner == nil && pod.DeletionTimestamp != nil:
-		return s.endsSlowly(set, pod, f)
+		return endsSlowly(s, earlier, set, pod, f)
 	case owner == nil && err == nil && !selector.Matches(labels.Set(pod.Labels)):
-		s.lacksLabel(set, pod, f)
+		lacksLabel(s, set, pod, f)
 		return true
 	}
 	return false
@@ -58,26 +59,26 @@ func (s *Scan) notTakenOver(set *appsv1.StatefulSet, pod *corev1.Pod, f *Finding
 const adoptionSource = "pkg/controller/controller_ref_manager.go:ClaimObject; pkg/controller/statefulset/stateful_set_control.go:processReplica, slowStartBatch"
 
 // nameTaken says what a set does that cannot adopt a pod.
-func (s *Scan) nameTaken(set *appsv1.StatefulSet, pod *corev1.Pod, f *Finding) string {
+func nameTaken(s *Snapshot, set *appsv1.StatefulSet, pod *corev1.Pod, f *Finding) string {
 	f.Source = adoptionSource
 	told := fmt.Sprintf("The set tries to create its own %s, which fails because the name is taken", pod.Name)
 	if absent := s.Absent(set); len(absent) > 0 {
-		f.Later = absent
+		f.Goal = stuck.CreatedGoal{Pods: absent}
 		told += ". It creates none of the later pods: " + strings.Join(absent, ", ")
 	}
 	return told + "."
 }
 
 // endsSlowly explains a set that waits for the end of an orphan.
-func (s *Scan) endsSlowly(set *appsv1.StatefulSet, pod *corev1.Pod, f *Finding) bool {
-	since, seq := s.deleted(pod)
+func endsSlowly(s *Snapshot, earlier Earlier, set *appsv1.StatefulSet, pod *corev1.Pod, f *Finding) bool {
+	since, seq := deletionOf(s, pod)
 	if !s.Impatient(since) {
 		return false
 	}
 	f.From = []int{seq}
-	f.Rule = fmt.Sprintf("%s belongs to no set and is %s. A StatefulSet does not adopt a pod that is being deleted. ", pod.Name, snapshot.StateOf(pod)) + s.nameTaken(set, pod, f)
+	f.Rule = fmt.Sprintf("%s belongs to no set and is %s. A StatefulSet does not adopt a pod that is being deleted. ", pod.Name, snapshot.StateOf(pod)) + nameTaken(s, set, pod, f)
 	f.Cure = []Cure{stuck.Typed(kubecmd.On(pod).Delete(kubecmd.Force).Then(tryAgain(set, "again")), "only if its machine is definitely off", "the set then recreates "+pod.Name+" and the other pods", atOnce)}
-	if b := s.FindingOf(stuck.ObjectOf(pod)); b != nil {
+	if b := earlier.Of(stuck.ObjectOf(pod)); b != nil {
 		f.From = append(f.From, b.From...)
 		for _, c := range b.Cure {
 			if c.Heals {
@@ -89,7 +90,7 @@ func (s *Scan) endsSlowly(set *appsv1.StatefulSet, pod *corev1.Pod, f *Finding) 
 }
 
 // lacksLabel explains a set whose selector does not match the pod that it was created around.
-func (s *Scan) lacksLabel(set *appsv1.StatefulSet, pod *corev1.Pod, f *Finding) {
+func lacksLabel(s *Snapshot, set *appsv1.StatefulSet, pod *corev1.Pod, f *Finding) {
 	var lacks []string
 	for key, value := range set.Spec.Selector.MatchLabels {
 		if pod.Labels[key] != value {
@@ -98,13 +99,13 @@ func (s *Scan) lacksLabel(set *appsv1.StatefulSet, pod *corev1.Pod, f *Finding) 
 	}
 	slices.Sort(lacks)
 	f.Rule = fmt.Sprintf("%s belongs to no set. A StatefulSet adopts only pods that its selector matches. %s lacks the labels %s. ", pod.Name, pod.Name,
-		metav1.FormatLabelSelector(set.Spec.Selector)) + s.nameTaken(set, pod, f)
-	f.Cure = s.takeover(set, lacks)
-	f.From = []int{s.createdBy(set)}
+		metav1.FormatLabelSelector(set.Spec.Selector)) + nameTaken(s, set, pod, f)
+	f.Cure = takeover(s, set, lacks)
+	f.From = []int{createdBy(s, set)}
 }
 
 // takeover gives a set the orphans that have the names of its pods: with the labels that they lack, or as new pods.
-func (s *Scan) takeover(set *appsv1.StatefulSet, lacks []string) (cure []Cure) {
+func takeover(s *Snapshot, set *appsv1.StatefulSet, lacks []string) (cure []Cure) {
 	names, recreated := []string{}, kubecmd.Line{}
 	for i := range identity.Replicas(set) {
 		other, there := store.Get[*corev1.Pod](s.View, set.Namespace, identity.PodName(set, identity.Start(set)+i))
@@ -122,7 +123,7 @@ func (s *Scan) takeover(set *appsv1.StatefulSet, lacks []string) (cure []Cure) {
 }
 
 // createdBy is the event that created a set.
-func (s *Scan) createdBy(set *appsv1.StatefulSet) int {
+func createdBy(s *Snapshot, set *appsv1.StatefulSet) int {
 	if e := s.LastAbout(store.StatefulSet.String(), snapshot.NameOf(set), trace.VerbCreate, ""); e != nil {
 		return e.Seq
 	}
@@ -131,9 +132,9 @@ func (s *Scan) createdBy(set *appsv1.StatefulSet) int {
 
 // lacksVolume explains a set that has adopted pods without a volume for each of its claims. It would have to change them, which the API server refuses, and
 // it does nothing else before that has succeeded.
-func (s *Scan) lacksVolume(set *appsv1.StatefulSet, f *Finding) bool {
+func lacksVolume(s *Snapshot, set *appsv1.StatefulSet, f *Finding) bool {
 	failed := s.LastAbout(store.StatefulSet.String(), snapshot.NameOf(set), trace.VerbEvent, "FailedUpdate")
-	if failed == nil || failed.Seq < s.createdBy(set) {
+	if failed == nil || failed.Seq < createdBy(s, set) {
 		return false
 	}
 	var pods []*corev1.Pod
@@ -146,7 +147,8 @@ func (s *Scan) lacksVolume(set *appsv1.StatefulSet, f *Finding) bool {
 	if pods == nil {
 		return false
 	}
-	f.State, f.Newest, f.From = fmt.Sprintf("%d of %d pods have all volumes", identity.Replicas(set)-len(pods), identity.Replicas(set)), true, []int{s.createdBy(set), failed.Seq}
+	f.Goal = stuck.UpdatedGoal{}
+	f.State, f.From = fmt.Sprintf("%d of %d pods have all volumes", identity.Replicas(set)-len(pods), identity.Replicas(set)), []int{createdBy(s, set), failed.Seq}
 	f.Rule = fmt.Sprintf("The set has a template for the claim %s, but these pods were created without it: %s. The StatefulSet tries to add the missing volume to each pod and the API server refuses: a pod's volumes cannot be changed. The set does nothing else until that succeeds.",
 		words.And(lacks), words.And(stuck.NamesOf(pods)))
 	f.Source = "pkg/controller/statefulset/stateful_set_control.go:processReplica; pkg/apis/core/validation/validation.go:ValidatePodUpdate"

@@ -17,13 +17,13 @@ import (
 )
 
 // AutoscalerConflict reports sets whose replicas an autoscaler and a command keep taking from each other.
-func (s *Scan) AutoscalerConflict() {
+func AutoscalerConflict(s *Snapshot) (found []Finding) {
 	for hpa := range store.All[*autoscalingv2.HorizontalPodAutoscaler](s.View) {
-		set := s.ScaledBy(hpa)
+		set := ScaledBy(s, hpa)
 		if set == nil {
 			continue
 		}
-		resets := s.resets(set)
+		resets := resets(s, set)
 		if len(resets) < 3 { // fewer may be somebody's attempts
 			continue
 		}
@@ -33,22 +33,26 @@ func (s *Scan) AutoscalerConflict() {
 			continue
 		}
 		f := Finding{
-			State: "scaled back and forth", Since: first.At, Forever: true, From: []int{first.Seq}, Accused: first.Seq, Spell: every, Related: []string{stuck.ObjectOf(hpa)},
+			State: "scaled back and forth", Since: first.At, Forever: true, From: []int{first.Seq}, Accused: first.Seq, Related: []string{stuck.ObjectOf(hpa)},
 			Rule: fmt.Sprintf("Two writers fight over spec.replicas: a command keeps setting it to %d and the HorizontalPodAutoscaler %s keeps changing it back. "+
 				"The set deletes and creates pods each time.", last.Data.(trace.SetChange).To, hpa.Name),
 			Source:  "kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/#migrating-deployments-and-statefulsets-to-horizontal-autoscaling",
 			Details: []string{fmt.Sprintf("a command has overwritten the autoscaler's value %d times, most recently at %s", len(resets), s.Instant(last.At))},
 		}
+		if every > 0 {
+			f.Goal = stuck.SteadyGoal{Period: every}
+		}
 		for _, pod := range s.PodsOf(set) {
 			f.Related = append(f.Related, stuck.ObjectOf(pod))
 		}
-		f.Cure = []Cure{s.oneWriter(set, last)}
-		s.Add(stuck.ObjectOf(set), f)
+		f.Cure = []Cure{oneWriter(s, set, last)}
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(set), f))
 	}
+	return found
 }
 
 // ScaledBy is the set that an autoscaler scales, or nil.
-func (s *Scan) ScaledBy(hpa *autoscalingv2.HorizontalPodAutoscaler) *appsv1.StatefulSet {
+func ScaledBy(s *Snapshot, hpa *autoscalingv2.HorizontalPodAutoscaler) *appsv1.StatefulSet {
 	if set, there := store.Get[*appsv1.StatefulSet](s.View, hpa.Namespace, hpa.Spec.ScaleTargetRef.Name); there && hpa.Spec.ScaleTargetRef.Kind == store.StatefulSet.String() {
 		return set
 	}
@@ -56,7 +60,7 @@ func (s *Scan) ScaledBy(hpa *autoscalingv2.HorizontalPodAutoscaler) *appsv1.Stat
 }
 
 // resets are the updates in which a command overwrote the replicas that an autoscaler had given a set, oldest first.
-func (s *Scan) resets(set *appsv1.StatefulSet) (resets []*record.Event) {
+func resets(s *Snapshot, set *appsv1.StatefulSet) (resets []*record.Event) {
 	var later *record.Event // the command's update after the one that is looked at
 	s.Last(store.StatefulSet.String(), snapshot.NameOf(set), func(e *record.Event) bool {
 		switch change, _ := e.Data.(trace.SetChange); {
@@ -73,7 +77,7 @@ func (s *Scan) resets(set *appsv1.StatefulSet) (resets []*record.Event) {
 }
 
 // oneWriter leaves the replicas of a set to its autoscaler. Its trial ends the step that resets them, and applies that step's files without them.
-func (s *Scan) oneWriter(set *appsv1.StatefulSet, reset *record.Event) Cure {
+func oneWriter(s *Snapshot, set *appsv1.StatefulSet, reset *record.Event) Cure {
 	c, begun := stuck.Manual("stop scaling "+set.Name+" by hand: change minReplicas and maxReplicas in its autoscaler instead"), s.BegunBy(reset.Seq)
 	if begun == nil || s.Step(begun.Name) == nil {
 		return c

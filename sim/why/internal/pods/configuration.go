@@ -19,7 +19,7 @@ import (
 )
 
 // AwaitsConfig explains a pod that waits for a Secret or a ConfigMap.
-func (s *Scan) AwaitsConfig(pod *corev1.Pod) *Finding {
+func AwaitsConfig(s *Snapshot, pod *corev1.Pod) *Finding {
 	if pod.Spec.NodeName == "" || pod.DeletionTimestamp != nil || !s.NodeReports(pod) {
 		return nil
 	}
@@ -35,7 +35,7 @@ func (s *Scan) AwaitsConfig(pod *corev1.Pod) *Finding {
 		State: snapshot.StateOf(pod), Since: first.At, Forever: true, From: []int{last.Seq}, Source: source, Details: []string{"the kubelet says: " + last.Detail},
 		Files: map[string][]lang.Manifest{},
 	}
-	missing := s.missing(pod)
+	missing := missing(s, pod)
 	if len(missing) == 0 {
 		return nil
 	}
@@ -44,7 +44,7 @@ func (s *Scan) AwaitsConfig(pod *corev1.Pod) *Finding {
 	deleted := 0
 	for _, r := range missing {
 		file := strings.ToLower(r.Kind.String()) + "-" + r.Name + ".yaml"
-		object, lacks := s.completed(pod.Namespace, r)
+		object, lacks := completed(s, pod.Namespace, r)
 		f.Rule += lacks + " "
 		how := withKeys(r.Keys)
 		if _, there := s.View.Object(store.Key{Kind: r.Kind, Namespace: pod.Namespace, Name: r.Name}); !there {
@@ -68,12 +68,12 @@ func (s *Scan) AwaitsConfig(pod *corev1.Pod) *Finding {
 	for _, further := range files[1:] {
 		is += ", " + further.String()
 	}
-	f.Cure = append(s.Renewal(pod), stuck.Applying(line, files[0].Name, is+": the kubelet then retries"))
+	f.Cure = append(stuck.Renewal(s, pod), stuck.Applying(line, files[0].Name, is+": the kubelet then retries"))
 	return f
 }
 
 // missing are the Secrets and ConfigMaps that hold up a pod, each once, with all keys that the pod needs of it.
-func (s *Scan) missing(pod *corev1.Pod) (all []kubelet.Reference) {
+func missing(s *Snapshot, pod *corev1.Pod) (all []kubelet.Reference) {
 	refs := kubelet.References(&pod.Spec)
 	for _, r := range refs {
 		if !r.Missing(pod.Namespace, s.View) || slices.ContainsFunc(all, func(known kubelet.Reference) bool { return known.Kind == r.Kind && known.Name == r.Name }) {
@@ -93,7 +93,7 @@ func (s *Scan) missing(pod *corev1.Pod) (all []kubelet.Reference) {
 }
 
 // completed is a Secret or a ConfigMap with all that a pod needs of it, and a sentence about what it lacks now.
-func (s *Scan) completed(namespace string, r kubelet.Reference) (object lang.Object, lacks string) {
+func completed(s *Snapshot, namespace string, r kubelet.Reference) (object lang.Object, lacks string) {
 	const value = "VALUE"
 	meta := metav1.ObjectMeta{Name: r.Name, Namespace: namespace}
 	data, has := map[string]string{}, map[string]bool{}

@@ -19,6 +19,7 @@ import (
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/why/internal/backups"
 	"statefulsim/sim/why/internal/storage"
 	"statefulsim/sim/why/internal/stuck"
 )
@@ -39,7 +40,7 @@ func waiting(pod *corev1.Pod, reasons ...string) (spec *corev1.Container, status
 }
 
 // NoImage explains a pod with an image that cannot be pulled.
-func (s *Scan) NoImage(pod *corev1.Pod) *Finding {
+func NoImage(s *Snapshot, pod *corev1.Pod) *Finding {
 	spec, status := waiting(pod, imageTrouble...)
 	if spec == nil || pod.DeletionTimestamp != nil {
 		return nil
@@ -67,7 +68,7 @@ func (s *Scan) NoImage(pod *corev1.Pod) *Finding {
 			return was != nil && was.Image == spec.Image
 		})
 	}
-	f.Cure = s.Renewal(pod)
+	f.Cure = stuck.Renewal(s, pod)
 	if len(f.Cure) > 0 {
 		if now := stuck.Container(&corev1.Pod{Spec: s.SetOf(pod).Spec.Template.Spec}, spec.Name); now == nil || now.Image != spec.Image {
 			return f // the set has given up that image, so nobody needs it in the registry
@@ -76,7 +77,7 @@ func (s *Scan) NoImage(pod *corev1.Pod) *Finding {
 	if set := s.SetOf(pod); set != nil && len(f.Cure) == 0 {
 		command := kubecmd.On(set).SetImage(spec.Name)
 		other := Cure{Manual: s.Command(command) + ", with an image that exists; then delete the pod too", Uses: command, Stays: true}
-		f.Cure = append(s.Undo(set, pod), other)
+		f.Cure = append(stuck.UndoRollout(s, set, pod), other)
 	}
 	supply := "restore the image in its registry if you control the registry"
 	if f.Accused != 0 {
@@ -87,12 +88,12 @@ func (s *Scan) NoImage(pod *corev1.Pod) *Finding {
 }
 
 // KilledByProbe explains a pod whose containers are killed again and again before they have ever been ready.
-func (s *Scan) KilledByProbe(pod *corev1.Pod) *Finding {
+func KilledByProbe(s *Snapshot, pod *corev1.Pod) *Finding {
 	if condition.PodReady(pod) || pod.DeletionTimestamp != nil {
 		return nil
 	}
-	kills := s.kills(pod)
-	if len(kills) == 0 || len(kills) == 1 && !s.Impatient(kills[0].At) || !s.killedAsItStarted(pod) {
+	kills := kills(s, pod)
+	if len(kills) == 0 || len(kills) == 1 && !s.Impatient(kills[0].At) || !killedAsItStarted(s, pod) {
 		return nil
 	}
 	last := kills[len(kills)-1]
@@ -109,25 +110,27 @@ func (s *Scan) KilledByProbe(pod *corev1.Pod) *Finding {
 		Links:  []string{"https://github.com/helm/charts/issues/5762", "https://github.com/percona/percona-server-mysql-operator/issues/1467"},
 		Details: []string{
 			fmt.Sprintf("the probe allows at least %s: initialDelaySeconds %d + periodSeconds %d × (failureThreshold %d − 1)", words.Length(allowance(probe)), probe.InitialDelaySeconds, probe.PeriodSeconds, probe.FailureThreshold),
-			fmt.Sprintf("startup takes %s (the latency processStart)%s", s.Rec.Scenario.Latency("processStart").Words(), s.slowed()),
+			fmt.Sprintf("startup takes %s (the latency processStart)%s", s.Rec.Scenario.Latency("processStart").Words(),
+				slowed(s)),
 			fmt.Sprintf("killed %d times since %s, most recently at %s", len(kills), s.Instant(kills[0].At), s.Instant(last.At)),
 		},
 	}
 	if unready := s.Unready(pod); unready != nil { // the first kill comes only when the probe's patience is used up
 		f.Since = min(f.Since, unready.At)
 	}
-	if from := s.Backups.RecoversFrom(pod); from != "" {
+	if from := backups.RecoversFrom(s, pod); from != "" {
 		f.Details[1] = "startup includes recovery from " + from + ", which fails the probe and starts over after each kill"
 	}
 	if len(kills) == 1 {
 		f.Details[2] = "first killed at " + s.Instant(last.At)
 	}
-	f.Cure, f.Takes = append(s.Renewal(pod), s.probeCure(pod, spec, kind)...), s.slowedBy()
+	f.Cure = append(stuck.Renewal(s, pod), probeCure(s, pod, spec, kind)...)
+	f.Goal = stuck.PodGoal{SlowStart: slowedBy(s)}
 	return f
 }
 
 // kills are the ends that probes brought to the pod's containers since it was Ready last.
-func (s *Scan) kills(pod *corev1.Pod) (kills []*record.Event) {
+func kills(s *Snapshot, pod *corev1.Pod) (kills []*record.Event) {
 	for _, e := range s.Life(pod) {
 		switch {
 		case e.Verb == trace.VerbUpdate && e.Reason == trace.ReasonReady:
@@ -151,21 +154,21 @@ func allowance(probe *corev1.Probe) time.Duration {
 var SlowFaults = []string{"slowStart", "slowProbe", "failProbe"}
 
 // slowed names the faults that make starts slower.
-func (s *Scan) slowed() (names string) {
+func slowed(s *Snapshot) (names string) {
 	for _, f := range s.FaultsOf(SlowFaults...) {
 		names += ", plus more because of " + f.Words()
 	}
 	return names
 }
 
-func (s *Scan) probeCure(pod *corev1.Pod, spec *corev1.Container, kind string) []Cure {
+func probeCure(s *Snapshot, pod *corev1.Pod, spec *corev1.Container, kind string) []Cure {
 	set := s.SetOf(pod)
 	if set == nil {
 		return []Cure{stuck.Manual("give the container a startupProbe that covers its slowest startup")}
 	}
 	index := slices.IndexFunc(set.Spec.Template.Spec.Containers, func(c corev1.Container) bool { return c.Name == spec.Name })
 	add, _ := stuck.NewTemplateAtOnce(set)
-	allowed := s.startAllowed(spec)
+	allowed := startAllowed(s, spec)
 	period := int32(10) // pkg/apis/core/v1/defaults.go:SetDefaults_Probe
 	if spec.StartupProbe != nil && spec.StartupProbe.PeriodSeconds > 0 {
 		period = spec.StartupProbe.PeriodSeconds
@@ -206,7 +209,7 @@ func Port(spec *corev1.Container) int32 {
 }
 
 // Crashing returns a container of a pod that has been waiting between one end and the next start since the pod was Ready last.
-func (s *Scan) Crashing(pod *corev1.Pod) *corev1.ContainerStatus {
+func Crashing(s *Snapshot, pod *corev1.Pod) *corev1.ContainerStatus {
 	var waits kubelet.BackingOff
 	if _, last := s.Told(pod, "BackOff"); last != nil {
 		waits, _ = last.Data.(kubelet.BackingOff)
@@ -222,13 +225,13 @@ func (s *Scan) Crashing(pod *corev1.Pod) *corev1.ContainerStatus {
 			}
 		}
 	}
-	return s.looping(pod)
+	return looping(s, pod)
 }
 
 // CrashLoop explains a pod whose container ends by itself again and again.
-func (s *Scan) CrashLoop(pod *corev1.Pod) *Finding {
-	status, since := s.Crashing(pod), s.Unready(pod)
-	if status == nil || since == nil || pod.DeletionTimestamp != nil || s.StaysReady(pod) || s.Databases.Outlives(pod, status) {
+func CrashLoop(s *Snapshot, pod *corev1.Pod) *Finding {
+	status, since := Crashing(s, pod), s.Unready(pod)
+	if status == nil || since == nil || pod.DeletionTimestamp != nil || StaysReady(s, pod) || Outlives(s, pod, status) {
 		return nil
 	}
 	f := &Finding{
@@ -237,20 +240,20 @@ func (s *Scan) CrashLoop(pod *corev1.Pod) *Finding {
 	}
 	f.Cite(inspect.BackOff, ". ", "This container exits every time.")
 	mend := stuck.Repair("fix what makes the container exit: check its log and its last state")
-	f.Cure = append(s.Renewal(pod), mend)
+	f.Cure = append(stuck.Renewal(s, pod), mend)
 	if _, last := s.Told(pod, "BackOff"); last != nil {
 		f.From = append(f.From, last.Seq)
 	}
-	if first := s.FirstEnd(pod, status.Name); first != nil && since.Seq > 0 { // a loop in a dump began before the run
+	if first := FirstEnd(s, pod, status.Name); first != nil && since.Seq > 0 { // a loop in a dump began before the run
 		f.Since = first.At
 	}
-	f.Details = s.lastEnd(status)
+	f.Details = lastEnd(s, status)
 	known := status // the copy's exits say nothing about the real program
 	if was := s.AsDumped(pod); was != pod {
 		f.State = snapshot.StateOf(was)
 		for _, c := range slices.Concat(was.Status.InitContainerStatuses, was.Status.ContainerStatuses) {
 			if c.Name == status.Name {
-				f.Details, known = s.lastEnd(&c), &c
+				f.Details, known = lastEnd(s, &c), &c
 			}
 		}
 	}
@@ -262,22 +265,22 @@ func (s *Scan) CrashLoop(pod *corev1.Pod) *Finding {
 		if limit := stuck.Container(pod, status.Name).Resources.Limits.Memory(); !limit.IsZero() {
 			f.Overrule(fmt.Sprintf("The kernel kills %s when it uses more memory than its limit, %s (OOMKilled). %s.", status.Name, limit, inspect.BackOff.Text))
 			mend = stuck.Repair("find out why " + status.Name + " uses so much memory")
-			f.Cure = append(s.Renewal(pod), mend)
+			f.Cure = append(stuck.Renewal(s, pod), mend)
 		}
 		if s.Rec.Scenario.From != nil {
-			s.outOfMemoryInDump(pod, stuck.Container(pod, status.Name), f)
+			outOfMemoryInDump(s, pod, stuck.Container(pod, status.Name), f)
 		}
-		if by := s.limitedBy(pod, status.Name); by != "" {
+		if by := limitedBy(s, pod, status.Name); by != "" {
 			f.Details = append(f.Details, by)
 		}
 	}
-	if detail, other, is := s.Backups.TornCopy(pod); is {
+	if detail, other, is := backups.TornCopy(s, pod); is {
 		f.Overrule("The database files are corrupt: they were copied while the database was writing.")
 		f.Source = "velero.io/docs/v1.18/file-system-backup"
 		f.Details, f.Cure = append([]string{detail}, f.Details...), []Cure{other}
 		return f
 	}
-	if s.Databases.Quits(pod, f) || s.Databases.OtherRelease(pod, status, f) {
+	if Quits(s, pod, f) || OtherRelease(s, pod, status, f) {
 		lost := func(l record.Life) bool {
 			return l.Pod == snapshot.NameOf(pod) && l.Emptied && l.Volume == "" && l.From <= s.At
 		}
@@ -286,37 +289,38 @@ func (s *Scan) CrashLoop(pod *corev1.Pod) *Finding {
 		}
 		return f
 	}
-	if log := (Finding{}); s.Backups.FullOfLog(pod, &log) {
+	if log := (Finding{}); backups.FullOfLog(s, pod, &log) {
 		f.Overrule(log.Rule)
 		f.Source, f.From, f.Accused, f.Cure = log.Source, append(f.From, log.From...), log.Accused, log.Cure
 		return f
 	}
-	if s.nodeIsFull(pod, status, f) {
+	if nodeIsFull(s, pod, status, f) {
 		return f
 	}
-	if larger := s.memoryCure(pod, status); larger != nil {
+	if larger := memoryCure(s, pod, status); larger != nil {
 		f.Cure = append(larger, mend) // with a new start alone it would come to the same end
 		return f
 	}
-	if bad, claim := s.Storage.DiskFault(pod); bad != nil {
+	if bad, claim := storage.DiskFault(s, pod); bad != nil {
 		if storage.DiskReadOnly(bad) {
-			return s.onReadOnlyVolume(pod, claim, f)
+			return onReadOnlyVolume(s, pod, claim, f)
 		}
 		if storage.DiskFull(bad) {
 			f.Overrule("The volume of claim " + claim + " is full. " + f.Rule)
-			f.Cure = append(s.Renewal(pod), stuck.Repair("delete unneeded files from the volume of "+pod.Name))
+			f.Cure = append(stuck.Renewal(s, pod), stuck.Repair("delete unneeded files from the volume of "+pod.Name))
 		}
-		f.Cure = slices.Concat(s.Storage.LargerClaims(pod), f.Cure, s.Storage.EmptyCure(pod))
+		f.Cure = slices.Concat(storage.LargerClaims(s, pod), f.Cure, storage.EmptyCure(s, pod))
 	}
 	if set := s.SetOf(pod); set != nil {
-		f.Cure = append(append(f.Cure, s.undoOf(set, pod)...), stuck.Typed(kubecmd.On(pod).Delete(), "resets the back-off"))
+		f.Cure = append(append(f.Cure, undoOf(s, set, pod)...),
+			stuck.Typed(kubecmd.On(pod).Delete(), "resets the back-off"))
 	}
 	return f
 }
 
 // undoOf is undo for a container that exits. If a step of the scenario makes it exit, no template changes that, so the fix is listed but not tried.
-func (s *Scan) undoOf(set *appsv1.StatefulSet, pod *corev1.Pod) []Cure {
-	all, faults := s.Undo(set, pod), s.FaultsOf("crashLoop")
+func undoOf(s *Snapshot, set *appsv1.StatefulSet, pod *corev1.Pod) []Cure {
+	all, faults := stuck.UndoRollout(s, set, pod), s.FaultsOf("crashLoop")
 	at := slices.IndexFunc(faults, func(f snapshot.Fault) bool { return namesPod(f.Step.Do.(lang.CrashLoop).Target, pod) })
 	if at < 0 {
 		return all
@@ -337,7 +341,7 @@ func namesPod(t lang.Target, pod *corev1.Pod) bool {
 
 // FirstEnd is the end with which a crash loop of a container began, or nil. The pod may have been Ready in between: the kubelet counts on unless the container has
 // run for twice the longest back-off (k8s.io/client-go util/flowcontrol/backoff.go:hasExpired).
-func (s *Scan) FirstEnd(pod *corev1.Pod, name string) (first *record.Event) {
+func FirstEnd(s *Snapshot, pod *corev1.Pod, name string) (first *record.Event) {
 	const forgotten = 15 * time.Minute // the longest back-off, and such a run
 	var last *record.Event
 	for _, e := range s.Life(pod) {
@@ -354,7 +358,7 @@ func (s *Scan) FirstEnd(pod *corev1.Pod, name string) (first *record.Event) {
 }
 
 // lastEnd describes a container's last exit and its next restart.
-func (s *Scan) lastEnd(status *corev1.ContainerStatus) (details []string) {
+func lastEnd(s *Snapshot, status *corev1.ContainerStatus) (details []string) {
 	ended := cmp.Or(status.State.Terminated, status.LastTerminationState.Terminated)
 	if ended == nil {
 		return nil

@@ -14,7 +14,7 @@ import (
 )
 
 // looping returns the container of a pod that is in a restart loop, or nil.
-func (s *Scan) looping(pod *corev1.Pod) *corev1.ContainerStatus {
+func looping(s *Snapshot, pod *corev1.Pod) *corev1.ContainerStatus {
 	if l := s.RestartLoop(pod); l != nil {
 		return l.Container
 	}
@@ -28,20 +28,24 @@ func LastRun(c *corev1.ContainerStatus) time.Duration {
 }
 
 // StaysReady reports whether a pod is Ready, and not just between two ends of a container.
-func (s *Scan) StaysReady(pod *corev1.Pod) bool {
-	return condition.PodReady(pod) && s.looping(pod) == nil
+func StaysReady(s *Snapshot, pod *corev1.Pod) bool {
+	return condition.PodReady(pod) && looping(s, pod) == nil
 }
 
 // BetweenEnds completes a finding about a pod that is Ready at the moment, and will not stay so.
-func (s *Scan) BetweenEnds(pod *corev1.Pod, f *Finding) {
+func BetweenEnds(s *Snapshot, pod *corev1.Pod, f *Finding) {
 	l := s.RestartLoop(pod)
 	if l == nil || !condition.PodReady(pod) {
 		return
 	}
 	c := l.Container
-	f.State, f.Symptom, f.Spell = "in a restart loop", stuck.OtherSymptom, LastRun(c)
-	f.Details = append(f.Details, "the pod is Ready right now: "+c.Name+" ran for "+words.Length(f.Spell)+" before it last exited")
-	if first := s.FirstEnd(pod, c.Name); first != nil {
+	f.State, f.Symptom = "in a restart loop", stuck.OtherSymptom
+	if goal, is := f.Goal.(stuck.PodGoal); is || f.Goal == nil {
+		goal.LastRun = LastRun(c)
+		f.Goal = goal
+	}
+	f.Details = append(f.Details, "the pod is Ready right now: "+c.Name+" ran for "+words.Length(LastRun(c))+" before it last exited")
+	if first := FirstEnd(s, pod, c.Name); first != nil {
 		f.Since = min(f.Since, first.At)
 	}
 	if l.Since < 0 { // a dump shows no earlier end
@@ -50,7 +54,7 @@ func (s *Scan) BetweenEnds(pod *corev1.Pod, f *Finding) {
 }
 
 // LastFailure is the last event in which a probe of a pod failed in a certain way, or nil.
-func (s *Scan) LastFailure(pod *corev1.Pod, so func(kubelet.ProbeFailed) bool) *record.Event {
+func LastFailure(s *Snapshot, pod *corev1.Pod, so func(kubelet.ProbeFailed) bool) *record.Event {
 	for _, e := range slices.Backward(s.Life(pod)) {
 		if says, is := e.Data.(kubelet.ProbeFailed); is && so(says) {
 			return e

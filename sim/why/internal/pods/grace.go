@@ -16,15 +16,17 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/nodes"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // UsesItsGrace explains a deleted pod whose grace period is long, and not over.
-func (s *Scan) UsesItsGrace(pod *corev1.Pod) *Finding {
-	if pod.DeletionTimestamp == nil || pod.Spec.NodeName == "" || !s.NodeReports(pod) || s.Nodes.OutOfService(pod.Spec.NodeName) {
+func UsesItsGrace(s *Snapshot, pod *corev1.Pod) *Finding {
+	if pod.DeletionTimestamp == nil || pod.Spec.NodeName == "" || !s.NodeReports(pod) ||
+		nodes.IsOutOfService(s, pod.Spec.NodeName) {
 		return nil
 	}
-	since, seq := s.deleted(pod)
+	since, seq := deletionOf(s, pod)
 	due := s.Since(pod.DeletionTimestamp.Time)
 	running, shortened := s.StillRunning(pod), false
 	if begun, grace := s.Stopping(pod); begun != nil && len(running) > 0 {
@@ -37,7 +39,7 @@ func (s *Scan) UsesItsGrace(pod *corev1.Pod) *Finding {
 	f := &Finding{State: snapshot.StateOf(pod), Since: since, From: []int{seq}, Due: due, Until: "its grace period expires" + s.When(" at ", due),
 		Source: "pkg/kubelet/kuberuntime/kuberuntime_container.go:killContainer"}
 	f.Rule = fmt.Sprintf("A deleted pod stays until its containers have stopped. They get the pod's grace period to do so, here %s. ", words.Length(due-since))
-	inHook, forCopies := false, s.hookWaits(pod, seq)
+	inHook, forCopies := false, hookWaits(s, pod, seq)
 	for _, c := range running {
 		if hook := hookOf(c); hook != "" && forCopies {
 			inHook = true
@@ -65,7 +67,7 @@ func (s *Scan) UsesItsGrace(pod *corev1.Pod) *Finding {
 }
 
 // hookWaits reports whether the member in a pod has said, since an event, that its preStop hook waits for the copies of its data.
-func (s *Scan) hookWaits(pod *corev1.Pod, seq int) bool {
+func hookWaits(s *Snapshot, pod *corev1.Pod, seq int) bool {
 	return slices.ContainsFunc(s.Rec.Events, func(e record.Event) bool {
 		return e.Seq > seq && e.At <= s.At && e.Name == snapshot.NameOf(pod) && trace.Has[trace.HookWaits](&e)
 	})
@@ -111,12 +113,12 @@ func CureProcess(f *Finding, pod *corev1.Pod, running []*corev1.Container, inHoo
 }
 
 // GivenUp explains a container that a probe has given up, and that uses its grace period before it is killed.
-func (s *Scan) GivenUp(pod *corev1.Pod) *Finding {
+func GivenUp(s *Snapshot, pod *corev1.Pod) *Finding {
 	if pod.DeletionTimestamp != nil || condition.PodReady(pod) || !s.NodeReports(pod) {
 		return nil
 	}
 	kill := s.LastAbout("Pod", snapshot.NameOf(pod), trace.VerbEvent, "Killing")
-	if kill == nil || !s.Impatient(kill.At) || len(s.kills(pod)) > 1 { // that happens again and again: KilledByProbe says why
+	if kill == nil || !s.Impatient(kill.At) || len(kills(s, pod)) > 1 { // that happens again and again: KilledByProbe says why
 		return nil
 	}
 	name, kind, probe := stuck.GaveUp(pod, kill)

@@ -24,7 +24,7 @@ import (
 )
 
 // ImmutableField reports sets that a command was to change in a field that is fixed once a set exists. The set goes on as it was.
-func (s *Scan) ImmutableField() {
+func ImmutableField(s *Snapshot, earlier Earlier) (found []Finding) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
 		var failed *record.Event
 		for i := range s.Events {
@@ -33,13 +33,14 @@ func (s *Scan) ImmutableField() {
 				failed = e
 			}
 		}
-		if failed == nil || s.FindingOf(stuck.ObjectOf(set)) != nil {
+		if failed == nil || earlier.Of(stuck.ObjectOf(set)) != nil {
 			continue
 		}
-		if s.settled(set, failed) {
+		if settled(s, set, failed) {
 			continue
 		}
-		f := Finding{State: "not changed", Since: failed.At, Forever: true, From: []int{failed.Seq}, Details: []string{"the API server says: " + failed.Detail}, Anew: set,
+		f := Finding{State: "not changed", Since: failed.At, Forever: true, From: []int{failed.Seq}, Details: []string{"the API server says: " + failed.Detail},
+			Goal: stuck.RecreatedGoal{Was: set},
 			Rule: "The API server refused the command, so " + set.Name + " is unchanged. Only a few fields of a StatefulSet's spec can be changed, such as replicas, template and " +
 				"updateStrategy. To change the others, such as serviceName, selector, podManagementPolicy and volumeClaimTemplates, you must recreate the StatefulSet.",
 			Source: "pkg/apis/apps/validation/validation.go:ValidateStatefulSetUpdate"}
@@ -49,7 +50,7 @@ func (s *Scan) ImmutableField() {
 			command, _ = step.Do.(lang.Kubectl)
 		}
 		back := stuck.Manual("restore the field's old value in the file and apply it")
-		if _, applies := command.Do.(cmdline.Apply); applies && s.reselected(set, command, &f) {
+		if _, applies := command.Do.(cmdline.Apply); applies && reselected(s, set, command, &f) {
 			back = stuck.Manual("restore the old selector in the file, give the template the labels that it selects and apply the file")
 		} else if applies {
 			f.Files = command.Files
@@ -62,13 +63,14 @@ func (s *Scan) ImmutableField() {
 			f.Cure = []Cure{{Manual: save + ", change the field there, then " + s.Command(then) + ": this " + stay, Uses: then}}
 		}
 		f.Cure = append(f.Cure, back)
-		s.Add(stuck.ObjectOf(set), f)
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(set), f))
 	}
+	return found
 }
 
 // settled reports whether a set was created again after a failure. One that the scenario expects counts only if no step has followed it for a while: the
 // steps after it are the way around it.
-func (s *Scan) settled(set *appsv1.StatefulSet, failed *record.Event) bool {
+func settled(s *Snapshot, set *appsv1.StatefulSet, failed *record.Event) bool {
 	follows := func(e record.Event) bool {
 		return e.Seq > failed.Seq && e.Kind == trace.KindStep && e.Verb == trace.VerbBegin && !s.ChangesNothing(&e)
 	}
@@ -81,7 +83,7 @@ func (s *Scan) settled(set *appsv1.StatefulSet, failed *record.Event) bool {
 
 // reselected completes a finding about a file whose selector does not match the pods that run, so that a new set would not adopt them. It reports whether
 // the file has such a selector.
-func (s *Scan) reselected(set *appsv1.StatefulSet, command lang.Kubectl, f *Finding) bool {
+func reselected(s *Snapshot, set *appsv1.StatefulSet, command lang.Kubectl, f *Finding) bool {
 	var changed []string
 	var rest map[string]string
 	narrower := edited(command.Files, set, func(next *appsv1.StatefulSet) {
@@ -101,7 +103,7 @@ func (s *Scan) reselected(set *appsv1.StatefulSet, command lang.Kubectl, f *Find
 	}
 	keys, again := words.And(changed), kubecmd.Written(command)
 	f.Details = append(f.Details, "the new selector differs from the labels of the pods in "+keys+": a new StatefulSet would not adopt them and could not create pods with the same names")
-	if s.selectsOnly(set, rest) {
+	if selectsOnly(s, set, rest) {
 		f.Files = narrower
 		c := stuck.Typed(kubecmd.On(set).Delete(kubecmd.Orphan).Then(again), "the new StatefulSet adopts the pods and later changes of "+keys+" are no longer refused")
 		c.Manual, c.Shell = "remove "+keys+" from the selector in the file, then run: "+s.Command(c.Shell), nil
@@ -113,7 +115,7 @@ func (s *Scan) reselected(set *appsv1.StatefulSet, command lang.Kubectl, f *Find
 }
 
 // selectsOnly reports whether some labels are a selector that matches no pods but those of a set.
-func (s *Scan) selectsOnly(set *appsv1.StatefulSet, selector map[string]string) bool {
+func selectsOnly(s *Snapshot, set *appsv1.StatefulSet, selector map[string]string) bool {
 	for pod := range store.In[*corev1.Pod](s.View, set.Namespace) {
 		if s.SetOf(pod) != set && labels.SelectorFromSet(selector).Matches(labels.Set(pod.Labels)) {
 			return false

@@ -16,7 +16,7 @@ import (
 )
 
 // InitRuns explains a pod whose init container has started and does not end.
-func (s *Scan) InitRuns(pod *corev1.Pod) *Finding {
+func InitRuns(s *Snapshot, pod *corev1.Pod) *Finding {
 	if !stuck.Starting(pod) || !s.NodeReports(pod) {
 		return nil
 	}
@@ -27,7 +27,7 @@ func (s *Scan) InitRuns(pod *corev1.Pod) *Finding {
 			continue // a sidecar is not to end
 		}
 		since := s.Since(status.State.Running.StartedAt.Time)
-		if s.At-since < 4*s.Patience {
+		if s.At-since < 4*s.Patience() {
 			return nil
 		}
 		f := &Finding{
@@ -41,7 +41,7 @@ func (s *Scan) InitRuns(pod *corev1.Pod) *Finding {
 		}
 		if command := strings.Join(append(append([]string{}, spec.Command...), spec.Args...), " "); command != "" {
 			f.Details = append(f.Details, "it runs: "+command)
-			f.Details = append(f.Details, s.emptyServices(pod, command)...)
+			f.Details = append(f.Details, emptyServices(s, pod, command)...)
 			f.Cure = append(f.Cure, stuck.Manual("check what it is waiting for: "+command))
 		}
 		return f
@@ -50,7 +50,7 @@ func (s *Scan) InitRuns(pod *corev1.Pod) *Finding {
 }
 
 // emptyServices describes which of the Services that a command names have no pod that is Ready.
-func (s *Scan) emptyServices(pod *corev1.Pod, command string) (lines []string) {
+func emptyServices(s *Snapshot, pod *corev1.Pod, command string) (lines []string) {
 	words := strings.FieldsFunc(command, func(r rune) bool { return strings.ContainsRune(" \t\n;&|()'\"/:.", r) })
 	for service := range store.In[*corev1.Service](s.View, pod.Namespace) {
 		if len(service.Spec.Selector) == 0 || !slices.Contains(words, service.Name) {

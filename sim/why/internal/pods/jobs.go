@@ -17,21 +17,14 @@ import (
 	"statefulsim/sim/why/internal/stuck"
 )
 
-// HeldUp says that a CronJob starts nothing more because of a pod (pkg/controller/cronjob/cronjob_controllerv2.go:syncCronJob).
-func (s *Scan) HeldUp(pod *corev1.Pod) string {
-	if _, cron := s.JobOf(pod); cron != nil && cron.Spec.ConcurrencyPolicy == batchv1.ForbidConcurrent {
-		return "CronJob " + cron.Name + " has concurrencyPolicy: Forbid, so it starts no other Job until this one ends"
-	}
-	return ""
-}
-
 // RefusedJobs reports Jobs that cannot create their pods. The first stands for all of a CronJob.
-func (s *Scan) RefusedJobs() {
+func RefusedJobs(s *Snapshot) (found []Finding) {
 	var first []*batchv1.Job
 	like := map[types.UID][]*batchv1.Job{} // by CronJob, or by Job if there is none
 	for job := range store.All[*batchv1.Job](s.View) {
 		pods := slices.Collect(store.ControlledBy[*corev1.Pod](s.View, job.UID))
-		if began, _ := s.failures(job); len(pods) > 0 || job.Status.CompletionTime != nil || began == nil || !s.Impatient(began.At) {
+		if began, _ := failures(s, job); len(pods) > 0 || job.Status.CompletionTime != nil || began == nil ||
+			!s.Impatient(began.At) {
 			continue
 		}
 		owner := job.UID
@@ -48,12 +41,13 @@ func (s *Scan) RefusedJobs() {
 		if cron := s.CronOf(job); cron != nil {
 			owner = cron.UID
 		}
-		s.refusedJob(job, like[owner][1:])
+		found = append(found, refusedJob(s, job, like[owner][1:])...)
 	}
+	return found
 }
 
 // failures are the first and the last time that a Job could not create a pod; nil if it always could.
-func (s *Scan) failures(job *batchv1.Job) (first, last *record.Event) {
+func failures(s *Snapshot, job *batchv1.Job) (first, last *record.Event) {
 	s.Last(store.Job.String(), snapshot.NameOf(job), func(e *record.Event) bool {
 		if e.Verb == trace.VerbEvent && e.Reason == "FailedCreate" {
 			first, last = e, cmp.Or(last, e)
@@ -64,8 +58,8 @@ func (s *Scan) failures(job *batchv1.Job) (first, last *record.Event) {
 }
 
 // refusedJob explains a Job that cannot create its pod, and others to which the same happens.
-func (s *Scan) refusedJob(job *batchv1.Job, like []*batchv1.Job) {
-	began, last := s.failures(job)
+func refusedJob(s *Snapshot, job *batchv1.Job, like []*batchv1.Job) []Finding {
+	began, last := failures(s, job)
 	f := Finding{State: "has no pod", Since: began.At, Forever: true, From: []int{began.Seq}, Details: []string{"the controller says: " + last.Detail}}
 	for _, other := range like {
 		f.Like = append(f.Like, stuck.ObjectOf(other))
@@ -80,5 +74,5 @@ func (s *Scan) refusedJob(job *batchv1.Job, like []*batchv1.Job) {
 		f.Source = "pkg/controller/job/job_controller.go:manageJob"
 		f.Cure = []Cure{stuck.Manual("correct what the message reports in the Job's template")}
 	}
-	s.Add(stuck.ObjectOf(job), f)
+	return []Finding{stuck.Complete(s, stuck.ObjectOf(job), f)}
 }

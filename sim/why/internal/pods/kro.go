@@ -25,7 +25,8 @@ import (
 const kroSource = "kubernetes-sigs/kro pkg/controller/"
 
 // Instances reports the instances of ResourceGraphDefinitions that kro cannot complete or delete.
-func (s *Scan) Instances() {
+func Instances(s *Snapshot, earlier Earlier) (found []Finding) {
+	known := stuck.NewList(slices.Collect(earlier.All())...) // an instance may wait for another instance
 	for d := range s.View.Definitions() {
 		for instance := range s.View.Resources(d.Of()) {
 			definition := kro.DefinitionOf(d.Of(), s.View)
@@ -33,18 +34,21 @@ func (s *Scan) Instances() {
 				continue
 			}
 			state, _ := kro.StatusOf(instance)
-			f := Finding{State: state, Forever: true, Instance: instance}
+			f := Finding{State: state, Forever: true, Goal: stuck.InstanceGoal{Instance: instance}}
 			if e := s.Last(instance.GetKind(), snapshot.NameOf(instance), changesInstance); e != nil {
 				f.Since, f.From = e.At, []int{e.Seq}
 			}
 			if instance.GetDeletionTimestamp() != nil {
-				f.State, f.Deleted = "Terminating", true
+				f.State = "Terminating"
 			}
-			if s.explainInstance(instance, definition, &f) && s.Impatient(f.Since) {
-				s.Add(stuck.ObjectOf(instance), f)
+			if explainInstance(s, known.Earlier, instance, definition, &f) && s.Impatient(f.Since) {
+				f = stuck.Complete(s, stuck.ObjectOf(instance), f)
+				known.Add(f)
+				found = append(found, f)
 			}
 		}
 	}
+	return found
 }
 
 // changesInstance reports whether an event is somebody's change of an instance, or news from kro about it.
@@ -53,30 +57,32 @@ func changesInstance(e *record.Event) bool {
 }
 
 // explainInstance completes a finding, and reports whether the instance is stuck.
-func (s *Scan) explainInstance(instance *unstructured.Unstructured, definition store.Object, f *Finding) bool {
+func explainInstance(
+	s *Snapshot, earlier Earlier, instance *unstructured.Unstructured, definition store.Object, f *Finding,
+) bool {
 	state, message := kro.StatusOf(instance)
 	switch {
 	case definition == nil:
-		s.undefined(instance, f)
-	case (f.Deleted || !kro.Seen(instance)) && s.BlameOutage(f, lang.Kro, "kro makes, changes and deletes the objects of an instance"):
+		undefined(s, instance, f)
+	case (instance.GetDeletionTimestamp() != nil || !kro.Seen(instance)) && stuck.BlameOutage(s, f, lang.Kro, "kro makes, changes and deletes the objects of an instance"):
 		f.Source = kroSource + "instance/controller.go:Reconcile"
-		if !f.Deleted {
+		if instance.GetDeletionTimestamp() == nil {
 			f.State = "not reconciled"
 		}
-	case f.Deleted:
+	case instance.GetDeletionTimestamp() != nil:
 		f.Rule = "kro deletes the objects of an instance in layers, and begins the next one only when the last is gone."
 		f.Source = kroSource + "instance/deletion.go:reconcileDeletion"
-		return s.terminatingChild(instance, f)
+		return terminatingChild(s, instance, f)
 	case kro.Paused(instance):
 		f.State, f.Source = "paused", kroSource+"instance/controller.go:Reconcile"
 		f.Rule = "The annotation " + kro.Pause + " suspends kro for this instance: it applies no change of the spec, and sets back no change of its objects."
 		f.Cure = []Cure{stuck.Typed(kubecmd.On(instance).Unannotate(kro.Pause))}
 	case state == kro.Failed:
-		s.refusedInstance(instance, definition, message, f)
-	case state == kro.InProgress && s.terminatingChild(instance, f):
+		refusedInstance(s, instance, definition, message, f)
+	case state == kro.InProgress && terminatingChild(s, instance, f):
 		f.Rule, f.Source = "While one of its objects is being deleted, kro applies nothing for an instance.", kroSource+"instance/resources.go:processRegularNode"
 	case state == kro.InProgress:
-		return s.awaitsResource(instance, definition, f)
+		return awaitsResource(s, earlier, instance, definition, f)
 	default:
 		return false
 	}
@@ -84,7 +90,7 @@ func (s *Scan) explainInstance(instance *unstructured.Unstructured, definition s
 }
 
 // undefined explains an instance whose definition was deleted.
-func (s *Scan) undefined(instance *unstructured.Unstructured, f *Finding) {
+func undefined(s *Snapshot, instance *unstructured.Unstructured, f *Finding) {
 	name := instance.GetLabels()[graph.DefinitionLabel]
 	f.Rule = "kro looks after a kind only while its ResourceGraphDefinition exists, and " + name + " was deleted. The objects of the instance go on as they are."
 	f.Source, f.Links = kroSource+"resourcegraphdefinition/controller_cleanup.go", []string{"https://github.com/kubernetes-sigs/kro/issues/1067"}
@@ -98,7 +104,7 @@ func (s *Scan) undefined(instance *unstructured.Unstructured, f *Finding) {
 			f.Cure = []Cure{stuck.Typed(kubecmd.Apply(name+"-definition.yaml"), "the file has the ResourceGraphDefinition as it was")}
 		}
 	}
-	if !f.Deleted {
+	if instance.GetDeletionTimestamp() == nil {
 		f.State = "not managed"
 		return
 	}
@@ -107,7 +113,7 @@ func (s *Scan) undefined(instance *unstructured.Unstructured, f *Finding) {
 }
 
 // terminatingChild adds to a finding the objects of an instance that were deleted and stay. It reports whether there are any.
-func (s *Scan) terminatingChild(instance *unstructured.Unstructured, f *Finding) bool {
+func terminatingChild(s *Snapshot, instance *unstructured.Unstructured, f *Finding) bool {
 	for _, kind := range s.View.Watchable() {
 		for obj := range s.View.Objects(kind) {
 			if obj.GetDeletionTimestamp() != nil && kro.Owns(store.KeyOf(instance), obj) {
@@ -120,7 +126,7 @@ func (s *Scan) terminatingChild(instance *unstructured.Unstructured, f *Finding)
 }
 
 // walk makes the pass that kro would make now. It returns no nodes if the definition is not valid.
-func (s *Scan) walk(instance, definition store.Object) []*graph.Node {
+func walk(s *Snapshot, instance, definition store.Object) []*graph.Node {
 	g, _ := graph.Compile(kro.Document(definition))
 	if g == nil {
 		return nil
@@ -135,22 +141,24 @@ func (s *Scan) walk(instance, definition store.Object) []*graph.Node {
 }
 
 // refusedInstance explains the state ERROR.
-func (s *Scan) refusedInstance(instance *unstructured.Unstructured, definition store.Object, message string, f *Finding) {
+func refusedInstance(
+	s *Snapshot, instance *unstructured.Unstructured, definition store.Object, message string, f *Finding,
+) {
 	f.Rule, f.Source = "kro cannot make one of the objects as the instance asks for it. It tries again and again, and deletes nothing meanwhile.", kroSource+"instance/resources.go:reconcileNodes"
 	f.Details, f.Cure = []string{"kro says: " + message}, []Cure{stuck.Manual("correct the spec of " + stuck.ObjectOf(instance) + ", or its definition")}
-	for _, n := range s.walk(instance, definition) {
+	for _, n := range walk(s, instance, definition) {
 		for _, desired := range n.Desired {
 			live, _ := s.View.Object(kro.KeyOf(s.View, desired))
 			if set, is := live.(*appsv1.StatefulSet); is && strings.HasPrefix(message, graph.Describe(desired)+": ") && strings.Contains(message, "is invalid: spec") &&
 				(strings.Contains(message, "field is immutable") || strings.Contains(message, "updates to statefulset spec")) {
-				s.fixedSet(set, desired, f)
+				fixedSet(s, instance, set, desired, f)
 			}
 		}
 	}
 }
 
 // fixedSet explains an instance that asks for a change of a field which a StatefulSet cannot change.
-func (s *Scan) fixedSet(set *appsv1.StatefulSet, desired graph.Object, f *Finding) {
+func fixedSet(s *Snapshot, instance store.Object, set *appsv1.StatefulSet, desired graph.Object, f *Finding) {
 	f.Rule = "The instance changes a field of the StatefulSet " + set.Name + " that cannot be changed, such as the size in volumeClaimTemplates. The API server refuses " +
 		"the whole update, so no other change of the set is made either. kro tries again every 3 s, and never makes the set anew by itself."
 	f.Source, f.Links = "pkg/apis/apps/validation/validation.go:ValidateStatefulSetUpdate", []string{"https://github.com/kubernetes/kubernetes/issues/68737"}
@@ -166,7 +174,7 @@ func (s *Scan) fixedSet(set *appsv1.StatefulSet, desired graph.Object, f *Findin
 		}
 	}
 	line = line.Then(kubecmd.On(set).Delete(kubecmd.Orphan))
-	f.Cure = []Cure{stuck.Typed(line, "the pods keep running, and kro makes the set again"), stuck.Manual("restore the old value in " + stuck.ObjectOf(f.Instance))}
+	f.Cure = []Cure{stuck.Typed(line, "the pods keep running, and kro makes the set again"), stuck.Manual("restore the old value in " + stuck.ObjectOf(instance))}
 }
 
 func isClaimOf(claim *corev1.PersistentVolumeClaim, template string, set *appsv1.StatefulSet) bool {
@@ -180,8 +188,10 @@ func smaller(claim *corev1.PersistentVolumeClaim, size string) bool {
 }
 
 // awaitsResource explains the first resource of an instance that is not ready and waits for no other one.
-func (s *Scan) awaitsResource(instance *unstructured.Unstructured, definition store.Object, f *Finding) bool {
-	nodes := s.walk(instance, definition)
+func awaitsResource(
+	s *Snapshot, earlier Earlier, instance *unstructured.Unstructured, definition store.Object, f *Finding,
+) bool {
+	nodes := walk(s, instance, definition)
 	for _, n := range nodes {
 		why, _ := n.Unready()
 		if why == "" || n.WaitsFor != nil {
@@ -193,38 +203,39 @@ func (s *Scan) awaitsResource(instance *unstructured.Unstructured, definition st
 				f.Details = append(f.Details, "resource "+other.ID+" waits for "+other.WaitsFor.ID)
 			}
 		}
-		if s.unreadyResource(n, f) {
+		if unreadyResource(s, earlier, instance, n, f) {
 			return true
 		}
 	}
 	return false
 }
 
-func (s *Scan) unreadyResource(n *graph.Node, f *Finding) bool {
+func unreadyResource(s *Snapshot, earlier Earlier, instance store.Object, n *graph.Node, f *Finding) bool {
 	switch {
 	case n.Lacks != nil:
 		f.Rule = "kro takes a field that is absent for one that will come, so it waits and reports no error."
 		f.Cure = []Cure{stuck.Manual("set the field, give it a default in the definition, or read it with .?field.orValue(…)")}
 	case n.External && len(n.Observed) == 0:
 		f.Rule = "The definition reads " + graph.Describe(n.Desired[0]) + ", which does not exist. kro makes nothing that refers to it, and reports no error."
-		f.Cure = []Cure{stuck.Manual("create "+graph.Describe(n.Desired[0]), "kro then goes on by itself"), stuck.Manual("correct the name in " + stuck.ObjectOf(f.Instance))}
+		f.Cure = []Cure{stuck.Manual("create "+graph.Describe(n.Desired[0]), "kro then goes on by itself"), stuck.Manual("correct the name in " + stuck.ObjectOf(instance))}
 	case len(n.Observed) < len(n.Desired):
 		return false // the next pass makes it
 	default:
 		f.Rule = "An instance is ACTIVE when all its resources meet their readyWhen. Until then kro neither makes nor corrects what refers to them."
-		return s.unmetCondition(n, f)
+		return unmetCondition(s, earlier, n, f)
 	}
 	return true
 }
 
 // unmetCondition points to the finding that keeps a resource from being ready. It reports false if the resource is still on its way.
-func (s *Scan) unmetCondition(n *graph.Node, f *Finding) bool {
+func unmetCondition(s *Snapshot, earlier Earlier, n *graph.Node, f *Finding) bool {
 	starting := false
 	for _, o := range n.Observed {
 		live, _ := s.View.Object(kro.KeyOf(s.View, o))
-		for i := range s.Findings {
-			if root := s.Findings[i].Object; root == stuck.ObjectOf(live) || strings.HasPrefix(root, "Pod "+snapshot.NameOf(live)+"-") {
-				f.Cure, f.Forever, f.Until = []Cure{stuck.FixFirst(root, "")}, s.Findings[i].Forever, s.Findings[i].Until
+		for other := range earlier.All() {
+			if root := other.Object; root == stuck.ObjectOf(live) ||
+				strings.HasPrefix(root, "Pod "+snapshot.NameOf(live)+"-") {
+				f.Cure, f.Forever, f.Until = []Cure{stuck.FixFirst(root, "")}, other.Forever, other.Until
 				return true
 			}
 		}
@@ -232,7 +243,7 @@ func (s *Scan) unmetCondition(n *graph.Node, f *Finding) bool {
 	}
 	if starting {
 		f.Forever, f.Hoped, f.Until, f.Cure = false, true, "its pods get there", []Cure{stuck.Wait()}
-		return s.Patience == 0
+		return s.Patience() == 0
 	}
 	f.Cure = []Cure{stuck.Manual("correct the readyWhen of " + n.ID + " in the definition, or the object that it asks about")}
 	return true

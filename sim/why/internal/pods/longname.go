@@ -26,7 +26,7 @@ func (r *refusal) byLength(f *Finding) bool {
 	renamed := stuck.AsManifest(r.set)
 	renamed.Name = short
 	anew := stuck.Remade(stuck.AsManifest(r.set), renamed)
-	f.Later = []string{identity.PodName(renamed, identity.Start(renamed))}
+	f.Goal = stuck.CreatedGoal{Pods: []string{identity.PodName(renamed, identity.Start(renamed))}}
 	f.Files = anew.Files
 	f.Cure = []Cure{anew.Cure(kubecmd.On(r.set).Delete(), nil,
 		fmt.Sprintf("the same StatefulSet, but with a name of at most %d characters", longest), "nothing is lost: the set never had a pod")}

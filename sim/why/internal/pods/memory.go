@@ -20,7 +20,7 @@ import (
 
 // memoryCure raises the limit of a container that is killed because it comes to use more. There is none for any other, and for one that grows without
 // end, which no limit helps.
-func (s *Scan) memoryCure(pod *corev1.Pod, status *corev1.ContainerStatus) []Cure {
+func memoryCure(s *Snapshot, pod *corev1.Pod, status *corev1.ContainerStatus) []Cure {
 	ended, set, spec := status.LastTerminationState.Terminated, s.SetOf(pod), stuck.Container(pod, status.Name)
 	if status.State.Terminated != nil {
 		ended = status.State.Terminated
@@ -41,7 +41,7 @@ func (s *Scan) memoryCure(pod *corev1.Pod, status *corev1.ContainerStatus) []Cur
 
 // outOfMemoryInDump completes the finding about a container of a real cluster that was OOMKilled. No dump shows how much it needs, so no
 // value can be tried.
-func (s *Scan) outOfMemoryInDump(pod *corev1.Pod, spec *corev1.Container, f *Finding) {
+func outOfMemoryInDump(s *Snapshot, pod *corev1.Pod, spec *corev1.Container, f *Finding) {
 	limit := spec.Resources.Limits.Memory()
 	fix := "raise the memory limit of " + spec.Name + " above " + limit.String()
 	if limit.IsZero() {
@@ -51,12 +51,12 @@ func (s *Scan) outOfMemoryInDump(pod *corev1.Pod, spec *corev1.Container, f *Fin
 	}
 	more := stuck.Manual(fix+", or make it use less", "not tried: the dump does not show how much it needs")
 	more.Stays = true
-	f.Cure = append(s.Renewal(pod), more)
+	f.Cure = append(stuck.Renewal(s, pod), more)
 }
 
 // limitedBy says that the memory limit of a container comes from a LimitRange, since its manifest does not have it
 // (plugin/pkg/admission/limitranger/admission.go:mergePodResourceRequirements); "" if it states one.
-func (s *Scan) limitedBy(pod *corev1.Pod, name string) string {
+func limitedBy(s *Snapshot, pod *corev1.Pod, name string) string {
 	spec := stuck.Container(pod, name)
 	if spec == nil {
 		return ""
@@ -82,7 +82,7 @@ func (s *Scan) limitedBy(pod *corev1.Pod, name string) string {
 var defaultedMemory = regexp.MustCompile(`memory limit for container ([^;,\s]+)`)
 
 // nodeIsFull explains a container that the kernel killed because its node had no memory left, whatever its own limit is.
-func (s *Scan) nodeIsFull(pod *corev1.Pod, status *corev1.ContainerStatus, f *Finding) bool {
+func nodeIsFull(s *Snapshot, pod *corev1.Pod, status *corev1.ContainerStatus, f *Finding) bool {
 	killed := s.Last(trace.KindContainer, snapshot.NameOf(pod)+"/"+status.Name, func(e *record.Event) bool { return e.Verb == trace.VerbKill || e.Verb == trace.VerbExit })
 	if killed == nil {
 		return false

@@ -10,11 +10,12 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/nodes"
 )
 
 // unasked says why a rolling update went on past pods that do not work: without a readinessProbe a container is Ready as soon as it runs
 // (pkg/kubelet/prober/prober_manager.go:UpdatePodStatus). It is "" if the update stopped at the first one.
-func (s *Scan) unasked(set *appsv1.StatefulSet, blocker *corev1.Pod) string {
+func unasked(s *Snapshot, set *appsv1.StatefulSet, blocker *corev1.Pod) string {
 	for i := range blocker.Spec.Containers {
 		if blocker.Spec.Containers[i].ReadinessProbe != nil || set.Spec.MinReadySeconds > 0 {
 			return ""
@@ -41,16 +42,16 @@ func (s *Scan) unasked(set *appsv1.StatefulSet, blocker *corev1.Pod) string {
 
 // PastItsBudget says that the controller has replaced a pod whose budget now lacks pods. It deletes pods, and only evictions ask a budget
 // (kubernetes.io/docs/concepts/workloads/pods/disruptions/#pod-disruption-budgets). It is "" if no budget is short.
-func (s *Scan) PastItsBudget(pod *corev1.Pod) string {
+func PastItsBudget(s *Snapshot, pod *corev1.Pod) string {
 	deleted := s.Event(s.Before(pod))
 	if pod.DeletionTimestamp != nil {
-		_, seq := s.deleted(pod)
+		_, seq := deletionOf(s, pod)
 		deleted = s.Event(seq)
 	}
 	if deleted == nil || deleted.Verb != trace.VerbDelete || deleted.Actor != "statefulset-controller" {
 		return ""
 	}
-	for _, pdb := range s.Nodes.BudgetsOf(pod) {
+	for _, pdb := range nodes.BudgetsOf(s, pod) {
 		if status := pdb.Status; status.CurrentHealthy < status.DesiredHealthy {
 			return fmt.Sprintf("the PodDisruptionBudget %s requires %s and has %d. A budget limits only evictions: the StatefulSet controller deleted %s without consulting it",
 				pdb.Name, words.Count(int(status.DesiredHealthy), "healthy pod"), status.CurrentHealthy, pod.Name)

@@ -31,7 +31,7 @@ type ProbeKill struct {
 }
 
 // EndedByProbe returns what a probe did to a pod's container again and again; nil if that ended by itself the last time.
-func (s *Scan) EndedByProbe(pod *corev1.Pod) *ProbeKill {
+func EndedByProbe(s *Snapshot, pod *corev1.Pod) *ProbeKill {
 	var e ProbeKill
 	ends := 0 // of the container, since the last kill
 	failures := map[kubelet.ProbeKind]kubelet.ProbeFailed{}
@@ -62,20 +62,21 @@ func (s *Scan) EndedByProbe(pod *corev1.Pod) *ProbeKill {
 }
 
 // killedAsItStarted reports whether the last thing that a probe heard of a pod's container before it gave up was that this is still starting.
-func (s *Scan) killedAsItStarted(pod *corev1.Pod) bool {
-	ending := s.EndedByProbe(pod)
+func killedAsItStarted(s *Snapshot, pod *corev1.Pod) bool {
+	ending := EndedByProbe(s, pod)
 	return ending != nil && (errors.Is(ending.says.Err, trace.ErrStarting) || errors.Is(ending.says.Err, trace.ErrBehind))
 }
 
 // AnswersTooLate explains a pod whose container is killed again and again although it has started: by a probe that does not wait long enough for its
 // answer, or that finds something wrong. KilledByProbe explains those that are killed while they start.
-func (s *Scan) AnswersTooLate(pod *corev1.Pod) *Finding {
+func AnswersTooLate(s *Snapshot, pod *corev1.Pod) *Finding {
 	since := s.Unready(pod)
-	if since == nil || s.StaysReady(pod) || pod.DeletionTimestamp != nil || !s.NodeReports(pod) {
+	if since == nil || StaysReady(s, pod) || pod.DeletionTimestamp != nil || !s.NodeReports(pod) {
 		return nil
 	}
-	e := s.EndedByProbe(pod)
-	if e == nil || len(e.Kills) < 2 || s.killedAsItStarted(pod) && (s.Crashing(pod) == nil || len(s.kills(pod)) > 1) {
+	e := EndedByProbe(s, pod)
+	if e == nil || len(e.Kills) < 2 || killedAsItStarted(s, pod) &&
+		(Crashing(s, pod) == nil || len(kills(s, pod)) > 1) {
 		return nil
 	}
 	first, last := e.Kills[0], e.Kills[len(e.Kills)-1]
@@ -89,15 +90,15 @@ func (s *Scan) AnswersTooLate(pod *corev1.Pod) *Finding {
 			fmt.Sprintf("killed %d times since %s, most recently at %s", len(e.Kills), s.Instant(first.At), s.Instant(last.At))},
 	}
 	mend := stuck.Repair("fix what makes " + e.Spec.Name + " fail its " + e.Kind + " probe")
-	f.Cure = s.Renewal(pod)
+	f.Cure = stuck.Renewal(s, pod)
 	if e.says.Late() {
 		f.Rule += fmt.Sprintf(" An answer that takes longer than timeoutSeconds, here %d, counts as a failure. %s answers too late.", max(e.probe.TimeoutSeconds, 1), e.Spec.Name)
 		mend = stuck.Repair("fix what makes " + e.Spec.Name + " slow")
-		f.Cure = append(f.Cure, s.patienceCure(pod, e))
+		f.Cure = append(f.Cure, patienceCure(s, pod, e))
 	}
 	f.Cure = append(f.Cure, mend)
-	if status := s.Crashing(pod); status != nil {
-		if details := s.lastEnd(status); len(details) > 1 {
+	if status := Crashing(s, pod); status != nil {
+		if details := lastEnd(s, status); len(details) > 1 {
 			f.Details = append(f.Details, details[1:]...)
 		}
 	}
@@ -105,9 +106,9 @@ func (s *Scan) AnswersTooLate(pod *corev1.Pod) *Finding {
 }
 
 // patienceCure lets a probe wait longer for its answer, and with it those that come too late as well: the pod is healthy only with all of them.
-func (s *Scan) patienceCure(pod *corev1.Pod, e *ProbeKill) Cure {
+func patienceCure(s *Snapshot, pod *corev1.Pod, e *ProbeKill) Cure {
 	longer := max(10, 5*e.probe.TimeoutSeconds)
-	set, late := s.SetOf(pod), s.lateProbes(pod, e)
+	set, late := s.SetOf(pod), lateProbes(s, pod, e)
 	for _, p := range ProbesOf(e.Spec) {
 		if slices.Contains(late, p.Field) { // none may wait less than it does now
 			longer = max(longer, p.Probe.TimeoutSeconds)
@@ -125,8 +126,8 @@ func (s *Scan) patienceCure(pod *corev1.Pod, e *ProbeKill) Cure {
 
 // startAllowed is how many seconds a cure allows for the start of a container: ten minutes, twice what its probes allow now, or half as much again as
 // the start is delayed, whichever is most. No cure may make a probe less patient.
-func (s *Scan) startAllowed(spec *corev1.Container) int32 {
-	allowed := max(10*time.Minute, s.slowedBy()*3/2)
+func startAllowed(s *Snapshot, spec *corev1.Container) int32 {
+	allowed := max(10*time.Minute, slowedBy(s)*3/2)
 	for _, probe := range []*corev1.Probe{spec.StartupProbe, spec.LivenessProbe} {
 		if probe != nil {
 			allowed = max(allowed, 2*(allowance(probe)+time.Duration(probe.PeriodSeconds)*time.Second))
@@ -136,7 +137,7 @@ func (s *Scan) startAllowed(spec *corev1.Container) int32 {
 }
 
 // slowedBy is the longest delay of a start among the faults that last.
-func (s *Scan) slowedBy() (by time.Duration) {
+func slowedBy(s *Snapshot) (by time.Duration) {
 	for _, f := range s.FaultsOf("slowStart") {
 		if slow, is := f.Step.Do.(lang.SlowStart); is {
 			by = max(by, slow.By)
@@ -146,7 +147,7 @@ func (s *Scan) slowedBy() (by time.Duration) {
 }
 
 // lateProbes are the probes of a container that get their answers too late: the one that ended it, those that ask the same, and those that said so.
-func (s *Scan) lateProbes(pod *corev1.Pod, e *ProbeKill) (fields []string) {
+func lateProbes(s *Snapshot, pod *corev1.Pod, e *ProbeKill) (fields []string) {
 	late := map[kubelet.ProbeKind]bool{}
 	for _, event := range s.Life(pod) {
 		if says, is := event.Data.(kubelet.ProbeFailed); is && says.Late() {

@@ -9,7 +9,7 @@ import (
 
 // onReadOnlyVolume completes the finding about a container that exits because the volume of a claim has turned read-only. The data is still
 // there, so no fix deletes it.
-func (s *Scan) onReadOnlyVolume(pod *corev1.Pod, claim string, f *Finding) *Finding {
+func onReadOnlyVolume(s *Snapshot, pod *corev1.Pod, claim string, f *Finding) *Finding {
 	f.Overrule("The volume of claim " + claim + " has turned read-only, as a file system does after an error of its disk. A restarted container " +
 		"gets the same mount; only a new pod mounts the volume again.")
 	f.Source = "ext4(5), errors=remount-ro; pkg/kubelet/volumemanager/reconciler/reconciler_common.go:unmountVolumes"

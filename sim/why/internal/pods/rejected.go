@@ -22,7 +22,7 @@ import (
 
 // refusal is a pod that its set's controller cannot create.
 type refusal struct {
-	*Scan
+	*Snapshot
 	set         *appsv1.StatefulSet
 	pod         string        // its name
 	gone        time.Duration // since when it has been missing
@@ -34,23 +34,24 @@ type refusal struct {
 }
 
 // NotCreated reports sets that lack a pod which their controller cannot create.
-func (s *Scan) NotCreated() {
+func NotCreated(s *Snapshot) (found []Finding) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
-		r := s.refusalOf(set)
+		r := refusalOf(s, set)
 		if r == nil || !s.Impatient(r.first.At) {
 			continue
 		}
 		f := Finding{State: stuck.ReadyOf(set), Since: r.first.At, Forever: true, From: []int{r.first.Seq}, Details: []string{"the controller says: " + r.last.Detail}}
 		r.explain(&f)
-		s.Add(stuck.ObjectOf(set), f)
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(set), f))
 	}
+	return found
 }
 
 // refusalOf finds the first of a set's missing pods whose creation fails; nil if there is none. The controller tries again ever more rarely, so that the
 // last failure says nothing about how long this has gone on.
-func (s *Scan) refusalOf(set *appsv1.StatefulSet) *refusal {
+func refusalOf(s *Snapshot, set *appsv1.StatefulSet) *refusal {
 	for _, name := range s.Absent(set) {
-		r := &refusal{Scan: s, set: set, pod: name, gone: s.missingSince(set, name)}
+		r := &refusal{Snapshot: s, set: set, pod: name, gone: missingSince(s, set, name)}
 		s.Last("StatefulSet", snapshot.NameOf(set), func(e *record.Event) bool {
 			if e.At >= r.gone && e.Verb == trace.VerbEvent && e.Reason == "FailedCreate" && strings.Contains(e.Detail, " Pod "+name+" in StatefulSet ") {
 				r.first, r.last = e, cmp.Or(r.last, e)
@@ -68,7 +69,7 @@ func (s *Scan) refusalOf(set *appsv1.StatefulSet) *refusal {
 }
 
 // missingSince is since when a set has wanted a pod that does not exist.
-func (s *Scan) missingSince(set *appsv1.StatefulSet, name string) time.Duration {
+func missingSince(s *Snapshot, set *appsv1.StatefulSet, name string) time.Duration {
 	since := s.At
 	for _, frame := range slices.Backward(s.Rec.Frames) {
 		if frame.At > s.At {

@@ -20,12 +20,12 @@ func (r *refusal) outdated(f *Finding) {
 	if identity.Partition(r.set) > 0 {
 		until = fmt.Sprintf("as long as it is below the partition, which is %d", identity.Partition(r.set))
 	}
-	f.Rule += fmt.Sprintf(" %s is created from the old revision %s, %s. Changes to the template of %s do not reach it.", r.pod, r.revisionNumber(r.set, r.old), until, r.set.Name)
+	f.Rule += fmt.Sprintf(" %s is created from the old revision %s, %s. Changes to the template of %s do not reach it.", r.pod, revisionNumber(r.Snapshot, r.set, r.old), until, r.set.Name)
 	f.Cure = append([]Cure{stuck.Typed(stuck.FromNewest(r.set), r.pod+" is then created from the current template and the rollout continues")}, f.Cure...)
 }
 
 // revisionNumber names a revision of a set by the number that kubectl rollout history shows, or by its name if it was pruned.
-func (s *Scan) revisionNumber(set *appsv1.StatefulSet, name string) string {
+func revisionNumber(s *Snapshot, set *appsv1.StatefulSet, name string) string {
 	if revision, there := store.Get[*appsv1.ControllerRevision](s.View, set.Namespace, name); there {
 		return strconv.Itoa(int(revision.Revision))
 	}

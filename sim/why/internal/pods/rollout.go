@@ -15,40 +15,19 @@ import (
 	"statefulsim/sim/why/internal/stuck"
 )
 
-// Undo is the cure for a pod that its set's newest template broke. A set whose template was never changed has nothing to go back to.
-func (s *Scan) Undo(set *appsv1.StatefulSet, pod *corev1.Pod) []Cure {
-	if len(slices.Collect(store.ControlledBy[*appsv1.ControllerRevision](s.View, set.UID))) < 2 {
-		return nil
-	}
-	if forward := s.Databases.RollForward(set); forward != nil {
-		return forward
-	}
-	note := "or correct the template"
-	if s.HasOperator(set) {
-		return []Cure{stuck.Typed(kubecmd.On(set).Undo(0), note+": the operator then replaces the broken pod")}
-	}
-	switch {
-	case set.Spec.UpdateStrategy.Type == appsv1.OnDeleteStatefulSetStrategyType:
-		note += "; without the second command the pod is not replaced (OnDelete)"
-	case !stuck.Parallel(set):
-		note += "; without the second command a pod that is not Ready is not replaced (OrderedReady)"
-	}
-	return []Cure{stuck.Typed(kubecmd.On(set).Undo(0).Then(kubecmd.On(pod).Delete()), note)}
-}
-
 // BrokenRollout reports ordered rolling updates that wait for a pod which is not getting Ready.
-func (s *Scan) BrokenRollout() {
+func BrokenRollout(s *Snapshot, earlier Earlier) (found []Finding) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
 		blocker := s.LowestUnready(set)
 		if stuck.Parallel(set) || !s.Rolls(set) || blocker == nil {
 			continue
 		}
-		f := s.waitsFor(set, blocker)
+		f := waitsFor(s, earlier, set, blocker)
 		if f == nil {
 			continue
 		}
 		f.Links = []string{"https://github.com/kubernetes/kubernetes/issues/67250", "https://github.com/kubernetes/kubernetes/issues/60164"}
-		f.Details = []string{s.RevisionOf(blocker, set)}
+		f.Details = []string{RevisionOf(s, blocker, set)}
 		if snapshot.Revision(blocker) == set.Status.UpdateRevision {
 			f.From = append(f.From, s.TemplateChange(set))
 		}
@@ -58,65 +37,67 @@ func (s *Scan) BrokenRollout() {
 		case snapshot.Revision(blocker) != set.Status.UpdateRevision:
 			f.Rule = fmt.Sprintf("OrderedReady: a rolling update continues only when every pod is Running and Ready. %s is not, although it is itself due to be replaced. Changing or reverting "+
 				"the template does not help: nothing deletes the pod.", blocker.Name)
-			f.Cure = []Cure{stuck.RecreateCure(blocker, "the new pod uses the current template"), s.BlockerFirst(blocker)}
+			f.Cure = []Cure{stuck.RecreateCure(blocker, "the new pod uses the current template"), BlockerFirst(blocker)}
 		default:
 			f.Rule = fmt.Sprintf("OrderedReady: a rolling update goes from the highest ordinal down and waits until %s, the last one replaced, is Running and Ready.", blocker.Name)
-			if past := s.unasked(set, blocker); past != "" {
+			if past := unasked(s, set, blocker); past != "" {
 				f.Details = append(f.Details, past)
 			}
-			f.Cure = append(s.undoOf(set, blocker), s.BlockerFirst(blocker))
+			f.Cure = append(undoOf(s, set, blocker), BlockerFirst(blocker))
 		}
-		s.Add(stuck.ObjectOf(set), *f)
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(set), *f))
 	}
+	return found
 }
 
 // BlockerFirst is the cure of a rolling update that waits for a pod, if the pod needs a cure of its own.
-func (s *Scan) BlockerFirst(pod *corev1.Pod) Cure {
+func BlockerFirst(pod *corev1.Pod) Cure {
 	return stuck.FixFirst(stuck.ObjectOf(pod), ": the rolling update then continues")
 }
 
 // ParallelRollout reports rolling updates under Parallel that have used up what may be unavailable.
-func (s *Scan) ParallelRollout() {
+func ParallelRollout(s *Snapshot, earlier Earlier) (found []Finding) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
 		if !stuck.Parallel(set) || !s.Rolls(set) {
 			continue
 		}
 		var blocker *corev1.Pod
 		for _, pod := range s.PodsOf(set) {
-			if snapshot.Wanted(set, pod) && !snapshot.Settled(pod) && s.FindingOf(stuck.ObjectOf(pod)) != nil {
+			if snapshot.Wanted(set, pod) && !snapshot.Settled(pod) && earlier.Of(stuck.ObjectOf(pod)) != nil {
 				blocker = pod // the highest of them: it was replaced first
 			}
 		}
-		f := s.waitsFor(set, blocker)
+		f := waitsFor(s, earlier, set, blocker)
 		old := slices.DeleteFunc(s.Outdated(set), func(pod *corev1.Pod) bool { return identity.Ordinal(pod)-identity.Start(set) < identity.Partition(set) })
 		if f == nil || len(old) == 0 {
 			continue
 		}
 		f.Source = "pkg/controller/statefulset/stateful_set_control.go:updateStatefulSetAfterInvariantEstablished"
 		f.Links = []string{"https://github.com/kubernetes/kubernetes/pull/137666", "https://github.com/prometheus-operator/prometheus-operator/issues/8205"}
-		f.Details = []string{s.RevisionOf(blocker, set)}
+		f.Details = []string{RevisionOf(s, blocker, set)}
 		if blocker.DeletionTimestamp != nil {
 			f.Source, f.Links = "pkg/controller/statefulset/stateful_set_control.go:processReplica", nil
 			f.Rule = fmt.Sprintf("%s is Terminating. Its StatefulSet creates the new pod only when the old one is gone.", blocker.Name)
 		} else if snapshot.Revision(blocker) != set.Status.UpdateRevision {
 			f.Rule = "A rolling update takes down no more pods than maxUnavailable allows. Broken pods of the old revision count too, so the budget is used up before the first of them is replaced."
-			f.Cure = []Cure{stuck.Typed(kubecmd.Named(store.Pod, set.Namespace, s.brokenOld(set)...).Delete(), "the new pods use the current template; their volumes are kept")}
+			f.Cure = []Cure{stuck.Typed(kubecmd.Named(store.Pod, set.Namespace, brokenOld(s, set)...).Delete(), "the new pods use the current template; their volumes are kept")}
 		} else {
 			f.From = append(f.From, s.TemplateChange(set))
 			f.Rule = fmt.Sprintf("A rolling update waits while as many pods are unavailable as maxUnavailable allows (1 by default). %s already has the new template but is not available.", blocker.Name)
-			if past := s.unasked(set, s.LowestUnready(set)); past != "" {
+			if past := unasked(s, set, s.LowestUnready(set)); past != "" {
 				f.Details = append(f.Details, past)
 			}
-			if f.Cure = s.Databases.RollForward(set); f.Cure == nil {
+			if f.Cure = stuck.RollForward(s, set); f.Cure == nil {
 				f.Cure = []Cure{stuck.Typed(kubecmd.On(set).Undo(0), "or correct the template: under Parallel the broken pod is then replaced")}
 			}
 		}
-		s.Add(stuck.ObjectOf(set), *f)
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(set), *f))
 	}
+	return found
 }
 
 // brokenOld names the pods of a set that are neither Ready nor of its newest template.
-func (s *Scan) brokenOld(set *appsv1.StatefulSet) (names []string) {
+func brokenOld(s *Snapshot, set *appsv1.StatefulSet) (names []string) {
 	for _, pod := range s.Outdated(set) {
 		if !snapshot.Settled(pod) {
 			names = append(names, pod.Name)
@@ -126,37 +107,40 @@ func (s *Scan) brokenOld(set *appsv1.StatefulSet) (names []string) {
 }
 
 // held begins a finding about pods that keep an old template although nothing is wrong with them; nil while a rollout is on its way.
-func (s *Scan) held(set *appsv1.StatefulSet, pods []*corev1.Pod) *Finding {
+func held(s *Snapshot, set *appsv1.StatefulSet, pods []*corev1.Pod) *Finding {
 	seq := s.TemplateChange(set)
 	if len(pods) == 0 || seq == 0 || !s.Impatient(s.Event(seq).At) || s.LowestUnready(set) != nil || len(s.Absent(set)) > 0 {
 		return nil
 	}
-	return &Finding{Newest: true, State: fmt.Sprintf("%d of %d pods updated", identity.Replicas(set)-len(s.Outdated(set)), identity.Replicas(set)),
+	return &Finding{Goal: stuck.UpdatedGoal{},
+		State: fmt.Sprintf("%d of %d pods updated", identity.Replicas(set)-len(s.Outdated(set)),
+			identity.Replicas(set)),
 		Since: s.Event(seq).At, Forever: true, From: []int{seq}, Source: "pkg/controller/statefulset/stateful_set_control.go:updateStatefulSet"}
 }
 
 // HeldByPartition reports rolling updates that a partition holds back.
-func (s *Scan) HeldByPartition() {
+func HeldByPartition(s *Snapshot) (found []Finding) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
 		old := s.Outdated(set)
 		if set.Spec.UpdateStrategy.Type != appsv1.RollingUpdateStatefulSetStrategyType || len(old) == 0 ||
 			identity.Ordinal(old[len(old)-1])-identity.Start(set) >= identity.Partition(set) {
 			continue
 		}
-		f := s.held(set, old)
+		f := held(s, set, old)
 		if f == nil {
 			continue
 		}
 		f.Rule = inspect.Partition.Text + fmt.Sprintf(", which is %d. That is how a canary is meant to wait.", identity.Partition(set))
 		f.Cure = []Cure{stuck.Typed(kubecmd.On(set).Patch(`{"spec":{"updateStrategy":{"rollingUpdate":{"partition":0}}}}`), `updates the rest`)}
-		f.Cure = append(f.Cure, s.back(set)...)
+		f.Cure = append(f.Cure, back(s, set)...)
 		f.Links = []string{"https://github.com/kubernetes/kubernetes/issues/121534"}
-		s.Add(stuck.ObjectOf(set), *f)
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(set), *f))
 	}
+	return found
 }
 
 // back gives a set the template again that all of its pods still have; nothing if they differ.
-func (s *Scan) back(set *appsv1.StatefulSet) []Cure {
+func back(s *Snapshot, set *appsv1.StatefulSet) []Cure {
 	pods := s.PodsOf(set)
 	revision, there := store.Get[*appsv1.ControllerRevision](s.View, set.Namespace, snapshot.Revision(pods[0]))
 	if !there || slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return snapshot.Revision(pod) != revision.Name }) {
@@ -174,28 +158,29 @@ func (s *Scan) back(set *appsv1.StatefulSet) []Cure {
 }
 
 // OnDelete reports pods that keep an old template because nobody deletes them.
-func (s *Scan) OnDelete() {
+func OnDelete(s *Snapshot) (found []Finding) {
 	for set := range store.All[*appsv1.StatefulSet](s.View) {
 		if set.Spec.UpdateStrategy.Type != appsv1.OnDeleteStatefulSetStrategyType || s.HasOperator(set) {
 			continue
 		}
 		old := s.Outdated(set)
-		f := s.held(set, old)
+		f := held(s, set, old)
 		if f == nil {
 			continue
 		}
 		f.Cite(inspect.OnDelete, ".", "")
 		slices.Reverse(old)
-		f.Cure = append([]Cure{oneByOne(old, "one at a time, each once the previous one is Ready")}, s.back(set)...)
+		f.Cure = append([]Cure{oneByOne(old, "one at a time, each once the previous one is Ready")}, back(s, set)...)
 		f.Links = []string{"https://github.com/kubernetes/kubernetes/issues/73492"}
-		s.Add(stuck.ObjectOf(set), *f)
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(set), *f))
 	}
+	return found
 }
 
 // RevisionOf says whether a pod has the newest template of its set.
-func (s *Scan) RevisionOf(pod *corev1.Pod, set *appsv1.StatefulSet) string {
+func RevisionOf(s *Snapshot, pod *corev1.Pod, set *appsv1.StatefulSet) string {
 	if snapshot.Revision(pod) == set.Status.UpdateRevision {
-		return pod.Name + " is on the set's newest revision, " + s.revisionNumber(set, set.Status.UpdateRevision)
+		return pod.Name + " is on the set's newest revision, " + revisionNumber(s, set, set.Status.UpdateRevision)
 	}
-	return fmt.Sprintf("%s is on revision %s but the set's template is revision %s", pod.Name, s.revisionNumber(set, snapshot.Revision(pod)), s.revisionNumber(set, set.Status.UpdateRevision))
+	return fmt.Sprintf("%s is on revision %s but the set's template is revision %s", pod.Name, revisionNumber(s, set, snapshot.Revision(pod)), revisionNumber(s, set, set.Status.UpdateRevision))
 }

@@ -16,7 +16,7 @@ import (
 
 // KeptOld says that a pod got its template long after its set did, because the set replaces no pod by itself: the trouble began with whatever deleted the pod.
 // It does so if the rule accuses that template, or if the trouble began soon after the deletion.
-func (s *Scan) KeptOld(pod *corev1.Pod, f *Finding) {
+func KeptOld(s *Snapshot, pod *corev1.Pod, f *Finding) {
 	const soon = 5 * time.Minute
 	set, changed := s.SetOf(pod), s.Event(f.Accused)
 	if set == nil || set.Spec.UpdateStrategy.Type != appsv1.OnDeleteStatefulSetStrategyType {
@@ -26,7 +26,7 @@ func (s *Scan) KeptOld(pod *corev1.Pod, f *Finding) {
 	if !accused {
 		changed = s.Event(s.Introduced(pod, func(*corev1.Pod) bool { return false }))
 	}
-	deleted := s.firstDeletion(pod, changed)
+	deleted := firstDeletion(s, pod, changed)
 	if deleted == nil || deleted.At < changed.At+stuck.UsualPatience || !accused && (f.Since < deleted.At || f.Since > deleted.At+soon) {
 		return
 	}
@@ -42,7 +42,7 @@ func (s *Scan) KeptOld(pod *corev1.Pod, f *Finding) {
 }
 
 // firstDeletion is the first deletion of a pod of this name after an event; nil if there is none, or no event.
-func (s *Scan) firstDeletion(pod *corev1.Pod, after *record.Event) (deleted *record.Event) {
+func firstDeletion(s *Snapshot, pod *corev1.Pod, after *record.Event) (deleted *record.Event) {
 	if after == nil {
 		return nil
 	}

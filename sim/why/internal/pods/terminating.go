@@ -14,12 +14,13 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/why/internal/nodes"
 	"statefulsim/sim/why/internal/storage"
 	"statefulsim/sim/why/internal/stuck"
 )
 
-// deleted is when a pod's deletion was asked for, and the event that reported it.
-func (s *Scan) deleted(pod *corev1.Pod) (since time.Duration, seq int) {
+// deletionOf is when a pod's deletion was asked for, and the event that reported it.
+func deletionOf(s *Snapshot, pod *corev1.Pod) (since time.Duration, seq int) {
 	if e := s.LastAbout("Pod", snapshot.NameOf(pod), trace.VerbDelete, ""); e != nil {
 		return e.At, e.Seq
 	}
@@ -27,11 +28,11 @@ func (s *Scan) deleted(pod *corev1.Pod) (since time.Duration, seq int) {
 }
 
 // KeptByFinalizers explains a pod that has ended, and that somebody's finalizer keeps.
-func (s *Scan) KeptByFinalizers(pod *corev1.Pod) *Finding {
+func KeptByFinalizers(s *Snapshot, pod *corev1.Pod) *Finding {
 	if pod.DeletionTimestamp == nil || len(pod.Finalizers) == 0 || pod.DeletionGracePeriodSeconds == nil || *pod.DeletionGracePeriodSeconds > 0 {
 		return nil
 	}
-	since, seq := s.deleted(pod)
+	since, seq := deletionOf(s, pod)
 	f := &Finding{
 		State: snapshot.StateOf(pod), Since: since, Forever: true, From: []int{seq},
 		Rule:   fmt.Sprintf("A deleted object stays until all its finalizers are removed. Nothing removes %s. The pod's containers have stopped", strings.Join(pod.Finalizers, ", ")),
@@ -50,45 +51,45 @@ func (s *Scan) KeptByFinalizers(pod *corev1.Pod) *Finding {
 }
 
 // KeptBySilentNode explains a deleted pod whose kubelet cannot confirm that it has ended.
-func (s *Scan) KeptBySilentNode(pod *corev1.Pod) *Finding {
+func KeptBySilentNode(s *Snapshot, pod *corev1.Pod) *Finding {
 	if pod.DeletionTimestamp == nil {
 		return nil
 	}
 	q := s.SilenceOf(pod.Spec.NodeName)
-	if q == nil || q.Booting || s.Nodes.OutOfService(q.Node) {
+	if q == nil || q.Booting || nodes.IsOutOfService(s, q.Node) {
 		return nil
 	}
-	since, seq := s.deleted(pod)
+	since, seq := deletionOf(s, pod)
 	f := &Finding{
 		State: snapshot.StateOf(pod), Since: since, Forever: true, From: []int{q.Seq, seq},
 		Source: "pkg/kubelet/status/status_manager.go:canBeDeleted; pkg/controller/statefulset/stateful_set_control.go:processReplica",
 		Links: []string{"https://github.com/kubernetes/kubernetes/issues/54368", "https://github.com/kubernetes/kubernetes/issues/74947",
 			"https://github.com/kubernetes/enhancements/pull/1116"},
 	}
-	f.Cite(inspect.DeletedPod, ", but ", q.Describe(s.Scan)+".")
+	f.Cite(inspect.DeletedPod, ", but ", q.Describe(s)+".")
 	if set := s.SetOf(pod); set != nil && !slices.ContainsFunc(s.Rec.Scenario.Objects, func(m lang.Manifest) bool {
 		return m.MadeFor != nil && m.MadeFor.Operator.OwnsPods && m.MadeFor.In(set.Name) != nil // the real cluster has no such set
 	}) {
 		f.Rule += " " + inspect.NoSecond(pod.Name).Text + "."
 	}
-	s.Nodes.CureLostNode(f, pod, q)
-	if nodes := s.Nodes.Reachable(pod); q.Off && len(nodes) == 1 && nodes[0].Name == q.Node {
+	nodes.CureLostNode(s, f, pod, q)
+	if nodes := nodes.Reachable(s, pod); q.Off && len(nodes) == 1 && nodes[0].Name == q.Node {
 		for _, claim := range snapshot.ClaimsOf(pod) {
-			f.Cure = append(f.Cure, stuck.Typed(kubecmd.Named(store.PersistentVolumeClaim, pod.Namespace, claim).Delete(kubecmd.NoWait).Then(kubecmd.On(pod).Delete(kubecmd.Force)), "only if the machine is off for good, since no other node can use the volume").WithRemarks(s.Storage.EmptyRemark(pod)))
+			f.Cure = append(f.Cure, stuck.Typed(kubecmd.Named(store.PersistentVolumeClaim, pod.Namespace, claim).Delete(kubecmd.NoWait).Then(kubecmd.On(pod).Delete(kubecmd.Force)), "only if the machine is off for good, since no other node can use the volume").WithRemarks(storage.EmptyRemark(s, pod)))
 		}
 	}
 	return f
 }
 
 // Overdue explains a pod that is still there long after its grace period, on a node that is heard of.
-func (s *Scan) Overdue(pod *corev1.Pod) *Finding {
-	if pod.DeletionTimestamp == nil || pod.Spec.NodeName == "" || s.Nodes.OutOfService(pod.Spec.NodeName) {
+func Overdue(s *Snapshot, pod *corev1.Pod) *Finding {
+	if pod.DeletionTimestamp == nil || pod.Spec.NodeName == "" || nodes.IsOutOfService(s, pod.Spec.NodeName) {
 		return nil
 	}
 	if !s.NodeReports(pod) || !s.Impatient(s.Since(pod.DeletionTimestamp.Time)) {
 		return nil
 	}
-	since, seq := s.deleted(pod)
+	since, seq := deletionOf(s, pod)
 	f := &Finding{
 		State: snapshot.StateOf(pod), Since: since, Forever: true, From: []int{seq},
 		Source: inspect.DeletedPod.Source,
@@ -97,6 +98,6 @@ func (s *Scan) Overdue(pod *corev1.Pod) *Finding {
 	}
 	f.Cite(inspect.DeletedPod, "; ", fmt.Sprintf("its grace period expired%s, "+
 		"but the kubelet of %s has not confirmed.", s.When(" at ", s.Since(pod.DeletionTimestamp.Time)), pod.Spec.NodeName))
-	s.BlameOutage(f, stuck.ApiServer, "The kubelet learns of a deletion from the API server")
+	stuck.BlameOutage(s, f, stuck.ApiServer, "The kubelet learns of a deletion from the API server")
 	return f
 }

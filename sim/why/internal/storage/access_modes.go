@@ -17,7 +17,9 @@ import (
 
 // unshared explains a claim for several nodes whose driver has only disks for one. Neither the access modes of a claim nor the volumeClaimTemplates of a set can be
 // changed (pkg/apis/core/validation/validation.go:ValidatePersistentVolumeClaimUpdate, pkg/apis/apps/validation/validation.go:ValidateStatefulSetUpdate).
-func (s *Scan) unshared(claim *corev1.PersistentVolumeClaim, class *storagev1.StorageClass, failed *record.Event, f *Finding) bool {
+func unshared(
+	s *Snapshot, claim *corev1.PersistentVolumeClaim, class *storagev1.StorageClass, failed *record.Event, f *Finding,
+) bool {
 	driver := pv.DriverOf(class.Provisioner)
 	if pv.Shares(driver, &claim.Spec) == nil {
 		return false
@@ -63,36 +65,5 @@ func (s *Scan) unshared(claim *corev1.PersistentVolumeClaim, class *storagev1.St
 	f.Files = anew.Files
 	f.Cure = []Cure{anew.Cure(kubecmd.On(claim).Delete(), nil,
 		"the same claim, but with ReadWriteOnce: all pods that use it then have to run on one node", "the deleted claim "+HadNoVolume).WithRemarks(stuck.Remark{Topic: stuck.VacantClaims})}
-	return true
-}
-
-// SharedClaim explains a pod that waits for a claim which its set's template gives to every pod, and which another pod of the set has. It reports whether that is so.
-func (s *Scan) SharedClaim(pod *corev1.Pod, claim string, f *Finding) bool {
-	set := s.SetOf(pod)
-	shared, there := store.Get[*corev1.PersistentVolumeClaim](s.View, pod.Namespace, claim)
-	if set == nil || !there || !slices.ContainsFunc(s.Users(shared), func(other *corev1.Pod) bool {
-		return other != pod && other.Spec.NodeName != "" && s.SetOf(other) == set
-	}) {
-		return false
-	}
-	next := stuck.AsManifest(set)
-	volumes := next.Spec.Template.Spec.Volumes
-	at := slices.IndexFunc(volumes, func(v corev1.Volume) bool {
-		return v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.ClaimName == claim
-	})
-	if at < 0 {
-		return false
-	}
-	own := corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: volumes[at].Name},
-		Spec: corev1.PersistentVolumeClaimSpec{AccessModes: shared.Spec.AccessModes, Resources: shared.Spec.Resources, StorageClassName: shared.Spec.StorageClassName}}
-	next.Spec.VolumeClaimTemplates, next.Spec.Template.Spec.Volumes = append(next.Spec.VolumeClaimTemplates, own), slices.Delete(volumes, at, at+1)
-	f.Rule += " The template of " + set.Name + " gives this one claim to all of its pods. Only volumeClaimTemplates give each pod its own."
-	anew := stuck.Remade(stuck.AsManifest(set), next)
-	f.Needs(anew.Files)
-	f.Cure = []Cure{
-		anew.Cure(kubecmd.On(set).Delete(), nil, "the same StatefulSet, but with "+own.Name+" in its volumeClaimTemplates instead of its volumes",
-			"each pod starts with an empty volume: the data stays on the claim "+claim+", so copy it from there"),
-		stuck.Typed(kubecmd.On(set).Scale(1), "if one pod is enough and no autoscaler adds others"),
-	}
 	return true
 }

@@ -15,6 +15,7 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/why/internal/nodes"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -23,7 +24,7 @@ import (
 const maxWaitForUnmount = 6 * time.Minute
 
 // AttachedElsewhere explains a pod that waits for a volume which another node has.
-func (s *Scan) AttachedElsewhere(pod *corev1.Pod) *Finding {
+func AttachedElsewhere(s *Snapshot, earlier Earlier, pod *corev1.Pod) *Finding {
 	if !stuck.Starting(pod) {
 		return nil
 	}
@@ -36,7 +37,7 @@ func (s *Scan) AttachedElsewhere(pod *corev1.Pod) *Finding {
 			if va.Spec.NodeName == pod.Spec.NodeName {
 				continue
 			}
-			if f := s.heldBy(pod, name, va); f != nil {
+			if f := heldBy(s, earlier, pod, name, va); f != nil {
 				return f
 			}
 		}
@@ -45,9 +46,9 @@ func (s *Scan) AttachedElsewhere(pod *corev1.Pod) *Finding {
 }
 
 // heldBy says why a volume stays on the node of an attachment; nil if it is about to be detached.
-func (s *Scan) heldBy(pod *corev1.Pod, claim string, va *storagev1.VolumeAttachment) *Finding {
+func heldBy(s *Snapshot, earlier Earlier, pod *corev1.Pod, claim string, va *storagev1.VolumeAttachment) *Finding {
 	holders := usersOn(s.View, claim, pod.Namespace, va.Spec.NodeName)
-	f := s.waitsForVolume(pod, len(holders) > 0)
+	f := waitsForVolume(s, pod, len(holders) > 0)
 	if f == nil {
 		return nil
 	}
@@ -58,29 +59,29 @@ func (s *Scan) heldBy(pod *corev1.Pod, claim string, va *storagev1.VolumeAttachm
 	node, known := store.Get[*corev1.Node](s.View, "", va.Spec.NodeName)
 	long := s.Impatient(f.Since)
 	f.Cite(inspect.OneNode, ". ", "The volume of claim "+claim+" is attached to "+va.Spec.NodeName)
-	at := slices.IndexFunc(holders, func(holder *corev1.Pod) bool { return s.guest(pod, holder) })
+	at := slices.IndexFunc(holders, func(holder *corev1.Pod) bool { return guest(s, pod, holder) })
 	switch {
 	case at >= 0:
 		holder := holders[at]
 		f.Rule += ", where the pod " + holder.Name + " uses it. The volume belongs to that pod's own StatefulSet, so " + pod.Name + " has to run on the same node."
-		f.Cure = s.besideCure(pod, holder, claim)
+		f.Cure = besideCure(s, pod, holder, claim)
 	case len(holders) > 0:
 		f.Rule += ", where " + words.Plural(len(holders), "the pod ", "the pods ") + words.And(stuck.NamesOf(holders)) + words.Plural(len(holders), " still mounts it.", " still mount it.")
-		if quiet != nil || !s.SharedClaim(pod, claim, f) {
-			f.Cure = s.endHolders(pod, claim)
+		if quiet != nil || !nodes.SharedClaim(s, pod, claim, f) {
+			f.Cure = endHolders(s, pod, claim)
 		}
 		long = long || quiet != nil
 	case va.DeletionTimestamp != nil:
 		f.Rule += "."
 		f.Related = append(f.Related, stuck.ObjectOf(va))
-		s.notDetached(va, f)
-		long = s.Impatient(s.Since(va.DeletionTimestamp.Time) + s.Patience)
+		notDetached(s, va, f)
+		long = s.Impatient(s.Since(va.DeletionTimestamp.Time) + s.Patience())
 	case known && condition.NodeReady(node):
 		f.Rule += ", which is Ready and reports the volume as in use. Kubernetes force-detaches a volume only from a node that is not Ready."
 		f.Cure = []Cure{stuck.Manual("find out why the kubelet of " + node.Name + " does not unmount the volume")}
-		s.leftMounted(pod, node.Name, f)
+		leftMounted(s, earlier, pod, node.Name, f)
 	default:
-		s.forced(f, claim, pod.Namespace, va.Spec.NodeName)
+		forced(s, f, claim, pod.Namespace, va.Spec.NodeName)
 		long = true
 	}
 	if !long {
@@ -90,8 +91,8 @@ func (s *Scan) heldBy(pod *corev1.Pod, claim string, va *storagev1.VolumeAttachm
 }
 
 // notDetached says why a volume stays attached although its VolumeAttachment was deleted.
-func (s *Scan) notDetached(va *storagev1.VolumeAttachment, f *Finding) {
-	if s.BlameOutage(f, stuck.CsiDriver, "The CSI driver has to detach the volume") {
+func notDetached(s *Snapshot, va *storagev1.VolumeAttachment, f *Finding) {
+	if stuck.BlameOutage(s, f, stuck.CsiDriver, "The CSI driver has to detach the volume") {
 		return
 	}
 	f.Rule += " The storage system was asked to detach the volume but has not done so."
@@ -104,7 +105,7 @@ func (s *Scan) notDetached(va *storagev1.VolumeAttachment, f *Finding) {
 
 // waitsForVolume begins a finding about a pod that cannot have its volume yet; nil if nothing shows that. Only the first pods that wait on a node are told
 // (pkg/controller/volume/attachdetach/reconciler/reconciler.go:reportMultiAttachError), but it is certain if another pod uses the volume elsewhere.
-func (s *Scan) waitsForVolume(pod *corev1.Pod, used bool) *Finding {
+func waitsForVolume(s *Snapshot, pod *corev1.Pod, used bool) *Finding {
 	first, last := s.Told(pod, "FailedAttachVolume")
 	if first == nil && used {
 		first, _ = s.Told(pod, "Scheduled")
@@ -123,10 +124,10 @@ func (s *Scan) waitsForVolume(pod *corev1.Pod, used bool) *Finding {
 }
 
 // forced completes a finding about a volume that is taken by force from a node that is not heard of.
-func (s *Scan) forced(f *Finding, claim, namespace, node string) {
-	due := s.unneeded(claim, namespace, node) + maxWaitForUnmount
+func forced(s *Snapshot, f *Finding, claim, namespace, node string) {
+	due := unneeded(s, claim, namespace, node) + maxWaitForUnmount
 	f.Rule += ", whose kubelet cannot confirm the unmount. " + inspect.ForcedDetach.Text + "."
-	f.Forever, f.Detaches, f.Due, f.Until = false, true, due, "the force detach after 6 minutes"+s.When(", at ", due.Round(time.Second))
+	f.Forever, f.Ending, f.Due, f.Until = false, stuck.ForcedDetach, due, "the force detach after 6 minutes"+s.When(", at ", due.Round(time.Second))
 	f.Cure = []Cure{stuck.Typed(kubecmd.Nodes(node).OutOfService(), "only if the machine is definitely off: the volume is detached at once; a process still running there would keep writing to it")}
 }
 
@@ -142,7 +143,7 @@ func usersOn(view *store.View, claim, namespace, node string) (all []*corev1.Pod
 }
 
 // unneeded is since when no pod on a node has needed a claim's volume.
-func (s *Scan) unneeded(claim, namespace, node string) time.Duration {
+func unneeded(s *Snapshot, claim, namespace, node string) time.Duration {
 	frames := s.Rec.Frames
 	since := s.At
 	for i := len(frames) - 1; i >= 0; i-- {
@@ -158,7 +159,7 @@ func (s *Scan) unneeded(claim, namespace, node string) time.Duration {
 }
 
 // NotAttached explains a pod whose volume cannot be attached to its own node, or mounted there.
-func (s *Scan) NotAttached(pod *corev1.Pod) *Finding {
+func NotAttached(s *Snapshot, pod *corev1.Pod) *Finding {
 	if !stuck.Starting(pod) || !s.NodeReports(pod) {
 		return nil
 	}
@@ -169,7 +170,7 @@ func (s *Scan) NotAttached(pod *corev1.Pod) *Finding {
 		}
 		for _, va := range s.Attachments(volume.Name) {
 			if va.Spec.NodeName == pod.Spec.NodeName && !va.Status.Attached && s.Impatient(s.Since(va.CreationTimestamp.Time)) {
-				return s.attaching(pod, name, va)
+				return attaching(s, pod, name, va)
 			}
 		}
 	}
@@ -180,15 +181,15 @@ func (s *Scan) NotAttached(pod *corev1.Pod) *Finding {
 	f := &Finding{
 		State: snapshot.StateOf(pod), Since: first.At, Forever: true, From: append(s.FaultEvents("storage"), last.Seq), Details: []string{last.Detail},
 		Source: inspect.Mounting.Source,
-		Cure:   append(s.otherNode(pod), stuck.Typed(kubecmd.On(pod).Delete(), "helps only if another node can mount the volume; otherwise fix what the message reports")),
+		Cure:   append(otherNode(s, pod), stuck.Typed(kubecmd.On(pod).Delete(), "helps only if another node can mount the volume; otherwise fix what the message reports")),
 	}
 	f.Cite(inspect.Mounting, ". ", "The kubelet keeps retrying.")
-	s.besideItsOriginal(pod, last.Detail, f)
-	s.storageFails(pod, last.Detail, f)
+	besideItsOriginal(s, pod, last.Detail, f)
+	storageFails(s, pod, last.Detail, f)
 	return f
 }
 
-func (s *Scan) attaching(pod *corev1.Pod, claim string, va *storagev1.VolumeAttachment) *Finding {
+func attaching(s *Snapshot, pod *corev1.Pod, claim string, va *storagev1.VolumeAttachment) *Finding {
 	f := &Finding{
 		State: snapshot.StateOf(pod), Since: s.Since(va.CreationTimestamp.Time), Forever: true,
 		Rule: "The kubelet mounts a volume only after it is attached. The storage system has not attached the volume of claim " + claim + " to " +
@@ -196,7 +197,7 @@ func (s *Scan) attaching(pod *corev1.Pod, claim string, va *storagev1.VolumeAtta
 		Source: "pkg/volume/csi/csi_attacher.go:waitForVolumeAttachmentWithLister",
 		Cure:   []Cure{stuck.Repair("check the CSI attacher's log and repair the storage backend; the attacher retries automatically")},
 	}
-	f.Cure = append(f.Cure, s.otherNode(pod)...)
+	f.Cure = append(f.Cure, otherNode(s, pod)...)
 	f.From = s.FaultEvents("storage")
 	if created := s.LastAbout("VolumeAttachment", va.Name, trace.VerbCreate, ""); created != nil {
 		f.Since, f.From = created.At, append(f.From, created.Seq)
@@ -207,21 +208,21 @@ func (s *Scan) attaching(pod *corev1.Pod, claim string, va *storagev1.VolumeAtta
 	if failed := va.Status.AttachError; failed != nil {
 		f.Details = []string{"the error is: " + strings.TrimSpace(failed.Message)}
 	}
-	s.nodeIsFull(pod, va, f)
-	s.BlameOutage(f, stuck.CsiDriver, "The CSI driver has to request the attachment")
+	nodeIsFull(s, pod, va, f)
+	stuck.BlameOutage(s, f, stuck.CsiDriver, "The CSI driver has to request the attachment")
 	if volume := s.VolumeOf(pod.Namespace, claim); volume != nil {
-		if kept := s.keeping(volume); kept != nil {
-			s.marked(volume, kept, f)
+		if kept := keeping(s, volume); kept != nil {
+			marked(s, volume, kept, f)
 		}
-		s.erasedElsewhere(volume, f)
+		erasedElsewhere(s, volume, f)
 	}
 	return f
 }
 
 // otherNode lets a pod of a set that waits for something on its node go to another one, if one takes it now. Without the cordon it may come back to the same.
-func (s *Scan) otherNode(pod *corev1.Pod) []Cure {
+func otherNode(s *Snapshot, pod *corev1.Pod) []Cure {
 	node, known := store.Get[*corev1.Node](s.View, "", pod.Spec.NodeName)
-	if !known || node.Spec.Unschedulable || s.SetOf(pod) == nil || !s.Nodes.CanMove(pod) {
+	if !known || node.Spec.Unschedulable || s.SetOf(pod) == nil || !nodes.CanMove(s, pod) {
 		return nil
 	}
 	return []Cure{stuck.Typed(kubecmd.On(node).Cordon().Then(kubecmd.On(pod).Delete()),
@@ -229,7 +230,7 @@ func (s *Scan) otherNode(pod *corev1.Pod) []Cure {
 }
 
 // Moving reports whether one of a pod's volumes is being attached or detached, which other rules judge.
-func (s *Scan) Moving(pod *corev1.Pod) bool {
+func Moving(s *Snapshot, pod *corev1.Pod) bool {
 	for _, name := range snapshot.ClaimsOf(pod) {
 		if volume := s.VolumeOf(pod.Namespace, name); volume != nil && slices.ContainsFunc(s.Attachments(volume.Name), underWay) {
 			return true
@@ -243,7 +244,7 @@ func underWay(va *storagev1.VolumeAttachment) bool {
 }
 
 // erasedElsewhere completes a finding about a volume that cannot be attached, if another cluster has deleted its disk.
-func (s *Scan) erasedElsewhere(volume *corev1.PersistentVolume, f *Finding) {
+func erasedElsewhere(s *Snapshot, volume *corev1.PersistentVolume, f *Finding) {
 	e := s.LastAbout(trace.KindDisk, volume.Name, trace.VerbErase, "")
 	if e == nil {
 		return

@@ -12,11 +12,12 @@ import (
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/kubecmd"
+	"statefulsim/sim/why/internal/nodes"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // nodeIsFull completes a finding about a volume that is not attached, if its node has as many as it takes.
-func (s *Scan) nodeIsFull(pod *corev1.Pod, va *storagev1.VolumeAttachment, f *Finding) {
+func nodeIsFull(s *Snapshot, pod *corev1.Pod, va *storagev1.VolumeAttachment, f *Finding) {
 	if failed := va.Status.AttachError; failed == nil || !strings.Contains(failed.Message, "code = ResourceExhausted") {
 		return
 	}
@@ -26,7 +27,7 @@ func (s *Scan) nodeIsFull(pod *corev1.Pod, va *storagev1.VolumeAttachment, f *Fi
 			takes++
 		}
 	}
-	reports, correct := s.correctedCount(node, driver, takes)
+	reports, correct := correctedCount(s, node, driver, takes)
 	f.Rule = fmt.Sprintf("%s takes only %s of %s, but its CSINode reports %s. The scheduler goes by that, so it has put a pod there whose "+
 		"volume cannot be attached. Nothing moves the pod.", node, words.Count(takes, "volume"), driver, reports)
 	f.Source = "pkg/scheduler/framework/plugins/nodevolumelimits/csi.go:Filter; container-storage-interface/spec, ControllerPublishVolume Errors"
@@ -40,12 +41,12 @@ func (s *Scan) nodeIsFull(pod *corev1.Pod, va *storagev1.VolumeAttachment, f *Fi
 		limit += fmt.Sprintf(" (--volume-attach-limit=%d)", takes)
 	}
 	if correct == nil {
-		f.Cure = s.withRoom(pod, stuck.Typed(kubecmd.Nodes(node).Cordon().Then(kubecmd.On(pod).Delete()), "before you uncordon "+node+", "+limit))
+		f.Cure = withRoom(s, pod, stuck.Typed(kubecmd.Nodes(node).Cordon().Then(kubecmd.On(pod).Delete()), "before you uncordon "+node+", "+limit))
 		return
 	}
 	for _, other := range s.Rec.Scenario.Cluster.Nodes { // the pod is not to meet the same there
 		if other.Name != node && other.Disks > 0 && len(correct) < stuck.Few {
-			_, more := s.correctedCount(other.Name, driver, int(other.Disks))
+			_, more := correctedCount(s, other.Name, driver, int(other.Disks))
 			correct = correct.Then(more)
 		}
 	}
@@ -54,12 +55,12 @@ func (s *Scan) nodeIsFull(pod *corev1.Pod, va *storagev1.VolumeAttachment, f *Fi
 	if s.Rec.Scenario.Kubernetes.Number() < "1.35" {
 		move = Cure{Manual: limit + " and restart that, so that the CSINode has the right count; then delete the pod " + pod.Name, Do: move.Do}
 	}
-	f.Cure = s.withRoom(pod, move)
+	f.Cure = withRoom(s, pod, move)
 }
 
 // correctedCount words how many volumes of a driver a node reports, and returns the command that lowers that to what it takes. There is
 // none if the count is right, or if its CSINode does not list the driver.
-func (s *Scan) correctedCount(node, driver string, takes int) (reports string, correct kubecmd.Line) {
+func correctedCount(s *Snapshot, node, driver string, takes int) (reports string, correct kubecmd.Line) {
 	reports = "no limit"
 	csi, there := store.Get[*storagev1.CSINode](s.View, "", node)
 	if !there {
@@ -78,12 +79,12 @@ func (s *Scan) correctedCount(node, driver string, takes int) (reports string, c
 }
 
 // withRoom returns a cure that moves a pod, and the same with a new node, in case no other has room.
-func (s *Scan) withRoom(pod *corev1.Pod, move Cure) (cures []Cure) {
-	if s.Nodes.CanMove(pod) {
+func withRoom(s *Snapshot, pod *corev1.Pod, move Cure) (cures []Cure) {
+	if nodes.CanMove(s, pod) {
 		cures = []Cure{move}
 	}
-	for _, add := range s.Nodes.NewNodeCure(pod) {
-		both := s.Both(&Finding{}, add, move)
+	for _, add := range nodes.NewNodeCure(s, pod) {
+		both := stuck.Both(s, &Finding{}, add, move)
 		both.Note, both.Fallback = move.Note, cures != nil
 		cures = append(cures, both)
 	}

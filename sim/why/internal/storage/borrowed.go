@@ -13,19 +13,20 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/why/internal/nodes"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // guest reports whether a pod waits for a volume that belongs to another one: it is a claim of the other's set, and that set has not made the pod. The
 // owner is not to be deleted for its guest.
-func (s *Scan) guest(pod, holder *corev1.Pod) bool {
+func guest(s *Snapshot, pod, holder *corev1.Pod) bool {
 	set := s.SetOf(holder)
 	return set != nil && holder.DeletionTimestamp == nil && s.OwnerOf(pod) != set.UID
 }
 
 // besideCure lets a guest run on the node of the pod that has the volume: pods of one node share a volume that is ReadWriteOnce
 // (kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes). The template of a Job cannot be changed, and so another one takes its place.
-func (s *Scan) besideCure(pod, holder *corev1.Pod, claim string) []Cure {
+func besideCure(s *Snapshot, pod, holder *corev1.Pod, claim string) []Cure {
 	const note = "pods on one node can share the volume"
 	_, cron := s.JobOf(pod)
 	if cron == nil {
@@ -33,12 +34,13 @@ func (s *Scan) besideCure(pod, holder *corev1.Pod, claim string) []Cure {
 	}
 	template := "/spec/jobTemplate/spec/template"
 	ops := []string{`{"op":"add","path":"` + template + `/spec/affinity","value":` + beside(cron.Spec.JobTemplate.Spec.Template.Spec.Affinity, holder) + `}`}
-	if node, known := store.Get[*corev1.Node](s.View, "", holder.Spec.NodeName); known && len(s.Nodes.Shortage(pod, node)) > 0 {
-		if less := s.Nodes.SmallerRequests(pod, []*corev1.Node{node}, template); less != "" {
+	if node, known := store.Get[*corev1.Node](s.View, "", holder.Spec.NodeName); known &&
+		len(nodes.Shortage(s, pod, node)) > 0 {
+		if less := nodes.SmallerRequests(s, pod, []*corev1.Node{node}, template); less != "" {
 			ops = append(ops, less)
 		}
 	}
-	return []Cure{stuck.Typed(stuck.Rescheduled(cron, strings.Join(ops, ","), s.waitingJobs(cron, claim)...),
+	return []Cure{stuck.Typed(stuck.Rescheduled(cron, strings.Join(ops, ","), waitingJobs(s, cron, claim)...),
 		"its pods then run on the node of "+holder.Name+": "+note)}
 }
 
@@ -58,7 +60,7 @@ func beside(affinity *corev1.Affinity, other *corev1.Pod) string {
 }
 
 // waitingJobs are those of a CronJob whose pods wait for a claim on a node.
-func (s *Scan) waitingJobs(cron *batchv1.CronJob, claim string) (names []string) {
+func waitingJobs(s *Snapshot, cron *batchv1.CronJob, claim string) (names []string) {
 	for pod := range store.In[*corev1.Pod](s.View, cron.Namespace) {
 		job, of := s.JobOf(pod)
 		if of != nil && of.UID == cron.UID && stuck.Starting(pod) && slices.Contains(snapshot.ClaimsOf(pod), claim) && !slices.Contains(names, job.Name) {

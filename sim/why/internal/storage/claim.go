@@ -19,11 +19,12 @@ import (
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/why/internal/nodes"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // NoVolume reports claims that are not Bound, and will not be.
-func (s *Scan) NoVolume() {
+func NoVolume(s *Snapshot, earlier Earlier) (found []Finding) {
 	for claim := range store.All[*corev1.PersistentVolumeClaim](s.View) {
 		if claim.DeletionTimestamp != nil || claim.Status.Phase == corev1.ClaimBound {
 			continue
@@ -32,7 +33,10 @@ func (s *Scan) NoVolume() {
 		if born == nil || !s.Impatient(born.At) {
 			continue
 		}
-		if s.addToRepresentative(claim) {
+		if other, has := representativeOf(s, earlier, claim); has {
+			if i := slices.IndexFunc(found, func(f Finding) bool { return f.Object == other }); i >= 0 {
+				found[i].Like = append(found[i].Like, stuck.ObjectOf(claim))
+			}
 			continue
 		}
 		f := Finding{State: string(claim.Status.Phase), Since: born.At, Forever: true, From: []int{born.Seq}}
@@ -41,14 +45,15 @@ func (s *Scan) NoVolume() {
 				f.Owner = set.UID
 			}
 		}
-		if s.unbound(claim, &f) {
-			s.Add(stuck.ObjectOf(claim), f)
+		if unbound(s, earlier, claim, &f) {
+			found = append(found, stuck.Complete(s, stuck.ObjectOf(claim), f))
 		}
 	}
+	return found
 }
 
 // unbound finds the rule for one of them; false says that it is on its way, or waits by design for somebody to use it.
-func (s *Scan) unbound(claim *corev1.PersistentVolumeClaim, f *Finding) bool {
+func unbound(s *Snapshot, earlier Earlier, claim *corev1.PersistentVolumeClaim, f *Finding) bool {
 	name, users := pv.ClassOf(claim), s.Users(claim)
 	class, known := store.Get[*storagev1.StorageClass](s.View, "", name)
 	remake := stuck.Typed(kubecmd.On(claim).Delete(), "nothing is lost: the claim "+HadNoVolume+"; then delete its pod and let the set recreate both with a class that exists")
@@ -59,19 +64,20 @@ func (s *Scan) unbound(claim *corev1.PersistentVolumeClaim, f *Finding) bool {
 		f.Source = "pkg/controller/volume/persistentvolume/pv_controller.go:syncBoundClaim"
 		f.Cure = []Cure{stuck.Typed(kubecmd.On(claim).Delete(), "then delete its pod: both are recreated, empty")}
 	case claim.Spec.VolumeName != "":
-		s.Backups.AwaitsItsVolume(claim, f)
+		AwaitsItsVolume(s, claim, f)
 	case name == "":
 		f.Rule = "The claim names no StorageClass and the cluster has no default class, so the claim waits for a manually created volume. No volume matches."
 		if claim.Spec.StorageClassName != nil {
 			f.Rule = "A claim that asks for no StorageClass (\"\") ignores the default class and waits for a manually created volume. No volume matches."
 		}
 		f.Source = "pkg/controller/volume/persistentvolume/pv_controller.go:syncUnboundClaim"
-		f.Cure = append(s.defaultClassCure(claim, f), stuck.Manual("create a PersistentVolume without a class, with "+asksFor(claim)))
-		f.Details = append(f.Details, s.byVolume(claim)...)
+		f.Cure = append(defaultClassCure(s, claim, f),
+			stuck.Manual("create a PersistentVolume without a class, with "+asksFor(claim)))
+		f.Details = append(f.Details, byVolume(s, claim)...)
 	case !known:
 		f.Rule = "A claim is provisioned by its StorageClass, but there is no class named " + name + ". A claim's class cannot be changed."
 		f.Source = "pkg/controller/volume/persistentvolume/pv_controller.go:provisionClaim"
-		like := s.anyClass()
+		like := anyClass(s)
 		how := ", here with the provisioner " + like
 		f.Files = classFile(name, like, nil)
 		if was, deleted := s.LastDeleted(store.StorageClass, "", name); deleted != nil {
@@ -84,20 +90,20 @@ func (s *Scan) unbound(claim *corev1.PersistentVolumeClaim, f *Finding) bool {
 		if claim.Spec.DataSource != nil {
 			f.Cure = f.Cure[:1] // as below
 		}
-	case class.Provisioner == pv.NoProvisioner && (!pv.Delayed(s.View, name) || s.lackVolume(users)):
+	case class.Provisioner == pv.NoProvisioner && (!pv.Delayed(s.View, name) || lackVolume(s, users)):
 		f.Rule = "The class " + name + " provisions no volumes, so the claim waits for an existing one. No volume matches."
 		f.Source = "pkg/controller/volume/persistentvolume/pv_controller.go:syncUnboundClaim"
 		f.Cure = []Cure{stuck.Manual("create a PersistentVolume of class " + name + ", with " + asksFor(claim) + ", where its pod can run")}
-		f.Details = append(f.Details, s.byVolume(claim)...)
+		f.Details = append(f.Details, byVolume(s, claim)...)
 	case pv.Delayed(s.View, name) && claim.Annotations[stuck.SelectedNode] == "" && !(failed != nil && slices.ContainsFunc(users, func(pod *corev1.Pod) bool { return notProvided(pod, claim.Name) })):
-		return s.waitsForConsumer(claim, users, f)
-	case s.awaitsProvisioner(claim, class, f):
-	case s.copying(claim, failed):
+		return waitsForConsumer(s, earlier, claim, users, f)
+	case awaitsProvisioner(s, claim, class, f):
+	case copying(s, claim, failed):
 		return false
-	case s.notCopied(claim, failed, f):
+	case notCopied(s, claim, failed, f):
 		return true
-	case failed != nil && s.selects(claim, failed, f):
-	case failed != nil && s.unshared(claim, class, failed, f):
+	case failed != nil && selects(s, claim, failed, f):
+	case failed != nil && unshared(s, claim, class, failed, f):
 	case failed != nil:
 		f.Rule = "The provisioner of class " + name + " fails to create the volume and keeps retrying."
 		f.Source = "kubernetes.io/docs/concepts/storage/dynamic-provisioning"
@@ -112,17 +118,20 @@ func (s *Scan) unbound(claim *corev1.PersistentVolumeClaim, f *Finding) bool {
 			f.Cure = append(f.Cure, remake)
 		}
 	default:
-		return s.provisioning(claim, f)
+		return provisioning(s, claim, f)
 	}
-	s.keptVolumes(claim, f)
+	keptVolumes(s, claim, f)
 	return true
 }
 
 // awaitsProvisioner explains a claim whose provisioner does not run.
-func (s *Scan) awaitsProvisioner(claim *corev1.PersistentVolumeClaim, class *storagev1.StorageClass, f *Finding) bool {
+func awaitsProvisioner(
+	s *Snapshot, claim *corev1.PersistentVolumeClaim, class *storagev1.StorageClass, f *Finding,
+) bool {
 	waits := s.LastAbout("PersistentVolumeClaim", snapshot.NameOf(claim), trace.VerbEvent, "ExternalProvisioning")
 	if i := s.OutageOf(stuck.CsiDriver); waits == nil || i == nil || i.Step.Do != (lang.Stop{Component: stuck.CsiDriver}) ||
-		!s.BlameOutage(f, stuck.CsiDriver, "The provisioner "+class.Provisioner+" creates the volumes of the class "+class.Name) {
+		!stuck.BlameOutage(s, f, stuck.CsiDriver,
+			"The provisioner "+class.Provisioner+" creates the volumes of the class "+class.Name) {
 		return false
 	}
 	f.Source, f.Details = "pkg/controller/volume/persistentvolume/pv_controller.go:provisionClaimOperationExternal", []string{waits.Detail}
@@ -130,7 +139,7 @@ func (s *Scan) awaitsProvisioner(claim *corev1.PersistentVolumeClaim, class *sto
 }
 
 // classDeleted is the deletion of a StorageClass that does not exist any more; nil if it does, or never did.
-func (s *Scan) classDeleted(name string) *record.Event {
+func classDeleted(s *Snapshot, name string) *record.Event {
 	if _, there := store.Get[*storagev1.StorageClass](s.View, "", name); there {
 		return nil
 	}
@@ -139,7 +148,7 @@ func (s *Scan) classDeleted(name string) *record.Event {
 
 // defaultClassCure gives a class to a claim that leaves it open: the controller sees to such claims when there is a default
 // (pkg/controller/volume/persistentvolume/pv_controller.go:assignDefaultStorageClass). One that asks for no class, with "", keeps to that.
-func (s *Scan) defaultClassCure(claim *corev1.PersistentVolumeClaim, f *Finding) (cure []Cure) {
+func defaultClassCure(s *Snapshot, claim *corev1.PersistentVolumeClaim, f *Finding) (cure []Cure) {
 	if _, says := claim.Annotations[corev1.BetaStorageClassAnnotation]; says || claim.Spec.StorageClassName != nil {
 		return nil
 	}
@@ -151,8 +160,9 @@ func (s *Scan) defaultClassCure(claim *corev1.PersistentVolumeClaim, f *Finding)
 	}
 	if cure == nil {
 		const name = "standard"
-		f.Files = classFile(name, s.anyClass(), map[string]string{mark: "true"})
-		cure = []Cure{stuck.Typed(kubecmd.Apply(name+".yaml"), "a default StorageClass, here with the provisioner "+s.anyClass())}
+		f.Files = classFile(name, anyClass(s), map[string]string{mark: "true"})
+		cure = []Cure{stuck.Typed(kubecmd.Apply(name+".yaml"),
+			"a default StorageClass, here with the provisioner "+anyClass(s))}
 	}
 	return cure
 }
@@ -164,15 +174,15 @@ func classFile(name, provisioner string, annotations map[string]string) map[stri
 }
 
 // lackVolume reports whether a pod finds no node because no volume is there for its claims.
-func (s *Scan) lackVolume(users []*corev1.Pod) bool {
+func lackVolume(s *Snapshot, users []*corev1.Pod) bool {
 	return slices.ContainsFunc(users, func(pod *corev1.Pod) bool {
-		message, _ := s.Nodes.Unscheduled(pod)
+		message, _ := nodes.Unscheduled(s, pod)
 		return strings.Contains(message, "didn't find available persistent volumes to bind")
 	})
 }
 
 // anyClass is the provisioner of one of the classes that there are and that have one.
-func (s *Scan) anyClass() string {
+func anyClass(s *Snapshot) string {
 	for class := range store.All[*storagev1.StorageClass](s.View) {
 		if class.Provisioner != pv.NoProvisioner {
 			return class.Provisioner
@@ -182,14 +192,16 @@ func (s *Scan) anyClass() string {
 }
 
 // waitsForConsumer reports a claim whose pod finds no node. Without a pod it waits by design.
-func (s *Scan) waitsForConsumer(claim *corev1.PersistentVolumeClaim, users []*corev1.Pod, f *Finding) bool {
+func waitsForConsumer(
+	s *Snapshot, earlier Earlier, claim *corev1.PersistentVolumeClaim, users []*corev1.Pod, f *Finding,
+) bool {
 	for _, pod := range users {
-		blocker := s.FindingOf(stuck.ObjectOf(pod))
+		blocker := earlier.Of(stuck.ObjectOf(pod))
 		if blocker == nil {
 			continue
 		}
 		f.Cite(inspect.FirstUser, ". ", "No node fits "+pod.Name+".")
-		if s.Nodes.BypassesScheduler(pod) {
+		if nodes.BypassesScheduler(s, pod) {
 			f.Cite(inspect.FirstUser, ". ", "The scheduler never sees "+pod.Name+", which was created with its node already set.")
 		}
 		f.Source = inspect.FirstUser.Source
@@ -201,9 +213,9 @@ func (s *Scan) waitsForConsumer(claim *corev1.PersistentVolumeClaim, users []*co
 }
 
 // provisioning reports a claim whose volume was asked for and does not come.
-func (s *Scan) provisioning(claim *corev1.PersistentVolumeClaim, f *Finding) bool {
+func provisioning(s *Snapshot, claim *corev1.PersistentVolumeClaim, f *Finding) bool {
 	asked := s.LastAbout("PersistentVolumeClaim", snapshot.NameOf(claim), trace.VerbEvent, "Provisioning")
-	if asked == nil || !s.Impatient(asked.At) || s.At < asked.At+4*s.Patience {
+	if asked == nil || !s.Impatient(asked.At) || s.At < asked.At+4*s.Patience() {
 		return false
 	}
 	f.Since, f.From = asked.At, append(s.FaultEvents("storage"), asked.Seq)
@@ -214,7 +226,7 @@ func (s *Scan) provisioning(claim *corev1.PersistentVolumeClaim, f *Finding) boo
 }
 
 // ClaimInUse reports claims that were deleted while pods use them.
-func (s *Scan) ClaimInUse() {
+func ClaimInUse(s *Snapshot) (found []Finding) {
 	for claim := range store.All[*corev1.PersistentVolumeClaim](s.View) {
 		users := s.Users(claim)
 		scheduled := slices.ContainsFunc(users, func(pod *corev1.Pod) bool { return pod.Spec.NodeName != "" })
@@ -232,7 +244,7 @@ func (s *Scan) ClaimInUse() {
 			f.Since, f.From = deleted.At, []int{deleted.Seq}
 		}
 		for _, pod := range users {
-			if rescue, files := s.rescueCure(claim, pod); rescue != nil && len(users) == 1 {
+			if rescue, files := rescueCure(s, claim, pod); rescue != nil && len(users) == 1 {
 				f.Cure, f.Files = append(f.Cure, rescue...), files
 			}
 			end := "completes the deletion, which cannot be undone"
@@ -241,15 +253,16 @@ func (s *Scan) ClaimInUse() {
 			}
 			f.Cure = append(f.Cure, stuck.Typed(kubecmd.On(pod).Delete(), end))
 		}
-		s.Add(stuck.ObjectOf(claim), f)
+		found = append(found, stuck.Complete(s, stuck.ObjectOf(claim), f))
 	}
+	return found
 }
 
 // HadNoVolume is said of a claim that can be deleted without a loss.
 const HadNoVolume = "never had a volume"
 
 // claimed gives a pod the claim that it lacks. Only a StatefulSet creates the claims of its pods.
-func (s *Scan) claimed(pod *corev1.Pod, f *Finding) {
+func claimed(s *Snapshot, pod *corev1.Pod, f *Finding) {
 	for _, name := range snapshot.ClaimsOf(pod) {
 		if _, there := store.Get[*corev1.PersistentVolumeClaim](s.View, pod.Namespace, name); there {
 			continue
@@ -267,19 +280,19 @@ func (s *Scan) claimed(pod *corev1.Pod, f *Finding) {
 	}
 }
 
-// addToRepresentative adds a claim to the finding about the one that holds up the spokesman of its pod's crowd, and reports whether the pod has one.
-func (s *Scan) addToRepresentative(claim *corev1.PersistentVolumeClaim) bool {
+// representativeOf returns the PVC that stands for this one, if another pod stands for the only pod that uses it.
+func representativeOf(s *Snapshot, earlier Earlier, claim *corev1.PersistentVolumeClaim) (object string, has bool) {
 	users := s.Users(claim)
-	if len(users) != 1 || s.Representatives[users[0]] == nil {
-		return false
+	if len(users) != 1 {
+		return "", false
 	}
-	pod, first := users[0], s.Representatives[users[0]]
-	like := first.DeepCopy()
-	like.Name = strings.TrimSuffix(claim.Name, pod.Name) + first.Name
-	if f := s.FindingOf(store.PersistentVolumeClaim.String() + " " + snapshot.NameOf(like)); f != nil {
-		f.Like = append(f.Like, stuck.ObjectOf(claim))
+	crowd := earlier.Of(stuck.ObjectOf(users[0]))
+	if crowd == nil || crowd.Object == stuck.ObjectOf(users[0]) {
+		return "", false
 	}
-	return true
+	namespace, pod := trace.SplitName(strings.TrimPrefix(crowd.Object, store.Pod.String()+" "))
+	name := strings.TrimSuffix(claim.Name, users[0].Name) + pod
+	return store.PersistentVolumeClaim.String() + " " + trace.Name(namespace, name), true
 }
 
 // notProvided reports whether the scheduler gave a pod's node up because the provisioner failed to create a claim's volume there. It tries again, with the same

@@ -13,7 +13,7 @@ import (
 )
 
 // selects explains a claim that is to take a volume which exists, and asks a provisioner for a new one.
-func (s *Scan) selects(claim *corev1.PersistentVolumeClaim, failed *record.Event, f *Finding) bool {
+func selects(s *Snapshot, claim *corev1.PersistentVolumeClaim, failed *record.Event, f *Finding) bool {
 	if claim.Spec.Selector == nil {
 		return false
 	}
@@ -25,7 +25,7 @@ func (s *Scan) selects(claim *corev1.PersistentVolumeClaim, failed *record.Event
 	f.Source = "kubernetes.io/docs/concepts/storage/persistent-volumes/#selector"
 	f.Details, f.From = []string{failed.Detail}, append(f.From, failed.Seq)
 	remake := `delete the claim and recreate it with the class of the volumes that it selects: storageClassName: "" if they have none`
-	if !s.selectable(claim) {
+	if !selectable(s, claim) {
 		remake = "first give a PersistentVolume the labels that the claim selects: none has them. Then " + remake
 	}
 	f.Cure = []Cure{stuck.Manual(remake)}
@@ -33,7 +33,7 @@ func (s *Scan) selects(claim *corev1.PersistentVolumeClaim, failed *record.Event
 }
 
 // selectable reports whether some volume has the labels that a claim selects.
-func (s *Scan) selectable(claim *corev1.PersistentVolumeClaim) bool {
+func selectable(s *Snapshot, claim *corev1.PersistentVolumeClaim) bool {
 	selector, err := metav1.LabelSelectorAsSelector(claim.Spec.Selector)
 	for volume := range store.All[*corev1.PersistentVolume](s.View) {
 		if err == nil && selector.Matches(labels.Set(volume.Labels)) {

@@ -24,12 +24,12 @@ import (
 type Obstacle struct {
 	says  string // part of the provisioner's message
 	rule  string
-	mend  string                                                    // what else helps
-	Other func(s *Scan, claim *corev1.PersistentVolumeClaim) string // changes the claim so that it can be filled, and says how; "" if that is impossible
+	mend  string                                                        // what else helps
+	Other func(s *Snapshot, claim *corev1.PersistentVolumeClaim) string // changes the claim so that it can be filled, and says how; "" if that is impossible
 }
 
 var obstacles = []Obstacle{
-	{says: " not found", rule: "The claim's data source does not exist in the claim's namespace.", Other: (*Scan).WithSnapshot, mend: "create the data source"},
+	{says: " not found", rule: "The claim's data source does not exist in the claim's namespace.", Other: WithSnapshot, mend: "create the data source"},
 	{says: "is less than the size", rule: "A claim cannot request less than the snapshot's restoreSize, which is the size of the original volume as the storage rounded it up.", Other: withSize},
 	{says: "must be greater than or equal in size", rule: "A clone cannot request less than its source does.", Other: withSize},
 	{says: "is not handled by CSI driver", rule: "Only the driver that holds a snapshot can create a volume from it. The claim's class uses a different driver.", Other: withClass,
@@ -46,12 +46,12 @@ var obstacles = []Obstacle{
 }
 
 // copying reports whether the storage has only not answered in time, which it does not while it copies much.
-func (s *Scan) copying(claim *corev1.PersistentVolumeClaim, failed *record.Event) bool {
+func copying(s *Snapshot, claim *corev1.PersistentVolumeClaim, failed *record.Event) bool {
 	return claim.Spec.DataSource != nil && failed != nil && strings.Contains(failed.Detail, "DeadlineExceeded") && len(s.FaultEvents("storage")) == 0
 }
 
 // notCopied explains a claim whose data source is not copied. failed is the last failure to provision it, or nil.
-func (s *Scan) notCopied(claim *corev1.PersistentVolumeClaim, failed *record.Event, f *Finding) bool {
+func notCopied(s *Snapshot, claim *corev1.PersistentVolumeClaim, failed *record.Event, f *Finding) bool {
 	source := claim.Spec.DataSource
 	if source == nil {
 		return false
@@ -65,20 +65,20 @@ func (s *Scan) notCopied(claim *corev1.PersistentVolumeClaim, failed *record.Eve
 	if failed == nil {
 		return false
 	}
-	if s.unreadySource(claim, f) {
+	if unreadySource(s, claim, f) {
 		f.Details, f.From = append(f.Details, failed.Detail), append(f.From, failed.Seq)
 		return true
 	}
 	for _, o := range obstacles {
 		if strings.Contains(failed.Detail, o.says) {
 			f.Rule, f.Details, f.From = o.rule, []string{failed.Detail}, append(f.From, failed.Seq)
-			if there, content := s.elsewhere(claim); content != nil {
+			if there, content := elsewhere(s, claim); content != nil {
 				f.Rule += " The snapshot " + there.Name + " is in namespace " + there.Namespace + "."
 			}
 			if gone := s.LastAbout(source.Kind, trace.Name(claim.Namespace, source.Name), trace.VerbDelete, ""); gone != nil {
 				f.Accused = gone.Seq
 			}
-			s.RecreateClaim(claim, o, f)
+			RecreateClaim(s, claim, o, f)
 			return true
 		}
 	}
@@ -86,7 +86,7 @@ func (s *Scan) notCopied(claim *corev1.PersistentVolumeClaim, failed *record.Eve
 }
 
 // RecreateClaim cures a claim by another one with the same name. Its data source cannot be changed, nor its request until it is Bound.
-func (s *Scan) RecreateClaim(claim *corev1.PersistentVolumeClaim, o Obstacle, f *Finding) {
+func RecreateClaim(s *Snapshot, claim *corev1.PersistentVolumeClaim, o Obstacle, f *Finding) {
 	if o.Other != nil {
 		next := &corev1.PersistentVolumeClaim{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "PersistentVolumeClaim"}, Spec: *claim.Spec.DeepCopy()}
 		next.Name, next.Namespace, next.Labels = claim.Name, claim.Namespace, claim.Labels
@@ -94,9 +94,9 @@ func (s *Scan) RecreateClaim(claim *corev1.PersistentVolumeClaim, o Obstacle, f 
 		if how := o.Other(s, next); how != "" {
 			file, first := claim.Name+".yaml", kubecmd.Line{}
 			f.Files = map[string][]lang.Manifest{file: {{Object: next}}}
-			_, content := s.snapshotOf(claim)
+			_, content := snapshotOf(s, claim)
 			if content == nil {
-				_, content = s.elsewhere(claim)
+				_, content = elsewhere(s, claim)
 			}
 			if content != nil && next.Spec.DataSource.Name == saved(content) {
 				first = kubecmd.On(content).Merge(`{"spec":{"deletionPolicy":"Retain"}}`)
@@ -104,7 +104,7 @@ func (s *Scan) RecreateClaim(claim *corev1.PersistentVolumeClaim, o Obstacle, f 
 				how += ". The file also creates that snapshot: a VolumeSnapshotContent " + saved(content) + " with the driver " + content.Spec.Driver + ", the deletionPolicy Retain, the source.snapshotHandle " +
 					*content.Status.SnapshotHandle + " and a volumeSnapshotRef to it, and the VolumeSnapshot with that content as its source.volumeSnapshotContentName"
 			}
-			f.Cure = []Cure{stuck.Applying(s.unused(claim, first.Then(kubecmd.On(claim).Delete(kubecmd.IfThere), kubecmd.Apply(file))), file, "the same claim, but with "+how)}
+			f.Cure = []Cure{stuck.Applying(unused(s, claim, first.Then(kubecmd.On(claim).Delete(kubecmd.IfThere), kubecmd.Apply(file))), file, "the same claim, but with "+how)}
 		}
 	}
 	if o.mend != "" {
@@ -114,7 +114,7 @@ func (s *Scan) RecreateClaim(claim *corev1.PersistentVolumeClaim, o Obstacle, f 
 
 // unused runs commands while the claim's pod does not exist. Otherwise its set can create an empty claim before the new one is there
 // (pkg/controller/statefulset/stateful_set_control.go:processReplica).
-func (s *Scan) unused(claim *corev1.PersistentVolumeClaim, commands kubecmd.Line) kubecmd.Line {
+func unused(s *Snapshot, claim *corev1.PersistentVolumeClaim, commands kubecmd.Line) kubecmd.Line {
 	for _, pod := range s.Users(claim) {
 		if set := s.SetOf(pod); set != nil {
 			scale := kubecmd.On(set).Scale
@@ -125,7 +125,9 @@ func (s *Scan) unused(claim *corev1.PersistentVolumeClaim, commands kubecmd.Line
 }
 
 // snapshotOf returns the snapshot that a claim is made from, and its content, or nil.
-func (s *Scan) snapshotOf(claim *corev1.PersistentVolumeClaim) (*snapshotv1.VolumeSnapshot, *snapshotv1.VolumeSnapshotContent) {
+func snapshotOf(
+	s *Snapshot, claim *corev1.PersistentVolumeClaim,
+) (*snapshotv1.VolumeSnapshot, *snapshotv1.VolumeSnapshotContent) {
 	snapshot, found := store.Get[*snapshotv1.VolumeSnapshot](s.View, claim.Namespace, claim.Spec.DataSource.Name)
 	if !found || claim.Spec.DataSource.Kind != "VolumeSnapshot" || snapshot.Status == nil || snapshot.Status.BoundVolumeSnapshotContentName == nil {
 		return nil, nil
@@ -135,8 +137,8 @@ func (s *Scan) snapshotOf(claim *corev1.PersistentVolumeClaim) (*snapshotv1.Volu
 }
 
 // WithSnapshot takes the snapshot of that name in another namespace, or the newest one that is ready, if the claim is made from one.
-func (s *Scan) WithSnapshot(claim *corev1.PersistentVolumeClaim) string {
-	if there, content := s.elsewhere(claim); content != nil {
+func WithSnapshot(s *Snapshot, claim *corev1.PersistentVolumeClaim) string {
+	if there, content := elsewhere(s, claim); content != nil {
 		claim.Spec.DataSource.Name = saved(content)
 		return "another snapshot of the same data in its own namespace, " + saved(content) + ", instead of " + there.Name + " in " + there.Namespace
 	}
@@ -158,8 +160,8 @@ func (s *Scan) WithSnapshot(claim *corev1.PersistentVolumeClaim) string {
 }
 
 // withHandle makes another snapshot of the data on the storage, since one that is being deleted cannot be kept.
-func withHandle(s *Scan, claim *corev1.PersistentVolumeClaim) string {
-	_, content := s.snapshotOf(claim)
+func withHandle(s *Snapshot, claim *corev1.PersistentVolumeClaim) string {
+	_, content := snapshotOf(s, claim)
 	if content == nil || content.Status == nil || content.Status.SnapshotHandle == nil {
 		return ""
 	}
@@ -185,9 +187,9 @@ func savedAs(content *snapshotv1.VolumeSnapshotContent, namespace string) []lang
 	return []lang.Manifest{{Object: other}, {Object: snapshot}}
 }
 
-func withSize(s *Scan, claim *corev1.PersistentVolumeClaim) string {
+func withSize(s *Snapshot, claim *corev1.PersistentVolumeClaim) string {
 	var size *resource.Quantity
-	if snapshot, _ := s.snapshotOf(claim); snapshot != nil {
+	if snapshot, _ := snapshotOf(s, claim); snapshot != nil {
 		size = snapshot.Status.RestoreSize
 	} else if source, found := store.Get[*corev1.PersistentVolumeClaim](s.View, claim.Namespace, claim.Spec.DataSource.Name); found {
 		size = source.Spec.Resources.Requests.Storage()
@@ -199,8 +201,8 @@ func withSize(s *Scan, claim *corev1.PersistentVolumeClaim) string {
 	return "a request of " + size.String()
 }
 
-func withClass(s *Scan, claim *corev1.PersistentVolumeClaim) string {
-	_, content := s.snapshotOf(claim)
+func withClass(s *Snapshot, claim *corev1.PersistentVolumeClaim) string {
+	_, content := snapshotOf(s, claim)
 	for class := range store.All[*storagev1.StorageClass](s.View) {
 		if content != nil && pv.DriverOf(class.Provisioner) == content.Spec.Driver {
 			claim.Spec.StorageClassName = &class.Name
@@ -210,7 +212,7 @@ func withClass(s *Scan, claim *corev1.PersistentVolumeClaim) string {
 	return ""
 }
 
-func withOtherMode(_ *Scan, claim *corev1.PersistentVolumeClaim) string {
+func withOtherMode(_ *Snapshot, claim *corev1.PersistentVolumeClaim) string {
 	mode := corev1.PersistentVolumeBlock
 	if claim.Spec.VolumeMode != nil && *claim.Spec.VolumeMode == mode {
 		mode = corev1.PersistentVolumeFilesystem
@@ -220,7 +222,7 @@ func withOtherMode(_ *Scan, claim *corev1.PersistentVolumeClaim) string {
 }
 
 // besideItsOriginal completes a finding about a volume that cannot be mounted because it is a copy, and its node has the original.
-func (s *Scan) besideItsOriginal(pod *corev1.Pod, message string, f *Finding) {
+func besideItsOriginal(s *Snapshot, pod *corev1.Pod, message string, f *Finding) {
 	for _, name := range snapshot.ClaimsOf(pod) {
 		claim, found := store.Get[*corev1.PersistentVolumeClaim](s.View, pod.Namespace, name)
 		volume := s.VolumeOf(pod.Namespace, name)

@@ -17,13 +17,14 @@ import (
 )
 
 // DiskFault returns the event since which the disk of one of a pod's volumes is not well, and which volume that is; nil if all are.
-func (s *Scan) DiskFault(pod *corev1.Pod) (e *record.Event, claim string) {
+func DiskFault(s *Snapshot, pod *corev1.Pod) (e *record.Event, claim string) {
 	for _, name := range snapshot.ClaimsOf(pod) {
 		volume := s.VolumeOf(pod.Namespace, name)
 		if volume == nil {
 			continue
 		}
-		if e := s.LastAbout(trace.KindDisk, volume.Name, trace.VerbSpoil, ""); e != nil && s.StillLasts(s.stepBehind(e)) && !s.overcome(e) {
+		if e := s.LastAbout(trace.KindDisk, volume.Name, trace.VerbSpoil, ""); e != nil &&
+			s.StillLasts(stepBehind(s, e)) && !overcome(s, e) {
 			return e, name
 		}
 	}
@@ -31,7 +32,7 @@ func (s *Scan) DiskFault(pod *corev1.Pod) (e *record.Event, claim string) {
 }
 
 // overcome reports whether a disk that became full has grown since, or one that became read-only was mounted again.
-func (s *Scan) overcome(bad *record.Event) bool {
+func overcome(s *Snapshot, bad *record.Event) bool {
 	since := func(verb string) bool {
 		e := s.LastAbout(trace.KindDisk, bad.Name, verb, "")
 		return e != nil && e.Seq > bad.Seq
@@ -40,7 +41,7 @@ func (s *Scan) overcome(bad *record.Event) bool {
 }
 
 // stepBehind names the step that did something.
-func (s *Scan) stepBehind(e *record.Event) string {
+func stepBehind(s *Snapshot, e *record.Event) string {
 	if cause := s.Event(e.Cause); cause != nil && cause.Kind == trace.KindStep {
 		return cause.Name
 	}
@@ -55,8 +56,8 @@ func DiskReadOnly(bad *record.Event) bool { return bad.Detail == string(volume.R
 
 // LargerClaims gives the full volumes of a pod more room, as far as their classes allow it (pkg/controller/volume/expand, and
 // plugin/pkg/admission/storage/persistentvolume/resize/admission.go:Validate).
-func (s *Scan) LargerClaims(pod *corev1.Pod) (cure []Cure) {
-	bad, name := s.DiskFault(pod)
+func LargerClaims(s *Snapshot, pod *corev1.Pod) (cure []Cure) {
+	bad, name := DiskFault(s, pod)
 	if bad == nil || !DiskFull(bad) {
 		return nil
 	}
@@ -75,12 +76,12 @@ func (s *Scan) LargerClaims(pod *corev1.Pod) (cure []Cure) {
 }
 
 // RefusesWrites reports whether clients write, and none of them was told that a write is done since an instant and some time after it.
-func (s *Scan) RefusesWrites(since time.Duration) bool {
+func RefusesWrites(s *Snapshot, since time.Duration) bool {
 	return requests.Refused(s.Rec, since, s.At, time.Second)
 }
 
 // DoubleClaims doubles the claims of a pod, as far as their classes allow it.
-func (s *Scan) DoubleClaims(pod *corev1.Pod, then string) (cure []Cure) {
+func DoubleClaims(s *Snapshot, pod *corev1.Pod, then string) (cure []Cure) {
 	for _, name := range snapshot.ClaimsOf(pod) {
 		claim, there := store.Get[*corev1.PersistentVolumeClaim](s.View, pod.Namespace, name)
 		if !there {

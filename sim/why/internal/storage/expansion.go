@@ -20,7 +20,7 @@ func Expanded(claim *corev1.PersistentVolumeClaim) bool {
 }
 
 // NotExpanded reports claims that request a larger volume and do not get it. One whose file system grows at its next mount waits by design.
-func (s *Scan) NotExpanded() {
+func NotExpanded(s *Snapshot) (found []Finding) {
 	for claim := range store.All[*corev1.PersistentVolumeClaim](s.View) {
 		if claim.Status.Phase != corev1.ClaimBound || claim.DeletionTimestamp != nil || Expanded(claim) ||
 			condition.ResizeStatus(&claim.Status) == corev1.PersistentVolumeClaimNodeResizePending {
@@ -31,17 +31,20 @@ func (s *Scan) NotExpanded() {
 			continue
 		}
 		f := Finding{
-			State: fmt.Sprintf("%s of %s", claim.Status.Capacity.Storage(), claim.Spec.Resources.Requests.Storage()), Since: asked.At, Forever: true, Resized: true,
+			State: fmt.Sprintf("%s of %s", claim.Status.Capacity.Storage(), claim.Spec.Resources.Requests.Storage()), Since: asked.At, Forever: true,
+			Goal:   stuck.ExpandedGoal{},
 			Source: "kubernetes.io/docs/concepts/storage/persistent-volumes/#expanding-persistent-volumes-claims", From: []int{asked.Seq},
 		}
-		if s.BlameOutage(&f, stuck.CsiDriver, "The CSI driver expands volumes") || s.expansionFailed(claim, asked, &f) {
-			s.Add(stuck.ObjectOf(claim), f)
+		if stuck.BlameOutage(s, &f, stuck.CsiDriver, "The CSI driver expands volumes") ||
+			expansionFailed(s, claim, asked, &f) {
+			found = append(found, stuck.Complete(s, stuck.ObjectOf(claim), f))
 		}
 	}
+	return found
 }
 
 // expansionFailed explains a claim whose expansion the driver has refused since it was requested.
-func (s *Scan) expansionFailed(claim *corev1.PersistentVolumeClaim, asked *record.Event, f *Finding) bool {
+func expansionFailed(s *Snapshot, claim *corev1.PersistentVolumeClaim, asked *record.Event, f *Finding) bool {
 	failed := s.LastAbout("PersistentVolumeClaim", snapshot.NameOf(claim), trace.VerbEvent, "VolumeResizeFailed")
 	if failed == nil || failed.Seq < asked.Seq {
 		return false

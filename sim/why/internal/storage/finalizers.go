@@ -21,35 +21,40 @@ import (
 )
 
 // KeptObjects reports objects other than pods that were deleted and stay because of a finalizer.
-func (s *Scan) KeptObjects() {
+func KeptObjects(s *Snapshot, earlier Earlier) (found []Finding) {
 	for _, kind := range s.View.Watchable() {
 		for obj := range s.View.Objects(kind) {
 			deleted, left := obj.GetDeletionTimestamp(), slices.DeleteFunc(slices.Clone(obj.GetFinalizers()), removedInTime)
-			if kind == store.Pod || deleted == nil || len(left) == 0 || !s.Impatient(s.Since(deleted.Time)) || s.FindingOf(stuck.ObjectOf(obj)) != nil {
+			if kind == store.Pod || deleted == nil || len(left) == 0 || !s.Impatient(s.Since(deleted.Time)) || earlier.Of(stuck.ObjectOf(obj)) != nil {
 				continue
 			}
-			if slices.Contains(left, kro.Finalizer) { // see instances
+			if stuck.Explains(found, stuck.ObjectOf(obj)) { // two API groups may have a kind of this name
 				continue
 			}
-			if kind == store.VolumeAttachment && slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.About(stuck.ObjectOf(obj)) }) {
+			if slices.Contains(left, kro.Finalizer) { // see pods.Instances
+				continue
+			}
+			covers := func(f Finding) bool { return f.About(stuck.ObjectOf(obj)) }
+			if kind == store.VolumeAttachment && (earlier.Any(covers) || slices.ContainsFunc(found, covers)) {
 				continue
 			}
 			if volume, is := obj.(*corev1.PersistentVolume); is && volume.Status.Phase == corev1.VolumeBound { // its finalizers go with its claim
 				continue
 			}
-			f := Finding{State: "Terminating", Since: s.Since(deleted.Time), Forever: true, Deleted: true,
+			f := Finding{State: "Terminating", Since: s.Since(deleted.Time), Forever: true, Goal: stuck.GoneGoal{},
 				Rule:   fmt.Sprintf("A deleted object stays until all its finalizers are removed. This one still has %s.", strings.Join(left, ", ")),
 				Source: FinalizerSource,
 			}
 			if e := s.LastAbout(kind.String(), snapshot.NameOf(obj), trace.VerbDelete, ""); e != nil {
 				f.Since, f.From = e.At, []int{e.Seq}
 			}
-			if s.keeper(obj, &f); len(f.Cure) == 0 {
+			if keeper(s, obj, &f); len(f.Cure) == 0 {
 				f.Cure = []Cure{RemoveFinalizers(obj)}
 			}
-			s.Add(stuck.ObjectOf(obj), f)
+			found = append(found, stuck.Complete(s, stuck.ObjectOf(obj), f))
 		}
 	}
+	return found
 }
 
 // FinalizerSource is where upstream keeps a deleted object for its finalizers.
@@ -66,17 +71,17 @@ func RemoveFinalizers(obj store.Object) Cure {
 }
 
 // keeper adds what the owner of a known finalizer waits for, and what lets the object go.
-func (s *Scan) keeper(obj store.Object, f *Finding) {
+func keeper(s *Snapshot, obj store.Object, f *Finding) {
 	switch obj := obj.(type) {
 	case *storagev1.VolumeAttachment: // without its finalizer the disk would stay attached, and Kubernetes would no longer know it
-		s.notDetached(obj, f)
+		notDetached(s, obj, f)
 	case *corev1.PersistentVolumeClaim:
-		s.wantedCopies(obj, f)
+		wantedCopies(s, obj, f)
 	case *snapshotv1.VolumeSnapshot:
 		if status := obj.Status; status != nil && status.VolumeGroupSnapshotName != nil {
 			if group, found := store.Get[*groupv1.VolumeGroupSnapshot](s.View, obj.Namespace, *status.VolumeGroupSnapshotName); found {
 				f.Rule += " A snapshot that belongs to a group is deleted only with its group, here " + group.Name + "."
-				f.Cure = []Cure{s.deleteGroup(group)}
+				f.Cure = []Cure{deleteGroup(s, group)}
 				return
 			}
 		}
@@ -95,7 +100,7 @@ func (s *Scan) keeper(obj store.Object, f *Finding) {
 	}
 }
 
-func (s *Scan) deleteGroup(group *groupv1.VolumeGroupSnapshot) Cure {
+func deleteGroup(s *Snapshot, group *groupv1.VolumeGroupSnapshot) Cure {
 	const note = "deletes all VolumeSnapshots of the group"
 	for content := range store.All[*groupv1.VolumeGroupSnapshotContent](s.View) {
 		if content.Spec.VolumeGroupSnapshotRef.UID == group.UID {
@@ -118,7 +123,7 @@ func deleteRetaining(obj, content store.Object, policy snapshotv1.DeletionPolicy
 
 // wantedCopies explains a claim that stays because a snapshot of it is not ready. A snapshot without a class has no finalizer: if it is deleted, the
 // controller does not look at the claim again (external-snapshotter pkg/common-controller/snapshot_controller.go:checkandRemovePVCFinalizer).
-func (s *Scan) wantedCopies(claim *corev1.PersistentVolumeClaim, f *Finding) {
+func wantedCopies(s *Snapshot, claim *corev1.PersistentVolumeClaim, f *Finding) {
 	if !slices.Contains(claim.Finalizers, csi.ClaimFinalizer) {
 		return
 	}
@@ -128,7 +133,7 @@ func (s *Scan) wantedCopies(claim *corev1.PersistentVolumeClaim, f *Finding) {
 		}
 		f.Rule += " A claim stays while a snapshot of it is not ready, here " + snap.Name + "."
 		var g Finding
-		if s.unready(snap, &g) {
+		if unready(s, snap, &g) {
 			f.Details, f.Cure, f.Files = append(f.Details, g.Details...), append(f.Cure, g.Cure...), g.Files
 		}
 		if e := s.LastAbout("VolumeSnapshot", snapshot.NameOf(snap), trace.VerbCreate, ""); e != nil {
@@ -140,26 +145,29 @@ func (s *Scan) wantedCopies(claim *corev1.PersistentVolumeClaim, f *Finding) {
 }
 
 // FullNamespaces reports namespaces that were deleted and stay because of what is in them.
-func (s *Scan) FullNamespaces() {
+func FullNamespaces(s *Snapshot, earlier Earlier) (found []Finding) {
 	for namespace := range store.All[*corev1.Namespace](s.View) {
 		deleted := s.LastAbout("Namespace", namespace.Name, trace.VerbDelete, "")
-		if namespace.DeletionTimestamp == nil || deleted == nil || !s.Impatient(deleted.At) || s.FindingOf(stuck.ObjectOf(namespace)) != nil {
+		if namespace.DeletionTimestamp == nil || deleted == nil || !s.Impatient(deleted.At) ||
+			earlier.Of(stuck.ObjectOf(namespace)) != nil {
 			continue
 		}
-		f := Finding{State: "Terminating", Since: deleted.At, Forever: true, Deleted: true, From: []int{deleted.Seq},
+		f := Finding{State: "Terminating", Since: deleted.At, Forever: true, Goal: stuck.GoneGoal{},
+			From: []int{deleted.Seq},
 			Rule: "A deleted namespace stays until everything in it is gone.", Source: "pkg/controller/namespace/deletion/namespaced_resources_deleter.go:Delete"}
 		for _, c := range namespace.Status.Conditions {
 			if c.Status == corev1.ConditionTrue {
 				f.Details = append(f.Details, c.Message)
 			}
 		}
-		for i := range s.Findings {
-			if kept := &s.Findings[i]; kept.State == "Terminating" && strings.Contains(kept.Object, " "+namespace.Name+"/") {
+		for kept := range earlier.All() {
+			if kept.State == "Terminating" && strings.Contains(kept.Object, " "+namespace.Name+"/") {
 				f.Cure = append(f.Cure, stuck.FixFirst(kept.Object, ""))
 			}
 		}
 		if len(f.Cure) > 0 {
-			s.Add(stuck.ObjectOf(namespace), f)
+			found = append(found, stuck.Complete(s, stuck.ObjectOf(namespace), f))
 		}
 	}
+	return found
 }

@@ -16,7 +16,7 @@ import (
 
 // endHolders ends the pods that keep a volume from another one: all on other nodes, also those that wait for it there, since one of them could be the next to get
 // it. Those of Jobs would be created again, and one that hangs stays as long as nothing limits it.
-func (s *Scan) endHolders(pod *corev1.Pod, claim string) []Cure {
+func endHolders(s *Snapshot, pod *corev1.Pod, claim string) []Cure {
 	var jobs, pods, crons []string
 	var line kubecmd.Line
 	var limits []Cure

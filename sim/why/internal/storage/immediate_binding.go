@@ -15,14 +15,15 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/nodes"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // boundTooEarly explains a pod whose new volumes were created where it cannot run, although a node elsewhere would take it: their class does not wait for the
 // scheduler. Nothing has mounted these volumes, so they can be replaced.
-func (s *Scan) boundTooEarly(pod *corev1.Pod, f *Finding) {
-	claims, class := s.unusedClaims(pod)
-	if class == nil || s.SetOf(pod) == nil || !s.fitsButForVolumes(pod) {
+func boundTooEarly(s *Snapshot, pod *corev1.Pod, f *Finding) {
+	claims, class := unusedClaims(s, pod)
+	if class == nil || s.SetOf(pod) == nil || !fitsButForVolumes(s, pod) {
 		return
 	}
 	f.Rule += fmt.Sprintf(" Class %s has volumeBindingMode: Immediate, so the volume was created without regard to where the pod can run.", class.Name)
@@ -46,7 +47,7 @@ func (s *Scan) boundTooEarly(pod *corev1.Pod, f *Finding) {
 
 // unusedClaims returns the claims of a pod that tie it to some nodes, and their class, if that one class has created all their volumes at once, empty, and
 // nothing has used them since.
-func (s *Scan) unusedClaims(pod *corev1.Pod) (claims []string, class *storagev1.StorageClass) {
+func unusedClaims(s *Snapshot, pod *corev1.Pod) (claims []string, class *storagev1.StorageClass) {
 	for _, name := range snapshot.ClaimsOf(pod) {
 		volume := s.VolumeOf(pod.Namespace, name)
 		if volume == nil || volume.Spec.NodeAffinity == nil {
@@ -54,7 +55,7 @@ func (s *Scan) unusedClaims(pod *corev1.Pod) (claims []string, class *storagev1.
 		}
 		claim, _ := store.Get[*corev1.PersistentVolumeClaim](s.View, pod.Namespace, name)
 		of, known := store.Get[*storagev1.StorageClass](s.View, "", pv.ClassOf(claim))
-		if !known || !pv.Provisions(of) || pv.Delayed(s.View, of.Name) || class != nil && class != of || claim.Spec.DataSource != nil || !s.neverUsed(pod, claim, volume) {
+		if !known || !pv.Provisions(of) || pv.Delayed(s.View, of.Name) || class != nil && class != of || claim.Spec.DataSource != nil || !neverUsed(s, pod, claim, volume) {
 			return nil, nil
 		}
 		claims, class = append(claims, name), of
@@ -64,7 +65,9 @@ func (s *Scan) unusedClaims(pod *corev1.Pod) (claims []string, class *storagev1.
 
 // neverUsed reports whether a volume was provisioned for a pod that still waits for a node, and was attached nowhere since. A recording that has dropped
 // events of that time cannot show this.
-func (s *Scan) neverUsed(pod *corev1.Pod, claim *corev1.PersistentVolumeClaim, volume *corev1.PersistentVolume) bool {
+func neverUsed(
+	s *Snapshot, pod *corev1.Pod, claim *corev1.PersistentVolumeClaim, volume *corev1.PersistentVolume,
+) bool {
 	born := s.LastAbout("Pod", snapshot.NameOf(pod), trace.VerbCreate, "")
 	made := s.LastAbout("PersistentVolumeClaim", snapshot.NameOf(claim), trace.VerbEvent, "ProvisioningSucceeded")
 	if born == nil || made == nil || made.Seq < born.Seq || made.At < s.Rec.Whole || len(s.Users(claim)) > 1 {
@@ -76,9 +79,9 @@ func (s *Scan) neverUsed(pod *corev1.Pod, claim *corev1.PersistentVolumeClaim, v
 }
 
 // fitsButForVolumes reports whether only its volumes keep a pod off some node.
-func (s *Scan) fitsButForVolumes(pod *corev1.Pod) bool {
+func fitsButForVolumes(s *Snapshot, pod *corev1.Pod) bool {
 	for node := range store.All[*corev1.Node](s.View) {
-		if away := s.Nodes.Unreachable(pod, node); len(away) > 0 && len(s.Nodes.Refusals(pod, node)) == len(away) {
+		if away := nodes.Unreachable(s, pod, node); len(away) > 0 && len(nodes.Refusals(s, pod, node)) == len(away) {
 			return true
 		}
 	}

@@ -15,12 +15,14 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/why/internal/membership"
+	"statefulsim/sim/why/internal/nodes"
 	"statefulsim/sim/why/internal/stuck"
 )
 
 // newDisks completes a finding about such a pod. It can only begin with a new volume, and if its class makes none, somebody has to create that first.
-func (s *Scan) newDisks(f *Finding, pod *corev1.Pod) {
-	stranded, kept, running := s.Databases.Stranded(pod)
+func newDisks(s *Snapshot, f *Finding, pod *corev1.Pod) {
+	stranded, kept, running := membership.Stranded(s, pod)
 	if kept != nil && running == 0 {
 		f.Cure = []Cure{stuck.FixFirst(stuck.ObjectOf(kept), ": it has the data; members that start empty before it runs would carry on without that data")}
 		return
@@ -32,16 +34,16 @@ func (s *Scan) newDisks(f *Finding, pod *corev1.Pod) {
 		for _, claim := range snapshot.ClaimsOf(other) {
 			claims = append(claims, claim)
 			volume := s.VolumeOf(other.Namespace, claim)
-			if !stuck.DiskGone(s.View, volume) || !s.unprovided(volume) {
+			if !stuck.DiskGone(s.View, volume) || !unprovided(s, volume) {
 				continue
 			}
-			if node := s.nodeWithoutDisk(volume, nodes); node != nil {
+			if node := nodeWithoutDisk(s, volume, nodes); node != nil {
 				volumes, nodes = append(volumes, lang.Manifest{Object: diskOn(node, volume)}), append(nodes, node.Name)
 			}
 		}
 	}
 	command := kubecmd.Named(store.PersistentVolumeClaim, pod.Namespace, claims...).Delete(kubecmd.NoWait).Then(kubecmd.Named(store.Pod, pod.Namespace, names...).Delete())
-	remarks := []stuck.Remark{s.EmptyRemark(pod)}
+	remarks := []stuck.Remark{EmptyRemark(s, pod)}
 	switch {
 	case kept != nil:
 		remarks[0] = stuck.Remark{Text: "not simulated: one member at a time, each only after the previous one has all the data. If they elect no leader, recover from " + snapshot.NameOf(kept) + ", which has the data, as the database's manual describes"}
@@ -56,7 +58,7 @@ func (s *Scan) newDisks(f *Finding, pod *corev1.Pod) {
 		has := fmt.Sprintf("%s has local PersistentVolumes for %s, where the disks have to be mounted first", file, strings.Join(nodes, ", "))
 		remarks = slices.Insert(remarks, 0, stuck.Remark{Topic: stuck.NeedsVolumes, Text: has, File: file})
 	}
-	c := s.undrained(pod, stuck.Typed(command).WithRemarks(remarks...))
+	c := undrained(s, pod, stuck.Typed(command).WithRemarks(remarks...))
 	if kept != nil {
 		c.Do = nil // the simulated members need a leader that adds them
 	}
@@ -65,8 +67,8 @@ func (s *Scan) newDisks(f *Finding, pod *corev1.Pod) {
 
 // undrained is a cure for a member that ends first what drains another one's node: as soon as the first is Ready its budget would let that go, and with its machine the
 // data that are left.
-func (s *Scan) undrained(pod *corev1.Pod, c Cure) Cure {
-	d := s.Nodes.DrainFrom(s.SetOf(pod))
+func undrained(s *Snapshot, pod *corev1.Pod, c Cure) Cure {
+	d := nodes.DrainFrom(s, s.SetOf(pod))
 	if d == nil {
 		return c
 	}
@@ -80,7 +82,7 @@ func (s *Scan) undrained(pod *corev1.Pod, c Cure) Cure {
 }
 
 // unprovided reports whether nobody makes another volume of the same class, and none is free.
-func (s *Scan) unprovided(volume *corev1.PersistentVolume) bool {
+func unprovided(s *Snapshot, volume *corev1.PersistentVolume) bool {
 	class, known := store.Get[*storagev1.StorageClass](s.View, "", volume.Spec.StorageClassName)
 	if known && class.Provisioner != pv.NoProvisioner {
 		return false
@@ -94,7 +96,7 @@ func (s *Scan) unprovided(volume *corev1.PersistentVolume) bool {
 }
 
 // nodeWithoutDisk is a node that takes pods and has no volume of the same class yet, nor is one of those that were chosen; nil if there is none.
-func (s *Scan) nodeWithoutDisk(volume *corev1.PersistentVolume, chosen []string) *corev1.Node {
+func nodeWithoutDisk(s *Snapshot, volume *corev1.PersistentVolume, chosen []string) *corev1.Node {
 	for node := range store.All[*corev1.Node](s.View) {
 		if !condition.NodeReady(node) || node.Spec.Unschedulable || slices.Contains(chosen, node.Name) {
 			continue

@@ -16,12 +16,12 @@ import (
 
 // Mounting explains a pod whose volumes are attached and not mounted yet, since it was bound; nil for one without volumes. The kubelet says
 // nothing meanwhile. With an fsGroup it first changes the owner of every file, unless the policy is OnRootMismatch and the root is right already.
-func (s *Scan) Mounting(pod *corev1.Pod, bound *record.Event) *Finding {
+func Mounting(s *Snapshot, pod *corev1.Pod, bound *record.Event) *Finding {
 	claims := snapshot.ClaimsOf(pod)
 	if len(claims) == 0 || len(pod.Status.ContainerStatuses) > 0 && pod.Status.ContainerStatuses[0].State.Running != nil {
 		return nil
 	}
-	if s.LastAbout("Pod", snapshot.NameOf(pod), trace.VerbEvent, "Pulling") != nil && s.pulledSince(pod, bound) {
+	if s.LastAbout("Pod", snapshot.NameOf(pod), trace.VerbEvent, "Pulling") != nil && pulledSince(s, pod, bound) {
 		return nil
 	}
 	f := &Finding{
@@ -46,13 +46,13 @@ func (s *Scan) Mounting(pod *corev1.Pod, bound *record.Event) *Finding {
 }
 
 // pulledSince reports whether the kubelet has got to a pod's images since an event.
-func (s *Scan) pulledSince(pod *corev1.Pod, e *record.Event) bool {
+func pulledSince(s *Snapshot, pod *corev1.Pod, e *record.Event) bool {
 	_, pulling := s.Told(pod, "Pulling")
 	return pulling != nil && pulling.Seq > e.Seq
 }
 
 // storageFails completes a finding about a pod whose volume is not mounted because the storage system fails, or does not answer.
-func (s *Scan) storageFails(pod *corev1.Pod, message string, f *Finding) {
+func storageFails(s *Snapshot, pod *corev1.Pod, message string, f *Finding) {
 	if !strings.Contains(message, "MountDevice") || strings.Contains(message, "wrong fs type") {
 		return
 	}
@@ -62,8 +62,8 @@ func (s *Scan) storageFails(pod *corev1.Pod, message string, f *Finding) {
 		}
 		f.Rule += " The storage system does not mount the volume on " + pod.Spec.NodeName + "."
 		f.Accused = fault.Begun.Seq
-		f.Cure = append([]Cure{stuck.Repair("repair the volume's server or the network path to it from " + pod.Spec.NodeName + "; the kubelet then mounts the volume")}, s.otherNode(pod)...)
-		for _, c := range s.EmptyCure(pod) {
+		f.Cure = append([]Cure{stuck.Repair("repair the volume's server or the network path to it from " + pod.Spec.NodeName + "; the kubelet then mounts the volume")}, otherNode(s, pod)...)
+		for _, c := range EmptyCure(s, pod) {
 			c.Do, c.Stays = nil, true
 			c = c.WithRemarks(stuck.Remark{Text: "only if the server is gone for good; not tried: " + fault.Words() + " affects new volumes too"})
 			f.Cure = append(f.Cure, c)

@@ -21,17 +21,17 @@ import (
 )
 
 // AwaitsPlugin explains a pod whose volume is not mounted or unmounted, because the node plugin of its driver is down.
-func (s *Scan) AwaitsPlugin(pod *corev1.Pod) *Finding {
+func AwaitsPlugin(s *Snapshot, earlier Earlier, pod *corev1.Pod) *Finding {
 	if snapshot.Settled(pod) || pod.Spec.NodeName == "" || !s.NodeReports(pod) {
 		return nil
 	}
 	f := &Finding{State: snapshot.StateOf(pod), Forever: true}
-	first, last := s.failedCalls(pod)
+	first, last := failedCalls(s, pod)
 	var down kubelet.PluginDown
 	if first != nil {
 		down = last.Data.(kubelet.PluginDown)
 		f.Since, f.From, f.Details = first.At, []int{first.Seq}, []string{"the kubelet says: " + down.String()}
-	} else if down, first = s.pluginDownInDump(pod); first != nil {
+	} else if down, first = pluginDownInDump(s, earlier, pod); first != nil {
 		f.Since, f.From = first.At, []int{first.Seq}
 	}
 	if first == nil || !s.Impatient(f.Since) {
@@ -45,14 +45,14 @@ func (s *Scan) AwaitsPlugin(pod *corev1.Pod) *Finding {
 		}
 		f.Details = append(f.Details, "a forced deletion does not free the volume: it stays in use on "+pod.Spec.NodeName)
 	}
-	if s.blamePlugin(down, pod.Spec.NodeName, f); f.Forever && !down.Unmounts {
-		f.Cure = append(f.Cure, s.otherNode(pod)...)
+	if blamePlugin(s, earlier, down, pod.Spec.NodeName, f); f.Forever && !down.Unmounts {
+		f.Cure = append(f.Cure, otherNode(s, pod)...)
 	}
 	return f
 }
 
 // failedCalls returns the first and the last of the kubelet's calls to a node plugin that have failed for a pod since one succeeded.
-func (s *Scan) failedCalls(pod *corev1.Pod) (first, last *record.Event) {
+func failedCalls(s *Snapshot, pod *corev1.Pod) (first, last *record.Event) {
 	for _, e := range s.Life(pod) {
 		switch down, is := e.Data.(kubelet.PluginDown); {
 		case is && down.Unmounts == (pod.DeletionTimestamp != nil): // other unmounts are those of its predecessor
@@ -66,7 +66,7 @@ func (s *Scan) failedCalls(pod *corev1.Pod) (first, last *record.Event) {
 
 // pluginDownInDump returns the plugin that a pod of a real cluster waits for, and since when; nil if there is none. The copy's kubelet may
 // not have called it yet.
-func (s *Scan) pluginDownInDump(pod *corev1.Pod) (kubelet.PluginDown, *record.Event) {
+func pluginDownInDump(s *Snapshot, earlier Earlier, pod *corev1.Pod) (kubelet.PluginDown, *record.Event) {
 	since, unmounts := s.Unready(pod), pod.DeletionTimestamp != nil
 	if unmounts {
 		since = s.LastAbout(store.Pod.String(), snapshot.NameOf(pod), trace.VerbDelete, "")
@@ -81,9 +81,9 @@ func (s *Scan) pluginDownInDump(pod *corev1.Pod) (kubelet.PluginDown, *record.Ev
 			continue
 		}
 		down := kubelet.PluginDown{Driver: volume.Spec.CSI.Driver, Unmounts: unmounts}
-		if host := s.pluginPod(pod.Spec.NodeName, down.Driver); host == nil {
+		if host := pluginPod(s, pod.Spec.NodeName, down.Driver); host == nil {
 			down.Plugin = pv.MissingPlugin(s.View, pod.Spec.NodeName, down.Driver, true)
-		} else if s.FindingOf(stuck.ObjectOf(host)) != nil {
+		} else if earlier.Of(stuck.ObjectOf(host)) != nil {
 			down.Plugin = pv.PluginIn(host)
 		}
 		if down.Plugin != nil {
@@ -94,7 +94,7 @@ func (s *Scan) pluginDownInDump(pod *corev1.Pod) (kubelet.PluginDown, *record.Ev
 }
 
 // pluginPod returns the pod that runs the node plugin of a driver on a node, or nil.
-func (s *Scan) pluginPod(node, driver string) *corev1.Pod {
+func pluginPod(s *Snapshot, node, driver string) *corev1.Pod {
 	for pod := range store.PodsOn(s.View, node) {
 		if pv.PluginIn(pod).Serves(driver) {
 			return pod
@@ -104,39 +104,39 @@ func (s *Scan) pluginPod(node, driver string) *corev1.Pod {
 }
 
 // leftMounted completes a finding about a pod whose volume is still mounted on a node for its predecessor, if a node plugin is to blame.
-func (s *Scan) leftMounted(pod *corev1.Pod, node string, f *Finding) {
+func leftMounted(s *Snapshot, earlier Earlier, pod *corev1.Pod, node string, f *Finding) {
 	e := s.Last(store.Pod.String(), snapshot.NameOf(pod), func(e *record.Event) bool {
 		down, _ := e.Data.(kubelet.PluginDown)
 		return down.Unmounts || e.Verb == "Unmounted"
 	})
 	if e != nil && trace.Has[kubelet.PluginDown](e) {
 		f.From = append(f.From, e.Seq)
-		s.blamePlugin(e.Data.(kubelet.PluginDown), node, f)
+		blamePlugin(s, earlier, e.Data.(kubelet.PluginDown), node, f)
 	}
 }
 
 // blamePlugin says what is wrong with a node plugin, and gives a finding the cures for that.
-func (s *Scan) blamePlugin(down kubelet.PluginDown, node string, f *Finding) {
+func blamePlugin(s *Snapshot, earlier Earlier, down kubelet.PluginDown, node string, f *Finding) {
 	key := down.Plugin.DaemonSet
 	set := "DaemonSet " + trace.Name(key.Namespace, key.Name)
 	f.Rule += " The volumes of " + down.Driver + " are mounted and unmounted by its node plugin, " + set + "."
 	f.Cure = nil
-	host := s.pluginPod(node, down.Driver)
+	host := pluginPod(s, node, down.Driver)
 	if host == nil {
 		f.Rule += " That has no pod on " + node + "."
-		if f.Cure = s.formerPlugin(key, f); f.Cure == nil {
+		if f.Cure = formerPlugin(s, key, f); f.Cure == nil {
 			f.Cure = []Cure{stuck.Manual("let " + set + " run on " + node + ": check its tolerations, its node selector and its Pending pods")}
 		}
 		return
 	}
 	object, hangs := stuck.ObjectOf(host), s.FaultEvents("hang")
 	restart := stuck.Typed(kubecmd.On(host).Delete(), "restarts the node plugin")
-	switch root := s.FindingOf(object); {
+	switch root := earlier.Of(object); {
 	case root != nil:
 		f.Rule += " Its pod on " + node + " is down."
 		f.Details = append(f.Details, snapshot.NameOf(host)+" is "+snapshot.StateOf(host))
 		f.From, f.Accused = append(f.From, root.From...), root.Accused
-		f.Cure = slices.Concat(f.BorrowCure(root), s.formerPlugin(key, f))
+		f.Cure = slices.Concat(f.BorrowCure(root), formerPlugin(s, key, f))
 		if len(s.FaultsOf("crashLoop")) == 0 { // a new pod would escape that fault only because it has another name
 			f.Cure = append(f.Cure, restart)
 		}
@@ -151,7 +151,7 @@ func (s *Scan) blamePlugin(down kubelet.PluginDown, node string, f *Finding) {
 }
 
 // formerPlugin is the cure that brings back the DaemonSet of a node plugin as it was before it was deleted or changed; nil if it was not.
-func (s *Scan) formerPlugin(key store.Key, f *Finding) []Cure {
+func formerPlugin(s *Snapshot, key store.Key, f *Finding) []Cure {
 	file := "daemonset-" + key.Name + ".yaml"
 	now, there := store.Get[*appsv1.DaemonSet](s.View, key.Namespace, key.Name)
 	if !there {

@@ -16,7 +16,7 @@ import (
 )
 
 // RetainedVolumes lists the volumes whose claims were deleted, and that are kept. Those of a claim of the same name come first.
-func (s *Scan) RetainedVolumes(claim *corev1.PersistentVolumeClaim) (own, others []*corev1.PersistentVolume) {
+func RetainedVolumes(s *Snapshot, claim *corev1.PersistentVolumeClaim) (own, others []*corev1.PersistentVolume) {
 	for volume := range store.All[*corev1.PersistentVolume](s.View) {
 		ref := volume.Spec.ClaimRef
 		switch {
@@ -31,8 +31,8 @@ func (s *Scan) RetainedVolumes(claim *corev1.PersistentVolumeClaim) (own, others
 }
 
 // keptVolumes completes a finding about a claim that has no volume, if there are volumes whose claims were deleted: a new one would be empty.
-func (s *Scan) keptVolumes(claim *corev1.PersistentVolumeClaim, f *Finding) {
-	own, others := s.RetainedVolumes(claim)
+func keptVolumes(s *Snapshot, claim *corev1.PersistentVolumeClaim, f *Finding) {
+	own, others := RetainedVolumes(s, claim)
 	if len(own)+len(others) == 0 {
 		return
 	}
@@ -62,12 +62,12 @@ func (s *Scan) keptVolumes(claim *corev1.PersistentVolumeClaim, f *Finding) {
 }
 
 // ReleasedData describes the claims that began empty beside a Released volume with their data, of those that were asked about.
-func (s *Scan) ReleasedData(asked func(object string) bool) (lines []string) {
+func ReleasedData(s *Snapshot, asked func(object string) bool) (lines []string) {
 	for claim := range store.All[*corev1.PersistentVolumeClaim](s.View) {
 		if !asked(stuck.ObjectOf(claim)) && !slices.ContainsFunc(s.Users(claim), func(pod *corev1.Pod) bool { return asked(stuck.ObjectOf(pod)) }) {
 			continue
 		}
-		if own, _ := s.RetainedVolumes(claim); len(own) > 0 && claim.Status.Phase == corev1.ClaimBound {
+		if own, _ := RetainedVolumes(s, claim); len(own) > 0 && claim.Status.Phase == corev1.ClaimBound {
 			newest := slices.MaxFunc(own, func(a, b *corev1.PersistentVolume) int {
 				return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), strings.Compare(a.Name, b.Name))
 			})

@@ -21,7 +21,9 @@ func released(volume *corev1.PersistentVolume) kubecmd.Line {
 // rescueCure ends the deletion of a claim that a pod still uses and gives its volume, with all that is on it, to the claim that the set makes next. The
 // pod has to stay away until the volume is free, or its new claim is given an empty one. The last pod of a set does if the set is scaled down; for any
 // other one the set itself is away meanwhile, so that no more pods have to go.
-func (s *Scan) rescueCure(claim *corev1.PersistentVolumeClaim, pod *corev1.Pod) (cures []Cure, files map[string][]lang.Manifest) {
+func rescueCure(
+	s *Snapshot, claim *corev1.PersistentVolumeClaim, pod *corev1.Pod,
+) (cures []Cure, files map[string][]lang.Manifest) {
 	set, volume := s.SetOf(pod), s.VolumeOf(claim.Namespace, claim.Name)
 	if set == nil || volume == nil || identity.Ordinal(pod) < 0 {
 		return nil, nil

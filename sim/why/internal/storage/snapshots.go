@@ -19,34 +19,35 @@ import (
 )
 
 // SnapshotNotReady reports snapshots that the controller does not get ready.
-func (s *Scan) SnapshotNotReady() {
+func SnapshotNotReady(s *Snapshot) (found []Finding) {
 	for snap := range store.All[*snapshotv1.VolumeSnapshot](s.View) {
 		born := s.LastAbout("VolumeSnapshot", snapshot.NameOf(snap), trace.VerbCreate, "")
 		if born == nil || !s.Impatient(born.At) {
 			continue
 		}
 		f := Finding{State: "not ready", Since: born.At, Forever: true, From: []int{born.Seq}}
-		if s.unready(snap, &f) {
-			s.Add(stuck.ObjectOf(snap), f)
+		if unready(s, snap, &f) {
+			found = append(found, stuck.Complete(s, stuck.ObjectOf(snap), f))
 		}
 	}
+	return found
 }
 
 // unready explains a snapshot by the error in its status; false says that there is none.
-func (s *Scan) unready(snap *snapshotv1.VolumeSnapshot, f *Finding) bool {
+func unready(s *Snapshot, snap *snapshotv1.VolumeSnapshot, f *Finding) bool {
 	if snap.DeletionTimestamp != nil || csi.Ready(snap) || snap.Status == nil || snap.Status.Error == nil || snap.Status.Error.Message == nil {
 		return false
 	}
-	says, driver := *snap.Status.Error.Message, s.driverOf(snap)
+	says, driver := *snap.Status.Error.Message, driverOf(s, snap)
 	f.Details = append(f.Details, "the status of the snapshot "+snap.Name+" says: "+says)
 	f.Source = "kubernetes-csi/external-snapshotter pkg/common-controller/snapshot_controller_base.go:checkAndUpdateSnapshotClass"
 	switch name := snap.Spec.VolumeSnapshotClassName; {
 	case name != nil && strings.Contains(says, `"`+*name+`" not found`):
 		f.Rule = "A snapshot is taken by the driver of its VolumeSnapshotClass, but there is no class named " + *name + "."
-		s.SnapshotClass(f, *name, driver, "", "")
+		SnapshotClass(s, f, *name, driver, "", "")
 	case name == nil && strings.Contains(says, "cannot find default snapshot class"):
 		f.Rule = "A snapshot that names no VolumeSnapshotClass needs a default class for the driver of its volume. There is none for " + driver + "."
-		s.SnapshotClass(f, "snapshots", driver, "annotate", csi.DefaultClass)
+		SnapshotClass(s, f, "snapshots", driver, "annotate", csi.DefaultClass)
 	default:
 		f.Source = "kubernetes-csi/external-snapshotter pkg/common-controller/snapshot_controller.go:updateSnapshotErrorStatusWithEvent"
 		f.Rule = "The snapshot " + snap.Name + " is not ready. Its controller fails on every retry."
@@ -61,18 +62,18 @@ func (s *Scan) unready(snap *snapshotv1.VolumeSnapshot, f *Finding) bool {
 }
 
 // driverOf is the driver of the volume that a snapshot is taken of.
-func (s *Scan) driverOf(snap *snapshotv1.VolumeSnapshot) string {
+func driverOf(s *Snapshot, snap *snapshotv1.VolumeSnapshot) string {
 	if claim := snap.Spec.Source.PersistentVolumeClaimName; claim != nil {
 		if volume := s.VolumeOf(snap.Namespace, *claim); volume != nil && volume.Spec.CSI != nil {
 			return volume.Spec.CSI.Driver
 		}
 	}
-	return pv.DriverOf(s.anyClass())
+	return pv.DriverOf(anyClass(s))
 }
 
 // SnapshotClass provides a VolumeSnapshotClass for a driver, with a mark that is a label or an annotation: one that there is gets the mark, or a new one is
 // created.
-func (s *Scan) SnapshotClass(f *Finding, name, driver, verb, mark string) {
+func SnapshotClass(s *Snapshot, f *Finding, name, driver, verb, mark string) {
 	f.Cure = nil
 	for class := range store.All[*snapshotv1.VolumeSnapshotClass](s.View) {
 		switch on := kubecmd.On(class); {
@@ -100,9 +101,9 @@ func (s *Scan) SnapshotClass(f *Finding, name, driver, verb, mark string) {
 }
 
 // unreadySource explains a claim that is made from a snapshot that is not ready.
-func (s *Scan) unreadySource(claim *corev1.PersistentVolumeClaim, f *Finding) bool {
+func unreadySource(s *Snapshot, claim *corev1.PersistentVolumeClaim, f *Finding) bool {
 	snap, found := store.Get[*snapshotv1.VolumeSnapshot](s.View, claim.Namespace, claim.Spec.DataSource.Name)
-	if !found || claim.Spec.DataSource.Kind != "VolumeSnapshot" || !s.unready(snap, f) {
+	if !found || claim.Spec.DataSource.Kind != "VolumeSnapshot" || !unready(s, snap, f) {
 		return false
 	}
 	f.Rule = "A claim is filled from its snapshot only once the snapshot is ready. " + f.Rule
@@ -110,7 +111,9 @@ func (s *Scan) unreadySource(claim *corev1.PersistentVolumeClaim, f *Finding) bo
 }
 
 // elsewhere returns the snapshot that a claim names, and its content, if it is ready in another namespace. A claim can use only those of its own.
-func (s *Scan) elsewhere(claim *corev1.PersistentVolumeClaim) (*snapshotv1.VolumeSnapshot, *snapshotv1.VolumeSnapshotContent) {
+func elsewhere(
+	s *Snapshot, claim *corev1.PersistentVolumeClaim,
+) (*snapshotv1.VolumeSnapshot, *snapshotv1.VolumeSnapshotContent) {
 	source := claim.Spec.DataSource
 	if source == nil || source.Kind != "VolumeSnapshot" {
 		return nil, nil

@@ -16,6 +16,7 @@ import (
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/why/internal/nodes"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -24,7 +25,7 @@ type storageRule struct {
 	says, rule, source string
 	links              []string
 	pinned             bool // it is about where the volumes can be used
-	cure               func(s *Scan, pod *corev1.Pod) []Cure
+	cure               func(s *Snapshot, pod *corev1.Pod) []Cure
 }
 
 var storageRules = []storageRule{
@@ -58,34 +59,35 @@ var storageRules = []storageRule{
 }
 
 // VolumeElsewhere explains a pod that finds no node because of its volumes.
-func (s *Scan) VolumeElsewhere(pod *corev1.Pod) *Finding {
-	message, f := s.Nodes.Unscheduled(pod)
+func VolumeElsewhere(s *Snapshot, pod *corev1.Pod) *Finding {
+	message, f := nodes.Unscheduled(s, pod)
 	for i := range storageRules {
 		r := &storageRules[i]
 		if message == "" || !strings.Contains(message, r.says) {
 			continue
 		}
 		f.Rule, f.Source, f.Links, f.Cure = r.rule, r.source, r.links, r.cure(s, pod)
-		if nodes := s.Nodes.Reachable(pod); r.pinned && len(nodes) > 0 {
-			s.Nodes.HeldOff(&f, pod, nodes)
-			if f.InTheWay = stuck.NamesOf(s.Nodes.InTheWay(pod, nodes)); f.InTheWay != nil { // its data need not go for pods that can run elsewhere
+		if reachable := nodes.Reachable(s, pod); r.pinned && len(reachable) > 0 {
+			nodes.HeldOff(s, &f, pod, reachable)
+			f.Unscheduled.InTheWay = stuck.NamesOf(nodes.InTheWay(s, pod, reachable))
+			if f.Unscheduled.InTheWay != nil { // its data need not go for pods that can run elsewhere
 				f.Cure = nil
 			}
-			f.Cure = slices.Concat(s.Renewal(pod), s.Nodes.RoomCure(pod, nodes), f.Cure)
-			s.Nodes.BlamePlacement(&f, pod, nodes)
-			s.Nodes.SpreadUnevenly(&f, pod, nodes)
-			s.boundTooEarly(pod, &f)
+			f.Cure = slices.Concat(stuck.Renewal(s, pod), nodes.RoomCure(s, pod, reachable), f.Cure)
+			nodes.BlamePlacement(s, &f, pod, reachable)
+			nodes.SpreadUnevenly(s, &f, pod, reachable)
+			boundTooEarly(s, pod, &f)
 		} else if r.pinned {
-			s.nodesGone(&f, pod)
+			nodesGone(s, &f, pod)
 		} else {
-			f.Accused = s.unclaimed(pod)
+			f.Accused = unclaimed(s, pod)
 			if set := s.SetOf(pod); set == nil && strings.Contains(message, "not found") {
-				s.claimed(pod, &f)
+				claimed(s, pod, &f)
 			}
-			f.Cure = append(s.Backups.MissingClaims(pod, &f), f.Cure...)
-			s.Backups.NotBackedUp(pod, &f)
+			f.Cure = append(MissingClaims(s, pod, &f), f.Cure...)
+			NotBackedUp(s, pod, &f)
 		}
-		f.Details = append(f.Details, s.Nodes.ByNode(pod)...)
+		f.Details = append(f.Details, nodes.ByNode(s, pod)...)
 		return &f
 	}
 	return nil
@@ -93,7 +95,7 @@ func (s *Scan) VolumeElsewhere(pod *corev1.Pod) *Finding {
 
 // AwaitsVolume explains a pod that has been given a node, and a claim of which gets no volume there. The scheduler binds the pod after its claims. It waits for them
 // for ten minutes, and then starts over.
-func (s *Scan) AwaitsVolume(pod *corev1.Pod) *Finding {
+func AwaitsVolume(s *Snapshot, earlier Earlier, pod *corev1.Pod) *Finding {
 	c := condition.Pod(&pod.Status, corev1.PodScheduled)
 	born := s.LastAbout("Pod", snapshot.NameOf(pod), trace.VerbCreate, "")
 	if pod.Spec.NodeName != "" || pod.DeletionTimestamp != nil || c != nil && !strings.Contains(c.Message, "binding volumes") || born == nil || !s.Impatient(born.At) {
@@ -105,7 +107,7 @@ func (s *Scan) AwaitsVolume(pod *corev1.Pod) *Finding {
 			continue
 		}
 		f := Finding{State: snapshot.StateOf(pod), Since: born.At, Forever: true, From: []int{born.Seq}}
-		if s.unbound(claim, &f) {
+		if unbound(s, earlier, claim, &f) {
 			f.Rule = "The scheduler has chosen a node for " + pod.Name + " but binds the pod only once its claim " + name + " has a volume. " + f.Rule
 			f.Source = "pkg/scheduler/framework/plugins/volumebinding/binder.go:BindPodVolumes; " + f.Source
 			return &f
@@ -115,9 +117,9 @@ func (s *Scan) AwaitsVolume(pod *corev1.Pod) *Finding {
 }
 
 // AwaitsClaim explains a pod that has its node and a claim without a volume.
-func (s *Scan) AwaitsClaim(pod *corev1.Pod) *Finding {
+func AwaitsClaim(s *Snapshot, earlier Earlier, pod *corev1.Pod) *Finding {
 	born := s.LastAbout("Pod", snapshot.NameOf(pod), trace.VerbCreate, "")
-	if !stuck.Starting(pod) || !s.Nodes.BypassesScheduler(pod) || born == nil || !s.Impatient(born.At) {
+	if !stuck.Starting(pod) || !nodes.BypassesScheduler(s, pod) || born == nil || !s.Impatient(born.At) {
 		return nil
 	}
 	for _, name := range snapshot.ClaimsOf(pod) {
@@ -131,10 +133,10 @@ func (s *Scan) AwaitsClaim(pod *corev1.Pod) *Finding {
 				pod.Name, pod.Spec.NodeName, name)
 			f.Source = "kubernetes.io/docs/concepts/storage/storage-classes; pkg/scheduler/framework/plugins/volumebinding/binder.go:BindPodVolumes"
 			f.Links = []string{"https://github.com/kubernetes/kubernetes/issues/95767"}
-			f.Cure = s.Nodes.ScheduledCure(s.SetOf(pod), pod)
+			f.Cure = nodes.ScheduledCure(s, s.SetOf(pod), pod)
 			return f
 		}
-		if s.unbound(claim, f) {
+		if unbound(s, earlier, claim, f) {
 			f.Rule = "The kubelet starts a pod's containers only after all its volumes are mounted. Claim " + name + " has no volume. " + f.Rule
 			return f
 		}
@@ -143,10 +145,10 @@ func (s *Scan) AwaitsClaim(pod *corev1.Pod) *Finding {
 }
 
 // unclaimed is the deletion of a claim that a pod lacks, or whose successor has no volume, or of the class that is to create one; 0 if none was deleted.
-func (s *Scan) unclaimed(pod *corev1.Pod) int {
+func unclaimed(s *Snapshot, pod *corev1.Pod) int {
 	for _, name := range snapshot.ClaimsOf(pod) {
 		if claim, there := store.Get[*corev1.PersistentVolumeClaim](s.View, pod.Namespace, name); there && claim.Status.Phase == corev1.ClaimPending {
-			if deleted := s.classDeleted(pv.ClassOf(claim)); deleted != nil {
+			if deleted := classDeleted(s, pv.ClassOf(claim)); deleted != nil {
 				return deleted.Seq
 			}
 		}
@@ -161,14 +163,14 @@ func (s *Scan) unclaimed(pod *corev1.Pod) int {
 const WentWithMachine = "its data went with it"
 
 // nodesGone says first since when no node is left on which a pod's volumes can be used, and accuses what took the last one away.
-func (s *Scan) nodesGone(f *Finding, pod *corev1.Pod) {
+func nodesGone(s *Snapshot, f *Finding, pod *corev1.Pod) {
 	facts := ""
 	for _, name := range snapshot.ClaimsOf(pod) {
 		volume := s.VolumeOf(pod.Namespace, name)
 		if volume == nil || volume.Spec.NodeAffinity == nil || volume.Spec.NodeAffinity.Required == nil {
 			continue
 		}
-		if gone := s.lastNodeFor(volume); gone != nil {
+		if gone := lastNodeFor(s, volume); gone != nil {
 			where := "is on " + gone.Name + ", which"
 			if place := stuck.Topology(volume.Spec.NodeAffinity.Required); place != gone.Name {
 				where = "can be used only in " + place + ", and the last node there, " + gone.Name + ","
@@ -179,32 +181,32 @@ func (s *Scan) nodesGone(f *Finding, pod *corev1.Pod) {
 	}
 	if s.DiskGone(pod) {
 		f.Rule = facts + "It is a local disk of that machine, so " + WentWithMachine + ". " + f.Rule
-		f.DiskGone = true
-		s.newDisks(f, pod)
+		f.Unscheduled.DiskGone = true
+		newDisks(s, f, pod)
 		return
 	}
 	f.Rule = facts + f.Rule
 }
 
 // lastNodeFor is the removal of the last node on which a volume could be used, or nil.
-func (s *Scan) lastNodeFor(volume *corev1.PersistentVolume) *record.Event {
-	return s.Nodes.LastNode(func(node *corev1.Node) bool { return pv.MatchesNode(volume.Spec.NodeAffinity.Required, node) })
+func lastNodeFor(s *Snapshot, volume *corev1.PersistentVolume) *record.Event {
+	return nodes.LastNode(s, func(node *corev1.Node) bool { return pv.MatchesNode(volume.Spec.NodeAffinity.Required, node) })
 }
 
-func pinnedCure(s *Scan, pod *corev1.Pod) []Cure {
-	return append(s.Nodes.NewNodeCure(pod), s.EmptyCure(pod)...)
+func pinnedCure(s *Snapshot, pod *corev1.Pod) []Cure {
+	return append(nodes.NewNodeCure(s, pod), EmptyCure(s, pod)...)
 }
 
 // EmptyCure lets a pod begin with new volumes.
-func (s *Scan) EmptyCure(pod *corev1.Pod) (cure []Cure) {
+func EmptyCure(s *Snapshot, pod *corev1.Pod) (cure []Cure) {
 	for _, name := range snapshot.ClaimsOf(pod) {
-		cure = append(cure, stuck.Typed(kubecmd.Named(store.PersistentVolumeClaim, pod.Namespace, name).Delete(kubecmd.NoWait).Then(kubecmd.On(pod).Delete())).WithRemarks(s.EmptyRemark(pod)))
+		cure = append(cure, stuck.Typed(kubecmd.Named(store.PersistentVolumeClaim, pod.Namespace, name).Delete(kubecmd.NoWait).Then(kubecmd.On(pod).Delete())).WithRemarks(EmptyRemark(s, pod)))
 	}
 	return cure
 }
 
 // EmptyRemark says when a pod may begin with a new volume.
-func (s *Scan) EmptyRemark(pod *corev1.Pod) stuck.Remark {
+func EmptyRemark(s *Snapshot, pod *corev1.Pod) stuck.Remark {
 	if set := s.SetOf(pod); set == nil || identity.Replicas(set) < 2 {
 		return stuck.Remark{Danger: true, Text: stuck.Danger + "no other pod has the data, so it must come from a backup"}
 	}
@@ -214,14 +216,14 @@ func (s *Scan) EmptyRemark(pod *corev1.Pod) stuck.Remark {
 // FromPeers is said of a pod that begins with a new volume beside others.
 const FromPeers = stuck.Danger + "only if the database can fill a new volume from its peers"
 
-func claimCure(_ *Scan, pod *corev1.Pod) (cure []Cure) {
+func claimCure(_ *Snapshot, pod *corev1.Pod) (cure []Cure) {
 	for _, name := range snapshot.ClaimsOf(pod) {
 		cure = append(cure, stuck.FixFirst("PersistentVolumeClaim "+name, ": the pod is then scheduled"))
 	}
 	return cure
 }
 
-func goneCure(s *Scan, pod *corev1.Pod) []Cure {
+func goneCure(s *Snapshot, pod *corev1.Pod) []Cure {
 	data := "the data of a deleted claim is gone"
 	for volume := range store.All[*corev1.PersistentVolume](s.View) {
 		if of := volume.Spec.ClaimRef; of != nil && of.Namespace == pod.Namespace && slices.Contains(snapshot.ClaimsOf(pod), of.Name) && volume.Status.Phase == corev1.VolumeReleased {

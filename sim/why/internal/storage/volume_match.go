@@ -33,7 +33,7 @@ func asksFor(claim *corev1.PersistentVolumeClaim) string {
 }
 
 // byVolume says of each volume why a claim cannot have it. Free volumes come first, and of these the nearest to a match.
-func (s *Scan) byVolume(claim *corev1.PersistentVolumeClaim) (lines []string) {
+func byVolume(s *Snapshot, claim *corev1.PersistentVolumeClaim) (lines []string) {
 	const most = 6
 	volumes := slices.Collect(store.All[*corev1.PersistentVolume](s.View))
 	distance := func(volume *corev1.PersistentVolume) int {

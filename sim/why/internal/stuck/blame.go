@@ -16,7 +16,7 @@ import (
 )
 
 // BegunBy returns the step of the scenario that an event goes back to, or nil.
-func (s *Scan) BegunBy(seq int) *record.Event {
+func (s *Snapshot) BegunBy(seq int) *record.Event {
 	for e := s.Event(seq); e != nil; e = s.Event(e.Cause) {
 		if e.Kind == trace.KindStep && e.Verb == trace.VerbBegin && !s.ChangesNothing(e) {
 			return e
@@ -27,7 +27,7 @@ func (s *Scan) BegunBy(seq int) *record.Event {
 
 // ChangesNothing reports whether an event is the begin of a step that is only the time that people need, or a command that reads or waits: nothing is stuck
 // because of that.
-func (s *Scan) ChangesNothing(e *record.Event) bool {
+func (s *Snapshot) ChangesNothing(e *record.Event) bool {
 	if e.Kind != trace.KindStep || e.Verb != trace.VerbBegin {
 		return false
 	}
@@ -44,7 +44,7 @@ func (s *Scan) ChangesNothing(e *record.Event) bool {
 
 // blame returns the step of the scenario that brought a finding about, or nil: the one behind the event that its rule accuses, or else the first of
 // its chain, and of these one whose effect lasts before any other.
-func (s *Scan) blame(f *Finding) (first *record.Event) {
+func blame(s *Snapshot, f *Finding) (first *record.Event) {
 	if step := s.BegunBy(f.Accused); step != nil {
 		return step
 	}
@@ -63,12 +63,12 @@ func (s *Scan) blame(f *Finding) (first *record.Event) {
 
 // backdate sees to it that a finding is not put down to what came later. Whatever was stuck before a step began is not stuck because of it, unless the
 // rule itself accuses the step. Anything else has waited only since that step.
-func (s *Scan) backdate(f *Finding) {
-	late, accused := s.firstAfter(f.Since, f.From), s.firstAfter(f.Since, []int{f.Accused})
+func backdate(s *Snapshot, f *Finding) {
+	late, accused := firstAfter(s, f.Since, f.From), firstAfter(s, f.Since, []int{f.Accused})
 	if late == nil && accused == nil {
 		return
 	}
-	was := s.foundBefore(cmp.Or(late, accused), f)
+	was := foundBefore(s, cmp.Or(late, accused), f)
 	switch {
 	case was == nil && late != nil:
 		f.Since = late.At
@@ -82,12 +82,12 @@ func (s *Scan) backdate(f *Finding) {
 		}
 		f.Details = append(f.Details, fmt.Sprintf("before %s at %s something else blocked it: %s", snapshot.TheStep(accused.Name), s.Instant(accused.At), was.Rule))
 	default:
-		s.comesOnTop(f, was, cmp.Or(late, accused))
+		comesOnTop(s, f, was, cmp.Or(late, accused))
 	}
 }
 
 // firstAfter is the first step after an instant to which one of some events goes back, or nil.
-func (s *Scan) firstAfter(at time.Duration, events []int) (first *record.Event) {
+func firstAfter(s *Snapshot, at time.Duration, events []int) (first *record.Event) {
 	for _, seq := range events {
 		if step := s.BegunBy(seq); step != nil && step.At > at && (first == nil || step.Seq < first.Seq) {
 			first = step
@@ -103,31 +103,25 @@ func (f *Finding) replaces(was *Finding) bool {
 }
 
 // comesOnTop adds the trouble that a later step brought to the one before it, which lasts: to end one of them is not enough.
-func (s *Scan) comesOnTop(f, was *Finding, late *record.Event) {
+func comesOnTop(s *Snapshot, f, was *Finding, late *record.Event) {
 	f.From, f.Accused = slices.Clone(was.From), was.Accused
 	f.Details = append(slices.Clone(was.Details), fmt.Sprintf("since %s at %s there is another problem: %s", snapshot.TheStep(late.Name), f.Clock.At(late.At), f.Rule))
 	f.Rule, f.Cited, f.Source, f.Links = was.Rule, was.Cited, was.Source, was.Links
 	cures := slices.Concat(was.Cure, f.Cure)
 	if len(was.Cure) > 0 && len(f.Cure) > 0 {
-		cures = append([]Cure{s.Both(f, was.Cure[0], f.Cure[0])}, cures...)
+		cures = append([]Cure{Both(s, f, was.Cure[0], f.Cure[0])}, cures...)
 	}
 	f.Cure = cures
 	f.Needs(was.Files)
 }
 
 // foundBefore is what was found about the same thing just before a step began; nil if it was not stuck then.
-func (s *Scan) foundBefore(step *record.Event, f *Finding) *Finding {
+func foundBefore(s *Snapshot, step *record.Event, f *Finding) *Finding {
 	at := step.At - time.Nanosecond
-	found, known := s.earlier[at]
-	if !known {
-		found = s.FindAt(at)
-		if s.earlier == nil {
-			s.earlier = map[time.Duration][]Finding{}
-		}
-		s.earlier[at] = found
-	}
+	type key time.Duration
+	found := Cached(s, key(at), func() []Finding { return s.FindAt(at) })
 	for i := range found {
-		if was := &found[i]; was.Object == f.Object && was.Group == f.Group && was.Since <= f.Since {
+		if was := &found[i]; was.Object == f.Object && was.AboutMembers() == f.AboutMembers() && was.Since <= f.Since {
 			return was
 		}
 	}

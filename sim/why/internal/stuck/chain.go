@@ -16,7 +16,7 @@ const longest = 10
 
 // chain reads back what led to the events, oldest first. Messages, requests, and changes and steps that say nothing are left out; of a chain that
 // is still long its middle is.
-func (s *Scan) chain(from []int) []Step {
+func chain(s *Snapshot, from []int) []Step {
 	seen := map[int]bool{}
 	for _, seq := range from {
 		for e := s.Event(seq); e != nil && !seen[e.Seq]; e = s.Event(e.Cause) {
@@ -36,7 +36,7 @@ func (s *Scan) chain(from []int) []Step {
 			steps = append(steps, step)
 		}
 	}
-	steps = s.shortened(steps)
+	steps = shortened(s, steps)
 	for i := 1; i < len(steps); i++ {
 		e, next := s.Event(steps[i-1].Seq), s.Event(steps[i].Seq)
 		steps[i-1].repeated = e.Kind == trace.KindStep && e.Verb == trace.VerbBegin && next.Kind != trace.KindStep && next.Actor == e.Actor && next.Cause == e.Seq
@@ -45,7 +45,7 @@ func (s *Scan) chain(from []int) []Step {
 }
 
 // shortened leaves out the middle of a long chain, but no step of the scenario.
-func (s *Scan) shortened(steps []Step) (kept []Step) {
+func shortened(s *Snapshot, steps []Step) (kept []Step) {
 	for i, step := range steps {
 		if i < longest/2 || i >= len(steps)-longest/2 || s.Event(step.Seq).Kind == trace.KindStep {
 			kept = append(kept, step)

@@ -9,13 +9,14 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/requests"
 )
 
 // LastError is the last error that a client got, or nil.
-func (s *Scan) LastError(client int) error {
+func (s *Snapshot) LastError(client int) error {
 	name := s.Rec.Scenario.Clients[client].Name
 	for i := range slices.Backward(s.Events) {
 		if e := &s.Events[i]; e.Kind == trace.KindRequest && e.Verb == trace.VerbFail {
@@ -28,7 +29,7 @@ func (s *Scan) LastError(client int) error {
 }
 
 // LastAnswer is the text of lastError, or "".
-func (s *Scan) LastAnswer(client int) string {
+func (s *Snapshot) LastAnswer(client int) string {
 	if err := s.LastError(client); err != nil {
 		return err.Error()
 	}
@@ -36,7 +37,7 @@ func (s *Scan) LastAnswer(client int) string {
 }
 
 // WritersOf are the clients that write to a set, by their indices.
-func (s *Scan) WritersOf(set *appsv1.StatefulSet) (clients []int) {
+func (s *Snapshot) WritersOf(set *appsv1.StatefulSet) (clients []int) {
 	for i := range s.Rec.Scenario.Clients {
 		c := &s.Rec.Scenario.Clients[i]
 		service, there := store.Get[*corev1.Service](s.View, c.Namespace, c.Service)
@@ -51,7 +52,7 @@ func (s *Scan) WritersOf(set *appsv1.StatefulSet) (clients []int) {
 }
 
 // UnownedClients says which clients stay connected although a Deployment is scaled to 0, because they belong to none; "" if none do.
-func (s *Scan) UnownedClients() string {
+func (s *Snapshot) UnownedClients() string {
 	var clients, stopped []string
 	for i := range s.Rec.Scenario.Clients {
 		if c := &s.Rec.Scenario.Clients[i]; c.Deployment == "" && s.Asks(i) {
@@ -71,7 +72,7 @@ func (s *Scan) UnownedClients() string {
 }
 
 // FailingClients returns the clients of a set of which all or some requests fail, and since when the first of them does.
-func (s *Scan) FailingClients(set *appsv1.StatefulSet) (clients []int, since time.Duration) {
+func (s *Snapshot) FailingClients(set *appsv1.StatefulSet) (clients []int, since time.Duration) {
 	since = s.At
 	for _, client := range s.ClientsOf(set) {
 		first, fails := requests.Unserved(s.Rec, client, s.At)
@@ -96,7 +97,7 @@ func (s *Scan) FailingClients(set *appsv1.StatefulSet) (clients []int, since tim
 const lull = 10 * time.Second
 
 // ClientsOf returns the clients that ask a set at present, by their indices.
-func (s *Scan) ClientsOf(set *appsv1.StatefulSet) (clients []int) {
+func (s *Snapshot) ClientsOf(set *appsv1.StatefulSet) (clients []int) {
 	for i := range s.Rec.Scenario.Clients {
 		c := &s.Rec.Scenario.Clients[i]
 		service, there := store.Get[*corev1.Service](s.View, c.Namespace, c.Service)
@@ -108,4 +109,22 @@ func (s *Scan) ClientsOf(set *appsv1.StatefulSet) (clients []int) {
 		}
 	}
 	return clients
+}
+
+// PointTo is the cure that moves clients to another cluster.
+func PointTo(s *Snapshot, cluster string, clients []int) Cure {
+	c := Manual("point " + ClientNames(s, clients) + " to " + cluster)
+	for _, i := range clients {
+		c.Do = append(c.Do, lang.MoveClient{Client: s.Rec.Scenario.Clients[i].Name, To: cluster})
+	}
+	return c
+}
+
+// ClientNames returns "client writer", or "clients shop and billing".
+func ClientNames(s *Snapshot, clients []int) string {
+	var names []string
+	for _, i := range clients {
+		names = append(names, s.Rec.Scenario.Clients[i].Name)
+	}
+	return words.Plural(len(names), "client ", "clients ") + words.And(names)
 }

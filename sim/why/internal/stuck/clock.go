@@ -27,7 +27,7 @@ func ParseClock(text string) (time.Duration, error) {
 const Untimed record.Clock = -1
 
 // When returns an instant of a rule or of an end with the words that lead to it, or "" if findings are untimed.
-func (s *Scan) When(lead string, at time.Duration) string {
+func (s *Snapshot) When(lead string, at time.Duration) string {
 	if s.Rec.Clock == Untimed {
 		return ""
 	}

@@ -28,7 +28,7 @@ func (c *Cure) Within(cluster string) {
 func (f *Finding) Name() string { return f.placed(f.Object) }
 
 func (f *Finding) placed(objects string) string {
-	if f.Whole {
+	if f.AboutClusters() {
 		return objects
 	}
 	return record.InCluster(objects, f.Cluster)

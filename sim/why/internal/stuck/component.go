@@ -26,7 +26,7 @@ type Outage struct {
 }
 
 // OutageOf returns what keeps a component, or the API server that it depends on, from its work; nil if nothing does.
-func (s *Scan) OutageOf(component string) *Outage {
+func (s *Snapshot) OutageOf(component string) *Outage {
 	for _, f := range s.FaultsOf("stop", "stale", "slow") {
 		if hit, i := idlenessOf(f); hit == component || hit == ApiServer {
 			return i
@@ -57,7 +57,7 @@ func idlenessOf(f snapshot.Fault) (component string, i *Outage) {
 }
 
 // BlameOutage puts a finding down to the component that would have to act next, and reports whether that is idle. task says what the component has to do.
-func (s *Scan) BlameOutage(f *Finding, component, task string) bool {
+func BlameOutage(s *Snapshot, f *Finding, component, task string) bool {
 	i := s.OutageOf(component)
 	if i == nil || !s.Impatient(i.Begun.At) {
 		return false
@@ -72,7 +72,7 @@ func (s *Scan) BlameOutage(f *Finding, component, task string) bool {
 const ComponentSource = "kubernetes.io/docs/concepts/overview/components"
 
 // LastWork is the last event that gave the controller of a set something to do: a change of the set, or the end of a pod that is missing now.
-func (s *Scan) LastWork(set *appsv1.StatefulSet) *record.Event {
+func (s *Snapshot) LastWork(set *appsv1.StatefulSet) *record.Event {
 	last := s.Last("StatefulSet", snapshot.NameOf(set), func(e *record.Event) bool { return e.Verb == trace.VerbCreate || e.Verb == trace.VerbUpdate })
 	for _, name := range s.Absent(set) {
 		if gone := s.LastAbout("Pod", trace.Name(set.Namespace, name), trace.VerbRemove, ""); gone != nil && (last == nil || gone.Seq > last.Seq) {

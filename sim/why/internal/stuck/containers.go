@@ -19,7 +19,7 @@ import (
 
 // Stopping is what made the kubelet begin to end a deleted pod's containers, and the grace period that it gives them: the deletion, or a probe that had
 // given one up before. It is nil if the kubelet has not begun.
-func (s *Scan) Stopping(pod *corev1.Pod) (begun *record.Event, grace time.Duration) {
+func (s *Snapshot) Stopping(pod *corev1.Pod) (begun *record.Event, grace time.Duration) {
 	for _, e := range s.Life(pod) {
 		given, deletes := e.Data.(trace.Grace)
 		switch {
@@ -39,7 +39,7 @@ func (s *Scan) Stopping(pod *corev1.Pod) (begun *record.Event, grace time.Durati
 
 // givesUp returns the event by which a probe gives up a container, with the time that this has to end; nil if it is no such event, or if the container
 // has been started since.
-func (s *Scan) givesUp(pod *corev1.Pod, kill *record.Event) (*record.Event, time.Duration) {
+func (s *Snapshot) givesUp(pod *corev1.Pod, kill *record.Event) (*record.Event, time.Duration) {
 	name, _, probe := GaveUp(pod, kill)
 	if probe == nil || s.EndedSince(pod, name, kill) {
 		return nil, 0
@@ -59,7 +59,7 @@ func GaveUp(pod *corev1.Pod, e *record.Event) (name, kind string, probe *corev1.
 }
 
 // EndedSince reports whether a container's process has ended after an event.
-func (s *Scan) EndedSince(pod *corev1.Pod, name string, e *record.Event) bool {
+func (s *Snapshot) EndedSince(pod *corev1.Pod, name string, e *record.Event) bool {
 	started := s.LastAbout(trace.KindContainer, snapshot.NameOf(pod)+"/"+name, trace.VerbStart, "")
 	return started != nil && started.Seq > e.Seq
 }
@@ -75,8 +75,9 @@ func GraceOf(pod *corev1.Pod, probe *corev1.Probe) time.Duration {
 	return 30 * time.Second
 }
 
-// NotReady returns since when a pod that runs has not been Ready, if that is long, and the last word of its probes.
-func (s *Scan) NotReady(pod *corev1.Pod) (f *Finding, says kubelet.ProbeFailed) {
+// NotReadyDraft returns since when a pod that runs has not been Ready, if that is long, and the last word of its
+// probes.
+func NotReadyDraft(s *Snapshot, pod *corev1.Pod) (f *Finding, says kubelet.ProbeFailed) {
 	if pod.DeletionTimestamp != nil || pod.Status.Phase != corev1.PodRunning || condition.PodReady(pod) || !s.NodeReports(pod) {
 		return nil, says
 	}
@@ -101,7 +102,7 @@ func (s *Scan) NotReady(pod *corev1.Pod) (f *Finding, says kubelet.ProbeFailed) 
 }
 
 // LastStart is the last start of one of a pod's containers, or nil.
-func (s *Scan) LastStart(pod *corev1.Pod) *record.Event {
+func (s *Snapshot) LastStart(pod *corev1.Pod) *record.Event {
 	var latest *record.Event
 	for _, list := range [][]corev1.Container{pod.Spec.InitContainers, pod.Spec.Containers} {
 		for i := range list {
@@ -114,7 +115,7 @@ func (s *Scan) LastStart(pod *corev1.Pod) *record.Event {
 }
 
 // Listener is the container of a pod that runs the process of its set, with the ports at which that listens.
-func (s *Scan) Listener(set *appsv1.StatefulSet, spec *corev1.PodSpec) (*corev1.Container, lang.Ports) {
+func (s *Snapshot) Listener(set *appsv1.StatefulSet, spec *corev1.PodSpec) (*corev1.Container, lang.Ports) {
 	runs := s.Rec.Scenario.Runs.Of(set)
 	return &spec.Containers[max(0, slices.IndexFunc(spec.Containers, func(c corev1.Container) bool { return c.Name == runs.Container }))], runs.Listens
 }

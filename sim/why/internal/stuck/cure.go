@@ -154,7 +154,8 @@ func (c Cure) After(first ...Cure) Cure {
 	return joined
 }
 
-// With is a cure that does what another one does, too. It may put their commands into words, so rules call Scan.Both instead.
+// With is a cure that does what another one does, too. It may put their commands into words, so rules call Both
+// instead.
 func (c Cure) With(other Cure) Cure {
 	both := Manual("both are needed: " + c.What() + "; then: " + other.What())
 	if c.Typed() && other.Typed() {

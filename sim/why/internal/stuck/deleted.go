@@ -12,7 +12,7 @@ import (
 const AsItWas = " as it was before it was deleted"
 
 // LastDeleted is something that was deleted, as it was until then, ready to be applied again, and its deletion; nil if there was none of that name.
-func (s *Scan) LastDeleted(kind store.Kind, namespace, name string) (store.Object, *record.Event) {
+func (s *Snapshot) LastDeleted(kind store.Kind, namespace, name string) (store.Object, *record.Event) {
 	gone := s.Last(kind.String(), trace.Name(namespace, name), func(e *record.Event) bool { return e.Verb == trace.VerbDelete || e.Verb == trace.VerbRemove })
 	if gone == nil {
 		return nil, nil

@@ -11,7 +11,7 @@ import (
 )
 
 // DNSFaults are the faults because of which names are not resolved: those of the answers, and those of CoreDNS itself.
-func (s *Scan) DNSFaults() []snapshot.Fault {
+func (s *Snapshot) DNSFaults() []snapshot.Fault {
 	return slices.Concat(s.FaultsOf("dns"), slices.DeleteFunc(s.FaultsOf("stop", "slow"), func(f snapshot.Fault) bool {
 		const dns = "coredns"
 		switch do := f.Step.Do.(type) {
@@ -25,7 +25,7 @@ func (s *Scan) DNSFaults() []snapshot.Fault {
 }
 
 // NetworkFaults are the faults that keep programs from each other: of the network, and of the names.
-func (s *Scan) NetworkFaults() []snapshot.Fault {
+func (s *Snapshot) NetworkFaults() []snapshot.Fault {
 	return slices.Concat(s.FaultsOf("partition", "hold", "degrade"), s.DNSFaults())
 }
 
@@ -50,7 +50,7 @@ func FaultStarts(faults []snapshot.Fault) (from []int) {
 const resolverTimeout = 5 * time.Second
 
 // BlameOtherCluster puts a finding down to another cluster that is lost, or to the cut link to it, and reports whether there is such a fault.
-func (s *Scan) BlameOtherCluster(other string, f *Finding) bool {
+func BlameOtherCluster(s *Snapshot, other string, f *Finding) bool {
 	if faults := s.Blackouts(other); len(faults) > 0 {
 		f.Details = append(f.Details, other+" has been without power since "+s.Instant(faults[0].Begun.At))
 		f.From, f.Accused = append(f.From, FaultStarts(faults)...), faults[0].Begun.Seq

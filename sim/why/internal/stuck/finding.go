@@ -7,19 +7,14 @@ import (
 	"strings"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/objects/policy"
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/jsonout"
-	"statefulsim/sim/view/story"
 )
 
 // Finding is one thing that is stuck.
@@ -44,77 +39,55 @@ type Finding struct {
 
 	Bugs defect.List `json:"bugs,omitempty"` // of sim, in the trials of its cures
 
-	Cited        citation      `json:"-"`
-	LikeLater    bool          `json:"-"` // some of those in Like have been stuck for less long
-	Related      []string      `json:"-"` // other objects whose trouble it is, too
-	From         []int         `json:"-"` // the events that the chain is read back from
-	Accused      int           `json:"-"` // the event that the rule puts it down to, if that is not simply where the chain begins; 0 for none
-	Due          time.Duration `json:"-"` // when Until comes; 0 if that is not known
-	Sides        bool          `json:"-"` // it is about the clients of sets that follow each other
-	PodRule      int           `json:"-"` // which of the rules about pods found it; 0 for all others
-	ProblemRules []string      `json:"-"` // the rules of troubles that Rule has
-	UntilOf      string        `json:"-"` // Until with the name of its pod, for a finding about something else; "" if Until names it
-	Owner        types.UID     `json:"-"` // the owner of the pod that it is about; "" for other objects
-	HoldsUp      string        `json:"-"` // the one of its details that says which CronJob the pod holds up; "" if it holds up none
+	// What led to it. Complete makes Chain, Because and Cause of the first two.
+	From    []int  `json:"-"` // the events that the chain is read back from
+	Accused int    `json:"-"` // the event that is to blame, if that is not where the chain begins; 0 for none
+	Cause   string `json:"-"` // Because, without saying that it is a step
 
-	Files map[string][]lang.Manifest `json:"-"` // what the cures apply
+	// What Until says, as values.
+	Due     time.Duration `json:"-"` // when it comes; 0 if that is not known
+	Ending  Ending        `json:"-"`
+	Hoped   bool          `json:"-"` // it is to be expected, and no more
+	UntilOf string        `json:"-"` // Until with the name of its pod, for other findings; "" if Until names the pod
 
-	Context string `json:"-"` // that its commands name, if it is about a real cluster
+	// What State and Details say, as values.
+	Symptom     Symptom     `json:"-"`
+	Probe       string      `json:"-"` // what the probe that fails has said last; "" if none does
+	Unscheduled Unscheduled `json:"-"`
 
-	Cause string       `json:"-"` // Because, without saying that it is a step
-	Clock record.Clock `json:"-"` // how its texts give instants
+	// What it takes to try the fixes.
+	Goal   Goal                       `json:"-"`
+	Files  map[string][]lang.Manifest `json:"-"` // what they apply
+	Vacant []string                   `json:"-"` // PVCs whose volumes have nothing left to lose
 
-	Unschedulable string `json:"-"` // the scheduler's own message about the pod, if it finds no node
+	// How it relates to other findings.
+	Related   []string  `json:"-"` // other objects whose trouble it is, too
+	Owner     types.UID `json:"-"` // of its pod or PVC; findings of one owner may be merged
+	PodRule   int       `json:"-"` // which of the rules about pods found it, from 1; 0 for all others
+	LikeLater bool      `json:"-"` // some of those in Like have been stuck for less long
 
-	// What package cure needs to know, to tell whether a cure helps.
-	Hoped   bool                `json:"-"` // Until is what is to be expected, and no more
-	Newest  bool                `json:"-"` // it is about pods that have an old template
-	Group   bool                `json:"-"` // it is about a set's members, not its pods
-	Member  bool                `json:"-"` // it is about the member of a database in a pod, which is to serve
-	Evicts  *corev1.Pod         `json:"-"` // the pod that is to be evicted
-	Resized bool                `json:"-"` // it is about a resize, not about whether the pod runs or the claim is Bound
-	Serves  bool                `json:"-"` // it is about the database in a pod, which is Ready
-	Emptied bool                `json:"-"` // it is about the data that the database in a pod lacks
-	Stale   bool                `json:"-"` // it is about old values that clients read, because the member in a pod has missed writes
-	Later   []string            `json:"-"` // it is about these pods of a set, which are to be created and Ready
-	Vacant  []string            `json:"-"` // claims whose volumes have nothing left to lose
-	Clients []int               `json:"-"` // it is about these clients of a Service, by their indices, which are to be served
-	Late    bool                `json:"-"` // some requests of these clients succeed, and each is to
-	Deleted bool                `json:"-"` // it is about an object that was deleted and stays
-	Anew    *appsv1.StatefulSet `json:"-"` // it is about a set that has to be created again
-	Unled   *appsv1.StatefulSet `json:"-"` // it is about a set that has no primary
-	Parts   *PartsGoal          `json:"-"` // it is about the parts of a database
-	Follows bool                `json:"-"` // it is about a set that is to get the writes of another
-	Urgent  bool                `json:"-"` // to wait for its end does harm
-	Healed  bool                `json:"-"` // Until is the end of a fault, which may have done lasting damage
-	Breaks  bool                `json:"-"` // it does more harm the longer it lasts: two primaries, or two processes of a pod
-
-	Spell time.Duration `json:"-"` // it is about a container that ends again and again, and ran for so long the last time; or about a set that is scaled so often
-	Takes time.Duration `json:"-"` // a start takes so much longer than usual, also after a cure
-
-	Operated bool         `json:"-"` // it is about what the operator of a set has been asked for
-	Instance store.Object `json:"-"` // it is about this instance of a ResourceGraphDefinition
-
-	Federated bool `json:"-"` // it is about a Federated object that has not reached all its clusters
-
-	Whole bool   `json:"-"` // it is about a whole cluster, or a link between two
-	Cut   string `json:"-"` // it is about a link that this step has cut
-
-	Symptom  Symptom `json:"-"` // what State says
-	Probe    string  `json:"-"` // what the probe that fails has said last; "" if none does
-	Detaches bool    `json:"-"` // it ends when a volume is detached by force
-
-	DiskGone bool `json:"-"` // the pod's data went with the machine whose disk held it
-
-	InTheWay []string `json:"-"` // the Deployments whose pods have the place that it needs
-
-	Barred []policy.Connection `json:"-"` // it is about NetworkPolicies that are to allow these
-	Behind *Finding            `json:"-"` // … and this follows from them; nil if nothing has failed yet
-
-	ToSet *appsv1.StatefulSet `json:"-"` // it is about a Service that is to lead to this set, although its clients are still served
-
-	Strangers []*corev1.Pod `json:"-"` // it is about a Service that is to lead to these pods no more
+	// How it is shown.
+	Cited   citation     `json:"-"`
+	Clock   record.Clock `json:"-"` // how its texts give instants
+	Context string       `json:"-"` // that its commands name, if it is about a real cluster
 }
+
+// Unscheduled is why a pod finds no node. It is zero in other findings.
+type Unscheduled struct {
+	Message  string   // the scheduler's own
+	InTheWay []string // the Deployments whose pods have the place that it needs
+	DiskGone bool     // its data went with the machine whose disk held it
+}
+
+// Ending is an end of a finding that other packages ask for.
+type Ending int
+
+// The endings.
+const (
+	OtherEnding  Ending = iota
+	FaultHealed         // a fault ends, which may have done lasting damage
+	ForcedDetach        // a volume is detached by force
+)
 
 // Symptom is a state that other packages ask for.
 type Symptom int
@@ -165,25 +138,12 @@ const UsualPatience = 30 * time.Second
 // Urgency ranks findings: what does more harm the longer it lasts, then what needs a command at once so that no copy is lost, then all others.
 func (f *Finding) Urgency() int {
 	switch {
-	case f.Breaks:
+	case f.Breaks():
 		return 2
 	case len(f.Cure) > 0 && f.Cure[0].First && f.Cure[0].Typed():
 		return 1
 	}
 	return 0
-}
-
-// PartsGoal is how well all parts of a database have to be for a finding to be over.
-type PartsGoal struct {
-	Database string
-	Word     string // what its users call a part
-	Intact   bool   // it is not enough that they take writes
-}
-
-// Reached reports whether the parts are so well in a frame.
-func (g *PartsGoal) Reached(s *lang.Scenario, now *record.Frame) bool {
-	d := story.Surveyed(s, g.Database, now.Members)
-	return d != nil && (d.Worst() == story.Intact || !g.Intact && d.Worst() == story.Degraded)
 }
 
 // BorrowCure is the first cure that can be tried of another trouble from which this one follows.

@@ -24,7 +24,7 @@ func DiskGone(view *store.View, volume *corev1.PersistentVolume) bool {
 }
 
 // DiskGone reports whether one of a pod's volumes is a disk of a machine that no longer exists: no new node brings it back.
-func (s *Scan) DiskGone(pod *corev1.Pod) bool {
+func (s *Snapshot) DiskGone(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(snapshot.ClaimsOf(pod), func(claim string) bool { return DiskGone(s.View, s.VolumeOf(pod.Namespace, claim)) })
 }
 
@@ -34,7 +34,7 @@ func OnMachine(volume *corev1.PersistentVolume) bool {
 }
 
 // OthersGone reports whether other pods of its set have lost their disks.
-func (s *Scan) OthersGone(pod *corev1.Pod) bool {
+func (s *Snapshot) OthersGone(pod *corev1.Pod) bool {
 	set := s.SetOf(pod)
 	return set != nil && slices.ContainsFunc(s.PodsOf(set), func(other *corev1.Pod) bool { return other != pod && s.DiskGone(other) })
 }

@@ -8,33 +8,34 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/story"
 )
 
 // HasOperator reports whether the scenario gives a set an operator for more than failover.
-func (s *Scan) HasOperator(set *appsv1.StatefulSet) bool {
+func (s *Snapshot) HasOperator(set *appsv1.StatefulSet) bool {
 	return s.Rec.Scenario.Runs.Of(set).Operator.Exists()
 }
 
 // RunsRaft reports whether a set runs hashicorp/raft, whose peers report no troubles: rules of its own explain it.
-func (s *Scan) RunsRaft(set *appsv1.StatefulSet) bool {
+func (s *Snapshot) RunsRaft(set *appsv1.StatefulSet) bool {
 	return s.Rec.Scenario.Runs.Of(set).Kind == lang.Raft
 }
 
 // ReportsState reports whether the members of a set report what they need and what troubles them, so that the rules here need not know their kind.
-func (s *Scan) ReportsState(set *appsv1.StatefulSet) bool {
+func (s *Snapshot) ReportsState(set *appsv1.StatefulSet) bool {
 	return set != nil && story.Reports(s.Rec.Scenario.Runs.Of(set))
 }
 
 // NeedsQuorum reports whether the members of a set need a quorum of themselves.
-func (s *Scan) NeedsQuorum(set *appsv1.StatefulSet) bool {
+func (s *Snapshot) NeedsQuorum(set *appsv1.StatefulSet) bool {
 	return s.Rec.Scenario.Runs.Of(set).Is().Family == lang.Quorum
 }
 
 // HasFailover reports whether an operator finds another primary for a set if it loses its own. One member alone has none.
-func (s *Scan) HasFailover(set *appsv1.StatefulSet) bool {
+func (s *Snapshot) HasFailover(set *appsv1.StatefulSet) bool {
 	return WantedBy(set) > 1 && s.Rec.Scenario.Runs.Of(set).Replication.Failover != lang.FailoverNever
 }
 
@@ -70,4 +71,28 @@ func ReportsWithin(pod *corev1.Pod) (longest time.Duration) {
 		}
 	}
 	return longest
+}
+
+// Quit returns the event with which the last process of a pod's member gave up; nil if it ended otherwise.
+func Quit(s *Snapshot, pod *corev1.Pod) *record.Event {
+	name, ended := snapshot.NameOf(pod), 0 // the processes that have opened their files and ended since
+	if MemberIn(s.Frame, name) != nil {
+		ended = -1
+	}
+	halt := s.Last(trace.KindMember, name, func(e *record.Event) bool {
+		if e.Verb == trace.VerbOpen {
+			ended++
+		}
+		return e.Verb == trace.VerbHalt && Troubling(e)
+	})
+	if life := s.Life(pod); halt == nil || ended > 0 || len(life) > 0 && halt.Seq < life[0].Seq {
+		return nil
+	}
+	return halt
+}
+
+// Troubling reports whether an event reports a member's problem.
+func Troubling(e *record.Event) bool {
+	trouble, _ := e.Data.(*trace.Trouble)
+	return trouble != nil
 }

@@ -132,7 +132,7 @@ func Parallel(set *appsv1.StatefulSet) bool {
 }
 
 // OwnerOf is what has a pod created: its set, or the CronJob of its Job. A pod that nothing creates is its own owner.
-func (s *Scan) OwnerOf(pod *corev1.Pod) types.UID {
+func (s *Snapshot) OwnerOf(pod *corev1.Pod) types.UID {
 	if _, cron := s.JobOf(pod); cron != nil {
 		return cron.UID
 	}
@@ -143,7 +143,7 @@ func (s *Scan) OwnerOf(pod *corev1.Pod) types.UID {
 }
 
 // JobOf returns the Job of a pod, and the CronJob of that, or nil.
-func (s *Scan) JobOf(pod *corev1.Pod) (job *batchv1.Job, cron *batchv1.CronJob) {
+func (s *Snapshot) JobOf(pod *corev1.Pod) (job *batchv1.Job, cron *batchv1.CronJob) {
 	owner := metav1.GetControllerOfNoCopy(pod)
 	if owner == nil || owner.Kind != store.Job.String() {
 		return nil, nil
@@ -156,7 +156,7 @@ func (s *Scan) JobOf(pod *corev1.Pod) (job *batchv1.Job, cron *batchv1.CronJob) 
 }
 
 // CronOf returns the CronJob that owns a Job, or nil.
-func (s *Scan) CronOf(job *batchv1.Job) *batchv1.CronJob {
+func (s *Snapshot) CronOf(job *batchv1.Job) *batchv1.CronJob {
 	if owner := metav1.GetControllerOfNoCopy(job); owner != nil {
 		if cron, there := store.Get[*batchv1.CronJob](s.View, job.Namespace, owner.Name); there {
 			return cron
@@ -166,7 +166,7 @@ func (s *Scan) CronOf(job *batchv1.Job) *batchv1.CronJob {
 }
 
 // SetBehind is the set whose pods a Service leads to, whatever labels they are given while they run; nil if there is none.
-func (s *Scan) SetBehind(service *corev1.Service) *appsv1.StatefulSet {
+func (s *Snapshot) SetBehind(service *corev1.Service) *appsv1.StatefulSet {
 	for set := range store.In[*appsv1.StatefulSet](s.View, service.Namespace) {
 		same, differs := 0, false
 		for key, value := range service.Spec.Selector {
@@ -185,7 +185,7 @@ func (s *Scan) SetBehind(service *corev1.Service) *appsv1.StatefulSet {
 }
 
 // PodsAndServices are the pods of a set, and the Services that lead to them.
-func (s *Scan) PodsAndServices(set *appsv1.StatefulSet) (parts []string) {
+func (s *Snapshot) PodsAndServices(set *appsv1.StatefulSet) (parts []string) {
 	for _, pod := range s.PodsOf(set) {
 		parts = append(parts, ObjectOf(pod))
 	}
@@ -198,7 +198,7 @@ func (s *Scan) PodsAndServices(set *appsv1.StatefulSet) (parts []string) {
 }
 
 // StillRunning lists a pod's containers that run.
-func (s *Scan) StillRunning(pod *corev1.Pod) (all []*corev1.Container) {
+func (s *Snapshot) StillRunning(pod *corev1.Pod) (all []*corev1.Container) {
 	for i := range pod.Status.ContainerStatuses {
 		if c := &pod.Status.ContainerStatuses[i]; c.State.Running != nil {
 			if spec := Container(pod, c.Name); spec != nil {
@@ -210,7 +210,7 @@ func (s *Scan) StillRunning(pod *corev1.Pod) (all []*corev1.Container) {
 }
 
 // Predecessor is the deletion of the last claim of that name, if the present one is another or there is none; nil if none was deleted.
-func (s *Scan) Predecessor(namespace, name string) *record.Event {
+func (s *Snapshot) Predecessor(namespace, name string) *record.Event {
 	full := name
 	if namespace != corev1.NamespaceDefault {
 		full = namespace + "/" + name
@@ -219,7 +219,7 @@ func (s *Scan) Predecessor(namespace, name string) *record.Event {
 }
 
 // BeganWith describes what the volume of a claim had when the claim was bound to it.
-func (s *Scan) BeganWith(claim *corev1.PersistentVolumeClaim) string {
+func (s *Snapshot) BeganWith(claim *corev1.PersistentVolumeClaim) string {
 	volume, restore := s.VolumeOf(claim.Namespace, claim.Name), claim.Labels[velerov1.RestoreNameLabel]
 	switch source := claim.Spec.DataSource; {
 	case claim.Status.Phase == corev1.ClaimPending && restore != "" && source != nil:
@@ -245,6 +245,6 @@ const (
 )
 
 // LastChange returns the event that gave a Service its present form, or nil.
-func (s *Scan) LastChange(service *corev1.Service) *record.Event {
+func (s *Snapshot) LastChange(service *corev1.Service) *record.Event {
 	return s.Last(store.Service.String(), snapshot.NameOf(service), func(e *record.Event) bool { return e.Verb == trace.VerbCreate || e.Verb == trace.VerbUpdate })
 }

@@ -20,7 +20,7 @@ import (
 )
 
 // MadeFor returns the resource whose real operator has made an object, or nil.
-func (s *Scan) MadeFor(kind store.Kind, namespace, name string) *operated.Database {
+func (s *Snapshot) MadeFor(kind store.Kind, namespace, name string) *operated.Database {
 	key := store.Key{Kind: kind, Namespace: cmp.Or(namespace, metav1.NamespaceDefault), Name: name}
 	for _, m := range s.Rec.Scenario.Objects {
 		if m.MadeFor != nil && store.KeyOf(m.Object) == key {
@@ -31,7 +31,7 @@ func (s *Scan) MadeFor(kind store.Kind, namespace, name string) *operated.Databa
 }
 
 // SetField returns the command that sets a field, such as spec.nodeSets[0].count, of an operator's resource; nil if that is gone.
-func (s *Scan) SetField(at operated.Field, value string) kubecmd.Line {
+func SetField(s *Snapshot, at operated.Field, value string) kubecmd.Line {
 	kind := kinds.InGroup(path.Dir(at.APIVersion), at.Kind)
 	resource, there := s.View.Object(store.Key{Kind: kind, Namespace: at.Namespace, Name: at.Name})
 	if !there {
@@ -49,16 +49,18 @@ func (s *Scan) SetField(at operated.Field, value string) kubecmd.Line {
 
 // throughOperator keeps a cure from printing what only the simulation has, or what an operator would set back. The simulated operator takes
 // its requests as annotations of a StatefulSet; a real one takes them in its own resource. What is tried stays the same.
-func (s *Scan) throughOperator(c *Cure) {
+func throughOperator(s *Snapshot, c *Cure) {
 	var told []string
 	inWords := false
 	for i, command := range c.Shell {
-		words, is := s.forOperator(command.Do)
+		words, is := forOperator(s, command.Do)
 		if !is {
 			if command.Do != nil {
 				c.Shell = slices.Clone(c.Shell)
-				c.Shell[i] = command.RenameRetained(s.realClaim)
-				c.Shell[i].Do = s.withRealClaims(command.Do)
+				c.Shell[i] = command.RenameRetained(func(namespace, name string) string {
+					return realClaim(s, namespace, name)
+				})
+				c.Shell[i].Do = withRealClaims(s, command.Do)
 			}
 			words = s.Command(c.Shell[i : i+1])
 		}
@@ -70,7 +72,7 @@ func (s *Scan) throughOperator(c *Cure) {
 }
 
 // scaleByOperator turns a cure that scales a set into a request to its operator, which would deny the command or undo it.
-func (s *Scan) scaleByOperator(c *Cure) {
+func scaleByOperator(s *Snapshot, c *Cure) {
 	scale, is := c.Scaling()
 	if !is || !c.Typed() || scale.Names[0].Kind != store.StatefulSet.String() {
 		return
@@ -81,14 +83,14 @@ func (s *Scan) scaleByOperator(c *Cure) {
 	case set.Annotations[lang.AskStopped] == "true":
 		c.Retype(kubecmd.On(set).Unannotate(lang.AskStopped))
 	default:
-		c.Retype(s.AskFor(set, int(scale.Replicas)))
+		c.Retype(AskFor(s, set, int(scale.Replicas)))
 	}
 }
 
 // AskFor returns the command that asks the operator of a set for a number of pods.
-func (s *Scan) AskFor(set *appsv1.StatefulSet, pods int) kubecmd.Line {
+func AskFor(s *Snapshot, set *appsv1.StatefulSet, pods int) kubecmd.Line {
 	if d := s.MadeFor(store.StatefulSet, set.Namespace, set.Name); d != nil {
-		if line := s.SetField(d.In(set.Name).CountField(), strconv.Itoa(pods)); line != nil {
+		if line := SetField(s, d.In(set.Name).CountField(), strconv.Itoa(pods)); line != nil {
 			return line
 		}
 	}
@@ -96,12 +98,12 @@ func (s *Scan) AskFor(set *appsv1.StatefulSet, pods int) kubecmd.Line {
 }
 
 // forOperator words a command that cannot be typed into a real cluster because of an operator.
-func (s *Scan) forOperator(command cmdline.Command) (words string, is bool) {
+func forOperator(s *Snapshot, command cmdline.Command) (words string, is bool) {
 	var about cmdline.Objects
 	what := ""
 	switch do := command.(type) {
 	case cmdline.Label:
-		if words, is = s.request(do); is {
+		if words, is = request(s, do); is {
 			return words, true
 		}
 		about, what = do.Objects, "other labels"
@@ -125,7 +127,7 @@ func (s *Scan) forOperator(command cmdline.Command) (words string, is bool) {
 }
 
 // request words an annotation for the simulated operator.
-func (s *Scan) request(do cmdline.Label) (words string, is bool) {
+func request(s *Snapshot, do cmdline.Label) (words string, is bool) {
 	asked := cmdline.Pair{}
 	if len(do.Set) > 0 {
 		asked = do.Set[0]
@@ -159,12 +161,12 @@ func (s *Scan) request(do cmdline.Label) (words string, is bool) {
 }
 
 // withRealClaims gives the claims in a command the names that a real operator gives them.
-func (s *Scan) withRealClaims(command cmdline.Command) cmdline.Command {
+func withRealClaims(s *Snapshot, command cmdline.Command) cmdline.Command {
 	rename := func(o *cmdline.Objects) {
 		o.Names = slices.Clone(o.Names)
 		for i, n := range o.Names {
 			if n.Kind == store.PersistentVolumeClaim.FullName() {
-				o.Names[i].Name = s.realClaim(o.Namespace, n.Name)
+				o.Names[i].Name = realClaim(s, o.Namespace, n.Name)
 			}
 		}
 	}
@@ -183,7 +185,7 @@ func (s *Scan) withRealClaims(command cmdline.Command) cmdline.Command {
 }
 
 // realClaim returns the name that a real operator gives a simulated PVC.
-func (s *Scan) realClaim(namespace, name string) string {
+func realClaim(s *Snapshot, namespace, name string) string {
 	for _, m := range s.Rec.Scenario.Objects {
 		d, set := m.MadeFor, m.Object.GetName()
 		if d == nil || d.In(set) == nil || d.Namespace != cmp.Or(namespace, metav1.NamespaceDefault) {

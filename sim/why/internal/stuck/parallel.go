@@ -14,7 +14,9 @@ import (
 // AllAtOnce lets a set create the pods that wait for another one, and returns the file for that. The policy of a set cannot be changed, but the set can be
 // created again around its pods. Three things would still stop it: names in DNS that lead only to Ready pods, if the pods need names to become Ready; and a
 // pod that hangs in Terminating, which the new set does not adopt, and after which it creates no others. names is the Service of the names, or nil.
-func (s *Scan) AllAtOnce(set *appsv1.StatefulSet, replicas int, names *corev1.Service) (Cure, map[string][]lang.Manifest) {
+func AllAtOnce(
+	s *Snapshot, set *appsv1.StatefulSet, replicas int, names *corev1.Service,
+) (Cure, map[string][]lang.Manifest) {
 	var line, rest kubecmd.Line
 	if names != nil && !names.Spec.PublishNotReadyAddresses {
 		line = line.Then(Publishing(names, true))

@@ -15,17 +15,17 @@ import (
 // This file makes the commands of fixes safe to paste: they name their cluster and namespace, and keep the data of what they delete.
 
 // Context returns the context that commands name, or "".
-func (s *Scan) Context() string { return cmp.Or(s.Here(), s.Rec.Scenario.CommandContext()) }
+func (s *Snapshot) Context() string { return cmp.Or(s.Here(), s.Rec.Scenario.CommandContext()) }
 
 // NamesDefault reports whether commands name the namespace default, because the input does: the reader's current one may be another.
 // Objects without a namespace are in the current one, and their commands need nothing.
-func (s *Scan) NamesDefault() bool {
+func (s *Snapshot) NamesDefault() bool {
 	inDefault := func(m lang.Manifest) bool { return m.ExplicitNamespace() == corev1.NamespaceDefault }
 	return s.Rec.Scenario.CommandContext() != "" || slices.ContainsFunc(s.Rec.Scenario.Objects, inDefault)
 }
 
 // Command returns a line as text, for a sentence that names it.
-func (s *Scan) Command(line kubecmd.Line) string {
+func (s *Snapshot) Command(line kubecmd.Line) string {
 	if s.NamesDefault() {
 		line = line.InDefault()
 	}
@@ -33,7 +33,7 @@ func (s *Scan) Command(line kubecmd.Line) string {
 }
 
 // Address makes the commands of a fix name their namespace, and the context of a real cluster. f has the files that they apply.
-func (s *Scan) Address(f *Finding, c *Cure) {
+func Address(s *Snapshot, f *Finding, c *Cure) {
 	if c.Typed() && s.NamesDefault() {
 		c.Retype(c.Shell.Into(f.namespaceOfFile).InDefault().In(s.Rec.Scenario.CommandContext()))
 	}
@@ -52,7 +52,7 @@ func (f *Finding) namespaceOfFile(file string) (namespace string) {
 }
 
 // keepData makes a fix begin by retaining the volumes that it would destroy, except those that have nothing left to lose.
-func (s *Scan) keepData(f *Finding, c *Cure) {
+func keepData(s *Snapshot, f *Finding, c *Cure) {
 	var first kubecmd.Line
 	for _, volume := range c.Shell.Destroys(s.View) {
 		claim := trace.Name(volume.Spec.ClaimRef.Namespace, volume.Spec.ClaimRef.Name)
@@ -70,10 +70,10 @@ func (s *Scan) keepData(f *Finding, c *Cure) {
 }
 
 // Both returns the fix that does two, one after the other. f has the files that they apply.
-func (s *Scan) Both(f *Finding, first, second Cure) Cure {
+func Both(s *Snapshot, f *Finding, first, second Cure) Cure {
 	for _, c := range []*Cure{&first, &second} {
-		s.keepData(f, c)
-		s.Address(f, c)
+		keepData(s, f, c)
+		Address(s, f, c)
 		c.Shell = c.Shell.In(cmp.Or(c.In, s.Here()))
 	}
 	return first.With(second)

@@ -18,7 +18,7 @@ import (
 
 // Introduced returns the event with which a set's template got what troubles a pod, 0 if it had that from its beginning. The test reports the pod as
 // an older template would have made it whether it would have the same trouble.
-func (s *Scan) Introduced(pod *corev1.Pod, troubled func(older *corev1.Pod) bool) int {
+func (s *Snapshot) Introduced(pod *corev1.Pod, troubled func(older *corev1.Pod) bool) int {
 	set := s.SetOf(pod)
 	if set == nil {
 		return 0
@@ -61,7 +61,7 @@ func defaulted(all []corev1.Toleration) []corev1.Toleration {
 }
 
 // madeRevision is the event with which a template became a set's newest, at first or again.
-func (s *Scan) madeRevision(r *appsv1.ControllerRevision) int {
+func (s *Snapshot) madeRevision(r *appsv1.ControllerRevision) int {
 	if e := s.Last("ControllerRevision", snapshot.NameOf(r), func(e *record.Event) bool { return e.Verb == trace.VerbCreate || e.Verb == trace.VerbUpdate }); e != nil {
 		return e.Seq
 	}
@@ -69,7 +69,7 @@ func (s *Scan) madeRevision(r *appsv1.ControllerRevision) int {
 }
 
 // TemplateChange is the last event that gave a set another template.
-func (s *Scan) TemplateChange(set *appsv1.StatefulSet) int {
+func (s *Snapshot) TemplateChange(set *appsv1.StatefulSet) int {
 	latest := 0
 	for revision := range store.ControlledBy[*appsv1.ControllerRevision](s.View, set.UID) {
 		for _, verb := range []string{trace.VerbCreate, trace.VerbUpdate} {
@@ -82,7 +82,7 @@ func (s *Scan) TemplateChange(set *appsv1.StatefulSet) int {
 }
 
 // Renewal is the cure for a pod whose set has got another template since; nothing for any other.
-func (s *Scan) Renewal(pod *corev1.Pod) []Cure {
+func Renewal(s *Snapshot, pod *corev1.Pod) []Cure {
 	set := s.SetOf(pod)
 	if set == nil || set.Status.UpdateRevision == "" || snapshot.Revision(pod) == set.Status.UpdateRevision {
 		return nil
@@ -96,7 +96,7 @@ func (s *Scan) Renewal(pod *corev1.Pod) []Cure {
 
 // TemplateFor is the template from which a set creates a missing pod, and the name of its revision if that is not the newest one: during a rollout the first
 // ordinals keep the old one (pkg/controller/statefulset/stateful_set_utils.go:newVersionedStatefulSetPod, isCurrentRevisionNeeded).
-func (s *Scan) TemplateFor(set *appsv1.StatefulSet, ordinal int) (template *corev1.PodTemplateSpec, old string) {
+func (s *Snapshot) TemplateFor(set *appsv1.StatefulSet, ordinal int) (template *corev1.PodTemplateSpec, old string) {
 	strategy, keep := set.Spec.UpdateStrategy, 0
 	switch {
 	case strategy.RollingUpdate != nil:

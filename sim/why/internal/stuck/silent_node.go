@@ -13,7 +13,7 @@ import (
 )
 
 // SilenceOf returns why a node's kubelet is not heard of, as far as the API server knows that it is not; nil if it is.
-func (s *Scan) SilenceOf(name string) *SilentNode {
+func (s *Snapshot) SilenceOf(name string) *SilentNode {
 	node, ok := store.Get[*corev1.Node](s.View, "", name)
 	if !ok || condition.NodeReady(node) {
 		return nil
@@ -54,13 +54,13 @@ type SilentNode struct {
 
 // NodeReports reports whether a pod's node exists and its kubelet is heard of. The pods of one that does not exist are about to be removed
 // (pkg/controller/podgc/gc_controller.go:gcOrphaned).
-func (s *Scan) NodeReports(pod *corev1.Pod) bool {
+func (s *Snapshot) NodeReports(pod *corev1.Pod) bool {
 	node, known := store.Get[*corev1.Node](s.View, "", pod.Spec.NodeName)
 	return known && condition.NodeReady(node)
 }
 
 // lastHealed is the event that healed a step last, 0 if none did.
-func (s *Scan) lastHealed(step string) int {
+func (s *Snapshot) lastHealed(step string) int {
 	if e := s.LastAbout(trace.KindStep, step, trace.VerbHeal, ""); e != nil {
 		return e.Seq
 	}
@@ -68,7 +68,7 @@ func (s *Scan) lastHealed(step string) int {
 }
 
 // Describe says since when the node is silent, and why.
-func (q *SilentNode) Describe(s *Scan) string {
+func (q *SilentNode) Describe(s *Snapshot) string {
 	silent := "the kubelet of " + q.Node + " has been silent" + s.When(" since ", q.last)
 	switch {
 	case q.says != "":

@@ -14,7 +14,7 @@ import (
 )
 
 // CommandOf is the one that a Terminal's event is about, or nil.
-func (s *Scan) CommandOf(e *record.Event) cmdline.Command {
+func (s *Snapshot) CommandOf(e *record.Event) cmdline.Command {
 	step := s.Step(e.Name)
 	if step == nil {
 		return nil
@@ -24,7 +24,7 @@ func (s *Scan) CommandOf(e *record.Event) cmdline.Command {
 }
 
 // TimeoutOf is when a command gives up, 0 if it never does.
-func (s *Scan) TimeoutOf(begun *record.Event) time.Duration {
+func (s *Snapshot) TimeoutOf(begun *record.Event) time.Duration {
 	switch c := s.CommandOf(begun).(type) {
 	case cmdline.Wait:
 		return begun.At + c.Timeout

@@ -1,6 +1,8 @@
-package databases
+package membership
 
 import (
+	"cmp"
+
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
@@ -12,8 +14,8 @@ import (
 	"statefulsim/sim/why/internal/stuck"
 )
 
-// remedy returns what a member recommends as a cure. Only a runbook has commands of a database to print.
-func (s *Scan) remedy(r trace.Remedy) Cure {
+// RemedyCure returns what a member recommends as a cure. Only a runbook has commands of a database to print.
+func RemedyCure(s *Snapshot, r trace.Remedy) Cure {
 	c, onlyKubectl := Cure{Loses: r.Loses, Danger: r.Loses, Fallback: r.Fallback}, len(r.Steps) > 0
 	var line kubecmd.Line
 	for _, order := range r.Steps {
@@ -28,7 +30,7 @@ func (s *Scan) remedy(r trace.Remedy) Cure {
 	}
 	switch {
 	case r.Action.Runbook != "":
-		if c.Runbook = s.runbook(r.Action); c.Runbook == nil {
+		if c.Runbook = runbook(s, r.Action); c.Runbook == nil {
 			return stuck.Manual("create the StatefulSet of " + r.Action.Roles[trace.Subject][0] + " again")
 		}
 		c.Manual, c.Note = c.Runbook.Does, stuck.Clauses(c.Note, r.Note)
@@ -41,7 +43,7 @@ func (s *Scan) remedy(r trace.Remedy) Cure {
 }
 
 // takesCommands reports whether a member runs in a pod. One that is sealed takes no part, but its container runs.
-func (s *Scan) takesCommands(name string) bool {
+func takesCommands(s *Snapshot, name string) bool {
 	for pod := range store.All[*corev1.Pod](s.View) {
 		if snapshot.NameOf(pod) == name && len(s.StillRunning(pod)) == len(pod.Spec.Containers) {
 			halted := s.Last(trace.KindPeer, name, func(*record.Event) bool { return true })
@@ -51,4 +53,17 @@ func (s *Scan) takesCommands(name string) bool {
 		}
 	}
 	return stuck.MemberIn(s.Frame, name) != nil
+}
+
+// AddProblem adds the rule and the remedies of a trouble to a finding. The trouble may be nil.
+func AddProblem(s *Snapshot, trouble *trace.Trouble, f *Finding) {
+	if trouble == nil {
+		return
+	}
+	if trouble.Rule != "" {
+		f.Rule, f.Source = f.Rule+" "+trouble.Rule, cmp.Or(trouble.Source, f.Source)
+	}
+	for _, remedy := range trouble.Remedies {
+		f.Cure = append(f.Cure, RemedyCure(s, remedy))
+	}
 }

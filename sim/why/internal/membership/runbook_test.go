@@ -1,6 +1,6 @@
 //go:build unix
 
-package databases
+package membership
 
 import (
 	"fmt"

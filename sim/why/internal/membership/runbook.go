@@ -1,4 +1,4 @@
-package databases
+package membership
 
 import (
 	"cmp"
@@ -22,33 +22,34 @@ import (
 )
 
 // runbook returns that of an action for the pods of the run, or nil if the set of its member is gone.
-func (s *Scan) runbook(a trace.Action) *stuck.Runbook {
+func runbook(s *Snapshot, a trace.Action) *stuck.Runbook {
 	id, name, _ := strings.Cut(a.Runbook, "/")
 	software := profile.Builtin().Get(id)
 	book, known := software.Runbooks[name]
 	if !known {
 		panic("no profile has the runbook " + a.Runbook)
 	}
-	set := s.setNamed(a.Roles[trace.Subject][0])
+	set := setNamed(s, a.Roles[trace.Subject][0])
 	if set == nil {
 		return nil
 	}
 	w := profile.OfSet(set, snapshot.Configs(s.View, set.Namespace))
-	f := filling{server: software.Read(w, s.serverIn(set).Name), scope: profile.Scope{All: map[string][]map[string]any{}, Given: a.Given}}
+	f := filling{server: software.Read(w, serverIn(s, set).Name),
+		scope: profile.Scope{All: map[string][]map[string]any{}, Given: a.Given}}
 	if s.HasOperator(set) || metav1.GetControllerOfNoCopy(set) != nil {
 		f.unfit = "an operator manages " + set.Name + ", and may undo what is done to its pods by hand"
 	}
 	for role, pods := range a.Roles {
 		f.scope.All[role] = nil
 		for _, pod := range pods {
-			f.scope.All[role] = append(f.scope.All[role], s.described(pod))
+			f.scope.All[role] = append(f.scope.All[role], describedPod(s, pod))
 		}
 	}
 	return f.runbook(a.Runbook, &book)
 }
 
 // setNamed returns the set to which the name of a pod belongs, whether or not that exists.
-func (s *Scan) setNamed(pod string) *appsv1.StatefulSet {
+func setNamed(s *Snapshot, pod string) *appsv1.StatefulSet {
 	namespace, name := trace.SplitName(pod)
 	parent, _ := identity.OfName(name)
 	set, _ := store.Get[*appsv1.StatefulSet](s.View, cmp.Or(namespace, metav1.NamespaceDefault), parent)
@@ -56,13 +57,13 @@ func (s *Scan) setNamed(pod string) *appsv1.StatefulSet {
 }
 
 // serverIn returns the container of a set in which its database runs.
-func (s *Scan) serverIn(set *appsv1.StatefulSet) *corev1.Container {
+func serverIn(s *Snapshot, set *appsv1.StatefulSet) *corev1.Container {
 	all, name := set.Spec.Template.Spec.Containers, s.Rec.Scenario.Runs.Of(set).Container
 	return &all[max(0, slices.IndexFunc(all, func(c corev1.Container) bool { return c.Name == name }))]
 }
 
-// described returns a pod as the expressions of a runbook see it; docs/software.md lists the fields.
-func (s *Scan) described(id string) map[string]any {
+// describedPod returns a pod as the expressions of a runbook see it; docs/software.md lists the fields.
+func describedPod(s *Snapshot, id string) map[string]any {
 	namespace, name := trace.SplitName(id)
 	namespace = cmp.Or(namespace, metav1.NamespaceDefault)
 	kubectl := kubecmd.Prefix(s.Context(), namespace)
@@ -70,11 +71,11 @@ func (s *Scan) described(id string) map[string]any {
 		kubectl = kubecmd.Prefix(s.Context(), "")
 	}
 	var server *corev1.Container
-	set := s.setNamed(id)
+	set := setNamed(s, id)
 	if set != nil {
-		server = s.serverIn(set)
+		server = serverIn(s, set)
 	}
-	return described(kubectl, namespace, name, set, server, s.takesCommands(id))
+	return described(kubectl, namespace, name, set, server, takesCommands(s, id))
 }
 
 // described has fewer fields if the StatefulSet is nil.

@@ -1,4 +1,4 @@
-package databases
+package membership
 
 import (
 	"fmt"
@@ -6,9 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/condition"
 	"statefulsim/controller/identity"
@@ -19,35 +17,36 @@ import (
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why/internal/nodes"
-	"statefulsim/sim/why/internal/pods"
 	"statefulsim/sim/why/internal/stuck"
 )
 
-// votersCure are the commands that may bring back voters without which there is no majority and whose pods nobody makes, and the files that they apply.
-func (s *Scan) votersCure(g *Group) (cure []Cure, files map[string][]lang.Manifest) {
-	set, wanted := g.set, max(identity.Replicas(g.set), len(g.voters))
-	if g.enough() || len(s.unmade(g)) == 0 {
+// VotersCure are the commands that may bring back voters without which there is no majority and whose pods nobody
+// makes, and the files that they apply.
+func VotersCure(s *Snapshot, g *Group) (cure []Cure, files map[string][]lang.Manifest) {
+	set, wanted := g.Set, max(identity.Replicas(g.Set), len(g.Voters))
+	if g.Enough() || len(Unmade(s, g)) == 0 {
 		return nil, nil
 	}
-	if dismissed := g.dismissed(); len(dismissed) > 0 {
+	if dismissed := g.Dismissed(); len(dismissed) > 0 {
 		from := "the group"
 		if s.ReportsState(set) {
-			from = "the members that " + g.runs.Software() + " lists"
+			from = "the members that " + g.Runs.Software() + " lists"
 		}
 		cure = append(cure, stuck.Typed(kubecmd.On(set).Scale(wanted),
 			"brings back "+strings.Join(dismissed, ", ")+" with their volumes", "before the next scale-down, remove them from "+from))
 	}
-	if stuck.Parallel(set) || s.ReportsState(set) && len(s.unmade(g)) == len(g.dismissed()) {
+	if stuck.Parallel(set) || s.ReportsState(set) && len(Unmade(s, g)) == len(g.Dismissed()) {
 		return cure, nil
 	}
 	names, _ := store.Get[*corev1.Service](s.View, set.Namespace, set.Spec.ServiceName)
-	again, files := s.AllAtOnce(set, wanted, names)
+	again, files := stuck.AllAtOnce(s, set, wanted, names)
 	return append(cure, again), files
 }
 
-// unmade are the voters that are missing because there is no pod to run them, or one that has ended: only their set can create it.
-func (s *Scan) unmade(g *Group) (names []string) {
-	for _, name := range g.missing() {
+// Unmade are the voters that are missing because there is no pod to run them, or one that has ended: only their set can
+// create it.
+func Unmade(s *Snapshot, g *Group) (names []string) {
+	for _, name := range g.Missing() {
 		namespace, plain := trace.SplitName(name)
 		if pod, there := store.Get[*corev1.Pod](s.View, namespace, plain); !there || condition.PodTerminal(pod) {
 			names = append(names, name)
@@ -56,8 +55,9 @@ func (s *Scan) unmade(g *Group) (names []string) {
 	return names
 }
 
-// returnCure brings back members that do not run although they have pods: their nodes are not heard of, or something else is wrong with them.
-func (s *Scan) returnCure(missing []string) (cure []Cure) {
+// ReturnCure brings back members that do not run although they have pods: their nodes are not heard of, or something
+// else is wrong with them.
+func ReturnCure(s *Snapshot, missing []string) (cure []Cure) {
 	var silent, pods []string
 	off := true
 	for _, name := range missing {
@@ -68,10 +68,10 @@ func (s *Scan) returnCure(missing []string) (cure []Cure) {
 		}
 		q := s.SilenceOf(pod.Spec.NodeName)
 		if q == nil {
-			cure = append(cure, stuck.FixFirst("Pod "+name, ": the others need this member; "+s.inquiry(pod)))
+			cure = append(cure, stuck.FixFirst("Pod "+name, ": the others need this member; "+inquiry(s, pod)))
 			continue
 		}
-		off = off && q.Off && !q.Booting && !s.Nodes.OutOfService(q.Node) && !nodes.ToleratesForever(pod, corev1.TaintNodeOutOfService) && s.Nodes.CanMove(pod)
+		off = off && q.Off && !q.Booting && !nodes.IsOutOfService(s, q.Node) && !nodes.ToleratesForever(pod, corev1.TaintNodeOutOfService) && nodes.CanMove(s, pod)
 		if pods = append(pods, name); !slices.Contains(silent, q.Node) {
 			silent = append(silent, q.Node)
 		}
@@ -87,16 +87,17 @@ func (s *Scan) returnCure(missing []string) (cure []Cure) {
 }
 
 // inquiry says where to find out why a pod's member is missing.
-func (s *Scan) inquiry(pod *corev1.Pod) string {
+func inquiry(s *Snapshot, pod *corev1.Pod) string {
 	if pod.Status.Phase == corev1.PodRunning {
 		return s.Command(kubecmd.On(pod).Logs("")) + " shows why it takes no part"
 	}
 	return s.Command(kubecmd.On(pod).Describe()) + " shows why it does not start"
 }
 
-// sharedNode says that members were lost together because they are on one node; "" if they are not, or if a majority would be missing all the same.
-func (s *Scan) sharedNode(g *Group) string {
-	missing, node := g.missing(), ""
+// SharedNode says that members were lost together because they are on one node; "" if they are not, or if a majority
+// would be missing all the same.
+func SharedNode(s *Snapshot, g *Group) string {
+	missing, node := g.Missing(), ""
 	for _, name := range missing {
 		namespace, plain := trace.SplitName(name)
 		pod, there := store.Get[*corev1.Pod](s.View, namespace, plain)
@@ -105,19 +106,20 @@ func (s *Scan) sharedNode(g *Group) string {
 		}
 		node = pod.Spec.NodeName
 	}
-	if len(missing) < 2 || len(g.live) >= g.quorum() || len(g.voters)-1 < g.quorum() {
+	if len(missing) < 2 || len(g.Live) >= g.Quorum() || len(g.Voters)-1 < g.Quorum() {
 		return ""
 	}
 	return words.And(missing) + " are on the same node, " + node + ": with each member on its own node (podAntiAffinity by " + corev1.LabelHostname + ") the others would still be a majority"
 }
 
-// renumbered reports the members of a group that still know each other by addresses which have changed.
-func (s *Scan) renumbered(g *Group) (changes []string) {
-	if g.runs.Addresses != lang.AddressesIP && !slices.ContainsFunc(g.live, s.advertisesIP) {
+// Renumbered reports the members of a group that still know each other by addresses which have changed.
+func Renumbered(s *Snapshot, g *Group) (changes []string) {
+	byIP := func(p record.PeerState) bool { return advertisesIP(s, p) }
+	if g.Runs.Addresses != lang.AddressesIP && !slices.ContainsFunc(g.Live, byIP) {
 		return nil
 	}
-	before := slices.IndexFunc(s.Rec.Frames, func(frame record.Frame) bool { return frame.At >= g.since })
-	for _, p := range g.live {
+	before := slices.IndexFunc(s.Rec.Frames, func(frame record.Frame) bool { return frame.At >= g.Since })
+	for _, p := range g.Live {
 		if before <= 0 {
 			break
 		}
@@ -132,16 +134,7 @@ func (s *Scan) renumbered(g *Group) (changes []string) {
 }
 
 // advertisesIP reports whether a raft peer has opened its log under an IP address.
-func (s *Scan) advertisesIP(p record.PeerState) bool {
+func advertisesIP(s *Snapshot, p record.PeerState) bool {
 	opened := s.Last(trace.KindPeer, p.Pod, func(e *record.Event) bool { _, is := e.Data.(trace.Address); return is })
 	return opened != nil && net.ParseIP(string(opened.Data.(trace.Address))) != nil
-}
-
-// headless is the Service that gives a set's pods their names, whether they are Ready or not.
-func headless(set *appsv1.StatefulSet) *corev1.Service {
-	service := &corev1.Service{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Service"}}
-	service.Name, service.Namespace = set.Spec.ServiceName, set.Namespace
-	service.Spec = corev1.ServiceSpec{ClusterIP: corev1.ClusterIPNone, PublishNotReadyAddresses: true, Selector: set.Spec.Selector.MatchLabels,
-		Ports: []corev1.ServicePort{{Port: pods.Port(&set.Spec.Template.Spec.Containers[0])}}}
-	return service
 }
