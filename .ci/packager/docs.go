@@ -9,7 +9,7 @@ import (
 )
 
 // inSource are the pages that only make sense together with the source.
-var inSource = []string{"share/doc/sim/docs/development.md"}
+var inSource = []string{"share/doc/sim/docs/architecture.md", "share/doc/sim/docs/development.md"}
 
 // docs returns the pages and examples of a package. Links to files that are not included become plain text, with a note that the file is in the
 // source.

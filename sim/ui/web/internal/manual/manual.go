@@ -9,6 +9,7 @@ import (
 	"html"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 
 	"statefulsim/docs"
@@ -22,8 +23,8 @@ var (
 	style string
 )
 
-// forDevelopers is the page that only makes sense together with the source.
-const forDevelopers = "development.md"
+// forDevelopers are the pages that only make sense together with the source.
+var forDevelopers = []string{"architecture.md", "development.md"}
 
 // Files returns the index, and all that can be reached from it, by name. Given the address of the repository, they have no placeholders for it.
 func Files(repository string) (map[string][]byte, error) {
@@ -66,7 +67,7 @@ func filesOf(sources fs.FS, index string) (map[string][]byte, error) {
 
 // include returns the name that a source has in the manual, and sees to it that it is written. It returns "" for one that the manual does not have.
 func (b *book) include(source string) string {
-	if info, err := fs.Stat(b.sources, source); err != nil || info.IsDir() || source == forDevelopers {
+	if info, err := fs.Stat(b.sources, source); err != nil || info.IsDir() || slices.Contains(forDevelopers, source) {
 		return ""
 	}
 	name := nameOf(source)

@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"regexp"
 	"strconv"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -90,7 +91,7 @@ func TestEveryLinkLeadsSomewhere(t *testing.T) {
 	pages, err := fs.Glob(docs.Files, "*.md")
 	require.NoError(t, err)
 	for _, page := range pages {
-		assert.Equal(t, page != forDevelopers, strings.Contains(index, "("+page+")"), "whether index.md links to %s", page)
+		assert.Equal(t, !slices.Contains(forDevelopers, page), strings.Contains(index, "("+page+")"), "whether index.md links to %s", page)
 	}
 	databases, err := fs.Glob(docs.Files, "databases/*.md")
 	require.NoError(t, err)
