@@ -86,10 +86,10 @@ func (c *checking) comparisonOf(cmd *cobra.Command, before, after *scenarios.Giv
 
 // pool has the tasks of a comparison done by worker processes.
 func (c *checking) pool(ctx context.Context, order []byte, next func() []uint64, take func(uint64, []byte) error) error {
-	fleet := isolatedFleet(c.workers, framed(order), func(task uint64, bug defect.Bug) error {
+	workers := isolatedFleet(c.workers, framed(order), func(task uint64, bug defect.Bug) error {
 		return take(task, against.Failed(bug))
 	})
-	return fleet.Rounds(ctx, next, take)
+	return workers.Rounds(ctx, next, take)
 }
 
 func (c *checking) compareAsWorker(parent context.Context) error {

@@ -6,7 +6,7 @@ import (
 	"os"
 
 	"statefulsim/sim/engine/defect"
-	"statefulsim/sim/explore"
+	"statefulsim/sim/engine/fleet"
 	"statefulsim/sim/view/reproduce"
 )
 
@@ -49,7 +49,7 @@ func blamed(err error, args []string) error {
 	if found := defect.In("", err); found != nil {
 		return &bug{args: args, what: found.Error(), stack: []byte(found.Stack)}
 	}
-	if ended, is := errors.AsType[*explore.WorkerEnded](err); is {
+	if ended, is := errors.AsType[*fleet.WorkerEnded](err); is {
 		return lost(ended, args)
 	}
 	return err

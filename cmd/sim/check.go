@@ -334,11 +334,11 @@ func (c *checking) all(ctx context.Context, work *check.Schedule, manifests *obj
 		return nil, err
 	}
 	first = append(first, framed(c.briefing(work))...)
-	fleet := isolatedFleet(min(c.workers, len(work.Open())), first, func(task uint64, bug defect.Bug) error {
+	workers := isolatedFleet(min(c.workers, len(work.Open())), first, func(task uint64, bug defect.Bug) error {
 		work.Fail(int(task), bug)
 		return nil
 	})
-	err = fleet.Rounds(ctx, func() []uint64 { return numbers(work.Open()) }, func(task uint64, answer []byte) error {
+	err = workers.Rounds(ctx, func() []uint64 { return numbers(work.Open()) }, func(task uint64, answer []byte) error {
 		var found []check.Result
 		if err := json.Unmarshal(answer, &found); err != nil {
 			return err

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/explore"
 	"statefulsim/sim/whatif/failures"
@@ -90,7 +91,7 @@ func (c *checking) realCluster(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return flagError(cmd, fmt.Errorf("--accept: %w", err))
 	}
-	files := map[string]*output{}
+	files := map[string]*output.File{}
 	for _, f := range [][2]string{{"--report", c.table.report}, {"--metrics", c.table.metrics}, {"--results", c.table.results}} {
 		if f[1] == "" || c.worker {
 			continue
@@ -98,12 +99,12 @@ func (c *checking) realCluster(cmd *cobra.Command, args []string) error {
 		if f[1] == "-" && f[0] != "--results" {
 			return flagError(cmd, fmt.Errorf("%s takes the name of a file; --format says what goes to stdout", f[0]))
 		} else if f[1] == "-" {
-			f[1] = stdoutFile
+			f[1] = output.Stdout
 		}
-		if files[f[0]], err = newOutput(f[0], f[1], append(args, c.table.file)...); err != nil {
+		if files[f[0]], err = output.New(f[0], f[1], append(args, c.table.file)...); err != nil {
 			return err
 		}
-		defer files[f[0]].discard()
+		defer files[f[0]].Discard()
 	}
 	var rows []failures.Row
 	var stopped error
@@ -120,7 +121,7 @@ func (c *checking) realCluster(cmd *cobra.Command, args []string) error {
 		for _, row := range rows {
 			bugs.Add(row.Bugs...)
 		}
-		err := files["--results"].finish(func(w io.Writer) error { return failures.WriteRows(w, rows) })
+		err := files["--results"].Finish(func(w io.Writer) error { return failures.WriteRows(w, rows) })
 		return cmp.Or(err, outcome(true, bugs), stopped)
 	}
 	table, err := failures.New(rows, accepted)
@@ -160,12 +161,12 @@ func (c *checking) playFailures(cmd *cobra.Command) (rows []failures.Row, stoppe
 			tasks = append(tasks, i)
 		}
 	}
-	fleet := isolatedFleet(min(c.workers, len(tasks)), c.table.handOver(), func(task uint64, bug defect.Bug) error {
+	workers := isolatedFleet(min(c.workers, len(tasks)), c.table.handOver(), func(task uint64, bug defect.Bug) error {
 		rows = append(rows, plan.Failed(int(task), bug))
 		return nil
 	})
 	progressLine(fmt.Sprintf("0 of %d failures", len(tasks)))
-	err = fleet.Run(ctx, slices.Values(tasks), func(_ uint64, answer []byte) error {
+	err = workers.Run(ctx, slices.Values(tasks), func(_ uint64, answer []byte) error {
 		rows = append(rows, failures.Row{})
 		progressLine(fmt.Sprintf("%d of %d failures", len(rows), len(tasks)))
 		return json.Unmarshal(answer, &rows[len(rows)-1])
@@ -198,7 +199,7 @@ func readRows(names []string) (all []failures.Row, err error) {
 }
 
 // printTable writes all that was asked for, and returns the exit code.
-func (c *checking) printTable(out io.Writer, table *failures.Table, files map[string]*output) (err error) {
+func (c *checking) printTable(out io.Writer, table *failures.Table, files map[string]*output.File) (err error) {
 	switch table.Detailed = c.verbose; c.format {
 	case "json":
 		err = table.JSON(out)
@@ -210,10 +211,10 @@ func (c *checking) printTable(out io.Writer, table *failures.Table, files map[st
 		err = table.Text(out, pageWidth(os.Stdout))
 	}
 	if page := files["--report"]; page != nil {
-		err = cmp.Or(err, page.finish(table.Page))
+		err = cmp.Or(err, page.Finish(table.Page))
 	}
 	if metrics := files["--metrics"]; metrics != nil {
-		err = cmp.Or(err, metrics.finish(table.Metrics))
+		err = cmp.Or(err, metrics.Finish(table.Metrics))
 	}
 	return cmp.Or(err, outcome(table.Passed, table.Bugs))
 }

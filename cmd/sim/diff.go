@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/engine"
@@ -92,7 +93,7 @@ func (f *diffFlags) run(cmd *cobra.Command, names []string) error {
 	if err != nil {
 		return err
 	}
-	defer page.discard()
+	defer page.Discard()
 	ctx, stop := interruptible(cmd.Context())
 	defer stop()
 	comparisons, recs, err := f.compare(ctx, all, level)
@@ -100,7 +101,7 @@ func (f *diffFlags) run(cmd *cobra.Command, names []string) error {
 		return err
 	}
 	if f.report != "" {
-		if err := page.finish(func(w io.Writer) error { return html.Comparison(w, recs[0], recs[1], comparisons[0]) }); err != nil {
+		if err := page.Finish(func(w io.Writer) error { return html.Comparison(w, recs[0], recs[1], comparisons[0]) }); err != nil {
 			return err
 		}
 	}
@@ -151,7 +152,7 @@ func (f *diffFlags) load(cmd *cobra.Command, names []string) (all []variation, e
 }
 
 // page prepares the page about two runs, if it was requested.
-func (f *diffFlags) page(all []variation) (*output, error) {
+func (f *diffFlags) page(all []variation) (*output.File, error) {
 	if f.report == "" {
 		return nil, nil
 	}
@@ -159,7 +160,7 @@ func (f *diffFlags) page(all []variation) (*output, error) {
 	for i := range all {
 		sources = append(sources, all[i].Sources...)
 	}
-	return newOutput("--report", f.report, sources...)
+	return output.New("--report", f.report, sources...)
 }
 
 // compare runs all variations, and compares the first with each of the others. It also returns the first two recordings.

@@ -13,9 +13,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/fleet"
 	"statefulsim/sim/explore"
 )
 
@@ -181,14 +183,14 @@ func (e *exploration) run(cmd *cobra.Command) error {
 	if done, err := e.rehearse(ctx, cmd.OutOrStdout(), search); done || err != nil {
 		return err
 	}
-	fleet := explore.Fleet{Command: workerCommand, Workers: max(e.workers, 1), First: slices.Concat(e.alerts.handOver(), e.from.handOver(), search.HandOver()),
+	workers := fleet.Fleet{Command: workerCommand, Workers: max(e.workers, 1), First: slices.Concat(e.alerts.handOver(), e.from.handOver(), search.HandOver()),
 		Failed: func(seed uint64, err error) error {
-			if _, ended := errors.AsType[*explore.WorkerEnded](err); !ended {
+			if _, ended := errors.AsType[*fleet.WorkerEnded](err); !ended {
 				return err
 			}
 			return e.take(seed, explore.BrokenSeed(seed, err).Line())
 		}}
-	err = fleet.Run(ctx, e.inTime(seeds), e.take)
+	err = workers.Run(ctx, e.inTime(seeds), e.take)
 	clearLine()
 	if err != nil && ctx.Err() == nil {
 		if len(e.journal.Results) > 0 {
@@ -221,11 +223,11 @@ func (e *exploration) openJournal() (*explore.Journal, error) {
 	switch {
 	case e.results == "":
 		return explore.Printed(nil), nil
-	case e.results == "-", e.results == stdoutFile:
+	case e.results == "-", e.results == output.Stdout:
 		return explore.Printed(os.Stdout), nil
 	}
 	if is, err := os.Stat(e.results); err == nil {
-		if err := spare("--results", e.results, is, e.sources); err != nil {
+		if err := output.Spare("--results", e.results, is, e.sources); err != nil {
 			return nil, err
 		}
 	}

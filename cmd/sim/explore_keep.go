@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/sim/explore"
 )
 
@@ -69,7 +70,7 @@ func (e *exploration) write(r *explore.Result) (file string) {
 	name := fmt.Sprintf("%s-seed-%d.yaml", strings.TrimSuffix(filepath.Base(e.name), ".yaml"), r.Seed)
 	for _, dir := range []string{e.out, ".", os.TempDir()} {
 		file := filepath.Join(dir, name)
-		err := write("--out", file, e.sources, func(w io.Writer) error {
+		err := output.Write("--out", file, e.sources, func(w io.Writer) error {
 			_, err := io.WriteString(w, r.Scenario)
 			return err
 		})

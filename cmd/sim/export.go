@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang/chaosmesh"
 )
@@ -69,7 +70,7 @@ func (f *chaosMeshFlags) run(cmd *cobra.Command, name string) error {
 	if f.output == "" {
 		_, err = cmd.OutOrStdout().Write(page.Bytes())
 	} else {
-		err = writeNew(f.output, page.Bytes(), f.force, s.Sources)
+		err = output.WriteNew(f.output, page.Bytes(), f.force, s.Sources)
 	}
 	if err != nil {
 		return err

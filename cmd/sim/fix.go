@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/source"
@@ -163,7 +164,7 @@ func (c *checking) again(ctx context.Context, files *objects.Given, drills []str
 
 // rewrite changes the manifest files. If one of them cannot be written, it changes none.
 func rewrite(root *confined.Root, files []check.FileChange) (told string, err error) {
-	outputs, names := make([]*output, len(files)), make([]string, len(files))
+	outputs, names := make([]*output.File, len(files)), make([]string, len(files))
 	for i, f := range files {
 		now, err := root.ReadFile(f.Name, source.MaxManifestBytes)
 		if f.Before == nil && errors.Is(err, fs.ErrNotExist) { // it is new
@@ -175,21 +176,21 @@ func rewrite(root *confined.Root, files []check.FileChange) (told string, err er
 		if err != nil {
 			return "", fmt.Errorf("--write %s: %w", harmless(f.Name), cause(err))
 		}
-		var on disk = root
+		var on output.Disk = root
 		if root.Named(f.Name) { // the temporary file beside it may be outside the repository too
-			on = anywhere{}
+			on = output.Anywhere{}
 		}
 		var refused syscall.Errno
-		if outputs[i], err = newOutputOn(on, "--write", f.Name); errors.As(err, &refused) {
+		if outputs[i], err = output.NewOn(on, "--write", f.Name); errors.As(err, &refused) {
 			return "", fmt.Errorf("--write cannot write %s: %w; make it writable or use --patch DIR", harmless(f.Name), refused)
 		} else if err != nil {
 			return "", err
 		}
-		defer outputs[i].discard()
+		defer outputs[i].Discard()
 		names[i] = harmless(f.Name)
 	}
 	for i, f := range files {
-		if err := outputs[i].finish(func(w io.Writer) error { _, err := w.Write(f.After); return err }); err != nil {
+		if err := outputs[i].Finish(func(w io.Writer) error { _, err := w.Write(f.After); return err }); err != nil {
 			return "", err
 		}
 	}
@@ -211,9 +212,9 @@ func (c *checking) component(fix *check.Fix, files *objects.Given) (told string,
 		fill := func(w io.Writer) error { _, err := io.WriteString(w, part.Text); return err }
 		if part.Private {
 			private += "\nOnly you can read " + harmless(file) + ": it repeats a secret of your manifests, so do not commit it as it is."
-			err = writePrivately("--patch", file, fill)
+			err = output.WritePrivately("--patch", file, fill)
 		} else {
-			err = write("--patch", file, nil, fill)
+			err = output.Write("--patch", file, nil, fill)
 		}
 		if err != nil {
 			return "", err

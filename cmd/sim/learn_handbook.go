@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/sim"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/ui/workshop/handbook"
@@ -19,8 +20,8 @@ func (l *learning) writeHandbook(cmd *cobra.Command, names []string) error {
 	if err != nil {
 		return flagError(cmd, err)
 	}
-	into := folder{flag: "handbook", dir: l.handbook, holds: "a file of a handbook", is: handbook.IsFile}
-	if err := into.look(); err != nil {
+	into := output.Folder{Flag: "handbook", Dir: l.handbook, Holds: "a file of a handbook", Is: handbook.IsFile}
+	if err := into.Look(); err != nil {
 		return err
 	}
 	chapters, err := chaptersOf(names)
@@ -48,7 +49,7 @@ func (l *learning) writeHandbook(cmd *cobra.Command, names []string) error {
 	case err != nil:
 		return blamed(err, os.Args[1:])
 	}
-	err = into.fill(func(yield func(string, []byte) bool) {
+	err = into.Fill(func(yield func(string, []byte) bool) {
 		for i := 0; i < len(files) && yield(files[i].Name, files[i].Content); i++ {
 		}
 	})

@@ -12,9 +12,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/scenarios/lessons"
 	"statefulsim/sim/engine"
-	"statefulsim/sim/explore"
+	"statefulsim/sim/engine/fleet"
 	"statefulsim/sim/ui/workshop"
 	"statefulsim/sim/ui/workshop/site"
 )
@@ -32,8 +33,8 @@ func (l *learning) writeSite(cmd *cobra.Command, names []string) error {
 	if l.worker {
 		return playForSite(cmd, &s)
 	}
-	into := folder{flag: "site", dir: l.site, holds: "a page of such a site", is: site.IsPage}
-	if err := into.look(); err != nil {
+	into := output.Folder{Flag: "site", Dir: l.site, Holds: "a page of such a site", Is: site.IsPage}
+	if err := into.Look(); err != nil {
 		return err
 	}
 	ctx, stop := interruptible(cmd.Context())
@@ -50,7 +51,7 @@ func (l *learning) writeSite(cmd *cobra.Command, names []string) error {
 		return err
 	}
 	pages = append(pages, *index)
-	err = into.fill(func(yield func(string, []byte) bool) {
+	err = into.Fill(func(yield func(string, []byte) bool) {
 		for i := 0; i < len(pages) && yield(pages[i].Name, pages[i].Content); i++ {
 		}
 	})
@@ -63,8 +64,8 @@ func (l *learning) writeSite(cmd *cobra.Command, names []string) error {
 
 // playAll lets worker processes play the lessons, and returns their pages.
 func playAll(ctx context.Context, s *site.Site) (pages []site.Page, err error) {
-	fleet := explore.Fleet{Command: workerCommand, Workers: min(runtime.NumCPU(), s.Len())}
-	err = fleet.Run(ctx, func(yield func(uint64) bool) {
+	workers := fleet.Fleet{Command: workerCommand, Workers: min(runtime.NumCPU(), s.Len())}
+	err = workers.Run(ctx, func(yield func(uint64) bool) {
 		for i := range s.Len() {
 			if !yield(uint64(i)) {
 				return

@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/controller/words"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/ui/workshop"
@@ -50,11 +51,11 @@ func (l *learning) writeWorkshop(cmd *cobra.Command, names []string) error {
 	}
 	ctx, stop := interruptible(cmd.Context())
 	defer stop()
-	out, err := newOutput("--workshop", l.workshop)
+	out, err := output.New("--workshop", l.workshop)
 	if err != nil {
 		return err
 	}
-	defer out.discard()
+	defer out.Discard()
 	d := &deck.Deck{Language: l.language, Start: start}
 	err = d.AddWorkshop(ctx, agenda, func(part, of int) { progressLine(fmt.Sprintf("part %d of %d", part, of)) })
 	clearLine()
@@ -64,7 +65,7 @@ func (l *learning) writeWorkshop(cmd *cobra.Command, names []string) error {
 	case err != nil:
 		return blamed(err, os.Args[1:])
 	}
-	if err := out.finish(d.Write); err != nil {
+	if err := out.Finish(d.Write); err != nil {
 		return err
 	}
 	var b strings.Builder

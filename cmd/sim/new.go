@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
@@ -40,7 +41,7 @@ is the current directory and the scenario goes to stdout.`,
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, manifests []string) error {
-			if file == stdoutFile {
+			if file == output.Stdout {
 				file = ""
 			}
 			given, err := scenarios.GiveManifests(manifests, recursive, os.Stdin)
@@ -62,7 +63,7 @@ is the current directory and the scenario goes to stdout.`,
 				_, err := cmd.OutOrStdout().Write(page)
 				return err
 			}
-			return writeNew(file, page, force, manifests)
+			return output.WriteNew(file, page, force, manifests)
 		},
 	}
 	manifestFlags(cmd.Flags(), &recursive)

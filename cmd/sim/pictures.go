@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/promtool"
 	"statefulsim/sim/check/confined"
@@ -29,7 +30,7 @@ type pictures struct {
 type picture struct {
 	flag, file string
 	draw       func(w io.Writer, rec *sim.Recording, c report.Context) error
-	output     *output
+	output     *output.File
 }
 
 func pictureFlags(set *pflag.FlagSet, p *pictures) {
@@ -77,7 +78,7 @@ func (p *pictures) onStdout() (flags []string) {
 
 // isStdout reports whether a picture goes to stdout. For a page for a browser, "-" is not enough.
 func (p *picture) isStdout() bool {
-	return p.file == stdoutFile || p.file == "-" && p.flag != "report" && p.flag != "history"
+	return p.file == output.Stdout || p.file == "-" && p.flag != "report" && p.flag != "history"
 }
 
 // checkNamed returns an error if a flag for an output file has an empty value, for example from an unset variable.
@@ -135,12 +136,12 @@ func (s *sharedPage) finish(planned int) error {
 	if s == nil {
 		return nil
 	}
-	defer s.output.discard()
-	if s.runs == 0 || s.runs+len(s.page.Bugs) < planned && s.output.replaces {
+	defer s.output.Discard()
+	if s.runs == 0 || s.runs+len(s.page.Bugs) < planned && s.output.Replaces() {
 		fmt.Fprintf(os.Stderr, "%s was not written: only %d of %d runs came to their end\n", harmless(s.file), s.runs, planned)
 		return nil
 	}
-	return s.output.finish(s.page.Write)
+	return s.output.Finish(s.page.Write)
 }
 
 // gallery holds the pictures to write for one run.
@@ -167,7 +168,7 @@ func (p *picture) open(writes map[string]string, sources []string) (err error) {
 	case p.flag == "promtool" && p.isStdout():
 		return errors.New("--promtool writes a test that names its rules by their paths, so it cannot go to stdout; name a file")
 	case p.isStdout():
-		file = stdoutFile
+		file = output.Stdout
 	case file == "-":
 		return fmt.Errorf("--%s writes a page for a browser, not to stdout; name a file, or write ./- for a file of that name", p.flag)
 	}
@@ -176,7 +177,7 @@ func (p *picture) open(writes map[string]string, sources []string) (err error) {
 		return fmt.Errorf("--%s and --%s both want to write %s; name another file", other, p.flag, harmless(file))
 	}
 	writes[place] = p.flag
-	p.output, err = newOutput("--"+p.flag, file, sources...)
+	p.output, err = output.New("--"+p.flag, file, sources...)
 	return err
 }
 
@@ -186,9 +187,9 @@ func (g gallery) trace() io.Writer {
 		if one.flag != "trace" {
 			continue
 		}
-		to := &scroll{File: one.output.part}
+		to := &scroll{File: one.output.Part()}
 		one.draw = func(io.Writer, *sim.Recording, report.Context) error { return to.err }
-		if one.output.place == "" {
+		if one.output.Direct() {
 			return struct{ io.Writer }{to} // what went to a stream or a pipe cannot be taken back
 		}
 		return to
@@ -212,7 +213,7 @@ func (s *scroll) Write(b []byte) (n int, err error) {
 // draw writes all pictures. After an interrupted run it keeps files that exist already.
 func (g gallery) draw(rec *sim.Recording, c report.Context) error {
 	for _, one := range g {
-		if rec.Interrupted && one.output.replaces {
+		if rec.Interrupted && one.output.Replaces() {
 			fmt.Fprintf(os.Stderr, "%s stays as it was: the run was interrupted\n", harmless(one.file))
 			continue
 		}
@@ -220,7 +221,7 @@ func (g gallery) draw(rec *sim.Recording, c report.Context) error {
 			fmt.Fprintf(os.Stderr, "%s was not written: the run was interrupted\n", harmless(one.file))
 			continue
 		}
-		if err := one.output.finish(func(w io.Writer) error { return one.draw(w, rec, c) }); err != nil {
+		if err := one.output.Finish(func(w io.Writer) error { return one.draw(w, rec, c) }); err != nil {
 			return err
 		}
 	}
@@ -230,6 +231,6 @@ func (g gallery) draw(rec *sim.Recording, c report.Context) error {
 // discard deletes the temporary files of pictures that were not drawn.
 func (g gallery) discard() {
 	for _, one := range g {
-		one.output.discard()
+		one.output.Discard()
 	}
 }

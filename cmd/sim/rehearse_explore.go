@@ -14,8 +14,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
+	"statefulsim/sim/engine/fleet"
 	"statefulsim/sim/explore"
 	"statefulsim/sim/view/jsonout"
 )
@@ -44,8 +46,8 @@ func (d *rehearsal) everywhere(cmd *cobra.Command, s *scenarios.Scenario) error 
 func (d *rehearsal) strikeAll(ctx context.Context, out io.Writer, s *scenarios.Scenario, strikes *explore.Strikes) error {
 	var found []explore.Strike
 	began := time.Now()
-	fleet := explore.Fleet{Command: workerCommand, Workers: max(d.workers, 1), First: d.alerts.handOver()}
-	err := fleet.Run(ctx, slices.Values(strikes.Order()), func(_ uint64, answer []byte) error {
+	workers := fleet.Fleet{Command: workerCommand, Workers: max(d.workers, 1), First: d.alerts.handOver()}
+	err := workers.Run(ctx, slices.Values(strikes.Order()), func(_ uint64, answer []byte) error {
 		var strike explore.Strike
 		if err := json.Unmarshal(answer, &strike); err != nil {
 			return err
@@ -111,7 +113,7 @@ func (d *rehearsal) tell(out io.Writer, s *scenarios.Scenario, strikes *explore.
 		line("  the disaster at %.3f s, %s", time.Duration(strike.At).Seconds(), strike.When)
 		file := filepath.Join(d.out, strings.TrimSuffix(filepath.Base(d.name), filepath.Ext(d.name))+"-"+of+".yaml")
 		moved := strikes.Scenario(time.Duration(strike.At))
-		if err := write("--out", file, s.Sources, func(w io.Writer) error { return scenarios.Write(w, moved) }); err != nil && failed == nil {
+		if err := output.Write("--out", file, s.Sources, func(w io.Writer) error { return scenarios.Write(w, moved) }); err != nil && failed == nil {
 			failed = err
 		}
 		line("  replay: %s", quoted([]string{"sim", "rehearse", file, "--seed", fmt.Sprint(d.seed)}))

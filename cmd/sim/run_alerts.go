@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
@@ -41,7 +42,7 @@ func (f *flags) lookCloser(ctx context.Context, rec *sim.Recording) error {
 // a part of that file.
 func pathFrom(dir string) func(name string, data []byte) string {
 	return func(name string, data []byte) string {
-		if !isThere(name) {
+		if !output.Exists(name) {
 			return ""
 		}
 		now, err := source.ReadFile(name, source.MaxManifestBytes)
@@ -60,10 +61,10 @@ func (p *pictures) writeTest(w io.Writer, rec *sim.Recording, c report.Context) 
 	}
 	if name := p.test.RulesFile(); name != "" {
 		file := filepath.Join(filepath.Dir(p.promtool), name)
-		if isThere(file) && !generated(file) {
+		if output.Exists(file) && !generated(file) {
 			return fmt.Errorf("its rules would take the place of %s, which sim did not write; name another file", harmless(file))
 		}
-		if err := write("--promtool", file, rec.Scenario.Sources, p.test.WriteRules); err != nil {
+		if err := output.Write("--promtool", file, rec.Scenario.Sources, p.test.WriteRules); err != nil {
 			return err
 		}
 		fmt.Fprintf(os.Stderr, "promtool reads only plain rules files, so the test uses a copy of the rules: %s\n", harmless(file))

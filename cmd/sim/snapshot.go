@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
@@ -71,18 +72,18 @@ func (f *snapshotFlags) run(cmd *cobra.Command) error {
 	case f.key != "" && confined.Resolve(f.key) == confined.Resolve(f.out):
 		return flagError(cmd, errors.New("--names and -o name the same file"))
 	case f.out == "-":
-		f.out = stdoutFile
+		f.out = output.Stdout
 	}
 	if err := checkNamed(cmd.Flags(), "context", "kubeconfig", "from", "names"); err != nil { // an empty variable must not choose another cluster
 		return flagError(cmd, err)
 	}
 	ctx, stop := interruptible(cmd.Context())
 	defer stop()
-	out, err := newOutput("-o", f.out, f.from, f.cluster.Kubeconfig)
+	out, err := output.New("-o", f.out, f.from, f.cluster.Kubeconfig)
 	if err != nil {
 		return err
 	}
-	defer out.discard()
+	defer out.Discard()
 	var d *lang.Dump
 	if f.from != "" {
 		d, err = readDump(ctx, f.from)
@@ -111,18 +112,18 @@ func (f *snapshotFlags) run(cmd *cobra.Command) error {
 	return nil
 }
 
-func (f *snapshotFlags) write(out *output, d *lang.Dump, names map[string]string) error {
+func (f *snapshotFlags) write(out *output.File, d *lang.Dump, names map[string]string) error {
 	d.Name = dumpfile.Stem(d.Name) // a path or the ARN of a context says more than is needed
 	if f.key != "" {
 		var lines strings.Builder
 		for _, word := range slices.Sorted(maps.Keys(names)) {
 			fmt.Fprintln(&lines, names[word], word)
 		}
-		if err := writePrivately("--names", f.key, func(w io.Writer) error { _, err := io.WriteString(w, lines.String()); return err }); err != nil {
+		if err := output.WritePrivately("--names", f.key, func(w io.Writer) error { _, err := io.WriteString(w, lines.String()); return err }); err != nil {
 			return err
 		}
 	}
-	return out.finish(func(w io.Writer) error {
+	return out.Finish(func(w io.Writer) error {
 		if strings.HasSuffix(f.out, ".gz") {
 			return dumpfile.WriteGzipped(w, d)
 		}
@@ -145,7 +146,7 @@ func (f *snapshotFlags) tell(cmd *cobra.Command, d *lang.Dump) {
 		cmd.PrintErrln("Names and IP addresses are replaced. These stay: times, short or round numbers, words of one or two letters,\n" +
 			"and words that sim knows, such as primary or redis.")
 	}
-	if info, err := os.Stat(f.out); err == nil && info.Mode().IsRegular() && f.out != stdoutFile {
+	if info, err := os.Stat(f.out); err == nil && info.Mode().IsRegular() && f.out != output.Stdout {
 		cmd.PrintErrf("Wrote %s. Next: %s\n", harmless(f.out), quoted([]string{"sim", "check", "--from", f.out}))
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/fleet"
 	"statefulsim/sim/explore"
 )
 
@@ -107,9 +108,9 @@ func (s *sweeping) run(cmd *cobra.Command) error {
 func (s *sweeping) all(ctx context.Context, out io.Writer, sweep *explore.Sweep) error {
 	points := make([]explore.Point, 0, sweep.Len())
 	began := time.Now()
-	fleet := explore.Fleet{Command: workerCommand, Workers: max(s.workers, 1)}
+	workers := fleet.Fleet{Command: workerCommand, Workers: max(s.workers, 1)}
 	tasks := explore.Seeds{Count: uint64(sweep.Len())}
-	err := fleet.Run(ctx, tasks.All(), func(_ uint64, answer []byte) error {
+	err := workers.Run(ctx, tasks.All(), func(_ uint64, answer []byte) error {
 		var p explore.Point
 		if err := json.Unmarshal(answer, &p); err != nil {
 			return err

@@ -3,13 +3,12 @@ package main
 import (
 	"os"
 	"runtime"
-	"strings"
 
 	"golang.org/x/term"
 
-	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/view/report"
+	"statefulsim/sim/view/termtext"
 )
 
 // textOptions returns the options of a report for its destination. A terminal has a width, is read by a person, and can show colours, unless the user
@@ -29,19 +28,8 @@ func textOptions(out *os.File, c report.Context, level sim.Level) report.Options
 // understandsColours reports whether the terminal supports escape sequences. The old Windows console prints them as text.
 func understandsColours() bool { return runtime.GOOS != "windows" || os.Getenv("WT_SESSION") != "" }
 
-// harmless escapes everything that a terminal might interpret, except line breaks and tabs. File names and arguments can contain anything.
-func harmless(s string) string {
-	return betweenEach(s, "\n", func(line string) string { return betweenEach(line, "\t", words.Printable) })
-}
-
-// betweenEach applies change to the text between separators.
-func betweenEach(s, separator string, change func(string) string) string {
-	parts := strings.Split(s, separator)
-	for i, part := range parts {
-		parts[i] = change(part)
-	}
-	return strings.Join(parts, separator)
-}
+// harmless escapes everything that a terminal might interpret, except line breaks and tabs.
+func harmless(s string) string { return termtext.Harmless(s) }
 
 // pageWidth returns the width for a page: that of the terminal, within limits set by readability and by the tables.
 func pageWidth(out *os.File) int {

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/term"
 
 	"statefulsim/cmd/sim/internal/heap"
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
 	"statefulsim/sim"
@@ -282,8 +283,8 @@ func (f *tuiFlags) options(runs []*scenarios.Scenario) tui.Options {
 
 // save writes a new file. It never overwrites an existing one. Only its owner may read it, since a session of sim serve has Secrets.
 func save(name string, fill func(io.Writer) error) error {
-	if isThere(name) {
+	if output.Exists(name) {
 		return fmt.Errorf("%s already exists: choose another name", name)
 	}
-	return writePrivately("sim", name, fill)
+	return output.WritePrivately("sim", name, fill)
 }

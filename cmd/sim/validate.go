@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lessons"
 	"statefulsim/sim/engine"
@@ -83,7 +84,7 @@ func (v *validation) run(cmd *cobra.Command, files []string) error {
 
 // load reads a file, or a lesson by its name. It prints what would make a lesson better.
 func (v *validation) load(cmd *cobra.Command, file string) ([]*scenarios.Scenario, error) {
-	if slices.Contains(lessons.Names(), file) && !isThere(file) {
+	if slices.Contains(lessons.Names(), file) && !output.Exists(file) {
 		s, err := lessons.Load(file)
 		return []*scenarios.Scenario{s}, err
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects/dumpfile"
@@ -102,7 +103,7 @@ func (f *whyFlags) real(args []string) bool {
 	if f.from.file != "" || len(args) != 1 || f.from.context == "" {
 		return f.from.file != "" || f.from.context != "" && len(args) == 0
 	}
-	if isThere(args[0]) || slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(args[0])) {
+	if output.Exists(args[0]) || slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(args[0])) {
 		return false
 	}
 	runs, err := scenarios.Load(args[0], scenarios.Choice{})

@@ -20,7 +20,7 @@ const worthSharing = 10_000
 func (f *whyFlags) share(ctx context.Context, rec *sim.Recording, proof *cure.Proof) (map[int]cure.Result, error) {
 	count := proof.Affordable()
 	results := map[int]cure.Result{}
-	fleet := isolatedFleet(min(f.workers, count), f.from.handOver(), func(task uint64, bug defect.Bug) error {
+	workers := isolatedFleet(min(f.workers, count), f.from.handOver(), func(task uint64, bug defect.Bug) error {
 		results[int(task)] = cure.Result{Bug: &bug}
 		return nil
 	})
@@ -28,11 +28,11 @@ func (f *whyFlags) share(ctx context.Context, rec *sim.Recording, proof *cure.Pr
 	if d := rec.Scenario.From; d != nil {
 		work += len(d.Objects)
 	}
-	if fleet.Workers < 2 || work < worthSharing {
+	if workers.Workers < 2 || work < worthSharing {
 		return nil, nil
 	}
 	tasks := explore.Seeds{Count: uint64(count)}
-	err := fleet.Run(ctx, tasks.All(), func(task uint64, answer []byte) error {
+	err := workers.Run(ctx, tasks.All(), func(task uint64, answer []byte) error {
 		var r cure.Result
 		if err := json.Unmarshal(answer, &r); err != nil {
 			return err

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"statefulsim/sim/engine/defect"
-	"statefulsim/sim/explore"
+	"statefulsim/sim/engine/fleet"
 )
 
 // asWorker is the first argument of a worker.
@@ -30,7 +30,7 @@ func work() int {
 }
 
 // lost returns what to report of a worker that has ended too soon.
-func lost(ended *explore.WorkerEnded, args []string) error {
+func lost(ended *fleet.WorkerEnded, args []string) error {
 	status, _ := ended.State.Sys().(syscall.WaitStatus)
 	what := ended.Error()
 	switch {
@@ -45,10 +45,10 @@ func lost(ended *explore.WorkerEnded, args []string) error {
 }
 
 // isolatedFleet returns workers whose bugs and deaths end only the task at hand, which is passed to failed.
-func isolatedFleet(workers int, first []byte, failed func(task uint64, bug defect.Bug) error) *explore.Fleet {
-	return &explore.Fleet{Command: workerCommand, Workers: max(workers, 1), First: first, Persistent: true,
+func isolatedFleet(workers int, first []byte, failed func(task uint64, bug defect.Bug) error) *fleet.Fleet {
+	return &fleet.Fleet{Command: workerCommand, Workers: max(workers, 1), First: first, Persistent: true,
 		Failed: func(task uint64, err error) error {
-			if ended, is := errors.AsType[*explore.WorkerEnded](err); is {
+			if ended, is := errors.AsType[*fleet.WorkerEnded](err); is {
 				err = lost(ended, os.Args[1:])
 			}
 			if found := defect.In("", err); found != nil {
@@ -94,7 +94,7 @@ func contextOf(worker bool, parent context.Context) (context.Context, context.Ca
 
 // serveTasks runs a worker's tasks. If the worker was asked to end, the parent process reports it.
 func serveTasks(ctx context.Context, task func(context.Context, uint64) (any, error)) error {
-	err := explore.Serve(ctx, os.Stdin, os.Stdout, task)
+	err := fleet.Serve(ctx, os.Stdin, os.Stdout, task)
 	if ctx.Err() != nil {
 		return exit(wentBad)
 	}

@@ -1,4 +1,4 @@
-package explore
+package fleet
 
 import (
 	"context"
@@ -46,7 +46,7 @@ func TestFleetSurvivesItsWorkers(t *testing.T) {
 
 	clear(answers)
 	one.Failed = func(task uint64, _ error) error { return take(task, []byte("lost")) }
-	require.NoError(t, one.Run(context.Background(), Seeds{Count: 12}.All(), take))
+	require.NoError(t, one.Run(context.Background(), Numbers(12), take))
 	require.Len(t, answers, 12)
 	for task, answer := range answers {
 		want := fmt.Sprintln(task * task)
@@ -79,13 +79,13 @@ func TestFleetSurvivesItsWorkers(t *testing.T) {
 
 	none := fleet(1)
 	none.Failed = one.Failed
-	require.ErrorContains(t, none.Run(context.Background(), Seeds{Count: 12}.All(), take), "ended with exit status 2", "every worker ends")
+	require.ErrorContains(t, none.Run(context.Background(), Numbers(12), take), "ended with exit status 2", "every worker ends")
 
 	clear(answers)
 	none.Persistent = true
-	require.NoError(t, none.Run(t.Context(), Seeds{Count: 6}.All(), take))
+	require.NoError(t, none.Run(t.Context(), Numbers(6), take))
 	require.Len(t, answers, 6)
 
 	panics := func(uint64, []byte) error { panic("boom") }
-	require.ErrorContains(t, fleet(1000).Run(t.Context(), Seeds{Count: 1}.All(), panics), "boom")
+	require.ErrorContains(t, fleet(1000).Run(t.Context(), Numbers(1), panics), "boom")
 }

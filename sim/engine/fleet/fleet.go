@@ -1,4 +1,5 @@
-package explore
+// Package fleet spreads numbered tasks over worker processes, and collects their answers.
+package fleet
 
 import (
 	"bufio"

@@ -1,4 +1,4 @@
-package explore
+package fleet
 
 import (
 	"bytes"
@@ -10,7 +10,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"statefulsim/sim/engine"
 	"statefulsim/sim/engine/defect"
 )
 
@@ -21,9 +20,9 @@ func TestRefusalTravels(t *testing.T) {
 		require.NoError(t, Serve(context.Background(), strings.NewReader("1\n"), &out, func(context.Context, uint64) (any, error) { return answer, err }))
 		return refused(out.Bytes())
 	}
-	require.NoError(t, ask(Result{Seed: 1}, nil))
+	require.NoError(t, ask(map[string]any{"seed": 1}, nil))
 	require.EqualError(t, ask(nil, errors.New("no space")), "no space")
 	var panicked *defect.Bug
-	require.ErrorAs(t, ask(nil, fmt.Errorf("seed 1: %w", &engine.Panic{Value: "boom", Stack: []byte("goroutine 1")})), &panicked)
+	require.ErrorAs(t, ask(nil, fmt.Errorf("seed 1: %w", &defect.Panic{Value: "boom", Stack: []byte("goroutine 1")})), &panicked)
 	require.Equal(t, &defect.Bug{Message: "panic: boom", Stack: "goroutine 1"}, panicked)
 }

@@ -1,4 +1,6 @@
-package main
+// Package output writes the files that the user asks for. It never leaves one half-written, and never overwrites
+// one that the command reads.
+package output
 
 import (
 	"bufio"
@@ -14,47 +16,51 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/check/confined"
+	"statefulsim/sim/view/termtext"
 )
 
-// output is a file that the user wants to have written. It has a temporary name until it is complete, so that it is never seen half-written, and a
+// File is a file that the user wants to have written. It has a temporary name until it is complete, so that it is never seen half-written, and a
 // previous file survives if the command fails. Stdout, pipes and devices are written directly.
-type output struct {
+type File struct {
 	option   string // the option that named it
 	named    string
 	place    string // the final path; "" if it is written directly
 	replaces bool   // the file exists already
 	part     *os.File
-	disk     disk
+	disk     Disk
 }
 
-// disk is where an output may be: anywhere, or in a confined.Root.
-type disk interface {
+// Disk is where an output may be: anywhere, or in a confined.Root.
+type Disk interface {
 	Stat(name string) (fs.FileInfo, error)
 	OpenFile(name string, flag int, perm fs.FileMode) (*os.File, error)
 	Rename(from, to string) error
 }
 
-type anywhere struct{}
+// Anywhere is the Disk without restrictions. Its methods are those of package os.
+type Anywhere struct{}
 
-func (anywhere) Stat(name string) (fs.FileInfo, error) { return os.Stat(name) }
-func (anywhere) Rename(from, to string) error          { return os.Rename(from, to) }
-func (anywhere) OpenFile(name string, flag int, perm fs.FileMode) (*os.File, error) {
+func (Anywhere) Stat(name string) (fs.FileInfo, error) { return os.Stat(name) }
+func (Anywhere) Rename(from, to string) error          { return os.Rename(from, to) }
+func (Anywhere) OpenFile(name string, flag int, perm fs.FileMode) (*os.File, error) {
 	return os.OpenFile(name, flag, perm)
 }
 
 // streams are the files that are open already, by the names under which programs can open them. They stay open.
-var streams = map[string]*os.File{stdoutFile: os.Stdout, "/dev/stderr": os.Stderr}
+var streams = map[string]*os.File{Stdout: os.Stdout, "/dev/stderr": os.Stderr}
 
-const stdoutFile = "/dev/stdout"
+// Stdout is the file name of standard output, on every system.
+const Stdout = "/dev/stdout"
 
-// newOutput prepares to write a file that the user named with an option. It fails before any run if the file cannot be written. Symbolic links are
+// New prepares to write a file that the user named with an option. It fails before any run if the file cannot be written. Symbolic links are
 // kept. sources are files that the command reads, which it refuses to overwrite.
-func newOutput(option, file string, sources ...string) (*output, error) {
-	return newOutputOn(anywhere{}, option, file, sources...)
+func New(option, file string, sources ...string) (*File, error) {
+	return NewOn(Anywhere{}, option, file, sources...)
 }
 
-func newOutputOn(on disk, option, file string, sources ...string) (*output, error) {
-	o := &output{option: option, named: file, disk: on}
+// NewOn is New for a file that must be on a certain Disk.
+func NewOn(on Disk, option, file string, sources ...string) (*File, error) {
+	o := &File{option: option, named: file, disk: on}
 	is, missing := on.Stat(file)
 	var err error
 	switch {
@@ -67,12 +73,12 @@ func newOutputOn(on disk, option, file string, sources ...string) (*output, erro
 	case missing != nil:
 		return nil, o.failed(missing)
 	case is.IsDir():
-		return nil, fmt.Errorf("%s writes a file, and %s is a directory; name another", option, harmless(file))
+		return nil, fmt.Errorf("%s writes a file, and %s is a directory; name another", option, termtext.Harmless(file))
 	case !is.Mode().IsRegular():
 		o.part, err = o.disk.OpenFile(file, os.O_WRONLY, 0)
 		return o, o.failed(err)
 	default:
-		if err := spare(option, file, is, sources); err != nil {
+		if err := Spare(option, file, is, sources); err != nil {
 			return nil, err
 		}
 		o.replaces = true
@@ -88,19 +94,19 @@ func newOutputOn(on disk, option, file string, sources ...string) (*output, erro
 	return o, nil
 }
 
-// spare returns an error if a file to write is one that the command reads, or one that its own output goes to.
-func spare(option, file string, is fs.FileInfo, sources []string) error {
+// Spare returns an error if a file to write is one that the command reads, or one that its own output goes to.
+func Spare(option, file string, is fs.FileInfo, sources []string) error {
 	if !is.Mode().IsRegular() {
 		return nil // there is no content to lose
 	}
 	for _, source := range sources {
 		if read, err := os.Stat(source); err == nil && os.SameFile(is, read) {
-			return fmt.Errorf("%s would write over %s, which the command reads; name another file", option, harmless(file))
+			return fmt.Errorf("%s would write over %s, which the command reads; name another file", option, termtext.Harmless(file))
 		}
 	}
 	for _, stream := range []*os.File{os.Stdout, os.Stderr} {
 		if to, err := stream.Stat(); err == nil && os.SameFile(is, to) {
-			return fmt.Errorf("%s would take the place of %s, which %s goes to; name another file", option, harmless(file), filepath.Base(stream.Name()))
+			return fmt.Errorf("%s would take the place of %s, which %s goes to; name another file", option, termtext.Harmless(file), filepath.Base(stream.Name()))
 		}
 	}
 	return nil
@@ -108,7 +114,7 @@ func spare(option, file string, is fs.FileInfo, sources []string) error {
 
 // begin creates the temporary file in the directory of the final one. If the directory is not writable but the existing file is, it uses the system's
 // directory for temporary files.
-func (o *output) begin() (*os.File, error) {
+func (o *File) begin() (*os.File, error) {
 	if o.replaces {
 		old, err := o.disk.OpenFile(o.place, os.O_WRONLY, 0)
 		if err != nil {
@@ -124,8 +130,17 @@ func (o *output) begin() (*os.File, error) {
 	return part, err
 }
 
-// finish calls fill to write the file, and then moves it to its final name.
-func (o *output) finish(fill func(io.Writer) error) error {
+// Replaces reports whether the file exists already.
+func (o *File) Replaces() bool { return o.replaces }
+
+// Direct reports whether the file is a stream, a pipe or a device, so that nothing written can be taken back.
+func (o *File) Direct() bool { return o.place == "" }
+
+// Part returns the open file, for content that is written before Finish.
+func (o *File) Part() *os.File { return o.part }
+
+// Finish calls fill to write the file, and then moves it to its final name.
+func (o *File) Finish(fill func(io.Writer) error) error {
 	out := bufio.NewWriter(o.part)
 	err := fill(out)
 	if err == nil {
@@ -145,7 +160,7 @@ func (o *output) finish(fill func(io.Writer) error) error {
 }
 
 // rename moves the complete file to its final place. If the old file cannot be replaced, for example because it is a mount point, it is overwritten.
-func (o *output) rename() error {
+func (o *File) rename() error {
 	err := o.disk.Rename(o.part.Name(), o.place)
 	if err == nil || !o.replaces {
 		return err
@@ -164,8 +179,8 @@ func (o *output) rename() error {
 	return cmp.Or(err, to.Close())
 }
 
-// discard deletes the temporary file. After finish, or without an output, it does nothing.
-func (o *output) discard() {
+// Discard deletes the temporary file. After Finish, or without an output, it does nothing.
+func (o *File) Discard() {
 	if o == nil || o.part == nil || streams[o.named] != nil {
 		return
 	}
@@ -176,7 +191,7 @@ func (o *output) discard() {
 }
 
 // failed returns the error for a file that could not be written, or nil.
-func (o *output) failed(err error) error {
+func (o *File) failed(err error) error {
 	var refused syscall.Errno
 	switch {
 	case err == nil:
@@ -188,45 +203,45 @@ func (o *output) failed(err error) error {
 		if refused == syscall.ENOSPC || refused == syscall.EDQUOT {
 			fix = "free some space there or " + fix
 		}
-		return fmt.Errorf("%s cannot write %s: %w; %s", o.option, harmless(o.named), refused, fix)
+		return fmt.Errorf("%s cannot write %s: %w; %s", o.option, termtext.Harmless(o.named), refused, fix)
 	}
-	return fmt.Errorf("%s %s: %w", o.option, harmless(o.named), err)
+	return fmt.Errorf("%s %s: %w", o.option, termtext.Harmless(o.named), err)
 }
 
-// write writes a whole file.
-func write(option, file string, sources []string, fill func(io.Writer) error) error {
-	o, err := newOutput(option, file, sources...)
+// Write writes a whole file.
+func Write(option, file string, sources []string, fill func(io.Writer) error) error {
+	o, err := New(option, file, sources...)
 	if err != nil {
 		return err
 	}
-	return o.finish(fill)
+	return o.Finish(fill)
 }
 
-// writePrivately is write for a file with secrets, which only its owner may read.
-func writePrivately(option, file string, fill func(io.Writer) error) error {
-	o, err := newOutput(option, file)
+// WritePrivately is Write for a file with secrets, which only its owner may read.
+func WritePrivately(option, file string, fill func(io.Writer) error) error {
+	o, err := New(option, file)
 	if err != nil {
 		return err
 	}
 	if o.place != "" {
 		_ = o.part.Chmod(0o600) // Windows has no such permissions
 	}
-	return o.finish(fill)
+	return o.Finish(fill)
 }
 
-// writeNew writes a page to a file that must not exist yet, unless force is set.
-func writeNew(file string, page []byte, force bool, sources []string) error {
-	if !force && isThere(file) {
+// WriteNew writes a page to a file that must not exist yet, unless force is set.
+func WriteNew(file string, page []byte, force bool, sources []string) error {
+	if !force && Exists(file) {
 		return fmt.Errorf("%s exists already; choose another name, or --force", words.Quoted(file))
 	}
-	return write("-o", file, sources, func(w io.Writer) error {
+	return Write("-o", file, sources, func(w io.Writer) error {
 		_, err := w.Write(page)
 		return err
 	})
 }
 
-// isThere reports whether a file exists whose content would be lost.
-func isThere(file string) bool {
+// Exists reports whether a file exists whose content would be lost.
+func Exists(file string) bool {
 	is, err := os.Stat(file)
 	return err == nil && is.Mode().IsRegular()
 }
