@@ -20,7 +20,7 @@ import (
 
 // waits lists the packages that may start goroutines or wait on time.
 var waits = map[string]bool{"raftnode": true, "sim/engine": true, "sim/explore": true, "sim/serve": true, "sim/serve/launch": true, "sim/simtest": true, "cmd/sim": true,
-	"sim/whatif/capture": true}
+	"sim/whatif/capture": true, "sim/engine/fleet": true, "cmd/sim/internal/guard": true}
 
 // Only the packages in waits start goroutines or wait on time.
 func TestOnlyRaftAndEngineWait(t *testing.T) {
@@ -54,14 +54,14 @@ func TestOnlyRaftAndEngineWait(t *testing.T) {
 // ownJSON lists the files that encode JSON which is no result for other programs, with what it is.
 var ownJSON = map[string]string{
 	"sim/whatif/capture/tree.go":  "objects",
-	"sim/view/jsonout/jsonout.go": "the results themselves", "sim/explore/fleet.go": "answers of workers", "sim/serve/client.go": "requests",
+	"sim/view/jsonout/jsonout.go": "the results themselves", "sim/engine/fleet/fleet.go": "answers of workers", "sim/serve/client.go": "requests",
 	"sim/why/internal/backups/rerun.go": "a patch", "sim/ui/workshop/drills.go": "manifests", "sim/ui/web/internal/manual/scenarios.go": "a link",
 }
 
 // Results are written by package jsonout, so that no list is null.
 func TestResultsAreWrittenInOnePlace(t *testing.T) {
 	eachFile(t, func(pkg, file string, parsed *ast.File) {
-		if !strings.HasPrefix(pkg, "sim") && pkg != "cmd/sim" || ownJSON[filepath.ToSlash(file)] != "" {
+		if !strings.HasPrefix(pkg, "sim") && !strings.HasPrefix(pkg, "cmd/sim") || ownJSON[filepath.ToSlash(file)] != "" {
 			return
 		}
 		for n := range ast.Preorder(parsed) {

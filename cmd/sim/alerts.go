@@ -13,6 +13,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
 	"statefulsim/sim/alerts"
+	"statefulsim/sim/engine/fleet"
 )
 
 // alerting holds the flags about alerts, and the content of the files that they name.
@@ -80,7 +81,7 @@ func (a *alerting) handOver() []byte {
 	if err != nil {
 		panic(err) // it has only names and bytes
 	}
-	return framed(data)
+	return fleet.Frame(data)
 }
 
 // addTo gives runs the files that read has read.

@@ -46,11 +46,14 @@ func outcome(passed bool, bugs defect.List) error {
 
 // blamed turns a panic of the simulator, as returned by sim.Run, or the death of a worker into a bug that names the command to reproduce it.
 func blamed(err error, args []string) error {
-	if found := defect.In("", err); found != nil {
+	if found := fleet.BugIn(err); found != nil {
 		return &bug{args: args, what: found.Error(), stack: []byte(found.Stack)}
 	}
 	if ended, is := errors.AsType[*fleet.WorkerEnded](err); is {
-		return lost(ended, args)
+		if ended.Refused() {
+			return exit(badInput)
+		}
+		return interrupted("while the workers started")
 	}
 	return err
 }

@@ -3,7 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
-	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -14,12 +14,12 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
-	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/confined"
 	"statefulsim/sim/check/origin"
+	"statefulsim/sim/check/repo"
+	"statefulsim/sim/check/runner"
 	"statefulsim/sim/check/survey"
-	"statefulsim/sim/engine"
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/ui/inputs"
 )
@@ -42,8 +42,11 @@ type checking struct {
 	survive  string
 	alerts   alerting
 	table    tabling
+	render   inputs.Reader
 	fixing
-	rendering
+
+	runner *runner.Runner
+	source *repo.Workload // the one workload that is checked, if it was rendered
 }
 
 func checkCommand() *cobra.Command {
@@ -108,9 +111,7 @@ with the changes. It is 3 if a bug in sim leaves something without a result.`,
 			if c.list && !c.table.asked(cmd.Flags()) {
 				return check.List(cmd.OutOrStdout(), pageWidth(os.Stdout))
 			}
-			if err := engine.StartAgain(os.Environ()); err != nil {
-				cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
-			}
+			makeRepeatable(cmd)
 			if c.table.asked(cmd.Flags()) {
 				return c.realCluster(cmd, manifests)
 			}
@@ -142,10 +143,7 @@ with the changes. It is 3 if a bug in sim leaves something without a result.`,
 	readerFlags(set, &c.render)
 	c.alerts.flags(set)
 	c.alerts.mustFlag(set)
-	set.BoolVar(&c.worker, "worker", false, "internal: run as a child process")
-	if err := set.MarkHidden("worker"); err != nil {
-		panic(err) // the flag exists: it was just defined
-	}
+	workerFlag(set, &c.worker)
 	return cmd
 }
 
@@ -198,13 +196,17 @@ func (c *checking) run(cmd *cobra.Command, manifests []string) error {
 		defer cmd.PrintErrln("note: " + harmless(c.scenario.Note))
 	}
 	var err error
-	if c.options.Software, err = softwareIn(c.software); err != nil {
+	if c.options.Software, err = runner.Software(c.software); err != nil {
 		return err
+	}
+	if c.worker {
+		return c.serve(cmd.Context())
 	}
 	c.render.Root = confined.Of(manifests...)
 	defer c.render.Root.Close()
-	defer c.warnOfStrayAnswers(cmd)
-	if err := c.loadAnswers(manifests); err != nil {
+	c.runner = c.newRunner(cmd)
+	defer func() { c.warnAfterVerdict(cmd, c.runner.StrayAnswers()) }()
+	if err := c.runner.LoadAnswers(manifests); err != nil {
 		return err
 	}
 	if cmd.Flags().Changed("survive") {
@@ -216,11 +218,11 @@ func (c *checking) run(cmd *cobra.Command, manifests []string) error {
 		if err := c.checkAgainst(); err != nil {
 			return flagError(cmd, err)
 		}
-		if c.alerts.named() && !c.worker {
+		if c.alerts.named() {
 			defer cmd.PrintErrln("warning: --against compares the drills and judges no alerts; run sim check without it to see who would be told")
 		}
 	}
-	if !c.worker && c.scenario == nil { // a worker gets the manifests that its parent has rendered
+	if c.scenario == nil {
 		if r, shape, err := c.render.Open(manifests); err != nil {
 			return flagError(cmd, err)
 		} else if r != nil {
@@ -230,16 +232,38 @@ func (c *checking) run(cmd *cobra.Command, manifests []string) error {
 	return c.files(cmd, manifests)
 }
 
+// request returns what the flags ask of each card.
+func (c *checking) request() check.Request {
+	return check.Request{Options: c.options, Watching: check.Watching{Must: c.alerts.must, Halved: c.verbose}}
+}
+
+func (c *checking) newRunner(cmd *cobra.Command) *runner.Runner {
+	return &runner.Runner{
+		Request: c.request(),
+		Input: runner.Input{
+			Root: c.render.Root, Recursive: c.render.Recursive, Namespace: c.render.Namespace,
+			Stdin: os.Stdin, Against: c.against,
+		},
+		Workers:  workers(c.workers),
+		Detailed: c.verbose,
+		Progress: progressLine,
+		Warn:     func(text string) { cmd.PrintErrln("warning: " + text) },
+	}
+}
+
 // files checks manifests that are given as they are.
 func (c *checking) files(cmd *cobra.Command, manifests []string) error {
-	if c.against != nil {
-		return c.compare(cmd, manifests)
-	}
-	files, err := c.read(cmd, manifests) // before signals are caught: nothing could interrupt a read
+	files, err := c.manifests(cmd, manifests) // before signals are caught: nothing could interrupt a read
 	if err != nil {
 		return err
 	}
-	ctx, stop := contextOf(c.worker, cmd.Context())
+	if c.against != nil {
+		return c.compareFiles(cmd, manifests, files)
+	}
+	if err := c.readRules(check.TakeRules(files)); err != nil {
+		return err
+	}
+	ctx, stop := interruptible(cmd.Context())
 	defer stop()
 	if cmd.Flags().Changed("survive") {
 		return c.region(ctx, cmd, files)
@@ -247,61 +271,67 @@ func (c *checking) files(cmd *cobra.Command, manifests []string) error {
 	return c.card(ctx, cmd, files)
 }
 
-// card runs the drills on some manifests, and writes their card or their fix.
+// manifests reads the manifests that the user named, in the namespace that they are applied to.
+func (c *checking) manifests(cmd *cobra.Command, names []string) (*objects.Given, error) {
+	if c.scenario != nil {
+		return c.scenario.Files, nil
+	}
+	files, err := c.render.Root.Manifests(names, c.render.Recursive, os.Stdin)
+	if err != nil {
+		return nil, err
+	}
+	c.runner.Note(files)
+	if home, witness := c.render.Home(files); witness != "" {
+		cmd.PrintErrf("warning: objects without a namespace are checked in %s, the namespace of %s; name another with -n\n",
+			harmless(home), harmless(witness))
+		c.runner.Input.Namespace = home
+	}
+	return repo.InNamespace(files, c.runner.Input.Namespace), nil
+}
+
+// readRules gives the runner the alerting rules that flags name, and those that were among the manifests.
+func (c *checking) readRules(among scenarios.Alerts) error {
+	err := c.alerts.read(false)
+	c.runner.Watching.Given = c.alerts.given.With(among)
+	return err
+}
+
+// card writes the card of some manifests, or their fix.
 func (c *checking) card(ctx context.Context, cmd *cobra.Command, files *objects.Given) error {
-	if !c.worker {
-		if err := c.fixing.possible(files); err != nil {
-			return flagError(cmd, err)
-		}
+	if err := c.fixing.possible(files); err != nil {
+		return flagError(cmd, err)
 	}
-	b, files, err := c.start(ctx, files)
-	switch {
-	case ctx.Err() != nil && c.worker:
-		return exit(wentBad) // the parent process reports it
-	case ctx.Err() != nil:
-		return interrupted("before the first drill")
-	case err != nil:
-		return blamed(err, os.Args[1:])
-	}
-	if c.worker {
-		return serveTasks(ctx, func(ctx context.Context, i uint64) (any, error) { return b.Try(ctx, int(i)) })
-	}
-	defer c.warn(cmd, b.Warnings())
-	work := b.Schedule(nil)
-	if c.format == "text" && !c.verbose {
-		work.Brief()
-	}
-	card, err := c.all(ctx, work, files)
+	asText := c.format == "text"
+	checked, err := c.runner.Card(ctx, runner.Workload{Files: files, Source: c.source},
+		runner.CardOptions{Brief: asText && !c.verbose, Edits: !asText || !c.wanted()})
+	defer c.warn(cmd, checked.Warnings)
+	card, err := checked.Card, tellIfInterrupted(err)
 	if card == nil {
 		return err
 	}
-	c.finish(ctx, card, err == nil && (!c.wanted() || c.format != "text"))
 	if err != nil { // somebody has seen enough
 		return cmp.Or(c.print(card, cmd.OutOrStdout()), outcome(true, card.Bugs), err)
 	}
-	if c.wanted() && len(card.Bugs) > 0 {
-		cmd.PrintErrln("warning: no fix was searched for and nothing was written, because some results are missing")
-	} else if c.wanted() {
-		err := defect.Guard("the search for a fix", func() error { return c.fix(ctx, cmd, files, card) })
-		found := defect.In("", err)
-		if found == nil || c.printed {
+	if c.wanted() {
+		err := defect.Guard("the search for a fix", func() error { return c.fix(ctx, cmd, checked) })
+		switch found := defect.In("", err); {
+		case errors.Is(err, runner.ErrIncomplete):
+			cmd.PrintErrf("warning: %v\n", err)
+		case found != nil && !c.printed:
+			card.AddBug(*found)
+		default:
 			return err
 		}
-		card.AddBug(*found)
 	}
 	return cmp.Or(c.print(card, cmd.OutOrStdout()), outcome(card.Passed, card.Bugs))
 }
 
-// softwareIn reads the profiles of --software; nil without that flag.
-func softwareIn(dirs []string) (all *profile.Catalogue, err error) {
-	root := confined.Of(dirs...)
-	defer root.Close()
-	for _, dir := range dirs {
-		if all, err = cmp.Or(all, profile.Builtin()).With(root.FS(dir), dir); err != nil {
-			return nil, fmt.Errorf("--software: %w", err)
-		}
+// tellIfInterrupted says how far the runner got, and returns the exit code. Other errors stay as they are.
+func tellIfInterrupted(err error) error {
+	if stopped, is := errors.AsType[*runner.Interrupted](err); is {
+		return interrupted("%s", stopped.When)
 	}
-	return all, nil
+	return err
 }
 
 // warn keeps the card on its screen: unless all is wanted, it leaves out the warnings for which there is nothing to do.
@@ -322,52 +352,4 @@ func (c *checking) warnAfterVerdict(cmd *cobra.Command, warnings []scenarios.Pro
 		}
 		cmd.PrintErrf("warning: %v\n", warning)
 	}
-}
-
-// all does the work of a schedule in worker processes. If somebody interrupts it, it returns the card of what is known, if anything is, and an error.
-func (c *checking) all(ctx context.Context, work *check.Schedule, manifests *objects.Given) (*check.Card, error) {
-	if len(work.Open()) == 0 {
-		return work.Card(), nil
-	}
-	first, err := handedOver(manifests)
-	if err != nil {
-		return nil, err
-	}
-	first = append(first, framed(c.briefing(work))...)
-	workers := isolatedFleet(min(c.workers, len(work.Open())), first, func(task uint64, bug defect.Bug) error {
-		work.Fail(int(task), bug)
-		return nil
-	})
-	err = workers.Rounds(ctx, func() []uint64 { return numbers(work.Open()) }, func(task uint64, answer []byte) error {
-		var found []check.Result
-		if err := json.Unmarshal(answer, &found); err != nil {
-			return err
-		}
-		done, known := work.Progress()
-		progressLine(c.among + c.doing + fmt.Sprintf("%d of %d drills and trials", done+1, known))
-		return work.Take(int(task), found)
-	})
-	clearLine()
-	switch done, known := work.Progress(); {
-	case ctx.Err() != nil && c.among != "":
-		return nil, ctx.Err() // the report of the repository says how far it got
-	case ctx.Err() != nil && c.doing != "":
-		return nil, interrupted("%s", untried)
-	case ctx.Err() != nil && !work.Begun():
-		return nil, interrupted("before the first run ended")
-	case ctx.Err() != nil:
-		return work.Card(), interrupted("after %d of %d drills and trials: the card has what they came to", done, known)
-	case err != nil:
-		return nil, blamed(err, os.Args[1:])
-	}
-	return work.Card(), nil
-}
-
-// numbers are tasks in the form that a fleet takes.
-func numbers(tasks []int) []uint64 {
-	all := make([]uint64, len(tasks))
-	for i, task := range tasks {
-		all[i] = uint64(task)
-	}
-	return all
 }

@@ -2,8 +2,6 @@ package main
 
 import (
 	"cmp"
-	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -14,7 +12,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"statefulsim/cmd/sim/internal/output"
-	"statefulsim/sim/engine/defect"
+	"statefulsim/scenarios/source"
+	"statefulsim/sim/check/runner"
+	"statefulsim/sim/engine/fleet"
 	"statefulsim/sim/explore"
 	"statefulsim/sim/whatif/failures"
 )
@@ -117,12 +117,8 @@ func (c *checking) realCluster(cmd *cobra.Command, args []string) error {
 	case err != nil || c.worker:
 		return err
 	case files["--results"] != nil:
-		var bugs defect.List
-		for _, row := range rows {
-			bugs.Add(row.Bugs...)
-		}
 		err := files["--results"].Finish(func(w io.Writer) error { return failures.WriteRows(w, rows) })
-		return cmp.Or(err, outcome(true, bugs), stopped)
+		return cmp.Or(err, outcome(true, failures.BugsOf(rows)), stopped)
 	}
 	table, err := failures.New(rows, accepted)
 	if err != nil {
@@ -139,7 +135,7 @@ func (c *checking) playFailures(cmd *cobra.Command) (rows []failures.Row, stoppe
 	}
 	options := failures.Options{Seed: c.options.Seed}
 	options.Runs = c.options.Runs
-	if options.Software, err = softwareIn(c.software); err != nil {
+	if options.Software, err = runner.Software(c.software); err != nil {
 		return nil, nil, err
 	}
 	d, err := c.table.read(cmd, c.worker)
@@ -153,24 +149,10 @@ func (c *checking) playFailures(cmd *cobra.Command) (rows []failures.Row, stoppe
 	ctx, stop := contextOf(c.worker, cmd.Context())
 	defer stop()
 	if c.worker {
-		return nil, nil, serveTasks(ctx, func(ctx context.Context, i uint64) (any, error) { return plan.Play(ctx, int(i)) })
+		return nil, nil, serveTasks(ctx, fleet.Indexed(plan.Play))
 	}
-	var tasks []uint64
-	for i := range uint64(len(plan.Failures)) {
-		if i%of == shard {
-			tasks = append(tasks, i)
-		}
-	}
-	workers := isolatedFleet(min(c.workers, len(tasks)), c.table.handOver(), func(task uint64, bug defect.Bug) error {
-		rows = append(rows, plan.Failed(int(task), bug))
-		return nil
-	})
-	progressLine(fmt.Sprintf("0 of %d failures", len(tasks)))
-	err = workers.Run(ctx, slices.Values(tasks), func(_ uint64, answer []byte) error {
-		rows = append(rows, failures.Row{})
-		progressLine(fmt.Sprintf("%d of %d failures", len(rows), len(tasks)))
-		return json.Unmarshal(answer, &rows[len(rows)-1])
-	})
+	tasks := plan.Shard(shard, of)
+	rows, err = plan.PlayShard(ctx, workers(c.workers, c.table.handOver()), tasks, countTo(len(tasks), "failures"))
 	if clearLine(); ctx.Err() != nil && len(rows) < len(tasks) {
 		return rows, interrupted("before all failures were played"), nil
 	} else if ctx.Err() != nil {
@@ -188,7 +170,7 @@ func readRows(names []string) (all []failures.Row, err error) {
 		rows, err := failures.ReadRows(file)
 		file.Close()
 		if err != nil {
-			return nil, fmt.Errorf("%s: %w", harmless(name), withoutName(err))
+			return nil, fmt.Errorf("%s: %w", harmless(name), source.Cause(err))
 		}
 		if len(rows) == 0 {
 			tell("warning: " + harmless(name) + " has no results")

@@ -8,7 +8,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"statefulsim/scenarios/objects"
-	"statefulsim/sim/check"
 )
 
 // checkSurvive returns an error if the other flags do not go with --survive.
@@ -29,13 +28,8 @@ func (c *checking) checkSurvive(cmd *cobra.Command) error {
 
 // region compares the ways to get over the loss of the region.
 func (c *checking) region(ctx context.Context, cmd *cobra.Command, files *objects.Given) error {
-	c.options.Drills = []string{} // none
-	var region *check.Region
-	b, err := check.New(ctx, files, "", files.Names(), c.options)
-	if err == nil {
-		defer c.warnAfterVerdict(cmd, b.Warnings())
-		region, err = b.Region(ctx)
-	}
+	region, warnings, err := c.runner.Region(ctx, files)
+	defer c.warnAfterVerdict(cmd, warnings)
 	switch {
 	case ctx.Err() != nil:
 		return interrupted("before the runs had ended: nothing is compared")

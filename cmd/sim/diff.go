@@ -14,7 +14,6 @@ import (
 	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/engine"
 	"statefulsim/sim/view/report"
 	"statefulsim/sim/view/report/html"
 )
@@ -76,9 +75,7 @@ func (f *diffFlags) run(cmd *cobra.Command, names []string) error {
 	if err := cmp.Or(checkNamed(cmd.Flags(), "report"), f.alerts.check(cmd.Flags())); err != nil {
 		return flagError(cmd, err)
 	}
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
-	}
+	makeRepeatable(cmd)
 	all, err := f.load(cmd, names)
 	if err != nil {
 		return err

@@ -12,6 +12,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/sim/check/runner"
 	"statefulsim/sim/ui/reference"
 	"statefulsim/sim/view/jsonout"
 )
@@ -44,7 +45,7 @@ for. The exit code is 2 if nothing is found.`,
 			if format != "text" && format != "json" {
 				return flagError(cmd, fmt.Errorf("--format is text or json, not %q", format))
 			}
-			catalogue, err := softwareIn(software)
+			catalogue, err := runner.Software(software)
 			if err != nil {
 				return err
 			}

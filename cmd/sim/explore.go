@@ -2,13 +2,11 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"runtime"
-	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -16,9 +14,9 @@ import (
 	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects/dumpfile"
-	"statefulsim/sim/engine"
-	"statefulsim/sim/engine/fleet"
+	"statefulsim/scenarios/source"
 	"statefulsim/sim/explore"
+	"statefulsim/sim/ui/inputs"
 )
 
 // exploration holds the options and the state of sim explore.
@@ -38,12 +36,8 @@ type exploration struct {
 	workers int
 	worker  bool // this process is a worker
 
-	sources []string // the files of the scenario
-	journal *explore.Journal
-	seen    explore.Summary
-	kept    []keptFile
-	total   uint64
-	began   time.Time
+	sources  []string // the files of the scenario
+	campaign explore.Campaign
 }
 
 func exploreCommand() *cobra.Command {
@@ -83,9 +77,7 @@ not repeatable, which is a bug in sim.`,
 			if e.name = dumpfile.Stem(e.from.file + e.from.context); !e.from.given() {
 				e.name = names[0]
 			}
-			if err := engine.StartAgain(os.Environ()); err != nil {
-				cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
-			}
+			makeRepeatable(cmd)
 			if e.worker {
 				return e.serve(cmd)
 			}
@@ -104,10 +96,7 @@ not repeatable, which is a bug in sim.`,
 	set.BoolVar(&e.options.Configuration, "configuration", false, "also randomize replicas, policies, nodes and timings")
 	set.StringVar(&e.options.Bug, "bug", "", "plant this deliberate `bug` in the simulator to see whether the search finds it")
 	set.IntVar(&e.workers, "workers", runtime.NumCPU(), "the `number` of parallel processes")
-	set.BoolVar(&e.worker, "worker", false, "internal: search as a child process")
-	if err := set.MarkHidden("worker"); err != nil {
-		panic(err) // the flag exists: it was just defined
-	}
+	workerFlag(set, &e.worker)
 	e.from.flags(set)
 	e.alerts.flags(set)
 	e.alerts.mustFlag(set)
@@ -136,7 +125,7 @@ func (e *exploration) runs(cmd *cobra.Command) ([]*scenarios.Scenario, error) {
 	if !e.from.given() {
 		return e.alerts.load(cmd, e.name, e.choice)
 	}
-	runs, err := e.from.runs(cmd, e.worker, copyLasts, e.choice)
+	runs, err := e.from.runs(cmd, e.worker, inputs.CopyLasts, e.choice)
 	for _, s := range runs {
 		s.Sources = []string{e.from.file}
 	}
@@ -172,31 +161,25 @@ func (e *exploration) run(cmd *cobra.Command) error {
 			return err
 		}
 	}
-	if e.journal, err = e.openJournal(); err != nil {
+	journal, err := e.openJournal()
+	if err != nil {
 		return err
 	}
-	defer e.journal.Close()
-	seeds.Done, e.seen = e.journal.Done(), explore.Summarize(e.journal.Results)
+	defer journal.Close()
+	e.campaign = explore.Campaign{Search: search, Seeds: seeds, Limit: e.time, Journal: journal, Save: e.write}
+
 	ctx, stop := interruptible(cmd.Context())
 	defer stop()
-	e.began, e.total = time.Now(), seeds.Len()
-	if done, err := e.rehearse(ctx, cmd.OutOrStdout(), search); done || err != nil {
+	if done, err := e.rehearse(ctx, cmd.OutOrStdout()); done || err != nil {
 		return err
 	}
-	workers := fleet.Fleet{Command: workerCommand, Workers: max(e.workers, 1), First: slices.Concat(e.alerts.handOver(), e.from.handOver(), search.HandOver()),
-		Failed: func(seed uint64, err error) error {
-			if _, ended := errors.AsType[*fleet.WorkerEnded](err); !ended {
-				return err
-			}
-			return e.take(seed, explore.BrokenSeed(seed, err).Line())
-		}}
-	err = workers.Run(ctx, e.inTime(seeds), e.take)
+	err = e.campaign.Run(ctx, workers(e.workers, e.alerts.handOver(), e.from.handOver()), e.progress())
 	clearLine()
 	if err != nil && ctx.Err() == nil {
-		if len(e.journal.Results) > 0 {
+		if len(journal.Results) > 0 {
 			_ = e.conclude(cmd.OutOrStdout(), false) // report what was found so far; err matters more than this exit code
 		}
-		return blamed(err, os.Args[1:])
+		return blamed(e.explained(err), os.Args[1:])
 	}
 	return e.conclude(cmd.OutOrStdout(), ctx.Err() != nil)
 }
@@ -242,40 +225,13 @@ func (e *exploration) openJournal() (*explore.Journal, error) {
 	return journal, err
 }
 
-// inTime yields seeds until the time is up.
-func (e *exploration) inTime(seeds explore.Seeds) func(func(uint64) bool) {
-	return func(yield func(uint64) bool) {
-		for seed := range seeds.All() {
-			if e.time > 0 && time.Since(e.began) > e.time || !yield(seed) {
-				return
-			}
-		}
+// explained says what to do if an error is one of the file of --results.
+func (e *exploration) explained(err error) error {
+	if failed, is := errors.AsType[*explore.JournalError](err); is {
+		return fmt.Errorf("--results cannot write %s: %w; free some space there or name another file",
+			harmless(e.results), source.Cause(failed.Err))
 	}
-}
-
-// take stores the result of a seed.
-func (e *exploration) take(_ uint64, answer []byte) error {
-	var r explore.Result
-	if err := json.Unmarshal(answer, &r); err != nil {
-		return err
-	}
-	if err := e.add(&r); err != nil {
-		return err
-	}
-	progressLine(e.progress())
-	return nil
-}
-
-// add keeps the result of a seed: first its scenario, since the file of --results may be unwritable.
-func (e *exploration) add(r *explore.Result) error {
-	if r.Scenario != "" {
-		e.keep(r)
-	}
-	e.seen.Add(r)
-	if err := e.journal.Add(*r); err != nil {
-		return fmt.Errorf("--results cannot write %s: %w; free some space there or name another file", harmless(e.results), withoutName(err))
-	}
-	return nil
+	return err
 }
 
 // makeOut checks that the output directory is writable, so that a long search does not fail at its first find.
@@ -288,23 +244,19 @@ func (e *exploration) makeOut() error {
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("--out cannot write to %s: %w; name another directory", harmless(e.out), withoutName(err))
+		return fmt.Errorf("--out cannot write to %s: %w; name another directory", harmless(e.out), source.Cause(err))
 	}
 	return nil
 }
 
-// withoutName returns an error of a file without the file's name.
-func withoutName(err error) error {
-	if path := (*fs.PathError)(nil); errors.As(err, &path) {
-		return path.Err
+// progress returns the function that shows how far the search is.
+func (e *exploration) progress() func(explore.Summary) {
+	of := ""
+	if total := e.campaign.Seeds.Len(); total > 0 {
+		of = fmt.Sprintf(" of %d", total)
 	}
-	return err
-}
-
-func (e *exploration) progress() string {
-	s, of := &e.seen, ""
-	if e.total > 0 {
-		of = fmt.Sprintf(" of %d", e.total)
+	return func(s explore.Summary) {
+		progressLine(fmt.Sprintf("%d%s seeds, %d broke something, %.1f runs a second",
+			s.Seeds, of, s.Seeds-s.Passed, float64(s.Runs)/e.campaign.Took().Seconds()))
 	}
-	return fmt.Sprintf("%d%s seeds, %d broke something, %.1f runs a second", s.Seeds, of, s.Seeds-s.Passed, float64(s.Runs)/time.Since(e.began).Seconds())
 }

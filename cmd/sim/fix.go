@@ -20,6 +20,7 @@ import (
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/confined"
+	"statefulsim/sim/check/runner"
 	"statefulsim/sim/view/report"
 )
 
@@ -30,8 +31,7 @@ type fixing struct {
 	patch string
 	only  []string
 
-	asked bool   // whether --patch was given, even with an empty name
-	doing string // what the current runs are for
+	asked bool // whether --patch was given, even with an empty name
 }
 
 func (f *fixing) flags(cmd *cobra.Command) {
@@ -83,35 +83,20 @@ func newDirectory(name string) error {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil
 	case err != nil:
-		return fmt.Errorf("--patch cannot write into %s: %w; name another directory", words.Quoted(name), cause(err))
+		return fmt.Errorf("--patch cannot write into %s: %w; name another directory", words.Quoted(name), source.Cause(err))
 	case len(entries) > 0:
 		return fmt.Errorf("--patch writes into a new directory, but %s is not empty; name another", words.Quoted(name))
 	}
 	return nil
 }
 
-// cause returns the reason for a file error, without the path.
-func cause(err error) error {
-	var at *fs.PathError
-	if errors.As(err, &at) {
-		return at.Err
-	}
-	return err
-}
-
 // fix finds the changes, shows them, and writes them if requested.
-func (c *checking) fix(ctx context.Context, cmd *cobra.Command, files *objects.Given, card *check.Card) error {
-	search := check.Search{Check: c.again, Only: c.only, Anywhere: c.asked, Locate: locate}
-	if c.source != nil {
-		search.Editor = c.source.Editor(ctx)
-	}
-	fix, err := search.Fix(ctx, files, card)
-	if clearLine(); err == nil && ctx.Err() != nil {
-		err = interrupted("%s", untried)
-	}
+func (c *checking) fix(ctx context.Context, cmd *cobra.Command, checked runner.Checked) error {
+	fix, err := c.runner.Fix(ctx, checked, runner.FixOptions{Only: c.only, AsPatch: c.asked})
 	if err != nil {
-		return err
+		return tellIfInterrupted(err)
 	}
+	card := checked.Card
 	card.Fix = fix
 	var wrote string
 	switch {
@@ -120,7 +105,7 @@ func (c *checking) fix(ctx context.Context, cmd *cobra.Command, files *objects.G
 	case c.write:
 		wrote, err = rewrite(c.render.Root, fix.Files)
 	case c.asked:
-		wrote, err = c.component(fix, files)
+		wrote, err = c.component(fix, checked.Files)
 	}
 	if err != nil {
 		return err
@@ -140,28 +125,6 @@ func (c *checking) fix(ctx context.Context, cmd *cobra.Command, files *objects.G
 	return err
 }
 
-const untried = "while trying changes: nothing was written"
-
-// again checks changed manifests.
-func (c *checking) again(ctx context.Context, files *objects.Given, drills []string) (*check.Card, error) {
-	b, err := c.suite(ctx, files)
-	switch {
-	case ctx.Err() != nil:
-		return nil, interrupted("%s", untried)
-	case err != nil:
-		return nil, blamed(err, os.Args[1:])
-	}
-	c.doing = "with the changes made: "
-	if drills != nil {
-		c.doing = "without one of the changes: "
-	}
-	card, err := c.all(ctx, b.Schedule(drills), files)
-	if err == nil && len(card.Bugs) > 0 { // the missing result might speak against the changes
-		return nil, blamed(&card.Bugs[0], os.Args[1:])
-	}
-	return card, err
-}
-
 // rewrite changes the manifest files. If one of them cannot be written, it changes none.
 func rewrite(root *confined.Root, files []check.FileChange) (told string, err error) {
 	outputs, names := make([]*output.File, len(files)), make([]string, len(files))
@@ -174,7 +137,7 @@ func rewrite(root *confined.Root, files []check.FileChange) (told string, err er
 			err = errors.New("the file changed while the drills ran; run the command again")
 		}
 		if err != nil {
-			return "", fmt.Errorf("--write %s: %w", harmless(f.Name), cause(err))
+			return "", fmt.Errorf("--write %s: %w", harmless(f.Name), source.Cause(err))
 		}
 		var on output.Disk = root
 		if root.Named(f.Name) { // the temporary file beside it may be outside the repository too
@@ -204,7 +167,7 @@ func (c *checking) component(fix *check.Fix, files *objects.Given) (told string,
 		return "", err
 	}
 	if err := os.MkdirAll(c.patch, 0o777); err != nil {
-		return "", fmt.Errorf("--patch cannot make %s: %w; name another directory", words.Quoted(c.patch), cause(err))
+		return "", fmt.Errorf("--patch cannot make %s: %w; name another directory", words.Quoted(c.patch), source.Cause(err))
 	}
 	private := ""
 	for _, part := range parts {

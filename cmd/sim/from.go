@@ -2,11 +2,9 @@ package main
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"time"
 
@@ -16,12 +14,10 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/lang/parser"
-	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/objects/dumpfile"
-	"statefulsim/scenarios/source"
+	"statefulsim/sim/engine/fleet"
+	"statefulsim/sim/ui/inputs"
 	"statefulsim/sim/whatif/capture"
-	"statefulsim/sim/whatif/workloads"
 )
 
 // fromFlags holds the flags that name a real cluster.
@@ -102,36 +98,12 @@ func take(ctx context.Context, o capture.Options) (*lang.Dump, error) {
 
 // readDump reads a file, a pipe or a folder.
 func readDump(ctx context.Context, name string) (*lang.Dump, error) {
-	r := dumpfile.Reader{Name: name, Progress: func(objects int) {
+	progress := func(objects int) {
 		if objects%256 == 0 {
 			progressLine("reading the cluster: " + words.Thousands(objects) + " objects")
 		}
-	}}
-	return whileReading(ctx, func() (*lang.Dump, error) {
-		if err := readInto(&r, name); err != nil {
-			return nil, err
-		}
-		return r.Dump()
-	})
-}
-
-func readInto(r *dumpfile.Reader, name string) error {
-	if name == objects.Stdin {
-		r.Name = "stdin"
-		return r.File(r.Name, os.Stdin)
 	}
-	file, err := os.Open(name)
-	if errors.Is(err, fs.ErrNotExist) {
-		cure := cmp.Or(source.MissingFileCure(name, nil), "sim snapshot writes one; --context reads a cluster directly")
-		return scenarios.Problems{{Pos: scenarios.Pos{File: name}, What: "the file does not exist", Cure: cure}}
-	} else if err != nil {
-		return err
-	}
-	defer file.Close()
-	if info, err := file.Stat(); err == nil && info.IsDir() {
-		return r.Folder(name, os.DirFS(name))
-	}
-	return r.File(name, file)
+	return whileReading(ctx, func() (*lang.Dump, error) { return inputs.ReadDump(name, os.Stdin, progress) })
 }
 
 // whileReading ends at an interrupt even if a pipe or a plugin of the kubeconfig does not answer.
@@ -154,7 +126,7 @@ func (f *fromFlags) handOver() []byte {
 	if err := dumpfile.Write(&data, f.dump); err != nil {
 		panic(err) // a buffer takes every write
 	}
-	return framed(data.Bytes())
+	return fleet.Frame(data.Bytes())
 }
 
 // runs returns the runs in which the cluster goes on for some time, with the protocols of its databases.
@@ -163,16 +135,5 @@ func (f *fromFlags) runs(cmd *cobra.Command, worker bool, lasts time.Duration, c
 	if err != nil {
 		return nil, err
 	}
-	runs, err := parser.From(d, lasts, c)
-	if err != nil {
-		return nil, err
-	}
-	databases, err := workloads.Of(d).Databases(workloads.Options{})
-	for _, s := range runs {
-		workloads.Assign(s, databases, nil)
-	}
-	return runs, err
+	return inputs.CopyOf(d, lasts, c)
 }
-
-// copyLasts is long enough for the pods of a lost node to be evicted, and for their volumes to be detached by force.
-const copyLasts = 15 * time.Minute

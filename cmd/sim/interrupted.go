@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"os/signal"
+	"syscall"
 
 	"statefulsim/controller/words"
 	"statefulsim/sim"
@@ -39,4 +41,21 @@ func unlessInterrupted(ctx context.Context, work func()) bool {
 	case <-ctx.Done():
 		return false
 	}
+}
+
+// interruptible returns a context that the first interrupt cancels, so that a run stops at its next step and cleans up. The second interrupt ends the
+// process. If the user started the process with hang-ups ignored, they stay ignored.
+func interruptible(parent context.Context) (context.Context, context.CancelFunc) {
+	ctx, stop := signal.NotifyContext(parent, stopSignals()...)
+	context.AfterFunc(ctx, stop)
+	return ctx, stop
+}
+
+// stopSignals returns the signals with which the user stops a command.
+func stopSignals() []os.Signal {
+	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
+	if !signal.Ignored(syscall.SIGHUP) {
+		signals = append(signals, syscall.SIGHUP)
+	}
+	return signals
 }

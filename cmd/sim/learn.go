@@ -59,10 +59,7 @@ Without a terminal, sim prints the course outline or the lesson's task file.`,
 	set.StringVar(&l.handbook, "handbook", "", "write a handbook for teachers into this `directory`")
 	set.BoolVar(&l.class, "class", false, "show a class's progress from its learners' progress files")
 	set.BoolVar(&l.fresh, "new", false, "print a template for a lesson of your own")
-	set.BoolVar(&l.worker, "worker", false, "internal: play lessons for --site")
-	if err := set.MarkHidden("worker"); err != nil {
-		panic(err) // the flag exists: it was just defined
-	}
+	workerFlag(set, &l.worker)
 	cmd.MarkFlagsMutuallyExclusive("check", "workshop", "site", "handbook", "class", "new", "on-call")
 	return cmd
 }

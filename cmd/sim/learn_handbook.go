@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/sim"
-	"statefulsim/sim/engine"
+	"statefulsim/sim/ui/workshop/course"
 	"statefulsim/sim/ui/workshop/handbook"
 	"statefulsim/tui"
 )
@@ -24,7 +24,7 @@ func (l *learning) writeHandbook(cmd *cobra.Command, names []string) error {
 	if err := into.Look(); err != nil {
 		return err
 	}
-	chapters, err := chaptersOf(names)
+	chapters, err := course.Chapters(names)
 	if err != nil {
 		return err
 	}
@@ -32,9 +32,7 @@ func (l *learning) writeHandbook(cmd *cobra.Command, names []string) error {
 	h.Sketch = func(rec *sim.Recording) handbook.Sketch {
 		return tui.NewPicture(rec, tui.Look{Chinese: l.language == "zh"}).Draw
 	}
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
-	}
+	makeRepeatable(cmd)
 	ctx, stop := interruptible(cmd.Context())
 	defer stop()
 	played, all := 0, 0

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/cmd/sim/internal/guard"
 	"statefulsim/cmd/sim/internal/heap"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
@@ -34,13 +35,13 @@ func (l *learning) goOnCall(cmd *cobra.Command, names []string) error {
 	case !canDraw():
 		return errors.New("the on-call exercise is interactive, and needs a terminal: " +
 			"run it without a pipe or a redirection, and with a TERM other than dumb")
-	case os.Getenv(guarded) != "":
+	case guard.Inside():
 		return cleanly(l.showIncident(cmd, &incident))
 	}
 	if err := sim.Ready(); err != nil {
 		return err
 	}
-	return guard(os.Environ())
+	return startGuarded()
 }
 
 // showIncident runs in the guarded process.
@@ -62,7 +63,7 @@ func (l *learning) showIncident(cmd *cobra.Command, incident *oncall.Incident) e
 	if _, err := io.WriteString(cmd.OutOrStdout(), screen.Summary(result)); err != nil {
 		return err
 	}
-	if d := result.Debrief; d == nil || !d.Your.Repaired || d.Your.Lost > 0 {
+	if d := result.Debrief; d == nil || !d.Passed() {
 		return exit(wentBad)
 	}
 	return nil

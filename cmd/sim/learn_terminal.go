@@ -14,13 +14,13 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 
+	"statefulsim/cmd/sim/internal/guard"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lessons"
 	"statefulsim/sim"
-	"statefulsim/sim/engine"
 	"statefulsim/sim/ui/workshop"
+	"statefulsim/sim/ui/workshop/course"
 	"statefulsim/tui"
 	"statefulsim/tui/learn"
 )
@@ -47,13 +47,13 @@ func (l *learning) terminal(cmd *cobra.Command, names []string) error {
 		return err
 	case !canDraw():
 		return l.print(cmd, lesson, names, progress)
-	case os.Getenv(guarded) != "":
+	case guard.Inside():
 		return cleanly(l.show(cmd, lesson, progress))
 	}
 	if err := sim.Ready(); err != nil {
 		return err
 	}
-	return guard(os.Environ())
+	return startGuarded()
 }
 
 // findDir sets the learner's directory if no option names one.
@@ -69,20 +69,13 @@ func (l *learning) findDir() error {
 	return nil
 }
 
-// canDraw reports whether there is a terminal to draw on.
-func canDraw() bool {
-	return os.Getenv("TERM") != "dumb" && term.IsTerminal(int(os.Stdin.Fd())) && term.IsTerminal(int(os.Stdout.Fd()))
-}
-
 // print prints the course, or a lesson.
 func (l *learning) print(cmd *cobra.Command, lesson *scenarios.Scenario, names []string, progress *workshop.Progress) error {
 	text := ""
 	if lesson == nil {
 		text = learn.Course(progress, l.language)
 	} else {
-		if err := engine.StartAgain(os.Environ()); err != nil {
-			cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
-		}
+		makeRepeatable(cmd)
 		ctx, stop := interruptible(cmd.Context())
 		defer stop()
 		showing, err := workshop.Show(ctx, lesson, 1)
@@ -101,8 +94,9 @@ func (l *learning) show(cmd *cobra.Command, lesson *scenarios.Scenario, progress
 	defer stop()
 	err := learn.Run(ctx, learn.Options{
 		Lesson: lesson, Language: l.language, Dir: l.dir, Learner: userName(), Progress: progress,
-		Read: attempt, Edit: tui.Editor, Watch: watch, Now: func() time.Time { return time.Now().Truncate(time.Second) },
-		NoColour: os.Getenv("NO_COLOR") != "" || !understandsColours(),
+		Read: course.ReadSolution, Edit: tui.Editor, Watch: watch,
+		Now:      func() time.Time { return time.Now().Truncate(time.Second) },
+		NoColour: noColour(),
 	}, os.Stdin, os.Stdout)
 	switch {
 	case ctx.Err() != nil:
@@ -127,16 +121,8 @@ func userName() string {
 
 // watch returns the command that shows the run of a file with a seed.
 func watch(file string, seed int) *exec.Cmd {
-	program, err := os.Executable()
-	if err != nil {
-		program = os.Args[0]
-	}
-	cmd := onTerminal(exec.Command(program, "tui", file, "--seed", strconv.Itoa(seed)))
-	for _, variable := range os.Environ() {
-		if !strings.HasPrefix(variable, guarded+"=") { // it has a guard of its own
-			cmd.Env = append(cmd.Env, variable)
-		}
-	}
+	cmd := onTerminal(exec.Command(ownProgram(), "tui", file, "--seed", strconv.Itoa(seed)))
+	cmd.Env = guard.Outside()
 	return cmd
 }
 

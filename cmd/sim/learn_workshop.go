@@ -15,8 +15,7 @@ import (
 
 	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/controller/words"
-	"statefulsim/sim/engine"
-	"statefulsim/sim/ui/workshop"
+	"statefulsim/sim/ui/workshop/course"
 	"statefulsim/sim/ui/workshop/deck"
 )
 
@@ -32,23 +31,15 @@ func (l *learning) writeWorkshop(cmd *cobra.Command, names []string) error {
 	if err := cmp.Or(badStart, badLength); err != nil {
 		return flagError(cmd, err)
 	}
-	var taught []workshop.Lesson
-	for i, name := range names {
-		lesson, err := lessonOf(name)
-		if err != nil {
-			return err
-		}
-		if !slices.Contains(names[:i], name) {
-			taught = append(taught, lesson)
-		}
+	taught, err := course.Lessons(names)
+	if err != nil {
+		return err
 	}
 	agenda, err := deck.Plan(taught, length)
 	if err != nil {
 		return fmt.Errorf("--length %s: %w", l.length, err)
 	}
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
-	}
+	makeRepeatable(cmd)
 	ctx, stop := interruptible(cmd.Context())
 	defer stop()
 	out, err := output.New("--workshop", l.workshop)

@@ -11,12 +11,17 @@ import (
 	"os"
 	"runtime/debug"
 	"strings"
+	"sync"
 	"syscall"
 
-	_ "statefulsim/cmd/sim/internal/heap"
+	"github.com/spf13/cobra"
+
+	"statefulsim/cmd/sim/internal/guard"
+	"statefulsim/cmd/sim/internal/heap"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/redact/secret"
+	"statefulsim/scenarios/source"
 	"statefulsim/sim/engine"
 )
 
@@ -28,13 +33,15 @@ const (
 	ownFault        // this program is wrong
 )
 
+func init() { source.OnLargeInput = sync.OnceFunc(heap.Spare) }
+
 func main() {
 	args := os.Args[1:]
 	if len(args) > 0 && args[0] == asWorker {
 		os.Exit(work())
 	}
 	notice := ""
-	if os.Getenv(guarded) == "" { // else the parent process reports it
+	if !guard.Inside() { // else the parent process reports it
 		notice = "\n" + harmless((&bug{args: args, what: "the program crashed"}).Error())
 	}
 	ownFatalErrors(notice)
@@ -51,6 +58,14 @@ func run(args []string) (code int) {
 	root := command()
 	root.SetArgs(args)
 	return exitCode(root.Execute())
+}
+
+// makeRepeatable starts this program again if its environment does not yet make runs repeatable. Call it before
+// anything is read from stdin.
+func makeRepeatable(cmd *cobra.Command) {
+	if err := engine.StartAgain(os.Environ()); err != nil {
+		cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
+	}
 }
 
 // exitCode reports an error to the user, if there is anything to report, and returns the exit code.

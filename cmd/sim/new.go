@@ -1,7 +1,6 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -12,8 +11,6 @@ import (
 	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/objects"
-	"statefulsim/sim/check"
 	"statefulsim/sim/ui/inputs"
 )
 
@@ -49,7 +46,7 @@ is the current directory and the scenario goes to stdout.`,
 				return err
 			}
 			manifests = given.Names()
-			page, known, err := starter(filepath.Dir(file), given)
+			page, known, err := inputs.StarterIn(filepath.Dir(file), given)
 			if err != nil {
 				return err
 			}
@@ -70,38 +67,4 @@ is the current directory and the scenario goes to stdout.`,
 	cmd.Flags().StringVarP(&file, "output", "o", "", "write to this `file`, which must not exist")
 	cmd.Flags().BoolVar(&force, "force", false, "overwrite the file if it exists")
 	return cmd
-}
-
-// starter returns the scenario for manifests, and what is known about them. It makes their paths relative to the directory in which the scenario will be.
-func starter(dir string, given *objects.Given) (scenario []byte, known check.Recognition, err error) {
-	given.Needed()
-	for i := range given.Files {
-		f := &given.Files[i]
-		if f.Piped {
-			continue // the scenario contains it
-		}
-		path, err := fromDir(dir, f.Name)
-		if err != nil {
-			return nil, known, fmt.Errorf("%s: %w", words.Quoted(f.Name), err)
-		}
-		f.Name = path
-	}
-	return inputs.Starter(given)
-}
-
-// fromDir returns the path of a file relative to the scenario's directory.
-func fromDir(dir, file string) (string, error) {
-	from, err := filepath.Abs(dir)
-	if err != nil {
-		return "", err
-	}
-	to, err := filepath.Abs(file)
-	if err != nil {
-		return "", err
-	}
-	path, err := filepath.Rel(from, to)
-	if err != nil || !filepath.IsLocal(path) {
-		return "", errors.New("the manifest is neither in the directory of the scenario nor below it; write the scenario beside it with -o")
-	}
-	return filepath.ToSlash(path), nil
 }

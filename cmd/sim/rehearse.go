@@ -7,13 +7,11 @@ import (
 	"io"
 	"os"
 	"runtime"
-	"slices"
 
 	"github.com/spf13/cobra"
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/engine"
 	"statefulsim/sim/rehearse"
 	"statefulsim/sim/view/jsonout"
 	"statefulsim/sim/view/report"
@@ -80,10 +78,7 @@ recovered with correct data and met its goals, and 1 otherwise.
 	set.StringVar(&d.events, "events", "writes", "with --explore, `which` events to use: short, writes (API writes and kubelet actions) or whole")
 	set.StringVar(&d.out, "out", ".", "with --explore, the `directory` for the worst-case scenarios")
 	set.IntVar(&d.workers, "workers", runtime.NumCPU(), "with --explore, the `number` of parallel processes")
-	set.BoolVar(&d.worker, "worker", false, "internal: run as a child process")
-	if err := set.MarkHidden("worker"); err != nil {
-		panic(err) // the flag exists: it was just defined
-	}
+	workerFlag(set, &d.worker)
 	d.alerts.flags(set)
 	d.alerts.mustFlag(set)
 	set.BoolVarP(&d.verbose, "verbose", "v", false, "add the details about alerts: all of them, and the rules that were not judged")
@@ -104,9 +99,7 @@ func (d *rehearsal) run(cmd *cobra.Command) error {
 	if err := d.alerts.check(cmd.Flags()); err != nil {
 		return flagError(cmd, err)
 	}
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
-	}
+	makeRepeatable(cmd)
 	all, err := d.load(cmd)
 	if err != nil {
 		return err
@@ -185,13 +178,5 @@ func (d *rehearsal) load(cmd *cobra.Command) ([]*scenarios.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	rehearsals := slices.DeleteFunc(all, func(s *scenarios.Scenario) bool { return s.Drill == nil })
-	if len(rehearsals) == 0 {
-		return nil, errors.New(d.name + ` has nothing to rehearse; name a disaster under the key "drill", such as:
-  drill:
-    disaster: {at: 30m, disk: {target: mysql-0, fault: lost}}
-    runbook:
-      provision: kubectl delete pvc data-mysql-0`)
-	}
-	return rehearsals, nil
+	return rehearse.Among(d.name, all)
 }

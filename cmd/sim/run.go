@@ -6,17 +6,14 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/signal"
 	"slices"
 	"strings"
-	"syscall"
 
 	"github.com/spf13/cobra"
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
-	"statefulsim/sim/engine"
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/ui/inputs"
 	"statefulsim/sim/view/report"
@@ -143,9 +140,7 @@ func (f *flags) runAll(cmd *cobra.Command, names []string) error {
 		return flagError(cmd, err)
 	}
 	f.verbose = f.verbose || cmd.Flags().Changed("timeline")
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
-	}
+	makeRepeatable(cmd)
 	if err := f.alerts.read(false); err != nil {
 		return err
 	}
@@ -258,18 +253,6 @@ func (f *flags) load(cmd *cobra.Command, names []string) (all []chosen, err erro
 	return all, errors.Join(wrong...)
 }
 
-// interruptible returns a context that the first interrupt cancels, so that a run stops at its next step and cleans up. The second interrupt ends the
-// process. If the user started the process with hang-ups ignored, they stay ignored.
-func interruptible(parent context.Context) (context.Context, context.CancelFunc) {
-	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
-	if !signal.Ignored(syscall.SIGHUP) {
-		signals = append(signals, syscall.SIGHUP)
-	}
-	ctx, stop := signal.NotifyContext(parent, signals...)
-	context.AfterFunc(ctx, stop)
-	return ctx, stop
-}
-
 // runOne runs a scenario as often as requested, and reports. The recording is nil if there is none.
 func (f *flags) runOne(ctx context.Context, s *chosen) (*sim.Recording, error) {
 	drawn, err := f.pictures.open(s.Sources)
@@ -277,31 +260,32 @@ func (f *flags) runOne(ctx context.Context, s *chosen) (*sim.Recording, error) {
 		return nil, err
 	}
 	defer drawn.discard()
-	again := repetition{scenario: s.Scenario, seed: f.seed, bug: f.bug, times: f.times(), dataDir: f.dataDir}
-	again.trace, again.logs = drawn.trace(), f.pictures.report != "" || f.pictures.cast != "" || f.pictures.shared != nil
-	if err := again.run(ctx); err != nil {
+	options := sim.Options{Seed: f.seed, Bug: f.bug, DataDir: f.dataDir, Trace: drawn.trace()}
+	options.Logs = f.pictures.report != "" || f.pictures.cast != "" || f.pictures.shared != nil
+	again, err := repeat(ctx, s.Scenario, options, f.times())
+	if err != nil {
 		return nil, blamed(err, os.Args[1:])
 	}
 	if f.alerts.must {
-		alerts.Must(again.first)
+		alerts.Must(again.First)
 	}
-	if err := f.lookCloser(ctx, again.first); err != nil {
+	if err := f.lookCloser(ctx, again.First); err != nil {
 		return nil, blamed(err, os.Args[1:])
 	}
 	c := report.Context{Reproduce: f.command(s), Why: reproduce.Why(f.unjudged(s))}
 	if f.times() > 1 || f.repeat == 1 {
-		c.Runs, c.DistinctTraces, c.Interrupted = again.done, len(again.traces), again.interrupted
+		c.Runs, c.DistinctTraces, c.Interrupted = again.Done, again.Traces(), again.Interrupted
 	}
-	f.pictures.shared.add(again.first, c)
-	undrawn := drawn.draw(again.first, c)
-	untold := f.report(ctx, again.first, c)
+	f.pictures.shared.add(again.First, c)
+	undrawn := drawn.draw(again.First, c)
+	untold := f.report(ctx, again.First, c)
 	if err := cmp.Or(undrawn, untold); err != nil {
-		return again.first, err
+		return again.First, err
 	}
 	if f.dataDir != "" {
 		fmt.Fprintf(os.Stderr, "the volumes are kept in %s\n", harmless(f.dataDir))
 	}
-	return again.first, again.verdict()
+	return again.First, exitAfter(again, f.times())
 }
 
 // command returns the command that reproduces a run.

@@ -1,21 +1,17 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"statefulsim/cmd/sim/internal/output"
-	"statefulsim/scenarios/source"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
 	"statefulsim/sim/alerts/promtool"
-	"statefulsim/sim/check/confined"
 	"statefulsim/sim/view/report"
 )
 
@@ -29,29 +25,13 @@ func (f *flags) lookCloser(ctx context.Context, rec *sim.Recording) error {
 		err = seen.Halve(ctx, rec)
 	}
 	if file := f.pictures.promtool; err == nil && file != "" {
-		f.pictures.test, err = promtool.New(ctx, seen, rec, promtool.Place{File: filepath.Base(file), Path: pathFrom(filepath.Dir(file))})
+		f.pictures.test, err = promtool.New(ctx, seen, rec, promtool.OnDisk(file))
 	}
 	if ctx.Err() != nil {
 		rec.Interrupted = true
 		return nil
 	}
 	return err
-}
-
-// pathFrom returns a function that finds the path from a directory to a file that was read. It returns "" for a pipe, or if the content was only
-// a part of that file.
-func pathFrom(dir string) func(name string, data []byte) string {
-	return func(name string, data []byte) string {
-		if !output.Exists(name) {
-			return ""
-		}
-		now, err := source.ReadFile(name, source.MaxManifestBytes)
-		if err != nil || !bytes.Equal(now, data) {
-			return ""
-		}
-		path, _ := filepath.Rel(confined.Resolve(dir), confined.Resolve(name)) // there is none to another drive
-		return filepath.ToSlash(path)
-	}
 }
 
 // writeTest writes the file of --promtool, and beside it the rules that promtool could not read where they are.
@@ -61,7 +41,7 @@ func (p *pictures) writeTest(w io.Writer, rec *sim.Recording, c report.Context) 
 	}
 	if name := p.test.RulesFile(); name != "" {
 		file := filepath.Join(filepath.Dir(p.promtool), name)
-		if output.Exists(file) && !generated(file) {
+		if output.Exists(file) && !promtool.IsGenerated(file) {
 			return fmt.Errorf("its rules would take the place of %s, which sim did not write; name another file", harmless(file))
 		}
 		if err := output.Write("--promtool", file, rec.Scenario.Sources, p.test.WriteRules); err != nil {
@@ -70,10 +50,4 @@ func (p *pictures) writeTest(w io.Writer, rec *sim.Recording, c report.Context) 
 		fmt.Fprintf(os.Stderr, "promtool reads only plain rules files, so the test uses a copy of the rules: %s\n", harmless(file))
 	}
 	return p.test.Write(w, c.Reproduce)
-}
-
-// generated reports whether a file is a copy of rules that an earlier run wrote.
-func generated(file string) bool {
-	old, err := source.LoadFile(file, source.MaxManifestBytes)
-	return err == nil && strings.HasPrefix(string(old), promtool.Generated)
 }

@@ -19,10 +19,7 @@ type interrupts chan os.Signal
 
 func newInterrupts() (all interrupts, release func()) {
 	all = make(interrupts, 2)
-	signal.Notify(all, os.Interrupt, syscall.SIGTERM)
-	if !signal.Ignored(syscall.SIGHUP) {
-		signal.Notify(all, syscall.SIGHUP)
-	}
+	signal.Notify(all, stopSignals()...)
 	signal.Ignore(syscall.SIGPIPE) // a reader may want only the line with KUBECONFIG
 	return all, func() { signal.Stop(all) }
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/cmd/sim/internal/guard"
 	"statefulsim/scenarios/objects"
 	"statefulsim/sim"
 	"statefulsim/sim/serve/launch"
@@ -16,7 +17,7 @@ import (
 
 // runGuarded runs sim serve --tui in a separate process, as sim tui does, so that the terminal is restored however that ends.
 func (f *serveFlags) runGuarded(cmd *cobra.Command, names []string) error {
-	if os.Getenv(guarded) != "" {
+	if guard.Inside() {
 		cmd.SetErr(os.Stdout) // the parent shows stderr only at the end
 		return cleanly(f.run(cmd, names))
 	}
@@ -26,7 +27,7 @@ func (f *serveFlags) runGuarded(cmd *cobra.Command, names []string) error {
 	if what := noTerminal(); what != "" {
 		return errors.New("--" + what + "\n\nWithout --tui, sim serve prints what happens, and takes commands from sim do")
 	}
-	return guard(os.Environ())
+	return startGuarded()
 }
 
 // watch shows the session on the terminal. Whichever of the two ends first ends the other. The session is kept even if the terminal fails.

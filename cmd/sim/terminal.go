@@ -17,7 +17,7 @@ func textOptions(out *os.File, c report.Context, level sim.Level) report.Options
 	o := report.Options{Context: c, Level: level}
 	if term.IsTerminal(int(out.Fd())) {
 		o.Chart = true
-		o.Colour = os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb" && understandsColours()
+		o.Colour = !noColour() && os.Getenv("TERM") != "dumb"
 		if width, _, err := term.GetSize(int(out.Fd())); err == nil {
 			o.Width = width
 		}
@@ -48,3 +48,21 @@ func proseWidth(out *os.File) int {
 	}
 	return pageWidth(out)
 }
+
+// noTerminal says why there is no terminal to draw on, or returns "".
+func noTerminal() string {
+	switch {
+	case os.Getenv("TERM") == "dumb":
+		return "tui cannot draw on this terminal: TERM is dumb"
+	case !term.IsTerminal(int(os.Stdin.Fd())):
+		return "tui needs a keyboard: stdin is not a terminal"
+	case !term.IsTerminal(int(os.Stdout.Fd())):
+		return "tui needs a screen: stdout is not a terminal"
+	}
+	return ""
+}
+
+func noColour() bool { return os.Getenv("NO_COLOR") != "" || !understandsColours() }
+
+// canDraw reports whether there is a terminal to draw on.
+func canDraw() bool { return noTerminal() == "" }

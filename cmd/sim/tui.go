@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 
+	"statefulsim/cmd/sim/internal/guard"
 	"statefulsim/cmd/sim/internal/heap"
 	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/scenarios"
@@ -95,7 +95,7 @@ func scenarioOrManifests(cmd *cobra.Command, args []string) error {
 // run shows the scenario, in a separate process that this one guards. Problems with the scenario or the computer are reported before the terminal is
 // touched.
 func (f *tuiFlags) run(cmd *cobra.Command, names []string) error {
-	if os.Getenv(guarded) != "" {
+	if guard.Inside() {
 		return cleanly(f.show(cmd, names))
 	}
 	if slices.Contains(f.alerts.rules, objects.Stdin) || f.alerts.alertmanager == objects.Stdin {
@@ -125,7 +125,7 @@ func (f *tuiFlags) run(cmd *cobra.Command, names []string) error {
 	if err := terminalFor(names); err != nil {
 		return err
 	}
-	return guard(os.Environ())
+	return startGuarded()
 }
 
 // show runs in the guarded process.
@@ -176,21 +176,6 @@ func terminalFor(names []string) error {
 	return fmt.Errorf("%s\n\nUse instead:\n  sim run %s -v                  the story and the timeline as text\n  sim run %s --report FILE.html  a page for a browser", what, name, name)
 }
 
-// noTerminal says why there is no terminal to draw on, or returns "".
-func noTerminal() string {
-	switch {
-	case os.Getenv("TERM") == "dumb":
-		return "tui cannot draw on this terminal: TERM is dumb"
-	case !term.IsTerminal(int(os.Stdin.Fd())):
-		return "tui needs a keyboard: stdin is not a terminal"
-	case !term.IsTerminal(int(os.Stdout.Fd())):
-		return "tui needs a screen: stdout is not a terminal"
-	}
-	return ""
-}
-
-func noColour() bool { return os.Getenv("NO_COLOR") != "" || !understandsColours() }
-
 // runs returns the runs to choose from, or none if no scenario was named.
 func (f *tuiFlags) runs(cmd *cobra.Command, names []string) ([]*scenarios.Scenario, error) {
 	if inputs.AreManifests(names) {
@@ -199,10 +184,10 @@ func (f *tuiFlags) runs(cmd *cobra.Command, names []string) ([]*scenarios.Scenar
 	if err := withoutManifests(cmd, &f.reader); err != nil {
 		return nil, err
 	}
-	if f.from.given() && os.Getenv(guarded) != "" { // only once, since it may come from a pipe or a live cluster
+	if f.from.given() && guard.Inside() { // only once, since it may come from a pipe or a live cluster
 		cmd.SetErr(os.Stdout) // the parent shows stderr only at the end
 		cmd.PrintErrln("Reading the cluster…")
-		runs, err := f.from.runs(cmd, false, copyLasts, f.choice)
+		runs, err := f.from.runs(cmd, false, inputs.CopyLasts, f.choice)
 		f.alerts.addTo(runs)
 		return runs, err
 	}
@@ -213,7 +198,7 @@ func (f *tuiFlags) runs(cmd *cobra.Command, names []string) ([]*scenarios.Scenar
 	if len(names) == 0 {
 		return nil, nil
 	}
-	if os.Getenv(guarded) == "" {
+	if !guard.Inside() {
 		return load(cmd, names[0], f.choice)
 	}
 	return f.alerts.load(cmd, names[0], f.choice)
@@ -222,7 +207,7 @@ func (f *tuiFlags) runs(cmd *cobra.Command, names []string) ([]*scenarios.Scenar
 // around returns the sandbox around manifests. Only the guarded process builds it, because that takes runs.
 // Without a terminal there will be no such process, and the errors of the manifests still come first.
 func (f *tuiFlags) around(cmd *cobra.Command, names []string) ([]*scenarios.Scenario, error) {
-	if os.Getenv(guarded) != "" {
+	if guard.Inside() {
 		fmt.Println("Starting your workload…")
 	} else if noTerminal() == "" {
 		return nil, nil

@@ -5,12 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"statefulsim/sim/engine"
 	"statefulsim/sim/view/jsonout"
 	"statefulsim/sim/whatif/upgrade"
 )
@@ -76,9 +74,7 @@ func (f *upgradeFlags) run(cmd *cobra.Command, args []string) (err error) {
 			return flagError(cmd, err)
 		}
 	}
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
-	}
+	makeRepeatable(cmd)
 	d, err := f.from.read(cmd, false)
 	if err != nil {
 		return err
@@ -89,10 +85,10 @@ func (f *upgradeFlags) run(cmd *cobra.Command, args []string) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := f.withDefaults(cmd); err != nil {
+	if err := f.Provider.Complete(&f.Settings, cmd.Flags().Changed); err != nil {
 		return flagError(cmd, err)
 	}
-	ctx, stop := contextOf(false, cmd.Context())
+	ctx, stop := interruptible(cmd.Context())
 	defer stop()
 	f.Progress = func(run upgrade.Run) {
 		progressLine(fmt.Sprintf("playing %s: run %d of %d", run.Of, run.Number, f.Seeds))
@@ -110,24 +106,4 @@ func (f *upgradeFlags) run(cmd *cobra.Command, args []string) (err error) {
 		err = report.Text(cmd.OutOrStdout(), proseWidth(os.Stdout))
 	}
 	return cmp.Or(err, outcome(report.Passed, report.Bugs))
-}
-
-// withDefaults fills the settings for which no flag was given, and refuses those that the provider does not have.
-func (f *upgradeFlags) withDefaults(cmd *cobra.Command) error {
-	s, usual := &f.Settings, f.Provider.Defaults
-	for _, setting := range []struct {
-		flag      string
-		byDefault func()
-	}{
-		{"max-surge", func() { s.Surge = usual.Surge }}, {"max-unavailable", func() { s.Unavailable = usual.Unavailable }},
-		{"drain-timeout", func() { s.Timeout = usual.Timeout }}, {"soak", func() { s.Soak = usual.Soak }},
-		{"max-blocked", func() { s.Blocked = usual.Blocked }}, {"force", func() { s.Force = usual.Force }},
-	} {
-		if !cmd.Flags().Changed(setting.flag) {
-			setting.byDefault()
-		} else if !slices.Contains(f.Provider.Flags, setting.flag) {
-			return fmt.Errorf("%s has no setting for --%s, only for --%s", f.Provider.Name, setting.flag, strings.Join(f.Provider.Flags, ", --"))
-		}
-	}
-	return nil
 }

@@ -3,7 +3,6 @@ package main
 import (
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -11,7 +10,6 @@ import (
 	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/sim/engine"
 	"statefulsim/sim/ui/validate"
 )
 
@@ -45,9 +43,7 @@ nothing else may. Otherwise the exit code is 1.`,
 // run checks files. It goes on after a mistake.
 func (v *validation) run(cmd *cobra.Command, files []string) error {
 	if v.play {
-		if err := engine.StartAgain(os.Environ()); err != nil {
-			cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
-		}
+		makeRepeatable(cmd)
 	}
 	var wrong []error
 	stumbles := false

@@ -12,7 +12,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"statefulsim/sim/engine"
 	"statefulsim/sim/ui/web"
 	"statefulsim/sim/ui/web/wasm"
 )
@@ -55,10 +54,7 @@ built with Go, which takes minutes the first time.`,
 	cmd.Flags().Func("url", "the `address` at which the site will be published, for the picture in previews of links", addressInto(&p.address.Site))
 	cmd.Flags().Func("repository", "the `address` of the repository on GitHub, for the manual", addressInto(&p.address.Repository))
 	cmd.Flags().BoolVar(&p.smallest, "smallest", false, "compress a newly built simulator as the packages do, which takes minutes")
-	cmd.Flags().BoolVar(&p.worker, "worker", false, "internal: play lessons")
-	if err := cmd.Flags().MarkHidden("worker"); err != nil {
-		panic(err) // the flag exists: it was just defined
-	}
+	workerFlag(cmd.Flags(), &p.worker)
 	return cmd
 }
 
@@ -78,15 +74,13 @@ func addressInto(to *string) func(string) error {
 // write writes nothing until the whole site is complete.
 func (p *publishing) write(cmd *cobra.Command, dir string) error {
 	if p.worker {
-		course, err := hostedCourse()
+		hosted, err := hostedCourse()
 		if err != nil {
 			return err
 		}
-		return playForSite(cmd, course)
+		return playForSite(cmd, hosted)
 	}
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
-	}
+	makeRepeatable(cmd)
 	if err := web.Vacant(dir); err != nil {
 		return err
 	}

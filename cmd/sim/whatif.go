@@ -9,7 +9,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"statefulsim/sim/engine"
 	"statefulsim/sim/whatif/ask"
 )
 
@@ -94,14 +93,12 @@ func (f *whatIfFlags) run(cmd *cobra.Command, args []string) error {
 	case len(args) == 0:
 		return flagError(cmd, errors.New("which failure or change? Give a command to try, such as: drain NODE"))
 	}
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
-	}
+	makeRepeatable(cmd)
 	d, err := f.from.read(cmd, false)
 	if err != nil {
 		return err
 	}
-	ctx, stop := contextOf(false, cmd.Context())
+	ctx, stop := interruptible(cmd.Context())
 	defer stop()
 	progressLine("playing it on the copy")
 	answer, err := ask.Ask(ctx, ask.Question{Cluster: d, Lines: ask.Lines(args), Stdin: cmd.InOrStdin(), Seed: f.seed,
@@ -117,5 +114,5 @@ func (f *whatIfFlags) run(cmd *cobra.Command, args []string) error {
 	default:
 		err = answer.Text(cmd.OutOrStdout(), proseWidth(os.Stdout))
 	}
-	return cmp.Or(err, outcome(!answer.Hurts && len(answer.Doubts) == 0, answer.Bugs))
+	return cmp.Or(err, outcome(answer.Passed(), answer.Bugs))
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -15,15 +14,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"statefulsim/cmd/sim/internal/output"
-	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
-	"statefulsim/sim/engine"
 	"statefulsim/sim/ui/inputs"
 	"statefulsim/sim/why"
-	"statefulsim/sim/why/cure"
 	"statefulsim/sim/why/diagnose"
 )
 
@@ -88,10 +83,7 @@ The exit code is 0 whatever sim finds, and 1 if it was interrupted.`,
 	f.from.flags(set)
 	set.Lookup("context").Usage = "look only at this `cluster` of the scenario; without a scenario, read the cluster of this kubeconfig context"
 	set.IntVar(&f.workers, "workers", runtime.NumCPU(), "the `number` of processes that try fixes in parallel")
-	set.BoolVar(&f.worker, "worker", false, "internal: run as a child process")
-	if err := set.MarkHidden("worker"); err != nil {
-		panic(err) // the flag exists: it was just defined
-	}
+	workerFlag(set, &f.worker)
 	choiceFlags(set, &f.choice)
 	readerFlags(set, &f.reader)
 	return cmd
@@ -139,9 +131,7 @@ func (f *whyFlags) run(cmd *cobra.Command, name, named []string) error {
 	if f.worker {
 		cmd.SetErr(io.Discard) // the parent process has already shown the warnings
 	}
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		cmd.PrintErrf("warning: runs may not repeat exactly: %v\n", err)
-	}
+	makeRepeatable(cmd)
 	scenario, err := f.scenario(cmd, name, named)
 	if err != nil {
 		return err
@@ -162,17 +152,17 @@ func (f *whyFlags) run(cmd *cobra.Command, name, named []string) error {
 		return interrupted("%s: nothing was diagnosed", reached(rec))
 	}
 	var found diagnose.Answer
-	if !unlessInterrupted(ctx, func() { found, err = f.look(cmd, rec, name, named == nil) }) {
+	if !unlessInterrupted(ctx, func() { found, err = diagnose.Ask(rec, f.question(cmd, name, named == nil)) }) {
 		return interrupted("while diagnosing what is stuck")
 	}
 	if err != nil {
 		return err
 	}
 	if f.worker {
-		proof := cure.NewProof(found.Recording(), found.At, found.Findings)
-		return serveTasks(ctx, func(ctx context.Context, i uint64) (any, error) { return proof.Attempt(ctx, int(i)), nil })
+		return serveTasks(ctx, found.Trials())
 	}
-	if err := found.Isolate("the trials of fixes", func() error { return f.tryFixes(ctx, &found, named == nil) }); err != nil {
+	progress := func(done, of int) { progressLine(fmt.Sprintf("%d of %d fixes tried", done, of)) }
+	if err := found.TryFixes(ctx, workers(f.workers, f.from.handOver()), progress); err != nil {
 		return err
 	}
 	clearLine()
@@ -191,20 +181,6 @@ func (f *whyFlags) run(cmd *cobra.Command, name, named []string) error {
 		err = interrupted("while trying fixes: some were not tried")
 	}
 	return cmp.Or(outcome(true, found.Bugs()), err)
-}
-
-// tryFixes gives the findings the results of their fixes.
-func (f *whyFlags) tryFixes(ctx context.Context, found *diagnose.Answer, real bool) error {
-	proof := cure.NewProof(found.Recording(), found.At, found.Findings)
-	shared, err := f.share(ctx, found.Recording(), proof)
-	if err != nil {
-		return err
-	}
-	if real { // each trial loads the cluster again
-		proof.Telling(func(done, of int) { progressLine(fmt.Sprintf("%d of %d fixes tried", done, of)) })
-	}
-	found.Findings = proof.Conclude(ctx, shared)
-	return nil
 }
 
 // scenario returns the scenario that the arguments name, or for nil a copy of the real cluster.
@@ -242,37 +218,13 @@ func (f *whyFlags) loadOrWrap(cmd *cobra.Command, named []string) (*scenarios.Sc
 	return scenarios.Single(new(alerting).wrap(cmd, w, f.choice))
 }
 
-// look finds what is stuck.
-func (f *whyFlags) look(cmd *cobra.Command, rec *sim.Recording, name []string, real bool) (diagnose.Answer, error) {
-	if real {
-		found, err := diagnose.LookAtDump(rec, name)
-		for _, doubt := range dumpfile.Doubts(rec.Scenario.From, nil) { // the statuses show what is stuck, wherever the volumes are
-			if found.Fine != "" {
-				found.Fine += "; but sim cannot tell for sure: " + doubt.What
-			}
-		}
-		return found, err
-	}
-	if f.from.context != "" {
-		rec = rec.Of(f.from.context)
-	}
-	if f.format != "json" { // scripts read exact seconds
-		rec = rec.Clocked()
-	}
+// question returns what the command line asks.
+func (f *whyFlags) question(cmd *cobra.Command, name []string, real bool) diagnose.Question {
+	q := diagnose.Question{Name: name, Real: real, Cluster: f.from.context, Seconds: f.format == "json"}
 	if cmd.Flags().Changed("at") {
-		return diagnose.Look(rec, f.at, name, false)
+		q.At = &f.at
 	}
-	return diagnose.Look(rec, rec.Virtual, name, true)
-}
-
-// prose writes text in lines that fit the terminal.
-func prose(out io.Writer, mark, text string) error {
-	for _, line := range words.Lines(mark, text, proseWidth(os.Stdout)) {
-		if _, err := fmt.Fprintln(out, line); err != nil {
-			return err
-		}
-	}
-	return nil
+	return q
 }
 
 // isScenario reports whether there is a scenario or a file with that name.

@@ -2,70 +2,66 @@ package main
 
 import (
 	"context"
-	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"os/signal"
+	"slices"
 	"syscall"
 	"time"
 
-	"statefulsim/sim/engine/defect"
+	"github.com/spf13/pflag"
+
 	"statefulsim/sim/engine/fleet"
 )
 
 // asWorker is the first argument of a worker.
 const asWorker = "--worker=true"
 
-// workerRefused is the exit code of a worker that has reported bad input. Plain 2 could come from the Go runtime.
-const workerRefused = orderly + badInput
-
 // work is the main function of a worker. A panic simply ends it, since the parent process reports the bug.
 func work() int {
 	ownFatalErrors("")
 	code := exitCode(command().Execute())
 	if code == badInput {
-		return workerRefused
+		return fleet.ExitRefused
 	}
 	return code
 }
 
-// lost returns what to report of a worker that has ended too soon.
-func lost(ended *fleet.WorkerEnded, args []string) error {
-	status, _ := ended.State.Sys().(syscall.WaitStatus)
-	what := ended.Error()
-	switch {
-	case ended.State.ExitCode() == workerRefused:
-		return exit(badInput)
-	case status.Signal() == syscall.SIGINT, status.Signal() == syscall.SIGHUP: // from the terminal, while it was starting
-		return interrupted("while the workers started")
-	case status.Signal() == syscall.SIGKILL:
-		what += ". If this computer ran out of memory, fewer workers may help"
-	}
-	return &bug{args: args, what: what}
+// workers returns a fleet of this program. Each worker gets first before its tasks.
+func workers(count int, first ...[]byte) fleet.Fleet {
+	return fleet.Fleet{Command: workerCommand, Workers: max(count, 1), First: slices.Concat(first...)}
 }
 
-// isolatedFleet returns workers whose bugs and deaths end only the task at hand, which is passed to failed.
-func isolatedFleet(workers int, first []byte, failed func(task uint64, bug defect.Bug) error) *fleet.Fleet {
-	return &fleet.Fleet{Command: workerCommand, Workers: max(workers, 1), First: first, Persistent: true,
-		Failed: func(task uint64, err error) error {
-			if ended, is := errors.AsType[*fleet.WorkerEnded](err); is {
-				err = lost(ended, os.Args[1:])
-			}
-			if found := defect.In("", err); found != nil {
-				return failed(task, *found)
-			}
-			return err
-		}}
+// workerFlag defines the hidden flag that asWorker sets.
+func workerFlag(set *pflag.FlagSet, worker *bool) {
+	set.BoolVar(worker, "worker", false, "internal: run as a child process")
+	set.Lookup("worker").Hidden = true
+}
+
+// fromParent reads a piece of what a worker gets before its tasks. A worker reads no manifests, rules or dumps itself,
+// because a pipe can be read only once, and a file may have changed in the meantime.
+func fromParent() ([]byte, error) {
+	signal.Ignore(os.Interrupt) // the parent process handles it
+	data, err := fleet.ReadFrame(os.Stdin)
+	if err != nil {
+		return nil, fmt.Errorf("read the manifests: %w", err)
+	}
+	return data, nil
+}
+
+// ownProgram returns the file of this program.
+func ownProgram() string {
+	if program, err := os.Executable(); err == nil {
+		return program
+	}
+	return os.Args[0]
 }
 
 // workerCommand starts this program again as a worker, with the same command line. When ctx is cancelled, the worker is asked to end, so that it can
 // delete its volumes. If it does not end in time, it is killed.
 func workerCommand(ctx context.Context) *exec.Cmd {
-	program, err := os.Executable()
-	if err != nil {
-		program = os.Args[0]
-	}
-	cmd := exec.CommandContext(ctx, program, append([]string{asWorker}, os.Args[1:]...)...) // first, since behind a "--" it would be a file
+	cmd := exec.CommandContext(ctx, ownProgram(), append([]string{asWorker}, os.Args[1:]...)...) // first, since behind a "--" it would be a file
 	cmd.Stderr = os.Stderr
 	cmd.Cancel = func() error {
 		if err := cmd.Process.Signal(syscall.SIGTERM); err != nil {
@@ -93,7 +89,7 @@ func contextOf(worker bool, parent context.Context) (context.Context, context.Ca
 }
 
 // serveTasks runs a worker's tasks. If the worker was asked to end, the parent process reports it.
-func serveTasks(ctx context.Context, task func(context.Context, uint64) (any, error)) error {
+func serveTasks(ctx context.Context, task fleet.Task) error {
 	err := fleet.Serve(ctx, os.Stdin, os.Stdout, task)
 	if ctx.Err() != nil {
 		return exit(wentBad)

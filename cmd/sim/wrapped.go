@@ -14,6 +14,11 @@ import (
 	"statefulsim/sim/ui/inputs/kind"
 )
 
+// manifestFlags defines the flags of commands that take manifests as kubectl does.
+func manifestFlags(set *pflag.FlagSet, recursive *bool) {
+	set.BoolVarP(recursive, "recursive", "R", false, "also read subdirectories")
+}
+
 // readerFlags defines the flags that say how manifests, charts and repositories are read.
 func readerFlags(set *pflag.FlagSet, r *inputs.Reader) {
 	r.Stdin, r.Progress = os.Stdin, progressLine

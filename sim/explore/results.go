@@ -102,6 +102,11 @@ func (s *Summary) Add(r *Result) {
 	}
 }
 
+// FoundBug reports whether a finding is sim's own fault: a seed was not repeatable, or the simulator failed.
+func (s *Summary) FoundBug() bool {
+	return slices.ContainsFunc(s.Found, func(f Finding) bool { return f.Verdict == Unstable || f.Verdict == Broken })
+}
+
 // Summarize counts results.
 func Summarize(results []Result) (s Summary) {
 	for i := range results {

@@ -8,8 +8,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"os/exec"
+	"slices"
 	"sync"
 
 	"statefulsim/sim/engine/defect"
@@ -30,15 +30,27 @@ type Fleet struct {
 	Persistent bool
 }
 
+// AtMost returns the fleet with no more workers than there are tasks.
+func (f Fleet) AtMost(tasks int) Fleet {
+	f.Workers = max(min(f.Workers, tasks), 1)
+	return f
+}
+
+// Handing returns a fleet whose workers also get this before their tasks.
+func (f Fleet) Handing(data []byte) Fleet {
+	f.First = slices.Concat(f.First, data)
+	return f
+}
+
 // Run passes every task to a free worker and calls done with each answer, in the order of arrival and never concurrently. It stops at the
 // first error of done, of a task, of a worker that ended (see Failed), or of ctx.
-func (f *Fleet) Run(ctx context.Context, tasks func(yield func(uint64) bool), done func(task uint64, answer []byte) error) error {
+func (f Fleet) Run(ctx context.Context, tasks func(yield func(uint64) bool), done func(task uint64, answer []byte) error) error {
 	return f.run(ctx, func(_ context.Context, give func(uint64) bool) { tasks(give) }, done, func() {})
 }
 
 // Rounds is like Run, for tasks that depend on the answers to others: next returns those of the next round when all answers of the last one have
 // arrived, and none at the end. The workers stay, with what they know.
-func (f *Fleet) Rounds(ctx context.Context, next func() []uint64, done func(task uint64, answer []byte) error) error {
+func (f Fleet) Rounds(ctx context.Context, next func() []uint64, done func(task uint64, answer []byte) error) error {
 	var answered chan struct{}
 	return f.run(ctx, func(ctx context.Context, give func(uint64) bool) {
 		for round := next(); len(round) > 0; round = next() {
@@ -61,7 +73,7 @@ func (f *Fleet) Rounds(ctx context.Context, next func() []uint64, done func(task
 
 // run passes the tasks that feed gives to the workers. feed must end with its ctx, or when give returns false.
 // settled is called after done or Failed has taken a task. A panic in any of these is returned as an error.
-func (f *Fleet) run(ctx context.Context, feed func(ctx context.Context, give func(uint64) bool),
+func (f Fleet) run(ctx context.Context, feed func(ctx context.Context, give func(uint64) bool),
 	done func(task uint64, answer []byte) error, settled func()) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -113,7 +125,7 @@ func (f *Fleet) run(ctx context.Context, feed func(ctx context.Context, give fun
 
 // work runs one worker until there are no more tasks, and replaces it when a task fails. Unless the fleet is persistent,
 // it gives up when two workers in a row had no answer, since then every worker would fail.
-func (f *Fleet) work(ctx context.Context, queue <-chan uint64, done func(uint64, []byte) error,
+func (f Fleet) work(ctx context.Context, queue <-chan uint64, done func(uint64, []byte) error,
 	failed func(uint64, error) error) error {
 	for barren := 0; ; {
 		answered, err := f.employ(ctx, queue, done)
@@ -141,15 +153,8 @@ type unanswered struct {
 
 func (u *unanswered) Error() string { return fmt.Sprintf("task %d has no answer", u.task) }
 
-// WorkerEnded is the error for a worker that ended before it answered, or that failed afterwards.
-type WorkerEnded struct {
-	State *os.ProcessState
-}
-
-func (w *WorkerEnded) Error() string { return "a worker process ended with " + w.State.String() }
-
 // employ starts a worker and passes it tasks until there are no more, or until it ends. It returns the number of answers.
-func (f *Fleet) employ(ctx context.Context, queue <-chan uint64, done func(uint64, []byte) error) (answered int, err error) {
+func (f Fleet) employ(ctx context.Context, queue <-chan uint64, done func(uint64, []byte) error) (answered int, err error) {
 	worker := f.Command(ctx)
 	in, err := worker.StdinPipe()
 	if err != nil {
@@ -196,7 +201,7 @@ func converse(in io.Writer, out *bufio.Reader, queue <-chan uint64, done func(ui
 }
 
 // Serve runs a worker: it answers each task until there are no more, one fails, or ctx is cancelled.
-func Serve(ctx context.Context, in io.Reader, out io.Writer, task func(context.Context, uint64) (any, error)) error {
+func Serve(ctx context.Context, in io.Reader, out io.Writer, task Task) error {
 	encoder := json.NewEncoder(out)
 	for {
 		var number uint64

@@ -79,18 +79,6 @@ func (r *Reader) Home(files *scenarios.Given) (namespace, witness string) {
 	return namespace, witness
 }
 
-// InNamespace returns manifests as they are applied with kubectl -n.
-func InNamespace(files *scenarios.Given, namespace string) *scenarios.Given {
-	if namespace == "" {
-		return files
-	}
-	placed := &scenarios.Given{Files: slices.Clone(files.Files)}
-	for i := range placed.Files {
-		placed.Files[i].Namespace = namespace
-	}
-	return placed
-}
-
 // Read reads one workload. If a repository has several, the error names them.
 func (r Reader) Read(ctx context.Context, paths []string) (*Workload, error) {
 	r.Root = confined.Of(paths...)
@@ -133,7 +121,7 @@ func (r *Reader) plain(paths []string) (w *Workload, err error) {
 		w.Notes = []string{fmt.Sprintf("Objects without a namespace run in %s, the namespace of %s. Name another with -n.",
 			namespace, witness)}
 	}
-	w.Files = InNamespace(files, namespace)
+	w.Files = repo.InNamespace(files, namespace)
 	return w, nil
 }
 

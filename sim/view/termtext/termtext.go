@@ -2,6 +2,7 @@
 package termtext
 
 import (
+	"fmt"
 	"strings"
 
 	"statefulsim/controller/words"
@@ -21,3 +22,24 @@ func betweenEach(s, separator string, change func(string) string) string {
 	}
 	return strings.Join(parts, separator)
 }
+
+// Page collects harmless lines.
+type Page struct {
+	Width int // of paragraphs; 0 for no limit
+	text  strings.Builder
+}
+
+// Line adds a formatted line.
+func (p *Page) Line(format string, args ...any) {
+	p.text.WriteString(Harmless(fmt.Sprintf(format, args...)) + "\n")
+}
+
+// Paragraph adds a text behind a mark, wrapped to the width.
+func (p *Page) Paragraph(mark, text string) {
+	for _, line := range words.Lines(mark, Harmless(text), p.Width) {
+		p.text.WriteString(line + "\n")
+	}
+}
+
+// String returns all lines.
+func (p *Page) String() string { return p.text.String() }

@@ -169,3 +169,6 @@ func (q *Question) forecast(ctx context.Context, base *scenarios.Scenario, steps
 	f.sort()
 	return f, nil
 }
+
+// Passed reports whether the commands do no harm, and the dump has all that this depends on.
+func (a *Answer) Passed() bool { return !a.Hurts && len(a.Doubts) == 0 }

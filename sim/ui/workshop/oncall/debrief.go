@@ -137,3 +137,6 @@ func (s *Shift) typeAfter(ctx context.Context, pause time.Duration, line string)
 	}
 	return s.Do(ctx, order.Commands)
 }
+
+// Passed reports whether the learner has repaired the incident without losing acknowledged writes.
+func (d *Debrief) Passed() bool { return d.Your.Repaired && d.Your.Lost == 0 }

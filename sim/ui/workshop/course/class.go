@@ -1,16 +1,14 @@
-package main
+//go:build !js
+
+package course
 
 import (
-	"errors"
 	"fmt"
-	"io"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
-	"github.com/spf13/cobra"
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
@@ -43,25 +41,13 @@ type classTable struct {
 	width    int // of the terminal; 0: unlimited
 }
 
-// showClass shows how far the learners have got, from their progress files.
-func (l *learning) showClass(cmd *cobra.Command, files []string) error {
-	if len(files) == 0 {
-		return flagError(cmd, errors.New("which class? Give the progress files of the learners, or a directory with them"))
-	}
-	class, wrong := workshop.HandedIn(files)
-	if len(class) > 0 {
-		t := &classTable{learners: class, chapters: taken(class), language: l.language, width: proseWidth(os.Stdout)}
-		t.table()
-		t.byChapter()
-		t.next()
-		if _, err := io.WriteString(cmd.OutOrStdout(), t.String()); err != nil {
-			return err
-		}
-	}
-	if len(wrong) > 0 {
-		return wrong
-	}
-	return nil
+// ClassReport says how far the learners of a class have got, and what to talk about next. A width of 0 is unlimited.
+func ClassReport(class []*workshop.Progress, language string, width int) string {
+	t := &classTable{learners: class, chapters: taken(class), language: language, width: width}
+	t.table()
+	t.byChapter()
+	t.next()
+	return t.String()
 }
 
 // takenChapter has only the lessons that a class has begun.

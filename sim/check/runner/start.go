@@ -1,4 +1,4 @@
-package main
+package runner
 
 import (
 	"context"
@@ -12,26 +12,22 @@ import (
 
 // start reads and starts manifests. If that meets a bug, it starts each workload alone, and goes on without those that
 // have one. It returns the manifests of the suite.
-func (c *checking) start(ctx context.Context, files *objects.Given) (b *check.Suite, used *objects.Given, err error) {
-	if c.worker { // its parent has left out those workloads
-		b, err = c.suite(ctx, files)
-		return b, files, err
-	}
+func (r *Runner) start(ctx context.Context, files *objects.Given) (b *check.Suite, used *objects.Given, err error) {
 	err = defect.Guard("starting all workloads", func() (err error) {
-		b, err = c.suite(ctx, files)
+		b, err = r.Suite(ctx, files)
 		return err
 	})
 	if defect.In("", err) == nil {
 		return b, files, err
 	}
-	c.options.Partial = true // flags may name a workload that is left out
+	r.Options.Partial = true // flags may name a workload that is left out
 	var bugs defect.List
 	var rest []*source.Node
 	all := repo.Divisible(files)
 	for _, object := range all.Stateful {
 		one := all.Only([]*source.Node{object})
 		alone := defect.Guard("workload "+one.Name(), func() error {
-			_, err := c.suite(ctx, one.Files)
+			_, err := r.Suite(ctx, one.Files)
 			return err
 		})
 		if found := defect.In("", alone); found != nil {
@@ -44,7 +40,7 @@ func (c *checking) start(ctx context.Context, files *objects.Given) (b *check.Su
 		return nil, nil, err
 	}
 	used = all.Only(rest).Files
-	b, unusable := c.suite(ctx, used)
+	b, unusable := r.Suite(ctx, used)
 	if unusable != nil {
 		return nil, nil, err
 	}
