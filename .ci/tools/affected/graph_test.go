@@ -28,7 +28,7 @@ func TestSlowTestsOfThisRepository(t *testing.T) {
 		"cmd/web/main_js.go":                             "sim/ui/web",
 		"docs/run.md":                                    "sim/ui/web",
 		"README.md":                                      "cmd/sim",
-		"go.mod":                                         "sim",
+		"go.mod":                                         "sim/internal/world",
 	} {
 		assert.Contains(t, slow(file), want, file)
 	}
