@@ -3,6 +3,9 @@
 package variable
 
 import (
+	"cmp"
+
+	"statefulsim/controller/kinds"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 )
@@ -26,13 +29,14 @@ const (
 	Jobs
 	Failovers
 	Clusters
+	Resources
 	Now
 )
 
 var byName = map[string]Set{
 	"pods": Pods, "sets": Sets, "nodes": Nodes, "claims": Claims, "snapshots": Snapshots, "services": Services,
 	"clients": Clients, "peers": Peers, "members": Members, "events": Events, "failovers": Failovers,
-	"cronjobs": CronJobs, "jobs": Jobs, "now": Now, "clusters": Clusters, "links": Now,
+	"cronjobs": CronJobs, "jobs": Jobs, "now": Now, "clusters": Clusters, "links": Now, "resources": Resources,
 }
 
 // byKind maps kinds of objects to the variables that they can affect.
@@ -46,13 +50,18 @@ var byKind = map[store.Kind]Set{
 // ReadBy returns what an expression reads.
 func ReadBy(e *scenarios.Expr) (reads Set) {
 	for _, name := range e.Uses() {
-		reads |= byName[name]
+		reads |= cmp.Or(byName[name], Now) // a variable whose changes nobody reports may change at any time
 	}
 	return reads
 }
 
 // AffectedBy returns the variables that a change of an object of this kind can affect.
-func AffectedBy(kind store.Kind) Set { return byKind[kind] }
+func AffectedBy(kind store.Kind) Set {
+	if kind.Custom() || kind == kinds.Definitions {
+		return Resources
+	}
+	return byKind[kind]
+}
 
 // Add adds variables to the set.
 func (s *Set) Add(more Set) { *s |= more }

@@ -19,3 +19,4 @@ expect:
 - {name: the namespace takes its objects along, at: 15s, that: 'resources.map(r, r.id) == ["Index/late", "Shop/books", "Shop/toys"]'}
 - {name: a finalizer holds up the definition, at: 39s, that: 'resources.size() == 2 && resource["Shop/books"].terminating'}
 - {name: the definition takes its objects along, finally: 'resources.map(r, r.id) == ["Index/late"]'}
+- {name: a condition sees each change of a resource, eventually: 'resource["Shop/books"].terminating'}
