@@ -58,12 +58,8 @@ func TestProxySyncs(t *testing.T) {
 	var routed []time.Duration
 	require.NoError(t, engine.Bubble(context.Background(), 1, func() {
 		w := New(s, Options{Seed: 1}, nil).clusters[0]
-		p := w.NewProxy("app", "")
-		w.onAnnounce = func(change store.Change) {
-			if change.Kind == store.Service || change.Kind == store.EndpointSlice {
-				p.Watch(change)
-			}
-		}
+		w.world.clients.Add(w.Cluster, scenarios.Client{Name: "app", From: time.Hour})
+		app := w.world.clients.All()[0]
 		for _, at := range []time.Duration{10 * time.Second, 10*time.Second + 200*time.Millisecond, 20 * time.Second} {
 			w.Loop.Push(at, func() {
 				w.Create(&corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: fmt.Sprint("web-", at.Milliseconds())},
@@ -76,7 +72,7 @@ func TestProxySyncs(t *testing.T) {
 			w.Loop.Apply()
 			n := 0
 			for service := range store.In[*corev1.Service](w.Store.View(), "default") {
-				if p.Service(service.Spec.ClusterIP) != nil {
+				if app.KnowsService(service.Spec.ClusterIP) {
 					n++
 				}
 			}

@@ -40,14 +40,20 @@ func requireTrueFacts(t *testing.T, w *watched) {
 	t.Helper()
 	f, view := w.facts, w.Store.View()
 	uncached := facts.Of(w.world.sites, nil, w.world.clients, w.world.rec)[0]
+	var stored, listed []string
 	users := map[string]string{}
 	for pod := range store.All[*corev1.Pod](view) {
+		stored = append(stored, pod.Name)
 		for _, v := range pod.Spec.Volumes {
 			if v.PersistentVolumeClaim != nil {
 				users[pod.Namespace+"/"+v.PersistentVolumeClaim.ClaimName] = pod.Name
 			}
 		}
 	}
+	for _, pod := range f.Pods() {
+		listed = append(listed, pod.Name)
+	}
+	require.Equal(t, stored, listed)
 	require.Equal(t, uncached.Pods(), f.Pods())
 	attached := map[string][]string{}
 	for a := range store.All[*storagev1.VolumeAttachment](view) {

@@ -51,7 +51,8 @@ type World struct {
 	liveness   *judge.Liveness // nil: not checked
 }
 
-// New returns a world in which each cluster has only a running control plane.
+// New returns a world in which each cluster has only a running control plane. The caller applies the options Bug,
+// Asleep and DataDir.
 func New(s *scenarios.Scenario, o Options, disks *volume.Disks) *World {
 	s = setup.Recognised(s)
 	alone := !s.Served && !runsRaft(s)

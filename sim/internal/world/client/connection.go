@@ -49,3 +49,6 @@ func (c *Client) follow(op operation, ip string) {
 	}
 	c.exchange(op, conn)
 }
+
+// KnowsService reports whether the client's kube-proxy has a route for a cluster IP.
+func (c *Client) KnowsService(ip string) bool { return c.proxy.Service(ip) != nil }

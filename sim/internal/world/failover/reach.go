@@ -35,7 +35,7 @@ func (t *Tracker) hasPrimaryService(p *cluster.Process) bool {
 	return false
 }
 
-// published reports whether every Service that selects the set's primary sends its traffic to the process's pod.
+// published reports whether a Service that selects the set's primary sends its traffic to the process's pod.
 func (t *Tracker) published(p *cluster.Process) bool {
 	view := t.cluster.Store.View()
 	for service := range store.In[*corev1.Service](view, p.Sandbox.Set.Namespace) {

@@ -92,7 +92,7 @@ func (f *feed) after(revision int64) int {
 }
 
 // Events returns the remembered events of the trace whose numbers are above after, of all clusters, without those of
-// the level Detail. Kubernetes' Events are among them: see KubernetesEvents. The caller must not modify the list.
+// the level Detail. Kubernetes' Events are among them. The caller must not modify the list.
 func (l *Live) Events(after int) []trace.Event {
 	l.mu.Lock()
 	defer l.mu.Unlock()

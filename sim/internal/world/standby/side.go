@@ -11,7 +11,7 @@ import (
 	"statefulsim/sim/trace"
 )
 
-// side is one set of such a database.
+// side is one StatefulSet of a database that has several.
 type side struct {
 	lang.Side
 	db    *database
