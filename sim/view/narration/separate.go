@@ -2,6 +2,9 @@ package narration
 
 import (
 	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/words"
 )
@@ -13,8 +16,14 @@ func (t *teller) scaledApart(s *set, pods int) bool {
 
 const onOnePVC = " share one PVC: real servers that use the same files refuse to start or corrupt them, which is not simulated"
 
-// sharesVolume reports whether several pods of a set have had their data on the same volume.
+// sharesVolume reports whether several pods of a set have had their data in the same directory of one volume.
 func (t *teller) sharesVolume(s *set) bool {
+	ownDirectory := func(m corev1.VolumeMount) bool { return m.SubPathExpr != "" }
+	for _, c := range s.object.Spec.Template.Spec.Containers {
+		if slices.ContainsFunc(c.VolumeMounts, ownDirectory) {
+			return false
+		}
+	}
 	users := map[string]string{}
 	for _, life := range t.Rec.Lives {
 		if life.Set != s.name || life.Volume == "" {
