@@ -127,6 +127,8 @@ func TestImportsBetweenSiblings(t *testing.T) {
 	}
 	assert.Empty(t, imports["controller/statefulset"], "users are promised that it imports nothing else")
 	assert.Empty(t, imports["network"])
+	assert.Equal(t, []string{"volume/files"}, imports["raftnode"])
+	assert.Equal(t, []string{"volume/files"}, imports["volume"])
 }
 
 func TestImportsOfTesting(t *testing.T) {

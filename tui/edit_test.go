@@ -147,6 +147,7 @@ func TestEscapeCancelsAWaitingEdit(t *testing.T) {
 	file := s.editing.draft.file
 	s.do(s.escape())
 	require.False(t, s.editing.waits)
+	s.sees("the edit was cancelled")
 	require.NoFileExists(t, file)
 	require.Greater(t, s.clock.target, s.session.End(), "the skip goes on")
 }

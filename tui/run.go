@@ -206,7 +206,8 @@ func (m *model) cancelRun() {
 	}
 }
 
-// escape cancels the run under way. Without one, it closes the comparison or the full-screen pane, or stops playback.
+// escape cancels a waiting edit, or else the run under way. Without either, it closes the comparison or the
+// full-screen pane, or stops playback.
 func (m *model) escape() tea.Cmd {
 	switch {
 	case m.editing.waits:

@@ -91,7 +91,7 @@ func untyped() (err error) {
 		var profile struct {
 			Runbooks map[string]struct{ Look, Steps, Undo []struct{ Run string } }
 		}
-		text, failed := os.ReadFile(root + "/scenarios/profile/profiles/" + software + ".runbooks.yaml")
+		text, failed := os.ReadFile(root + "/scenarios/software/profile/profiles/" + software + ".runbooks.yaml")
 		err = errors.Join(err, cmp.Or(failed, yaml.Unmarshal(text, &profile)))
 		for name, r := range profile.Runbooks {
 			for i, step := range slices.Concat(r.Look, r.Steps, r.Undo) {

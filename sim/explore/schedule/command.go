@@ -20,7 +20,7 @@ type command struct{ form, line, undo string }
 // forms are the forms of commands, all with the same probability.
 var forms = []string{"delete", deleteQuickly, "scale", "restart", "drain"}
 
-const deleteQuickly = "delete in a second" // it seeds the dice
+const deleteQuickly = "delete in a second" // other words would change the random draws
 
 // commands returns all commands that are possible in a scenario.
 func commands(base *scenarios.Scenario, pods []string) (all []command) {

@@ -129,7 +129,7 @@ var ordinary = lazy.Regexp(`^(The|That|An?|All|Both|No|Nothing|Nobody|None|Some|
 func within(cluster, sentence string) string { return "In " + cluster + ", " + lower(sentence) }
 
 func lower(sentence string) string {
-	// It tells words from names, which keep their case.
+	// Names keep their case.
 	return ordinary.ReplaceAllStringFunc(sentence, strings.ToLower)
 }
 

@@ -135,7 +135,7 @@ func finished(text string) string {
 
 // capital capitalizes a sentence, unless it begins with a name.
 func capital(text string) string {
-	// It tells words from names, which keep their case.
+	// Names keep their case.
 	switch first, _, _ := strings.Cut(text, " "); first {
 	case "the", "a", "all", "every", "one", "node", "nodes", "zone", "client", "pods", "writes", "reads", "some":
 		return strings.ToUpper(text[:1]) + text[1:]
