@@ -26,24 +26,34 @@ func (c *checking) checkAgainst() error {
 
 // compareFiles runs sim check --against for manifests that are given as they are.
 func (c *checking) compareFiles(cmd *cobra.Command, paths []string, after *objects.Given) error {
-	change, err := c.runner.ChangeOf(cmd.Context(), paths, after) // before signals are caught: it may read stdin
+	// Signals are caught only after reading and parsing, which a cancelled context would not stop.
+	change, err := c.runner.ChangeOf(cmd.Context(), paths, after)
 	if err != nil {
 		return blamed(err, os.Args[1:])
 	}
+	comparison, err := c.parseChange(cmd, change)
+	if err != nil {
+		return err
+	}
 	ctx, stop := interruptible(cmd.Context())
 	defer stop()
-	return c.compare(ctx, cmd, change)
+	return c.compare(ctx, cmd, comparison)
 }
 
-// compare writes the report on a change.
-func (c *checking) compare(ctx context.Context, cmd *cobra.Command, change runner.Change) error {
+// parseChange parses both versions, and tells the user if the error is in the old one.
+func (c *checking) parseChange(cmd *cobra.Command, change runner.Change) (*against.Comparison, error) {
 	comparison, err := c.runner.Comparison(change)
 	if errors.As(err, &against.BeforeError{}) {
 		cmd.PrintErrln("sim: the old manifests cannot be used:")
 	}
 	if err != nil {
-		return blamed(err, os.Args[1:])
+		return nil, blamed(err, os.Args[1:])
 	}
+	return comparison, nil
+}
+
+// compare writes the report on a change.
+func (c *checking) compare(ctx context.Context, cmd *cobra.Command, comparison *against.Comparison) error {
 	defer c.warnAfterVerdict(cmd, comparison.Warnings())
 	report, err := c.runner.Compare(ctx, comparison)
 	err = tellIfInterrupted(err)

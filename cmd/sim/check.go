@@ -280,7 +280,7 @@ func (c *checking) manifests(cmd *cobra.Command, names []string) (*objects.Given
 	if err != nil {
 		return nil, err
 	}
-	c.runner.Note(files)
+	c.runner.MarkChecked(files)
 	if home, witness := c.render.Home(files); witness != "" {
 		cmd.PrintErrf("warning: objects without a namespace are checked in %s, the namespace of %s; name another with -n\n",
 			harmless(home), harmless(witness))

@@ -39,7 +39,11 @@ func (c *checking) repository(cmd *cobra.Command, r *repo.Repository, shape repo
 	case selected.Scope == runner.AllWorkloads:
 		return c.overview(ctx, cmd, path, selected)
 	case selected.Scope == runner.OneChange:
-		return c.compare(ctx, cmd, selected.Change)
+		comparison, err := c.parseChange(cmd, selected.Change)
+		if err != nil {
+			return err
+		}
+		return c.compare(ctx, cmd, comparison)
 	case survive:
 		return c.region(ctx, cmd, c.source.Files)
 	}

@@ -14,6 +14,12 @@ func (c *checking) serve(parent context.Context) error {
 	if err != nil {
 		return err
 	}
+	var manifests []byte
+	if c.against == nil { // the order of a comparison includes its manifests
+		if manifests, err = fromParent(); err != nil {
+			return err
+		}
+	}
 	ctx, stop := workerContext(parent)
 	defer stop()
 	if c.against != nil {
@@ -23,7 +29,7 @@ func (c *checking) serve(parent context.Context) error {
 		}
 		return serveTasks(ctx, worker.Do)
 	}
-	tasks, err := runner.DrillTasks(ctx, c.request(), order)
+	tasks, err := runner.DrillTasks(ctx, c.request(), order, manifests)
 	switch {
 	case ctx.Err() != nil:
 		return exit(wentBad) // the parent process reports it

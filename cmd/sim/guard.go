@@ -15,7 +15,7 @@ func startGuarded() error {
 	if again := engine.RepeatableEnv(environ); again != nil {
 		environ = again
 	}
-	end, err := guard.Run(environ)
+	end, err := guard.Run(environ, ownFault)
 	switch {
 	case err != nil:
 		return err

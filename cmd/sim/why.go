@@ -162,7 +162,7 @@ func (f *whyFlags) run(cmd *cobra.Command, name, named []string) error {
 		return serveTasks(ctx, found.Trials())
 	}
 	progress := func(done, of int) { progressLine(fmt.Sprintf("%d of %d fixes tried", done, of)) }
-	if err := found.TryFixes(ctx, workers(f.workers, f.from.handOver()), progress); err != nil {
+	if err := found.TryFixes(ctx, workers(f.workers), f.from.handOver, progress); err != nil {
 		return err
 	}
 	clearLine()

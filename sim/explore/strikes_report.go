@@ -20,8 +20,8 @@ type StrikesReport struct {
 	Took    time.Duration
 }
 
-// Run has workers run every rehearsal. They serve Strike. With mustPage, a rehearsal fails if it pages nobody. With an
-// error, the report has the rehearsals that were finished.
+// Run has workers run every rehearsal. Each worker must answer task i by calling [Strikes.Strike] with i.
+// With mustPage, a rehearsal fails if it pages nobody. With an error, the report has the rehearsals that were finished.
 func (s *Strikes) Run(ctx context.Context, workers fleet.Fleet, mustPage bool,
 	progress func(done int)) (StrikesReport, error) {
 	began := time.Now()

@@ -16,7 +16,8 @@ import (
 // Points are the results of a sweep, in the order of their events.
 type Points []Point
 
-// Run has workers run every point. They serve Point. With an error, the points are those that were finished.
+// Run has workers run every point. Each worker must answer task i by calling [Sweep.Point] with i.
+// With an error, the points are those that were finished.
 func (s *Sweep) Run(ctx context.Context, workers fleet.Fleet, progress func(done int)) (Points, error) {
 	points, err := fleet.Collect[Point](ctx, workers, fleet.Numbers(s.Len()), progress)
 	slices.SortFunc(points, func(a, b Point) int { return a.Seq - b.Seq })

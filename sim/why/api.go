@@ -34,7 +34,6 @@ type (
 	Owed     = databases.Owed
 	Division = network.Division
 
-	Goal            = stuck.Goal
 	AsRequestedGoal = stuck.AsRequestedGoal
 )
 

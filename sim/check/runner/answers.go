@@ -56,8 +56,8 @@ func (r *Runner) loadAnswersIn(dir string) error {
 	return err
 }
 
-// Note records manifests that answers may be about. Select does that for all workloads that it finds.
-func (r *Runner) Note(files *objects.Given) { r.checked = append(r.checked, files) }
+// MarkChecked records manifests that answers may be about. Select does that for all workloads that it finds.
+func (r *Runner) MarkChecked(files *objects.Given) { r.checked = append(r.checked, files) }
 
 // StrayAnswers returns a warning for each answer that is about none of the manifests. Call it at the end, when all
 // workloads and all files of answers are known.

@@ -15,20 +15,20 @@ import (
 
 // order is what a worker is told before its drills. It has the other options from its own command line.
 type order struct {
-	Manifests json.RawMessage // packed
-	Rules     scenarios.Alerts
-	Answers   []check.KeptAnswer
-	Started   bool
-	Partial   bool
+	Rules   scenarios.Alerts
+	Answers []check.KeptAnswer
+	Started bool
+	Partial bool
 }
 
-// DrillTasks starts the manifests in a worker, and returns its drills and trials. data is the frame from its parent.
-func DrillTasks(ctx context.Context, request check.Request, data []byte) (fleet.Task, error) {
+// DrillTasks starts the manifests in a worker, and returns its drills and trials.
+// data and manifests are the first and the second frame from its parent.
+func DrillTasks(ctx context.Context, request check.Request, data, manifests []byte) (fleet.Task, error) {
 	var o order
 	if err := json.Unmarshal(data, &o); err != nil {
 		return nil, err
 	}
-	files, err := objects.Unpack(o.Manifests)
+	files, err := objects.Unpack(manifests)
 	if err != nil {
 		return nil, err
 	}
@@ -41,15 +41,20 @@ func DrillTasks(ctx context.Context, request check.Request, data []byte) (fleet.
 	return fleet.Indexed(suite.Try), nil
 }
 
-func (r *Runner) orderFor(work *check.Schedule, files *objects.Given) ([]byte, error) {
+// framesFor returns the order and the manifests. The manifests can be huge, so they stay out of the order's JSON.
+func (r *Runner) framesFor(work *check.Schedule, files *objects.Given) ([]byte, error) {
 	packed, err := files.Pack()
 	if err != nil {
 		return nil, err
 	}
-	return json.Marshal(order{
-		Manifests: packed, Rules: r.Watching.Given, Answers: r.Options.Kept,
+	data, err := json.Marshal(order{
+		Rules: r.Watching.Given, Answers: r.Options.Kept,
 		Started: work.Started(), Partial: r.Options.Partial,
 	})
+	if err != nil {
+		return nil, err
+	}
+	return append(fleet.Frame(data), fleet.Frame(packed)...), nil
 }
 
 // drill has the workers do all of a schedule.
@@ -57,7 +62,7 @@ func (r *Runner) drill(ctx context.Context, work *check.Schedule, files *objects
 	if len(work.Open()) == 0 {
 		return nil
 	}
-	data, err := r.orderFor(work, files)
+	frames, err := r.framesFor(work, files)
 	if err != nil {
 		return err
 	}
@@ -76,7 +81,7 @@ func (r *Runner) drill(ctx context.Context, work *check.Schedule, files *objects
 		r.Progress(fmt.Sprintf("%d of %d drills and trials", done+1, known))
 		return work.Take(int(task), found)
 	}
-	workers := r.Workers.AtMost(len(work.Open())).Handing(fleet.Frame(data)).Isolated(fail)
+	workers := r.Workers.AtMost(len(work.Open())).Handing(frames).Isolated(fail)
 	err = workers.Rounds(ctx, next, fleet.Decoded(take))
 	r.Progress("")
 	return cmp.Or(ctx.Err(), enclosed(err))

@@ -46,7 +46,7 @@ func (r *Runner) checkChanged(ctx context.Context, files *objects.Given, drills 
 	suite, err := r.Suite(ctx, files)
 	if err == nil && ctx.Err() == nil {
 		work = suite.Schedule(drills)
-		err = r.during(label).drill(ctx, work, files)
+		err = r.isolatedCopy(label).drill(ctx, work, files)
 	}
 	switch {
 	case ctx.Err() != nil:

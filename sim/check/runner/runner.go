@@ -50,8 +50,9 @@ type Interrupted struct {
 
 func (i *Interrupted) Error() string { return "interrupted " + i.When }
 
-// during returns a copy for one stage of the work, whose progress is shown behind a label.
-func (r *Runner) during(label string) *Runner {
+// isolatedCopy returns a runner for one workload or stage, whose progress is shown behind a label. The answers and
+// rules that the copy loads do not reach r, so one workload's answers never apply to the next.
+func (r *Runner) isolatedCopy(label string) *Runner {
 	stage := *r
 	stage.Progress = func(text string) {
 		if text != "" {

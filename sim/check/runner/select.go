@@ -47,7 +47,7 @@ type Selection struct {
 func (r *Runner) Select(ctx context.Context, t Target) (s Selection, err error) {
 	wholeTree := t.Shape == repo.Tree && t.Workload == ""
 	if wholeTree && r.Input.againstFiles() && r.directoryAt(t.Path) != nil {
-		return Selection{Scope: PlainManifests}, nil
+		return selectPlain(ctx)
 	}
 	only, found, err := r.render(ctx, t)
 	warnings := t.Repository.Warnings()
@@ -63,7 +63,7 @@ func (r *Runner) Select(ctx context.Context, t Target) (s Selection, err error) 
 	case only != nil:
 		s, err = r.selectOne(t, only)
 	default:
-		s, err = r.selectAmong(t, found)
+		s, err = r.selectAmong(ctx, t, found)
 	}
 	s.path, s.Warnings = t.Path, warnings
 	return s, err
@@ -78,7 +78,7 @@ func (r *Runner) render(ctx context.Context, t Target) (only *repo.Workload, fou
 		// Only a scan tells whether what an overlay leaves out has changed.
 		needsScan := r.Input.Against != nil && only.Unknown() != nil && !t.Repository.IsChart()
 		if !needsScan {
-			r.Note(only.Files)
+			r.MarkChecked(only.Files)
 			return only, nil, err
 		}
 	}
@@ -87,13 +87,13 @@ func (r *Runner) render(ctx context.Context, t Target) (only *repo.Workload, fou
 	}
 	if found != nil {
 		for _, w := range found.Workloads {
-			r.Note(w.Files)
+			r.MarkChecked(w.Files)
 		}
 	}
 	return nil, found, err
 }
 
-func (r *Runner) selectAmong(t Target, found *repo.Found) (Selection, error) {
+func (r *Runner) selectAmong(ctx context.Context, t Target, found *repo.Found) (Selection, error) {
 	all := survey.Divide(found.Workloads, r.Options)
 	switch {
 	case t.Workload != "":
@@ -107,10 +107,19 @@ func (r *Runner) selectAmong(t Target, found *repo.Found) (Selection, error) {
 	case len(all) == 1:
 		return r.selectOne(t, all[0].Workload)
 	case r.directoryAt(t.Path) != nil:
-		return Selection{Scope: PlainManifests}, nil
+		return selectPlain(ctx)
 	}
 	return Selection{}, fmt.Errorf("--fix, --write, --patch and --survive take one workload, and there are %d: "+
 		"add --workload %s, for example", len(all), all[0].ID)
+}
+
+// selectPlain selects the directory that has just been read. The caller goes on with a new context, so an interruption
+// during that read would be lost unless it is reported here.
+func selectPlain(ctx context.Context) (Selection, error) {
+	if ctx.Err() != nil {
+		return Selection{}, &Interrupted{"while the manifests were read"}
+	}
+	return Selection{Scope: PlainManifests}, nil
 }
 
 func (r *Runner) selectOne(t Target, w *repo.Workload) (Selection, error) {

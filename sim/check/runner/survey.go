@@ -47,7 +47,7 @@ func (r *Runner) Survey(ctx context.Context, s Selection, o SurveyOptions) (*sur
 	if o.Directory && !report.Interrupted {
 		path := termtext.Harmless(s.path)
 		err := report.Bugs.Isolate("directory "+s.path, func() error {
-			return r.during(path+": ").addDirectory(ctx, report, s)
+			return r.isolatedCopy(path+": ").addDirectory(ctx, report, s)
 		})
 		report.Interrupted = ctx.Err() != nil
 		if err != nil && !report.Interrupted {
@@ -62,7 +62,7 @@ func (r *Runner) Survey(ctx context.Context, s Selection, o SurveyOptions) (*sur
 func (r *Runner) addWorkload(ctx context.Context, report *survey.Report, s Selection, i int, o SurveyOptions) error {
 	w := s.Workloads[i]
 	command := o.Command(w)
-	one := r.during(fmt.Sprintf("%s (%d of %d): ", termtext.Harmless(w.ID), i+1, len(s.Workloads)))
+	one := r.isolatedCopy(fmt.Sprintf("%s (%d of %d): ", termtext.Harmless(w.ID), i+1, len(s.Workloads)))
 	one.Progress("starting")
 	err := defect.Guard("workload "+w.ID, func() error {
 		result, err := one.resultOf(ctx, s, i, o)

@@ -8,18 +8,19 @@ import (
 	"statefulsim/sim/engine/fleet"
 )
 
-// Shard returns the numbers of every of-th failure, starting with the first-th, counted from 0.
-func (p *Plan) Shard(first, of uint64) (numbers []uint64) {
+// Shard divides the failures among count shards, and returns the numbers of those in one shard. index starts at 0.
+// For example, Shard(1, 3) returns 1, 4, 7 and so on.
+func (p *Plan) Shard(index, count uint64) (numbers []uint64) {
 	for i := range uint64(len(p.Failures)) {
-		if i%of == first {
+		if i%count == index {
 			numbers = append(numbers, i)
 		}
 	}
 	return numbers
 }
 
-// PlayShard has workers play some failures. They serve Play. A bug ends only its own failure, whose row then has it.
-// With an error, the rows are those that were finished.
+// PlayShard has workers simulate some failures. Each worker must answer task i by calling [Plan.Play] with i.
+// A bug ends only its own failure, whose row then has it. With an error, the rows are those that were finished.
 func (p *Plan) PlayShard(ctx context.Context, workers fleet.Fleet, shard []uint64,
 	progress func(done int)) (rows []Row, err error) {
 	workers = workers.AtMost(len(shard)).Isolated(func(task uint64, bug defect.Bug) error {

@@ -40,9 +40,6 @@ func LookAtDump(run *sim.Recording, name []string) (a Answer, err error) {
 	return a, err
 }
 
-// Recording returns the run as the findings see it.
-func (a *Answer) Recording() *sim.Recording { return a.rec }
-
 // notesOnDump returns what an answer about a real cluster rests on.
 func (a *Answer) notesOnDump() []string {
 	var about *why.About

@@ -20,12 +20,14 @@ func (a *Answer) Trials() fleet.Task {
 	return func(ctx context.Context, i uint64) (any, error) { return proof.Attempt(ctx, int(i)), nil }
 }
 
-// TryFixes gives the findings the results of their fixes. The workers serve Trials. progress is called only for a real
-// cluster, which each trial has to load again.
-func (a *Answer) TryFixes(ctx context.Context, workers fleet.Fleet, progress func(done, of int)) error {
+// TryFixes gives the findings the results of their fixes. Each worker must answer its tasks with Trials.
+// input returns what a worker reads before its tasks; a panic in it ends only the trials.
+// progress is called only for a real cluster, which each trial has to load again.
+func (a *Answer) TryFixes(ctx context.Context, workers fleet.Fleet, input func() []byte,
+	progress func(done, of int)) error {
 	return a.Isolate("the trials of fixes", func() error {
 		proof := cure.NewProof(a.rec, a.At, a.Findings)
-		shared, err := a.share(ctx, workers, proof.Affordable())
+		shared, err := a.share(ctx, workers, input, proof.Affordable())
 		if err != nil {
 			return err
 		}
@@ -39,7 +41,8 @@ func (a *Answer) TryFixes(ctx context.Context, workers fleet.Fleet, progress fun
 
 // share has workers make the first trials. Results are missing if sharing would not pay off, or if a worker could not
 // read the scenario again. This process then makes those trials, with the same results. The error is a bug.
-func (a *Answer) share(ctx context.Context, workers fleet.Fleet, trials int) (map[int]cure.Result, error) {
+func (a *Answer) share(ctx context.Context, workers fleet.Fleet, input func() []byte,
+	trials int) (map[int]cure.Result, error) {
 	size := a.rec.Total()
 	if d := a.rec.Scenario.From; d != nil {
 		size += len(d.Objects)
@@ -54,7 +57,7 @@ func (a *Answer) share(ctx context.Context, workers fleet.Fleet, trials int) (ma
 		return nil
 	}
 	fail := func(task uint64, bug defect.Bug) error { return take(task, cure.Result{Bug: &bug}) }
-	err := workers.Isolated(fail).Run(ctx, fleet.Numbers(trials), fleet.Decoded(take))
+	err := workers.Handing(input()).Isolated(fail).Run(ctx, fleet.Numbers(trials), fleet.Decoded(take))
 	if bug := fleet.BugIn(err); bug != nil && ctx.Err() == nil {
 		return nil, bug
 	}

@@ -33,9 +33,6 @@ const plainAgain = "\x1b[<u" + // kitty keyboard protocol, on this screen
 // apart, because Go then exits with 2.
 const Orderly = 64
 
-// highestCode is the highest exit code of sim.
-const highestCode = 3
-
 // Inside reports whether this process is the guarded one.
 func Inside() bool { return os.Getenv(guarded) != "" }
 
@@ -53,7 +50,8 @@ type Ending struct {
 }
 
 // Run starts this program again with the same command line, waits for it, and restores the terminal.
-func Run(environ []string) (Ending, error) {
+// Any exit code outside Orderly to Orderly+highestCode counts as a crash.
+func Run(environ []string, highestCode int) (Ending, error) {
 	terminal := int(os.Stdin.Fd())
 	before, err := term.GetState(terminal)
 	if err != nil {
