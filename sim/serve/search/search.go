@@ -39,6 +39,7 @@ type Options struct {
 	Ignore   []string        // fields that may differ: "Service", "ConfigMap:data" or "*:metadata.labels"
 	Kinds    []string        // of disturbances; none: all
 	Only     string          // the ID of the one finding to look for. The last stage that is opened shows it
+	Replays  int             // how often to replay each finding, if one seed can give different runs
 	Learnt   func([]Outcome) // is told how each step ends undisturbed
 	Progress func(kind Kind, left int)
 	Found    func(Finding) // is told of each at once; all three may be nil
@@ -71,6 +72,7 @@ type Finding struct {
 	Steps        []Step // those of the workload that it needs, at their places; the others are empty
 	Disturbances []Disturbance
 	Symptoms     []Symptom
+	Replays      Replays // zero without Options.Replays
 }
 
 type searcher struct {
@@ -115,7 +117,8 @@ func (s *searcher) search() error {
 	}
 	usual, err := s.learn()
 	if err == nil && len(s.restless) > 0 {
-		err = s.add(Undisturbed, "", Finding{Steps: s.Steps[:s.restless[0].Step+1], Symptoms: s.restless})
+		found := Finding{Steps: s.Steps[:s.restless[0].Step+1], Symptoms: s.restless}
+		err = s.add(Undisturbed, "", found, s.replayRestless)
 	}
 	for _, kind := range Kinds {
 		if err == nil && (len(s.Kinds) == 0 || slices.Contains(s.Kinds, string(kind))) && (s.Only == "" || strings.HasPrefix(s.Only, string(kind))) {

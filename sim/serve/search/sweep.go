@@ -76,10 +76,11 @@ func (s *searcher) explain(r *run) (done []Disturbance, err error) {
 	if small, err = s.fewerSteps(small); err != nil {
 		return nil, err
 	}
-	err = s.add(last.Kind, why, Finding{Steps: small.steps[:small.symptoms[0].Step+1], Disturbances: small.fired, Symptoms: small.symptoms})
+	found := Finding{Steps: small.steps[:small.symptoms[0].Step+1], Disturbances: small.fired, Symptoms: small.symptoms}
+	again := s.replayOf(small)
+	err = s.add(last.Kind, why, found, again)
 	if errors.Is(err, errFound) { // so that the last stage is the finding's
-		_, failed := s.try(small.steps, small.fired)
-		err = errors.Join(failed, err)
+		err = errors.Join(again.untilShown(max(1, s.Replays)), err)
 	}
 	return done, err
 }
@@ -159,16 +160,20 @@ func culprit(step int, w Write) string {
 }
 
 // add adds a finding, unless another one is looked for.
-func (s *searcher) add(kind Kind, cause string, f Finding) error {
+func (s *searcher) add(kind Kind, cause string, f Finding, again replay) (err error) {
 	s.causes[cause] = true
 	sum := sha256.Sum256([]byte(cause))
-	if f.ID = fmt.Sprintf("%s-%x", kind, sum[:3]); s.Only == "" || s.Only == f.ID {
-		if s.Findings = append(s.Findings, f); s.Found != nil {
-			s.Found(f)
-		}
+	f.ID = fmt.Sprintf("%s-%x", kind, sum[:3])
+	if s.Only != "" && s.Only != f.ID {
+		return nil
 	}
-	if s.Only == f.ID {
+	f.Replays, err = again.count(s.Replays) // the finding stands even if the search must end here
+	s.Findings = append(s.Findings, f)
+	if s.Found != nil {
+		s.Found(f)
+	}
+	if err == nil && s.Only == f.ID {
 		return errFound
 	}
-	return nil
+	return err
 }

@@ -36,6 +36,9 @@ func (f Finding) Lines() []string {
 	if more := len(f.Symptoms) - mostSymptoms; more > 0 {
 		lines = append(lines, fmt.Sprintf("  and %d more", more))
 	}
+	if f.Replays.Tried > 0 {
+		lines = append(lines, "  this finding "+f.Replays.String())
+	}
 	for i := range lines {
 		lines[i] = words.Printable(lines[i])
 	}
