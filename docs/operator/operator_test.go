@@ -18,10 +18,13 @@ var bug = flag.Bool("bug", false, "test the operator with its bug")
 
 var shop = client.ObjectKey{Namespace: "default", Name: "shop"}
 
+// The operator dials no pods, so its tests can also run with SIMTEST_PATCHES=off.
+var options = simtest.Options{InjectedDialer: true}
+
 // start starts a cluster with the MysqlCluster shop, and the operator in it.
 func start(t testing.TB) *simtest.Cluster {
 	t.Helper()
-	c := simtest.Start(t, "manifests")
+	c := options.Start(t, "manifests")
 	c.Go("operator", Operator{LeaderElect: true, Resync: 10 * time.Minute, Bug: *bug}.Run)
 	return c
 }
@@ -108,7 +111,7 @@ func TestStatusIsTrueUnderFaults(t *testing.T) {
 }
 
 func TestAStandbyTakesOver(t *testing.T) {
-	c := simtest.Start(t, "manifests")
+	c := options.Start(t, "manifests")
 	operator := Operator{LeaderElect: true, Bug: *bug}
 	leader := c.Go("leader", operator.Run)
 	c.Eventually(2*time.Minute, reports(t, c, 3))

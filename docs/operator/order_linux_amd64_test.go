@@ -1,4 +1,4 @@
-//go:build go1.26 && !go1.27
+//go:build go1.26 && !go1.27 && !portable && !race
 
 package main
 
@@ -12,6 +12,7 @@ import (
 
 // A map of up to eight keys has no hash table, so it takes more resources than that to test both.
 func TestSeveralResourcesAndAResyncGiveOneTrace(t *testing.T) {
+	t.Setenv(simtest.PatchesVariable, "on")
 	for _, count := range []int{3, 12} {
 		manifests := []string{"manifests/crd.yaml"}
 		for i := range count {

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"statefulsim/sim"
-	"statefulsim/sim/simtest"
 )
 
 // eventful runs two operators through a crash and an outage.
@@ -44,7 +43,7 @@ func BenchmarkHour(b *testing.B) {
 	for _, renew := range []time.Duration{0, 30 * time.Second, 2 * time.Second} { // 0: without leader election
 		b.Run(fmt.Sprint("renew=", renew), func(b *testing.B) {
 			for b.Loop() {
-				c := simtest.Start(b, "manifests")
+				c := options.Start(b, "manifests")
 				c.Go("operator", Operator{LeaderElect: renew > 0, Renew: renew, Resync: 30 * time.Second}.Run)
 				c.Run(time.Hour)
 				c.Eventually(0, reports(b, c, 3))

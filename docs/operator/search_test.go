@@ -6,14 +6,12 @@ import (
 	"os"
 	"strings"
 	"testing"
-
-	"statefulsim/sim/simtest"
 )
 
 var flaw = flag.String("flaw", "", "search the operator with one of its flaws: crash, error, stale, unseen or change")
 
 func search(t testing.TB, operator Operator) {
-	c := simtest.Start(t, "manifests/crd.yaml")
+	c := options.Start(t, "manifests/crd.yaml")
 	c.Go("operator", operator.Run)
 	c.Search(
 		"manifests/shop.yaml",
@@ -34,6 +32,7 @@ type findings struct {
 
 func (f *findings) Errorf(format string, args ...any) {
 	story, _, _ := strings.Cut(fmt.Sprintf(format, args...), "  for its log")
+	story, _, _ = strings.Cut(story, "  this finding came again") // only without simtest's patches
 	headline, _, _ := strings.Cut(story, "\n")
 	f.headlines, f.stories = append(f.headlines, headline), append(f.stories, story)
 }

@@ -44,7 +44,7 @@ func TestAManagerCanBeStoppedWhileItStarts(t *testing.T) {
 		}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c, returned := simtest.Start(t), false
+			c, returned := options.Start(t), false
 			test.stop(c, c.Go("operator", indexed(func() {}, &returned)))
 			if c.End(); test.returns && !returned {
 				t.Error("the manager has not returned")
@@ -54,7 +54,7 @@ func TestAManagerCanBeStoppedWhileItStarts(t *testing.T) {
 }
 
 func TestAManagerWhoseCacheNeverSyncsIsLeftBehind(t *testing.T) {
-	c, returned := simtest.Start(t), false
+	c, returned := options.Start(t), false
 	p := c.Go("operator", indexed(func() { time.Sleep(time.Second) }, &returned))
 	c.Do("stop kube-apiserver for 1h")
 	c.Run(2 * time.Second)

@@ -46,7 +46,7 @@ func (defaulter) Default(_ context.Context, db *MysqlCluster) error {
 }
 
 func TestWebhookOfTheManager(t *testing.T) {
-	c := simtest.Start(t, "manifests/crd.yaml", defaulting)
+	c := options.Start(t, "manifests/crd.yaml", defaulting)
 	operator := c.Go("operator", func(ctx context.Context, cfg *rest.Config) error {
 		manager, err := ctrl.NewManager(cfg, ctrl.Options{Scheme: scheme, Metrics: metrics.Options{BindAddress: "0"},
 			WebhookServer: inCluster{webhook.NewServer(webhook.Options{})}})

@@ -27,15 +27,25 @@ type Options struct {
 	// Scenario has more keys of the scenario language, as YAML: cluster, runs, clients, latencies, steps, expect and so on. It cannot have
 	// for or manifests.
 	Scenario string
+
+	// InjectedDialer promises that programs and plays dial nothing, or only with the Dial of their rest.Config. They can
+	// then run where package net is not patched (see PatchesVariable). Without the promise, Go and Play fail there.
+	InjectedDialer bool
+}
+
+// setup is what the clusters of Explore and Search take over from the Options of the first.
+type setup struct {
+	scenario       *scenarios.Scenario
+	injectedDialer bool
 }
 
 // Cluster is a simulated cluster that belongs to a test. If a method cannot do what it is asked, it ends the test as t.Fatal does, so only the
 // test's goroutine may call them. Config and ConfigOf are the exceptions.
 type Cluster struct {
-	t        testing.TB
-	scenario *scenarios.Scenario
-	seed     uint64
-	world    *world
+	setup
+	t     testing.TB
+	seed  uint64
+	world *world
 
 	programs []*Program
 	plays    []*play
@@ -66,20 +76,17 @@ func (o Options) Start(t testing.TB, manifests ...string) *Cluster {
 	if err != nil {
 		t.Fatalf("simtest: %v", err)
 	}
-	return start(t, s, cmp.Or(seed, o.Seed, 1), &shaking{})
+	return start(t, setup{s, o.InjectedDialer}, cmp.Or(seed, o.Seed, 1), &shaking{})
 }
 
-func start(t testing.TB, s *scenarios.Scenario, seed uint64, faults *shaking) *Cluster {
+func start(t testing.TB, s setup, seed uint64, faults *shaking) *Cluster {
 	t.Helper()
-	w, err := newWorld(t.Name(), s, seed)
+	w, err := newWorld(t.Name(), s.scenario, seed)
 	if err != nil {
 		t.Fatalf("simtest: %v", err)
 	}
-	c := &Cluster{t: t, scenario: s, seed: seed, world: w, shaking: faults}
-	if w.unguarded != nil {
-		t.Logf("simtest: programs can reach the real network: %v", w.unguarded)
-	}
-	c.disturbed.Store(len(s.Steps) > 0)
+	c := &Cluster{t: t, setup: s, seed: seed, world: w, shaking: faults}
+	c.disturbed.Store(len(s.scenario.Steps) > 0)
 	t.Cleanup(func() {
 		t.Helper()
 		c.End()

@@ -25,7 +25,10 @@ func (c *Cluster) ConfigOf(cluster string) *rest.Config {
 
 func config(cluster, agent string, to connection) *rest.Config {
 	// Like controller-runtime's own configuration it has no limit on the client's side. That would sleep while discovery holds a mutex.
-	return &rest.Config{Host: serve.ClusterURL(serve.InProcess, cluster), Transport: to, UserAgent: agent, QPS: -1, Proxy: to.proxy}
+	return &rest.Config{
+		Host: serve.ClusterURL(serve.InProcess, cluster), Transport: to, UserAgent: agent, QPS: -1,
+		Proxy: to.proxy, Dial: injectedDial,
+	}
 }
 
 // proxy is asked before client-go dials for exec. That keeps HTTP_PROXY out, and a program that has ended.
@@ -33,7 +36,7 @@ func (c connection) proxy(*http.Request) (*url.URL, error) {
 	if c.isCut() {
 		return nil, errCut
 	}
-	return nil, nil
+	return nil, c.world.checkExec()
 }
 
 // connection reaches the API server from inside and from outside.

@@ -74,7 +74,7 @@ func (s *stage) dial(ctx context.Context, network, address string) (net.Conn, er
 	if err != nil {
 		return nil, &net.AddrError{Err: "invalid port", Addr: address}
 	}
-	ips, err := lookupHost(nil, ctx, host)
+	ips, err := lookupHost(ctx, host)
 	for _, ip := range ips {
 		var c net.Conn
 		addr, _ := netip.ParseAddr(ip)

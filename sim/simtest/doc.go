@@ -22,12 +22,17 @@
 // instead of ending the process. So does klog.Fatal. Importing the package sets klog's global logger: lines from inside join the log that a
 // failed test prints.
 //
-// Inside, the seed decides crypto/rand too. For that, importing the package wraps crypto/rand.Reader, and starting a cluster adds
-// cryptocustomrand=1 to GODEBUG. The seed does not decide math/rand/v2 or the name of the host.
+// # Patches
 //
-// While a cluster runs, package net dials and resolves in the simulated cluster for those inside, and only on loopback for all others.
-// Cluster.Play says what the pods answer.
+// Programs reach pods with the Dial of their rest.Config, and Cluster.Play says what the pods answer. For programs that
+// take no dialer, simtest patches package net while a cluster runs: it then dials and resolves in the simulated cluster
+// for those inside, and only on loopback for all others. Where that is not possible, Cluster.Go fails the test, unless
+// Options.InjectedDialer is set.
 //
-// The seed does not decide the order of a program's maps, which is the order in which informers resync and caches list. With several objects
-// of a kind, the same test can therefore give another trace. The scenario that a failed test saves replays in any case.
+// Other patches let the seed decide crypto/rand and, on Linux with amd64 and Go 1.26, the order of maps and select.
+// Without them, as with -race, one seed can give different runs, so Search and Explore say how often a finding came
+// again. The scenario that a failed test saves replays in any case. The seed never decides math/rand/v2 or the name of
+// the host.
+//
+// PatchesVariable turns the patches off. Package internal/patch holds and describes all of them.
 package simtest

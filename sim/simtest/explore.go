@@ -10,6 +10,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim/explore/schedule"
+	"statefulsim/sim/serve/search"
 )
 
 // Explore runs test with so many seeds, beginning with the cluster's. It ends c, and gives each run a new cluster with the same options,
@@ -55,7 +56,16 @@ func (c *Cluster) showSmallest(seed uint64, drawn []scenarios.Step, failed *tria
 		}).Steps
 	}
 	c.t.Logf("seed %d fails, %s", seed, needed(faults.steps, len(drawn)))
-	again := start(c.t, c.scenario, seed, faults).runLike(c)
+	if times := c.replays(); times > 0 {
+		replays := search.Replays{Tried: times}
+		for range times {
+			if c.try(seed, &shaking{steps: faults.steps, given: faults.given}, test).Failed() {
+				replays.Shown++
+			}
+		}
+		c.t.Logf("the failure %s", replays)
+	}
+	again := start(c.t, c.setup, seed, faults).runLike(c)
 	test(c.t, again)
 	if again.End(); !c.t.Failed() {
 		again.explored = true
@@ -100,7 +110,7 @@ func (c *Cluster) runLike(other *Cluster) *Cluster {
 func (c *Cluster) try(seed uint64, faults *shaking, test func(testing.TB, *Cluster)) *trial {
 	t := &trial{TB: c.t}
 	t.whole(func() {
-		t.cluster = start(t, c.scenario, seed, faults)
+		t.cluster = start(t, c.setup, seed, faults)
 		test(t, t.cluster.runLike(c))
 	})
 	return t

@@ -52,6 +52,7 @@ func logGlobally(_, text string) {
 }
 
 // letSeedsCount makes rand.Seed work in a module whose go.mod lacks "godebug randseednop=0". The runtime follows changes of GODEBUG.
+// The setting stays, because a test that replays its recording with sim.Run needs it too.
 func letSeedsCount() {
 	draw := func() int64 {
 		//lint:ignore SA1019 raft and client-go use the global source, and only Seed makes that repeatable.

@@ -1,4 +1,4 @@
-//go:build go1.26 && !go1.27
+//go:build go1.26 && !go1.27 && !portable && !race
 
 package simtest
 
@@ -19,6 +19,7 @@ import (
 )
 
 func TestTheSeedAndTheTimeDecideTheOrderOfAMap(t *testing.T) {
+	t.Setenv(PatchesVariable, "on")
 	const size = 5000 // it has several tables
 	var made map[string]int
 	orders := func(seed uint64) (sums [2]uint32) {
@@ -49,6 +50,7 @@ func TestTheSeedAndTheTimeDecideTheOrderOfAMap(t *testing.T) {
 
 // repeats requires that a program gives one result for one seed, whatever the process has done before, and not the same for all seeds.
 func repeats(t *testing.T, program func() string) {
+	t.Setenv(PatchesVariable, "on")
 	result := func(seed uint64) (got string) {
 		c := Options{Seed: seed}.Start(t)
 		defer c.End()

@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"sync"
@@ -35,11 +34,9 @@ type play struct {
 
 func (c *Cluster) play(p *play) {
 	c.t.Helper()
+	c.requireSimulatedNetwork()
 	c.plays = append(c.plays, p)
 	c.call(func() error {
-		if err := c.world.unguarded; err != nil {
-			return fmt.Errorf("no program could reach a played pod: %w", err)
-		}
 		c.world.stage.add(p)
 		return nil
 	})

@@ -56,7 +56,7 @@ func newPod(s *stage, box sim.Sandbox) *Pod {
 	}
 	p := &Pod{Name: box.Pod.Name, Namespace: box.Pod.Namespace, IP: box.IP, stage: s, id: runID{box.Pod.UID, box.Birth}, volume: s.volumes[volume],
 		box: box, listeners: map[uint16]*listener{}}
-	p.ctx, p.cancel = context.WithCancel(context.Background())
+	p.ctx, p.cancel = context.WithCancel(s.world.programContext())
 	return p
 }
 

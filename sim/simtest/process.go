@@ -5,7 +5,6 @@ import (
 	randv2 "math/rand/v2"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	kuberand "k8s.io/apimachinery/pkg/util/rand"
@@ -21,12 +20,8 @@ var occupant struct {
 	test    string
 	world   *world // nil if there is none
 	streams [streams]*randv2.ChaCha8
-	prime   primeID // the latest
-	spoiled bool    // it never ends
+	spoiled bool // it never ends
 }
-
-// orderSeed is the seed of the cluster that runs, or nil. Maps read it, so it has no lock.
-var orderSeed atomic.Pointer[uint64]
 
 // occupy gives the process to the world of a test, until release is called.
 func occupy(test string, w *world, seed uint64) (release func(), err error) {
@@ -34,20 +29,17 @@ func occupy(test string, w *world, seed uint64) (release func(), err error) {
 		return nil, err
 	}
 	letSeedsCount()
-	letKeysCount()
 	kuberand.Seed(int64(seed))
-	orderSeed.Store(&seed)
 	crashes := utilruntime.ReallyCrash
 	utilruntime.ReallyCrash = false
 
 	occupant.Lock()
 	defer occupant.Unlock()
-	occupant.test, occupant.world, occupant.streams, occupant.prime = test, w, newStreams(seed), primeID{seed: seed}
+	occupant.test, occupant.world, occupant.streams = test, w, newStreams(seed)
 	return func() {
 		occupant.Lock()
 		defer occupant.Unlock()
 		occupant.world, utilruntime.ReallyCrash = nil, crashes
-		orderSeed.Store(nil)
 		<-busy
 	}, nil
 }

@@ -33,15 +33,17 @@ const (
 
 // Go starts a program inside: run and the goroutines that it starts have virtual timers. It must return when ctx is cancelled, which happens at
 // the end of the test. The name is its User-Agent. ctx has a logger (klog.FromContext) whose last lines a failed test prints.
+// cfg.Dial connects to pods and Services.
 //
 // If run panics, the test fails. If it returns an error before any fault or command, the test fails too. After one, it is started again in
 // ten seconds, as its container would be: an operator is right to exit when it loses its lease.
 func (c *Cluster) Go(name string, run func(ctx context.Context, cfg *rest.Config) error) *Program {
 	c.t.Helper()
+	c.requireSimulatedNetwork()
 	p := &Program{cluster: c, name: name, run: run}
 	c.programs = append(c.programs, p)
 	c.call(func() error {
-		ctx, cancel := context.WithCancel(klog.NewContext(context.Background(), c.world.logger(name)))
+		ctx, cancel := context.WithCancel(klog.NewContext(c.world.programContext(), c.world.logger(name)))
 		p.retire, p.ended = cancel, make(chan struct{})
 		c.world.programs = append(c.world.programs, p)
 		go p.live(ctx)

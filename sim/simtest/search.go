@@ -64,7 +64,7 @@ func (c *Cluster) SearchWith(o SearchOptions, steps ...string) {
 	c.explored, s.operator.stopped = true, true // the search starts it, and runLike the others
 	only := os.Getenv(FindingVariable)
 	result, err := search.Run(search.Options{Open: s.open, Seed: c.seed, Steps: workload, Quiet: o.Quiet, Changes: o.Changes, Ignore: o.Ignore,
-		Kinds: o.Kinds, Only: only,
+		Kinds: o.Kinds, Only: only, Replays: c.replays(),
 		Learnt: func(ends []search.Outcome) {
 			c.t.Helper()
 			c.t.Log(strings.Join(append(search.Tell(ends), s.last.cluster.world.troubles()...), "\n"))
@@ -127,7 +127,7 @@ func (s *stages) open(seed uint64, play func(search.Stage) error) (failure strin
 	t := &trial{TB: s.like.t}
 	s.last = t
 	t.whole(func() {
-		c := start(t, s.like.scenario, seed, &shaking{})
+		c := start(t, s.like.setup, seed, &shaking{})
 		t.cluster = c
 		c.disturbed.Store(true) // an operator may exit when it is cut off
 		c.runLike(s.like)

@@ -56,16 +56,18 @@ func TestSearchTellsOneStoryForACause(t *testing.T) {
 	})
 }
 
-func TestSearchGoesOnWithAnOperatorThatNeverRests(t *testing.T) {
-	restless := func(ctx context.Context, cfg *rest.Config) error {
-		go halfDone(ctx, cfg)
-		_, _ = send(ctx, cfg, http.MethodPost, configMaps, `{"metadata":{"name":"count"},"data":{"n":"0"}}`)
-		for n := 1; ctx.Err() == nil; n++ {
-			time.Sleep(3 * time.Second)
-			_, _ = send(ctx, cfg, http.MethodPut, configMaps+"/count", fmt.Sprintf(`{"metadata":{"name":"count"},"data":{"n":"%d"}}`, n))
-		}
-		return nil
+// restless is halfDone with a counter that never stops.
+func restless(ctx context.Context, cfg *rest.Config) error {
+	go halfDone(ctx, cfg)
+	_, _ = send(ctx, cfg, http.MethodPost, configMaps, `{"metadata":{"name":"count"},"data":{"n":"0"}}`)
+	for n := 1; ctx.Err() == nil; n++ {
+		time.Sleep(3 * time.Second)
+		_, _ = send(ctx, cfg, http.MethodPut, configMaps+"/count", fmt.Sprintf(`{"metadata":{"name":"count"},"data":{"n":"%d"}}`, n))
 	}
+	return nil
+}
+
+func TestSearchGoesOnWithAnOperatorThatNeverRests(t *testing.T) {
 	said := failure(t, searchOf(restless, SearchOptions{}))
 	require.Contains(t, said, "Even undisturbed, data.n of the ConfigMap count never stops changing.")
 	require.Contains(t, said, "Killed after it created the Secret db")

@@ -379,3 +379,10 @@ func TestTheTestCanListEvents(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, string(list), "Synced")
 }
+
+func TestShakeTakesAnEmptyListForNone(t *testing.T) {
+	c := Start(t, web)
+	c.Eventually(time.Minute, c.That(allReady))
+	c.Shake([]string{}...)
+	require.NotEmpty(t, c.shaking.steps)
+}

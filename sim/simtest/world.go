@@ -11,6 +11,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/serve"
+	"statefulsim/sim/simtest/internal/patch"
 )
 
 // world is a cluster in its bubble, and the door through which calls from outside reach it.
@@ -22,7 +23,7 @@ type world struct {
 	err   error
 	told  atomic.Bool // somebody has got err
 
-	unguarded error // why package net is not diverted; nil if it is
+	patches *patch.Set
 
 	now  atomic.Int64 // the virtual time at the end of the latest call
 	idle atomic.Int64 // since when it has had no call, in real Unix nanoseconds; 0 during one
@@ -61,16 +62,19 @@ func newWorld(test string, s *scenarios.Scenario, seed uint64) (*world, error) {
 	if err != nil {
 		return nil, err
 	}
+	mode, err := chosenPatches()
+	if err != nil {
+		return nil, err
+	}
 	w := &world{calls: make(chan *call), over: make(chan struct{}), mostLines: lines}
 	release, err := occupy(test, w, seed)
 	if err != nil {
 		return nil, err
 	}
-	undivert, unguarded := divert()
-	w.unguarded = unguarded
+	w.patches = patch.Apply(mode, hooks(seed))
 	go func() {
 		rec, err := sim.Hold(context.Background(), s, sim.LiveOptions{Seed: seed}, w.serve)
-		undivert()
+		w.patches.Restore()
 		release()
 		w.finish(rec, explained(err))
 	}()
