@@ -8,7 +8,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim/internal/world"
 	"statefulsim/sim/internal/world/bugs"
-	"statefulsim/sim/internal/world/fleet"
+	"statefulsim/sim/internal/world/cloud"
 	"statefulsim/sim/internal/world/runner"
 )
 
@@ -73,7 +73,7 @@ type Sequel = world.Sequel
 const SequelPace = world.SequelPace
 
 // KubeletUpgrade is how long it takes to install and restart the kubelet of a drained node. This is an assumption.
-const KubeletUpgrade = fleet.KubeletUpgrade
+const KubeletUpgrade = cloud.KubeletUpgrade
 
 // Runner runs a scenario that keeps growing.
 //

@@ -7,7 +7,7 @@
 //	judge       invariants, expectations, recovery and lost writes
 //	facts       the values that conditions read
 //	fault       what each action does
-//	fleet       machines that are added, deleted or upgraded
+//	cloud       machines that are added, deleted or upgraded
 //	target      what "the primary of db" means at present
 //	site        a cluster with its trackers
 //	standby     StatefulSets that follow each other, and cut-overs

@@ -10,7 +10,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/internal/world/client"
-	"statefulsim/sim/internal/world/fleet"
+	"statefulsim/sim/internal/world/cloud"
 	"statefulsim/sim/internal/world/site"
 	"statefulsim/sim/internal/world/steps"
 	"statefulsim/sim/internal/world/target"
@@ -24,7 +24,7 @@ import (
 type Injector struct {
 	site     *site.Site
 	targets  target.Resolver
-	fleet    *fleet.Fleet
+	fleet    *cloud.Fleet
 	schedule *steps.Schedule
 	clients  *client.Pool
 	rec      *record.Recording
@@ -45,7 +45,7 @@ type Config struct {
 // NewInjector returns the injector of a cluster.
 func NewInjector(s *site.Site, c Config) *Injector {
 	return &Injector{
-		site: s, targets: target.In(s), fleet: fleet.New(s, c.Schedule, c.Terminals, c.Recording),
+		site: s, targets: target.In(s), fleet: cloud.New(s, c.Schedule, c.Terminals, c.Recording),
 		schedule: c.Schedule, clients: c.Clients, rec: c.Recording, dirty: c.Dirty, clusters: c.Clusters,
 	}
 }

@@ -1,5 +1,5 @@
-// Package fleet does what a cloud provider does to a cluster's machines: it adds, deletes, reclaims and upgrades them.
-package fleet
+// Package cloud does what a cloud provider does to a cluster's machines: it adds, deletes, reclaims and upgrades them.
+package cloud
 
 import (
 	"fmt"
