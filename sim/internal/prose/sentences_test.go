@@ -2,120 +2,168 @@ package prose
 
 import (
 	"go/ast"
-	"go/constant"
+	"go/parser"
 	"go/token"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
-// searches are the functions that look for their second argument in their first.
-var searches = func() map[string]bool {
-	all := map[string]bool{"fmt.Sscanf": true}
-	for name := range strings.FieldsSeq("Contains HasPrefix HasSuffix Cut CutPrefix CutSuffix Index LastIndex TrimPrefix TrimSuffix " +
-		"Replace ReplaceAll Split SplitN SplitSeq SplitAfter Count EqualFold") {
-		all["strings."+name] = true
-	}
-	return all
-}()
+const smallWords = `[Aa]n?|[Tt]he|is|are|was|were|has|have|had|be|been|does|did|can|cannot|will|would|[Nn]o|not|` +
+	`[Ii]ts?|[Tt]hey|their|of|to|in|on|at|by|for|from|with|without|and|or|but|that|which|than|until|since|after|` +
+	`before|because|when|while|so|as`
+
+// English has small words between blanks. Names, flags and settings do not.
+var english = regexp.MustCompile(`(^|[ (])(` + smallWords + `) | (` + smallWords + `)($|[.,:;])`)
 
 var (
-	// English has small words between blanks. Names, flags and settings do not.
-	english  = regexp.MustCompile(`(^|[ (])(` + smallWords + `) | (` + smallWords + `)($|[.,:;])`)
-	patterns = regexp.MustCompile(`^\(\*?(regexp|statefulsim/controller/lazy)\.\w+\)\.`)
-	// A needle for typesetting: a blank, a line break, or one mark.
-	mark = regexp.MustCompile(`^(\s*|[^\pL\pN]|[^\pL\pN\s]+)$`)
+	// searches are the functions of package strings that look for their second argument in their first.
+	searches = strings.Fields(`Contains Count Cut CutPrefix CutSuffix EqualFold HasPrefix HasSuffix Index LastIndex
+		Replace ReplaceAll Split SplitAfter SplitN SplitSeq TrimPrefix TrimSuffix`)
+	// draws are the methods that hash their arguments into a seeded choice. Other words would give another run.
+	draws = []string{"Choose", "Draw", "Latency", "Throw"}
 )
 
-const smallWords = `[Aa]n?|[Tt]he|is|are|was|were|has|have|had|be|been|does|did|can|cannot|will|would|[Nn]o|not|[Ii]ts?|[Tt]hey|their|of|to|in|on|at|by|for|` +
-	`from|with|without|and|or|but|that|which|than|until|since|after|before|because|when|while|so|as`
-
-// search returns the text that a call searches in, and what it looks for.
-func (p *program) search(c *ast.CallExpr) (text, needle ast.Expr) {
-	switch name := p.name(c); {
-	case searches[name]:
-		return c.Args[0], c.Args[1]
-	case name == "slices.Contains":
-		if list, is := c.Args[0].(*ast.CompositeLit); is && len(list.Elts) > 0 && isLiteral(list.Elts[0]) {
-			return c.Args[1], list
-		}
-	case patterns.MatchString(name) && strings.Contains(name, "String") && len(c.Args) > 0:
-		return c.Args[0], c.Fun
-	}
-	return nil, nil
+// A sentence is an English string literal.
+type sentence struct {
+	text       string
+	file       string // relative to the root of the module, with slashes
+	start, end int    // the offsets of the literal in the file
 }
 
-// sentences returns the literals of a file that are English, but for those that are searched for or compared with.
-func (p *program) sentences(file *ast.File) (all []*ast.BasicLit) {
-	needles := map[ast.Node]bool{}
-	ast.Inspect(file, func(n ast.Node) bool {
-		if needles[n] {
-			return false
-		}
-		switch n := n.(type) {
-		case *ast.ImportSpec:
-			return false
-		case *ast.Field:
-			needles[n.Tag] = true
-		case *ast.KeyValueExpr:
-			needles[n.Key] = isLiteral(n.Key)
-		case *ast.CaseClause:
-			for _, value := range n.List {
-				needles[value] = isLiteral(value)
+// sentencesIn returns the sentences of one package in the order of the source.
+func sentencesIn(positions *token.FileSet, files []*ast.File) []sentence {
+	fixed := fixedLiterals(files)
+	var all []sentence
+	for _, file := range files {
+		for node := range ast.Preorder(file) {
+			literal, isLiteral := node.(*ast.BasicLit)
+			if !isLiteral || fixed[literal] {
+				continue
 			}
-		case *ast.BinaryExpr:
-			if n.Op == token.EQL || n.Op == token.NEQ {
-				needles[n.X], needles[n.Y] = isLiteral(n.X), isLiteral(n.Y)
-			}
-		case *ast.CallExpr:
-			if name := p.name(n); strings.HasPrefix(name, "regexp.") || strings.HasSuffix(name, "lazy.Regexp") {
-				return false
-			}
-			if _, needle := p.search(n); needle != nil {
-				needles[needle] = true
-			}
-		case *ast.BasicLit:
-			if text, err := strconv.Unquote(n.Value); n.Kind == token.STRING && err == nil && english.MatchString(text) {
-				all = append(all, n)
+			if text, err := strconv.Unquote(literal.Value); err == nil && english.MatchString(text) {
+				start, end := positions.Position(literal.Pos()), positions.Position(literal.End())
+				all = append(all, sentence{text: text, file: start.Filename, start: start.Offset, end: end.Offset})
 			}
 		}
-		return true
-	})
+	}
 	return all
 }
 
-func isLiteral(e ast.Expr) bool {
-	literal, is := e.(*ast.BasicLit)
-	return is && literal.Kind == token.STRING && literal.Value != `""`
-}
-
-// reads returns the texts in which a piece of syntax looks for words.
-func (p *program) reads(n ast.Node) (texts []ast.Expr) {
-	wordy := func(needle ast.Expr) bool {
-		value := p.info.Types[needle].Value
-		return value == nil || !mark.MatchString(constant.StringVal(value))
-	}
-	switch n := n.(type) {
-	case *ast.CallExpr:
-		if text, needle := p.search(n); text != nil && wordy(needle) && !p.trimsSeparator(n) {
-			texts = append(texts, text)
-		}
-	case *ast.BinaryExpr:
-		if (n.Op == token.EQL || n.Op == token.NEQ) && isLiteral(n.Y) && wordy(n.Y) {
-			texts = append(texts, n.X)
-		}
-	case *ast.SwitchStmt:
-		for _, clause := range n.Body.List {
-			if values := clause.(*ast.CaseClause).List; n.Tag != nil && len(values) > 0 && isLiteral(values[0]) {
-				return append(texts, n.Tag)
+// fixedLiterals returns the literals that the fixed operands of one package consist of.
+func fixedLiterals(files []*ast.File) map[ast.Expr]bool {
+	declared, fixed := declaredValues(files), map[ast.Expr]bool{}
+	var fix func(...ast.Expr)
+	fix = func(operands ...ast.Expr) {
+		for _, operand := range operands {
+			if fixed[operand] {
+				continue
+			}
+			fixed[operand] = true
+			switch operand := ast.Unparen(operand).(type) {
+			case *ast.BinaryExpr:
+				fix(operand.X, operand.Y)
+			case *ast.CompositeLit:
+				fix(operand.Elts...)
+			case *ast.Ident:
+				fix(declared[operand.Name]...)
 			}
 		}
 	}
-	return texts
+	for _, file := range files {
+		for node := range ast.Preorder(file) {
+			fix(fixedOperands(node)...)
+		}
+	}
+	return fixed
 }
 
-// trimsSeparator reports whether a call takes punctuation off an end of a text, as is left over when parts are joined.
-func (p *program) trimsSeparator(c *ast.CallExpr) bool {
-	value := p.info.Types[c.Args[len(c.Args)-1]].Value
-	return strings.HasPrefix(p.name(c), "strings.Trim") && value != nil && strings.Trim(constant.StringVal(value), " ,;:.") == ""
+// declaredValues returns the values in the const and var declarations of one package, by name. It ignores scopes.
+func declaredValues(files []*ast.File) map[string][]ast.Expr {
+	values := map[string][]ast.Expr{}
+	for _, file := range files {
+		for node := range ast.Preorder(file) {
+			if spec, is := node.(*ast.ValueSpec); is {
+				for i, value := range spec.Values {
+					name := spec.Names[i].Name
+					values[name] = append(values[name], value)
+				}
+			}
+		}
+	}
+	return values
+}
+
+// fixedOperands returns the operands that a piece of syntax looks for, or uses as names. If a search were reworded
+// along with the sentence that it reads, it would still succeed, and the test would miss it.
+func fixedOperands(node ast.Node) []ast.Expr {
+	switch node := node.(type) {
+	case *ast.BinaryExpr:
+		if node.Op == token.EQL || node.Op == token.NEQ {
+			return []ast.Expr{node.X, node.Y}
+		}
+	case *ast.CallExpr:
+		return fixedArguments(node)
+	case *ast.CaseClause:
+		return node.List
+	case *ast.Field:
+		return []ast.Expr{node.Tag}
+	case *ast.IndexExpr:
+		return []ast.Expr{node.Index}
+	case *ast.KeyValueExpr:
+		if key, isLiteral := node.Key.(*ast.BasicLit); isLiteral { // an identifier is usually the name of a field
+			return []ast.Expr{key}
+		}
+	case *ast.ValueSpec:
+		if node.Type != nil {
+			return node.Values
+		}
+	}
+	return nil
+}
+
+func fixedArguments(call *ast.CallExpr) []ast.Expr {
+	selector, isSelector := call.Fun.(*ast.SelectorExpr)
+	if !isSelector {
+		return nil
+	}
+	pkg, name := "", selector.Sel.Name
+	if qualifier, is := selector.X.(*ast.Ident); is {
+		pkg = qualifier.Name
+	}
+	isSearch := pkg == "strings" && slices.Contains(searches, name) || pkg == "fmt" && name == "Sscanf"
+	isPattern := pkg == "regexp" || pkg == "lazy" && name == "Regexp"
+	isLookup := pkg == "slices" && name == "Contains"
+	switch {
+	case isSearch && len(call.Args) > 1:
+		return call.Args[1:2]
+	case isPattern, isLookup, slices.Contains(draws, name):
+		return call.Args
+	}
+	return nil
+}
+
+func TestWhichLiteralsAreSentences(t *testing.T) {
+	for code, isSentence := range map[string]bool{
+		`return "it is down"`:                      true,
+		`const state = "it is down"`:               true,
+		`_ = Finding{State: name + "it is down"}`:  true,
+		`_ = fail("it is down") != nil`:            true,
+		`strings.ReplaceAll(s, "$", "it is down")`: true,
+		`return "kubectl get pods"`:                false,
+		`const Down State = "it is down"`:          false,
+		`type T struct{ F int "it is down" }`:      false,
+		`host.Draw("push and pull", 3)`:            false,
+		`lazy.Regexp("it is (down|up)")`:           false,
+	} {
+		positions := token.NewFileSet()
+		file, err := parser.ParseFile(positions, "p.go", "package p; func f() { "+code+" }", 0)
+		require.NoError(t, err)
+		assert.Equal(t, isSentence, len(sentencesIn(positions, []*ast.File{file})) > 0, code)
+	}
 }

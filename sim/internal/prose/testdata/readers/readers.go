@@ -1,46 +1,50 @@
-package readers
+// Readers reports whether a pod is down. Its argument chooses how it decides: all ways but "value" read a sentence.
+package main
 
 import (
-	"errors"
 	"fmt"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
 )
 
-type event struct{ Name, Detail string }
+type event struct {
+	pod, text string
+	down      bool
+}
 
-type lag int
+const suffix = " is down"
 
-func (l lag) Says() string { return fmt.Sprintf("it is %d entries behind", int(l)) }
-
-type sayer interface{ Says() string }
-
-func quoted(s string) string { return `"` + s + `"` }
-
-func mentions(text, name string) bool { return strings.Contains(text, name) } // reads
-
-func report(to func(line int, what string)) { to(1, "it ends too early") }
-
-func examples(user string, s sayer) []any {
-	e := event{Name: user, Detail: quoted(s.Says())}
-	var b strings.Builder
-	fmt.Fprintf(&b, "%s has no leader", user)
-	err := fmt.Errorf("failed: %w", errors.New("the disk is full"))
-	report(func(_ int, what string) { _ = strings.HasPrefix(what, "it ends") }) // reads
-	return []any{
-		strings.Contains(e.Detail, "behind"),                                                  // reads
-		regexp.MustCompile(`\d+`).FindString(e.Detail),                                        // reads
-		strings.HasSuffix(b.String(), "leader"),                                               // reads
-		err.Error() == "failed: the disk is full",                                             // reads
-		slices.Contains([]string{"is behind"}, e.Detail),                                      // reads
-		strings.Split(strings.ToLower(e.Detail), ": ")[0],                                     // reads
-		slices.IndexFunc([]string{e.Detail}, func(s string) bool { return s == "is behind" }), // reads
-		mentions(e.Detail, e.Name),
-		strings.Contains(quoted(user), "mysql"),
-		strings.HasPrefix(e.Name, "db-"),
-		strings.ReplaceAll(e.Detail, "|", `\|`),
-		e.Detail == "",
-		strings.Contains(e.Detail, user), // Any wording will do: the user searches.
+func isDown(e event, way string) bool {
+	switch way {
+	case "value":
+		return e.down
+	case "search":
+		return strings.Contains(e.text, "is down")
+	case "constant":
+		return strings.HasSuffix(e.text, suffix)
+	case "pattern":
+		return regexp.MustCompile(`\d is down`).MatchString(e.text)
+	case "scan":
+		_, err := fmt.Sscanf(e.text, "%s is down", new(string))
+		return err == nil
+	case "comparison":
+		return e.text == e.pod+" is down"
+	case "switch":
+		switch e.text {
+		case "db-0 is down":
+			return true
+		}
+	case "list":
+		return slices.Contains([]string{"db-0 is down"}, e.text)
+	case "map":
+		return map[string]bool{"db-0 is down": true}[e.text]
 	}
+	return false
+}
+
+func main() {
+	e := event{pod: "db-0", text: "db-0 is down", down: true}
+	fmt.Printf(`{"text": %q, "down": %t}`, e.text, isDown(e, os.Args[1]))
 }
