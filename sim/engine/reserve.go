@@ -1,7 +1,9 @@
 package engine
 
 import (
+	"fmt"
 	"math/rand"
+	"os"
 	"reflect"
 	"runtime"
 	"strings"
@@ -10,13 +12,15 @@ import (
 )
 
 // Reserve gives one package a source of its own behind the functions of math/rand, until release is called. Whatever else draws from them
-// then, such as the jitter of client-go, does not change what that package gets. It must be called in a bubble. ok is false, and nothing
-// changes, if this version of Go has no such generator to be found.
+// then, such as the jitter of client-go, does not change what that package gets. It must be called in a bubble.
+//
+// If this build has no such generator to be found, ok is false and nothing changes. The first such call prints a warning.
 //
 //go:norace
 func Reserve(pkg string, seed uint64) (release func(), ok bool) {
 	generator := globalGenerator()
 	if generator == nil {
+		warnOfSharedSource()
 		return func() {}, false
 	}
 	global := generator()
@@ -24,6 +28,12 @@ func Reserve(pkg string, seed uint64) (release func(), ok bool) {
 	*global = *rand.New(&divided{prefix: pkg + ".", own: rand.NewSource(int64(mix(seed))), others: rand.NewSource(int64(mix(^seed)))})
 	return func() { restore(global, before) }, true
 }
+
+// warnOfSharedSource warns only once, because the cause is the build, and a search makes thousands of runs.
+var warnOfSharedSource = sync.OnceFunc(func() {
+	fmt.Fprintf(os.Stderr, "warning: sessions with Raft may not replay exactly, because this build (%s) "+
+		"cannot keep Raft's random timeouts apart from other uses of math/rand\n", runtime.Version())
+})
 
 //go:norace
 func restore(global *rand.Rand, to rand.Rand) { *global = to }
