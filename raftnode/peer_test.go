@@ -298,11 +298,12 @@ func TestKillInAnyWrite(t *testing.T) {
 		var err error
 		dir := t.TempDir()
 		synctest.Test(t, func(t *testing.T) {
-			exits := 0
+			exits, started := 0, make(chan struct{})
 			p, err = raftnode.Start(raftnode.Config{
 				ID: "p0", Address: "p0", Dir: dir, Bootstrap: true,
 				DiskLatency: func(used uint64) time.Duration {
 					if used == n {
+						<-started
 						p.Kill()
 					}
 					return 100 * time.Microsecond
@@ -314,6 +315,7 @@ func TestKillInAnyWrite(t *testing.T) {
 					exits++
 				},
 			})
+			close(started)
 			require.NoError(t, err)
 			for i := range uint64(20) {
 				time.Sleep(200 * time.Millisecond)
@@ -321,6 +323,7 @@ func TestKillInAnyWrite(t *testing.T) {
 			}
 			p.Kill()
 			time.Sleep(time.Minute)
+			synctest.Wait()
 			require.True(t, p.Gone())
 			require.Equal(t, 1, exits)
 		})

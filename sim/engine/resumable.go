@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"errors"
 	"math/rand"
 )
 
@@ -37,12 +38,17 @@ func (r *Resumable) Run(ctx context.Context) error {
 	})
 }
 
+var errRace = errors.New("the race detector found a data race during the simulation")
+
 func (r *Resumable) begin() {
 	r.chance = newChance(r.seed)
 	dealt = r.chance
-	err := inside(r.f)
-	r.chance.end()
-	r.stopped <- err
+	err := errRace // after a data race, package testing ends this goroutine before inside returns
+	defer func() {
+		r.chance.end()
+		r.stopped <- err
+	}()
+	err = inside(r.f)
 }
 
 // Pause makes Run return, and waits until Run is called again. Only f may call it, after the bubble has settled.
