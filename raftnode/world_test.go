@@ -27,7 +27,7 @@ type world struct {
 	mu      sync.Mutex
 	outbox  []*raftnode.Message
 	answers []answer
-	wake    chan struct{}
+	wake    *engine.Mailbox[struct{}]
 
 	loop   *engine.Loop
 	begin  time.Time
@@ -61,13 +61,15 @@ type event struct {
 
 // simulate runs a world for some virtual time in a bubble of its own, and again if the host disturbed it.
 func simulate(tb testing.TB, seed uint64, lasts time.Duration, script func(*world)) *world {
+	var tries engine.Tries
 	for {
 		w := &world{
 			seed: seed, dir: tb.TempDir(), counts: map[string]uint64{}, cut: map[string]bool{},
 			peers: map[string]*raftnode.Peer{}, got: map[uint64]raftnode.Answer{}, faults: map[string]func(raftnode.DiskUse) error{},
 		}
 		err := engine.Bubble(context.Background(), seed, func() {
-			w.wake, w.loop, w.begin = make(chan struct{}, 1), engine.NewLoop(), time.Now()
+			w.loop, w.begin = engine.NewLoop(), time.Now()
+			w.wake = engine.NewMailbox[struct{}](w.loop)
 			script(w)
 			w.run(lasts)
 			for _, p := range w.peers {
@@ -80,8 +82,11 @@ func simulate(tb testing.TB, seed uint64, lasts time.Duration, script func(*worl
 				}
 			}
 		})
-		if !errors.Is(err, engine.ErrDisturbed) {
+		disturbed := errors.Is(err, engine.ErrDisturbed)
+		if !disturbed {
 			require.NoError(tb, err)
+		}
+		if tries.Confirm(strings.Join(w.trace, "\n"), disturbed) {
 			return w
 		}
 	}
@@ -109,17 +114,13 @@ func (w *world) run(lasts time.Duration) {
 			head.do()
 			continue
 		}
-		timer := time.NewTimer(w.queue[0].due - w.now())
-		select {
-		case <-timer.C:
-		case <-w.wake:
-			timer.Stop()
-		}
+		w.loop.Sleep(w.queue[0].due)
 	}
 }
 
 // collect handles what the peers sent since the last call, in canonical order.
 func (w *world) collect() {
+	w.wake.Take()
 	w.mu.Lock()
 	messages, answers := w.outbox, w.answers
 	w.outbox, w.answers = nil, nil
@@ -216,12 +217,7 @@ func (w *world) start(name string, bootstrap bool) {
 	w.peers[name] = p
 }
 
-func (w *world) awake() {
-	select {
-	case w.wake <- struct{}{}:
-	default:
-	}
-}
+func (w *world) awake() { w.wake.Put(struct{}{}) }
 
 // leader returns the name of the peer that serves, or "".
 func (w *world) leader() string {

@@ -7,6 +7,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/engine"
 	"statefulsim/sim/explore"
 )
 
@@ -33,6 +34,11 @@ func repeat(ctx context.Context, s *scenarios.Scenario, o sim.Options, times int
 // tellBusy warns if the computer was too busy for a run, or was suspended during it.
 func tellBusy(rec *sim.Recording) {
 	switch {
+	case !engine.StopsClock(): // a delay of milliseconds causes another try here, which is not worth a message
+		if rec.Disturbed && !rec.Interrupted {
+			clearLine()
+			fmt.Fprintln(os.Stderr, "warning: this computer was too busy to keep Raft in order; another run may differ")
+		}
 	case rec.Disturbed:
 		clearLine()
 		fmt.Fprintln(os.Stderr, "warning: this computer stalled for seconds during the run; another run may differ")

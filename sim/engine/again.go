@@ -30,7 +30,7 @@ func RepeatableEnv(environ []string) []string {
 // StartAgain restarts this process, once, with an environment that makes runs repeatable. It returns nil if that is not needed, and an error
 // if it fails. If the runtime's clock can be stopped during a run, there is no preemption anyway.
 func StartAgain(environ []string) error {
-	if clockHolds() {
+	if StopsClock() {
 		return nil
 	}
 	if again := RepeatableEnv(environ); again != nil {

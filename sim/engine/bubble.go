@@ -25,9 +25,10 @@ var dealt *chance
 // Panic is the error of Bubble if f panicked or got stuck. sim.Run documents its error under this name.
 type Panic = defect.Panic
 
-// ErrDisturbed is the error of Bubble if goroutines may have run in an order that does not depend on the seed, because the host suspended the
-// process for some seconds. f was completed, but another call may give another result.
-var ErrDisturbed = errors.New("the host suspended the simulation for several seconds, so the run may not be repeatable")
+// ErrDisturbed is the error of Bubble if goroutines may have run in an order that does not depend on the seed, because
+// the host held up a step: for seconds if StopsClock is true, and otherwise for a time slice. f was completed, but
+// another call may give another result. See Tries.
+var ErrDisturbed = errors.New("the host held up the simulation, so the run may not be repeatable")
 
 // Bubble calls f in a bubble of virtual time: inside it package time starts at midnight UTC of 2000-01-01 and advances only when every
 // goroutine of the bubble waits for time or for another one. Every goroutine that f starts must have ended when f returns. A panic of f is
@@ -38,10 +39,7 @@ var ErrDisturbed = errors.New("the host suspended the simulation for several sec
 // The bubble is that of testing/synctest, which also works in an ordinary program. Nothing else of package testing is used: a zero testing.T
 // cannot report a failure, so panics are caught here and returned.
 //
-// For the same seed the goroutines of a bubble run in the same order, because there is only one processor, the runtime's clock is stopped
-// (see holdClock), the runtime's random choices depend on the seed (see chance), the garbage collector runs only on request (see Collect),
-// and hashicorp/raft draws its timeouts from the global source of math/rand, which is seeded here (this needs GODEBUG randseednop=0, see
-// go.mod). If the clock cannot be stopped, preemption by signals must be off (see StartAgain).
+// For the same seed the goroutines of a bubble run in the same order. The package's documentation says how.
 func Bubble(ctx context.Context, seed uint64, f func()) error { return NewResumable(seed, f).Run(ctx) }
 
 // exclusively calls run with the settings of the process that a bubble needs. The global source of math/rand

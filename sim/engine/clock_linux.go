@@ -1,4 +1,4 @@
-//go:build (amd64 || arm64) && go1.26 && !go1.28
+//go:build (amd64 || arm64) && go1.26 && !go1.28 && !portable
 
 package engine
 
@@ -19,7 +19,7 @@ import (
 // The runtime asks a function of the kernel's vDSO for the time and keeps its address in a variable that other packages may set
 // (runtime/badlinkname_linux.go). clockGettime stands in for that function. The build tags list the versions of Go that were checked.
 //
-// The process must be able to detect a bubble that makes no steps. So the clock continues if there was no step for clockPatience, and the run
+// The process must be able to detect a bubble that makes no steps. So the clock continues if there was no step for as long as patience, and the run
 // then counts as disturbed.
 
 //go:linkname vdsoClockgettime runtime.vdsoClockgettimeSym
@@ -45,13 +45,13 @@ func clockGettime()
 // clockGettimeAddress returns where clockGettime begins.
 func clockGettimeAddress() uintptr
 
-// clockHolds reports whether the clock can be stopped. Some kernels do not have the vDSO function.
-func clockHolds() bool { return vdsoClockgettime != 0 }
+// StopsClock reports whether the runtime's clock stands still in a bubble. Some kernels lack the vDSO function.
+func StopsClock() bool { return vdsoClockgettime != 0 }
 
 // holdClock stops the runtime's clock, if possible, and reduces the process to one processor. No other goroutine of the bubble may be
 // runnable.
 func holdClock() {
-	if kernelClock == 0 && clockHolds() {
+	if kernelClock == 0 && StopsClock() {
 		kernelClock = vdsoClockgettime
 		atomic.StoreUintptr(&vdsoClockgettime, clockGettimeAddress())
 	}
@@ -79,9 +79,3 @@ func realTime() int64 {
 
 // freeClock lets the clock continue.
 func freeClock() { held.Store(0) }
-
-// settling is called before the loop waits for the other goroutines.
-func settling() {}
-
-// beat counts a step of the bubble, at its end.
-func beat() uint64 { return beats.Add(1) }

@@ -1,4 +1,4 @@
-//go:build go1.26 && !go1.28
+//go:build go1.26 && !go1.28 && !portable
 
 #include "textflag.h"
 

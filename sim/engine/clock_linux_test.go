@@ -1,4 +1,4 @@
-//go:build (amd64 || arm64) && go1.26 && !go1.28
+//go:build (amd64 || arm64) && go1.26 && !go1.28 && !portable
 
 package engine
 
@@ -21,18 +21,6 @@ func shorten(t *testing.T) {
 	t.Cleanup(func() { patience = before })
 }
 
-// spin keeps the processor busy for a duration of the real clock. It calls functions, at which a goroutine can be preempted.
-func spin(d time.Duration) {
-	for until := realTime() + int64(d); realTime() < until; {
-		for range 1 << 16 {
-			call(make([]byte, 64))
-		}
-	}
-}
-
-//go:noinline
-func call(b []byte) byte { return b[len(b)-1] }
-
 func TestTheClockStandsStillInABubble(t *testing.T) {
 	require.NoError(t, Bubble(context.Background(), 1, func() {
 		loop := NewLoop()
@@ -47,7 +35,7 @@ func TestTheClockStandsStillInABubble(t *testing.T) {
 	require.Greater(t, nanotime(), before)
 }
 
-// If there is no step for longer than clockPatience, the clock continues, and Bubble reports it.
+// If there is no step for longer than patience, the clock continues, and Bubble reports it.
 func TestTheClockGoesOnWithoutAStep(t *testing.T) {
 	t.Run("soon", func(t *testing.T) {
 		shorten(t)
@@ -63,20 +51,20 @@ func TestTheClockGoesOnWithoutAStep(t *testing.T) {
 // Runnable goroutines do not preempt each other, however long one has the processor.
 func TestNothingIsPreempted(t *testing.T) {
 	for range 5 {
-		var worked []int
+		worked := make(chan int, 6)
 		require.NoError(t, Bubble(context.Background(), 1, func() {
 			loop := NewLoop()
 			for i := range 3 {
 				go func() {
-					worked = append(worked, i)
+					worked <- i
 					spin(15 * time.Millisecond)
-					worked = append(worked, i)
+					worked <- i
 				}()
 			}
 			loop.Settle()
 		}))
-		for i := 0; i < len(worked); i += 2 {
-			require.Equal(t, worked[i], worked[i+1])
+		for range 3 {
+			require.Equal(t, <-worked, <-worked)
 		}
 	}
 }

@@ -22,6 +22,7 @@ type Loop struct {
 	wake  chan struct{}
 
 	rested int64 // when the timers of the process last ran, in real time
+	slice  timeSlice
 
 	pace    Pace // nil: time passes as fast as it can
 	called  chan struct{}
@@ -42,7 +43,10 @@ func SkipTo(date time.Time) {
 func NewLoop() *Loop {
 	timer := time.NewTimer(time.Hour)
 	timer.Stop()
-	return &Loop{start: time.Now(), date: time.Now(), timer: timer, wake: make(chan struct{}, 1), rested: realTime()}
+	return &Loop{
+		start: time.Now(), date: time.Now(), timer: timer, wake: make(chan struct{}, 1),
+		rested: realTime(), slice: timeSlice{began: realTime()},
+	}
 }
 
 // Now returns the virtual time since the loop was made.
@@ -69,18 +73,23 @@ const (
 
 // Settle returns when every other goroutine of the bubble is blocked.
 func (l *Loop) Settle() {
-	settling()
 	dealt.turn()
 	if !l.Alone {
-		synctest.Wait()
+		l.waitForOthers()
 		select {
 		case <-l.wake: // the mailboxes are read after settling
 		default:
 		}
 	}
-	if beat()%yieldEvery == 0 {
+	if beats.Add(1)%yieldEvery == 0 {
 		l.yield()
 	}
+}
+
+// waitForOthers returns when every other goroutine of the bubble is blocked.
+func (l *Loop) waitForOthers() {
+	l.slice.share(synctest.Wait)
+	l.slice.renew()
 }
 
 func (l *Loop) yield() {
@@ -99,6 +108,7 @@ func rest(f func()) {
 	rests.Store(true)
 	freeClock()
 	f()
+	postponeWatch()
 	for range 3 { // goroutines that were woken may wake others
 		runtime.Gosched()
 	}
@@ -124,11 +134,13 @@ func (l *Loop) Sleep(until time.Duration) {
 		return
 	}
 	l.timer.Reset(until - l.now)
-	select {
-	case <-l.timer.C:
-	case <-l.wake:
-		l.timer.Stop()
-	}
+	l.slice.share(func() {
+		select {
+		case <-l.timer.C:
+		case <-l.wake:
+			l.timer.Stop()
+		}
+	})
 	l.now = time.Since(l.start)
 }
 

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"testing/synctest"
 	"time"
 
 	"statefulsim/sim/engine/defect"
@@ -29,12 +28,14 @@ func (l *Loop) sleepPaced(until time.Duration) {
 		}
 		l.timer.Reset(allowed - l.now)
 		woken := false
-		select {
-		case <-l.timer.C:
-		case <-l.called:
-		case <-l.wake:
-			woken = true
-		}
+		l.slice.share(func() {
+			select {
+			case <-l.timer.C:
+			case <-l.called:
+			case <-l.wake:
+				woken = true
+			}
+		})
 		l.timer.Stop()
 		if l.now = time.Since(l.start); woken || l.now >= until {
 			return
@@ -48,9 +49,8 @@ func (l *Loop) sleepPaced(until time.Duration) {
 
 // Wait returns when every other goroutine of the bubble is blocked. Unlike Settle it is not a step of the run.
 func (l *Loop) Wait() {
-	settling()
-	synctest.Wait()
-	beat()
+	l.waitForOthers()
+	beats.Add(1)
 }
 
 // Aside calls f while the clock of the rest of the process runs, so f may wait for something outside. The bubble must have settled.

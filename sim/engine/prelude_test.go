@@ -14,7 +14,7 @@ func TestAfterAPreludeTheTimeIsZeroAndItsEventsGoOn(t *testing.T) {
 	var order []time.Duration
 	var took time.Duration
 	var early, start, late time.Time
-	require.NoError(t, engine.Bubble(t.Context(), 1, func() {
+	require.NoError(t, inAnyOrder(t, func() {
 		l := engine.NewLoop()
 		note := func() { order = append(order, l.Now()) }
 		start = l.Time(0)

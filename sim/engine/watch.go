@@ -33,8 +33,18 @@ var ErrAbandoned = errors.New("the simulation stopped making progress and was ab
 // leftBehind is set after a bubble was abandoned, since its goroutines still exist. It is protected by running.
 var leftBehind bool
 
-// watch waits until a bubble ends, is stuck, or does not end although it was asked to. While the bubble makes steps, the clock is stopped and
-// the timer does not fire.
+// postponed tells watch to start its timer again.
+var postponed = make(chan struct{}, 1)
+
+// postponeWatch keeps the timer of watch from firing in the middle of a step, where the goroutine that it wakes would
+// push one of the bubble to the end of the run queue. The bubble must have settled.
+func postponeWatch() {
+	if preempts() {
+		nudge(postponed)
+	}
+}
+
+// watch waits until a bubble ends, is stuck, or does not end although it was asked to.
 func watch(ctx context.Context, ended <-chan error) error {
 	timer := time.NewTimer(lookEvery)
 	defer timer.Stop()
@@ -46,6 +56,9 @@ func watch(ctx context.Context, ended <-chan error) error {
 		case <-asked:
 			asked, quiet = nil, 0
 			freeClock() // this run no longer counts, and the timer must fire
+			continue
+		case <-postponed:
+			timer.Reset(lookEvery)
 			continue
 		case <-timer.C:
 		}

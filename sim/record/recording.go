@@ -26,8 +26,8 @@ type Recording struct {
 
 	Virtual, Wall time.Duration
 	Interrupted   bool // stopped by the user before its end, so the rest is incomplete
-	Tries         int  // how many attempts it took: more than one if the computer suspended the process for seconds
-	Disturbed     bool // … and this also happened in the last attempt, so another run may differ
+	Tries         int  // how many attempts it took: more than one if the computer held up the run
+	Disturbed     bool // every attempt was held up and no two had the same trace, so another run may differ
 	Stopped       bool // ended early by Options.StopWhenDecided because something failed: the remaining expectations are undecided
 
 	Draws int // how often the scheduler drew among equally good nodes

@@ -48,18 +48,22 @@ func runWith(
 ) (rec *record.Recording, err error) {
 	s = s.In("")
 	err = WithDisks(s, o.DataDir, func(disks *volume.Disks) (err error) {
-		began, tries := time.Now(), 1
-		rec, err = runOnce(ctx, s, o, disks, prepare)
-		for ; tries < MostTries && err == nil && rec.Disturbed && !rec.Interrupted && trace.Rewind(o.Trace); tries++ {
-			if err = disks.Clear(); err == nil {
-				rec, err = runOnce(ctx, s, o, disks, prepare)
+		began := time.Now()
+		var tries engine.Tries
+		for {
+			if rec, err = runOnce(ctx, s, o, disks, prepare); err != nil {
+				return Failure(s, o.Seed, disks, err)
+			}
+			rec.Disturbed = !tries.Confirm(rec.Hash, rec.Disturbed)
+			rec.Wall, rec.Tries = time.Since(began), tries.Count()
+			again := rec.Disturbed && !rec.Interrupted && rec.Tries < MostTries
+			if !again || !trace.Rewind(o.Trace) {
+				return nil
+			}
+			if err = disks.Clear(); err != nil {
+				return Failure(s, o.Seed, disks, err)
 			}
 		}
-		if err != nil {
-			return Failure(s, o.Seed, disks, err)
-		}
-		rec.Wall, rec.Tries = time.Since(began), tries
-		return nil
 	})
 	if err != nil {
 		return nil, err

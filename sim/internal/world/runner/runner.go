@@ -37,18 +37,19 @@ func (r *Runner) Run(ctx context.Context, s *scenarios.Scenario) (*record.Record
 	if s = s.In(""); !canPause(s) {
 		return world.Run(ctx, s, r.options())
 	}
-	for tries := 1; ; tries++ {
-		rec, err := r.try(ctx, s)
+	var tries engine.Tries
+	for {
+		rec, err := r.try(ctx, s, &tries)
 		if err != nil {
 			return nil, err
 		}
-		if rec.Tries = tries; !rec.Disturbed || tries == world.MostTries {
+		if !rec.Disturbed || rec.Tries == world.MostTries {
 			return rec, nil
 		}
 	}
 }
 
-func (r *Runner) try(ctx context.Context, s *scenarios.Scenario) (*record.Recording, error) {
+func (r *Runner) try(ctx context.Context, s *scenarios.Scenario, tries *engine.Tries) (*record.Recording, error) {
 	goesOn := r.held != nil && r.held.leadsTo(s)
 	if !goesOn || len(s.Steps) > len(r.held.scenario.Steps) {
 		if problems := validation.Errors(s); len(problems) > 0 {
@@ -61,6 +62,10 @@ func (r *Runner) try(ctx context.Context, s *scenarios.Scenario) (*record.Record
 		}
 	}
 	rec, err := r.held.advance(ctx, s)
+	if err == nil {
+		rec.Disturbed = !tries.Confirm(rec.Hash, rec.Disturbed)
+		rec.Tries = tries.Count()
+	}
 	if err != nil || rec.Disturbed { // the next call starts again, and so gets the true trace
 		err = errors.Join(err, r.release())
 	}
