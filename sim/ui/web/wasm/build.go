@@ -72,16 +72,19 @@ func (t toolchain) foresee(ctx context.Context, clone string) Stamp {
 
 // inlined are the packages in which the compiler inlines functions: those in which a run spends its time. To inline everywhere would make the download
 // megabytes larger.
-var inlined = []string{"std", "github.com/hashicorp/raft", module + "/raftnode", module + "/network", module + "/sim", module + "/sim/engine", module + "/sim/internal/core",
-	module + "/sim/trace", module + "/sim/invariants", module + "/sim/internal/database/raftdb"}
+var inlined = []string{
+	"std", "github.com/hashicorp/raft", module + "/raftnode", module + "/network",
+	module + "/sim", module + "/sim/internal/world/...", module + "/sim/engine", module + "/sim/internal/core",
+	module + "/sim/trace", module + "/sim/invariants", module + "/sim/internal/database/raftdb",
+}
 
 // Flags returns the flags of "go build" for the "slim" or the "whole" program. The compiler sees no difference but a tag, so they share Go's cache.
 func Flags(which string) []string {
-	tags, strip := "-tags=hashicorpmetrics", "-ldflags=-s -w"
+	tags := "-tags=hashicorpmetrics"
 	if which == "slim" {
-		tags, strip = tags+",slim", "-ldflags=-w" // hollowed needs the names of functions, and drops them
+		tags += ",slim"
 	}
-	flags := []string{"-trimpath", tags, strip, "-gcflags=all=-l"}
+	flags := []string{"-trimpath", tags, "-ldflags=-s -w", "-gcflags=all=-l"}
 	for _, pattern := range inlined {
 		flags = append(flags, "-gcflags="+pattern+"=")
 	}

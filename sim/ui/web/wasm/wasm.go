@@ -137,10 +137,9 @@ func (s Search) pack(ctx context.Context, whole, slim []byte, dir string, accept
 	if made.Runtime, made.Licenses, err = companions(ctx, dir, info); err != nil {
 		return nil, err
 	}
-	whole = joined(whole, func([]byte) {})
 	if slim == nil {
 		made.Packed, err = compress(ctx, "simulator", whole, s.Level, s.Progress)
-	} else if made.Packed, err = compress(ctx, "slim simulator", joined(hollowed(slim), forgetLines), s.Level, s.Progress); err == nil {
+	} else if made.Packed, err = compress(ctx, "slim simulator", slim, s.Level, s.Progress); err == nil {
 		made.Whole, err = compress(ctx, "whole simulator", whole, min(s.Level, mostForWhole), s.Progress)
 	}
 	return made, err
