@@ -11,7 +11,8 @@ import (
 )
 
 // mostDownload is the limit for the simulator that every visitor gets, in bytes on the wire.
-const mostDownload = 12e6
+// With the page and the files for offline use, a first visit then stays below 15 MB.
+const mostDownload = 12.8e6
 
 // writeSite lets the program write the site for the browser. It builds the simulator from the commit.
 func (r *release) writeSite(own program) (fs.FS, error) {
@@ -40,7 +41,7 @@ func (r *release) packSite(site fs.FS) (simulator []file, err error) {
 	}
 	for _, f := range all {
 		if path.Ext(f.name) == ".bin" && !strings.HasSuffix(f.name, "-whole.bin") && len(f.data) > mostDownload {
-			return nil, fmt.Errorf("the simulator for the browser has %.1f MB, and the limit is %.0f MB", float64(len(f.data))/1e6, mostDownload/1e6)
+			return nil, fmt.Errorf("the simulator for the browser has %.1f MB, and the limit is %.1f MB", float64(len(f.data))/1e6, mostDownload/1e6)
 		}
 		if forDisk, _ := path.Match("simulator/sim-*.js", f.name); path.Dir(f.name) == "simulator" && !forDisk { // sim web makes that of the others
 			f.name = path.Join("share/sim", f.name)

@@ -40,7 +40,7 @@ func TestSite(t *testing.T) {
 	}
 
 	site["simulator/sim-1.bin"].Data = make([]byte, mostDownload+1)
-	if _, err := r.packSite(site); err == nil || !strings.Contains(err.Error(), "the limit is 12 MB") {
+	if _, err := r.packSite(site); err == nil || !strings.Contains(err.Error(), "the limit is 12.8 MB") {
 		t.Errorf("a simulator above the limit gives %v", err)
 	}
 }

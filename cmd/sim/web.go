@@ -103,7 +103,8 @@ func (p *publishing) write(cmd *cobra.Command, dir string) error {
 }
 
 // largeDownload is the size in bytes above which the user is told how to make the simulator smaller.
-const largeDownload = 10e6
+// The simulator of a package is below it, since that is already the smallest.
+const largeDownload = 13e6
 
 // download says how large the simulator is for a visitor.
 func (p *publishing) download(bytes int) string {

@@ -66,8 +66,8 @@ func TestFromADisk(t *testing.T) {
 
 // The packages compress for minutes, and apply the limit to the result. This test applies it to what the quick level predicts.
 func TestTheSizeOfTheDownload(t *testing.T) {
-	const smallestToQuick = 0.81 // a slim simulator of 90 MB gave 10.62 MB and 13.12 MB
-	require.Less(t, smallestToQuick*float64(newSite(t).Download()), 12e6)
+	const smallestToQuick = 0.81 // a slim simulator of 96 MB gave 11.65 MB and 14.69 MB
+	require.Less(t, smallestToQuick*float64(newSite(t).Download()), 12.8e6)
 }
 
 func TestWorkers(t *testing.T) {

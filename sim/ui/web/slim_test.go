@@ -39,7 +39,7 @@ func goForSlim(t *testing.T, command string, flags ...string) string {
 
 func TestTheSlimProgramImportsNothingLarge(t *testing.T) {
 	listed := goForSlim(t, "list", "-deps", "-f", `{{range .Imports}}{{$.ImportPath}} {{.}}{{"\n"}}{{end}}`)
-	require.Contains(t, listed, "statefulsim/sim statefulsim/controller/slim\n")
+	require.Contains(t, listed, "statefulsim/sim/internal/world statefulsim/controller/slim\n")
 	for line := range strings.Lines(listed) {
 		if from, to, _ := strings.Cut(strings.TrimSpace(line), " "); notSlim.MatchString(to) && !notSlim.MatchString(from) {
 			t.Errorf("%s imports %s, which is too large for the first download: see package slim", from, to)
