@@ -24,7 +24,8 @@ import (
 )
 
 // notSlim are the packages that the slim program must not import, with all below them. An import alone brings what its initialisers reach.
-var notSlim = regexp.MustCompile(`^(statefulsim/(sim/check|sim/check/rules|sim/alerts/rules|controller/api(/.*)?|tui(/.*)?)$|` +
+var notSlim = regexp.MustCompile(`^(statefulsim/(sim/check|sim/check/rules|sim/alerts/rules|tui(/.*)?|` +
+	`controller/api(/(discovery|managed)(/.*)?)?)$|` +
 	`github\.com/(prometheus|spf13/cobra)|go\.opentelemetry\.io|cel\.dev/cel-go|sigs\.k8s\.io/structured-merge-diff/v\d+/typed|` +
 	`k8s\.io/(apiextensions-apiserver|apiserver|client-go|component-base|api/admissionregistration))`)
 
