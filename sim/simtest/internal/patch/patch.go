@@ -9,6 +9,8 @@ import (
 	"runtime"
 	"slices"
 	"sync/atomic"
+
+	"statefulsim/sim/engine"
 )
 
 // Mode says which patches to apply.
@@ -87,8 +89,11 @@ func (s *Set) Restore() {
 
 func (s *Set) onRestore(undo func()) { s.undo = append(s.undo, undo) }
 
-// onOneProcessor keeps other threads from running an instruction that f has half written.
+// onOneProcessor keeps other threads from running an instruction that f has half written. It waits for the
+// simulation of a parallel test, which also sets and restores the number of processors.
 func onOneProcessor(f func()) {
-	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
-	f()
+	engine.BetweenRuns(func() {
+		defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+		f()
+	})
 }
