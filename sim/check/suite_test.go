@@ -10,7 +10,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
@@ -23,7 +22,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/enginetest"
 	"statefulsim/sim/internal/format/junit"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/simtest/heavy"
@@ -33,14 +32,7 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files and the tables of the documentation anew")
 
-// TestMain starts the tests again in the environment that repeatable runs need.
-func TestMain(m *testing.M) {
-	debug.SetGCPercent(400) // as the command has it
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		panic(err)
-	}
-	os.Exit(m.Run())
-}
+func TestMain(m *testing.M) { enginetest.Main(m) }
 
 // usual is the cluster that the command makes.
 func usual(o Options) Options {

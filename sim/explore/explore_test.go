@@ -5,7 +5,6 @@ import (
 	"context"
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,18 +16,11 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/enginetest"
 	"statefulsim/sim/simtest/heavy"
 )
 
-// TestMain restarts the tests in the environment that repeatable runs need.
-func TestMain(m *testing.M) {
-	debug.SetGCPercent(400) // as in the command
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		panic(err)
-	}
-	os.Exit(m.Run())
-}
+func TestMain(m *testing.M) { enginetest.Main(m) }
 
 func search(t testing.TB, o Options) *Search {
 	t.Helper()

@@ -12,16 +12,11 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/enginetest"
 	"statefulsim/sim/invariants"
 )
 
-func TestMain(m *testing.M) {
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		panic(err)
-	}
-	os.Exit(m.Run())
-}
+func TestMain(m *testing.M) { enginetest.Main(m) }
 
 // rehearse runs a drill on a database with a writer and a reader.
 func rehearse(t *testing.T, process, text string) *Report {

@@ -5,7 +5,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime/debug"
 	"strings"
 	"sync"
 	"testing"
@@ -19,19 +18,12 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/lang/parser"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/enginetest"
 	"statefulsim/sim/ui/workshop"
 	"statefulsim/tui"
 )
 
-// TestMain restarts the tests in the environment that reproducible runs need.
-func TestMain(m *testing.M) {
-	debug.SetGCPercent(400) // as in the sim command
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		panic(err)
-	}
-	os.Exit(m.Run())
-}
+func TestMain(m *testing.M) { enginetest.Main(m) }
 
 // theLesson is the lesson of most tests, and the only one of their course. It has a file of its own, because those of the course may change.
 const theLesson = "disk-of-a-dead-node"

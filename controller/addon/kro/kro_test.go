@@ -3,7 +3,6 @@ package kro_test
 import (
 	"bytes"
 	"context"
-	"os"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -17,18 +16,13 @@ import (
 	"statefulsim/scenarios/objects"
 	"statefulsim/sim"
 	"statefulsim/sim/check"
-	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/enginetest"
 	"statefulsim/sim/why"
 )
 
 // The controller is tested in whole runs, since what it does follows from what the other controllers do.
 
-func TestMain(m *testing.M) {
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		panic(err)
-	}
-	os.Exit(m.Run())
-}
+func TestMain(m *testing.M) { enginetest.Main(m) }
 
 func run(t *testing.T, s *scenarios.Scenario) *sim.Recording {
 	rec, err := sim.Run(context.Background(), s, sim.Options{Seed: 1})

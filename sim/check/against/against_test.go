@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"os"
-	"runtime/debug"
 	"strings"
 	"testing"
 
@@ -12,17 +11,10 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim/check"
-	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/enginetest"
 )
 
-// TestMain starts the tests again in the environment that repeatable runs need.
-func TestMain(m *testing.M) {
-	debug.SetGCPercent(400) // as the command has it
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		panic(err)
-	}
-	os.Exit(m.Run())
-}
+func TestMain(m *testing.M) { enginetest.Main(m) }
 
 const database = `apiVersion: apps/v1
 kind: StatefulSet

@@ -1,8 +1,6 @@
 package database_test
 
 import (
-	"os"
-	"runtime/debug"
 	"strings"
 	"testing"
 
@@ -10,21 +8,14 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/enginetest"
 	"statefulsim/sim/trace"
 )
 
 // library is the folder of the scenarios, with their manifests.
 const library = "../../../scenarios"
 
-// TestMain restarts the tests in the environment that repeatable runs need.
-func TestMain(m *testing.M) {
-	debug.SetGCPercent(400) // as in the command
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		panic(err)
-	}
-	os.Exit(m.Run())
-}
+func TestMain(m *testing.M) { enginetest.Main(m) }
 
 // passes plays a scenario, which must meet its expectations and keep the invariants.
 func passes(t *testing.T, s *scenarios.Scenario) *sim.Recording {

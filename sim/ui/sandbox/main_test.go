@@ -1,15 +1,9 @@
 package sandbox_test
 
 import (
-	"os"
 	"testing"
 
-	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/enginetest"
 )
 
-func TestMain(m *testing.M) {
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		panic(err)
-	}
-	m.Run()
-}
+func TestMain(m *testing.M) { enginetest.Main(m) }

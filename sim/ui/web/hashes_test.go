@@ -12,18 +12,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
-	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/enginetest"
 	"statefulsim/sim/internal/browser"
 	"statefulsim/sim/ui/web/worker"
 )
 
-// TestMain restarts the tests in the environment that repeatable runs need.
-func TestMain(m *testing.M) {
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		panic(err)
-	}
-	os.Exit(m.Run())
-}
+func TestMain(m *testing.M) { enginetest.Main(m) }
 
 // compared is a run that must be the same in a browser as natively.
 type compared struct {

@@ -2,8 +2,6 @@ package workshop_test
 
 import (
 	"flag"
-	"fmt"
-	"os"
 	"strings"
 	"testing"
 
@@ -12,7 +10,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/enginetest"
 	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/ui/workshop"
 	"statefulsim/sim/view/narration"
@@ -22,13 +20,7 @@ import (
 // seeds is how many seeds play each lesson.
 var seeds = flag.Int("seeds", 2, "how many seeds play each lesson")
 
-func TestMain(m *testing.M) {
-	flag.Parse()
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		fmt.Fprintln(os.Stderr, err)
-	}
-	os.Exit(m.Run())
-}
+func TestMain(m *testing.M) { enginetest.Main(m) }
 
 // Counted from the last success, the first outage is a second longer, and the second is hidden by the keys that still work.
 func TestOutageIsTheStorys(t *testing.T) {

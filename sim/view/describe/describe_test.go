@@ -11,19 +11,14 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/enginetest"
 	"statefulsim/sim/view/describe"
 	"statefulsim/sim/view/inspect"
 )
 
 var update = flag.Bool("update", false, "write the golden files again")
 
-func TestMain(m *testing.M) {
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		panic(err)
-	}
-	os.Exit(m.Run())
-}
+func TestMain(m *testing.M) { enginetest.Main(m) }
 
 // TestDescriptions checks the output for each kind of object, after the primary was killed and came back.
 func TestDescriptions(t *testing.T) {

@@ -3,7 +3,6 @@ package workloads_test
 import (
 	"bytes"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -21,7 +20,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim"
-	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/enginetest"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/whatif/workloads"
@@ -307,12 +306,7 @@ func TestAScenarioNamesThePrimaryOfARecognisedDatabase(t *testing.T) {
 	assert.Equal(t, "db-1", rec.Failovers[0].OldPrimary)
 }
 
-func TestMain(m *testing.M) {
-	if err := engine.StartAgain(os.Environ()); err != nil { // the environment that repeatable runs need
-		panic(err)
-	}
-	os.Exit(m.Run())
-}
+func TestMain(m *testing.M) { enginetest.Main(m) }
 
 func TestAGuessedOperatorLeavesAPrimaryOnItsCordonedNode(t *testing.T) {
 	text := strings.Replace(cluster("{process: replicated, switchover: never}", "", "for: 3m\nsteps: [{at: 2m, kubectl: cordon -l kubernetes.io/os=linux}]"),

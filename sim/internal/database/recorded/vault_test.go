@@ -3,7 +3,6 @@ package recorded
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"testing"
 	"time"
@@ -12,17 +11,11 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/enginetest"
 	"statefulsim/sim/invariants"
 )
 
-// TestMain restarts the tests in the environment that repeatable runs of hashicorp/raft need.
-func TestMain(m *testing.M) {
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		panic(err)
-	}
-	os.Exit(m.Run())
-}
+func TestMain(m *testing.M) { enginetest.Main(m) }
 
 // vaultWorld has a client at each member. Raft needs a whole run, so this is no lab: a member stays away because it starts slowly.
 const vaultWorld = `

@@ -2,7 +2,6 @@ package deck
 
 import (
 	"fmt"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,18 +11,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/enginetest"
 	"statefulsim/sim/ui/workshop/oncall"
 	"statefulsim/sim/ui/workshop/plan"
 	"statefulsim/sim/view/story"
 )
 
-func TestMain(m *testing.M) {
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		fmt.Fprintln(os.Stderr, err)
-	}
-	os.Exit(m.Run())
-}
+func TestMain(m *testing.M) { enginetest.Main(m) }
 
 // written returns a default workshop and its page.
 func written(t *testing.T, language string, length int) (*Deck, string) {

@@ -3,7 +3,6 @@ package site
 import (
 	"embed"
 	"fmt"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -17,15 +16,10 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/lessons"
-	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/enginetest"
 )
 
-func TestMain(m *testing.M) {
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		fmt.Fprintln(os.Stderr, err)
-	}
-	os.Exit(m.Run())
-}
+func TestMain(m *testing.M) { enginetest.Main(m) }
 
 // example is a lesson whose texts the tests name. It is a copy, so that the texts of the course can change.
 const example = "disk-of-a-dead-node"

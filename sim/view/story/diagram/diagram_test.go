@@ -1,7 +1,6 @@
 package diagram
 
 import (
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -11,18 +10,13 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/engine"
+	"statefulsim/sim/engine/enginetest"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/story"
 )
 
-func TestMain(m *testing.M) {
-	if err := engine.StartAgain(os.Environ()); err != nil {
-		panic(err)
-	}
-	os.Exit(m.Run())
-}
+func TestMain(m *testing.M) { enginetest.Main(m) }
 
 var played = map[string]*Diagrams{}
 

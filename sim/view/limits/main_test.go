@@ -1,0 +1,9 @@
+package limits_test
+
+import (
+	"testing"
+
+	"statefulsim/sim/engine/enginetest"
+)
+
+func TestMain(m *testing.M) { enginetest.Main(m) }
