@@ -16,6 +16,7 @@
 package network
 
 import (
+	"cmp"
 	"strings"
 	"time"
 )
@@ -27,7 +28,7 @@ type Network struct {
 
 	rules  []Rule
 	healed int // how often rules were removed: order is not kept across that
-	links  map[way]*link
+	links  map[wayName][]*link
 	lines  []*Line // between clusters
 }
 
@@ -37,8 +38,17 @@ type way struct {
 	kind     string
 }
 
+// wayName nearly identifies a way, and is much faster to hash. Ways share a name if a pod has moved to another node,
+// or has a namesake in another cluster.
+type wayName struct{ from, to, kind string }
+
+func (w *way) name() wayName {
+	return wayName{cmp.Or(w.from.Pod, w.from.Client, w.from.Node), cmp.Or(w.to.Pod, w.to.Client, w.to.Node), w.kind}
+}
+
 // link is the state of a way.
 type link struct {
+	way     way
 	purpose string // names its draws
 	class   string // names its latency
 	near    bool   // both ends are on one node
@@ -55,7 +65,7 @@ type link struct {
 // "networkOutside" if an end is a client outside the cluster, "networkZones" if the ends are in different zones, and "network"
 // otherwise. Between two ends on one node a message takes a tenth of "network".
 func New(draw func(purpose string, n uint64) uint64, latency func(name string, bits uint64) time.Duration) *Network {
-	return &Network{draw: draw, latency: latency, links: map[way]*link{}}
+	return &Network{draw: draw, latency: latency, links: map[wayName][]*link{}}
 }
 
 // Fate is what happens to one message. Either Lost or Held is set, or Copies has one or two delays.
@@ -134,14 +144,18 @@ func (n *Network) Send(now time.Time, from, to Place, kind string, size int) Fat
 }
 
 func (n *Network) link(w way) *link {
-	l := n.links[w]
-	if l == nil {
-		l = &link{purpose: w.purpose(), class: class(w.from, w.to), near: w.from.Node != "" && w.from.Node == w.to.Node && w.from.Cluster == w.to.Cluster}
-		if l.line = n.line(w.from.Cluster, w.to.Cluster); l.line != nil {
-			l.class = "network" // to the line, and from it
+	name := w.name()
+	for _, l := range n.links[name] {
+		if l.way == w {
+			return l
 		}
-		n.links[w] = l
 	}
+	near := w.from.Node != "" && w.from.Node == w.to.Node && w.from.Cluster == w.to.Cluster
+	l := &link{way: w, purpose: w.purpose(), class: class(w.from, w.to), near: near}
+	if l.line = n.line(w.from.Cluster, w.to.Cluster); l.line != nil {
+		l.class = "network" // to the line, and from it
+	}
+	n.links[name] = append(n.links[name], l)
 	return l
 }
 

@@ -290,3 +290,13 @@ func BenchmarkSend(b *testing.B) {
 		n.Send(epoch, web0, web1, "AppendEntries", 200)
 	}
 }
+
+func TestNamesakesHaveTheirOwnLinks(t *testing.T) {
+	n := New(nil, nil)
+	moved, elsewhere := web1, web1
+	moved.Node, elsewhere.Cluster = "another", "west"
+	first := n.link(way{web1, web2, "x"})
+	require.NotSame(t, first, n.link(way{moved, web2, "x"}))
+	require.NotSame(t, first, n.link(way{elsewhere, web2, "x"}))
+	require.Same(t, first, n.link(way{web1, web2, "x"}))
+}
