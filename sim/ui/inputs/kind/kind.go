@@ -3,8 +3,9 @@
 package kind
 
 import (
+	"io/fs"
 	"os"
-	"slices"
+	"path"
 
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
@@ -49,7 +50,8 @@ func Of(name string) Kind {
 
 // BuiltIn reports whether the library has a scenario of this name.
 func BuiltIn(name string) bool {
-	return slices.ContainsFunc(scenarios.All(), func(s scenarios.Summary) bool { return s.Name == name })
+	_, err := fs.Stat(scenarios.Library(), name+".yaml")
+	return err == nil && path.Dir(name) == "." // subdirectories hold manifests
 }
 
 const (

@@ -1,9 +1,14 @@
 package kind
 
 import (
+	"io/fs"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"statefulsim/scenarios"
 )
 
 func TestOfText(t *testing.T) {
@@ -22,5 +27,16 @@ func TestOfText(t *testing.T) {
 		"": Other,
 	} {
 		assert.Equal(t, want, OfText([]byte(text)), text)
+	}
+}
+
+func TestBuiltIn(t *testing.T) {
+	assert.True(t, BuiltIn("primary-crash"))
+	manifests, err := fs.Glob(scenarios.Library(), "manifests/*.yaml")
+	require.NoError(t, err)
+	require.NotEmpty(t, manifests)
+	manifest := strings.TrimSuffix(manifests[0], ".yaml")
+	for _, name := range []string{"", "primary", "primary-crash.yaml", "./primary-crash", "manifests", manifest} {
+		assert.False(t, BuiltIn(name), name)
 	}
 }
