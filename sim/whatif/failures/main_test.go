@@ -9,7 +9,10 @@ import (
 
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects/dumpfile"
+	"statefulsim/sim/engine/enginetest"
 )
+
+func TestMain(m *testing.M) { enginetest.Main(m) }
 
 func read(t testing.TB, file string) *lang.Dump {
 	t.Helper()

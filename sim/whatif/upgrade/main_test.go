@@ -1,0 +1,9 @@
+package upgrade
+
+import (
+	"testing"
+
+	"statefulsim/sim/engine/enginetest"
+)
+
+func TestMain(m *testing.M) { enginetest.Main(m) }

@@ -1,0 +1,9 @@
+package cure
+
+import (
+	"testing"
+
+	"statefulsim/sim/engine/enginetest"
+)
+
+func TestMain(m *testing.M) { enginetest.Main(m) }

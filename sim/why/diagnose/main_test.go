@@ -1,0 +1,9 @@
+package diagnose_test
+
+import (
+	"testing"
+
+	"statefulsim/sim/engine/enginetest"
+)
+
+func TestMain(m *testing.M) { enginetest.Main(m) }
