@@ -88,13 +88,18 @@ spec:
 
 func TestPodsOnOnePVCAreNotCalledSeparate(t *testing.T) {
 	withoutTemplate, _, _ := strings.Cut(shop, "  volumeClaimTemplates:")
-	rec, preface := sandboxOf(t, withoutTemplate+`      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+	manifests := withoutTemplate + `      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: data}
 spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}
-`)
+`
+	apart, _ := sandboxOf(t, strings.NewReplacer("/var/lib/mysql", `/var/lib/mysql, subPathExpr: "$(POD)"`,
+		"env: [", "env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}, ").Replace(manifests))
+	assert.Contains(t, headlineAfterScaling(t, apart), "separate databases")
+
+	rec, preface := sandboxOf(t, manifests)
 	headline := headlineAfterScaling(t, rec)
 	assert.Contains(t, preface, "its pods share one volume")
 	assert.Contains(t, headline, "The 3 pods of shop share one PVC")

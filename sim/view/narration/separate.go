@@ -18,11 +18,8 @@ const onOnePVC = " share one PVC: real servers that use the same files refuse to
 
 // sharesVolume reports whether several pods of a set have had their data in the same directory of one volume.
 func (t *teller) sharesVolume(s *set) bool {
-	ownDirectory := func(m corev1.VolumeMount) bool { return m.SubPathExpr != "" }
-	for _, c := range s.object.Spec.Template.Spec.Containers {
-		if slices.ContainsFunc(c.VolumeMounts, ownDirectory) {
-			return false
-		}
+	if !mountsCommonDirectory(&s.object.Spec.Template.Spec) {
+		return false
 	}
 	users := map[string]string{}
 	for _, life := range t.Rec.Lives {
@@ -33,6 +30,19 @@ func (t *teller) sharesVolume(s *set) bool {
 			return true
 		}
 		users[life.Volume] = life.Pod
+	}
+	return false
+}
+
+// mountsCommonDirectory reports whether all pods of a template can write to one directory of a PVC.
+func mountsCommonDirectory(spec *corev1.PodSpec) bool {
+	for _, c := range spec.Containers {
+		for _, m := range c.VolumeMounts {
+			isItsPVC := func(v corev1.Volume) bool { return v.Name == m.Name && v.PersistentVolumeClaim != nil }
+			if !m.ReadOnly && m.SubPathExpr == "" && slices.ContainsFunc(spec.Volumes, isItsPVC) {
+				return true
+			}
+		}
 	}
 	return false
 }
