@@ -21,7 +21,7 @@ import (
 func TestProfileKeys(t *testing.T) {
 	comments := map[string]string{} // by Type, and by Type.Field
 	for _, dir := range []string{"profile", "settings"} {
-		names, _ := filepath.Glob("../../../scenarios/" + dir + "/*.go")
+		names, _ := filepath.Glob("../../../scenarios/software/" + dir + "/*.go")
 		for _, name := range names {
 			file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ParseComments)
 			require.NoError(t, err)
