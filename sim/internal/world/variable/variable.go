@@ -58,7 +58,7 @@ func ReadBy(e *scenarios.Expr) (reads Set) {
 // AffectedBy returns the variables that a change of an object of this kind can affect.
 func AffectedBy(kind store.Kind) Set {
 	if kind.Custom() || kind == kinds.Definitions {
-		return Resources
+		return byKind[kind] | Resources // a VolumeSnapshot is a custom resource too
 	}
 	return byKind[kind]
 }
