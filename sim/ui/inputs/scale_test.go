@@ -95,7 +95,7 @@ kind: PersistentVolumeClaim
 metadata: {name: data}
 spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}
 `
-	apart, _ := sandboxOf(t, strings.NewReplacer("/var/lib/mysql", `/var/lib/mysql, subPathExpr: "$(POD)"`,
+	apart, _ := sandboxOf(t, strings.NewReplacer("subPath: data", `subPathExpr: "$(POD)"`,
 		"env: [", "env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}, ").Replace(manifests))
 	assert.Contains(t, headlineAfterScaling(t, apart), "separate databases")
 
