@@ -88,7 +88,19 @@ spec:
 
 func TestPodsOnOnePVCAreNotCalledSeparate(t *testing.T) {
 	withoutTemplate, _, _ := strings.Cut(shop, "  volumeClaimTemplates:")
-	manifests := withoutTemplate + `      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+	// The sidecar's mounts say nothing about the data.
+	manifests := withoutTemplate + `        - name: sidecar
+          image: sidecar:1
+          env: [{name: DIR, value: logs}]
+          volumeMounts: [{name: extra, mountPath: /backups}, {name: extra, mountPath: /logs, subPathExpr: "$(DIR)"}]
+      volumes:
+        - {name: data, persistentVolumeClaim: {claimName: data}}
+        - {name: extra, persistentVolumeClaim: {claimName: extra}}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: extra}
+spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim

@@ -6,6 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 )
 
@@ -18,27 +19,36 @@ const onOnePVC = " share one PVC: real servers that use the same files refuse to
 
 // sharesVolume reports whether several pods of a set have had their data in the same directory of one volume.
 func (t *teller) sharesVolume(s *set) bool {
-	if !mountsCommonDirectory(&s.object.Spec.Template.Spec) {
-		return false
-	}
 	users := map[string]string{}
 	for _, life := range t.Rec.Lives {
 		if life.Set != s.name || life.Volume == "" {
 			continue
 		}
 		if other, used := users[life.Volume]; used && other != life.Pod {
-			return true
+			return mountsCommonDirectory(&s.object.Spec.Template.Spec, t.pvcBoundTo(life.Volume))
 		}
 		users[life.Volume] = life.Pod
 	}
 	return false
 }
 
+// pvcBoundTo returns the name of the last PVC of a PersistentVolume, or "".
+func (t *teller) pvcBoundTo(volume string) string {
+	for _, frame := range slices.Backward(t.Rec.Frames) {
+		if pv, exists := store.Get[*corev1.PersistentVolume](frame.Store, "", volume); exists && pv.Spec.ClaimRef != nil {
+			return pv.Spec.ClaimRef.Name
+		}
+	}
+	return ""
+}
+
 // mountsCommonDirectory reports whether all pods of a template can write to one directory of a PVC.
-func mountsCommonDirectory(spec *corev1.PodSpec) bool {
+func mountsCommonDirectory(spec *corev1.PodSpec, pvc string) bool {
 	for _, c := range spec.Containers {
 		for _, m := range c.VolumeMounts {
-			isItsPVC := func(v corev1.Volume) bool { return v.Name == m.Name && v.PersistentVolumeClaim != nil }
+			isItsPVC := func(v corev1.Volume) bool {
+				return v.Name == m.Name && v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.ClaimName == pvc
+			}
 			if !m.ReadOnly && m.SubPathExpr == "" && slices.ContainsFunc(spec.Volumes, isItsPVC) {
 				return true
 			}
