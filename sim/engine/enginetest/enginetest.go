@@ -8,8 +8,8 @@ import (
 	"statefulsim/sim/engine"
 )
 
-// Main is the body of a TestMain. It runs the tests with the settings of the sim command: runs repeat on every system,
-// and garbage is collected less often.
+// Main is the body of a TestMain. It makes runs repeat on every system, and collects garbage as rarely as the sim
+// command does by default.
 func Main(m interface{ Run() int }) {
 	debug.SetGCPercent(400)
 	if err := engine.StartAgain(os.Environ()); err != nil {

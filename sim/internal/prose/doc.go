@@ -14,4 +14,5 @@
 //     controller/. Other packages may quote three or more words of one.
 //   - The keywords of sim's own languages, in the few places that verbatimPaths lists.
 //   - A message or a topic that a scenario of the library quotes.
+//   - The first word of a literal in sim/check/rules, which asSentence in sim/check still reads.
 package prose

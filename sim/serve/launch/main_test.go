@@ -1,0 +1,9 @@
+package launch
+
+import (
+	"testing"
+
+	"statefulsim/sim/engine/enginetest"
+)
+
+func TestMain(m *testing.M) { enginetest.Main(m) }
