@@ -96,18 +96,19 @@ func TestTheSeedDecidesTheTrace(t *testing.T) {
 func TestTimePassesOnlyWhenTheTestSaysSo(t *testing.T) {
 	t.Parallel()
 	c := Start(t)
-	var woke []time.Time
+	woke := make(chan time.Time, 2)
 	c.Go("sleeper", func(context.Context, *rest.Config) error {
 		utilruntime.ErrorHandlers[1](context.Background(), nil, "") // it must not sleep until the real date
 		time.Sleep(time.Hour)
-		woke = append(woke, time.Now().UTC())
+		woke <- time.Now().UTC()
 		return nil
 	})
 	time.Sleep(time.Millisecond) // the test's own timers work
 	c.Run(time.Hour)
 	require.Empty(t, woke)
 	c.Run(time.Second)
-	require.Equal(t, []time.Time{time.Date(2000, 1, 1, 1, 0, 0, 1e6, time.UTC)}, woke)
+	require.Len(t, woke, 1)
+	require.Equal(t, time.Date(2000, 1, 1, 1, 0, 0, 1e6, time.UTC), <-woke)
 	require.Equal(t, time.Hour+time.Second, c.Now())
 }
 
