@@ -16,7 +16,7 @@ type Repeats struct {
 	hashes map[string]bool
 }
 
-// Difference is where a trace parts from that of the first run.
+// Difference is where a trace first differs from the first run's trace.
 type Difference struct {
 	Run     int // counted from 1
 	Line    int // 0 if the events that were kept do not show it

@@ -12,7 +12,7 @@ import (
 	"statefulsim/sim/check/confined"
 )
 
-// LoadAnswers reads the files of answers: that of the current directory, and then those beside the manifests,
+// LoadAnswers reads the answers file in the current directory, and then the ones beside the manifests,
 // which count more.
 func (r *Runner) LoadAnswers(manifests []string) error {
 	dirs := []string{"."}
