@@ -13,7 +13,7 @@ import (
 )
 
 // LoadAnswers reads the answers file in the current directory, and then the ones beside the manifests,
-// which count more.
+// which take precedence.
 func (r *Runner) LoadAnswers(manifests []string) error {
 	dirs := []string{"."}
 	for _, name := range manifests {

@@ -24,8 +24,10 @@ func (t *teller) sharesVolume(s *set) bool {
 		if life.Set != s.name || life.Volume == "" {
 			continue
 		}
-		if other, used := users[life.Volume]; used && other != life.Pod {
-			return mountsCommonDirectory(&s.object.Spec.Template.Spec, t.pvcBoundTo(life.Volume))
+		other, used := users[life.Volume]
+		shared := used && other != life.Pod
+		if shared && mountsCommonDirectory(&s.object.Spec.Template.Spec, t.pvcBoundTo(life.Volume)) {
+			return true
 		}
 		users[life.Volume] = life.Pod
 	}
