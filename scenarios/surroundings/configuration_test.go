@@ -1,4 +1,4 @@
-package surroundings
+package surroundings_test
 
 import (
 	"strings"
@@ -10,6 +10,7 @@ import (
 
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/lang/parser"
+	"statefulsim/scenarios/surroundings"
 )
 
 const (
@@ -35,13 +36,13 @@ func TestAssumeConfiguration(t *testing.T) {
 		s, err := parser.Parse("test.yaml", []byte("for: 1m\nmanifests:\n"+manifests), fstest.MapFS{"db.yaml": {Data: []byte(needy)}})
 		require.NoError(t, err)
 		s.Warnings = nil
-		AssumeConfiguration(s)
+		surroundings.AssumeConfiguration(s)
 		return s
 	}
 	s := read("  - db.yaml\n")
 	require.Len(t, s.Warnings, 1)
 	require.Contains(t, s.Warnings[0].What, "no manifest contains the Secret tls")
-	require.Equal(t, map[string]string{"cert": AssumedValue, "pass": AssumedValue}, s.Objects[1].Object.(*corev1.Secret).StringData)
+	require.Equal(t, map[string]string{"cert": surroundings.AssumedValue, "pass": surroundings.AssumedValue}, s.Objects[1].Object.(*corev1.Secret).StringData)
 
 	require.Empty(t, read("  - db.yaml\n"+given).Warnings, "there are other Secrets")
 	inline := "  - |\n    " + strings.ReplaceAll(strings.TrimSpace(needy), "\n", "\n    ") + "\n"
@@ -57,7 +58,7 @@ func TestAssumeAwaited(t *testing.T) {
 		s, err := parser.Parse("test.yaml", []byte("for: 1m\nmanifests:\n  - db.yaml\n"+given), fstest.MapFS{"db.yaml": {Data: []byte(set)}})
 		require.NoError(t, err)
 		s.Warnings = nil
-		AssumeConfiguration(s)
+		surroundings.AssumeConfiguration(s)
 		if warns == "" {
 			require.Empty(t, s.Warnings, command)
 			continue
@@ -66,7 +67,7 @@ func TestAssumeAwaited(t *testing.T) {
 		require.Contains(t, s.Warnings[0].What, warns)
 
 		s.Warnings, s.Runs = nil, map[string]lang.Process{"db": {Waits: map[string]lang.Wait{"wait": {}}}}
-		AssumeConfiguration(s)
+		surroundings.AssumeConfiguration(s)
 		require.Empty(t, s.Warnings, "the scenario sets what the container waits for")
 	}
 }
@@ -77,7 +78,7 @@ func TestAssumeAdmission(t *testing.T) {
 	s, err := parser.Parse("test.yaml", []byte("for: 1m\nmanifests: [p.yaml]\n"), fstest.MapFS{"p.yaml": {Data: []byte(pod)}})
 	require.NoError(t, err)
 	require.Len(t, s.Warnings, 2)
-	AssumeConfiguration(s)
+	surroundings.AssumeConfiguration(s)
 	require.Len(t, s.Objects, 3)
 	require.Len(t, s.Warnings, 2)
 	require.Contains(t, s.Warnings[0].What, "no manifest contains the PriorityClass high; the run assumes that it exists")

@@ -1,4 +1,4 @@
-package surroundings
+package surroundings_test
 
 import (
 	"bytes"
@@ -11,6 +11,7 @@ import (
 
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/lang/parser"
+	"statefulsim/scenarios/surroundings"
 )
 
 // picky is a set of seven pods that cannot share a node, require certain nodes, and refer to missing objects.
@@ -38,7 +39,7 @@ func TestSurroundings(t *testing.T) {
 	files := fstest.MapFS{"db.yaml": {Data: []byte(picky)}}
 	s, err := parser.Parse("test.yaml", []byte("for: 1m\nmanifests: [db.yaml]\n"), files)
 	require.NoError(t, err)
-	around := Around(s.Objects, Room{})
+	around := surroundings.Around(s.Objects, surroundings.Room{})
 	require.Equal(t, "the cluster has 4 nodes in each of 3 zones, with 4 CPUs and 24Gi of memory, and the labels that the pods require: "+
 		"disk=ssd", around.String())
 	var named []string
@@ -49,7 +50,7 @@ func TestSurroundings(t *testing.T) {
 
 	// The first scenario has the same cluster, and the missing objects.
 	var page bytes.Buffer
-	require.NoError(t, Starter(&page, files, Known{Runs: []string{"db: raft"}}, "db.yaml"))
+	require.NoError(t, surroundings.Starter(&page, files, surroundings.Known{Runs: []string{"db: raft"}}, "db.yaml"))
 	begun, err := parser.Parse("begun.yaml", page.Bytes(), files)
 	require.NoError(t, err)
 	require.Equal(t, around.Cluster, begun.Cluster)
@@ -61,7 +62,7 @@ func TestSurroundings(t *testing.T) {
 func TestStarterWithoutClient(t *testing.T) {
 	files := fstest.MapFS{"db.yaml": {Data: []byte(picky + "---\n{apiVersion: v1, kind: Service, metadata: {name: db, namespace: data}, spec: {ports: [{port: 5432}]}}\n")}}
 	var page bytes.Buffer
-	require.NoError(t, Starter(&page, files, Known{Runs: []string{"db: raft"}}, "db.yaml"))
+	require.NoError(t, surroundings.Starter(&page, files, surroundings.Known{Runs: []string{"db: raft"}}, "db.yaml"))
 	require.Contains(t, page.String(), "# There is no client, because no Service selects the pods.\n# The Service db has no selector")
 	begun, err := parser.Parse("begun.yaml", page.Bytes(), files)
 	require.NoError(t, err)
@@ -83,7 +84,7 @@ spec:
 `
 	s, err := parser.Parse("test.yaml", []byte("for: 1m\nmanifests: [db.yaml]\n"), fstest.MapFS{"db.yaml": {Data: []byte(text)}})
 	require.NoError(t, err)
-	around := Around(s.Objects, Room{})
+	around := surroundings.Around(s.Objects, surroundings.Room{})
 	require.Equal(t, "the cluster has 2 nodes in each of 4 zones, with 4 CPUs and 20Gi of memory, and the labels that the pods require: "+
 		"disk=ssd; there are 4 zones because of the required anti-affinity of db: with fewer some of its pods may stay Pending", around.String())
 	require.Equal(t, "zone-d", around.Cluster.Nodes[6].Labels["topology.kubernetes.io/region"])
@@ -94,7 +95,7 @@ func TestRoomInEachZone(t *testing.T) {
 	text := strings.NewReplacer("replicas: 7", "replicas: 4", "memory: 20Gi", "cpu: 4", "      affinity: {podAntiAffinity", "      # ").Replace(picky)
 	s, err := parser.Parse("test.yaml", []byte("for: 1m\nmanifests: [db.yaml]\n"), fstest.MapFS{"db.yaml": {Data: []byte(text)}})
 	require.NoError(t, err)
-	require.Contains(t, Around(s.Objects, Room{}).String(), "2 nodes in each of 3 zones, with 8 CPUs")
+	require.Contains(t, surroundings.Around(s.Objects, surroundings.Room{}).String(), "2 nodes in each of 3 zones, with 8 CPUs")
 }
 
 // The disk of a local volume is in one machine, whatever label says which. A label for which several ask may stand for several.
@@ -109,7 +110,7 @@ func TestOneMachine(t *testing.T) {
 		s, err := parser.Parse("test.yaml", []byte(text), fstest.MapFS{})
 		require.NoError(t, err)
 		labelled := 0
-		for _, n := range Around(s.Objects, Room{}).Cluster.Nodes {
+		for _, n := range surroundings.Around(s.Objects, surroundings.Room{}).Cluster.Nodes {
 			if n.Labels["example.com/node"] == "one" {
 				labelled++
 			}

@@ -1,4 +1,4 @@
-package parser
+package parser_test
 
 import (
 	"testing"
@@ -8,6 +8,7 @@ import (
 
 	"statefulsim/scenarios/internal/variants"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/lang/parser"
 )
 
 func TestPatchSaysWhatASetRuns(t *testing.T) {
@@ -23,7 +24,7 @@ func TestPatchSaysWhatASetRuns(t *testing.T) {
 		patch("json", `[{"op":"add","path":"/metadata/annotations/statefulsim~1runs","value":"raft"}]`),
 		patch("json", `[{"op":"add","path":"/metadata/annotations","value":{"statefulsim/runs":"raft"}}]`),
 	} {
-		s, err := Single(ParseRuns("test.yaml", []byte(before+steps+"- {at: 9s, kill: the primary of db}\n"), nil, variants.Choice{}))
+		s, err := parser.Single(parser.ParseRuns("test.yaml", []byte(before+steps+"- {at: 9s, kill: the primary of db}\n"), nil, variants.Choice{}))
 		require.NoError(t, err, steps)
 		assert.Equal(t, lang.Raft, s.Runs["db"].Kind)
 	}

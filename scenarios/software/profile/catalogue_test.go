@@ -1,4 +1,4 @@
-package profile
+package profile_test
 
 import (
 	"testing"
@@ -6,11 +6,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/scenarios/software/settings"
 )
 
-func with(name, text string) (*Catalogue, error) {
-	return Builtin().With(fstest.MapFS{name: {Data: []byte(text)}}, "dir")
+func with(name, text string) (*profile.Catalogue, error) {
+	return profile.Builtin().With(fstest.MapFS{name: {Data: []byte(text)}}, "dir")
 }
 
 func TestRefusals(t *testing.T) {
@@ -36,8 +37,8 @@ func TestRefusals(t *testing.T) {
 }
 
 func TestOverride(t *testing.T) {
-	example := Example{Args: []string{"-c", "fsync=off"}}
-	findings := func(c *Catalogue) (names []string) {
+	example := profile.Example{Args: []string{"-c", "fsync=off"}}
+	findings := func(c *profile.Catalogue) (names []string) {
 		s, err := example.Server(c.Get("postgresql"))
 		require.NoError(t, err)
 		for _, f := range s.Findings() {
@@ -48,24 +49,24 @@ func TestOverride(t *testing.T) {
 	c, err := with("postgresql.yaml", "pitfalls: [{id: loses-writes, name: fsync, off: true}]")
 	require.NoError(t, err)
 	require.NotContains(t, findings(c), "fsync")
-	require.Contains(t, findings(Builtin()), "fsync")
+	require.Contains(t, findings(profile.Builtin()), "fsync")
 }
 
 func TestUnknownUntilAnswered(t *testing.T) {
-	example := Example{Args: []string{"server"}, Container: map[string]any{"envFrom": []any{map[string]any{"secretRef": map[string]any{"name": "s"}}}}}
-	s, err := example.Server(Builtin().Get("vault"))
+	example := profile.Example{Args: []string{"server"}, Container: map[string]any{"envFrom": []any{map[string]any{"secretRef": map[string]any{"name": "s"}}}}}
+	s, err := example.Server(profile.Builtin().Get("vault"))
 	require.NoError(t, err)
 	require.Equal(t, settings.Unknown, s.Fact("unsealed").Ground)
 	s.Workload.Answers = map[string]string{"unsealed": "true"}
 	s = s.Profile.Read(s.Workload, s.Container.Name)
-	require.Equal(t, Fact{"unsealed", settings.Fact{Value: "true", Ground: settings.Answered}, true}, s.Fact("unsealed"))
+	require.Equal(t, profile.Fact{"unsealed", settings.Fact{Value: "true", Ground: settings.Answered}, true}, s.Fact("unsealed"))
 }
 
 func TestRecogniseByLayout(t *testing.T) {
-	for dir, want := range map[string]*Profile{"/var/lib/postgresql/data": Builtin().Get("postgresql"), "/data": nil} {
-		example := Example{Image: "acme/orders:3", Volumes: []string{dir}, Container: map[string]any{"ports": []any{map[string]any{"containerPort": 5432}}}}
-		set, others, err := example.Objects(Builtin().Get("postgresql"))
+	for dir, want := range map[string]*profile.Profile{"/var/lib/postgresql/data": profile.Builtin().Get("postgresql"), "/data": nil} {
+		example := profile.Example{Image: "acme/orders:3", Volumes: []string{dir}, Container: map[string]any{"ports": []any{map[string]any{"containerPort": 5432}}}}
+		set, others, err := example.Objects(profile.Builtin().Get("postgresql"))
 		require.NoError(t, err)
-		require.True(t, want == Builtin().Recognise(OfSet(set, others), "db"), dir)
+		require.True(t, want == profile.Builtin().Recognise(profile.OfSet(set, others), "db"), dir)
 	}
 }

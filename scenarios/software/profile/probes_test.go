@@ -1,4 +1,4 @@
-package profile
+package profile_test
 
 import (
 	"strings"
@@ -6,10 +6,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/scenarios/software/profile"
 )
 
-func serverOf(t *testing.T, id string, e Example) *Server {
-	s, err := e.Server(Builtin().Get(id))
+func serverOf(t *testing.T, id string, e profile.Example) *profile.Server {
+	s, err := e.Server(profile.Builtin().Get(id))
 	require.NoError(t, err)
 	return s
 }
@@ -23,22 +25,22 @@ func TestOffers(t *testing.T) {
 	const ping = `--quiet --eval "db.adminCommand('ping')"`
 	for _, c := range []struct {
 		id      string
-		server  Example
-		purpose Purpose
+		server  profile.Example
+		purpose profile.Purpose
 		asks    string
 	}{
-		{"mariadb", Example{Image: "mariadb:10.11"}, Lives, "mysqladmin ping -h 127.0.0.1 --skip-ssl"},
-		{"mariadb", Example{Image: "mariadb:11.4", Args: []string{"--port=3307"}}, Serves, "mariadb-admin -P 3307 ping -h 127.0.0.1 --skip-ssl"},
-		{"mongodb", Example{Image: "mongo:latest"}, Lives, "sh -c $(command -v mongosh || command -v mongo) " + ping},
-		{"redis", Example{Image: "valkey/valkey:8"}, Lives, "valkey-cli ping"},
-		{"redis", Example{Args: []string{"--requirepass", "x"}}, Serves, "sh -c redis-cli ping | grep -qE 'PONG|NOAUTH'"},
-		{"redis", Example{Script: `exec redis-server --requirepass "$B"`, Env: map[string]string{"A": "x", "B": "x"}}, Serves,
+		{"mariadb", profile.Example{Image: "mariadb:10.11"}, profile.Lives, "mysqladmin ping -h 127.0.0.1 --skip-ssl"},
+		{"mariadb", profile.Example{Image: "mariadb:11.4", Args: []string{"--port=3307"}}, profile.Serves, "mariadb-admin -P 3307 ping -h 127.0.0.1 --skip-ssl"},
+		{"mongodb", profile.Example{Image: "mongo:latest"}, profile.Lives, "sh -c $(command -v mongosh || command -v mongo) " + ping},
+		{"redis", profile.Example{Image: "valkey/valkey:8"}, profile.Lives, "valkey-cli ping"},
+		{"redis", profile.Example{Args: []string{"--requirepass", "x"}}, profile.Serves, "sh -c redis-cli ping | grep -qE 'PONG|NOAUTH'"},
+		{"redis", profile.Example{Script: `exec redis-server --requirepass "$B"`, Env: map[string]string{"A": "x", "B": "x"}}, profile.Serves,
 			`sh -c REDISCLI_AUTH="$B" redis-cli ping | grep -q PONG`},
-		{"prometheus", Example{}, Serves, "/-/ready"},
-		{"prometheus", Example{Args: []string{"--web.route-prefix=/p"}}, Serves, ""},
-		{"etcd", Example{Image: "quay.io/coreos/etcd:v3.5.10"}, Lives, ""},
-		{"nats", Example{}, Serves, ""},
-		{"postgresql", Example{}, Belongs, ""},
+		{"prometheus", profile.Example{}, profile.Serves, "/-/ready"},
+		{"prometheus", profile.Example{Args: []string{"--web.route-prefix=/p"}}, profile.Serves, ""},
+		{"etcd", profile.Example{Image: "quay.io/coreos/etcd:v3.5.10"}, profile.Lives, ""},
+		{"nats", profile.Example{}, profile.Serves, ""},
+		{"postgresql", profile.Example{}, profile.Belongs, ""},
 	} {
 		asks := ""
 		if ask, _ := serverOf(t, c.id, c.server).Offered(c.purpose); ask != nil && ask.Exec != nil {
@@ -52,7 +54,7 @@ func TestOffers(t *testing.T) {
 
 // Whether a script heeds an answer is found by following it with that answer.
 func TestChecks(t *testing.T) {
-	s := serverOf(t, "redis", Example{})
+	s := serverOf(t, "redis", profile.Example{})
 	for script, want := range map[string][3]bool{ // heeded, always, ignored
 		"redis-cli ping":                       {false, false, true},
 		"redis-cli ping | grep -q PONG":        {true, true, false},
@@ -78,7 +80,7 @@ func TestLacks(t *testing.T) {
 		{"mongo:4.4", "mongo", false},
 		{"example.com/mongo:7", "mongo", false},
 	} {
-		s := serverOf(t, "mongodb", Example{Image: c.image})
+		s := serverOf(t, "mongodb", profile.Example{Image: c.image})
 		require.Equal(t, c.lacks, s.Lacks(s.Follow(scripted(c.script))) != nil, c)
 	}
 }

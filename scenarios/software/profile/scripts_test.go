@@ -1,17 +1,19 @@
-package profile
+package profile_test
 
 import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"statefulsim/scenarios/software/profile"
 )
 
-func recognised(t *testing.T, e Example) *Server {
+func recognised(t *testing.T, e profile.Example) *profile.Server {
 	t.Helper()
-	set, others, err := e.Objects(&Profile{})
+	set, others, err := e.Objects(&profile.Profile{})
 	require.NoError(t, err)
-	w := OfSet(set, others)
-	return Builtin().Recognise(w, "db").Read(w, "db")
+	w := profile.OfSet(set, others)
+	return profile.Builtin().Recognise(w, "db").Read(w, "db")
 }
 
 func TestMissingInterpreter(t *testing.T) {
@@ -27,10 +29,10 @@ func TestMissingInterpreter(t *testing.T) {
 		{"example.com/tools/busybox", "/s/a.sh", ""},
 	} {
 		files := map[string]string{"/s/a.sh": "#!/bin/bash\necho a", "/s/env.sh": "#!/usr/bin/env bash\necho a"}
-		set, others, err := (&Example{Image: c.image, Command: []string{"sh", "-c", c.script}, Files: files}).Objects(&Profile{})
+		set, others, err := (&profile.Example{Image: c.image, Command: []string{"sh", "-c", c.script}, Files: files}).Objects(&profile.Profile{})
 		require.NoError(t, err)
 		got := ""
-		if missing, fatal := OfSet(set, others).Unrunnable("db"); missing != nil {
+		if missing, fatal := profile.OfSet(set, others).Unrunnable("db"); missing != nil {
 			got = map[bool]string{true: "fatal", false: "skipped"}[fatal]
 		}
 		require.Equal(t, c.want, got, c)
@@ -38,13 +40,13 @@ func TestMissingInterpreter(t *testing.T) {
 }
 
 func TestEntrypointRunsAShell(t *testing.T) {
-	s := recognised(t, Example{Image: "cockroachdb/cockroach", Args: []string{"shell", "-ec", "exec /cockroach/cockroach start --join=a,b"}})
+	s := recognised(t, profile.Example{Image: "cockroachdb/cockroach", Args: []string{"shell", "-ec", "exec /cockroach/cockroach start --join=a,b"}})
 	require.Equal(t, "a,b", s.Fact("peers").Value)
 	require.Empty(t, s.UnknownFlags())
 }
 
 func TestScriptOfTheImageIsNoConfig(t *testing.T) {
-	s := recognised(t, Example{Image: "bitnami/redis-cluster:8.0", Files: map[string]string{"/in": "bind 127.0.0.1\nmaxmemory 1mb"},
+	s := recognised(t, profile.Example{Image: "bitnami/redis-cluster:8.0", Files: map[string]string{"/in": "bind 127.0.0.1\nmaxmemory 1mb"},
 		Script: "cp /in /opt/bitnami/redis/etc/redis.conf; /scripts/entrypoint.sh /scripts/run.sh"})
 	require.Empty(t, s.Unread())
 	require.Equal(t, "1mb", s.Fact("maxmemory").Value)
@@ -56,7 +58,7 @@ func TestInitContainerThatOnlyEditsAndPrints(t *testing.T) {
 		script := ". /lib.sh; KAFKA_CONF_FILE=/bitnami/kafka/a; kafka_server_conf_set node.id 1; replace_in_file $KAFKA_CONF_FILE 1 2; " + last
 		prepare := map[string]any{"name": "prepare", "image": "bitnami/kafka", "command": []string{"bash", "-c", script},
 			"volumeMounts": []any{map[string]string{"name": "data0", "mountPath": "/bitnami/kafka"}}}
-		s := recognised(t, Example{Image: "bitnami/kafka", Volumes: []string{"/bitnami/kafka"}, Pod: map[string]any{"initContainers": []any{prepare}}})
+		s := recognised(t, profile.Example{Image: "bitnami/kafka", Volumes: []string{"/bitnami/kafka"}, Pod: map[string]any{"initContainers": []any{prepare}}})
 		require.Equal(t, unread, s.Unread() != "", last)
 		require.Contains(t, s.Text("{{fileText('/bitnami/kafka/a')}}"), "node.id=2")
 	}
@@ -64,14 +66,14 @@ func TestInitContainerThatOnlyEditsAndPrints(t *testing.T) {
 
 func TestUnrecognisedFiles(t *testing.T) {
 	files := map[string]string{"/etc/db/cluster.conf": "peers a b"}
-	require.Equal(t, []string{"the file /etc/db/cluster.conf"}, recognised(t, Example{Image: "solr:9", Files: files}).Unrecognised())
-	require.Empty(t, recognised(t, Example{Image: "redis:7", Files: files}).Unrecognised(), "its profile knows which files it reads")
+	require.Equal(t, []string{"the file /etc/db/cluster.conf"}, recognised(t, profile.Example{Image: "solr:9", Files: files}).Unrecognised())
+	require.Empty(t, recognised(t, profile.Example{Image: "redis:7", Files: files}).Unrecognised(), "its profile knows which files it reads")
 }
 
 func TestDecimalSizes(t *testing.T) {
 	for size, want := range map[string]int64{"256M": 256e6, "256MB": 256 << 20, "1Gi": 1 << 30, "512": 512} {
-		s := recognised(t, Example{Image: "nats:2", Args: []string{"-c", "/n.conf"}, Files: map[string]string{"/n.conf": "jetstream {max_mem: " + size + "}"}})
-		require.Equal(t, want, As[int64](s.Fact("streamMemory")), size)
+		s := recognised(t, profile.Example{Image: "nats:2", Args: []string{"-c", "/n.conf"}, Files: map[string]string{"/n.conf": "jetstream {max_mem: " + size + "}"}})
+		require.Equal(t, want, profile.As[int64](s.Fact("streamMemory")), size)
 	}
 }
 
@@ -82,7 +84,7 @@ func TestOneCopyUnderAHigherMinimum(t *testing.T) {
 	} {
 		why := ""
 		env := map[string]string{"KAFKA_ZOOKEEPER_CONNECT": "zoo", "KAFKA_MIN_INSYNC_REPLICAS": "2"}
-		for _, f := range recognised(t, Example{Image: image, Replicas: 3, Env: env}).Findings() {
+		for _, f := range recognised(t, profile.Example{Image: image, Replicas: 3, Env: env}).Findings() {
 			why += f.Why
 		}
 		require.Contains(t, why, want, image)

@@ -1,4 +1,4 @@
-package profile
+package profile_test
 
 import (
 	"flag"
@@ -13,6 +13,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
+
+	"statefulsim/scenarios/software/profile"
 )
 
 var show = flag.String("show", "", "print what the profiles read in these manifests, separated by commas")
@@ -38,15 +40,15 @@ func TestShow(t *testing.T) {
 		}
 		for _, o := range objects {
 			if set, is := o.(*appsv1.StatefulSet); is {
-				describe(OfSet(set, objects))
+				describe(profile.OfSet(set, objects))
 			}
 		}
 	}
 }
 
-func describe(w *Workload) {
+func describe(w *profile.Workload) {
 	for _, c := range w.Template.Spec.Containers {
-		p := Builtin().Recognise(w, c.Name)
+		p := profile.Builtin().Recognise(w, c.Name)
 		if p == nil {
 			continue
 		}

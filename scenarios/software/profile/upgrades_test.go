@@ -1,9 +1,11 @@
-package profile
+package profile_test
 
 import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"statefulsim/scenarios/software/profile"
 )
 
 func TestSteps(t *testing.T) {
@@ -32,8 +34,8 @@ func TestSteps(t *testing.T) {
 		"none":     {{"ours:1.0", "ours:1.0", ""}, {"ours:1.0", "ours:1.1", "? no profile"}},
 	} {
 		for _, c := range steps {
-			s := Builtin().Get(id).Step(c[0], c[1])
-			assert.Equal(t, c[2] == "", s == Step{}, "%v: %v", c, s)
+			s := profile.Builtin().Get(id).Step(c[0], c[1])
+			assert.Equal(t, c[2] == "", s == profile.Step{}, "%v: %v", c, s)
 			assert.Contains(t, s.How+"? "+s.Unknown, c[2], c)
 		}
 	}

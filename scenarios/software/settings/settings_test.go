@@ -1,4 +1,4 @@
-package settings
+package settings_test
 
 import (
 	"slices"
@@ -9,20 +9,22 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"pgregory.net/rapid"
 	"sigs.k8s.io/yaml"
+
+	"statefulsim/scenarios/software/settings"
 )
 
 // podOf returns db-1 with a spec. The ConfigMap "conf" has some data, and no other object exists.
-func podOf(t require.TestingT, spec string, data map[string]string) *Pod {
-	p := &Pod{Name: "db-1", Namespace: "shop", Subdomain: "db", Spec: &corev1.PodSpec{}, Claims: []string{"data"}}
-	p.Data = func(ref Ref) (map[string]string, bool) {
-		found, is := map[Ref]map[string]string{{"ConfigMap", "conf"}: data}[ref]
+func podOf(t require.TestingT, spec string, data map[string]string) *settings.Pod {
+	p := &settings.Pod{Name: "db-1", Namespace: "shop", Subdomain: "db", Spec: &corev1.PodSpec{}, Claims: []string{"data"}}
+	p.Data = func(ref settings.Ref) (map[string]string, bool) {
+		found, is := map[settings.Ref]map[string]string{{"ConfigMap", "conf"}: data}[ref]
 		return found, is
 	}
 	require.NoError(t, yaml.UnmarshalStrict([]byte(spec), p.Spec))
 	return p
 }
 
-func running(t require.TestingT, script string) *Pod {
+func running(t require.TestingT, script string) *settings.Pod {
 	p := podOf(t, `{volumes: [{name: conf, configMap: {name: conf}}], containers: [{name: db, env: [{name: "N", value: "3"}],
   volumeMounts: [{name: conf, mountPath: /conf}, {name: data, mountPath: /data}]}]}`, map[string]string{"a.conf": "x NAME\ny 2\n", "lib.sh": "L=1"})
 	p.Spec.Containers[0].Command = []string{"bash", "-c", script}
@@ -30,7 +32,7 @@ func running(t require.TestingT, script string) *Pod {
 }
 
 // served returns the arguments of the program "serve" in each way.
-func served(p *Pod) (all []string) {
+func served(p *settings.Pod) (all []string) {
 	for _, w := range p.Starts("db") {
 		for _, c := range w.Commands {
 			if args, is := c.Starts("serve"); is {
@@ -96,8 +98,8 @@ func TestFormats(t *testing.T) {
 		"xml":        "<root><a><!-- <b>1</b> --><b>x</b></a></root>",
 		"toml":       "[a]\nb = 'x'",
 	} {
-		d := Dialect{Sources: []Source{{Files: []string{"/conf/*"}, Format: format}}}
-		read := func(t require.TestingT, text string) *Config {
+		d := settings.Dialect{Sources: []settings.Source{{Files: []string{"/conf/*"}, Format: format}}}
+		read := func(t require.TestingT, text string) *settings.Config {
 			p := podOf(t, `{volumes: [{name: c, configMap: {name: conf}}], containers: [{name: db, volumeMounts: [{name: c, mountPath: /conf}]}]}`,
 				map[string]string{"file": text})
 			return d.Read(p.Starts("db")[0])
@@ -105,7 +107,7 @@ func TestFormats(t *testing.T) {
 		got := read(t, text).All("a.b")
 		require.Len(t, got, 1, format)
 		require.Equal(t, "x", got[0].Value, format)
-		require.Equal(t, Ref{"ConfigMap", "conf"}, got[0].From.Object)
+		require.Equal(t, settings.Ref{"ConfigMap", "conf"}, got[0].From.Object)
 		rapid.Check(t, func(t *rapid.T) {
 			read(t, rapid.StringOfN(rapid.RuneFrom([]rune(text+"[]…\\")), 0, 20, -1).Draw(t, "text"))
 		})
@@ -114,40 +116,40 @@ func TestFormats(t *testing.T) {
 
 func TestGrounds(t *testing.T) {
 	prefix := "DB_"
-	d := Dialect{Commands: []string{"serve"}, Sources: []Source{
+	d := settings.Dialect{Commands: []string{"serve"}, Sources: []settings.Source{
 		{FileIn: []string{"config"}, Format: "properties"}, {Variables: &prefix}, {Flags: "long", Pairs: []string{"-c"}},
 	}}
 	const volumes = `volumes: [{name: c, configMap: {name: conf}}, {name: s, secret: {secretName: s}}, {name: e, emptyDir: {}}]`
 	const mounts = `volumeMounts: [{name: c, mountPath: /c}, {name: s, mountPath: /s}, {name: e, mountPath: /e}]`
-	for container, want := range map[string]Fact{
-		`args: []`:                {Ground: Default},
-		`args: [--config, /c/db]`: {Value: "file", Ground: Read},
-		`args: [--config, /e/db]`: {Value: "init", Ground: Read},
-		`args: [--config, /s/db]`: {Ground: Unknown, Why: "/s/db is in the Secret s, which is not in these files"},
-		`args: [--config, /c/db], env: [{name: DB_SYNC_MODE, value: variable}]`:     {Value: "variable", Ground: Read},
-		`args: [--sync-mode=first, -c, sync_mode=$(V)], env: [{name: V, value: v}]`: {Value: "v", Ground: Read},
-		`envFrom: [{secretRef: {name: s}}]`:                                         {Ground: Unknown, Why: "the Secret s is not in these files"},
-		`env: [{name: NOTE, value: sync-mode=off}]`:                                 {Ground: Default},
+	for container, want := range map[string]settings.Fact{
+		`args: []`:                {Ground: settings.Default},
+		`args: [--config, /c/db]`: {Value: "file", Ground: settings.Read},
+		`args: [--config, /e/db]`: {Value: "init", Ground: settings.Read},
+		`args: [--config, /s/db]`: {Ground: settings.Unknown, Why: "/s/db is in the Secret s, which is not in these files"},
+		`args: [--config, /c/db], env: [{name: DB_SYNC_MODE, value: variable}]`:     {Value: "variable", Ground: settings.Read},
+		`args: [--sync-mode=first, -c, sync_mode=$(V)], env: [{name: V, value: v}]`: {Value: "v", Ground: settings.Read},
+		`envFrom: [{secretRef: {name: s}}]`:                                         {Ground: settings.Unknown, Why: "the Secret s is not in these files"},
+		`env: [{name: NOTE, value: sync-mode=off}]`:                                 {Ground: settings.Default},
 	} {
 		p := podOf(t, `{`+volumes+`, initContainers: [{name: i, command: [sh, -c, "sed s/file/init/ /c/db >/e/db"], `+mounts+`}],
   containers: [{name: db, command: [serve], `+container+`, `+mounts+`}]}`, map[string]string{"db": "sync.mode=file"})
 		got := d.Read(p.Starts("db")[0]).Get("sync-mode")
-		got.From = Origin{}
+		got.From = settings.Origin{}
 		require.Equal(t, want, got, container)
 	}
 }
 
 func TestReplies(t *testing.T) {
 	p := running(t, `[ -f /tmp/x ] || serve $(ask a | head -n1) $(ask b)`)
-	p.Replies = map[string]Reply{"ask a": {Prints: "one\ntwo"}, "ask": {Prints: "other"}}
+	p.Replies = map[string]settings.Reply{"ask a": {Prints: "one\ntwo"}, "ask": {Prints: "other"}}
 	require.Equal(t, []string{"one other"}, served(p))
 	require.Equal(t, []string{"/tmp/x"}, p.Starts("db")[1].Absent)
 }
 
 func TestOptionalFiles(t *testing.T) {
 	p := running(t, `if [ -d /extra ]; then cat /extra/* >> /data/a; fi; serve $(cat /data/a)`)
-	require.Equal(t, []string{Hidden, ""}, served(p))
-	p.Images = map[string]Image{"db": {Bare: true}}
+	require.Equal(t, []string{settings.Hidden, ""}, served(p))
+	p.Images = map[string]settings.Image{"db": {Bare: true}}
 	require.Equal(t, []string{""}, served(p))
 }
 
