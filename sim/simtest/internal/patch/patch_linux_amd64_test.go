@@ -98,3 +98,20 @@ func TestPatchingBesideBusyGoroutines(t *testing.T) {
 	stop.Store(true)
 	busy.Wait()
 }
+
+// A preempted goroutine may resume at any instruction after the short jump.
+func TestPackageNetGetsOnlyShortJumps(t *testing.T) {
+	standIns, err := netStandIns()
+	require.NoError(t, err)
+	afterJump := func(entry uintptr) string { return string(memory(entry, functionAlignment)[jumpSize:]) }
+	before := map[uintptr]string{}
+	for entry := range standIns {
+		before[entry] = afterJump(entry)
+	}
+	set := Apply(NetOnly, idleHooks)
+	defer set.Restore()
+	require.NoError(t, set.Undiverted)
+	for entry, want := range before {
+		assert.Equal(t, want, afterJump(entry), runtime.FuncForPC(entry).Name())
+	}
+}

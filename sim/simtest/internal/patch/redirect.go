@@ -31,9 +31,13 @@ func entryAfter(neighbour any, name string) uintptr {
 
 // redirect makes the function at entry jump to a top-level function with the same signature.
 //
-// The jump covers several instructions, so a goroutine that a signal has preempted between them crashes when it
-// resumes. The runtime's own functions are never preempted in that way. Those of package net can be, very rarely.
+// Where shortJump does not fit, the jump covers several instructions, so a goroutine that a signal has preempted
+// between them crashes when it resumes. The runtime's own functions are never preempted in that way. Those of package
+// net can be, very rarely.
 func (s *Set) redirect(entry uintptr, to any) (err error) {
+	if fits, err := s.shortJump(entry, entryOf(to)); fits {
+		return err
+	}
 	defer func() {
 		if refusal := recover(); refusal != nil {
 			err = refused(refusal)

@@ -8,3 +8,5 @@ var errOtherRuntime = errors.New("the order of maps and select is seeded only on
 
 func (*Set) seedSelect() error { return errOtherRuntime }
 func (*Set) seedMaps() error   { return errOtherRuntime }
+
+func (*Set) shortJump(_, _ uintptr) (fits bool, err error) { return false, nil }
