@@ -30,7 +30,7 @@ type Options struct {
 
 	// InjectedDialer promises that programs and plays dial nothing, or only with the Dial of their rest.Config. They can
 	// then run where package net is not patched (see PatchesVariable). Without the promise, Go and Play fail there.
-	// A program that breaks the promise there, as with net.Dial or net.LookupHost, can reach the real network.
+	// A program that breaks the promise there, as with net.Dial to an IP address, can reach the real network.
 	InjectedDialer bool
 }
 

@@ -27,7 +27,8 @@
 // Programs reach pods with the Dial of their rest.Config, and Cluster.Play says what the pods answer. For programs that
 // take no dialer, simtest patches package net while a cluster runs: it then dials and resolves in the simulated cluster
 // for those inside, and only on loopback for all others. Where that is not possible, Cluster.Go fails the test, unless
-// Options.InjectedDialer is set.
+// Options.InjectedDialer is set. For that case, importing the package wraps the dialers of http.DefaultTransport and
+// net.DefaultResolver, so that a program that uses them fails the test. A net.Dial to an IP address is not stopped.
 //
 // Other patches let the seed decide crypto/rand and, on Linux with amd64 and Go 1.26, the order of maps and select.
 // Without them, as with -race, one seed can give different runs, so Search and Explore say how often a finding came

@@ -35,13 +35,20 @@ func (w *world) programContext() context.Context {
 		return context.Background()
 	}
 	stop := func(address string) {
-		w.fail("a program tried to reach %s on the real network: use the Dial of its rest.Config", address)
+		_ = w.refuseDial(address)
 		runtime.Goexit() // a hook has no other way to stop the dial
 	}
 	return httptrace.WithClientTrace(context.Background(), &httptrace.ClientTrace{
 		DNSStart:     func(lookup httptrace.DNSStartInfo) { stop(lookup.Host) },
 		ConnectStart: func(_, address string) { stop(address) },
 	})
+}
+
+// refuseDial fails the test, since a program may ignore the error that it returns.
+func (w *world) refuseDial(target string) error {
+	err := fmt.Errorf("a program tried to reach %s on the real network: use the Dial of its rest.Config", target)
+	w.fail("%v", err)
+	return err
 }
 
 // checkExec refuses exec if package net is not patched, since client-go ignores the Dial of its configuration for that.

@@ -72,6 +72,9 @@ func newWorld(test string, s *scenarios.Scenario, seed uint64) (*world, error) {
 		return nil, err
 	}
 	w.patches = patch.Apply(mode, hooks(seed))
+	if w.patches.Undiverted != nil {
+		prepareLookups()
+	}
 	go func() {
 		rec, err := sim.Hold(context.Background(), s, sim.LiveOptions{Seed: seed}, w.serve)
 		w.patches.Restore()
