@@ -53,7 +53,7 @@ func dies(t *testing.T, death, says string, args ...string) {
 	cmd.Dir, cmd.Env = t.TempDir(), append(os.Environ(), plantedDeath+"="+death)
 	out, _ := cmd.CombinedOutput()
 	require.Equal(t, ownFault, cmd.ProcessState.ExitCode(), "%s: %s", death, out)
-	require.Contains(t, string(out), says)
+	require.Regexp(t, says, string(out))
 	require.Equal(t, 1, strings.Count(string(out), "This is a bug in sim"), "%s", out)
 	require.Contains(t, string(out), "command: sim "+args[0])
 }
@@ -62,7 +62,8 @@ func TestEveryDeathIsOurFault(t *testing.T) {
 	manifest, err := filepath.Abs("testdata/files/web-manifest.yaml")
 	require.NoError(t, err)
 	for how, says := range map[string]string{
-		"panic": "planted", "goroutine": "planted", "fatal": "unlocked mutex", "memory": "out of memory", "stack": "stack overflow", "killed": "killed",
+		"panic": "planted", "goroutine": "planted", "fatal": "unlocked mutex", "stack": "stack overflow", "killed": "killed",
+		"memory": "out of memory|address space collisions for -race mode",
 	} {
 		if how != "killed" { // the shell reports that
 			dies(t, "main "+how, says, "version")
