@@ -57,18 +57,19 @@ func (c *Cluster) processes(pods []string) (pids []int) {
 	return pids
 }
 
+// starting reports whether a container of a pod is being started, and has no known process yet.
+func (c *Cluster) starting(name string) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	p := c.pods[name]
+	return p != nil && slices.ContainsFunc(p.containers, func(k *container) bool { return k.starting })
+}
+
 // Stop ends the containers of pods with a signal, and keeps them down until Resume. The pods keep their addresses.
 func (c *Cluster) Stop(signal syscall.Signal, pods ...string) {
 	c.T.Helper()
 	c.hold(true, pods)
-	c.Until("no container is about to start", func() (settled bool) {
-		c.locked(func() {
-			settled = !slices.ContainsFunc(pods, func(name string) bool {
-				return c.pods[name] != nil && slices.ContainsFunc(c.pods[name].containers, func(k *container) bool { return k.starting })
-			})
-		})
-		return settled
-	})
+	c.Until("no container is about to start", func() bool { return !slices.ContainsFunc(pods, c.starting) })
 	c.Signal(signal, pods...)
 	c.Until("the containers have ended", func() bool { return c.processes(pods) == nil })
 }

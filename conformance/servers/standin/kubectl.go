@@ -69,6 +69,8 @@ func askExec(request execRequest) (e entry, _ error) {
 func (c *Cluster) serveExec(w http.ResponseWriter, r *http.Request) {
 	var asked execRequest
 	json.NewDecoder(r.Body).Decode(&asked)
+	// A server can answer on its port before its pod has noticed that the container runs.
+	Within(time.Minute, func() bool { return !c.starting(asked.Pod) })
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	p := c.pods[asked.Pod]
