@@ -11,7 +11,6 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
-	config "statefulsim/scenarios/software/settings"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check/rules"
 )
@@ -150,8 +149,8 @@ func (b *baseScenario) understands(s *rules.Set, name string) error {
 		if n, err := strconv.Atoi(value); err != nil || n < 1 {
 			return errors.New("give a number, such as 3")
 		}
-	case server != nil && server.Profile.Settings[name] != nil && server.Fact(name).Ground != config.Answered:
-		return errors.New(server.Fact(name).Why)
+	case server != nil:
+		return server.CheckAnswer(name)
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"statefulsim/controller/lazy"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/why"
@@ -62,7 +63,7 @@ func (b *Suite) cure(ctx context.Context, which int) ([]Result, error) {
 	}
 	at, findings := r.in.waiting(rec)
 	if set := r.in.sealedAway(told(rec, at, findings)); set != nil { // no new pod gets Ready by itself, so no fix would seem to help
-		other, err := r.in.answering(ctx, rules.Answer{Set: set.Name, Name: "unsealed", Value: "true"})
+		other, err := r.in.answering(ctx, rules.Answer{Set: set.Name, Name: fact.Unsealed.Name(), Value: "true"})
 		if err == nil {
 			rec, err = other.play(ctx, r)
 		}
@@ -89,7 +90,7 @@ func (b *Suite) sealedAway(stuck []Stuck) *rules.Set {
 	if len(stuck) == 0 || !stuck[0].shows("Terminating") || slices.ContainsFunc(stuck, func(s Stuck) bool { return s.Symptom == why.NotReady }) {
 		return nil
 	}
-	if set := b.base.setOf(stuck[0].Object); set != nil && set.Modelled() && b.base.fact(set, "unsealed") == "false" {
+	if set := b.base.setOf(stuck[0].Object); set != nil && set.Modelled() && b.base.staysSealed(set) {
 		return set
 	}
 	return nil

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/why"
 )
@@ -76,7 +77,7 @@ func (b *baseScenario) qualify(c *Cure, s *Stuck, set *rules.Set, neverRan bool)
 	if b.Forgets(set) {
 		c.correct(why.KeepsVolume, "")
 	}
-	if warning := b.fact(set, "emptyMember"); warning != "" {
+	if warning := b.fact(set, fact.EmptyMember); warning != "" {
 		c.correct(why.FillsFromPeers, warning)
 	}
 	elsewhere := b.movedPod(set)
@@ -87,7 +88,7 @@ func (b *baseScenario) qualify(c *Cure, s *Stuck, set *rules.Set, neverRan bool)
 		c.Proof.Instead = elsewhere
 	}
 	if c.does(replacesPod) && b.StartsSealed(set) {
-		c.Proof.Instead = b.fact(set, "afterRestart")
+		c.Proof.Instead = b.fact(set, fact.AfterRestart)
 	}
 }
 

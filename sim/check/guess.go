@@ -7,6 +7,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
 )
@@ -88,14 +89,14 @@ func (b *baseScenario) caveats(s *rules.Set, runs string) (but string) {
 		but += "; someone is assumed to form the cluster after the first start (" + once + ")"
 	}
 	if host, is := b.AsksNobody(s); is && kind != software.Standbys { // the primary is in another set
-		but += "; its pods ask " + cmp.Or(host, "a "+b.fact(s, "monitorCalled")) + " for the primary, but that is not in these files: no failover is assumed"
+		but += "; its pods ask " + cmp.Or(host, "a "+b.fact(s, fact.MonitorCalled)) + " for the primary, but that is not in these files: no failover is assumed"
 	}
 	if rules.KindOf(runs) == software.Watched.Runs {
 		if b.WantsPrimary(s) == "" { // else a Service leads them there
-			but += "; clients are assumed to ask the " + b.fact(s, "monitorCalled") + "s for the primary"
+			but += "; clients are assumed to ask the " + b.fact(s, fact.MonitorCalled) + "s for the primary"
 		}
 		if b.SentinelsApart(s) {
-			but += "; sim runs one " + b.fact(s, "monitorCalled") + " in each pod"
+			but += "; sim runs one " + b.fact(s, fact.MonitorCalled) + " in each pod"
 		}
 	}
 	if assumed := b.Assumes(s); assumed != "" {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
@@ -16,8 +17,8 @@ import (
 func (e *evidence) known(h *hit, seen string) (all []Claim) {
 	b := e.base
 	if e.r.is(starting.ID) {
-		if says := b.fact(h.Set, "firstStart"); says != "" {
-			return []Claim{claimed(Documented, ByHand, causeIn(h.name, says)).from(b.Server(h.Set).Profile.Settings["firstStart"].Source)}
+		if says := b.fact(h.Set, fact.FirstStart); says != "" {
+			return []Claim{claimed(Documented, ByHand, causeIn(h.name, says)).from(b.Server(h.Set).Profile.Setting(fact.FirstStart).Source)}
 		}
 		if why := b.Outgrown(h.Set); why != "" {
 			return []Claim{claimed(Documented, ByHand, causeIn(h.name, why+": unless its image has a newer one, someone has to form the cluster"))}
@@ -104,8 +105,8 @@ func (e *evidence) unseenIn(h *hit, seen string) software.Outcome {
 		says = "every member comes back without its data, so they may have started an empty database: no client writes to it, so sim cannot tell"
 	case seen == No && emptied && e.r.drill.rolls && b.HiddenHook(s) != "":
 		says = "a replaced pod comes back empty, but its preStop hook may move the data to the others first: " + b.HiddenHook(s) + " is not in these files"
-	case stranded && s.Modelled() && restarts && !inPod && b.fact(s, "repairsAtStart") != "":
-		says = "a simulated member does not rejoin, but its start script may run " + b.fact(s, "repairsAtStart") + ", which sim does not simulate"
+	case stranded && s.Modelled() && restarts && !inPod && b.fact(s, fact.RepairsAtStart) != "":
+		says = "a simulated member does not rejoin, but its start script may run " + b.fact(s, fact.RepairsAtStart) + ", which sim does not simulate"
 	case survived && inPod && slices.Contains(h.members, 0) && b.DecidesOnce(s) != "":
 		says = "the init container " + b.DecidesOnce(s) + " decides which member bootstraps the cluster, but does not rerun when only the server restarts. If " +
 			s.Pod(0) + " bootstrapped the cluster, it may try again and exit until someone deletes the pod"

@@ -11,6 +11,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
@@ -62,7 +63,7 @@ func (e *evidence) lasted(s *rules.Set) string {
 	case alone:
 		return "the simulated server refuses writes until there is free space; yours may crash or need a restart"
 	}
-	return cmp.Or(e.base.fact(s, "fullDisk"), once, "the simulated server keeps its role although it cannot write, so no other pod takes over")
+	return cmp.Or(e.base.fact(s, fact.FullDisk), once, "the simulated server keeps its role although it cannot write, so no other pod takes over")
 }
 
 // omits says what the outage of a run leaves out: the start of the real server, if clients had to wait for a member that started.

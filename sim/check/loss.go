@@ -9,6 +9,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
@@ -89,14 +90,14 @@ func (e *evidence) whyLost(h *hit) (why, accepted string) {
 	b, s := e.base, h.Set
 	bootstrapped := func(event sim.Event) bool { return event.Verb == trace.VerbBootstrap && event.At > e.r.at }
 	lag := func(program *software.Program) string {
-		if alone := b.fact(s, "lostAlone"); alone != "" && s.Replicas == 1 && len(b.Ensemble(s)) == 1 {
+		if alone := b.fact(s, fact.LostAlone); alone != "" && s.Replicas == 1 && len(b.Ensemble(s)) == 1 {
 			return alone
 		}
 		return program.Lag.Says
 	}
 	failover := ""
 	for _, part := range b.Ensemble(s) { // the role of another set may be the reason
-		failover = cmp.Or(failover, b.fact(part, "lostInFailover"))
+		failover = cmp.Or(failover, b.fact(part, fact.LostInFailover))
 	}
 	switch program, _ := b.Recognised(s); {
 	case !s.Said && s.Replicas > 1 && failover != "":

@@ -2,7 +2,6 @@ package check
 
 import (
 	"fmt"
-	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	config "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
@@ -150,7 +150,7 @@ func (b *baseScenario) aboutAny(s *rules.Set, undone bool) (all []unknown) {
 
 // dataDirEvident reports whether the data directory of a set is known, or a disk is mounted exactly where its image usually has it.
 func (b *baseScenario) dataDirEvident(s *rules.Set) bool {
-	dir := b.Server(s).Fact(askDataDir)
+	dir := b.Server(s).Fact(fact.DataDir)
 	return dir.Value != "" && (dir.Ground != config.Unknown || dir.Value == path.Clean(b.diskPath(s)))
 }
 
@@ -168,15 +168,18 @@ func (b *baseScenario) diskPath(s *rules.Set) string {
 
 // labelledByOthers reports whether a Service finds the primary of a set by a label that another program than its software moves.
 func (b *baseScenario) labelledByOthers(s *rules.Set) bool {
-	return !s.Said && s.Replicas > 1 && s.Modelled() && b.WantsPrimary(s) != "" && b.fact(s, "labelsPrimary") != "true"
+	return !s.Said && s.Replicas > 1 && s.Modelled() && b.WantsPrimary(s) != "" && !profile.Value(b.Server(s), fact.LabelsPrimary)
 }
 
 // fact returns a setting or a sentence of the profile of a set; "" if that has none.
-func (b *baseScenario) fact(s *rules.Set, name string) string {
-	if server := b.Server(s); server != nil {
-		return server.Fact(name).Value
-	}
-	return ""
+func (b *baseScenario) fact(s *rules.Set, key fact.Key[string]) string {
+	return profile.Value(b.Server(s), key)
+}
+
+// staysSealed reports whether the servers of a set start sealed, and nothing unseals them.
+func (b *baseScenario) staysSealed(s *rules.Set) bool {
+	server := b.Server(s)
+	return server != nil && server.Profile.Setting(fact.Unsealed) != nil && !profile.Value(server, fact.Unsealed)
 }
 
 // unknownFlags are those of a set's server that neither its profile nor the user knows, without their dashes.
@@ -187,8 +190,8 @@ func (b *baseScenario) unknownFlags(s *rules.Set) (names []string) {
 	}
 	known := config.Items(b.Answered(s)[askHarmless])
 	for _, f := range server.Findings() {
-		for _, fact := range f.Facts {
-			known = append(known, fact.Name)
+		for _, used := range f.Facts {
+			known = append(known, used.Name)
 		}
 	}
 	for _, e := range server.UnknownFlags() {
@@ -211,24 +214,23 @@ func (b *baseScenario) aboutSettings(s *rules.Set) (all []unknown) {
 	if server == nil || s.Said {
 		return nil
 	}
-	for _, name := range slices.Sorted(maps.Keys(server.Profile.Settings)) {
-		setting := server.Profile.Settings[name]
-		if setting.Ask == "" || name == askCopies && !b.speaksForParts(s) {
+	for _, asked := range server.Questions() {
+		name, setting := asked.Name, server.Profile.Settings[asked.Name]
+		if name == askCopies && !b.speaksForParts(s) {
 			continue
 		}
-		fact := server.Fact(name)
-		if name == askCopies && fact.Ground == config.Default && fact.Value == "1" {
-			fact.Ground, fact.Why = config.Unknown, byClients
+		if name == askCopies && asked.Ground == config.Default && asked.Value == "1" {
+			asked.Ground, asked.Why = config.Unknown, byClients
 		}
-		others := slices.DeleteFunc(slices.Clone(setting.Values), func(value string) bool { return value == fact.Value })
-		if fact.Ground != config.Unknown || len(others) == 0 {
+		others := slices.DeleteFunc(slices.Clone(setting.Values), func(value string) bool { return value == asked.Value })
+		if asked.Ground != config.Unknown || len(others) == 0 {
 			continue
 		}
-		u := unknown{Question: question(s, name, others[0], setting.Ask, fact.Why), set: s, values: append([]string{fact.Value}, others...)}
+		u := unknown{Question: question(s, name, others[0], setting.Ask, asked.Why), set: s, values: append([]string{asked.Value}, others...)}
 		for _, f := range b.Doubts(s) { // a pitfall matters whether or not a drill shows it
 			if !u.standing && slices.ContainsFunc(f.Unknown, func(used profile.Fact) bool { return used.Name == name }) {
 				u.standing = true
-				u.Outcomes = []Outcome{outcomeOf(name, fact.Value, &Result{Reason: f.Says}), outcomeOf(name, others[0], &Result{Reason: holds})}
+				u.Outcomes = []Outcome{outcomeOf(name, asked.Value, &Result{Reason: f.Says}), outcomeOf(name, others[0], &Result{Reason: holds})}
 			}
 		}
 		all = append(all, u)

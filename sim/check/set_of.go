@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/identity"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
@@ -62,10 +63,10 @@ func (b *baseScenario) readsPeers(object string) bool {
 func (b *baseScenario) unled() string {
 	for i := range b.Sets {
 		s := &b.Sets[i]
-		if _, kind := b.Recognised(s); kind != software.Unrelieved || s.Replicas < 2 || s.Said || b.fact(s, "failoverNeeds") == "" {
+		if _, kind := b.Recognised(s); kind != software.Unrelieved || s.Replicas < 2 || s.Said || b.fact(s, fact.FailoverNeeds) == "" {
 			continue
 		}
-		says := fmt.Sprintf("when the node of %s is lost, no other pod becomes the primary: failover needs %s", trace.Name(s.Namespace, s.Pod(0)), b.fact(s, "failoverNeeds"))
+		says := fmt.Sprintf("when the node of %s is lost, no other pod becomes the primary: failover needs %s", trace.Name(s.Namespace, s.Pod(0)), b.fact(s, fact.FailoverNeeds))
 		if host, asks := b.AsksNobody(s); asks {
 			says += fmt.Sprintf(", which the pods query (%s) but these files do not contain: if you run it, add its manifests", cmp.Or(host, "at their start"))
 		}

@@ -20,6 +20,7 @@ import (
 
 	"statefulsim/conformance/servers/standin"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 )
 
 func TestMain(m *testing.M) { standin.Main(m) }
@@ -111,7 +112,7 @@ func TestCommands(t *testing.T) {
 			c.Until("the readinessProbe succeeds", func() bool { return s.passes(c, cmp.Or(serves, alive), time.Minute) })
 			require.True(t, s.passes(c, alive, time.Minute), "the livenessProbe fails while the server serves")
 
-			if dump := read.Fact("dump").Value; dump != "" {
+			if dump := read.Fact(fact.Dump).Value; dump != "" {
 				c.Until("it takes a write", func() bool { _, err := c.Sh(inPod("sh", "-ec", s.writes)); return err == nil })
 				c.Must("kubectl exec db-0 -- sh -c '" + dump + "' > db-0.dump; grep -a needle db-0.dump")
 			} else {

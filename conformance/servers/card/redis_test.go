@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 )
 
 // A primary of a Redis Cluster hands its slots to its replica before it stops. Nothing else can do that here: the node timeout is an hour.
@@ -21,7 +22,7 @@ func TestHandOverHook(t *testing.T) {
 			read, err := s.Server(profile.Builtin().Get("redis"))
 			require.NoError(t, err)
 			var hooked corev1.Container
-			hook := []byte(read.Fact("handOverHook").Value)
+			hook := []byte(read.Fact(fact.HandOverHook).Value)
 			require.NoError(t, yaml.UnmarshalStrict(hook, &hooked))
 			require.NoError(t, yaml.Unmarshal(hook, &s.Container))
 			c := s.start(t, read.Profile)
@@ -55,7 +56,7 @@ func TestRestoreNote(t *testing.T) {
 	read, err := s.Server(profile.Builtin().Get("redis"))
 	require.NoError(t, err)
 	const stop = "redis-cli shutdown nosave"
-	require.Contains(t, read.Fact("restoreNote").Value, stop)
+	require.Contains(t, read.Fact(fact.RestoreNote).Value, stop)
 	c := s.start(t, read.Profile)
 	succeeds := func(script string) bool { _, err := c.Sh(inPod("sh", "-ec", script)); return err == nil }
 	c.Until("there is a dump", func() bool { return succeeds("redis-cli -e set k needle; redis-cli -e save") })

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/scenarios/software/settings"
 )
 
@@ -48,7 +49,7 @@ func (e *evaluation) diesOf(lines []string) any {
 func (e *evaluation) endsWith(pod settings.Pod, line string) bool {
 	starts := func(w *settings.Way) bool { return w.Status == 0 || w.Cut }
 	ways, replies := pod.Attempts(e.Container.Name), map[string]settings.Reply{}
-	dir := e.in(e.member, e.config).fact("dataDir").Value
+	dir := e.in(e.member, e.config).fact(fact.DataDir.Name()).Value
 	ofData := func(word string) bool {
 		return word[:min(1, len(word))] != "-" && (!path.IsAbs(word) || Within(word, dir))
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/scenarios/software/settings"
 )
 
@@ -56,10 +57,11 @@ func TestUnknownUntilAnswered(t *testing.T) {
 	example := profile.Example{Args: []string{"server"}, Container: map[string]any{"envFrom": []any{map[string]any{"secretRef": map[string]any{"name": "s"}}}}}
 	s, err := example.Server(profile.Builtin().Get("vault"))
 	require.NoError(t, err)
-	require.Equal(t, settings.Unknown, s.Fact("unsealed").Ground)
+	require.Equal(t, settings.Unknown, s.Fact(fact.Unsealed).Ground)
 	s.Workload.Answers = map[string]string{"unsealed": "true"}
 	s = s.Profile.Read(s.Workload, s.Container.Name)
-	require.Equal(t, profile.Fact{"unsealed", settings.Fact{Value: "true", Ground: settings.Answered}, true}, s.Fact("unsealed"))
+	require.Equal(t, settings.Fact{Value: "true", Ground: settings.Answered}, s.Fact(fact.Unsealed).Fact)
+	require.True(t, profile.Value(s, fact.Unsealed))
 }
 
 func TestRecogniseByLayout(t *testing.T) {

@@ -142,7 +142,7 @@ func (a activation) ResolveName(name string) (any, bool) {
 		return v.call(a.e, nil), true
 	}
 	if a.e.Profile.Settings[name] != nil {
-		return a.e.fact(name).Typed, true
+		return a.e.fact(name).typed, true
 	}
 	return handle{evaluation: a.e}, name == self
 }

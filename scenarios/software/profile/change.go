@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/scenarios/software/settings"
 	"statefulsim/scenarios/software/shell"
 )
@@ -343,7 +344,7 @@ func flagFor(source *settings.Source, key, value string) []string {
 // flagAdditions adds a flag. The arguments of a container replace those of its image, which the setting imageArgs has; and only a profile
 // that has it says that the script of its image passes flags on.
 func (s *Server) flagAdditions(flag []string) []Change {
-	args, usual := s.Container.Args, As[[]string](s.Fact("imageArgs"))
+	args, usual := s.Container.Args, Value(s, fact.ImageArgs)
 	if s.Config().Entrypoint && (len(usual) == 0 || s.Image == "") || isShell(s.Container) && args == nil {
 		return nil
 	}

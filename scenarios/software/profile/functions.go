@@ -142,7 +142,7 @@ func (e *evaluation) keys(args []string) any {
 
 // across is in doubt only if it finds nothing: a value that only the run tells is a value all the same.
 func (e *evaluation) across(args []string) any {
-	facts, values := e.Across(args[0]), []string{}
+	facts, values := e.values(args[0]), []string{}
 	for _, f := range facts {
 		if f.Value != "" {
 			values = append(values, f.Value)

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/scenarios/software/settings"
 )
 
@@ -281,7 +282,7 @@ func (s *Server) User() int64 {
 	if user := RunAsUser(s.Pods[0].Spec, s.Container); user != nil {
 		return *user
 	}
-	return As[int64](s.Fact("imageUser"))
+	return Value(s, fact.ImageUser)
 }
 
 // RunAsUser returns the user that the manifests give a container, or nil.

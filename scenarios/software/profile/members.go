@@ -80,7 +80,7 @@ func (s *Server) words(lines, behind []string) []string {
 func (e *evaluation) linked(args []string) any {
 	values := []string{}
 	for _, other := range e.Linked(args[0]) {
-		values = append(values, other.Fact(args[1]).Value)
+		values = append(values, other.setting(args[1]).Value)
 	}
 	return values
 }
@@ -167,7 +167,7 @@ func (e *evaluation) inEachWay(args []string) any {
 		always := true
 		for _, s := range []*Server{e.Server, again} {
 			for _, config := range s.Pods[i].Configs {
-				always = always && As[bool](s.in(&s.Pods[i], config).fact(args[0]))
+				always = always && s.in(&s.Pods[i], config).fact(args[0]).typed == true
 			}
 		}
 		if always {

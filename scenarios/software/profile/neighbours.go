@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/scenarios/software/settings"
 )
 
@@ -40,9 +41,9 @@ func ParseAddress(text string) Address {
 }
 
 // Addresses returns those that some settings have in any pod and any way of starting.
-func (s *Server) Addresses(names ...string) (all []Address) {
-	for _, name := range names {
-		for _, f := range s.Across(name) {
+func (s *Server) Addresses(keys ...fact.Any) (all []Address) {
+	for _, key := range keys {
+		for _, f := range s.Across(key) {
 			for _, item := range settings.Items(f.Value) {
 				if a := ParseAddress(item); a.Host != "" && !slices.Contains(all, a) {
 					all = append(all, a)
@@ -83,7 +84,7 @@ func (w *Workload) Reaches(host string) bool {
 
 // Names reports whether one of the server's peers, or its primary, is in a workload.
 func (s *Server) Names(w *Workload) bool {
-	return slices.ContainsFunc(s.Addresses("peers", "primary"), func(a Address) bool { return w.Reaches(a.Host) })
+	return slices.ContainsFunc(s.Addresses(fact.Peers, fact.Primary), func(a Address) bool { return w.Reaches(a.Host) })
 }
 
 // Linked returns the servers of a profile that run in the same pods, or in a workload of the namespace where one of the two names the other.
@@ -112,9 +113,9 @@ func (s *Server) Linked(id string) []*Server {
 
 // namesUnknown reports whether it has peers, and the manifests do not tell who these are.
 func (s *Server) namesUnknown() bool {
-	all := s.Addresses("peers")
+	all := s.Addresses(fact.Peers)
 	named := func(a Address) bool { return settings.Known(a.Host) && net.ParseIP(a.Host) == nil }
-	return s.Profile.Settings["peers"] != nil && (all != nil || s.Fact("peers").Ground == settings.Unknown) && !slices.ContainsFunc(all, named)
+	return s.Profile.Setting(fact.Peers) != nil && (all != nil || s.Fact(fact.Peers).Ground == settings.Unknown) && !slices.ContainsFunc(all, named)
 }
 
 // neighbours returns the workload, and the other StatefulSets, Deployments and pods of its namespace.
@@ -177,11 +178,11 @@ func (w *Workload) forOthers(commands []settings.Command) bool {
 }
 
 // OfEachPod returns a setting for each pod of the workload, in its likeliest way. Later pods start as the second one does.
-func (s *Server) OfEachPod(name string) (all []Fact) {
+func (s *Server) OfEachPod(key fact.Any) (all []Fact) {
 	for i := range s.Workload.Replicas {
 		m := s.Pods[min(i, len(s.Pods)-1)]
 		m.Ordinal = s.Workload.First + i
-		all = append(all, s.in(&m, m.Configs[0]).fact(name))
+		all = append(all, s.in(&m, m.Configs[0]).fact(key.Name()))
 	}
 	return all
 }

@@ -1,11 +1,13 @@
 package profile_test
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 )
 
 func recognised(t *testing.T, e profile.Example) *profile.Server {
@@ -41,7 +43,7 @@ func TestMissingInterpreter(t *testing.T) {
 
 func TestEntrypointRunsAShell(t *testing.T) {
 	s := recognised(t, profile.Example{Image: "cockroachdb/cockroach", Args: []string{"shell", "-ec", "exec /cockroach/cockroach start --join=a,b"}})
-	require.Equal(t, "a,b", s.Fact("peers").Value)
+	require.Equal(t, "a,b", s.Fact(fact.Peers).Value)
 	require.Empty(t, s.UnknownFlags())
 }
 
@@ -49,8 +51,8 @@ func TestScriptOfTheImageIsNoConfig(t *testing.T) {
 	s := recognised(t, profile.Example{Image: "bitnami/redis-cluster:8.0", Files: map[string]string{"/in": "bind 127.0.0.1\nmaxmemory 1mb"},
 		Script: "cp /in /opt/bitnami/redis/etc/redis.conf; /scripts/entrypoint.sh /scripts/run.sh"})
 	require.Empty(t, s.Unread())
-	require.Equal(t, "1mb", s.Fact("maxmemory").Value)
-	require.Equal(t, "*", s.Fact("listen").Value)
+	require.Equal(t, "1mb", s.Variable("maxmemory").Value)
+	require.Equal(t, "*", s.Fact(fact.Listen).Value)
 }
 
 func TestInitContainerThatOnlyEditsAndPrints(t *testing.T) {
@@ -73,7 +75,7 @@ func TestUnrecognisedFiles(t *testing.T) {
 func TestDecimalSizes(t *testing.T) {
 	for size, want := range map[string]int64{"256M": 256e6, "256MB": 256 << 20, "1Gi": 1 << 30, "512": 512} {
 		s := recognised(t, profile.Example{Image: "nats:2", Args: []string{"-c", "/n.conf"}, Files: map[string]string{"/n.conf": "jetstream {max_mem: " + size + "}"}})
-		require.Equal(t, want, profile.As[int64](s.Fact("streamMemory")), size)
+		require.Equal(t, fmt.Sprint(want), s.Text("{{streamMemory}}"), size)
 	}
 }
 

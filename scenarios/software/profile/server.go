@@ -90,41 +90,6 @@ func (s *Server) Config() *settings.Config { return s.Pods[0].Configs[0] }
 // Err is the first error of an expression of the profile. Such an expression counts as false.
 func (s *Server) Err() error { return s.err }
 
-// Fact is the value of a setting of the profile.
-type Fact struct {
-	Name string `json:"name"`
-	settings.Fact
-	Typed any `json:"-"` // a string, a bool, an int64, a time.Duration or a []string; nil if the profile has no such setting
-}
-
-// As returns the value of a fact, or the zero value if the profile has no such setting.
-func As[T string | bool | ~int64 | []string](f Fact) T { value, _ := f.Typed.(T); return value }
-
-// Fact returns a setting of the first pod. It is unknown if the ways in which that can start disagree.
-func (s *Server) Fact(name string) Fact {
-	first := &s.Pods[0]
-	fact := s.in(first, first.Configs[0]).fact(name)
-	for _, config := range first.Configs[1:] {
-		if fact.Ground != settings.Unknown && s.in(first, config).fact(name).Value != fact.Value {
-			fact.Ground, fact.Why = settings.Unknown, "its start script decides that when it runs"
-		}
-	}
-	return fact
-}
-
-// Across returns the different values that a setting has in any pod and any way.
-func (s *Server) Across(name string) (all []Fact) {
-	for i := range s.Pods {
-		for _, config := range s.Pods[i].Configs {
-			fact := s.in(&s.Pods[i], config).fact(name)
-			if !slices.ContainsFunc(all, func(f Fact) bool { return f.Value == fact.Value }) {
-				all = append(all, fact)
-			}
-		}
-	}
-	return all
-}
-
 // Choice is the mode of a server.
 type Choice struct {
 	*Mode          // nil if none holds

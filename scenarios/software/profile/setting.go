@@ -135,7 +135,7 @@ func (e *evaluation) read(name string) Fact {
 		f.Fact, isSet = settings.Fact{Value: answer, Ground: settings.Answered}, true
 	}
 	var valid bool
-	if f.Typed, valid = s.parse(f.Value); !isSet || !valid {
+	if f.typed, valid = s.parse(f.Value); !isSet || !valid {
 		if isSet && f.Ground != settings.Unknown {
 			f.Ground, f.Why = settings.Unknown, "its value is no "+s.kind()
 		}
@@ -150,7 +150,7 @@ func (e *evaluation) otherwise(f *Fact, s *Setting) {
 		f.Ground, f.Why = settings.Unknown, s.Unknown
 	}
 	f.Value = s.usual()
-	if f.Typed, _ = s.parse(f.Value); s.Is == "" {
+	if f.typed, _ = s.parse(f.Value); s.Is == "" {
 		return
 	}
 	inner := e.in(e.member, e.config)
@@ -162,9 +162,9 @@ func (e *evaluation) otherwise(f *Fact, s *Setting) {
 	case nil:
 	case string:
 		f.Value = value
-		f.Typed, _ = s.parse(value)
+		f.typed, _ = s.parse(value)
 	default:
-		f.Value, f.Typed = format(value), value
+		f.Value, f.typed = format(value), value
 	}
 	for _, from := range inner.used {
 		if f.Ground != settings.Unknown && (from.Ground == settings.Unknown || f.Ground == settings.Default) {

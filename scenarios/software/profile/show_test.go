@@ -63,7 +63,7 @@ func describe(w *profile.Workload) {
 			fmt.Printf("  %s = %.80q (%s)\n", e.Key, e.Value, e.From.Name)
 		}
 		for name := range p.Settings {
-			f := s.Fact(name)
+			f := s.Variable(name)
 			fmt.Printf("  * %s: %q %s %s\n", name, f.Value, f.Ground, f.Why)
 		}
 		for _, f := range s.Findings() {

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/imageref"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/scenarios/software/settings"
 )
 
@@ -159,7 +160,7 @@ func (c *Catalogue) Recognise(w *Workload, container string) *Profile {
 // Images that are built on an official one keep both, under any name.
 func (c *Catalogue) byLayout(spec *corev1.Container) *Profile {
 	all := slices.DeleteFunc(c.All(), func(p *Profile) bool {
-		port, dir := p.Settings["port"], p.Settings["dataDir"]
+		port, dir := p.Setting(fact.Port), p.Setting(fact.DataDir)
 		if port == nil || dir == nil || strings.Count(dir.usual(), "/") < 2 { // anything has a /data
 			return true
 		}

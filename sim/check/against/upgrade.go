@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/scenarios/software/settings"
 	"statefulsim/sim/check"
 )
@@ -38,37 +39,37 @@ func (c *Comparison) findWay(name string) (claims []claim) {
 	case step != profile.Step{}:
 		unread(step.Refused + step.Unknown)
 	}
-	fact := c.dataFact(name)
-	from, to := dataPlace(c.before.Reading, name, fact), dataPlace(c.after.Reading, name, fact)
+	key := c.dataFact(name)
+	from, to := dataPlace(c.before.Reading, name, key), dataPlace(c.after.Reading, name, key)
 	if why, dump := c.before.Fleeting(name); why != "" && c.replaces(name) {
 		worse(wiped, "The data that "+name+" has now is lost when its pods are replaced for this change.",
 			"In the old version "+why+". Dump the data first and load it afterwards.").Command = dump
 	} else if from != "" && from != inPod && to != "" && from != to {
 		f := worse(wiped, "The new pods of "+name+" do not find the data: it is in "+from+", and they look in "+to+".", "Move the data first.")
-		claims = append(claims, claim{f, func(t *trial) bool { return dataPlace(t.Reading, name, fact) == from }})
+		claims = append(claims, claim{f, func(t *trial) bool { return dataPlace(t.Reading, name, key) == from }})
 	}
 	return claims
 }
 
 // dataFact names the setting that has the directory of the data. dataDir may be one above it, so that tells something only if it stays.
-func (c *Comparison) dataFact(set string) string {
+func (c *Comparison) dataFact(set string) fact.Key[string] {
 	_, was := c.before.Server(set)
 	_, is := c.after.Server(set)
-	if was != nil && is != nil && is.Fact("dataFiles").Value == "" && was.Fact("dataDir").Value == is.Fact("dataDir").Value {
-		return "dataDir"
+	if was != nil && is != nil && is.Fact(fact.DataFiles).Value == "" && was.Fact(fact.DataDir).Value == is.Fact(fact.DataDir).Value {
+		return fact.DataDir
 	}
-	return "dataFiles"
+	return fact.DataFiles
 }
 
 const inPod = "storage that goes with the pod"
 
 // dataPlace returns where on which claim the server of a set keeps its data, or inPod; "" if that is not known.
-func dataPlace(r *check.Reading, set, fact string) string {
+func dataPlace(r *check.Reading, set string, key fact.Key[string]) string {
 	w, server := r.Server(set)
 	if server == nil {
 		return ""
 	}
-	dir, place, longest := server.Fact(fact), inPod, -1
+	dir, place, longest := server.Fact(key), inPod, -1
 	if dir.Ground == settings.Unknown || !path.IsAbs(dir.Value) {
 		return ""
 	}

@@ -9,15 +9,16 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/trace"
 )
 
 // addressed finds a server that knows its peers by IP addresses, of which each is new when its pod is replaced.
 func (s *subject) addressed() []Spot {
-	hosts := settingOf[[]string](s.Manifests, s.Set, "peerAddresses")
-	cluster := settingOf[string](s.Manifests, s.Set, "peerCluster")
+	hosts := settingOf(s.Manifests, s.Set, fact.PeerAddresses)
+	cluster := settingOf(s.Manifests, s.Set, fact.PeerCluster)
 	at := slices.IndexFunc(s.Sets, func(other Set) bool {
-		return len(hosts) > 0 && !other.Spec.Template.Spec.HostNetwork && settingOf[string](s.Manifests, &other, "cluster") == cluster
+		return len(hosts) > 0 && !other.Spec.Template.Spec.HostNetwork && settingOf(s.Manifests, &other, fact.Cluster) == cluster
 	})
 	if at < 0 || s.fixed(hosts) {
 		return nil

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 )
 
@@ -29,11 +30,11 @@ func (m *Manifests) halts(s *Set, t software.Trouble) software.Outcome {
 	if t != software.Full || s.Replicas > 1 || len(m.Ensemble(s)) > 1 {
 		return software.Outcome{}
 	}
-	c, says, restarted := MainContainer(s), settingOf[string](m, s, "haltsWhenFull"), settingOf[bool](m, s, "restartResumes")
+	c, says, restarted := MainContainer(s), settingOf(m, s, fact.HaltsWhenFull), settingOf(m, s, fact.RestartResumes)
 	switch probe := c.LivenessProbe; {
 	case says == "":
 		return software.Outcome{}
-	case restarted && probe != nil && probe.TCPSocket != nil && int64(numberOf(c, probe)) == settingOf[int64](m, s, "port"):
+	case restarted && probe != nil && probe.TCPSocket != nil && int64(numberOf(c, probe)) == settingOf(m, s, fact.Port):
 		return software.Outcome{} // it closes that port, so the kubelet restarts it
 	case restarted && probe != nil:
 		return software.Outcome{Ends: software.NotSimulated, Says: says + ": sim does not simulate whether its livenessProbe notices"}

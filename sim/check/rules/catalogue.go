@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"path"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 )
 
@@ -25,17 +25,14 @@ func (m *Manifests) Program(s *Set) *software.Program {
 }
 
 // settingOf returns a setting of the set's server; the zero value if its profile has none such, or it is not recognised.
-func settingOf[T string | bool | int64 | time.Duration | []string](m *Manifests, s *Set, name string) (value T) {
-	if server := m.Server(s); server != nil {
-		value = profile.As[T](server.Fact(name))
-	}
-	return value
+func settingOf[T fact.Type](m *Manifests, s *Set, key fact.Key[T]) T {
+	return profile.Value(m.Server(s), key)
 }
 
-// defines reports whether the profile of the set's software has a setting.
-func (m *Manifests) defines(s *Set, name string) bool {
+// defines reports whether the profile of the set's software states a fact.
+func (m *Manifests) defines(s *Set, key fact.Any) bool {
 	server := m.Server(s)
-	return server != nil && server.Profile.Settings[name] != nil
+	return server != nil && server.Profile.Setting(key) != nil
 }
 
 // mode is that of the set's server. It is never nil.
@@ -100,14 +97,14 @@ const Untimed = ",heartbeatTimeout=5s,electionTimeout=5s"
 // Timers returns those of the set; nil if they are not known.
 func (m *Manifests) Timers(s *Set) *Timers {
 	_, kind := m.Recognised(s)
-	silence := settingOf[time.Duration](m, s, "detection")
+	silence := settingOf(m, s, fact.Detection)
 	if !kind.Timed || silence <= 0 {
 		return nil
 	}
 	server := m.Server(s)
-	name := path.Ext("." + cmp.Or(append(server.Profile.Settings["detection"].Keys, "detection")...))[1:]
+	name := path.Ext("." + cmp.Or(append(server.Profile.Setting(fact.Detection).Keys, "detection")...))[1:]
 	t := &Timers{fmt.Sprintf("heartbeatTimeout=%v,electionTimeout=%[1]v", silence), fmt.Sprintf("%v, the default of %s", silence, name)}
-	if server.Fact("detection").From.Via != "" {
+	if server.Fact(fact.Detection).From.Via != "" {
 		t.Says = fmt.Sprintf("%v, as %s says", silence, name)
 	}
 	if software.IsModel(kind.Runs) { // a preset has a lease for its usual timeouts
@@ -126,14 +123,14 @@ func (m *Manifests) Founders(s *Set) int {
 	if len(m.Ensemble(s)) > 1 {
 		return 0
 	}
-	return min(int(settingOf[int64](m, s, "founders")), s.Replicas)
+	return min(int(settingOf(m, s, fact.Founders)), s.Replicas)
 }
 
 // Assumes is what the profile of the set's software takes for granted, as a clause; "" is nothing.
-func (m *Manifests) Assumes(s *Set) string { return settingOf[string](m, s, "assumes") }
+func (m *Manifests) Assumes(s *Set) string { return settingOf(m, s, fact.Assumes) }
 
 // NeedsFiles reports whether the manifests back up or restore the set in a way for which only raft and replicated have the files.
-func (m *Manifests) NeedsFiles(s *Set) bool { return settingOf[bool](m, s, "backupNeedsFiles") }
+func (m *Manifests) NeedsFiles(s *Set) bool { return settingOf(m, s, fact.BackupNeedsFiles) }
 
 // Once is what someone has to do once so that the set's members become one cluster; "" if that is nothing, or the manifests do it.
 func (m *Manifests) Once(s *Set) string {
@@ -146,7 +143,7 @@ func (m *Manifests) Once(s *Set) string {
 // once is likewise what makes one member, or several, a database.
 func (m *Manifests) once(s *Set) string {
 	mode := m.mode(s)
-	if mode.Once == "" || software.KindOf(mode) == software.Alone || settingOf[bool](m, s, "formed") {
+	if mode.Once == "" || software.KindOf(mode) == software.Alone || settingOf(m, s, fact.Formed) {
 		return ""
 	}
 	return m.Server(s).Text(mode.Once)

@@ -15,6 +15,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/internal/kubecmd"
 )
 
@@ -152,7 +153,7 @@ func owned(s *Set, group int64) string {
 
 func ownership(s *Set, group int64) []string {
 	fields := []string{fmt.Sprintf("fsGroup: %d", group)}
-	if program := ProgramOf(MainContainer(s)); program != nil && program.Profile.Settings["privateFile"] != nil {
+	if program := ProgramOf(MainContainer(s)); program != nil && program.Profile.Setting(fact.PrivateFile) != nil {
 		fields = append(fields, keepsMode)
 	}
 	return fields

@@ -9,6 +9,7 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	config "statefulsim/scenarios/software/settings"
 )
 
@@ -29,9 +30,9 @@ func (s *subject) recognised() bool { return s.Server(s.Set) != nil }
 func (s *subject) holds(c profile.Condition) bool { return c != "" && s.Server(s.Set).Holds(c) }
 
 // fact returns a setting of the server. It is unknown if there is no profile, or that has no such setting.
-func (s *subject) fact(name string) profile.Fact {
+func (s *subject) fact(key fact.Any) profile.Fact {
 	if server := s.Server(s.Set); server != nil {
-		return server.Fact(name)
+		return server.Fact(key)
 	}
 	return profile.Fact{Fact: config.Fact{Ground: config.Unknown}}
 }

@@ -14,7 +14,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/trace"
 )
@@ -44,7 +44,7 @@ func (m *Manifests) ForClients(service *corev1.Service) bool {
 // forClients reports whether clients of the set use a port of a Service.
 func (s *subject) forClients(p corev1.ServicePort) bool {
 	c := MainContainer(s.Set)
-	usual, target, name := int32(profile.As[int64](s.fact("port"))), cmp.Or(p.TargetPort.IntVal, p.Port), p.Name
+	usual, target, name := int32(settingOf(s.Manifests, s.Set, fact.Port)), cmp.Or(p.TargetPort.IntVal, p.Port), p.Name
 	for _, own := range c.Ports {
 		if own.Name != "" && own.Name == p.TargetPort.StrVal {
 			target = own.ContainerPort
@@ -119,7 +119,7 @@ func (s *subject) published(service *corev1.Service, in *Spot) string {
 // choose a pod by its name, as with replicas that take no writes, or find the members by themselves.
 func (s *subject) forClientsAlone(service *corev1.Service) string {
 	_, kind := s.Manifests.Recognised(s.Set)
-	if onePrimary(kind) || profile.As[bool](s.fact("clientsDiscover")) || s.clientPort() == 0 || !s.Manifests.ForClients(service) || slices.ContainsFunc(s.Manifests.Objects, func(m scenarios.Manifest) bool {
+	if onePrimary(kind) || s.text(fact.ClientsDiscover) != "" || s.clientPort() == 0 || !s.Manifests.ForClients(service) || slices.ContainsFunc(s.Manifests.Objects, func(m scenarios.Manifest) bool {
 		other, is := m.Object.(*corev1.Service)
 		return is && other != service && !other.Spec.PublishNotReadyAddresses && s.Serves(other) && s.Manifests.ForClients(other)
 	}) {

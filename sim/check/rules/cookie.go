@@ -9,6 +9,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 )
 
@@ -18,7 +19,7 @@ const keepsMode = "fsGroupChangePolicy: OnRootMismatch"
 
 // cookieOpened finds such a file, the setting privateFile, on a disk.
 func cookieOpened(s *subject) []Spot {
-	file, security := s.text("privateFile"), s.Spec.Template.Spec.SecurityContext
+	file, security := s.text(fact.PrivateFile), s.Spec.Template.Spec.SecurityContext
 	if file == "" || security == nil || security.FSGroup == nil {
 		return nil
 	}
@@ -51,7 +52,7 @@ func (m *Manifests) refusesCookie(s *Set, t software.Trouble, away int) software
 	if away == s.Replicas {
 		ends = software.Down
 	}
-	return software.Outcome{Ends: ends, Says: "a new pod exits because " + path.Base(settingOf[string](m, s, "privateFile")) +
+	return software.Outcome{Ends: ends, Says: "a new pod exits because " + path.Base(settingOf(m, s, fact.PrivateFile)) +
 		" must be accessible by its owner only: the kubelet gave the fsGroup access to it"}
 }
 

@@ -4,6 +4,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/scenarios/software/profile/fact"
 )
 
 // copiers are the other sets whose pods copy the database of a set.
@@ -36,7 +37,7 @@ func (m *Manifests) family(s *Set) []*appsv1.StatefulSet {
 // Copied reports whether the set is a single primary whose replicas in other sets delete their data if it comes back empty, and whether a
 // monitor is to watch it.
 func (m *Manifests) Copied(s *Set) (is, watched bool) {
-	if s.Replicas != 1 || s.Said || !settingOf[bool](m, s, "emptiesReplicas") || len(m.copiers(s.StatefulSet)) == 0 {
+	if s.Replicas != 1 || s.Said || !settingOf(m, s, fact.EmptiesReplicas) || len(m.copiers(s.StatefulSet)) == 0 {
 		return false, false
 	}
 	return true, m.monitors(s) != nil

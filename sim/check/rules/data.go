@@ -11,6 +11,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
+	"statefulsim/scenarios/software/profile/fact"
 )
 
 // keeps reports whether the set runs something that has data to lose.
@@ -26,10 +27,10 @@ func (s *subject) keeps() bool {
 func (m *Manifests) Caches(s *Set) bool { return m.CachesAs(s) != "" }
 
 // CachesAs says why it is one, as a clause; "" if it is none.
-func (m *Manifests) CachesAs(s *Set) string { return settingOf[string](m, s, "cache") }
+func (m *Manifests) CachesAs(s *Set) string { return settingOf(m, s, fact.Cache) }
 
 // inMemory is the option with which the set's server writes nothing to a disk; "" if it has none such.
-func (s *subject) inMemory() string { return s.text("inMemory") }
+func (s *subject) inMemory() string { return s.text(fact.InMemory) }
 
 // noDataVolume finds databases whose data is gone with the pod: no claim template, and no other volume that outlives it.
 func noDataVolume(s *subject) []Spot {
@@ -60,7 +61,7 @@ func noDataVolume(s *subject) []Spot {
 	mount := s.dataMount()
 	onNode := func(m corev1.VolumeMount) bool { return s.volume(&m).HostPath != nil }
 	switch {
-	case s.stores() && settingOf[bool](s.Manifests, s.Set, "logless"): // it writes nothing that it could find again
+	case s.stores() && settingOf(s.Manifests, s.Set, fact.Logless): // it writes nothing that it could find again
 		return nil
 	case mount != nil && onNode(*mount), mount == nil && s.home(s.Set) == "" && slices.ContainsFunc(c.VolumeMounts, onNode): // it may be there
 		return nil
@@ -68,10 +69,10 @@ func noDataVolume(s *subject) []Spot {
 	found := s.newClaim(mount)
 	found.heed = s.inOrder()
 	switch {
-	case s.text("mayBeCache") != "":
-		found.Severity, found.heed = Should, s.text("mayBeCache")
-	case s.text("losesLittle") != "":
-		found.Severity, found.Why = Should, s.text("losesLittle")
+	case s.text(fact.MayBeCache) != "":
+		found.Severity, found.heed = Should, s.text(fact.MayBeCache)
+	case s.text(fact.LosesLittle) != "":
+		found.Severity, found.Why = Should, s.text(fact.LosesLittle)
 	case mount != nil && s.stores():
 		found.Severity, found.Why = Should, "The newest data exists only there until it is uploaded."
 		found.What = fmt.Sprintf("data that %s has not yet uploaded to its object store is in %s, an emptyDir, and is lost with the pod", c.Name, mount.MountPath)
@@ -114,7 +115,7 @@ func (s *subject) newClaim(mount *corev1.VolumeMount) Spot {
 	scratch := slices.DeleteFunc(slices.Clone(c.VolumeMounts), func(m corev1.VolumeMount) bool { return s.volume(&m).EmptyDir == nil })
 	if mounts := s.laid(name); mounts != "" {
 		found.YAML, found.elsewhere, found.also = claimTemplate(name, ""), elsewhere{s.container(), mounts}, "the container "+c.Name
-	} else if len(scratch) == 1 && s.text("dataDir") == "" { // a claim that nothing mounts could not be tried
+	} else if len(scratch) == 1 && s.text(fact.DataDir) == "" { // a claim that nothing mounts could not be tried
 		found.YAML = claimTemplate(scratch[0].Name, found.aside("in place of the volume "+scratch[0].Name+", if the data is there"))
 		found.elsewhere, found.Unknown = s.without(&scratch[0]), "whether the data is in "+scratch[0].MountPath
 	} else {
@@ -196,7 +197,7 @@ func oneClaim(s *subject) []Spot {
 	found := Spot{Path: fmt.Sprintf("%s.volumes[%d].persistentVolumeClaim", PodSpec, at), Into: "spec", YAML: claimTemplate(mount.Name, "in place of the volume "+mount.Name+": remove that from volumes"),
 		elsewhere: s.without(mount), Empties: true, Unknown: "which pod should get the existing data",
 		What: fmt.Sprintf("%d pods keep their data in one claim, %s", identity.Replicas(s.StatefulSet), s.volume(mount).PersistentVolumeClaim.ClaimName)}
-	if server := s.Server(s.Set); len(server.Across("dataDir")) > 1 {
+	if server := s.Server(s.Set); len(server.Across(fact.DataDir)) > 1 {
 		found.What += ", each in its own directory"
 		found.Why = "If that volume is lost, all of them lose their data."
 	}
@@ -204,7 +205,7 @@ func oneClaim(s *subject) []Spot {
 }
 
 // Uploads reports whether the set's pods are configured to put their data into an object store.
-func (m *Manifests) Uploads(s *Set) bool { return settingOf[bool](m, s, "uploads") }
+func (m *Manifests) Uploads(s *Set) bool { return settingOf(m, s, fact.Uploads) }
 
 // without takes the volume that is mounted out of the pods.
 func (s *subject) without(mount *corev1.VolumeMount) elsewhere {

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/software/profile/fact"
 )
 
 // StoredElsewhere reports whether a set has its data in a database or a store that is not in the manifests.
@@ -35,7 +36,7 @@ func (m *Manifests) leans(s *Set) bool {
 			}
 			return slices.ContainsFunc(d.Spec.Template.Spec.Containers, func(c corev1.Container) bool {
 				program := ProgramOf(&c)
-				return program != nil && program.Profile.Settings["irreplaceable"] != nil
+				return program != nil && program.Profile.Setting(fact.Irreplaceable) != nil
 			})
 		})
 	})

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 )
 
@@ -36,7 +36,7 @@ func (t *Tip) uploading() string {
 
 // stores reports whether the set's server puts its data into an object store.
 func (s *subject) stores() bool {
-	return s.Manifests.Uploads(s.Set) || profile.As[bool](s.fact("sharesStore"))
+	return s.Manifests.Uploads(s.Set) || settingOf(s.Manifests, s.Set, fact.SharesStore)
 }
 
 // buffers reports whether it has only the newest itself.
@@ -47,7 +47,7 @@ func (s *subject) buffers() bool {
 
 // mustUpload reports whether these go with the pod, unless it uploads them before it ends.
 func (s *subject) mustUpload() bool {
-	return s.buffers() && (!s.claims() || profile.As[bool](s.fact("logless")))
+	return s.buffers() && (!s.claims() || settingOf(s.Manifests, s.Set, fact.Logless))
 }
 
 // uploadsLast is how it ends for such a set if no pod is left that has a copy.

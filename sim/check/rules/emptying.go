@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/scenarios/software/profile/fact"
 	config "statefulsim/scenarios/software/settings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -33,7 +34,7 @@ func (e *emptying) runs(t software.Trouble) bool {
 func (s *subject) refills() bool {
 	lines := profile.Gather(s.Catalogue(), func(p *profile.Profile) []string { return p.Scripts.Clones })
 	lines = append(lines, "rsync", "tar", "*restore*", "* restore", "* clone")
-	return s.fact("primary").Value != "" || anyIs(slices.Concat(started(s.pod(0)), started(s.pod(1))), lines...)
+	return s.text(fact.Primary) != "" || anyIs(slices.Concat(started(s.pod(0)), started(s.pod(1))), lines...)
 }
 
 func isIn(file, dir string) bool {

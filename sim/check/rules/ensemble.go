@@ -9,6 +9,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/software/profile/fact"
 )
 
 // Ensemble are the sets whose pods are the members of one database, in the order of the manifests and the set itself among them: they run the same program,
@@ -100,7 +101,7 @@ func (m *Manifests) commonOf(all []*appsv1.StatefulSet, common map[string]string
 
 // together reports whether two sets of one software are members of one database.
 func (m *Manifests) together(one, other *Set) bool {
-	name, is := settingOf[string](m, one, "cluster"), settingOf[string](m, other, "cluster")
+	name, is := settingOf(m, one, fact.Cluster), settingOf(m, other, fact.Cluster)
 	if name != "" && is != "" && name != is {
 		return false
 	}

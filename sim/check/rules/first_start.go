@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	config "statefulsim/scenarios/software/settings"
 )
 
@@ -64,7 +65,7 @@ func (s *subject) uninterpreted() (spots []Spot) {
 
 // onceKept marks advice that makes data last as incomplete if the start script cannot cope with that, by the setting failsWithData.
 func (s *subject) onceKept(at *Spot) {
-	if command := s.text("failsWithData"); command != "" {
+	if command := s.text(fact.FailsWithData); command != "" {
 		at.What += "; but first make the start script skip " + command + " on a member that has data, or pods that keep theirs crash-loop"
 		at.Unknown = "how the start script can tell that it has joined before"
 	}
@@ -85,7 +86,7 @@ func (s *subject) atHome() int {
 // unowned finds a server that has to own its directory, by the setting ownsDataDir, but is not root and has a volume mounted there. A new
 // volume and a subPath belong to root, and an fsGroup changes the group alone (pkg/volume/volume_linux.go:changeFilePermission).
 func (s *subject) unowned() []Spot {
-	who := s.text("ownsDataDir")
+	who := s.text(fact.OwnsDataDir)
 	if who == "" || s.user() == 0 || s.atHome() < 0 {
 		return nil
 	}
@@ -103,7 +104,7 @@ func (s *subject) unowned() []Spot {
 // lostAndFound finds new databases that begin in the uppermost directory of a disk. On ext4, which most drivers use, that has a directory
 // lost+found (mkfs.ext4(8)), and some begin only in an empty one. A set that has data has got over that.
 func lostAndFound(s *subject) []Spot {
-	who := s.text("wantsEmpty")
+	who := s.text(fact.WantsEmpty)
 	if who == "" || s.atHome() < 0 || s.unowned() != nil { // whose fix is the same
 		return nil
 	}

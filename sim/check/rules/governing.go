@@ -11,6 +11,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/trace"
 )
 
@@ -137,7 +138,7 @@ func (s *subject) unpublished() *corev1.Service {
 		return nil
 	}
 	// A member that looks itself up finds its full name in its own pod.
-	gathered := s.gatheredBy(s.Set, s.Spec.ServiceName) && !settingOf[bool](s.Manifests, s.Set, "looksUpItself")
+	gathered := s.gatheredBy(s.Set, s.Spec.ServiceName) && !settingOf(s.Manifests, s.Set, fact.LooksUpItself)
 	if !s.Stores() || s.members() < 2 && !s.typed() || service == nil || service.Spec.ClusterIP != corev1.ClusterIPNone || service.Spec.PublishNotReadyAddresses || s.asksDNS() || !gathered && !s.onlyBy(service) && s.Manifests.lookedUp(s.Set) == "" && !s.typed() {
 		return nil
 	}

@@ -5,6 +5,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 )
 
 // noLiveness finds servers that stay as they are when they hang: nothing asks whether they live, or only whether their port is open or their process there. The kernel accepts
@@ -59,7 +60,7 @@ func (s *subject) staysDown() []Spot {
 	if !s.recognised() || c.LivenessProbe != nil || identity.Replicas(s.StatefulSet) != 1 || s.clientPort() == 0 || !s.listens(false) {
 		return nil
 	}
-	if s.fact("haltsWhenFull").Value == "" || !profile.As[bool](s.fact("restartResumes")) {
+	if s.text(fact.HaltsWhenFull) == "" || !settingOf(s.Manifests, s.Set, fact.RestartResumes) {
 		return nil
 	}
 	found := Spot{Path: s.container(), Into: s.container(), What: "container " + c.Name + " has no livenessProbe, and " + s.profile().Name + " stays down after its disk was full", MustHelp: true, Shows: []string{"disk-full"},

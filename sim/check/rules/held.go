@@ -10,6 +10,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/scenarios/software/shell"
 	"statefulsim/scenarios/software/waits"
 )
@@ -104,7 +105,7 @@ func (s *subject) needsItself(one *step, pod int) string {
 func (s *subject) opensPort(containers []corev1.Container, port int) bool {
 	return slices.ContainsFunc(containers, func(c corev1.Container) bool {
 		server := s.serverIn(&c)
-		return server != nil && profile.As[int64](server.Fact("port")) == int64(port) || namesPort(&c, int32(port))
+		return server != nil && profile.Value(server, fact.Port) == int64(port) || namesPort(&c, int32(port))
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	config "statefulsim/scenarios/software/settings"
 )
 
@@ -55,7 +56,7 @@ func (s *subject) misplacedDisk() []Spot {
 	case declared != "":
 		found.What, found.Why = found.What+"the data is in "+declared+", where the image mounts an empty directory of its own", ""
 		home = declared
-	case s.Server(s.Set).Fact("dataDir").Ground == config.Read:
+	case s.Server(s.Set).Fact(fact.DataDir).Ground == config.Read:
 		found.What += called + " is configured to keep the data in " + home + ", which is in the container"
 	default:
 		found.What += "this image of " + called + " keeps the data in " + home + ", which is in the container"
@@ -84,8 +85,8 @@ const unquote = "No shell reads the command, so the quotation mark becomes part 
 
 // logBeside finds disks that hold the data without the log of the newest changes, which the setting logDir names.
 func logBeside(s *subject) []Spot {
-	c, log, home := MainContainer(s.Set), s.text("logDir"), s.home(s.Set)
-	if log == "" || home == "" || s.Server(s.Set).Fact("logDir").Ground == config.Unknown || s.hiding(home) != "" {
+	c, log, home := MainContainer(s.Set), s.text(fact.LogDir), s.home(s.Set)
+	if log == "" || home == "" || s.Server(s.Set).Fact(fact.LogDir).Ground == config.Unknown || s.hiding(home) != "" {
 		return nil
 	}
 	number := func(mount *corev1.VolumeMount) int {
@@ -112,7 +113,7 @@ func logBeside(s *subject) []Spot {
 	default:
 		return nil
 	}
-	if has != nil && s.Replicas == 1 && settingOf[bool](s.Manifests, s.Set, "needsLogAfterStop") {
+	if has != nil && s.Replicas == 1 && settingOf(s.Manifests, s.Set, fact.NeedsLogAfterStop) {
 		found.heed = "The running pod loses its log when you apply this: first restart its container, which keeps the log and writes a snapshot."
 	}
 	return []Spot{found}
@@ -120,5 +121,5 @@ func logBeside(s *subject) []Spot {
 
 // MapsMuch reports whether the set's servers start only on nodes that let them map many files, and no container sees to that.
 func (m *Manifests) MapsMuch(s *Set) bool {
-	return s.Replicas > 0 && settingOf[bool](m, s, "mapsFiles")
+	return s.Replicas > 0 && settingOf(m, s, fact.MapsFiles)
 }

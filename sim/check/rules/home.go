@@ -11,6 +11,7 @@ import (
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	config "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/check/software"
 )
@@ -18,7 +19,7 @@ import (
 // This file says where a server's data is: in which directory, by the setting dataDir of its profile, and on which volume.
 
 // text returns a setting of the server; "" if its profile has none such.
-func (s *subject) text(name string) string { return settingOf[string](s.Manifests, s.Set, name) }
+func (s *subject) text(key fact.Key[string]) string { return settingOf(s.Manifests, s.Set, key) }
 
 // likelyHome returns the directory with the server's data; "" if that is not known. unless says what may set another, as a clause.
 func (s *subject) likelyHome() (dir, unless string) {
@@ -27,20 +28,20 @@ func (s *subject) likelyHome() (dir, unless string) {
 		return "", ""
 	}
 	server := s.Server(s.Set)
-	fact := server.Fact("dataDir")
-	dir, _, cut := strings.Cut(fact.Value, config.Hidden)
+	dataDir := server.Fact(fact.DataDir)
+	dir, _, cut := strings.Cut(dataDir.Value, config.Hidden)
 	switch {
 	case dir == "":
 		return "", ""
 	case cut: // such as a directory for each pod
 		dir = path.Dir(dir)
-	case fact.Ground == config.Default && server.Unread() != "":
+	case dataDir.Ground == config.Default && server.Unread() != "":
 		return "", ""
-	case fact.Ground != config.Unknown:
-	case server.Image == "" || server.Unread() != "" || server.Config().Env.Missing == nil || server.Profile.Settings["dataDir"].Unknown != "":
+	case dataDir.Ground != config.Unknown:
+	case server.Image == "" || server.Unread() != "" || server.Config().Env.Missing == nil || server.Profile.Setting(fact.DataDir).Unknown != "":
 		return "", ""
 	default:
-		unless = fact.Why
+		unless = dataDir.Why
 	}
 	if dir = path.Clean(dir); !path.IsAbs(dir) || dir == "/" {
 		return "", ""
@@ -103,7 +104,7 @@ func (s *subject) dataMount() *corev1.VolumeMount {
 	if program == nil {
 		return nil
 	}
-	dir, _, _ := strings.Cut(s.text("dataDir"), config.Hidden)
+	dir, _, _ := strings.Cut(s.text(fact.DataDir), config.Hidden)
 	if dir = cmp.Or(dir, program.Data); !path.IsAbs(dir) {
 		return nil
 	}
@@ -131,7 +132,7 @@ func (m *Manifests) beside(s *Set) (disk int, home string) {
 // containerd mounts a new empty directory there, unless the pod mounts something at exactly that path (containerd:
 // internal/cri/server/container_create.go:volumeMounts).
 func (s *subject) imageVolume(dir string) string {
-	for _, declared := range settingOf[[]string](s.Manifests, s.Set, "imageVolumes") {
+	for _, declared := range settingOf(s.Manifests, s.Set, fact.ImageVolumes) {
 		if dir != "" && profile.Within(dir, declared) {
 			return declared
 		}
@@ -193,7 +194,7 @@ func (s *subject) disks() (names []string) {
 // movedInto returns the fields of the container with which the server makes a directory of its own below a mount, by the setting
 // dataVariable; "" if it has none. That works for any user, and others who mount the volume find it as it was.
 func (s *subject) movedInto(mount string) string {
-	name, dir, is := strings.Cut(s.text("dataVariable"), "=")
+	name, dir, is := strings.Cut(s.text(fact.DataVariable), "=")
 	if !is {
 		return ""
 	}
@@ -215,11 +216,11 @@ func (s *subject) laid(volumes ...string) string {
 	if home == "" || s.unseen() != "" || strings.ContainsAny(home, `"'`) || strings.Contains(home, s.Pod(0)) {
 		return ""
 	}
-	if log := s.text("logDir"); log != "" && !software.Around(home, log) {
+	if log := s.text(fact.LogDir); log != "" && !software.Around(home, log) {
 		return "volumeMounts:" + mountOf(volumes[0], home, "data") + mountOf(volumes[min(1, len(volumes)-1)], log, "log")
 	}
 	switch env := s.movedInto(home); {
-	case s.text("wantsEmpty") == "":
+	case s.text(fact.WantsEmpty) == "":
 		return "volumeMounts:" + mountOf(volumes[0], home, "")
 	case env != "":
 		return env + "\nvolumeMounts:" + mountOf(volumes[0], home, "")

@@ -7,12 +7,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 )
 
 // controllers are the addresses at which the set's brokers look for them.
 func (s *subject) controllers() (addresses []string) {
-	for _, voter := range profile.As[[]string](s.fact("controllers")) {
+	for _, voter := range settingOf(s.Manifests, s.Set, fact.Controllers) {
 		addresses = append(addresses, voter[strings.LastIndex(voter, "@")+1:])
 	}
 	return addresses

@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	config "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/trace"
 )
@@ -25,7 +26,7 @@ func (m *Manifests) everywhere() (all []*Set) {
 
 // keeper is the set in which the set's members register, by their setting keeper; nil if the manifests have none.
 func (s *subject) keeper() *Set {
-	addresses := s.text("keeper")
+	addresses := s.text(fact.Keeper)
 	if addresses == "" {
 		return nil
 	}
@@ -56,7 +57,7 @@ func names(addresses string, service *corev1.Service) bool {
 func (s *subject) inOrder() string {
 	for _, set := range s.everywhere() {
 		member := &subject{set, s.Manifests}
-		keeper, ends := member.keeper(), member.text("emptyKeeper")
+		keeper, ends := member.keeper(), member.text(fact.EmptyKeeper)
 		if keeper == nil || ends == "" || (&subject{keeper, s.Manifests}).onItsDisk() {
 			continue
 		}

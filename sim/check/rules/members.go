@@ -10,6 +10,7 @@ import (
 
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	reading "statefulsim/scenarios/software/settings"
 )
 
@@ -34,7 +35,7 @@ func (m *Manifests) podsNamed(s *Set) (all []peer) {
 	if server == nil {
 		return nil
 	}
-	for _, a := range server.Addresses("peers", "primary", "advertises") {
+	for _, a := range server.Addresses(fact.Peers, fact.Primary, fact.Advertises) {
 		found := ofPod.FindStringSubmatch(a.Host)
 		if found == nil || !isKnown(found[3]) {
 			continue
@@ -70,10 +71,10 @@ func (m *Manifests) namesOwnPod(s *Set) bool {
 
 // bare is another member that the server knows by the name of its pod alone; "" if there is none, or DNS may know it.
 func (m *Manifests) bare(s *Set) string {
-	if !m.defines(s, "peers") {
+	if !m.defines(s, fact.Peers) {
 		return ""
 	}
-	for _, a := range m.Server(s).Addresses("peers") {
+	for _, a := range m.Server(s).Addresses(fact.Peers) {
 		if a.Port != "" && s.number(a.Host) > 0 && !m.findsAlone(s, a.Host) {
 			return a.Host
 		}
@@ -93,7 +94,7 @@ func (m *Manifests) findsAlone(s *Set, pod string) bool {
 // full name of a pod and its first part are known (pkg/kubelet/kubelet_pods.go:managedHostsFileContent).
 func (m *Manifests) lookedUp(s *Set) string {
 	service := (&subject{s, m}).governing()
-	if s.Replicas < 2 || !isHeadless(service) || service.Spec.PublishNotReadyAddresses || !settingOf[bool](m, s, "looksUpItself") {
+	if s.Replicas < 2 || !isHeadless(service) || service.Spec.PublishNotReadyAddresses || !settingOf(m, s, fact.LooksUpItself) {
 		return ""
 	}
 	for _, p := range m.peers(s) {
@@ -110,7 +111,7 @@ func isHeadless(service *corev1.Service) bool {
 
 // typed reports whether someone types the names of the members: most write POD.SERVICE, which each member then looks up when it starts.
 func (s *subject) typed() bool {
-	return settingOf[bool](s.Manifests, s.Set, "looksUpItself") && s.once(s.Set) != ""
+	return settingOf(s.Manifests, s.Set, fact.LooksUpItself) && s.once(s.Set) != ""
 }
 
 // gatheredBy reports whether the members of a set are known to find each other by the names of a Service.
@@ -122,7 +123,7 @@ func (m *Manifests) gatheredBy(s *Set, service string) bool {
 			return len(labels) > 1 && s.number(labels[0]) >= 0 && labels[1] == service
 		})
 	}
-	return slices.ContainsFunc(server.Addresses("peers", "primary", "advertises"), func(a profile.Address) bool {
+	return slices.ContainsFunc(server.Addresses(fact.Peers, fact.Primary, fact.Advertises), func(a profile.Address) bool {
 		labels := strings.Split(ofPod.ReplaceAllString(a.Host, "$3"), ".")
 		return labels[0] == service
 	})
@@ -130,24 +131,24 @@ func (m *Manifests) gatheredBy(s *Set, service string) bool {
 
 // joins reports whether something in the manifests would make more members of a set one database with those that are there.
 func (m *Manifests) joins(s *Set) bool {
-	if m.defines(s, "admits") {
-		return settingOf[bool](m, s, "admits")
+	if m.defines(s, fact.Admits) {
+		return settingOf(m, s, fact.Admits)
 	}
 	_, kind := m.Recognised(s)
-	return (&subject{s, m}).unseeded() == nil && (kind.Registers || settingOf[string](m, s, "keeper") != "" || len(settingOf[[]string](m, s, "peers")) > 0)
+	return (&subject{s, m}).unseeded() == nil && (kind.Registers || settingOf(m, s, fact.Keeper) != "" || len(settingOf(m, s, fact.Peers)) > 0)
 }
 
 // TakenAsJoined reports whether several members that vote are taken for one cluster although the manifests do not say how they find each other.
 func (m *Manifests) TakenAsJoined(s *Set) bool {
 	_, kind := m.Recognised(s)
-	return kind.Votes && s.Replicas > 1 && !s.Said && m.mode(s).Once == "" && !settingOf[bool](m, s, "formed") && !m.joins(s)
+	return kind.Votes && s.Replicas > 1 && !s.Said && m.mode(s).Once == "" && !settingOf(m, s, fact.Formed) && !m.joins(s)
 }
 
 // unseeded finds members whose only seeds are Services with an address of their own, so that none takes itself for a seed.
 func (sub *subject) unseeded() []Spot {
 	m, s := sub.Manifests, sub.Set
-	seeds := settingOf[[]string](m, s, "peers")
-	if len(seeds) == 0 || !settingOf[bool](m, s, "seedsAreMembers") {
+	seeds := settingOf(m, s, fact.Peers)
+	if len(seeds) == 0 || !settingOf(m, s, fact.SeedsAreMembers) {
 		return nil
 	}
 	for _, seed := range seeds {
@@ -165,4 +166,4 @@ func (sub *subject) unseeded() []Spot {
 }
 
 // Outgrown says why a new cluster may never form; "" if nothing is known against that.
-func (m *Manifests) Outgrown(s *Set) string { return settingOf[string](m, s, "neverForms") }
+func (m *Manifests) Outgrown(s *Set) string { return settingOf(m, s, fact.NeverForms) }

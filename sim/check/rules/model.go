@@ -10,6 +10,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 )
 
@@ -27,7 +28,7 @@ func (m *Manifests) Model(s *Set) string {
 	if runs == "" || m.Shares(s) != "" || kind == software.Alone && m.ToldElsewhere(s) { // what a single server keeps depends on its settings
 		return ""
 	}
-	if service := (&subject{s, m}).governing(); settingOf[bool](m, s, "readyOnlyUnsealed") && s.Replicas > 1 && (service == nil || !service.Spec.PublishNotReadyAddresses) {
+	if service := (&subject{s, m}).governing(); settingOf(m, s, fact.ReadyOnlyUnsealed) && s.Replicas > 1 && (service == nil || !service.Spec.PublishNotReadyAddresses) {
 		return "" // its model would be Ready only with a leader, which it could not find
 	}
 	keepers := slices.DeleteFunc(m.Ensemble(s), m.arbiters)
@@ -39,15 +40,15 @@ func (m *Manifests) Model(s *Set) string {
 	case KindOf(runs) == software.Watched.Runs:
 		runs += m.sentinelOptions(s)
 	}
-	return strings.TrimSuffix(runs+","+settingOf[string](m, s, "modelOptions"), ",")
+	return strings.TrimSuffix(runs+","+settingOf(m, s, fact.ModelOptions), ",")
 }
 
 // arbiters reports whether the pods of a set only vote.
-func (m *Manifests) arbiters(s *Set) bool { return settingOf[bool](m, s, "arbiter") }
+func (m *Manifests) arbiters(s *Set) bool { return settingOf(m, s, fact.Arbiter) }
 
 // sentinelOptions returns those of a watched set. Monitors that run elsewhere keep nothing on its volumes.
 func (m *Manifests) sentinelOptions(s *Set) (options string) {
-	if m.Scripted(s) || settingOf[bool](m, s, "asksRole") {
+	if m.Scripted(s) || settingOf(m, s, fact.AsksRole) {
 		options = ",start=" + lang.StartAsk
 	}
 	if m.SentinelsApart(s) {

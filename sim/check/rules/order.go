@@ -9,6 +9,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	config "statefulsim/scenarios/software/settings"
 )
 
@@ -33,10 +34,10 @@ func (s *subject) firstBegins() bool {
 	joining := append(profile.Gather(s.Catalogue(), func(p *profile.Profile) []string { return slices.Concat(p.Scripts.Joins, p.Scripts.Clones) }),
 		"peer[-_]finder", "* -on-start", "rsync")
 	switch {
-	case s.profile().Traits.JoinsInTurn, profile.As[bool](s.fact("joinsInTurn")), kind.FirstBegins,
+	case s.profile().Traits.JoinsInTurn, settingOf(s.Manifests, s.Set, fact.JoinsInTurn), kind.FirstBegins,
 		anyIs(slices.Concat(first, second, profile.Distinct(s.hooked(MainContainer(s.Set), postStart))), joining...):
 		return true
-	case settingOf[int64](s.Manifests, s.Set, "founders") > 0:
+	case settingOf(s.Manifests, s.Set, fact.Founders) > 0:
 		return false // as many have to see each other, whoever is there first
 	}
 	names := s.hostNames()

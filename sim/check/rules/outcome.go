@@ -7,6 +7,7 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 
 	corev1 "k8s.io/api/core/v1"
@@ -74,7 +75,7 @@ func (m *Manifests) unmodelled(s *Set, t software.Trouble, hits []int) software.
 }
 
 // SinceSnapshot says what a server loses that writes only snapshots.
-func (m *Manifests) SinceSnapshot(s *Set) string { return settingOf[string](m, s, "sinceSnapshot") }
+func (m *Manifests) SinceSnapshot(s *Set) string { return settingOf(m, s, fact.SinceSnapshot) }
 
 // Rolled is how it ends for a set if each member is replaced as soon as the one before is Ready: not as simulated if that does not mean that all copies of the data
 // are complete again, or, if they get another version, that they serve.
@@ -83,7 +84,7 @@ func (m *Manifests) Rolled(s *Set, updated bool) software.Outcome {
 	if updated && program != nil && !s.Said && s.Replicas > 1 && program.MixedVersions != "" && kind.Copies {
 		return software.Outcome{Ends: software.NotSimulated, Says: program.MixedVersions}
 	}
-	if program == nil || s.Said || s.Divides() || s.Replicas < 2 || kind.Keeps() || !settingOf[bool](m, s, "readyTooEarly") {
+	if program == nil || s.Said || s.Divides() || s.Replicas < 2 || kind.Keeps() || !settingOf(m, s, fact.ReadyTooEarly) {
 		return software.Outcome{}
 	}
 	return software.Outcome{Ends: software.NotSimulated, Says: "a pod is Ready before the data is fully replicated again, so the next pod may stop too early: sim does not simulate which data stays available"}
@@ -114,8 +115,8 @@ func (m *Manifests) forgets(s *Set, t software.Trouble) (why string, newest bool
 		return fmt.Sprintf("its data was in the emptyDir %s, which went with the pod", name), false
 	}
 	// Most servers that end in order write all to their data first.
-	if found := logBeside(&subject{s, m}); len(found) > 0 && found[0].Severity == "" && (settingOf[bool](m, s, "needsLogAfterStop") || !slices.Contains(stopped, t)) {
-		log := settingOf[string](m, s, "logDir")
+	if found := logBeside(&subject{s, m}); len(found) > 0 && found[0].Severity == "" && (settingOf(m, s, fact.NeedsLogAfterStop) || !slices.Contains(stopped, t)) {
+		log := settingOf(m, s, fact.LogDir)
 		switch inPod := slices.ContainsFunc(MainContainer(s).VolumeMounts, func(m corev1.VolumeMount) bool { return holds(&m, log) }); {
 		case !inPod:
 			return fmt.Sprintf("its write-ahead log, %s, is not on a disk, so it is lost whenever the container restarts", log), true
@@ -178,7 +179,7 @@ func (m *Manifests) Unlike(s *Set, t software.Trouble, silent bool) (figures []s
 	if program != nil && program.Profile.Probes.Slow && !s.Said && s.Replicas == 1 { // the simulated one starts at once
 		figures = append(figures, "outage", "recovery")
 	}
-	if !s.Modelled() && slices.Contains(settingOf[[]string](m, s, "unsyncedAfter"), t.String()) {
+	if !s.Modelled() && slices.Contains(settingOf(m, s, fact.UnsyncedAfter), t.String()) {
 		figures = append(figures, "lost")
 	}
 	if s.Stores() && m.Split(s) { // a part of a database, which has a leader in the simulation, and none in truth

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/trace"
 )
 
@@ -83,12 +84,12 @@ func lostOutside(s *subject) (spots []Spot) {
 
 // loses says how a database outside the sets loses its data; nil if it does not, or that is not known.
 func (s *subject) loses() *Spot {
-	c, flag := MainContainer(s.Set), func(name string) bool { return settingOf[bool](s.Manifests, s.Set, name) }
-	if s.Replicas > 1 || s.founds() || s.inMemory() != "" || s.text("mayBeCache") != "" && !flag("appendOnly") { // others may have the same data
+	c, flag := MainContainer(s.Set), func(key fact.Key[bool]) bool { return settingOf(s.Manifests, s.Set, key) }
+	if s.Replicas > 1 || s.founds() || s.inMemory() != "" || s.text(fact.MayBeCache) != "" && !flag(fact.AppendOnly) { // others may have the same data
 		return nil
 	}
 	found := &Spot{Path: "spec", Into: "spec", whole: []string{"strategy"}, Severity: Should}
-	if flag("irreplaceable") {
+	if flag(fact.Irreplaceable) {
 		found.Severity = Must
 	}
 	if lost := noDataVolume(s); lost != nil && strings.ContainsAny(s.home(s.Set), `"'`) { // which volume it needs depends on that

@@ -3,12 +3,13 @@ package rules
 import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/words"
+	"statefulsim/scenarios/software/profile/fact"
 )
 
 // oneIdentity says what keeps more members from joining the only one: the manifests give all pods one value of the settings that the profile
 // lists in ownSettings. It is "" if nothing is known.
 func (s *subject) oneIdentity(more *Set) string {
-	if names := settingOf[[]string](s.Manifests, more, "ownSettings"); len(names) > 0 {
+	if names := settingOf(s.Manifests, more, fact.OwnSettings); len(names) > 0 {
 		return "each replica needs its own " + words.And(names)
 	}
 	return ""
@@ -16,7 +17,7 @@ func (s *subject) oneIdentity(more *Set) string {
 
 // noTwin finds a lone server of a kind whose replicas each do the whole job, by the setting withoutTwin.
 func noTwin(s *subject) []Spot {
-	says := s.text("withoutTwin")
+	says := s.text(fact.WithoutTwin)
 	if says == "" || identity.Replicas(s.StatefulSet) != 1 {
 		return nil
 	}

@@ -17,6 +17,7 @@ import (
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
 )
@@ -31,7 +32,7 @@ func (s *subject) user() int64 {
 	if user := profile.RunAsUser(&s.Spec.Template.Spec, c); user != nil {
 		return *user
 	}
-	return cmp.Or(settingOf[int64](s.Manifests, s.Set, "imageUser"), software.User(c.Image))
+	return cmp.Or(settingOf(s.Manifests, s.Set, fact.ImageUser), software.User(c.Image))
 }
 
 // mayWrite reports whether something lets the server write to a new volume, whoever it runs as. OpenShift gives each pod a group.
@@ -83,7 +84,7 @@ func rootsVolume(s *subject) []Spot {
 		} else {
 			found[0].Why = "Root owns a new disk. The server keeps exiting with \"permission denied\"."
 		}
-		if denied := s.text("deniedWrites"); denied != "" && !s.Caches(s.Set) {
+		if denied := s.text(fact.DeniedWrites); denied != "" && !s.Caches(s.Set) {
 			found[0].Why = "Root owns a new disk. " + denied
 			found[0].heed = "The server may be able to write anyway if the claim's class creates world-writable directories, as local-path does. fsGroup does no harm there."
 		}

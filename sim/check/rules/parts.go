@@ -12,6 +12,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/software/profile/fact"
 )
 
 // Divides reports whether the set runs as a database that cuts its data into parts.
@@ -38,8 +39,8 @@ type Duty struct {
 // Duty returns that of the set's members.
 func (m *Manifests) Duty(s *Set) Duty {
 	defer m.Remember()()
-	does := func(name string) bool { return !m.defines(s, name) || settingOf[bool](m, s, name) }
-	return Duty{append([]string(nil), settingOf[[]string](m, s, "roles")...), does("elects"), does("holds") && !m.onlyVotes(s)}
+	does := func(key fact.Key[bool]) bool { return !m.defines(s, key) || settingOf(m, s, key) }
+	return Duty{append([]string(nil), settingOf(m, s, fact.Roles)...), does(fact.Elects), does(fact.Holds) && !m.onlyVotes(s)}
 }
 
 // holders returns the sets that keep the parts of the set's database, and how many pods they have.
@@ -76,7 +77,7 @@ func (m *Manifests) Parted(s *Set) string {
 	all := m.Ensemble(s)
 	holders, _ := m.holders(s)
 	head := slices.IndexFunc(all, func(part *Set) bool {
-		return m.Duty(part).Elects || settingOf[string](m, part, "keeper") != ""
+		return m.Duty(part).Elects || settingOf(m, part, fact.Keeper) != ""
 	})
 	if head < 0 || holders == nil || slices.ContainsFunc(all, func(part *Set) bool { return m.Shares(part) != "" }) {
 		return ""
@@ -109,7 +110,7 @@ func (m *Manifests) Load(s *Set) (data, ingest string) {
 	room, most := int64(usualIngest*secondsToFill), int64(lang.UsualData)
 	holders, _ := m.holders(s)
 	for _, set := range holders {
-		if limit := MainContainer(set).Resources.Limits.Memory().Value(); limit > 0 && settingOf[bool](m, set, "dataInMemory") {
+		if limit := MainContainer(set).Resources.Limits.Memory().Value(); limit > 0 && settingOf(m, set, fact.DataInMemory) {
 			most = min(most, limit/2)
 		}
 		for _, claim := range set.Spec.VolumeClaimTemplates {
@@ -134,10 +135,10 @@ func inBytes(n int64) string {
 
 // Keeper returns the set in which the members keep their map; nil if they do not, or the manifests do not have it.
 func (m *Manifests) Keeper(s *Set) *Set {
-	if m.preset(s) == "" || !m.defines(s, "keeper") {
+	if m.preset(s) == "" || !m.defines(s, fact.Keeper) {
 		return nil
 	}
-	hosts := m.Server(s).Addresses("keeper")
+	hosts := m.Server(s).Addresses(fact.Keeper)
 	for i := range m.Sets {
 		other := &m.Sets[i]
 		if len(hosts) == 0 || other.Replicas == 0 || other.Namespace != s.Namespace || (&subject{other, m}).governing() == nil {
@@ -155,11 +156,11 @@ func (m *Manifests) seededTogether(one, other *Set) bool {
 	if m.preset(one) == "" || m.preset(one) != m.preset(other) {
 		return false
 	}
-	if settingOf[bool](m, one, "joinedByService") && m.servedTogether(one, other) {
+	if settingOf(m, one, fact.JoinedByService) && m.servedTogether(one, other) {
 		return true
 	}
-	if keeper := settingOf[string](m, one, "keeper"); keeper != "" {
-		return keeper == settingOf[string](m, other, "keeper")
+	if keeper := settingOf(m, one, fact.Keeper); keeper != "" {
+		return keeper == settingOf(m, other, fact.Keeper)
 	}
 	reaches := func(s, to *Set) bool {
 		return s.StatefulSet == to.StatefulSet || m.Server(s).Names(m.Server(to).Workload)
@@ -171,7 +172,7 @@ func (m *Manifests) seededTogether(one, other *Set) bool {
 
 // servedTogether reports whether a Service leads clients to two sets. If these were two clusters, each connection would find other data.
 func (m *Manifests) servedTogether(one, other *Set) bool {
-	ports := []int32{m.Program(one).Port, int32(settingOf[int64](m, one, "port"))}
+	ports := []int32{m.Program(one).Port, int32(settingOf(m, one, fact.Port))}
 	forClients := func(p corev1.ServicePort) bool {
 		return slices.Contains(ports, p.Port) || slices.Contains(ports, p.TargetPort.IntVal)
 	}
@@ -209,16 +210,16 @@ func (m *Manifests) WrittenElsewhere(s *Set) bool {
 
 // OnlyControls reports whether the set's members only keep the map of the parts, and take no requests of clients.
 func (m *Manifests) OnlyControls(s *Set) bool {
-	return s.Divides() && settingOf[bool](m, s, "refusesClients")
+	return s.Divides() && settingOf(m, s, fact.RefusesClients)
 }
 
 // KnowsZones reports whether a database in parts is configured to keep the copies of a part in different zones.
-func (m *Manifests) KnowsZones(s *Set) bool { return settingOf[bool](m, s, "knowsZones") }
+func (m *Manifests) KnowsZones(s *Set) bool { return settingOf(m, s, fact.KnowsZones) }
 
 // SyncsEachWrite reports whether it is configured to sync a write before it acknowledges it.
-func (m *Manifests) SyncsEachWrite(s *Set) bool { return settingOf[bool](m, s, "syncsEachWrite") }
+func (m *Manifests) SyncsEachWrite(s *Set) bool { return settingOf(m, s, fact.SyncsEachWrite) }
 
 // NeedsAllParts reports whether it refuses all keys while any part is offline.
 func (m *Manifests) NeedsAllParts(s *Set) bool {
-	return m.preset(s) != "" && settingOf[bool](m, s, "needsAllParts")
+	return m.preset(s) != "" && settingOf(m, s, fact.NeedsAllParts)
 }

@@ -7,6 +7,7 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	reading "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/database/partitions/slots"
 )
@@ -33,11 +34,11 @@ func (m *Manifests) Copies(s *Set) Copies {
 		return Copies{}
 	}
 	server := m.Server(holders[0]).Among(pods)
-	f := server.Fact("copies")
-	c := Copies{N: int(profile.As[int64](f)), From: server.Fact("copiesFrom").Value, single: server.Fact("oneCopy").Value,
-		read: profile.As[bool](server.Fact("modelReadsCopies")), unknown: f.Ground == reading.Unknown, better: min(pods, 3)}
-	if better := server.Fact("betterCopies"); better.Typed != nil {
-		c.better = int(profile.As[int64](better))
+	f := server.Fact(fact.Copies)
+	c := Copies{N: int(profile.As(f, fact.Copies)), From: server.Fact(fact.CopiesFrom).Value, single: server.Fact(fact.OneCopy).Value,
+		read: profile.Value(server, fact.ModelReadsCopies), unknown: f.Ground == reading.Unknown, better: min(pods, 3)}
+	if server.Profile.Setting(fact.BetterCopies) != nil {
+		c.better = int(profile.Value(server, fact.BetterCopies))
 	}
 	_, kind := m.Recognised(s)
 	switch primaries := slots.PrimariesOf((&subject{s, m}).rosters()); {
@@ -45,7 +46,7 @@ func (m *Manifests) Copies(s *Set) Copies {
 		c.From, c.read = "your answer", false
 	case c.N < 1:
 		c.N, c.From = 3, "the usual number"
-	case kind.Slotted() && f.Ground != reading.Read && !profile.As[bool](server.Fact("copiesChosen")) && primaries >= 3 && pods%primaries == 0 && pods > primaries:
+	case kind.Slotted() && f.Ground != reading.Read && !profile.Value(server, fact.CopiesChosen) && primaries >= 3 && pods%primaries == 0 && pods > primaries:
 		c.N, c.From, c.single = pods/primaries, "the names and sizes of the sets", ""
 	}
 	if c.read = c.read && (c.N <= 3 || c.N <= holders[0].Replicas); c.N > pods {
@@ -84,16 +85,16 @@ func oneCopy(s *subject) []Spot {
 
 // inSyncAtOdds finds a number of copies in sync that spares none, or that lets one copy acknowledge a write alone.
 func inSyncAtOdds(s *subject) []Spot {
-	if !s.speaks() || !s.defines(s.Set, "minInSync") {
+	if !s.speaks() || !s.defines(s.Set, fact.MinInSync) {
 		return nil
 	}
 	server := s.Server(s.Set)
-	f, copies := server.Fact("minInSync"), s.Copies(s.Set)
+	f, copies := server.Fact(fact.MinInSync), s.Copies(s.Set)
 	if f.Ground == reading.Unknown || copies.unknown {
 		return nil
 	}
 	_, brokers := s.holders(s.Set)
-	least, name := int(profile.As[int64](f)), cmp.Or(server.Profile.Settings["minInSync"].Keys...)
+	least, name := int(profile.As(f, fact.MinInSync)), cmp.Or(server.Profile.Setting(fact.MinInSync).Keys...)
 	found := Spot{Path: s.container(), Supposes: fmt.Sprintf("minInSync=%d", copies.N/2+1)}
 	fix := fmt.Sprintf("%s=%d", name, copies.N/2+1)
 	switch {
@@ -101,7 +102,7 @@ func inSyncAtOdds(s *subject) []Spot {
 		found.What = fmt.Sprintf("%s is %d and a topic has %d copies", name, least, copies.N)
 		found.Why = "While any broker with a copy is down, even for a restart, its partitions refuse writes with acks=all."
 		if copies.N == 2 {
-			fix, found.Supposes = cmp.Or(server.Profile.Settings["copies"].Keys...)+"=3", "copies=3"
+			fix, found.Supposes = cmp.Or(server.Profile.Setting(fact.Copies).Keys...)+"=3", "copies=3"
 		}
 		if brokers < 3 {
 			fix, found.Supposes = "three brokers and "+fix, ""
@@ -119,7 +120,7 @@ func inSyncAtOdds(s *subject) []Spot {
 // spare returns how many copies of a part may be away while it takes writes.
 func (s *subject) spare() int {
 	copies := s.Copies(s.Set).N
-	if needed := settingOf[int64](s.Manifests, s.Set, "copiesNeeded"); needed > 0 {
+	if needed := settingOf(s.Manifests, s.Set, fact.CopiesNeeded); needed > 0 {
 		return copies - int(needed)
 	}
 	return (copies - 1) / 2

@@ -7,6 +7,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"statefulsim/controller/words"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 )
 
@@ -63,7 +64,7 @@ const catchUp = 60
 // updateOutruns finds sets whose rollout waits for nothing but the readinessProbe, although a member is Ready before its copies are in sync.
 func updateOutruns(s *subject) []Spot {
 	if !s.Divides() || s.preset(s.Set) == "" || s.Replicas < 2 || !s.Duty(s.Set).Holds || s.Copies(s.Set).N < 2 ||
-		s.Spec.UpdateStrategy.Type == appsv1.OnDeleteStatefulSetStrategyType || s.Spec.MinReadySeconds > 0 || !settingOf[bool](s.Manifests, s.Set, "readyTooEarly") {
+		s.Spec.UpdateStrategy.Type == appsv1.OnDeleteStatefulSetStrategyType || s.Spec.MinReadySeconds > 0 || !settingOf(s.Manifests, s.Set, fact.ReadyTooEarly) {
 		return nil
 	}
 	found := within("spec", "a pod is Ready before its copies are in sync, and nothing makes a rollout wait for them",
@@ -87,7 +88,7 @@ func (s *subject) startsLater() string {
 // copiesShareZone finds databases that have several members in one of three zones, and do not know which.
 func copiesShareZone(s *subject) []Spot {
 	const zones = 3
-	setting := settingOf[string](s.Manifests, s.Set, "zoneSetting")
+	setting := settingOf(s.Manifests, s.Set, fact.ZoneSetting)
 	if setting == "" || s.OneZone || !s.speaks() || s.toldElsewhere() || s.KnowsZones(s.Set) {
 		return nil
 	}
@@ -100,7 +101,7 @@ func copiesShareZone(s *subject) []Spot {
 // unkept finds databases without a volume for their data.
 func unkept(s *subject) []Spot {
 	spots := noDataVolume(s)
-	if why := settingOf[string](s.Manifests, s.Set, "withoutVolume"); why != "" && len(spots) > 0 {
+	if why := settingOf(s.Manifests, s.Set, fact.WithoutVolume); why != "" && len(spots) > 0 {
 		spots[0].Why = why
 	}
 	return spots

@@ -7,6 +7,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 )
 
 const (
@@ -40,7 +41,7 @@ func asksController(s *subject) []Spot {
 	}
 	asked, gathers := numberOf(c, c.ReadinessProbe), service != nil && service.Spec.PublishNotReadyAddresses
 	if !gathers || s.Spec.PodManagementPolicy != appsv1.ParallelPodManagement || asked == s.clientPort() || s.clientPort() == 0 ||
-		!slices.Contains(profile.As[[]string](s.fact("controllerPorts")), fmt.Sprint(asked)) {
+		!slices.Contains(settingOf(s.Manifests, s.Set, fact.ControllerPorts), fmt.Sprint(asked)) {
 		return nil
 	}
 	return one(s.container()+".readinessProbe.tcpSocket.port",

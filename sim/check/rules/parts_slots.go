@@ -6,6 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/internal/database/partitions/slots"
 	"statefulsim/sim/internal/workload"
 )
@@ -63,10 +64,10 @@ func neverShareNode(s *Set, with []*Set) bool {
 func stopsAsPrimary(s *subject) []Spot {
 	c := MainContainer(s.Set)
 	if _, kind := s.Recognised(s.Set); !s.Divides() || !kind.Slotted() || s.Copies(s.Set).N < 2 || s.toldElsewhere() ||
-		c.Lifecycle != nil && c.Lifecycle.PreStop != nil || settingOf[bool](s.Manifests, s.Set, "handsOver") {
+		c.Lifecycle != nil && c.Lifecycle.PreStop != nil || settingOf(s.Manifests, s.Set, fact.HandsOver) {
 		return nil
 	}
-	found := within(s.container(), "a primary stops without handing its slots to a replica", settingOf[string](s.Manifests, s.Set, "handOverHook"))
+	found := within(s.container(), "a primary stops without handing its slots to a replica", settingOf(s.Manifests, s.Set, fact.HandOverHook))
 	found[0].Why = slotsWait
 	if found[0].YAML == "" {
 		found[0].What += " (fix: a preStop hook that asks a replica to take over and waits for it)"
@@ -76,7 +77,7 @@ func stopsAsPrimary(s *subject) []Spot {
 
 // staleAddresses finds members that know each other only by the addresses of their last pods.
 func staleAddresses(s *subject) []Spot {
-	if !s.slotted() || !s.claims() || !s.defines(s.Set, "findsAgain") || settingOf[bool](s.Manifests, s.Set, "findsAgain") {
+	if !s.slotted() || !s.claims() || !s.defines(s.Set, fact.FindsAgain) || settingOf(s.Manifests, s.Set, fact.FindsAgain) {
 		return nil
 	}
 	found := one(s.container(), "the members know each other only by the IP addresses in nodes.conf (fix: a start script"+s.inAllSets()+

@@ -12,6 +12,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 )
 
 // service is one of the manifests; nil if they do not have it.
@@ -38,7 +39,7 @@ func (m *Manifests) strangers(s *Set) (why string, found []Spot) {
 	if identity.Replicas(s.StatefulSet) < 2 && !s.Stores() {
 		return "", nil
 	}
-	if identity.Replicas(s.StatefulSet) < 2 && settingOf[bool](m, s, "standsAlone") {
+	if identity.Replicas(s.StatefulSet) < 2 && settingOf(m, s, fact.StandsAlone) {
 		return "", nil
 	}
 	sub := &subject{s, m}
@@ -110,12 +111,12 @@ func namesOf(s *Set) string {
 
 // miscounted finds members that are configured with more than there are.
 func (s *subject) miscounted() []Spot {
-	n, replicas := int(settingOf[int64](s.Manifests, s.Set, "declaredMembers")), identity.Replicas(s.StatefulSet)
+	n, replicas := int(settingOf(s.Manifests, s.Set, fact.DeclaredMembers)), identity.Replicas(s.StatefulSet)
 	if n <= replicas {
 		return nil
 	}
 	what := fmt.Sprintf("%s is configured for %d members (%s), but replicas is %d",
-		MainContainer(s.Set).Name, n, s.Server(s.Set).Fact("declaredMembers").From.Name, replicas)
+		MainContainer(s.Set).Name, n, s.Server(s.Set).Fact(fact.DeclaredMembers).From.Name, replicas)
 	found := one("spec.replicas", what, fmt.Sprintf("replicas: %d", n))
 	found[0].Severity, found[0].Why = Should, "If they wait for a majority of that number, none of them ever serves."
 	return found
@@ -135,12 +136,12 @@ func peersUnknown(s *subject) []Spot {
 
 // heavy finds a member that has as many votes as all others together, or more: without it they have no majority. votes is 0 if there is none.
 func (m *Manifests) heavy(s *Set) (votes, all, who int) {
-	if s.Replicas < 2 || !m.defines(s, "votes") {
+	if s.Replicas < 2 || !m.defines(s, fact.Votes) {
 		return 0, 0, 0
 	}
-	weights := m.Server(s).OfEachPod("votes")
+	weights := m.Server(s).OfEachPod(fact.Votes)
 	for i, f := range weights {
-		weight := int(profile.As[int64](f))
+		weight := int(profile.As(f, fact.Votes))
 		if all += weight; weight > votes {
 			votes, who = weight, i
 		}
@@ -224,7 +225,7 @@ func (m *Manifests) Deadlock(s *Set) string {
 
 // abroad finds a pod that the members are configured to find in another namespace than its set is in, where each has to find its own address.
 func (m *Manifests) abroad(s *Set) (why string, found []Spot) {
-	if !settingOf[bool](m, s, "oneNamespace") {
+	if !settingOf(m, s, fact.OneNamespace) {
 		return "", nil
 	}
 	own := s.Manifest.ExplicitNamespace()
@@ -244,7 +245,7 @@ func (m *Manifests) abroad(s *Set) (why string, found []Spot) {
 // renamed is what to write so that a variable of the server has another name in it.
 func (s *subject) renamed(what, wrong, right string) Spot {
 	found := Spot{Path: s.container(), Into: s.container(), What: what, Unknown: "where the names are set"}
-	from := s.Server(s.Set).Fact("peers").From
+	from := s.Server(s.Set).Fact(fact.Peers).From
 	for _, v := range MainContainer(s.Set).Env {
 		if value := strings.ReplaceAll(v.Value, wrong, right); v.Name == from.Name && value != v.Value {
 			found.Unknown, found.YAML = "", "env:\n  - name: "+v.Name+"\n    value: "+yamlWord(value)

@@ -4,6 +4,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 )
 
@@ -25,8 +26,8 @@ func (m *Manifests) PassesOn(s *Set) bool {
 
 func (m *Manifests) refusesAtReplicas(s *Set) bool {
 	program, kind := m.Recognised(s)
-	return program == nil || settingOf[bool](m, s, "onlyPrimaryWrites") || onePrimary(kind)
+	return program == nil || settingOf(m, s, fact.OnlyPrimaryWrites) || onePrimary(kind)
 }
 
 // Prefers reports whether the manifests may say which member is to lead.
-func (m *Manifests) Prefers(s *Set) bool { return settingOf[bool](m, s, "prefersLeader") }
+func (m *Manifests) Prefers(s *Set) bool { return settingOf(m, s, fact.PrefersLeader) }

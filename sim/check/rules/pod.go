@@ -14,6 +14,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 )
 
@@ -231,7 +232,7 @@ func imageLatest(s *subject) (spots []Spot) {
 		if software.Withdrawn(c.Image) {
 			found.YAML = "image: " + software.Moved("minio/"+image) + ":VERSION    # the version you run now"
 		}
-		if refuses := s.fact("refusesOlder").Value; i == s.Serving && refuses != "" && s.claims() && !namesVersion.MatchString(name) {
+		if refuses := s.text(fact.RefusesOlder); i == s.Serving && refuses != "" && s.claims() && !namesVersion.MatchString(name) {
 			found.Why = "A recreated pod can pull a new major version, and " + s.profile().Name + " does not start on " + refuses + "."
 		}
 		if software.OnlyLatest(strings.TrimSuffix(c.Image, ":"+version)) { // https://github.com/docker/hub-feedback/issues/2500

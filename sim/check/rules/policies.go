@@ -16,6 +16,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects/policy"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/scenarios/software/waits"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
@@ -157,7 +158,7 @@ func (s *Set) operator() string {
 // toLock returns the connections to the store with Patroni's lock.
 func (s *subject) toLock(own policy.End) []policy.Connection {
 	_, dcs, _ := strings.Cut(s.Runs, ",dcs=")
-	if dcs, _, _ = strings.Cut(dcs, ","); dcs == lang.PatroniInKubernetes || dcs == "" && !settingOf[bool](s.Manifests, s.Set, "lockOutside") {
+	if dcs, _, _ = strings.Cut(dcs, ","); dcs == lang.PatroniInKubernetes || dcs == "" && !settingOf(s.Manifests, s.Set, fact.LockOutside) {
 		return []policy.Connection{policy.ToAPIServer(own)}
 	}
 	names := policy.ToDNS(own)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/scenarios/software/profile/fact"
 	config "statefulsim/scenarios/software/settings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -45,13 +46,13 @@ func (s *subject) clientPort() int32 {
 			open = append(open, port.ContainerPort)
 		}
 	}
-	fact := s.fact("port")
-	led, asked, usual, among := s.ledTo(c), probedPorts(c), int32(profile.As[int64](fact)), s.memberPort()
+	ground := s.fact(fact.Port).Ground
+	led, asked, usual, among := s.ledTo(c), probedPorts(c), int32(settingOf(s.Manifests, s.Set, fact.Port)), s.memberPort()
 	switch {
 	case usual == 0:
-	case fact.Ground == config.Read || fact.Ground == config.Answered:
+	case ground == config.Read || ground == config.Answered:
 		return usual
-	case len(open) > 0 && len(asked) == 0 && fact.Ground == config.Default && s.asBuilt(c) && !slices.ContainsFunc(open, s.between):
+	case len(open) > 0 && len(asked) == 0 && ground == config.Default && s.asBuilt(c) && !slices.ContainsFunc(open, s.between):
 		return usual // a containerPort opens nothing
 	}
 	if led == 443 || led == 8443 {
@@ -92,14 +93,14 @@ func (s *subject) between(port int32) bool {
 
 // isAmong reports whether a port is one of those that a profile lists.
 func (s *subject) isAmong(port int32, ports []string) bool {
-	forClients := port != 0 && (port == s.clientPort() || int64(port) == profile.As[int64](s.fact("port"))) && port != s.memberPort()
+	forClients := port != 0 && (port == s.clientPort() || int64(port) == settingOf(s.Manifests, s.Set, fact.Port)) && port != s.memberPort()
 	return slices.Contains(ports, fmt.Sprint(port)) || slices.Contains(ports, "port") && forClients
 }
 
 // listens reports whether the server takes connections at 127.0.0.1, where a command in its container asks, or else at the pod's address,
 // where the kubelet does. It is true if its profile has no setting listen.
 func (s *subject) listens(home bool) bool {
-	addresses, known := s.fact("listen").Typed.([]string)
+	addresses, known := settingOf(s.Manifests, s.Set, fact.Listen), s.defines(s.Set, fact.Listen)
 	return !known || slices.ContainsFunc(addresses, func(at string) bool {
 		return anywhere.MatchString(at) || loopback.MatchString(at) == home
 	})

@@ -12,6 +12,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/scenarios/source"
 )
 
@@ -19,7 +20,7 @@ import (
 const patientSeconds = 10
 
 // encrypts reports whether the server may refuse a client without TLS.
-func (s *subject) encrypts() bool { return profile.As[bool](s.fact("tls")) }
+func (s *subject) encrypts() bool { return settingOf(s.Manifests, s.Set, fact.TLS) }
 
 // offered is the probe that the server's profile has for a purpose; nil if there is none that is certain to work with these manifests.
 func (s *subject) offered(purpose profile.Purpose) *corev1.Probe {
@@ -31,7 +32,7 @@ func (s *subject) offered(purpose profile.Purpose) *corev1.Probe {
 		return nil
 	}
 	if ask.Exec != nil {
-		p, port := &corev1.Probe{ProbeHandler: *ask, TimeoutSeconds: patientSeconds}, int32(profile.As[int64](s.fact("port")))
+		p, port := &corev1.Probe{ProbeHandler: *ask, TimeoutSeconds: patientSeconds}, int32(settingOf(s.Manifests, s.Set, fact.Port))
 		if !s.affords(p) || port != s.clientPort() {
 			return nil
 		}

@@ -11,6 +11,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	config "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/check/software"
 )
@@ -174,7 +175,7 @@ func (s *subject) readyTooEarly() []Spot {
 	if ask == nil || !s.recovers() || !s.early(c.ReadinessProbe) || s.early(ask) || c.StartupProbe != nil && !s.early(c.StartupProbe) {
 		return nil
 	}
-	if s.Caches(s.Set) && !profile.As[bool](s.fact("appendOnly")) { // it has nothing to load
+	if s.Caches(s.Set) && !settingOf(s.Manifests, s.Set, fact.AppendOnly) { // it has nothing to load
 		return nil
 	}
 	if identity.Replicas(s.StatefulSet) == 1 && !s.claims() && s.dataMount() == nil { // there are none after a restart
@@ -185,7 +186,7 @@ func (s *subject) readyTooEarly() []Spot {
 		why = "The pod gets traffic before it can serve, and a rollout moves on to the next pod too early."
 	}
 	found := Spot{Path: s.container() + ".readinessProbe", Into: s.container(), whole: []string{"readinessProbe"}, YAML: s.probe("readinessProbe", ask), Severity: Should,
-		What: "the readinessProbe of " + c.Name + " succeeds while the server is " + cmp.Or(s.text("startsAs"), "still recovering"), Why: why}
+		What: "the readinessProbe of " + c.Name + " succeeds while the server is " + cmp.Or(s.text(fact.StartsAs), "still recovering"), Why: why}
 	if s.offered(profile.Serves) != nil {
 		_, offer := s.Server(s.Set).Offered(profile.Serves)
 		found.heed = offer.Heed

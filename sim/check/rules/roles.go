@@ -16,6 +16,7 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	reading "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/check/software"
 )
@@ -98,7 +99,7 @@ func (m *Manifests) Proxy(s *Set) string {
 		return ""
 	}
 	isProxy := func(image string) bool {
-		return slices.ContainsFunc(settingOf[[]string](m, s, "proxies"), func(pattern string) bool {
+		return slices.ContainsFunc(settingOf(m, s, fact.Proxies), func(pattern string) bool {
 			is, _ := path.Match(pattern, imageref.Parse(image).Name)
 			return is
 		})
@@ -149,22 +150,22 @@ func (s *subject) alike(service *corev1.Service) *Spot {
 	key, value, note := "", "", ""
 	switch {
 	case guarded: // the primary moves once that Sentinel works
-	case kind == software.Unrelieved && !s.namesOwnPod(s.Set) && s.Server(s.Set).Addresses("primary") != nil:
+	case kind == software.Unrelieved && !s.namesOwnPod(s.Set) && s.Server(s.Set).Addresses(fact.Primary) != nil:
 		return nil // its primary may be elsewhere
 	case kind == software.Unrelieved:
 		key, value = appsv1.StatefulSetPodNameLabel, s.Pod(0)
 		found.What = "it routes to the primary, " + s.Pod(0) + ", and to its replicas"
-		if settingOf[bool](s.Manifests, s.Set, "replicaTakesWrites") {
+		if settingOf(s.Manifests, s.Set, fact.ReplicaTakesWrites) {
 			found.Why = "A connection can land on any of these pods. A replica without read_only accepts writes that the primary never gets, so their data diverges."
 		}
 	case kind == software.Leased:
-		key, value, _ = strings.Cut(settingOf[string](s.Manifests, s.Set, "primaryLabel"), "=")
-		if note = settingOf[string](s.Manifests, s.Set, "primaryLabelNote"); note != "" {
+		key, value, _ = strings.Cut(settingOf(s.Manifests, s.Set, fact.PrimaryLabel), "=")
+		if note = settingOf(s.Manifests, s.Set, fact.PrimaryLabelNote); note != "" {
 			note = "    # " + note
 		}
 	}
 	if key == "" {
-		by := cmp.Or(settingOf[string](s.Manifests, s.Set, "findsPrimaryBy"), "a proxy")
+		by := cmp.Or(settingOf(s.Manifests, s.Set, fact.FindsPrimaryBy), "a proxy")
 		found.What, found.Severity = found.What+": clients find the primary only by "+by, Should
 		return &found
 	}
@@ -191,7 +192,7 @@ func ofSentinel(p corev1.ServicePort) bool {
 
 // guarded reports whether clients of the set are to ask Redis Sentinel for its primary, be it one that the manifests do not have, or that does not work yet.
 func (s *subject) guarded() bool {
-	if !s.defines(s.Set, "monitorProfile") {
+	if !s.defines(s.Set, fact.MonitorProfile) {
 		return false
 	}
 	_, asks := s.Manifests.AsksNobody(s.Set)

@@ -3,6 +3,7 @@ package rules
 import (
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/internal/kubecmd"
 )
@@ -20,16 +21,16 @@ func (s *subject) saving() saving {
 	_, kind := s.Recognised(s.Set)
 	is := saving{members: kind, uploads: s.buffers()}
 	if s.Replicas > 2 && kind.Votes {
-		is.resynced = s.text("resynced")
+		is.resynced = s.text(fact.Resynced)
 	}
-	if with := s.text("backupWith"); with != "" {
+	if with := s.text(fact.BackupWith); with != "" {
 		is.notes = " With " + s.Program(s.Set).Called(MainContainer(s.Set).Image) + " that is " + with + "."
 	}
-	if note := s.text("restoreNote"); note != "" {
+	if note := s.text(fact.RestoreNote); note != "" {
 		is.notes += " " + note
 	}
-	if s.unseen() == "" && !settingOf[bool](s.Manifests, s.Set, "tls") && s.listens(true) {
-		is.dump = s.text("dump")
+	if s.unseen() == "" && !settingOf(s.Manifests, s.Set, fact.TLS) && s.listens(true) {
+		is.dump = s.text(fact.Dump)
 	}
 	return is
 }

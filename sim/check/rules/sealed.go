@@ -3,6 +3,7 @@ package rules
 import (
 	"slices"
 
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 )
 
@@ -17,14 +18,14 @@ func (m *Manifests) Sealed(s *Set, t software.Trouble, away int, inTurn bool) so
 	}
 	_, kind := m.Recognised(s)
 	needed := 1
-	if inTurn && settingOf[bool](m, s, "readyOnlyUnsealed") {
+	if inTurn && settingOf(m, s, fact.ReadyOnlyUnsealed) {
 		away = 1 // the next one waits for the person, too
 	}
 	if kind.Votes {
 		needed = s.Replicas/2 + 1
 	}
 	if s.Replicas-away < needed {
-		return software.Outcome{Ends: software.Down, Says: "restarted pods are sealed, so no client is served until someone runs " + settingOf[string](m, s, "needsPerson") + " in them"}
+		return software.Outcome{Ends: software.Down, Says: "restarted pods are sealed, so no client is served until someone runs " + settingOf(m, s, fact.NeedsPerson) + " in them"}
 	}
-	return software.Outcome{Ends: software.ByHand, Says: "a restarted pod is sealed until someone runs " + settingOf[string](m, s, "needsPerson") + " in it"}
+	return software.Outcome{Ends: software.ByHand, Says: "a restarted pod is sealed until someone runs " + settingOf(m, s, fact.NeedsPerson) + " in it"}
 }

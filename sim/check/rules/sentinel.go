@@ -8,6 +8,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
 )
@@ -17,7 +18,7 @@ const sentinelPort = 26379
 
 // monitors are the servers that are to watch a set, and replace its primary.
 func (m *Manifests) monitors(s *Set) []*profile.Server {
-	if id := settingOf[string](m, s, "monitorProfile"); id != "" {
+	if id := settingOf(m, s, fact.MonitorProfile); id != "" {
 		return m.Server(s).Linked(id)
 	}
 	return nil
@@ -66,7 +67,7 @@ func (m *Manifests) AsksNobody(s *Set) (host string, is bool) {
 	if software.KindOf(m.mode(s)) != software.Watched || m.monitors(s) != nil {
 		return "", false
 	}
-	if host = settingOf[string](m, s, "monitor"); !isKnown(host) {
+	if host = settingOf(m, s, fact.Monitor); !isKnown(host) {
 		host = ""
 	}
 	name, space, _ := strings.Cut(host, ".")

@@ -16,6 +16,7 @@ import (
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/internal/kubecmd"
 )
@@ -38,8 +39,7 @@ func oneReplica(s *subject) []Spot {
 		len(s.Ensemble(s.Set)) > 1 || s.copiers(s.StatefulSet) != nil {
 		return nil
 	}
-	text := func(name string) string { return settingOf[string](s.Manifests, s.Set, name) }
-	found := Spot{Path: "spec.replicas", What: "there is one replica", YAML: "replicas: 3", heed: text("heedNewMembers")}
+	found := Spot{Path: "spec.replicas", What: "there is one replica", YAML: "replicas: 3", heed: s.text(fact.HeedNewMembers)}
 	if program != nil && !kind.Registers && !s.gatheredBy(s.Set, s.Spec.ServiceName) {
 		found.Unknown = "how more members of " + program.Name + " find each other"
 	}
@@ -50,26 +50,26 @@ func oneReplica(s *subject) []Spot {
 	switch service, outside := s.toAnyone(); {
 	case s.oneIdentity(more) != "":
 		but = ", and " + s.oneIdentity(more)
-	case text("moreMembers") != "":
-		but = "; " + text("moreMembers")
+	case s.text(fact.MoreMembers) != "":
+		but = "; " + s.text(fact.MoreMembers)
 	case outside:
 		but = "; with more, external clients of the Service " + service + " would reach members that refuse writes, so each member needs its own Service"
-	case text("addMember") != "":
-		found.YAML, found.Unknown = found.YAML+"    # "+text("addMember"), ""
-	case program != nil && s.toldElsewhere() && !s.joins(s.Set), text("keeper") != "": // what else each member needs of its own is not known
+	case s.text(fact.AddMember) != "":
+		found.YAML, found.Unknown = found.YAML+"    # "+s.text(fact.AddMember), ""
+	case program != nil && s.toldElsewhere() && !s.joins(s.Set), s.text(fact.Keeper) != "": // what else each member needs of its own is not known
 		found.YAML, found.Unknown = "", ""
 	case program != nil && (!s.joins(s.Set) || then == software.Alone || !slices.Contains([]string{"", s.Fails(s.Set)}, s.Fails(more))):
 		but = "; more would be separate until you configure peer discovery"
 	case claim != "":
 		but = "; more would each need their own claim (volumeClaimTemplates) instead of " + claim
-	case text("moreCopies") != "" && !kind.Stateless:
-		found.YAML, found.Unknown = found.YAML+"    # "+text("moreCopies"), "which data has fewer copies"
+	case s.text(fact.MoreCopies) != "" && !kind.Stateless:
+		found.YAML, found.Unknown = found.YAML+"    # "+s.text(fact.MoreCopies), "which data has fewer copies"
 	}
 	if service, _ := s.toAnyone(); but != "" {
 		found.What, found.YAML, found.Unknown = found.What+but, "", ""
 	} else if service != "" {
 		found.heed = "A client that knows only the Service " + service + " may then reach a member that refuses writes, unless its connection string has " +
-			text("clientsDiscover")
+			s.text(fact.ClientsDiscover)
 	}
 	return []Spot{found}
 }
@@ -77,7 +77,7 @@ func oneReplica(s *subject) []Spot {
 // toAnyone is a Service by which clients reach any member, of which only the primary writes; "" if there is none. Those in the cluster learn the
 // names of all from the one that they reach. outside tells that they may come from where DNS does not know these.
 func (s *subject) toAnyone() (name string, outside bool) {
-	if !s.defines(s.Set, "clientsDiscover") {
+	if !s.defines(s.Set, fact.ClientsDiscover) {
 		return "", false
 	}
 	for _, m := range s.Manifests.Objects {
@@ -107,7 +107,7 @@ func evenReplicas(s *subject) []Spot {
 	program, kind := s.Recognised(s.Set)
 	two := ""
 	if n == 2 && kind != software.Alone && !s.toldElsewhere() {
-		two = settingOf[string](s.Manifests, s.Set, "twoMembers")
+		two = settingOf(s.Manifests, s.Set, fact.TwoMembers)
 	}
 	all := s.Ensemble(s.Set)
 	othersElect := slices.ContainsFunc(all, func(other *Set) bool { return other.StatefulSet != s.StatefulSet && s.Duty(other).Elects })
@@ -115,7 +115,7 @@ func evenReplicas(s *subject) []Spot {
 		return nil
 	}
 	found := Spot{Path: "spec.replicas", What: fmt.Sprintf("there are %d replicas", n), YAML: fmt.Sprintf("replicas: %d", n+1)}
-	switch how, more := s.text("addMember"), s.text("moreMembers"); {
+	switch how, more := s.text(fact.AddMember), s.text(fact.MoreMembers); {
 	case program == nil:
 	case how != "":
 		found.YAML += "    # " + how

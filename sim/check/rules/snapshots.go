@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"statefulsim/scenarios/software/profile/fact"
 	config "statefulsim/scenarios/software/settings"
 )
 
@@ -8,6 +9,6 @@ import (
 // be it on a disk or in an emptyDir, which a container finds again when it restarts.
 func (m *Manifests) SnapshotsOnly(s *Set) bool {
 	sub := &subject{s, m}
-	logs := sub.fact("appendOnly")
-	return logs.Typed == false && logs.Ground != config.Unknown && !m.Caches(s) && (sub.claims() || sub.dataMount() != nil)
+	logless := sub.fact(fact.AppendOnly).Ground != config.Unknown && !settingOf(m, s, fact.AppendOnly)
+	return logless && !m.Caches(s) && (sub.claims() || sub.dataMount() != nil)
 }

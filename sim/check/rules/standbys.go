@@ -11,6 +11,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
 )
@@ -31,7 +32,7 @@ func noFailover(s *subject) []Spot {
 		what = "the pods of " + copiers[0].Name + " follow " + s.Pod(0)
 	}
 	what += ", but nothing in the manifests promotes another pod when the primary is lost"
-	if by := settingOf[string](s.Manifests, s.Set, "failoverBy"); by != "" {
+	if by := settingOf(s.Manifests, s.Set, fact.FailoverBy); by != "" {
 		what += ", as " + by + " does"
 	}
 	return one("spec.replicas", what, "")
@@ -52,7 +53,7 @@ func (m *Manifests) source(s *Set) *appsv1.StatefulSet {
 	}
 	server := m.Server(s)
 	copies := func(w *profile.Workload) bool {
-		return slices.ContainsFunc(server.Addresses("primary"), func(a profile.Address) bool { return w.Reaches(a.Host) })
+		return slices.ContainsFunc(server.Addresses(fact.Primary), func(a profile.Address) bool { return w.Reaches(a.Host) })
 	}
 	if copies(server.Workload) {
 		return nil
@@ -113,7 +114,7 @@ func standbysServe(s *subject) (spots []Spot) {
 			spots = append(spots, Spot{Path: "spec.ports", Severity: Should, Object: "Service " + trace.Name(service.Namespace, service.Name), In: m,
 				What: "its port " + s.port() + " routes to both the primary of " + s.Name + " and its replicas",
 				Why:  "A client that writes there gets READONLY from a replica. Clients have to ask Sentinel for the primary."})
-		} else if _, kind := s.Recognised(s.Set); s.defines(s.Set, "clientsDiscover") && kind.Votes && identity.Replicas(s.StatefulSet) > 1 && s.toAny(service) && fromOutside(service) {
+		} else if _, kind := s.Recognised(s.Set); s.defines(s.Set, fact.ClientsDiscover) && kind.Votes && identity.Replicas(s.StatefulSet) > 1 && s.toAny(service) && fromOutside(service) {
 			spots = append(spots, Spot{Path: "spec.selector", Severity: Should, Object: "Service " + trace.Name(service.Namespace, service.Name), In: m,
 				What: "it routes external clients to any member of " + s.Name + ", but only the primary takes writes",
 				Why:  "The members advertise names that resolve only inside the cluster. Give each member its own Service (statefulset.kubernetes.io/pod-name) and give clients a name for each."})
@@ -134,15 +135,15 @@ func (s *subject) besideSentinel(service *corev1.Service) bool {
 // oneSlot finds standbys that all use one replication slot, of which PostgreSQL lets a single connection read ("replication slot is active for PID",
 // postgres/postgres: src/backend/replication/slot.c).
 func oneSlot(s *subject) []Spot {
-	if !s.defines(s.Set, "slot") || software.KindOf(s.mode(s.Set)) != software.Unrelieved {
+	if !s.defines(s.Set, fact.Slot) || software.KindOf(s.mode(s.Set)) != software.Unrelieved {
 		return nil
 	}
 	standbys, server := identity.Replicas(s.StatefulSet), s.Server(s.Set)
 	if s.source(s.Set) == nil {
 		standbys-- // one of them is the primary
 	}
-	slot := profile.As[string](server.Fact("slot"))
-	ownEach := slices.ContainsFunc(server.Across("slot"), func(f profile.Fact) bool { return f.Value != "" && f.Value != slot })
+	slot := profile.Value(server, fact.Slot)
+	ownEach := slices.ContainsFunc(server.Across(fact.Slot), func(f profile.Fact) bool { return f.Value != "" && f.Value != slot })
 	if slot == "" || standbys < 2 || !isKnown(slot) || ownEach {
 		return nil
 	}
@@ -155,18 +156,18 @@ func oneSlot(s *subject) []Spot {
 // uncopied finds standbys that their primary does not let in.
 func (sub *subject) uncopied() []Spot {
 	m, s := sub.Manifests, sub.Set
-	tool, primary := settingOf[string](m, s, "copiesWith"), s
+	tool, primary := settingOf(m, s, fact.CopiesWith), s
 	if from := m.source(s); from != nil {
 		primary = m.setOf(from)
 	} else if s.Replicas < 2 {
 		return nil
 	}
-	why := settingOf[string](m, primary, "standbysRefused")
+	why := settingOf(m, primary, fact.StandbysRefused)
 	if tool == "" || why == "" || m.ToldElsewhere(primary) {
 		return nil
 	}
 	severity := Should
-	if settingOf[bool](m, primary, "surelyRefused") {
+	if settingOf(m, primary, fact.SurelyRefused) {
 		severity = Must
 	}
 	return []Spot{{Path: sub.container(), Into: sub.container(), Severity: severity, What: tool + " cannot copy " + primary.Pod(0) + ": " + why,

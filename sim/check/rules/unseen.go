@@ -5,6 +5,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 )
 
@@ -18,7 +19,7 @@ func (s *subject) unseen() string {
 		return ""
 	}
 	server := s.Server(s.Set)
-	dir := server.Fact("dataDir")
+	dir := server.Fact(fact.DataDir)
 	if why := server.Unread(); why != "" {
 		return why
 	}

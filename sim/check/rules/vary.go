@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/trace"
 )
 
@@ -334,7 +335,7 @@ func withoutField(name string) func(*subject) *Spot {
 func eachWriteSynced(s *subject) *Spot {
 	at := supposed("persistence=always", 1, "writes are acknowledged before they are on disk")(s)
 	if at != nil {
-		at.sets = s.text("syncedBy")
+		at.sets = s.text(fact.SyncedBy)
 	}
 	return at
 }

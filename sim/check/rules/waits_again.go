@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/software"
 )
 
@@ -8,7 +9,7 @@ import (
 // waitsAfterStop says how. One without a volume starts over, and waits for nobody.
 func (s *subject) waitsAgain() []Spot {
 	_, kind := s.Recognised(s.Set)
-	if s.text("waitsAfterStop") == "" || kind == software.Alone || !s.claims() {
+	if s.text(fact.WaitsAfterStop) == "" || kind == software.Alone || !s.claims() {
 		return nil
 	}
 	ask, hook := MainContainer(s.Set).ReadinessProbe, s.waitsInHook()
@@ -16,7 +17,7 @@ func (s *subject) waitsAgain() []Spot {
 		return nil
 	}
 	found := one("spec.podManagementPolicy", "after all pods have stopped, "+s.Pod(0)+" may need the others to become Ready, but they are created only when it is Ready", "podManagementPolicy: Parallel")
-	found[0].Why = s.text("waitsAfterStop") + " If that includes other pods, the set does not come back after all its pods are deleted."
+	found[0].Why = s.text(fact.WaitsAfterStop) + " If that includes other pods, the set does not come back after all its pods are deleted."
 	found[0].heed = s.foundsSeveral()
 	if s.Divides() {
 		found[0].Shows = []string{"all-deleted", "shutdown"}
@@ -28,4 +29,4 @@ func (s *subject) waitsAgain() []Spot {
 }
 
 // foundsSeveral is what to see to before the members of a set may start at the same time; "" is nothing.
-func (s *subject) foundsSeveral() string { return s.text("heedParallel") }
+func (s *subject) foundsSeveral() string { return s.text(fact.HeedParallel) }

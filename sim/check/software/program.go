@@ -2,7 +2,6 @@
 package software
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"path"
 	"slices"
@@ -14,6 +13,7 @@ import (
 	"statefulsim/controller/imageref"
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/scenarios/software/settings"
 )
 
@@ -48,9 +48,7 @@ func From(p *profile.Profile) *Program {
 	if len(p.Modes) > 0 {
 		program.Kind = KindOf(&p.Modes[len(p.Modes)-1])
 	}
-	port, _ := cmp.Or(p.Settings["port"], &profile.Setting{}).Default.(int)
-	program.Port = int32(port)
-	program.Data, _ = cmp.Or(p.Settings["dataDir"], &profile.Setting{}).Default.(string)
+	program.Port, program.Data = int32(profile.Usual(p, fact.Port)), profile.Usual(p, fact.DataDir)
 	known, _ := programs.LoadOrStore(p, program)
 	return known.(*Program)
 }
@@ -158,7 +156,7 @@ func (p *Program) Stores() bool { return !p.Kind.Stateless && !p.Application }
 // DeclaresVolume reports whether a container's image is known to mount a directory of its own where it keeps its data.
 func DeclaresVolume(c *corev1.Container) bool {
 	p := Of(c)
-	return p != nil && len(profile.As[[]string](p.Profile.Read(alone(c), c.Name).Fact("imageVolumes"))) > 0
+	return p != nil && len(profile.Value(p.Profile.Read(alone(c), c.Name), fact.ImageVolumes)) > 0
 }
 
 // Around reports whether a volume that is mounted at a path holds a directory, or a part of what is in it.

@@ -1,12 +1,12 @@
 package software
 
 import (
-	"cmp"
 	"path"
 	"slices"
 	"strings"
 
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 )
 
 // User is as whom the images of a publisher run, whatever is in them; 0 is root at first, or not known (bitnami/charts: values.yaml of each).
@@ -52,7 +52,6 @@ func Moved(image string) string {
 func Withdrawn(image string) bool {
 	_, two, _ := nameOf(image)
 	return strings.HasPrefix(onHub(image), two) && slices.ContainsFunc(profile.Builtin().All(), func(p *profile.Profile) bool {
-		names, _ := cmp.Or(p.Settings["withdrawn"], &profile.Setting{}).Default.([]any)
-		return slices.Contains(names, any(two))
+		return slices.Contains(profile.Usual(p, fact.Withdrawn), two)
 	})
 }

@@ -11,6 +11,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/scenarios/software/settings"
 	"statefulsim/scenarios/software/waits"
 )
@@ -71,11 +72,11 @@ func (t *template) dataHome(container string) dataHome {
 	if known {
 		return home
 	}
-	if s := byImage(&t.workload, container); s != nil && s.Image != "" && s.Fact("dataDir").Ground != settings.Unknown {
-		if dir := s.Fact("dataDir").Value; path.IsAbs(dir) {
+	if s := byImage(&t.workload, container); s != nil && s.Image != "" && s.Fact(fact.DataDir).Ground != settings.Unknown {
+		if dir := s.Fact(fact.DataDir).Value; path.IsAbs(dir) {
 			home.dir = dir
 		}
-		for _, volume := range profile.As[[]string](s.Fact("imageVolumes")) {
+		for _, volume := range profile.Value(s, fact.ImageVolumes) {
 			if within(home.dir, volume) {
 				home.volume = volume
 			}

@@ -13,6 +13,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 )
 
 // warnOfStandIns warns of sets that run raft or replicated although their software has a model of its own.
@@ -52,7 +53,7 @@ func standsIn(s *scenarios.Scenario, set *appsv1.StatefulSet) bool {
 // modelOf returns the name of a server's software, and that of its model. These are "" if it has none, if that rests on what is unknown, or
 // if its backups need files that the model does not have.
 func modelOf(s *profile.Server) (called, model string) {
-	if s == nil || !s.Config().Named && !s.Config().Entrypoint || s.Mode().Unknown != nil || profile.As[bool](s.Fact("backupNeedsFiles")) {
+	if s == nil || !s.Config().Named && !s.Config().Entrypoint || s.Mode().Unknown != nil || profile.Value(s, fact.BackupNeedsFiles) {
 		return "", ""
 	}
 	mode := cmp.Or(s.Mode().Mode, &profile.Mode{Shape: "separate"})

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check"
 	advising "statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
@@ -92,8 +93,15 @@ func (e *Entry) mode(p *software.Program, m *profile.Mode) string {
 	return text + "." + cited(m.Source)
 }
 
-// profileFormat returns the entries of what a profile can contain. Its keys and facts are in the directory data.
+// profileFormat returns the entries of what a profile can contain. Its keys are in the directory data.
 func profileFormat() []Entry {
+	facts := Entry{Kind: Profile, Name: "facts", Text: []string{
+		"The settings that sim asks each profile for. All are optional; port and dataDir are enough for a full report.",
+	}}
+	for _, f := range fact.All() {
+		text := f.Doc() + " Type: " + f.Type() + "."
+		facts.Parts = append(facts.Parts, Entry{Kind: Profile, Name: "facts." + f.Name(), Text: []string{text}})
+	}
 	shapes := Entry{Kind: Profile, Name: "shapes", Text: []string{"The values of a mode's shape. Without a model, only Kubernetes is judged."}}
 	for _, s := range profile.Shapes {
 		text := "A set " + software.Kind{Shape: s}.Clause() + "."
@@ -105,5 +113,5 @@ func profileFormat() []Entry {
 		entry := Entry{Kind: Profile, Name: "functions." + strings.TrimSuffix(name, "()"), Text: paragraphs(name + ": " + meanings[name])}
 		functions.Parts = append(functions.Parts, entry)
 	}
-	return slices.Concat(read[outline]("profile-keys.yaml").entries(Profile, ""), outlineOf(Profile).entries(Profile, ""), []Entry{shapes, functions})
+	return append(read[outline]("profile-keys.yaml").entries(Profile, ""), facts, shapes, functions)
 }

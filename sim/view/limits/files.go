@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/scenarios/software/settings"
 )
 
@@ -49,20 +50,20 @@ func isSketch(c *corev1.Container) bool {
 
 // kept returns the paths that the server is known to need again. Its log does not count while a majority of the others has the same entries.
 func (s *script) kept(backed bool) (all []string) {
-	facts := []settings.Fact{s.read.Fact("dataDir").Fact}
+	facts := []settings.Fact{s.read.Fact(fact.DataDir).Fact}
 	if !backed {
-		facts = append(facts, s.read.Fact("logDir").Fact)
+		facts = append(facts, s.read.Fact(fact.LogDir).Fact)
 	}
 	for _, key := range s.Keeps {
 		facts = append(facts, s.read.Config().Get(key))
 	}
-	for _, fact := range facts {
-		file, _, cut := strings.Cut(fact.Value, settings.Hidden)
+	for _, place := range facts {
+		file, _, cut := strings.Cut(place.Value, settings.Hidden)
 		if cut { // such as a directory for each pod
 			file = path.Dir(file)
 		}
 		usual := s.known && s.read.Unread() == "" // nothing moves it, unless a Secret does
-		if path.IsAbs(file) && file != "/" && (fact.Ground == settings.Read || usual) {
+		if path.IsAbs(file) && file != "/" && (place.Ground == settings.Read || usual) {
 			all = append(all, path.Clean(file))
 		}
 	}
@@ -73,7 +74,7 @@ func (s *script) kept(backed bool) (all []string) {
 func (s *script) lostWith(file string, samePod bool) string {
 	c, where := s.read.Container, "in the container and not on a volume"
 	around := profile.MountOf(c, file)
-	for _, declared := range profile.As[[]string](s.read.Fact("imageVolumes")) {
+	for _, declared := range profile.Value(s.read, fact.ImageVolumes) {
 		if around != nil && profile.Within(file, declared) && !profile.Within(around.MountPath, declared) {
 			around = nil // the image's own volume hides one that is mounted further up
 		}
