@@ -29,6 +29,7 @@ type Past struct {
 	View       *store.View
 	Revision   int64
 	OnlyCustom bool // the other kinds are up to date
+	Uncached   bool // custom resources are old also in reads that bypass a cache
 }
 
 // Write is a request that a client has made to change an object.
@@ -77,9 +78,11 @@ func (t *Tap) past(target api.Target) *Past {
 	return nil
 }
 
-// aged returns the state from which to answer a read. Only those that fill an informer can be old.
+// aged returns the state from which to answer a read. Usually only those that fill an informer can be old.
 func (t *Tap) aged(target api.Target, state api.State) api.State {
-	if p := t.past(target); p != nil && (target.Query.Get("resourceVersion") == "0" || target.Query.Get("sendInitialEvents") == "true") {
+	fillsCache := target.Query.Get("resourceVersion") == "0" || target.Query.Get("sendInitialEvents") == "true"
+	isCustom := target.Definition.Object != nil
+	if p := t.past(target); p != nil && (fillsCache || p.Uncached && isCustom) {
 		state.View, state.Revision = p.View, p.Revision
 	}
 	return state

@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"net"
 	"net/http"
@@ -173,4 +174,67 @@ func TestSearchTellsWhoDeletes(t *testing.T) {
 		return nil
 	}
 	require.Contains(t, failure(t, searchOf(orphaning, SearchOptions{})), "the Secret db is deleted, but not by the operator itself.")
+}
+
+const queues = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: queues.example.com}
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {kind: Queue, plural: queues}
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {depth: {type: integer}}}}}
+`
+
+// copyOnce copies the depth of a Queue into a ConfigMap, and never updates it. It has a Warning for some depths.
+func copyOnce(query string, warnings map[int]string) func(context.Context, *rest.Config) error {
+	return func(ctx context.Context, cfg *rest.Config) error {
+		for seen := 0; ctx.Err() == nil; time.Sleep(10 * time.Second) {
+			body, err := send(ctx, cfg, http.MethodGet, "/apis/example.com/v1/namespaces/default/queues/q"+query, "")
+			var queue struct{ Spec struct{ Depth int } }
+			if err != nil || json.NewDecoder(body).Decode(&queue) != nil || queue.Spec.Depth == seen {
+				continue
+			}
+			seen = queue.Spec.Depth
+			config := fmt.Sprintf(`{"metadata":{"name":"q"},"data":{"depth":"%d"}}`, seen)
+			_, _ = send(ctx, cfg, http.MethodPost, configMaps, config)
+			if message := warnings[seen]; message != "" {
+				_, _ = send(ctx, cfg, http.MethodPost, "/api/v1/namespaces/default/events",
+					`{"metadata":{"generateName":"q-"},"type":"Warning","reason":"Reconcile","message":"`+message+
+						`","involvedObject":{"kind":"Queue","namespace":"default","name":"q"}}`)
+			}
+		}
+		return nil
+	}
+}
+
+func TestSearchReportsWhatItJudged(t *testing.T) {
+	const cached, found = "?resourceVersion=0", `^1 finding .* 1 drawn change\.$`
+	for name, c := range map[string]struct {
+		query, summary string
+		warnings       map[int]string
+	}{
+		"a read past the cache": {"", found, nil},
+		"a routine Warning":     {cached, found, map[int]string{4: "0 of 4 are ready", 5: "0 of 5 are ready"}},
+		"a refusal": {cached, `^0 findings .* 0 drawn changes\. Not judged, because .* Warning .*: spec\.depth\.$`,
+			map[int]string{4: "0 of 4 are ready", 5: "the depth is immutable"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var logged []string
+			run := &trial{TB: t}
+			run.whole(func() {
+				cluster := Start(hurried{run, time.Hour, &logged}, queues)
+				cluster.Go("operator", copyOnce(c.query, c.warnings))
+				cluster.SearchWith(SearchOptions{Kinds: []string{"change"}},
+					"apiVersion: example.com/v1\nkind: Queue\nmetadata: {name: q}\nspec: {depth: 4}\n")
+			})
+			require.Len(t, logged, 2, run.errors)
+			require.Regexp(t, c.summary, logged[1])
+		})
+	}
 }

@@ -28,10 +28,12 @@ func (r *run) playChange(d Disturbance) error {
 	before := r.state()
 	was, exists := before.view.Resource(d.Drawn.Object)
 	if !exists {
+		r.obstacles[d] = NotRepeated
 		return nil
 	}
 	changed := was.DeepCopy()
 	if unstructured.SetNestedField(changed.Object, d.Drawn.Value, append([]string{"spec"}, d.Drawn.Path...)...) != nil {
+		r.obstacles[d] = Rejected
 		return nil
 	}
 	if d.Drawn.NoImage {
@@ -41,12 +43,17 @@ func (r *run) playChange(d Disturbance) error {
 	}
 	r.hasObjected()
 	if err := r.setSpec(d.Drawn, changed.Object["spec"]); errors.As(err, &refused{}) {
-		return nil // the schema or a webhook does not allow it
+		r.obstacles[d] = Rejected
+		return nil
 	} else if err = errors.Join(err, r.finish()); err != nil {
 		return err
 	}
-	objected := r.hasObjected()
-	if now, exists := r.view().Resource(d.Drawn.Object); exists && !objected && isWell(r.view()) {
+	switch now, exists := r.view().Resource(d.Drawn.Object); {
+	case r.hasObjected() || !exists:
+		r.obstacles[d] = Objected
+	case !isWell(r.view()):
+		r.obstacles[d] = NotReady
+	default:
 		r.toCompare = append(r.toCompare, fresh{Drawn: d.Drawn, spec: now.Object["spec"], changed: r.state(), fired: len(r.fired)})
 	}
 	if err := r.setSpec(d.Drawn, was.Object["spec"]); errors.As(err, &refused{}) {
@@ -56,6 +63,9 @@ func (r *run) playChange(d Disturbance) error {
 	}
 	if r.hasObjected() && len(withoutHistory(r.differences(before, r.state()))) > 0 {
 		return errOver
+	}
+	if d.Drawn.NoImage && r.obstacles[d] == NotReady { // such a change is drawn to test the way back
+		delete(r.obstacles, d)
 	}
 	return r.judge(before, withoutHistory)
 }
@@ -103,11 +113,13 @@ func (r *run) compareWithFresh() error {
 			return err
 		}
 		if len(other.symptoms) > 0 || other.hasObjected() {
+			r.obstacles[r.fired[f.fired-1]] = NoReference
 			continue
 		}
 		want := other.trace.steps[len(other.trace.steps)-1].state
 		if !isWell(want.view) || want.view.Len(store.StatefulSet) < f.changed.view.Len(store.StatefulSet) {
-			continue // it is the fresh one that does not work
+			r.obstacles[r.fired[f.fired-1]] = NoReference
+			continue
 		}
 		found := slices.DeleteFunc(withoutHistory(r.differences(want, f.changed)), func(s Symptom) bool {
 			return s.Object == f.Object && !strings.HasPrefix(s.Path, "status.")

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/runtime"
-
 	"statefulsim/controller/store"
 	"statefulsim/sim/serve"
 )
@@ -28,7 +26,7 @@ func (r *run) restart(past *serve.Past) error {
 		_ = r.send(http.MethodDelete, key.Kind.GroupVersionKind(), key.Namespace, key.Name, "", nil) // one that is gone is not in the way
 	}
 	if r.fresh != nil && !r.fresh.shown {
-		tap.Old.Store(&serve.Past{View: store.New().View(), Revision: r.Live.Served("").StoredRevision})
+		tap.Old.Store(&serve.Past{View: store.New().View(), Revision: r.Live.Served("").StoredRevision, Uncached: true})
 	}
 	return r.Start(tap)
 }
@@ -55,10 +53,9 @@ const mostQuickWrites = 50
 func (r *run) wrote(tap *serve.Tap, w serve.Write) (fate serve.Fate) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	r.noteObjection(w)
 	switch kind := w.Key.Kind.String(); {
 	case kind == "Event":
-		content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(w.Answer.Object) // without content it is no warning
-		r.objected = r.objected || content["type"] == "Warning"
 		return fate
 	case kind == "Lease":
 		if w.Changed && !slices.Contains(r.leases, w.Key) {
@@ -66,7 +63,6 @@ func (r *run) wrote(tap *serve.Tap, w serve.Write) (fate serve.Fate) {
 		}
 		return fate
 	case !w.Changed:
-		r.objected = r.objected || w.Answer.Code == http.StatusUnprocessableEntity || w.Answer.Code == http.StatusForbidden
 		return fate
 	}
 	if !slices.Contains(r.written, w.Key.Kind) {
@@ -97,12 +93,4 @@ func (r *run) wrote(tap *serve.Tap, w serve.Write) (fate serve.Fate) {
 		tap.Blind.Store(true)
 	}
 	return fate
-}
-
-// hasObjected reports whether the operator has objected since the last call.
-func (r *run) hasObjected() (yes bool) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	yes, r.objected = r.objected, false
-	return yes
 }

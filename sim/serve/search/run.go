@@ -40,21 +40,23 @@ type run struct {
 	symptoms  []Symptom
 	cached    cached // in the latest old cache
 	toCompare []fresh
+	obstacles map[Disturbance]Obstacle // for those that were fired, but not judged
 	shapes    shapes
 	revision  int64                   // up to which the cluster's changes have been read
 	gone      map[types.UID]store.Key // what has been deleted since the last verdict
 
-	mu       sync.Mutex // the operator's requests use the fields below
-	tap      *serve.Tap
-	step     int
-	fired    []Disturbance
-	counts   map[Write]int
-	writes   []Write
-	past     map[Moment]serve.Past
-	leases   []store.Key
-	deletes  []store.Key // of the operator, in all steps; one of a whole collection has no name
-	written  []store.Kind
-	objected bool // the operator has posted a warning, or the API server found its write invalid
+	mu      sync.Mutex // the operator's requests use the fields below
+	tap     *serve.Tap
+	step    int
+	fired   []Disturbance
+	counts  map[Write]int
+	writes  []Write
+	past    map[Moment]serve.Past
+	leases  []store.Key
+	deletes []store.Key // of the operator, in all steps; one of a whole collection has no name
+	written []store.Kind
+
+	objections map[objection]int // since hasObjected was called, with the step of the first
 }
 
 // errOver ends a run that has symptoms, or that cannot go on.
@@ -67,11 +69,13 @@ func (r *run) mustPlay() error {
 	} else if len(r.symptoms) > 0 {
 		return refused{fmt.Errorf("the workload fails even undisturbed, in step %d (%s): %s", r.step, r.steps[r.step].Text, r.symptoms[0].Got)}
 	}
+	r.learnObjections()
 	return nil
 }
 
 func (r *run) play() error {
 	r.Runs++
+	r.objections, r.obstacles = map[objection]int{}, map[Disturbance]Obstacle{}
 	r.shapes, r.gone, r.past = shapes{}, map[types.UID]store.Key{}, map[Moment]serve.Past{}
 	failure, err := r.Open(r.Seed+uint64(r.shift), func(stage Stage) error {
 		r.Stage = stage

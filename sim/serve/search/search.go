@@ -55,9 +55,21 @@ const longestBackoff = 1000 * time.Second
 type Result struct {
 	Findings []Finding // the gravest first
 	Runs     int
-	Tried    map[Kind]int
-	Missed   int // disturbances that aimed at writes which did not come again
+	Judged   map[Kind]int // the disturbances whose outcome was compared with what it should be
+	Unjudged map[Obstacle][]Disturbance
 }
+
+// Obstacle is why a disturbance could not be judged.
+type Obstacle int
+
+// The obstacles.
+const (
+	NotRepeated Obstacle = iota // it aimed at a write or a resource that did not come again
+	Rejected                    // the schema or a webhook does not allow the drawn value
+	Objected                    // the operator objects to the drawn value
+	NotReady                    // the pods do not become Ready with the drawn value
+	NoReference                 // a fresh resource does not work with the drawn value
+)
 
 // Outcome is the end of an undisturbed step. The search takes it for right, so a user must be able to see that it is.
 type Outcome struct {
@@ -83,6 +95,7 @@ type searcher struct {
 	restless []Symptom         // what never stops changing in them
 	usual    map[string]*trace // the undisturbed runs, by the steps that they leave out
 	slow     map[int]bool      // the steps that go on after a quiet time
+	routine  map[objection]int // the objections of undisturbed runs, with the first step that has each
 	causes   map[string]bool
 }
 
@@ -94,8 +107,9 @@ func Run(o Options) (Result, error) {
 	o.Quiet, o.Changes = cmp.Or(o.Quiet, UsualQuiet), cmp.Or(o.Changes, 32)
 	o.Patience = cmp.Or(o.Patience, max(longestBackoff, 8*o.Quiet))
 	o.Steps = append([]Step{{Text: "the operator starts"}}, o.Steps...)
-	s := &searcher{Options: o, Result: Result{Tried: map[Kind]int{}}, noise: map[field]bool{}, usual: map[string]*trace{}, causes: map[string]bool{},
+	s := &searcher{Options: o, noise: map[field]bool{}, usual: map[string]*trace{}, causes: map[string]bool{},
 		slow: map[int]bool{}, kinds: []store.Kind{store.StatefulSet, store.PersistentVolumeClaim, store.Pod}}
+	s.Judged, s.Unjudged, s.routine = map[Kind]int{}, map[Obstacle][]Disturbance{}, map[objection]int{}
 	err := s.search()
 	if errors.Is(err, errFound) {
 		err = nil

@@ -17,6 +17,7 @@ func (r *run) playStale(d Disturbance) error {
 	past, known := r.past[d.Age]
 	r.mu.Unlock()
 	if r.fire(d); !known {
+		r.obstacles[d] = NotRepeated
 		return nil
 	}
 	past.OnlyCustom = d.OnlyCustom

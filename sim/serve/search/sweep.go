@@ -26,14 +26,26 @@ func (s *searcher) sweep(pending []Disturbance) error {
 		if len(r.symptoms) > 0 && len(done) > 0 {
 			done, err = s.explain(r)
 		}
-		if s.Tried[kind] += len(done); err != nil {
+		if s.count(r, done); err != nil {
 			return err
 		} else if len(done) == 0 {
-			done, s.Missed = plan, s.Missed+len(plan)
+			done, s.Unjudged[NotRepeated] = plan, append(s.Unjudged[NotRepeated], plan...)
 		}
 		pending = slices.DeleteFunc(slices.Clone(pending), func(d Disturbance) bool { return slices.Contains(done, d) })
 	}
 	return nil
+}
+
+// count adds disturbances of a run to the result.
+func (s *searcher) count(r *run, done []Disturbance) {
+	for _, d := range done {
+		showedSymptoms := len(r.symptoms) > 0 && d == r.fired[len(r.fired)-1]
+		if why, unjudged := r.obstacles[d]; unjudged && !showedSymptoms {
+			s.Unjudged[why] = append(s.Unjudged[why], d)
+		} else {
+			s.Judged[d.Kind]++
+		}
+	}
 }
 
 // try plays steps with disturbances.

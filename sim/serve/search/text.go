@@ -144,15 +144,41 @@ func (s Symptom) show(value, other string) string {
 	return strings.ReplaceAll(string(text), "\n", `\n`)
 }
 
-// Summary tells what a search has tried.
+var obstacleTexts = [...]string{
+	NotRepeated: "the operator did not repeat its writes",
+	Rejected:    "the API server rejected the value",
+	Objected:    "the value caused a new Warning or a rejected write",
+	NotReady:    "the pods did not become Ready with the value",
+	NoReference: "a fresh resource did not work with the value",
+}
+
+// Summary tells what a search has judged, and what it could not judge.
 func (r Result) Summary() string {
-	missed := ""
-	if r.Missed > 0 {
-		missed = fmt.Sprintf(" Not tried, since their writes did not come again: %d.", r.Missed)
+	text := fmt.Sprintf("%s in %s. Judged: %d %s, %s, %s, %s, %s.",
+		words.Count(len(r.Findings), "finding"), words.Count(r.Runs, "run"),
+		r.Judged[Crash], words.Plural(r.Judged[Crash], "crash", "crashes"), words.Count(r.Judged[Error], "error"),
+		words.Count(r.Judged[Stale], "old cache"), words.Count(r.Judged[Unseen], "absence"),
+		words.Count(r.Judged[Change], "drawn change"))
+	for obstacle, why := range obstacleTexts {
+		if all := r.Unjudged[Obstacle(obstacle)]; len(all) > 0 {
+			text += fmt.Sprintf(" Not judged, because %s: %s.", why, listed(all))
+		}
 	}
-	return fmt.Sprintf("%s in %s. Tried: %d %s, %s, %s, %s, %s.", words.Count(len(r.Findings), "finding"), words.Count(r.Runs, "run"),
-		r.Tried[Crash], words.Plural(r.Tried[Crash], "crash", "crashes"), words.Count(r.Tried[Error], "error"),
-		words.Count(r.Tried[Stale], "old cache"), words.Count(r.Tried[Unseen], "absence"), words.Count(r.Tried[Change], "drawn change")) + missed
+	return text
+}
+
+// listed names the fields of drawn changes, and counts the other disturbances.
+func listed(all []Disturbance) string {
+	var names []string
+	for _, d := range all {
+		if d.Drawn != nil {
+			names = append(names, words.Printable("spec."+strings.Join(d.Drawn.Path, ".")))
+		}
+	}
+	if others := len(all) - len(names); others > 0 {
+		names = append(names, words.Count(others, "disturbance"))
+	}
+	return words.And(names)
 }
 
 // Tell tells how the steps end undisturbed. The start is no step of the user's, so it counts only if the operator writes then.
