@@ -1,57 +1,88 @@
 package repo
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
+	"os"
 	"path"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 
+	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/source"
 )
 
-// argoSource is a source of an Application.
+// applicationSpec is the spec of an Application.
 //
-// Source: argoproj/argo-cd, pkg/apis/application/v1alpha1/types.go and docs/user-guide/helm.md.
-type argoSource struct {
-	RepoURL, Path, Chart, Ref string
-	TargetRevision            any
-	Helm                      struct {
-		ReleaseName, Namespace, Values string
-		ValueFiles, APIVersions        []string
-		IgnoreMissingValueFiles        bool
-		Parameters                     []struct {
-			Name        string
-			Value       any
-			ForceString bool
-		}
+// Source: argoproj/argo-cd, pkg/apis/application/v1alpha1/types.go.
+type applicationSpec struct {
+	Project        string
+	Source         *argoSource
+	Sources        []argoSource
+	SourceHydrator struct {
+		DrySource             *argoSource
+		SyncSource, HydrateTo irrelevant // the branches that get the rendered manifests
 	}
-	Directory struct {
-		Recurse          bool
-		Include, Exclude string
+	Destination struct {
+		Namespace    string
+		Server, Name irrelevant
 	}
-	Plugin *struct{ Name string }
 
-	fields *source.Node
-	at     []string // its path in the Application
+	SyncPolicy, IgnoreDifferences, Info, RevisionHistoryLimit irrelevant
 }
 
-func sourcesOf(application *source.Node) ([]argoSource, error) {
-	spec := application.Get("spec")
-	var all []argoSource
-	for i, n := range spec.Get("sources").Items() {
-		all = append(all, argoSource{fields: n, at: []string{"spec", "sources", entryStep(i)}})
+// argoSource is a source of an Application.
+type argoSource struct {
+	RepoURL, Path, Chart, Ref, TargetRevision string
+
+	Helm      argoHelm
+	Kustomize argoKustomize
+	Directory struct {
+		Recurse, DisableExtensionFilter bool
+		Include, Exclude                string
+		Jsonnet                         unsupported
 	}
-	if all == nil {
-		all = []argoSource{{fields: spec.Get("source"), at: []string{"spec", "source"}}}
+	Plugin *struct {
+		Name            string
+		Env, Parameters irrelevant // the plugin is reported as a whole
 	}
-	for i := range all {
-		if err := decode(treeOf(all[i].fields), &all[i]); err != nil {
-			return nil, err
+	Name   irrelevant
+	Fields original
+
+	home home // the mapping that has the last word on its inline values
+}
+
+// sources returns the sources that Argo CD renders.
+func (spec applicationSpec) sources() (all []argoSource) {
+	add := func(s argoSource, at ...string) {
+		s.home.path = at
+		all = append(all, s)
+	}
+	switch {
+	case spec.SourceHydrator.DrySource != nil:
+		add(*spec.SourceHydrator.DrySource, "spec", "sourceHydrator", "drySource")
+	case len(spec.Sources) > 0:
+		for i, s := range spec.Sources {
+			add(s, "spec", "sources", entryStep(i))
 		}
+	case spec.Source != nil:
+		add(*spec.Source, "spec", "source")
 	}
-	return all, nil
+	return all
+}
+
+// argoRendering is the rendering of one source of an Application.
+//
+// Source: argoproj/argo-cd, reposerver/repository/repository.go.
+type argoRendering struct {
+	*rendering
+	spec      applicationSpec
+	source    argoSource
+	namespace string
+	from      chartSource // its directory or its remote chart
 }
 
 // application renders an Application. One source that fails leaves the others.
@@ -59,156 +90,177 @@ func (in *rendering) application() error {
 	if in.object.TextAt("kind") == "ApplicationSet" {
 		return in.applicationSet()
 	}
-	sources, err := sourcesOf(in.object)
-	namespace := cmp.Or(in.object.TextAt("spec", "destination", "namespace"), in.Namespace)
+	var app resource[applicationSpec]
+	if err := in.understand(in.object, &app); err != nil {
+		return err
+	}
+	sources, namespace := app.Spec.sources(), cmp.Or(app.Spec.Destination.Namespace, in.Namespace)
+	if len(sources) == 0 {
+		return errors.New("it has no source")
+	}
 	for _, s := range sources {
 		if s.Ref != "" && s.Path == "" && s.Chart == "" {
 			continue // it only has values for another
 		}
-		if err := in.source(s, sources, namespace); err != nil && len(sources) == 1 {
+		s.home.file, s.home.kind, s.home.name = in.target.path, string(Application), idOf(in.object).name
+		a := &argoRendering{rendering: in, spec: app.Spec, source: s, namespace: namespace}
+		if err := a.renderSource(); err != nil && len(sources) == 1 {
 			return err
 		} else if err != nil {
 			in.skip(err)
 		}
 	}
-	return err
-}
-
-func (in *rendering) source(s argoSource, all []argoSource, namespace string) error {
-	from := chartSource{s.RepoURL, s.Chart, scalar(s.TargetRevision)}
-	switch {
-	case s.fields == nil:
-		return errors.New("it has no source")
-	case s.Chart != "" && !strings.Contains(s.RepoURL, "://"):
-		from.url = "oci://" + s.RepoURL
-	case s.Chart == "" && strings.HasPrefix(s.RepoURL, "oci://"):
-		from.url, from.name = strings.TrimSuffix(s.RepoURL, path.Base(s.RepoURL)), path.Base(s.RepoURL)
+	if len(sources) > 1 {
+		in.reportRepeated()
 	}
-	if from.name != "" {
-		return in.argoChart(from, s, all, namespace)
-	}
-	dir, err := in.local(s.RepoURL, s.Path)
-	if err != nil {
-		return err
-	}
-	if s.Plugin != nil {
-		in.skip(&Skip{Why: "a plugin of Argo CD is not run", Detail: s.Plugin.Name, Fix: "check what argocd app manifests prints"})
-	}
-	switch {
-	case in.isChart(dir):
-		return in.argoChart(chartSource{name: dir}, s, all, namespace)
-	case in.kustomizationIn(dir) != "":
-		fields := treeOf(s.fields.Get("kustomize"))
-		for i, image := range listOf(fields["images"]) {
-			listOf(fields["images"])[i] = imageOf(textOf(image))
-		}
-		text, err := in.kustomize(dir, func(k tree) {
-			extend(k, fields, "namePrefix", "nameSuffix", "namespace", "images", "replicas", "patches", "components", "commonLabels",
-				"commonAnnotations")
-		})
-		if err == nil {
-			in.emit(text, namespace)
-		}
-		return err
-	}
-	in.read = append(in.read, dir)
-	in.take(slices.DeleteFunc(in.walk(dir, s.Directory.Recurse).manifests, func(name string) bool {
-		below, _ := filepath.Rel(dir, name)
-		included := s.Directory.Include == "" || globbed(s.Directory.Include, below)
-		return !included || globbed(s.Directory.Exclude, below) || !in.accepts(name)
-	}), namespace)
 	return nil
 }
 
-// imageOf converts "old=new:tag" to an entry of a kustomization's images.
-func imageOf(text string) tree {
-	old, image, renamed := strings.Cut(text, "=")
-	if !renamed {
-		image = text
+// reportRepeated records the objects that several sources define differently.
+func (in *rendering) reportRepeated() {
+	seen := map[id]*source.Node{}
+	for _, n := range (&objects.Given{Files: in.rendered}).Objects() {
+		own := idOf(n)
+		if earlier := seen[own]; earlier != nil && own.name != "" && !reflect.DeepEqual(treeOf(earlier), treeOf(n)) {
+			in.skip(&Skip{Why: "several of its sources define one object, and Argo CD applies only the last",
+				Detail: own.kind + " " + own.qualified(), Fix: checkRendered, overrides: true})
+		}
+		seen[own] = n
 	}
-	entry := tree{}
-	if name, digest, found := strings.Cut(image, "@"); found {
-		image, entry["digest"] = name, digest
-	}
-	if at := strings.LastIndex(image, ":"); at > strings.LastIndex(image, "/") {
-		image, entry["newTag"] = image[:at], image[at+1:]
-	}
-	if entry["name"] = image; renamed {
-		entry["name"], entry["newName"] = old, image
-	}
-	return entry
 }
 
-// globbed reports whether a path matches a pattern, or one of those in "{a,b}". A star matches slashes too.
-func globbed(patterns, name string) bool {
-	flat := strings.NewReplacer("/", "\x00", `\`, "\x00")
-	return slices.ContainsFunc(strings.Split(strings.Trim(patterns, "{}"), ","), func(pattern string) bool {
-		matches, _ := path.Match(flat.Replace(strings.TrimSpace(pattern)), flat.Replace(name))
-		return matches
+// remoteChart returns the chart that a source names. Its name is "" for a source in git.
+func (s argoSource) remoteChart() chartSource {
+	switch {
+	case s.Chart != "" && !strings.Contains(s.RepoURL, "://"):
+		return chartSource{"oci://" + s.RepoURL, s.Chart, s.TargetRevision}
+	case s.Chart == "" && strings.HasPrefix(s.RepoURL, "oci://"):
+		return ociChart(s.RepoURL, s.TargetRevision)
+	}
+	return chartSource{s.RepoURL, s.Chart, s.TargetRevision}
+}
+
+func (a *argoRendering) renderSource() error {
+	if a.from = a.source.remoteChart(); a.from.name == "" {
+		dir, err := a.local(a.source.RepoURL, a.source.Path)
+		if err != nil {
+			return err
+		}
+		a.from = chartSource{name: dir}
+	}
+	if err := a.applyOverrides(); err != nil {
+		return err
+	}
+	if plugin := a.source.Plugin; plugin != nil {
+		a.skipProgram("a plugin of Argo CD is not run", plugin.Name)
+	}
+	tools := map[string]func() error{"helm": a.withHelm, "kustomize": a.withKustomize, "directory": a.asDirectory}
+	var chosen []func() error
+	for name, render := range tools {
+		if !isZero(a.source.Fields[name]) {
+			chosen = append(chosen, render)
+		}
+	}
+	switch {
+	case len(chosen) > 1:
+		return errors.New("a source can have only one of helm, kustomize and directory")
+	case !a.from.local():
+		return a.withHelm()
+	case len(chosen) == 1:
+		return chosen[0]()
+	case a.kustomizationIn(a.from.name) != "":
+		return a.withKustomize()
+	case a.isChart(a.from.name):
+		return a.withHelm()
+	}
+	return a.asDirectory()
+}
+
+// skipProgram records a program that makes manifests. Any file of the source may be its input.
+func (a *argoRendering) skipProgram(why, name string) {
+	a.skip(&Skip{Why: why, Detail: name, Fix: "check what argocd app manifests prints"})
+	if a.from.local() {
+		for _, below := range a.filesBelow(a.from.name) {
+			a.consulted = append(a.consulted, filepath.Join(a.from.name, below))
+		}
+	}
+}
+
+// applyOverrides merges the .argocd-source files into the source (mergeSourceParameters).
+func (a *argoRendering) applyOverrides() error {
+	app := idOf(a.object)
+	own := ".argocd-source-" + app.namespace + "_" + app.name + ".yaml" // if it is outside Argo CD's namespace
+	if !a.hasFile(a.from, own) {
+		own = ".argocd-source-" + app.name + ".yaml"
+	}
+	for _, name := range []string{".argocd-source.yaml", own} {
+		if !a.hasFile(a.from, name) {
+			continue
+		}
+		f := a.verbatim(a.fileIn(a.from, name))
+		if f.err != nil {
+			return f.err
+		}
+		if len(f.documents) == 0 {
+			continue
+		}
+		var override argoSource
+		if f.documents[0].Kind != source.Mapping {
+			return errors.New(f.name + " is not a mapping")
+		}
+		if err := a.understand(f.documents[0], &override); err != nil {
+			return errors.New(f.name + ": " + err.Error())
+		}
+		patch := treeOf(f.documents[0].Without("repoURL", "path", "chart", "targetRevision"))
+		if _, err := decode(mergePatch(a.source.Fields, patch), &a.source); err != nil {
+			return err
+		}
+		hasValues := override.Helm.ValuesObject != nil || override.Helm.Values != ""
+		if hasValues && name == own && a.from.local() { // an edit of the shared file would change other Applications
+			a.source.home = home{file: filepath.Join(a.from.name, name)}
+		}
+	}
+	return nil
+}
+
+// expand fills in the variables of Argo CD's build environment (newEnv). Any other variable is empty.
+func (a *argoRendering) expand(text string) string {
+	known := map[string]string{
+		"$":                                 "$",
+		"ARGOCD_APP_NAME":                   idOf(a.object).name,
+		"ARGOCD_APP_NAMESPACE":              a.namespace,
+		"ARGOCD_APP_PROJECT_NAME":           a.spec.Project,
+		"ARGOCD_APP_SOURCE_REPO_URL":        a.source.RepoURL,
+		"ARGOCD_APP_SOURCE_PATH":            a.source.Path,
+		"ARGOCD_APP_SOURCE_TARGET_REVISION": a.source.TargetRevision,
+	}
+	return os.Expand(text, func(name string) string {
+		value, is := known[name]
+		if !is && strings.HasPrefix(name, "ARGOCD_") { // such as the commit
+			a.unknown = append(a.unknown, name)
+			return placeholder(name)
+		}
+		return value
 	})
 }
 
-// argoChart renders a source with helm. Parameters win over inline values, and these over files.
-func (in *rendering) argoChart(from chartSource, s argoSource, all []argoSource, namespace string) error {
-	own := idOf(in.object)
-	rel := &release{name: cmp.Or(s.Helm.ReleaseName, own.name), namespace: cmp.Or(s.Helm.Namespace, namespace), apis: s.Helm.APIVersions}
-	for _, name := range s.Helm.ValueFiles {
-		if err := in.argoValues(name, from, s, all, rel); err != nil {
-			return err
+// asDirectory takes the manifests of a directory (getPotentiallyValidManifestFile).
+func (a *argoRendering) asDirectory() error {
+	dir, options := a.from.name, a.source.Directory
+	a.read = append(a.read, dir)
+	for _, below := range a.filesBelow(dir) {
+		name, extension := filepath.Join(dir, below), path.Ext(below)
+		switch {
+		case !options.Recurse && strings.Contains(below, "/"):
+		case options.Include != "" && !matchesText(options.Include, below):
+		case matchesText(options.Exclude, below):
+		case extension == ".jsonnet":
+			a.skipProgram("Jsonnet is not evaluated", a.shown(name))
+		case !options.DisableExtensionFilter && !slices.Contains([]string{".yaml", ".yml", ".json"}, extension):
+		case bytes.Contains(a.text(name), []byte("+argocd:skip-file-rendering")):
+		case a.accepts(name):
+			a.take([]string{name}, a.namespace)
 		}
 	}
-	inline := home{file: in.target.path, kind: own.kind, name: own.name, path: slices.Concat(s.at, []string{"helm", "valuesObject"})}
-	switch object := s.fields.Get("helm").Get("valuesObject"); {
-	case object != nil:
-		rel.addTree(treeOf(object))
-		rel.home = inline
-	case s.Helm.Values != "":
-		inline.path[len(inline.path)-1], inline.inText = "values", true
-		in.addText(rel, parse("", []byte(s.Helm.Values)))
-		rel.home = inline
-	case rel.home.file != "":
-	case from.local():
-		rel.home = home{file: filepath.Join(from.name, "values.yaml")}
-	default:
-		rel.home = inline
-	}
-	for _, p := range s.Helm.Parameters {
-		flag, value := "--set", scalar(p.Value)
-		if p.ForceString {
-			flag = "--set-string"
-		}
-		if !strings.HasPrefix(value, "{") { // which is a list
-			value = strings.NewReplacer(`\,`, `\,`, ",", `\,`).Replace(value)
-		}
-		rel.set = append(rel.set, [3]string{flag, p.Name, value})
-	}
-	text, err := in.helm(from, rel)
-	if err == nil {
-		in.emit(text, namespace)
-	}
-	return err
-}
-
-// argoValues adds one of the valueFiles: "$ref/" and "/" start at the root of a repository, and all others in the chart.
-func (in *rendering) argoValues(name string, from chartSource, s argoSource, all []argoSource, rel *release) error {
-	file := filepath.Join(from.name, name)
-	first, rest, _ := strings.Cut(name, "/")
-	ref := slices.IndexFunc(all, func(s argoSource) bool { return "$"+s.Ref == first })
-	switch {
-	case strings.Contains(name, "://"):
-		in.skip(&Skip{Why: "some of its values are encrypted, or not in the repository", Detail: maskMessage(name),
-			Fix: "check what helm get manifest prints"})
-		return nil
-	case ref >= 0 || first == "":
-		file = in.inTree(in.target.path, rest)
-	case !from.local():
-		if err := in.packedValues(from, []string{name}, rel); !s.Helm.IgnoreMissingValueFiles {
-			return err
-		}
-		return nil
-	}
-	if !in.exists(file) && !in.outside(file) && s.Helm.IgnoreMissingValueFiles {
-		return nil
-	}
-	return in.addValues(rel, file)
+	return nil
 }

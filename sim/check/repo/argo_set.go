@@ -1,126 +1,115 @@
 package repo
 
 import (
-	"io/fs"
-	"maps"
-	"path"
-	"path/filepath"
-	"slices"
+	"fmt"
 	"strings"
-	"text/template"
 
-	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/source"
 )
 
-// applicationSet makes the Applications of the generators that need no cluster: lists, and directories in git.
+// applicationSetSpec is the spec of an ApplicationSet.
 //
-// Source: argoproj/argo-cd, docs/operator-manual/applicationset/Generators-List.md and Generators-Git.md.
+// Source: argoproj/argo-cd, pkg/apis/application/v1alpha1/applicationset_types.go.
+type applicationSetSpec struct {
+	GoTemplate        bool
+	GoTemplateOptions []string
+	Generators        []generator
+	Template          tree // its fields are looked at in each Application
+	TemplatePatch     string
+
+	SyncPolicy, Strategy, PreservedFields, IgnoreApplicationDifferences irrelevant
+
+	ApplyNestedSelectors irrelevant // Argo CD 3 always applies them
+}
+
+// setRendering is the rendering of an ApplicationSet.
+type setRendering struct {
+	*rendering
+	spec      applicationSetSpec
+	templates *templater
+	matched   map[string]bool // whether the git generators of a repository have found anything here, by its address
+}
+
+// applicationSet makes the Applications of an ApplicationSet. One generator that fails leaves the others.
 func (in *rendering) applicationSet() error {
-	spec := in.object.Get("spec")
-	goTemplate := spec.TextAt("goTemplate") == "true"
+	var set resource[applicationSetSpec]
+	if err := in.understand(in.object, &set); err != nil {
+		return err
+	}
+	templates, err := newTemplater(set.Spec.GoTemplate, set.Spec.GoTemplateOptions)
+	if err != nil {
+		return err
+	}
+	s := &setRendering{in, set.Spec, templates, map[string]bool{}}
 	var text strings.Builder
-	for _, g := range spec.Get("generators").Items() {
-		var all []tree
-		switch {
-		case g.Get("list") != nil:
-			for _, element := range g.Get("list").Get("elements").Items() {
-				all = append(all, treeOf(element))
-			}
-		case g.Get("git").Get("directories") != nil:
-			all = in.directories(g.Get("git").Get("directories").Items(), goTemplate)
-		default:
-			in.skip(&Skip{Why: "only the generators list and git directories are followed", Fix: "check what argocd appset generate prints",
-				Detail: strings.Join(slices.Sorted(maps.Keys(treeOf(g))), ", ")})
+	for i, g := range s.spec.Generators {
+		all, err := s.generate(g, fieldPath{"spec", "generators", entryStep(i)})
+		if err != nil {
+			in.skip(err)
+			continue
 		}
 		for _, parameters := range all {
-			f := filling{parameters: parameters, goTemplate: goTemplate}
-			application, _ := f.fill(treeOf(spec.Get("template"))).(tree)
-			if f.err != nil {
-				return f.err
+			application, err := s.applicationFor(g, parameters)
+			if err != nil {
+				return err
 			}
-			text.WriteString("---\n" + encode(merged(application, tree{"apiVersion": in.object.TextAt("apiVersion"), "kind": "Application"})))
+			text.WriteString("---\n" + encode(application))
 			if text.Len() > source.MaxManifestBytes {
 				return errTooMuchOutput
 			}
 		}
 	}
+	for _, url := range sortedKeys(s.matched) {
+		if !s.matched[url] && !in.isOwn(url) {
+			in.skip(otherRepository(url))
+		}
+	}
+	if text.Len() == 0 && len(in.skipped) == 0 {
+		in.skip(&Skip{Why: "it generates no Application", Harmless: true})
+	}
 	in.emit([]byte(text.String()), idOf(in.object).namespace)
 	return nil
 }
 
-// directories returns the parameters for each directory that some patterns match.
-func (in *rendering) directories(patterns []*source.Node, goTemplate bool) (all []tree) {
-	matches := map[bool][]string{}
-	for _, p := range patterns {
-		found, _ := fs.Glob(in.Root.FS(in.root), path.Clean(p.TextAt("path")))
-		excluded := p.TextAt("exclude") == "true"
-		matches[excluded] = append(matches[excluded], found...)
+// applicationFor fills in the template, and applies the templatePatch.
+//
+// Source: argoproj/argo-cd, applicationset/controllers/template/patch.go.
+func (s *setRendering) applicationFor(g generator, parameters tree) (tree, error) {
+	application, err := s.templates.mapping(overlaid(s.spec.Template, g.template()), parameters)
+	if err != nil {
+		return nil, err
 	}
-	for _, dir := range matches[false] {
-		base, segments := path.Base(dir), strings.Split(dir, "/")
-		if hidden(base) || slices.Contains(matches[true], dir) || !leadsToDir(filepath.Join(in.root, dir)) {
-			continue
+	text, err := s.templates.text(s.spec.TemplatePatch, parameters)
+	if err != nil {
+		return nil, err
+	}
+	patch := parse("templatePatch", []byte(text)).verbatim()
+	if patch.err != nil {
+		return nil, patch.err
+	}
+	if len(patch.documents) > 0 && patch.documents[0].Kind != source.Mapping {
+		return nil, fmt.Errorf("%s is not a mapping", patch.name)
+	}
+	application = mergePatch(application, patch.mapping())
+	application["apiVersion"], application["kind"] = s.object.TextAt("apiVersion"), string(Application)
+	return application, nil
+}
+
+// overlaid lays the template of a generator over that of its ApplicationSet. An empty field does not count.
+//
+// Source: argoproj/argo-cd, applicationset/generators/generator_spec_processor.go (mergeGeneratorTemplate).
+func overlaid(below, above tree) tree {
+	all := merged(below, nil)
+	for key, value := range above {
+		switch inner, isMapping := value.(tree); {
+		case key == "valuesObject": // Argo CD holds it as one text
+			all[key] = value
+		case isMapping:
+			was, _ := all[key].(tree)
+			all[key] = overlaid(was, inner)
+		case !isZero(value):
+			all[key] = value
 		}
-		normalized := notInName.ReplaceAllString(strings.ToLower(base), "-")
-		p := tree{"path": tree{"path": dir, "basename": base, "basenameNormalized": normalized, "segments": segments}}
-		if !goTemplate {
-			p = tree{"path": dir, "path.basename": base, "path.basenameNormalized": normalized}
-			for i, segment := range segments {
-				p["path"+entryStep(i)] = segment
-			}
-		}
-		all = append(all, p)
 	}
 	return all
-}
-
-// filling puts parameters into the strings of a template.
-type filling struct {
-	parameters tree
-	goTemplate bool
-	size       int // of what Go templates have printed
-	err        error
-}
-
-var parameter = lazy.Regexp(`\{\{[^{}]*\}\}`)
-
-func (f *filling) fill(value any) any {
-	switch value := value.(type) {
-	case tree:
-		for _, key := range slices.Sorted(maps.Keys(value)) {
-			value[key] = f.fill(value[key])
-		}
-	case []any:
-		for i := range value {
-			value[i] = f.fill(value[i])
-		}
-	case string:
-		return f.text(value)
-	}
-	return value
-}
-
-func (f *filling) text(text string) string {
-	if !f.goTemplate {
-		return parameter.ReplaceAllStringFunc(text, func(reference string) string {
-			name := strings.Trim(reference, "{} ")
-			for _, value := range []any{f.parameters[name], valueAt(f.parameters, strings.Split(name, "."))} {
-				if value != nil {
-					return scalar(value)
-				}
-			}
-			return reference
-		})
-	}
-	filled := boundedBuffer{limit: source.MaxManifestBytes - f.size}
-	t, err := template.New("").Parse(text)
-	if err == nil {
-		err = t.Execute(&filled, f.parameters)
-	}
-	if err != nil {
-		f.err = err
-	}
-	f.size += filled.data.Len()
-	return filled.data.String()
 }

@@ -17,6 +17,11 @@ import (
 // chartSource says where a chart is. For a local one, name is its directory.
 type chartSource struct{ url, name, version string }
 
+// ociChart returns the chart at an address that ends with its name.
+func ociChart(url, version string) chartSource {
+	return chartSource{strings.TrimSuffix(url, path.Base(url)), path.Base(url), version}
+}
+
 func (s chartSource) local() bool { return s.url == "" && filepath.IsAbs(s.name) }
 
 func (s chartSource) String() string {
@@ -48,7 +53,7 @@ type chartMeta struct {
 }
 
 func (f chartFiles) meta(name string) (m chartMeta) {
-	_ = decode(parse(name, f[name]).mapping(), &m) // helm says what is wrong with it
+	_, _ = decode(parse(name, f[name]).mapping(), &m) // helm says what is wrong with it
 	return m
 }
 

@@ -142,18 +142,6 @@ func treeOf(n *source.Node) tree {
 	return t
 }
 
-// decode reads a value into a struct.
-func decode(value, into any) error {
-	data, err := json.Marshal(value)
-	if err == nil {
-		err = json.Unmarshal(data, into)
-	}
-	if wrong, is := errors.AsType[*json.UnmarshalTypeError](err); is {
-		return errors.New(wrong.Field + " cannot be a " + wrong.Value)
-	}
-	return err
-}
-
 // encode writes a value as YAML.
 func encode(value any) string {
 	var text strings.Builder
@@ -190,6 +178,25 @@ func merged(below, above tree) tree {
 	}
 	return all
 }
+
+// mergePatch is merged, but null removes a key (RFC 7386).
+func mergePatch(below, patch tree) tree {
+	all := merged(below, nil)
+	for key, value := range patch {
+		switch value := value.(type) {
+		case nil:
+			delete(all, key)
+		case tree:
+			was, _ := all[key].(tree)
+			all[key] = mergePatch(was, value)
+		default:
+			all[key] = value
+		}
+	}
+	return all
+}
+
+func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
 // nested puts a value below some keys.
 func nested(keys []string, value any) tree {

@@ -12,6 +12,7 @@ import (
 	"statefulsim/scenarios/objects"
 	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/redact/secret"
+	"statefulsim/scenarios/source"
 	"statefulsim/sim/check/origin"
 )
 
@@ -56,6 +57,9 @@ type goal struct {
 // returns the manifests as they are rendered then. The error says why no edit was found; the Edit then has the file to look at.
 func (e *Editor) Follow(files *objects.Given, patch string) (*objects.Given, origin.Edit, error) {
 	s, edit := e.states[files], origin.Edit{}
+	if unknown := s.target.overriding(); len(unknown) > 0 {
+		return nil, s.nearest(), errors.New("an edit may be overridden, because " + unknown[0].reason())
+	}
 	ideal, err := files.Overlaid(objects.Amendment{YAML: patch, Beside: files.Files[0].Name})
 	if err != nil {
 		return nil, s.nearest(), err
@@ -120,7 +124,7 @@ func (e *Editor) advance(s *state, g goal, before []leaf, compare func(*state) (
 
 // attempts are, in turn: the object's own file, the values of charts, and patches.
 func (s *state) attempts(ctx context.Context, g goal) iter.Seq[attempt] {
-	in := &rendering{s.repository, ctx, s.edits, s.target}
+	in := &rendering{Repository: s.repository, ctx: ctx, edits: s.edits, target: s.target}
 	return func(yield func(attempt) bool) {
 		for _, some := range []func(goal) []attempt{in.inOwnFile, in.inValues, in.inPatches} {
 			for _, a := range some(g) {
@@ -160,10 +164,12 @@ func (r *Repository) again(ctx context.Context, t *target, edits map[string][]by
 	next := *t
 	if t.parent.reads(edits) {
 		next.parent = r.again(ctx, t.parent, edits)
-		for _, n := range next.parent.objects {
-			if idOf(n) == idOf(t.object) {
-				next.object = n
-			}
+		namesakes := func(parent *target) []*source.Node {
+			other := func(n *source.Node) bool { return idOf(n) != idOf(t.object) }
+			return slices.DeleteFunc(slices.Clone(parent.objects), other)
+		}
+		if at, now := max(0, slices.Index(namesakes(t.parent), t.object)), namesakes(next.parent); at < len(now) {
+			next.object = now[at]
 		}
 	}
 	r.render(ctx, &next, edits)
@@ -172,7 +178,8 @@ func (r *Repository) again(ctx context.Context, t *target, edits map[string][]by
 
 // reads reports whether a target, or one that leads to it, has one of some files.
 func (t *target) reads(files map[string][]byte) bool {
-	return t != nil && (t.parent.reads(files) || slices.ContainsFunc(t.read, func(name string) bool { return files[name] != nil }))
+	edited := func(name string) bool { return files[name] != nil }
+	return t != nil && (t.parent.reads(files) || slices.ContainsFunc(slices.Concat(t.read, t.consulted), edited))
 }
 
 // nearest returns the place where a change that has no edit would belong.

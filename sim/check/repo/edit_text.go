@@ -18,7 +18,7 @@ func (in *rendering) written(h home, change tree) attempt {
 	a := attempt{}
 	a.File, a.YAML = in.shown(h.file), encode(nested(h.path, change))
 	if h.inText || slices.ContainsFunc(h.path, func(step string) bool { return step[0] == '[' }) {
-		a.YAML = "# in " + strings.ReplaceAll(strings.Join(h.path, "."), ".[", "[") + ":\n" + encode(change)
+		a.YAML = "# in " + fieldPath(h.path).String() + ":\n" + encode(change)
 	}
 	data, err := in.file(h.file).merging(a.File, h, change)
 	a.files, a.err = map[string][]byte{h.file: data}, err

@@ -2,6 +2,7 @@ package repo
 
 import (
 	"cmp"
+	"errors"
 	"maps"
 	"reflect"
 	"slices"
@@ -91,6 +92,10 @@ func (in *rendering) inValues(g goal) (all []attempt) {
 		}
 		if a := in.written(p.release.home, change); !slices.ContainsFunc(all, func(other attempt) bool { return other.YAML == a.YAML }) {
 			a.In, a.key, a.field, a.flips = origin.InValues, strings.Join(p.key.path, "."), p.field, p.flips
+			overridden := slices.ContainsFunc(p.release.set, func(s assignment) bool { return s.key == a.key })
+			if likeliest := len(all) == 0; likeliest && overridden {
+				a.err = errors.New("a Helm parameter or a targetPath overrides the value " + a.key + ": change it there")
+			}
 			all = append(all, a)
 		}
 	}

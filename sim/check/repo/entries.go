@@ -14,9 +14,11 @@ import (
 
 // entries returns all that may be applied by hand. What deploys other things comes first, so that these are not taken twice.
 func (s *scan) entries() (all []*target) {
+	uses := map[string][]string{}
 	for _, dir := range s.index.kustomizations {
 		for _, entry := range references(s.stored(s.kustomizationIn(dir)).mapping(), "") {
 			s.used[filepath.Join(dir, entry)] = true
+			uses[dir] = append(uses[dir], filepath.Join(dir, entry))
 		}
 	}
 	plain := map[string][]string{}
@@ -32,7 +34,8 @@ func (s *scan) entries() (all []*target) {
 		all = append(all, &target{kind: Files, path: dir, files: plain[dir]})
 	}
 	for _, dir := range s.index.kustomizations {
-		if !s.used[dir] && s.stored(s.kustomizationIn(dir)).mapping()["kind"] != "Component" {
+		outermost := !s.used[dir] && s.stored(s.kustomizationIn(dir)).mapping()["kind"] != "Component"
+		if outermost || usesItself(dir, uses) { // a cycle may have no outermost overlay
 			all = append(all, &target{kind: Overlay, path: dir})
 		}
 	}
@@ -44,6 +47,18 @@ func (s *scan) entries() (all []*target) {
 	depth := func(t *target) int { return strings.Count(t.path, string(filepath.Separator)) }
 	slices.SortStableFunc(all, func(a, b *target) int { return cmp.Or(ranks[a]-ranks[b], depth(a)-depth(b)) })
 	return all
+}
+
+// usesItself reports whether a kustomization is part of a cycle.
+func usesItself(dir string, uses map[string][]string) bool {
+	reached := map[string]bool{}
+	for queue := slices.Clone(uses[dir]); len(queue) > 0; queue = queue[1:] {
+		if next := queue[0]; !reached[next] {
+			reached[next] = true
+			queue = append(queue, uses[next]...)
+		}
+	}
+	return reached[dir]
 }
 
 // valuesName matches the files beside a chart's own values that teams keep for their environments.
@@ -69,8 +84,9 @@ func (s *scan) claimed(file string, n *source.Node) (dirs []string) {
 	case Kustomization:
 		return []string{s.inTree(file, n.TextAt("spec", "path"))}
 	case Application:
-		sources, _ := sourcesOf(n)
-		for _, source := range sources {
+		var app resource[applicationSpec]
+		_, _ = decode(treeOf(n), &app) // its rendering reports what is wrong
+		for _, source := range app.Spec.sources() {
 			if source.Path != "" {
 				dirs = append(dirs, s.inTree(file, source.Path))
 			}
@@ -116,11 +132,19 @@ func (s *scan) rank(t *target) int {
 func (s *scan) closure(dir string, seen map[string]bool) (files []string, open bool) {
 	name := s.kustomizationIn(dir)
 	if name == "" || seen[confined.Resolve(dir)] {
-		return nil, false
+		return nil, name == ""
 	}
 	seen[confined.Resolve(dir)] = true
 	k := respelled(s.stored(name).mapping())
-	open = k["helmCharts"] != nil || s.stored(name).err != nil
+	generates := k["helmCharts"] != nil || k["helmChartInflationGenerator"] != nil || k["generators"] != nil
+	open = generates || s.stored(name).err != nil
+	for _, entry := range slices.Concat(listOf(k["resources"]), listOf(k["bases"]), listOf(k["components"])) {
+		at := filepath.Join(dir, textOf(entry))
+		if s.admitBase(at); !s.isDir(at) {
+			problem := s.unusable(at)
+			open = open || !s.exists(at) || problem != nil && mentionsWorkload(s.stored(at).data)
+		}
+	}
 	for _, entry := range references(k, "") {
 		at := filepath.Join(dir, entry)
 		switch s.admitBase(at); {

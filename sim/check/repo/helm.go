@@ -18,12 +18,33 @@ import (
 // release is one use of a chart.
 type release struct {
 	name, namespace string
-	layers          []layer     // the files of values for helm; the last one wins
-	values          tree        // what sim understands of them, to propose edits
-	set             [][3]string // a flag such as --set, a key and a value
-	apis            []string
+	layers          []layer      // the files of values for helm; the last one wins
+	values          tree         // what sim understands of them, to propose edits
+	set             []assignment // these win over all layers
+	capabilities    capabilities
 	home            home
 	chart           *chart
+
+	noDefaults        bool // the chart's own values.yaml does not count
+	noSchema, noHooks bool
+}
+
+// assignment is a value for a flag such as --set. For --set-file, it is the content of the file.
+type assignment struct{ flag, key, value string }
+
+// capabilities are what a deployer tells a chart about its cluster.
+type capabilities struct {
+	KubeVersion string
+	APIVersions []string
+}
+
+// or fills in what is not set.
+func (c capabilities) or(other capabilities) capabilities {
+	if len(c.APIVersions) == 0 {
+		c.APIVersions = other.APIVersions
+	}
+	c.KubeVersion = cmp.Or(c.KubeVersion, other.KubeVersion)
+	return c
 }
 
 // home is where people write the values of a release.
@@ -82,6 +103,7 @@ func (in *rendering) helm(from chartSource, rel *release) (text []byte, err erro
 		files := maps.Clone(rel.chart.files)
 		maps.Copy(files, replaced)
 		maps.Copy(files, edited)
+		maps.DeleteFunc(files, func(name string, _ []byte) bool { return in.omits(from, rel, name) })
 		if err := files.pack(filepath.Join(dir, chartArchive)); err != nil {
 			return nil, err
 		}
@@ -108,27 +130,40 @@ func (in *rendering) helm(from chartSource, rel *release) (text []byte, err erro
 	return []byte(steady(string(text), string(again))), nil
 }
 
+// omits reports whether a release is rendered without a file of its chart.
+func (in *rendering) omits(from chartSource, rel *release, name string) bool {
+	if rel.noDefaults && name == "values.yaml" || rel.noSchema && filepath.Base(name) == "values.schema.json" {
+		return true
+	}
+	whole := filepath.Join(from.name, name) // a dependency that was fetched does not exist there
+	return from.local() && in.artifact.excludes(whole) && in.exists(whole)
+}
+
 // helmArguments writes the values into a directory, and returns the arguments that use them.
 func (in *rendering) helmArguments(rel *release, dir string) ([]string, error) {
 	var err error
-	apis := slices.Concat(servedAPIs(), in.APIVersions, rel.apis)
+	apis := slices.Concat(servedAPIs(), in.APIVersions, rel.capabilities.APIVersions)
 	if in.object != nil {
 		apis = append(apis, in.index.apis...)
 	}
+	version := cmp.Or(rel.capabilities.KubeVersion, lang.Versions[len(lang.Versions)-1]+".0")
 	args := []string{"template", "--skip-tests", "--namespace=" + cmp.Or(rel.namespace, "default"),
-		"--kube-version=" + lang.Versions[len(lang.Versions)-1] + ".0", "--api-versions=" + strings.Join(apis, ",")}
+		"--kube-version=" + version, "--api-versions=" + strings.Join(apis, ",")}
+	if rel.noHooks {
+		args = append(args, "--no-hooks")
+	}
 	for i, layer := range rel.layers {
 		name := filepath.Join(dir, layerFile(i))
 		args, err = append(args, "--values="+name), cmp.Or(err, put(name, layer.text))
 	}
 	for i, set := range rel.set {
-		flag, key, value := set[0], set[1], set[2]
+		flag, key, value := set.flag, set.key, set.value
 		if flag == "--set-file" { // a secret must not show among the arguments of a process
 			if strings.Contains(key, "=") { // helm would take what follows for a file or URL to load
-				return nil, fmt.Errorf("the targetPath %q cannot have an equals sign", key)
+				return nil, fmt.Errorf("the targetPath or parameter %q cannot have an equals sign", key)
 			}
 			value = filepath.Join(dir, entryStep(i))
-			err = cmp.Or(err, put(value, []byte(set[2])))
+			err = cmp.Or(err, put(value, []byte(set.value)))
 		}
 		args = append(args, flag+"="+key+"="+value)
 	}

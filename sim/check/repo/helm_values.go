@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -57,6 +59,50 @@ func (in *rendering) addValues(rel *release, name string) error {
 		rel.home = home{file: name}
 	}
 	return nil
+}
+
+// addValuesIn is addValues for a path that starts in a directory or a remote chart.
+func (in *rendering) addValuesIn(rel *release, from chartSource, name string) error {
+	if from.local() {
+		return in.addValues(rel, filepath.Join(from.name, name))
+	}
+	f := in.fileIn(from, name)
+	if f.unread() {
+		return f.err
+	}
+	in.addText(rel, f)
+	return nil
+}
+
+// fileIn reads a file of a directory or a remote chart.
+func (in *rendering) fileIn(from chartSource, name string) *file {
+	if whole := filepath.Join(from.name, name); from.local() {
+		in.consulted = append(in.consulted, whole)
+		return in.file(whole)
+	}
+	c, err := in.chart(in.ctx, from)
+	if err != nil {
+		return &file{err: err}
+	}
+	data, has := c.files[path.Clean(name)]
+	if !has {
+		return &file{err: fmt.Errorf("the chart has no file %s", name)}
+	}
+	return parse(name, data)
+}
+
+// hasFile reports whether an optional file has to be read. A path that leads outside has to, so that it is reported.
+func (in *rendering) hasFile(from chartSource, name string) bool {
+	if whole := filepath.Join(from.name, name); from.local() {
+		return in.outside(whole) || in.isDir(whole) || in.exists(whole) && !in.artifact.excludes(whole)
+	}
+	return !in.fileIn(from, name).unread()
+}
+
+// skipValues records values that the chart is rendered without.
+func (in *rendering) skipValues(what string) {
+	in.skip(&Skip{Why: "some of its values are encrypted, or not in the repository", Detail: what,
+		Fix: "check what helm get manifest prints"})
 }
 
 // verbatim is file.verbatim, with a warning if the file does not mean what it seems to.

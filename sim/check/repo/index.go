@@ -25,6 +25,7 @@ type index struct {
 	charts, kustomizations []string // directories
 	manifests              []string // all other files of YAML or JSON
 	links                  []string // to directories outside the repository
+	closed                 []string // directories that cannot be read
 
 	apis []string // of the custom resources in them, which their cluster must serve
 }
@@ -35,12 +36,14 @@ func isYAML(name string) bool {
 	return slices.Contains([]string{".yaml", ".yml"}, strings.ToLower(filepath.Ext(name)))
 }
 
-// walk lists a directory. It passes over what is hidden or cannot be read, and does not enter a chart.
+// walk lists a directory. It passes over what is hidden, and does not enter a chart.
 func (r *Repository) walk(top string, recursive bool) *index {
 	x := &index{}
 	_ = fs.WalkDir(r.Root.FS(top), ".", func(below string, e fs.DirEntry, err error) error {
 		name := filepath.Join(top, below)
 		switch {
+		case errors.Is(err, fs.ErrPermission):
+			x.closed = append(x.closed, name)
 		case err != nil:
 		case e.IsDir() && name != top && (hidden(e.Name()) || !recursive):
 			return fs.SkipDir
@@ -133,7 +136,7 @@ func (f *file) unrendered() bool {
 func mentionsWorkload(text []byte) bool {
 	return slices.ContainsFunc(kindLine.FindAllSubmatch(source.ToUTF8(text), -1), func(found [][]byte) bool {
 		kind := string(found[1])
-		return slices.Contains([]Kind{"StatefulSet", Kustomization, HelmRelease, Application}, Kind(kind)) ||
+		return slices.Contains([]Kind{"StatefulSet", Kustomization, HelmRelease, Application, "ApplicationSet"}, Kind(kind)) ||
 			slices.ContainsFunc(operated.Operators, func(o *operated.Operator) bool { return o.Kind == kind })
 	})
 }
@@ -146,22 +149,27 @@ func repositoryName(url string) string {
 // inTree returns where a path leads that a file names. It starts at the root, or else at a directory on the way to that file: an OCI
 // artifact or a bucket may have only that part of the repository.
 func (r *Repository) inTree(file, path string) string {
+	return filepath.Join(r.treeStart(file, path), path)
+}
+
+// treeStart returns the directory at which inTree starts.
+func (r *Repository) treeStart(file, path string) string {
 	way, _ := filepath.Rel(r.root, file)
 	start := r.root
 	for step := range strings.SplitSeq(way, string(filepath.Separator)) {
 		if r.exists(filepath.Join(start, path)) {
-			return filepath.Join(start, path)
+			return start
 		}
 		start = filepath.Join(start, step)
 	}
-	return filepath.Join(r.root, path)
+	return r.root
 }
 
 // local returns the directory for a path in the repository with an address. Forks and mirrors have other addresses than their manifests
 // say, so a path that exists here counts as this repository's. Any repository has the path ".", so for that the names must be the same.
 func (in *rendering) local(url, dir string) (string, error) {
 	at := in.inTree(in.target.path, dir)
-	own := url == "" || slices.Contains(in.names, repositoryName(url))
+	own := in.isOwn(url)
 	switch {
 	case in.isDir(at) && confined.Within(at, in.root) && (own || at != in.root):
 		return at, nil
@@ -170,7 +178,17 @@ func (in *rendering) local(url, dir string) (string, error) {
 	case own:
 		return "", &Skip{Why: "its path is not in the repository", Detail: dir, Fix: "correct the path"}
 	}
-	return "", &Skip{Why: "its source is another repository", Detail: maskMessage(url), Fix: "run sim check in a clone of that"}
+	return "", otherRepository(url)
+}
+
+// isOwn reports whether an address is known to be that of this repository.
+func (r *Repository) isOwn(url string) bool {
+	return url == "" || slices.Contains(r.names, repositoryName(url))
+}
+
+func otherRepository(url string) *Skip {
+	return &Skip{Why: "its source is another repository", Detail: maskMessage(url),
+		Fix: "run sim check in a clone of that"}
 }
 
 // find returns the object that a deployer refers to, or nil: from what is applied to its cluster, or else from the nearest file.

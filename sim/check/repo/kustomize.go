@@ -1,7 +1,6 @@
 package repo
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -11,6 +10,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/lazy"
+	"statefulsim/controller/words"
 	"statefulsim/sim/check/confined"
 )
 
@@ -27,6 +27,14 @@ func (r *Repository) kustomizationIn(dir string) string {
 		if name := filepath.Join(dir, base); r.exists(name) && !slices.ContainsFunc(r.stored(name).documents, deploys) {
 			return name
 		}
+	}
+	return ""
+}
+
+// kustomizationIn passes over a kustomization that the source of Flux leaves out.
+func (in *rendering) kustomizationIn(dir string) string {
+	if name := in.Repository.kustomizationIn(dir); name != "" && !in.artifact.excludes(name) {
+		return name
 	}
 	return ""
 }
@@ -97,7 +105,7 @@ type stage struct {
 	*rendering
 	dir      string
 	done     map[string]bool
-	building []string // the directory of this stage, and those of the stages that wait for it
+	building []string // the directories of the kustomizations that wait for the current one, and its own
 }
 
 // staged returns the place of a file in a stage.
@@ -106,26 +114,26 @@ func staged(stage, name string) string {
 }
 
 func (in *rendering) overlay() error {
-	text, err := in.kustomize(in.target.path, func(tree) {})
+	text, err := in.kustomize(in.target.path, tree{})
 	in.emit(text, in.Namespace)
 	return err
 }
 
 // kustomize builds a directory, after a change to its kustomization. Without one, it takes all manifests below it, as Flux does.
-func (in *rendering) kustomize(dir string, change func(tree)) ([]byte, error) {
+func (in *rendering) kustomize(dir string, change tree) ([]byte, error) {
 	if name := in.kustomizationIn(dir); name != "" {
 		in.overlays = append(in.overlays, name)
 	}
 	return in.stageAndBuild(dir, nil, change)
 }
 
-func (in *rendering) stageAndBuild(dir string, waiting []string, change func(tree)) ([]byte, error) {
+func (in *rendering) stageAndBuild(dir string, waiting []string, change tree) ([]byte, error) {
 	at, err := in.temporary()
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(at)
-	s := &stage{in, at, map[string]bool{}, append(slices.Clip(waiting), confined.Resolve(dir))}
+	s := &stage{in, at, map[string]bool{}, slices.Clip(waiting)}
 	if err := s.kustomization(dir, change); err != nil {
 		return nil, err
 	}
@@ -146,7 +154,12 @@ func (in *rendering) build(dir string) ([]byte, error) {
 }
 
 // kustomization copies a directory's kustomization with all that it loads. change is nil for a base.
-func (s *stage) kustomization(dir string, change func(tree)) error {
+func (s *stage) kustomization(dir string, change tree) error {
+	if first := slices.Index(s.building, confined.Resolve(dir)); first >= 0 {
+		return s.cycle(s.building[first:])
+	}
+	s.building = append(s.building, confined.Resolve(dir))
+	defer func() { s.building = s.building[:len(s.building)-1] }()
 	if s.done[dir] {
 		return nil
 	}
@@ -164,9 +177,7 @@ func (s *stage) kustomization(dir string, change func(tree)) error {
 		}
 		k, s.read = respelled(f.mapping()), append(s.read, name)
 	}
-	if change != nil {
-		change(k)
-	}
+	extend(k, change)
 	k["resources"] = append([]any{}, listOf(k["resources"])...) // kustomize refuses an empty kustomization, but not an empty list
 	for _, key := range slices.Concat(resourceKeys, pluginKeys) {
 		if list := listOf(k[key]); list != nil {
@@ -186,14 +197,31 @@ func (s *stage) kustomization(dir string, change func(tree)) error {
 	return put(staged(s.dir, filepath.Join(dir, "kustomization.yaml")), encodeJSON(k))
 }
 
+// cycle returns the error for kustomizations of which each uses the next, and the last uses the first.
+func (s *stage) cycle(dirs []string) error {
+	text := s.shown(dirs[0]) + " depends on itself"
+	var others []string
+	for _, dir := range dirs[1:] {
+		others = append(others, s.shown(dir))
+	}
+	if others != nil {
+		text += ", in a cycle through " + words.And(others)
+	}
+	return errors.New(text)
+}
+
 // generated lists what Flux applies of a directory without a kustomization (fluxcd/pkg: kustomize/kustomize_generator.go).
 func (s *stage) generated(top, dir string) (all []any) {
-	entries, _ := s.Root.ReadDir(dir)
+	entries, err := s.Root.ReadDir(dir)
+	if err != nil {
+		s.skip(s.fileError(dir, err))
+	}
 	for _, e := range entries {
 		name := filepath.Join(dir, e.Name())
 		below, _ := filepath.Rel(top, name)
 		switch {
-		case hidden(e.Name()) || e.IsDir() && s.isChart(name):
+		case e.Name() == ".git" || e.IsDir() && s.isChart(name):
+		case !e.IsDir() && s.artifact.excludes(name):
 		case e.IsDir() && s.kustomizationIn(name) == "":
 			all = append(all, s.generated(top, name)...)
 		case e.IsDir() || isYAML(name) && s.accepts(name):
@@ -229,8 +257,6 @@ func (s *stage) follow(dir string, named []string, outermost bool) error {
 		case inStage && strings.Contains(entry, "\n"): // the text of a patch
 		case !inStage || s.outside(name):
 			return fmt.Errorf("%s: %w", entry, confined.ErrOutside)
-		case s.isDir(name) && confined.Resolve(name) == confined.Resolve(dir):
-			return errors.New(s.shown(dir) + " depends on itself")
 		case s.isDir(name):
 			bases = append(bases, name)
 		case s.exists(name) || edited: // kustomize reports what is missing
@@ -261,60 +287,6 @@ func (s *stage) copy(name string, own bool) error {
 	return put(staged(s.dir, name), f.data)
 }
 
-// inflate renders the helmCharts of a kustomization, and makes them resources. kustomize would download them into the repository.
-//
-// Source: sigs.k8s.io/kustomize/api/types/helmchartargs.go.
-func (s *stage) inflate(dir, file string, k tree) error {
-	var spec struct {
-		Namespace   string
-		HelmGlobals struct{ ChartHome string }
-		HelmCharts  []struct {
-			Name, Repo, ReleaseName, Namespace, ValuesFile string
-			Version                                        any
-			AdditionalValuesFiles, APIVersions             []string
-		}
-	}
-	if err := decode(k, &spec); err != nil {
-		return err
-	}
-	for i, c := range spec.HelmCharts {
-		from := chartSource{c.Repo, c.Name, scalar(c.Version)}
-		rel := &release{name: cmp.Or(c.ReleaseName, "release-name"), namespace: cmp.Or(c.Namespace, spec.Namespace), apis: c.APIVersions,
-			home: home{file: file, path: []string{"helmCharts", entryStep(i), "valuesInline"}}}
-		local := filepath.Join(dir, cmp.Or(spec.HelmGlobals.ChartHome, "charts"))
-		for _, at := range []string{filepath.Join(local, c.Name), filepath.Join(local, c.Name+"-"+from.version, c.Name)} {
-			if s.admitBase(at); s.isChart(at) || c.Repo == "" && s.outside(at) && leadsToDir(at) {
-				from = chartSource{name: at}
-			}
-		}
-		inline, _ := valueAt(k, rel.home.path).(tree)
-		var err error
-		if c.ValuesFile != "" {
-			err = s.addValues(rel, filepath.Join(dir, c.ValuesFile))
-		}
-		rel.addTree(inline)
-		for _, name := range c.AdditionalValuesFiles {
-			err = cmp.Or(err, s.addValues(rel, filepath.Join(dir, name)))
-		}
-		var text []byte
-		if err == nil {
-			text, err = s.helm(from, rel)
-		}
-		if err != nil {
-			s.skip(err)
-			continue
-		}
-		name := fmt.Sprintf("sim-chart-%d.yaml", i)
-		k["resources"] = append(listOf(k["resources"]), name)
-		if err := put(staged(s.dir, filepath.Join(dir, name)), text); err != nil {
-			return err
-		}
-	}
-	delete(k, "helmCharts")
-	delete(k, "helmGlobals")
-	return nil
-}
-
 // scalar returns a string or number as text: a version may be either.
 func scalar(value any) string {
 	if value == nil {
@@ -323,17 +295,35 @@ func scalar(value any) string {
 	return fmt.Sprint(value)
 }
 
+// overlayOptions are the fields that both Flux and Argo CD add to a kustomization.
+type overlayOptions struct {
+	NamePrefix, NameSuffix  string
+	Components              []string
+	IgnoreMissingComponents bool
+}
+
+// overlayFields returns the options as fields for the kustomization in a directory.
+func (in *rendering) overlayFields(dir string, o overlayOptions) tree {
+	var components []any
+	for _, name := range o.Components {
+		if !o.IgnoreMissingComponents || in.hasFile(chartSource{name: dir}, name) {
+			components = append(components, name)
+		}
+	}
+	return tree{"namePrefix": o.NamePrefix, "nameSuffix": o.NameSuffix, "components": components}
+}
+
 // extend adds the fields of a deployer to a kustomization: lists grow, mappings merge, and all else is replaced.
-func extend(k, from tree, keys ...string) {
-	for _, key := range keys {
-		switch value := from[key].(type) {
-		case nil:
-		case []any:
+func extend(k, more tree) {
+	for key, value := range more {
+		switch list, isList := value.([]any); {
+		case isEmpty(value):
+		case isList:
 			replaced := func(old any) bool { // an image or a count of replicas with the same name
 				name := textOf(valueAt(old, []string{"name"}))
-				return name != "" && valueAt(value, []string{stepTo(0, old)}) != nil
+				return name != "" && valueAt(list, []string{stepTo(0, old)}) != nil
 			}
-			k[key] = slices.Concat(slices.DeleteFunc(listOf(k[key]), replaced), value)
+			k[key] = slices.Concat(slices.DeleteFunc(listOf(k[key]), replaced), list)
 		default:
 			maps.Copy(k, merged(tree{key: k[key]}, tree{key: value}))
 		}

@@ -5,11 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"statefulsim/scenarios/source"
-	"statefulsim/sim/check/confined"
 )
 
 // stagePlugins replaces the generators, transformers and validators of a kustomization by files that sim writes, and
@@ -60,12 +58,8 @@ func (s *stage) pluginConfigs(dir, entry string) ([]*source.Node, error) {
 		}
 		return f.objects(), f.err
 	}
-	if slices.Contains(s.building, confined.Resolve(name)) {
-		return nil, errors.New(s.shown(name) + " depends on itself")
-	}
-	text, err := s.stageAndBuild(name, s.building, func(k tree) { // kustomize does not print a local config
-		extend(k, tree{"commonAnnotations": tree{"config.kubernetes.io/local-config": "false"}}, "commonAnnotations")
-	})
+	printAll := tree{"commonAnnotations": tree{"config.kubernetes.io/local-config": "false"}}
+	text, err := s.stageAndBuild(name, s.building, printAll) // kustomize does not print a local config
 	f := parse(s.shown(name), text).verbatim()
 	return f.objects(), cmp.Or(err, f.err)
 }

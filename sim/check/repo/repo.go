@@ -45,6 +45,7 @@ type Repository struct {
 	named      map[string]string // other paths as the user wrote them
 	index      *index
 	files      map[string]*file
+	listings   map[string][]string // the results of filesBelow
 	charts     map[string]*chart
 	chartBytes int64                 // the size of all charts
 	packed     map[[2]string]archive // the charts on this machine, by name and version; nil until one is needed
@@ -131,9 +132,10 @@ type Skip struct {
 	Fix      string `json:"fix,omitempty"`
 	Harmless bool   `json:"harmless,omitempty"` // it hides no stateful workload
 
-	input    string // changes with what would have been rendered
-	rejected bool   // a tool has ended with an error of its own, and not at a limit
-	unread   bool   // a file was refused, so nobody can tell whether it has changed
+	input     string // changes with what would have been rendered
+	rejected  bool   // a tool has ended with an error of its own, and not at a limit
+	overrides bool   // it may override any value, also in the targets that this one deploys
+	unread    bool   // a file was refused, so nobody can tell whether it has changed
 }
 
 // Error implements error.
@@ -169,19 +171,23 @@ type target struct {
 	parent  *target      // which applies object
 	cluster *cluster
 	output
+
+	appliesItself bool // it is an entry, and one of its deployers renders it again
 }
 
 // output is what came of rendering a target.
 type output struct {
-	rendered []objects.GivenFile
-	objects  []*source.Node
-	read     []string   // the files and directories that went into it, the outermost first
-	own      []string   // the manifests among them that are not in a base
-	overlays []string   // the files of the outermost kustomizations
-	releases []*release // what helm rendered
-	unknown  []string   // the variables for which a placeholder stands
-	skipped  []Skip
-	failed   bool // nothing was rendered: the last of skipped says why
+	rendered  []objects.GivenFile
+	objects   []*source.Node
+	read      []string   // the files and directories that went into it, the outermost first
+	consulted []string   // further files that it depends on, but whose objects it does not apply
+	settings  []any      // what it has read of deployers and their sources
+	own       []string   // the manifests among them that are not in a base
+	overlays  []string   // the files of the outermost kustomizations
+	releases  []*release // what helm rendered
+	unknown   []string   // the variables for which a placeholder stands
+	skipped   []Skip
+	failed    bool // nothing was rendered: the last of skipped says why
 }
 
 // cluster has the targets that one entry point leads to.
@@ -208,12 +214,15 @@ type rendering struct {
 	ctx   context.Context
 	edits map[string][]byte // contents in place of those on the disk
 	*target
+
+	artifact    *artifact    // the files that Flux has; nil for all files
+	inflateWith capabilities // for the helmCharts of kustomizations
 }
 
 // render fills in the output of a target. What goes wrong is among its skips.
 func (r *Repository) render(ctx context.Context, t *target, edits map[string][]byte) {
 	t.output = output{}
-	in := &rendering{r, ctx, edits, t}
+	in := &rendering{Repository: r, ctx: ctx, edits: edits, target: t}
 	err := map[Kind]func() error{
 		Files: in.plain, Overlay: in.overlay, Chart: in.ownChart,
 		Kustomization: in.fluxKustomization, HelmRelease: in.helmRelease, Application: in.application,
@@ -225,6 +234,7 @@ func (r *Repository) render(ctx context.Context, t *target, edits map[string][]b
 	t.objects = (&objects.Given{Files: t.rendered}).Objects()
 	in.restoreValues()
 	in.reportUnparsed()
+	in.reportWithheld()
 }
 
 // reportUnparsed records output that seems to have a workload, but gives none because it is invalid or past a limit.
@@ -252,7 +262,9 @@ func (in *rendering) skip(err error) {
 		s.Fix, s.unread = confined.Fix, true
 	}
 	s.What, s.Detail = in.title(in.target), secret.MaskURLs(s.Detail)
-	in.skipped = append(in.skipped, *s)
+	if !slices.Contains(in.skipped, *s) {
+		in.skipped = append(in.skipped, *s)
+	}
 }
 
 // emit adds the output of a tool.
@@ -282,7 +294,12 @@ func (in *rendering) take(names []string, namespace string) {
 // accepts reports whether a file that is found in a directory is a manifest.
 func (in *rendering) accepts(name string) bool {
 	in.reportUnread(name)
-	return in.usable(name)
+	s := in.unusable(name)
+	if s != nil && s.Why != noManifest && kindLine.Match(in.text(name)) {
+		in.read = append(in.read, name)
+		in.skip(&Skip{Why: "a file is left out", Detail: s.What + ": " + s.reason(), Fix: s.Fix})
+	}
+	return s == nil
 }
 
 // reportUnread records a file in the target's directory that cannot be read, since it may have objects.
@@ -307,6 +324,9 @@ func (in *rendering) plain() error {
 
 // file returns a file with the edits.
 func (in *rendering) file(name string) *file {
+	if in.artifact.excludes(name) {
+		return &file{err: in.fileError(name, errExcluded)}
+	}
 	if data, edited := in.edits[name]; edited {
 		return parse(in.shown(name), data)
 	}

@@ -116,6 +116,11 @@ func (p Pair) Files() (before, after *objects.Given) {
 	return cmp.Or(p.Before, none()).Files, cmp.Or(p.After, none()).Files
 }
 
+// abandoned reports whether Flux or Argo CD deploy only the old version.
+func (p Pair) abandoned() bool {
+	return p.Before != nil && p.After != nil && p.Before.target.parent != nil && p.After.target.parent == nil
+}
+
 // Changed pairs the workloads of two versions, and counts those that are the same. It also returns what has changed and cannot be compared.
 func Changed(before, after *Found) (pairs []Pair, same int, skipped []Skip) {
 	skipped = []Skip{}
@@ -146,6 +151,12 @@ func Changed(before, after *Found) (pairs []Pair, same int, skipped []Skip) {
 	for _, w := range old { // it is gone, unless it only failed to render
 		if !slices.ContainsFunc(after.Skipped, func(s Skip) bool { return !s.Harmless && (s.What == w.Title() || w.inside(s.What)) }) {
 			pairs = append(pairs, Pair{Before: w})
+		}
+	}
+	for _, p := range pairs {
+		if p.abandoned() {
+			skipped = append(skipped, Skip{What: p.Before.Title(), Detail: p.Before.Name(),
+				Why: "it no longer deploys a workload whose files are still there, and pruning would delete the workload"})
 		}
 	}
 	all := len(pairs)

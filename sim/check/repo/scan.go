@@ -115,7 +115,7 @@ func (t *target) coveredBy(read map[string]bool) bool {
 
 // expand renders an entry, and all that it has Flux and Argo CD apply.
 func (s *scan) expand(ctx context.Context, entry *target) {
-	c, read, seen := &cluster{}, map[string]bool{}, map[id]bool{}
+	c, read, seen := &cluster{}, map[string]bool{}, map[string]bool{}
 	for queue := []*target{entry}; len(queue) > 0 && ctx.Err() == nil; {
 		t := queue[0]
 		if queue = queue[1:]; t.kind == HelmRelease && !s.wanted(t) {
@@ -133,8 +133,9 @@ func (s *scan) expand(ctx context.Context, entry *target) {
 			children = s.bootstrap(entry, children)
 		}
 		for _, n := range children {
-			if !seen[idOf(n)] {
-				seen[idOf(n)] = true
+			// Deployers for different clusters often have one name, so their specs tell them apart.
+			if key := fmt.Sprint(idOf(n), treeOf(n.Get("spec"))); !seen[key] && !t.descendsFrom(n) {
+				seen[key] = true
 				queue = append(queue, &target{kind: deployerKind(n), path: s.definition(t, n), object: n, parent: t})
 			}
 		}
@@ -148,13 +149,32 @@ func (s *scan) expand(ctx context.Context, entry *target) {
 	}
 	s.clusters = append(slices.DeleteFunc(s.clusters, func(earlier *cluster) bool { return earlier.targets[0].coveredBy(read) }), c)
 	maps.Copy(s.covered, read)
+	if rest := s.leftBehind(c); len(rest) > 0 && len(rest) < len(entry.files) {
+		s.expand(ctx, &target{kind: Files, path: entry.path, files: rest})
+	}
+}
+
+// descendsFrom reports whether a deployer has led to a target, which then must not follow it again.
+func (t *target) descendsFrom(n *source.Node) bool {
+	return t.parent != nil && (idOf(t.object) == idOf(n) || t.parent.descendsFrom(n))
+}
+
+// leftBehind returns the files of an entry that bootstrap has left to a deployer, and that the deployer does not apply.
+func (s *scan) leftBehind(c *cluster) []string {
+	entry, deployed := c.targets[0], c.targets[1:]
+	if entry.kind != Files || !entry.appliesItself {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(entry.files), func(name string) bool {
+		return slices.ContainsFunc(deployed, func(t *target) bool { return t.path == name || slices.Contains(t.read, name) })
+	})
 }
 
 // bootstrap returns the deployers of an entry. If one of them applies the entry itself, that is the only one: it has the last word.
 func (s *scan) bootstrap(entry *target, all []*source.Node) []*source.Node {
 	for _, n := range all {
 		if slices.Contains(s.claimed(s.definition(entry, n), n), entry.path) && entry.kind != Chart {
-			entry.objects = []*source.Node{n}
+			entry.objects, entry.appliesItself = []*source.Node{n}, true
 			return entry.objects
 		}
 	}
@@ -174,6 +194,9 @@ func (t *target) turn() int {
 
 // definition returns the outermost file of a target that has an object.
 func (r *Repository) definition(t *target, n *source.Node) string {
+	if at := slices.IndexFunc(t.own, func(name string) bool { return r.shown(name) == n.In.File }); at >= 0 {
+		return t.own[at]
+	}
 	for _, exactly := range []bool{true, false} {
 		for _, name := range t.read {
 			if !r.isDir(name) && r.stored(name).document(n.TextAt("kind"), n.TextAt("metadata", "name"), exactly) != nil {
@@ -232,11 +255,20 @@ func (s *scan) found(ctx context.Context) *Found {
 			f.Skipped = append(f.Skipped, *s.linkOutside(name))
 		}
 	}
+	for _, name := range s.tracked(ctx, s.index.closed) {
+		if confined.Within(name, s.path) {
+			f.Skipped = append(f.Skipped, Skip{What: s.shown(name), Why: "it cannot be read", unread: true})
+		}
+	}
 	for _, name := range s.index.manifests {
-		if s.covered[name] || s.used[name] || !confined.Within(name, s.path) {
+		if s.covered[name] || !confined.Within(name, s.path) {
 			continue
 		}
-		if skip := s.unusable(name); skip != nil {
+		if s.used[name] {
+			if s.has(name, stateful) || s.has(name, deploys) { // an overlay that fails has an entry of its own
+				f.Skipped = append(f.Skipped, Skip{What: s.shown(name), Why: "no rendered overlay uses it", Harmless: true})
+			}
+		} else if skip := s.unusable(name); skip != nil {
 			if skip.Why != noManifest || mentionsWorkload(s.stored(name).data) { // a lock file or a config leaves nothing unchecked
 				f.Skipped = append(f.Skipped, *skip)
 			}
@@ -249,11 +281,11 @@ func (s *scan) found(ctx context.Context) *Found {
 
 // inputOf returns a text that changes with all that a target is made of.
 func (r *Repository) inputOf(t *target) string {
-	parts := []any{treeOf(t.object)}
+	parts := []any{treeOf(t.object), t.settings}
 	for _, rel := range t.releases {
-		parts = append(parts, rel.values)
+		parts = append(parts, rel.values, rel.set)
 	}
-	for _, name := range t.read {
+	for _, name := range slices.Concat(t.read, t.consulted) {
 		for _, file := range append(r.chartParts(name), name) {
 			data, _ := r.content(file)
 			parts = append(parts, digest(data))
@@ -262,10 +294,16 @@ func (r *Repository) inputOf(t *target) string {
 	return digest(fmt.Append(nil, parts...))
 }
 
-// chartParts returns the files that matter most in a chart; nil for any other path.
-func (r *Repository) chartParts(dir string) []string {
+// chartParts returns the files of a chart, without its packed dependencies, which git seldom has. It is nil for any
+// other path.
+func (r *Repository) chartParts(dir string) (all []string) {
 	if !r.isChart(dir) {
 		return nil
 	}
-	return append(r.namesIn(dir), r.namesIn(filepath.Join(dir, "templates"))...)
+	for _, name := range r.filesBelow(dir) {
+		if !packedSubchart.MatchString(name) {
+			all = append(all, filepath.Join(dir, name))
+		}
+	}
+	return all
 }

@@ -15,6 +15,7 @@ import (
 type variables struct {
 	known    map[string]string
 	more     bool     // a source of them is not in the repository
+	always   bool     // they are substituted even if there are none
 	unknown  []string // those that got a placeholder
 	inserted int      // bytes; past the limit of a manifest, nothing more is inserted
 }
@@ -32,7 +33,7 @@ func placeholder(name string) string {
 
 // substitute fills in the variables of manifests, but for objects that forbid it.
 func (v *variables) substitute(text []byte) []byte {
-	if len(v.known) == 0 && !v.more {
+	if len(v.known) == 0 && !v.more && !v.always {
 		return text
 	}
 	var all []string

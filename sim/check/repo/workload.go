@@ -261,7 +261,7 @@ func (w *Workload) Arguments() []string {
 
 // Unknown says what the manifests were rendered without, as clauses.
 func (w *Workload) Unknown() (all []string) {
-	for _, s := range w.target.skipped {
+	for _, s := range slices.Concat(w.target.skipped, w.target.parent.overriding()) {
 		if !s.Harmless {
 			all = append(all, s.reason())
 		}
