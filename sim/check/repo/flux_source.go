@@ -35,15 +35,22 @@ type sourceSpec struct {
 func (in *rendering) fluxSource(ref reference) (sourceSpec, error) {
 	var object resource[sourceSpec]
 	if !slices.Contains([]string{"", "GitRepository", "OCIRepository", "HelmRepository", "Bucket"}, ref.Kind) {
-		return object.Spec, &Skip{Why: "sim does not know which files its source has",
-			Detail: ref.Kind + " " + ref.Name, Fix: checkRendered}
+		return object.Spec, unknownSource(ref)
 	}
 	err := in.understand(in.find(ref), &object)
 	return object.Spec, err
 }
 
+func unknownSource(ref reference) *Skip {
+	return &Skip{Why: "sim does not know which files its source has", Detail: ref.Kind + " " + ref.Name,
+		Fix: checkRendered}
+}
+
 // inSource returns the directory for a path in a source. From then on, the rendering lacks what the source excludes.
 func (in *rendering) inSource(ref reference, dir string) (string, error) {
+	if ref.Kind == "ExternalArtifact" {
+		return in.inExternalArtifact(ref, dir)
+	}
 	spec, err := in.fluxSource(ref)
 	if err != nil {
 		return "", err
@@ -62,9 +69,10 @@ func (in *rendering) inSource(ref reference, dir string) (string, error) {
 //
 // Source: fluxcd/pkg, sourceignore/sourceignore.go and artifact/storage/archive.go.
 type artifact struct {
-	root  string
-	only  []string     // the directories of a sparse checkout
-	rules []ignoreRule // the last one that matches decides
+	root   string
+	only   []string     // if set, it has no other directories
+	partOf *artifact    // what an ArtifactGenerator has made it of; may be nil
+	rules  []ignoreRule // the last one that matches decides
 }
 
 // defaultExclusions hold for a source that has no rules of its own.
@@ -72,7 +80,7 @@ const defaultExclusions = `*.jpg *.jpeg *.gif *.png *.wmv *.flv *.tar.gz *.zip .
 	.gitlab-ci.yml appveyor.yml .drone.yml cloudbuild.yaml codeship-services.yml codeship-steps.yml .goreleaser.yml
 	.sops.yaml .flux.yaml`
 
-var errExcluded = errors.New("its Flux source leaves it out, by .sourceignore, spec.ignore or spec.sparseCheckout")
+var errExcluded = errors.New("its Flux source leaves it out: see .sourceignore and the spec of the source")
 
 func (in *rendering) artifactOf(spec sourceSpec, root string) (*artifact, error) {
 	a := &artifact{root: root, only: spec.SparseCheckout}
@@ -139,7 +147,7 @@ func (a *artifact) excludes(file string) bool {
 	}
 	name := relative(a.root, file)
 	checkedOut := func(dir string) bool { return strings.HasPrefix(name, strings.TrimPrefix(dir, "./")) }
-	if len(a.only) > 0 && !slices.ContainsFunc(a.only, checkedOut) {
+	if a.partOf.excludes(file) || len(a.only) > 0 && !slices.ContainsFunc(a.only, checkedOut) {
 		return true
 	}
 	for _, rule := range slices.Backward(a.rules) {

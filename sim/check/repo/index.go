@@ -193,10 +193,12 @@ func otherRepository(url string) *Skip {
 
 // find returns the object that a deployer refers to, or nil: from what is applied to its cluster, or else from the nearest file.
 func (in *rendering) find(ref reference) *source.Node {
-	namespace := cmp.Or(ref.Namespace, idOf(in.object).namespace)
-	named := func(n *source.Node) bool {
+	return in.findLike(cmp.Or(ref.Namespace, idOf(in.object).namespace), func(n *source.Node) bool {
 		return n.TextAt("kind") == ref.Kind && n.TextAt("metadata", "name") == ref.Name
-	}
+	})
+}
+
+func (in *rendering) findLike(namespace string, named func(*source.Node) bool) *source.Node {
 	for _, t := range append([]*target{in.parent}, in.cluster.targets...) {
 		if at := slices.IndexFunc(t.objects, func(n *source.Node) bool { return named(n) && idOf(n).namespace == namespace }); at >= 0 {
 			return t.objects[at]

@@ -166,7 +166,8 @@ func (s *scan) leftBehind(c *cluster) []string {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(entry.files), func(name string) bool {
-		return slices.ContainsFunc(deployed, func(t *target) bool { return t.path == name || slices.Contains(t.read, name) })
+		uses := func(t *target) bool { return t.path == name || slices.Contains(t.read, name) }
+		return slices.ContainsFunc(deployed, uses)
 	})
 }
 
@@ -266,7 +267,8 @@ func (s *scan) found(ctx context.Context) *Found {
 		}
 		if s.used[name] {
 			if s.has(name, stateful) || s.has(name, deploys) { // an overlay that fails has an entry of its own
-				f.Skipped = append(f.Skipped, Skip{What: s.shown(name), Why: "no rendered overlay uses it", Harmless: true})
+				f.Skipped = append(f.Skipped,
+					Skip{What: s.shown(name), Why: "no rendered overlay uses it", Harmless: true})
 			}
 		} else if skip := s.unusable(name); skip != nil {
 			if skip.Why != noManifest || mentionsWorkload(s.stored(name).data) { // a lock file or a config leaves nothing unchecked
