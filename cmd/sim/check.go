@@ -196,7 +196,7 @@ func (c *checking) run(cmd *cobra.Command, manifests []string) error {
 		defer cmd.PrintErrln("note: " + harmless(c.scenario.Note))
 	}
 	var err error
-	if c.options.Software, err = runner.Software(c.software); err != nil {
+	if c.options.Software, err = loadProfiles(cmd, c.software, c.worker); err != nil {
 		return err
 	}
 	if c.worker {

@@ -13,7 +13,6 @@ import (
 
 	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/scenarios/source"
-	"statefulsim/sim/check/runner"
 	"statefulsim/sim/engine/fleet"
 	"statefulsim/sim/explore"
 	"statefulsim/sim/whatif/failures"
@@ -135,7 +134,7 @@ func (c *checking) playFailures(cmd *cobra.Command) (rows []failures.Row, stoppe
 	}
 	options := failures.Options{Seed: c.options.Seed}
 	options.Runs = c.options.Runs
-	if options.Software, err = runner.Software(c.software); err != nil {
+	if options.Software, err = loadProfiles(cmd, c.software, c.worker); err != nil {
 		return nil, nil, err
 	}
 	d, err := c.table.read(cmd, c.worker)

@@ -12,7 +12,6 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/software/profile"
-	"statefulsim/sim/check/runner"
 	"statefulsim/sim/ui/reference"
 	"statefulsim/sim/view/jsonout"
 )
@@ -45,7 +44,7 @@ for. The exit code is 2 if nothing is found.`,
 			if format != "text" && format != "json" {
 				return flagError(cmd, fmt.Errorf("--format is text or json, not %q", format))
 			}
-			catalogue, err := runner.Software(software)
+			catalogue, err := loadProfiles(cmd, software, false)
 			if err != nil {
 				return err
 			}

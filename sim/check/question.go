@@ -151,7 +151,7 @@ func (b *baseScenario) aboutAny(s *rules.Set, undone bool) (all []unknown) {
 // dataDirEvident reports whether the data directory of a set is known, or a disk is mounted exactly where its image usually has it.
 func (b *baseScenario) dataDirEvident(s *rules.Set) bool {
 	dir := b.Server(s).Fact(fact.DataDir)
-	return dir.Value != "" && (dir.Ground != config.Unknown || dir.Value == path.Clean(b.diskPath(s)))
+	return path.IsAbs(dir.Value) && (dir.Ground != config.Unknown || dir.Value == path.Clean(b.diskPath(s)))
 }
 
 // diskPath is where the server of a set has its first volume that outlives the pod.

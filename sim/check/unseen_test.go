@@ -20,6 +20,9 @@ func TestDataThatOptionsMove(t *testing.T) {
 		{`image: "postgres:17", env: [{name: PGDATA, value: /srv/pg}]`, "/srv", ""},
 		{`image: "postgres:17", args: [-c, data_directory=/srv/pg]`, "/var/lib/postgresql/data", "mountPath: /srv/pg"},
 		{`image: "cockroachdb/cockroach:v24.1.0", args: [start-single-node, "--store=path=/srv/db,size=10%"]`, "/cockroach/cockroach-data", "mountPath: /srv/db"},
+		{`image: "solr:9", env: [{name: SOLR_DATA_HOME, value: /srv/index}]`, "/srv", ""},
+		{`image: "solr:9"`, "/srv", "mountPath: /var/solr"},
+		{`image: "emqx:5.8", env: [{name: EMQX_NODE__DATA_DIR, value: /srv/mq}]`, "/opt/emqx/data", "mountPath: /srv/mq"},
 		{`image: "rabbitmq:4", env: [{name: RABBITMQ_MNESIA_BASE, value: /srv/mq}]`, "/var/lib/rabbitmq", "mountPath: /srv/mq"},
 		{`image: "elasticsearch:8.15.0", env: [{name: path.data, value: /srv/es}, {name: discovery.type, value: single-node}]`, "/usr/share/elasticsearch/data", "mountPath: /srv/es"},
 	} {
@@ -67,6 +70,9 @@ func TestSettingsThatNobodyHas(t *testing.T) {
 		{`image: "postgres:17", envFrom: [{configMapRef: {name: db}}]`, volume, "/scripts", "/var/lib/postgresql/data", "the ConfigMap db, which holds variables for db, is not in these files"},
 		{`image: "example.com/redis:1"`, volume, "/scripts", "/srv/store", "sim does not know where the image example.com/redis:1 keeps its data"},
 		{`image: "example.com/redis:1"`, volume, "/scripts", "/data", ""},
+		{`image: "emqx:5.8", env: [{name: EMQX_NODE__DATA_DIR, value: /srv/store}]`, volume, "/scripts", "/srv/store", ""},
+		{`image: "solr:9", env: [{name: SOLR_DATA_HOME, value: /srv/store}]`, volume, "/scripts", "/srv/store",
+			"the variable SOLR_DATA_HOME may move the data from /var/solr to the volume data"},
 	} {
 		manifest := strings.Replace(storedIn("CONTAINER", c.container, "PATH", c.disk, "POD", "volumes: [{name: conf, "+c.volume+"}]"), "volumeMounts: [", "volumeMounts: [{name: conf, mountPath: "+c.at+"}, ", 1)
 		base := baseOf(t, manifest)

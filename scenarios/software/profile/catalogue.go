@@ -17,6 +17,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/scenarios/source"
 )
 
@@ -26,6 +27,7 @@ var embedded embed.FS
 // Catalogue is a set of profiles. Each is parsed when it is first needed.
 type Catalogue struct {
 	profiles map[string]func() *Profile // by id
+	written  []written                  // the settings in a team's files
 }
 
 // Builtin returns the profiles that come with sim.
@@ -46,6 +48,7 @@ var Builtin = sync.OnceValue(func() *Catalogue {
 					panic(fmt.Sprintf("%s: %v", name, err)) // TestBuiltin reads them all
 				}
 			}
+			p.addComposed()
 			return p
 		})
 	}
@@ -93,7 +96,7 @@ func (c *Catalogue) With(files fs.FS, dir string) (*Catalogue, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s is no directory that can be read: %w", dir, errors.Unwrap(err))
 	}
-	with := &Catalogue{profiles: maps.Clone(c.profiles)}
+	with := &Catalogue{profiles: maps.Clone(c.profiles), written: slices.Clone(c.written)}
 	entries = slices.DeleteFunc(entries, func(e fs.DirEntry) bool { return path.Ext(e.Name()) != ".yaml" && path.Ext(e.Name()) != ".yml" })
 	if len(entries) == 0 {
 		return nil, fmt.Errorf("%s has no profile: name one after its software, as in vault.yaml", dir)
@@ -109,12 +112,15 @@ func (c *Catalogue) With(files fs.FS, dir string) (*Catalogue, error) {
 		if err == nil {
 			err = p.add(text)
 		}
-		if err == nil {
-			err = with.Check(p)
-		}
+		file := path.Join(dir, e.Name())
 		if err != nil {
-			return nil, fmt.Errorf("%s: %w", path.Join(dir, e.Name()), err)
+			return nil, fmt.Errorf("%s: %w", file, err)
 		}
+		added := settingsIn(text, p, file)
+		if err := with.Check(p); err != nil {
+			return nil, errors.Join(p.wrongTypes(added), fmt.Errorf("%s: %w", file, err))
+		}
+		with.written = append(with.written, added...)
 	}
 	return with, nil
 }
@@ -143,6 +149,9 @@ func (p *Profile) add(text []byte) error {
 	p.Modes = merged(old.Modes, p.Modes, func(m Mode) string { return m.Name })
 	p.Pitfalls = merged(old.Pitfalls, p.Pitfalls, func(f Pitfall) string { return f.ID + " " + f.Name })
 	p.Pitfalls = slices.DeleteFunc(p.Pitfalls, func(f Pitfall) bool { return f.Off })
+	old.Config = slices.DeleteFunc(slices.Clone(old.Config), func(had settings.Source) bool { // none is read twice
+		return slices.ContainsFunc(p.Config, func(s settings.Source) bool { return reflect.DeepEqual(s, had) })
+	})
 	p.Config, p.Harmless = slices.Concat(old.Config, p.Config), slices.Concat(old.Harmless, p.Harmless)
 	all := map[string]*Setting{}
 	maps.Copy(all, old.Settings)

@@ -77,18 +77,18 @@ var environment = sync.OnceValue(func() *cel.Env {
 	return env
 })
 
-// compiles checks the types of an expression. Programs are made without that, which takes longer than all their runs.
-func (p *Profile) compiles(expression string) error {
+// typeOf checks an expression, and returns its type. Programs are made without that, which takes longer than all their runs.
+func (p *Profile) typeOf(expression string) (*cel.Type, error) {
 	var options []cel.EnvOption
 	for name, s := range p.Settings {
 		options = append(options, cel.Variable(name, celTypes[s.kind()]))
 	}
 	env, err := environment().Extend(options...)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	_, issues := env.Compile(expression)
-	return issues.Err()
+	tree, issues := env.Compile(expression)
+	return tree.OutputType(), issues.Err()
 }
 
 var programs sync.Map // by their text

@@ -28,7 +28,17 @@ func (c *Catalogue) Check(p *Profile) error {
 	if k.wrong != nil {
 		return errors.Join(k.wrong...)
 	}
-	for _, name := range names {
+	k.sections()
+	if k.wrong == nil {
+		k.examples(c)
+	}
+	return errors.Join(k.wrong...)
+}
+
+// sections checks all parts of the profile that have expressions.
+func (k *checker) sections() {
+	p := k.p
+	for _, name := range slices.Sorted(maps.Keys(p.Settings)) {
 		k.expression("settings."+name, p.Settings[name].Is)
 	}
 	for i := range p.Modes {
@@ -39,15 +49,12 @@ func (c *Catalogue) Check(p *Profile) error {
 	}
 	k.operation()
 	k.runbooks()
-	if k.wrong == nil {
-		k.examples(c)
-	}
-	return errors.Join(k.wrong...)
 }
 
 type checker struct {
 	p     *Profile
 	wrong []error
+	visit func(expression string) // if set, it gets each expression in place of the type check
 }
 
 func (k *checker) need(holds bool, format string, args ...any) {
@@ -83,8 +90,12 @@ func (k *checker) setting(name string, s *Setting) {
 }
 
 func (k *checker) expression(where, text string) {
-	if text != "" {
-		err := k.p.compiles(text)
+	switch {
+	case text == "":
+	case k.visit != nil:
+		k.visit(text)
+	default:
+		_, err := k.p.typeOf(text)
 		k.need(err == nil, "%s: %v", where, err)
 	}
 }
@@ -128,6 +139,7 @@ func (k *checker) examples(c *Catalogue) {
 		for i := range examples {
 			s, err := examples[i].Server(k.p)
 			if err == nil {
+				s.Workload.isExample = true
 				is := holds(s)
 				k.need(is || s.Err() != nil, "%s %d %s", where, i+1, otherwise)
 				found := c.Recognise(s.Workload, s.Container.Name)

@@ -13,6 +13,10 @@ import (
 type Fact struct {
 	Name string `json:"name"`
 	settings.Fact
+
+	// Contested means that the value is unknown because the manifests seem to override the default, as Why says.
+	Contested bool `json:"-"`
+
 	typed any // one of fact.Type; nil if the profile has no such setting
 }
 

@@ -3,9 +3,11 @@
 //
 // A Catalogue loads and checks them. Profile.Read applies one to a workload, with package settings, and returns a Server, whose facts each have
 // their ground. Conditions are CEL, with the functions in functions.go.
+// Package fact declares the settings that Go may ask for, and package compose builds those that are text.
 package profile
 
 import (
+	"statefulsim/scenarios/software/profile/compose"
 	"statefulsim/scenarios/software/settings"
 )
 
@@ -56,6 +58,8 @@ type Setting struct {
 	Ask     string   `yaml:"ask"`     // the question, if it is unknown and decides something
 	Values  []string `yaml:"values"`  // the plausible answers
 	Source  string   `yaml:"source"`  // where upstream documents the setting and its default
+
+	composed *compose.Text // in place of Is, in a built-in profile
 }
 
 // Mode is a way in which the members stand to each other. The first whose condition holds in some pod counts.

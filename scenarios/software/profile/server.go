@@ -194,28 +194,34 @@ func format(value any) string {
 
 // UnknownFlags returns the flags of the server that the profile neither reads nor lists as harmless. A profile without such a list has none.
 func (s *Server) UnknownFlags() (all []settings.Entry) {
-	known := slices.Clone(s.Profile.Harmless)
-	for name, setting := range s.Profile.Settings {
-		known = slices.Concat(known, setting.keys(name), keysIn(setting.Is))
-	}
-	for i := range s.Profile.Modes {
-		known = append(known, keysIn(s.Profile.Modes[i].When)...)
-	}
-	for i := range s.Profile.Pitfalls {
-		known = append(known, keysIn(s.Profile.Pitfalls[i].When)...)
-	}
-	for _, source := range s.Profile.Config {
-		known = slices.Concat(known, source.FileIn, source.Include)
-	}
-	for i := range known {
-		known[i] = settings.Normal(known[i])
-	}
+	known := s.Profile.knownKeys()
 	for _, e := range s.Config().Entries {
 		if s.Profile.Harmless != nil && e.From.Via == settings.ViaFlag && !matchesAny(known, e.Key) {
 			all = append(all, e)
 		}
 	}
 	return all
+}
+
+// knownKeys returns patterns of the keys that the profile reads or lists as harmless.
+func (p *Profile) knownKeys() []string {
+	known := slices.Clone(p.Harmless)
+	for name, setting := range p.Settings {
+		known = slices.Concat(known, setting.keys(name), keysIn(setting.Is))
+	}
+	for i := range p.Modes {
+		known = append(known, keysIn(p.Modes[i].When)...)
+	}
+	for i := range p.Pitfalls {
+		known = append(known, keysIn(p.Pitfalls[i].When)...)
+	}
+	for _, source := range p.Config {
+		known = slices.Concat(known, source.FileIn, source.Include)
+	}
+	for i := range known {
+		known[i] = settings.Normal(known[i])
+	}
+	return known
 }
 
 var lookup = lazy.Regexp(`\b(?:get|isSet|every)\(((?:'[^']*'[, ]*)+)\)`)

@@ -12,7 +12,7 @@ import (
 )
 
 func (s *Setting) keys(name string) []string {
-	if s.Keys == nil && s.Block == "" && s.Is == "" {
+	if s.Keys == nil && s.Block == "" && s.Is == "" && s.composed == nil {
 		return []string{name}
 	}
 	return s.Keys
@@ -98,6 +98,11 @@ type factKey struct {
 
 // fact returns a setting in this way of this pod, and notes that it was used.
 func (e *evaluation) fact(name string) Fact {
+	if s := e.Profile.Settings[name]; s != nil && s.composed != nil {
+		if _, answered := e.Workload.Answers[name]; !answered {
+			return e.composed(name, s.composed)
+		}
+	}
 	key := factKey{name, e.config, e.member.Ordinal, e.members}
 	f, known := e.facts[key]
 	if !known {
@@ -140,6 +145,7 @@ func (e *evaluation) read(name string) Fact {
 			f.Ground, f.Why = settings.Unknown, "its value is no "+s.kind()
 		}
 		e.otherwise(&f, s)
+		e.questionDefault(&f, s)
 	}
 	return f
 }

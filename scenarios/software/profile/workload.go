@@ -30,6 +30,7 @@ type Workload struct {
 	Answers         map[string]string // by the names of settings
 
 	restarted bool // its pods are read as at a later start
+	isExample bool // a profile's author wrote it, and so nothing in it overrides a default unnoticed
 }
 
 // OfSet returns the workload of a StatefulSet.

@@ -105,7 +105,10 @@ func (s *subject) dataMount() *corev1.VolumeMount {
 		return nil
 	}
 	dir, _, _ := strings.Cut(s.text(fact.DataDir), config.Hidden)
-	if dir = cmp.Or(dir, program.Data); !path.IsAbs(dir) {
+	if !path.IsAbs(dir) {
+		dir = program.Data
+	}
+	if !path.IsAbs(dir) {
 		return nil
 	}
 	return s.mountAround(dir)

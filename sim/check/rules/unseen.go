@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"path"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -15,18 +16,24 @@ import (
 // unseen says what the server is told that is not known, as a clause; "" if all is, or nothing hangs on it.
 func (s *subject) unseen() string {
 	program := s.Program(s.Set)
-	if program == nil || program.Data == "" {
+	if program == nil {
 		return ""
 	}
 	server := s.Server(s.Set)
 	dir := server.Fact(fact.DataDir)
+	if dir.Contested {
+		return dir.Why
+	}
+	if program.Data == "" {
+		return ""
+	}
 	if why := server.Unread(); why != "" {
 		return why
 	}
 	onDisk := slices.ContainsFunc(server.Container.VolumeMounts, func(m corev1.VolumeMount) bool {
 		return s.onDisk(&m) && software.Around(m.MountPath, program.Data)
 	})
-	if dir.Value != "" || onDisk || !s.claims() {
+	if path.IsAbs(dir.Value) || onDisk || !s.claims() {
 		return ""
 	}
 	return "sim does not know where the image " + server.Container.Image + " keeps its data"

@@ -19,9 +19,17 @@ settings:
   advertises: {keys: [advertise-addr, advertise-host], type: list}
   peers: {keys: [join], type: list}
   formed: {type: bool, is: "runs('cockroach init')"}
-  copies: {type: int, is: "3", source: 'CockroachDB documentation, "Replication Controls"'}
-  copiesFrom: {is: "'the default of num_replicas'"}
-  modelReadsCopies: {type: bool, is: "true"}
+  # Each zone may have its own number, and the smallest decides what is lost first.
+  copies:
+    type: int
+    is: "(after('cockroach sql', 'num_replicas').filter(n, n in ['1', '2']).map(n, int(n)) + [3]).sort()[0]"
+    source: "CockroachDB documentation, \"Replication Controls\""
+  copiesFrom: {is: "copies < 3 ? 'num_replicas in these files' : 'the default of num_replicas'"}
+  oneCopy:
+    is: >-
+      runs('cockroach sql num_replicas') && copies == 1 ? 'these files set num_replicas = 1 (fix: num_replicas = 3)' :
+      ''
+  modelReadsCopies: {type: bool, is: "copies == 3"}
   knowsZones: {type: bool, is: "isSet('locality')"}
   zoneSetting: {is: "'--locality=zone=… with each node\\'s zone'"}
   assumes: {is: "formed ? 'these files run cockroach init, which is assumed to succeed' : ''"}

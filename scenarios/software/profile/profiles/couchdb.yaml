@@ -9,7 +9,7 @@ config:
   source: https://docs.couchdb.org/en/stable/config/intro.html
 - {flags: long}
 settings:
-  port: {type: port, default: 5984, is: "5984"}
+  port: {keys: [chttpd.port], type: port, default: 5984}
   dataDir:
     keys: [couchdb.database_dir]
     default: /opt/couchdb/data

@@ -8,7 +8,10 @@ config:
 - {flags: long}
 settings:
   port: {type: port, default: 4200, is: "4200"}
-  dataDir: {default: /data, is: "image == 'official' ? '/data' : ''", source: "crate/docker-crate: Dockerfile.j2"}
+  dataDir:
+    default: /data
+    is: "isSet('Cpath.data') ? get('Cpath.data').split(',')[0] : image == 'official' ? '/data' : ''"
+    source: "crate/docker-crate: Dockerfile.j2"
   peers: {keys: [Cdiscovery.seed_hosts], type: list}
 modes:
 - {name: partitions, shape: partitions}

@@ -5,7 +5,7 @@ recognise:
 config:
 - {flags: long}
 settings:
-  port: {type: port, default: 6379, is: "6379"}
+  port: {keys: [port], type: port, default: 6379}
   dataDir: {keys: [dir], default: /data, is: "''"}
 modes:
 - {name: separate, shape: separate}

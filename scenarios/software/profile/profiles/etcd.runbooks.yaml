@@ -1,20 +1,13 @@
 settings:
   commandLine: {type: list, is: "container.?command.orValue([]) + container.?args.orValue([])"}
   scripted: {type: bool, is: "image == 'bitnami' || !(commandLine + ['etcd'])[0].matches('(^|/)etcd$')"}
-  endpoint: {is: "port == 2379 || hasVariable('ETCDCTL_ENDPOINTS') ? '' : ' --endpoints=127.0.0.1:' + string(port)"}
-  # etcd exits if it gets a setting both as a flag and as a variable. Of two flags the later one counts.
-  appendFlag:
-    is: >-
-      'patch --type=json -p \'[{"op":"add","path":"/spec/template/spec/containers/' +
-      string(lists.range(size(pod.containers)).filter(i, pod.containers[i].name == container.name)[0]) +
-      (has(container.args) ? '/args' : '/command') + '/-","value":"--'
-  setVariable: {is: "'set env -c ' + container.name + ' -e ETCD_'"}
-  setExisting:
-    is: >-
-      'flag' in via('initial-cluster-state') ? appendFlag + 'initial-cluster-state=existing"}]\'' : setVariable + 'INITIAL_CLUSTER_STATE=existing'
-  setMembers:
-    is: >-
-      'flag' in via('initial-cluster') ? appendFlag + 'initial-cluster=\'"$MEMBERS"\'"}]\'' : setVariable + 'INITIAL_CLUSTER="$MEMBERS"'
+  hasEndpoints: {type: bool, is: "hasVariable('ETCDCTL_ENDPOINTS')"}
+  containerIndex:
+    type: int
+    is: "lists.range(size(pod.containers)).filter(i, pod.containers[i].name == container.name)[0]"
+  # etcd exits if it gets a setting both as a flag and as a variable.
+  stateIsFlag: {type: bool, is: "'flag' in via('initial-cluster-state')"}
+  membersAreFlag: {type: bool, is: "'flag' in via('initial-cluster')"}
 runbooks:
   replace-member:
     does: make {{the.member.name}} a new member, with an empty volume
@@ -114,7 +107,7 @@ runbooks:
     - *existing
     - say: Set initial-cluster to {{the.member.name}} alone, so that no other pod starts.
       run: >-
-        MEMBERS={{(get('name') + '=' + advertises[0]).replace(podName, the.member.name)}} &&
+        MEMBERS={{get('name').replace(podName, the.member.name)}}={{advertises[0].replace(podName, the.member.name)}} &&
         {{the.member.kubectl}} {{setMembers}} statefulset/{{the.member.set}}
     - say: Delete the claims and pods of the members without data. With their old settings they would bootstrap a second, empty cluster.
       each: emptied

@@ -19,8 +19,8 @@ settings:
   livenessPort: {is: "has(container.ports) && container.ports.exists(p, string(p.containerPort) == metricsPort) ? metricsPort : string(port)"}
   emptyMember:
     is: >-
-      'DANGER: etcd exits if a known member has an empty volume. Unless the start script does it, first run etcdctl member remove and ' +
-      'etcdctl member add on another member, then start this one with --initial-cluster-state=existing; the others must have a quorum'
+      'DANGER: etcd exits if a known member has an empty volume. Unless the start script does it, first run etcdctl member remove and
+      etcdctl member add on another member, then start this one with --initial-cluster-state=existing; the others must have a quorum'
     source: https://etcd.io/docs/v3.5/op-guide/runtime-configuration/#replace-a-failed-machine
   dataVariable: {is: "isSet('data-dir') ? '' : 'ETCD_DATA_DIR=etcd'"}
   ownSettings: {type: list, is: "same('name') ? ['--name'] : []"}

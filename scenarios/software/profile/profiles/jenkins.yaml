@@ -5,13 +5,18 @@ recognise:
 images:
 - {name: official, match: [jenkins/jenkins]}
 config:
+- aliases: {JENKINS_HOME: home}
+  source: "jenkinsci/docker: jenkins.sh"
 - {flags: long}
 settings:
   imageUser: {type: int, is: "image == 'official' ? 1000 : 0", source: "jenkinsci/docker: debian/Dockerfile"}
   port: {type: port, default: 8080, is: "8080"}
   dataDir:
+    keys: [home]
     default: /var/jenkins_home
-    is: "imageName.startsWith('bitnami') ? '/bitnami/' + imageName.split('/')[1].split('-')[0] : image == 'official' ? '/var/jenkins_home' : ''"
+    is: >-
+      imageName.startsWith('bitnami') ? '/bitnami/' + imageName.split('/')[1].split('-')[0] : image == 'official' ?
+      '/var/jenkins_home' : ''
 traits: {application: true}
 modes:
 - {name: separate, shape: separate}

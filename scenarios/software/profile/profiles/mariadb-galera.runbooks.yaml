@@ -1,4 +1,5 @@
 settings:
+  providerInFlag: {is: "'flag' in via('wsrep_provider') ? get('wsrep_provider') : ''"}
   login: {is: "ownVariable('MARIADB_ROOT_PASSWORD', 'MYSQL_ROOT_PASSWORD')"}
   # The server that reports the position gets the config files, but not the flags. With --defaults-file the server would not read MYSQL_HOME.
   movesFiles:
@@ -21,7 +22,7 @@ runbooks:
       aid: true
       run: >-
         sql() { {{the.member.kubectl}} exec "$1" -c {{the.member.container}} --
-        sh -c '{{login == '' ? '' : 'MYSQL_PWD="$' + login + '" '}}mariadb -uroot -NBe "$0"' "$2"; }
+        sh -c '{{asRoot}}mariadb -uroot -NBe "$0"' "$2"; }
     - say: Make sure that the members which {{the.member.name}} does not reach are really down. If they still run as a Primary component, you get two clusters.
     - say: Check that no member is Primary (wsrep_cluster_status), and find the one with the highest wsrep_last_committed.
       run: >-
@@ -80,7 +81,7 @@ runbooks:
       run: >-
         POSITIONS=$(for p in $(pods); do position=$({{the.member.kubectl}} exec $p -c {{the.member.container}} -- sh -c
         'test -d {{dataPath}}/mysql || exec echo 00000000 -1; mariadbd --user=mysql --datadir={{dataPath}}
-        --wsrep-on=ON --binlog-format=ROW{{'flag' in via('wsrep_provider') ? ' --wsrep-provider=' + get('wsrep_provider') : ''}} --wsrep-recover
+        --wsrep-on=ON --binlog-format=ROW{{providerFlag}} --wsrep-recover
         --log-error=/tmp/position.err; sed -n "s/.*Recovered position: \([^:]*\):\([-0-9]*\).*/\1 \2/p" /tmp/position.err | tail -n 1') &&
         echo $p ${position:?} || exit; done) && echo "$POSITIONS"
     - say: >-

@@ -15,7 +15,6 @@ config:
 settings:
   listen: {type: list, is: "get('skip-networking') in ['true', '1', 'ON', 'on'] ? [] : get('bind-address') == '' ? ['*'] : get('bind-address').split(',')"}
   bufferPool: {keys: [innodb_buffer_pool_size], type: bytes, is: "'0'"}
-  portFlag: {is: "port == 3306 ? '' : ' -P ' + string(port)"}
   imageUser: {type: int, is: "image == 'bitnami' || imageName == 'percona/percona-xtradb-cluster' ? 1001 : 0"}
   port: {default: 3306, keys: [port], is: "variable('MYSQL_TCP_PORT') != '' ? variable('MYSQL_TCP_PORT') : '3306'"}
   dataDir:

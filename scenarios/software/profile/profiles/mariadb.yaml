@@ -18,16 +18,12 @@ config:
 settings:
   listen: {type: list, is: "get('skip-networking') in ['true', '1', 'ON', 'on'] ? [] : get('bind-address') == '' ? ['*'] : get('bind-address').split(',')"}
   bufferPool: {keys: [innodb_buffer_pool_size], type: bytes, is: "'0'"}
-  portFlag: {is: "port == 3306 ? '' : ' -P ' + string(port)"}
   failoverNeeds: {is: "'an operator'"}
   irreplaceable: {type: bool, is: "true"}
   imageArgs: {type: list, is: "image != 'official' ? [] : before('10.5') ? ['mysqld'] : ['mariadbd']"}
   imageVolumes: {type: list, is: "image == 'official' ? ['/var/lib/mysql'] : []", source: "MariaDB/mariadb-docker: 11.4/Dockerfile"}
-  dump:
-    is: >-
-      image != 'official' || hasVariable('M*_PASSWORD_FILE') || 'flag' in via('socket') ? '' :
-      'MYSQL_PWD=${MARIADB_ROOT_PASSWORD:-$MYSQL_ROOT_PASSWORD} ' + (before('11') ? 'mysqldump' : 'mariadb-dump') +
-      ' -uroot --all-databases --single-transaction --routines --events'
+  canDump: {type: bool, is: "image == 'official' && !hasVariable('M*_PASSWORD_FILE') && !('flag' in via('socket'))"}
+  dumpProgram: {is: "before('11') ? 'mysqldump' : 'mariadb-dump'"}
   proxies: {type: list, is: "['*proxysql*', '*maxscale*', '*mysql*router*', '*haproxy*']"}
   port: {default: 3306, keys: [port], is: "variable('MYSQL_TCP_PORT') != '' ? variable('MYSQL_TCP_PORT') : '3306'"}
   dataDir:

@@ -22,7 +22,7 @@ runbooks:
       aid: true
       run: >-
         js() { {{the.member.kubectl}} exec "$1" -c {{the.member.container}} -- sh -c 'mongosh --quiet --port {{port}}
-        {{logsIn ? '-u "$' + loginUser + '" -p "$' + login + '" ' : ''}}--eval "$0" admin' "$2"; }
+        {{loginFlags}}--eval "$0" admin' "$2"; }
     - say: Find the primary, and check that it resolves {{the.member.host}}. The bare name of a pod is not in DNS.
       run: >-
         PRIMARY=$(js {{the.primary.name}} 'db.hello().primary.split(/[.:]/)[0]') &&
@@ -48,7 +48,7 @@ runbooks:
     steps:
     - say: On {{the.member.name}}, take rs.conf(), drop the other members from it, and pass it to rs.reconfig() with force.
       run: >-
-        js {{the.member.name}} 'const left = [{{all.left.map(p, '"' + p.name + '"').join(', ')}}], c = rs.conf();
+        js {{the.member.name}} 'const left = [{{namesLeft}}], c = rs.conf();
         c.members = c.members.filter(m => left.includes(m.host.split(/[.:]/)[0]));
         if (c.members.length != left.length) throw Error("the config does not list the members by the names of their pods"); rs.reconfig(c, {force: true}).ok'
       destroys: true
@@ -74,7 +74,7 @@ runbooks:
     steps:
     - say: Run rs.initiate() on {{the.member.name}}, with the full DNS names of the members.
       run: >-
-        js {{the.member.name}} 'rs.initiate({_id: "{{replSet}}", members: [{{all.members.map(p, '"' + p.host + ':' + string(port) + '"').join(', ')}}].map((host,
+        js {{the.member.name}} 'rs.initiate({_id: "{{replSet}}", members: [{{memberHosts}}].map((host,
         _id) => ({_id, host}))}).ok'
     - say: Add any other member with rs.add(), and load your last backup.
 

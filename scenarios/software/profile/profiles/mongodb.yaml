@@ -27,11 +27,7 @@ settings:
   imageArgs: {type: list, is: "imageName == 'library/mongo' ? ['mongod'] : []"}
   imageUser: {type: int, is: "image == 'bitnami' || imageName == 'percona/percona-server-mongodb' ? 1001 : 0"}
   imageVolumes: {type: list, is: "imageName == 'library/mongo' ? ['/data/db', '/data/configdb'] : []", source: "docker-library/mongo: 8.0/Dockerfile"}
-  dump:
-    is: >-
-      imageName != 'library/mongo' || hasVariable('MONGO_*_FILE') || restoreNote != '' ? '' :
-      'mongodump' + (port == 27017 ? '' : ' --port ' + string(port)) + ' --archive
-      ${MONGO_INITDB_ROOT_USERNAME:+-u $MONGO_INITDB_ROOT_USERNAME -p $MONGO_INITDB_ROOT_PASSWORD --authenticationDatabase admin}'
+  canDump: {type: bool, is: "imageName == 'library/mongo' && !hasVariable('MONGO_*_FILE') && restoreNote == ''"}
   resynced:
     is: >-
       isSet('replSet', 'replication.replSetName') || byImage ?
@@ -74,11 +70,9 @@ settings:
     source: MongoDB manual, "Implicit Default Write Concern"
   cluster: {is: replSet}
   looksUpItself: {type: bool, is: "replSet != ''", source: "mongodb/mongo: src/mongo/db/repl/isself.cpp"}
-  modelOptions:
-    is: >-
-      ((before('5') ? ['writeConcern=1'] : []) +
-      (arbiter ? ['arbiters=' + string(replicas)] : size(peers) > 0 && !listsAll ? ['members=' + string(replicas)] : [])).join(',')
-    source: MongoDB manual, "Write Concern"
+  acknowledgesAlone: {type: bool, is: "before('5')"}
+  modelOptions: # built in package compose
+    source: "MongoDB manual, \"Write Concern\""
   assumes:
     is: >-
       before('5') && replSet != '' ?
@@ -96,7 +90,7 @@ modes:
 - {name: replica-set, when: "replSet != '' || byImage", shape: quorum, model: mongodb, what: elect a primary and commit each write to a majority, once: rs.initiate(), examples: [{args: [--replSet, rs]}]}
 - {name: separate, shape: separate}
 probes:
-  offers: [{command: "mongosh{{port == 27017 ? '' : ' --port ' + string(port)}} --quiet --eval db.adminCommand('ping')"}]
+  offers: [{command: "mongosh{{portFlag}} --quiet --eval db.adminCommand('ping')"}]
   tools:
   - names: [mongosh]
     slow: true # it starts Node.js: https://github.com/bitnami/charts/issues/10264

@@ -16,7 +16,7 @@ settings:
 modes:
 - {name: router, shape: gateway}
 probes:
-  offers: [{command: "mongosh{{port == 27017 ? '' : ' --port ' + string(port)}} --quiet --eval db.adminCommand('ping')"}]
+  offers: [{command: "mongosh{{portFlag}} --quiet --eval db.adminCommand('ping')"}]
   tools:
   - names: [mongosh]
     slow: true # it starts Node.js: https://github.com/bitnami/charts/issues/10264

@@ -1,6 +1,5 @@
 settings:
   login: {is: "ownVariable('MYSQL_ROOT_PASSWORD')"}
-  asRoot: {is: "login == '' ? '' : 'MYSQL_PWD=\"$' + login + '\" '"}
 runbooks:
   rejoin:
     does: have {{the.member.name}} join the group again
@@ -81,7 +80,7 @@ runbooks:
       run: >-
         HAS="CONCAT_WS(',', @@gtid_executed, (SELECT received_transaction_set FROM performance_schema.replication_connection_status
         WHERE channel_name = 'group_replication_applier'))" &&
-        ALL=$({{all.servers.map(p, 'sql ' + p.name + ' "SELECT $HAS"').join(' && echo , && ')}}) && echo $ALL
+        ALL=$({{askEachServer}}) && echo $ALL
     - say: >-
         Find a server that has all of them, even if that is not {{the.member.name}}. If none has, several took writes alone: choose one, and
         clone the others from it later.
@@ -128,7 +127,7 @@ runbooks:
         server cannot restart itself; the kubelet does that. If the restart cuts kubectl off first (exit code 137), the block stops. Do not
         paste it again: check that performance_schema.clone_status says Completed, and that the server joins the group.
       run: >-
-        OUTPUT=$({{the.member.exec}} sh -c '{{login == '' ? '' : 'P=$(printf %s "$' + login + '" | sed "s/[\\\\\\"]/\\\\\\\\&/g"); '}}echo
+        OUTPUT=$({{the.member.exec}} sh -c '{{escapePassword}}echo
         "SET GLOBAL clone_valid_donor_list=\"{{the.primary.host}}:{{port}}\";" | {{asRoot}}mysql -uroot &&
         printf "CLONE INSTANCE FROM root@\"{{the.primary.host}}\":{{port}} IDENTIFIED BY \"%s\"" "$P" | {{asRoot}}mysql -uroot' 2>&1) ||
         { echo "$OUTPUT"; [[ $OUTPUT == *'ERROR 3707'* ]]; }

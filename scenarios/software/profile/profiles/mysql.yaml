@@ -18,7 +18,6 @@ settings:
   onlyPrimaryWrites: {type: bool, is: "!galera"}
   listen: {type: list, is: "get('skip-networking') in ['true', '1', 'ON', 'on'] ? [] : get('bind-address') == '' ? ['*'] : get('bind-address').split(',')"}
   bufferPool: {keys: [innodb_buffer_pool_size], type: bytes, is: "'0'"}
-  portFlag: {is: "port == 3306 ? '' : ' -P ' + string(port)"}
   refusesOlder: {is: "'the files of an older version if you skip a release series'", source: "https://dev.mysql.com/doc/refman/9.0/en/upgrade-paths.html"}
   failoverNeeds: {is: "'an operator'"}
   irreplaceable: {type: bool, is: "true"}

@@ -45,11 +45,7 @@ settings:
     values: ["1", "3"]
   byClients: {type: int, is: "1", unknown: clients choose the replicas of each stream}
   copiesFrom: {is: "size(replicasOfStreams) > 0 || copies > 1 ? 'the replicas that these files give to streams' : 'the default of a stream\\'s replicas'"}
-  oneCopy:
-    is: >-
-      copies > 1 ? '' : size(replicasOfStreams) > 0 ? 'these files create a stream with one replica (fix: --replicas=' + string(members < 3 ? members : 3) + ')' :
-      'a new stream has one copy unless its creator asks for more (fix: num_replicas: 3 in the clients, and ' +
-      (before('2.8') ? 'new streams in place of the existing ones)' : 'three replicas for each existing stream)')
+  scalesStreams: {type: bool, is: "!before('2.8')"}
   moreCopies: {is: "'then give each stream three replicas: a stream with one copy goes down with its member'"}
 traits:
   lag: {within: 2m1s, says: JetStream syncs its files every 2 minutes unless sync_interval is always (since NATS 2.10)}

@@ -16,7 +16,7 @@ runbooks:
       aid: true
       say: Send the requests below to the REST API of {{the.member.name}}.
       run: >-
-        api() { {{the.member.exec}} sh -c 'curl -sS --fail-with-body {{adminPassword == '' ? '' : '-k -u "admin:$' + adminPassword + '" '}}-H
+        api() { {{the.member.exec}} sh -c 'curl -sS --fail-with-body {{loginFlags}}-H
         "Content-Type: application/json" "http{{adminPassword == '' ? '' : 's'}}://{{the.member.name}}:{{port}}/$@"' sh "$@"; }
     - say: Check that the number of data nodes is {{given.nodes}}. If one is only missing, bring it back instead.
       run: api '_cat/nodes?h=node.role' | grep -c d | grep -x {{given.nodes}}

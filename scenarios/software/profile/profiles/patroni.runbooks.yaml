@@ -1,6 +1,4 @@
 settings:
-  # Without a file patronictl reads the container's variables, and the file that the image has prepared for it.
-  patronictl: {is: "'patronictl' + (size(operands) > 0 ? ' -c ' + operands[0] : '')"}
   memberName: {is: "get('name').contains(podName) ? get('name') : podName"}
 runbooks:
   failover:

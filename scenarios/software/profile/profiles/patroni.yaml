@@ -34,23 +34,26 @@ settings:
   lostInFailover:
     is: >-
       synchronous ? '' :
-      'replication is asynchronous, so a replica that starts first may become the primary without them. ' +
-      'With synchronous_mode: true, Patroni waits for a member that has them'
+      'replication is asynchronous, so a replica that starts first may become the primary without them.
+      With synchronous_mode: true, Patroni waits for a member that has them'
     source: "patroni/patroni: docs/replication_modes.rst, Asynchronous mode durability"
   dataDir: {keys: [postgresql.data_dir], is: "variable('PGDATA')", source: "patroni/patroni: docs/yaml_configuration.rst"}
   proxies: {type: list, is: "['*pgpool*', '*haproxy*', '*pgcat*']"}
   port: {keys: [postgresql.listen], type: port, default: 5432}
   synchronous: {keys: [bootstrap.dcs.synchronous_mode, synchronous_mode], default: false}
   spilo: {type: bool, is: "imageName.contains('spilo')"}
-  primaryLabel:
+  roleLabelKey:
     is: >-
-      !spilo && !isSet('kubernetes') ? '' :
-      (isSet('kubernetes.role_label') ? get('kubernetes.role_label') : variable('KUBERNETES_ROLE_LABEL') != '' ? variable('KUBERNETES_ROLE_LABEL') :
-      spilo ? 'spilo-role' : 'role') + '=' +
-      (isSet('kubernetes.leader_label_value') ? get('kubernetes.leader_label_value') :
-      variable('KUBERNETES_LEADER_LABEL_VALUE') != '' ? variable('KUBERNETES_LEADER_LABEL_VALUE') : spilo ? 'master' : 'primary')
+      !spilo && !isSet('kubernetes') ? '' : isSet('kubernetes.role_label') ? get('kubernetes.role_label') :
+      variable('KUBERNETES_ROLE_LABEL') != '' ? variable('KUBERNETES_ROLE_LABEL') : spilo ? 'spilo-role' : 'role'
+  leaderLabelValue:
+    is: >-
+      isSet('kubernetes.leader_label_value') ? get('kubernetes.leader_label_value') :
+      variable('KUBERNETES_LEADER_LABEL_VALUE') != '' ? variable('KUBERNETES_LEADER_LABEL_VALUE') : spilo ? 'master' :
+      'primary'
+  primaryLabel: # built in package compose
     source: "patroni/patroni: docs/ENVIRONMENT.rst; zalando/spilo: ENVIRONMENT.rst"
-  primaryLabelNote: {is: "spilo || isSet('kubernetes.leader_label_value') ? '' : primaryLabel.split('=')[0] + ': master before Patroni 4'"}
+  labelFollowsVersion: {type: bool, is: "!spilo && !isSet('kubernetes.leader_label_value')"}
   backupNeedsFiles: {type: bool, is: "jobRuns('pg_basebackup', 'pgbackrest', 'wal-g', 'barman*')"}
 traits: {syncs: true, source: "patroni/patroni: docs/dynamic_configuration.rst"}
 modes:
@@ -78,7 +81,7 @@ probes:
   offers:
   # Patroni restarts PostgreSQL and clones it again, which may take hours: a livenessProbe must not ask PostgreSQL.
   - {for: liveness, when: "!isSet('restapi.certfile')", path: /liveness, port: "{{restAddress}}", anyLogin: true, source: "patroni/patroni: docs/rest_api.rst"}
-  - {for: readiness, script: "pg_isready{{port == 5432 ? '' : ' -p ' + string(port)}} -h 127.0.0.1 -U ${POSTGRES_USER:-postgres}", anyLogin: true}
+  - {for: readiness, script: "pg_isready{{portFlag}} -h 127.0.0.1 -U ${POSTGRES_USER:-postgres}", anyLogin: true}
 pitfalls:
 - id: async-replication
   when: replicas > 1 && !synchronous

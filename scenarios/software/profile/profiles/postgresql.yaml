@@ -59,10 +59,9 @@ settings:
     is: "hasVariable('PGDATA') || isSet('D', 'data_directory') || dataDir == '/var/lib/postgresql/data' ? 'initdb' : ''"
     source: "postgres/postgres: src/bin/initdb/initdb.c, create_data_directory"
   ownsDataDir: {is: "image == 'official' ? wantsEmpty : ''", source: "postgres/postgres: src/backend/utils/init/miscinit.c, checkDataDir"}
-  dump:
-    is: >-
-      imageName != 'library/postgres' || hasVariable('POSTGRES_*_FILE') || isSet('unix_socket_directories') ? '' :
-      'pg_dumpall' + (port == 5432 ? '' : ' -p ' + string(port)) + ' -U ${POSTGRES_USER:-postgres}'
+  canDump:
+    type: bool
+    is: "imageName == 'library/postgres' && !hasVariable('POSTGRES_*_FILE') && !isSet('unix_socket_directories')"
   proxies: {type: list, is: "['*pgpool*', '*haproxy*', '*pgcat*']"}
   port: {keys: [port, p], default: 5432, is: "variable('PGPORT') != '' ? variable('PGPORT') : '5432'"}
   dataDir:
@@ -151,12 +150,12 @@ probes:
     why: >-
       pg_isready then looks up the name of user {{user}}, which does not exist in the image. It always fails unless the container runtime adds that user,
       as CRI-O does.
-    append: "-U {{ownVariable('POSTGRES_USER') != '' || has(container.envFrom) ? '\"${POSTGRES_USER:-postgres' + '}\"' : 'postgres'}}"
+    append: "-U {{ownVariable('POSTGRES_USER') != '' || has(container.envFrom) ? '\"${POSTGRES_USER:-postgres}\"' : 'postgres'}}"
     source: "postgres/postgres: src/interfaces/libpq/fe-auth.c, pg_fe_getauthname"
   - {runs: [psql pg_is_in_recovery], needs: role}
   offers:
   # Over TCP it does not take the server for ready that runs while the image sets up a new database. The server logs each unknown user.
-  - script: "pg_isready{{port == 5432 ? '' : ' -p ' + string(port)}} -h 127.0.0.1 -U ${POSTGRES_USER:-postgres}"
+  - script: "pg_isready{{portFlag}} -h 127.0.0.1 -U ${POSTGRES_USER:-postgres}"
     anyLogin: true
     source: "docker-library/postgres: docker-entrypoint.sh"
   tools: [{names: [pg_isready, psql]}]

@@ -73,13 +73,9 @@ settings:
     values: ["1", "3"]
   byClients: {type: int, is: "1", unknown: clients choose the type of each queue}
   copiesFrom: {is: "quorumQueues ? 'quorum queues' : 'classic queues, the default'"}
-  oneCopy:
-    is: >-
-      copies > 1 ? '' : before('3.8') ?
-      'a new queue is a classic queue with one copy unless a policy mirrors it (fix: a policy with ha-mode: all and ha-sync-mode: automatic; quorum queues need version 3.8)' :
-      'a new queue is a classic queue with one copy unless its client asks for a quorum queue (fix: ' + (since('3.13.3') ?
-      'default_queue_type = quorum in rabbitmq.conf, or x-queue-type: quorum in the clients)' :
-      'x-queue-type: quorum in the clients; rabbitmq.conf can set a default only since version 3.13.3)')
+  hasQuorumQueues: {type: bool, is: "!before('3.8')"}
+  hasDefaultQueueType: {type: bool, is: "since('3.13.3')"}
+  oneCopy: # built in package compose
     source: "rabbitmq/rabbitmq-server: release-notes/3.8.0.md and 3.13.3.md"
   twoMembers:
     is: "'One of two nodes is not a majority: while one is down, even for a restart, quorum queues accept no messages.'"
@@ -157,7 +153,7 @@ pitfalls:
     replicas > 2 && meets && image == 'official' && since('3.7') && before('4.2') && get('cluster_partition_handling') in ['', 'ignore'] &&
     size(files('/etc/rabbitmq/*.config')) == 0
   says: "the nodes {{isSet('cluster_partition_handling') ? 'are configured to ignore' : 'have no strategy for'}} network partitions"
-  heed: "{{replicas % 2 == 0 ? 'Run an odd number of nodes: a split into two halves pauses all ' + string(replicas) + '.' : ''}}"
+  heed: "{{evenSplitNote}}"
   fix: {cluster_partition_handling: pause_minority}
   hint: cluster_partition_handling = pause_minority in rabbitmq.conf
   source: https://www.rabbitmq.com/docs/partitions#automatic-handling

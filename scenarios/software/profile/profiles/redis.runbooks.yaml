@@ -1,9 +1,5 @@
 settings:
   login: {is: "holder('requirepass')"}
-  reached: # the container and its client; -e, since 6.2, makes an error fail the line
-    is: >-
-      '-c ' + container.name + ' -- ' + (login == '' ? '' : "sh -c 'REDISCLI_AUTH=\"$" + login + "\" exec \"$@\"' - ") +
-      (imageName.contains('valkey') ? 'valkey-cli' : 'redis-cli') + ' -e -p ' + string(port)
   sentinelReached: {is: "linked('redis-sentinel', 'reached')[?0].orValue('')"}
 runbooks:
   follow-primary:
@@ -64,9 +60,7 @@ runbooks:
     - say: Check that it names the new primary.
       run: sentinel {{the.sentinel.name}} sentinel get-master-addr-by-name {{given.group}}
   monitor-again:
-    does: >-
-      {{given.stays == 'true' ? 'point ' + all.sentinel.map(p, p.name).join(' and ') + ' at the primary ' + the.member.name :
-      'make ' + the.member.name + ' the primary, and have all Sentinels monitor its present address'}}
+    does: "{{monitorAgain}}"
     ran: Redis 8.8 and Valkey 9.1
     untested:
       <<: *plain
@@ -142,7 +136,7 @@ runbooks:
         awk '$3~/myself/ {p=$4} $3!~/fail/ && $8=="connected" {up[$1]=1} END {if (p=="-" || up[p]) print p}');
         [ "$id" ] && break; sleep 1; done; [ "$id" = - ] || cli $1 cluster replicate "${id:?}"; }
     - say: Do that for every replica. One of Redis can otherwise go on calling the old address of its primary, although the cluster serves.
-      run: '{{(all.member + all.other).map(p, "follow " + p.name).join(" && ")}}'
+      run: '{{followAll}}'
   follow-again:
     does: have {{the.member.name}} connect to the present address of its primary
     ran: Redis 8.8

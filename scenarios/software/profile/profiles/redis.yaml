@@ -42,8 +42,6 @@ settings:
   maxmemory: {type: bytes, default: 0}
   logRewrittenAt: {keys: [auto-aof-rewrite-min-size], type: bytes, default: 64mb, source: "redis/redis: redis.conf"}
   pings: {type: bool, is: "!imageName.contains('keydb')"} # KeyDB's client has not been run
-  pingCommand:
-    is: "(imageName.contains('valkey') ? 'valkey' : 'redis') + '-cli' + (port == 6379 ? '' : ' -p ' + string(port)) + ' ping'"
   passwordVariable:
     is: "holder('requirepass') != '' ? holder('requirepass') : ownVariable('REDIS_PASSWORD', 'VALKEY_PASSWORD', 'KEYDB_PASSWORD')"
   repairsAtStart: # the model plays only the questions that a start script asks
@@ -67,10 +65,6 @@ settings:
     source: https://redis.io/docs/latest/develop/reference/eviction/
   imageArgs: {type: list, is: "imageName == 'library/redis' ? ['redis-server'] : imageName == 'valkey/valkey' ? ['valkey-server'] : []"}
   imageVolumes: {type: list, is: "imageName == 'library/redis' && before('8') ? ['/data'] : []"}
-  restoreNote:
-    is: >-
-      (imageName.contains('valkey') ? 'Valkey' : 'Redis') + ' ignores a dump.rdb while appendonly is on, so leave that off at first. Copy the file to the new volume, run redis-cli
-      shutdown nosave, and turn appendonly on once the data is back.'
   mayBeCache: {is: "'A cache needs no disk: start it with --save \"\" --appendonly no instead, so that it writes nothing.'"}
   deniedWrites: {is: "appendOnly ? '' : 'Redis starts, but refuses all writes once its first snapshot fails (MISCONF).'"}
   lostAlone: {default: Redis syncs its log only once a second unless appendfsync is always}
@@ -104,7 +98,7 @@ settings:
     source: https://redis.io/docs/latest/operate/oss_and_stack/management/replication/#safety-of-replication-when-master-has-persistence-turned-off
   syncsEachWrite: {type: bool, is: "get('appendfsync') == 'always'"}
   unsyncedAfter: {type: list, is: "syncsEachWrite ? [] : ['all-dark']"}
-  sinceSnapshot: {is: "'all writes since the last snapshot are lost' + (isSet('save') ? '' : ', up to an hour\\'s worth') + ': there is no log (appendonly)'"}
+  saveIsSet: {type: bool, is: "isSet('save')"}
   formed:
     type: bool
     is: runs('*-cli --cluster create', 'redis-trib* create', '*-cli cluster meet') || image == 'bitnami' && hasVariable('*_CLUSTER_CREATOR', '*_NODES')
@@ -120,13 +114,7 @@ settings:
     type: int
     is: "clusterReplicas >= 0 && members / (clusterReplicas + 1) >= 3 ? clusterReplicas + 1 : members >= 6 ? 2 : 1"
     source: "redis/redis: src/redis-cli.c, clusterManagerCommandCreate"
-  copiesFrom:
-    is: "copies == clusterReplicas + 1 ? '--cluster-replicas ' + string(clusterReplicas) : copies == 1 ? 'too few pods for replicas' : 'the usual --cluster-replicas 1'"
-  oneCopy:
-    is: >-
-      copies > 1 ? '' : members < 6 ? string(members) + ' pods are too few for three primaries with a replica each (fix: run 6 pods and add the new ones with ' +
-      (before('5') ? 'redis-trib.rb add-node --slave)' : 'redis-cli --cluster add-node --cluster-slave)') :
-      'these files create the cluster without replicas (fix: ' + (before('5') ? '--replicas 1)' : '--cluster-replicas 1)')
+  usesTrib: {type: bool, is: "before('5')"}
   betterCopies: {type: int, is: "members < 6 ? 0 : 2"}
   copiesNeeded: {type: int, is: "1"}
   copiesChosen: {type: bool, is: clusterReplicas >= 0 && copies == clusterReplicas + 1}
@@ -137,17 +125,13 @@ settings:
       image == 'bitnami' && hasVariable('*_NODES') && !(variable('REDIS_CLUSTER_DYNAMIC_IPS', 'VALKEY_CLUSTER_DYNAMIC_IPS') in ['no', 'false'])
     source: "bitnami/containers: bitnami/redis-cluster, librediscluster.sh, redis_cluster_update_ips"
   handsOver: {type: bool, is: "isSet('shutdown-on-sigterm', 'auto-failover-on-shutdown')", source: "valkey-io/valkey: valkey.conf"}
-  handOverHook:
+  takesPlainClient:
+    type: bool
     is: >-
-      image != 'official' || imageName.contains('keydb') || port != 6379 ||
-      isSet('requirepass', 'tls-port', 'aclfile', 'user', 'rename-command') ? '' :
-      """lifecycle:\n  preStop:\n    exec:\n      command:\n        - sh\n        - -c\n        - |\n""" +
-      ["ip=$(CLI info replication | grep state=online | head -n 1 | cut -d= -f2 | cut -d, -f1)",
-      '[ -n "$ip" ] && CLI -h "$ip" cluster failover || exit 0',
-      "for i in 1 2 3 4 5 6 7 8; do CLI role | grep -q slave && break; sleep 1; done",
-      "sleep 3  # clients learn the new primary from MOVED"].map(l, '          ' + l).join('\n')
-      .replace('CLI', imageName.contains('valkey') ? 'valkey-cli' : 'redis-cli')
-    source: redis.io, CLUSTER FAILOVER
+      image == 'official' && !imageName.contains('keydb') && port == 6379 && !isSet('requirepass', 'tls-port',
+      'aclfile', 'user', 'rename-command')
+  handOverHook: # built in package compose
+    source: "redis.io, CLUSTER FAILOVER"
   assumes:
     is: >-
       cluster && get('cluster-announce-ip').matches('^(…$|[$])') ?

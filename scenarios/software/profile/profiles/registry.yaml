@@ -8,8 +8,9 @@ config:
 - {files: [/etc/docker/registry/config.yml, /etc/distribution/config.yml], format: yaml}
 - {variables: REGISTRY_}
 settings:
-  port: {type: port, default: 5000, is: "5000"}
+  port: {keys: [http.addr], type: port, default: 5000}
   dataDir:
+    keys: [storage.filesystem.rootdirectory]
     default: /var/lib/registry
     is: "image == 'official' ? '/var/lib/registry' : ''"
     source: "distribution/distribution: Dockerfile"

@@ -1,6 +1,5 @@
 settings:
-  # The CLI's default is https.
-  cli: {is: "(ownVariable('VAULT_ADDR') == '' ? 'env VAULT_ADDR=http://127.0.0.1:' + string(port) + ' ' : '') + 'vault'"}
+  hasVaultAddr: {type: bool, is: "ownVariable('VAULT_ADDR') != ''"}
   clusterAddress: {is: "variable('VAULT_CLUSTER_ADDR') != '' ? variable('VAULT_CLUSTER_ADDR') : get('cluster_addr')"}
   nodeID: {keys: [storage.raft.node_id], default: ""}
 runbooks:
@@ -66,7 +65,7 @@ runbooks:
     look:
     - say: Find the node ID of {{the.member.name}}, in its config or in the file node-id of its data directory.
       run: >-
-        ID={{nodeID != '' ? nodeID.replace(podName, the.member.name) : '$(' + the.member.exec + ' cat ' + dataDir + '/node-id)'}} && echo "${ID:?}"
+        ID={{memberID}} && echo "${ID:?}"
     - say: List the pods that have started. {{the.member.name}} must be among them.
       aid: true
       run: >-

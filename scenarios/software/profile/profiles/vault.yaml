@@ -35,10 +35,8 @@ settings:
     type: bool
     is: (tls || get('listener.tcp.tls_disable') in ['1', 'true']) && !isSet('listener.tcp.tls_require_and_verify_client_cert')
   startsAs: {default: sealed}
-  firstStart:
-    is: "unsealed ? '' : 'someone has to initialise it once (' + tool + ' operator init) and unseal each pod (' + tool + ' operator unseal)'"
-    source: https://developer.hashicorp.com/vault/docs/commands/operator/init
-  afterRestart: {is: "'the new pod is sealed until someone runs ' + tool + ' operator unseal in it'"}
+  firstStart: # built in package compose
+    source: "https://developer.hashicorp.com/vault/docs/commands/operator/init"
   labelsPrimary:
     type: bool
     is: isSet('service_registration.kubernetes')
@@ -55,8 +53,10 @@ settings:
       storage == 'inmem' ? 'storage "inmem"' : ''
   peers:
     type: list
-    is: every('storage.raft.retry_join.leader_api_addr', 'storage.raft.retry_join.auto_join') + after(tool + ' raft join', 'join')
-  formed: {type: bool, is: "mode != 'joined-by-hand' && (runs(tool + ' operator init') || beside('vault-init', 'bank-vaults'))"}
+    is: >-
+      every('storage.raft.retry_join.leader_api_addr', 'storage.raft.retry_join.auto_join') +
+      after(tool == 'bao' ? 'bao raft join' : 'vault raft join', 'join')
+  formed: {type: bool, is: "mode != 'joined-by-hand' && (runs('vault operator init', 'bao operator init') || beside('vault-init', 'bank-vaults'))"}
   detection:
     keys: [storage.raft.performance_multiplier]
     type: duration
@@ -71,7 +71,6 @@ settings:
       container.readinessProbe.?httpGet.?path.orValue('').contains('/v1/sys/health') &&
       !['sealed', 'uninit'].all(s, container.readinessProbe.httpGet.path.matches(s + 'code=[23]')))
     source: https://developer.hashicorp.com/vault/api-docs/system/health
-  needsPerson: {is: "unsealed ? '' : tool + ' operator unseal'"}
   modelOptions: {is: "unsealed ? 'autoUnseal=true' : readyOnlyUnsealed ? 'ready=leader' : ''"}
   moreMembers:
     is: >-
@@ -99,7 +98,7 @@ modes:
       /usr/local/bin/docker-entrypoint.sh vault server -config=/tmp/a.hcl
     files: {/conf/a.hcl: 'storage "consul" { address = "HOST_IP:8500" }'}
 - name: joined-by-hand
-  when: storage == 'raft' && replicas > 1 && !isSet('storage.raft.retry_join') && !runs(tool + ' raft join')
+  when: storage == 'raft' && replicas > 1 && !isSet('storage.raft.retry_join') && !runs('vault raft join', 'bao raft join')
   ifKnown: true
   shape: quorum
   model: vault

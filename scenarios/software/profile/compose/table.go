@@ -1,0 +1,67 @@
+package compose
+
+import "statefulsim/scenarios/software/profile/fact"
+
+// For returns the texts of a built-in profile, by the names of the settings that they become.
+func For(profile string) map[string]*Text { return texts[profile] }
+
+var texts = map[string]map[string]*Text{
+	"etcd": {
+		"endpoint":    text(etcdEndpoint),
+		"appendFlag":  text(etcdAppendFlag),
+		"setVariable": text(etcdSetVariable),
+		"setExisting": text(etcdSetExisting),
+		"setMembers":  text(etcdSetMembers),
+	},
+	"mariadb": {"portFlag": mysqlPortFlag, fact.Dump.Name(): text(mariadbDump)},
+	"mariadb-galera": {
+		"portFlag":     mysqlPortFlag,
+		"asRoot":       text(mysqlAsRoot),
+		"providerFlag": text(galeraProviderFlag),
+	},
+	"mongodb": {
+		"portFlag":               mongoPortFlag,
+		"loginFlags":             text(mongoLoginFlags),
+		"namesLeft":              text(mongoNamesLeft),
+		"memberHosts":            text(mongoMemberHosts),
+		fact.Dump.Name():         text(mongoDump),
+		fact.ModelOptions.Name(): text(mongoModelOptions),
+	},
+	"mongos": {"portFlag": mongoPortFlag},
+	"mysql": {
+		"portFlag":       mysqlPortFlag,
+		"asRoot":         text(mysqlAsRoot),
+		"escapePassword": text(mysqlEscapePassword),
+		"askEachServer":  text(mysqlAskEachServer),
+	},
+	"nats":       {fact.OneCopy.Name(): text(natsOneCopy)},
+	"opensearch": {"loginFlags": text(opensearchLoginFlags)},
+	"patroni": {
+		"portFlag":                   postgresPortFlag,
+		"patronictl":                 text(patronictl),
+		fact.PrimaryLabel.Name():     text(patroniLabel),
+		fact.PrimaryLabelNote.Name(): text(patroniLabelNote),
+	},
+	"postgresql": {"portFlag": postgresPortFlag, fact.Dump.Name(): text(postgresDump)},
+	"rabbitmq":   {"evenSplitNote": text(rabbitEvenSplitNote), fact.OneCopy.Name(): text(rabbitOneCopy)},
+	"redis": {
+		"portFlag":                portFlag("-p ", 6379),
+		"pingCommand":             text(redisPing),
+		"reached":                 text(redisExec),
+		"monitorAgain":            text(redisMonitorAgain),
+		"followAll":               text(redisFollowAll),
+		fact.RestoreNote.Name():   text(redisRestoreNote),
+		fact.SinceSnapshot.Name(): text(redisSinceSnapshot),
+		fact.CopiesFrom.Name():    text(redisCopiesFrom),
+		fact.OneCopy.Name():       text(redisOneCopy),
+		fact.HandOverHook.Name():  text(redisHandOverHook),
+	},
+	"redis-sentinel": {"execClient": text(redisExec)},
+	"vault": {
+		"cli":                    text(vaultCLI),
+		"memberID":               text(vaultMemberID),
+		fact.FirstStart.Name():   text(vaultFirstStart),
+		fact.AfterRestart.Name(): text(vaultAfterRestart),
+		fact.NeedsPerson.Name():  text(vaultNeedsPerson),
+	},
+}
