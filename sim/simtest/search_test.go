@@ -225,16 +225,39 @@ func TestSearchReportsWhatItJudged(t *testing.T) {
 			map[int]string{4: "0 of 4 are ready", 5: "the depth is immutable"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			var logged []string
-			run := &trial{TB: t}
-			run.whole(func() {
-				cluster := Start(hurried{run, time.Hour, &logged}, queues)
-				cluster.Go("operator", copyOnce(c.query, c.warnings))
-				cluster.SearchWith(SearchOptions{Kinds: []string{"change"}},
-					"apiVersion: example.com/v1\nkind: Queue\nmetadata: {name: q}\nspec: {depth: 4}\n")
-			})
-			require.Len(t, logged, 2, run.errors)
-			require.Regexp(t, c.summary, logged[1])
+			require.Regexp(t, c.summary, summaryOfChanges(t, copyOnce(c.query, c.warnings)))
 		})
 	}
+}
+
+func TestSearchReportsADeletedResource(t *testing.T) {
+	const path = "/apis/example.com/v1/namespaces/default/queues/q"
+	deleteIfChanged := func(ctx context.Context, cfg *rest.Config) error {
+		for ; ctx.Err() == nil; time.Sleep(10 * time.Second) {
+			body, err := send(ctx, cfg, http.MethodGet, path, "")
+			var queue struct{ Spec struct{ Depth int } }
+			if err == nil && json.NewDecoder(body).Decode(&queue) == nil && queue.Spec.Depth > 4 {
+				_, _ = send(ctx, cfg, http.MethodDelete, path, "")
+			}
+		}
+		return nil
+	}
+	summary := summaryOfChanges(t, copyOnce("", nil), deleteIfChanged)
+	require.Contains(t, summary, "Not judged, because the resource was deleted after the change: spec.depth.")
+}
+
+// summaryOfChanges searches the drawn changes of a Queue.
+func summaryOfChanges(t *testing.T, operators ...func(context.Context, *rest.Config) error) string {
+	var logged []string
+	run := &trial{TB: t}
+	run.whole(func() {
+		cluster := Start(hurried{run, time.Hour, &logged}, queues)
+		for i, operator := range operators {
+			cluster.Go(fmt.Sprint("operator-", i), operator)
+		}
+		cluster.SearchWith(SearchOptions{Kinds: []string{"change"}},
+			"apiVersion: example.com/v1\nkind: Queue\nmetadata: {name: q}\nspec: {depth: 4}\n")
+	})
+	require.Len(t, logged, 2, run.errors)
+	return logged[1]
 }

@@ -49,7 +49,10 @@ func (r *run) playChange(d Disturbance) error {
 		return err
 	}
 	switch now, exists := r.view().Resource(d.Drawn.Object); {
-	case r.hasObjected() || !exists:
+	case !exists:
+		r.obstacles[d] = Vanished
+		return errOver // nothing is left to change back
+	case r.hasObjected():
 		r.obstacles[d] = Objected
 	case !isWell(r.view()):
 		r.obstacles[d] = NotReady

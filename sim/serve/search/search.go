@@ -69,6 +69,7 @@ const (
 	Objected                    // the operator objects to the drawn value
 	NotReady                    // the pods do not become Ready with the drawn value
 	NoReference                 // a fresh resource does not work with the drawn value
+	Vanished                    // the resource is gone after the change
 )
 
 // Outcome is the end of an undisturbed step. The search takes it for right, so a user must be able to see that it is.

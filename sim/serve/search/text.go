@@ -150,6 +150,7 @@ var obstacleTexts = [...]string{
 	Objected:    "the value caused a new Warning or a rejected write",
 	NotReady:    "the pods did not become Ready with the value",
 	NoReference: "a fresh resource did not work with the value",
+	Vanished:    "the resource was deleted after the change",
 }
 
 // Summary tells what a search has judged, and what it could not judge.
