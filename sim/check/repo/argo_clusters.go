@@ -1,6 +1,8 @@
 package repo
 
 import (
+	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -32,8 +34,8 @@ func (s *setRendering) fromClusters(g *clusterGenerator, at fieldPath) ([]tree, 
 	if encrypted || len(all) == 0 && !selectsAll {
 		return nil, s.needsServer(at)
 	}
-	if len(all) == 0 && s.variesByCluster(g) {
-		s.skip(s.needsServer(at))
+	if len(all) == 0 {
+		s.unlisted = at
 	}
 	if selectsAll && !slices.ContainsFunc(all, func(cluster tree) bool { return cluster["server"] == localCluster }) {
 		all = append(all, clusterParameters(map[string]string{"name": "in-cluster", "server": localCluster}))
@@ -44,35 +46,63 @@ func (s *setRendering) fromClusters(g *clusterGenerator, at fieldPath) ([]tree, 
 	return s.withValues(all, g.Values)
 }
 
-// variesByCluster reports whether another cluster may get other sources than the local one.
-func (s *setRendering) variesByCluster(g *clusterGenerator) bool {
-	spec, _ := overlaid(s.spec.Template, g.Template)["spec"].(tree)
-	sources := mergePatch(spec, tree{"destination": nil, "project": nil})
-	return strings.Contains(encode(sources)+s.spec.TemplatePatch, "{{")
+// variesByCluster reports whether another cluster may get other manifests than the local one. g is an outermost
+// generator, since the templates of nested ones do not count.
+func (s *setRendering) variesByCluster(g generator) bool {
+	fields, _ := overlaid(s.spec.Template, g.template())["spec"].(tree)
+	sources := encode(mergePatch(fields, tree{"destination": nil, "project": nil})) + s.spec.TemplatePatch
+	return strings.Contains(sources, "{{") || usesBuildEnvironment(sources)
 }
 
-// declaredClusters returns the parameters of the repository's cluster Secrets. A rendered Secret wins over its file.
+// usesBuildEnvironment reports whether a source has a variable such as the name of its Application.
+func usesBuildEnvironment(text string) bool { return strings.Contains(text, "ARGOCD_APP_") }
+
+// overriddenByName reports whether the .argocd-source files of an Application may treat one of another name otherwise.
+func (s *setRendering) overriddenByName(application tree) bool {
+	var app resource[applicationSpec]
+	_, _ = decode(application, &app) // its rendering reports what is wrong
+	isForOne := func(name string) bool { return matchesPath(".argocd-source-*.yaml", filepath.Base(name)) }
+	return slices.ContainsFunc(app.Spec.sources(), func(from argoSource) bool {
+		dir := s.inTree(s.target.path, from.Path)
+		shared := string(s.text(filepath.Join(dir, ".argocd-source.yaml")))
+		return slices.ContainsFunc(s.namesIn(dir), isForOne) || usesBuildEnvironment(shared)
+	})
+}
+
+// declaredClusters returns the parameters of the repository's cluster Secrets. A rendered Secret replaces its own file.
+// Clusters of one name all count, since each installation of Argo CD has its own "in-cluster".
 func (s *setRendering) declaredClusters() (all []tree) {
 	var candidates []*source.Node
+	rendered := map[string]bool{}
 	for _, t := range s.cluster.targets {
+		if t.failed || t.appliesItself {
+			continue // it lacks the objects of the files that it has read
+		}
 		candidates = append(candidates, t.objects...)
+		for _, name := range t.read {
+			rendered[name] = true
+		}
 	}
 	for _, name := range s.index.manifests {
-		candidates = append(candidates, s.stored(name).objects()...)
+		if !rendered[name] {
+			candidates = append(candidates, s.stored(name).objects()...)
+		}
 	}
-	seen := map[string]bool{}
 	for _, n := range candidates {
-		isCluster := n.TextAt("metadata", "labels", "argocd.argoproj.io/secret-type") == "cluster"
-		if !isCluster || n.TextAt("kind") != "Secret" {
+		if !declaresCluster(n) {
 			continue
 		}
-		if data := dataOf(n); !seen[data["name"]] {
-			seen[data["name"]] = true
-			metadata := treeOf(n.Get("metadata").Only("labels", "annotations"))
-			all = append(all, merged(clusterParameters(data), tree{"metadata": metadata}))
+		metadata := treeOf(n.Get("metadata").Only("labels", "annotations"))
+		cluster := merged(clusterParameters(dataOf(n)), tree{"metadata": metadata})
+		if !slices.ContainsFunc(all, func(other tree) bool { return reflect.DeepEqual(other, cluster) }) {
+			all = append(all, cluster)
 		}
 	}
 	return all
+}
+
+func declaresCluster(n *source.Node) bool {
+	return n.TextAt("kind") == "Secret" && n.TextAt("metadata", "labels", "argocd.argoproj.io/secret-type") == "cluster"
 }
 
 func clusterParameters(data map[string]string) tree {

@@ -77,6 +77,9 @@ func (s *setRendering) generate(g generator, at fieldPath) (all []tree, err erro
 	if err != nil {
 		return nil, err
 	}
+	if len(g.Selector.requirements()) > 0 && s.unlisted.within(at) {
+		s.skip(s.needsServer(s.unlisted))
+	}
 	return g.Selector.filter(all, flattened)
 }
 

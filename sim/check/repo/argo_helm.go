@@ -117,15 +117,21 @@ func (a *argoRendering) resolve(name string) (at sourceFile, found bool) {
 		return sourceFile{a.from, path.Clean(a.expand(name))}, true
 	}
 	rest = path.Clean(a.expand(rest))
+	at = sourceFile{chartSource{name: a.treeStart(a.target.path, rest)}, rest}
 	if ref >= 0 && a.source.Helm.IgnoreMissingValueFiles { // a file of another repository is not missing
 		url := a.spec.Sources[ref].RepoURL
-		top, _, _ := strings.Cut(rest, "/")
-		if url != a.source.RepoURL && !a.isOwn(url) && !a.exists(a.inTree(a.target.path, top)) {
+		if url != a.source.RepoURL && !a.isOwn(url) && !a.hasMatch(at) {
 			a.skipValues(name)
 			return at, false
 		}
 	}
-	return sourceFile{chartSource{name: a.treeStart(a.target.path, rest)}, rest}, true
+	return at, true
+}
+
+// hasMatch reports whether a file exists, or any file for a pattern.
+func (a *argoRendering) hasMatch(entry sourceFile) bool {
+	files, err := a.matching(entry)
+	return err == nil && slices.ContainsFunc(files, func(f sourceFile) bool { return a.hasFile(f.from, f.name) })
 }
 
 // addValueFiles adds each file once. A file that is named keeps its place, even if a pattern matches it earlier.

@@ -28,6 +28,7 @@ type setRendering struct {
 	spec      applicationSetSpec
 	templates *templater
 	matched   map[string]bool // whether the git generators of a repository have found anything here, by its address
+	unlisted  fieldPath       // the part of the current generator that knows only the local cluster; may be nil
 }
 
 // applicationSet makes the Applications of an ApplicationSet. One generator that fails leaves the others.
@@ -40,18 +41,25 @@ func (in *rendering) applicationSet() error {
 	if err != nil {
 		return err
 	}
-	s := &setRendering{in, set.Spec, templates, map[string]bool{}}
+	s := &setRendering{rendering: in, spec: set.Spec, templates: templates, matched: map[string]bool{}}
 	var text strings.Builder
 	for i, g := range s.spec.Generators {
+		s.unlisted = nil
 		all, err := s.generate(g, fieldPath{"spec", "generators", entryStep(i)})
 		if err != nil {
 			in.skip(err)
 			continue
 		}
+		if s.unlisted != nil && (len(all) == 0 || s.variesByCluster(g)) {
+			s.skip(s.needsServer(s.unlisted))
+		}
 		for _, parameters := range all {
 			application, err := s.applicationFor(g, parameters)
 			if err != nil {
 				return err
+			}
+			if s.unlisted != nil && s.overriddenByName(application) {
+				s.skip(s.needsServer(s.unlisted))
 			}
 			text.WriteString("---\n" + encode(application))
 			if text.Len() > source.MaxManifestBytes {

@@ -34,16 +34,27 @@ func (p fieldPath) with(steps ...string) fieldPath { return slices.Concat(p, ste
 
 func (p fieldPath) String() string { return strings.ReplaceAll(strings.Join(p, "."), ".[", "[") }
 
+// within reports whether a path is another, or leads to a value inside it.
+func (p fieldPath) within(outer fieldPath) bool {
+	return len(p) >= len(outer) && slices.Equal(p[:len(outer)], outer)
+}
+
+// unreadField is a field that is set, but not understood.
+type unreadField struct {
+	path  fieldPath
+	valid bool // it is declared as unsupported, so its spelling is right
+}
+
 // decode reads a value into a pointer, and returns the fields that are set but not understood. Like encoding/json, it
 // leaves alone what the value does not mention, and goes on after an error.
-func decode(value, into any) (unknown []fieldPath, err error) {
+func decode(value, into any) (unknown []unreadField, err error) {
 	var d decoder
 	d.value(value, reflect.ValueOf(into).Elem(), nil)
 	return d.unknown, d.err
 }
 
 type decoder struct {
-	unknown []fieldPath
+	unknown []unreadField
 	err     error
 }
 
@@ -54,7 +65,7 @@ func (d *decoder) value(value any, into reflect.Value, at fieldPath) {
 	case value == nil || into.Type() == reflect.TypeFor[irrelevant]():
 	case into.Type() == reflect.TypeFor[unsupported]():
 		if !isZero(value) {
-			d.unknown = append(d.unknown, at)
+			d.unknown = append(d.unknown, unreadField{path: at, valid: true})
 		}
 	case reflect.TypeOf(value).AssignableTo(into.Type()):
 		into.Set(reflect.ValueOf(value))
@@ -91,7 +102,7 @@ func (d *decoder) mapping(fields tree, into reflect.Value, at fieldPath) {
 		}
 		// helm and kustomize ignore the case of a key, but the API server does not.
 		if fields[key] != nil && (!found || key != keyOf(f.Name)) {
-			d.unknown = append(d.unknown, at.with(key))
+			d.unknown = append(d.unknown, unreadField{path: at.with(key)})
 		}
 	}
 }

@@ -115,3 +115,36 @@ func TestAWorkloadThatIsNoLongerDeployedIsAChange(t *testing.T) {
 	require.Len(t, skipped, 1)
 	assert.Contains(t, skipped[0].Why, "no longer deploys")
 }
+
+func TestOnlyWithheldObjectsInUseCount(t *testing.T) {
+	needs(t, "kustomize")
+	laid(t, "tiny", "withheld")
+	harmless := map[bool][]string{}
+	for _, s := range foundIn(t, "deploy").Skipped {
+		harmless[s.Harmless] = append(harmless[s.Harmless], s.withheld.name)
+	}
+	assert.ElementsMatch(t, []string{"dashboard", "web"}, harmless[true])
+	assert.ElementsMatch(t, []string{"variables", "config", "more", "db", "join", "script"}, harmless[false])
+}
+
+func TestRecurseSubmodulesCountsOnlyWithSubmodules(t *testing.T) {
+	needs(t, "kustomize")
+	laid(t, "tiny")
+	write(t, "deploy/flux.yaml", `apiVersion: source.toolkit.fluxcd.io/v1
+kind: GitRepository
+metadata: {name: own}
+spec: {recurseSubmodules: true}
+---
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {name: db}
+spec: {path: plain, sourceRef: {kind: GitRepository, name: own}}
+`)
+	assert.Empty(t, foundIn(t, "deploy").Skipped)
+
+	write(t, ".gitmodules", "[submodule \"more\"]\npath = plain/more\n")
+	skipped := foundIn(t, "deploy").Skipped
+	require.Len(t, skipped, 1)
+	assert.Equal(t, "spec.recurseSubmodules (deploy/flux.yaml:4)", skipped[0].Detail)
+	assert.NotContains(t, skipped[0].Fix, "spelling")
+}

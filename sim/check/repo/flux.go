@@ -15,6 +15,10 @@ type reference struct {
 	APIVersion            irrelevant
 }
 
+// mayBeInCluster reports whether a ConfigMap or Secret that the repository lacks has unknown values, rather than none.
+// Even an optional Secret has, since most Secrets are made by hand, or from a SealedSecret or an ExternalSecret.
+func (ref reference) mayBeInCluster(optional bool) bool { return !optional || ref.Kind == "Secret" }
+
 // reconciliation has the fields that say when, where and as whom Flux applies manifests.
 type reconciliation struct {
 	Interval, Timeout, Suspend, DependsOn, KubeConfig, ServiceAccountName, HealthCheckExprs irrelevant
@@ -92,7 +96,7 @@ func (in *rendering) fluxKustomization() error {
 	for _, ref := range spec.PostBuild.SubstituteFrom {
 		n := in.find(ref.reference)
 		maps.Copy(v.known, dataOf(n))
-		v.more = v.more || n == nil && (!ref.Optional || ref.Kind == "Secret") // few Secrets are in a repository
+		v.more = v.more || n == nil && ref.mayBeInCluster(ref.Optional)
 	}
 	for name, value := range spec.PostBuild.Substitute {
 		v.known[name] = scalar(value)

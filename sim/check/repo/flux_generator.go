@@ -25,21 +25,39 @@ type artifactGeneratorSpec struct {
 
 type generatedArtifact struct {
 	Name string
-	Copy []struct {
-		From, To          string
-		Exclude, Strategy unsupported
-	}
+	Copy []copyOperation
 
 	Revision, OriginRevision irrelevant
+}
+
+type copyOperation struct {
+	From, To, Strategy string
+	Exclude            unsupported
+}
+
+// directories returns what is copied, and its place in the artifact. As with cp -r, "dir/**" gives the contents of a
+// directory, and "dir" or "dir/" the directory itself.
+//
+// Source: fluxcd/source-watcher, internal/builder/builder.go (applyCopyOperation).
+func (c copyOperation) directories() (from, to string) {
+	from, onlyContents := strings.CutSuffix(path.Clean(c.From), "/**")
+	if wholeSource := !strings.Contains(from, "/"); onlyContents || wholeSource {
+		return from, path.Clean(c.To)
+	}
+	return from, path.Join(c.To, path.Base(from))
 }
 
 // subtree returns the directory of a source at which the artifact starts, as "@alias/path/", and the directories below
 // it that are copied. top is "" if the copies rearrange files, since sim reads files only where they are.
 func (g generatedArtifact) subtree() (top string, dirs []string) {
 	for _, c := range g.Copy {
-		dir := strings.TrimPrefix(path.Clean(c.To)+"/", "@artifact/")
-		start, keepsLayout := strings.CutSuffix(c.From, "/"+dir+"**")
-		if !keepsLayout || top != "" && top != start+"/" {
+		from, to := c.directories()
+		dir := strings.TrimPrefix(to+"/", "@artifact/")
+		start, keepsLayout := strings.CutSuffix(from+"/", "/"+dir)
+		// While the layout is kept, a file can only overwrite itself, or be merged with itself.
+		keepsFiles := slices.Contains([]string{"", "Overwrite", "Merge"}, c.Strategy)
+		sameStart := top == "" || top == start+"/"
+		if !keepsLayout || !keepsFiles || !sameStart {
 			return "", nil
 		}
 		top, dirs = start+"/", append(dirs, dir)
@@ -55,13 +73,20 @@ func (in *rendering) inExternalArtifact(ref reference, dir string) (string, erro
 		return n.TextAt("kind") == "ArtifactGenerator" && slices.ContainsFunc(artifacts, named)
 	})
 	var object resource[artifactGeneratorSpec]
-	if err := in.understand(n, &object); err != nil {
+	unknown, err := decode(treeOf(n), &object)
+	if err != nil {
 		return "", err
 	}
+	in.settings = append(in.settings, treeOf(n))
 	i := slices.IndexFunc(object.Spec.Artifacts, func(g generatedArtifact) bool { return g.Name == ref.Name })
 	if i < 0 {
 		return "", unknownSource(ref)
 	}
+	artifacts := fieldPath{"spec", "artifacts"}
+	ofAnother := func(f unreadField) bool {
+		return f.path.within(artifacts) && !f.path.within(artifacts.with(entryStep(i)))
+	}
+	in.reportFields(n, slices.DeleteFunc(unknown, ofAnother))
 	top, copied := object.Spec.Artifacts[i].subtree()
 	for _, from := range object.Spec.Sources {
 		below, inThis := strings.CutPrefix(top, "@"+from.Alias+"/")
@@ -70,10 +95,15 @@ func (in *rendering) inExternalArtifact(ref reference, dir string) (string, erro
 		}
 		from.Namespace = cmp.Or(from.Namespace, ref.Namespace)
 		at, err := in.inSource(from.reference, path.Join(below, dir))
-		if err == nil {
-			in.artifact = &artifact{root: filepath.Join(in.artifact.root, below), only: copied, partOf: in.artifact}
+		if err != nil {
+			return "", err
 		}
-		return at, err
+		root := filepath.Join(in.artifact.root, below)
+		if slices.ContainsFunc(copied, func(name string) bool { return !in.isDir(filepath.Join(root, name)) }) {
+			break // a single file, or a pattern
+		}
+		in.artifact = &artifact{root: root, only: copied, partOf: in.artifact}
+		return at, nil
 	}
 	return "", unknownSource(ref)
 }

@@ -79,7 +79,7 @@ func (in *rendering) helmRelease() error {
 	}
 	spec, own := object.Spec, idOf(in.object)
 	if len(spec.PostRenderers) > 0 && cmp.Or(spec.PostRenderStrategy, "combined") != "combined" {
-		in.unknownField(in.object, fieldPath{"spec", "postRenderStrategy"})
+		in.unsupportedField(in.object, fieldPath{"spec", "postRenderStrategy"})
 	}
 	rel := &release{
 		name:      cmp.Or(spec.ReleaseName, shortened(strings.TrimPrefix(spec.TargetNamespace+"-"+own.name, "-"))),
@@ -153,7 +153,7 @@ func (in *rendering) chartRepository(ref reference) (sourceSpec, error) {
 	case err == nil && spec.URL == "":
 		err = missingSource(ref)
 	case spec.Ignore != "":
-		in.unknownField(in.find(ref), fieldPath{"spec", "ignore"})
+		in.unsupportedField(in.find(ref), fieldPath{"spec", "ignore"})
 	}
 	return spec, err
 }
@@ -190,10 +190,12 @@ func (in *rendering) replaceDefaults(rel *release, c helmChartSpec, top chartSou
 //
 // Source: fluxcd/pkg, chartutil/values.go; fluxcd/helm-controller, docs/spec/v2/helmreleases.md.
 func (in *rendering) valuesFrom(ref valuesSource, rel *release) {
-	text, found := dataOf(in.find(ref.reference))[cmp.Or(ref.ValuesKey, "values.yaml")]
+	n := in.find(ref.reference)
+	text, found := dataOf(n)[cmp.Or(ref.ValuesKey, "values.yaml")]
 	known := found && !sealed(text)
 	switch {
-	case !found && ref.Optional:
+	case n == nil && !ref.mayBeInCluster(ref.Optional):
+	case n != nil && !found && ref.Optional:
 	case ref.TargetPath != "" && !known:
 		in.unknown = append(in.unknown, ref.TargetPath)
 		rel.set = append(rel.set, assignment{"--set-string", ref.TargetPath, placeholder(ref.TargetPath)})

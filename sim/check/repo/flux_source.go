@@ -15,15 +15,16 @@ import (
 //
 // Source: fluxcd/source-controller, api/v1.
 type sourceSpec struct {
-	URL, Ignore    string
-	SparseCheckout []string
-	Ref            struct {
+	URL, Ignore       string
+	SparseCheckout    []string
+	RecurseSubmodules bool
+	Ref               struct {
 		Digest, Semver, Tag  string
 		Branch, Name, Commit irrelevant // sim checks the files as they are now
 		SemverFilter         unsupported
 	}
 
-	Include, RecurseSubmodules, Prefix unsupported
+	Include, Prefix unsupported
 
 	// These say when and how the files are fetched.
 	Interval, Timeout, Suspend, Provider, Type, Insecure, Verify, AccessFrom, GitImplementation irrelevant
@@ -59,10 +60,19 @@ func (in *rendering) inSource(ref reference, dir string) (string, error) {
 		spec.URL = ""
 	}
 	at, err := in.local(spec.URL, dir)
-	if err == nil {
-		in.artifact, err = in.artifactOf(spec, in.treeStart(in.target.path, dir))
+	if err != nil {
+		return "", err
 	}
+	root := in.treeStart(in.target.path, dir)
+	if spec.RecurseSubmodules && (in.hasSubmodules(root) || in.hasSubmodules(in.root)) {
+		in.unsupportedField(in.find(ref), fieldPath{"spec", "recurseSubmodules"})
+	}
+	in.artifact, err = in.artifactOf(spec, root)
 	return at, err
+}
+
+func (r *Repository) hasSubmodules(dir string) bool {
+	return strings.TrimSpace(string(r.text(filepath.Join(dir, ".gitmodules")))) != ""
 }
 
 // artifact is the part of a repository that a source of Flux passes on.

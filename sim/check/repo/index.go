@@ -199,6 +199,16 @@ func (in *rendering) find(ref reference) *source.Node {
 }
 
 func (in *rendering) findLike(namespace string, named func(*source.Node) bool) *source.Node {
+	n := in.nearest(namespace, named)
+	if n != nil {
+		used := idOf(n)
+		used.namespace = namespace // which a file may leave out
+		in.referred = append(in.referred, used)
+	}
+	return n
+}
+
+func (in *rendering) nearest(namespace string, named func(*source.Node) bool) *source.Node {
 	for _, t := range append([]*target{in.parent}, in.cluster.targets...) {
 		if at := slices.IndexFunc(t.objects, func(n *source.Node) bool { return named(n) && idOf(n).namespace == namespace }); at >= 0 {
 			return t.objects[at]

@@ -35,8 +35,8 @@ func (s *stage) inflate(dir, file string, k tree) error {
 	if err != nil {
 		return err
 	}
-	for _, field := range unknown {
-		s.unknownField(s.file(file).verbatim().documents[0], field)
+	if len(unknown) > 0 {
+		s.reportFields(s.file(file).verbatim().documents[0], unknown)
 	}
 	delete(k, "helmCharts")
 	delete(k, "helmGlobals")

@@ -136,6 +136,7 @@ type Skip struct {
 	rejected  bool   // a tool has ended with an error of its own, and not at a limit
 	overrides bool   // it may override any value, also in the targets that this one deploys
 	unread    bool   // a file was refused, so nobody can tell whether it has changed
+	withheld  id     // the object that is not applied, if that is the reason
 }
 
 // Error implements error.
@@ -182,6 +183,7 @@ type output struct {
 	read      []string   // the files and directories that went into it, the outermost first
 	consulted []string   // further files that it depends on, but whose objects it does not apply
 	settings  []any      // what it has read of deployers and their sources
+	referred  []id       // the sources, ConfigMaps and Secrets that its deployer has used
 	own       []string   // the manifests among them that are not in a base
 	overlays  []string   // the files of the outermost kustomizations
 	releases  []*release // what helm rendered
@@ -223,11 +225,7 @@ type rendering struct {
 func (r *Repository) render(ctx context.Context, t *target, edits map[string][]byte) {
 	t.output = output{}
 	in := &rendering{Repository: r, ctx: ctx, edits: edits, target: t}
-	err := map[Kind]func() error{
-		Files: in.plain, Overlay: in.overlay, Chart: in.ownChart,
-		Kustomization: in.fluxKustomization, HelmRelease: in.helmRelease, Application: in.application,
-	}[t.kind]()
-	if err != nil {
+	if err := in.byKind(); err != nil {
 		t.rendered, t.failed = nil, true
 		in.skip(err)
 	}
@@ -235,6 +233,16 @@ func (r *Repository) render(ctx context.Context, t *target, edits map[string][]b
 	in.restoreValues()
 	in.reportUnparsed()
 	in.reportWithheld()
+}
+
+func (in *rendering) byKind() error {
+	if in.nesting() > maxNesting {
+		return &Skip{Why: "it deploys itself with another spec each time", Fix: checkRendered}
+	}
+	return map[Kind]func() error{
+		Files: in.plain, Overlay: in.overlay, Chart: in.ownChart,
+		Kustomization: in.fluxKustomization, HelmRelease: in.helmRelease, Application: in.application,
+	}[in.kind]()
 }
 
 // reportUnparsed records output that seems to have a workload, but gives none because it is invalid or past a limit.

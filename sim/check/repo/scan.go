@@ -134,7 +134,7 @@ func (s *scan) expand(ctx context.Context, entry *target) {
 		}
 		for _, n := range children {
 			// Deployers for different clusters often have one name, so their specs tell them apart.
-			if key := fmt.Sprint(idOf(n), treeOf(n.Get("spec"))); !seen[key] && !t.descendsFrom(n) {
+			if key := fmt.Sprint(idOf(n), treeOf(n.Get("spec"))); !seen[key] {
 				seen[key] = true
 				queue = append(queue, &target{kind: deployerKind(n), path: s.definition(t, n), object: n, parent: t})
 			}
@@ -144,6 +144,7 @@ func (s *scan) expand(ctx context.Context, entry *target) {
 	if len(c.targets) == 0 {
 		return
 	}
+	c.excuseUnused()
 	if entry.kind == Chart && len(c.targets) == 1 { // each file of values is an entry of its own
 		maps.DeleteFunc(read, func(name string, _ bool) bool { return confined.Within(name, entry.path) })
 	}
@@ -154,9 +155,17 @@ func (s *scan) expand(ctx context.Context, entry *target) {
 	}
 }
 
-// descendsFrom reports whether a deployer has led to a target, which then must not follow it again.
-func (t *target) descendsFrom(n *source.Node) bool {
-	return t.parent != nil && (idOf(t.object) == idOf(n) || t.parent.descendsFrom(n))
+// maxNesting is how many deployers of one name may deploy each other, as those of a hub and its spokes do.
+const maxNesting = 4
+
+// nesting counts the deployers that lead to a target and have its name, with its own.
+func (t *target) nesting() (count int) {
+	for at := t; at.parent != nil; at = at.parent {
+		if idOf(at.object) == idOf(t.object) {
+			count++
+		}
+	}
+	return count
 }
 
 // leftBehind returns the files of an entry that bootstrap has left to a deployer, and that the deployer does not apply.

@@ -17,18 +17,36 @@ func (in *rendering) understand(document *source.Node, into any) error {
 	fields := treeOf(document)
 	in.settings = append(in.settings, fields)
 	unknown, err := decode(fields, into)
-	for _, field := range unknown {
-		in.unknownField(document, field)
-	}
+	in.reportFields(document, unknown)
 	return err
 }
 
-// unknownField records a field that may change the manifests.
+func (in *rendering) reportFields(document *source.Node, fields []unreadField) {
+	for _, field := range fields {
+		if field.valid {
+			in.unsupportedField(document, field.path)
+		} else {
+			in.unknownField(document, field.path)
+		}
+	}
+}
+
+// unknownField records a field or a value that is misspelt, or newer than sim.
 func (in *rendering) unknownField(document *source.Node, field fieldPath) {
 	in.skip(&Skip{
 		Why:       "sim does not understand a field that may change the manifests",
 		Detail:    in.cite(document, field),
 		Fix:       "check its spelling, or " + checkRendered,
+		overrides: true,
+	})
+}
+
+// unsupportedField records a valid field that sim does not apply.
+func (in *rendering) unsupportedField(document *source.Node, field fieldPath) {
+	in.skip(&Skip{
+		Why:       "sim does not support a field that may change the manifests",
+		Detail:    in.cite(document, field),
+		Fix:       checkRendered,
 		overrides: true,
 	})
 }
@@ -106,28 +124,4 @@ func (t *target) overriding() (all []Skip) {
 		}
 	}
 	return all
-}
-
-// withholding has the annotations that keep a deployer from applying an object.
-//
-// Source: argoproj/argo-cd, docs/user-guide/sync-waves.md; fluxcd/kustomize-controller, docs/spec/v1/kustomizations.md.
-var withholding = map[Kind][]struct{ key, value string }{
-	Application: {{"argocd.argoproj.io/hook", "Skip"}},
-	Kustomization: {
-		{"kustomize.toolkit.fluxcd.io/ssa", "Ignore"},
-		{"kustomize.toolkit.fluxcd.io/reconcile", "disabled"},
-	},
-}
-
-// reportWithheld records the objects that are rendered but not applied. The cluster may have any version, or none.
-func (in *rendering) reportWithheld() {
-	for _, annotation := range withholding[in.kind] {
-		field := fieldPath{"metadata", "annotations", annotation.key}
-		for _, n := range in.objects {
-			if strings.EqualFold(n.TextAt(field...), annotation.value) {
-				in.skip(&Skip{Why: "an annotation keeps an object from being applied", Detail: in.cite(n, field),
-					Fix: "check what kubectl get -o yaml prints"})
-			}
-		}
-	}
 }
