@@ -123,7 +123,7 @@ func (r *Reader) warnOfRemoved(n *source.Node) (leftOut bool) {
 			cure += ", and add to spec what the old version had by default: " + strings.Join(added, ", ")
 		}
 	}
-	r.warnOnce(n.Get("apiVersion").Problem(what, cure))
+	r.warnOnce(n.Get("apiVersion").Problem(what, cure).Refusal())
 	return is && old.differs != ""
 }
 

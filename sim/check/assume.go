@@ -5,10 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
-
-	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
+	"statefulsim/sim/view/inventory"
 )
 
 // assumeRest lists what the drills take for granted of these manifests in particular. What holds for all cards is in the reference.
@@ -36,7 +34,7 @@ func (b *baseScenario) suppose(suggests []string, format string, args ...any) {
 func (b *baseScenario) assumeImages() {
 	var gone []string
 	for i := range b.Sets {
-		if images := unpulled(&b.Sets[i]); images != "" && b.Sets[i].Replicas > 0 {
+		if images := inventory.Unpulled(b.Sets[i].StatefulSet); images != "" && b.Sets[i].Replicas > 0 {
 			b.assume("every node already has %s (imagePullPolicy: Never): on a node without it, a pod of %s does not start", images, b.Sets[i].Name)
 		}
 		pod := &b.Sets[i].Spec.Template.Spec
@@ -49,17 +47,6 @@ func (b *baseScenario) assumeImages() {
 	if gone != nil {
 		b.assume("every node has cached the images that Docker Hub no longer serves under these names: %s", strings.Join(gone, ", "))
 	}
-}
-
-// unpulled names the images of a set that no kubelet pulls (pkg/kubelet/images/image_manager.go:EnsureImageExists); "" if there are none.
-func unpulled(s *rules.Set) string {
-	var images []string
-	for _, c := range slices.Concat(s.Spec.Template.Spec.InitContainers, s.Spec.Template.Spec.Containers) {
-		if c.ImagePullPolicy == corev1.PullNever && !slices.Contains(images, c.Image) {
-			images = append(images, c.Image)
-		}
-	}
-	return strings.Join(images, ", ")
 }
 
 // assumeMaps says what servers ask of their nodes that nothing in the manifests sees to.

@@ -14,12 +14,14 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/kinds"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inventory"
 )
 
 // baseScenario is the scenario on which every drill takes place: a cluster, the manifests, what runs, and clients.
@@ -37,6 +39,7 @@ type baseScenario struct {
 	forbids  string              // why the pods cannot start, for what the simulation does not look at: a Secret that is missing; "" if nothing does
 	warnings []scenarios.Problem
 	refused  []scenarios.Refusal
+	derived  kinds.Catalog   // see Scenario.Derived
 	taken    map[string]bool // what the manifests do not have and the cluster is taken to have, as "Service default/db"
 	lacking  []string        // see Card.Missing
 	absent   []string        // as in a Focus
@@ -89,6 +92,7 @@ func readBase(fsys fs.FS, file string, manifests []string, o Options, refused []
 		b.assume("the Service %s has no selector because the database writes its endpoints: it routes to the primary", trace.Name(service.Namespace, service.Name))
 	}
 	b.Objects, b.warnings, b.Others, b.Autoscaled = s.Objects, s.Warnings, s.Others, s.Autoscaled
+	b.derived = s.Derived
 	if given, is := fsys.(*scenarios.Given); is {
 		b.warnings = append(b.warnings, sim.ResourceWarnings(given.WithDefinitions(s.Others))...)
 	}
@@ -160,7 +164,13 @@ func (b *baseScenario) takeSets(first string) error {
 		return why
 	}
 	if len(b.Sets) == 0 {
-		return scenarios.Problems{{Pos: scenarios.Pos{File: first}, What: "the given manifests contain no StatefulSet", Cure: "add the file that defines it"}}
+		p := scenarios.Problem{Pos: scenarios.Pos{File: first}, What: "the given manifests contain no StatefulSet"}
+		if names := b.inventory().AtLeast(inventory.Open).Summary(); names != "" {
+			p.What += ", and sim cannot check " + names
+		} else {
+			p.Cure = "add the file that defines it"
+		}
+		return scenarios.Problems{p}
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/view/inventory"
 )
 
 // shop is a Deployment with one container, and KIND of it.
@@ -44,12 +45,12 @@ func TestMovedImagesBesideTheSets(t *testing.T) {
 		"Pod alone spec.containers[0].image":                       "image: docker.io/bitnamilegacy/redis:7.2"}, moved)
 }
 
-// A database that no drill hits is named beside PASS.
+// A database or a PVC that no drill hits is named in the verdict.
 func TestDatabasesThatAreNotJudged(t *testing.T) {
-	for image, says := range map[string]string{"image: 'postgres:17'": "PostgreSQL in Deployment shop", "image: 'influxdb:2'": "InfluxDB in Deployment shop", "image: 'grafana/grafana:11.0.0'": "", "image: 'neo4j:5'": "Neo4j in Deployment shop", "image: 'ours:1'": ""} {
-		unjudged := baseOf(t, memberOf("1", "image: 'redis:7'")+strings.Replace(shop, "IMAGE", image, 1)).Unjudged()
-		require.Equal(t, says, strings.Join(unjudged, ", "))
-		c := &Card{Results: []Result{{Drill: "start", Verdict: Yes}}, unjudged: unjudged}
+	for image, says := range map[string]string{"image: 'postgres:17'": "PostgreSQL in Deployment shop", "image: 'influxdb:2'": "InfluxDB in Deployment shop", "image: 'grafana/grafana:11.0.0'": "Deployment shop", "image: 'neo4j:5'": "Neo4j in Deployment shop", "image: 'ours:1'": "Deployment shop"} {
+		unjudged := baseOf(t, memberOf("1", "image: 'redis:7'")+strings.Replace(shop, "IMAGE", image, 1)).inventory().AtLeast(inventory.Open)
+		require.Equal(t, says, unjudged.Summary())
+		c := &Card{Results: []Result{{Drill: "start", Verdict: Yes}}, Inventory: unjudged}
 		c.judge()
 		require.Equal(t, says != "", strings.HasSuffix(c.Verdict, "; not judged: "+says), c.Verdict)
 		c.Advice = []Advice{{Rule: "x", Severity: rules.Must}}

@@ -5,6 +5,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/view/inventory"
 )
 
 // mayEnd reports whether a server is told something of which nobody here knows all that it understands.
@@ -17,7 +18,10 @@ func (b *baseScenario) mayEnd() bool {
 }
 
 // beyond is what the card says nothing about, so nobody takes its silence for praise.
-func (b *baseScenario) beyond() []string {
+func (b *baseScenario) beyond(covered inventory.List) (all []string) {
+	for _, e := range covered.AtLeast(inventory.Note).Without(inventory.Refused, inventory.UnpulledImage) {
+		all = append(all, e.String()) // those two have advice and an assumption
+	}
 	var programs []string
 	for i := range b.Sets {
 		c := rules.MainContainer(&b.Sets[i])
@@ -37,7 +41,7 @@ func (b *baseScenario) beyond() []string {
 	if b.mayEnd() {
 		rest = "; any other mistake can still keep a server from starting, whatever the drills say"
 	}
-	return append(b.unread(),
+	return append(all,
 		settings+": sim looks only for well-known mistakes"+rest,
 		"whether memory, CPU, disks and storage type suit your data and your load; how long data is kept",
 		"passwords, certificates, access rights, and whether network policies let your applications in",

@@ -7,6 +7,7 @@ import (
 
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/jsonout"
 )
 
@@ -29,6 +30,9 @@ type Card struct {
 
 	All []Finding `json:"findings"` // only in JSON: see Findings
 
+	Inventory inventory.List   `json:"-"`                   // what the drills cover
+	Covered   []inventory.Line `json:"inventory,omitempty"` // only in JSON: see Inventory
+
 	Interrupted bool `json:"interrupted,omitempty"` // only some of the runs were made
 
 	Bugs defect.List `json:"bugs,omitempty"` // the items that have no result
@@ -46,8 +50,7 @@ type Card struct {
 	idle    bool                // no set has any pods
 	partly  bool                // some sets do not start, and others do
 
-	unjudged []string // the databases that no drill hits
-	unled    string   // why no other pod becomes the primary of a set, and what it takes; "" is nothing that is known
+	unled string // why no other pod becomes the primary of a set, and what it takes; "" is nothing that is known
 
 	sets  []rules.Set // that the drills hit
 	files fs.FS       // of the manifests
@@ -70,14 +73,15 @@ func (b *Suite) Card(results []Result) *Card {
 	}
 	advice, gist := b.advice(all)
 	b.reconcile(advice)
-	advice = append(b.base.refusals(), advice...)
+	advice = append(b.base.refusalsForCard(), advice...)
 	for i := range advice {
 		advice[i].locate(b.base.fsys)
 	}
-	c := &Card{Seed: b.seed, Assumed: b.base.assumed, Beyond: b.base.beyond(), Results: all, Advice: advice, NotRun: b.notRun, Copies: b.base.copies(),
+	c := &Card{Seed: b.seed, Assumed: b.base.assumed, Results: all, Advice: advice, NotRun: b.notRun, Copies: b.base.copies(),
 		needsContext: slices.ContainsFunc(b.base.Sets, func(set rules.Set) bool { return set.Manifest.Dumped }),
-		partly:       b.partly, idle: b.base.idle() != "", chosen: b.chosen, several: len(b.base.Sets) > 1, gist: gist, unjudged: b.base.Unjudged(), unled: b.base.unled()}
-	c.Scope = b.scope
+		partly:       b.partly, idle: b.base.idle() != "", chosen: b.chosen, several: len(b.base.Sets) > 1, gist: gist, unled: b.base.unled()}
+	c.Scope, c.Inventory = b.scope, b.base.inventory()
+	c.Beyond = b.base.beyond(c.Inventory)
 	c.tellAbandoned(b.base.Objects)
 	c.sets, c.files, c.Missing, c.guesses = b.base.Sets, b.base.fsys, b.base.lacking, b.base.guesses
 	b.accept(c)
@@ -108,6 +112,7 @@ func (b *Suite) Unfinished(results []Result) *Card {
 	c := b.Card(results)
 	c.Results = slices.DeleteFunc(c.Results, func(r Result) bool { return r.Drill == "" })
 	c.Interrupted, c.planned = true, len(results)
+	c.Inventory.Add(b.unfinished(results)...)
 	c.judge()
 	return c
 }
@@ -116,6 +121,9 @@ func (b *Suite) Unfinished(results []Result) *Card {
 func (c *Card) JSON(w io.Writer) error {
 	public := *c
 	public.Results, public.All = withoutFacts(c.Results), c.Findings()
+	for _, e := range c.Inventory {
+		public.Covered = append(public.Covered, e.Line())
+	}
 	if c.Fix != nil {
 		public.Fix = new(*c.Fix)
 		public.Fix.Results = withoutFacts(c.Fix.Results)

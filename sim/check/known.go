@@ -9,6 +9,7 @@ import (
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/why"
 )
 
@@ -99,8 +100,8 @@ func (e *evidence) unseenIn(h *hit, seen string) software.Outcome {
 			". If no other node has that label, the pod waits for this one; on another node it finds different data or none"
 	case e.r.is("node-upgrade", "blackout", "shutdown") && b.Twin(s) != "":
 		says = "the Deployment " + b.Twin(s) + " runs the same image, so its pods may be members too: sim does not simulate what they do when they are replaced"
-	case e.r.is("node-upgrade") && seen == Yes && unpulled(s) != "":
-		says = "a new node does not pull " + unpulled(s) + " (imagePullPolicy: Never): unless something preloads the image, the pod stays in ErrImageNeverPull"
+	case e.r.is("node-upgrade") && seen == Yes && inventory.Unpulled(s.StatefulSet) != "":
+		says = "a new node does not pull " + inventory.Unpulled(s.StatefulSet) + " (imagePullPolicy: Never): unless something preloads the image, the pod stays in ErrImageNeverPull"
 	case survived && emptied && len(h.ended(e.r.drill)) == s.Replicas && unwatched():
 		says = "every member comes back without its data, so they may have started an empty database: no client writes to it, so sim cannot tell"
 	case seen == No && emptied && e.r.drill.rolls && b.HiddenHook(s) != "":

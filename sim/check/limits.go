@@ -3,16 +3,19 @@ package check
 import (
 	"statefulsim/sim/check/software"
 	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/limits"
 )
 
 // gaps returns what a run has met and the models do not cover: by their own table, and by the profiles of the software in the sets.
-func (e *evidence) gaps() []limits.Gap {
-	all := limits.Find(e.rec)
+func (e *evidence) gaps() inventory.List {
+	all := inventory.OfSituations(e.rec)
 	for _, h := range e.hits {
 		_, kind := e.base.Recognised(h.Set)
 		if is := kind.Outcome(h.trouble); is.Ends == software.NotSimulated && !h.Said && h.Replicas > 1 && e.refusal == nil {
-			all = append(all, limits.Gap{Database: h.name, Situation: limits.Declared, What: is.Says, Lack: limits.Lack{Source: is.Source}})
+			gap := limits.Gap{Database: h.name, Situation: limits.Declared, What: is.Says}
+			gap.Source = is.Source
+			all = append(all, inventory.OfGaps(gap)...)
 		}
 	}
 	return all
@@ -26,7 +29,13 @@ func (e *evidence) uncovered(seen string) (all []Claim) {
 	if e.r.is(restoring) && jobs.RestsOnGap(e.rec, e.r.at) {
 		all = append(all, notKnown(dataTopic, cause("the backup or its restore is not simulated, so sim cannot tell what comes back", "")))
 	}
-	for _, gap := range e.gaps() {
+	gaps := e.gaps()
+	if seen == Yes { // a real operator may need a person, but loses no more data
+		for _, gap := range gaps.With(inventory.OperatorGap).Gaps() {
+			all = append(all, notKnown(serviceTopic, causeIn(gap.Database, gap.What)))
+		}
+	}
+	for _, gap := range gaps.With(inventory.ModelGap).Gaps() {
 		why := cause("sim does not simulate "+gap.Question(), "").naming(gap.Database)
 		if gap.Situation == limits.Declared {
 			why = causeIn(gap.Database, gap.What)

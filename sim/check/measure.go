@@ -91,7 +91,7 @@ func (e *evidence) claims() []Claim {
 		all = e.ofPods(h)
 	}
 	seen := decisive(all).Verdict
-	all = slices.Concat(all, e.ofCluster(), e.untold(&service), e.pinned(&service, seen), e.ofOperator(seen), e.uncovered(seen))
+	all = slices.Concat(all, e.ofCluster(), e.untold(&service), e.pinned(&service, seen), e.uncovered(seen))
 	for i := range e.hits {
 		all = slices.Concat(all, e.known(&e.hits[i], seen), e.figures(&e.hits[i]))
 	}

@@ -76,21 +76,6 @@ func (b *baseScenario) unsaid(s *scenarios.Scenario) {
 	}
 }
 
-// unread returns the fields of the resources that have no effect on the card.
-func (b *baseScenario) unread() (all []string) {
-	for _, d := range b.resources() {
-		for _, n := range d.Sources {
-			if paths := d.Unread(n, "spec"); paths != nil && (n == d.Sources[0] || n.TextAt("kind") == "KafkaNodePool") {
-				for i := range paths {
-					paths[i] = strings.TrimPrefix(paths[i], "spec.")
-				}
-				all = append(all, "these fields in the spec of "+operated.Title(n)+": "+strings.Join(paths, ", "))
-			}
-		}
-	}
-	return all
-}
-
 // unmade returns why the resources in the manifests gave no set, if they say that.
 func (b *baseScenario) unmade() (all scenarios.Problems) {
 	for _, w := range b.warnings {

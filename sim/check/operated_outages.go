@@ -8,16 +8,6 @@ import (
 	"statefulsim/sim/check/rules"
 )
 
-// ofOperator says that the stand-in for an operator may have taken a rollback better than the real one does.
-func (e *evidence) ofOperator(seen string) []Claim {
-	if e.r.is("bad-update") && seen == Yes {
-		if d := e.base.set(e.r.set).Operated(); d != nil && d.Rollback != "" {
-			return []Claim{notKnown(serviceTopic, causeIn(e.r.set, d.Rollback))}
-		}
-	}
-	return nil
-}
-
 // byOperator says what an operator adds to an outage that the database has survived.
 func (e *evidence) byOperator() Cause {
 	if seconds, _ := e.facts.down(); seconds == 0 {

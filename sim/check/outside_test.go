@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/view/inventory"
 )
 
 // queue is a KIND with one container, and VOLUMES.
@@ -78,7 +79,7 @@ func TestClientsOutsideTheSets(t *testing.T) {
 		"image: 'redis:7'": "Redis in Deployment queue",
 	} {
 		beside := strings.NewReplacer("KIND", "Deployment", "MAIN", main, "VOLUMES", "").Replace(queue)
-		require.Equal(t, says, strings.Join(baseOf(t, memberOf("1", "image: 'example.com/ours:1'")+beside).Unjudged(), ", "), main)
+		require.Equal(t, says, baseOf(t, memberOf("1", "image: 'example.com/ours:1'")+beside).inventory().AtLeast(inventory.Open).Summary(), main)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/rules"
@@ -17,7 +18,18 @@ import (
 
 // invalid returns what the API server says against an object.
 func invalid(m scenarios.Manifest) scenarios.Problems {
-	return sim.Validate(&scenarios.Scenario{Objects: []scenarios.Manifest{m}})
+	s := &scenarios.Scenario{Objects: []scenarios.Manifest{m}}
+	problems := sim.Validate(s)
+	for i := len(lang.Versions) - 1; i > 0 && len(problems) > 0; i-- {
+		s.Kubernetes.Version = lang.Versions[i-1]
+		if len(sim.Validate(s)) == 0 { // stricter validation spares the values that are stored already
+			last := &problems[len(problems)-1]
+			last.Brief = fmt.Sprintf("%s (only in Kubernetes %s and later, and only as a new value)",
+				cmp.Or(last.Brief, last.What), lang.Versions[i])
+			break
+		}
+	}
+	return problems
 }
 
 // refusedServices are the Services that the manifests have and that are not created, as namespace/name.

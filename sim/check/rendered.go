@@ -8,6 +8,7 @@ import (
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/view/inventory"
 )
 
 // Editor makes changes to rendered manifests in the files that they are rendered from.
@@ -62,11 +63,13 @@ type Brief struct {
 	Mark, Says string
 	Harm       []int // compares cards with the same mark: the greater is the worse
 	Bugs       defect.List
+	Inventory  inventory.List
 }
 
 // Brief returns the verdict with the worst finding.
 func (c *Card) Brief() Brief {
 	b, findings := Brief{Mark: c.mark, Says: c.summary, Harm: make([]int, 4), Bugs: c.Bugs}, c.Findings()
+	b.Inventory = c.Inventory
 	decides := map[string][]FindingKind{"FAIL": {FailedDrill, MustChange}, "OPEN": {Undecided}}[c.mark]
 	if at := slices.IndexFunc(findings, func(f Finding) bool { return slices.Contains(decides, f.Kind) || f.must }); at >= 0 {
 		b.Says = findings[at].Says

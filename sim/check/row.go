@@ -3,6 +3,8 @@ package check
 import (
 	"fmt"
 	"slices"
+
+	"statefulsim/sim/view/inventory"
 )
 
 // row is what the card says about all runs of one drill.
@@ -15,6 +17,7 @@ type row struct {
 
 // rows gathers the results by drill, those first that were not survived.
 func (c *Card) rows() (all []row) {
+	unfinished := c.Inventory.With(inventory.UnfinishedDrill).Names()
 	for _, d := range slices.Insert(slices.Clone(drills), 0, starting) {
 		r := row{drill: &d}
 		for i := range c.Results {
@@ -25,7 +28,8 @@ func (c *Card) rows() (all []row) {
 				}
 			}
 		}
-		if r.worst != nil {
+		// One run can fail a drill, but it takes all to survive it.
+		if r.worst != nil && !(r.worst.Survived() && slices.Contains(unfinished, d.ID)) {
 			r.survived = r.tally()
 			all = append(all, r)
 		}

@@ -75,6 +75,9 @@ func (c *Card) survival() string {
 	rows := slices.DeleteFunc(c.rows(), func(r row) bool { return r.drill.ID == starting.ID })
 	incomplete := c.Interrupted || len(c.Bugs) > 0
 	if len(rows) == 0 || incomplete || c.gist.subject == "" || c.survived && c.mark == "FAIL" { // the last for its alerts
+		if !c.survived {
+			return joined("; ", c.summary, c.unjudged())
+		}
 		return c.summary
 	}
 	var attended []string
@@ -120,7 +123,7 @@ func (c *Card) survival() string {
 	if musts := c.score().must; musts > 0 && c.failing() == nil {
 		parts = append(parts, words.Count(musts, "thing")+" must change")
 	}
-	return strings.Join(parts, "; ") + "."
+	return joined("; ", append(parts, c.unjudged())...) + "."
 }
 
 // screen is what a card shows of its findings, and its last line.
@@ -267,9 +270,6 @@ func (c *Card) lastLine() string {
 	var warnings []string
 	for _, warning := range c.warnings() {
 		warnings = append(warnings, warning+".")
-	}
-	if c.unjudged != nil {
-		warnings = append(warnings, "No drill hits "+words.And(c.unjudged)+".")
 	}
 	return joined(" ", append(warnings, alerts, backup)...)
 }

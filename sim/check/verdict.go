@@ -39,7 +39,7 @@ func (c *Card) tally() (t tally) {
 	return t
 }
 
-// judge gives the card its verdict, and says it in one sentence. Both follow from its results, advice, questions and alerts alone.
+// judge gives the card its verdict, and says it in one sentence. Both follow from its results, advice, questions, inventory and alerts alone.
 func (c *Card) judge() {
 	t := c.tally()
 	must, change := c.mustChange()
@@ -49,7 +49,7 @@ func (c *Card) judge() {
 	switch {
 	case !c.survived || unalerted:
 		c.mark = "FAIL"
-	case len(t.unknown)+len(t.asked)+len(c.Questions) > 0 || c.Interrupted || len(c.Bugs) > 0:
+	case len(t.unknown)+len(t.asked)+len(c.Questions) > 0, c.Inventory.IsOpen(), c.Interrupted, len(c.Bugs) > 0:
 		c.mark = "OPEN" // nothing speaks against the manifests, and not all speaks for them
 	default:
 		c.mark = "PASS"
@@ -67,8 +67,8 @@ func (c *Card) judge() {
 	if n := len(c.Questions); n > 0 {
 		told += "; " + words.Count(n, "open question")
 	}
-	if c.survived && len(c.unjudged) > 0 {
-		told += "; not judged: " + words.And(c.unjudged)
+	if c.survived {
+		told = joined("; ", told, c.unjudged())
 	}
 	if c.summary = joined("; ", before, told, after); c.Interrupted {
 		c.summary = fmt.Sprintf("interrupted after %d of %d runs; so far %s", len(c.Results)-1, c.planned, c.summary)

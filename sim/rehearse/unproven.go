@@ -7,13 +7,13 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/sim"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/view/limits"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/volume"
 )
 
 // unproven returns why the run does not show that the data is back, even if all went well.
 func (r *Report) unproven(rec *sim.Recording, disaster time.Duration) (all []string) {
-	for _, gap := range limits.Find(rec) {
+	for _, gap := range inventory.OfSituations(rec).Gaps() {
 		all = append(all, gap.Question())
 	}
 	if !r.Loss.Known && slices.ContainsFunc(rec.Events, func(e sim.Event) bool { return e.At >= disaster && replacesData(&e) }) {

@@ -19,6 +19,7 @@ import (
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/internal/reach"
 	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/view/inventory"
 )
 
 // Comparison is a change to manifests, ready to be tried.
@@ -33,7 +34,7 @@ type Comparison struct {
 	groups        []*group
 	ground        check.Ground
 	warnings      []scenarios.Problem
-	unknown       []string // the names of what the change does that nothing reads
+	uncompared    inventory.List // each entry has its sentence as Detail
 	report        Report
 }
 
@@ -119,7 +120,7 @@ func (c *Comparison) known() error {
 			names = append(names, o.Object.GetName())
 		}
 	}
-	if names == nil {
+	if names == nil && !c.before.inventory.IsOpen() && !c.after.inventory.IsOpen() {
 		return errors.New("neither version of the manifests has a StatefulSet: name the file that has it, too")
 	}
 	for _, text := range c.options.Runs {
@@ -202,6 +203,7 @@ func (c *Comparison) Run(ctx context.Context, pool Pool) (*Report, error) {
 	c.findImmutable()
 	c.findOperated()
 	c.findSets()
+	c.findLostVolumes()
 	for _, g := range c.groups {
 		if g.unstarted {
 			continue

@@ -13,6 +13,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/view/inventory"
 )
 
 // find adds the findings about a group to the report, and returns those that have a cause to look for.
@@ -82,7 +83,8 @@ func (c *Comparison) findDrills(g *group) (claims []claim) {
 func (c *Comparison) noteLimits(g *group) {
 	was, is := g.sides[old], g.sides[now]
 	note := func(format string, args ...any) {
-		c.report.NotCompared = append(c.report.NotCompared, g.String()+": "+fmt.Sprintf(format, args...))
+		says := g.String() + ": " + fmt.Sprintf(format, args...)
+		c.uncompared.Add(inventory.Entry{Reason: inventory.UncomparedDrills, Name: g.String(), Detail: says})
 	}
 	switch {
 	case was.Suite == nil || is.Suite == nil:

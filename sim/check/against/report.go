@@ -11,6 +11,8 @@ import (
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/jsonout"
 )
 
@@ -159,6 +161,10 @@ func (r *Report) dropFalseGains() {
 // conclude orders the findings, and gives the verdict.
 func (c *Comparison) conclude() {
 	r := &c.report
+	r.NotCompared = nil
+	for _, e := range c.uncompared {
+		r.NotCompared = append(r.NotCompared, e.Detail)
+	}
 	r.dropFalseGains()
 	slices.SortStableFunc(r.Findings, func(a, b *Finding) int { return a.rank() - b.rank() })
 	r.Untouched = slices.DeleteFunc(r.Untouched, func(set string) bool { // one that is refused runs as it was
@@ -170,6 +176,12 @@ func (c *Comparison) conclude() {
 	r.rest = ""
 	if accepted := len(r.of(Worse)) - len(failing); accepted > 0 {
 		r.rest += fmt.Sprintf(" %s worse and accepted.", words.Count(accepted, "finding")+words.Plural(accepted, " is", " are"))
+	}
+	plain := c.after.inventory.With(inventory.PlainCluster, inventory.PlainByChoice).Where(func(e inventory.Entry) bool {
+		return slices.Contains(r.Compared, trace.Name(e.Object.Namespace, e.Object.Name))
+	})
+	if len(plain) > 0 && r.Passed {
+		r.rest += " Not simulated: " + plain.Summary() + "."
 	}
 	if r.Interrupted {
 		r.rest += " The search for causes was interrupted."
@@ -197,9 +209,9 @@ func (c *Comparison) verdict(failing []*Finding) (mark, told string) {
 	case len(failing) > 0:
 		r.lead = failing[0]
 		return "WORSE", failing[0].withCause()
-	case c.unknown != nil:
+	case c.unreadNames() != nil:
 		return "OPEN", "Nothing is known to become worse. " + c.unreadSentence()
-	case len(r.NotCompared)+len(r.Bugs) > 0:
+	case c.uncompared.IsOpen() || len(r.Bugs) > 0:
 		return "OPEN", "Nothing is known to become worse, but not everything could be compared."
 	case len(r.of(Worse)) > 0:
 		return "ACCEPTED", "Nothing else becomes worse."

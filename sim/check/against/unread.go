@@ -10,6 +10,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/check/internal/reach"
+	"statefulsim/sim/view/inventory"
 )
 
 // This file names what a change does that nothing here reads. It works from lists of what is read or harmless: all else is unknown.
@@ -43,10 +44,12 @@ var inert = []string{"app.kubernetes.io", "helm.sh/chart", "meta.helm.sh", "kube
 
 // unread notes something that the change does, and of which nothing is known.
 func (c *Comparison) unread(name, sentence string) {
-	if !slices.Contains(c.unknown, name) {
-		c.unknown, c.report.NotCompared = append(c.unknown, name), append(c.report.NotCompared, sentence)
+	if !slices.Contains(c.unreadNames(), name) {
+		c.uncompared.Add(inventory.Entry{Reason: inventory.UnreadChange, Name: name, Detail: sentence})
 	}
 }
+
+func (c *Comparison) unreadNames() []string { return c.uncompared.With(inventory.UnreadChange).Names() }
 
 // findUnread names the edits that nothing reads. settled has the objects, and the keys in them, that findSettings has compared.
 func (c *Comparison) findUnread(settled map[[2]string]bool) {
@@ -76,13 +79,13 @@ func (c *Comparison) findUnread(settled map[[2]string]bool) {
 		}
 		c.unread(name, cause.Says+", "+cause.Place.String()+".")
 	}
-	if c.unknown != nil {
+	if c.unreadNames() != nil {
 		c.add(&Finding{ID: "not-simulated", Says: c.unreadSentence(), minor: true})
 	}
 }
 
 func (c *Comparison) unreadSentence() string {
-	names := slices.Clone(c.unknown)
+	names := c.unreadNames()
 	if more := len(names) - mostCauses; more > 1 {
 		names = append(names[:mostCauses], words.Count(more, "more change"))
 	}
@@ -93,6 +96,10 @@ func (c *Comparison) unreadSentence() string {
 func (c *Comparison) matters(e *edit) bool {
 	o, staying := e.object(), c.staying()
 	switch { // a database that comes or goes has its own finding
+	case c.isListed(o, inventory.Observer):
+		return false
+	case c.bearsOnOutsideData(o):
+		return true
 	case !o.simulated:
 		return e.path != nil || c.readFor(e, staying) != nil || c.readFor(e, slices.Concat(c.after.sets(), c.before.sets())) == nil
 	case o.kind == statefulSet:
@@ -100,8 +107,9 @@ func (c *Comparison) matters(e *edit) bool {
 	case slices.ContainsFunc(c.groups, func(g *group) bool { return slices.Contains(g.edits, e) && overlap(g.sets, staying) }):
 		return true
 	}
-	keeps := o.has("template", nil) && (o.has("persistentVolumeClaim", nil) || o.has("hostPath", nil) || o.has("nfs", nil))
-	return keeps || e.below("metadata") || c.after.unused(o) || c.before.unused(o) // a program may ask the API server for it
+	isJob := o.kind == "Job" || o.kind == "CronJob"
+	writes := isJob && (o.has("persistentVolumeClaim", nil) || o.has("hostPath", nil) || o.has("nfs", nil))
+	return writes || e.below("metadata") || c.after.unused(o) || c.before.unused(o) // a program may ask the API server for it
 }
 
 // explains tells whether an edit is the cause of something worse, or is a whole object that makes something better.
@@ -129,6 +137,8 @@ func (c *Comparison) listed(e *edit, keys []string) bool {
 	fields := readFields[""] + " " + readFields[o.kind]
 	switch stays := o.kind == statefulSet && slices.Contains(c.staying(), o.name); {
 	case !o.simulated:
+		return e.below("status")
+	case !e.below("metadata") && c.bearsOnOutsideData(o): // no drill shows what these fields do
 		return e.below("status")
 	case o.kind == "Service" && e.was == nil && (e.path == nil || e.below("spec", "ports")): // it takes nothing from anybody
 		return true

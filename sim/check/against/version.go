@@ -14,6 +14,7 @@ import (
 	"statefulsim/sim/check"
 	"statefulsim/sim/check/internal/reach"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inventory"
 )
 
 // version is the manifests before the change, or after it.
@@ -21,6 +22,9 @@ type version struct {
 	*check.Reading
 	files   *scenarios.Given
 	objects []*object
+
+	inventory inventory.List
+	outside   []*object // the workloads that hold data and are no StatefulSets
 }
 
 // object is one of a version.
@@ -43,7 +47,8 @@ func read(files *scenarios.Given, o check.Options) (*version, error) {
 	if err != nil {
 		return nil, err
 	}
-	v := &version{Reading: reading, files: files}
+	v := &version{Reading: reading, files: files, inventory: reading.Inventory()}
+	outside := v.inventory.With(inventory.DataOutsideSet)
 	simulated, others := reading.Objects()
 	for i, m := range slices.Concat(simulated, others) {
 		is := &object{Manifest: m, kind: m.Object.GetObjectKind().GroupVersionKind().Kind, name: trace.Name(m.Object.GetNamespace(), m.Object.GetName()), simulated: i < len(simulated)}
@@ -51,6 +56,9 @@ func read(files *scenarios.Given, o check.Options) (*version, error) {
 			return nil, fmt.Errorf("%v: %s cannot be compared: %w", m.Pos, is, err)
 		}
 		v.objects = append(slices.DeleteFunc(v.objects, is.same), is)
+		if m.Source() != nil && outside.Has(inventory.ObjectOf(m.Source())) {
+			v.outside = append(v.outside, is)
+		}
 	}
 	return v, nil
 }

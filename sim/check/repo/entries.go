@@ -10,6 +10,7 @@ import (
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check/confined"
+	"statefulsim/sim/view/inventory"
 )
 
 // entries returns all that may be applied by hand. What deploys other things comes first, so that these are not taken twice.
@@ -113,7 +114,9 @@ func (s *scan) rank(t *target) int {
 	deploying := false
 	for _, name := range inputs {
 		for _, n := range s.stored(name).objects() {
-			own, deploying, open = append(own, s.claimed(name, n)...), deploying || deploys(n), open || stateful(n)
+			own, deploying, open = append(own, s.claimed(name, n)...), deploying || deploys(n), open || matters(n)
+			// Plain files cost nothing to render, and their pods may have had a volume in another revision.
+			open = open || t.kind == Files && inventory.PodSpec(n) != nil
 		}
 	}
 	byOthers := slices.ContainsFunc(s.claims, func(dir string) bool { return confined.Within(t.path, dir) && !slices.Contains(own, dir) })

@@ -134,7 +134,7 @@ func (f *file) unrendered() bool {
 
 // mentionsWorkload reports whether a text that cannot be parsed seems to have a stateful workload, or something that deploys one.
 func mentionsWorkload(text []byte) bool {
-	return slices.ContainsFunc(kindLine.FindAllSubmatch(source.ToUTF8(text), -1), func(found [][]byte) bool {
+	return mentionsData(text) || slices.ContainsFunc(kindLine.FindAllSubmatch(source.ToUTF8(text), -1), func(found [][]byte) bool {
 		kind := string(found[1])
 		return slices.Contains([]Kind{"StatefulSet", Kustomization, HelmRelease, Application, "ApplicationSet"}, Kind(kind)) ||
 			slices.ContainsFunc(operated.Operators, func(o *operated.Operator) bool { return o.Kind == kind })

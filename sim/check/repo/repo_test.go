@@ -285,6 +285,6 @@ func TestChartWithoutStatefulSet(t *testing.T) {
   spec: {template: {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: db}}]}}}}`
 	chart := &target{kind: Chart, path: "chart", files: []string{"dev.yaml"}, output: output{objects: parse("out", []byte(text)).objects()}}
 	skip := (&Repository{}).stateless(chart)
-	require.Contains(t, skip.Why, "the Deployment db keeps data on a claim")
+	require.Contains(t, skip.Why, "sim cannot check Deployment db")
 	require.NotContains(t, skip.Fix, "-f")
 }

@@ -132,8 +132,8 @@ func Changed(before, after *Found) (pairs []Pair, same int, skipped []Skip) {
 			}
 		}
 	}
-	old := slices.Clone(before.Workloads)
-	for _, w := range after.Workloads {
+	old := slices.Concat(before.Workloads, before.Unsimulated)
+	for _, w := range slices.Concat(after.Workloads, after.Unsimulated) {
 		pairs = append(pairs, Pair{After: w})
 	}
 	for _, alike := range []func(a, b *Workload) bool{
@@ -158,6 +158,9 @@ func Changed(before, after *Found) (pairs []Pair, same int, skipped []Skip) {
 			skipped = append(skipped, Skip{What: p.Before.Title(), Detail: p.Before.Name(),
 				Why: "it no longer deploys a workload whose files are still there, and pruning would delete the workload"})
 		}
+	}
+	for i, p := range pairs { // a target that now keeps no data, or kept none before, still has two versions
+		pairs[i] = Pair{cmp.Or(p.Before, before.counterpart(p.After)), cmp.Or(p.After, after.counterpart(p.Before))}
 	}
 	all := len(pairs)
 	pairs = slices.DeleteFunc(pairs, func(p Pair) bool { return p.Before != nil && p.After != nil && p.Before.digest() == p.After.digest() })

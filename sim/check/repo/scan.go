@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/controller/words"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/check/confined"
 )
@@ -17,6 +16,9 @@ import (
 type Found struct {
 	Workloads []*Workload // one for each target with stateful objects
 	Skipped   []Skip
+
+	Unsimulated []*Workload // one for each other target with objects that may hold data; Stateful has those
+	stateless   []*Workload // the remaining targets, without their Files
 }
 
 // Render renders a chart or an overlay. It returns nil if that only has Flux or Argo CD deploy something else: Scan follows these.
@@ -41,24 +43,17 @@ func (r *Repository) Render(ctx context.Context) (*Workload, error) {
 // stateless says why a target has nothing to check, and what in it keeps data all the same.
 func (r *Repository) stateless(t *target) *Skip {
 	s := &Skip{What: r.title(t), Why: "it has no StatefulSet"}
-	var keepers []string
-	for _, n := range t.objects {
-		volumes := n.Get("spec").Get("template").Get("spec").Get("volumes").Items()
-		if n.TextAt("kind") == "Deployment" && slices.ContainsFunc(volumes, func(v *source.Node) bool { return v.Get("persistentVolumeClaim") != nil }) {
-			keepers = append(keepers, idOf(n).name)
-		}
-	}
+	keepers := notUnderstood(t.objects...).Summary()
 	if t.kind == Chart {
 		s.Why = "with these values it has no StatefulSet"
 	}
-	if keepers != nil {
-		s.Why += "; the " + words.Plural(len(keepers), "Deployment ", "Deployments ") + words.And(keepers) +
-			words.Plural(len(keepers), " keeps", " keep") + " data on a claim, but the drills need a StatefulSet"
+	if keepers != "" {
+		s.Why += ", and sim cannot check " + keepers
 	}
 	switch {
 	case t.kind == Chart && len(t.files) == 0:
 		s.Fix = "name your values with -f FILE"
-	case t.kind == Chart && keepers != nil:
+	case t.kind == Chart && keepers != "":
 		s.Fix = "if the chart can make a StatefulSet of it, set that in your values"
 	}
 	return s
@@ -258,6 +253,11 @@ func (s *scan) found(ctx context.Context) *Found {
 			if w := s.workload(t); len(w.Stateful) > 0 && first(t.path, w.digest()) {
 				f.Workloads = append(f.Workloads, w)
 			}
+			if w := s.unsimulated(t); w != nil && first(t.path, w.digest()) {
+				f.Unsimulated = append(f.Unsimulated, w)
+			} else if w == nil && !t.failed && !slices.ContainsFunc(t.objects, stateful) {
+				f.stateless = append(f.stateless, &Workload{repository: s.Repository, target: t})
+			}
 		}
 	}
 	for _, name := range s.tracked(ctx, s.index.links) {
@@ -283,7 +283,7 @@ func (s *scan) found(ctx context.Context) *Found {
 			if skip.Why != noManifest || mentionsWorkload(s.stored(name).data) { // a lock file or a config leaves nothing unchecked
 				f.Skipped = append(f.Skipped, *skip)
 			}
-		} else if s.has(name, stateful) || s.has(name, deploys) {
+		} else if s.has(name, matters) || s.has(name, deploys) {
 			f.Skipped = append(f.Skipped, Skip{What: s.shown(name), Why: "the kustomization beside it does not list it", Harmless: true})
 		}
 	}

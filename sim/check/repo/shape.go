@@ -78,7 +78,8 @@ func (r *Repository) hasMore() bool {
 			return r.has(name, deploys)
 		}
 		data, err := r.content(name)
-		return mayHideObjects(err) || mentionsWorkload(data) || r.kustomizationIn(filepath.Dir(name)) == name
+		mayBeWorkload := mentionsWorkload(data) || kindLine.Match(data) && r.has(name, matters)
+		return mayHideObjects(err) || mayBeWorkload || r.kustomizationIn(filepath.Dir(name)) == name
 	})
 }
 

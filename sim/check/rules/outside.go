@@ -13,6 +13,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile/fact"
+	"statefulsim/scenarios/source"
 	"statefulsim/sim/trace"
 )
 
@@ -53,13 +54,14 @@ func (s *subject) object() string {
 	return s.Manifest.Object.GetObjectKind().GroupVersionKind().Kind + " " + trace.Name(s.Namespace, s.Name)
 }
 
-// Unjudged are the databases that run in no StatefulSet, as "PostgreSQL in Deployment shop": no drill hits them.
-func (m *Manifests) Unjudged() (all []string) {
+// DatabasesOutside names the databases that run in no StatefulSet, by the manifests of their workloads.
+func (m *Manifests) DatabasesOutside() map[*source.Node]string {
+	names := map[*source.Node]string{}
 	for _, s := range m.outside() {
 		c := MainContainer(s.Set)
-		all = append(all, ProgramOf(c).Called(c.Image)+" in "+s.object())
+		names[s.Manifest.Source()] = ProgramOf(c).Called(c.Image)
 	}
-	return all
+	return names
 }
 
 // lostOutside finds databases beside the sets that lose their data. It is told with the first set, because nobody judges a Deployment for itself.

@@ -7,6 +7,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/repo"
 	"statefulsim/sim/check/survey"
+	"statefulsim/sim/view/inventory"
 )
 
 // Target is a chart, an overlay or a directory that has to be rendered.
@@ -40,7 +41,7 @@ type Selection struct {
 	path      string
 	pairs     []repo.Pair // both versions of each of Workloads, if a change is checked
 	unchanged int
-	skipped   []repo.Skip
+	leftOut   inventory.List
 }
 
 // Select renders a target, and decides which of its workloads are checked.
@@ -103,7 +104,8 @@ func (r *Runner) selectAmong(ctx context.Context, t Target, found *repo.Found) (
 		}
 		return r.selectOne(t, w)
 	case !t.NeedsOne || len(all) == 0:
-		return Selection{Scope: AllWorkloads, Workloads: all, skipped: found.Skipped}, nil
+		leftOut := survey.LeftOut(found.Skipped, found.Unsimulated)
+		return Selection{Scope: AllWorkloads, Workloads: all, leftOut: leftOut}, nil
 	case len(all) == 1:
 		return r.selectOne(t, all[0].Workload)
 	case r.directoryAt(t.Path) != nil:

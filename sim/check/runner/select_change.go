@@ -40,7 +40,8 @@ func (r *Runner) selectChanged(ctx context.Context, t Target, found *repo.Found)
 	pairs, unchanged, skipped := repo.Changed(before, found)
 	all := survey.Named(pairs)
 	if t.Workload == "" {
-		return Selection{Scope: AllWorkloads, Workloads: all, pairs: pairs, unchanged: unchanged, skipped: skipped}, nil
+		leftOut := survey.LeftOut(skipped, nil)
+		return Selection{Scope: AllWorkloads, Workloads: all, pairs: pairs, unchanged: unchanged, leftOut: leftOut}, nil
 	}
 	chosen, err := survey.Choose(all, t.Workload)
 	if err != nil {

@@ -37,7 +37,7 @@ func (r *Runner) Survey(ctx context.Context, s Selection, o SurveyOptions) (*sur
 	}
 	r.Options.Partial = true
 	report := &survey.Report{
-		Change: r.Input.Against != nil, Unchanged: s.unchanged, Skipped: s.skipped, Detailed: r.Detailed,
+		Change: r.Input.Against != nil, Unchanged: s.unchanged, Inventory: s.leftOut, Detailed: r.Detailed,
 	}
 	for i := 0; i < len(s.Workloads) && !report.Interrupted; i++ {
 		if err := r.addWorkload(ctx, report, s, i, o); err != nil {
@@ -82,7 +82,7 @@ func (r *Runner) addWorkload(ctx context.Context, report *survey.Report, s Selec
 		bug.Item = "all drills"
 		report.Add(w, survey.Unchecked(*bug), command)
 	case unusable || skipped:
-		report.Skipped = append(report.Skipped, survey.Unusable(w.Workload, err, command))
+		report.Inventory.Add(survey.Unusable(w.Workload, err, command).Entry())
 	default:
 		return err
 	}

@@ -17,6 +17,7 @@ import (
 	"statefulsim/sim/internal/format/junit"
 	"statefulsim/sim/internal/format/markdown"
 	"statefulsim/sim/internal/format/sarif"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/jsonout"
 )
 
@@ -39,9 +40,9 @@ type Document interface {
 // Report has the results of a repository.
 type Report struct {
 	Verdict     string      `json:"verdict"`
-	Passed      bool        `json:"passed"`    // no workload fails, or becomes worse
-	Workloads   []Line      `json:"workloads"` // the worst first
-	Skipped     []repo.Skip `json:"notChecked"`
+	Passed      bool        `json:"passed"`                // no workload fails, or becomes worse
+	Workloads   []Line      `json:"workloads"`             // the worst first
+	Skipped     []repo.Skip `json:"notChecked"`            // Judge derives it from Inventory
 	Unchanged   int         `json:"unchanged,omitempty"`   // the workloads that a change leaves as they are
 	Interrupted bool        `json:"interrupted,omitempty"` // some workloads were not reached
 
@@ -50,6 +51,8 @@ type Report struct {
 	// Directory is the result for the directory's own manifests, as "kubectl apply -f" reads them; nil if it has none.
 	// JSON has its keys beside those of the report, and JUnit has its suites.
 	Directory Result `json:"-"`
+
+	Inventory inventory.List `json:"-"` // what no result covers
 
 	Change   bool `json:"-"` // the results are those of --against
 	Detailed bool `json:"-"`
@@ -79,6 +82,8 @@ func (r *Report) Add(w Workload, result Result, command string) {
 	r.Workloads = append(r.Workloads, Line{Name: w.ID, Mark: b.Mark, Says: b.Says, Objects: w.Objects(), From: w.Title(), Command: command,
 		result: result, file: w.File(), harm: b.Harm, hasBug: len(b.Bugs) > 0})
 	r.Bugs.AddFrom(w.ID, b.Bugs)
+	// The scan has listed the sources, and the card reports a refusal.
+	r.Inventory.Add(b.Inventory.AtLeast(inventory.Caveat).Without(inventory.UnreadSource, inventory.Refused)...)
 }
 
 // ResultOf returns the result that was added for a workload, or nil.
@@ -105,7 +110,14 @@ func rank(mark string) (at int) {
 
 // Judge orders the workloads and finds the verdict. What may hide a workload keeps the report from a PASS.
 func (r *Report) Judge() {
-	r.Workloads, r.Skipped = append([]Line{}, r.Workloads...), append([]repo.Skip{}, r.Skipped...)
+	r.Workloads, r.Skipped = append([]Line{}, r.Workloads...), []repo.Skip{}
+	for _, e := range r.Inventory {
+		line := e.Line()
+		r.Skipped = append(r.Skipped, repo.Skip{
+			What: line.What, Why: line.Why, Detail: cmp.Or(line.Detail, line.File), Fix: e.Fix,
+			Harmless: e.Reason.Weight() < inventory.Open,
+		})
+	}
 	slices.SortStableFunc(r.Workloads, func(a, b Line) int {
 		return cmp.Or(rank(a.Mark)-rank(b.Mark), slices.Compare(b.harm, a.harm), cmp.Compare(a.Name, b.Name))
 	})
@@ -125,15 +137,11 @@ func (r *Report) Judge() {
 	if r.Unchanged > 0 {
 		r.summary += fmt.Sprintf("; %d %s unchanged", r.Unchanged, words.Plural(r.Unchanged, "is", "are"))
 	}
-	sources := map[string]bool{}
-	for _, s := range r.Skipped {
-		if !s.Harmless {
-			sources[s.What] = true
-		}
+	if n := len(r.Inventory.With(inventory.UnreadSource).Names()); n > 0 {
+		r.summary += "; " + words.Count(n, "source") + " could not be checked in full"
 	}
-	missed := len(sources)
-	if missed > 0 {
-		r.summary += "; " + words.Count(missed, "source") + " could not be checked in full"
+	if names := r.Inventory.AtLeast(inventory.Caveat).Without(inventory.UnreadSource).Summary(); names != "" {
+		r.summary += "; not checked: " + names
 	}
 	if r.Interrupted {
 		r.summary = "interrupted; so far " + r.summary
@@ -143,7 +151,7 @@ func (r *Report) Judge() {
 	}
 	incomplete := r.Interrupted || len(r.Bugs) > 0
 	r.Passed = rank(r.mark) >= rank("OPEN") && !incomplete && (r.Change || counts != nil)
-	if (missed > 0 || incomplete) && rank(r.mark) > rank("OPEN") {
+	if (r.Inventory.IsOpen() || incomplete) && rank(r.mark) > rank("OPEN") {
 		r.mark = "OPEN"
 	}
 	r.Verdict = r.mark + "  " + r.summary
@@ -199,7 +207,7 @@ func (r *Report) Text(w io.Writer, width int) error {
 		}
 		shown := len(group)
 		if !r.Detailed {
-			shown = min(shown, map[bool]int{false: 3, true: 1}[group[0].Harmless])
+			shown = min(shown, map[bool]int{false: 10, true: 1}[group[0].Harmless])
 		}
 		prose("  ", group[0].Why+":")
 		for _, s := range group[:shown] {

@@ -17,6 +17,7 @@ import (
 	"statefulsim/sim/check/repo"
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inventory"
 )
 
 // Workload is what gets one card.
@@ -150,9 +151,23 @@ func Usable(w *repo.Workload, o check.Options) error {
 // Qualify tells a card what its manifests were rendered without.
 func Qualify(card *check.Card, w *repo.Workload) {
 	if unknown := w.Unknown(); unknown != nil {
+		card.Inventory.Add(inventory.Entry{
+			Reason: inventory.UnreadSource, Name: "what sim could not render", Because: strings.Join(unknown, "; "),
+		})
 		card.Ask(check.Question{Name: "rendering", Set: w.Name(), Asks: "Does what sim could not render change " + w.Name() + "?",
 			Why: strings.Join(unknown, "; ")})
 	}
+}
+
+// LeftOut returns the inventory of what gets no card in a repository.
+func LeftOut(skipped []repo.Skip, unsimulated []*repo.Workload) (l inventory.List) {
+	for _, s := range skipped {
+		l = append(l, s.Entry())
+	}
+	for _, w := range unsimulated {
+		l = append(l, w.NotUnderstood()...)
+	}
+	return l
 }
 
 // Unusable returns the entry for a workload whose manifests sim check refuses. command shows all its problems.

@@ -3,11 +3,12 @@ package session
 import (
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/sim/record"
 	"statefulsim/sim/ui/command"
 	"statefulsim/sim/view/describe"
 	"statefulsim/sim/view/inspect"
-	"statefulsim/sim/view/limits"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/narration"
 	"statefulsim/sim/view/story"
 	"statefulsim/sim/why"
@@ -84,8 +85,8 @@ func (t Trouble) Among(all []why.Finding) (found []why.Finding) {
 
 // Fine returns the sentence for a trouble without findings.
 func (t Trouble) Fine() string {
-	if gaps := limits.Until(t.Story.Rec, t.At); len(gaps) > 0 {
-		return "Nothing is stuck" + limits.OnlyInTheModel + ". " + gaps[0].String()
+	if doubts := inventory.OfRun(t.Story.Rec).Until(t.At).OfPods(); len(doubts) > 0 {
+		return doubts.Qualify("Nothing is stuck") + ". " + words.Printable(doubts[0].Sentence())
 	}
 	if t.About.Kind == "" {
 		return "Nothing is stuck."

@@ -55,24 +55,6 @@ func (g Gap) Cited() string {
 	return g.String() + " See " + g.Source
 }
 
-// OnlyInTheModel follows a statement that all is well, in a run with a gap.
-const OnlyInTheModel = " in the model, but the real database may be stuck"
-
-// Until returns the gaps that a run has met by an instant.
-func Until(rec *record.Recording, at time.Duration) []Gap {
-	return record.Only(Find(rec), func(g Gap) bool { return g.At <= at })
-}
-
-// Add returns some gaps with those of a run that are not among them.
-func Add(known []Gap, rec *record.Recording) []Gap {
-	for _, gap := range Find(rec) {
-		if !slices.ContainsFunc(known, func(g Gap) bool { return g.Database == gap.Database && g.Situation == gap.Situation }) {
-			known = append(known, gap)
-		}
-	}
-	return known
-}
-
 // Find returns the gaps of a run, in all its clusters and in order of time: for each database the first of each situation.
 func Find(rec *record.Recording) (all []Gap) {
 	rec = cmp.Or(rec.All, rec)

@@ -7,6 +7,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/limits"
 	"statefulsim/sim/view/story"
 )
@@ -29,6 +30,22 @@ func doubted(headline []fact, gaps []limits.Gap) []fact {
 		all = append(all, f)
 	}
 	return all
+}
+
+// qualified ends a headline with what the run does not cover of its manifests, and returns those entries too.
+func qualified(headline []fact, covered inventory.List) ([]fact, inventory.List) {
+	leftOut := covered.Standing().AtLeast(inventory.Caveat)
+	kept := slices.Index(headline, nothingLost)
+	switch {
+	case kept < 0: // a Deployment's pods are simulated, and the headline promises nothing about its data
+		leftOut = leftOut.Without(inventory.DataOutsideSet)
+	case leftOut.IsOpen():
+		headline[kept].text = "The simulated databases lost no acknowledged write"
+	}
+	if len(leftOut) == 0 {
+		return headline, nil
+	}
+	return append(headline, fact{tone: Plain, text: "Not simulated: " + leftOut.Summary()}), leftOut
 }
 
 // doubtedFigures marks the figures that the real database may not reach. Bad ones are no promise, and stay.

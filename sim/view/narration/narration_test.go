@@ -106,7 +106,7 @@ func TestExpectedLossIsRed(t *testing.T) {
 func TestFailureNamesTheExpectation(t *testing.T) {
 	n, _ := narrate(t, parse(t, mysql+"expect: [{name: four pods, finally: set.mysql.readyReplicas == 4}]"))
 	assert.Equal(t, Outcome{Good, "mysql stayed writable. Nothing was lost.", []string{"mysql stayed writable.", "Nothing was lost."},
-		[]Figure{{"Downtime", "none", Good}, {"Writes lost", "none", Good}, {"Intervention", "none", Good}}, Fail, Fail, "the scenario expected “four pods”", Told{}, nil}, n.Outcome)
+		[]Figure{{"Downtime", "none", Good}, {"Writes lost", "none", Good}, {"Intervention", "none", Good}}, Fail, Fail, "the scenario expected “four pods”", Told{}, nil, nil}, n.Outcome)
 }
 
 // A client that stopped before the database did says nothing about the time after that.

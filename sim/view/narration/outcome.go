@@ -8,6 +8,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/condition"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/limits"
 	"statefulsim/sim/view/requests"
 )
@@ -25,6 +26,9 @@ type Outcome struct {
 
 	// NotSimulated are the situations of the run that the models of its databases do not cover. The headline begins with the first.
 	NotSimulated []limits.Gap
+
+	// LeftOut is what the whole run does not cover of its manifests. The headline ends with it.
+	LeftOut inventory.List
 }
 
 // Intervention returns the figure that says whether somebody had to step in. It is Bad if somebody still has to.
@@ -54,11 +58,13 @@ func (t *teller) outcome() Outcome {
 func (t *teller) outcomeOf(facts []fact, figures []Figure) Outcome {
 	figures = append(figures, otherHarm(facts)...)
 	headline := t.worst(facts)
-	o := Outcome{Tone: Good, Figures: figures, NotSimulated: slices.Concat(t.unfilled, limits.Find(t.Rec))}
+	covered := inventory.OfRun(t.Rec)
+	o := Outcome{Tone: Good, Figures: figures, NotSimulated: slices.Concat(t.unfilled, covered.Gaps())}
 	slices.SortStableFunc(o.NotSimulated, func(a, b limits.Gap) int { return cmp.Compare(a.At, b.At) })
 	if len(o.NotSimulated) > 0 {
 		headline, o.Figures = doubted(headline, o.NotSimulated), doubtedFigures(figures)
 	}
+	headline, o.LeftOut = qualified(headline, covered)
 	for _, f := range headline {
 		o.Sentences = append(o.Sentences, finished(f.text))
 		if f.tone == Bad || f.tone == Warn && o.Tone != Bad {
@@ -70,6 +76,9 @@ func (t *teller) outcomeOf(facts []fact, figures []Figure) Outcome {
 	}
 	o.Headline = strings.Join(o.Sentences, " ")
 	o.Shown, o.Aside = t.verdict(o.Tone)
+	if o.Shown == Pass && len(o.NotSimulated)+len(o.LeftOut) > 0 {
+		o.Aside += ", but not everything was simulated"
+	}
 	if o.Word = o.Shown; o.Word == Unchecked {
 		o.Word = Pass
 	}

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/limits"
 	"statefulsim/sim/view/narration"
 )
@@ -20,6 +21,8 @@ type Outcome struct {
 	Aside    string         `json:"aside"`
 
 	NotSimulated []Gap `json:"notSimulated,omitempty"` // in order of time
+
+	LeftOut []inventory.Line `json:"leftOut,omitempty"`
 }
 
 // Gap is a situation of the run that the model of a database does not cover: see limits.Gap.
@@ -58,7 +61,10 @@ func narratedOf(n *narration.Narration) Narrated {
 
 // OutcomeOf returns an outcome for JSON.
 func OutcomeOf(o *narration.Outcome) Outcome {
-	out := Outcome{o.Headline, o.Tone, each(o.Figures, func(f narration.Figure) Figure { return Figure(f) }), o.Word, o.Aside, nil}
+	out := Outcome{o.Headline, o.Tone, each(o.Figures, func(f narration.Figure) Figure { return Figure(f) }), o.Word, o.Aside, nil, nil}
+	for _, e := range o.LeftOut {
+		out.LeftOut = append(out.LeftOut, e.Line())
+	}
 	if len(o.NotSimulated) > 0 {
 		out.NotSimulated = each(o.NotSimulated, gapOf)
 	}

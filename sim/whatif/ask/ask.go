@@ -17,7 +17,7 @@ import (
 	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/record"
-	"statefulsim/sim/view/limits"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/workloads"
 )
@@ -42,10 +42,10 @@ type Answer struct {
 	WithNewNodes *Forecast // if the cluster has an autoscaler and a pod stays Pending
 
 	Agreement   *record.Agreement
-	Unsimulated []record.Unsimulated // those that the answer depends on
-	Gaps        []lang.Gap           // likewise
-	Doubts      []dumpfile.Doubt     // likewise; with any, the answer is not that all is well
-	Scrubbed    []string             // the workloads that get a new template, while a snapshot has left out parts of the old one
+	Unsimulated inventory.List   // the outsiders that the answer depends on
+	Gaps        []lang.Gap       // likewise
+	Doubts      []dumpfile.Doubt // likewise; with any, the answer is not that all is well
+	Scrubbed    []string         // the workloads that get a new template, while a snapshot has left out parts of the old one
 }
 
 // Forecast is what happened in some runs of one question.
@@ -55,7 +55,7 @@ type Forecast struct {
 	Hurts  bool   // in any run
 	Facts  []Fact // the worst first
 
-	Limits []limits.Gap // what the models of the databases do not cover, in any run
+	Limits inventory.List // what the models of the databases do not cover, in any run
 
 	First *whatif.Outcome
 
@@ -97,10 +97,11 @@ func Ask(ctx context.Context, q Question) (*Answer, error) {
 	}
 	a.Doubts = dumpfile.Doubts(q.Cluster, func(pod *corev1.Pod) bool { return pods[store.KeyOf(pod)] }, irrelevant...)
 	a.Scrubbed = scrubbed(q.Cluster, steps)
-	a.Unsimulated = record.Only(a.Agreement.Affecting(func(pod store.Key) bool { return pods[pod] }, pending), func(u record.Unsimulated) bool {
+	outsiders := record.Only(a.Agreement.Affecting(func(pod store.Key) bool { return pods[pod] }, pending), func(u record.Unsimulated) bool {
 		return u.Kind != record.EvictionWebhook || evicts(steps)
 	})
-	if !slices.ContainsFunc(a.Unsimulated, func(u record.Unsimulated) bool { return u.Kind == record.NodeAutoscaler }) {
+	a.Unsimulated = inventory.OfOutsiders(outsiders)
+	if !slices.ContainsFunc(outsiders, func(u record.Unsimulated) bool { return u.Kind == record.NodeAutoscaler }) {
 		return a, nil
 	}
 	const never = 24 * time.Hour // it removes no node meanwhile
@@ -133,7 +134,7 @@ func (q *Question) forecast(ctx context.Context, base *scenarios.Scenario, steps
 	if q.Seeds == 0 && f.Chance {
 		f.Runs = max(1, min(mostRuns, mostObjects/(len(q.Cluster.Objects)+first.Total()/eventsPerObject+1)))
 	}
-	f.Limits = limits.Add(nil, first.Recording)
+	f.Limits.Add(inventory.OfSituations(first.Recording)...)
 	for done := range f.Runs {
 		seed := q.Seed + uint64(done)
 		if done > 0 {
@@ -144,7 +145,8 @@ func (q *Question) forecast(ctx context.Context, base *scenarios.Scenario, steps
 			err := f.Bugs.Isolate(item, func() error {
 				rec, err := play(ctx, base, steps, seed)
 				if err == nil {
-					o, f.Limits = rec.outcome, limits.Add(f.Limits, rec.Recording)
+					o = rec.outcome
+					f.Limits.Add(inventory.OfSituations(rec.Recording)...)
 				}
 				return defect.Unexpected(ctx, err)
 			})

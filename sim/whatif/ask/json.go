@@ -93,10 +93,10 @@ func (a *Answer) JSON(out io.Writer) error {
 	if a.WithNewNodes != nil {
 		j.WithNewNodes = new(a.forecastJSON(a.WithNewNodes))
 	}
-	for _, u := range a.Unsimulated {
-		j.Unsimulated = append(j.Unsimulated, outsiderJSON{string(u.Kind), u.Name, u.String()})
+	for _, e := range a.Unsimulated {
+		j.Unsimulated = append(j.Unsimulated, outsiderJSON{string(e.Outsider.Kind), e.Outsider.Name, e.String()})
 	}
-	for _, gap := range a.Limits {
+	for _, gap := range a.Limits.Gaps() {
 		j.Unsimulated = append(j.Unsimulated, outsiderJSON{string(gap.Situation), gap.Database, gap.Cited()})
 	}
 	return jsonout.Document(out, j)

@@ -12,6 +12,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/whatif"
 )
 
@@ -49,6 +50,12 @@ func (a *Answer) Text(out io.Writer, width int) error {
 	if len(a.Bugs) > 0 {
 		p.marked("OPEN", a.Bugs.Summary())
 	}
+	leftOut := slices.Concat(a.Unsimulated, inventory.OfUnreadItems(a.Cluster)).AtLeast(inventory.Caveat)
+	if leftOut.IsOpen() {
+		p.marked("OPEN", "not simulated: "+leftOut.Summary())
+	} else if len(leftOut) > 0 && !a.Hurts {
+		p.marked("note", "not simulated: "+leftOut.Summary())
+	}
 	for _, doubt := range a.Doubts {
 		p.marked("OPEN", "cannot tell for sure: "+doubt.String())
 	}
@@ -71,7 +78,7 @@ func (a *Answer) Text(out io.Writer, width int) error {
 }
 
 func (a *Answer) facts(p *page, f *Forecast) {
-	for _, gap := range f.Limits {
+	for _, gap := range f.Limits.Gaps() {
 		p.marked("OPEN", gap.Cited())
 	}
 	for _, kind := range order {

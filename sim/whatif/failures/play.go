@@ -19,6 +19,7 @@ import (
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/record"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/limits"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/harm"
@@ -41,6 +42,7 @@ type Row struct {
 	Failure
 	Harms   []harm.Harm `json:"harms"`
 	Depends []string    `json:"depends,omitempty"` // what acts on these pods and is not simulated
+	Caveats []string    `json:"caveats,omitempty"` // the names of those that a PASS has to mention
 	Limits  []Limit     `json:"limits,omitempty"`
 	Cluster *Cluster    `json:"cluster,omitempty"` // in the first row
 
@@ -131,12 +133,20 @@ func (p *Plan) play(ctx context.Context, number int) (Row, error) {
 		row.Cluster = p.cluster(rec, o)
 		return row, nil
 	}
-	for _, gap := range limits.Find(rec) {
+	for _, gap := range inventory.OfSituations(rec).Gaps() {
 		row.Limits = append(row.Limits, Limit{gap.Database, gap.Situation, gap.Cited(), row.Failure})
 	}
 	if rec.Agreement != nil {
-		for _, u := range rec.Agreement.Affecting(func(pod store.Key) bool { return o.Changed[pod] }, len(o.Pending) > 0) {
-			row.Depends = append(row.Depends, unsimulated(u))
+		outsiders := rec.Agreement.Affecting(func(pod store.Key) bool { return o.Changed[pod] }, len(o.Pending) > 0)
+		for _, e := range inventory.OfOutsiders(outsiders) {
+			row.Depends = append(row.Depends, unsimulated(*e.Outsider))
+			switch e.Reason.Weight() {
+			case inventory.Open:
+				says := "Not simulated: " + e.What() + "."
+				row.Limits = append(row.Limits, Limit{e.Outsider.Name, limits.Declared, says, row.Failure})
+			case inventory.Caveat:
+				row.Caveats = append(row.Caveats, e.What())
+			}
 		}
 	}
 	try := func(changes []harm.Change) ([]harm.Harm, error) {

@@ -59,6 +59,7 @@ type Table struct {
 	Failures []Result  `json:"failures"` // all that were played
 	Depends  []string  `json:"notSimulated"`
 	Limits   []Limit   `json:"limits"` // of the databases' models; with these a table that passes is marked OPEN
+	caveats  []string  // see Row.Caveats
 	Assumed  []string  `json:"assumed"`
 	Unused   []string  `json:"unusedAcceptances"`
 
@@ -170,7 +171,9 @@ func (t *Table) group(rows []Row, accepted []Acceptance) {
 			}
 		}
 		t.Failures, t.Depends = append(t.Failures, result), append(t.Depends, row.Depends...)
+		t.caveats = append(t.caveats, row.Caveats...)
 	}
+	t.caveats = slices.Compact(slices.Sorted(slices.Values(t.caveats)))
 	t.Depends = slices.Compact(slices.Sorted(slices.Values(t.Depends)))
 	for id, all := range cases {
 		slices.SortStableFunc(all, func(a, b Case) int { return a.weight() - b.weight() })

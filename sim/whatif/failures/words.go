@@ -60,6 +60,9 @@ func (t *Table) summary() string {
 	if n := len(t.Limits); n > 0 {
 		text += "; " + words.Count(n, "situation") + words.Plural(n, " is", " are") + " not simulated"
 	}
+	if t.Passed && len(t.caveats) > 0 {
+		text += "; not simulated: " + words.And(t.caveats)
+	}
 	if len(t.Bugs) > 0 {
 		text += "; " + t.Bugs.Summary()
 	}

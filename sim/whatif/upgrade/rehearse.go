@@ -16,6 +16,7 @@ import (
 	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim"
 	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/whatif"
 )
 
@@ -65,6 +66,8 @@ type Report struct {
 	NotSimulated []string `json:"notSimulated"` // what acts in the cluster and may change the answer
 	Limits       []string `json:"limits"`       // the situations of the upgrade that the models of the databases do not cover
 
+	leftOut inventory.List // the entries behind NotSimulated
+
 	Bugs defect.List `json:"bugs,omitempty"` // the items that have no result
 
 	provider *Provider
@@ -109,6 +112,7 @@ func Rehearse(ctx context.Context, d *lang.Dump, o Options) (*Report, error) {
 	var counted []string
 	if r.base, counted = scenario(d, o.Pool); len(counted) > 0 {
 		report.NotSimulated = []string{"the protocols of " + some(counted) + " are not played: their quorums are counted from Ready pods"}
+		report.leftOut.Add(inventory.Entry{Reason: inventory.PlainByChoice, Name: some(counted)})
 	}
 	add := func(rec *sim.Recording, outcome *whatif.Outcome) {
 		if r.before == nil {
@@ -116,7 +120,10 @@ func Rehearse(ctx context.Context, d *lang.Dump, o Options) (*Report, error) {
 			for _, w := range outcome.Workloads {
 				r.workloads[w.Ref] = w
 			}
-			report.NotSimulated = append(report.NotSimulated, r.outsiders(rec, len(outcome.Pending) > 0)...)
+			for _, e := range r.outsiders(rec, len(outcome.Pending) > 0) {
+				report.leftOut.Add(e)
+				report.NotSimulated = append(report.NotSimulated, e.String())
+			}
 		}
 		report.Upgrade.add(rec, outcome, s.Forces)
 	}
@@ -149,7 +156,7 @@ func Rehearse(ctx context.Context, d *lang.Dump, o Options) (*Report, error) {
 func (r *Report) harms() bool { return !r.Upgrade.Harmless() || len(r.Lost) > 0 }
 
 // outsiders returns what acts on the pods of the pool, and is not simulated.
-func (r *rehearsal) outsiders(rec *sim.Recording, pending bool) (all []string) {
+func (r *rehearsal) outsiders(rec *sim.Recording, pending bool) inventory.List {
 	if rec.Agreement == nil {
 		return nil
 	}
@@ -158,10 +165,7 @@ func (r *rehearsal) outsiders(rec *sim.Recording, pending bool) (all []string) {
 		pod, there := store.Get[*corev1.Pod](r.before, key.Namespace, key.Name)
 		return there && slices.Contains(names, pod.Spec.NodeName)
 	}
-	for _, u := range rec.Agreement.Affecting(inPool, pending) {
-		all = append(all, u.String())
-	}
-	return all
+	return inventory.OfOutsiders(rec.Agreement.Affecting(inPool, pending))
 }
 
 // check checks the options, and makes the provider's step.

@@ -11,7 +11,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/sim"
-	"statefulsim/sim/view/limits"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/harm"
 )
@@ -37,7 +37,7 @@ type Result struct {
 	Pending  []Pending `json:"pending"`
 	Lost     []Loss    `json:"lostData"` // besides the local volumes of the Report
 
-	limits []limits.Gap // what the models of the databases do not cover, in any run
+	limits inventory.List // what the models of the databases do not cover, in any run
 }
 
 // Loss is data that is destroyed or left behind.
@@ -89,7 +89,7 @@ type Pending struct {
 
 // uncovered returns the limits in full sentences.
 func (r *Result) uncovered() (all []string) {
-	for _, gap := range r.limits {
+	for _, gap := range r.limits.Gaps() {
 		all = append(all, gap.Cited())
 	}
 	return all
@@ -108,7 +108,8 @@ func (r *Result) recovers() bool {
 
 // add takes in a run. forced is whether pods that block a drain were deleted.
 func (r *Result) add(rec *sim.Recording, o *whatif.Outcome, forced bool) {
-	r.Runs, r.limits = r.Runs+1, limits.Add(r.limits, rec)
+	r.Runs++
+	r.limits.Add(inventory.OfSituations(rec)...)
 	if !slices.ContainsFunc(rec.Steps, func(s sim.StepResult) bool { return !s.Over || s.Err != nil }) {
 		took := Seconds(rec.Steps[len(rec.Steps)-1].Until - rec.Steps[0].From)
 		r.Finished, r.Shortest, r.Longest = r.Finished+1, min(cmp.Or(r.Shortest, took), took), max(r.Longest, took)

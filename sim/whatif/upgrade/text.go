@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/harm"
 )
@@ -24,7 +25,7 @@ type page struct {
 func (r *Report) Text(w io.Writer, width int) error {
 	p := &page{Report: r, width: width}
 	verdict := "FAIL  "
-	if r.Passed && len(r.Limits) == 0 {
+	if r.Passed && len(r.Limits) == 0 && !r.leftOut.IsOpen() {
 		verdict = "PASS  "
 	} else if !r.harms() {
 		verdict = "OPEN  "
@@ -38,6 +39,9 @@ func (r *Report) Text(w io.Writer, width int) error {
 		p.say(verdict, "As far as the dump goes:")
 	}
 	p.say(verdict, "%s's upgrade of %s (%s) %s.", r.provider.Name, r.Pool, words.Count(len(r.Nodes), "node"), r.Upgrade.ending())
+	if names := r.leftOut.AtLeast(inventory.Caveat).Summary(); names != "" && r.Passed {
+		p.say("      ", "Not simulated: %s.", names)
+	}
 	p.say("      ", "%s", r.settings())
 	p.limits(r.Limits)
 	p.lines = append(p.lines, r.Bugs.Lines(width)...)

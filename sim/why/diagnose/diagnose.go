@@ -9,7 +9,7 @@ import (
 
 	"statefulsim/sim"
 	"statefulsim/sim/engine/defect"
-	"statefulsim/sim/view/limits"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/why"
 )
 
@@ -25,6 +25,8 @@ type Answer struct {
 	name   []string
 	dump   bool // it is about a real cluster
 
+	doubts inventory.List // what may be stuck in reality, but not in the run
+
 	silent string // which of its nodes are silent, since one dead zone is behind many findings
 }
 
@@ -34,9 +36,8 @@ type Answer struct {
 func Look(rec *sim.Recording, at time.Duration, name []string, end bool) (a Answer, err error) {
 	a = Answer{At: at, rec: rec, name: name, finder: why.Finder{Bugs: new(defect.List)}}
 	a.Findings, a.Fine, err = a.stuckAt(rec, at, name)
-	if len(limits.Until(rec, at)) > 0 {
-		a.Fine += limits.OnlyInTheModel
-	}
+	a.doubts = inventory.OfRun(rec).OfPods()
+	a.Fine = a.doubts.Until(at).Qualify(a.Fine)
 	if err != nil || len(a.Findings) > 0 {
 		return a, err
 	}

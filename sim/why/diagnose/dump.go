@@ -11,6 +11,7 @@ import (
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/whatif/workloads"
 	"statefulsim/sim/why"
 )
@@ -34,6 +35,9 @@ func LookAtDump(run *sim.Recording, name []string) (a Answer, err error) {
 		Earlier: fmt.Sprintf("%s as of %s UTC:", d.Name, d.Taken.UTC().Format(time.DateTime))}
 	if len(name) == 0 {
 		a.Findings, a.silent = a.finder.InDump(&rec), silentNodes(d)
+		if a.doubts = inventory.OfRun(&rec).Standing().OfPods(); len(a.doubts) > 0 {
+			a.Fine = a.doubts.Qualify(a.Fine) + "; not simulated: " + a.doubts.Summary()
+		}
 		return a, nil
 	}
 	a.Findings, a.Fine, err = a.stuckAt(&rec, a.At, name)

@@ -10,7 +10,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/rehearse"
-	"statefulsim/sim/view/limits"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/why"
 )
 
@@ -45,13 +45,17 @@ func (a *Answer) Notes() []string {
 	return append(a.NotSimulated(), lines...)
 }
 
-// NotSimulated returns the situations so far that the models of the databases do not cover.
+// NotSimulated returns the objects, and the situations so far, that the run does not cover.
 func (a *Answer) NotSimulated() (lines []string) {
 	if a.dump {
 		return nil
 	}
-	for _, gap := range limits.Until(a.rec, a.At) {
-		lines = append(lines, words.Printable(gap.Cited()))
+	doubts := a.doubts.Until(a.At)
+	if len(a.Findings) > 0 { // these only limit the statement that nothing is stuck
+		doubts = doubts.Without(inventory.DataOutsideSet)
+	}
+	for _, e := range doubts {
+		lines = append(lines, words.Printable(e.Sentence()))
 	}
 	return lines
 }

@@ -11,6 +11,7 @@ run:
     `pass` or `fail`; a problem that the scenario reproduces on purpose is a `pass`.
   outcome: >
     Has `notSimulated` if a model does not cover a situation of the run (each with `database`, `situation`, `atSeconds`, `text`, `source`).
+    Has `leftOut` if the run does not cover a part of the manifests (each with `what`, `status`, `why`, `detail`, `file`).
     What happened to the database: `headline`, `tone` (`plain`, `good`, `warn` or `bad`), `figures` (each with `label`, `value` and
     `tone`), `word` (`PASS`, `REPRODUCED`, `FAIL` or `STOPPED`) and `aside` (how the run compares with what the scenario expects).
   moments: >
@@ -212,6 +213,8 @@ check:
   findings: >
     All of which the short card shows some: `kind` (`failure`, `weakness`, `must`, `should`, `accepted`, `question`), `says`, `drills`,
     `rule`, `where`, `why`, `cause`, `tried`, `triedInVain`, and `remedy` (`edits` with `where` and `yaml`, `command`, `heed`).
+  inventory: >
+    Each object and each known gap: `what`, `status` (`simulated`, `irrelevant` or `not-understood`), `why`, `detail` and `file`.
   seed, assumed, notLookedAt: >
     The seed, and the lines under `Assumed` and `Not checked`.
   missing: >

@@ -1,0 +1,93 @@
+package inventory
+
+// Status says whether a result covers an entry.
+type Status string
+
+// The statuses.
+const (
+	NotUnderstood Status = "not-understood"
+	Simulated     Status = "simulated"
+	Irrelevant    Status = "irrelevant"
+)
+
+// Weight says what an entry does to a result.
+type Weight int
+
+// The weights, from the least.
+const (
+	Silent Weight = iota // only the full inventory has the entry
+	Note                 // the details of a result list it
+	Caveat               // the first lines of a good result name it
+	Open                 // it also rules out PASS and SAME, unless a scenario's expectations decide
+)
+
+// Reason says why an entry has its status.
+type Reason int
+
+// The reasons. The table below explains them.
+const (
+	UnknownKind Reason = iota
+	Modelled
+	Stateless
+	Observer
+	Supporting
+	DataOutsideSet
+	UnreadResource
+	UnreadFields
+	PlainCluster
+	PlainByChoice
+	Refused
+	UnpulledImage
+	OpenSessions
+	ModelGap
+	OperatorGap
+	OutsideActor
+	Environment
+	UnreadItem
+	UnreadSource
+	HarmlessSource
+	UnreadChange
+	UncomparedDrills
+	UnfinishedDrill
+)
+
+const asPlainPods = "its pods form a cluster, but sim runs them as independent servers"
+
+var reasons = [...]struct {
+	status Status
+	weight Weight
+	why    string
+}{
+	Modelled:       {Simulated, Silent, ""},
+	Stateless:      {Irrelevant, Silent, "its pods keep no data"},
+	Observer:       {Irrelevant, Silent, "it only monitors or describes other objects"},
+	Supporting:     {Irrelevant, Silent, "it holds no data, and does not restart or isolate the pods of a database"},
+	HarmlessSource: {Irrelevant, Note, "it hides no stateful workload"},
+
+	UnknownKind:      {NotUnderstood, Open, "sim does not know this kind, which may hold data or act on pods"},
+	DataOutsideSet:   {NotUnderstood, Open, "it holds data, but sim tracks only the data of StatefulSets"},
+	UnreadResource:   {NotUnderstood, Open, "sim cannot tell which pods its operator creates"},
+	PlainCluster:     {NotUnderstood, Open, asPlainPods},
+	ModelGap:         {NotUnderstood, Open, "the model of the database does not cover it"},
+	OperatorGap:      {NotUnderstood, Open, "the simulated operator does not cover it"},
+	UnreadSource:     {NotUnderstood, Open, "it cannot be read or rendered in full"},
+	UnreadChange:     {NotUnderstood, Open, "no drill or rule reads it"},
+	UncomparedDrills: {NotUnderstood, Open, "the drills of the two versions cannot be compared"},
+	UnfinishedDrill:  {NotUnderstood, Open, "only some of its runs have ended"},
+
+	PlainByChoice: {NotUnderstood, Caveat, asPlainPods},
+	Refused:       {NotUnderstood, Caveat, "a real cluster would not have the object"},
+	UnpulledImage: {NotUnderstood, Caveat, "sim assumes that every node already has the image"},
+	OpenSessions:  {NotUnderstood, Caveat, "a primary that shuts down waits for them, and takes no new connections"},
+	UnreadItem:    {NotUnderstood, Caveat, "this part of the dump cannot be read"},
+	OutsideActor:  {NotUnderstood, Caveat, "it acts on these pods in the real cluster"},
+
+	UnreadFields: {NotUnderstood, Note, "the simulated operator does not read them"},
+	Environment:  {NotUnderstood, Note, "the simulated cluster only approximates it"},
+}
+
+// Status returns the status of the entries with this reason.
+func (r Reason) Status() Status { return reasons[r].status }
+
+// Weight returns the weight of the entries with this reason.
+func (r Reason) Weight() Weight { return reasons[r].weight }

@@ -1,0 +1,113 @@
+package inventory
+
+import (
+	"cmp"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"statefulsim/controller/identity"
+	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/sim/record"
+	"statefulsim/sim/trace"
+	"statefulsim/sim/view/limits"
+)
+
+// OfRun returns the inventory of a run, in all its clusters. It begins with OfSituations.
+func OfRun(rec *record.Recording) List {
+	rec = cmp.Or(rec.All, rec)
+	l := OfSituations(rec)
+	for _, cluster := range rec.Scenario.ClusterNames() {
+		s := rec.Scenario.In(cluster)
+		l = slices.Concat(l, OfScenario(s), plainSets(s))
+		if databasesOf(s) != nil {
+			l = append(l, openSessions(rec.Of(cluster))...)
+		}
+	}
+	l = slices.Concat(l, failedApplies(rec), OfUnreadItems(rec.Scenario.From))
+	if rec.Agreement != nil { // which other outsiders matter depends on the question
+		l = append(l, OfOutsiders(rec.Agreement.Unsimulated).With(PlainCluster)...)
+	}
+	return l
+}
+
+// OfSituations returns what a run has met and its models and operators do not cover, in order of time.
+func OfSituations(rec *record.Recording) List {
+	rec = cmp.Or(rec.All, rec)
+	l := OfGaps(limits.Find(rec)...)
+	for _, cluster := range rec.Scenario.ClusterNames() {
+		if databasesOf(rec.Scenario.In(cluster)) != nil {
+			l = append(l, rollbacks(rec.Of(cluster))...)
+		}
+	}
+	slices.SortStableFunc(l, func(a, b Entry) int { return cmp.Compare(a.Gap.At, b.Gap.At) })
+	return l
+}
+
+// OfGaps returns the entries for some gaps of models.
+func OfGaps(gaps ...limits.Gap) (l List) {
+	for _, gap := range gaps {
+		l = append(l, Entry{Reason: ModelGap, Gap: &gap})
+	}
+	return l
+}
+
+// OfOutsiders returns the entries for what acts in a real cluster, but not in the simulation of its snapshot.
+func OfOutsiders(outsiders []record.Unsimulated) (l List) {
+	for _, u := range outsiders {
+		e := Entry{Reason: OutsideActor, Outsider: &u}
+		switch u.Kind {
+		case record.Protocol:
+			e.Reason = PlainCluster
+		case record.OtherVersion, record.NodeAutoscaler:
+			e.Reason = Environment
+		}
+		l = append(l, e)
+	}
+	return l
+}
+
+// OfUnreadItems returns an entry for each item of a dump that could not be read. The dump may be nil.
+func OfUnreadItems(d *lang.Dump) (l List) {
+	if d == nil {
+		return nil
+	}
+	for _, p := range d.Skipped {
+		l = append(l, Entry{Reason: UnreadItem, Name: "the item at " + p.Pos.String(), Detail: p.What})
+	}
+	return l
+}
+
+// failedApplies lists the custom resources of the manifests that the simulated API server has refused.
+func failedApplies(rec *record.Recording) (l List) {
+	for i := range rec.Events {
+		if e := &rec.Events[i]; e.Verb == trace.VerbEvent && e.Reason == "FailedApply" {
+			namespace, name := trace.SplitName(e.Name)
+			l.Add(Entry{Reason: Refused, Object: Object{e.Kind, namespace, name}, Detail: e.Detail})
+		}
+	}
+	return l
+}
+
+// plainSets finds clustered software to which a scenario gives no database model.
+func plainSets(s *lang.Scenario) (l List) {
+	var objects []metav1.Object
+	for _, m := range s.Objects {
+		objects = append(objects, m.Object)
+	}
+	for _, o := range objects {
+		set, is := o.(*appsv1.StatefulSet)
+		if !is || identity.Replicas(set) < 2 || s.Runs.Of(set).Stores() {
+			continue
+		}
+		w := profile.OfSet(set, objects)
+		for _, c := range set.Spec.Template.Spec.Containers {
+			if p := profile.ForImage(c.Image).Recognise(w, c.Name); p != nil {
+				l.Add(OfPlainSet(p.Read(w, c.Name), true)...)
+			}
+		}
+	}
+	return l
+}
