@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/google/cel-go/common/ast"
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/software/profile/fact"
@@ -18,6 +17,7 @@ import (
 // new place, whatever it is called. So a default is certain only while no input of unknown meaning names another place.
 
 // questionDefault makes a default unknown if the manifests seem to override it.
+// A profile's examples keep their defaults, because a profile whose example changed its outcome would stop loading.
 func (e *evaluation) questionDefault(f *Fact, s *Setting) {
 	if f.From.Via != "" || f.Ground == settings.Answered || e.Workload.isExample {
 		return
@@ -27,7 +27,7 @@ func (e *evaluation) questionDefault(f *Fact, s *Setting) {
 	case fact.Port.Name():
 		why = e.otherPort(f.Value)
 	case fact.DataDir.Name():
-		if why = e.otherDirectory(cmp.Or(f.Value, s.usual()), s); why != "" {
+		if why = e.otherDirectory(f.Value, s); why != "" {
 			f.Value, f.typed = "", "" // no rule may take the default for the likeliest place
 		}
 	}
@@ -54,54 +54,64 @@ func (e *evaluation) otherPort(usual string) string {
 }
 
 // otherDirectory says what may move the data from its default directory onto a persistent volume or off one,
-// or returns "".
-func (e *evaluation) otherDirectory(usual string, s *Setting) string {
-	if !path.IsAbs(usual) {
-		return ""
-	}
+// or returns "". The directory is "" if the profile does not know it for this image.
+func (e *evaluation) otherDirectory(dir string, s *Setting) string {
+	usual := cmp.Or(dir, s.usual())
 	below := func(m corev1.VolumeMount) bool { return Within(m.MountPath, usual) && e.persists(m.MountPath) }
-	kept := e.persists(usual) || slices.ContainsFunc(e.Container.VolumeMounts, below)
-	if kept && s.readsOverride() { // then other paths are far more likely to be logs, plugins or certificates
+	switch {
+	case !path.IsAbs(usual):
+		return ""
+	case e.persists(usual) || slices.ContainsFunc(e.Container.VolumeMounts, below):
+		return e.movesOffVolume(usual)
+	case dir == "":
 		return ""
 	}
-	for _, in := range e.unreadInputs() {
+	for _, in := range append(e.redirections(dir, s), e.unreadInputs()...) {
 		for _, word := range in.words() {
-			switch {
-			case !path.IsAbs(word) || Within(word, usual):
-			case !kept && e.persists(word):
-				volume := MountOf(e.Container, word).Name
-				return in.name + " may move the data from " + usual + " to the volume " + volume
-			case kept && !in.isFile && !e.persists(word) && e.mayHoldData(word):
-				return in.name + " may move the data from " + usual + " to a directory that is not persistent"
+			if path.IsAbs(word) && e.persists(word) {
+				return in.name + " may move the data from " + dir + " to the volume " + MountOf(e.Container, word).Name
 			}
 		}
 	}
-	if missing := e.missingConfigMap(); !kept && missing != "" && !e.knowsAllOverrides() {
-		return "the ConfigMap " + missing + ", which is not in these files, may move the data from " + usual
+	if missing := e.missingConfigMap(); missing != "" && !e.knowsAllOverrides() {
+		return "the ConfigMap " + missing + ", which is not in these files, may move the data from " + dir
 	}
 	return ""
 }
 
-// readsOverride reports whether the profile knows some way to set the data directory. It does if the setting has keys,
-// or if its expression looks at more than the image.
-func (s *Setting) readsOverride() bool {
-	if s.keys(fact.DataDir.Name()) != nil || s.Block != "" {
-		return true
-	}
-	tree, _ := environment().Parse(s.Is) // the profile has passed its check
-	looksUp := func(node ast.NavigableExpr) bool {
-		name := node.AsIdent()
-		if function, isOurs := strings.CutPrefix(node.AsCall().FunctionName(), "@"); isOurs {
-			name = function
+// movesOffVolume says what may move the data away from a persistent directory, or returns "".
+// Most other paths are for logs, plugins or URLs, so a path counts only if its key speaks of data.
+func (e *evaluation) movesOffVolume(dir string) string {
+	aboutData := func(part string) bool { return slices.Contains([]string{"data", "datadir", "db", "dbpath"}, part) }
+	for _, in := range e.unreadInputs() {
+		key := in.key
+		for _, word := range in.words() {
+			if e.isScratchDir(word) && slices.ContainsFunc(strings.Split(settings.Normal(key), "."), aboutData) {
+				return in.name + " may move the data from " + dir + " to a directory that is not persistent"
+			}
+			key = word
 		}
-		return !slices.Contains([]string{"", self, "in", "image", "imageName", "since", "before"}, name)
 	}
-	return len(ast.MatchDescendants(ast.NavigateAST(tree.NativeRep()), looksUp)) > 0
+	return ""
 }
 
-// systemDirs hold programs, configuration, logs and temporary files (Filesystem Hierarchy Standard 3.0).
+// redirections returns the commands of the start script that can make a default directory mean another place.
+func (e *evaluation) redirections(dir string, s *Setting) (all []input) {
+	mayBeRelative := !e.knowsAllOverrides() || strings.Contains(s.Is, "workingDir")
+	touches := func(word string) bool { return Within(word, dir) || path.IsAbs(word) && Within(dir, word) }
+	for _, c := range e.config.Way.Commands {
+		links := c.Program() == "ln" && slices.ContainsFunc(c.Words[1:], touches)
+		enters := c.Program() == "cd" && mayBeRelative
+		if c.Container == e.Container.Name && (links || enters) {
+			all = append(all, input{name: "the command " + c.Program(), text: strings.Join(c.Words[1:], " ")})
+		}
+	}
+	return all
+}
+
+// systemDirs hold programs, configuration and logs (Filesystem Hierarchy Standard 3.0).
 var systemDirs = []string{
-	"/bin", "/dev", "/etc", "/lib", "/proc", "/run", "/sbin", "/sys", "/tmp", "/usr/bin", "/usr/lib",
+	"/bin", "/dev", "/etc", "/lib", "/proc", "/run", "/sbin", "/sys", "/usr/bin", "/usr/lib",
 	"/var/log", "/var/run",
 }
 
@@ -120,9 +130,10 @@ func (e *evaluation) persists(file string) bool {
 	return false
 }
 
-// mayHoldData reports whether a path can be a directory to which a server writes its data.
-func (e *evaluation) mayHoldData(file string) bool {
-	return file != "/" && path.Ext(file) == "" && !isSystemPath(file) && e.volumeOf([]string{file}) != "config"
+// isScratchDir reports whether a word is a directory in which a server could write data that would not last.
+func (e *evaluation) isScratchDir(word string) bool {
+	isDir := path.IsAbs(word) && word != "/" && path.Ext(word) == ""
+	return isDir && !isSystemPath(word) && slices.Contains([]any{"", "emptyDir"}, e.volumeOf([]string{word}))
 }
 
 // knowsAllOverrides reports whether the profile reads every setting that moves the image's data or port.
@@ -150,26 +161,26 @@ func (e *evaluation) missingConfigMap() string {
 
 // input is something that the manifests give a server.
 type input struct {
-	name   string // for people, as in "the variable X". The text is never shown, since it may be secret.
-	text   string
-	isFile bool
+	name string // for people, as in "the variable X". The text is never shown, since it may be secret.
+	key  string // of the setting or variable whose value the text is, if any
+	text string
 }
 
 // words splits the text at the punctuation of any configuration format. Of a URL, only a file's path is absolute.
-func (in input) words() []string {
-	text := strings.ReplaceAll(in.text, "://", " ")
-	return strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(" \t\r\n\"'=:,;()[]{}<>", r) })
+func (in input) words() (all []string) {
+	separates := func(r rune) bool { return strings.ContainsRune(" \t\r\n\"'=:,;()[]{}<>", r) }
+	for line := range strings.Lines(strings.NewReplacer("://", " ", "</", " ").Replace(in.text)) {
+		if !strings.HasPrefix(strings.TrimSpace(line), "#") {
+			all = append(all, strings.FieldsFunc(line, separates)...)
+		}
+	}
+	return all
 }
 
 // unreadInputs returns the inputs whose meaning the profile does not know.
 func (e *evaluation) unreadInputs() (all []input) {
-	for _, c := range e.config.Way.Commands {
-		if c.Container == e.Container.Name && (c.Program() == "ln" || c.Program() == "cd") { // they redirect paths
-			all = append(all, input{name: "the command " + c.Program(), text: strings.Join(c.Words[1:], " ")})
-		}
-	}
 	if e.knowsAllOverrides() {
-		return all
+		return nil
 	}
 	known, parsed := e.Profile.knownKeys(), map[string]bool{}
 	for _, entry := range e.config.Entries {
@@ -177,18 +188,18 @@ func (e *evaluation) unreadInputs() (all []input) {
 		parsed[from.Name] = true
 		if !matchesAny(known, entry.Key) {
 			name := fmt.Sprintf("the %s %s", from.Via, from.Name)
-			all = append(all, input{name, entry.Value, from.Via == settings.ViaFile})
+			all = append(all, input{name, entry.Key, entry.Value})
 		}
 	}
 	for _, name := range e.config.Env.Names() {
 		if !parsed[name] && e.config.Env.Vars[name].From.Container != "" {
-			all = append(all, input{name: "the variable " + name, text: e.config.Env.Value(name)})
+			all = append(all, input{name: "the variable " + name, key: name, text: e.config.Env.Value(name)})
 		}
 	}
 	files := e.config.Way.Files
 	for _, name := range files.Below("/") {
 		if file, _ := files.Open(name); !parsed[name] && !strings.HasPrefix(file.Text, "#!") {
-			all = append(all, input{"the file " + name, file.Text, true})
+			all = append(all, input{name: "the file " + name, text: file.Text})
 		}
 	}
 	args := e.config.Args

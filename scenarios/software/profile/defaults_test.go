@@ -35,6 +35,13 @@ func TestOverridesAreRead(t *testing.T) {
 		dir := factOf(t, id, example, fact.DataDir)
 		assert.Equal(t, []any{"/srv/a", settings.Read}, []any{dir.Value, dir.Ground}, id)
 	}
+	engine := profile.Example{Env: pairs{"INFLUXD_ENGINE_PATH": "/srv/a"}, Volumes: []string{"/srv"}}
+	assert.Equal(t, "/var/lib/influxdb2", factOf(t, "influxdb", engine, fact.DataDir).Value, "the bolt file stays")
+	engine.Env["INFLUXD_BOLT_PATH"] = "/srv/influxd.bolt"
+	assert.Equal(t, "/srv", factOf(t, "influxdb", engine, fact.DataDir).Value)
+
+	table := profile.Example{Job: `cockroach sql -e "ALTER TABLE scratch CONFIGURE ZONE USING num_replicas = 1;"`}
+	assert.Equal(t, "3", factOf(t, "cockroachdb", table, fact.Copies).Value)
 	job := profile.Example{Job: `cockroach sql -e "ALTER RANGE default CONFIGURE ZONE USING num_replicas = 1;"`}
 	assert.Equal(t, "1", factOf(t, "cockroachdb", job, fact.Copies).Value)
 	assert.NotEmpty(t, factOf(t, "cockroachdb", job, fact.OneCopy).Value)
@@ -72,6 +79,10 @@ func TestWhatContestsTheDataDirectory(t *testing.T) {
 	}{
 		{"nexus", "/nexus-data", profile.Example{Env: pairs{"OPTIONS": "-Dkaraf.data=/work/nexus"}}, true},
 		{"nexus", "/nexus-data", profile.Example{Env: pairs{"OPTIONS": "/nexus-data/a /tmp /a.pem http://a/b"}}, false},
+		{"nexus", "/nexus-data", profile.Example{Env: pairs{"NEXUS_CONTEXT": "/nexus"}}, false},
+		{"solr", "/var/solr", profile.Example{Env: pairs{"SOLR_DATA_HOME": "/tmp/index"}}, true},
+		{"solr", "/srv", profile.Example{Files: pairs{"/etc/notes": "# not in /srv"}}, false},
+		{"postgresql", "/srv", profile.Example{Script: "cd /srv; ln -s /srv/a /b; exec postgres"}, false},
 		{"cockroachdb", "/cockroach/cockroach-data", profile.Example{Env: pairs{"CERTS": "/work/certs"}}, false},
 		{"postgresql", "/srv", profile.Example{Env: pairs{"DATA_DIR": "/srv"}}, false},
 		{"redis", "/srv", profile.Example{Script: "cd /srv && exec redis-server"}, true},

@@ -172,7 +172,12 @@ func (e *evaluation) otherwise(f *Fact, s *Setting) {
 	default:
 		f.Value, f.typed = format(value), value
 	}
-	for _, from := range inner.used {
+	f.restsOn(inner.used)
+}
+
+// restsOn gives a computed fact the ground of its inputs.
+func (f *Fact) restsOn(inputs []Fact) {
+	for _, from := range inputs {
 		if f.Ground != settings.Unknown && (from.Ground == settings.Unknown || f.Ground == settings.Default) {
 			f.Ground, f.From, f.Why = from.Ground, from.From, from.Why
 		}

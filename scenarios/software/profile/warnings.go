@@ -107,7 +107,7 @@ func (p *Profile) mistake(name string, used usage) string {
 	}
 	if used[p.ID][name] { // it is a variable, unless it stands where a fact is missing
 		meant := words.Nearest(name, names)
-		if p.Settings[meant] != nil || letters(meant) != letters(name) {
+		if p.Settings[meant] != nil || !isSlip(letters(name), letters(meant)) {
 			return ""
 		}
 		return fmt.Sprintf("the setting %s is not a fact: %s", words.Quoted(name), words.DidYouMean(name, names))
@@ -122,6 +122,23 @@ func (p *Profile) mistake(name string, used usage) string {
 		return unread + words.DidYouMean(name, names)
 	}
 	return unread + "sim explain profile facts lists the facts"
+}
+
+// isSlip reports whether two names differ by at most one letter or one swap. Short names must be equal, because
+// they resemble each other by chance.
+func isSlip(a, b string) bool {
+	const distinctive = 7
+	if len(b) < distinctive {
+		return a == b
+	}
+	for a != "" && b != "" && a[0] == b[0] {
+		a, b = a[1:], b[1:]
+	}
+	for a != "" && b != "" && a[len(a)-1] == b[len(b)-1] {
+		a, b = a[:len(a)-1], b[:len(b)-1]
+	}
+	swapped := len(a) == 2 && b == a[1:]+a[:1]
+	return swapped || max(len(a), len(b)) <= 1
 }
 
 // letters returns a name without its case and its separators.

@@ -20,6 +20,8 @@ func TestWarnings(t *testing.T) {
 			`the setting "whereItAllIs"` + unread + "sim explain profile facts lists the facts"},
 		{"x", "logdir: {default: /a}\n  dataDir: {is: logdir}",
 			`the setting "logdir" is not a fact: did you mean "logDir"?`},
+		{"x", "dataDri: {default: /a}\n  logDir: {is: dataDri}",
+			`the setting "dataDri" is not a fact: did you mean "dataDir"?`},
 		{"x", "port: {default: http}", "the fact port must have the type int, not string"},
 		{"x", "detection: {default: 5}", "the fact detection must have the type duration, not int"},
 		{"x", "formed: {type: bool, is: replicas}", "the fact formed must have the type bool, not int"},

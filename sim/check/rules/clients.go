@@ -116,10 +116,10 @@ func (s *subject) published(service *corev1.Service, in *Spot) string {
 }
 
 // forClientsAlone is a Service for the clients of another one that is to have, or has, pods that do not serve yet, as YAML. It is "" if they have one already, or have to
-// choose a pod by its name, as with replicas that take no writes, or find the members by themselves.
+// choose a pod by its name, as with replicas that take no writes.
 func (s *subject) forClientsAlone(service *corev1.Service) string {
 	_, kind := s.Manifests.Recognised(s.Set)
-	if onePrimary(kind) || s.text(fact.ClientsDiscover) != "" || s.clientPort() == 0 || !s.Manifests.ForClients(service) || slices.ContainsFunc(s.Manifests.Objects, func(m scenarios.Manifest) bool {
+	if onePrimary(kind) || s.clientPort() == 0 || !s.Manifests.ForClients(service) || slices.ContainsFunc(s.Manifests.Objects, func(m scenarios.Manifest) bool {
 		other, is := m.Object.(*corev1.Service)
 		return is && other != service && !other.Spec.PublishNotReadyAddresses && s.Serves(other) && s.Manifests.ForClients(other)
 	}) {

@@ -6,6 +6,7 @@ import "statefulsim/scenarios/software/profile/fact"
 func For(profile string) map[string]*Text { return texts[profile] }
 
 var texts = map[string]map[string]*Text{
+	"cassandra": {"repairMember": text(cassandraRepair)},
 	"etcd": {
 		"endpoint":    text(etcdEndpoint),
 		"appendFlag":  text(etcdAppendFlag),

@@ -41,7 +41,7 @@ runbooks:
         {{the.member.kubectl}} patch statefulset {{the.member.set}} --type=json -p '[{"op": "replace", "path": "/spec", "value": '"${SPEC:?}"'}]'
     - say: If the node was dead for longer than max_hint_window, 3 hours by default, repair {{the.member.name}}.
   repair:
-    does: "{{size(all.apart) > 0 ? 'bring' : 'repair'}} {{the.member.name}}{{size(all.apart) > 0 ? ' back into the ring, and repair it' : ''}}"
+    does: "{{repairMember}}"
     ran: Cassandra 5.0
     untested: *plain
     source: https://cassandra.apache.org/doc/latest/cassandra/managing/operating/repair.html

@@ -19,12 +19,12 @@ settings:
   advertises: {keys: [advertise-addr, advertise-host], type: list}
   peers: {keys: [join], type: list}
   formed: {type: bool, is: "runs('cockroach init')"}
-  # Each zone may have its own number, and the smallest decides what is lost first.
+  # That of the default zone. A table or a database may have its own.
   copies:
     type: int
-    is: "(after('cockroach sql', 'num_replicas').filter(n, n in ['1', '2']).map(n, int(n)) + [3]).sort()[0]"
+    is: "after('cockroach sql range default', 'num_replicas').filter(n, n.matches('^[1-9]$'))[?0].orValue('3')"
     source: "CockroachDB documentation, \"Replication Controls\""
-  copiesFrom: {is: "copies < 3 ? 'num_replicas in these files' : 'the default of num_replicas'"}
+  copiesFrom: {is: "copies != 3 ? 'num_replicas in these files' : 'the default of num_replicas'"}
   oneCopy:
     is: >-
       runs('cockroach sql num_replicas') && copies == 1 ? 'these files set num_replicas = 1 (fix: num_replicas = 3)' :

@@ -5,17 +5,19 @@ recognise:
 images:
 - {name: official, match: [library/influxdb]}
 config:
-- aliases: {INFLUXD_ENGINE_PATH: engine-path}
+- aliases: {INFLUXD_ENGINE_PATH: engine-path, INFLUXD_BOLT_PATH: bolt-path}
   source: "docker-library/docs: influxdb"
 - {flags: long}
 settings:
   port: {type: port, default: 8086, is: "since('3') ? 0 : 8086"}
-  dataDir:
-    keys: [engine-path]
+  dataDir: # version 2 needs both its engine and its bolt file, so this is the one that is not on a PVC
     default: /var/lib/influxdb2
     is: >-
-      imageName.startsWith('bitnami') ? '/bitnami/' + imageName.split('/')[1].split('-')[0] : image == 'official' ?
-      (before('2') ? '/var/lib/influxdb' : '/var/lib/influxdb2') : ''
+      !before('2') && isSet('engine-path') && volumeOf(get('engine-path')) != 'claim' ? get('engine-path') :
+      !before('2') && isSet('bolt-path') && (isSet('engine-path') || volumeOf(get('bolt-path')) != 'claim') ?
+      regex.replace(get('bolt-path'), '/[^/]*$', '') :
+      imageName.startsWith('bitnami') ? '/bitnami/' + imageName.split('/')[1].split('-')[0] :
+      image == 'official' ? (before('2') ? '/var/lib/influxdb' : '/var/lib/influxdb2') : ''
     source: "influxdata/influxdata-docker: influxdb/2.7/Dockerfile"
 modes:
 - {name: separate, shape: separate}
