@@ -16,9 +16,10 @@ const (
 
 // builds has the dependencies that Go cannot see: the programs that a package or its tests build with "go build".
 var builds = map[string][]string{
-	"statefulsim/sim/ui/web":         {"statefulsim/cmd/web", "statefulsim/sim/ui/web/worker"}, // cmd/web imports it only for js
-	"statefulsim/sim/internal/prose": {"statefulsim/cmd/sim"},
-	"statefulsim/conformance/served": {"statefulsim/cmd/sim"},
+	"statefulsim/sim/ui/web":          {"statefulsim/cmd/web", "statefulsim/sim/ui/web/worker"}, // cmd/web imports it only for js
+	"statefulsim/sim/internal/prose":  {"statefulsim/cmd/sim"},
+	"statefulsim/cmd/sim/consistency": {"statefulsim/cmd/sim"},
+	"statefulsim/conformance/served":  {"statefulsim/cmd/sim"},
 }
 
 // pkg is a package of this repository.

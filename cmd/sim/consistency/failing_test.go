@@ -1,0 +1,19 @@
+package consistency
+
+// stillFailing has the clauses that sim violates on the sample of the default seed, each with the reason.
+// Remove a line when sim is fixed.
+var stillFailing = map[string]string{
+	"TestDamage/named/one-node":       "sim check does not say that all pods are pinned to one node",
+	"TestDamage/worse/one-node":       "pinning all pods to one node counts as SAME",
+	"TestDamage/named/no-peers":       "sim assumes that members find each other",
+	"TestDamage/worse/no-peers":       "sim assumes that members find each other",
+	"TestDamage/named/probe-password": "sim assumes that a probe can log in",
+	"TestDamage/worse/probe-password": "sim assumes that a probe can log in",
+	"TestLuck/spelling":               "masking a secret changes what a script does",
+	"TestNothingSkipped/script":       "masking a secret changes what a script does",
+	"TestNothingSkipped/check":        "sim ignores the resources of unknown operators",
+	"TestNothingSkipped/repository":   "sim ignores the resources of unknown operators",
+	"TestNothingSkipped/against":      "sim ignores the resources of unknown operators",
+	"TestNothingSkipped/run":          "sim ignores the resources of unknown operators",
+	"TestNothingSkipped/why":          "sim ignores the resources of unknown operators",
+}

@@ -1,0 +1,289 @@
+package consistency
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// TestRoundTrip applies exactly what sim printed, and expects the stated result. A fix that loses data must say so.
+func TestRoundTrip(t *testing.T) {
+	testClauses(t,
+		clause{"check", weakWorkload, workloadKinds, printedFixesWork},
+		clause{"write", weakWorkload, workloadKinds, writtenFixesWork},
+		clause{"why", usualWorkload, runnableKinds, printedCommandsWork},
+		clause{"cluster", anyCluster, []kind{cluster}, clusterFixesWork},
+		clause{"what-if", anyCluster, []kind{cluster}, whatIfCommandsRunAsSteps},
+		clause{"upgrade", anyCluster, []kind{cluster}, upgradePlanRunsAsSteps},
+	)
+}
+
+// ending is how a drill ends for one workload.
+type ending struct {
+	results
+	losesAll bool
+}
+
+func (r report) ending(drill string, of finding) ending {
+	// The runs that hit another StatefulSet have their own findings.
+	e := ending{results: slices.DeleteFunc(r.Results.of(drill), func(run result) bool {
+		return run.Set != "" && !mentions(of.Says, run.Set)
+	})}
+	if len(e.results) == 0 {
+		e.results = r.Results.of(drill)
+	}
+	e.losesAll = e.loseData() && slices.ContainsFunc(r.Findings, func(f finding) bool {
+		return slices.Contains(f.Drills, drill) && strings.Contains(f.Says, "loses all its data")
+	})
+	return e
+}
+
+func (e ending) String() string {
+	text := fmt.Sprintf("%q after an outage of %.0f s (%s)", e.worst().Verdict, e.outage(), e.worst().Reason)
+	if e.losesAll {
+		text += ", and all data is lost"
+	}
+	return text
+}
+
+// triedFix splits the sentence about a tried fix into the change, if the sentence names it, and the promise.
+var triedFix = regexp.MustCompile(`^(?:tried: |with (.*?), )((?:it|no|only|the drill|back in) .*?)(?:\. .*)?$`)
+
+// keeps reports whether a drill ends as promised, and whether the test knows what the promise means.
+func (e ending) keeps(promise string) (kept, known bool) {
+	survived := e.worst().survived()
+	switch promise {
+	case "it starts", "the drill passes":
+		return survived, true
+	case "no acknowledged write is lost":
+		return survived && !e.loseData(), true
+	case "only recent writes are lost", "it comes back, but loses recent writes":
+		return (survived || e.worst().Verdict == "data lost") && !e.losesAll, true
+	case "the drill then fails for another reason":
+		return !survived, true
+	case "no outage":
+		return survived && e.outage() <= tolerated(0), true
+	}
+	stated, isTime := parseSeconds(promise)
+	return survived && e.outage() <= tolerated(stated), isTime
+}
+
+// tolerated is the longest time that still agrees with a stated one. sim rounds, and timers have jitter.
+func tolerated(stated float64) float64 { return 1.5*stated + 10 }
+
+var timeInWords = regexp.MustCompile(`([\d.]+) (ms|s|min|h)\b`)
+
+// parseSeconds reads a time such as "4 min 13 s".
+func parseSeconds(text string) (total float64, found bool) {
+	units := map[string]float64{"ms": 0.001, "s": 1, "min": 60, "h": 3600}
+	parts := timeInWords.FindAllStringSubmatch(strings.ReplaceAll(text, "a few seconds", "10 s"), -1)
+	for _, part := range parts {
+		total += must(strconv.ParseFloat(part[1], 64)) * units[part[2]]
+	}
+	return total, len(parts) > 0
+}
+
+// eachFix applies each tried fix of sim check alone, and calls judge with the reports before and after.
+func eachFix(t *trial, judge func(f finding, promise string, before, after report)) {
+	base, before := t.checkBase()
+	for i, f := range before.Findings {
+		if f.Tried == "" || len(f.Drills) == 0 {
+			continue
+		}
+		parts := triedFix.FindStringSubmatch(f.Tried)
+		if parts == nil {
+			t.expect(false, "the test cannot read %q: extend triedFix", f.Tried)
+			continue
+		}
+		fixed, err := applyFix(base, before, f, parts[1])
+		if err != nil {
+			t.cannotJudge(err.Error())
+			continue
+		}
+		judge(f, parts[2], before, t.checkAgain(t.write(fmt.Sprintf("fixed-%d.yaml", i), fixed.String())))
+	}
+}
+
+var warnsOfLoss = regexp.MustCompile(`loses|are lost|starts empty|DANGER`)
+
+func printedFixesWork(t *trial) {
+	eachFix(t, func(f finding, promise string, before, after report) {
+		for _, drill := range f.Drills {
+			end := after.ending(drill, f)
+			kept, known := end.keeps(promise)
+			if !known {
+				t.expect(false, "the test cannot read %q: extend keeps", promise)
+				return
+			}
+			t.expect(kept, "sim says %q, but %s then ends with %s", f.Tried, drill, end)
+		}
+		if warnsOfLoss.MatchString(f.Tried + f.Remedy.Heed) {
+			return
+		}
+		t.expectNoNewLoss(fmt.Sprintf("the fix with %q", f.Tried), before.Results, after.Results)
+	})
+}
+
+func (t *trial) expectNoNewLoss(fix string, before, after results) {
+	var drills []string
+	for _, r := range before {
+		if !before.of(r.Drill).loseData() && after.of(r.Drill).loseData() {
+			drills = append(drills, r.Drill)
+		}
+	}
+	t.expect(len(drills) == 0, "%s loses data in %s that the unfixed run keeps", fix, slices.Compact(drills))
+}
+
+func writtenFixesWork(t *trial) {
+	file := t.write("written.yaml", t.objects().String())
+	t.logCommand("cp", []string{t.write(baseFile, t.objects().String()), file})
+	before := ask[report](t, t.checkArgs(file, "--write")...)
+	t.need(len(before.Fix.Files) > 0, "sim writes no fix")
+	after := t.checkAgain(file)
+	promised, found := before.Fix.Results.summary(), after.Results.summary()
+	promised["passed"], found["passed"] = fmt.Sprint(before.Fix.Passed), fmt.Sprint(after.Passed)
+	t.expectSame("when the written file is checked", promised, found)
+	t.expectNoNewLoss("--write", before.Results, after.Results)
+}
+
+var (
+	readyLater = regexp.MustCompile(`tried: (\S+) is Ready ([^,;]*) later`)
+	followUp   = regexp.MustCompile(`(\S+) is (?:Running, )?[^,;]* from then on until (kubectl [^,;]+)`)
+)
+
+// printedCommandsWork continues a scenario with each fix of sim why.
+func printedCommandsWork(t *trial) {
+	s := t.scenario()
+	file := t.write("stuck.yaml", s.String())
+	end := ask[run](t, "run", file).VirtualSeconds
+	args := []string{"why", file, "--at=" + seconds(end)}
+	if t.input.kind == cluster {
+		args = []string{"why", "--from", t.input.path}
+	}
+	for _, entry := range ask[diagnosis](t, args...) {
+		for _, line := range slices.Concat(entry.Cure, entry.LosesData) {
+			command, remark, _ := strings.Cut(line, "   # ")
+			if commands := kubectlCommands(command); commands == nil {
+				t.cannotJudge("the fix needs more than kubectl")
+			} else if strings.Contains(remark, "tried: ") {
+				replay{t, s, end, commands}.expectEffect(entry, remark)
+			}
+		}
+		for _, tried := range entry.Tried {
+			if commands := kubectlCommands(tried.Cure); commands != nil && !tried.Helps && entry.Forever {
+				replay{t, s, end, commands}.expectNoEffect(entry, tried.Outcome)
+			}
+		}
+	}
+}
+
+// replay is a scenario that goes on with some commands.
+type replay struct {
+	*trial
+	scenario object
+	from     float64
+	fix      []string
+}
+
+func (r replay) file(length float64) string {
+	text := continued(r.scenario, r.from, length, r.fix).String()
+	return r.write(fmt.Sprintf("continued-%04x.yaml", uint16(hash(text))), text)
+}
+
+func (r replay) run(length float64) run { return askAgain[run](r.trial, "run", r.file(length)) }
+
+func (r replay) diagnose() diagnosis {
+	return askAgain[diagnosis](r.trial, "why", r.file(settleSeconds), "--at="+seconds(r.from+settleSeconds))
+}
+
+func (r replay) expectEffect(entry stuck, remark string) {
+	claim := fmt.Sprintf("sim says %q of %q", remark, r.fix)
+	length := float64(settleSeconds)
+	if ready := readyLater.FindStringSubmatch(remark); ready != nil && entry.Object == "Pod "+ready[1] {
+		stated, _ := parseSeconds(ready[2])
+		length = tolerated(stated)
+		r.expect(r.run(length).hasRecovered(ready[1]), "%s, but the pod is not Ready after %.0f s", claim, length)
+	} else {
+		state, _ := r.diagnose().stuckForever(entry.Object)
+		r.expect(state != entry.State, "%s, but %s stays in the state %q", claim, entry.Object, state)
+	}
+	admitsLoss := warnsOfLoss.MatchString(remark) || mentions(remark, "lost")
+	if lost := r.run(length).lostWrites(); lost > 0 && (!admitsLoss || strings.Contains(remark, "nothing lost")) {
+		unfixed := replay{r.trial, r.scenario, r.from, nil}
+		r.expect(lost <= unfixed.run(length).lostWrites(), "%s, but %d writes are lost", claim, lost)
+	}
+	if next := followUp.FindStringSubmatch(remark); next != nil {
+		first := continued(r.scenario, r.from, length, r.fix)
+		second := replay{r.trial, first, r.from + length, kubectlCommands(next[2])}
+		r.expect(second.run(settleSeconds).hasRecovered(next[1]), "%s, but the second command does not help", claim)
+	}
+}
+
+func (r replay) expectNoEffect(entry stuck, outcome string) {
+	r.expect(len(r.diagnose()) > 0, "sim says that %q does not help %s (%s), but nothing is stuck after it",
+		r.fix, entry.Object, outcome)
+}
+
+// factKinds translates the effects of sim check --from into the facts of sim what-if.
+var factKinds = map[string]string{
+	"blocks-drain": "blocked", "down": "down",
+	"no-majority": "no-quorum", "no-primary": "no-primary", "short": "pending",
+}
+
+// clusterFixesWork gives sim what-if the commands that sim check --from prints, and then the failure that they fix.
+func clusterFixesWork(t *trial) {
+	for _, f := range t.failureTable().Findings {
+		c := choose(t.input.dice, f.Cases)
+		remains := slices.Contains(c.Remedy.Leaves, struct{ Effect string }{c.Effect})
+		if len(c.Remedy.Changes) == 0 || remains {
+			continue
+		}
+		var lines []string
+		for _, change := range c.Remedy.Changes {
+			lines = append(lines, strings.Join(change.Commands, " && "))
+		}
+		commands := kubectlCommands(strings.Join(lines, " && "))
+		if commands == nil || c.whatIfCommand() == "" {
+			t.cannotJudge("the fix needs more than kubectl")
+			continue
+		}
+		var left []string
+		for _, fact := range t.whatIf(append(commands, c.whatIfCommand())...).Facts {
+			sameHarm := fact.Kind == factKinds[c.Effect] && fact.Lasts && fact.isAbout(c.Cause.Of)
+			if sameHarm || fact.Kind == "fails" {
+				left = append(left, fact.Text)
+			}
+		}
+		t.expect(len(left) == 0, "%q should fix %s %s, but: %s", commands, c.Failure, c.Target, left)
+	}
+}
+
+// whatIfCommandsRunAsSteps puts the commands that sim what-if prints into a scenario, which must end in the same way.
+func whatIfCommandsRunAsSteps(t *trial) {
+	drains := t.failureTable().only("drain")
+	t.need(len(drains) > 0, "no node is Ready")
+	answer := t.whatIf(choose(t.input.dice, drains).whatIfCommand())
+	commands := kubectlCommands(strings.Join(answer.Commands, " && "))
+	t.expectSamePods(answer, replay{t, t.scenario(), 1, commands}.run(settleSeconds))
+}
+
+// upgradePlanRunsAsSteps runs the plan for an upgrade of all nodes in place. A run fails if one of its commands does.
+func upgradePlanRunsAsSteps(t *trial) {
+	const allNodes = hostLabel + "!=none"
+	plan := ask[upgrade](t, "what-if", "upgrade", allNodes, "--provider=kubeadm", "--from", t.input.path).Plan
+	t.need(plan.Works && len(plan.Waves) > 0, "sim prints no plan")
+	var lines, undo []string
+	for _, change := range plan.First {
+		lines, undo = append(lines, change.Commands...), append(undo, change.Undo...)
+	}
+	for _, wave := range plan.Waves {
+		lines = slices.Concat(lines, wave.Commands, wave.Uncordon, plan.Wait)
+	}
+	commands := kubectlCommands(strings.Join(append(lines, undo...), " && "))
+	t.need(commands != nil && len(plan.NewNodesLike) == 0, "the plan needs more than kubectl")
+	ran := replay{t, t.scenario(), 1, commands}.run(tolerated(plan.Tried.LongestSeconds))
+	t.expect(ran.Verdict == "pass", "the plan does not get through as steps: %s", ran.Outcome.Headline)
+}
