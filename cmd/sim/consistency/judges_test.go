@@ -41,6 +41,8 @@ func TestPasteFindsThePlace(t *testing.T) {
 		"podManagementPolicy: Parallel":          "spec.podManagementPolicy",
 		"terminationGracePeriodSeconds: 60":      podSpec + ".terminationGracePeriodSeconds",
 		"livenessProbe: {tcpSocket: {port: 80}}": mainContainer + ".livenessProbe.tcpSocket",
+
+		"replicas: 2\n# and in the container db:\n#   args:\n#     - -v": mainContainer + ".args.0",
 	} {
 		set := newStatefulSet("db", "db:1")
 		_, err := paste(objects{set}, set, podLabels, text)

@@ -75,7 +75,11 @@ func locate(base objects, r report, rule, where string) (id, path string) {
 	return id, ""
 }
 
-var addedLine = regexp.MustCompile(`^# add this line to (\S+): (.*)$`)
+// Some comments in printed YAML are a part of the fix.
+var (
+	addedLine = regexp.MustCompile(`^# add this line to (\S+): (.*)$`)
+	elsewhere = regexp.MustCompile(`\n# and in the (?:container ([\w-]+)|pod spec).*:((?:\n#   .*)+)`)
+)
 
 // paste adds printed YAML to manifests: whole objects, or fields of the target near a path.
 func paste(all objects, target object, path, text string) (objects, error) {
@@ -83,9 +87,22 @@ func paste(all objects, target object, path, text string) (objects, error) {
 		target.at("data")[add[1]] = fmt.Sprintf("%s\n%s\n", target.at("data")[add[1]], add[2])
 		return all, nil
 	}
+	for _, more := range elsewhere.FindAllStringSubmatch(text, -1) {
+		place := target.at(podSpec)
+		if container := more[1]; container != "" {
+			place = place.items("containers").find(func(c object) bool { return c["name"] == container })
+		}
+		fields, err := parseMapping(strings.ReplaceAll(more[2], "\n#   ", "\n"))
+		if err != nil || place == nil {
+			return nil, errInWords
+		}
+		merge(place, fields)
+	}
+	text = elsewhere.ReplaceAllString(text, "")
 	for _, document := range documentStart.Split(text, -1) {
 		fields, err := parseMapping(document)
-		if err != nil || len(fields) == 0 || strings.Contains(document, "…") {
+		isPartial := strings.Contains(document, "…") || strings.Contains(document, "\n# and ")
+		if err != nil || len(fields) == 0 || isPartial {
 			return nil, errInWords
 		}
 		if fields.kind() != "" {
