@@ -18,6 +18,14 @@ func TestClusterOfPlainPodsIsOpen(t *testing.T) {
 	assert.False(t, baseOf(t, memberOf("3", "image: 'nginx:1.28'")).inventory().IsOpen())
 }
 
+func TestApplicationWithoutVolumeIsIrrelevant(t *testing.T) {
+	for _, image := range []string{"grafana/grafana:11.0.0", "ours:1"} {
+		stateless := strings.NewReplacer("IMAGE", "image: '"+image+"'",
+			"persistentVolumeClaim: {claimName: files}", "emptyDir: {}").Replace(shop)
+		assert.False(t, baseOf(t, memberOf("1", "image: 'redis:7'")+stateless).inventory().IsOpen(), image)
+	}
+}
+
 func TestRefusedNeighbourDoesNotFailTheCard(t *testing.T) {
 	const policy = `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: vpn, namespace: lobby},
   spec: {podSelector: {}, egress: [{to: [{ipBlock: {cidr: 198.51.100.9/16}}]}]}}`

@@ -33,14 +33,18 @@ func (c *Comparison) bearsOnOutsideData(o *object) bool {
 	return false
 }
 
-// findLostVolumes reports the directories that such a workload moves from persistent storage to an ephemeral volume.
+// findLostVolumes reports the directories that such a workload takes off persistent storage.
 func (c *Comparison) findLostVolumes() {
 	for _, was := range c.before.outside {
 		is := c.after.find(was)
 		if is == nil {
 			continue
 		}
-		dir := madeEphemeral(inventory.Volumes(was.Source()), inventory.Volumes(is.Source()))
+		before, after := inventory.Volumes(was.Source()), inventory.Volumes(is.Source())
+		dir := madeEphemeral(before, after)
+		if stillHoldsData := slices.Contains(c.after.outside, is); stillHoldsData && firstLasting(after) == "" {
+			dir = firstLasting(before)
+		}
 		if dir == "" {
 			continue
 		}
@@ -66,6 +70,16 @@ func madeEphemeral(before, after []inventory.Volume) string {
 			if !is.Lasts && slices.ContainsFunc(before, lasted) {
 				return dir
 			}
+		}
+	}
+	return ""
+}
+
+// firstLasting returns the first directory on a lasting volume, or "".
+func firstLasting(volumes []inventory.Volume) string {
+	for _, v := range volumes {
+		if v.Lasts && v.Paths != nil {
+			return v.Paths[0]
 		}
 	}
 	return ""

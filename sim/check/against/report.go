@@ -161,6 +161,13 @@ func (r *Report) dropFalseGains() {
 // conclude orders the findings, and gives the verdict.
 func (c *Comparison) conclude() {
 	r := &c.report
+	plain := c.after.inventory.With(inventory.PlainCluster, inventory.PlainTolerated).Where(func(e inventory.Entry) bool {
+		return slices.Contains(r.Compared, trace.Name(e.Object.Namespace, e.Object.Name))
+	})
+	for _, e := range plain.AtLeast(inventory.Open) {
+		e.Detail = e.String() + "."
+		c.uncompared.Add(e)
+	}
 	r.NotCompared = nil
 	for _, e := range c.uncompared {
 		r.NotCompared = append(r.NotCompared, e.Detail)
@@ -177,9 +184,6 @@ func (c *Comparison) conclude() {
 	if accepted := len(r.of(Worse)) - len(failing); accepted > 0 {
 		r.rest += fmt.Sprintf(" %s worse and accepted.", words.Count(accepted, "finding")+words.Plural(accepted, " is", " are"))
 	}
-	plain := c.after.inventory.With(inventory.PlainCluster, inventory.PlainByChoice).Where(func(e inventory.Entry) bool {
-		return slices.Contains(r.Compared, trace.Name(e.Object.Namespace, e.Object.Name))
-	})
 	if len(plain) > 0 && r.Passed {
 		r.rest += " Not simulated: " + plain.Summary() + "."
 	}

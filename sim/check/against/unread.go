@@ -107,8 +107,9 @@ func (c *Comparison) matters(e *edit) bool {
 	case slices.ContainsFunc(c.groups, func(g *group) bool { return slices.Contains(g.edits, e) && overlap(g.sets, staying) }):
 		return true
 	}
-	isJob := o.kind == "Job" || o.kind == "CronJob"
-	writes := isJob && (o.has("persistentVolumeClaim", nil) || o.has("hostPath", nil) || o.has("nfs", nil))
+	// Jobs and agents hold no data of their own, but may write to that of others.
+	writes := o.has("template", nil) &&
+		(o.has("persistentVolumeClaim", nil) || o.has("hostPath", nil) || o.has("nfs", nil))
 	return writes || e.below("metadata") || c.after.unused(o) || c.before.unused(o) // a program may ask the API server for it
 }
 

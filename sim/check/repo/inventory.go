@@ -45,6 +45,7 @@ func (r *Repository) unsimulated(t *target) *Workload {
 		return nil
 	}
 	w.add(t, func(n *source.Node) bool { return !deploys(n) })
+	w.borrow(w.Stateful)
 	return w
 }
 
@@ -76,6 +77,7 @@ func (f *Found) counterpart(other *Workload) *Workload {
 	w := *f.stateless[at]
 	w.Files, w.Stateful = &objects.Given{}, other.Stateful
 	w.add(w.target, func(n *source.Node) bool { return !deploys(n) })
+	w.borrow(w.Stateful)
 	return &w
 }
 

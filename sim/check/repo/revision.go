@@ -139,7 +139,9 @@ func Changed(before, after *Found) (pairs []Pair, same int, skipped []Skip) {
 	for _, alike := range []func(a, b *Workload) bool{
 		func(a, b *Workload) bool { return a.Title() == b.Title() && a.Entry() == b.Entry() },
 		func(a, b *Workload) bool { return a.Title() == b.Title() },
-		func(a, b *Workload) bool { return a.Name() == b.Name() }, // its files have moved
+		func(a, b *Workload) bool { // its files have moved
+			return a.Name() == b.Name() && stateful(a.Stateful[0]) == stateful(b.Stateful[0])
+		},
 	} {
 		for i := range pairs {
 			if at := slices.IndexFunc(old, func(w *Workload) bool { return alike(w, pairs[i].After) }); at >= 0 && pairs[i].Before == nil {

@@ -41,7 +41,14 @@ func (w *Workload) viewed() *Workload {
 		return w
 	}
 	w.add(t, func(n *source.Node) bool { return !omitted(n) && !deploys(n) })
-	has := map[id]bool{}
+	w.borrow(own)
+	w.Stateful = slices.DeleteFunc(w.Files.Objects(), func(n *source.Node) bool { return !stateful(n) })
+	return w
+}
+
+// borrow adds what belongs to some objects in the other targets of their cluster.
+func (w *Workload) borrow(own []*source.Node) {
+	t, has := w.target, map[id]bool{}
 	for _, n := range t.objects {
 		has[idOf(n)] = true
 	}
@@ -55,8 +62,6 @@ func (w *Workload) viewed() *Workload {
 			})
 		}
 	}
-	w.Stateful = slices.DeleteFunc(w.Files.Objects(), func(n *source.Node) bool { return !stateful(n) })
-	return w
 }
 
 // add adds some objects of a target. The others leave empty lines, so that positions stay true.

@@ -85,7 +85,8 @@ func (t Trouble) Among(all []why.Finding) (found []why.Finding) {
 
 // Fine returns the sentence for a trouble without findings.
 func (t Trouble) Fine() string {
-	if doubts := inventory.OfRun(t.Story.Rec).Until(t.At).OfPods(); len(doubts) > 0 {
+	doubts := inventory.OfRun(t.Story.Rec).Until(t.At).OfPods()
+	if len(doubts.Gaps()) > 0 || len(doubts) > 0 && t.About.Kind == "" {
 		return doubts.Qualify("Nothing is stuck") + ". " + words.Printable(doubts[0].Sentence())
 	}
 	if t.About.Kind == "" {

@@ -64,9 +64,12 @@ type Volume struct {
 // The sources of volumes that end with their pod. Any other source counts as persistent storage.
 // See https://kubernetes.io/docs/concepts/storage/ephemeral-volumes/.
 var (
-	injected = []string{"configMap", "secret", "downwardAPI", "projected", "image", "csi"}
+	injected = []string{"configMap", "secret", "downwardAPI", "projected", "image"}
 	scratch  = []string{"emptyDir", "ephemeral"}
 )
+
+// credentialDrivers are the CSI drivers whose inline volumes only bring secrets or certificates.
+var credentialDrivers = []string{"secrets-store.csi.k8s.io", "csi.cert-manager.io", "csi.spiffe.io"}
 
 // Volumes returns the writable volumes of a Pod or a workload.
 func Volumes(n *source.Node) (all []Volume) {
@@ -88,7 +91,9 @@ func Volumes(n *source.Node) (all []Volume) {
 		if keys := volume.Without("name").Keys; len(keys) > 0 {
 			from = keys[0].Name
 		}
-		if slices.Contains(injected, from) || volume.TextAt(from, "readOnly") == "true" {
+		isInjected := slices.Contains(injected, from) ||
+			slices.Contains(credentialDrivers, volume.TextAt("csi", "driver"))
+		if isInjected || volume.TextAt(from, "readOnly") == "true" {
 			continue
 		}
 		v.Lasts = !slices.Contains(scratch, from)

@@ -49,6 +49,7 @@ func TestOfObjects(t *testing.T) {
 		inventory.NotUnderstood: {
 			object("apps/v1", "Deployment", template(pvc, "")),
 			object("apps/v1", "Deployment", template("hostPath: {path: /srv/wiki}", "")),
+			object("apps/v1", "Deployment", template("csi: {driver: file.csi.azure.com}", "")),
 			object("argoproj.io/v1alpha1", "Rollout", template("nfs: {server: nas, path: /}", "")),
 			object("monitoring.coreos.com/v1", "Alertmanager", ""),
 			object("apps.kruise.io/v1beta1", "StatefulSet", ""),

@@ -35,7 +35,7 @@ const (
 	UnreadResource
 	UnreadFields
 	PlainCluster
-	PlainByChoice
+	PlainTolerated // as PlainCluster, but the user has asked for it, or no verdict on data depends on it
 	Refused
 	UnpulledImage
 	OpenSessions
@@ -75,12 +75,12 @@ var reasons = [...]struct {
 	UncomparedDrills: {NotUnderstood, Open, "the drills of the two versions cannot be compared"},
 	UnfinishedDrill:  {NotUnderstood, Open, "only some of its runs have ended"},
 
-	PlainByChoice: {NotUnderstood, Caveat, asPlainPods},
-	Refused:       {NotUnderstood, Caveat, "a real cluster would not have the object"},
-	UnpulledImage: {NotUnderstood, Caveat, "sim assumes that every node already has the image"},
-	OpenSessions:  {NotUnderstood, Caveat, "a primary that shuts down waits for them, and takes no new connections"},
-	UnreadItem:    {NotUnderstood, Caveat, "this part of the dump cannot be read"},
-	OutsideActor:  {NotUnderstood, Caveat, "it acts on these pods in the real cluster"},
+	PlainTolerated: {NotUnderstood, Caveat, asPlainPods},
+	Refused:        {NotUnderstood, Caveat, "a real cluster would not have the object"},
+	UnpulledImage:  {NotUnderstood, Caveat, "sim assumes that every node already has the image"},
+	OpenSessions:   {NotUnderstood, Caveat, "a primary that shuts down waits for them, and takes no new connections"},
+	UnreadItem:     {NotUnderstood, Caveat, "this part of the dump cannot be read"},
+	OutsideActor:   {NotUnderstood, Caveat, "it acts on these pods in the real cluster"},
 
 	UnreadFields: {NotUnderstood, Note, "the simulated operator does not read them"},
 	Environment:  {NotUnderstood, Note, "the simulated cluster only approximates it"},

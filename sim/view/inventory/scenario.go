@@ -81,7 +81,7 @@ func OfPlainSet(server *profile.Server, chosen bool) List {
 	set := Object{"StatefulSet", server.Workload.Namespace, server.Workload.Name}
 	e := Entry{Reason: PlainCluster, Object: set, Software: server.Profile.Name}
 	if dataIsElsewhere := shape.Stateless || shape.Name == "standbys"; chosen || dataIsElsewhere {
-		e.Reason = PlainByChoice
+		e.Reason = PlainTolerated
 	}
 	return List{e}
 }

@@ -21,7 +21,7 @@ func (e Entry) What() string {
 		name = e.Software + " in " + name
 	}
 	switch e.Reason {
-	case PlainCluster, PlainByChoice:
+	case PlainCluster, PlainTolerated:
 		return "the clustering of " + name
 	case Refused:
 		return name + " (which kubectl apply refuses)"

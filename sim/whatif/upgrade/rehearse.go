@@ -112,7 +112,7 @@ func Rehearse(ctx context.Context, d *lang.Dump, o Options) (*Report, error) {
 	var counted []string
 	if r.base, counted = scenario(d, o.Pool); len(counted) > 0 {
 		report.NotSimulated = []string{"the protocols of " + some(counted) + " are not played: their quorums are counted from Ready pods"}
-		report.leftOut.Add(inventory.Entry{Reason: inventory.PlainByChoice, Name: some(counted)})
+		report.leftOut.Add(inventory.Entry{Reason: inventory.PlainTolerated, Name: some(counted)})
 	}
 	add := func(rec *sim.Recording, outcome *whatif.Outcome) {
 		if r.before == nil {
