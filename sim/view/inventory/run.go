@@ -18,6 +18,9 @@ import (
 // OfRun returns the inventory of a run, in all its clusters. It begins with OfSituations.
 func OfRun(rec *record.Recording) List {
 	rec = cmp.Or(rec.All, rec)
+	if rec.Scenario == nil {
+		return nil
+	}
 	l := OfSituations(rec)
 	for _, cluster := range rec.Scenario.ClusterNames() {
 		s := rec.Scenario.In(cluster)
@@ -36,6 +39,9 @@ func OfRun(rec *record.Recording) List {
 // OfSituations returns what a run has met and its models and operators do not cover, in order of time.
 func OfSituations(rec *record.Recording) List {
 	rec = cmp.Or(rec.All, rec)
+	if rec.Scenario == nil {
+		return nil
+	}
 	l := OfGaps(limits.Find(rec)...)
 	for _, cluster := range rec.Scenario.ClusterNames() {
 		if databasesOf(rec.Scenario.In(cluster)) != nil {
