@@ -5,6 +5,7 @@ import (
 	"statefulsim/scenarios/internal/variants"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
+	"statefulsim/scenarios/software/handlers"
 	"statefulsim/scenarios/source"
 	"statefulsim/scenarios/surroundings"
 )
@@ -172,9 +173,9 @@ var (
 	NoMachineHas = surroundings.NoMachineHas
 	PeerService  = lang.PeerService
 	Gathers      = lang.Gathers
-	AnswersEarly = lang.AnswersEarly
-	AsksNothing  = lang.AsksNothing
-	AsksEtcd     = lang.AsksEtcd
+	AnswersEarly = handlers.AnswersEarly
+	AsksNothing  = handlers.AsksNothing
+	AsksEtcd     = handlers.AsksEtcd
 	Remote       = lang.Remote
 )
 

@@ -215,6 +215,14 @@ func (p *process) Kill() {
 	p.world.say("SIGKILL %s", p.container)
 }
 
+// Takes knows the hooks of these tests, which begin with a sleep.
+func (p *process) Takes(command []string) time.Duration {
+	_, length, _ := strings.Cut(strings.Join(command, " "), "sleep ")
+	seconds := 0
+	_, _ = fmt.Sscanf(length, "%d", &seconds)
+	return time.Duration(seconds) * time.Second
+}
+
 func (p *process) end(code int32) {
 	if p.dead {
 		return

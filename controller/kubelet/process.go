@@ -31,6 +31,12 @@ type Steady interface {
 	Steady() bool
 }
 
+// Hooked is a Process in whose container the command of a hook can take time.
+type Hooked interface {
+	// Takes returns how long a command runs.
+	Takes(command []string) time.Duration
+}
+
 // Hindered is a Process for which some probes get other results than Ready and Alive return: the probe itself is wrong, or its
 // answer is slow. Whenever that changes, Sync must be called for the pod.
 type Hindered interface {

@@ -1,8 +1,6 @@
 package kubelet
 
 import (
-	"strconv"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -27,31 +25,19 @@ func (c *container) beginStop(now time.Time, grace time.Duration, message any) {
 	c.stop = &stop{began: now, grace: grace, hook: now.Add(min(c.preStop(), grace))}
 }
 
-// preStop returns how long the container's preStop hook takes. A sleep, by itself or in a command, takes its seconds; anything
-// else takes no time. The container's grace period is the limit (executePreStopHook).
+// preStop returns how long the container's preStop hook takes. An HTTP request takes no time.
+// The container's grace period is the limit (executePreStopHook).
 func (c *container) preStop() time.Duration {
 	switch hook := c.spec.Lifecycle; {
 	case hook == nil || hook.PreStop == nil:
 	case hook.PreStop.Sleep != nil:
 		return time.Duration(hook.PreStop.Sleep.Seconds) * time.Second
 	case hook.PreStop.Exec != nil:
-		return Slept(hook.PreStop.Exec.Command)
+		if process, is := c.process.(Hooked); is {
+			return process.Takes(hook.PreStop.Exec.Command)
+		}
 	}
 	return 0
-}
-
-// Slept returns how long a command sleeps in total: "sleep 5", or "sh -c 'sleep 5; nginx -s quit'".
-func Slept(command []string) (total time.Duration) {
-	words := strings.FieldsFunc(strings.Join(command, " "), func(r rune) bool { return strings.ContainsRune(" \t\n;&|()", r) })
-	for i := 1; i < len(words); i++ {
-		if words[i-1] != "sleep" && words[i-1] != "/bin/sleep" {
-			continue
-		}
-		if seconds, err := strconv.ParseFloat(strings.TrimSuffix(words[i], "s"), 64); err == nil && seconds > 0 {
-			total += time.Duration(min(seconds, 1e9) * float64(time.Second))
-		}
-	}
-	return total
 }
 
 // stopStep takes the next step in ending a container, if that is due, and reports whether anything changed.

@@ -19,8 +19,8 @@ import (
 	"statefulsim/scenarios/source"
 )
 
-// StandIn matches a stand-in. It is valid as a word of a shell, a variable, a part of a URL and a DNS label.
-var StandIn = lazy.Regexp(`redacted([0-9]{1,9})`)
+// StandIn matches a stand-in.
+var StandIn = secret.StandIn
 
 // Table has the secrets of one set of manifests. A nil Table replaces nothing. It is safe for concurrent use.
 type Table struct {
@@ -181,7 +181,7 @@ func numberOf(standIn string) int {
 const example = "only-an-example"
 
 func isStandIn(value string) bool {
-	return value == example || strings.HasPrefix(value, "redacted") && StandIn.FindString(value) == value
+	return value == example || secret.IsStandIn(value)
 }
 
 func (t *Table) standIn(value string) string {

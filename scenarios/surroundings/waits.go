@@ -22,7 +22,7 @@ func (n *needs) waits(w *workload, objects []lang.Manifest) {
 		return nil
 	}}
 	for i := range w.spec.InitContainers {
-		for _, a := range waits.Of(&w.spec.InitContainers[i], around).For {
+		for _, a := range waits.Of(around.With(w.spec), w.spec.InitContainers[i].Name).Possible() {
 			if service := n.meant(a.Services(w.namespace())); service != nil {
 				n.name(Assumed{Kind: "Service", Namespace: service.Namespace, Name: service.Name, By: w.manifest, waiting: w.spec.InitContainers[i].Name, Path: fmt.Sprintf("%s.initContainers[%d]", w.path, i)})
 			}

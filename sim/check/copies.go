@@ -63,7 +63,7 @@ func (b *baseScenario) copies() (all []Copy) {
 		}
 		for _, d := range jobs {
 			if !lasts && d.cut && d.tool == "" && d.home == s.Namespace {
-				all, lasts = append(all, Copy{Set: name, By: d.by, Says: "Whether it makes a backup is not known: its script is too large to be followed."}), true
+				all, lasts = append(all, Copy{Set: name, By: d.by, Says: "Whether it makes a backup is not known: sim cannot read its whole script."}), true
 			}
 		}
 		if !lasts {

@@ -32,7 +32,7 @@ type dump struct {
 	sure     []config.Command // those that they run in each way
 	files    []string         // the paths that those write or name
 	schedule string           // "" for a Job
-	cut      bool             // a script is too large to be followed
+	cut      bool             // a script cannot be read to its end
 	stopped  bool             // the CronJob is suspended
 	pod      *corev1.PodSpec
 }

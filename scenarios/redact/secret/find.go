@@ -53,6 +53,7 @@ type finder struct {
 	Found
 	text      string
 	passwords map[string]bool
+	operators []int // the offsets of those of a script, once they are needed
 
 	first  bool  // no name has come since the line began
 	inItem bool  // no blank has come since the item of a list began
@@ -275,7 +276,7 @@ func (f *finder) value(at int, grade Grade, ends string) {
 	for end > 0 && end < len(rest) && rest[end-1] == '\\' && strings.IndexByte(endOfLine, rest[end]) < 0 {
 		end += 1 + indexOrEnd(rest[end+1:], ends)
 	}
-	rest = rest[:end]
+	rest = rest[:f.beforeOperator(at, at+end)-at]
 	if end := closes.FindStringIndex(rest); end != nil {
 		rest = rest[:end[0]]
 	}

@@ -61,19 +61,11 @@ func (b *Backup) Partial(c *settings.Command) bool {
 	return b.Part != "" && fits(strings.Join(c.Words, " "), b.With, b.Unless)
 }
 
-// Probed follows the command of a probe; nil if it has none. The kubelet fills in only literal values, and nothing for a variable that has
-// its value from elsewhere (pkg/kubelet/container/helpers.go: ExpandContainerCommandOnlyStatic).
+// Probed follows the command of a probe; nil if it has none.
 func Probed(pod *settings.Pod, c *corev1.Container, p *corev1.Probe) []*settings.Way {
-	if p == nil || p.Exec == nil || len(p.Exec.Command) == 0 {
+	words := settings.ProbeCommand(c, p)
+	if words == nil {
 		return nil
-	}
-	static := settings.Env{Vars: map[string]settings.Variable{}}
-	for _, v := range c.Env {
-		static.Vars[v.Name] = settings.Variable{Value: v.Value}
-	}
-	words := make([]string, len(p.Exec.Command))
-	for i, word := range p.Exec.Command {
-		words[i] = static.Expand(word)
 	}
 	return pod.Runs(c.Name, words)
 }

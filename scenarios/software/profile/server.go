@@ -56,7 +56,7 @@ func (p *Profile) Read(w *Workload, container string) *Server {
 		m := Member{Pod: w.Pod(i), Ordinal: w.First + i}
 		m.Images = map[string]settings.Image{}
 		for _, c := range slices.Concat(m.Spec.InitContainers, m.Spec.Containers) {
-			m.Images[c.Name] = p.image(c.Image).Image
+			m.Images[c.Name] = p.contents(c.Image)
 		}
 		ways := m.Starts(container)
 		for _, way := range ways {

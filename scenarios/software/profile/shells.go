@@ -36,6 +36,16 @@ func Lacks(image string) []string {
 	return nil
 }
 
+// toolImages are those in which init containers usually prepare files.
+var toolImages = []string{"library/busybox", "library/alpine", "library/bash", "library/debian", "library/ubuntu"}
+
+// contents returns what is known of an image in a pod of the software.
+func (p *Profile) contents(image string) settings.Image {
+	family := p.image(image)
+	family.Stock = family.Name != "" || matchesAny(toolImages, lastTwo(image))
+	return family.Image
+}
+
 // Unrunnable returns the interpreter that a container of the first pod needs in each way of starting, and that its image lacks; nil if there
 // is none. fatal reports whether each way ends with an error.
 func (w *Workload) Unrunnable(container string) (missing *settings.Missing, fatal bool) {

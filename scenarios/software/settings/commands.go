@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"path"
 	"slices"
-	"strconv"
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
@@ -14,10 +13,8 @@ import (
 
 // call follows a simple command, or assignments.
 func (s *session) call(c *syntax.CallExpr) {
-	s.optional = len(c.Args) > 2 && (c.Args[1].Lit() == "-n" || c.Args[1].Lit() == "-z")
+	s.optional, s.substituted = testedForEmpty(c), false
 	words := s.fields(c.Args...)
-	s.optional = false
-	status, undecided := s.status, s.undecided
 	for _, a := range c.Assigns {
 		if len(words) > 0 {
 			defer s.restoring(a.Name.Value)()
@@ -28,7 +25,7 @@ func (s *session) call(c *syntax.CallExpr) {
 		}
 	}
 	if len(words) == 0 {
-		if s.status == status && s.undecided == undecided { // no $(…) has left its own
+		if !s.substituted { // a $(…) leaves its status
 			s.ended(0)
 		}
 		return
@@ -67,7 +64,10 @@ func (s *session) execute(words []string) {
 		return
 	}
 	name := path.Base(words[0])
-	c := Command{s.files.container.Name, words, s.in, s.environment(), true, s.stays, s.repeated, s.tested}
+	c := Command{
+		Container: s.files.container.Name, Words: words, Input: s.in, Env: s.environment(),
+		Builtin: true, Stays: s.stays, Background: s.background, Repeated: s.repeated, Tested: s.tested,
+	}
 	s.work.Spend(len(s.in))
 	if !s.builtin(name, words[1:]) && !s.onFiles(name, words[1:]) {
 		c.Builtin = false
@@ -78,15 +78,32 @@ func (s *session) execute(words []string) {
 
 // unknown ends a command whose output and status only a real run would tell.
 func (s *session) unknown(words []string) {
-	for _, key := range []string{strings.Join(words, " "), path.Base(words[0])} {
-		if reply, is := s.pod.Replies[key]; is {
-			s.print(reply.Prints + "\n")
-			s.ended(reply.Status)
-			return
-		}
+	if s.reply(strings.Join(words, " ")) || s.reply(path.Base(words[0])) {
+		return
+	}
+	if s.trial != nil && s.replied > 0 && s.piped && strings.TrimSpace(s.in) == "" {
+		s.answer(!s.tested) // a filter such as jq finds nothing in the output of a command that got no answer
+		return
 	}
 	s.print(Hidden + "\n")
 	s.status, s.undecided = 0, strings.Join(words, " ")+" < "+s.in
+}
+
+// reply ends a command with one of the pod's Replies, and reports whether it has one.
+func (s *session) reply(key string) bool {
+	reply, has := s.pod.Replies[key]
+	if !has {
+		return false
+	}
+	s.replied++
+	if reply.Prints != "" {
+		s.print(reply.Prints + "\n")
+	}
+	if reply.Hangs {
+		s.stall()
+	}
+	s.ended(reply.Status)
+	return true
 }
 
 func (s *session) print(text string) {
@@ -121,10 +138,31 @@ func (s *session) launch(words, launched []string) {
 	if len(launched) == 0 {
 		return
 	}
+	if path.Base(words[0]) == "timeout" {
+		s.within(words[len(words)-len(launched)-1], launched)
+		return
+	}
 	replaces := words[0] == "exec"
 	s.stays = s.stays || replaces
 	if s.execute(launched); replaces {
 		s.leaves = exits
+	}
+}
+
+// within follows a command under timeout.
+func (s *session) within(length string, words []string) {
+	const timedOut = 124 // timeout(1)
+	limit, before, first := shell.Duration(length), s.way.Slept, len(s.way.Commands)
+	s.execute(words)
+	for i := range s.way.Commands[first:] {
+		s.way.Commands[first+i].Limited = true
+	}
+	if limit > 0 {
+		s.way.Slept = min(s.way.Slept, before+limit)
+	}
+	if s.way.Stalled && (limit > 0 || !Known(length)) {
+		s.way.Stalled, s.way.TimedOut, s.way.Timeout, s.leaves = false, true, limit, goesOn
+		s.ended(timedOut)
 	}
 }
 
@@ -144,9 +182,14 @@ func (s *session) scripted(words []string) bool {
 			return false
 		}
 		run.Text = file.Text
+		if named, has := interpreter(file.Text); has && !is {
+			by, _ := shell.Invoked(named)
+			run.Posix, run.Options = by.Posix, by.Options
+		}
 	}
 	in := s.child(run.Args)
-	in.options(run.Options)
+	in.posix = run.Posix
+	in.Apply(run.Options)
 	in.script(cmp.Or(run.Text, s.in))
 	s.take(in)
 	return true
@@ -180,6 +223,9 @@ func (s *session) unrunnable(words []string) bool {
 
 // program returns the file of the manifests that a command names, or nil.
 func (s *session) program(name string) *File {
+	if s.trial != nil && slices.Contains(s.trial.Opaque, path.Base(name)) {
+		return nil
+	}
 	for _, dir := range []string{"", "/usr/local/bin/", "/usr/bin/"} {
 		if file, _ := s.files.Open(s.absolute(dir + name)); file != nil && Known(strings.SplitN(file.Text, "\n", 2)[0]) {
 			return file
@@ -203,174 +249,4 @@ func isShellScript(text string) bool {
 		return is
 	}
 	return true
-}
-
-func (s *session) options(all []string) {
-	for _, o := range all {
-		if strings.HasPrefix(o, "-") && strings.Contains(o, "e") || o == "errexit" {
-			s.errexit = true
-		} else if strings.HasPrefix(o, "+") && strings.Contains(o, "e") {
-			s.errexit = false
-		}
-	}
-}
-
-// builtin follows a command that needs no file, and reports whether it is one.
-func (s *session) builtin(name string, args []string) bool {
-	first := ""
-	if len(args) > 0 {
-		first = args[0]
-	}
-	if name == "exit" || name == "return" {
-		if first != "" {
-			status, _ := strconv.Atoi(first)
-			s.ended(status)
-		}
-		s.leaves = map[string]leaving{"exit": exits, "return": returns}[name]
-		return true
-	}
-	s.ended(0)
-	switch name {
-	case ":", "true", "exec", "trap", "wait", "umask", "ulimit", "shopt", "chown", "chmod", "chgrp", "mkdir", "sysctl", "sync":
-	case "false":
-		s.ended(1)
-	case "sleep":
-		s.naps++
-	case "break":
-		s.leaves = breaks
-	case "continue":
-		s.leaves = continues
-	case "cd":
-		s.dir = s.absolute(first)
-	case "set":
-		if at := slices.Index(args, "--"); at >= 0 {
-			s.args, args = slices.Concat(s.args[:1], args[at+1:]), args[:at]
-		}
-		s.options(args)
-	case "shift":
-		n, _ := strconv.Atoi(cmp.Or(first, "1"))
-		s.args = slices.Concat(s.args[:1], s.args[min(max(n, 0), len(s.args)-1)+1:])
-	case "unset":
-		for _, name := range args {
-			delete(s.vars, name)
-		}
-		s.exported = nil
-	case "eval":
-		s.script(strings.Join(args, " "))
-	case ".", "source":
-		s.source(first)
-	case "test", "[":
-		s.answer(s.test(s.asWritten(args), slices.DeleteFunc(slices.Clone(args), func(word string) bool { return word == "]" })))
-	case "read":
-		s.readLine(args)
-	case "echo":
-		s.echo(args)
-	case "printf":
-		out, err := s.work.Format(first, args[min(1, len(args)):])
-		if err != nil || first == "-v" {
-			return false
-		}
-		s.print(out)
-	default:
-		out, is := s.computed(name, args)
-		s.print(out)
-		return is
-	}
-	return true
-}
-
-// computed returns the output of a program that depends on its arguments and the pod alone.
-func (s *session) computed(name string, args []string) (out string, is bool) {
-	all := strings.Join(args, " ")
-	switch {
-	case !Known(all):
-	case name == "hostname":
-		_, domain, _ := strings.Cut(s.pod.FullName(), ".")
-		full := s.pod.FullName()
-		out, is = map[string]string{"": s.pod.hostname(), "-s": s.pod.Name, "-f": full, "--fqdn": full, "-d": domain, "-i": PodIP, "-I": PodIP}[all]
-	case name == "basename" && len(args) > 0:
-		out, is = strings.TrimSuffix(path.Base(args[0]), strings.Join(args[1:], "")), true
-	case name == "dirname" && len(args) == 1:
-		out, is = path.Dir(args[0]), true
-	case name == "expr":
-		if x, err := shell.ParseArithm(all); err == nil && x != nil {
-			n, err := s.work.Arithm(s.config(x), x)
-			out, is = strconv.Itoa(n), err == nil
-		}
-	case name == "seq" && len(args) > 0 && len(args) <= 2:
-		bounds := append([]string{"1"}, args...)[len(args)-1:]
-		from, wrong := strconv.Atoi(bounds[0])
-		to, err := strconv.Atoi(bounds[1])
-		var numbers []string
-		for n := from; n <= to && len(numbers) < mostTurns; n++ {
-			numbers = append(numbers, strconv.Itoa(n))
-		}
-		out, is = strings.Join(numbers, "\n"), wrong == nil && err == nil
-	}
-	if !is {
-		return "", false
-	}
-	return out + "\n", true
-}
-
-func (s *session) source(name string) {
-	if file, _ := s.files.Open(s.absolute(name)); file != nil && Known(file.Text) {
-		s.script(file.Text)
-	} else {
-		s.sourced = true
-		s.script(s.pod.Images[s.files.container.Name].Library)
-	}
-	if s.leaves == returns {
-		s.leaves = goesOn
-	}
-}
-
-func (s *session) echo(args []string) {
-	end, escapes := "\n", false
-	for len(args) > 0 && len(args[0]) > 1 && args[0][0] == '-' && strings.Trim(args[0][1:], "neE") == "" {
-		if strings.Contains(args[0], "n") {
-			end = ""
-		}
-		escapes, args = escapes || strings.Contains(args[0], "e"), args[1:]
-	}
-	line := strings.Join(args, " ")
-	if escapes {
-		line = strings.NewReplacer(`\n`, "\n", `\t`, "\t").Replace(line)
-	}
-	s.print(line + end)
-}
-
-func (s *session) readLine(args []string) {
-	line, rest, _ := strings.Cut(s.in, "\n")
-	s.answer(s.in != "")
-	s.in = rest
-	separators := cmp.Or(s.vars["IFS"].Str, " \t")
-	fields := strings.FieldsFunc(line, func(r rune) bool { return strings.ContainsRune(separators, r) })
-	options, names := split(args)
-	for i, name := range names {
-		switch {
-		case strings.Contains(options, "a"):
-			s.vars[name] = list(fields)
-		case !Known(line):
-			s.assign(name, Hidden)
-		case i == len(names)-1:
-			s.assign(name, strings.Join(fields[min(i, len(fields)):], separators[:1]))
-		default:
-			s.assign(name, strings.Join(fields[min(i, len(fields)):min(i+1, len(fields))], ""))
-		}
-	}
-}
-
-// split separates the letters of options from the other arguments.
-func split(args []string) (options string, operands []string) {
-	for _, word := range args {
-		if len(word) > 1 && word[0] == '-' {
-			if word[1] != '-' {
-				options += word[1:]
-			}
-		} else {
-			operands = append(operands, word)
-		}
-	}
-	return options, operands
 }

@@ -1,174 +1,98 @@
 package settings
 
 import (
-	"cmp"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
-	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
+
+	"statefulsim/scenarios/redact/secret"
+	"statefulsim/scenarios/software/shell"
 )
 
-// test decides the command test. whole tells its conditions from those of other commands.
-func (s *session) test(whole string, args []string) bool {
-	for _, join := range []string{"-o", "-a"} {
-		if at := slices.Index(args, join); at > 0 && len(args) > 3 {
-			if left := s.test(whole, args[:at]); left == (join == "-o") {
-				return left
-			}
-			return s.test(whole, args[at+1:])
-		}
-	}
-	holds, known := false, true
-	switch {
-	case len(args) > 1 && args[0] == "!":
-		return !s.test(whole, args[1:])
-	case len(args) == 1:
-		holds, known = s.unary("-n", args[0])
-	case len(args) == 2:
-		holds, known = s.unary(args[0], args[1])
-	case len(args) == 3:
-		holds, known = compare(args[0], args[1], args[2])
-	}
-	if !known {
-		return s.choices.decide(cmp.Or(fileTest(args), whole))
-	}
-	return holds
+// tester is the shell.State of a session. A condition on something unknown is decided by the way, under a name.
+type tester struct {
+	*session
+	command string // names the conditions of the command test
 }
 
+func (s *session) conditions(command string) shell.Conditions {
+	return shell.Conditions{Work: s.work, Words: expander{s}, State: tester{s, command}}
+}
+
+// test follows the command test. Hidden values all look alike, so a test of one is named by its text in the script.
+func (s *session) test(name string, args []string) {
+	command := strings.Join(args, " ")
+	known := Known(command)
+	if !known && s.calling != nil {
+		var written strings.Builder
+		_ = syntax.NewPrinter().Print(&written, s.calling) // a Builder does not fail
+		command = written.String()
+	}
+	holds, err := s.conditions(command).Test(name, args)
+	if closed := name == "test" || slices.Contains(args, "]"); err != nil && !known && closed {
+		holds, err = s.choices.decide(command), nil // a Hidden value may be any number of words
+	}
+	s.ended(shell.Status(holds, err))
+}
+
+func (t tester) guess(at syntax.Node, operator string, operands []string) bool {
+	if at != nil {
+		return t.decide(at)
+	}
+	return t.choices.decide(t.command + operator + strings.Join(operands, " "))
+}
+
+func (t tester) Guess(c shell.Comparison) (holds, guessed bool) {
+	known := Known(strings.Join(c.Operands, "")) && !secret.Obscures(c)
+	if len(c.Operands) == 1 { // a value with a known part is not empty
+		known = c.Operands[0] != Hidden
+	}
+	if known && !slices.ContainsFunc(c.Operands, func(name string) bool { return t.isHiddenNumber(c, name) }) {
+		return false, false
+	}
+	if c.Operator == shell.MatchesExpression {
+		t.Captured(slices.Repeat([]string{Hidden}, 9))
+	}
+	if c.Operator == shell.MatchesExpression || c.Operator == shell.MatchesPattern {
+		t.note(append([]string{"[["}, c.Operands...)...)
+	}
+	return t.guess(c.At, c.Operator, c.Operands), true
+}
+
+// isHiddenNumber reports whether an operand names a Hidden variable, as n can in [[ n -eq 0 ]].
+func (t tester) isHiddenNumber(c shell.Comparison, operand string) bool {
+	numeric := c.At != nil && len(c.Operands) == 2 && c.Operator[0] == '-'
+	return numeric && !Known(t.vars[operand].Str)
+}
+
+func (t tester) Captured(groups []string) { t.vars["BASH_REMATCH"] = shell.List(groups) }
+
+// exists begins the name of the condition that a file exists, so that each test of it has the same outcome in one way.
 const exists = "exists "
 
-// fileTest names the condition that a file exists, so that each test of it has the same outcome in one way. It is "" for other tests.
-func fileTest(args []string) string {
-	if len(args) == 2 && Known(args[1]) {
-		return exists + args[1]
+func (t tester) Inspect(at syntax.Node, operator string, operands ...string) (bool, error) {
+	operand := operands[0]
+	switch {
+	case operator == "-v":
+		return t.vars[operand].Set, nil
+	case operator == "-o":
+		option := t.Option(operand)
+		return option != nil && *option, nil
+	case operand == "":
+		return false, nil
+	case len(operands) > 1 || !Known(operand):
+		t.way.OnFiles = true
+		return t.guess(at, operator, operands), nil
 	}
-	return ""
-}
-
-// condition decides what stands in [[ ]].
-func (s *session) condition(x syntax.TestExpr) bool {
-	word := func(x syntax.TestExpr) *syntax.Word { w, _ := x.(*syntax.Word); return w }
-	holds, known := false, true
-	switch x := x.(type) {
-	case *syntax.Word:
-		holds, known = s.unary("-n", s.literal(x))
-	case *syntax.ParenTest:
-		return s.condition(x.X)
-	case *syntax.UnaryTest:
-		if x.Op == syntax.TsNot {
-			return !s.condition(x.X)
-		}
-		s.optional = x.Op == syntax.TsEmpStr || x.Op == syntax.TsNempStr
-		args := []string{x.Op.String(), s.literal(word(x.X))}
-		s.optional = false
-		if holds, known = s.unary(args[0], args[1]); !known {
-			return s.choices.decide(cmp.Or(fileTest(args), site(x)))
-		}
-	case *syntax.BinaryTest:
-		switch x.Op {
-		case syntax.AndTest:
-			return s.condition(x.X) && s.condition(x.Y)
-		case syntax.OrTest:
-			return s.condition(x.X) || s.condition(x.Y)
-		case syntax.TsMatch, syntax.TsMatchShort, syntax.TsNoMatch:
-			return s.matches(s.literal(word(x.X)), word(x.Y)) != (x.Op == syntax.TsNoMatch)
-		case syntax.TsReMatch:
-			holds, known = s.captures(s.literal(word(x.X)), s.literal(word(x.Y)))
-		default:
-			holds, known = compare(s.literal(word(x.X)), x.Op.String(), s.literal(word(x.Y)))
-		}
-	}
-	if !known {
-		return s.decide(x)
-	}
-	return holds
-}
-
-func (s *session) unary(operator, operand string) (holds, known bool) {
-	switch operator {
-	case "-n", "-z":
-		return (operand == "") == (operator == "-z"), operand != Hidden
-	case "-v":
-		return s.vars[operand].Set, true
-	}
-	if len(operator) != 2 && Known(operator) { // the first operand of a comparison was empty, which is an error
-		return false, true
-	}
-	name := s.absolute(operand)
-	file, unread := s.files.Open(name)
+	name := t.absolute(operand)
+	file, unread := t.files.Open(name)
 	switch {
 	case file != nil:
-		return operator != "-d" && (operator != "-s" || file.Text != ""), true
-	case s.files.isDir(name):
-		return operator != "-f", true
+		return operator != "-d" && (operator != "-s" || file.Text != ""), nil
+	case t.files.isDir(name):
+		return operator != "-f", nil
 	}
-	return false, unread == ""
-}
-
-func compare(left, operator, right string) (holds, known bool) {
-	if !Known(left + right) {
-		return false, false
-	}
-	a, _ := strconv.Atoi(strings.TrimSpace(left))
-	b, _ := strconv.Atoi(strings.TrimSpace(right))
-	holds, known = map[string]bool{
-		"=": left == right, "==": left == right, "!=": left != right, "<": left < right, ">": left > right,
-		"-eq": a == b, "-ne": a != b, "-lt": a < b, "-le": a <= b, "-gt": a > b, "-ge": a >= b,
-	}[operator]
-	return holds, known
-}
-
-// matches decides whether a value fits a pattern of the shell.
-func (s *session) matches(value string, w *syntax.Word) bool {
-	if w == nil {
-		return false
-	}
-	pattern, err := s.work.Pattern(s.config(w), w)
-	if pattern == "*" {
-		return true
-	}
-	if err == nil && Known(value+pattern) {
-		if expression, err := s.work.Expression(pattern, len(value)); err == nil {
-			is, _ := regexp.MatchString(expression, value)
-			return is
-		}
-	}
-	s.note("[[", value, pattern)
-	return s.decide(w)
-}
-
-// captures decides =~, and sets BASH_REMATCH.
-func (s *session) captures(value, expression string) (holds, known bool) {
-	pattern := s.compile(expression, len(value))
-	if pattern == nil || !Known(value) {
-		s.note("[[", value, expression)
-		s.vars["BASH_REMATCH"] = list(slices.Repeat([]string{Hidden}, 9))
-		return false, false
-	}
-	found := pattern.FindStringSubmatch(value)
-	s.vars["BASH_REMATCH"] = expand.Variable{Set: found != nil, Kind: expand.Indexed, List: found}
-	return found != nil, true
-}
-
-// compile returns a regular expression for a text of some length, or nil.
-func (s *session) compile(expression string, length int) *regexp.Regexp {
-	if !s.work.Matching(expression, length) {
-		return nil
-	}
-	pattern, _ := regexp.Compile(expression)
-	return pattern
-}
-
-// asWritten names the condition of a test. Hidden values all look alike, so a test of one is named by its text in the script.
-func (s *session) asWritten(args []string) string {
-	whole := strings.Join(args, " ")
-	if Known(whole) || s.calling == nil {
-		return whole
-	}
-	var written strings.Builder
-	_ = syntax.NewPrinter().Print(&written, s.calling) // a Builder does not fail
-	return written.String()
+	t.way.OnFiles = true
+	return unread != "" && t.choices.decide(exists+operand), nil
 }

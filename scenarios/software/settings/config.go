@@ -4,6 +4,8 @@
 // they run and the files that they leave. Where a condition cannot be decided it follows both branches, so the result is a list of ways.
 // Dialect.Read then parses the flags, variables and files of the server in one way, in the order in which the software applies them.
 //
+// This is the only reader of shell commands. Packages waits and handlers ask their questions with Pod.Try.
+//
 // The package knows no software. Dialects come from package profile.
 package settings
 
@@ -93,6 +95,8 @@ type Config struct {
 	Named      bool // the command names the server's program
 
 	Way *Way
+
+	failure string // why the files that scripts have written may be unfinished, as a clause
 }
 
 // Normal returns the one spelling of a name: --election-timeout, ELECTION_TIMEOUT and election.timeout are the same setting.
@@ -125,10 +129,15 @@ func (c *Config) Get(names ...string) Fact {
 	if len(all) == 0 {
 		return c.absent(normals(names))
 	}
-	return all[len(all)-1].fact()
+	return c.fact(all[len(all)-1])
 }
 
-func (e Entry) fact() Fact {
+func (c *Config) fact(e Entry) Fact {
+	if c.failure != "" && e.From.Via == ViaFile {
+		if file, _ := c.Way.Files.Open(e.From.Name); file != nil && file.written {
+			return Fact{Value: e.Value, Ground: Unknown, From: e.From, Why: c.failure}
+		}
+	}
 	if !Known(e.Value) {
 		return Fact{Value: e.Value, Ground: Unknown, From: e.From, Why: "its value is known only when the pod runs"}
 	}
@@ -182,7 +191,7 @@ func (c *Config) Label(block string) Fact {
 	}
 	last := all[len(all)-1]
 	last.Value, _, _ = strings.Cut(last.Key, ".")
-	return last.fact()
+	return c.fact(last)
 }
 
 // On reads a value that is yes or no, in the spellings of any software. known is false if it is neither.

@@ -98,7 +98,11 @@ func (d *Dialect) Read(w *Way) *Config {
 	entrypoint := !named || len(args) < len(command.Words)-1 && command.Program() != "java"
 	r := reader{Config: &Config{Args: args, Env: command.Env, Entrypoint: entrypoint, Named: named, Way: w}, container: command.Container}
 	if w.Cut {
-		r.gap("its start script is too large to be followed")
+		r.gap("its start script is too large to be followed, or has a syntax error")
+	}
+	if afterServer := named && w.Failed == command.Container; w.Failed != "" && !afterServer {
+		r.failure = "the script of the container " + w.Failed + " ends with an error when sim reads it"
+		r.gap(r.failure)
 	}
 	sources := slices.DeleteFunc(slices.Clone(d.Sources), func(s Source) bool {
 		return s.Entrypoint && !entrypoint || slices.ContainsFunc(s.Unless, func(pattern string) bool { return w.Files.Glob(pattern) != nil })

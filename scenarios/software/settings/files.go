@@ -7,12 +7,16 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/scenarios/redact/secret"
 )
 
 // File is one that the manifests mount or their scripts write.
 type File struct {
 	Text string
 	From Origin
+
+	written bool // by a script
 }
 
 // place is where a file lies, whatever path a container sees it at.
@@ -77,7 +81,8 @@ func (d disks) project(p *Pod, volume string, ref Ref, items []corev1.KeyToPath)
 	}
 	for _, item := range items {
 		if text, has := data[item.Key]; has {
-			d.files[place{Volume: volume, Path: path.Join("/", item.Path)}] = &File{text, Origin{Object: ref, Key: item.Key}}
+			at := place{Volume: volume, Path: path.Join("/", item.Path)}
+			d.files[at] = &File{Text: text, From: Origin{Object: ref, Key: item.Key}}
 		}
 	}
 }
@@ -90,6 +95,9 @@ type View struct {
 	container *corev1.Container
 	env       Env
 }
+
+// Mounted returns the files that a container has before anything runs.
+func (p *Pod) Mounted(c *corev1.Container) View { return View{p.mounted(), c, p.Env(c)} }
 
 // rooted returns a path as a clean and absolute one. Most are that already, and cost no copy.
 func rooted(file string) string {
@@ -132,6 +140,8 @@ func (v View) Open(file string) (_ *File, unread string) {
 		return f, ""
 	case !Known(file):
 		return nil, "has a name that is known only when the pod runs"
+	case secret.HasStandIn(file):
+		return nil, "has a name that sim has masked as a secret"
 	case at.Volume == "":
 		return nil, inImage
 	}

@@ -35,6 +35,7 @@ type Pod struct {
 type Reply struct {
 	Prints string `yaml:"prints"` // what the command writes to its output
 	Status int    `yaml:"status"` // the exit status of the command
+	Hangs  bool   `yaml:"-"`      // the command never ends
 }
 
 // Image is what an image adds to a container.
@@ -44,6 +45,7 @@ type Image struct {
 	Args    []string          `yaml:"args"`    // its CMD, which counts if the container has neither command nor args
 	Bare    bool              `yaml:"bare"`    // it ships no config files, so an optional one is there only if the pod mounts it
 	Shell   string            `yaml:"shell"`   // the first argument with which its entrypoint passes the others to sh
+	Stock   bool              `yaml:"-"`       // it is a well-known public image, so it has no files of the user
 	Lacks   []string          `yaml:"-"`       // the interpreters that it is known not to have
 }
 

@@ -22,11 +22,16 @@ type run struct {
 	files   View
 	depth   int // of functions and scripts
 	naps    int // how often it has slept
+
+	trial      *Trial // nil unless the way is one of a trial
+	replied    int    // how many commands have got one of the Replies
+	jobStalled bool   // a command in the background never ends
 }
 
 // session is a shell that is followed without being run: it takes no time, and starts nothing.
 type session struct {
 	*run
+	shell.Options
 	vars      map[string]expand.Variable
 	exported  *Env // what commands get; nil after a change
 	functions map[string]*syntax.Stmt
@@ -36,17 +41,21 @@ type session struct {
 	out       *strings.Builder
 	locals    *[]func() // what the end of the present function undoes
 
-	status    int
-	undecided string           // the condition that stands for the status, if that is not known
-	failed    string           // that condition, once it is decided to have failed
-	calling   *syntax.CallExpr // the present command
-	leaves    leaving
-	errexit   bool
-	sourced   bool // it has loaded a file that cannot be read, which may have set variables
-	optional  bool // the present word is only tested for being empty
-	blurred   bool // the present word has used a Hidden value
+	status      int
+	undecided   string           // the condition that stands for the status, if that is not known
+	failed      string           // that condition, once it is decided to have failed
+	calling     *syntax.CallExpr // the present command
+	leaves      leaving
+	levels      int            // how many loops break or continue leaves
+	loops       int            // around the present command
+	posix       bool           // the shell is not bash
+	piped       bool           // its input is the output of another command
+	substituted bool           // a $(…) has run in the present command
+	sourced     bool           // it has loaded a file that cannot be read, which may have set variables
+	optional    []*syntax.Word // the words of the present condition that are only tested for being empty
+	blurred     bool           // the present word has used a Hidden value
 
-	tested, repeated, stays bool // as in Command
+	tested, repeated, stays, background bool // as in Command
 }
 
 // leaving says what a script skips.
@@ -134,7 +143,15 @@ func (s *session) exactStatus() int {
 // script follows a text.
 func (s *session) script(text string) {
 	if s.depth++; s.work.Holds(s.depth < 50, shell.TooNested) {
-		s.statements(s.work.Read(text).Stmts)
+		file, err := s.work.Read(text)
+		s.statements(file.Stmts)
+		switch isOneCommand := !strings.ContainsAny(text, "\n;&|") && s.work.Excess == ""; {
+		case err == nil || s.leaves != goesOn:
+		case isOneCommand: // scenarios may describe in a sentence what a container does
+			s.unknown([]string{text})
+		default:
+			s.way.Cut = true
+		}
 	}
 	s.depth--
 }
@@ -156,14 +173,15 @@ func (s *session) holds(list ...*syntax.Stmt) bool {
 }
 
 func (s *session) statement(st *syntax.Stmt) {
-	if !s.work.Spend(shell.Step) {
+	if !s.work.Spend(shell.Step) || s.way.Stalled {
 		s.leaves = exits
 		return
 	}
 	if st.Background {
 		front, in := *st, s.subshell()
-		front.Background, in.stays = false, true
+		front.Background, in.stays, in.background = false, true, true
 		in.statement(&front)
+		s.jobStalled, s.way.Stalled = s.jobStalled || s.way.Stalled, false
 		s.ended(0)
 		return
 	}
@@ -172,26 +190,39 @@ func (s *session) statement(st *syntax.Stmt) {
 	s.command(st.Cmd)
 	s.tested = tested
 	restore()
-	_, simple := st.Cmd.(*syntax.CallExpr)
 	switch {
+	case s.way.Stalled:
+		s.leaves = exits
 	case s.leaves != goesOn:
 	case st.Negated:
 		s.answer(!s.succeeded())
-	case simple && s.errexit && !tested && s.status != 0:
+	case s.Errexit && !tested && s.status != 0 && failsItself(st.Cmd):
 		s.leaves = exits
 	}
+}
+
+// failsItself reports whether set -e looks at the status of a command, and not only at the commands inside it.
+func failsItself(c syntax.Command) bool {
+	switch c := c.(type) {
+	case nil, *syntax.CallExpr, *syntax.Subshell, *syntax.TestClause:
+		return true
+	case *syntax.BinaryCmd:
+		return c.Op == syntax.Pipe || c.Op == syntax.PipeAll
+	}
+	return false
 }
 
 // redirect applies redirections, and returns what ends them.
 func (s *session) redirect(all []*syntax.Redirect) func() {
 	in, out := s.in, s.out
-	var file string
+	var file, address string
 	var appends bool
 	var connected *syntax.Redirect
 	for _, r := range all {
 		switch standard := r.N == nil || r.N.Value == "1"; {
 		case connects(r):
-			s.note(s.literal(r.Word))
+			address = s.literal(r.Word)
+			s.note(address)
 			connected, s.in, s.out = r, Hidden, &strings.Builder{}
 		case r.Op == syntax.Hdoc || r.Op == syntax.DashHdoc:
 			s.in, _ = s.work.HereDocument(s.config(r), r)
@@ -205,11 +236,16 @@ func (s *session) redirect(all []*syntax.Redirect) func() {
 			file, appends, s.out = s.literal(r.Word), r.Op == syntax.AppOut || r.Op == syntax.AppAll, &strings.Builder{}
 		}
 	}
+	redirectsInput := s.in != in // otherwise what read consumes stays consumed
 	return func() {
 		if file != "" {
 			s.store(file, File{Text: s.out.String()}, appends)
 		}
-		if s.in, s.out = in, out; connected != nil {
+		s.out = out
+		if redirectsInput {
+			s.in = in
+		}
+		if connected != nil && !s.reply(address) {
 			s.status, s.undecided = 0, site(connected)
 		}
 	}
@@ -222,12 +258,15 @@ func connects(r *syntax.Redirect) bool {
 		parts = quoted.Parts
 	}
 	start, is := parts[0].(*syntax.Lit)
-	return is && strings.HasPrefix(start.Value, "/dev/tcp/")
+	return is && strings.HasPrefix(start.Value, Connection)
 }
 
 // note adds to the commands what the shell does by itself: a comparison with a Hidden value, or a connection.
 func (s *session) note(words ...string) {
-	s.way.Commands = append(s.way.Commands, Command{Container: s.files.container.Name, Words: words, Env: s.environment(), Builtin: true, Tested: true})
+	s.way.Commands = append(s.way.Commands, Command{
+		Container: s.files.container.Name, Words: words, Env: s.environment(),
+		Builtin: true, Tested: true, Background: s.background,
+	})
 }
 
 func (s *session) command(c syntax.Command) {
@@ -259,7 +298,9 @@ func (s *session) command(c syntax.Command) {
 	case *syntax.ForClause:
 		s.each(c)
 	case *syntax.CaseClause:
-		s.match(c)
+		body, _ := s.conditions("").Case(c) // a word that cannot be expanded is Hidden
+		s.ended(0)
+		s.statements(body)
 	case *syntax.FuncDecl:
 		s.functions[c.Name.Value] = c.Body
 	case *syntax.TimeClause:
@@ -272,10 +313,11 @@ func (s *session) command(c syntax.Command) {
 		s.answer(s.calculate(c.X))
 	case *syntax.LetClause:
 		for _, x := range c.Exprs {
-			s.calculate(x)
+			s.answer(s.calculate(x))
 		}
 	case *syntax.TestClause:
-		s.answer(s.condition(c.X))
+		s.optional = testedForEmpty(c)
+		s.ended(shell.Status(s.conditions("").Extended(c.X)))
 	}
 }
 
@@ -289,68 +331,11 @@ func (s *session) binary(c *syntax.BinaryCmd) {
 	left, right := s.subshell(), s.subshell()
 	left.out = &strings.Builder{}
 	left.statement(c.X)
-	right.in = left.out.String()
+	right.in, right.piped = left.out.String(), true
 	right.statement(c.Y)
 	s.take(right)
-}
-
-// mostTurns is how often a loop is followed. Scripts count members in loops, and attempts: the latter are all alike.
-const mostTurns = 32
-
-// loop follows a body while next returns true. A turn that sleeps is the last, and so is one that meets an undecided condition if the
-// loop waits: the next would do the same.
-func (s *session) loop(body []*syntax.Stmt, waits bool, next func() bool) {
-	for range mostTurns {
-		asked, naps := s.choices.asked, s.naps
-		if !next() || s.leaves != goesOn {
-			break
-		}
-		if s.statements(body); s.leaves == continues {
-			s.leaves = goesOn
-		}
-		if s.leaves != goesOn || s.naps > naps || waits && s.choices.asked > asked {
-			break
-		}
-	}
-	if s.leaves <= breaks {
-		s.leaves = goesOn
-		s.ended(0)
-	}
-}
-
-func (s *session) each(c *syntax.ForClause) {
-	switch loop := c.Loop.(type) {
-	case *syntax.WordIter:
-		values := s.args[1:]
-		if loop.InPos.IsValid() {
-			values = s.globbed(s.fields(loop.Items...))
-		}
-		s.loop(c.Do, false, func() bool {
-			if len(values) == 0 {
-				return false
-			}
-			s.assign(loop.Name.Value, values[0])
-			values = values[1:]
-			return true
-		})
-	case *syntax.CStyleLoop:
-		step := loop.Init
-		s.loop(c.Do, true, func() bool {
-			s.calculate(step)
-			step = loop.Post
-			return loop.Cond == nil || s.calculate(loop.Cond)
-		})
-	}
-}
-
-func (s *session) match(c *syntax.CaseClause) {
-	value := s.literal(c.Word)
-	s.ended(0)
-	for _, item := range c.Items {
-		if slices.ContainsFunc(item.Patterns, func(pattern *syntax.Word) bool { return s.matches(value, pattern) }) {
-			s.statements(item.Stmts)
-			return
-		}
+	if s.Pipefail && right.status == 0 && left.status != 0 {
+		s.take(left)
 	}
 }
 

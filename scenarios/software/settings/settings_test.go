@@ -158,3 +158,40 @@ func TestAttempts(t *testing.T) {
 	require.Len(t, p.Starts("db"), 1)
 	require.Len(t, p.Attempts("db"), 2)
 }
+
+func TestStockImages(t *testing.T) {
+	for script, want := range map[string][]string{
+		`[ -d /mine ] && A=$(cat /mine/more/*); serve $A`:   {""},
+		`[ -d /etc/db ] && A=$(cat /etc/db/*); serve $A`:    {settings.Hidden, ""},
+		`fetch; [ -d /mine ] && A=$(cat /mine/*); serve $A`: {settings.Hidden, ""},
+	} {
+		p := running(t, script)
+		p.Images = map[string]settings.Image{"db": {Stock: true}}
+		require.Equal(t, want, served(p), script)
+	}
+}
+
+// A condition on the letters of a masked secret has both outcomes. One on its identity is decided.
+func TestMaskedValues(t *testing.T) {
+	both := []string{"yes", "no"}
+	for condition, want := range map[string][]string{
+		`[ -f /conf/$P.conf ]`: both, `[ $P = a ]`: both, `[[ $P == a* ]]`: both, `[ ${#P} -lt 4 ]`: both,
+		`(( P > 3 ))`: both, `echo $P | grep -q ^a`: both, `grep -q $P /conf/a.conf`: both,
+		`[ $P = redacted1 ]`: {"yes"}, `[ $P = redacted2 ]`: {"no"}, `[ x$P = x ]`: {"no"}, `[ -n "$P" ]`: {"yes"},
+	} {
+		require.Equal(t, want, served(running(t, "P=redacted1; if "+condition+"; then serve yes; else serve no; fi")), condition)
+	}
+}
+
+func TestFailedScriptGivesUnknownSettings(t *testing.T) {
+	d := settings.Dialect{Commands: []string{"serve"}, Sources: []settings.Source{
+		{Files: []string{"/data/db"}, Format: "properties"}, {Flags: "long"},
+	}}
+	const mounts = `volumeMounts: [{name: data, mountPath: /data}]`
+	p := podOf(t, `{initContainers: [{name: i, command: [sh, -ec, "echo a=1 >/data/db; false; echo b=1 >>/data/db"], `+
+		mounts+`}], containers: [{name: db, command: [serve, --c=1], `+mounts+`}]}`, nil)
+	config := d.Read(p.Starts("db")[0])
+	require.Equal(t, settings.Unknown, config.Get("a").Ground)
+	require.Equal(t, "the script of the container i ends with an error when sim reads it", config.Get("b").Why)
+	require.Equal(t, settings.Read, config.Get("c").Ground)
+}

@@ -11,67 +11,106 @@ import (
 	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
 
+	"statefulsim/scenarios/redact/secret"
 	"statefulsim/scenarios/software/shell"
 )
 
 // scope gives package expand the variables of a session.
 type scope struct {
 	*session
-	needed map[string]bool // the variables that the words use without a default
+	needed    map[string]bool // the variables that the words use without a default
+	dissected map[string]bool // those whose length or letters they use
 }
 
 // scopeOf returns the scope for a part of a script. A variable that is tested for being empty is a switch that the manifests may leave out.
 func (s *session) scopeOf(part syntax.Node) scope {
-	needed := map[string]bool{}
+	in := scope{session: s, needed: map[string]bool{}, dissected: map[string]bool{}}
+	word, _ := part.(*syntax.Word)
+	optional := slices.Contains(s.optional, word)
 	syntax.Walk(part, func(n syntax.Node) bool {
-		if p, is := n.(*syntax.ParamExp); is && p.Param != nil && p.Exp == nil && !s.optional {
-			needed[p.Param.Value] = true
+		if p, is := n.(*syntax.ParamExp); is && p.Param != nil {
+			if p.Exp == nil && !optional {
+				in.needed[p.Param.Value] = true
+			}
+			if p.Length || p.Slice != nil {
+				in.dissected[p.Param.Value] = true
+			}
 		}
 		return true
 	})
-	return scope{s, needed}
+	return in
 }
 
-func text(value string) expand.Variable {
-	return expand.Variable{Set: true, Kind: expand.String, Str: value}
+// testedForEmpty returns the operands of -n and -z in a command.
+func testedForEmpty(c syntax.Command) (words []*syntax.Word) {
+	if call, is := c.(*syntax.CallExpr); is {
+		if len(call.Args) > 2 && (call.Args[1].Lit() == "-n" || call.Args[1].Lit() == "-z") {
+			return call.Args
+		}
+		return nil
+	}
+	syntax.Walk(c, func(n syntax.Node) bool {
+		if test, is := n.(*syntax.UnaryTest); is && (test.Op == syntax.TsEmpStr || test.Op == syntax.TsNempStr) {
+			if word, is := test.X.(*syntax.Word); is {
+				words = append(words, word)
+			}
+		}
+		return true
+	})
+	return words
 }
 
 func (s scope) Get(name string) expand.Variable {
 	v, is := s.vars[name]
 	n, err := strconv.Atoi(name)
 	switch {
+	case s.dissected[name] && secret.HasStandIn(v.Str), !is && secret.IsStandIn(name): // arithmetic looks values up
+		v = shell.Text(Hidden)
 	case is:
+	case name == "IFS":
+		v = shell.Text(" \t\n")
+	case s.trial != nil && s.trial.AnyEnv && isConstant(name) && name != "PWD":
+		v = shell.Text(Hidden)
 	case name == "@" || name == "*":
-		v = list(s.args[1:])
+		v = shell.List(s.args[1:])
 	case name == "#":
-		v = text(strconv.Itoa(len(s.args) - 1))
+		v = shell.Text(strconv.Itoa(len(s.args) - 1))
 	case name == "?":
-		v = text(strconv.Itoa(s.exactStatus()))
+		v = shell.Text(strconv.Itoa(s.exactStatus()))
 	case err == nil && n >= 0 && n < len(s.args):
-		v = text(s.args[n])
+		v = shell.Text(s.args[n])
 	case name == "$" || name == "!" || name == "RANDOM" || name == "SECONDS":
-		v = text(Hidden)
+		v = shell.Text(Hidden)
 	case (s.sourced || s.files.env.Missing != nil) && isConstant(name) && s.needed[name]:
-		v = text(Hidden)
+		v = shell.Text(Hidden)
 	}
 	s.blurred = s.blurred || !Known(v.Str) || len(v.List) == 1 && !Known(v.List[0])
 	return v
 }
 
+// Set is for ${A:=b} and arithmetic.
 func (s scope) Set(name string, v expand.Variable) error {
+	if s.blurred && Known(v.Str) {
+		v = shell.Text(Hidden)
+	}
+	s.set(name, v)
+	return nil
+}
+
+func (s *session) set(name string, v expand.Variable) {
 	v.Exported = v.Exported || s.vars[name].Exported
-	if s.vars[name] = v; v.Exported {
+	if v.Exported {
 		s.exported = nil
 	}
-	return nil
+	s.vars[name] = v
 }
 
 func (scope) Each(func(string, expand.Variable) bool) {}
 
-func (s *session) assign(name, value string) { _ = scope{session: s}.Set(name, text(value)) }
+func (s *session) assign(name, value string) { s.set(name, shell.Text(value)) }
 
 func (s *session) export(name, value string) {
-	v := text(value)
+	v := shell.Text(value)
 	v.Exported = true
 	s.vars[name], s.exported = v, nil
 }
@@ -111,11 +150,13 @@ func (s *session) config(of syntax.Node) *expand.Config {
 		ProcSubst: func(*syntax.ProcSubst) (string, error) { return Hidden, nil },
 		CmdSubst: func(w io.Writer, c *syntax.CmdSubst) error {
 			in := s.subshell()
-			in.out = &strings.Builder{}
+			// Only sh passes set -e on.
+			in.out, in.Errexit = &strings.Builder{}, s.Errexit && s.posix
 			if in.statements(c.Stmts); len(c.Stmts) == 1 && c.Stmts[0].Cmd == nil && len(c.Stmts[0].Redirs) == 1 { // $(< file)
 				in.out.WriteString(s.read(s.literal(c.Stmts[0].Redirs[0].Word)).Text)
 			}
 			s.take(in)
+			s.substituted = true
 			s.blurred = s.blurred || !Known(in.out.String())
 			_, err := io.WriteString(w, in.out.String())
 			return err
@@ -128,6 +169,9 @@ func (s *session) fields(words ...*syntax.Word) (all []string) {
 	for _, w := range words {
 		s.blurred = false
 		fields, err := s.work.Fields(s.config(w), w)
+		if s.work.Excess == shell.TooManyWays { // {1..100000} counts attempts
+			s.work.Excess = ""
+		}
 		if err != nil || s.blurred && Known(strings.Join(fields, "")) {
 			fields = []string{Hidden}
 		}
@@ -173,52 +217,53 @@ func (s *session) absolute(file string) string {
 
 // calculate evaluates arithmetic, and reports whether the result is not 0.
 func (s *session) calculate(x syntax.ArithmExpr) bool {
-	if x == nil {
-		return false
-	}
-	s.blurred = false
-	n, err := s.work.Arithm(s.config(x), x)
-	if err != nil || s.blurred {
+	n, err := expander{s}.Arithm(x)
+	if x != nil && (err != nil || s.blurred) {
 		return s.decide(x)
 	}
 	return n != 0
 }
 
 func (s *session) assignment(a *syntax.Assign) {
-	name := a.Name.Value
-	old := s.vars[name]
-	switch {
-	case a.Array != nil:
-		var values []string
-		if a.Append {
-			values = slices.Clone(old.List)
-		}
-		for _, element := range a.Array.Elems {
-			if element.Value != nil {
-				values = append(values, s.fields(element.Value)...)
-			}
-		}
-		s.vars[name] = list(values)
-	case a.Index != nil:
-		s.vars[name] = list(append(slices.Clone(old.List), s.literal(a.Value)))
-	case a.Append:
-		s.assign(name, old.Str+s.literal(a.Value))
-	default:
-		s.assign(name, s.literal(a.Value))
+	v, err := s.work.Assigned(s.vars[a.Name.Value], a, expander{s})
+	if err != nil {
+		v = shell.Text(Hidden)
 	}
-	s.work.Spend(shell.Size(s.vars[name]))
+	s.set(a.Name.Value, v)
+	s.work.Spend(shell.Size(v))
+}
+
+// expander is the shell.Expander of a session.
+type expander struct{ *session }
+
+func (e expander) Literal(w *syntax.Word) (string, error)  { return e.literal(w), nil }
+func (e expander) Fields(w *syntax.Word) ([]string, error) { return e.fields(w), nil }
+
+func (e expander) Pattern(w *syntax.Word) (string, error) {
+	if pattern, err := e.work.Pattern(e.config(w), w); err == nil {
+		return pattern, nil
+	}
+	return Hidden, nil
+}
+
+func (e expander) Arithm(x syntax.ArithmExpr) (int, error) {
+	if x == nil {
+		return 0, nil
+	}
+	e.blurred = false
+	return e.work.Arithm(e.config(x), x)
 }
 
 // declare follows export, local, declare and readonly.
 func (s *session) declare(c *syntax.DeclClause) {
-	exports := c.Variant.Value == "export"
+	exports, keyed := c.Variant.Value == "export", false
 	for _, a := range c.Args {
 		if a.Name == nil { // an option, or NAME=VALUE in quotes
 			word := s.literal(a.Value)
 			if name, value, is := strings.Cut(word, "="); is && exports {
 				s.export(name, value)
 			}
-			exports = exports || word == "-x"
+			exports, keyed = exports || word == "-x", keyed || word == "-A"
 			continue
 		}
 		name := a.Name.Value
@@ -226,6 +271,9 @@ func (s *session) declare(c *syntax.DeclClause) {
 			if *s.locals = append(*s.locals, s.restoring(name)); a.Naked {
 				s.vars[name] = expand.Variable{}
 			}
+		}
+		if keyed {
+			s.vars[name] = expand.Variable{Kind: expand.Associative, Map: map[string]string{}}
 		}
 		if !a.Naked {
 			s.assignment(a)
@@ -241,10 +289,6 @@ func (s *session) declare(c *syntax.DeclClause) {
 func (s *session) child(args []string) *session {
 	in := s.subshell()
 	maps.DeleteFunc(in.vars, func(_ string, v expand.Variable) bool { return !v.Exported })
-	in.functions, in.args, in.errexit = map[string]*syntax.Stmt{}, args, false
+	in.functions, in.args, in.Options, in.loops = map[string]*syntax.Stmt{}, args, shell.Options{}, 0
 	return in
-}
-
-func list(values []string) expand.Variable {
-	return expand.Variable{Set: true, Kind: expand.Indexed, List: values}
 }

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -19,29 +20,52 @@ import (
 // ImageEntrypoint is the program of a container that has no command.
 const ImageEntrypoint = "(entrypoint)"
 
+// Connection begins the only word of a Command for a connection that bash opens by itself: /dev/tcp/HOST/PORT.
+const Connection = "/dev/tcp/"
+
 // Command is one that a container runs, with its variables expanded and without launchers such as exec or gosu.
 type Command struct {
-	Container string
-	Words     []string
-	Input     string // its standard input
-	Env       Env
-	Builtin   bool // its effect is followed, as that of cp or echo is
-	Stays     bool // it is run with exec or in the background, as servers are
-	Repeated  bool // it stands in a while or an until
-	Tested    bool // a condition depends on its status
+	Container  string
+	Words      []string
+	Input      string // its standard input
+	Env        Env
+	Builtin    bool // its effect is followed, as that of cp or echo is
+	Stays      bool // it is run with exec or in the background, as servers are
+	Repeated   bool // it stands in a while or an until
+	Tested     bool // a condition depends on its status
+	Background bool // it is run with &
+	Limited    bool // it is run by timeout
+	Endless    bool // in a Trial: the loop around it would never end in this way
 }
 
 // Program is the command's name without its directory.
 func (c *Command) Program() string { return path.Base(c.Words[0]) }
+
+// Line is the command's words with spaces between them.
+func (c *Command) Line() string { return strings.Join(c.Words, " ") }
+
+// OnlyPrints reports whether scripts run the program for its output alone.
+func (c *Command) OnlyPrints() bool { return slices.Contains(printers, c.Program()) }
 
 // Way is one course that a container's start can take.
 type Way struct {
 	Commands []Command // those of the init containers come first
 	Files    View      // at the end
 	Status   int       // with which it ends, if all that cannot be followed succeeds
-	Cut      bool      // a script went beyond a limit
+	Cut      bool      // a script has a syntax error, or went beyond a limit
 	Absent   []string  // the files that it takes to be missing, of those that may or may not be there
 	Missing  []Missing
+	Failed   string // the container that Status is from, unless that is 0
+	OnFiles  bool   // it reads or tests a file that the manifests do not have
+	Loads    bool   // it loads a script that they do not have
+
+	// The rest is for the ways of a Trial.
+	Slept    time.Duration
+	Stalled  bool          // it never ends, because a loop gets the same reply each time
+	TimedOut bool          // timeout has ended such a loop
+	Timeout  time.Duration // after this long, if that is known
+	Abridged bool          // not all turns of a loop were followed
+	Spins    bool          // an undecided condition would keep a loop going for ever; another way leaves it
 }
 
 // Missing is an interpreter that a container needs and its image lacks.
@@ -95,6 +119,7 @@ type follower struct {
 	command []string
 	failing bool // ways that end with an error count too
 	disks   disks
+	trial   *Trial
 }
 
 func (f *follower) fingerprint() [sha256.Size]byte {
@@ -104,7 +129,7 @@ func (f *follower) fingerprint() [sha256.Size]byte {
 	}
 	hash := sha256.New()
 	all := []any{f.pod.FullName(), f.pod.hostname(), f.pod.Namespace, f.pod.Images, f.pod.Replies, started, f.envs, f.command, f.failing, f.disks.unread}
-	if err := json.NewEncoder(hash).Encode(all); err != nil {
+	if err := json.NewEncoder(hash).Encode(append(all, f.trial)); err != nil {
 		panic(err) // all of it is plain data
 	}
 	byName := func(a, b place) int { return cmp.Or(cmp.Compare(a.Volume, b.Volume), cmp.Compare(a.Path, b.Path)) }
@@ -126,7 +151,7 @@ func remembered(key [sha256.Size]byte, follow func() []*Way) []*Way {
 	defer memo.Unlock()
 	ways, is := memo.ways[key]
 	if !is {
-		if memo.ways == nil || len(memo.ways) >= 512 {
+		if memo.ways == nil || len(memo.ways) >= 1024 {
 			memo.ways = map[[sha256.Size]byte][]*Way{}
 		}
 		ways = follow()
@@ -178,15 +203,15 @@ func (f *follower) way(c *choices, work *shell.Budget) *Way {
 	w, d := &Way{}, f.disks.clone()
 	for i, container := range f.chain {
 		w.Files = View{d, container, f.envs[i]}
-		s := newSession(&run{pod: f.pod, way: w, choices: c, work: work, files: w.Files})
+		s := newSession(&run{pod: f.pod, way: w, choices: c, work: work, files: w.Files, trial: f.trial})
 		first := len(w.Commands)
 		if f.command != nil {
 			s.execute(f.command)
 		} else {
 			s.begin(container)
 		}
-		if w.Status == 0 {
-			w.Status = s.status
+		if w.Status == 0 && s.status != 0 {
+			w.Status, w.Failed = s.status, container.Name
 		}
 		if i < len(f.chain)-1 && slices.ContainsFunc(w.Commands[first:], mayWrite) {
 			d.mayHaveWritten(f.pod, container)
@@ -197,7 +222,7 @@ func (f *follower) way(c *choices, work *shell.Budget) *Way {
 			w.Absent = append(w.Absent, file)
 		}
 	}
-	w.Cut = work.Excess != "" || work.Unread
+	w.Cut = w.Cut || work.Excess != ""
 	return w
 }
 
@@ -205,7 +230,7 @@ func (f *follower) way(c *choices, work *shell.Budget) *Way {
 var printers = strings.Fields("awk base64 cut date df dig dnsdomainname du getent grep head id ls nslookup pwd rev stat tail tr uname wc whoami")
 
 func mayWrite(c Command) bool {
-	return !c.Builtin && !c.Tested && !slices.Contains(printers, c.Program())
+	return !c.Builtin && !c.Tested && !c.OnlyPrints()
 }
 
 // mayHaveWritten notes that an init container has run a program that may have left files on the pod's own volumes.

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"regexp"
 	"regexp/syntax"
 
 	"mvdan.cc/sh/v3/pattern"
@@ -41,7 +42,7 @@ const (
 type Budget struct {
 	Left   int64
 	Excess Excess
-	Unread bool // a script was too long or too deep to be read
+	Unread bool // a script was too long or too deep for Commands
 	Output int  // the length of the longest output of a $(…) in the words at hand
 }
 
@@ -65,16 +66,20 @@ func (b *Budget) Holds(kept bool, otherwise Excess) bool {
 	return b.Excess == ""
 }
 
-// Matching spends what a regular expression can cost on a text of some length: each of its instructions may look at each byte.
-func (b *Budget) Matching(expression string, length int) bool {
+// Compile returns a regular expression, and spends what it can cost on a text of some length: each of its
+// instructions may look at each byte.
+func (b *Budget) Compile(expression string, length int) (*regexp.Regexp, error) {
 	if !b.SpendEach(len(expression), 64) {
-		return false
+		return nil, b.Excess
 	}
 	tree, err := syntax.Parse(expression, syntax.Perl)
 	if err != nil {
-		return true // it will not be used
+		return nil, err
 	}
-	return b.SpendEach(min(instructions(tree), 1<<30), length+64)
+	if !b.SpendEach(min(instructions(tree), 1<<30), length+64) {
+		return nil, b.Excess
+	}
+	return regexp.Compile(expression)
 }
 
 func instructions(r *syntax.Regexp) int {
@@ -85,14 +90,15 @@ func instructions(r *syntax.Regexp) int {
 	return n * max(r.Min, r.Max, 1)
 }
 
-// Expression returns the regular expression for a pattern of the shell, which is to be tried on a text of some length.
-func (b *Budget) Expression(glob string, length int) (string, error) {
+// Matches reports whether a text matches a pattern of the shell. A malformed pattern stands for itself.
+func (b *Budget) Matches(glob, text string) bool {
 	if !b.SpendEach(len(glob), 64+len(glob)/64) {
-		return "", b.Excess
+		return false
 	}
 	expression, err := pattern.Regexp(glob, pattern.EntireString)
-	if err == nil && !b.Matching(expression, length) {
-		return "", b.Excess
+	if err != nil {
+		return glob == text
 	}
-	return expression, err
+	compiled, err := b.Compile(expression, len(text))
+	return err == nil && compiled.MatchString(text)
 }

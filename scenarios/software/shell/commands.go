@@ -1,7 +1,10 @@
 package shell
 
 import (
+	"errors"
 	"io"
+	"path"
+	"slices"
 	"strings"
 
 	"mvdan.cc/sh/v3/expand"
@@ -17,12 +20,39 @@ type Command struct {
 	Fed   bool // it reads a file, a here-document or the output of another command
 }
 
-// Commands returns the commands of a script, those in functions and in $(…) included.
-func Commands(text string, vars Variables) []Command { return Reading().Commands(text, vars) }
+// Is reports whether the command runs one of some programs.
+func (c Command) Is(programs ...string) bool {
+	return len(c.Words) > 0 && slices.Contains(programs, path.Base(c.Words[0]))
+}
 
-// Commands does the same for one of several scripts.
+// Listed returns the commands that a container's command and args contain, whether they run or not, without launchers
+// and shells. Comments and quoted texts are no commands.
+func Listed(command, args []string) []Command {
+	return Reading().listed(Command{Words: slices.Concat(command, args)})
+}
+
+func (b *Budget) listed(c Command) (all []Command) {
+	c.Words = Innermost(c.Words)
+	if len(c.Words) == 0 {
+		return nil
+	}
+	if at := slices.Index(c.Words, "--"); c.Is("kubectl") && at > 0 {
+		return b.listed(Command{c.Words[at+1:], c.Fed})
+	}
+	run, _ := Invoked(c.Words)
+	if run.Text == "" {
+		return []Command{c}
+	}
+	for _, inner := range b.Commands(run.Text, func(string) (string, bool) { return "", false }) {
+		all = append(all, b.listed(Command{inner.Words, inner.Fed || c.Fed})...)
+	}
+	return all
+}
+
+// Commands returns the commands of a script, those in functions and in $(…) included.
 func (b *Budget) Commands(text string, vars Variables) (all []Command) {
-	file := b.Read(text)
+	file, err := b.Read(text)
+	b.Unread = b.Unread || errors.As(err, new(Excess))
 	fed := map[*syntax.Stmt]bool{}
 	syntax.Walk(file, func(n syntax.Node) bool {
 		switch n := n.(type) {
@@ -36,20 +66,11 @@ func (b *Budget) Commands(text string, vars Variables) (all []Command) {
 				fed[n] = fed[n] || r.Op == syntax.RdrIn || r.Op == syntax.Hdoc || r.Op == syntax.DashHdoc || r.Op == syntax.WordHdoc
 			}
 			if c, is := n.Cmd.(*syntax.CallExpr); is {
-				all = append(all, Command{Words: b.Texts(c.Args, vars, nil), Fed: fed[n]})
+				all = append(all, Command{Words: b.texts(c.Args, vars), Fed: fed[n]})
 			}
 		}
 		return true
 	})
-	return all
-}
-
-// Output returns the output of a command in $(…), if it is known.
-type Output func(*syntax.CmdSubst) (output string, known bool)
-
-// Texts returns the texts of words, as far as they are known without running a command.
-func (b *Budget) Texts(words []*syntax.Word, vars Variables, output Output) []string {
-	all, _ := b.Known(words, vars, output)
 	return all
 }
 
@@ -67,30 +88,12 @@ func Defaults[N syntax.Node](part ...N) map[string]bool {
 	return all
 }
 
-// Known returns the texts of words. known is false if they depend on a variable or a command that is not known, or go beyond a limit.
-func (b *Budget) Known(words []*syntax.Word, vars Variables, output Output) (all []string, known bool) {
-	known = true
-	defaults := map[string]bool{}
-	if b.Excess == "" {
-		defaults = Defaults(words...)
-	}
-	b.Output = 253 // what is known is the name of a pod or a namespace
+// texts returns the texts of words, as far as they are known without running a command.
+func (b *Budget) texts(words []*syntax.Word, vars Variables) (all []string) {
 	config := &expand.Config{
-		Env: environment(func(name string) (string, bool) {
-			value, is := vars(name)
-			known = known && (is || defaults[name] || name == "IFS" || name == "PWD")
-			return value, is
-		}),
-		CmdSubst: func(w io.Writer, c *syntax.CmdSubst) error {
-			text, is := "", false
-			if output != nil {
-				text, is = output(c)
-			}
-			known = known && is
-			_, err := io.WriteString(w, text)
-			return err
-		},
-		ProcSubst: func(*syntax.ProcSubst) (string, error) { known = false; return "", nil },
+		Env:       environment(vars),
+		CmdSubst:  func(io.Writer, *syntax.CmdSubst) error { return nil },
+		ProcSubst: func(*syntax.ProcSubst) (string, error) { return "", nil },
 	}
 	for _, w := range words {
 		before := b.Excess
@@ -101,23 +104,16 @@ func (b *Budget) Known(words []*syntax.Word, vars Variables, output Output) (all
 		if err != nil || len(fields) == 0 {
 			fields = []string{w.Lit()}
 		}
-		known = known && err == nil
 		all = append(all, fields...)
 	}
-	return all, known
+	return all
 }
 
 // environment makes variables readable for package expand.
 type environment Variables
 
-// Separator is between the elements of an array in a value.
-const Separator = "\x00"
-
 func (vars environment) Get(name string) expand.Variable {
 	value, known := vars(name)
-	if strings.Contains(value, Separator) {
-		return expand.Variable{Set: true, Kind: expand.Indexed, List: strings.Split(value, Separator)}
-	}
 	return expand.Variable{Set: known, Kind: expand.String, Str: value}
 }
 
@@ -135,4 +131,41 @@ func Leaves(part ...*syntax.Stmt) (is bool) {
 		})
 	}
 	return is
+}
+
+// Operators returns the offsets of the operators that separate and redirect the commands of a script, in order.
+func Operators(text string) (offsets []int) {
+	file, err := Parse(text)
+	if err != nil || strings.Contains(text, "\r") { // Parse drops those, which moves the offsets
+		return nil
+	}
+	syntax.Walk(file, func(n syntax.Node) bool {
+		var at syntax.Pos
+		switch n := n.(type) {
+		case *syntax.Stmt:
+			at = n.Semicolon
+		case *syntax.BinaryCmd:
+			at = n.OpPos
+		case *syntax.CaseItem:
+			at = n.OpPos
+		case *syntax.Subshell:
+			at = n.Rparen
+		case *syntax.CmdSubst:
+			at = n.Right
+		case *syntax.Redirect:
+			if n.Op != syntax.WordHdoc { // its word is data
+				at = n.OpPos
+			}
+		case *syntax.FuncDecl:
+			if end := int(n.Name.End().Offset()); n.Parens {
+				offsets = append(offsets, end+strings.IndexByte(text[end:], '('))
+			}
+		}
+		if at.IsValid() {
+			offsets = append(offsets, int(at.Offset()))
+		}
+		return true
+	})
+	slices.Sort(offsets)
+	return offsets
 }

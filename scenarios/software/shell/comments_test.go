@@ -17,18 +17,3 @@ func TestUncommented(t *testing.T) {
 		require.Equal(t, is, Uncommented(script), script)
 	}
 }
-
-// Only a condition counts whose error lets a script go on that was to fail.
-func TestUnclosed(t *testing.T) {
-	for script, word := range map[string]string{
-		`if [ "$a" != "PONG"]; then echo "$a"; exit 1; fi`:               `"PONG"]`,
-		`if [ "$a" != "X" ] && [ "$a" != "PONG"]; then exit 1; fi`:       `"PONG"]`,
-		`if [ "$a" != "X"] || [ "$a" != "PONG" ]; then exit 1; fi`:       "",
-		`if ! [ "$a" = "PONG"]; then exit 1; fi`:                         "",
-		`if [ "$a" = "PONG"]; then exit 0; fi; exit 1`:                   "",
-		`if [ "$a" != "PONG" ]; then exit 1; fi; [ "$a" != X] && exit 1`: "",
-		`if [[ "$a" != "PONG" ]]; then exit 1; fi`:                       "",
-	} {
-		require.Equal(t, word, Unclosed(script), script)
-	}
-}

@@ -1,5 +1,8 @@
-// Package shell reads the scripts of containers: it parses them, expands their words, and lists the commands that they contain, all within
-// limits. Package sim/internal/script runs them.
+// Package shell has the parts of a shell that need neither time nor files: it parses scripts, and evaluates words,
+// arithmetic, assignments, conditions and builtins, all within limits. Package texttools adds grep, sed and the like.
+//
+// Two packages put these parts together. Package settings reads a script without running it, and package
+// sim/internal/script runs the scripts of backup Jobs in virtual time.
 package shell
 
 import (
@@ -42,22 +45,24 @@ func parse(text string) tree {
 	return tree{file, first}
 }
 
-// Read returns the statements of a script that can be read within the budget.
-func (b *Budget) Read(text string) *syntax.File {
+// Read is Parse within the budget.
+func (b *Budget) Read(text string) (*syntax.File, error) {
 	if !b.SpendEach(len(text)+Step/4, 4) {
-		b.Unread = true
-		return &syntax.File{}
+		return &syntax.File{}, b.Excess
 	}
-	file, err := Parse(text)
-	b.Unread = b.Unread || errors.Is(err, TooLong) || errors.Is(err, TooNested)
-	return file
+	return Parse(text)
 }
 
-// ParseArithm parses what may stand in $(( )).
-func ParseArithm(text string) (syntax.ArithmExpr, error) {
+// parseArithm parses what may stand in $(( )).
+func (b *Budget) parseArithm(text string) (syntax.ArithmExpr, error) {
+	if !b.SpendEach(len(text), 2*Element) {
+		return nil, b.Excess
+	}
 	from := &shallow{Reader: strings.NewReader(text)}
 	x, err := syntax.NewParser().Arithmetic(from)
-	return x, from.check(x, err)
+	err = from.check(x, err)
+	b.Holds(!errors.Is(err, TooNested), TooNested)
+	return x, err
 }
 
 // shallow feeds the parser, which calls itself for each level of nesting, and would overflow Go's stack. It stops reading long before that, but

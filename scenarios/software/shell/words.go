@@ -8,6 +8,8 @@ import (
 
 	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
+
+	"statefulsim/controller/lazy"
 )
 
 // This file is the only way into package expand for what scripts contain: that package has no limits of its own but one for braces.
@@ -52,6 +54,15 @@ func (b *Budget) text(config *expand.Config, w *syntax.Word, of func(*expand.Con
 
 // Arithm is expand.Arithm within the budget.
 func (b *Budget) Arithm(config *expand.Config, x syntax.ArithmExpr) (int, error) {
+	if w, isWord := x.(*syntax.Word); isWord && w.Lit() == "" { // let "n = n + 1" has its expression in a text
+		text, err := b.Literal(config, w)
+		if err == nil {
+			x, err = b.parseArithm(text)
+		}
+		if err != nil {
+			return 0, err
+		}
+	}
 	return metered(b, config, func(m *meter) (int, error) {
 		if x == nil || !m.foresee(x, 1) {
 			return 0, nil
@@ -263,4 +274,27 @@ func (m *meter) longest(part syntax.WordPart, times int) float64 {
 		}
 	}
 	return float64(part.End().Offset()-part.Pos().Offset()) + 20 // a number, or its own text
+}
+
+var leadingTabs = lazy.Regexp(`(?m)^\t+`)
+
+// HereDocument returns the text of a here-document.
+func (b *Budget) HereDocument(config *expand.Config, r *syntax.Redirect) (string, error) {
+	if r.Hdoc == nil {
+		return "", nil
+	}
+	text := r.Hdoc.Lit()
+	if !b.Spend(len(text)) {
+		return "", b.Excess
+	}
+	if !slices.ContainsFunc(r.Word.Parts, func(p syntax.WordPart) bool { l, is := p.(*syntax.Lit); return !is || strings.Contains(l.Value, `\`) }) {
+		var err error
+		if text, err = b.text(config, r.Hdoc, expand.Document); err != nil {
+			return "", err
+		}
+	}
+	if r.Op == syntax.DashHdoc {
+		text = leadingTabs.ReplaceAllString(text, "")
+	}
+	return text, nil
 }

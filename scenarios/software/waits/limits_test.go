@@ -27,10 +27,10 @@ func TestReadingIsBounded(t *testing.T) {
 		strings.Repeat("echo "+strings.Repeat("{a,b}", 40)+"; ", 999),
 		strings.Repeat("( ", 400_000),
 	} {
-		require.Equal(t, "[db:5432]", fmt.Sprint(Of(containerOf(waiting+rest), Surroundings{}).For), rest[:30])
+		require.Equal(t, "[db:5432]", fmt.Sprint(of(containerOf(waiting+rest), Surroundings{}).For), rest[:30])
 	}
 	many := containerOf("for i in {1..100000}; do nc -z db 5432 && break; done; exit 1")
-	require.Equal(t, "[db:5432]", fmt.Sprint(Of(many, Surroundings{}).For))
+	require.Equal(t, "[db:5432]", fmt.Sprint(of(many, Surroundings{}).For))
 }
 
 func TestVariablesThatDouble(t *testing.T) {
@@ -39,7 +39,7 @@ func TestVariablesThatDouble(t *testing.T) {
 		c.Env = append(c.Env, corev1.EnvVar{Name: "A", Value: "$(A)$(A)"})
 	}
 	value, _ := Surroundings{}.Variables(c)("A")
-	require.Less(t, len(value), 2*longestArgument)
+	require.Less(t, len(value), 256<<10)
 }
 
 // No text makes a reader of scripts panic or hang, and taking out comments makes none longer.
@@ -55,11 +55,10 @@ func FuzzReading(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		around := Surroundings{Namespace: "shop", Pod: "db-1"}
-		Of(containerOf(text), around)
-		Needs(containerOf(text), around)
-		shell.Written(text)
-		shell.Unclosed(text)
-		shell.Commands(text, around.Variables(containerOf(text)))
+		of(containerOf(text), around)
+		needs(containerOf(text), around)
+		shell.Operators(text)
+		shell.Reading().Commands(text, around.Variables(containerOf(text)))
 		require.LessOrEqual(t, len(shell.Uncommented(text)), len(text))
 	})
 }

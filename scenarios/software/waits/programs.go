@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/software/settings"
+	"statefulsim/scenarios/software/shell"
 )
 
 // questions maps programs that succeed when a name resolves or a server answers to functions that return the address.
@@ -65,6 +67,9 @@ func fetched(arguments []string) []Address {
 		if found := serverOf(a); found != nil {
 			return found
 		}
+	}
+	if slices.Contains(plain(arguments, "HOdouw"), settings.Hidden) {
+		return address(settings.Hidden, "")
 	}
 	return nil
 }
@@ -125,7 +130,7 @@ func waitForIt(arguments []string) Wait {
 	}
 	w := Wait{GivesUp: 15 * time.Second}
 	if limit, has := option(arguments, "-t", "--timeout"); has {
-		w.GivesUp = seconds(limit)
+		w.GivesUp = shell.Duration(limit)
 	}
 	host, _ := option(arguments, "-h", "--host")
 	port, _ := option(arguments, "-p", "--port")
@@ -152,14 +157,20 @@ func dockerize(arguments []string) Wait {
 		case "wait":
 			w.For = append(w.For, serverOf(value)...)
 		case "timeout":
-			w.GivesUp = seconds(value)
+			w.GivesUp = shell.Duration(value)
 		}
 	}
 	return w
 }
 
-// address returns the address of a host and a port if both are valid.
+// address returns the address of a host and a port if both are valid. It is zero if one of them is Hidden.
 func address(host, port string) []Address {
+	if slices.Contains([]string{"127.0.0.1", "0.0.0.0", "::1"}, host) {
+		host = Local
+	}
+	if host != Local && !settings.Known(host+port) {
+		return []Address{{}}
+	}
 	if port != "" {
 		host += ":" + port
 	}

@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/software/settings"
 )
 
 // Of returns what a waiting command waits for, and nothing for a command that checks once or does something else.
@@ -68,16 +70,16 @@ func TestOf(t *testing.T) {
 				{Name: "INDEX", ValueFrom: &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{FieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}}},
 		}
 		around := Surroundings{Namespace: "shop", Pod: "db-0", ConfigMap: func(string) map[string]string { return map[string]string{"DB_HOST": "postgres"} }}
-		w := Of(c, around)
-		require.Equal(t, want, fmt.Sprint(w.For, " ", w.GivesUp), command)
+		w := of(c, around)
+		assert.Equal(t, want, fmt.Sprint(w.For, " ", w.GivesUp), command)
 	}
 }
 
 // A program that waits needs no shell.
 func TestOfAProgram(t *testing.T) {
-	w := Of(&corev1.Container{Command: []string{"dockerize"}, Args: []string{"-wait", "tcp://$(HOST):3306", "-timeout=2m"}, Env: []corev1.EnvVar{{Name: "HOST", Value: "mysql"}}}, Surroundings{})
+	w := of(&corev1.Container{Command: []string{"dockerize"}, Args: []string{"-wait", "tcp://$(HOST):3306", "-timeout=2m"}, Env: []corev1.EnvVar{{Name: "HOST", Value: "mysql"}}}, Surroundings{})
 	require.Equal(t, "[mysql:3306] 2m0s", fmt.Sprint(w.For, " ", w.GivesUp))
-	require.Empty(t, Of(&corev1.Container{}, Surroundings{}).For)
+	require.Empty(t, of(&corev1.Container{}, Surroundings{}).For)
 }
 
 func TestNames(t *testing.T) {
@@ -128,6 +130,61 @@ func TestNeeds(t *testing.T) {
 		`mongod & until mongosh localhost:27017; do sleep 1; done`:                                 "[]",
 		`pg_ctl -w start; psql -h localhost`:                                                       "[]",
 	} {
-		require.Equal(t, want, fmt.Sprint(Needs(&corev1.Container{Command: []string{"sh", "-c", command}}, Surroundings{Pod: "db-0"})), command)
+		assert.Equal(t, want, fmt.Sprint(needs(&corev1.Container{Command: []string{"sh", "-c", command}}, Surroundings{Pod: "db-0"})), command)
+	}
+}
+
+func podWith(c *corev1.Container, around Surroundings) *settings.Pod {
+	return around.With(&corev1.PodSpec{InitContainers: []corev1.Container{*c}})
+}
+
+func of(c *corev1.Container, around Surroundings) Result { return Of(podWith(c, around), c.Name) }
+
+func needs(c *corev1.Container, around Surroundings) []Address {
+	return Needs(podWith(c, around), c.Name, nil)
+}
+
+// However a script tells the first pod from the others, only the others wait.
+func TestOnlyLaterPodsWait(t *testing.T) {
+	for _, first := range []string{
+		`(( ${HOSTNAME##*-} < 1 ))`,
+		`i=${HOSTNAME##*-}; [[ i+1 -eq 1 ]]`,
+		`! let "${HOSTNAME##*-}"`,
+		`hostname | grep -q -e '-0$'`,
+		`[ "$(hostname | tr -dc 0-9)" = 0 -a -n "$HOSTNAME" ]`,
+		`IFS=- read -r _ i <<< "$HOSTNAME"; test "$(expr $i + 1)" -eq 1`,
+	} {
+		c := containerOf(first + " && exit; " + waiting)
+		assert.Zero(t, of(c, Surroundings{Pod: "log-0"}), first)
+		assert.Equal(t, "{{[db:5432] 0s} []}", fmt.Sprint(of(c, Surroundings{Pod: "log-2"})), first)
+	}
+}
+
+func TestLoopsOfAnyShape(t *testing.T) {
+	for script, want := range map[string]string{
+		`while :; do nc -z db 1; [ $? = 0 ] && break; sleep 1; done`:               "[db:1]",
+		`up=; while [ -z "$up" ]; do up=$(dig +short db); ((n++)); done`:           "[db]",
+		`until [ "$(curl -s http://db:1 | jq -r .state)" = up ]; do sleep 1; done`: "[db:1]",
+		`for ((i=0; i<2; i++)); do until host db-$i; do :; done; sleep 1; done`:    "[db-0 db-1]",
+		`for i in $(seq 99); do nc db 1 && break; [ $i = 99 ] && exit 1; done`:     "[db:1]",
+		`until nc db 1; do :; done & wait`:                                         "[db:1]",
+		`while :; do nc db 1 && echo up; sleep 9; done`:                            "[]",
+	} {
+		found := of(containerOf(script), Surroundings{})
+		assert.Equal(t, want, fmt.Sprint(found.For), script)
+		assert.Empty(t, found.Unknown, script)
+	}
+}
+
+func TestUnknownWaits(t *testing.T) {
+	db := Address{Host: "db", Port: 5432}
+	for script, want := range map[string]Unknown{
+		`am-i-first && exit; ` + waiting:                      {db, settings.Undecided},
+		`until nc db 5432 || ((++n > 500)); do sleep 1; done`: {db, settings.MayGoOn},
+		`until ourctl --server db:5432; do sleep 1; done`:     {db, settings.OtherProgram},
+		`until nc -z "$(discover)" 5432; do sleep 1; done`:    {Why: settings.HiddenValue},
+		`until nc -z db 5432; sleep 1; done`:                  {Why: settings.Unreadable},
+	} {
+		assert.Equal(t, Result{Unknown: []Unknown{want}}, of(containerOf(script), Surroundings{}), script)
 	}
 }

@@ -22,8 +22,8 @@ type awaited struct {
 func (s *subject) awaits() (is awaited) {
 	c := MainContainer(s.Set)
 	others, itself := s.looksForEach() || identity.Replicas(s.StatefulSet) > 1 && s.Stores() && s.holds(s.profile().Probes.LooksUpAll), false
-	by, around := s.governing(), waits.Surroundings{Namespace: s.Namespace, Pod: s.Pod(0), ConfigMap: s.Manifests.ConfigMap(s.Namespace)}
-	for _, address := range waits.BeforeServing(c, around).For {
+	by := s.governing()
+	for _, address := range waits.BeforeServing(s.pod(0), c.Name).Possible() {
 		for _, at := range address.Services(s.Namespace) {
 			service := s.Manifests.service(at.Namespace, at.Name)
 			if service == nil || service.Spec.ClusterIP != corev1.ClusterIPNone || !Selects(service, s.Set, "") {

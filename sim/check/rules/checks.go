@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/software/handlers"
 	"statefulsim/scenarios/software/profile"
 	"statefulsim/scenarios/software/profile/fact"
 	config "statefulsim/scenarios/software/settings"
@@ -164,14 +164,18 @@ func (s *subject) unread(p *corev1.Probe) bool {
 
 // answers reports whether a probe succeeds only if the server answers it. The kernel accepts the connection of a tcpSocket probe, and some
 // commands only look for the process.
-func answers(p *corev1.Probe) bool {
-	nothing, _ := scenarios.AsksNothing(p)
-	return p != nil && p.TCPSocket == nil && !nothing
+func (s *subject) answers(p *corev1.Probe) bool {
+	return p != nil && p.TCPSocket == nil && !s.notices(p).AsksNothing
+}
+
+// notices returns what a probe of the server notices in the simulation.
+func (s *subject) notices(p *corev1.Probe) handlers.Probe {
+	return handlers.ReadProbe(s.pod(0), MainContainer(s.Set), p)
 }
 
 // succeeds is when a probe of the server succeeds as it starts; "" is not known.
 func (s *subject) succeeds(p *corev1.Probe) profile.Moment {
-	if _, early := scenarios.AsksNothing(p); early || !s.recognised() && scenarios.AnswersEarly(p) {
+	if read := s.notices(p); read.Early && (read.AsksNothing || !s.recognised()) {
 		return profile.Early
 	}
 	if s.asksAnother(p) != "" || p.HTTPGet != nil && p.HTTPGet.Path == "/metrics" { // many show them from the beginning

@@ -6,14 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/software/profile/fact"
-	config "statefulsim/scenarios/software/settings"
-
 	corev1 "k8s.io/api/core/v1"
-	"mvdan.cc/sh/v3/syntax"
 
 	"statefulsim/scenarios/software/profile"
-	"statefulsim/scenarios/software/shell"
+	"statefulsim/scenarios/software/profile/fact"
+	config "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/check/software"
 )
 
@@ -104,63 +101,6 @@ func (m *Manifests) emptiedAtStart(s *Set) (found emptying, is bool) {
 		look(c, sub.hooked(c, postStart), emptying{path: at + "." + postStart, who: "the postStart hook of " + c.Name, each: true})
 	}
 	return found, is
-}
-
-// ConfigMap returns the data of the ConfigMaps of a namespace by their names.
-func (m *Manifests) ConfigMap(namespace string) func(string) map[string]string {
-	return func(name string) map[string]string {
-		for _, o := range m.Objects {
-			if config, is := o.Object.(*corev1.ConfigMap); is && config.Namespace == namespace && config.Name == name {
-				return config.Data
-			}
-		}
-		return nil
-	}
-}
-
-// script is what a command runs: the text behind sh -c, a file that a ConfigMap mounts, or the command itself.
-func (m *Manifests) script(s *Set, c *corev1.Container, words []string) string {
-	if len(words) == 0 {
-		return ""
-	}
-	file := words[0]
-	if run, is := shell.Invoked(words); is {
-		if run.Text != "" {
-			return run.Text
-		}
-		file = run.File
-	}
-	if text := m.file(s, c, file); text != "" {
-		return text
-	}
-	quoted := make([]string, len(words))
-	for i, word := range words {
-		quoted[i], _ = syntax.Quote(word, syntax.LangBash) // a word that cannot be written is left out
-	}
-	return strings.Join(quoted, " ")
-}
-
-// file is the text of a file that a container has from a ConfigMap; "" if it has none.
-func (m *Manifests) file(s *Set, c *corev1.Container, name string) string {
-	for _, mount := range c.VolumeMounts {
-		rest, below := strings.CutPrefix(path.Clean(name)+"/", path.Clean(mount.MountPath)+"/")
-		at := slices.IndexFunc(s.Spec.Template.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })
-		if !below || at < 0 {
-			continue
-		}
-		for _, o := range m.Objects {
-			from, is := settingsOf(o.Object)
-			if !is || o.Object.GetNamespace() != s.Namespace {
-				continue
-			}
-			for key, text := range from.data {
-				if file := fileOf(&s.Spec.Template.Spec.Volumes[at], &from, key); file != "" && file == path.Join(mount.SubPath, rest) {
-					return text
-				}
-			}
-		}
-	}
-	return ""
 }
 
 // holdsData reports whether a directory that a container sees has all data of the set's server.

@@ -12,11 +12,11 @@ import (
 // connections for a process that has stopped.
 func noLiveness(s *subject) []Spot {
 	c := MainContainer(s.Set)
-	if c == nil || s.profile().Probes.NoLiveness || answers(c.LivenessProbe) || livenessKillsStart(s) != nil { // whose fix is another startupProbe: one after the other
+	if c == nil || s.profile().Probes.NoLiveness || s.answers(c.LivenessProbe) || livenessKillsStart(s) != nil { // whose fix is another startupProbe: one after the other
 		return nil
 	}
 	ask := s.alive()
-	if answers(c.StartupProbe) && !s.needsMajority(c.StartupProbe) && s.excuse(c.StartupProbe) == nil && !s.unread(c.StartupProbe) {
+	if s.answers(c.StartupProbe) && !s.needsMajority(c.StartupProbe) && s.excuse(c.StartupProbe) == nil && !s.unread(c.StartupProbe) {
 		ask = c.StartupProbe
 	}
 	if ask != nil && ask.Exec != nil && ask.TimeoutSeconds < patientSeconds { // a server that is slow is not to be killed
@@ -40,7 +40,7 @@ func noLiveness(s *subject) []Spot {
 		}
 	}
 	switch start := c.StartupProbe; {
-	case answers(start):
+	case s.answers(start):
 	case start != nil && s.succeeds(start) == profile.Late: // it waits for the same, and stays
 		if patienceOf(start) < longestStart {
 			found.YAML += "\nstartupProbe:\n  " + longest(start)
@@ -67,7 +67,7 @@ func (s *subject) staysDown() []Spot {
 		Why:  "It closes its client port when it cannot write and reopens it only after a restart.",
 		heed: "A joining member opens the port only after it has copied its data: allow that much time in the startupProbe before you add members.",
 		YAML: s.probe("livenessProbe", s.connects(), "periodSeconds: 10", "failureThreshold: 6")}
-	if !answers(c.StartupProbe) {
+	if !s.answers(c.StartupProbe) {
 		found.YAML += "\n" + s.patient(s.connects())
 	}
 	return []Spot{found}
@@ -75,7 +75,7 @@ func (s *subject) staysDown() []Spot {
 
 func livenessUnderLoad(s *subject) []Spot {
 	c := MainContainer(s.Set)
-	if !s.profile().Probes.NoLiveness || !answers(c.LivenessProbe) {
+	if !s.profile().Probes.NoLiveness || !s.answers(c.LivenessProbe) {
 		return nil
 	}
 	return one(s.container()+".livenessProbe", "the livenessProbe of "+c.Name+" can restart "+s.profile().Name+" when it is only busy", "livenessProbe: null    # remove it")

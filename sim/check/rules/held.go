@@ -11,7 +11,6 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile"
 	"statefulsim/scenarios/software/profile/fact"
-	"statefulsim/scenarios/software/shell"
 	"statefulsim/scenarios/software/waits"
 )
 
@@ -82,11 +81,11 @@ func (s *subject) needsItself(one *step, pod int) string {
 		return ""
 	}
 	c := *one.in
-	c.Command, c.Args = one.words, nil
-	if run, _ := shell.Invoked(one.words); run.Text == "" { // a ConfigMap may have the script
-		c.Command = []string{"sh", "-c", s.Manifests.script(s.Set, one.in, one.words)}
+	var hook []string
+	if one.hook {
+		hook = one.words
 	}
-	for _, address := range waits.Needs(&c, waits.Surroundings{Namespace: s.Namespace, Pod: s.Pod(pod), ConfigMap: s.Manifests.ConfigMap(s.Namespace)}) {
+	for _, address := range waits.Needs(s.pod(pod), c.Name, hook) {
 		local := address.Host == waits.Local || address.Host == s.Pod(pod)
 		if local && !s.Spec.Template.Spec.HostNetwork && s.opensPort(one.before, address.Port) && !(one.hook && s.opensPort([]corev1.Container{c}, address.Port)) {
 			return fmt.Sprintf("%s needs an answer from %s, but the container that listens there is in the same pod and starts later", one.who, address)

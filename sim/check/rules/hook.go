@@ -2,13 +2,12 @@ package rules
 
 import (
 	"fmt"
-	"strconv"
-	"strings"
+
+	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/software/profile"
 	config "statefulsim/scenarios/software/settings"
-
-	corev1 "k8s.io/api/core/v1"
+	"statefulsim/scenarios/software/shell"
 )
 
 // hooked follows the command of a hook of a container, in a pod that has run before; nil if it has none that can run.
@@ -37,9 +36,10 @@ func (s *subject) pauses(c *corev1.Container) (seconds int64) {
 			if !run.Builtin && profile.Is(&run, ending...) && sum == 0 {
 				break
 			}
-			if run.Program() == "sleep" && len(run.Words) == 2 && !run.Repeated {
-				n, _ := strconv.ParseInt(strings.TrimSuffix(run.Words[1], "s"), 10, 32)
-				sum += n
+			if run.Program() == "sleep" && !run.Repeated && !run.Background {
+				if length := shell.Duration(run.Words[1:]...); length < shell.Forever {
+					sum += int64(length.Seconds())
+				}
 			}
 		}
 		if i == 0 || sum < seconds {

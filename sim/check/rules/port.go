@@ -6,15 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/scenarios/software/profile/fact"
-	config "statefulsim/scenarios/software/settings"
-
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
+	config "statefulsim/scenarios/software/settings"
 	"statefulsim/sim/check/software"
 )
 
@@ -211,7 +209,11 @@ func (s *subject) blankPort() string {
 // AnswersAlone reports whether the livenessProbe of a set asks a question that this program answers before it has read its data, and others only afterwards.
 func (m *Manifests) AnswersAlone(s *Set) bool {
 	c := MainContainer(s)
-	return c != nil && c.LivenessProbe != nil && c.LivenessProbe.TCPSocket == nil && !scenarios.AnswersEarly(c.LivenessProbe) && (&subject{s, m}).early(c.LivenessProbe)
+	if c == nil || c.LivenessProbe == nil || c.LivenessProbe.TCPSocket != nil {
+		return false
+	}
+	set := &subject{s, m}
+	return !set.notices(c.LivenessProbe).Early && set.early(c.LivenessProbe)
 }
 
 // Unsure reports whether nobody knows if a probe of the set's server fails while that recovers its data.

@@ -124,7 +124,7 @@ func askedPort(p *corev1.Probe) (field string, port intstr.IntOrString) {
 // the program, and it asks what makes them not Ready.
 func sameProbe(s *subject) []Spot {
 	c := MainContainer(s.Set)
-	if !s.Peers() || c == nil || !answers(c.LivenessProbe) || identity.Replicas(s.StatefulSet) < 2 {
+	if !s.Peers() || c == nil || !s.answers(c.LivenessProbe) || identity.Replicas(s.StatefulSet) < 2 {
 		return nil
 	}
 	if s.excuse(c.LivenessProbe) != nil || s.needs(c.LivenessProbe, profile.Everyone) != nil { // which are worse
@@ -169,7 +169,7 @@ func asLong(p *corev1.Probe) (settings []string) {
 func livenessAsReadiness(s *subject) []Spot {
 	const enough = time.Minute
 	c := MainContainer(s.Set)
-	if c == nil || !answers(c.LivenessProbe) || c.ReadinessProbe == nil || !s.asksSame(c.LivenessProbe, c.ReadinessProbe) {
+	if c == nil || !s.answers(c.LivenessProbe) || c.ReadinessProbe == nil || !s.asksSame(c.LivenessProbe, c.ReadinessProbe) {
 		return nil
 	}
 	kills, withholds := failing(c.LivenessProbe), failing(c.ReadinessProbe)

@@ -62,7 +62,7 @@ func withPath(p *corev1.Probe, path string) *corev1.Probe {
 func (s *subject) alive() *corev1.Probe {
 	offer, is := s.offered(profile.Lives), MainContainer(s.Set).ReadinessProbe
 	alone := !s.profile().Traits.NeedsOthers && !s.Stores() || identity.Replicas(s.StatefulSet) == 1
-	if !s.recognised() || !alone || !answers(is) || is.Exec == nil || isShell(is.Exec.Command) || len(profile.Distinct(s.ways(is))) != 1 {
+	if !s.recognised() || !alone || !s.answers(is) || is.Exec == nil || isShell(is.Exec.Command) || len(profile.Distinct(s.ways(is))) != 1 {
 		return offer
 	}
 	if s.asksAnother(is) != "" || !s.affords(is) || s.unread(is) || s.excuse(is) != nil {

@@ -151,7 +151,7 @@ func (s *subject) belongs() *corev1.Probe {
 // serves reports whether another probe of the server can be its readinessProbe, too: it succeeds only once the server serves, and does not
 // keep pods from being created for which it waits. A script may look for a primary that it has to end, or succeed with an error.
 func (s *subject) serves(p *corev1.Probe) bool {
-	if !answers(p) || s.excuse(p) != nil || s.early(p) {
+	if !s.answers(p) || s.excuse(p) != nil || s.early(p) {
 		return false
 	}
 	if p.Exec != nil && (s.unread(p) || s.succeeds(p) != profile.Late || s.check(p, asksForRole) != nil || !s.affords(p)) {

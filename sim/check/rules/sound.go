@@ -59,8 +59,7 @@ func (s *subject) meantCommand(c *corev1.Container, words []string) []string {
 }
 
 // MeanProbes writes the commands of the sets' probes as they were meant: with the variables that the kubelet does not fill in, since a fix for
-// what goes wrong in the cluster copies them, and with the check itself in place of a script that is content before the server has loaded
-// its data: the simulated kubelet reads no files.
+// what goes wrong in the cluster copies them.
 func (m *Manifests) MeanProbes(objects []scenarios.Manifest) {
 	in := &Manifests{Objects: objects, Software: m.Software}
 	for _, o := range objects {
@@ -85,10 +84,5 @@ func (s *subject) mean(p *corev1.Probe) {
 	}
 	if c := MainContainer(s.Set); s.emptied(command{"readinessProbe", p.Exec.Command}, c).YAML != "" {
 		p.Exec.Command = s.meantCommand(c, p.Exec.Command)
-	}
-	if m := s.check(p, func(m *profile.Match) bool { return m.Succeeds != "" }); m != nil && s.early(p) && !scenarios.AnswersEarly(p) {
-		if alone := executing(m.Words); scenarios.AnswersEarly(alone) {
-			p.Exec = alone.Exec
-		}
 	}
 }

@@ -294,7 +294,7 @@ func publishing(s *subject) *Spot {
 // quicker is a spot for a probe that takes longer than some time to give up.
 func (s *subject) quicker(name string, than time.Duration) *Spot {
 	p := probed(MainContainer(s.Set))[name]
-	if !answers(p) {
+	if !s.answers(p) {
 		return nil
 	}
 	takes := patienceOf(p) - time.Duration(p.InitialDelaySeconds)*time.Second

@@ -9,6 +9,7 @@ import (
 
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/software/profile"
 )
 
 var (
@@ -51,7 +52,13 @@ func (s *subject) mayListenNowhere() bool {
 	has := func(said, any []string) bool {
 		return slices.ContainsFunc(said, func(word string) bool { return slices.Contains(any, word) })
 	}
-	for _, said := range [][]string{words(modeOf(c), "-_"), words(slices.Concat(c.Command, c.Args), "/.:"), words([]string{s.Name}, "-_")} {
+	var command []string
+	for _, run := range profile.Distinct(s.pod(0).Starts(c.Name)) {
+		if run.Container == c.Name && !run.Builtin && !run.Tested {
+			command = append(command, run.Words...)
+		}
+	}
+	for _, said := range [][]string{words(modeOf(c), "-_"), words(command, "/.:"), words([]string{s.Name}, "-_")} {
 		if has(said, visited) {
 			return false
 		}

@@ -78,6 +78,7 @@ type Cluster struct {
 	Secrets    *redact.Table            // see secretsOf
 	costs      script.Costs             // of scripts
 	scripts    map[string]bool          // what the user has been told about scripts
+	used       map[string]bool          // the disks that a main container has run on
 
 	Network       *network.Network
 	controlPlane  network.Place // the place of the API server, the controllers, the scheduler and CoreDNS
@@ -114,6 +115,7 @@ func New(run *core.Run, s *scenarios.Scenario, net *network.Network, disks *volu
 	c := &Cluster{
 		Run: run, Scenario: s, observer: observer, Network: net, controlPlane: network.Place{Cluster: run.ClusterName, ControlPlane: true}, Disks: disks,
 		Secrets: secretsOf(s), Store: store.New(), MachineOf: map[string]*Machine{}, ordered: map[string]bool{}, Sandboxes: map[string]*Sandbox{}, Volumes: map[string]string{}, directories: map[string]string{}, Altered: map[store.Key]bool{}, scripts: map[string]bool{}, costs: script.Costs{}, owners: map[string]int64{}, Spoilt: map[string]int{},
+		used:    map[string]bool{},
 		rosters: map[store.Key]workload.Roster{}, orders: map[string][]order{}, pulseOf: map[string]*pulse{},
 		copied: map[string]time.Duration{}, snapshots: map[string]diskSnapshot{},
 	}

@@ -24,7 +24,8 @@ func (p *Process) endpoints(kind kubelet.ProbeKind) (asked []string, all bool) {
 	if p.Sandbox.Runs.Kind != scenarios.Raft || !p.ServesAddress() {
 		return nil, false
 	}
-	return scenarios.AsksEtcd(p.Sandbox.spec(p.Container), p.probe(kind))
+	etcd := p.notices(kind).Etcd
+	return slices.Clip(etcd.Asked), etcd.All
 }
 
 // missesMember reports whether a probe fails because one of the members that it asks does not answer.

@@ -3,13 +3,11 @@ package cluster
 import (
 	"fmt"
 	"path"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/addon/velero"
-	"statefulsim/controller/kubelet"
 	"statefulsim/sim/internal/script"
 	"statefulsim/sim/trace"
 	"statefulsim/volume"
@@ -29,19 +27,16 @@ func (h veleroHost) Exec(pod *corev1.Pod, container string, command []string) (t
 	if len(s.Processes[container].hangs) > 0 {
 		return velero.Forever, nil
 	}
-	words := strings.FieldsFunc(strings.Join(command, " "), func(r rune) bool { return strings.ContainsRune(" \t\n;&|()'\"", r) })
-	for i, word := range words {
-		switch {
-		case path.Base(word) == "fsfreeze" && i+2 < len(words):
-			err = s.freeze(container, words[i+1], words[i+2])
-		case path.Base(word) == "false", word == "exit" && i+1 < len(words) && words[i+1] != "0":
-			err = errExit
-		}
-		if err != nil {
-			break
+	hook := s.Processes[container].hook(command)
+	for _, c := range hook.Commands {
+		if c.Program() == "fsfreeze" && len(c.Words) > 2 && err == nil {
+			err = s.freeze(container, c.Words[1], c.Words[2])
 		}
 	}
-	return kubelet.Slept(command), err
+	if hook.Fails && err == nil {
+		err = errExit
+	}
+	return hook.Takes, err
 }
 
 // guest is a program that runs beside the process of a container, as with "kubectl exec". It sees what that process sees.

@@ -8,7 +8,6 @@ import (
 
 	"statefulsim/controller/kubelet"
 	"statefulsim/network"
-	"statefulsim/scenarios"
 	"statefulsim/sim/trace"
 )
 
@@ -83,8 +82,7 @@ func (p *Process) asksPort(kind kubelet.ProbeKind) bool {
 
 // asksNothing reports whether a probe only looks for the process, or for a file. Its command runs beside a process that hangs, and succeeds.
 func (p *Process) asksNothing(kind kubelet.ProbeKind) bool {
-	nothing, _ := scenarios.AsksNothing(p.probe(kind))
-	return nothing
+	return p.notices(kind).AsksNothing
 }
 
 // probe returns one of the container's probes; nil if it has none of that kind.

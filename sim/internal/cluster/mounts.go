@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"cmp"
 	"errors"
 	"path"
 	"path/filepath"
@@ -12,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
+	"statefulsim/scenarios"
 	"statefulsim/scenarios/software/waits"
 	"statefulsim/sim/internal/script"
 	"statefulsim/sim/internal/workload"
@@ -140,8 +140,9 @@ func (s *Sandbox) environment(container string) script.Environment {
 	}
 	e.Share = func(file string) string { return s.shareOf(container, file) }
 	e.Owners, e.Accounts, e.Partial = s.Machine.Cluster.owners, s.Machine.Cluster.accounts, s.lacksValues(spec)
+	env := s.surroundings().Env(spec)
 	for _, argument := range slices.Concat(spec.Command, spec.Args) {
-		e.Command = append(e.Command, waits.Expanded(argument, vars))
+		e.Command = append(e.Command, env.Expand(argument))
 	}
 	return e
 }
@@ -168,24 +169,19 @@ func (s *Sandbox) environmentsBeside(container string) (all []script.Environment
 	return all
 }
 
-// configFile returns the text of a file that a container mounts from a ConfigMap.
-func (s *Sandbox) configFile(container, file string) (string, bool) {
-	p := &Process{Sandbox: s, Container: container}
-	mount, below := p.mountOf(path.Clean("/" + file))
-	if mount == nil {
+// configFile returns the text of a file that a container mounts from a ConfigMap, or of a script from a Secret.
+func (s *Sandbox) configFile(container, name string) (string, bool) {
+	name = path.Clean("/" + name)
+	if v, _ := s.volumeAt(container, name); v == nil || v.ConfigMap == nil && v.Secret == nil && v.Projected == nil {
 		return "", false
 	}
-	key := cmp.Or(strings.TrimPrefix(below, "/"), mount.SubPath)
-	for i := range s.Pod.Spec.Volumes {
-		if v := &s.Pod.Spec.Volumes[i]; v.Name == mount.Name && v.ConfigMap != nil {
-			for _, item := range v.ConfigMap.Items {
-				if item.Path == key {
-					key = item.Key
-				}
-			}
-			text, is := s.surroundings().ConfigMap(v.ConfigMap.Name)[key]
-			return text, is
-		}
+	file, _ := s.forReader().Mounted(s.spec(container)).Open(name)
+	if file == nil {
+		return "", false
 	}
-	return "", false
+	isScript := strings.HasPrefix(file.Text, "#!") || path.Ext(name) == ".sh"
+	if file.From.Object.Kind == "Secret" && (!isScript || file.Text == scenarios.AssumedValue) {
+		return "", false
+	}
+	return file.Text, true
 }

@@ -8,7 +8,7 @@ import (
 	"statefulsim/controller/addon/velero"
 	"statefulsim/controller/kubelet"
 	"statefulsim/controller/store"
-	"statefulsim/scenarios"
+	"statefulsim/scenarios/software/handlers"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/internal/script"
 	"statefulsim/sim/internal/workload"
@@ -17,7 +17,8 @@ import (
 
 // Process is a running container. It implements kubelet.Process.
 type Process struct {
-	givenDir *string // the result of dataDir, which members ask for each second
+	givenDir *string                              // the result of dataDir, which members ask for each second
+	probes   map[kubelet.ProbeKind]handlers.Probe // as far as they were read
 
 	Program   workload.Program
 	Sandbox   *Sandbox
@@ -185,7 +186,7 @@ func (p *Process) early(kind kubelet.ProbeKind) error {
 		return nil
 	}
 	opens := p.Sandbox.Runs.OpensEarly && p.ServesAddress() && p.asksPort(kind)
-	if p.waits == nil && !p.absent && !p.warms(kind) && (opens || scenarios.AnswersEarly(p.probe(kind))) {
+	if p.waits == nil && !p.absent && !p.warms(kind) && (opens || p.passesEarly(kind)) {
 		return nil
 	}
 	return trace.ErrStarting

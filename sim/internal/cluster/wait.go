@@ -28,7 +28,12 @@ type wait struct {
 
 // await calls then once everything that the process waits for is available. If that is nothing, it calls then at once.
 func (p *Process) await(then func()) {
-	is := p.Sandbox.waits(p.Container)
+	is := p.awaited()
+	if !p.Sandbox.initContainer(p.Container) {
+		for _, disk := range p.Sandbox.Volumes {
+			p.cluster().used[disk] = true
+		}
+	}
 	if len(is.For) == 0 {
 		then()
 		return
@@ -45,13 +50,19 @@ func (p *Process) await(then func()) {
 	w.try()
 }
 
-// waits returns what a container waits for: as set in the scenario, or for an init container or a Job's container according to its command. A script that
+// awaited returns what a container waits for: as set in the scenario, or for an init container or a Job's container according to its command. A script that
 // copies or restores a database waits by itself.
-func (s *Sandbox) waits(container string) (w waits.Wait) {
+func (p *Process) awaited() (w waits.Wait) {
+	s, container := p.Sandbox, p.Container
 	if said, is := s.Runs.Waits[container]; is || !s.initContainer(container) && !(s.hasTask(container) && !isScript(s.Processes[container].Program)) {
 		return said
 	}
-	read := waits.Of(s.spec(container), s.surroundings())
+	read := waits.Of(s.forReader(), container)
+	for _, unknown := range read.Unknown {
+		if unknown.For.Host == "" || p.cluster().serves(unknown.For, s.Pod.Namespace) {
+			p.tellGap(trace.ReasonSkipped, trace.Skipped{Why: unknown.String()})
+		}
+	}
 	w.GivesUp = read.GivesUp
 	for _, a := range read.For {
 		if s.Machine.Cluster.serves(a, s.Pod.Namespace) {

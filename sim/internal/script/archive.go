@@ -5,11 +5,13 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"statefulsim/scenarios/software/shell"
 )
 
 // lists reports whether pg_restore is only to print the table of contents of an archive.
 func (c *call) lists() bool {
-	given, _ := flags(c.args, valued["pg_restore"].short)
+	given, _ := shell.Getopt(c.args, valued["pg_restore"].short)
 	return has(given, "l", "--list")
 }
 

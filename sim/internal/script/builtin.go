@@ -7,19 +7,19 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
 
 	"statefulsim/scenarios/software/shell"
+	"statefulsim/scenarios/software/shell/texttools"
 )
 
 // builtins are the commands of the shell itself.
 func builtins() map[string]func(*call) {
 	succeeds := func(c *call) { c.done(stream{}, 0) }
 	return map[string]func(*call){
-		"echo": echo, "printf": printf, "test": test, "[": test, "read": read, "sleep": sleep,
+		"test": test, "[": test, "read": read, "sleep": sleep,
 		"true": succeeds, ":": succeeds, "false": func(c *call) { c.done(stream{}, 1) },
 		"umask": succeeds, "ulimit": succeeds, "shopt": shopt, "alias": succeeds, "hash": succeeds, "disown": succeeds,
 		"set": set, "unset": unset, "shift": shift, "exit": exit, "return": leave, "break": jump, "continue": jump,
@@ -31,47 +31,16 @@ func builtins() map[string]func(*call) {
 
 // set turns options on and off, and sets the arguments.
 func set(c *call) {
-	if rest, given := c.session.set(c.args); given {
+	if rest, given := c.session.Apply(c.args); given {
 		c.session.args, c.session.argsOpen = append([]string{c.session.args[0]}, rest...), c.open
 	}
 	c.done(stream{}, 0)
 }
 
-// set applies options such as -eu and -o pipefail. It returns the words behind them.
-func (s *session) set(args []string) (rest []string, given bool) {
-	for len(args) > 0 {
-		option := args[0]
-		if len(option) < 2 || option[0] != '-' && option[0] != '+' {
-			return args, true
-		}
-		args = args[1:]
-		if option == "--" {
-			return args, true
-		}
-		for _, letter := range option[1:] {
-			name := letters[letter]
-			if letter == 'o' && len(args) > 0 {
-				name, args = args[0], args[1:]
-			}
-			if o := s.option(name); o != nil {
-				*o = option[0] == '-'
-			}
-		}
-	}
-	return nil, false
-}
-
-// letters are the short names of options.
-var letters = map[rune]string{'e': "errexit", 'u': "nounset", 'f': "noglob", 'E': "errtrace"}
-
-func (s *session) option(name string) *bool {
-	return map[string]*bool{"errexit": &s.errexit, "nounset": &s.nounset, "pipefail": &s.pipefail, "noglob": &s.noglob, "errtrace": &s.errtrace, "nullglob": &s.nullglob}[name]
-}
-
 // shopt turns options of bash on and off.
 func shopt(c *call) {
 	for _, name := range operands(c.args) {
-		if o := c.session.option(name); o != nil {
+		if o := c.session.Option(name); o != nil {
 			*o = c.has("-s")
 		}
 	}
@@ -90,7 +59,7 @@ func command(c *call) {
 	var found strings.Builder
 	for _, name := range operands(c.args) {
 		if c.functions[name] == nil && !isBuiltin(name) {
-			c.session.guess = c.session.guess || tools[path.Base(name)] == nil
+			c.session.guess = c.session.guess || tools[path.Base(name)] == nil && !texttools.Has(path.Base(name))
 			name = path.Join("/usr/bin", path.Base(name))
 		}
 		found.WriteString(name + "\n")
@@ -134,19 +103,8 @@ func atoi(text string) int {
 	return n
 }
 
-// status returns the status that exit or return sets.
-func (c *call) newStatus() int {
-	if len(c.args) == 0 {
-		return c.session.status
-	}
-	if n, err := strconv.Atoi(c.args[0]); err == nil {
-		return n & 255
-	}
-	return 2
-}
-
 func exit(c *call) {
-	status := c.newStatus()
+	status := shell.ExitStatus(c.args, c.session.status)
 	guess := c.after && status == c.session.status || c.open || c.missed && len(c.args) > 0 && c.source != nil && c.source.Args[len(c.source.Args)-1].Lit() != ""
 	c.session.exit(status)
 	c.session.guess = guess
@@ -163,7 +121,7 @@ func leave(c *call) {
 		c.done(stream{}, 2)
 		return
 	}
-	status := c.newStatus()
+	status := shell.ExitStatus(c.args, c.session.status)
 	c.leaves = returns
 	c.done(stream{}, status)
 }
@@ -276,127 +234,35 @@ func wait(c *call) {
 }
 
 func sleep(c *call) {
-	length := time.Duration(0)
-	for _, text := range c.args {
-		if isForever(text) {
-			return
-		}
-		length = min(length+duration(text), longestTime)
+	if length := shell.Duration(c.args...); length < shell.Forever {
+		c.p.sleep(length, func() { c.done(stream{}, 0) })
 	}
-	c.p.sleep(length, func() { c.done(stream{}, 0) })
 }
 
-// duration returns what sleep and timeout take "30", "0.5" or "5m" for.
-func duration(text string) time.Duration {
-	unit := time.Second
-	if strings.HasSuffix(text, "d") {
-		unit = 24 * time.Hour
-	}
-	if n, err := strconv.ParseFloat(strings.TrimSuffix(text, "d"), 64); err == nil && n > 0 {
-		return time.Duration(min(n*float64(unit), float64(longestTime)))
-	}
-	d, _ := time.ParseDuration(text)
-	return min(max(d, 0), longestTime)
-}
-
-// longestTime is longer than any run, and does not overflow when it is added to the time.
-const longestTime = 100 * 365 * 24 * time.Hour
-
-func echo(c *call) {
-	args, end, escapes := c.args, "\n", false
-	for len(args) > 0 && len(args[0]) > 1 && args[0][0] == '-' && strings.Trim(args[0][1:], "neE") == "" {
-		if strings.Contains(args[0], "n") {
-			end = ""
-		}
-		escapes = strings.Contains(args[0], "e")
-		args = args[1:]
-	}
-	text := strings.Join(args, " ")
-	if escapes {
-		text, _, _ = expand.Format(&expand.Config{}, strings.ReplaceAll(text, "%", "%%"), nil)
-	}
-	c.say(text + end)
-}
-
-// printf repeats its format until all arguments are used.
-func printf(c *call) {
-	args, variable := c.args, ""
-	if len(args) > 2 && args[0] == "-v" {
-		variable, args = args[1], args[2:]
-	}
-	if len(args) > 0 && args[0] == "--" {
-		args = args[1:]
-	}
-	if len(args) == 0 {
-		c.done(stream{}, 2)
-		return
-	}
-	text, err := c.p.account().Format(args[0], args[1:])
-	if err != nil {
-		c.done(stream{data: []byte(text)}, 1)
-		return
-	}
-	if variable != "" {
-		c.assign(variable, text, c.open)
-		c.done(stream{}, 0)
-		return
-	}
-	c.say(text)
-}
-
-// read sets variables to the words of the next line, or an array with -a.
 func read(c *call) {
-	in := c.session.in
-	given, names := flags(c.args, "adinNptu")
-	end := "\n"
-	if by, has := given["d"]; has {
-		end = (by + "\x00")[:1]
+	data := c.session.in.data
+	if given, _ := shell.Getopt(c.args, "d"); !given.Has("d") { // a loop would copy all its input at each turn
+		line, _, _ := bytes.Cut(data, []byte("\n"))
+		data = data[:min(len(line)+1, len(data))]
 	}
-	first, rest, found := bytes.Cut(in.data, []byte(end))
-	if !c.p.holds(len(first) <= shell.MostText, shell.TooMuchText) || !c.p.spend(len(first), 4+len(c.value("IFS"))/64) {
-		return
+	if c.p.spend(len(data)/shell.Element, 1) {
+		c.consume(c.p.account().ReadLine(c.args, string(data), c.value("IFS")))
 	}
-	line := string(first)
-	in.data = rest
-	_, raw := given["r"]
-	config := &expand.Config{Env: expand.FuncEnviron(c.value)}
-	if array := given["a"]; array != "" {
-		c.vars[array] = variable{list(expand.ReadFields(config, line, -1, raw)), in.unknown}
-		c.done(stream{}, boolean(!found))
-		return
-	}
-	if len(names) == 0 {
-		names = []string{"REPLY"}
-	}
-	values := expand.ReadFields(config, line, len(names), raw)
-	for i, name := range names {
-		value := ""
-		if i < len(values) {
-			value = values[i]
-		}
-		c.assign(name, value, in.unknown)
-	}
-	c.done(stream{}, boolean(!found))
 }
 
-// readLines is mapfile: it sets an array to the lines that it reads.
-func readLines(c *call) {
-	given, names := flags(c.args, "dnOsuCc")
-	if len(names) == 0 {
-		names = []string{"MAPFILE"}
-	}
-	if !c.p.holds(len(c.session.in.data) <= shell.MostText, shell.TooMuchText) || !c.p.spend(len(c.session.in.data), shell.Element) {
+func readLines(c *call) { c.consume(c.p.account().ReadLines(c.args, string(c.session.in.data))) }
+
+// consume ends a command that sets variables from its standard input.
+func (c *call) consume(read shell.Input) {
+	if !c.p.affords(true) {
 		return
 	}
-	var lines []string
-	for line := range strings.Lines(string(c.session.in.data)) {
-		if _, trims := given["t"]; trims {
-			line = strings.TrimSuffix(line, "\n")
-		}
-		lines = append(lines, line)
+	in := c.session.in
+	in.data = in.data[read.Used:]
+	for name, value := range read.Vars {
+		c.vars[name] = variable{value, in.unknown}
 	}
-	c.vars[names[0]] = variable{list(lines), c.session.in.unknown}
-	c.done(stream{}, 0)
+	c.done(stream{}, read.Status)
 }
 
 // nextOption is getopts: it takes the next option from the arguments. OPTIND says which that is, and a letter may be one of several behind a dash.
@@ -473,7 +339,7 @@ func (s *session) declare(d *syntax.DeclClause, then func()) {
 				}
 				s.p.unread = s.p.unread || !strings.HasPrefix(option, "-")                                                                         // export $(cat FILE)
 				if name, value, is := strings.Cut(option, "="); is && syntax.ValidName(name) && d.Variant.Value == "export" && isQuoted(a.Value) { // export "$name=$value"
-					e.set[name] = text(value)
+					e.set[name] = shell.Text(value)
 				}
 				array = array || strings.HasPrefix(option, "-") && strings.Contains(option, "A")
 				functions = functions || option == "-f" && d.Variant.Value == "export" || option == "-fx" || option == "-xf"
@@ -481,7 +347,7 @@ func (s *session) declare(d *syntax.DeclClause, then func()) {
 			}
 			name := a.Name.Value
 			if functions {
-				e.set[exported(name)] = text("")
+				e.set[exported(name)] = shell.Text("")
 				continue
 			}
 			if last := len(s.hidden) - 1; last >= 0 && d.Variant.Value != "export" && d.Variant.Value != "readonly" {

@@ -9,7 +9,9 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
+	"statefulsim/scenarios/redact/secret"
 	"statefulsim/scenarios/software/shell"
+	"statefulsim/scenarios/software/shell/texttools"
 	"statefulsim/sim/trace"
 )
 
@@ -81,12 +83,6 @@ func (c *call) marks(err error) bool {
 
 // print ends the command with a text.
 func (c *call) print(text string) { c.done(stream{data: []byte(text)}, 0) }
-
-// say is print for a text that the arguments have.
-func (c *call) say(text string) {
-	c.session.out[1].unknown = c.session.out[1].unknown || c.open
-	c.print(text)
-}
 
 // simple runs a command that is neither a compound nor a test, or sets variables.
 func (s *session) simple(x *syntax.CallExpr, tested bool, then func()) {
@@ -183,7 +179,7 @@ func (c *call) unsure() bool {
 	if patterns[name] {
 		files = files[min(1, len(files)):]
 	}
-	return c.open || onFiles[name] && slices.ContainsFunc(files, func(file string) bool { return !c.p.knows(file) })
+	return c.open || onFiles[name] && slices.ContainsFunc(files, func(file string) bool { return !c.p.knows(file) || secret.HasStandIn(file) })
 }
 
 // onFiles are the programs whose arguments are files.
@@ -221,7 +217,7 @@ func (c *call) reads() bool {
 
 // filters are the programs that read their standard input if no file is named.
 var filters = map[string]bool{"cat": true, "gzip": true, "gunzip": true, "zcat": true, "head": true, "tail": true, "sort": true, "wc": true, "xargs": true,
-	"grep": true, "egrep": true, "fgrep": true, "awk": true, "cut": true, "tr": true, "tee": true, "uniq": true, "tar": true}
+	"grep": true, "egrep": true, "fgrep": true, "awk": true, "cut": true, "tr": true, "tee": true, "uniq": true, "sed": true, "rev": true, "tar": true}
 
 // function returns the function that the command calls, or nil.
 func (c *call) function() *syntax.Stmt {
@@ -259,6 +255,8 @@ func (c *call) run() {
 	case tool != nil:
 		c.tellTLS()
 		tool(c)
+	case texttools.Has(c.name):
+		textTool(c)
 	case seals[c.name] != "" || openers[c.name] != "":
 		sealed(c)
 	default:

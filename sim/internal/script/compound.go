@@ -4,6 +4,8 @@ import (
 	"strconv"
 
 	"mvdan.cc/sh/v3/syntax"
+
+	"statefulsim/scenarios/software/shell"
 )
 
 func number(n int) string { return strconv.Itoa(n) }
@@ -260,28 +262,9 @@ func (s *session) turns(c *syntax.ForClause, tested bool, then func(), next, mor
 func (s *session) match(c *syntax.CaseClause, tested bool, then func()) {
 	var body []*syntax.Stmt
 	before := s.status
-	s.expanded(c.Word, func(e *expansion) error {
-		body = nil
-		value, err := e.work.Literal(e.config, c.Word)
-		falls := false
-		for _, item := range c.Items {
-			is := falls
-			for i := 0; i < len(item.Patterns) && !is && err == nil; i++ {
-				var pattern string
-				pattern, err = e.work.Pattern(e.config, item.Patterns[i])
-				is = e.p.matches(pattern, value)
-			}
-			if err != nil {
-				return err
-			}
-			if !is {
-				continue
-			}
-			if body = append(body, item.Stmts...); item.Op == syntax.Break {
-				break
-			}
-			falls = item.Op == syntax.Fallthrough
-		}
+	t := &tester{session: s}
+	s.expanded(c.Word, func(e *expansion) (err error) {
+		body, err = shell.Conditions{Work: e.work, Words: e, State: t}.Case(c)
 		return err
 	}, func(e *expansion, err error) {
 		if err != nil {
@@ -289,7 +272,7 @@ func (s *session) match(c *syntax.CaseClause, tested bool, then func()) {
 			then()
 			return
 		}
-		if s.guess = e.open; len(body) == 0 {
+		if s.guess = e.open || t.masked; len(body) == 0 {
 			s.status = 0
 		} else if s.posix { // bash passes on the status of $(…)
 			s.status = before

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"statefulsim/controller/lazy"
+	"statefulsim/scenarios/software/shell"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )
@@ -256,7 +257,7 @@ var grouped = map[string]*regexp.Regexp{"psql": regexp.MustCompile(`^-[abeEnqsSw
 
 // listsDatabases reports whether psql only prints the names of the databases: -l, -lqt.
 func (c *call) listsDatabases() bool {
-	given, _ := flags(c.args, valued["psql"].short)
+	given, _ := shell.Getopt(c.args, valued["psql"].short)
 	return has(given, "l", "--list")
 }
 

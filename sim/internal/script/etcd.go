@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"statefulsim/controller/lazy"
 	"statefulsim/raftnode"
 	"statefulsim/sim/trace"
 	"statefulsim/volume/files"
@@ -97,8 +96,8 @@ func (m newMember) server(address string) (raftnode.Server, error) {
 	return raftnode.Server{ID: trace.Name(namespace, labels[0]), Address: labels[0] + "." + labels[1] + "." + namespace + ".svc.cluster.local"}, nil
 }
 
-// movesFiles matches scripts that may copy a directory to a volume later.
-var movesFiles = lazy.Regexp(`(?:^|[;&|(\n]\s*|\s-\w*c\s+)(?:mv|cp|rsync|tar|install|ln)\s`)
+// movers may copy a directory to a volume later.
+var movers = []string{"mv", "cp", "rsync", "tar", "install", "ln"}
 
 // restoreMember writes the data directory of a member of a new cluster. It has to be empty (etcd etcdutl/snapshot/v3_snapshot.go:Restore).
 func restoreMember(c *call, args []string) {
@@ -145,7 +144,7 @@ func restoreMember(c *call, args []string) {
 			c.p.tellFact(trace.VerbLoad, trace.ReasonCompleted,
 				"a copy of "+d.Of+" with writes up to "+trace.Seconds(d.Position.Until)+" as member "+m.name+" of a new cluster",
 				trace.Loaded{Of: d.Of, Until: d.Position.Until})
-			if mount.Name == "" && !movesFiles.MatchString(strings.Join(c.p.env.Command, " ")) {
+			if mount.Name == "" && c.p.firstOf(movers...) == "" {
 				c.p.skip(trace.VerbLoad, inVain("the new member is in "+c.p.absolute(m.dataDir)+" of the container itself, and goes with it. Name the data directory of etcd, on its volume, with --data-dir"))
 			}
 			c.done(stream{}, 0)

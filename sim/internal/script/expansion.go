@@ -4,7 +4,6 @@ import (
 	"errors"
 	"io"
 	"io/fs"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -36,9 +35,9 @@ var errWaits = errors.New("a command has to run first")
 // expanded calls evaluate until the output of all commands in its words is there, and then calls then. part has the words.
 func (s *session) expanded(part syntax.Node, evaluate func(*expansion) error, then func(*expansion, error)) {
 	e := &expansion{session: s, work: &s.p.account().Budget, outputs: map[*syntax.CmdSubst]string{}}
-	e.config = &expand.Config{Env: e, NoUnset: s.nounset, NullGlob: s.nullglob, CmdSubst: e.output, ReadDir2: e.directory,
+	e.config = &expand.Config{Env: e, NoUnset: s.Nounset, NullGlob: s.Nullglob, CmdSubst: e.output, ReadDir2: e.directory,
 		ProcSubst: func(*syntax.ProcSubst) (string, error) { e.dark = true; return "/dev/fd/63", nil }}
-	if s.noglob {
+	if s.Noglob {
 		e.config.ReadDir2 = nil
 	}
 	var try func()
@@ -81,7 +80,7 @@ func (s *session) expanded(part syntax.Node, evaluate func(*expansion) error, th
 // substitute runs the commands in $(…). Only sh passes set -e on to them.
 func (s *session) substitute(c *syntax.CmdSubst, then func()) {
 	s.out[1], s.nested = &output{}, true
-	s.errexit = s.errexit && s.posix
+	s.Errexit = s.Errexit && s.posix
 	if len(c.Stmts) == 1 && c.Stmts[0].Cmd == nil && len(c.Stmts[0].Redirs) == 1 { // $(<file)
 		s.redirected(c.Stmts[0].Redirs, func(_ []*output, opened bool) {
 			if opened {
@@ -111,14 +110,6 @@ func (e *expansion) output(w io.Writer, c *syntax.CmdSubst) error {
 func (e *expansion) directory(dir string) ([]fs.DirEntry, error) {
 	_, real := e.p.Mounted(dir)
 	return files.ReadDir(real)
-}
-
-func text(value string) expand.Variable {
-	return expand.Variable{Set: true, Kind: expand.String, Str: value}
-}
-
-func list(values []string) expand.Variable {
-	return expand.Variable{Set: true, Kind: expand.Indexed, List: values}
 }
 
 // Get returns a variable for a word.
@@ -168,24 +159,24 @@ const draw = "16384"
 func (s *session) get(name string) (v variable, known bool) {
 	switch name {
 	case "?":
-		return variable{text(number(s.status)), s.guess}, true
+		return variable{shell.Text(number(s.status)), s.guess}, true
 	case "#":
-		return variable{text(number(len(s.args) - 1)), s.argsOpen}, true
+		return variable{shell.Text(number(len(s.args) - 1)), s.argsOpen}, true
 	case "@", "*":
-		return variable{list(s.args[1:]), s.argsOpen}, true
+		return variable{shell.List(s.args[1:]), s.argsOpen}, true
 	case "$", "!", "PPID":
-		v.Variable = text("1")
+		v.Variable = shell.Text("1")
 	case "-":
-		v.Variable = text("")
+		v.Variable = shell.Text("")
 	case "PIPESTATUS":
-		return variable{list(s.statuses), s.guess}, true
+		return variable{shell.List(s.statuses), s.guess}, true
 	case "RANDOM":
-		v.Variable = text(draw)
+		v.Variable = shell.Text(draw)
 	case "PWD":
-		v.Variable = text(s.p.absolute("."))
+		v.Variable = shell.Text(s.p.absolute("."))
 	case "IFS": // a shell sets it when it starts (POSIX, Shell Variables), and scripts save and restore that
 		if v = s.vars[name]; !v.Set {
-			v.Variable = text(" \t\n")
+			v.Variable = shell.Text(" \t\n")
 		}
 	case "BASH_REMATCH":
 		return s.vars[name], true
@@ -195,7 +186,7 @@ func (s *session) get(name string) (v variable, known bool) {
 	}
 	if strings.Trim(name, "0123456789") == "" {
 		if n := atoi(name); n < len(s.args) {
-			return variable{text(s.args[n]), s.argsOpen && n > 0}, true
+			return variable{shell.Text(s.args[n]), s.argsOpen && n > 0}, true
 		}
 		return v, true
 	}
@@ -226,7 +217,7 @@ func (e *expansion) refuse(err error) {
 		s.status, s.guess = 1, true
 	case s.posix:
 		s.exit(2)
-	case isUnset && !s.errexit && !s.nested:
+	case isUnset && !s.Errexit && !s.nested:
 		s.exit(127)
 	default:
 		s.exit(1)
@@ -235,10 +226,12 @@ func (e *expansion) refuse(err error) {
 
 // matches reports whether a text matches a pattern of the shell.
 func (p *Program) matches(glob, value string) bool {
-	expression, err := p.account().Expression(glob, len(value))
-	if !p.affords(err == nil) {
-		return glob == value
-	}
-	r, err := regexp.Compile(expression)
-	return err == nil && r.MatchString(value)
+	return p.affords(p.account().Matches(glob, value))
 }
+
+// These methods make an expansion a shell.Expander.
+
+func (e *expansion) Literal(w *syntax.Word) (string, error)  { return e.work.Literal(e.config, w) }
+func (e *expansion) Fields(w *syntax.Word) ([]string, error) { return e.work.Fields(e.config, w) }
+func (e *expansion) Pattern(w *syntax.Word) (string, error)  { return e.work.Pattern(e.config, w) }
+func (e *expansion) Arithm(x syntax.ArithmExpr) (int, error) { return e.work.Arithm(e.config, x) }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"statefulsim/scenarios/software/shell"
 	"statefulsim/volume/files"
 )
 
@@ -344,7 +345,7 @@ func touch(c *call) {
 
 // tee writes its input to files, too.
 func tee(c *call) {
-	given, files := flags(c.args, "")
+	given, files := shell.Getopt(c.args, "")
 	_, adds := given["a"]
 	var next func(left []string)
 	next = func(left []string) {

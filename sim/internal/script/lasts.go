@@ -1,15 +1,14 @@
 package script
 
 import (
-	"path"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"mvdan.cc/sh/v3/syntax"
 
 	"statefulsim/controller/imageref"
 	"statefulsim/controller/lazy"
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/scenarios/software/shell"
 )
 
@@ -31,13 +30,14 @@ var clientsToo = map[string]bool{"mysql": true, "mariadb": true, "mongo": true}
 func Lasts(pod *corev1.PodSpec, spec *corev1.Container, env Environment, beside ...Environment) bool {
 	shares := pod.ShareProcessNamespace != nil && *pod.ShareProcessNamespace
 	if slices.ContainsFunc(beside, func(other Environment) bool {
-		script := strings.Join(other.Command, " ")
-		return strings.Contains(script, "quitquitquit") || shares && signals.MatchString(script)
+		// quitquitquit is the path that ends the Cloud SQL Auth Proxy and Istio's agent.
+		p := &Program{env: other}
+		return p.mentions("quitquitquit") || shares && p.firstOf("kill", "pkill", "killall") != ""
 	}) {
 		return false
 	}
 	if len(spec.Command) > 0 {
-		return (&Program{env: env}).reading().endless(env.Command, 0)
+		return endless(spec, env.Command)
 	}
 	image := imageref.Parse(spec.Image).Name
 	switch own := len(env.Command) == 0 || strings.HasPrefix(env.Command[0], "-"); {
@@ -46,82 +46,40 @@ func Lasts(pod *corev1.PodSpec, spec *corev1.Container, env Environment, beside 
 	case own:
 		return len(spec.Ports) > 0 || spec.ReadinessProbe != nil
 	default: // the entrypoints of official images run arguments that are a command
-		return (&Program{env: env}).reading().endless(env.Command, 0)
+		return endless(spec, env.Command)
 	}
 }
 
-// signals matches how a script ends a program beside it, if the containers share their processes. Otherwise it asks for that: quitquitquit is the path of
-// the Cloud SQL Auth Proxy and of Istio's agent.
-var signals = lazy.Regexp(`\b(pkill|killall|kill)\b`)
-
-// endless reports whether a command never ends by itself.
-func (r *reading) endless(words []string, depth int) bool {
-	if len(words) == 0 || depth == deepest || path.Base(words[0]) == "timeout" {
-		return false
-	}
-	if launched, of := shell.Launched(words); of {
-		return r.endless(launched, depth+1)
-	}
-	if script, is := shell.Invoked(words); is {
-		if !r.SpendEach(len(script.Text)+shell.Step/4, 4) {
+// endless reports whether a command has a way that never ends, and none that ends with success.
+func endless(spec *corev1.Container, command []string) (is bool) {
+	for _, way := range settings.Alone(spec).Try(settings.Trial{Container: spec.Name, Command: command}) {
+		holds := slices.ContainsFunc(way.Commands, holdsUp)
+		if !holds && way.Status == 0 {
 			return false
 		}
-		file, err := shell.Parse(script.Text)
-		return err == nil && r.anyEndless(file.Stmts, depth+1)
+		is = is || holds
 	}
-	switch name := path.Base(words[0]); name {
-	case "sleep":
-		return slices.ContainsFunc(words[1:], isForever)
-	case "tail":
-		return slices.ContainsFunc(words[1:], func(w string) bool { return following.MatchString(w) })
+	return is
+}
+
+// holdsUp reports whether a script never gets beyond a command.
+func holdsUp(c settings.Command) bool {
+	switch name := c.Program(); {
+	case c.Background || c.Limited:
+		return false
+	case c.Endless:
+		return true
+	case name == "sleep":
+		return shell.Duration(c.Words[1:]...) == shell.Forever
+	case name == "tail":
+		return slices.ContainsFunc(c.Words[1:], following.MatchString)
 	default:
 		return proxies[name] || daemons[name] && !clientsToo[name]
 	}
 }
 
-// isForever reports whether sleep never ends (GNU coreutils: it takes what strtod does, and so "infinity").
-func isForever(length string) bool {
-	length = strings.ToLower(length)
-	return length == "infinity" || length == "inf"
-}
-
 // following matches the options with which tail waits for more.
 var following = lazy.Regexp(`^(-[a-zA-Z]*[fF].*|--follow.*)$`)
-
-// anyEndless reports whether a script does not get beyond one of its statements. Those in the background do not hold it up.
-func (r *reading) anyEndless(all []*syntax.Stmt, depth int) bool {
-	return slices.ContainsFunc(all, func(st *syntax.Stmt) bool {
-		if st.Background {
-			return false
-		}
-		switch c := st.Cmd.(type) {
-		case *syntax.CallExpr:
-			return len(c.Args) > 0 && r.endless(r.Texts(c.Args, r.p.env.Vars, nil), depth)
-		case *syntax.Block:
-			return r.anyEndless(c.Stmts, depth)
-		case *syntax.Subshell:
-			return r.anyEndless(c.Stmts, depth)
-		case *syntax.BinaryCmd:
-			return r.anyEndless([]*syntax.Stmt{c.X}, depth) || c.Op != syntax.OrStmt && r.anyEndless([]*syntax.Stmt{c.Y}, depth)
-		case *syntax.WhileClause:
-			return isAlways(c) && !shell.Leaves(c.Do...) || r.anyEndless(c.Do, depth)
-		}
-		return false
-	})
-}
-
-// isAlways reports whether the condition of a loop is always met.
-func isAlways(c *syntax.WhileClause) bool {
-	if len(c.Cond) != 1 {
-		return false
-	}
-	call, is := c.Cond[0].Cmd.(*syntax.CallExpr)
-	if !is || len(call.Args) == 0 {
-		return false
-	}
-	name := call.Args[0].Lit()
-	return !c.Until && (name == "true" || name == ":") || c.Until && name == "false"
-}
 
 // Copies reports whether one of these containers copies or restores a database.
 func Copies(all []Environment) bool {

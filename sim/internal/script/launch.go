@@ -41,7 +41,7 @@ func (c *call) launch() bool {
 			limit = c.args[own-1]
 		}
 		if words, c.name, c.args, c.started = command, command[0], command[1:], true; limits {
-			c.runFor(duration(limit))
+			c.runFor(shell.Duration(limit))
 			return false
 		}
 	}
@@ -125,9 +125,9 @@ func (c *call) runScript(of shell.Invocation) {
 	}
 	in := c.inner()
 	in.argsOpen = c.open
-	in.options, in.posix, in.args, in.loops, in.hidden, in.including, in.nested = options{}, of.Posix, of.Args, 0, nil, 0, false
+	in.Options, in.posix, in.args, in.loops, in.hidden, in.including, in.nested = shell.Options{}, of.Posix, of.Args, 0, nil, 0, false
 	in.depth, c.p.shells[in] = in.depth+1, 0
-	in.set(of.Options)
+	in.Apply(of.Options)
 	maps.DeleteFunc(in.functions, func(name string, _ *syntax.Stmt) bool { return of.Posix || !in.vars[exported(name)].Set })
 	in.in = &input{stream: c.in, shared: true}
 	for name, value := range c.env {
@@ -155,7 +155,7 @@ func (c *call) callFunction(body *syntax.Stmt) {
 	c.open = false // its commands show what depends on that
 	s.depth++
 	onError := s.onError
-	if !s.errtrace {
+	if !s.Errtrace {
 		s.onError = nil
 	}
 	s.hidden = append(slices.Clip(s.hidden), s.hide(c.env, c.open))

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/lazy"
+	"statefulsim/scenarios/redact/secret"
 	"statefulsim/sim/trace"
 )
 
@@ -51,6 +52,8 @@ func (c *call) refusedBy(ip string) error {
 		c.p.assumes(c.name + " is assumed to have the right user and password: they come from a file, or from values that the run does not know")
 	case told.Password == "" && (at >= 0 || software != "mysql"): // MySQL has a password for each user, or none
 		return denied(software, told, errors.New("it is given no password, and the server has one"+c.passwordHint(software)))
+	case at >= 0 && mayEqual(told.Password, server.Users[at].Password):
+		c.p.assumes(c.name + " is assumed to have the right password: sim cannot compare it with a masked one")
 	case at >= 0 && server.Older && server.Users[at].Password != "" && server.Users[at].Password != told.Password:
 		return denied(software, told, errors.New("the data still has the password of its first start"))
 	case at >= 0 && server.Users[at].Password != "" && server.Users[at].Password != told.Password:
@@ -63,6 +66,13 @@ func (c *call) refusedBy(ip string) error {
 		c.p.assumes("the user " + cmp.Or(told.Name, "of "+c.name) + " is assumed to exist, with this password and enough rights: the variables of the server do not show that")
 	}
 	return nil
+}
+
+// mayEqual reports whether a password that has reached a client in the clear, as the argument of a function can, may
+// be the one behind a stand-in. A reference that nothing has expanded is none.
+func mayEqual(given, masked string) bool {
+	inClear := !secret.HasStandIn(given) && !secret.IsSwitch(given) && !strings.Contains(given, "$")
+	return inClear && secret.IsStandIn(masked)
 }
 
 // refusedWithoutUsers is refusedBy for a MongoDB whose manifests show no user. A client that names one logs in even if the server does not ask for that, and the

@@ -96,3 +96,20 @@ func (r *reading) uses(words []string, programs map[string]bool, depth int) bool
 	}
 	return savesSnapshot(words) || isUnsimulated(words) || slices.ContainsFunc(words, func(w string) bool { return isProgram(w) && programs[path.Base(w)] })
 }
+
+// firstOf returns the first of some programs, each with an optional subcommand, that the container's scripts contain;
+// "" if there is none. find, xargs and kubectl run a program that is among their arguments.
+func (p *Program) firstOf(programs ...string) (found string) {
+	p.each(func(words []string) {
+		runsOthers := shell.Command{Words: words}.Is("find", "xargs", "kubectl")
+		for i := 0; i < len(words) && found == "" && (i == 0 || runsOthers); i++ {
+			for _, program := range programs {
+				name, subcommand, _ := strings.Cut(program, " ")
+				if path.Base(words[i]) == name && (subcommand == "" || slices.Contains(words[i:], subcommand)) {
+					found = program
+				}
+			}
+		}
+	})
+	return found
+}

@@ -28,7 +28,7 @@ type session struct {
 	kept      []*output      // files that exec has opened
 	onExit    []*syntax.Stmt // the trap for EXIT
 	onError   []*syntax.Stmt // … for ERR
-	options
+	shell.Options
 	over       func() bool // nothing more may run: the container has ended, or a timeout has passed
 	background int         // how many commands run in the background
 	wakes      func()      // continues the script once none does
@@ -55,9 +55,6 @@ type session struct {
 
 	within *inside // the container in which the present command runs, if that is not the script's own
 }
-
-// options are those of the command set.
-type options struct{ errexit, nounset, pipefail, noglob, errtrace, nullglob bool }
 
 // leaving says what a script skips.
 type leaving int
@@ -86,7 +83,7 @@ func (s *session) inner() *session {
 	in := *s
 	in.vars, in.functions = maps.Clone(s.vars), maps.Clone(s.functions)
 	in.kept, in.onExit, in.background, in.wakes, in.dir, in.doubts, in.stops = nil, nil, 0, nil, s.p.dir, false, false
-	if !s.errtrace {
+	if !s.Errtrace {
 		in.onError = nil
 	}
 	s.p.opens(&in)
@@ -207,7 +204,7 @@ func (s *session) judge(st *syntax.Stmt, tested bool, then func()) {
 	s.run(onError, false, func() {
 		if s.onError = onError; s.leaves == stays {
 			s.ended(status)
-			if s.errexit {
+			if s.Errexit {
 				s.p.confess()
 				s.exit(status)
 			}
@@ -343,7 +340,7 @@ func (s *session) conclude(parts []part, stages []stage) {
 	failed := last
 	s.statuses = nil
 	for _, one := range parts {
-		if s.statuses = append(s.statuses, number(one.status)); one.status != 0 && s.pipefail {
+		if s.statuses = append(s.statuses, number(one.status)); one.status != 0 && s.Pipefail {
 			failed = one
 		}
 	}

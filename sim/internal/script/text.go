@@ -1,252 +1,118 @@
 package script
 
 import (
+	"errors"
+	"maps"
 	"path"
 	"slices"
-	"strconv"
 	"strings"
 
-	"statefulsim/scenarios/software/shell"
+	"statefulsim/scenarios/software/shell/texttools"
 )
 
-// flags takes the options from arguments as getopt does. valued are the letters of options that have a value. Long options keep their dashes.
-func flags(args []string, valued string) (given map[string]string, rest []string) {
-	given = map[string]string{}
-	for len(args) > 0 {
-		a := args[0]
-		args = args[1:]
+// This file connects package texttools to the container's files. A copy of a database is a short document here, so
+// the tools must neither cut it apart nor show it.
+
+// textTool runs one of the tools.
+func textTool(c *call) {
+	greps, hasCopy := strings.HasSuffix(c.name, "grep"), false
+	tool := texttools.Call{Name: c.name, Args: c.args, Work: &c.p.account().Budget}
+	tool.Size = func(text string) int64 { return stream{data: []byte(text)}.room() }
+	tool.Read = func(files []string) (string, error) {
+		data, err := c.dataOf(files)
+		copies := stream{data: bare(data)}.documents()
+		hasCopy = hasCopy || len(copies) > 0
 		switch {
-		case a == "--":
-			return given, append(rest, args...)
-		case strings.HasPrefix(a, "--"):
-			name, value, _ := strings.Cut(a, "=")
-			given[name] = value
-		case len(a) < 2 || a[0] != '-':
-			rest = append(rest, a)
-		default:
-			for i, letter := range a[1:] {
-				if !strings.ContainsRune(valued, letter) {
-					given[string(letter)] = ""
-					continue
-				}
-				value := a[i+2:]
-				if value == "" && len(args) > 0 {
-					value, args = args[0], args[1:]
-				}
-				given[string(letter)] = value
-				break
-			}
+		case hasCopy && greps:
+			return sqlOf(copies), err
+		case c.name == "sed" && (hasCopy || err != nil):
+			return "", texttools.ErrUnsupported
 		}
+		return string(data), err
 	}
-	return given, rest
+	result, err := tool.Run()
+	switch {
+	case !c.p.affords(true):
+	case errors.Is(err, texttools.ErrUnsupported):
+		c.unheard()
+	case err != nil:
+		c.failBy(1+boolean(greps), err)
+	case result.Variable != "":
+		c.assign(result.Variable, result.Output, c.open)
+		c.done(stream{}, 0)
+	default:
+		// A real copy has more text than this one, and nobody knows how many lines.
+		c.session.guess = c.session.guess || hasCopy && result.Status != 0
+		countsCopy := hasCopy && c.name == "wc" && !c.has("-c")
+		printsArguments := !filters[c.name] || c.name == "sed"
+		c.session.out[1].unknown = c.session.out[1].unknown || countsCopy || c.open && printsArguments
+		if filters[c.name] {
+			c.session.stops = result.HangsUp
+		}
+		c.done(stream{data: []byte(result.Output)}, result.Status)
+	}
 }
 
-// textOf returns the text of files, or what the command reads if there are none. It is false if the command has failed.
-// The command may cut the text into its bytes, and compare each with its other arguments.
-func (c *call) textOf(files []string) (string, bool) {
-	each := shell.Element + (size(c.args)-size(files))/8
-	if len(files) == 0 || files[0] == "-" {
-		return string(c.in.data), c.p.spend(len(c.in.data), each)
+// measuringTool is head, tail or wc. It runs without the options that are not simulated, and says so.
+func measuringTool(c *call) {
+	if len(c.args) > 0 && atoi(c.args[0]) < 0 {
+		c.args = append([]string{"-n" + c.args[0][1:]}, c.args[1:]...)
 	}
-	var b strings.Builder
+	given, files := c.parse()
+	if has(given, "f", "F") {
+		return // tail never ends
+	}
+	if c.name != "wc" && has(given, "c") && c.getsData() {
+		delete(given, "c")
+	}
+	c.args = nil
+	for _, name := range []string{"n", "c", "l", "w", "m"} {
+		if has(given, name) {
+			c.args = append(c.args, "-"+name+given[name])
+		}
+	}
+	c.args = append(c.args, files...)
+	textTool(c)
+}
+
+// dataOf returns the content of files, or the standard input if there are none.
+func (c *call) dataOf(files []string) (data []byte, _ error) {
+	if len(files) == 0 || files[0] == "-" {
+		return c.in.data, nil
+	}
 	for _, file := range files {
 		content, err := c.p.content(file)
 		if err != nil {
-			c.failBy(1+boolean(path.Base(c.name) == "grep"), onFile(file, err))
-			return "", false
+			return nil, onFile(file, err)
 		}
-		if b.Write(content.data); !c.p.spend(len(content.data), each) {
-			return "", false
+		if !c.p.holds(len(data)+len(content.data) <= mostMemory, tooMuchMemory) {
+			break
 		}
+		data = append(data, content.data...)
 	}
-	return b.String(), true
+	return data, nil
 }
 
-// perLine returns a command that changes each line.
-func perLine(valued string, change func(line string, given map[string]string) string) func(*call) {
-	return func(c *call) {
-		given, files := flags(c.args, valued)
-		text, is := c.textOf(files)
-		if !is {
-			return
-		}
-		var b strings.Builder
-		for line := range strings.Lines(text) {
-			b.WriteString(change(strings.TrimSuffix(line, "\n"), given) + "\n")
-		}
-		c.print(b.String())
-	}
-}
-
-// cut returns parts of a line: -d: -f2, -f1,3, -f2-, -c1-8.
-func cut(line string, given map[string]string) string {
-	by, has := given["d"]
-	if !has {
-		by = "\t"
-	}
-	list, parts := given["f"], strings.Split(line, by)
-	if list == "" {
-		list, by, parts = given["c"]+given["b"], "", strings.Split(line, "")
-	} else if len(parts) == 1 {
-		return line
-	}
-	var kept []string
-	for i, part := range parts {
-		if slices.ContainsFunc(strings.Split(list, ","), func(span string) bool {
-			from, to, is := strings.Cut(span, "-")
-			if !is {
-				to = from
-			}
-			return i+1 >= atoi(from) && (to == "" || i+1 <= atoi(to))
-		}) {
-			kept = append(kept, part)
-		}
-	}
-	return strings.Join(kept, by)
-}
-
-// translate is tr.
-func translate(c *call) {
-	given, sets := flags(c.args, "")
-	_, complement := given["c"]
-	_, deletes := given["d"]
-	_, squeezes := given["s"]
-	if complement || len(sets) == 0 {
-		c.unheard()
-		return
-	}
-	from, to := c.characters(sets[0]), []rune{}
-	if len(sets) > 1 {
-		to = c.characters(sets[1])
-	}
-	if !c.p.spend(len(c.in.data), 1+(len(from)+len(to))/8) {
-		return
-	}
-	last := rune(-1)
-	c.print(strings.Map(func(r rune) rune {
-		at := slices.Index(from, r)
-		switch {
-		case at >= 0 && deletes:
-			return -1
-		case at >= 0 && len(to) > 0:
-			r = to[min(at, len(to)-1)]
-		}
-		if squeezes && r == last && (at >= 0 || slices.Contains(to, r)) {
-			return -1
-		}
-		last = r
-		return r
-	}, string(c.in.data)))
-}
-
-// characters returns those that a set of tr stands for: a-z, [:upper:], \n.
-func (c *call) characters(set string) (all []rune) {
-	set = strings.NewReplacer("[:upper:]", "A-Z", "[:lower:]", "a-z", "[:digit:]", "0-9", "[:alnum:]", "A-Za-z0-9", "[:alpha:]", "A-Za-z",
-		"[:space:]", " \t\n\r", "[:blank:]", " \t", `\n`, "\n", `\t`, "\t", `\r`, "\r", `\\`, `\`).Replace(set)
-	runes := []rune(set)
-	for i := 0; i < len(runes); i++ {
-		if i+2 < len(runes) && runes[i+1] == '-' {
-			for r := runes[i]; r <= runes[i+2] && c.p.spend(1, shell.Element); r++ {
-				all = append(all, r)
-			}
-			i += 2
+// sqlOf returns the lines of copies that scripts look for. The last line is missing if a copy is not complete: their first line says less.
+func sqlOf(all []document) string {
+	var b strings.Builder
+	for _, d := range all {
+		if d.Dump == nil {
 			continue
 		}
-		all = append(all, runes[i])
-	}
-	return all
-}
-
-// baseName is basename: PATH [SUFFIX].
-func baseName(c *call) {
-	given, words := flags(c.args, "s")
-	if len(words) == 0 {
-		c.done(stream{}, 1)
-		return
-	}
-	base := path.Base(words[0])
-	if len(words) > 1 {
-		given["s"] = words[1]
-	}
-	if short := strings.TrimSuffix(base, given["s"]); short != "" {
-		base = short
-	}
-	c.say(base + "\n")
-}
-
-// directoryName is dirname.
-func directoryName(c *call) {
-	if len(c.args) == 0 {
-		c.done(stream{}, 1)
-		return
-	}
-	name := strings.TrimRight(c.args[len(c.args)-1], "/")
-	if name == "" {
-		name = "/"
-	}
-	c.say(path.Dir(name) + "\n")
-}
-
-// sequence is seq: [FIRST [STEP]] LAST.
-func sequence(c *call) {
-	numbers := []int{}
-	for _, a := range c.args {
-		n, err := strconv.Atoi(a)
-		if err != nil {
-			c.unheard()
-			return
+		postgres := strings.HasPrefix(path.Base(d.Dump.Tool), "pg_")
+		title := map[bool]string{true: "-- PostgreSQL database dump", false: "-- MySQL dump"}[postgres]
+		b.WriteString(title + "\n")
+		for _, table := range slices.Sorted(maps.Keys(d.Dump.Rows)) {
+			b.WriteString("CREATE TABLE " + table + "\nINSERT INTO " + table + "\n")
 		}
-		numbers = append(numbers, n)
-	}
-	first, step := 1, 1
-	switch len(numbers) {
-	case 0:
-		c.done(stream{}, 1)
-		return
-	case 1:
-	case 2:
-		first = numbers[0]
-	default:
-		first, step = numbers[0], numbers[1]
-	}
-	last := numbers[len(numbers)-1]
-	var b strings.Builder
-	for n := first; step > 0 && n <= last || step < 0 && n >= last; n += step {
-		if b.WriteString(number(n) + "\n"); !c.p.holds(b.Len() <= shell.MostText, shell.TooMuchText) || !c.p.spend(1, 2*shell.Element) {
-			return
+		switch {
+		case !d.Dump.Complete:
+		case postgres:
+			b.WriteString(title + " complete\n")
+		default:
+			b.WriteString("-- Dump completed\n")
 		}
 	}
-	c.say(b.String())
-}
-
-// express is expr, for two numbers.
-func express(c *call) {
-	if len(c.args) != 3 {
-		c.unheard()
-		return
-	}
-	a, err := strconv.Atoi(c.args[0])
-	b, err2 := strconv.Atoi(c.args[2])
-	if err != nil || err2 != nil || b == 0 && strings.Contains("/%", c.args[1]) {
-		c.unheard()
-		return
-	}
-	result := 0
-	switch c.args[1] {
-	case "+":
-		result = a + b
-	case "-":
-		result = a - b
-	case "*":
-		result = a * b
-	case "/":
-		result = a / b
-	case "%":
-		result = a % b
-	default:
-		c.unheard()
-		return
-	}
-	c.session.out[1].unknown = c.session.out[1].unknown || c.open
-	c.done(stream{data: []byte(number(result) + "\n")}, boolean(result == 0))
+	return b.String()
 }

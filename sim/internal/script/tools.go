@@ -33,10 +33,9 @@ func init() {
 		"mysqlbinlog": binlog, "mariadb-binlog": binlog,
 
 		"cd": changeDirectory, "cat": cat, "zcat": cat, "gzip": gzipped, "gunzip": gzipped, "pigz": gzipped, "ls": listFiles, "find": find, "rm": remove, "cp": copyFile, "mv": copyFile, "rsync": synchronise, "tar": archived,
-		"mkdir": makeDirectories, "head": lines, "tail": lines, "sort": sorted, "uniq": unique, "wc": count, "stat": fileStatus, "xargs": each, "date": date,
+		"mkdir": makeDirectories, "head": measuringTool, "tail": measuringTool, "wc": measuringTool, "stat": fileStatus, "xargs": each, "date": date,
 		"aws": s3, "mc": s3, "gsutil": s3, "rclone": s3, "gcloud": s3, "s3cmd": s3,
-		"grep": grep, "egrep": grep, "fgrep": grep, "awk": column, "cut": perLine("dfcb", cut), "tr": translate,
-		"basename": baseName, "dirname": directoryName, "seq": sequence, "expr": express, "touch": touch, "tee": tee, "hostname": hostname,
+		"touch": touch, "tee": tee, "hostname": hostname,
 		"restic":  restic,
 		"kubectl": kubectl, imageProgram: runImage,
 	}

@@ -73,17 +73,20 @@ func (c *call) unseen(verb, why string) {
 // backupImage matches images whose own program makes backups.
 var backupImage = lazy.Regexp(`backup|bkup|bckup|dump|restore`)
 
-// copier matches commands that copy files.
-var copier = lazy.Regexp(`\b(tar|rsync|cp|cpio|dd|zip|unzip|restic|borg|kopia|duplicity|rclone|gsutil|mc|aws s3|gcloud storage|azcopy|s3cmd)\b`)
+// copier returns the program with which the container copies files, or "".
+func (env Environment) copier() string {
+	return (&Program{env: env}).firstOf("tar", "rsync", "cp", "cpio", "dd", "zip", "unzip", "restic", "borg", "kopia",
+		"duplicity", "rclone", "gsutil", "mc", "aws s3", "gcloud storage", "azcopy", "s3cmd")
+}
 
 // Silent returns a program for a container of a Job that copies data in reality, and does nothing here. It says so. Either it copies the files of
 // a database on a claim, or its image, its command or its Job is named after backups. gap is what is left out of it.
 func Silent(host workload.Host, env Environment, claim, gap string) workload.Program {
 	self, script := host.Self(), strings.Join(env.Command, " ")
 	switch {
-	case claim != "" && copier.MatchString(script):
+	case claim != "" && env.copier() != "":
 		env.Command = []string{imageProgram, "copying the files of the database on " + claim + " is not simulated", script}
-	case gap != "" && !copier.MatchString(script) && backupImage.MatchString(self.Image()+" "+self.Container+" "+script):
+	case gap != "" && env.copier() == "" && backupImage.MatchString(self.Image()+" "+self.Container+" "+script):
 		env.Command = []string{imageProgram, gap, script}
 	default:
 		return nil
@@ -93,7 +96,7 @@ func Silent(host workload.Host, env Environment, claim, gap string) workload.Pro
 
 // CopiesFiles says that a container copies files that belong to no database, which is not simulated. It returns "" if it copies none.
 func (env Environment) CopiesFiles() string {
-	with := copier.FindString(strings.Join(env.Command, " "))
+	with := env.copier()
 	if with == "" {
 		return ""
 	}

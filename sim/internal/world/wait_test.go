@@ -115,3 +115,38 @@ func TestWaitIsKilled(t *testing.T) {
 	require.Len(t, kill, 1)
 	require.InDelta(t, (50 * time.Second).Seconds(), kill[0].At.Seconds(), 1, "its grace period of 30 s")
 }
+
+// A wait behind a condition that sim cannot decide does not hold the pod up, and the run says so.
+func TestUnknownWaitIsTold(t *testing.T) {
+	rec := awaited(t, "am-i-first || "+untilConnected)
+	require.InDelta(t, 10, served(rec), 9)
+	require.Len(t, matching(rec, func(e *trace.Event) bool {
+		skipped, _ := e.Data.(trace.Skipped)
+		return strings.HasPrefix(skipped.Why, "waiting for db:5432 is not simulated")
+	}), 1)
+}
+
+// The reader and the runner both find a script in a projected volume.
+func TestWaitInProjectedScript(t *testing.T) {
+	world := strings.Replace(awaiting, "COMMAND", "true", 1)
+	world = strings.Replace(world, "steps:\n", `- {apiVersion: v1, kind: ConfigMap, metadata: {name: tools}, data: {first: "`+
+		untilConnected+`"}}
+- apiVersion: batch/v1
+  kind: Job
+  metadata: {name: setup}
+  spec:
+    template:
+      spec:
+        restartPolicy: Never
+        volumes: [{name: all, projected: {sources: [{configMap: {name: tools, items: [{key: first, path: bin/go}]}}]}}]
+        containers: [{name: go, image: "busybox:1", command: [sh, /all/bin/go], volumeMounts: [{name: all, mountPath: /all}]}]
+steps:
+`, 1)
+	rec := faulty(t, world, "100s", "{at: 60s, kubectl: scale deployment db --replicas=1}")
+	events := matching(rec, func(e *trace.Event) bool { return strings.HasSuffix(e.Name, "/go") })
+	require.Greater(t, events[len(events)-1].At, time.Minute)
+	for _, e := range events {
+		skipped, _ := e.Data.(trace.Skipped)
+		require.Empty(t, skipped.Script)
+	}
+}

@@ -261,14 +261,7 @@ func (s *script) waitIsPlayed(c *corev1.Container, command *settings.Command) bo
 	if _, said := s.runs.Waits[c.Name]; said {
 		return true
 	}
-	data := func(kind string) func(string) map[string]string {
-		return func(name string) map[string]string {
-			all, _ := s.pod.Data(settings.Ref{Kind: kind, Name: name})
-			return all
-		}
-	}
-	around := waits.Surroundings{Namespace: s.pod.Namespace, Pod: s.pod.Name, ConfigMap: data("ConfigMap"), Secret: data("Secret")}
-	return (command.Repeated || command.Tested) && len(waits.Of(c, around).For) > 0
+	return (command.Repeated || command.Tested) && len(waits.Of(&s.pod, c.Name).For) > 0
 }
 
 var host = lazy.Regexp(`[a-z0-9][a-z0-9.-]*`)

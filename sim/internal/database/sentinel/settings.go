@@ -12,6 +12,8 @@ import (
 
 	"statefulsim/scenarios/lang"
 	read "statefulsim/scenarios/software/settings"
+	"statefulsim/scenarios/software/shell"
+	"statefulsim/scenarios/software/shell/texttools"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/database/single"
 	"statefulsim/sim/internal/workload"
@@ -150,6 +152,13 @@ func isSentinel(c *corev1.Container) bool {
 		return false
 	}
 	return strings.Contains(c.Name+" "+c.Image, "sentinel") ||
-		workload.Typed(strings.Join(slices.Concat(c.Command, c.Args), " ")).Uses("redis-sentinel", "valkey-sentinel", "--sentinel") ||
+		slices.ContainsFunc(shell.Listed(c.Command, c.Args), startsSentinel) ||
 		slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.ContainerPort == 26379 })
+}
+
+// startsSentinel looks at all words, since the entrypoint of an image may stand before the program.
+func startsSentinel(c shell.Command) bool {
+	return !texttools.Has(c.Words[0]) && slices.ContainsFunc(c.Words, func(word string) bool {
+		return slices.Contains([]string{"redis-sentinel", "valkey-sentinel", "--sentinel"}, path.Base(word))
+	})
 }

@@ -54,7 +54,7 @@ key:
   runs.needs: "As in {process: clickhouse, needs: keeper}. Writes fail while no pod of that set serves a read."
   runs.waits: |
     An address without a port waits until the name resolves, and one with a port until a connection is accepted. A list waits for each in turn. [] waits for nothing, whatever the command says. Main containers can wait too.
-    From a command, sim reads loops with until or while ! around nslookup, dig, getent, nc, curl, wget, pg_isready, mysqladmin, redis-cli, /dev/tcp and the like; wait-for-it and dockerize -wait, which give up after a time, so that the container fails and restarts; and variables, if the manifests contain their values.
+    From a command, sim reads loops around nslookup, dig, getent, nc, curl, wget, pg_isready, mysqladmin, redis-cli, /dev/tcp and the like; wait-for-it and dockerize -wait, which give up after a time, so that the container fails and restarts; and variables, if the manifests contain their values.
     If a command waits for a Service that is in no manifest, sim warns and assumes that the Service exists.
   clients: Each needs a name, and one of writes and reads. For data in parts, some defaults differ.
   clients.rate: From 0.001 to 10000. Operations may overlap.

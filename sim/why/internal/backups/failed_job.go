@@ -258,7 +258,7 @@ func (l *lastJob) failedBy(causes ...error) bool {
 // withoutCopy replaces the cures of a Job that was to restore a database if no copy from before the loss is left: another attempt cannot help.
 func (l *lastJob) withoutCopy(f *Finding) {
 	c := l.container(l.spec())
-	if !restores.MatchString(strings.Join(slices.Concat(c.Command, c.Args), " ")) {
+	if !restores(c) {
 		return
 	}
 	for set := range store.In[*appsv1.StatefulSet](l.View, l.namespace()) {

@@ -3,7 +3,6 @@ package backups
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -18,6 +17,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/software/shell"
 	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
@@ -121,8 +121,13 @@ func lacksTables(s *Snapshot, set *appsv1.StatefulSet, f *Finding) bool {
 	return true
 }
 
-// restores matches scripts that load a copy into a database.
-var restores = regexp.MustCompile(`\b(pg_restore|mongorestore)\b|(<|\|)\s*(mysql|mariadb|psql)\b|\b(mysql|mariadb|psql)\b[^|;\n]*(<| -f )`)
+// restores reports whether a container loads a copy into a database.
+func restores(c *corev1.Container) bool {
+	return slices.ContainsFunc(shell.Listed(c.Command, c.Args), func(run shell.Command) bool {
+		readsFile := run.Fed || slices.Contains(run.Words, "-f")
+		return run.Is("pg_restore", "mongorestore") || run.Is("mysql", "mariadb", "psql") && readsFile
+	})
+}
 
 // restoreCures bring back the data of a set from before an instant: with a Job that the scenario has for that, or from a snapshot.
 func restoreCures(s *Snapshot, set *appsv1.StatefulSet, before time.Duration, f *Finding) {
@@ -224,7 +229,7 @@ func restoring(manifests []lang.Manifest) *batchv1.Job {
 			continue
 		}
 		for _, c := range job.Spec.Template.Spec.Containers {
-			if restores.MatchString(strings.Join(slices.Concat(c.Command, c.Args), " ")) {
+			if restores(&c) {
 				return job
 			}
 		}

@@ -11,7 +11,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/software/handlers"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
@@ -37,7 +37,7 @@ func ProbesAbsentMember(s *Snapshot, pod *corev1.Pod) *Finding {
 	var names []string
 	absent := ""
 	for _, name := range []string{"livenessProbe", "readinessProbe", "startupProbe"} {
-		asked, all := lang.AsksEtcd(c, probes[name])
+		asked, all := handlers.AsksEtcd(c, probes[name])
 		if !all && len(asked) < 2 {
 			continue
 		}

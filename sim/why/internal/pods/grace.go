@@ -9,9 +9,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/condition"
-	"statefulsim/controller/kubelet"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/software/handlers"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
@@ -44,7 +45,7 @@ func UsesItsGrace(s *Snapshot, pod *corev1.Pod) *Finding {
 		if hook := hookOf(c); hook != "" && forCopies {
 			inHook = true
 			f.Rule += fmt.Sprintf("The preStop hook of %s waits until the database can do without this member: %s. Ending it causes the outage that the hook prevents.", c.Name, hook)
-		} else if hook != "" && since+hookLength(c) > s.At {
+		} else if hook != "" && since+hookLength(s, pod, c) > s.At {
 			inHook = true
 			f.Rule += fmt.Sprintf("The preStop hook of %s runs first and has not finished: %s.", c.Name, hook)
 			f.Links = []string{"https://github.com/rabbitmq/cluster-operator/issues/622"}
@@ -90,10 +91,17 @@ func hookOf(c *corev1.Container) string {
 }
 
 // hookLength is how long a container's preStop hook takes, as far as that is simulated.
-func hookLength(c *corev1.Container) time.Duration {
+func hookLength(s *Snapshot, pod *corev1.Pod, c *corev1.Container) time.Duration {
 	switch hook := c.Lifecycle.PreStop; {
 	case hook.Exec != nil:
-		return kubelet.Slept(hook.Exec.Command)
+		w := profile.Workload{
+			Namespace: pod.Namespace, Service: pod.Spec.Subdomain,
+			Template: &corev1.PodTemplateSpec{ObjectMeta: pod.ObjectMeta, Spec: pod.Spec},
+			Objects:  snapshot.Configs(s.View, pod.Namespace),
+		}
+		read := w.Pod(0)
+		read.Name = pod.Name
+		return handlers.ReadHook(read, c.Name, hook.Exec.Command).Takes
 	case hook.Sleep != nil:
 		return time.Duration(hook.Sleep.Seconds) * time.Second
 	}

@@ -1,4 +1,4 @@
-package lang_test
+package handlers_test
 
 import (
 	"testing"
@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/software/handlers"
 )
 
 // Who looks only for the process learns neither that it hangs nor that it still starts. A file may be there only later.
@@ -34,10 +34,10 @@ func TestAsksNothing(t *testing.T) {
 		{[]string{"pg_isready"}, false, false},
 		{nil, false, false},
 	} {
-		nothing, early := lang.AsksNothing(&corev1.Probe{ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: c.command}}})
+		nothing, early := handlers.AsksNothing(&corev1.Probe{ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: c.command}}})
 		require.Equal(t, c.nothing, nothing, "%q", c.command)
 		require.Equal(t, c.early, early, "%q", c.command)
 	}
-	nothing, _ := lang.AsksNothing(&corev1.Probe{ProbeHandler: corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{}}})
+	nothing, _ := handlers.AsksNothing(&corev1.Probe{ProbeHandler: corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{}}})
 	require.False(t, nothing)
 }

@@ -1,4 +1,4 @@
-package lang_test
+package handlers_test
 
 import (
 	"strings"
@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/software/handlers"
 )
 
 // redis-cli exits with 0 whatever Redis answers, so that only who looks at the answer finds out that it still loads. NATS has one page that looks whether it serves.
@@ -28,9 +28,12 @@ func TestAnswersEarlyCommands(t *testing.T) {
 		"rabbitmq-diagnostics -q check_port_connectivity": false,
 	} {
 		probe := &corev1.Probe{ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: strings.Fields(command)}}}
+		if script, is := strings.CutPrefix(command, "sh -c "); is {
+			probe.Exec.Command = []string{"sh", "-c", script}
+		}
 		if path, is := strings.CutPrefix(command, "GET "); is {
 			probe.ProbeHandler = corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: path}}
 		}
-		require.Equal(t, early, lang.AnswersEarly(probe), command)
+		require.Equal(t, early, handlers.AnswersEarly(probe), command)
 	}
 }

@@ -1,0 +1,65 @@
+package handlers_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/scenarios/software/handlers"
+	"statefulsim/scenarios/software/settings"
+)
+
+var mounted = []string{"bash", "/scripts/run"}
+
+// podWith returns a pod that mounts a script from a ConfigMap.
+func podWith(script string) (*settings.Pod, *corev1.Container) {
+	spec := &corev1.PodSpec{
+		Containers: []corev1.Container{{
+			Env:          []corev1.EnvVar{{Name: "PAUSE", Value: "7"}},
+			VolumeMounts: []corev1.VolumeMount{{MountPath: "/scripts", Name: "s"}},
+		}},
+		Volumes: []corev1.Volume{{Name: "s", VolumeSource: corev1.VolumeSource{ConfigMap: &corev1.ConfigMapVolumeSource{}}}},
+	}
+	data := func(settings.Ref) (map[string]string, bool) { return map[string]string{"run": script}, true }
+	return &settings.Pod{Name: "db-1", Spec: spec, Data: data}, &spec.Containers[0]
+}
+
+func TestProbes(t *testing.T) {
+	probe := &corev1.Probe{ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: mounted}}}
+	for script, want := range map[string]handlers.Probe{
+		`set -e; redis-cli -h if.case.test --user pong ping`:          {Early: true},
+		`redis-cli ping | grep -qE 'PONG|LOADING'`:                    {Early: true},
+		`case $(redis-cli ping) in PONG|LOADING*) ;; *) exit 1; esac`: {Early: true},
+		`[ "$(redis-cli ping | cut -d' ' -f1)" != LOADING ]`:          {},
+		`rabbitmqctl ping && rabbitmq-diagnostics check_running`:      {},
+		`[ "$(redis-cli ping)" = PONG ] || [ -f /tmp/busy ]`:          {Unknown: settings.Undecided},
+		`echo redis-cli ping`:                                         {AsksNothing: true, Early: true},
+		`[[ -f /tmp/up ]]`:                                            {AsksNothing: true},
+		`echo > /dev/tcp/localhost/1`:                                 {},
+		`if [ "$DEEP" = 1 ]; then ask; fi`:                            {},
+		`etcdctl endpoint health # not --cluster`:                     {},
+		`E=http://a.db:1,b:1; etcdctl endpoint --endpoints $E health`: {Etcd: handlers.Etcd{Asked: []string{"a", "b"}}},
+	} {
+		pod, c := podWith(script)
+		assert.Equal(t, want, handlers.ReadProbe(pod, c, probe), script)
+	}
+}
+
+func TestHooks(t *testing.T) {
+	for script, want := range map[string]handlers.Hook{
+		`sleep $PAUSE; sleep 1m # sleep 5`:         {Takes: 67 * time.Second},
+		`echo sleep 9 false; sleep 9 &`:            {},
+		`for i in 1 2 3; do sleep $i; done; false`: {Takes: 6 * time.Second, Fails: true},
+		`[ $HOSTNAME = db-1 ] || sleep 9`:          {},
+		`timeout 2 sleep infinity || true`:         {Takes: 2 * time.Second},
+		`until drained; do sleep 1; done`:          {Unknown: settings.Undecided},
+		`sleep $(ask)`:                             {Unknown: settings.HiddenValue},
+	} {
+		pod, _ := podWith(script)
+		got := handlers.ReadHook(pod, "", mounted)
+		got.Commands = nil
+		assert.Equal(t, want, got, script)
+	}
+}
