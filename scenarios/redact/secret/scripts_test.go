@@ -15,6 +15,7 @@ func TestMaskingKeepsTheSyntaxOfScripts(t *testing.T) {
 		"password=first;token=second&&serve": "password=***;token=***&&serve",
 		"password='a;b|c'; serve":            "password='***'; serve",
 		"get_password ()\n{ :; }":            "get_password ()\n{ :; }",
+		"password=a&b":                       "password=***",
 		"fetch_token >out":                   "fetch_token >out",
 		"cat <<E\npassword=a;b\nE":           "cat <<E\npassword=***\nE",
 	} {

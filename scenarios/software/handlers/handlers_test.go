@@ -35,6 +35,7 @@ func TestProbes(t *testing.T) {
 		`[ "$(redis-cli ping | cut -d' ' -f1)" != LOADING ]`:          {},
 		`rabbitmqctl ping && rabbitmq-diagnostics check_running`:      {},
 		`[ "$(redis-cli ping)" = PONG ] || [ -f /tmp/busy ]`:          {Unknown: settings.Undecided},
+		`grep -q PONG <(redis-cli ping)`:                              {},
 		`echo redis-cli ping`:                                         {AsksNothing: true, Early: true},
 		`[[ -f /tmp/up ]]`:                                            {AsksNothing: true},
 		`echo > /dev/tcp/localhost/1`:                                 {},
@@ -55,11 +56,13 @@ func TestHooks(t *testing.T) {
 		`[ $HOSTNAME = db-1 ] || sleep 9`:          {},
 		`timeout 2 sleep infinity || true`:         {Takes: 2 * time.Second},
 		`until drained; do sleep 1; done`:          {Unknown: settings.Undecided},
+		`sleep 3 & sleep 2 & wait`:                 {Takes: 3 * time.Second},
+		`[ -f /tmp/skip ] || fsfreeze -f /data`:    {Unknown: settings.Undecided},
+		`flush && fsfreeze -f /data`:               {Freezes: [][]string{{"-f", "/data"}}},
 		`sleep $(ask)`:                             {Unknown: settings.HiddenValue},
 	} {
 		pod, _ := podWith(script)
 		got := handlers.ReadHook(pod, "", mounted)
-		got.Commands = nil
 		assert.Equal(t, want, got, script)
 	}
 }

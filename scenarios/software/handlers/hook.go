@@ -9,10 +9,10 @@ import (
 
 // Hook is what the command of a hook does if all programs in it succeed at once.
 type Hook struct {
-	Commands []settings.Command
-	Fails    bool
-	Takes    time.Duration   // the time that it sleeps
-	Unknown  settings.Reason // why it may sleep for longer
+	Freezes [][]string // the arguments of each fsfreeze
+	Fails   bool
+	Takes   time.Duration   // the time that it sleeps
+	Unknown settings.Reason // why the real hook may sleep or freeze otherwise
 }
 
 // ReadHook follows a command that is run in a container, by the kubelet or by Velero.
@@ -22,7 +22,7 @@ func ReadHook(pod *settings.Pod, container string, command []string) Hook {
 	}
 	ways := pod.Try(settings.Trial{Container: container, Command: command})
 	first := ways[0]
-	h := Hook{Commands: first.Commands, Fails: first.Status != 0 && !first.Cut, Takes: first.Slept}
+	h := Hook{Freezes: freezes(first), Fails: first.Status != 0 && !first.Cut, Takes: first.Slept}
 	hiddenSleep := func(c settings.Command) bool { return c.Program() == "sleep" && !settings.Known(c.Line()) }
 	for _, way := range ways {
 		switch {
@@ -30,9 +30,19 @@ func ReadHook(pod *settings.Pod, container string, command []string) Hook {
 			h.Unknown = settings.Unreadable
 		case slices.ContainsFunc(way.Commands, hiddenSleep):
 			h.Unknown = settings.HiddenValue
-		case way.Slept > h.Takes, way.Abridged && way.Slept > 0:
+		case way.Status != 0 && !h.Fails && way.Slept <= h.Takes: // one of its programs fails
+		case way.Slept != h.Takes, way.Abridged && way.Slept > 0, len(freezes(way)) != len(h.Freezes):
 			h.Unknown = settings.Undecided
 		}
 	}
 	return h
+}
+
+func freezes(way *settings.Way) (all [][]string) {
+	for _, c := range way.Commands {
+		if args, is := c.Starts("fsfreeze"); is && len(args) > 1 {
+			all = append(all, args)
+		}
+	}
+	return all
 }

@@ -34,10 +34,9 @@ func (s *session) builtin(name string, args []string) bool {
 		s.ended(1)
 	case "sleep":
 		s.naps++
-		if !s.background {
-			s.way.Slept = min(s.way.Slept+shell.Duration(args...), shell.Forever)
-		}
+		s.way.Slept = min(s.way.Slept+shell.Duration(args...), shell.Forever)
 	case "wait":
+		s.way.Slept = max(s.way.Slept, s.jobsEnd)
 		if s.jobStalled {
 			s.stall()
 		}

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"mvdan.cc/sh/v3/expand"
@@ -23,9 +24,10 @@ type run struct {
 	depth   int // of functions and scripts
 	naps    int // how often it has slept
 
-	trial      *Trial // nil unless the way is one of a trial
-	replied    int    // how many commands have got one of the Replies
-	jobStalled bool   // a command in the background never ends
+	trial      *Trial        // nil unless the way is one of a trial
+	replied    int           // how many commands have got one of the Replies
+	jobStalled bool          // a command in the background never ends
+	jobsEnd    time.Duration // when the commands in the background have slept
 }
 
 // session is a shell that is followed without being run: it takes no time, and starts nothing.
@@ -180,7 +182,9 @@ func (s *session) statement(st *syntax.Stmt) {
 	if st.Background {
 		front, in := *st, s.subshell()
 		front.Background, in.stays, in.background = false, true, true
+		began := s.way.Slept
 		in.statement(&front)
+		s.jobsEnd, s.way.Slept = max(s.jobsEnd, s.way.Slept), began
 		s.jobStalled, s.way.Stalled = s.jobStalled || s.way.Stalled, false
 		s.ended(0)
 		return

@@ -146,8 +146,18 @@ func (s *session) environment() Env {
 
 func (s *session) config(of syntax.Node) *expand.Config {
 	return &expand.Config{
-		Env:       s.scopeOf(of),
-		ProcSubst: func(*syntax.ProcSubst) (string, error) { return Hidden, nil },
+		Env: s.scopeOf(of),
+		ProcSubst: func(c *syntax.ProcSubst) (string, error) {
+			if s.trial == nil || c.Op != syntax.CmdIn {
+				return Hidden, nil
+			}
+			in := s.subshell()
+			in.out = &strings.Builder{}
+			in.statements(c.Stmts)
+			pipe := "/dev/fd/" + strconv.Itoa(int(c.Pos().Offset()))
+			s.files.write(pipe, &File{Text: in.out.String()})
+			return pipe, nil
+		},
 		CmdSubst: func(w io.Writer, c *syntax.CmdSubst) error {
 			in := s.subshell()
 			// Only sh passes set -e on.

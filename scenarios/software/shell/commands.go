@@ -143,7 +143,11 @@ func Operators(text string) (offsets []int) {
 		var at syntax.Pos
 		switch n := n.(type) {
 		case *syntax.Stmt:
-			at = n.Semicolon
+			// Nobody writes a&b to start a job, so that is a value without its quotes.
+			after := text[min(int(n.Semicolon.Offset())+1, len(text)):]
+			if !n.Background || after == "" || after[0] <= ' ' {
+				at = n.Semicolon
+			}
 		case *syntax.BinaryCmd:
 			at = n.OpPos
 		case *syntax.CaseItem:

@@ -63,11 +63,15 @@ var clients = map[string]string{
 	"mc": "", "cqlsh": "", "etcdctl": "", "kafka-topics": "", "kafka-topics.sh": "",
 }
 
-// silenceOf returns how a program ends without an answer, as its manual says under "Exit Status".
+// silenceOf returns how a program ends without an answer.
 func silenceOf(program string, arguments []string) settings.Reply {
 	switch program {
 	case "dig": // NXDOMAIN is an answer for it
 		return settings.Reply{}
+	case "nslookup":
+		return settings.Reply{Prints: "** server can't find it: NXDOMAIN", Status: 1}
+	case "host":
+		return settings.Reply{Prints: "Host not found: 3(NXDOMAIN)", Status: 1}
 	case "getent", "pg_isready", "psql":
 		return settings.Reply{Status: 2}
 	case "curl":

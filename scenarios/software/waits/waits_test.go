@@ -167,6 +167,7 @@ func TestLoopsOfAnyShape(t *testing.T) {
 		`until [ "$(curl -s http://db:1 | jq -r .state)" = up ]; do sleep 1; done`: "[db:1]",
 		`for ((i=0; i<2; i++)); do until host db-$i; do :; done; sleep 1; done`:    "[db-0 db-1]",
 		`for i in $(seq 99); do nc db 1 && break; [ $i = 99 ] && exit 1; done`:     "[db:1]",
+		`while nslookup db | grep -q NXDOMAIN; do sleep 1; done`:                   "[db]",
 		`until nc db 1; do :; done & wait`:                                         "[db:1]",
 		`while :; do nc db 1 && echo up; sleep 9; done`:                            "[]",
 	} {

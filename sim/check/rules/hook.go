@@ -2,6 +2,7 @@ package rules
 
 import (
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -30,23 +31,24 @@ func (s *subject) pauses(c *corev1.Container) (seconds int64) {
 	if c.Lifecycle != nil && c.Lifecycle.PreStop != nil && c.Lifecycle.PreStop.Sleep != nil {
 		return c.Lifecycle.PreStop.Sleep.Seconds
 	}
-	for i, way := range s.hooked(c, preStop) {
-		var sum int64
-		for _, run := range way.Commands {
-			if !run.Builtin && profile.Is(&run, ending...) && sum == 0 {
-				break
-			}
-			if run.Program() == "sleep" && !run.Repeated && !run.Background {
-				if length := shell.Duration(run.Words[1:]...); length < shell.Forever {
-					sum += int64(length.Seconds())
-				}
-			}
-		}
-		if i == 0 || sum < seconds {
-			seconds = sum
-		}
+	if s.hooked(c, preStop) == nil {
+		return 0
 	}
-	return seconds
+	least := shell.Forever
+	for _, way := range s.pod(0).Try(config.Trial{Container: c.Name, Command: c.Lifecycle.PreStop.Exec.Command}) {
+		ends := slices.IndexFunc(way.Commands, func(run config.Command) bool {
+			return !run.Builtin && profile.Is(&run, ending...)
+		})
+		sleeps := slices.IndexFunc(way.Commands, func(run config.Command) bool { return run.Program() == "sleep" })
+		if ends >= 0 && ends < sleeps {
+			return 0
+		}
+		least = min(least, way.Slept)
+	}
+	if least == shell.Forever { // no grace period would be long enough
+		return 0
+	}
+	return int64(least.Seconds())
 }
 
 // stopPauses finds hooks that wait for as long as the whole pod has to end. The server is asked to end only then, and killed 2 s later

@@ -177,7 +177,7 @@ func (s *Set) end(i int) policy.End {
 // awaitedBy returns the connections to the servers of the manifests for which the init containers of a set wait.
 func (s *subject) awaitedBy(own policy.End) (all []policy.Connection) {
 	for _, c := range s.Spec.Template.Spec.InitContainers {
-		for _, a := range waits.Of(s.pod(0), c.Name).Possible() {
+		for _, a := range waits.Of(s.pod(0), c.Name).For {
 			for _, m := range s.Objects {
 				service, is := m.Object.(*corev1.Service)
 				if is && slices.ContainsFunc(a.Services(s.Namespace), func(w lang.ServiceName) bool { return w.Namespace == service.Namespace && w.Name == service.Name }) {

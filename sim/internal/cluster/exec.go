@@ -28,9 +28,9 @@ func (h veleroHost) Exec(pod *corev1.Pod, container string, command []string) (t
 		return velero.Forever, nil
 	}
 	hook := s.Processes[container].hook(command)
-	for _, c := range hook.Commands {
-		if c.Program() == "fsfreeze" && len(c.Words) > 2 && err == nil {
-			err = s.freeze(container, c.Words[1], c.Words[2])
+	for _, args := range hook.Freezes {
+		if err == nil {
+			err = s.freeze(container, args[0], args[1])
 		}
 	}
 	if hook.Fails && err == nil {

@@ -51,11 +51,11 @@ func (p *Process) passesEarly(kind kubelet.ProbeKind) bool {
 // Takes implements kubelet.Hooked.
 func (p *Process) Takes(command []string) time.Duration { return p.hook(command).Takes }
 
-// hook returns what a command does that is run beside the process. If its length is unknown, the user is told.
+// hook returns what a command does that is run beside the process. If that is unknown, the user is told.
 func (p *Process) hook(command []string) handlers.Hook {
 	read := handlers.ReadHook(p.Sandbox.forReader(), p.Container, command)
 	if read.Unknown != 0 {
-		why := "a hook may take longer than simulated, because " + read.Unknown.String()
+		why := "a hook is not fully simulated, because " + read.Unknown.String()
 		p.tellGap(trace.ReasonSkipped, trace.Skipped{Why: why})
 	}
 	return read

@@ -13,6 +13,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/software/shell"
@@ -191,7 +192,7 @@ func FuzzScript(f *testing.F) {
 			p.dir = "/tmp"
 			p.account().Left = 2000 * shell.Step
 			Copies([]Environment{p.env})
-			p.reading().endless(p.env.Command, 0)
+			endless(&corev1.Container{}, p.env.Command)
 			p.env.Buckets()
 			p.env.DumpedHosts()
 		})

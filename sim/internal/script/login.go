@@ -53,7 +53,8 @@ func (c *call) refusedBy(ip string) error {
 	case told.Password == "" && (at >= 0 || software != "mysql"): // MySQL has a password for each user, or none
 		return denied(software, told, errors.New("it is given no password, and the server has one"+c.passwordHint(software)))
 	case at >= 0 && mayEqual(told.Password, server.Users[at].Password):
-		c.p.assumes(c.name + " is assumed to have the right password: sim cannot compare it with a masked one")
+		c.p.tellOnce(trace.VerbSkip, trace.ReasonUndecided,
+			c.name+" may have the wrong password: sim cannot compare it with the server's, which is masked")
 	case at >= 0 && server.Older && server.Users[at].Password != "" && server.Users[at].Password != told.Password:
 		return denied(software, told, errors.New("the data still has the password of its first start"))
 	case at >= 0 && server.Users[at].Password != "" && server.Users[at].Password != told.Password:

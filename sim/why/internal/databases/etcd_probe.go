@@ -37,12 +37,12 @@ func ProbesAbsentMember(s *Snapshot, pod *corev1.Pod) *Finding {
 	var names []string
 	absent := ""
 	for _, name := range []string{"livenessProbe", "readinessProbe", "startupProbe"} {
-		asked, all := handlers.AsksEtcd(c, probes[name])
-		if !all && len(asked) < 2 {
+		etcd := handlers.ReadProbe(pods.ForReader(s, pod), c, probes[name]).Etcd
+		if !etcd.All && len(etcd.Asked) < 2 {
 			continue
 		}
 		names = append(names, name)
-		for _, member := range asked {
+		for _, member := range etcd.Asked {
 			other, there := store.Get[*corev1.Pod](s.View, pod.Namespace, member)
 			if strings.HasPrefix(member, set.Name+"-") && member != pod.Name && absent == "" && (!there || !s.NodeReports(other) || condition.PodTerminal(other)) {
 				absent = member
