@@ -27,6 +27,8 @@ data:
     "$(dirname "$0")/live.sh" $1
   live_and_master.sh: |
     "$(dirname "$0")/live.sh" $1 && redis-cli -h $REDIS_MASTER_HOST ping
+  strict.sh: |
+    if [ "$(redis-cli ping)" != "PONG" ]; then exit 1; fi
   ready.sh: |
     if [ "$(redis-cli ping)" != "PONG"]; then exit 1; fi
 `
@@ -40,7 +42,7 @@ func withScripts(main string) string {
 // What a script of a ConfigMap asks decides whether a probe fails while Redis loads its data, and whether it ever does.
 func TestScriptsOfProbes(t *testing.T) {
 	const redis = "image: 'redis:7', args: [--appendonly, 'yes'], livenessProbe: {exec: {command: [sh, -c, /probes/ASKS.sh $N]}}"
-	for script, kills := range map[string]bool{"live": false, "both": false, "ready": true} {
+	for script, kills := range map[string]bool{"live": false, "both": false, "strict": true, "ready": false} {
 		is := found(t, withScripts(strings.Replace(redis, "ASKS", script, 1)), "liveness-kills-start")
 		require.Equal(t, kills, is != nil, script)
 	}
