@@ -9,11 +9,4 @@ var stillFailing = map[string]string{
 	"TestDamage/worse/no-peers":       "sim assumes that members find each other",
 	"TestDamage/named/probe-password": "sim assumes that a probe can log in",
 	"TestDamage/worse/probe-password": "sim assumes that a probe can log in",
-	"TestLuck/spelling":               "masking a secret changes what a script does",
-	"TestNothingSkipped/script":       "masking a secret changes what a script does",
-	"TestNothingSkipped/check":        "sim ignores the resources of unknown operators",
-	"TestNothingSkipped/repository":   "sim ignores the resources of unknown operators",
-	"TestNothingSkipped/against":      "sim ignores the resources of unknown operators",
-	"TestNothingSkipped/run":          "sim ignores the resources of unknown operators",
-	"TestNothingSkipped/why":          "sim ignores the resources of unknown operators",
 }
