@@ -25,7 +25,7 @@ var (
 	recording = &layer{name: "the recording", below: []*layer{language, hardware}, dirs: []string{
 		"sim/record", "sim/trace", "sim/invariants", "sim/alerts/verdict", "sim/engine/defect", "sim/view/jsonout",
 		"sim/internal/apiserver", "sim/internal/database/release", "sim/internal/format", "sim/internal/jobs",
-		"sim/internal/kubecmd", "sim/internal/kubeevents", "sim/internal/snapshot",
+		"sim/internal/kubecmd", "sim/internal/kubeevents", "sim/internal/measure", "sim/internal/snapshot",
 	}}
 	views = &layer{name: "the views", below: []*layer{recording}, dirs: []string{
 		"sim/view", "sim/why", "sim/ui/command", "sim/ui/session",

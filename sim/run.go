@@ -43,6 +43,10 @@ type Options struct {
 
 	Sequel *Sequel // nil: the run ends with its scenario
 
+	// SlowClientsFrom makes a long run cheaper: from this time on, no client sends more than about one request in two
+	// seconds. 0 means never.
+	SlowClientsFrom time.Duration
+
 	// Asleep are Ready nodes of a real cluster that do nothing until one of their objects changes, which saves most of
 	// the time in a large one. Until then nothing can reach their pods, and no fault may hit them.
 	Asleep []string

@@ -15,6 +15,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/verdict"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/trace"
 )
@@ -24,8 +25,8 @@ const longestStart = 10 * time.Minute
 
 // gap is a period in which a client asked in vain, for all of the data or for one part.
 type gap struct {
-	client int
-	part   string
+	client  int
+	partial bool // other shards served it
 	span
 	first bool // it had no success before
 	open  bool // nor after, although it went on asking
@@ -33,38 +34,14 @@ type gap struct {
 
 // gapsOf returns the gaps of all clients, however short.
 func gapsOf(rec *sim.Recording) (all []gap) {
-	type stream struct {
-		client int
-		part   string
-	}
-	served, current := map[stream]time.Duration{}, map[stream]int{}
-	note := func(s stream, r *sim.Request) {
-		last, ever := served[s]
-		at, inGap := current[s]
-		switch {
-		case r.Outcome == invariants.Acknowledged:
-			if served[s] = r.Until; inGap && s.part == "" { // a part is asked too seldom to say that it was down until now
-				all[at].until = r.Until
-			}
-			delete(current, s)
-		case inGap:
-			all[at].until = r.Until
-		default:
-			if !ever || r.From-last > time.Second {
-				last = r.From
-			}
-			current[s], all = len(all), append(all, gap{client: s.client, part: s.part, span: span{last, r.Until}, first: !ever})
+	for i, client := range measure.Of(rec).Clients {
+		if wait := client.Startup; wait.Length() > 0 {
+			all = append(all, gap{client: i, span: span{wait.From, wait.Until}, first: true})
 		}
-	}
-	for i := range rec.Requests {
-		r := &rec.Requests[i]
-		if note(stream{r.Client, ""}, r); r.Part != "" {
-			note(stream{r.Client, r.Part}, r)
+		asksOn := measure.ActiveUntil(rec, i) == rec.Virtual
+		for _, o := range client.Outages {
+			all = append(all, gap{i, o.Share > 0, span{o.From, o.Until}, o.First, o.Open && asksOn})
 		}
-	}
-	for s, at := range current {
-		until := rec.Scenario.Clients[s.client].Until
-		all[at].open = (until == 0 || until >= rec.Virtual) && (s.part == "" || rec.Virtual-all[at].until < unnoticed)
 	}
 	return all
 }
@@ -87,7 +64,6 @@ func (o *Observation) outages() (all []*failure) {
 		}
 		cluster, set := o.usedBy(g)
 		f := named(verdict.Outage, cluster, set, g.span)
-		f.from = max(f.from, o.stepNear(g.from))
 		if at := slices.IndexFunc(all, func(had *failure) bool { return had.sameObject(f) && had.until+unnoticed > f.from }); at >= 0 {
 			f = all[at]
 		} else {
@@ -103,18 +79,10 @@ func (o *Observation) outages() (all []*failure) {
 	return all
 }
 
-// stepNear returns when a step began right after a client's last success, so that the failures of one fault begin together; otherwise 0.
-func (o *Observation) stepNear(success time.Duration) time.Duration {
-	if i, _ := slices.BinarySearch(o.causes, success); i < len(o.causes) && o.causes[i]-success <= 2*time.Second {
-		return o.causes[i]
-	}
-	return 0
-}
-
 // denied words the gaps of an outage of a set: "mysql took no writes for 54s". It also returns the one whose length that has.
 func (o *Observation) denied(set string, gaps []gap) (string, span) {
 	what, endless, cannot := "served only a part of its data", "stopped serving a part of its data", ""
-	if whole := slices.DeleteFunc(slices.Clone(gaps), func(g gap) bool { return g.part != "" }); len(whole) > 0 {
+	if whole := slices.DeleteFunc(slices.Clone(gaps), func(g gap) bool { return g.partial }); len(whole) > 0 {
 		gaps, what, endless, cannot = whole, "served no reads", "stopped serving reads", "read from "
 		if writers := slices.DeleteFunc(slices.Clone(whole), func(g gap) bool { return !o.rec.Scenario.Clients[g.client].Writes }); len(writers) > 0 {
 			gaps, what, endless, cannot = writers, "took no writes", "stopped taking writes", "write to "

@@ -18,6 +18,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/rules"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/story"
 )
@@ -132,8 +133,9 @@ type rest struct {
 
 func (r *rest) reached(now time.Duration, views []*store.View, calm bool) bool {
 	var state strings.Builder
-	waiting := false
+	waiting, patience := false, stillness
 	for _, view := range views {
+		patience = max(patience, measure.Timers{}.Longest(view)+measure.Quiet)
 		calm, waiting = calm && allWell(view), waiting || timed(view) || due(view, r.zero, now, r.until)
 		for _, kind := range []store.Kind{store.Pod, store.StatefulSet, store.PersistentVolumeClaim, store.VolumeAttachment} {
 			for o := range view.Objects(kind) {
@@ -147,23 +149,13 @@ func (r *rest) reached(now time.Duration, views []*store.View, calm bool) bool {
 	if r.wellSince = min(r.wellSince, now); !calm {
 		r.wellSince = forever
 	}
-	return !waiting && (now-r.wellSince >= unnoticed || r.fromObjects && now-r.sameSince >= stillness)
+	return !waiting && (now-r.wellSince >= unnoticed || r.fromObjects && now-r.sameSince >= patience)
 }
 
-// timed reports whether a timer of the user's choice runs: that of a Job, a toleration, or a grace period.
+// timed reports whether a timer of a Job runs.
 func timed(view *store.View) bool {
 	for job := range store.All[*batchv1.Job](view) {
 		if job.Spec.ActiveDeadlineSeconds != nil && condition.JobFinished(job) == nil || job.Spec.TTLSecondsAfterFinished != nil {
-			return true
-		}
-	}
-	for pod := range store.All[*corev1.Pod](view) {
-		node, placed := store.Get[*corev1.Node](view, "", pod.Spec.NodeName)
-		if !placed || condition.PodTerminal(pod) {
-			continue
-		}
-		expires := slices.ContainsFunc(pod.Spec.Tolerations, func(t corev1.Toleration) bool { return t.TolerationSeconds != nil })
-		if ready, ending := condition.NodeReady(node), pod.DeletionTimestamp != nil; ready && ending || !ready && !ending && expires {
 			return true
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
+	"statefulsim/sim/internal/measure"
 )
 
 // difference is what a change does to a drill; more is better.
@@ -15,6 +16,7 @@ const (
 	worsened   difference = iota - 2
 	lengthened            // the outage
 	same
+	traded    // the failure is gone, but data is lost instead: the change shows a cause, and is no plain fix
 	shortened // the outage
 	lessened  // the loss: the newest writes, and no longer all data
 	spared    // the clients are served, although it is not survived
@@ -28,31 +30,36 @@ type pair struct{ before, after *Result }
 // chance is how many seconds an outage may last longer without meaning anything.
 const chance = 10
 
-// differ compares the runs of a pair. An outage differs if it is twice as long, or if only the end of the fault had ended it, and by so much that it is not chance.
-// One that is not that of the program in the pods tells nothing.
+// differ names the effect of a change. An outage is worth advice only if it doubles or halves, or if only the end of
+// the fault had ended it. One that is not that of the program in the pods tells nothing.
 func (p pair) differ() difference {
-	was, _ := p.before.down()
-	is, _ := p.after.down()
+	before, after := p.before.outcome(), p.after.outcome()
 	if p.doubtful() {
-		was, is = 0, 0
+		before.Downtime, after.Downtime = 0, 0
 	}
-	without, with := p.before.unserved(), p.after.unserved() // somebody
-	switch {
-	case p.before.Drill == "node-lost" && p.before.Verdict == Yes && p.after.Verdict == ByHand && !with:
+	was, is := before.Downtime.Seconds(), after.Downtime.Seconds()
+	switch e := measure.Judge(before, after); {
+	case e.Worse() && e.Adds == measure.NeedsPerson && p.before.Drill == "node-lost":
 		return same // a pod that waits for a silent node is the safe way
-	case rank(p.after.Verdict) > rank(p.before.Verdict) || !without && with:
+	case e.Adds == measure.LosesData && e.Relieves >= measure.Fails:
+		return traded
+	case e.Worse() && e.Adds > measure.Interrupts:
 		return worsened
-	case p.after.Verdict == p.before.Verdict && is > 2*was && is > was+chance:
+	case e.Relieves == measure.LosesData && e.Adds >= measure.Fails:
+		return worsened // the run has ended before anybody could read what is left
+	case e.Worse() && is > 2*was && is > was+chance:
 		return lengthened
+	case !e.Better():
+		return same
 	case p.after.Survived() && !p.before.Survived():
 		return rescued
-	case rank(p.after.Verdict) < rank(p.before.Verdict):
-		return freed
-	case p.after.Verdict == Lost && p.before.emptied() && !p.after.emptied():
+	case e.Relieves == measure.LosesData && p.after.Verdict == Lost:
 		return lessened
-	case without && !with && !p.after.Survived():
+	case p.after.Verdict != p.before.Verdict:
+		return freed
+	case e.Relieves == measure.StaysDown:
 		return spared
-	case !without && !with && was > is+chance && (was > 2*is || p.endsItself()):
+	case e.Relieves == measure.Interrupts && was > is+chance && (was > 2*is || p.endsItself()):
 		return shortened
 	}
 	return same
@@ -87,6 +94,8 @@ type comparison struct {
 	longer                        []string // down for longer, and no worse
 	served                        []string // nobody is left without service, and they are not survived all the same
 	kept                          []string // only writes are lost, and no longer all data
+	losing                        []string // they lose data instead of failing
+	losses                        []string // what, as parts of a sentence
 	sooner                        []string // down for less long
 	shorter                       []string // by how much, as parts of a sentence
 	unclear                       []string // tried, and nobody knows whether they are longer
@@ -100,6 +109,13 @@ func (c *comparison) add(drill string, pairs ...pair) {
 	switch is.differ() {
 	case worsened:
 		c.worse = append(c.worse, drill)
+	case traded:
+		if is.after.emptied() && is.before.unserved() { // the pod was waiting for its data
+			c.worse = append(c.worse, drill)
+		} else {
+			c.losing = append(c.losing, drill)
+			c.losses = append(c.losses, "the database "+is.after.loss()+" in "+drill+" instead")
+		}
 	case lengthened:
 		c.longer = append(c.longer, drill)
 	case rescued:
@@ -131,7 +147,7 @@ func (c *comparison) add(drill string, pairs ...pair) {
 
 // gain orders drills, those first that are better.
 func (c *comparison) gain(drill string) int {
-	if slices.Contains(slices.Concat(c.survived, c.alone, c.served, c.kept, c.sooner), drill) {
+	if slices.Contains(slices.Concat(c.survived, c.alone, c.served, c.kept, c.losing, c.sooner), drill) {
 		return 0
 	}
 	return 1
@@ -159,6 +175,7 @@ func (c *comparison) proof() proof {
 	if n := len(c.kept); n > 0 {
 		better = append(better, words.And(c.kept)+words.Plural(n, " loses", " lose")+" some writes instead of all data")
 	}
+	better = append(better, c.losses...)
 	ends := better != nil // in another way, and not only sooner
 	better = append(better, c.shorter...)
 	switch {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/internal/measure"
 )
 
 // Aspect is a way in which a drill costs something.
@@ -21,7 +22,7 @@ const (
 
 // Figures that stand for more than a number.
 const (
-	AllData = 2
+	AllData = float64(measure.AllData)
 	Forever = 1e9
 )
 
@@ -33,6 +34,16 @@ type Cost struct {
 	Worst  float64
 	Unsure bool   // in some run the figure is not simulated: it may be worse than Worst
 	Reason Clause // of the worst run
+}
+
+// Harm places the cost in the order of all harms. Refused connections alone come after these.
+func (c Cost) Harm() measure.Harm {
+	if c.Worst == Forever {
+		return measure.StaysDown
+	}
+	return map[Aspect]measure.Harm{
+		Loss: measure.LosesData, Failure: measure.Fails, Handwork: measure.NeedsPerson, Outage: measure.Interrupts,
+	}[c.Aspect]
 }
 
 // Costs are those of the start, and of the drills that have results.
@@ -80,15 +91,13 @@ func (b *Suite) costsOf(r *Result) (all []Cost) {
 		all = append(all, Cost{r.Drill, aspect, use, figure, unsure, r.Cause.Clause})
 	}
 	one := map[bool]float64{true: 1}
-	lost := one[r.Verdict == Lost || r.Lost > 0 && !r.doubts(lossFigure)]
-	if r.emptied() {
-		lost = AllData
-	}
+	o := r.outcome()
+	lost := float64(o.Loss.Extent)
 	written := slices.ContainsFunc(b.base.Sets, func(s rules.Set) bool { return s.Written && b.focus.has(&s) })
 	add(Loss, Use{Writes: written}, lost, lost == 0 && (r.doubts(lossFigure) || r.unserved())) // nobody can read what is left
-	add(Failure, Use{}, one[r.Verdict == No], false)
+	add(Failure, Use{}, one[o.Failed], false)
 	if r.Drill != "node-lost" { // a pod that waits for a silent node is the safe way
-		add(Handwork, Use{}, one[r.Verdict == ByHand], !r.Survived())
+		add(Handwork, Use{}, one[o.NeedsPerson], !r.Survived())
 	}
 	for _, s := range r.Services {
 		use, is := b.useOf(s.Name)

@@ -54,10 +54,14 @@ func (b *Suite) firstCure() int { return b.number(trial{seed: len(judging)}) }
 // the result.
 func (b *Suite) cure(ctx context.Context, which int) ([]Result, error) {
 	r := &run{in: b, drill: &starting, patience: b.base.patience()}
+	var rec *sim.Recording
+	var err error
 	if which > 0 {
 		r = &b.runs[which-1]
+		rec, _, err = r.in.playToRest(ctx, *r)
+	} else {
+		rec, err = b.play(ctx, r)
 	}
-	rec, err := r.in.play(ctx, r)
 	if err != nil {
 		return nil, err
 	}
@@ -145,8 +149,8 @@ func told(rec *sim.Recording, at time.Duration, findings []why.Finding) []Stuck 
 	untimed := why.Untimed(rec, at)
 	for _, f := range findings {
 		s := Stuck{Object: f.Object, State: f.State, Until: f.Until, Rule: f.Rule, Source: f.Source, Links: f.Links, Blockers: f.Unscheduled.InTheWay}
-		s.DiskGone, s.Symptom, s.Detaches = f.Unscheduled.DiskGone, f.Symptom, f.Ending == why.ForcedDetach
-		s.Timer = s.Detaches || slices.ContainsFunc(f.Cure, func(c why.Cure) bool { return c.Waits() })
+		s.DiskGone, s.Symptom = f.Unscheduled.DiskGone, f.Symptom
+		s.Timer = f.Ending == why.ForcedDetach || slices.ContainsFunc(f.Cure, func(c why.Cure) bool { return c.Waits() })
 		s.Untimed.Rule, s.Untimed.Until = f.Rule, f.Until
 		same := func(u why.Finding) bool { return u.Object == f.Object && u.State == f.State && u.Source == f.Source }
 		if i := slices.IndexFunc(untimed, same); i >= 0 {

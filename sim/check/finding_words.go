@@ -6,6 +6,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/trace"
 )
 
@@ -37,12 +38,10 @@ func (s *symptom) effect() string {
 	name := s.database()
 	seconds, _ := s.down()
 	switch {
-	case s.harm == losesData:
-		return name + " loses all its data."
 	case s.harm == losesWrites && s.Accepted != "" && !s.waived:
-		return name + " loses acknowledged writes, which sim accepts."
-	case s.harm == losesWrites:
-		return name + " loses acknowledged writes."
+		return name + " " + s.loss() + ", which sim accepts."
+	case s.lost():
+		return name + " " + s.loss() + "."
 	case s.harm == staysDown && s.Pending:
 		return s.victim(name) + " is unavailable for more than " + inWords(seconds) + "."
 	case s.harm == staysDown:
@@ -55,6 +54,14 @@ func (s *symptom) effect() string {
 		return name + " holds that up."
 	}
 	return name + " fails the drill."
+}
+
+// loss words what a run has lost, with a change as without one.
+func (r *Result) loss() string {
+	if r.outcome().Loss.Extent == measure.AllData {
+		return "loses all its data"
+	}
+	return "loses acknowledged writes"
 }
 
 // victim names what is down: a set, some of its data, or one of its Services if another goes on.
@@ -94,7 +101,7 @@ func (s *symptom) ending() string {
 	case s.lost() && r.Verdict == Lost:
 		return "only recent writes are lost"
 	case r.Verdict == Lost:
-		return "it comes back, but loses recent writes"
+		return "it comes back, but " + r.loss()
 	case r.Verdict == No:
 		return "the drill then fails for another reason"
 	case s.lost() || r.doubts(outageFigure) || len(r.Services) == 0 || r.avoidable() <= 0 && seconds > 0:

@@ -8,6 +8,7 @@ import (
 	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/why"
@@ -144,6 +145,7 @@ func (e *evidence) loses(h *hit, is software.Outcome, seen string) []Claim {
 		c = e.emptied(h, Documented, is.Says)
 	case e.facts.Lost > 0 && h.Modelled():
 		c.cause = e.missing().explained(is.Says)
+		c.cause.NoneLeft = h.trouble == software.Emptied && slices.Contains(measure.LossOf(e.rec).Emptied, h.name)
 	}
 	all := []Claim{c.from(cmp.Or(is.Source, aboutVolumes))}
 	if e.facts.Lost == 0 || e.facts.unserved() {

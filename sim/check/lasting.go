@@ -15,6 +15,7 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
+	"statefulsim/sim/internal/measure"
 )
 
 // refusing is for how long a Service had no endpoint that was Ready while its client, which stays connected, noticed nothing; 0 if that is not worth telling.
@@ -32,7 +33,7 @@ func (e *evidence) remark() Cause {
 	lasted := outlasts(e.r, e.facts) && len(e.hits) > 0 && e.r.set != ""
 	switch {
 	case lasted && e.r.length > 0 && e.gaveUp() == "startupProbe":
-		waits := words.Length(allowed(rules.MainContainer(e.hits[0].Set).StartupProbe))
+		waits := words.Length(measure.Patience(rules.MainContainer(e.hits[0].Set).StartupProbe))
 		return cause("it is restarted during the fault, and then only when its startupProbe gives up, after "+waits, "")
 	case lasted && !restarted(e.r, e.rec) && e.lasted(e.hits[0].Set) != "":
 		return cause(e.lasted(e.hits[0].Set), "")

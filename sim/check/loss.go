@@ -12,6 +12,7 @@ import (
 	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim"
 	"statefulsim/sim/check/software"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why"
 )
@@ -79,6 +80,7 @@ func (e *evidence) lost() Claim {
 		why, accepted := e.whyLost(h)
 		c.cause, c.accepted = c.cause.explained(why), accepted
 	}
+	c.cause.NoneLeft = gone && slices.Contains(measure.LossOf(e.rec).Emptied, h.name)
 	if copied, _ := b.Copied(h.Set); copied && h.Replicas == 1 {
 		c.cause = c.cause.and(resynced)
 	}

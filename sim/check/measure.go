@@ -10,8 +10,8 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why"
 )
 
@@ -38,7 +38,7 @@ type evidence struct {
 // measure reads a run's result from its recording.
 func (b *Suite) measure(r *run, rec *sim.Recording) Result {
 	defer b.base.Remember()()
-	result := Result{Drill: r.drill.ID, Target: r.target, Pods: r.pods, Set: r.set, Lost: requests.Lost(rec)}
+	result := Result{Drill: r.drill.ID, Target: r.target, Pods: r.pods, Set: r.set, Lost: measure.LostWrites(rec)}
 	result.Services, result.Together, result.Parts = b.services(r, rec), b.together(rec), b.parts(r, rec)
 	for i := range rec.Failovers {
 		f := &rec.Failovers[i]

@@ -1,6 +1,8 @@
 package check
 
 import (
+	"cmp"
+	"math"
 	"slices"
 	"time"
 
@@ -9,10 +11,9 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/measure"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/view/narration"
-	"statefulsim/sim/view/requests"
-	"statefulsim/sim/view/story"
 )
 
 // services measures how the Services that have clients fared from the beginning of the drill on: each as its worst client has it.
@@ -21,7 +22,7 @@ func (b *Suite) services(r *run, rec *sim.Recording) []Service {
 	if len(b.base.clients) == 0 {
 		return all
 	}
-	told := narration.Of(story.Of(rec)).Outages
+	measured := measure.Of(rec)
 	for _, c := range b.base.clients {
 		i, is := seen[c.service]
 		if !is {
@@ -29,35 +30,40 @@ func (b *Suite) services(r *run, rec *sim.Recording) []Service {
 			all = append(all, Service{Name: trace.Name(c.service.Namespace, c.service.Name), NoEndpoints: tenths(withoutEndpoints(r.at, rec, c.service))})
 		}
 		which := slices.IndexFunc(rec.Clients, func(client sim.ClientResult) bool { return client.Name == c.name })
-		seconds, down := outage(r.at, rec, which, told[which].Unbroken(r.at))
+		worst := outage(r.at, rec, &measured.Clients[which])
+		seconds, down := tenths(worst.Length()), worst.Open
 		all[i].Lost += rec.Clients[which].Lost
 		all[i].Old += rec.Clients[which].Old
-		share := 0
-		if part := partOutage(r.at, rec, which); !down && (part.open || part.seconds > seconds) {
-			if part.open || part.seconds > 2*seconds { // otherwise nothing was served for most of that time
-				share = part.share % 100
-			}
-			seconds, down = part.seconds, part.open
-		}
 		if down && !all[i].Down || down == all[i].Down && seconds > all[i].Outage {
-			all[i].Share = share
+			all[i].Share = int(math.Round(100 * worst.Share))
 		}
 		all[i].Outage, all[i].Down = max(all[i].Outage, seconds), all[i].Down || down
 	}
 	return all
 }
 
-// outage returns how much of a client's longest outage in the story counts in a card, and whether the client is down at the end.
-func outage(from time.Duration, rec *sim.Recording, client int, longest time.Duration) (seconds float64, open bool) {
-	since, _ := requests.Unserved(rec, client, rec.Virtual)
-	since = max(since, from)
-	if open = rec.Virtual-since > unserved; open {
-		longest = max(longest, deadline(rec)-since)
+// outage returns a client's worst outage in a drill that begins at an instant. It is open if the client stays down.
+func outage(from time.Duration, rec *sim.Recording, client *measure.Client) measure.Outage {
+	all := client.Since(from)
+	down := measure.Longest(record.Only(all, func(o measure.Outage) bool { return o.Open && o.Length() > unserved }))
+	served, _ := measure.Unserved(rec, client.Index, rec.Virtual)
+	if since := max(served, from); rec.Virtual-since > unserved { // by no shard, or it could not even send a request
+		down = measure.Outage{Interval: measure.Interval{From: cmp.Or(down.From, since), Open: true}}
 	}
-	if longest <= unnoticed || from == 0 && !open {
-		return 0, open // a start is no outage
+	if down.Open {
+		down.Until = deadline(rec)
+		return down
 	}
-	return tenths(longest), open
+	longest := measure.Longest(all)
+	if longest.Length() <= unnoticed || from == 0 { // a start is no outage
+		return measure.Outage{}
+	}
+	whole := measure.Longest(record.Only(all, func(o measure.Outage) bool { return o.Share == 0 }))
+	if 2*whole.Length() >= longest.Length() { // nothing was served for most of that time
+		longest.Share = 0
+	}
+	longest.Open = false
+	return longest
 }
 
 // deadline is until when the state at the end of a run counts. It is later than the end if the run was stopped at a standstill.

@@ -14,6 +14,7 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/trace"
 )
 
@@ -178,7 +179,7 @@ func detained(rec *sim.Recording, from time.Duration) []Clause {
 			since[e.Name] = e.At
 		case e.Kind == trace.KindContainer && e.Verb == trace.VerbStart:
 			pod := e.Name[:max(strings.LastIndex(e.Name, "/"), 0)]
-			if since[pod] > 0 && e.At-since[pod] > forceDetach-time.Minute {
+			if since[pod] > 0 && e.At-since[pod] > measure.ForceDetach-time.Minute {
 				return []Clause{{"a race decides this", "the node of " + pod + " was deleted before it had released the volume, so the pod waited 6 minutes for the force detach"}}
 			}
 			delete(since, pod)

@@ -8,7 +8,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/simtest/heavy"
 )
@@ -137,7 +139,7 @@ func TestAdviceIsSupposed(t *testing.T) {
 
 // Answers from the other parts do not hide the outage of one.
 func TestOutageOfOnePart(t *testing.T) {
-	rec := &sim.Recording{}
+	rec := &sim.Recording{Virtual: 110 * time.Second, Scenario: &scenarios.Scenario{Clients: make([]scenarios.Client, 1)}}
 	for second := range 100 {
 		at := time.Duration(10+second) * time.Second
 		r := sim.Request{From: at, Until: at + time.Millisecond, Outcome: invariants.Acknowledged, Part: string(rune('a' + second%4))}
@@ -146,7 +148,11 @@ func TestOutageOfOnePart(t *testing.T) {
 		}
 		rec.Requests = append(rec.Requests, r)
 	}
-	require.Equal(t, partial{seconds: 40, share: 25}, partOutage(time.Second, rec, 0))
-	rec.Requests = rec.Requests[:63]
-	require.Equal(t, partial{seconds: 40, share: 25, open: true}, partOutage(time.Second, rec, 0))
+	worst := func() []any {
+		o := outage(time.Second, rec, &measure.Of(rec).Clients[0])
+		return []any{tenths(o.Length()), o.Share, o.Open}
+	}
+	require.Equal(t, []any{44.0, 0.25, false}, worst(), "until the shard's next success")
+	rec.Requests, rec.Virtual = rec.Requests[:63], 73*time.Second
+	require.Equal(t, []any{43.0, 0.25, true}, worst(), "until the end")
 }

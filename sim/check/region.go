@@ -11,8 +11,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/view/narration"
-	"statefulsim/sim/view/story"
+	"statefulsim/sim/internal/measure"
 )
 
 // Region is what the loss of their region costs some manifests today, and what it would cost with a second cluster.
@@ -153,9 +152,7 @@ func (b *Suite) tryPlan(ctx context.Context, base *baseScenario, r *run, change 
 	if p.Recovers = rec.RecoveredAt > lost && failed < 0; len(rec.Clients) == 0 && p.Recovers {
 		p.Down = (rec.RecoveredAt - lost).Seconds()
 	}
-	for _, outages := range narration.Of(story.Of(rec)).Outages {
-		p.Down = max(p.Down, outages.Unbroken(lost).Seconds())
-	}
+	p.Down = max(p.Down, measure.OutcomeFor(measure.Of(rec).Clients, lost).Downtime.Seconds())
 	for _, w := range rec.Lost {
 		p.Lost, p.LostSpan = p.Lost+1, max(p.LostSpan, (lost-w.At).Seconds())
 	}

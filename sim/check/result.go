@@ -3,9 +3,11 @@ package check
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/why"
 )
 
@@ -100,7 +102,6 @@ type Facts struct {
 	Resource string // of an operator, if the object is a set that only stands for that
 	DiskGone bool   // the pod's data went with its machine
 	Symptom  why.Symptom
-	Detaches bool                         // it ends when a volume is detached by force
 	Timer    bool                         // it is known to end by itself
 	Untimed  struct{ Rule, Until string } // without the instants of the run, which mean nothing in a card
 }
@@ -170,12 +171,26 @@ func worse(a, b *Result) bool {
 	if a.fails() != b.fails() {
 		return a.fails()
 	}
-	if rank(a.Verdict) != rank(b.Verdict) {
+	if a.Verdict != b.Verdict && (a.Verdict == NotSimulated || b.Verdict == NotSimulated) {
 		return rank(a.Verdict) > rank(b.Verdict)
 	}
-	down, _ := a.down()
-	other, _ := b.down()
-	return down > other
+	return measure.Compare(a.outcome(), b.outcome()) > 0
+}
+
+// outcome is what was measured, as corrected by the claims about the real software.
+func (r *Result) outcome() measure.Outcome {
+	seconds, _ := r.down()
+	o := measure.Outcome{
+		Down: r.unserved(), Failed: r.Verdict == No, NeedsPerson: r.Verdict == ByHand,
+		Downtime: time.Duration(seconds * float64(time.Second)),
+	}
+	switch {
+	case r.emptied():
+		o.Loss = measure.Loss{Extent: measure.AllData, Writes: r.Lost}
+	case r.Verdict == Lost || r.Lost > 0 && !r.doubts(lossFigure):
+		o.Loss = measure.Loss{Extent: measure.SomeWrites, Writes: r.Lost}
+	}
+	return o
 }
 
 // unserved reports whether somebody is not served at the end, rather than that something went wrong before.

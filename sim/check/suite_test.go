@@ -24,6 +24,7 @@ import (
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/engine/enginetest"
 	"statefulsim/sim/internal/format/junit"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/simtest/heavy"
 	"statefulsim/sim/view/narration"
@@ -294,9 +295,10 @@ func TestOutage(t *testing.T) {
 		{1, 0, 0, 100, true},
 		{0, 0, 84 * time.Second, 0, false},
 	} {
-		seconds, open := outage(c.from, rec, c.client, c.told)
-		require.Equal(t, c.seconds, seconds, c)
-		require.Equal(t, c.open, open, c)
+		told := measure.Outage{Interval: measure.Interval{From: c.from, Until: c.from + c.told}}
+		o := outage(c.from, rec, &measure.Client{Index: c.client, Outages: []measure.Outage{told}})
+		require.Equal(t, c.seconds, tenths(o.Length()), c)
+		require.Equal(t, c.open, o.Open, c)
 	}
 }
 

@@ -15,8 +15,8 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/explore/schedule"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/view/requests"
 )
 
 // Sweep runs one scenario repeatedly, each time with an additional fault after another event of the run.
@@ -119,7 +119,7 @@ func (s *Sweep) Point(ctx context.Context, i int) (Point, error) {
 	for _, f := range rec.Failovers {
 		p.Recovery = max(p.Recovery, f.Recovery.Seconds())
 	}
-	p.Lost = requests.Lost(rec)
+	p.Lost = measure.LostWrites(rec)
 	p.judge(rec)
 	return p, nil
 }

@@ -1,15 +1,14 @@
 package rehearse
 
 import (
-	"cmp"
 	"fmt"
-	"maps"
 	"path"
 	"slices"
 	"time"
 
 	"statefulsim/controller/words"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/invariants"
 )
 
@@ -29,55 +28,12 @@ type Loss struct {
 
 // lossAt returns what a disaster at this time has cost. A write counts as lost if it was acknowledged, but no member of the database can serve
 // it at the end.
-func lossAt(rec *sim.Recording, disaster time.Duration) (l Loss) {
-	missing, gone := map[sim.LostWrite]bool{}, map[sim.LostWrite]bool{}
-	for _, w := range slices.Concat(rec.Lost, rec.Destroyed) {
-		gone[w] = true
+func lossAt(rec *sim.Recording, disaster time.Duration) Loss {
+	p := measure.RecoveryPointOf(rec, disaster)
+	return Loss{
+		Known: p.Of > 0, Of: p.Of, Writes: p.Missing, Everything: p.Of > 0 && p.Missing == p.Of,
+		Point: Seconds(p.At), Span: Seconds(disaster - p.At), Tables: p.Tables, Later: p.Later, OnDisk: p.OnDisk,
 	}
-	for _, w := range slices.Concat(rec.Lost, rec.Unserved) {
-		if missing[w] {
-			continue
-		}
-		missing[w] = true
-		if w.At > disaster {
-			l.Later++
-		}
-	}
-	var before []sim.LostWrite
-	for i := range rec.History {
-		op := &rec.History[i]
-		if op.Write && op.Outcome == invariants.Acknowledged && op.Return <= disaster {
-			before = append(before, sim.LostWrite{Cluster: op.Cluster, Client: op.Client, Key: op.Key, Value: op.Value, At: op.Return})
-		}
-	}
-	slices.SortStableFunc(before, func(a, b sim.LostWrite) int { return cmp.Compare(a.At, b.At) })
-	l.Known, l.Of, l.Point = len(before) > 0, len(before), Seconds(disaster)
-	first, back, newest := map[string]time.Duration{}, map[string]bool{}, time.Duration(0)
-	for i, w := range before {
-		if _, known := first[w.Key]; !known {
-			first[w.Key] = w.At
-		}
-		if !missing[w] {
-			back[w.Key], newest = true, w.At
-			continue
-		}
-		if !gone[w] {
-			l.OnDisk++
-		}
-		if l.Writes++; l.Writes == 1 && i > 0 {
-			l.Point = Seconds(before[i-1].At)
-		} else if l.Writes == 1 {
-			l.Point = 0
-		}
-	}
-	for _, key := range slices.Sorted(maps.Keys(first)) {
-		if !back[key] && first[key] < newest {
-			l.Tables = append(l.Tables, path.Base(key))
-		}
-	}
-	l.Span = Seconds(disaster) - l.Point
-	l.Everything = l.Known && l.Writes == len(before)
-	return l
 }
 
 // mostWrong is how many wrong values a report names.

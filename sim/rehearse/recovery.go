@@ -6,7 +6,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/invariants"
+	"statefulsim/sim/internal/measure"
 )
 
 // runbook follows the runbook: how long each phase took, and where people could not go on. It returns when they were through, or when the
@@ -61,48 +61,21 @@ func lineOf(step *scenarios.Step) Line { return Line{At: step.Pos.String(), Does
 // the end of the longest outage.
 func (r *Report) served(rec *sim.Recording, disaster, ended time.Duration) (served time.Duration) {
 	served = disaster
-	for i := range rec.Scenario.Clients {
+	for i, client := range measure.Of(rec).Clients {
 		var longest time.Duration
-		for _, o := range outagesOf(rec, i, disaster) {
+		for _, o := range client.Outages {
 			switch {
-			case o.open:
+			case o.Open:
 				r.Unserved = append(r.Unserved, rec.Scenario.Clients[i].Name)
-			case ended > disaster && o.from <= ended:
-				served = max(served, o.until)
-			case ended == disaster && o.until-o.from > longest:
-				longest = o.until - o.from
-				served = max(served, o.until)
+			case o.Until <= disaster:
+			case ended > disaster && o.From <= ended:
+				served = max(served, o.Until)
+			case ended == disaster && o.Length() > longest:
+				longest = o.Length()
+				served = max(served, o.Until)
 			}
 		}
 	}
+	r.Unserved = slices.Compact(r.Unserved) // a client may miss several shards
 	return served
-}
-
-// outage is a time in which no request of a client succeeded, and at least one failed.
-type outage struct {
-	from, until time.Duration
-	open        bool // it lasted until the client ended
-}
-
-// outagesOf returns the outages of a client that ended after the disaster.
-func outagesOf(rec *sim.Recording, client int, disaster time.Duration) (all []outage) {
-	var now *outage
-	last := time.Duration(0)
-	for i := range rec.Requests {
-		q := &rec.Requests[i]
-		switch {
-		case q.Client != client:
-		case q.Outcome != invariants.Acknowledged && now == nil:
-			now = &outage{from: last, open: true}
-		case q.Outcome == invariants.Acknowledged:
-			if now != nil && q.Until > disaster {
-				all = append(all, outage{from: now.from, until: q.Until})
-			}
-			now, last = nil, q.Until
-		}
-	}
-	if now != nil {
-		all = append(all, *now)
-	}
-	return all
 }

@@ -270,18 +270,21 @@ func TestWrongData(t *testing.T) {
 // With a runbook, clients are served again when the last outage that began before its end is over; without one, when the longest is over.
 func TestServedAgain(t *testing.T) {
 	rec := &sim.Recording{Scenario: &scenarios.Scenario{Clients: make([]scenarios.Client, 1)}}
+	const s = time.Second
+	var last time.Duration
 	for _, q := range []struct {
 		at int
 		of invariants.Outcome
 	}{{5, 0}, {8, 1}, {10, 0}, {20, 1}, {30, 0}, {40, 2}, {70, 0}, {80, 1}, {81, 0}} {
-		rec.Requests = append(rec.Requests, sim.Request{Until: time.Duration(q.at), Outcome: q.of})
+		rec.Requests = append(rec.Requests, sim.Request{From: last + s, Until: time.Duration(q.at) * s, Outcome: q.of})
+		last = time.Duration(q.at) * s
 	}
 	for _, c := range []struct{ disaster, ended, served time.Duration }{{15, 25, 30}, {15, 35, 70}, {15, 72, 81}, {15, 15, 70}, {90, 95, 90}} {
-		require.Equal(t, c.served, new(Report).served(rec, c.disaster, c.ended), "%+v", c)
+		require.Equal(t, c.served*s, new(Report).served(rec, c.disaster*s, c.ended*s), "%+v", c)
 	}
-	rec.Requests = append(rec.Requests, sim.Request{Until: 90, Outcome: invariants.Failed})
+	rec.Requests = append(rec.Requests, sim.Request{From: 82 * s, Until: 90 * s, Outcome: invariants.Failed})
 	r := new(Report)
-	r.served(rec, 15, 25)
+	r.served(rec, 15*s, 25*s)
 	require.Len(t, r.Unserved, 1)
 }
 

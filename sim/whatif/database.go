@@ -1,12 +1,12 @@
 package whatif
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"statefulsim/controller/store"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/whatif/workloads"
 )
@@ -64,22 +64,12 @@ func (r *reader) noteDatabase(d *database, at time.Duration, view *store.View) {
 
 // withoutPrimary returns the time between the periods of the primaries.
 func (d *database) withoutPrimary(asked, end time.Duration) (s Span) {
-	slices.SortStableFunc(d.periods, func(a, b sim.Primary) int { return cmp.Compare(a.From, b.From) })
-	led := asked
-	gap := func(until time.Duration) {
-		if until > led {
-			if s.For == 0 {
-				s.Since = led - asked
-			}
-			s.For += until - led
+	for _, gap := range measure.WithoutPrimary(d.periods, asked, end) {
+		if s.For == 0 {
+			s.Since = gap.From - asked
 		}
+		s.For, s.Lasts = s.For+gap.Length(), gap.Open
 	}
-	for _, p := range d.periods {
-		gap(p.From)
-		led = max(led, p.Until)
-	}
-	gap(end)
-	s.Lasts = led < end
 	s.Already = !slices.ContainsFunc(d.periods, func(p sim.Primary) bool { return p.From <= asked && asked <= p.Until })
 	if d.first.Wants == 0 {
 		return Span{}

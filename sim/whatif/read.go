@@ -14,6 +14,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/whatif/workloads"
 )
@@ -145,7 +146,7 @@ func podKey(name string) store.Key {
 // recount brings the count of a pod's workload up to date.
 func (r *reader) recount(key store.Key, view *store.View) {
 	was, is := r.pods[key], counted{}
-	if pod, there := store.Get[*corev1.Pod](view, key.Namespace, key.Name); there && counts(pod) {
+	if pod, there := store.Get[*corev1.Pod](view, key.Namespace, key.Name); there && measure.LongRunning(pod) {
 		ref := OwnerOf(pod, view)
 		if is.in = r.tallies[ref]; is.in == nil {
 			is.in = &tally{Workload: Workload{Ref: ref}}
@@ -201,12 +202,6 @@ func (r *reader) wants(t *tally, view *store.View) int {
 		}
 	}
 	return max(t.Before.Ready+t.Before.Pending, 1)
-}
-
-// counts reports whether a pod belongs to a workload.
-func counts(pod *corev1.Pod) bool {
-	owner := metav1.GetControllerOfNoCopy(pod)
-	return !condition.PodTerminal(pod) && (owner == nil || owner.Kind != "Job")
 }
 
 // OwnerOf returns the workload of a pod.

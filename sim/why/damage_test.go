@@ -58,7 +58,7 @@ func TestDumpsThatLock(t *testing.T) {
 	}
 
 	require.Empty(t, why.At(rec, rec.Virtual))
-	require.Regexp(t, `^"quick" failed at 6\d\d\S* s: --at 6\d\ds shows .*\nclient app got no answer from 60\d\S* s to \d+\S* s: --at 63\ds shows`, strings.Join(why.Earlier(rec), "\n"))
+	require.Regexp(t, `^"quick" failed at 6\d\d\S* s: --at 6\d\ds shows .*\nclient app got no answer from 60\d\S* s to \d+\S* s: --at 640s shows`, strings.Join(why.Earlier(rec), "\n"))
 }
 
 // The log that an archive does not take is told before it fills the volume, and the damage that it did then outlasts its cause.
@@ -95,7 +95,7 @@ func TestDrainsWithoutABudget(t *testing.T) {
 	look := rec.Events[at].At + seconds(45)
 	f := cure.Prove(t.Context(), rec, look, why.At(rec, look))[0]
 	require.Contains(t, f.Cure[0].Line(), "kubectl apply -f web-budget.yaml   # tried: web-")
-	require.Regexp(t, `# wait   # tried: .* but clients get no answer for at least`, strings.Join(why.Lines(f.Cure), "\n"))
+	require.Regexp(t, `# wait   # tried: .* but clients get no answer for 4 min`, strings.Join(why.Lines(f.Cure), "\n"))
 
 	notes := strings.Join(why.Unprotected(rec, nil), "\n")
 	require.Regexp(t, `the drain of node-\w+ evicted web-\d while web-\d was not Ready, so web had no majority\. No PodDisruptionBudget selects these pods`, notes)

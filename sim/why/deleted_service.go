@@ -6,9 +6,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -39,7 +39,7 @@ func vanishedIn(rec *record.Recording) *Vanished {
 		name := trace.Name(c.Namespace, c.Service)
 		_, there := store.Get[*corev1.Service](s.View, c.Namespace, c.Service)
 		gone := s.Last(store.Service.String(), name, func(e *record.Event) bool { return e.Verb == trace.VerbRemove })
-		if _, vain := requests.Unserved(rec, i, s.At); there || gone == nil || !vain || s.ClusterOf(i) != s.Here() {
+		if _, vain := measure.Unserved(rec, i, s.At); there || gone == nil || !vain || s.ClusterOf(i) != s.Here() {
 			continue
 		}
 		first := gone

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
-	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -29,8 +29,10 @@ func Earlier(rec *record.Recording) (lines []string) {
 			served = false
 		}
 	}
-	for i := range rec.Scenario.Clients {
-		if from, until := requests.Outage(rec, i); !served && until-from > stuck.UsualPatience {
+	for i, client := range measure.Of(rec).Clients {
+		wholeAndOver := func(o measure.Outage) bool { return o.Share == 0 && !o.First && !o.Open }
+		longest := measure.Longest(record.Only(client.Outages, wholeAndOver))
+		if from, until := longest.From, longest.Until; !served && until-from > stuck.UsualPatience {
 			lines = append(lines, fmt.Sprintf("client %s got no answer from %s to %s: %s", rec.Scenario.Clients[i].Name, rec.Clock.At(from), rec.Clock.At(until), look(from+stuck.UsualPatience)))
 		}
 	}

@@ -2,8 +2,10 @@ package against
 
 import (
 	"slices"
+	"time"
 
 	"statefulsim/sim/check"
+	"statefulsim/sim/internal/measure"
 )
 
 // difference is one cost of a drill in both versions.
@@ -16,8 +18,7 @@ const (
 	News   = "new"
 )
 
-// margin is by how many seconds a time may grow by chance: through the retry of a client, the period of a probe, or the back-off of a container.
-func margin(seconds float64) float64 { return max(5, min(seconds, 10), seconds/4) }
+func duration(c check.Cost) time.Duration { return time.Duration(c.Worst * float64(time.Second)) }
 
 func (d difference) timed() bool {
 	return d.is.Aspect == check.Outage || d.is.Aspect == check.Refusal
@@ -27,7 +28,7 @@ func (d difference) timed() bool {
 func (d difference) direction() string {
 	exceeds := func(high, low check.Cost) bool {
 		if d.timed() {
-			low.Worst += margin(low.Worst)
+			return !low.Unsure && measure.Longer(duration(high), duration(low))
 		}
 		return !low.Unsure && high.Worst > low.Worst
 	}
@@ -40,15 +41,9 @@ func (d difference) direction() string {
 	return ""
 }
 
-// gravities are the aspects in the order in which they matter. An outage without an end comes right after a loss.
-var gravities = []check.Aspect{check.Loss, "", check.Failure, check.Outage, check.Handwork, check.Refusal}
-
 // gravity is less for what matters more. Writes matter more than reads.
 func (d difference) gravity() int {
-	rank := slices.Index(gravities, d.is.Aspect)
-	if max(d.was.Worst, d.is.Worst) == check.Forever {
-		rank = 1
-	}
+	rank := int(measure.LosesData - max(d.was.Harm(), d.is.Harm()))
 	if d.timed() && !d.is.Writes {
 		return 2*rank + 1
 	}

@@ -25,6 +25,7 @@ type Options struct {
 	Sought           []record.LostWrite
 	Logs             bool
 	Sequel           *Sequel
+	SlowClientsFrom  time.Duration
 	Asleep           []string
 	Bug              string
 	Trace            io.Writer

@@ -24,8 +24,11 @@ const SequelPace = 2 * time.Second
 // restInterval is the time between two calls of Sequel.AtRest.
 const restInterval = 15 * time.Second
 
-// planSequel extends the run by its sequel, if it has one.
+// planSequel extends the run by its sequel, if it has one, and plans when the clients slow down.
 func (w *World) planSequel() {
+	if from := w.options.SlowClientsFrom; from > 0 {
+		w.clients.SlowDown(from, SequelPace)
+	}
 	if sequel := w.options.Sequel; sequel != nil {
 		w.run.Beyond, w.end = max(w.run.Beyond, sequel.Until), sequel.Until
 		w.clients.SlowDown(sequel.From, SequelPace)

@@ -11,8 +11,8 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/view/narration"
-	"statefulsim/sim/view/requests"
 	"statefulsim/sim/view/story"
 )
 
@@ -124,7 +124,7 @@ type Damage struct {
 
 // Damage returns what the run cost the clients.
 func (s *Showing) Damage() Damage {
-	d := Damage{Lost: requests.Lost(s.Rec)}
+	d := Damage{Lost: measure.LostWrites(s.Rec)}
 	for _, outages := range s.outages {
 		d.Outage = max(d.Outage, outages.Longest(s.Rec.Virtual))
 	}

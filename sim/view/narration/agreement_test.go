@@ -10,12 +10,12 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/narration"
 	"statefulsim/sim/view/report"
-	"statefulsim/sim/view/requests"
 	"statefulsim/sim/view/story"
 )
 
@@ -143,7 +143,7 @@ func (v *views) checkTones() {
 
 // checkRequests holds the downtime and the lost writes against what the clients got.
 func (v *views) checkRequests() {
-	lost := requests.Lost(v.rec)
+	lost := measure.LostWrites(v.rec)
 	if figure := v.Outcome.Figures[1]; (lost > 0) != (figure.Value == words.Thousands(lost)) || lost > 0 && v.Outcome.Tone != narration.Bad {
 		v.fail("requests: %d writes are lost, and the figure says %s", lost, figure.Value)
 	}
@@ -165,8 +165,8 @@ func (v *views) checkRequests() {
 		for i, c := range v.rec.Scenario.Clients {
 			from, until := max(p.From, c.From), min(p.Until, cmp.Or(c.Until, p.Until))
 			if c.Writes && until-from > 5*time.Second {
-				over, open := requests.LongestOutage(v.rec, i, from, until)
-				if writers++; max(over, open) < (until-from)/4 && !v.readsFail(p) {
+				silence := measure.LongestSilence(v.rec, i, from, until)
+				if writers++; silence < (until-from)/4 && !v.readsFail(p) {
 					unharmed++
 				}
 			}
@@ -233,7 +233,7 @@ var tellsLoss = regexp.MustCompile(`without [\d,]+ confirmed write|confirmed wri
 // checkLoss checks that one of the moments that views list at first tells of lost writes if there are any, and none otherwise.
 func (v *views) checkLoss() {
 	told := slices.ContainsFunc(narration.Major(v.Moments), func(m narration.Moment) bool { return !m.Own && tellsLoss.MatchString(m.Text) })
-	if lost := requests.Lost(v.rec); told != (lost > 0) {
+	if lost := measure.LostWrites(v.rec); told != (lost > 0) {
 		v.fail("loss: %d writes are lost; the short story tells of a loss: %v", lost, told)
 	}
 }

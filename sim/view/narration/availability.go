@@ -8,7 +8,8 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/words"
-	"statefulsim/sim/view/requests"
+	"statefulsim/sim/internal/measure"
+	"statefulsim/sim/record"
 )
 
 // availability is how long a database was down, as a sentence and as a figure.
@@ -19,26 +20,38 @@ type availability struct {
 
 const downtime = "Downtime"
 
-// availability takes the word of the clients for the time in which they sent requests. For the rest it goes by primaries and pods.
+// availability tells the worst downtime, and names everything else that was down.
 func (t *teller) availability() availability {
+	worst, told := t.worstAvailability()
+	return worst.with(t.casualtiesBeside(told))
+}
+
+// worstAvailability takes the word of the clients for the time in which they sent requests. For the rest it goes by
+// primaries and pods. It also returns what its sentence is about.
+func (t *teller) worstAvailability() (availability, casualty) {
 	outages, down, short := t.worstOutages(), t.worstDowntime(), t.worstShortage()
 	switch {
 	case len(outages) > 0 && (down == nil || t.watched(down.from, down.until) >= 0 || down.until-down.from <= total(outages)):
+		told := casualtyOf(outages)
 		if slices.ContainsFunc(outages, func(o outage) bool { return o.share > 0 }) {
-			return ofShares(outages)
+			return ofShares(outages), told
 		}
 		if all := t.downtimes(outages[0].set, outages); len(all) > len(outages) && !slices.ContainsFunc(outages, partial) {
-			return addedUp(ofOutages(outages).fact.text, all)
+			return addedUp(ofOutages(outages).fact.text, all), told
 		}
-		return ofOutages(outages)
+		return ofOutages(outages), told
 	case short != nil && t.watched(short.from, short.until) < 0 && (down == nil || short.longer(&down.absence)):
-		return t.ofShortage(short)
+		return t.ofShortage(short), t.absent(short.absence)
 	case down != nil:
 		if all := t.downtimes(down.name, outages); len(all) > 1 && total(all) > down.until-down.from {
-			return addedUp(down.availability().fact.text, all)
+			return addedUp(down.availability().fact.text, all), t.absent(down.absence)
 		}
-		return down.availability()
+		return down.availability(), t.absent(down.absence)
 	}
+	return t.withoutDowntime(), casualty{}
+}
+
+func (t *teller) withoutDowntime() availability {
 	if c := t.watched(t.eventful()); c >= 0 {
 		state := map[bool]string{true: "writable", false: "readable"}[t.Rec.Scenario.Clients[c].Writes]
 		if t.waited[c] {
@@ -61,21 +74,40 @@ func (t *teller) eventful() (from, until time.Duration) {
 func (t *teller) watched(from, until time.Duration) int {
 	found, clients := -1, t.Rec.Scenario.Clients
 	for i := range t.Rec.Clients {
-		if t.has(i) && t.Rec.Clients[i].Acknowledged > 0 && clients[i].From <= from && t.lastRequest(i) >= until && (found < 0 || clients[i].Writes && !clients[found].Writes) {
+		if t.has(i) && t.Rec.Clients[i].Acknowledged > 0 && clients[i].From <= from && measure.ActiveUntil(t.Rec, i) >= until && (found < 0 || clients[i].Writes && !clients[found].Writes) {
 			found = i
 		}
 	}
 	return found
 }
 
-// worstOutages returns the outages of the same clients and kind that weigh most together. Failing weighs more than being slow, and writes more than reads.
+// worstOutages returns the group of outages that weighs most. Failing weighs more than being slow, and writes more
+// than reads.
 func (t *teller) worstOutages() (worst []outage) {
+	heaviest := 0.0
+	for _, group := range t.outageGroups() {
+		weight := 0.0
+		for _, o := range group {
+			weight += o.weight().Seconds() * []float64{down: 1, patchy: 0.5, slow: 0.1}[o.kind]
+		}
+		if !group[0].writes {
+			weight /= 4
+		}
+		if weight > heaviest {
+			worst, heaviest = group, weight
+		}
+	}
+	return worst
+}
+
+// outageGroups returns the outages by the clients that felt them. Times of slow answers have groups of their own.
+func (t *teller) outageGroups() (groups [][]outage) {
 	type key struct {
 		audience
 		client string
 		slow   bool
 	}
-	seen, heaviest := map[key]bool{}, 0.0
+	seen := map[key]bool{}
 	for _, first := range t.outages {
 		k := key{first.audience, first.client, first.kind == slow}
 		if seen[k] {
@@ -83,22 +115,15 @@ func (t *teller) worstOutages() (worst []outage) {
 		}
 		seen[k] = true
 		var felt []outage // a client also has the outages that all share
-		weight := 0.0
 		for _, o := range t.outages {
 			if o.audience == k.audience && (o.client == k.client || o.client == "") && (o.kind == slow) == k.slow {
 				o.client = k.client
 				felt = append(felt, o)
-				weight += o.weight().Seconds() * []float64{down: 1, patchy: 0.5, slow: 0.1}[o.kind]
 			}
 		}
-		if !k.writes {
-			weight /= 4
-		}
-		if weight > heaviest {
-			worst, heaviest = felt, weight
-		}
+		groups = append(groups, felt)
 	}
-	return worst
+	return groups
 }
 
 // longestOutage returns the length of the longest of the worst outages.
@@ -120,7 +145,7 @@ func outagesOf(tellers ...*teller) []Outages {
 			}
 			who := t.audienceOf(i)
 			for _, o := range t.outages {
-				shared := o.client == "" && clients[i].From < o.until && o.from < t.lastRequest(i)
+				shared := o.client == "" && clients[i].From < o.until && o.from < measure.ActiveUntil(t.Rec, i)
 				if o.audience == who && (shared || o.client == clients[i].Name) {
 					all[i] = append(all[i], o)
 				}
@@ -135,16 +160,6 @@ func (all Outages) Longest(until time.Duration) (longest time.Duration) {
 	for _, o := range all {
 		if o.kind != slow {
 			longest = max(longest, min(o.until, until)-o.from)
-		}
-	}
-	return longest
-}
-
-// Unbroken returns the length of the longest outage after an instant in which no request succeeded at all.
-func (all Outages) Unbroken(from time.Duration) (longest time.Duration) {
-	for _, o := range all {
-		if longest = max(longest, o.gaps.Unbroken(from)); !partial(o) {
-			longest = max(longest, o.until-max(o.from, from))
 		}
 	}
 	return longest
@@ -267,11 +282,11 @@ func (t *teller) lacks() (found []*lack) {
 func (t *teller) servedDuring(l *lack) bool {
 	for i := range t.Rec.Scenario.Clients {
 		c := &t.Rec.Scenario.Clients[i]
-		from, until := max(l.from, c.From), min(l.until, t.lastRequest(i))
-		if !t.has(i) || !c.Writes || until-from < min(tolerable, l.until-l.from) || t.database(i) != l.name {
+		from, until := max(l.from, c.From), min(l.until, measure.ActiveUntil(t.Rec, i))
+		if !t.has(i) || !c.Writes || until-from < min(tolerable, l.until-l.from) || measure.DatabaseOf(t.Rec, i) != l.name {
 			continue
 		}
-		if over, open := requests.LongestOutage(t.Rec, i, from, until); max(over, open) < (until-from)/2 {
+		if measure.LongestSilence(t.Rec, i, from, until) < (until-from)/2 {
 			return true
 		}
 	}
@@ -288,17 +303,12 @@ func (a *absence) longer(other *absence) bool {
 
 // leaderless returns the periods between the primaries of a set.
 func (t *teller) leaderless(set string) (all []lack) {
-	until := time.Duration(-1)
-	for i := range t.Rec.Primaries {
-		if p := &t.Rec.Primaries[i]; p.Set == set && p.Part == "" {
-			if until >= 0 && p.From > until {
-				all = append(all, lack{absence: absence{set, until, p.From, false}, of: t.office(set)})
-			}
-			until = max(until, p.Until)
-		}
+	primaries := record.Only(t.Rec.Primaries, func(p record.Primary) bool { return p.Set == set && p.Part == "" })
+	if len(primaries) == 0 {
+		return nil
 	}
-	if until >= 0 && until < t.Rec.Virtual {
-		all = append(all, lack{absence: absence{set, until, t.Rec.Virtual, true}, of: t.office(set)})
+	for _, gap := range measure.WithoutPrimary(primaries, primaries[0].From, t.Rec.Virtual) {
+		all = append(all, lack{absence: absence{set, gap.From, gap.Until, gap.Open}, of: t.office(set)})
 	}
 	return all
 }

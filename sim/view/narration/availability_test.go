@@ -57,3 +57,12 @@ steps: [{at: 40s, failProbe: {target: db-0, probe: readiness}}]
 	require.Zero(t, rec.Clients[0].Failed+rec.Clients[0].Unknown)
 	require.Equal(t, "none", n.Outcome.Figures[0].Value, n.Outcome.Headline)
 }
+
+func TestHeadlineNamesADatabaseWithoutClients(t *testing.T) {
+	manifests, rest, _ := strings.Cut(mysql, "runs:")
+	ledger := strings.ReplaceAll(manifests[strings.Index(manifests, "- apiVersion: apps"):], "mysql", "ledger")
+	n, _ := narrate(t, parse(t, manifests+ledger+"runs:"+rest+`steps:
+- {at: 100s, for: 70s, crash: every node}
+`))
+	assert.Regexp(t, `mysql was not writable for .*; also down: ledger \(`, n.Outcome.Headline)
+}

@@ -1,30 +1,16 @@
 package narration
 
 import (
-	"cmp"
-	"maps"
-	"path"
 	"slices"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/labels"
-
 	"statefulsim/controller/identity"
-	"statefulsim/controller/store"
 	"statefulsim/sim/trace"
 )
 
 func setOf(pod string) string {
 	set, _ := identity.OfName(pod)
 	return set
-}
-
-// setOfKey returns the set of a register, whose key is "default/mysql/k1".
-func setOfKey(key string) string {
-	set := path.Dir(key)
-	return trace.Name(path.Dir(set), path.Base(set))
 }
 
 // findTroubles finds what the parts of the data lacked, and what clients felt. Each is told with an eye on the other.
@@ -118,33 +104,4 @@ func (t *teller) oldReads() (at []time.Duration) {
 		}
 	}
 	return at
-}
-
-// database names what a client talks to: the one StatefulSet that its Service first selects, or else the Service.
-func (t *teller) database(client int) string {
-	c := &t.Rec.Scenario.Clients[client]
-	for i := range t.Rec.Frames {
-		view := t.Rec.Frames[i].Store
-		service, ok := store.Get[*corev1.Service](view, c.Namespace, c.Service)
-		if !ok || t.Rec.Frames[i].At < c.From {
-			continue
-		}
-		// Roles and the names of pods are not in a template.
-		selector := maps.Clone(service.Spec.Selector)
-		delete(selector, "role")
-		if pod := selector[appsv1.StatefulSetPodNameLabel]; pod != "" {
-			return t.databaseOf(trace.Name(c.Namespace, setOf(pod)))
-		}
-		var sets []string
-		for set := range store.All[*appsv1.StatefulSet](view) {
-			if set.Namespace == c.Namespace && labels.SelectorFromSet(selector).Matches(labels.Set(set.Spec.Template.Labels)) {
-				sets = append(sets, t.Rec.Scenario.DatabaseOf(set.Namespace, set.Name))
-			}
-		}
-		if len(slices.Compact(sets)) == 1 {
-			return trace.Name(c.Namespace, sets[0])
-		}
-		break
-	}
-	return trace.Name(cmp.Or(c.Namespace, corev1.NamespaceDefault), c.Service)
 }

@@ -189,10 +189,23 @@ func (c *chorus) service() (main *teller, worst availability) {
 		toneOfB, lengthOfB := rank(b)
 		return cmp.Or(cmp.Compare(toneOfA, toneOfB), cmp.Compare(lengthOfA, lengthOfB))
 	})
-	if worst = main.availability(); worst.fact.text != "" && len(c.clusters) > 1 && slices.Contains(c.clusters, main) {
+	worst, told := main.worstAvailability()
+	others := main.casualtiesBeside(told)
+	for _, t := range tellers {
+		if t == main {
+			continue
+		}
+		for _, other := range t.casualtiesBeside(casualty{}) {
+			if slices.Contains(c.clusters, t) {
+				other.name = record.InCluster(other.name, t.here())
+			}
+			others = append(others, other)
+		}
+	}
+	if worst.fact.text != "" && len(c.clusters) > 1 && slices.Contains(c.clusters, main) {
 		worst.fact.text = within(main.here(), worst.fact.text)
 	}
-	return main, worst
+	return main, worst.with(others)
 }
 
 // stillDark words which clusters are without power at the end.

@@ -7,8 +7,8 @@ import (
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
-	"statefulsim/sim/view/requests"
 )
 
 // Figure is a number that a manager understands.
@@ -19,7 +19,7 @@ type Figure struct {
 
 func (t *teller) lostWrites() Figure {
 	const label = "Writes lost"
-	switch n := requests.Lost(t.Rec); {
+	switch n := measure.LostWrites(t.Rec); {
 	case n > 0:
 		return Figure{label, words.Thousands(n), Bad}
 	case t.countsWrites() && t.unknown():

@@ -10,16 +10,17 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
-	"statefulsim/sim/view/requests"
 	"statefulsim/sim/view/story"
 )
 
 // fact is a sentence of a headline. The zero value says nothing. A Plain one is too slight to stand beside a warning.
 type fact struct {
-	tone Tone
-	text string
-	harm string // its gist as a figure, if downtime, lost writes and intervention do not show it
+	tone  Tone
+	text  string
+	harm  string // its gist as a figure, if downtime, lost writes and intervention do not show it
+	lists bool   // it names several things that were down, so no headline goes without it
 }
 
 // An interruption is green if it is shorter than a typical client's patience, and red from the length of an incident.
@@ -55,10 +56,12 @@ var nothingLost, noWriteLost = fact{tone: Good, text: "Nothing was lost"}, fact{
 func (t *teller) worst(all []fact) []fact {
 	all = slices.DeleteFunc(all, func(f fact) bool { return f.text == "" })
 	slices.SortStableFunc(all, func(a, b fact) int { return cmp.Compare(severity[a.tone], severity[b.tone]) })
+	listing := record.Only(all[min(len(all), 2):], func(f fact) bool { return f.lists })
 	if all = all[:min(len(all), 2)]; len(all) == 2 && all[0].tone != Good && all[1].tone == Plain {
 		all = all[:1]
 	}
-	if t.countsWrites() && requests.Lost(t.Rec) == 0 && !t.unknown() {
+	all = append(all, listing...)
+	if len(all) < 3 && t.countsWrites() && measure.LostWrites(t.Rec) == 0 && !t.unknown() {
 		kept := nothingLost
 		if len(all) > 0 && all[0].tone == Bad { // of which "nothing" would say too much
 			kept = noWriteLost
@@ -95,7 +98,7 @@ func (t *teller) downAtEnd() bool {
 func (t *teller) unknown() bool { return t.destroyedBy(t.Rec.Virtual) && t.downAtEnd() }
 
 func (t *teller) loss() fact {
-	n := requests.Lost(t.Rec)
+	n := measure.LostWrites(t.Rec)
 	if n == 0 {
 		return fact{}
 	}
@@ -108,6 +111,9 @@ func (t *teller) loss() fact {
 // leftBehind says where the lost writes are if clients have left the cluster that has them, and else in which parts of the data they were.
 func (t *teller) leftBehind() string {
 	if t.Rec.All == nil {
+		if emptied := measure.LossOf(t.Rec).Emptied; len(emptied) > 0 {
+			return ": " + words.And(emptied) + " started over with no data"
+		}
 		return t.lostIn()
 	}
 	for _, h := range t.Rec.All.Holders {
@@ -157,7 +163,7 @@ func (t *teller) wrongData() fact {
 	if _, differ := t.diverged(); differ {
 		return fact{tone: Bad, text: "The members of the database hold different data", harm: "members differ"}
 	}
-	if n := len(t.oldReads()); n > 0 && requests.Lost(t.Rec) == 0 { // reading what is left after a loss is no news
+	if n := len(t.oldReads()); n > 0 && measure.LostWrites(t.Rec) == 0 { // reading what is left after a loss is no news
 		return fact{tone: Bad, text: words.Count(n, "read") + " returned outdated data", harm: words.Count(n, "outdated read")}
 	}
 	return fact{}

@@ -7,6 +7,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
 )
 
@@ -37,7 +38,7 @@ func (t *teller) withLoss(all []Moment) []Moment {
 // splitAt returns the split brain in which a write was confirmed, or nil.
 func (t *teller) splitAt(w record.LostWrite) *record.SplitBrain {
 	for _, s := range t.splitBrains() {
-		if s.Writes > 0 && s.From <= w.At && w.At <= s.From+t.lasted(s) && (s.Sides != nil || s.Set == setOfKey(w.Key) && s.Cluster == w.Cluster) {
+		if s.Writes > 0 && s.From <= w.At && w.At <= s.From+t.lasted(s) && (s.Sides != nil || s.Set == measure.DatabaseOfKey(w.Key) && s.Cluster == w.Cluster) {
 			return s
 		}
 	}
@@ -62,7 +63,7 @@ func (t *teller) lossOf(w record.LostWrite) (time.Duration, wording) {
 	}
 	for i := range t.Rec.Lives {
 		l := &t.Rec.Lives[i]
-		if l.From < w.At || l.Cluster != w.Cluster || t.databaseOf(l.Set) != setOfKey(w.Key) {
+		if l.From < w.At || l.Cluster != w.Cluster || t.databaseOf(l.Set) != measure.DatabaseOfKey(w.Key) {
 			continue
 		}
 		switch who := join(": ", ref(l.Pod), record.InCluster("", l.Cluster)); {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
@@ -156,7 +157,7 @@ func (t *teller) lostAt(set string, at time.Duration) (n int) {
 	later, survives := false, false
 	for i := range t.Rec.History {
 		switch op := &t.Rec.History[i]; {
-		case !op.Write || op.Outcome != invariants.Acknowledged || setOfKey(op.Key) != set || op.Cluster != t.here():
+		case !op.Write || op.Outcome != invariants.Acknowledged || measure.DatabaseOfKey(op.Key) != set || op.Cluster != t.here():
 		case op.Return > at:
 			later, survives = true, survives || !lost[[2]string{op.Key, op.Value}]
 		case !lost[[2]string{op.Key, op.Value}]:
@@ -164,7 +165,7 @@ func (t *teller) lostAt(set string, at time.Duration) (n int) {
 		}
 	}
 	for _, w := range t.Rec.Lost {
-		if kept < w.At && w.At <= at && setOfKey(w.Key) == set && w.Cluster == t.here() && (survives || !later) {
+		if kept < w.At && w.At <= at && measure.DatabaseOfKey(w.Key) == set && w.Cluster == t.here() && (survives || !later) {
 			n++
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/record"
 	"statefulsim/sim/view/story"
@@ -19,8 +20,7 @@ type outage struct {
 	from, until time.Duration
 	open        bool          // it lasted until the end
 	first       bool          // no request had succeeded before
-	parts       []string      // of the data, if the database has any
-	share       float64       // of the keys that these hold; 0: all
+	share       float64       // of the keys that it hit; 0: all
 	failed      int           // requests
 	takes       time.Duration // if it is slow: the median
 	gaps        Outages       // those that it joins, if it is patchy or slow
@@ -45,24 +45,21 @@ const (
 // findOutages returns the outages of all clients, in order of time. One that all clients of an audience share is returned once.
 func (t *teller) findOutages() (all []outage) {
 	clients := t.Rec.Scenario.Clients
-	requests := byClient(t.Rec)
 	groups, order := map[audience][]*user{}, []audience{}
-	for i := range clients {
-		if len(requests[i]) == 0 || !t.has(i) || t.leadsNowhere(i) {
+	for i, measured := range measure.Of(t.Rec).Clients {
+		if len(measured.Requests) == 0 || !t.has(i) || t.leadsNowhere(i) {
 			continue
 		}
-		who := t.audienceOf(i)
-		gaps, divided := t.gapsByPart(who, i, requests[i])
+		who, gaps := t.audienceOf(i), t.worthTelling(&measured)
 		own := slices.Clone(gaps)
-		if !divided {
-			gaps = slices.DeleteFunc(t.gaps(who, i, requests[i]), func(o outage) bool { return t.staged(o.from) })
+		if !measured.Sharded {
 			own = patches(gaps)
 		}
 		t.outlast(own, who)
-		for _, s := range slowdowns(requests[i]) { // requests that have waited out a gap are not slow
+		for _, s := range slowdowns(measured.Requests) { // requests that have waited out a gap are not slow
 			if !slices.ContainsFunc(gaps, func(g outage) bool {
 				overlap := min(g.until, s.until) - max(g.from, s.from)
-				return overlap > (s.until-s.from)/2 || divided && overlap > 0
+				return overlap > (s.until-s.from)/2 || measured.Sharded && overlap > 0
 			}) {
 				own = append(own, s)
 			}
@@ -73,7 +70,7 @@ func (t *teller) findOutages() (all []outage) {
 		if groups[who] == nil {
 			order = append(order, who)
 		}
-		groups[who] = append(groups[who], &user{clients[i].From, t.lastRequest(i), own})
+		groups[who] = append(groups[who], &user{clients[i].From, measure.ActiveUntil(t.Rec, i), own})
 	}
 	for _, who := range order {
 		all = append(all, shared(groups[who])...)
@@ -82,8 +79,24 @@ func (t *teller) findOutages() (all []outage) {
 	return all
 }
 
+// worthTelling returns the outages of a client without those from before the story begins.
+func (t *teller) worthTelling(c *measure.Client) (all []outage) {
+	t.waited[c.Index] = c.Startup.Until > 0
+	for _, o := range c.Outages {
+		switch {
+		case o.First && !o.Open && !t.begun(o.Until):
+			t.waited[c.Index] = true
+		case c.Sharded || !t.staged(o.From):
+			all = append(all, outage{
+				from: o.From, until: o.Until, open: o.Open, first: o.First, share: o.Share, failed: o.Failed,
+			})
+		}
+	}
+	return flickering(withoutSlight(all))
+}
+
 func (t *teller) audienceOf(client int) audience {
-	set, c := t.database(client), &t.Rec.Scenario.Clients[client]
+	set, c := measure.DatabaseOf(t.Rec, client), &t.Rec.Scenario.Clients[client]
 	who := audience{set, t.calledBy(c, set), "keys", c.Writes}
 	if c.Part != "" {
 		who.called = "the " + story.ShortPartWord(t.runs(set)) + " “" + c.Part + "”"
@@ -98,92 +111,6 @@ func (t *teller) audienceOf(client int) audience {
 type user struct {
 	from, until time.Duration
 	outages     []outage
-}
-
-// lastRequest returns until when a client sends requests.
-func (t *teller) lastRequest(client int) time.Duration {
-	return cmp.Or(min(t.Rec.Scenario.Clients[client].Until, t.Rec.Virtual), t.Rec.Virtual)
-}
-
-// gaps returns the periods in which a client asked and got no success. The time that a database needs for its first start is not one.
-func (t *teller) gaps(who audience, client int, requests []record.Request) (all []outage) {
-	const long = 2 * time.Second // a wait without an error that people notice
-	interval := time.Duration(float64(time.Second) / t.Rec.Scenario.Clients[client].Rate)
-	var last, over time.Duration // the latest success, and the end of the latest gap
-	sent := make([]time.Duration, len(requests))
-	for i := range requests {
-		sent[i] = requests[i].From
-	}
-	slices.Sort(sent)
-	gap := outage{from: -1, first: true}
-	for _, r := range requests {
-		succeeded := r.Outcome == invariants.Acknowledged
-		if !succeeded && r.From < over { // it was sent into the last gap, and has only now timed out
-			continue
-		}
-		if r.From < over && r.Part != "" && gap.from < 0 { // or it has succeeded only now, at a later attempt
-			last = r.Until
-			continue
-		}
-		if gap.from < 0 { // requests overlap, so the first to end need not be the first that waited
-			gap.from = max(r.From, last)
-			if i, _ := slices.BinarySearch(sent, last); i < len(sent) {
-				gap.from = min(gap.from, sent[i])
-			}
-		}
-		if gap.until = r.Until; !succeeded {
-			gap.failed++
-			continue
-		}
-		waited := gap.until - gap.from // a client that seldom asks cannot tell how long ago that began
-		if t.align(&gap, who, interval) || gap.failed > 0 || gap.until-gap.from >= long && waited >= long/2 {
-			if over = gap.until; last > 0 || t.begun(gap.until) {
-				all = extended(all, gap)
-			} else {
-				t.waited[client] = true
-			}
-		}
-		last, gap = r.Until, outage{from: -1}
-	}
-	if gap.failed > 0 {
-		gap.open, gap.until = true, max(gap.until, t.lastRequest(client))
-		t.align(&gap, who, interval)
-		all = extended(all, gap)
-	}
-	return all
-}
-
-// extended adds a gap. One that begins as the last one ends continues it: a single lucky request is no recovery.
-func extended(all []outage, gap outage) []outage {
-	if n := len(all) - 1; n >= 0 && gap.from-all[n].until < 200*time.Millisecond {
-		all[n].until, all[n].open, all[n].failed = gap.until, gap.open, all[n].failed+gap.failed
-		return all
-	}
-	return append(all, gap)
-}
-
-// align moves the beginning of a gap back to its cause, which a client feels only with its next request. It reports whether the gap is that of a
-// failover: then both have the same length wherever they are shown.
-func (t *teller) align(gap *outage, who audience, interval time.Duration) (failover bool) {
-	const least = 100 * time.Millisecond
-	if gap.failed == 0 && gap.until-gap.from < least {
-		return false
-	}
-	asked := gap.from
-	for i := range t.Rec.Failovers {
-		if f := &t.Rec.Failovers[i]; f.Set == who.set && asked-interval-least <= f.At && f.At < gap.until {
-			if !failover && f.At < asked+noticeable { // a request that was under way is no reason to begin earlier
-				gap.from = f.At
-			}
-			failover = true
-		}
-	}
-	for _, cause := range t.causes {
-		if !failover && asked-interval <= cause.At && cause.At <= asked+least && cause.At < gap.until {
-			gap.from = cause.At
-		}
-	}
-	return failover
 }
 
 // patches joins short gaps that follow each other closely: then some requests succeed and some do not.
@@ -288,20 +215,4 @@ func shared(clients []*user) (all []outage) {
 		}
 	}
 	return all
-}
-
-// byClient returns the requests of each client. It counts them first, since growing the lists of a long run is slow.
-func byClient(rec *record.Recording) [][]record.Request {
-	counts := make([]int, len(rec.Scenario.Clients))
-	for i := range rec.Requests {
-		counts[rec.Requests[i].Client]++
-	}
-	requests := make([][]record.Request, len(counts))
-	for client, count := range counts {
-		requests[client] = make([]record.Request, 0, count)
-	}
-	for _, r := range rec.Requests {
-		requests[r.Client] = append(requests[r.Client], r)
-	}
-	return requests
 }

@@ -36,6 +36,12 @@ func (t *teller) withOwn(all []Moment) []Moment {
 		if own.Cause {
 			own.Seq = t.beginning(s.Notes[p.Note].After)
 		}
+		// An outage is dated back to the step that caused it, and is told after that step.
+		outageBegins := func(m Moment) bool { return m.At == own.At && m.Seq == 0 && m.Tone == Warn }
+		if i := slices.IndexFunc(all, outageBegins); i >= 0 && own.Cause && !t.justCaused(own.At) {
+			all = slices.Insert(all, i, own)
+			continue
+		}
 		all = append(all, own)
 	}
 	slices.SortStableFunc(all, func(a, b Moment) int { return cmp.Compare(a.At, b.At) })

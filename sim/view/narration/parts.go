@@ -8,6 +8,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/story"
@@ -235,6 +236,6 @@ func (t *teller) lostIn() string {
 	case len(parts) == 1:
 		return ", all in " + t.Rec.Lost[0].Part
 	default:
-		return ", in " + words.Thousands(len(parts)) + " " + t.noun(setOfKey(t.Rec.Lost[0].Key))
+		return ", in " + words.Thousands(len(parts)) + " " + t.noun(measure.DatabaseOfKey(t.Rec.Lost[0].Key))
 	}
 }

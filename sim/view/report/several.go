@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
 	"statefulsim/sim/view/narration"
-	"statefulsim/sim/view/requests"
 )
 
 // Row is one of several runs in a table of them.
@@ -47,7 +47,7 @@ func RowTold(rec *record.Recording, n *narration.Narration) Row {
 			row.Stuck++
 		}
 	}
-	row.LostWrites = requests.Lost(rec)
+	row.LostWrites = measure.LostWrites(rec)
 	for i, outages := range n.Outages {
 		if s.Clients[i].Writes {
 			row.Outage, row.Writes = max(row.Outage, outages.Longest(rec.Virtual)), true

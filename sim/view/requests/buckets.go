@@ -1,5 +1,4 @@
-// Package requests evaluates the clients' requests in a recording: how many succeeded when, and how long a client went without a success. All
-// reports use it, so that their figures agree.
+// Package requests counts the clients' requests in a recording by period, for charts.
 package requests
 
 import (

@@ -73,16 +73,3 @@ func bucketOf(rec *sim.Recording, client int, from, until time.Duration) (b Buck
 	}
 	return b
 }
-
-// A client that got nothing from 10 s to 14 s, and nothing since 20 s.
-func TestLongestOutage(t *testing.T) {
-	rec := &sim.Recording{}
-	for _, at := range []time.Duration{9, 10, 14, 15, 20} {
-		rec.Requests = append(rec.Requests, sim.Request{Client: 1, Until: at * time.Second, Outcome: invariants.Acknowledged},
-			sim.Request{Client: 1, Until: at*time.Second + 1, Outcome: invariants.Failed}, sim.Request{Client: 0, Until: at*time.Second + 2, Outcome: invariants.Acknowledged})
-	}
-	for _, c := range []struct{ from, until, over, open time.Duration }{{0, 21, 9, 1}, {9, 30, 5, 10}, {11, 20, 5, 0}, {25, 30, 0, 5}} {
-		over, open := LongestOutage(rec, 1, c.from*time.Second, c.until*time.Second)
-		require.Equal(t, [2]time.Duration{c.over * time.Second, c.open * time.Second}, [2]time.Duration{over, open}, "%+v", c)
-	}
-}

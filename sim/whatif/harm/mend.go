@@ -3,8 +3,11 @@ package harm
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/internal/measure"
+	"statefulsim/sim/record"
 )
 
 // Remedy is what came of the changes that were tried against a cause.
@@ -139,22 +142,40 @@ func (m *mending) judge(after []Harm) {
 	default:
 		m.kept, m.left = append(m.kept, *m.trying), after
 		helps := !has(after, m.harm.Cause) && !slices.ContainsFunc(after, m.asBad)
-		if helps && (m.best == nil || worst(after) < worst(m.best.Leaves)) {
+		if helps && (m.best == nil || milder(after, m.best.Leaves)) {
 			m.best = &Remedy{Changes: slices.Clone(m.kept), Leaves: after}
 		}
 	}
 }
 
-// worst ranks the harm to a workload; 0 is none.
-func worst(all []Harm) (rank int) {
+// milder reports whether some harm is less than another. Data and service come first: no outage is accepted in order
+// to finish a drain, or to have all pods back.
+func milder(harm, than []Harm) bool {
+	felt := func(h Harm) bool { return h.Effect.Outage() || h.Effect == LosesData }
+	e := measure.Judge(outcomeOf(record.Only(than, felt)), outcomeOf(record.Only(harm, felt)))
+	if e.Better() || e.Worse() {
+		return e.Better()
+	}
+	return measure.Judge(outcomeOf(than), outcomeOf(harm)).Better()
+}
+
+// outcomeOf sums up the harm to a workload.
+func outcomeOf(all []Harm) (o measure.Outcome) {
 	for _, h := range all {
-		for i, is := range []bool{h.Effect == Short, h.Effect == Blocks, h.Effect.Outage(), h.Effect.Outage() && h.Lasts} {
-			if is {
-				rank = max(rank, i+1)
-			}
+		switch {
+		case h.Effect == LosesData:
+			o.Loss.Extent = measure.AllData
+		case h.Effect == Blocks:
+			o.Failed = true
+		case h.Effect == Short:
+			o.NeedsPerson = true
+		case h.Lasts:
+			o.Down = true
+		default:
+			o.Downtime = max(o.Downtime, time.Duration(h.Seconds)*time.Second)
 		}
 	}
-	return rank
+	return o
 }
 
 // addMore proposes more nodes if those that were tried were too few: other pods may have taken their room.

@@ -12,6 +12,7 @@ import (
 	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim"
 	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/why"
 )
 
@@ -43,12 +44,10 @@ type Result struct {
 	Moved   bool            // the trouble is now another pod's
 	Assumed bool            // the outcome rests on the assumption that a new pod of a real cluster is well
 	Outcome string
-	Untimed string        // the outcome without the time that a pod took to start; "" if it names none
-	Lost    int           // acknowledged writes
-	Silent  time.Duration // for how long a client that was served got no answer
+	Untimed string          // the outcome without the time that a pod took to start; "" if it names none
+	Lost    int             // acknowledged writes
+	Felt    measure.Outcome // by the clients that had been served
 	Broken  []Broken
-
-	StillSilent bool // that lasted when nobody looked any more
 
 	Costs []Cost
 

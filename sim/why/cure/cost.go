@@ -14,8 +14,9 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/internal/snapshot"
-	"statefulsim/sim/view/requests"
+	"statefulsim/sim/record"
 	"statefulsim/sim/why"
 	"statefulsim/sim/why/internal/stuck"
 )
@@ -38,9 +39,13 @@ func judge(r, alone *Result, byItself time.Duration) trial {
 	reached := r.Reached[0]
 	cured := !r.Refused && !r.Moved && reached != never
 	saves := len(alone.Doomed) > 0 && r.Lost < alone.Lost
-	spares := alone.Silent > noticed && r.Silent < alone.Silent/2
+	without, with := alone.Felt, r.Felt
+	if without.Down != with.Down { // a trial ends with its goal, so an outage that goes on may be about to end
+		without.Down, with.Down = false, false
+	}
+	forClients := measure.Judge(without, with)
 	t.vain = !r.Refused && reached == never
-	t.Helps = cured && (byItself == never || reached < byItself-steady || saves || spares)
+	t.Helps = cured && (byItself == never || reached < byItself-steady || saves || forClients.Better())
 	if cured && !t.Helps {
 		t.Outcome += ", " + beside(reached-byItself) + " than without it"
 	}
@@ -73,7 +78,7 @@ func judge(r, alone *Result, byItself time.Duration) trial {
 			cost(harm(c.Harm), why.Cost{Words: c.Words})
 		}
 	}
-	if r.Silent > noticed && r.Silent > 2*alone.Silent {
+	if forClients.Worse() {
 		cost(disturbed, why.Cost{Words: silent(r)})
 	}
 	if !t.Helps && !r.Refused && !r.Moved && len(grave) > 0 { // nobody should find that out by trying
@@ -97,7 +102,7 @@ func beside(later time.Duration) string {
 func (s *origin) measure(c *course, g *goal) Result {
 	end := &c.rec.Frames[len(c.rec.Frames)-1]
 	r := Result{Events: cmp.Or(c.rec.All, c.rec).Total() - s.before, Reached: c.reached, Lost: len(c.rec.Lost), Broken: broken(c.rec)}
-	r.Silent, r.StillSilent = s.silence(c.rec)
+	r.Felt = s.felt(c.rec)
 	switch reached := c.reached[0]; {
 	case c.refused != "":
 		r.Refused, r.Outcome = true, "refused: "+c.refused
@@ -167,22 +172,21 @@ func (s *origin) apart(c *course, g *goal) string {
 // noticed is how long clients may wait for an answer before that is a cost: a failover that is in order takes less.
 const noticed = 5 * time.Second
 
-// silence is the longest time without an answer for a client that had been served until the instant that is looked at.
-func (s *origin) silence(rec *sim.Recording) (longest time.Duration, lasts bool) {
-	for i := range rec.Clients {
-		if _, vain := requests.Unserved(rec, i, s.At); !vain && rec.Scenario.Clients[i].From < s.At {
-			over, open := requests.LongestOutage(rec, i, s.At, min(rec.Virtual, s.At+aftermath))
-			if most := max(over, open); most > longest {
-				longest, lasts = most, open > over
-			}
-		}
-	}
-	return longest, lasts
+// felt is the outcome for the clients that had been served until the instant that is looked at.
+func (s *origin) felt(rec *sim.Recording) measure.Outcome {
+	served := record.Only(measure.Of(rec).Clients, func(c measure.Client) bool {
+		_, failing := measure.Unserved(rec, c.Index, s.At)
+		lacksShard := slices.ContainsFunc(c.Outages, func(o measure.Outage) bool {
+			return o.Share > 0 && o.From < s.At && s.At < o.Until
+		})
+		return !failing && !lacksShard && rec.Scenario.Clients[c.Index].From < s.At
+	})
+	return measure.OutcomeFor(served, s.At)
 }
 
 // silent describes the silence of clients. Nobody looked for how long one goes on that lasted at the end.
 func silent(r *Result) string {
-	return "clients get no answer for " + map[bool]string{true: "at least "}[r.StillSilent] + words.Length(r.Silent)
+	return "clients get no answer for " + map[bool]string{true: "at least "}[r.Felt.Down] + words.Length(r.Felt.Downtime)
 }
 
 // emptied describes which claims have lost their volumes, but for those that had nothing on them.

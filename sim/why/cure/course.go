@@ -12,6 +12,7 @@ import (
 	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim"
 	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why"
@@ -78,21 +79,18 @@ func Commands(c *why.Cure) (all []fork.Command) {
 func (s *origin) forked(commands []fork.Command, goals []goal) (forked *scenarios.Scenario, names []string) {
 	now := *s.Rec.Scenario.In("")
 	now.Steps, now.Expect, now.Breaks, now.Recovers = nil, nil, nil, 0
+	timer := measure.Timers{}.Longest(s.View) + measure.Quiet
 	now.For = s.At + longestTrial
-	asks := aftermath
+	if timer <= measure.LongestWait {
+		now.For = max(now.For, s.At+timer)
+	}
 	for i := range goals {
-		now.For, asks = max(now.For, s.At+longestTrial+goals[i].takes), max(asks, goals[i].asks)
+		now.For = max(now.For, s.At+longestTrial+goals[i].takes)
 	}
 	for _, step := range s.Rec.Scenario.Steps {
 		_, heals := step.Do.(scenarios.Heal)
 		if s.HasBegun(step.Name) || heals && step.When == nil && len(step.Follows) == 0 {
 			now.Steps = append(now.Steps, step)
-		}
-	}
-	now.Clients = slices.Clone(now.Clients)
-	for i := range now.Clients {
-		if c := &now.Clients[i]; c.Until == 0 || c.Until > s.At+asks {
-			c.Until = s.At + asks // long enough to lose what they write, if the cure makes that possible
 		}
 	}
 	for i := range commands {
@@ -112,8 +110,16 @@ func (s *origin) forked(commands []fork.Command, goals []goal) (forked *scenario
 func (s *origin) goOn(ctx context.Context, commands []fork.Command, most int, goals []goal) *course {
 	forked, names := s.forked(commands, goals)
 	w := &watch{origin: s, goals: goals, reached: slices.Repeat([]time.Duration{never}, len(goals)), starts: make([]int32, len(goals)), last: s.before + most,
-		scenario: forked, looked: s.At, busy: s.At}
-	whole := s.replay(ctx, forked, sim.Options{Seed: s.Rec.Seed, Enough: w.enough, EnoughIn: s.Here()})
+		scenario: forked, looked: s.At}
+	w.rest.Disturb(s.At)
+	// Clients never stop: only they show that a Service is back, and a full disk ends no server that gets no writes.
+	asks := aftermath
+	for i := range goals {
+		asks = max(asks, goals[i].asks)
+	}
+	whole := s.replay(ctx, forked, sim.Options{
+		Seed: s.Rec.Seed, Enough: w.enough, EnoughIn: s.Here(), SlowClientsFrom: s.At + asks,
+	})
 	if whole == nil {
 		return nil
 	}
@@ -218,7 +224,7 @@ type watch struct {
 	decided  bool                // what is not reached never will be
 	scenario *scenarios.Scenario // that is run
 	looked   time.Duration       // when it was last asked whether anything is under way
-	busy     time.Duration       // when something last was
+	rest     measure.Rest
 
 	unrest string // what is not as well as before though the goals are reached
 	since  time.Duration
@@ -255,6 +261,9 @@ func (w *watch) enough(now time.Duration, newest *sim.Frame) bool {
 			w.reached[i] = newest.At
 		}
 		latest = max(latest, w.reached[i])
+		if g.when != nil && !w.rest.Reached(now) { // only the finished run tells, so it must not end early
+			done = false
+		}
 	}
 	if !done || now < latest+w.lasting() {
 		return false

@@ -13,15 +13,16 @@ import (
 	"statefulsim/sim/internal/snapshot"
 )
 
-// idle is for how long nothing may be under way before a trial counts as failed: longer than a queue or a probe lets anything wait.
-const idle = time.Minute
-
 // inVain reports whether the goals will not be reached: each that is not is about pods that wait for a node, and nothing else changes any more.
 func (w *watch) inVain(now time.Duration, newest *sim.Frame) bool {
 	if now < w.looked+time.Second {
 		return false
 	}
 	w.looked = now
+	w.rest.Observe(now, newest.Store)
+	if healsLater(w.scenario, now) || joins(w.scenario, newest.Store) {
+		w.rest.Disturb(now)
+	}
 	waits := false
 	for i, g := range w.goals {
 		if w.reached[i] != never {
@@ -32,14 +33,11 @@ func (w *watch) inVain(now time.Duration, newest *sim.Frame) bool {
 		}
 		waits = true
 	}
-	if !waits || anythingComes(newest.Store) || healsLater(w.scenario, now) || joins(w.scenario, newest.Store) {
-		w.busy = now
-	}
-	return now >= w.busy+idle
+	return waits && w.rest.Reached(now) && !anythingComes(newest.Store)
 }
 
-// anythingComes reports whether something may still change by itself: a pod starts, ends or fails, or something that is timed is to come, such as an eviction
-// or a forced detach. A pod that found no node is looked at again only when something else has changed.
+// anythingComes reports whether a program, an operator or a CSI driver may still act, on a timer that no API object
+// shows. A pod that found no node is looked at again only when something else has changed.
 func anythingComes(view *store.View) bool {
 	for pod := range store.All[*corev1.Pod](view) {
 		if snapshot.Settled(pod) {

@@ -17,10 +17,10 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why"
 	"statefulsim/sim/why/internal/stuck"
 )
@@ -44,7 +44,7 @@ type goal struct {
 	when   func(*sim.Recording) time.Duration // since when it is so, once the run is over, or never; nil if frames show it
 	proven func(*sim.Recording) bool          // reports whether it was really reached, once the run is over; nil if that is known before
 	empty  []string                           // the claims whose volumes have no data
-	asks   time.Duration                      // for how long clients have to ask, if that is longer than usual
+	asks   time.Duration                      // for how long clients ask at their full rate, if that is longer than usual
 	takes  time.Duration                      // how long a cure may take besides the usual time
 }
 
@@ -171,8 +171,8 @@ func (s *origin) servedGoal(f *why.Finding, want stuck.ServedGoal, name string) 
 	return goal{name: name, words: "serves its clients", still: "still does not serve its clients", empty: f.Vacant, asks: asks, holds: func(now *sim.Frame) bool { return now.At >= s.At+asks-steady },
 		when: func(rec *sim.Recording) (at time.Duration) {
 			for _, client := range want.Clients {
-				first, served := requests.Served(rec, client, s.At)
-				if _, vain := requests.Unserved(rec, client, rec.Virtual); vain || !served {
+				first, served := measure.Served(rec, client, s.At)
+				if _, vain := measure.Unserved(rec, client, rec.Virtual); vain || !served {
 					return never
 				}
 				at = max(at, first)

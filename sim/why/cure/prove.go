@@ -264,7 +264,7 @@ func waiting(g *goal, takes time.Duration, alone *Result) trial {
 	if g.ready {
 		t.untimed = g.name + " is Ready again on its own"
 	}
-	if alone.Silent > noticed {
+	if alone.Felt.Downtime > noticed {
 		t.Costs, t.costs, t.harm = []string{silent(alone)}, []why.Cost{{Words: silent(alone)}}, disturbed
 	}
 	return t

@@ -10,6 +10,7 @@ import (
 	"statefulsim/network"
 	"statefulsim/scenarios"
 	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
@@ -27,11 +28,10 @@ type Client struct {
 	names     *network.Cache
 	proxy     *cluster.Proxy
 	conn      Connection
-	latest    string        // the address of the latest connection; a client with errors connects again at once
-	begun     uint64        // the number of operations begun
-	connected uint64        // how often it has connected
-	served    time.Duration // when the last operation succeeded, or when the client began if none has
-	outage    time.Duration // the longest time between two successes
+	latest    string // the address of the latest connection; a client with errors connects again at once
+	begun     uint64 // the number of operations begun
+	connected uint64 // how often it has connected
+	silence   measure.Silence
 	history   []invariants.Operation
 	keys      map[Register]string             // the names of registers in the history
 	open      map[string]invariants.Operation // writes without an answer yet, by the written value
@@ -99,13 +99,7 @@ func (c *Client) runs() bool {
 }
 
 // LongestOutage returns the longest time without a success so far, including the present one.
-func (c *Client) LongestOutage() time.Duration {
-	now := c.in.Now()
-	if until := c.Spec.Until; until > 0 && now > until {
-		now = until
-	}
-	return max(c.outage, now-c.served)
-}
+func (c *Client) LongestOutage() time.Duration { return c.silence.Longest(c.in.Now()) }
 
 // Active reports whether a client should succeed now.
 func (c *Client) Active() bool {
@@ -134,7 +128,7 @@ func (c *Client) Pace() time.Duration {
 func (c *Client) Cluster() *cluster.Cluster { return c.in }
 
 // LastServed returns when the last operation succeeded, or when the client began if none has.
-func (c *Client) LastServed() time.Duration { return c.served }
+func (c *Client) LastServed() time.Duration { return c.silence.Since }
 
 // Found returns how many reads have returned a value.
 func (c *Client) Found() int64 { return c.found }

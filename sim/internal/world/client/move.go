@@ -26,8 +26,8 @@ func (p *Pool) Move(a scenarios.MoveClient) error {
 
 // failOver changes between the client's own cluster and its fallback if the present one has not served it for too long.
 func (c *Client) failOver() {
-	if c.Spec.Fallback == "" || c.in.Now()-max(c.served, c.moved) < c.Spec.Patience() ||
-		c.failing <= max(c.served, c.moved) || c.Stranded() {
+	if c.Spec.Fallback == "" || c.in.Now()-max(c.LastServed(), c.moved) < c.Spec.Patience() ||
+		c.failing <= max(c.LastServed(), c.moved) || c.Stranded() {
 		return
 	}
 	to := cmp.Or(c.in.Sibling(c.Spec.Fallback), c.home)

@@ -163,7 +163,7 @@ func (c *Client) succeeded(op operation, ip, kind string, entry invariants.Opera
 	}
 	c.remember(entry)
 	c.result.Acknowledged++
-	c.outage, c.served = c.LongestOutage(), in.Now()
+	c.silence.Break(in.Now())
 	c.pool.dirty.Add(variable.Clients)
 	pod := ip
 	if s := in.SandboxAt(ip); s != nil {

@@ -11,6 +11,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim/internal/cluster"
 	"statefulsim/sim/internal/core"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/internal/world/variable"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/record"
@@ -52,7 +53,7 @@ func (p *Pool) Add(in *cluster.Cluster, spec scenarios.Client) {
 	c := &Client{
 		Spec: spec, Number: len(p.all), pool: p, in: in, home: in, place: placeOf(in, spec),
 		proxy: in.NewProxy(spec.Name, ""), names: network.NewCache(cluster.CachedNames),
-		result: record.ClientResult{Name: spec.Name}, served: spec.From,
+		result: record.ClientResult{Name: spec.Name}, silence: measure.Silence{Since: spec.From, Until: spec.Until},
 		open: map[string]invariants.Operation{}, keys: map[Register]string{},
 	}
 	if in.Scenario.From != nil { // no change tells it of the Services that are there

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"statefulsim/scenarios/lang/fork"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/view/narration"
-	"statefulsim/sim/view/requests"
 )
 
 // Reaction is how long after the page the best known fix starts at the latest.
@@ -41,7 +41,7 @@ func (s *Shift) Score() Score {
 	score := Score{
 		Repaired: health.Repaired(),
 		Took:     s.Elapsed(),
-		Lost:     requests.Lost(s.Recording()),
+		Lost:     measure.LostWrites(s.Recording()),
 		Failing:  s.Client(0).Err != nil,
 	}
 	for _, typed := range s.Transcript() {

@@ -20,10 +20,10 @@ import (
 	"statefulsim/scenarios/software/shell"
 	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/internal/kubecmd"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why/internal/membership"
 	"statefulsim/sim/why/internal/storage"
 	"statefulsim/sim/why/internal/stuck"
@@ -80,7 +80,7 @@ func ExplainByErrors(s *Snapshot, service *corev1.Service, f *Finding) bool {
 // turnedDown returns the clients of a set whose requests fail, by their indices, and when the last of them began to fail.
 func turnedDown(s *Snapshot, set *appsv1.StatefulSet) (clients []int, since time.Duration) {
 	for _, i := range s.ClientsOf(set) {
-		if last, vain := requests.Unserved(s.Rec, i, s.At); vain {
+		if last, vain := measure.Unserved(s.Rec, i, s.At); vain {
 			clients, since = append(clients, i), max(since, last)
 		}
 	}

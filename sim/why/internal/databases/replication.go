@@ -11,10 +11,10 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why/internal/stuck"
 )
 
@@ -181,7 +181,7 @@ func refusedAsReadOnly(s *Snapshot, service *corev1.Service) Finding {
 	f := Finding{State: "takes no writes", Forever: true, Source: replicaClusters}
 	goal := stuck.ServedGoal{ReadOnly: true}
 	for _, i := range writersTo(s, service) {
-		if since, fails := requests.Unserved(s.Rec, i, s.At); fails && s.Impatient(since) && errors.Is(s.LastError(i), record.ErrReadOnly) {
+		if since, fails := measure.Unserved(s.Rec, i, s.At); fails && s.Impatient(since) && errors.Is(s.LastError(i), record.ErrReadOnly) {
 			goal.Clients, f.Since = append(goal.Clients, i), max(f.Since, since)
 		}
 	}

@@ -8,9 +8,9 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why/internal/databases"
 	"statefulsim/sim/why/internal/stuck"
 )
@@ -45,7 +45,7 @@ func LostCluster(s *Snapshot) []Finding {
 func leftClients(s *Snapshot, f *Finding) {
 	var clients []int
 	for i := range s.Rec.Scenario.Clients {
-		if _, vain := requests.Unserved(s.Rec, i, s.At); vain && s.Asks(i) {
+		if _, vain := measure.Unserved(s.Rec, i, s.At); vain && s.Asks(i) {
 			clients = append(clients, i)
 		}
 	}

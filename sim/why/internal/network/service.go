@@ -12,8 +12,8 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
-	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why/internal/backups"
 	"statefulsim/sim/why/internal/databases"
 	"statefulsim/sim/why/internal/stuck"
@@ -61,7 +61,7 @@ func inVain(s *Snapshot, service *corev1.Service) (clients []int, since time.Dur
 			if c.Writes != writes || c.Service != service.Name || c.Namespace != service.Namespace || !s.Asks(i) {
 				continue
 			}
-			last, fails := requests.Unserved(s.Rec, i, s.At)
+			last, fails := measure.Unserved(s.Rec, i, s.At)
 			if fails {
 				clients, since = append(clients, i), max(since, last)
 			}

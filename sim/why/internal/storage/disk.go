@@ -8,10 +8,10 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/view/requests"
 	"statefulsim/sim/why/internal/stuck"
 	"statefulsim/volume"
 )
@@ -77,7 +77,7 @@ func LargerClaims(s *Snapshot, pod *corev1.Pod) (cure []Cure) {
 
 // RefusesWrites reports whether clients write, and none of them was told that a write is done since an instant and some time after it.
 func RefusesWrites(s *Snapshot, since time.Duration) bool {
-	return requests.Refused(s.Rec, since, s.At, time.Second)
+	return measure.WritesRefused(s.Rec, since, s.At)
 }
 
 // DoubleClaims doubles the claims of a pod, as far as their classes allow it.

@@ -10,9 +10,9 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/view/requests"
 )
 
 // LastError is the last error that a client got, or nil.
@@ -75,7 +75,7 @@ func (s *Snapshot) UnownedClients() string {
 func (s *Snapshot) FailingClients(set *appsv1.StatefulSet) (clients []int, since time.Duration) {
 	since = s.At
 	for _, client := range s.ClientsOf(set) {
-		first, fails := requests.Unserved(s.Rec, client, s.At)
+		first, fails := measure.Unserved(s.Rec, client, s.At)
 		if !fails {
 			first = s.At
 		}
