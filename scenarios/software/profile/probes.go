@@ -21,12 +21,6 @@ import (
 
 var patterns sync.Map // by their text
 
-// probeCache is a sync.Map. As the type of a field, that would be compiled again for every package that uses Server.
-type probeCache interface {
-	Load(key any) (value any, ok bool)
-	Store(key, value any)
-}
-
 // pattern returns a regular expression of a profile; nil if it is none.
 func pattern(text string) *regexp.Regexp {
 	known, is := patterns.Load(text)

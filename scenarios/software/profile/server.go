@@ -25,7 +25,7 @@ type Server struct {
 	commands []settings.Command
 	findings []Finding
 	ofPods   int // so many of the commands are those of its own pods
-	probes   probeCache
+	probes   *sync.Map
 	links    map[string][]*Server
 	facts    map[factKey]Fact
 	spoken   map[string][]string // the results of words

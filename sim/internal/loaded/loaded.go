@@ -40,7 +40,7 @@ type Cluster struct {
 	Unsimulated []record.Unsimulated // but for the version
 
 	labelled map[label][]*corev1.Pod
-	surveys  *surveys
+	surveys  *sync.Map // see Survey
 }
 
 // known has the results of Of by their dumps, for as long as these are in use.
@@ -79,7 +79,7 @@ type loader struct {
 
 func load(d *lang.Dump) Cluster {
 	l := &loader{Dump: d, byKey: make(map[store.Key]store.Object, len(d.Objects)), warnings: map[store.Key][]warning{}}
-	l.Cluster = Cluster{Taken: d.Taken, Supplied: map[store.Key]bool{}, surveys: &surveys{}}
+	l.Cluster = Cluster{Taken: d.Taken, Supplied: map[store.Key]bool{}, surveys: &sync.Map{}}
 	for _, obj := range d.Objects {
 		l.take(obj)
 	}

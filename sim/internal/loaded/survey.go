@@ -1,7 +1,6 @@
 package loaded
 
 import (
-	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -32,28 +31,10 @@ type Survey struct {
 	warned  map[store.Key]bool
 }
 
-// surveys has one survey for each version of Kubernetes. A sync.Map in a field of Cluster would be compiled again for
-// every package that imports this one.
-type surveys struct {
-	mu        sync.Mutex
-	byVersion map[string]*once[*Survey]
-}
-
-func (s *surveys) of(version string) *once[*Survey] {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.byVersion == nil {
-		s.byVersion = map[string]*once[*Survey]{}
-	}
-	if s.byVersion[version] == nil {
-		s.byVersion[version] = &once[*Survey]{}
-	}
-	return s.byVersion[version]
-}
-
 // Survey returns the survey for a version of Kubernetes with its gates. The first time, take has to Try all controllers.
 func (c *Cluster) Survey(version string, gates store.Gates, take func(*Survey)) *Survey {
-	return c.surveys.of(version).get(func() *Survey {
+	found, _ := c.surveys.LoadOrStore(version, &once[*Survey]{})
+	return found.(*once[*Survey]).get(func() *Survey {
 		s := &Survey{Busy: map[string][]store.Key{}, cluster: c, gates: gates, differs: map[store.Key]bool{}, warned: map[store.Key]bool{}}
 		take(s)
 		s.hold()
