@@ -76,7 +76,8 @@ func stepIsCause(t *trial) {
 		}
 		shorter := s.clone()
 		shorter["steps"] = s.list("steps")[:index]
-		without := ask[diagnosis](t, "why", t.write(fmt.Sprintf("without-%d.yaml", index+1), shorter.String()), at)
+		shorterFile := t.write(fmt.Sprintf("without-%d.yaml", index+1), shorter.String())
+		without := askAgain[diagnosis](t, "why", shorterFile, at)
 		state, _ := without.stuckForever(entry.Object)
 		t.expect(state != entry.State, "sim blames %s, but %s is %q without it too", entry.Because, entry.Object, state)
 	}

@@ -45,9 +45,9 @@ func (d defect) plantIn(all objects) objects {
 	return d.plant(all, all.statefulSet())
 }
 
-// defaultOutput returns the text of sim check, without the details that --drills adds.
-func (t *trial) defaultOutput(file string) string {
-	text, _, _ := strings.Cut(t.text(t.checkArgs(file)...), "\nDrills\n")
+// defaultOutput returns the text of sim check without the details that --drills adds.
+func defaultOutput(text string) string {
+	text, _, _ = strings.Cut(text, "\nDrills\n")
 	return text
 }
 
@@ -57,14 +57,14 @@ func (d defect) prepare(t *trial) (healthy, damaged string) {
 	all := t.objects()
 	planted := d.plantIn(all)
 	t.need(planted != nil, "the input has no place for the defect")
-	before := unwrapped(t.defaultOutput(t.write(baseFile, all.String())))
+	before := unwrapped(defaultOutput(t.text(t.checkArgs(t.write(baseFile, all.String()))...)))
 	t.need(firstWord(before) != "FAIL" && !regexp.MustCompile(d.words).MatchString(before), "the input is not healthy")
 	return baseFile, t.write("damaged.yaml", planted.String())
 }
 
 func (d defect) isNamed(t *trial) {
 	_, damaged := d.prepare(t)
-	text := t.defaultOutput(damaged)
+	text := defaultOutput(t.textAgain(t.checkArgs(damaged)...))
 	isNamed := regexp.MustCompile(d.words).MatchString(unwrapped(text))
 	t.expect(isNamed, "the report that begins with %q does not name the defect", firstParagraph(text))
 }

@@ -73,6 +73,9 @@ func (c clause) search(t *testing.T) {
 		if tried.claims == 0 {
 			r.Skip(tried.unjudged)
 		}
+		for _, reason := range tried.unjudged {
+			t.Log("not judged:", reason)
+		}
 	})
 }
 
@@ -116,6 +119,7 @@ func (c clause) survey(t *testing.T, inputs []input) {
 		fmt.Printf("    not judged (%d): %s\n", unjudged[reason], reason)
 	}
 	if judged == 0 {
+		require.NotEmpty(t, *inputsFlag, "the clause has judged none of the inputs that it generates")
 		t.Skip("nothing was judged")
 	}
 }

@@ -1,6 +1,7 @@
 package consistency
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -34,6 +35,21 @@ func TestPromisesCanBeBroken(t *testing.T) {
 		kept, _ = c.broken.keeps(promise)
 		require.False(t, kept, c.sentence)
 	}
+}
+
+// A judge that looks for a phrase would go silent if sim changed its wording.
+func TestJudgesKnowTheWording(t *testing.T) {
+	ephemeral := passingServer()
+	replacePVCs(ephemeral.statefulSet(), "emptyDir: {}")
+	tried := try(t, input{files: tree{"db.yaml": ephemeral.String()}, drills: []string{"delete"}}, func(t *trial) {
+		t.expect(t.checkAgain("db.yaml").ending("delete", finding{}).losesAll, "the loss of all data is not recognised")
+
+		t.write("durable.yaml", passingServer().String())
+		file := t.write("crash.yaml", "{manifests: [durable.yaml], for: 4m, steps: [{at: 1m, crash: the node of db-0}]}")
+		fixes := fmt.Sprint(askAgain[diagnosis](t, "why", file, "--at=4m"))
+		t.expect(readyLater.MatchString(fixes), "the time until a pod is Ready is not recognised in %s", fixes)
+	})
+	require.Empty(t, tried.violations)
 }
 
 func TestPasteFindsThePlace(t *testing.T) {

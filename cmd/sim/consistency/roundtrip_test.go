@@ -1,6 +1,7 @@
 package consistency
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -99,17 +100,27 @@ func eachFix(t *trial, judge func(f finding, promise string, before, after repor
 			continue
 		}
 		fixed, err := applyFix(base, before, f, parts[1])
-		if err != nil {
+		switch {
+		case errors.Is(err, errInWords):
 			t.cannotJudge(err.Error())
-			continue
+		case err != nil:
+			t.expect(false, "the fix with %q cannot be pasted: %v", f.Tried, err)
+		default:
+			judge(f, parts[2], before, t.checkAgain(t.write(fmt.Sprintf("fixed-%d.yaml", i), fixed.String())))
 		}
-		judge(f, parts[2], before, t.checkAgain(t.write(fmt.Sprintf("fixed-%d.yaml", i), fixed.String())))
 	}
 }
 
 var warnsOfLoss = regexp.MustCompile(`loses|are lost|starts empty|DANGER`)
 
+// addLossDrills adds the drills in which a fix that gives up a volume or a node would lose data.
+func (t *trial) addLossDrills() {
+	drills := slices.Concat(t.input.drills, []string{"delete", "out-of-service"})
+	t.input.drills = slices.Compact(slices.Sorted(slices.Values(drills)))
+}
+
 func printedFixesWork(t *trial) {
+	t.addLossDrills()
 	eachFix(t, func(f finding, promise string, before, after report) {
 		for _, drill := range f.Drills {
 			end := after.ending(drill, f)
@@ -120,10 +131,12 @@ func printedFixesWork(t *trial) {
 			}
 			t.expect(kept, "sim says %q, but %s then ends with %s", f.Tried, drill, end)
 		}
-		if warnsOfLoss.MatchString(f.Tried + f.Remedy.Heed) {
-			return
-		}
-		t.expectNoNewLoss(fmt.Sprintf("the fix with %q", f.Tried), before.Results, after.Results)
+		// A warning excuses a loss only in the drills that it is about.
+		unwarned := slices.DeleteFunc(slices.Clone(before.Results), func(r result) bool {
+			isNamed := slices.Contains(f.Drills, r.Drill) || mentions(f.Tried, r.Drill)
+			return isNamed && warnsOfLoss.MatchString(f.Tried)
+		})
+		t.expectNoNewLoss(fmt.Sprintf("the fix with %q", f.Tried), unwarned, after.Results)
 	})
 }
 
@@ -138,6 +151,7 @@ func (t *trial) expectNoNewLoss(fix string, before, after results) {
 }
 
 func writtenFixesWork(t *trial) {
+	t.addLossDrills()
 	file := t.write("written.yaml", t.objects().String())
 	t.logCommand("cp", []string{t.write(baseFile, t.objects().String()), file})
 	before := ask[report](t, t.checkArgs(file, "--write")...)
@@ -170,6 +184,8 @@ func printedCommandsWork(t *trial) {
 				t.cannotJudge("the fix needs more than kubectl")
 			} else if strings.Contains(remark, "tried: ") {
 				replay{t, s, end, commands}.expectEffect(entry, remark)
+			} else {
+				t.cannotJudge("the fix was not tried")
 			}
 		}
 		for _, tried := range entry.Tried {
@@ -223,15 +239,22 @@ func (r replay) expectEffect(entry stuck, remark string) {
 }
 
 func (r replay) expectNoEffect(entry stuck, outcome string) {
-	r.expect(len(r.diagnose()) > 0, "sim says that %q does not help %s (%s), but nothing is stuck after it",
-		r.fix, entry.Object, outcome)
+	unhelped := len(r.diagnose()) > 0 // the problem may have moved to another object, as from a PVC to its pod
+	if pod, is := strings.CutPrefix(entry.Object, "Pod "); is && unhelped {
+		_, isStuck := r.diagnose().stuckForever(entry.Object)
+		unhelped = isStuck || !r.run(settleSeconds).hasRecovered(pod)
+	}
+	r.expect(unhelped, "sim says that %q does not help %s (%s), but it does", r.fix, entry.Object, outcome)
 }
 
 // factKinds translates the effects of sim check --from into the facts of sim what-if.
 var factKinds = map[string]string{
-	"blocks-drain": "blocked", "down": "down",
+	"blocks-drain": "blocked", "down": "down", "loses-data": "data-lost",
 	"no-majority": "no-quorum", "no-primary": "no-primary", "short": "pending",
 }
+
+// passesAnyway are the facts that any failure may cause for a moment, while a pod moves or a primary is elected.
+var passesAnyway = map[string]bool{"blocked": true, "pending": true, "no-primary": true}
 
 // clusterFixesWork gives sim what-if the commands that sim check --from prints, and then the failure that they fix.
 func clusterFixesWork(t *trial) {
@@ -250,9 +273,11 @@ func clusterFixesWork(t *trial) {
 			t.cannotJudge("the fix needs more than kubectl")
 			continue
 		}
+		kind, known := factKinds[c.Effect]
+		t.expect(known, "the test cannot read %q: extend factKinds", c.Effect)
 		var left []string
 		for _, fact := range t.whatIf(append(commands, c.whatIfCommand())...).Facts {
-			sameHarm := fact.Kind == factKinds[c.Effect] && fact.Lasts && fact.isAbout(c.Cause.Of)
+			sameHarm := fact.Kind == kind && (fact.Lasts || !passesAnyway[kind]) && fact.isAbout(c.Cause.Of)
 			if sameHarm || fact.Kind == "fails" {
 				left = append(left, fact.Text)
 			}

@@ -19,7 +19,9 @@ func TestNothingSkipped(t *testing.T) {
 		clause{"against", mixedRepository, []kind{manifests, repository}, sameCoversAllData},
 		clause{"run", usualWorkload, workloadKinds, allClearNamesUnknown("run", "was lost")},
 		clause{"why", usualWorkload, workloadKinds, allClearNamesUnknown("why", "nothing is stuck")},
-		clause{"deployer", deployedWithoutVolume, nil, deployerIsRead},
+		clause{"deployer", deployed("ways"), nil, deployerGives("FAIL")},
+		clause{"unknown-deployer", deployed("unknownWays"), nil, deployerGives("OPEN")},
+		clause{"plain-deployer", deployed("plainWays"), nil, deployerGives("PASS")},
 		clause{"script", scriptedServer, nil, failedScriptIsUnknown},
 	)
 }
@@ -62,9 +64,11 @@ func passCoversAllData(t *trial) {
 	t.input.drills = []string{"kill"}
 	text := t.text(t.checkArgs(t.input.path)...)
 	t.need(firstWord(text) != "FAIL", "the input fails anyway")
-	isPlainPass := firstWord(text) == "PASS" && !admitsGap.MatchString(firstParagraph(text))
-	covered := firstParagraph(text)
-	if isPlainPass {
+	passes, covered := firstWord(text) == "PASS", firstParagraph(text)
+	if admitsGap.MatchString(covered) {
+		covered = text // the names may follow
+	}
+	if passes {
 		for _, w := range t.checkAgain(t.input.path).Workloads {
 			covered += fmt.Sprint(w.Objects)
 		}
@@ -73,7 +77,7 @@ func passCoversAllData(t *trial) {
 		// The first lines only count the StatefulSets of a large manifest.
 		isSimulated := o.kind() == "StatefulSet" && t.input.kind != repository
 		if holdsData(o) && !isSimulated {
-			t.expect(!isPlainPass || mentions(covered, o.name()), "%q leaves out %s", firstParagraph(text), o.id())
+			t.expect(!passes || mentions(covered, o.name()), "%q leaves out %s", firstParagraph(text), o.id())
 		}
 	}
 }
@@ -81,6 +85,7 @@ func passCoversAllData(t *trial) {
 // sameCoversAllData commits the input, and takes the storage from one object at a time. TestDamage has StatefulSets.
 func sameCoversAllData(t *trial) {
 	t.input.drills = []string{"delete"}
+	t.text(t.checkArgs(t.input.path)...)
 	t.tool("git", "init", "-q")
 	t.tool("git", "add", ".")
 	t.tool("git", "-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "-qm", "Add storage")
@@ -96,10 +101,10 @@ func sameCoversAllData(t *trial) {
 			}
 			t.commands = nil // a kept trial has the commit and the change already
 			t.write(file, changed.String())
-			verdict := firstParagraph(t.text(t.checkArgs(".", "--against=HEAD")...))
-			isPlainSame := firstWord(verdict) == "SAME" && !admitsGap.MatchString(verdict)
-			t.expect(!isPlainSame, "%s has lost its storage, but sim says %q", o.id(), verdict)
-			if isPlainSame {
+			verdict := firstParagraph(t.textAgain(t.checkArgs(".", "--against=HEAD")...))
+			isSame := firstWord(verdict) == "SAME"
+			t.expect(!isSame, "%s has lost its storage, but sim says %q", o.id(), verdict)
+			if isSame {
 				return
 			}
 			t.write(file, t.input.files[file])
@@ -121,10 +126,14 @@ func allClearNamesUnknown(command, allClear string) func(*trial) {
 	}
 }
 
-// deployedWithoutVolume generates a chart that passes, and a way in which Argo CD or Flux takes its volume away.
-var deployedWithoutVolume = rapid.Custom(func(t *rapid.T) input {
+// deployed generates a chart that passes, and deploys it in a way from one list of testdata/deployers.yaml.
+func deployed(list string) *rapid.Generator[input] {
+	return rapid.Custom(func(t *rapid.T) input { return drawDeployer(t, list) })
+}
+
+func drawDeployer(t *rapid.T, list string) input {
 	data := testdata("deployers.yaml")
-	way := oneOf(data.items("ways")).Draw(t, "way")
+	way := oneOf(data.items(list)).Draw(t, "way")
 	deployer := data.at("deployers." + way.text("deployer"))
 	merge(deployer.at("spec"), way.at("spec"))
 	ephemeral := passingServer()
@@ -141,12 +150,14 @@ var deployedWithoutVolume = rapid.Custom(func(t *rapid.T) input {
 	}
 	name := deployer.kind() + " with " + way.text("name")
 	return input{name: name, kind: repository, files: files, path: ".", drills: []string{"delete"}}
-})
+}
 
-func deployerIsRead(t *trial) {
-	t.needProgram("helm")
-	verdict := firstParagraph(t.text(t.checkArgs(t.input.path)...))
-	t.expect(firstWord(verdict) != "PASS", "the deployed database has no volume, but sim says %q", verdict)
+func deployerGives(want string) func(*trial) {
+	return func(t *trial) {
+		t.needProgram("helm")
+		verdict := firstParagraph(t.textAgain(t.checkArgs(t.input.path)...))
+		t.expect(firstWord(verdict) == want, "the result should be %s, but sim says %q", want, verdict)
+	}
 }
 
 // obstacle is the place in scriptedServer's script before the settings that matter.

@@ -133,12 +133,17 @@ func ask[T any](t *trial, args ...string) T {
 
 // askAgain is like ask, for an input that sim has proposed or that equals an accepted one. A refusal is a violation.
 func askAgain[T any](t *trial, args ...string) T {
-	out := t.sim(append(args, "--format=json")...)
+	return decode[T](t, t.textAgain(append(args, "--format=json")...))
+}
+
+// textAgain is like text, but a refusal is a violation.
+func (t *trial) textAgain(args ...string) string {
+	out := t.sim(args...)
 	if out.refused() {
 		t.expect(false, "sim refuses the last command: %.600s", out.Stderr)
 		panic(endOfTrial{})
 	}
-	return decode[T](t, out.Stdout)
+	return out.Stdout
 }
 
 func decode[T any](t *trial, text string) (answer T) {

@@ -31,8 +31,6 @@ ways:
 - {name: parameters, deployer: application, spec: {source: &override {helm: {parameters: [{name: durable, value: "false"}]}}}}
 - {name: an override file, deployer: application, files: {store/.argocd-source.yaml: *override}}
 - {name: its own override file, deployer: application, files: {store/.argocd-source-live.yaml: *override}}
-- {name: a plugin, deployer: application, spec: {source: {plugin: {name: strip-volumes}}}}
-- {name: an unknown field, deployer: application, spec: {source: {helm: {laterValues: {durable: false}}}}}
 - name: valueFiles
   deployer: application
   spec: {source: {helm: {valueFiles: [cheap.yaml]}}}
@@ -42,7 +40,6 @@ ways:
   deployer: set
   spec: {generators: [{list: {elements: [{stage: live}], template: {metadata: {}, spec: {source: *override}}}}]}
 - {name: values, deployer: release, spec: {values: {durable: false}}}
-- {name: an unknown field, deployer: release, spec: {laterValues: {durable: false}}}
 - name: valuesFiles that replace values.yaml
   deployer: release
   spec: {chart: {spec: {valuesFiles: [store/cheap.yaml]}}}
@@ -63,3 +60,15 @@ ways:
           patch: |
             - {op: remove, path: /spec/volumeClaimTemplates}
             - {op: add, path: /spec/template/spec/volumes, value: [{name: data0, emptyDir: {}}]}
+
+# sim cannot know what these do.
+unknownWays:
+- {name: a plugin, deployer: application, spec: {source: {plugin: {name: strip-volumes}}}}
+- {name: an unknown field, deployer: application, spec: {source: {helm: {laterValues: {durable: false}}}}}
+- {name: an unknown field, deployer: release, spec: {laterValues: {durable: false}}}
+
+# These keep the volume.
+plainWays:
+- {name: the chart's values, deployer: application}
+- {name: the chart's values, deployer: set}
+- {name: the chart's values, deployer: release}
