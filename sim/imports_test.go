@@ -26,6 +26,7 @@ var (
 		"sim/record", "sim/trace", "sim/invariants", "sim/alerts/verdict", "sim/engine/defect", "sim/view/jsonout",
 		"sim/internal/apiserver", "sim/internal/database/release", "sim/internal/format", "sim/internal/jobs",
 		"sim/internal/kubecmd", "sim/internal/kubeevents", "sim/internal/measure", "sim/internal/snapshot",
+		"sim/internal/fix",
 	}}
 	views = &layer{name: "the views", below: []*layer{recording}, dirs: []string{
 		"sim/view", "sim/why", "sim/ui/command", "sim/ui/session",
@@ -47,6 +48,7 @@ var (
 	commands = &layer{name: "the commands", below: []*layer{runs, views}, dirs: []string{
 		"sim/alerts", "sim/check", "sim/explore", "sim/rehearse", "sim/serve", "sim/simtest", "sim/whatif",
 		"sim/why/cure", "sim/why/diagnose", "sim/ui/inputs/kind", "sim/internal/browser", "sim/internal/propose",
+		"sim/internal/fix/try",
 	}}
 	interfaces = &layer{name: "the user interfaces", below: []*layer{commands}, dirs: []string{"sim/ui", "docs"}}
 	frontEnds  = &layer{name: "the programs", below: []*layer{interfaces}, dirs: []string{"cmd", "tui"}}

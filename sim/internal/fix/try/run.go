@@ -1,0 +1,98 @@
+package try
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"statefulsim/controller/store"
+	"statefulsim/scenarios/lang"
+	"statefulsim/sim"
+	"statefulsim/sim/internal/measure"
+)
+
+// Options say how a trial is run.
+type Options struct {
+	// Run is passed to sim.Run. A caller that waits for more than API objects show sets its Enough. The run then ends
+	// by that or with the scenario's time, and the other fields here do not apply.
+	Run sim.Options
+
+	Timers measure.Timers
+	Least  time.Duration // the run lasts at least this long, for something that nothing in the cluster announces
+	Limit  time.Duration // it ends then even if it is not at rest; 0: two hours after the last step with a fixed time
+}
+
+// Result is a finished trial.
+type Result struct {
+	Rec     *sim.Recording
+	Refused []Refusal // the steps of fixes that were not carried out, in their order
+
+	since time.Duration
+}
+
+// Refusal is a step that was not carried out.
+type Refusal struct {
+	Step    int // its index in the scenario
+	Message string
+}
+
+// Outcome measures the run from the instant of the trial on.
+func (r *Result) Outcome() measure.Outcome { return measure.Of(r.Rec).Outcome(r.since) }
+
+// Run runs the trial until all clusters are at rest. The errors are those of sim.Run, and that of ctx.
+func (t *Trial) Run(ctx context.Context, o Options) (*Result, error) {
+	s := *t.Scenario
+	if o.Run.Enough == nil {
+		last := t.at
+		for _, step := range s.Steps {
+			last = max(last, step.At)
+			if _, scales := step.Do.(lang.Autoscale); scales {
+				o.Timers.NewNode = max(o.Timers.NewNode, o.Timers.Start)
+			}
+		}
+		s.For = max(s.For, last+time.Minute)
+		o.Run.Sequel = o.untilRest(last)
+	}
+	rec, err := sim.Run(ctx, &s, o.Run)
+	if err != nil {
+		return nil, err
+	}
+	if rec.Interrupted {
+		return nil, context.Cause(ctx)
+	}
+	result := &Result{Rec: rec, since: t.at}
+	for _, i := range t.fixes {
+		if message := rec.Steps[i].Failed; message != "" {
+			result.Refused = append(result.Refused, Refusal{i, message})
+		}
+	}
+	return result, nil
+}
+
+// pause is the longest time between two calls of AtRest, unless a step was still to come.
+const pause = 40 * time.Second
+
+// untilRest returns the sequel that ends a run once it is at rest after its last step.
+func (o Options) untilRest(lastStep time.Duration) *sim.Sequel {
+	var clusters []measure.Rest
+	var looked time.Duration
+	atRest := func(now time.Duration, views []*store.View, _ bool) bool {
+		if clusters == nil {
+			clusters = slices.Repeat([]measure.Rest{{Timers: o.Timers}}, len(views))
+		}
+		if now-looked > pause {
+			lastStep = max(lastStep, now)
+		}
+		looked = now
+		reached := now >= o.Least
+		for i, view := range views {
+			clusters[i].Disturb(lastStep)
+			clusters[i].Observe(now, view)
+			reached = reached && clusters[i].Reached(now)
+		}
+		return reached
+	}
+	until := max(cmp.Or(o.Limit, lastStep+2*time.Hour), o.Least)
+	return &sim.Sequel{From: o.Run.SlowClientsFrom, Until: until, AtRest: atRest}
+}
