@@ -14,6 +14,7 @@ import (
 	velerov1 "statefulsim/controller/addon/velero/v1"
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects"
@@ -33,6 +34,8 @@ type names struct {
 	homes       map[cmdline.Name][]string // the namespaces in which an object of the manifests ever exists
 	exports     []string                  // the ServiceExports, as namespace/name
 	cronJobs    []string
+	generators  []string                                      // the workloads whose pods have generated names
+	bareClaims  []string                                      // the sets whose real operator names each PVC like its pod
 	backups     []string                                      // Jobs, and Velero's Schedules
 	others      map[string]map[string]*corev1.PodTemplateSpec // the pod templates of Deployments and the like, by kind and name
 	clients     []string
@@ -86,6 +89,9 @@ func (k *names) manifest(m lang.Manifest, namespace string) {
 	case *appsv1.StatefulSet:
 		k.reaches(namespace, o.Name, objects.LastOrdinal(o, o.Spec.Replicas))
 		kind, k.sets[o.Name], k.homed[namespace+"/"+o.Name] = "StatefulSet", o, o
+		if d := m.MadeFor; d != nil && d.In(o.Name) != nil && d.In(o.Name).Prefix != "" {
+			k.bareClaims = append(k.bareClaims, o.Name)
+		}
 	case *appsv1.Deployment:
 		kind = k.other("Deployment", namespace, o.Name, &o.Spec.Template)
 	case *appsv1.ReplicaSet:
@@ -131,6 +137,7 @@ func (k *names) restored(mapping map[string]string) {
 
 // other records a workload whose pods have no stable names.
 func (k *names) other(kind, namespace, name string, template *corev1.PodTemplateSpec) string {
+	k.generators = append(k.generators, name)
 	if k.others[kind] == nil {
 		k.others[kind] = map[string]*corev1.PodTemplateSpec{}
 	}
@@ -283,7 +290,7 @@ func (k *names) pod(name string) (problem string, cure words.Cure) {
 }
 
 func (k *names) podAnywhere(name string) (problem string, cure words.Cure) {
-	if k.homes[cmdline.Name{Kind: "Pod", Name: name}] != nil {
+	if k.homes[cmdline.Name{Kind: "Pod", Name: name}] != nil || k.mayGenerate(name) {
 		return "", ""
 	}
 	set, ordinal, found := objects.CutOrdinal(name)
@@ -302,6 +309,19 @@ func (k *names) podAnywhere(name string) (problem string, cure words.Cure) {
 		known = append(known, set+"-"+strconv.Itoa(ordinal))
 	}
 	return k.absent("pod", name, known)
+}
+
+// generatedName matches what the API server makes of a generateName: at most 58 characters of it, and five random ones.
+// Source: k8s.io/apiserver pkg/storage/names/generate.go, k8s.io/apimachinery pkg/util/rand/rand.go.
+var generatedName = lazy.Regexp(`^(.*-|.{58})[bcdfghjklmnpqrstvwxz2456789]{5}$`)
+
+// mayGenerate reports whether a workload may give this name to a pod. Only the run shows whether it does.
+func (k *names) mayGenerate(pod string) bool {
+	match := generatedName.FindStringSubmatch(pod)
+	return match != nil && slices.ContainsFunc(slices.Concat(k.generators, k.cronJobs, k.backups), func(owner string) bool {
+		isCut := !strings.HasSuffix(match[1], "-") && strings.HasPrefix(owner, match[1])
+		return isCut || strings.HasPrefix(match[1], owner+"-")
+	})
 }
 
 // claim checks the name of a claim of the manifests, or of one that a set creates.

@@ -91,7 +91,11 @@ func (k *names) named(o cmdline.Objects) (problem string, cure words.Cure) {
 		case "Deployment", "DaemonSet":
 			problem, cure = k.absent(name.Kind, name.Name, slices.Sorted(maps.Keys(k.others[name.Kind])))
 		case "PersistentVolumeClaim":
-			problem, cure = k.claim(name.Name)
+			if set, _, _ := objects.CutOrdinal(name.Name); slices.Contains(k.bareClaims, set) {
+				problem, cure = k.pod(name.Name)
+			} else {
+				problem, cure = k.claim(name.Name)
+			}
 		case "Node":
 			problem, cure = k.node(name.Name)
 		}

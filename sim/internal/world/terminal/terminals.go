@@ -60,7 +60,7 @@ func (ts *Terminals) Run(c *cluster.Cluster, a scenarios.Kubectl, step string, e
 		t.print("Warning: the annotation " + lang.RunsAnnotation +
 			" is ignored here: set it with a real kubectl, or in the manifest")
 	}
-	t.process = kubectl.Start(a.Do, shell)
+	t.process = kubectl.Start(kubecmd.WithSimulatedClaims(c.Scenario, a.Do), shell)
 	ts.running = append(ts.running, t)
 	if by := c.Slowness(cluster.APIServer); by > 0 {
 		t.next = c.Loop.Push(c.Now()+by, t.proceed)
