@@ -27,7 +27,7 @@ func TestCureNamesTheNamespace(t *testing.T) {
 	var steps []string
 	for _, f := range why.Of(rec, rec.Virtual, about) {
 		for _, c := range f.Cure {
-			for _, do := range c.Do {
+			for _, do := range c.Actions() {
 				steps = append(steps, do.String())
 			}
 		}

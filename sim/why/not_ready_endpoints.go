@@ -22,8 +22,10 @@ func (a *About) early(found []Finding) {
 			continue
 		}
 		f.Details = append([]string{"Service " + a.hasty.Name + " still routes clients to the pod because it has publishNotReadyAddresses: true, so those connections fail"}, f.Details...)
-		f.Cure = append(f.Cure, Cure{Shell: stuck.Publishing(a.hasty, false), Stays: true,
-			Note: "its clients then reach only Ready pods; the Service that the members use to find each other keeps the field"})
+		c := stuck.Untriable(stuck.Publishing(a.hasty, false),
+			"its clients then reach only Ready pods; the Service that the members use to find each other keeps the field")
+		c.Stays = true
+		f.Cure = append(f.Cure, c)
 		return
 	}
 }

@@ -54,6 +54,14 @@ func (f Fix) Settling(wait time.Duration) Fix {
 	return f
 }
 
+// Pauses returns the sum of the waits after the steps.
+func (f Fix) Pauses() (sum time.Duration) {
+	for _, step := range f.Steps {
+		sum += step.Settle
+	}
+	return sum
+}
+
 // Map returns the fix with each step changed, also those of Undo.
 func (f Fix) Map(change func(*Step)) Fix {
 	f.Steps, f.Undo = slices.Clone(f.Steps), slices.Clone(f.Undo)

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim"
 	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/internal/fix"
 	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/why"
 )
@@ -31,7 +31,7 @@ type proof struct {
 // attempt is a cure that can be tried.
 type attempt struct {
 	finding, line int // the cure's place
-	do            []fork.Command
+	fix           fix.Fix
 }
 
 // Result is the outcome of an attempt.
@@ -64,8 +64,9 @@ type Broken struct{ Invariant, Message string }
 
 // Cost is something that is worse after a cure.
 type Cost struct {
-	Harm  int // the greater the worse
+	Risk  fix.Risk
 	Words string
+	Until string // the commands that end it, which were tried too; "" if none are known
 }
 
 func newProof(rec *sim.Recording, at time.Duration, findings []why.Finding, most int) *proof {
@@ -79,8 +80,8 @@ func newProof(rec *sim.Recording, at time.Duration, findings []why.Finding, most
 		p.origin.makePods(f)
 		p.goals = append(p.goals, p.origin.goalOf(f))
 		for j := range f.Cure {
-			if c := &f.Cure[j]; len(c.Do) > 0 {
-				p.attempts = append(p.attempts, attempt{i, j, Commands(c)})
+			if c := &f.Cure[j]; c.Triable() {
+				p.attempts = append(p.attempts, attempt{i, j, c.Fix})
 			}
 		}
 	}
@@ -108,27 +109,37 @@ func (p *proof) item(number int) string {
 }
 
 func (p *proof) run(ctx context.Context, number int) Result {
-	a := &p.attempts[number]
-	goals, most := p.goals, mostAlone
-	if a.do != nil {
-		goals, most = p.goals[a.finding:a.finding+1], mostOfOne
+	if number > 0 {
+		a := &p.attempts[number]
+		r, _ := p.origin.tryFix(ctx, a.fix, p.goals[a.finding])
+		return r
 	}
-	c := p.origin.goOn(ctx, a.do, most, goals)
+	c := p.origin.goOn(ctx, fix.Fix{}, mostAlone, p.goals)
 	if c == nil {
 		return Result{}
 	}
-	r := p.origin.measure(c, &goals[0])
-	if slices.ContainsFunc(a.do, func(c fork.Command) bool { _, joins := c.Do.(scenarios.JoinNode); return joins }) {
-		r.Costs = append(r.Costs, Cost{int(disturbed), "it needs another machine"})
+	r := p.origin.measure(ctx, c, &p.goals[0])
+	r.Known = true
+	for _, g := range p.goals {
+		r.Anew = append(r.Anew, p.origin.beganAnew(c, g.name))
 	}
-	r.Known = a.do == nil || !c.tired || !slices.Contains(c.reached, never)
-	if a.do == nil {
-		for _, g := range goals {
-			r.Anew = append(r.Anew, p.origin.beganAnew(c, g.name))
-		}
-		p.origin.foresee(ctx, c.rec, &r)
-	}
+	p.origin.foresee(ctx, c.rec, &r)
 	return r
+}
+
+// tryFix runs and measures a fix. The course is nil if it could not be run.
+func (s *origin) tryFix(ctx context.Context, f fix.Fix, g goal) (Result, *course) {
+	c := s.goOn(ctx, f, mostOfOne, []goal{g})
+	if c == nil {
+		return Result{}, nil
+	}
+	r := s.measure(ctx, c, &g)
+	joins := func(do scenarios.Action) bool { _, is := do.(scenarios.JoinNode); return is }
+	if slices.ContainsFunc(f.Actions(), joins) {
+		r.Costs = append(r.Costs, Cost{Risk: fix.Disturbs, Words: "it needs another machine"})
+	}
+	r.Known = !c.tired || c.reached[0] != never
+	return r, c
 }
 
 func (p *proof) affordable() int {

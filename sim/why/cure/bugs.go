@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"context"
 
-	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/internal/fix/try"
 )
 
 // guard does the work of a trial, and returns a bug in that work or in one of its runs.
@@ -20,11 +20,8 @@ func (s *origin) guard(item string, work func()) *defect.Bug {
 }
 
 // replay makes a run for a trial. It returns nil if the run has not come to its end, and keeps a bug for guard.
-func (s *origin) replay(ctx context.Context, forked *scenarios.Scenario, o sim.Options) *sim.Recording {
-	rec, err := sim.Run(ctx, forked, o)
-	if err != nil || rec.Interrupted {
-		s.bug = cmp.Or(s.bug, defect.In("", err))
-		return nil
-	}
-	return rec
+func (s *origin) replay(ctx context.Context, trial *try.Trial, o sim.Options) *try.Result {
+	result, err := trial.Run(ctx, try.Options{Run: o})
+	s.bug = cmp.Or(s.bug, defect.In("", err))
+	return result
 }

@@ -1,7 +1,7 @@
 package cure
 
 import (
-	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,22 +14,13 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/fix"
+	"statefulsim/sim/internal/fix/try"
 	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
 	"statefulsim/sim/why"
 	"statefulsim/sim/why/internal/stuck"
-)
-
-// harm is how bad the costs of a cure are.
-type harm int
-
-const (
-	noHarm    harm = iota
-	disturbed      // others are restarted
-	fewerPods      // others wait instead, or are not wanted any more
-	unsafe         // an invariant is broken
-	dataLost
 )
 
 // judge says what a cure is worth for something that is over by itself at an instant, or never, beside how things go on without it.
@@ -43,16 +34,20 @@ func judge(r, alone *Result, byItself time.Duration) trial {
 	if without.Down != with.Down { // a trial ends with its goal, so an outage that goes on may be about to end
 		without.Down, with.Down = false, false
 	}
-	forClients := measure.Judge(without, with)
+	without.NeedsPerson = byItself == never
+	if saves {
+		without.Loss.Extent = measure.SomeWrites
+	}
+	ifCured := try.Judge(without, with)
 	t.vain = !r.Refused && reached == never
-	t.Helps = cured && (byItself == never || reached < byItself-steady || saves || forClients.Better())
+	t.Helps = cured && (ifCured.Verdict == try.Helps || reached < byItself-steady)
 	if cured && !t.Helps {
 		t.Outcome += ", " + beside(reached-byItself) + " than without it"
 	}
 	var grave []string
-	cost := func(how harm, c why.Cost) {
-		t.Costs, t.costs, t.harm = append(t.Costs, c.String()), append(t.costs, c), max(t.harm, how)
-		if how >= fewerPods {
+	cost := func(how fix.Risk, c why.Cost) {
+		t.Costs, t.costs, t.risk = append(t.Costs, c.String()), append(t.costs, c), max(t.risk, how)
+		if how >= fix.Degrades {
 			grave = append(grave, c.String())
 		}
 	}
@@ -61,25 +56,29 @@ func judge(r, alone *Result, byItself time.Duration) trial {
 		inevitable = alone.Before
 	}
 	if lost := r.Lost - inevitable; lost > 0 {
-		cost(dataLost, why.Cost{Writes: true, Count: lost})
+		cost(fix.Destroys, why.Cost{Writes: true, Count: lost})
 	}
 	for _, b := range r.Broken {
 		loses := b.Invariant == "no-acknowledged-write-lost" || why.LogsDiffer(b.Invariant)
 		switch {
-		case slices.ContainsFunc(alone.Broken, func(was Broken) bool { return was.Invariant == b.Invariant }), loses && t.harm == dataLost: // already listed
+		case slices.ContainsFunc(alone.Broken, func(was Broken) bool { return was.Invariant == b.Invariant }), loses && t.risk == fix.Destroys: // already listed
 		case loses:
-			cost(dataLost, why.Cost{Writes: true})
+			cost(fix.Destroys, why.Cost{Writes: true})
 		default:
-			cost(unsafe, why.Cost{Words: "it breaks " + b.Invariant + ": " + b.Message})
+			cost(fix.Unsafe, why.Cost{Words: "it breaks " + b.Invariant + ": " + b.Message})
 		}
 	}
 	for _, c := range r.Costs {
-		if !slices.Contains(alone.Costs, c) { // else it comes to that anyway
-			cost(harm(c.Harm), why.Cost{Words: c.Words})
+		if slices.Contains(alone.Costs, Cost{Risk: c.Risk, Words: c.Words}) { // it comes to that anyway
+			continue
 		}
+		if c.Until != "" {
+			c.Words += " until " + c.Until
+		}
+		cost(c.Risk, why.Cost{Words: c.Words})
 	}
-	if forClients.Worse() {
-		cost(disturbed, why.Cost{Words: silent(r)})
+	if ifCured.Risk > fix.Harmless {
+		cost(ifCured.Risk, why.Cost{Words: silent(r)})
 	}
 	if !t.Helps && !r.Refused && !r.Moved && len(grave) > 0 { // nobody should find that out by trying
 		t.Outcome += ", and " + strings.Join(grave, ", ")
@@ -99,9 +98,9 @@ func beside(later time.Duration) string {
 }
 
 // measure records the outcome of a course that was to reach a goal.
-func (s *origin) measure(c *course, g *goal) Result {
+func (s *origin) measure(ctx context.Context, c *course, g *goal) Result {
 	end := &c.rec.Frames[len(c.rec.Frames)-1]
-	r := Result{Events: cmp.Or(c.rec.All, c.rec).Total() - s.before, Reached: c.reached, Lost: len(c.rec.Lost), Broken: broken(c.rec)}
+	r := Result{Events: c.events() - s.before, Reached: c.reached, Lost: len(c.rec.Lost), Broken: broken(c.rec)}
 	r.Felt = s.felt(c.rec)
 	switch reached := c.reached[0]; {
 	case c.refused != "":
@@ -131,27 +130,20 @@ func (s *origin) measure(c *course, g *goal) Result {
 			r.Outcome += ", but it " + state
 		}
 	}
-	cost := func(how harm, words string) { r.Costs = append(r.Costs, Cost{int(how), words}) }
+	cost := func(how fix.Risk, words string) { r.Costs = append(r.Costs, Cost{Risk: how, Words: words}) }
 	for _, words := range s.emptied(end.Store, g.empty) {
-		cost(dataLost, words)
+		cost(fix.Destroys, words)
 	}
 	if len(s.Blackouts(s.Here())) > 0 { // its pods only look Ready, and no cure can make them worse off
 		return r
 	}
 	itself := func(name string) bool { return name == g.name || c.evictedMeanwhile(name, s.At) }
 	if names := slices.DeleteFunc(s.restarted(end.Store), itself); len(names) > 0 {
-		cost(disturbed, strings.Join(names, ", ")+map[bool]string{true: " are restarted", false: " is restarted"}[len(names) > 1])
+		cost(fix.Disturbs, strings.Join(names, ", ")+map[bool]string{true: " are restarted", false: " is restarted"}[len(names) > 1])
 	}
-	if worse := s.worse(end.Store); len(worse) > 0 {
-		after := why.At(c.rec, c.rec.Virtual)
-		for _, name := range worse {
-			if !c.evictedMeanwhile(name, s.At) || !onItsWay(name, after) { // what a drain has just evicted comes back
-				cost(fewerPods, setback(name, after))
-			}
-		}
-	}
+	s.addSetbacks(ctx, c, &r)
 	for _, words := range s.shrunk(end.Store) {
-		cost(fewerPods, words)
+		cost(fix.Degrades, words)
 	}
 	return r
 }

@@ -1,6 +1,7 @@
 package cure
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -12,10 +13,11 @@ import (
 	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim"
 	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/internal/fix"
+	"statefulsim/sim/internal/fix/try"
 	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/why"
 )
 
 const (
@@ -56,27 +58,19 @@ type course struct {
 	decided bool            // those that are not reached never will be: nothing was under way any more
 	tired   bool            // there were too many events to go on
 	refused string          // what a command said that was not done
-	steps   []string        // the cure's
+	fixed   bool            // it had a cure
+	trial   *try.Trial
 }
 
-// Commands returns the actions of a cure as if somebody gave them, which is how they are tried.
-func Commands(c *why.Cure) (all []fork.Command) {
-	for _, do := range c.Do {
-		line := do.String()
-		switch do := do.(type) {
-		case scenarios.Kubectl:
-			line = "kubectl " + do.Line
-		case scenarios.Heal:
-			line = "heal " + do.Step
-		}
-		all = append(all, fork.Command{Line: line, Do: do, In: c.In})
-	}
-	return all
-}
+// succeeded reports whether all commands were carried out, and the first goal is reached.
+func (c *course) succeeded() bool { return c.refused == "" && c.reached[0] != never }
 
-// forked is the scenario with the commands, one after the other from the instant on. What it has for later is left out, but for the end of
+// events is how much work the whole run was.
+func (c *course) events() int { return cmp.Or(c.rec.All, c.rec).Total() }
+
+// forked is the trial of a fix at the instant. What the scenario has for later is left out, but for the end of
 // what has begun: nobody knows it yet.
-func (s *origin) forked(commands []fork.Command, goals []goal) (forked *scenarios.Scenario, names []string) {
+func (s *origin) forked(f fix.Fix, goals []goal) *try.Trial {
 	now := *s.Rec.Scenario.In("")
 	now.Steps, now.Expect, now.Breaks, now.Recovers = nil, nil, nil, 0
 	timer := measure.Timers{}.Longest(s.View) + measure.Quiet
@@ -87,31 +81,23 @@ func (s *origin) forked(commands []fork.Command, goals []goal) (forked *scenario
 	for i := range goals {
 		now.For = max(now.For, s.At+longestTrial+goals[i].takes)
 	}
+	now.For += f.Pauses()
 	for _, step := range s.Rec.Scenario.Steps {
 		_, heals := step.Do.(scenarios.Heal)
 		if s.HasBegun(step.Name) || heals && step.When == nil && len(step.Follows) == 0 {
 			now.Steps = append(now.Steps, step)
 		}
 	}
-	for i := range commands {
-		commands[i].At = fork.JustAfter(s.At)
-		step := commands[i].Step(now.Steps)
-		if i > 0 {
-			step.Follows = names[i-1:]
-		}
-		names = append(names, step.Name)
-		now.Steps = append(now.Steps, step)
-	}
-	return &now, names
+	return try.New(&now, fork.JustAfter(s.At)).Apply(f)
 }
 
-// goOn runs the story again, lets it go on with the commands until the goals are reached, it is clear that they will not be, or there were so many events.
+// goOn runs the story again, lets it go on with the fix until the goals are reached, it is clear that they will not be, or there were so many events.
 // It returns its outcome: nil if it could not be run.
-func (s *origin) goOn(ctx context.Context, commands []fork.Command, most int, goals []goal) *course {
-	forked, names := s.forked(commands, goals)
+func (s *origin) goOn(ctx context.Context, f fix.Fix, most int, goals []goal) *course {
+	forked := s.forked(f, goals)
 	w := &watch{origin: s, goals: goals, reached: slices.Repeat([]time.Duration{never}, len(goals)), starts: make([]int32, len(goals)), last: s.before + most,
-		scenario: forked, looked: s.At}
-	w.rest.Disturb(s.At)
+		scenario: forked.Scenario, looked: s.At, lastStep: s.At + f.Pauses()}
+	w.rest.Disturb(w.lastStep)
 	// Clients never stop: only they show that a Service is back, and a full disk ends no server that gets no writes.
 	asks := aftermath
 	for i := range goals {
@@ -123,7 +109,7 @@ func (s *origin) goOn(ctx context.Context, commands []fork.Command, most int, go
 	if whole == nil {
 		return nil
 	}
-	rec := whole.Of(s.Here())
+	rec := whole.Rec.Of(s.Here())
 	for i, g := range goals {
 		if w.reached[i] != never && rec.Virtual < w.reached[i]+g.spell+steady { // the run ended before anybody could see whether it lasts
 			w.reached[i] = never
@@ -135,11 +121,9 @@ func (s *origin) goOn(ctx context.Context, commands []fork.Command, most int, go
 			w.reached[i] = g.when(rec)
 		}
 	}
-	c := &course{rec: rec, reached: w.reached, decided: w.decided, tired: w.tired, steps: names}
-	for i := range whole.Events {
-		if e := &whole.Events[i]; e.Kind == trace.KindStep && (e.Verb == trace.VerbFail || e.Verb == trace.VerbSkip) && slices.Contains(names, e.Name) {
-			c.refused = e.Detail
-		}
+	c := &course{rec: rec, reached: w.reached, decided: w.decided, tired: w.tired, fixed: f.Triable(), trial: forked}
+	if len(whole.Refused) > 0 {
+		c.refused = whole.Refused[0].Message
 	}
 	return c
 }
@@ -186,7 +170,7 @@ func (c *course) evictedMeanwhile(name string, since time.Duration) bool {
 		}
 		for cause := c.rec.Event(e.Cause); cause != nil; cause = c.rec.Event(cause.Cause) {
 			if cause.Kind == trace.KindStep && cause.Verb == trace.VerbBegin {
-				return !slices.Contains(c.steps, cause.Name)
+				return !c.trial.IsFix(cause.Name)
 			}
 		}
 		return false
@@ -224,6 +208,7 @@ type watch struct {
 	decided  bool                // what is not reached never will be
 	scenario *scenarios.Scenario // that is run
 	looked   time.Duration       // when it was last asked whether anything is under way
+	lastStep time.Duration       // the fix is not complete before this
 	rest     measure.Rest
 
 	unrest string // what is not as well as before though the goals are reached
@@ -265,7 +250,7 @@ func (w *watch) enough(now time.Duration, newest *sim.Frame) bool {
 			done = false
 		}
 	}
-	if !done || now < latest+w.lasting() {
+	if !done || now < max(latest, w.lastStep)+w.lasting() {
 		return false
 	}
 	unrest := w.origin.unrest(newest.Store)

@@ -5,20 +5,19 @@ import (
 	"slices"
 	"time"
 
-	"statefulsim/scenarios/lang/fork"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/fix"
 	"statefulsim/sim/why"
 )
 
-// until makes the run again, with commands at the instant that is looked at, up to the first change after an end. Its Holders report on some writes. It
+// until makes the run again, with a fix at the instant that is looked at, up to the first change after an end. Its Holders report on some writes. It
 // returns nil if it could not be run.
-func (s *origin) until(ctx context.Context, end time.Duration, commands []fork.Command, sought []sim.LostWrite) *sim.Recording {
-	forked, _ := s.forked(commands, nil)
-	rec := s.replay(ctx, forked, sim.Options{Seed: s.Rec.Seed, Sought: sought, Enough: func(now time.Duration, _ *sim.Frame) bool { return now > end }})
-	if rec == nil {
+func (s *origin) until(ctx context.Context, end time.Duration, f fix.Fix, sought []sim.LostWrite) *sim.Recording {
+	result := s.replay(ctx, s.forked(f, nil), sim.Options{Seed: s.Rec.Seed, Sought: sought, Enough: func(now time.Duration, _ *sim.Frame) bool { return now > end }})
+	if result == nil {
 		return nil
 	}
-	return rec.Of(s.Here())
+	return result.Rec.Of(s.Here())
 }
 
 // foresee finds out which acknowledged writes are lost if nobody does anything, and which members still have them at the instant that is looked at: they are not missing
@@ -27,7 +26,7 @@ func (s *origin) foresee(ctx context.Context, alone *sim.Recording, r *Result) {
 	if len(alone.Lost) == 0 {
 		return
 	}
-	now := s.until(ctx, s.At, nil, alone.Lost)
+	now := s.until(ctx, s.At, fix.Fix{}, alone.Lost)
 	if now == nil {
 		return
 	}
@@ -61,7 +60,7 @@ func (s *origin) foresee(ctx context.Context, alone *sim.Recording, r *Result) {
 		return
 	}
 	if stop := why.Stop(s.Rec, s.At, &r.Doomed[0]); stop != nil {
-		after := s.until(ctx, s.At+time.Minute, Commands(stop), most) // by then its pods have ended
+		after := s.until(ctx, s.At+time.Minute, stop.Fix, most) // by then its pods have ended
 		r.Stops = after != nil && len(after.Holders) > 0 && len(after.Holders[0].Writes) == len(most)
 	}
 }

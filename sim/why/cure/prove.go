@@ -4,20 +4,17 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
 	"statefulsim/sim"
-	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/internal/fix"
+	"statefulsim/sim/internal/fix/try"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/why"
-	"statefulsim/sim/why/internal/stuck"
 )
 
 // trial is a cure that was tried, and what it is worth.
@@ -25,12 +22,13 @@ type trial struct {
 	why.Trial
 	cure    why.Cure
 	costs   []why.Cost
-	untimed string // see why.Proof
-	harm    harm   // the worst of the costs
-	assumed bool   // see Result
-	vain    bool   // what was stuck still is
-	lost    int    // acknowledged writes that are missing afterwards, also those that would be without the cure
-	before  int    // so many were missing already
+	untimed string   // see why.Proof
+	line    int      // its place among the cures of the finding
+	risk    fix.Risk // the worst of the costs
+	assumed bool     // see Result
+	vain    bool     // what was stuck still is
+	lost    int      // acknowledged writes that are missing afterwards, also those that would be without the cure
+	before  int      // so many were missing already
 }
 
 // How much work an answer may take, in events, so that the same question has the same answer on each machine. What came before the
@@ -58,92 +56,14 @@ func (p *proof) conclude(ctx context.Context, results map[int]Result, one bool) 
 	if len(p.attempts) == 0 {
 		return p.findings
 	}
-	left := p.most
-	result := func(number int) (r Result) {
-		if left -= p.origin.before; left <= 0 || ctx.Err() != nil {
-			return Result{}
-		}
-		r, made := results[number]
-		if !made {
-			r = p.attempt(ctx, number)
-		}
-		if r.Bug != nil {
-			p.findings[p.attempts[number].finding].Bugs.Add(*defect.In(p.item(number), r.Bug))
-		}
-		left -= r.Events
-		return r
-	}
-	alone, next, mild := result(0), 1, make([]bool, len(p.findings))
+	work := &work{proof: p, results: results, left: p.most, hurried: one}
+	work.alone = work.result(ctx, 0)
+	mild := make([]bool, len(p.findings))
 	for i := range p.findings {
-		f, g, byItself := &p.findings[i], &p.goals[i], never
-		if alone.Known {
-			byItself = alone.Reached[i]
-		}
-		switch {
-		case byItself > p.origin.At && f.Forever:
-			f.Forever, f.Until = false, "this resolves on its own at "+f.Clock.At(byItself.Round(time.Second))
-		case f.Hoped && alone.Known && byItself == never && alone.Anew[i]: // what it waits for begins from the beginning each time
-			f.Forever, f.Until = true, ""
-		}
-		var tried []trial
-		var untried []why.Cure
-		enough := false
-		for j, c := range f.Cure {
-			if next == len(p.attempts) || p.attempts[next].finding != i || p.attempts[next].line != j {
-				if !enough {
-					untried = append(untried, c)
-				}
-				continue
-			}
-			number := next
-			next++
-			if enough || c.Fallback && slices.ContainsFunc(tried, func(t trial) bool { return t.Helps && t.harm <= disturbed }) {
-				continue
-			}
-			var r Result
-			if alone.Known {
-				r = result(number)
-			}
-			if !r.Known {
-				if c.Untried = true; ctx.Err() == nil {
-					c.Note = strings.TrimSuffix("sim stopped before a trial had a result; "+c.Note, "; ")
-				}
-				untried = append(untried, c)
-				continue
-			}
-			t := judge(&r, &alone, byItself)
-			t.of(c)
-			t.Applies = c.Applies()
-			tried = append(tried, t)
-			enough = one && t.Helps && t.harm == noHarm
-		}
-		if !one && alone.Known && byItself == never && needsPair(tried, untried) {
-			var t *trial
-			spend := func(events int) bool { left -= events; return left > 0 }
-			if bug := p.origin.guard("trial of two fixes for "+f.Object, func() { t = p.both(ctx, i, tried, &alone, spend) }); bug != nil {
-				f.Bugs.Add(*bug)
-			} else if t != nil {
-				tried = append(tried, *t)
-				for j := range untried {
-					untried[j].Stays = true // the last resort, if the reader cannot do the first of the pair
-				}
-			}
-		}
-		losing := alone.Lost > alone.Before || len(alone.Doomed) > 0
-		if f.Ending == stuck.FaultHealed && slices.ContainsFunc(tried, func(t trial) bool { return t.vain && t.cure.Repairs() }) {
-			f.Ending, f.Forever, f.Until = stuck.OtherEnding, true, "" // the damage outlasts the fault
-		}
-		if byItself > p.origin.At && !p.broken && !losing && !stuck.Is[stuck.UrgentJobGoal](f.Goal) {
-			tried = append(tried, waiting(g, byItself-p.origin.At, &alone))
-		}
-		mild[i] = conclude(f, needed(tried), untried)
-		if losing && (i == 0 || byItself > p.origin.At) {
-			first := 0
-			if len(f.Cure) > 0 && f.Cure[0].Tried && slices.ContainsFunc(tried, func(t trial) bool { return t.Helps && !t.waits() && t.harm <= disturbed && t.lost <= t.before }) {
-				first = 1 // a cure saves all of it
-			}
-			f.Cure = slices.Insert(f.Cure, first, why.Save(p.origin.Rec, p.origin.At, alone.Doomed, alone.Lost-alone.Before, alone.Stops))
-		}
+		s := work.searchFor(i)
+		s.correctOutlook()
+		s.tryAll(ctx)
+		mild[i] = s.report()
 	}
 	p.rootsFirst(mild)
 	p.dropRepeats()
@@ -203,14 +123,15 @@ func (s *origin) beganAnew(c *course, name string) bool {
 // those that do harm, unless it is feared to do as much. It reports whether one that was tried does no harm.
 func conclude(f *why.Finding, tried []trial, untried []why.Cure) (mild bool) {
 	waits := slices.ContainsFunc(tried, func(t trial) bool { return t.waits() })
+	doubtful := func(t *trial) bool { return t.cure.Loses || waits && feared(&t.cure) > fix.Harmless }
 	slices.SortStableFunc(tried, func(a, b trial) int {
 		if f.Breaks() && a.lost != b.lost { // the sooner it ends, the more is kept
 			return cmp.Compare(a.lost, b.lost)
 		}
-		return cmp.Or(cmp.Compare(a.harm, b.harm), compare(waits && feared(&a.cure) > noHarm, waits && feared(&b.cure) > noHarm))
+		return cmp.Or(cmp.Compare(a.risk, b.risk), compare(doubtful(&a), doubtful(&b)))
 	})
 	type choice struct {
-		harm harm
+		risk fix.Risk
 		cure why.Cure
 	}
 	var choices []choice
@@ -225,30 +146,30 @@ func conclude(f *why.Finding, tried []trial, untried []why.Cure) (mild bool) {
 		f.Tried = append(f.Tried, t.Trial)
 		switch {
 		case t.Helps && t.assumed: // it comes after what removes the cause, even if that cannot be tried
-			choices = append(choices, choice{max(t.harm, unsafe), t.proved()})
+			choices = append(choices, choice{max(t.risk, fix.Unsafe), t.proved()})
 		case t.Helps:
-			choices = append(choices, choice{t.harm, t.proved()})
+			choices = append(choices, choice{t.risk, t.proved()})
 		}
 	}
-	harmless := slices.ContainsFunc(choices, func(c choice) bool { return c.harm <= disturbed })
+	harmless := slices.ContainsFunc(choices, func(c choice) bool { return c.risk <= fix.Disturbs })
 	warned := len(choices) > 0 && !slices.ContainsFunc(choices, func(c choice) bool { return !c.cure.Loses })
 	for _, c := range untried {
 		switch {
-		case warned && c.Runbook != nil && feared(&c) == noHarm: // what is lost already makes a trial look harmless, and this may bring it back
+		case warned && c.Runbook != nil && feared(&c) == fix.Harmless: // what is lost already makes a trial look harmless, and this may bring it back
 			f.Cure = append(f.Cure, c)
 		case !harmless || c.Stays:
-			choices = append(choices, choice{max(fewerPods, feared(&c)), c})
+			choices = append(choices, choice{max(fix.Degrades, feared(&c)), c})
 		}
 	}
 	if f.Breaks() {
 		for i := range choices {
-			choices[i].harm = noHarm // nothing is worse than to leave it so
+			choices[i].risk = fix.Harmless // nothing is worse than to leave it so
 		}
 	}
-	slices.SortStableFunc(choices, func(a, b choice) int { return cmp.Compare(a.harm, b.harm) })
-	safe := slices.ContainsFunc(choices, func(c choice) bool { return c.cure.Tried && c.harm < dataLost })
+	try.HarmlessFirst(choices, func(c choice) fix.Risk { return c.risk })
+	safe := slices.ContainsFunc(choices, func(c choice) bool { return c.cure.Tried && c.risk < fix.Destroys })
 	for _, c := range choices {
-		if c.harm == dataLost && c.cure.Tried && safe {
+		if c.risk == fix.Destroys && c.cure.Tried && safe {
 			f.Losing = append(f.Losing, c.cure)
 			continue
 		}
@@ -265,14 +186,15 @@ func waiting(g *goal, takes time.Duration, alone *Result) trial {
 		t.untimed = g.name + " is Ready again on its own"
 	}
 	if alone.Felt.Downtime > noticed {
-		t.Costs, t.costs, t.harm = []string{silent(alone)}, []why.Cost{{Words: silent(alone)}}, disturbed
+		t.Costs, t.costs, t.risk = []string{silent(alone)}, []why.Cost{{Words: silent(alone)}}, fix.Disturbs
 	}
 	return t
 }
 
 // of says which cure was tried.
 func (t *trial) of(c why.Cure) {
-	if t.cure, t.Cure = c, c.String(); !c.Typed() {
+	t.cure, t.Cure, t.Applies = c, c.String(), c.Applies()
+	if !c.Typed() {
 		t.Manual = c.What()
 	}
 }
@@ -290,55 +212,20 @@ func compare(a, b bool) int {
 	return 1
 }
 
-// feared is the harm that a cure may do though none was seen when it was tried, or that nobody has tried it: it deletes data, or relies on a
-// machine to be off.
-func feared(c *why.Cure) (worst harm) {
+// feared is the risk of a cure whatever its trial shows, with the warning of its database.
+func feared(c *why.Cure) fix.Risk {
 	if c.Loses {
-		return dataLost
+		return fix.Destroys
 	}
-	for _, do := range c.Do {
-		switch do := do.(type) {
-		case scenarios.Kill:
-			worst = max(worst, unsafe)
-		case scenarios.Kubectl:
-			worst = max(worst, fearedOf(do.Do))
-		}
-	}
-	return worst
-}
-
-// Risky reports whether a command deletes data, or relies on a machine to be off.
-func Risky(do scenarios.Action) bool {
-	command, is := do.(scenarios.Kubectl)
-	return is && fearedOf(command.Do) >= unsafe
-}
-
-func fearedOf(command cmdline.Command) harm {
-	switch do := command.(type) {
-	case cmdline.Delete:
-		about := func(kinds ...string) bool {
-			return slices.ContainsFunc(do.Names, func(n cmdline.Name) bool { return slices.Contains(kinds, n.Kind) })
-		}
-		switch {
-		case about("PersistentVolumeClaim", "PersistentVolume"):
-			return dataLost
-		case do.Force, about("Node"):
-			return unsafe
-		}
-	case cmdline.Taint:
-		if slices.ContainsFunc(do.Add, func(t cmdline.TaintSpec) bool { return t.Key == corev1.TaintNodeOutOfService }) {
-			return unsafe
-		}
-	}
-	return noHarm
+	return c.Risk()
 }
 
 // proved is a cure that helps, with its outcome.
 func (t *trial) proved() why.Cure {
 	c := t.cure
-	c.Tried, c.Proof = true, why.Proof{Outcome: t.Outcome, Untimed: t.untimed, Costs: t.costs, Grave: t.harm == dataLost}
+	c.Tried, c.Proof = true, why.Proof{Outcome: t.Outcome, Untimed: t.untimed, Costs: t.costs, Grave: t.risk == fix.Destroys}
 	switch {
-	case t.harm >= unsafe: // the costs say what
+	case t.risk >= fix.Unsafe: // the costs say what
 	case t.lost > 0 && t.lost <= t.before:
 		c.Proof.Loss = why.NothingMoreLost
 	case t.lost > 0:

@@ -1,6 +1,8 @@
 package cure
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -55,4 +57,53 @@ steps: [{at: 1m, disk: {target: db-0, fault: full}}]
 `)
 	require.NotEmpty(t, found)
 	require.True(t, found[0].Forever, found[0].Until)
+}
+
+// Deleting the pod a second time does not make its volume answer.
+func TestNothingUntriedFollowsTried(t *testing.T) {
+	found := provedAtEnd(t, `for: 4m
+manifests:
+- {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: books}, spec: {instances: 2, storage: {size: 1Gi}}}
+clients: [{name: till, writes: books-rw, from: 100s, rate: 1}]
+steps: [{at: 2m, disk: {target: the primary of books, fault: slow, by: 2h}}]
+`)
+	lines := strings.Join(why.Lines(found[0].Cure), "\n")
+	require.Contains(t, lines, "books-1 is Running, not Ready from then on")
+	require.NotContains(t, lines, "until kubectl")
+}
+
+func TestPrintedLinesRunAsSteps(t *testing.T) {
+	for name, scenario := range map[string]string{
+		"pvc books-1": `manifests:
+- {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: books}, spec: {instances: 1, storage: {size: 1Gi}}}
+clients: [{name: till, writes: books-rw, from: 60s, rate: 1}]
+steps:
+- {at: 90s, disk: {target: books-1, fault: full}}`,
+		"pod front-": `cluster: {nodes: [{name: a}]}
+manifests:
+- {apiVersion: apps/v1, kind: Deployment, metadata: {name: front}, spec: {selector: {matchLabels: {app: front}},
+   template: {metadata: {labels: {app: front}}, spec: {containers: [{name: a, image: "front:1"}]}}}}
+steps:
+- {at: 30s, crash: node a}
+- {at: 40s, kubectl: delete pod -l app=front --wait=false}`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			var lines []string
+			for _, f := range provedAtEnd(t, "for: 4m\n"+scenario) {
+				for _, tried := range f.Tried {
+					if strings.Contains(tried.Cure, name) {
+						lines = append(lines, strings.TrimPrefix(tried.Cure, "kubectl "))
+					}
+				}
+			}
+			require.NotEmpty(t, lines)
+			s, err := scenarios.Parse("fixed.yaml", fmt.Appendf(nil, "for: 5m\n%s\n- {at: 4m, kubectl: %q}", scenario, lines[0]), nil)
+			require.NoError(t, err)
+			rec, err := sim.Run(t.Context(), s, sim.Options{Seed: 1})
+			require.NoError(t, err)
+			last := rec.Steps[len(rec.Steps)-1]
+			require.True(t, last.Over)
+			require.Empty(t, last.Failed)
+		})
+	}
 }

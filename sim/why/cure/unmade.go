@@ -13,6 +13,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/fix"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/why"
 )
@@ -22,7 +23,7 @@ import (
 func (s *origin) makePods(f *why.Finding) {
 	f.Cure = slices.Clone(f.Cure)
 	for i, c := range f.Cure {
-		pods := s.unmade(c.Do)
+		pods := s.unmade(c.Actions())
 		if len(pods) == 0 {
 			continue
 		}
@@ -31,8 +32,8 @@ func (s *origin) makePods(f *why.Finding) {
 			continue
 		}
 		both := maker.With(c)
-		both.Do = slices.Concat(maker.Do, running(set.Namespace, pods), c.Do)
-		both.Note, both.Loses = maker.Note+"; wait for "+words.And(pods)+" once the StatefulSet is back; "+c.Note, c.Loses
+		both.Fix = maker.Then(fix.ByHand("", running(set.Namespace, pods)...), c.Fix)
+		both.Note, both.Remarks = maker.Note+"; wait for "+words.And(pods)+" once the StatefulSet is back; "+c.Note, c.Remarks
 		maps.Copy(files, f.Files)
 		f.Cure[i], f.Files = both, files
 	}

@@ -1,6 +1,8 @@
 package cure
 
 import (
+	"cmp"
+	"context"
 	"slices"
 	"strings"
 
@@ -9,6 +11,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
+	"statefulsim/sim/internal/fix"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/why"
 )
@@ -63,22 +66,56 @@ func onItsWay(name string, after []why.Finding) bool {
 	return !slices.ContainsFunc(after, func(f why.Finding) bool { return f.About(store.Pod.String()+" "+name) && f.Forever })
 }
 
-// setback describes how a pod stands that was Ready before a cure, why, and what ends that.
-func setback(name string, after []why.Finding) string {
-	i := slices.IndexFunc(after, func(f why.Finding) bool { return f.Object == store.Pod.String()+" "+name })
-	if i < 0 {
-		return name + " is no longer Ready"
+// addSetbacks adds a cost for each pod that was Ready before a cure, and is not at the end of its course. If the cure
+// has worked, one more trial shows whether a harmless command brings such a pod back.
+func (s *origin) addSetbacks(ctx context.Context, c *course, r *Result) {
+	end := originAt(c.rec, c.rec.Virtual)
+	worse := s.worse(end.View)
+	if len(worse) == 0 {
+		return
 	}
-	f := &after[i]
+	after := why.At(c.rec, c.rec.Virtual)
+	mayTry := c.fixed && c.succeeded() && !r.Moved
+	for _, name := range worse {
+		if c.evictedMeanwhile(name, s.At) && onItsWay(name, after) { // what a drain has just evicted comes back
+			continue
+		}
+		cost := Cost{Risk: fix.Degrades, Words: name + " is no longer Ready"}
+		if i := slices.IndexFunc(after, func(f why.Finding) bool { return f.Object == "Pod "+name }); i >= 0 {
+			cost.Words = setback(name, &after[i])
+			if mayTry {
+				var events int
+				cost.Until, events = end.followUp(ctx, &after[i])
+				r.Events, mayTry = r.Events+events, events == 0
+			}
+		}
+		r.Costs = append(r.Costs, cost)
+	}
+	s.bug = cmp.Or(s.bug, end.bug)
+}
+
+// followUp tries the first harmless command of a finding. It returns the command if that works, and the work done.
+func (s *origin) followUp(ctx context.Context, f *why.Finding) (command string, events int) {
+	i := slices.IndexFunc(f.Cure, func(c why.Cure) bool { return c.Typed() && c.Triable() && feared(&c) == fix.Harmless })
+	if i < 0 {
+		return "", 0
+	}
+	c := s.goOn(ctx, f.Cure[i].Fix, mostOfOne, []goal{s.goalOf(f)})
+	if c == nil {
+		return "", 0
+	}
+	if c.succeeded() && len(c.rec.Lost) <= len(s.Rec.Lost) {
+		command = f.Cure[i].String()
+	}
+	return command, c.events()
+}
+
+// setback describes how a pod stands that was Ready before a cure, and why.
+func setback(name string, f *why.Finding) string {
 	words := name + " is " + f.State + " from then on"
 	if f.Unscheduled.Message != "" {
 		reason, _, _ := strings.Cut(f.Unscheduled.Message, " preemption: ")
 		words += " (" + strings.TrimSuffix(reason, ".") + ")"
-	}
-	for i := range f.Cure {
-		if c := &f.Cure[i]; c.Typed() && feared(c) == noHarm {
-			return words + " until " + c.String()
-		}
 	}
 	return words
 }

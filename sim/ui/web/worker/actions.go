@@ -8,11 +8,11 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/fix"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/ui/command"
 	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/view/story"
-	"statefulsim/sim/why/cure"
 )
 
 // thing is something in the picture.
@@ -173,5 +173,5 @@ func (t *thing) object() string {
 func dangerous(do scenarios.Action) bool {
 	disk, _ := do.(lang.Disk)
 	promote, _ := do.(lang.Promote)
-	return cure.Risky(do) || disk.Fault == "lyingFsync" || promote.Force
+	return fix.RiskOf(do) >= fix.Unsafe || disk.Fault == "lyingFsync" || promote.Force
 }

@@ -97,6 +97,6 @@ func (p *problem) narrow(l line, parts []narrowed) bool {
 	p.Cure = "switch your input method to English punctuation"
 	p.Text = fmt.Sprintf("%s:%d: %s\n  fix: %s", p.File, l.number, p.What, p.Cure)
 	p.Start, p.End = l.point(parts[0].from), l.point(parts[0].from+size)
-	p.Fix = &fix{"Replace with " + text, p.Start, l.point(at), text}
+	p.Fix = &replacement{"Replace with " + text, p.Start, l.point(at), text}
 	return true
 }

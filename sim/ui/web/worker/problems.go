@@ -14,13 +14,13 @@ import (
 
 // problem is a mistake or a warning, with its place as an editor counts it.
 type problem struct {
-	File  string `json:"file"`
-	What  string `json:"what"`
-	Cure  string `json:"cure"`
-	Text  string `json:"text"`
-	Start *point `json:"start"`
-	End   *point `json:"end"`
-	Fix   *fix   `json:"fix"`
+	File  string       `json:"file"`
+	What  string       `json:"what"`
+	Cure  string       `json:"cure"`
+	Text  string       `json:"text"`
+	Start *point       `json:"start"`
+	End   *point       `json:"end"`
+	Fix   *replacement `json:"fix"`
 }
 
 // point is a place in a file. Column and Offset count UTF-16 units.
@@ -30,8 +30,8 @@ type point struct {
 	Offset int `json:"offset"`
 }
 
-// fix is a replacement that cures a problem.
-type fix struct {
+// replacement is an edit that cures a problem.
+type replacement struct {
 	Title string `json:"title"`
 	Start *point `json:"start"`
 	End   *point `json:"end"`
@@ -128,7 +128,7 @@ func (p *problem) place(l line, column int, typo words.Typo) {
 	p.Start, p.End = l.point(from), l.point(until)
 	if at, found := misspelt(l.text[from:], typo); found {
 		p.Start, p.End = l.point(from+at), l.point(from+at+len(typo.Typed))
-		p.Fix = &fix{"Replace with " + typo.Meant, p.Start, p.End, typo.Meant}
+		p.Fix = &replacement{"Replace with " + typo.Meant, p.Start, p.End, typo.Meant}
 	}
 }
 

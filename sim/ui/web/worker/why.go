@@ -9,6 +9,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/fix/try"
 	"statefulsim/sim/ui/session"
 	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/why"
@@ -80,7 +81,7 @@ func (args *clicked) explain(try bool, tell func(any)) (*diagnosis, error) {
 	d := &diagnosis{At: us(found.At), Intro: found.Earlier, Fine: found.Fine, Findings: []finding{}, Notes: list(found.Notes()), Text: textOf(&found)}
 	for i := range found.Findings {
 		d.Findings = append(d.Findings, findingOf(&found.Findings[i], func(c *why.Cure) ([]order, bool) {
-			if len(c.Do) > 0 {
+			if c.Triable() {
 				steps := p.stepsOf(c)
 				return steps, steps != nil
 			}
@@ -94,7 +95,7 @@ func (args *clicked) explain(try bool, tell func(any)) (*diagnosis, error) {
 // stepsOf returns what the trial of a cure does, also if that is nothing to type. It returns nil if a spec cannot say it: a step has no room for a
 // file that the cure brings along.
 func (p *plan) stepsOf(c *why.Cure) (steps []order) {
-	for _, given := range cure.Commands(c) {
+	for _, given := range try.Commands(c.Fix) {
 		step := order{Line: given.Line, Cluster: given.In, Step: given.Step(p.session.Scenario().Steps).String()}
 		read, err := p.commandOf(step)
 		if err != nil || !sameFiles(read.Do, given.Do) {

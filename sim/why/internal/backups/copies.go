@@ -150,7 +150,7 @@ func (l *lastJob) risks(f *Finding) {
 				continue
 			}
 			if by, why, deletes := endangered(l.Snapshot, last); by == l.cron && (l.run.End == jobs.Complete || !deletes) { // a script that ends at the error deletes nothing
-				f.Cure = append([]Cure{{Shell: stuck.Suspend(by), Note: "at once: " + why, First: true}}, f.Cure...)
+				f.Cure = append([]Cure{stuck.Urgent(stuck.Suspend(by), "at once: "+why)}, f.Cure...)
 				return
 			}
 		}

@@ -50,7 +50,7 @@ func lastCopyOf(s *Snapshot, name string, gone *record.Event) []Finding {
 		Rule: fmt.Sprintf("The data of %s was lost with its claims: %s was deleted%s and no volume of %s has the earlier data. %s The last copy was taken at %s.",
 			name, gone.Name, s.When(" at ", gone.At), name, sentence(why), s.Instant(last.taken)),
 		Source: "kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#schedule-suspension",
-		Cure:   []Cure{{Shell: stuck.Suspend(cron), Note: "right away, before anything else: " + why, First: true}, stuck.Manual("then restore " + locate(s, last) + " into " + name)},
+		Cure:   []Cure{stuck.Urgent(stuck.Suspend(cron), "right away, before anything else: "+why), stuck.Manual("then restore " + locate(s, last) + " into " + name)},
 	}
 	f.Cure[1].Stays = true
 	namespace, short := trace.SplitName(name)

@@ -69,7 +69,7 @@ func withoutLock(l *lastJob, f *Finding) Cure {
 		}
 		if !equality.Semantic.DeepEqual(spec, l.spec()) {
 			command, file := l.changed(f, spec)
-			c = Cure{Shell: command, Note: "for future dumps: " + option + " locks nothing if the tables use InnoDB"}
+			c = stuck.Untriable(command, "for future dumps: "+option+" locks nothing if the tables use InnoDB")
 			if file != "" {
 				c.Applied = stuck.AppliedFile{Name: file, Is: "the CronJob with that option"}
 				c.Note += "; " + c.Applied.String()

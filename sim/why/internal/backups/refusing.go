@@ -160,9 +160,7 @@ func restoreCures(s *Snapshot, set *appsv1.StatefulSet, before time.Duration, f 
 				first = first.Then(kubecmd.On(job).Delete())
 			}
 			c := stuck.Typed(first.Then(kubecmd.Create(file)), why)
-			create := c.Do[len(first)].(lang.Kubectl)
-			create.Files = command.Files
-			c.Do[len(first)] = create
+			c.Steps[0].Files = command.Files
 			f.Cure = append(f.Cure, c)
 		}
 	}
@@ -187,7 +185,7 @@ func restoreCures(s *Snapshot, set *appsv1.StatefulSet, before time.Duration, f 
 	case last.gone != nil:
 		f.Cure = append(f.Cure, copyElsewhere(s, last, before))
 	case suspend != nil:
-		f.Cure = append(f.Cure, Cure{Shell: suspend, Note: "right away: " + why + "; then restore " + locate(s, last)})
+		f.Cure = append(f.Cure, stuck.Untriable(suspend, "right away: "+why+"; then restore "+locate(s, last)))
 	default:
 		f.Cure = append(f.Cure, stuck.Manual("restore "+locate(s, last)))
 	}

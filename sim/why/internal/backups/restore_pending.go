@@ -109,7 +109,7 @@ func (l *lastJob) notNow(f *Finding) {
 		}
 		f.Forever, f.Until = false, "a Job succeeds after "+set.Name+" has its data back"
 		f.Goal = stuck.UrgentJobGoal{}
-		f.Cure = []Cure{{Shell: stuck.Suspend(l.cron), Note: "right away: " + copiesNothing(l.Snapshot, l.cron, set.Name), First: true}, stuck.Manual("then restore " + set.Name)}
+		f.Cure = []Cure{stuck.Urgent(stuck.Suspend(l.cron), "right away: "+copiesNothing(l.Snapshot, l.cron, set.Name)), stuck.Manual("then restore " + set.Name)}
 		return
 	}
 }

@@ -21,7 +21,7 @@ import (
 func KeepLastCopy(s *Snapshot, pod *corev1.Pod, f *Finding) {
 	claims, set := snapshot.ClaimsOf(pod), s.SetOf(pod)
 	empties := func(c Cure) bool { // one that applies a file brings a copy back, or replaces claims that were never used
-		deleted := func(claim string) bool { return c.Shell.Deletes(store.PersistentVolumeClaim, claim) }
+		deleted := func(claim string) bool { return c.Shell().Deletes(store.PersistentVolumeClaim, claim) }
 		return c.File() == "" && slices.ContainsFunc(claims, deleted)
 	}
 	at := slices.IndexFunc(f.Cure, empties)

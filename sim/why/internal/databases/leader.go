@@ -103,6 +103,9 @@ func peersFileCure(s *Snapshot, g *membership.Group, only string) Cure {
 		wanted := slices.DeleteFunc(slices.Clone(others), func(pod string) bool { return slices.Contains(g.Dismissed(), pod) })
 		roles := trace.Roles{trace.Subject: {best}, "others": others, "wanted": wanted}
 		c = membership.RemedyCure(s, trace.Remedy{Action: trace.Action{Runbook: g.Runs.Preset + "/peers-json", Roles: roles}, Note: only, Loses: true})
+		if len(others) > 0 {
+			c.Note = stuck.Clauses(c.Note, "it gives up the data of "+words.And(others))
+		}
 	}
 	return c.WithRemarks(stuck.Remark{Topic: stuck.NeedsPeersFile})
 }

@@ -213,7 +213,7 @@ func heedMembers(s *Snapshot, earlier Earlier, g *membership.Group, cited map[st
 		m := &g.Members[i]
 		if told := earlier.Of("Pod " + m.Pod); told != nil {
 			f.From = append(f.From, told.From...)
-			if !referred && slices.ContainsFunc(told.Cure, func(c Cure) bool { return len(c.Do) > 0 && !c.Heals }) {
+			if !referred && slices.ContainsFunc(told.Cure, func(c Cure) bool { return c.Triable() && !c.Heals }) {
 				referred = true
 				f.Cure = append(f.Cure, stuck.FixFirst("Pod "+m.Pod, " ("+told.State+")"))
 			}

@@ -83,7 +83,8 @@ func noSuccessor(s *Snapshot, set *appsv1.StatefulSet, refused *record.Event, pr
 	}
 	f.Source = "patroni.readthedocs.io/en/latest/replication_modes.html#asynchronous-mode-durability"
 	byHand := stuck.Manual("promote "+nearest+" by hand", "it lacks the newest log entries: first save the volume of "+primary+", which has them")
-	byHand.Do, byHand.Stays = promotion(s, set, nearest), true
+	byHand.Simulate(promotion(s, set, nearest)...)
+	byHand.Stays = true
 	f.Cure = append(membership.ReturnCure(s, []string{primary}), byHand)
 	if _, name := trace.SplitName(primary); slices.Contains(heldBack(s, set), name) {
 		f.Rule += " " + name + " has them all on its volume, but OrderedReady creates it only when the pods before it are Ready."
@@ -123,7 +124,7 @@ func beginsEmpty(s *Snapshot, set *appsv1.StatefulSet, lost *record.Event, prima
 		for _, replica := range s.PodsOf(set) {
 			if replica != pod && snapshot.Settled(replica) {
 				f.Cure[0] = stuck.Manual("promote "+replica.Name+" by hand right away", "it still has the data; "+primary+" then follows it")
-				f.Cure[0].Do = promotion(s, set, replica.Name)
+				f.Cure[0].Simulate(promotion(s, set, replica.Name)...)
 				break
 			}
 		}

@@ -75,12 +75,12 @@ func borrow(s *Snapshot, earlier Earlier, d *parted, g *membership.Group, f *Fin
 	}
 	for _, name := range slices.Backward(g.Missing()) {
 		told := earlier.Of("Pod " + name)
-		if told == nil || len(told.Cure) == 0 || len(told.Cure[0].Do) == 0 {
+		if told == nil || len(told.Cure) == 0 || !told.Cure[0].Triable() {
 			continue
 		}
 		c := told.Cure[0]
 		if c.Repairs() { // Complete finds the faults again
-			c.Do = nil
+			c.Steps = nil
 		} else {
 			c.Heals = false
 		}

@@ -60,7 +60,8 @@ func onSide(side lang.Side, what, note, key string, fields map[string]string) Cu
 		if side.Cluster != "" {
 			step = "in: " + side.Cluster + ", " + step
 		}
-		c.Do, c.Note = []lang.Action{do}, stuck.Clauses(note, "as a step: {"+step+"}")
+		c.Simulate(do)
+		c.Note = stuck.Clauses(note, "as a step: {"+step+"}")
 	}
 	return c
 }
@@ -84,8 +85,8 @@ func TwoWriters(s *Snapshot) (found []Finding) {
 			Source:  replicaClusters,
 			Rule:    fmt.Sprintf("%s was promoted, but nothing told %s to stop. Both accept writes, and neither gets those of the other. Only one side's writes can be kept.", lead, old),
 			Details: []string{words.And(b.Pods) + " accept writes"}, Cure: []Cure{cloneAnew(s, old, lead)}}
-		if first := leave(s, old, lead); first.Do != nil {
-			f.Cure[0].Manual, f.Cure[0].Do = first.Manual+", then "+f.Cure[0].Manual, append(first.Do, f.Cure[0].Do...)
+		if first := leave(s, old, lead); first.Triable() {
+			f.Cure[0].Manual, f.Cure[0].Fix = first.Manual+", then "+f.Cure[0].Manual, first.Then(f.Cure[0].Fix)
 		}
 		if s.Event(b.Because) != nil {
 			f.From = []int{b.Because}
@@ -216,7 +217,7 @@ func stayedWith(c *record.Cutover, service *corev1.Service, f *Finding) {
 
 func endConnections(set string) Cure {
 	c := stuck.Manual("end the connections to "+set, "KILL in MySQL, pg_terminate_backend in PostgreSQL")
-	c.Do = []lang.Action{lang.EndConnections{Target: lang.Target{Kind: lang.TargetPodsOf, Set: set, Text: "the pods of " + set}}}
+	c.Simulate(lang.EndConnections{Target: lang.Target{Kind: lang.TargetPodsOf, Set: set, Text: "the pods of " + set}})
 	return c
 }
 
@@ -236,7 +237,7 @@ func TakeOver(s *Snapshot, other string, f *Finding) Cure {
 		f.Details = append(f.Details, sides[at].String()+" is a read-only copy, and nothing promotes it: from there, a lost cluster looks like a cut link")
 		promote := onSide(sides[at], "promote "+sides[at].String()+" by force, then "+move.Manual,
 			"keep clients away from "+s.Here()+" when it returns", "promote", map[string]string{"force": "true"})
-		promote.Do, promote.Loses, promote.Stays = append(promote.Do, move.Do...), true, true
+		promote.Fix, promote.Loses, promote.Stays = promote.Then(move.Fix), true, true
 		move = promote
 	}
 	return move

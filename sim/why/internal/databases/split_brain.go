@@ -133,7 +133,7 @@ func graceOfOld(s *Snapshot, d *record.Double) time.Duration {
 func endForgotten(d *record.Double) Cure {
 	namespace, name := trace.SplitName(d.Pod)
 	end := stuck.Manual(fmt.Sprintf("on node %s: crictl stop --timeout=0 with the ID of the older container %s of %s", d.Nodes[0], d.Container, d.Pod), "crictl ps shows both, with their ages")
-	end.Do = []lang.Action{lang.Kill{Target: lang.Target{Kind: lang.TargetForgotten, Name: namespace + "/" + name, Text: name}, Container: d.Container}}
+	end.Simulate(lang.Kill{Target: lang.Target{Kind: lang.TargetForgotten, Name: namespace + "/" + name, Text: name}, Container: d.Container})
 	return end
 }
 
@@ -154,7 +154,7 @@ func fence(s *Snapshot, f *Finding, primary string) {
 // fenceNode adds how to stop what runs on a node that does not answer: by its power, or by the network.
 func fenceNode(s *Snapshot, f *Finding, node, what string) {
 	off := stuck.Manual("shut down the machine of "+node+", which stops "+what+" at once", "the API server cannot stop the process because it cannot reach that kubelet")
-	off.Do = []lang.Action{lang.Crash{Target: lang.Target{Kind: lang.TargetNode, Name: node, Text: "node " + node}}}
+	off.Simulate(lang.Crash{Target: lang.Target{Kind: lang.TargetNode, Name: node, Text: "node " + node}})
 	f.From = append(f.From, s.FaultEvents("partition")...)
 	f.Cure = append(f.Cure, off, stuck.Repair("repair the network of "+node+": the old primary then learns that it was replaced"))
 }

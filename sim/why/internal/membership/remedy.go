@@ -7,6 +7,7 @@ import (
 
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/fix"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
@@ -20,10 +21,12 @@ func RemedyCure(s *Snapshot, r trace.Remedy) Cure {
 	var line kubecmd.Line
 	for _, order := range r.Steps {
 		if order.Pod == "" {
-			line, c.Do = line.Then(kubecmd.Of(order.Kubectl)), append(c.Do, kubecmd.Of(order.Kubectl).Actions()...)
+			line = line.Then(kubecmd.Of(order.Kubectl))
+			c.Simulate(kubecmd.Of(order.Kubectl).Actions()...)
 			continue
 		}
-		c.Do, onlyKubectl = append(c.Do, lang.Admin{Target: stuck.PodTarget(trace.SplitName(order.Pod)), Command: order.Command}), false
+		c.Simulate(lang.Admin{Target: stuck.PodTarget(trace.SplitName(order.Pod)), Command: order.Command})
+		onlyKubectl = false
 	}
 	if r.Loses {
 		c.Note = stuck.Danger + "this can lose acknowledged writes"
@@ -35,7 +38,7 @@ func RemedyCure(s *Snapshot, r trace.Remedy) Cure {
 		}
 		c.Manual, c.Note = c.Runbook.Does, stuck.Clauses(c.Note, r.Note)
 	case onlyKubectl:
-		c.Shell, c.Note = line, stuck.Clauses(c.Note, r.Note)
+		c.Fix, c.Note = fix.Typed(line), stuck.Clauses(c.Note, r.Note)
 	default: // a model that stands for no product has no runbooks, so its note says what to do
 		c.Manual = r.Note
 	}

@@ -57,6 +57,7 @@ func RoomCure(s *Snapshot, pod *corev1.Pod, nodes []*corev1.Node) []Cure {
 	}
 	apart := makeRoomCure(s, pod, nodes)
 	if apart == nil { // else nothing has to change in the set
+		cure = append(cure, moveCure(s, pod, nodes)...)
 		apart = apartCure(s, set, pod, nodes)
 	}
 	honor := honorCure(s, set, pod, nodes)
@@ -122,7 +123,8 @@ func frugal(s *Snapshot, c Cure, set *appsv1.StatefulSet) Cure {
 			return c
 		}
 	}
-	c.Do, c.Stays = nil, true
+	c.SkipTrial()
+	c.Stays = true
 	c.Note = "only if the pod uses less than it requests; that is unknown here, so not tried; " + c.Note
 	return c
 }

@@ -71,13 +71,15 @@ func unfinishedDrain(
 	drain := stuck.Typed(kubecmd.Written(lang.Kubectl{Line: "drain " + node + " --ignore-daemonsets --delete-emptydir-data",
 		Do: cmdline.Drain{Objects: cmdline.Objects(kubecmd.Nodes(node)), GracePeriod: -1, IgnoreDaemonSets: true, DeleteEmptyDir: true}}))
 	for i, c := range f.Cure {
-		if c.Typed() && c.Do != nil && !c.Shell.Deletes(store.Pod, pod.Name) {
+		if c.Typed() && c.Triable() && !c.Shell().Deletes(store.Pod, pod.Name) {
 			f.Cure[i] = drain.After(c)
 		}
 	}
 	// A manual fix, such as a new node, has no place for the drain after it. It is tried with the pod that needs it.
-	f.Cure = slices.DeleteFunc(f.Cure, func(c Cure) bool { return c.Do != nil && !c.Typed() })
+	f.Cure = slices.DeleteFunc(f.Cure, func(c Cure) bool { return c.Triable() && !c.Typed() })
 	uncordon := kubecmd.Nodes(node).Uncordon()
-	f.Cure = append(f.Cure, Cure{Manual: "to give up the drain instead: " + s.Command(uncordon), Uses: uncordon, Stays: true})
+	giveUp := stuck.Naming(uncordon, "to give up the drain instead: "+s.Command(uncordon))
+	giveUp.Stays = true
+	f.Cure = append(f.Cure, giveUp)
 	return found
 }

@@ -69,9 +69,7 @@ func (d *Drain) again(command kubecmd.Line, notes ...string) Cure {
 		return stuck.Typed(command, notes...)
 	}
 	c := stuck.Typed(command.Then(d.Line), append([]string{"first stop the waiting drain with Ctrl-C"}, notes...)...)
-	if c.Do != nil {
-		c.Do = append([]lang.Action{lang.Heal{Step: d.Step}}, c.Do...)
-	}
+	c.Interrupt(d.Step)
 	return c
 }
 

@@ -40,7 +40,7 @@ func NewNodeCure(s *Snapshot, pod *corev1.Pod) []Cure {
 			if custom != "" {
 				c.Manual += " with the labels " + custom
 			}
-			c.Do = []lang.Action{lang.JoinNode{Name: node.Name, Zone: zone, Labels: custom}}
+			c.Simulate(lang.JoinNode{Name: node.Name, Zone: zone, Labels: custom})
 			return []Cure{c}
 		}
 		small = small || !slices.ContainsFunc(refused, func(reason string) bool { return !strings.HasPrefix(reason, "Insufficient ") })
@@ -71,7 +71,7 @@ func nodeOfAPool(s *Snapshot, pod *corev1.Pod, trial *scheduler.Trial) []Cure {
 		refused := trial.Refused(pod, name)
 		if trial.RemoveNode(name); len(refused) == 0 {
 			c := stuck.Manual("add a node like " + like.Name)
-			c.Do = []lang.Action{lang.JoinNode{Name: name, Like: like.Name}}
+			c.Simulate(lang.JoinNode{Name: name, Like: like.Name})
 			return []Cure{c}
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/kubecmd"
+	"statefulsim/sim/record"
 	"statefulsim/sim/view/inspect"
 	"statefulsim/sim/why/internal/stuck"
 )
@@ -61,7 +62,7 @@ func poweredOn(s *Snapshot, name string) Cure {
 	if s.SilenceOf(name).Unknown {
 		back := stuck.Manual("bring " + name + " back: check its machine, its network and its kubelet, which then catches up")
 		if back.Stays = true; len(s.Rec.Scenario.Steps) == 0 { // the silent nodes are the only faults
-			back.Do = []lang.Action{lang.Heal{}}
+			back.Simulate(lang.Heal{})
 		}
 		for node := range store.All[*corev1.Node](s.View) {
 			if node.Name != name && s.SilenceOf(node.Name) != nil {
@@ -70,12 +71,37 @@ func poweredOn(s *Snapshot, name string) Cure {
 		}
 		return back
 	}
+	then := "restarts the pods there"
 	for pod := range store.PodsOn(s.View, name) {
 		if _, due := EvictionTime(s, pod); pod.DeletionTimestamp != nil || due {
-			return stuck.Repair("power on the machine of " + name + ": its kubelet then finishes terminating the deleted pods")
+			then = "finishes terminating the deleted pods"
 		}
 	}
-	return stuck.Repair("power on the machine of " + name + ": its kubelet then restarts the pods there")
+	c := stuck.Repair("power on the machine of " + name + ": its kubelet then " + then)
+	if others := downWith(s, name); len(others) > stuck.Few { // the trial ends the whole fault
+		c.Note = "also power on the " + words.Count(len(others), "other node") + " that went down with it"
+	} else if len(others) > 0 {
+		c.Note = "also power on " + words.And(others)
+	}
+	return c
+}
+
+// downWith returns the other nodes that the same step has silenced.
+func downWith(s *Snapshot, name string) (others []string) {
+	type key int
+	step := s.BegunBy(s.SilenceOf(name).Seq)
+	if step == nil {
+		return nil
+	}
+	all := stuck.Cached(s, key(step.Seq), func() (names []string) {
+		for node := range store.All[*corev1.Node](s.View) {
+			if q := s.SilenceOf(node.Name); q != nil && s.BegunBy(q.Seq) == step {
+				names = append(names, node.Name)
+			}
+		}
+		return names
+	})
+	return record.Only(all, func(other string) bool { return other != name })
 }
 
 // EvictionTime is when a pod's toleration of its node's NoExecute taints is used up.
@@ -134,7 +160,7 @@ func CureLostNode(s *Snapshot, f *Finding, pod *corev1.Pod, q *stuck.SilentNode)
 	f.Cure = []Cure{
 		stuck.Repair("repair the network of " + q.Node + ": its kubelet then stops the pod and confirms the deletion"),
 		stuck.Typed(force).Warned("the old process may keep running alongside its replacement and both would write"),
-		stuck.Typed(taint.Shell).Warned("shut the machine down first; it may still be running and writing to the volume being detached"),
+		stuck.Typed(taint.Shell()).Warned("shut the machine down first; it may still be running and writing to the volume being detached"),
 		stuck.Typed(node).Warned("shut the machine down first, for the same reason"),
 	}
 }

@@ -82,11 +82,12 @@ func oneWriter(s *Snapshot, set *appsv1.StatefulSet, reset *record.Event) Cure {
 	if begun == nil || s.Step(begun.Name) == nil {
 		return c
 	}
-	c.Do = []lang.Action{lang.Heal{Step: begun.Name}}
+	c.Simulate(lang.Heal{Step: begun.Name})
 	command, _ := s.Step(begun.Name).Do.(lang.Kubectl)
 	if apply, is := command.Do.(cmdline.Apply); is && apply.Verb == "apply" {
 		command.Files = edited(command.Files, set, func(next *appsv1.StatefulSet) { next.Spec.Replicas = nil })
-		c.Manual, c.Do = "remove replicas from the manifest of "+set.Name, append(c.Do, command)
+		c.Simulate(command)
+		c.Manual = "remove replicas from the manifest of " + set.Name
 		c.Note = "the next apply then sets replicas to 1 once, unless you first also remove the field with kubectl apply edit-last-applied"
 	}
 	return c

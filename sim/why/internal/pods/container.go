@@ -76,7 +76,8 @@ func NoImage(s *Snapshot, pod *corev1.Pod) *Finding {
 	}
 	if set := s.SetOf(pod); set != nil && len(f.Cure) == 0 {
 		command := kubecmd.On(set).SetImage(spec.Name)
-		other := Cure{Manual: s.Command(command) + ", with an image that exists; then delete the pod too", Uses: command, Stays: true}
+		other := stuck.Naming(command, s.Command(command)+", with an image that exists; then delete the pod too")
+		other.Stays = true
 		f.Cure = append(stuck.UndoRollout(s, set, pod), other)
 	}
 	supply := "restore the image in its registry if you control the registry"
@@ -326,7 +327,8 @@ func undoOf(s *Snapshot, set *appsv1.StatefulSet, pod *corev1.Pod) []Cure {
 		return all
 	}
 	for i := range all {
-		all[i].Do, all[i].Stays = nil, true
+		all[i].SkipTrial()
+		all[i].Stays = true
 		all[i].Remarks = nil
 		all[i].Note = "if the new template makes the container exit; not tried: " + faults[at].Words() + " applies to any template"
 	}

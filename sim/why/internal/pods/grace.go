@@ -109,7 +109,7 @@ func CureProcess(f *Finding, pod *corev1.Pod, running []*corev1.Container, inHoo
 		if inHook {
 			end = stuck.Manual(fmt.Sprintf("on node %s: crictl stop --timeout=30 with the ID of container %s", pod.Spec.NodeName, c.Name), "the container gets SIGTERM, then SIGKILL after 30 s; nothing waits for the hook")
 		}
-		end.Do = []lang.Action{lang.Kill{Target: stuck.PodTarget(pod.Namespace, pod.Name), Container: c.Name}}
+		end.Simulate(lang.Kill{Target: stuck.PodTarget(pod.Namespace, pod.Name), Container: c.Name})
 		f.Cure = append(f.Cure, end)
 	}
 }

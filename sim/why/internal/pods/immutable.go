@@ -60,7 +60,7 @@ func ImmutableField(s *Snapshot, earlier Earlier) (found []Finding) {
 			save := s.Command(kubecmd.On(set).Save(file))
 			then := kubecmd.On(set).Delete(kubecmd.Orphan).Then(kubecmd.Create(file)).Needing(file)
 			then = then.Into(func(string) string { return set.Namespace })
-			f.Cure = []Cure{{Manual: save + ", change the field there, then " + s.Command(then) + ": this " + stay, Uses: then}}
+			f.Cure = []Cure{stuck.Naming(then, save+", change the field there, then "+s.Command(then)+": this "+stay)}
 		}
 		f.Cure = append(f.Cure, back)
 		found = append(found, stuck.Complete(s, stuck.ObjectOf(set), f))
@@ -106,7 +106,7 @@ func reselected(s *Snapshot, set *appsv1.StatefulSet, command lang.Kubectl, f *F
 	if selectsOnly(s, set, rest) {
 		f.Files = narrower
 		c := stuck.Typed(kubecmd.On(set).Delete(kubecmd.Orphan).Then(again), "the new StatefulSet adopts the pods and later changes of "+keys+" are no longer refused")
-		c.Manual, c.Shell = "remove "+keys+" from the selector in the file, then run: "+s.Command(c.Shell), nil
+		c.Manual = "remove " + keys + " from the selector in the file, then run: " + s.Command(c.Shell())
 		f.Cure = []Cure{c}
 		return true
 	}

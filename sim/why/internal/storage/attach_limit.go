@@ -53,7 +53,9 @@ func nodeIsFull(s *Snapshot, pod *corev1.Pod, va *storagev1.VolumeAttachment, f 
 	move := stuck.Typed(correct.Then(kubecmd.On(pod).Delete()), limit+" too, or the old count returns when that restarts")
 	// Until then the count is immutable (pkg/apis/storage/validation/validation.go:ValidateCSINodeUpdate, MutableCSINodeAllocatableCount).
 	if s.Rec.Scenario.Kubernetes.Number() < "1.35" {
-		move = Cure{Manual: limit + " and restart that, so that the CSINode has the right count; then delete the pod " + pod.Name, Do: move.Do}
+		actions := move.Actions()
+		move = Cure{Manual: limit + " and restart that, so that the CSINode has the right count; then delete the pod " + pod.Name}
+		move.Simulate(actions...)
 	}
 	f.Cure = withRoom(s, pod, move)
 }
@@ -85,7 +87,7 @@ func withRoom(s *Snapshot, pod *corev1.Pod, move Cure) (cures []Cure) {
 	}
 	for _, add := range nodes.NewNodeCure(s, pod) {
 		both := stuck.Both(s, &Finding{}, add, move)
-		both.Note, both.Fallback = move.Note, cures != nil
+		both.Fallback = cures != nil
 		cures = append(cures, both)
 	}
 	if cures == nil {

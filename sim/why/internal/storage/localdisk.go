@@ -60,7 +60,7 @@ func newDisks(s *Snapshot, f *Finding, pod *corev1.Pod) {
 	}
 	c := undrained(s, pod, stuck.Typed(command).WithRemarks(remarks...))
 	if kept != nil {
-		c.Do = nil // the simulated members need a leader that adds them
+		c.SkipTrial() // the simulated members need a leader that adds them
 	}
 	f.Cure = []Cure{c}
 }
@@ -74,9 +74,9 @@ func undrained(s *Snapshot, pod *corev1.Pod, c Cure) Cure {
 	}
 	c = c.After(stuck.Typed(kubecmd.Nodes(d.Node).Uncordon(), "first stop whatever is draining "+d.Node+": the data of "+snapshot.NameOf(d.Pod)+" would be lost with that machine"))
 	if d.Line == nil {
-		c.Do = nil // nobody typed it
+		c.SkipTrial() // nobody typed it
 	} else {
-		c.Do = append([]lang.Action{lang.Heal{Step: d.Step}}, c.Do...)
+		c.Interrupt(d.Step)
 	}
 	return c
 }

@@ -64,7 +64,8 @@ func storageFails(s *Snapshot, pod *corev1.Pod, message string, f *Finding) {
 		f.Accused = fault.Begun.Seq
 		f.Cure = append([]Cure{stuck.Repair("repair the volume's server or the network path to it from " + pod.Spec.NodeName + "; the kubelet then mounts the volume")}, otherNode(s, pod)...)
 		for _, c := range EmptyCure(s, pod) {
-			c.Do, c.Stays = nil, true
+			c.SkipTrial()
+			c.Stays = true
 			c = c.WithRemarks(stuck.Remark{Text: "only if the server is gone for good; not tried: " + fault.Words() + " affects new volumes too"})
 			f.Cure = append(f.Cure, c)
 		}

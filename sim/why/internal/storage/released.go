@@ -56,7 +56,7 @@ func keptVolumes(s *Snapshot, claim *corev1.PersistentVolumeClaim, f *Finding) {
 	}
 	if len(own) == 0 {
 		command := kubecmd.On(others[0]).Edit(`{"op":"remove","path":"/spec/claimRef"}`)
-		cure = append(cure, Cure{Manual: "if one of these has the claim's data, clear its claimRef: " + s.Command(command), Uses: command})
+		cure = append(cure, stuck.Naming(command, "if one of these has the claim's data, clear its claimRef: "+s.Command(command)))
 	}
 	f.Cure = append(cure, f.Cure...)
 }

@@ -4,11 +4,15 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/identity"
 	"statefulsim/controller/kubectl/cmdline"
+	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
@@ -84,6 +88,41 @@ func backdate(s *Snapshot, f *Finding) {
 	default:
 		comesOnTop(s, f, was, cmp.Or(late, accused))
 	}
+}
+
+// inherit gives a finding the causes of its predecessor, if the step that it would blame has only recreated or
+// restarted what the same rule held back already.
+func inherit(s *Snapshot, f *Finding) {
+	step := blame(s, f)
+	if step == nil || s.BegunBy(f.Accused) != nil || s.StillLasts(step.Name) || !unreadyBefore(s, step, f.Object) {
+		return
+	}
+	if was := foundBefore(s, step, f); was != nil && was.Forever && was.Rule == f.Rule {
+		f.From, f.Accused, f.Since, f.Chain = slices.Clone(was.From), was.Accused, was.Since, slices.Clone(was.Chain)
+	}
+}
+
+// unreadyBefore reports whether a pod, a PVC or a StatefulSet was not ready just before a step. That costs much less
+// than applying all rules to that instant.
+func unreadyBefore(s *Snapshot, step *record.Event, object string) bool {
+	before := snapshot.At(s.Rec, step.At-time.Nanosecond)
+	if before == nil {
+		return false
+	}
+	kind, rest, _ := strings.Cut(object, " ")
+	namespace, name := trace.SplitName(rest)
+	switch kind {
+	case store.Pod.String():
+		pod, there := store.Get[*corev1.Pod](before.View, namespace, name)
+		return there && !snapshot.Settled(pod)
+	case store.PersistentVolumeClaim.String():
+		claim, there := store.Get[*corev1.PersistentVolumeClaim](before.View, namespace, name)
+		return there && claim.Status.Phase != corev1.ClaimBound
+	case store.StatefulSet.String():
+		set, there := store.Get[*appsv1.StatefulSet](before.View, namespace, name)
+		return there && int(set.Status.ReadyReplicas) < identity.Replicas(set)
+	}
+	return false
 }
 
 // firstAfter is the first step after an instant to which one of some events goes back, or nil.

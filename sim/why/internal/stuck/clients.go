@@ -115,7 +115,7 @@ func (s *Snapshot) ClientsOf(set *appsv1.StatefulSet) (clients []int) {
 func PointTo(s *Snapshot, cluster string, clients []int) Cure {
 	c := Manual("point " + ClientNames(s, clients) + " to " + cluster)
 	for _, i := range clients {
-		c.Do = append(c.Do, lang.MoveClient{Client: s.Rec.Scenario.Clients[i].Name, To: cluster})
+		c.Simulate(lang.MoveClient{Client: s.Rec.Scenario.Clients[i].Name, To: cluster})
 	}
 	return c
 }

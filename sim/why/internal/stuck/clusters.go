@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"statefulsim/sim/internal/fix"
 	"statefulsim/sim/record"
 )
 
@@ -21,7 +22,7 @@ func (f *Finding) SetCluster(cluster string) {
 // Within makes the commands of a cure name their cluster: the reader's current context may be another one.
 func (c *Cure) Within(cluster string) {
 	c.In = cmp.Or(c.In, cluster)
-	c.Shell = c.Shell.In(c.In)
+	c.Fix = c.Map(func(step *fix.Step) { step.In, step.Line = c.In, step.Line.In(c.In) })
 }
 
 // Name returns the object of a finding with its cluster: "Pod mysql-0 in west".

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/fix"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/trace"
 )
@@ -15,6 +16,7 @@ func Complete(s *Snapshot, object string, f Finding) Finding {
 	f.Object, f.Clock = object, s.Rec.Clock
 	backdate(s, &f)
 	f.Chain = chain(s, append(slices.Clone(f.From), f.Accused))
+	inherit(s, &f)
 	furnish(s, &f)
 	if step := blame(s, &f); step != nil {
 		when := fmt.Sprintf(" at %s (%s)", s.Instant(step.At), step.Detail)
@@ -47,17 +49,16 @@ func furnish(s *Snapshot, f *Finding) {
 	})
 	for i := range f.Cure {
 		c := &f.Cure[i]
-		spellTargets(s, c)
 		throughOperator(s, c)
 		if c.Heals {
-			c.Do = append(c.Do, healing(s, f)...)
+			c.Simulate(healing(s, f)...)
 		}
-		for j, do := range c.Do {
-			if command, is := do.(lang.Kubectl); is && command.Files == nil {
-				command.Files = f.Files
-				c.Do[j] = command
+		c.Fix = c.Map(func(step *fix.Step) {
+			spellTargets(s, step)
+			if step.Files == nil {
+				step.Files = f.Files
 			}
-		}
+		})
 	}
 }
 

@@ -13,20 +13,23 @@ import (
 
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/store"
+	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/fix"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 )
 
 // Cure is a way out of what is stuck.
 type Cure struct {
-	Do     []lang.Action // what it does, one after the other; nil if that cannot be simulated
-	Note   string        // what to know before; Comment has all that is said
-	Tried  bool          // it was tried, and helps
-	First  bool          // it keeps data from being lost meanwhile, and so comes before all others
-	Loses  bool          // its database warns that it can lose acknowledged writes
-	Danger bool          // its comment warns of harm that it may do
-	Stays  bool          // it is listed even if other cures were tried and help: the reader may be unable to apply them
+	fix.Fix // what it does; all other fields are about how it is told
+
+	Note   string // what to know before; Comment has all that is said
+	Tried  bool   // it was tried, and helps
+	First  bool   // it keeps data from being lost meanwhile, and so comes before all others
+	Loses  bool   // its database warns that it can lose acknowledged writes
+	Danger bool   // its comment warns of harm that it may do
+	Stays  bool   // it is listed even if other cures were tried and help: the reader may be unable to apply them
 
 	Remarks []Remark // follow the note
 	Proof   Proof    // what came of it, if it was tried and helps
@@ -36,10 +39,8 @@ type Cure struct {
 
 	Fallback bool `json:"-"` // it gives up what somebody wanted, such as a node that is kept for others: it is for the case that no other helps without harm
 
-	Shell   kubecmd.Line  // the commands to type; nil if there are none
-	Manual  string        // a manual action, if there is no command
+	Manual  string        // the whole fix in words; "" if its commands can be pasted
 	Runbook *Runbook      // the steps of the manual action, if it is a remedy of a database
-	Uses    kubecmd.Line  // the commands that the manual action names
 	waits   bool          // it is to do nothing
 	Probe   *StartupPatch // what its first command does, if that gives a container a startupProbe
 	Heals   bool          // that ends the faults which led to what is stuck
@@ -48,26 +49,52 @@ type Cure struct {
 	Root         bool        // that has to be cured before this, whatever else is done
 	Applied      AppliedFile // the first file that it applies, of those that its note describes
 
-	parts []string // the two cures that With made it of
+	parts    []string // the cures that With made it of
+	sequence string   // these in words
 }
 
 // Typed is a cure of commands for kubectl. Several notes follow each other; an empty one is none.
 func Typed(line kubecmd.Line, notes ...string) Cure {
-	return Cure{Shell: line, Do: line.Actions(), Note: Clauses(notes...)}
+	return Cure{Fix: fix.Typed(line), Note: Clauses(notes...)}
 }
 
-// Retype gives the cure other commands, one for each that it has. What else it does, and the files that they apply, stay.
-func (c *Cure) Retype(line kubecmd.Line) {
-	c.Shell, c.Do = line, slices.Clone(c.Do)
-	line = slices.DeleteFunc(slices.Clone(line), func(command kubecmd.Command) bool { return command.Do == nil })
-	next := line.Actions()
-	for i, do := range c.Do {
-		if was, is := do.(lang.Kubectl); is {
-			command := next[0].(lang.Kubectl)
-			command.Files = was.Files
-			c.Do[i], next = command, next[1:]
-		}
+// Untriable is a cure of commands whose worth no trial would show.
+func Untriable(line kubecmd.Line, notes ...string) Cure {
+	c := Typed(line, notes...)
+	c.SkipTrial()
+	return c
+}
+
+// Naming is a cure in words that name some commands, which the reader has to complete or to choose.
+func Naming(line kubecmd.Line, what string) Cure {
+	c := Untriable(line)
+	c.Manual = what
+	return c
+}
+
+// Urgent is an Untriable cure that keeps data from being lost while the others are applied.
+func Urgent(line kubecmd.Line, note string) Cure {
+	c := Untriable(line, note)
+	c.First = true
+	return c
+}
+
+// SkipTrial keeps the cure from being tried.
+func (c *Cure) SkipTrial() { c.Fix = c.Map(func(step *fix.Step) { step.Untriable = true }) }
+
+// Simulate adds what the simulator does for the words of the cure.
+func (c *Cure) Simulate(do ...lang.Action) {
+	if len(do) > 0 {
+		c.Fix = c.Then(fix.ByHand("", do...))
 	}
+}
+
+// Interrupt makes the cure begin by ending a step of the scenario, as Ctrl-C does.
+func (c *Cure) Interrupt(step string) { c.Fix = fix.ByHand("", lang.Heal{Step: step}).Then(c.Fix) }
+
+// Retype gives the cure other commands, one for each that it has.
+func (c *Cure) Retype(line kubecmd.Line) {
+	c.Fix = c.Map(func(step *fix.Step) { step.Line, line = line[:len(step.Line)], line[len(step.Line):] })
 }
 
 // AppliedFile is a file that a cure applies.
@@ -130,12 +157,9 @@ func (c *Cure) Waits() bool { return c.waits }
 // After is the cure with another one before it.
 func (c Cure) After(first ...Cure) Cure {
 	all := append(slices.Clone(first), c)
-	var line kubecmd.Line
-	for _, one := range all {
-		line = line.Then(one.Shell)
-	}
-	joined := Typed(line)
+	joined := Cure{Stays: c.Stays}
 	for i := range all {
+		joined.Fix = joined.Then(all[i].Fix)
 		joined.follow(&all[i])
 	}
 	joined.Loses = slices.ContainsFunc(all, func(one Cure) bool { return one.Loses })
@@ -144,33 +168,42 @@ func (c Cure) After(first ...Cure) Cure {
 		joined.Applied = cmp.Or(joined.Applied, one.Applied)
 	}
 	joined.Fallback = slices.ContainsFunc(all, func(one Cure) bool { return one.Fallback })
-	if joined.Stays = c.Stays; c.Do == nil {
-		joined.Do = nil // nobody can try it
-	} else if joined.Do == nil && !slices.ContainsFunc(all, func(one Cure) bool { return one.Do == nil }) { // a command of a database is simulated, but not the kubectl exec that gives it
-		for _, one := range all {
-			joined.Do = append(joined.Do, one.Do...)
-		}
-	}
 	return joined
 }
 
-// With is a cure that does what another one does, too. It may put their commands into words, so rules call Both
-// instead.
+// With is the cure followed by another one. It may put their commands into words, so rules call Both instead.
 func (c Cure) With(other Cure) Cure {
-	both := Manual("both are needed: " + c.What() + "; then: " + other.What())
-	if c.Typed() && other.Typed() {
-		both = other.After(c)
-	} else if doable := func(c *Cure) bool { return len(c.Do) > 0 || c.Heals }; doable(&c) && doable(&other) {
-		both.Do, both.Heals = slices.Concat(c.Do, other.Do), c.Heals || other.Heals
+	both := other.After(c)
+	both.In, both.Runbook = c.In, c.Runbook.then(other.Runbook)
+	both.parts = slices.Concat(c.allParts(), other.allParts())
+	pause := ""
+	if n := len(c.Steps); n > 0 && c.Steps[n-1].Settle > 0 {
+		pause = "; wait " + words.Length(c.Steps[n-1].Settle)
 	}
-	both.Loses, both.Danger = c.Loses || other.Loses, c.Danger || other.Danger
-	both.Runbook = cmp.Or(c.Runbook, other.Runbook)
-	both.In, both.Uses = c.In, c.Script().Then(other.Script())
-	both.parts = []string{c.String(), other.String()}
+	both.sequence = cmp.Or(c.sequence, c.What()) + pause + "; then: " + cmp.Or(other.sequence, other.What())
+	if c.Typed() && other.Typed() && pause == "" {
+		return both
+	}
+	both.Manual = "both are needed: " + both.sequence
+	if len(both.parts) > 2 {
+		both.Manual = "all of these are needed: " + both.sequence
+	}
+	if (c.Triable() || c.Heals) && (other.Triable() || other.Heals) {
+		both.Heals = c.Heals || other.Heals
+	} else {
+		both.SkipTrial()
+	}
 	return both
 }
 
-// Includes reports whether the cure is made of another one and a second.
+func (c *Cure) allParts() []string {
+	if c.parts == nil {
+		return []string{c.String()}
+	}
+	return c.parts
+}
+
+// Includes reports whether the cure is a sequence with another one in it.
 func (c *Cure) Includes(part *Cure) bool { return slices.Contains(c.parts, part.String()) }
 
 // Needs adds files that the cures of a finding apply.
@@ -197,14 +230,14 @@ func distinct(all []Cure) (cures []Cure) {
 func Among(cures []Cure, c Cure) bool {
 	partial := c.Fallback && c.Runbook != nil
 	return slices.ContainsFunc(cures, func(other Cure) bool {
-		return other.String() == c.String() && (!partial || len(other.Do) == len(c.Do))
+		return other.String() == c.String() && (!partial || len(other.Actions()) == len(c.Actions()))
 	})
 }
 
 // Scaling returns what the cure does if that is only to give a set another number of pods.
 func (c *Cure) Scaling() (scale cmdline.Scale, only bool) {
-	if len(c.Do) == 1 {
-		command, _ := c.Do[0].(lang.Kubectl)
+	if actions := c.Actions(); len(actions) == 1 {
+		command, _ := actions[0].(lang.Kubectl)
 		scale, only = command.Do.(cmdline.Scale)
 	}
 	return scale, only
@@ -230,18 +263,20 @@ func (c *Cure) Applies() string {
 func (c *Cure) Repairs() bool { return c.Heals && !c.Typed() }
 
 // Typed reports whether the cure is something to type.
-func (c *Cure) Typed() bool { return len(c.Shell) > 0 }
+func (c *Cure) Typed() bool {
+	return c.Manual == "" && slices.ContainsFunc(c.Steps, func(step fix.Step) bool { return len(step.Line) > 0 })
+}
 
 // What is the cure without its note: the commands, or a sentence.
 func (c *Cure) What() string {
 	if c.Typed() {
-		return c.Shell.String()
+		return c.Shell().String()
 	}
 	return c.Manual
 }
 
 // String is the cure without its note, as a line of a shell.
-func (c Cure) String() string { return Entry{Command: c.Shell.String(), Manual: c.Manual}.String() }
+func (c Cure) String() string { return c.entry("").String() }
 
 // Line is the cure with its note, as a line of a shell.
 func (c *Cure) Line() string { return c.Entry().String() }
@@ -282,13 +317,18 @@ func (e Entry) String() string {
 }
 
 // Entry is the cure as a line for a shell.
-func (c *Cure) Entry() Entry {
-	return Entry{Command: c.Shell.String(), Manual: c.Manual, Known: c.Comment().String()}
+func (c *Cure) Entry() Entry { return c.entry(c.Comment().String()) }
+
+func (c *Cure) entry(known string) Entry {
+	if c.Typed() {
+		return Entry{Command: c.Shell().String(), Known: known}
+	}
+	return Entry{Manual: c.Manual, Known: known}
 }
 
 // DeletesOnly reports whether the cure deletes a pod, and not another one.
 func (c *Cure) DeletesOnly(pod, other string) bool {
-	return c.Shell.Deletes(store.Pod, pod) && !c.Shell.Deletes(store.Pod, other)
+	return c.Typed() && c.Shell().Deletes(store.Pod, pod) && !c.Shell().Deletes(store.Pod, other)
 }
 
 // StartupPatch gives a container of a set a startupProbe.
@@ -318,7 +358,7 @@ func (p *StartupPatch) With(probe *corev1.Probe) kubecmd.Line {
 func (c Cure) Starting(container string, probe *corev1.Probe) Cure {
 	// A fix for the StatefulSet of an operator is told in words, and has no command to change.
 	if c.Typed() && c.Probe != nil && c.Probe.Container == container {
-		c.Retype(c.Probe.With(probe).Like(c.Shell[0]).Then(c.Shell[1:]))
+		c.Retype(c.Probe.With(probe).Like(c.Shell()[0]).Then(c.Shell()[1:]))
 	}
 	return c
 }

@@ -110,12 +110,7 @@ func (c *Cure) follow(other *Cure) {
 }
 
 // Script is the commands that the cure consists of, or that its manual action names.
-func (c *Cure) Script() kubecmd.Line {
-	if c.Typed() {
-		return c.Shell
-	}
-	return c.Uses
-}
+func (c *Cure) Script() kubecmd.Line { return c.Shell() }
 
 // Commands are these for a shell.
 func (c *Cure) Commands() []string { return c.Script().Strings() }

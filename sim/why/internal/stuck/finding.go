@@ -148,7 +148,7 @@ func (f *Finding) Urgency() int {
 
 // BorrowCure is the first cure that can be tried of another trouble from which this one follows.
 func (f *Finding) BorrowCure(from *Finding) []Cure {
-	at := slices.IndexFunc(from.Cure, func(c Cure) bool { return len(c.Do) > 0 && !c.Fallback })
+	at := slices.IndexFunc(from.Cure, func(c Cure) bool { return c.Triable() && !c.Fallback })
 	if at < 0 {
 		return nil
 	}

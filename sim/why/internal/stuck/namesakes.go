@@ -9,6 +9,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/fix"
 )
 
 // PodTarget returns the target of a cure for one pod. Complete keeps its namespace only if another one has the name,
@@ -17,20 +18,20 @@ func PodTarget(namespace, name string) lang.Target {
 	return lang.Target{Kind: lang.TargetPod, Name: namespace + "/" + name, Text: name}
 }
 
-// spellTargets writes the pods in the actions of a cure as a scenario has to name them.
-func spellTargets(s *Snapshot, c *Cure) {
-	c.Do = slices.Clone(c.Do)
-	for i, do := range c.Do {
+// spellTargets writes the pods in the actions of a step as a scenario has to name them.
+func spellTargets(s *Snapshot, step *fix.Step) {
+	step.Do = slices.Clone(step.Do)
+	for i, do := range step.Do {
 		switch do := do.(type) {
 		case lang.Kill:
 			do.Target = spelled(s, do.Target)
-			c.Do[i] = do
+			step.Do[i] = do
 		case lang.Admin:
 			do.Target = spelled(s, do.Target)
-			c.Do[i] = do
+			step.Do[i] = do
 		case lang.TransferLeadership:
 			do.Target = spelled(s, do.Target)
-			c.Do[i] = do
+			step.Do[i] = do
 		}
 	}
 }

@@ -50,24 +50,21 @@ func SetField(s *Snapshot, at operated.Field, value string) kubecmd.Line {
 // throughOperator keeps a cure from printing what only the simulation has, or what an operator would set back. The simulated operator takes
 // its requests as annotations of a StatefulSet; a real one takes them in its own resource. What is tried stays the same.
 func throughOperator(s *Snapshot, c *Cure) {
+	if !c.Typed() {
+		return
+	}
+	c.Retype(c.Shell().WithRealClaims(s.Rec.Scenario))
 	var told []string
 	inWords := false
-	for i, command := range c.Shell {
+	for i, command := range c.Shell() {
 		words, is := forOperator(s, command.Do)
 		if !is {
-			if command.Do != nil {
-				c.Shell = slices.Clone(c.Shell)
-				c.Shell[i] = command.RenameRetained(func(namespace, name string) string {
-					return realClaim(s, namespace, name)
-				})
-				c.Shell[i].Do = withRealClaims(s, command.Do)
-			}
-			words = s.Command(c.Shell[i : i+1])
+			words = s.Command(c.Shell()[i : i+1])
 		}
 		told, inWords = append(told, words), inWords || is
 	}
 	if inWords {
-		c.Shell, c.Uses, c.Manual = nil, c.Shell, strings.Join(told, "; then ")
+		c.Manual = strings.Join(told, "; then ")
 	}
 }
 
@@ -158,42 +155,4 @@ func request(s *Snapshot, do cmdline.Label) (words string, is bool) {
 		lang.AskPaused:   "remove the annotation or label that pauses the operator from ",
 		lang.AskStopped:  "start the stopped database again in ",
 	}[asked.Key] + where, true
-}
-
-// withRealClaims gives the claims in a command the names that a real operator gives them.
-func withRealClaims(s *Snapshot, command cmdline.Command) cmdline.Command {
-	rename := func(o *cmdline.Objects) {
-		o.Names = slices.Clone(o.Names)
-		for i, n := range o.Names {
-			if n.Kind == store.PersistentVolumeClaim.FullName() {
-				o.Names[i].Name = realClaim(s, o.Namespace, n.Name)
-			}
-		}
-	}
-	switch do := command.(type) {
-	case cmdline.Delete:
-		rename(&do.Objects)
-		return do
-	case cmdline.Patch:
-		rename(&do.Objects)
-		return do
-	case cmdline.Wait:
-		rename(&do.Objects)
-		return do
-	}
-	return command
-}
-
-// realClaim returns the name that a real operator gives a simulated PVC.
-func realClaim(s *Snapshot, namespace, name string) string {
-	for _, m := range s.Rec.Scenario.Objects {
-		d, set := m.MadeFor, m.Object.GetName()
-		if d == nil || d.In(set) == nil || d.Namespace != cmp.Or(namespace, metav1.NamespaceDefault) {
-			continue
-		}
-		if prefix := d.In(set).Prefix; prefix != "" && strings.HasPrefix(name, prefix+set+"-") {
-			return strings.TrimPrefix(name, prefix)
-		}
-	}
-	return name
 }

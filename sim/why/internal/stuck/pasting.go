@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/fix"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/trace"
 )
@@ -35,7 +36,7 @@ func (s *Snapshot) Command(line kubecmd.Line) string {
 // Address makes the commands of a fix name their namespace, and the context of a real cluster. f has the files that they apply.
 func Address(s *Snapshot, f *Finding, c *Cure) {
 	if c.Typed() && s.NamesDefault() {
-		c.Retype(c.Shell.Into(f.namespaceOfFile).InDefault().In(s.Rec.Scenario.CommandContext()))
+		c.Retype(c.Shell().Into(f.namespaceOfFile).InDefault().In(s.Rec.Scenario.CommandContext()))
 	}
 }
 
@@ -54,18 +55,16 @@ func (f *Finding) namespaceOfFile(file string) (namespace string) {
 // keepData makes a fix begin by retaining the volumes that it would destroy, except those that have nothing left to lose.
 func keepData(s *Snapshot, f *Finding, c *Cure) {
 	var first kubecmd.Line
-	for _, volume := range c.Shell.Destroys(s.View) {
+	for _, volume := range c.Shell().Destroys(s.View) {
 		claim := trace.Name(volume.Spec.ClaimRef.Namespace, volume.Spec.ClaimRef.Name)
 		if !DiskGone(s.View, volume) && !slices.Contains(f.Vacant, claim) {
 			first = first.Then(kubecmd.Retain(volume))
 		}
 	}
-	if len(first) == 0 {
+	if len(first) == 0 || !c.Typed() {
 		return
 	}
-	if c.Shell = first.Then(c.Shell); c.Do != nil {
-		c.Do = append(first.Actions(), c.Do...)
-	}
+	c.Fix = fix.Typed(first).Then(c.Fix)
 	*c = c.WithRemarks(Remark{Text: "Retain saves the old data: delete the released PV and its disk when you no longer need them"})
 }
 
@@ -74,7 +73,7 @@ func Both(s *Snapshot, f *Finding, first, second Cure) Cure {
 	for _, c := range []*Cure{&first, &second} {
 		keepData(s, f, c)
 		Address(s, f, c)
-		c.Shell = c.Shell.In(cmp.Or(c.In, s.Here()))
+		c.Retype(c.Shell().In(cmp.Or(c.In, s.Here())))
 	}
 	return first.With(second)
 }

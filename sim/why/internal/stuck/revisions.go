@@ -89,7 +89,7 @@ func Renewal(s *Snapshot, pod *corev1.Pod) []Cure {
 	}
 	again := RecreateCure(pod, "the set's template has changed since: the new pod uses the current one")
 	if _, old := s.TemplateFor(set, identity.Ordinal(pod)); old != "" {
-		return []Cure{again, Typed(FromNewest(set).Then(again.Shell), "without the first command the new pod may be created from the old template again")}
+		return []Cure{again, Typed(FromNewest(set).Then(again.Shell()), "without the first command the new pod may be created from the old template again")}
 	}
 	return []Cure{again}
 }

@@ -1,6 +1,7 @@
 package stuck
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -123,4 +124,18 @@ func (r *Runbook) Script() string {
 		lines = append(lines, e.String())
 	}
 	return strings.Join(lines, "\n")
+}
+
+// Joins reports whether one block can have the steps of both runbooks. Either may be nil.
+func (r *Runbook) Joins(next *Runbook) bool { return r == nil || next == nil || r.ID == next.ID }
+
+// then returns the runbook followed by the same one for other pods. Either may be nil.
+func (r *Runbook) then(next *Runbook) *Runbook {
+	if r == nil || next == nil || !r.Joins(next) {
+		return cmp.Or(r, next)
+	}
+	pause := Task{Phase: Do, Say: "Do what the fix lists before: " + next.Does + "."}
+	both := *r
+	both.Does, both.Tasks = r.Does+"; "+next.Does, slices.Concat(r.Tasks, []Task{pause}, next.Tasks)
+	return &both
 }
