@@ -129,7 +129,7 @@ func TestReleasedIDs(t *testing.T) {
 		{"failure", "sim/whatif/failures", "Kind"},
 		{"cost", "sim/whatif/failures", "Cost"},
 		{"what-if", "sim/whatif/ask", "Kind"},
-		{"loss", "sim/whatif", "LossKind"},
+		{"loss", "sim/internal/measure", "LossKind"},
 		{"block", "sim/whatif", "Block"},
 		{"finding", "sim/check", "FindingKind"},
 		{"basis", "sim/check", "Basis"},

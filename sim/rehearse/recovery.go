@@ -57,25 +57,16 @@ func failureOf(step *scenarios.Step, result *sim.StepResult) *Failure {
 
 func lineOf(step *scenarios.Step) Line { return Line{At: step.Pos.String(), Does: does(step)} }
 
-// served returns when all clients were served again: the end of the last outage that began before the runbook ended. Without a runbook, it is
-// the end of the longest outage.
-func (r *Report) served(rec *sim.Recording, disaster, ended time.Duration) (served time.Duration) {
-	served = disaster
-	for i, client := range measure.Of(rec).Clients {
-		var longest time.Duration
-		for _, o := range client.Outages {
-			switch {
-			case o.Open:
-				r.Unserved = append(r.Unserved, rec.Scenario.Clients[i].Name)
-			case o.Until <= disaster:
-			case ended > disaster && o.From <= ended:
-				served = max(served, o.Until)
-			case ended == disaster && o.Length() > longest:
-				longest = o.Length()
-				served = max(served, o.Until)
-			}
+// noteDown lists what does not serve at the end. A cluster without power has been given up.
+func (r *Report) noteDown(rec *sim.Recording, run *measure.Run) {
+	for i := range run.Clients {
+		if measure.OutcomeFor(run.Clients[i:i+1], 0).Down {
+			r.Unserved = append(r.Unserved, rec.Scenario.Clients[i].Name)
 		}
 	}
-	r.Unserved = slices.Compact(r.Unserved) // a client may miss several shards
-	return served
+	for _, set := range run.DownWithoutClient() {
+		if !rec.Powerless(set.Cluster, rec.Virtual) {
+			r.Down = append(r.Down, set.String())
+		}
+	}
 }

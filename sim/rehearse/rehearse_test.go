@@ -13,6 +13,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/engine/enginetest"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/invariants"
 )
 
@@ -280,11 +281,11 @@ func TestServedAgain(t *testing.T) {
 		last = time.Duration(q.at) * s
 	}
 	for _, c := range []struct{ disaster, ended, served time.Duration }{{15, 25, 30}, {15, 35, 70}, {15, 72, 81}, {15, 15, 70}, {90, 95, 90}} {
-		require.Equal(t, c.served*s, new(Report).served(rec, c.disaster*s, c.ended*s), "%+v", c)
+		require.Equal(t, c.served*s, measure.Of(rec).ServedAgain(c.disaster*s, c.ended*s), "%+v", c)
 	}
 	rec.Requests = append(rec.Requests, sim.Request{From: 82 * s, Until: 90 * s, Outcome: invariants.Failed})
 	r := new(Report)
-	r.served(rec, 15*s, 25*s)
+	r.noteDown(rec, measure.Of(rec))
 	require.Len(t, r.Unserved, 1)
 }
 

@@ -140,6 +140,9 @@ func (r *Report) Reasons() (all []string) {
 	if len(all) == 0 {
 		all = append(all, "recovered; the rehearsal sets no goals")
 	}
+	if len(r.Down) > 0 {
+		all = append(all, "no Ready pod at the end: "+strings.Join(r.Down, ", "))
+	}
 	if r.Provided {
 		all = append(all, "this holds only if the assumed and unsimulated parts work: check them")
 	}

@@ -13,6 +13,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/measure"
 )
 
 // steps adds what became of the steps.
@@ -33,9 +34,9 @@ func (r *reader) steps(o *Outcome) {
 
 // drains returns what became of each node of a drain.
 func (r *reader) drains(step int, command cmdline.Drain, result sim.StepResult) (all []Drain) {
-	view, took := r.end, result.Until-result.From
+	view, took := r.End, result.Until-result.From
 	if result.Over {
-		view = r.rec.Frames[r.frameAt(result.Until)].Store
+		view = r.viewAt(result.Until)
 	} else {
 		took = 0
 	}
@@ -44,12 +45,12 @@ func (r *reader) drains(step int, command cmdline.Drain, result sim.StepResult) 
 	if err != nil || pods == nil {
 		return nil // the command says so
 	}
-	for node := range store.All[*corev1.Node](r.rec.Frames[r.frameAt(result.From)].Store) {
+	for node := range store.All[*corev1.Node](r.viewAt(result.From)) {
 		named := slices.ContainsFunc(command.Names, func(n cmdline.Name) bool { return n.Name == node.Name })
 		if !named && (len(command.Names) > 0 || !nodes.Matches(labels.Set(node.Labels))) {
 			continue
 		}
-		d := Drain{Step: step, Node: node.Name, Over: result.Over, Since: result.From - r.asked, Took: took}
+		d := Drain{Step: step, Node: node.Name, Over: result.Over, Since: result.From - r.Since, Took: took}
 		if d.Finished = result.Over && result.Err == nil; !d.Finished {
 			d.Blockers = r.blockers(node.Name, pods, command, view)
 			d.Finished = len(d.Blockers) == 0 && len(command.Names) != 1
@@ -63,7 +64,7 @@ func (r *reader) drains(step int, command cmdline.Drain, result sim.StepResult) 
 func (r *reader) blockers(node string, selector labels.Selector, command cmdline.Drain, view *store.View) []Blocker {
 	var refused, left []Blocker
 	for pod := range store.PodsOn(view, node) {
-		b := Blocker{Pod: store.KeyOf(pod), Of: OwnerOf(pod, view)}
+		b := Blocker{Pod: store.KeyOf(pod), Of: measure.OwnerOf(pod, view)}
 		_, mirror := pod.Annotations[corev1.MirrorPodAnnotationKey]
 		daemon := b.Of.Kind == "DaemonSet" && !condition.PodTerminal(pod)
 		if mirror || daemon && command.IgnoreDaemonSets || !selector.Matches(labels.Set(pod.Labels)) {
@@ -109,7 +110,7 @@ func (r *reader) budgets(pod *corev1.Pod, view *store.View) (all []Budget) {
 			continue
 		}
 		b := Budget{Name: pdb.Name, Healthy: int(pdb.Status.CurrentHealthy), Needs: int(pdb.Status.DesiredHealthy)}
-		if old, there := store.Get[*policyv1.PodDisruptionBudget](r.before, pdb.Namespace, pdb.Name); there {
+		if old, there := store.Get[*policyv1.PodDisruptionBudget](r.Before, pdb.Namespace, pdb.Name); there {
 			b.AllowedBefore = int(old.Status.DisruptionsAllowed)
 		}
 		all = append(all, b)

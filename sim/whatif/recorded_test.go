@@ -23,6 +23,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/whatif"
 )
 
@@ -118,10 +119,10 @@ func (r recorded) steps(t *testing.T, base *scenarios.Scenario, seed uint64) []s
 }
 
 // podsByOwner counts the pods of a real cluster.
-func podsByOwner(view *store.View) map[whatif.Ref]whatif.Count {
-	all := map[whatif.Ref]whatif.Count{}
+func podsByOwner(view *store.View) map[measure.Ref]measure.Count {
+	all := map[measure.Ref]measure.Count{}
 	for pod := range store.All[*corev1.Pod](view) {
-		owner := whatif.OwnerOf(pod, view)
+		owner := measure.OwnerOf(pod, view)
 		c := all[owner]
 		switch {
 		case pod.DeletionTimestamp != nil:
@@ -136,9 +137,9 @@ func podsByOwner(view *store.View) map[whatif.Ref]whatif.Count {
 	return all
 }
 
-func listed(counts map[whatif.Ref]whatif.Count) (lines []string) {
+func listed(counts map[measure.Ref]measure.Count) (lines []string) {
 	for owner, c := range counts {
-		if owner.Kind != "DaemonSet" && c != (whatif.Count{}) {
+		if owner.Kind != "DaemonSet" && c != (measure.Count{}) {
 			lines = append(lines, fmt.Sprintf("%v: %+v", owner, c))
 		}
 	}
@@ -149,7 +150,7 @@ func listed(counts map[whatif.Ref]whatif.Count) (lines []string) {
 func predicted(t *testing.T, rec *sim.Recording) ending {
 	o := whatif.Read(rec)
 	require.Empty(t, o.Failed)
-	counts := map[whatif.Ref]whatif.Count{}
+	counts := map[measure.Ref]measure.Count{}
 	for _, w := range o.Workloads {
 		counts[w.Ref] = w.End
 	}
@@ -172,7 +173,7 @@ func leftBy(d whatif.Drain, rec *sim.Recording) (names []string) {
 	}
 	end := rec.Frames[len(rec.Frames)-1].Store
 	for pod := range store.PodsOn(end, d.Node) {
-		if whatif.OwnerOf(pod, end).Kind != "DaemonSet" {
+		if measure.OwnerOf(pod, end).Kind != "DaemonSet" {
 			names = append(names, pod.Name)
 		}
 	}

@@ -13,9 +13,9 @@ func (r *reader) drainsWithin(step int) (all []Drain) {
 		if run.Step != step || !run.Over && result.Over { // the step has given up because of another node
 			continue
 		}
-		d, view := Drain{Step: step, Node: run.Node, Over: run.Over, Finished: run.Over && !run.Failed, Since: run.From - r.asked}, r.end
+		d, view := Drain{Step: step, Node: run.Node, Over: run.Over, Finished: run.Over && !run.Failed, Since: run.From - r.Since}, r.End
 		if run.Over {
-			d.Took, view = run.Until-run.From, r.rec.Frames[r.frameAt(run.Until-1)].Store
+			d.Took, view = run.Until-run.From, r.viewAt(run.Until-1)
 		}
 		if !d.Finished {
 			d.Blockers = r.blockers(run.Node, labels.Everything(), cmdline.Drain{Force: true, DeleteEmptyDir: true, IgnoreDaemonSets: true}, view)

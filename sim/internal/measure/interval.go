@@ -32,3 +32,43 @@ func WithoutPrimary(primaries []record.Primary, from, end time.Duration) (all []
 	}
 	return all
 }
+
+// Span sums up the intervals in which something was so. Its times count from the beginning of the observation.
+type Span struct {
+	Since   time.Duration // when it first began
+	For     time.Duration // in all, up to the end of the run
+	Lasts   bool          // it is still so at the end
+	Already bool          // it was so before the observation
+}
+
+// Caused reports whether it happened, and was not so before.
+func (s Span) Caused() bool { return !s.Already && (s.For > 0 || s.Lasts) }
+
+// timeline has the intervals in which something was so, in order.
+type timeline []Interval
+
+// set notes whether it is so from an instant on.
+func (t *timeline) set(at time.Duration, so bool) {
+	switch last := len(*t) - 1; {
+	case last >= 0 && (*t)[last].Open:
+		(*t)[last].Until, (*t)[last].Open = at, so
+	case so:
+		*t = append(*t, Interval{From: at, Until: at, Open: true})
+	}
+}
+
+// span sums up an observation. What was so before it has an interval that begins earlier.
+func (t timeline) span(from, end time.Duration) (s Span) {
+	for _, i := range t {
+		s.Already = s.Already || i.From < from
+		i.From = max(i.From, from)
+		if i.Open {
+			i.Until = end
+		}
+		if s.For == 0 {
+			s.Since = i.From - from
+		}
+		s.For, s.Lasts = s.For+i.Length(), i.Open
+	}
+	return s
+}

@@ -2,6 +2,7 @@ package measure
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/store"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 )
@@ -32,21 +34,50 @@ func (r *Run) Outcome(since time.Duration) Outcome {
 	o.Loss, o.Pending = LossOf(rec), Pending(rec)
 	refused := slices.ContainsFunc(rec.Steps, func(s record.StepResult) bool { return s.Failed != "" && s.From >= since })
 	o.Failed = refused || len(rec.Violations) > 0
-	views, lacksPods := map[string]*store.View{}, false
+	down, lacksPods := r.sets()
+	o.Down = o.Down || len(down) > 0
+	o.NeedsPerson = (o.Down || lacksPods) && o.Pending == 0
+	return o
+}
+
+// DownWithoutClient returns the StatefulSets that no client uses, and that have no Ready pod at the end.
+func (r *Run) DownWithoutClient() []lang.Side {
+	down, _ := r.sets()
+	return down
+}
+
+// sets is DownWithoutClient, and also reports whether any StatefulSet lacks a Ready pod.
+func (r *Run) sets() (down []lang.Side, lacksPods bool) {
+	rec, views := cmp.Or(r.rec.All, r.rec), map[string]*store.View{}
 	for i := range rec.Frames {
 		views[rec.Frames[i].Cluster] = rec.Frames[i].Store
 	}
-	for _, view := range views {
-		for set := range store.All[*appsv1.StatefulSet](view) {
+	for _, cluster := range slices.Sorted(maps.Keys(views)) {
+		for set := range store.All[*appsv1.StatefulSet](views[cluster]) {
 			if int(set.Status.ReadyReplicas) >= identity.Replicas(set) {
 				continue
 			}
-			database := databaseOfSet(rec, trace.Name(set.Namespace, set.Name))
-			watched := slices.ContainsFunc(r.Clients, func(c Client) bool { return c.Database == database })
-			lacksPods, o.Down = true, o.Down || !watched && set.Status.ReadyReplicas == 0
+			lacksPods = true
+			name := trace.Name(set.Namespace, set.Name)
+			uses := func(c Client) bool { return c.Database == databaseOfSet(rec, name) }
+			if set.Status.ReadyReplicas == 0 && !slices.ContainsFunc(r.Clients, uses) {
+				down = append(down, lang.Side{Cluster: cluster, Set: name})
+			}
 		}
 	}
-	o.NeedsPerson = (o.Down || lacksPods) && o.Pending == 0
+	return down, lacksPods
+}
+
+// Harmful reports whether the outcome has any harm.
+func (o Outcome) Harmful() bool { return Compare(o, Outcome{}) > 0 }
+
+// And returns the outcome that has the harms of both.
+func (o Outcome) And(other Outcome) Outcome {
+	if other.Loss.Extent > o.Loss.Extent {
+		o.Loss = other.Loss
+	}
+	o.Down, o.Failed, o.NeedsPerson = o.Down || other.Down, o.Failed || other.Failed, o.NeedsPerson || other.NeedsPerson
+	o.Downtime, o.Pending = max(o.Downtime, other.Downtime), max(o.Pending, other.Pending)
 	return o
 }
 

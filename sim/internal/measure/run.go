@@ -3,6 +3,7 @@
 //
 //   - [Of] finds the outages of each client and shard.
 //   - [LossOf] and [RecoveryPointOf] say which acknowledged writes are gone.
+//   - [PodsOf], [LostVolumes] and [LostWithPods] do the same for a real cluster, which has no clients.
 //   - [Rest] decides when a run may be judged.
 //   - [Outcome] sums these up. [Compare] orders outcomes, and [Judge] says what a change has done to one.
 //
@@ -72,6 +73,24 @@ func (c *Client) Since(at time.Duration) (all []Outage) {
 		}
 	}
 	return all
+}
+
+// ServedAgain returns when the clients had recovered from a disaster: at the end of the last outage that began before
+// the repair was over. Without a repair, only the longest outage of each client counts.
+func (r *Run) ServedAgain(disaster, repaired time.Duration) time.Duration {
+	served := disaster
+	for i := range r.Clients {
+		ended := record.Only(r.Clients[i].Outages, func(o Outage) bool { return !o.Open && o.Until > disaster })
+		if repaired == disaster {
+			served = max(served, Longest(ended).Until)
+		}
+		for _, o := range ended {
+			if o.From <= repaired {
+				served = max(served, o.Until)
+			}
+		}
+	}
+	return served
 }
 
 // Longest returns the longest of some outages, or the zero value if there are none.

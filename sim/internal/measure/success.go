@@ -59,6 +59,21 @@ func Served(rec *record.Recording, client int, after time.Duration) (at time.Dur
 	return 0, false
 }
 
+// Pause returns a client's wait between a success and an instant, however short it was. Like any Outage, it begins
+// with the first request that was hit.
+func Pause(rec *record.Recording, client int, served, end time.Duration) Outage {
+	o := Outage{Interval: Interval{From: end, Until: min(end, cmp.Or(rec.Scenario.Clients[client].Until, end))}}
+	for i := range rec.Requests {
+		if r := &rec.Requests[i]; r.Client == client && served < r.Until && r.From < end {
+			o.From = min(o.From, max(r.From, served))
+			if !serves(r, client) {
+				o.Failed++
+			}
+		}
+	}
+	return o
+}
+
 // WritesRefused reports whether clients sent writes in a period, but none succeeded after its first second.
 func WritesRefused(rec *record.Recording, from, until time.Duration) (refused bool) {
 	for i := range rec.Requests {

@@ -95,13 +95,27 @@ func (t Timers) ofContainers(pod *corev1.Pod) time.Duration {
 	return max(t.Start, probes)
 }
 
+// Settled reports whether the kubelet is going to leave a pod as it is, given for how long the pod has not changed.
+func Settled(pod *corev1.Pod, unchanged time.Duration) bool {
+	starting := func(s corev1.ContainerStatus) bool { return s.Started == nil || !*s.Started }
+	mayRestart := func(c corev1.Container) bool { // the first failure comes up to one period after the change
+		return c.LivenessProbe != nil && unchanged <= Patience(c.LivenessProbe)+seconds(period(c.LivenessProbe))
+	}
+	runs := pod.Status.Phase == corev1.PodRunning && pod.DeletionTimestamp == nil
+	return runs && !slices.ContainsFunc(pod.Status.ContainerStatuses, starting) &&
+		!slices.ContainsFunc(pod.Spec.Containers, mayRestart) &&
+		!slices.ContainsFunc(pod.Spec.InitContainers, mayRestart)
+}
+
+// period returns the most seconds between two results of a probe.
+func period(p *corev1.Probe) int32 { return max(cmp.Or(p.PeriodSeconds, 10), p.TimeoutSeconds) }
+
 // Patience returns how long a probe may fail before the kubelet acts.
 func Patience(p *corev1.Probe) time.Duration {
 	if p == nil {
 		return 0
 	}
-	period := max(cmp.Or(p.PeriodSeconds, 10), p.TimeoutSeconds)
-	return seconds(int64(p.InitialDelaySeconds) + int64(period)*int64(cmp.Or(p.FailureThreshold, 3)))
+	return seconds(int64(p.InitialDelaySeconds) + int64(period(p))*int64(cmp.Or(p.FailureThreshold, 3)))
 }
 
 // toleration returns how long a pod may stay on its node until it is evicted; 0 if it is not going to be.

@@ -7,7 +7,6 @@ import (
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
 )
 
@@ -19,7 +18,7 @@ type Figure struct {
 
 func (t *teller) lostWrites() Figure {
 	const label = "Writes lost"
-	switch n := measure.LostWrites(t.Rec); {
+	switch n := t.cost().Loss.Writes; {
 	case n > 0:
 		return Figure{label, words.Thousands(n), Bad}
 	case t.countsWrites() && t.unknown():

@@ -10,7 +10,6 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
 	"statefulsim/sim/view/story"
 )
@@ -61,7 +60,7 @@ func (t *teller) worst(all []fact) []fact {
 		all = all[:1]
 	}
 	all = append(all, listing...)
-	if len(all) < 3 && t.countsWrites() && measure.LostWrites(t.Rec) == 0 && !t.unknown() {
+	if len(all) < 3 && t.countsWrites() && t.cost().Loss.Writes == 0 && !t.unknown() {
 		kept := nothingLost
 		if len(all) > 0 && all[0].tone == Bad { // of which "nothing" would say too much
 			kept = noWriteLost
@@ -98,7 +97,7 @@ func (t *teller) downAtEnd() bool {
 func (t *teller) unknown() bool { return t.destroyedBy(t.Rec.Virtual) && t.downAtEnd() }
 
 func (t *teller) loss() fact {
-	n := measure.LostWrites(t.Rec)
+	n := t.cost().Loss.Writes
 	if n == 0 {
 		return fact{}
 	}
@@ -111,7 +110,7 @@ func (t *teller) loss() fact {
 // leftBehind says where the lost writes are if clients have left the cluster that has them, and else in which parts of the data they were.
 func (t *teller) leftBehind() string {
 	if t.Rec.All == nil {
-		if emptied := measure.LossOf(t.Rec).Emptied; len(emptied) > 0 {
+		if emptied := t.cost().Loss.Emptied; len(emptied) > 0 {
 			return ": " + words.And(emptied) + " started over with no data"
 		}
 		return t.lostIn()
@@ -163,7 +162,7 @@ func (t *teller) wrongData() fact {
 	if _, differ := t.diverged(); differ {
 		return fact{tone: Bad, text: "The members of the database hold different data", harm: "members differ"}
 	}
-	if n := len(t.oldReads()); n > 0 && measure.LostWrites(t.Rec) == 0 { // reading what is left after a loss is no news
+	if n := len(t.oldReads()); n > 0 && t.cost().Loss.Writes == 0 { // reading what is left after a loss is no news
 		return fact{tone: Bad, text: words.Count(n, "read") + " returned outdated data", harm: words.Count(n, "outdated read")}
 	}
 	return fact{}

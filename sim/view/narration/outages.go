@@ -46,7 +46,7 @@ const (
 func (t *teller) findOutages() (all []outage) {
 	clients := t.Rec.Scenario.Clients
 	groups, order := map[audience][]*user{}, []audience{}
-	for i, measured := range measure.Of(t.Rec).Clients {
+	for i, measured := range t.measured().Clients {
 		if len(measured.Requests) == 0 || !t.has(i) || t.leadsNowhere(i) {
 			continue
 		}

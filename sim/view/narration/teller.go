@@ -10,6 +10,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/jobs"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/limits"
@@ -38,6 +39,9 @@ type teller struct {
 	loops     map[string]time.Duration // since when each pod is in the restart loop in which it is at the end
 	undecided time.Duration            // see Narration.Undecided
 	jobs      []*jobs.Run
+
+	run   *measure.Run     // see measured
+	total *measure.Outcome // see cost
 }
 
 func newTeller(s *story.Story, clients map[int]bool) *teller {
@@ -53,6 +57,22 @@ func newTeller(s *story.Story, clients map[int]bool) *teller {
 		tell()
 	}
 	return t
+}
+
+// measured returns the outages of the run's clients.
+func (t *teller) measured() *measure.Run {
+	if t.run == nil {
+		t.run = measure.Of(t.Rec)
+	}
+	return t.run
+}
+
+// cost returns the outcome of the run, as a trial of a fix would have it.
+func (t *teller) cost() *measure.Outcome {
+	if t.total == nil {
+		t.total = new(t.measured().Outcome(0))
+	}
+	return t.total
 }
 
 // draft is a moment whose sentence can still take further subjects.

@@ -6,12 +6,12 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/trace"
-	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/workloads"
 )
 
-func (a *Answer) startOf(r whatif.Ref) workloads.Start {
+func (a *Answer) startOf(r measure.Ref) workloads.Start {
 	if w := workloads.Of(a.Cluster).Get(workloads.Key{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}); w != nil {
 		return w.Start
 	}

@@ -12,6 +12,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
 	"statefulsim/sim/whatif"
 )
@@ -45,8 +46,8 @@ type Fact struct {
 	Step     int              // with Fails, Blocked and Drained
 	Err      error            // with Fails; nil if the command never began
 	Drain    whatif.Drain     // with Blocked, which has the blockers of one workload, and Drained
-	Workload whatif.Workload  // with all others; only its Ref with Blocked and DataLost
-	Span     whatif.Span      // with Down, NoQuorum and NoPrimary
+	Workload measure.Workload // with all others; only its Ref with Blocked and DataLost
+	Span     measure.Span     // with Down, NoQuorum and NoPrimary
 	Pending  []whatif.Pending // with StaysPending
 	Unready  []whatif.Unready // with Short, and with a Down that lasts
 	Loss     whatif.Loss      // with DataLost
@@ -85,7 +86,7 @@ func (f *Forecast) sort() {
 
 func factsOf(o *whatif.Outcome) (all []Fact) {
 	for _, l := range o.Lost {
-		all = append(all, Fact{Kind: DataLost, Workload: whatif.Workload{Ref: l.Of}, Loss: l})
+		all = append(all, Fact{Kind: DataLost, Workload: measure.Workload{Ref: l.Of}, Loss: l})
 	}
 	for _, failed := range o.Failed {
 		all = append(all, Fact{Kind: Fails, Step: failed.Step, Err: failed.Err})
@@ -134,7 +135,7 @@ func factsOfDrain(d whatif.Drain) (all []Fact) {
 	}
 	for _, b := range d.Blockers {
 		if !slices.ContainsFunc(all, func(f Fact) bool { return f.Workload.Ref == b.Of }) {
-			f := Fact{Kind: Blocked, Step: d.Step, Drain: d, Workload: whatif.Workload{Ref: b.Of}}
+			f := Fact{Kind: Blocked, Step: d.Step, Drain: d, Workload: measure.Workload{Ref: b.Of}}
 			f.Drain.Blockers = record.Only(d.Blockers, func(other whatif.Blocker) bool { return other.Of == b.Of })
 			all = append(all, f)
 		}
@@ -165,7 +166,7 @@ func gapsBehind(gaps []lang.Gap, steps []scenarios.Step, pods map[store.Key]bool
 			continue
 		}
 		if owner := metav1.GetControllerOfNoCopy(pod); owner != nil {
-			needed[owner.Kind], needed[whatif.OwnerOf(pod, rec.Frames[0].Store).Kind] = true, true
+			needed[owner.Kind], needed[measure.OwnerOf(pod, rec.Frames[0].Store).Kind] = true, true
 		}
 		if slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.PersistentVolumeClaim != nil }) {
 			for _, kind := range []string{"PersistentVolumeClaim", "PersistentVolume", "StorageClass", "VolumeAttachment", "CSINode", "CSIDriver"} {

@@ -6,6 +6,7 @@ import (
 
 	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/jsonout"
 	"statefulsim/sim/whatif"
@@ -121,9 +122,9 @@ func (a *Answer) factJSON(f *Fact) factJSON {
 	span := f.Span
 	switch f.Kind {
 	case Blocked, Drained:
-		span = whatif.Span{Since: f.Drain.Since, For: f.Drain.Took, Lasts: f.Kind == Blocked}
+		span = measure.Span{Since: f.Drain.Since, For: f.Drain.Took, Lasts: f.Kind == Blocked}
 	case StaysPending:
-		span = whatif.Span{Since: f.Pending[0].Since, Lasts: true}
+		span = measure.Span{Since: f.Pending[0].Since, Lasts: true}
 	case Short, DataLost:
 		span.Lasts = true
 	}

@@ -11,6 +11,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/internal/loaded"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/workloads"
 )
@@ -29,7 +30,7 @@ func play(ctx context.Context, base *scenarios.Scenario, steps []scenarios.Step,
 			return r, err
 		}
 		r.outcome = whatif.Read(r.Recording)
-		if len(asleep) == 0 || !slices.ContainsFunc(r.outcome.Workloads, func(w whatif.Workload) bool { return w.Stalled > 0 }) {
+		if len(asleep) == 0 || !slices.ContainsFunc(r.outcome.Workloads, func(w measure.Workload) bool { return w.Stalled > 0 }) {
 			break
 		}
 	}

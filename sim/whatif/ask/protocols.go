@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/workloads"
@@ -36,7 +37,7 @@ func (q *Question) needsProtocol(d *workloads.Database) bool {
 
 // reached returns the databases with a protocol whose pods have changed in a run without it, those that were hurt first.
 func reached(all, playing []*workloads.Database, o *whatif.Outcome) []*workloads.Database {
-	touched := map[whatif.Ref]*whatif.Workload{}
+	touched := map[measure.Ref]*measure.Workload{}
 	for i := range o.Workloads {
 		if w := &o.Workloads[i]; w.Touched {
 			touched[w.Ref] = w
@@ -45,7 +46,7 @@ func reached(all, playing []*workloads.Database, o *whatif.Outcome) []*workloads
 	var hurt, others []*workloads.Database
 	for _, d := range record.Only(all, func(d *workloads.Database) bool { return d.Model != "" && !slices.Contains(playing, d) }) {
 		for _, m := range d.Members {
-			w := touched[whatif.Ref{Namespace: m.Namespace, Kind: m.Kind, Name: m.Name}]
+			w := touched[measure.Ref{Namespace: m.Namespace, Kind: m.Kind, Name: m.Name}]
 			if w == nil {
 				continue
 			}

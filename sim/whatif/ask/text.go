@@ -10,6 +10,7 @@ import (
 	"statefulsim/controller/kubectl"
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/inventory"
@@ -80,6 +81,15 @@ func (a *Answer) Text(out io.Writer, width int) error {
 func (a *Answer) facts(p *page, f *Forecast) {
 	for _, gap := range f.Limits.Gaps() {
 		p.marked("OPEN", gap.Cited())
+	}
+	down := whatif.Outages{}
+	for i := range f.Facts {
+		if fact := &f.Facts[i]; fact.Span.Caused() {
+			down.Add(fact.Workload.Ref, fact.Span.Lasts)
+		}
+	}
+	if len(down) > 1 { // the list below is cut short, and may have several lines for each
+		p.prose("", down.String()+".")
 	}
 	for _, kind := range order {
 		facts := record.Only(f.Facts, func(fact Fact) bool { return fact.Kind == kind })
@@ -182,7 +192,7 @@ func some(names []string) string {
 	return words.And(names)
 }
 
-func nameOf(r whatif.Ref) string { return trace.Name(r.Namespace, r.Name) }
+func nameOf(r measure.Ref) string { return trace.Name(r.Namespace, r.Name) }
 
 // sentence returns a fact in words.
 func (a *Answer) sentence(f *Fact) string {
@@ -235,7 +245,7 @@ func (a *Answer) sentence(f *Fact) string {
 	return ends
 }
 
-func during(s whatif.Span) (text string) {
+func during(s measure.Span) (text string) {
 	if s.Since >= time.Second {
 		text = " after " + words.Span(s.Since) + ","
 	}

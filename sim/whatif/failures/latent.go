@@ -10,17 +10,17 @@ import (
 	"statefulsim/controller/scheduler"
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
-	"statefulsim/sim/whatif"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/whatif/harm"
 )
 
 // doubtfulPods returns a restart for each workload with a running pod that may not come back: the scheduler would not place it again, its
 // set has a newer template, or its claim is being deleted. Only the restart decides, since the pod may preempt others.
 func doubtfulPods(view *store.View) (all []Failure) {
-	trial, seen := scheduler.NewTrial(view), map[whatif.Ref]bool{}
+	trial, seen := scheduler.NewTrial(view), map[measure.Ref]bool{}
 	nodes := slices.Collect(store.All[*corev1.Node](view))
 	for pod := range store.All[*corev1.Pod](view) {
-		of := whatif.OwnerOf(pod, view)
+		of := measure.OwnerOf(pod, view)
 		own, there := store.Get[*corev1.Node](view, "", pod.Spec.NodeName)
 		if holdsDeletedClaim(pod, view) {
 			all = append(all, Failure{Restart, pod.Namespace + "/" + pod.Name})
@@ -52,7 +52,7 @@ func holdsDeletedClaim(pod *corev1.Pod, view *store.View) bool {
 	})
 }
 
-func outdated(pod *corev1.Pod, of whatif.Ref, view *store.View) bool {
+func outdated(pod *corev1.Pod, of measure.Ref, view *store.View) bool {
 	set, there := store.Get[*appsv1.StatefulSet](view, of.Namespace, of.Name)
 	return there && of.Kind == "StatefulSet" && set.Status.UpdateRevision != "" &&
 		pod.Labels[appsv1.StatefulSetRevisionLabel] != set.Status.UpdateRevision

@@ -18,6 +18,7 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/internal/kubecmd"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
 	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/limits"
@@ -106,7 +107,7 @@ func (p *Plan) Failed(number int, bug defect.Bug) Row {
 	bug.Item = row.item()
 	row.Bugs, row.unplayed = defect.List{bug}, true
 	if row.Kind == Nothing {
-		row.Cluster = p.cluster(&sim.Recording{}, &whatif.Outcome{})
+		row.Cluster = p.cluster(&sim.Recording{}, &whatif.Outcome{Pods: &measure.Pods{}})
 	}
 	return row
 }
@@ -183,7 +184,7 @@ func (p *Plan) runOnce(ctx context.Context, f Failure, changes []harm.Change, sh
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s %s: %w", f.Kind, f.Target, err)
 	}
-	o := whatif.ReadWith(rec, p.databases)
+	o := whatif.ReadWith(rec, p.databases, 0)
 	for _, failed := range o.Failed {
 		if failed.Step == 0 && f.Kind != Drain { // else it would pass for a failure that does no harm
 			return nil, nil, fmt.Errorf("%s %s could not be played: %v", f.Kind, f.Target, failed.Err)

@@ -8,6 +8,7 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/workloads"
 )
@@ -41,5 +42,5 @@ func (p *Plan) sleepers(f Failure, runs lang.Processes) []string {
 // doubtsShortcuts reports whether an outcome may be due to the shortcuts. A new pod that does not become Ready may be waiting for a pod that
 // sleeps, or for a database that runs without its protocol.
 func doubtsShortcuts(o *whatif.Outcome) bool {
-	return slices.ContainsFunc(o.Workloads, func(w whatif.Workload) bool { return w.Stalled > 0 })
+	return slices.ContainsFunc(o.Workloads, func(w measure.Workload) bool { return w.Stalled > 0 })
 }

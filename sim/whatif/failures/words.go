@@ -7,6 +7,8 @@ import (
 
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
+	"statefulsim/sim/internal/measure"
+	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/harm"
 	"statefulsim/sim/whatif/workloads"
 )
@@ -30,6 +32,22 @@ func (t *Table) stillBroken() []Broken {
 	return slices.DeleteFunc(slices.Clone(t.Cluster.Broken), func(b Broken) bool { return b.Accepted != "" })
 }
 
+// down returns the workloads that have an outage in any failure, unless it is accepted.
+func (t *Table) down() whatif.Outages {
+	down := whatif.Outages{}
+	for _, f := range t.open() {
+		for _, c := range f.Cases {
+			if c.Cause.Kind == harm.OnlyNode { // that finding counts them itself
+				return nil
+			}
+			if c.Effect.Outage() {
+				down.Add(measure.Ref(c.Cause.Of), c.Lasts)
+			}
+		}
+	}
+	return down
+}
+
 // summary is the verdict without its mark.
 func (t *Table) summary() string {
 	var parts []string
@@ -50,6 +68,9 @@ func (t *Table) summary() string {
 	open := len(t.open())
 	if open > 0 {
 		text += "; " + words.Count(open, "cause")
+	}
+	if down := t.down(); len(down) > 0 {
+		text += "; " + down.String()
 	}
 	if n := len(t.stillBroken()); n > 0 {
 		text += "; " + words.Count(n, "thing") + words.Plural(n, " is", " are") + " already broken"

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"statefulsim/controller/words"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/whatif/workloads"
 )
 
@@ -179,6 +180,14 @@ const (
 	Blocks     Effect = "blocks-drain"
 	Short      Effect = "short" // it goes on with fewer pods
 )
+
+// EffectOf returns the effect on a workload that is hurt, by what it lacks.
+func EffectOf(lack measure.Lack) Effect {
+	return [...]Effect{
+		measure.LacksNothing: Short, measure.LacksPods: Down,
+		measure.LacksMajority: NoMajority, measure.LacksPrimary: NoPrimary,
+	}[lack]
+}
 
 // Outage reports whether the workload does not serve.
 func (e Effect) Outage() bool { return e == Down || e == NoMajority || e == NoPrimary }

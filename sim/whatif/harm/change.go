@@ -22,6 +22,7 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/kubecmd"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/workloads"
 )
@@ -147,7 +148,7 @@ func oneBudget(all []*policyv1.PodDisruptionBudget) Change {
 }
 
 // templateOf returns a workload whose controller is simulated, with its template and selector; nil for any other.
-func (f *finder) templateOf(of whatif.Ref) (store.Object, *corev1.PodSpec, *metav1.LabelSelector) {
+func (f *finder) templateOf(of measure.Ref) (store.Object, *corev1.PodSpec, *metav1.LabelSelector) {
 	if set, there := store.Get[*appsv1.StatefulSet](f.before, of.Namespace, of.Name); there && of.Kind == "StatefulSet" {
 		return set, &set.Spec.Template.Spec, set.Spec.Selector
 	}
@@ -158,7 +159,7 @@ func (f *finder) templateOf(of whatif.Ref) (store.Object, *corev1.PodSpec, *meta
 }
 
 // moreReplicas gives a workload a pod that can stand in, or returns why that may harm its data.
-func (f *finder) moreReplicas(w *whatif.Workload) ([]Change, *workloads.Doubt) {
+func (f *finder) moreReplicas(w *measure.Workload) ([]Change, *workloads.Doubt) {
 	obj, _, _ := f.templateOf(w.Ref)
 	if obj == nil {
 		return nil, nil
@@ -170,7 +171,7 @@ func (f *finder) moreReplicas(w *whatif.Workload) ([]Change, *workloads.Doubt) {
 }
 
 // apart spreads the pods of a workload over the values of a node label. there are those that went.
-func (f *finder) apart(w *whatif.Workload, pods, there []*corev1.Pod, key string) []Change {
+func (f *finder) apart(w *measure.Workload, pods, there []*corev1.Pod, key string) []Change {
 	if len(there) > 0 && len(tiedVolumes(there[0], f.before)) > 0 {
 		return f.move(w, pods, there, key)
 	}
@@ -190,7 +191,7 @@ func (f *finder) apart(w *whatif.Workload, pods, there []*corev1.Pod, key string
 }
 
 // honorTaints makes the spread constraints of a workload leave out nodes that are cordoned or down.
-func (f *finder) honorTaints(of whatif.Ref) []Change {
+func (f *finder) honorTaints(of measure.Ref) []Change {
 	obj, spec, _ := f.templateOf(of)
 	if obj == nil {
 		return nil
@@ -216,7 +217,7 @@ func withRules(obj store.Object, rules []corev1.TopologySpreadConstraint) kubecm
 
 // move takes pods with their volumes to other zones or nodes, until the workload can do without any one of these. How the data gets there
 // depends on the storage and the database. The trial ties each volume to its new node, and restarts its pod.
-func (f *finder) move(w *whatif.Workload, pods, there []*corev1.Pod, key string) []Change {
+func (f *finder) move(w *measure.Workload, pods, there []*corev1.Pod, key string) []Change {
 	trial, count, most := scheduler.NewTrial(f.before), map[string]int{}, w.Before.Ready-max(w.Majority, 1)
 	for _, pod := range pods {
 		if node, placed := store.Get[*corev1.Node](f.before, "", pod.Spec.NodeName); placed && serves(pod) {

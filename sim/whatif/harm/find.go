@@ -16,6 +16,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/internal/kubecmd"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/workloads"
 )
@@ -43,10 +44,7 @@ type finder struct {
 // Find returns the harm in the outcome of a run, lost data first. It leaves out what no cluster can avoid: a short failover, and a workload that
 // serves on without the pods that only the lost zone can hold.
 func Find(rec *sim.Recording, o *whatif.Outcome, failure Failure, databases []*workloads.Database) (all []Harm) {
-	f := &finder{Failure: failure, outcome: o, databases: databases, before: rec.Frames[0].Store, end: rec.Frames[len(rec.Frames)-1].Store}
-	for i := 0; len(rec.Steps) > 0 && i < len(rec.Frames) && rec.Frames[i].At < rec.Steps[0].From; i++ {
-		f.before = rec.Frames[i].Store
-	}
+	f := &finder{Failure: failure, outcome: o, databases: databases, before: o.Before, end: o.End}
 	for _, l := range o.Lost {
 		if h := lost(l); !slices.ContainsFunc(all, func(known Harm) bool { return known.Cause.Data == h.Cause.Data }) {
 			all = append(all, h)
@@ -88,7 +86,7 @@ func ofOnlyNode(all []Harm, node string) []Harm {
 func lost(l whatif.Loss) Harm {
 	c := Cause{Kind: VolumeLost, Of: Subject(l.Of), Data: l.String()}
 	switch {
-	case l.Kind == whatif.NotKept:
+	case l.Kind == measure.NotKept:
 		c.Kind, c.Data = DataNotKept, c.Of.String()+" has its data in "+l.Volume+", which does not follow a pod"
 	case l.Terminating:
 		c.Kind = ClaimTerminating
@@ -97,7 +95,7 @@ func lost(l whatif.Loss) Harm {
 }
 
 // of returns the harm to one workload.
-func (f *finder) of(w *whatif.Workload) (all []Harm) {
+func (f *finder) of(w *measure.Workload) (all []Harm) {
 	var blockers []whatif.Blocker
 	for _, d := range f.outcome.Drains {
 		blockers = append(blockers, slices.DeleteFunc(slices.Clone(d.Blockers), func(b whatif.Blocker) bool { return b.Of != w.Ref })...)
@@ -138,7 +136,7 @@ func (f *finder) of(w *whatif.Workload) (all []Harm) {
 
 // missing returns why a workload is short of pods although none waits for a node. An ordered set creates no pod after one that is not Ready
 // (pkg/controller/statefulset/stateful_set_control.go:processReplica).
-func (f *finder) missing(w *whatif.Workload) Harm {
+func (f *finder) missing(w *measure.Workload) Harm {
 	h := Harm{Cause: Cause{Kind: NotBack, Of: Subject(w.Ref)}, Effect: Short, Lasts: true}
 	set, there := store.Get[*appsv1.StatefulSet](f.end, w.Namespace, w.Name)
 	if !there || w.Kind != "StatefulSet" {
@@ -164,18 +162,13 @@ func has(all []Harm, c Cause) bool {
 }
 
 // outageOf returns the worst that has happened to a workload, without a cause.
-func outageOf(w *whatif.Workload) (h Harm, out bool) {
-	var span whatif.Span
-	switch {
-	case w.Down.Caused() && (w.Down.Lasts || !w.NoMajority.Caused() || !w.NoMajority.Lasts):
-		h.Effect, span = Down, w.Down
-	case w.NoMajority.Caused():
-		h.Effect, span = NoMajority, w.NoMajority
-	case w.NoPrimary.Caused() && (w.NoPrimary.Lasts || w.NoPrimary.For > failover):
-		h.Effect, span = NoPrimary, w.NoPrimary
-	default:
+func outageOf(w *measure.Workload) (h Harm, out bool) {
+	lack, span := w.Outage()
+	failsOver := lack == measure.LacksPrimary && !span.Lasts && span.For <= failover
+	if lack == measure.LacksNothing || failsOver {
 		return h, false
 	}
+	h.Effect = EffectOf(lack)
 	if h.Lasts = span.Lasts; !h.Lasts {
 		h.Seconds = int(math.Ceil(span.For.Seconds()))
 	}
@@ -183,7 +176,7 @@ func outageOf(w *whatif.Workload) (h Harm, out bool) {
 }
 
 // exposed gives an outage its cause: why the other pods of the workload were not enough.
-func (f *finder) exposed(w *whatif.Workload, h Harm, pods []*corev1.Pod) Harm {
+func (f *finder) exposed(w *measure.Workload, h Harm, pods []*corev1.Pod) Harm {
 	there := slices.DeleteFunc(slices.Clone(pods), func(p *corev1.Pod) bool { return !serves(p) || !f.gone(p.Spec.NodeName) })
 	c := Cause{Of: Subject(w.Ref), There: len(there), Ready: w.Before.Ready}
 	switch {
@@ -254,7 +247,7 @@ func AllowsNothing(pdb *policyv1.PodDisruptionBudget) bool {
 // PodsOf returns the pods of a workload that have not ended, by name.
 func PodsOf(of Subject, view *store.View) (all []*corev1.Pod) {
 	for pod := range store.In[*corev1.Pod](view, of.Namespace) {
-		if Subject(whatif.OwnerOf(pod, view)) == of && !condition.PodTerminal(pod) {
+		if Subject(measure.OwnerOf(pod, view)) == of && !condition.PodTerminal(pod) {
 			all = append(all, pod)
 		}
 	}
@@ -267,7 +260,7 @@ func serves(pod *corev1.Pod) bool { return condition.PodReady(pod) && pod.Deleti
 func (f *finder) gone(node string) bool { return slices.Contains(f.Nodes, node) }
 
 // stableName returns the name of a pod, or "" if it is drawn anew for each.
-func stableName(of whatif.Ref, pod string) string {
+func stableName(of measure.Ref, pod string) string {
 	if of.Kind == "Deployment" || of.Kind == "ReplicaSet" {
 		return ""
 	}

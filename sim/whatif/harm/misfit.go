@@ -9,11 +9,11 @@ import (
 	"statefulsim/controller/scheduler"
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
-	"statefulsim/sim/whatif"
+	"statefulsim/sim/internal/measure"
 )
 
 // misfits returns the harm of a workload's pods that find no node, once for each cause. waits reports whether there are such pods at all.
-func (f *finder) misfits(w *whatif.Workload) (all []Harm, waits bool) {
+func (f *finder) misfits(w *measure.Workload) (all []Harm, waits bool) {
 	for _, p := range f.outcome.Pending {
 		pod, there := store.Get[*corev1.Pod](f.end, p.Pod.Namespace, p.Pod.Name)
 		name := stableName(p.Of, p.Pod.Name)
@@ -74,7 +74,7 @@ func (f *finder) misfit(pod *corev1.Pod) (c Cause, avoidable bool) {
 		}
 	}
 	// With one pod in each zone by rule, no node in the other zones would do.
-	return c, f.Zone == "" || c.Kind != AntiAffinity || f.spareNodes().helps[whatif.OwnerOf(pod, f.end)]
+	return c, f.Zone == "" || c.Kind != AntiAffinity || f.spareNodes().helps[measure.OwnerOf(pod, f.end)]
 }
 
 func (f *finder) tryOut() *scheduler.Trial {

@@ -15,13 +15,13 @@ import (
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim/whatif"
+	"statefulsim/sim/internal/measure"
 )
 
 // spares are new nodes that hold the pods which fit nowhere.
 type spares struct {
 	joins []lang.JoinNode
-	helps map[whatif.Ref]bool
+	helps map[measure.Ref]bool
 }
 
 // spareNodes finds them for all workloads at once, since these compete for the room.
@@ -29,7 +29,7 @@ func (f *finder) spareNodes() *spares {
 	if f.spares != nil {
 		return f.spares
 	}
-	f.spares = &spares{helps: map[whatif.Ref]bool{}}
+	f.spares = &spares{helps: map[measure.Ref]bool{}}
 	trial, models := scheduler.NewTrial(f.end), f.models()
 	for _, p := range slices.Concat(f.outcome.AlreadyPending, f.outcome.Pending) {
 		pod, there := store.Get[*corev1.Pod](f.end, p.Pod.Namespace, p.Pod.Name)
@@ -98,7 +98,7 @@ func like(model *corev1.Node, name string) *corev1.Node {
 }
 
 // roomForWaiting returns the change that adds nodes, if a pod of the workload would go there.
-func (f *finder) roomForWaiting(of whatif.Ref) []Change {
+func (f *finder) roomForWaiting(of measure.Ref) []Change {
 	s := f.spareNodes()
 	if !s.helps[of] {
 		return nil
@@ -124,7 +124,7 @@ func adding(joins []lang.JoinNode) Change {
 // putDaemons gives a new node of a trial the pods of the DaemonSets on its model.
 func (f *finder) putDaemons(trial *scheduler.Trial, node, model string) (all []*corev1.Pod) {
 	for pod := range store.PodsOn(f.before, model) {
-		if whatif.OwnerOf(pod, f.before).Kind == "DaemonSet" {
+		if measure.OwnerOf(pod, f.before).Kind == "DaemonSet" {
 			daemon := *pod
 			daemon.Name += "-" + node
 			trial.Put(&daemon, node)

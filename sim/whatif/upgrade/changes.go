@@ -17,7 +17,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/kubecmd"
-	"statefulsim/sim/whatif"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/whatif/harm"
 	"statefulsim/sim/whatif/workloads"
 )
@@ -28,7 +28,7 @@ type Change struct {
 	Commands []Command `json:"commands"`
 	Undo     []Command `json:"undo"`
 
-	doubles whatif.Ref // the Deployment that it scales, if it does
+	doubles measure.Ref // the Deployment that it scales, if it does
 }
 
 // mostDoubled is how many single pods get a second one although no budget says that they matter. With more, nobody would type the plan.
@@ -37,7 +37,7 @@ const mostDoubled = 5
 // changes returns what to change first for the nodes that the plan takes.
 func (p *planner) changes() (all []*Change) {
 	loosened, paused := map[*policyv1.PodDisruptionBudget]bool{}, map[*policyv1.PodDisruptionBudget]bool{}
-	singles := slices.DeleteFunc(p.moved(), func(of whatif.Ref) bool { return !p.mayDouble(of) })
+	singles := slices.DeleteFunc(p.moved(), func(of measure.Ref) bool { return !p.mayDouble(of) })
 	for _, of := range p.moved() {
 		doubled := slices.Contains(singles, of) && (len(singles) <= mostDoubled || len(p.budgets[of]) > 0)
 		if doubled {
@@ -76,7 +76,7 @@ func covers(pdb *policyv1.PodDisruptionBudget, pod *corev1.Pod) bool {
 }
 
 // widestWith returns the budget with the most pods among those that share a pod of a workload with one; the first of several.
-func (p *planner) widestWith(pdb *policyv1.PodDisruptionBudget, of whatif.Ref) (widest *policyv1.PodDisruptionBudget) {
+func (p *planner) widestWith(pdb *policyv1.PodDisruptionBudget, of measure.Ref) (widest *policyv1.PodDisruptionBudget) {
 	for _, other := range p.budgets[of] {
 		shares := slices.ContainsFunc(p.pods[of], func(pod *corev1.Pod) bool { return covers(pdb, pod) && covers(other, pod) })
 		if shares && (widest == nil || other.Status.ExpectedPods > widest.Status.ExpectedPods) {
@@ -87,7 +87,7 @@ func (p *planner) widestWith(pdb *policyv1.PodDisruptionBudget, of whatif.Ref) (
 }
 
 // mayDouble reports whether a workload is a single pod that can have a second one beside it, as it has in each of its rolling updates.
-func (p *planner) mayDouble(of whatif.Ref) bool {
+func (p *planner) mayDouble(of measure.Ref) bool {
 	d, there := store.Get[*appsv1.Deployment](p.before, of.Namespace, of.Name)
 	if w := p.workloads[of]; !there || of.Kind != "Deployment" || w.Wants != 1 || w.Before.Ready != 1 || p.single[of] {
 		return false
@@ -104,7 +104,7 @@ func hasClaims(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.PersistentVolumeClaim != nil })
 }
 
-func (p *planner) double(of whatif.Ref) *Change {
+func (p *planner) double(of measure.Ref) *Change {
 	d := kubecmd.Named(store.Deployment, of.Namespace, of.Name)
 	return &Change{Why: nameOf(of) + " has one pod; give it a second, as in its rolling updates", doubles: of,
 		Commands: p.commands(d.Scale(2).Then(d.Wait(patience, readyReplicas(2)))), Undo: p.commands(d.Scale(1))}
@@ -159,7 +159,7 @@ func (p *planner) patch(pdb *policyv1.PodDisruptionBudget, why string, is, was m
 }
 
 // selectorOf returns the selector of a StatefulSet or a Deployment, or else nil.
-func (p *planner) selectorOf(of whatif.Ref) *metav1.LabelSelector {
+func (p *planner) selectorOf(of measure.Ref) *metav1.LabelSelector {
 	if set, there := store.Get[*appsv1.StatefulSet](p.before, of.Namespace, of.Name); there && of.Kind == "StatefulSet" {
 		return set.Spec.Selector
 	}
@@ -170,7 +170,7 @@ func (p *planner) selectorOf(of whatif.Ref) *metav1.LabelSelector {
 }
 
 // guard gives a workload a budget. The copy's kubectl creates budgets only from files, so it gets the same one in that way.
-func (p *planner) guard(of whatif.Ref, selector *metav1.LabelSelector) *Change {
+func (p *planner) guard(of measure.Ref, selector *metav1.LabelSelector) *Change {
 	pdb := &policyv1.PodDisruptionBudget{TypeMeta: metav1.TypeMeta{APIVersion: "policy/v1", Kind: "PodDisruptionBudget"},
 		ObjectMeta: metav1.ObjectMeta{Namespace: of.Namespace, Name: of.Name + "-upgrade"},
 		Spec:       policyv1.PodDisruptionBudgetSpec{Selector: selector, MaxUnavailable: new(intstr.FromInt32(1))}}

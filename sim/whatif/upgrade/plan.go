@@ -17,6 +17,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/internal/kubecmd"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/whatif"
 )
 
@@ -46,14 +47,14 @@ type Left struct {
 // planner improves a plan from what its runs show.
 type planner struct {
 	*rehearsal
-	pods    map[whatif.Ref][]*corev1.Pod // of the workloads that have one in the pool
-	budgets map[whatif.Ref][]*policyv1.PodDisruptionBudget
-	on      map[string]map[whatif.Ref]int // the pods that a drain evicts, by node
+	pods    map[measure.Ref][]*corev1.Pod // of the workloads that have one in the pool
+	budgets map[measure.Ref][]*policyv1.PodDisruptionBudget
+	on      map[string]map[measure.Ref]int // the pods that a drain evicts, by node
 
-	width           int                 // the most nodes in a wave
-	left            map[string]string   // nodes, with why
-	extra           map[string]int      // how many more nodes like each are needed
-	guarded, single map[whatif.Ref]bool // the workloads that get a budget, and those for whose second pod there is no room
+	width           int                  // the most nodes in a wave
+	left            map[string]string    // nodes, with why
+	extra           map[string]int       // how many more nodes like each are needed
+	guarded, single map[measure.Ref]bool // the workloads that get a budget, and those for whose second pod there is no room
 }
 
 const (
@@ -91,16 +92,16 @@ func (r *rehearsal) plan(ctx context.Context) (*Plan, error) {
 }
 
 func (r *rehearsal) planner() *planner {
-	p := &planner{rehearsal: r, pods: map[whatif.Ref][]*corev1.Pod{}, budgets: map[whatif.Ref][]*policyv1.PodDisruptionBudget{},
-		on: map[string]map[whatif.Ref]int{}, width: cmp.Or(r.Wave, (len(r.Pool.Nodes)+2)/3), left: map[string]string{}, extra: map[string]int{},
-		guarded: map[whatif.Ref]bool{}, single: map[whatif.Ref]bool{}}
+	p := &planner{rehearsal: r, pods: map[measure.Ref][]*corev1.Pod{}, budgets: map[measure.Ref][]*policyv1.PodDisruptionBudget{},
+		on: map[string]map[measure.Ref]int{}, width: cmp.Or(r.Wave, (len(r.Pool.Nodes)+2)/3), left: map[string]string{}, extra: map[string]int{},
+		guarded: map[measure.Ref]bool{}, single: map[measure.Ref]bool{}}
 	for _, node := range r.Pool.Nodes {
-		if p.on[node.Name] = map[whatif.Ref]int{}; !condition.NodeReady(node) {
+		if p.on[node.Name] = map[measure.Ref]int{}; !condition.NodeReady(node) {
 			p.left[node.Name] = "it is not Ready, so its pods would never end; repair or delete it"
 		}
 	}
 	for pod := range store.All[*corev1.Pod](r.before) {
-		of := whatif.OwnerOf(pod, r.before)
+		of := measure.OwnerOf(pod, r.before)
 		if condition.PodTerminal(pod) || of.Kind == "DaemonSet" || static(of, r.before) {
 			continue
 		}
@@ -121,9 +122,9 @@ func (r *rehearsal) planner() *planner {
 
 // keeps returns why the plan must not give up a local volume, or "" if it may. No dump shows whether other pods have copies of its data.
 func (p *planner) keeps(v LocalVolume) string {
-	var of whatif.Ref
+	var of measure.Ref
 	if pod := p.userOf(v); pod != nil {
-		of = whatif.OwnerOf(pod, p.before)
+		of = measure.OwnerOf(pod, p.before)
 	}
 	switch {
 	case of.Kind != "StatefulSet" || p.workloads[of].Before.Ready < 2:
@@ -138,7 +139,7 @@ func (p *planner) keeps(v LocalVolume) string {
 
 // refilled reports whether the user has said that a pod gets some data back from the other pods of its set.
 func (p *planner) refilled(l whatif.Loss) bool {
-	return l.Kind == whatif.NotKept && slices.Contains(p.Refills, nameOf(l.Of)) && p.workloads[l.Of].Before.Ready > p.on[l.Node][l.Of]
+	return l.Kind == measure.NotKept && slices.Contains(p.Refills, nameOf(l.Of)) && p.workloads[l.Of].Before.Ready > p.on[l.Node][l.Of]
 }
 
 // spare leaves out the nodes whose drain has lost data, and reports whether there are any.
@@ -157,12 +158,12 @@ func (p *planner) nodes() []*corev1.Node {
 }
 
 // moved returns the workloads with pods on these nodes.
-func (p *planner) moved() []whatif.Ref {
-	all := map[whatif.Ref]int{}
+func (p *planner) moved() []measure.Ref {
+	all := map[measure.Ref]int{}
 	for _, node := range p.nodes() {
 		maps.Copy(all, p.on[node.Name])
 	}
-	return slices.SortedFunc(maps.Keys(all), func(a, b whatif.Ref) int {
+	return slices.SortedFunc(maps.Keys(all), func(a, b measure.Ref) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind))
 	})
 }
@@ -241,7 +242,7 @@ func (p *planner) improve(plan *Plan, run *Result, stuck int, waveAt []int) (imp
 	for _, c := range plan.First {
 		if at += len(c.Commands); stuck >= 0 && stuck < at {
 			p.single[c.doubles] = true
-			return c.doubles != whatif.Ref{}
+			return c.doubles != measure.Ref{}
 		}
 	}
 	avoidable := false
@@ -303,7 +304,7 @@ func (p *planner) giveWay(waves []Wave, run *Result) (improved bool) {
 }
 
 // hint returns the words that point to what may keep a set's pod from coming back, or "".
-func (p *planner) hint(of whatif.Ref) string {
+func (p *planner) hint(of measure.Ref) string {
 	switch set, there := store.Get[*appsv1.StatefulSet](p.before, of.Namespace, of.Name); {
 	case !there || of.Kind != "StatefulSet":
 	case slices.ContainsFunc(p.pods[of], func(pod *corev1.Pod) bool {
@@ -317,7 +318,7 @@ func (p *planner) hint(of whatif.Ref) string {
 }
 
 // origin returns the node from which a workload's pod was last evicted. In place, it may have got there only during the upgrade.
-func (p *planner) origin(waves []Wave, of whatif.Ref) string {
+func (p *planner) origin(waves []Wave, of measure.Ref) string {
 	for _, w := range slices.Backward(waves) {
 		if at := slices.IndexFunc(w.Nodes, func(node string) bool { return p.on[node][of] > 0 }); at >= 0 {
 			return w.Nodes[at]

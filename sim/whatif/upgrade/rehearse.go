@@ -16,6 +16,7 @@ import (
 	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim"
 	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/whatif"
 )
@@ -92,12 +93,12 @@ type rehearsal struct {
 	step      scenarios.ReplaceNodes
 	before    *store.View
 	lost      []LocalVolume
-	workloads map[whatif.Ref]whatif.Workload
+	workloads map[measure.Ref]measure.Workload
 }
 
 // Rehearse plays the provider's upgrade. If that does harm, it makes a plan. The errors are those of Provider.Step and whatif.Play.
 func Rehearse(ctx context.Context, d *lang.Dump, o Options) (*Report, error) {
-	r := &rehearsal{Options: o, dump: d, workloads: map[whatif.Ref]whatif.Workload{}}
+	r := &rehearsal{Options: o, dump: d, workloads: map[measure.Ref]measure.Workload{}}
 	err := r.check()
 	if err != nil {
 		return nil, err
@@ -243,7 +244,7 @@ func (r *rehearsal) playOnce(ctx context.Context, what string, s *script, i int)
 	}
 	o := whatif.Read(rec)
 	o.Lost = slices.DeleteFunc(o.Lost, func(l whatif.Loss) bool { // these are reported, and planned for, whether a run gets to them or not
-		return slices.ContainsFunc(r.lost, func(v LocalVolume) bool { return l.Kind != whatif.NotKept && v.Volume == l.Volume })
+		return slices.ContainsFunc(r.lost, func(v LocalVolume) bool { return l.Kind != measure.NotKept && v.Volume == l.Volume })
 	})
 	return rec, o, nil
 }

@@ -11,6 +11,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/harm"
@@ -59,7 +60,7 @@ type Block struct {
 	Forced  bool         `json:"forced"`       // the pod was then deleted
 	Runs    int          `json:"runs"`
 
-	of whatif.Ref
+	of measure.Ref
 }
 
 // Outage is harm to a workload. Its figures are those of the worst run.
@@ -74,7 +75,7 @@ type Outage struct {
 	Runs     int         `json:"runs"`
 	Because  string      `json:"because,omitempty"` // why no order of the nodes avoids it, if that is so
 
-	of whatif.Workload
+	of measure.Workload
 }
 
 // Pending is a workload of which a pod finds no node in the end.
@@ -83,7 +84,7 @@ type Pending struct {
 	Message string `json:"message"`
 	Runs    int    `json:"runs"`
 
-	of  whatif.Ref
+	of  measure.Ref
 	key store.Key
 }
 
@@ -93,6 +94,17 @@ func (r *Result) uncovered() (all []string) {
 		all = append(all, gap.Cited())
 	}
 	return all
+}
+
+// down returns the workloads that had an outage in any run.
+func (r *Result) down() whatif.Outages {
+	down := whatif.Outages{}
+	for _, o := range r.Outages {
+		if o.Effect.Outage() {
+			down.Add(o.of.Ref, o.Lasts)
+		}
+	}
+	return down
 }
 
 // Harmless reports whether every run got through, and nothing was blocked or hurt.
@@ -122,7 +134,7 @@ func (r *Result) add(rec *sim.Recording, o *whatif.Outcome, forced bool) {
 			r.Lost = append(r.Lost, Loss{l, nameOf(l.Of), 1})
 		}
 	}
-	seen := map[whatif.Ref]bool{}
+	seen := map[measure.Ref]bool{}
 	for _, w := range o.Workloads {
 		// Pods that were Pending or did not start are evicted too. That their successors do no better is not the upgrade's doing.
 		seen[w.Ref], w.Stalled = w.Before.Pending > 0 && w.Short() == 0, 0
@@ -145,7 +157,7 @@ func (r *Result) add(rec *sim.Recording, o *whatif.Outcome, forced bool) {
 
 // addBlocks keeps the first block of each workload.
 func (r *Result) addBlocks(o *whatif.Outcome, forced bool) {
-	seen := map[whatif.Ref]bool{}
+	seen := map[measure.Ref]bool{}
 	for _, d := range o.Drains {
 		for _, b := range d.Blockers {
 			at := slices.IndexFunc(r.Blocks, func(known Block) bool { return known.of == b.Of })
@@ -167,13 +179,11 @@ func (r *Result) addBlocks(o *whatif.Outcome, forced bool) {
 }
 
 // outageOf returns the worst that happened to a workload that was hurt.
-func outageOf(w whatif.Workload) Outage {
-	o := Outage{Workload: nameOf(w.Ref), Kind: w.Kind, Effect: harm.Short, Lasts: true, Had: w.Before.Ready, Has: w.End.Ready, Runs: 1, of: w}
-	for i, span := range []whatif.Span{w.Down, w.NoMajority, w.NoPrimary} {
-		if span.Caused() {
-			o.Effect, o.For, o.Lasts = []harm.Effect{harm.Down, harm.NoMajority, harm.NoPrimary}[i], Seconds(span.For), span.Lasts
-			break
-		}
+func outageOf(w measure.Workload) Outage {
+	lack, span := w.Outage()
+	o := Outage{
+		Workload: nameOf(w.Ref), Kind: w.Kind, Effect: harm.EffectOf(lack), For: Seconds(span.For),
+		Lasts: span.Lasts || lack == measure.LacksNothing, Had: w.Before.Ready, Has: w.End.Ready, Runs: 1, of: w,
 	}
 	switch {
 	case w.Kind == "Pod":
@@ -200,9 +210,9 @@ func (r *Result) addOutage(o Outage) {
 }
 
 // static reports whether a workload is a static pod, which belongs to its node as that of a DaemonSet does.
-func static(of whatif.Ref, view *store.View) bool {
+func static(of measure.Ref, view *store.View) bool {
 	pod, there := store.Get[*corev1.Pod](view, of.Namespace, of.Name)
 	return of.Kind == "Pod" && there && len(pod.OwnerReferences) > 0 && pod.OwnerReferences[0].Kind == "Node"
 }
 
-func nameOf(of whatif.Ref) string { return of.Namespace + "/" + of.Name }
+func nameOf(of measure.Ref) string { return of.Namespace + "/" + of.Name }

@@ -39,6 +39,9 @@ func (r *Report) Text(w io.Writer, width int) error {
 		p.say(verdict, "As far as the dump goes:")
 	}
 	p.say(verdict, "%s's upgrade of %s (%s) %s.", r.provider.Name, r.Pool, words.Count(len(r.Nodes), "node"), r.Upgrade.ending())
+	if down := r.Upgrade.down(); len(down) > 0 {
+		p.say("      ", "%s.", down)
+	}
 	if names := r.leftOut.AtLeast(inventory.Caveat).Summary(); names != "" && r.Passed {
 		p.say("      ", "Not simulated: %s.", names)
 	}

@@ -13,7 +13,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/kubecmd"
-	"statefulsim/sim/whatif"
+	"statefulsim/sim/internal/measure"
 )
 
 // Wave is nodes that can go together.
@@ -33,7 +33,7 @@ func (p *planner) waves() (all []Wave) {
 	for _, node := range p.nodes() {
 		at := slices.IndexFunc(loads, func(l load) bool { return p.fits(node, l, size[zoneOf(node)]) })
 		if at < 0 {
-			at, all, loads = len(all), append(all, Wave{}), append(loads, load{zones: map[string]int{}, pods: map[whatif.Ref]int{}})
+			at, all, loads = len(all), append(all, Wave{}), append(loads, load{zones: map[string]int{}, pods: map[measure.Ref]int{}})
 		}
 		all[at].Nodes = append(all[at].Nodes, node.Name)
 		loads[at].nodes++
@@ -52,7 +52,7 @@ func (p *planner) waves() (all []Wave) {
 type load struct {
 	nodes int
 	zones map[string]int
-	pods  map[whatif.Ref]int
+	pods  map[measure.Ref]int
 }
 
 // fits reports whether a node can join a wave. In place, half of its zone stays, for the pods whose volumes are there.
@@ -69,7 +69,7 @@ func (p *planner) fits(node *corev1.Node, l load, inZone int) bool {
 }
 
 // spares returns how many pods of a workload may be in one wave.
-func (p *planner) spares(of whatif.Ref) int {
+func (p *planner) spares(of measure.Ref) int {
 	w, budgets := p.workloads[of], p.budgets[of]
 	switch {
 	case slices.Contains(p.Refills, nameOf(of)): // never two copies at once
@@ -83,9 +83,9 @@ func (p *planner) spares(of whatif.Ref) int {
 	return 1
 }
 
-func stateless(of whatif.Ref) bool { return of.Kind == "Deployment" || of.Kind == "ReplicaSet" }
+func stateless(of measure.Ref) bool { return of.Kind == "Deployment" || of.Kind == "ReplicaSet" }
 
-func (p *planner) hasBudget(of whatif.Ref) bool { return len(p.budgets[of]) > 0 || p.guarded[of] }
+func (p *planner) hasBudget(of measure.Ref) bool { return len(p.budgets[of]) > 0 || p.guarded[of] }
 
 // complete adds the commands of a wave.
 func (p *planner) complete(w *Wave) {

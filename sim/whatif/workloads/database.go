@@ -105,9 +105,6 @@ func (d *Database) Has(key Key) bool {
 	return slices.ContainsFunc(d.Members, func(m Member) bool { return m.Key == key })
 }
 
-// Quorum returns how many voters have to run, if it needs a majority.
-func (d *Database) Quorum() int { return d.Voters/2 + 1 }
-
 // needs reports whether a member takes no writes without another database, as without its keeper.
 func (d *Database) needs(other *Database) bool {
 	return slices.ContainsFunc(d.Members, func(m Member) bool { return other.Has(Key{"StatefulSet", d.Namespace, m.Process.Needs}) })

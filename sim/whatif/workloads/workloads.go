@@ -12,33 +12,22 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/identity"
 	"statefulsim/controller/kinds"
 	"statefulsim/controller/slim"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/sim/internal/measure"
 )
 
 // Key names a workload: the controller of some pods, or a pod that has none.
 type Key struct{ Kind, Namespace, Name string }
 
-// KeyOf returns the workload of a pod, also of one that a run has created. A ReplicaSet counts as its Deployment or Rollout, whose name it has
-// before the hash of the template (pkg/controller/deployment/sync.go:getNewReplicaSet).
+// KeyOf returns the workload of a pod, also of one that a run has created.
 func KeyOf(pod *corev1.Pod) Key {
-	owner := metav1.GetControllerOfNoCopy(pod)
-	if owner == nil {
-		return Key{"Pod", pod.Namespace, pod.Name}
-	}
-	if owner.Kind == "ReplicaSet" {
-		for _, by := range [][2]string{{"Deployment", appsv1.DefaultDeploymentUniqueLabelKey}, {"Rollout", "rollouts-pod-template-hash"}} {
-			if name, is := strings.CutSuffix(owner.Name, "-"+pod.Labels[by[1]]); is {
-				return Key{by[0], pod.Namespace, name}
-			}
-		}
-	}
-	return Key{owner.Kind, pod.Namespace, owner.Name}
+	owner := measure.ApparentOwner(pod)
+	return Key{owner.Kind, owner.Namespace, owner.Name}
 }
 
 // Workload is some pods with one owner.

@@ -6,8 +6,10 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/sim/internal/cluster"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/internal/world/site"
 )
 
@@ -37,30 +39,14 @@ func (l *Liveness) atStandstill() bool {
 // mayAct reports whether a pod may still be started, restarted or evicted, although none has changed for the given
 // time.
 func mayAct(c *site.Site, quiet time.Duration) bool {
-	starting := func(s corev1.ContainerStatus) bool { return s.Started == nil || !*s.Started }
-	counting := func(c corev1.Container) bool {
-		p := c.LivenessProbe
-		return p != nil && quiet <= time.Duration(p.InitialDelaySeconds)*time.Second+
-			time.Duration(p.FailureThreshold+1)*period(p)
-	}
 	for pod := range store.All[*corev1.Pod](c.Store.View()) {
-		if pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded {
-			continue
-		}
 		m := c.MachineOf[pod.Spec.NodeName]
-		stays := m != nil && m.Down == nil && pod.Status.Phase == corev1.PodRunning && pod.DeletionTimestamp == nil
-		if !stays || slices.ContainsFunc(pod.Status.ContainerStatuses, starting) ||
-			slices.ContainsFunc(pod.Spec.Containers, counting) ||
-			slices.ContainsFunc(pod.Spec.InitContainers, counting) {
+		stays := m != nil && m.Down == nil && measure.Settled(pod, quiet)
+		if !stays && !condition.PodTerminal(pod) {
 			return true
 		}
 	}
 	return false
-}
-
-// period is the longest time between two results of a probe.
-func period(p *corev1.Probe) time.Duration {
-	return time.Duration(max(p.PeriodSeconds, p.TimeoutSeconds)) * time.Second
 }
 
 func hasHalted(c *site.Site) bool {

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/internal/world/variable"
-	"statefulsim/sim/invariants"
 	"statefulsim/sim/record"
 )
 
@@ -96,29 +96,15 @@ func (db *database) measurePause(c *cutover, from, until time.Duration) {
 		if last == 0 {
 			continue
 		}
-		end := cmp.Or(first, until)
-		asked, refused := db.all.attemptsBetween(cl.Number, last, end)
-		if c.Refused += refused; first == 0 && refused > 0 {
+		pause := measure.Pause(db.all.rec, cl.Number, last, cmp.Or(first, until))
+		c.Refused += pause.Failed
+		if first == 0 && pause.Failed > 0 {
 			c.Waiting++
 		}
-		if first > 0 || refused > 0 {
-			c.Paused = max(c.Paused, min(end, cmp.Or(cl.Spec.Until, end))-asked)
+		if first > 0 || pause.Failed > 0 {
+			c.Paused = max(c.Paused, pause.Length())
 		}
 	}
-}
-
-// attemptsBetween returns since when a client has waited after its last success, and how many operations it gave up
-// until the end of that time.
-func (d *Databases) attemptsBetween(client int, last, end time.Duration) (asked time.Duration, refused int) {
-	asked = end
-	for i := range d.rec.Requests {
-		if r := &d.rec.Requests[i]; r.Client == client && last < r.Until && r.From < end {
-			if asked = min(asked, r.From); r.Outcome != invariants.Acknowledged {
-				refused++
-			}
-		}
-	}
-	return max(asked, last), refused
 }
 
 // gap returns when a client first wrote to the set that a cut-over left in charge, and when it last wrote to the old
