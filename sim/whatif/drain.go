@@ -105,10 +105,7 @@ func refusal(pod *corev1.Pod, command cmdline.Drain) Block {
 
 // budgets returns the budgets that select a pod.
 func (r *reader) budgets(pod *corev1.Pod, view *store.View) (all []Budget) {
-	for pdb := range store.In[*policyv1.PodDisruptionBudget](view, pod.Namespace) {
-		if selector, err := metav1.LabelSelectorAsSelector(pdb.Spec.Selector); err != nil || !selector.Matches(labels.Set(pod.Labels)) {
-			continue
-		}
+	for _, pdb := range Covering(view, pod) {
 		b := Budget{Name: pdb.Name, Healthy: int(pdb.Status.CurrentHealthy), Needs: int(pdb.Status.DesiredHealthy)}
 		if old, there := store.Get[*policyv1.PodDisruptionBudget](r.Before, pdb.Namespace, pdb.Name); there {
 			b.AllowedBefore = int(old.Status.DisruptionsAllowed)
@@ -116,4 +113,20 @@ func (r *reader) budgets(pod *corev1.Pod, view *store.View) (all []Budget) {
 		all = append(all, b)
 	}
 	return all
+}
+
+// Covering returns the PDBs that select one of some pods of a namespace.
+func Covering(view *store.View, pods ...*corev1.Pod) (all []*policyv1.PodDisruptionBudget) {
+	for pdb := range store.In[*policyv1.PodDisruptionBudget](view, pods[0].Namespace) {
+		if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return Covers(pdb, pod) }) {
+			all = append(all, pdb)
+		}
+	}
+	return all
+}
+
+// Covers reports whether a PDB selects a pod of its namespace.
+func Covers(pdb *policyv1.PodDisruptionBudget, pod *corev1.Pod) bool {
+	selector, err := metav1.LabelSelectorAsSelector(pdb.Spec.Selector)
+	return err == nil && selector.Matches(labels.Set(pod.Labels))
 }

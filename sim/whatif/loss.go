@@ -10,6 +10,11 @@ import (
 // Loss is data of the dump that a run destroys or leaves behind.
 type Loss measure.StorageLoss
 
+// SameData reports whether two losses are of the same data, whatever became of it.
+func (l Loss) SameData(other Loss) bool {
+	return l.Of == other.Of && l.Pod == other.Pod && l.Volume == other.Volume
+}
+
 // String returns the loss as a sentence without a full stop.
 func (l Loss) String() string {
 	if l.Kind == measure.NotKept {

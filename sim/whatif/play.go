@@ -3,9 +3,7 @@
 package whatif
 
 import (
-	"cmp"
 	"context"
-	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -13,8 +11,8 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
-	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/fix/try"
 	"statefulsim/sim/internal/measure"
 )
 
@@ -24,7 +22,6 @@ const Asked = time.Second
 // Options are the options of Play.
 type Options struct {
 	Seed  uint64
-	Least time.Duration // the run lasts at least this long, for something that nothing in the cluster announces
 	Limit time.Duration // it ends then even if the cluster is not at rest; 0: after two hours
 
 	Asleep []string // see sim.Options
@@ -33,40 +30,23 @@ type Options struct {
 // starting is how long a pod or a new node may take to become Ready.
 const starting = 10 * time.Minute
 
-// Play adds steps to a scenario that begins from a dump, and runs it until the cluster is at rest. A step that fails does not fail the run.
-// The errors are those of sim.Run, and that of ctx.
+// Play is Run for a scenario with some more steps. A step that fails does not fail the run.
 func Play(ctx context.Context, base *scenarios.Scenario, steps []scenarios.Step, o Options) (*sim.Recording, error) {
-	s, rest := *base, measure.Rest{Timers: measure.Timers{Start: starting, EndlessLoops: true}}
-	s.Steps = slices.Concat(base.Steps, steps)
-	last := Asked
-	for i := range s.Steps {
-		s.Steps[i].Optional = true
-		last = max(last, s.Steps[i].At)
-		if _, is := s.Steps[i].Do.(lang.Autoscale); is {
-			rest.NewNode = starting
-		}
-	}
-	s.For = max(s.For, last+time.Minute)
-	rest.Disturb(last)
-	var looked time.Duration
-	until := max(cmp.Or(o.Limit, last+2*time.Hour), o.Least)
-	rec, err := sim.Run(ctx, &s, sim.Options{Seed: o.Seed, Asleep: o.Asleep, Sequel: &sim.Sequel{Until: until,
-		AtRest: func(now time.Duration, views []*store.View, _ bool) bool {
-			if now-looked > pause {
-				rest.Disturb(now)
-			}
-			looked = now
-			rest.Observe(now, views[0])
-			return rest.Reached(now) && now >= o.Least
-		}}})
-	if err == nil && rec.Interrupted {
-		return nil, context.Cause(ctx)
-	}
-	return rec, err
+	return Run(ctx, try.New(base, 0).Then(steps...), o)
 }
 
-// pause is the longest time between two calls of AtRest, unless a step was still to come.
-const pause = 40 * time.Second
+// Run runs a trial that begins from a dump until the cluster is at rest. The errors are those of try.Trial.Run.
+func Run(ctx context.Context, trial *try.Trial, o Options) (*sim.Recording, error) {
+	result, err := trial.Run(ctx, try.Options{
+		Run:    sim.Options{Seed: o.Seed, Asleep: o.Asleep},
+		Timers: measure.Timers{Start: starting, EndlessLoops: true},
+		Limit:  o.Limit,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return result.Rec, nil
+}
 
 // CalmNodes returns the nodes on which nothing happens by itself: they are Ready, and so are all their pods, none of which is going to end.
 func CalmNodes(view *store.View) (calm []string) {

@@ -2,6 +2,7 @@ package failures
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,6 +18,7 @@ import (
 	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim"
 	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/internal/fix/try"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
@@ -150,16 +152,22 @@ func (p *Plan) play(ctx context.Context, number int) (Row, error) {
 			}
 		}
 	}
-	try := func(changes []harm.Change) ([]harm.Harm, error) {
+	again := func(changes []harm.Change) ([]harm.Harm, error) {
 		rec, o, err := p.run(ctx, row.Failure, changes)
+		if errors.Is(err, errEndlessChange) {
+			return row.Harms, nil
+		}
 		if err != nil {
 			return nil, defect.Unexpected(ctx, err)
 		}
 		return p.harms(row.Failure, rec, o), nil
 	}
-	row.Bugs, err = harm.Mend(row.item(), row.Harms, try)
+	row.Bugs, err = harm.Mend(row.item(), row.Harms, again)
 	return row, err
 }
+
+// errEndlessChange says that a failure never began, as when kubectl delete waits for a finalizer.
+var errEndlessChange = errors.New("a change has not ended")
 
 // run plays a failure after some changes.
 func (p *Plan) run(ctx context.Context, f Failure, changes []harm.Change) (*sim.Recording, *whatif.Outcome, error) {
@@ -172,7 +180,9 @@ func (p *Plan) run(ctx context.Context, f Failure, changes []harm.Change) (*sim.
 
 // runOnce is run with or without shortcuts, with which only the nodes and databases run that the failure reaches.
 func (p *Plan) runOnce(ctx context.Context, f Failure, changes []harm.Change, shortcuts bool) (*sim.Recording, *whatif.Outcome, error) {
-	s, before, at := harm.Apply(p.base, changes)
+	trial := try.New(p.base, whatif.Asked)
+	harm.Apply(trial, changes)
+	s, first := trial.Scenario, len(trial.Scenario.Steps)
 	options := whatif.Options{Seed: p.options.Seed}
 	if shortcuts {
 		workloads.Assign(s, p.databases, p.reached(f))
@@ -180,13 +190,16 @@ func (p *Plan) runOnce(ctx context.Context, f Failure, changes []harm.Change, sh
 	} else {
 		workloads.Assign(s, p.databases, nil)
 	}
-	rec, err := whatif.Play(ctx, s, append(p.steps(f, at), before...), options)
+	rec, err := whatif.Run(ctx, trial.Then(p.steps(f)...), options)
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s %s: %w", f.Kind, f.Target, err)
 	}
-	o := whatif.ReadWith(rec, p.databases, 0)
+	if first > 0 && !rec.Steps[first].Began {
+		return nil, nil, errEndlessChange
+	}
+	o := whatif.ReadWith(rec, p.databases, first)
 	for _, failed := range o.Failed {
-		if failed.Step == 0 && f.Kind != Drain { // else it would pass for a failure that does no harm
+		if failed.Step == first && f.Kind != Drain { // else it would pass for a failure that does no harm
 			return nil, nil, fmt.Errorf("%s %s could not be played: %v", f.Kind, f.Target, failed.Err)
 		}
 	}
@@ -218,9 +231,9 @@ func (p *Plan) podsHit(f Failure) map[store.Key]bool {
 	return hit
 }
 
-// steps returns those of a failure that begins at some time.
-func (p *Plan) steps(f Failure, at time.Duration) []scenarios.Step {
-	first := scenarios.Step{Name: string(f.Kind), At: at}
+// steps returns those of a failure. Their times count from its beginning.
+func (p *Plan) steps(f Failure) []scenarios.Step {
+	first := scenarios.Step{Name: string(f.Kind)}
 	switch f.Kind {
 	case Nothing:
 		return nil
@@ -239,7 +252,7 @@ func (p *Plan) steps(f Failure, at time.Duration) []scenarios.Step {
 			target.Kind, target.Text = lang.TargetZone, "zone "+f.Target
 		}
 		first.Do = lang.Crash{Target: target}
-		return []scenarios.Step{first, {Name: "out-of-service", At: at + givenUp, Do: kubecmd.Nodes(p.nodes(f)...).OutOfService().Actions()[0]}}
+		return []scenarios.Step{first, {Name: "out-of-service", At: givenUp, Do: kubecmd.Nodes(p.nodes(f)...).OutOfService().Actions()[0]}}
 	}
 	return []scenarios.Step{first}
 }

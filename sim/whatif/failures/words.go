@@ -240,6 +240,13 @@ func remedyOf(h *harm.Harm) string {
 		return "No fix is known, because a bug in sim ended the trials."
 	case len(r.Changes) == 0:
 		return "No change that was tried helps: " + listed(r.InVain, "; ") + "."
+	case len(r.Destroys) > 0:
+		lost := r.Destroys[0]
+		if more := len(r.Destroys) - 1; more > 0 {
+			lost += " (and " + words.Count(more, "more volume") + ")"
+		}
+		return "The only fix that sim found loses data: " + listed(r.Changes, ", and ") + ". Back up first, because " +
+			lost + "."
 	case len(r.Leaves) == 0:
 		return "Tried: " + listed(r.Changes, ", and ") + ". Then it is not hurt."
 	}

@@ -11,6 +11,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/measure"
+	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/workloads"
 )
 
@@ -204,6 +205,14 @@ type Harm struct {
 	Doubt *workloads.Doubt `json:"doubt,omitempty"` // why more replicas are not among the changes
 
 	Changes []Change `json:"-"` // that may help, the most promising first
+
+	losses []loss // with LosesData
+}
+
+// loss is the data of one pod or volume.
+type loss struct {
+	whatif.Loss
+	early bool // it is gone before the failure begins
 }
 
 // Result says what happens to the workload: "is down for 20 s".

@@ -11,19 +11,18 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/condition"
-	"statefulsim/controller/kinds"
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/scheduler"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
-	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/fix"
+	"statefulsim/sim/internal/fix/try"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/measure"
-	"statefulsim/sim/whatif"
+	"statefulsim/sim/whatif/fixes"
 	"statefulsim/sim/whatif/workloads"
 )
 
@@ -49,10 +48,7 @@ type Change struct {
 	Says     string     `json:"says"`     // "add a node like data-b1 in north-1b"
 	Commands []string   `json:"commands"` // none if kubectl cannot do it
 
-	line  kubecmd.Line
-	joins []lang.JoinNode
-	edit  func([]kinds.Object) []kinds.Object // makes the dump as if it had been done; it may reorder the list, but modifies no object
-	takes time.Duration                       // at most, for each command
+	fix fix.Fix
 }
 
 func (c Change) String() string { return c.Says }
@@ -65,14 +61,14 @@ const (
 	toRollOut = 15 * time.Minute
 )
 
-func typed(kind ChangeKind, says string, line kubecmd.Line, takes time.Duration) Change {
-	return Change{Kind: kind, Says: says, line: line, takes: takes}
+func change(kind ChangeKind, says string, f fix.Fix) Change {
+	return Change{Kind: kind, Says: says, fix: f}
 }
 
 // print fills in the commands for a context. A change that edits the dump needs more than kubectl can do, and has none.
 func (c *Change) print(context string) {
-	if c.edit == nil {
-		c.Commands = c.line.InDefault().In(context).Strings()
+	if c.fix.Edits == nil {
+		c.Commands = c.fix.Shell().InDefault().In(context).Strings()
 	}
 }
 
@@ -86,88 +82,75 @@ func (c *Change) UnmarshalJSON(data []byte) error {
 	return err
 }
 
-// Apply returns a scenario with changes, the steps that make them, and the time at which they have taken effect. New nodes join first, so
-// that new pods can go there; the other changes are made side by side.
-func Apply(base *scenarios.Scenario, changes []Change) (s *scenarios.Scenario, steps []scenarios.Step, done time.Duration) {
-	s, done = new(*base), whatif.Asked
-	begin := whatif.Asked
-	if slices.ContainsFunc(changes, func(c Change) bool { return c.joins != nil }) {
-		begin += toJoin
+// joins returns the nodes that a change adds.
+func (c *Change) joins() (all []lang.JoinNode) {
+	for _, do := range c.fix.Actions() {
+		if join, is := do.(lang.JoinNode); is {
+			all = append(all, join)
+		}
 	}
-	for i, c := range changes {
-		for _, join := range c.joins {
-			if !slices.ContainsFunc(steps, func(s scenarios.Step) bool { return s.Name == join.Name }) {
-				steps = append(steps, scenarios.Step{Name: join.Name, At: whatif.Asked, Do: join})
-			}
-		}
-		if slices.ContainsFunc(changes[:i], func(o Change) bool { return o.Says == c.Says }) {
-			continue
-		}
-		if c.edit != nil {
-			d := *s.From
-			d.Objects = c.edit(slices.Clone(d.Objects))
-			s.BeginFrom(&d)
-		}
-		for n, do := range c.line.Actions() {
-			at := begin + time.Duration(n)*c.takes
-			steps = append(steps, scenarios.Step{Name: fmt.Sprintf("change-%d", len(steps)+1), At: at, Do: do})
-		}
-		done = max(done, begin+time.Duration(len(c.line))*c.takes)
-	}
-	return s, steps, done
+	return all
 }
 
-// loosen lets one of a budget's pods be down. It changes the field that is there, since a budget may not have both.
-func loosen(pdb *policyv1.PodDisruptionBudget, pods int) Change {
-	field, value := "maxUnavailable", 1
-	if pdb.Spec.MinAvailable != nil {
-		field, value = "minAvailable", pods-1
+// Apply adds changes to a trial, each only once. New nodes join first, so that new pods can go there. The other changes
+// are made side by side.
+func Apply(trial *try.Trial, changes []Change) {
+	var nodes, others []fix.Fix
+	seen := map[string]bool{}
+	for _, c := range changes {
+		for _, join := range c.joins() {
+			if !seen[join.Name] {
+				seen[join.Name], nodes = true, append(nodes, fix.ByHand("", join).Settling(toJoin))
+			}
+		}
+		if c.Kind != AddNodes && !seen[c.Says] {
+			seen[c.Says], others = true, append(others, c.fix)
+		}
 	}
-	says := fmt.Sprintf("set %s to %d in the budget %s", field, value, Subject{Namespace: pdb.Namespace, Name: pdb.Name})
-	return typed(LoosenBudget, says, kubecmd.On(pdb).Merge(fmt.Sprintf(`{"spec":{%q:%d}}`, field, value)), toNotice)
+	trial.Apply(nodes...).Apply(others...)
+}
+
+func nameOf(pdb *policyv1.PodDisruptionBudget) Subject {
+	return Subject{Namespace: pdb.Namespace, Name: pdb.Name}
+}
+
+// allowOne is meant to stay, so it counts on all pods being healthy.
+func allowOne(pdb *policyv1.PodDisruptionBudget) Change {
+	l := fixes.Loosen(pdb, pdb.Status.ExpectedPods)
+	says := fmt.Sprintf("set %s to %d in the budget %s", l.Field, l.Value, nameOf(pdb))
+	return change(LoosenBudget, says, l.Settling(toNotice))
 }
 
 func evictUnready(pdb *policyv1.PodDisruptionBudget) Change {
-	says := fmt.Sprintf("let the budget %s release pods that are not Ready", Subject{Namespace: pdb.Namespace, Name: pdb.Name})
-	return typed(EvictUnready, says, kubecmd.On(pdb).Merge(`{"spec":{"unhealthyPodEvictionPolicy":"AlwaysAllow"}}`), toNotice)
+	says := fmt.Sprintf("let the budget %s release pods that are not Ready", nameOf(pdb))
+	return change(EvictUnready, says, fixes.EvictUnready(pdb).Settling(toNotice))
 }
 
 // oneBudget keeps the budget that covers the most pods, so that none of them loses its protection.
 func oneBudget(all []*policyv1.PodDisruptionBudget) Change {
-	kept := slices.MaxFunc(all, func(a, b *policyv1.PodDisruptionBudget) int {
-		return int(a.Status.ExpectedPods - b.Status.ExpectedPods)
-	})
+	kept := fixes.Widest(all)
 	var others []string
 	for _, pdb := range all {
 		if pdb != kept {
 			others = append(others, pdb.Name)
 		}
 	}
-	says := fmt.Sprintf("keep the budget %s and delete %s", Subject{Namespace: kept.Namespace, Name: kept.Name}, words.And(others))
-	return typed(DeleteBudget, says, kubecmd.Named(store.PodDisruptionBudget, kept.Namespace, others...).Delete(), toNotice)
-}
-
-// templateOf returns a workload whose controller is simulated, with its template and selector; nil for any other.
-func (f *finder) templateOf(of measure.Ref) (store.Object, *corev1.PodSpec, *metav1.LabelSelector) {
-	if set, there := store.Get[*appsv1.StatefulSet](f.before, of.Namespace, of.Name); there && of.Kind == "StatefulSet" {
-		return set, &set.Spec.Template.Spec, set.Spec.Selector
-	}
-	if d, there := store.Get[*appsv1.Deployment](f.before, of.Namespace, of.Name); there && of.Kind == "Deployment" {
-		return d, &d.Spec.Template.Spec, d.Spec.Selector
-	}
-	return nil, nil, nil
+	says := fmt.Sprintf("keep the budget %s and delete %s", nameOf(kept), words.And(others))
+	line := kubecmd.Named(store.PodDisruptionBudget, kept.Namespace, others...).Delete()
+	return change(DeleteBudget, says, fix.Typed(line).Settling(toNotice))
 }
 
 // moreReplicas gives a workload a pod that can stand in, or returns why that may harm its data.
 func (f *finder) moreReplicas(w *measure.Workload) ([]Change, *workloads.Doubt) {
-	obj, _, _ := f.templateOf(w.Ref)
-	if obj == nil {
+	owner := fixes.ControllerOf(w.Ref, f.before)
+	if owner == nil {
 		return nil, nil
 	}
-	if doubt := workloads.DoubtAboutScaling(obj, f.databases); doubt != nil {
+	if doubt := workloads.DoubtAboutScaling(owner.Object, f.databases); doubt != nil {
 		return nil, doubt
 	}
-	return []Change{typed(AddReplicas, fmt.Sprintf("scale %s to 2", Subject(w.Ref)), kubecmd.On(obj).Scale(2), toStart)}, nil
+	says := fmt.Sprintf("scale %s to 2", Subject(w.Ref))
+	return []Change{change(AddReplicas, says, owner.SecondReplica().Settling(toStart))}, nil
 }
 
 // apart spreads the pods of a workload over the values of a node label. there are those that went.
@@ -175,28 +158,29 @@ func (f *finder) apart(w *measure.Workload, pods, there []*corev1.Pod, key strin
 	if len(there) > 0 && len(tiedVolumes(there[0], f.before)) > 0 {
 		return f.move(w, pods, there, key)
 	}
-	obj, spec, selector := f.templateOf(w.Ref)
-	if obj == nil {
+	owner := fixes.ControllerOf(w.Ref, f.before)
+	if owner == nil {
 		return nil
 	}
-	rule := corev1.TopologySpreadConstraint{MaxSkew: 1, TopologyKey: key, WhenUnsatisfiable: corev1.DoNotSchedule, LabelSelector: selector,
-		NodeTaintsPolicy: new(corev1.NodeInclusionPolicyHonor)}
+	rule := corev1.TopologySpreadConstraint{MaxSkew: 1, TopologyKey: key, WhenUnsatisfiable: corev1.DoNotSchedule,
+		LabelSelector: owner.Selector, NodeTaintsPolicy: new(corev1.NodeInclusionPolicyHonor)}
 	if w.Kind == "Deployment" {
 		rule.MatchLabelKeys = []string{appsv1.DefaultDeploymentUniqueLabelKey} // the old pods of a rollout must not count
 	}
 	replaced := func(c corev1.TopologySpreadConstraint) bool { return c.TopologyKey == key }
-	rules := slices.DeleteFunc(slices.Clone(spec.TopologySpreadConstraints), replaced)
+	rules := slices.DeleteFunc(slices.Clone(owner.Pod.TopologySpreadConstraints), replaced)
 	over := map[string]string{corev1.LabelTopologyZone: "zones", corev1.LabelHostname: "nodes"}[key]
-	return []Change{typed(SpreadPods, fmt.Sprintf("spread %s over the %s", Subject(w.Ref), over), withRules(obj, append(rules, rule)), toRollOut)}
+	says := fmt.Sprintf("spread %s over the %s", Subject(w.Ref), over)
+	return []Change{change(SpreadPods, says, owner.Spread(append(rules, rule)).Settling(toRollOut))}
 }
 
 // honorTaints makes the spread constraints of a workload leave out nodes that are cordoned or down.
 func (f *finder) honorTaints(of measure.Ref) []Change {
-	obj, spec, _ := f.templateOf(of)
-	if obj == nil {
+	owner := fixes.ControllerOf(of, f.before)
+	if owner == nil {
 		return nil
 	}
-	rules, changed := slices.Clone(spec.TopologySpreadConstraints), false
+	rules, changed := slices.Clone(owner.Pod.TopologySpreadConstraints), false
 	for i, c := range rules {
 		honors := c.NodeTaintsPolicy != nil && *c.NodeTaintsPolicy == corev1.NodeInclusionPolicyHonor
 		if c.WhenUnsatisfiable == corev1.DoNotSchedule && !honors {
@@ -207,12 +191,7 @@ func (f *finder) honorTaints(of measure.Ref) []Change {
 		return nil
 	}
 	says := fmt.Sprintf("set nodeTaintsPolicy: Honor in the spread constraint of %s", Subject(of))
-	return []Change{typed(HonorTaints, says, withRules(obj, rules), toRollOut)}
-}
-
-func withRules(obj store.Object, rules []corev1.TopologySpreadConstraint) kubecmd.Line {
-	list, _ := json.Marshal(rules) // they are plain data
-	return kubecmd.On(obj).Merge(`{"spec":{"template":{"spec":{"topologySpreadConstraints":` + string(list) + `}}}}`)
+	return []Change{change(HonorTaints, says, owner.Spread(rules).Settling(toRollOut))}
 }
 
 // move takes pods with their volumes to other zones or nodes, until the workload can do without any one of these. How the data gets there
@@ -227,7 +206,7 @@ func (f *finder) move(w *measure.Workload, pods, there []*corev1.Pod, key string
 	if most < 1 || most >= len(there) {
 		return nil
 	}
-	change, moved := Change{Kind: MovePods, takes: toStart}, map[string]*corev1.PersistentVolume{}
+	var moves fix.Fix
 	var parts []string
 	for _, pod := range there[most:] {
 		bare := *pod
@@ -247,21 +226,14 @@ func (f *finder) move(w *measure.Workload, pods, there []*corev1.Pod, key string
 		trial.Put(&bare, best.Name)
 		count[best.Labels[key]]++
 		for _, volume := range tiedVolumes(pod, f.before) {
-			moved[volume.Name] = tiedTo(best, volume)
+			moves.Edits = append(moves.Edits, fix.Edit{Object: tiedTo(best, volume)})
 		}
-		parts, change.line = append(parts, pod.Name+" to "+best.Labels[key]), change.line.Then(kubecmd.On(pod).Delete())
+		moves = moves.Then(fix.Typed(kubecmd.On(pod).Delete()).Settling(toStart))
+		parts = append(parts, pod.Name+" to "+best.Labels[key])
 	}
-	change.Says = "move " + strings.TrimPrefix(w.Namespace+"/", "default/") + words.And(parts) +
+	says := "move " + strings.TrimPrefix(w.Namespace+"/", "default/") + words.And(parts) +
 		words.Plural(len(parts), " with its data", ", one by one with their data")
-	change.edit = func(objects []kinds.Object) []kinds.Object {
-		for i, obj := range objects {
-			if volume, is := obj.(*corev1.PersistentVolume); is && moved[volume.Name] != nil {
-				objects[i] = moved[volume.Name]
-			}
-		}
-		return objects
-	}
-	return []Change{change}
+	return []Change{change(MovePods, says, moves)}
 }
 
 // tiedTo returns a volume that only this node can use.

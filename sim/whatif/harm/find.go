@@ -15,9 +15,11 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/sim"
+	"statefulsim/sim/internal/fix"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/whatif"
+	"statefulsim/sim/whatif/fixes"
 	"statefulsim/sim/whatif/workloads"
 )
 
@@ -46,9 +48,12 @@ type finder struct {
 func Find(rec *sim.Recording, o *whatif.Outcome, failure Failure, databases []*workloads.Database) (all []Harm) {
 	f := &finder{Failure: failure, outcome: o, databases: databases, before: o.Before, end: o.End}
 	for _, l := range o.Lost {
-		if h := lost(l); !slices.ContainsFunc(all, func(known Harm) bool { return known.Cause.Data == h.Cause.Data }) {
-			all = append(all, h)
+		h := lost(l)
+		at := slices.IndexFunc(all, func(known Harm) bool { return known.Cause.Data == h.Cause.Data })
+		if at < 0 {
+			at, all = len(all), append(all, h)
 		}
+		all[at].losses = append(all[at].losses, loss{l, slices.ContainsFunc(o.LostEarly, l.SameData)})
 	}
 	for i := range o.Workloads {
 		if w := &o.Workloads[i]; w.Kind != "DaemonSet" {
@@ -152,7 +157,8 @@ func (f *finder) missing(w *measure.Workload) Harm {
 		h.Cause.Kind, h.Cause.Pod = InOrder, before[unready].Name
 	case set.Status.UpdateRevision != set.Status.CurrentRevision && !slices.ContainsFunc(end, proves):
 		h.Cause.Kind = BrokenTemplate
-		h.Changes = []Change{typed(UndoRollout, "undo the rollout of "+h.Cause.Of.String(), kubecmd.On(set).Undo(0), toStart)}
+		undo := fix.Typed(kubecmd.On(set).Undo(0)).Settling(toStart)
+		h.Changes = []Change{change(UndoRollout, "undo the rollout of "+h.Cause.Of.String(), undo)}
 	}
 	return h
 }
@@ -223,9 +229,9 @@ func (f *finder) blocked(b whatif.Blocker) Harm {
 		h.Cause.Kind = NoController
 	case len(budgets) > 1:
 		h.Cause.Kind, h.Changes = SeveralBudgets, []Change{oneBudget(budgets)}
-	case len(budgets) == 1 && AllowsNothing(budgets[0]):
+	case len(budgets) == 1 && fixes.AllowsNothing(budgets[0]):
 		h.Cause.Kind, h.Cause.Needs = BudgetNever, b.Budgets[0].Needs
-		h.Changes = []Change{loosen(budgets[0], int(budgets[0].Status.ExpectedPods))}
+		h.Changes = []Change{allowOne(budgets[0])}
 	case len(budgets) == 1:
 		h.Cause.Kind, h.Cause.Needs, h.Cause.Ready = BudgetSpent, b.Budgets[0].Needs, b.Budgets[0].Healthy
 		if pod, there := store.Get[*corev1.Pod](f.end, b.Pod.Namespace, b.Pod.Name); there && !condition.PodReady(pod) {
@@ -237,11 +243,6 @@ func (f *finder) blocked(b whatif.Blocker) Harm {
 		h.Cause.Pod = stableName(b.Of, b.Pod.Name)
 	}
 	return h
-}
-
-// AllowsNothing reports whether a budget refuses every eviction even if all its pods are healthy.
-func AllowsNothing(pdb *policyv1.PodDisruptionBudget) bool {
-	return pdb.Status.ExpectedPods > 0 && pdb.Status.DesiredHealthy >= pdb.Status.ExpectedPods
 }
 
 // PodsOf returns the pods of a workload that have not ended, by name.

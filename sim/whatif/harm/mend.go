@@ -6,8 +6,11 @@ import (
 	"time"
 
 	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/internal/fix"
+	"statefulsim/sim/internal/fix/try"
 	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
+	"statefulsim/sim/whatif"
 )
 
 // Remedy is what came of the changes that were tried against a cause.
@@ -15,6 +18,10 @@ type Remedy struct {
 	Changes []Change `json:"changes"` // together they remove the cause and lessen the harm; none if no change did
 	Leaves  []Harm   `json:"leaves"`  // what the failure still does to the workload then
 	InVain  []Change `json:"inVain"`  // these did not help
+
+	// Destroys has a sentence for each piece of data that the changes cost. Such changes are offered only if no others
+	// have helped.
+	Destroys []string `json:"destroys,omitempty"`
 
 	Unfinished bool `json:"unfinished,omitempty"` // a bug in sim has ended the trials
 }
@@ -29,7 +36,8 @@ type mending struct {
 	kept, inVain []Change
 	trying       *Change
 	against      Cause
-	best         *Remedy
+	tried        []string // what the changes say
+	remedies     []*Remedy
 }
 
 // Mend tries the changes of the harm of one failure, and sets each Remedy. play repeats the failure after some changes. A bug ends only
@@ -58,7 +66,7 @@ func Mend(failure string, harms []Harm, play func([]Change) ([]Harm, error)) (bu
 			return bugs, err
 		}
 		for _, m := range batch {
-			m.harm.Remedy = cmp.Or(m.harm.Remedy, m.best, &Remedy{Unfinished: true})
+			m.harm.Remedy = cmp.Or(m.harm.Remedy, m.best(), &Remedy{Unfinished: true})
 		}
 	}
 	return bugs, nil
@@ -85,10 +93,10 @@ func search(all []*mending, play func([]Change) ([]Harm, error)) error {
 		}
 	}
 	for _, m := range all {
-		if m.harm.Remedy = m.best; m.best == nil {
+		if m.harm.Remedy = m.best(); m.harm.Remedy == nil {
 			m.harm.Remedy = &Remedy{InVain: slices.Concat(m.kept, m.inVain)}
 		} else {
-			m.best.InVain = m.inVain
+			m.harm.Remedy.InVain = m.inVain
 		}
 	}
 	return nil
@@ -105,9 +113,8 @@ func (m *mending) choose() bool {
 	for _, exposes := range []bool{false, true} {
 		for _, h := range m.left {
 			for _, c := range h.Changes {
-				tried := slices.ContainsFunc(slices.Concat(m.kept, m.inVain), func(o Change) bool { return o.Says == c.Says })
-				if !tried && h.Cause.Kind.Exposes() == exposes && m.concerns(h) {
-					m.trying, m.against = &c, h.Cause
+				if !slices.Contains(m.tried, c.Says) && h.Cause.Kind.Exposes() == exposes && m.concerns(h) {
+					m.trying, m.against, m.tried = &c, h.Cause, append(m.tried, c.Says)
 					return true
 				}
 			}
@@ -132,31 +139,93 @@ func (m *mending) asBad(h Harm) bool {
 	return h.Effect == m.harm.Effect && !has(m.first, h.Cause)
 }
 
-// judge keeps the change if its cause is gone. It becomes part of the remedy only once the workload is better off.
+// judge keeps the change if its cause is gone. It becomes part of a remedy only once the workload is better off.
+// A change that costs data is not kept, so that the search goes on with the harmless ones.
 func (m *mending) judge(after []Harm) {
-	switch {
-	case m.trying == nil:
-	case has(after, m.against):
+	if m.trying == nil {
+		return
+	}
+	if has(after, m.against) {
 		m.inVain = append(m.inVain, *m.trying)
 		m.addMore(after)
-	default:
-		m.kept, m.left = append(m.kept, *m.trying), after
-		helps := !has(after, m.harm.Cause) && !slices.ContainsFunc(after, m.asBad)
-		if helps && (m.best == nil || milder(after, m.best.Leaves)) {
-			m.best = &Remedy{Changes: slices.Clone(m.kept), Leaves: after}
+		return
+	}
+	r := &Remedy{Changes: append(slices.Clone(m.kept), *m.trying), Leaves: after, Destroys: m.destroyed(after)}
+	helps := m.helps(r)
+	if helps {
+		m.remedies = append(m.remedies, r)
+	}
+	if r.Destroys == nil {
+		m.kept, m.left = r.Changes, after
+	} else if !helps {
+		m.inVain = append(m.inVain, *m.trying)
+	}
+}
+
+// destroyed describes the data that the changes have cost: by themselves, or in a failure that kept it without them.
+func (m *mending) destroyed(after []Harm) (all []string) {
+	var anyway []whatif.Loss
+	for _, h := range m.first {
+		for _, l := range h.losses {
+			anyway = append(anyway, l.Loss)
 		}
 	}
+	for _, h := range after {
+		for _, l := range h.losses {
+			if l.early || !slices.ContainsFunc(anyway, l.SameData) {
+				all = append(all, l.String())
+			}
+		}
+	}
+	return all
+}
+
+// helps weighs the harm that a remedy ends against the outages that it brings. The workload's other causes have
+// searches of their own.
+func (m *mending) helps(r *Remedy) bool {
+	if has(r.Leaves, m.harm.Cause) || slices.ContainsFunc(r.Leaves, m.asBad) {
+		return false
+	}
+	without := outcomeOf([]Harm{*m.harm})
+	without.NeedsPerson = true // for the cause, however short its outage is
+	with := outcomeOf(record.Only(r.Leaves, func(h Harm) bool { return h.Effect.Outage() && !has(m.first, h.Cause) }))
+	if r.Destroys != nil {
+		with.Loss.Extent = measure.AllData
+	}
+	verdict := try.Judge(without, with).Verdict
+	return verdict == try.Helps || verdict == try.Destroys
+}
+
+// best returns the remedy that leaves the least harm, among those with the least risk; nil if there is none.
+func (m *mending) best() (best *Remedy) {
+	try.HarmlessFirst(m.remedies, (*Remedy).risk)
+	for _, r := range m.remedies {
+		if best == nil || r.risk() == best.risk() && milder(r.Leaves, best.Leaves) {
+			best = r
+		}
+	}
+	return best
+}
+
+func (r *Remedy) risk() (worst fix.Risk) {
+	if r.Destroys != nil {
+		return fix.Destroys
+	}
+	for _, c := range r.Changes {
+		worst = max(worst, c.fix.Risk())
+	}
+	return worst
 }
 
 // milder reports whether some harm is less than another. Data and service come first: no outage is accepted in order
 // to finish a drain, or to have all pods back.
 func milder(harm, than []Harm) bool {
 	felt := func(h Harm) bool { return h.Effect.Outage() || h.Effect == LosesData }
-	e := measure.Judge(outcomeOf(record.Only(than, felt)), outcomeOf(record.Only(harm, felt)))
+	e := try.Judge(outcomeOf(record.Only(than, felt)), outcomeOf(record.Only(harm, felt))).Effect
 	if e.Better() || e.Worse() {
 		return e.Better()
 	}
-	return measure.Judge(outcomeOf(than), outcomeOf(harm)).Better()
+	return try.Judge(outcomeOf(than), outcomeOf(harm)).Verdict == try.Helps
 }
 
 // outcomeOf sums up the harm to a workload.
@@ -184,7 +253,7 @@ func (m *mending) addMore(after []Harm) {
 		i := slices.IndexFunc(h.Changes, func(c Change) bool { return c.Kind == AddNodes })
 		if i >= 0 && m.trying.Kind == AddNodes && h.Cause.Kind == m.against.Kind {
 			left := &m.left[slices.IndexFunc(m.left, func(l Harm) bool { return l.Cause.Kind == m.against.Kind })]
-			left.Changes = append(slices.Clip(left.Changes), adding(slices.Concat(m.trying.joins, h.Changes[i].joins)))
+			left.Changes = append(slices.Clip(left.Changes), adding(slices.Concat(m.trying.joins(), h.Changes[i].joins())))
 		}
 	}
 }

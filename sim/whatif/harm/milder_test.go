@@ -17,3 +17,15 @@ func TestMilderHarm(t *testing.T) {
 		}
 	}
 }
+
+func TestHarmlessFixIsPreferred(t *testing.T) {
+	harms := []Harm{{Cause: Cause{Kind: Spread}, Effect: Short, Changes: []Change{{Says: "restart"}, {Says: "grow"}}}}
+	_, err := Mend("drain", harms, func(changes []Change) ([]Harm, error) {
+		if changes[0].Says == "restart" {
+			return []Harm{{Cause: Cause{Kind: DataNotKept}, Effect: LosesData, losses: []loss{{early: true}}}}, nil
+		}
+		return nil, nil
+	})
+	assert.NoError(t, err)
+	assert.Equal(t, &Remedy{Changes: []Change{{Says: "grow"}}}, harms[0].Remedy)
+}

@@ -15,6 +15,7 @@ import (
 	"statefulsim/controller/volumebinding/pv"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
+	"statefulsim/sim/internal/fix"
 	"statefulsim/sim/internal/measure"
 )
 
@@ -108,7 +109,9 @@ func (f *finder) roomForWaiting(of measure.Ref) []Change {
 
 func adding(joins []lang.JoinNode) Change {
 	count := map[string]int{}
+	var do []lang.Action
 	for _, j := range joins {
+		do = append(do, j)
 		if j.Zone != "" {
 			j.Like += " in " + j.Zone
 		}
@@ -118,7 +121,7 @@ func adding(joins []lang.JoinNode) Change {
 	for _, model := range slices.Sorted(maps.Keys(count)) {
 		parts = append(parts, words.Plural(count[model], "a node", words.Count(count[model], "node"))+" like "+model)
 	}
-	return Change{Kind: AddNodes, Says: "add " + words.And(parts), joins: joins}
+	return change(AddNodes, "add "+words.And(parts), fix.ByHand("", do...))
 }
 
 // putDaemons gives a new node of a trial the pods of the DaemonSets on its model.

@@ -14,11 +14,11 @@ import (
 	"statefulsim/controller/condition"
 	"statefulsim/controller/store"
 	"statefulsim/controller/volumebinding/pv"
-	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/whatif"
+	"statefulsim/sim/whatif/fixes"
 )
 
 // Plan is an upgrade by hand. Where machines are replaced, new nodes join first and the old ones are cordoned, so each pod moves once.
@@ -70,9 +70,9 @@ func (r *rehearsal) plan(ctx context.Context) (*Plan, error) {
 		if len(plan.Waves) == 0 {
 			return plan, nil
 		}
-		s, waveAt := p.script(plan)
+		trial, waveAt := p.trial(plan)
 		improved := false
-		err := r.play(ctx, fmt.Sprintf("plan %d", round), s, func(rec *sim.Recording, o *whatif.Outcome) bool {
+		err := r.play(ctx, fmt.Sprintf("plan %d", round), trial, func(rec *sim.Recording, o *whatif.Outcome) bool {
 			o.Lost = slices.DeleteFunc(o.Lost, p.refilled)
 			var run Result
 			run.add(rec, o, false)
@@ -110,7 +110,7 @@ func (r *rehearsal) planner() *planner {
 		}
 	}
 	for _, of := range p.moved() {
-		p.budgets[of] = covering(p.pods[of], r.before)
+		p.budgets[of] = whatif.Covering(r.before, p.pods[of]...)
 	}
 	for _, v := range r.lost {
 		if why := p.keeps(v); why != "" {
@@ -204,35 +204,6 @@ func (p *planner) pinned(pod *corev1.Pod) bool {
 	return pod.Spec.NodeSelector[key] != ""
 }
 
-// script returns the steps of a whole plan, and the index of the first step of each wave.
-func (p *planner) script(plan *Plan) (s *script, waveAt []int) {
-	s = &script{}
-	for _, c := range plan.First {
-		s.typed(c.Commands)
-	}
-	var joins []lang.Action
-	for i, like := range plan.NewNodes {
-		joins = append(joins, lang.JoinNode{Name: fmt.Sprintf("%s-new-%d", like, i+1), Like: like})
-	}
-	s.then(0, joins...)
-	s.typed(plan.Cordon)
-	for _, w := range plan.Waves {
-		waveAt = append(waveAt, len(s.steps))
-		if s.typed(w.Commands); p.Provider.inPlace() {
-			s.then(sim.KubeletUpgrade, lang.RestartKubelet{Target: targetOf(w.Nodes)})
-		}
-		s.typed(w.Uncordon)
-		s.typed(plan.Wait)
-	}
-	if !p.Provider.inPlace() {
-		s.then(0, lang.DeleteMachine{Target: targetOf(namesOf(p.nodes()))})
-	}
-	for _, c := range plan.First {
-		s.typed(c.Undo)
-	}
-	return s, waveAt
-}
-
 // improve changes what the next draft is made from, and reports whether it found something. stuck is the first step that failed, or -1.
 func (p *planner) improve(plan *Plan, run *Result, stuck int, waveAt []int) (improved bool) {
 	if p.spare(run) {
@@ -248,7 +219,7 @@ func (p *planner) improve(plan *Plan, run *Result, stuck int, waveAt []int) (imp
 	avoidable := false
 	for _, o := range run.Outages {
 		if of := o.of.Ref; o.Because == "" && !o.Lasts {
-			if avoidable = true; !p.hasBudget(of) && p.selectorOf(of) != nil {
+			if avoidable = true; !p.hasBudget(of) && fixes.ControllerOf(of, p.before) != nil {
 				p.guarded[of], improved = true, true
 			}
 		}

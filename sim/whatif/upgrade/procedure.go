@@ -129,6 +129,6 @@ func (p *page) link(line string) { p.lines = append(p.lines, words.Command(inden
 
 func (p *page) commands(all []Command) {
 	for _, c := range all {
-		p.link(kubecmd.Link(c.line))
+		p.link(kubecmd.Link(c.String()))
 	}
 }

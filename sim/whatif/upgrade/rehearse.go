@@ -16,6 +16,7 @@ import (
 	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim"
 	"statefulsim/sim/engine/defect"
+	"statefulsim/sim/internal/fix/try"
 	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/whatif"
@@ -210,20 +211,10 @@ func (r *rehearsal) localVolumes() (all []LocalVolume) {
 	return all
 }
 
-// byProvider returns the steps of the provider's upgrade after some changes.
-func (r *rehearsal) byProvider(changes []*Change) *script {
-	s := &script{}
-	for _, c := range changes {
-		s.typed(c.Commands)
-	}
-	s.then(0, r.step)
-	return s
-}
-
-// play plays a script with each seed, for as long as played returns true.
-func (r *rehearsal) play(ctx context.Context, what string, s *script, played func(*sim.Recording, *whatif.Outcome) bool) error {
+// play runs a trial with each seed, for as long as played returns true.
+func (r *rehearsal) play(ctx context.Context, what string, t *try.Trial, played func(*sim.Recording, *whatif.Outcome) bool) error {
 	for i := range r.Seeds {
-		rec, o, err := r.playOnce(ctx, what, s, i)
+		rec, o, err := r.playOnce(ctx, what, t, i)
 		if err != nil || !played(rec, o) {
 			return err
 		}
@@ -231,14 +222,14 @@ func (r *rehearsal) play(ctx context.Context, what string, s *script, played fun
 	return nil
 }
 
-// playOnce plays a script with the i-th seed.
-func (r *rehearsal) playOnce(ctx context.Context, what string, s *script, i int) (*sim.Recording, *whatif.Outcome, error) {
+// playOnce runs a trial with the i-th seed.
+func (r *rehearsal) playOnce(ctx context.Context, what string, t *try.Trial, i int) (*sim.Recording, *whatif.Outcome, error) {
 	// Each node, and each spare one, may use up its time; the run ends as soon as the cluster is at rest.
 	limit := time.Duration(len(r.Pool.Nodes)+int(r.step.Spare)+1) * (r.step.Timeout + r.step.Soak + 2*patience)
 	if r.Progress != nil {
 		r.Progress(Run{Of: what, Number: i + 1})
 	}
-	rec, err := whatif.Play(ctx, r.base, s.steps, whatif.Options{Seed: r.Seed + uint64(i), Limit: limit})
+	rec, err := whatif.Run(ctx, t, whatif.Options{Seed: r.Seed + uint64(i), Limit: limit})
 	if err != nil {
 		return nil, nil, err
 	}

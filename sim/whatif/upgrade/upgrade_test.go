@@ -138,9 +138,9 @@ func TestThePlanChangesWhatIsNeededAndUndoesIt(t *testing.T) {
 				}
 			}
 			require.LessOrEqual(t, in, 1, text)
-			typed, err := cmdline.Parse(w.Commands[0].line)
+			typed, err := cmdline.Parse(w.Commands[0].String())
 			require.NoError(t, err)
-			require.Equal(t, typed, w.Commands[0].do.(lang.Kubectl).Do, "what is printed is what was played")
+			require.Equal(t, typed, w.Commands[0].Do, "what is printed is what was played")
 		}
 		require.ElementsMatch(t, r.Nodes, nodes)
 		require.Less(t, len(plan.Waves), len(nodes))
@@ -204,9 +204,8 @@ func TestNewNodesAreLikeTheOldOnes(t *testing.T) {
 	old.Spec.Taints = []corev1.Taint{own, {Key: "ToBeDeletedByClusterAutoscaler", Effect: corev1.TaintEffectNoSchedule}}
 	d.Objects = append(d.Objects, &storagev1.CSINode{ObjectMeta: metav1.ObjectMeta{Name: old.Name, UID: "drivers"},
 		Spec: storagev1.CSINodeSpec{Drivers: []storagev1.CSINodeDriver{{Name: "disk.example.com", NodeID: "i-1"}}}})
-	var s script
-	s.then(0, lang.JoinNode{Name: "new", Like: old.Name})
-	rec, err := whatif.Play(t.Context(), scenarios.From(d, time.Minute), s.steps, whatif.Options{Seed: 1})
+	steps := []scenarios.Step{{At: whatif.Asked, Do: lang.JoinNode{Name: "new", Like: old.Name}}}
+	rec, err := whatif.Play(t.Context(), scenarios.From(d, time.Minute), steps, whatif.Options{Seed: 1})
 	require.NoError(t, err)
 	view := rec.Frames[len(rec.Frames)-1].Store
 	node, _ := store.Get[*corev1.Node](view, "", "new")
