@@ -63,13 +63,16 @@ func whyReader(t trouble, title string) *reader {
 	return &reader{title: title, trouble: &t, write: func(m *model) []string {
 		found, how := m.view.curesOf(t)
 		if len(found) == 0 {
-			return append([]string{t.Fine()}, m.causes()...)
+			return append(folded(t.Fine(), m.layout.area.w-4), m.causes()...)
 		}
 		var text bytes.Buffer
 		if err := why.Text(&text, found, m.layout.area.w-4); err != nil {
 			return []string{err.Error()}
 		}
 		lines := strings.Split(strings.TrimSuffix(text.String(), "\n"), "\n")
+		for _, note := range t.NotSimulated().BesideFindings().Sentences() {
+			lines = append(lines, folded("note: "+note, m.layout.area.w-4)...)
+		}
 		if how != tried && m.o.Try != nil {
 			return append([]string{"… trying the fixes in the background", ""}, lines...)
 		}

@@ -17,6 +17,7 @@ import (
 	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim/engine/fleet"
 	"statefulsim/sim/ui/inputs"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/whatif/capture"
 )
 
@@ -79,7 +80,7 @@ func (f *fromFlags) doubts() []dumpfile.Doubt {
 	if f.dump == nil {
 		return nil
 	}
-	return dumpfile.Unread(f.dump)
+	return inventory.OfUnreadKinds(f.dump).Doubts()
 }
 
 func warnOfGaps(cmd *cobra.Command, d *lang.Dump) {

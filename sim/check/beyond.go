@@ -19,8 +19,10 @@ func (b *baseScenario) mayEnd() bool {
 
 // beyond is what the card says nothing about, so nobody takes its silence for praise.
 func (b *baseScenario) beyond(covered inventory.List) (all []string) {
-	for _, e := range covered.AtLeast(inventory.Note).Without(inventory.Refused, inventory.UnpulledImage) {
-		all = append(all, e.String()) // those two have advice and an assumption
+	// These have advice, an assumption and a question.
+	told := []inventory.Reason{inventory.Refused, inventory.UnpulledImage, inventory.UnreadSettings}
+	for _, e := range covered.AtLeast(inventory.Note).Without(told...) {
+		all = append(all, e.String())
 	}
 	var programs []string
 	for i := range b.Sets {

@@ -13,13 +13,20 @@ func (b *baseScenario) inventory() inventory.List {
 	defer b.Remember()()
 	read := &scenarios.Scenario{Objects: b.Objects, Others: b.Others, Derived: b.derived, Warnings: b.warnings}
 	l := coverage.WithDatabases(inventory.OfScenario(read), &b.Manifests)
+	var checked []inventory.Workload
 	for i := range b.Sets {
+		s := &b.Sets[i]
+		checked = append(checked, inventory.WorkloadOf(s.StatefulSet, b.Objects))
+		if why := b.Unseen(s); why != "" {
+			set := inventory.Object{Kind: "StatefulSet", Namespace: s.Namespace, Name: s.Name}
+			l = append(l, inventory.Entry{Reason: inventory.UnreadSettings, Object: set, Detail: why})
+		}
 		// Sentinels in a StatefulSet of their own take part in the model of the Redis that they watch.
-		if s := &b.Sets[i]; !s.Stores() && b.Watching(s) == nil {
+		if !s.Stores() && b.Watching(s) == nil {
 			l = append(l, inventory.OfPlainSet(b.Server(s), s.Said)...)
 		}
 	}
-	return l
+	return l.For(checked...)
 }
 
 // Inventory says what the drills cover of the manifests.

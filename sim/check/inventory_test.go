@@ -22,7 +22,8 @@ func TestApplicationWithoutVolumeIsIrrelevant(t *testing.T) {
 	for _, image := range []string{"grafana/grafana:11.0.0", "ours:1"} {
 		stateless := strings.NewReplacer("IMAGE", "image: '"+image+"'",
 			"persistentVolumeClaim: {claimName: files}", "emptyDir: {}").Replace(shop)
-		assert.False(t, baseOf(t, memberOf("1", "image: 'redis:7'")+stateless).inventory().IsOpen(), image)
+		covered := baseOf(t, memberOf("1", "image: 'redis:7'")+stateless).inventory()
+		assert.False(t, covered.ForAll().IsOpen(), image)
 	}
 }
 

@@ -31,7 +31,7 @@ type Unsimulated struct {
 	Kind    Outsider
 	Name    string      // the owners' kind, the webhook's configuration, the scheduler, the autoscaler, the version, or the database
 	Instead string      // for OtherVersion: the one that is simulated
-	Misfit  Misfit      // for Protocol
+	Misfit  Misfit      // for Protocol; for PlainServers only the Model that the run left out, if there is one
 	Objects []store.Key // the pods that depend on it, sorted; nil: the whole cluster does
 }
 
@@ -47,6 +47,9 @@ const (
 	NodeAutoscaler  Outsider = "autoscaler" // it adds no nodes, which matters if a pod stays Pending
 	OtherVersion    Outsider = "version"
 	Protocol        Outsider = "protocol" // of a database whose model cannot be brought into the state of the dump; its sets run as plain
+
+	// PlainServers is clustered software that has no model, or whose model the run has left out.
+	PlainServers Outsider = "plain-servers"
 )
 
 // Misfit is how the model of a database differs from a dump.
@@ -136,19 +139,21 @@ func (d Difference) String() string {
 func (u Unsimulated) String() string {
 	switch u.Kind {
 	case OtherController:
-		return fmt.Sprintf("the controller of %s is not simulated: its pods come back as they were (%s)", u.Name, u.pods())
+		return fmt.Sprintf("the controller of %s is not simulated: its pods come back as they were%s", u.Name, u.pods())
 	case SetOperator:
 		return "the operator of " + u.Name + " is not simulated: it may move a primary off a cordoned node, replace pods, or undo changes to its sets"
 	case EvictionWebhook:
-		return fmt.Sprintf("the webhook %s is not called: it may refuse evictions (%s)", u.Name, u.pods())
+		return fmt.Sprintf("the webhook %s is not called: it may refuse evictions%s", u.Name, u.pods())
 	case OtherScheduler:
-		return fmt.Sprintf("the scheduler %s is not simulated: the default scheduler places its pods (%s)", u.Name, u.pods())
+		return fmt.Sprintf("the scheduler %s is not simulated: the default scheduler places its pods%s", u.Name, u.pods())
 	case Protocol:
 		text := fmt.Sprintf("%s is simulated as plain servers, not as %s: %s", u.Name, u.Misfit.Model, u.Misfit.Why)
 		if u.Misfit.Member != "" {
 			text += " (" + u.Misfit.Member + ")"
 		}
 		return text
+	case PlainServers:
+		return "the clustering of " + u.Name + " is not simulated: sim only counts its Ready pods"
 	case NodeAutoscaler:
 		return u.Name + " is not simulated: it may add nodes for Pending pods"
 	}
@@ -156,6 +161,9 @@ func (u Unsimulated) String() string {
 }
 
 func (u Unsimulated) pods() string {
+	if len(u.Objects) == 0 {
+		return ""
+	}
 	var names []string
 	for _, key := range u.Objects[:min(len(u.Objects), mostNamed)] {
 		names = append(names, key.Namespace+"/"+key.Name)
@@ -163,5 +171,5 @@ func (u Unsimulated) pods() string {
 	if more := len(u.Objects) - len(names); more > 0 {
 		names = append(names, words.Thousands(more)+" more")
 	}
-	return strings.Join(names, ", ")
+	return " (" + strings.Join(names, ", ") + ")"
 }

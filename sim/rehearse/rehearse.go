@@ -5,7 +5,6 @@ package rehearse
 import (
 	"cmp"
 	"encoding/json"
-	"slices"
 	"strings"
 	"time"
 
@@ -14,9 +13,8 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts/verdict"
-	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/internal/measure"
-	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/why"
 )
 
@@ -53,7 +51,8 @@ type Report struct {
 	Provided     bool   `json:"provided,omitempty"`     // it passes only if what is assumed or not simulated works
 	Passed       bool   `json:"passed"`                 // it recovered with right data, and met its goals
 
-	container *sim.Event // the error that Failure.Container gives, or nil
+	container *sim.Event     // the error that Failure.Container gives, or nil
+	leftOut   inventory.List // what the whole run does not cover of its manifests
 }
 
 // Phase is a part of a recovery.
@@ -128,12 +127,7 @@ func Judge(rec *sim.Recording) *Report {
 	r.Wrong = wrongData(rec, at)
 	r.judgeGoals(rec.Scenario.Drill)
 	r.explain(rec, at)
-	abandoned := slices.ContainsFunc(jobs.Gaps(rec.Events), jobs.Gap.Abandoned) // the rest of it might have saved the data
-	unproven := r.unproven(rec, at)
-	r.Silent = append(r.Silent, unproven...)
-	r.Undecided = r.Passed && (rests(rec, trace.ReasonUndecided) || len(unproven) > 0 || jobs.RestsOnGap(rec, at)) || abandoned && !r.Inconclusive
-	r.Passed = r.Passed && !r.Undecided
-	r.Provided = r.Passed && (len(r.Silent) > 0 || rests(rec, trace.ReasonAssumed))
+	r.qualify(rec, at)
 	return r
 }
 
@@ -144,12 +138,8 @@ func (r *Report) MustPage() {
 	}
 }
 
-// explain adds what is not simulated, what is assumed, and why data is lost.
+// explain adds what is assumed, and why data is lost.
 func (r *Report) explain(rec *sim.Recording, at time.Duration) {
-	for _, gap := range jobs.Gaps(rec.Events) {
-		r.Silent = append(r.Silent, gap.String())
-		r.Inconclusive = r.Inconclusive || gap.Copies && r.Loss.Everything
-	}
 	r.Trust = assumed(rec, at)
 	if r.Passed {
 		r.Causes = failedBackups(rec, at)

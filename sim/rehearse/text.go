@@ -143,6 +143,9 @@ func (r *Report) Reasons() (all []string) {
 	if len(r.Down) > 0 {
 		all = append(all, "no Ready pod at the end: "+strings.Join(r.Down, ", "))
 	}
+	if r.Passed && len(r.leftOut) > 0 {
+		all = append(all, "not simulated: "+r.leftOut.Summary())
+	}
 	if r.Provided {
 		all = append(all, "this holds only if the assumed and unsimulated parts work: check them")
 	}

@@ -15,7 +15,6 @@ import (
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
-	"statefulsim/sim/trace"
 	"statefulsim/sim/why/internal/pods"
 	"statefulsim/sim/why/internal/stuck"
 )
@@ -138,13 +137,4 @@ func Unmanaged(rec *record.Recording, about *About) (notes []string) {
 		}
 	}
 	return notes
-}
-
-// Outsiders returns what is not simulated, and has a part in some findings.
-func Outsiders(a *record.Agreement, findings []Finding) []record.Unsimulated {
-	about := func(pod store.Key) bool {
-		object := pod.Kind.String() + " " + trace.Name(pod.Namespace, pod.Name)
-		return slices.ContainsFunc(findings, func(f Finding) bool { return f.About(object) })
-	}
-	return a.Affecting(about, slices.ContainsFunc(findings, func(f Finding) bool { return f.Unscheduled.Message != "" }))
 }

@@ -50,6 +50,21 @@ func Missing(d *lang.Dump) []lang.Gap {
 	return slices.DeleteFunc(slices.Clone(d.Gaps), func(g lang.Gap) bool { return !g.Unlisted() && !needed[g.Kind] })
 }
 
+// MissingFor returns those of Missing that can change what becomes of some pods. Its arguments are those of Doubts.
+func MissingFor(d *lang.Dump, about func(*corev1.Pod) bool, irrelevant ...kinds.Kind) []lang.Gap {
+	decides, isAboutAll := decidingKinds(d, about), true
+	for pod := range lang.Dumped[*corev1.Pod](d) {
+		if about != nil && !about(pod) {
+			isAboutAll = false
+		} else if pod.Spec.PriorityClassName != "" {
+			decides[kinds.PriorityClass] = true
+		}
+	}
+	return slices.DeleteFunc(Missing(d), func(g lang.Gap) bool {
+		return slices.Contains(irrelevant, g.Kind) || !isAboutAll && !decides[g.Kind]
+	})
+}
+
 // Warnings says what a dump lacks, and how to get it.
 func Warnings(d *lang.Dump) (all source.Problems) {
 	var absent []string

@@ -3,7 +3,9 @@ package against
 import (
 	"fmt"
 	"slices"
+	"strings"
 
+	"statefulsim/sim/record"
 	"statefulsim/sim/view/inventory"
 )
 
@@ -40,11 +42,7 @@ func (c *Comparison) findLostVolumes() {
 		if is == nil {
 			continue
 		}
-		before, after := inventory.Volumes(was.Source()), inventory.Volumes(is.Source())
-		dir := madeEphemeral(before, after)
-		if stillHoldsData := slices.Contains(c.after.outside, is); stillHoldsData && firstLasting(after) == "" {
-			dir = firstLasting(before)
-		}
+		dir := madeEphemeral(inventory.Volumes(was.Source()), inventory.Volumes(is.Source()))
 		if dir == "" {
 			continue
 		}
@@ -62,25 +60,37 @@ func (c *Comparison) findLostVolumes() {
 	}
 }
 
-// madeEphemeral returns the first directory that was on a lasting volume and is now on an ephemeral one, or "".
+// madeEphemeral returns the first directory that was stored on a lasting volume and no longer is, or "".
 func madeEphemeral(before, after []inventory.Volume) string {
-	for _, is := range after {
-		for _, dir := range is.Paths {
-			lasted := func(was inventory.Volume) bool { return was.Lasts && slices.Contains(was.Paths, dir) }
-			if !is.Lasts && slices.ContainsFunc(before, lasted) {
-				return dir
-			}
+	var stored []string
+	for _, v := range record.Only(before, inventory.Volume.Stores) {
+		stored = append(stored, v.Paths...)
+	}
+	isNew := func(dir string) bool { return !slices.Contains(stored, dir) }
+	mayHaveMoved := slices.ContainsFunc(after, func(v inventory.Volume) bool {
+		return v.Stores() && slices.ContainsFunc(v.Paths, isNew)
+	})
+	for _, dir := range stored {
+		if mount, lasts := mountOf(dir, after); !lasts && (mount == dir || !mayHaveMoved) {
+			return dir
 		}
 	}
 	return ""
 }
 
-// firstLasting returns the first directory on a lasting volume, or "".
-func firstLasting(volumes []inventory.Volume) string {
+// mountOf returns the innermost mount that contains a directory, or "", and whether its volume lasts.
+func mountOf(dir string, volumes []inventory.Volume) (mount string, lasts bool) {
 	for _, v := range volumes {
-		if v.Lasts && v.Paths != nil {
-			return v.Paths[0]
+		for _, at := range v.Paths {
+			if strings.HasPrefix(dir+"/", at+"/") && (len(at) > len(mount) || at == mount && v.Lasts) {
+				mount, lasts = at, v.Lasts
+			}
 		}
 	}
-	return ""
+	return mount, lasts
+}
+
+// storesData reports whether the pods of an object can write to a lasting volume. The object may be nil.
+func (o *object) storesData() bool {
+	return o != nil && slices.ContainsFunc(inventory.Volumes(o.Source()), inventory.Volume.Stores)
 }

@@ -108,8 +108,7 @@ func (c *Comparison) matters(e *edit) bool {
 		return true
 	}
 	// Jobs and agents hold no data of their own, but may write to that of others.
-	writes := o.has("template", nil) &&
-		(o.has("persistentVolumeClaim", nil) || o.has("hostPath", nil) || o.has("nfs", nil))
+	writes := e.before.storesData() || e.after.storesData()
 	return writes || e.below("metadata") || c.after.unused(o) || c.before.unused(o) // a program may ask the API server for it
 }
 

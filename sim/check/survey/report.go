@@ -83,7 +83,8 @@ func (r *Report) Add(w Workload, result Result, command string) {
 		result: result, file: w.File(), harm: b.Harm, hasBug: len(b.Bugs) > 0})
 	r.Bugs.AddFrom(w.ID, b.Bugs)
 	// The scan has listed the sources, and the card reports a refusal.
-	r.Inventory.Add(b.Inventory.AtLeast(inventory.Caveat).Without(inventory.UnreadSource, inventory.Refused)...)
+	leftOut := b.Inventory.AtLeast(inventory.Caveat).Without(inventory.UnreadSource, inventory.Refused)
+	r.Inventory.Add(leftOut.ForAll()...)
 }
 
 // ResultOf returns the result that was added for a workload, or nil.

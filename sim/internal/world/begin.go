@@ -9,6 +9,7 @@ import (
 	"statefulsim/sim/internal/loaded"
 	"statefulsim/sim/internal/world/setup"
 	"statefulsim/sim/record"
+	"statefulsim/sim/whatif/workloads"
 )
 
 // SetUp fills the empty clusters: first the nodes, then the clients, the manifests and the steps.
@@ -53,7 +54,7 @@ func (c *watched) load() {
 			Kind: record.OtherVersion, Name: d.Version, Instead: ours,
 		})
 	}
-	a.Unsimulated = append(slices.Clip(a.Unsimulated), c.Unformed...)
+	a.Unsimulated = slices.Concat(a.Unsimulated, c.Unformed, workloads.PlainClusters(c.Scenario, c.Unformed))
 	c.world.rec.Agreement = a
 	for _, m := range c.Machines {
 		if m.Down != nil { // healing the fault of this name boots it

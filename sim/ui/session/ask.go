@@ -1,9 +1,9 @@
 package session
 
 import (
+	"strings"
 	"time"
 
-	"statefulsim/controller/words"
 	"statefulsim/sim/record"
 	"statefulsim/sim/ui/command"
 	"statefulsim/sim/view/describe"
@@ -83,11 +83,23 @@ func (t Trouble) Among(all []why.Finding) (found []why.Finding) {
 	return found
 }
 
-// Fine returns the sentence for a trouble without findings.
+// NotSimulated returns what the run does not cover of the trouble.
+func (t Trouble) NotSimulated() inventory.List {
+	name := ""
+	if kind := objects[t.About.Kind]; kind != "" {
+		name = kind + " " + t.About.Name
+	}
+	return why.NotSimulated(t.Story.Rec, t.At, name).Until(t.At)
+}
+
+// Fine returns the sentences for a trouble without findings.
 func (t Trouble) Fine() string {
-	doubts := inventory.OfRun(t.Story.Rec).Until(t.At).OfPods()
-	if len(doubts.Gaps()) > 0 || len(doubts) > 0 && t.About.Kind == "" {
-		return doubts.Qualify("Nothing is stuck") + ". " + words.Printable(doubts[0].Sentence())
+	if doubts := t.NotSimulated(); len(doubts) > 0 {
+		statement := "Nothing is stuck"
+		if t.About.Kind != "" {
+			statement = t.About.Kind + " " + t.About.Name + " is not stuck"
+		}
+		return doubts.Qualify(statement) + ". " + strings.Join(doubts.Sentences(), " ")
 	}
 	if t.About.Kind == "" {
 		return "Nothing is stuck."

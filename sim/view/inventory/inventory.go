@@ -1,8 +1,8 @@
 // Package inventory records what a result covers. Each object and source of an input is simulated, irrelevant or not
 // understood. The last is the default. The known gaps of database models and operators are entries too.
 //
-// OfObjects, OfScenario and OfRun make the lists, and a command adds what only it knows, such as a chart that did not
-// render. The Weight of an entry tells every command how prominently to report it.
+// OfObjects, OfScenario, OfRun, OfOutsiders and OfDump make the lists. A command adds what only it knows, such as a
+// chart that did not render. The Weight of an entry tells every command how prominently to report it.
 package inventory
 
 import (
@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"statefulsim/scenarios/source"
+	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/limits"
@@ -33,8 +34,11 @@ type Entry struct {
 	Detail   string // what differs between entries with the same Why
 	Fix      string
 
+	Unrelated bool // it cannot affect the workloads that the result is about: see For
+
 	Gap      *limits.Gap         // with ModelGap and OperatorGap
 	Outsider *record.Unsimulated // if the entry comes from a snapshot
+	Script   *jobs.Gap           // with ScriptGap
 }
 
 // List is the inventory of one result.
@@ -59,7 +63,9 @@ func (l List) AtLeast(w Weight) List {
 }
 
 // IsOpen reports whether an entry rules out PASS and SAME.
-func (l List) IsOpen() bool { return len(l.AtLeast(Open)) > 0 }
+func (l List) IsOpen() bool {
+	return slices.ContainsFunc(l, func(e Entry) bool { return e.Reason.Weight() == Open && !e.Unrelated })
+}
 
 // Has reports whether an entry is about an object.
 func (l List) Has(o Object) bool {

@@ -2,6 +2,7 @@ package inventory
 
 import (
 	"cmp"
+	"path"
 	"slices"
 	"strings"
 
@@ -27,10 +28,12 @@ func reasonOf(n *source.Node) Reason {
 	kind := schema.FromAPIVersionAndKind(n.TextAt("apiVersion"), n.TextAt("kind"))
 	isTest := strings.HasPrefix(n.TextAt("metadata", "annotations", "helm.sh/hook"), "test")
 	isNamed := n.TextAt("metadata", "name") != "" // kubectl applies nothing else
+	// What the agents of a DaemonSet keep on their nodes belongs to those.
+	holdsData := func(v Volume) bool { return v.Stores() && !(v.OnNode && kind.Kind == "DaemonSet") }
 	switch runsPods := controllers.has(kind.Group, kind.Kind); {
 	case isTest || !isNamed:
 		return Supporting
-	case runsPods && slices.ContainsFunc(Volumes(n), func(v Volume) bool { return v.Lasts }):
+	case runsPods && slices.ContainsFunc(Volumes(n), holdsData):
 		return DataOutsideSet
 	case runsPods:
 		return Stateless
@@ -54,12 +57,16 @@ func PodSpec(n *source.Node) *source.Node {
 	return n.Get("spec").Get("template").Get("spec")
 }
 
-// Volume is one that a pod can write to.
+// Volume is one that can have a workload's data.
 type Volume struct {
-	Name  string
-	Paths []string // where containers mount it for writing
-	Lasts bool     // its data outlives the pod
+	Paths    []string // where containers mount it, apart from init containers
+	Lasts    bool     // its data outlives the pod
+	OnNode   bool     // it is a hostPath
+	ReadOnly bool     // for all containers
 }
+
+// Stores reports whether the pod can write data to the volume that outlives the pod.
+func (v Volume) Stores() bool { return v.Lasts && !v.ReadOnly }
 
 // The sources of volumes that end with their pod. Any other source counts as persistent storage.
 // See https://kubernetes.io/docs/concepts/storage/ephemeral-volumes/.
@@ -71,42 +78,45 @@ var (
 // credentialDrivers are the CSI drivers whose inline volumes only bring secrets or certificates.
 var credentialDrivers = []string{"secrets-store.csi.k8s.io", "csi.cert-manager.io", "csi.spiffe.io"}
 
-// Volumes returns the writable volumes of a Pod or a workload.
+// Volumes returns those of a Pod, a workload or a CronJob.
 func Volumes(n *source.Node) (all []Volume) {
-	pod := PodSpec(n)
+	pod := PodSpec(cmp.Or(n.Get("spec").Get("jobTemplate"), n))
 	for _, volume := range pod.Get("volumes").Items() {
-		v, readOnly := Volume{Name: volume.TextAt("name")}, false
-		for _, container := range pod.Get("containers").Items() {
-			for _, mount := range container.Get("volumeMounts").Items() {
-				switch {
-				case mount.TextAt("name") != v.Name:
-				case mount.TextAt("readOnly") == "true":
-					readOnly = true
-				default:
-					v.Paths = append(v.Paths, mount.TextAt("mountPath"))
-				}
-			}
-		}
 		from := "emptyDir" // the default
 		if keys := volume.Without("name").Keys; len(keys) > 0 {
 			from = keys[0].Name
 		}
 		isInjected := slices.Contains(injected, from) ||
 			slices.Contains(credentialDrivers, volume.TextAt("csi", "driver"))
-		if isInjected || volume.TextAt(from, "readOnly") == "true" {
+		if isInjected || isSystemPath(volume.TextAt("hostPath", "path")) {
 			continue
 		}
-		v.Lasts = !slices.Contains(scratch, from)
-		if (v.Paths != nil || !readOnly) && !belongsToNode(n, volume.Get("hostPath")) {
-			all = append(all, v)
+		v := Volume{Lasts: !slices.Contains(scratch, from), OnNode: from == "hostPath"}
+		mounts := mountsOf(volume, pod.Get("containers"))
+		for _, mount := range mounts {
+			v.Paths = append(v.Paths, path.Clean(mount.TextAt("mountPath")))
+		}
+		mounts = append(mounts, mountsOf(volume, pod.Get("initContainers"))...)
+		writes := func(n *source.Node) bool { return n.TextAt("readOnly") != "true" }
+		v.ReadOnly = !writes(volume.Get(from)) || len(mounts) > 0 && !slices.ContainsFunc(mounts, writes)
+		all = append(all, v)
+	}
+	return all
+}
+
+func mountsOf(volume, containers *source.Node) (all []*source.Node) {
+	for _, container := range containers.Items() {
+		for _, mount := range container.Get("volumeMounts").Items() {
+			if mount.TextAt("name") == volume.TextAt("name") {
+				all = append(all, mount)
+			}
 		}
 	}
 	return all
 }
 
-// belongsToNode reports whether a hostPath has the node's own files, which agents use, rather than a workload's data.
-func belongsToNode(workload, hostPath *source.Node) bool {
+// isSystemPath reports whether a hostPath has the node's own files, which agents use, rather than a workload's data.
+func isSystemPath(hostPath string) bool {
 	system := []string{"/dev/", "/etc/", "/proc/", "/run/", "/sys/", "/usr/share/", "/var/log/", "/var/run/"}
-	contains := func(dir string) bool { return strings.HasPrefix(hostPath.TextAt("path")+"/", dir) }
-	return hostPath != nil && (workload.TextAt("kind") == "DaemonSet" || slices.ContainsFunc(system, contains))
+	return slices.ContainsFunc(system, func(dir string) bool { return strings.HasPrefix(hostPath+"/", dir) })
 }

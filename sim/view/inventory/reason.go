@@ -44,6 +44,10 @@ const (
 	OutsideActor
 	Environment
 	UnreadItem
+	IncompleteDump
+	AbsentKind
+	ScriptGap
+	UnreadSettings
 	UnreadSource
 	HarmlessSource
 	UnreadChange
@@ -70,6 +74,7 @@ var reasons = [...]struct {
 	PlainCluster:     {NotUnderstood, Open, asPlainPods},
 	ModelGap:         {NotUnderstood, Open, "the model of the database does not cover it"},
 	OperatorGap:      {NotUnderstood, Open, "the simulated operator does not cover it"},
+	IncompleteDump:   {NotUnderstood, Open, "the cluster has objects that the dump lacks"},
 	UnreadSource:     {NotUnderstood, Open, "it cannot be read or rendered in full"},
 	UnreadChange:     {NotUnderstood, Open, "no drill or rule reads it"},
 	UncomparedDrills: {NotUnderstood, Open, "the drills of the two versions cannot be compared"},
@@ -82,8 +87,11 @@ var reasons = [...]struct {
 	UnreadItem:     {NotUnderstood, Caveat, "this part of the dump cannot be read"},
 	OutsideActor:   {NotUnderstood, Caveat, "it acts on these pods in the real cluster"},
 
-	UnreadFields: {NotUnderstood, Note, "the simulated operator does not read them"},
-	Environment:  {NotUnderstood, Note, "the simulated cluster only approximates it"},
+	UnreadFields:   {NotUnderstood, Note, "the simulated operator does not read them"},
+	AbsentKind:     {NotUnderstood, Note, "the dump has no object of this kind"},
+	ScriptGap:      {NotUnderstood, Note, "sim does not run all of it"},
+	UnreadSettings: {NotUnderstood, Note, "sim cannot read them"},
+	Environment:    {NotUnderstood, Note, "the simulated cluster only approximates it"},
 }
 
 // Status returns the status of the entries with this reason.

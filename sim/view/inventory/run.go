@@ -8,8 +8,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/identity"
+	"statefulsim/controller/slim"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/view/limits"
@@ -29,9 +31,19 @@ func OfRun(rec *record.Recording) List {
 			l = append(l, openSessions(rec.Of(cluster))...)
 		}
 	}
-	l = slices.Concat(l, failedApplies(rec), OfUnreadItems(rec.Scenario.From))
-	if rec.Agreement != nil { // which other outsiders matter depends on the question
-		l = append(l, OfOutsiders(rec.Agreement.Unsimulated).With(PlainCluster)...)
+	l = slices.Concat(l, failedApplies(rec), OfScripts(rec))
+	if d := rec.Scenario.From; d != nil && !slim.Build {
+		// Which other outsiders matter depends on the question.
+		plain := OfOutsiders(rec, Question{Pods: AllPods}).With(PlainCluster, PlainTolerated)
+		l = slices.Concat(l, unreadItems(d), plain, OfUnreadKinds(d))
+	}
+	return l
+}
+
+// OfScripts returns what containers and Velero do in reality, but not in a run.
+func OfScripts(rec *record.Recording) (l List) {
+	for _, gap := range jobs.Gaps(rec.Events) {
+		l = append(l, Entry{Reason: ScriptGap, Name: gap.Of, Because: gap.What, Script: &gap})
 	}
 	return l
 }
@@ -56,32 +68,6 @@ func OfSituations(rec *record.Recording) List {
 func OfGaps(gaps ...limits.Gap) (l List) {
 	for _, gap := range gaps {
 		l = append(l, Entry{Reason: ModelGap, Gap: &gap})
-	}
-	return l
-}
-
-// OfOutsiders returns the entries for what acts in a real cluster, but not in the simulation of its snapshot.
-func OfOutsiders(outsiders []record.Unsimulated) (l List) {
-	for _, u := range outsiders {
-		e := Entry{Reason: OutsideActor, Outsider: &u}
-		switch u.Kind {
-		case record.Protocol:
-			e.Reason = PlainCluster
-		case record.OtherVersion, record.NodeAutoscaler:
-			e.Reason = Environment
-		}
-		l = append(l, e)
-	}
-	return l
-}
-
-// OfUnreadItems returns an entry for each item of a dump that could not be read. The dump may be nil.
-func OfUnreadItems(d *lang.Dump) (l List) {
-	if d == nil {
-		return nil
-	}
-	for _, p := range d.Skipped {
-		l = append(l, Entry{Reason: UnreadItem, Name: "the item at " + p.Pos.String(), Detail: p.What})
 	}
 	return l
 }

@@ -66,16 +66,8 @@ func Unpulled(set *appsv1.StatefulSet) string {
 // OfPlainSet returns an entry if a StatefulSet runs as independent servers although its software forms a cluster.
 // server may be nil. chosen says that the user has asked for independent servers.
 func OfPlainSet(server *profile.Server, chosen bool) List {
-	if server == nil || server.Workload.Replicas < 2 || server.Profile.Traits.Front {
-		return nil
-	}
-	mode := server.Mode().Mode
-	if mode == nil {
-		return nil
-	}
-	shape := profile.ShapeNamed(mode.Shape)
-	isInterchangeable := shape.Stateless && shape.Name != "active-standby"
-	if shape.Each || isInterchangeable || shape.Name == "unjoined" {
+	shape, isClustered := server.Clustered()
+	if !isClustered {
 		return nil
 	}
 	set := Object{"StatefulSet", server.Workload.Namespace, server.Workload.Name}

@@ -29,6 +29,8 @@ func (e Entry) What() string {
 		return "imagePullPolicy: Never in " + name
 	case OpenSessions:
 		return "open sessions of " + name
+	case UnreadSettings:
+		return "some settings of " + name
 	case UnreadFields:
 		return "these fields in the spec of " + name
 	}
@@ -41,6 +43,7 @@ var outsiderPrefixes = map[record.Outsider]string{
 	record.EvictionWebhook: "the webhook ",
 	record.OtherScheduler:  "the scheduler ",
 	record.OtherVersion:    "Kubernetes ",
+	record.PlainServers:    "the clustering of ",
 	record.Protocol:        "the clustering of ",
 }
 
@@ -52,6 +55,8 @@ func (e Entry) String() string {
 	switch {
 	case e.Outsider != nil:
 		return e.Outsider.String()
+	case e.Script != nil:
+		return e.Script.String()
 	case e.Reason == UnreadFields:
 		return e.What() + ": " + e.Detail
 	case e.Detail != "":
@@ -71,6 +76,22 @@ func (e Entry) Sentence() string {
 	return "Not simulated: " + e.String() + "."
 }
 
+// Strings returns each entry as an item of a list.
+func (l List) Strings() (all []string) {
+	for _, e := range l {
+		all = append(all, e.String())
+	}
+	return all
+}
+
+// Sentences returns each entry in full sentences.
+func (l List) Sentences() (all []string) {
+	for _, e := range l {
+		all = append(all, words.Printable(e.Sentence()))
+	}
+	return all
+}
+
 // Names returns the subjects of the entries, each once.
 func (l List) Names() (names []string) {
 	seen := map[string]bool{}
@@ -84,18 +105,25 @@ func (l List) Names() (names []string) {
 
 // Summary names as many entries as fit into the first lines of a result, the weightiest first. It is "" without any.
 func (l List) Summary() string {
-	const most = 3
 	sorted := slices.Clone(l)
 	slices.SortStableFunc(sorted, func(a, b Entry) int { return int(b.Reason.Weight() - a.Reason.Weight()) })
-	names := sorted.Names()
+	return Few(sorted.Names())
+}
+
+// Few lists the first of some names, and counts the rest.
+func Few(names []string) string {
+	const most = 3
 	if more := len(names) - most; more > 1 {
-		names = append(names[:most], words.Thousands(more)+" more")
+		names = append(names[:most:most], words.Thousands(more)+" more")
 	}
 	return words.And(names)
 }
 
 // OfPods returns what may keep real pods stuck while the simulated ones run.
 func (l List) OfPods() List { return l.AtLeast(Caveat).Without(OpenSessions) }
+
+// BesideFindings leaves out the entries that only limit the statement that nothing is stuck.
+func (l List) BesideFindings() List { return l.Without(DataOutsideSet) }
 
 // Qualify limits a statement such as "nothing is stuck" to what was simulated.
 func (l List) Qualify(statement string) string {

@@ -11,9 +11,9 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/internal/format/junit"
-	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/record"
 	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/narration"
 )
 
@@ -88,7 +88,7 @@ func properties(rec *record.Recording, o *narration.Outcome, c Context) *junit.P
 	if c.Runs > 0 {
 		all = append(all, junit.Property{Name: "runs", Value: strconv.Itoa(c.Runs)}, junit.Property{Name: "distinct-traces", Value: strconv.Itoa(c.DistinctTraces)})
 	}
-	for _, g := range jobs.Gaps(rec.Events) {
+	for _, g := range inventory.OfScripts(rec) {
 		all = append(all, junit.Property{Name: "not-simulated", Value: g.String()})
 	}
 	all = slices.DeleteFunc(all, func(p junit.Property) bool { return p.Value == "" })

@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/record"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/narration"
 )
 
@@ -43,7 +43,7 @@ func (s *section) verdict(rec *record.Recording, c Context, o *narration.Outcome
 	s.invariants(rec, "Broken invariants", signs[narration.Fail], rec.Violations)
 	s.line("")
 	s.line(signs[o.Shown], " **", o.Shown, "**", joined(" ", escaped(remark(rec, o)), ""))
-	for _, g := range jobs.Gaps(rec.Events) {
+	for _, g := range inventory.OfScripts(rec) {
 		s.line("")
 		s.line("⚠️ ", escaped(g.String()))
 	}

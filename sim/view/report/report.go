@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/record"
 	"statefulsim/sim/view/inspect"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/narration"
 )
 
@@ -144,14 +144,11 @@ func repeats(c Context) piece {
 
 // gaps writes what is not simulated of containers, and returns how the verdict names them.
 func (p *page) gaps(rec *record.Recording) string {
-	var of []string
-	for _, g := range jobs.Gaps(rec.Events) {
-		p.put(plain("note: " + g.String()))
-		if !slices.Contains(of, g.Of) {
-			of = append(of, g.Of)
-		}
+	scripts := inventory.OfScripts(rec)
+	for _, note := range scripts.Strings() {
+		p.put(plain("note: " + note))
 	}
-	return joined("not fully simulated: ", words.And(of), "")
+	return joined("not fully simulated: ", words.And(scripts.Names()), "")
 }
 
 // joinedBy joins the parts that are not empty.

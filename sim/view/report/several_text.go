@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/record"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/narration"
 )
 
@@ -48,7 +48,7 @@ func (s *Several) Add(rec *record.Recording, c Context) {
 
 // explain keeps what a reader must learn of a run even without its report.
 func (s *Several) explain(rec *record.Recording, row *Row) {
-	for _, g := range jobs.Gaps(rec.Events) {
+	for _, g := range inventory.OfScripts(rec) {
 		if note := g.String(); !slices.Contains(s.notes, note) {
 			s.notes = append(s.notes, note)
 		}

@@ -9,12 +9,9 @@ import (
 	"slices"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-
 	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/record"
 	"statefulsim/sim/view/inventory"
@@ -41,11 +38,9 @@ type Answer struct {
 
 	WithNewNodes *Forecast // if the cluster has an autoscaler and a pod stays Pending
 
-	Agreement   *record.Agreement
-	Unsimulated inventory.List   // the outsiders that the answer depends on
-	Gaps        []lang.Gap       // likewise
-	Doubts      []dumpfile.Doubt // likewise; with any, the answer is not that all is well
-	Scrubbed    []string         // the workloads that get a new template, while a snapshot has left out parts of the old one
+	Agreement *record.Agreement
+	Inventory inventory.List // what the answer depends on, and the dump or the simulation lacks
+	Scrubbed  []string       // the workloads that get a new template, while a snapshot has left out parts of the old one
 }
 
 // Forecast is what happened in some runs of one question.
@@ -90,18 +85,14 @@ func Ask(ctx context.Context, q Question) (*Answer, error) {
 		return nil, err
 	}
 	pending := slices.ContainsFunc(a.Facts, func(f Fact) bool { return f.Kind == StaysPending })
-	a.Agreement, a.Gaps = cmp.Or(rec.Agreement, &record.Agreement{}), gapsBehind(dumpfile.Missing(q.Cluster), steps, pods, rec.Recording)
-	var irrelevant []store.Kind
-	if !evicts(steps) {
-		irrelevant = append(irrelevant, store.PodDisruptionBudget)
+	about := inventory.Question{
+		Pods: func(pod store.Key) bool { return pods[pod] }, Changed: a.First.Changed,
+		Pending: pending, Evicts: evicts(steps),
 	}
-	a.Doubts = dumpfile.Doubts(q.Cluster, func(pod *corev1.Pod) bool { return pods[store.KeyOf(pod)] }, irrelevant...)
-	a.Scrubbed = scrubbed(q.Cluster, steps)
-	outsiders := record.Only(a.Agreement.Affecting(func(pod store.Key) bool { return pods[pod] }, pending), func(u record.Unsimulated) bool {
-		return u.Kind != record.EvictionWebhook || evicts(steps)
-	})
-	a.Unsimulated = inventory.OfOutsiders(outsiders)
-	if !slices.ContainsFunc(outsiders, func(u record.Unsimulated) bool { return u.Kind == record.NodeAutoscaler }) {
+	outsiders := inventory.OfOutsiders(rec.Recording, about)
+	a.Inventory = slices.Concat(outsiders, inventory.OfDump(q.Cluster, about))
+	a.Agreement, a.Scrubbed = cmp.Or(rec.Agreement, &record.Agreement{}), scrubbed(q.Cluster, steps)
+	if !slices.ContainsFunc(outsiders, func(e inventory.Entry) bool { return e.Outsider.Kind == record.NodeAutoscaler }) {
 		return a, nil
 	}
 	const never = 24 * time.Hour // it removes no node meanwhile
@@ -173,4 +164,4 @@ func (q *Question) forecast(ctx context.Context, base *scenarios.Scenario, steps
 }
 
 // Passed reports whether the commands do no harm, and the dump has all that this depends on.
-func (a *Answer) Passed() bool { return !a.Hurts && len(a.Doubts) == 0 }
+func (a *Answer) Passed() bool { return !a.Hurts && len(a.Inventory.Doubts()) == 0 }

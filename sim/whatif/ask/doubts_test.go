@@ -23,7 +23,7 @@ func TestAssumedVolumesLeaveTheAnswerOpen(t *testing.T) {
 	_, text := answer(t, d, 1, "drain data-a1")
 	assert.Regexp(t, "OPEN +cannot tell for sure: the dump has no PersistentVolume for data/", text)
 	a, _ := answer(t, d, 1, "drain general-b2")
-	assert.Empty(t, a.Doubts)
+	assert.Empty(t, a.Inventory.Doubts())
 }
 
 func TestARolloutIsPutDownToTheSnapshot(t *testing.T) {

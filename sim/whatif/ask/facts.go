@@ -4,14 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"statefulsim/controller/kubectl/cmdline"
-	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
-	"statefulsim/sim"
 	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/record"
 	"statefulsim/sim/whatif"
@@ -155,25 +150,4 @@ func evicts(steps []scenarios.Step) bool {
 		}
 		return evicts || drains && !drain.DisableEviction
 	})
-}
-
-// gapsBehind returns the gaps that could change what became of some pods.
-func gapsBehind(gaps []lang.Gap, steps []scenarios.Step, pods map[store.Key]bool, rec *sim.Recording) []lang.Gap {
-	needed := map[string]bool{store.Node.String(): true, store.Pod.String(): true, store.PodDisruptionBudget.String(): evicts(steps)}
-	for key := range pods {
-		pod, there := store.Get[*corev1.Pod](rec.Frames[0].Store, key.Namespace, key.Name)
-		if !there {
-			continue
-		}
-		if owner := metav1.GetControllerOfNoCopy(pod); owner != nil {
-			needed[owner.Kind], needed[measure.OwnerOf(pod, rec.Frames[0].Store).Kind] = true, true
-		}
-		if slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.PersistentVolumeClaim != nil }) {
-			for _, kind := range []string{"PersistentVolumeClaim", "PersistentVolume", "StorageClass", "VolumeAttachment", "CSINode", "CSIDriver"} {
-				needed[kind] = true
-			}
-		}
-		needed["PriorityClass"] = needed["PriorityClass"] || pod.Spec.PriorityClassName != ""
-	}
-	return record.Only(gaps, func(g lang.Gap) bool { return needed[g.Kind.String()] })
 }

@@ -8,6 +8,7 @@ import (
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/trace"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/jsonout"
 	"statefulsim/sim/whatif"
 )
@@ -86,15 +87,16 @@ type (
 // JSON writes the answer for machines.
 func (a *Answer) JSON(out io.Writer) error {
 	j := answerJSON{Cluster: a.Cluster.Name, Taken: a.Cluster.Taken, forecastJSON: a.forecastJSON(&a.Forecast), Already: a.already(),
-		MissingKinds: a.gaps(), Agreement: agreementJSON{a.Agreement.Objects, a.Agreement.Agreeing(), a.Agreement.String()}}
-	j.CannotTell, j.Scrubbed, j.Bugs = a.Doubts, a.Scrubbed, a.Bugs
+		MissingKinds: a.Inventory.With(inventory.AbsentKind).Names(),
+		Agreement:    agreementJSON{a.Agreement.Objects, a.Agreement.Agreeing(), a.Agreement.String()}}
+	j.CannotTell, j.Scrubbed, j.Bugs = a.Inventory.Doubts(), a.Scrubbed, a.Bugs
 	for _, c := range a.Commands {
 		j.Commands = append(j.Commands, c.Line)
 	}
 	if a.WithNewNodes != nil {
 		j.WithNewNodes = new(a.forecastJSON(a.WithNewNodes))
 	}
-	for _, e := range a.Unsimulated {
+	for _, e := range a.Inventory.Outsiders() {
 		j.Unsimulated = append(j.Unsimulated, outsiderJSON{string(e.Outsider.Kind), e.Outsider.Name, e.String()})
 	}
 	for _, gap := range a.Limits.Gaps() {

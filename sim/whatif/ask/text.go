@@ -51,16 +51,16 @@ func (a *Answer) Text(out io.Writer, width int) error {
 	if len(a.Bugs) > 0 {
 		p.marked("OPEN", a.Bugs.Summary())
 	}
-	leftOut := slices.Concat(a.Unsimulated, inventory.OfUnreadItems(a.Cluster)).AtLeast(inventory.Caveat)
+	leftOut := a.Inventory.Caveats()
 	if leftOut.IsOpen() {
 		p.marked("OPEN", "not simulated: "+leftOut.Summary())
 	} else if len(leftOut) > 0 && !a.Hurts {
 		p.marked("note", "not simulated: "+leftOut.Summary())
 	}
-	for _, doubt := range a.Doubts {
+	for _, doubt := range a.Inventory.Doubts() {
 		p.marked("OPEN", "cannot tell for sure: "+doubt.String())
 	}
-	if len(a.Doubts) > 0 {
+	if len(a.Inventory.Doubts()) > 0 {
 		p.WriteString("\nAs far as the dump goes:\n")
 	}
 	if a.WithNewNodes != nil {
@@ -79,8 +79,8 @@ func (a *Answer) Text(out io.Writer, width int) error {
 }
 
 func (a *Answer) facts(p *page, f *Forecast) {
-	for _, gap := range f.Limits.Gaps() {
-		p.marked("OPEN", gap.Cited())
+	for _, limit := range f.Limits.Sentences() {
+		p.marked("OPEN", limit)
 	}
 	down := whatif.Outages{}
 	for i := range f.Facts {
@@ -141,23 +141,16 @@ func (a *Answer) notes() (all []string) {
 		all = append(all, fmt.Sprintf("All %d runs agree, whichever of the equal nodes the scheduler drew.", a.Runs))
 	}
 	all = append(all, a.assumptions()...)
-	for _, u := range a.Unsimulated {
+	for _, u := range a.Inventory.Outsiders() {
 		all = append(all, "Note: "+u.String()+".")
 	}
-	if kinds := a.gaps(); len(kinds) > 0 {
+	if kinds := a.Inventory.With(inventory.AbsentKind).Names(); len(kinds) > 0 {
 		all = append(all, "Note: the dump has no "+words.OneOf(kinds)+". If the cluster has some, the answer may differ.")
 	}
 	if a.Agreement.Objects > 0 {
 		all = append(all, "The copy "+a.Agreement.String()+".")
 	}
 	return all
-}
-
-func (a *Answer) gaps() (kinds []string) {
-	for _, g := range a.Gaps {
-		kinds = append(kinds, g.Kind.String())
-	}
-	return kinds
 }
 
 // already returns what was wrong before the question.

@@ -22,3 +22,15 @@ func TestWhatTheModelsDoNotCover(t *testing.T) {
 	assert.Regexp(t, "^OPEN .* not simulated", table.Verdict)
 	assert.Contains(t, strings.Join(strings.Fields(textOf(t, table, false)), " "), `its start script runs "etcdctl member update"`)
 }
+
+func TestClusteredSoftwareWithoutAModelIsNamed(t *testing.T) {
+	broker := strings.Replace(workload("StatefulSet", 3, "1", ""), "app:1", "emqx/emqx:5.8.0", 1)
+	table := tableOf(t, rowsOf(t, dumpOf(t, "a1 a2 a3", "", broker), Options{Seed: 1}), "*=known")
+	assert.Contains(t, table.Verdict, "not simulated: the clustering of app")
+}
+
+func TestHeadlineCountsAllThatGoesDown(t *testing.T) {
+	db := strings.ReplaceAll(workload("StatefulSet", 1, "1", ""), ": app}", ": db}")
+	d := dumpOf(t, "a1", later, workload("Deployment", 1, "1", ""), db)
+	assert.Contains(t, tableOf(t, rowsOf(t, d, Options{Seed: 1})).Verdict, "2 workloads go down, and 1 of them stays down")
+}

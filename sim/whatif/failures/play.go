@@ -21,7 +21,6 @@ import (
 	"statefulsim/sim/internal/fix/try"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/measure"
-	"statefulsim/sim/record"
 	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/limits"
 	"statefulsim/sim/whatif"
@@ -71,6 +70,7 @@ type Cluster struct {
 	Agreement string           `json:"agreement"`
 	Lacks     []string         `json:"lacks"` // the kinds that the dump should have
 	Doubts    []dumpfile.Doubt `json:"cannotTell"`
+	Caveats   []string         `json:"caveats,omitempty"` // as in a Row
 	Broken    []Broken         `json:"broken"`
 	Stranded  []harm.Harm      `json:"stranded,omitempty"`
 }
@@ -136,22 +136,10 @@ func (p *Plan) play(ctx context.Context, number int) (Row, error) {
 		row.Cluster = p.cluster(rec, o)
 		return row, nil
 	}
-	for _, gap := range inventory.OfSituations(rec).Gaps() {
-		row.Limits = append(row.Limits, Limit{gap.Database, gap.Situation, gap.Cited(), row.Failure})
-	}
-	if rec.Agreement != nil {
-		outsiders := rec.Agreement.Affecting(func(pod store.Key) bool { return o.Changed[pod] }, len(o.Pending) > 0)
-		for _, e := range inventory.OfOutsiders(outsiders) {
-			row.Depends = append(row.Depends, unsimulated(*e.Outsider))
-			switch e.Reason.Weight() {
-			case inventory.Open:
-				says := "Not simulated: " + e.What() + "."
-				row.Limits = append(row.Limits, Limit{e.Outsider.Name, limits.Declared, says, row.Failure})
-			case inventory.Caveat:
-				row.Caveats = append(row.Caveats, e.What())
-			}
-		}
-	}
+	row.note(slices.Concat(inventory.OfSituations(rec), inventory.OfOutsiders(rec, inventory.Question{
+		Pods: func(pod store.Key) bool { return o.Changed[pod] }, Changed: o.Changed,
+		Pending: len(o.Pending) > 0, Evicts: row.Kind == Drain,
+	})))
 	again := func(changes []harm.Change) ([]harm.Harm, error) {
 		rec, o, err := p.run(ctx, row.Failure, changes)
 		if errors.Is(err, errEndlessChange) {
@@ -275,10 +263,9 @@ func (p *Plan) cluster(rec *sim.Recording, o *whatif.Outcome) *Cluster {
 	if rec.Agreement != nil {
 		c.Agreement = rec.Agreement.String()
 	}
-	c.Doubts = dumpfile.Doubts(p.base.From, func(*corev1.Pod) bool { return true })
-	for _, gap := range dumpfile.Missing(p.base.From) {
-		c.Lacks = append(c.Lacks, gap.Kind.String())
-	}
+	covered := inventory.OfDump(p.base.From, inventory.Question{Pods: inventory.AllPods, Evicts: true})
+	c.Doubts, c.Lacks = covered.Doubts(), covered.With(inventory.AbsentKind).Names()
+	c.Caveats = covered.Caveats().Names()
 	for _, db := range p.databases {
 		c.Databases = append(c.Databases, fmt.Sprintf("%s (%s)", harm.Subject{Namespace: db.Namespace, Name: db.Name}, db.Software))
 	}
@@ -301,15 +288,21 @@ func (p *Plan) cluster(rec *sim.Recording, o *whatif.Outcome) *Cluster {
 	return c
 }
 
-// unsimulated says what is not simulated without naming pods, so that a table has each sentence once.
-func unsimulated(u record.Unsimulated) string {
-	switch u.Kind {
-	case record.OtherController:
-		return "the controller of " + u.Name + " is not simulated: its pods come back as they were"
-	case record.EvictionWebhook:
-		return "the webhook " + u.Name + " is not called: it may refuse evictions"
-	case record.OtherScheduler:
-		return "the scheduler " + u.Name + " is not simulated: the default scheduler places its pods"
+// note stores the inventory of a failure in the form that files of results have.
+func (r *Row) note(covered inventory.List) {
+	for _, gap := range covered.Gaps() {
+		r.Limits = append(r.Limits, Limit{gap.Database, gap.Situation, gap.Cited(), r.Failure})
 	}
-	return u.String()
+	for _, e := range covered.Outsiders() {
+		general := *e.Outsider
+		general.Objects = nil // so that a table has each sentence once
+		r.Depends = append(r.Depends, general.String())
+		switch e.Reason.Weight() {
+		case inventory.Open:
+			says := "Not simulated: " + e.What() + "."
+			r.Limits = append(r.Limits, Limit{general.Name, limits.Declared, says, r.Failure})
+		case inventory.Caveat:
+			r.Caveats = append(r.Caveats, e.What())
+		}
+	}
 }

@@ -173,7 +173,7 @@ func (t *Table) group(rows []Row, accepted []Acceptance) {
 		t.Failures, t.Depends = append(t.Failures, result), append(t.Depends, row.Depends...)
 		t.caveats = append(t.caveats, row.Caveats...)
 	}
-	t.caveats = slices.Compact(slices.Sorted(slices.Values(t.caveats)))
+	t.caveats = slices.Compact(slices.Sorted(slices.Values(append(t.caveats, t.Cluster.Caveats...))))
 	t.Depends = slices.Compact(slices.Sorted(slices.Values(t.Depends)))
 	for id, all := range cases {
 		slices.SortStableFunc(all, func(a, b Case) int { return a.weight() - b.weight() })

@@ -8,6 +8,7 @@ import (
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/measure"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/harm"
 	"statefulsim/sim/whatif/workloads"
@@ -82,7 +83,7 @@ func (t *Table) summary() string {
 		text += "; " + words.Count(n, "situation") + words.Plural(n, " is", " are") + " not simulated"
 	}
 	if t.Passed && len(t.caveats) > 0 {
-		text += "; not simulated: " + words.And(t.caveats)
+		text += "; not simulated: " + inventory.Few(t.caveats)
 	}
 	if len(t.Bugs) > 0 {
 		text += "; " + t.Bugs.Summary()

@@ -85,7 +85,7 @@ func (r *rehearsal) plan(ctx context.Context) (*Plan, error) {
 			return nil, err
 		}
 		if !improved {
-			plan.Limits = plan.Tried.uncovered()
+			plan.Limits = plan.Tried.limits.Sentences()
 			return plan, p.conclude(ctx, plan)
 		}
 	}

@@ -15,8 +15,8 @@ import (
 // nodes of the pool, are at most so many.
 const mostProtocolNodes = 30
 
-// scenario returns the copy of the cluster, and the databases in the pool that are judged only by their Ready pods.
-func scenario(d *lang.Dump, pool *Pool) (s *scenarios.Scenario, counted []string) {
+// scenario returns the copy of the cluster. The databases beyond that limit are judged only by their Ready pods.
+func scenario(d *lang.Dump, pool *Pool) *scenarios.Scenario {
 	known, names := workloads.Of(d), namesOf(pool.Nodes)
 	all, _ := known.Databases(workloads.Options{}) // only options can be wrong
 	inPool := map[*workloads.Workload]bool{}
@@ -27,15 +27,12 @@ func scenario(d *lang.Dump, pool *Pool) (s *scenarios.Scenario, counted []string
 	}
 	var chosen []*workloads.Database
 	for _, db := range all {
-		switch {
-		case db.Model == "" || !slices.ContainsFunc(db.Members, func(m workloads.Member) bool { return inPool[m.Workload] }):
-		case (len(chosen)+1)*len(names) <= mostProtocolNodes:
+		isHit := slices.ContainsFunc(db.Members, func(m workloads.Member) bool { return inPool[m.Workload] })
+		if isHit && db.Model != "" && (len(chosen)+1)*len(names) <= mostProtocolNodes {
 			chosen = append(chosen, db)
-		default:
-			counted = append(counted, db.Namespace+"/"+db.Name)
 		}
 	}
-	s = scenarios.From(d, time.Minute)
+	s := scenarios.From(d, time.Minute)
 	workloads.Assign(s, all, func(db *workloads.Database) bool { return slices.Contains(chosen, db) })
-	return s, counted
+	return s
 }

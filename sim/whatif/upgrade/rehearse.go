@@ -68,7 +68,7 @@ type Report struct {
 	NotSimulated []string `json:"notSimulated"` // what acts in the cluster and may change the answer
 	Limits       []string `json:"limits"`       // the situations of the upgrade that the models of the databases do not cover
 
-	leftOut inventory.List // the entries behind NotSimulated
+	leftOut inventory.List // the entries behind Doubts and NotSimulated
 
 	Bugs defect.List `json:"bugs,omitempty"` // the items that have no result
 
@@ -107,25 +107,26 @@ func Rehearse(ctx context.Context, d *lang.Dump, o Options) (*Report, error) {
 	r.lost = r.localVolumes()
 	report := &Report{Cluster: d.Name, Pool: o.Pool.Name, Nodes: namesOf(o.Pool.Nodes), Provider: o.Provider.ID, Assumed: o.Provider.Assumed,
 		Sources: o.Provider.Sources, Lost: r.lost, provider: o.Provider, pool: o.Pool, context: d.CommandContext()}
-	report.Doubts = dumpfile.Doubts(d, func(pod *corev1.Pod) bool { return slices.Contains(report.Nodes, pod.Spec.NodeName) })
+	inPool := map[store.Key]bool{}
+	for pod := range lang.Dumped[*corev1.Pod](d) {
+		inPool[store.KeyOf(pod)] = slices.Contains(report.Nodes, pod.Spec.NodeName)
+	}
+	about := inventory.Question{Pods: func(pod store.Key) bool { return inPool[pod] }, Changed: inPool, Evicts: true}
+	report.leftOut = inventory.OfDump(d, about)
+	report.Doubts = report.leftOut.Doubts()
 	s, step := &report.Settings, r.step
 	s.AtATime, s.Extra, s.Blocked = step.Surge+step.Unavailable, step.Surge+step.Spare, step.Blocked
 	s.Timeout, s.Soak, s.Forces = Seconds(step.Timeout), Seconds(step.Soak), step.Then == "delete"
-	var counted []string
-	if r.base, counted = scenario(d, o.Pool); len(counted) > 0 {
-		report.NotSimulated = []string{"the protocols of " + some(counted) + " are not played: their quorums are counted from Ready pods"}
-		report.leftOut.Add(inventory.Entry{Reason: inventory.PlainTolerated, Name: some(counted)})
-	}
+	r.base = scenario(d, o.Pool)
 	add := func(rec *sim.Recording, outcome *whatif.Outcome) {
 		if r.before == nil {
 			r.before = rec.Frames[0].Store
 			for _, w := range outcome.Workloads {
 				r.workloads[w.Ref] = w
 			}
-			for _, e := range r.outsiders(rec, len(outcome.Pending) > 0) {
-				report.leftOut.Add(e)
-				report.NotSimulated = append(report.NotSimulated, e.String())
-			}
+			about.Pending = len(outcome.Pending) > 0
+			report.leftOut.Add(inventory.OfOutsiders(rec, about)...)
+			report.NotSimulated = report.leftOut.Outsiders().Strings()
 		}
 		report.Upgrade.add(rec, outcome, s.Forces)
 	}
@@ -142,7 +143,7 @@ func Rehearse(ctx context.Context, d *lang.Dump, o Options) (*Report, error) {
 		return nil, &report.Bugs[0]
 	}
 	isSure := len(report.Doubts)+len(report.Bugs) == 0 // or else a plan might destroy data
-	report.Limits = report.Upgrade.uncovered()
+	report.Limits = report.Upgrade.limits.Sentences()
 	if report.Passed = isSure && !report.harms(); err != nil || report.Passed || !isSure || o.NoPlan {
 		return report, err
 	}
@@ -156,19 +157,6 @@ func Rehearse(ctx context.Context, d *lang.Dump, o Options) (*Report, error) {
 }
 
 func (r *Report) harms() bool { return !r.Upgrade.Harmless() || len(r.Lost) > 0 }
-
-// outsiders returns what acts on the pods of the pool, and is not simulated.
-func (r *rehearsal) outsiders(rec *sim.Recording, pending bool) inventory.List {
-	if rec.Agreement == nil {
-		return nil
-	}
-	names := namesOf(r.Pool.Nodes)
-	inPool := func(key store.Key) bool {
-		pod, there := store.Get[*corev1.Pod](r.before, key.Namespace, key.Name)
-		return there && slices.Contains(names, pod.Spec.NodeName)
-	}
-	return inventory.OfOutsiders(rec.Agreement.Affecting(inPool, pending))
-}
 
 // check checks the options, and makes the provider's step.
 func (r *rehearsal) check() (err error) {

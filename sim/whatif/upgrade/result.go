@@ -88,14 +88,6 @@ type Pending struct {
 	key store.Key
 }
 
-// uncovered returns the limits in full sentences.
-func (r *Result) uncovered() (all []string) {
-	for _, gap := range r.limits.Gaps() {
-		all = append(all, gap.Cited())
-	}
-	return all
-}
-
 // down returns the workloads that had an outage in any run.
 func (r *Result) down() whatif.Outages {
 	down := whatif.Outages{}

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/harm"
 )
@@ -42,7 +41,7 @@ func (r *Report) Text(w io.Writer, width int) error {
 	if down := r.Upgrade.down(); len(down) > 0 {
 		p.say("      ", "%s.", down)
 	}
-	if names := r.leftOut.AtLeast(inventory.Caveat).Summary(); names != "" && r.Passed {
+	if names := r.leftOut.Caveats().Summary(); names != "" && r.Passed {
 		p.say("      ", "Not simulated: %s.", names)
 	}
 	p.say("      ", "%s", r.settings())
@@ -58,8 +57,11 @@ func (r *Report) Text(w io.Writer, width int) error {
 		p.plan()
 	}
 	p.gap()
-	for _, actor := range r.NotSimulated {
+	for _, actor := range r.NotSimulated[:min(len(r.NotSimulated), mostListed)] {
 		p.say("Note: ", "%s.", actor)
+	}
+	if more := len(r.NotSimulated) - mostListed; more > 0 {
+		p.say("Note: ", "and %d more, which --format json lists.", more)
 	}
 	p.say("Assumed: ", "%s; how long machines take. The pool's own settings are not in the cluster: --help has their flags.", strings.Join(r.Assumed, "; "))
 	for _, line := range p.lines {

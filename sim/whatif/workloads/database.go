@@ -31,6 +31,8 @@ type Database struct {
 	Leads           bool   // one member at a time is its primary or leader
 	Primary         Leader // unknown unless it has a pod
 	Model           string // the process that plays its protocol; "" if it runs as plain
+
+	clustered bool // its pods depend on each other, even if they need no majority and no primary
 }
 
 // Member is a workload of a database.

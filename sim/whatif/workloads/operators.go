@@ -28,7 +28,7 @@ func operatorsPods(workloads []*Workload) (all []*Database, rest []*Workload) {
 			d.Software, d.Needs, d.Leads, d.Voters, d.Members[0].Votes = "ZooKeeper", Majority, true, w.Replicas, true
 		case cluster != "" && labels["strimzi.io/name"] == cluster+"-kafka":
 			if kafkas[cluster] == nil {
-				kafkas[cluster] = &Database{Namespace: w.Namespace, Name: cluster, Software: "Kafka"}
+				kafkas[cluster] = &Database{Namespace: w.Namespace, Name: cluster, Software: "Kafka", clustered: true}
 				all = append(all, kafkas[cluster])
 			}
 			kafkas[cluster].addPool(Member{Workload: w, Votes: labels["strimzi.io/controller-role"] == "true"})

@@ -172,6 +172,7 @@ func option(runs, name string) string {
 func (n *namespace) database(sets []*rules.Set) *Database {
 	head := sets[0]
 	d := &Database{Namespace: head.Namespace, Name: head.Name}
+	_, d.clustered = n.Server(head).Clustered()
 	program, kind := n.Recognised(head)
 	process := rules.ProcessOf(head.Runs)
 	switch {

@@ -2,11 +2,14 @@
 package diagnose
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"path"
 	"strings"
 	"time"
 
+	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/engine/defect"
 	"statefulsim/sim/view/inventory"
@@ -36,7 +39,7 @@ type Answer struct {
 func Look(rec *sim.Recording, at time.Duration, name []string, end bool) (a Answer, err error) {
 	a = Answer{At: at, rec: rec, name: name, finder: why.Finder{Bugs: new(defect.List)}}
 	a.Findings, a.Fine, err = a.stuckAt(rec, at, name)
-	a.doubts = inventory.OfRun(rec).OfPods()
+	a.doubts = why.NotSimulated(rec, at, cmp.Or(name...))
 	a.Fine = a.doubts.Until(at).Qualify(a.Fine)
 	if err != nil || len(a.Findings) > 0 {
 		return a, err
@@ -80,9 +83,19 @@ func (a *Answer) stuckAt(rec *sim.Recording, at time.Duration, name []string) (f
 		each, fines = append(each, a.finder.Of(one, at, about)), append(fines, inCluster(one, about.Fine()))
 	}
 	if each == nil {
-		return nil, "", errors.Join(unknown...)
+		return nil, "", cmp.Or(leftOut(rec, name[0]), errors.Join(unknown...))
 	}
 	return why.Joined(each), strings.Join(fines, "; "), nil
+}
+
+// leftOut returns an error if a name is that of a manifest which the run does not have.
+func leftOut(rec *sim.Recording, name string) error {
+	for _, e := range inventory.OfRun(rec).With(inventory.UnknownKind, inventory.UnreadResource) {
+		if e.Object.Name == path.Base(name) {
+			return fmt.Errorf("%s is not simulated: %s", words.Printable(e.What()), e.Why())
+		}
+	}
+	return nil
 }
 
 // beforeFailure introduces what made a step fail.

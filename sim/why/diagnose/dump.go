@@ -1,6 +1,7 @@
 package diagnose
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -35,13 +36,17 @@ func LookAtDump(run *sim.Recording, name []string) (a Answer, err error) {
 		Earlier: fmt.Sprintf("%s as of %s UTC:", d.Name, d.Taken.UTC().Format(time.DateTime))}
 	if len(name) == 0 {
 		a.Findings, a.silent = a.finder.InDump(&rec), silentNodes(d)
-		if a.doubts = inventory.OfRun(&rec).Standing().OfPods(); len(a.doubts) > 0 {
-			a.Fine = a.doubts.Qualify(a.Fine) + "; not simulated: " + a.doubts.Summary()
-		}
-		return a, nil
+	} else if a.Findings, a.Fine, err = a.stuckAt(&rec, a.At, name); err != nil {
+		return a, err
 	}
-	a.Findings, a.Fine, err = a.stuckAt(&rec, a.At, name)
-	return a, err
+	if a.doubts = why.NotSimulated(&rec, a.At, cmp.Or(name...)).Caveats(); len(a.doubts) > 0 {
+		a.Fine = a.doubts.Qualify(a.Fine) + "; not simulated: " + a.doubts.Summary()
+	}
+	// The statuses show what is stuck, wherever the volumes are.
+	for _, doubt := range inventory.OfDump(d, inventory.Question{Evicts: true}).Doubts() {
+		a.Fine += "; but sim cannot tell for sure: " + doubt.What
+	}
+	return a, nil
 }
 
 // notesOnDump returns what an answer about a real cluster rests on.
@@ -52,9 +57,7 @@ func (a *Answer) notesOnDump() []string {
 	}
 	notes := slices.Concat(why.Unmanaged(a.rec, about), why.NeverAllow(a.rec, a.Findings, about), why.Assumed(a.rec, a.Findings))
 	if agreement := a.rec.Agreement; agreement != nil {
-		for _, u := range why.Outsiders(agreement, a.Findings) {
-			notes = append(notes, u.String())
-		}
+		notes = append(notes, why.Outsiders(a.rec, a.Findings).Strings()...)
 		notes = append(notes, "the copy "+agreement.String())
 	}
 	return notes

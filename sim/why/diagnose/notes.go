@@ -10,7 +10,6 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim"
 	"statefulsim/sim/rehearse"
-	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/why"
 )
 
@@ -46,18 +45,15 @@ func (a *Answer) Notes() []string {
 }
 
 // NotSimulated returns the objects, and the situations so far, that the run does not cover.
-func (a *Answer) NotSimulated() (lines []string) {
+func (a *Answer) NotSimulated() []string {
 	if a.dump {
 		return nil
 	}
 	doubts := a.doubts.Until(a.At)
-	if len(a.Findings) > 0 { // these only limit the statement that nothing is stuck
-		doubts = doubts.Without(inventory.DataOutsideSet)
+	if len(a.Findings) > 0 {
+		doubts = doubts.BesideFindings()
 	}
-	for _, e := range doubts {
-		lines = append(lines, words.Printable(e.Sentence()))
-	}
-	return lines
+	return doubts.Sentences()
 }
 
 // falseAlarms says why alerts have fired although nothing failed: all that have by then, or those about what was named.

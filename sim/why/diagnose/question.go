@@ -3,7 +3,6 @@ package diagnose
 import (
 	"time"
 
-	"statefulsim/scenarios/objects/dumpfile"
 	"statefulsim/sim"
 )
 
@@ -20,14 +19,7 @@ type Question struct {
 // Ask finds what is stuck.
 func Ask(rec *sim.Recording, q Question) (Answer, error) {
 	if q.Real {
-		a, err := LookAtDump(rec, q.Name)
-		if a.Fine != "" {
-			// The statuses show what is stuck, wherever the volumes are.
-			for _, doubt := range dumpfile.Doubts(rec.Scenario.From, nil) {
-				a.Fine += "; but sim cannot tell for sure: " + doubt.What
-			}
-		}
-		return a, err
+		return LookAtDump(rec, q.Name)
 	}
 	if q.Cluster != "" {
 		rec = rec.Of(q.Cluster)

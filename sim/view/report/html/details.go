@@ -7,6 +7,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/record"
+	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/view/narration"
 	"statefulsim/sim/view/report"
 )
@@ -70,6 +71,13 @@ func detailsOf(rec *record.Recording, c report.Context) details {
 	d := details{
 		About: paragraphs(rec.Scenario.Why), Failovers: waterfalls(rec), Judged: judgedOf(rec), Figures: figures(rec, c), Headlines: headlines(rec),
 		Tables: slices.Concat(alertTables(rec), []table{clientsTable(rec)}, linkTables(rec), partTables(rec), []table{podsTable(rec)}), Reproduce: words.Printable(c.Reproduce), YAML: yamlOf(rec.Scenario), Hash: rec.Hash,
+	}
+	if leftOut := inventory.OfRun(rec).AtLeast(inventory.Note); len(leftOut) > 0 {
+		t := table{Title: "Not simulated", Rows: [][]string{{"What", "Why", "Details"}}}
+		for _, e := range leftOut {
+			t.add(e.What(), e.Why(), e.Detail)
+		}
+		d.Tables = append(d.Tables, t)
 	}
 	for _, link := range rec.Scenario.Links {
 		d.Links = append(d.Links, words.Printable(link))

@@ -1,0 +1,200 @@
+package inventory
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/controller/lazy"
+	"statefulsim/controller/store"
+	"statefulsim/scenarios/lang"
+	"statefulsim/scenarios/source"
+	"statefulsim/sim/internal/measure"
+)
+
+// Workload is the pods that a result is about, as far as other objects can refer to them.
+type Workload struct {
+	Namespace string
+	Names     []string // its own, and those of its Service and of its operator's resource
+	Labels    map[string]string
+	Pod       *corev1.PodSpec
+	Config    []string // the contents of the ConfigMaps that the pods use
+}
+
+// WorkloadOf describes one of the StatefulSets in some manifests.
+func WorkloadOf(set *appsv1.StatefulSet, manifests []lang.Manifest) Workload {
+	w := Workload{
+		Namespace: set.Namespace, Names: []string{set.Name, cmp.Or(set.Spec.ServiceName, set.Name)},
+		Labels: set.Spec.Template.Labels, Pod: &set.Spec.Template.Spec,
+	}
+	for _, owner := range set.OwnerReferences {
+		w.Names = append(w.Names, owner.Name)
+	}
+	spec, _ := json.Marshal(w.Pod) // it is plain data
+	for _, m := range manifests {
+		if m.Object.GetNamespace() != set.Namespace {
+			continue
+		}
+		if m.MadeFor != nil && m.Object.GetName() == set.Name {
+			w.Names = append(w.Names, ObjectOf(m.MadeFor.Sources[0]).Name)
+		}
+		if c, is := m.Object.(*corev1.ConfigMap); is && strings.Contains(string(spec), strconv.Quote(c.Name)) {
+			w.Config = slices.AppendSeq(w.Config, maps.Values(c.Data))
+		}
+	}
+	return w
+}
+
+// For marks the objects that cannot affect any of some workloads. A result about those still names them, but may pass.
+func (l List) For(workloads ...Workload) List {
+	l = slices.Clone(l)
+	for i := range l {
+		l[i].Unrelated = len(workloads) > 0 && !slices.ContainsFunc(workloads, l[i].mayAffect)
+	}
+	return l
+}
+
+// ForAll takes For back, for a result that speaks for the whole input.
+func (l List) ForAll() List { return l.For() }
+
+// Concerning returns the entries that may affect some pods.
+func (l List) Concerning(view *store.View, about func(pod store.Key) bool) List {
+	var workloads []Workload
+	owners := map[Object]bool{}
+	for pod := range store.All[*corev1.Pod](view) {
+		if about(store.KeyOf(pod)) {
+			of := measure.OwnerOf(pod, view)
+			owners[Object{of.Kind, of.Namespace, of.Name}] = true
+			workloads = append(workloads,
+				Workload{Namespace: of.Namespace, Names: []string{of.Name}, Labels: pod.Labels, Pod: &pod.Spec})
+		}
+	}
+	return l.For(workloads...).Where(func(e Entry) bool {
+		switch {
+		case e.Outsider != nil && e.Outsider.Objects != nil:
+			return slices.ContainsFunc(e.Outsider.Objects, about)
+		case e.Object.Kind == "StatefulSet":
+			return owners[e.Object]
+		}
+		return owners[e.Object] || !e.Unrelated
+	})
+}
+
+// mayAffect is true unless the entry's manifest shows that it is about something else than the workload.
+func (e Entry) mayAffect(w Workload) bool {
+	switch {
+	case e.Node == nil:
+		return true
+	case e.Reason == DataOutsideSet:
+		return w.calls(e.Object) || w.sharesPVC(e)
+	case e.Reason == UnknownKind, e.Reason == UnreadResource:
+		return w.calls(e.Object) || w.isTargetOf(e.Node)
+	}
+	return true
+}
+
+// address finds the first label of a host name: in a URL, before a port, or in the name of a Service.
+var address = lazy.Regexp(`(?://|@)([a-z][\w-]*)|([a-z][\w-]*)(?:\.[\w-]+)*(?::\d|\.svc\b)`)
+
+// calls reports whether the workload has the address of an object. The names of an object's Services and pods usually
+// begin with its own.
+func (w Workload) calls(o Object) bool {
+	texts := slices.Clone(w.Config)
+	for _, c := range slices.Concat(w.Pod.InitContainers, w.Pod.Containers) {
+		texts = slices.Concat(texts, c.Command, c.Args)
+		for _, v := range c.Env {
+			if strings.Contains(strings.ToUpper(v.Name), "HOST") {
+				v.Value = "//" + v.Value
+			}
+			texts = append(texts, v.Value)
+		}
+	}
+	for _, match := range address.FindAllStringSubmatch(strings.Join(texts, "\n"), -1) {
+		isOf := func(name string) bool { return strings.HasPrefix(match[1]+match[2]+"-", name+"-") }
+		fitsBetter := func(own string) bool { return len(own) > len(o.Name) && isOf(own) }
+		if isOf(o.Name) && !slices.ContainsFunc(w.Names, fitsBetter) {
+			return true
+		}
+	}
+	return false
+}
+
+// sharesPVC reports whether the pods of an entry mount a PVC of the workload.
+func (w Workload) sharesPVC(e Entry) bool {
+	isShared := func(volume *source.Node) bool {
+		name := volume.TextAt("persistentVolumeClaim", "claimName")
+		return w.isOfReplica(name) || slices.ContainsFunc(w.Pod.Volumes, func(v corev1.Volume) bool {
+			return v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.ClaimName == name
+		})
+	}
+	return e.Object.Namespace == w.Namespace && slices.ContainsFunc(PodSpec(e.Node).Get("volumes").Items(), isShared)
+}
+
+// isOfReplica reports whether a name is like that of a StatefulSet's pod or PVC, as db-0 and data-db-0 are for db.
+func (w Workload) isOfReplica(name string) bool {
+	return strings.HasSuffix("-"+strings.TrimRight(name, "0123456789"), "-"+w.Names[0]+"-")
+}
+
+// ownPodFields are those by which the spec of a custom resource describes pods or volumes of its own.
+var ownPodFields = []string{"replicas", "instances", "image", "storage", "volumeClaimTemplate", "volumeClaimTemplates"}
+
+// isTargetOf reports whether a custom resource may act on the workload. One that has neither a target nor pods of its
+// own may be a policy for its whole namespace or cluster.
+func (w Workload) isTargetOf(resource *source.Node) bool {
+	namespace, spec := resource.TextAt("metadata", "namespace"), resource.Get("spec")
+	isNear := namespace == "" || namespace == w.Namespace || w.Namespace == corev1.NamespaceDefault // with apply -n
+	runsPods := slices.ContainsFunc(ownPodFields, func(field string) bool { return spec.Get(field) != nil })
+	targetsUs, hasTarget := slices.Contains(w.Names, resource.TextAt("metadata", "name")), false
+	walk("", spec, func(key string, n *source.Node) {
+		isNear = isNear || n.Text == w.Namespace
+		targetsUs = targetsUs || slices.Contains(w.Names, n.Text) || w.isOfReplica(n.Text)
+		switch key = strings.ToLower(key); {
+		case strings.HasSuffix(key, "targetref"):
+			hasTarget = true
+		case key == "nodeselector", key == "namespaceselector":
+		case strings.HasSuffix(key, "selector") && !runsPods:
+			hasTarget, targetsUs = true, targetsUs || w.mayMatch(n)
+		}
+	})
+	return isNear && (targetsUs || !hasTarget && !runsPods)
+}
+
+// mayMatch reports whether a selector may select the pods. These get further labels while they run, so only a label
+// with another value rules that out, or the lack of all its labels.
+func (w Workload) mayMatch(selector *source.Node) bool {
+	labels, wanted, found := cmp.Or(selector.Get("matchLabels"), selector), 0, 0
+	for i, key := range labels.Keys {
+		value := labels.Values[i].Text
+		if value == "" { // expressions, or another form of selector
+			continue
+		}
+		wanted++
+		if own, has := w.Labels[key.Name]; has && own != value {
+			return false
+		} else if has {
+			found++
+		}
+	}
+	return wanted == 0 || found > 0
+}
+
+// walk visits a value and all below it. The items of a list have the key "".
+func walk(key string, n *source.Node, visit func(key string, n *source.Node)) {
+	if n == nil {
+		return
+	}
+	visit(key, n)
+	for i, value := range n.Values {
+		name := ""
+		if i < len(n.Keys) {
+			name = n.Keys[i].Name
+		}
+		walk(name, value, visit)
+	}
+}
