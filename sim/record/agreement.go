@@ -145,7 +145,8 @@ func (u Unsimulated) String() string {
 	case EvictionWebhook:
 		return fmt.Sprintf("the webhook %s is not called: it may refuse evictions%s", u.Name, u.pods())
 	case OtherScheduler:
-		return fmt.Sprintf("the scheduler %s is not simulated: the default scheduler places its pods%s", u.Name, u.pods())
+		return fmt.Sprintf("the scheduler %s is not simulated: the default scheduler places its pods%s",
+			u.Name, u.pods())
 	case Protocol:
 		text := fmt.Sprintf("%s is simulated as plain servers, not as %s: %s", u.Name, u.Misfit.Model, u.Misfit.Why)
 		if u.Misfit.Member != "" {

@@ -92,7 +92,8 @@ func Ask(ctx context.Context, q Question) (*Answer, error) {
 	outsiders := inventory.OfOutsiders(rec.Recording, about)
 	a.Inventory = slices.Concat(outsiders, inventory.OfDump(q.Cluster, about))
 	a.Agreement, a.Scrubbed = cmp.Or(rec.Agreement, &record.Agreement{}), scrubbed(q.Cluster, steps)
-	if !slices.ContainsFunc(outsiders, func(e inventory.Entry) bool { return e.Outsider.Kind == record.NodeAutoscaler }) {
+	addsNodes := func(e inventory.Entry) bool { return e.Outsider.Kind == record.NodeAutoscaler }
+	if !slices.ContainsFunc(outsiders, addsNodes) {
 		return a, nil
 	}
 	const never = 24 * time.Hour // it removes no node meanwhile

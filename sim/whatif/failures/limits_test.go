@@ -32,5 +32,6 @@ func TestClusteredSoftwareWithoutAModelIsNamed(t *testing.T) {
 func TestHeadlineCountsAllThatGoesDown(t *testing.T) {
 	db := strings.ReplaceAll(workload("StatefulSet", 1, "1", ""), ": app}", ": db}")
 	d := dumpOf(t, "a1", later, workload("Deployment", 1, "1", ""), db)
-	assert.Contains(t, tableOf(t, rowsOf(t, d, Options{Seed: 1})).Verdict, "2 workloads go down, and 1 of them stays down")
+	table := tableOf(t, rowsOf(t, d, Options{Seed: 1}))
+	assert.Contains(t, table.Verdict, "2 workloads go down, and 1 of them stays down")
 }

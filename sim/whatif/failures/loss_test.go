@@ -37,7 +37,7 @@ const scratchMongo = `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: 
 func TestAFixThatLosesDataSaysSo(t *testing.T) {
 	for cause, manifests := range map[harm.Kind]string{
 		harm.BudgetNever: scratchMongo + ", " + budget("app", "maxUnavailable: 0"), // only the PDB keeps the data
-		harm.OneNode:     scratchMongo,                                             // the rollout loses the data before any failure
+		harm.OneNode:     scratchMongo,                                             // the rollout itself loses it
 	} {
 		harms := harmsOfDrain(t, "a1", later, manifests)
 		at := slices.IndexFunc(harms, func(h harm.Harm) bool { return h.Cause.Kind == cause })
