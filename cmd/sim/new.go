@@ -16,7 +16,8 @@ import (
 
 func newCommand() *cobra.Command {
 	var file string
-	var force, recursive bool
+	var force bool
+	var reader inputs.Reader
 	cmd := &cobra.Command{
 		Use:   "new MANIFEST…",
 		Short: "Generate a first scenario from your manifests",
@@ -41,7 +42,11 @@ is the current directory and the scenario goes to stdout.`,
 			if file == output.Stdout {
 				file = ""
 			}
-			given, err := scenarios.GiveManifests(manifests, recursive, os.Stdin)
+			given, err := scenarios.GiveManifests(manifests, reader.Recursive, os.Stdin)
+			if err != nil {
+				return err
+			}
+			given, notes, err := reader.Place(given)
 			if err != nil {
 				return err
 			}
@@ -53,7 +58,7 @@ is the current directory and the scenario goes to stdout.`,
 			for _, warning := range known.Warnings {
 				cmd.PrintErrf("warning: %v\n", warning)
 			}
-			for _, note := range slices.Concat(known.Volatile, known.StandIns) {
+			for _, note := range slices.Concat(notes, known.Notes()) {
 				cmd.PrintErrf("note: %s\n", words.Printable(note))
 			}
 			if file == "" {
@@ -63,7 +68,8 @@ is the current directory and the scenario goes to stdout.`,
 			return output.WriteNew(file, page, force, manifests)
 		},
 	}
-	manifestFlags(cmd.Flags(), &recursive)
+	manifestFlags(cmd.Flags(), &reader.Recursive)
+	namespaceFlag(cmd.Flags(), &reader)
 	cmd.Flags().StringVarP(&file, "output", "o", "", "write to this `file`, which must not exist")
 	cmd.Flags().BoolVar(&force, "force", false, "overwrite the file if it exists")
 	return cmd

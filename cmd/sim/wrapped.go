@@ -19,11 +19,15 @@ func manifestFlags(set *pflag.FlagSet, recursive *bool) {
 	set.BoolVarP(recursive, "recursive", "R", false, "also read subdirectories")
 }
 
+func namespaceFlag(set *pflag.FlagSet, r *inputs.Reader) {
+	set.StringVarP(&r.Namespace, "namespace", "n", "", "the `namespace` of objects that nothing else gives one")
+}
+
 // readerFlags defines the flags that say how manifests, charts and repositories are read.
 func readerFlags(set *pflag.FlagSet, r *inputs.Reader) {
 	r.Stdin, r.Progress = os.Stdin, progressLine
 	manifestFlags(set, &r.Recursive)
-	set.StringVarP(&r.Namespace, "namespace", "n", "", "the `namespace` of objects that nothing else gives one")
+	namespaceFlag(set, r)
 	set.StringArrayVarP(&r.Values, "values", "f", nil, "a `file` of values for the chart; can be given several times")
 	set.StringSliceVar(&r.APIVersions, "api-versions", nil,
 		"further `versions` that charts may ask for, such as monitoring.coreos.com/v1")

@@ -14,6 +14,12 @@ data:
     sync_binlog=1
     gtid_mode=ON
     enforce_gtid_consistency=ON
+    init_file=/etc/mysql/conf.d/probe.sql
+    [mysql]
+    user=probe
+  probe.sql: | # the readinessProbe logs in as a local user without a password or privileges
+    SET sql_log_bin=0;
+    CREATE USER IF NOT EXISTS probe@'127.0.0.1';
 ---
 apiVersion: v1
 kind: Secret
@@ -90,6 +96,8 @@ metadata:
   name: mysql
   labels:
     app.kubernetes.io/name: mysql
+  annotations:
+    statefulsim/labelDelay: 10ms # tells sim check of the agent, which is not in this file
 spec:
   serviceName: mysql
   replicas: 3

@@ -181,6 +181,11 @@ func (g *Given) Entries() []string {
 			all[i] += "    " + strings.ReplaceAll(strings.TrimRight(string(content), "\n"), "\n", "\n    ")
 		}
 	}
+	for i, f := range g.Files {
+		if f.Namespace != "" {
+			all[i] = "namespace: " + source.Scalar(f.Namespace) + "\n    apply: " + strings.ReplaceAll(all[i], "\n", "\n  ")
+		}
+	}
 	return all
 }
 

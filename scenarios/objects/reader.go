@@ -99,6 +99,8 @@ func (r *Reader) ReadFile(n *source.Node, name string) []lang.Manifest {
 func (r *Reader) gather(items []*source.Node) (objects []*source.Node) {
 	for _, item := range items {
 		switch {
+		case item.Get("apply") != nil && item.Get("kind") == nil:
+			objects = append(objects, r.applied(item)...)
 		case item.Kind == source.Mapping:
 			objects = r.flatten(objects, source.AsKubectlReads(item))
 		case item.Style == source.Block:
@@ -108,6 +110,21 @@ func (r *Reader) gather(items []*source.Node) (objects []*source.Node) {
 		default:
 			objects = append(objects, r.manifestFile(item, r.Text(item))...)
 		}
+	}
+	return objects
+}
+
+// applied returns the objects of an entry that stands for kubectl apply -n.
+func (r *Reader) applied(entry *source.Node) (objects []*source.Node) {
+	const of = "an entry with apply"
+	r.Mapping(entry, of, "apply", "namespace")
+	given := r.Required(entry, of, "namespace", "namespace: prod")
+	if given == nil {
+		return nil
+	}
+	namespace := r.Name(given, "a namespace")
+	for _, n := range r.gather([]*source.Node{entry.Get("apply")}) {
+		objects = append(objects, InNamespace(n, namespace))
 	}
 	return objects
 }

@@ -28,6 +28,12 @@ type Known struct {
 	// Written has the Services through which clients write data that a set keeps, with the selectors that the simulated
 	// databases need. The manifests may have them with other selectors, or not at all.
 	Written []*corev1.Service
+
+	// Read has the Services among which the reader chooses. Without any, it takes one that selects the pods.
+	Read []*corev1.Service
+
+	// Defects say why the real pods or Services cannot work. No model acts them out, so each fails an expectation.
+	Defects []string
 }
 
 // Starter writes a first scenario for manifests, which are files in fsys, the directory of the new scenario. It deletes one pod, and has
@@ -150,6 +156,12 @@ func (st *starter) services(set *appsv1.StatefulSet, objects []lang.Manifest) {
 			}
 			continue
 		}
+		isRead := func(read *corev1.Service) bool {
+			return read.Namespace == service.Namespace && read.Name == service.Name
+		}
+		if len(st.Read) > 0 && !slices.ContainsFunc(st.Read, isRead) {
+			continue
+		}
 		selector := labels.SelectorFromSet(service.Spec.Selector)
 		if st.ToAll == nil && selector.Matches(pods) {
 			st.ToAll = st.written(service)
@@ -180,6 +192,14 @@ func (st *starter) Caveats() (lines []string) {
 		}
 	}
 	return lines
+}
+
+// Unmet returns the names of the expectations for Defects, as YAML.
+func (st *starter) Unmet() (names []string) {
+	for _, defect := range st.Defects {
+		names = append(names, source.JSONString("sim check finds no defect ("+words.Printable(defect)+")"))
+	}
+	return names
 }
 
 // Deleted returns the set whose pod is deleted: the one whose first pod takes all writes, or else the first one that has

@@ -90,6 +90,11 @@ steps:
 
 # What should be true.
 expect:
+{{- range .Unmet}}
+  # The simulated pods do not have this defect. Fix the manifests, then delete this entry.
+  - name: {{.}}
+    finally: 'false'
+{{- end}}
 {{- range .Sets}}
   - name: all pods of {{.Name}} are ready at the end
     finally: '{{.Fact}}.readyReplicas == {{.Replicas}}'

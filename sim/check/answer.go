@@ -26,11 +26,13 @@ const (
 	askHarmless   = "harmless"   // flags of the server that make no difference to any drill
 	askUnread     = "unread"     // "harmless", if the settings that cannot be read are so too
 	askStarts     = "starts"     // whether the server gets past the pitfalls that may stop it
+	askJoined     = "joined"     // "true", if something outside the manifests makes the pods one cluster
 	askDataDir    = "dataDir"
 	askCopies     = "copies"
 )
 
-var ownQuestions = []string{askRuns, askStartTime, askLabelDelay, askHarmless, askUnread, askStarts, askDataDir, askCopies}
+var ownQuestions = []string{askRuns, askStartTime, askLabelDelay, askHarmless, askUnread, askStarts, askJoined,
+	askDataDir, askCopies}
 
 // longestAnswer bounds the times that can be answered: a run has to wait for them, for each pod.
 const longestAnswer = 30 * time.Minute
@@ -145,6 +147,8 @@ func (b *baseScenario) understands(s *rules.Set, name string) error {
 		return errors.New("the only answer is harmless: otherwise add the settings to the manifests")
 	case name == askStarts && value != "true" && value != "false":
 		return errors.New("give true or false")
+	case name == askJoined && value != "true":
+		return errors.New("the only answer is true: otherwise add the peers to the manifests")
 	case name == askCopies:
 		if n, err := strconv.Atoi(value); err != nil || n < 1 {
 			return errors.New("give a number, such as 3")

@@ -56,7 +56,7 @@ func (b *baseScenario) assumeMaps() {
 		if s.Operated() != nil {
 			continue
 		}
-		if b.TakenAsJoined(s) {
+		if b.PeersUnseen(s) != "" && b.Once(s) == "" {
 			b.assume("the members of %s find each other, although sim found no setting for that: if they do not, they are separate databases and the drill results do not apply", s.Name)
 		}
 		if b.MapsMuch(s) {

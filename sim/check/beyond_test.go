@@ -74,8 +74,9 @@ func TestFixedRoles(t *testing.T) {
 	movable := strings.Replace(of, "matchLabels: {app: pg, role: ROLE}", "matchLabels: {app: pg}", 1)
 	for _, c := range []struct{ manifest, wants string }{
 		{strings.ReplaceAll(of, "ROLE", "replica") + strings.ReplaceAll(of, "ROLE", "primary") + service, ""},
-		{strings.ReplaceAll(of, "ROLE", "replica") + service, ""}, // a pod with another role would leave its set
-		{strings.ReplaceAll(movable, "ROLE", "replica") + service, "pg-primary"},
+		{strings.ReplaceAll(of, "ROLE", "replica") + service, ""},      // a pod with another role would leave its set
+		{strings.ReplaceAll(movable, "ROLE", "replica") + service, ""}, // nothing labels a pod
+		{strings.ReplaceAll(movable, "ROLE", "replica") + service + mayLabelPods, "pg-primary"},
 	} {
 		base, err := newBaseScenario(fstest.MapFS{"m.yaml": {Data: []byte(c.manifest)}}, "check", []string{"m.yaml"}, Options{})
 		require.NoError(t, err)

@@ -36,7 +36,7 @@ func (b *baseScenario) takeClients() {
 	for _, m := range b.Objects {
 		service, is := m.Object.(*corev1.Service)
 		switch {
-		case !is, !b.ForClients(service), b.Announces(service), b.unused(m):
+		case !is, !b.ForClients(service), b.ForSidecar(service), b.Announces(service), b.unused(m):
 		case service.Spec.ClusterIP == corev1.ClusterIPNone:
 			headless = append(headless, service)
 		default:

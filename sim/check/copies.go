@@ -25,7 +25,8 @@ type Copy struct {
 	By   string `json:"by,omitempty"` // the object that copies the data; "" if none does
 	Says string `json:"says"`         // what that means, as a sentence
 
-	none bool // nothing that is known or suspected restores the data
+	none  bool // nothing that is known or suspected restores the data
+	fails bool // By makes no backup
 }
 
 // copies lists, for each set with volumes, the copies that the manifests make of them.
@@ -53,12 +54,11 @@ func (b *baseScenario) copies() (all []Copy) {
 		for i := range dumps {
 			if d := &dumps[i]; d.copies(b, s) {
 				says, outlives := d.says(s, d.tied(b, s))
-				if lacks := d.lacks(b); lacks != "" {
-					says, outlives = "It makes no backup: its container does not start because "+lacks+".", false
-				} else if d.toolless() {
-					says, outlives = "It makes no backup: its image "+d.image+" has no "+d.tool+".", false
+				why := d.fails(b, s)
+				if why != "" {
+					says, outlives = "It makes no backup: "+why+".", false
 				}
-				all, lasts = append(all, Copy{Set: name, By: d.by, Says: says}), lasts || outlives
+				all, lasts = append(all, Copy{Set: name, By: d.by, Says: says, fails: why != ""}), lasts || outlives
 			}
 		}
 		for _, d := range jobs {

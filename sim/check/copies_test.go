@@ -34,7 +34,7 @@ kind: CronJob
 metadata: {name: dump}
 spec:
   schedule: "0 1 * * *"
-  jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: dump, image: "mysql:8.4", command: [bash, -c, mysqldump -h mysql --all-databases > /backups/all.sql]}]}}}}
+  jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: dump, image: "mysql:8.4", env: [{name: MYSQL_PWD, value: change-me}], command: [bash, -c, mysqldump -h mysql --all-databases > /backups/all.sql]}]}}}}
 `
 )
 

@@ -14,6 +14,20 @@ var clientless = lazy.Regexp(`^(?:docker\.io/)?(?:library/)?(?:(?:alpine|busybox
 // brings are programs that may bring such a program into a container, or run it in another one.
 var brings = strings.Fields("apk apt apt-get yum dnf microdnf pip* conda curl wget kubectl docker ssh chroot nsenter")
 
+// fails says why the Job makes no backup of a set; "" if it may make one.
+func (d *dump) fails(b *baseScenario, s *rules.Set) string {
+	if lacks := d.lacks(b); lacks != "" {
+		return "its container does not start because " + lacks
+	}
+	if d.toolless() {
+		return "its image " + d.image + " has no " + d.tool
+	}
+	if refusal := b.JobRefusal(s, d.home, d.pod); refusal != nil && refusal.Unless == "" {
+		return refusal.Command.Program() + " sends no password"
+	}
+	return ""
+}
+
 // toolless reports whether the image in which the copy is to be made is known to lack the program for it, and nothing may bring that there.
 func (d *dump) toolless() bool {
 	return clientless.MatchString(d.image) && !runsAny(d.commands, brings...) && d.run.Words[0] == d.tool && d.run.Env.Value("PATH") == ""

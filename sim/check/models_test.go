@@ -42,7 +42,7 @@ func TestTroubleIsTheReason(t *testing.T) {
 	watched := strings.Replace(kept("3", "image: 'redis:7', command: [redis-server, --appendonly, 'yes']"), "  volumeClaimTemplates",
 		"        - {name: sentinel, image: 'redis:7', command: [redis-sentinel, /data/sentinel.conf], volumeMounts: [{name: data, mountPath: /data}]}\n  volumeClaimTemplates", 1) +
 		"---\n{apiVersion: v1, kind: Service, metadata: {name: primary}, spec: {selector: {app: db, role: primary}, ports: [{port: 6379}]}}\n"
-	_, is := ran(t, watched, "blackout")
+	_, is := ran(t, watched+mayLabelPods, "blackout")
 	require.Equal(t, No, is["blackout"].Verdict)
 	require.Contains(t, is["blackout"].Reason, "the addresses have changed")
 	require.Contains(t, is["blackout"].Reason, "resolve-hostnames")

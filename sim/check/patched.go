@@ -56,7 +56,7 @@ func (b *baseScenario) patched(patch string) (*baseScenario, error) {
 	for i := range changed.Sets {
 		is, was := &changed.Sets[i], &b.Sets[i]
 		is.Runs, is.Said, is.Timed, is.Served, is.Written = was.Runs, was.Said, was.Timed, was.Served, was.Written
-		is.Saved = was.Saved
+		is.Saved, is.Unmanaged = was.Saved, was.Unmanaged
 	}
 	changed.reread(b)
 	changed.recount()

@@ -34,6 +34,13 @@ func (b *baseScenario) processes(o Options) ([]process, error) {
 		}
 		bySet[name] = runs
 	}
+	for i := range b.Sets {
+		s := &b.Sets[i]
+		declared := bySet[s.Name] != "" && rules.ProcessOf(bySet[s.Name]).Stores() || b.Answered(s)[askLabelDelay] != ""
+		if !declared {
+			b.FindOperator(s)
+		}
+	}
 	var unknown, empty []string
 	for i := range b.Sets {
 		s, assumed := &b.Sets[i], len(b.assumed)

@@ -95,12 +95,13 @@ func scratch(s *rules.Set) string {
 // aboutAny returns the questions about a set that need no profile. undone tells that it did not start as what it seems to be.
 func (b *baseScenario) aboutAny(s *rules.Set, undone bool) (all []unknown) {
 	ask := func(standing bool, q Question) { all = append(all, unknown{Question: q, set: s, standing: standing}) }
-	runs := func(why string, assumed Outcome) {
+	runs := func(why string, assumed Outcome, more ...Outcome) {
 		other := Outcome{Value: scenarios.Raft, If: "if they vote (raft) or follow a primary (replicated)", Then: "its failovers and writes are not judged yet"}
 		if assumed.Value == scenarios.Replicated {
 			other.If = "if they vote (raft) or replicate in another way"
 		}
-		ask(true, question(s, askRuns, assumed.Value, "How do the pods of "+s.Name+" keep their data?", why, assumed, other))
+		ask(true, question(s, askRuns, assumed.Value, "How do the pods of "+s.Name+" keep their data?", why,
+			append([]Outcome{assumed, other}, more...)...))
 	}
 	separate := Outcome{Value: scenarios.Plain, If: "if each has its own (plain)", Then: holds}
 	switch program, kind := b.Recognised(s); {
@@ -108,7 +109,8 @@ func (b *baseScenario) aboutAny(s *rules.Set, undone bool) (all []unknown) {
 		runs("it does not start as the database that the manifests suggest", separate)
 	case b.steered(s):
 		promoted := Outcome{Value: scenarios.Replicated, If: "if an operator promotes a replica (replicated)", Then: "the drills show what that loses"}
-		runs("the Service "+b.WantsPrimary(s)+" selects "+b.PrimaryLabel(s)+", and sim cannot tell what sets that label", promoted)
+		runs("the Service "+b.WantsPrimary(s)+" selects "+b.PrimaryLabel(s)+", and sim cannot tell what sets that label", promoted,
+			Outcome{If: "if nothing sets the label " + b.PrimaryLabel(s), Then: b.WantsPrimary(s) + " has no endpoints"})
 	case program == nil && !s.Said && b.Outlives(s) && s.Replicas > 1:
 		runs("sim does not recognise the image "+rules.MainContainer(s).Image, separate)
 	case program == nil && !s.Said && b.Outlives(s):
@@ -126,6 +128,11 @@ func (b *baseScenario) aboutAny(s *rules.Set, undone bool) (all []unknown) {
 			"the Service "+b.WantsPrimary(s)+" follows that label, and the database does not set it",
 			Outcome{Value: "1s", If: "if at once (1s)", Then: "its clients wait only for the failover"},
 			Outcome{Value: "60s", If: "if a loop sets it once a minute (60s)", Then: "they wait up to 60 s more"}))
+	}
+	if why := b.joinedUnseen(s); why != "" && !undone {
+		ask(true, question(s, askJoined, "true", "Do the pods of "+s.Name+" find each other, although "+why+"?", why,
+			Outcome{Value: "true", If: "if so", Then: holds},
+			Outcome{If: "if not", Then: "they never form a cluster, so add their peers to these files"}))
 	}
 	switch why := b.Unseen(s); {
 	case why == "" || b.Answered(s)[askDataDir] != "" || b.Answered(s)[askUnread] != "":
@@ -146,6 +153,14 @@ func (b *baseScenario) aboutAny(s *rules.Set, undone bool) (all []unknown) {
 			Outcome{If: "if so", Then: "they may not, so add " + words.Plural(plural, "it", "them") + " to its profile (--software)"}))
 	}
 	return all
+}
+
+// joinedUnseen says why the pods of a set may not form one cluster, unless the user has said that they do.
+func (b *baseScenario) joinedUnseen(s *rules.Set) string {
+	if b.Answered(s)[askJoined] != "" {
+		return ""
+	}
+	return b.PeersUnseen(s)
 }
 
 // dataDirEvident reports whether the data directory of a set is known, or a disk is mounted exactly where its image usually has it.

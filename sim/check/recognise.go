@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"io/fs"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -19,9 +20,19 @@ type Recognition struct {
 	Runs     []string            // what runs in the sets, in lines of what a scenario has under runs; none for a set that runs no database
 	StandIns []string            // for each process that only stands in for the software of its set, what that means
 	Written  []*corev1.Service   // through which clients write data that a set keeps, with the selectors of the drills
+	Read     []*corev1.Service   // all that have clients in the drills
+	Defects  []string            // why the real pods or Services cannot work, although the simulated ones do
 	Volatile []string            // for each set without persistent storage, what that means
 	Missing  []string            // the objects that the manifests refer to but do not contain, one line for each kind
 	Warnings []scenarios.Problem // those that a card comes with
+}
+
+// Notes returns what a user has to know about a scenario that is made from the recognition.
+func (r Recognition) Notes() (notes []string) {
+	for _, defect := range r.Defects {
+		notes = append(notes, defect+". The simulated pods do not show this; sim check has the fix.")
+	}
+	return slices.Concat(notes, r.Volatile, r.StandIns)
 }
 
 // Recognise finds out what runs in the sets of some manifests, files of the directory fsys. The error is of type scenarios.Problems if the manifests are at fault.
@@ -37,6 +48,7 @@ func Recognise(fsys fs.FS, manifests []string) (Recognition, error) {
 		if note := b.standIn(s); note != "" {
 			r.StandIns = append(r.StandIns, note)
 		}
+		r.StandIns = append(r.StandIns, b.unproven(s)...)
 		if b.Volatile(s) {
 			r.Volatile = append(r.Volatile, "The StatefulSet "+s.Name+" has no persistent storage for its data. "+
 				"A pod that is deleted, evicted or updated loses that data. "+
@@ -50,8 +62,37 @@ func Recognise(fsys fs.FS, manifests []string) (Recognition, error) {
 	if len(r.Written) == 0 {
 		b.exposeLoss(&r)
 	}
-	r.Runs = b.lines()
+	for _, c := range b.clients {
+		r.Read = append(r.Read, c.service)
+	}
+	if why, _ := b.astray(); why.Why != "" {
+		r.Defects = append(r.Defects, why.String())
+	}
+	r.Runs, r.Defects = b.lines(), append(r.Defects, b.unlabelled()...)
 	return r, nil
+}
+
+// unlabelled says which Services have no endpoints because nothing labels the pods.
+func (b *baseScenario) unlabelled() (all []string) {
+	for i := range b.Sets {
+		if why := b.Unlabelled(&b.Sets[i]); why != "" && b.Sets[i].Replicas > 0 {
+			all = append(all, b.Sets[i].Name+": "+why)
+		}
+	}
+	return all
+}
+
+// unproven says what a run takes for granted about peers and operators, where sim check asks.
+func (b *baseScenario) unproven(s *rules.Set) (notes []string) {
+	if why := b.joinedUnseen(s); why != "" {
+		notes = append(notes, fmt.Sprintf("The simulated pods of %s form one cluster, but the real ones may not: %s.",
+			s.Name, why))
+	}
+	if b.steered(s) && !b.LabelsOnce(s) && b.Answered(s)[askLabelDelay] == "" {
+		notes = append(notes, fmt.Sprintf("sim cannot tell what sets the label %s on the pods of %s, and simulates "+
+			"an operator. Without one, the Service %s has no endpoints.", b.PrimaryLabel(s), s.Name, b.WantsPrimary(s)))
+	}
+	return notes
 }
 
 // writtenThrough returns the Services of the clients that write to a set, routed as in the drills and in a sandbox.

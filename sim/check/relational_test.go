@@ -25,7 +25,7 @@ func TestRelational(t *testing.T) {
 		{strings.Replace(script, "CONDITION", " && [ ! -d /var/lib/mysql/mysql ]", 1), "founds-each-time", "", ""},
 		{"image: 'postgres:16', command: [postgres, -c, max_connections=200]", "does-not-start", rules.Must, "command: null    # remove it\nargs: [postgres, -c, max_connections=200]"},
 		{"image: 'postgres:16', securityContext: {runAsUser: 999}, command: [postgres, -c, max_connections=200]", "does-not-start", "", ""},
-		{"image: 'mysql:8.0', env: [{name: MYSQL_ROOT_PASSWORD, value: x}], args: [--read-only=ON, --relay-log=relay]", "separate-databases", "", ""},
+		{"image: 'mysql:8.0', env: [{name: MYSQL_ROOT_PASSWORD, value: x}], args: [--read-only=ON, --relay-log=relay]", "separate-databases", rules.Must, "replicas: 1"},
 		{"image: 'mysql:8.0', env: [{name: MYSQL_ROOT_PASSWORD, value: x}], args: [--read-only=ON]", "separate-databases", rules.Must, "replicas: 1"},
 	} {
 		severity, yaml := "", ""

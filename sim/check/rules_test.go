@@ -308,6 +308,7 @@ apiVersion: policy/v1`, "spec"},
 		tested[id] = true // by TestAdviceAboutResources
 	}
 	tested["policy-blocks"] = true       // by TestPolicyBlocks
+	tested["job-password"] = true        // by TestJobWithoutPassword
 	tested["sqlite-on-nfs"] = true       // by TestSQLiteOnNFS
 	tested["liveness-under-load"] = true // by TestLivenessOfCockroachDB
 	for _, c := range append(adviceAboutParts(), adviceAboutCharts()...) {

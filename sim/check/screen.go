@@ -251,7 +251,7 @@ func (c *Card) lastLine() string {
 	for _, copied := range c.Copies {
 		if copied.none {
 			bare = append(bare, copied.Set)
-		} else if copied.By != "" {
+		} else if copied.By != "" && !copied.fails {
 			by = withNew(by, copied.By)
 		}
 	}

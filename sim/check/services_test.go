@@ -156,7 +156,7 @@ func TestServicesOfClients(t *testing.T) {
 		{runsGalera, []string{serviceOf("db-discovery", "clusterIP: None, selector: {app: db}")}, ""},
 		{`image: "quay.io/keycloak/keycloak:26.2"`, []string{serviceOf("db", "clusterIP: None, selector: {app: db}")}, ""},
 		{consul, []string{serviceOf("db", "clusterIP: None, selector: {app: db}, ports: [{port: 8500}]"), serviceOf("dns", "selector: {app: db}, ports: [{name: dns-tcp, port: 53, targetPort: dns-tcp}]")}, "db (writes and reads)"},
-		{`image: "openbao/openbao:2.5", args: [server]`, []string{serviceOf("db", "clusterIP: None, selector: {app: db}, ports: [{port: 8200}]"), serviceOf("active", "selector: {app: db, openbao-active: 'true'}, ports: [{port: 8200}]")}, "active (writes and reads)"},
+		{`image: "openbao/openbao:2.5", args: [server]`, []string{serviceOf("db", "clusterIP: None, selector: {app: db}, ports: [{port: 8200}]"), serviceOf("active", "selector: {app: db, openbao-active: 'true'}, ports: [{port: 8200}]") + mayLabelPods}, "active (writes and reads)"},
 		{runsPatroni, []string{serviceOf("db", "clusterIP: None, selector: {app: db}"), serviceOf("leader", "selector: {app: db, role: master}, ports: [{port: 5432}]")}, "leader (writes and reads)"},
 	} {
 		base, err := newBaseScenario(fstest.MapFS{"m.yaml": {Data: []byte(reachedBy(c.container, c.services...))}}, "check", []string{"m.yaml"}, usual(Options{}))

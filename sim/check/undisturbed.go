@@ -45,6 +45,7 @@ func WithoutDrills(ctx context.Context, files *scenarios.Given, o Options) (*Und
 		set := &b.Sets[i]
 		name := trace.Name(set.Namespace, set.Name)
 		u.Running = append(u.Running, suite.whatRuns(set, s.Runs.Of(set.StatefulSet)))
+		u.Running = append(u.Running, b.unproven(set)...)
 		if note := b.scalingNote(set); note != "" {
 			u.Running = append(u.Running, note)
 		}
@@ -54,6 +55,9 @@ func WithoutDrills(ctx context.Context, files *scenarios.Given, o Options) (*Und
 	}
 	if !suite.baseline.Survived() { // it also knows of mistakes that no model acts out
 		u.Running = append(u.Running, "sim check finds a problem with the start: "+suite.baseline.Reason+".")
+	}
+	for _, why := range b.unlabelled() {
+		u.Running = append(u.Running, why+".")
 	}
 	return u, nil
 }

@@ -160,10 +160,10 @@ func TestWaitsForATimer(t *testing.T) {
 func TestAsksWhoMovesALabel(t *testing.T) {
 	manifest := inParallel(kept("3", "image: 'mongo:7', args: [mongod, --replSet, rs, --dbpath, /data, --port, '1000']")) +
 		"---\n{apiVersion: v1, kind: Service, metadata: {name: db-rw}, spec: {selector: {app: db, role: primary}, ports: [{port: 1000}]}}\n"
-	c := cardWith(t, manifest, Options{Drills: []string{"kill"}})
+	c := cardWith(t, manifest+mayLabelPods, Options{Drills: []string{"kill"}, Answers: []string{"joined=true"}})
 	require.Equal(t, "db.labelDelay", c.Questions[0].key())
 	require.True(t, worstIn(c, "kill").doubts(outageFigure))
-	c = cardWith(t, manifest, Options{Drills: []string{"kill"}, Answers: []string{"labelDelay=1m"}})
+	c = cardWith(t, manifest, Options{Drills: []string{"kill"}, Answers: []string{"labelDelay=1m", "joined=true"}})
 	seconds, _ := worstIn(c, "kill").down()
 	require.Empty(t, c.Questions)
 	require.Greater(t, seconds, 60.0)

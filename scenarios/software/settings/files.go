@@ -148,6 +148,9 @@ func (v View) Open(file string) (_ *File, unread string) {
 	return nil, v.unread[at.Volume]
 }
 
+// MayHide reports whether a path is on a volume whose files the manifests do not show.
+func (v View) MayHide(file string) bool { return v.unread[v.place(file).Volume] != "" }
+
 const inImage = "is a file of the image"
 
 // Below returns the paths of the known files in a directory and its subdirectories, in order.

@@ -68,6 +68,8 @@ func (m *Manifests) kind(s *Set) software.Kind {
 			return usual // the operator writes its settings
 		}
 		return kind
+	case kind.Operated() && s.Unmanaged: // its settings only prepare for replication
+		return software.Alone
 	case m.source(s) != nil, s.Pinned() == Replica && (kind == software.Unrelieved || kind.Asynchronous()): // none of them can be the primary
 		return software.Standbys
 	case kind == software.Alone && m.WantsPrimary(s) != "" && m.monitors(s) != nil: // what labels its primary has made the replicas

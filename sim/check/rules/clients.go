@@ -14,6 +14,7 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/scenarios/source"
 	"statefulsim/sim/trace"
@@ -39,6 +40,26 @@ func (m *Manifests) ForClients(service *corev1.Service) bool {
 		return s.Stores() && !looksUp.MatchString(service.Name)
 	}
 	return slices.ContainsFunc(service.Spec.Ports, s.forClients)
+}
+
+// ForSidecar reports whether a Service leads only to other containers than the database in the pods of a set, and
+// none of these is a proxy or a monitor of that database.
+func (m *Manifests) ForSidecar(service *corev1.Service) bool {
+	at := slices.IndexFunc(m.Sets, func(s Set) bool { return Selects(service, &s, "") })
+	if at < 0 || !m.Sets[at].Stores() || m.Program(&m.Sets[at]) == nil || len(service.Spec.Ports) == 0 {
+		return false
+	}
+	s := &subject{&m.Sets[at], m}
+	sidecars := s.Spec.Template.Spec
+	sidecars.Containers = slices.DeleteFunc(slices.Clone(sidecars.Containers), func(c corev1.Container) bool {
+		program := ProgramOf(&c)
+		return c.Name == MainContainer(s.Set).Name || m.isProxy(s.Set, c.Image) || program != nil && program.Front
+	})
+	mayBeDatabase := func(p corev1.ServicePort) bool {
+		return p.Port == s.clientPort() || p.TargetPort.IntVal == s.clientPort() || ofSentinel(p) ||
+			!(&lang.Backend{Spec: &sidecars}).Listens(&p)
+	}
+	return !slices.ContainsFunc(service.Spec.Ports, mayBeDatabase)
 }
 
 // forClients reports whether clients of the set use a port of a Service.

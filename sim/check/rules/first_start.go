@@ -21,7 +21,8 @@ func cannotStart(s *subject) []Spot {
 	if s.Server(s.Set) == nil || s.Operated() != nil {
 		return s.uninterpreted()
 	}
-	return slices.Concat(s.uninterpreted(), s.unowned(), s.longHostname(), s.uncopied(), s.leaderless(), s.unseeded())
+	return slices.Concat(s.uninterpreted(), s.unowned(), s.longHostname(), s.uncopied(), s.leaderless(), s.unseeded(),
+		s.refusedProbes())
 }
 
 // neverBegins says why a set's server never gets through its first start; "" if it may.

@@ -80,6 +80,9 @@ type Set struct {
 	Serving  int    // the container that serves
 	Fixed    bool   // its pods have the role that their template says, whatever happens
 	Saved    bool   // it is an operator's, and something else in the manifests may back it up
+
+	// Unmanaged means that nothing labels or promotes its pods, although the manifests rely on that.
+	Unmanaged bool
 }
 
 // Pod is the name of the i-th pod of the set.

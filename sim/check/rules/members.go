@@ -138,10 +138,25 @@ func (m *Manifests) joins(s *Set) bool {
 	return (&subject{s, m}).unseeded() == nil && (kind.Registers || settingOf(m, s, fact.Keeper) != "" || len(settingOf(m, s, fact.Peers)) > 0)
 }
 
-// TakenAsJoined reports whether several members that vote are taken for one cluster although the manifests do not say how they find each other.
-func (m *Manifests) TakenAsJoined(s *Set) bool {
+// PeersUnseen says why sim cannot tell whether the pods of a set form one cluster; "" if it can. A profile has a
+// pitfall or a mode for the settings with which they certainly do not.
+func (m *Manifests) PeersUnseen(s *Set) string {
 	_, kind := m.Recognised(s)
-	return kind.Votes && s.Replicas > 1 && !s.Said && m.mode(s).Once == "" && !settingOf(m, s, fact.Formed) && !m.joins(s)
+	needsPeers := peers(kind.Runs) && m.defines(s, fact.Peers) && s.Replicas > 1 && !s.Said
+	if !needsPeers || m.joins(s) || m.Server(s).Addresses(fact.Peers) != nil || len(m.Ensemble(s)) > 1 {
+		return ""
+	}
+	// Bootstrapping the first member of such a cluster tells the others nothing.
+	if settingOf(m, s, fact.Formed) && !kind.FirstBegins || m.Exits(s) != "" || m.Strangers(s) != "" {
+		return ""
+	}
+	if once := m.Once(s); once != "" && !kind.FirstBegins {
+		return "nothing in these files joins them (" + once + ")"
+	}
+	if why := m.Server(s).Fact(fact.Peers).Why; why != "" {
+		return "sim finds no list of peers, and " + why
+	}
+	return "sim finds no list of peers"
 }
 
 // unseeded finds members whose only seeds are Services with an address of their own, so that none takes itself for a seed.

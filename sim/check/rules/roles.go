@@ -98,20 +98,22 @@ func (m *Manifests) Proxy(s *Set) string {
 	if program, kind := m.Recognised(s); program == nil || !onePrimary(kind) {
 		return ""
 	}
-	isProxy := func(image string) bool {
-		return slices.ContainsFunc(settingOf(m, s, fact.Proxies), func(pattern string) bool {
-			is, _ := path.Match(pattern, imageref.Parse(image).Name)
-			return is
-		})
-	}
 	for _, o := range m.Objects {
 		template := templateOf(o.Object)
 		if template != nil && o.Object != scenarios.Object(s.StatefulSet) && o.Object.GetNamespace() == s.Namespace &&
-			slices.ContainsFunc(template.Spec.Containers, func(c corev1.Container) bool { return isProxy(c.Image) }) {
+			slices.ContainsFunc(template.Spec.Containers, func(c corev1.Container) bool { return m.isProxy(s, c.Image) }) {
 			return o.Object.GetName()
 		}
 	}
 	return ""
+}
+
+// isProxy reports whether an image routes clients to the software of a set.
+func (m *Manifests) isProxy(s *Set, image string) bool {
+	return slices.ContainsFunc(settingOf(m, s, fact.Proxies), func(pattern string) bool {
+		is, _ := path.Match(pattern, imageref.Parse(image).Name)
+		return is
+	})
 }
 
 // guided reports whether clients of the set come to its primary without a Service that leads to all: by one for it alone, by a proxy, or by the names of pods.

@@ -79,7 +79,7 @@ func Selects(service *corev1.Service, s *Set, role string) bool {
 // podLabels are those of a pod of the set that has the role; "" is a pod without any.
 func (s *Set) podLabels(role string) labels.Set {
 	has := labels.Set(s.Spec.Template.Labels)
-	if own := s.Spec.Template.Labels[roleLabel]; role == "" || s.Fixed || own != "" && own != Primary && own != Replica {
+	if own := s.Spec.Template.Labels[roleLabel]; role == "" || s.Fixed || s.Unmanaged || own != "" && own != Primary && own != Replica {
 		return has // nobody labels pods that have a role of their own
 	}
 	return labels.Merge(has, labels.Set{roleLabel: role})

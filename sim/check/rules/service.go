@@ -19,6 +19,7 @@ import (
 
 // serviceSelectsNothing finds Services that are meant for the set, and lead to no pod of the manifests.
 func serviceSelectsNothing(s *subject) (spots []Spot) {
+	spots = s.unlabelled()
 	_, kind := s.Recognised(s.Set)
 	if service := s.governing(); service != nil && !kind.Registers && // Patroni writes endpoints itself
 		len(service.Spec.Selector) == 0 && service.Spec.Type != corev1.ServiceTypeExternalName {

@@ -44,7 +44,7 @@ func (s *subject) asksAlike(p, offer *corev1.Probe) bool {
 func (s *subject) meantCommand(c *corev1.Container, words []string) []string {
 	run := command{field: "readinessProbe"}
 	_, run.words = s.gone(c, words)
-	for _, wrong := range []func(command, *corev1.Container) Spot{s.misreadIn, s.emptied} {
+	for _, wrong := range []func(command, *corev1.Container) Spot{s.misreadIn, s.emptied, s.withoutPassword} {
 		found := wrong(run, c)
 		if found.What == "" {
 			continue

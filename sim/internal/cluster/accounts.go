@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"cmp"
-	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,44 +10,11 @@ import (
 
 	"statefulsim/controller/imageref"
 	"statefulsim/controller/store"
+	"statefulsim/scenarios/software/login"
 	"statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/database/release"
 	"statefulsim/sim/internal/script"
-	"statefulsim/sim/internal/workload"
 )
-
-// account names the variables with which an image creates a user.
-type account struct {
-	user     []string
-	usual    string // the user if none of these is set
-	password []string
-}
-
-// accountVariables are those of the entry points of Docker's and Bitnami's images, the administrator first (docker-library/postgres, docker-library/mysql,
-// MariaDB/mariadb-docker, docker-library/mongo: docker-entrypoint.sh; bitnami/containers: README.md of each).
-var accountVariables = map[string][]account{
-	"postgres": {{[]string{"POSTGRES_USER", "POSTGRESQL_USERNAME"}, "postgres", []string{"POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD"}}},
-	"mysql":    mysqlAccounts,
-	"mariadb":  mysqlAccounts,
-	"mongo":    {{[]string{"MONGO_INITDB_ROOT_USERNAME", "MONGODB_ROOT_USER"}, "root", []string{"MONGO_INITDB_ROOT_PASSWORD", "MONGODB_ROOT_PASSWORD"}}},
-}
-
-var mysqlAccounts = []account{
-	{[]string{"MARIADB_ROOT_USER", "MYSQL_ROOT_USER"}, "root", []string{"MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD"}},
-	{[]string{"MARIADB_USER", "MYSQL_USER"}, "", []string{"MARIADB_PASSWORD", "MYSQL_PASSWORD"}},
-}
-
-// hasOwnRules reports whether a server may let in clients without a password.
-func hasOwnRules(config *workload.Settings) bool {
-	isRules := func(file string) bool { return path.Base(file) == "pg_hba.conf" }
-	return config.Variable("POSTGRES_HOST_AUTH_METHOD") == "trust" || strings.Contains(config.Variable("POSTGRES_INITDB_ARGS"), "trust") ||
-		config.Has("hba_file", "skip-grant-tables", "noauth") || slices.ContainsFunc(config.Ways[0].Way.Files.Below("/"), isRules)
-}
-
-// asksForUsers reports whether MongoDB asks for a password. Its image adds --auth in its entry point, which a command replaces.
-func asksForUsers(config *workload.Settings) bool {
-	return config.Ways[0].Entrypoint || config.Has("auth", "keyFile", "security.keyFile", "security.authorization")
-}
 
 // accounts returns the users with passwords that the manifests give the server at an address.
 func (c *Cluster) accounts(ip string) (of script.Accounts) {
@@ -64,17 +30,10 @@ func (s *Sandbox) toldAccounts() (of script.Accounts) {
 	spec := s.spec(s.Main)
 	vars := s.surroundings().Variables(spec)
 	config := s.configured(s.Main)
-	if hasOwnRules(config) {
-		return of
-	}
-	first := func(names []string) (value string, set bool) { // a value that is set and empty is not in the manifests
-		for _, name := range names {
-			value, known := vars(name)
-			if value != "" || !known && slices.ContainsFunc(spec.Env, func(v corev1.EnvVar) bool { return v.Name == name || v.Name == name+"_FILE" }) {
-				return value, true
-			}
-		}
-		return "", false
+	variable := func(name string) (value string, isSet bool) { // a value that is set and empty is not in the manifests
+		value, known := vars(name)
+		declares := func(v corev1.EnvVar) bool { return v.Name == name || v.Name == name+"_FILE" }
+		return value, value != "" || !known && slices.ContainsFunc(spec.Env, declares)
 	}
 	of.Software = release.Of(spec.Image).Name
 	if empty, _ := vars("ALLOW_EMPTY_PASSWORD"); empty == "yes" || empty == "true" { // Bitnami's image then needs no user
@@ -82,17 +41,12 @@ func (s *Sandbox) toldAccounts() (of script.Accounts) {
 			return strings.HasPrefix(v.Name, "MONGO") && strings.Contains(v.Name, "PASSWORD")
 		})
 	}
-	if of.Software == "mongo" && !asksForUsers(config) {
+	protocol := login.OfServer(config.Software)
+	if slices.ContainsFunc(config.Ways, protocol.MayTrust) {
 		return of
 	}
-	for _, a := range accountVariables[of.Software] {
-		user, named := first(a.user)
-		if !named {
-			user = a.usual
-		}
-		if password, has := first(a.password); has {
-			of.Users = append(of.Users, script.User{Name: user, Password: password})
-		}
+	for _, account := range protocol.Accounts(variable) {
+		of.Users = append(of.Users, script.User(account.User))
 	}
 	of.Alone = imageref.Parse(spec.Image).Name == "postgres" && !initializes(spec)
 	return of

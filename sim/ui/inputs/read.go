@@ -42,8 +42,8 @@ type Workload struct {
 
 // Open returns the repository that has to be rendered; nil if the paths are plain manifests.
 func (r *Reader) Open(paths []string) (*repo.Repository, repo.Shape, error) {
-	if r.Namespace != "" && !source.IsName(r.Namespace) {
-		return nil, 0, fmt.Errorf("--namespace takes a name of lower-case letters, digits and dashes, not %q", r.Namespace)
+	if err := r.checkNamespace(); err != nil {
+		return nil, 0, err
 	}
 	info, err := os.Stat(paths[0])
 	var tree *repo.Repository
@@ -116,13 +116,25 @@ func (r *Reader) plain(paths []string) (w *Workload, err error) {
 		return &Workload{Files: files, IsScenario: true}, nil
 	}
 	w = &Workload{Name: nameOf(paths[0]), rules: check.TakeRules(files)}
+	w.Files, w.Notes, err = r.Place(files)
+	return w, err
+}
+
+// Place puts the objects that name no namespace into their Home. The notes say so if the user has not chosen it.
+func (r *Reader) Place(files *scenarios.Given) (placed *scenarios.Given, notes []string, err error) {
 	namespace, witness := r.Home(files)
 	if witness != "" {
-		w.Notes = []string{fmt.Sprintf("Objects without a namespace run in %s, the namespace of %s. Name another with -n.",
+		notes = []string{fmt.Sprintf("Objects without a namespace run in %s, the namespace of %s. Name another with -n.",
 			namespace, witness)}
 	}
-	w.Files = repo.InNamespace(files, namespace)
-	return w, nil
+	return repo.InNamespace(files, namespace), notes, r.checkNamespace()
+}
+
+func (r *Reader) checkNamespace() error {
+	if r.Namespace != "" && !source.IsName(r.Namespace) {
+		return fmt.Errorf("--namespace takes a name of lower-case letters, digits and dashes, not %q", r.Namespace)
+	}
+	return nil
 }
 
 func (r *Reader) render(ctx context.Context, tree *repo.Repository, shape repo.Shape, path string) (*repo.Workload, error) {

@@ -18,7 +18,8 @@ import (
 func Starter(files *scenarios.Given) ([]byte, check.Recognition, error) {
 	known, _ := check.Recognise(files, files.Names()) // errors in the manifests are reported below
 	var page bytes.Buffer
-	software := surroundings.Known{Runs: known.Runs, StandIns: known.StandIns, Written: known.Written}
+	software := surroundings.Known{Runs: known.Runs, StandIns: known.StandIns, Written: known.Written,
+		Read: known.Read, Defects: known.Defects}
 	err := surroundings.Starter(&page, files, software, files.Names()...)
 	return page.Bytes(), known, err
 }
@@ -54,7 +55,7 @@ func (w *Workload) Runs(c scenarios.Choice) (runs []*scenarios.Scenario, notes [
 
 // notesOn says what a result of the workload's Starter rests on.
 func (w *Workload) notesOn(s *scenarios.Scenario, known check.Recognition) []string {
-	notes := slices.Concat(w.Notes, known.Volatile, known.StandIns)
+	notes := slices.Concat(w.Notes, known.Notes())
 	if len(known.Missing) > 0 {
 		notes = append(notes, "The manifests refer to objects that they do not contain. sim assumes that these exist: "+
 			strings.Join(known.Missing, "; ")+".")

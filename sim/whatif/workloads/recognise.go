@@ -33,6 +33,13 @@ func (k *Known) recognise(workloads []*Workload, catalogue *profile.Catalogue, g
 	defer n.Remember()()
 	operated := k.operatedRuns(workloads[0].Namespace)
 	for i := range n.Sets {
+		s, w := &n.Sets[i], n.workloads[n.Sets[i].Name]
+		declared := cmp.Or(given[w], n.AnsweredRuns(s), operated[s.Name]) != ""
+		if !declared && w.Set != nil && !w.showsRoles() {
+			n.FindOperator(s)
+		}
+	}
+	for i := range n.Sets {
 		s := &n.Sets[i]
 		said := cmp.Or(given[n.workloads[s.Name]], n.AnsweredRuns(s), operated[s.Name])
 		if s.Runs, s.Said = said, said != ""; !s.Said {
@@ -82,6 +89,13 @@ func (k *Known) namespace(workloads []*Workload, catalogue *profile.Catalogue) *
 		n.FindServer(&n.Sets[i])
 	}
 	return n
+}
+
+// showsRoles reports whether something in the cluster has given one of the pods a role.
+func (w *Workload) showsRoles() bool {
+	return w.Primary.Pod != "" || slices.ContainsFunc(w.Pods, func(pod *corev1.Pod) bool {
+		return slices.ContainsFunc(w.Labels, func(label RoleLabel) bool { return pod.Labels[label.Key] != "" })
+	})
 }
 
 // asSet returns a copy of its set, or else a set with such pods as its first; nil if it cannot be a database.

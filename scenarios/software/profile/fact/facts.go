@@ -7,6 +7,9 @@ var (
 	TLS             = flag("tls", "The server may refuse a client without TLS.")
 	ClientsDiscover = text("clientsDiscover", "The option with which a client learns all members from one.")
 	Proxies         = list("proxies", "Patterns of the images that route clients to the primary.")
+
+	Password         = text("password", "The password that clients must send, if that is a setting.")
+	PasswordVariable = text("passwordVariable", "The container's variable that holds that password.")
 )
 
 // Where the data is.

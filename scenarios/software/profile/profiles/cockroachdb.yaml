@@ -55,6 +55,15 @@ needs:
   memory: [{bytes: "quantity(get('cache'))", by: --cache}]
 backups: [{runs: [cockroach backup into], itself: true}]
 pitfalls:
+- id: peers-unknown
+  when: replicas > 1 && 'start' in args && size(across('peers')) == 0 && !isSet('j')
+  says: cockroach start has no --join, so the nodes never find each other
+  why: Current versions exit without that flag. Old ones each start a cluster of their own.
+  hint: add --join with the first three pods, each as POD.SERVICE
+  source: "cockroachdb/cockroach: pkg/cli/start.go"
+  examples:
+    fires: [{replicas: 3, args: [start]}]
+    silent: [{replicas: 3, args: [start, "--join=db-0.db,db-1.db"]}]
 - id: memory-above-request
   when: memoryLimit == 0 && size(memoryShares) > 0
   severity: should

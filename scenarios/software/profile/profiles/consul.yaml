@@ -20,6 +20,7 @@ settings:
     is: "isSet('dev') ? (has(container.args) || has(container.command) ? '-dev' : 'the default of its image, -dev') : ''"
     source: https://developer.hashicorp.com/consul/docs/agent/config/cli-flags
   peers: {type: list, is: "every('retry-join', 'join', 'start_join') + [variable('CONSUL_RETRY_JOIN', 'CONSUL_RETRY_JOIN_ADDRESS')].filter(h, h != '')"}
+  formed: {type: bool, is: "runs('consul join')"}
   expected: {keys: [bootstrap-expect], default: 0}
   founders: {type: int, is: "expected > 1 ? expected : 0"}
   detection: {keys: [performance.raft_multiplier], type: duration, unit: s, default: 5s, source: "hashicorp/consul: agent/consul/config.go"}
@@ -53,6 +54,19 @@ needs:
     source: https://developer.hashicorp.com/consul/docs/reference/agent/configuration-file/general#leave_on_terminate
 backups: [{runs: [consul snapshot save]}]
 pitfalls:
+- id: peers-unknown
+  when: >-
+    replicas > 1 && mode == 'servers' && image != '' && !siblings && size(across('peers')) == 0 && !formed &&
+    !every('hcl').exists(text, text.contains('join'))
+  says: the Consul servers have no -retry-join, so they never find each other and elect no leader
+  why: There is no leader until someone runs consul join.
+  hint: add -retry-join=POD.SERVICE for each pod, with a headless Service that has publishNotReadyAddresses
+  source: Consul documentation, "Bootstrap a Datacenter"
+  examples:
+    fires: [{replicas: 3, args: [agent, -server, -bootstrap-expect=3]}]
+    silent:
+    - {replicas: 3, args: [agent, -server, -bootstrap-expect=3, -retry-join=db]}
+    - {replicas: 3, args: [agent, -server, -bootstrap-expect=3], job: consul join db-0.db db-1.db db-2.db}
 - id: does-not-start
   name: too-few
   when: replicas > 1 && !siblings && expected > replicas

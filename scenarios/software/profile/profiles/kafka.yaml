@@ -140,6 +140,15 @@ needs:
   disk: [{bytes: segment, by: log.segment.bytes, for: one segment of a partition, source: "https://kafka.apache.org/documentation/#brokerconfigs"}]
   servers: [{name: ZooKeeper, at: "{{get('zookeeper.connect')}}"}]
 pitfalls:
+- id: peers-unknown
+  when: replicas > 1 && image in ['official', 'confluent'] && size(roles) > 0 && size(across('peers')) == 0
+  says: Kafka has process.roles but no controller.quorum.voters, so the nodes never find each other
+  why: Kafka exits unless it is told where its controllers are.
+  hint: list each controller in controller.quorum.voters, as ID@POD.SERVICE:PORT
+  source: "apache/kafka: KafkaConfig.scala, validateValues"
+  examples:
+    fires: [{replicas: 3, env: {KAFKA_PROCESS_ROLES: "broker,controller"}}]
+    silent: [{replicas: 3, env: {KAFKA_PROCESS_ROLES: broker, KAFKA_CONTROLLER_QUORUM_VOTERS: "1@db-0.db:9093"}}]
 - id: does-not-start
   name: no-zookeeper
   when: (image in ['official', 'bitnami'] && since('4') || confluent && since('8')) && isSet('zookeeper.connect') && !isSet('process.roles')

@@ -53,6 +53,13 @@ traits:
 modes:
 - {name: core, when: "!jetstream", ifKnown: true, shape: stateless, what: only gossip their state, examples: [{}]}
 - {name: no-disk, when: "!jetstream && claims == 0", shape: stateless, what: only gossip their state}
+- name: unclustered
+  when: image == 'official' && !isSet('cluster', 'cluster_listen', 'gateway', 'leafnodes') && size(across('peers')) == 0
+  shape: separate
+  mistake: without a cluster and its routes, each keeps its own streams
+  instead: configure a cluster with a name and routes to all pods
+  source: "nats-io/nats-server: server/server.go, standAloneMode"
+  examples: [{replicas: 3, args: [-js]}]
 - {name: jetstream, shape: partitions, model: nats, examples: [{args: [-js]}]}
 probes:
   early: ["8222"] # it opens its monitoring first, and the port for clients last
@@ -72,6 +79,15 @@ probes:
 needs:
   memory: [{bytes: streamMemory, by: max_memory_store, source: "nats-io/nats-server: server/opts.go, parseJetStream"}]
 pitfalls:
+- id: peers-unknown
+  when: replicas > 1 && jetstream && clustered && size(across('peers')) == 0 && !isSet('leafnodes')
+  says: the servers have no routes, so they never find each other
+  why: nats-server exits with "JetStream cluster requires configured routes".
+  hint: add a route to each pod, as nats://POD.SERVICE:6222
+  source: "nats-io/nats-server: server/jetstream_cluster.go, enableJetStreamClustering"
+  examples:
+    fires: [{replicas: 3, args: [-js, "--cluster=nats://0.0.0.0:6222"]}]
+    silent: [{replicas: 3, args: [-js, "--cluster=nats://0.0.0.0:6222", "--routes=nats://db-0.db:6222"]}]
 - id: does-not-start
   name: no-name
   when: image == 'official' && jetstream && clustered && !isSet('server_name', 'name', 'n')

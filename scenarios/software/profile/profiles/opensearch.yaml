@@ -133,6 +133,17 @@ backups: [{runs: [curl], with: /_snapshot\b|/_slm\b, itself: true}]
 needs:
   java: [OPENSEARCH_JAVA_OPTS]
 pitfalls:
+- id: peers-unknown
+  when: >-
+    replicas > 1 && image == 'official' && size(firstMasters) > 1 && size(across('seeds')) == 0 &&
+    !isSet('discovery') && !hasVariable('*_PATH_CONF') && !touches('opensearch.yml')
+  says: the nodes have no discovery.seed_hosts, so they never find each other
+  why: A node then looks for others only on its own host. The list of initial masters has names, and no addresses.
+  hint: set discovery.seed_hosts to a headless Service that has publishNotReadyAddresses
+  source: OpenSearch documentation, "Discovery and gateway settings"
+  examples:
+    fires: [{replicas: 3, env: {cluster.initial_master_nodes: "db-0,db-1,db-2"}}]
+    silent: [{replicas: 3, env: {cluster.initial_master_nodes: "db-0,db-1,db-2", discovery.seed_hosts: db}}]
 - id: one-seed
   when: elects && replicas > 1 && size(seeds) == 1 && isOwnPod(seeds[0])
   says: discovery.seed_hosts names only {{seeds[0].split('.')[0]}}

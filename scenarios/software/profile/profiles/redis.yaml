@@ -297,18 +297,6 @@ pitfalls:
     fires: [{args: [/etc/r.conf], files: {/etc/r.conf: "cluster-announce-ip $POD_IP"}}]
     silent: [{script: "exec redis-server --cluster-announce-ip $POD_IP", env: {POD_IP: 10.0.0.1}}]
 - id: does-not-start
-  name: probe-without-password
-  when: >-
-    cel.bind(asks, container.?readinessProbe.?exec.?command.orValue([]).join(' '), asks.matches('-cli .*PONG') &&
-    !asks.matches(' -a| -u |--pass|--user|AUTH|\\.sh')) && isSet('requirepass') && every('requirepass').all(p, p != '') && !hasVariable('*CLI_AUTH')
-  says: the readinessProbe sends no password, so it gets NOAUTH instead of PONG
-  why: The pod never becomes Ready.
-  hint: put the password in the variable REDISCLI_AUTH
-  source: "redis/redis: src/server.c, processCommand"
-  examples:
-    fires: [{args: [--requirepass, x], container: &pong {readinessProbe: {exec: {command: [sh, -c, redis-cli ping | grep PONG]}}}}]
-    silent: [{args: [--requirepass, x], env: {REDISCLI_AUTH: x}, container: *pong}]
-- id: does-not-start
   name: flags
   when: imageName in ['library/redis', 'valkey/valkey'] && size(badFlags) > 0
   says: redis-server does not accept {{badFlags}} and exits

@@ -59,8 +59,9 @@ software:
     Alertmanager is recognised by `--cluster.peer`. Its clients write silences.
 
 replication: >
-  A Service that selects `role: primary` means asynchronous replicas and an operator that fails over. If that operator loses writes, the
-  drill is `not simulated`, because yours may not. The card asks what runs there.
+  A Service that selects `role: primary` has no endpoints unless a program sets that label. If the manifests show a sign of such a program,
+  sim simulates asynchronous replicas and an operator that fails over, and asks what runs there. If that operator loses writes, the drill is
+  `not simulated`, because yours may not.
 
   If scripts set up replication but no failover, or Redis only queries a Sentinel outside the manifests, the primary is never replaced.
 

@@ -1,0 +1,215 @@
+package rules
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/scenarios/software/login"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
+	config "statefulsim/scenarios/software/settings"
+	"statefulsim/scenarios/software/shell"
+	"statefulsim/sim/check/software"
+	"statefulsim/sim/trace"
+)
+
+// This file finds probes and Jobs that send no password to a server that asks for one.
+
+// logins returns the users of the server that are known to need a password.
+func (s *subject) logins() (known login.Server) {
+	server := s.Server(s.Set)
+	if server == nil || server.Image == "" || s.Operated() != nil {
+		return known
+	}
+	known.Protocol = login.OfServer(server.Profile.ID)
+	trusts := slices.ContainsFunc(server.Pods[0].Configs, known.Protocol.MayTrust)
+	if known.Protocol == "" || trusts || server.Touches("pg_hba.conf") {
+		return known
+	}
+	if known.Protocol == login.Redis {
+		if !slices.ContainsFunc(server.Across(fact.Password), func(f profile.Fact) bool { return f.Value == "" }) {
+			known.Accounts = []login.Account{{Variable: profile.Value(server, fact.PasswordVariable)}}
+		}
+		return known
+	}
+	if env := server.Config().Env; server.Config().Entrypoint { // only the script of the image creates users
+		known.Accounts = known.Protocol.Accounts(func(name string) (string, bool) {
+			return env.Value(name), env.Value(name) != "" || env.Value(name+"_FILE") != ""
+		})
+	}
+	return known
+}
+
+// hasAllVariables reports whether each variable of a container has a value. A Secret may be a mere placeholder.
+func hasAllVariables(pod *config.Pod, c *corev1.Container) bool {
+	env := pod.Env(c)
+	return !slices.ContainsFunc(c.Env, func(v corev1.EnvVar) bool { return v.ValueFrom != nil && env.Value(v.Name) == "" })
+}
+
+// probeRefusal returns the refusal that makes a probe of the server fail each time, or nil.
+func (s *subject) probeRefusal(probe *corev1.Probe) (found *login.Refusal) {
+	server, pod, c := s.logins(), s.pod(0), MainContainer(s.Set)
+	if server.Accounts == nil || !hasAllVariables(pod, c) {
+		return nil
+	}
+	trial := config.Trial{Container: c.Name, Command: config.ProbeCommand(c, probe), Replies: map[string]config.Reply{}}
+	for _, way := range s.ways(probe) {
+		started := *way
+		started.Files = s.Server(s.Set).Config().Way.Files // a start script may have written an option file
+		for _, run := range way.Commands {
+			refusal := server.Refuses(&run, &started)
+			if refusal != nil && server.Refuses(&run, way) != nil && s.asksForPassword(server.Protocol, &run) {
+				found, trial.Replies[run.Line()] = refusal, refusal.Reply
+			}
+		}
+	}
+	mayPass := func(way *config.Way) bool { return way.Cut || way.Status == 0 && !way.Stalled }
+	if found == nil || slices.ContainsFunc(pod.Try(trial), mayPass) {
+		return nil
+	}
+	return found
+}
+
+// asksForPassword reports whether a command in the server's pod connects where the server asks for a password.
+// PostgreSQL's image trusts local connections (docker-library/docs: postgres/README.md, POSTGRES_PASSWORD).
+func (s *subject) asksForPassword(p login.Protocol, run *config.Command) bool {
+	host := p.Host(run)
+	if at := slices.Index(run.Words, "-p"); p == login.Redis && at > 0 && at+1 < len(run.Words) {
+		if run.Words[at+1] != s.fact(fact.Port).Value {
+			return false // Sentinel has its own password
+		}
+	}
+	if host == "" {
+		return p != login.Postgres
+	}
+	return host == config.PodIP || s.Server(s.Set).Workload.Reaches(host)
+}
+
+// sendsNone describes a refusal as a predicate.
+func sendsNone(r *login.Refusal) string {
+	says := "runs " + r.Command.Program() + " without a password, but the server requires one"
+	if r.Account.Variable != "" {
+		says += " (" + r.Account.Variable + ")"
+	}
+	if r.Unless != "" {
+		says += "; sim cannot tell whether " + r.Unless + " supplies it"
+	}
+	return says
+}
+
+// withoutPassword finds what is wrong with a probe of the server that cannot log in.
+func (s *subject) withoutPassword(run command, c *corev1.Container) Spot {
+	refusal := s.probeRefusal(executing(run.words))
+	if refusal == nil || s.emptied(run, c).What != "" {
+		return Spot{}
+	}
+	found := Spot{What: run.who(c) + " " + sendsNone(refusal), Why: "The server refuses the login. " + failed(run.field)}
+	if refusal.Unless != "" {
+		found.Severity = Should
+	}
+	protocol := s.logins().Protocol
+	fixed := withVariable(run.words, protocol.Variable(), refusal.Account.Variable)
+	if fixed != nil && s.probeRefusal(executing(fixed)) == nil {
+		found.YAML, found.Reread = "command: "+listOf(fixed), true
+	} else {
+		found.What += " (fix: " + protocol.Hint() + " in the probe)"
+	}
+	return found
+}
+
+// withVariable returns a command that gives one variable the value of another, or nil if it cannot be written.
+// The container must not get MYSQL_PWD itself: its image first logs in while root has no password yet.
+func withVariable(words []string, name, from string) []string {
+	call, isShell := shell.Invoked(words)
+	if isShell && call.Text == "" {
+		isShell = false // it runs a file
+	}
+	words = inShell(words, nil, isShell)
+	at := len(words) - 1
+	if isShell {
+		at = slices.Index(words, call.Text)
+	}
+	if at < 0 || name == "" || from == "" {
+		return nil
+	}
+	words[at] = fmt.Sprintf(`export %s="$%s"; %s`, name, from, words[at])
+	return words
+}
+
+// refusedProbes finds the probes of the server that cannot log in.
+func (s *subject) refusedProbes() (spots []Spot) {
+	c := MainContainer(s.Set)
+	for _, run := range commandsOf(c) {
+		if probed(c)[run.field] == nil {
+			continue
+		}
+		if found := s.withoutPassword(run, c); found.What != "" {
+			found.Path = s.container() + "." + run.field + ".exec.command"
+			spots = append(spots, found)
+		}
+	}
+	return spots
+}
+
+// JobRefusal returns why the set's server refuses a container of a Job, or nil. A container that logs in with one
+// command may only be testing with another whether the password is set yet.
+func (m *Manifests) JobRefusal(s *Set, namespace string, spec *corev1.PodSpec) *login.Refusal {
+	server := (&subject{s, m}).logins()
+	if server.Accounts == nil {
+		return nil
+	}
+	w := m.WorkloadOf(namespace, "job", spec)
+	reaches := func(host string) bool {
+		inNamespace := namespace == s.Namespace || slices.Contains(strings.Split(host, ".")[1:], s.Namespace)
+		isExternal := strings.Count(host, ".") > 1 && !strings.Contains(host+".", "."+s.Namespace+".")
+		return inNamespace && !isExternal && m.Server(s).Workload.Reaches(host)
+	}
+	for _, c := range slices.Concat(spec.InitContainers, spec.Containers) {
+		isStock := software.Official(c.Image) || c.Image == MainContainer(s).Image // another may bring an option file
+		if !isStock || !hasAllVariables(w.Pod(0), &c) {
+			continue
+		}
+		var refusals []*login.Refusal
+		for _, way := range w.Pod(0).Starts(c.Name) {
+			for _, run := range way.Commands {
+				isPing := profile.Is(&run, "*-cli ping")
+				if run.Container == c.Name && !isPing && server.Protocol.LogsIn(&run) && reaches(server.Protocol.Host(&run)) {
+					refusals = append(refusals, server.Refuses(&run, way))
+				}
+			}
+		}
+		if refusals != nil && !slices.Contains(refusals, nil) {
+			return refusals[0]
+		}
+	}
+	return nil
+}
+
+// jobPassword finds Jobs and CronJobs that cannot log in to the set's server.
+func jobPassword(s *subject) (spots []Spot) {
+	for _, o := range s.Objects {
+		pod, path := podOfJob(o.Object)
+		if pod == nil {
+			continue
+		}
+		refusal := s.JobRefusal(s.Set, o.Object.GetNamespace(), pod)
+		if refusal == nil {
+			continue
+		}
+		kind := o.Object.GetObjectKind().GroupVersionKind().Kind
+		found := Spot{Path: path, Into: path, In: o, What: "it " + sendsNone(refusal),
+			Object: kind + " " + trace.Name(o.Object.GetNamespace(), o.Object.GetName())}
+		isBackup := func(b profile.Backup) bool { return b.ToolOf(&refusal.Command) != "" }
+		if refusal.Unless != "" {
+			found.Severity = Should
+		} else if slices.ContainsFunc(s.profile().Backups, isBackup) {
+			found.What += ", so it makes no backup"
+		}
+		found.What += " (fix: " + s.logins().Protocol.Hint() + ")"
+		spots = append(spots, found)
+	}
+	return spots
+}
