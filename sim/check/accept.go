@@ -90,19 +90,25 @@ var onlyPod = map[string]string{
 	"bad-update": "an image that cannot be pulled stops the set's only pod; someone has to delete the pod after the rollback",
 }
 
-// tied is the node without which nothing can run that is down; "" if there is another reason.
+// tied is the node without which nothing can run that is down; "" if there is another reason. Whoever pins a
+// single pod has chosen that. Replicas exist to outlast a node, so their outage is never by design.
 func (b *Suite) tied(r *Result) (node string) {
 	if r.Verdict != No {
 		return ""
 	}
 	for _, is := range r.Stuck {
 		s := b.base.setOf(is.Object)
-		if s == nil || s.TiedTo() == "" || strings.HasPrefix(is.Object, "Pod ") && !unplaced(is) {
+		if s == nil || !b.pinnedByDesign(s) || strings.HasPrefix(is.Object, "Pod ") && !unplaced(is) {
 			return ""
 		}
 		node = s.TiedTo()
 	}
 	return node
+}
+
+func (b *Suite) pinnedByDesign(s *rules.Set) bool {
+	pods := b.base.PinnedTogether(s)
+	return pods == 1 || pods > 1 && b.base.OneNode
 }
 
 // alone reports whether a drill took the only pod of a set, and all that is down waits for that.

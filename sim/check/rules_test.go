@@ -107,6 +107,7 @@ func TestRules(t *testing.T) {
 		{"api-removed", "raft", "apiVersion: policy/v1", "apiVersion: policy/v1beta1", "apiVersion"},
 		{"api-removed", "raft", "apiVersion: policy/v1", "apiVersion: rbac.authorization.k8s.io/v1beta1\nkind: Role\nmetadata: {name: db}\n---\napiVersion: policy/v1", "apiVersion"},
 		{"cpu-unit", "raft", "cpu: 500m", "cpu: 500Mi", container + ".resources"},
+		{"one-node", "raft", "terminationGracePeriodSeconds: 60", "nodeName: big", rules.PodSpec + ".nodeName"},
 		{"tolerates-removal", "raft", "terminationGracePeriodSeconds: 60", "tolerations: [{key: karpenter.sh/disrupted, operator: Exists}]", rules.PodSpec + ".tolerations[0]"},
 		{"tolerates-all", "raft", "terminationGracePeriodSeconds: 60", "tolerations: [{operator: Exists}]", rules.PodSpec + ".tolerations[0]"},
 		{"one-claim", "", claims, "", rules.PodSpec + ".volumes[0].persistentVolumeClaim"},

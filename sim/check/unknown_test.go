@@ -55,6 +55,15 @@ func TestPodOfOneNode(t *testing.T) {
 	require.NotContains(t, string(text(t, c, 80)), "sim knows no manifest change")
 }
 
+func TestReplicasOfOneNode(t *testing.T) {
+	tied := oursWith("      volumes", "      nodeSelector: {kubernetes.io/hostname: big}\n      volumes")
+	tied = strings.Replace(tied, "replicas: 1", "replicas: 3", 1)
+	c, said := shortCardOf(t, tied, "out-of-service")
+	require.True(t, c.Results[1].fails(), "%+v", c.Results[1])
+	require.Contains(t, said, "nodeSelector pins 3 pods to the node big")
+	require.NotContains(t, tipsOf(t, tied), "no-spread")
+}
+
 // Nobody is sent to a pod to which no Service leads, and of a single pod its readinessProbe matters least.
 func TestReadinessOfOnePod(t *testing.T) {
 	require.Contains(t, found(t, ofOurs, "no-readiness").Why, "whether it can serve or not")

@@ -18,14 +18,13 @@ import (
 )
 
 var (
-	inputsFlag  = flag.String("inputs", "", "judge the entries of this `directory` instead of generated inputs")
-	countFlag   = flag.Int("n", 0, "the `number` of inputs for each clause (default: one, or all of -inputs)")
-	seedFlag    = flag.Int("seed", 1, "the seed for inputs, drills and faults")
-	drillsFlag  = flag.String("drills", "", "run the drills with these `ids`, or all, instead of a few for each input")
-	triesFlag   = flag.Int("tries", 1, "the `number` of other seeds and names to try for each input")
-	surveyFlag  = flag.String("survey", "", "count all violations, and keep each failing input in this `directory`")
-	failingFlag = flag.Bool("failing", false, "also test the clauses that sim still violates")
-	cacheFlag   = flag.String("cache", "", "keep the program's answers in this `directory` for later runs")
+	inputsFlag = flag.String("inputs", "", "judge the entries of this `directory` instead of generated inputs")
+	countFlag  = flag.Int("n", 0, "the `number` of inputs for each clause (default: one, or all of -inputs)")
+	seedFlag   = flag.Int("seed", 1, "the seed for inputs, drills and faults")
+	drillsFlag = flag.String("drills", "", "run the drills with these `ids`, or all, instead of a few for each input")
+	triesFlag  = flag.Int("tries", 1, "the `number` of other seeds and names to try for each input")
+	surveyFlag = flag.String("survey", "", "count all violations, and keep each failing input in this `directory`")
+	cacheFlag  = flag.String("cache", "", "keep the program's answers in this `directory` for later runs")
 )
 
 // clause is a part of a property that can be judged alone.
@@ -48,9 +47,7 @@ func testClauses(t *testing.T, clauses ...clause) {
 				c.survey(t, givenInputs(t, c.accepts))
 			case *surveyFlag != "":
 				c.survey(t, c.examples())
-			case stillFailing[t.Name()] != "" && !*failingFlag:
-				t.Skipf("runs only with -failing, because %s", stillFailing[t.Name()])
-			case !heavy.Sample(i) && *countFlag == 0 && !*failingFlag:
+			case !heavy.Sample(i) && *countFlag == 0:
 				heavy.Test(t)
 			default:
 				c.search(t)

@@ -77,6 +77,9 @@ func noSpread(s *subject) []Spot {
 	if alone := identity.Replicas(s.StatefulSet) < 2; s.OneNode || s.members() < 2 || alone && (s.gathered() == nil || s.apart()) {
 		return nil
 	}
+	if pinnedToOneNode(s) != nil { // no constraint can spread these
+		return nil
+	}
 	if s.spreadBy(corev1.LabelHostname) {
 		return s.onlyPrefers()
 	}

@@ -167,7 +167,7 @@ touched: >
 accepted: >
   These findings are accepted by default.
 
-  A set's only pod is down in `node-lost` and `bad-update`. A pod that is pinned to a node is down with that node.
+  A set's only pod is down in `node-lost` and `bad-update`. A single pod that is pinned to a node is down with that node.
 
   Software loses recent writes by design: Redis 1 s; Cassandra, ScyllaDB and ClickHouse 10 s; Kafka 35 s; NATS JetStream 2 minutes;
   Alertmanager 15 minutes of silences. Losing the only copy of a partition or stream still fails, if the drill spared a member that could

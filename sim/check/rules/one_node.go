@@ -1,0 +1,38 @@
+package rules
+
+import (
+	"fmt"
+	"slices"
+
+	"statefulsim/controller/identity"
+)
+
+// PinnedTogether returns how many members of a StatefulSet's database may run only on the node that its own pods are
+// pinned to. It is 0 if they are not pinned.
+func (m *Manifests) PinnedTogether(s *Set) (pods int) {
+	for _, part := range m.Ensemble(s) {
+		if s.TiedTo() != "" && part.TiedTo() == s.TiedTo() {
+			pods += identity.Replicas(part.StatefulSet)
+		}
+	}
+	return pods
+}
+
+// pinnedToOneNode finds replicas that cannot stand in for each other, because they all fail with one node. It offers no
+// YAML: pods are often pinned because their data is on that node.
+// See https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/.
+func pinnedToOneNode(s *subject) []Spot {
+	pods := s.PinnedTogether(s.Set)
+	runsElsewhere := slices.ContainsFunc(s.Ensemble(s.Set), func(part *Set) bool { return part.TiedTo() != s.TiedTo() })
+	if s.OneNode || pods < 2 || runsElsewhere && s.Replicas < 2 {
+		return nil
+	}
+	path := PodSpec + "." + s.TiedBy()
+	if s.TiedBy() == "nodeAffinity" {
+		path = PodSpec + ".affinity.nodeAffinity"
+	}
+	return []Spot{{
+		Path: path, What: fmt.Sprintf("the %s pins %d pods to the node %s", s.TiedBy(), pods, s.TiedTo()),
+		Explains: []string{"node-power", "node-lost", "out-of-service", "zone-outage", "drain", "node-upgrade"},
+	}}
+}
