@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"statefulsim/cmd/sim/internal/output"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/objects"
 	"statefulsim/sim/check"
@@ -40,6 +41,7 @@ type checking struct {
 	against  []string
 	software []string
 	survive  string
+	save     output.Folder
 	alerts   alerting
 	table    tabling
 	render   inputs.Reader
@@ -55,10 +57,13 @@ func checkCommand() *cobra.Command {
 		Use:   "check [MANIFEST… | SCENARIO]",
 		Short: "Test your manifests against crashes, drains and outages",
 		Long: `Put your manifests through a series of drills: crashes, lost nodes and
-zones, drains, rollouts, partitions, and so on, one run each. The card is one
+zones, drains, rollouts, partitions, and so on. The card is one
 screen: what went wrong, which field is the cause, what else to change, and what
 sim has to ask. -v adds all drills, advice and assumptions. No scenario is
 needed: sim builds a cluster and clients to fit.
+
+Where a race or the placement of pods matters, sim repeats the drill, reports
+the worst run, and says how often it occurred. --save writes it as a scenario.
 
 A MANIFEST is a file, a directory as for "kubectl apply -f", or - for standard
 input. What kubectl prints of a running cluster can be given too. A chart or
@@ -138,6 +143,8 @@ with the changes. It is 3 if a bug in sim leaves something without a result.`,
 	set.IntVar(&c.workers, "workers", runtime.NumCPU(), "the `number` of processes that run at once")
 	set.StringArrayVar(&c.against, "against", nil, "report only what has changed since the `old` manifests: a git revision, or files and directories, one for each use of the flag")
 	set.StringVar(&c.survive, "survive", "", "instead of the drills, compare the ways to get over the loss of a whole `region`; that word is the only value")
+	set.StringVar(&c.save.Dir, "save", "",
+		"write the worst run of each drill that went wrong, or that --drills names, as a scenario into this `directory`")
 	c.table.flags(set)
 	c.fixing.flags(cmd)
 	readerFlags(set, &c.render)
@@ -201,6 +208,9 @@ func (c *checking) run(cmd *cobra.Command, manifests []string) error {
 	}
 	if c.worker {
 		return c.serve(cmd.Context())
+	}
+	if err := c.prepareSave(cmd); err != nil {
+		return flagError(cmd, err)
 	}
 	c.render.Root = confined.Of(manifests...)
 	defer c.render.Root.Close()
@@ -323,7 +333,7 @@ func (c *checking) card(ctx context.Context, cmd *cobra.Command, files *objects.
 			return err
 		}
 	}
-	return cmp.Or(c.print(card, cmd.OutOrStdout()), outcome(card.Passed, card.Bugs))
+	return cmp.Or(c.print(card, cmd.OutOrStdout()), c.saveDrills(ctx, cmd, checked), outcome(card.Passed, card.Bugs))
 }
 
 // tellIfInterrupted says how far the runner got, and returns the exit code. Other errors stay as they are.

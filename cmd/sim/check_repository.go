@@ -24,7 +24,8 @@ func (c *checking) repository(cmd *cobra.Command, r *repo.Repository, shape repo
 	defer stop()
 	survive := cmd.Flags().Changed("survive")
 	selected, err := c.runner.Select(ctx, runner.Target{
-		Repository: r, Shape: shape, Path: path, Workload: c.render.Workload, NeedsOne: c.wanted() || survive,
+		Repository: r, Shape: shape, Path: path, Workload: c.render.Workload,
+		NeedsOne: c.wanted() || survive || c.save.Dir != "",
 	})
 	c.source = selected.Source
 	defer c.warnAfterVerdict(cmd, selected.Warnings)

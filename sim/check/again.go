@@ -98,5 +98,5 @@ func (b *Suite) like(ctx context.Context, r *run, result Result) (Result, error)
 	if len(runs) == 0 {
 		return result, nil
 	}
-	return b.outcome(ctx, runs[max(slices.IndexFunc(runs, func(other run) bool { return other.what == r.what }), 0)])
+	return b.outcome(ctx, r.counterpart(runs))
 }

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -188,10 +189,11 @@ func (b *baseScenario) scenario(r *run) (*scenarios.Scenario, error) {
 		return nil, fmt.Errorf("drill %s: %w", r.drill.ID, err)
 	}
 	s.Name, s.Recovers, s.Partial = "check", r.patience, true
-	s.For = r.at + r.length + r.patience + time.Second
+	s.For = cmp.Or(r.until, r.at+r.length+r.patience+time.Second)
 	for _, cluster := range s.ClusterNames() {
 		s = s.In(cluster)
 		b.adapt(s)
+		r.forceLatencies(s)
 	}
 	return s.In(""), nil
 }

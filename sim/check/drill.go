@@ -49,7 +49,11 @@ type run struct {
 	clusters         string        // the key of the scenario, if the run names any
 	at               time.Duration // when the drill begins
 	length, patience time.Duration
-	watched          bool // alerting rules are judged by it
+	until            time.Duration // when it ends; 0: as soon as its result is clear
+	watched          bool          // alerting rules are judged by it
+
+	order     string                   // of events, if the steps force one, as a clause
+	latencies map[string]time.Duration // by hop: those that this order needs
 }
 
 // nodes are the names of the nodes that a run hits, if its drill is one that hits nodes.

@@ -17,18 +17,34 @@ var shutdown = Drill{ID: "shutdown", What: "all nodes shut down cleanly, those o
 // shutDown ends the first pod of each set before the others. In that order an OrderedReady set has none of the others again when the nodes are back:
 // it creates them only when the first one is Ready.
 func shutDown(b *Suite, _ target) (steps []step) {
-	const ahead = 5 * time.Second
-	var nodes []string
-	for _, t := range eachSet(b) {
-		node := b.places[t.set.Namespace+"/"+t.set.Pod(0)].node
-		if node == "" || slices.Contains(nodes, node) {
-			continue
-		}
-		nodes = append(nodes, node)
+	for _, node := range b.firstNodes() {
 		steps = append(steps, b.step(0, lang.PowerOff{Target: theNode(node)}).lasting(blip))
 	}
 	if b.base.OneNode { // no other is left
 		return steps
 	}
-	return append(steps, b.step(ahead, lang.PowerOff{Target: everyNode}).lasting(blip-ahead))
+	return append(steps, b.step(shutdownLead, lang.PowerOff{Target: everyNode}).lasting(blip-shutdownLead))
+}
+
+// shutdownLead is how long before the others the first nodes shut down.
+const shutdownLead = 5 * time.Second
+
+// firstNodes returns the nodes of the first pod of each StatefulSet.
+func (b *Suite) firstNodes() (nodes []string) {
+	for _, t := range eachSet(b) {
+		if node := b.places[t.set.Namespace+"/"+t.set.Pod(0)].node; node != "" {
+			nodes = withNew(nodes, node)
+		}
+	}
+	return nodes
+}
+
+// poweringOff returns the step for each node in a shutdown that begins with some nodes.
+func (b *Suite) poweringOff(first []string) func(node string) step {
+	return func(node string) step {
+		if slices.Contains(first, node) {
+			return b.step(0, lang.PowerOff{Target: theNode(node)})
+		}
+		return b.step(shutdownLead, lang.PowerOff{Target: theNode(node)})
+	}
 }

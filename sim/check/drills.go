@@ -68,7 +68,7 @@ var drills = []Drill{
 	{ID: "node-upgrade", does: software.Stopped, rolls: true, What: "every node is replaced in turn: a new one joins, the old one is drained and deleted",
 		Why:  "Clusters go through this every month. Every pod moves once and data stored on the nodes is lost.",
 		hits: withSpare(everything), lacks: noSpare, length: upgradeLimit, steps: func(b *Suite, _ target) []step {
-			return []step{b.step(0, lang.ReplaceNodes{Target: everyNode, Timeout: upgradeDrain, Then: "stop", Surge: 1, Machine: "new", Order: "listed"})}
+			return []step{b.step(0, replaceNodes(everyNode))}
 		}},
 	{ID: "update", does: software.Stopped, rolls: true, What: "a new image is rolled out",
 		Why:  "The set replaces the pods in order and waits for each to become Ready.",
@@ -141,6 +141,10 @@ func crashNode(node string) lang.Action { return lang.Crash{Target: theNode(node
 func crashZone(zone string) lang.Action { return lang.Crash{Target: theZone(zone)} }
 func cutNode(node string) lang.Action   { return lang.Partition{From: theNode(node), To: controlPlane} }
 func cutZone(zone string) lang.Action   { return lang.Partition{From: theZone(zone), To: allOthers} }
+
+func replaceNodes(t lang.Target) lang.Action {
+	return lang.ReplaceNodes{Target: t, Timeout: upgradeDrain, Then: "stop", Surge: 1, Machine: "new", Order: "listed"}
+}
 
 func slowStart(s *rules.Set, pod string, by time.Duration) lang.Action {
 	return lang.SlowStart{Target: thePod(pod), Container: rules.MainContainer(s).Name, By: by}

@@ -103,6 +103,9 @@ func (c *Card) consequences() (all []Finding, told []*Advice) {
 	for _, group := range groups {
 		s := group[0]
 		f := Finding{Kind: WeakSpot, Says: s.consequence(), Why: s.why(), slight: s.slight(), run: &s.Result, runs: s.Cause.Runs}
+		if s.Odds != nil {
+			f.Says += " " + sentence(s.Odds.clause().String())
+		}
 		f.urgent = s.lost() && s.Accepted != "" && !s.waived
 		for _, like := range group {
 			if like.fails() == s.fails() {
@@ -340,7 +343,7 @@ func (c *Card) pitfalls(told []*Advice) (all []Finding) {
 // luck names the first drill that was passed only by where the scheduler happened to put the pods, or by a race.
 func (c *Card) luck() []Finding {
 	for _, r := range c.rows() {
-		at := slices.IndexFunc(r.runs, func(run *Result) bool { return len(run.Chances) > 0 })
+		at := slices.IndexFunc(r.runs, func(run *Result) bool { return len(run.Chances) > 0 && run.Odds == nil })
 		if at >= 0 && r.worst.Survived() && (c.survived || harmOf(r.worst) == noHarm) {
 			return []Finding{{Kind: ShouldDo, Says: sentence(r.runs[at].Chances[0].String()), Drills: []string{r.drill.ID}, urgent: c.survived}}
 		}

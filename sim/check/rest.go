@@ -12,15 +12,9 @@ import (
 // rebalancing is how much longer a sharded database gets to move its replicas, which no API object announces.
 const rebalancing = 6 * time.Minute
 
-// outcome makes a run, and judges it when it has come to rest.
-func (b *Suite) outcome(ctx context.Context, r run) (Result, error) {
-	_, result, err := b.playToRest(ctx, r)
-	return result, err
-}
-
-// playToRest makes a run. While it ends with a timer pending, it is made again for long enough to see what the timer
+// playOnce makes a run. While it ends with a timer pending, it is made again for long enough to see what the timer
 // does. The shorter run stands if the longer one ends in the same way.
-func (b *Suite) playToRest(ctx context.Context, r run) (rec *sim.Recording, result Result, err error) {
+func (b *Suite) playOnce(ctx context.Context, r run) (rec *sim.Recording, result Result, err error) {
 	for extra := time.Duration(0); ; {
 		longer, err := b.play(ctx, &r)
 		if err != nil {
@@ -30,6 +24,12 @@ func (b *Suite) playToRest(ctx context.Context, r run) (rec *sim.Recording, resu
 		if rec == nil || longer.RecoveredAt > 0 || !endsAlike(result.ofPods(), later.ofPods()) ||
 			!slices.EqualFunc(rec.Pods, longer.Pods, samePlace) {
 			rec, result = longer, later
+		}
+		// A world counts as recovered once each client is served, although a client may still miss some shards.
+		missesShards := later.Parts != nil && later.unserved() && decisive(later.Claims).Basis != Documented
+		if longer.RecoveredAt > 0 && missesShards && r.until == 0 {
+			r.until = longer.Virtual + measure.Quiet
+			continue
 		}
 		if longer.RecoveredAt > 0 || deadline(longer) > longer.Virtual { // or it has stopped at a standstill
 			return rec, result, nil

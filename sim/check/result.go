@@ -51,6 +51,7 @@ type Result struct {
 	Parts []Parts `json:"parts,omitempty"` // of the databases that cut their data into parts
 
 	Luck    []string `json:"luck,omitempty"`    // what the scheduler or a race has decided about the result
+	Odds    *Odds    `json:"odds,omitempty"`    // nil unless repetitions of the run have ended differently
 	Exposed string   `json:"exposed,omitempty"` // why acknowledged writes can be lost, although none were
 
 	Doubtful []string `json:"notSimulated,omitempty"` // figures that are not those of the program in the pods: "outage", "recovery", "lost"

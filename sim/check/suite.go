@@ -73,6 +73,7 @@ type Suite struct {
 	followed    *followed               // the last tip that was tried
 	unknown     []unknown               // see unknowns
 	variants    map[rules.Answer]*Suite // the world with each answer that was tried
+	reseeded    []*Suite                // the world with each other seed that was tried
 	scope       string                  // see aboutRunning
 	unproven    []int                   // the changes with a trial that a bug has ended
 	watch       *watch                  // nil without alerting rules
@@ -329,7 +330,7 @@ func (b *Suite) Len() int { return len(b.runs) }
 // Run makes the i-th run. The error is that of ctx or of sim.Run.
 func (b *Suite) Run(ctx context.Context, i int) (Result, error) {
 	r := b.runs[i]
-	result, err := r.in.outcome(ctx, r)
+	result, err := r.in.outcomeWithOdds(ctx, r)
 	if err != nil || r.in.base.options.focus != nil { // two versions are compared with the likeliest answers
 		return result, err
 	}
@@ -344,7 +345,9 @@ func (b *Suite) play(ctx context.Context, r *run) (*sim.Recording, error) {
 	if err != nil {
 		return nil, err
 	}
-	rec, err := sim.Run(ctx, s, b.running(r))
+	options := b.running(r)
+	options.StopWhenDecided = options.StopWhenDecided && r.until == 0
+	rec, err := sim.Run(ctx, s, options)
 	if err == nil {
 		err = ctx.Err() // a recording that was broken off tells nothing
 	}

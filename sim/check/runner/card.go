@@ -21,6 +21,7 @@ type CardOptions struct {
 type Checked struct {
 	Workload // without the parts whose start met a bug
 	Card     *check.Card
+	Suite    *check.Suite // which can replay the runs of the card
 	Warnings []scenarios.Problem
 }
 
@@ -35,7 +36,7 @@ func (r *Runner) Card(ctx context.Context, w Workload, o CardOptions) (Checked, 
 		return Checked{}, enclosed(err)
 	}
 	w.Files = used
-	result := Checked{Workload: w, Warnings: suite.Warnings()}
+	result := Checked{Workload: w, Suite: suite, Warnings: suite.Warnings()}
 	work := suite.Schedule(nil)
 	if o.Brief {
 		work.Brief()

@@ -16,7 +16,7 @@ type Target struct {
 	Shape      repo.Shape
 	Path       string // as the user gave it
 	Workload   string // the name of the one to take; may be ""
-	NeedsOne   bool   // a Fix or a Region is wanted, which take one workload
+	NeedsOne   bool   // a Fix, a Region or saved drills are wanted, which take one workload
 }
 
 // Scope is how much of a target is checked.
@@ -111,7 +111,7 @@ func (r *Runner) selectAmong(ctx context.Context, t Target, found *repo.Found) (
 	case r.directoryAt(t.Path) != nil:
 		return selectPlain(ctx)
 	}
-	return Selection{}, fmt.Errorf("--fix, --write, --patch and --survive take one workload, and there are %d: "+
+	return Selection{}, fmt.Errorf("--save, --fix, --write, --patch and --survive take one workload, and there are %d: "+
 		"add --workload %s, for example", len(all), all[0].ID)
 }
 

@@ -8,6 +8,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
+	"statefulsim/sim/check"
 	"statefulsim/sim/explore"
 )
 
@@ -26,8 +27,8 @@ type Verdict struct {
 	Drills []string       // how the drills of the task ended, as lines; nil if it has none, or if they were not all survived
 	Found  string         // the scenario of random faults that broke the solution; "" if there is none
 
-	seed  uint64                                // of the run that failed
-	drill func(context.Context) (string, error) // writes the first drill that was not survived as a scenario; nil if there is none
+	seed  uint64                                      // of the run that failed
+	drill func(context.Context) (check.Replay, error) // writes the first drill that was not survived as a scenario; nil if there is none
 
 	met []string // the goals that the deciding run was seen to meet; none if a search or a drill decided
 

@@ -70,14 +70,13 @@ func (v *Verdict) survive(ctx context.Context, solution *scenarios.Scenario, pro
 }
 
 // firstBroken returns what writes the first drill that was not survived as a scenario, or nil if all were.
-func firstBroken(b *check.Suite, card *check.Card) func(context.Context) (string, error) {
+func firstBroken(b *check.Suite, card *check.Card) func(context.Context) (check.Replay, error) {
 	at := slices.IndexFunc(card.Results, func(r check.Result) bool { return !r.Survived() })
 	if at < 0 {
 		return nil
 	}
-	return func(ctx context.Context) (string, error) {
-		text, _, err := b.Scenario(ctx, card.Results[at].Drill, words.Printable(card.Results[at].Target))
-		return text, err
+	return func(ctx context.Context) (check.Replay, error) {
+		return b.Replay(ctx, card.Results[at].Drill, words.Printable(card.Results[at].Target))
 	}
 }
 

@@ -155,12 +155,12 @@ output:
     means: the column of a card with the acknowledged writes that a drill lost. A `-` is none, and a `?` is not simulated or not measured.
   - name: lucky placement
     means: >-
-      the pods happened to be spread well in this run, but nothing in the manifests keeps them apart. Another `--seed`, or your
-      cluster, may end worse.
+      the pods happened to be spread well in this run, but nothing in the manifests keeps them apart. Your cluster may place
+      them worse.
   - name: placement decides this
-    means: pods that need to be apart shared a node or zone in this run. Another `--seed`, or your cluster, may end differently.
+    means: pods that need to be apart shared a node or zone in this run. `sim check` reports the worst placement that it has tried.
   - name: a race decides this
-    means: the result depends on which of two things happens first. Another `--seed`, or your cluster, may end differently.
+    means: the result depends on which of two things happens first. `sim check` reports the worst order that it has tried.
   - name: nothing was lost this time
     means: the software acknowledges writes before they are safe, so the same failure at another instant can lose some.
 

@@ -173,12 +173,12 @@ func checkWatch(a checkWatchArgs, _ func(any)) (*watchedDrill, error) {
 	if err != nil {
 		return nil, err
 	}
-	text, begins, err := q.suite.Scenario(context.Background(), a.Drill, a.Target)
+	replay, err := q.suite.Replay(context.Background(), a.Drill, a.Target)
 	if err != nil {
 		return nil, err
 	}
-	w := &watchedDrill{At: begins.Microseconds()}
-	w.Spec.Main, w.Spec.Seed = "check-"+a.Drill+".yaml", strconv.FormatUint(q.request.Options.Seed, 10)
-	w.Spec.Files = map[string]string{w.Spec.Main: text}
+	w := &watchedDrill{At: replay.Begins.Microseconds()}
+	w.Spec.Main, w.Spec.Seed = "check-"+a.Drill+".yaml", strconv.FormatUint(replay.Seed, 10)
+	w.Spec.Files = map[string]string{w.Spec.Main: replay.Text}
 	return w, nil
 }

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -14,26 +12,84 @@ import (
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
-	"statefulsim/sim/internal/measure"
-	"statefulsim/sim/trace"
 )
 
-// heedLuck says what another seed, or another day in the user's cluster, may change about a run of a database in parts.
+// placementIsOpen reports whether a run is the one of its drill with which other placements are tried.
+func (b *Suite) placementIsOpen(r *run) bool {
+	ofZone := r.is("zone-outage", "zone-cut") && !b.base.OneZone
+	hasChoice := ofZone || r.is("node-lost") && !b.base.OneNode
+	if !hasChoice || mostCrowded(r.drill.runs(b)).what != r.what {
+		return false
+	}
+	return slices.ContainsFunc(eachSet(b), func(t target) bool {
+		outlastsFault := ofZone && !rules.ProcessOf(t.set.Runs).MayLose() // the zone comes back
+		return b.isReplicated(t.set) && !outlastsFault && b.isPlacedByChance(t.set, r.domain())
+	})
+}
+
+// isPlacedByChance reports whether the scheduler draws which members of a database share a place. It spreads the pods of
+// one StatefulSet by default, unless they have constraints of their own (systemDefaultConstraints in
+// pkg/scheduler/framework/plugins/podtopologyspread/plugin.go).
+func (b *Suite) isPlacedByChance(s *rules.Set, d domain) bool {
+	own := s.Spec.Template.Spec.TopologySpreadConstraints
+	isSpread := len(own) == 0 || slices.ContainsFunc(own, func(c corev1.TopologySpreadConstraint) bool {
+		return c.TopologyKey == d.label || c.TopologyKey == zones.label
+	})
+	shardsShare := slices.ContainsFunc(b.layouts, func(l layout) bool { return len(l.places(d)) < len(l.holders) })
+	return s.TiedTo() == "" && (!isSpread || shardsShare || len(b.base.Ensemble(s)) > 1)
+}
+
+// domain returns the kind of place that a run hits, if it hits a place.
+func (r *run) domain() domain {
+	if r.is("zone-outage", "zone-cut") {
+		return zones
+	}
+	return nodes
+}
+
+// crowding is what a place has that should not fail together.
+type crowding struct {
+	stranded int // sharded databases that have too few replicas of some shard without it
+	outvoted int // sharded databases that have no majority without it
+	members  int
+}
+
+func mostCrowded(runs []run) run {
+	return slices.MaxFunc(runs, func(one, other run) int {
+		a, b := one.crowding(), other.crowding()
+		return cmp.Or(a.stranded-b.stranded, a.outvoted-b.outvoted, a.members-b.members)
+	})
+}
+
+// crowding describes the place that a run hits.
+func (r *run) crowding() (c crowding) {
+	if len(r.in.layouts) == 0 {
+		return crowding{members: len(r.pods)}
+	}
+	for i := range r.in.layouts {
+		l := &r.in.layouts[i]
+		here := l.in(r.domain(), r.what)
+		c.members += len(here)
+		if l.outvoted(here) {
+			c.outvoted++
+		}
+		if l.stranded(here) > 0 {
+			c.stranded++
+		}
+	}
+	return c
+}
+
+// heedLuck notes what a run of a sharded database shows of luck, even where every repetition has the same verdict. A
+// real cluster has full and missing nodes, so it can place pods in ways that the simulated scheduler never does.
 func (b *Suite) heedLuck(r *run, result *Result, rec *sim.Recording) {
 	for i := range b.layouts {
-		l, says := &b.layouts[i], []Clause(nil)
+		l := &b.layouts[i]
 		switch r.drill.ID {
-		case "node-lost":
-			says = b.placement(l, nodes)
-		case "zone-outage":
-			says = b.placement(l, zones)
+		case "node-lost", "zone-outage":
+			result.note(b.placement(l, r.domain())...)
 		case "node-upgrade":
-			says = detained(rec, r.at)
-		}
-		for _, line := range says {
-			if !slices.Contains(result.Chances, line) {
-				result.Chances, result.Luck = append(result.Chances, line), append(result.Luck, line.String())
-			}
+			result.note(detained(rec, r.at)...)
 		}
 		l.explainOutage(r, result)
 		if lag := b.exposed(r, l); lag != nil && result.Survived() {
@@ -70,7 +126,7 @@ func (b *Suite) placement(l *layout, d domain) (says []Clause) {
 	worst, _ := l.worst(d)
 	for _, at := range append([]string{worst}, l.places(d)...) {
 		if here := l.in(d, at); strands(here) || outvotes(here) {
-			return []Clause{{"placement decides this", l.shared(here, at)}}
+			return []Clause{{placementDecides, l.shared(here, at)}}
 		}
 	}
 	for _, harms := range []func([]string) bool{strands, outvotes} { // copies of the same data are the first thing to keep apart
@@ -167,35 +223,4 @@ func (b *Suite) exposed(r *run, l *layout) *software.Lag {
 		}
 	}
 	return nil
-}
-
-// detained says that a pod had to wait until its volume was detached by force; nil if none had to.
-func detained(rec *sim.Recording, from time.Duration) []Clause {
-	since := map[string]time.Duration{}
-	for i := range rec.Events {
-		switch e := &rec.Events[i]; {
-		case e.At < from:
-		case e.Reason == "FailedAttachVolume" && since[e.Name] == 0:
-			since[e.Name] = e.At
-		case e.Kind == trace.KindContainer && e.Verb == trace.VerbStart:
-			pod := e.Name[:max(strings.LastIndex(e.Name, "/"), 0)]
-			if since[pod] > 0 && e.At-since[pod] > measure.ForceDetach-time.Minute {
-				return []Clause{{"a race decides this", "the node of " + pod + " was deleted before it had released the volume, so the pod waited 6 minutes for the force detach"}}
-			}
-			delete(since, pod)
-		}
-	}
-	return nil
-}
-
-// luck returns what is chance about the runs of a drill.
-func (r *row) luck() (all []Clause) {
-	for _, run := range r.runs {
-		all = append(all, run.Chances...)
-		if run.Exposed != "" && !r.loses() && !r.doubtful(lossFigure) {
-			all = append(all, Clause{"nothing was lost this time, but writes can be", run.Exposed})
-		}
-	}
-	slices.SortFunc(all, func(a, b Clause) int { return cmp.Compare(a.String(), b.String()) })
-	return slices.Compact(all)
 }
