@@ -81,9 +81,17 @@ type worstCase struct {
 	counts bool
 
 	worst     played
-	verdicts  []string // of all repetitions
+	endings   []ending // of all repetitions
 	decidedBy string
 }
+
+// ending is what repetitions have to agree on. Their figures always differ.
+type ending struct {
+	verdict string
+	fails   bool
+}
+
+func endingOf(r *Result) ending { return ending{r.Verdict, r.fails()} }
 
 // How many other seeds a search draws.
 const (
@@ -116,7 +124,7 @@ func (w *worstCase) find(ctx context.Context, r run) error {
 func (w *worstCase) trySeeds(ctx context.Context, r *run) error {
 	for n := 1; n <= seedsToFind; n++ {
 		isFound := w.worst.result.Verdict == Lost || w.worst.result.Verdict == No
-		if isFound && len(w.verdicts) > seedsToCount || w.done() {
+		if isFound && len(w.endings) > seedsToCount || w.done() {
 			break
 		}
 		runs, err := w.world.withOtherSeed(ctx, r.drill, n)
@@ -132,7 +140,7 @@ func (w *worstCase) trySeeds(ctx context.Context, r *run) error {
 
 // tryPlacements lets the scheduler draw again, and repeats the run once for each new way of crowding the members.
 func (w *worstCase) tryPlacements(ctx context.Context, r *run) error {
-	verdictWith := map[crowding]string{r.crowding(): w.verdicts[0]}
+	endingWith := map[crowding]ending{r.crowding(): w.endings[0]}
 	for n := 1; n <= seedsToFind && !w.done(); n++ {
 		runs, err := w.world.withOtherSeed(ctx, r.drill, n)
 		if err != nil {
@@ -142,14 +150,14 @@ func (w *worstCase) tryPlacements(ctx context.Context, r *run) error {
 			continue
 		}
 		crowded := mostCrowded(runs)
-		if verdict, known := verdictWith[crowded.crowding()]; known {
-			w.verdicts = append(w.verdicts, verdict)
+		if end, known := endingWith[crowded.crowding()]; known {
+			w.endings = append(w.endings, end)
 			continue
 		}
 		if err := w.try(ctx, crowded); err != nil {
 			return err
 		}
-		verdictWith[crowded.crowding()] = w.verdicts[len(w.verdicts)-1]
+		endingWith[crowded.crowding()] = w.endings[len(w.endings)-1]
 	}
 	return nil
 }
@@ -160,11 +168,12 @@ func (w *worstCase) try(ctx context.Context, r run) error {
 	if err != nil {
 		return err
 	}
-	isWorse := w.fails(&result) || rank(result.Verdict) > rank(w.worst.result.Verdict)
-	if w.verdicts == nil || isWorse && !w.fails(&w.worst.result) {
+	differs := endingOf(&result) != endingOf(&w.worst.result)
+	isWorse := w.fails(&result) || differs && worse(&result, &w.worst.result)
+	if w.endings == nil || isWorse && !w.fails(&w.worst.result) {
 		w.worst = played{r, rec, result}
 	}
-	w.verdicts = append(w.verdicts, result.Verdict)
+	w.endings = append(w.endings, endingOf(&result))
 	return nil
 }
 
@@ -175,9 +184,9 @@ func (w *worstCase) done() bool { return !w.counts && w.fails(&w.worst.result) }
 
 // odds returns nil if all repetitions have ended alike.
 func (w *worstCase) odds() *Odds {
-	o := &Odds{DecidedBy: w.decidedBy, Tried: len(w.verdicts), Order: w.worst.order, Seed: w.worst.in.seed}
-	for _, verdict := range w.verdicts {
-		if verdict == w.worst.result.Verdict {
+	o := &Odds{DecidedBy: w.decidedBy, Tried: len(w.endings), Order: w.worst.order, Seed: w.worst.in.seed}
+	for _, end := range w.endings {
+		if end == endingOf(&w.worst.result) {
 			o.Occurred++
 		}
 	}

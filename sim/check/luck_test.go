@@ -105,5 +105,5 @@ func TestAQuorumThatRecoversIsNotRepeated(t *testing.T) {
 	b, _ := worstOfDrill(t, libraryManifest(t, "etcd.yaml"), "blackout", 1)
 	search := worstCase{world: b, counts: true}
 	require.NoError(t, search.find(t.Context(), b.runs[0]))
-	require.Equal(t, []string{Yes}, search.verdicts)
+	require.Equal(t, []ending{{verdict: Yes}}, search.endings)
 }
