@@ -95,7 +95,7 @@ func TestStartedSuiteDoesSameTasks(t *testing.T) {
 	work := b.Schedule(nil)
 	require.True(t, work.Started())
 	given := b.base.fsys.(*scenarios.Given)
-	worker, err := New(context.Background(), given, "", given.Names(), usual(Options{Drills: []string{"delete"}, Started: true}))
+	worker, err := New(context.Background(), given, "", given.Names(), usual(Options{Drills: []string{"delete"}, Started: true, Worker: true}))
 	require.NoError(t, err)
 	require.Empty(t, worker.baseline.Drill)
 	require.Equal(t, b.firstCure(), worker.firstCure())

@@ -17,13 +17,45 @@ func (b *baseScenario) judged() []rules.Tip {
 	tips := b.Judge()
 	was := slices.Clone(tips)
 	for i := range tips {
-		for range mended {
-			if !b.meets(&tips[i], was) {
-				break
-			}
-		}
+		b.complete(&tips[i], was)
 	}
 	return tips
+}
+
+// complete adds to a tip what following it makes necessary. drafts are all tips as the rules gave them.
+func (b *baseScenario) complete(t *rules.Tip, drafts []rules.Tip) {
+	for range mended {
+		if !b.meets(t, drafts) {
+			return
+		}
+	}
+}
+
+// takeTips asks the rules. Completing a tip asks them all again, so a worker does that only for the tips that it tries.
+func (b *Suite) takeTips(o Options) {
+	switch {
+	case b.focus != nil:
+		b.tips = b.focusedTips()
+	case o.Worker:
+		b.drafts = b.base.Judge()
+		b.tips = slices.Clone(b.drafts)
+	default:
+		b.tips = b.base.judged()
+	}
+}
+
+// completeFor completes a worker's tip for a trial, and the others of its rule, which may be tried with it.
+func (b *Suite) completeFor(t trial) {
+	if t.tip >= len(b.drafts) || slices.Contains(b.completed, b.drafts[t.tip].Rule) {
+		return
+	}
+	rule := b.drafts[t.tip].Rule
+	b.completed = append(b.completed, rule)
+	for i := range b.tips {
+		if b.tips[i].Rule == rule {
+			b.base.complete(&b.tips[i], b.drafts)
+		}
+	}
 }
 
 // meets lets advice meet what it brings about, and reports whether it has changed by that.

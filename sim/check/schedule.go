@@ -118,7 +118,9 @@ func (b *Suite) do(ctx context.Context, task int) ([]Result, error) {
 	case task >= b.firstCure():
 		return b.cure(ctx, task-b.firstCure())
 	}
-	return b.try(ctx, b.trialOf(task))
+	t := b.trialOf(task)
+	b.completeFor(t)
+	return b.try(ctx, t)
 }
 
 // Take remembers what came of a task. results are those of all runs.

@@ -40,6 +40,8 @@ type Options struct {
 	// Started is what Schedule.Started says of the same manifests and options. Such a suite is only for Try.
 	Started bool `json:"-"`
 
+	Worker bool `json:"-"` // the suite is only for Try, and makes no card
+
 	Kept []KeptAnswer // see KeepAnswers
 
 	Partial bool // the manifests are some of those that the options are for: what names another set is passed over
@@ -67,6 +69,8 @@ type Suite struct {
 	undone      []string // the sets that did not start as what they seem to be
 	refuted     string   // and why; "" if there are none
 	tips        []rules.Tip
+	drafts      []rules.Tip   // only in a worker: the tips before completeFor
+	completed   []*rules.Rule // … and the rules whose tips it has completed
 	stage       stage
 	trials      map[int][]Result        // by their numbers
 	focus       *Focus                  // nil: all sets
@@ -108,7 +112,7 @@ func New(ctx context.Context, fsys fs.FS, dir string, manifests []string, o Opti
 	}
 	if o.Started {
 		err := b.plan(ctx, drills)
-		b.tips = base.judged()
+		b.takeTips(o)
 		return b, err
 	}
 	_, wrong := base.scenario(&run{drill: &starting, patience: base.patience()}) // all but --runs was read before
@@ -129,11 +133,7 @@ func New(ctx context.Context, fsys fs.FS, dir string, manifests []string, o Opti
 		}
 	}
 	b.trials, b.chosen = map[int][]Result{}, o.Drills != nil
-	if b.focus == nil {
-		b.tips = b.base.judged()
-	} else {
-		b.tips = b.focusedTips()
-	}
+	b.takeTips(o)
 	return b, nil
 }
 

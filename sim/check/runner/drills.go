@@ -32,7 +32,7 @@ func DrillTasks(ctx context.Context, request check.Request, data, manifests []by
 	if err != nil {
 		return nil, err
 	}
-	request.Watching.Given = o.Rules
+	request.Watching.Given, request.Options.Worker = o.Rules, true
 	request.Options.Kept, request.Options.Started, request.Options.Partial = o.Answers, o.Started, o.Partial
 	suite, err := request.Suite(ctx, files)
 	if err != nil {
