@@ -70,13 +70,19 @@ func TestMovedFromItsDirectory(t *testing.T) {
 	for _, r := range c.Results {
 		verdicts[r.Drill] = r.Verdict
 		switch r.Drill {
-		case "node-upgrade": // with all members empty it begins a new cluster
-			require.Contains(t, r.Reason, "may have started an empty database")
+		case "node-upgrade": // in the worst order, the members do not begin a new cluster
+			require.Contains(t, r.Reason, "too few members have their data for a quorum")
 		case "drain":
 			require.Contains(t, r.Reason, "member has already been bootstrapped")
 		case "node-lost":
 			require.Empty(t, r.Stuck[0].Cure, "the out-of-service taint only moves it away from its data")
 		}
 	}
-	require.Equal(t, map[string]string{"start": Yes, "drain": ByHand, "node-upgrade": NotSimulated, "node-lost": ByHand}, verdicts)
+	require.Equal(t, map[string]string{"start": Yes, "drain": ByHand, "node-upgrade": No, "node-lost": ByHand}, verdicts)
+
+	b, _ := worstOfDrill(t, manifest, "node-upgrade", c.Seed)
+	_, unforced, err := b.playOnce(t.Context(), b.runs[0])
+	require.NoError(t, err)
+	require.Equal(t, NotSimulated, unforced.Verdict)
+	require.Contains(t, unforced.Reason, "may have started an empty database")
 }

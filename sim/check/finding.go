@@ -103,7 +103,7 @@ func (c *Card) consequences() (all []Finding, told []*Advice) {
 	for _, group := range groups {
 		s := group[0]
 		f := Finding{Kind: WeakSpot, Says: s.consequence(), Why: s.why(), slight: s.slight(), run: &s.Result, runs: s.Cause.Runs}
-		if s.Odds != nil {
+		if s.Odds != nil && !s.Survived() { // the odds are those of the verdict, not of a long outage
 			f.Says += " " + sentence(s.Odds.clause().String())
 		}
 		f.urgent = s.lost() && s.Accepted != "" && !s.waived

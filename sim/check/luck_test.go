@@ -95,10 +95,13 @@ func TestABadPlacementIsFound(t *testing.T) {
 	require.Equal(t, worst.Odds.Seed, replay.Seed)
 }
 
-// With this seed, the client still has an old map of the slots when all pods are healthy again.
+// With these seeds, the client still misses a shard when all pods are healthy.
 func TestARunWaitsForTheClientsOfEachShard(t *testing.T) {
 	_, worst := worstOfDrill(t, libraryManifest(t, "redis-cluster.yaml"), "delete", 2)
 	require.Equal(t, Yes, worst.Verdict, worst.Reason)
+
+	b, _ := worstOfDrill(t, libraryManifest(t, "rabbitmq.yaml"), "dns", 104)
+	require.Equal(t, Yes, b.begun().Verdict, b.begun().Reason)
 }
 
 func TestAQuorumThatRecoversIsNotRepeated(t *testing.T) {

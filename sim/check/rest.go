@@ -16,20 +16,13 @@ const rebalancing = 6 * time.Minute
 // does. The shorter run stands if the longer one ends in the same way.
 func (b *Suite) playOnce(ctx context.Context, r run) (rec *sim.Recording, result Result, err error) {
 	for extra := time.Duration(0); ; {
-		longer, err := b.play(ctx, &r)
+		longer, later, err := b.playAndMeasure(ctx, r)
 		if err != nil {
 			return nil, Result{}, err
 		}
-		later := b.measure(&r, longer)
 		if rec == nil || longer.RecoveredAt > 0 || !endsAlike(result.ofPods(), later.ofPods()) ||
 			!slices.EqualFunc(rec.Pods, longer.Pods, samePlace) {
 			rec, result = longer, later
-		}
-		// A world counts as recovered once each client is served, although a client may still miss some shards.
-		missesShards := later.Parts != nil && later.unserved() && decisive(later.Claims).Basis != Documented
-		if longer.RecoveredAt > 0 && missesShards && r.until == 0 {
-			r.until = longer.Virtual + measure.Quiet
-			continue
 		}
 		if longer.RecoveredAt > 0 || deadline(longer) > longer.Virtual { // or it has stopped at a standstill
 			return rec, result, nil
@@ -48,6 +41,22 @@ func (b *Suite) playOnce(ctx context.Context, r run) (rec *sim.Recording, result
 		}
 		r.patience += wait
 	}
+}
+
+// playAndMeasure makes a run. A world counts as recovered once each client is served, although a client may not have
+// got through to every shard yet. Such a run is made again with time for that.
+func (b *Suite) playAndMeasure(ctx context.Context, r run) (*sim.Recording, Result, error) {
+	rec, err := b.play(ctx, &r)
+	if err != nil {
+		return nil, Result{}, err
+	}
+	result := b.measure(&r, rec)
+	missesShards := b.base.databases() != nil && result.unserved() && decisive(result.Claims).Basis != Documented
+	if rec.RecoveredAt > 0 && missesShards && r.until == 0 {
+		r.until = rec.Virtual + measure.Quiet
+		return b.playAndMeasure(ctx, r)
+	}
+	return rec, result, nil
 }
 
 func endsAlike(a, b *Result) bool { return a.Verdict == b.Verdict && a.unserved() == b.unserved() }

@@ -241,12 +241,11 @@ func (b *Suite) plan(ctx context.Context, drills []*Drill) error {
 
 // start runs the world without any drill.
 func (b *Suite) start(ctx context.Context) (*sim.Recording, error) {
-	r := run{drill: &starting, patience: b.base.patience()}
-	rec, err := b.play(ctx, &r)
+	rec, result, err := b.playAndMeasure(ctx, run{drill: &starting, patience: b.base.patience()})
 	if err != nil {
 		return nil, err
 	}
-	b.baseline = b.measure(&r, rec)
+	b.baseline = result
 	switch why, drills := b.base.astray(); {
 	case b.base.forbids != "":
 		b.baseline = b.baseline.concluded(claimed(Documented, No, cause(b.base.forbids, "")))
