@@ -782,7 +782,7 @@
     - number: "15.28"
       says: The command of a probe runs beside the process. One that only looks for it, or for a file, succeeds while that hangs.
       source: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
-      tests: ["scenarios/lang:TestAsksNothing"]
+      tests: ["scenarios/software/handlers:TestAsksNothing"]
 
 - number: "16"
   name: scheduler
