@@ -43,6 +43,7 @@ type Advice struct {
 	saving     string       // what to know about Save
 	how        string       // what to know about Anew
 	heed       string       // what to see to because of other advice on the card
+	untried    string       // which part of the YAML was added after the trials, as a sentence
 	annotated  string       // why the object accepts it
 	place      origin.Place // of Where
 	files      fs.FS        // of the manifests
@@ -67,7 +68,8 @@ func (b *Suite) advice(results []Result) ([]Advice, gist) {
 		}
 		place := slices.Contains(aboutPlace, t.Rule.ID)                     // that is so, whatever comes of the change
 		crowded := t.Rule.ID == "no-spread" && (proof.harms || proof.slows) // the nodes that are assumed do not suffice for a strict rule, and theirs may
-		if proof.helps || t.Rule.Practice && !t.MustHelp && !proof.harms || place || crowded || t.OfResource {
+		stillNeeded := proof.kind == destructive && cmp.Or(t.Severity, t.Rule.Severity) == rules.Must
+		if proof.helps || stillNeeded || t.Rule.Practice && !t.MustHelp && !proof.harms || place || crowded || t.OfResource {
 			a := adviceOf(t)
 			if proof.harms || crowded {
 				a.YAML = ""

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/internal/measure"
 )
 
 // alwaysAgain are the drills that are made with each answer although they pass with the likeliest one. Any other is only if it does harm.
@@ -14,7 +15,7 @@ var alwaysAgain = []string{"node-lost", "all-deleted", "blackout"}
 // withEachAnswer makes a run again with the other plausible answers to each question. If they end differently, its verdict waits for the answer,
 // or else its long outage.
 func (b *Suite) withEachAnswer(ctx context.Context, r run, likeliest Result) (Result, error) {
-	if likeliest.Verdict == NotSimulated || likeliest.Survived() && harmOf(&likeliest) != longOutage && !r.is(alwaysAgain...) {
+	if likeliest.Verdict == NotSimulated || likeliest.Survived() && likeliest.harm() != measure.Interrupts && !r.is(alwaysAgain...) {
 		return likeliest, nil
 	}
 	for _, u := range b.unknowns() {
@@ -33,7 +34,7 @@ func (b *Suite) withEachAnswer(ctx context.Context, r run, likeliest Result) (Re
 			}
 			outcomes = append(outcomes, outcomeOf(u.Name, value, &is))
 			differ = differ || is.Survived() != likeliest.Survived() || is.Verdict == NotSimulated
-			otherOutage = otherOutage || harmOf(&likeliest) == longOutage && !sameOutage(&likeliest, &is)
+			otherOutage = otherOutage || likeliest.harm() == measure.Interrupts && !sameOutage(&likeliest, &is)
 		}
 		if differ {
 			service := notKnown(serviceTopic, cause("it depends on "+u.Name, u.Why))
@@ -52,13 +53,13 @@ func (b *Suite) withEachAnswer(ctx context.Context, r run, likeliest Result) (Re
 
 // sameOutage reports whether another run has the long outage of one, for the same reason.
 func sameOutage(one, other *Result) bool {
-	return harmOf(other) == longOutage && !(pair{one, other}).mends() && wayOf("", one.Reason) == wayOf("", other.Reason)
+	return other.harm() == measure.Interrupts && !(pair{one, other}).mends() && wayOf("", one.Reason) == wayOf("", other.Reason)
 }
 
 func outcomeOf(name, value string, is *Result) Outcome {
 	answer := cmp.Or(map[string]string{"true": "if so", "false": "if not"}[value], "with "+name+"="+value)
 	o := Outcome{Value: value, If: answer, Then: is.Reason, Verdict: is.Verdict}
-	if harmOf(is) == longOutage {
+	if is.harm() == measure.Interrupts {
 		o.Outage, _ = is.down()
 	}
 	return o

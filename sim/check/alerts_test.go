@@ -45,7 +45,7 @@ func alerted(t *testing.T, files *scenarios.Given, given scenarios.Alerts, o Opt
 	has, err := b.Watch(Watching{Given: given, Must: true, Halved: len(given.Rules) == 0})
 	require.NoError(t, err)
 	require.True(t, has)
-	return b.Card(try(t, b, b.Tasks()))
+	return b.Card(doTasks(t, b, b.Tasks()))
 }
 
 func rulesFile(rules string) scenarios.Alerts {

@@ -48,13 +48,13 @@ func TestForceDetachNeedsNobody(t *testing.T) {
 	_, is := ran(t, kept("3", threeOfEtcd, "      containers:", "      terminationGracePeriodSeconds: 0\n      containers:"), "node-lost")
 	lost := is["node-lost"]
 	require.Equal(t, Yes, lost.Verdict, lost.Reason)
-	require.Equal(t, same, pair{before: &lost, after: &Result{Drill: "node-lost", Verdict: ByHand}}.differ(), "that is no reason against a grace period")
+	require.Zero(t, pair{before: &lost, after: &Result{Drill: "node-lost", Verdict: ByHand}}.judge().Effect, "that is no reason against a grace period")
 }
 
 func TestSurvivedWithSomeSeeds(t *testing.T) {
 	var c comparison
 	c.add("drain", pair{before: &Result{Verdict: ByHand}, after: &Result{Verdict: Yes}}, pair{before: &Result{Verdict: Lost}, after: &Result{Verdict: Yes}})
-	require.Equal(t, "with this change, drain passes with every seed that sim tried (now only with some); other drills were not compared", new(c.proof()).text(false, false))
+	require.Equal(t, "with this change, drain passes with every seed that sim tried (now only with some); other drills were not compared", new(c.proof("")).text(false, false))
 }
 
 func TestMongoOnLocalhost(t *testing.T) {

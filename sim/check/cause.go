@@ -1,11 +1,13 @@
 package check
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/internal/fix"
+	"statefulsim/sim/internal/fix/try"
+	"statefulsim/sim/internal/measure"
 )
 
 // attempt is a change that was tried against some symptoms.
@@ -24,87 +26,110 @@ func (l *lab) explainAll() {
 			waiting[w] = !s.searched
 		}
 	}
-}
-
-// explain tries changes against a symptom, the likeliest first, until one makes it go away. It returns false while it waits for trials.
-func (l *lab) explain(s *symptom, vain map[attempt]bool) bool {
-	drill, like := drillNumber(s.Drill), s.likeness()
-	for _, suspects := range l.suspects(s) {
-		var hopeful []int
-		gains, known := map[int]difference{}, true
-		for _, tip := range suspects {
-			if e := l.of(tip); vain[attempt{like, tip}] && e.pairs[drill] == nil && !(e.held && s.fails()) {
-				s.vain = append(s.vain, l.title(tip))
-				continue
-			}
-			s.unproven = s.unproven || slices.Contains(l.unproven, tip)
-			is, made := l.glance(tip, drill)
-			switch known = known && made; {
-			case is.after == nil:
-			case is.mends() && (harmOf(is.after) != stalls || l.of(tip).held && l.tip(tip).Rule.Drill == s.Drill): // a broken invariant ends a run early
-				hopeful, gains[tip] = append(hopeful, tip), is.differ()
-			default:
-				s.vain, vain[attempt{like, tip}] = append(s.vain, l.title(tip)), true
+	for _, tip := range slices.Sorted(maps.Keys(l.tried)) { // a cause may have lost data in a later trial
+		for i := range l.symptoms {
+			if s := &l.symptoms[i]; l.tried[tip].held && s.mendedBy(l.tip(tip)) {
+				l.vet(tip)
+				s.losses = l.losses(tip)
 			}
 		}
+	}
+}
+
+// explain tries changes against a symptom, the likeliest first, until one makes it go away. One that loses data is the
+// cause only if no other is. It returns false while it waits for trials.
+func (l *lab) explain(s *symptom, vain map[attempt]bool) bool {
+	var found []int
+	risk := func(tip int) fix.Risk { return l.compare(tip).proof("").risk }
+search:
+	for _, suspects := range l.suspects(s) {
+		hopeful, known := l.hopeful(s, suspects, vain)
 		if !known {
 			return false
 		}
-		slices.SortStableFunc(hopeful, func(a, b int) int { return cmp.Compare(gains[b], gains[a]) })
 		for _, tip := range hopeful {
-			if is, known := l.causes(tip, s); is || !known {
-				return known
-			}
-			if !s.seldom {
-				s.vain, vain[attempt{like, tip}] = append(s.vain, l.title(tip)), true
+			switch is, known := l.causes(tip, s); {
+			case !known:
+				return false
+			case is:
+				found = append(found, tip)
+				if risk(tip) == fix.Harmless {
+					break search
+				}
+			case !s.seldom:
+				l.refute(tip, s, vain)
 			}
 		}
+	}
+	if try.HarmlessFirst(found, risk); found != nil {
+		tip := found[0]
+		s.cause, s.varied, s.after = l.tip(tip), l.variation(tip), worst(l.of(tip).pairs[drillNumber(s.Drill)]).after
+		s.fellows, s.wipes = l.fellows(s.cause), l.wipes(s.cause)
 	}
 	return true
 }
 
-// causes reports whether a change that looks hopeful mends a symptom on all seeds, and notes it there. A fix also has to make nothing worse.
+// hopeful tries each suspect once, and returns those that seem to remove a symptom, the best first.
+func (l *lab) hopeful(s *symptom, suspects []int, vain map[attempt]bool) (tips []int, known bool) {
+	drill, like := drillNumber(s.Drill), s.likeness()
+	left := map[int]measure.Outcome{}
+	known = true
+	for _, tip := range suspects {
+		e := l.of(tip)
+		if vain[attempt{like, tip}] && e.pairs[drill] == nil && !(e.held && s.fails()) {
+			l.refute(tip, s, vain)
+			continue
+		}
+		s.unproven = s.unproven || slices.Contains(l.unproven, tip)
+		is, made := l.glance(tip, drill)
+		if known = known && made; is.after == nil {
+			continue
+		}
+		endedEarly, expected := is.after.harm() == measure.Fails, e.held && l.tip(tip).Rule.Drill == s.Drill
+		if !is.mends() || endedEarly && !expected {
+			l.refute(tip, s, vain)
+			continue
+		}
+		o := is.after.outcome()
+		o.Downtime = 0 // a few seconds must not upset the order of the suspects
+		tips, left[tip] = append(tips, tip), o
+	}
+	slices.SortStableFunc(tips, func(a, b int) int { return measure.Compare(left[a], left[b]) })
+	return tips, known
+}
+
+// refute notes that a change does not remove a symptom.
+func (l *lab) refute(tip int, s *symptom, vain map[attempt]bool) {
+	s.vain, vain[attempt{s.likeness(), tip}] = append(s.vain, l.title(tip)), true
+	s.refuted = s.refuted || l.variation(tip) == nil && l.tips[tip].Rule.ID == s.Cause.Rule
+}
+
+// usable reports whether a change helps, and makes nothing worse but for the loss that its proof names.
+func (l *lab) usable(tip int) bool {
+	proof := l.compare(tip).proof("")
+	return proof.helps || proof.kind == destructive
+}
+
+// causes reports whether a change that looks hopeful mends a symptom on all seeds. A fix also has to make nothing worse.
 func (l *lab) causes(tip int, s *symptom) (is, known bool) {
 	t, v, drill := l.tip(tip), l.variation(tip), drillNumber(s.Drill)
 	heads := !slices.ContainsFunc(l.symptoms, func(other symptom) bool { return other.mendedBy(t) })
 	// Among many changes that no rule expects to help, one wins a race. So the symptom has to recur, unless a rule of Kubernetes makes it.
 	racy := heads && drill > 0 && !l.of(tip).held && !slices.ContainsFunc(s.Stuck, func(is Stuck) bool { return is.byKubernetes() })
-	for seed := 1; racy && seed < agreeing; seed++ {
-		like, known := l.recurs(t.Set, drill, seed, &s.Result)
+	for seed := 1; racy && !s.certain() && seed < agreeing; seed++ {
+		like, known := l.recurs(t.Set, drill, seed, func(r *Result) bool { return !pair{&s.Result, r}.mends() })
 		if like == nil {
 			s.seldom = known
 			return false, known
 		}
 	}
 	is, known = l.examine(tip, drill, heads)
-	if is = is && worst(l.of(tip).pairs[drill]).mends(); is && (v == nil || l.safe(tip)) {
-		is, known = l.harmless(tip)
+	if !is || !worst(l.of(tip).pairs[drill]).mends() {
+		return false, known
 	}
-	if is && known {
-		s.cause, s.varied, s.after = t, v, worst(l.of(tip).pairs[drill]).after
-		s.fellows, s.wipes = l.fellows(t), l.wipes(t)
-	}
-	return is && known, known
-}
-
-// mends reports whether a change may be called the cause: the harm's own measure has to go away or clearly shrink. Half of the missing
-// writes have to be there; an outage has to end, or to lose a quarter and to read as shorter.
-func (p pair) mends() bool {
-	was, _ := p.before.down()
-	is, _ := p.after.down()
-	switch harm := harmOf(p.before); {
-	case p.differ() <= same:
-		return false
-	case harm == losesData:
-		return !p.after.emptied()
-	case harm == losesWrites:
-		return p.after.Survived() || p.after.Lost <= p.before.Lost/2
-	case harm == staysDown:
-		return !p.after.unserved()
-	case harm == longOutage || p.differ() == shortened:
-		return is <= 0.75*was && inWords(is) != inWords(was)
-	}
-	return true
+	known = l.vet(tip)
+	onlyShowsCause := v != nil && !l.safe(tip)
+	return known && (onlyShowsCause || l.usable(tip)), known
 }
 
 // mendedBy reports whether a change was found to be the cause.
@@ -114,7 +139,7 @@ func (s *symptom) mendedBy(t *rules.Tip) bool {
 
 // awaits reports whether a symptom comes of data that is not kept, by advice that cannot be followed yet. No other field can help then.
 func (s *symptom) awaits(t rules.Tip) bool {
-	ofData := s.lost() || s.harm == staysDown && !slices.ContainsFunc(s.Stuck, func(is Stuck) bool { return is.byKubernetes() })
+	ofData := s.lost() || s.harm == measure.StaysDown && !slices.ContainsFunc(s.Stuck, func(is Stuck) bool { return is.byKubernetes() })
 	return ofData && t.Set == s.set && t.Empties && !t.Triable() && t.Then() != ""
 }
 
@@ -130,7 +155,8 @@ func (l *lab) suspects(s *symptom) (tiers [4][]int) {
 	for tip := range l.tips {
 		t := &l.tips[tip]
 		switch held := l.of(tip).held; {
-		case !near(t.Set) || !l.triable(t) || held && !l.compare(tip).proof().helps:
+		case !near(t.Set) || !l.triable(t) || held && !l.usable(tip):
+		case s.Cause.Kind == allDataLost && !t.Rule.Loses && t.Rule.Drill != s.Drill: // only a place for the data helps
 		case held:
 			tiers[0] = append(tiers[0], tip)
 		case l.of(tip).pairs[drillNumber(s.Drill)] != nil || searches && l.adrift(t) == "" && t.Bears(signs):
@@ -152,7 +178,7 @@ func (l *lab) suspects(s *symptom) (tiers [4][]int) {
 			switch {
 			case !l.safe(tip):
 				tier = 3
-			case mended && l.compare(tip).proof().helps:
+			case mended && l.helps(tip):
 				tier = 0
 			}
 			tiers[tier] = append(tiers[tier], tip)

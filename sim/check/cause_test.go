@@ -28,7 +28,7 @@ func faulty(t *testing.T, drills []string, replaced ...string) *Suite {
 
 func firstFinding(t *testing.T, b *Suite) (*Card, Finding) {
 	t.Helper()
-	c := b.Card(try(t, b, b.Tasks()))
+	c := b.Card(doTasks(t, b, b.Tasks()))
 	require.NotEmpty(t, c.Findings())
 	return c, c.Findings()[0]
 }
@@ -92,7 +92,7 @@ func TestNothingToMendIsNothingToTry(t *testing.T) {
 	b := faulty(t, []string{"kill", "update"}, "  podManagementPolicy: Parallel\n", "")
 	b.tips = slices.DeleteFunc(b.tips, func(t rules.Tip) bool { return t.Rule.ID != "ordered-ready" })
 	require.Len(t, b.tips, 1)
-	try(t, b, b.Tasks())
+	doTasks(t, b, b.Tasks())
 	assert.Empty(t, b.trials)
 }
 

@@ -81,14 +81,26 @@ func isUnknown(claims []Claim, about string) bool {
 	return slices.ContainsFunc(claims, func(c Claim) bool { return c.Basis == Unknown && c.About == about })
 }
 
+// precedence has the verdicts. Each overrides those before it, since a run has only one. Runs are compared by their
+// outcomes instead.
+var precedence = []string{Yes, ByHand, NotSimulated, Lost, No}
+
+// holdsAmong reports whether the claim has a verdict that the other claims about its run leave standing.
+func (c Claim) holdsAmong(claims []Claim) bool {
+	return c.Verdict != "" && (c.Basis != ByModel || !isUnknown(claims, c.About))
+}
+
+// showsLoss reports whether one of the run's claims says that data is lost, and holds.
+func (r *Result) showsLoss(c Claim) bool { return c.Verdict == Lost && c.holdsAmong(r.Claims) }
+
 // decisive returns the claim that gives a run its verdict: the worst one. What a model says of a topic does not count if that is unknown. Of
 // claims that are equally bad a documented one comes first, since it is about the real software.
 func decisive(claims []Claim) Claim {
 	worst := Claim{}
 	for _, c := range claims {
-		void := c.Verdict == "" || c.Basis == ByModel && isUnknown(claims, c.About)
+		overrides := slices.Index(precedence, c.Verdict) > slices.Index(precedence, worst.Verdict)
 		nearer := c.Verdict == worst.Verdict && c.Basis == Documented && worst.Basis != Documented
-		if !void && (rank(c.Verdict) > rank(worst.Verdict) || nearer) {
+		if c.holdsAmong(claims) && (overrides || nearer) {
 			worst = c
 		}
 	}
@@ -107,6 +119,9 @@ func (r Result) concluded(more ...Claim) Result {
 	}
 	is := decisive(r.Claims)
 	r.Verdict, r.Cause, r.Reason, r.Accepted, r.Trouble = is.Verdict, is.cause, is.Says, is.accepted, is.trouble
+	if slices.ContainsFunc(r.Claims, func(c Claim) bool { return r.showsLoss(c) && c.cause.emptied() }) {
+		r.Cause.NoneLeft = true // also if the verdict is about the service
+	}
 	noService, noData := isUnknown(r.Claims, serviceTopic), isUnknown(r.Claims, dataTopic)
 	for _, figure := range []string{outageFigure, recoveryFigure, lossFigure} {
 		void := noService && figure != lossFigure || noData && figure == lossFigure

@@ -16,7 +16,7 @@ func TestAProofNamesWhatWasCompared(t *testing.T) {
 	var c comparison
 	c.add("drain", pair{&Result{Verdict: No}, &Result{Verdict: Yes}})
 	c.add("hang", pair{&Result{Verdict: Yes}, &Result{Verdict: Yes}})
-	require.Equal(t, "with this change, 1 more drill passes (drain); hang ends no worse; other drills were not compared", new(c.proof()).text(false, false))
+	require.Equal(t, "with this change, 1 more drill passes (drain); hang ends no worse; other drills were not compared", new(c.proof("")).text(false, false))
 }
 
 func TestTheCostOfMinReadySecondsIsTold(t *testing.T) {

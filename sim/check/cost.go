@@ -3,6 +3,7 @@ package check
 import (
 	"context"
 	"slices"
+	"time"
 
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/internal/measure"
@@ -36,14 +37,19 @@ type Cost struct {
 	Reason Clause // of the worst run
 }
 
-// Harm places the cost in the order of all harms. Refused connections alone come after these.
-func (c Cost) Harm() measure.Harm {
-	if c.Worst == Forever {
-		return measure.StaysDown
+// Outcome returns the outcome that has only this cost.
+func (c Cost) Outcome() measure.Outcome {
+	switch {
+	case c.Aspect == Loss:
+		return measure.Outcome{Loss: measure.Loss{Extent: measure.Extent(c.Worst)}}
+	case c.Aspect == Failure:
+		return measure.Outcome{Failed: c.Worst > 0}
+	case c.Aspect == Handwork:
+		return measure.Outcome{NeedsPerson: c.Worst > 0}
+	case c.Worst == Forever:
+		return measure.Outcome{Down: true}
 	}
-	return map[Aspect]measure.Harm{
-		Loss: measure.LosesData, Failure: measure.Fails, Handwork: measure.NeedsPerson, Outage: measure.Interrupts,
-	}[c.Aspect]
+	return measure.Outcome{Downtime: time.Duration(c.Worst * float64(time.Second))}
 }
 
 // Costs are those of the start, and of the drills that have results.
@@ -96,7 +102,7 @@ func (b *Suite) costsOf(r *Result) (all []Cost) {
 	written := slices.ContainsFunc(b.base.Sets, func(s rules.Set) bool { return s.Written && b.focus.has(&s) })
 	add(Loss, Use{Writes: written}, lost, lost == 0 && (r.doubts(lossFigure) || r.unserved())) // nobody can read what is left
 	add(Failure, Use{}, one[o.Failed], false)
-	if r.Drill != "node-lost" { // a pod that waits for a silent node is the safe way
+	if !r.waitsSafely() {
 		add(Handwork, Use{}, one[o.NeedsPerson], !r.Survived())
 	}
 	for _, s := range r.Services {

@@ -76,7 +76,7 @@ func TestCrowdKeepsWhatBearsOnSet(t *testing.T) {
 	for i := range all {
 		require.Equal(t, all[i].Placed(), b.tips[i].Placed())
 	}
-	for _, r := range try(t, b, b.Tasks()) {
+	for _, r := range doTasks(t, b, b.Tasks()) {
 		require.True(t, r.Survived(), r.Reason)
 	}
 }

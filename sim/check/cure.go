@@ -65,7 +65,7 @@ func (b *Suite) cure(ctx context.Context, which int) ([]Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	at, findings := r.in.waiting(rec)
+	at, findings := r.in.waiting(r, rec)
 	if set := r.in.sealedAway(told(rec, at, findings)); set != nil { // no new pod gets Ready by itself, so no fix would seem to help
 		other, err := r.in.answering(ctx, rules.Answer{Set: set.Name, Name: fact.Unsealed.Name(), Value: "true"})
 		if err == nil {
@@ -74,7 +74,7 @@ func (b *Suite) cure(ctx context.Context, which int) ([]Result, error) {
 		if err != nil {
 			return nil, err
 		}
-		at, findings = other.waiting(rec)
+		at, findings = other.waiting(r, rec)
 	}
 	known := map[string]bool{}
 	findings = slices.DeleteFunc(findings, func(f why.Finding) bool {
@@ -102,13 +102,13 @@ func (b *Suite) sealedAway(stuck []Stuck) *rules.Set {
 
 // waiting finds what is stuck, and when: when a command gave up, or else at the end. In a world that is well a node that is gone, as the drill
 // wanted it, is nothing that waits, and neither is a pod that is replaced.
-func (b *Suite) waiting(rec *sim.Recording) (at time.Duration, found []why.Finding) {
+func (b *Suite) waiting(r *run, rec *sim.Recording) (at time.Duration, found []why.Finding) {
 	refusal := refused(rec)
 	at = rec.Virtual
 	if refusal != nil {
 		at = refusal.At - why.GivesUpSoon
 	}
-	for _, f := range why.At(rec, at) {
+	for _, f := range withoutBystanders(r, why.At(rec, at)) {
 		node := strings.HasPrefix(f.Object, "Node ")
 		if node && (rec.RecoveredAt > 0 || len(found) > 0) || refusal == nil && (rec.RecoveredAt > 0 && !f.Forever || beside(rec, f.Object)) || guessed(rec, f.Object) || b.lingers(rec, &f) || len(found) == mostStuck {
 			continue
@@ -117,6 +117,19 @@ func (b *Suite) waiting(rec *sim.Recording) (at time.Duration, found []why.Findi
 		found = append(found, f)
 	}
 	return at, found
+}
+
+// withoutBystanders leaves out what was stuck before a drill began, unless something that got stuck later waits for it.
+// Everything has started despite these objects. Only a restore needs more than a start does.
+func withoutBystanders(r *run, all []why.Finding) []why.Finding {
+	isNew := func(f *why.Finding) bool { return f.Since >= r.at }
+	return slices.DeleteFunc(slices.Clone(all), func(old why.Finding) bool {
+		waits := func(f why.Finding) bool {
+			awaits := slices.ContainsFunc(f.Cure, func(c why.Cure) bool { return c.Awaits(&old) })
+			return isNew(&f) && (awaits || slices.Contains(old.Related, f.Object))
+		}
+		return !isNew(&old) && old.Symptom == why.OtherSymptom && !r.is(restoring) && !slices.ContainsFunc(all, waits)
+	})
 }
 
 // lingers reports whether a finding is only about the clients of a database in parts that has recovered. Their old requests still time out, or they have an

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/check/software"
+	"statefulsim/sim/internal/measure"
 )
 
 // lab finds out by experiment what changes do. It is made anew from the trials so far, and goes as far as these allow: what it misses on the
@@ -22,6 +24,7 @@ type lab struct {
 type dossier struct {
 	pairs   map[int][]pair // by drill: the runs without it and with it, one pair for each seed that was tried
 	veiled  []int          // the drills that end without it or with it as is not simulated
+	losing  []int          // the drills in which a first trial has lost data
 	asked   bool           // some run was wanted with it
 	held    bool           // it has made some drill better on all seeds
 	pending bool           // that is still being tried
@@ -89,7 +92,7 @@ func (l *lab) weigh(tip int) {
 		}
 	}
 	if l.of(tip).held {
-		l.harmless(tip)
+		l.vet(tip)
 	}
 }
 
@@ -111,6 +114,9 @@ func (l *lab) glance(tip, drill int) (is pair, known bool) {
 		}
 		return pair{}, true
 	}
+	if is.destroys() {
+		l.of(tip).losing = append(l.of(tip).losing, drill)
+	}
 	return is, true
 }
 
@@ -121,20 +127,20 @@ func (l *lab) examine(tip, drill int, thorough bool) (better, known bool) {
 		return false, known
 	}
 	e, pairs := l.of(tip), []pair{is}
-	switch differs := is.differ(); {
-	case differs < same:
+	switch {
+	case is.adds() != measure.NoHarm:
 		pairs, known = l.unlucky(tip, drill, is)
-	case differs > same && e.pending:
+	case is.better() && e.pending:
 		return false, false
-	case differs > same:
-		thorough = thorough || !e.held
+	case is.better():
+		thorough = (thorough || !e.held) && !is.before.certain()
 		pairs, known = l.confirm(tip, drill, is, thorough)
 		e.pending = !known && !e.held
 	}
 	if !known {
 		return false, false
 	}
-	e.pairs[drill], better = pairs, worst(pairs).differ() > same
+	e.pairs[drill], better = pairs, worst(pairs).better()
 	e.held = e.held || better
 	return better, true
 }
@@ -144,15 +150,21 @@ func (l *lab) examine(tip, drill int, thorough bool) (better, known bool) {
 func (l *lab) confirm(tip, drill int, is pair, thorough bool) (pairs []pair, known bool) {
 	t := l.tip(tip)
 	runs, worstRun := l.own(t.Set, drill)
-	alike := !slices.ContainsFunc(runs, func(r *Result) bool { return pair{is.before, r}.differ() > same })
+	alike := !slices.ContainsFunc(runs, func(r *Result) bool { return pair{is.before, r}.better() })
 	all := len(runs)
 	if drill > 0 && t.Path == "spec.replicas" {
 		all, alike = max(all, mostMembers), false
 	}
 	for seed := 0; seed == 0 || thorough && seed < agreeing; seed++ {
+		chosen := worstRun
+		if alike {
+			chosen = (worstRun + seed) % all
+		}
+		// A finding states the result of the first seed, which has to hold whichever pod is hit.
+		isStated := seed == 0 && (thorough || is.before.harm() != measure.NoHarm)
 		var nths []int
 		for nth := range all {
-			if nth == (worstRun+seed)%all || !alike && (thorough || is.before.fails()) {
+			if nth == chosen || !alike && (isStated || is.before.fails()) {
 				nths = append(nths, nth)
 			}
 		}
@@ -163,7 +175,7 @@ func (l *lab) confirm(tip, drill int, is pair, thorough bool) (pairs []pair, kno
 		if after != nil && after.telling() {
 			pairs = append(pairs, pair{is.before, after})
 		}
-		if len(pairs) == 0 || worst(pairs).differ() <= same {
+		if len(pairs) == 0 || !worst(pairs).better() {
 			return append(pairs, pair{is.before, is.before}), true
 		}
 	}
@@ -172,8 +184,10 @@ func (l *lab) confirm(tip, drill int, is pair, thorough bool) (pairs []pair, kno
 
 // unlucky looks for a seed with which a drill ends as badly without a change as it did with it: then the change is not to blame.
 func (l *lab) unlucky(tip, drill int, is pair) (pairs []pair, known bool) {
-	for seed := 1; seed < agreeing; seed++ {
-		like, known := l.recurs(l.tip(tip).Set, drill, seed, is.after)
+	for seed := 1; seed < agreeing && !is.after.certain(); seed++ {
+		like, known := l.recurs(l.tip(tip).Set, drill, seed, func(r *Result) bool {
+			return pair{r, is.after}.adds() < is.adds()
+		})
 		if like != nil || !known {
 			return []pair{is, {like, is.after}}, known
 		}
@@ -181,12 +195,12 @@ func (l *lab) unlucky(tip, drill int, is pair) (pairs []pair, known bool) {
 	return []pair{is}, true
 }
 
-// recurs returns a run of a drill with another seed and no change that is no better than one; nil if there is none.
-func (l *lab) recurs(s *rules.Set, drill, seed int, bad *Result) (like *Result, known bool) {
+// recurs returns a run of a drill with another seed and no change that is bad in some way; nil if there is none.
+func (l *lab) recurs(s *rules.Set, drill, seed int, isBad func(*Result) bool) (like *Result, known bool) {
 	runs, worst := l.own(s, drill)
 	for i := range runs {
 		is, known := l.worstOf(trial{tip: l.firstVariation(s), drill: drill, seed: seed, before: true}, (worst+i)%len(runs))
-		if !known || is != nil && is.telling() && (pair{bad, is}).differ() <= same {
+		if !known || is != nil && is.telling() && isBad(is) {
 			return is, known
 		}
 	}
@@ -199,25 +213,55 @@ func (b *Suite) firstVariation(s *rules.Set) int {
 	return len(b.tips) + at*len(rules.Variations)
 }
 
-// harmless tries a change that helps in the other drills that it may affect.
-func (l *lab) harmless(tip int) (harmless, known bool) {
+// certain reports whether a run ends badly by a rule of Kubernetes or of the software's documentation. Another seed would
+// only repeat that.
+func (r *Result) certain() bool {
+	basis := decisive(r.Claims).Basis
+	byRule := basis == ByKubernetes || basis == Documented || r.Cause.Kind == allDataLost
+	badImage := slices.ContainsFunc(r.Stuck, func(s Stuck) bool { return s.shows(pullBackOff) })
+	return r.harm() > measure.Interrupts && (byRule || badImage)
+}
+
+// vet tries a change that helps in the other drills that it may make worse. It returns false while it waits for trials.
+func (l *lab) vet(tip int) (known bool) {
 	known = true
-	for _, drill := range l.concerned(tip) {
+	for _, drill := range distinct(slices.Concat(l.concerned(tip), l.endangered(tip), l.of(tip).losing)) {
 		if l.of(tip).pairs[drill] == nil {
 			_, made := l.examine(tip, drill, false)
 			known = known && made
 		}
 	}
-	return l.compare(tip).proof().helps, known
+	return known
 }
 
+// endangered returns the drills in which a change may part pods from their data: the data stays behind when a pod is
+// replaced, and something that the change may remove has prevented the loss so far.
+func (l *lab) endangered(tip int) (which []int) {
+	t := l.tip(tip)
+	if t.Rule.Loses || !t.Writes() || t.Alone() || !l.base.StaysBehind(t.Set) {
+		return nil
+	}
+	for i, d := range drills {
+		replaces := d.does == software.Stopped || d.does == software.AllStopped || d.ID == "out-of-service"
+		if runs, worst := l.own(t.Set, i+1); replaces && len(runs) > 0 && !runs[worst].loses() {
+			which = append(which, i+1)
+		}
+	}
+	return which
+}
+
+// helps reports whether the trials so far show that a change helps, and costs nothing.
+func (l *lab) helps(tip int) bool { return l.compare(tip).proof("").helps }
+
+// losses are the drills that lose data only with a change, by the trials so far.
+func (l *lab) losses(tip int) comparison { return l.compare(tip).only(compared.destroys) }
+
 // compare gathers the drills in which a change was tried.
-func (l *lab) compare(tip int) *comparison {
-	var c comparison
+func (l *lab) compare(tip int) (c comparison) {
 	for drill := range len(drills) + 1 {
 		if pairs := l.of(tip).pairs[drill]; pairs != nil {
 			c.add(pairs[0].before.Drill, pairs...)
 		}
 	}
-	return &c
+	return c
 }

@@ -9,6 +9,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/internal/measure"
 )
 
 // Finding is one entry of a card, as the terminal, a comment and the browser show it. Its texts are sentences.
@@ -28,16 +29,17 @@ type Finding struct {
 
 	Remedy *Remedy `json:"remedy,omitempty"` // only what was tried
 
-	must   bool     // the card fails for its advice
-	slight bool     // everybody is served meanwhile
-	urgent bool     // it qualifies the verdict, so the short card has it before all that does not fail
-	common bool     // its advice holds for any workload
-	aside  bool     // Why is what the run shows, and may have nothing to do with the cause
-	wipes  bool     // the change recreates a set whose data is not persistent
-	change string   // what was tried, with fields and values
-	ending string   // of the drill with that
-	run    *Result  // the worst
-	runs   []string // the values for Options.Runs that it suggests
+	must     bool     // the card fails for its advice
+	slight   bool     // everybody is served meanwhile
+	urgent   bool     // it qualifies the verdict, so the short card has it before all that does not fail
+	common   bool     // its advice holds for any workload
+	aside    bool     // Why is what the run shows, and may have nothing to do with the cause
+	wipes    bool     // the change recreates a set whose data is not persistent
+	change   string   // what was tried, with fields and values
+	ending   string   // of the drill with that
+	destroys string   // what the database loses only with that; see comparison.lost
+	run      *Result  // the worst
+	runs     []string // the values for Options.Runs that it suggests
 }
 
 // Remedy is what to paste, with all that has to be known first.
@@ -93,7 +95,7 @@ func (c *Card) consequences() (all []Finding, told []*Advice) {
 	for i := range c.gist.symptoms {
 		s := &c.gist.symptoms[i]
 		at := slices.IndexFunc(groups, func(g []*symptom) bool {
-			return g[0].waived == s.waived && (g[0].shares(s) || likely[s] != nil && likely[s] == likely[g[0]])
+			return g[0].waived == s.waived && (s.joins(g) || likely[s] != nil && likely[s] == likely[g[0]])
 		})
 		if at < 0 {
 			at, groups = len(groups), append(groups, nil)
@@ -107,9 +109,10 @@ func (c *Card) consequences() (all []Finding, told []*Advice) {
 			f.Says += " " + sentence(s.Odds.clause().String())
 		}
 		f.urgent = s.lost() && s.Accepted != "" && !s.waived
+		var named []*symptom
 		for _, like := range group {
 			if like.fails() == s.fails() {
-				f.Drills = withNew(f.Drills, like.Drill)
+				f.Drills, named = withNew(f.Drills, like.Drill), append(named, like)
 			} else if !slices.Contains(f.Drills, like.Drill) {
 				f.Milder = withNew(f.Milder, like.Drill)
 			}
@@ -129,7 +132,10 @@ func (c *Card) consequences() (all []Finding, told []*Advice) {
 			f.Rule, f.Where, f.must, f.slight, told = a.Rule, a.spot(), a.open(), false, append(told, a)
 			told = append(told, c.joinFellows(&f, s)...)
 		}
-		if f.Remedy == nil {
+		if s.cause != nil {
+			f.ending, f.destroys = resultWithFix(named), s.losses.lost()
+		}
+		if f.Remedy == nil || f.destroys != "" {
 			f = f.withoutRemedy()
 		} else {
 			f.Tried = "tried: " + f.ending
@@ -163,7 +169,9 @@ func (c *Card) joinFellows(f *Finding, s *symptom) (told []*Advice) {
 func (f Finding) withoutRemedy() Finding {
 	if f.Remedy, f.Tried = nil, ""; f.ending != "" {
 		f.Tried = "with " + f.change + ", " + f.ending
-		if f.wipes {
+		if f.destroys != "" {
+			f.Tried += ". " + capital(destructionWarning(f.destroys))
+		} else if f.wipes {
 			f.Tried += ". That means recreating a set whose data is not persistent: save the data first"
 		}
 	}
@@ -175,15 +183,29 @@ func (f *Finding) unmended() bool { return f.Kind == FailedDrill && f.Rule == ""
 
 // slight reports whether a symptom is what its owners are likely to expect.
 func (s *symptom) slight() bool {
-	return s.harm == needsHand || s.harm == losesWrites && s.Accepted != ""
+	return s.harm == measure.NeedsPerson || s.lost() && !s.emptied() && s.Accepted != ""
 }
 
-// shares reports whether another symptom has the cause of this one: the same advice mends it, or the runs show the same reason.
-func (s *symptom) shares(other *symptom) bool {
-	if s.cause == nil || other.cause == nil {
-		return other.cause == nil && (s.likeness() == other.likeness() && (s.cause == nil || s.likeness().mechanism != "") || s.readsLike(other))
+// joins reports whether a symptom belongs to the finding of some others. All that the finding says has to hold for it:
+// either the same change has the same result, or no change helps and the runs show the same reason.
+func (s *symptom) joins(group []*symptom) bool {
+	head := group[0]
+	if s.cause == nil || head.cause == nil {
+		return s.cause == head.cause && s.refuted == head.refuted && (s.likeness() == head.likeness() || head.readsLike(s))
 	}
-	return s.varied == other.varied && s.cause.Rule == other.cause.Rule && (s.mendedBy(other.cause) || !s.cause.Rule.Various)
+	if s.fails() == head.fails() && !s.after.endsLike(head.after) {
+		return false
+	}
+	// The same advice for another StatefulSet is another change, so it may add no drill.
+	isNamed := slices.ContainsFunc(group, func(other *symptom) bool { return other.Drill == s.Drill })
+	sameAdvice := s.cause.Rule == head.cause.Rule && !s.cause.Rule.Various
+	together := slices.Contains(head.fellows, s.cause)
+	return s.varied == head.varied && (head.mendedBy(s.cause) || together || sameAdvice && isNamed)
+}
+
+// endsLike reports whether one sentence can say how two runs end.
+func (r *Result) endsLike(other *Result) bool {
+	return r.Survived() && other.Survived() || r.Verdict == other.Verdict && r.emptied() == other.emptied()
 }
 
 // readsLike reports whether two symptoms without a cause would be told in the same words, but for their drills.
@@ -196,15 +218,15 @@ func (s *symptom) readsLike(other *symptom) bool {
 func (c *Card) blame(f *Finding, s *symptom, likely *Advice) *Advice {
 	if s.cause != nil {
 		at := slices.IndexFunc(c.Advice, func(a Advice) bool { return s.mendedBy(a.tip) })
-		f.Cause, f.Vain, f.change, f.ending, f.aside = "Cause: "+s.cause.What+".", nil, s.cause.Changes(), s.ending(), !s.foreseen()
+		f.Cause, f.Vain, f.change, f.aside = "Cause: "+s.cause.What+".", nil, s.cause.Changes(), !s.foreseen()
 		f.wipes = s.wipes
 		if at >= 0 {
 			f.Remedy = c.Advice[at].remedy()
 			return &c.Advice[at]
 		}
+		f.Where = shortPlace(origin.Of(c.files, s.cause.In.At(s.cause.Path)))
 		if s.varied != nil {
 			f.Cause = joined(" ", f.Cause, s.varied.Risk)
-			f.Where = shortPlace(origin.Of(c.files, s.cause.In.At(s.cause.Path)))
 		}
 		if at = slices.IndexFunc(c.Advice, func(a Advice) bool { return a.accountsFor(s) }); at >= 0 && s.cause.Supposes != "" { // it names the setting
 			f.Cause = "Cause: " + c.Advice[at].What + "."
@@ -243,7 +265,7 @@ func (s *symptom) foreseen() bool {
 	switch rule := s.cause.Rule; {
 	case s.lost():
 		return rule.Loses
-	case s.harm == longOutage:
+	case s.harm == measure.Interrupts:
 		return rule.Drill == s.Drill && !rule.Rescues || slices.Contains(s.cause.Explains, s.Drill) // one that rescues foresees a failure
 	}
 	return true
@@ -281,7 +303,7 @@ func (a *Advice) accountsFor(s *symptom) bool {
 	if s.Drill == starting.ID {
 		return a.open() && a.explains(s.Drill)
 	}
-	untried := !a.tip.Triable() && a.tip.Rule.Drill == s.Drill && (s.harm >= staysDown || a.open())
+	untried := !a.tip.Triable() && a.tip.Rule.Drill == s.Drill && (s.harm >= measure.StaysDown || a.open())
 	return about(a.tip.Set, s.Set) && (a.explains(s.Drill) || s.awaits(*a.tip) || untried && a.tip.Set == s.set)
 }
 
@@ -322,6 +344,9 @@ func (c *Card) pitfalls(told []*Advice) (all []Finding) {
 		if a.tip != nil && len(c.sets) == 1 && a.tip.In.Object == a.tip.Set.Manifest.Object { // the first line has named it
 			f.Says = cmp.Or(asSentence(a.What, rules.MainContainer(a.tip.Set).Name), f.Says)
 		}
+		if a.proof.kind == destructive {
+			f.Why = joined(" ", f.Why, sentence(a.Proof))
+		}
 		f.common = a.tip != nil && a.tip.Common
 		if others[i] > 0 {
 			f.Where += fmt.Sprintf(" and %d more", others[i])
@@ -344,7 +369,7 @@ func (c *Card) pitfalls(told []*Advice) (all []Finding) {
 func (c *Card) luck() []Finding {
 	for _, r := range c.rows() {
 		at := slices.IndexFunc(r.runs, func(run *Result) bool { return len(run.Chances) > 0 && run.Odds == nil })
-		if at >= 0 && r.worst.Survived() && (c.survived || harmOf(r.worst) == noHarm) {
+		if at >= 0 && r.worst.Survived() && (c.survived || r.worst.harm() == measure.NoHarm) {
 			return []Finding{{Kind: ShouldDo, Says: sentence(r.runs[at].Chances[0].String()), Drills: []string{r.drill.ID}, urgent: c.survived}}
 		}
 	}
@@ -392,8 +417,11 @@ func (a *Advice) remedy() *Remedy {
 	if a.tip == nil || a.YAML == "" || a.later || a.tip.Blank != "" || a.tip.Unknown != "" && !rendered || len(a.tried) == 0 && !rendered && !a.tip.Reread {
 		return nil
 	}
+	if a.proof.kind == destructive {
+		return nil
+	}
 	r := &Remedy{}
-	heed := []string{a.tip.Heed(), a.heed, a.tip.Then()}
+	heed := []string{a.tip.Heed(), a.heed, a.untried, a.tip.Then()}
 	switch {
 	case rendered:
 		r.Edits = []Pasted{{a.spot(), strings.TrimSpace(a.Edit.YAML)}}
@@ -462,7 +490,7 @@ func (c *Card) unknowns() (all []Finding) {
 	for _, r := range c.rows() {
 		if r.worst.Verdict == NotSimulated && !asked[r.drill.ID] {
 			if unsimulated.Drills = append(unsimulated.Drills, r.drill.ID); unsimulated.run == nil {
-				unsimulated.run, unsimulated.Why = r.worst, "In "+r.drill.ID+": "+(&symptom{Result: *r.worst, harm: losesData}).mechanism()+"."
+				unsimulated.run, unsimulated.Why = r.worst, "In "+r.drill.ID+": "+(&symptom{Result: *r.worst, harm: measure.LosesData}).mechanism()+"."
 			}
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/internal/measure"
 )
 
 // onePodSet is a set of one pod with its Service. spec are more fields of the pod spec, each with a comma after it.
@@ -29,7 +30,7 @@ func shortCardOf(t *testing.T, manifests string, drills ...string) (*Card, strin
 	t.Helper()
 	b, err := New(t.Context(), fstest.MapFS{"m.yaml": {Data: []byte(manifests)}}, ".", []string{"m.yaml"}, usual(Options{Drills: drills}))
 	require.NoError(t, err)
-	c := b.Card(try(t, b, b.Tasks()))
+	c := b.Card(doTasks(t, b, b.Tasks()))
 	c.chosen = false
 	return c, string(short(t, c, 500))
 }
@@ -55,7 +56,7 @@ func TestOnePodHasNoReplicas(t *testing.T) {
 
 func TestUnrelatedWhyIsLeftToTheFullCard(t *testing.T) {
 	for drill, why := range map[string]string{"hang": "Why: it waits.", "shutdown": ""} {
-		s := symptom{Result: Result{Drill: drill}, harm: longOutage, cause: &rules.Tip{Rule: &rules.Rule{Drill: "hang"}}}
+		s := symptom{Result: Result{Drill: drill}, harm: measure.Interrupts, cause: &rules.Tip{Rule: &rules.Rule{Drill: "hang"}}}
 		assert.Equal(t, why, Finding{Why: "Why: it waits.", aside: !s.foreseen()}.whole().Why)
 	}
 }
@@ -76,10 +77,10 @@ func TestSlightlyShorterOutageIsNoCure(t *testing.T) {
 
 func TestFailureListsOnlyFailedDrills(t *testing.T) {
 	set, cause := &rules.Set{StatefulSet: faulty(t, []string{"kill"}).base.Sets[0].StatefulSet}, &rules.Tip{Rule: &rules.Rule{ID: "some"}}
-	of := func(drill, verdict string, is harm) symptom {
+	of := func(drill, verdict string, is measure.Harm) symptom {
 		return symptom{Result: Result{Drill: drill, Verdict: verdict}, harm: is, set: set, sufferers: []*rules.Set{set}, cause: cause, after: &Result{Verdict: Yes}}
 	}
-	c := &Card{gist: gist{symptoms: []symptom{of("blackout", No, staysDown), of("kill", ByHand, needsHand)}}}
+	c := &Card{gist: gist{symptoms: []symptom{of("blackout", No, measure.StaysDown), of("kill", ByHand, measure.NeedsPerson)}}}
 	all, _ := c.consequences()
 	require.Len(t, all, 1)
 	assert.Equal(t, []string{"blackout"}, all[0].Drills)

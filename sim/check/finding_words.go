@@ -15,7 +15,7 @@ func (s *symptom) consequence() string {
 	switch {
 	case s.alone() && s.cause == nil:
 		return trace.Name(s.set.Namespace, s.set.Name) + " has one pod: its clients are not served while that pod is away."
-	case s.harm == neverStarts:
+	case s.neverStarts():
 		return s.database() + " does not start."
 	}
 	return cmp.Or(situations[s.Drill], "At the first start") + ", " + s.effect()
@@ -38,17 +38,21 @@ func (s *symptom) effect() string {
 	name := s.database()
 	seconds, _ := s.down()
 	switch {
-	case s.harm == losesWrites && s.Accepted != "" && !s.waived:
+	case s.lost() && !s.emptied() && s.Accepted != "" && !s.waived:
 		return name + " " + s.loss() + ", which sim accepts."
 	case s.lost():
 		return name + " " + s.loss() + "."
-	case s.harm == staysDown && s.Pending:
+	case s.harm == measure.StaysDown && s.loses() && !s.Pending:
+		return name + " " + s.loss() + " and does not recover."
+	case s.loses():
+		return name + " " + s.loss() + " and fails the drill."
+	case s.harm == measure.StaysDown && s.Pending:
 		return s.victim(name) + " is unavailable for more than " + inWords(seconds) + "."
-	case s.harm == staysDown:
+	case s.harm == measure.StaysDown:
 		return s.victim(name) + " stays unavailable."
-	case s.harm == longOutage:
+	case s.harm == measure.Interrupts:
 		return s.victim(name) + " is unavailable for " + s.outage() + "."
-	case s.harm == needsHand:
+	case s.harm == measure.NeedsPerson:
 		return name + " needs someone to step in."
 	case rules.FamilyOf(s.Drill) == rules.Replaces:
 		return name + " holds that up."
@@ -77,7 +81,7 @@ func (s *symptom) victim(set string) string {
 
 // why is the mechanism as a sentence. It begins with a name as often as not, so it gets no capital.
 func (s *symptom) why() string {
-	if why := cmp.Or(s.mechanism(), s.Accepted); why != "" && !(s.alone() && s.cause == nil) {
+	if why := cmp.Or(s.mechanism(), s.Accepted); why != "" && !s.refuted && !(s.alone() && s.cause == nil) {
 		return "Why: " + why + "."
 	}
 	return ""
@@ -89,22 +93,34 @@ func (r *Result) outage() string {
 	return joined(" plus ", inWords(seconds), r.Omits)
 }
 
-// ending says what has become of a symptom with the change that is its cause.
-func (s *symptom) ending() string {
-	r := s.after
+// resultWithFix says what has become of some symptoms with the change that is their cause. It takes the worst of their
+// trials, so that it holds for each drill.
+func resultWithFix(group []*symptom) string {
+	s, r := group[0], group[0].after
+	keepsWrites, isTimed, isForced := true, true, true
+	for _, like := range group {
+		if like.after.Survived() && like.after.outcome().Downtime > r.outcome().Downtime {
+			r = like.after
+		}
+		keepsWrites = keepsWrites && !like.after.doubts(lossFigure)
+		isTimed = isTimed && !like.after.doubts(outageFigure) && len(like.after.Services) > 0
+		isForced = isForced && like.after.avoidable() <= 0
+	}
 	seconds, _ := r.down()
 	switch {
 	case r.Drill == starting.ID:
 		return "it starts"
-	case s.lost() && r.Survived() && !r.doubts(lossFigure):
+	case s.lost() && r.Survived() && keepsWrites:
 		return "no acknowledged write is lost"
 	case s.lost() && r.Verdict == Lost:
-		return "only recent writes are lost"
+		return "fewer writes are lost"
+	case r.Verdict == Lost && s.harm == measure.Fails:
+		return "the drill goes on, but the database " + r.loss()
 	case r.Verdict == Lost:
 		return "it comes back, but " + r.loss()
 	case r.Verdict == No:
 		return "the drill then fails for another reason"
-	case s.lost() || r.doubts(outageFigure) || len(r.Services) == 0 || r.avoidable() <= 0 && seconds > 0:
+	case s.lost() || !isTimed || isForced && seconds > 0:
 		return "the drill passes"
 	case seconds == 0:
 		return "no outage"

@@ -11,6 +11,9 @@ import (
 	"statefulsim/scenarios"
 	"statefulsim/sim/check/origin"
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/internal/fix"
+	"statefulsim/sim/internal/fix/try"
+	"statefulsim/sim/internal/measure"
 )
 
 // Search looks for the changes of a Fix.
@@ -120,6 +123,7 @@ func (s *Search) wanted(card *Card) (all []*Change) {
 	}
 	failing := card.failing()
 	slices.SortStableFunc(all, func(a, b *Change) int { return cmp.Compare(a.advice.urgency(failing), b.advice.urgency(failing)) })
+	try.HarmlessFirst(all, func(c *Change) fix.Risk { return c.advice.proof.risk }) // the others may prevent its loss
 	return all
 }
 
@@ -191,7 +195,8 @@ func (a *Advice) unwritable() error {
 	case a.maker() != "":
 		return fmt.Errorf("%s makes this object, so you have to change that or its definition", a.maker())
 	}
-	return nil
+	_, err := a.tip.Fix()
+	return err
 }
 
 // amend writes the patch of a change.
@@ -228,6 +233,10 @@ func (s *Search) parted(ctx context.Context, is state, wanted []*Change, drills 
 		if err != nil {
 			return is, err
 		}
+		if losses := compareCards(is.card, card, drills).only(compared.destroys); losses != nil {
+			s.left = append(s.left, c.advice.leftOut("with this change, the database "+losses.lost()))
+			continue
+		}
 		worse := s.harmed(is.card, card, drills)
 		if c.Severity == rules.Must && !slices.Contains(worse, starting.ID) { // that is the price: what must be changed is worse still, or hides what comes next
 			for _, drill := range worse {
@@ -250,17 +259,25 @@ func (s *Search) parted(ctx context.Context, is state, wanted []*Change, drills 
 
 // harmed are the drills, of some or nil for all, that are worse after a change than before.
 func (s *Search) harmed(before, after *Card, drills []string) []string {
+	return compareCards(before, after, drills).only(func(d compared) bool {
+		return d.destroys() || d.adds() != measure.NoHarm && !s.paid[d.drill]
+	}).drills()
+}
+
+// compareCards pairs the start and some drills, nil for all, that both cards have simulated.
+func compareCards(before, after *Card, drills []string) (all comparison) {
 	was := map[string]*Result{}
 	for _, r := range before.rows() {
 		was[r.drill.ID] = r.worst
 	}
-	var all comparison
 	for _, r := range after.rows() {
-		if old := was[r.drill.ID]; old != nil && old.Verdict != NotSimulated && r.worst.Verdict != NotSimulated && (drills == nil || slices.Contains(drills, r.drill.ID) || r.drill.ID == starting.ID) {
-			all.add(r.drill.ID, pair{old, r.worst})
+		id := r.drill.ID
+		wanted := drills == nil || slices.Contains(drills, id) || id == starting.ID
+		if old := was[id]; wanted && old != nil && old.Verdict != NotSimulated && r.worst.Verdict != NotSimulated {
+			all.add(id, pair{old, r.worst})
 		}
 	}
-	return slices.DeleteFunc(append(all.worse, all.longer...), func(drill string) bool { return s.paid[drill] })
+	return all
 }
 
 // survives reports whether all of some drills are survived.

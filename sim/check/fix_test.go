@@ -20,9 +20,9 @@ func checker(t *testing.T, o Options) func(context.Context, *scenarios.Given, []
 		b, err := New(ctx, files, "", files.Names(), usual(o))
 		require.NoError(t, err)
 		if only != nil {
-			return b.Part(try(t, b, b.Runs(only))), nil
+			return b.Part(doTasks(t, b, b.Runs(only))), nil
 		}
-		return b.Card(try(t, b, b.Tasks())), nil
+		return b.Card(doTasks(t, b, b.Tasks())), nil
 	}
 }
 

@@ -204,7 +204,7 @@ func substance(t *testing.T, text string, drills ...string) (all []string) {
 	if err != nil {
 		return nil
 	}
-	c := b.Card(try(t, b, b.Tasks()))
+	c := b.Card(doTasks(t, b, b.Tasks()))
 	all = append(all, "verdict "+c.Verdict[:len("PASS")])
 	for i := range b.base.Sets {
 		all = append(all, b.base.Sets[i].Name+" runs "+b.base.Sets[i].Runs)

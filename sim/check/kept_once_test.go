@@ -74,7 +74,7 @@ kind: PodDisruptionBudget
 metadata: {name: web}
 spec: {minAvailable: 9, selector: {matchLabels: {app: web}}}
 `
-	is := cardOf(t, memberOf("1", `image: "postgres:17"`)+web, "drain")
+	is := cardOf(t, kept("1", `image: "postgres:17", env: [{name: PGDATA, value: /data/pg}]`)+web, "drain")
 	at := slices.IndexFunc(is.Advice, func(a Advice) bool { return a.Rule == "budget-blocks" })
 	require.GreaterOrEqual(t, at, 0)
 	require.Equal(t, "PodDisruptionBudget web", is.Advice[at].Object)

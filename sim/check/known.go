@@ -38,6 +38,8 @@ func (e *evidence) known(h *hit, seen string) (all []Claim) {
 		all = append(all, e.asClaims(h, e.expected(h, seen), seen)...)
 	}
 	switch verdict, why := b.replaced(e.r, h.Set, h.trouble); {
+	case verdict == Lost && e.refusal != nil: // the pods were not replaced
+		all = append(all, doubted(uncounted, lossFigure)...)
 	case verdict == Lost && (seen != Lost || b.steered(h.Set)):
 		all = append(append(all, claimed(Documented, Lost, why).from(aboutVolumes)), doubted(uncounted, lossFigure)...)
 	case verdict == NotSimulated:
@@ -169,7 +171,7 @@ func (e *evidence) emptied(h *hit, basis Basis, where string) Claim {
 	}
 	waits := fmt.Sprintf("%s starts empty and cannot serve until someone initialises it (%s)", e.r.called(h.Set), once)
 	c := claimed(Documented, No, cause(waits, where).naming(h.name))
-	c.down, c.leaderless = e.base.servicesOf(h.Set), true
+	c.down, c.leaderless, c.cause.NoneLeft = e.base.servicesOf(h.Set), true, true
 	return c
 }
 

@@ -79,6 +79,9 @@ func (e *evidence) lost() Claim {
 	case len(losers) == 1 && h.Modelled() && !b.Caches(h.Set):
 		why, accepted := e.whyLost(h)
 		c.cause, c.accepted = c.cause.explained(why), accepted
+		if why != "" && why == b.SinceSnapshot(h.Set) {
+			c.cause.Rule = "no-log"
+		}
 	}
 	c.cause.NoneLeft = gone && slices.Contains(measure.LossOf(e.rec).Emptied, h.name)
 	if copied, _ := b.Copied(h.Set); copied && h.Replicas == 1 {
@@ -108,6 +111,8 @@ func (e *evidence) whyLost(h *hit) (why, accepted string) {
 		return "the data stays on the nodes that the pods left", ""
 	case b.ForcesBootstrap(s) && b.Outlives(s) && slices.ContainsFunc(e.rec.Events, bootstrapped):
 		return "the start script forces the bootstrap, so a member without the last writes started the new cluster and the others copied it", ""
+	case b.SnapshotsOnly(s) && e.stoppedInOrder() && e.lossyFailover(h) != "": // SIGTERM has written a snapshot
+		return e.lossyFailover(h), ""
 	case b.SnapshotsOnly(s):
 		return b.SinceSnapshot(s), ""
 	case program == nil || program.Lag == nil || !b.Outlives(s) || b.Forgets(s):
@@ -117,6 +122,21 @@ func (e *evidence) whyLost(h *hit) (why, accepted string) {
 		return "", "by design: " + lag(program)
 	}
 	return "", ""
+}
+
+// stoppedInOrder reports whether the drill ends processes with SIGTERM, if at all.
+func (e *evidence) stoppedInOrder() bool {
+	return !slices.Contains([]software.Trouble{software.Killed, software.AllKilled, software.AllDark}, e.r.drill.does)
+}
+
+// lossyFailover describes the last failover to another member in a run that has lost writes; "" if there was none.
+func (e *evidence) lossyFailover(h *hit) string {
+	for _, f := range slices.Backward(e.rec.Failovers) {
+		if f.Set == h.name && f.At >= e.r.at && f.NewPrimary != "" && f.NewPrimary != f.OldPrimary {
+			return f.NewPrimary + " became the primary without the last writes of " + f.OldPrimary
+		}
+	}
+	return ""
 }
 
 // uncopied reports whether a database in parts has one copy of its data, although the run has spared members that could have had another.

@@ -60,7 +60,7 @@ func (b *Suite) measure(r *run, rec *sim.Recording) Result {
 	if r.drill.ID == restoring {
 		result.Lost = lostDespite(rec)
 	}
-	at, findings := b.waiting(rec)
+	at, findings := b.waiting(r, rec)
 	result.Stuck = untried(told(rec, at, findings))
 	if rec.RecoveredAt > 0 {
 		result.WellAfter = tenths(rec.RecoveredAt - r.at)

@@ -1,11 +1,11 @@
 package check
 
 import (
-	"strings"
-
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/internal/fix"
+	"statefulsim/sim/internal/fix/try"
 )
 
 // following is the base with the manifests as some tips about one set want them. The error tells why they cannot be so.
@@ -19,23 +19,26 @@ func (b *baseScenario) following(tips ...*rules.Tip) (*baseScenario, error) {
 
 // followingNear returns the part of the base that some tips about one set bear on, and that part as they want it. Only a crowd has parts.
 func (b *baseScenario) followingNear(tips []*rules.Tip) (part, changed *baseScenario, err error) {
-	patches := make([]string, len(tips))
-	for i, t := range tips {
-		patches[i] = t.Patch()
+	var all fix.Fix
+	for _, t := range tips {
+		f, err := t.Fix()
+		if err != nil {
+			return nil, nil, scenarios.Problems{{Pos: t.In.Pos, What: err.Error()}}
+		}
+		all = all.Then(f)
 	}
-	part, patch := b, strings.Join(patches, "\n---\n")
+	part = b
 	if b.crowd != nil {
-		part = b.narrowed(b.crowd.groupOf(tips[0].Set), patch)
+		part = b.narrowed(b.crowd.groupOf(tips[0].Set), all.Patches())
 	}
-	changed, err = part.patched(patch)
+	changed, err = part.patched(all)
 	return part, changed, err
 }
 
-// patched is the base with a patch applied to its manifests.
-func (b *baseScenario) patched(patch string) (*baseScenario, error) {
+// patched is the base with a fix applied to its manifests.
+func (b *baseScenario) patched(f fix.Fix) (*baseScenario, error) {
 	changed := *b
-	block := "- |\n" + rules.Indented(patch)
-	changed.text += "variants:\n  advised:\n    manifests:\n" + rules.Indented(rules.Indented(rules.Indented(block))) + "\n"
+	changed.text += try.Variant("advised", f)
 	s, err := scenarios.Parse(changed.file, []byte(changed.inhabited()), changed.used)
 	if err == nil {
 		_, err = changed.clientsIn(s, 0)
@@ -47,7 +50,7 @@ func (b *baseScenario) patched(patch string) (*baseScenario, error) {
 	if problems := sim.Validate(s); len(problems) > 0 {
 		return nil, problems
 	}
-	s.Objects = b.withoutAssumed(s.Objects, patch)
+	s.Objects = b.withoutAssumed(s.Objects, f.Patches())
 	rules.Replace(s.Objects)
 	changed.Objects, changed.Sets, changed.assumed = s.Objects, nil, nil
 	if err := changed.takeSets(""); err != nil {

@@ -7,6 +7,7 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/internal/fix"
 )
 
 // triable reports whether drills are run with a change.
@@ -100,6 +101,7 @@ type proof struct {
 	survived []string // the drills that are survived, and were not
 	harms    bool     // something ends worse
 	slows    bool     // nothing does, but clients wait for longer: that is no reason against a good practice
+	risk     fix.Risk // Destroys if some drill loses data only with the change
 	joint    bool     // it was tried in several sets of one database together
 	tried    []string // the drills that were run for it, those first in which something is better
 	better   []string // those
@@ -111,6 +113,7 @@ type proofKind int
 const (
 	plainProof   proofKind = iota // only its detail, which may be empty
 	someBetter                    // the detail is what is better
+	destructive                   // it helps, but the detail is what it loses
 	onlySlower                    // the detail is what takes longer
 	noDifference                  // the detail names the drills
 	noDrill                       // no drill can show it
@@ -139,6 +142,8 @@ func (p *proof) text(must, together bool) string {
 		text = "with this change in all sets of the database, " + p.detail + "; other drills were not compared"
 	case p.kind == someBetter:
 		text = "with this change, " + p.detail + "; other drills were not compared"
+	case p.kind == destructive:
+		return destructionWarning(p.detail)
 	case p.kind == onlySlower && must:
 		text = "with this change, " + p.detail
 	case p.kind == onlySlower:
@@ -169,14 +174,11 @@ func (p *proof) text(must, together bool) string {
 
 // prove compares the drills in which a change was tried with how they went without it.
 func (l *lab) prove(tip int) proof {
-	t, c := l.tip(tip), l.compare(tip)
+	t, c, set := l.tip(tip), l.compare(tip), ""
 	if len(l.base.Sets) > 1 {
-		c.of = strings.TrimPrefix(t.Object, "StatefulSet ")
+		set = strings.TrimPrefix(t.Object, "StatefulSet ")
 	}
-	is, needs, untried, concerned := c.proof(), t.Rule.Drill, l.untried(t), l.concerned(tip)
-	is.tried = slices.Clone(c.tried)
-	slices.SortStableFunc(is.tried, func(a, b string) int { return cmp.Compare(c.gain(a), c.gain(b)) })
-	is.better = slices.DeleteFunc(slices.Clone(is.tried), func(drill string) bool { return c.gain(drill) > 0 })
+	is, needs, untried, concerned := c.proof(set), t.Rule.Drill, l.untried(t), l.concerned(tip)
 	var veiled []string
 	for _, drill := range l.of(tip).veiled {
 		if drill > 0 {
@@ -186,9 +188,9 @@ func (l *lab) prove(tip int) proof {
 	switch {
 	case !t.Triable():
 		is.kind, is.detail = plainProof, ""
-	case len(c.tried) > 0 && (!l.starts() || l.partly && l.base.Exits(t.Set) != "") && !is.helps && !is.harms:
+	case len(c) > 0 && (!l.starts() || l.partly && l.base.Exits(t.Set) != "") && !is.helps && !is.harms:
 		is.kind, is.detail = noStart, l.besides(t)
-	case len(c.tried) > 0:
+	case len(c) > 0:
 		is.untried, is.joint = untried, t.Writes() && l.fellows(t) != nil
 	case l.starts() && needs+strings.Join(t.Rule.Beside, "") != "" && l.adrift(t) != "":
 		is.kind, is.detail = notTried, ": the results depend on "+l.adrift(t)+"; fix that first"

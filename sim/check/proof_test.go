@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/simtest/heavy"
 )
 
@@ -107,7 +108,7 @@ func TestComparison(t *testing.T) {
 	} {
 		var all comparison
 		all.add("kill", pair{c.before, c.after})
-		proof := all.proof()
+		proof := all.proof("")
 		require.Equal(t, []bool{c.helps, c.harms}, []bool{proof.helps, proof.harms}, "%+v %+v", c.before, c.after)
 	}
 }
@@ -117,12 +118,14 @@ func TestComparisonOfSeeds(t *testing.T) {
 	worse, better, much := pair{&Result{Verdict: Yes}, &Result{Verdict: No}}, pair{&Result{Verdict: ByHand}, &Result{Verdict: Yes}}, pair{&Result{Verdict: No}, &Result{Verdict: Yes}}
 	like := pair{&Result{Verdict: Yes}, &Result{Verdict: Yes}}
 	for _, c := range []struct {
-		pairs []pair
-		is    difference
+		pairs          []pair
+		relieves, adds measure.Harm
 	}{
-		{[]pair{better}, freed}, {[]pair{better, much, better}, rescued}, {[]pair{much, like}, rescued}, {[]pair{much, worse}, same}, {[]pair{like, worse}, worsened}, {[]pair{like, like}, same},
+		{[]pair{better}, measure.NeedsPerson, 0}, {[]pair{better, much, better}, measure.Fails, 0},
+		{[]pair{much, like}, measure.Fails, 0},
+		{[]pair{much, worse}, 0, 0}, {[]pair{like, worse}, 0, measure.Fails}, {[]pair{like, like}, 0, 0},
 	} {
-		require.Equal(t, c.is, worst(c.pairs).differ())
+		require.Equal(t, measure.Effect{Relieves: c.relieves, Adds: c.adds}, worst(c.pairs).judge().Effect)
 	}
 }
 

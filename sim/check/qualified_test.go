@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/sim/check/rules"
+	"statefulsim/sim/internal/measure"
 )
 
 // An arbiter needs no volume, and what happens to its database is told of the set with the data.
@@ -65,12 +66,12 @@ func TestHeadlineCountsWhatNeedsSomeone(t *testing.T) {
 
 func TestEqualFindingsAreOneAndFollowAMust(t *testing.T) {
 	set := &rules.Set{StatefulSet: faulty(t, []string{"kill"}).base.Sets[0].StatefulSet, Replicas: 3}
-	of := func(drill string, is harm, why Cause) symptom {
+	of := func(drill string, is measure.Harm, why Cause) symptom {
 		r := Result{Drill: drill, Verdict: ByHand, Cause: why, Reason: why.String(), Services: []Service{{Outage: 70}}}
 		return symptom{Result: r, harm: is, set: set, sufferers: []*rules.Set{set}, searched: true}
 	}
-	c := &Card{Advice: []Advice{{Rule: "some", Severity: rules.Must}}, gist: gist{symptoms: []symptom{of("hang", longOutage, Cause{}),
-		of("node-lost", longOutage, Cause{Clause: Clause{What: "pod db-0 is terminating"}, Kind: leftOver}), of("bad-update", needsHand, Cause{})}}}
+	c := &Card{Advice: []Advice{{Rule: "some", Severity: rules.Must}}, gist: gist{symptoms: []symptom{of("hang", measure.Interrupts, Cause{}),
+		of("node-lost", measure.Interrupts, Cause{Clause: Clause{What: "pod db-0 is terminating"}, Kind: leftOver}), of("bad-update", measure.NeedsPerson, Cause{})}}}
 	all := c.Findings()
 	require.Len(t, all, 3)
 	assert.Equal(t, []string{"hang", "node-lost"}, all[0].Drills)

@@ -22,6 +22,7 @@ type Cause struct {
 	About      []string // the Service, the sets and the pods that it names, in that order
 	LocalDisks bool     // volumes went with their machines
 	NoneLeft   bool     `json:",omitempty"` // the missing writes are all that the database had
+	Rule       string   `json:",omitempty"` // the advice that removes the Why, so that its trial can refute the Why
 	Runs       []string // the values for Options.Runs that it suggests
 }
 
@@ -75,7 +76,9 @@ func (c Cause) and(remark string) Cause {
 func (c *Cause) merely(kind causeKind) bool { return c.Kind == kind && c.Why == "" }
 
 // emptied reports whether a database has lost all its data.
-func (r *Result) emptied() bool { return r.Cause.Kind == allDataLost || r.Cause.NoneLeft }
+func (r *Result) emptied() bool { return r.Cause.emptied() }
+
+func (c *Cause) emptied() bool { return c.Kind == allDataLost || c.NoneLeft }
 
 // merelyLost reports whether a run has lost writes, and its reason says only how many.
 func (r *Result) merelyLost() bool { return r.Verdict == Lost && r.Cause.merely(writesMissing) }

@@ -106,7 +106,7 @@ func TestScaledToZero(t *testing.T) {
 	given.Files[0].Data = []byte(strings.Replace(string(given.Files[0].Data), "replicas: 3", "replicas: 0", 1))
 	b, err := New(context.Background(), given, "", given.Names(), usual(Options{}))
 	require.NoError(t, err)
-	c := b.Card(try(t, b, b.Tasks()))
+	c := b.Card(doTasks(t, b, b.Tasks()))
 	require.False(t, c.Passed)
 	require.Equal(t, "FAIL  no drill ran: db is scaled to 0 replicas. To see what it survives, set replicas to the number you run when it is in use", c.Verdict)
 	require.Empty(t, c.Advice)

@@ -25,9 +25,10 @@ func TestATrialNamesTheLossOfAPlainRun(t *testing.T) {
 	_, with := ran(t, free, "out-of-service")
 	before, after := without["out-of-service"], with["out-of-service"]
 
-	s := symptom{Result: before, harm: harmOf(&before), after: &after}
-	require.Equal(t, "it comes back, but loses all its data", s.ending())
+	s := symptom{Result: before, harm: before.harm(), after: &after}
+	require.Equal(t, "it comes back, but loses all its data", resultWithFix([]*symptom{&s}))
 	var c comparison
 	c.add(before.Drill, pair{&before, &after})
-	require.True(t, c.proof().harms, "it must not be offered as a fix")
+	require.False(t, c.proof("").helps, "it must not be offered as a fix")
+	require.Equal(t, "loses all its data in out-of-service", c.proof("").detail)
 }

@@ -3,11 +3,9 @@ package check
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/internal/jobs"
-	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/why"
 )
 
@@ -160,38 +158,6 @@ func (r *Result) share() int {
 		return 0
 	}
 	return r.Services[at].Share
-}
-
-// rank orders verdicts, the worst last.
-func rank(verdict string) int {
-	return slices.Index([]string{Yes, ByHand, NotSimulated, Lost, No}, verdict)
-}
-
-// worse reports whether a run is worse than another of its drill.
-func worse(a, b *Result) bool {
-	if a.fails() != b.fails() {
-		return a.fails()
-	}
-	if a.Verdict != b.Verdict && (a.Verdict == NotSimulated || b.Verdict == NotSimulated) {
-		return rank(a.Verdict) > rank(b.Verdict)
-	}
-	return measure.Compare(a.outcome(), b.outcome()) > 0
-}
-
-// outcome is what was measured, as corrected by the claims about the real software.
-func (r *Result) outcome() measure.Outcome {
-	seconds, _ := r.down()
-	o := measure.Outcome{
-		Down: r.unserved(), Failed: r.Verdict == No, NeedsPerson: r.Verdict == ByHand,
-		Downtime: time.Duration(seconds * float64(time.Second)),
-	}
-	switch {
-	case r.emptied():
-		o.Loss = measure.Loss{Extent: measure.AllData, Writes: r.Lost}
-	case r.Verdict == Lost || r.Lost > 0 && !r.doubts(lossFigure):
-		o.Loss = measure.Loss{Extent: measure.SomeWrites, Writes: r.Lost}
-	}
-	return o
 }
 
 // unserved reports whether somebody is not served at the end, rather than that something went wrong before.

@@ -1,9 +1,11 @@
 package check
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/view/inventory"
 )
 
@@ -34,19 +36,15 @@ func (c *Card) rows() (all []row) {
 			all = append(all, r)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b row) int { return b.weight() - a.weight() })
+	slices.SortStableFunc(all, func(a, b row) int { return b.compare(&a) })
 	return all
 }
 
-// weight is more for what matters more: data that are lost do not come back.
-func (r *row) weight() int {
-	switch {
-	case !r.worst.fails():
-		return rank(r.worst.Verdict)
-	case r.worst.Verdict == Lost:
-		return 20
-	}
-	return 10
+// compare orders rows by their verdicts, the worst last.
+func (r *row) compare(other *row) int {
+	harms := map[string]measure.Harm{ByHand: measure.NeedsPerson, No: measure.Fails, Lost: measure.LosesData}
+	a, b := r.worst, other.worst
+	return cmp.Or(cmp.Compare(a.standing(), b.standing()), cmp.Compare(harms[a.Verdict], harms[b.Verdict]))
 }
 
 // tally is the worst verdict, and for how many of the runs it is so if not for all.
@@ -133,7 +131,7 @@ func (r *row) lost() string {
 
 // loses reports whether a run is known to have lost something.
 func (r *row) loses() bool {
-	return slices.ContainsFunc(r.runs, func(run *Result) bool { return run.emptied() || run.Lost > 0 })
+	return slices.ContainsFunc(r.runs, (*Result).loses)
 }
 
 // outageUnknown reports whether no outage is known to go on, and nobody knows how long the longest is.

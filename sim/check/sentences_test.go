@@ -36,7 +36,7 @@ func TestComparisonOfWhatIsNotKnown(t *testing.T) {
 	for _, p := range []pair{{was, is}, {is, was}} {
 		var all comparison
 		all.add("drain", p)
-		proof := all.proof()
+		proof := all.proof("")
 		require.False(t, proof.helps || proof.harms)
 		require.Equal(t, "best practice: no drill can show it", proof.text(false, false))
 	}

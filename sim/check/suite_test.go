@@ -41,8 +41,8 @@ func usual(o Options) Options {
 	return o
 }
 
-// try does tasks of a suite in this process, and what follows from them.
-func try(t testing.TB, b *Suite, tasks []int) (results []Result) {
+// doTasks does tasks of a suite in this process, and what follows from them.
+func doTasks(t testing.TB, b *Suite, tasks []int) (results []Result) {
 	t.Helper()
 	s := &Schedule{b: b, results: make([]Result, b.Len()), open: slices.Clone(tasks)}
 	for s.advance(); len(s.open) > 0; {
@@ -58,7 +58,7 @@ func card(t testing.TB, fsys fs.FS, file string, o Options) *Card {
 	t.Helper()
 	b, err := New(context.Background(), fsys, ".", []string{file}, usual(o))
 	require.NoError(t, err)
-	return b.Card(try(t, b, b.Tasks()))
+	return b.Card(doTasks(t, b, b.Tasks()))
 }
 
 func golden(t *testing.T, name string, got []byte) {

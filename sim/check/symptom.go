@@ -6,79 +6,19 @@ import (
 	"strings"
 
 	"statefulsim/sim/check/rules"
-	"statefulsim/sim/check/software"
+	"statefulsim/sim/internal/measure"
 	"statefulsim/sim/trace"
 )
-
-// harm is what a run costs; more is worse.
-type harm int
-
-const (
-	noHarm harm = iota
-	needsHand
-	longOutage
-	stalls // everybody is served, but a command is refused or an invariant is broken
-	staysDown
-	losesWrites
-	losesData
-	neverStarts
-)
-
-// long is how many seconds make an outage worth a finding.
-const long = 60
-
-// avoidable is how much of a run's outage the drill does not force: nothing serves while all members are off, or most.
-func (r *Result) avoidable() float64 {
-	seconds, _ := r.down()
-	at := drillNumber(r.Drill)
-	if at == 0 || r.doubts(outageFigure) {
-		return 0
-	}
-	if d := &drills[at-1]; d.does == software.AllStopped || d.does == software.AllDark || d.ID == twoNodes.ID {
-		return seconds - 1.25*d.length.Seconds() // machines boot
-	}
-	return seconds
-}
 
 // drillNumber is the place of a drill in a trial; 0 for the start.
 func drillNumber(id string) int {
 	return 1 + slices.IndexFunc(drills, func(d Drill) bool { return d.ID == id })
 }
 
-func harmOf(r *Result) harm {
-	switch {
-	case r.Verdict == NotSimulated:
-		return noHarm
-	case r.Drill == starting.ID && !r.Survived():
-		return neverStarts
-	case r.emptied():
-		return losesData
-	case r.Verdict == Lost:
-		return losesWrites
-	case r.Verdict == No && r.unserved():
-		return staysDown
-	case r.Verdict == No:
-		return stalls
-	case r.avoidable() >= long:
-		return longOutage
-	case r.attended():
-		return needsHand
-	}
-	return noHarm
-}
-
-// attended reports whether a run needs a person whom other manifests might not. Waiting for a silent node is safe, and a start has one anyway.
-func (r *Result) attended() bool {
-	return r.Verdict == ByHand && r.Drill != "node-lost" && r.Drill != starting.ID
-}
-
-// improvable reports whether a change could make a run better by more than chance.
-func improvable(r *Result) bool { return harmOf(r) != noHarm || r.avoidable() > 2*chance }
-
 // symptom is the worst run of a drill for one set, if it does harm, and what the experiments say of its cause.
 type symptom struct {
 	Result
-	harm   harm
+	harm   measure.Harm
 	set    *rules.Set // that it is about
 	waived bool       // the user accepts it
 
@@ -90,8 +30,10 @@ type symptom struct {
 	varied   *rules.Variation // of that, unless it is the advice of a rule
 	fellows  []*rules.Tip     // that were tried together with it
 	wipes    bool             // it recreates a set whose data is not persistent
+	losses   comparison       // the drills that lose data only with it
 	after    *Result          // the worst run with it
 	vain     []string         // what was tried and does not help
+	refuted  bool             // the reason that the run gives was removed in vain
 	seldom   bool             // it does not happen on all seeds, so a change that seems to help may only be lucky
 }
 
@@ -107,10 +49,10 @@ func (l *lab) observe() (all []symptom) {
 		if i > 0 {
 			w = l.runs[i-1].in
 		}
-		if r.Drill == "" || harmOf(r) == noHarm || len(w.base.Sets) == 0 {
+		if r.Drill == "" || r.harm() == measure.NoHarm || len(w.base.Sets) == 0 {
 			continue
 		}
-		is := symptom{Result: *r, harm: harmOf(r), waived: r.Accepted != "" && cmp.Or(l.accepted[r.Drill], l.annotated(r.Set, r.Drill)) != ""}
+		is := symptom{Result: *r, harm: r.harm(), waived: r.Accepted != "" && cmp.Or(l.accepted[r.Drill], l.annotated(r.Set, r.Drill)) != ""}
 		l.attribute(&is, w)
 		switch at := slices.IndexFunc(all, func(s symptom) bool { return s.Drill == is.Drill && s.set == is.set }); {
 		case at < 0:
@@ -120,7 +62,8 @@ func (l *lab) observe() (all []symptom) {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b symptom) int {
-		return cmp.Or(cmp.Compare(b.gravity(), a.gravity()), cmp.Compare(b.span(), a.span()))
+		first, second := a.gravity(), b.gravity()
+		return cmp.Or(slices.Compare(second[:], first[:]), cmp.Compare(b.span(), a.span()))
 	})
 	return all
 }
@@ -130,14 +73,15 @@ func (l *lab) attribute(s *symptom, w *Suite) {
 	blamed := (&Card{sets: w.base.holdersFirst()}).blamed(&s.Result)
 	s.set = l.base.set(trace.Name(blamed.Namespace, blamed.Name))
 	own := slices.DeleteFunc(slices.Clone(s.Stuck), func(is Stuck) bool { return l.base.setOf(is.Object) != nil && w.base.setOf(is.Object) == nil })
-	if onlyWaits := s.harm == needsHand || s.harm == stalls; onlyWaits && len(own) == 0 && len(s.Stuck) > 0 {
+	onlyWaits := s.harm == measure.NeedsPerson || s.harm == measure.Fails
+	if onlyWaits && len(own) == 0 && len(s.Stuck) > 0 {
 		if s.set = l.base.setOf(s.Stuck[0].Object); s.Set != "" {
 			s.Set = trace.Name(s.set.Namespace, s.set.Name)
 		}
 	} else {
 		s.Stuck = own
 	}
-	if s.sufferers = []*rules.Set{l.served(s, w)}; s.lost() || s.harm == staysDown || s.harm == longOutage {
+	if s.sufferers = []*rules.Set{l.served(s, w)}; !onlyWaits && !s.neverStarts() {
 		s.sufferers = l.base.Holders(s.sufferers[0])
 	}
 }
@@ -176,10 +120,13 @@ func (l *lab) served(s *symptom, w *Suite) *rules.Set {
 func (s *symptom) hurt() []Service {
 	seconds, open := s.down()
 	return slices.DeleteFunc(slices.Clone(s.Services), func(is Service) bool {
+		if s.neverStarts() || s.lost() && s.emptied() {
+			return true
+		}
 		switch s.harm {
-		case losesWrites:
+		case measure.LosesData:
 			return is.Lost == 0
-		case staysDown, longOutage:
+		case measure.StaysDown, measure.Interrupts:
 			return is.Down != open || !open && is.Outage < seconds/2
 		}
 		return true
@@ -187,28 +134,28 @@ func (s *symptom) hurt() []Service {
 }
 
 // lost reports whether writes are missing.
-func (s *symptom) lost() bool { return s.harm == losesWrites || s.harm == losesData }
+func (s *symptom) lost() bool { return s.harm == measure.LosesData }
 
 // pinned reports whether a pod waits because the manifests allow it only one node.
 func (s *symptom) pinned() bool {
 	return s.set.TiedTo() != "" && slices.ContainsFunc(s.Stuck, unplaced)
 }
 
-// gravity puts what fails the card before what does not.
-func (s *symptom) gravity() harm {
-	if s.fails() {
-		return s.harm + neverStarts
-	}
-	return s.harm
+// gravity orders symptoms, the worst last.
+func (s *symptom) gravity() [5]int {
+	one := map[bool]int{true: 1}
+	feltByClients := s.harm != measure.NeedsPerson
+	extent := s.outcome().Loss.Extent
+	return [...]int{one[s.fails()], one[s.neverStarts()], one[feltByClients], int(s.harm), int(extent)}
 }
 
 // span orders outages: those that end by their minutes, and the others by the share of the data. Of all else the drill comes first that is
 // listed first: it is the more common failure.
 func (s *symptom) span() int {
 	switch s.harm {
-	case longOutage:
+	case measure.Interrupts:
 		return int(s.avoidable()+30) / 60
-	case staysDown:
+	case measure.StaysDown:
 		return cmp.Or(s.share(), 100)
 	}
 	return 0
@@ -217,18 +164,18 @@ func (s *symptom) span() int {
 // chosen reports whether pods only wait for a person because the set's updateStrategy says so.
 func (s *symptom) chosen() bool {
 	says, _ := s.set.Kept()
-	return says != "" && s.harm == needsHand && len(s.Stuck) == 0 && slices.Contains(rollouts, s.Drill)
+	return says != "" && s.harm == measure.NeedsPerson && len(s.Stuck) == 0 && slices.Contains(rollouts, s.Drill)
 }
 
 // alone reports whether clients merely wait for the only pod of a set.
 func (s *symptom) alone() bool {
-	return s.set.Replicas == 1 && !s.waived && !s.pinned() && (s.harm == longOutage || s.harm == staysDown && s.Accepted != "")
+	return s.set.Replicas == 1 && !s.waived && !s.pinned() && (s.harm == measure.Interrupts || s.harm == measure.StaysDown && s.Accepted != "")
 }
 
 // likeness is what symptoms have in common that a change mends all or none of.
 type likeness struct {
 	set       *rules.Set
-	gravity   harm
+	gravity   [5]int
 	family    rules.Family
 	mechanism string
 }
@@ -247,14 +194,14 @@ func (s *symptom) likeness() likeness {
 func (s *symptom) mechanism() string {
 	why := s.Reason
 	repeats := s.Cause.Kind == serviceDown || s.Cause.Kind == writesMissing || slices.Contains(s.Cause.About, s.Cause.What) // the finding
-	if repeats || s.Cause.Kind == leftOver && s.harm == longOutage {
+	if repeats || s.Cause.Kind == leftOver && s.harm == measure.Interrupts {
 		why = s.Cause.Why
 	}
-	if s.Cause.Kind == partsOffline && s.harm == staysDown { // and it says that, too
+	if s.Cause.Kind == partsOffline && s.harm == measure.StaysDown { // and it says that, too
 		why = ""
 	}
-	waits := len(s.Stuck) > 0 && s.harm != longOutage && s.harm < losesWrites
-	if waits && (why == "" || (s.harm == needsHand || s.harm == stalls) && s.Trouble == "") {
+	waits := len(s.Stuck) > 0 && s.harm != measure.Interrupts && !s.lost() && !s.neverStarts()
+	if waits && (why == "" || (s.harm == measure.NeedsPerson || s.harm == measure.Fails) && s.Trouble == "") {
 		why = s.Stuck[0].Object + " is stuck (" + s.Stuck[0].State + ")"
 	}
 	if waits && s.set != nil && s.pinned() {
@@ -268,6 +215,6 @@ func (s *symptom) signs() rules.Signs {
 	waits := func(status string) bool {
 		return slices.ContainsFunc(s.Stuck, func(is Stuck) bool { return is.shows(status) })
 	}
-	return rules.Signs{Drill: s.Drill, Lost: s.lost(), Slow: s.harm == longOutage, Fails: !s.Survived(), Waits: s.Waits,
+	return rules.Signs{Drill: s.Drill, Lost: s.lost(), Slow: s.harm == measure.Interrupts, Fails: !s.Survived(), Waits: s.Waits,
 		Crowded: len(s.Pods) > 1, Unplaced: waits("Pending"), Restarting: waits("CrashLoopBackOff"), Unready: waits("Running")}
 }

@@ -162,11 +162,11 @@ func (c *Card) managed() (all []string) {
 func (p page) piece(a *Advice, anew map[string]bool) {
 	const indent = "          "
 	p.prose(fmt.Sprintf("  %-6s  ", a.Severity), a.Object+": "+a.What+" ("+a.Rule+")")
-	p.prose(indent, joined(" ", a.Why, a.heed))
+	p.prose(indent, joined(" ", a.Why, a.heed, a.untried))
 	if a.Shown != "" {
 		p.prose(indent, "shown by "+a.Shown)
 	}
-	if a.Proved || a.proof.inconclusive() {
+	if a.Proved || a.proof.inconclusive() || a.proof.kind == destructive {
 		p.prose(indent, a.Proof)
 	}
 	if a.tip != nil && a.Accepted == "" && a.tip.Then() != "" {
@@ -265,12 +265,12 @@ func (a *Advice) fields(text string) []Part {
 		return []Part{partAt(a.Object, a.place, a.Path, text)}
 	}
 	_, into := a.tip.Goes()
-	text, path, field := a.tip.Apart(text)
-	all := []Part{partAt(a.Object, a.place, into, text)}
-	if path != "" {
-		all = append(all, partAt(a.Object, origin.Of(a.files, a.tip.In.At(path)), path, field))
+	rest, path, field := a.tip.Apart()
+	if path == "" || text == "" {
+		return []Part{partAt(a.Object, a.place, into, text)}
 	}
-	return all
+	elsewhere := origin.Of(a.files, a.tip.In.At(path))
+	return []Part{partAt(a.Object, a.place, into, rest), partAt(a.Object, elsewhere, path, field)}
 }
 
 func partAt(object string, at origin.Place, field, yaml string) Part {

@@ -143,8 +143,6 @@ func (r *Result) mayHurt() bool {
 	return open || seconds >= verdict.Threshold.Seconds()
 }
 
-func (r *Result) loses() bool { return r.Verdict == Lost || r.Lost > 0 && !r.doubts(lossFigure) }
-
 // healthy reports whether a run is everyday work in which nothing is known to have failed.
 func (r *Result) healthy() bool {
 	return slices.Contains(everyday, r.Drill) && r.Verdict == Yes && !r.hurts()

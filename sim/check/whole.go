@@ -98,6 +98,9 @@ func (a *Advice) take(must rules.Tip) {
 	if a.Anew == "" && tip.Writes() {
 		a.how, a.Anew = must.Anew()
 	}
+	if tip.Writes() && must.Writes() && a.tried != nil {
+		a.untried = "The trial did not include the change for " + must.Rule.ID + "; --fix tries them together."
+	}
 	if heed := must.Heed(); heed != "" {
 		a.heed = "This also needs a change to " + must.Path + ". " + heed
 		a.Why += " " + a.heed

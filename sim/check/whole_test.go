@@ -85,7 +85,7 @@ func TestDataOnNodeWithAnySeed(t *testing.T) {
 	for seed := range uint64(8) {
 		b, err := New(t.Context(), files, "", files.Names(), Options{Seed: seed + 1, Drills: []string{"delete", "kill"}})
 		require.NoError(t, err)
-		require.Equal(t, map[string]string{"start": Yes, "kill": Yes, "delete": Lost}, verdicts(b.Part(try(t, b, b.Runs([]string{"delete", "kill"})))))
+		require.Equal(t, map[string]string{"start": Yes, "kill": Yes, "delete": Lost}, verdicts(b.Part(doTasks(t, b, b.Runs([]string{"delete", "kill"})))))
 	}
 }
 

@@ -27,7 +27,7 @@ func TestPromisesCanBeBroken(t *testing.T) {
 		{"tried: no outage", fine, slow},
 		{"tried: back in 2 min plus your start time", fine, slow},
 		{"with args: [a, b], no acknowledged write is lost. Save the data first", fine, lossy},
-		{"with no affinity, it comes back, but loses recent writes", lossy, ending{lossy.results, true}},
+		{"with no affinity, it comes back, but loses acknowledged writes", lossy, ending{lossy.results, true}},
 	} {
 		promise := triedFix.FindStringSubmatch(c.sentence)[2]
 		kept, known := c.kept.keeps(promise)

@@ -51,7 +51,7 @@ func (e ending) String() string {
 }
 
 // triedFix splits the sentence about a tried fix into the change, if the sentence names it, and the promise.
-var triedFix = regexp.MustCompile(`^(?:tried: |with (.*?), )((?:it|no|only|the drill|back in) .*?)(?:\. .*)?$`)
+var triedFix = regexp.MustCompile(`^(?:tried: |with (.*?), )((?:it|no|fewer|the drill|back in) .*?)(?:\. .*)?$`)
 
 // keeps reports whether a drill ends as promised, and whether the test knows what the promise means.
 func (e ending) keeps(promise string) (kept, known bool) {
@@ -61,8 +61,11 @@ func (e ending) keeps(promise string) (kept, known bool) {
 		return survived, true
 	case "no acknowledged write is lost":
 		return survived && !e.loseData(), true
-	case "only recent writes are lost", "it comes back, but loses recent writes":
+	case "fewer writes are lost", "it comes back, but loses acknowledged writes",
+		"the drill goes on, but the database loses acknowledged writes":
 		return (survived || e.worst().Verdict == "data lost") && !e.losesAll, true
+	case "it comes back, but loses all its data", "the drill goes on, but the database loses all its data":
+		return e.worst().Verdict == "data lost" && e.losesAll, true
 	case "the drill then fails for another reason":
 		return !survived, true
 	case "no outage":

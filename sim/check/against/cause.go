@@ -135,8 +135,11 @@ func (s *search) goesOn() bool {
 
 // read returns the trial without some edits; nil if these manifests cannot be used.
 func (s *search) read(undone []*edit) *trial {
-	t := &trial{search: s, files: s.after.without(undone), costs: map[string][]check.Cost{}}
-	var err error
+	files, err := s.after.without(undone)
+	if err != nil {
+		return nil
+	}
+	t := &trial{search: s, files: files, costs: map[string][]check.Cost{}}
 	if t.Reading, err = check.Read(t.files, s.options); err != nil {
 		return nil
 	}

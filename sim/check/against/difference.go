@@ -2,7 +2,6 @@ package against
 
 import (
 	"slices"
-	"time"
 
 	"statefulsim/sim/check"
 	"statefulsim/sim/internal/measure"
@@ -18,7 +17,8 @@ const (
 	News   = "new"
 )
 
-func duration(c check.Cost) time.Duration { return time.Duration(c.Worst * float64(time.Second)) }
+// effect is what the change does to the cost.
+func (d difference) effect() measure.Effect { return measure.Judge(d.was.Outcome(), d.is.Outcome()) }
 
 func (d difference) timed() bool {
 	return d.is.Aspect == check.Outage || d.is.Aspect == check.Refusal
@@ -26,16 +26,10 @@ func (d difference) timed() bool {
 
 // direction returns Worse or Better, or "" if the costs are alike. A cost that is not simulated in every run may be higher than it seems, so nothing exceeds it.
 func (d difference) direction() string {
-	exceeds := func(high, low check.Cost) bool {
-		if d.timed() {
-			return !low.Unsure && measure.Longer(duration(high), duration(low))
-		}
-		return !low.Unsure && high.Worst > low.Worst
-	}
 	switch {
-	case exceeds(d.is, d.was):
+	case d.effect().Worse() && !d.was.Unsure:
 		return Worse
-	case exceeds(d.was, d.is):
+	case d.effect().Better() && !d.is.Unsure:
 		return Better
 	}
 	return ""
@@ -43,7 +37,10 @@ func (d difference) direction() string {
 
 // gravity is less for what matters more. Writes matter more than reads.
 func (d difference) gravity() int {
-	rank := int(measure.LosesData - max(d.was.Harm(), d.is.Harm()))
+	rank := int(measure.LosesData - max(d.effect().Adds, d.effect().Relieves))
+	if d.is.Aspect == check.Refusal {
+		rank++ // open connections still work
+	}
 	if d.timed() && !d.is.Writes {
 		return 2*rank + 1
 	}

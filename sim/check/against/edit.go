@@ -8,8 +8,6 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-
-	"statefulsim/scenarios"
 )
 
 // edit is one difference between the versions: in a field, or a whole object that only one of them has.
@@ -144,29 +142,4 @@ func sorted(list []any) (texts []string) {
 	}
 	slices.Sort(texts)
 	return texts
-}
-
-// without returns the new manifests with some edits undone.
-func (v *version) without(undone []*edit) *scenarios.Given {
-	var trees []any
-	for _, o := range v.objects {
-		var tree any = o.tree
-		for _, e := range undone {
-			if e.after == o {
-				tree = with(tree, e.path, e.was)
-			}
-		}
-		if tree != nil && o.MadeFor == nil {
-			trees = append(trees, tree)
-		}
-	}
-	for _, e := range undone {
-		if e.after == nil {
-			trees = append(trees, e.was)
-		}
-	}
-	if trees == nil {
-		return &scenarios.Given{}
-	}
-	return &scenarios.Given{Files: []scenarios.GivenFile{fileOf("trial", trees)}}
 }

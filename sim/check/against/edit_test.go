@@ -38,7 +38,9 @@ func TestEditsInWords(t *testing.T) {
 		require.Len(t, c.edits, 1, want)
 		cause := c.cause(c.edits[0], []string{"db"})
 		require.Equal(t, want, cause.Says+", "+cause.Place.String())
-		back, err := read(c.after.without(c.edits), c.options)
+		files, err := c.after.without(c.edits)
+		require.NoError(t, err)
+		back, err := read(files, c.options)
 		require.NoError(t, err)
 		require.Empty(t, edits(c.before, back), "undoing %s gives the old version", want)
 	}

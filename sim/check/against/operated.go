@@ -67,7 +67,11 @@ func (c *Comparison) idle(e *edit) bool {
 	if e.was == nil || e.is == nil {
 		return false
 	}
-	undone, err := read(c.after.without([]*edit{e}), c.options)
+	files, err := c.after.without([]*edit{e})
+	if err != nil {
+		return false
+	}
+	undone, err := read(files, c.options)
 	standIn := func(v *version) (all []any) {
 		for _, o := range v.objects {
 			if d := o.MadeFor; d != nil {

@@ -81,3 +81,15 @@ func TestResolvedAdviceIsNoComplaint(t *testing.T) {
 	r := compare(t, changed(t, database, "{apiVersion: policy/v1", "# "), database)
 	require.Equal(t, "StatefulSet db no longer needs the advice no-budget, which said: no PodDisruptionBudget selects the pods.", finding(t, r, "no-budget").Says)
 }
+
+// sim cannot read where Tempo keeps its data, but the volume was at the usual place, and only the mount has changed.
+func TestAMovedMountLeavesTheDataBehind(t *testing.T) {
+	before := changed(t, server, `"example.com/web:1"`, "grafana/tempo, volumeMounts: [{name: d, mountPath: /var/tempo}]",
+		"  template:", "  volumeClaimTemplates: [{metadata: {name: d}, "+
+			"spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]\n  template:")
+	moved := changed(t, before, "/var/tempo", "/traces")
+	require.Equal(t, Worse, finding(t, compare(t, before, moved), wiped).Kind)
+
+	told := changed(t, moved, "volumeMounts:", "env: [{name: STORAGE, value: /traces}], volumeMounts:")
+	require.Empty(t, compare(t, before, told).of(Worse))
+}

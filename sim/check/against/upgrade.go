@@ -1,6 +1,7 @@
 package against
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -39,14 +40,15 @@ func (c *Comparison) findWay(name string) (claims []claim) {
 	case step != profile.Step{}:
 		unread(step.Refused + step.Unknown)
 	}
-	key := c.dataFact(name)
-	from, to := dataPlace(c.before.Reading, name, key), dataPlace(c.after.Reading, name, key)
+	key, usual := c.dataFact(name), c.usualDataDir(name)
+	place := func(r *check.Reading) string { return dataPlace(r, name, key, usual) }
+	from, to := place(c.before.Reading), place(c.after.Reading)
 	if why, dump := c.before.Fleeting(name); why != "" && c.replaces(name) {
 		worse(wiped, "The data that "+name+" has now is lost when its pods are replaced for this change.",
 			"In the old version "+why+". Dump the data first and load it afterwards.").Command = dump
 	} else if from != "" && from != inPod && to != "" && from != to {
 		f := worse(wiped, "The new pods of "+name+" do not find the data: it is in "+from+", and they look in "+to+".", "Move the data first.")
-		claims = append(claims, claim{f, func(t *trial) bool { return dataPlace(t.Reading, name, key) == from }})
+		claims = append(claims, claim{f, func(t *trial) bool { return place(t.Reading) == from }})
 	}
 	return claims
 }
@@ -61,16 +63,45 @@ func (c *Comparison) dataFact(set string) fact.Key[string] {
 	return fact.DataFiles
 }
 
+// usualDataDir returns the data directory of both versions where sim cannot read it, or "". The old version has to
+// mount a volume exactly where the software usually keeps its data, and no edit may tell the server of another place.
+func (c *Comparison) usualDataDir(set string) string {
+	_, server := c.before.Server(set)
+	if server == nil || server.Profile == nil {
+		return ""
+	}
+	dir := profile.Usual(server.Profile, fact.DataDir)
+	if said := cmp.Or(server.Fact(fact.DataFiles).Value, server.Fact(fact.DataDir).Value, dir); said != dir {
+		return ""
+	}
+	isMounted := func(m corev1.VolumeMount) bool { return path.Clean(m.MountPath) == dir }
+	mayRedirect := func(e *edit) bool {
+		if o := e.object(); o != c.after.set(set) {
+			return o.kind == "ConfigMap" || o.kind == "Secret"
+		}
+		return e.in("command", "args", "env", "envFrom", "workingDir", "initContainers", "volumes") ||
+			c.before.Image(set) != c.after.Image(set)
+	}
+	if !slices.ContainsFunc(server.Container.VolumeMounts, isMounted) || slices.ContainsFunc(c.edits, mayRedirect) {
+		return ""
+	}
+	return dir
+}
+
 const inPod = "storage that goes with the pod"
 
 // dataPlace returns where on which claim the server of a set keeps its data, or inPod; "" if that is not known.
-func dataPlace(r *check.Reading, set string, key fact.Key[string]) string {
+// usual is the result of usualDataDir.
+func dataPlace(r *check.Reading, set string, key fact.Key[string], usual string) string {
 	w, server := r.Server(set)
 	if server == nil {
 		return ""
 	}
 	dir, place, longest := server.Fact(key), inPod, -1
-	if dir.Ground == settings.Unknown || !path.IsAbs(dir.Value) {
+	if dir.Ground == settings.Unknown || dir.Value == "" {
+		dir.Value = usual
+	}
+	if !path.IsAbs(dir.Value) {
 		return ""
 	}
 	for _, m := range server.Container.VolumeMounts {

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 
 	"statefulsim/controller/kubectl/cmdline"
@@ -18,57 +17,6 @@ import (
 	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/internal/kubecmd"
 )
-
-// Patch is what to write, as the strategic merge patch that puts it where it belongs, and as the objects that come with it.
-func (t *Tip) Patch() string {
-	patch := t.patch()
-	for _, remark := range t.asides {
-		patch = strings.ReplaceAll(patch, "    # "+remark, "")
-	}
-	return patch
-}
-
-func (t *Tip) patch() string {
-	fields, rest, _ := strings.Cut(t.YAML, "\n---\n")
-	if IsObject(fields) {
-		return t.YAML
-	}
-	for _, field := range t.drop {
-		fields += "\n" + field + ": null"
-	}
-	for _, field := range t.whole {
-		fields = strings.Replace(fields, field+": {", field+": {$patch: replace, ", 1)
-		fields = strings.Replace(fields, field+":\n", field+":\n  $patch: replace\n", 1)
-	}
-	into := t.place()
-	if t.gone {
-		fields, into = "$patch: delete", t.Into
-	}
-	kind := t.In.Object.GetObjectKind().GroupVersionKind()
-	namespace, name := t.In.Said()
-	meta := fmt.Sprintf("name: %q", name)
-	if namespace != "" {
-		meta += fmt.Sprintf(", namespace: %q", namespace)
-	}
-	head := fmt.Sprintf("apiVersion: %s\nkind: %s\nmetadata: {%s}\n", kind.GroupVersion(), kind.Kind, meta)
-	patch := strings.TrimSpace(head)
-	if fields != "" && t.Path != "apiVersion" { // else there is nothing to write, only to do, or the head says it
-		patch = head + t.nested(into, fields)
-	}
-	if t.elsewhere.into != "" {
-		patch += "\n---\n" + head + t.nested(t.elsewhere.into, t.elsewhere.fields)
-	}
-	if t.group != 0 {
-		patch += "\n---\n" + head + t.nested(PodSpec, owned(t.Set, t.group))
-	}
-	if rest != "" {
-		patch += "\n---\n" + rest
-	}
-	for i := range t.with {
-		patch += "\n---\n" + t.with[i].Patch()
-	}
-	return patch
-}
 
 // IsObject reports whether YAML is an object of its own, rather than fields of one.
 func IsObject(yaml string) bool {
@@ -141,7 +89,15 @@ func (t *Tip) beside() (text string) {
 		if also.drop == nil { // else a remark says what has to go
 			fields = unremarked(fields)
 		}
-		text += "\n#   " + strings.ReplaceAll(also.marked(also.place(), fields), "\n", "\n#   ")
+		text += commented(also.marked(also.place(), fields))
+	}
+	return text
+}
+
+// commented returns fields as the further lines of a comment.
+func commented(fields string) (text string) {
+	for line := range strings.SplitSeq(fields, "\n") {
+		text += "\n#   " + line
 	}
 	return text
 }
@@ -228,7 +184,10 @@ func (t *Tip) place() string {
 
 // Placed is what to write, with the mappings around it as far as they are no spec or container: a field such as terminationGracePeriodSeconds may stand
 // in several places.
-func (t *Tip) Placed() string {
+func (t *Tip) Placed() string { return t.placed(t.andIn()) }
+
+// placed is Placed, with a comment about what belongs elsewhere in the object.
+func (t *Tip) placed(elsewhere string) string {
 	fields, rest, more := strings.Cut(t.YAML, "\n---\n")
 	if t.gone || IsObject(fields) {
 		return t.YAML
@@ -240,7 +199,7 @@ func (t *Tip) Placed() string {
 		return strings.TrimPrefix(t.beside(), "\n")
 	}
 	fields = t.marked(t.wrapped(fields))
-	fields += t.andIn()
+	fields += elsewhere
 	if t.group != 0 {
 		fields += "\n# and in the pod spec, so that the server can write there:\n#   securityContext: {" + strings.Join(ownership(t.Set, t.group), ", ") + "}"
 		if t.stands(PodSpec, "securityContext") {
@@ -259,16 +218,17 @@ func (t *Tip) andIn() string {
 	if t.also == "" {
 		return ""
 	}
-	return "\n# and in " + t.also + ":\n#   " + strings.ReplaceAll(t.marked(t.elsewhere.into, t.elsewhere.fields), "\n", "\n#   ")
+	return "\n# and in " + t.also + ":" + commented(t.marked(t.elsewhere.into, t.elsewhere.fields))
 }
 
-// Apart takes the field out of the comments of placed YAML without which the rest does harm. path is "" if there is none.
-func (t *Tip) Apart(placed string) (rest, path, field string) {
+// Apart returns the placed fields, and separately the field without which they do harm. path is "" if there is none.
+func (t *Tip) Apart() (rest, path, field string) {
 	if !t.apart || t.also == "" {
-		return placed, "", ""
+		return "", "", ""
 	}
 	key, _, _ := strings.Cut(t.elsewhere.fields, ":")
-	return strings.Replace(placed, t.andIn(), "", 1), t.elsewhere.into + "." + key, t.elsewhere.fields
+	rest, _, _ = strings.Cut(t.placed(""), "\n---\n")
+	return rest, t.elsewhere.into + "." + key, t.elsewhere.fields
 }
 
 // wrapped are fields with the mappings around them, and the mapping that takes these.
@@ -332,23 +292,6 @@ func (t *Tip) marked(into, fields string) string {
 // stands reports whether the file has a field already, so a second one would be a mistake: the position of one that is missing is that of its parent.
 func (t *Tip) stands(parent, key string) bool {
 	return t.In.At(parent+"."+key) != t.In.At(parent)
-}
-
-// nested puts fields below a path: "spec.template.spec.containers[1]". A container is known by its name.
-func (t *Tip) nested(path, fields string) string {
-	if path == "" {
-		return fields
-	}
-	key, below, _ := strings.Cut(path, ".")
-	inner := t.nested(below, fields)
-	if list, index, is := strings.Cut(key, "["); is {
-		i := 0
-		fmt.Sscan(strings.TrimSuffix(index, "]"), &i)
-		pod := &templateOf(t.In.Object).Spec
-		name := map[string][]corev1.Container{"containers": pod.Containers, "initContainers": pod.InitContainers}[list][i].Name
-		return list + ":\n- " + strings.TrimPrefix(Indented(fmt.Sprintf("name: %q\n%s", name, inner)), "  ")
-	}
-	return key + ":\n" + Indented(inner)
 }
 
 func Indented(text string) string { return "  " + strings.ReplaceAll(text, "\n", "\n  ") }

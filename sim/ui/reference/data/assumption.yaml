@@ -182,6 +182,7 @@ advice-trials: >
   A change that no rule expects to help counts only if the trouble comes back on all three seeds without it, or a rule of Kubernetes makes it.
 
   Advice that makes one of these drills worse is not given. An outage counts as longer if it more than doubles and grows by over 10 s.
+  A change that helps but loses data is named with that loss, and only if no harmless change helps.
 
   Advice that changes no drill is called a best practice. It is given only if it guards against something that no drill covers, and it may
   lengthen an outage by a few seconds. A `must` is never called a best practice.
