@@ -21,7 +21,8 @@ func TestNodesArePoweredOnBeforeAnyDataIsGivenUp(t *testing.T) {
 			rec := setting{process: "vault", policy: "Parallel", class: "-", length: "180s", steps: steps}.run(t)
 			found := record.Only(why.At(rec, rec.Virtual), func(f why.Finding) bool { return f.Symptom == why.NoLeader })
 			f := cure.ProveOne(t.Context(), rec, rec.Virtual, found)[0]
-			require.Regexp(t, `bring .* back.*; wait .*; then: unseal web-0, web-2 .*tried.*nothing lost`, f.Cure[0].Line())
+			require.Regexp(t, `bring .* back.*; wait .*; then: unseal web-0, web-2 .*tried.*nothing lost`,
+				f.Cure[0].Line())
 			require.Len(t, f.Cure, 2)
 			require.Contains(t, f.Cure[1].Line(), "gives up the data of web-0 and web-2")
 		})
@@ -30,16 +31,19 @@ func TestNodesArePoweredOnBeforeAnyDataIsGivenUp(t *testing.T) {
 
 func TestThreeProblemsHideEachOther(t *testing.T) {
 	f := proved(t, setting{replicas: "1", process: "vault", class: "-", cluster: "nodes: [{name: a}]", length: "150s",
-		steps: `{at: 60s, kubectl: cordon a}, {at: 61s, kubectl: delete pod web-0}, {at: 100s, crashLoop: web-0}`}, "Pod web-0")
+		steps: `{at: 60s, kubectl: cordon a}, {at: 61s, kubectl: delete pod web-0}, {at: 100s, crashLoop: web-0}`},
+		"Pod web-0")
 	require.NotEmpty(t, f.Cure, f.InVain())
-	require.Regexp(t, `all of these are needed: kubectl uncordon a; then: fix .*then: unseal web-0 .*tried`, f.Cure[0].Line())
+	require.Regexp(t, `all of these are needed: kubectl uncordon a; then: fix .*then: unseal web-0 .*tried`,
+		f.Cure[0].Line())
 }
 
 // The volume ties web-0 to a1, whose CPU another pod has taken.
 func TestThePodInTheWayIsMoved(t *testing.T) {
 	for volumes, moves := range map[string]bool{"[]": true, "[{name: files, emptyDir: {}}]": false} {
-		f := proved(t, setting{class: "-", replicas: "1", length: "150s", container: `resources: {requests: {cpu: 1500m}}`,
-			cluster: `node: {cpu: "2"}, nodes: [{name: a1, zone: a}, {name: b1, zone: b, taints: ["closed=yes:NoSchedule"]}]`,
+		f := proved(t, setting{class: "-", replicas: "1", length: "150s",
+			container: `resources: {requests: {cpu: 1500m}}`,
+			cluster:   `node: {cpu: "2"}, nodes: [{name: a1, zone: a}, {name: b1, zone: b, taints: ["closed=yes:NoSchedule"]}]`,
 			file: `{apiVersion: apps/v1, kind: Deployment, metadata: {name: mill}, spec: {selector: {matchLabels: {app: mill}},
  template: {metadata: {labels: {app: mill}}, spec: {volumes: ` + volumes + `,
  containers: [{name: mill, image: "mill:1", resources: {requests: {cpu: 1}}}]}}}}`,
@@ -72,4 +76,12 @@ func TestAWaitingCommandNamesNoBystander(t *testing.T) {
 		steps: `{at: 10s, kubectl: rollout status sts/web}`}.run(t)
 	found := why.At(rec, rec.Virtual)
 	require.Contains(t, found[len(found)-1].Cure[0].Line(), "Ctrl-C stops only the command; fix Pod web-0 first")
+}
+
+func TestAllNodesArePoweredOnAndUnsealed(t *testing.T) {
+	rec := setting{process: "vault", policy: "Parallel", class: "-", length: "180s",
+		steps: "{at: 60s, crash: every node}"}.run(t)
+	found := record.Only(why.At(rec, rec.Virtual), func(f why.Finding) bool { return f.Symptom == why.NoLeader })
+	f := cure.ProveOne(t.Context(), rec, rec.Virtual, found)[0]
+	require.Regexp(t, `then: unseal web-0, web-1, web-2 .*tried`, f.Cure[0].Line())
 }

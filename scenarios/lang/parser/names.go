@@ -318,7 +318,8 @@ var generatedName = lazy.Regexp(`^(.*-|.{58})[bcdfghjklmnpqrstvwxz2456789]{5}$`)
 // mayGenerate reports whether a workload may give this name to a pod. Only the run shows whether it does.
 func (k *names) mayGenerate(pod string) bool {
 	match := generatedName.FindStringSubmatch(pod)
-	return match != nil && slices.ContainsFunc(slices.Concat(k.generators, k.cronJobs, k.backups), func(owner string) bool {
+	owners := slices.Concat(k.generators, k.cronJobs, k.backups)
+	return match != nil && slices.ContainsFunc(owners, func(owner string) bool {
 		isCut := !strings.HasSuffix(match[1], "-") && strings.HasPrefix(owner, match[1])
 		return isCut || strings.HasPrefix(match[1], owner+"-")
 	})

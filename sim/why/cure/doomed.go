@@ -13,7 +13,8 @@ import (
 // until makes the run again, with a fix at the instant that is looked at, up to the first change after an end. Its Holders report on some writes. It
 // returns nil if it could not be run.
 func (s *origin) until(ctx context.Context, end time.Duration, f fix.Fix, sought []sim.LostWrite) *sim.Recording {
-	result := s.replay(ctx, s.forked(f, nil), sim.Options{Seed: s.Rec.Seed, Sought: sought, Enough: func(now time.Duration, _ *sim.Frame) bool { return now > end }})
+	result := s.replay(ctx, s.forked(f, nil), sim.Options{Seed: s.Rec.Seed, Sought: sought,
+		Enough: func(now time.Duration, _ *sim.Frame) bool { return now > end }})
 	if result == nil {
 		return nil
 	}

@@ -333,6 +333,11 @@ func wantedIn(view *store.View, pod *corev1.Pod) bool {
 		if _, there := store.Get[*corev1.Node](view, "", pod.Spec.NodeName); !there && pod.Spec.NodeName != "" {
 			return false
 		}
+		for successor := range store.ControlledBy[*corev1.Pod](view, by.UID) { // it has another name
+			if successor.UID != pod.UID && successor.Spec.NodeName == pod.Spec.NodeName && snapshot.Settled(successor) {
+				return false
+			}
+		}
 	}
 	owner := identity.SetOf(pod)
 	if owner == "" { // a set that was created again wants the pods of its name that the old one left behind

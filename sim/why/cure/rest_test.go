@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -97,7 +98,8 @@ steps:
 				}
 			}
 			require.NotEmpty(t, lines)
-			s, err := scenarios.Parse("fixed.yaml", fmt.Appendf(nil, "for: 5m\n%s\n- {at: 4m, kubectl: %q}", scenario, lines[0]), nil)
+			s, err := scenarios.Parse("fixed.yaml",
+				fmt.Appendf(nil, "for: 5m\n%s\n- {at: 4m, kubectl: %q}", scenario, lines[0]), nil)
 			require.NoError(t, err)
 			rec, err := sim.Run(t.Context(), s, sim.Options{Seed: 1})
 			require.NoError(t, err)
@@ -106,4 +108,20 @@ steps:
 			require.Empty(t, last.Failed)
 		})
 	}
+}
+
+func TestASuccessorStandsForThePodOfADaemonSet(t *testing.T) {
+	s, err := scenarios.Parse("agent.yaml", []byte(`for: 2m
+cluster: {nodes: [{name: a}]}
+manifests:
+- {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent}, spec: {selector: {matchLabels: {app: agent}},
+   template: {metadata: {labels: {app: agent}}, spec: {containers: [{name: a, image: "agent:1"}]}}}}
+steps: [{at: 1m, kubectl: delete pod -l app=agent}]
+`), nil)
+	require.NoError(t, err)
+	rec, err := sim.Run(t.Context(), s, sim.Options{Seed: 1})
+	require.NoError(t, err)
+	before := originAt(rec, 50*time.Second)
+	require.Len(t, before.wellPods(), 1)
+	require.Empty(t, before.worse(originAt(rec, rec.Virtual).View))
 }

@@ -112,7 +112,8 @@ func (s *search) helped(most fix.Risk) bool {
 
 func (s *search) trySingle(ctx context.Context, line int) {
 	c := s.finding.Cure[line]
-	number := slices.IndexFunc(s.attempts[1:], func(a attempt) bool { return a.finding == s.index && a.line == line }) + 1
+	isIt := func(a attempt) bool { return a.finding == s.index && a.line == line }
+	number := slices.IndexFunc(s.attempts[1:], isIt) + 1 // 0 if it cannot be tried
 	needless := s.hurried && s.helped(fix.Harmless) || number > 0 && c.Fallback && s.helped(fix.Disturbs)
 	switch {
 	case needless && !s.bySequence:
@@ -152,14 +153,18 @@ func (s *search) needsSequence(destroys bool) bool {
 		return true
 	}
 	hasAdvice := slices.ContainsFunc(s.untried, func(c why.Cure) bool { return !s.destructive(c) })
-	return !s.hurried && !hasAdvice && !s.helped(fix.Destroys)
+	return !s.hurried && (!hasAdvice || s.damageLasts()) && !s.helped(fix.Destroys)
+}
+
+// damageLasts reports whether ending the fault has not been enough.
+func (s *search) damageLasts() bool {
+	return slices.ContainsFunc(s.tried, func(t trial) bool { return t.vain && t.cure.Repairs() })
 }
 
 // report enters the results in the finding, and reports whether a fix that was tried does no harm.
 func (s *search) report() (mild bool) {
 	f, alone, now := s.finding, &s.alone, s.origin.At
-	damageLasts := slices.ContainsFunc(s.tried, func(t trial) bool { return t.vain && t.cure.Repairs() })
-	if f.Ending == stuck.FaultHealed && damageLasts {
+	if f.Ending == stuck.FaultHealed && s.damageLasts() {
 		f.Ending, f.Forever, f.Until = stuck.OtherEnding, true, ""
 	}
 	if s.bySequence {
@@ -179,7 +184,8 @@ func (s *search) report() (mild bool) {
 		if len(f.Cure) > 0 && f.Cure[0].Tried && slices.ContainsFunc(s.tried, savesAll) {
 			at = 1
 		}
-		f.Cure = slices.Insert(f.Cure, at, why.Save(s.origin.Rec, now, alone.Doomed, alone.Lost-alone.Before, alone.Stops))
+		save := why.Save(s.origin.Rec, now, alone.Doomed, alone.Lost-alone.Before, alone.Stops)
+		f.Cure = slices.Insert(f.Cure, at, save)
 	}
 	return mild
 }

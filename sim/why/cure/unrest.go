@@ -96,7 +96,9 @@ func (s *origin) addSetbacks(ctx context.Context, c *course, r *Result) {
 
 // followUp tries the first harmless command of a finding. It returns the command if that works, and the work done.
 func (s *origin) followUp(ctx context.Context, f *why.Finding) (command string, events int) {
-	i := slices.IndexFunc(f.Cure, func(c why.Cure) bool { return c.Typed() && c.Triable() && feared(&c) == fix.Harmless })
+	i := slices.IndexFunc(f.Cure, func(c why.Cure) bool {
+		return c.Typed() && c.Triable() && feared(&c) == fix.Harmless
+	})
 	if i < 0 {
 		return "", 0
 	}

@@ -97,6 +97,7 @@ func NoLeader(s *Snapshot, earlier Earlier) (found []Finding) {
 // peersFileCure goes on with the running member that has the most. only says when to do that.
 func peersFileCure(s *Snapshot, g *membership.Group, only string) Cure {
 	c := stuck.Manual(only + ": recover from one peer with peers.json; acknowledged writes may be lost")
+	c.Loses = true
 	if g.Runs.Preset != "" && len(g.Live) > 0 {
 		best := slices.MaxFunc(g.Live, func(a, b record.MemberState) int { return cmp.Compare(a.LastIndex, b.LastIndex) }).Pod
 		others := slices.DeleteFunc(slices.Clone(g.Voters), func(pod string) bool { return pod == best })

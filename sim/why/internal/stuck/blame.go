@@ -97,9 +97,14 @@ func inherit(s *Snapshot, f *Finding) {
 	if step == nil || s.BegunBy(f.Accused) != nil || s.StillLasts(step.Name) || !unreadyBefore(s, step, f.Object) {
 		return
 	}
-	if was := foundBefore(s, step, f); was != nil && was.Forever && was.Rule == f.Rule {
+	if was := foundBefore(s, step, f); was != nil && was.Forever && f.heldBackLike(was) {
 		f.From, f.Accused, f.Since, f.Chain = slices.Clone(was.From), was.Accused, was.Since, slices.Clone(was.Chain)
 	}
+}
+
+// heldBackLike reports whether two findings have the same rule, or the same verdict of the scheduler.
+func (f *Finding) heldBackLike(other *Finding) bool {
+	return f.Rule == other.Rule || f.Unscheduled.Message != "" && f.Unscheduled.Message == other.Unscheduled.Message
 }
 
 // unreadyBefore reports whether a pod, a PVC or a StatefulSet was not ready just before a step. That costs much less
