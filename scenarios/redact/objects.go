@@ -116,6 +116,9 @@ func (w *walker) mapping(n *source.Node) *source.Node {
 			}
 		}
 	}
+	if key := n.TextAt("key"); w.pass == findingVariables && key != "" && n.Get("path") != nil {
+		w.noteItem(key, n.TextAt("path"))
+	}
 	if command, args := n.Get("command"), n.Get("args"); isWords(args) && (command == nil || isWords(command)) {
 		image := imageref.Parse(n.TextAt("image")).Name
 		both := w.words(image, command, args)
@@ -159,6 +162,7 @@ func (w *walker) named(name string, n *source.Node) *source.Node {
 	if w.pass == findingValues {
 		w.identifies(name)
 	}
+	w.noteText(name, n.Text)
 	grade := w.gradeOf(name)
 	if n.Kind == source.Mapping || n.Kind == source.Sequence {
 		return w.field(name, n)
@@ -243,6 +247,9 @@ func (w *walker) words(program string, lists ...*source.Node) []*source.Node {
 		for _, item := range list.Items() {
 			all = append(all, strings.ReplaceAll(item.Text, secret.Between, " "))
 		}
+	}
+	if w.pass == findingVariables {
+		w.noteCommand(all[1:])
 	}
 	now := strings.Split(w.text(strings.Join(all, secret.Between)), secret.Between)
 	changed, i := slices.Clone(lists), 0
@@ -333,6 +340,7 @@ func (w *walker) entry(key string, n *source.Node) *source.Node {
 		return w.scalar(n, grade)
 	}
 	value := strings.TrimSpace(n.Text) // the newline that echo leaves makes a password wrong, so it stays
+	w.noteText(key, value)
 	now := value
 	switch {
 	case w.pass < findingValues:

@@ -65,7 +65,7 @@ func (w *walker) private(value string) string {
 
 // settings handles a file, or another value with parts.
 func (w *walker) settings(text string) string {
-	found := secret.Find(text, w.variables)
+	found := w.find(text)
 	found.Spans = slices.DeleteFunc(found.Spans, func(s secret.Span) bool { return s.Grade != secret.Password })
 	isFile := strings.ContainsAny(text, " \n=")
 	return w.spans(text, found, func(part string) string { return w.terms(part, isFile) })

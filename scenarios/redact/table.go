@@ -38,6 +38,7 @@ type Table struct {
 	redacted   map[*source.Node]*source.Node
 	learnt     map[*source.Node]bool
 	grades     map[string]secret.Grade // of names: each pass asks again
+	scripts    scripts
 	outOfDate  bool
 	hasDecided bool
 }
@@ -46,7 +47,8 @@ type Table struct {
 func New() *Table {
 	return &Table{variables: map[string]bool{}, names: map[string]bool{}, public: map[string]bool{}, passwords: map[string]bool{},
 		standIns: map[string]int{}, values: map[int]string{}, texts: map[string]string{}, written: map[string]string{},
-		redacted: map[*source.Node]*source.Node{}, learnt: map[*source.Node]bool{}, grades: map[string]secret.Grade{}}
+		redacted: map[*source.Node]*source.Node{}, learnt: map[*source.Node]bool{}, grades: map[string]secret.Grade{},
+		scripts: newScripts()}
 }
 
 // Learn notes what objects say about secrets, without replacing any. A value is judged by all objects that the table has seen.
@@ -147,6 +149,24 @@ func (t *Table) Has(text string) bool {
 	return false
 }
 
+// Compare reports whether a client's password is the server's. A short or common one can reach a client in the clear,
+// as the argument of a function does. known is false only for such a one, if the manifests came with stand-ins.
+func (t *Table) Compare(given, wanted string) (same, known bool) {
+	unexpanded := strings.Contains(given, "$")
+	if !secret.IsStandIn(wanted) || secret.HasStandIn(given) || secret.IsSwitch(given) || unexpanded {
+		return given == wanted, true
+	}
+	if t == nil {
+		t = New()
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if value := t.values[numberOf(wanted)]; value != "" {
+		return given == value, true
+	}
+	return false, t.isUnusual(given)
+}
+
 // Restored returns a text with the values in place of their stand-ins. It is only for what goes back into the user's own manifests.
 func (t *Table) Restored(text string) string {
 	if t == nil {
@@ -218,7 +238,7 @@ func (w *walker) text(text string) string {
 	if w.pass == findingKeys || w.pass == findingVariables && !strings.Contains(text, "$") {
 		return text
 	}
-	return w.spans(text, secret.Find(text, w.variables), w.clear)
+	return w.spans(text, w.find(text), w.clear)
 }
 
 // spans handles what was found in a text. rest handles the parts in between.
@@ -236,7 +256,10 @@ func (w *walker) spans(text string, found secret.Found, rest func(string) string
 	at := 0
 	for _, s := range found.Spans {
 		b.WriteString(rest(text[at:s.From]))
-		if at = s.To; s.Grade == secret.Password {
+		at = s.To
+		if s.Adjoining {
+			b.WriteString(w.adjoining(text[s.From:s.To]))
+		} else if s.Grade == secret.Password {
 			standIn := strings.Replace(w.password(s.Value), " ", blankIn(text[s.From:s.To]), 1)
 			if b.WriteString(standIn); w.pass == replacing && s.From > 0 { // the character before it says which escapes it needs
 				w.written[text[s.From-1:s.From]+standIn] = text[s.From:s.To]
@@ -290,7 +313,11 @@ func (w *walker) password(value string) string {
 // isDistinct reports whether a word is a password wherever it stands. People give a test server its own name as the password: where that
 // word stands for a host or a program, it must stay.
 func (w *walker) isDistinct(word string) bool {
-	return w.passwords[word] && len(word) >= shortestDistinct && !w.names[word] && !inVocabulary(word)
+	return w.passwords[word] && w.isUnusual(word)
+}
+
+func (t *Table) isUnusual(word string) bool {
+	return len(word) >= shortestDistinct && !t.names[word] && !inVocabulary(word)
 }
 
 // reserve keeps the stand-ins that a text has already from being given to other values.

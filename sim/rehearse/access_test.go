@@ -119,6 +119,8 @@ func TestLogins(t *testing.T) {
 		"trust":                 {env: pg + ", {name: POSTGRES_HOST_AUTH_METHOD, value: trust}", dump: dump, passes: true},
 		"the server's variable": {env: pg, dump: dump, own: "env: [{name: POSTGRES_PASSWORD, value: right}]", says: "no password supplied", advice: "user and password"},
 		"wrong":                 {env: pg, dump: "export PGPASSWORD=wrong; " + dump, says: `password authentication failed for user "shop"`},
+		"right, unmasked":       {env: pg, dump: "f() { PGPASSWORD=$1 " + dump + "; }; f right", passes: true},
+		"wrong, unmasked":       {env: pg, dump: "f() { PGPASSWORD=$1 " + dump + "; }; f old", says: "authentication failed"},
 		"no user postgres":      {env: pg, dump: "PGPASSWORD=right pg_dump -h db -U postgres shop > /b/x", says: "its image creates only shop"},
 		"another user":          {env: pg, dump: "PGPASSWORD=x pg_dump -h db -U backup shop > /b/x", passes: true, says: "the user backup is assumed to exist"},
 		"MySQL":                 {server: "mysql:8.4", env: mysql, dump: "mysqldump -h db -pright -A > /b/x", passes: true},

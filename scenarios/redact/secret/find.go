@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/lazy"
+	"statefulsim/scenarios/software/shell"
 )
 
 // Between separates the items of a list, such as a container's arguments, when they are searched as one text.
@@ -17,6 +18,9 @@ type Span struct {
 	From, To int
 	Grade    Grade
 	Value    string // without the escapes of the place where it stands
+
+	// Adjoining means that only an operator of the shell separates it from a value, so it may as well be a command.
+	Adjoining bool
 }
 
 // Found is what a text has.
@@ -27,12 +31,25 @@ type Found struct {
 
 // Find searches a text in linear time. passwords has the variables that are known to hold one, whatever their names are.
 func Find(text string, passwords map[string]bool) Found {
-	f := &finder{text: text, passwords: passwords, first: true}
+	return (&finder{text: text, passwords: passwords}).find()
+}
+
+// FindInScript is Find for a text that a shell is known to run.
+func FindInScript(text string, passwords map[string]bool) Found {
+	return (&finder{text: text, passwords: passwords, isScript: true}).find()
+}
+
+func (f *finder) find() Found {
+	f.first = true
 	f.names()
+	f.first, f.tool = false, nil
 	f.forms()
 	slices.SortStableFunc(f.Spans, func(a, b Span) int { return cmp.Or(a.From-b.From, int(b.Grade)-int(a.Grade)) })
 	var apart []Span
 	for _, s := range f.Spans {
+		if n := len(apart); n > 0 && apart[n-1].Adjoining && s.From < apart[n-1].To {
+			apart[n-1].To = s.From
+		}
 		if len(apart) == 0 || s.From >= apart[len(apart)-1].To {
 			apart = append(apart, s)
 		}
@@ -43,7 +60,7 @@ func Find(text string, passwords map[string]bool) Found {
 
 // Value searches the whole value of a variable or a field with this grade.
 func Value(text string, grade Grade) Found {
-	f := &finder{text: text}
+	f := &finder{text: text, literals: []shell.Literal{{To: len(text)}}}
 	from := len(text) - len(strings.TrimLeft(text, blank))
 	f.literal(from, from+len(strings.Trim(text, blank)), grade, verbatim)
 	return f.Found
@@ -53,7 +70,8 @@ type finder struct {
 	Found
 	text      string
 	passwords map[string]bool
-	operators []int // the offsets of those of a script, once they are needed
+	isScript  bool
+	literals  []shell.Literal // once they are needed
 
 	first  bool  // no name has come since the line began
 	inItem bool  // no blank has come since the item of a list began
@@ -276,7 +294,7 @@ func (f *finder) value(at int, grade Grade, ends string) {
 	for end > 0 && end < len(rest) && rest[end-1] == '\\' && strings.IndexByte(endOfLine, rest[end]) < 0 {
 		end += 1 + indexOrEnd(rest[end+1:], ends)
 	}
-	rest = rest[:f.beforeOperator(at, at+end)-at]
+	rest = rest[:f.widened(at, at+end)-at]
 	if end := closes.FindStringIndex(rest); end != nil {
 		rest = rest[:end[0]]
 	}
@@ -338,7 +356,7 @@ func (f *finder) literal(from, to int, grade Grade, plain func(string) string) {
 		return // a script computes it
 	}
 	if !IsSwitch(text) {
-		f.Spans, f.done = append(f.Spans, Span{from, from + len(text), grade, plain(text)}), from+len(text)
+		f.add(from, from+len(text), grade, plain)
 	}
 }
 

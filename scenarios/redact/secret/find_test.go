@@ -9,10 +9,14 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// marked returns a text with its spans between « and ».
+// marked returns a text with its spans between « and », or between ‹ and › if they only adjoin a value.
 func marked(text string) string {
 	for _, s := range slices.Backward(Find(text, nil).Spans) {
-		text = text[:s.From] + "«" + text[s.From:s.To] + "»" + text[s.To:]
+		opens, closes := "«", "»"
+		if s.Adjoining {
+			opens, closes = "‹", "›"
+		}
+		text = text[:s.From] + opens + text[s.From:s.To] + closes + text[s.To:]
 	}
 	return text
 }
@@ -22,7 +26,7 @@ func TestFind(t *testing.T) {
 	for _, want := range []string{
 		`PGPASSWORD=«a1» pg_dump -p 5432 -h db|gzip`,
 		`export MYSQL_PWD='«a b;c»'; mysql`,
-		`mysqldump -uroot -p«a1»|gzip; mkdir -p /x`,
+		`mysqldump -uroot -p«a1»|‹gzip›; mkdir -p /x`,
 		"mysqldump -h db \\\n  -p\"«a 1»\" app",
 		`sh -c 'mysql --password=«a1»' && x`,
 		`OPTS="-h db -uroot -p«abc1»"; cp -u -pr a b; 7z a -p«a1» x; zip -P «a1» x`,
@@ -69,7 +73,7 @@ func TestFind(t *testing.T) {
 		`password: {{ .Values.password }}`,
 	} {
 		want = strings.ReplaceAll(want, "¦", Between)
-		assert.Equal(t, want, marked(strings.NewReplacer("«", "", "»", "").Replace(want)))
+		assert.Equal(t, want, marked(strings.NewReplacer("«", "", "»", "", "‹", "", "›", "").Replace(want)))
 	}
 }
 
@@ -84,6 +88,7 @@ func TestEqualPasswordsHaveOneValue(t *testing.T) {
 func FuzzFind(f *testing.F) {
 	f.Add("kind: Secret\ndata: {a: b}\nmysql -p\"a\\\" --token=\x00x ://a:b@")
 	f.Add("\x00")
+	f.Add("#!/bin/sh\r\ntoken=a;b `sh -c \"pw='c'$d\"` <<E # e\npw=${f:-g}\nE")
 	f.Add("kind:Secret data:\t")
 	f.Fuzz(func(t *testing.T, text string) {
 		end := 0

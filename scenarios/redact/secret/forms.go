@@ -142,7 +142,7 @@ func (f *finder) forms() {
 	if len(f.text) >= 20 && lower != f.text && !strings.Contains(lower, "base64") { // which may be a script
 		for _, at := range longWord.FindAllStringIndex(f.text, -1) {
 			if word := f.text[at[0]:at[1]]; len(word) <= 128 && LooksDrawn(word) {
-				f.Spans = append(f.Spans, Span{at[0], at[1], Password, word})
+				f.span(at[0], at[1], Password, word)
 			}
 		}
 	}

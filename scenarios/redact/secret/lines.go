@@ -89,7 +89,7 @@ func inSecrets(text string) (spans []Span) {
 		for _, s := range inSecret(lines, i) {
 			written := strings.Trim(line[s.From:s.To], `"' `)
 			if from := at + s.From + strings.Index(line[s.From:], written); !variable.MatchString(written) && strings.Trim(written, "|>-+") != "" {
-				spans = append(spans, Span{from, from + len(written), Password, written})
+				spans = append(spans, Span{From: from, To: from + len(written), Grade: Password, Value: written})
 			}
 		}
 		at += len(line) + 1

@@ -2,73 +2,165 @@ package secret
 
 import (
 	"slices"
+	"sort"
 	"strings"
+
+	"mvdan.cc/sh/v3/syntax"
 
 	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/software/shell"
 )
 
-// This file keeps masking from changing what a script does. A stand-in never covers the script's syntax, and whoever
-// evaluates the script takes a result as unknown if it depends on a stand-in's letters.
+// This file decides where a value ends. In password=a;b, the password is a;b if the text is data: a configuration
+// file, a here-document or quoted text. A shell would take a for the password and run b. So there the semicolon stays,
+// and b is Adjoining, because the author may have forgotten the quotes.
 
-// StandIn matches a stand-in. It is valid as a word of a shell, a variable, a part of a URL and a DNS label.
-var StandIn = lazy.Regexp(`redacted([0-9]{1,9})`)
+const operators = ";&|<>()"
 
-// HasStandIn reports whether a part of a text was replaced.
-func HasStandIn(text string) bool {
-	return strings.Contains(text, "redacted") && StandIn.MatchString(text)
-}
-
-// IsStandIn reports whether a whole text was replaced.
-func IsStandIn(text string) bool {
-	return strings.HasPrefix(text, "redacted") && StandIn.FindString(text) == text
-}
-
-// Obscures reports whether a comparison could end differently with the real values. Equal secrets have the same
-// stand-in, and a switch such as "" or "true" is never replaced. But a secret may also stand elsewhere in the clear.
-func Obscures(c shell.Comparison) bool {
-	if len(c.Operands) < 2 || !slices.ContainsFunc(c.Operands, HasStandIn) {
-		return false
-	}
-	a, b := c.Operands[0], c.Operands[1]
-	if !slices.Contains([]string{"=", "==", "!=", shell.MatchesPattern}, c.Operator) {
-		return true
-	}
-	for a != "" && b != "" && a[0] == b[0] && !IsStandIn(a) && !IsStandIn(b) { // as in [ "x$A" = x ]
-		a, b = a[1:], b[1:]
-	}
-	return a != b && !IsSwitch(a) && !IsSwitch(b) && !(IsStandIn(a) && IsStandIn(b))
-}
-
-// beforeOperator shortens a part of the text, so that it ends before the next operator if the text is a script.
-func (f *finder) beforeOperator(from, to int) int {
-	if !strings.ContainsAny(f.text[from:to], ";&|<>()") {
-		return to
-	}
-	if f.operators == nil {
-		f.operators = append(operatorsIn(f.text), len(f.text))
-	}
-	next, _ := slices.BinarySearch(f.operators, from)
-	return min(to, f.operators[next])
-}
-
-var shebang = lazy.Regexp(`^#!.*\b(ba|da|a)?sh\b`)
-
-// operatorsIn returns the offsets of the operators in a file for a shell, or in the script of a command line. Other
-// texts have none: in a configuration file, a password can contain any character.
-func operatorsIn(text string) []int {
-	if shebang.MatchString(text) {
-		return shell.Operators(text)
-	}
+// literalsOf returns the literals of a script, or of the script in a command line. All else is Unparsed.
+func literalsOf(text string, isScript bool) (all []shell.Literal) {
 	words := strings.Split(text, Between)
-	for i := range words {
-		if run, _ := shell.Invoked(words[i:]); run.Text != "" {
-			offsets, start := shell.Operators(run.Text), strings.Index(text, Between+run.Text)+len(Between)
-			for j := range offsets {
-				offsets[j] += start
+	code, at := shell.Code(words), 0
+	for i, word := range words {
+		if isScript || slices.Contains(code, i) || shell.IsScript(word) {
+			for _, l := range shell.Literals(word) {
+				all = append(all, l.Moved(at))
 			}
-			return offsets
+		} else {
+			all = append(all, shell.Literal{From: at, To: at + len(word)})
+		}
+		at += len(word) + len(Between)
+	}
+	return all
+}
+
+// literalsFrom returns the literals that end after a position.
+func (f *finder) literalsFrom(at int) []shell.Literal {
+	if f.literals == nil {
+		f.literals = literalsOf(f.text, f.isScript)
+	}
+	return f.literals[sort.Search(len(f.literals), func(i int) bool { return f.literals[i].To > at }):]
+}
+
+// add adds a value, but none of a script's syntax. plain removes the escapes of its place.
+func (f *finder) add(from, to int, grade Grade, plain func(string) string) {
+	literals := f.literalsFrom(from)
+	switch {
+	case len(literals) > 0 && literals[0].From <= from && literals[0].Quoting == shell.Unparsed:
+		f.span(from, to, grade, plain(f.text[from:to]))
+	case strings.IndexByte(operators, f.text[from]) >= 0 && (len(literals) == 0 || literals[0].From > from):
+		if from == 0 || f.text[from-1] <= ' ' { // as in: fetch_token >file
+			return
+		}
+		to = from
+	default:
+		to = f.addLiterals(literals, from, to, grade, plain)
+	}
+	for _, s := range f.adjoining(to, len(f.text)) {
+		s.Grade = grade
+		f.Spans = append(f.Spans, s)
+	}
+}
+
+func (f *finder) span(from, to int, grade Grade, value string) {
+	if !IsSwitch(f.text[from:to]) {
+		f.Spans, f.done = append(f.Spans, Span{From: from, To: to, Grade: grade, Value: value}), to
+	}
+}
+
+// addLiterals adds the parts of a value in a script, and returns where the last one ends.
+func (f *finder) addLiterals(literals []shell.Literal, from, to int, grade Grade, plain func(string) string) int {
+	var parts []shell.Literal
+	at := from
+	for _, l := range literals {
+		between := f.text[at:max(l.From, at)]
+		inWord := len(parts) > 0 && l.Word == parts[len(parts)-1].Word
+		joined := inWord && (at == literals[0].To || len(parts) > 1) && strings.Trim(between, `"'\`) == ""
+		if joined && f.continues(l) {
+			to = max(to, l.From+indexOrEnd(f.text[l.From:l.To], endOfLine))
+		}
+		if l.From >= to {
+			break
+		}
+		if inWord || !strings.ContainsAny(between, operators+"`\n") {
+			l.From, l.To = max(l.From, from), min(l.To, to)
+			parts, at = append(parts, l), l.To
 		}
 	}
-	return nil
+	if value, is := f.requoted(parts); is {
+		f.span(parts[0].From, at, grade, value)
+		return at
+	}
+	for _, l := range parts {
+		f.span(l.From, l.To, grade, plain(f.text[l.From:l.To]))
+	}
+	return at
+}
+
+// continues reports whether a literal is more of the value before it, and not a variable or the next field.
+func (f *finder) continues(l shell.Literal) bool {
+	return l.From < l.To && strings.IndexByte(blank+"$@,;}", f.text[l.From]) < 0
+}
+
+// requoted returns the value of parts that one stand-in can replace, as those of 'a'"'"'b' are.
+func (f *finder) requoted(parts []shell.Literal) (value string, is bool) {
+	for i, l := range parts {
+		if i > 0 && strings.Trim(f.text[parts[i-1].To:l.From], `"'`) != "" {
+			return "", false
+		}
+		if text := f.text[l.From:l.To]; l.Quoting == shell.SingleQuoted {
+			value += text
+		} else {
+			value += unescaped(text)
+		}
+	}
+	return value, len(parts) > 1 && parts[0].Quoting == parts[len(parts)-1].Quoting
+}
+
+var (
+	// attached matches operators and the word that follows them without a blank.
+	attached = lazy.Regexp("^[;&|<>()]+([^;&|<>()\\s\\x00\"'`$\\\\]+)")
+	// meant matches a word that has a purpose of its own: an assignment, a path or a file descriptor.
+	meant = lazy.Regexp(`^[A-Za-z_][\w.-]*\+?=|^[.~]*/|^[0-9-]$`)
+)
+
+// adjoining returns the words between two positions that only operators separate from a value.
+func (f *finder) adjoining(at, limit int) (all []Span) {
+	const longest = 256 // so that a text without blanks is not read again for each value
+	for limit = min(limit, at+longest); at < limit; {
+		m := attached.FindStringSubmatchIndex(f.text[at:limit])
+		if m == nil {
+			break
+		}
+		word := f.text[at+m[2] : at+m[3]]
+		if meant.MatchString(word) || syntax.IsKeyword(word) {
+			break
+		}
+		all = append(all, Span{From: at + m[2], To: at + m[3], Value: word, Adjoining: true})
+		at += m[3]
+	}
+	return all
+}
+
+// widened returns the end of a value without quotes of its own. In data, an operator does not end it.
+func (f *finder) widened(from, to int) int {
+	if f.adjoining(to, len(f.text)) == nil {
+		return to
+	}
+	literals := f.literalsFrom(from)
+	if len(literals) == 0 || literals[0].From > from {
+		return to
+	}
+	in := literals[0]
+	words := f.adjoining(to, in.To)
+	if words == nil {
+		return to
+	}
+	end := words[len(words)-1].To
+	fillsLine := f.first && (end == len(f.text) || strings.IndexByte(endOfLine, f.text[end]) >= 0)
+	mayBeCommand := f.tool != nil && strings.Contains(f.text[in.From:from], " ") // as in a line for cron
+	if in.Quoting == shell.Unparsed && !fillsLine || mayBeCommand {
+		return to
+	}
+	return end
 }

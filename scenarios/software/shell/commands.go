@@ -5,7 +5,6 @@ import (
 	"io"
 	"path"
 	"slices"
-	"strings"
 
 	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
@@ -131,45 +130,4 @@ func Leaves(part ...*syntax.Stmt) (is bool) {
 		})
 	}
 	return is
-}
-
-// Operators returns the offsets of the operators that separate and redirect the commands of a script, in order.
-func Operators(text string) (offsets []int) {
-	file, err := Parse(text)
-	if err != nil || strings.Contains(text, "\r") { // Parse drops those, which moves the offsets
-		return nil
-	}
-	syntax.Walk(file, func(n syntax.Node) bool {
-		var at syntax.Pos
-		switch n := n.(type) {
-		case *syntax.Stmt:
-			// Nobody writes a&b to start a job, so that is a value without its quotes.
-			after := text[min(int(n.Semicolon.Offset())+1, len(text)):]
-			if !n.Background || after == "" || after[0] <= ' ' {
-				at = n.Semicolon
-			}
-		case *syntax.BinaryCmd:
-			at = n.OpPos
-		case *syntax.CaseItem:
-			at = n.OpPos
-		case *syntax.Subshell:
-			at = n.Rparen
-		case *syntax.CmdSubst:
-			at = n.Right
-		case *syntax.Redirect:
-			if n.Op != syntax.WordHdoc { // its word is data
-				at = n.OpPos
-			}
-		case *syntax.FuncDecl:
-			if end := int(n.Name.End().Offset()); n.Parens {
-				offsets = append(offsets, end+strings.IndexByte(text[end:], '('))
-			}
-		}
-		if at.IsValid() {
-			offsets = append(offsets, int(at.Offset()))
-		}
-		return true
-	})
-	slices.Sort(offsets)
-	return offsets
 }

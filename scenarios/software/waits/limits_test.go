@@ -57,7 +57,7 @@ func FuzzReading(f *testing.F) {
 		around := Surroundings{Namespace: "shop", Pod: "db-1"}
 		of(containerOf(text), around)
 		needs(containerOf(text), around)
-		shell.Operators(text)
+		shell.Literals(text)
 		shell.Reading().Commands(text, around.Variables(containerOf(text)))
 		require.LessOrEqual(t, len(shell.Uncommented(text)), len(text))
 	})

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"errors"
 	"path"
 	"path/filepath"
@@ -140,6 +141,7 @@ func (s *Sandbox) environment(container string) script.Environment {
 	}
 	e.Share = func(file string) string { return s.shareOf(container, file) }
 	e.Owners, e.Accounts, e.Partial = s.Machine.Cluster.owners, s.Machine.Cluster.accounts, s.lacksValues(spec)
+	e.Secrets = cmp.Or(s.Machine.Cluster.Secrets, s.Machine.Cluster.Scenario.Secrets)
 	env := s.surroundings().Env(spec)
 	for _, argument := range slices.Concat(spec.Command, spec.Args) {
 		e.Command = append(e.Command, env.Expand(argument))

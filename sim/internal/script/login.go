@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"statefulsim/controller/lazy"
-	"statefulsim/scenarios/redact/secret"
 	"statefulsim/sim/trace"
 )
 
@@ -47,17 +46,21 @@ func (c *call) refusedBy(ip string) error {
 	}
 	told, sure := c.login(software), c.knowsLogin()
 	at := slices.IndexFunc(server.Users, func(u User) bool { return u.Name == told.Name })
+	right, decided := true, true
+	if at >= 0 && server.Users[at].Password != "" {
+		right, decided = c.p.env.Secrets.Compare(told.Password, server.Users[at].Password)
+	}
 	switch {
 	case !sure && (told.Password == "" || c.open || c.vars["PGPASSWORD"].open || c.vars["MYSQL_PWD"].open):
 		c.p.assumes(c.name + " is assumed to have the right user and password: they come from a file, or from values that the run does not know")
 	case told.Password == "" && (at >= 0 || software != "mysql"): // MySQL has a password for each user, or none
 		return denied(software, told, errors.New("it is given no password, and the server has one"+c.passwordHint(software)))
-	case at >= 0 && mayEqual(told.Password, server.Users[at].Password):
+	case !decided:
 		c.p.tellOnce(trace.VerbSkip, trace.ReasonUndecided,
 			c.name+" may have the wrong password: sim cannot compare it with the server's, which is masked")
-	case at >= 0 && server.Older && server.Users[at].Password != "" && server.Users[at].Password != told.Password:
+	case !right && server.Older:
 		return denied(software, told, errors.New("the data still has the password of its first start"))
-	case at >= 0 && server.Users[at].Password != "" && server.Users[at].Password != told.Password:
+	case !right:
 		return denied(software, told, errors.New("its password is not the one in the manifests of the server"))
 	case at >= 0 && software == "mongo" && c.asksOtherDatabase():
 		return denied(software, told, trace.ErrAuthDatabase)
@@ -67,13 +70,6 @@ func (c *call) refusedBy(ip string) error {
 		c.p.assumes("the user " + cmp.Or(told.Name, "of "+c.name) + " is assumed to exist, with this password and enough rights: the variables of the server do not show that")
 	}
 	return nil
-}
-
-// mayEqual reports whether a password that has reached a client in the clear, as the argument of a function can, may
-// be the one behind a stand-in. A reference that nothing has expanded is none.
-func mayEqual(given, masked string) bool {
-	inClear := !secret.HasStandIn(given) && !secret.IsSwitch(given) && !strings.Contains(given, "$")
-	return inClear && secret.IsStandIn(masked)
 }
 
 // refusedWithoutUsers is refusedBy for a MongoDB whose manifests show no user. A client that names one logs in even if the server does not ask for that, and the

@@ -10,6 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/scenarios/redact"
 	"statefulsim/scenarios/software/shell"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
@@ -30,6 +31,7 @@ type Environment struct {
 	Costs     Costs                                    // what the scripts of this run have cost so far; nil if each container is on its own
 	Where     func(text string, line int) string       // the file and the line in which the manifests have a line of a script, or ""; may be nil
 	Accounts  func(ip string) Accounts                 // those of the server at an address; nil if all servers let in everybody
+	Secrets   *redact.Table                            // compares passwords with their stand-ins; may be nil
 }
 
 // Program is a container's command.

@@ -1,0 +1,86 @@
+package redact
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"statefulsim/scenarios/redact/secret"
+	"statefulsim/scenarios/software/shell"
+)
+
+// This file finds the scripts among the keys of ConfigMaps and Secrets, and among variables. A script needs no #! line:
+// it is enough that a command runs or sources it.
+
+// scripts is what is known about that.
+type scripts struct {
+	run     map[string]bool     // the names of the files and variables that commands run
+	texts   map[string]bool     // their texts
+	pending map[string][]string // the texts of all other names
+	keys    map[string][]string // the keys that volumes mount under another name, by that name
+}
+
+func newScripts() scripts {
+	return scripts{map[string]bool{}, map[string]bool{}, map[string][]string{}, map[string][]string{}}
+}
+
+// noteText notes the text of a key or a variable.
+func (w *walker) noteText(name, text string) {
+	switch {
+	case w.pass != findingVariables || w.scripts.texts[text]:
+	case w.scripts.run[name] || path.Ext(name) == ".sh":
+		w.scripts.texts[text] = true
+		w.noteCommand([]string{"eval", text})
+	case !slices.Contains(w.scripts.pending[name], text) && strings.ContainsAny(text, " \n;&|<>"):
+		w.scripts.pending[name] = append(w.scripts.pending[name], text)
+	}
+}
+
+// noteItem notes that a volume mounts a key as a file.
+func (w *walker) noteItem(key, file string) {
+	if name := path.Base(file); w.scripts.run[name] || path.Ext(name) == ".sh" {
+		w.noteRun(key)
+	} else if !slices.Contains(w.scripts.keys[name], key) {
+		w.scripts.keys[name] = append(w.scripts.keys[name], key)
+	}
+}
+
+func (w *walker) noteCommand(words []string) {
+	for _, name := range shell.Loaded(words) {
+		w.noteRun(name)
+	}
+}
+
+func (w *walker) noteRun(name string) {
+	if w.scripts.run[name] {
+		return
+	}
+	w.scripts.run[name] = true
+	for _, text := range w.scripts.pending[name] {
+		w.noteText(name, text)
+		w.outOfDate = w.outOfDate || w.hasDecided
+	}
+	for _, key := range w.scripts.keys[name] {
+		w.noteRun(key)
+	}
+}
+
+// find searches a text, which may be one of the scripts.
+func (w *walker) find(text string) secret.Found {
+	if w.scripts.texts[text] {
+		return secret.FindInScript(text, w.variables)
+	}
+	return secret.Find(text, w.variables)
+}
+
+// adjoining handles a word that may be the rest of a password, or a command. A program or a file that nothing else
+// names is as unknown to a run as its stand-in.
+func (w *walker) adjoining(word string) string {
+	w.reserve(word)
+	return mapFields(word, endsTerm, func(term string, _, _ int) string {
+		if w.pass != replacing || w.known(term) {
+			return term
+		}
+		return w.standIn(term)
+	})
+}

@@ -1,0 +1,114 @@
+package redact
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"pgregory.net/rapid"
+
+	"statefulsim/scenarios/software/settings"
+	"statefulsim/scenarios/source"
+)
+
+// In these statements, @ stands for a password. Without quotes, the shell runs what follows an operator in it.
+var (
+	quoting = []string{
+		`password='@'`, `mysql -p"@" app`, `mysql "--password=@"`, `echo "password=@" >/tmp/a`,
+		`echo 'host=db password=@' | tee /tmp/a`, "{ cat <<E\nPASSWORD=@\nE\n}", "{ cat <<'E'\nrequirepass @\nE\n}",
+		`password='@'\''@'`, `token=zq"@"`, `sh -c "password='@';sync"`, `sh -c "password=\"@\";sync"`,
+	}
+	unquoted = []string{
+		`password=@`, `export PGPASSWORD=@`, `mysqldump -p@`, `redis-cli -a @`, `a=$(mysql -p@)`, `( token=@)`,
+		`if true; then password=@;fi`, `sh -c 'password=@;sync'`, `eval "token=@&&sync"`,
+		"{ sh <<E\npassword=@;sync\nE\n}", `echo "token=@;sync" | sh`, `next='token=@;sync'; eval "$next"`,
+		"{ cat >/tmp/next <<E\npassword=@;sync\nE\n. /tmp/next; }",
+	}
+	harmless = []string{`sync`, `false`, `gzip`, `own_step`, `port=5433`, `echo "password="`, `sleep 7`}
+)
+
+// deliveries are the ways in which a script reaches a shell. The first object has the script.
+var deliveries = [][]string{
+	{`{command: [sh, -c], args: [%s]}`},
+	{`{data: {start: %s}}`, `{command: [bash, /etc/start]}`},
+	{`{data: {start: %s}}`, `{command: [/etc/run], items: [{key: start, path: run}]}`},
+	{`{data: {start: %s, first: '. "$DIR/start"'}}`, `{args: [sh, -c, exec /etc/first]}`},
+	{`{name: START, value: %s}`, `{command: [sh, -c, 'eval "$START"']}`},
+}
+
+func drawScript(t *rapid.T) string {
+	script := "own_step() { sleep 3; }\n"
+	for range rapid.IntRange(1, 4).Draw(t, "statements") {
+		statements := rapid.SampledFrom([][]string{quoting, unquoted, harmless}).Draw(t, "kind")
+		password := rapid.StringMatching(`zq[a-z0-9]{1,4}((;|&|&&|\||>)zq[a-z0-9]{1,4}){0,2}`).Draw(t, "password")
+		script += strings.ReplaceAll(rapid.SampledFrom(statements).Draw(t, "statement"), "@", password)
+		script += rapid.SampledFrom([]string{"\n", ";", "; ", "&&", "||", "|", "&"}).Draw(t, "operator")
+	}
+	return strings.ReplaceAll(script+"sleep 1\n", "\n", rapid.SampledFrom([]string{"\n", "\r\n"}).Draw(t, "newline"))
+}
+
+// course is what a script does if its programs succeed, without the words that have a password or a stand-in.
+func course(script string) (all []string) {
+	way := settings.Alone(&corev1.Container{}).Runs("", []string{"bash", "-c", script})[0]
+	for _, c := range way.Commands {
+		for _, word := range c.Words {
+			if strings.Contains(word, "zq") || StandIn.MatchString(word) {
+				word = "*"
+			}
+			all = append(all, word)
+		}
+		all = append(all, fmt.Sprint(c.Background, c.Tested))
+	}
+	return append(all, fmt.Sprint(way.Status, way.Cut, way.Slept))
+}
+
+func TestMaskingHidesPasswordsAndKeepsWhatScriptsDo(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		script, delivery := drawScript(t), rapid.SampledFrom(deliveries).Draw(t, "delivery")
+		mask := func(table *Table, script string) string {
+			holder := fmt.Sprintf(delivery[0], source.JSONString(script))
+			n := table.Objects(objects(append([]string{holder}, delivery[1:]...)...))[0]
+			if args := n.Get("args"); args != nil {
+				return args.Items()[0].Text
+			}
+			return n.TextAt("data", "start") + n.TextAt("value")
+		}
+		table := New()
+		masked := mask(table, script)
+		require.NotContains(t, masked, "zq", script)
+		require.Equal(t, course(script), course(masked), "%s\n%s", script, masked)
+		require.Equal(t, script, table.Restored(masked))
+		require.Equal(t, masked, mask(New(), masked), "a written file reads the same")
+	})
+}
+
+func TestAPasswordInDataKeepsItsOperators(t *testing.T) {
+	for _, text := range []string{
+		"[client]\npassword=@\n", "USER=app\nPASSWORD=@\n", "#!/bin/sh\necho \"password=@\" >a",
+		"#!/bin/sh\ncat >a <<E\nPASSWORD=@\nE\n", "#!/bin/sh\nmysql '--password=@'",
+	} {
+		config := `{data: {a: ` + source.JSONString(strings.Replace(text, "@", "true;sync&x", 1)) + `}}`
+		all := New().Objects(objects(secretWith("password", "true;sync&x"), config))
+		assert.Equal(t, strings.Replace(text, "@", "redacted1", 1), all[1].TextAt("data", "a"))
+	}
+}
+
+func TestCompare(t *testing.T) {
+	original, written := New(), New()
+	written.Objects(original.Objects(objects(secretWith("password", "root"))))
+	for _, c := range []struct {
+		table       *Table
+		given       string
+		same, known bool
+	}{
+		{original, "root", true, true}, {original, "old", false, true}, {original, "redacted2", false, true},
+		{written, "redacted1", true, true}, {written, "last-years", false, true}, {written, "root", false, false},
+		{nil, "$(PW)", false, true},
+	} {
+		same, known := c.table.Compare(c.given, "redacted1")
+		assert.Equal(t, []bool{c.same, c.known}, []bool{same, known}, c.given)
+	}
+}
