@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/scenarios/redact/secret"
 	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/scenarios/software/settings"
 )
@@ -80,19 +81,46 @@ func (e *evaluation) otherDirectory(dir string, s *Setting) string {
 }
 
 // movesOffVolume says what may move the data away from a persistent directory, or returns "".
-// Most other paths are for logs, plugins or URLs, so a path counts only if its key speaks of data.
+// Any other directory may be the new place, unless something shows that it has another purpose.
 func (e *evaluation) movesOffVolume(dir string) string {
-	aboutData := func(part string) bool { return slices.Contains([]string{"data", "datadir", "db", "dbpath"}, part) }
 	for _, in := range e.unreadInputs() {
 		key := in.key
 		for _, word := range in.words() {
-			if e.isScratchDir(word) && slices.ContainsFunc(strings.Split(settings.Normal(key), "."), aboutData) {
+			if !path.IsAbs(word) {
+				key = word
+				continue
+			}
+			elsewhere := !Within(dir, word) && !Within(word, dir)
+			if elsewhere && e.isScratchDir(word) && !e.hasOtherPurpose(key, word) {
 				return in.name + " may move the data from " + dir + " to a directory that is not persistent"
 			}
-			key = word
 		}
 	}
 	return ""
+}
+
+// purposes are the words for what servers keep beside their data, and for paths that are no files. A word that is
+// missing here costs the user a question, and hides no loss of data.
+var purposes = strings.Fields(`backup basedir bin ca cache cert certificate classpath conf config configuration context
+	dump endpoint extension health java key keystore log logging metric module pid plugin prefix relative repo route
+	script secret socket ssl temp template tls tmp tmpdir truststore uri url web`)
+
+// hasOtherPurpose reports whether a directory is known not to be for the data: the manifests put files into it, a probe
+// requests it, or its key or its name says what it is for.
+func (e *evaluation) hasOtherPurpose(key, dir string) bool {
+	c := e.Container
+	requests := func(p *corev1.Probe) bool { return p != nil && p.HTTPGet != nil && Within(p.HTTPGet.Path, dir) }
+	if slices.ContainsFunc([]*corev1.Probe{c.ReadinessProbe, c.LivenessProbe, c.StartupProbe}, requests) {
+		return true
+	}
+	if file, _ := e.config.Way.Files.Open(dir); file != nil {
+		return true
+	}
+	words := secret.Words(key + " " + path.Base(dir))
+	isPurpose := func(word string) bool { return slices.Contains(purposes, strings.TrimSuffix(word, "s")) }
+	explained := slices.ContainsFunc(words, isPurpose) || e.config.Way.Files.Below(dir) != nil
+	aboutData := func(word string) bool { return slices.Contains([]string{"data", "datadir", "db", "dbpath"}, word) }
+	return explained && !slices.ContainsFunc(words, aboutData) // as in DATA_DIR=/tmp
 }
 
 // redirections returns the commands of the start script that can make a default directory mean another place.
@@ -138,8 +166,7 @@ func (e *evaluation) isScratchDir(word string) bool {
 
 // knowsAllOverrides reports whether the profile reads every setting that moves the image's data or port.
 func (e *evaluation) knowsAllOverrides() bool {
-	images := []string{"library/mariadb", "library/mongo", "library/mysql", "library/postgres", "library/redis"}
-	return slices.Contains(images, lastTwo(e.Container.Image))
+	return e.in(e.member, e.config).fact(fact.ReadsOverrides.Name()).typed == true
 }
 
 // missingConfigMap returns a ConfigMap that the manifests lack, if the server mounts it beside a persistent volume.

@@ -82,6 +82,13 @@ func TestDataLeftBehind(t *testing.T) {
 		"Cause: env[PGDATA] added, deploy/db.yaml:14.", r.Verdict)
 }
 
+func TestMountChangesUnderADoubtedDataDirectory(t *testing.T) {
+	solr := strings.NewReplacer("postgres:17.2", "solr:9", "/var/lib/postgresql/data", "/index",
+		"env: [", "env: [{name: SOLR_DATA_HOME, value: /index}, ").Replace(postgres)
+	r := compare(t, solr, changed(t, solr, "mountPath: /index", "mountPath: /index, subPath: a"))
+	require.Regexp(t, `^OPEN .*the data directory of db`, r.Verdict)
+}
+
 const cluster = `{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: pg}, spec: {instances: 2, imageName: "postgresql:16.1",
   affinity: {podAntiAffinityType: preferred}, storage: {size: 1Gi, storageClass: a}, postgresql: {parameters: {work_mem: 1MB}}}}`
 

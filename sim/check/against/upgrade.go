@@ -3,6 +3,7 @@ package against
 import (
 	"cmp"
 	"path"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -49,8 +50,34 @@ func (c *Comparison) findWay(name string) (claims []claim) {
 	} else if from != "" && from != inPod && to != "" && from != to {
 		f := worse(wiped, "The new pods of "+name+" do not find the data: it is in "+from+", and they look in "+to+".", "Move the data first.")
 		claims = append(claims, claim{f, func(t *trial) bool { return place(t.Reading) == from }})
+	} else if why := c.doubtedDirectory(name); why != "" {
+		c.unread("the data directory of "+name, name+": the new pods may not find the data, because "+why+".")
 	}
 	return claims
+}
+
+// doubtedDirectory says why the data directory of a StatefulSet is unknown, if the change may move it; otherwise "".
+func (c *Comparison) doubtedDirectory(set string) string {
+	_, was := c.before.Server(set)
+	_, is := c.after.Server(set)
+	if was == nil || is == nil {
+		return ""
+	}
+	sameMounts := reflect.DeepEqual(was.Container.VolumeMounts, is.Container.VolumeMounts) &&
+		!slices.ContainsFunc(is.Container.VolumeMounts, func(m corev1.VolumeMount) bool {
+			from, to := sourceOfMount(was.Pods[0].Pod, &m), sourceOfMount(is.Pods[0].Pod, &m)
+			return !reflect.DeepEqual(from.PersistentVolumeClaim, to.PersistentVolumeClaim)
+		})
+	before, after := was.Fact(fact.DataDir), is.Fact(fact.DataDir)
+	switch {
+	case sameMounts: // findSettings reports a change of the override itself
+		return ""
+	case after.Contested:
+		return after.Why
+	case before.Contested:
+		return "in the old version " + before.Why
+	}
+	return ""
 }
 
 // dataFact names the setting that has the directory of the data. dataDir may be one above it, so that tells something only if it stays.

@@ -14,13 +14,14 @@ var (
 
 // Where the data is.
 var (
-	DataDir      = text("dataDir", "The directory with the data. Empty if it is not known for the image.")
-	DataFiles    = text("dataFiles", "The exact directory of the data files, if that is below dataDir.")
-	DataVariable = text("dataVariable", "The variable that moves the data, and a subdirectory, as NAME=DIRECTORY.")
-	LogDir       = text("logDir", "The directory with the write-ahead log, if that can be on another volume.")
-	InMemory     = text("inMemory", "The option that keeps all data in memory, if it is set.")
-	Uploads      = flag("uploads", "The server puts its data into an object store.")
-	SharesStore  = flag("sharesStore", "The components share their data in an object store.")
+	DataDir        = text("dataDir", "The directory with the data. Empty if it is not known for the image.")
+	DataFiles      = text("dataFiles", "The exact directory of the data files, if that is below dataDir.")
+	DataVariable   = text("dataVariable", "The variable that moves the data, and a subdirectory, as NAME=DIRECTORY.")
+	LogDir         = text("logDir", "The directory with the write-ahead log, if that can be on another volume.")
+	InMemory       = text("inMemory", "The option that keeps all data in memory, if it is set.")
+	ReadsOverrides = flag("readsOverrides", "The profile reads every setting that moves this image's data or port.")
+	Uploads        = flag("uploads", "The server puts its data into an object store.")
+	SharesStore    = flag("sharesStore", "The components share their data in an object store.")
 )
 
 // What an image brings.

@@ -9,7 +9,7 @@ config:
   source: https://docs.couchdb.org/en/stable/config/intro.html
 - {flags: long}
 settings:
-  port: {keys: [chttpd.port], type: port, default: 5984}
+  port: {keys: [chttpd.port], type: port, default: 5984, source: "apache/couchdb: chttpd.erl, start_link"}
   dataDir:
     keys: [couchdb.database_dir]
     default: /opt/couchdb/data

@@ -13,6 +13,7 @@ config:
 - {flags: long, in: MONGODB_EXTRA_FLAGS, images: [bitnami]}
 - {flags: long}
 settings:
+  readsOverrides: {type: bool, is: "imageName == 'library/mongo'"}
   onlyPrimaryWrites: {type: bool, is: "true"}
   prefersLeader:
     type: bool

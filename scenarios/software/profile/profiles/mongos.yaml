@@ -7,6 +7,7 @@ config:
 - {fileIn: [config, f], format: yaml}
 - {flags: long}
 settings:
+  readsOverrides: {type: bool, is: "imageName == 'library/mongo'"}
   listen: {type: list, is: "isSet('bind_ip_all', 'net.bindIpAll') || get('bind_ip', 'net.bindIp') == '' ? ['*'] : get('bind_ip', 'net.bindIp').split(',')"}
   tls: {type: bool, is: "get('tlsMode', 'sslMode', 'net.tls.mode', 'net.ssl.mode').startsWith('require')"}
   port: {keys: [port, net.port], default: 27017}

@@ -24,6 +24,7 @@ config:
 - {flags: long, in: POSTGRESQL_EXTRA_FLAGS, pairs: [-c], images: [bitnami]}
 - {flags: long, pairs: [-c]}
 settings:
+  readsOverrides: {type: bool, is: "imageName == 'library/postgres'"}
   fsync: {default: true}
   synchronousCommit: {keys: [synchronous_commit], default: "on"}
   replicationMode: {keys: [replication_mode]}

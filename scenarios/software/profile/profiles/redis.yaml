@@ -34,6 +34,7 @@ config:
 - {flags: words, format: words, include: [include], source: "redis/redis: src/server.c, main"}
 - {flags: words, in: VALKEY_EXTRA_FLAGS, images: [bitnami], entrypoint: true, source: "bitnami/containers: bitnami/valkey/README.md"}
 settings:
+  readsOverrides: {type: bool, is: "imageName == 'library/redis'"}
   cluster: {keys: [cluster-enabled], type: bool, is: "isSet('cluster-enabled') && get('cluster-enabled') != '' || image == 'bitnami' && imageName.endsWith('-cluster')"}
   appendOnly: {keys: [appendonly], type: bool, is: "image == 'bitnami' && entrypoint"}
   save: {default: 3600 1 300 100 60 10000}
